@@ -17,12 +17,8 @@ var (
 // A link from a notebook to another, or to a heading such as #Happened-before,
 // leads somewhere.
 func TestLinksLeadSomewhere(t *testing.T) {
-	exercises, err := filepath.Glob(filepath.Join(home(t).Root, "exercises", "*.ipynb"))
-	if err != nil || len(exercises) == 0 {
-		t.Fatalf("there are no exercises (%v)", err)
-	}
 	texts := map[string]string{}
-	for _, path := range append(paths(t), exercises...) {
+	for _, path := range append(paths(t), exercises(t)...) {
 		texts[path] = textOf(t, path)
 	}
 	for path, text := range texts {
@@ -36,6 +32,16 @@ func TestLinksLeadSomewhere(t *testing.T) {
 			}
 		}
 	}
+}
+
+// exercises returns the paths of the exercises as students get them.
+func exercises(t *testing.T) []string {
+	t.Helper()
+	found, err := filepath.Glob(filepath.Join(home(t).Root, "exercises", "*.ipynb"))
+	if err != nil || len(found) == 0 {
+		t.Fatalf("there are no exercises (%v)", err)
+	}
+	return found
 }
 
 // textOf is the text of a notebook's markdown cells.

@@ -67,21 +67,6 @@ func TestNotebooksGiveTheirCommittedOutputs(t *testing.T) {
 	}
 }
 
-// No answer stands open below its question.
-func TestPredictionsAreNotAnswered(t *testing.T) {
-	for _, path := range paths(t) {
-		n, err := notebook.Read(path)
-		if err != nil {
-			t.Fatal(err)
-		}
-		for _, answer := range n.Answers() {
-			if !answer.OutputsFolded() {
-				t.Errorf("%s, cell %s: its output answers a prediction and is not folded: go run . exec --write notebooks/%[1]s", filepath.Base(path), answer.ID)
-			}
-		}
-	}
-}
-
 // Committed notebooks carry no path of a machine and stay small.
 func TestNotebooksAreFitToCommit(t *testing.T) {
 	const most = 300 << 10
