@@ -44,6 +44,8 @@ var beaten = map[string]uint64{
 	"raft/read-too-early":                 101,
 	"raft/snapshot-replaces-log":          94,
 	"raft/drops-before-snapshot":          159,
+	"raft/vote-cleared":                   174,
+	"raft/snapshot-term-ignored":          3,
 	"pbft/quorum-of-2f":                   1,
 	"pbft/certificate-not-verified":       39,
 	"pbft/new-view-not-verified":          315,
@@ -101,6 +103,7 @@ var beaten = map[string]uint64{
 	"primary-backup/hasty":                5531,
 	"tendermint/votes-not-persisted":      2332,
 	"tendermint/rounds-mixed":             339,
+	"tendermint/unlocks-on-nil":           2452,
 }
 
 // TestEveryMutantCanBeBeaten by no more than a player can do: messages that are

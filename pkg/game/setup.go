@@ -92,10 +92,13 @@ func unplayable(m zoo.Mutant) string {
 
 // beyond are mutants that a player cannot beat, and why.
 var beyond = map[string]string{
-	"paxos/ballot-reused":      "it takes a server that stops for a while, or in the middle of a step, and yours do neither",
-	"raft/one-step-membership": "somebody would have to change the members, and you cannot",
-	"raft/lease-under-drift":   "somebody would have to turn the clocks, and you cannot",
-	"raft/lease-from-answer":   "it shows with many clients, and you have two",
+	"paxos/ballot-reused":          "it takes a server that stops for a while, or in the middle of a step, and yours do neither",
+	"raft/one-step-membership":     "somebody would have to change the members, and you cannot",
+	"raft/changes-too-early":       "somebody would have to change the members, and you cannot",
+	"raft/members-not-reverted":    "somebody would have to change the members, and you cannot",
+	"raft/snapshot-of-new-members": "somebody would have to change the members, and you cannot",
+	"raft/lease-under-drift":       "somebody would have to turn the clocks, and you cannot",
+	"raft/lease-from-answer":       "it shows with many clients, and you have two",
 }
 
 // Names lists all that can be played.

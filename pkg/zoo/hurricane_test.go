@@ -14,7 +14,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/zoo"
 )
 
-var ordinary = flag.Int("ordinary", 0, "write the table of ordinary storms anew, from so many runs of each kind")
+var ordinary = flag.Int("ordinary", 0, "add the missing lines to the table of ordinary storms, from so many runs of each kind")
 
 // busy has many clients, which read, write and add, in a hurricane. Where no
 // server may crash, none does.
@@ -89,13 +89,16 @@ func TestOrdinaryStorms(t *testing.T) {
 			t.Fatal(err)
 		}
 		if storm > 0 && !breaks(m.Ordinary(), storm, m.Property) || hurricane > 0 && !breaks(busy(m.Ordinary()), hurricane, m.Property) {
-			t.Errorf("%s is not caught by storm %d and hurricane %d: write the table anew with -ordinary 1500", name, storm, hurricane)
+			t.Errorf("%s is not caught by storm %d and hurricane %d: delete its line and run with -ordinary 1500", name, storm, hurricane)
 		}
 		if storm+hurricane > 0 {
 			caught++
 		} else {
 			own = append(own, name)
 		}
+	}
+	if listed := caught + len(own); listed != len(zoo.All()) {
+		t.Errorf("%s lists %d of %d mutants: run with -ordinary 1500", file, listed, len(zoo.All()))
 	}
 	t.Logf("%d mutants are caught by ordinary storms; only a setting of its own shows %s", caught, strings.Join(own, ", "))
 }
@@ -116,8 +119,18 @@ func writeOrdinary(t *testing.T, file string) {
 		}
 		return result.Failures[0].Seed
 	}
+	old, _ := os.ReadFile(file) // without a file, all lines are missing
+	lines := map[string]string{}
+	for line := range strings.Lines(string(old)) {
+		name, _, _ := strings.Cut(line, " ")
+		lines[name] = line
+	}
 	var table bytes.Buffer
 	for _, m := range zoo.All() {
+		if line, listed := lines[m.FullName()]; listed {
+			table.WriteString(line)
+			continue
+		}
 		storm, hurricane := m.Seed, uint64(0) // its setting is its protocol's
 		if general(m) {
 			storm, hurricane = lowest(m.Ordinary(), m.Property), lowest(busy(m.Ordinary()), m.Property)

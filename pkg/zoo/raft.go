@@ -64,6 +64,20 @@ var raftTable = []raftMutant{
 		"A follower drops its whole log for any snapshot that it is sent, a late one too, and with it entries that it has acknowledged (§7, Figure 13, step 6).", false},
 	{"drops-before-snapshot", "agreement", 1, raft.DropsBeforeSnapshot, 3, raft.Config{SnapshotEvery: 2}, nil,
 		"A server drops the entries that a snapshot replaces before it has written the snapshot. A crash in between takes both (§7).", false},
+
+	// Mistakes that were reported in other implementations.
+	{"changes-too-early", "agreement", 89, raft.ChangesTooEarly, 5, raft.Config{Members: []sim.ID{0, 1, 2, 3}, SingleServer: true}, competingChanges,
+		"Two successive leaders each add or remove a single server, and majorities of their two configurations do not overlap (github.com/atomix/copycat/issues/23). The cure: a leader commits an entry of its own term before it changes the members.", false},
+	{"vote-cleared", "agreement", 71, raft.VoteCleared, 3, raft.Config{ElectionMin: 70 * time.Millisecond, ElectionMax: 100 * time.Millisecond}, rivalCandidates,
+		"A server clears its vote when it hears from the leader, and then votes for a second candidate of the same term (github.com/camunda/camunda/issues/5356). The cure: only a new term clears the vote.", false},
+	{"snapshot-term-ignored", "agreement", 21, raft.SnapshotTermIgnored, 3, raft.Config{SnapshotEvery: 2}, nil,
+		"A server whose whole log is compacted takes 0 for its last term, and votes for a candidate that lacks committed entries (github.com/eBay/NuRaft/pull/668). The cure: it compares with the term of its snapshot.", false},
+	{"members-not-reverted", "agreement", 28, raft.MembersNotReverted, 5, raft.Config{Members: []sim.ID{0, 1, 2}, SingleServer: true}, abandonedChanges,
+		"A server drops the entry of an uncommitted configuration, but goes on counting majorities by it (github.com/camunda/camunda/issues/57393). The cure: it reverts to the latest configuration that is left in its log.", false},
+	{"snapshot-of-new-members", "agreement", 2090, raft.SnapshotOfNewMembers, 5, raft.Config{Members: []sim.ID{0, 1, 2}, SingleServer: true, SnapshotEvery: 1}, abandonedChanges,
+		"A snapshot holds a configuration that is not committed, so the server cannot revert it when its entry is dropped (github.com/canonical/raft/issues/250). The cure: a snapshot holds the configuration as of its last entry.", true},
+	{"votes-for-members-only", "termination", 1, raft.VotesForMembersOnly, 5, raft.Config{Members: []sim.ID{0, 1, 2}, PreVote: true, Disregard: true}, missedChange,
+		"A server that has missed a change of members ignores the new ones, which need its vote, and no leader is ever elected (github.com/camunda/camunda/issues/57386). The cure: it votes without consulting its configuration.", false},
 }
 
 func raftMutants() []Mutant {
@@ -75,6 +89,9 @@ func raftMutants() []Mutant {
 		c.Mutant = m.mutant
 		wrong := raftService(m.servers, c)
 		wrong.Adjust = m.adjust
+		if m.mutant == raft.VotesForMembersOnly {
+			right.Faulty, wrong.Faulty = sim.Group{lostServer}, sim.Group{lostServer}
+		}
 		if m.busy {
 			right, wrong = withManyClients(right), withManyClients(wrong)
 		}

@@ -85,7 +85,7 @@ var chainTable = []replicaMutant[chain.Mutant]{
 	{"acks-on-receipt", "agreement", 70, chain.AcksOnReceipt, view.Right,
 		"A middle server acknowledges an update when it has it. Its predecessor takes it out of Sent, the middle server fails, and the tail never gets it (Inprocess Requests Invariant).", nil},
 	{"no-lease", "linearizability", 3, chain.Right, view.NoLease,
-		"A tail that is cut off from the master answers queries from its state; the chain has long gone on without it.", isolateServers},
+		"A tail that is cut off from the master answers queries from its state; the chain has long gone on without it. The cure: a tail answers only while it holds a lease, and the master replaces it only after that has expired.", isolateServers},
 	{"forgets-view", "agreement", 139, chain.Right, view.ForgetsView,
 		"The master crashes and begins again with the first view: its numbers have been used, and servers that were removed count once more.", nil},
 	{"trusts-joiner", "termination", 7, chain.Right, view.TrustsJoiner,

@@ -43,6 +43,8 @@ var tendermintTable = []tendermintMutant{
 		"A process counts votes, and not the voters: a vote that arrives twice counts as two."},
 	{"timeouts-do-not-grow", "termination", 1, tendermint.NeverWaitsLonger, tendermint.Attack{Silent: true}, tendermint.Config{Timeout: 80 * time.Millisecond}, slowNetwork,
 		"Timeouts stay the same, although messages take longer than expected. Every round ends before its votes have come (§3.1)."},
+	{"unlocks-on-nil", "agreement", 2447, tendermint.UnlocksOnNil, divides, tendermint.Config{}, nil,
+		"A process unlocks when a quorum prevotes nil, although its value may have been decided: locked processes prevote nil, too (github.com/tendermint/tendermint/issues/6849). The cure: only a quorum for another value replaces a lock."},
 }
 
 var (

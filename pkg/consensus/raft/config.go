@@ -41,6 +41,10 @@ type Config struct {
 	WithoutNoOp bool
 	// Members are the servers of the first configuration. Nil: all.
 	Members []sim.ID
+	// SingleServer changes the members without a joint configuration, one server
+	// at a time (thesis §4.1): each Reconfigure adds one server that is missing,
+	// or else removes one, and must be repeated until nothing is left to change.
+	SingleServer bool
 	// Term and Log are what an empty disk begins with: the logs of the paper's
 	// figures. Zero: nothing.
 	Term uint64

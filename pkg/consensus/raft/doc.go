@@ -9,6 +9,7 @@
 //	the log, what is on disk    Figure 2                    log.go
 //	snapshots                   §7                          snapshot.go
 //	membership, joint consensus §6, thesis §4.3             membership.go
+//	single-server changes       thesis §4.1                 membership.go
 //	reads past the log          thesis §6.4                 read.go
 //
 // Each decision that is easily got wrong is a function of its own, and mutants.go

@@ -48,6 +48,9 @@ func (r *Replica) requestVotes(env sim.Env, m RequestVote) {
 
 // requestVote answers a candidate (Figure 2).
 func (r *Replica) requestVote(env sim.Env, from sim.ID, m RequestVote) {
+	if !r.rules.mayAsk(from, r.configuration) {
+		return
+	}
 	hasLeader, upToDate := r.hasLeader(env), r.rules.upToDate(m, &r.log)
 	if m.Pre {
 		reply := RequestVoteReply{Term: r.currentTerm, Pre: true}
@@ -70,6 +73,10 @@ func (r *Replica) requestVote(env sim.Env, from sim.ID, m RequestVote) {
 	}
 	r.send(env, from, RequestVoteReply{Term: r.currentTerm, VoteGranted: granted})
 }
+
+// mayAsk says whether a candidate gets an answer: always, since it may be a member
+// of a configuration that this server has not received yet (thesis §4.1).
+func mayAsk(sim.ID, Configuration) bool { return true }
 
 // hasLeader says whether there is a leader, as far as this server knows: it
 // leads, or has heard from a leader within the smallest election timeout.

@@ -167,7 +167,11 @@ func (r *Replica) truncate(env sim.Env, index uint64) {
 	env.Disk().Keep(logName, int(r.log.base), int(index-1))
 	r.log.entries = r.log.entries[:index-r.log.base-1]
 	r.unsynced = true
-	if r.configurationIndex >= index {
+	if r.rules.reverts(r.configurationIndex, index) {
 		r.updateConfiguration()
 	}
 }
+
+// reverts says whether a server goes back to an earlier configuration: whenever
+// the entry of its present one is dropped (thesis §4.1).
+func reverts(configurationIndex, firstDropped uint64) bool { return configurationIndex >= firstDropped }

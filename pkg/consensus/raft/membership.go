@@ -77,8 +77,11 @@ func (r *Replica) reconfigure(env sim.Env, from sim.ID, m Reconfigure) {
 	wanted := slices.Compact(slices.Sorted(slices.Values(m.Servers)))
 	unknown := func(id sim.ID) bool { return id < 0 || int(id) >= r.servers }
 	if len(wanted) == 0 || slices.ContainsFunc(wanted, unknown) || r.wanted != nil || r.configuration.isJoint() ||
-		r.configurationIndex > r.commitIndex || !readable(r.log.term(r.commitIndex), r.currentTerm) || slices.Equal(wanted, slices.Sorted(slices.Values(r.configuration.Old))) {
+		r.configurationIndex > r.commitIndex || !r.rules.mayReconfigure(r.log.term(r.commitIndex), r.currentTerm) || slices.Equal(wanted, slices.Sorted(slices.Values(r.configuration.Old))) {
 		return
+	}
+	if r.config.SingleServer {
+		wanted = changeOne(r.configuration.Old, wanted)
 	}
 	r.wanted, r.learners = wanted, nil
 	for _, id := range wanted {
@@ -92,7 +95,29 @@ func (r *Replica) reconfigure(env sim.Env, from sim.ID, m Reconfigure) {
 	r.beginReconfiguration(env)
 }
 
-// beginReconfiguration appends the joint configuration, once the new servers have
+// mayReconfigure says whether a leader may change the members: only once it has
+// committed an entry of its own term. Until then, a server that has an earlier
+// leader's uncommitted change can still be elected, and majorities of the two new
+// configurations need not overlap.
+func mayReconfigure(term, currentTerm uint64) bool { return term == currentTerm }
+
+// changeOne adds the first wanted server that is missing, or else removes the
+// first that is not wanted.
+func changeOne(old, wanted []sim.ID) []sim.ID {
+	for _, id := range wanted {
+		if !slices.Contains(old, id) {
+			return append(slices.Clone(old), id)
+		}
+	}
+	for i, id := range old {
+		if !slices.Contains(wanted, id) {
+			return slices.Concat(old[:i], old[i+1:])
+		}
+	}
+	return wanted
+}
+
+// beginReconfiguration appends the next configuration, once the new servers have
 // caught up.
 func (r *Replica) beginReconfiguration(env sim.Env) {
 	if r.wanted == nil || r.state != Leader {
@@ -104,6 +129,9 @@ func (r *Replica) beginReconfiguration(env sim.Env) {
 		}
 	}
 	next := r.rules.joint(r.configuration.Old, r.wanted)
+	if r.config.SingleServer {
+		next = Configuration{Old: r.wanted}
+	}
 	r.wanted, r.learners = nil, nil
 	r.replicate(env, next)
 }

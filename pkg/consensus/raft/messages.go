@@ -42,7 +42,7 @@ type AppendEntriesReply struct {
 	Term    uint64
 	Success bool
 	Index   uint64
-	Round   uint64 // of what it answers
+	Round   uint64 // of what it answers; 0 if that is of an earlier term
 }
 
 // InstallSnapshot sends a snapshot to a follower that lacks entries which it

@@ -54,6 +54,19 @@ const (
 	SnapshotReplacesLog
 	// DropsBeforeSnapshot drops the entries of a snapshot before it has written it.
 	DropsBeforeSnapshot
+	// ChangesTooEarly changes the members before it has committed an entry of its
+	// term, which is unsafe with Config.SingleServer.
+	ChangesTooEarly
+	// VoteCleared forgets its vote when it hears from the leader of the same term.
+	VoteCleared
+	// SnapshotTermIgnored takes 0 for its last term if all entries are compacted.
+	SnapshotTermIgnored
+	// MembersNotReverted keeps a configuration whose entry it has dropped.
+	MembersNotReverted
+	// SnapshotOfNewMembers puts an uncommitted configuration into a snapshot.
+	SnapshotOfNewMembers
+	// VotesForMembersOnly ignores candidates that are not in its configuration.
+	VotesForMembersOnly
 )
 
 // rules are the decisions that a mutant can get wrong. The right version of each
@@ -75,6 +88,11 @@ type rules struct {
 	mustSync                     func(unsaved, unsynced bool) bool
 	replacesLog                  func(s Snapshot, l *log, commitIndex uint64) bool
 	writeSnapshot                func(disk sim.Disk, s Snapshot, end int)
+	mayReconfigure               func(term, currentTerm uint64) bool
+	keptVote                     func(votedFor sim.ID) sim.ID
+	reverts                      func(configurationIndex, firstDropped uint64) bool
+	membersAsOf                  func(lastApplied uint64, l *log) uint64
+	mayAsk                       func(candidate sim.ID, c Configuration) bool
 }
 
 // rules are the right ones, but for the one that the mutant replaces.
@@ -84,8 +102,16 @@ func (m Mutant) rules() rules {
 		current: current, committed: committed, readable: readable, matches: (*log).matches,
 		conflict: conflict, followerCommit: followerCommit, matchIndex: matchIndex, joint: joint,
 		leased: leased, leaseStart: leaseStart, persistent: persistent, mustSync: mustSync,
-		replacesLog: replacesLog, writeSnapshot: writeSnapshot,
+		replacesLog: replacesLog, writeSnapshot: writeSnapshot, mayReconfigure: mayReconfigure,
+		keptVote: keptVote, reverts: reverts, membersAsOf: membersAsOf, mayAsk: mayAsk,
 	}
+	m.misread(&r)
+	m.repeatHistory(&r)
+	return r
+}
+
+// misread builds in the mistakes that the paper and the thesis warn of.
+func (m Mutant) misread(r *rules) {
 	switch m {
 	case VoteNotPersisted:
 		r.persistent = func(s HardState) HardState { return HardState{s.Term, nobody} }
@@ -136,5 +162,23 @@ func (m Mutant) rules() rules {
 			writeSnapshot(disk, s, end)
 		}
 	}
-	return r
+}
+
+// repeatHistory builds in the mistakes that were reported in other implementations.
+// Package zoo cites the reports.
+func (m Mutant) repeatHistory(r *rules) {
+	switch m {
+	case ChangesTooEarly:
+		r.mayReconfigure = func(_, _ uint64) bool { return true }
+	case VoteCleared:
+		r.keptVote = func(sim.ID) sim.ID { return nobody }
+	case SnapshotTermIgnored:
+		r.upToDate = func(m RequestVote, l *log) bool { return upToDate(m, &log{base: l.base, entries: l.entries}) }
+	case MembersNotReverted:
+		r.reverts = func(_, _ uint64) bool { return false }
+	case SnapshotOfNewMembers:
+		r.membersAsOf = func(_ uint64, l *log) uint64 { return l.last() }
+	case VotesForMembersOnly:
+		r.mayAsk = func(candidate sim.ID, c Configuration) bool { return c.has(candidate) }
+	}
 }

@@ -137,13 +137,12 @@ func committed(term, currentTerm uint64) bool { return term == currentTerm }
 
 // appendEntries takes what a leader sends (Figure 2).
 func (r *Replica) appendEntries(env sim.Env, from sim.ID, m AppendEntries) {
-	reply := AppendEntriesReply{Term: r.currentTerm, Round: m.Round}
 	if !r.rules.current(m.Term, r.currentTerm) {
-		r.send(env, from, reply)
+		r.refuseOldTerm(env, from)
 		return
 	}
 	r.followLeader(env, from, m.Term)
-	reply.Term = r.currentTerm
+	reply := AppendEntriesReply{Term: r.currentTerm, Round: m.Round}
 	if !r.rules.matches(&r.log, m.PrevLogIndex, m.PrevLogTerm) {
 		reply.Index = r.log.mayAgree(m.PrevLogIndex)
 		r.send(env, from, reply)
@@ -156,6 +155,12 @@ func (r *Replica) appendEntries(env sim.Env, from sim.ID, m AppendEntries) {
 		r.commitIndex = commit
 		r.apply(env)
 	}
+}
+
+// refuseOldTerm answers a message of an earlier term. The reply names no round: the
+// sender may lead again by now, and would take it for a round of its new term.
+func (r *Replica) refuseOldTerm(env sim.Env, to sim.ID) {
+	r.send(env, to, AppendEntriesReply{Term: r.currentTerm})
 }
 
 // current says whether a message is from the leader of this term or a newer one
@@ -174,9 +179,14 @@ func (m AppendEntries) lastNew() uint64 { return m.PrevLogIndex + uint64(len(m.E
 func (r *Replica) followLeader(env sim.Env, leader sim.ID, term uint64) {
 	r.observeTerm(env, term)
 	r.stepDown(env)
+	r.votedFor = r.rules.keptVote(r.votedFor)
 	r.leader, r.leaderHeard = leader, env.Elapsed()
 	r.resetElectionTimer(env)
 }
+
+// keptVote is a server's vote once it knows the term's leader: the same as before,
+// since another candidate's request may still arrive (§5.2).
+func keptVote(votedFor sim.ID) sim.ID { return votedFor }
 
 // storeEntries drops the entries that conflict with the message, and appends
 // those that the log does not have (§5.3).

@@ -9,10 +9,14 @@ func (r *Replica) compact(env sim.Env) {
 	if every := r.config.SnapshotEvery; every == 0 || r.lastApplied < r.log.base+every {
 		return
 	}
-	c, _ := r.configurationAt(r.lastApplied)
+	c, _ := r.configurationAt(r.rules.membersAsOf(r.lastApplied, &r.log))
 	s := Snapshot{r.lastApplied, r.log.term(r.lastApplied), c, r.app.Snapshot()}
 	r.storeSnapshot(env, s, r.log.from(r.lastApplied+1, len(r.log.entries)))
 }
+
+// membersAsOf is the index whose configuration goes into a snapshot: that of the
+// snapshot's last entry, since later entries may still be dropped (§7).
+func membersAsOf(lastApplied uint64, _ *log) uint64 { return lastApplied }
 
 // storeSnapshot puts a snapshot, and the entries that follow it, in place of the
 // log.
@@ -33,7 +37,7 @@ func writeSnapshot(disk sim.Disk, s Snapshot, end int) {
 // before it (Figure 13).
 func (r *Replica) installSnapshot(env sim.Env, from sim.ID, m InstallSnapshot) {
 	if m.Term < r.currentTerm {
-		r.send(env, from, AppendEntriesReply{Term: r.currentTerm, Round: m.Round})
+		r.refuseOldTerm(env, from)
 		return
 	}
 	r.followLeader(env, from, m.Term)

@@ -38,6 +38,7 @@ var settings = []struct {
 	{"five servers, one entry at a time", 5, raft.Config{Batch: 1, SnapshotEvery: 2}},
 	{"two servers", 2, raft.Config{PreVote: true, Disregard: true}},
 	{"changing members", 5, raft.Config{Members: []sim.ID{0, 1, 2}, PreVote: true, Disregard: true, SnapshotEvery: 4}},
+	{"changing one member at a time", 5, raft.Config{Members: []sim.ID{0, 1, 2}, SingleServer: true, PreVote: true, Disregard: true, SnapshotEvery: 4}},
 }
 
 // changing asks, while it storms, for random sets of members, and afterwards

@@ -189,9 +189,14 @@ func (r *Replica) precommitNil(env sim.Env) bool {
 	if r.Step != Prevoting || r.now.at(r.Round).prevotes.of(Nil) < r.c.Quorum {
 		return false
 	}
+	r.LockedValue, r.LockedRound = r.rules.keptLock(r.LockedValue, r.LockedRound)
 	r.precommit(env, Nil)
 	return true
 }
+
+// keptLock is the lock after a quorum has prevoted nil: the same as before. Locked
+// processes prevote nil, too, so their value may have been decided.
+func keptLock(v Block, round int) (Block, int) { return v, round }
 
 // startTimeouts is lines 34, 35, 47 and 48: a quorum has voted, though not for
 // one value, and the others get some more time. Before the process gives up a

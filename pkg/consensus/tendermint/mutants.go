@@ -34,6 +34,8 @@ const (
 	CountsVotes
 	// NeverWaitsLonger has the same timeouts in all rounds.
 	NeverWaitsLonger
+	// UnlocksOnNil gives up its lock when a quorum prevotes nil (lines 44 to 46).
+	UnlocksOnNil
 )
 
 // rules are the decisions that a mutant can get wrong. The right version of each is
@@ -43,6 +45,7 @@ type rules struct {
 	isProven   func(prevotes, quorum int) bool
 	mayUnlock  func(lockedRound, validRound int) bool
 	setLock    func(*Replica, sim.Env, Block)
+	keptLock   func(v Block, round int) (Block, int)
 	precommits func(*book, *round, consensus.Digest) int
 	isRepeated func(old, v Prevote) bool
 	save       func(*Replica, sim.Env)
@@ -53,7 +56,7 @@ type rules struct {
 func (c *Config) rules() rules {
 	r := rules{
 		reproposes: reproposes, isProven: isProven, mayUnlock: mayUnlock, setLock: (*Replica).setLock,
-		precommits: (*book).precommits, isRepeated: isRepeated, save: (*Replica).save,
+		precommits: (*book).precommits, isRepeated: isRepeated, save: (*Replica).save, keptLock: keptLock,
 	}
 	switch c.Mutant {
 	case SmallQuorum:
@@ -83,6 +86,8 @@ func (c *Config) rules() rules {
 		r.isRepeated = func(_, _ Prevote) bool { return false }
 	case NeverWaitsLonger:
 		c.Increase = 0
+	case UnlocksOnNil:
+		r.keptLock = func(Block, int) (Block, int) { return Block{}, -1 }
 	}
 	return r
 }
