@@ -3,7 +3,6 @@ package explore
 import (
 	"cmp"
 	"context"
-	"fmt"
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/internal/parallel"
@@ -30,8 +29,16 @@ type breadth struct {
 	space  Space
 	limits limits
 
-	off    []uint32 // the processes before they start
-	asked  []uint32 // the requests from outside
+	symmetry  symmetry
+	dependent map[uint32]bool // arrivals that are ignored in one state, but not in a later one
+
+	off   []uint32 // the processes before they start
+	asked []uint32 // the requests from outside
+	frontier
+}
+
+// frontier is how far a search has come since it last started.
+type frontier struct {
 	root   *batch
 	starts [][]uint32 // of each row of root: the steps by which the processes started
 	level  []*batch
@@ -40,14 +47,7 @@ type breadth struct {
 	depth  int
 	states int
 	moves  int
-	wrong  *finding // in a state of the level
-	next   *finding // in one of the next
-}
-
-// finding is a state in which something is wrong.
-type finding struct {
-	state uint64
-	err   error
+	wrong  *finding
 }
 
 // batch is a piece of a level.
@@ -60,7 +60,6 @@ type batch struct {
 	unknown []uint64 // these steps, by pairOf
 	found   [shards][]move
 	moves   int
-	stuck   []int // rows in which nothing can happen
 	looked  []uint64
 	wrong   *finding
 }
@@ -101,7 +100,6 @@ func (s *breadth) deepen(ctx context.Context) error {
 		if err := s.expand(ctx, part); err != nil {
 			return err
 		}
-		s.owed(part)
 		list, err := s.advance(ctx, part)
 		if err != nil {
 			return err
@@ -113,9 +111,8 @@ func (s *breadth) deepen(ctx context.Context) error {
 		}
 	}
 	switch {
-	case s.wrong != nil: // nothing of the next level is as short
-	case s.next != nil:
-		s.depth, s.wrong = s.depth+1, s.next
+	case s.wrong != nil:
+		s.depth++
 	case !s.full() || len(next) == 0:
 		s.level, s.depth = next, s.depth+1
 	}
@@ -131,15 +128,9 @@ func (s *breadth) expand(ctx context.Context, part []*batch) error {
 		if err != nil {
 			return err
 		}
-		unknown := map[uint64]struct{}{}
 		var pairs []uint64
 		for _, b := range part {
-			for _, pair := range b.unknown {
-				if _, known := unknown[pair]; !known {
-					unknown[pair] = struct{}{}
-					pairs = append(pairs, pair)
-				}
-			}
+			pairs = append(pairs, b.unknown...)
 			b.unknown = nil
 		}
 		if len(pairs) == 0 {
@@ -151,8 +142,9 @@ func (s *breadth) expand(ctx context.Context, part []*batch) error {
 	}
 }
 
-// learnAll runs the nodes' code.
+// learnAll runs the nodes' code for those pairs, and their images, that are new.
 func (s *breadth) learnAll(ctx context.Context, pairs []uint64) error {
+	pairs = slices.DeleteFunc(s.symmetry.withImages(pairs), func(p uint64) bool { return s.stepOf[p] != 0 })
 	outcomes, errs := make([][]outcome, len(pairs)), make([]error, len(pairs))
 	err := each(ctx, len(pairs), func(i int) {
 		outcomes[i], errs[i] = s.perform(s.locals[pairs[i]>>32], uint32(pairs[i]))
@@ -165,6 +157,9 @@ func (s *breadth) learnAll(ctx context.Context, pairs []uint64) error {
 			return errs[i]
 		}
 		s.learn(pair, outcomes[i])
+	}
+	if s.reduced() {
+		return s.mirror(pairs)
 	}
 	return nil
 }
@@ -180,15 +175,11 @@ func (s *breadth) expandBatch(b *batch, first bool) {
 	b.again = nil
 	var moves []move
 	for _, i := range rows {
-		var stuck bool
 		before := len(b.unknown)
-		moves, stuck = s.movesFrom(b, i, moves[:0])
+		moves = s.movesFrom(b, i, moves[:0])
 		if len(b.unknown) > before {
 			b.again = append(b.again, i)
 			continue
-		}
-		if stuck {
-			b.stuck = append(b.stuck, i)
 		}
 		b.moves += len(moves)
 		for _, m := range moves {
@@ -199,12 +190,10 @@ func (s *breadth) expandBatch(b *batch, first bool) {
 	}
 }
 
-// movesFrom lists the moves from a state, and says whether nothing can happen in
-// it unless something fails.
-func (s *breadth) movesFrom(b *batch, i int, moves []move) (_ []move, stuck bool) {
+// movesFrom lists the moves from a state.
+func (s *breadth) movesFrom(b *batch, i int, moves []move) []move {
 	row, state, n := b.row(i), b.states[i], s.processes()
 	used := row[n]
-	stuck = true
 	add := func(local, cause uint32, kind moveKind, more uint64) {
 		first, known := s.stepOf[pairOf(local, cause)]
 		if !known {
@@ -219,7 +208,6 @@ func (s *breadth) movesFrom(b *batch, i int, moves []move) (_ []move, stuck bool
 		case local.node == nil && s.limits.left(used, restarts):
 			add(l, s.start, happens, s.limits.digest(restarts))
 		case local.node != nil:
-			stuck = stuck && len(local.alarms) == 0 // one beyond the budget could fire, too
 			if s.limits.left(used, timers) {
 				for _, alarm := range local.alarms {
 					add(l, alarm, happens, s.limits.digest(timers))
@@ -239,7 +227,6 @@ func (s *breadth) movesFrom(b *batch, i int, moves []move) (_ []move, stuck bool
 		}
 		letter := &s.causes[m].letter
 		if to := row[letter.to]; s.locals[to].node != nil {
-			stuck = false
 			add(to, m, happens, 0)
 			if s.limits.left(used, duplicates) {
 				add(to, m, repeated, letter.digest+s.limits.digest(duplicates))
@@ -252,7 +239,10 @@ func (s *breadth) movesFrom(b *batch, i int, moves []move) (_ []move, stuck bool
 	for j := range moves {
 		moves[j].state = max(moves[j].state, 1) // 0 marks an empty place
 	}
-	return moves, stuck
+	if s.reduced() {
+		s.reduce(b, row, moves)
+	}
+	return moves
 }
 
 // segment is a run of moves from the states of one batch.
@@ -284,8 +274,8 @@ func (s *breadth) advance(ctx context.Context, part []*batch) ([]*batch, error) 
 		for _, l := range b.looked {
 			s.looked[l] = struct{}{}
 		}
-		if b.looked = nil; s.next == nil {
-			s.next = b.wrong
+		if b.looked = nil; s.wrong == nil {
+			s.wrong = b.wrong
 		}
 	}
 	return next, nil
@@ -316,7 +306,7 @@ func (s *breadth) settle(work []segment) *batch {
 	for _, part := range work {
 		for _, m := range part.moves {
 			begin := len(b.rows)
-			b.rows = s.follow(b.rows, part.from.row(int(m.row)), m)
+			b.rows = s.successor(b, b.rows, part.from.row(int(m.row)), m)
 			b.ends, b.states = append(b.ends, len(b.rows)), append(b.states, m.state)
 			s.look(b, b.rows[begin:], m.state, looked)
 		}
@@ -348,44 +338,4 @@ func (s *breadth) follow(rows, row []uint32, m move) []uint32 {
 		rows = append(rows, l)
 	}
 	return append(rows, sent...)
-}
-
-// look asks whether all is well in a state, unless the processes have been in
-// the same states before.
-func (s *breadth) look(b *batch, row []uint32, state uint64, looked map[uint64]struct{}) {
-	if b.wrong != nil {
-		return
-	}
-	sum := uint64(0)
-	for _, l := range row[:s.processes()] {
-		if sum += s.locals[l].digest; s.locals[l].broken != nil {
-			b.wrong = &finding{state, s.locals[l].broken}
-			return
-		}
-	}
-	if _, known := s.looked[sum]; known || s.space.Holds == nil {
-		return
-	}
-	if _, known := looked[sum]; known {
-		return
-	}
-	looked[sum] = struct{}{}
-	b.looked = append(b.looked, sum)
-	if err := s.space.Holds(s.view(row)); err != nil {
-		b.wrong = &finding{state, err}
-	}
-}
-
-// owed asks about the states in which nothing can happen.
-func (s *breadth) owed(part []*batch) {
-	for _, b := range part {
-		for _, i := range b.stuck {
-			if s.space.Owed == nil || s.wrong != nil {
-				return
-			}
-			if err := s.space.Owed(s.view(b.row(i))); err != nil {
-				s.wrong = &finding{b.states[i], fmt.Errorf("nothing can happen any more, and %w", err)}
-			}
-		}
-	}
 }

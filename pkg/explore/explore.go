@@ -13,7 +13,8 @@
 // once is a function of yours that says what is wrong with a state. The verdict is
 // that it holds in all states; or that it is broken, with a shortest run that breaks
 // it, as a [sim.Config] to replay, draw and play; or that a bound came first, which
-// is no proof. The example of States is the whole program.
+// is no proof. The example of States is the whole program. If there are too many
+// states, set Symmetric and Reduce in the [Space].
 //
 // # Many runs of a large one
 //

@@ -120,7 +120,7 @@ func TestFaults(t *testing.T) {
 				return &bank{}
 			}
 			return &payer{once: true}
-		}, explore.Space{Owed: unpaid, Losses: 1}, "broken at event 1: nothing can happen any more, and the payer waits"},
+		}, explore.Space{Owed: unpaid, Losses: 1, Depth: 1}, "broken at event 1: nothing can happen any more, and the payer waits"},
 		"waits for a timer": {money(true, true), explore.Space{Owed: unpaid, Timers: 1, Losses: 2}, "holds"},
 	} {
 		v, err := explore.States(t.Context(), sim.Config{Nodes: 2}, c.node, c.space)

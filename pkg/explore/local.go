@@ -27,6 +27,9 @@ type local struct {
 	picks  []pick
 }
 
+// running says whether the process can receive a message.
+func (l *local) running() bool { return l.node != nil && l.broken == nil }
+
 // letter is a message from one process to another.
 type letter struct {
 	from, to sim.ID
@@ -87,12 +90,13 @@ type machine struct {
 
 // step is an outcome in numbers.
 type step struct {
-	next  uint32
-	by    uint32 // the cause
-	sent  []uint32
-	delta uint64 // what it adds to the fingerprint of a state
-	picks []pick
-	more  uint32 // the next outcome of the same cause, in which Choose picked something else; 0: none
+	next    uint32
+	by      uint32   // the cause
+	sent    []uint32 // sorted
+	inOrder []uint32 // the same, as they were sent
+	delta   uint64   // what it adds to the fingerprint of a state
+	picks   []pick
+	more    uint32 // the next outcome of the same cause, in which Choose picked something else; 0: none
 }
 
 func pairOf(local, cause uint32) uint64 { return uint64(local)<<32 | uint64(cause) }
@@ -299,6 +303,7 @@ func (m *machine) learn(pair uint64, list []outcome) {
 			s.sent = append(s.sent, m.arrival(l))
 			s.delta += l.digest
 		}
+		s.inOrder = slices.Clone(s.sent)
 		slices.Sort(s.sent)
 		m.stepOf[pair] = uint32(len(m.steps))
 		m.steps = append(m.steps, s)
@@ -332,6 +337,8 @@ func (m *machine) describe(c *cause) string {
 		return fmt.Sprintf("Receive(%s from %s)", sim.Show(c.letter.value), m.name(c.letter.from))
 	case timer:
 		return fmt.Sprintf("Timer(%q)", c.timer)
+	case crash:
+		return "a crash"
 	}
 	return "Start"
 }

@@ -1,6 +1,10 @@
 package explore_test
 
-import "github.com/faultline-go/faultline/pkg/sim"
+import (
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/sim"
+)
 
 type (
 	Vote     struct{}
@@ -45,7 +49,7 @@ type candidate struct {
 	voted bool
 }
 
-func (c *candidate) Start(env sim.Env) { env.SetTimer("stand", 1) }
+func (c *candidate) Start(env sim.Env) { env.SetTimer("stand", time.Second) }
 
 func (c *candidate) Timer(env sim.Env, _ string) {
 	if !c.voted {

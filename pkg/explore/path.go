@@ -11,23 +11,25 @@ import (
 // ever is the delay of a message that never arrives, and is not lost either.
 const ever = 10_000 * time.Hour
 
-// schedule is the run that leads to what is wrong, as a World repeats it.
-func (s *breadth) schedule() (sim.Config, error) {
+// schedule is the run that leads to what is wrong, as a World repeats it, and the
+// number of its events.
+func (s *breadth) schedule() (sim.Config, int, error) {
 	// A timer that is shorter than the run would fire unasked.
 	for gap := time.Millisecond; gap > 0; gap /= 10 {
-		c, err := s.write(gap)
-		if err != nil {
-			return c, err
+		run := scribe{breadth: s, config: s.config, sent: map[[2]sim.ID]uint64{}, gap: gap}
+		if err := run.write(); err != nil {
+			return sim.Config{}, 0, err
 		}
+		c := run.config
 		w, err := sim.New(c, s.newNode)
 		if err != nil {
-			return c, err
+			return c, 0, err
 		}
 		if stop := w.Run(c.Budget.Time); stop.Err != nil || s.breaks(w) {
-			return c, nil
+			return c, run.events, nil
 		}
 	}
-	return sim.Config{}, fmt.Errorf("%w: but a World that repeats this run does something else: does a node read a clock, or keep memory outside itself?", s.wrong.err)
+	return sim.Config{}, 0, fmt.Errorf("%w: but a World that repeats this run does something else: does a node read a clock, set a timer of a few nanoseconds, or keep memory outside itself?", s.wrong.err)
 }
 
 // breaks says whether the run of a World is wrong, too.
@@ -44,38 +46,47 @@ func (s *breadth) path(state uint64) (list []uint64) {
 	return list
 }
 
-// write makes the Config, with so much time between two events.
-func (s *breadth) write(gap time.Duration) (sim.Config, error) {
-	w := scribe{breadth: s, config: s.config, sent: map[[2]sim.ID]uint64{}}
+// write makes the Config.
+func (w *scribe) write() error {
 	w.config.Link, w.config.Requests = sim.Link{Latency: sim.Constant(ever)}, nil
-	for _, l := range s.asked {
+	for _, l := range w.asked {
 		w.flying = append(w.flying, flight{cause: l, name: sim.MessageName{From: sim.Outside}})
 	}
-	path := s.path(s.wrong.state)
-	first := slices.Index(s.root.states, path[0])
-	for id, step := range s.starts[first] {
-		if err := w.happens(s.off[id], s.start, step); err != nil {
-			return w.config, err
+	path := w.path(w.wrong.state)
+	first := slices.Index(w.root.states, path[0])
+	for id, step := range w.starts[first] {
+		if err := w.happens(w.off[id], w.start, step); err != nil {
+			return err
 		}
 	}
-	row := s.root.row(first)
+	row := w.root.row(first)
 	for i, next := range path[1:] {
-		w.now += gap
-		moves, _ := s.movesFrom(&batch{rows: row, ends: []int{len(row)}, states: path[i:]}, 0, nil)
+		b := &batch{rows: row, ends: []int{len(row)}, states: path[i:]}
+		moves := w.movesFrom(b, 0, nil)
 		m := moves[slices.IndexFunc(moves, func(m move) bool { return m.state == next })]
 		if err := w.move(row, m); err != nil {
-			return w.config, err
+			return err
 		}
-		row = s.follow(nil, row, m)
+		row = w.successor(b, nil, row, m)
 	}
-	w.config.Budget.Time = w.now + gap
-	return w.config, nil
+	// A run is stuck only after the messages that Reduce has left out have arrived.
+	for _, f := range slices.Clone(w.flying) {
+		if to := row[w.causes[f.cause].letter.to]; w.wrong.owed && w.locals[to].running() {
+			if err := w.move(row, move{step: w.stepOf[pairOf(to, f.cause)]}); err != nil {
+				return err
+			}
+		}
+	}
+	w.config.Budget.Time = w.now + w.gap
+	return nil
 }
 
 // scribe writes down a run with its moments.
 type scribe struct {
 	*breadth
 	config sim.Config
+	gap    time.Duration // between two events
+	events int
 	now    time.Duration
 	sent   map[[2]sim.ID]uint64
 	flying []flight
@@ -89,6 +100,8 @@ type flight struct {
 }
 
 func (w *scribe) move(row []uint32, m move) error {
+	w.now += w.gap
+	w.events++
 	if m.kind == lost {
 		w.arrive(m.step, m.kind)
 		return nil

@@ -50,10 +50,31 @@ func TestStatesSpeed(t *testing.T) {
 	}
 }
 
-func processor(t *testing.T) time.Duration {
+func processor(t testing.TB) time.Duration {
 	var u syscall.Rusage
 	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &u); err != nil {
 		t.Fatal(err)
 	}
 	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
+}
+
+// BenchmarkReductions searches Paxos in each way, up to the default bound on states.
+func BenchmarkReductions(b *testing.B) {
+	for _, m := range []model{synod(3), synod(4), synod(5)} {
+		m.space.Holds = agreement
+		for way, name := range [ways]string{"full", "symmetric", "reduced", "both"} {
+			b.Run(m.name+"/"+name, func(b *testing.B) {
+				var v explore.Verdict
+				var err error
+				start := processor(b)
+				for b.Loop() {
+					if v, err = m.search(b.Context(), way); err != nil {
+						b.Fatal(err)
+					}
+				}
+				b.ReportMetric((processor(b)-start).Seconds()/float64(b.N), "processor-s/op")
+				b.Log(v)
+			})
+		}
+	}
 }

@@ -17,7 +17,7 @@ type Space struct {
 	Holds func(State) error
 	// Owed says what is still missing in a state in which nothing can happen any
 	// more, unless something fails or restarts: no timer is set, and no message is
-	// under way to a process that is up. Nil: nothing is.
+	// under way to a process that is up. Nil: nothing is. It is called as Holds is.
 	Owed func(State) error
 
 	// How often each may happen in a run: 0 to 63, or Any. A crash comes between
@@ -32,6 +32,18 @@ type Space struct {
 	// States is how many states may be looked at, about. Zero: 10 million, which
 	// take up to 2 GB.
 	States int
+
+	// Symmetric are groups of interchangeable processes, such as the acceptors of
+	// Paxos. States that differ only by a permutation within groups count as one;
+	// there may be up to 720 permutations. The search checks the declaration, and
+	// returns an error if a node or a property tells such processes apart.
+	Symmetric []sim.Group
+	// Reduce searches only one order for steps that are independent of all others:
+	// the deliveries of messages that their receivers ignore from then on, such as
+	// votes after a quorum. Holds and Owed still see every State. The bound Depth
+	// does not count such deliveries, and a run that breaks Owed is a shortest one
+	// only if they are not counted.
+	Reduce bool
 }
 
 // Outcome is what a search of all runs has found out.
@@ -131,13 +143,46 @@ func States(ctx context.Context, c sim.Config, newNode func(sim.ID) sim.Node, sp
 	if err != nil {
 		return Verdict{}, fmt.Errorf("explore.States: %w", err)
 	}
+	v, err := s.search(ctx)
+	switch {
+	case err != nil && ctx.Err() != nil:
+		v.Outcome, v.Err = Stopped, ctx.Err()
+		if space.Reduce {
+			v.Depth = 0 // independence has not been checked
+		}
+		return v, nil
+	case err != nil:
+		return Verdict{}, fmt.Errorf("explore.States: %w", err)
+	case v.Outcome == Broken && s.wrong.image:
+		return Verdict{}, fmt.Errorf("explore.States: the property holds in a state, but not with its processes permuted (%w): take the processes that it tells apart out of Space.Symmetric", v.Err)
+	case v.Outcome == Broken:
+		v.Schedule, v.Depth, err = s.schedule()
+	}
+	return v, err
+}
+
+// search starts again until all steps that were taken for independent are.
+func (s *breadth) search(ctx context.Context) (Verdict, error) {
 	for {
-		v := Verdict{States: s.states, Transitions: s.moves, Depth: s.depth, bounds: fmt.Sprintf("%d processes with %v", s.processes(), &s.limits)}
+		s.first()
+		v, err := s.levels(ctx)
+		if err != nil || !s.space.Reduce {
+			return v, err
+		}
+		if sound, err := s.checkIndependence(ctx); sound || err != nil {
+			return v, err
+		}
+	}
+}
+
+// levels deepens the search until there is a verdict.
+func (s *breadth) levels(ctx context.Context) (Verdict, error) {
+	for {
+		v := Verdict{States: s.states, Transitions: s.moves, Depth: s.depth, bounds: s.bounds()}
 		switch {
 		case s.wrong != nil:
 			v.Outcome, v.Err = Broken, s.wrong.err
-			v.Schedule, err = s.schedule()
-			return v, err
+			return v, nil
 		case len(s.level) == 0:
 			v.Outcome = Holds
 			v.Depth--
@@ -145,17 +190,26 @@ func States(ctx context.Context, c sim.Config, newNode func(sim.ID) sim.Node, sp
 		case s.full():
 			v.Err = errors.New("since more states are beyond Space.States")
 			return v, nil
-		case space.Depth > 0 && s.depth == space.Depth:
+		case s.space.Depth > 0 && s.depth == s.space.Depth:
 			v.Err = errors.New("since longer runs are beyond Space.Depth")
 			return v, nil
 		}
-		if err := s.deepen(ctx); ctx.Err() != nil {
-			v.Err = ctx.Err()
-			return v, nil
-		} else if err != nil {
-			return v, fmt.Errorf("explore.States: %w", err)
+		if err := s.deepen(ctx); err != nil {
+			return v, err
 		}
 	}
+}
+
+// bounds says what was searched, and which states count as one.
+func (s *breadth) bounds() string {
+	text := fmt.Sprintf("%d processes with %v", s.processes(), &s.limits)
+	if n := len(s.symmetry.products); n > 0 {
+		text += fmt.Sprintf("; symmetric under %d permutations", n+1)
+	}
+	if s.space.Reduce {
+		text += "; ignored messages left out"
+	}
+	return text
 }
 
 func begin(c sim.Config, newNode func(sim.ID) sim.Node, space Space) (*breadth, error) {
@@ -169,15 +223,21 @@ func begin(c sim.Config, newNode func(sim.ID) sim.Node, space Space) (*breadth, 
 	if err := counts(c); err != nil {
 		return nil, err
 	}
+	if space.Depth < 0 || space.States < 0 {
+		return nil, errors.New("Space.Depth or Space.States is negative: give a positive bound, or 0 for the default")
+	}
 	if space.States == 0 {
 		space.States = 10_000_000
 	}
-	s := &breadth{machine: newMachine(c, newNode, space.Crashes != 0), space: space, looked: map[uint64]struct{}{}}
+	s := &breadth{machine: newMachine(c, newNode, space.Crashes != 0), space: space, dependent: map[uint32]bool{}}
 	s.names = w.Trace().Names
 	if s.limits, err = space.limits(); err != nil {
 		return nil, err
 	}
-	return s, s.first()
+	if s.symmetry, err = newSymmetry(space.Symmetric, s.processes()); err != nil {
+		return nil, err
+	}
+	return s, s.boot()
 }
 
 // counts refuses a Config with something in it that a search does not heed.
@@ -192,37 +252,46 @@ func counts(c sim.Config) error {
 	return nil
 }
 
-// first makes the level of the first states, in which all processes have
-// started.
-func (s *breadth) first() error {
-	b := &batch{}
-	rows, states := [][]uint32{make([]uint32, s.processes()+1)}, []uint64{0}
+// boot numbers the requests, and learns how each process starts.
+func (s *breadth) boot() error {
 	for _, r := range s.config.Requests {
 		l := letter{from: sim.Outside, to: r.To, value: r.Message}
 		if err := s.seal(&l); err != nil {
 			return err
 		}
 		s.asked = append(s.asked, s.arrival(l))
-		rows[0], states[0] = append(rows[0], s.arrival(l)), states[0]+l.digest
 	}
-	starts := [][]uint32{nil}
+	var pairs []uint64
 	for id := range s.processes() {
 		off := &local{id: sim.ID(id)}
 		if err := s.recognise(off); err != nil {
 			return err
 		}
 		s.off = append(s.off, s.number(off))
-		pair := pairOf(s.off[id], s.start)
-		list, err := s.perform(off, s.start)
-		if err != nil {
-			return err
-		}
-		s.learn(pair, list)
+		pairs = append(pairs, pairOf(s.off[id], s.start))
+	}
+	if err := s.mirrorStart(); err != nil {
+		return err
+	}
+	return s.learnAll(context.Background(), pairs)
+}
+
+// first makes the level of the first states, in which all processes have
+// started.
+func (s *breadth) first() {
+	s.frontier = frontier{looked: map[uint64]struct{}{}}
+	b, n := &batch{}, s.processes()
+	rows, states := [][]uint32{append(make([]uint32, n+1), s.asked...)}, []uint64{0}
+	for _, c := range s.asked {
+		states[0] += s.causes[c].letter.digest
+	}
+	starts := [][]uint32{nil}
+	for id, off := range s.off {
 		var grown [][]uint32
 		var sums []uint64
 		var steps [][]uint32
 		for i, row := range rows {
-			for at := s.stepOf[pair]; at != 0; at = s.steps[at].more {
+			for at := s.stepOf[pairOf(off, s.start)]; at != 0; at = s.steps[at].more {
 				row := slices.Concat(row, s.steps[at].sent)
 				row[id] = s.steps[at].next
 				grown, sums = append(grown, row), append(sums, states[i]+s.steps[at].delta)
@@ -233,8 +302,11 @@ func (s *breadth) first() error {
 	}
 	looked := map[uint64]struct{}{}
 	for i, row := range rows {
+		if s.reduced() {
+			states[i] = s.symmetry.fingerprint(row[:n], 0, row[n+1:])
+		}
 		if state := max(states[i], 1); s.seen[state>>58].add(state, 0) {
-			slices.Sort(row[s.processes()+1:])
+			slices.Sort(row[n+1:])
 			b.rows = append(b.rows, row...)
 			b.ends, b.states = append(b.ends, len(b.rows)), append(b.states, state)
 			s.starts = append(s.starts, starts[i])
@@ -242,5 +314,4 @@ func (s *breadth) first() error {
 		}
 	}
 	s.root, s.level, s.states, s.moves, s.wrong = b, []*batch{b}, len(b.ends), len(rows), b.wrong
-	return nil
 }
