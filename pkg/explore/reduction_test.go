@@ -261,6 +261,26 @@ func (m model) forbid(state string) model {
 // phase finds that field in a printed automaton.
 var phase = regexp.MustCompile(`e (\d)`)
 
+// highest remembers the highest ID that it has heard from. Nothing that it sends
+// shows that it prefers one.
+type highest struct{ id sim.ID }
+
+func (h *highest) Start(env sim.Env)                     { env.Send(0, Vote{}) }
+func (h *highest) Receive(_ sim.Env, from sim.ID, _ any) { h.id = max(h.id, from) }
+func (h *highest) Timer(sim.Env, string)                 {}
+
+// TestSymmetryKeepsBudgets: permuting two idle processes merges no states, not even
+// those that differ only in the faults that are left.
+func TestSymmetryKeepsBudgets(t *testing.T) {
+	m := model{"bank", 4, func(id sim.ID) sim.Node {
+		return []sim.Node{&bank{remembers: true}, &payer{}, &acceptor{}, &acceptor{}}[id]
+	}, sim.Group{2, 3}, explore.Space{Timers: 3, Losses: 2, Duplicates: 1}}
+	full, _ := m.search(t.Context(), 0)
+	if v, err := m.search(t.Context(), symmetric); err != nil || v.States != full.States {
+		t.Errorf("%v, %v; want %d states", v, err, full.States)
+	}
+}
+
 func TestFalseSymmetry(t *testing.T) {
 	notLast := func(s explore.State) error {
 		if s.Node(3).(*candidate).voted {
@@ -274,6 +294,7 @@ func TestFalseSymmetry(t *testing.T) {
 		"what n0 does in Start":           {nodes: 3, node: circle.node, group: sim.Group{0, 1, 2}},
 		"permuted (n3 has voted)":         {nodes: 4, node: election.node, group: election.group, space: explore.Space{Holds: notLast}},
 		"process 4, which does not exist": {nodes: 4, node: election.node, group: sim.Group{0, 4}},
+		"what n0 does in Receive":         {nodes: 3, node: func(sim.ID) sim.Node { return &highest{} }, group: sim.Group{1, 2}},
 		"process 1 twice":                 {nodes: 4, node: election.node, group: sim.Group{1, 1}},
 		"more than 720":                   {nodes: 7, node: election.node, group: sim.Group{0, 1, 2, 3, 4, 5, 6}},
 	} {
