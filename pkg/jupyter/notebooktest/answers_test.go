@@ -49,9 +49,6 @@ func textBelow(n *notebook.Notebook, above *notebook.Cell) string {
 // Every item under the heading "Questions" has a folded answer.
 func TestQuestionsHaveAnswers(t *testing.T) {
 	for _, path := range append(paths(t), exercises(t)...) {
-		if filepath.Base(path) == "03a-exactly-once.ipynb" {
-			continue // its two questions have no answers yet
-		}
 		_, section, _ := strings.Cut(textOf(t, path), "# Questions\n")
 		section, _, _ = strings.Cut(section, "\n#")
 		section = folded.ReplaceAllString(section, fold) // an answer may have a list of its own
