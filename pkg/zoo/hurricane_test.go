@@ -5,6 +5,7 @@ import (
 	"flag"
 	"fmt"
 	"os"
+	"path"
 	"strings"
 	"testing"
 
@@ -100,7 +101,25 @@ func TestOrdinaryStorms(t *testing.T) {
 	if listed := caught + len(own); listed != len(zoo.All()) {
 		t.Errorf("%s lists %d of %d mutants: run with -ordinary 1500", file, listed, len(zoo.All()))
 	}
+	listedInNotebook(t, caught, own)
 	t.Logf("%d mutants are caught by ordinary storms; only a setting of its own shows %s", caught, strings.Join(own, ", "))
+}
+
+// listedInNotebook expects notebook 19 to say what the table says.
+func listedInNotebook(t *testing.T, caught int, own []string) {
+	text, err := os.ReadFile("../../notebooks/19-can-you-trust-this.ipynb")
+	if err != nil {
+		t.Fatal(err)
+	}
+	claims := []string{fmt.Sprintf("all %d mutants", caught+len(own)), fmt.Sprintf("%d mutants are caught", caught)}
+	for _, name := range own {
+		claims = append(claims, "`"+path.Base(name)+"`")
+	}
+	for _, claim := range claims {
+		if !bytes.Contains(text, []byte(claim)) {
+			t.Errorf("notebook 19 does not say %q", claim)
+		}
+	}
 }
 
 func writeOrdinary(t *testing.T, file string) {
