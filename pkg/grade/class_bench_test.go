@@ -9,14 +9,14 @@ import (
 // BenchmarkClass grades classes in which everybody hands in another program, and
 // then the same ones again:
 //
-//	go test ./pkg/grade -run '^$' -bench Class -benchtime 1x
+//	go test ./pkg/grade -run '^$' -bench Class -benchtime 1x -timeout 30m
 func BenchmarkClass(b *testing.B) {
 	for _, students := range []int{60, 200} {
 		solution := changed(b, "")
-		first := time.Now().UnixNano() // so that no earlier verdict is remembered
+		first := time.Now().UnixNano() // so that no earlier verdict or machine code is found
 		list := make([]Submission, students)
 		for i := range list {
-			list[i] = submit(b, solutionCell(fmt.Sprintf("%s\nvar _ = %d\n", solution, first+int64(i))))
+			list[i] = submit(b, solutionCell(fmt.Sprintf("%s\nfunc init_student() { print(%d) }\n", solution, first+int64(i))))
 		}
 		for _, turn := range []string{"new", "remembered"} {
 			b.Run(fmt.Sprintf("%d/%s", students, turn), func(b *testing.B) {

@@ -117,7 +117,7 @@ func changed(t testing.TB, name string) string {
 
 // TestTwiceTheSame grades a failing submission twice.
 func TestTwiceTheSame(t *testing.T) {
-	s := submit(t, solutionCell(changed(t, "nodedup")))
+	s := submit(t, solutionCell(changed(t, "nosync")))
 	var texts [2]string
 	for i := range texts {
 		data, err := json.Marshal(graded(t, s))

@@ -102,7 +102,12 @@ func (w *Workshop) Build(ctx context.Context, s Source) ([]byte, error) {
 		return nil, fmt.Errorf("grading needs to write below %s: %w", w.dir, err)
 	}
 	defer os.RemoveAll(dir)
-	err = firstError(
+	var trimmed []string
+	if !p.simulates {
+		trimmed = []string{s.Package}
+	}
+	overlay, err := w.overlay(dir, trimmed...)
+	err = firstError(err,
 		os.WriteFile(filepath.Join(dir, "submission.go"), s.Code, 0o644),
 		os.WriteFile(filepath.Join(dir, "shim.go"), s.shim(p.types), 0o644),
 	)
@@ -111,14 +116,14 @@ func (w *Workshop) Build(ctx context.Context, s Source) ([]byte, error) {
 	}
 	out := filepath.Join(dir, "out.wasm")
 	said, err := w.run(ctx, buildTime, toolTime, dir, filepath.Join(dir, "cache"),
-		"build", "-mod=readonly", "-trimpath", "-buildvcs=false", "-ldflags=-s -w", "-buildmode=c-shared", "-o", out, "submission.go", "shim.go")
+		overlay, "-ldflags=-s -w", "-buildmode=c-shared", "-o", out, "submission.go", "shim.go")
 	if err != nil {
 		return nil, buildFailure(ctx, s, said, err)
 	}
 	return os.ReadFile(out)
 }
 
-// run calls the go command with nothing of our environment; new results go
+// run calls go build with nothing of our environment; new results go
 // into the folder of that name. Each tool that it starts has so much time of a
 // processor.
 func (w *Workshop) run(ctx context.Context, limit, tool time.Duration, dir, results string, args ...string) (said string, err error) {
@@ -134,7 +139,7 @@ func (w *Workshop) run(ctx context.Context, limit, tool time.Duration, dir, resu
 		return "", fmt.Errorf("a build needs a process of its own: %w", err)
 	}
 	script := fmt.Sprintf(`ulimit -d %d 2>/dev/null; ulimit -f %d 2>/dev/null; ulimit -c 0; ulimit -t %d; exec "$0" "$@"`, buildMemory, 2*buildFile, tool/time.Second)
-	c := exec.CommandContext(ctx, "/bin/sh", append([]string{"-c", script, w.goCmd}, args...)...)
+	c := exec.CommandContext(ctx, "/bin/sh", append([]string{"-c", script, w.goCmd, "build", "-mod=readonly", "-trimpath", "-buildvcs=false"}, args...)...)
 	c.Dir = dir
 	c.Env = []string{
 		"GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", "GOFLAGS=", "GOENV=off", "GOPROXY=off", "GOSUMDB=off", "GOVCS=*:off",

@@ -11,11 +11,12 @@ var errModule = errors.New("unusual module")
 const (
 	globalSection = 6
 	exportSection = 7
+	dataSection   = 11
 	globalName    = "global " // and a number
 )
 
 // expose exports a module's mutable globals, so that an instance can be made a
-// copy of another one. Go's linker exports none.
+// copy of another one. Go's linker exports none. It also joins the data segments.
 func expose(wasm []byte) ([]byte, error) {
 	const header = 8
 	if len(wasm) < header {
@@ -31,6 +32,8 @@ func expose(wasm []byte) ([]byte, error) {
 			mutable, in.err = mutableGlobals(body)
 		case exportSection:
 			body = addExports(body, mutable)
+		case dataSection:
+			body = joinSegments(body)
 		}
 		out = append(out, id)
 		out = binary.AppendUvarint(out, uint64(len(body)))
@@ -65,6 +68,24 @@ func addExports(body []byte, globals []uint64) []byte {
 		out = binary.AppendUvarint(append(out, 3), g) // 3: a global
 	}
 	return out
+}
+
+// joinSegments makes one data segment of the tens of thousands that Go's linker writes
+// to leave out zeros: each costs time whenever an instance is made. It leaves an
+// unusual section as it is.
+func joinSegments(body []byte) []byte {
+	in := &leb{data: body}
+	var image []byte
+	for count := in.unsigned(); count > 0; count-- {
+		mode, op, at, end, data := in.byte(), in.byte(), in.signed(), in.byte(), in.bytes()
+		if in.err != nil || mode != 0 || op != 0x41 || end != 0x0b || at < 0 || at > memoryPages<<16 {
+			return body
+		}
+		image = append(image, make([]byte, max(0, int(at)+len(data)-len(image)))...)
+		copy(image[at:], data)
+	}
+	out := []byte{1, 0, 0x41, 0, 0x0b} // one active segment, at i32.const 0
+	return append(binary.AppendUvarint(out, uint64(len(image))), image...)
 }
 
 // leb reads WebAssembly's variable-length numbers.

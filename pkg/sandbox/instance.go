@@ -9,6 +9,7 @@ import (
 
 	"github.com/tetratelabs/wazero"
 	"github.com/tetratelabs/wazero/api"
+	"github.com/tetratelabs/wazero/experimental"
 	"github.com/tetratelabs/wazero/sys"
 
 	"github.com/faultline-go/faultline/pkg/sandbox/guest"
@@ -41,7 +42,7 @@ func (p *Program) newInstance(ctx context.Context, start ...string) (*instance, 
 		WithWalltime(i.clock.wall, sys.ClockResolution(1000)).
 		WithNanotime(i.clock.nano, sys.ClockResolution(1000)).
 		WithNanosleep(i.clock.sleep)
-	module, err := p.runtime.InstantiateModule(ctx, p.module, config)
+	module, err := p.runtime.InstantiateModule(experimental.WithMemoryAllocator(ctx, &p.memories), p.module, config)
 	if err == nil && module.IsClosed() {
 		err = sys.NewExitError(0) // wazero takes a clean exit for a success
 	}

@@ -15,6 +15,7 @@ const (
 )
 
 func limitSelf() {
+	debug.SetGCPercent(400) // the process is short-lived
 	debug.SetMemoryLimit(softMemory)
 	limit := syscall.Rlimit{Cur: hardMemory, Max: hardMemory}
 	_ = syscall.Setrlimit(syscall.RLIMIT_DATA, &limit)

@@ -34,13 +34,14 @@ const (
 
 // Program is a compiled submission. It is used from one goroutine.
 type Program struct {
-	runtime wazero.Runtime
-	cache   wazero.CompilationCache
-	module  wazero.CompiledModule
-	box     *blackBox
-	run     *run
-	born    *newborn
-	idle    []*instance // to be used again
+	runtime  wazero.Runtime
+	cache    wazero.CompilationCache
+	module   wazero.CompiledModule
+	box      *blackBox
+	run      *run
+	born     *newborn
+	idle     []*instance // to be used again
+	memories memoryPool
 }
 
 // Load compiles WebAssembly to machine code, which is kept in the folder

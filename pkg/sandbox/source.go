@@ -11,7 +11,6 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/program"
 )
 
 // Source is a submission as Go source: one file of package main.
@@ -48,7 +47,8 @@ const maxSource = 1 << 20 // bytes
 
 // parsed is a source that was found fit to be compiled.
 type parsed struct {
-	types []string // declared at top level, without type parameters
+	types     []string // declared at top level, without type parameters
+	simulates bool     // it calls the exercise's Run, and so needs the whole package
 }
 
 // inspect refuses what must not reach the compiler.
@@ -74,10 +74,10 @@ func (s Source) inspect() (parsed, error) {
 	if err := inspectArrays(files, file); err != nil {
 		return parsed{}, err
 	}
-	if err := s.inspectJudge(files, file); err != nil {
-		return parsed{}, err
+	if id := s.firstUse(file, "Check", "Exercise"); id != nil { // they would tell a submission the answers
+		return parsed{}, refuse("%s uses the exercise's own %s, which graded code may not: leave that to the cells that check.", where(files, id.Pos()), id.Name)
 	}
-	return parsed{types: typesOf(file)}, nil
+	return parsed{types: typesOf(file), simulates: s.firstUse(file, "Run") != nil}, nil
 }
 
 // directive finds comments to which the compiler, the linker or cgo listens;
@@ -113,13 +113,12 @@ func (s Source) inspectImports(files *token.FileSet, file *ast.File) error {
 	return nil
 }
 
-// inspectJudge refuses what the exercise's package offers to judge with: in the
-// sandbox it would tell a submission the answers.
-func (s Source) inspectJudge(files *token.FileSet, file *ast.File) (err error) {
-	judge := []string{"Check", "Exercise"}
-	refuseAt := func(id *ast.Ident) {
-		if err == nil && slices.Contains(judge, id.Name) {
-			err = refuse("%s uses the exercise's own %s, which graded code may not: leave that to the cells that check.", where(files, id.Pos()), id.Name)
+// firstUse finds where the file uses one of these names of the exercise's package;
+// nil: nowhere.
+func (s Source) firstUse(file *ast.File, names ...string) (use *ast.Ident) {
+	note := func(id *ast.Ident) {
+		if use == nil && slices.Contains(names, id.Name) {
+			use = id
 		}
 	}
 	undeclared := map[*ast.Ident]bool{}
@@ -127,10 +126,7 @@ func (s Source) inspectJudge(files *token.FileSet, file *ast.File) (err error) {
 		undeclared[id] = true
 	}
 	for _, spec := range file.Imports {
-		i := program.Import{Path: strings.Trim(spec.Path.Value, "`\"")}
-		if spec.Name != nil {
-			i.Name = spec.Name.Name
-		}
+		i := importOf(spec)
 		if i.Path != s.Package {
 			continue
 		}
@@ -138,17 +134,17 @@ func (s Source) inspectJudge(files *token.FileSet, file *ast.File) (err error) {
 			switch n := n.(type) {
 			case *ast.SelectorExpr:
 				if from, ok := n.X.(*ast.Ident); ok && undeclared[from] && from.Name == i.Local() {
-					refuseAt(n.Sel)
+					note(n.Sel)
 				}
 			case *ast.Ident:
 				if i.Name == "." && undeclared[n] {
-					refuseAt(n)
+					note(n)
 				}
 			}
-			return err == nil
+			return use == nil
 		})
 	}
-	return err
+	return use
 }
 
 // inspectArrays refuses array lengths and indices that are written out and

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"time"
 
@@ -33,8 +34,16 @@ func (w *Workshop) Warm(ctx context.Context, packages ...string) error {
 	if w.IsWarm(packages...) {
 		return nil
 	}
-	args := append([]string{"build", "-mod=readonly", "-trimpath", "-buildvcs=false"}, guestPackage, simPackage)
-	args = append(append(args, Imports...), packages...)
+	dir, err := os.MkdirTemp(w.dir, "build-")
+	if err != nil {
+		return fmt.Errorf("grading needs to write below %s: %w", w.dir, err)
+	}
+	defer os.RemoveAll(dir)
+	overlay, err := w.overlay(dir, packages...)
+	if err != nil {
+		return fmt.Errorf("the packages that submissions use cannot be prepared: %w", err)
+	}
+	args := slices.Concat([]string{overlay, guestPackage, simPackage}, Imports, packages)
 	said, err := w.run(ctx, warmTime, warmTime, w.root, w.warm(), args...)
 	if err != nil {
 		return fmt.Errorf("the packages that submissions use do not build: %s (%w)", tidy(said), err)

@@ -1,0 +1,28 @@
+package sandbox
+
+import (
+	"bytes"
+	"testing"
+)
+
+// TestGuestsHaveNoJudge looks for names and sentences in compiled submissions. The
+// package of 10c imports that of 10a.
+func TestGuestsHaveNoJudge(t *testing.T) {
+	const path = exercisePackages + "raftrecovery"
+	w := workshop(t)
+	if err := w.Warm(t.Context(), path); err != nil {
+		t.Fatal(err)
+	}
+	for use, simulates := range map[string]bool{"_ = raftrecovery.Applied{}": false, `raftrecovery.Run("", 1, nil)`: true} {
+		code := edited(t, []string{imports, imports + `"` + path + "\"\n", start, use + "\n" + start})
+		wasm, err := w.Build(t.Context(), Source{Code: []byte(code), Roles: tally.Roles, Package: path})
+		if err != nil {
+			t.Fatal(err)
+		}
+		for text, want := range map[string]bool{"sim.(*World).": simulates, "10a-raft-election": simulates, "raftelection.RequestVote": true} {
+			if got := bytes.Contains(wasm, []byte(text)); got != want {
+				t.Errorf("with %s, %q is in the program: %v", use, text, got)
+			}
+		}
+	}
+}
