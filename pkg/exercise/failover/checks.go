@@ -17,7 +17,7 @@ var repertoire = play.Repertoire{
 	Runs:   12,
 	Scenarios: []play.Scenario{
 		{Name: "calm", Points: 10, Play: scripted(calm), Expect: "Without faults, every update and query gets the right answer within a second."},
-		{Name: "every-backup", Points: 20, Play: some(scripted(everyBackup), silence), Expect: "What was answered is in the log of every member of the view, whichever of them becomes the primary."},
+		{Name: "every-backup", Points: 20, Play: some(scripted(everyBackup), scripted(silence)), Expect: "What was answered is in the log of every member of the view, whichever of them becomes the primary."},
 		{Name: "loss", Points: 15, Play: scripted(loss), Expect: "The same holds although messages are lost, copied, and overtake each other."},
 		{Name: "failover", Points: 15, Play: scripted(takeover), Expect: "A new primary shows nothing that may still vanish, and all members take over its log."},
 		{Name: "fencing", Points: 20, Play: some(scripted(fencing), replaced), Expect: "A primary that has been replaced, but does not know it, does no harm."},

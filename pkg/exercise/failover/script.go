@@ -18,6 +18,17 @@ type script struct {
 	*play.Stage
 	requests  uint64 // so far
 	deadlines []deadline
+	bans      []ban
+}
+
+// ban is a time in which no request may get its first answer.
+type ban struct {
+	from, to     time.Duration
+	kind, reason string
+}
+
+func (p *script) forbid(from, to time.Duration, kind, reason string) {
+	p.bans = append(p.bans, ban{from, to, kind, reason})
 }
 
 // deadline is until when a request must be answered.
@@ -92,6 +103,11 @@ func (p *script) judged() *play.Problem {
 	p.Run(end)
 	outs := p.Outputs()
 	for i, out := range outs {
+		for _, b := range p.bans {
+			if b.from <= out.At && out.At < b.to && p.isNew(out, outs[:i]) {
+				p.Fail(out.At, b.kind, "server %d has answered %s, although %s.", out.Node, sim.Show(out.Value), b.reason)
+			}
+		}
 		if r, ok := out.Value.(Result); ok && p.Problem == nil {
 			p.compare(out, r, outs[:i])
 		}
@@ -106,6 +122,13 @@ func (p *script) judged() *play.Problem {
 		}
 	}
 	return p.Problem
+}
+
+// isNew says whether an output is anything but another answer to the same request.
+func (p *script) isNew(out sim.Out, earlier []sim.Out) bool {
+	return !slices.ContainsFunc(p.Config.Requests, func(r sim.Request) bool {
+		return answers(out.Value, r.Message) && slices.ContainsFunc(earlier, func(e sim.Out) bool { return answers(e.Value, r.Message) })
+	})
 }
 
 func answers(output, request any) bool {

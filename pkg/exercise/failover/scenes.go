@@ -1,0 +1,131 @@
+package failover
+
+import (
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/exercise/play"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// These scenes order single deliveries by pausing servers and delaying links. They
+// forge no message, so servers may speak a protocol of their own.
+
+// some plays another play with every fourth seed.
+func some(often, now func(*play.Stage) *play.Problem) func(*play.Stage) *play.Problem {
+	return func(s *play.Stage) *play.Problem {
+		if s.Config.Seed%4 == 0 {
+			s.Config.Link.Latency = sim.Constant(ms)
+			return now(s)
+		}
+		return often(s)
+	}
+}
+
+// delay gives that latency to the messages that others send server 0 in the 20 ms
+// after a moment.
+func (p *script) delay(at, latency time.Duration) {
+	others, slow := sim.Group{1, 2}, sim.Link{Latency: sim.Constant(latency)}
+	p.AddFaults(sim.SetLink(at, others, sim.Group{0}, slow), sim.SetLink(at+20*ms, others, sim.Group{0}, p.Config.Link))
+}
+
+func (p *script) pause(from, to time.Duration, ids ...sim.ID) {
+	for _, id := range ids {
+		p.AddFaults(sim.Pause(from, id), sim.Resume(to, id))
+	}
+}
+
+// silence has the backups acknowledge late, one after the other. In the next view,
+// their acknowledgements of the last one arrive first. Then the primary becomes the
+// backup of a server that has seen fewer rounds.
+func silence(p *script) {
+	a, b := backups(p)
+	p.pause(10*ms, 100*ms, a)
+	p.pause(10*ms, 250*ms, b)
+	first := p.update(20*ms, 0, soon)
+	p.forbid(20*ms, 60*ms, "one ack", "no backup has acknowledged anything")
+	p.again(60*ms, 0, first, soon)
+	p.forbid(60*ms, 100*ms, "repeat", "no backup has acknowledged anything")
+	p.forbid(100*ms, 250*ms, "one ack", "one backup has acknowledged nothing")
+
+	p.pause(1100*ms, 1150*ms, a, b)
+	p.update(1110*ms, 0, soon)
+	p.query(1112*ms, 0, soon)
+	p.update(1114*ms, 0, soon)
+	p.forbid(1110*ms, 1150*ms, "one ack", "no backup has acknowledged its round")
+
+	p.delay(2200*ms, 100*ms)
+	p.query(2201*ms, 0, never)
+	p.view(2230*ms, 2, 0, 1, 2)
+	p.pause(2240*ms, 2350*ms, a, b)
+	p.update(2250*ms, 0, soon)
+	p.forbid(2250*ms, 2350*ms, "old ack", "in view 2 no backup has acknowledged its round")
+
+	p.AddFaults(sim.OneWay(3300*ms, sim.Group{0}, sim.Group{a, b}), sim.Heal(3350*ms))
+	for i := range time.Duration(3) {
+		p.query(3310*ms+i*10*ms, 0, never)
+	}
+	p.view(3350*ms, 3, a, 0)
+	p.update(3360*ms, a, soon)
+	p.crash(4400*ms, a)
+	p.view(4410*ms, 4, 0)
+	p.query(4420*ms, 0, soon)
+}
+
+// replaced also looks at what server 0 sends as the only backup of view 3.
+func replaced(s *play.Stage) *play.Problem {
+	problem := scripted(demoted)(s)
+	for _, e := range s.Events() {
+		if m, ok := e.Value.(State); ok && e.Kind == sim.EventSend && e.Node == 0 && m.View == 3 {
+			kind := "again"
+			if e.At >= staleView {
+				kind = "usurper"
+			}
+			return play.Wrong(e.At, kind, "server 0 has sent %s, although in view 3 it is a backup.", sim.Show(m))
+		}
+	}
+	return problem
+}
+
+// staleView is when server 0 is told a view that is over.
+const staleView = 1100 * ms
+
+// demoted tells server 0, a primary that owes an answer, that it is a backup, then
+// of a view before that one, and makes requests all the same. A state of the next
+// view comes before the view does, and older ones after it. In the end server 0 is
+// alone.
+func demoted(p *script) {
+	const resent, end = 4000 * ms, 10_000 * ms
+	next, other := backups(p)
+	p.crash(5*ms, other)
+	p.query(10*ms, 0, never)
+	p.view(14*ms, 3, next, 0)
+	p.update(30*ms, next, soon)
+	p.view(staleView, 2, 0)
+	p.update(staleView+2*ms, 0, never)
+	p.query(staleView+4*ms, 0, never)
+	p.forbid(staleView, 1150*ms, "replaced", "in view 3 server 0 is a backup")
+
+	p.delay(1150*ms, end-1250*ms)
+	for i := range time.Duration(3) { // more rounds than any later view has
+		p.query(1151*ms+i*6*ms, next, never)
+	}
+	announce := func(number uint64, primary, backup time.Duration) {
+		p.RequestAt(primary, next, View{number, []sim.ID{next, 0}})
+		p.RequestAt(backup, 0, View{number, []sim.ID{next, 0}})
+	}
+	announce(4, 1200*ms, 1260*ms)
+	p.delay(1210*ms, 60*ms)
+	p.update(1211*ms, next, resent)
+	p.update(1240*ms, next, resent)
+	if turn := p.Config.Seed / 4 % 3; turn > 0 { // another view, in which there is one round
+		told := 5500 * ms
+		if turn == 1 {
+			told += 30 * ms
+		}
+		announce(5, 5500*ms, told)
+		p.update(5510*ms, next, resent)
+	}
+	p.crash(end, next)
+	p.view(end+10*ms, 7, 0)
+	p.query(end+20*ms, 0, soon)
+}
