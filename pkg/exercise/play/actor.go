@@ -20,6 +20,11 @@ type Line struct {
 type Cast struct {
 	Lines   []Line
 	Answers func(me, from sim.ID, message any) []Line // nil: none
+	// Understudy makes a student's node that answers in an actor's place where Knows
+	// says that the script does not know a message. It starts with the first such
+	// message, and its timers never fire. Nil: the script gets all messages.
+	Understudy func() sim.Node
+	Knows      func(message any) bool
 
 	cued []Line
 }
@@ -37,8 +42,9 @@ type Cue int
 // actor says those lines that are its own.
 type actor struct {
 	exercise.Idle
-	cast *Cast
-	due  map[string]Line // by the name of its timer
+	cast       *Cast
+	due        map[string]Line // by the name of its timer
+	understudy sim.Node
 }
 
 // NewActor makes a process that says those lines of the cast that are its own.
@@ -57,13 +63,21 @@ func (a *actor) say(env sim.Env, lines []Line) {
 }
 
 func (a *actor) Timer(env sim.Env, name string) {
-	env.Send(a.due[name].To, a.due[name].Message)
+	if l, ok := a.due[name]; ok {
+		env.Send(l.To, l.Message)
+	}
 }
 
 func (a *actor) Receive(env sim.Env, from sim.ID, message any) {
 	if cue, ok := message.(Cue); ok && from == sim.Outside {
 		l := a.cast.cued[cue]
 		env.Send(l.To, l.Message)
+	} else if a.cast.Understudy != nil && !a.cast.Knows(message) {
+		if a.understudy == nil {
+			a.understudy = a.cast.Understudy()
+			a.understudy.Start(env)
+		}
+		a.understudy.Receive(env, from, message)
 	} else if a.cast.Answers != nil {
 		a.say(env, a.cast.Answers(env.ID(), from, message))
 	}

@@ -40,7 +40,13 @@ var repertoire = play.Repertoire{
 // startFollower makes n0 a server with three entries, the last two of term 2. The
 // others are actors, and the term is one of which n0 has not heard.
 func startFollower(s *play.Stage) (actors []sim.ID, term uint64) {
-	s.Talk("Server", &play.Cast{})
+	s.Talk("Server", &play.Cast{Understudy: s.Nodes["Server"], Knows: func(message any) bool {
+		switch message.(type) {
+		case RequestVote, Vote, Heartbeat:
+			return true
+		}
+		return false // such as a pre-vote
+	}})
 	for i, term := range []uint64{1, 2, 2} {
 		s.Request(0, Entry{term, i + 1})
 		s.Run(ms)
@@ -134,7 +140,7 @@ func stand(s *play.Stage) *play.Problem {
 		switch {
 		case wait < 0:
 			s.Fail(e.At, "impatient", "server n0 has asked for votes although a leader's heartbeat, or a candidate that got its vote, had come less than 100 ms before.")
-		case wait < least || wait > most:
+		case wait < least || wait > most+2*ms: // a pre-vote takes a round trip
 			s.Fail(e.At, "timeout", "server n0 has asked for votes %v after the latest heartbeat or election; an election timeout is 150 to 300 ms.", wait)
 		case m.Term <= t:
 			s.Fail(e.At, "old term", "server n0 has started an election in term %d, and had heard of term %d.", m.Term, t)
@@ -158,6 +164,10 @@ func stand(s *play.Stage) *play.Problem {
 	if len(candidacies(s)) > n {
 		s.Fail(s.Now(), "sore loser", "server n0 was a candidate in term %d, and has started another election although heartbeats of that term kept coming.", term)
 	}
+	s.Cut(0) // a server whose pre-vote is lost must try again, too
+	s.Run(most)
+	s.Heal()
+	awaitCandidacy(s)
 	return s.Problem
 }
 

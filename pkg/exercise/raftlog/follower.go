@@ -105,10 +105,10 @@ func apply(s *play.Stage) *play.Problem {
 	return s.Problem
 }
 
-// applied are the commands that n0 has applied so far.
+// applied are the commands that n0 has applied so far. An empty entry has none.
 func applied(s *play.Stage) (commands []int) {
 	for out, a := range play.Outputs[Applied](s) {
-		if out.Node == 0 {
+		if out.Node == 0 && a.Command != 0 {
 			commands = append(commands, a.Command)
 		}
 	}

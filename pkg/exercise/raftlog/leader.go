@@ -11,18 +11,20 @@ import (
 // cluster is one that n0 leads; its followers are actors.
 type cluster struct {
 	*play.Stage
-	term   uint64 // 0: n0 does not lead yet
-	commit uint64 // as n0 tells it
-	log    []Entry
-	agree  [servers]uint64 // up to here a follower's log is like n0's; at most len(log)
-	silent bool            // the followers say only what they are told to
-	no     play.Line       // the latest refusal
+	term     uint64 // 0: n0 does not lead yet
+	commit   uint64 // as n0 tells it
+	log      []Entry
+	agree    [servers]uint64 // up to here a follower's log is like n0's; at most len(log)
+	silent   bool            // the followers say only what they are told to
+	no       play.Line       // the latest refusal
+	empty    uint64          // 1 if n0 has begun its term with an empty entry (§8), else 0
+	withheld bool            // the followers do not confirm that entry before a command comes
 }
 
 // startLeader gives n0 a log from an earlier leader, with so many entries committed,
 // and has it elected. The logs of n1 to n4 are like it up to the entries agree.
 func startLeader(s *play.Stage, log []Entry, committed uint64, agree ...uint64) *cluster {
-	c := &cluster{Stage: s, log: log}
+	c := &cluster{Stage: s, log: log, withheld: true}
 	copy(c.agree[1:], agree)
 	s.Talk("Server", &play.Cast{Answers: c.answer})
 	term := 5 + s.Rand.Uint64N(20)
@@ -48,14 +50,21 @@ func (c *cluster) answer(me, _ sim.ID, message any) []play.Line {
 	case RequestVote:
 		line.Message = Vote{Term: m.Term, Granted: true}
 	case AppendEntries:
+		end := m.PrevIndex + uint64(len(m.Entries))
+		if c.term == 0 && end == uint64(len(c.log))+1 {
+			c.log, c.empty = append(slices.Clip(c.log), Entry{Term: m.Term}), 1
+		}
 		c.term, c.commit = m.Term, m.Commit
-		end, all := m.PrevIndex+uint64(len(m.Entries)), append([]Entry{{}}, c.log...)
+		all := append([]Entry{{}}, c.log...)
 		if end >= uint64(len(all)) || all[m.PrevIndex].Term != m.PrevTerm || !slices.Equal(all[m.PrevIndex+1:end+1], m.Entries) {
 			c.Fail(c.Now(), "garbled", "server n0 has sent n%d %s, and its log is %v.", me, sim.Show(m), c.log)
 		} else if m.PrevIndex > c.agree[me] {
 			line.Message = Appended{m.Term, false, m.PrevIndex}
 			c.no = line
 		} else {
+			if c.withheld && all[end].Term == m.Term {
+				end--
+			}
 			c.agree[me] = max(c.agree[me], end)
 			line.Message = Appended{m.Term, true, end}
 		}
@@ -69,11 +78,13 @@ func (c *cluster) answer(me, _ sim.ID, message any) []play.Line {
 // propose gives n0 a command.
 func (c *cluster) propose(command int) {
 	c.log = append(slices.Clip(c.log), Entry{Term: c.term, Command: command})
+	c.withheld = false
 	c.Request(0, Propose{command})
 }
 
 // repair gives each follower a log that differs from n0's from some entry on. With
-// every other seed messages get lost; with the others a refusal comes once more.
+// every other seed messages get lost until shortly before the end; with the others a
+// refusal comes once more.
 func repair(s *play.Stage) *play.Problem {
 	agree := []uint64{0, 2, 2, 3, 4}
 	s.Rand.Shuffle(len(agree), func(i, j int) { agree[i], agree[j] = agree[j], agree[i] })
@@ -82,8 +93,13 @@ func repair(s *play.Stage) *play.Problem {
 		s.SetLinks(sim.Link{Latency: sim.Constant(ms), Loss: 0.2})
 	}
 	c.propose(50)
-	if !s.Within(1500*ms, func() bool { return slices.Min(c.agree[1:]) == 6 }) {
-		s.Fail(s.Now(), "unrepaired", "server n0 leads with 6 entries. The followers' logs were like its own up to the entries %v, and after 1.5 seconds they are up to %v.", agree[1:], c.agree[1:])
+	last := uint64(len(c.log))
+	repaired := func() bool { return slices.Min(c.agree[1:]) == last }
+	if !s.Within(1400*ms, repaired) {
+		s.SetLinks(sim.Link{Latency: sim.Constant(ms)})
+	}
+	if !s.Within(100*ms, repaired) {
+		s.Fail(s.Now(), "unrepaired", "server n0 leads with %d entries. The followers' logs were like its own up to the entries %v, and after 1.5 seconds they are up to %v.", last, agree[1:], c.agree[1:])
 	}
 	if s.Config.Seed%2 == 1 && c.no.Message != nil {
 		s.Run(5 * ms)
@@ -91,8 +107,8 @@ func repair(s *play.Stage) *play.Problem {
 		s.Say(c.no.From, 0, c.no.Message)
 		s.Run(60 * ms)
 		for _, e := range s.News() {
-			if m, ok := e.Value.(AppendEntries); ok && e.Peer == c.no.From && m.PrevIndex < 6 {
-				s.Fail(e.At, "behind", "n%d has confirmed 6 entries. Then an old refusal came again, and server n0 has sent it %s.", c.no.From, sim.Show(m))
+			if m, ok := e.Value.(AppendEntries); ok && e.Peer == c.no.From && m.PrevIndex < last {
+				s.Fail(e.At, "behind", "n%d has confirmed %d entries. Then an old refusal came again, and server n0 has sent it %s.", c.no.From, last, sim.Show(m))
 			}
 		}
 	}
@@ -104,40 +120,62 @@ func repair(s *play.Stage) *play.Problem {
 func commit(s *play.Stage) *play.Problem {
 	c, p := startLeader(s, nil, 0), s.Others()
 	s.Run(10 * ms)
+	first := c.empty + 1 // the index of the command
 	c.silent = true
 	c.propose(7)
 	s.Run(ms)
-	expectApplied(s, "alone", "no other server has entry 1 yet")
-	const reason = "only one other server has said that it has entry 1"
-	s.Ask(p[0], Appended{c.term, true, 1})
+	expectApplied(s, "alone", "no other server has command 7 yet")
+	const reason = "only one other server has said that it has command 7"
+	s.Ask(p[0], Appended{c.term, true, first})
 	expectApplied(s, "half", reason)
 	kind := []string{"repeatedly", "outdated", "partial"}[s.Config.Seed%3]
 	for _, from := range p[1:3] {
 		switch kind {
 		case "repeatedly":
-			s.Ask(p[0], Appended{c.term, true, 1})
+			s.Ask(p[0], Appended{c.term, true, first})
 		case "outdated":
-			s.Ask(from, Appended{c.term - 1, true, 1})
+			s.Ask(from, Appended{c.term - 1, true, first})
 		case "partial":
-			s.Ask(from, Appended{c.term, true, 0})
+			s.Ask(from, Appended{c.term, true, first - 1})
 		}
 	}
 	expectApplied(s, kind, reason)
-	s.Ask(p[3], Appended{c.term, true, 1})
-	expectApplied(s, "again", "three of five servers have entry 1", 7)
+	s.Ask(p[3], Appended{c.term, true, first})
+	expectApplied(s, "again", "three of five servers have command 7", 7)
 	s.Run(150 * ms)
-	if c.commit != 1 {
-		s.Fail(s.Now(), "secret", "server n0 has applied entry 1, and 150 ms later its messages do not say Commit 1.")
+	if c.commit != first {
+		s.Fail(s.Now(), "secret", "server n0 has applied entry %d, and 150 ms later its messages do not say Commit %d.", first, first)
 	}
 	c.propose(8)
 	s.Run(ms)
-	s.Ask(p[0], Appended{c.term, true, 2})
-	s.Ask(p[0], Appended{c.term, true, 1}) // this answer was slow
-	s.Ask(p[3], Appended{c.term, true, 2})
+	s.Ask(p[0], Appended{c.term, true, first + 1})
+	s.Ask(p[0], Appended{c.term, true, first}) // this answer was slow
+	s.Ask(p[3], Appended{c.term, true, first + 1})
 	if !slices.Contains(applied(s), 8) {
-		s.Fail(s.Now(), "forgotten", "two other servers have said that they have entry 2, one of them before an older answer came, and server n0 has not applied it.")
+		s.Fail(s.Now(), "forgotten", "two other servers have said that they have command 8, one of them before an older answer came, and server n0 has not applied it.")
 	}
+	c.reelect(p)
 	return s.Problem
+}
+
+// reelect has one follower confirm entries that another leader then replaces. When n0
+// leads again, that confirmation must not count.
+func (c *cluster) reelect(p []sim.ID) {
+	kept, before := len(c.log), applied(c.Stage)
+	for command := 9; command <= 11; command++ {
+		c.propose(command)
+		c.Run(ms)
+	}
+	c.Ask(p[0], Appended{c.term, true, uint64(len(c.log))})
+	other := entries(12, c.term+1)
+	c.Ask(p[1], AppendEntries{c.term + 1, uint64(kept), c.term, other, 0})
+	*c = cluster{Stage: c.Stage, log: slices.Concat(c.log[:kept], other), withheld: true}
+	c.Within(2*time.Second, func() bool { return c.term > 0 })
+	c.silent = true
+	c.propose(13)
+	c.Run(ms)
+	c.Ask(p[3], Appended{c.term, true, uint64(len(c.log))})
+	expectApplied(c.Stage, "outdated", "in this term only one other server has confirmed anything", before...)
 }
 
 // oldTerms is the paper's Figure 8: n0 leads, and all have entries of earlier terms.
@@ -148,7 +186,7 @@ func oldTerms(s *play.Stage) *play.Problem {
 	expectApplied(s, "counted", "they are of earlier terms: a server whose last entry is of a term in between could still be elected and replace them (Figure 8 of the paper)")
 	c.propose(50)
 	s.Run(200 * ms)
-	expectApplied(s, "again", "everybody has entry 4, which is of n0's own term", 10, 11, 12, 50)
+	expectApplied(s, "again", "everybody has the last entry, which is of n0's own term", 10, 11, 12, 50)
 	return s.Problem
 }
 
