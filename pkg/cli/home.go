@@ -89,6 +89,13 @@ func furnish(ctx context.Context, h jupyter.Home, out io.Writer) (jupyter.Home, 
 	if err != nil {
 		return h, err
 	}
+	for _, e := range course.Exercises {
+		if name := release.ExerciseDir + "/" + e.Name + release.NotebookFile; files[name] != nil {
+			if files[name], err = withPoints(h, e, files[name]); err != nil {
+				return h, err
+			}
+		}
+	}
 	folder := release.Folder{Dir: h.Folder, Record: filepath.Join(".faultline", jupyter.CourseFile), Version: filepath.Base(h.Root)}
 	kept, err := folder.Furnish(files)
 	if err != nil {

@@ -35,19 +35,24 @@ type standing struct {
 	Worth int `json:"worth,omitempty"` // points that the exercise has here; 0: its own
 }
 
-// worth is the exercise with the points that it has here. Each check has its share.
+// worth is the exercise with the points that it has here.
 func (p progress) worth(e *exercise.Exercise) *exercise.Exercise {
-	here, n, sum := *e, cmp.Or(p[e.Name].Worth, e.Max()), 0
-	here.Checks = slices.Clone(e.Checks)
-	for i, c := range e.Checks {
-		here.Checks[i].Points = (sum+c.Points)*n/e.Max() - sum*n/e.Max()
-		sum += c.Points
-	}
-	return &here
+	return e.Worth(cmp.Or(p[e.Name].Worth, e.Max()))
 }
 
-// setPoints gives exercises other points in this folder, and returns all such
-// points, for another folder. What was reached before counts in proportion.
+// points are those of the exercises that do not have their own here.
+func (p progress) points() release.Points {
+	points := release.Points{}
+	for name, s := range p {
+		if s.Worth != 0 {
+			points[name] = s.Worth
+		}
+	}
+	return points
+}
+
+// setPoints gives exercises other points in this folder. What was reached before
+// counts in proportion.
 func setPoints(h jupyter.Home, points map[string]int) (progress, error) {
 	p, err := readProgress(h)
 	if err != nil {
@@ -66,31 +71,27 @@ func setPoints(h jupyter.Home, points map[string]int) (progress, error) {
 	if len(points) > 0 {
 		err = p.write(h)
 	}
-	others := progress{}
-	for name, s := range p {
-		if s.Worth != 0 {
-			others[name] = standing{Worth: s.Worth}
-		}
-	}
-	return others, err
+	return p, err
 }
 
 func progressFile(h jupyter.Home) string { return filepath.Join(h.Own(), "progress.json") }
 
-// readProgress reads the file; none yet is no progress.
+// readProgress reads the file, and the points of a class's folder; no file yet is no
+// progress.
 func readProgress(h jupyter.Home) (progress, error) {
 	data, err := os.ReadFile(progressFile(h))
 	p := progress{}
-	if errors.Is(err, fs.ErrNotExist) {
-		return p, nil
-	}
 	if err == nil {
 		err = json.Unmarshal(data, &p)
 	}
-	if err != nil {
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("%s cannot be read (%w): remove it, and progress begins anew", progressFile(h), err)
 	}
-	return p, nil
+	points, err := release.ReadPoints(h.Course())
+	for name, n := range points {
+		p[name] = standing{Best: p[name].Best, Hints: p[name].Hints, Worth: n}
+	}
+	return p, err
 }
 
 func (p progress) write(h jupyter.Home) error {
@@ -171,5 +172,25 @@ func begun(h jupyter.Home, e *exercise.Exercise) bool {
 		return false
 	}
 	was, err := release.Original(h.Root, e)
-	return err == nil && !bytes.Equal(is, was)
+	return err == nil && !sameButForPoints(e, is, was)
+}
+
+// sameButForPoints compares two notebooks of an exercise.
+func sameButForPoints(e *exercise.Exercise, a, b []byte) bool {
+	if bytes.Equal(a, b) {
+		return true
+	}
+	own := release.Points{e.Name: e.Max()}
+	a, errA := own.Apply(e, a)
+	b, errB := own.Apply(e, b)
+	return errA == nil && errB == nil && bytes.Equal(a, b)
+}
+
+// withPoints gives an exercise's notebook the points that it has in this folder.
+func withPoints(h jupyter.Home, e *exercise.Exercise, data []byte) ([]byte, error) {
+	p, err := readProgress(h)
+	if err != nil {
+		return nil, err
+	}
+	return p.points().Apply(e, data)
 }

@@ -3,8 +3,10 @@
 package cli
 
 import (
+	"archive/zip"
 	"bytes"
 	"errors"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -108,6 +110,42 @@ func TestOtherPoints(t *testing.T) {
 		said(t, 2, "release", "--points", wrong)
 	}
 	if s := said(t, 0, "list"); !strings.Contains(s, " 15 of 20 points") || !strings.Contains(s, " 0 of 50 points") {
+		t.Error(s)
+	}
+}
+
+// TestOtherPointsTravel follows them to Gradescope, to nbgrader, and into a class's
+// folder as git checks it out.
+func TestOtherPointsTravel(t *testing.T) {
+	t.Chdir(changedClone(t, ""))
+	out := t.TempDir()
+	holds := func(files fs.FS, name, text string) {
+		t.Helper()
+		if data, err := fs.ReadFile(files, name); !bytes.Contains(data, []byte(text)) {
+			t.Errorf("%s lacks %s (%v)", name, text, err)
+		}
+	}
+	said(t, 0, "release", "--gradescope", out+"/03a.zip", "--only", "03a", "--points", "03a=20")
+	packed, err := zip.OpenReader(out + "/03a.zip")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer packed.Close()
+	holds(packed, "faultline/.faultline-points.json", `"03a-exactly-once": 20`)
+	said(t, 0, "release", "--check")
+	said(t, 0, "release", "--nbgrader", out, "--only", "03a")
+	said(t, 2, "release", "--nbgrader", out)
+	holds(os.DirFS(out), "source/03a-exactly-once/03a-exactly-once.ipynb", "OutOf(20, ")
+
+	said(t, 0, "release", "--students", out+"/class")
+	t.Chdir(out + "/class")
+	holds(os.DirFS("."), firstExercise, "OutOf(20, ")
+	if err := errors.Join(os.RemoveAll(".faultline"), os.Remove(firstExercise)); err != nil {
+		t.Fatal(err)
+	}
+	said(t, 0, "reset", "03a")
+	holds(os.DirFS("."), firstExercise, "OutOf(20, ")
+	if s := said(t, 0, "list"); !strings.Contains(s, " 0 of 20 points") {
 		t.Error(s)
 	}
 }

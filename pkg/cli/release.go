@@ -26,12 +26,16 @@ import (
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
+// releaseFlags are the flags of release.
+type releaseFlags struct {
+	check                                  bool
+	students, autograder, nbgrader, secret string
+	only                                   []string
+	points                                 map[string]int
+}
+
 func newRelease() *cobra.Command {
-	var check bool
-	var students string
-	var only []string
-	var autograder, secret string
-	var points map[string]int
+	var f releaseFlags
 	cmd := &cobra.Command{
 		Use:   "release",
 		Short: "Generate the exercise notebooks from the solutions, or a folder for a class",
@@ -40,51 +44,74 @@ func newRelease() *cobra.Command {
   go run . release --students ../class --only 03a,10a --points 03a=20,10a=50
   go run . release --gradescope 03a.zip --only 03a --secret WORD`,
 		Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			h, err := jupyter.FindHere()
-			if err != nil {
-				return err
-			}
-			switch {
-			case autograder != "":
-				return writeAutograder(cmd, h, autograder, only, secret)
-			case len(only) > 0 && students == "":
-				return errors.New("--only chooses the exercises of a class: name its folder with --students")
-			case secret != "":
-				return errors.New("--secret is for Gradescope's autograder: name its file with --gradescope")
-			}
-			worth, err := setPoints(h, points)
-			if err != nil {
-				return err
-			}
-			files, err := release.Exercises(h.Root, course.Exercises)
-			switch {
-			case err != nil:
-				return err
-			case check:
-				return compareExercises(cmd, h, files)
-			case students != "":
-				if err := handOut(cmd, h, students, only, files); err != nil || len(worth) == 0 {
-					return err
-				}
-				return worth.write(jupyter.Home{Root: students})
-			}
-			return writeExercises(cmd, h, files)
-		},
+		RunE: func(cmd *cobra.Command, _ []string) error { return f.release(cmd) },
 	}
-	cmd.Flags().BoolVar(&check, "check", false, "write nothing; fail if an exercise is not what its solution gives")
-	cmd.Flags().StringVar(&students, "students", "", "write what a class is given into this new folder: no solutions, no wrong versions, no tests")
-	cmd.Flags().StringVar(&autograder, "gradescope", "", "write the autograder that is uploaded to Gradescope to a `file`; it is for the one exercise that --only names")
-	cmd.Flags().StringVar(&secret, "secret", "", "let Gradescope grade with this `word`: see grade --secret")
-	cmd.Flags().StringSliceVar(&only, "only", nil, "the exercises that the class gets, such as 03a,04b,10a (default all)")
-	cmd.Flags().StringToIntVar(&points, "points", nil, "what exercises are worth from now on, here and in the class's folder, such as 03a=20,10a=50")
-	cmd.MarkFlagsMutuallyExclusive("check", "students", "gradescope")
-	cmd.MarkFlagsMutuallyExclusive("check", "points", "gradescope")
+	cmd.Flags().BoolVar(&f.check, "check", false, "write nothing; fail if an exercise is not what its solution gives")
+	cmd.Flags().StringVar(&f.students, "students", "", "write what a class is given into this new folder: no solutions, no wrong versions, no tests")
+	cmd.Flags().StringVar(&f.autograder, "gradescope", "", "write the autograder that is uploaded to Gradescope to a `file`; it is for the one exercise that --only names")
+	cmd.Flags().StringVar(&f.secret, "secret", "", "let Gradescope grade with this `word`: see grade --secret")
+	cmd.Flags().StringSliceVar(&f.only, "only", nil, "the exercises that the class gets, such as 03a,04b,10a (default all)")
+	cmd.Flags().StringToIntVar(&f.points, "points", nil, "what exercises are worth from now on, here and in the class's folder, such as 03a=20,10a=50")
+	cmd.Flags().StringVar(&f.nbgrader, "nbgrader", "", "write the solutions, with their points, as assignments into the `folder` of a course of nbgrader")
+	cmd.MarkFlagsMutuallyExclusive("check", "students", "gradescope", "nbgrader")
+	cmd.MarkFlagsMutuallyExclusive("check", "points")
 	return cmd
 }
 
+func (f releaseFlags) release(cmd *cobra.Command) error {
+	h, err := jupyter.FindHere()
+	switch {
+	case err != nil:
+		return err
+	case len(f.only) > 0 && f.students+f.autograder+f.nbgrader == "":
+		return errors.New("--only chooses the exercises of a class: name its folder with --students")
+	case f.secret != "" && f.autograder == "":
+		return errors.New("--secret is for Gradescope's autograder: name its file with --gradescope")
+	}
+	here, err := setPoints(h, f.points)
+	if err != nil {
+		return err
+	}
+	if f.autograder != "" {
+		return writeAutograder(cmd, h, here, f.autograder, f.only, f.secret)
+	}
+	files, err := release.Exercises(h.Root, course.Exercises)
+	if err != nil {
+		return err
+	}
+	points := here.points()
+	for i, e := range course.Exercises {
+		if files[i].Data, err = points.Apply(e, files[i].Data); err != nil {
+			return err
+		}
+	}
+	switch {
+	case f.check:
+		return compareExercises(cmd, h, files, points)
+	case f.nbgrader != "":
+		return f.writeAssignments(cmd, h, points)
+	case f.students != "":
+		if err := handOut(cmd, h, f.students, f.only, files); err != nil || len(points) == 0 {
+			return err
+		}
+		return points.Write(f.students)
+	}
+	return writeExercises(cmd, h, files)
+}
+
+func (f releaseFlags) writeAssignments(cmd *cobra.Command, h jupyter.Home, points release.Points) error {
+	chosen, err := named(f.only, len(f.only) == 0)
+	if err == nil {
+		err = release.Nbgrader(h.Root, f.nbgrader, chosen, points)
+	}
+	if err == nil {
+		fmt.Fprintf(cmd.OutOrStdout(), "%s has an assignment for each exercise: go on there with nbgrader generate_assignment %s\n", f.nbgrader, chosen[0].Name)
+	}
+	return err
+}
+
 // writeAutograder writes what an instructor uploads to Gradescope.
-func writeAutograder(cmd *cobra.Command, h jupyter.Home, path string, only []string, secret string) error {
+func writeAutograder(cmd *cobra.Command, h jupyter.Home, here progress, path string, only []string, secret string) error {
 	if len(only) != 1 {
 		return fmt.Errorf("an autograder is for one exercise: %s release --gradescope 03a.zip --only 03a", exercise.Program())
 	}
@@ -96,16 +123,19 @@ func writeAutograder(cmd *cobra.Command, h jupyter.Home, path string, only []str
 	if secret != "" {
 		options = []string{"--secret", secret}
 	}
-	err = writeFile(path, func(w io.Writer) error { return release.Gradescope(cmd.Context(), w, h.Root, e, options...) })
+	err = writeFile(path, func(w io.Writer) error {
+		return release.Gradescope(cmd.Context(), w, h.Root, here.worth(e), options...)
+	})
 	if err == nil {
 		fmt.Fprintf(cmd.OutOrStdout(), "%s grades %s: upload it as the autograder of a programming assignment\n", path, e.Name)
 	}
 	return err
 }
 
-func compareExercises(cmd *cobra.Command, h jupyter.Home, files []release.File) error {
+func compareExercises(cmd *cobra.Command, h jupyter.Home, files []release.File, points release.Points) error {
 	differ := 0
-	for _, f := range files {
+	for i, f := range files {
+		e := course.Exercises[i]
 		data, err := os.ReadFile(filepath.Join(h.Root, f.Path))
 		switch {
 		case errors.Is(err, fs.ErrNotExist):
@@ -113,6 +143,7 @@ func compareExercises(cmd *cobra.Command, h jupyter.Home, files []release.File) 
 			fmt.Fprintf(cmd.ErrOrStderr(), "%s is missing: write it with release\n", f.Path)
 		case err != nil:
 			return err
+		case points[e.Name] > 0 && sameButForPoints(e, data, f.Data):
 		case !bytes.Equal(data, f.Data):
 			differ++
 			fmt.Fprintf(cmd.ErrOrStderr(), "%s is not what its solution gives: write it anew with release, or undo what was changed in it\n", f.Path)

@@ -46,6 +46,9 @@ backup of what was there. Give the exercise's name, or the path of a copy.`,
 
 func (w work) reset(out io.Writer, h jupyter.Home) error {
 	fresh, err := release.Original(h.Root, w.Exercise)
+	if err == nil {
+		fresh, err = withPoints(h, w.Exercise, fresh)
+	}
 	if err != nil {
 		return err
 	}

@@ -23,7 +23,7 @@ var runScript string
 // Gradescope writes the zip with which Gradescope grades an exercise: its two
 // scripts, the packages, and the exercise's solution, which proves during set-up
 // that grading works. The options are further ones of grade, such as --secret. None
-// of it is for students.
+// of it is for students. It counts with the points that e has.
 func Gradescope(ctx context.Context, w io.Writer, root string, e *exercise.Exercise, options ...string) error {
 	dir, err := os.MkdirTemp("", "faultline-gradescope-")
 	if err != nil {
@@ -32,6 +32,9 @@ func Gradescope(ctx context.Context, w io.Writer, root string, e *exercise.Exerc
 	defer os.RemoveAll(dir)
 	source := filepath.Join(dir, "faultline")
 	if err := Students(ctx, root, source, nil); err != nil {
+		return err
+	}
+	if err := (Points{e.Name: e.Max()}).Write(source); err != nil {
 		return err
 	}
 	name := e.Name + NotebookFile

@@ -70,22 +70,26 @@ func validateCell(c *notebook.Cell, g *notebook.Grading, e *exercise.Exercise, s
 
 var quoted = regexp.MustCompile(`"([a-z0-9-]+)"`)
 
-// validatePoints compares a check cell's points with those of the checks that
-// it names; a cell that names none runs all.
 func validatePoints(c *notebook.Cell, g *notebook.Grading, e *exercise.Exercise) error {
-	points, named := 0, 0
-	for _, match := range quoted.FindAllStringSubmatch(c.Source, -1) {
-		i := slices.Index(e.Names(), match[1])
-		if i < 0 {
-			return fmt.Errorf("the check %q does not exist: there is %s", match[1], strings.Join(e.Names(), ", "))
-		}
-		points, named = points+e.Checks[i].Points, named+1
-	}
-	if named == 0 {
-		points = e.Max()
-	}
-	if g.Points != float64(points) {
+	points, err := pointsOf(c, e)
+	if err == nil && g.Points != float64(points) {
 		return fmt.Errorf("the cell says %v points, and its checks are worth %d: make them agree", g.Points, points)
 	}
-	return nil
+	return err
+}
+
+// pointsOf adds up the checks that a cell names; a cell that names none runs all.
+func pointsOf(c *notebook.Cell, e *exercise.Exercise) (points int, err error) {
+	named := quoted.FindAllStringSubmatch(c.Source, -1)
+	if len(named) == 0 {
+		return e.Max(), nil
+	}
+	for _, match := range named {
+		i := slices.Index(e.Names(), match[1])
+		if i < 0 {
+			return 0, fmt.Errorf("the check %q does not exist: there is %s", match[1], strings.Join(e.Names(), ", "))
+		}
+		points += e.Checks[i].Points
+	}
+	return points, nil
 }
