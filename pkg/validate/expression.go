@@ -1,0 +1,252 @@
+package validate
+
+import (
+	"go/ast"
+	"go/constant"
+	"go/token"
+	"go/types"
+	"slices"
+	"strings"
+
+	"golang.org/x/tools/go/ast/edge"
+	"golang.org/x/tools/go/ast/inspector"
+)
+
+// expression turns conditions, and moves numbers, fields and values.
+func (r *rightVersion) expression(f *ast.FuncDecl, c inspector.Cursor) {
+	e, ok := c.Node().(ast.Expr)
+	if !ok || !r.isValue(c) {
+		return
+	}
+	value := r.info.Types[e].Value
+	if isBool(r.info.TypeOf(e)) {
+		r.condition(c, e, value)
+	}
+	switch n := e.(type) {
+	case *ast.BinaryExpr:
+		r.binary(n)
+	case *ast.CallExpr:
+		if name, ok := n.Fun.(*ast.Ident); ok && (name.Name == "min" || name.Name == "max") && len(n.Args) == 2 && !isNamed(r.info.TypeOf(n), "time", "Duration") {
+			r.without(n.Args[1], n, r.text(n.Args[0]))
+			r.without(n.Args[0], n, r.text(n.Args[1]))
+		}
+	case *ast.SelectorExpr:
+		if value == nil {
+			r.add(n, slices.DeleteFunc(r.others(f, n), func(text string) bool { return text == r.opposite(c) })...)
+		}
+	}
+	if value != nil && r.counts(r.info.TypeOf(e)) && !scales(c) {
+		switch n := e.(type) {
+		case *ast.BasicLit:
+			if i, exact := constant.Int64Val(value); exact {
+				r.add(n, constant.MakeInt64(i+1).String(), constant.MakeInt64(i-1).String())
+			}
+		case *ast.Ident, *ast.SelectorExpr:
+			r.add(n, "("+r.text(n)+"+1)", "("+r.text(n)+"-1)")
+		}
+	}
+	if c.ParentEdgeKind() == edge.KeyValueExpr_Value && c.Parent().ParentEdgeKind() == edge.CompositeLit_Elts {
+		r.field(c, e, value)
+	}
+}
+
+// isValue says whether an expression is computed, not written to, called, or a
+// part of a name.
+func (r *rightVersion) isValue(c inspector.Cursor) bool {
+	switch c.ParentEdgeKind() {
+	case edge.AssignStmt_Lhs, edge.IncDecStmt_X, edge.SelectorExpr_Sel, edge.KeyValueExpr_Key, edge.CallExpr_Fun, edge.RangeStmt_Key, edge.RangeStmt_Value,
+		edge.BranchStmt_Label, edge.LabeledStmt_Label, edge.ExprStmt_X, edge.TypeAssertExpr_Type, edge.ValueSpec_Names, edge.Field_Names:
+		return false
+	case edge.UnaryExpr_X:
+		if c.Parent().Node().(*ast.UnaryExpr).Op == token.AND {
+			return false
+		}
+	}
+	return r.info.Types[c.Node().(ast.Expr)].IsValue()
+}
+
+// scales says whether an expression is a factor, a divisor or the like, which is
+// hardly ever wrong by one.
+func scales(c inspector.Cursor) bool {
+	b, ok := c.Parent().Node().(*ast.BinaryExpr)
+	return ok && (b.Op.Precedence() == token.MUL.Precedence())
+}
+
+func isBool(t types.Type) bool {
+	b, ok := t.Underlying().(*types.Basic)
+	return ok && b.Info()&types.IsBoolean != 0
+}
+
+// counts says whether numbers of this type are counted, unlike processes and times.
+func (r *rightVersion) counts(t types.Type) bool {
+	b, ok := t.Underlying().(*types.Basic)
+	return ok && b.Info()&types.IsInteger != 0 && !isNamed(t, "time", "Duration") && !isNamed(t, simPackage, "ID")
+}
+
+const simPackage = "github.com/faultline-go/faultline/pkg/sim"
+
+func isNamed(t types.Type, path, name string) bool {
+	n, ok := types.Unalias(t).(*types.Named)
+	return ok && n.Obj().Pkg() != nil && n.Obj().Pkg().Path() == path && n.Obj().Name() == name
+}
+
+// condition takes what is decided for true, and for false.
+func (r *rightVersion) condition(c inspector.Cursor, e ast.Expr, value constant.Value) {
+	switch c.ParentEdgeKind() {
+	case edge.BinaryExpr_X, edge.BinaryExpr_Y, edge.ParenExpr_X, edge.UnaryExpr_X: // a part of a condition
+	case edge.ForStmt_Cond:
+		r.without(c.Parent().Node(), e, "false")
+	case edge.IfStmt_Cond:
+		s := c.Parent().Node().(*ast.IfStmt)
+		if !asserts(s.Init) {
+			r.add(e, "true")
+		}
+		if s.Else == nil {
+			r.without(s, e, "false")
+		} else {
+			r.add(e, "false")
+		}
+	default:
+		switch {
+		case value == nil:
+			r.add(e, "true", "false")
+		case constant.BoolVal(value):
+			r.add(e, "false")
+		default:
+			r.add(e, "true")
+		}
+	}
+}
+
+// asserts says whether a statement asks for a value's type. Most processes get
+// messages of one type only, and need not ask.
+func asserts(s ast.Stmt) bool {
+	a, ok := s.(*ast.AssignStmt)
+	if !ok {
+		return false
+	}
+	_, ok = a.Rhs[0].(*ast.TypeAssertExpr)
+	return ok
+}
+
+// binary drops one side of a condition, and lets a comparison hold for more or for
+// fewer: what is older or newer, and what is equal.
+func (r *rightVersion) binary(n *ast.BinaryExpr) {
+	if isNamed(r.info.TypeOf(n.X), "time", "Duration") {
+		return // no task means a single nanosecond
+	}
+	ordered := r.counts(r.info.TypeOf(n.X))
+	if ordered && n.Op != token.EQL && n.Op != token.NEQ && (r.info.Types[n.X].Value != nil || r.info.Types[n.Y].Value != nil) {
+		return // the number moves by one instead
+	}
+	other := func(operators ...token.Token) {
+		for _, op := range operators {
+			r.add(n, r.text(n.X)+" "+op.String()+" "+r.text(n.Y))
+		}
+	}
+	switch n.Op {
+	case token.LAND, token.LOR:
+		r.without(n.Y, n, r.text(n.X))
+		if x, ok := n.X.(*ast.BinaryExpr); !ok || x.Op != n.Op {
+			r.without(n.X, n, r.text(n.Y))
+		}
+	case token.LSS:
+		other(token.LEQ)
+	case token.LEQ:
+		other(token.LSS)
+	case token.GTR:
+		other(token.GEQ)
+	case token.GEQ:
+		other(token.GTR)
+	case token.EQL:
+		if ordered && !r.isZero(n.Y) {
+			other(token.LEQ, token.GEQ)
+		}
+	case token.NEQ:
+		if ordered && !r.isZero(n.Y) {
+			other(token.LSS, token.GTR)
+		}
+	}
+}
+
+// isZero says whether an expression is 0, below which few things are.
+func (r *rightVersion) isZero(e ast.Expr) bool {
+	value := r.info.Types[e].Value
+	return value != nil && constant.Sign(value) == 0
+}
+
+// others are the fields of the same name and type that others have whom the
+// function knows: the own term instead of a message's.
+func (r *rightVersion) others(f *ast.FuncDecl, n *ast.SelectorExpr) (texts []string) {
+	if _, ok := r.info.TypeOf(n).Underlying().(*types.Basic); !ok || r.info.Selections[n] == nil {
+		return nil
+	}
+	lists := []*ast.FieldList{f.Type.Params}
+	if f.Recv != nil {
+		lists = append(lists, f.Recv)
+	}
+	for _, list := range lists {
+		for _, field := range list.List {
+			for _, name := range field.Names {
+				if name.Name == "_" || name.Name == r.text(n.X) {
+					continue
+				}
+				found, _, _ := types.LookupFieldOrMethod(r.info.TypeOf(field.Type), true, r.pkg, r.like(field.Type, n.Sel.Name))
+				if v, ok := found.(*types.Var); ok && types.Identical(v.Type(), r.info.TypeOf(n)) {
+					texts = append(texts, name.Name+"."+v.Name())
+				}
+			}
+		}
+	}
+	return texts
+}
+
+// opposite is the other side of the comparison that an expression is in.
+func (r *rightVersion) opposite(c inspector.Cursor) string {
+	switch b, _ := c.Parent().Node().(*ast.BinaryExpr); c.ParentEdgeKind() {
+	case edge.BinaryExpr_X:
+		return r.text(b.Y)
+	case edge.BinaryExpr_Y:
+		return r.text(b.X)
+	}
+	return ""
+}
+
+// like is how a type calls its field of that name: a message's N may be the own n.
+func (r *rightVersion) like(typ ast.Expr, name string) string {
+	for _, spelling := range []string{name, strings.ToLower(name[:1]) + name[1:], strings.ToUpper(name[:1]) + name[1:]} {
+		if found, _, _ := types.LookupFieldOrMethod(r.info.TypeOf(typ), true, r.pkg, spelling); found != nil {
+			return spelling
+		}
+	}
+	return name
+}
+
+// field leaves a field of a literal empty, or as it was.
+func (r *rightVersion) field(c inspector.Cursor, e ast.Expr, value constant.Value) {
+	literal := c.Parent().Parent()
+	if _, ok := r.info.TypeOf(literal.Node().(ast.Expr)).Underlying().(*types.Struct); !ok {
+		return
+	}
+	zero := ""
+	switch t := r.info.TypeOf(e).Underlying().(type) {
+	case *types.Basic:
+		switch {
+		case t.Info()&types.IsNumeric != 0 && (value == nil || constant.Sign(value) != 0):
+			zero = "0"
+		case t.Info()&types.IsString != 0 && (value == nil || constant.StringVal(value) != ""):
+			zero = `""`
+		}
+	case *types.Slice, *types.Map, *types.Pointer:
+		zero = "nil"
+	}
+	if zero != "" {
+		r.add(e, zero)
+	}
+	if literal.ParentEdgeKind() == edge.AssignStmt_Rhs {
+		if s := literal.Parent().Node().(*ast.AssignStmt); s.Tok == token.ASSIGN && len(s.Lhs) == 1 {
+			key := c.Parent().Node().(*ast.KeyValueExpr).Key
+			r.addFor(e, key, r.text(s.Lhs[0])+"."+r.text(key))
+		}
+	}
+}
