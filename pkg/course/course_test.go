@@ -38,17 +38,22 @@ func TestAHundredPointsEach(t *testing.T) {
 	}
 }
 
-// TestExercisesAreFinished tries one exercise in eight on its right and wrong
-// versions, natively and with the public seeds; .ci/full tries all, in the
-// sandbox too, with more seeds and others.
+// sampled says whether an exercise is tried. One with nodes and one with questions
+// stand for all, which .ci/full tries.
+func sampled(e *exercise.Exercise) bool {
+	return sample.All() || e.Name == "04b-lamport-clock" || e.Name == "13b-double-spend"
+}
+
+// TestExercisesAreFinished tries exercises on their right and wrong versions, natively
+// and with the public seeds.
 func TestExercisesAreFinished(t *testing.T) {
 	root := "../.."
 	g, err := grade.Open(t.Context(), root, Exercises)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for i, e := range Exercises {
-		if !sample.Has(i) {
+	for _, e := range Exercises {
+		if !sampled(e) {
 			continue
 		}
 		t.Run(e.Name, func(t *testing.T) {

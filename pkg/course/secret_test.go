@@ -38,7 +38,7 @@ func TestSecret(t *testing.T) {
 		return reports[0].Checks
 	}
 	for _, e := range Exercises {
-		if !sample.All() && e.Name != "04b-lamport-clock" && e.Name != "13b-double-spend" {
+		if !sampled(e) {
 			continue
 		}
 		t.Run(e.Name, func(t *testing.T) {
