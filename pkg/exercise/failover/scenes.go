@@ -98,7 +98,7 @@ func demoted(p *script) {
 	next, other := backups(p)
 	p.crash(5*ms, other)
 	p.query(10*ms, 0, never)
-	p.view(14*ms, 3, next, 0)
+	p.view(16*ms, 3, next, 0)
 	p.update(30*ms, next, soon)
 	p.view(staleView, 2, 0)
 	p.update(staleView+2*ms, 0, never)
