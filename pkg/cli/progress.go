@@ -158,7 +158,7 @@ func (p progress) next(h jupyter.Home) *exercise.Exercise {
 			continue
 		}
 		first = cmp.Or(first, e)
-		if info.ModTime().After(saved) && begun(h, e) {
+		if info.ModTime().After(saved) && p.begun(h, e) {
 			latest, saved = e, info.ModTime()
 		}
 	}
@@ -166,19 +166,19 @@ func (p progress) next(h jupyter.Home) *exercise.Exercise {
 }
 
 // begun says whether the exercise's notebook is other than it was handed out.
-func begun(h jupyter.Home, e *exercise.Exercise) bool {
+func (p progress) begun(h jupyter.Home, e *exercise.Exercise) bool {
 	is, err := os.ReadFile(notebookOf(h, e.Name))
 	if err != nil {
 		return false
 	}
 	was, err := release.Original(h.Root, e)
-	return err == nil && !sameButForPoints(e, is, was)
+	return err == nil && !p.sameButForPoints(e, is, was)
 }
 
 // sameButForPoints compares two notebooks of an exercise.
-func sameButForPoints(e *exercise.Exercise, a, b []byte) bool {
-	if bytes.Equal(a, b) {
-		return true
+func (p progress) sameButForPoints(e *exercise.Exercise, a, b []byte) bool {
+	if p[e.Name].Worth == 0 {
+		return bytes.Equal(a, b)
 	}
 	own := release.Points{e.Name: e.Max()}
 	a, errA := own.Apply(e, a)

@@ -87,7 +87,7 @@ func (f releaseFlags) release(cmd *cobra.Command) error {
 	}
 	switch {
 	case f.check:
-		return compareExercises(cmd, h, files, points)
+		return compareExercises(cmd, h, files, here)
 	case f.nbgrader != "":
 		return f.writeAssignments(cmd, h, points)
 	case f.students != "":
@@ -132,10 +132,9 @@ func writeAutograder(cmd *cobra.Command, h jupyter.Home, here progress, path str
 	return err
 }
 
-func compareExercises(cmd *cobra.Command, h jupyter.Home, files []release.File, points release.Points) error {
+func compareExercises(cmd *cobra.Command, h jupyter.Home, files []release.File, here progress) error {
 	differ := 0
 	for i, f := range files {
-		e := course.Exercises[i]
 		data, err := os.ReadFile(filepath.Join(h.Root, f.Path))
 		switch {
 		case errors.Is(err, fs.ErrNotExist):
@@ -143,8 +142,7 @@ func compareExercises(cmd *cobra.Command, h jupyter.Home, files []release.File, 
 			fmt.Fprintf(cmd.ErrOrStderr(), "%s is missing: write it with release\n", f.Path)
 		case err != nil:
 			return err
-		case points[e.Name] > 0 && sameButForPoints(e, data, f.Data):
-		case !bytes.Equal(data, f.Data):
+		case !here.sameButForPoints(course.Exercises[i], data, f.Data):
 			differ++
 			fmt.Fprintf(cmd.ErrOrStderr(), "%s is not what its solution gives: write it anew with release, or undo what was changed in it\n", f.Path)
 		}
