@@ -116,7 +116,7 @@ func (w *Workshop) Build(ctx context.Context, s Source) ([]byte, error) {
 	}
 	out := filepath.Join(dir, "out.wasm")
 	said, err := w.run(ctx, buildTime, toolTime, dir, filepath.Join(dir, "cache"),
-		overlay, "-ldflags=-s -w", "-buildmode=c-shared", "-o", out, "submission.go", "shim.go")
+		overlay, "-ldflags=-w", "-buildmode=c-shared", "-o", out, "submission.go", "shim.go")
 	if err != nil {
 		return nil, buildFailure(ctx, s, said, err)
 	}

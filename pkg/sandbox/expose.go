@@ -9,8 +9,10 @@ import (
 var errModule = errors.New("unusual module")
 
 const (
+	customSection = 0
 	globalSection = 6
 	exportSection = 7
+	codeSection   = 10
 	dataSection   = 11
 	globalName    = "global " // and a number
 )
@@ -18,22 +20,33 @@ const (
 // expose exports a module's mutable globals, so that an instance can be made a
 // copy of another one. Go's linker exports none. It also joins the data segments.
 func expose(wasm []byte) ([]byte, error) {
+	var mutable []uint64
+	return rewrite(wasm, func(id byte, body []byte) (_ []byte, err error) {
+		switch id {
+		case globalSection:
+			mutable, err = mutableGlobals(body)
+		case exportSection:
+			body = addExports(body, mutable)
+		case dataSection:
+			body = joinSegments(body)
+		}
+		return body, err
+	})
+}
+
+// rewrite copies a module, and passes each of its sections through change.
+func rewrite(wasm []byte, change func(id byte, body []byte) ([]byte, error)) ([]byte, error) {
 	const header = 8
 	if len(wasm) < header {
 		return nil, errModule
 	}
 	out := append([]byte(nil), wasm[:header]...)
 	in := &leb{data: wasm[header:]}
-	var mutable []uint64
 	for len(in.data) > 0 && in.err == nil {
-		id, body := in.byte(), in.bytes()
-		switch id {
-		case globalSection:
-			mutable, in.err = mutableGlobals(body)
-		case exportSection:
-			body = addExports(body, mutable)
-		case dataSection:
-			body = joinSegments(body)
+		id := in.byte()
+		body, err := change(id, in.bytes())
+		if err != nil {
+			return nil, err
 		}
 		out = append(out, id)
 		out = binary.AppendUvarint(out, uint64(len(body)))

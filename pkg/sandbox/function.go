@@ -28,18 +28,19 @@ func (p *Program) compute(name string, in []byte) ([]byte, error) {
 		inst, err := p.take()
 		p.run.functions = inst
 		if err != nil {
-			return nil, broke(name, err, inst)
+			return nil, p.broke(name, err, inst)
 		}
 	}
 	p.box.now(h)
 	packed, err := p.run.functions.apply(ctx, guest.AppendText(guest.AppendText(nil, name), in))
 	if err != nil {
-		return nil, broke(name, err, p.run.functions)
+		return nil, p.broke(name, err, p.run.functions)
 	}
 	return answer(name, packed)
 }
 
-func broke(name string, err error, i *instance) error {
+func (p *Program) broke(name string, err error, i *instance) error {
+	p.departed = true
 	what, hint := departure(err, i)
 	return exercise.Failure{Message: name + " " + what + ".", Hint: hint}
 }

@@ -34,6 +34,7 @@ type order struct {
 	First                    uint64
 	Runs                     int
 	Draw                     bool
+	Lean                     bool // without the cold functions
 }
 
 // first is the seed of the first run of the check of that name. A secret draws one
@@ -63,6 +64,8 @@ func Helper(args []string, exercises []*exercise.Exercise) int {
 	switch {
 	case err == nil:
 		return 0
+	case errors.Is(err, errCold):
+		return coldExit
 	case errors.As(err, &refused):
 		fmt.Fprint(os.Stderr, refused.Message)
 		return refusedExit
@@ -74,6 +77,9 @@ func Helper(args []string, exercises []*exercise.Exercise) int {
 // refusedExit is a judging child's exit for a program that cannot be loaded;
 // why is on its standard error.
 const refusedExit = 3
+
+// coldExit is its exit for errCold.
+const coldExit = 4
 
 // helpJudge answers on descriptor 3 and shares a blackBox on descriptor 4.
 func helpJudge(exercises []*exercise.Exercise) error {
@@ -92,14 +98,14 @@ func helpJudge(exercises []*exercise.Exercise) error {
 	if err != nil {
 		return err
 	}
-	p, err := loadFile(ctx, o.WASM, o.Compiled)
+	p, err := loadFile(ctx, o.WASM, o.Compiled, o.Lean)
 	if err != nil {
 		return err
 	}
 	p.box = box
 	s := exercise.Submission{Nodes: p.Nodes(e.Roles), Codes: p.Codes(e.Functions)}
 	if o.Solution != "" {
-		solution, err := loadFile(ctx, o.Solution, o.Compiled)
+		solution, err := loadFile(ctx, o.Solution, o.Compiled, false)
 		if err != nil {
 			return fmt.Errorf("the solution: %v", err) // which is no fault of the submission's
 		}
@@ -108,10 +114,13 @@ func helpJudge(exercises []*exercise.Exercise) error {
 	return p.judge(ctx, e, s, o, answers)
 }
 
-func loadFile(ctx context.Context, path, compiled string) (*Program, error) {
+func loadFile(ctx context.Context, path, compiled string, lean bool) (*Program, error) {
 	wasm, err := os.ReadFile(path)
 	if err != nil {
 		return nil, err
+	}
+	if lean {
+		wasm = withoutCold(wasm)
 	}
 	return Load(ctx, wasm, compiled)
 }
@@ -129,6 +138,9 @@ func (p *Program) judge(ctx context.Context, e *exercise.Exercise, s exercise.Su
 			return run(s, seed, record)
 		}
 		result := c.Judge(s, exercise.Options{First: o.first(c.Name), Runs: o.Runs})
+		if o.Lean && p.departed {
+			return errCold
+		}
 		v := verdictOf(result)
 		if o.Draw && !result.Passed {
 			v.Drawing, _ = nb.Failure(result) // a verdict without its picture is one still

@@ -80,7 +80,7 @@ func Judge(ctx context.Context, j Job) ([]Verdict, error) {
 	defer os.RemoveAll(dir)
 	o := order{
 		Exercise: j.Exercise.Name, WASM: filepath.Join(dir, "submission.wasm"), Compiled: j.Compiled,
-		Secret: j.Secret, First: j.First, Runs: j.Runs, Draw: j.Draw,
+		Secret: j.Secret, First: j.First, Runs: j.Runs, Draw: j.Draw, Lean: true,
 	}
 	err = os.WriteFile(o.WASM, j.WASM, 0o600)
 	if j.Solution != nil {
@@ -93,10 +93,14 @@ func Judge(ctx context.Context, j Job) ([]Verdict, error) {
 	verdicts := map[string]Verdict{}
 	for o.Only = j.missing(verdicts); len(o.Only) > 0; o.Only = j.missing(verdicts) {
 		used, err := j.session(ctx, dir, o, left, verdicts)
+		left -= used
+		if o.Lean && errors.Is(err, errCold) {
+			o.Lean = false
+			continue
+		}
 		if err != nil {
 			return nil, err
 		}
-		left -= used
 		// A further session follows a kill; who loops once likely loops again.
 		j.EventTime = min(j.EventTime, max(first/4, EventTime/4))
 	}
@@ -167,6 +171,8 @@ func (j Job) session(ctx context.Context, dir string, o order, total time.Durati
 		return used, nil
 	case ctx.Err() != nil:
 		return used, ctx.Err()
+	case child.cmd.ProcessState.ExitCode() == coldExit:
+		return used, errCold
 	case err == nil:
 		return used, errors.New("the judging process ended early without saying why")
 	}

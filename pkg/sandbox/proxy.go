@@ -156,6 +156,7 @@ func (p *proxy) fail(env sim.Env, h happening, what, hint string) {
 
 // left ends the run after the guest has gone.
 func (p *proxy) left(env sim.Env, h happening, err error) {
+	p.program.departed = true
 	what, hint := departure(err, p.inst)
 	p.fail(env, h, what, hint)
 }

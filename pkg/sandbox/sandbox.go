@@ -42,6 +42,7 @@ type Program struct {
 	born     *newborn
 	idle     []*instance // to be used again
 	memories memoryPool
+	departed bool // a guest has failed to return
 }
 
 // Load compiles WebAssembly to machine code, which is kept in the folder

@@ -1,0 +1,66 @@
+package sandbox
+
+import (
+	"bytes"
+	_ "embed"
+	"encoding/binary"
+	"errors"
+	"slices"
+	"strings"
+)
+
+// Most of a grading goes into compiling Go's runtime to machine code, and much of the
+// runtime never runs: its tracer, its threads, its reports of fatal errors. So a
+// submission is first judged with a trap in place of each such cold function. If a
+// guest then fails to return, that check and the rest are judged with the whole
+// program. The list decides how long a grading takes, not what a guest computes.
+
+// coldNames are sorted. TestColdFunctions writes them.
+//
+//go:embed cold.txt
+var coldNames string
+
+var errCold = errors.New("the whole program is needed")
+
+// withoutCold replaces the bodies of cold functions by traps. It leaves an unusual
+// module as it is.
+func withoutCold(wasm []byte) []byte {
+	names, cold := functionNames(wasm), strings.Fields(coldNames)
+	lean, err := rewrite(wasm, func(id byte, body []byte) ([]byte, error) {
+		if id != codeSection {
+			return body, nil
+		}
+		in := &leb{data: body}
+		if in.unsigned() != uint64(len(names)) {
+			return nil, errModule
+		}
+		out := binary.AppendUvarint(nil, uint64(len(names)))
+		for _, name := range names {
+			code := in.bytes()
+			if _, found := slices.BinarySearch(cold, name); found {
+				code = []byte{0, 0x00, 0x0b} // no locals, unreachable, end
+			}
+			out = append(binary.AppendUvarint(out, uint64(len(code))), code...)
+		}
+		return out, in.err
+	})
+	if err != nil {
+		return wasm
+	}
+	return lean
+}
+
+// functionNames are those that Go's linker writes, in the order of the code section.
+func functionNames(wasm []byte) (names []string) {
+	_, _ = rewrite(wasm, func(id byte, body []byte) ([]byte, error) {
+		if rest, ok := bytes.CutPrefix(body, []byte("\x04name\x01")); ok && id == customSection {
+			in := &leb{data: (&leb{data: rest}).bytes()}
+			for count := in.unsigned(); count > 0 && in.err == nil; count-- {
+				in.unsigned() // the function's index
+				names = append(names, string(in.bytes()))
+			}
+		}
+		return nil, nil
+	})
+	return names
+}

@@ -1,0 +1,155 @@
+package sandbox
+
+import (
+	"context"
+	"flag"
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/tetratelabs/wazero/api"
+	"github.com/tetratelabs/wazero/experimental"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+var rewriteCold = flag.Bool("rewrite", false, "write cold.txt again, as is due with a new version of Go")
+
+// ordinary does what submissions commonly ask of Go's runtime.
+const ordinary = `package main
+
+import (
+	"encoding/json"
+	"fmt"
+	"log"
+	"math/rand"
+	"sort"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+type Letter struct {
+	Seen map[string][]int
+	Any  any
+}
+
+type Node struct {
+	kept   map[int][]*string
+	events int
+}
+
+func deep(n int) int {
+	if n == 0 {
+		return len(make([]*int, rand.Intn(9000)))
+	}
+	defer func() {}()
+	return deep(n-1) + 1
+}
+
+func (n *Node) Start(env sim.Env) {
+	n.kept = map[int][]*string{}
+	env.SetTimer("", 0)
+	log.Println(time.Now(), n)
+	println(1, "a", true, 0.5)
+	data, _ := json.Marshal(Letter{Any: 0.5})
+	json.Unmarshal(data, new(Letter))
+	sort.Slice(data, func(i, j int) bool { return data[i] < data[j] })
+	for _, mistake := range []func(){func() { _ = data[999] }, func() { Letter{}.Seen[""] = nil }, func() { _ = any(n).(int) }, func() { print(*new(struct{ p *int }).p) }} {
+		func() { defer func() { fmt.Print(recover()) }(); mistake() }()
+	}
+	panic("not implemented")
+}
+
+func (n *Node) Timer(env sim.Env, _ string) {
+	env.SetTimer("", time.Millisecond)
+	sim.Broadcast(env, Letter{map[string][]int{"a": {deep(n.events % 300)}}, 1})
+}
+
+func (n *Node) Receive(env sim.Env, _ sim.ID, message any) {
+	n.events++
+	list := make([]*string, env.Choose(2<<(n.events%13)))
+	for i := range min(len(list), 20) {
+		list[i] = new(string(make([]byte, i*i)))
+	}
+	n.kept[env.Choose(1+500*int(env.ID()))] = list
+	env.Disk().Put("last", message)
+	env.Note("%+v", message)
+}
+`
+
+// Only the runtime's own machinery may be cold, and nothing of it that other statements
+// than those of ordinary would call, or the garbage collector with another heap.
+var (
+	machinery  = regexp.MustCompile(`^(runtime|syscall|internal_(bisect|godebug|filepathlite|poll|cpu))\.|^reflect\.(__abi|newAbi|funcLayout|addTypeBits|callMethod|methodReceiver)`)
+	statements = regexp.MustCompile(`(?i)^runtime\.(map|make|move|conv|concat|(int)?string|slice|raw|grow|typed|mem|new(obj|arr)|wasm|defer|(go)?panic|` +
+		`assert|interface|typeAssert|(str|inter|nilinter|f\d+)equal|.*(hash|equal\d+|eq|rune|Error|itab))`)
+	collector = regexp.MustCompile(`(?i)mheap|pageAlloc|palloc|pageBits|pageCache|fixalloc|span(Q|SPMC)|sweep|scav|barrier|\.wb|shade|typePointers|gc(Work|Mask|Drain|Assist)|bitCursor`)
+)
+
+// TestColdFunctions runs an ordinary node without them.
+func TestColdFunctions(t *testing.T) {
+	if !*rewriteCold {
+		sample.Whole(t)
+	}
+	wasm, err := workshop(t).Build(t.Context(), Source{Code: []byte(ordinary), Roles: []string{"Node"}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if *rewriteCold {
+		coldNames = strings.Join(neverCalled(t, wasm), "\n") + "\n"
+		if err := os.WriteFile("cold.txt", []byte(coldNames), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	lean := withoutCold(wasm)
+	if saved := len(wasm) - len(lean); saved < 300<<10 {
+		t.Errorf("only %d bytes are cold: run this test with -rewrite", saved)
+	}
+	runOrdinary(t.Context(), t, lean, 300*time.Millisecond)
+}
+
+func neverCalled(t *testing.T, wasm []byte) []string {
+	called := map[string]bool{}
+	note := experimental.FunctionListenerFunc(func(_ context.Context, _ api.Module, f api.FunctionDefinition, _ []uint64, _ experimental.StackIterator) {
+		called[f.Name()] = true
+	})
+	all := experimental.FunctionListenerFactoryFunc(func(api.FunctionDefinition) experimental.FunctionListener { return note })
+	runOrdinary(experimental.WithFunctionListenerFactory(t.Context(), all), t, wasm, 2*time.Second)
+	names := slices.DeleteFunc(functionNames(wasm), func(name string) bool {
+		return called[name] || !machinery.MatchString(name) || statements.MatchString(name) || collector.MatchString(name)
+	})
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+func runOrdinary(ctx context.Context, t *testing.T, wasm []byte, d time.Duration) {
+	p, err := Load(ctx, wasm, "")
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer p.Close(ctx)
+	world, err := sim.New(sim.Config{Nodes: 2, Seed: 1}, func(sim.ID) sim.Node { return p.Nodes([]string{"Node"})["Node"]() })
+	if err == nil {
+		err = world.Run(d).Err
+	}
+	if err != nil {
+		t.Fatalf("%v: if Go is new, run this test with -rewrite", err)
+	}
+}
+
+// TestColdFunctionIsCalled: a right submission that needs one earns everything.
+func TestColdFunctionIsCalled(t *testing.T) {
+	if !slices.Contains(strings.Fields(coldNames), "runtime.tracebacksomeothers") {
+		t.Fatal("the stacks of all goroutines are no longer cold: call something else")
+	}
+	for _, v := range judgedBy(t, workshop(t), imports, imports+"\"runtime\"\n", receive, "runtime.Stack(make([]byte, 9), true)\n"+receive) {
+		if !v.Passed {
+			t.Errorf("%s: %s", v.Name, v.Message)
+		}
+	}
+}
