@@ -71,7 +71,7 @@ func Students(files []File, list *List) []Origin {
 			rest = append(rest, f)
 		}
 	}
-	level := telling(rest, list)
+	level := telling(rest, list, downloads(files))
 	folders := map[[2]string]string{}
 	shared := map[string]bool{}
 	places := make([]string, len(files))
@@ -104,8 +104,20 @@ func Students(files []File, list *List) []Origin {
 // above is the level of File.Above.
 const above = -1
 
-// telling is the index in Parts, or above, that tells most files apart.
-func telling(files []File, list *List) int {
+// downloads are the paths of the folders around what a platform has named.
+func downloads(files []File) map[string]bool {
+	folders := map[string]bool{}
+	for _, f := range files {
+		for i := 1; named(f.Parts[min(i, len(f.Parts)):]).Student != ""; i++ {
+			folders[strings.Join(f.Parts[:i], "/")] = true
+		}
+	}
+	return folders
+}
+
+// telling is the index in Parts, or above, that tells most files apart. The folder of
+// a download names no student.
+func telling(files []File, list *List, downloads map[string]bool) int {
 	deepest := 0
 	for _, f := range files {
 		deepest = max(deepest, len(f.Parts))
@@ -118,7 +130,7 @@ func telling(files []File, list *List) int {
 		}
 		found := map[[2]string]bool{}
 		for _, f := range files {
-			if name := f.part(level); name != "" {
+			if name := f.part(level); name != "" && !downloads[strings.Join(f.Parts[:level+1], "/")] {
 				found[[2]string{name, f.Exercise}] = true
 			}
 		}

@@ -47,6 +47,7 @@ func TestStudents(t *testing.T) {
 		{"an assignment called like the exercise", "lamport-clock-octocat/exercises/04b-lamport-clock.ipynb|lamport-clock-ann/exercises/04b-lamport-clock.ipynb", "octocat|ann"},
 		{"Moodle", "Anna Müller_1234567_assignsubmission_file_/04b-lamport-clock.ipynb|Omar Haddad_12_assignsubmission_file_x.ipynb|Li Wei_13_assignsubmission_file/a/x.ipynb",
 			"Anna Müller_1234567|Omar Haddad_12|Li Wei_13"},
+		{"one more, put into a download", "CS101/Li Wei_13_assignsubmission_file/04b.ipynb|CS101/ben/04b.ipynb", "Li Wei_13|ben"},
 		{"Canvas, a student three times", "smithjohn_12346_6789013_04b-lamport-clock.ipynb|smithjohn_LATE_12346_6789014_-1.ipynb|Assignment 4b/smithjohn_12346_6789015_x.ipynb|doejane_7_555_x.ipynb",
 			"smithjohn_12346|smithjohn_12346|smithjohn_12346|doejane_7"},
 		{"Blackboard", "Exercise 4_b_schmidt_attempt_2025-11-03-14-22-10_04b-lamport-clock.ipynb|Exercise 4_a_schmidt_attempt_2025-11-03-14-22-10.txt", "b_schmidt|a_schmidt"},
