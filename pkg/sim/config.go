@@ -45,6 +45,9 @@ type Config struct {
 	// the next expired timer or the next message with the same chance, as a real
 	// process may. Zero: it takes all in order of arrival.
 	AnyOrder bool
+	// Workload names what the clients ask for, so that a schedule can tell the
+	// code that makes them. The simulator ignores it.
+	Workload string
 	// Check looks for messages that are changed after Send or shared between
 	// nodes, and for messages that cannot be encoded.
 	Check bool

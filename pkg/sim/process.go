@@ -302,7 +302,7 @@ func (p *process) Note(format string, args ...any) {
 		return
 	}
 	text := ""
-	if p.w.recorder.on() {
+	if p.w.recorder.limit > 0 {
 		text = fmt.Sprintf(format, args...)
 	}
 	do(p, noting{text}) // recorded or not, so that recording changes nothing

@@ -12,6 +12,7 @@ type recorder struct {
 	dropped uint64
 	full    bool // the ring has gone round
 	words   words
+	watch   func(Event) []Fault // see World.Watch
 }
 
 // kept is an Event as it is stored, a cache line.
@@ -28,7 +29,7 @@ type kept struct {
 
 const pieceBits = 10
 
-func (r *recorder) on() bool { return r.limit > 0 }
+func (r *recorder) on() bool { return r.limit > 0 || r.watch != nil }
 
 // worded is the value of an event whose text has no number.
 type worded struct {
@@ -97,7 +98,10 @@ func (k *kept) event(w *words) Event {
 
 // record completes the event with the moment and keeps it.
 func (w *World) record(e Event) {
-	if !w.recorder.on() {
+	if w.recorder.watch != nil && e.Kind != EventNote {
+		w.show(e)
+	}
+	if w.recorder.limit == 0 {
 		return
 	}
 	k := w.keep(e.Kind, e.Node)
@@ -117,6 +121,14 @@ func (r *recorder) word(k *kept, text string) {
 
 // recordMessage is record for the sending and the arrival of a message.
 func (w *World) recordMessage(kind EventKind, node, peer ID, s *slot) {
+	if w.recorder.watch != nil {
+		e := Event{Kind: kind, Node: node, Peer: peer, Message: s.name(), Copy: s.copy, Value: s.message}
+		if s.boot != 0 {
+			e.Text = w.claim(s)
+		}
+		w.record(e)
+		return
+	}
 	k := w.keep(kind, node)
 	k.peer, k.n, k.copy, k.value, k.text = peer, s.n, s.copy, s.message, 0
 	if s.boot != 0 {
@@ -126,6 +138,10 @@ func (w *World) recordMessage(kind EventKind, node, peer ID, s *slot) {
 
 // recordTimer is record for a timer that fires.
 func (w *World) recordTimer(p *process, t *timer) {
+	if w.recorder.watch != nil {
+		w.record(Event{Kind: EventTimer, Node: p.id, Text: t.name})
+		return
+	}
 	k := w.keep(EventTimer, p.id)
 	k.peer, k.n, k.copy, k.value, k.text = 0, 0, 0, nil, t.word
 	if t.word == 0 {

@@ -16,10 +16,9 @@ func (w *World) burst(end time.Duration, limit uint64) (some bool) {
 		return false
 	}
 	limit = min(limit, w.planned.step-1)
-	until := min(int64(end), w.planned.at-1)
 	for w.failure == nil && w.steps < limit {
 		head := w.queue.head()
-		if head.at > until {
+		if head.at > int64(end) || head.at >= w.planned.at { // a watcher may plan at any event
 			break
 		}
 		s := &w.slots[head.slot()]
