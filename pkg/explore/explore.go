@@ -18,8 +18,12 @@
 //
 // # Many runs of a large one
 //
+// [Search] places faults where something has just changed, and says what its runs
+// have reached. [Story] turns a failure into a short run that ends where it fails.
+// The example of Search does both; package trial does both for a service with clients.
+//
 // [Seeds] tries seeded worlds, on all cores, and says which of them went wrong.
-// [Shrink] makes such a run short enough to be understood; the package's example
+// [Shrink] takes from such a run the faults that it does not need; the package's example
 // does both. In a test, a flag repeats a failure: go test -run TestStore -seed 7.
 // If that does not fail again, ask [sim.Deterministic] which node is to blame.
 //
@@ -51,6 +55,8 @@ type Options struct {
 	Runs int
 	// All counts all failures; otherwise the search stops at the first.
 	All bool
+	// Aim makes Search steer its runs and place faults. Seeds ignores it.
+	Aim bool
 	// Done is called now and then with how many runs are done, from one
 	// goroutine at a time. Nil: nobody is told.
 	Done func(done, total int)

@@ -1,0 +1,162 @@
+package explore
+
+import (
+	"fmt"
+	"maps"
+	"reflect"
+	"slices"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// Reached is what happened in all runs of a search. If no run changed its leader
+// or answered an operation, it means little that none failed.
+type Reached struct {
+	// States is how many abstract states there were. Such a state is each server's
+	// Env.Status, whether it is down, and whether another has output more since its
+	// boot. It does not matter which server is which.
+	States int
+	// Statuses is how often a server entered each status, and Final how many
+	// servers ended a run in it.
+	Statuses, Final map[string]int
+	// Takeovers is how often a server entered a status that another server had
+	// been the last to enter. For a leader's status these are the view changes.
+	Takeovers map[string]int
+	// Outputs counts the servers' outputs by their type.
+	Outputs map[string]int
+	// Begun and Answered count operations: outputs of sim.Invoke and sim.Return.
+	// Stuck is how many runs ended while one was waiting for its answer.
+	Begun, Answered, Stuck int
+	// Crashes is how often a server crashed.
+	Crashes int
+}
+
+// String has a line of totals, and one for each status and type of output.
+func (r Reached) String() string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "abstract states: %d, crashes: %d, operations answered: %d of %d, runs stuck: %d", r.States, r.Crashes, r.Answered, r.Begun, r.Stuck)
+	for _, s := range slices.Sorted(maps.Keys(r.Statuses)) {
+		fmt.Fprintf(&b, "\nstatus %s: entered %d, taken over %d, final %d", s, r.Statuses[s], r.Takeovers[s], r.Final[s])
+	}
+	for _, s := range slices.Sorted(maps.Keys(r.Outputs)) {
+		fmt.Fprintf(&b, "\noutput %s: %d", s, r.Outputs[s])
+	}
+	return b.String()
+}
+
+// coverage adds up what runs reach.
+type coverage struct {
+	reached Reached
+	outputs map[reflect.Type]int
+	states  map[uint64]bool
+}
+
+func newCoverage() coverage {
+	return coverage{
+		reached: Reached{Statuses: map[string]int{}, Final: map[string]int{}, Takeovers: map[string]int{}},
+		outputs: map[reflect.Type]int{}, states: map[uint64]bool{},
+	}
+}
+
+func (c *coverage) total() Reached {
+	r := c.reached
+	r.States, r.Outputs = len(c.states), map[string]int{}
+	for t, n := range c.outputs {
+		r.Outputs[fmt.Sprint(t)] += n
+	}
+	return r
+}
+
+// observer adds one run to a coverage.
+type observer struct {
+	*coverage
+	servers []observed
+	holder  map[string]sim.ID // the server that last entered each status
+	waiting int               // operations
+}
+
+// observed is the part of an abstract state that belongs to one server.
+type observed struct {
+	status  string
+	hash    uint64 // of the status; 1 if the server is down
+	outputs int
+}
+
+// count says whether the event has changed the abstract state of a server.
+func (o *observer) count(e *sim.Event) bool {
+	switch e.Value.(type) {
+	case sim.Invoke:
+		o.reached.Begun++
+		o.waiting++
+	case sim.Return:
+		o.reached.Answered++
+		o.waiting--
+	}
+	if int(e.Node) >= len(o.servers) {
+		return false
+	}
+	switch s := &o.servers[e.Node]; e.Kind {
+	case sim.EventStart:
+		*s = observed{}
+	case sim.EventCrash:
+		*s = observed{hash: 1}
+		o.reached.Crashes++
+	case sim.EventOutput:
+		s.outputs++
+		o.outputs[reflect.TypeOf(e.Value)]++
+	case sim.EventStatus:
+		if s.status == e.Text {
+			return false
+		}
+		s.status, s.hash = e.Text, hashText(e.Text)
+		o.enter(e.Node, e.Text)
+	}
+	return true
+}
+
+func (o *observer) enter(id sim.ID, status string) {
+	if status == "" {
+		return
+	}
+	o.reached.Statuses[status]++
+	if last, known := o.holder[status]; known && last != id {
+		o.reached.Takeovers[status]++
+	}
+	o.holder[status] = id
+}
+
+// discover notes the present abstract state, and says whether it is new.
+func (o *observer) discover() bool {
+	most, state := 0, uint64(0)
+	for _, s := range o.servers {
+		most = max(most, s.outputs)
+	}
+	for _, s := range o.servers {
+		state += hashPair(s.hash, uint64(min(most-s.outputs, 1)))
+	}
+	known := o.states[state]
+	o.states[state] = true
+	return !known
+}
+
+func (o *observer) end() {
+	if o.waiting > 0 {
+		o.reached.Stuck++
+	}
+	for _, s := range o.servers {
+		if s.status != "" {
+			o.reached.Final[s.status]++
+		}
+	}
+}
+
+// hashPair and hashText are the same in every process, unlike hash/maphash.
+func hashPair(a, b uint64) uint64 { return sim.ContinueRand(a*0xd1342543de82ef95 + b).Uint64() }
+
+func hashText(text string) (h uint64) {
+	for i := range len(text) {
+		h = hashPair(h, uint64(text[i]))
+	}
+	return h
+}

@@ -1,0 +1,77 @@
+package explore_test
+
+import (
+	"errors"
+	"reflect"
+	"testing"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/explore"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// TestAimKeepsItsBounds also expects some runs to branch off from earlier ones.
+func TestAimKeepsItsBounds(t *testing.T) {
+	s, seeds, most := contest, map[uint64]bool{}, map[sim.FaultKind]int{}
+	s.Pauses, s.Cuts, s.Most = 1, 1, 1
+	s.Run = func(w *sim.World) error {
+		stop := w.RunUntil(func(w *sim.World) bool { return !w.Up(0) && !w.Up(1) || !w.Up(2) && w.Up(0) != w.Up(1) })
+		if stop.Why == sim.Met {
+			return errors.New("two servers are down")
+		}
+		seeds[w.Schedule().Seed] = true
+		count := map[sim.FaultKind]int{}
+		for _, f := range w.Schedule().Faults {
+			if count[f.Kind]++; f.At >= s.Calm {
+				return errors.New("a fault in the calm")
+			}
+			most[f.Kind] = max(most[f.Kind], count[f.Kind])
+		}
+		return nil
+	}
+	found, err := explore.Search(t.Context(), explore.Options{Runs: 500, Aim: true}, s)
+	if err != nil || len(found.Failures) > 0 || len(seeds) == 500 || most[sim.FaultRestart] != 2 || most[sim.FaultResume] != 1 || most[sim.FaultHeal] != 1 {
+		t.Error(found, err, len(seeds), most)
+	}
+}
+
+func TestReached(t *testing.T) {
+	s := explore.System{New: newNode, Run: func(w *sim.World) error { return w.Run(time.Minute).Err }, Config: func(seed uint64) sim.Config {
+		return sim.Config{Nodes: 1, Clients: 1, Seed: seed, Link: sim.Link{Loss: float64(seed % 2)}}
+	}}
+	found, err := explore.Search(t.Context(), explore.Options{Runs: 5}, s)
+	if r := found.Reached; err != nil || r.Begun != 10 || r.Answered != 4 || r.Stuck != 3 {
+		t.Error(found, err)
+	}
+}
+
+func TestStoryNamesTheLostMessage(t *testing.T) {
+	c := sim.Config{Nodes: 1, Clients: 5, Seed: 1, Link: sim.Link{Latency: sim.Constant(time.Millisecond), Loss: 0.5}, Budget: sim.Budget{Time: time.Minute}}
+	got, err := explore.Story(c, newNode, func(w *sim.World) error {
+		if w.Stats().Lost > 0 {
+			return errors.New("lost")
+		}
+		return nil
+	})
+	want := []sim.Decision{{Message: sim.MessageName{From: 1, To: 0, N: 1}}}
+	if err != nil || got.Link.Loss != 0 || got.Clients != 1 || got.Budget.Time != 1 || !reflect.DeepEqual(got.Decisions, want) {
+		t.Errorf("%v: %+v", err, got)
+	}
+}
+
+func TestSearchAndStoryRefuse(t *testing.T) {
+	endless, negative := contest, contest
+	endless.Calm, negative.Cuts = 0, -1
+	for i, s := range []explore.System{{}, endless, negative} {
+		if _, err := explore.Search(t.Context(), explore.Options{Runs: 1}, s); err == nil {
+			t.Errorf("system %d is accepted", i)
+		}
+	}
+	for _, length := range []time.Duration{0, time.Minute} {
+		c := contest.Config(1)
+		c.Budget.Time = length
+		if _, err := explore.Story(c, contest.New, oneLeader); err == nil {
+			t.Errorf("a right run of %v has a story", length)
+		}
+	}
+}

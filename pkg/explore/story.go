@@ -1,0 +1,195 @@
+package explore
+
+import (
+	"errors"
+	"slices"
+	"sort"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// Story returns a short run that fails as the run of c does within c.Budget.Time.
+// It fails if holds returns an error, which must be able to judge a world at any
+// moment: "not yet" is no error. If a node of c's run panics, the story leads to a
+// panic. Run the result for its Budget.Time, which ends where it fails.
+//
+// Beside what Shrink does, Story moves faults and requests, and tries other seeds
+// and delays, so the story may be another run than c with the same failure. Messages
+// that must be lost, duplicated or late become Decisions in place of the link's
+// rates. A client that plays no part is left out, or crashes before it starts.
+// A sim.Client's timers may fire early. No more servers are down at once than in c.
+// The same input gives the same story, which need not be the shortest.
+func Story(c sim.Config, newNode func(sim.ID) sim.Node, holds func(*sim.World) error) (sim.Config, error) {
+	if c.Budget.Time <= 0 || holds == nil {
+		return c, errors.New("explore: Story lacks Config.Budget.Time or holds: say how long the run is, and what is wrong with it")
+	}
+	w, err := sim.New(c, newNode)
+	if err != nil {
+		return c, err
+	}
+	t := &teller{newNode: newNode, holds: holds, given: c, spells: spellsOf(c.Faults), down: mostDown(c), rand: sim.NewRand(c.Seed)}
+	t.panics = w.Run(c.Budget.Time).Why == sim.Failed
+	record := c.Record
+	c.Record = 0
+	if !t.try(byTime(c), unbounded) && !t.try(c, unbounded) {
+		return c, errors.New("explore: this run does not fail within Budget.Time: give Story the schedule of a failure")
+	}
+	t.prune()
+	t.vary(400_000, t.shake)
+	t.prune()
+	if pinned, err := sim.Pin(t.best, newNode, t.best.Budget.Time); err == nil {
+		t.try(pinned, unbounded)
+	}
+	t.prune()
+	t.vary(150_000, t.nudge)
+	t.prune()
+	t.needed()
+	t.best.Record = record
+	return t.best, nil
+}
+
+// unbounded is more than any run costs.
+const unbounded = 1 << 30
+
+// teller holds the shortest failing run so far.
+type teller struct {
+	newNode func(sim.ID) sim.Node
+	holds   func(*sim.World) error
+	panics  bool // the failure is a node's panic
+	given   sim.Config
+	spells  [][]sim.Fault // of the given run
+	down    int           // how many servers it has down at once
+	rand    *sim.Rand
+
+	best    sim.Config
+	cost    int               // its events, and its burden
+	spent   int               // events of all runs
+	sent    []sim.MessageName // by the best run; nil: not listed yet
+	moments []time.Duration   // a buffer for try
+}
+
+// burden is what a reader must follow beside the events, counted as events.
+func burden(c sim.Config) int { return len(c.Faults) + len(c.Decisions) }
+
+// run makes a world, lets drive run it, and says whether it has failed.
+func (t *teller) run(c sim.Config, drive func(*sim.World) sim.Stop) (events int, failed bool) {
+	t.spent += 10 // making a world costs about as much as that
+	w, err := sim.New(c, t.newNode)
+	if err != nil || mostDown(c) > t.down {
+		return 0, false
+	}
+	panicked := drive(w).Why == sim.Failed
+	events = int(w.Stats().Events)
+	t.spent += events
+	return events, panicked == t.panics && (panicked || t.holds(w) != nil)
+}
+
+// try takes c, ended where it fails, if that costs no more than the bound.
+func (t *teller) try(c sim.Config, bound int) bool {
+	moments := t.moments[:0]
+	defer func() { t.moments = moments }()
+	most := bound - burden(c)
+	if bound < unbounded {
+		c.Budget.Time += t.best.Budget.Time // a later failure may take fewer events
+	}
+	if _, failed := t.run(c, func(w *sim.World) sim.Stop {
+		stop := w.RunUntil(func(w *sim.World) bool {
+			moments = append(moments, max(w.Now(), 1))
+			return int(w.Stats().Events) > most
+		})
+		moments = append(moments, max(w.Now(), 1))
+		return stop
+	}); !failed {
+		return false
+	}
+	moments = slices.Compact(moments)
+	events, end := 0, time.Duration(0)
+	failsBy := func(i int) bool {
+		n, failed := t.run(c, func(w *sim.World) sim.Stop { return w.Run(moments[i]) })
+		if failed {
+			events, end = n, moments[i]
+		}
+		return failed
+	}
+	// The failure is mostly near the end, so look back from there in growing steps.
+	high, step := len(moments), 2
+	for ; high >= step && failsBy(high-step); step *= 2 {
+		high -= step
+	}
+	low := max(high-step+1, 0)
+	sort.Search(high-low, func(i int) bool { return failsBy(low + i) })
+	if c = endAt(c, end); end == 0 || events+burden(c) > bound {
+		return false
+	}
+	t.best, t.cost, t.sent = c, events+burden(c), nil
+	return true
+}
+
+// endAt leaves out what is planned for after the end.
+func endAt(c sim.Config, end time.Duration) sim.Config {
+	c = detach(c)
+	c.Budget.Time = end
+	c.Faults = slices.DeleteFunc(c.Faults, func(f sim.Fault) bool { return f.At > end })
+	c.Requests = slices.DeleteFunc(c.Requests, func(r sim.Request) bool { return r.At > end })
+	return c
+}
+
+// prune takes away all that the failure does not need, unless the run gets longer.
+func (t *teller) prune() {
+	for before := unbounded; t.cost < before; {
+		before = t.cost
+		for id := t.best.Nodes + t.best.Clients - 1; id >= t.best.Nodes; id-- {
+			t.try(withoutClient(detach(t.best), sim.ID(id)), t.cost)
+		}
+		thin(t, func(c *sim.Config) *[]sim.Fault { return &c.Faults })
+		thin(t, func(c *sim.Config) *[]sim.Request { return &c.Requests })
+		thin(t, func(c *sim.Config) *[]sim.Decision { return &c.Decisions })
+	}
+}
+
+// thin leaves out what it can of a list, in ever smaller pieces.
+func thin[T any](t *teller, list func(*sim.Config) *[]T) {
+	for size := len(*list(&t.best)); size > 0; size /= 2 {
+		for from := 0; from < len(*list(&t.best)); {
+			c := t.best
+			l := list(&c)
+			if *l = slices.Concat((*l)[:from], (*l)[min(from+size, len(*l)):]); !t.try(c, t.cost) {
+				from += size
+			}
+		}
+	}
+}
+
+// needed makes clocks and disks behave, and delivers each lost message without whose
+// loss the run fails by the same time, even if that adds events.
+func (t *teller) needed() {
+	for _, calm := range calmer {
+		c := t.best
+		calm(&c)
+		t.try(c, t.cost)
+	}
+	for before := unbounded; len(t.best.Decisions) < before; {
+		before = len(t.best.Decisions)
+		for i := before - 1; i >= 0; i-- {
+			if c := detach(t.best); len(c.Decisions[i].Delays) == 0 {
+				c.Decisions = slices.Delete(c.Decisions, i, i+1)
+				t.try(c, unbounded)
+			}
+		}
+	}
+}
+
+// vary tries random changes, until their runs have had so many events; fewer if
+// the story is short already. The count starts again whenever a fifth is gained.
+func (t *teller) vary(effort int, change func(*sim.Config)) {
+	for start, mark := t.spent, t.cost; t.spent-start < min(effort, 100*t.cost*t.cost); {
+		c := detach(t.best)
+		for range 1 + t.rand.IntN(2) {
+			change(&c)
+		}
+		if t.try(c, t.cost-1) && t.cost <= mark*4/5 {
+			start, mark = t.spent, t.cost
+		}
+	}
+}
