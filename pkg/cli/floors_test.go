@@ -41,6 +41,7 @@ var floors = map[string]int{
 	"pkg/exercise/play":         4,
 	"pkg/consensus":             2,
 	"pkg/consensus/...":         3,
+	"pkg/consensus/trial":       4,
 	"pkg/detector/...":          3,
 	"pkg/explore/...":           3,
 	"pkg/replica/view":          3,

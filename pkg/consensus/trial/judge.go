@@ -19,6 +19,7 @@ type judge struct {
 
 	seen     int // outputs looked at by answered
 	returned int
+	followed int // outputs looked at by follow
 
 	proposed  map[operation]any // commands that clients have sent
 	decided   map[uint64]any    // by index: the first that was delivered
@@ -64,9 +65,10 @@ func (j *judge) answered() bool {
 	return j.returned >= j.service.Clients*j.service.Operations
 }
 
-func (j *judge) verdicts(calm time.Duration) []check.Verdict {
-	j.next = map[sim.ID]uint64{}
-	for _, out := range j.world.Outputs() {
+// follow judges the deliveries since its last call.
+func (j *judge) follow() {
+	for _, out := range j.world.Outputs()[j.followed:] {
+		j.followed++
 		switch v := out.Value.(type) {
 		case sim.Invoke:
 			j.proposed[operation{out.Node, v.Op}] = v.Input.(consensus.Request).Command
@@ -78,6 +80,10 @@ func (j *judge) verdicts(calm time.Duration) []check.Verdict {
 			j.next[out.Node] = v.Index + 1
 		}
 	}
+}
+
+func (j *judge) verdicts(calm time.Duration) []check.Verdict {
+	j.follow()
 	operations := sim.Operations(j.world.Outputs())
 	return []check.Verdict{j.agreement, j.validity, j.integrity, j.termination(calm, operations), j.service.linearizable(operations)}
 }
@@ -121,9 +127,15 @@ func (j *judge) termination(calm time.Duration, operations []sim.Operation) chec
 		violate(&v, "%d of %d operations were begun: a client still waits.", len(operations), want)
 	}
 	for id := range sim.ID(j.service.Servers) {
-		if last := max(j.next[id], 1) - 1; last < j.highest && !slices.Contains(j.service.Faulty, id) {
+		if last, behind := j.progress(id); behind {
 			violate(&v, "Server %d has delivered up to entry %d, and others up to %d, %v after the last answer.", id, last, j.highest, settling)
 		}
 	}
 	return v
+}
+
+// progress is the last entry that a server has delivered, and whether it owes more.
+func (j *judge) progress(id sim.ID) (last uint64, behind bool) {
+	last = max(j.next[id], 1) - 1
+	return last, last < j.highest && !slices.Contains(j.service.Faulty, id)
 }

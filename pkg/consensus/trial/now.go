@@ -31,7 +31,8 @@ func (s Service) Now(w *sim.World, say func(command any) string) []check.Verdict
 	} else {
 		j := newJudge(s.filled(), w)
 		j.say = say
-		verdicts = j.verdicts(0)
+		j.follow()
+		verdicts = []check.Verdict{j.agreement, j.validity, j.integrity, j.service.linearizable(sim.Operations(w.Outputs()))}
 		if s.Also != nil { // a broadcast's validity is that it is delivered at last
 			also := slices.DeleteFunc(s.Also(w), func(v check.Verdict) bool { return v.Property == check.BroadcastValidity })
 			verdicts = append(verdicts, also...)

@@ -1,7 +1,8 @@
 // Package trial puts a replicated service under clients and faults, and says
 // whether it kept its promises. The same clients, faults and checks serve
-// every protocol: a [Service] says how its servers are made, [Run] performs one
-// seeded run, and the [Report] holds a verdict for each property.
+// every protocol: a [Service] says how its servers are made, [Search] looks for a
+// run that breaks it, and [Story] makes that run short. [Run] performs one seeded
+// run, and its [Report] holds a verdict for each property.
 //
 // A server must speak two messages. A client sends it a [consensus.Request], and
 // it answers with a [consensus.Reply] of the same Op:
@@ -20,6 +21,7 @@
 package trial
 
 import (
+	"errors"
 	"fmt"
 	"strings"
 	"time"
@@ -56,7 +58,8 @@ type Service struct {
 	Clients, Operations int
 	// Command is what a client, counted from 0, asks for in its operation of
 	// that number, counted from 1. A retry calls it again, and must get the same
-	// command. Nil: Registers.
+	// command. Nil: Mixed in Search. In Run it is Registers, so that a seed keeps
+	// its run; these cannot show a command that is applied twice in a row.
 	Command func(client int, op uint64) any
 	// Model says what a single copy of the state machine would answer: its
 	// inputs are commands, its outputs the Answer of a Reply. Without an Apply it
@@ -101,8 +104,16 @@ func (r Report) Violated() *check.Verdict {
 
 // Err says what does not hold, or that it is not known; nil: all holds.
 func (r Report) Err() error {
+	if err := unmet(r.Verdicts); err != nil {
+		return fmt.Errorf("seed %d: %w", r.Seed, err)
+	}
+	return nil
+}
+
+// unmet says which of the verdicts are no pass.
+func unmet(verdicts []check.Verdict) error {
 	var wrong []string
-	for _, v := range r.Verdicts {
+	for _, v := range verdicts {
 		if !v.Passed() {
 			wrong = append(wrong, v.String())
 		}
@@ -110,7 +121,7 @@ func (r Report) Err() error {
 	if len(wrong) == 0 {
 		return nil
 	}
-	return fmt.Errorf("seed %d: %s", r.Seed, strings.Join(wrong, " "))
+	return errors.New(strings.Join(wrong, " "))
 }
 
 const (
@@ -127,8 +138,15 @@ func Run(s Service, seed uint64) (Report, error) { return run(s, seed, 0) }
 func Recorded(s Service, seed uint64) (Report, error) { return run(s, seed, sim.Everything) }
 
 // Replay performs the run of a schedule that World.Schedule gave of an earlier
-// run of the service: the same run, whatever becomes of Weather.
-func Replay(s Service, c sim.Config) (Report, error) { return s.filled().perform(c, Calm) }
+// run of the service: the same run, whatever becomes of Weather. A schedule from Search or
+// Story that ends at its violation gets no verdict on the properties that are awaited.
+func Replay(s Service, c sim.Config) (Report, error) {
+	s = s.of(c)
+	if c.Budget.Time > 0 && marked(c) {
+		return s.cutShort(c)
+	}
+	return s.perform(c, Calm)
+}
 
 func run(s Service, seed uint64, record sim.Recording) (Report, error) {
 	s = s.filled()
@@ -145,8 +163,15 @@ func (s Service) perform(c sim.Config, calm time.Duration) (Report, error) {
 	if err != nil {
 		return Report{}, err
 	}
-	report := Report{Seed: c.Seed, World: w}
-	j := newJudge(s, w)
+	report, err := newJudge(s, w).finish(calm)
+	report.Seed = c.Seed
+	return report, err
+}
+
+// finish runs the world to its end, and judges it.
+func (j *judge) finish(calm time.Duration) (Report, error) {
+	s, w := j.service, j.world
+	report := Report{World: w}
 	stop := w.RunUntil(func(w *sim.World) bool { return w.Now() > calm+grace || w.Now() > calm && j.answered() })
 	report.Ended = w.Now()
 	if stop.Err == nil {

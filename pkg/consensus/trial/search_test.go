@@ -1,0 +1,77 @@
+package trial_test
+
+import (
+	"context"
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/consensus"
+	"github.com/faultline-go/faultline/pkg/consensus/trial"
+	"github.com/faultline-go/faultline/pkg/explore"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// twice is a service whose store applies each command twice.
+var twice = trial.Service{Servers: 1, New: func(sim.ID) sim.Node {
+	return consensus.NewServer(&repeating{}, false, func(app consensus.ReadApplication) consensus.Log { return &sole{app: app} })
+}}
+
+// Break a service that applies each command twice, and shrink the run.
+func ExampleSearch() {
+	found, err := trial.Search(context.Background(), explore.Options{Runs: 1000, Aim: true}, twice)
+	if err != nil {
+		panic(err)
+	}
+	fmt.Println(found)
+	story, err := trial.Story(twice, found.Schedule, "")
+	if err != nil {
+		panic(err)
+	}
+	fmt.Println(story.World.Stats().Events, "events:", story.Violated()) // story.World.Trace() can be drawn
+	// Output:
+	// 1 of 1 runs failed, the first with: linearizability: violated. No order explains client 2's Add{Key:y Amount:2004} (it returned 4008), begun at 1.128063s, answered at 1.133711s.
+	// abstract states: 2, crashes: 1, operations answered: 8 of 8, runs stuck: 0
+	// output consensus.Delivered: 9
+	// 10 events: linearizability: violated. No order explains client 1's Add{Key:y Amount:1003} (it returned 2006), begun at 726.748ms, answered at 739.492ms.
+}
+
+// TestFoundSchedulesReplay: a schedule keeps its faults and its workload in a file.
+func TestFoundSchedulesReplay(t *testing.T) {
+	for first := range uint64(20) {
+		found, err := trial.Search(t.Context(), explore.Options{First: first, Runs: 10, Aim: first%2 == 0}, twice)
+		if err != nil || len(found.Failures) == 0 {
+			t.Fatal(found, err)
+		}
+		data, _ := sim.EncodeSchedule(found.Schedule)
+		c, err := sim.DecodeSchedule(data)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if r, err := trial.Replay(twice, c); err != nil || !strings.Contains(fmt.Sprint(r.Err()), found.Failures[0].Err.Error()) {
+			t.Errorf("found %v, replayed %v, %v", found.Result, r.Err(), err)
+		}
+	}
+}
+
+func TestStoryOfAPanic(t *testing.T) {
+	s := trial.Service{Servers: 1, Clients: 5, New: func(sim.ID) sim.Node { return tickets{} }} // it has room for three
+	found, _ := trial.Search(t.Context(), explore.Options{Runs: 1, Aim: true}, s)
+	r, err := trial.Story(s, found.Schedule, "")
+	if err == nil || !strings.Contains(err.Error(), "out of range") || r.World.Stats().Events > 6 || len(r.World.Trace().Events) == 0 {
+		t.Error(err, r.World.Stats())
+	}
+}
+
+// TestPinnedStormsAreTheSame: rates that become Decisions change no event.
+func TestPinnedStormsAreTheSame(t *testing.T) {
+	for seed := range uint64(30) {
+		s, c := service(sole{}), trial.Hurricane.Config(seed, 1, 3)
+		pinned, err := sim.Pin(c, s.Node, trial.Calm)
+		before, _ := trial.Replay(s, c)
+		after, _ := trial.Replay(s, pinned)
+		if err != nil || pinned.Link.Loss > 0 || before.World.Checksum() != after.World.Checksum() {
+			t.Errorf("seed %d: %v", seed, err)
+		}
+	}
+}
