@@ -186,6 +186,7 @@ type tracing struct {
 	to          time.Duration // inclusive; 0: to the end
 	view        viewFlags
 	label       func(any) string // of a message, in a picture; nil: as usual
+	failure     chart.Failure    // marked in a picture
 }
 
 // choose notes what of the run is to be shown.
@@ -393,7 +394,7 @@ func writeTraceHTML(w io.Writer, t *tracing) error {
 func (t *tracing) picture(page bool) *chart.Picture {
 	view := chart.View{
 		Title: t.title(), From: t.selection.From, To: t.to, Processes: t.selection.Processes, Limit: t.selection.Limit, Whole: page,
-		Label: t.label,
+		Label: t.label, Failure: t.failure,
 	}
 	t.view.apply(&view)
 	if t.view.steps {

@@ -34,7 +34,8 @@ type sighting struct {
 
 func newZoo() *cobra.Command {
 	var f traceFlags
-	var asJSON bool
+	var asJSON, short bool
+	var runs int
 	var save string
 	cmd := &cobra.Command{
 		Use:   "zoo [MUTANT]",
@@ -44,12 +45,16 @@ shows it, and list the property that it violates and at what virtual time.
 
 With the name of one, tell its story and what goes wrong. --out or --format
 write its run instead, as ` + "`go run . trace`" + ` does. --save keeps the run's schedule,
-which can be edited, for ` + "`go run . replay`" + `. The formats:
+which can be edited, for ` + "`go run . replay`" + `. With --short they take the run
+shrunk to what the failure needs. --search looks for a failure without the known
+seed, and says what its runs have reached. The formats:
 
 ` + formatHelp(),
 		Example: `  go run . zoo
   go run . zoo raft/vote-not-persisted
   go run . zoo raft/vote-not-persisted --out run.html
+  go run . zoo raft/vote-not-persisted --short --out short.svg
+  go run . zoo raft/skips-check --search 1000
   go run . zoo commit-by-counting --format text | less`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) > 1 {
@@ -66,6 +71,12 @@ which can be edited, for ` + "`go run . replay`" + `. The formats:
 			if err != nil {
 				return err
 			}
+			if cmd.Flags().Changed("search") {
+				return searchMutant(cmd, m, runs)
+			}
+			if short {
+				return f.showShort(cmd, m, save)
+			}
 			if save != "" {
 				if err := saveRun(save, func() (game.Saved, error) { return game.SaveMutant(m) }); err != nil {
 					return err
@@ -76,6 +87,8 @@ which can be edited, for ` + "`go run . replay`" + `. The formats:
 	}
 	cmd.Flags().BoolVar(&asJSON, "json", false, "write JSON")
 	cmd.Flags().StringVar(&save, "save", "", "keep the run in a `file` for replay")
+	cmd.Flags().BoolVar(&short, "short", false, "show or save the run shrunk to what the failure needs")
+	cmd.Flags().IntVar(&runs, "search", 0, "look for a failure in at most so many aimed `runs`")
 	f.declareShow(cmd)
 	return cmd
 }
@@ -97,7 +110,7 @@ func watch(m zoo.Mutant) sighting {
 
 // listMutants runs them all; its error is ErrFailed if one is not caught.
 func listMutants(cmd *cobra.Command, asJSON bool) error {
-	for _, name := range append([]string{"save", "out", "format"}, howShown...) {
+	for _, name := range append([]string{"short", "search", "save", "out", "format"}, howShown...) {
 		if cmd.Flags().Changed(name) {
 			return fmt.Errorf("--%s shows the run of one mutant: name it, as in `go run . zoo raft/vote-not-persisted`", name)
 		}
@@ -189,7 +202,11 @@ func (f *traceFlags) showMutant(cmd *cobra.Command, m zoo.Mutant, asJSON bool) e
 	if err != nil {
 		return err
 	}
-	return worthIt(s, writeStory(cmd.OutOrStdout(), m, s, right, trace))
+	if err := worthIt(s, writeStory(cmd.OutOrStdout(), m, s, right, trace)); err != nil {
+		return err
+	}
+	fmt.Fprintln(cmd.OutOrStdout())
+	return f.showShort(cmd, m, "")
 }
 
 // worthIt is ErrFailed if the mutant was not caught.
@@ -216,6 +233,9 @@ func writeStory(w io.Writer, m zoo.Mutant, s sighting, right trial.Report, trace
 	fmt.Fprintf(&b, "\nUp to then (states, outputs and faults; %d events in all):\n", len(trace.Events))
 	for _, line := range lastLines(trace, s.At, 12) {
 		b.WriteString(line + "\n")
+	}
+	if len(trace.Names) > trace.Servers {
+		fmt.Fprintf(&b, "In this whole run, n0 is server 0 and c0 is client %d.\n", trace.Servers)
 	}
 	from, to := around(s.At)
 	fmt.Fprintf(&b, "\nTo see it, draw it:\n  go run . zoo %s --from %v --to %v --out run.svg\nor the whole run, to look around in:\n  go run . zoo %s --out run.html\n",

@@ -111,10 +111,29 @@ func TestZooMisuseIsOneSentence(t *testing.T) {
 		"zoo half-quorum --format text --from 9h":     "no event is left",
 		"zoo half-quorum --format text --process n99": "there is no process \"n99\"",
 		"zoo half-quorum --seed 3":                    "seed",
+		"zoo half-quorum --search 0":                  "ask for at least one run",
+		"zoo half-quorum --search 5 --short":          "leave out the other flags",
+		"zoo half-quorum --short --json":              "choose --format jsonl",
 	} {
 		code, out, errs := call(strings.Fields(args)...)
 		if code != 2 || out != "" || !strings.Contains(errs, want) || strings.Count(errs, "\n") != 1 {
 			t.Errorf("faultline %s: exit %d, stdout %q, stderr %q; want one sentence with %q", args, code, out, errs, want)
 		}
+	}
+}
+
+// TestZooShortAndSearch: the picture calls processes as the verdict does, and the
+// saved run replays.
+func TestZooShortAndSearch(t *testing.T) {
+	file := filepath.Join(t.TempDir(), "run.json")
+	code, out, errs := call("zoo", "leaves-gaps", "--short", "--format", "svg", "--save", file)
+	if code != 0 || !strings.Contains(out, ">process 0<") || !strings.Contains(out, "message of process") {
+		t.Errorf("exit %d: %s%s", code, errs, out)
+	}
+	if _, out, errs := call("replay", file); !strings.Contains(out, "message of process") || strings.Contains(out, "termination") {
+		t.Error(out, errs)
+	}
+	if code, out, errs := call("zoo", "skips-check", "--search", "200"); code != 0 || !strings.Contains(out, "status leader: entered") {
+		t.Errorf("exit %d: %s%s", code, errs, out)
 	}
 }

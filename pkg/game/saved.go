@@ -48,12 +48,19 @@ func SaveMutant(m zoo.Mutant) (Saved, error) {
 	if err != nil {
 		return Saved{}, err
 	}
+	return SaveReport(m, report)
+}
+
+// SaveReport is any run of a mutant, such as its short one.
+func SaveReport(m zoo.Mutant, report trial.Report) (Saved, error) {
 	c, end := report.World.Schedule(), report.World.Now()
 	plain := withoutSteps(c)
 	if w, err := until(m.Service, plain, end); err == nil && w.Checksum() == report.World.Checksum() {
 		c = plain
 	}
-	return save("zoo "+m.FullName(), m.Service, c, end)
+	saved, err := save("zoo "+m.FullName(), m.Service, c, end)
+	saved.Schedule.Budget = c.Budget
+	return saved, err
 }
 
 // withoutSteps keeps the times of faults and requests, and drops the numbers of
