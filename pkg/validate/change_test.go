@@ -35,6 +35,13 @@ func (n *Node) Receive(m Ask) bool {
 	}
 	return true
 }
+
+type ID int
+
+const Size = 5
+
+func rival(id ID) ID { return 2*Size+1-id }
+func share(f float64) float64 { return (Size+1)/4*f }
 `
 
 func read(t *testing.T, source string) *rightVersion {

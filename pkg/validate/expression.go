@@ -39,14 +39,32 @@ func (r *rightVersion) expression(f *ast.FuncDecl, c inspector.Cursor) {
 		switch n := e.(type) {
 		case *ast.BasicLit:
 			if i, exact := constant.Int64Val(value); exact {
-				r.add(n, constant.MakeInt64(i+1).String(), constant.MakeInt64(i-1).String())
+				r.move(c, constant.MakeInt64(i+1).String(), constant.MakeInt64(i-1).String())
 			}
 		case *ast.Ident, *ast.SelectorExpr:
-			r.add(n, "("+r.text(n)+"+1)", "("+r.text(n)+"-1)")
+			r.move(c, "("+r.text(n)+"+1)", "("+r.text(n)+"-1)")
 		}
 	}
 	if c.ParentEdgeKind() == edge.KeyValueExpr_Value && c.Parent().ParentEdgeKind() == edge.CompositeLit_Elts {
 		r.field(c, e, value)
+	}
+}
+
+// move notes that texts may stand for a constant number. The change spans all the
+// constant arithmetic around it: in 2*N+1-id only 2*N+1 has the type of id, and a
+// switch around the untyped 1 would make it an int.
+func (r *rightVersion) move(c inspector.Cursor, with ...string) {
+	whole := c.Node()
+	for outer := range c.Enclosing() {
+		e, _ := outer.Node().(ast.Expr)
+		if t := r.info.Types[e]; t.Value == nil || isBool(t.Type) {
+			break
+		}
+		whole = e
+	}
+	part, all := r.span(c.Node()), r.span(whole)
+	for _, text := range with {
+		r.add(whole, r.source[all.start:part.start]+text+r.source[part.end:all.end])
 	}
 }
 
