@@ -23,7 +23,7 @@ var repertoire = play.Repertoire{
 	},
 	Runs: 12,
 	Scenarios: []play.Scenario{
-		{Name: "promise", Points: 10, Play: promise, Expect: "An acceptor promises a number above all that it has promised, and refuses one below."},
+		{Name: "promise", Points: 10, Play: promise, Expect: "An acceptor promises a number at least as high as all that it has promised, and refuses one below."},
 		{Name: "accept", Points: 15, Play: accept, Expect: "An acceptor accepts under a number not below its promise, which that number then is, and tells each new promise what it has accepted last."},
 		{Name: "memory", Points: 15, Play: memory, Expect: "An acceptor that crashes and restarts has forgotten nothing that it has told anybody."},
 		{Name: "majority", Points: 15, Play: majority, Expect: "A proposer asks to accept when three acceptors have promised this number, and says chosen when three have accepted it, and no sooner."},
@@ -46,6 +46,7 @@ func promise(s *play.Stage) *play.Problem {
 	s.Expect(ben, Prepare{high - 1}, Refuse{high - 1, high}, "", reason)
 	s.Expect(ann, Prepare{high + 4}, Promise{N: high + 4}, "", reason)
 	s.Expect(ben, Prepare{high + 2}, Refuse{high + 2, high + 4}, "", fmt.Sprintf("it has promised %d", high+4))
+	s.Expect(ann, Prepare{high + 4}, Promise{N: high + 4}, "repeated", "it has promised that very number, and no higher one")
 	return s.Problem
 }
 
@@ -66,6 +67,13 @@ func accept(s *play.Stage) *play.Problem {
 	s.Expect(ann, Prepare{v - 2}, Refuse{v - 2, v}, "lapsed", reason)
 	s.Expect(ann, Accept{u + 3, "blue"}, Refuse{u + 3, v}, "lapsed", reason)
 	s.Expect(ben, Prepare{v + 7}, Promise{v + 7, v, "green"}, "stale", reason)
+	s.Expect(ben, Accept{v, "green"}, Refuse{v, v + 7}, "", fmt.Sprintf("it has promised %d since it accepted that", v+7))
+	w := v + 9
+	s.Expect(ann, Prepare{w}, Promise{w, v, "green"}, "stale", reason)
+	for range 2 { // the same value under a new number, and the network repeats it
+		s.Expect(ann, Accept{w, "green"}, Accepted{w}, "", "it has promised that very number")
+	}
+	s.Expect(ann, Prepare{w}, Promise{w, w, "green"}, "", fmt.Sprintf("it has accepted green again under %d, and promised no higher number", w))
 	return s.Problem
 }
 
@@ -97,5 +105,21 @@ func memory(s *play.Stage) *play.Problem {
 		return accepts && answer == Promise{t + 3, t, "red"} || !(accepts && said) && answer == Promise{N: t + 3}
 	}, "amnesia", reason)
 	s.Expect(ann, Accept{t + 1, "blue"}, Refuse{t + 1, t + 3}, "relapse", fmt.Sprintf("it has promised %d", t+3))
+	crashAgain(s, t+3)
 	return s.Problem
+}
+
+// crashAgain has A1 accept red under n, which it has promised, and then promise a
+// higher number. It crashes after each.
+func crashAgain(s *play.Stage, n uint64) {
+	if s.Problem != nil {
+		return
+	}
+	reason := fmt.Sprintf("before its crash it had accepted red under %d", n)
+	s.Expect(ben, Accept{n, "red"}, Accepted{n}, "", "it has promised that very number")
+	s.Reboot(0)
+	s.Expect(ann, Prepare{n + 2}, Promise{n + 2, n, "red"}, "amnesia", reason)
+	s.Reboot(0)
+	s.Expect(ben, Prepare{n + 1}, Refuse{n + 1, n + 2}, "relapse", fmt.Sprintf("before its crash it had promised %d", n+2))
+	s.Expect(ben, Prepare{n + 3}, Promise{n + 3, n, "red"}, "amnesia", reason)
 }

@@ -91,11 +91,16 @@ func majority(s *play.Stage) *play.Problem {
 		a.Tell(phase.fourth, acceptors[3])
 		a.expect(nil, "again", "a fourth answer changes nothing")
 	}
+	a.Tell(Refuse{a.n, a.n + 1}, acceptors[4])
+	before := len(prepares(s, ann))
+	if s.Run(1100 * ms); len(prepares(s, ann)) > before {
+		s.Fail(s.Now(), "restless", "Ann has said that blue is chosen, got a late refusal, and has begun another attempt.")
+	}
 	return s.Problem
 }
 
 // highest has three acceptors tell of two values, of one, or of none. Two refusals
-// first make Ann's number high enough, and one acceptor alone answers that attempt.
+// first make Ann's number high enough, and with some seeds that attempt fails.
 func highest(s *play.Stage) *play.Problem {
 	a, acceptors := startAttempt(s)
 	if a.n <= 1000 {
@@ -106,15 +111,27 @@ func highest(s *play.Stage) *play.Problem {
 			s.Fail(s.Now(), "below", "Ann was refused, since 1000 was promised, and tries %d.", a.n)
 		}
 	}
-	turn := s.Config.Seed % 5
-	if turn != 3 {
+	turn := s.Config.Seed % 10
+	low := 3 + s.Rand.Uint64N(100)
+	high := low + 1 + s.Rand.Uint64N(100)
+	switch turn {
+	case 0, 1, 2, 4:
 		a.Tell(Promise{a.n, 900, "green"}, acceptors[4])
 		a.awaitNext()
+	case 9:
+		high = a.overtake(acceptors)
 	}
-	low := 3 + s.Rand.Uint64N(100)
-	red, green, none := Promise{a.n, low, "red"}, Promise{a.n, low + 1 + s.Rand.Uint64N(100), "green"}, Promise{N: a.n}
-	told, value := [][]Promise{{red, green, none}, {green, none, red}, {none, green, red}, {none, none, none}, {none, none, {a.n, 1, "green"}}}[turn], "green"
-	if turn == 3 {
+	red, green, none := Promise{a.n, low, "red"}, Promise{a.n, high, "green"}, Promise{N: a.n}
+	told := [][]Promise{
+		{red, green, none}, {green, none, red}, {none, green, red}, {none, none, none}, {none, none, {a.n, 1, "green"}},
+		{red, red, green},                               // the commonest value is not the latest
+		{red, {a.n, high, "blue"}, none},                // the latest is her own wish
+		{{a.n, 21, "red"}, {a.n, 22, "green"}, none},    // two proposers in one round
+		{{a.n, 1, "green"}, {a.n, low, "green"}, green}, // under three numbers: not chosen yet
+		{none, green, none},
+	}[turn]
+	value := "green"
+	if turn == 3 || turn == 6 {
 		value = "blue"
 	}
 	a.Tell(told[0], acceptors[0])
@@ -123,7 +140,31 @@ func highest(s *play.Stage) *play.Problem {
 	a.expect(nil, "half", "two of five acceptors have promised")
 	a.Tell(told[2], acceptors[2])
 	a.expect(Accept{a.n, value}, "untrue", fmt.Sprintf("her own value is blue, and the promises are %+v", told))
-	a.Tell(Accepted{a.n}, acceptors[:3]...)
+	asked := a.asked(acceptors) // the last of these need not have promised
+	a.Tell(Accepted{a.n}, asked[max(0, len(asked)-Majority):]...)
 	a.expect(Chosen{value}, "untrue", "three of five acceptors have accepted that value")
 	return s.Problem
+}
+
+// overtake lets Ann ask to accept blue, refuses that for a rival's number, which it
+// returns, and waits for her next attempt.
+func (a *attempt) overtake(acceptors []sim.ID) (rival uint64) {
+	rival = a.n + 5000
+	a.Tell(Promise{N: a.n}, acceptors[:3]...)
+	a.expect(Accept{a.n, "blue"}, "untrue", "three of five acceptors have promised")
+	a.Tell(Refuse{a.n, rival}, acceptors[1])
+	if a.awaitNext(); a.n <= rival {
+		a.Fail(a.Now(), "below", "Ann's Accept was refused, since %d was promised, and she tries %d.", rival, a.n)
+	}
+	return rival
+}
+
+// asked are those of the acceptors to which Ann has sent this attempt's Accept.
+func (a *attempt) asked(acceptors []sim.ID) []sim.ID {
+	return slices.DeleteFunc(slices.Clone(acceptors), func(id sim.ID) bool {
+		return !slices.ContainsFunc(a.Events(), func(e sim.Event) bool {
+			m, ok := e.Value.(Accept)
+			return ok && e.Kind == sim.EventSend && e.Peer == id && m.N == a.n
+		})
+	})
 }

@@ -69,7 +69,28 @@ func numbers(s *play.Stage) *play.Problem {
 			}
 		}
 	}
+	if s.Problem == nil && s.Config.Seed%3 == 2 {
+		crashLate(s, anns[len(anns)-1].n)
+	}
 	return s.Problem
+}
+
+// crashLate crashes Ann after several attempts. With every other seed the last one,
+// number n, succeeds first.
+func crashLate(s *play.Stage, n uint64) {
+	if s.Config.Seed%2 == 1 {
+		for _, answer := range []any{Promise{N: n}, Accepted{n}} {
+			for id := range sim.ID(Majority) {
+				s.Say(id, ann, answer)
+			}
+			s.Run(3 * ms)
+		}
+	}
+	crash := s.Now()
+	s.Reboot(ann)
+	s.Request(ann, Propose{"green"})
+	s.Run(30 * ms)
+	expectGrowth(s, prepares(s, ann), 0, crash)
 }
 
 // expectGrowth wants a proposer's numbers to grow, past what was promised and over a
@@ -103,7 +124,10 @@ func patience(s *play.Stage) *play.Problem {
 		s.Fail(s.Now(), "gave up", "a proposer has made %d attempts in 6 seconds without an answer; with at most 1000 ms between two there are 6.", n)
 		return s.Problem
 	}
-	for _, list := range [][]prepared{anns, bens} {
+	if s.Config.Seed%12 == 0 { // a wait that grows slowly needs time to pass the limit
+		s.Run(30 * time.Second)
+	}
+	for _, list := range [][]prepared{prepares(s, ann), prepares(s, ben)} {
 		for i, next := range list[1:] {
 			if wait := next.at - list[i].at; wait < 100*ms {
 				s.Fail(next.at, "hasty", "a proposer has waited %v for answers; 100 ms is the least.", wait)
