@@ -11,6 +11,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/jupyter/sessiontest"
 )
 
 //go:embed testdata/session.py
@@ -26,10 +28,7 @@ type session struct {
 }
 
 type sessionAnswer struct {
-	Status  string
-	Text    string
-	Outputs []string // each with its kind: "stdout: 42\n"
-	Matches []string
+	sessiontest.Answer
 	Seconds float64
 }
 
@@ -77,10 +76,10 @@ func (s *session) read() sessionAnswer {
 
 func (s *session) ask(what, code string) sessionAnswer {
 	s.t.Helper()
-	return s.request(map[string]any{"do": what, "code": code})
+	return s.request(sessiontest.Request{Do: what, Code: code})
 }
 
-func (s *session) request(fields map[string]any) sessionAnswer {
+func (s *session) request(fields sessiontest.Request) sessionAnswer {
 	s.t.Helper()
 	request, err := json.Marshal(fields)
 	if err != nil {

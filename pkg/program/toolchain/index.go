@@ -22,11 +22,10 @@ const direct = runtime.GOOS == "linux"
 
 // index says where compiled packages lie: in Go's build cache.
 type index struct {
-	Stamp    string            // of the sources that it was made from
-	Tools    string            // the folder of compiler and linker
-	Packages []string          // see Options
-	Standard []string          // all packages of the standard library
-	Exports  map[string]string // compiled packages by import path
+	Stamp string // of the sources that it was made from
+	Tools string // the folder of compiler and linker
+	Directory
+	Exports map[string]string // compiled packages by import path
 }
 
 func readIndex(file string) (index, error) {

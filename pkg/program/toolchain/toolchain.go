@@ -8,7 +8,6 @@ package toolchain
 
 import (
 	"bytes"
-	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -19,7 +18,6 @@ import (
 	"maps"
 	"os"
 	"os/exec"
-	"path"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -56,10 +54,6 @@ type Options struct {
 	// Env is the environment of the go command; nil is this process's own.
 	Env []string
 }
-
-// usual are the packages of the standard library that are compiled in advance.
-var usual = []string{"bufio", "bytes", "cmp", "context", "errors", "flag", "fmt", "iter", "maps", "math", "math/big", "math/bits", "math/rand",
-	"math/rand/v2", "os", "reflect", "slices", "sort", "strconv", "strings", "sync", "sync/atomic", "testing", "text/tabwriter", "time", "unicode/utf8"}
 
 // Open reads the index, or makes it where there is none that fits.
 func Open(ctx context.Context, o Options) (*Toolchain, error) {
@@ -107,16 +101,12 @@ func (t *Toolchain) list(ctx context.Context) error {
 	if said, err = t.goCommand(ctx, "list", "-f", "{{if ne .Name \"main\"}}{{.ImportPath}}{{end}}", "std"); err != nil {
 		return err
 	}
-	for _, path := range strings.Fields(said) {
-		if !slices.Contains(strings.Split(path, "/"), "internal") && !strings.HasPrefix(path, "vendor/") {
-			known.Standard = append(known.Standard, path)
-		}
-	}
+	known.Standard = Importable(strings.Fields(said))
 	if known.Packages, err = t.options.Packages(ctx); err != nil {
 		return err
 	}
 	t.use(known)
-	if err := t.add(ctx, slices.Concat(usual, known.Packages)...); err != nil {
+	if err := t.add(ctx, slices.Concat(Usual, known.Packages)...); err != nil {
 		return err
 	}
 	return t.known.write(t.options.Index)
@@ -168,50 +158,18 @@ func (t *Toolchain) goCommand(ctx context.Context, args ...string) (string, erro
 	return string(out), nil
 }
 
-// Named lists the packages of that name: those of the module first, then the
-// standard library's, a shorter path before a longer one.
+// Named is [Directory.Named].
 func (t *Toolchain) Named(name string) []string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	var paths []string
-	for _, list := range [][]string{t.known.Packages, usual, t.known.Standard} {
-		var found []string
-		for _, p := range list {
-			if nameOf(p) == name && !slices.Contains(paths, p) {
-				found = append(found, p)
-			}
-		}
-		slices.SortStableFunc(found, func(a, b string) int { return cmp.Compare(prefer(a), prefer(b)) })
-		paths = append(paths, found...)
-	}
-	return paths
+	return t.known.Named(name)
 }
 
-// prefer sorts packages of one name: math/rand/v2 before math/rand.
-func prefer(p string) int {
-	if path.Base(p) == "v2" {
-		return 0
-	}
-	return len(p)
-}
-
-// nameOf is what the package is called, as far as its path tells.
-func nameOf(p string) string {
-	if path.Base(p) == "v2" {
-		p = path.Dir(p)
-	}
-	return path.Base(p)
-}
-
-// Names lists what packages are called.
+// Names is [Directory.Names].
 func (t *Toolchain) Names() []string {
 	t.mu.Lock()
 	defer t.mu.Unlock()
-	var names []string
-	for _, p := range slices.Concat(t.known.Packages, t.known.Standard) {
-		names = append(names, nameOf(p))
-	}
-	return names
+	return t.known.Names()
 }
 
 // Source is where something that was imported is declared; what Go itself

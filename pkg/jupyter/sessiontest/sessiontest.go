@@ -1,0 +1,142 @@
+// Package sessiontest runs recorded sessions against a kernel, so that the lab's
+// and the web page's are held to the same answers. A session is a file of steps,
+// each with what is shown; with -rewrite it takes over what is shown today.
+//
+//	run [id=A] [deleted=B]   runs a cell; its id is JupyterLab's
+//	all                      runs cells, parted by ---, as Run All does
+//	complete, help           what Tab and Shift-Tab say at the mark ‸
+//
+// Where the page differs, a run says how: page=refuses, with a sentence that names
+// the lab, or page=placeless, the same error without the lines that led to it.
+package sessiontest
+
+import (
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/cockroachdb/datadriven"
+)
+
+// Request is what a front end asks.
+type Request struct {
+	Do      string   `json:"do"` // execute, execute_all, complete or inspect
+	Code    string   `json:"code"`
+	Cell    string   `json:"cell,omitempty"`
+	Deleted []string `json:"deleted,omitempty"`
+}
+
+// Answer is what came of a request.
+type Answer struct {
+	Status  string
+	Text    string
+	Outputs []string // each with its kind: "stdout: 42\n"
+	Matches []string
+}
+
+// Kernel is one that is running.
+type Kernel func(Request) Answer
+
+// Kind says which of our kernels is tested.
+type Kind int
+
+// The kernels.
+const (
+	Lab Kind = iota
+	Page
+)
+
+// Run runs the sessions that fit the pattern, each in a kernel of its own.
+func Run(t *testing.T, pattern string, kind Kind, start func(*testing.T) Kernel) {
+	files, err := filepath.Glob(pattern)
+	if err != nil || len(files) == 0 {
+		t.Fatal("there are no sessions", err)
+	}
+	for _, file := range files {
+		t.Run(strings.TrimSuffix(filepath.Base(file), ".txt"), func(t *testing.T) {
+			kernel := start(t)
+			datadriven.RunTest(t, file, func(t *testing.T, d *datadriven.TestData) string {
+				got := kernel.step(t, d)
+				if kind == Page && differsAsSaid(t, d, got) {
+					return d.Expected
+				}
+				return got
+			})
+		})
+	}
+}
+
+func differsAsSaid(t *testing.T, d *datadriven.TestData, got string) bool {
+	var how string
+	if d.HasArg("page") {
+		d.ScanArgs(t, "page", &how)
+	}
+	message, _, _ := strings.Cut(d.Expected, "    in ")
+	return how == "placeless" && got == message ||
+		how == "refuses" && strings.HasPrefix(got, "error: ") && strings.Contains(got, "faultline lab")
+}
+
+func (ask Kernel) step(t *testing.T, d *datadriven.TestData) string {
+	switch d.Cmd {
+	case "run":
+		r := Request{Do: "execute", Code: d.Input}
+		for _, arg := range d.CmdArgs {
+			switch arg.Key {
+			case "id":
+				r.Cell = arg.Vals[0]
+			case "deleted":
+				r.Deleted = arg.Vals
+			case "page":
+			default:
+				d.Fatalf(t, "run knows no %s", arg.Key)
+			}
+		}
+		a := ask(r)
+		if (a.Status == "error") != strings.Contains(strings.Join(a.Outputs, ""), "error: ") {
+			t.Errorf("%s: the kernel answers %q and shows %q", d.Pos, a.Status, a.Outputs)
+		}
+		return shown(a.Outputs)
+	case "all":
+		return shown(ask(Request{Do: "execute_all", Code: d.Input}).Outputs)
+	case "complete":
+		return strings.Join(ask(Request{Do: "complete", Code: d.Input}).Matches, " ") + "\n"
+	case "help":
+		text := ask(Request{Do: "inspect", Code: d.Input}).Text
+		if _, rest, ok := strings.Cut(text, "```go\\n"); ok {
+			text, _, _ = strings.Cut(rest, "\\n")
+		}
+		return strings.TrimPrefix(text+"\n", "\n")
+	}
+	d.Fatalf(t, "there is no command %q", d.Cmd)
+	return ""
+}
+
+var manyNumbers = regexp.MustCompile(`(?m)^\d+\n(\d+\n){20,}`)
+
+// shown joins neighbouring pieces of one stream, and shortens long columns of
+// numbers, whose end is a matter of time.
+func shown(outputs []string) string {
+	var b strings.Builder
+	last := ""
+	for _, output := range outputs {
+		kind, text, _ := strings.Cut(output, ": ")
+		if kind == last && strings.HasPrefix(kind, "std") {
+			b.WriteString(text)
+			continue
+		}
+		if b.Len() > 0 && !strings.HasSuffix(b.String(), "\n") {
+			b.WriteString("\n")
+		}
+		b.WriteString(output)
+		last = kind
+	}
+	text := manyNumbers.ReplaceAllStringFunc(b.String(), func(column string) string {
+		return "(numbers, a line each)\n"
+	})
+	text = regexp.MustCompile(`… \d+ lines left out`).ReplaceAllString(text, "… N lines left out")
+	if text != "" && !strings.HasSuffix(text, "\n") {
+		text += "\n"
+	}
+	return text
+}
