@@ -42,6 +42,7 @@ var verbs = []func() *cobra.Command{
 	newReset,
 	newRun,
 	newSandboxHelper,
+	newSite,
 	newTrace,
 	newValidate,
 	newWarm,

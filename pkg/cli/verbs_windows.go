@@ -20,6 +20,7 @@ var (
 	newRelease       = notOnWindows("release")
 	newReset         = notOnWindows("reset")
 	newSandboxHelper = notOnWindows("sandbox-helper")
+	newSite          = notOnWindows("site")
 	newValidate      = notOnWindows("validate")
 	newWarm          = notOnWindows("warm")
 	newWatch         = notOnWindows("watch")

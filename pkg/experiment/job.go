@@ -125,11 +125,14 @@ func Must[T any](v T, err error) T {
 func (j Job) perform(ctx context.Context, points [][]Value) ([][]float64, error) {
 	total, width := len(points)*j.Runs, len(j.Experiment.Metrics)
 	rows, values := make([][]float64, total), make([]float64, total*width)
-	ballast := newBallast()
-	done, err := parallel.Each(ctx, j.Workers, total, j.Progress, func(i int) error {
+	for i := range rows {
 		rows[i] = values[i*width : (i+1)*width]
-		return newTrial(j.Experiment, points[i/j.Runs], j.Seed+uint64(i%j.Runs), rows[i]).perform()
-	})
+	}
+	if j.delegate(ctx, points, rows) {
+		return rows, nil
+	}
+	ballast := newBallast()
+	done, err := parallel.Each(ctx, j.Workers, total, j.Progress, func(i int) error { return j.run(points, i, rows[i]) })
 	runtime.KeepAlive(ballast)
 	if err == nil && done < total {
 		err = fmt.Errorf("stopped after %d of %d runs: %w", done, total, context.Cause(ctx))
@@ -138,6 +141,11 @@ func (j Job) perform(ctx context.Context, points [][]Value) ([][]float64, error)
 		return nil, err
 	}
 	return rows, nil
+}
+
+// run makes run number i of the whole job, and writes what it measured to row.
+func (j Job) run(points [][]Value, i int, row []float64) error {
+	return newTrial(j.Experiment, points[i/j.Runs], j.Seed+uint64(i%j.Runs), row).perform()
 }
 
 // newBallast is memory that nobody reads or writes, so that it costs addresses

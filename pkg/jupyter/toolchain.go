@@ -28,7 +28,7 @@ func (h Home) Toolchain(ctx context.Context, modfile string) (*toolchain.Toolcha
 	return toolchain.Open(ctx, toolchain.Options{
 		Go: goCmd, Root: h.Root, Modfile: modfile,
 		Packages: func(ctx context.Context) ([]string, error) {
-			packages, err := h.cellPackages(ctx)
+			packages, err := h.CellPackages(ctx)
 			return append(packages, gonbui), err
 		},
 		Index: filepath.Join(h.Dir(), "packages.json"),

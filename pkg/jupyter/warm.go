@@ -8,7 +8,7 @@ import (
 
 // notForCells are the packages, by path below the module, that no cell
 // imports: the command line and what only it uses.
-var notForCells = []string{"pkg/cli", "pkg/grade", "pkg/jupyter", "pkg/sandbox", "pkg/notebook"}
+var notForCells = []string{"pkg/cli", "pkg/grade", "pkg/jupyter", "pkg/sandbox", "pkg/notebook", "pkg/site"}
 
 // warm compiles everything that cells import.
 func (h Home) warm(ctx context.Context) error {
@@ -18,8 +18,8 @@ func (h Home) warm(ctx context.Context) error {
 	return ctx.Err()
 }
 
-// cellPackages lists our packages that a cell may import.
-func (h Home) cellPackages(ctx context.Context) ([]string, error) {
+// CellPackages lists our packages that a cell may import.
+func (h Home) CellPackages(ctx context.Context) ([]string, error) {
 	goCmd, err := findGo()
 	if err != nil {
 		return nil, err

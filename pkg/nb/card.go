@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"html"
 	"os"
+	"runtime"
 	"strings"
 	"time"
 
@@ -105,8 +106,16 @@ func happened(message string) string {
 	return message
 }
 
-// again says how to see the failing run again.
-func (v Verdict) again(f check.Result) string { return fmt.Sprintf("%s --seed %d", v.Replay, f.Seed) }
+// again says how to see the failing run again; quote sets off the command. A web
+// page has no terminal for it.
+func (v Verdict) again(f check.Result, quote func(string) string) string {
+	if runtime.GOOS == "js" {
+		return ""
+	}
+	return " To see it again, type in a terminal: " + quote(fmt.Sprintf("%s --seed %d", v.Replay, f.Seed))
+}
+
+func asCode(text string) string { return "<code>" + html.EscapeString(text) + "</code>" }
 
 func (v Verdict) heading() string {
 	switch {
@@ -139,7 +148,7 @@ func (v Verdict) text() string {
 			lines = append(lines, "Hint: "+oneLine(f.Hint))
 		}
 		if f.Seed != 0 {
-			lines = append(lines, fmt.Sprintf("Seed %d fails at %v. To see it again, type in a terminal: %s", f.Seed, f.At.Round(time.Microsecond), v.again(*f)))
+			lines = append(lines, fmt.Sprintf("Seed %d fails at %v.%s", f.Seed, f.At.Round(time.Microsecond), v.again(*f, strings.TrimSpace)))
 		}
 	}
 	return strings.Join(lines, "\n")
@@ -170,8 +179,8 @@ func (v Verdict) HTML() string {
 			fmt.Fprintf(&b, `<p style="margin:6px 0"><b>Hint.</b> %s</p>`, html.EscapeString(f.Hint))
 		}
 		if f.Seed != 0 {
-			fmt.Fprintf(&b, `<p style="margin:6px 0">Seed %d fails at %v of virtual time. To see it again, type in a terminal: <code>%s</code></p>`,
-				f.Seed, f.At.Round(time.Microsecond), html.EscapeString(v.again(*f)))
+			fmt.Fprintf(&b, `<p style="margin:6px 0">Seed %d fails at %v of virtual time.%s</p>`,
+				f.Seed, f.At.Round(time.Microsecond), v.again(*f, asCode))
 		}
 	}
 	b.WriteString("</div>")

@@ -1,3 +1,5 @@
+//go:build !js
+
 package nb
 
 import (
@@ -9,11 +11,7 @@ import (
 	"github.com/janpfeifer/gonb/gonbui/protocol"
 )
 
-// Send hands a display to the notebook's kernel and waits until it has arrived;
-// of nil it only waits until all before it has.
-// A program that uses GoNB's gonbui beside this package replaces it (see
-// pkg/nb/gonbui): there is one pipe, and it takes one writer.
-var Send = func(data *protocol.DisplayData) error {
+func toKernel(data *protocol.DisplayData) error {
 	sending.Lock()
 	defer sending.Unlock()
 	if kernel == nil {

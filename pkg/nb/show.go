@@ -23,6 +23,12 @@ var (
 	exit             = os.Exit
 )
 
+// Send hands a display to the notebook's kernel and waits until it has arrived;
+// of nil it only waits until all before it has.
+// A program that uses GoNB's gonbui beside this package replaces it (see
+// pkg/nb/gonbui): there is one pipe, and it takes one writer.
+var Send = toKernel
+
 // Output is one output in several forms, by media type; a front end shows the
 // richest that it knows and trusts. Plain text is what is printed outside a
 // notebook.

@@ -29,7 +29,17 @@ var teachersPart = regexp.MustCompile(`(?s)<!-- not for students -->.*?<!-- for 
 // no solutions, no right or wrong versions, and no tests, since those know
 // both. It is written as a whole or not at all.
 func Students(ctx context.Context, root, dir string, exercises []File) error {
+	return Fill(root, dir, func(temp string) error { return handOut(ctx, root, temp, exercises) })
+}
+
+// Fill makes a folder that is [Vacant], as a whole or not at all: write fills
+// another one, whose path is absolute, and that takes its place.
+func Fill(root, dir string, write func(temp string) error) error {
 	if err := Vacant(root, dir); err != nil {
+		return err
+	}
+	dir, err := filepath.Abs(dir)
+	if err != nil {
 		return err
 	}
 	if err := os.MkdirAll(filepath.Dir(dir), 0o755); err != nil {
@@ -43,9 +53,10 @@ func Students(ctx context.Context, root, dir string, exercises []File) error {
 	if err := os.Chmod(temp, 0o755); err != nil {
 		return err
 	}
-	if err := handOut(ctx, root, temp, exercises); err != nil {
+	if err := write(temp); err != nil {
 		return err
 	}
+	_ = os.Remove(dir) // if it is there and empty; Rename reports anything else
 	if err := os.Rename(temp, dir); err != nil {
 		return fmt.Errorf("%s cannot be made: %w", dir, err)
 	}

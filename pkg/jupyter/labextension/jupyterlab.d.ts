@@ -29,6 +29,11 @@ declare module "@lumino/widgets" {
 }
 
 declare module "@jupyterlab/services" {
+  interface Contents {
+    localPath(path: string): string;
+    get(path: string, options: { content: boolean }): Promise<{ content: any }>;
+    save(path: string, model: object): Promise<unknown>;
+  }
   namespace ServerConnection {
     interface ISettings { readonly baseUrl: string }
     function makeRequest(url: string, init: RequestInit, settings: ISettings): Promise<Response>;
@@ -61,19 +66,21 @@ declare module "@jupyterlab/notebook" {
 }
 
 declare module "@jupyterlab/application" {
-  import type { ServerConnection } from "@jupyterlab/services";
+  import type { Contents, ServerConnection } from "@jupyterlab/services";
   import type { NotebookPanel } from "@jupyterlab/notebook";
   import type { Widget } from "@lumino/widgets";
   namespace JupyterFrontEnd {
     interface IShell {
       add(widget: Widget, area: string, options?: { ref: string; mode: string; activate: boolean }): void;
+      widgets(area: string): Iterable<Widget>;
       activateById(id: string): void;
     }
   }
   class JupyterFrontEnd {
     readonly shell: JupyterFrontEnd.IShell;
+    readonly restored: Promise<void>;
     readonly commands: { execute(id: string, args: object): Promise<unknown> };
-    readonly serviceManager: { readonly serverSettings: ServerConnection.ISettings; readonly contents: { localPath(path: string): string } };
+    readonly serviceManager: { readonly serverSettings: ServerConnection.ISettings; readonly contents: Contents };
     readonly docRegistry: { addWidgetExtension(factory: string, extension: { createNew(notebook: NotebookPanel): void }): void };
   }
   interface JupyterFrontEndPlugin<T> {

@@ -72,8 +72,11 @@
     "./extension": async () => {
       const { pluginOf } = await import(new URL(`exercise.${version}/plugin.js`, source).href);
       addStyle(new URL(`exercise.${version}/style.css`, source).href);
-      const plugin = await pluginOf(shared);
-      return () => ({ __esModule: true, default: plugin });
+      // Without a server, a module of pkg/site brings the kernel and answers the buttons.
+      const address = (await shared("@jupyterlab/coreutils")).PageConfig.getOption("faultlineSiteUrl");
+      const site = address ? await import(address) : undefined;
+      const plugins = [await pluginOf(shared, site?.commandOf), ...site ? [await site.pluginOf(shared)] : []];
+      return () => ({ __esModule: true, default: plugins });
     },
   };
 

@@ -9,9 +9,10 @@ import * as views from "./views.js";
 
 /**
  * @param {(name: string) => Promise<any>} shared gives JupyterLab's own modules
+ * @param {(app: import("@jupyterlab/application").JupyterFrontEnd) => ReturnType<typeof commandOf>} [standIn] for the server
  * @returns {Promise<import("@jupyterlab/application").JupyterFrontEndPlugin<void>>}
  */
-export const pluginOf = async (shared) => {
+export const pluginOf = async (shared, standIn) => {
   const [widgets, { IRenderMimeRegistry }, { ServerConnection }, { ToolbarButton }, { Dialog, showDialog }] = await Promise.all(
     ["@lumino/widgets", "@jupyterlab/rendermime", "@jupyterlab/services", "@jupyterlab/ui-components", "@jupyterlab/apputils"].map(shared));
   const Panel = panelClass(widgets);
@@ -21,7 +22,7 @@ export const pluginOf = async (shared) => {
    * @param {import("@jupyterlab/rendermime").IRenderMimeRegistry} rendermime
    */
   const activate = (app, rendermime) => {
-    const run = commandOf(ServerConnection, app.serviceManager.serverSettings);
+    const run = standIn?.(app) ?? commandOf(ServerConnection, app.serviceManager.serverSettings);
     const panel = new Panel();
 
     /** @param {NotebookPanel} notebook */

@@ -1,0 +1,50 @@
+//go:build !windows
+
+package cli
+
+import (
+	"errors"
+	"fmt"
+
+	"github.com/spf13/cobra"
+
+	"github.com/faultline-go/faultline/pkg/site"
+)
+
+func newSite() *cobra.Command {
+	var only []string
+	cmd := &cobra.Command{
+		Use:   "site DIR",
+		Short: "Build the laboratory as a web page, for which students install nothing",
+		Long: `Site writes a folder for any static web server: JupyterLab, the notebooks, the
+exercises without their solutions, and Go's compiler, all of which run in the browser.`,
+		Example: "  go run . site ../site\n  go run . site ../site --only 03a,10a",
+		Args: func(_ *cobra.Command, args []string) error {
+			if len(args) != 1 || args[0] == "" {
+				return errors.New("site needs the name of one new folder: go run . site ../site")
+			}
+			return nil
+		},
+		RunE: func(cmd *cobra.Command, args []string) error {
+			exercises, err := named(only, len(only) == 0)
+			if err != nil {
+				return err
+			}
+			out := cmd.OutOrStdout()
+			h, err := findHome(cmd.Context(), out)
+			if err != nil {
+				return err
+			}
+			size, err := site.Build(cmd.Context(), h, args[0], exercises, out)
+			if err != nil {
+				return err
+			}
+			fmt.Fprintf(out, "%s is ready: %d files, %.0f MB on disk, %.0f MB over the wire from a server that compresses\n",
+				args[0], size.Files, float64(size.Disk)/1e6, float64(size.Wire)/1e6)
+			fmt.Fprintf(out, "To look at it on http://127.0.0.1:8000, run this in that folder: python3 -m http.server -b 127.0.0.1\n")
+			return nil
+		},
+	}
+	cmd.Flags().StringSliceVar(&only, "only", nil, "the exercises that the class gets, such as 03a,04b,10a (default all)")
+	return cmd
+}

@@ -1,0 +1,95 @@
+package experiment
+
+import (
+	"context"
+	"encoding/base64"
+	"encoding/binary"
+	"encoding/json"
+	"os"
+	"slices"
+	"syscall/js"
+	"time"
+)
+
+// In a web page a program has one thread. To use more cores, the page starts
+// copies of the program (pkg/site/page/spawn.js), each of which makes a share of
+// the runs and ends before main begins. Only this package's own experiments are
+// delegated: a copy knows nothing of what main has made.
+
+// share is the runs First, First+Step, ... of a job.
+type share struct {
+	Experiment        string
+	Points            [][]Value
+	Seed              uint64
+	Runs, First, Step int
+}
+
+// worthCopies is how long a job must take for copies to pay.
+const worthCopies = 500 * time.Millisecond
+
+// delegate fills the rows and says whether it has. If not, the caller makes all
+// runs, and so finds the error that it would have found anywhere.
+func (j Job) delegate(ctx context.Context, points [][]Value, rows [][]float64) bool {
+	page := js.Global().Get("faultlineCopies")
+	if !page.Truthy() || j.Workers == 1 || j.Progress != nil || ctx.Done() != nil || !slices.Contains(all, j.Experiment) {
+		return false
+	}
+	done := 0
+	for start := time.Now(); done < len(rows); done++ {
+		if took := time.Since(start); took > worthCopies/10 && took*time.Duration(len(rows)-done) > worthCopies*time.Duration(done) {
+			break
+		}
+		if j.run(points, done, rows[done]) != nil {
+			return false
+		}
+	}
+	step := min(page.Get("count").Int(), len(rows)-done)
+	results := make(chan bool, step)
+	for first := done; first < done+step; first++ {
+		go func() { results <- share{j.Experiment.Name, points, j.Seed, j.Runs, first, step}.order(page, rows) }()
+	}
+	complete := true
+	for range step {
+		complete = <-results && complete
+	}
+	return complete
+}
+
+// order has a copy make the share, and says whether it has filled its rows.
+func (s share) order(page js.Value, rows [][]float64) bool {
+	text, err := json.Marshal(s)
+	if err != nil {
+		return false
+	}
+	printed := make(chan string, 1)
+	then := js.FuncOf(func(_ js.Value, args []js.Value) any { printed <- args[0].String(); return nil })
+	defer then.Release()
+	page.Call("start", string(text), then)
+	data, err := base64.StdEncoding.DecodeString(<-printed)
+	for i := s.First; i < len(rows) && err == nil; i += s.Step {
+		var read int
+		read, err = binary.Decode(data, binary.LittleEndian, rows[i])
+		data = data[read:]
+	}
+	return err == nil
+}
+
+// A copy prints the bits of what it has measured, which JSON could not hold: NaN
+// is a measurement.
+func init() {
+	text := js.Global().Get("faultlineShare")
+	if !text.Truthy() {
+		return
+	}
+	var s share
+	Must(0, json.Unmarshal([]byte(text.String()), &s))
+	j := Job{Experiment: Must(Find(s.Experiment)), Seed: s.Seed, Runs: s.Runs}
+	var data []byte
+	for i := s.First; i < len(s.Points)*s.Runs; i += s.Step {
+		row := make([]float64, len(j.Experiment.Metrics))
+		Must(0, j.run(s.Points, i, row))
+		data = Must(binary.Append(data, binary.LittleEndian, row))
+	}
+	Must(os.Stdout.WriteString(base64.StdEncoding.EncodeToString(data)))
+	os.Exit(0)
+}

@@ -1,0 +1,193 @@
+//go:build browser
+
+package labtest
+
+import (
+	"fmt"
+	"io/fs"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/chromedp/cdproto/browser"
+	"github.com/chromedp/cdproto/network"
+	"github.com/chromedp/chromedp"
+
+	"github.com/faultline-go/faultline/pkg/course"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/jupyter/notebooktest"
+	"github.com/faultline-go/faultline/pkg/jupyter/sessiontest"
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+// A student follows the link, runs the first notebook, solves an exercise, loses
+// the network, goes on, and hands the work in.
+func TestSiteAsAStudent(t *testing.T) {
+	const name = "04b-lamport-clock.ipynb"
+	lab, server := visit(t)
+	within(lab, time.Minute, "follow the link", chromedp.Navigate(lab.address))
+	page := lab.showing(startHere)
+	page.givesWhatIsCommitted()
+	page.Screenshot("site-first")
+	lab.barSays("works offline")
+	if strangers := page.Strangers(); len(strangers) > 0 {
+		t.Errorf("the page has asked for %v", strangers)
+	}
+
+	page = lab.turnTo("exercises/" + name)
+	page.Press("Hint")
+	page.Says(time.Minute, "Hints for 04b")
+	page.Solve(committed(t, "solutions/"+name), strings.Clone)
+	lab.until(time.Minute, "see it saved unasked", script(`!panel.context.model.dirty`))
+
+	server.Close()
+	if _, err := chromedp.Call(lab.browser, network.ClearBrowserCache, struct{}{}); err != nil {
+		t.Fatal(err)
+	}
+	page = lab.follow("exercises/" + name)
+	page.RunAll(5 * time.Minute)
+	checkCells(t, page.Cells())
+	page.Press("Verdict")
+	page.Says(2*time.Minute, "all 100 points")
+	page.Screenshot("site-verdict")
+	page.Press("Exercises")
+	page.Says(time.Minute, "100 of 100\t1 given")
+	said, err := exec.Command(filepath.Join(root, ".faultline/bin/faultline"), "grade", filepath.Dir(page.download()), "--csv").CombinedOutput()
+	if err != nil || !strings.Contains(string(said), ",100,100") {
+		t.Errorf("of the download, grade says %s (%v)", said, err)
+	}
+
+	page.Press("Start over")
+	lab.click("the dialog's button", `document.querySelector(".jp-Dialog .jp-mod-warn")`)
+	page.Says(time.Minute, "04b-lamport-clock-backup-")
+	page.Press("Verdict")
+	page.Says(2*time.Minute, ": 0 of 100 points")
+	lab.click("the bar", `document.querySelector(".faultline-bar")`)
+	lab.until(time.Minute, "read what differs", `document.querySelector(".jp-MarkdownViewer table")`)
+	page.Screenshot("site-about")
+}
+
+// download chooses File → Download, and returns the file's path.
+func (p *Page) download() string {
+	t, dir := p.lab.t, p.lab.t.TempDir()
+	if _, err := chromedp.Call(p.lab.browser, browser.SetDownloadBehavior, browser.SetDownloadBehaviorParams{Behavior: "allow", DownloadPath: dir}); err != nil {
+		t.Fatal(err)
+	}
+	p.Choose(0)
+	p.lab.click("the File menu", `[...document.querySelectorAll(".lm-MenuBar-itemLabel")].find(e => e.textContent === "File")`)
+	p.lab.click("Download", `document.querySelector('.lm-Menu-item[data-command="docmanager:download"]')`)
+	path := filepath.Join(dir, filepath.Base(p.path))
+	for range 300 {
+		if _, err := os.Stat(path); err == nil {
+			return path
+		}
+		time.Sleep(100 * time.Millisecond)
+	}
+	t.Fatal("nothing was downloaded")
+	return ""
+}
+
+func (p *Page) givesWhatIsCommitted() {
+	t := p.lab.t
+	t.Helper()
+	p.Command("notebook:clear-all-cell-outputs")
+	p.RunAll(20 * time.Minute)
+	got, err := notebook.Parse([]byte(awaited[string](p.lab, "read the notebook", `panel.content.model.toString()`)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	jupyter.Normalise(jupyter.Home{Root: p.lab.Dir}, got)
+	for i, cell := range committed(t, p.path).CodeCells() {
+		if diff := notebooktest.DiffOutputs(cell.Outputs, got.CodeCells()[i].Outputs); diff != "" {
+			t.Errorf("cell [%d], %.60q: %s", i+1, cell.Source, diff)
+		}
+	}
+}
+
+// The kernel of the page answers as the lab's does.
+func TestSiteSessions(t *testing.T) {
+	sample.Whole(t) // pkg/site/kernel runs most of them without a browser
+	lab, _ := visit(t)
+	lab.follow(startHere)
+	sessiontest.Run(t, "../testdata/sessions/*.txt", sessiontest.Page, func(t *testing.T) sessiontest.Kernel { return lab.In(t).restarted() })
+}
+
+// What only a browser shows: ■, a chart that answers, help with its comments, and
+// an experiment on several workers.
+func TestSiteKernel(t *testing.T) {
+	lab, _ := visit(t)
+	page := lab.follow(startHere)
+	ask := lab.restarted()
+	page.Choose(0)
+	page.Command("notebook:change-cell-to-code")
+	page.Type(0, "const kept = 42\n%%\nfmt.Println(\"begun\")\nfor {\n}")
+	page.StartCell(0)
+	outputs := `JSON.stringify(panel.content.model.cells.get(0).sharedModel.getOutputs())`
+	lab.until(2*time.Minute, "see output as it comes", script(outputs+`.includes("begun")`))
+	lab.click("■", `document.querySelector('[data-command="notebook:interrupt-kernel"]')`)
+	lab.until(time.Minute, "see the cell stopped", script(outputs+`.includes("This cell was stopped")`))
+
+	const compare = `import "syscall/js"
+%%
+copies, started := js.Global().Get("faultlineCopies"), 0
+start := copies.Get("start")
+copies.Set("start", js.FuncOf(func(_ js.Value, a []js.Value) any { started++; return start.Invoke(a[0], a[1]) }))
+job := experiment.Job{Experiment: experiment.Must(experiment.Find("retransmit")), Runs: 101}
+for ; started == 0 && job.Runs < 1e6; job.Runs *= 3 {
+	alone := job
+	alone.Workers = 1
+	if fmt.Sprint(*experiment.Must(job.Do(context.Background()))[0]) != fmt.Sprint(*experiment.Must(alone.Do(context.Background()))[0]) {
+		panic("the results differ")
+	}
+}
+fmt.Print(kept, started > 1)`
+	if a := ask(sessiontest.Request{Do: "execute", Code: compare}); fmt.Sprint(a.Outputs) != "[stdout: 42 true]" {
+		t.Errorf("an experiment on several workers: %q", a.Outputs)
+	}
+	for word, want := range map[string]string{"sim.Messages": "registers the types", "len": "built-in function", "strings‸.Cut": "UTF-8"} {
+		if a := ask(sessiontest.Request{Do: "inspect", Code: "%%\n_ = " + word}); !strings.Contains(a.Text, want) {
+			t.Errorf("help on %s: %q", word, a.Text)
+		}
+	}
+	page.Type(0, chartCell)
+	page.Run(0)
+	checkLines(t, page.Chart(0))
+}
+
+func TestSiteRunsAllNotebooks(t *testing.T) {
+	sample.Whole(t)
+	lab, _ := visit(t)
+	lab.follow(exercise)
+	paths, err := fs.Glob(os.DirFS(root), "notebooks/*.ipynb")
+	if err != nil || len(paths) == 0 {
+		t.Fatal("there are no notebooks", err)
+	}
+	for _, path := range paths {
+		t.Run(filepath.Base(path), func(t *testing.T) { lab.In(t).turnTo(path).givesWhatIsCommitted() })
+	}
+}
+
+func TestSiteChecksAllExercises(t *testing.T) {
+	sample.Whole(t)
+	lab, _ := visit(t)
+	lab.follow(startHere)
+	for _, e := range course.Exercises {
+		t.Run(e.Name, func(t *testing.T) {
+			page := lab.In(t).turnTo("exercises/" + e.Name + ".ipynb")
+			verdict := func(want string) {
+				page.Press("Verdict")
+				page.Says(5*time.Minute, e.Name)
+				if got := awaited[string](page.lab, "read the verdict", panelText); !strings.Contains(got, fmt.Sprintf(want, e.Max())) {
+					t.Errorf("want %q, got %.600s", want, got)
+				}
+			}
+			verdict(": 0 of %d points")
+			page.Solve(committed(t, "solutions/"+e.Name+".ipynb"), strings.Clone)
+			verdict(": all %d points")
+		})
+	}
+}

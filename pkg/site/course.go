@@ -1,0 +1,83 @@
+package site
+
+import (
+	_ "embed"
+	"fmt"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+//go:embed about.md
+var about []byte
+
+// listedExercise is what the buttons of the page know of an exercise.
+type listedExercise struct {
+	Name    string   `json:"name"`
+	Title   string   `json:"title"`
+	Path    string   `json:"path"`
+	Points  int      `json:"points"`
+	Hints   []string `json:"hints"`
+	Verdict string   `json:"verdict"` // a cell that makes all checks
+}
+
+// writeCourse writes what students find in the page, as a class is given it.
+func writeCourse(h jupyter.Home, dir string, exercises []*exercise.Exercise) ([]listedExercise, error) {
+	paths, err := filepath.Glob(filepath.Join(h.Notebooks(), "*"+release.NotebookFile))
+	if err != nil {
+		return nil, err
+	}
+	for _, path := range paths {
+		data, err := os.ReadFile(path)
+		if err == nil {
+			data, err = release.Unanswered(data)
+		}
+		if err == nil {
+			err = write(filepath.Join(dir, "notebooks", filepath.Base(path)), data)
+		}
+		if err != nil {
+			return nil, fmt.Errorf("%s cannot be handed out: %w", path, err)
+		}
+	}
+	listed := []listedExercise{}
+	for _, e := range exercises {
+		data, err := release.Original(h.Root, e)
+		if err != nil {
+			return nil, err
+		}
+		n, err := notebook.Parse(data)
+		if err != nil {
+			return nil, err
+		}
+		path := release.ExerciseDir + "/" + e.Name + release.NotebookFile
+		listed = append(listed, listedExercise{e.Name, e.Title, path, e.Max(), append([]string{}, e.Hints...), verdictCell(n)})
+		if err := write(filepath.Join(dir, path), data); err != nil {
+			return nil, err
+		}
+	}
+	return listed, write(filepath.Join(dir, "about-this-page.md"), about)
+}
+
+// verdictCell joins the graded cells of an exercise into one that shows one card.
+func verdictCell(n *notebook.Notebook) string {
+	var b strings.Builder
+	b.WriteString(`import faultlineCheck "` + jupyter.Module + `/pkg/check"
+%%
+var faultlineAll faultlineCheck.Report
+faultlineAdd := func(r faultlineCheck.Report) {
+	faultlineAll.Exercise, faultlineAll.Results = r.Exercise, append(faultlineAll.Results, r.Results...)
+}
+`)
+	for _, cell := range n.CodeCells() {
+		if g, _ := cell.Grading(); g != nil && g.Grade { // release has refused what is malformed
+			_, body, _ := strings.Cut(cell.Source, "%%\n")
+			fmt.Fprintf(&b, "{\n%s\n}\n", strings.ReplaceAll(body, "nb.Card(", "faultlineAdd("))
+		}
+	}
+	return b.String() + "nb.Card(faultlineAll)"
+}

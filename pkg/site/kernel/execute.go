@@ -1,0 +1,132 @@
+package kernel
+
+import (
+	"cmp"
+	"context"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"strings"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/jupyter/limit"
+	"github.com/faultline-go/faultline/pkg/program"
+)
+
+// Process is a program to be run.
+type Process struct {
+	Source         []byte // the one file of package main
+	Args           []string
+	Env            map[string]string
+	Stdout, Stderr io.Writer
+	Show           func(display []byte) // a JSON object, by media type
+}
+
+// checkTime is how long a cell that checks an exercise may run. In the lab a check
+// notices an endless loop by itself; in a page it has no second thread for that.
+const checkTime = 2 * time.Minute
+
+// execution is one run of a cell.
+type execution struct {
+	*Kernel
+	publish Publish
+	out     *limit.Output
+	stop    context.CancelCauseFunc
+	args    []string
+	points  any // "30/100", once a card is shown
+}
+
+func (k *Kernel) execute(ctx context.Context, r Request, publish Publish) Content {
+	if r.Counted {
+		k.count++
+		publish("execute_input", Content{"code": r.Code, "execution_count": k.count})
+	}
+	ctx, stop := context.WithCancelCause(ctx)
+	defer stop(nil)
+	e := &execution{Kernel: k, publish: publish, stop: stop}
+	e.out = limit.NewOutput(
+		func(name, text string) { publish("stream", Content{"name": name, "text": text}) },
+		func(why string) { stop(program.Ended(why)) })
+	err := e.run(ctx, r)
+	e.out.Close()
+	if err == nil {
+		return Content{"status": "ok", "execution_count": k.count, "user_expressions": Content{}, "payload": []any{}, "points": e.points}
+	}
+	if errors.Is(err, context.Canceled) {
+		err = program.ErrInterrupted
+	}
+	f := program.AsFailure(err)
+	trace := strings.Split(f.Text, "\n")
+	publish("error", Content{"ename": f.Name, "evalue": f.Value, "traceback": trace})
+	return Content{"status": "error", "execution_count": k.count, "ename": f.Name, "evalue": f.Value, "traceback": trace}
+}
+
+func (e *execution) run(ctx context.Context, r Request) error {
+	e.book.Delete(r.Deleted...)
+	for _, cell := range r.Given {
+		e.book.Run(cell) // what is wrong with it is said if the code needs it
+	}
+	hasGo, err := e.commands(r.Code)
+	if err != nil {
+		return err
+	}
+	if !hasGo {
+		e.book.Delete(r.Cell)
+		return nil
+	}
+	todo := e.book.Run(program.Run{ID: r.Cell, Number: e.count, Source: r.Code})
+	for _, note := range todo.Notes {
+		fmt.Fprintln(e.out.Stream("stderr"), note)
+	}
+	if len(todo.Problems) > 0 {
+		return program.Refused(e.count, todo.Problems)
+	}
+	if todo.File == nil {
+		return nil
+	}
+	return e.start(ctx, todo)
+}
+
+// start runs the cell's program within its limits.
+func (e *execution) start(ctx context.Context, todo program.Outcome) error {
+	stdout, stderr, most := e.out.Stream("stdout"), e.out.Stream("stderr"), limit.Time()
+	if todo.Checks() {
+		stderr, most = program.CheckStderr{Stdout: stdout, Stderr: stderr}, checkTime
+	}
+	if asked, err := time.ParseDuration(e.env["FAULTLINE_CELL_TIME"]); err == nil && asked > 0 {
+		most = asked
+	}
+	ctx, cancel := context.WithTimeoutCause(ctx, most, program.Ended(fmt.Sprintf("it ran for more than %v", most)))
+	defer cancel()
+	crashes := program.NewCrashWriter(stderr, cancel)
+	exit, err := e.machine(ctx, Process{Source: todo.File, Args: e.args, Env: e.env, Stdout: stdout, Stderr: crashes, Show: e.show})
+	err = cmp.Or(context.Cause(ctx), err)
+	switch crash := crashes.Close(); {
+	case crash != nil:
+		return crash.Failure(e.count)
+	case err != nil:
+		return err
+	case exit != 0:
+		return program.Exited(fmt.Sprint("exit status ", exit))
+	case todo.Checks() && e.points == nil:
+		return program.ErrNoVerdict
+	}
+	return nil
+}
+
+func (e *execution) show(display []byte) {
+	if !e.out.Show(len(display)) {
+		return
+	}
+	var data Content
+	if err := json.Unmarshal(display, &data); err != nil {
+		e.stop(fmt.Errorf("an output of the cell cannot be read: %w", err))
+		return
+	}
+	if points, ok := data[program.VerdictMark]; ok {
+		e.points = points
+		delete(data, program.VerdictMark)
+	}
+	e.publish("display_data", Content{"data": data, "metadata": Content{}})
+}

@@ -1,0 +1,77 @@
+// Package kernel is the Go kernel of the web page. What a cell means is decided
+// by pkg/program, as in the lab. This package adds the commands that need no
+// shell, and leaves compiling and running to a [Machine]. It is ordinary Go; the
+// folder wasm connects it to a browser.
+package kernel
+
+import (
+	"context"
+	"strings"
+	"unicode/utf16"
+
+	"github.com/faultline-go/faultline/pkg/program"
+)
+
+// Machine builds and runs a program, and returns its exit code. When ctx ends, so
+// does the program.
+type Machine func(ctx context.Context, p Process) (exit int, err error)
+
+// Kernel is the kernel of one notebook. It handles one request at a time.
+type Kernel struct {
+	book    program.Book
+	machine Machine
+	env     map[string]string // set by %env
+	count   int               // of executions
+}
+
+// New returns the kernel of an empty notebook.
+func New(packages program.Packages, machine Machine) *Kernel {
+	return &Kernel{book: program.Book{Packages: packages}, machine: machine, env: map[string]string{}}
+}
+
+// Request is the content and the metadata of one of Jupyter's messages.
+type Request struct {
+	Type    string   `json:"msg_type"`
+	Code    string   `json:"code"`
+	Cursor  int      `json:"cursor_pos"` // in UTF-16
+	Counted bool     `json:"store_history"`
+	Cell    string   `json:"cellId"`
+	Deleted []string `json:"deletedCells"`
+	// Given are cells whose declarations count, although they are not run: the
+	// button Verdict sends a whole notebook.
+	Given []program.Run `json:"given"`
+}
+
+// Content is that of a message to Jupyter.
+type Content = map[string]any
+
+// Publish sends a message of a type, such as "stream", to the notebook.
+type Publish func(kind string, content Content)
+
+// Handle returns the reply to a request to execute, complete or inspect. To end
+// ctx is to interrupt.
+func (k *Kernel) Handle(ctx context.Context, r Request, publish Publish) Content {
+	if r.Type == "execute_request" {
+		return k.execute(ctx, r, publish)
+	}
+	units := utf16.Encode([]rune(r.Code))
+	before := string(utf16.Decode(units[:min(max(r.Cursor, 0), len(units))]))
+	at := min(len(before), len(r.Code))
+	isGo := command(before[strings.LastIndexByte(before, '\n')+1:]) == nil
+	if r.Type == "complete_request" {
+		var names []string
+		from := at
+		if isGo {
+			names, from = k.book.Complete(r.Cell, r.Code, at)
+		}
+		return Content{"status": "ok", "matches": append([]string{}, names...), "metadata": Content{},
+			"cursor_start": len(utf16.Encode([]rune(r.Code[:from]))), "cursor_end": r.Cursor}
+	}
+	data := Content{}
+	if isGo {
+		if text := k.book.Explain(r.Cell, r.Code, at); text != "" {
+			data["text/markdown"] = text
+		}
+	}
+	return Content{"status": "ok", "found": len(data) > 0, "data": data, "metadata": Content{}}
+}

@@ -1,0 +1,202 @@
+package site
+
+import (
+	"bytes"
+	"context"
+	"crypto/sha256"
+	"encoding/json"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/faultline-go/faultline/pkg/internal/parallel"
+	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/program/toolchain"
+	"github.com/faultline-go/faultline/pkg/site/kernel"
+)
+
+// packed ends the names of files that the page decompresses by itself, since plain
+// servers compress nothing. It is not .gz, which some servers declare an encoding.
+const packed = ".bin"
+
+// labOnly are packages below pkg that cells may import in the lab, but that serve
+// authors of exercises and of tests, or need a shell.
+var labOnly = []string{"consensus/converse", "course", "exercise/begin", "exercise/release", "exercise/version", "internal", "nb/gonbui", "program", "validate"}
+
+// alsoStandard is what students may reach for, beside toolchain.Usual and all
+// that our packages import.
+var alsoStandard = []string{"builtin", "container/heap", "container/list", "crypto/sha256", "encoding/csv", "encoding/hex", "hash/fnv", "log", "regexp"}
+
+// index is the page's go.json.
+type index struct {
+	kernel.Index
+	Programs map[string]string // the files of compile, link and wasm, which is the kernel
+	Sizes    map[string]int    // of all files, as they are sent
+}
+
+// builder compiles for the browser, into dir.
+type builder struct {
+	home jupyter.Home
+	dir  string
+
+	mutex sync.Mutex
+	index index
+}
+
+// writeGo writes Go's compiler and linker, the kernel, and what cells may import.
+func writeGo(ctx context.Context, h jupyter.Home, dir string) error {
+	b := &builder{home: h, dir: dir, index: index{
+		Index: kernel.Index{Compiled: map[string]kernel.Package{}}, Programs: map[string]string{}, Sizes: map[string]int{},
+	}}
+	for _, step := range []func(context.Context) error{b.programs, b.packages, b.support} {
+		if err := step(ctx); err != nil {
+			return err
+		}
+	}
+	return writeJSON(filepath.Join(dir, "go.json"), b.index)
+}
+
+func (b *builder) goCommand(ctx context.Context, args ...string) (string, error) {
+	cmd := exec.CommandContext(ctx, "go", args...)
+	cmd.Dir = b.home.Root
+	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "GOWORK=off", "GOFLAGS=-trimpath -buildvcs=false "+toolchain.Tags)
+	var stderr bytes.Buffer
+	cmd.Stderr = &stderr
+	out, err := cmd.Output()
+	if err != nil {
+		return "", fmt.Errorf("go %s for the browser has failed (%w): %s", args[0], err, strings.TrimSpace(stderr.String()))
+	}
+	return strings.TrimSpace(string(out)), nil
+}
+
+func (b *builder) programs(ctx context.Context) error {
+	built := filepath.Join(b.home.Dir(), "site") + string(filepath.Separator) // kept: Go links only what has changed
+	if _, err := b.goCommand(ctx, "build", "-ldflags=-s -w", "-o", built, "cmd/compile", "cmd/link", "./pkg/site/kernel/wasm"); err != nil {
+		return err
+	}
+	for _, name := range []string{"compile", "link", "wasm"} {
+		module, err := os.ReadFile(built + name)
+		if err == nil && name != "wasm" {
+			module, err = importMemory(module)
+		}
+		if err == nil {
+			b.index.Programs[name], err = b.store(module)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// support copies the script that Go's programs need in a browser.
+func (b *builder) support(ctx context.Context) error {
+	root, err := b.goCommand(ctx, "env", "GOROOT")
+	if err != nil {
+		return err
+	}
+	script, err := os.ReadFile(filepath.Join(root, "lib", "wasm", "wasm_exec.js"))
+	if err != nil {
+		return fmt.Errorf("this Go has no support for browsers (%w): install the one from go.dev", err)
+	}
+	if licence, err := os.ReadFile(filepath.Join(root, "LICENSE")); err == nil { // distributions keep it elsewhere
+		script = fmt.Appendf(script, "\n/*\n%s*/\n", licence)
+	}
+	return write(filepath.Join(b.dir, "wasm_exec.js"), script)
+}
+
+// listedPackage is what go list says.
+type listedPackage struct {
+	ImportPath, Export, Dir string
+	GoFiles, Imports        []string
+	DepOnly                 bool
+}
+
+func (b *builder) packages(ctx context.Context) error {
+	ours, err := b.home.CellPackages(ctx)
+	if err != nil {
+		return err
+	}
+	ours = slices.DeleteFunc(ours, func(path string) bool {
+		return slices.ContainsFunc(labOnly, func(no string) bool { return strings.HasPrefix(path+"/", jupyter.Module+"/pkg/"+no+"/") })
+	})
+	standard, err := b.goCommand(ctx, "list", "std")
+	if err != nil {
+		return err
+	}
+	b.index.Directory = toolchain.Directory{Packages: ours, Standard: toolchain.Importable(strings.Fields(standard))}
+	list := []string{"list", "-export", "-deps", "-json=ImportPath,Export,Dir,GoFiles,Imports,DepOnly"}
+	said, err := b.goCommand(ctx, slices.Concat(list, ours, toolchain.Usual, alsoStandard)...)
+	if err != nil {
+		return err
+	}
+	var listed []listedPackage
+	for in := json.NewDecoder(strings.NewReader(said)); in.More(); {
+		var p listedPackage
+		if err := in.Decode(&p); err != nil {
+			return err
+		}
+		listed = append(listed, p)
+	}
+	if _, err = parallel.Each(ctx, 0, len(listed), nil, func(i int) error { return b.add(listed[i]) }); err != nil {
+		return err
+	}
+	return ctx.Err()
+}
+
+func (b *builder) add(listed listedPackage) (err error) {
+	p := kernel.Package{Imports: listed.Imports}
+	if listed.Export != "" {
+		if p.Archive, err = b.storeFile(listed.Export); err != nil {
+			return err
+		}
+	}
+	if !listed.DepOnly {
+		if p.Sources, err = b.storeSources(listed); err != nil {
+			return err
+		}
+	}
+	b.mutex.Lock()
+	defer b.mutex.Unlock()
+	b.index.Compiled[listed.ImportPath] = p
+	return nil
+}
+
+func (b *builder) storeSources(p listedPackage) (string, error) {
+	texts := map[string]string{}
+	for _, name := range p.GoFiles {
+		text, err := os.ReadFile(filepath.Join(p.Dir, name))
+		if err != nil {
+			return "", err
+		}
+		texts[name] = string(text)
+	}
+	data, err := json.Marshal(texts)
+	if err != nil {
+		return "", err
+	}
+	return b.store(data)
+}
+
+func (b *builder) storeFile(path string) (string, error) {
+	data, err := os.ReadFile(path)
+	if err != nil {
+		return "", err
+	}
+	return b.store(data)
+}
+
+// store writes data under a name that its content decides, so that no cache can
+// mix two versions of a site.
+func (b *builder) store(data []byte) (name string, err error) {
+	name = fmt.Sprintf("go/%.8x%s", sha256.Sum256(data), packed)
+	data = compress(data)
+	b.mutex.Lock()
+	defer b.mutex.Unlock()
+	b.index.Sizes[name] = len(data)
+	return name, write(filepath.Join(b.dir, name), data)
+}

@@ -1,0 +1,74 @@
+// Answers the buttons of an exercise as the faultline command does in the lab
+// (pkg/jupyter/labextension/exercise): grade, hint, list and reset.
+
+import { executeOnce } from "./session.js";
+
+/** @typedef {{name: string, title: string, path: string, points: number, hints: string[], verdict: string}} Exercise */
+/** @typedef {import("@jupyterlab/services").Contents} Contents */
+
+/** @param {string} path from this script's folder */
+const getJSON = async (path) => (await fetch(new URL(path, import.meta.url))).json();
+
+/** @type {{exercises: Exercise[], language: Content}} */
+export const course = await getJSON("course.json");
+
+const keyOf = (/** @type {Exercise} */ { name }) => `faultline ${new URL("..", import.meta.url).pathname} ${name}`;
+
+/** @type {(exercise: Exercise) => {share: number, hints: number}} the best share of the points, and the hints given */
+const progress = (exercise) => ({ share: 0, hints: 0, ...JSON.parse(localStorage.getItem(keyOf(exercise)) ?? "{}") });
+
+/** @type {(exercise: Exercise, change: object) => void} */
+const note = (exercise, change) => localStorage.setItem(keyOf(exercise), JSON.stringify({ ...progress(exercise), ...change }));
+
+/** @param {string} name */
+const find = (name) => {
+  const exercise = course.exercises.find((e) => e.name === name);
+  if (!exercise) throw new Error(`This course has no exercise “${name}”: press Exercises for those that it has.`);
+  return exercise;
+};
+
+const list = () => {
+  const exercises = course.exercises.map((e) => ({ ...e, best: Math.round(progress(e).share * e.points), hints: progress(e).hints }));
+  return JSON.stringify({ exercises, next: exercises.find((e) => e.best < e.points)?.name ?? "" });
+};
+
+/** @type {(exercise: Exercise, more: number) => string} */
+const hint = (exercise, more) => {
+  const hints = exercise.hints.slice(0, progress(exercise).hints + more);
+  note(exercise, { hints: hints.length });
+  return JSON.stringify({ exercise: exercise.name, total: exercise.hints.length, hints });
+};
+
+/** @type {(exercise: Exercise, cells: Content[], signal?: AbortSignal) => Promise<string>} */
+const grade = async (exercise, cells, signal) => {
+  const given = cells.filter((cell) => cell.cell_type === "code")
+    .map((cell, i) => ({ Number: cell.execution_count ?? i + 1, Source: [cell.source].flat().join("") }));
+  /** @type {string[]} */
+  const shown = [];
+  const reply = await executeOnce({ code: exercise.verdict, given }, (type, { data }) => type === "display_data" && shown.push(JSON.stringify(data)), signal);
+  // A line without a cell is one of exercise.verdict, which the student cannot see.
+  if (reply.status !== "ok") throw new Error(`${exercise.name} was not judged: ${reply.evalue.replace(/^line \d+: /, "")}`);
+  const [score, most] = reply.points.split("/").map(Number);
+  note(exercise, { share: Math.max(progress(exercise).share, score / most) });
+  return shown.join("\n");
+};
+
+/** @type {(exercise: Exercise, contents: Contents, path: string, old: Content) => Promise<string>} */
+const reset = async (exercise, contents, path, old) => {
+  const fresh = await getJSON(`../files/${exercise.path}`);
+  const backup = path.replace(/(\.ipynb)?$/, `-backup-${new Date().toISOString().replace(/\D/g, "")}.ipynb`);
+  await contents.save(backup, { type: "notebook", format: "json", content: old });
+  await contents.save(path, { type: "notebook", format: "json", content: fresh });
+  return `${exercise.name} starts over; the earlier one is ${backup}`;
+};
+
+/** @type {(app: import("@jupyterlab/application").JupyterFrontEnd) => (args: string[], signal?: AbortSignal) => Promise<string>} */
+export const commandOf = ({ serviceManager: { contents } }) => async ([verb, ...args], signal) => {
+  const last = args[args.length - 1];
+  if (verb === "list") return list();
+  if (args.includes("--again")) return hint(find(last), 0);
+  const { content } = await contents.get(last, { content: true });
+  const exercise = find(content.metadata.faultline?.exercise);
+  if (verb === "hint") return hint(exercise, 1);
+  return verb === "grade" ? grade(exercise, content.cells, signal) : reset(exercise, contents, last, content);
+};

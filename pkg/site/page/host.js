@@ -1,0 +1,126 @@
+// The worker in which the kernels of all notebooks live (pkg/site/kernel/wasm).
+// It downloads what they ask for, and compiles, links and runs their programs.
+
+import "./wasm_exec.js";
+import { spawn } from "./spawn.js";
+import { runTool } from "./tools.js";
+
+const memory = 768 << 20;
+const copies = Math.min(navigator.hardwareConcurrency, 4);
+const encoder = new TextEncoder();
+
+/** @param {string} name */
+const get = async (name) => {
+  const response = await fetch(new URL(name, import.meta.url), { cache: name.endsWith(".bin") ? "default" : "no-cache" }).catch(() => null);
+  if (!response?.ok) throw new Error("a part of Go could not be downloaded: check the network, and reload the page");
+  return response;
+};
+
+/** @type {Promise<{Programs: Record<string, string>, Sizes: Record<string, number>}>} */
+const index = get("go.json").then((response) => response.json());
+const loading = { done: 0, total: 0 };
+
+/**
+ * Downloads a file and decompresses it, and tells the page how far all downloads are.
+ * @template T
+ * @param {string} name
+ * @param {(response: Response) => Promise<T>} read
+ */
+const download = async (name, read) => {
+  let left = (await index).Sizes[name];
+  if (loading.done === loading.total) loading.done = loading.total = 0;
+  loading.total += left;
+  const count = (/** @type {number} */ bytes) => {
+    left -= bytes;
+    loading.done += bytes;
+    postMessage({ loading });
+  };
+  try {
+    const counter = new TransformStream({ transform: (chunk, out) => { count(chunk.length); out.enqueue(chunk); } });
+    const body = (await get(name)).body?.pipeThrough(counter).pipeThrough(new DecompressionStream("gzip"));
+    return await read(new Response(body, { headers: { "Content-Type": "application/wasm" } }));
+  } finally {
+    count(left);
+  }
+};
+
+/**
+ * Remembers what was made for a name, unless that has failed.
+ * @template T
+ * @param {(name: string) => Promise<T>} make
+ */
+const remembered = (make) => {
+  /** @type {Map<string, Promise<T>>} */
+  const made = new Map();
+  return (/** @type {string} */ name) => {
+    const promise = made.get(name) ?? make(name);
+    made.set(name, promise);
+    promise.catch(() => made.delete(name));
+    return promise;
+  };
+};
+
+const load = remembered((name) => download(name, async (response) => new Uint8Array(await response.arrayBuffer())));
+const moduleOf = remembered(async (name) => download((await index).Programs[name], WebAssembly.compileStreaming));
+
+/**
+ * The files from which the compiler or the linker reads packages.
+ * @param {Record<string, string>} archives by import path
+ */
+const packages = async (archives) => {
+  const config = Object.entries(archives).map(([path, name]) => `packagefile ${path}=/${name}.a\n`).join("");
+  const files = new Map([["/importcfg", encoder.encode(config)]]);
+  await Promise.all(Object.values(archives).map(async (name) => files.set(`/${name}.a`, await load(name))));
+  return files;
+};
+
+/** @type {(name: string, args: string[], files: Map<string, Bytes>, signal: AbortSignal) => Promise<Bytes>} */
+const tool = async (name, args, files, signal) => runTool(await moduleOf(name), [name, "-importcfg=/importcfg", "-o=/out", ...args], files, signal);
+
+/**
+ * The Machine of pkg/site/kernel.
+ * @param {{source: string, compiler: Record<string, string>, linker: Record<string, string>, args: string[] | null, env: Record<string, string>}} order
+ * @param {(fd: number, data: Bytes) => void} write
+ * @param {AbortSignal} signal
+ */
+const run = async ({ source, compiler, linker, args, env }, write, signal) => {
+  const times = [performance.now()];
+  const compile = async () => tool("compile", ["-p=main", "-complete", "-pack", "/main.go"], (await packages(compiler)).set("/main.go", encoder.encode(source)), signal);
+  const [object, linked] = await Promise.all([compile(), packages(linker)]);
+  times.push(performance.now());
+  const module = await WebAssembly.compile(await tool("link", ["-s", "-w", "/main.a"], linked.set("/main.a", object), signal));
+  times.push(performance.now());
+  const exit = await spawn({ module, argv: ["faultline", ...args ?? []], env: { GOGC: "200", GOMEMLIMIT: "600MiB", ...env }, memory, copies }, write, signal);
+  postMessage({ took: { compile: times[1] - times[0], link: times[2] - times[1], run: performance.now() - times[2] } });
+  return exit;
+};
+
+/**
+ * @typedef {object} Kernels
+ * @property {(kernel: string, request: Content, send: (type: string, content: Content) => void) => void} handle
+ * @property {(kernel: string, forGood: boolean) => void} interrupt
+ */
+
+/** @type {Promise<Kernels>} */
+const kernels = new Promise((resolve) => {
+  const start = async () => {
+    const module = moduleOf("wasm");
+    moduleOf("compile");
+    moduleOf("link");
+    /** @type {any} Go adds its functions */
+    const host = { index: await index, load, run, ready: () => resolve(host) };
+    Object.assign(globalThis, { host });
+    const go = Object.assign(new Go(), { env: { GOGC: "400" } });
+    const instance = await WebAssembly.instantiate(await module, go.importObject);
+    /** @type {WebAssembly.Memory} */ (instance.exports.mem).grow((64 << 20) >> 16); // Go's own small steps are slow
+    await go.run(instance);
+    throw new Error("the kernel has ended");
+  };
+  start().catch(reportError);
+});
+
+addEventListener("message", async ({ data: { kernel, request, ticket, forGood } }) => {
+  const { handle, interrupt } = await kernels;
+  if (request) handle(kernel, request, (type, content) => postMessage({ ticket, type, content }));
+  else interrupt(kernel, forGood);
+});

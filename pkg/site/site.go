@@ -1,0 +1,136 @@
+// Package site builds the laboratory as a folder for any static web server:
+// JupyterLite, the course, and Go's compiler and linker as WebAssembly. Start with
+// [Build]; docs/site.md has a map of what runs in the page.
+package site
+
+import (
+	"bytes"
+	"compress/gzip"
+	"context"
+	"crypto/sha256"
+	"embed"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/jupyter"
+)
+
+var (
+	//go:embed page/*.js
+	page embed.FS
+	//go:embed offline.js
+	offline string
+	//go:embed jupyter-lite.json
+	liteConfig []byte
+)
+
+// Size is how large a site is, in bytes.
+type Size struct {
+	Files int
+	Disk  int64
+	Wire  int64 // from a server that compresses with gzip
+}
+
+// Build writes a site with all notebooks and these exercises to dir, which must
+// be new or empty: as a whole or not at all. It tells out what it is doing.
+func Build(ctx context.Context, h jupyter.Home, dir string, exercises []*exercise.Exercise, out io.Writer) (size Size, err error) {
+	err = release.Fill(h.Root, dir, func(dir string) error {
+		if err := jupyter.Setup(ctx, h, out); err != nil {
+			return err
+		}
+		fmt.Fprintln(out, "Building JupyterLite with the course")
+		if err := writeLite(ctx, h, dir, exercises); err != nil {
+			return err
+		}
+		fmt.Fprintln(out, "Compiling Go and the packages for the browser (a few minutes the first time)")
+		if err := writeGo(ctx, h, filepath.Join(dir, "page")); err != nil {
+			return err
+		}
+		size, err = writeOffline(dir)
+		return err
+	})
+	if err != nil && ctx.Err() != nil {
+		err = fmt.Errorf("interrupted; %s was not made", dir)
+	}
+	return size, err
+}
+
+func writeLite(ctx context.Context, h jupyter.Home, dir string, exercises []*exercise.Exercise) error {
+	from, err := os.MkdirTemp("", "faultline-site-*")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(from)
+	listed, err := writeCourse(h, filepath.Join(from, "files"), exercises)
+	if err != nil {
+		return err
+	}
+	if err := write(filepath.Join(from, "jupyter-lite.json"), liteConfig); err != nil {
+		return err
+	}
+	if err := h.BuildLite(ctx, from, dir); err != nil {
+		return err
+	}
+	about := map[string]any{"exercises": listed, "language": jupyter.LanguageInfo()}
+	return errors.Join(os.CopyFS(dir, page), writeJSON(filepath.Join(dir, "page", "course.json"), about))
+}
+
+// writeOffline writes the service worker, with a list of all other files.
+func writeOffline(dir string) (size Size, err error) {
+	var names []string
+	version, site := sha256.New(), os.DirFS(dir)
+	err = fs.WalkDir(site, ".", func(name string, entry fs.DirEntry, err error) error {
+		if err != nil || entry.IsDir() || strings.HasPrefix(entry.Name(), ".") { // servers hide those
+			return err
+		}
+		data, err := fs.ReadFile(site, name)
+		names = append(names, name)
+		fmt.Fprintf(version, "%s %x\n", name, sha256.Sum256(data))
+		size.Files++
+		size.Disk += int64(len(data))
+		if filepath.Ext(name) != packed {
+			data = compress(data)
+		}
+		size.Wire += int64(len(data))
+		return err
+	})
+	if err != nil {
+		return size, err
+	}
+	list, err := json.Marshal(map[string]any{"version": fmt.Sprintf("%.8x", version.Sum(nil)), "files": names})
+	if err != nil {
+		return size, err
+	}
+	return size, write(filepath.Join(dir, "offline.js"), fmt.Appendf(nil, "globalThis.site = %s;\n%s", list, offline))
+}
+
+func compress(data []byte) []byte {
+	var b bytes.Buffer
+	w := gzip.NewWriter(&b)
+	_, _ = w.Write(data) // a Buffer takes everything
+	_ = w.Close()
+	return b.Bytes()
+}
+
+func write(path string, data []byte) error {
+	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+		return err
+	}
+	return os.WriteFile(path, data, 0o644)
+}
+
+func writeJSON(path string, value any) error {
+	data, err := json.Marshal(value)
+	if err != nil {
+		return err
+	}
+	return write(path, data)
+}
