@@ -176,5 +176,9 @@ func headline(spec Spec) string {
 	if spec.Title == "" {
 		return ""
 	}
-	return strings.TrimRight(clean(spec.Title), ". ") + ". "
+	title := strings.TrimRight(clean(spec.Title), ". ")
+	if strings.HasSuffix(title, "?") || strings.HasSuffix(title, "!") {
+		return title + " "
+	}
+	return title + ". "
 }

@@ -47,7 +47,7 @@ func samplesText(spec Spec, kind string, samples []Sample) string {
 	var parts []string
 	for i, s := range samples {
 		sorted := slices.Sorted(slices.Values(s.Values))
-		part := fmt.Sprintf("%s: %d values, median %.4g, 10%% below %.4g, 90%% below %.4g, from %.4g to %.4g",
+		part := fmt.Sprintf("%s: %d values, median %.4g, 10%% up to %.4g, 90%% up to %.4g, from %.4g to %.4g",
 			called(s.Name, "sample", i), len(sorted), stats.Quantile(sorted, 0.5), stats.Quantile(sorted, 0.1), stats.Quantile(sorted, 0.9), sorted[0], sorted[len(sorted)-1])
 		if s.Unfinished > 0 {
 			part += fmt.Sprintf(", %d not finished", s.Unfinished)
