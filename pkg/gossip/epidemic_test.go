@@ -6,6 +6,7 @@ import (
 
 	"pgregory.net/rapid"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -30,6 +31,7 @@ func last(c Course) float64     { return c.Last }
 // TestTables2And3 has the variants of Demers et al. 1987 whose Table 1 is among
 // the reproduced results: push, blind, coin and pull, feedback, counter.
 func TestTables2And3(t *testing.T) {
+	sample.Whole(t)
 	coin := func(k int) Rule { return Rule{Style: Push, Blind: true, Forget: Coin, K: k} }
 	pull := func(k int) Rule { return Rule{Style: Pull, Forget: Counter, K: k} }
 	for _, c := range []struct {

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -41,6 +42,9 @@ func TestFailingCellsFail(t *testing.T) {
 		"time-out":      {"%%\nfmt.Println(\"on and on\")\nfor {\n}", "no end after 5 seconds"},
 	} {
 		t.Run(name, func(t *testing.T) {
+			if name != "panic" && name != "killed" && name != "time-out" {
+				sample.Whole(t) // TestSessions has the others, in one kernel
+			}
 			t.Parallel()
 			limit := time.Duration(0)
 			if name == "time-out" {

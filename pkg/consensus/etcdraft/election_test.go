@@ -10,6 +10,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus/etcdraft"
 	"github.com/faultline-go/faultline/pkg/consensus/raft"
 	"github.com/faultline-go/faultline/pkg/explore"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -89,6 +90,7 @@ func distance(a, b []float64) (d float64) {
 // With the same seeds, which give both the same timeouts and delays, so do the
 // elections, one by one.
 func TestElectionsTakeAsLongAsOurs(t *testing.T) {
+	sample.Whole(t)
 	const runs = 5_000
 	for _, most := range []time.Duration{200, 300} {
 		a := times(t, 1, runs, ours(raft.Config{ElectionMax: most * time.Millisecond}, false))

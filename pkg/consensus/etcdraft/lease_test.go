@@ -10,6 +10,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus/etcdraft"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/explore"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/zoo"
 )
 
@@ -17,6 +18,7 @@ import (
 // lease-under-drift: with the lease, which its documentation warns about, reads
 // are stale; with a round for each read they are not.
 func TestLeasesNeedClocks(t *testing.T) {
+	sample.Whole(t)
 	all := zoo.All()
 	mutant := all[slices.IndexFunc(all, func(m zoo.Mutant) bool { return m.Name == "lease-under-drift" })]
 	stale := func(lease bool, runs int) explore.Result {

@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -48,6 +49,7 @@ func TestTheorem1(t *testing.T) {
 // TestTheorem1ForTwo: OM(2) among seven. Lieutenants differ in their names only, so
 // a treacherous commander need only choose how many he tells to attack.
 func TestTheorem1ForTwo(t *testing.T) {
+	sample.Whole(t)
 	sorted := func(b Battle) bool {
 		last := Attack
 		for _, w := range b.Treason.(Words) {
