@@ -35,7 +35,11 @@ exercises without their solutions, and Go's compiler, all of which run in the br
 			if err != nil {
 				return err
 			}
-			size, err := site.Build(cmd.Context(), h, args[0], exercises, out)
+			here, err := readProgress(h)
+			if err != nil {
+				return err
+			}
+			size, err := site.Build(cmd.Context(), h, args[0], site.Class{Exercises: exercises, Points: here.points()}, out)
 			if err != nil {
 				return err
 			}

@@ -1,6 +1,7 @@
 package site
 
 import (
+	"cmp"
 	_ "embed"
 	"fmt"
 	"os"
@@ -16,6 +17,12 @@ import (
 //go:embed about.md
 var about []byte
 
+// Class says which exercises a site has beside all notebooks, and what they are worth.
+type Class struct {
+	Exercises []*exercise.Exercise
+	Points    release.Points
+}
+
 // listedExercise is what the buttons of the page know of an exercise.
 type listedExercise struct {
 	Name    string   `json:"name"`
@@ -27,7 +34,7 @@ type listedExercise struct {
 }
 
 // writeCourse writes what students find in the page, as a class is given it.
-func writeCourse(h jupyter.Home, dir string, exercises []*exercise.Exercise) ([]listedExercise, error) {
+func writeCourse(h jupyter.Home, dir string, class Class) ([]listedExercise, error) {
 	paths, err := filepath.Glob(filepath.Join(h.Notebooks(), "*"+release.NotebookFile))
 	if err != nil {
 		return nil, err
@@ -45,8 +52,11 @@ func writeCourse(h jupyter.Home, dir string, exercises []*exercise.Exercise) ([]
 		}
 	}
 	listed := []listedExercise{}
-	for _, e := range exercises {
+	for _, e := range class.Exercises {
 		data, err := release.Original(h.Root, e)
+		if err == nil {
+			data, err = class.Points.Apply(e, data)
+		}
 		if err != nil {
 			return nil, err
 		}
@@ -55,7 +65,7 @@ func writeCourse(h jupyter.Home, dir string, exercises []*exercise.Exercise) ([]
 			return nil, err
 		}
 		path := release.ExerciseDir + "/" + e.Name + release.NotebookFile
-		listed = append(listed, listedExercise{e.Name, e.Title, path, e.Max(), append([]string{}, e.Hints...), verdictCell(n)})
+		listed = append(listed, listedExercise{e.Name, e.Title, path, cmp.Or(class.Points[e.Name], e.Max()), append([]string{}, e.Hints...), verdictCell(n)})
 		if err := write(filepath.Join(dir, path), data); err != nil {
 			return nil, err
 		}

@@ -13,7 +13,7 @@
     const files = [...worker.site.files];
     const keepSome = async () => {
       for (let file; (file = files.pop());) {
-        const address = scope + file.split("/").map(encodeURIComponent).join("/");
+        const address = scope + encodeURI(file);
         if (await cache.match(address)) continue; // from a visit that was cut short
         const response = file.endsWith(".bin") // named by its content
           ? await caches.match(address) ?? await fetch(address, { cache: "force-cache" })

@@ -18,7 +18,6 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
@@ -39,15 +38,15 @@ type Size struct {
 	Wire  int64 // from a server that compresses with gzip
 }
 
-// Build writes a site with all notebooks and these exercises to dir, which must
+// Build writes a site for a class to dir, which must
 // be new or empty: as a whole or not at all. It tells out what it is doing.
-func Build(ctx context.Context, h jupyter.Home, dir string, exercises []*exercise.Exercise, out io.Writer) (size Size, err error) {
+func Build(ctx context.Context, h jupyter.Home, dir string, class Class, out io.Writer) (size Size, err error) {
 	err = release.Fill(h.Root, dir, func(dir string) error {
 		if err := jupyter.Setup(ctx, h, out); err != nil {
 			return err
 		}
 		fmt.Fprintln(out, "Building JupyterLite with the course")
-		if err := writeLite(ctx, h, dir, exercises); err != nil {
+		if err := writeLite(ctx, h, dir, class); err != nil {
 			return err
 		}
 		fmt.Fprintln(out, "Compiling Go and the packages for the browser (a few minutes the first time)")
@@ -63,13 +62,13 @@ func Build(ctx context.Context, h jupyter.Home, dir string, exercises []*exercis
 	return size, err
 }
 
-func writeLite(ctx context.Context, h jupyter.Home, dir string, exercises []*exercise.Exercise) error {
+func writeLite(ctx context.Context, h jupyter.Home, dir string, class Class) error {
 	from, err := os.MkdirTemp("", "faultline-site-*")
 	if err != nil {
 		return err
 	}
 	defer os.RemoveAll(from)
-	listed, err := writeCourse(h, filepath.Join(from, "files"), exercises)
+	listed, err := writeCourse(h, filepath.Join(from, "files"), class)
 	if err != nil {
 		return err
 	}

@@ -80,7 +80,7 @@ func (p *Page) download() string {
 	p.Choose(0)
 	p.lab.click("the File menu", `[...document.querySelectorAll(".lm-MenuBar-itemLabel")].find(e => e.textContent === "File")`)
 	p.lab.click("Download", `document.querySelector('.lm-Menu-item[data-command="docmanager:download"]')`)
-	path := filepath.Join(dir, filepath.Base(p.path))
+	path := filepath.Join(dir, strings.ReplaceAll(p.path, "/", "_"))
 	for range 300 {
 		if _, err := os.Stat(path); err == nil {
 			return path

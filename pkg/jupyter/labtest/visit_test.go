@@ -150,7 +150,8 @@ func (l *Lab) turnTo(path string) *Page {
 
 func (l *Lab) showing(path string) *Page {
 	l.t.Helper()
-	l.until(3*time.Minute, "see "+filepath.Base(path), script(fmt.Sprintf(`panel.context.path === %q && panel.sessionContext.session?.kernel?.status === "idle"`, path)))
+	l.until(3*time.Minute, "see "+filepath.Base(path), script(fmt.Sprintf(`panel.context.path === %q && panel.sessionContext.session?.kernel?.status === "idle" &&
+		!document.querySelector("#jupyterlab-splash, #jupyterlite-loading-indicator")?.checkVisibility()`, path)))
 	return &Page{lab: l, path: path}
 }
 
