@@ -16,6 +16,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/parallel"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/program/toolchain"
+	"github.com/faultline-go/faultline/pkg/sandbox"
 	"github.com/faultline-go/faultline/pkg/site/kernel"
 )
 
@@ -26,10 +27,6 @@ const packed = ".bin"
 // labOnly are packages below pkg that cells may import in the lab, but that serve
 // authors of exercises and of tests, or need a shell.
 var labOnly = []string{"consensus/converse", "course", "exercise/begin", "exercise/release", "exercise/version", "internal", "nb/gonbui", "program", "validate"}
-
-// alsoStandard is what students may reach for, beside toolchain.Usual and all
-// that our packages import.
-var alsoStandard = []string{"builtin", "container/heap", "container/list", "crypto/sha256", "encoding/csv", "encoding/hex", "hash/fnv", "log", "regexp"}
 
 // index is the page's go.json.
 type index struct {
@@ -130,7 +127,7 @@ func (b *builder) packages(ctx context.Context) error {
 	}
 	b.index.Directory = toolchain.Directory{Packages: ours, Standard: toolchain.Importable(strings.Fields(standard))}
 	list := []string{"list", "-export", "-deps", "-json=ImportPath,Export,Dir,GoFiles,Imports,DepOnly"}
-	said, err := b.goCommand(ctx, slices.Concat(list, ours, toolchain.Usual, alsoStandard)...)
+	said, err := b.goCommand(ctx, slices.Concat(list, ours, toolchain.Usual, sandbox.Imports, []string{"builtin"})...)
 	if err != nil {
 		return err
 	}
