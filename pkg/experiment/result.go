@@ -7,8 +7,7 @@ import (
 	"strings"
 	"text/tabwriter"
 
-	"gonum.org/v1/gonum/stat"
-	"gonum.org/v1/gonum/stat/distuv"
+	"gonum.org/v1/gonum/mathext"
 
 	"github.com/faultline-go/faultline/pkg/internal/stats"
 )
@@ -241,12 +240,12 @@ func summarize(m Metric, values []float64) Summary {
 	s.Min, s.Max = sorted[0], sorted[n-1]
 	s.P10, s.P50, s.P90, s.P99 = quantile(.1), quantile(.5), quantile(.9), quantile(.99)
 	var variance float64
-	s.Mean, variance = stat.MeanVariance(sorted, nil)
+	s.Mean, variance = stats.MeanVariance(sorted)
 	if s.Min == s.Max { // no dust from adding equal numbers
 		s.Mean, variance = s.Min, 0
 	}
 	if n > 1 {
-		s.StdErr = stat.StdErr(math.Sqrt(variance), float64(n))
+		s.StdErr = math.Sqrt(variance) / math.Sqrt(float64(n))
 		s.CI95 = student(s.Mean, s.StdErr, n)
 	}
 	if m.Chance {
@@ -258,7 +257,9 @@ func summarize(m Metric, values []float64) Summary {
 func student(mean, stdErr float64, n int) [2]float64 {
 	t := stats.Z95
 	if n < 10_000 {
-		t = distuv.StudentsT{Sigma: 1, Nu: float64(n - 1)}.Quantile(.975)
+		// With f degrees of freedom, f/(f+t²) follows the law Beta(f/2, 1/2).
+		f := float64(n - 1)
+		t = math.Sqrt(f/mathext.InvRegIncBeta(f/2, .5, .05) - f)
 	}
 	return [2]float64{mean - t*stdErr, mean + t*stdErr}
 }

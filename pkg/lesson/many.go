@@ -27,11 +27,8 @@ func Values(runs int, measure func(seed uint64) float64) []float64 {
 
 // Mean is the average; NaN of nothing.
 func Mean(values []float64) float64 {
-	sum := 0.0
-	for _, v := range values {
-		sum += v
-	}
-	return sum / float64(len(values))
+	mean, _ := stats.MeanVariance(values)
+	return mean
 }
 
 // Quantile is the least of the values that is not below the share p of them,

@@ -19,6 +19,19 @@ func Wilson(share float64, runs int) (low, high float64) {
 	return max(0, min(share, middle-half)), min(1, max(share, middle+half))
 }
 
+// MeanVariance returns the mean and the sample variance. It adds in order, so
+// that the last digit is the same on every processor and in a browser.
+func MeanVariance(values []float64) (mean, variance float64) {
+	for _, v := range values {
+		mean += v
+	}
+	mean /= float64(len(values))
+	for _, v := range values {
+		variance += float64((v - mean) * (v - mean)) // the conversion forbids a fused multiply-add
+	}
+	return mean, variance / float64(len(values)-1)
+}
+
 // Quantile is the least of the sorted values that is not below the share p of
 // them, p in 0 … 1.
 func Quantile(sorted []float64, p float64) float64 {
