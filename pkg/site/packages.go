@@ -31,7 +31,8 @@ var labOnly = []string{"consensus/converse", "course", "exercise/begin", "exerci
 // index is the page's go.json.
 type index struct {
 	kernel.Index
-	Programs map[string]string // the files of compile, link and wasm, which is the kernel
+	Programs map[string]string // the files of compile, link, first, and wasm, which is the kernel
+	First    string            // the source of the program first
 	Sizes    map[string]int    // of all files, as they are sent
 }
 
@@ -49,7 +50,7 @@ func writeGo(ctx context.Context, h jupyter.Home, dir string) error {
 	b := &builder{home: h, dir: dir, index: index{
 		Index: kernel.Index{Compiled: map[string]kernel.Package{}}, Programs: map[string]string{}, Sizes: map[string]int{},
 	}}
-	for _, step := range []func(context.Context) error{b.programs, b.packages, b.support} {
+	for _, step := range []func(context.Context) error{b.programs, b.packages, b.firstProgram, b.support} {
 		if err := step(ctx); err != nil {
 			return err
 		}

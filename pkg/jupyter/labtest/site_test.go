@@ -27,6 +27,7 @@ import (
 // A student follows the link, runs the first notebook, solves an exercise, loses
 // the network, goes on, and hands the work in.
 func TestSiteAsAStudent(t *testing.T) {
+	sample.Whole(t)
 	const name = "04b-lamport-clock.ipynb"
 	lab, server := visit(t)
 	within(lab, time.Minute, "follow the link", chromedp.Navigate(lab.address))

@@ -6,30 +6,34 @@ import (
 	"fmt"
 	"strings"
 	"testing"
+	"time"
 )
 
 // TestSiteCellCost prints what the cells of the first notebook take on a first
 // visit. The first cell is run as soon as it can be; the others when the site is
-// stored, as for a student who reads.
+// stored, and two seconds apart, as for a student who reads.
 func TestSiteCellCost(t *testing.T) {
 	lab, _ := visit(t)
 	page := lab.follow(startHere)
 	fmt.Printf("the notebook is open after %.0f ms\n", awaited[float64](lab, "read the clock", "performance.now()"))
-	fmt.Println("cell  compile   link    run  in all  since opening (ms)")
+	fmt.Println("cell    build    run  in all  since opening (ms)")
+	var pause time.Duration
 	for i, cell := range page.Cells() {
 		if cell.Type != "code" {
 			continue
 		}
 		page.Choose(i)
-		took := awaited[struct{ Compile, Link, Run, Start, End float64 }](lab, "run a cell", `(async () => {
+		time.Sleep(pause)
+		took := awaited[struct{ Build, Run, Start, End float64 }](lab, "run a cell", `(async () => {
 			const start = performance.now();
 			await jupyterapp.commands.execute("notebook:run-cell");
 			await new Promise(requestAnimationFrame);
 			return {...performance.getEntriesByName("faultline-cell").at(-1)?.detail, start, end: performance.now()};
 		})()`)
 		if strings.Contains(cell.Source, "%%") {
-			fmt.Printf("%4d %8.0f %6.0f %6.0f %7.0f %14.0f\n", i+1, took.Compile, took.Link, took.Run, took.End-took.Start, took.End)
+			fmt.Printf("%4d %8.0f %6.0f %7.0f %14.0f\n", i+1, took.Build, took.Run, took.End-took.Start, took.End)
 			lab.barSays("works offline")
+			pause = 2 * time.Second
 		}
 	}
 	checkCells(t, page.Cells())

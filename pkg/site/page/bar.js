@@ -69,12 +69,16 @@ const keepOffline = async () => {
   }));
 };
 
-export const prepare = async () => {
+/** @param {Promise<unknown>} shown resolves when the student has something to read */
+export const prepare = async (shown) => {
   news.addEventListener("loading", (event) => {
     loading = /** @type {CustomEvent} */ (event).detail;
     draw();
   });
   draw();
+  await warmUp("var show = nb.Show"); // starts the kernel, but leaves the processor to JupyterLab
+  await shown;
+  await new Promise((resolve) => setTimeout(resolve, 1500)); // the notebook is being drawn
   const works = await warmUp(usualCell);
   ready = true;
   if (!works) return say("Go could not be loaded: check the network, and reload the page");

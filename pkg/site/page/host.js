@@ -16,7 +16,7 @@ const get = async (name) => {
   return response;
 };
 
-/** @type {Promise<{Programs: Record<string, string>, Sizes: Record<string, number>}>} */
+/** @type {Promise<{First: string, Programs: Record<string, string>, Sizes: Record<string, number>}>} */
 const index = get("go.json").then((response) => response.json());
 const loading = { done: 0, total: 0 };
 
@@ -78,20 +78,34 @@ const packages = async (archives) => {
 const tool = async (name, args, files, signal) => runTool(await moduleOf(name), [name, "-importcfg=/importcfg", "-o=/out", ...args], files, signal);
 
 /**
- * The Machine of pkg/site/kernel.
- * @param {{source: string, compiler: Record<string, string>, linker: Record<string, string>, args: string[] | null, env: Record<string, string>}} order
- * @param {(fd: number, data: Bytes) => void} write
- * @param {AbortSignal} signal
+ * @typedef {object} Order
+ * @property {string} cell the program as the cells give it
+ * @property {string} source the same, as it is compiled
+ * @property {Record<string, string>} compiler its archives
+ * @property {Record<string, string>} linker its archives
+ * @property {string[] | null} args
+ * @property {Record<string, string>} env
  */
-const run = async ({ source, compiler, linker, args, env }, write, signal) => {
-  const times = [performance.now()];
+
+/** @type {(order: Order, signal: AbortSignal) => Promise<WebAssembly.Module>} */
+const build = async ({ cell, source, compiler, linker }, signal) => {
+  if (cell === (await index).First) return moduleOf("first"); // see pkg/site/first.go
   const compile = async () => tool("compile", ["-p=main", "-complete", "-pack", "/main.go"], (await packages(compiler)).set("/main.go", encoder.encode(source)), signal);
-  const [object, linked] = await Promise.all([compile(), packages(linker)]);
-  times.push(performance.now());
-  const module = await WebAssembly.compile(await tool("link", ["-s", "-w", "/main.a"], linked.set("/main.a", object), signal));
-  times.push(performance.now());
-  const exit = await spawn({ module, argv: ["faultline", ...args ?? []], env: { GOGC: "200", GOMEMLIMIT: "600MiB", ...env }, memory, copies }, write, signal);
-  postMessage({ took: { compile: times[1] - times[0], link: times[2] - times[1], run: performance.now() - times[2] } });
+  const [object, linked] = await Promise.all([compile(), packages(linker), moduleOf("link")]);
+  return WebAssembly.compile(await tool("link", ["-s", "-w", "/main.a"], linked.set("/main.a", object), signal));
+};
+
+/**
+ * The Machine of pkg/site/kernel.
+ * @type {(order: Order, write: (fd: number, data: Bytes) => void, signal: AbortSignal) => Promise<number>}
+ */
+const run = async (order, write, signal) => {
+  const { args, env } = order, start = performance.now();
+  /** @type {Promise<never>} an interrupt does not wait for downloads */
+  const interrupted = new Promise((_, reject) => signal.addEventListener("abort", () => reject(signal.reason)));
+  const module = await Promise.race([build(order, signal), interrupted]), built = performance.now();
+  const exit = await spawn({ module, argv: ["faultline", ...args ?? []], env: { GOGC: "400", GOMEMLIMIT: "600MiB", ...env }, memory, copies }, write, signal);
+  postMessage({ took: { build: built - start, run: performance.now() - built } });
   return exit;
 };
 
@@ -105,12 +119,11 @@ const run = async ({ source, compiler, linker, args, env }, write, signal) => {
 const kernels = new Promise((resolve) => {
   const start = async () => {
     const module = moduleOf("wasm");
-    moduleOf("compile");
-    moduleOf("link");
+    moduleOf("first");
     /** @type {any} Go adds its functions */
     const host = { index: await index, load, run, ready: () => resolve(host) };
     Object.assign(globalThis, { host });
-    const go = Object.assign(new Go(), { env: { GOGC: "400" } });
+    const go = Object.assign(new Go(), { env: { GOGC: "1000", GOMEMLIMIT: "200MiB" } });
     const instance = await WebAssembly.instantiate(await module, go.importObject);
     /** @type {WebAssembly.Memory} */ (instance.exports.mem).grow((64 << 20) >> 16); // Go's own small steps are slow
     await go.run(instance);

@@ -15,7 +15,6 @@ const spec = { name: "gonb", display_name: "Go (gonb)", language: "go", argv: []
  * @returns {Promise<import("@jupyterlab/application").JupyterFrontEndPlugin<void>>}
  */
 export const pluginOf = async (shared) => {
-  prepare();
   const [{ BaseKernel, IKernelClient, IKernelSpecs }, { KernelMessage }, { IStatusBar }, { Widget }] = await Promise.all(
     ["@jupyterlite/services", "@jupyterlab/services", "@jupyterlab/statusbar", "@lumino/widgets"].map(shared));
   const Kernel = kernelClass(BaseKernel, KernelMessage.createMessage, course.language);
@@ -26,6 +25,7 @@ export const pluginOf = async (shared) => {
     autoStart: true,
     requires: [IKernelSpecs, IKernelClient, IStatusBar],
     activate: (app, specs, client, statusBar) => {
+      prepare(app.restored);
       specs.register({ spec, create: async (/** @type {any} */ options) => new Kernel(options) });
       // JupyterLite drops the cells that wait, but tells no kernel of an interrupt.
       client.interrupt = async (/** @type {string} */ id) => (await client.getModel(id))?.session.interrupt();

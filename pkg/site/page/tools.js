@@ -6,7 +6,7 @@ import { mount } from "./files.js";
 
 /** @type {Map<string, Bytes>} */
 const files = new Map();
-const memory = new WebAssembly.Memory({ initial: (144 << 20) >> 16 }); // enough to link a usual cell; it grows
+const memory = new WebAssembly.Memory({ initial: (176 << 20) >> 16 }); // enough to link a usual cell; it grows
 let used = false, printed = "";
 mount(files, (_, data) => { printed += new TextDecoder().decode(data); });
 

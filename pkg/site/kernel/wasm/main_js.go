@@ -60,8 +60,8 @@ func handle(ctx context.Context, k *kernel.Kernel, request js.Value, send kernel
 func machine(index kernel.Index) kernel.Machine {
 	return func(ctx context.Context, p kernel.Process) (int, error) {
 		// Without syscall/js a program cannot be told of its deadlock (page/process.js).
-		p.Source = bytes.Replace(p.Source, []byte("package main"), []byte(`package main; import _ "syscall/js"`), 1)
-		compiler, linker, err := index.Needs(p.Source)
+		source := bytes.Replace(p.Source, []byte("package main"), []byte(`package main; import _ "syscall/js"`), 1)
+		compiler, linker, err := index.Needs(source)
 		if err != nil {
 			return 0, err
 		}
@@ -78,7 +78,7 @@ func machine(index kernel.Index) kernel.Machine {
 		defer write.Release()
 		abort := js.Global().Get("AbortController").New()
 		defer context.AfterFunc(ctx, func() { abort.Call("abort") })()
-		order := map[string]any{"source": string(p.Source), "compiler": compiler, "linker": linker, "args": p.Args, "env": p.Env}
+		order := map[string]any{"cell": string(p.Source), "source": string(source), "compiler": compiler, "linker": linker, "args": p.Args, "env": p.Env}
 		exit, err := await(host.Call("run", encode(order), write, abort.Get("signal")))
 		if err != nil {
 			return 0, err
