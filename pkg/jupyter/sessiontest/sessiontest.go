@@ -7,7 +7,8 @@
 //	complete, help           what Tab and Shift-Tab say at the mark ‸
 //
 // Where the page differs, a run says how: page=refuses, with a sentence that names
-// the lab, or page=placeless, the same error without the lines that led to it.
+// the lab, or page=placeless, the same error without the lines that led to it. A run
+// marked anywhere may lack those lines in both kernels.
 package sessiontest
 
 import (
@@ -58,7 +59,7 @@ func Run(t *testing.T, pattern string, kind Kind, start func(*testing.T) Kernel)
 			kernel := start(t)
 			datadriven.RunTest(t, file, func(t *testing.T, d *datadriven.TestData) string {
 				got := kernel.step(t, d)
-				if kind == Page && differsAsSaid(t, d, got) {
+				if differsAsSaid(t, d, kind, got) {
 					return d.Expected
 				}
 				return got
@@ -67,13 +68,13 @@ func Run(t *testing.T, pattern string, kind Kind, start func(*testing.T) Kernel)
 	}
 }
 
-func differsAsSaid(t *testing.T, d *datadriven.TestData, got string) bool {
+func differsAsSaid(t *testing.T, d *datadriven.TestData, kind Kind, got string) bool {
 	var how string
-	if d.HasArg("page") {
+	if kind == Page && d.HasArg("page") {
 		d.ScanArgs(t, "page", &how)
 	}
 	message, _, _ := strings.Cut(d.Expected, "    in ")
-	return how == "placeless" && got == message ||
+	return (how == "placeless" || d.HasArg("anywhere")) && got == message ||
 		how == "refuses" && strings.HasPrefix(got, "error: ") && strings.Contains(got, "faultline lab")
 }
 
@@ -87,7 +88,7 @@ func (ask Kernel) step(t *testing.T, d *datadriven.TestData) string {
 				r.Cell = arg.Vals[0]
 			case "deleted":
 				r.Deleted = arg.Vals
-			case "page":
+			case "page", "anywhere":
 			default:
 				d.Fatalf(t, "run knows no %s", arg.Key)
 			}
