@@ -34,6 +34,7 @@ func (b *builder) firstProgram(ctx context.Context) error {
 		if err := os.WriteFile(path+".go", source, 0o644); err != nil {
 			return err
 		}
+		defer os.Remove(path + ".go")
 		if _, err := b.goCommand(ctx, "build", "-ldflags=-s -w", "-o", path, path+".go"); err != nil {
 			return err
 		}
