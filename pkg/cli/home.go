@@ -114,22 +114,9 @@ func furnish(ctx context.Context, h jupyter.Home, out io.Writer) (jupyter.Home, 
 // exercises of the clone at root, and a module that requires the version.
 // Without one it is built upon the clone itself.
 func handout(ctx context.Context, root, version string) (map[string][]byte, error) {
-	files := map[string][]byte{}
-	for _, pattern := range []string{"notebooks/*.ipynb", "exercises/*.ipynb"} {
-		paths, err := filepath.Glob(filepath.Join(root, filepath.FromSlash(pattern)))
-		if err != nil {
-			return nil, err
-		}
-		for _, path := range paths {
-			data, err := os.ReadFile(path)
-			if err == nil {
-				data, err = release.Unanswered(data)
-			}
-			if err != nil {
-				return nil, fmt.Errorf("%s cannot be handed out: %w", path, err)
-			}
-			files[filepath.ToSlash(filepath.Dir(pattern))+"/"+filepath.Base(path)] = data
-		}
+	files, err := release.Notebooks(root, "notebooks", release.ExerciseDir)
+	if err != nil {
+		return nil, err
 	}
 	return files, addModule(ctx, root, version, files)
 }

@@ -4,7 +4,6 @@ import (
 	"cmp"
 	_ "embed"
 	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 
@@ -35,20 +34,13 @@ type listedExercise struct {
 
 // writeCourse writes what students find in the page, as a class is given it.
 func writeCourse(h jupyter.Home, dir string, class Class) ([]listedExercise, error) {
-	paths, err := filepath.Glob(filepath.Join(h.Notebooks(), "*"+release.NotebookFile))
+	files, err := release.Notebooks(h.Course(), "notebooks")
 	if err != nil {
 		return nil, err
 	}
-	for _, path := range paths {
-		data, err := os.ReadFile(path)
-		if err == nil {
-			data, err = release.Unanswered(data)
-		}
-		if err == nil {
-			err = write(filepath.Join(dir, "notebooks", filepath.Base(path)), data)
-		}
-		if err != nil {
-			return nil, fmt.Errorf("%s cannot be handed out: %w", path, err)
+	for path, data := range files {
+		if err := write(filepath.Join(dir, path), data); err != nil {
+			return nil, err
 		}
 	}
 	listed := []listedExercise{}

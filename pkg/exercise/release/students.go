@@ -172,3 +172,26 @@ func write(path string, data []byte, mode fs.FileMode) error {
 	}
 	return os.WriteFile(path, data, mode)
 }
+
+// Notebooks returns the notebooks of these folders below root, [Unanswered], by
+// their paths from there.
+func Notebooks(root string, folders ...string) (map[string][]byte, error) {
+	files := map[string][]byte{}
+	for _, folder := range folders {
+		paths, err := filepath.Glob(filepath.Join(root, folder, "*"+NotebookFile))
+		if err != nil {
+			return nil, err
+		}
+		for _, path := range paths {
+			data, err := os.ReadFile(path)
+			if err == nil {
+				data, err = Unanswered(data)
+			}
+			if err != nil {
+				return nil, fmt.Errorf("%s cannot be handed out: %w", path, err)
+			}
+			files[folder+"/"+filepath.Base(path)] = data
+		}
+	}
+	return files, nil
+}
