@@ -38,14 +38,14 @@ the right versions, and lists the changes that still earn everything.`,
 			if holes {
 				return findHoles(cmd, list)
 			}
-			o := validate.Options{Seeds: 50, Write: !full, Full: full}
+			o := validate.Options{Seeds: 50, Hidden: true, Write: !full, Full: full}
 			if full {
 				o.Seeds = 200
 			}
 			return validateAll(cmd, list, o)
 		},
 	}
-	cmd.Flags().BoolVar(&full, "full", false, "judge in the sandbox, too, and with 600 seeds instead of 50; mistakes.json must be up to date")
+	cmd.Flags().BoolVar(&full, "full", false, "judge in the sandbox, too, and with 600 seeds instead of 150; mistakes.json must be up to date")
 	cmd.Flags().BoolVar(&all, "all", false, "validate every exercise")
 	cmd.Flags().BoolVar(&holes, "holes", false, "change single statements of the right versions, and list what no check notices")
 	cmd.MarkFlagsMutuallyExclusive("holes", "full")

@@ -121,7 +121,7 @@ func (t *trial) try(ctx context.Context, number int, e *entry) (out trials, err 
 	if e.right() {
 		runs = t.options.Seeds
 	}
-	if t.options.Full {
+	if t.options.Hidden || t.options.Full {
 		firsts = []uint64{1, 1001, exercise.Hidden}
 	}
 	for _, first := range firsts {

@@ -29,8 +29,10 @@ const (
 type Options struct {
 	// Seeds is how many runs of each check a right version must pass.
 	Seeds int
-	// Full tries everybody in the sandbox, too, and with seeds that no student
-	// sees. Else only the solution is tried there.
+	// Hidden repeats all runs twice, with seeds that no student sees.
+	Hidden bool
+	// Full implies Hidden, and tries everybody in the sandbox, too. Else only the
+	// solution is tried there.
 	Full bool
 	// Write keeps the exercise's table of mistakes up to date. Else a table that
 	// is not is a problem.
