@@ -3,6 +3,7 @@ package program
 import (
 	"fmt"
 	"go/types"
+	"maps"
 	"regexp"
 	"slices"
 	"strings"
@@ -68,6 +69,16 @@ type Outcome struct {
 // Delete forgets cells that are no longer in the notebook.
 func (b *Book) Delete(ids ...string) {
 	b.pages = slices.DeleteFunc(b.pages, func(p page) bool { return p.id != "" && slices.Contains(ids, p.id) })
+}
+
+// Clone returns a notebook that can be changed without changing this one.
+func (b *Book) Clone() *Book {
+	c := *b // aside and warned are replaced, never changed
+	c.pages, c.past = slices.Clone(b.pages), maps.Clone(b.past)
+	for i, p := range c.pages {
+		c.pages[i].without = maps.Clone(p.without)
+	}
+	return &c
 }
 
 // Reset forgets all cells.

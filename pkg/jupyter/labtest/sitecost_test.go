@@ -11,12 +11,24 @@ import (
 
 // TestSiteCellCost prints what the cells of the first notebook take on a first
 // visit. The first cell is run as soon as it can be; the others when the site is
-// stored, and two seconds apart, as for a student who reads.
+// stored, and two seconds apart, as for a student who reads. Each is then changed
+// and run at once, so that nothing is built ahead.
 func TestSiteCellCost(t *testing.T) {
 	lab, _ := visit(t)
 	page := lab.follow(startHere)
 	fmt.Printf("the notebook is open after %.0f ms\n", awaited[float64](lab, "read the clock", "performance.now()"))
-	fmt.Println("cell    build    run  in all  since opening (ms)")
+	fmt.Println("cell    build    run  in all  since opening  changed (ms)")
+	type times struct{ Build, Run, Start, End float64 }
+	run := func(added string) times {
+		return awaited[times](lab, "run a cell", fmt.Sprintf(`(async (added) => {
+			const cell = jupyterapp.shell.currentWidget.content.activeCell.model.sharedModel;
+			if (added) cell.setSource(cell.getSource() + added);
+			const start = performance.now();
+			await jupyterapp.commands.execute("notebook:run-cell");
+			await new Promise(requestAnimationFrame);
+			return {...performance.getEntriesByName("faultline-cell").at(-1)?.detail, start, end: performance.now()};
+		})(%q)`, added))
+	}
 	var pause time.Duration
 	for i, cell := range page.Cells() {
 		if cell.Type != "code" {
@@ -24,16 +36,13 @@ func TestSiteCellCost(t *testing.T) {
 		}
 		page.Choose(i)
 		time.Sleep(pause)
-		took := awaited[struct{ Build, Run, Start, End float64 }](lab, "run a cell", `(async () => {
-			const start = performance.now();
-			await jupyterapp.commands.execute("notebook:run-cell");
-			await new Promise(requestAnimationFrame);
-			return {...performance.getEntriesByName("faultline-cell").at(-1)?.detail, start, end: performance.now()};
-		})()`)
+		took := run("")
 		if strings.Contains(cell.Source, "%%") {
-			fmt.Printf("%4d %8.0f %6.0f %7.0f %14.0f\n", i+1, took.Build, took.Run, took.End-took.Start, took.End)
 			lab.barSays("works offline")
 			pause = 2 * time.Second
+			time.Sleep(pause)
+			changed := run("\n_ = 0")
+			fmt.Printf("%4d %8.0f %6.0f %7.0f %14.0f %8.0f\n", i+1, took.Build, took.Run, took.End-took.Start, took.End, changed.End-changed.Start)
 		}
 	}
 	checkCells(t, page.Cells())

@@ -21,6 +21,9 @@ type Process struct {
 	Env            map[string]string
 	Stdout, Stderr io.Writer
 	Show           func(display []byte) // a JSON object, by media type
+	// Ahead says that the program is not to be run yet, but probably next. The
+	// machine may begin to build it, and returns at once.
+	Ahead bool
 }
 
 // checkTime is how long a cell that checks an exercise may run. In the lab a check

@@ -38,7 +38,8 @@ type Request struct {
 	Cell    string   `json:"cellId"`
 	Deleted []string `json:"deletedCells"`
 	// Given are cells whose declarations count, although they are not run: the
-	// button Verdict sends a whole notebook.
+	// button Verdict sends a whole notebook. For our own type "expect", they are the
+	// cells that will probably run next.
 	Given []program.Run `json:"given"`
 }
 
@@ -51,8 +52,12 @@ type Publish func(kind string, content Content)
 // Handle returns the reply to a request to execute, complete or inspect. To end
 // ctx is to interrupt.
 func (k *Kernel) Handle(ctx context.Context, r Request, publish Publish) Content {
-	if r.Type == "execute_request" {
+	switch r.Type {
+	case "execute_request":
 		return k.execute(ctx, r, publish)
+	case "expect":
+		k.expect(ctx, r.Given)
+		return Content{"status": "ok"}
 	}
 	units := utf16.Encode([]rune(r.Code))
 	before := string(utf16.Decode(units[:min(max(r.Cursor, 0), len(units))]))
@@ -74,4 +79,17 @@ func (k *Kernel) Handle(ctx context.Context, r Request, publish Publish) Content
 		}
 	}
 	return Content{"status": "ok", "found": len(data) > 0, "data": data, "metadata": Content{}}
+}
+
+// expect tells the machine of the first program that the cells would run. The
+// notebook stays as it is, so a wrong guess costs only time.
+func (k *Kernel) expect(ctx context.Context, cells []program.Run) {
+	book := k.book.Clone()
+	for i, cell := range cells {
+		cell.Number = k.count + 1 + i
+		if source := book.Run(cell).File; source != nil {
+			_, _ = k.machine(ctx, Process{Source: source, Ahead: true}) // a failure is told when the cell is run
+			return
+		}
+	}
 }

@@ -14,6 +14,7 @@ import (
 	"unicode/utf16"
 
 	"github.com/faultline-go/faultline/pkg/jupyter/sessiontest"
+	"github.com/faultline-go/faultline/pkg/program"
 	"github.com/faultline-go/faultline/pkg/program/toolchain"
 )
 
@@ -101,6 +102,28 @@ func TestACellThatFailsSaysWhy(t *testing.T) {
 		if a.Status != "error" || !strings.Contains(a.Outputs[len(a.Outputs)-1], c.want) {
 			t.Errorf("%q: %s, %.200q; want %q", c.code, a.Status, a.Outputs, c.want)
 		}
+	}
+}
+
+func TestAnExpectedProgramIsTheOneThatRuns(t *testing.T) {
+	var got []Process
+	k := New(NewLibrary(Index{}, nil, ""), func(_ context.Context, p Process) (int, error) {
+		got = append(got, p)
+		return 0, nil
+	})
+	run := func(cell program.Run) {
+		frontEnd(t.Context(), k)(sessiontest.Request{Do: "execute", Cell: cell.ID, Code: cell.Source})
+	}
+	run(program.Run{ID: "a", Source: "const old = 1"})
+	cells := []program.Run{{ID: "a", Source: "const n = 2"}, {ID: "b", Source: "%%\nprintln(n)"}, {ID: "c", Source: "%%\nprintln()"}}
+	k.Handle(t.Context(), Request{Type: "expect", Given: cells}, nil)
+	if d := k.book.Declared(); len(d) != 1 || d[0].Key != "old" {
+		t.Errorf("the notebook has changed: it declares %v", d)
+	}
+	run(cells[0])
+	run(cells[1])
+	if len(got) != 2 || !got[0].Ahead || got[1].Ahead || string(got[0].Source) != string(got[1].Source) {
+		t.Errorf("want one program, first ahead and then to be run; got %+v", got)
 	}
 }
 

@@ -69,8 +69,11 @@ const keepOffline = async () => {
   }));
 };
 
-/** @param {Promise<unknown>} shown resolves when the student has something to read */
-export const prepare = async (shown) => {
+/**
+ * @param {Promise<unknown>} shown resolves when the student has something to read
+ * @param {() => void} warm is called when the compiler has reached its speed
+ */
+export const prepare = async (shown, warm) => {
   news.addEventListener("loading", (event) => {
     loading = /** @type {CustomEvent} */ (event).detail;
     draw();
@@ -84,6 +87,7 @@ export const prepare = async (shown) => {
   if (!works) return say("Go could not be loaded: check the network, and reload the page");
   say("Go is ready");
   for (const more of ["", "\nexperiment.All()", ""]) await warmUp(usualCell + more); // each is quicker than the last
+  warm();
   if (!isSecureContext) return say("Go is ready; offline use needs an https address");
   say("Go is ready; storing the course for offline use");
   say(await keepOffline().then(() => "Go is ready, and works offline", () => "Go is ready; the course could not be stored for offline use"));

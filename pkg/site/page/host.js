@@ -85,6 +85,7 @@ const tool = async (name, args, files, signal) => runTool(await moduleOf(name), 
  * @property {Record<string, string>} linker its archives
  * @property {string[] | null} args
  * @property {Record<string, string>} env
+ * @property {boolean} ahead only begin to build it
  */
 
 /** @type {(order: Order, signal: AbortSignal) => Promise<WebAssembly.Module>} */
@@ -95,16 +96,29 @@ const build = async ({ cell, source, compiler, linker }, signal) => {
   return WebAssembly.compile(await tool("link", ["-s", "-w", "/main.a"], linked.set("/main.a", object), signal));
 };
 
+/** @type {{source: string, module: Promise<WebAssembly.Module>, stop: AbortController} | undefined} */
+let expected; // the program that was built ahead; any other order ends its build
+
 /**
  * The Machine of pkg/site/kernel.
  * @type {(order: Order, write: (fd: number, data: Bytes) => void, signal: AbortSignal) => Promise<number>}
  */
 const run = async (order, write, signal) => {
   const { args, env } = order, start = performance.now();
+  if (expected?.source !== order.source) expected?.stop.abort();
+  const ready = expected?.stop.signal.aborted ? undefined : expected?.module;
+  if (order.ahead) {
+    if (ready) return 0;
+    const stop = new AbortController();
+    expected = { source: order.source, module: build(order, stop.signal), stop };
+    expected.module.catch(() => {}); // a failure is told when the cell is run
+    return 0;
+  }
+  const building = ready?.catch(() => build(order, signal)) ?? build(order, signal);
   /** @type {Promise<never>} an interrupt does not wait for downloads */
   const interrupted = new Promise((_, reject) => signal.addEventListener("abort", () => reject(signal.reason)));
-  const module = await Promise.race([build(order, signal), interrupted]), built = performance.now();
-  const exit = await spawn({ module, argv: ["faultline", ...args ?? []], env: { GOGC: "400", GOMEMLIMIT: "600MiB", ...env }, memory, copies }, write, signal);
+  const module = await Promise.race([building, interrupted]), built = performance.now();
+  const exit = await spawn({ module, argv: ["faultline", ...args ?? []], env: { GOGC: "400", ...env }, memory, copies }, write, signal);
   postMessage({ took: { build: built - start, run: performance.now() - built } });
   return exit;
 };

@@ -35,6 +35,13 @@ export const kernelClass = (BaseKernel, createMessage, language) => class extend
     if (message.header.msg_type.endsWith("_request")) this.#queue = this.#queue.then(() => this.#answer(message)).catch(reportError);
   }
 
+  /** @param {{id: string, source: string}[]} given the cells that will probably run next */
+  expect(given) {
+    const last = this.#queue = this.#queue.then(async () => {
+      if (last === this.#queue && !this.isDisposed) await this.session.ask({ msg_type: "expect", given }, () => {});
+    });
+  }
+
   /** @param {Message} message */
   async #answer(message) {
     if (this.isDisposed) return;

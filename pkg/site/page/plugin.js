@@ -1,6 +1,7 @@
 // The way into the page's programs: our extension of JupyterLab loads this module
 // where jupyter-lite.json names it.
 
+import { buildAhead } from "./ahead.js";
 import { bar, prepare } from "./bar.js";
 import { course } from "./buttons.js";
 import { kernelClass } from "./kernel.js";
@@ -25,7 +26,7 @@ export const pluginOf = async (shared) => {
     autoStart: true,
     requires: [IKernelSpecs, IKernelClient, IStatusBar],
     activate: (app, specs, client, statusBar) => {
-      prepare(app.restored);
+      prepare(app.restored, () => buildAhead(app.shell, (id) => client.getModel(id)));
       specs.register({ spec, create: async (/** @type {any} */ options) => new Kernel(options) });
       // JupyterLite drops the cells that wait, but tells no kernel of an interrupt.
       client.interrupt = async (/** @type {string} */ id) => (await client.getModel(id))?.session.interrupt();

@@ -54,7 +54,7 @@ const run = async ({ module, argv, env, memory, copies = 0, share }) => {
     faultlineCopies: copies > 1 && { count: copies, start },
     faultlineShare: share,
   });
-  const go = Object.assign(new Go(), { argv, env });
+  const go = Object.assign(new Go(), { argv, env: { GOMEMLIMIT: String(Math.floor(0.78 * memory)), ...env } }); // collects before the limit is near
   go.exit = (exit) => {
     flush();
     postMessage({ exit });

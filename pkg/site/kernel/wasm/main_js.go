@@ -78,7 +78,7 @@ func machine(index kernel.Index) kernel.Machine {
 		defer write.Release()
 		abort := js.Global().Get("AbortController").New()
 		defer context.AfterFunc(ctx, func() { abort.Call("abort") })()
-		order := map[string]any{"cell": string(p.Source), "source": string(source), "compiler": compiler, "linker": linker, "args": p.Args, "env": p.Env}
+		order := map[string]any{"cell": string(p.Source), "source": string(source), "compiler": compiler, "linker": linker, "args": p.Args, "env": p.Env, "ahead": p.Ahead}
 		exit, err := await(host.Call("run", encode(order), write, abort.Get("signal")))
 		if err != nil {
 			return 0, err
