@@ -112,8 +112,8 @@ func TestDelaysFollowTheirLaw(t *testing.T) {
 	newNode := cast(script{
 		start: func(env Env) { env.SetTimer("t", ms) },
 		timer: func(env Env, name string) {
-			if n := env.Elapsed() / ms; n <= draws {
-				env.Send(1, number{int(n)})
+			if n := int(env.Elapsed() / ms); n <= draws {
+				env.Send(1, number{n})
 				env.SetTimer(name, ms)
 			}
 		},
@@ -130,7 +130,7 @@ func TestDelaysFollowTheirLaw(t *testing.T) {
 }
 
 func TestReplaysComeAtTheirRateAndFromAllThatItKnows(t *testing.T) {
-	const n = draws
+	n := draws
 	newNode := cast(script{
 		start: func(env Env) { env.SetTimer("t", ms) },
 		timer: func(env Env, name string) {

@@ -90,7 +90,7 @@ func TestArrivalsFollowTheirLaw(t *testing.T) {
 		if id == 0 {
 			return &script{}
 		}
-		return openly(func(c *OpenClient) { c.Operations, c.Arrivals = draws, Exponential(20*ms) })
+		return openly(func(c *OpenClient) { c.Operations, c.Arrivals = uint64(draws), Exponential(20*ms) })
 	})
 	runAll(t, w)
 	xs, before := []float64{}, time.Duration(0)

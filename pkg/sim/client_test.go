@@ -95,7 +95,7 @@ func TestPausesFollowTheirLaw(t *testing.T) {
 		if id == 0 {
 			return &script{receive: func(env Env, from ID, m any) { env.Send(from, reply{Op: m.(ask).Op}) }}
 		}
-		return asking(func(c *Client) { c.Operations, c.Think = draws+1, continuous[3].law })
+		return asking(func(c *Client) { c.Operations, c.Think = uint64(draws+1), continuous[3].law })
 	})
 	runAll(t, w)
 	xs, before := []float64{}, time.Duration(0)

@@ -29,7 +29,7 @@ func parcels(n int) func(ID) Node {
 // Every bit of an encoding is flipped equally often, at the configured rate,
 // and what arrives differs from what was sent in that bit alone.
 func TestCorruptionFlipsOneUniformBitAtItsRate(t *testing.T) {
-	const n = draws
+	n := draws
 	w := newWorld(t, Config{Nodes: 2, Seed: 1, Link: Link{Corrupt: 0.3}, Check: true}, parcels(n))
 	runAll(t, w)
 	s := w.Stats()

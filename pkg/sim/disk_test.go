@@ -105,7 +105,7 @@ func survivor(t *rapid.T, d *disk, history []model) model {
 }
 
 func TestEveryPrefixSurvivesEquallyOften(t *testing.T) {
-	const n = draws
+	n := draws
 	counts, r := make([]int, 5), NewRand(1)
 	for range n {
 		var d disk
@@ -118,13 +118,13 @@ func TestEveryPrefixSurvivesEquallyOften(t *testing.T) {
 		_, end := d.Bounds("log")
 		counts[end]++
 	}
-	if p := chiSquare(counts, func(int) float64 { return n / 5 }); p < unlikely {
+	if p := chiSquare(counts, func(int) float64 { return float64(n) / 5 }); p < unlikely {
 		t.Errorf("counts %v have chance %.2g", counts, p)
 	}
 }
 
 func TestATornWriteIsAbsentAtItsRate(t *testing.T) {
-	const n = draws
+	n := draws
 	counts, r := make([]int, 3), NewRand(1)
 	for range n {
 		var d disk
@@ -137,7 +137,7 @@ func TestATornWriteIsAbsentAtItsRate(t *testing.T) {
 		_, end := d.Bounds("log")
 		counts[end]++
 	}
-	expected := []float64{n / 3 * 1.3, n / 3, n / 3 * 0.7} // a torn record is not there
+	expected := []float64{float64(n) / 3 * 1.3, float64(n) / 3, float64(n) / 3 * 0.7} // a torn record is not there
 	if p := chiSquare(counts, func(i int) float64 { return expected[i] }); p < unlikely {
 		t.Errorf("counts %v, want %v: chance %.2g", counts, expected, p)
 	}

@@ -90,7 +90,8 @@ func TestGraphsDependOnTheSeedAlone(t *testing.T) {
 
 // In a random regular graph every pair is an edge equally often.
 func TestRandomRegularGraphsAreUniform(t *testing.T) {
-	const n, rounds = 12, draws / 18 // edges each
+	const n = 12
+	rounds := draws / 18 // edges each
 	counts, pairs := [n][n]int{}, []int{}
 	for seed := range uint64(rounds) {
 		g := drawn(t, Graph{Kind: RandomRegular, Size: 3}, n, seed)
@@ -103,7 +104,7 @@ func TestRandomRegularGraphsAreUniform(t *testing.T) {
 	for a := range n {
 		pairs = append(pairs, counts[a][a+1:]...)
 	}
-	if p := chiSquare(pairs, func(int) float64 { return rounds * 3.0 / (n - 1) }); p < unlikely {
+	if p := chiSquare(pairs, func(int) float64 { return float64(rounds) * 3.0 / (n - 1) }); p < unlikely {
 		t.Errorf("pairs %v have chance %.2g", pairs, p)
 	}
 }

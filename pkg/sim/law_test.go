@@ -7,13 +7,15 @@ import (
 	"time"
 
 	"gonum.org/v1/gonum/stat/distuv"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
-// draws is the size of every sample that is compared with a law: with that
-// many, a rate of a half that is off by 0.5 % is found.
-const draws = 1_000_000
+// draws is the size of every sample that is compared with a law: with a
+// million, a rate of a half that is off by 0.5 % is found.
+var draws = sample.Size(1_000_000)
 
-func sample(law Law, seed uint64) []float64 {
+func sampleOf(law Law, seed uint64) []float64 {
 	r := NewRand(seed)
 	xs := make([]float64, draws)
 	for i := range xs {
@@ -41,7 +43,7 @@ var continuous = []struct {
 
 func TestLawsFollowTheirClosedForm(t *testing.T) {
 	for i, c := range continuous {
-		if p := kolmogorov(sample(c.law, uint64(i)+1), c.cdf); p < unlikely {
+		if p := kolmogorov(sampleOf(c.law, uint64(i)+1), c.cdf); p < unlikely {
 			t.Errorf("%v: a sample like this has chance %.2g", c.law, p)
 		}
 	}
@@ -58,14 +60,14 @@ func TestLawTestFindsAWrongLaw(t *testing.T) {
 		{Pareto(5*ms, 1.5), distuv.Pareto{Xm: 5e6, Alpha: 1.545}.CDF},
 		{Lognormal(20*ms, 0.8), distuv.LogNormal{Mu: math.Log(20e6), Sigma: 0.83}.CDF},
 	} {
-		if p := kolmogorov(sample(c.law, 9), c.wrong); p > unlikely {
+		if p := kolmogorov(sampleOf(c.law, 9), c.wrong); p > unlikely {
 			t.Errorf("%v: a wrong law passes with chance %.2g", c.law, p)
 		}
 	}
 }
 
 func TestConstantIsConstant(t *testing.T) {
-	for _, x := range sample(Constant(7*ms).Plus(ms), 1) {
+	for _, x := range sampleOf(Constant(7*ms).Plus(ms), 1) {
 		if x != 8e6 {
 			t.Fatalf("drew %v", x)
 		}
@@ -74,10 +76,10 @@ func TestConstantIsConstant(t *testing.T) {
 
 func TestUniformReachesBothEndsEquallyOften(t *testing.T) {
 	counts := make([]int, 7)
-	for _, x := range sample(Uniform(3, 9), 1) {
+	for _, x := range sampleOf(Uniform(3, 9), 1) {
 		counts[int(x)-3]++
 	}
-	if p := chiSquare(counts, func(int) float64 { return draws / 7.0 }); p < unlikely {
+	if p := chiSquare(counts, func(int) float64 { return float64(draws) / 7.0 }); p < unlikely {
 		t.Errorf("counts %v have chance %.2g", counts, p)
 	}
 }
@@ -85,10 +87,11 @@ func TestUniformReachesBothEndsEquallyOften(t *testing.T) {
 func TestEmpiricalDrawsEachValueEquallyOften(t *testing.T) {
 	values := []time.Duration{ms, 2 * ms, 5 * ms, 5 * ms, 90 * ms}
 	counts := make([]int, 4)
-	for _, x := range sample(Empirical(values...), 1) {
+	for _, x := range sampleOf(Empirical(values...), 1) {
 		counts[slices.Index([]float64{1e6, 2e6, 5e6, 90e6}, x)]++
 	}
-	expected := []float64{draws / 5, draws / 5, 2 * draws / 5, draws / 5}
+	fifth := float64(draws) / 5
+	expected := []float64{fifth, fifth, 2 * fifth, fifth}
 	if p := chiSquare(counts, func(i int) float64 { return expected[i] }); p < unlikely {
 		t.Errorf("counts %v have chance %.2g", counts, p)
 	}
@@ -96,7 +99,7 @@ func TestEmpiricalDrawsEachValueEquallyOften(t *testing.T) {
 
 func TestNormalIsCutAtZero(t *testing.T) {
 	zeros := 0
-	for _, x := range sample(Normal(ms, ms), 1) {
+	for _, x := range sampleOf(Normal(ms, ms), 1) {
 		if x < 0 {
 			t.Fatalf("drew %v", x)
 		}

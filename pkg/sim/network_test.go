@@ -49,7 +49,7 @@ func travels(w *World, n int) [][]time.Duration {
 }
 
 func TestFaultsOfALinkFireAtTheirRates(t *testing.T) {
-	const n = draws
+	n := draws
 	w := runFlood(t, n, Config{Seed: 1, Link: Link{Latency: Constant(ms), Loss: 0.1, Duplicate: 0.03, Reorder: 0.07, HoldBack: Constant(ms)}})
 	s := w.Stats()
 	wantRate(t, "lost", int(s.Lost), n, 0.1)
@@ -62,7 +62,7 @@ func TestFaultsOfALinkFireAtTheirRates(t *testing.T) {
 }
 
 func TestLossDuplicationAndReorderingAreIndependent(t *testing.T) {
-	const n = draws
+	n := draws
 	w := runFlood(t, n, Config{Seed: 2, Link: Link{Duplicate: 0.5, Reorder: 0.5, HoldBack: Constant(100)}})
 	counts := make([]int, 4)
 	for _, delays := range travels(w, n) {
@@ -72,7 +72,7 @@ func TestLossDuplicationAndReorderingAreIndependent(t *testing.T) {
 		}
 		counts[kind]++
 	}
-	if p := chiSquare(counts, func(int) float64 { return n / 4 }); p < unlikely {
+	if p := chiSquare(counts, func(int) float64 { return float64(n) / 4 }); p < unlikely {
 		t.Errorf("counts %v have chance %.2g", counts, p)
 	}
 }

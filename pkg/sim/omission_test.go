@@ -8,11 +8,11 @@ import (
 )
 
 func TestOmissionsHappenAtTheirRate(t *testing.T) {
-	const n = draws
+	n := draws
 	for _, f := range []Fault{OmitSend(0, 0, 0.2), OmitReceive(0, 1, 0.2)} {
 		w := runFlood(t, n, Config{Seed: 1, Faults: []Fault{f}})
 		wantRate(t, f.String(), int(w.Stats().Omitted), n, 0.2)
-		if s := w.Stats(); s.Omitted+s.Delivered != n || s.Lost != 0 {
+		if s := w.Stats(); s.Omitted+s.Delivered != uint64(n) || s.Lost != 0 {
 			t.Errorf("%v: %v", f, s)
 		}
 	}
@@ -24,7 +24,7 @@ func TestOmissionsHappenAtTheirRate(t *testing.T) {
 
 // Sender's omissions, receiver's, losses and copies are drawn apart.
 func TestOmissionsAreIndependentOfEachOther(t *testing.T) {
-	const n = draws
+	n := draws
 	w := runFlood(t, n, Config{Seed: 2, Link: Link{Loss: 0.5, Duplicate: 0.5}, Faults: []Fault{OmitSend(0, 0, 0.5), OmitReceive(0, 1, 0.5)}})
 	times := make([]int, n+1)
 	for _, v := range outputsOf(w, 1) {
@@ -36,7 +36,7 @@ func TestOmissionsAreIndependentOfEachOther(t *testing.T) {
 	}
 	// Two copies: sent, not lost, copied, received twice; and so on.
 	twice, once := 0.25*0.5*0.25, 0.25*(0.5*0.5+0.5*0.5)
-	expected := []float64{n * (1 - once - twice), n * once, n * twice}
+	expected := []float64{float64(n) * (1 - once - twice), float64(n) * once, float64(n) * twice}
 	if p := chiSquare(counts, func(i int) float64 { return expected[i] }); p < unlikely {
 		t.Errorf("received never, once, twice: %v, want %v: chance %.2g", counts, expected, p)
 	}

@@ -26,7 +26,7 @@ func TestIntNIsUniform(t *testing.T) {
 		for range draws {
 			counts[r.IntN(n)]++
 		}
-		if p := chiSquare(counts, func(int) float64 { return draws / float64(n) }); p < unlikely {
+		if p := chiSquare(counts, func(int) float64 { return float64(draws) / float64(n) }); p < unlikely {
 			t.Errorf("IntN(%d): counts like these have chance %.2g", n, p)
 		}
 	}
@@ -40,7 +40,7 @@ func TestUint64NHasNoBiasNearTheTop(t *testing.T) {
 	for range draws {
 		counts[r.Uint64N(n)>>62]++
 	}
-	if p := chiSquare(counts, func(int) float64 { return draws / 3.0 }); p < unlikely {
+	if p := chiSquare(counts, func(int) float64 { return float64(draws) / 3.0 }); p < unlikely {
 		t.Errorf("counts %v have chance %.2g", counts, p)
 	}
 }
@@ -57,7 +57,7 @@ func TestPermIsUniform(t *testing.T) {
 	for _, n := range counts {
 		observed = append(observed, n)
 	}
-	if p := chiSquare(observed, func(int) float64 { return draws / 24.0 }); p < unlikely {
+	if p := chiSquare(observed, func(int) float64 { return float64(draws) / 24.0 }); p < unlikely {
 		t.Errorf("counts %v have chance %.2g", observed, p)
 	}
 }

@@ -61,9 +61,9 @@ func TestAnHonestSyncSavesWhatALieLeft(t *testing.T) {
 }
 
 func TestSyncsLieAtTheirRate(t *testing.T) {
-	const n = draws
+	n := draws
 	w := newWorld(t, Config{Nodes: 1, Seed: 1, Disk: DiskLaw{Lie: 0.2}}, saver)
-	w.Run(n * 10 * ms)
+	w.Run(time.Duration(n) * 10 * ms)
 	wantRate(t, "lies", int(w.Stats().LostSyncs), n, 0.2)
 }
 

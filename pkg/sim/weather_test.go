@@ -25,7 +25,7 @@ func lostIn(w *World, n int) []bool {
 // Elliott (1963): in the long run ToBad/(ToBad+ToGood) of the messages meet a
 // bad link, and spells are geometric.
 func TestBurstsHaveTheRateAndTheLengthsOfTheModel(t *testing.T) {
-	const n = draws
+	n := draws
 	w := runFlood(t, n, Config{Seed: 1, Link: Link{Burst: &Burst{ToBad: 0.02, ToGood: 0.25, Loss: 1}}})
 	lost := lostIn(w, n)
 	spells, bad, length := make([]int, 12), 0, 0
@@ -43,8 +43,8 @@ func TestBurstsHaveTheRateAndTheLengthsOfTheModel(t *testing.T) {
 	// ones': by the factor (1+r)/(1-r) of a chain with correlation r.
 	r := 1 - 0.02 - 0.25
 	p := 0.02 / 0.27
-	if deviation := math.Sqrt(n * p * (1 - p) * (1 + r) / (1 - r)); math.Abs(float64(bad)-n*p) > 4.5*deviation {
-		t.Errorf("%d lost, want %.0f ± %.0f", bad, n*p, deviation)
+	if deviation := math.Sqrt(float64(n) * p * (1 - p) * (1 + r) / (1 - r)); math.Abs(float64(bad)-float64(n)*p) > 4.5*deviation {
+		t.Errorf("%d lost, want %.0f ± %.0f", bad, float64(n)*p, deviation)
 	}
 	total := 0
 	for _, s := range spells {
@@ -65,7 +65,7 @@ func TestBurstsHaveTheRateAndTheLengthsOfTheModel(t *testing.T) {
 }
 
 func TestABadLinkLosesAtItsOwnRateAndAGoodOneAtTheLinks(t *testing.T) {
-	const n = draws
+	n := draws
 	w := runFlood(t, n, Config{Seed: 2, Link: Link{Loss: 0.1, Burst: &Burst{ToBad: 0.3, ToGood: 0.6, Loss: 0.6}}})
 	wantRate(t, "lost", int(w.Stats().Lost), n, 0.6/3+0.1*2/3)
 	w = runFlood(t, n, Config{Seed: 2, Link: Link{Loss: 0.1, Burst: &Burst{Loss: 1}}})
@@ -73,7 +73,7 @@ func TestABadLinkLosesAtItsOwnRateAndAGoodOneAtTheLinks(t *testing.T) {
 }
 
 func TestBurstsOfTheTwoDirectionsAreIndependent(t *testing.T) {
-	const n = draws
+	n := draws
 	w := newWorld(t, Config{Nodes: 2, Seed: 3, Link: Link{Burst: &Burst{ToBad: 0.5, ToGood: 0.5, Loss: 1}}}, func(id ID) Node {
 		sent := 0
 		return &script{
@@ -95,7 +95,7 @@ func TestBurstsOfTheTwoDirectionsAreIndependent(t *testing.T) {
 	for _, which := range arrived {
 		counts[which]++
 	}
-	if p := chiSquare(counts, func(int) float64 { return n / 4 }); p < unlikely {
+	if p := chiSquare(counts, func(int) float64 { return float64(n) / 4 }); p < unlikely {
 		t.Errorf("counts %v of what arrives where have chance %.2g", counts, p)
 	}
 }
@@ -192,7 +192,7 @@ func TestALostMessageTakesItsTimeOnTheWireAndACopyNone(t *testing.T) {
 // An M/D/1 queue at load 1/2: the mean wait is ρ/(2(1−ρ)) = 1/2 of a service
 // (Pollaczek and Khinchine).
 func TestALinkWithBandwidthQueuesAsTheoryHasIt(t *testing.T) {
-	const n = draws
+	n := draws
 	var sent []time.Duration // and not yet arrived
 	sum, left := 0.0, n
 	w := newWorld(t, Config{Nodes: 2, Seed: 4, Link: Link{Bandwidth: 10_000}}, cast(script{
@@ -209,7 +209,7 @@ func TestALinkWithBandwidthQueuesAsTheoryHasIt(t *testing.T) {
 		sent = sent[1:]
 	}}))
 	runAll(t, w)
-	if mean := sum / n; math.Abs(mean-1.5) > 0.01 {
+	if mean := sum / float64(n); math.Abs(mean-1.5) > 0.01 {
 		t.Errorf("the mean of waiting and service is %.3f ms, want 1.5", mean)
 	}
 }
@@ -230,10 +230,10 @@ func TestMixturesFollowTheirClosedForm(t *testing.T) {
 	law := Mixture(Part{61, Pareto(5*ms, 3)}, Part{9, Exponential(200 * ms)}, Part{30, Pareto(5*ms, 3)})
 	pareto, tail := distuv.Pareto{Xm: 5e6, Alpha: 3}, distuv.Exponential{Rate: 1 / 200e6}
 	cdf := func(x float64) float64 { return 0.91*pareto.CDF(x) + 0.09*tail.CDF(x) }
-	if p := kolmogorov(sample(law, 7), cdf); p < unlikely {
+	if p := kolmogorov(sampleOf(law, 7), cdf); p < unlikely {
 		t.Errorf("a sample like this has chance %.2g", p)
 	}
-	if p := kolmogorov(sample(law, 7), func(x float64) float64 { return 0.9*pareto.CDF(x) + 0.1*tail.CDF(x) }); p > unlikely {
+	if p := kolmogorov(sampleOf(law, 7), func(x float64) float64 { return 0.9*pareto.CDF(x) + 0.1*tail.CDF(x) }); p > unlikely {
 		t.Errorf("a mixture that is off by a hundredth passes with chance %.2g", p)
 	}
 	if text := law.String(); text != "mixture(61 pareto(5ms, 3), 9 exponential(200ms), 30 pareto(5ms, 3))" {

@@ -31,3 +31,11 @@ func Whole(t testing.TB) {
 		t.Skip("takes long: .ci/full runs it")
 	}
 }
+
+// Size is how many of n random cases are tried: one in eight.
+func Size(n int) int {
+	if All() {
+		return n
+	}
+	return n / 8
+}
