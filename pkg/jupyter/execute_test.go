@@ -104,6 +104,7 @@ func TestExpectedFailurePasses(t *testing.T) {
 
 // Executing what was executed and kept gives the same bytes.
 func TestExecutingAgainGivesTheSameBytes(t *testing.T) {
+	sample.Whole(t) // notebooktest compares notebooks with their committed bytes
 	h := readyHome(t)
 	path := newNotebook(t,
 		"%%\nfor i := range 50 {\n\tfmt.Println(i)\n\tif i%10 == 0 {\n\t\ttime.Sleep(20 * time.Millisecond)\n\t}\n}",

@@ -8,12 +8,14 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 // File > Save and Export offers what works, and its HTML is coloured as Go
 // even if the kernel has left Pygments' name of the language empty.
 func TestExports(t *testing.T) {
+	sample.Whole(t)
 	h := readyHome(t)
 	n, err := notebook.Read(filepath.Join(h.Root, startPage))
 	if err != nil {

@@ -15,6 +15,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 func TestTakenPort(t *testing.T) {
@@ -64,6 +66,7 @@ func TestLabStartsAndEnds(t *testing.T) {
 // A terminal in JupyterLab finds go and faultline, although the files that a
 // login shell reads reset PATH, as Debian's /etc/profile does.
 func TestTerminalHasGoAndFaultline(t *testing.T) {
+	sample.Whole(t)
 	shell, err := exec.LookPath("bash")
 	if err != nil {
 		t.Skip("there is no bash")
@@ -94,6 +97,7 @@ func TestTerminalHasGoAndFaultline(t *testing.T) {
 
 // Only who asks for the tools of instructors has them in the window.
 func TestInstructorSeesNbgrader(t *testing.T) {
+	sample.Whole(t)
 	for _, instructor := range []bool{false, true} {
 		lab := startLab(t, LabOptions{Token: "sesame", Instructor: instructor})
 		answer, err := http.Get(lab.address + "/lab?token=sesame")

@@ -10,6 +10,8 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 func TestSetupWithoutPython(t *testing.T) {
@@ -47,6 +49,7 @@ exit 1
 
 // The machine's own Python and pip, and an index that refuses.
 func TestSetupWithRefusedPythonDownload(t *testing.T) {
+	sample.Whole(t)
 	index := refusing(t) + "/simple"
 	for _, name := range []string{"PIP_INDEX_URL", "PIP_EXTRA_INDEX_URL"} {
 		t.Setenv(name, index)
