@@ -159,6 +159,31 @@ fmt.Print(kept, started > 1)`
 	checkLines(t, page.Chart(0))
 }
 
+// The cell below the reader is built ahead, and yet what runs is what it says by then.
+func TestSiteBuildsAhead(t *testing.T) {
+	sample.Whole(t)
+	lab, _ := visit(t)
+	page := lab.follow(startHere)
+	lab.barSays("works offline")
+	page.Choose(1)
+	page.Command("notebook:change-cell-to-code")
+	for _, word := range []string{"first", "second"} {
+		page.Type(1, "%%\nfmt.Print(`first`)")
+		page.Choose(0)
+		time.Sleep(2 * time.Second) // a reader's pause, after which the build begins
+		got := awaited[string](lab, "change the cell and run it", script(fmt.Sprintf(`(async () => {
+			const cell = panel.content.model.cells.get(1).sharedModel;
+			cell.setSource(cell.getSource().replace("first", %q));
+			panel.content.activeCellIndex = 1;
+			await jupyterapp.commands.execute("notebook:run-cell");
+			return cell.getOutputs()[0].text + " " + performance.getEntriesByName("faultline-cell").at(-1).detail.ahead;
+		})()`, word)))
+		if want := fmt.Sprint(word, " ", word == "first"); got != want {
+			t.Errorf("the output, and whether it was built ahead: got %q, want %q", got, want)
+		}
+	}
+}
+
 func TestSiteRunsAllNotebooks(t *testing.T) {
 	sample.Whole(t)
 	lab, _ := visit(t)

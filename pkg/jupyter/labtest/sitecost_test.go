@@ -21,7 +21,7 @@ func TestSiteCellCost(t *testing.T) {
 	type times struct{ Build, Run, Start, End float64 }
 	run := func(added string) times {
 		return awaited[times](lab, "run a cell", fmt.Sprintf(`(async (added) => {
-			const cell = jupyterapp.shell.currentWidget.content.activeCell.model.sharedModel;
+			const cell = [...jupyterapp.shell.widgets("main")].find((w) => w.isVisible).content.activeCell.model.sharedModel;
 			if (added) cell.setSource(cell.getSource() + added);
 			const start = performance.now();
 			await jupyterapp.commands.execute("notebook:run-cell");

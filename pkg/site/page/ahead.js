@@ -4,12 +4,13 @@ const pause = 200; // milliseconds on one cell, so that passing over cells build
 const reach = 8; // so many code cells are searched for a program
 
 /**
- * @param {import("@jupyterlab/application").JupyterFrontEnd.IShell} shell
+ * @param {{currentWidget?: unknown, currentChanged?: {connect: (slot: () => void) => void},
+ *   widgets: (area: string) => Iterable<{isVisible: boolean}>}} shell JupyterLab's
  * @param {(id: string) => Promise<any>} kernelOf gives a kernel of kernel.js
  */
 export const buildAhead = (shell, kernelOf) => {
   let timer = 0;
-  const panel = () => /** @type {any} */ (shell.currentWidget);
+  const panel = () => /** @type {any} */ (shell.currentWidget ?? [...shell.widgets("main")].find((widget) => widget.isVisible));
   const build = async () => {
     const id = panel()?.sessionContext?.session?.kernel?.id, notebook = panel()?.content;
     if (!id || !notebook?.model?.cells) return;

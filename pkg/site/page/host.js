@@ -119,7 +119,7 @@ const run = async (order, write, signal) => {
   const interrupted = new Promise((_, reject) => signal.addEventListener("abort", () => reject(signal.reason)));
   const module = await Promise.race([building, interrupted]), built = performance.now();
   const exit = await spawn({ module, argv: ["faultline", ...args ?? []], env: { GOGC: "400", ...env }, memory, copies }, write, signal);
-  postMessage({ took: { build: built - start, run: performance.now() - built } });
+  postMessage({ took: { ahead: Boolean(ready), build: built - start, run: performance.now() - built } });
   return exit;
 };
 
