@@ -79,7 +79,7 @@ func Check(server sim.Node, names ...string) check.Report {
 }
 
 // Run is the trace of one run of the check of that name with that seed. In the
-// checks votes, log, majority and memory only n0 is a server of yours; the
+// checks votes, log, stand, majority and memory only n0 is a server of yours; the
 // others say what is written for them.
 func Run(name string, seed uint64, server sim.Node) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(server))

@@ -2,7 +2,6 @@ package raftelection
 
 import (
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise/play"
@@ -14,6 +13,8 @@ const (
 	ms      = time.Millisecond
 	least   = 150 * ms // of an election timeout
 	most    = 300 * ms
+
+	roundTrip = 2 * ms // between n0 and an actor; a pre-vote takes one
 )
 
 // What a disk has not synced is torn by a crash.
@@ -29,40 +30,18 @@ var repertoire = play.Repertoire{
 		{Name: "votes", Points: 15, Play: votes, Expect: "A server grants one vote in a term, repeats it to the same candidate, and takes no part in old terms."},
 		{Name: "log", Points: 10, Play: logs, Expect: "A server votes only for candidates whose log is at least as up to date as its own, and in no term that is over."},
 		{Name: "stand", Points: 10, Play: stand, Expect: "A server that has heard of no leader for 150 to 300 ms asks for votes, and again after another 150 to 300 ms, each time in a new term."},
-		{Name: "majority", Points: 15, Play: majority, Expect: "A candidate leads once three of five have voted for it in this term, and no sooner; a leader that hears of a higher term steps down."},
-		{Name: "memory", Points: 15, Play: memory, Expect: "A server that crashes and restarts has not forgotten its term, nor whom it has voted for in it."},
+		{Name: "majority", Points: 15, Play: majority, Expect: "A candidate leads once three of five have voted for it in this term, and no sooner; a leader that hears of a higher term steps down. The rules of steps 1 to 3 hold in every role."},
+		{Name: "memory", Points: 15, Play: memory, Expect: "A server that crashes and restarts has not forgotten its term, nor whom it has voted for in it, and keeps the rules of steps 1 to 4."},
 		{Name: "elect", Points: 10, Play: elect, Expect: "Five servers that start together elect one leader within 3 seconds, never two in a term, and keep it while nothing happens."},
 		{Name: "failover", Points: 10, Play: failover, Expect: "When the leader crashes another leads within 2 seconds, and when the old one is back there is still one leader."},
 		{Name: "partition", Points: 15, Play: partition, Expect: "The larger side of a cut elects a leader within 2 seconds, the smaller one none; when the network is whole again, there is one."},
 	},
 }
 
-// startFollower makes n0 a server with three entries, the last two of term 2. The
-// others are actors, and the term is one of which n0 has not heard.
-func startFollower(s *play.Stage) (actors []sim.ID, term uint64) {
-	s.Talk("Server", &play.Cast{Understudy: s.Nodes["Server"], Knows: func(message any) bool {
-		switch message.(type) {
-		case RequestVote, Vote, Heartbeat:
-			return true
-		}
-		return false // such as a pre-vote
-	}})
-	for i, term := range []uint64{1, 2, 2} {
-		s.Request(0, Entry{term, i + 1})
-		s.Run(ms)
-	}
-	return s.Others(), 5 + s.Rand.Uint64N(20)
-}
-
-// noVote accepts any answer but a vote: a candidate need not answer its rivals.
-func noVote(term uint64) func(any) bool {
-	return func(answer any) bool { return answer != Vote{term, true} }
-}
-
 // votes has n0 asked for its vote twice in one term, in an earlier one, and in a
 // later one.
 func votes(s *play.Stage) *play.Problem {
-	p, t := startFollower(s)
+	_, p, t := startFollower(s)
 	s.Expect(p[0], RequestVote{t, 3, 2}, Vote{t, true}, "equal", "it has not voted yet, and their logs are alike")
 	s.Expect(p[1], RequestVote{t, 3, 2}, Vote{t, false}, "twice", "it has voted for another server in this term")
 	s.Expect(p[0], RequestVote{t, 3, 2}, Vote{t, true}, "unsure", "it has voted for this server")
@@ -75,7 +54,7 @@ func votes(s *play.Stage) *play.Problem {
 // logs has candidates with different logs ask n0, each in a new term. In the last
 // one n0 does not vote; then it is asked in an earlier one.
 func logs(s *play.Stage) *play.Problem {
-	p, t := startFollower(s)
+	_, p, t := startFollower(s)
 	const own = "its own log has 3 entries, the last one of term 2"
 	s.Expect(p[0], RequestVote{t, 3, 2}, Vote{t, true}, "equal", own)
 	s.Expect(p[1], RequestVote{t + 1, 5, 2}, Vote{t + 1, true}, "stale", own)
@@ -87,164 +66,124 @@ func logs(s *play.Stage) *play.Problem {
 	return s.Problem
 }
 
-// candidacies are n0's: the first RequestVote of each term.
-func candidacies(s *play.Stage) (list []sim.Event) {
-	for _, e := range s.Events() {
-		if _, ok := e.Value.(RequestVote); ok && e.Kind == sim.EventSend && e.Node == 0 && (len(list) == 0 || list[len(list)-1].Value != e.Value) {
-			list = append(list, e)
-		}
-	}
-	return list
-}
-
-// awaitCandidacy waits until n0 asks for votes, and returns the term; 0: it has
-// crashed before.
-func awaitCandidacy(s *play.Stage) uint64 {
-	n := len(candidacies(s))
-	if !s.Within(time.Second, func() bool { return len(candidacies(s)) > n || !s.Up(0) }) {
-		s.Fail(s.Now(), "idle", "server n0 has heard of no leader for a second, and has not asked for votes.")
-	}
-	if list := candidacies(s); len(list) > n {
-		return list[n].Value.(RequestVote).Term
-	}
-	return 0
-}
-
-// stand keeps n0 quiet for half a second, by a leader's heartbeats or, with every
-// other seed, by candidates that get its vote. After that it hears only a leader of
-// an earlier term, until somebody wins a term in which it is a candidate.
+// stand keeps n0 quiet, first by heartbeats, then by candidates that get its vote.
+// After that it hears only what must not delay an election, until others win them.
 func stand(s *play.Stage) *play.Problem {
-	p, t := startFollower(s)
-	last := s.Now()
-	for range 8 {
-		if s.Config.Seed%2 == 0 {
-			s.Say(p[0], 0, Heartbeat{t})
-		} else {
-			t++
-			s.Say(p[1], 0, RequestVote{t, 3, 2})
+	c, p, t := startFollower(s)
+	repeat := func(scene string, from sim.ID, message any) {
+		c.begin(scene)
+		for range 8 {
+			c.tell(message, from)
+			s.Run(s.Between(40*ms, 100*ms))
 		}
-		last = s.Now() + ms
-		s.Run(s.Between(40*ms, 100*ms))
 	}
-	for end := last + 6*most + ms; s.Now() < end && s.Problem == nil && s.Trial.Broken() == nil; {
-		s.Say(p[2], 0, Heartbeat{t - 1})
-		s.Run(min(100*ms, end-s.Now()))
+	repeat("heartbeats", p[0], Heartbeat{t})
+	repeat("voter", p[1], RequestVote{t + 1, 3, 2})
+	c.begin("first election")
+	c.awaitCandidacy()
+	c.begin("more elections")
+	s.Run(3 * most)
+	repeat("old leader", p[0], Heartbeat{t})
+	repeat("refusals", p[1], RequestVote{t + 1, 3, 2})
+	c.begin("lost elections")
+	for range 3 {
+		term := c.awaitCandidacy()
+		s.Run(least - 20*ms)
+		c.tell(Heartbeat{term}, p[0])
 	}
-	list := candidacies(s)
-	waits := map[time.Duration]bool{} // between two elections
-	for i, e := range list {
-		m, wait := e.Value.(RequestVote), e.At-last
-		if i > 0 {
-			waits[wait] = true
-		}
-		switch {
-		case wait < 0:
-			s.Fail(e.At, "impatient", "server n0 has asked for votes although a leader's heartbeat, or a candidate that got its vote, had come less than 100 ms before.")
-		case wait < least || wait > most+2*ms: // a pre-vote takes a round trip
-			s.Fail(e.At, "timeout", "server n0 has asked for votes %v after the latest heartbeat or election; an election timeout is 150 to 300 ms.", wait)
-		case m.Term <= t:
-			s.Fail(e.At, "old term", "server n0 has started an election in term %d, and had heard of term %d.", m.Term, t)
-		case m.LastIndex != 3 || m.LastTerm != 2:
-			s.Fail(e.At, "misreports", "server n0 has asked for votes with %s; its log has 3 entries, the last one of term 2.", sim.Show(m))
-		}
-		last, t = e.At, m.Term
-	}
-	switch {
-	case len(list) < 6:
-		s.Fail(s.Now(), "once", "server n0 has heard of no leader for 1.8 seconds, and has started %d elections; with at most 300 ms between two there are 6.", len(list))
-	case len(waits) == 1:
-		s.Fail(s.Now(), "lockstep", "server n0 has waited equally long each time: if all servers do, they start their elections at the same moment, for ever.")
-	}
-	term := awaitCandidacy(s)
-	n := len(candidacies(s))
-	for range 8 {
-		s.Say(p[0], 0, Heartbeat{term})
-		s.Run(80 * ms)
-	}
-	if len(candidacies(s)) > n {
-		s.Fail(s.Now(), "sore loser", "server n0 was a candidate in term %d, and has started another election although heartbeats of that term kept coming.", term)
-	}
+	c.awaitCandidacy()
+	c.judge()
+	expectRandomTimeouts(s)
 	s.Cut(0) // a server whose pre-vote is lost must try again, too
 	s.Run(most)
 	s.Heal()
-	awaitCandidacy(s)
+	if before := c.current; c.awaitCandidacy() == before {
+		s.Fail(s.Now(), "idle", "server n0 was cut off for a while, and has not asked for votes since.")
+	}
 	return s.Problem
 }
 
-// majority gives n0 one vote and something that must not count; then comes the
-// vote that decides. At last n0 hears of a later term, and then of no leader.
+// expectRandomTimeouts wants the pauses between n0's first four elections to differ.
+func expectRandomTimeouts(s *play.Stage) {
+	var at []time.Duration
+	var term uint64
+	for _, e := range s.Events() {
+		if m, ok := e.Value.(RequestVote); ok && e.Kind == sim.EventSend && e.Node == 0 && m.Term > term {
+			at, term = append(at, e.At), m.Term
+		}
+	}
+	if len(at) > 3 && at[1]-at[0] == at[2]-at[1] && at[1]-at[0] == at[3]-at[2] {
+		s.Fail(at[3], "lockstep", "server n0 has waited equally long each time: if all servers do, they start their elections at the same moment, for ever.")
+	}
+}
+
+// majority has n0 elected, first by a script and then at random.
 func majority(s *play.Stage) *play.Problem {
-	p, t := startFollower(s)
-	s.Ask(p[3], Heartbeat{t})
-	term := awaitCandidacy(s)
-	ask := func(from sim.ID, v Vote, kind string) {
-		s.Ask(from, v)
-		if len(leaders(s)) > 0 {
-			s.Fail(s.Now(), kind, "server n0 leads in term %d, and has the votes of two of five: its own and one more.", term)
-		}
-	}
-	ask(p[0], Vote{term, true}, "half")
-	for _, from := range p[1:3] {
-		switch s.Config.Seed % 3 {
-		case 0:
-			ask(p[0], Vote{term, true}, "repeatedly")
-		case 1:
-			ask(from, Vote{term, false}, "refusals")
-		case 2:
-			ask(from, Vote{term - 1, true}, "outdated")
-		}
-	}
-	s.Expect(p[2], RequestVote{term, 9, term - 1}, noVote(term), "disloyal", "it is a candidate in this term itself")
-	s.Ask(p[3], Vote{term, true})
-	if list := leaders(s); len(list) != 1 || list[0].Value != any(Leader{term}) || len(heartbeats(s, 0)) < servers-1 {
-		s.Fail(s.Now(), "unled", "server n0 has three of five votes in term %d, and does not lead it: that takes the output Leader, and heartbeats to all.", term)
-	}
-	s.Run(200 * ms)
-	later := []any{Heartbeat{term + 1}, RequestVote{term + 1, 2, 2}, Vote{term + 1, false}}[s.Config.Seed/3%3]
-	s.Ask(p[1], later)
-	from := s.Now()
-	s.Run(100 * ms)
-	if slices.ContainsFunc(heartbeats(s, from), func(e sim.Event) bool { return e.Value == any(Heartbeat{term}) }) {
-		s.Fail(s.Now(), "clinging", "server n0 goes on sending heartbeats of term %d, after %s has come.", term, sim.Show(later))
-	}
-	awaitCandidacy(s)
-	return s.Problem
+	c, p, t := startFollower(s)
+	c.begin("first election")
+	c.tell(Heartbeat{t}, p[3])
+	c.electThrice(p)
+	c.improvise(false)
+	return c.judge()
 }
 
-// memory crashes n0 after it has voted, while it votes, or as a candidate.
+// electThrice gives n0 one vote and answers that must not count; then comes the vote
+// that decides. Each kind of message ends one of its terms as the leader.
+func (c *conversation) electThrice(p []sim.ID) {
+	act := func(scene string, message any, from ...sim.ID) {
+		c.begin(scene)
+		c.tell(message, from...)
+	}
+	for i := range 3 {
+		old := c.awaitCandidacy()
+		act("one vote", Vote{old, true}, p[1])
+		t := c.awaitCandidacy()
+		act("old votes", Vote{t, true}, p[0])
+		act("repeats", Vote{t, true}, p[0], p[0])
+		act("refusals", Vote{t, false}, p[1], p[2], p[1])
+		act("old votes", Vote{old, true}, p[1:]...)
+		act("rival", RequestVote{t, 9, t - 1}, p[2])
+		act("elected", Vote{t, true}, p[3], p[0], p[3])
+		c.begin("leading")
+		c.Run(most)
+		act("old leader", Heartbeat{old}, p[2])
+		c.Run(most)
+		later := []any{Heartbeat{t + 1}, RequestVote{t + 1, 2, 2}, Vote{t + 1, false}}[i]
+		act(fmt.Sprintf("later %T", later), later, p[1])
+	}
+	c.awaitCandidacy()
+}
+
+// memory crashes n0 after it has voted, at each point while it votes or starts an
+// election, and as a leader whose votes then come again. It must be able to lead and
+// to step down afterwards.
 func memory(s *play.Stage) *play.Problem {
-	p, t := startFollower(s)
-	turn := int(s.Config.Seed / 3)
-	switch s.Config.Seed % 3 {
-	case 1:
-		s.Apply(sim.CrashAfter(0, 0, 1+turn%4))
-	case 2:
-		return crashCandidate(s, p[0], turn)
+	c, p, t := startFollower(s)
+	recall := func(scene string, effects int, vote func()) {
+		c.begin(scene)
+		if effects > 0 {
+			s.Apply(sim.CrashAfter(0, 0, effects))
+		}
+		vote()
+		c.reboot(1)
+		c.tell(RequestVote{c.current, 3, 2}, 2, 1)
 	}
-	if s.Ask(p[0], RequestVote{t, 3, 2}) == nil && !s.Up(0) {
-		return nil // it has promised nothing
+	for effects := range 8 {
+		scene := []string{"after", "while"}[min(effects, 1)]
+		recall(scene+" voting", effects, func() { c.tell(RequestVote{max(t, c.current+1), 3, 2}, 1) })
+		recall(scene+" standing", effects, func() { c.awaitCandidacy() })
 	}
-	s.Reboot(0)
-	reason := fmt.Sprintf("before its crash it had voted for n%d in term %d", p[0], t)
-	s.Expect(p[1], RequestVote{t, 3, 2}, Vote{t, false}, "amnesia", reason)
-	s.Expect(p[0], RequestVote{t, 3, 2}, Vote{t, true}, "unsure", reason)
-	s.Expect(p[2], RequestVote{t - 1, 3, 2}, Vote{t, false}, "relapsed", reason)
-	return s.Problem
-}
-
-// crashCandidate crashes n0 when it has asked for votes, or, with every other
-// turn, in the middle of it. Then a rival asks n0 in the same term.
-func crashCandidate(s *play.Stage, rival sim.ID, turn int) *play.Problem {
-	if turn%2 == 1 {
-		s.Apply(sim.CrashAfter(0, 0, 3+turn/2%3))
-	}
-	term := awaitCandidacy(s)
-	s.Reboot(0)
-	if term > 0 {
-		s.Expect(rival, RequestVote{term, 3, 2}, noVote(term), "amnesia", "before its crash it was a candidate in this term itself")
-	}
-	if next := awaitCandidacy(s); next <= term {
-		s.Fail(s.Now(), "relapsed", "server n0 asks for votes in term %d after its crash, and it had asked in term %d before.", next, term)
-	}
-	return s.Problem
+	recall("after voting", 0, func() { // in a term that it has already heard of, and spoken in
+		c.tell(Vote{c.current + 1, false}, 2)
+		c.tell(RequestVote{Term: 1}, 1)
+		c.tell(RequestVote{c.current, 3, 2}, 1)
+	})
+	c.begin("leading")
+	t = c.awaitCandidacy()
+	c.tell(Vote{t, true}, p...)
+	c.reboot(1)
+	c.tell(Vote{t, true}, p...)
+	c.electThrice(p)
+	c.improvise(true)
+	return c.judge()
 }
