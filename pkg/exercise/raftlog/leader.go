@@ -1,6 +1,7 @@
 package raftlog
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -19,6 +20,9 @@ type cluster struct {
 	no       play.Line       // the latest refusal
 	empty    uint64          // 1 if n0 has begun its term with an empty entry (§8), else 0
 	withheld bool            // the followers do not confirm that entry before a command comes
+	held     []play.Line     // the answers that silent followers have not sent
+	match    [servers]uint64 // what a follower has confirmed to n0 in this term, during improvise
+	floor    [servers]uint64 // the part of match that n0 has stopped sending
 }
 
 // startLeader gives n0 a log from an earlier leader, with so many entries committed,
@@ -49,12 +53,17 @@ func (c *cluster) answer(me, _ sim.ID, message any) []play.Line {
 	switch m := message.(type) {
 	case RequestVote:
 		line.Message = Vote{Term: m.Term, Granted: true}
+		return []play.Line{line}
 	case AppendEntries:
 		end := m.PrevIndex + uint64(len(m.Entries))
 		if c.term == 0 && end == uint64(len(c.log))+1 {
 			c.log, c.empty = append(slices.Clip(c.log), Entry{Term: m.Term}), 1
 		}
 		c.term, c.commit = m.Term, m.Commit
+		if m.PrevIndex < c.floor[me] {
+			c.Fail(c.Now(), "history", "n%d has confirmed %d entries, and server n0 has gone back below that: it has sent %s.", me, c.match[me], sim.Show(m))
+		}
+		c.floor[me] = min(m.PrevIndex, c.match[me])
 		all := append([]Entry{{}}, c.log...)
 		if end >= uint64(len(all)) || all[m.PrevIndex].Term != m.PrevTerm || !slices.Equal(all[m.PrevIndex+1:end+1], m.Entries) {
 			c.Fail(c.Now(), "garbled", "server n0 has sent n%d %s, and its log is %v.", me, sim.Show(m), c.log)
@@ -69,7 +78,11 @@ func (c *cluster) answer(me, _ sim.ID, message any) []play.Line {
 			line.Message = Appended{m.Term, true, end}
 		}
 	}
-	if line.Message == nil || c.silent {
+	if line.Message == nil {
+		return nil
+	}
+	if c.silent {
+		c.held = append(c.held, line)
 		return nil
 	}
 	return []play.Line{line}
@@ -128,18 +141,12 @@ func commit(s *play.Stage) *play.Problem {
 	const reason = "only one other server has said that it has command 7"
 	s.Ask(p[0], Appended{c.term, true, first})
 	expectApplied(s, "half", reason)
-	kind := []string{"repeatedly", "outdated", "partial"}[s.Config.Seed%3]
-	for _, from := range p[1:3] {
-		switch kind {
-		case "repeatedly":
-			s.Ask(p[0], Appended{c.term, true, first})
-		case "outdated":
-			s.Ask(from, Appended{c.term - 1, true, first})
-		case "partial":
-			s.Ask(from, Appended{c.term, true, first - 1})
-		}
-	}
-	expectApplied(s, kind, reason)
+	s.Ask(p[0], Appended{c.term, true, first})
+	expectApplied(s, "repeatedly", reason)
+	s.Ask(p[1], Appended{c.term - 1, true, first})
+	expectApplied(s, "outdated", reason)
+	s.Ask(p[2], Appended{c.term, true, first - 1})
+	expectApplied(s, "partial", reason)
 	s.Ask(p[3], Appended{c.term, true, first})
 	expectApplied(s, "again", "three of five servers have command 7", 7)
 	s.Run(150 * ms)
@@ -154,28 +161,64 @@ func commit(s *play.Stage) *play.Problem {
 	if !slices.Contains(applied(s), 8) {
 		s.Fail(s.Now(), "forgotten", "two other servers have said that they have command 8, one of them before an older answer came, and server n0 has not applied it.")
 	}
-	c.reelect(p)
+	if m := s.Ask(p[1], Appended{c.term - 1, false, 1}); m != nil {
+		s.Fail(s.Now(), "outdated", "server n0 has answered a refusal of an earlier term with %s.", sim.Show(m))
+	}
+	c.improvise(false)
 	return s.Problem
 }
 
-// reelect has one follower confirm entries that another leader then replaces. When n0
-// leads again, that confirmation must not count.
-func (c *cluster) reelect(p []sim.ID) {
-	kept, before := len(c.log), applied(c.Stage)
-	for command := 9; command <= 11; command++ {
-		c.propose(command)
-		c.Run(ms)
-	}
-	c.Ask(p[0], Appended{c.term, true, uint64(len(c.log))})
-	other := entries(12, c.term+1)
-	c.Ask(p[1], AppendEntries{c.term + 1, uint64(kept), c.term, other, 0})
-	*c = cluster{Stage: c.Stage, log: slices.Concat(c.log[:kept], other), withheld: true}
-	c.Within(2*time.Second, func() bool { return c.term > 0 })
+// improvise goes on from a leader whose whole log is committed. It gets commands, and
+// answers come late, twice or never. With elections, it loses and regains its office.
+func (c *cluster) improvise(elections bool) {
+	committed := len(c.log)
 	c.silent = true
-	c.propose(13)
-	c.Run(ms)
-	c.Ask(p[3], Appended{c.term, true, uint64(len(c.log))})
-	expectApplied(c.Stage, "outdated", "in this term only one other server has confirmed anything", before...)
+	for i := 0; i < 120 && c.Problem == nil; i++ {
+		switch n := c.Rand.IntN(16); {
+		case n == 0 && elections:
+			c.reelect(committed)
+		case n < 4 || len(c.held) == 0:
+			c.propose(1 + c.Rand.IntN(3))
+			c.Run(3 * ms)
+		default:
+			line := c.held[len(c.held)-1-c.Rand.IntN(min(16, len(c.held)))]
+			c.Say(line.From, 0, line.Message)
+			c.Run(3 * ms)
+			if m := line.Message.(Appended); m.Success && m.Term == c.term {
+				c.match[line.From] = max(c.match[line.From], m.Index)
+			}
+		}
+		if n := int(slices.Sorted(slices.Values(c.match[:]))[servers-2]); n > committed && c.log[n-1].Term == c.term {
+			committed = n
+		}
+		reason := fmt.Sprintf("in term %d the others have confirmed up to the entries %v, so %d entries are committed", c.term, c.match[1:], committed)
+		expectApplied(c.Stage, "history", reason, commands(c.log[:committed])...)
+		if int(c.commit) > committed {
+			c.Fail(c.Now(), "history", "server n0 says Commit %d, although %s.", c.commit, reason)
+		}
+	}
+}
+
+// reelect lets another leader take over, which may replace entries that are not
+// committed, and waits until n0 leads again.
+func (c *cluster) reelect(committed int) {
+	term, log, kept := c.term+1, c.log, len(c.log)
+	if c.Rand.Bool(0.5) {
+		kept = committed + c.Rand.IntN(kept-committed+1)
+		log = slices.Concat(log[:kept], entries(12, term))
+	}
+	c.Say(1, 0, message(term, log, kept, len(log), 0))
+	c.Say(2, 0, Appended{term, false, uint64(kept)})
+	if c.Run(5 * ms); c.term == term {
+		c.Fail(c.Now(), "history", "server n0 does not lead in term %d, and has sent an AppendEntries.", term)
+	}
+	*c = cluster{Stage: c.Stage, log: log, silent: true, held: c.held}
+	for id := range c.agree {
+		c.agree[id] = uint64(len(log) - c.Rand.IntN(3))
+	}
+	if !c.Within(2*time.Second, func() bool { return c.term > 0 }) {
+		c.Fail(c.Now(), "unelected", "server n0 has everybody's vote again, and has sent no AppendEntries within 2 seconds.")
+	}
 }
 
 // oldTerms is the paper's Figure 8: n0 leads, and all have entries of earlier terms.
@@ -187,6 +230,7 @@ func oldTerms(s *play.Stage) *play.Problem {
 	c.propose(50)
 	s.Run(200 * ms)
 	expectApplied(s, "again", "everybody has the last entry, which is of n0's own term", 10, 11, 12, 50)
+	c.improvise(true)
 	return s.Problem
 }
 

@@ -49,7 +49,7 @@ type Appended struct {
 }
 
 // Propose comes from Outside: the leader appends the command to its log.
-// Whoever is not the leader passes it over. No command comes twice.
+// Whoever is not the leader passes it over. A command may come twice.
 type Propose struct{ Command int }
 
 // Applied is the output of a server that carries out the entry of that index.

@@ -1,0 +1,120 @@
+package raftlog
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/faultline-go/faultline/pkg/exercise/play"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// history is a random succession of leaders that n0 follows. Each begins with a part
+// of an earlier leader's log that has all committed entries, as elections ensure.
+type history struct {
+	*play.Stage
+	term      uint64
+	log       []Entry   // of the current leader
+	earlier   [][]Entry // of those before it
+	committed int
+	has       []Entry // the log that n0 must have
+	told      int     // how many entries it must have applied
+	answer    any     // its latest
+}
+
+// common is how many entries two logs share.
+func common(a, b []Entry) (n int) {
+	for n < min(len(a), len(b)) && a[n] == b[n] {
+		n++
+	}
+	return n
+}
+
+func commands(log []Entry) (list []int) {
+	for _, e := range log {
+		if e.Command != 0 {
+			list = append(list, e.Command)
+		}
+	}
+	return list
+}
+
+// improvise goes on from a follower that has this log, and has applied so much of it.
+// If that is nothing, nothing gets committed.
+func (h *history) improvise(term uint64, log []Entry, committed int) {
+	*h = history{Stage: h.Stage, term: term + 1, log: log, has: log, committed: committed, told: committed}
+	for range 200 {
+		switch n := h.Rand.IntN(10); {
+		case n < 2:
+			h.elect()
+		case n < 5:
+			for range 1 + h.Rand.IntN(3) {
+				h.log = append(slices.Clip(h.log), Entry{Term: h.term, Command: 1 + h.Rand.IntN(2)})
+			}
+		case n < 6 && committed > 0 && h.log[len(h.log)-1].Term == h.term:
+			h.committed = max(h.committed, len(h.log)-h.Rand.IntN(4))
+		default:
+			previous := min(len(h.log), max(0, common(h.log, h.has)-3+h.Rand.IntN(7)))
+			h.send(previous, min(len(h.log), previous+h.Rand.IntN(8)))
+		}
+	}
+}
+
+func (h *history) elect() {
+	h.earlier = slices.DeleteFunc(append(h.earlier, h.log), func(log []Entry) bool { return common(log, h.log) < h.committed })
+	log := h.earlier[max(0, len(h.earlier)-1-h.Rand.IntN(4))]
+	h.term, h.log = h.term+1, log[:max(h.committed, len(log)-h.Rand.IntN(4))]
+}
+
+// send brings n0 the leader's entries after previous, up to end. The message may be a
+// slow one, with an older Commit, and one of the last leader may follow it.
+func (h *history) send(previous, end int) {
+	agree := common(h.log, h.has)
+	m := message(h.term, h.log, previous, end, max(0, h.committed-h.Rand.IntN(3)))
+	if previous > agree {
+		h.expect(m, refusal(h.term, m.PrevIndex))
+		h.expectTold()
+		h.send(max(0, agree-h.Rand.IntN(3)), end) // at once, since n0 may or may not have dropped the entry that differs
+		return
+	}
+	h.expect(m, func(answer any) bool { return answer == Appended{h.term, true, uint64(end)} })
+	if end > agree {
+		h.has = h.log[:end]
+	}
+	h.told = max(h.told, min(end, int(m.Commit)))
+	if n := len(h.earlier); n > 0 && h.Rand.Bool(0.2) {
+		log := h.earlier[n-1]
+		stale := message(h.term-1, log, max(0, len(log)-h.Rand.IntN(4)), len(log), common(log, h.log[:h.committed]))
+		h.expect(stale, refusal(h.term, 0))
+	}
+	h.expectTold()
+}
+
+// expect is like Stage.Expect, without reading the whole trace each time.
+func (h *history) expect(m AppendEntries, right func(any) bool) {
+	if h.Problem != nil {
+		return
+	}
+	h.answer = "nothing"
+	h.Say(sim.ID(1+m.Term%4), 0, m)
+	if h.Run(3 * ms); !right(h.answer) {
+		h.Fail(h.Now(), "history", "to %s, n0 answered %s. The term is %d, and after all that n0 has confirmed, its log must be %v.", sim.Show(m), sim.Show(h.answer), h.term, h.has)
+	}
+}
+
+func message(term uint64, log []Entry, previous, end, commit int) AppendEntries {
+	m := AppendEntries{term, uint64(previous), 0, log[previous:end], uint64(commit)}
+	if previous > 0 {
+		m.PrevTerm = log[previous-1].Term
+	}
+	return m
+}
+
+// expectTold wants n0 to have applied what it was told to. It may have worked out
+// from several messages that more is committed.
+func (h *history) expectTold() {
+	if h.committed == 0 {
+		return
+	}
+	n := max(h.told, min(len(applied(h.Stage)), h.committed))
+	expectApplied(h.Stage, "history", fmt.Sprintf("it knows of %d entries that they are committed and like the leader's", n), commands(h.log[:n])...)
+}
