@@ -50,8 +50,12 @@ func power(s *play.Stage) *play.Problem {
 	return s.Problem
 }
 
-// lagging keeps 40 commands from one server: it has crashed, or is partitioned.
+// lagging keeps 40 commands from one server: it has crashed, or is partitioned. With
+// every fourth seed, only the leader is tried.
 func lagging(s *play.Stage) *play.Problem {
+	if s.Config.Seed%4 == 0 {
+		return offerAgain(s)
+	}
 	s.Config.Link.FIFO = true
 	c := startFive(s)
 	leader, _ := c.Leader()

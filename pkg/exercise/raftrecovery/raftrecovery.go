@@ -91,8 +91,8 @@ func Check(server sim.Node, names ...string) check.Report {
 }
 
 // Run is the trace of one run of the check of that name with that seed. In the
-// checks promise, own, compact and install only n0 is a server of yours; the
-// others say what is written for them.
+// checks promise, own, compact and install, and with every fourth seed of lagging,
+// only n0 is a server of yours; the others say what is written for them.
 func Run(name string, seed uint64, server sim.Node) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(server))
 }
