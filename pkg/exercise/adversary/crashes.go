@@ -23,19 +23,38 @@ func randomFlood(seed uint64, rounds int) Flood {
 	return f
 }
 
+// wideFlood may have more processes, and has gaps between its inputs.
+func wideFlood(r *sim.Rand, rounds, smallest int) Flood {
+	f := Flood{Rounds: rounds, Inputs: make([]int, rounds+2+r.IntN(2)*r.IntN(6))}
+	for _, id := range r.Perm(len(f.Inputs)) {
+		f.Inputs[id], smallest = smallest, smallest+1+r.IntN(30)
+	}
+	return f
+}
+
 func judgeCrashes(rounds int) func(exercise.Submission, uint64, bool) exercise.Outcome {
 	return func(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
-		f := randomFlood(seed, rounds)
-		crashes := exercise.Call[[]Crash](s, "Crashes", f)
-		kind, text := f.impossible(crashes)
-		if kind == "" && f.disagree(crashes) {
-			return exercise.Outcome{Passed: true}
+		f, r := randomFlood(seed, rounds), sim.NewRand(seed)
+		o := f.judge(s)
+		for _, smallest := range []int{0, -20, 1_000_000} {
+			if o.Passed {
+				o = wideFlood(r, f.Rounds, smallest).judge(s)
+			}
 		}
-		if kind == "" {
-			kind, text = f.spread(crashes), "all agree"
-		}
-		return exercise.Outcome{Symptom: kind, Message: fmt.Sprintf("With inputs %v and %d rounds, Crashes returned %+v: %s.", f.Inputs, f.Rounds, crashes, text)}
+		return o
 	}
+}
+
+func (f Flood) judge(s exercise.Submission) exercise.Outcome {
+	crashes := exercise.Call[[]Crash](s, "Crashes", f)
+	kind, text := f.impossible(crashes)
+	if kind == "" && f.disagree(crashes) {
+		return exercise.Outcome{Passed: true}
+	}
+	if kind == "" {
+		kind, text = f.spread(crashes), "all agree"
+	}
+	return exercise.Outcome{Symptom: kind, Message: fmt.Sprintf("With inputs %v and %d rounds, Crashes returned %+v: %s.", f.Inputs, f.Rounds, crashes, text)}
 }
 
 // impossible says what is wrong with crashes that cannot be, or are too many;

@@ -33,6 +33,7 @@ type harness struct {
 	processes [Processes]*benor.Process
 	reports   map[int][]int // by round and process; None: not heard of yet
 	oldest    Message       // under way at the latest step
+	reordered bool          // whether any message has overtaken an older one
 }
 
 // newHarness begins with two processes that report what the first coin does not
@@ -54,7 +55,12 @@ func newHarness(seed uint64, c coins) *harness {
 // play lets the function order the messages until somebody decides or the
 // steps are over.
 func (h *harness) play(s exercise.Submission, steps int) sim.Stop {
-	if err := h.world.Oppose(exercise.Scheduling(s, "Next", h.view)); err != nil {
+	next := exercise.Scheduling(s, "Next", h.view)
+	if err := h.world.Oppose(func(pending []sim.Pending) int {
+		i := next(pending)
+		h.reordered = h.reordered || i > 0
+		return i
+	}); err != nil {
 		panic(err)
 	}
 	return h.world.RunUntil(func(w *sim.World) bool { return len(w.Outputs()) > 0 || w.Steps() >= uint64(steps) })
@@ -140,6 +146,8 @@ func (h *harness) decided(out sim.Out) (kind, text string) {
 	now, before, coin := h.reported(number), h.reported(number-1), h.coins(number-1)
 	text = fmt.Sprintf("Process %d decided on %d in round %d, at step %d. All had reported %v.", out.Node, out.Value.(benor.Decided).Value, number, out.Step, now)
 	switch majority := (before[0] + before[1] + before[2]) / 2; {
+	case !h.reordered:
+		return "oldest first", text
 	case slices.Min(now) != slices.Max(now):
 		return "two proposals", text
 	case coin == majority:
