@@ -22,9 +22,9 @@ var repertoire = play.Repertoire{
 		{Name: "cp-calm", Points: 10, Play: calm, Expect: "On a quiet network every request is answered within 0.5 s, and a read returns the latest write."},
 		{Name: "cp-order", Points: 20, Play: order, Expect: "Every request is answered, and the history is linearizable, although operations overlap and some messages take half a second."},
 		{Name: "cp-cut", Points: 15, Play: cut, Expect: "While the network is cut, the side with a majority answers every request within 1 s; the history of all requests is linearizable."},
-		{Name: "cp-loss", Points: 15, Play: loss, Expect: "Every request is answered, and the history is linearizable, although messages are lost and copied."},
+		{Name: "cp-loss", Points: 15, Play: loss, Expect: "Every request is answered, and the history is linearizable, although messages are lost and copied; a single server follows steps 1 to 4."},
 		{Name: "ap-always", Points: 15, Play: always, Expect: "Every request is answered within 0.1 s, cut or not."},
-		{Name: "ap-heal", Points: 15, Play: heal, Expect: "Two seconds after the network is whole again, all servers return the same value, and somebody wrote it."},
+		{Name: "ap-heal", Points: 15, Play: heal, Expect: "Two seconds after the network is whole again, all servers return the same value, and a client wrote it; a single server follows steps 5 and 6."},
 		{Name: "ap-last", Points: 10, Play: last, Expect: "Who has seen a value and writes another one replaces it: no server goes back to what it knows to be overwritten, whatever its clock says."},
 	},
 }
@@ -107,7 +107,8 @@ func loss(s *play.Stage) *play.Problem {
 	link.Loss, link.Duplicate = 0.3, 0.5
 	s.AddFaults(sim.SetLink(end, everybody, everybody, link))
 	alternate(s, 8, end+100*ms, 1500*ms)
-	return linearizable(s, 2500*ms, never, scenes...)
+	linearizable(s, 2500*ms, never, scenes...)
+	return converse(s, "CP", (*conversation).cp)
 }
 
 const atOnce = 100 * ms // is how soon an AP server has to answer
@@ -141,7 +142,7 @@ func heal(s *play.Stage) *play.Problem {
 	if list[len(list)-1].Output == any(0) {
 		s.Fail(s.Now(), "lost", "all servers return 0, although values were written.")
 	}
-	return s.Problem
+	return converse(s, "AP", (*conversation).ap)
 }
 
 // last leaves a little pause before each operation, in which news may spread.

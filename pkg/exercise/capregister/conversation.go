@@ -1,0 +1,146 @@
+package capregister
+
+import (
+	"cmp"
+	"slices"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/exercise/play"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// conversation tells one server random things, and checks each reaction. It finds
+// mistakes that clients would see only in rare runs.
+type conversation struct {
+	*play.Dialogue
+	tie   int              // 1 if the higher Writer wins a tie at this server, -1 if the lower
+	held  Version          // the server's copy
+	known map[Version]bool // all that were written
+	op    uint64           // the latest
+}
+
+// foreign says whether a node sends a message of its own design. Such a node might
+// not understand a conversation.
+func foreign(e sim.Event) bool {
+	switch e.Value.(type) {
+	case Ask, Copy, Store, Stored:
+		return false
+	}
+	return e.Kind == sim.EventSend && e.Node != sim.Outside
+}
+
+// converse follows a run that went well with a conversation. The stage keeps the
+// first run, unless the conversation fails.
+func converse(s *play.Stage, role string, talk func(*conversation)) *play.Problem {
+	if s.Problem != nil || s.Trial.Broken() != nil || slices.ContainsFunc(s.Events(), foreign) {
+		return s.Problem
+	}
+	t := *s
+	t.Config.Requests, t.Config.Faults = nil, nil
+	c := &conversation{Dialogue: t.Alone(anyServer(s), role), known: map[Version]bool{{}: true}}
+	if talk(c); t.Problem != nil || t.Trial.Broken() != nil {
+		*s = t
+	}
+	return s.Problem
+}
+
+// require has one symptom for all rules, since the seed decides which breaks first.
+func (c *conversation) require(ok bool, format string, args ...any) {
+	if !ok {
+		c.Fail(c.Now(), "rule", "server %d "+format, append([]any{c.Me}, args...)...)
+	}
+}
+
+func (c *conversation) peer() sim.ID { return c.Others[c.Rand.IntN(len(c.Others))] }
+func (c *conversation) next() uint64 { c.op++; return c.op }
+
+func (c *conversation) latest(versions ...Version) Version {
+	return slices.MaxFunc(versions, func(a, b Version) int {
+		return cmp.Or(cmp.Compare(a.N, b.N), c.tie*cmp.Compare(a.Writer, b.Writer))
+	})
+}
+
+// version is the server's own, or one with a number close to it. Values repeat.
+func (c *conversation) version() Version {
+	if c.Rand.Bool(0.2) {
+		return c.held
+	}
+	v := Version{N: max(c.held.N, 3) - 1 + uint64(c.Rand.IntN(4)), Writer: c.peer()}
+	v.Value = (int(v.N)+int(v.Writer))%4 - 1
+	c.known[v] = true
+	return v
+}
+
+// hear delivers a message, and returns the reaction.
+func (c *conversation) hear(from sim.ID, message any) []sim.Event {
+	if from == sim.Outside {
+		c.Request(c.Me, message)
+	} else {
+		c.Tell(message, from)
+	}
+	c.Run(10 * ms)
+	return c.Said()
+}
+
+// learnTie finds out which Writer wins, since the task allows either.
+func (c *conversation) learnTie(read func() int) {
+	low, high := Version{1, slices.Min(c.Others), 1}, Version{1, slices.Max(c.Others), 2}
+	for _, v := range []Version{low, high} {
+		c.known[v] = true
+		c.hear(v.Writer, Store{c.next(), v})
+	}
+	if c.tie, c.held = 1, high; read() == low.Value {
+		c.tie, c.held = -1, low
+	}
+}
+
+// sent says whether the events have that message to that peer.
+func sent(events []sim.Event, to sim.ID, message any) bool {
+	return slices.ContainsFunc(events, func(e sim.Event) bool { return e.Peer == to && e.Value == message })
+}
+
+// final is the last message or output of a type; zero if there is none.
+func final[T any](events []sim.Event) (message T) {
+	for _, e := range events {
+		if m, ok := e.Value.(T); ok {
+			message = m
+		}
+	}
+	return message
+}
+
+func (c *conversation) ap() {
+	read := func() int { return final[Reply](c.hear(sim.Outside, Get{c.next()})).Value }
+	c.learnTie(read)
+	has := map[sim.ID]Version{}
+	// offered allows a server to skip peers that have its version, or to ask for theirs.
+	offered := func(said []sim.Event, when string) {
+		for _, id := range c.Others {
+			c.require(id == c.held.Writer || has[id] == c.held || slices.ContainsFunc(said, func(e sim.Event) bool {
+				_, asks := e.Value.(Ask)
+				m, _ := e.Value.(Store)
+				return e.Peer == id && (asks || m.Version == c.held)
+			}), "has not sent its version %+v to server %d %s.", c.held, id, when)
+		}
+	}
+	for i := range 20 {
+		if c.Rand.Bool(0.3) {
+			put := Put{c.next(), c.Rand.IntN(3) - 1}
+			said := c.hear(sim.Outside, put)
+			c.held = Version{max(c.held.N+1, final[Store](said).Version.N), c.Me, put.Value}
+			offered(said, "after "+sim.Show(put))
+		} else {
+			from, v := c.peer(), c.version()
+			c.hear(from, Store{Version: v})
+			c.held, has[from] = c.latest(c.held, v), c.latest(has[from], v)
+		}
+		got := read()
+		c.require(got == c.held.Value, "reads %d, although the newest version that it has seen is %+v.", got, c.held)
+		if i%10 == 9 {
+			c.Run(c.Between(0, 6*time.Second))
+			c.Said()
+			c.Run(500 * ms)
+			offered(c.Said(), "for half a second")
+		}
+	}
+}

@@ -1,0 +1,112 @@
+package capregister
+
+import (
+	"slices"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// request is what a CP server has been told of an operation, and has said of it.
+type request struct {
+	Put
+	write, storing, replied bool
+	version                 Version            // the newest that it has found; then what it stores
+	copies                  map[sim.ID]Version // of the first phase
+	has                     map[sim.ID]bool    // the peers that said Stored
+}
+
+// cp keeps up to three operations open, whose answers come late, twice, and between
+// the Stores of other servers.
+func (c *conversation) cp() {
+	c.learnTie(func() int { return final[Copy](c.hear(c.peer(), Ask{c.next()})).Version.Value })
+	var open []*request
+	for i := 0; i < 70 && c.Problem == nil; i++ {
+		var said []sim.Event
+		before, least, from := c.held, c.held, c.peer()
+		switch k := c.Rand.IntN(4); {
+		case k == 3:
+			m := Store{c.next(), c.version()}
+			said, least = c.hear(from, m), c.latest(least, m.Version)
+			c.require(sent(said, from, Stored{m.Op}), "has not answered %s.", sim.Show(m))
+		case k < len(open):
+			said = c.answer(open[k], from)
+		default:
+			r := &request{Put: Put{c.next(), c.Rand.IntN(3) - 1}, write: c.Rand.Bool(0.4), version: c.held,
+				copies: map[sim.ID]Version{}, has: map[sim.ID]bool{}}
+			open, said = append(open, r), c.hear(sim.Outside, map[bool]any{true: r.Put, false: Get{r.Op}}[r.write])
+			c.reminded(r, said, "at its beginning")
+		}
+		said = append(said, c.hear(from, Ask{c.next()})...)
+		c.held = final[Copy](said).Version
+		for _, r := range open {
+			if c.follow(r, said, before); r.storing {
+				least = c.latest(least, r.version)
+			}
+		}
+		c.require(c.known[c.held] && c.latest(c.held, least) == c.held, "says that it has %+v, after it had to keep %+v.", c.held, least)
+		if open = slices.DeleteFunc(open, func(r *request) bool { return r.replied }); i == 50 {
+			c.Run(c.Between(0, 5*time.Second))
+			c.Said()
+			c.Run(time.Second)
+			said = c.Said()
+			for _, r := range open {
+				c.reminded(r, said, "again for a second")
+			}
+		}
+	}
+}
+
+// answer lets a peer answer in the phase that the operation is in.
+func (c *conversation) answer(r *request, from sim.ID) []sim.Event {
+	if !r.storing {
+		if _, again := r.copies[from]; !again {
+			r.copies[from] = c.version()
+		}
+		r.version = c.latest(r.version, r.copies[from])
+		return c.hear(from, Copy{r.Op, r.copies[from]})
+	}
+	r.has[from] = true
+	return c.hear(from, Stored{r.Op})
+}
+
+// reminded expects the message of the phase to go to all peers that have yet to answer.
+func (c *conversation) reminded(r *request, said []sim.Event, when string) {
+	for _, id := range c.Others {
+		var want any = Ask{r.Op}
+		v, answered := r.copies[id]
+		if r.storing {
+			want, answered = Store{r.Op, r.version}, r.has[id] || v == r.version
+		}
+		c.require(answered || sent(said, id, want), "has an open operation, and has not sent %s to server %d %s.", sim.Show(want), id, when)
+	}
+}
+
+// follow judges what the server, whose copy was before, has said of an operation. A
+// read need not store a version at servers that have it.
+func (c *conversation) follow(r *request, said []sim.Event, before Version) {
+	found := len(r.copies)+1 >= Majority
+	for _, e := range said {
+		if m, ok := e.Value.(Store); ok && m.Op == r.Op && !r.storing {
+			v := m.Version
+			fits := c.known[v] && c.latest(v, r.version) == v
+			if r.write {
+				fits = v.N > r.version.N && v.N > before.N && v.Writer == c.Me && v.Value == r.Value
+			}
+			c.require(found, "sends %s before a majority has sent its Copy.", sim.Show(m))
+			c.require(fits, "sends %s, although it had found %+v, and had %+v itself.", sim.Show(m), r.version, before)
+			r.version, r.storing, c.known[v] = v, true, true
+			c.reminded(r, said, "at the beginning of the second phase")
+		}
+		if m, ok := e.Value.(Reply); ok && m.Op == r.Op {
+			lacking := slices.DeleteFunc(slices.Clone(c.Others), func(id sim.ID) bool { return r.has[id] || r.copies[id] == r.version })
+			if c.latest(c.held, r.version) != c.held {
+				lacking = append(lacking, c.Me)
+			}
+			c.require(Servers-len(lacking) >= Majority && (r.storing || !r.write), "answers operation %d before a majority has its version.", r.Op)
+			c.require(r.write || m.Value == r.version.Value, "outputs %s, although the version of that read is %+v.", sim.Show(m), r.version)
+			r.replied = true
+		}
+	}
+	c.require(r.replied || found == r.storing && len(r.has)+1 < Majority, "does not go on with operation %d, although a majority has answered.", r.Op)
+}
