@@ -26,7 +26,7 @@ var repertoire = play.Repertoire{
 		{Name: "two-faced", Points: 10, Play: twoFaced, Expect: "No two correct processes deliver different values although traitors tell two stories."},
 		{Name: "repeats", Points: 5, Play: repeats, Expect: "Traitors that say everything several times count once."},
 		{Name: "forged", Points: 5, Play: forged, Expect: "Nothing is delivered in the name of a correct process that it has not said."},
-		{Name: "totality", Points: 10, Play: partial, Expect: "The correct processes all deliver a broadcast, or none does, although traitors help only some of them."},
+		{Name: "totality", Points: 10, Play: partial, Expect: "The correct processes all deliver a broadcast, or none does, although traitors help only some of them; a single node follows steps 6 and 7."},
 	},
 }
 
@@ -72,7 +72,8 @@ func crashes(s *play.Stage) *play.Problem {
 		}
 		s.AddFaults(sim.CrashAfter(at, id, 1+s.Rand.IntN(3)))
 	}
-	return c.relay()
+	c.relay()
+	return converse(s, "Relay", conversation.relay)
 }
 
 func omissions(s *play.Stage) *play.Problem {
@@ -180,5 +181,5 @@ func partial(s *play.Stage) *play.Problem {
 	if p != nil && p.Kind == "some" && kind == 1 {
 		p.Kind = "few"
 	}
-	return p
+	return converse(s, "Bracha", conversation.bracha)
 }

@@ -35,15 +35,15 @@ type Sent struct{ Round, From, To, Value int }
 
 var logChecks = []exercise.Check{
 	{Name: "crashed", Points: 10, Expect: "Among processes that are correct or crash, Classify tells which is which.", Runs: 20, Run: classify(Correct, Crashed)},
-	{Name: "omitting", Points: 10, Expect: "Classify tells processes that omit from those that crash.", Runs: 20, Run: classify(Correct, Crashed, Omitting)},
-	{Name: "byzantine", Points: 15, Expect: "Classify finds the liars among all the others.", Runs: 20, Run: classify(Correct, Crashed, Omitting, Byzantine)},
+	{Name: "omitting", Points: 10, Expect: "Classify tells processes that omit from those that crash.", Runs: 80, Run: classify(Correct, Crashed, Omitting)},
+	{Name: "byzantine", Points: 15, Expect: "Classify finds the liars among all the others.", Runs: 80, Run: classify(Correct, Crashed, Omitting, Byzantine)},
 }
 
-// classify judges the verdicts on a log in which each of the classes occurs.
+// classify judges the verdicts on a log in which as many of the classes occur as fit.
 func classify(classes ...Class) func(exercise.Submission, uint64, bool) exercise.Outcome {
 	return func(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 		r := sim.NewRand(seed<<8 | uint64(len(classes)))
-		l := Log{Processes: 4 + r.IntN(4), Rounds: 4 + r.IntN(4)}
+		l := Log{Processes: 3 + r.IntN(5), Rounds: 2 + r.IntN(6)}
 		truth := make([]Class, l.Processes)
 		for i, id := range r.Perm(l.Processes) {
 			if truth[id] = classes[r.IntN(len(classes))]; i < len(classes) {
@@ -80,7 +80,7 @@ func symptom(truth, verdict Class) string {
 // add appends what a process of that class sends.
 func (l *Log) add(r *sim.Rand, id int, class Class) {
 	var sent []Sent
-	value := r.IntN(5)
+	value := r.IntN(2) * r.IntN(500)
 	for round := 1; round <= l.Rounds; round++ {
 		value += r.IntN(3)
 		for _, to := range r.Perm(l.Processes) {
@@ -113,39 +113,44 @@ func crash(r *sim.Rand, all, round int) int {
 	return n
 }
 
-// omit leaves out one message, a whole round, one receiver, one message and the
-// last round, as if it had crashed then, or all from some round on but one message
-// of the last round. It sends something after a gap.
+// omit leaves out one message, and sends one of a later round.
 func (l *Log) omit(r *sim.Rand, sent []Sent) []Sent {
-	kind, gap, other := r.IntN(5), 1+r.IntN(l.Rounds-2), sent[r.IntN(len(sent))].To
-	return slices.DeleteFunc(sent, func(m Sent) bool {
-		if kind == 4 {
-			return m.Round >= gap && (m.Round < l.Rounds || m.To != other)
-		}
-		return m.Round == gap && (m.To == other || kind == 1) || m.To == other && kind == 2 || m.Round == l.Rounds && kind == 3
+	per, gap := l.Processes-1, r.IntN(l.Rounds-1)
+	later := gap + 1 + r.IntN(l.Rounds-1-gap)
+	lost, kept, kind := sent[gap*per+r.IntN(per)], sent[later*per+r.IntN(per)], r.IntN(4)
+	return slices.DeleteFunc(thin(r, sent, kept, kept), func(m Sent) bool {
+		return m != kept && (m == lost || kind == 0 && m.To == lost.To || kind == 1 && m.Round >= lost.Round && m.Round < kept.Round)
 	})
 }
 
-// lie tells one receiver more than the others from some round on, or all of them
-// less than before, maybe after a silent round. Every other liar then falls silent.
+// lie tells one receiver 1 more or less than the others, or all of them 1 less than
+// before, maybe after silent rounds.
 func (l *Log) lie(r *sim.Rand, sent []Sent) []Sent {
-	from, other := 2+r.IntN(l.Rounds-1), sent[r.IntN(len(sent))].To
-	goesBack, last := r.Bool(0.5), l.Rounds
-	if !goesBack && r.Bool(0.3) {
-		from = 1
-	}
+	per := l.Processes - 1
 	if r.Bool(0.5) {
-		last = from
-	}
-	for i, m := range sent {
-		if goesBack && m.Round < from {
-			sent[i].Value += 10
-		} else if !goesBack && m.Round >= from && m.To == other {
-			sent[i].Value += 1 + from
+		i := r.IntN(l.Rounds) * per
+		if sent[i].Value++; sent[i].Value > 1 && r.Bool(0.5) {
+			sent[i].Value -= 2
 		}
+		return thin(r, sent, sent[i], sent[i+1])
 	}
-	gap := goesBack && from > 2 && r.Bool(0.5)
-	return slices.DeleteFunc(sent, func(m Sent) bool { return m.Round > last || gap && m.Round == from-1 })
+	round := 1 + r.IntN(l.Rounds-1)
+	high, low := max(0, round-1-r.IntN(3))*per, sent[round*per]
+	more := low.Value + 1 - sent[high].Value
+	for i := range high + per {
+		sent[i].Value += more
+	}
+	before := sent[high]
+	return thin(r, slices.Delete(sent, high+per, round*per), before, low)
+}
+
+// thin leaves out none, half or all of the messages from some round on, and maybe
+// all rounds after that of b. It keeps a and b, which prove the class.
+func thin(r *sim.Rand, sent []Sent, a, b Sent) []Sent {
+	loss, from, stops := []float64{0, 0, 0.5, 1}[r.IntN(4)], 1+r.IntN(b.Round), r.Bool(0.5)
+	return slices.DeleteFunc(sent, func(m Sent) bool {
+		return m != a && m != b && (m.Round >= from && r.Bool(loss) || stops && m.Round > b.Round)
+	})
 }
 
 // of is what a process sent, round by round: "round 1: 4 to 0, 4 to 2".
