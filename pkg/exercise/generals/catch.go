@@ -2,6 +2,7 @@ package generals
 
 import (
 	"fmt"
+	"math/bits"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -34,17 +35,19 @@ func sparePlan(r *sim.Rand) Plan {
 	return thresholdPlan(messages, b-r.IntN(2), b)
 }
 
-// randomPlan makes a random plan that keeps what Plan promises.
-func randomPlan(r *sim.Rand) Plan {
-	p := fullPlan(4 + r.IntN(9))
-	for i := range p.A[:len(p.A)-1] {
-		p.A[i] = r.Bool(.5)
-	}
-	for i := range p.B[:len(p.B)-1] {
-		p.B[i] = i > 0 && r.Bool(.5)
+// numberedPlan is one of all plans that keep what Plan promises. They are numbered
+// from 1, the shortest first.
+func numberedPlan(number uint) Plan {
+	p := fullPlan(bits.Len(number))
+	for _, free := range [][]bool{p.A[:len(p.A)-1], p.B[1 : len(p.B)-1]} {
+		for i := range free {
+			free[i], number = number%2 == 1, number/2
+		}
 	}
 	return p
 }
+
+func randomPlan(r *sim.Rand) Plan { return numberedPlan(uint(1 + r.IntN(1<<(1+r.IntN(24))))) }
 
 func judgeChain(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 	return judgeCatch(s, fullPlan(3+int(seed%10)))
@@ -54,6 +57,12 @@ func judgePlans(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 	r := sim.NewRand(seed)
 	if o := judgeCatch(s, sparePlan(r)); !o.Passed {
 		return o
+	}
+	for n := uint(1 + seed%16); n < 1<<7; n += 16 { // 16 runs try all plans of up to 7 messages
+		if o := judgeCatch(s, numberedPlan(n)); !o.Passed {
+			o.Symptom = "short plan"
+			return o
+		}
 	}
 	return judgeCatch(s, randomPlan(r))
 }

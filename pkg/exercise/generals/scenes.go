@@ -23,7 +23,7 @@ var repertoire = play.Repertoire{
 	Scenarios: []play.Scenario{
 		{Name: "calm", Points: 20, Play: calm, Expect: "If nobody is caught, both attack if both want to, whatever the key; else both stay."},
 		{Name: "late-start", Points: 15, Play: lateStart, Expect: "If messengers are caught in the first rounds only, both attack with every key that the rounds left allow."},
-		{Name: "losses", Points: 25, Play: losses, Expect: "Whoever is caught, at most one key of five makes one attack alone."},
+		{Name: "losses", Points: 25, Play: losses, Expect: "Whoever is caught, at most one key of five makes one attack alone, and a general whose level reaches the key attacks."},
 		{Name: "wishes", Points: 10, Play: wishes, Expect: "If only one wants to attack, or neither, both stay, whoever is caught."},
 	},
 }
@@ -136,6 +136,7 @@ func lateStart(s *play.Stage) *play.Problem {
 	one[s.Config.Seed/2%2] = first
 	attack(s, capture{first, first}, Rounds-len(first))
 	attack(s, one, Rounds-len(first))
+	attack(s, capture{rounds[:Rounds-1], rounds[:Rounds-1]}, 1)
 	return s.Problem
 }
 
@@ -159,13 +160,40 @@ func losses(s *play.Stage) *play.Problem {
 			s.Fail(dawn, kind, "one general attacks alone with %d of %d keys: with %s. With the last of these, %s", len(keys), Rounds, strings.Join(keys, ", "), last)
 		}
 	}
+	for range 6 {
+		reach(s, randomLosses(s.Rand))
+	}
 	return s.Problem
+}
+
+// level is the length of the longest chain of reports, back and forth, that has
+// reached a general after so many rounds.
+func (c capture) level(general, after int) int {
+	for round := after; round > 0; round-- {
+		if !slices.Contains(c[1-general], round) {
+			return 1 + c.level(1-general, round-1)
+		}
+	}
+	return 0
+}
+
+// reach expects each general to attack if the key is its level. Generals that
+// report more often may attack with higher keys, too.
+func reach(s *play.Stage, c capture) {
+	for g, name := range names {
+		if n := (night{both, c.level(g, Rounds), c}); n.key > 0 {
+			if attacks := n.play(s); !attacks[g] {
+				s.Fail(dawn, "low level", "%s But %s's level should have reached the key.", n.tell(attacks), name)
+			}
+		}
+	}
 }
 
 func wishes(s *play.Stage) *play.Problem {
 	attack(s, capture{}, 1)
 	c := randomLosses(s.Rand)
 	stay(s, 1, c)
+	stay(s, 1, []capture{{rounds, nil}, {nil, rounds}, {rounds[1:], rounds[1:]}}[s.Config.Seed%3])
 	stay(s, 2+int(s.Config.Seed%(Rounds-1)), c)
 	return s.Problem
 }
