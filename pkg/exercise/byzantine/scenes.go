@@ -22,7 +22,7 @@ var repertoire = play.Repertoire{
 	Scenarios: []play.Scenario{
 		{Name: "orders", Points: 10, Play: orders, Expect: "If all are loyal, every Lieutenant obeys the commander."},
 		{Name: "liar", Points: 15, Play: liar, Expect: "If one lieutenant is a traitor, the others obey the commander all the same."},
-		{Name: "split", Points: 15, Play: split, Expect: "If the commander is a traitor, all Lieutenants obey the same order, and take silence for retreat."},
+		{Name: "split", Points: 15, Play: split, Expect: "If the commander is a traitor, all Lieutenants obey the order that most of them got, and take silence for retreat."},
 		{Name: "letters", Points: 10, Play: letters, Expect: "If the commander is loyal, every Scribe obeys him, whatever two traitors write."},
 		{Name: "evidence", Points: 10, Play: evidence, Expect: "If the commander signs two orders, or shows one to some only, all Scribes obey the same order, and retreat if they have seen both or none."},
 		{Name: "late", Points: 10, Play: late, Expect: "So they do if traitors hold letters back."},
@@ -45,8 +45,9 @@ type battle struct {
 	role     string
 	generals int
 	traitors []sim.ID
-	order    bool      // the commander's, if he is loyal
-	retreat  string    // why all must, whatever he is; "": they need not
+	order    bool      // what all must obey, if the commander is loyal or there is a reason; afterwards, what they did obey
+	reason   string    // why all must, although he is a traitor; "": they need only agree
+	uneven   bool      // whether delays vary
 	cast     play.Cast // the commander and the traitors
 }
 
@@ -104,6 +105,9 @@ func (b *battle) fight(s *play.Stage) *play.Problem {
 			judged = append(judged, id)
 		}
 	}
+	if s.Config.Link = config.Link; b.uneven {
+		s.Config.Link = uneven
+	}
 	s.Open(&b.cast, play.As(b.role, judged...))
 	over := 2 * Round
 	if b.role == "Scribe" {
@@ -122,16 +126,15 @@ func (b *battle) fight(s *play.Stage) *play.Problem {
 			return play.Wrong(over, fmt.Sprintf("%d decisions", min(n, 2)), "L%d has said %d times what he obeys by %v, and must once.", id, n, over)
 		}
 	}
-	order, from := b.order, "the commander is loyal and says"
-	if slices.Contains(b.traitors, Commander) {
-		order, from = does[judged[0]][0], fmt.Sprintf("L%d obeys", judged[0])
-	}
-	if b.retreat != "" {
-		order, from = false, b.retreat+", so all must"
+	from := "the commander is loyal and says"
+	if b.reason != "" {
+		from = b.reason + ", so all must"
+	} else if slices.Contains(b.traitors, Commander) {
+		b.order, from = does[judged[0]][0], fmt.Sprintf("L%d obeys", judged[0])
 	}
 	for _, id := range judged {
-		if does[id][0] != order {
-			return play.Wrong(over, b.name, "%s %s, and L%d obeys %s.", from, Label(Obey{order}), id, Label(Obey{!order}))
+		if does[id][0] != b.order {
+			return play.Wrong(over, b.name, "%s %s, and L%d obeys %s.", from, Label(Obey{b.order}), id, Label(Obey{!b.order}))
 		}
 	}
 	return nil
@@ -162,11 +165,12 @@ func orders(s *play.Stage) *play.Problem {
 	return fight(s, loyalCommander("Lieutenant", 4+int(s.Config.Seed/2%3), s.Config.Seed%2 == 1))
 }
 
-// liar has the last lieutenant lie, and then say nothing, lie several times, or
+// liar has the last lieutenant lie, and then say nothing, lie several times, and
 // give orders himself.
 func liar(s *play.Stage) *play.Problem {
 	n, order := 4+int(s.Config.Seed%2), s.Config.Seed/3%2 == 1
-	return fight(s, lyingLieutenant("lies", n, order), lyingLieutenant([]string{"is silent", "repeats", "gives orders"}[s.Config.Seed%3], n, order))
+	return fight(s, lyingLieutenant("lies", n, order), lyingLieutenant("is silent", n, order),
+		lyingLieutenant("repeats", 4, order), lyingLieutenant("gives orders", 4, order), anyLiar(s.Rand, order))
 }
 
 func lyingLieutenant(how string, n int, order bool) *battle {
@@ -189,17 +193,19 @@ func lyingLieutenant(how string, n int, order bool) *battle {
 	return b
 }
 
-// split has the commander tell lieutenants in turn one order and the other, and
-// then whatever he likes; give one of them a second order, or a claim; and order
+// split has the commander tell lieutenants in turn one order and the other;
+// give one of them a second order, or a claim; and order
 // only the first one to attack, and the others nothing.
 func split(s *play.Stage) *play.Problem {
-	n := 4 + int(s.Config.Seed%2)
 	again, claims, alone := lyingCommander(4, 9), lyingCommander(4, 3+9), lyingCommander(4, 6+18)
 	again.name, claims.name, alone.name = "second order", "commander claims", "silence"
 	again.tell(1, Commander, 1, Order{false})
 	claims.tell(2, Commander, 2, Claim{true})
-	alone.retreat = "only L1 was told to attack"
-	return fight(s, loyalCommander("Lieutenant", 4, true), lyingCommander(n, 3+27), lyingCommander(n, s.Rand.IntN(81)), again, claims, alone)
+	alone.reason = "only L1 was told to attack"
+	if p := fight(s, loyalCommander("Lieutenant", 4, true), lyingCommander(4, 3), again, claims, alone); p != nil {
+		return p
+	}
+	return polls(s)
 }
 
 // lyingCommander is a battle in which the commander tells each lieutenant what a
@@ -237,40 +243,28 @@ func evidence(s *play.Stage) *play.Problem {
 		b.show(1, 1, false, Commander).show(1, 2, true, Commander)
 	}
 	none := twoTraitors("no order", n)
-	none.retreat = "there was no order"
+	none.reason = "there was no order"
 	return fight(s, loyalCommander("Scribe", n, true), twoOrders(n, s.Config.Seed/2%2 == 1), b, none)
 }
 
 // twoOrders has the commander tell lieutenants in turn one order and the other.
 func twoOrders(n int, order bool) *battle {
 	b := twoTraitors("two orders", n)
-	b.retreat = "the commander has signed both orders"
+	b.reason = "the commander has signed both orders"
 	for to := sim.ID(1); int(to) < n-1; to++ {
 		b.show(1, to, order == (to%2 == 1), Commander)
 	}
 	return b
 }
 
-// late has a traitor show a letter in the second round, and then another order, or
-// a letter in the last round that has too few signers, or one of them twice.
+// late has a traitor show a letter in the second round, one with too few signers in
+// the last round, and one that he has signed twice. Random plots follow.
 func late(s *play.Stage) *play.Problem {
-	n := 4 + int(s.Config.Seed/4%2)
-	friend, one := sim.ID(n-1), 1+sim.ID(s.Config.Seed%2)
-	b := twoTraitors("too late", n)
-	switch s.Config.Seed % 4 {
-	case 0:
-		b.name = "second order"
-		for to := sim.ID(1); to < friend; to++ {
-			b.show(1, to, true, Commander)
-		}
-		b.show(2, one, false, Commander, friend)
-	case 1:
-		b.show(3, one, true, Commander, friend)
-	case 2:
-		b.show(3, one, true, Commander)
-	case 3:
-		b.name, b.retreat = "signed twice", "no letter counts"
-		b.show(2, one, true, Commander, friend, friend).show(3, one, true, Commander, friend, Commander)
-	}
-	return fight(s, loyalCommander("Scribe", 4, true), twoTraitors("second round", n).show(2, one, true, Commander, friend), b)
+	const friend = 3
+	one := 1 + sim.ID(s.Config.Seed%2)
+	second := twoTraitors("second round", 4).show(2, one, true, Commander, friend)
+	second.order, second.reason = true, "two signers are enough in round 2"
+	twice := twoTraitors("signed twice", 4).show(3, one, true, Commander, friend, Commander)
+	fixed := []*battle{second, twoTraitors("too late", 4).show(3, one, true, Commander, friend), twice}
+	return fight(s, append(fixed, plots(s.Rand, s.Config.Seed)...)...)
 }
