@@ -4,6 +4,7 @@ import (
 	_ "embed"
 
 	"fmt"
+	"math"
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/consensus/nakamoto"
@@ -27,17 +28,20 @@ var checks = []exercise.Check{
 }
 
 // newHeard has honest servers that say the same, and liars that say something
-// else, mostly all the same; some of them say nothing.
+// else, often all the same; some of them say nothing.
 func newHeard(r *sim.Rand) Heard {
-	truth, lie := 1+r.IntN(900), 1000+r.IntN(900)
-	h := Heard{Liars: r.IntN(5)}
-	for range r.IntN(8) {
-		h.Answers = append(h.Answers, truth)
+	values, scale := r.Perm(8), 1+r.IntN(2)*r.IntN(900)
+	value := func(i int) int { return (values[i] - 2) * scale }
+	h, united := Heard{Liars: r.IntN(6)}, r.Bool(.5)
+	for range []int{h.Liars, h.Liars + 1, r.IntN(12), r.IntN(2)}[r.IntN(4)] {
+		h.Answers = append(h.Answers, value(0))
 	}
-	for i := range h.Liars {
-		if !r.Bool(.2) {
-			h.Answers = append(h.Answers, lie+r.IntN(2)*i)
+	for range h.Liars - r.IntN(2)*r.IntN(h.Liars+1) {
+		lie := 1
+		if !united {
+			lie += r.IntN(4)
 		}
+		h.Answers = append(h.Answers, value(lie))
 	}
 	r.Shuffle(len(h.Answers), func(i, j int) { h.Answers[i], h.Answers[j] = h.Answers[j], h.Answers[i] })
 	return h
@@ -50,29 +54,42 @@ func sameBelief(a, b Belief) bool { return a.Sure == b.Sure && (!a.Sure || a.Val
 func newCluster(r *sim.Rand) Cluster {
 	liars := r.IntN([]int{5, 500}[r.IntN(2)])
 	servers := max(3*liars+r.IntN(4)-1, liars+1, 2)
-	quorums := []int{servers - liars, 2*liars + 1, (servers+liars)/2 + 1, servers/2 + 1, (servers + liars) / 2, servers - liars + 1}
+	if r.Bool(.4) {
+		servers = max(1, liars+r.IntN(4*liars+4))
+	}
+	quorums := []int{servers - liars, 2*liars + 1, (servers+liars)/2 + 1, servers/2 + 1, (servers + liars) / 2, servers - liars + 1, 1 + r.IntN(servers)}
 	return Cluster{servers, min(max(quorums[r.IntN(len(quorums))], 1), servers), liars}
 }
 
 // newBranches often has less work in the longer branch, or as much in both.
 func newBranches(r *sim.Rand) Branches {
-	payment := 100
+	payments := r.Perm(24)
 	branch := func() (blocks []Block) {
 		work := 1 + r.IntN(3)
-		for range 1 + r.IntN(4) {
-			block := Block{Work: work}
-			for range r.IntN(3) {
-				payment++
-				block.Payments = append(block.Payments, payment)
+		for range r.IntN(5) {
+			block := Block{Work: work + r.IntN(2)*r.IntN(3)}
+			for range r.IntN(4) {
+				block.Payments, payments = append(block.Payments, payments[0]), payments[1:]
 			}
 			blocks = append(blocks, block)
 		}
 		return blocks
 	}
-	b := Branches{branch(), branch()}
+	b, shared := Branches{branch(), branch()}, .4*float64(r.IntN(3))
+	if len(b.Mine) > 0 && len(b.Theirs) > 0 && r.Bool(.6) { // Theirs ties, or wins by 1
+		lead := r.IntN(2)
+		for _, block := range b.Mine {
+			lead += block.Work
+		}
+		for _, block := range b.Theirs {
+			lead -= block.Work
+		}
+		b.Mine[r.IntN(len(b.Mine))].Work += max(0, -lead)
+		b.Theirs[r.IntN(len(b.Theirs))].Work += max(0, lead)
+	}
 	for _, block := range b.Mine {
 		for _, payment := range block.Payments {
-			if r.Bool(.5) {
+			if len(b.Theirs) > 0 && r.Bool(shared) {
 				at := &b.Theirs[r.IntN(len(b.Theirs))]
 				at.Payments = append(at.Payments, payment)
 			}
@@ -81,12 +98,18 @@ func newBranches(r *sim.Rand) Branches {
 	return b
 }
 
-// newSale is worth between half a block's wait and 200 000 of them.
+// newSale has prices of any size. Every other table of risks is short, and falls
+// unevenly.
 func newSale(r *sim.Rand) Sale {
-	s := Sale{Value: .5 + r.Float64(), PerBlock: .5 + r.Float64(), Risk: RiskOf(.02 + .3*r.Float64())}
-	for range r.IntN(6) {
-		s.Value *= 10
+	unit, digits := math.Pow10(3*r.IntN(5)-3), r.IntN(10)
+	s := Sale{PerBlock: (.5 + r.Float64()) * unit, Risk: RiskOf(.02 + .4*r.Float64())}
+	if r.Bool(.5) {
+		s.Risk, digits = []float64{r.Float64()}, r.IntN(3)
+		for z := range r.IntN(8) {
+			s.Risk = append(s.Risk, s.Risk[z]*min(1, 1.5*r.Float64()))
+		}
 	}
+	s.Value = (.5 + r.Float64()) * unit * math.Pow10(digits)
 	return s
 }
 
@@ -100,9 +123,9 @@ func RiskOf(attacker float64) []float64 {
 	return risk
 }
 
-// String leaves out most of the risks.
+// String shows the first eight risks.
 func (s Sale) String() string {
-	return fmt.Sprintf("a sale with Value %.2f, PerBlock %.2f and Risk %.3g", s.Value, s.PerBlock, s.Risk[:min(4, len(s.Risk))])
+	return fmt.Sprintf("a sale with Value %.5g, PerBlock %.5g and Risk %.3g", s.Value, s.PerBlock, s.Risk[:min(8, len(s.Risk))])
 }
 
 // String says it in words.
