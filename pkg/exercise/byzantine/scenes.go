@@ -169,7 +169,7 @@ func orders(s *play.Stage) *play.Problem {
 // give orders himself.
 func liar(s *play.Stage) *play.Problem {
 	n, order := 4+int(s.Config.Seed%2), s.Config.Seed/3%2 == 1
-	return fight(s, lyingLieutenant("lies", n, order), lyingLieutenant("is silent", n, order),
+	return fight(s, lyingLieutenant("lies", 4, true), lyingLieutenant("is silent", n, order),
 		lyingLieutenant("repeats", 4, order), lyingLieutenant("gives orders", 4, order), anyLiar(s.Rand, order))
 }
 
