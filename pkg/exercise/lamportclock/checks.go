@@ -12,7 +12,7 @@ import (
 
 const (
 	ms     = time.Millisecond
-	length = 400 * ms // how long requests come; letters take less than as long again
+	length = 400 * ms // how long requests usually come; a letter takes less
 )
 
 var repertoire = play.Repertoire{
@@ -59,8 +59,24 @@ func chain(s *play.Stage) *play.Problem {
 	return judged(s)
 }
 
+// crossing lasts much longer in one run of twenty.
 func crossing(s *play.Stage) *play.Problem {
-	for at := ms; at < length; at += s.Between(ms, 12*ms) {
+	if s.Config.Seed%20 == 10 {
+		return traffic(s, 12*length)
+	}
+	return traffic(s, length)
+}
+
+// traffic has all processes work and write at random. In one run of twenty, one of
+// them begins far ahead of the others.
+func traffic(s *play.Stage, end time.Duration) *play.Problem {
+	if s.Config.Seed%20 == 0 {
+		busy := anyProcess(s)
+		for range 300 {
+			s.RequestAt(ms, busy, Work{})
+		}
+	}
+	for at := ms; at < end; at += s.Between(ms, 12*ms) {
 		id := anyProcess(s)
 		if s.Rand.IntN(3) == 0 {
 			s.RequestAt(at, id, Work{})
@@ -71,20 +87,24 @@ func crossing(s *play.Stage) *play.Problem {
 	return judged(s)
 }
 
-// restart has every process down once, for 20 ms.
+// restart has every process down for 20 ms; with even seeds, twice in a row.
 func restart(s *play.Stage) *play.Problem {
 	for id := range sim.ID(s.Config.Nodes) {
 		down := s.Between(length/4, 3*length/4)
 		s.AddFaults(sim.Crash(down, id), sim.Restart(down+20*ms, id))
+		if s.Config.Seed%2 == 0 {
+			again := down + s.Between(21*ms, 60*ms)
+			s.AddFaults(sim.Crash(again, id), sim.Restart(again+20*ms, id))
+		}
 	}
-	return crossing(s)
+	return traffic(s, length)
 }
 
 // judged opens the stage. It expects one Stamped for every event, and a larger
 // number than that of each event that happened before it.
 func judged(s *play.Stage) *play.Problem {
 	s.Open(nil, func(sim.ID) string { return "Process" })
-	s.Run(2 * length)
+	s.Run(max(length, s.Config.Requests[len(s.Config.Requests)-1].At) + length)
 	if s.Trial.Broken() != nil {
 		return nil // which says it all
 	}
@@ -100,6 +120,10 @@ func judged(s *play.Stage) *play.Problem {
 			}
 			symptom := "letter"
 			switch {
+			case x > 1<<60:
+				symptom = "overflow"
+			case a.Node == b.Node && slices.ContainsFunc(s.Config.Faults, func(f sim.Fault) bool { return f.Node == a.Node && a.At < f.At && f.At <= b.At }):
+				symptom = "forgotten"
 			case x > 1_000_000:
 				symptom = "clock"
 			case a.Node == b.Node && x == y:
@@ -109,6 +133,11 @@ func judged(s *play.Stage) *play.Problem {
 			}
 			return play.Wrong(b.At, symptom, "%s's event at %v happened before %s's event at %v, and their numbers are %d and %d.",
 				s.Config.Names[a.Node], a.At, s.Config.Names[b.Node], b.At, x, y)
+		}
+	}
+	for out := range play.Outputs[Stamped](s) {
+		if !slices.ContainsFunc(events, func(e *exercise.Handled) bool { return e.Node == out.Node && e.Outputs[0] == out.Value }) {
+			return play.Wrong(out.At, "stray", "%s output %s, and had no event.", s.Config.Names[out.Node], sim.Show(out.Value))
 		}
 	}
 	return nil
@@ -133,20 +162,25 @@ func judgeEvent(s *play.Stage, e *exercise.Handled) *play.Problem {
 }
 
 // order asks Before about events of which one may have caused the other, and
-// about three with the same number.
+// about three with the same number. The later questions have large numbers, just
+// below a power of two or ten.
 func order(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 	r := sim.NewRand(seed)
 	first := func(a, b Stamped) bool { return exercise.Call[bool](s, "Before", Pair{a, b}) }
 	problem := func(symptom, format string, args ...any) exercise.Outcome {
 		return exercise.Outcome{Symptom: symptom, Message: fmt.Sprintf(format, args...)}
 	}
-	for range 12 {
-		time, names := 1+r.Uint64N(20), r.Perm(4)
+	for i := range 16 {
+		time, gap, cause, names := 1+r.Uint64N(20), uint64(4), "cause", r.Perm(4)
+		if i >= 12 {
+			time = []uint64{100, 1 << 8, 1000, 1 << 16, 1e6, 1 << 31, 1 << 32, 1e12}[r.IntN(8)] - 1
+			gap, cause = []uint64{1, time}[i%2], "large"
+		}
 		x, y, z := Stamped{time, sim.ID(names[0])}, Stamped{time, sim.ID(names[1])}, Stamped{time, sim.ID(names[2])}
-		later := Stamped{time + 1 + r.Uint64N(4), sim.ID(r.IntN(4))}
+		later := Stamped{time + 1 + r.Uint64N(gap), sim.ID(r.IntN(4))}
 		switch forth, back := first(x, y), first(y, x); {
 		case !first(x, later) || first(later, x):
-			return problem("cause", "%+v may have caused %+v, and Before does not put it first.", x, later)
+			return problem(cause, "%+v may have caused %+v, and Before does not put it first.", x, later)
 		case forth && back:
 			return problem("both", "of %+v and %+v each comes before the other.", x, y)
 		case !forth && !back:
