@@ -5,7 +5,6 @@ import (
 
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
@@ -43,43 +42,50 @@ var checks = slices.Concat(
 		"A copy is left out if and only if another one has seen all its updates.")},
 )
 
-// newPair has vectors that are often near to each other.
-func newPair(r *sim.Rand) (p Pair) {
-	change := r.IntN(8) > 0
-	for i := range p.A {
-		p.A[i] = r.Uint64N(4)
-		p.B[i] = p.A[i]
-		if change && r.IntN(2) == 0 {
-			p.B[i] = r.Uint64N(4)
+// newVectors makes vectors that are often near to each other, or equal. They share
+// a few entries, which are small or differ in their number of digits.
+func newVectors(r *sim.Rand, n int) []Vector {
+	entries := [][]uint64{{0, 1}, {0, 1, 2}, {0, 1, 2, 3}, {0, 1, 10}, {1, 11}, {9, 256, 1 << 32}}[r.IntN(6)]
+	list := make([]Vector, n)
+	for k := range list {
+		change := 1.0
+		if k > 0 {
+			list[k], change = list[r.IntN(k)], []float64{.3, .6, 1}[r.IntN(3)]
+		}
+		for i := range Processes {
+			if r.Bool(change) {
+				list[k][i] = entries[r.IntN(len(entries))]
+			}
 		}
 	}
-	return p
+	if r.IntN(30) == 0 {
+		clear(list) // nothing has happened yet
+	}
+	return list
 }
 
-// newCopies always has a conflict, a copy that is replaced, and one twice.
-func newCopies(r *sim.Rand) []Copy {
-	value := func(v Vector) Copy { return Copy{fmt.Sprintf("text %v", v), v} }
-	var first Vector
-	first[r.IntN(Processes)]++
-	copies := []Copy{value(first)}
-	for range 3 {
-		v := copies[r.IntN(len(copies))].Vector
-		v[r.IntN(Processes)]++
-		copies = append(copies, value(v))
+func newPair(r *sim.Rand) Pair {
+	v := newVectors(r, 2)
+	return Pair{v[0], v[1]}
+}
+
+// newCopies gives equal vectors the same value. Other vectors may have it, too.
+func newCopies(r *sim.Rand) (copies []Copy) {
+	values := map[Vector]string{}
+	vectors := newVectors(r, 1+r.IntN(10))
+	for _, v := range vectors {
+		values[v] = []string{"", "milk", "tea", "milk, tea"}[r.IntN(4)]
 	}
-	a, p := copies[len(copies)-1].Vector, r.IntN(Processes)
-	b := a
-	a[p] += 2
-	b[(p+1)%Processes]++
-	copies = append(copies, value(a), value(b), value(b))
-	r.Shuffle(len(copies), func(i, j int) { copies[i], copies[j] = copies[j], copies[i] })
+	for _, v := range vectors {
+		copies = append(copies, Copy{values[v], v})
+	}
 	return copies
 }
 
 // sameCopies ignores the order.
 func sameCopies(a, b []Copy) bool {
 	sorted := func(list []Copy) []Copy {
-		return slices.SortedFunc(slices.Values(list), func(c, d Copy) int { return strings.Compare(c.Value, d.Value) })
+		return slices.SortedFunc(slices.Values(list), func(c, d Copy) int { return slices.Compare(c.Vector[:], d.Vector[:]) })
 	}
 	return slices.Equal(sorted(a), sorted(b))
 }
@@ -159,6 +165,11 @@ func judged(s *play.Stage, format string, symptom func(a, b *exercise.Handled, v
 			if found := symptom(a, b, vectors[j], vectors[i]); found != "" {
 				return play.Wrong(b.At, found, format, name(a), name(b), vectors[j], vectors[i])
 			}
+		}
+	}
+	for out, stamped := range play.Outputs[Stamped](s) {
+		if !slices.Contains(vectors, stamped.Vector) {
+			return play.Wrong(out.At, "outputs", "%s output %s, and had no event.", s.Config.Names[out.Node], sim.Show(stamped))
 		}
 	}
 	return nil
