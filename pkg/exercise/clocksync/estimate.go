@@ -3,6 +3,7 @@ package clocksync
 import (
 	_ "embed"
 
+	"cmp"
 	"fmt"
 	"slices"
 	"time"
@@ -45,29 +46,56 @@ const rounding = 5 * time.Nanosecond
 // sameOffset ignores the bound.
 func sameOffset(a, b Offset) bool { return (a.By - b.By).Abs() <= rounding }
 
-// judgeEstimates asks about so many exchanges of one clock, whose offset it
-// knows. Some ways are as short as possible, which shows a bound that is too
-// small.
+// unevenSamples has so many exchanges of one clock. It also returns the true offset,
+// and the bound of the best exchange. Some delays are as short as possible, which
+// shows a bound that is too small.
+func unevenSamples(r *sim.Rand, exchanges int) (s Samples, offset, certain time.Duration) {
+	offset, certain = newOffset(r), time.Hour
+	s.Least = r.Duration(sim.Uniform(0, 4*ms))
+	for range exchanges {
+		ways := []time.Duration{r.Duration(sim.Uniform(0, 90*ms)), r.Duration(sim.Uniform(0, 90*ms))}
+		if i := r.IntN(4); i < len(ways) {
+			ways[i] = 0
+		}
+		s.Exchanges = append(s.Exchanges, exchange(r, offset, s.Least+ways[0], s.Least+ways[1]))
+		certain = min(certain, (ways[0]+ways[1]+1)/2)
+	}
+	return s, offset, certain
+}
+
+// roundSamples is like unevenSamples, but all times are small multiples of one unit,
+// so that ties and zeros are common.
+func roundSamples(r *sim.Rand, exchanges int) (s Samples, offset, certain time.Duration) {
+	unit := []time.Duration{time.Microsecond, ms, time.Second, time.Minute}[r.IntN(4)]
+	draw := func() time.Duration { return time.Duration(r.IntN(4)) * unit }
+	s.Least, offset, certain = draw(), draw()-2*unit, time.Hour
+	t1 := -offset
+	for range exchanges {
+		there, work, back := draw(), draw(), draw()
+		t2 := t1 + offset + s.Least + there
+		t4 := t2 + work + s.Least + back - offset
+		s.Exchanges = append(s.Exchanges, Exchange{t1, t2, t2 + work, t4})
+		t1, certain = t4+unit, min(certain, (there+back)/2)
+	}
+	return s, offset, certain
+}
+
+// judgeEstimates asks about so many exchanges at a time.
 func judgeEstimates(exchanges int) func(exercise.Submission, uint64, bool) exercise.Outcome {
 	return func(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 		r := sim.NewRand(seed)
-		for range 12 {
-			offset, certain := newOffset(r), time.Hour
-			samples := Samples{Least: r.Duration(sim.Uniform(0, 4*ms))}
-			for range exchanges {
-				ways := []time.Duration{r.Duration(sim.Uniform(0, 90*ms)), r.Duration(sim.Uniform(0, 90*ms))}
-				if i := r.IntN(4); i < len(ways) {
-					ways[i] = 0
-				}
-				samples.Exchanges = append(samples.Exchanges, exchange(r, offset, samples.Least+ways[0], samples.Least+ways[1]))
-				certain = min(certain, (ways[0]+ways[1]+1)/2)
+		for i := range 20 {
+			draw, kind := unevenSamples, ""
+			if i >= 12 {
+				draw, kind = roundSamples, "extreme"
 			}
+			samples, offset, certain := draw(r, exchanges)
 			got := exercise.Call[Offset](s, "Estimate", samples)
 			switch off := (got.By - offset).Abs(); {
 			case off > got.Bound+rounding:
-				return exercise.Outcome{Symptom: "too small", Message: fmt.Sprintf("Estimate returned %v. The clock has to be moved by %v, which is %v off. The exchanges: %+v.", got, offset, off, samples)}
+				return exercise.Outcome{Symptom: cmp.Or(kind, "too small"), Message: fmt.Sprintf("Estimate returned %v. The clock has to be moved by %v, which is %v off. The exchanges: %+v.", got, offset, off, samples)}
 			case got.Bound > certain+rounding:
-				return exercise.Outcome{Symptom: "too large", Message: fmt.Sprintf("Estimate returned %v. A bound of %v is certain. The exchanges: %+v.", got, certain, samples)}
+				return exercise.Outcome{Symptom: cmp.Or(kind, "too large"), Message: fmt.Sprintf("Estimate returned %v. A bound of %v is certain. The exchanges: %+v.", got, certain, samples)}
 			}
 		}
 		return exercise.Outcome{Passed: true}

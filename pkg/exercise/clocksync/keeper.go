@@ -1,6 +1,7 @@
 package clocksync
 
 import (
+	"strings"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise/play"
@@ -13,7 +14,6 @@ const (
 	ready    = 10 * time.Second // until then a clock may be off
 	length   = 60 * time.Second
 	step     = 10 * ms          // how often clocks are looked at
-	drift    = step / 4000      // in a step, at most: 200 ppm, also of the correction
 	patience = 60 * time.Second // longer than any sensible correction
 )
 
@@ -41,6 +41,9 @@ func watch(s *play.Stage, link sim.Link, look func() *play.Problem) *play.Proble
 	s.Config.Link = link
 	for id := range sim.ID(keepers) {
 		law := sim.Clock{Offset: sign() * r.Duration(sim.Uniform(10*ms, 20*ms)), Rate: sim.Rate(sign()) * (150 + sim.Rate(r.IntN(50))) * sim.PPM}
+		if s.Config.Seed%4 == 0 { // the worst clock that the task allows
+			law = sim.Clock{Offset: sign() * 20 * ms, Rate: sim.Rate(sign()) * 200 * sim.PPM}
+		}
 		s.Config.Clocks = append(s.Config.Clocks, sim.ClockRule{Node: 1 + id, Clock: law})
 	}
 	server := &play.Cast{Answers: func(me, from sim.ID, message any) []play.Line {
@@ -68,22 +71,33 @@ func watch(s *play.Stage, link sim.Link, look func() *play.Problem) *play.Proble
 // judgeClocks judges how far clocks are off and, if that is wanted, how they get there.
 func judgeClocks(link sim.Link, smoothly bool) func(*play.Stage) *play.Problem {
 	return func(s *play.Stage) *play.Problem {
-		last := [1 + keepers]time.Duration{}
-		return watch(s, link, func() *play.Problem {
+		p := watch(s, link, func() *play.Problem {
 			for id := sim.ID(1); id <= keepers; id++ {
-				clock := s.ClockOf(id)
-				passed := clock - last[id]
-				last[id] = clock
-				if smoothly && s.Now() > step && (passed-step).Abs() > step/100+drift+rounding {
-					return play.Wrong(s.Now(), "jump", "%s's clock went on by %v while %v passed.", s.Config.Names[id], passed, step)
-				}
-				if s.Now() >= ready && (clock-s.Now()).Abs() > Close {
+				if s.Now() >= ready && (s.ClockOf(id)-s.Now()).Abs() > Close {
 					return wrongClock(s, id)
 				}
 			}
 			return nil
 		})
+		if !smoothly {
+			return p
+		}
+		for _, e := range s.Events() {
+			if e.Kind == sim.EventClock && (p == nil || e.At <= p.At) && abrupt(e) {
+				return play.Wrong(e.At, "jump", "%s's clock was %s, which is more than 1 %%.", s.Config.Names[e.Node], e.Text)
+			}
+		}
+		return p
 	}
+}
+
+// abrupt says whether a correction is a jump, or changes the clock's speed by more
+// than 1 %. It reads the event's text, since looking at the clock misses small jumps.
+func abrupt(e sim.Event) bool {
+	amount, period, _ := strings.Cut(strings.TrimPrefix(e.Text, "adjusted by "), " over ")
+	by, err1 := time.ParseDuration(amount)
+	over, err2 := time.ParseDuration(period)
+	return err1 != nil || err2 != nil || by.Abs() > over/100+rounding
 }
 
 // wrongClock lets the run go on to see whether the keeper of the clock asks again.
