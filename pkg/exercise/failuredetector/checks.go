@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -21,7 +22,6 @@ var repertoire = play.Repertoire{
 		Link:   sim.Link{Latency: sim.Uniform(10*ms, 50*ms)},
 		Budget: sim.Budget{Events: 2_000_000},
 	},
-	Runs: 20,
 	Scenarios: []play.Scenario{
 		{Name: "crash", Points: 25, Play: crashes, Expect: "Whoever crashes is suspected by everybody within 2 seconds, and nobody else is."},
 		{Name: "loss", Points: 15, Play: losses, Expect: "Nobody who is up is suspected although one message in ten is lost, and a crash is still found within 2 seconds."},
@@ -32,17 +32,38 @@ var repertoire = play.Repertoire{
 	},
 }
 
+// checks make few runs, since a run has thousands of heartbeats and twenty links to
+// judge. Scenes take turns by seed, so any consecutive seeds play them all.
+func checks() []exercise.Check {
+	runs := map[string]int{"crash": 9, "loss": 16, "slow": 8, "restart": 8, "adapt": 4, "budget": 2}
+	list := repertoire.Checks()
+	for i := range list {
+		list[i].Runs = runs[list[i].Name]
+	}
+	return list
+}
+
 // crash has a process crash for good.
 func (g *group) crash(at time.Duration, id int) {
 	g.AddFaults(sim.Crash(at, sim.ID(id)))
-	g.silent[id] = span{at, forever}
+	g.silent[id] = append(g.silent[id], span{at, forever})
 }
 
-// crashes takes one process before anybody can have heard of it, and one later.
+// reboot has a process crash and restart.
+func (g *group) reboot(from, to time.Duration, id int) {
+	g.AddFaults(sim.Crash(from, sim.ID(id)), sim.Restart(to, sim.ID(id)))
+	g.silent[id] = append(g.silent[id], span{from, to})
+}
+
+// crashes takes one process before anybody can have heard of it, and up to three
+// later, all at once.
 func crashes(s *play.Stage) *play.Problem {
 	g, order := newGroup(s), s.Rand.Perm(processes)
 	g.crash(0, order[0])
-	g.crash(s.Between(3*second, 6*second), order[1])
+	at := s.Between(3*second, 6*second)
+	for _, id := range order[1 : 2+s.Config.Seed%3] {
+		g.crash(at, id)
+	}
 	return g.judged(10 * second)
 }
 
@@ -58,10 +79,17 @@ func slow(s *play.Stage) *play.Problem {
 	g, id := newGroup(s), s.Rand.IntN(processes)
 	from := s.Between(2*second, 3*second)
 	to := from + s.Between(3500*ms, 4500*ms)
-	g.silent[id] = span{from, to}
-	if s.Rand.Bool(.5) {
+	if s.Config.Seed%8 == 7 { // late and long; with two processes left, that costs little
+		from, to = from+100*second, to+160*second
+		for _, other := range without(id)[1:] {
+			g.crash(second, int(other))
+		}
+	}
+	g.silent[id] = []span{{from, to}}
+	if s.Config.Seed%2 == 0 {
 		s.AddFaults(sim.Pause(from, sim.ID(id)), sim.Resume(to, sim.ID(id)))
 	} else {
+		g.cutOff = id
 		s.AddFaults(sim.Partition(from, sim.Group{sim.ID(id)}, without(id)), sim.Heal(to))
 	}
 	return g.judged(to + 4*second)
@@ -72,15 +100,27 @@ func without(id int) sim.Group {
 	return slices.DeleteFunc(sim.Group{0, 1, 2, 3, 4}, func(other sim.ID) bool { return other == sim.ID(id) })
 }
 
-// restart also crashes another process while the first one is down.
+// restart also crashes another process, on clocks that do not agree.
 func restart(s *play.Stage) *play.Problem {
 	g, order := newGroup(s), s.Rand.Perm(processes)
+	s.Config.Clock = sim.Clock{Offset: time.Hour, OffsetUpTo: 30 * time.Minute}
 	from := s.Between(3*second, 4*second)
-	to := from + s.Between(3500*ms, 4500*ms)
-	s.AddFaults(sim.Crash(from, sim.ID(order[0])), sim.Restart(to, sim.ID(order[0])))
-	g.silent[order[0]] = span{from, to}
-	g.crash(s.Between(from, to-second), order[1])
-	return g.judged(to + 5*second)
+	to := from + s.Between(3*second, 3500*ms)
+	switch s.Config.Seed % 4 {
+	case 1, 2: // the other one is about to be suspected when the first is back
+		g.reboot(from, to, order[0])
+		g.crash(to-s.Between(800*ms, second), order[1])
+	case 3: // the first is back before anybody has missed it
+		to = from + ms
+		g.reboot(from, to, order[0])
+		g.crash(from, order[1])
+	case 0: // the first has suspected the other before, and crashes a second time
+		g.crash(second/2, order[1])
+		g.reboot(from, to, order[0])
+		g.crash(to+3*second, order[0])
+		to += patience
+	}
+	return g.judged(to + 4*second)
 }
 
 // adapt breaks the links of one process again and again, for longer than a
@@ -96,14 +136,22 @@ func adapt(s *play.Stage) *play.Problem {
 	return g.judged(finally + patience + second)
 }
 
+// budget has a restart with even seeds, after which the rate must not rise.
 func budget(s *play.Stage) *play.Problem {
 	const end, most = 12, 12
-	g := newGroup(s)
-	g.crash(s.Between(7*second, 8*second), s.Rand.IntN(processes))
+	g, at, victim := newGroup(s), s.Between(7*second, 8*second), s.Rand.IntN(processes)
+	if s.Config.Seed%2 == 0 {
+		g.reboot(second, 3*second, victim)
+	} else {
+		g.crash(at, victim)
+	}
 	if p := g.judged(end * second); p != nil {
 		return p
 	}
-	if rate := float64(s.Stats().Sent) / (processes * (processes - 1)) / end; rate > most {
+	down := g.silent[victim][0]
+	up := processes*end*second - (min(down.to, end*second) - down.from)
+	rounds := float64(s.Stats().Sent)/(processes-1) - (processes + 1) // a heartbeat at each start is free
+	if rate := rounds / up.Seconds(); rate > most {
 		return play.Wrong(s.Now(), "chatty", "a process sent each peer %.1f messages a second, on average.", rate)
 	}
 	return nil

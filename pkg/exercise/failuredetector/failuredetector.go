@@ -39,7 +39,7 @@ var Exercise = &exercise.Exercise{
 	Title:    "A failure detector",
 	Package:  "github.com/faultline-go/faultline/pkg/exercise/failuredetector",
 	Roles:    []string{"Detector"},
-	Checks:   repertoire.Checks(),
+	Checks:   checks(),
 	Mistakes: exercise.Known(mistakes),
 	Hints: []string{
 		"You can only judge a peer by its silence. Remember when you last heard from each one. Set that time in Start for all of them, and then whenever a message comes.",

@@ -10,7 +10,7 @@ import (
 
 const (
 	notice   = 2 * second // for suspecting whoever falls silent
-	patience = 9 * second // the same, where links were shaky
+	patience = 9 * second // the same, for one that has been silent before
 	forgive  = 1 * second // for trusting whoever is back
 	forever  = time.Hour
 
@@ -23,8 +23,9 @@ const (
 // each other.
 type group struct {
 	*play.Stage
-	silent [processes]span // when each of them is down, paused or cut off
-	shaky  int             // whose links break again and again; −1: nobody's
+	silent [processes][]span // when each of them is down, paused or cut off, in order
+	cutOff int               // which one keeps running while it is silent; −1: none
+	shaky  int               // whose links break again and again; −1: nobody's
 
 	suspects [processes][processes]bool
 	relapses [processes][processes]int // suspicions that began between learned and mended
@@ -35,36 +36,37 @@ type span struct{ from, to time.Duration }
 
 func (s span) has(at time.Duration) bool { return at >= s.from && at < s.to }
 
-func newGroup(s *play.Stage) *group {
-	g := &group{Stage: s, shaky: -1}
-	for id := range g.silent {
-		g.silent[id] = span{forever, forever}
-	}
-	return g
-}
+func newGroup(s *play.Stage) *group { return &group{Stage: s, cutOff: -1, shaky: -1} }
 
 // must is what a process has to think of another at a moment; not known: it may
-// think what it likes.
-func (g *group) must(by, of int, at time.Duration) (suspect, known bool) {
-	wait, back := notice, time.Duration(0)
+// think what it likes. since is when a suspect fell silent.
+func (g *group) must(by, of int, at time.Duration) (suspect, known bool, since time.Duration) {
+	wait, back, since := notice, time.Duration(0), forever
 	if g.shaky == by || g.shaky == of {
 		wait = patience
 		if (span{flapping, mended + forgive}).has(at) {
-			return false, false
+			return false, false, since
 		}
 	}
-	if at >= g.silent[by].to {
-		back = g.silent[by].to
+	for _, id := range [...]int{by, of} {
+		for _, s := range g.silent[id] {
+			switch {
+			case s.has(at) && id == by && by != g.cutOff:
+				return false, false, since
+			case s.has(at):
+				since = min(since, s.from)
+			case at >= s.to:
+				back = max(back, s.to)
+				if id == of {
+					wait = patience
+				}
+			}
+		}
 	}
-	switch {
-	case g.silent[by].has(at):
-		return false, false
-	case g.silent[of].has(at):
-		return true, at >= max(g.silent[of].from, back)+wait
-	case at >= g.silent[of].to:
-		back = max(back, g.silent[of].to)
+	if since < forever {
+		return true, at >= max(since, back)+wait, since
 	}
-	return false, back == 0 || at >= back+forgive
+	return false, back == 0 || at >= back+forgive, since
 }
 
 // judged performs the run, and finds the first moment at which a process thinks
@@ -125,14 +127,23 @@ func (g *group) note(e sim.Event) *play.Problem {
 
 // wrong says whether a process thinks what it must not.
 func (g *group) wrong(by, of int, at time.Duration) *play.Problem {
-	suspect, known := g.must(by, of, at)
+	suspect, known, since := g.must(by, of, at)
 	if by == of || !known || g.suspects[by][of] == suspect {
 		return nil
 	}
 	if !suspect {
-		return play.Wrong(at, "hasty", "%s suspects %s, which is up and can be heard.", g.name(by), g.name(of))
+		kind := "hasty"
+		if at < 200*ms {
+			kind = "at once"
+		} else if at > time.Minute {
+			kind = "given up"
+		}
+		return play.Wrong(at, kind, "%s suspects %s, which is up and can be heard.", g.name(by), g.name(of))
 	}
 	kind := "missed"
+	if by == g.cutOff {
+		kind = "alone"
+	}
 	for _, out := range g.Outputs() {
 		if out.At > at && out.Node == sim.ID(by) && out.Value == any(Suspect{sim.ID(of)}) {
 			kind = "late"
@@ -141,7 +152,7 @@ func (g *group) wrong(by, of int, at time.Duration) *play.Problem {
 	if !slices.ContainsFunc(g.Outputs(), func(out sim.Out) bool { _, is := out.Value.(Suspect); return is }) {
 		kind = "silent"
 	}
-	return play.Wrong(at, kind, "%s does not suspect %s, which has been silent since %v.", g.name(by), g.name(of), g.silent[of].from.Round(ms))
+	return play.Wrong(at, kind, "%s does not suspect %s, which has been silent since %v.", g.name(by), g.name(of), since.Round(ms))
 }
 
 func (g *group) name(id int) string { return g.Config.Names[id] }
