@@ -37,17 +37,21 @@ func judgeQuorum(s exercise.Submission, _ uint64, _ bool) exercise.Outcome {
 var flaws = []string{"too few votes", "a repeated vote", "a vote for another value", "a vote in another view"}
 
 // newCertificate makes a certificate with one of the flaws. With "" it proves what
-// it claims, and two more votes change nothing.
+// it claims, and further votes among the three change nothing.
 func newCertificate(r *sim.Rand, view uint64, value, flaw string) Certificate {
 	c := Certificate{View: view, Value: value}
 	for _, id := range r.Perm(Replicas) {
 		c.Votes = append(c.Votes, Vote{sim.ID(id), view, value})
 	}
 	c.Votes[3].View += uint64(r.IntN(2))
-	c.Votes = append(c.Votes, Vote{c.Votes[0].From, view + 1, value})
+	for range 1 + r.IntN(3) {
+		liar := c.Votes[0].From
+		c.Votes = append(c.Votes, []Vote{{liar, view + 1, value}, {liar, view, "grey"}, {liar, view, value}}[r.IntN(3)])
+	}
 	if flaw != "" {
 		c.Votes = c.Votes[:3]
 	}
+	r.Shuffle(len(c.Votes), func(i, j int) { c.Votes[i], c.Votes[j] = c.Votes[j], c.Votes[i] })
 	switch i := r.IntN(3); flaw {
 	case flaws[0]:
 		c.Votes = c.Votes[:2]
@@ -56,7 +60,7 @@ func newCertificate(r *sim.Rand, view uint64, value, flaw string) Certificate {
 	case flaws[2]:
 		c.Votes[i].Value += "ish"
 	case flaws[3]:
-		c.Votes[i].View++
+		c.Votes[i].View ^= 1 // an earlier or a later one
 	}
 	return c
 }
@@ -95,9 +99,10 @@ func judgeChoice(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 		{"three ask, and one shows what was prepared", []Change{first, ask(1, view, proven(0, "red")), third}, Choice{true, "red"}},
 		{"two ask", []Change{first, second}, Choice{}},
 		{"two ask, one of them twice", []Change{first, second, first}, Choice{}},
-		{"two ask, and one for another view", []Change{first, second, ask(2, view-1, none)}, Choice{}},
+		{"two ask, and one for another view", []Change{first, second, ask(2, view^1, none)}, Choice{}},
 		{"the latest certificate is neither first nor last", []Change{ask(0, view, proven(0, "red")), ask(1, view, proven(2, "blue")), ask(2, view, proven(1, "red"))}, Choice{true, "blue"}},
-		{"a certificate comes with a change to another view", []Change{first, second, third, ask(3, view-1, proven(1, "red"))}, Choice{true, ""}},
+		{"a certificate comes with a change to another view", []Change{first, second, third, ask(r.IntN(4), view^1, proven(1, "red"))}, Choice{true, ""}},
+		{"four ask, and one shows what was prepared", []Change{first, second, third, ask(3, view, proven(view-1, "red"))}, Choice{true, "red"}},
 	}
 	for _, flaw := range flaws {
 		list = append(list, situation{"a certificate has " + flaw, []Change{ask(0, view, proven(r.Uint64N(view-1), "red")), ask(1, view, newCertificate(r, view-1, "blue", flaw)), third}, Choice{true, "red"}})

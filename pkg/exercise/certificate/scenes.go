@@ -1,6 +1,7 @@
 package certificate
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -21,7 +22,7 @@ var repertoire = play.Repertoire{
 		{Name: "agree", Points: 20, Play: agree, Expect: "A replica agrees to the leader's first proposal, commits with three matching Prepares, and decides once, with three matching Commits."},
 		{Name: "leave", Points: 10, Play: leave, Expect: "A replica that leaves a view says what was prepared last, and votes in no older view from then on."},
 		{Name: "lead", Points: 10, Play: lead, Expect: "A new leader begins once three ask for its view, and proposes what was last prepared, or its client's wish if nothing was."},
-		{Name: "follow", Points: 10, Play: follow, Expect: "A replica agrees in a new view only if its leader shows that three have asked for it, and proposes what follows."},
+		{Name: "follow", Points: 10, Play: follow, Expect: "A replica agrees in a new view only if its leader shows that three have asked for it, and proposes what follows. All rules hold in any order of messages."},
 		{Name: "together", Points: 10, Play: together, Expect: "Whatever the fourth replica does, the other three decide the same value within 5 seconds."},
 	},
 }
@@ -35,9 +36,20 @@ func wish(s *play.Stage, replicas ...sim.ID) {
 	}
 }
 
+// newDialogue starts a new run.
 func newDialogue(s *play.Stage, me sim.ID) *play.Dialogue {
+	s.Config.Requests = nil
 	wish(s, me)
-	return s.Alone(me, "Replica")
+	d := s.Alone(me, "Replica")
+	d.Run(ms)
+	return d
+}
+
+// expire waits for the replica's timer, which must make it ask for that view.
+func expire(d *play.Dialogue, view uint64, prepared Certificate) {
+	before := len(d.Events())
+	d.Within(Patience<<view, func() bool { return len(d.Events()) > before })
+	d.Reacts(fmt.Sprintf("the end of view %d", view-1), ViewChange{view, prepared})
 }
 
 // agree plays view 0 to a backup.
@@ -46,17 +58,14 @@ func agree(s *play.Stage) *play.Problem {
 	a, b := sim.ID(1+ids[1]), sim.ID(1+ids[2])
 	d := newDialogue(s, sim.ID(1+ids[0]))
 	d.Ignores("a proposal of a replica that does not lead", PrePrepare{"blue"}, a)
-	early := s.Config.Seed%2 == 0
-	if early {
-		d.Tell(Prepare{0, "red"}, a)
-	}
+	d.Ignores("a Prepare before the proposal", Prepare{0, "red"}, a)
 	d.Tell(PrePrepare{"red"}, 0)
 	d.Reacts("the leader's first proposal", Prepare{0, "red"})
 	d.Ignores("the leader's second proposal", PrePrepare{"blue"}, 0)
-	if !early {
-		d.Ignores("two Prepares", Prepare{0, "red"}, a)
+	d.Ignores("the leader's first proposal again", PrePrepare{"red"}, 0)
+	if s.Config.Seed%2 == 1 { // otherwise the early one must count
+		d.Ignores("two Prepares, one of which came twice", Prepare{0, "red"}, a)
 	}
-	d.Ignores("two Prepares, one of which came twice", Prepare{0, "red"}, a)
 	d.Ignores("two Prepares, and one for another value", Prepare{0, "blue"}, b)
 	d.Ignores("two Prepares, and one in another view", Prepare{1, "red"}, b)
 	d.Tell(Prepare{0, "red"}, 0)
@@ -67,6 +76,13 @@ func agree(s *play.Stage) *play.Problem {
 	d.Tell(Commit{0, "red"}, 0)
 	d.Reacts("three Commits", Decided{"red"})
 	d.Ignores("a fourth Commit", Commit{0, "red"}, b)
+	if s.Config.Seed%4 == 0 && s.Problem == nil && s.Trial.Broken() == nil {
+		d = newDialogue(s, d.Me)
+		d.Tell(Commit{0, "red"}, d.Others...)
+		d.Reacts("three Commits before the proposal", Decided{"red"})
+		d.Tell(PrePrepare{"red"}, 0)
+		d.Reacts("a proposal that comes after its decision", Prepare{0, "red"})
+	}
 	return s.Problem
 }
 
@@ -84,58 +100,67 @@ func leave(s *play.Stage) *play.Problem {
 		d.Reacts("three Prepares", Commit{0, "red"})
 		prepared = Certificate{0, "red", []Vote{{me, 0, "red"}, {5 - me, 0, "red"}, {0, 0, "red"}}}
 	}
-	s.Run(Patience - s.Now())
-	d.Reacts("the end of view 0", ViewChange{1, prepared})
+	expire(d, 1, prepared)
 	d.Ignores("a Prepare for a view that it has left", Prepare{0, "red"}, 0)
-	d.Ignores("a proposal for a view that it has left", PrePrepare{"blue"}, 0)
+	d.Ignores("a proposal for a view that it has left", PrePrepare{"blue"}, 0, 1)
 	if prepared.Value != "" {
 		d.Tell(Commit{0, "red"}, 0, 5-me)
-		d.Reacts("three Commits for a view that it has left", Decided{"red"})
+		d.Reacts("three Commits for another view", Decided{"red"})
 	}
-	s.Run(3*Patience - s.Now())
-	d.Reacts("the end of view 1", ViewChange{2, prepared})
+	expire(d, 2, prepared)
 	asked := []Change{{0, 1, Certificate{}}, {1, 1, Certificate{}}, {5 - me, 1, Certificate{}}}
 	d.Ignores("the beginning of a view that it has left", NewView{1, asked, "blue"}, 1)
+	if prepared.Value == "" { // only the output is judged: a replica may follow the others
+		d.Tell(Commit{4, "blue"}, d.Others...)
+		if s.Run(10 * ms); len(s.Outputs()) != 1 || s.Outputs()[0].Value != (Decided{"blue"}) {
+			s.Fail(s.Now(), "three Commits for another view: silence", "after three Commits for blue in a later view n%d must decide blue, once.", me)
+		}
+	}
 	return s.Problem
 }
 
-// lead has others ask n2 for view 2.
+// lead has others ask n2 for view 2, where it is free, and for view 6, where one of
+// them has a later certificate than its own.
 func lead(s *play.Stage) *play.Problem {
 	d := newDialogue(s, 2)
-	none := Certificate{}
-	first, second, value, what := none, none, "gold", "three replicas that ask for its view, with what was prepared"
-	switch s.Config.Seed % 4 {
-	case 0:
-		value, what = wishes[2], "three replicas that ask for its view, when nothing was prepared"
-	case 1:
-		first = newCertificate(s.Rand, 0, "gold", "")
-	case 2:
-		first, second = newCertificate(s.Rand, 0, "gold", ""), newCertificate(s.Rand, 1, "red", flaws[0])
-	case 3:
-		first, second = newCertificate(s.Rand, 0, "red", ""), newCertificate(s.Rand, 1, "gold", "")
-	}
-	s.Run(3*Patience + 5*ms)
-	d.Said()
-	a, b, c := d.Others[0], d.Others[1], d.Others[2]
-	d.Ignores("three replicas that ask for an earlier view", ViewChange{1, none}, a, b, c)
-	d.Ignores("two replicas that ask for its view", ViewChange{2, first}, a)
-	d.Ignores("two replicas that ask for its view, one of them twice", ViewChange{2, first}, a)
+	a, b, c, none := d.Others[0], d.Others[1], d.Others[2], Certificate{}
+	expire(d, 1, none)
+	d.Ignores("a replica that asks for its view early", ViewChange{2, none}, a)
+	d.Ignores("three replicas that ask for a view that it does not lead", ViewChange{1, none}, a, b)
+	expire(d, 2, none)
+	d.Ignores("three replicas that ask for an earlier view", ViewChange{1, none}, c)
 	d.Ignores("two replicas that ask for its view, and one for another view", ViewChange{3, none}, c)
-	d.Tell(ViewChange{2, second}, b)
-	d.Reacts(what, NewView{2, []Change{{2, 2, none}, {a, 2, first}, {b, 2, second}}, value}, Prepare{2, value})
+	d.Tell(ViewChange{2, none}, b)
+	d.Reacts("three replicas that ask for its view, when nothing was prepared", NewView{2, []Change{{2, 2, none}, {a, 2, none}, {b, 2, none}}, wishes[2]}, Prepare{2, wishes[2]})
 	d.Ignores("a fourth replica that asks for its view", ViewChange{2, newCertificate(s.Rand, 1, "late", "")}, c)
-	s.Run(7*Patience + 5*ms - s.Now())
-	d.Said()
-	d.Ignores("three replicas that ask for a view that it does not lead", ViewChange{3, none}, a, b)
-	d.Ignores("a late request for the view that it led", ViewChange{2, none}, c)
+	d.Tell(Prepare{2, wishes[2]}, a, b)
+	d.Reacts("three Prepares", Commit{2, wishes[2]})
+	own := Certificate{View: 2, Value: wishes[2]}
+	for view := uint64(3); view <= 6; view++ {
+		expire(d, view, own)
+		d.Ignores("a late request for the view that it led", ViewChange{2, none}, a)
+	}
+	shown := []Certificate{newCertificate(s.Rand, 4, "gold", ""), newCertificate(s.Rand, 3, "red", "")}
+	if s.Config.Seed%2 == 0 {
+		shown[1] = newCertificate(s.Rand, 5, "red", flaws[0])
+	}
+	first, second := shown[s.Config.Seed/2%2], shown[1-s.Config.Seed/2%2]
+	d.Ignores("two replicas that ask for its view, one of them twice", ViewChange{6, first}, a, a)
+	d.Ignores("two replicas that ask for its view, and one for another view", ViewChange{7, first}, a)
+	d.Tell(ViewChange{6, second}, b)
+	d.Reacts("three replicas that ask for its view, with what was prepared", NewView{6, []Change{{2, 6, own}, {a, 6, first}, {b, 6, second}}, "gold"}, Prepare{6, "gold"})
 	return s.Problem
 }
 
-// follow plays new views to a backup, of which only two are right.
+// follow plays new views to a backup, of which only two are right. Then come
+// two conversations, each as a new run.
 func follow(s *play.Stage) *play.Problem {
 	me := sim.ID(2 + s.Rand.IntN(2))
 	d := newDialogue(s, me)
-	s.Run(Patience + 5*ms)
+	d.Tell(PrePrepare{"red"}, 0)
+	d.Reacts("the leader's first proposal", Prepare{0, "red"})
+	d.Ignores("the leader's second proposal", PrePrepare{"blue"}, 0)
+	s.Run(Patience)
 	d.Said()
 	a, b, c := Change{0, 1, Certificate{}}, Change{1, 1, newCertificate(s.Rand, 0, "red", "")}, Change{5 - me, 1, newCertificate(s.Rand, 0, "blue", flaws[0])}
 	right := NewView{1, []Change{a, b, c}, "red"}
@@ -156,9 +181,20 @@ func follow(s *play.Stage) *play.Problem {
 	free := []Change{{0, 4, Certificate{}}, {1, 4, Certificate{}}, {5 - me, 4, Certificate{}}}
 	d.Ignores("a new view for which three have asked for another one", NewView{4, right.Changes, "red"}, 0)
 	d.Ignores("a new view of the replica that leads the current one", NewView{4, free, "gold"}, 1)
+	bound := []Change{{0, 5, b.Prepared}, {1, 5, newCertificate(s.Rand, 2, "blue", "")}, {5 - me, 5, Certificate{}}}
+	d.Ignores("a later view that two have asked for", NewView{5, bound[1:], "blue"}, 1)
+	d.Ignores("a later view with another value than was prepared", NewView{5, bound, "red"}, 1)
 	d.Tell(NewView{4, free, "gold"}, 0)
 	d.Reacts("a later view that is right", Prepare{4, "gold"})
 	d.Ignores("a second proposal of a leader that was free", NewView{4, free, "green"}, 0)
+	d.Ignores("three Prepares for another value than it has agreed to", Prepare{4, "green"}, d.Others...)
+	d.Tell(Commit{4, "green"}, d.Others...)
+	d.Reacts("three Commits for another value than it has agreed to", Decided{"green"})
+	for _, id := range s.Rand.Perm(Replicas)[:2] {
+		if s.Problem == nil && s.Trial.Broken() == nil {
+			converse(s, sim.ID(id))
+		}
+	}
 	return s.Problem
 }
 

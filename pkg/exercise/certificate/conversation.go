@@ -1,0 +1,163 @@
+package certificate
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/faultline-go/faultline/pkg/exercise/play"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// conversation leads a replica through several views. What the others say comes in
+// any order, twice, late or never. Others[0] lies. Only it speaks of a view too
+// early, since a replica may follow two others there.
+type conversation struct {
+	*play.Dialogue
+	pending  []line
+	senders  map[any][]sim.ID // of each Prepare and Commit that has come
+	changes  map[uint64][]Change
+	view     uint64
+	agreed   string
+	prepared Certificate
+	settled  Certificate // of the two honest others: from then on the value stays
+	decided  bool
+}
+
+// line is a message under way. offers is zero unless it is a lawful proposal.
+type line struct {
+	from    sim.ID
+	message any
+	offers  Prepare
+}
+
+func converse(s *play.Stage, me sim.ID) {
+	c := &conversation{Dialogue: newDialogue(s, me), senders: map[any][]sim.ID{}, changes: map[uint64][]Change{}}
+	quiet := s.Rand.Uint64N(3) // so many views pass without votes
+	for view := uint64(0); view < quiet+6 && s.Problem == nil; view += 1 + s.Rand.Uint64N(5)/4 {
+		value, liar := c.open(view), c.Others[0]
+		if value == "" || view < quiet {
+			continue
+		}
+		c.post(Prepare{view, value}, c.Others...)
+		if s.Rand.IntN(3) == 0 {
+			c.settled = Certificate{view, value, votes(c.Others, view, value)}
+			c.post(Commit{view, value}, c.Others...)
+		}
+		lies := []any{Prepare{view, "grey"}, Commit{view, "grey"}, Commit{view, value}, Prepare{view + 1, value}, Commit{view + 1, value}, ViewChange{View: view + 1}}
+		for _, i := range s.Rand.Perm(len(lies))[:3] {
+			c.post(lies[i], liar)
+		}
+		c.deliver(min(4+s.Rand.IntN(24), 18)) // view 0 has time for no more
+	}
+	if s.Problem != nil {
+		s.Problem.Kind = "conversation" // the step at which a mistake shows depends on the seed
+	}
+}
+
+// open takes the replica to a view, by its timer or by the proposal. It returns the
+// value that the others agree to there; "": the view has not begun.
+func (c *conversation) open(view uint64) string {
+	leader, liar := Leader(view), c.Others[0]
+	for waits := leader == c.Me || c.Rand.IntN(3) > 0; waits && c.view < view; {
+		c.view, c.agreed = c.view+1, ""
+		expire(c.Dialogue, c.view, c.prepared)
+	}
+	asked := []Change{{liar, view, Certificate{}}, {c.Others[1], view, c.settled}, {c.Others[2], view, c.settled}}
+	if view > 0 {
+		for _, a := range asked {
+			c.post(ViewChange{view, a.Prepared}, a.From)
+		}
+		c.post([]any{PrePrepare{"grey"}, NewView{view, asked[:2], "grey"}}[c.Rand.IntN(2)], liar)
+	}
+	if leader == c.Me {
+		if view == 0 {
+			c.Reacts("its client's wish", PrePrepare{wishes[0]}, c.agree(wishes[0]))
+		}
+		c.deliver(12)
+		return c.agreed
+	}
+	value := cmp.Or(c.settled.Value, wishes[c.Rand.IntN(2)])
+	offer := Prepare{view, value}
+	if leader == liar && c.settled.Value == "" && c.Rand.IntN(2) == 0 {
+		offer.Value = "grey"
+	}
+	proposal := line{leader, NewView{view, asked, offer.Value}, offer}
+	if view == 0 {
+		proposal.message = PrePrepare{offer.Value}
+	}
+	c.pending = append(c.pending, proposal)
+	if c.view < view {
+		c.view, c.agreed = view, ""
+		c.hear(proposal)
+	}
+	return value
+}
+
+func (c *conversation) post(message any, from ...sim.ID) {
+	for _, id := range from {
+		c.pending = append(c.pending, line{from: id, message: message})
+	}
+}
+
+// deliver delivers up to n pending messages. One in eight will come again.
+func (c *conversation) deliver(n int) {
+	for ; n > 0 && len(c.pending) > 0 && c.Problem == nil; n-- {
+		i := c.Rand.IntN(len(c.pending))
+		if c.hear(c.pending[i]); c.Rand.IntN(8) > 0 {
+			c.pending = slices.Delete(c.pending, i, i+1)
+		}
+	}
+}
+
+// count notes a vote, and returns it.
+func (c *conversation) count(vote any, from sim.ID) any {
+	if !slices.Contains(c.senders[vote], from) {
+		c.senders[vote] = append(c.senders[vote], from)
+	}
+	return vote
+}
+
+func (c *conversation) agree(value string) any {
+	c.agreed = value
+	return c.count(Prepare{c.view, value}, c.Me)
+}
+
+// hear delivers a message, and expects all that has become due with it.
+func (c *conversation) hear(l line) {
+	var due []any
+	switch m := l.message.(type) {
+	case Prepare, Commit:
+		c.count(m, l.from)
+	case ViewChange:
+		if !slices.ContainsFunc(c.changes[m.View], func(a Change) bool { return a.From == l.from }) {
+			c.changes[m.View] = append(c.changes[m.View], Change{l.from, m.View, m.Prepared})
+		}
+	}
+	if asked := c.changes[c.view]; c.agreed == "" && Leader(c.view) == c.Me && len(asked) == 2 {
+		value := cmp.Or(c.settled.Value, c.prepared.Value, wishes[c.Me])
+		due = append(due, NewView{c.view, append(asked, Change{c.Me, c.view, c.prepared}), value}, c.agree(value))
+	} else if c.agreed == "" && l.offers.Value != "" && l.offers.View == c.view {
+		due = append(due, c.agree(l.offers.Value))
+	}
+	commit, _ := l.message.(Commit)
+	if own, ids := (Commit{c.view, c.agreed}), c.senders[Prepare{c.view, c.agreed}]; len(ids) >= 3 && !slices.Contains(c.senders[own], c.Me) {
+		commit, c.prepared = own, Certificate{View: c.view, Value: c.agreed}
+		if len(ids) == 3 { // of four votes it may show any three
+			c.prepared.Votes = votes(ids, c.view, c.agreed)
+		}
+		due = append(due, c.count(own, c.Me))
+	}
+	if len(c.senders[commit]) >= 3 && !c.decided {
+		c.decided, due = true, append(due, Decided{commit.Value})
+	}
+	c.Tell(l.message, l.from)
+	c.Reacts(fmt.Sprintf("%s from n%d, in view %d,", sim.Show(l.message), l.from, c.view), due...)
+}
+
+func votes(from []sim.ID, view uint64, value string) (list []Vote) {
+	for _, id := range from {
+		list = append(list, Vote{id, view, value})
+	}
+	return list
+}
