@@ -18,24 +18,30 @@ func judgeConsent(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 	lock := 2 + r.IntN(5)
 	now := lock + 2 + r.IntN(5)
 	later, earlier := lock+r.IntN(now-lock), 1+r.IntN(lock-1)
-	short := quorum(r, later, "blue")
-	short[r.IntN(3)].Round--
-	for _, q := range []struct {
+	type question struct {
 		about string
 		right bool
 		Case
-	}{
+	}
+	list := []question{
 		{"not locked", true, Case{"", 0, Propose{Round: now, Value: "red"}}},
 		{"not locked", true, Case{"", 0, Propose{now, "red", earlier, quorum(r, earlier, "red")}}},
 		{"locked on this value", true, Case{"red", lock, Propose{Round: now, Value: "red"}}},
 		{"locked on this value", true, Case{"red", lock, Propose{now, "red", earlier, quorum(r, earlier, "red")}}},
-		{"locked on another value", false, Case{"red", lock, Propose{Round: now, Value: "blue"}}},
+		{"locked on another value", false, Case{"red", lock - 1, Propose{Round: now, Value: "blue"}}},
 		{"a quorum since the lock", true, Case{"red", lock, Propose{now, "blue", later, quorum(r, later, "blue")}}},
 		{"a quorum in the round of the lock", true, Case{"red", lock, Propose{now, "blue", lock, quorum(r, lock, "blue")}}},
 		{"a quorum before the lock", false, Case{"red", lock, Propose{now, "blue", earlier, quorum(r, earlier, "blue")}}},
-		{"too few votes", false, Case{"red", lock, Propose{now, "blue", later, short}}},
-		{"too few votes", false, Case{"", 0, Propose{now, "blue", 1, short}}},
-	} {
+	}
+	claimed := []int{1, earlier, lock, later}[seed%4]
+	two := quorum(r, claimed, "blue")[:2:2]
+	for _, votes := range [][]Vote{nil, two, append(two, two[0]), quorum(r, claimed-1, "blue"), quorum(r, claimed+1, "blue"), quorum(r, claimed, "red")} {
+		p := Propose{now, "blue", claimed, votes}
+		for _, c := range []Case{{"", 0, p}, {"red", lock, p}, {"blue", lock, p}} {
+			list = append(list, question{"too few votes", false, c})
+		}
+	}
+	for _, q := range list {
 		if exercise.Call[bool](s, "Consents", q.Case) != q.right {
 			return exercise.Outcome{Symptom: q.about, Message: fmt.Sprintf("Consents(%+v) returned %v: %s.", q.Case, !q.right, q.about)}
 		}

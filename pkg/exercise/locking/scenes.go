@@ -21,7 +21,7 @@ var repertoire = play.Repertoire{
 		{Name: "prevote", Points: 10, Play: prevotes, Expect: "A validator prevotes the proposal of the round's proposer, at once, and only once in a round."},
 		{Name: "lock", Points: 20, Play: locks, Expect: "If three validators prevote a value in a round, a validator locks and precommits it. After that, it prevotes another value only for a quorum that is not older than its lock."},
 		{Name: "decide", Points: 10, Play: decides, Expect: "A validator decides once, when there are three precommits for a value in one round."},
-		{Name: "propose", Points: 15, Play: proposes, Expect: "In its rounds, a validator proposes the value that it is locked on, with the proof, or its client's wish if it is not locked."},
+		{Name: "propose", Points: 15, Play: proposes, Expect: "In its rounds, a validator proposes the value that it is locked on, with the proof, or its client's wish if it is not locked. All rules hold in any order of messages."},
 		{Name: "memory", Points: 15, Play: remembers, Expect: "A validator that crashes and restarts remembers its lock, and that it has voted in this round."},
 		{Name: "together", Points: 10, Play: together, Expect: "Three validators decide the same value, whatever the fourth does, and whichever of them is cut off for some rounds."},
 	},
@@ -33,9 +33,10 @@ type scene struct {
 	first int // the round in which the scene begins, the one after its own
 }
 
-// enter makes a scene at the start of the run.
+// enter makes a scene at the start of a new run.
 func enter(s *play.Stage) *scene {
 	me := s.Rand.IntN(Validators)
+	s.Config.Requests = nil
 	s.RequestAt(0, sim.ID(me), Wish{wish})
 	return &scene{s.Alone(sim.ID(me), "Validator"), me + 2}
 }
@@ -131,16 +132,26 @@ func locks(s *play.Stage) *play.Problem {
 	return s.Problem
 }
 
+// decides has the third precommit come in its round, after a later lock, or when
+// the validator is still locked on another value.
 func decides(s *play.Stage) *play.Problem {
 	c := newScene(s)
-	round := c.first
-	c.Tell(Precommit{round, "pink"}, c.Others[0], c.Others[0], c.Others[1])
+	round, value := c.first, "pink"
+	if s.Config.Seed%3 == 0 {
+		c.lock(round)
+		round, value = round+1, "teal"
+		c.begin(round)
+	}
+	c.Tell(Precommit{round, "grey"}, c.Others[0])
+	c.Tell(Precommit{round, value}, c.Others[0], c.Others[0], c.Others[1])
 	c.Tell(Precommit{round, "grey"}, c.Others[0], c.Others[1])
-	c.Ignores("precommits of two validators", Precommit{round - 1, "pink"}, c.Others[2])
-	c.begin(round + int(s.Config.Seed%2))
-	c.Tell(Precommit{round, "pink"}, c.Others[2])
-	c.Reacts("precommits of three validators", Decided{"pink"})
-	c.Tell(Precommit{round, "pink"}, c.Others[2])
+	c.Ignores("precommits of two validators", Precommit{round - 1, value}, c.Others[2])
+	if s.Config.Seed%3 == 1 {
+		c.lock(round + 2)
+	}
+	c.Tell(Precommit{round, value}, c.Others[2])
+	c.Reacts("precommits of three validators", Decided{value})
+	c.Tell(Precommit{round, value}, c.Others[2])
 	c.Ignores("more precommits after its decision", Precommit{round, "grey"}, c.Others[2])
 	return s.Problem
 }
@@ -151,6 +162,11 @@ func proposes(s *play.Stage) *play.Problem {
 	c := enter(s)
 	turn, locked := int(c.Me)+1, 1
 	if turn == 1 || s.Config.Seed%2 == 0 {
+		if turn > 1 {
+			c.begin(1)
+			c.offer(Propose{Round: 1, Value: "teal"})
+			c.Reacts("a new value", Prevote{1, "teal"})
+		}
 		c.begin(turn)
 		c.Reacts("the beginning of its own round", Propose{Round: turn, Value: wish}, Prevote{turn, wish})
 		locked = turn + 1 + s.Rand.IntN(3)
@@ -159,29 +175,39 @@ func proposes(s *play.Stage) *play.Problem {
 	c.lock(locked)
 	c.begin(turn)
 	c.Reacts("the beginning of its own round, with a lock", Propose{turn, "pink", locked, c.proof(locked)}, Prevote{turn, "pink"})
-	return s.Problem
+	return converse(s, false)
 }
 
-// remembers crashes a validator after its vote or its lock, or while it votes or
-// locks. After the restart it is bound by what another one has heard from it. The
-// later prevotes come last: they may make it give up its lock, or not.
 func remembers(s *play.Stage) *play.Problem {
+	if restart(s, true, 0); !failed(s) {
+		restart(s, false, 0)
+	}
+	if !failed(s) {
+		restart(s, s.Config.Seed%2 == 1, 1+int(s.Config.Seed/2%6))
+	}
+	return converse(s, true)
+}
+
+// restart crashes a validator that votes or locks, after so many effects; 0: after
+// all. After the restart it is bound by what another one has heard from it. The
+// later prevotes come last: they may make it give up its lock, or not.
+func restart(s *play.Stage, locks bool, effects int) {
 	c := newScene(s)
 	round, next := c.first, c.first
 	what, promise := "a new value", any(Prevote{round, "pink"})
 	ask := func() { c.offer(Propose{Round: round, Value: "pink"}) }
-	if s.Config.Seed%2 == 1 {
+	if locks {
 		ask()
 		c.Reacts(what, promise)
 		what, promise, next = "prevotes of three validators", Precommit{round, "pink"}, round+1
 		ask = func() { c.Tell(Prevote{round, "pink"}, c.Others[:2]...) }
 	}
 	bound := true
-	if s.Config.Seed%4 < 2 {
+	if effects == 0 {
 		ask()
 		c.Reacts(what, promise)
 	} else {
-		s.Apply(sim.CrashAfter(0, c.Me, 1+int(s.Config.Seed/4%5)))
+		s.Apply(sim.CrashAfter(0, c.Me, effects))
 		ask()
 		s.Run(10 * ms)
 		bound = slices.ContainsFunc(c.Said(), func(e sim.Event) bool { return e.Value == promise })
@@ -200,7 +226,6 @@ func remembers(s *play.Stage) *play.Problem {
 	c.Said()
 	c.offer(Propose{round + 4, "grey", round + 1, quorum(s.Rand, round+1, "grey")})
 	c.Reacts("another value than before its crash, with later prevotes", Prevote{round + 4, "grey"})
-	return s.Problem
 }
 
 const liar sim.ID = 3

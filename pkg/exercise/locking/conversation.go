@@ -1,0 +1,164 @@
+package locking
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/exercise/play"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// conversation leads a validator through many rounds. What the others say comes in
+// any order, twice, late or never. Others[0] lies, and only it is for grey.
+//
+// A validator may save the votes that it gets, or its decision, and need not. So a
+// conversation with crashes has no precommits, and no quorum spans a crash.
+type conversation struct {
+	*scene
+	crashes           bool
+	pending           []play.Line
+	prevotes, commits []Vote           // that have come, its own included
+	quorums           map[string][]int // the rounds in which all others prevoted a value
+	held              Propose          // what its lock makes it propose, but for the round
+	round, voted      int
+	settled           string // may have been decided: the honest vote for nothing else
+	decided           bool
+}
+
+// failed says whether the run so far has gone wrong.
+func failed(s *play.Stage) bool { return s.Problem != nil || s.Trial.Broken() != nil }
+
+// converse plays a conversation as a new run, unless the run so far has failed.
+func converse(s *play.Stage, crashes bool) *play.Problem {
+	if failed(s) {
+		return s.Problem
+	}
+	c := &conversation{scene: enter(s), crashes: crashes, quorums: map[string][]int{}, held: Propose{Value: wish}}
+	for c.round = 1; c.round <= 14 && s.Problem == nil; c.round++ {
+		c.open()
+		end := time.Duration(c.round+1)*Length - 40*ms
+		for n := 2 + s.Rand.IntN(16); n > 0 && len(c.pending) > 0 && s.Now() < end; n-- {
+			i := s.Rand.IntN(len(c.pending))
+			if c.hear(c.pending[i].Message, c.pending[i].From); s.Rand.IntN(8) > 0 {
+				c.pending = slices.Delete(c.pending, i, i+1)
+			}
+		}
+		if crashes && s.Rand.IntN(2) == 0 && s.Now() < end+15*ms {
+			c.crash()
+		}
+		c.pending = c.pending[max(0, len(c.pending)-4):]
+	}
+	if s.Problem != nil {
+		s.Problem.Kind = "conversation" // the step at which a mistake shows depends on the seed
+	}
+	return s.Problem
+}
+
+// open begins the round, and posts what the others say in it.
+func (c *conversation) open() {
+	round, liar := c.round, c.Others[0]
+	c.begin(round)
+	p := Propose{Round: round, Value: cmp.Or(c.settled, []string{"pink", wish}[c.Rand.IntN(2)])}
+	if Proposer(round) == c.Me {
+		p = c.held
+		p.Round = round
+		c.Reacts("the beginning of its own round", p, c.prevote(p.Value))
+	} else {
+		if past := c.quorums[p.Value]; len(past) > 0 && c.Rand.IntN(3) > 0 {
+			p.ValidRound = past[max(0, len(past)-1-c.Rand.IntN(2))]
+			p.Votes = []Vote{{liar, p.ValidRound, p.Value}, {c.Others[1], p.ValidRound, p.Value}, {c.Others[2], p.ValidRound, p.Value}}
+		}
+		c.post(p, Proposer(round))
+	}
+	c.post(Propose{round, "grey", c.Rand.IntN(2) * (round - 1), p.Votes}, liar)
+	c.post(Prevote{round, "grey"}, liar)
+	if p.Value != cmp.Or(c.settled, p.Value) || c.Rand.IntN(5) == 0 {
+		return
+	}
+	c.post(Prevote{round, p.Value}, c.Others...)
+	c.quorums[p.Value] = append(c.quorums[p.Value], round)
+	if c.crashes {
+		return
+	}
+	c.post([]any{Prevote{round + 1, p.Value}, Precommit{round + 1, p.Value}, Precommit{round, "grey"}}[c.Rand.IntN(3)], liar)
+	if c.Rand.IntN(20) < round {
+		c.settled = p.Value
+		c.post(Precommit{round, p.Value}, c.Others...)
+	}
+}
+
+func (c *conversation) post(message any, from ...sim.ID) {
+	for _, id := range from {
+		c.pending = append(c.pending, play.Line{From: id, Message: message})
+	}
+}
+
+// crash restarts the validator, and tempts it to cast the votes of this round again.
+func (c *conversation) crash() {
+	c.Reboot(c.Me)
+	c.Request(c.Me, Wish{wish})
+	if c.voted == c.round && Proposer(c.round) != c.Me {
+		c.hear(Propose{Round: c.round, Value: c.held.Value}, Proposer(c.round))
+	}
+	if c.held.ValidRound == c.round {
+		for _, id := range c.Others {
+			c.hear(Prevote{c.round, c.held.Value}, id)
+		}
+	}
+}
+
+func (c *conversation) prevote(value string) Prevote {
+	c.voted, c.prevotes = c.round, append(c.prevotes, Vote{c.Me, c.round, value})
+	return Prevote{c.round, value}
+}
+
+// hear delivers a message, and expects all that has become due with it.
+func (c *conversation) hear(message any, from sim.ID) {
+	var due []any
+	var about Vote
+	opens := false
+	switch m := message.(type) {
+	case Propose:
+		about = Vote{from, m.Round, m.Value}
+		lawful := m.Round == c.round && from == Proposer(c.round) && (m.Value != "grey" || m.ValidRound == 0)
+		against := c.held.ValidRound > 0 && m.Value != c.held.Value
+		if lawful && c.voted < c.round && (!against || m.ValidRound > c.held.ValidRound) {
+			due, opens = append(due, c.prevote(m.Value)), against
+		}
+	case Prevote:
+		if about = (Vote{from, m.Round, m.Value}); !slices.Contains(c.prevotes, about) {
+			c.prevotes = append(c.prevotes, about)
+		}
+	case Precommit:
+		about = Vote{from, m.Round, m.Value}
+		c.commits = append(c.commits, about)
+	}
+	proof := slices.DeleteFunc(slices.Clone(c.prevotes), func(v Vote) bool { return v != Vote{v.From, c.round, about.Value} })
+	if len(proof) == 3 && c.held.ValidRound < c.round {
+		c.held, c.commits = Propose{0, about.Value, c.round, proof}, append(c.commits, Vote{c.Me, c.round, about.Value})
+		due = append(due, Precommit{c.round, about.Value})
+	}
+	if !c.decided && Quorum(c.commits, about.Round, about.Value) {
+		c.decided, due = true, append(due, Decided{about.Value})
+	}
+	c.Tell(message, from)
+	c.expect(fmt.Sprintf("%s from n%d, in round %d,", sim.Show(message), from, c.round), due)
+	if opens { // it may have given up its lock, or not: a new one ends the doubt
+		c.hear(Prevote{c.round, about.Value}, c.Others[1])
+		c.hear(Prevote{c.round, about.Value}, c.Others[2])
+	}
+}
+
+// expect is Reacts, but quicker if nothing is due: a round has many messages.
+func (c *conversation) expect(what string, due []any) {
+	if len(due) > 0 {
+		c.Reacts(what, due...)
+		return
+	}
+	c.Run(2 * ms)
+	for _, e := range c.Said() {
+		c.Fail(e.At, "conversation", "after %s n%d said %s.", what, c.Me, sim.Show(e.Value))
+	}
+}
