@@ -18,11 +18,11 @@ var repertoire = play.Repertoire{
 	Scenarios: []play.Scenario{
 		{Name: "calm", Points: 10, Play: scripted(calm), Expect: "Without faults, every update and query gets the right answer within a second."},
 		{Name: "every-backup", Points: 20, Play: some(scripted(everyBackup), scripted(silence)), Expect: "What was answered is in the log of every member of the view, whichever of them becomes the primary."},
-		{Name: "loss", Points: 15, Play: scripted(loss), Expect: "The same holds although messages are lost, copied, and overtake each other."},
-		{Name: "failover", Points: 15, Play: scripted(takeover), Expect: "A new primary shows nothing that may still vanish, and all members take over its log."},
-		{Name: "fencing", Points: 20, Play: some(scripted(fencing), replaced), Expect: "A primary that has been replaced, but does not know it, does no harm."},
-		{Name: "power", Points: 10, Play: scripted(power), Expect: "Whatever was answered survives a power failure, whatever the servers were doing."},
-		{Name: "repeat", Points: 10, Play: scripted(repeat), Expect: "An update that is sent again is answered again, and is in the log once."},
+		{Name: "loss", Points: 15, Play: inTurn(scripted(outage), scripted(loss)), Expect: "The same holds although messages are lost, copied, and overtake each other."},
+		{Name: "failover", Points: 15, Play: inTurn(scripted(shorter), scripted(takeover)), Expect: "A new primary shows nothing that may still vanish, and all members take over its log."},
+		{Name: "fencing", Points: 20, Play: inTurn(scripted(overtaken), some(scripted(fencing), replaced)), Expect: "A primary that has been replaced, but does not know it, does no harm."},
+		{Name: "power", Points: 10, Play: inTurn(scripted(alone), scripted(rewritten), scripted(power)), Expect: "Whatever was answered survives a power failure, whatever the servers were doing."},
+		{Name: "repeat", Points: 10, Play: inTurn(scripted(repeat), scripted(unconfirmed), scripted(rewritten), stormy), Expect: "An update that is sent again is answered again, and is in the log once. All promises hold in a storm of views, crashes and bad links."},
 	},
 }
 
@@ -113,6 +113,7 @@ func takeover(p *script) {
 		last = lacks
 		p.AddFaults(sim.Partition(590*ms, sim.Group{has}, sim.Group{lacks}))
 		p.view(600*ms, 2, has, lacks)
+		p.again(650*ms, has, open, never)
 		p.query(700*ms, has, never)
 	case 1: // who lacks it goes on without it, and the other has more
 		p.view(600*ms, 2, lacks, has)

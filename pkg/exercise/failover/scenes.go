@@ -21,6 +21,20 @@ func some(often, now func(*play.Stage) *play.Problem) func(*play.Stage) *play.Pr
 	}
 }
 
+// inTurn performs each play as a run of its own, until one fails.
+func inTurn(plays ...func(*play.Stage) *play.Problem) func(*play.Stage) *play.Problem {
+	return func(s *play.Stage) *play.Problem {
+		config := s.Config
+		for _, perform := range plays {
+			s.Config = config
+			if problem := perform(s); problem != nil || s.Trial.Broken() != nil {
+				return problem
+			}
+		}
+		return nil
+	}
+}
+
 // delay gives that latency to the messages that others send server 0 in the 20 ms
 // after a moment.
 func (p *script) delay(at, latency time.Duration) {
@@ -69,6 +83,84 @@ func silence(p *script) {
 	p.crash(4400*ms, a)
 	p.view(4410*ms, 4, 0)
 	p.query(4420*ms, 0, soon)
+}
+
+// outage cuts off the only backup for five seconds, while requests pile up.
+func outage(p *script) {
+	p.view(10*ms, 2, 0, 1)
+	p.AddFaults(sim.OneWay(10*ms, sim.Group{0}, sim.Group{1}), sim.Heal(5000*ms))
+	for i := range time.Duration(20) {
+		if at := 20*ms + i*ms; p.Config.Seed%2 == 0 {
+			p.query(at, 0, 6500*ms)
+		} else {
+			p.update(at, 0, 6500*ms)
+		}
+	}
+}
+
+// overtaken replaces server 0 while the acknowledgements of its first round are under
+// way. They say nothing about the requests that it gets after that.
+func overtaken(p *script) {
+	p.Config.Link.Latency = sim.Constant(ms)
+	p.delay(10*ms, 300*ms)
+	p.query(11*ms, 0, never)
+	p.view(40*ms, 2, 1, 2)
+	p.update(50*ms, 1, soon)
+	p.query(200*ms, 0, never)
+	p.update(210*ms, 0, never)
+	p.query(400*ms, 1, soon)
+}
+
+// shorter has the primary and a backup, both with two updates, take over an empty
+// log. Then one of them is alone, and gets one of the updates again.
+func shorter(p *script) {
+	last := sim.ID(p.Config.Seed % 2)
+	p.AddFaults(sim.OneWay(0, sim.Group{0}, sim.Group{2}), sim.Heal(200*ms))
+	first := p.update(10*ms, 0, never)
+	p.update(20*ms, 0, never)
+	p.view(200*ms, 2, 2, 1, 0)
+	p.query(210*ms, 2, soon)
+	p.view(1300*ms, 3, last)
+	p.again(1310*ms, last, first, soon)
+	p.query(1330*ms, last, soon)
+}
+
+// rewritten restarts a backup that has taken over a log no longer than its own.
+func rewritten(p *script) {
+	p.AddFaults(sim.OneWay(0, sim.Group{0}, sim.Group{2}))
+	for i := range time.Duration(1 + p.Config.Seed%2) {
+		p.update(10*ms+i*ms, 0, never)
+	}
+	p.view(100*ms, 2, 2, 1)
+	p.update(110*ms, 2, 390*ms)
+	p.AddFaults(sim.Crash(500*ms, 1), sim.Restart(510*ms, 1))
+	p.view(520*ms, 3, 1)
+	p.query(530*ms, 1, soon)
+}
+
+// unconfirmed repeats an update that no backup has, while acknowledgements of the
+// last view arrive.
+func unconfirmed(p *script) {
+	p.Config.Link.Latency = sim.Constant(ms)
+	p.delay(10*ms, 100*ms)
+	p.query(11*ms, 0, never)
+	p.view(40*ms, 2, 0, 1, 2)
+	p.pause(45*ms, 200*ms, 1, 2)
+	p.again(60*ms, 0, p.update(50*ms, 0, soon), soon)
+	p.forbid(50*ms, 200*ms, "repeat", "in view 2 no backup has acknowledged anything")
+}
+
+// alone crashes a primary without backups in the middle of an update.
+func alone(p *script) {
+	p.view(10*ms, 2, 0)
+	p.AddFaults(sim.CrashAfter(19*ms, 0, 1+int(p.Config.Seed%4)))
+	p.update(20*ms, 0, never)
+	for i := range time.Duration(4) { // so that there are enough effects
+		p.query(30*ms+i*10*ms, 0, never)
+	}
+	p.AddFaults(sim.Restart(100*ms, 0))
+	p.view(110*ms, 3, 0)
+	p.query(120*ms, 0, soon)
 }
 
 // replaced also looks at what server 0 sends as the only backup of view 3.

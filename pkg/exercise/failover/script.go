@@ -19,6 +19,7 @@ type script struct {
 	requests  uint64 // so far
 	deadlines []deadline
 	bans      []ban
+	latest    map[uint64]time.Duration // when each update is sent for the last time
 }
 
 // ban is a time in which no request may get its first answer.
@@ -41,7 +42,7 @@ type deadline struct {
 // first view, performs it and judges the answers.
 func scripted(write func(*script)) func(*play.Stage) *play.Problem {
 	return func(s *play.Stage) *play.Problem {
-		p := &script{Stage: s}
+		p := &script{Stage: s, latest: map[uint64]time.Duration{}}
 		p.view(0, 1, 0, 1, 2)
 		write(p)
 		return p.judged()
@@ -66,7 +67,7 @@ func (p *script) ask(at time.Duration, to sim.ID, message any, within time.Durat
 // newID is the ID of another request. IDs do not grow.
 func (p *script) newID() uint64 {
 	p.requests++
-	return p.requests * 7 % 31
+	return p.requests*7%31 + p.requests/31*31
 }
 
 // update asks for a new update, and returns its ID.
@@ -78,6 +79,7 @@ func (p *script) update(at time.Duration, to sim.ID, within time.Duration) uint6
 
 // again asks for the update of an ID. There are only two values.
 func (p *script) again(at time.Duration, to sim.ID, id uint64, within time.Duration) {
+	p.latest[id] = at
 	p.ask(at, to, Update{id, 10 * int(1+id%2)}, within)
 }
 
@@ -108,6 +110,9 @@ func (p *script) judged() *play.Problem {
 				p.Fail(out.At, b.kind, "server %d has answered %s, although %s.", out.Node, sim.Show(out.Value), b.reason)
 			}
 		}
+		if p.outlived(out) {
+			p.Fail(out.At, "outlived", "server %d has answered %s, although it has taken over a newer view since the request.", out.Node, sim.Show(out.Value))
+		}
 		if r, ok := out.Value.(Result); ok && p.Problem == nil {
 			p.compare(out, r, outs[:i])
 		}
@@ -131,6 +136,19 @@ func (p *script) isNew(out sim.Out, earlier []sim.Out) bool {
 	})
 }
 
+// outlived says whether a server answers a request that it got in an earlier view.
+func (p *script) outlived(out sim.Out) (old bool) {
+	view, asked := uint64(0), false
+	for _, r := range p.Config.Requests {
+		if v, ok := r.Message.(View); ok && r.To == out.Node && r.At < out.At && v.Number > view {
+			view, old = v.Number, asked
+		} else if r.At <= out.At && answers(out.Value, r.Message) {
+			asked, old = r.To == out.Node, false
+		}
+	}
+	return old
+}
+
 func answers(output, request any) bool {
 	switch m := request.(type) {
 	case Update:
@@ -152,7 +170,8 @@ func (p *script) asked(message any, before time.Duration) (at time.Duration, ok 
 }
 
 // compare expects a log to hold updates that were asked for, each once, and all
-// that was answered or shown before the query.
+// that was answered or shown before the query. An update that an earlier log lacked
+// must have been asked for since.
 func (p *script) compare(out sim.Out, r Result, earlier []sim.Out) {
 	at, ok := p.asked(Query{r.ID}, out.At)
 	if !ok {
@@ -177,6 +196,12 @@ func (p *script) compare(out sim.Out, r Result, earlier []sim.Out) {
 			n := min(len(r.Log), len(was.Log))
 			if !slices.Equal(r.Log[:n], was.Log[:n]) || n < len(was.Log) && e.At < at {
 				p.Fail(out.At, "vanished", "at %v server %d had shown the log %+v, and server %d shows %+v.", e.At, e.Node, was.Log, out.Node, r.Log)
+			}
+			since, _ := p.asked(Query{was.ID}, e.At)
+			for _, u := range r.Log[n:] {
+				if p.latest[u.ID] < since {
+					p.Fail(out.At, "revived", "server %d shows update %d. The log that server %d showed at %v lacked it, and no client has sent it since.", out.Node, u.ID, e.Node, e.At)
+				}
 			}
 		}
 	}
