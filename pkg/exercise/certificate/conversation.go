@@ -151,7 +151,13 @@ func (c *conversation) hear(l line) {
 	if len(c.senders[commit]) >= 3 && !c.decided {
 		c.decided, due = true, append(due, Decided{commit.Value})
 	}
+	sent, outputs := c.Stats().Sent, len(c.Outputs())
 	c.Tell(l.message, l.from)
+	if len(due) == 0 {
+		if c.Run(2 * ms); c.Stats().Sent == sent+1 && len(c.Outputs()) == outputs {
+			return // only the actor has spoken, and reading the trace is slow
+		}
+	}
 	c.Reacts(fmt.Sprintf("%s from n%d, in view %d,", sim.Show(l.message), l.from, c.view), due...)
 }
 

@@ -47,8 +47,8 @@ func newDialogue(s *play.Stage, me sim.ID) *play.Dialogue {
 
 // expire waits for the replica's timer, which must make it ask for that view.
 func expire(d *play.Dialogue, view uint64, prepared Certificate) {
-	before := len(d.Events())
-	d.Within(Patience<<view, func() bool { return len(d.Events()) > before })
+	before := d.Stats().Sent
+	d.Within(Patience<<view, func() bool { return d.Stats().Sent > before })
 	d.Reacts(fmt.Sprintf("the end of view %d", view-1), ViewChange{view, prepared})
 }
 

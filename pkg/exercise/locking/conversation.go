@@ -157,7 +157,10 @@ func (c *conversation) expect(what string, due []any) {
 		c.Reacts(what, due...)
 		return
 	}
-	c.Run(2 * ms)
+	sent, outputs := c.Stats().Sent, len(c.Outputs())
+	if c.Run(2 * ms); c.Stats().Sent == sent+1 && len(c.Outputs()) == outputs {
+		return // only the actor has spoken, and reading the trace is slow
+	}
 	for _, e := range c.Said() {
 		c.Fail(e.At, "conversation", "after %s n%d said %s.", what, c.Me, sim.Show(e.Value))
 	}
