@@ -18,7 +18,7 @@ const (
 var repertoire = play.Repertoire{
 	Config: sim.Config{
 		Nodes: processes, Names: []string{"Ann", "Ben", "Cleo", "Dan"},
-		Link: sim.Link{Latency: sim.Uniform(5*ms, 100*ms)}, Budget: sim.Budget{Events: 20_000},
+		Link: sim.Link{Latency: sim.Uniform(5*ms, 100*ms)}, Budget: sim.Budget{Events: 100_000},
 	},
 	Runs: 12,
 	Scenarios: []play.Scenario{
@@ -29,8 +29,12 @@ var repertoire = play.Repertoire{
 	},
 }
 
+// say plans a text. Once the stage is open, at must be the present.
 func say(s *play.Stage, at time.Duration, by sim.ID) {
 	s.RequestAt(at, by, Say{fmt.Sprintf("%s %d", s.Config.Names[by], len(s.Config.Requests)+1)})
+	if s.Trial != nil {
+		s.Request(by, s.Config.Requests[len(s.Config.Requests)-1].Message)
+	}
 }
 
 func anyProcess(s *play.Stage) sim.ID { return sim.ID(s.Rand.IntN(processes)) }
@@ -45,7 +49,10 @@ func everybody(s *play.Stage) *play.Problem {
 
 func order(s *play.Stage) *play.Problem {
 	speakAtOnce(s)
-	return inOrder(s)
+	if p := inOrder(s); p != nil {
+		return p
+	}
+	return goOn(s, true)
 }
 
 // quiet has one process speak a few times in a row.
@@ -59,7 +66,10 @@ func quiet(s *play.Stage) *play.Problem {
 
 func overtake(s *play.Stage) *play.Problem {
 	speakAtOnce(s)
-	return judged(s)
+	if p := judged(s); p != nil {
+		return p
+	}
+	return goOn(s, false)
 }
 
 // speakAtOnce has all processes speak before any letter can arrive, and all but
@@ -87,7 +97,7 @@ func inOrder(s *play.Stage) *play.Problem {
 				latency += 80 * ms
 			}
 			if from != to {
-				s.Config.Links = append(s.Config.Links, sim.LinkRule{From: from, To: to, Link: sim.Link{Latency: sim.Constant(latency)}})
+				s.Config.Links = append(s.Config.Links, sim.LinkRule{From: from, To: to, Link: sim.Link{Latency: sim.Constant(latency), FIFO: true}})
 			}
 		}
 	}
@@ -101,14 +111,16 @@ type said struct {
 	time uint64
 }
 
-// judged opens the stage. It looks for what should not have been delivered, then
-// for what is missing, and then at the order.
+// judged opens the stage, and judges what comes of the planned texts.
 func judged(s *play.Stage) *play.Problem {
 	s.Open(nil, func(sim.ID) string { return "Process" })
 	s.Run(5 * speaking)
-	if s.Trial.Broken() != nil {
-		return nil // which says it all
-	}
+	return findProblem(s, "missing")
+}
+
+// findProblem looks for what should not have been delivered, then for what is
+// missing, which has the given symptom, and then at the order.
+func findProblem(s *play.Stage, missing string) *play.Problem {
 	texts := map[string]said{}
 	for _, r := range s.Config.Requests {
 		texts[r.Message.(Say).Text] = said{Request: r}
@@ -133,7 +145,7 @@ func judged(s *play.Stage) *play.Problem {
 		delivered[out.Node] = append(delivered[out.Node], d.Text)
 		atOnce = atOnce || out.At == text.At
 	}
-	if p := findMissing(s, delivered); p != nil {
+	if p := findMissing(s, delivered, missing); p != nil {
 		return p
 	}
 	for id, list := range delivered {
@@ -143,7 +155,7 @@ func judged(s *play.Stage) *play.Problem {
 				switch {
 				case atOnce:
 					symptom = "at once"
-				case texts[x].time == texts[y].time:
+				case texts[x].time == texts[y].time && knew(s, 0, y, x) && knew(s, sim.ID(id), x, y):
 					symptom = "tie"
 				}
 				return play.Wrong(s.Now(), symptom, "as number %d, %s delivered %q and %s %q.", i+1, s.Config.Names[0], x, s.Config.Names[id], y)
@@ -153,8 +165,19 @@ func judged(s *play.Stage) *play.Problem {
 	return nil
 }
 
+// knew says whether a text had reached a process when it delivered another one.
+func knew(s *play.Stage, id sim.ID, text, delivered string) bool {
+	for _, e := range s.Events() {
+		l, _ := e.Value.(Letter)
+		if e.Node == id && (l.Text == text || e.Value == Deliver{delivered}) {
+			return l.Text == text
+		}
+	}
+	return false
+}
+
 // findMissing finds the problem of a text that some process has not delivered.
-func findMissing(s *play.Stage, delivered [processes][]string) *play.Problem {
+func findMissing(s *play.Stage, delivered [processes][]string, symptom string) *play.Problem {
 	for _, r := range s.Config.Requests {
 		var without []string
 		for id, list := range delivered {
@@ -162,13 +185,12 @@ func findMissing(s *play.Stage, delivered [processes][]string) *play.Problem {
 				without = append(without, s.Config.Names[id])
 			}
 		}
-		symptom := "missing"
 		switch {
 		case len(without) == 0:
 			continue
 		case s.Stats().Sent == 0:
 			symptom = "silent"
-		case slices.Equal(without, []string{s.Config.Names[r.To]}):
+		case symptom == "missing" && slices.Equal(without, []string{s.Config.Names[r.To]}):
 			symptom = "own"
 		}
 		return play.Wrong(r.At+speaking, symptom, "%s said %q, and %v never delivered it.", s.Config.Names[r.To], r.Message.(Say).Text, without)

@@ -1,0 +1,87 @@
+package totalorder
+
+import (
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/exercise/play"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// goOn continues a run that went well, in a way that depends on the seed. With
+// fifo, the letters of each link keep their order.
+func goOn(s *play.Stage, fifo bool) *play.Problem {
+	switch s.Config.Seed % 12 {
+	case 2, 4, 6, 8:
+		return rounds(s, fifo)
+	case 10:
+		return holdBack(s, fifo)
+	case 0:
+		return stream(s, fifo)
+	}
+	return nil
+}
+
+// rounds are short conversations, each with new delays. Each ends in silence,
+// because later letters would release a text that is stuck.
+func rounds(s *play.Stage, fifo bool) *play.Problem {
+	for range 8 {
+		for i := range sim.ID(processes * processes) {
+			setDelay(s, i/processes, i%processes, 2*ms<<s.Rand.IntN(7), fifo)
+		}
+		for range 2 + s.Rand.IntN(4) {
+			say(s, s.Now(), anyProcess(s))
+			s.Run(s.Between(0, ms<<s.Rand.IntN(6)))
+		}
+		if !awaitDelivery(s) {
+			return findProblem(s, "stuck")
+		}
+	}
+	return findProblem(s, "stuck")
+}
+
+// holdBack delays one letter for seconds, while its sender and its receiver go on
+// speaking.
+func holdBack(s *play.Stage, fifo bool) *play.Problem {
+	from := anyProcess(s)
+	to := (from + 1) % processes
+	setDelay(s, from, to, 6*time.Second, fifo)
+	for i := range 24 {
+		say(s, s.Now(), from)
+		s.Run(ms)
+		setDelay(s, from, to, 10*ms, fifo)
+		if i%8 == 1 {
+			say(s, s.Now(), to)
+		}
+	}
+	awaitDelivery(s)
+	return findProblem(s, "stuck")
+}
+
+// stream has a process speak again before the answers to its last two texts can come.
+func stream(s *play.Stage, fifo bool) *play.Problem {
+	s.SetLinks(sim.Link{Latency: sim.Constant(100 * ms), FIFO: fifo})
+	id, first := anyProcess(s), len(s.Config.Requests)
+	for range 20 {
+		say(s, s.Now(), id)
+		s.Run(90 * ms)
+	}
+	r := s.Config.Requests[first]
+	for out, d := range play.Outputs[Deliver](s) {
+		if out.Node == id && r.Message == Say(d) {
+			awaitDelivery(s)
+			return findProblem(s, "stuck")
+		}
+	}
+	return play.Wrong(r.At+speaking, "starved", "%s said %q and went on speaking. After %v it is still not delivered there, although a letter takes 100 ms.",
+		s.Config.Names[id], r.Message.(Say).Text, s.Now()-r.At)
+}
+
+func setDelay(s *play.Stage, from, to sim.ID, most time.Duration, fifo bool) {
+	if from != to {
+		s.Apply(sim.SetLink(0, sim.Group{from}, sim.Group{to}, sim.Link{Latency: sim.Uniform(most/2, most), FIFO: fifo}))
+	}
+}
+
+func awaitDelivery(s *play.Stage) bool {
+	return s.Within(10*time.Second, func() bool { return len(s.Outputs()) >= processes*len(s.Config.Requests) })
+}
