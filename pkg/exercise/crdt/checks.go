@@ -4,6 +4,7 @@ import (
 	_ "embed"
 
 	"fmt"
+	"maps"
 	"slices"
 	"time"
 
@@ -32,7 +33,7 @@ var repertoire = play.Repertoire{
 	Runs: 20,
 	Scenarios: []play.Scenario{
 		{Name: "alone", Points: 10, Play: alone, Expect: "A replica that cannot reach any other shows every change at once."},
-		{Name: "spread", Points: 20, Play: spread, Expect: "Two seconds after the last change, all three replicas show the same list: the right one."},
+		{Name: "spread", Points: 20, Play: spread, Expect: "Changes are sent within 200 ms, and shown when they arrive. Two seconds after the last change, all three replicas show the same list: the right one."},
 		{Name: "partition", Points: 20, Play: partition, Expect: "The same holds after a partition in which both sides changed the list. If an element is added and removed concurrently, the addition wins."},
 		{Name: "storm", Points: 20, Play: storm, Expect: "The same holds when messages are lost, copied, and held back for seconds."},
 	},
@@ -41,61 +42,8 @@ var repertoire = play.Repertoire{
 var checks = append([]exercise.Check{
 	exercise.Question[Counters, Counter]{Function: "MergeCounters", Input: newCounters}.Check(answers, "counter", 15,
 		"The merge of two counters has seen all that either has seen, and nothing twice."),
-	{Name: "list", Points: 15, Expect: "Lists that are merged in any order, and again, show the same: what was added and not removed.", Runs: 20, Run: judgeLists},
+	{Name: "list", Points: 15, Expect: "The merge of two lists knows every addition and every removal that either knows, and has nothing twice.", Runs: 20, Run: judgeLists},
 }, repertoire.Checks()...)
-
-func newCounters(r *sim.Rand) Counters {
-	entries := func() []uint64 { return []uint64{r.Uint64N(9), r.Uint64N(9), r.Uint64N(9)} }
-	return Counters{Counter{entries(), entries()}, Counter{entries(), entries()}}
-}
-
-// judgeLists has three states merged in several orders, and again. What counts is
-// what they show, and that a state does not grow for ever.
-func judgeLists(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
-	merge := func(a, b List) List { return exercise.Call[List](s, "MergeLists", Lists{a, b}) }
-	r := sim.NewRand(seed)
-	for range 5 {
-		states, right := newLists(r)
-		a, b, c := states[0], states[1], states[2]
-		for _, m := range []struct {
-			order  string
-			merged List
-		}{
-			{"A with B, and then with C", merge(merge(a, b), c)},
-			{"A with what B and C give", merge(a, merge(b, c))},
-			{"C with what B and A give, and then with B again", merge(merge(c, merge(b, a)), b)},
-		} {
-			shown, size := m.merged.Elements(), len(m.merged.Added)+len(m.merged.Removed)
-			symptom := difference(shown, right)
-			if symptom == "" && size > 50 {
-				symptom = "grows"
-			}
-			if symptom != "" {
-				return exercise.Outcome{Symptom: symptom, Message: fmt.Sprintf("merging %s gives a state with %d entries that shows %v. Right is %v, and no entry twice. A is %+v, B %+v, C %+v.",
-					m.order, size, shown, right, a, b, c)}
-			}
-		}
-	}
-	return exercise.Outcome{Passed: true}
-}
-
-// newLists are states of three replicas, and what is on the list for one that
-// has seen them all.
-func newLists(r *sim.Rand) (states [replicas]List, elements []string) {
-	var all List
-	for n, element := range slices.Concat(things, things) {
-		t := Tagged{element, Tag{sim.ID(r.IntN(replicas)), uint64(n)}}
-		for i := range states {
-			if r.Bool(.6) {
-				states[i].Added, all.Added = append(states[i].Added, t), append(all.Added, t)
-				if r.Bool(.3) {
-					states[i].Removed, all.Removed = append(states[i].Removed, t), append(all.Removed, t)
-				}
-			}
-		}
-	}
-	return states, all.Elements()
-}
 
 // difference is the symptom of a list that is not the right one.
 func difference(got, right []string) string {
@@ -124,7 +72,11 @@ type change struct {
 // tell has a random element changed, at the replica that at says.
 func tell(s *play.Stage, at func(element int) sim.ID) change {
 	i := s.Rand.IntN(len(things))
-	c := change{s.Now(), at(i), things[i], s.Rand.IntN(5) < 3}
+	return request(s, at(i), things[i], s.Rand.IntN(5) < 3)
+}
+
+func request(s *play.Stage, id sim.ID, element string, added bool) change {
+	c := change{s.Now(), id, element, added}
 	if c.Added {
 		s.Request(c.Replica, Add{c.Element})
 	} else {
@@ -133,25 +85,21 @@ func tell(s *play.Stage, at func(element int) sim.ID) change {
 	return c
 }
 
-// expected is what must be on the list. If an element was changed during the
-// partition, one addition that came last on its side is enough.
-func expected(changes []change) (elements []string) {
-	for _, element := range things {
-		before, during := false, map[sim.ID]bool{}
-		for _, c := range changes {
-			switch {
-			case c.Element != element:
-			case c.At < parted:
-				before = c.Added
-			default:
-				during[c.Replica] = c.Added
-			}
+// expected is what must be on the list after phases of changes. The replicas agree
+// between phases. Within one, those that change the same element do not hear of
+// each other, so one addition that came last at its replica is enough.
+func expected(phases [][]change) []string {
+	listed := map[string][replicas]bool{}
+	for _, phase := range phases {
+		last := map[string][replicas]bool{}
+		for _, c := range phase {
+			added := last[c.Element]
+			added[c.Replica] = c.Added
+			last[c.Element] = added
 		}
-		if len(during) == 0 && before || during[0] || during[1] || during[2] {
-			elements = append(elements, element)
-		}
+		maps.Copy(listed, last)
 	}
-	return elements
+	return slices.DeleteFunc(slices.Sorted(maps.Keys(listed)), func(e string) bool { return listed[e] == [replicas]bool{} })
 }
 
 func open(s *play.Stage) {
@@ -166,16 +114,22 @@ func alone(s *play.Stage) *play.Problem {
 	for range 20 {
 		changes = append(changes, tell(s, func(int) sim.ID { return 0 }))
 		s.Run(ms / 2)
-		judge(s, changes, 1)
+		judge(s, 1, changes)
 		s.Run(s.Between(ms, 50*ms))
+	}
+	for range 3 { // similar names, and several changes at one moment
+		for range 8 {
+			changes = append(changes, request(s, 0, []string{"tea", "Tea", "teapot"}[s.Rand.IntN(3)], s.Rand.Bool(.5)))
+		}
+		s.Run(ms / 2)
+		judge(s, 1, changes)
 	}
 	return s.Problem
 }
 
-// firstChanges opens the stage and has each element changed at one replica only.
+// firstChanges has each element changed at one replica only.
 func firstChanges(s *play.Stage) (changes []change) {
-	open(s)
-	for s.Now() < time.Second && s.Trial.Broken() == nil {
+	for end := s.Now() + 900*ms; s.Now() < end && s.Problem == nil && s.Trial.Broken() == nil; {
 		changes = append(changes, tell(s, func(element int) sim.ID { return sim.ID(element % replicas) }))
 		s.Run(s.Between(ms, 120*ms))
 	}
@@ -183,14 +137,119 @@ func firstChanges(s *play.Stage) (changes []change) {
 }
 
 func spread(s *play.Stage) *play.Problem {
-	changes := firstChanges(s)
+	open(s)
+	changes := append(keepAdding(s), firstChanges(s)...)
 	s.Run(2 * time.Second)
-	return judge(s, changes, replicas)
+	return judge(s, replicas, changes)
 }
 
-func partition(s *play.Stage) *play.Problem { return judgeBothSides(s, 3*time.Second) }
+// keepAdding has one replica add new elements for a while, which it must send in
+// time. Nothing is removed, so each replica must show all that has reached it.
+func keepAdding(s *play.Stage) (changes []change) {
+	id, sent := sim.ID(s.Rand.IntN(replicas)), s.Now()
+	changes = append(changes, request(s, (id+1)%replicas, "rice", true)) // a shorter list with news
+	var got, shown [replicas][]string
+	for i := range 6 {
+		changes = append(changes, request(s, id, fmt.Sprint("spice ", i), true))
+		s.Run(100 * ms)
+		for _, e := range s.News() {
+			if e.Kind == sim.EventSend && e.Node == id {
+				sent = max(sent, e.At)
+			}
+			switch v := e.Value.(type) {
+			case Shown:
+				shown[e.Node] = v.Elements
+			case List:
+				if e.Kind == sim.EventDeliver {
+					got[e.Node] = append(got[e.Node], v.Elements()...)
+				}
+			}
+		}
+		if difference(shown[id], expected([][]change{changes[1:]})) == "lost" {
+			s.Fail(s.Now(), "undone", "replica %d shows %q after these additions: %+v.", id, shown[id], changes[1:])
+		}
+		for other := range replicas {
+			if difference(shown[other], got[other]) == "lost" {
+				s.Fail(s.Now(), "unshown", "replica %d has received %q, and shows %q.", other, got[other], shown[other])
+			}
+		}
+		if s.Now()-sent > 200*ms {
+			s.Fail(s.Now(), "slow", "replica %d has new additions, and has sent nothing for %v.", id, s.Now()-sent)
+		}
+	}
+	return changes
+}
+
+func partition(s *play.Stage) *play.Problem {
+	switch s.Config.Seed % 20 {
+	case 3, 7, 11:
+		return shortPartitions(s)
+	case 19:
+		return longPartition(s)
+	}
+	return judgeBothSides(s, 3*time.Second)
+}
+
+// shortPartitions separates all replicas again and again. There are so few changes
+// that lists are often empty, or look alike although their tags differ.
+func shortPartitions(s *play.Stage) *play.Problem {
+	open(s)
+	a, b := sim.ID(s.Rand.IntN(replicas)), sim.ID(s.Rand.IntN(replicas-1))
+	b = (a + 1 + b) % replicas
+	var phases [][]change
+	isolated := func(changes ...change) {
+		s.Cut(0)
+		s.Cut(1)
+		s.Run(60 * ms)
+		for i, c := range changes {
+			changes[i] = request(s, c.Replica, c.Element, c.Added)
+		}
+		s.Run(ms)
+		s.Heal()
+		s.Run(3 * time.Second)
+		phases = append(phases, changes)
+		judge(s, replicas, phases...)
+	}
+	add := func(id sim.ID, element string) change { return change{0, id, element, true} }
+	remove := func(id sim.ID, element string) change { return change{0, id, element, false} }
+	isolated(add(a, "milk"), remove(b, "milk"))
+	isolated(add(a, "milk"), remove(b, "milk"))
+	isolated(add(a, "milk"))
+	isolated(remove(b, "milk"))
+	isolated(add(a, "tea"), add(b, "tea"))
+	isolated(remove(a, "tea"), add(a, "milk"))
+	for range 2 {
+		changes := make([]change, 4)
+		for i := range changes {
+			changes[i] = change{0, sim.ID(s.Rand.IntN(replicas)), things[1+s.Rand.IntN(2)], s.Rand.Bool(.5)}
+		}
+		isolated(changes...)
+	}
+	return s.Problem
+}
+
+// longPartition has a change wait for half a minute. Then the list gets long.
+func longPartition(s *play.Stage) *play.Problem {
+	open(s)
+	s.Cut(0)
+	changes := []change{request(s, 0, "milk", true)}
+	s.Run(30 * time.Second)
+	s.Heal()
+	s.Run(3 * time.Second)
+	judge(s, replicas, changes)
+	changes = append(changes, request(s, 1, "salt", true))
+	for i := range 40 {
+		changes = append(changes, request(s, 1, "tea", i < 39))
+	}
+	s.Run(2 * time.Second)
+	return judge(s, replicas, changes)
+}
 
 func storm(s *play.Stage) *play.Problem {
+	if s.Config.Seed%20 == 19 {
+		s.Config.Link.Duplicate = .5
+		return shortPartitions(s)
+	}
 	s.Config.Link = sim.Link{Latency: s.Config.Link.Latency, Loss: .2, Duplicate: .2, Reorder: .3, HoldBack: sim.Uniform(100*ms, 1500*ms)}
 	return judgeBothSides(s, 6*time.Second)
 }
@@ -199,7 +258,9 @@ func storm(s *play.Stage) *play.Problem {
 // changes an element, so that it is certain what a removal has seen. The replicas
 // may rest for that long afterwards, to agree.
 func judgeBothSides(s *play.Stage, rest time.Duration) *play.Problem {
-	changes := firstChanges(s)
+	open(s)
+	first := firstChanges(s)
+	var changes []change
 	s.Run(parted - s.Now())
 	s.Cut(0)
 	for s.Now() < healed-500*ms && s.Trial.Broken() == nil {
@@ -209,12 +270,12 @@ func judgeBothSides(s *play.Stage, rest time.Duration) *play.Problem {
 	s.Run(healed - s.Now())
 	s.Heal()
 	s.Run(rest)
-	return judge(s, changes, replicas)
+	return judge(s, replicas, first, changes)
 }
 
 // judge wants the first n replicas to show the right list.
-func judge(s *play.Stage, changes []change, n int) *play.Problem {
-	want, shown := expected(changes), make([][]string, n)
+func judge(s *play.Stage, n int, phases ...[]change) *play.Problem {
+	want, shown := expected(phases), make([][]string, n)
 	for out, list := range play.Outputs[Shown](s) {
 		if int(out.Node) < n {
 			shown[out.Node] = list.Elements
@@ -230,7 +291,7 @@ func judge(s *play.Stage, changes []change, n int) *play.Problem {
 		case slices.ContainsFunc(shown, func(other []string) bool { return !slices.Equal(other, got) }):
 			symptom = "apart"
 		}
-		story := slices.DeleteFunc(slices.Clone(changes), func(c change) bool {
+		story := slices.DeleteFunc(slices.Concat(phases...), func(c change) bool {
 			return slices.Contains(got, c.Element) == slices.Contains(want, c.Element)
 		})
 		if len(story) > 0 {

@@ -1,0 +1,72 @@
+package crdt
+
+import (
+	"fmt"
+	"slices"
+
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// newCounters are often equal in a part or in their values, or have not counted yet.
+func newCounters(r *sim.Rand) Counters {
+	entries := func() []uint64 {
+		n := []uint64{1, 2, 9, 1000}[r.IntN(4)]
+		return []uint64{r.Uint64N(n), r.Uint64N(n), r.Uint64N(n)}
+	}
+	a := Counter{entries(), entries()}
+	if r.Bool(.1) {
+		return Counters{a, Counter{[]uint64{a.Up[1], a.Up[2], a.Up[0]}, slices.Clone(a.Down)}}
+	}
+	return Counters{a, Counter{entries(), entries()}}
+}
+
+// judgeLists has pairs of states merged. An addition that is removed need not
+// stay in Added.
+func judgeLists(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
+	r := sim.NewRand(seed)
+	for size := range 30 {
+		in := newLists(r, size/2)
+		all := List{slices.Concat(in.A.Added, in.B.Added), slices.Concat(in.A.Removed, in.B.Removed)}
+		got := exercise.Call[List](s, "MergeLists", in)
+		for _, t := range slices.Concat(all.Added, got.Added, got.Removed) {
+			var symptom, what string
+			switch added, removed := count(got.Added, t), count(got.Removed, t); {
+			case added > 1 || removed > 1:
+				symptom, what = "grows", "is there twice"
+			case removed == 0 && count(all.Removed, t) > 0:
+				symptom, what = "back", "is missing from Removed"
+			case added+removed == 0:
+				symptom, what = "lost", "is missing from Added"
+			case added > count(all.Added, t) || removed > count(all.Removed, t):
+				symptom, what = "invented", "is in a part where neither list has it"
+			default:
+				continue
+			}
+			return exercise.Outcome{Symptom: symptom, Message: fmt.Sprintf("MergeLists(%+v) returned %+v: %+v %s.", in, got, t, what)}
+		}
+	}
+	return exercise.Outcome{Passed: true}
+}
+
+func count(list []Tagged, t Tagged) int {
+	return len(slices.DeleteFunc(slices.Clone(list), func(other Tagged) bool { return other != t }))
+}
+
+// newLists each know some of n additions, 15 at most, in an order of their own.
+// Different additions share elements, replicas and numbers.
+func newLists(r *sim.Rand, n int) (p Lists) {
+	numbers := []uint64{1, 2, 11, 101, 1001}
+	for _, i := range r.Perm(replicas * len(numbers))[:n] {
+		t := Tagged{things[r.IntN(3)], Tag{sim.ID(i % replicas), numbers[i/replicas]}}
+		for _, l := range []*List{&p.A, &p.B} {
+			if r.Bool(.6) {
+				l.Added = slices.Insert(l.Added, r.IntN(len(l.Added)+1), t)
+				if r.Bool(.4) {
+					l.Removed = slices.Insert(l.Removed, r.IntN(len(l.Removed)+1), t)
+				}
+			}
+		}
+	}
+	return p
+}
