@@ -33,11 +33,11 @@ var repertoire = play.Repertoire{
 	},
 	Runs: 12,
 	Scenarios: []play.Scenario{
-		{Name: "grow", Points: 20, Play: grow,
+		{Name: "grow", Points: 20, Play: task{blocks: 10, gap: 4 * time.Second, steady: true}.play,
 			Expect: "If blocks spread faster than they are found, each is added to the one before, and all miners have the same chain."},
 		{Name: "forks", Points: 20, Play: task{blocks: 25, gap: 1200 * ms}.play,
 			Expect: "If blocks spread slowly, miners leave a chain only for a longer one, and all end with the longest."},
-		{Name: "loss", Points: 20, Play: loss,
+		{Name: "loss", Points: 20, Play: task{blocks: 25, gap: 2500 * ms, trouble: .3}.play,
 			Expect: "The same holds when blocks are lost, or arrive before their parents."},
 		{Name: "partition", Points: 15, Play: task{blocks: 24, gap: 2 * time.Second, cut: 48 * time.Second}.play,
 			Expect: "The same holds after a partition in which both sides have found many blocks."},
@@ -46,53 +46,13 @@ var repertoire = play.Repertoire{
 	},
 }
 
-// grow with every fourth seed has a neighbour tell miner 0 two things to which it
-// has no answer.
-func grow(s *play.Stage) *play.Problem {
-	if s.Config.Seed%4 != 0 {
-		return task{blocks: 10, gap: 4 * time.Second, steady: true}.play(s)
-	}
-	s.Talk("Miner", &play.Cast{})
-	for _, q := range []struct {
-		kind, reason string
-		message      any
-	}{
-		{"back", "its neighbour has that block already", Block{ID: 100}},
-		{"empty", "it does not have that block", Want{101}},
-	} {
-		if answer := s.Ask(1, q.message); answer != nil {
-			s.Fail(s.Now(), q.kind, "to %s from miner 1, miner 0 answered %s, although %s.", sim.Show(q.message), sim.Show(answer), q.reason)
-		}
-	}
-	return s.Problem
-}
-
-// loss with every fourth seed has a neighbour send miner 0 two blocks, and then the
-// one before them.
-func loss(s *play.Stage) *play.Problem {
-	if s.Config.Seed%4 != 0 {
-		return task{blocks: 25, gap: 2500 * ms, trouble: .3}.play(s)
-	}
-	s.Talk("Miner", &play.Cast{})
-	s.Ask(1, Block{ID: 102, Parent: 101})
-	s.Ask(1, Block{ID: 103, Parent: 102})
-	for _, e := range s.Events() {
-		if b, ok := e.Value.(Block); ok && e.Node == 0 && e.Kind == sim.EventSend {
-			s.Fail(e.At, "early", "miner 0 has passed on block %d, and does not know block 101 yet.", b.ID)
-		}
-	}
-	s.Ask(1, Block{ID: 101})
-	if !s.Within(rest, func() bool {
-		return slices.ContainsFunc(s.Outputs(), func(out sim.Out) bool { b, ok := out.Value.(Block); return ok && b.ID == 103 })
-	}) {
-		s.Fail(s.Now(), "behind", "miner 0 got blocks 102 and 103, and then block 101 before them, and does not say that its chain ends with block 103.")
-	}
-	return s.Problem
-}
-
 // play has blocks found by chance. When all is well again every miner finds one
 // more, so that each payment can get into a block without being told to others.
+// Every fourth seed plays a conversation instead.
 func (t task) play(s *play.Stage) *play.Problem {
+	if s.Config.Seed%4 == 3 {
+		return t.converse(s)
+	}
 	well, everybody := s.Config.Link, sim.Group{0, 1, 2, 3, 4, 5}
 	s.Config.Link.Loss, s.Config.Link.Reorder, s.Config.Link.HoldBack = t.trouble, t.trouble, sim.Uniform(hop, 8*hop)
 	if t.cut > 0 {
@@ -153,7 +113,7 @@ func (t task) judgeChains(s *play.Stage) *play.Problem {
 		at, isFound := found[b.ID]
 		parent, isPlaced := blocks[b.Parent]
 		old, seen := blocks[b.ID]
-		if !isFound || !isPlaced || at > out.At || seen && (old.Parent != b.Parent || !slices.Equal(old.Payments, b.Payments)) {
+		if !isFound || !isPlaced || at > out.At || seen && !same(b, old.Block) {
 			return play.Wrong(out.At, "invented", "miner %d says that its chain ends with %+v, which nobody has made.", out.Node, b)
 		}
 		end, next := ends[out.Node], placed{b, parent.height + 1}

@@ -62,14 +62,13 @@ func Check(miner sim.Node, names ...string) check.Report {
 }
 
 // Run is one run of the check of that name with that seed: its trace, and all
-// blocks that became the end of somebody's chain, in the order in which they
-// did so first.
+// blocks that were sent or output, in the order in which they first were.
 func Run(name string, seed uint64, miner sim.Node) (*sim.Trace, []Block) {
 	trace := repertoire.Trace(name, seed, Exercise.Nodes(miner))
 	var blocks []Block
-	seen := map[int]bool{}
+	seen := map[int]bool{0: true}
 	for _, e := range trace.Events {
-		if b, ok := e.Value.(Block); ok && e.Kind == sim.EventOutput && !seen[b.ID] {
+		if b, ok := e.Value.(Block); ok && (e.Kind == sim.EventOutput || e.Kind == sim.EventSend) && !seen[b.ID] {
 			seen[b.ID] = true
 			blocks = append(blocks, b)
 		}

@@ -1,0 +1,242 @@
+package longestchain
+
+import (
+	"slices"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/exercise/play"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// pause is the time between two steps, in which a miner may also act by a timer.
+const pause = 3 * time.Second
+
+var neighbours = []sim.ID{0, 2, 4} // of miner 1
+
+// conversation is a run in which miner 1 is the student's, and its neighbours are
+// actors. No other miner makes up for what it leaves undone.
+type conversation struct {
+	*play.Stage
+	task
+	numbers  []int                // unused ones for blocks and payments, in random order
+	chains   map[int][]Block      // by ID: the block, its parent, and so on
+	told     []int                // the blocks that the miner has received or found
+	got      map[int]bool         // the same as a set
+	unplaced []int                // those of them that had a gap before them at the last step
+	has      [miners]map[int]bool // the blocks that each neighbour has sent, and those before them
+	repeated map[int]bool         // the blocks that were sent on request since the last step
+	at       time.Duration        // just after the last step began, where a picture shows most
+	end      int                  // by the miner's last output
+	due      []int                // payments that it was given, or that have been in its chain
+}
+
+// converse tells the miner one branch after another, with other messages between.
+func (t task) converse(s *play.Stage) *play.Problem {
+	c := &conversation{Stage: s, task: t, numbers: s.Rand.Perm(2000), chains: map[int][]Block{}, told: []int{0},
+		has: [miners]map[int]bool{0: {}, 2: {}, 4: {}}, got: map[int]bool{0: true}, repeated: map[int]bool{}}
+	s.Config.Link.Latency = sim.Constant(ms)
+	s.Open(&play.Cast{Answers: c.repeat}, play.As("Miner", 1))
+	c.want(c.number())
+	for len(c.told) < 4*t.blocks && s.Problem == nil {
+		for _, id := range c.branch() {
+			c.tell(id)
+			switch old := c.told[1+s.Rand.IntN(len(c.told)-1)]; s.Rand.IntN(8) {
+			case 0:
+				c.tell(old)
+			case 1:
+				c.want(old)
+			case 2:
+				if !t.steady {
+					c.find()
+				}
+			}
+		}
+		c.find()
+	}
+	return s.Problem
+}
+
+func (t task) lossy() bool { return t.trouble > 0 || t.cut > 0 }
+
+func (c *conversation) number() (n int) {
+	n, c.numbers = 100+c.numbers[0], c.numbers[1:]
+	return n
+}
+
+// branch makes blocks that begin anywhere and end at about the height of the
+// miner's chain. It returns them in the order of their arrival.
+func (c *conversation) branch() (ids []int) {
+	parent := c.end
+	if !c.steady {
+		parent = c.told[max(0, len(c.told)-1-c.Rand.IntN(4<<c.Rand.IntN(5)))]
+	}
+	for height := len(c.chains[c.end]) + c.Rand.IntN(4); ids == nil || len(c.chains[parent]) < height; {
+		b := Block{ID: c.number(), Parent: parent}
+		if c.payments > 0 {
+			open := c.unpaid(parent)
+			b.Payments = append(open[max(0, len(open)-c.Rand.IntN(3)):], 9000+c.number())
+		}
+		c.chains[b.ID], ids = append([]Block{b}, c.chains[parent]...), append(ids, b.ID)
+		if c.steady || c.Rand.Bool(.8) {
+			parent = b.ID
+		}
+	}
+	for i := range ids {
+		if j := c.Rand.IntN(i + 1); c.lossy() || c.payments > 0 && len(ids)%2 == 0 {
+			ids[i], ids[j] = ids[j], ids[i]
+		}
+	}
+	return ids
+}
+
+// gap is the latest block of a chain that the miner has not got; 0: it has all.
+func (c *conversation) gap(id int) int {
+	for id != 0 && c.got[id] {
+		id = c.chains[id][0].Parent
+	}
+	return id
+}
+
+func (c *conversation) paid(id int) (payments []int) {
+	for _, b := range c.chains[id] {
+		payments = append(payments, b.Payments...)
+	}
+	return payments
+}
+
+func (c *conversation) unpaid(id int) []int {
+	paid := c.paid(id)
+	return slices.DeleteFunc(slices.Clone(c.due), func(p int) bool { return slices.Contains(paid, p) })
+}
+
+// repeat answers a Want for a block that is already waiting, so that the miner can
+// ask its way back to the gap. Any other Want is lost.
+func (c *conversation) repeat(me, from sim.ID, message any) []play.Line {
+	w, _ := message.(Want)
+	if !c.has[me][w.ID] || c.repeated[w.ID] || !c.got[w.ID] {
+		return nil
+	}
+	c.repeated[w.ID] = true
+	return []play.Line{{From: me, To: from, Message: c.chains[w.ID][0]}}
+}
+
+func (c *conversation) tell(id int) {
+	from, fresh := neighbours[c.Rand.IntN(3)], !c.got[id]
+	for _, b := range c.chains[id] {
+		c.has[from][b.ID] = true
+	}
+	c.Say(from, 1, c.chains[id][0])
+	sent := c.judgeStep(id, from)
+	asked := func(to sim.ID) bool { return c.has[to][c.gap(id)] && includes(sent[to], Want{c.gap(id)}) }
+	if fresh && c.gap(id) != 0 && !slices.ContainsFunc(neighbours, asked) {
+		c.Fail(c.at, "behind", "miner 1 got block %d from miner %d, and does not ask for block %d, which it lacks before it. An earlier Want may have been lost.", id, from, c.gap(id))
+	}
+}
+
+// want asks twice, as if the first answer were lost.
+func (c *conversation) want(id int) {
+	from := neighbours[c.Rand.IntN(3)]
+	for range 2 {
+		c.Say(from, 1, Want{id})
+		if sent := c.judgeStep(0, from); c.lossy() && c.gap(id) == 0 && !includes(sent[from], c.chains[id][0]) {
+			c.Fail(c.at, "unanswered", "miner %d asked for block %d. Miner 1 has it, and does not send it.", from, id)
+		}
+	}
+}
+
+// find has the miner find a block, and then receive a payment for its next one.
+func (c *conversation) find() {
+	id, made := c.number(), Block{}
+	c.Request(1, Found{id})
+	c.Within(pause, func() bool {
+		if outs := c.Outputs(); len(outs) > 0 {
+			made, _ = outs[len(outs)-1].Value.(Block)
+		}
+		return made.ID == id
+	})
+	c.chains[id] = append([]Block{{id, c.end, made.Payments}}, c.chains[c.end]...)
+	switch paid := slices.Sorted(slices.Values(c.paid(id))); {
+	case made.ID != id:
+		c.Fail(c.Now(), "silent", "miner 1 has found block %d, and does not say that its chain ends with it.", id)
+	case made.Parent != c.end:
+		c.Fail(c.Now(), "beside", "the chain of miner 1 ends with block %d, and it makes %+v.", c.end, made)
+	case len(slices.Compact(paid)) < len(paid):
+		c.Fail(c.Now(), "twice", "miner 1 makes %+v, and now a payment is in its chain twice.", made)
+	case len(c.unpaid(id)) > 0:
+		c.Fail(c.Now(), "lost", "miner 1 makes %+v. It was given the payments %v, or had them in blocks that were replaced, and they are not in its chain.", made, c.unpaid(id))
+	}
+	c.judgeStep(id, sim.Outside)
+	if c.payments > 0 {
+		c.due = append(c.due, 9000+c.number())
+		c.Request(1, Pay{c.due[len(c.due)-1]})
+	}
+}
+
+// judgeStep judges what the miner does about a block (0: none), and returns what it
+// has sent to each neighbour.
+func (c *conversation) judgeStep(id int, from sim.ID) (sent [miners][]any) {
+	if !c.got[id] {
+		c.told, c.unplaced, c.got[id] = append(c.told, id), append(c.unplaced, id), true
+	}
+	clear(c.repeated)
+	c.at = c.Now() + 5*ms
+	c.Run(pause)
+	var cause sim.Event
+	for _, e := range c.News() {
+		if e.Node == 1 && e.Kind == sim.EventDeliver {
+			cause = e
+		} else if e.Node == 1 && e.Kind == sim.EventSend {
+			sent[e.Peer] = append(sent[e.Peer], e.Value)
+		}
+		switch b, ok := e.Value.(Block); {
+		case !ok || e.Node != 1 || e.Kind != sim.EventSend && e.Kind != sim.EventOutput:
+		case c.chains[b.ID] == nil || !same(b, c.chains[b.ID][0]):
+			c.Fail(e.At, "empty", "miner 1 sends or outputs %+v, and has never had such a block.", b)
+		case c.gap(b.ID) != 0 && (cause.Value != Want{b.ID}):
+			c.Fail(e.At, "early", "miner 1 passes on or outputs block %d, and does not know block %d yet.", b.ID, c.gap(b.ID))
+		case e.Kind == sim.EventOutput:
+			if len(c.chains[b.ID]) <= len(c.chains[c.end]) {
+				c.Fail(e.At, "not longer", "miner 1 leaves the chain that ends with block %d for that of block %d, which is not longer.", c.end, b.ID)
+			}
+			c.end, c.due = b.ID, append(c.unpaid(b.ID), c.paid(b.ID)...)
+		case e.Step == cause.Step && e.Peer == cause.Peer && same(b, cause.Value):
+			c.Fail(e.At, "back", "miner 1 sends block %d back to miner %d, from which it came.", b.ID, e.Peer)
+		}
+	}
+	unplaced := c.unplaced
+	c.unplaced = nil
+	for _, id := range unplaced {
+		if c.gap(id) != 0 {
+			c.unplaced = append(c.unplaced, id)
+			continue
+		}
+		if len(c.chains[id]) > len(c.chains[c.end]) {
+			c.Fail(c.at, "behind", "miner 1 has block %d and all blocks before it, and stays with the shorter chain of block %d.", id, c.end)
+		}
+		for _, to := range neighbours {
+			if to != from && !c.has[to][id] && !includes(sent[to], c.chains[id][0]) {
+				c.Fail(c.at, "kept", "miner 1 now has block %d and all blocks before it, and does not pass it on to miner %d.", id, to)
+			}
+		}
+	}
+	return sent
+}
+
+func same(b Block, message any) bool {
+	other, ok := message.(Block)
+	return ok && b.ID == other.ID && b.Parent == other.Parent && slices.Equal(b.Payments, other.Payments)
+}
+
+// includes says whether a message was sent. One of the student's own type may
+// stand for any other.
+func includes(sent []any, message any) bool {
+	return slices.ContainsFunc(sent, func(m any) bool {
+		switch m := m.(type) {
+		case Block:
+			return same(m, message)
+		case Want, Pay:
+			return m == message
+		}
+		return true
+	})
+}
