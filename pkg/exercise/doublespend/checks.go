@@ -14,11 +14,10 @@ var answers []byte
 
 var (
 	chase = exercise.Question[Chase, float64]{Function: "CatchUp", Same: near,
-		Input: func(r *sim.Rand) Chase { return Chase{share(r), r.IntN(14) - 2} }}
+		Input: func(r *sim.Rand) Chase { return Chase{share(r), r.IntN([]int{6, 14, 200}[r.IntN(3)]) - 2} }}
 	attack = exercise.Question[Attack, float64]{Function: "Chance", Same: near,
-		Input: func(r *sim.Rand) Attack { return Attack{share(r), r.IntN(31)} }}
-	depth = exercise.Question[Sale, int]{Function: "Depth",
-		Input: func(r *sim.Rand) Sale { return Sale{share(r), math.Pow(10, -float64(r.IntN(6)))} }}
+		Input: func(r *sim.Rand) Attack { return Attack{share(r), r.IntN([]int{4, 31}[r.IntN(2)])} }}
+	depth = exercise.Question[Sale, int]{Function: "Depth", Input: newSale}
 )
 
 var checks = []exercise.Check{
@@ -28,9 +27,26 @@ var checks = []exercise.Check{
 	{Name: "half", Points: 15, Expect: "With half of all power or more, an attacker always wins, and no depth is enough.", Runs: 10, Run: half},
 }
 
-// share is a share of all power in whole percents, from 2 to 42: numbers that
-// can be tried by hand.
-func share(r *sim.Rand) float64 { return float64(2+r.IntN(41)) / 100 }
+// share is a share of all power in thousandths, often close to 0 or to a half.
+func share(r *sim.Rand) float64 {
+	return float64([]int{1 + r.IntN(20), 499 - r.IntN(20), 1 + r.IntN(499)}[min(2, r.IntN(6))]) / 1000
+}
+
+// newSale takes a greater risk against a stronger attacker, so that the depth stays
+// below 500, where binomial coefficients still fit into a float64. The risk's last
+// digit is odd: a chance that equals the risk would leave the answer to rounding.
+func newSale(r *sim.Rand) Sale {
+	q, risk := share(r), float64(101+2*r.IntN(450))
+	switch {
+	case r.Bool(.1):
+		return Sale{q, 1}
+	case q > .42:
+		return Sale{q, (1001 - 12*math.Round(500-1000*q)) / 1000}
+	case q > .3:
+		return Sale{q, risk / math.Pow10(3+r.IntN(5))}
+	}
+	return Sale{q, risk / math.Pow10(3+r.IntN(8))}
+}
 
 // near allows for another order of the sums, and for what drowns in rounding.
 func near(a, b float64) bool {
@@ -39,14 +55,12 @@ func near(a, b float64) bool {
 
 func half(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 	r := sim.NewRand(seed)
-	q, behind, risk := float64(50+r.IntN(40))/100, 1+r.IntN(50), math.Pow(10, -float64(1+r.IntN(5)))
-	if seed%2 == 0 {
-		q = 0.5
-	}
+	q := []float64{.5, .501, .5, .6, float64(51+r.IntN(39)) / 100}[seed%5]
+	behind, risk := 1+r.IntN(50), []float64{.99, math.Pow10(-1 - r.IntN(5))}[seed%2]
 	for _, f := range []struct {
 		name string
 		in   any
-	}{{"CatchUp", Chase{q, behind}}, {"Chance", Attack{q, behind}}} {
+	}{{"CatchUp", Chase{q, behind}}, {"CatchUp", Chase{q, -behind % 4}}, {"Chance", Attack{q, behind}}, {"Chance", Attack{q, behind % 2}}} {
 		if got := exercise.Call[float64](s, f.name, f.in); !near(got, 1) {
 			return exercise.Outcome{Symptom: "half", Message: fmt.Sprintf("%s(%+v) returned %v, and such an attacker wins for certain.", f.name, f.in, got)}
 		}
