@@ -3,6 +3,7 @@ package selfishmining
 import (
 	_ "embed"
 
+	"fmt"
 	"math"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
@@ -21,8 +22,24 @@ var checks = []exercise.Check{
 		"The next block decides a tie."),
 	exercise.Question[Game, float64]{Function: "Share", Input: newGame, Same: within(1e-9)}.Check(answers, "share", 20,
 		"Share is the pool's share of the chain after a whole game."),
-	exercise.Question[Crowd, float64]{Function: "Threshold", Inputs: 5, Input: newCrowd, Same: within(.015)}.Check(answers, "threshold", 25,
-		"Threshold is the share of all mining power above which selfish mining pays, within 0.015."),
+	withAllFollowing(exercise.Question[Crowd, float64]{Function: "Threshold", Inputs: 5, Input: newCrowd, Same: within(.015)}.Check(answers, "threshold", 25,
+		"Threshold is the share of all mining power above which selfish mining pays, within 0.015.")),
+}
+
+// withAllFollowing adds γ = 1 to one run of the check. A small pool gains so little
+// there that a simulation needs a wider tolerance.
+func withAllFollowing(c exercise.Check) exercise.Check {
+	run := c.Run
+	c.Run = func(s exercise.Submission, seed uint64, record bool) exercise.Outcome {
+		o := run(s, seed, record)
+		if o.Passed && seed%5 == 0 {
+			if got := exercise.Call[float64](s, "Threshold", Crowd{1}); !within(.07)(got, 0) {
+				return exercise.Outcome{Symptom: "all follow", Message: fmt.Sprintf("Threshold({Gamma:1}) returned %v, although a pool that wins every tie risks nothing.", got)}
+			}
+		}
+		return o
+	}
+	return c
 }
 
 // kept is mostly a few blocks, and often more than anybody would make a list of.
@@ -45,12 +62,12 @@ func momentInTie(r *sim.Rand) Moment {
 	return Moment{Race{Tie: true}, []Find{{Pool: true}, {Follows: true}, {}}[r.IntN(3)]}
 }
 
-// newGame ends while the pool has kept some blocks.
+// newGame may end in any state. It never has two finds, which could leave the chain empty.
 func newGame(r *sim.Rand) Game {
-	pool, follows := .2+.25*r.Float64(), r.Float64()
-	g := Game{make([]Find, 70)}
+	pool, follows := .1+.7*r.Float64(), r.Float64()
+	g := Game{make([]Find, []int{1, 3, 4, 5, 10, 70, 150}[r.IntN(7)])}
 	for i := range g.Finds {
-		g.Finds[i] = Find{Pool: i >= 60 || r.Bool(pool), Follows: r.Bool(follows)}
+		g.Finds[i] = Find{Pool: r.Bool(pool), Follows: r.Bool(follows)}
 	}
 	return g
 }
