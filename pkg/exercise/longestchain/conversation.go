@@ -26,6 +26,7 @@ type conversation struct {
 	has      [miners]map[int]bool // the blocks that each neighbour has sent, and those before them
 	repeated map[int]bool         // the blocks that were sent on request since the last step
 	at       time.Duration        // just after the last step began, where a picture shows most
+	wants    bool                 // the miner asks by Want, so it must answer one, too
 	end      int                  // by the miner's last output
 	due      []int                // payments that it was given, or that have been in its chain
 }
@@ -56,8 +57,6 @@ func (t task) converse(s *play.Stage) *play.Problem {
 	return s.Problem
 }
 
-func (t task) lossy() bool { return t.trouble > 0 || t.cut > 0 }
-
 func (c *conversation) number() (n int) {
 	n, c.numbers = 100+c.numbers[0], c.numbers[1:]
 	return n
@@ -82,7 +81,7 @@ func (c *conversation) branch() (ids []int) {
 		}
 	}
 	for i := range ids {
-		if j := c.Rand.IntN(i + 1); c.lossy() || c.payments > 0 && len(ids)%2 == 0 {
+		if j := c.Rand.IntN(i + 1); c.trouble > 0 || c.cut > 0 || c.payments > 0 && len(ids)%2 == 0 {
 			ids[i], ids[j] = ids[j], ids[i]
 		}
 	}
@@ -112,7 +111,8 @@ func (c *conversation) unpaid(id int) []int {
 // repeat answers a Want for a block that is already waiting, so that the miner can
 // ask its way back to the gap. Any other Want is lost.
 func (c *conversation) repeat(me, from sim.ID, message any) []play.Line {
-	w, _ := message.(Want)
+	w, ok := message.(Want)
+	c.wants = c.wants || ok
 	if !c.has[me][w.ID] || c.repeated[w.ID] || !c.got[w.ID] {
 		return nil
 	}
@@ -138,7 +138,7 @@ func (c *conversation) want(id int) {
 	from := neighbours[c.Rand.IntN(3)]
 	for range 2 {
 		c.Say(from, 1, Want{id})
-		if sent := c.judgeStep(0, from); c.lossy() && c.gap(id) == 0 && !includes(sent[from], c.chains[id][0]) {
+		if sent := c.judgeStep(0, from); c.wants && c.payments == 0 && c.gap(id) == 0 && !includes(sent[from], c.chains[id][0]) {
 			c.Fail(c.at, "unanswered", "miner %d asked for block %d. Miner 1 has it, and does not send it.", from, id)
 		}
 	}
