@@ -1,173 +1,151 @@
 package explore
 
 import (
-	"reflect"
 	"slices"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
+// trigger is a set of things that a server does, and that a fault may follow.
+type trigger uint8
+
 const (
-	warmUp      = 16 // runs without a branch, since at first every state is new
-	branchEvery = 4  // runs, after these
+	onAnswer trigger = 1 << iota // it writes to a client
+	onOutput                     // it has output more since its boot than any server before it
+	onStatus                     // its status changes
+	onSend                       // it writes to a server
 )
 
-// guide is what a search has learnt from its runs so far.
-type guide struct {
-	System
-	coverage
-	runs     int
-	frontier [][]leg // routes to new abstract states; the last leg has no seed yet
+// tactic is how a run places its faults. Each run keeps to one, since a mistake
+// often needs several faults of the same sort.
+type tactic struct {
+	after  trigger
+	chance float64       // of a fault after a trigger
+	first  sim.FaultKind // mostly comes before the other kinds
 }
 
-// leg is a part of a run: from that step on, the seed decides where faults go.
-// The seed of a run's first leg is also that of its world.
-type leg struct{ step, seed uint64 }
+// anyKind mixes crashes and partitions, and leaves pauses for last.
+const anyKind sim.FaultKind = 0
 
-func newGuide(s System) *guide { return &guide{System: s, coverage: newCoverage()} }
-
-// route is the next run: a fresh one, or one that repeats an earlier run up to a
-// state that was new, and goes on with other faults.
-func (g *guide) route(seed uint64) []leg {
-	g.runs++
-	last := len(g.frontier) - 1
-	if last < 0 || g.runs <= warmUp || g.runs%branchEvery != 0 {
-		return []leg{{0, seed}}
-	}
-	route := g.frontier[last]
-	g.frontier = g.frontier[:last]
-	route[len(route)-1].seed = seed
-	return route
+// tactics are taken in turn, by the seed.
+var tactics = []tactic{
+	{onAnswer, 0.8, sim.FaultCrash},
+	{onOutput, 0.9, sim.FaultPartition},
+	{onAnswer, 0.15, sim.FaultPause},
+	{onOutput, 0.9, anyKind},
+	{onAnswer | onStatus, 0.6, sim.FaultPartition},
+	{onAnswer | onOutput, 0.6, anyKind},
+	{onSend, 0.06, anyKind},
 }
 
-// reaction is a kind of thing that a server does: the type of the message that it
-// handles (nil for a timer), the type of what it sends or outputs, and its status.
-type reaction struct {
-	cause, effect reflect.Type
-	status        uint64
-}
-
-// target is what an aimer knows of a server.
-type target struct {
-	cause, effect     reflect.Type  // of its present event
-	down, paused, cut time.Duration // until when
-}
+// target says until when a server is down, paused and partitioned.
+type target struct{ down, paused, cut time.Duration }
 
 // aimer watches one run, and places its faults.
 type aimer struct {
-	observer
-	guide   *guide
-	route   []leg
-	legs    int // how many have begun
+	*observer
+	tactic
+	system  *System
 	rand    *sim.Rand
-	left    []sim.FaultKind // one for each fault that may still be placed
+	longest time.Duration   // of a fault
+	left    []sim.FaultKind // the faults that may still be placed, in order
 	targets []target
-	serving sim.ID           // the server that last wrote to a client
-	counts  map[reaction]int // since the last rest
-	faults  []sim.Fault
-
-	restUntil time.Duration // no fault is placed before then,
-	restFor   int           // unless Reached.Answered has got to this
+	outputs int           // the most that a server has had
+	rest    time.Duration // no fault is placed before then
 }
 
-func newAimer(g *guide, route []leg, servers int, aim bool) *aimer {
-	a := &aimer{guide: g, route: route, targets: make([]target, servers), counts: map[reaction]int{},
-		observer: observer{coverage: &g.coverage, servers: make([]observed, servers), holder: map[string]sim.ID{}}}
-	if aim {
-		a.left = slices.Concat(slices.Repeat([]sim.FaultKind{sim.FaultCrash}, g.Crashes),
-			slices.Repeat([]sim.FaultKind{sim.FaultPause}, g.Pauses), slices.Repeat([]sim.FaultKind{sim.FaultPartition}, g.Cuts))
+func newAimer(s *System, o *observer, seed uint64, clients int) *aimer {
+	a := &aimer{observer: o, tactic: tactics[seed%uint64(len(tactics))], system: s,
+		rand: sim.NewRand(hashPair(seed, 1)), targets: make([]target, len(o.servers))}
+	if a.after&onAnswer != 0 && clients == 0 {
+		a.after |= onStatus | onSend
 	}
+	a.longest = s.Calm / 3 >> a.rand.IntN(3)
+	all := slices.Concat(slices.Repeat([]sim.FaultKind{sim.FaultCrash}, s.Crashes),
+		slices.Repeat([]sim.FaultKind{sim.FaultPartition}, s.Cuts), slices.Repeat([]sim.FaultKind{sim.FaultPause}, s.Pauses))
+	if a.first == anyKind {
+		for i := range s.Crashes + s.Cuts {
+			k := a.rand.IntN(i + 1)
+			all[i], all[k] = all[k], all[i]
+		}
+	}
+	first := max(slices.Index(all, a.first), 0)
+	a.left = slices.Concat(all[first:], all[:first])
 	return a
 }
 
 // see is the world's watcher.
 func (a *aimer) see(e sim.Event) []sim.Fault {
-	active := len(a.left) > 0 && e.At < a.guide.Calm && e.Node >= 0 && int(e.Node) < len(a.targets)
-	for ; active && a.legs < len(a.route) && a.route[a.legs].step <= e.Step; a.legs++ {
-		a.rand = sim.NewRand(hashPair(a.route[a.legs].seed, 1))
-		if a.legs == 0 {
-			a.rest(0)
+	var did trigger
+	switch changed := a.note(&e); {
+	case e.Kind == sim.EventSend && e.Node >= 0 && int(e.Node) < len(a.targets):
+		if did = onSend; int(e.Peer) >= len(a.targets) {
+			did = onAnswer
 		}
+	case !changed:
+	case e.Kind == sim.EventStatus:
+		did = onStatus
+	case a.servers[e.Node].outputs > a.outputs:
+		a.outputs++
+		did = onOutput
 	}
-	switch e.Kind {
-	case sim.EventStart, sim.EventCrash, sim.EventStatus, sim.EventOutput:
-		if !a.count(&e) {
-			return nil
-		}
-		if a.discover() && active {
-			a.guide.frontier = append(a.guide.frontier, append(a.route[:a.legs:a.legs], leg{step: e.Step + 1}))
-		}
-	}
-	if !active {
+	booting := e.Step <= uint64(len(a.targets))
+	if did&a.after == 0 || booting || len(a.left) == 0 || e.At < a.rest || e.At+2 >= a.system.Calm || !a.rand.Bool(a.chance) {
 		return nil
 	}
-	if e.Kind == sim.EventSend && int(e.Peer) >= len(a.targets) {
-		a.serving = e.Node
-	}
-	switch t, kind := &a.targets[e.Node], reflect.TypeOf(e.Value); e.Kind {
-	case sim.EventStart, sim.EventTimer, sim.EventDeliver:
-		t.cause, t.effect = kind, nil
-	case sim.EventSend, sim.EventOutput, sim.EventStatus:
-		if e.Step > uint64(len(a.targets)) && (kind == nil || kind != t.effect) { // the first boots do not count, and a broadcast once
-			t.effect = kind
-			return a.react(&e, reaction{t.cause, kind, a.servers[e.Node].hash})
-		}
-	}
-	return nil
+	return a.react(e.Node, e.At)
 }
 
-// react may place a fault. That gets less likely with each reaction of the same
-// kind, so heartbeats draw few faults and elections many.
-func (a *aimer) react(e *sim.Event, r reaction) []sim.Fault {
-	if e.At < a.restUntil && a.reached.Answered < a.restFor {
-		return nil
+// react places the next fault, mostly at the server that has just acted. Most
+// crashes are over while messages from before them are still under way, and most
+// of those hit as many servers as they may, like a power failure.
+func (a *aimer) react(victim sim.ID, now time.Duration) (faults []sim.Fault) {
+	kind, victims, length := a.left[0], 1, a.longest-a.upTo(a.longest/2)
+	if a.rand.Bool(0.1) {
+		kind = a.left[a.rand.IntN(len(a.left))]
 	}
-	if a.counts[r]++; !a.rand.Bool(1.5 / float64(3+a.counts[r])) {
-		return nil
-	}
-	victim := e.Node
-	if p := a.rand.Float64(); p < 0.4 {
-		victim = a.serving
-	} else if p < 0.55 {
+	if a.rand.Bool(0.15) {
 		victim = sim.ID(a.rand.IntN(len(a.targets)))
 	}
-	i := a.rand.IntN(len(a.left))
-	faults := a.strike(a.left[i], victim, e.At)
-	if faults != nil {
-		a.left, a.faults = slices.Delete(a.left, i, i+1), append(a.faults, faults...)
-		a.rest(e.At)
+	if kind == sim.FaultCrash && a.rand.Bool(0.75) {
+		if length = a.upTo(a.system.Calm / 400); a.rand.Bool(0.7) {
+			victims = len(a.targets)
+		}
+	}
+	for n := range victims {
+		i := slices.Index(a.left, kind)
+		if i < 0 {
+			break
+		}
+		id := sim.ID((int(victim) + n) % len(a.targets))
+		if spell := a.strike(kind, id, now+1, min(now+2+length, a.system.Calm-1)); spell != nil {
+			a.left, faults = slices.Delete(a.left, i, i+1), append(faults, spell...)
+		}
+	}
+	if a.rest = now + a.upTo(a.system.Calm/128); faults != nil && a.rand.Bool(0.75) {
+		a.rest = now + length*3/4 // a system that gets nothing done has nothing to lose
 	}
 	return faults
 }
 
-// rest mostly holds the next fault back until some operations are answered:
-// a system that gets nothing done has nothing to lose.
-func (a *aimer) rest(now time.Duration) {
-	if a.rand.Bool(0.7) {
-		a.restUntil, a.restFor = now+a.guide.Calm/8, a.reached.Answered+1+a.rand.IntN(max(a.waiting, 1))
-		clear(a.counts)
-	}
+func (a *aimer) upTo(d time.Duration) time.Duration {
+	return time.Duration(a.rand.Uint64N(uint64(d) + 1))
 }
 
-// strike is a fault that begins at once, and its end; nil if it is not allowed now.
-func (a *aimer) strike(kind sim.FaultKind, id sim.ID, now time.Duration) []sim.Fault {
-	length := time.Duration(a.rand.Uint64N(uint64(a.guide.Calm/3) + 1))
-	if kind == sim.FaultCrash && a.rand.Bool(0.5) {
-		length /= 64 // back while messages from before the crash are still under way
-	}
-	from, to := now+1, min(now+2+length, a.guide.Calm-1)
+// strike is a fault and its end; nil if it is not allowed then.
+func (a *aimer) strike(kind sim.FaultKind, id sim.ID, from, to time.Duration) []sim.Fault {
 	switch t := &a.targets[id]; {
-	case to <= from || t.down > now:
-	case kind == sim.FaultCrash && a.mayCrash(now):
+	case t.down >= from:
+	case kind == sim.FaultCrash && a.mayCrash(from):
 		if t.down = to; a.rand.Bool(0.25) { // within its next events, or at the end if it has none
 			return []sim.Fault{sim.CrashAfter(from, id, 1+a.rand.IntN(4)), sim.Crash(to, id), sim.Restart(to, id)}
 		}
 		return []sim.Fault{sim.Crash(from, id), sim.Restart(to, id)}
-	case kind == sim.FaultPause && t.paused <= now:
+	case kind == sim.FaultPause && t.paused < from:
 		t.paused = to
 		return []sim.Fault{sim.Pause(from, id), sim.Resume(to, id)}
-	case kind == sim.FaultPartition && t.cut <= now && len(a.targets) > 1:
+	case kind == sim.FaultPartition && t.cut < from && len(a.targets) > 1:
 		t.cut = to
 		cut := a.isolate(from, id)
 		return []sim.Fault{cut, {When: sim.When{At: to}, Kind: sim.FaultHeal, A: cut.A, B: cut.B}}
@@ -175,14 +153,14 @@ func (a *aimer) strike(kind sim.FaultKind, id sim.ID, now time.Duration) []sim.F
 	return nil
 }
 
-func (a *aimer) mayCrash(now time.Duration) bool {
+func (a *aimer) mayCrash(at time.Duration) bool {
 	down := 0
 	for _, t := range a.targets {
-		if t.down > now {
+		if t.down >= at {
 			down++
 		}
 	}
-	return a.guide.Most == 0 || down < a.guide.Most
+	return a.system.Most == 0 || down < a.system.Most
 }
 
 // isolate cuts the server off with at most half of all, one way or both.
@@ -196,7 +174,7 @@ func (a *aimer) isolate(at time.Duration, id sim.ID) sim.Fault {
 			rest = append(rest, other)
 		}
 	}
-	switch a.rand.IntN(6) {
+	switch a.rand.IntN(12) {
 	case 0:
 		return sim.OneWay(at, few, rest)
 	case 1:

@@ -74,21 +74,21 @@ func ExampleSearch() {
 	w.Run(story.Budget.Time)
 	export.Ladder(os.Stdout, w.Trace(), 30, 70)
 	// Output:
-	// 1 of 5 runs failed, the first with: ann and bob both lead
-	// abstract states: 10, crashes: 6, operations answered: 0 of 0, runs stuck: 0
-	// status leader: entered 4, taken over 1, final 4
-	// status voted: entered 5, taken over 0, final 3
+	// 1 of 25 runs failed, the first with: ann and bob both lead
+	// abstract states: 10, crashes: 22, operations answered: 0 of 0, runs stuck: 0
+	// status leader: entered 23, taken over 1, final 22
+	// status voted: entered 27, taken over 0, final 25
 	//                   voter              ann               bob
-	//           0s        │                 ✗ crashes         │
-	//           0s        ▲ starts          ·                 │
-	//           0s        │                 ·                 ▲ starts
-	//           1s        │                 ·                 ○ ask
-	//      1.0035s        │◀─Ask{}────────────────────────────●
-	//      1.0053s        ●─Grant{}──────────────────────────▶│
-	//      1.0322s        ✗ crashes         ·                 │
-	//      1.0322s        ▲ starts          ·                 │
-	//      1.1947s        │                 ▲ starts          │
-	//      2.1947s        │                 ○ ask             │
-	//       2.198s        │◀─Ask{}──────────●                 │
-	//      2.2033s        ●─Grant{}────────▶│                 │
+	//           0s        │                 │                 ✗ crashes
+	//           0s        ▲ starts          │                 ·
+	//           0s        │                 ▲ starts          ·
+	//      980.5ms        │                 │                 ▲ starts
+	//           1s        │                 ○ ask             │
+	//      1.0106s        │◀─Ask{}──────────●                 │
+	//      1.0272s        ●─Grant{}────────▶│                 │
+	//      1.9805s        │                 │                 ○ ask
+	//      1.9805s        ✗ crashes         │                 │
+	//      1.9827s        ▲ starts          │                 │
+	//        2.01s        │◀─Ask{}────────────────────────────●
+	//      2.0249s        ●─Grant{}──────────────────────────▶│
 }

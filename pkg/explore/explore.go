@@ -55,7 +55,7 @@ type Options struct {
 	Runs int
 	// All counts all failures; otherwise the search stops at the first.
 	All bool
-	// Aim makes Search steer its runs and place faults. Seeds ignores it.
+	// Aim makes Search place faults. Seeds ignores it.
 	Aim bool
 	// Done is called now and then with how many runs are done, from one
 	// goroutine at a time. Nil: nobody is told.

@@ -6,6 +6,7 @@ import (
 	"reflect"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -26,7 +27,8 @@ type Reached struct {
 	// Outputs counts the servers' outputs by their type.
 	Outputs map[string]int
 	// Begun and Answered count operations: outputs of sim.Invoke and sim.Return.
-	// Stuck is how many runs ended while one was waiting for its answer.
+	// Stuck is how many runs ended while one was waiting for its answer, with none
+	// answered in the last tenth of the run.
 	Begun, Answered, Stuck int
 	// Crashes is how often a server crashed.
 	Crashes int
@@ -74,6 +76,7 @@ type observer struct {
 	servers []observed
 	holder  map[string]sim.ID // the server that last entered each status
 	waiting int               // operations
+	answer  time.Duration     // when the last was answered
 }
 
 // observed is the part of an abstract state that belongs to one server.
@@ -83,7 +86,16 @@ type observed struct {
 	outputs int
 }
 
-// count says whether the event has changed the abstract state of a server.
+func newObserver(c *coverage, servers int) *observer {
+	return &observer{coverage: c, servers: make([]observed, servers), holder: map[string]sim.ID{}}
+}
+
+// note says whether the event has changed the abstract state of a server.
+func (o *observer) note(e *sim.Event) bool {
+	const counted uint64 = 1<<sim.EventStart | 1<<sim.EventCrash | 1<<sim.EventStatus | 1<<sim.EventOutput
+	return counted>>e.Kind&1 != 0 && o.count(e)
+}
+
 func (o *observer) count(e *sim.Event) bool {
 	switch e.Value.(type) {
 	case sim.Invoke:
@@ -91,7 +103,7 @@ func (o *observer) count(e *sim.Event) bool {
 		o.waiting++
 	case sim.Return:
 		o.reached.Answered++
-		o.waiting--
+		o.waiting, o.answer = o.waiting-1, e.At
 	}
 	if int(e.Node) >= len(o.servers) {
 		return false
@@ -112,6 +124,7 @@ func (o *observer) count(e *sim.Event) bool {
 		s.status, s.hash = e.Text, hashText(e.Text)
 		o.enter(e.Node, e.Text)
 	}
+	o.discover()
 	return true
 }
 
@@ -126,8 +139,8 @@ func (o *observer) enter(id sim.ID, status string) {
 	o.holder[status] = id
 }
 
-// discover notes the present abstract state, and says whether it is new.
-func (o *observer) discover() bool {
+// discover notes the present abstract state.
+func (o *observer) discover() {
 	most, state := 0, uint64(0)
 	for _, s := range o.servers {
 		most = max(most, s.outputs)
@@ -135,13 +148,11 @@ func (o *observer) discover() bool {
 	for _, s := range o.servers {
 		state += hashPair(s.hash, uint64(min(most-s.outputs, 1)))
 	}
-	known := o.states[state]
 	o.states[state] = true
-	return !known
 }
 
-func (o *observer) end() {
-	if o.waiting > 0 {
+func (o *observer) end(now time.Duration) {
+	if o.waiting > 0 && o.answer <= now-now/10 {
 		o.reached.Stuck++
 	}
 	for _, s := range o.servers {

@@ -4,7 +4,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -23,7 +22,12 @@ type System struct {
 	Calm                  time.Duration
 	// Most is how many servers these crashes may keep down at once. Zero: all.
 	Most int
+	// Storm, if not nil, is a world that has random faults of its own. A search that
+	// aims gives it every fourth run and adds nothing, to find what aiming misses.
+	Storm func(seed uint64) sim.Config
 }
+
+const stormEvery = 4 // runs
 
 // Findings are the failures of a search, and what its runs have reached.
 type Findings struct {
@@ -43,38 +47,45 @@ func (f Findings) String() string {
 }
 
 // Search performs runs of a system, and counts what they reach. With Options.Aim
-// it adds faults right after a server has done something, the more likely the
-// rarer that is, and it branches off from runs that reached a new abstract state.
+// it adds faults right after a server has answered a client, output something new,
+// changed its status or sent a message; which of these, differs from run to run.
 //
-// Each run learns from those before it, so Search uses one core, and the same
+// Search performs one run after the other, on one core, and the same
 // Options give the same Findings. The error is that of an interruption, or says
 // why the system cannot be run.
 func Search(ctx context.Context, o Options, s System) (Findings, error) {
 	if err := s.validate(o); err != nil {
 		return Findings{}, err
 	}
-	f, g := Findings{}, newGuide(s)
+	f, all := Findings{}, newCoverage()
 	for f.Runs < o.Runs && ctx.Err() == nil && (o.All || len(f.Failures) == 0) {
-		route := g.route(max(o.First, 1) + uint64(f.Runs))
-		c := s.Config(route[0].seed)
+		seed, config, aim := max(o.First, 1)+uint64(f.Runs), s.Config, o.Aim && s.Crashes+s.Pauses+s.Cuts > 0
+		if o.Aim && s.Storm != nil && (f.Runs+1)%stormEvery == 0 {
+			config, aim = s.Storm, false
+		}
+		c := config(seed)
 		w, err := sim.New(c, s.New)
 		if err != nil {
 			return f, err
 		}
-		a := newAimer(g, route, c.Nodes, o.Aim)
-		w.Watch(a.see)
-		if err := try(func(uint64) error { return s.Run(w) }, route[0].seed); err != nil {
-			if f.Failures = append(f.Failures, Failure{route[0].seed, err}); len(f.Failures) == 1 {
-				f.Schedule = c
-				f.Schedule.Faults, f.Schedule.Budget.Time = slices.Concat(c.Faults, a.faults), max(w.Now(), 1)
+		run := newObserver(&all, c.Nodes)
+		if aim {
+			w.Watch(newAimer(&s, run, seed, c.Clients).see)
+		} else {
+			w.Watch(func(e sim.Event) []sim.Fault { run.note(&e); return nil })
+		}
+		if err := try(func(uint64) error { return s.Run(w) }, seed); err != nil {
+			if f.Failures = append(f.Failures, Failure{seed, err}); len(f.Failures) == 1 {
+				f.Schedule = w.Schedule()
+				f.Schedule.Budget.Time = max(w.Now(), 1)
 			}
 		}
-		a.end()
+		run.end(w.Now())
 		if f.Runs++; o.Done != nil {
 			o.Done(f.Runs, o.Runs)
 		}
 	}
-	f.Reached = g.total()
+	f.Reached = all.total()
 	return f, ctx.Err()
 }
 

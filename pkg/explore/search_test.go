@@ -10,16 +10,14 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// TestAimKeepsItsBounds also expects some runs to branch off from earlier ones.
 func TestAimKeepsItsBounds(t *testing.T) {
-	s, seeds, most := contest, map[uint64]bool{}, map[sim.FaultKind]int{}
+	s, most := contest, map[sim.FaultKind]int{}
 	s.Pauses, s.Cuts, s.Most = 1, 1, 1
 	s.Run = func(w *sim.World) error {
 		stop := w.RunUntil(func(w *sim.World) bool { return !w.Up(0) && !w.Up(1) || !w.Up(2) && w.Up(0) != w.Up(1) })
 		if stop.Why == sim.Met {
 			return errors.New("two servers are down")
 		}
-		seeds[w.Schedule().Seed] = true
 		count := map[sim.FaultKind]int{}
 		for _, f := range w.Schedule().Faults {
 			if count[f.Kind]++; f.At >= s.Calm {
@@ -30,8 +28,23 @@ func TestAimKeepsItsBounds(t *testing.T) {
 		return nil
 	}
 	found, err := explore.Search(t.Context(), explore.Options{Runs: 500, Aim: true}, s)
-	if err != nil || len(found.Failures) > 0 || len(seeds) == 500 || most[sim.FaultRestart] != 2 || most[sim.FaultResume] != 1 || most[sim.FaultHeal] != 1 {
-		t.Error(found, err, len(seeds), most)
+	if err != nil || len(found.Failures) > 0 || most[sim.FaultRestart] != 2 || most[sim.FaultResume] != 1 || most[sim.FaultHeal] != 1 {
+		t.Error(found, err, most)
+	}
+}
+
+func TestAimLeavesStormsAlone(t *testing.T) {
+	s, storms := contest, 0
+	s.Storm = func(seed uint64) sim.Config { return sim.Config{Nodes: 4, Seed: seed} }
+	s.Run = func(w *sim.World) error {
+		w.Run(s.Calm)
+		if c := w.Schedule(); c.Nodes == 4 && len(c.Faults) == 0 {
+			storms++
+		}
+		return nil
+	}
+	if _, err := explore.Search(t.Context(), explore.Options{Runs: 100, Aim: true}, s); err != nil || storms != 25 {
+		t.Error(storms, err)
 	}
 }
 

@@ -1,6 +1,8 @@
 package zoo_test
 
 import (
+	"cmp"
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -9,6 +11,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/explore"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/sim"
 	"github.com/faultline-go/faultline/pkg/zoo"
 )
 
@@ -60,6 +63,32 @@ func TestStories(t *testing.T) {
 	}
 }
 
+// replays checks that a search's schedule leads to its failure.
+func replays(t testing.TB, m zoo.Mutant, c sim.Config, failure error) {
+	if r, err := trial.Replay(m.Service, c); !strings.Contains(fmt.Sprint(cmp.Or(err, r.Err())), failure.Error()) {
+		t.Errorf("%s: found %v, replayed %v, %v", m.FullName(), failure, r.Err(), err)
+	}
+}
+
+func TestAimedFailuresReplayAndShrink(t *testing.T) {
+	names := []string{"broadcast/announces-before-sync"}
+	if sample.All() {
+		names = append(names, "paxos/ballot-reused", "paxos/accepts-below-promise", "raft/read-too-early", "chain/trusts-joiner")
+	}
+	for _, name := range names {
+		m, _ := zoo.Find(name)
+		found, err := m.Search(t.Context(), explore.Options{Runs: 300, Aim: true})
+		if err != nil || len(found.Failures) == 0 {
+			t.Fatal(name, found, err)
+		}
+		replays(t, m, found.Schedule, found.Failures[0].Err)
+		r, err := trial.Story(m.Service, found.Schedule, "")
+		if err != nil || r.Violated() == nil || len(r.World.Schedule().Faults) >= len(found.Schedule.Faults) {
+			t.Errorf("%s: the story does not fail with fewer faults: %v, %v", name, r.Err(), err)
+		}
+	}
+}
+
 // TestAimSparesTheRight: aimed faults are ones that the right protocols survive.
 func TestAimSparesTheRight(t *testing.T) {
 	runs := 10
@@ -73,14 +102,19 @@ func TestAimSparesTheRight(t *testing.T) {
 			t.Fatal(err)
 		}
 		for _, f := range found.Failures {
-			text := f.Err.Error()
-			if !restless[m.FullName()] || !strings.HasPrefix(text, "termination") || strings.Count(text, ": violated") > 1 {
-				t.Errorf("%s without its mistake: %s", m.FullName(), text)
+			if m.FullName() != slowMining || !onlyLate(f.Err) {
+				t.Errorf("%s without its mistake: %v", m.FullName(), f.Err)
 			}
 		}
 	}
 }
 
-// restless are the settings in which the right protocol misses the deadline of
-// termination with plain seeds too: with seed 38, and with seed 2.
-var restless = map[string]bool{"raft/lease-from-answer": true, "nakamoto/longest-wins": true}
+// slowMining is a setting whose attacker slows mining down so much that the right
+// protocol misses the deadline of termination, with plain seeds too.
+const slowMining = "nakamoto/longest-wins"
+
+// onlyLate says whether termination is all that a failed run violates.
+func onlyLate(failure error) bool {
+	text := failure.Error()
+	return strings.Contains(text, "termination: violated") && strings.Count(text, ": violated") == 1
+}

@@ -4,7 +4,7 @@ package zoo_test
 
 import (
 	"cmp"
-	"context"
+	"flag"
 	"fmt"
 	"slices"
 	"strings"
@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/consensus/tendermint"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/explore"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -43,71 +44,99 @@ func chosen() []zoo.Mutant {
 
 // effort is what the searches of one kind have spent on a mutant.
 type effort struct {
-	seconds     float64
-	runs, found int
+	seconds               float64
+	searches, runs, found int
 }
+
+var (
+	firstSeed = flag.Uint64("first", 1e9, "BenchmarkAim: the first seed")
+	allowance = flag.Float64("seconds", 4, "BenchmarkAim: processor seconds for each mutant and kind of search, at most")
+)
 
 // each is the seconds per failure; without a failure, a lower bound.
 func (e effort) each() float64 { return e.seconds / float64(max(e.found, 1)) }
 
-// search adds a search of at most 0.6 s. Plain seeds pay for no watcher.
-func (e *effort) search(b *testing.B, m zoo.Mutant, first uint64, aim bool) {
-	ctx, cancel := context.WithCancel(b.Context())
-	defer cancel()
+// progress reaches 1 with 50 failures and a fortieth of the allowance, or with all of it.
+func (e effort) progress() float64 {
+	spent := e.seconds / *allowance
+	return max(spent, min(float64(e.found)/50, 40*spent))
+}
+
+// search adds a search with seeds of its own, which ends at a failure or after 32 runs.
+func (e *effort) search(b *testing.B, m zoo.Mutant, aim bool) {
+	const runs = 32
+	var failure error
+	var schedule sim.Config
+	first := *firstSeed + 101*uint64(e.searches) // a prime, so that searches begin with every tactic
+	e.searches++
 	began := processor()
-	done := func(int, int) {
-		if e.runs++; processor()-began > 0.6 {
-			cancel()
-		}
-	}
 	if aim {
-		found, err := m.Search(ctx, explore.Options{First: first, Runs: 1e6, Aim: true, Done: done})
-		if err != nil && ctx.Err() == nil {
+		found, err := m.Search(b.Context(), explore.Options{First: first, Runs: runs, Aim: true})
+		if err != nil {
 			b.Fatal(err)
 		}
-		e.found += len(found.Failures)
-	}
-	for seed := first; !aim && ctx.Err() == nil; seed++ {
-		r, err := trial.Run(m.Service, seed)
-		if done(0, 0); cmp.Or(err, r.Err()) != nil {
-			e.found++
-			break
+		if e.runs += found.Runs; len(found.Failures) > 0 {
+			failure, schedule = found.Failures[0].Err, found.Schedule
 		}
 	}
+	for i := 0; !aim && i < runs && failure == nil; i++ {
+		r, err := trial.Run(m.Service, first+uint64(i))
+		e.runs, failure = e.runs+1, cmp.Or(err, r.Err())
+	}
 	e.seconds += processor() - began
+	if aim && failure != nil && e.found < 3 {
+		replays(b, m, schedule, failure)
+	}
+	if failure != nil && !(unfair[m.FullName()] && onlyLate(failure)) {
+		e.found++
+	}
 }
+
+// unfair are the settings in which trial.Run finds the right protocol late too.
+var unfair = map[string]bool{"raft/lease-from-answer": true, "raft/commit-by-counting": true, slowMining: true}
 
 // bounded ends runs after 40,000 events: a broken protocol can flood the network,
 // and one such run would outweigh all others.
-func bounded(s trial.Service) trial.Service {
-	adjust := s.Adjust
+func bounded(m zoo.Mutant) trial.Service {
+	s := m.Service
+	if m.FullName() == "tendermint/votes-counted-not-voters" {
+		s.New = func(id sim.ID) sim.Node { return shortGossip{m.Service.New(id)} }
+	}
 	s.Adjust = func(c *sim.Config, seed uint64) {
-		if adjust != nil {
-			adjust(c, seed)
+		if m.Service.Adjust != nil {
+			m.Service.Adjust(c, seed)
 		}
 		c.Budget.Events = 40_000
 	}
 	return s
 }
 
+// shortGossip loses gossip of more than 100 messages. A Tendermint that counts a vote
+// again also gossips it again, so its gossip grows exponentially.
+type shortGossip struct{ sim.Node }
+
+func (n shortGossip) Receive(env sim.Env, from sim.ID, message any) {
+	if gossip, _ := message.(tendermint.Heard); len(gossip.Messages) <= 100 {
+		n.Node.Receive(env, from, message)
+	}
+}
+
 func BenchmarkAim(b *testing.B) {
 	var all, hard []float64
 	better, worse := 0, 0
-	fmt.Println("| mutant | searches | plain: found | runs | s each | aimed: found | runs | s each | gain |\n|---|--:|--:|--:|--:|--:|--:|--:|--:|")
+	fmt.Println("| mutant | plain: found | runs | s each | aimed: found | runs | s each | gain |\n|---|--:|--:|--:|--:|--:|--:|--:|")
 	for _, m := range chosen() {
-		if m.FullName() == "tendermint/votes-counted-not-voters" {
-			continue // it gossips every vote that it has counted again, and one plain run takes minutes
-		}
-		m.Service = bounded(m.Service)
+		m.Service = bounded(m)
 		var plain, aimed effort
-		var n uint64
-		for n < 5 || n < 30 && plain.seconds+aimed.seconds < 0.8 {
-			n++
-			plain.search(b, m, n*1e6, false)
-			aimed.search(b, m, n*1e6, true)
+		for min(plain.progress(), aimed.progress()) < 1 { // in turns, so that both meet the same load
+			if plain.progress() <= aimed.progress() {
+				plain.search(b, m, false)
+			} else {
+				aimed.search(b, m, true)
+			}
 		}
 		gain := plain.each() / aimed.each()
-		fmt.Printf("| %s | %d | %d | %d | %.4f | %d | %d | %.4f | %.2f |\n", m.FullName(), n, plain.found, plain.runs, plain.each(), aimed.found, aimed.runs, aimed.each(), gain)
+		fmt.Printf("| %s | %d | %d | %.5f | %d | %d | %.5f | %.2f |\n", m.FullName(), plain.found, plain.runs, plain.each(), aimed.found, aimed.runs, aimed.each(), gain)
 		if all = append(all, gain); plain.runs > 20*plain.found {
 			hard = append(hard, gain)
 		}

@@ -65,6 +65,20 @@ func (j *judge) answered() bool {
 	return j.returned >= j.service.Clients*j.service.Operations
 }
 
+// waited says whether the wait for answers is over.
+func (j *judge) waited(calm time.Duration) bool {
+	now := j.world.Now()
+	return now > calm+grace || now > calm && j.answered()
+}
+
+// also is what Service.Also says, if there is one.
+func (j *judge) also() []check.Verdict {
+	if j.service.Also == nil {
+		return nil
+	}
+	return j.service.Also(j.world)
+}
+
 // follow judges the deliveries since its last call.
 func (j *judge) follow() {
 	for _, out := range j.world.Outputs()[j.followed:] {

@@ -25,18 +25,19 @@ func (s Service) Node(id sim.ID) sim.Node {
 // Now judges a world of the service as it stands, by all properties but those
 // that are awaited. Their reasons have commands as say writes them.
 func (s Service) Now(w *sim.World, say func(command any) string) []check.Verdict {
-	var verdicts []check.Verdict
 	if s.Once != nil {
-		verdicts = s.Once.verdicts(w)
-	} else {
-		j := newJudge(s.filled(), w)
-		j.say = say
-		j.follow()
-		verdicts = []check.Verdict{j.agreement, j.validity, j.integrity, j.service.linearizable(sim.Operations(w.Outputs()))}
-		if s.Also != nil { // a broadcast's validity is that it is delivered at last
-			also := slices.DeleteFunc(s.Also(w), func(v check.Verdict) bool { return v.Property == check.BroadcastValidity })
-			verdicts = append(verdicts, also...)
-		}
+		return slices.DeleteFunc(s.Once.verdicts(w), func(v check.Verdict) bool { return Awaited(v.Property) })
 	}
-	return slices.DeleteFunc(verdicts, func(v check.Verdict) bool { return Awaited(v.Property) })
+	j := newJudge(s.filled(), w)
+	j.say = say
+	return j.now()
+}
+
+// now is Service.Now for a judge that may have read a part of the run already.
+func (j *judge) now() []check.Verdict {
+	j.follow()
+	verdicts := []check.Verdict{j.agreement, j.validity, j.integrity, j.service.linearizable(sim.Operations(j.world.Outputs()))}
+	return append(verdicts, slices.DeleteFunc(j.also(), func(v check.Verdict) bool {
+		return Awaited(v.Property) || v.Property == check.BroadcastValidity // which says that it is delivered at last
+	})...)
 }

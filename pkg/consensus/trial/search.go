@@ -6,7 +6,6 @@ import (
 	"errors"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/explore"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -21,9 +20,10 @@ func marked(c sim.Config) bool { return c.Workload == mixed || c.Workload == own
 // and says what its runs have reached. Replay and Story take the Schedule of the
 // Findings. Without a Service.Command the clients ask for Mixed.
 //
-// With Options.Aim, explore.Search places the Weather's crashes, pauses and cuts,
-// so Adjust does not see them; and a run ends as soon as a violation is seen or
-// nothing is owed any more. Service.Also is then asked during a run too, as by Now.
+// With Options.Aim, explore.Search places the Weather's crashes, pauses and cuts in
+// most runs, and Adjust does not see those. A run ends as soon as a violation is seen,
+// and may end once the service has recovered. Service.Also is then asked during a run
+// too, as by Now.
 // A service that decides Once keeps its own faults.
 func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings, error) {
 	if s.New == nil || s.Once == nil && s.Servers < 1 {
@@ -40,25 +40,29 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 	}
 	s = s.filled()
 	system := explore.System{New: s.node, Crashes: s.Weather.Crashes, Pauses: s.Weather.Pauses, Cuts: s.Weather.Cuts, Most: s.Weather.Most, Calm: Calm}
-	if o.Aim {
-		s.Weather.Crashes, s.Weather.Pauses, s.Weather.Cuts = 0, 0, 0
-	}
+	var plan monitor // for the world that was configured last
 	system.Config = func(seed uint64) sim.Config {
+		plan = monitor{least: Calm, horizon: Calm + grace + settling}
 		c, _ := s.config(seed)
 		return c
 	}
+	if o.Aim {
+		system.Storm, system.Config = system.Config, func(seed uint64) (c sim.Config) {
+			c, plan = s.aimed(seed)
+			return c
+		}
+	}
 	var early []bool // for each failure, whether its run was cut short
 	system.Run = func(w *sim.World) (err error) {
-		j, decided := newJudge(s, w), false
-		if o.Aim {
-			decided, err = j.hurry()
-		}
-		if !decided {
-			report, failure := j.finish(Calm)
+		m := plan
+		if m.judge = newJudge(s, w); o.Aim {
+			err = m.run()
+		} else {
+			report, failure := m.finish(Calm)
 			err = cmp.Or(failure, unmet(report.Verdicts))
 		}
 		if err != nil {
-			early = append(early, decided)
+			early = append(early, m.ended)
 		}
 		return err
 	}
@@ -71,40 +75,15 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 	return found, err
 }
 
-// hurry runs the storm until its verdict is known. If it is not decided, the run
-// must be finished.
-func (j *judge) hurry() (decided bool, err error) {
-	const stride = 20 * time.Millisecond
-	for look := 8 * stride; j.world.Now() < Calm+grace-stride && j.world.Run(stride).Err == nil; {
-		j.follow()
-		if err := unmet([]check.Verdict{j.agreement, j.validity, j.integrity}); err != nil {
-			return true, err
-		}
-		if j.settled() {
-			err := unmet(j.verdicts(Calm))
-			return err != nil || j.service.Also == nil || unmet(j.service.Also(j.world)) == nil, err
-		}
-		if j.world.Now() > Calm && j.answered() {
-			break
-		}
-		if j.world.Now() >= look { // the other checks start from the beginning, so ever more rarely
-			look *= 3
-			if v := violation(j.service.Now(j.world, plainly), ""); v != nil {
-				return true, errors.New(v.String())
-			}
-		}
+// aimed is a world without the faults that explore.Search places, and when its run
+// may end. Some lose no messages, so that much gets done between two faults.
+func (s Service) aimed(seed uint64) (sim.Config, monitor) {
+	s.Weather.Crashes, s.Weather.Pauses, s.Weather.Cuts = 0, 0, 0
+	if seed%3 == 0 {
+		s.Weather.Loss = 0
 	}
-	return false, nil
-}
-
-// settled says whether all is answered, and all servers are up and up to date.
-func (j *judge) settled() bool {
-	for id := range sim.ID(j.service.Servers) {
-		if _, behind := j.progress(id); behind || !j.world.Up(id) {
-			return false
-		}
-	}
-	return j.answered()
+	c, _ := s.config(seed)
+	return c, monitor{horizon: Calm / time.Duration(1+seed%5)}
 }
 
 // of is the service with the clients of a schedule.

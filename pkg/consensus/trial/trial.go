@@ -170,9 +170,9 @@ func (s Service) perform(c sim.Config, calm time.Duration) (Report, error) {
 
 // finish runs the world to its end, and judges it.
 func (j *judge) finish(calm time.Duration) (Report, error) {
-	s, w := j.service, j.world
+	w := j.world
 	report := Report{World: w}
-	stop := w.RunUntil(func(w *sim.World) bool { return w.Now() > calm+grace || w.Now() > calm && j.answered() })
+	stop := w.RunUntil(func(*sim.World) bool { return j.waited(calm) })
 	report.Ended = w.Now()
 	if stop.Err == nil {
 		stop = w.Run(settling)
@@ -180,10 +180,7 @@ func (j *judge) finish(calm time.Duration) (Report, error) {
 	if stop.Why == sim.Failed {
 		return report, stop.Err
 	}
-	report.Verdicts = j.verdicts(calm)
-	if s.Also != nil {
-		report.Verdicts = append(report.Verdicts, s.Also(w)...)
-	}
+	report.Verdicts = append(j.verdicts(calm), j.also()...)
 	report.Decided = j.highest
 	return report, nil
 }
