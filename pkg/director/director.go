@@ -74,7 +74,7 @@ func (s *Stage) Request(to sim.ID, message any) { must(s.World.Request(to, messa
 
 // News are the events since the last call.
 func (s *Stage) News() []sim.Event {
-	events := s.Trace().Events[s.seen:]
+	events := s.EventsFrom(s.seen)
 	s.seen += len(events)
 	return events
 }

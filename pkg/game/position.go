@@ -55,7 +55,7 @@ func (g *Game) look(c sim.Config) (*position, error) {
 		}
 	}
 	for w.Step() && w.Now() < ever && p.next.Kind == 0 {
-		p.next = timerIn(w.Trace().Events[len(p.trace.Events):])
+		p.next = timerIn(w.EventsFrom(len(p.trace.Events)))
 	}
 	return p, nil
 }

@@ -60,19 +60,22 @@ func (r *recorder) turn() {
 	r.piece = r.pieces[r.next>>pieceBits]
 }
 
-// events are those kept, in order.
-func (r *recorder) events() []Event {
-	var events []Event
-	each := func(from, to int) {
-		for i := from; i < to; i++ {
-			events = append(events, r.pieces[i>>pieceBits][i&(1<<pieceBits-1)].event(&r.words))
-		}
-	}
+// EventsFrom is Trace().Events[first:], at the cost of those events alone. It is
+// nil if there are no more than first.
+func (w *World) EventsFrom(first int) []Event {
+	r := &w.recorder
+	oldest, count := 0, r.next
 	if r.full {
-		events = make([]Event, 0, r.limit)
-		each(r.next, r.limit)
+		oldest, count = r.next, r.limit
 	}
-	each(0, r.next)
+	if first >= count {
+		return nil
+	}
+	events := make([]Event, count-first)
+	for n := range events {
+		i := (oldest + first + n) % r.limit
+		events[n] = r.pieces[i>>pieceBits][i&(1<<pieceBits-1)].event(&r.words)
+	}
 	return events
 }
 
@@ -165,7 +168,7 @@ func (w *World) keep(kind EventKind, node ID) *kept {
 // Trace is what Config.Record asked to keep, so far.
 func (w *World) Trace() *Trace {
 	r := &w.recorder
-	t := &Trace{Servers: w.config.Nodes, Seed: w.config.Seed, Dropped: r.dropped, Faults: w.done, Events: r.events()}
+	t := &Trace{Servers: w.config.Nodes, Seed: w.config.Seed, Dropped: r.dropped, Faults: w.done, Events: w.EventsFrom(0)}
 	for i := range w.processes {
 		t.Names = append(t.Names, w.name(ID(i)))
 	}

@@ -3,6 +3,7 @@ package sim
 import (
 	"fmt"
 	"reflect"
+	"slices"
 	"testing"
 )
 
@@ -55,4 +56,19 @@ func texts(t *Trace) int {
 		seen[e.Text] = true
 	}
 	return len(seen)
+}
+
+func TestEventsFromAreTheRestOfTheTrace(t *testing.T) {
+	for _, record := range []Recording{0, 7, Everything} {
+		w := runFlood(t, 20, Config{Record: record})
+		all := w.Trace().Events
+		if (len(all) == 0) != (record == 0) {
+			t.Fatalf("Record %d keeps %d events", record, len(all))
+		}
+		for first := range len(all) + 2 {
+			if got, want := w.EventsFrom(first), all[min(first, len(all)):]; !slices.Equal(got, want) {
+				t.Errorf("Record %d, from %d: got %v, want %v", record, first, got, want)
+			}
+		}
+	}
 }

@@ -22,7 +22,9 @@ func (s *Stage) Ask(from sim.ID, message any) any {
 	asked, step := s.Now(), uint64(0)
 	s.Say(from, 0, message)
 	s.Run(5 * time.Millisecond)
-	for _, e := range s.Events() {
+	events := s.EventsFrom(s.read)
+	s.read += len(events)
+	for _, e := range events {
 		switch {
 		case e.At < asked || e.Node != 0 || e.Peer != from:
 		case e.Kind == sim.EventDeliver:

@@ -26,13 +26,14 @@ type Stage struct {
 	Problem *Problem
 
 	cast *Cast
+	read int // events that Ask has read
 }
 
 // Open starts the run. The function role names the node, as in Nodes, that each
 // process runs; "" makes the process an actor of the cast. The cast may be nil if
 // there are no actors.
 func (s *Stage) Open(cast *Cast, role func(sim.ID) string) {
-	s.cast = cast
+	s.cast, s.read = cast, 0
 	s.Nodes["Actor"] = func() sim.Node { return NewActor(cast) }
 	s.Trial = exercise.NewTrial(s.Config, s.Nodes, func(id sim.ID) string {
 		if name := role(id); name != "" {

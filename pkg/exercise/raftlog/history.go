@@ -89,7 +89,7 @@ func (h *history) send(previous, end int) {
 	h.expectTold()
 }
 
-// expect is like Stage.Expect, without reading the whole trace each time.
+// expect is like Stage.Expect, from the leader of the message's term.
 func (h *history) expect(m AppendEntries, right func(any) bool) {
 	if h.Problem != nil {
 		return
