@@ -57,7 +57,7 @@ func (d *Dialogue) Ignores(what string, message any, from ...sim.ID) {
 // it that must be zero may be any.
 func (d *Dialogue) Reacts(to string, with ...any) {
 	d.Run(10 * time.Millisecond)
-	name, told := d.Trace().Name(d.Me), make([][]sim.ID, len(with))
+	told := make([][]sim.ID, len(with))
 	for _, e := range d.Said() {
 		said := reflect.ValueOf(e.Value)
 		kind := said.Type().Name()
@@ -72,11 +72,11 @@ func (d *Dialogue) Reacts(to string, with ...any) {
 			}
 			kind += "." + field
 		}
-		d.Fail(e.At, to+": "+kind, "after %s %s said %s.", to, name, sim.Show(e.Value))
+		d.Fail(e.At, to+": "+kind, "after %s %s said %s.", to, d.Trace().Name(d.Me), sim.Show(e.Value))
 	}
 	for i, want := range with {
 		if slices.ContainsFunc(d.Others, func(id sim.ID) bool { return !slices.Contains(told[i], id) }) {
-			d.Fail(d.Now(), to+": silence", "after %s %s must say %s, and has not told everybody.", to, name, sim.Show(want))
+			d.Fail(d.Now(), to+": silence", "after %s %s must say %s, and has not told everybody.", to, d.Trace().Name(d.Me), sim.Show(want))
 		}
 	}
 }
