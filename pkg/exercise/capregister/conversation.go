@@ -65,7 +65,12 @@ func (c *conversation) version() Version {
 	if c.Rand.Bool(0.2) {
 		return c.held
 	}
-	v := Version{N: max(c.held.N, 3) - 1 + uint64(c.Rand.IntN(4)), Writer: c.peer()}
+	return c.numbered(max(c.held.N, 3) - 1 + uint64(c.Rand.IntN(4)))
+}
+
+// numbered is any peer's version with that number. Number 1 belongs to learnTie.
+func (c *conversation) numbered(n uint64) Version {
+	v := Version{N: max(n, 2), Writer: c.peer()}
 	v.Value = (int(v.N)+int(v.Writer))%4 - 1
 	c.known[v] = true
 	return v
@@ -143,4 +148,13 @@ func (c *conversation) ap() {
 			offered(c.Said(), "for half a second")
 		}
 	}
+	var said []sim.Event
+	from := c.peer()
+	has[from] = c.held
+	for range 5 {
+		c.Request(c.Me, Get{c.next()})
+		c.Run(90 * ms)
+		said = append(said, c.hear(from, Store{Version: c.held})...)
+	}
+	offered(said, "for half a second in which messages kept arriving")
 }

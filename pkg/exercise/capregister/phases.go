@@ -60,7 +60,9 @@ func (c *conversation) cp() {
 // answer lets a peer answer in the phase that the operation is in.
 func (c *conversation) answer(r *request, from sim.ID) []sim.Event {
 	if !r.storing {
-		if _, again := r.copies[from]; !again {
+		if _, again := r.copies[from]; !again && r.Op%3 == 0 {
+			r.copies[from] = c.numbered(r.version.N) // a tie
+		} else if !again {
 			r.copies[from] = c.version()
 		}
 		r.version = c.latest(r.version, r.copies[from])
