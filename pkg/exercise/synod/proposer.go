@@ -88,6 +88,10 @@ func majority(s *play.Stage) *play.Problem {
 		a.expect(nil, fmt.Sprintf("outdated: %v", outdated), reason)
 		a.Tell(phase.third, acceptors[2])
 		a.expect(phase.want, "untrue", fmt.Sprintf("three of five acceptors have answered number %d", a.n))
+		if _, chosen := phase.want.(Chosen); chosen {
+			a.Tell(phase.answer, acceptors[:3]...)
+			a.expect(nil, "copies", "these are copies of answers that she has counted")
+		}
 		a.Tell(phase.fourth, acceptors[3])
 		a.expect(nil, "again", "a fourth answer changes nothing")
 	}
@@ -134,16 +138,28 @@ func highest(s *play.Stage) *play.Problem {
 	if turn == 3 || turn == 6 {
 		value = "blue"
 	}
+	a.promise(told, acceptors, value)
+	if turn == 5 || turn == 7 { // her Accept is lost, and the next attempt finds the same
+		a.awaitNext()
+		a.promise(told, acceptors, value)
+	}
+	asked := a.asked(acceptors) // the last of these need not have promised
+	a.Tell(Accepted{a.n}, asked[max(0, len(asked)-Majority):]...)
+	a.expect(Chosen{value}, "untrue", "three of five acceptors have accepted that value")
+	return s.Problem
+}
+
+// promise gives Ann three promises for this attempt. She must ask to accept the value.
+func (a *attempt) promise(told []Promise, acceptors []sim.ID, value string) {
+	for i := range told {
+		told[i].N = a.n
+	}
 	a.Tell(told[0], acceptors[0])
 	a.Run(ms)
 	a.Tell(told[1], acceptors[1])
 	a.expect(nil, "half", "two of five acceptors have promised")
 	a.Tell(told[2], acceptors[2])
 	a.expect(Accept{a.n, value}, "untrue", fmt.Sprintf("her own value is blue, and the promises are %+v", told))
-	asked := a.asked(acceptors) // the last of these need not have promised
-	a.Tell(Accepted{a.n}, asked[max(0, len(asked)-Majority):]...)
-	a.expect(Chosen{value}, "untrue", "three of five acceptors have accepted that value")
-	return s.Problem
 }
 
 // overtake lets Ann ask to accept blue, refuses that for a rival's number, which it
