@@ -19,7 +19,7 @@ var repertoire = play.Repertoire{
 		{Name: "calm", Points: 10, Play: scripted(calm), Expect: "Without faults, every update and query gets the right answer within a second."},
 		{Name: "every-backup", Points: 20, Play: some(scripted(everyBackup), scripted(silence)), Expect: "What was answered is in the log of every member of the view, whichever of them becomes the primary."},
 		{Name: "loss", Points: 15, Play: inTurn(scripted(outage), scripted(loss)), Expect: "The same holds although messages are lost, copied, and overtake each other."},
-		{Name: "failover", Points: 15, Play: inTurn(scripted(shorter), scripted(takeover)), Expect: "A new primary shows nothing that may still vanish, and all members take over its log."},
+		{Name: "failover", Points: 15, Play: inTurn(scripted(shorter), misdirected, scripted(takeover)), Expect: "A new primary shows nothing that may still vanish, and all members take over its log."},
 		{Name: "fencing", Points: 20, Play: inTurn(scripted(overtaken), some(scripted(fencing), replaced)), Expect: "A primary that has been replaced, but does not know it, does no harm."},
 		{Name: "power", Points: 10, Play: inTurn(scripted(alone), scripted(rewritten), scripted(power)), Expect: "Whatever was answered survives a power failure, whatever the servers were doing."},
 		{Name: "repeat", Points: 10, Play: inTurn(scripted(repeat), scripted(unconfirmed), scripted(rewritten), stormy), Expect: "An update that is sent again is answered again, and is in the log once. All promises hold in a storm of views, crashes and bad links."},

@@ -125,6 +125,22 @@ func shorter(p *script) {
 	p.query(1330*ms, last, soon)
 }
 
+// misdirected sends an update to a backup, which must ignore it. Then that server is
+// alone, and must answer at once.
+func misdirected(s *play.Stage) *play.Problem {
+	scripted(func(p *script) {
+		p.update(50*ms, 1, never)
+		p.view(60*ms, 2, 1)
+		p.query(70*ms, 1, 40*ms)
+	})(s)
+	for out, r := range play.Outputs[Result](s) {
+		if len(r.Log) > 0 {
+			s.Fail(out.At, "misdirected", "server %d shows update %d, which was sent only to a backup.", out.Node, r.Log[0].ID)
+		}
+	}
+	return s.Problem
+}
+
 // rewritten restarts a backup that has taken over a log no longer than its own.
 func rewritten(p *script) {
 	p.AddFaults(sim.OneWay(0, sim.Group{0}, sim.Group{2}))
