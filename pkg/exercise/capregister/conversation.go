@@ -29,19 +29,11 @@ func foreign(e sim.Event) bool {
 	return e.Kind == sim.EventSend && e.Node != sim.Outside
 }
 
-// converse follows a run that went well with a conversation. The stage keeps the
-// first run, unless the conversation fails.
+// converse follows a run that went well with a conversation.
 func converse(s *play.Stage, role string, talk func(*conversation)) *play.Problem {
-	if s.Problem != nil || s.Trial.Broken() != nil || slices.ContainsFunc(s.Events(), foreign) {
-		return s.Problem
-	}
-	t := *s
-	t.Config.Requests, t.Config.Faults = nil, nil
-	c := &conversation{Dialogue: t.Alone(anyServer(s), role), known: map[Version]bool{{}: true}}
-	if talk(c); t.Problem != nil || t.Trial.Broken() != nil {
-		*s = t
-	}
-	return s.Problem
+	return s.ThenAlone(role, foreign, func(d *play.Dialogue) {
+		talk(&conversation{Dialogue: d, known: map[Version]bool{{}: true}})
+	})
 }
 
 // require has one symptom for all rules, since the seed decides which breaks first.

@@ -30,6 +30,22 @@ func (s *Stage) Alone(me sim.ID, role string) *Dialogue {
 	return d
 }
 
+// ThenAlone follows a run that went well with a dialogue with any one server, unless
+// skip holds for an event of that run. The stage keeps the first run, unless the
+// dialogue fails.
+func (s *Stage) ThenAlone(role string, skip func(sim.Event) bool, talk func(*Dialogue)) *Problem {
+	if s.Problem != nil || s.Trial.Broken() != nil || slices.ContainsFunc(s.Events(), skip) {
+		return s.Problem
+	}
+	t := *s
+	t.Config.Requests, t.Config.Faults = nil, nil
+	talk(t.Alone(sim.ID(s.Rand.IntN(s.Config.Nodes)), role))
+	if t.Problem != nil || t.Trial.Broken() != nil {
+		*s = t
+	}
+	return s.Problem
+}
+
 // Tell makes others send the process a message.
 func (d *Dialogue) Tell(message any, from ...sim.ID) {
 	for _, id := range from {
