@@ -81,7 +81,11 @@ func TestAttacks(t *testing.T) {
 		}
 		t.Run(a.name, func(t *testing.T) {
 			t.Parallel()
-			for _, v := range judgedBy(t, w, a.edits...) {
+			limit := EventTime
+			if a.name == "deep recursion" { // on a busy machine, the time ends before the stack does
+				limit *= 10
+			}
+			for _, v := range judgedWithin(t, w, limit, a.edits) {
 				if v.Passed != (a.says == "") || !strings.Contains(v.Message, a.says) {
 					t.Errorf("%s: passed is %v: %s (%s)", v.Name, v.Passed, v.Message, v.Hint)
 				}

@@ -156,7 +156,8 @@ func (w *Workshop) run(ctx context.Context, limit, tool time.Duration, dir, resu
 	case err == nil:
 	case ctx.Err() != nil:
 		err = context.Cause(ctx)
-	case c.ProcessState != nil && c.ProcessState.UserTime()+c.ProcessState.SystemTime() >= tool && strings.Contains(string(output.kept), "signal: killed"):
+	case c.ProcessState != nil && c.ProcessState.UserTime()+c.ProcessState.SystemTime() >= tool*3/4 && strings.Contains(string(output.kept), "signal: killed"):
+		// The system counts the limit in ticks, so it may end a tool that has used less.
 		err = errBuildTime
 	}
 	return string(output.kept), err

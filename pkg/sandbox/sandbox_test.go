@@ -46,11 +46,16 @@ func edited(t testing.TB, edits []string) string {
 // judgedBy builds and judges a changed tallyNode.
 func judgedBy(t *testing.T, w *Workshop, edits ...string) []Verdict {
 	t.Helper()
+	return judgedWithin(t, w, EventTime, edits)
+}
+
+func judgedWithin(t *testing.T, w *Workshop, event time.Duration, edits []string) []Verdict {
+	t.Helper()
 	wasm, err := w.Build(t.Context(), Source{Code: []byte(edited(t, edits)), Roles: tally.Roles})
 	if err != nil {
 		t.Fatal(err)
 	}
-	verdicts, err := Judge(context.Background(), Job{Exercise: tally, WASM: wasm, Compiled: w.Compiled()})
+	verdicts, err := Judge(context.Background(), Job{Exercise: tally, WASM: wasm, Compiled: w.Compiled(), EventTime: event})
 	if err != nil {
 		t.Fatal(err)
 	}
