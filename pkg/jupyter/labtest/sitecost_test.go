@@ -4,6 +4,7 @@ package labtest
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -45,5 +46,9 @@ func TestSiteCellCost(t *testing.T) {
 			fmt.Printf("%4d %8.0f %6.0f %7.0f %14.0f %8.0f\n", i+1, took.Build, took.Run, took.End-took.Start, took.End, changed.End-changed.Start)
 		}
 	}
-	checkCells(t, page.Cells())
+	for i, cell := range page.Cells() {
+		if cell.Type == "code" && (cell.Count == 0 || slices.Contains(cell.Kinds, "error") || cell.Stderr != "") {
+			t.Errorf("cell %d has not run to its end: %v %s", i+1, cell.Kinds, cell.Stderr)
+		}
+	}
 }
