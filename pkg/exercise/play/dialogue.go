@@ -89,6 +89,7 @@ func (d *Dialogue) Reacts(to string, with ...any) {
 			kind += "." + field
 		}
 		d.Fail(e.At, to+": "+kind, "after %s %s said %s.", to, d.Trace().Name(d.Me), sim.Show(e.Value))
+		return // only the first problem counts, and each would copy the trace
 	}
 	for i, want := range with {
 		if slices.ContainsFunc(d.Others, func(id sim.ID) bool { return !slices.Contains(told[i], id) }) {
