@@ -1,6 +1,7 @@
 package play
 
 import (
+	"slices"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
@@ -13,6 +14,26 @@ type Line struct {
 	From, To sim.ID
 	After    time.Duration
 	Message  any
+}
+
+// Backlog holds messages for one process that come in any order, twice or never.
+type Backlog []Line
+
+// Post adds the message once for each sender.
+func (b *Backlog) Post(message any, from ...sim.ID) {
+	for _, id := range from {
+		*b = append(*b, Line{From: id, Message: message})
+	}
+}
+
+// Draw takes a random message out; there must be one. One in eight stays, to come again.
+func (b *Backlog) Draw(r *sim.Rand) (message any, from sim.ID) {
+	i := r.IntN(len(*b))
+	l := (*b)[i]
+	if r.IntN(8) > 0 {
+		*b = slices.Delete(*b, i, i+1)
+	}
+	return l.Message, l.From
 }
 
 // Cast is what the actors of a run say: their lines, and their answers to the

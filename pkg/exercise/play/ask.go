@@ -16,6 +16,9 @@ func (s *Stage) Fail(at time.Duration, kind, format string, args ...any) {
 	}
 }
 
+// Failed says whether a problem was noted, or the run has broken down.
+func (s *Stage) Failed() bool { return s.Problem != nil || s.Trial.Broken() != nil }
+
 // Ask makes an actor send process 0 a message, and lets 5 ms pass. It returns the
 // first message that process 0 sends back on receiving this one; nil: none.
 func (s *Stage) Ask(from sim.ID, message any) any {

@@ -111,3 +111,11 @@ func (c *Clients) laggards() (list []sim.ID) {
 	}
 	return list
 }
+
+// CommonPrefix is how many entries two logs share before they differ.
+func CommonPrefix[E comparable](a, b []E) (n int) {
+	for n < min(len(a), len(b)) && a[n] == b[n] {
+		n++
+	}
+	return n
+}

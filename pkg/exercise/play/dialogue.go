@@ -1,6 +1,7 @@
 package play
 
 import (
+	"fmt"
 	"reflect"
 	"slices"
 	"time"
@@ -34,13 +35,13 @@ func (s *Stage) Alone(me sim.ID, role string) *Dialogue {
 // skip holds for an event of that run. The stage keeps the first run, unless the
 // dialogue fails.
 func (s *Stage) ThenAlone(role string, skip func(sim.Event) bool, talk func(*Dialogue)) *Problem {
-	if s.Problem != nil || s.Trial.Broken() != nil || slices.ContainsFunc(s.Events(), skip) {
+	if s.Failed() || slices.ContainsFunc(s.Events(), skip) {
 		return s.Problem
 	}
 	t := *s
 	t.Config.Requests, t.Config.Faults = nil, nil
 	talk(t.Alone(sim.ID(s.Rand.IntN(s.Config.Nodes)), role))
-	if t.Problem != nil || t.Trial.Broken() != nil {
+	if t.Failed() {
 		*s = t
 	}
 	return s.Problem
@@ -71,8 +72,21 @@ func (d *Dialogue) Ignores(what string, message any, from ...sim.ID) {
 // names. It must tell all others each of these messages, or output it, and
 // nothing else. Lists in a message may hold more than they must, and a struct in
 // it that must be zero may be any.
-func (d *Dialogue) Reacts(to string, with ...any) {
-	d.Run(10 * time.Millisecond)
+func (d *Dialogue) Reacts(to string, with ...any) { d.reactsWithin(10*time.Millisecond, to, with) }
+
+// Deliver is Tell and Reacts for a long conversation: it takes only 2 ms if nothing is
+// due. when is a phrase such as "in round 3".
+func (d *Dialogue) Deliver(message any, from sim.ID, when string, due ...any) {
+	d.Tell(message, from)
+	if what := fmt.Sprintf("%s from n%d, %s,", sim.Show(message), from, when); len(due) > 0 {
+		d.Reacts(what, due...)
+	} else {
+		d.reactsWithin(2*time.Millisecond, what, nil)
+	}
+}
+
+func (d *Dialogue) reactsWithin(limit time.Duration, to string, with []any) {
+	d.Run(limit)
 	told := make([][]sim.ID, len(with))
 	for _, e := range d.Said() {
 		said := reflect.ValueOf(e.Value)
