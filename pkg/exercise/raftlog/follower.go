@@ -42,13 +42,9 @@ func entries(first int, terms ...uint64) (list []Entry) {
 }
 
 // startFollower makes n0 a follower of actors, and chooses their term.
-func startFollower(s *play.Stage) (h *history, actors []sim.ID, term uint64) {
-	h = &history{Stage: s}
-	s.Talk("Server", &play.Cast{Answers: func(_, _ sim.ID, message any) []play.Line {
-		h.answer = message
-		return nil
-	}})
-	return h, s.Others(), 5 + s.Rand.Uint64N(20)
+func startFollower(s *play.Stage) (actors []sim.ID, term uint64) {
+	s.Talk("Server", &play.Cast{})
+	return s.Others(), 5 + s.Rand.Uint64N(20)
 }
 
 // refusal accepts a no that lets the leader go on at the index or before; 0: the
@@ -62,7 +58,7 @@ func refusal(term, index uint64) func(any) bool {
 
 // match sends n0 entries that fit its log and others that do not.
 func match(s *play.Stage) *play.Problem {
-	_, p, t := startFollower(s)
+	p, t := startFollower(s)
 	s.Expect(p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2), 0}, Appended{t, true, 3}, "timid", "nothing comes before these entries")
 	s.Expect(p[0], AppendEntries{t, 5, 2, entries(60, t), 0}, refusal(t, 5), "short", "it has 3 entries")
 	s.Expect(p[1], AppendEntries{t - 1, 3, 2, entries(50, t-1), 0}, refusal(t, 0), "obsolete", "a later term has begun")
@@ -76,7 +72,7 @@ func match(s *play.Stage) *play.Problem {
 // conflict sends n0 again what it has, and then entries of another leader, which
 // conflict with its own. Empty messages ask what is in its log.
 func conflict(s *play.Stage) *play.Problem {
-	h, p, t := startFollower(s)
+	p, t := startFollower(s)
 	old := 1 + s.Rand.Uint64N(3)
 	s.Expect(p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2, 2, 2), 0}, Appended{t, true, 5}, "timid", "nothing comes before these entries")
 	s.Expect(p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2)[:old], 0}, Appended{t, true, old}, "miscount", fmt.Sprintf("this message says something of its log up to entry %d", old))
@@ -88,14 +84,14 @@ func conflict(s *play.Stage) *play.Problem {
 	s.Expect(p[1], AppendEntries{t + 1, 2, 1, entries(20, t+1), 0}, Appended{t + 1, true, 3}, "timid", "its entry 2 is of term 1")
 	s.Expect(p[1], AppendEntries{t + 1, 3, t + 1, nil, 0}, Appended{t + 1, true, 3}, "stubborn", "it had confirmed the new leader's entry 3")
 	s.Expect(p[1], AppendEntries{t + 1, 5, 2, nil, 0}, refusal(t+1, 5), "leftover", "the new leader's entry 3 has taken the place of all from there on")
-	h.improvise(t+1, append(entries(10, 1, 1), entries(20, t+1)...), 0)
+	followLeaders(s, t+1, append(entries(10, 1, 1), entries(20, t+1)...), 0)
 	return s.Problem
 }
 
 // apply tells n0 what is committed. The second leader has another entry 4 than the
 // first.
 func apply(s *play.Stage) *play.Problem {
-	h, p, t := startFollower(s)
+	p, t := startFollower(s)
 	s.Ask(p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2, 2), 0})
 	expectApplied(s, "hasty", "nothing is committed")
 	for range 2 {
@@ -109,7 +105,7 @@ func apply(s *play.Stage) *play.Problem {
 	expectApplied(s, "unconfirmed", "4 entries are committed, and the new leader has sent the last of them", 10, 11, 12, 20)
 	s.Ask(p[1], AppendEntries{t + 1, 4, 3, entries(21, 3, 3), 6})
 	expectApplied(s, "unconfirmed", "6 entries are committed, and the new leader has sent the last of them", 10, 11, 12, 20, 21, 22)
-	h.improvise(t+1, append(entries(10, 1, 1, 2), entries(20, 3, 3, 3)...), 6)
+	followLeaders(s, t+1, append(entries(10, 1, 1, 2), entries(20, 3, 3, 3)...), 6)
 	return s.Problem
 }
 

@@ -18,15 +18,6 @@ type history struct {
 	committed int
 	has       []Entry // the log that n0 must have
 	told      int     // how many entries it must have applied
-	answer    any     // its latest
-}
-
-// common is how many entries two logs share.
-func common(a, b []Entry) (n int) {
-	for n < min(len(a), len(b)) && a[n] == b[n] {
-		n++
-	}
-	return n
 }
 
 func commands(log []Entry) (list []int) {
@@ -38,10 +29,10 @@ func commands(log []Entry) (list []int) {
 	return list
 }
 
-// improvise goes on from a follower that has this log, and has applied so much of it.
+// followLeaders goes on from a follower that has this log, and has applied so much of it.
 // If that is nothing, nothing gets committed.
-func (h *history) improvise(term uint64, log []Entry, committed int) {
-	*h = history{Stage: h.Stage, term: term + 1, log: log, has: log, committed: committed, told: committed}
+func followLeaders(s *play.Stage, term uint64, log []Entry, committed int) {
+	h := &history{Stage: s, term: term + 1, log: log, has: log, committed: committed, told: committed}
 	for range 200 {
 		switch n := h.Rand.IntN(10); {
 		case n < 2:
@@ -53,14 +44,14 @@ func (h *history) improvise(term uint64, log []Entry, committed int) {
 		case n < 6 && committed > 0 && h.log[len(h.log)-1].Term == h.term:
 			h.committed = max(h.committed, len(h.log)-h.Rand.IntN(4))
 		default:
-			previous := min(len(h.log), max(0, common(h.log, h.has)-3+h.Rand.IntN(7)))
+			previous := min(len(h.log), max(0, play.CommonPrefix(h.log, h.has)-3+h.Rand.IntN(7)))
 			h.send(previous, min(len(h.log), previous+h.Rand.IntN(8)))
 		}
 	}
 }
 
 func (h *history) elect() {
-	h.earlier = slices.DeleteFunc(append(h.earlier, h.log), func(log []Entry) bool { return common(log, h.log) < h.committed })
+	h.earlier = slices.DeleteFunc(append(h.earlier, h.log), func(log []Entry) bool { return play.CommonPrefix(log, h.log) < h.committed })
 	log := h.earlier[max(0, len(h.earlier)-1-h.Rand.IntN(4))]
 	h.term, h.log = h.term+1, log[:max(h.committed, len(log)-h.Rand.IntN(4))]
 }
@@ -68,7 +59,7 @@ func (h *history) elect() {
 // send brings n0 the leader's entries after previous, up to end. The message may be a
 // slow one, with an older Commit, and one of the last leader may follow it.
 func (h *history) send(previous, end int) {
-	agree := common(h.log, h.has)
+	agree := play.CommonPrefix(h.log, h.has)
 	m := message(h.term, h.log, previous, end, max(0, h.committed-h.Rand.IntN(3)))
 	if previous > agree {
 		h.expect(m, refusal(h.term, m.PrevIndex))
@@ -76,29 +67,22 @@ func (h *history) send(previous, end int) {
 		h.send(max(0, agree-h.Rand.IntN(3)), end) // at once, since n0 may or may not have dropped the entry that differs
 		return
 	}
-	h.expect(m, func(answer any) bool { return answer == Appended{h.term, true, uint64(end)} })
+	h.expect(m, Appended{h.term, true, uint64(end)})
 	if end > agree {
 		h.has = h.log[:end]
 	}
 	h.told = max(h.told, min(end, int(m.Commit)))
 	if n := len(h.earlier); n > 0 && h.Rand.Bool(0.2) {
 		log := h.earlier[n-1]
-		stale := message(h.term-1, log, max(0, len(log)-h.Rand.IntN(4)), len(log), common(log, h.log[:h.committed]))
+		stale := message(h.term-1, log, max(0, len(log)-h.Rand.IntN(4)), len(log), play.CommonPrefix(log, h.log[:h.committed]))
 		h.expect(stale, refusal(h.term, 0))
 	}
 	h.expectTold()
 }
 
-// expect is like Stage.Expect, from the leader of the message's term.
-func (h *history) expect(m AppendEntries, right func(any) bool) {
-	if h.Problem != nil {
-		return
-	}
-	h.answer = "nothing"
-	h.Say(sim.ID(1+m.Term%4), 0, m)
-	if h.Run(3 * ms); !right(h.answer) {
-		h.Fail(h.Now(), "history", "to %s, n0 answered %s. The term is %d, and after all that n0 has confirmed, its log must be %v.", sim.Show(m), sim.Show(h.answer), h.term, h.has)
-	}
+// expect is Stage.Expect, from the leader of the message's term.
+func (h *history) expect(m AppendEntries, want any) {
+	h.Expect(sim.ID(1+m.Term%4), m, want, "history", fmt.Sprintf("the term is %d, and after all that it has confirmed, its log must be %v", h.term, h.has))
 }
 
 func message(term uint64, log []Entry, previous, end, commit int) AppendEntries {

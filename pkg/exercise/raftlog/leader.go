@@ -37,9 +37,7 @@ func startLeader(s *play.Stage, log []Entry, committed uint64, agree ...uint64) 
 		s.Run(5 * ms)
 		s.Say(1, 0, AppendEntries{term, 0, 0, log[:1], 1}) // this message was slow
 	}
-	if !s.Within(2*time.Second, func() bool { return c.term > 0 }) {
-		s.Fail(s.Now(), "unelected", "server n0 has everybody's vote, and has sent no AppendEntries as a leader within 2 seconds.")
-	}
+	c.awaitElection()
 	if 0 < c.commit && c.commit < committed {
 		s.Fail(s.Now(), "lowered", "server n0 knew that %d entries are committed, and says Commit %d when it leads.", committed, c.commit)
 	}
@@ -216,8 +214,12 @@ func (c *cluster) reelect(committed int) {
 	for id := range c.agree {
 		c.agree[id] = uint64(len(log) - c.Rand.IntN(3))
 	}
+	c.awaitElection()
+}
+
+func (c *cluster) awaitElection() {
 	if !c.Within(2*time.Second, func() bool { return c.term > 0 }) {
-		c.Fail(c.Now(), "unelected", "server n0 has everybody's vote again, and has sent no AppendEntries within 2 seconds.")
+		c.Fail(c.Now(), "unelected", "server n0 has everybody's vote, and has sent no AppendEntries as a leader within 2 seconds.")
 	}
 }
 
