@@ -13,7 +13,6 @@ type history struct {
 	*play.Stage
 	scene   string // the symptom of what goes wrong now
 	bounded bool   // n0 must compact its log
-	answer  any    // the latest one of n0
 
 	term      uint64
 	log       []Entry   // of the current leader, from entry 1
@@ -33,20 +32,8 @@ type history struct {
 
 // startFollower makes n0 a server among actors.
 func startFollower(s *play.Stage) *history {
-	h := &history{Stage: s, term: 5 + s.Rand.Uint64N(20)}
-	s.Talk("Server", &play.Cast{Answers: func(_, _ sim.ID, message any) []play.Line {
-		h.answer = message
-		return nil
-	}})
-	return h
-}
-
-// common is how many entries two logs share.
-func common(a, b []Entry) (n int) {
-	for n < min(len(a), len(b)) && a[n] == b[n] {
-		n++
-	}
-	return n
+	s.Talk("Server", &play.Cast{})
+	return &history{Stage: s, term: 5 + s.Rand.Uint64N(20)}
 }
 
 // summary is the snapshot of a whole log.
@@ -81,26 +68,24 @@ func (h *history) reboot() {
 // expect sends n0 a message, once more if it crashes before it answers, and judges the
 // answer and the outputs. A refusal may have any Index, and a later Term than want.
 func (h *history) expect(from sim.ID, message, want any, reason string) {
-	h.answer = nil
-	h.Say(from, 0, message)
-	h.Run(3 * ms)
+	answer := h.Ask(from, message)
 	h.readOutputs()
-	if h.Problem == nil && h.Trial.Broken() == nil && !h.Up(0) {
-		if h.reboot(); h.answer == nil {
+	if !h.Failed() && !h.Up(0) {
+		if h.reboot(); answer == nil {
 			h.expect(from, message, want, reason)
 			return
 		}
 	}
-	got, isAppended := h.answer.(Appended)
+	got, isAppended := answer.(Appended)
 	right, _ := want.(Appended)
 	switch {
-	case h.answer == nil:
+	case answer == nil:
 		h.Fail(h.Now(), "mute", "%s from n%d got no answer.", sim.Show(message), from)
-	case h.answer != want && (!isAppended || got.Success || right.Success || got.Term < right.Term):
+	case answer != want && (!isAppended || got.Success || right.Success || got.Term < right.Term):
 		if got.Success && h.scene != "history" {
 			h.scene += ", yes"
 		}
-		h.Fail(h.Now(), h.scene, "to %s from n%d, n0 answered %s, although %s.", sim.Show(message), from, sim.Show(h.answer), reason)
+		h.Fail(h.Now(), h.scene, "to %s from n%d, n0 answered %s, although %s.", sim.Show(message), from, sim.Show(answer), reason)
 	}
 }
 
@@ -136,7 +121,7 @@ func (h *history) bring(message any, end int) {
 	before, boots := h.applied, h.boots
 	h.expect(leaderOf(h.term), message, Appended{Term: h.term, Success: true, Index: uint64(end)},
 		fmt.Sprintf("the answer is yes, up to entry %d: %s", end, h.confirmed()))
-	if h.promised = h.term; end > common(h.log, h.has) {
+	if h.promised = h.term; end > play.CommonPrefix(h.log, h.has) {
 		h.has = h.log[:end]
 		if h.boots == boots {
 			h.saved = max(h.saved, before)
@@ -146,7 +131,7 @@ func (h *history) bring(message any, end int) {
 
 // replicate sends n0 the leader's entries up to end, from where their logs differ.
 func (h *history) replicate(end int) {
-	last, boots, due := summary(h.log[:min(end, common(h.log, h.has))]), h.boots, min(end, h.committed)
+	last, boots, due := summary(h.log[:min(end, play.CommonPrefix(h.log, h.has))]), h.boots, min(end, h.committed)
 	h.bring(AppendEntries{Term: h.term, PrevIndex: last.Index, PrevTerm: last.Term, Entries: h.log[last.Index:end], Commit: uint64(h.committed)}, end)
 	if h.boots == boots && h.reached < due {
 		h.Fail(h.Now(), h.scene, "entry %d is committed, and n0 has not applied it.", due)
@@ -192,7 +177,7 @@ func (h *history) improvise(snapshots bool) *play.Problem {
 		switch n := h.Rand.IntN(20); {
 		case n < 3:
 			log := h.earlier[max(0, len(h.earlier)-1-h.Rand.IntN(3))]
-			if common(log, h.log) < h.committed {
+			if play.CommonPrefix(log, h.log) < h.committed {
 				log = h.log
 			}
 			h.elect(log[:max(h.committed, len(log)-h.Rand.IntN(4))])

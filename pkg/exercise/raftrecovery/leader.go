@@ -90,6 +90,7 @@ func own(s *play.Stage) *play.Problem {
 func offerAgain(s *play.Stage) *play.Problem {
 	f := startCandidate(s)
 	log := f.commit(Most + 3)
+	s.Ask(3, Appended{Term: f.led, Index: 1}) // an old refusal comes again
 	f.offered = nil
 	if !s.Within(time.Second, func() bool { return f.offered != nil }) {
 		s.Fail(s.Now(), "stuck", "server n0 leads and has applied %d entries. n3 has confirmed nothing, and has been offered no snapshot for a second.", len(log))

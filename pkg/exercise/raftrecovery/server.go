@@ -93,7 +93,7 @@ func install(s *play.Stage) *play.Problem {
 		h.offer(end)
 		h.scene = "after " + scene
 		h.solicit(leaderOf(h.term), 0)
-		h.replicate(common(h.log, h.has))
+		h.replicate(play.CommonPrefix(h.log, h.has))
 	}
 	h.pay(30)
 	h.scene = "first"
