@@ -14,7 +14,7 @@ import (
 // early, since a replica may follow two others there.
 type conversation struct {
 	*play.Dialogue
-	pending  []line
+	pending  play.Backlog
 	senders  map[any][]sim.ID // of each Prepare and Commit that has come
 	changes  map[uint64][]Change
 	view     uint64
@@ -24,9 +24,8 @@ type conversation struct {
 	decided  bool
 }
 
-// line is a message under way. offers is zero unless it is a lawful proposal.
-type line struct {
-	from    sim.ID
+// proposal is a lawful PrePrepare or NewView, and the Prepare that answers it.
+type proposal struct {
 	message any
 	offers  Prepare
 }
@@ -39,14 +38,14 @@ func converse(s *play.Stage, me sim.ID) {
 		if value == "" || view < quiet {
 			continue
 		}
-		c.post(Prepare{view, value}, c.Others...)
+		c.pending.Post(Prepare{view, value}, c.Others...)
 		if s.Rand.IntN(3) == 0 {
 			c.settled = Certificate{view, value, votes(c.Others, view, value)}
-			c.post(Commit{view, value}, c.Others...)
+			c.pending.Post(Commit{view, value}, c.Others...)
 		}
 		lies := []any{Prepare{view, "grey"}, Commit{view, "grey"}, Commit{view, value}, Prepare{view + 1, value}, Commit{view + 1, value}, ViewChange{View: view + 1}}
 		for _, i := range s.Rand.Perm(len(lies))[:3] {
-			c.post(lies[i], liar)
+			c.pending.Post(lies[i], liar)
 		}
 		c.deliver(min(4+s.Rand.IntN(24), 18)) // view 0 has time for no more
 	}
@@ -66,9 +65,9 @@ func (c *conversation) open(view uint64) string {
 	asked := []Change{{liar, view, Certificate{}}, {c.Others[1], view, c.settled}, {c.Others[2], view, c.settled}}
 	if view > 0 {
 		for _, a := range asked {
-			c.post(ViewChange{view, a.Prepared}, a.From)
+			c.pending.Post(ViewChange{view, a.Prepared}, a.From)
 		}
-		c.post([]any{PrePrepare{"grey"}, NewView{view, asked[:2], "grey"}}[c.Rand.IntN(2)], liar)
+		c.pending.Post([]any{PrePrepare{"grey"}, NewView{view, asked[:2], "grey"}}[c.Rand.IntN(2)], liar)
 	}
 	if leader == c.Me {
 		if view == 0 {
@@ -82,31 +81,22 @@ func (c *conversation) open(view uint64) string {
 	if leader == liar && c.settled.Value == "" && c.Rand.IntN(2) == 0 {
 		offer.Value = "grey"
 	}
-	proposal := line{leader, NewView{view, asked, offer.Value}, offer}
+	p := proposal{NewView{view, asked, offer.Value}, offer}
 	if view == 0 {
-		proposal.message = PrePrepare{offer.Value}
+		p.message = PrePrepare{offer.Value}
 	}
-	c.pending = append(c.pending, proposal)
+	c.pending.Post(p, leader)
 	if c.view < view {
 		c.view, c.agreed = view, ""
-		c.hear(proposal)
+		c.hear(p, leader)
 	}
 	return value
 }
 
-func (c *conversation) post(message any, from ...sim.ID) {
-	for _, id := range from {
-		c.pending = append(c.pending, line{from: id, message: message})
-	}
-}
-
-// deliver delivers up to n pending messages. One in eight will come again.
+// deliver delivers up to n pending messages.
 func (c *conversation) deliver(n int) {
 	for ; n > 0 && len(c.pending) > 0 && c.Problem == nil; n-- {
-		i := c.Rand.IntN(len(c.pending))
-		if c.hear(c.pending[i]); c.Rand.IntN(8) > 0 {
-			c.pending = slices.Delete(c.pending, i, i+1)
-		}
+		c.hear(c.pending.Draw(c.Rand))
 	}
 }
 
@@ -124,23 +114,26 @@ func (c *conversation) agree(value string) any {
 }
 
 // hear delivers a message, and expects all that has become due with it.
-func (c *conversation) hear(l line) {
+func (c *conversation) hear(message any, from sim.ID) {
+	var offers Prepare
 	var due []any
-	switch m := l.message.(type) {
+	switch m := message.(type) {
+	case proposal:
+		message, offers = m.message, m.offers
 	case Prepare, Commit:
-		c.count(m, l.from)
+		c.count(m, from)
 	case ViewChange:
-		if !slices.ContainsFunc(c.changes[m.View], func(a Change) bool { return a.From == l.from }) {
-			c.changes[m.View] = append(c.changes[m.View], Change{l.from, m.View, m.Prepared})
+		if !slices.ContainsFunc(c.changes[m.View], func(a Change) bool { return a.From == from }) {
+			c.changes[m.View] = append(c.changes[m.View], Change{from, m.View, m.Prepared})
 		}
 	}
 	if asked := c.changes[c.view]; c.agreed == "" && Leader(c.view) == c.Me && len(asked) == 2 {
 		value := cmp.Or(c.settled.Value, c.prepared.Value, wishes[c.Me])
 		due = append(due, NewView{c.view, append(asked, Change{c.Me, c.view, c.prepared}), value}, c.agree(value))
-	} else if c.agreed == "" && l.offers.Value != "" && l.offers.View == c.view {
-		due = append(due, c.agree(l.offers.Value))
+	} else if c.agreed == "" && offers.Value != "" && offers.View == c.view {
+		due = append(due, c.agree(offers.Value))
 	}
-	commit, _ := l.message.(Commit)
+	commit, _ := message.(Commit)
 	if own, ids := (Commit{c.view, c.agreed}), c.senders[Prepare{c.view, c.agreed}]; len(ids) >= 3 && !slices.Contains(c.senders[own], c.Me) {
 		commit, c.prepared = own, Certificate{View: c.view, Value: c.agreed}
 		if len(ids) == 3 { // of four votes it may show any three
@@ -151,14 +144,7 @@ func (c *conversation) hear(l line) {
 	if len(c.senders[commit]) >= 3 && !c.decided {
 		c.decided, due = true, append(due, Decided{commit.Value})
 	}
-	sent, outputs := c.Stats().Sent, len(c.Outputs())
-	c.Tell(l.message, l.from)
-	if len(due) == 0 {
-		if c.Run(2 * ms); c.Stats().Sent == sent+1 && len(c.Outputs()) == outputs {
-			return // only the actor has spoken, and reading the trace is slow
-		}
-	}
-	c.Reacts(fmt.Sprintf("%s from n%d, in view %d,", sim.Show(l.message), l.from, c.view), due...)
+	c.Deliver(message, from, fmt.Sprintf("in view %d", c.view), due...)
 }
 
 func votes(from []sim.ID, view uint64, value string) (list []Vote) {

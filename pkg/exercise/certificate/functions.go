@@ -2,6 +2,7 @@ package certificate
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -107,7 +108,8 @@ func judgeChoice(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 	for _, flaw := range flaws {
 		list = append(list, situation{"a certificate has " + flaw, []Change{ask(0, view, proven(r.Uint64N(view-1), "red")), ask(1, view, newCertificate(r, view-1, "blue", flaw)), third}, Choice{true, "red"}})
 	}
-	for _, q := range list {
+	list = append(list, situation{"the earliest and the latest certificate are for one value", []Change{ask(0, view, proven(0, "red")), ask(1, view, proven(1, "blue")), ask(2, view, proven(2, "red"))}, Choice{true, "red"}})
+	for _, q := range slices.Repeat(list, 3) { // each time in another order
 		r.Shuffle(len(q.changes), func(i, j int) { q.changes[i], q.changes[j] = q.changes[j], q.changes[i] })
 		got := exercise.Call[Choice](s, "Choose", Asked{view, q.changes})
 		if got.Enough != q.right.Enough || got.Enough && got.Value != q.right.Value {

@@ -76,7 +76,7 @@ func agree(s *play.Stage) *play.Problem {
 	d.Tell(Commit{0, "red"}, 0)
 	d.Reacts("three Commits", Decided{"red"})
 	d.Ignores("a fourth Commit", Commit{0, "red"}, b)
-	if s.Config.Seed%4 == 0 && s.Problem == nil && s.Trial.Broken() == nil {
+	if s.Config.Seed%4 == 0 && !s.Failed() {
 		d = newDialogue(s, d.Me)
 		d.Tell(Commit{0, "red"}, d.Others...)
 		d.Reacts("three Commits before the proposal", Decided{"red"})
@@ -190,8 +190,11 @@ func follow(s *play.Stage) *play.Problem {
 	d.Ignores("three Prepares for another value than it has agreed to", Prepare{4, "green"}, d.Others...)
 	d.Tell(Commit{4, "green"}, d.Others...)
 	d.Reacts("three Commits for another value than it has agreed to", Decided{"green"})
+	s.Run(Patience << 8) // into view 8
+	d.Said()
+	d.Ignores("a PrePrepare in a later view that n0 leads", PrePrepare{"blue"}, 0)
 	for _, id := range s.Rand.Perm(Replicas)[:2] {
-		if s.Problem == nil && s.Trial.Broken() == nil {
+		if !s.Failed() {
 			converse(s, sim.ID(id))
 		}
 	}
