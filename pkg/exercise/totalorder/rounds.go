@@ -15,6 +15,8 @@ func goOn(s *play.Stage, fifo bool) *play.Problem {
 		return rounds(s, fifo)
 	case 10:
 		return holdBack(s, fifo)
+	case 11:
+		return clockJumps(s)
 	case 0:
 		return stream(s, fifo)
 	}
@@ -55,6 +57,28 @@ func holdBack(s *play.Stage, fifo bool) *play.Problem {
 	}
 	awaitDelivery(s)
 	return findProblem(s, "stuck")
+}
+
+// clockJumps has b speak when it has heard the answers to a text of a, and a has
+// not. So a's clock must jump, or its last answer is too early to settle b's text.
+func clockJumps(s *play.Stage) *play.Problem {
+	for a := range sim.ID(processes) {
+		b := processes - 1 - a
+		s.SetLinks(sim.Link{Latency: sim.Constant(5 * ms), FIFO: true})
+		setDelay(s, a, b, 200*ms, true)
+		for other := range sim.ID(processes) {
+			if other != b {
+				setDelay(s, other, a, 200*ms, true)
+			}
+		}
+		say(s, s.Now(), a)
+		s.Run(30 * ms)
+		say(s, s.Now(), b)
+		if !awaitDelivery(s) {
+			break
+		}
+	}
+	return findProblem(s, "behind")
 }
 
 // stream has a process speak again before the answers to its last two texts can come.
