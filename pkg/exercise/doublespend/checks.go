@@ -40,6 +40,8 @@ func newSale(r *sim.Rand) Sale {
 	switch {
 	case r.Bool(.1):
 		return Sale{q, 1}
+	case r.Bool(.02):
+		return Sale{.42, risk / 1e8} // some 400 blocks
 	case q > .42:
 		return Sale{q, (1001 - 12*math.Round(500-1000*q)) / 1000}
 	case q > .3:
