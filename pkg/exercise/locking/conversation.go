@@ -18,7 +18,7 @@ import (
 type conversation struct {
 	*scene
 	crashes           bool
-	pending           []play.Line
+	pending           play.Backlog
 	prevotes, commits []Vote           // that have come, its own included
 	quorums           map[string][]int // the rounds in which all others prevoted a value
 	held              Propose          // what its lock makes it propose, but for the round
@@ -27,12 +27,9 @@ type conversation struct {
 	decided           bool
 }
 
-// failed says whether the run so far has gone wrong.
-func failed(s *play.Stage) bool { return s.Problem != nil || s.Trial.Broken() != nil }
-
 // converse plays a conversation as a new run, unless the run so far has failed.
 func converse(s *play.Stage, crashes bool) *play.Problem {
-	if failed(s) {
+	if s.Failed() {
 		return s.Problem
 	}
 	c := &conversation{scene: enter(s), crashes: crashes, quorums: map[string][]int{}, held: Propose{Value: wish}}
@@ -40,10 +37,7 @@ func converse(s *play.Stage, crashes bool) *play.Problem {
 		c.open()
 		end := time.Duration(c.round+1)*Length - 40*ms
 		for n := 2 + s.Rand.IntN(16); n > 0 && len(c.pending) > 0 && s.Now() < end; n-- {
-			i := s.Rand.IntN(len(c.pending))
-			if c.hear(c.pending[i].Message, c.pending[i].From); s.Rand.IntN(8) > 0 {
-				c.pending = slices.Delete(c.pending, i, i+1)
-			}
+			c.hear(c.pending.Draw(s.Rand))
 		}
 		if crashes && s.Rand.IntN(2) == 0 && s.Now() < end+15*ms {
 			c.crash()
@@ -70,28 +64,22 @@ func (c *conversation) open() {
 			p.ValidRound = past[max(0, len(past)-1-c.Rand.IntN(2))]
 			p.Votes = []Vote{{liar, p.ValidRound, p.Value}, {c.Others[1], p.ValidRound, p.Value}, {c.Others[2], p.ValidRound, p.Value}}
 		}
-		c.post(p, Proposer(round))
+		c.pending.Post(p, Proposer(round))
 	}
-	c.post(Propose{round, "grey", c.Rand.IntN(2) * (round - 1), p.Votes}, liar)
-	c.post(Prevote{round, "grey"}, liar)
+	c.pending.Post(Propose{round, "grey", c.Rand.IntN(2) * (round - 1), p.Votes}, liar)
+	c.pending.Post(Prevote{round, "grey"}, liar)
 	if p.Value != cmp.Or(c.settled, p.Value) || c.Rand.IntN(5) == 0 {
 		return
 	}
-	c.post(Prevote{round, p.Value}, c.Others...)
+	c.pending.Post(Prevote{round, p.Value}, c.Others...)
 	c.quorums[p.Value] = append(c.quorums[p.Value], round)
 	if c.crashes {
 		return
 	}
-	c.post([]any{Prevote{round + 1, p.Value}, Precommit{round + 1, p.Value}, Precommit{round, "grey"}}[c.Rand.IntN(3)], liar)
+	c.pending.Post([]any{Prevote{round + 1, p.Value}, Precommit{round + 1, p.Value}, Precommit{round, "grey"}}[c.Rand.IntN(3)], liar)
 	if c.Rand.IntN(20) < round {
 		c.settled = p.Value
-		c.post(Precommit{round, p.Value}, c.Others...)
-	}
-}
-
-func (c *conversation) post(message any, from ...sim.ID) {
-	for _, id := range from {
-		c.pending = append(c.pending, play.Line{From: id, Message: message})
+		c.pending.Post(Precommit{round, p.Value}, c.Others...)
 	}
 }
 
@@ -143,25 +131,9 @@ func (c *conversation) hear(message any, from sim.ID) {
 	if !c.decided && Quorum(c.commits, about.Round, about.Value) {
 		c.decided, due = true, append(due, Decided{about.Value})
 	}
-	c.Tell(message, from)
-	c.expect(fmt.Sprintf("%s from n%d, in round %d,", sim.Show(message), from, c.round), due)
+	c.Deliver(message, from, fmt.Sprintf("in round %d", c.round), due...)
 	if opens { // it may have given up its lock, or not: a new one ends the doubt
 		c.hear(Prevote{c.round, about.Value}, c.Others[1])
 		c.hear(Prevote{c.round, about.Value}, c.Others[2])
-	}
-}
-
-// expect is Reacts, but quicker if nothing is due: a round has many messages.
-func (c *conversation) expect(what string, due []any) {
-	if len(due) > 0 {
-		c.Reacts(what, due...)
-		return
-	}
-	sent, outputs := c.Stats().Sent, len(c.Outputs())
-	if c.Run(2 * ms); c.Stats().Sent == sent+1 && len(c.Outputs()) == outputs {
-		return // only the actor has spoken, and reading the trace is slow
-	}
-	for _, e := range c.Said() {
-		c.Fail(e.At, "conversation", "after %s n%d said %s.", what, c.Me, sim.Show(e.Value))
 	}
 }

@@ -175,14 +175,18 @@ func proposes(s *play.Stage) *play.Problem {
 	c.lock(locked)
 	c.begin(turn)
 	c.Reacts("the beginning of its own round, with a lock", Propose{turn, "pink", locked, c.proof(locked)}, Prevote{turn, "pink"})
+	c.Ignores("a precommit for the next round", Precommit{turn + 1, "pink"}, c.Others[0])
+	c.begin(turn + 1)
+	c.Tell(Precommit{turn + 1, "pink"}, c.Others[1:]...)
+	c.Reacts("three precommits, one of which came early", Decided{"pink"})
 	return converse(s, false)
 }
 
 func remembers(s *play.Stage) *play.Problem {
-	if restart(s, true, 0); !failed(s) {
+	if restart(s, true, 0); !s.Failed() {
 		restart(s, false, 0)
 	}
-	if !failed(s) {
+	if !s.Failed() {
 		restart(s, s.Config.Seed%2 == 1, 1+int(s.Config.Seed/2%6))
 	}
 	return converse(s, true)
