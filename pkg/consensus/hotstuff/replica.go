@@ -26,6 +26,7 @@ type Replica struct {
 	through  uint64 // the view of decided
 	decision Msg    // the latest Decide; a chain has none
 	executed consensus.Digest
+	deadEnd  consensus.Digest            // a node that does not come after executed
 	index    uint64                      // of the last entry delivered
 	wanted   map[consensus.Digest]uint64 // the view in which this replica has last asked for a node
 	pool     pool

@@ -48,7 +48,7 @@ func (r *Replica) branch(to consensus.Digest) (list []Node, missing consensus.Di
 		if !known && h != 0 {
 			return list, h
 		}
-		if b.View <= done {
+		if b.View <= done || h == r.deadEnd {
 			return nil, 0 // executed before, or never to be
 		}
 		list = append(list, b)
@@ -73,6 +73,7 @@ func (r *Replica) execute(env sim.Env) {
 		return
 	}
 	if len(list) == 0 {
+		r.deadEnd = r.decided // or each message would walk a fork back to its start
 		return
 	}
 	r.executed, r.failures = r.decided, 0
