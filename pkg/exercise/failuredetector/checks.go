@@ -79,18 +79,25 @@ func slow(s *play.Stage) *play.Problem {
 	g, id := newGroup(s), s.Rand.IntN(processes)
 	from := s.Between(2*second, 3*second)
 	to := from + s.Between(3500*ms, 4500*ms)
-	if s.Config.Seed%8 == 7 { // late and long; with two processes left, that costs little
-		from, to = from+100*second, to+160*second
+	g.silent[id] = []span{{from, to}}
+	if s.Config.Seed%8 == 7 { // late, long and five times; with two processes left, that costs little
+		to += 160 * second
+		g.silent[id] = []span{{from + 100*second, to}}
+		for range 4 {
+			from, to = to+s.Between(1500*ms, 2*second), to+3*second+patience
+			g.silent[id] = append(g.silent[id], span{from, to})
+		}
 		for _, other := range without(id)[1:] {
 			g.crash(second, int(other))
 		}
 	}
-	g.silent[id] = []span{{from, to}}
-	if s.Config.Seed%2 == 0 {
-		s.AddFaults(sim.Pause(from, sim.ID(id)), sim.Resume(to, sim.ID(id)))
-	} else {
-		g.cutOff = id
-		s.AddFaults(sim.Partition(from, sim.Group{sim.ID(id)}, without(id)), sim.Heal(to))
+	for _, gap := range g.silent[id] {
+		if s.Config.Seed%2 == 0 {
+			s.AddFaults(sim.Pause(gap.from, sim.ID(id)), sim.Resume(gap.to, sim.ID(id)))
+		} else {
+			g.cutOff = id
+			s.AddFaults(sim.Partition(gap.from, sim.Group{sim.ID(id)}, without(id)), sim.Heal(gap.to))
+		}
 	}
 	return g.judged(to + 4*second)
 }

@@ -57,7 +57,7 @@ func (g *group) must(by, of int, at time.Duration) (suspect, known bool, since t
 				since = min(since, s.from)
 			case at >= s.to:
 				back = max(back, s.to)
-				if id == of {
+				if id == of || id == g.cutOff {
 					wait = patience
 				}
 			}
@@ -151,6 +151,8 @@ func (g *group) wrong(by, of int, at time.Duration) *play.Problem {
 	}
 	if !slices.ContainsFunc(g.Outputs(), func(out sim.Out) bool { _, is := out.Value.(Suspect); return is }) {
 		kind = "silent"
+	} else if g.cutOff >= 0 && at-since >= patience {
+		kind = "unbounded"
 	}
 	return play.Wrong(at, kind, "%s does not suspect %s, which has been silent since %v.", g.name(by), g.name(of), since.Round(ms))
 }
