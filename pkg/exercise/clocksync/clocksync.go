@@ -88,7 +88,7 @@ func Check(keeper sim.Node, estimate func(Samples) Offset, names ...string) chec
 	}, exercise.Options{Only: names})
 }
 
-// Run is the trace of one run of the check of that name, "close" or "storm",
+// Run is the first minute of one run of the check of that name, "close" or "storm",
 // and how far Ann's clock was ahead every 10 ms.
 func Run(name string, seed uint64, keeper sim.Node) (trace *sim.Trace, ahead []time.Duration) {
 	link := calm
@@ -96,7 +96,7 @@ func Run(name string, seed uint64, keeper sim.Node) (trace *sim.Trace, ahead []t
 		link = storm
 	}
 	watched := play.Repertoire{Config: repertoire.Config, Scenarios: []play.Scenario{{Name: name, Play: func(s *play.Stage) *play.Problem {
-		return watch(s, link, func() *play.Problem {
+		return watch(s, link, time.Minute, func() *play.Problem {
 			ahead = append(ahead, s.ClockOf(1)-s.Now())
 			return nil
 		})

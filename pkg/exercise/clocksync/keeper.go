@@ -1,7 +1,6 @@
 package clocksync
 
 import (
-	"strings"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise/play"
@@ -12,7 +11,6 @@ const (
 	ms       = time.Millisecond
 	keepers  = 2
 	ready    = 10 * time.Second // until then a clock may be off
-	length   = 60 * time.Second
 	step     = 10 * ms          // how often clocks are looked at
 	patience = 60 * time.Second // longer than any sensible correction
 )
@@ -28,14 +26,14 @@ var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: 1 + keepers, Names: []string{"server", "Ann", "Ben"}, Budget: sim.Budget{Events: 200_000}},
 	Runs:   20,
 	Scenarios: []play.Scenario{
-		{Name: "close", Points: 20, Play: judgeClocks(calm, false), Expect: "From 10 s on, a drifting clock is never more than 5 ms off."},
-		{Name: "smooth", Points: 15, Play: judgeClocks(calm, true), Expect: "It is, and on the way there it never jumps, and no correction makes it more than 1 % faster or slower."},
-		{Name: "storm", Points: 20, Play: judgeClocks(storm, false), Expect: "It is, although three in ten messages are held up and one in five is lost."},
+		{Name: "close", Points: 20, Play: staysClose, Expect: "From 10 s on, a drifting clock is never more than 5 ms off."},
+		{Name: "smooth", Points: 15, Play: slews, Expect: "It is, and on the way there it never jumps, and no correction makes it more than 1 % faster or slower."},
+		{Name: "storm", Points: 20, Play: weathersStorm, Expect: "It is, although three in ten messages are held up and one in five is lost."},
 	},
 }
 
 // watch makes a run, and calls look after every step until it finds a problem.
-func watch(s *play.Stage, link sim.Link, look func() *play.Problem) *play.Problem {
+func watch(s *play.Stage, link sim.Link, length time.Duration, look func() *play.Problem) *play.Problem {
 	r := sim.NewRand(s.Config.Seed)
 	sign := func() time.Duration { return time.Duration(2*r.IntN(2) - 1) }
 	s.Config.Link = link
@@ -68,36 +66,59 @@ func watch(s *play.Stage, link sim.Link, look func() *play.Problem) *play.Proble
 	return nil
 }
 
-// judgeClocks judges how far clocks are off and, if that is wanted, how they get there.
-func judgeClocks(link sim.Link, smoothly bool) func(*play.Stage) *play.Problem {
-	return func(s *play.Stage) *play.Problem {
-		p := watch(s, link, func() *play.Problem {
-			for id := sim.ID(1); id <= keepers; id++ {
-				if s.Now() >= ready && (s.ClockOf(id)-s.Now()).Abs() > Close {
-					return wrongClock(s, id)
-				}
-			}
-			return nil
-		})
-		if !smoothly {
-			return p
-		}
-		for _, e := range s.Events() {
-			if e.Kind == sim.EventClock && (p == nil || e.At <= p.At) && abrupt(e) {
-				return play.Wrong(e.At, "jump", "%s's clock was %s, which is more than 1 %%.", s.Config.Names[e.Node], e.Text)
+// judgeClocks finds the first moment at which a clock is too far off.
+func judgeClocks(s *play.Stage, link sim.Link, length time.Duration) *play.Problem {
+	return watch(s, link, length, func() *play.Problem {
+		for id := sim.ID(1); id <= keepers && s.Problem == nil; id++ {
+			if s.Now() >= ready && (s.ClockOf(id)-s.Now()).Abs() > Close {
+				return wrongClock(s, id)
 			}
 		}
-		return p
-	}
+		return s.Problem
+	})
 }
 
-// abrupt says whether a correction is a jump, or changes the clock's speed by more
-// than 1 %. It reads the event's text, since looking at the clock misses small jumps.
-func abrupt(e sim.Event) bool {
-	amount, period, _ := strings.Cut(strings.TrimPrefix(e.Text, "adjusted by "), " over ")
-	by, err1 := time.ParseDuration(amount)
-	over, err2 := time.ParseDuration(period)
-	return err1 != nil || err2 != nil || by.Abs() > over/100+rounding
+// staysClose lasts longer in one run of twenty, to find a keeper that stops asking.
+func staysClose(s *play.Stage) *play.Problem {
+	if s.Config.Seed%20 == 0 {
+		s.Config.Budget.Events *= 5
+		return judgeClocks(s, calm, 5*time.Minute)
+	}
+	return judgeClocks(s, calm, time.Minute)
+}
+
+func weathersStorm(s *play.Stage) *play.Problem { return judgeClocks(s, storm, time.Minute) }
+
+// slews also judges each call of Adjust, since looking at the clock misses small jumps.
+func slews(s *play.Stage) *play.Problem {
+	keeper := s.Nodes["Keeper"]
+	s.Nodes["Keeper"] = func() sim.Node { return slewNode{keeper(), s} }
+	return judgeClocks(s, calm, time.Minute)
+}
+
+// slewNode runs a keeper with a slewEnv.
+type slewNode struct {
+	sim.Node
+	stage *play.Stage
+}
+
+func (n slewNode) Start(env sim.Env)              { n.Node.Start(slewEnv{env, n.stage}) }
+func (n slewNode) Timer(env sim.Env, name string) { n.Node.Timer(slewEnv{env, n.stage}, name) }
+func (n slewNode) Receive(env sim.Env, from sim.ID, message any) {
+	n.Node.Receive(slewEnv{env, n.stage}, from, message)
+}
+
+// slewEnv fails the run if a correction changes the clock's speed by more than 1 %.
+type slewEnv struct {
+	sim.Env
+	stage *play.Stage
+}
+
+func (e slewEnv) Adjust(by, over time.Duration) {
+	e.Env.Adjust(by, over)
+	if s := e.stage; by.Abs() > over/100+rounding {
+		s.Fail(s.Now(), "jump", "%s's clock was adjusted by %v over %v, which is more than 1 %%.", s.Config.Names[e.ID()], by, over)
+	}
 }
 
 // wrongClock lets the run go on to see whether the keeper of the clock asks again.
