@@ -62,12 +62,12 @@ func (c conversation) require(ok bool, kind, format string, args ...any) {
 func (c conversation) relay() {
 	var words []Data
 	has, values := map[Data]sim.Group{}, []string{truth, truth, ""}
-	for i, k := range c.Rand.Perm(24) {
+	for i, k := range c.Rand.Perm(48) {
 		word, from := Data{Origin: c.Others[k%2], Number: uint64(1 + k/4), Value: values[k/4%3]}, c.Others[c.Rand.IntN(4)]
 		words, has[word] = append(words, word), append(has[word], from, word.Origin)
-		if c.Tell(word, from); i%8 == 7 {
-			c.Request(c.Me, Say{Value: values[i/8]})
-			words = append(words, Data{Origin: c.Me, Number: uint64(1 + i/8), Value: values[i/8]})
+		if c.Tell(word, from); i%16 == 15 {
+			c.Request(c.Me, Say{Value: values[i/16]})
+			words = append(words, Data{Origin: c.Me, Number: uint64(1 + i/16), Value: values[i/16]})
 		}
 		c.listen(due)
 	}
