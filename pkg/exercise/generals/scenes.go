@@ -74,15 +74,17 @@ func (n night) play(s *play.Stage) (attacks [2]bool) {
 		}
 	}
 	s.Open(nil, func(sim.ID) string { return "General" })
-	s.Run(dawn + grace)
+	s.Run(dawn + grace + Round) // one more round shows a timer that was left running
 	decisions := [2]int{}
 	for out, d := range play.Outputs[Decision](s) {
-		decisions[out.Node]++
+		if out.At <= dawn+grace || decisions[out.Node] > 0 {
+			decisions[out.Node]++
+		}
 		attacks[out.Node] = d.Attack
 	}
 	for g, times := range decisions {
 		if times != 1 {
-			s.Fail(dawn, fmt.Sprintf("%d decisions", min(times, 2)), "%s has made %d Decisions by dawn, at %v, and must make one.", names[g], times, dawn)
+			s.Fail(dawn, fmt.Sprintf("%d decisions", min(times, 2)), "%s has made %d Decisions, and must make exactly one, by dawn at %v.", names[g], times, dawn)
 		}
 	}
 	return attacks
