@@ -109,7 +109,9 @@ func newSale(r *sim.Rand) Sale {
 			s.Risk = append(s.Risk, s.Risk[z]*min(1, 1.5*r.Float64()))
 		}
 	}
-	s.Value = (.5 + r.Float64()) * unit * math.Pow10(digits)
+	if size := r.Float64(); size > .08 { // else the goods are free
+		s.Value = (.5 + size) * unit * math.Pow10(digits)
+	}
 	return s
 }
 
