@@ -129,7 +129,7 @@ func alone(s *play.Stage) *play.Problem {
 
 // firstChanges has each element changed at one replica only.
 func firstChanges(s *play.Stage) (changes []change) {
-	for end := s.Now() + 900*ms; s.Now() < end && s.Problem == nil && s.Trial.Broken() == nil; {
+	for end := s.Now() + 900*ms; s.Now() < end && !s.Failed(); {
 		changes = append(changes, tell(s, func(element int) sim.ID { return sim.ID(element % replicas) }))
 		s.Run(s.Between(ms, 120*ms))
 	}
