@@ -28,14 +28,16 @@ type tactic struct {
 // anyKind mixes crashes and partitions, and leaves pauses for last.
 const anyKind sim.FaultKind = 0
 
-// tactics are taken in turn, by the seed.
+// tactics are taken in turn.
 var tactics = []tactic{
-	{onAnswer, 0.8, sim.FaultCrash},
+	{onOutput, 0.8, anyKind},
+	{onAnswer, 0.6, anyKind},
+	{onAnswer, 0.9, sim.FaultPartition},
+	{onOutput, 0.6, anyKind},
+	{onAnswer | onStatus, 0.6, sim.FaultCrash},
+	{onOutput | onStatus, 0.6, sim.FaultPause},
 	{onOutput, 0.9, sim.FaultPartition},
-	{onAnswer, 0.15, sim.FaultPause},
-	{onOutput, 0.9, anyKind},
-	{onAnswer | onStatus, 0.6, sim.FaultPartition},
-	{onAnswer | onOutput, 0.6, anyKind},
+	{onAnswer, 0.3, anyKind},
 	{onSend, 0.06, anyKind},
 }
 
@@ -46,6 +48,7 @@ type target struct{ down, paused, cut time.Duration }
 type aimer struct {
 	*observer
 	tactic
+	novelty bool // a fault also follows each abstract state that no run has reached before
 	system  *System
 	rand    *sim.Rand
 	longest time.Duration   // of a fault
@@ -55,13 +58,14 @@ type aimer struct {
 	rest    time.Duration // no fault is placed before then
 }
 
-func newAimer(s *System, o *observer, seed uint64, clients int) *aimer {
-	a := &aimer{observer: o, tactic: tactics[seed%uint64(len(tactics))], system: s,
-		rand: sim.NewRand(hashPair(seed, 1)), targets: make([]target, len(o.servers))}
+func newAimer(s *System, o *observer, run int, seed uint64, clients int) *aimer {
+	a := &aimer{observer: o, tactic: tactics[run%len(tactics)], system: s,
+		novelty: run >= len(tactics), // in the first runs, nearly every state is new
+		rand:    sim.NewRand(hashPair(seed, 1)), targets: make([]target, len(o.servers))}
 	if a.after&onAnswer != 0 && clients == 0 {
 		a.after |= onStatus | onSend
 	}
-	a.longest = s.Calm / 3 >> a.rand.IntN(3)
+	a.longest = s.Calm / 3 >> (a.rand.IntN(2) + a.rand.IntN(2))
 	all := slices.Concat(slices.Repeat([]sim.FaultKind{sim.FaultCrash}, s.Crashes),
 		slices.Repeat([]sim.FaultKind{sim.FaultPartition}, s.Cuts), slices.Repeat([]sim.FaultKind{sim.FaultPause}, s.Pauses))
 	if a.first == anyKind {
@@ -78,6 +82,7 @@ func newAimer(s *System, o *observer, seed uint64, clients int) *aimer {
 // see is the world's watcher.
 func (a *aimer) see(e sim.Event) []sim.Fault {
 	var did trigger
+	known := len(a.states)
 	switch changed := a.note(&e); {
 	case e.Kind == sim.EventSend && e.Node >= 0 && int(e.Node) < len(a.targets):
 		if did = onSend; int(e.Peer) >= len(a.targets) {
@@ -91,10 +96,13 @@ func (a *aimer) see(e sim.Event) []sim.Fault {
 		did = onOutput
 	}
 	booting := e.Step <= uint64(len(a.targets))
-	if did&a.after == 0 || booting || len(a.left) == 0 || e.At < a.rest || e.At+2 >= a.system.Calm || !a.rand.Bool(a.chance) {
+	if booting || len(a.left) == 0 || e.At < a.rest || e.At+2 >= a.system.Calm {
 		return nil
 	}
-	return a.react(e.Node, e.At)
+	if a.novelty && len(a.states) > known || did&a.after != 0 && a.rand.Bool(a.chance) {
+		return a.react(e.Node, e.At)
+	}
+	return nil
 }
 
 // react places the next fault, mostly at the server that has just acted. Most
@@ -108,8 +116,8 @@ func (a *aimer) react(victim sim.ID, now time.Duration) (faults []sim.Fault) {
 	if a.rand.Bool(0.15) {
 		victim = sim.ID(a.rand.IntN(len(a.targets)))
 	}
-	if kind == sim.FaultCrash && a.rand.Bool(0.75) {
-		if length = a.upTo(a.system.Calm / 400); a.rand.Bool(0.7) {
+	if kind == sim.FaultCrash && a.rand.Bool(0.8) {
+		if length = a.upTo(a.system.Calm / 400); a.rand.Bool(0.9) {
 			victims = len(a.targets)
 		}
 	}
@@ -123,8 +131,8 @@ func (a *aimer) react(victim sim.ID, now time.Duration) (faults []sim.Fault) {
 			a.left, faults = slices.Delete(a.left, i, i+1), append(faults, spell...)
 		}
 	}
-	if a.rest = now + a.upTo(a.system.Calm/128); faults != nil && a.rand.Bool(0.75) {
-		a.rest = now + length*3/4 // a system that gets nothing done has nothing to lose
+	if a.rest = now + a.upTo(a.system.Calm/128); faults != nil && a.rand.Bool(0.85) {
+		a.rest = now + length*2/3 // a system that gets nothing done has nothing to lose
 	}
 	return faults
 }
@@ -138,7 +146,7 @@ func (a *aimer) strike(kind sim.FaultKind, id sim.ID, from, to time.Duration) []
 	switch t := &a.targets[id]; {
 	case t.down >= from:
 	case kind == sim.FaultCrash && a.mayCrash(from):
-		if t.down = to; a.rand.Bool(0.25) { // within its next events, or at the end if it has none
+		if t.down = to; a.rand.Bool(0.35) { // within its next events, or at the end if it has none
 			return []sim.Fault{sim.CrashAfter(from, id, 1+a.rand.IntN(4)), sim.Crash(to, id), sim.Restart(to, id)}
 		}
 		return []sim.Fault{sim.Crash(from, id), sim.Restart(to, id)}
@@ -163,9 +171,10 @@ func (a *aimer) mayCrash(at time.Duration) bool {
 	return a.system.Most == 0 || down < a.system.Most
 }
 
-// isolate cuts the server off with at most half of all, one way or both.
+// isolate cuts the server off with at most half of all, one way or both. Now and
+// then some servers still reach both sides.
 func (a *aimer) isolate(at time.Duration, id sim.ID) sim.Fault {
-	size := 1 + a.rand.IntN(len(a.targets)/2)
+	size := 1 + a.rand.IntN(2)*a.rand.IntN(len(a.targets)/2)
 	few, rest := sim.Group{id}, sim.Group{}
 	for _, i := range a.rand.Perm(len(a.targets)) {
 		if other := sim.ID(i); other != id && len(few) < size {
@@ -174,11 +183,13 @@ func (a *aimer) isolate(at time.Duration, id sim.ID) sim.Fault {
 			rest = append(rest, other)
 		}
 	}
-	switch a.rand.IntN(12) {
+	switch a.rand.IntN(24) {
 	case 0:
 		return sim.OneWay(at, few, rest)
 	case 1:
 		return sim.OneWay(at, rest, few)
+	case 2, 3, 4:
+		rest = rest[:(len(rest)+1)/2]
 	}
 	return sim.Partition(at, few, rest)
 }

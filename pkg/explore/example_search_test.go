@@ -74,21 +74,20 @@ func ExampleSearch() {
 	w.Run(story.Budget.Time)
 	export.Ladder(os.Stdout, w.Trace(), 30, 70)
 	// Output:
-	// 1 of 25 runs failed, the first with: ann and bob both lead
-	// abstract states: 10, crashes: 22, operations answered: 0 of 0, runs stuck: 0
-	// status leader: entered 23, taken over 1, final 22
-	// status voted: entered 27, taken over 0, final 25
+	// 1 of 8 runs failed, the first with: ann and bob both lead
+	// abstract states: 11, crashes: 7, operations answered: 0 of 0, runs stuck: 0
+	// status leader: entered 9, taken over 1, final 8
+	// status voted: entered 9, taken over 0, final 8
 	//                   voter              ann               bob
-	//           0s        │                 │                 ✗ crashes
-	//           0s        ▲ starts          │                 ·
-	//           0s        │                 ▲ starts          ·
-	//      980.5ms        │                 │                 ▲ starts
+	//           0s        ▲ starts          │                 │
+	//           0s        │                 ▲ starts          │
+	//           0s        │                 │                 ▲ starts
 	//           1s        │                 ○ ask             │
-	//      1.0106s        │◀─Ask{}──────────●                 │
-	//      1.0272s        ●─Grant{}────────▶│                 │
-	//      1.9805s        │                 │                 ○ ask
-	//      1.9805s        ✗ crashes         │                 │
-	//      1.9827s        ▲ starts          │                 │
-	//        2.01s        │◀─Ask{}────────────────────────────●
-	//      2.0249s        ●─Grant{}──────────────────────────▶│
+	//           1s        │                 │                 ○ ask
+	//      1.0018s        │◀─Ask{}──────────●                 │
+	//      1.0018s        ✗ crashes         │                 │
+	//       1.005s        ●─Grant{}────────▶│                 │
+	//       1.009s        ▲ starts          │                 │
+	//      1.0125s        │◀─Ask{}────────────────────────────●
+	//      1.0127s        ●─Grant{}──────────────────────────▶│
 }

@@ -22,7 +22,7 @@ type System struct {
 	Calm                  time.Duration
 	// Most is how many servers these crashes may keep down at once. Zero: all.
 	Most int
-	// Storm, if not nil, is a world that has random faults of its own. A search that
+	// Storm, if not nil, is a world that has faults of its own. A search that
 	// aims gives it every fourth run and adds nothing, to find what aiming misses.
 	Storm func(seed uint64) sim.Config
 }
@@ -48,7 +48,8 @@ func (f Findings) String() string {
 
 // Search performs runs of a system, and counts what they reach. With Options.Aim
 // it adds faults right after a server has answered a client, output something new,
-// changed its status or sent a message; which of these, differs from run to run.
+// changed its status or sent a message; which of these, differs from run to run. After
+// the first few runs, it also adds one in each abstract state that is new.
 //
 // Search performs one run after the other, on one core, and the same
 // Options give the same Findings. The error is that of an interruption, or says
@@ -70,7 +71,7 @@ func Search(ctx context.Context, o Options, s System) (Findings, error) {
 		}
 		run := newObserver(&all, c.Nodes)
 		if aim {
-			w.Watch(newAimer(&s, run, seed, c.Clients).see)
+			w.Watch(newAimer(&s, run, f.Runs, seed, c.Clients).see)
 		} else {
 			w.Watch(func(e sim.Event) []sim.Fault { run.note(&e); return nil })
 		}

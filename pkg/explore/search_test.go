@@ -3,6 +3,7 @@ package explore_test
 import (
 	"errors"
 	"reflect"
+	"strconv"
 	"testing"
 	"time"
 
@@ -45,6 +46,34 @@ func TestAimLeavesStormsAlone(t *testing.T) {
 	}
 	if _, err := explore.Search(t.Context(), explore.Options{Runs: 100, Aim: true}, s); err != nil || storms != 25 {
 		t.Error(storms, err)
+	}
+}
+
+// latecomer has one event after its start, in which it takes a status.
+type latecomer struct{ status string }
+
+func (latecomer) Start(env sim.Env)             { env.SetTimer("wake", time.Second) }
+func (latecomer) Receive(sim.Env, sim.ID, any)  {}
+func (n latecomer) Timer(env sim.Env, _ string) { env.Status(n.status) }
+
+func TestAimFollowsNewStates(t *testing.T) {
+	run, crashed := 0, map[bool]int{}
+	novel := func() bool { return run > 100 }
+	s := explore.System{Crashes: 1, Calm: 3 * time.Second,
+		Config: func(seed uint64) sim.Config { run++; return sim.Config{Nodes: 1, Seed: seed} },
+		New: func(sim.ID) sim.Node {
+			if novel() {
+				return latecomer{strconv.Itoa(run)}
+			}
+			return latecomer{"as ever"}
+		},
+		Run: func(w *sim.World) error {
+			stop := w.Run(3 * time.Second)
+			crashed[novel()] += min(len(w.Schedule().Faults), 1)
+			return stop.Err
+		}}
+	if _, err := explore.Search(t.Context(), explore.Options{Runs: 200, Aim: true}, s); err != nil || crashed[true] != 100 || crashed[false] > 50 {
+		t.Errorf("of 100 runs each, %d crashed in a new state and %d in a known one: %v", crashed[true], crashed[false], err)
 	}
 }
 

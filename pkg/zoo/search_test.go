@@ -75,6 +75,7 @@ func TestAimedFailuresReplayAndShrink(t *testing.T) {
 	if sample.All() {
 		names = append(names, "paxos/ballot-reused", "paxos/accepts-below-promise", "raft/read-too-early", "chain/trusts-joiner")
 	}
+	before, after := 0, 0 // faults of all runs, since one run may need all that it has
 	for _, name := range names {
 		m, _ := zoo.Find(name)
 		found, err := m.Search(t.Context(), explore.Options{Runs: 300, Aim: true})
@@ -83,9 +84,13 @@ func TestAimedFailuresReplayAndShrink(t *testing.T) {
 		}
 		replays(t, m, found.Schedule, found.Failures[0].Err)
 		r, err := trial.Story(m.Service, found.Schedule, "")
-		if err != nil || r.Violated() == nil || len(r.World.Schedule().Faults) >= len(found.Schedule.Faults) {
-			t.Errorf("%s: the story does not fail with fewer faults: %v, %v", name, r.Err(), err)
+		if err != nil || r.Violated() == nil {
+			t.Fatalf("%s: the story does not fail: %v, %v", name, r.Err(), err)
 		}
+		before, after = before+len(found.Schedule.Faults), after+len(r.World.Schedule().Faults)
+	}
+	if after > before/2 {
+		t.Errorf("the stories keep %d of %d faults, want at most half", after, before)
 	}
 }
 

@@ -49,7 +49,7 @@ type effort struct {
 }
 
 var (
-	firstSeed = flag.Uint64("first", 1e9, "BenchmarkAim: the first seed")
+	firstSeed = flag.Uint64("first", 2e9, "BenchmarkAim: the first seed")
 	allowance = flag.Float64("seconds", 4, "BenchmarkAim: processor seconds for each mutant and kind of search, at most")
 )
 
@@ -67,7 +67,7 @@ func (e *effort) search(b *testing.B, m zoo.Mutant, aim bool) {
 	const runs = 32
 	var failure error
 	var schedule sim.Config
-	first := *firstSeed + 101*uint64(e.searches) // a prime, so that searches begin with every tactic
+	first := *firstSeed + 101*uint64(e.searches)
 	e.searches++
 	began := processor()
 	if aim {

@@ -4,7 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
-	"time"
+	"strings"
 
 	"github.com/faultline-go/faultline/pkg/explore"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -14,16 +14,21 @@ import (
 // Command asks for Mixed, and own that of any other schedule from Search or Story.
 const mixed, own = "trial.Mixed", "trial.Service"
 
-func marked(c sim.Config) bool { return c.Workload == mixed || c.Workload == own }
+// hurried ends the Workload of a schedule whose clients hardly think, and retry soon.
+const hurried = ", hurried"
+
+func marked(c sim.Config) bool {
+	return strings.HasPrefix(c.Workload, mixed) || strings.HasPrefix(c.Workload, own)
+}
 
 // Search looks for a run in which a property does not hold or a server panics,
 // and says what its runs have reached. Replay and Story take the Schedule of the
 // Findings. Without a Service.Command the clients ask for Mixed.
 //
 // With Options.Aim, explore.Search places the Weather's crashes, pauses and cuts in
-// most runs, and Adjust does not see those. A run ends as soon as a violation is seen,
-// and may end once the service has recovered. Service.Also is then asked during a run
-// too, as by Now.
+// most runs, and Adjust does not see those. Most of these runs have clients in a hurry.
+// A run ends as soon as a violation is seen, and may end once the service has recovered.
+// Service.Also is then asked during a run too, as by Now.
 // A service that decides Once keeps its own faults.
 func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings, error) {
 	if s.New == nil || s.Once == nil && s.Servers < 1 {
@@ -39,18 +44,20 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 		s.Command, workload = Mixed, mixed
 	}
 	s = s.filled()
-	system := explore.System{New: s.node, Crashes: s.Weather.Crashes, Pauses: s.Weather.Pauses, Cuts: s.Weather.Cuts, Most: s.Weather.Most, Calm: Calm}
-	var plan monitor // for the world that was configured last
-	system.Config = func(seed uint64) sim.Config {
-		plan = monitor{least: Calm, horizon: Calm + grace + settling}
-		c, _ := s.config(seed)
-		return c
-	}
-	if o.Aim {
-		system.Storm, system.Config = system.Config, func(seed uint64) (c sim.Config) {
-			c, plan = s.aimed(seed)
-			return c
+	system := explore.System{Crashes: s.Weather.Crashes, Pauses: s.Weather.Pauses, Cuts: s.Weather.Cuts, Most: s.Weather.Most, Calm: Calm}
+	var plan monitor                                            // for the world that was configured last
+	system.New = func(id sim.ID) sim.Node { return s.node(id) } // and so is s.hurried
+	inTurn := func(variants ...variant) func(uint64) sim.Config {
+		runs := 0
+		return func(seed uint64) sim.Config {
+			v := variants[runs%len(variants)]
+			runs++
+			plan, s.hurried = v.monitor(), v.hurried
+			return v.config(s, seed, workload)
 		}
+	}
+	if system.Config = inTurn(storm); o.Aim && system.Crashes+system.Pauses+system.Cuts > 0 {
+		system.Config, system.Storm = inTurn(aimed...), inTurn(s.unaimed(max(o.First, 1))...)
 	}
 	var early []bool // for each failure, whether its run was cut short
 	system.Run = func(w *sim.World) (err error) {
@@ -67,32 +74,19 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 		return err
 	}
 	found, err := explore.Search(ctx, o, system)
-	if len(early) > 0 {
-		if found.Schedule.Workload = workload; !early[0] {
-			found.Schedule.Budget.Time = 0 // Replay knows when a whole run ends
-		}
+	if len(early) > 0 && !early[0] {
+		found.Schedule.Budget.Time = 0 // Replay knows when a whole run ends
 	}
 	return found, err
 }
 
-// aimed is a world without the faults that explore.Search places, and when its run
-// may end. Some lose no messages, so that much gets done between two faults.
-func (s Service) aimed(seed uint64) (sim.Config, monitor) {
-	s.Weather.Crashes, s.Weather.Pauses, s.Weather.Cuts = 0, 0, 0
-	if seed%3 == 0 {
-		s.Weather.Loss = 0
-	}
-	c, _ := s.config(seed)
-	return c, monitor{horizon: Calm / time.Duration(1+seed%5)}
-}
-
 // of is the service with the clients of a schedule.
 func (s Service) of(c sim.Config) Service {
-	if s.Command == nil && c.Workload == mixed {
+	if s.Command == nil && strings.HasPrefix(c.Workload, mixed) {
 		s.Command = Mixed
 	}
 	if s = s.filled(); marked(c) {
-		s.Clients = c.Clients
+		s.Clients, s.hurried = c.Clients, strings.HasSuffix(c.Workload, hurried)
 	}
 	return s
 }

@@ -30,10 +30,10 @@ func ExampleSearch() {
 	}
 	fmt.Println(story.World.Stats().Events, "events:", story.Violated()) // story.World.Trace() can be drawn
 	// Output:
-	// 1 of 1 runs failed, the first with: linearizability: violated. No order explains client 3's Add{Key:y Amount:3003} (it returned 6006), begun at 465.966ms, answered at 493.279ms.
-	// abstract states: 2, crashes: 1, operations answered: 4 of 6, runs stuck: 0
-	// output consensus.Delivered: 6
-	// 10 events: linearizability: violated. No order explains client 1's Add{Key:y Amount:1003} (it returned 2006), begun at 154.134ms, answered at 167.998ms.
+	// 1 of 1 runs failed, the first with: linearizability: violated. No order explains client 2's Add{Key:y Amount:2004} (it returned 4008), begun at 78.735ms, answered at 92.374ms.
+	// abstract states: 1, crashes: 0, operations answered: 12 of 12, runs stuck: 0
+	// output consensus.Delivered: 12
+	// 10 events: linearizability: violated. No order explains client 1's Add{Key:y Amount:1003} (it returned 2006), begun at 79.956ms, answered at 89.459ms.
 }
 
 // TestFoundSchedulesReplay: a schedule keeps its faults and its workload in a file.

@@ -81,6 +81,8 @@ type Service struct {
 	// Once, if not nil, makes it a service that decides only once. Of all the
 	// other fields, New alone counts then.
 	Once *Once
+
+	hurried bool // the clients, in most runs of a Search that aims
 }
 
 // Report is what came of one run.
@@ -214,6 +216,9 @@ func (s Service) node(id sim.ID) sim.Node {
 		Operations: uint64(s.Operations), Answer: consensus.Answered, To: sim.ID(client % s.Servers), Next: true,
 		Timeout: patience, Think: sim.Exponential(200 * time.Millisecond),
 		Request: func(op uint64) any { return consensus.Request{Op: op, Command: s.Command(client, op)} },
+	}
+	if s.hurried {
+		c.Timeout, c.Think = patience/2, sim.Exponential(10*time.Millisecond)
 	}
 	if s.Replies > 0 {
 		return &consensus.QuorumClient{Client: c, Need: s.Replies}

@@ -53,13 +53,18 @@ var Fair = Weather{Most: 1}
 // only delay, and everybody is up.
 const Calm = 4 * time.Second
 
+// fastest and slowest bound the mean that a run gives to latency.
+const fastest, slowest = 2 * time.Millisecond, 13 * time.Millisecond
+
+func latency(mean time.Duration) sim.Law { return sim.Exponential(mean).Plus(time.Millisecond) }
+
 // Config is a world of that seed in such weather, for any protocol.
 func (w Weather) Config(seed uint64, servers, clients int) sim.Config {
 	r := sim.NewRand(seed)
-	mean := time.Duration(2+r.IntN(12)) * time.Millisecond
+	mean := fastest + time.Duration(r.IntN(int((slowest-fastest)/time.Millisecond)+1))*time.Millisecond
 	c := sim.Config{
 		Nodes: servers, Clients: clients, Seed: seed,
-		Link: sim.Link{Latency: sim.Exponential(mean).Plus(time.Millisecond), Loss: w.Loss * r.Float64(),
+		Link: sim.Link{Latency: latency(mean), Loss: w.Loss * r.Float64(),
 			Duplicate: w.Duplicate * r.Float64(), Reorder: w.Reorder * r.Float64()},
 		Disk:   sim.DiskLaw{Torn: w.Torn * r.Float64(), Sync: sim.Constant(time.Duration(r.IntN(2000)) * time.Microsecond)},
 		Budget: sim.Budget{Events: 400_000},
