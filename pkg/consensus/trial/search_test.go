@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/explore"
@@ -51,6 +52,29 @@ func TestFoundSchedulesReplay(t *testing.T) {
 		if r, err := trial.Replay(twice, c); err != nil || !strings.Contains(fmt.Sprint(r.Err()), found.Failures[0].Err.Error()) {
 			t.Errorf("found %v, replayed %v, %v", found.Result, r.Err(), err)
 		}
+	}
+}
+
+func TestSearchRefusesNegativeWeather(t *testing.T) {
+	s := twice
+	s.Weather = trial.Weather{Crashes: -1, Cuts: 3}
+	if _, err := trial.Search(t.Context(), explore.Options{Runs: 1, Aim: true}, s); err == nil || !strings.Contains(err.Error(), "negative") {
+		t.Error(err)
+	}
+}
+
+// TestAimLeavesRunsToAdjust: some runs have the faults of Adjust and no others, to the end.
+func TestAimLeavesRunsToAdjust(t *testing.T) {
+	s, alone := service(sole{}), map[uint64]bool{}
+	s.Adjust = func(c *sim.Config, _ uint64) { c.Faults = append(c.Faults, sim.Heal(trial.Calm-1)) }
+	s.Also = func(w *sim.World) []check.Verdict {
+		if c := w.Schedule(); w.Now() >= trial.Calm && c.Link.Loss == 0 && c.Faults[0].At == trial.Calm-1 {
+			alone[c.Seed] = true
+		}
+		return nil
+	}
+	if _, err := trial.Search(t.Context(), explore.Options{Runs: 60, Aim: true, All: true}, s); err != nil || len(alone) != 10 {
+		t.Errorf("%d such runs of 60, want 10: %v", len(alone), err)
 	}
 }
 

@@ -33,8 +33,10 @@ var aimed = []variant{
 // unaimed are the variants that find what aiming misses. Faults that Adjust adds
 // get runs to themselves, since further faults spoil what they were made for.
 func (s Service) unaimed(seed uint64) []variant {
-	if c, _ := s.config(seed); len(c.Faults) > len(s.Weather.Config(seed, s.nodes(), s.Clients).Faults) {
-		return []variant{{latency: fastest}, {latency: slowest}, storm}
+	fast, bare := variant{latency: fastest}, s
+	bare.Adjust = nil
+	if len(fast.config(s, seed, own).Faults) > len(fast.config(bare, seed, own).Faults) {
+		return []variant{fast, {latency: slowest}, storm}
 	}
 	return []variant{storm}
 }
