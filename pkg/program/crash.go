@@ -36,7 +36,15 @@ func NewCrashWriter(w io.Writer, enough func()) *CrashWriter {
 }
 
 // crashes begin with one of these lines.
-var crashes = []string{"panic: ", "fatal error: ", "runtime: goroutine stack exceeds", "runtime: out of memory"}
+var crashes = []string{"panic: ", "fatal error: ", "runtime: goroutine stack exceeds", "runtime: out of memory", "SIGSEGV: ", "runtime/cgo: "}
+
+// exhausted matches each way in which a program dies at its memory limit. Two do not
+// say so: a thread gets no stack, or Go 1.26's collector writes to a span queue
+// that it failed to allocate.
+var exhausted = regexp.MustCompile(`(?m)^(fatal error: .*memory|runtime: out of memory|runtime/cgo: .*pthread_create failed|runtime\.\(\*spanQueue\)\.tryDrain\()`)
+
+// OutOfMemory says whether the stderr of a Go program shows that it died for lack of memory.
+func OutOfMemory(stderr string) bool { return exhausted.MatchString(stderr) }
 
 const mostHeld = 64 << 10 // bytes
 
@@ -104,6 +112,9 @@ func readCrash(text string) *Crash {
 	}
 	c := &Crash{Message: reason(head)}
 	stack, _, _ := strings.Cut(stacks, "\n\n")
+	if OutOfMemory(head) || OutOfMemory(stack) {
+		c.Message = "The cell needs more memory than it may have: does something grow without end?"
+	}
 	lines := strings.Split(stack, "\n")
 	for i := 1; i < len(lines); i++ {
 		at := place.FindStringSubmatch(lines[i])
@@ -132,9 +143,7 @@ func reason(head string) string {
 			return "The cell waits for ever: all goroutines are asleep (deadlock)."
 		case strings.HasPrefix(line, "runtime: goroutine stack exceeds"), strings.HasPrefix(line, "fatal error: stack overflow"):
 			return "A function calls itself without end (stack overflow)."
-		case strings.HasPrefix(line, "fatal error: ") && strings.Contains(line, "memory"), strings.HasPrefix(line, "runtime: out of memory"):
-			return "The cell needs more memory than it may have: does something grow without end?"
-		case strings.HasPrefix(line, "panic: "), strings.HasPrefix(line, "fatal error: "):
+		case strings.HasPrefix(line, "panic: "), strings.HasPrefix(line, "fatal error: "), strings.HasPrefix(line, "SIGSEGV: "):
 			line = strings.TrimSuffix(line, " [recovered]")
 			if what := strings.TrimPrefix(line, "panic: "); address.MatchString(what) {
 				return "panic with a value that cannot be printed"

@@ -70,3 +70,32 @@ func TestCrash(t *testing.T) {
 		}
 	}
 }
+
+// TestCrashAtMemoryLimit reads the beginnings of reports from Go 1.26. Which of them
+// a program gets is a matter of chance, so they are recorded.
+func TestCrashAtMemoryLimit(t *testing.T) {
+	const (
+		memory = "The cell needs more memory than it may have: does something grow without end?"
+		stack  = "\n\ngoroutine 0 gp=0x556dc0 m=0 mp=0x557b80 [idle]:\n"
+		signal = "SIGSEGV: segmentation violation\nPC=0x42c95d m=0 sigcode=1 addr=0x0" + stack
+	)
+	for _, c := range []struct{ report, want string }{
+		{"fatal error: runtime: out of memory" + stack, memory},
+		{"fatal error: runtime: cannot allocate memory" + stack, memory},
+		{"fatal error: out of memory allocating heap arena metadata" + stack, memory},
+		{"runtime/cgo: pthread_create failed: Resource temporarily unavailable\nSIGABRT: abort" + stack, memory},
+		{"runtime/cgo: runtime/cgo: pthread_create failed: Resource temporarily unavailable" + stack, memory}, // two threads at once
+		{signal + "runtime.(*spanQueue).tryDrain(0x7fff00000400?, 0x4350e5?, 0x5571c8?)\n", memory},
+		{signal + "runtime.cgocall(0x4350e5, 0x5571c8)\n", "SIGSEGV: segmentation violation"},
+		{"panic: out of memory" + stack, "panic: out of memory"},
+	} {
+		var printed strings.Builder
+		w := NewCrashWriter(&printed, func() {})
+		for _, letter := range c.report {
+			fmt.Fprint(w, string(letter))
+		}
+		if crash := w.Close(); crash == nil || crash.Message != c.want || printed.Len() > 0 {
+			t.Errorf("%q: the crash is %v, and %q was printed", c.report, crash, printed.String())
+		}
+	}
+}

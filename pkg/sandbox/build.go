@@ -12,6 +12,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/program"
 )
 
 // Limits of one build.
@@ -182,7 +184,7 @@ func buildFailure(ctx context.Context, s Source, said string, err error) error {
 		return refuse("The code takes too long to compile: is there a huge table?")
 	case ctx.Err() != nil || !errors.As(err, &exit):
 		return err
-	case strings.Contains(said, "out of memory"), strings.Contains(said, "file too large"), strings.Contains(said, "File size limit"),
+	case program.OutOfMemory(said), strings.Contains(said, "file too large"), strings.Contains(said, "File size limit"),
 		strings.Contains(said, "cannot allocate memory"), strings.Contains(said, "signal: killed"):
 		return refuse("The code needs too much memory to compile, or compiles to too large a program: is there a huge array or constant?")
 	}

@@ -8,7 +8,7 @@
 //
 // Where the page differs, a run says how: page=refuses, with a sentence that names
 // the lab, or page=placeless, the same error without the lines that led to it. A run
-// marked anywhere may lack those lines in both kernels.
+// marked anywhere may have other such lines, or none, in both kernels.
 package sessiontest
 
 import (
@@ -74,7 +74,8 @@ func differsAsSaid(t *testing.T, d *datadriven.TestData, kind Kind, got string) 
 		d.ScanArgs(t, "page", &how)
 	}
 	message, _, _ := strings.Cut(d.Expected, "    in ")
-	return (how == "placeless" || d.HasArg("anywhere")) && got == message ||
+	said, _, _ := strings.Cut(got, "    in ")
+	return how == "placeless" && got == message || d.HasArg("anywhere") && said == message ||
 		how == "refuses" && strings.HasPrefix(got, "error: ") && strings.Contains(got, "faultline lab")
 }
 
