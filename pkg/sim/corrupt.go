@@ -26,7 +26,7 @@ func (w *World) damage(i int32, law *link) {
 	} else if w.config.Check {
 		w.seal(nil, s)
 	}
-	if w.recorder.on() {
+	if w.recorder.wants(EventCorrupt) {
 		w.record(Event{Kind: EventCorrupt, Node: s.from, Peer: s.to, Message: s.name(), Copy: s.copy, Value: readable(s.message)})
 	}
 }

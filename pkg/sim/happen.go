@@ -152,5 +152,7 @@ func (w *World) changeNetwork(f Fault) {
 	}
 	n.troubled = n.troubled || len(n.cuts) > 0 || n.omits != nil
 	n.simplify()
-	w.record(Event{Kind: EventFault, Node: Outside, Text: f.String()})
+	if w.recorder.wants(EventFault) {
+		w.record(Event{Kind: EventFault, Node: Outside, Text: f.String()})
+	}
 }

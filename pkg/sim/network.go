@@ -132,7 +132,7 @@ func (w *World) write(p *process, to ID, message any) int32 {
 	s.kind, s.copy, s.boot, s.lined = slotMessage, 1, w.forged, false
 	w.note(mark64(slotMessage, p.id)<<1, uint64(uint32(to))<<32^n)
 	w.stats.Sent++
-	if w.recorder.on() {
+	if w.recorder.wants(EventSend) {
 		w.recordMessage(EventSend, p.id, to, s)
 	}
 	return i
@@ -222,7 +222,7 @@ func (w *World) duplicate(i int32, law *link, number uint8, at int64) {
 	second := w.slots[i]
 	second.copy = number
 	w.stats.Duplicated++
-	if w.recorder.on() {
+	if w.recorder.wants(EventDuplicate) {
 		w.record(Event{Kind: EventDuplicate, Node: second.from, Peer: second.to, Message: second.name(), Copy: number, Value: second.message})
 	}
 	w.carry(w.place(second), law, at)
@@ -261,7 +261,7 @@ func (w *World) arrive(p *process, i int32) {
 // receive hands a message to its node.
 func (w *World) receive(p *process, s *slot) {
 	w.stats.Delivered++
-	if w.recorder.on() {
+	if w.recorder.wants(EventDeliver) {
 		w.recordMessage(EventDeliver, p.id, s.from, s)
 	}
 	if !w.config.Check {
@@ -291,7 +291,7 @@ func (w *World) drop(i int32, reason string) {
 	default:
 		w.stats.Down++
 	}
-	if w.recorder.on() {
+	if w.recorder.wants(EventDrop) {
 		w.record(Event{Kind: EventDrop, Node: s.from, Peer: s.to, Message: s.name(), Copy: s.copy, Text: reason, Value: s.message})
 	}
 	w.release(i)

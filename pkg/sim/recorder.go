@@ -6,6 +6,7 @@ import "time"
 // when they are needed: nothing is copied as the trace grows.
 type recorder struct {
 	limit   int
+	watched uint32 // a bit for each kind that watch sees
 	pieces  [][]kept
 	piece   []kept // of pieces, the one that is being filled
 	next    int    // where the next event goes, below limit
@@ -29,7 +30,7 @@ type kept struct {
 
 const pieceBits = 10
 
-func (r *recorder) on() bool { return r.limit > 0 || r.watch != nil }
+func (r *recorder) wants(kind EventKind) bool { return r.limit > 0 || r.watches(kind) }
 
 // worded is the value of an event whose text has no number.
 type worded struct {
@@ -101,7 +102,7 @@ func (k *kept) event(w *words) Event {
 
 // record completes the event with the moment and keeps it.
 func (w *World) record(e Event) {
-	if w.recorder.watch != nil && e.Kind != EventNote {
+	if w.recorder.watches(e.Kind) {
 		w.show(e)
 	}
 	if w.recorder.limit == 0 {
@@ -124,7 +125,7 @@ func (r *recorder) word(k *kept, text string) {
 
 // recordMessage is record for the sending and the arrival of a message.
 func (w *World) recordMessage(kind EventKind, node, peer ID, s *slot) {
-	if w.recorder.watch != nil {
+	if w.recorder.watches(kind) {
 		e := Event{Kind: kind, Node: node, Peer: peer, Message: s.name(), Copy: s.copy, Value: s.message}
 		if s.boot != 0 {
 			e.Text = w.claim(s)
@@ -141,7 +142,7 @@ func (w *World) recordMessage(kind EventKind, node, peer ID, s *slot) {
 
 // recordTimer is record for a timer that fires.
 func (w *World) recordTimer(p *process, t *timer) {
-	if w.recorder.watch != nil {
+	if w.recorder.watches(EventTimer) {
 		w.record(Event{Kind: EventTimer, Node: p.id, Text: t.name})
 		return
 	}

@@ -71,7 +71,7 @@ func (w *World) begins(e entry, s *slot) {
 func (w *World) fire(p *process, s *slot) {
 	t := p.timer(s.n)
 	t.key = unarmed
-	if w.recorder.on() {
+	if w.recorder.wants(EventTimer) {
 		w.recordTimer(p, t)
 	}
 	w.timer = t.name

@@ -9,7 +9,18 @@ import (
 // says; notes and Event.Local are left out. It must not change the world. The
 // faults that it returns happen at their times, a nanosecond from now at the
 // earliest, and Schedule holds them: that run needs no watcher.
-func (w *World) Watch(see func(Event) []Fault) { w.recorder.watch = see }
+// If kinds are given, it sees only those, which is faster.
+func (w *World) Watch(see func(Event) []Fault, kinds ...EventKind) {
+	r := &w.recorder
+	r.watch, r.watched = see, 0
+	for kind := range EventKind(len(eventNames)) {
+		if see != nil && kind != EventNote && (len(kinds) == 0 || slices.Contains(kinds, kind)) {
+			r.watched |= 1 << kind
+		}
+	}
+}
+
+func (r *recorder) watches(kind EventKind) bool { return r.watched>>kind&1 != 0 }
 
 // show hands an event to the watcher, and plans the faults that it asks for.
 func (w *World) show(e Event) {
