@@ -74,20 +74,20 @@ func ExampleSearch() {
 	w.Run(story.Budget.Time)
 	export.Ladder(os.Stdout, w.Trace(), 30, 70)
 	// Output:
-	// 1 of 8 runs failed, the first with: ann and bob both lead
-	// abstract states: 11, crashes: 7, operations answered: 0 of 0, runs stuck: 0
-	// status leader: entered 9, taken over 1, final 8
-	// status voted: entered 9, taken over 0, final 8
+	// 1 of 42 runs failed, the first with: ann and bob both lead
+	// abstract states: 12, crashes: 55, operations answered: 0 of 0, runs stuck: 0
+	// status leader: entered 43, taken over 2, final 37
+	// status voted: entered 48, taken over 0, final 35
 	//                   voter              ann               bob
 	//           0s        ▲ starts          │                 │
 	//           0s        │                 ▲ starts          │
 	//           0s        │                 │                 ▲ starts
 	//           1s        │                 ○ ask             │
 	//           1s        │                 │                 ○ ask
-	//      1.0018s        │◀─Ask{}──────────●                 │
-	//      1.0018s        ✗ crashes         │                 │
-	//       1.005s        ●─Grant{}────────▶│                 │
-	//       1.009s        ▲ starts          │                 │
-	//      1.0125s        │◀─Ask{}────────────────────────────●
-	//      1.0127s        ●─Grant{}──────────────────────────▶│
+	//      1.0001s        │◀─Ask{}────────────────────────────●
+	//      1.0016s        ●─Grant{}──────────────────────────▶│
+	//      1.0082s        ✗ crashes         │                 │
+	//      1.0101s        ▲ starts          │                 │
+	//      1.0182s        │◀─Ask{}──────────●                 │
+	//      1.0182s        ●─Grant{}────────▶│                 │
 }

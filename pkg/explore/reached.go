@@ -90,13 +90,11 @@ func newObserver(c *coverage, servers int) *observer {
 	return &observer{coverage: c, servers: make([]observed, servers), holder: map[string]sim.ID{}}
 }
 
-// note says whether the event has changed the abstract state of a server.
-func (o *observer) note(e *sim.Event) bool {
-	const counted uint64 = 1<<sim.EventStart | 1<<sim.EventCrash | 1<<sim.EventStatus | 1<<sim.EventOutput
-	return counted>>e.Kind&1 != 0 && o.count(e)
-}
+// counted are the kinds of events that an observer must be shown.
+var counted = [...]sim.EventKind{sim.EventStart, sim.EventCrash, sim.EventStatus, sim.EventOutput}
 
-func (o *observer) count(e *sim.Event) bool {
+// note takes a counted event, and says whether it has changed the abstract state of a server.
+func (o *observer) note(e *sim.Event) bool {
 	switch e.Value.(type) {
 	case sim.Invoke:
 		o.reached.Begun++

@@ -17,17 +17,15 @@ type System struct {
 	// Run runs a world for as long as it takes, and says what went wrong.
 	Run func(*sim.World) error
 	// Crashes, Pauses and Cuts are how many of each a search that aims may add to
-	// a run. They hit servers, last up to a third of Calm, and end before it.
+	// a run. They hit servers, and end before Calm.
 	Crashes, Pauses, Cuts int
 	Calm                  time.Duration
 	// Most is how many servers these crashes may keep down at once. Zero: all.
 	Most int
-	// Storm, if not nil, is a world that has faults of its own. A search that
-	// aims gives it every fourth run and adds nothing, to find what aiming misses.
-	Storm func(seed uint64) sim.Config
+	// Tactics say where these faults go. Runs take them in turn. Nil: five that
+	// suit most systems, with faults of up to a third of Calm.
+	Tactics []Tactic
 }
-
-const stormEvery = 4 // runs
 
 // Findings are the failures of a search, and what its runs have reached.
 type Findings struct {
@@ -48,7 +46,7 @@ func (f Findings) String() string {
 
 // Search performs runs of a system, and counts what they reach. With Options.Aim
 // it adds faults right after a server has answered a client, output something new,
-// changed its status or sent a message; which of these, differs from run to run. After
+// changed its status or sent a message; System.Tactics say which. After
 // the first few runs, it also adds one in each abstract state that is new.
 //
 // Search performs one run after the other, on one core, and the same
@@ -58,22 +56,24 @@ func Search(ctx context.Context, o Options, s System) (Findings, error) {
 	if err := s.validate(o); err != nil {
 		return Findings{}, err
 	}
+	if len(s.Tactics) == 0 {
+		s.Tactics = usualTactics(s.Calm)
+	}
 	f, all := Findings{}, newCoverage()
 	for f.Runs < o.Runs && ctx.Err() == nil && (o.All || len(f.Failures) == 0) {
-		seed, config, aim := max(o.First, 1)+uint64(f.Runs), s.Config, o.Aim && s.Crashes+s.Pauses+s.Cuts > 0
-		if o.Aim && s.Storm != nil && (f.Runs+1)%stormEvery == 0 {
-			config, aim = s.Storm, false
-		}
-		c := config(seed)
+		seed := max(o.First, 1) + uint64(f.Runs)
+		c := s.Config(seed)
 		w, err := sim.New(c, s.New)
 		if err != nil {
 			return f, err
 		}
 		run := newObserver(&all, c.Nodes)
-		if aim {
-			w.Watch(newAimer(&s, run, f.Runs, seed, c.Clients).see)
+		if t := s.Tactics[f.Runs%len(s.Tactics)]; o.Aim && len(t.Strikes) > 0 && s.Crashes+s.Pauses+s.Cuts > 0 {
+			novelty := f.Runs >= len(s.Tactics) // in the first runs, nearly every state is new
+			a := &aimer{observer: run, striker: newStriker(&s, c.Nodes, seed), Tactic: t, novelty: novelty}
+			w.Watch(a.see, append(counted[:], sim.EventSend)...)
 		} else {
-			w.Watch(func(e sim.Event) []sim.Fault { run.note(&e); return nil })
+			w.Watch(func(e sim.Event) []sim.Fault { run.note(&e); return nil }, counted[:]...)
 		}
 		if err := try(func(uint64) error { return s.Run(w) }, seed); err != nil {
 			if f.Failures = append(f.Failures, Failure{seed, err}); len(f.Failures) == 1 {
@@ -100,6 +100,11 @@ func (s System) validate(o Options) error {
 		return errors.New("explore: one of System.Crashes, Pauses, Cuts and Most is negative: give 0 or more")
 	case s.Crashes+s.Pauses+s.Cuts > 0 && s.Calm <= 0:
 		return fmt.Errorf("explore: System.Calm is %v: say by when all faults must be over", s.Calm)
+	}
+	for i, t := range s.Tactics {
+		if min(t.Delay, t.Length, t.Rest) < 0 || !(t.Chance >= 0 && t.Chance <= 1) {
+			return fmt.Errorf("explore: System.Tactics[%d] is out of range: give a Chance from 0 to 1, and times of 0 or more", i)
+		}
 	}
 	return nil
 }

@@ -2,6 +2,7 @@ package explore_test
 
 import (
 	"errors"
+	"fmt"
 	"reflect"
 	"strconv"
 	"testing"
@@ -34,18 +35,53 @@ func TestAimKeepsItsBounds(t *testing.T) {
 	}
 }
 
-func TestAimLeavesStormsAlone(t *testing.T) {
-	s, storms := contest, 0
-	s.Storm = func(seed uint64) sim.Config { return sim.Config{Nodes: 4, Seed: seed} }
-	s.Run = func(w *sim.World) error {
-		w.Run(s.Calm)
-		if c := w.Schedule(); c.Nodes == 4 && len(c.Faults) == 0 {
-			storms++
-		}
-		return nil
+// ticker outputs every 100 ms. Server 0 takes a status when it first does.
+type ticker struct{}
+
+func (ticker) Start(env sim.Env)            { env.SetTimer("tick", 100*time.Millisecond) }
+func (ticker) Receive(sim.Env, sim.ID, any) {}
+func (n ticker) Timer(env sim.Env, _ string) {
+	if env.ID() == 0 {
+		env.Status("ticking")
 	}
-	if _, err := explore.Search(t.Context(), explore.Options{Runs: 100, Aim: true}, s); err != nil || storms != 25 {
-		t.Error(storms, err)
+	env.Output("tick")
+	n.Start(env)
+}
+
+func TestStrikes(t *testing.T) {
+	for _, c := range []struct {
+		strike                explore.Strike
+		crashes, pauses, cuts int
+		want                  string // the faults of the first half second, with their tenth of a second
+	}{
+		{explore.Isolate, 3, 1, 1, "cut 0 at 1; heal 0 at 4; "}, // after three more outputs
+		{explore.Pause, 3, 1, 1, "pause 0 at 1; resume 0 at 4; "},
+		{explore.Crash, 3, 1, 1, "crash 0 at 1; "},
+		{explore.Reboot, 1, 0, 0, "crash 0 at 1; restart 0 at 1; "},
+		{explore.RebootOthers, 3, 1, 1, "crash 1 at 1; crash 2 at 1; restart 1 at 1; restart 2 at 1; "},
+		{explore.Isolate | explore.RebootOthers, 1, 0, 1, "cut 0 at 1; crash 1 at 1; restart 1 at 1; heal 0 at 4; "},
+		{explore.Reboot, 0, 1, 0, "pause 0 at 1; resume 0 at 4; "},
+	} {
+		names := map[sim.FaultKind]string{sim.FaultPartition: "cut", sim.FaultHeal: "heal", sim.FaultPause: "pause",
+			sim.FaultResume: "resume", sim.FaultCrash: "crash", sim.FaultRestart: "restart"}
+		got := ""
+		s := explore.System{Crashes: c.crashes, Pauses: c.pauses, Cuts: c.cuts, Calm: 3 * time.Second,
+			Tactics: []explore.Tactic{{}, {After: explore.OnStatus, Chance: 1, Strikes: []explore.Strike{c.strike}, Length: time.Second}},
+			Config:  func(seed uint64) sim.Config { return sim.Config{Nodes: 3, Seed: seed} },
+			New:     func(sim.ID) sim.Node { return ticker{} },
+			Run: func(w *sim.World) error {
+				stop := w.Run(500 * time.Millisecond)
+				for _, f := range w.Trace().Faults {
+					if len(f.A) > 0 {
+						f.Node = f.A[0]
+					}
+					got += fmt.Sprintf("%s %d at %d; ", names[f.Kind], f.Node, f.At.Milliseconds()/100)
+				}
+				return stop.Err
+			}}
+		if found, err := explore.Search(t.Context(), explore.Options{Runs: 2, Aim: true}, s); err != nil || len(found.Failures) > 0 || got != c.want {
+			t.Errorf("%+v: got %q, %v, %v", c, got, found.Result, err)
+		}
 	}
 }
 
@@ -60,7 +96,8 @@ func TestAimFollowsNewStates(t *testing.T) {
 	run, crashed := 0, map[bool]int{}
 	novel := func() bool { return run > 100 }
 	s := explore.System{Crashes: 1, Calm: 3 * time.Second,
-		Config: func(seed uint64) sim.Config { run++; return sim.Config{Nodes: 1, Seed: seed} },
+		Tactics: []explore.Tactic{{Strikes: []explore.Strike{explore.Crash}}}, // with no trigger of its own
+		Config:  func(seed uint64) sim.Config { run++; return sim.Config{Nodes: 1, Seed: seed} },
 		New: func(sim.ID) sim.Node {
 			if novel() {
 				return latecomer{strconv.Itoa(run)}
@@ -72,7 +109,7 @@ func TestAimFollowsNewStates(t *testing.T) {
 			crashed[novel()] += min(len(w.Schedule().Faults), 1)
 			return stop.Err
 		}}
-	if _, err := explore.Search(t.Context(), explore.Options{Runs: 200, Aim: true}, s); err != nil || crashed[true] != 100 || crashed[false] > 50 {
+	if _, err := explore.Search(t.Context(), explore.Options{Runs: 200, Aim: true}, s); err != nil || crashed[true] != 100 || crashed[false] > 0 {
 		t.Errorf("of 100 runs each, %d crashed in a new state and %d in a known one: %v", crashed[true], crashed[false], err)
 	}
 }
@@ -102,9 +139,10 @@ func TestStoryNamesTheLostMessage(t *testing.T) {
 }
 
 func TestSearchAndStoryRefuse(t *testing.T) {
-	endless, negative := contest, contest
+	endless, negative, unlikely := contest, contest, contest
+	unlikely.Tactics = []explore.Tactic{{Chance: 2}}
 	endless.Calm, negative.Cuts = 0, -1
-	for i, s := range []explore.System{{}, endless, negative} {
+	for i, s := range []explore.System{{}, endless, negative, unlikely} {
 		if _, err := explore.Search(t.Context(), explore.Options{Runs: 1}, s); err == nil {
 			t.Errorf("system %d is accepted", i)
 		}

@@ -94,6 +94,19 @@ func TestAimedFailuresReplayAndShrink(t *testing.T) {
 	}
 }
 
+// TestAimFindsRareFailures: plain seeds need hundreds or thousands of runs for each of these.
+func TestAimFindsRareFailures(t *testing.T) {
+	for _, name := range []string{"paxos/promise-not-persisted", "paxos/any-reproposal", "raft/term-not-persisted",
+		"raft/vote-not-persisted", "primary-backup/hasty", "tendermint/votes-not-persisted"} {
+		m, _ := zoo.Find(name)
+		found, err := m.Search(t.Context(), explore.Options{Runs: 100, Aim: true, All: true})
+		if err != nil || len(found.Failures) < 2 {
+			t.Fatal(name, found, err)
+		}
+		replays(t, m, found.Schedule, found.Failures[0].Err)
+	}
+}
+
 // TestAimSparesTheRight: aimed faults are ones that the right protocols survive.
 func TestAimSparesTheRight(t *testing.T) {
 	runs := 10

@@ -12,12 +12,18 @@ import (
 // stride is how often a monitor looks at its run.
 const stride = 5 * time.Millisecond
 
+// length says when a run whose servers are up to date may end: at an answer after that
+// many events, or when the working clients have all answers; but not before least.
+type length struct {
+	events uint64
+	least  time.Duration
+	limit  uint64 // events after which it ends even if it is stuck, judged as by Now; zero: none
+}
+
 // monitor judges a run while it goes on, so that it can end early.
 type monitor struct {
 	*judge
-	// A run whose servers are up to date ends at an answer after the horizon,
-	// or when all is answered; but not before least.
-	least, horizon time.Duration
+	length
 
 	checked uint64 // the step of the last full check
 	doubted bool   // some verdict is no pass yet, so the run must be finished
@@ -51,19 +57,25 @@ func (m *monitor) advance(d time.Duration) (stop sim.Stop) {
 // checks start from the beginning, so they wait until the run has doubled.
 func (m *monitor) look() bool {
 	w, before := m.world, m.returned
-	done := m.answered() && w.Now() >= m.least && !m.doubted
-	if m.ended || !done && m.followed == len(w.Outputs()) {
+	m.answered()
+	mayEnd := w.Now() >= m.least && !m.doubted
+	done := mayEnd && m.returned >= m.service.pace.working(m.service.Clients)*m.service.Operations
+	spent := m.limit > 0 && w.Steps() >= m.limit
+	if m.ended || !done && !spent && m.followed == len(w.Outputs()) {
 		return m.ended
 	}
 	m.follow()
 	answer := m.returned > before
-	over := (done || answer && w.Now() > m.horizon && !m.doubted) && m.settled()
+	over := (done || mayEnd && answer && w.Steps() > m.events) && m.settled()
 	verdicts := []check.Verdict{m.agreement, m.validity, m.integrity}
-	if violation(verdicts, "") == nil && (over || w.Steps() >= max(2*m.checked, 32) && (answer || m.service.Also != nil)) {
+	due := answer && w.Steps() >= max(2*m.checked, 200) || m.service.Also != nil && w.Steps() >= max(2*m.checked, 32)
+	if violation(verdicts, "") == nil && (over || due || spent) {
 		verdicts, m.checked = m.now(), w.Steps()
 	}
 	if v := violation(verdicts, ""); v != nil {
 		m.failure, m.ended = errors.New(v.String()), true
+	} else if spent {
+		m.ended = true
 	} else if over {
 		m.doubted = unmet(verdicts) != nil || done && unmet(m.also()) != nil
 		m.ended = !m.doubted

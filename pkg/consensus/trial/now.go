@@ -19,7 +19,8 @@ func (s Service) Node(id sim.ID) sim.Node {
 	if s.Once != nil {
 		return s.New(id)
 	}
-	return s.filled().node(id)
+	s = s.filled()
+	return s.node(id)
 }
 
 // Now judges a world of the service as it stands, by all properties but those

@@ -7,15 +7,13 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/explore"
+	"github.com/faultline-go/faultline/pkg/internal/convert"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 // mixed is the sim.Config.Workload of a schedule in which a Service without a
 // Command asks for Mixed, and own that of any other schedule from Search or Story.
 const mixed, own = "trial.Mixed", "trial.Service"
-
-// hurried ends the Workload of a schedule whose clients hardly think, and retry soon.
-const hurried = ", hurried"
 
 func marked(c sim.Config) bool {
 	return strings.HasPrefix(c.Workload, mixed) || strings.HasPrefix(c.Workload, own)
@@ -26,9 +24,12 @@ func marked(c sim.Config) bool {
 // Findings. Without a Service.Command the clients ask for Mixed.
 //
 // With Options.Aim, explore.Search places the Weather's crashes, pauses and cuts in
-// most runs, and Adjust does not see those. Most of these runs have clients in a hurry.
-// A run ends as soon as a violation is seen, and may end once the service has recovered.
-// Service.Also is then asked during a run too, as by Now.
+// most runs, and Adjust does not see those. In these runs the clients have other timing,
+// and some begin only when it is calm. A run ends as soon as a violation is seen, so
+// Service.Also is asked during a run too, as by Now. It may end once the service has
+// recovered. With Faulty servers, one run in nine has a limit of events, at which it
+// ends without a verdict on termination. Ten runs include every kind of run.
+//
 // A service that decides Once keeps its own faults.
 func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings, error) {
 	if s.New == nil || s.Once == nil && s.Servers < 1 {
@@ -45,24 +46,23 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 	}
 	s = s.filled()
 	system := explore.System{Crashes: s.Weather.Crashes, Pauses: s.Weather.Pauses, Cuts: s.Weather.Cuts, Most: s.Weather.Most, Calm: Calm}
-	var plan monitor                                            // for the world that was configured last
-	system.New = func(id sim.ID) sim.Node { return s.node(id) } // and so is s.hurried
-	inTurn := func(variants ...variant) func(uint64) sim.Config {
-		runs := 0
-		return func(seed uint64) sim.Config {
-			v := variants[runs%len(variants)]
-			runs++
-			plan, s.hurried = v.monitor(), v.hurried
-			return v.config(s, seed, workload)
-		}
+	variants, first := []variant{storm}, max(o.First, 1)
+	if w := s.Weather; o.Aim && min(w.Crashes, w.Pauses, w.Cuts) >= 0 && w.Crashes+w.Pauses+w.Cuts > 0 {
+		variants = s.portfolio(first)
 	}
-	if system.Config = inTurn(storm); o.Aim && system.Crashes+system.Pauses+system.Cuts > 0 {
-		system.Config, system.Storm = inTurn(aimed...), inTurn(s.unaimed(max(o.First, 1))...)
+	system.Tactics = convert.All(variants, func(v variant) explore.Tactic { return v.Tactic })
+	var v variant // of the present run: explore.Search performs one after the other
+	system.Config = func(seed uint64) sim.Config {
+		v = variants[(seed-first)%uint64(len(variants))]
+		c := v.config(&s, seed)
+		s.pace, c.Workload = v.pace, v.mark(workload)
+		return c
 	}
+	system.New = s.node
 	var early []bool // for each failure, whether its run was cut short
 	system.Run = func(w *sim.World) (err error) {
-		m := plan
-		if m.judge = newJudge(s, w); o.Aim {
+		m := monitor{judge: newJudge(s, w), length: v.length}
+		if o.Aim {
 			err = m.run()
 		} else {
 			report, failure := m.finish(Calm)
@@ -86,7 +86,7 @@ func (s Service) of(c sim.Config) Service {
 		s.Command = Mixed
 	}
 	if s = s.filled(); marked(c) {
-		s.Clients, s.hurried = c.Clients, strings.HasSuffix(c.Workload, hurried)
+		s.Clients, s.pace = c.Clients, paceOf(c.Workload)
 	}
 	return s
 }

@@ -3,8 +3,10 @@ package trial_test
 import (
 	"context"
 	"fmt"
+	"reflect"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/consensus"
@@ -31,10 +33,10 @@ func ExampleSearch() {
 	}
 	fmt.Println(story.World.Stats().Events, "events:", story.Violated()) // story.World.Trace() can be drawn
 	// Output:
-	// 1 of 1 runs failed, the first with: linearizability: violated. No order explains client 2's Add{Key:y Amount:2004} (it returned 4008), begun at 78.735ms, answered at 92.374ms.
-	// abstract states: 1, crashes: 0, operations answered: 12 of 12, runs stuck: 0
-	// output consensus.Delivered: 12
-	// 10 events: linearizability: violated. No order explains client 1's Add{Key:y Amount:1003} (it returned 2006), begun at 79.956ms, answered at 89.459ms.
+	// 1 of 1 runs failed, the first with: linearizability: violated. No order explains client 1's Add{Key:y Amount:1003} (it returned 2006), begun at 789.634ms, answered at 793.198ms.
+	// abstract states: 2, crashes: 2, operations answered: 12 of 12, runs stuck: 0
+	// output consensus.Delivered: 20
+	// 10 events: linearizability: violated. No order explains client 1's Add{Key:y Amount:1003} (it returned 2006), begun at 38.601ms, answered at 42.583ms.
 }
 
 // TestFoundSchedulesReplay: a schedule keeps its faults and its workload in a file.
@@ -68,19 +70,19 @@ func TestAimLeavesRunsToAdjust(t *testing.T) {
 	s, alone := service(sole{}), map[uint64]bool{}
 	s.Adjust = func(c *sim.Config, _ uint64) { c.Faults = append(c.Faults, sim.Heal(trial.Calm-1)) }
 	s.Also = func(w *sim.World) []check.Verdict {
-		if c := w.Schedule(); w.Now() >= trial.Calm && c.Link.Loss == 0 && c.Faults[0].At == trial.Calm-1 {
-			alone[c.Seed] = true
+		if c := w.Schedule(); w.Now() >= trial.Calm && c.Link.Loss == 0 && len(c.Faults) == 3 {
+			alone[c.Seed] = true // the other two faults begin the calm
 		}
 		return nil
 	}
-	if _, err := trial.Search(t.Context(), explore.Options{Runs: 60, Aim: true, All: true}, s); err != nil || len(alone) != 10 {
-		t.Errorf("%d such runs of 60, want 10: %v", len(alone), err)
+	if _, err := trial.Search(t.Context(), explore.Options{Runs: 100, Aim: true, All: true}, s); err != nil || len(alone) != 10 {
+		t.Errorf("%d such runs of 100, want 10: %v", len(alone), err)
 	}
 }
 
 func TestStoryOfAPanic(t *testing.T) {
-	s := trial.Service{Servers: 1, Clients: 5, New: func(sim.ID) sim.Node { return tickets{} }} // it has room for three
-	found, _ := trial.Search(t.Context(), explore.Options{Runs: 1, Aim: true}, s)
+	s := trial.Service{Servers: 1, Others: 2, New: func(sim.ID) sim.Node { return tickets{} }} // it has no room for these clients' IDs
+	found, _ := trial.Search(t.Context(), explore.Options{Runs: 10, Aim: true}, s)
 	r, err := trial.Story(s, found.Schedule, "")
 	if err == nil || !strings.Contains(err.Error(), "out of range") || r.World.Stats().Events > 6 || len(r.World.Trace().Events) == 0 {
 		t.Error(err, r.World.Stats())
@@ -97,5 +99,61 @@ func TestPinnedStormsAreTheSame(t *testing.T) {
 		if err != nil || pinned.Link.Loss > 0 || before.World.Checksum() != after.World.Checksum() {
 			t.Errorf("seed %d: %v", seed, err)
 		}
+	}
+}
+
+// TestAimKeepsStorms: whatever the service, some runs are those of Run.
+func TestAimKeepsStorms(t *testing.T) {
+	plain, lying, scripted := service(sole{}), service(sole{}), service(sole{})
+	lying.Faulty = sim.Group{0}
+	scripted.Adjust = func(c *sim.Config, _ uint64) { c.Faults = append(c.Faults, sim.Heal(1)) }
+	for i, s := range []trial.Service{plain, lying, scripted} {
+		worlds, storms := map[uint64]*sim.World{}, 0
+		s.Command = trial.Mixed
+		watched := s
+		watched.Also = func(w *sim.World) []check.Verdict { worlds[w.Schedule().Seed] = w; return nil }
+		if _, err := trial.Search(t.Context(), explore.Options{Runs: 10, Aim: true, All: true}, watched); err != nil {
+			t.Fatal(err)
+		}
+		for seed, w := range worlds {
+			if r, _ := trial.Run(s, seed); reflect.DeepEqual(r.World.Outputs(), w.Outputs()) {
+				storms++
+			}
+		}
+		if want := []int{1, 3, 1}[i]; storms != want {
+			t.Errorf("service %d: %d storms in 10 runs, want %d", i, storms, want)
+		}
+	}
+}
+
+// TestLateClientsFinish: a property that needs every client's answers gets them.
+func TestLateClientsFinish(t *testing.T) {
+	s := service(sole{})
+	s.Clients, s.Operations = 8, 2
+	s.Also = func(w *sim.World) []check.Verdict {
+		if len(sim.Operations(w.Outputs())) < 16 {
+			return []check.Verdict{{Property: "termination", Outcome: check.Violated}}
+		}
+		return nil
+	}
+	found, err := trial.Search(t.Context(), explore.Options{Runs: 1, Aim: true}, s)
+	if err != nil || len(found.Failures) > 0 || found.Reached.Answered != 16 {
+		t.Error(found, err)
+	}
+}
+
+// spinner is busy for ever, and answers nobody.
+type spinner struct{}
+
+func (spinner) Start(env sim.Env)             { env.SetTimer("again", time.Millisecond) }
+func (spinner) Receive(sim.Env, sim.ID, any)  {}
+func (s spinner) Timer(env sim.Env, _ string) { s.Start(env) }
+
+// TestLivelockIsFound: the run with a limit counts as stuck, and the next one fails.
+func TestLivelockIsFound(t *testing.T) {
+	s := trial.Service{Servers: 2, Faulty: sim.Group{1}, New: func(sim.ID) sim.Node { return spinner{} }}
+	found, err := trial.Search(t.Context(), explore.Options{Runs: 10, Aim: true}, s)
+	if err != nil || found.Runs != 2 || found.Reached.Stuck != 2 || !strings.Contains(found.String(), "termination: violated") {
+		t.Error(found, err)
 	}
 }

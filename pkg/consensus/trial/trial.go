@@ -82,7 +82,7 @@ type Service struct {
 	// other fields, New alone counts then.
 	Once *Once
 
-	hurried bool // the clients, in most runs of a Search that aims
+	pace pace // of the clients
 }
 
 // Report is what came of one run.
@@ -204,10 +204,10 @@ func (s Service) filled() Service {
 }
 
 // nodes is how many processes there are besides the clients.
-func (s Service) nodes() int { return s.Servers + s.Others }
+func (s *Service) nodes() int { return s.Servers + s.Others }
 
 // node makes servers, others and clients.
-func (s Service) node(id sim.ID) sim.Node {
+func (s *Service) node(id sim.ID) sim.Node {
 	if int(id) < s.nodes() {
 		return s.New(id)
 	}
@@ -217,11 +217,13 @@ func (s Service) node(id sim.ID) sim.Node {
 		Timeout: patience, Think: sim.Exponential(200 * time.Millisecond),
 		Request: func(op uint64) any { return consensus.Request{Op: op, Command: s.Command(client, op)} },
 	}
-	if s.hurried {
-		c.Timeout, c.Think = patience/2, sim.Exponential(10*time.Millisecond)
-	}
+	var node sim.Node = c
 	if s.Replies > 0 {
-		return &consensus.QuorumClient{Client: c, Need: s.Replies}
+		node = &consensus.QuorumClient{Client: c, Need: s.Replies}
 	}
-	return c
+	if s.pace == (pace{}) {
+		return node
+	}
+	c.Timeout, c.Think = s.pace.retry, sim.Exponential(s.pace.think)
+	return &paced{Node: node, client: c, retry: s.pace.retry, late: client >= s.pace.clients}
 }

@@ -89,9 +89,5 @@ func (s Service) config(seed uint64) (sim.Config, time.Duration) {
 	if s.Once != nil {
 		return s.Once.Config(seed), 0
 	}
-	c := s.Weather.Config(seed, s.nodes(), s.Clients)
-	if s.Adjust != nil {
-		s.Adjust(&c, seed)
-	}
-	return c, Calm
+	return storm.config(&s, seed), Calm
 }

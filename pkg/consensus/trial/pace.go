@@ -1,0 +1,75 @@
+package trial
+
+import (
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// pace is how the clients behave in a run that aims. The zero pace is that of Run.
+type pace struct {
+	clients int           // that work during the faults; the others begin when it is calm
+	think   time.Duration // the mean pause between two operations; a longer one than in Run could miss the deadline
+	retry   time.Duration // the first timeout of an operation; later ones grow to patience
+}
+
+// paceFormat ends a schedule's Workload, so that a replay has the same clients.
+const paceFormat = "%d clients, think %d ms, retry %d ms"
+
+func (p pace) mark(workload string) string {
+	if p == (pace{}) {
+		return workload
+	}
+	return fmt.Sprintf("%s: "+paceFormat, workload, p.clients, p.think.Milliseconds(), p.retry.Milliseconds())
+}
+
+// paceOf reads what mark wrote; anything else is the zero pace.
+func paceOf(workload string) pace {
+	var clients, think, retry uint16
+	_, text, _ := strings.Cut(workload, ": ")
+	if _, err := fmt.Sscanf(text, paceFormat, &clients, &think, &retry); err != nil || min(clients, think, retry) == 0 {
+		return pace{}
+	}
+	return pace{int(clients), time.Duration(think) * time.Millisecond, time.Duration(retry) * time.Millisecond}
+}
+
+// working is how many of the clients work during the faults.
+func (p pace) working(clients int) int {
+	if p == (pace{}) {
+		return clients
+	}
+	return min(p.clients, clients)
+}
+
+// paced is a client's node at a pace.
+type paced struct {
+	sim.Node
+	client  *sim.Client // within the Node
+	retry   time.Duration
+	late    bool
+	retries int // of the present operation
+}
+
+func (p *paced) Start(env sim.Env) {
+	if p.late {
+		env.SetTimer("begin", Calm)
+		return
+	}
+	p.Node.Start(env)
+}
+
+func (p *paced) Timer(env sim.Env, name string) {
+	switch name {
+	case "begin":
+		p.Node.Start(env)
+		return
+	case "retry":
+		p.client.Timeout = min(p.retry<<min(p.retries, 8), patience)
+		p.retries++
+	default:
+		p.client.Timeout, p.retries = p.retry, 0
+	}
+	p.Node.Timer(env, name)
+}
