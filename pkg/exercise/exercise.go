@@ -66,7 +66,7 @@ func Find(list []*Exercise, name string) (*Exercise, error) {
 			return e, nil
 		}
 	}
-	return nil, fmt.Errorf("no exercise is called %q: there is %s", name, strings.Join(names, ", "))
+	return nil, fmt.Errorf("no exercise is called %q: choose from %s", name, strings.Join(names, ", "))
 }
 
 // Asks says whether one of the checks is a Question.
@@ -131,7 +131,7 @@ func (e *Exercise) selected(o Options) []Check {
 	for _, name := range o.Only {
 		i := slices.Index(names, name)
 		if i < 0 {
-			panic(fmt.Sprintf("%s has no check %q: there is %s", e.Name, name, strings.Join(names, ", ")))
+			panic(fmt.Sprintf("%s has no check %q: choose from %s", e.Name, name, strings.Join(names, ", ")))
 		}
 		checks = append(checks, e.Checks[i])
 	}

@@ -82,7 +82,7 @@ func Call[Out any](s Submission, name string, in any) (out Out) {
 		panic(fmt.Sprintf("exercise: %s: %v", name, err))
 	}
 	if err := json.Unmarshal(answer, &out); err != nil {
-		panic(Failure{Message: fmt.Sprintf("%s returned %.100q, which is no %s.", name, answer, reflect.TypeFor[Out]())})
+		panic(Failure{Message: fmt.Sprintf("%s returned %.100q, which is not a value of type %s.", name, answer, reflect.TypeFor[Out]())})
 	}
 	return out
 }

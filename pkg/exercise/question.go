@@ -76,7 +76,7 @@ func (q Question[In, Out]) judge(known Recorded, s Submission, seed, runs uint64
 			right = Call[Out](Submission{Codes: s.Solution}, q.Function, in)
 		}
 		if got := Call[Out](s, q.Function, in); !q.Same(got, right) {
-			o := Outcome{Message: fmt.Sprintf("%s(%+v) returned %+v. Right is %+v.", q.Function, in, got, right)}
+			o := Outcome{Message: fmt.Sprintf("%s(%+v) returned %+v. The right answer is %+v.", q.Function, in, got, right)}
 			if record {
 				o.Symptom = q.symptom(known, s)
 			}

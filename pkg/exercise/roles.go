@@ -19,7 +19,7 @@ func (e *Exercise) Nodes(types ...sim.Node) Nodes {
 		}
 		name := strings.TrimPrefix(reflect.TypeOf(types[i]).String(), "*")
 		if name = name[strings.LastIndexByte(name, '.')+1:]; name != role && slices.Contains(e.Roles, name) {
-			panic(fmt.Sprintf("%s has the place of %s: give new(%s)", name, role, strings.Join(e.Roles, "), new(")))
+			panic(fmt.Sprintf("%s was given in place of %s: give new(%s)", name, role, strings.Join(e.Roles, "), new(")))
 		}
 		nodes[role] = Fresh(types[i])
 	}

@@ -64,7 +64,7 @@ func (e *Exercise) stuck(report check.Report, o Options, where string, patience 
 	message := fmt.Sprintf("%s did not return within %v.", where, patience)
 	for _, c := range e.selected(o)[len(report.Results):] {
 		report.Results = append(report.Results, check.Result{Name: c.Name, Points: c.Points, Message: message,
-			Hint: "Look for a loop whose condition never becomes false. A node never waits: it returns, and its next event or timer goes on."})
+			Hint: "Look for a loop whose condition never becomes false. A node never waits: it returns, and continues when its next message or timer comes."})
 		message = "Not run, since an earlier check did not end."
 	}
 	return report

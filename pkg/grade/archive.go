@@ -119,7 +119,7 @@ func entries(r *zip.Reader, folder, want string, depth int, visit visitor) error
 	}
 	for _, f := range r.File {
 		if name := entryName(f); !filepath.IsLocal(name) {
-			return fmt.Errorf("its file %q would lie outside of it: it is not opened", name)
+			return fmt.Errorf("its file %q would be unpacked outside it, so it is not opened", name)
 		}
 	}
 	for _, f := range r.File {

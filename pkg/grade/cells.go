@@ -31,7 +31,7 @@ func readCells(n *notebook.Notebook) []cell {
 		if c.Type == notebook.Code {
 			solved[g.GradeID] = solved[g.GradeID] || g.GradeID != "" && !isStub(c)
 		} else if text := program.Read(0, c.Source); text.Err == nil && len(text.Units) > 0 {
-			cells = append(cells, cell{text, false, fmt.Sprintf("Cell %q is no code cell any more; it counts as one.", g.GradeID)})
+			cells = append(cells, cell{text, false, fmt.Sprintf("Cell %q is no longer a code cell; it is graded as one anyway.", g.GradeID)})
 		}
 	}
 	numbers := numbersOf(n.CodeCells())
@@ -39,7 +39,7 @@ func readCells(n *notebook.Notebook) []cell {
 		switch g := gradingOf(c); {
 		case g.Grade && !g.Solution:
 		case g.Solution && isStub(c) && solved[g.GradeID]:
-			cells = append(cells, cell{program.Read(numbers[i], ""), false, fmt.Sprintf("Cell %q is there twice; the copy that is not solved does not count.", g.GradeID)})
+			cells = append(cells, cell{program.Read(numbers[i], ""), false, fmt.Sprintf("Cell %q appears twice; the unsolved copy is ignored.", g.GradeID)})
 		default:
 			cells = append(cells, cell{program.Read(numbers[i], c.Source), g.Solution, ""})
 		}

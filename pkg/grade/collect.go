@@ -205,7 +205,7 @@ func seen(path string) finding {
 	switch {
 	case notebookName.MatchString(path):
 	case slices.Contains(archives, strings.ToLower(filepath.Ext(path))):
-		f.problem = "it is an archive that is not opened: unpack it, or make it a zip"
+		f.problem = "this kind of archive cannot be opened: unpack it, or make it a zip"
 	default:
 		f.Beside = true
 	}
@@ -278,7 +278,7 @@ func instead(found []finding) string {
 	if more := len(names) - mostFiles; more > 0 {
 		text += fmt.Sprintf(" and %d more", more)
 	}
-	return "no notebook was handed in, but " + text
+	return "no notebook was handed in, only " + text
 }
 
 // stem is a file's name without its ending.

@@ -85,14 +85,14 @@ func TestCollect(t *testing.T) {
 ben | ben/deep/x.IPYNB
 cem | cem/03a.ipynb.txt
 dora | dora | nothing was handed in: the folder is empty
-emil | emil/a.go | no notebook was handed in, but a.go, answers.docx
-finn | finn/work.rar | finn/work.rar: it is an archive that is not opened: unpack it, or make it a zip
+emil | emil/a.go | no notebook was handed in, only a.go, answers.docx
+finn | finn/work.rar | finn/work.rar: this kind of archive cannot be opened: unpack it, or make it a zip
 gina | gina/hand in.zip/work/03a-exactly-once.ipynb
 hans | hans/all.zip/in.zip/03a (1).ipynb
-ida | ida/way out.zip | ida/way out.zip: its file "../../03a.ipynb" would lie outside of it: it is not opened
+ida | ida/way out.zip | ida/way out.zip: its file "../../03a.ipynb" would be unpacked outside it, so it is not opened
 jan | jan/endless.zip/a.zip/b.zip | jan/endless.zip/a.zip/b.zip: it is a zip in a zip in a zip: it is not opened
 kaya | kaya/broken.zip | kaya/broken.zip: it cannot be opened: zip: not a valid zip file
-lea | lea/only docx.zip/a.docx | no notebook was handed in, but a.docx
+lea | lea/only docx.zip/a.docx | no notebook was handed in, only a.docx
 `
 	if err := os.Symlink(filepath.Join(dir, "gina/hand in.zip"), filepath.Join(dir, "kaya/ginas.zip")); err != nil {
 		t.Fatal(err)
@@ -108,7 +108,7 @@ lea | lea/only docx.zip/a.docx | no notebook was handed in, but a.docx
 	if got := collected(t, latest, c, latest+"/"); got != want {
 		t.Errorf("through a link: %s", got)
 	}
-	if got, want := collected(t, dir, c, dir+"/anna", dir+"/emil"), "anna | anna/03a-exactly-once.ipynb\nemil | emil/a.go | no notebook was handed in, but a.go, answers.docx\n"; got != want {
+	if got, want := collected(t, dir, c, dir+"/anna", dir+"/emil"), "anna | anna/03a-exactly-once.ipynb\nemil | emil/a.go | no notebook was handed in, only a.go, answers.docx\n"; got != want {
 		t.Errorf("%s\nnot\n%s", got, want)
 	}
 	for _, inside := range []string{"gina/hand in.zip/work/03a-exactly-once.ipynb", "hans/all.zip/in.zip/03a (1).ipynb"} {
@@ -169,8 +169,8 @@ func TestOf(t *testing.T) {
 	c := Class{Exercises: append([]*exercise.Exercise{{Name: "04b-lamport-clock"}}, known...), Only: known[0]}
 	want := `anna | anna/03a-exactly-once.ipynb
 ben | ben/final.ipynb
-cem | cem/04b-lamport-clock.ipynb | nothing of 03a-exactly-once was handed in, but 04b-lamport-clock.ipynb
-dora | dora/main.go | no notebook was handed in, but main.go
+cem | cem/04b-lamport-clock.ipynb | nothing of 03a-exactly-once was handed in, only 04b-lamport-clock.ipynb
+dora | dora/main.go | no notebook was handed in, only main.go
 emil | emil/thesis.ipynb
 `
 	if got := collected(t, dir, c, dir); got != want {

@@ -30,7 +30,7 @@ func (c Class) Complete(reports []Report) []Report {
 			r.Penalty = c.Late.Penalty(r.Exercise, r.HandedIn, r.MaxScore)
 		}
 		if r.From.Origin.Late && r.HandedIn.IsZero() {
-			r.note("Late, says Canvas, and not by how much: nothing is taken off.")
+			r.note("Canvas marks this as late, but does not say how late: nothing is taken off.")
 		}
 		has[[2]string{r.Student, r.Exercise}] = true
 	}

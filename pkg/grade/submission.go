@@ -201,7 +201,7 @@ func Of(e *exercise.Exercise, list []Submission, exercises []*exercise.Exercise)
 		default:
 			s := c.others[0]
 			if s.Problem == "" {
-				s.Problem = fmt.Sprintf("nothing of %s was handed in, but %s", e.Name, filepath.Base(s.Name))
+				s.Problem = fmt.Sprintf("nothing of %s was handed in, only %s", e.Name, filepath.Base(s.Name))
 			}
 			chosen = append(chosen, s)
 		}

@@ -41,7 +41,7 @@ func WriteSummary(w io.Writer, reports []Report) error {
 	}
 	writeRepeated(&notes, reports)
 	if timeless > 0 {
-		fmt.Fprintf(&notes, "nothing is taken off for late days where it is not known when something was handed in: %d submissions\n", timeless)
+		fmt.Fprintf(&notes, "the time of handing in is unknown, so no late days are counted: %d submissions\n", timeless)
 	}
 	if missing > 0 {
 		absent.WriteString("\n")

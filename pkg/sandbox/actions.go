@@ -52,7 +52,7 @@ func (a action) apply(env sim.Env, disk *written) error {
 	case guest.OpSend:
 		message, err := value(a.texts[0], a.texts[1])
 		if err != nil {
-			return fmt.Errorf("sent bytes that are no message: %w", err)
+			return fmt.Errorf("sent bytes that are not a message: %w", err)
 		}
 		env.Send(sim.ID(a.numbers[0]), message)
 	case guest.OpTimer:
@@ -64,7 +64,7 @@ func (a action) apply(env sim.Env, disk *written) error {
 	case guest.OpOutput:
 		v, err := value(a.texts[0], a.texts[1])
 		if err != nil {
-			return fmt.Errorf("output bytes that are no value: %w", err)
+			return fmt.Errorf("output bytes that are not a value: %w", err)
 		}
 		env.Output(v)
 	case guest.OpStatus:
@@ -86,7 +86,7 @@ func (a action) write(to sim.Disk, disk *written) error {
 	case guest.OpPut, guest.OpAppend:
 		v, err := value(a.texts[1], a.texts[2])
 		if err != nil {
-			return fmt.Errorf("wrote bytes that are no value: %w", err)
+			return fmt.Errorf("wrote bytes that are not a value: %w", err)
 		}
 		name := text(a.texts[0])
 		if a.op == guest.OpPut {

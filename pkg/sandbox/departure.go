@@ -34,7 +34,7 @@ func departure(err error, i *instance) (what, hint string) {
 	case strings.Contains(said, "out of memory"), strings.Contains(said, "cannot allocate memory"):
 		return fmt.Sprintf("needed more than %d MB of memory", memoryPages/16), memoryHint
 	case strings.Contains(said, "all goroutines are asleep"):
-		return "waits for ever: all goroutines are asleep (deadlock)", "A handler must return: it may not wait for a channel, a lock or a goroutine that nobody serves."
+		return "waits for ever: all goroutines are asleep (deadlock)", "A handler must return: it may not wait for a channel, a lock or a goroutine."
 	case runtimeSaid(said) != "":
 		return "stopped: " + runtimeSaid(said), ""
 	case exit != nil:

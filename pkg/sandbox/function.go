@@ -63,7 +63,7 @@ func answer(name string, packed []byte) ([]byte, error) {
 	case op == guest.OpMisuse:
 		return nil, exercise.Failure{Message: name + " " + strings.TrimSuffix(text(clip(said)), ".") + "."}
 	default:
-		in.Err = errors.New("it is no result")
+		in.Err = errors.New("it is not a result")
 	}
-	return nil, exercise.Failure{Message: fmt.Sprintf("%s handed out a result that cannot be read: %v.", name, in.Err)}
+	return nil, exercise.Failure{Message: fmt.Sprintf("%s returned a result that cannot be read: %v.", name, in.Err)}
 }

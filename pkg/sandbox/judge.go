@@ -190,7 +190,7 @@ func (j Job) fail(child *child, err error, left []string, verdicts map[string]Ve
 	}
 	if errors.Is(err, errEventTime) && s.happening == (happening{}) {
 		j.failAll(left, fmt.Sprintf("The program did not start within %v: is there an endless loop?", j.EventTime),
-			"What runs before all else is each func init, and each function that gives a variable outside functions its first value.", verdicts)
+			"Look at the code that runs first: each func init, and each function that initialises a variable declared outside functions.", verdicts)
 		return nil
 	}
 	c := j.Exercise.Checks[s.check]
@@ -200,7 +200,7 @@ func (j Job) fail(child *child, err error, left []string, verdicts map[string]Ve
 	message, hint := sentence(s.node, s.role, s.happening, "broke the sandbox")+".", memoryHint
 	if errors.Is(err, errEventTime) {
 		message = sentence(s.node, s.role, s.happening, fmt.Sprintf("did not return within %v", j.EventTime)) + ": is there an endless loop?"
-		hint = "A node never waits: it returns, and its next event or timer goes on."
+		hint = "A node never waits: it returns, and continues when its next message or timer comes."
 	}
 	message = strings.ToUpper(message[:1]) + message[1:] + fmt.Sprintf(" Seed %d, at %v. Expected: %s", s.seed, s.elapsed.Round(time.Microsecond), c.Expect)
 	j.put(c, s, message, hint, verdicts)

@@ -104,7 +104,7 @@ func (p *proxy) event(ctx context.Context, env sim.Env, h happening, payload []b
 	}
 	run := p.program.run
 	if run.memory += p.inst.memory() - before; run.memory > runMemory {
-		p.fail(env, h, fmt.Sprintf("brought the memory of all nodes of this run over %d MB", runMemory>>20), memoryHint)
+		p.fail(env, h, fmt.Sprintf("pushed the total memory of this run's nodes over %d MB", runMemory>>20), memoryHint)
 	}
 	p.do(env, h, packed)
 }
@@ -119,7 +119,7 @@ func (p *proxy) do(env sim.Env, h happening, packed []byte) {
 	run.actions += len(actions)
 	run.bytes += len(packed)
 	if run.actions > runActions || run.bytes > runBytes {
-		p.fail(env, h, fmt.Sprintf("brought the actions of all nodes of this run over %d, or over %d MB", runActions, runBytes>>20),
+		p.fail(env, h, fmt.Sprintf("pushed the total actions of this run's nodes over %d, or over %d MB", runActions, runBytes>>20),
 			"Messages and timers multiply: does every message that arrives cause more than one new one?")
 	}
 	for _, a := range actions {

@@ -289,7 +289,7 @@ func (h Holes) Write(w io.Writer) error {
 	head := fmt.Sprintf("%s: %d changes, of which %d earn everything, %d of these with a reason; %d are in lines that never run\n",
 		h.Exercise, h.Changes, len(h.Holes), equal, never)
 	if b.Len() > 0 {
-		fmt.Fprintf(&b, "\nWrite a check that fails for each of them, or copy it into %s and say below it why nobody can observe it.\n", h.Path)
+		fmt.Fprintf(&b, "\nWrite a check that fails for each of them, or copy it into %s and say below it why no process can observe it.\n", h.Path)
 	}
 	_, err := io.WriteString(w, head+b.String())
 	return err
@@ -323,7 +323,7 @@ func imported(ctx context.Context, root string, rights []*rightVersion) (importe
 	}
 	list, err := packages.Load(&packages.Config{Context: ctx, Dir: root, Mode: packages.LoadTypes}, paths...)
 	if err != nil {
-		return nil, fmt.Errorf("the types of packages cannot be had: %w", err)
+		return nil, fmt.Errorf("the types of packages cannot be loaded: %w", err)
 	}
 	known := importer{}
 	for _, p := range list {

@@ -54,7 +54,7 @@ func (t *trial) answers(ctx context.Context, entries []*entry) (problem string, 
 	}
 	recorded := map[string]exercise.Recorded{}
 	if err := t.natives.run(ctx, &recorded); err != nil {
-		return "", fmt.Errorf("the answers of the versions cannot be had: %w", err)
+		return "", fmt.Errorf("the answers of the versions cannot be recorded: %w", err)
 	}
 	for check, r := range recorded {
 		named := map[string]map[int]json.RawMessage{}
@@ -73,7 +73,7 @@ func (t *trial) answers(ctx context.Context, entries []*entry) (problem string, 
 	table = bytes.ReplaceAll(table, []byte(`},"`), []byte("},\n\""))
 	fresh, err := t.keep(Answers, append(table, '\n'))
 	if fresh && t.options.Write {
-		return "Its answers were written anew: validate it once more.", err
+		return "Its answers were rewritten: validate it once more.", err
 	}
 	return stale(t.exercise, Answers, fresh), err
 }
@@ -131,11 +131,11 @@ func (t *trial) finding(e *entry, judged trials, known *exercise.Exercise) Findi
 		case e.right():
 			for _, v := range results {
 				if !v.Passed {
-					say("%s fails, and must pass: %s Hint: %s", v.Name, v.Message, v.Hint)
+					say("%s fails, but must pass: %s Hint: %s", v.Name, v.Message, v.Hint)
 				}
 			}
 		case e.zero && len(fails) < len(results):
-			say("it passes a check, and must fail all.")
+			say("it passes a check, but must fail all.")
 		case e.zero:
 		case !slices.Equal(fails, f.Fails):
 			say("it fails %s.", cmp.Or(strings.Join(fails, ", "), "nothing"))
@@ -180,7 +180,7 @@ func (e *entry) hints(results []check.Result, known *exercise.Exercise, public b
 	}
 	switch {
 	case own == 0 && len(others) == 0:
-		say("it fails nothing, or never gives its hint, and must.")
+		say("it must fail a check and get its own hint, but does not.")
 	case public && len(others) > 0, own < len(others):
 		say("%s. Give both mistakes one hint, or tell their symptoms apart.", strings.Join(others, "; "))
 	}

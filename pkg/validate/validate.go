@@ -158,7 +158,7 @@ func (t *trial) missing(versions []version.Version) (missing []string) {
 		missing = append(missing, fmt.Sprintf("It has %d wrong versions, and needs %d.", wrong, WrongVersions))
 	}
 	if len(t.exercise.Hints) == 0 {
-		missing = append(missing, "It has no Hints for whoever asks for help.")
+		missing = append(missing, "It has no Hints for students who ask for help.")
 	}
 	return missing
 }

@@ -43,7 +43,7 @@ type filled struct {
 
 func (p Plan) fill() (filled, error) {
 	if !nameForm.MatchString(p.Name) {
-		return filled{}, fmt.Errorf("%q is no name for an exercise: give a notebook's number, a letter and words, such as 13d-eclipse-attack", p.Name)
+		return filled{}, fmt.Errorf("%q is not a valid name for an exercise: give a notebook's number, a letter and words, such as 13d-eclipse-attack", p.Name)
 	}
 	number, words, _ := strings.Cut(p.Name, "-")
 	f := filled{Name: p.Name, Number: number, Title: p.Title, Package: strings.ReplaceAll(words, "-", ""), Function: p.Function}
@@ -73,7 +73,7 @@ func New(root string, p Plan) (paths []string, err error) {
 	}
 	for _, file := range files {
 		if _, err := os.Stat(filepath.Join(root, file.path)); !errors.Is(err, fs.ErrNotExist) {
-			return nil, fmt.Errorf("%s is there already: choose another name, or remove it", file.path)
+			return nil, fmt.Errorf("%s already exists: choose another name, or remove it", file.path)
 		}
 	}
 	list, err := f.listed(root)

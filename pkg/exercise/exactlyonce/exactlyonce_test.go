@@ -31,10 +31,10 @@ type (
 
 func TestMisuseIsNamed(t *testing.T) {
 	for want, misuse := range map[string]func(){
-		"Server has the place of Client": func() { exactlyonce.Check(new(Server), new(Client)) },
-		"a node is nil":                  func() { exactlyonce.Check(nil, new(Server)) },
-		"no check \"los\"":               func() { exactlyonce.Run("los", 1, new(Client), new(Server)) },
-		"has no check \"los\"":           func() { exactlyonce.Check(new(Client), new(Server), "los") },
+		"Server was given in place of Client": func() { exactlyonce.Check(new(Server), new(Client)) },
+		"a node is nil":                       func() { exactlyonce.Check(nil, new(Server)) },
+		"no check \"los\"":                    func() { exactlyonce.Run("los", 1, new(Client), new(Server)) },
+		"has no check \"los\"":                func() { exactlyonce.Check(new(Client), new(Server), "los") },
 	} {
 		func() {
 			defer func() {

@@ -32,10 +32,10 @@ func ExampleCheck() {
 
 func TestMisuseIsNamed(t *testing.T) {
 	for want, misuse := range map[string]func(){
-		"Bracha has the place of Relay": func() { failureclasses.Check(trusting, new(Bracha), new(Relay)) },
-		"a node is nil":                 func() { failureclasses.Check(trusting, nil, new(Bracha)) },
-		"there is no check \"crashed\"": func() { failureclasses.Run("crashed", 1, new(Relay), new(Bracha)) },
-		"has no check \"los\"":          func() { failureclasses.Check(trusting, new(Relay), new(Bracha), "los") },
+		"Bracha was given in place of Relay": func() { failureclasses.Check(trusting, new(Bracha), new(Relay)) },
+		"a node is nil":                      func() { failureclasses.Check(trusting, nil, new(Bracha)) },
+		"there is no check \"crashed\"":      func() { failureclasses.Run("crashed", 1, new(Relay), new(Bracha)) },
+		"has no check \"los\"":               func() { failureclasses.Check(trusting, new(Relay), new(Bracha), "los") },
 	} {
 		func() {
 			defer func() {

@@ -58,5 +58,5 @@ func (s *Stage) Expect(from sim.ID, message, want any, kind, reason string) {
 		return
 	}
 	kind = cmp.Or(kind, fmt.Sprintf("%T for %T", answer, want))
-	s.Fail(s.Now(), kind, "to %s from %s, %s answered %s, although %s.", sim.Show(message), name(from), name(0), sim.Show(answer), reason)
+	s.Fail(s.Now(), kind, "after %s from %s, %s answered %s, although %s.", sim.Show(message), name(from), name(0), sim.Show(answer), reason)
 }

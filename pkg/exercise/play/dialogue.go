@@ -107,7 +107,7 @@ func (d *Dialogue) reactsWithin(limit time.Duration, to string, with []any) {
 	}
 	for i, want := range with {
 		if slices.ContainsFunc(d.Others, func(id sim.ID) bool { return !slices.Contains(told[i], id) }) {
-			d.Fail(d.Now(), to+": silence", "after %s %s must say %s, and has not told everybody.", to, d.Trace().Name(d.Me), sim.Show(want))
+			d.Fail(d.Now(), to+": silence", "after %s %s must send %s, but has not sent it to all the others.", to, d.Trace().Name(d.Me), sim.Show(want))
 		}
 	}
 }
@@ -154,7 +154,7 @@ func (s *Stage) Decided(right any, processes int, limit time.Duration) *Problem 
 	})
 	for _, out := range s.Outputs() {
 		if out.Value != right {
-			return Wrong(out.At, "other", "%s has output %s, and right is %s.", s.Trace().Name(out.Node), sim.Show(out.Value), sim.Show(right))
+			return Wrong(out.At, "other", "%s has output %s, but should output %s.", s.Trace().Name(out.Node), sim.Show(out.Value), sim.Show(right))
 		}
 	}
 	if len(decided) < processes {

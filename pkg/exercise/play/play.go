@@ -65,7 +65,7 @@ func (r Repertoire) Trace(name string, seed uint64, nodes exercise.Nodes) *sim.T
 		for _, s := range r.Scenarios {
 			names = append(names, s.Name)
 		}
-		panic(fmt.Sprintf("there is no check %q: there is %s", name, strings.Join(names, ", ")))
+		panic(fmt.Sprintf("there is no check %q: choose from %s", name, strings.Join(names, ", ")))
 	}
 	stage, outcome := r.perform(i, seed, exercise.Native(nodes))
 	if !outcome.Passed {

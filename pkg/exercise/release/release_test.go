@@ -90,8 +90,8 @@ func TestGenerateRefuses(t *testing.T) {
 			c := solutionCell(n, true)
 			c.Source = strings.ReplaceAll(c.Source, "END", "E")
 		},
-		"without BEGIN SOLUTION": func(n *notebook.Notebook) { solutionCell(n, true).Source = "x" },
-		"is no solution cell":    func(n *notebook.Notebook) { solutionCell(n, true).SetGrading(nil) },
+		"without BEGIN SOLUTION":  func(n *notebook.Notebook) { solutionCell(n, true).Source = "x" },
+		"outside a solution cell": func(n *notebook.Notebook) { solutionCell(n, true).SetGrading(nil) },
 		"use letters, digits": func(n *notebook.Notebook) {
 			regrade(solutionCell(n, true), func(g *notebook.Grading) { g.GradeID = "a b" })
 		},

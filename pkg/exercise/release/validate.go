@@ -47,7 +47,7 @@ func validateCell(c *notebook.Cell, g *notebook.Grading, e *exercise.Exercise, s
 	begins := strings.Contains(c.Source, regions[0].begin)
 	switch {
 	case g == nil && begins:
-		return fmt.Errorf("%s in a cell that is no solution cell: give it nbgrader's metadata with \"solution\": true", regions[0].begin)
+		return fmt.Errorf("%s outside a solution cell: give it nbgrader's metadata with \"solution\": true", regions[0].begin)
 	case g == nil:
 		return nil
 	case g.SchemaVersion != 3:
@@ -87,7 +87,7 @@ func pointsOf(c *notebook.Cell, e *exercise.Exercise) (points int, err error) {
 	for _, match := range named {
 		i := slices.Index(e.Names(), match[1])
 		if i < 0 {
-			return 0, fmt.Errorf("the check %q does not exist: there is %s", match[1], strings.Join(e.Names(), ", "))
+			return 0, fmt.Errorf("the check %q does not exist: choose from %s", match[1], strings.Join(e.Names(), ", "))
 		}
 		points += e.Checks[i].Points
 	}

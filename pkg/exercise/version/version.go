@@ -143,7 +143,7 @@ func (v Version) Apply(solution string) (string, error) {
 	for _, e := range v.Edits {
 		old := strings.TrimSpace(e.Old)
 		if n := strings.Count(code, old); n != 1 {
-			return "", fmt.Errorf("the text to replace occurs %d times in the solution, and must once: %s", n, old)
+			return "", fmt.Errorf("the text to replace occurs %d times in the solution, but must occur exactly once: %s", n, old)
 		}
 		code = strings.Replace(code, old, strings.TrimSpace(e.New), 1)
 	}

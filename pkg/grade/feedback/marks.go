@@ -89,7 +89,7 @@ func markOf(row []string, exercises []*exercise.Exercise) (Mark, error) {
 	if points := strings.TrimSpace(row[2]); points != "" {
 		n, err := strconv.Atoi(points)
 		if err != nil || n < 0 {
-			return m, fmt.Errorf("points are %q: give a whole number, or nothing to leave them to the checks", points)
+			return m, fmt.Errorf("points are %q: give a whole number, or leave the field empty to keep the checks' points", points)
 		}
 		m.Points = &n
 	}
