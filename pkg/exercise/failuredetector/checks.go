@@ -23,17 +23,18 @@ var repertoire = play.Repertoire{
 		Budget: sim.Budget{Events: 2_000_000},
 	},
 	Scenarios: []play.Scenario{
-		{Name: "crash", Points: 25, Play: crashes, Expect: "Whoever crashes is suspected by everybody within 2 seconds, and nobody else is."},
-		{Name: "loss", Points: 15, Play: losses, Expect: "Nobody who is up is suspected although one message in ten is lost, and a crash is still found within 2 seconds."},
-		{Name: "slow", Points: 20, Play: slow, Expect: "A process that is paused, or cut off, for seconds is suspected, and trusted again within 1 second when it is back."},
-		{Name: "restart", Points: 15, Play: restart, Expect: "A process that crashes and restarts is suspected and trusted again, and finds out itself who has crashed meanwhile."},
-		{Name: "adapt", Points: 15, Play: adapt, Expect: "A process whose link breaks again and again for more than 2 seconds is suspected at first, and after 17 seconds at most once more; real crashes are still found."},
-		{Name: "budget", Points: 10, Play: budget, Expect: "A crash is found with at most 12 messages a second from a process to each peer, on average."},
+		{Name: "crash", Points: 25, Play: crashes, Expect: "Every process suspects a crashed process within 2 seconds, and none suspects a live one."},
+		{Name: "loss", Points: 15, Play: losses, Expect: "Although one message in ten is lost, no live process is suspected, and a crash is still detected within 2 seconds."},
+		{Name: "slow", Points: 20, Play: slow, Expect: "A process that is paused or cut off for several seconds is suspected, and is trusted again within 1 second of its return."},
+		{Name: "restart", Points: 15, Play: restart, Expect: "A process that crashes and restarts is suspected and then trusted again, and it finds out for itself which processes have crashed in the meantime."},
+		{Name: "adapt", Points: 15, Play: adapt, Expect: "A process whose link keeps breaking, for more than 2 seconds at a time, may be suspected at first, but at most once more after 17 seconds; real crashes are still detected."},
+		{Name: "budget", Points: 10, Play: budget, Expect: "A crash is detected, and on average a process sends each peer at most 12 messages a second."},
 	},
 }
 
-// checks make few runs, since a run has thousands of heartbeats and twenty links to
-// judge. Scenes take turns by seed, so any consecutive seeds play them all.
+// checks returns the checks. They make few runs, since a run has thousands of
+// heartbeats and twenty links to judge. The seed selects the scenes in turn, so
+// consecutive seeds cover them all.
 func checks() []exercise.Check {
 	runs := map[string]int{"crash": 9, "loss": 16, "slow": 8, "restart": 8, "adapt": 4, "budget": 2}
 	list := repertoire.Checks()
@@ -43,20 +44,20 @@ func checks() []exercise.Check {
 	return list
 }
 
-// crash has a process crash for good.
+// crash crashes a process permanently.
 func (g *group) crash(at time.Duration, id int) {
 	g.AddFaults(sim.Crash(at, sim.ID(id)))
 	g.silent[id] = append(g.silent[id], span{at, forever})
 }
 
-// reboot has a process crash and restart.
+// reboot crashes a process and restarts it.
 func (g *group) reboot(from, to time.Duration, id int) {
 	g.AddFaults(sim.Crash(from, sim.ID(id)), sim.Restart(to, sim.ID(id)))
 	g.silent[id] = append(g.silent[id], span{from, to})
 }
 
-// crashes takes one process before anybody can have heard of it, and up to three
-// later, all at once.
+// crashes crashes one process before the others can have heard from it, and up
+// to three more later, all at once.
 func crashes(s *play.Stage) *play.Problem {
 	g, order := newGroup(s), s.Rand.Perm(processes)
 	g.crash(0, order[0])
@@ -102,7 +103,7 @@ func slow(s *play.Stage) *play.Problem {
 	return g.judged(to + 4*second)
 }
 
-// without are all processes but one.
+// without returns all processes except id.
 func without(id int) sim.Group {
 	return slices.DeleteFunc(sim.Group{0, 1, 2, 3, 4}, func(other sim.ID) bool { return other == sim.ID(id) })
 }
@@ -117,7 +118,7 @@ func restart(s *play.Stage) *play.Problem {
 	case 1, 2: // the other one is about to be suspected when the first is back
 		g.reboot(from, to, order[0])
 		g.crash(to-s.Between(800*ms, second), order[1])
-	case 3: // the first is back before anybody has missed it
+	case 3: // the first is back before the others notice
 		to = from + ms
 		g.reboot(from, to, order[0])
 		g.crash(from, order[1])
@@ -131,7 +132,8 @@ func restart(s *play.Stage) *play.Problem {
 }
 
 // adapt breaks the links of one process again and again, for longer than a
-// crash may take to be found; then another one crashes, and then that one.
+// crash may take to be detected. Then another process crashes, and finally the
+// one with the bad links.
 func adapt(s *play.Stage) *play.Problem {
 	const gone, finally = 31 * second, 35 * second
 	g, order := newGroup(s), s.Rand.Perm(processes)
@@ -143,7 +145,7 @@ func adapt(s *play.Stage) *play.Problem {
 	return g.judged(finally + patience + second)
 }
 
-// budget has a restart with even seeds, after which the rate must not rise.
+// budget counts messages. Even seeds add a restart, which must not raise the rate.
 func budget(s *play.Stage) *play.Problem {
 	const end, most = 12, 12
 	g, at, victim := newGroup(s), s.Between(7*second, 8*second), s.Rand.IntN(processes)

@@ -9,14 +9,14 @@ import (
 )
 
 const (
-	notice   = 2 * second // for suspecting whoever falls silent
+	notice   = 2 * second // time allowed to suspect a process that falls silent
 	patience = 9 * second // the same, for one that has been silent before
-	forgive  = 1 * second // for trusting whoever is back
+	forgive  = 1 * second // time allowed to trust a process that is back
 	forever  = time.Hour
 
 	flapping = 3 * second  // when links begin to break again and again,
-	learned  = 20 * second // from when on one more mistake is allowed,
-	mended   = 30 * second // and when they are whole
+	learned  = 20 * second // when only one more mistake is allowed,
+	mended   = 30 * second // and when the links stop breaking
 )
 
 // group is the processes of a run: what happens to them, and what they think of
@@ -25,21 +25,21 @@ type group struct {
 	*play.Stage
 	silent [processes][]span // when each of them is down, paused or cut off, in order
 	cutOff int               // which one keeps running while it is silent; −1: none
-	shaky  int               // whose links break again and again; −1: nobody's
+	shaky  int               // the process whose links keep breaking; −1: none
 
 	suspects [processes][processes]bool
 	relapses [processes][processes]int // suspicions that began between learned and mended
 }
 
-// span is a time, its end excluded.
+// span is an interval of time that excludes its end.
 type span struct{ from, to time.Duration }
 
 func (s span) has(at time.Duration) bool { return at >= s.from && at < s.to }
 
 func newGroup(s *play.Stage) *group { return &group{Stage: s, cutOff: -1, shaky: -1} }
 
-// must is what a process has to think of another at a moment; not known: it may
-// think what it likes. since is when a suspect fell silent.
+// must says whether by has to suspect of at that moment. If known is false,
+// either opinion is allowed. since is when the suspect fell silent.
 func (g *group) must(by, of int, at time.Duration) (suspect, known bool, since time.Duration) {
 	wait, back, since := notice, time.Duration(0), forever
 	if g.shaky == by || g.shaky == of {
@@ -85,7 +85,7 @@ func (g *group) judged(end time.Duration) *play.Problem {
 				}
 			}
 		}
-		if e.Kind == sim.EventStart { // it trusts everybody
+		if e.Kind == sim.EventStart { // it trusts all others
 			g.suspects[e.Node] = [processes]bool{}
 		}
 		if e.Kind == sim.EventOutput {
@@ -97,7 +97,7 @@ func (g *group) judged(end time.Duration) *play.Problem {
 	return nil
 }
 
-// note takes a new opinion down.
+// note records a new opinion.
 func (g *group) note(e sim.Event) *play.Problem {
 	var who sim.ID
 	suspect := false
@@ -112,14 +112,14 @@ func (g *group) note(e sim.Event) *play.Problem {
 	by := int(e.Node)
 	switch {
 	case who == e.Node || who < 0 || who >= processes:
-		return play.Wrong(e.At, "itself", "%s outputs %s, and that is no other process.", g.name(by), sim.Show(e.Value))
+		return play.Wrong(e.At, "itself", "%s outputs %s, which does not name one of its peers.", g.name(by), sim.Show(e.Value))
 	case g.suspects[by][who] == suspect:
-		return play.Wrong(e.At, "repeated", "%s outputs %s, which is what it thought already.", g.name(by), sim.Show(e.Value))
+		return play.Wrong(e.At, "repeated", "%s outputs %s, although its opinion has not changed.", g.name(by), sim.Show(e.Value))
 	}
 	g.suspects[by][who] = suspect
 	if suspect && (g.shaky == by || g.shaky == int(who)) && (span{learned, mended}).has(e.At) {
 		if g.relapses[by][who]++; g.relapses[by][who] > 1 {
-			return play.Wrong(e.At, "unlearned", "%s suspects %s, which is up, once more, although their link has broken like that since %v.", g.name(by), g.name(int(who)), flapping)
+			return play.Wrong(e.At, "unlearned", "%s wrongly suspects %s yet again, although their link has been breaking in the same way since %v.", g.name(by), g.name(int(who)), flapping)
 		}
 	}
 	return g.wrong(by, int(who), e.At)
@@ -138,7 +138,7 @@ func (g *group) wrong(by, of int, at time.Duration) *play.Problem {
 		} else if at > time.Minute {
 			kind = "given up"
 		}
-		return play.Wrong(at, kind, "%s suspects %s, which is up and can be heard.", g.name(by), g.name(of))
+		return play.Wrong(at, kind, "%s suspects %s, which is up and reachable.", g.name(by), g.name(of))
 	}
 	kind := "missed"
 	if by == g.cutOff {
