@@ -1,11 +1,11 @@
 // Package raftelection is the exercise 10a-raft-election: five servers elect a
 // leader, as in Raft (Ongaro and Ousterhout 2014, §5.1, §5.2 and §5.4.1), and
-// never two in one term, whatever crashes and whatever is cut off.
+// never two in one term, despite crashes and partitions.
 //
-// A Server that wants to lead sends [RequestVote]s and gets [Vote]s; a leader
-// sends [Heartbeat]s, and outputs [Leader] once, when it has been elected. What
-// the log holds comes from Outside, as an [Entry] at a time. [Check] judges a
-// Server. The exercises 10b and 10c go on from here, with the same messages.
+// A Server that wants to lead sends [RequestVote]s and gets [Vote]s; a leader sends
+// [Heartbeat]s, and outputs [Leader] once, when it has been elected. The log's
+// contents come from Outside, one [Entry] at a time. [Check] judges a Server.
+// Exercises 10b and 10c build on this one, with the same messages.
 package raftelection
 
 import (
@@ -16,10 +16,10 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Majority of the five servers.
+// Majority is the size of a majority of the five servers.
 const Majority = 3
 
-// Nobody is who a server has voted for before it has voted.
+// Nobody is the value of VotedFor while a server has not voted in its term.
 const Nobody sim.ID = -1
 
 // RequestVote asks for a vote in a term. LastIndex and LastTerm say where the
@@ -33,14 +33,13 @@ type Vote struct {
 	Granted bool
 }
 
-// Heartbeat says that its sender leads in the term.
+// Heartbeat says that its sender is the leader of the term.
 type Heartbeat struct{ Term uint64 }
 
 // Leader is the output of a server that has just been elected.
 type Leader struct{ Term uint64 }
 
-// Entry is an entry of the log: a command, and the term of the leader that took
-// it.
+// Entry is an entry of the log: a command, and the term of the leader that appended it.
 type Entry struct {
 	Term    uint64
 	Command int
@@ -65,22 +64,22 @@ var Exercise = &exercise.Exercise{
 	Checks:   repertoire.Checks(),
 	Mistakes: exercise.Known(mistakes),
 	Hints: []string{
-		"Everything depends on the term. If a message has a higher term than yours, that is your term now, you have not voted in it, and you are a follower. Do that first for every message, in notice.",
+		"Everything depends on the term. If a message has a higher term than yours, adopt that term, clear your vote, and become a follower. Do that first for every message, in notice.",
 		"A vote is granted if three things hold: the term is your current one, you have not voted for another server in it, and the candidate's log is at least as up to date as yours. Compare the terms of the last entries. Only if they are equal, compare the lengths.",
 		"Put s.Hard on the disk and sync before you send anything that depends on it: before each Vote, and before your own RequestVotes. Start reads it back.",
-		"Remember which servers have granted you their vote in this term, including yourself. Three of five win. A leader has a heartbeat timer and no election timer. When it steps down, it is the other way round.",
+		"Remember which servers have granted you their vote in this term, including yourself. Three votes out of five win the election. A leader has a heartbeat timer and no election timer. When it steps down, it is the other way round.",
 	},
 }
 
 // Check judges the type of server, such as new(Server); each process gets a
-// zero value of its own. Without names it runs all checks, else those named.
+// zero value of its own. It runs the named checks, or all of them if none is named.
 func Check(server sim.Node, names ...string) check.Report {
 	return Exercise.Try(exercise.Submission{Nodes: Exercise.Nodes(server)}, exercise.Options{Only: names})
 }
 
-// Run is the trace of one run of the check of that name with that seed. In the
-// checks votes, log, stand, majority and memory only n0 is a server of yours; the
-// others say what is written for them.
+// Run returns the trace of one run of the named check with the given seed. In the
+// checks votes, log, stand, majority and memory, only n0 runs your code; the others
+// follow a script.
 func Run(name string, seed uint64, server sim.Node) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(server))
 }

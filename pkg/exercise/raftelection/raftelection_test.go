@@ -10,8 +10,8 @@ import (
 
 type nothing struct{ Idle }
 
-// TestNothingEarnsNothing: who never votes never votes twice, and earns no
-// point for that.
+// TestNothingEarnsNothing: a server that never votes never votes twice, but earns no
+// points for that.
 func TestNothingEarnsNothing(t *testing.T) {
 	report := Check(new(nothing))
 	if report.Score() != 0 {

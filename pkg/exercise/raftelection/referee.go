@@ -30,7 +30,7 @@ type referee struct {
 	at       time.Duration
 	promised ballot // the latest vote that another server has heard of
 	led      uint64 // the latest term in which n0 was elected
-	excused  bool   // a pre-vote has crossed a victory, and the task does not say what follows
+	excused  bool   // n0 won during a pre-vote, and the task does not say what happens then
 	boot
 }
 
@@ -50,8 +50,8 @@ type boot struct {
 	cause                  string
 }
 
-// fail notes a problem. Of a symptom "rule: detail", random scenes keep the rule
-// only, so that a mistake gets the same hint with any seed.
+// fail notes a problem. Random scenes shorten a symptom "rule: detail" to the rule, so
+// that a mistake gets the same hint with any seed.
 func (r *referee) fail(symptom, format string, args ...any) {
 	if scene := r.sceneAt(r.at); scene == random {
 		symptom, _, _ = strings.Cut(symptom, ":")
@@ -89,14 +89,14 @@ func (r *referee) advance(to time.Duration) {
 	}
 	for id, d := range r.owed {
 		if d.value != nil && to > d.by && id == 0 {
-			r.fail("lead: unled", "has three of five votes, and has not output %s", sim.Show(d.value))
+			r.fail("lead: unled", "has three of five votes, but has not output %s", sim.Show(d.value))
 		} else if d.value != nil && to > d.by {
-			r.fail("lead: silent", "had to send n%d %s by %v, and has not", id, sim.Show(d.value), d.by)
+			r.fail("lead: silent", "should have sent n%d %s by %v, but has not", id, sim.Show(d.value), d.by)
 		}
 	}
 	if r.cause != "" && !r.leads && to > r.latest+most+roundTrip {
 		r.at = r.latest + most
-		r.fail("timeout: late", "has started no election within 300 ms after %s at %v", r.cause, r.since)
+		r.fail("timeout: late", "has not started an election within 300 ms of %s at %v", r.cause, r.since)
 	}
 	r.at = to
 }
@@ -172,7 +172,7 @@ func (r *referee) answered(to sim.ID, m RequestVote, answer Vote) {
 	case answer.Granted && behind && r.id == Nobody:
 		kind, reason = "log", fmt.Sprintf("its own log has %d entries, the last one of term %d", r.end.LastIndex, r.end.LastTerm)
 	case !answer.Granted && m.Term == r.term && !behind && (r.id == Nobody || r.id == to):
-		kind, reason = "refused", "it has voted for no other server in this term, and that log is up to date"
+		kind, reason = "refused", "it has voted for no other server in this term, and the candidate's log is up to date"
 	case answer.Granted:
 		r.id, r.promised = to, ballot{r.term, to}
 		r.restartTimeout("granting a vote")
@@ -188,13 +188,13 @@ func (r *referee) stood(m RequestVote) {
 	case r.leads && racing:
 		r.excused = true
 	case r.leads:
-		r.fail("timeout: leader", "leads, and has started an election")
+		r.fail("timeout: leader", "has started an election although it is the leader")
 	case r.at < r.since+least && !racing:
 		r.fail("timeout: early", "has started an election only %v after %s; an election timeout is 150 to 300 ms", r.at-r.since, r.cause)
 	case m.Term <= r.term:
-		r.fail("vote: old term", "has started an election in term %d, and had already reached term %d", m.Term, r.term)
+		r.fail("vote: old term", "has started an election in term %d, although it had already reached term %d", m.Term, r.term)
 	case m.LastIndex != r.end.LastIndex || m.LastTerm != r.end.LastTerm:
-		r.fail("vote: misreports", "has sent %s; its log has %d entries, the last one of term %d", sim.Show(m), r.end.LastIndex, r.end.LastTerm)
+		r.fail("vote: misreports", "has sent %s, but its log has %d entries, the last one of term %d", sim.Show(m), r.end.LastIndex, r.end.LastTerm)
 	}
 	r.ballot, r.promised = ballot{m.Term, 0}, ballot{m.Term, 0}
 	r.voters, r.leads = map[sim.ID]bool{0: true}, false
@@ -206,7 +206,7 @@ func (r *referee) elected(l Leader) {
 	if l.Term == r.led {
 		r.fail("lead: again", "has output %s a second time", sim.Show(l))
 	} else if l.Term != r.term || len(r.voters) < Majority {
-		r.fail("lead: early", "has output %s, and has %d of five votes as a candidate in term %d", sim.Show(l), len(r.voters), r.term)
+		r.fail("lead: early", "has output %s, but it has %d of five votes as a candidate in term %d", sim.Show(l), len(r.voters), r.term)
 	}
 	if r.owed[1].value == nil { // the heartbeats may come before the output
 		r.oweAll(Heartbeat(l))

@@ -17,7 +17,7 @@ const (
 	roundTrip = 2 * ms // between n0 and an actor; a pre-vote takes one
 )
 
-// What a disk has not synced is torn by a crash.
+// A crash tears any write that has not been synced.
 var repertoire = play.Repertoire{
 	Config: sim.Config{
 		Nodes:  servers,
@@ -27,24 +27,24 @@ var repertoire = play.Repertoire{
 	},
 	Runs: 12,
 	Scenarios: []play.Scenario{
-		{Name: "votes", Points: 15, Play: votes, Expect: "A server grants one vote in a term, repeats it to the same candidate, and takes no part in old terms."},
-		{Name: "log", Points: 10, Play: logs, Expect: "A server votes only for candidates whose log is at least as up to date as its own, and in no term that is over."},
-		{Name: "stand", Points: 10, Play: stand, Expect: "A server that has heard of no leader for 150 to 300 ms asks for votes, and again after another 150 to 300 ms, each time in a new term."},
-		{Name: "majority", Points: 15, Play: majority, Expect: "A candidate leads once three of five have voted for it in this term, and no sooner; a leader that hears of a higher term steps down. The rules of steps 1 to 3 hold in every role."},
-		{Name: "memory", Points: 15, Play: memory, Expect: "A server that crashes and restarts has not forgotten its term, nor whom it has voted for in it, and keeps the rules of steps 1 to 4."},
-		{Name: "elect", Points: 10, Play: elect, Expect: "Five servers that start together elect one leader within 3 seconds, never two in a term, and keep it while nothing happens."},
-		{Name: "failover", Points: 10, Play: failover, Expect: "When the leader crashes another leads within 2 seconds, and when the old one is back there is still one leader."},
-		{Name: "partition", Points: 15, Play: partition, Expect: "The larger side of a cut elects a leader within 2 seconds, the smaller one none; when the network is whole again, there is one."},
+		{Name: "votes", Points: 15, Play: votes, Expect: "A server grants one vote per term, repeats it if the same candidate asks again, and refuses requests from old terms."},
+		{Name: "log", Points: 10, Play: logs, Expect: "A server votes only for candidates whose log is at least as up to date as its own, and never in an old term."},
+		{Name: "stand", Points: 10, Play: stand, Expect: "A server that has not heard from a leader for 150 to 300 ms asks for votes, and asks again after another 150 to 300 ms, each time in a new term."},
+		{Name: "majority", Points: 15, Play: majority, Expect: "A candidate becomes leader once three of the five servers have voted for it in this term, and no sooner; a leader that hears of a higher term steps down. The rules of steps 1 to 3 hold in every role."},
+		{Name: "memory", Points: 15, Play: memory, Expect: "A server that crashes and restarts remembers its term and its vote in that term, and follows the rules of steps 1 to 4."},
+		{Name: "elect", Points: 10, Play: elect, Expect: "Five servers that start together elect one leader within 3 seconds, never elect two in one term, and keep their leader while there are no faults."},
+		{Name: "failover", Points: 10, Play: failover, Expect: "When the leader crashes, another server is elected within 2 seconds. When the old leader restarts, there is still only one leader."},
+		{Name: "partition", Points: 15, Play: partition, Expect: "The larger side of a partition elects a leader within 2 seconds, and the smaller side does not elect one. After the partition has healed, there is one leader."},
 	},
 }
 
-// votes has n0 asked for its vote twice in one term, in an earlier one, and in a
+// votes asks n0 for its vote twice in one term, in an earlier one, and in a
 // later one.
 func votes(s *play.Stage) *play.Problem {
 	_, p, t := startFollower(s)
-	s.Expect(p[0], RequestVote{t, 3, 2}, Vote{t, true}, "equal", "it has not voted yet, and their logs are alike")
+	s.Expect(p[0], RequestVote{t, 3, 2}, Vote{t, true}, "equal", "it has not voted yet, and the two logs end with the same entry")
 	s.Expect(p[1], RequestVote{t, 3, 2}, Vote{t, false}, "twice", "it has voted for another server in this term")
-	s.Expect(p[0], RequestVote{t, 3, 2}, Vote{t, true}, "unsure", "it has voted for this server")
+	s.Expect(p[0], RequestVote{t, 3, 2}, Vote{t, true}, "unsure", "it has already voted for this candidate")
 	s.Expect(p[2], RequestVote{t - 1, 3, 2}, Vote{t, false}, "bygone", fmt.Sprintf("its term is %d", t))
 	s.Expect(p[3], RequestVote{t + 2, 3, 2}, Vote{t + 2, true}, "stale", "it has not voted in this term")
 	s.Expect(p[0], RequestVote{t + 2, 3, 2}, Vote{t + 2, false}, "twice", "it has voted for another server in this term")
@@ -103,7 +103,7 @@ func stand(s *play.Stage) *play.Problem {
 	return s.Problem
 }
 
-// expectRandomTimeouts wants the pauses between n0's first four elections to differ.
+// expectRandomTimeouts checks that the intervals between n0's first four elections vary.
 func expectRandomTimeouts(s *play.Stage) {
 	var at []time.Duration
 	var term uint64
@@ -113,7 +113,7 @@ func expectRandomTimeouts(s *play.Stage) {
 		}
 	}
 	if len(at) > 3 && at[1]-at[0] == at[2]-at[1] && at[1]-at[0] == at[3]-at[2] {
-		s.Fail(at[3], "lockstep", "server n0 has waited equally long each time: if all servers do, they start their elections at the same moment, for ever.")
+		s.Fail(at[3], "lockstep", "server n0 has used the same election timeout each time. If all servers do that, they keep starting their elections at the same moment.")
 	}
 }
 

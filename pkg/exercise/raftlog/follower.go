@@ -23,17 +23,17 @@ var repertoire = play.Repertoire{
 	},
 	Runs: 12,
 	Scenarios: []play.Scenario{
-		{Name: "match", Points: 15, Play: match, Expect: "A follower takes entries if it has the one before them, with the same term, and refuses them otherwise."},
-		{Name: "conflict", Points: 15, Play: conflict, Expect: "A follower drops entries of its own where the leader's differ, and nowhere else: an old message takes nothing away."},
-		{Name: "apply", Points: 10, Play: apply, Expect: "A follower carries out what is committed and what it has from this leader: in order, and once."},
-		{Name: "repair", Points: 15, Play: repair, Expect: "A leader makes the logs of all followers like its own within 1.5 seconds, wherever they part."},
-		{Name: "commit", Points: 15, Play: commit, Expect: "A leader carries out an entry of its term when three of five servers have it, no sooner, and tells the others with its next messages."},
-		{Name: "old-terms", Points: 15, Play: oldTerms, Expect: "A leader does not commit entries of earlier terms because three servers have them, but together with one of its own term."},
-		{Name: "together", Points: 15, Play: together, Expect: "Five servers carry out the same commands in the same order, whoever is cut off or crashes, and do not come to a halt."},
+		{Name: "match", Points: 15, Play: match, Expect: "A follower accepts entries if it has the one before them, with the same term, and refuses them otherwise."},
+		{Name: "conflict", Points: 15, Play: conflict, Expect: "A follower deletes its own entries only where they conflict with the leader's, so an old message deletes nothing."},
+		{Name: "apply", Points: 10, Play: apply, Expect: "A follower applies the entries that are committed and known to match this leader's log, in order and exactly once."},
+		{Name: "repair", Points: 15, Play: repair, Expect: "A leader makes every follower's log match its own within 1.5 seconds, wherever the logs diverge."},
+		{Name: "commit", Points: 15, Play: commit, Expect: "A leader applies an entry of its own term when three of five servers have it, and no sooner, and tells the others in its next messages."},
+		{Name: "old-terms", Points: 15, Play: oldTerms, Expect: "A leader does not commit entries of earlier terms just because three servers have them. It commits them only together with an entry of its own term."},
+		{Name: "together", Points: 15, Play: together, Expect: "Five servers apply the same commands in the same order and keep making progress, whichever of them is cut off or crashes."},
 	},
 }
 
-// entries are some of these terms, with commands that tell them apart.
+// entries returns one entry for each of the terms, with commands that tell them apart.
 func entries(first int, terms ...uint64) (list []Entry) {
 	for i, term := range terms {
 		list = append(list, Entry{Term: term, Command: first + i})
@@ -47,8 +47,8 @@ func startFollower(s *play.Stage) (actors []sim.ID, term uint64) {
 	return s.Others(), 5 + s.Rand.Uint64N(20)
 }
 
-// refusal accepts a no that lets the leader go on at the index or before; 0: the
-// sender leads no longer.
+// refusal accepts a refusal that makes the leader resume at index or earlier. An index
+// of 0 means that the sender is no longer the leader.
 func refusal(term, index uint64) func(any) bool {
 	return func(answer any) bool {
 		a, ok := answer.(Appended)
@@ -75,32 +75,31 @@ func conflict(s *play.Stage) *play.Problem {
 	p, t := startFollower(s)
 	old := 1 + s.Rand.Uint64N(3)
 	s.Expect(p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2, 2, 2), 0}, Appended{t, true, 5}, "timid", "nothing comes before these entries")
-	s.Expect(p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2)[:old], 0}, Appended{t, true, old}, "miscount", fmt.Sprintf("this message says something of its log up to entry %d", old))
-	s.Expect(p[0], AppendEntries{t, 6, 1, nil, 0}, refusal(t, 6), "twice", "it had got 5 entries, some of them twice")
-	s.Expect(p[0], AppendEntries{t, 5, 2, nil, 0}, Appended{t, true, 5}, "eager", "it had confirmed 5 entries, and an old message has come since")
+	s.Expect(p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2)[:old], 0}, Appended{t, true, old}, "miscount", fmt.Sprintf("this message covers its log only up to entry %d", old))
+	s.Expect(p[0], AppendEntries{t, 6, 1, nil, 0}, refusal(t, 6), "twice", "it had received only 5 entries, some of them twice")
+	s.Expect(p[0], AppendEntries{t, 5, 2, nil, 0}, Appended{t, true, 5}, "eager", "it had confirmed 5 entries, and only an old message has arrived since then")
 	s.Expect(p[0], AppendEntries{t, 3, 2, entries(13, 2), 0}, Appended{t, true, 4}, "timid", "its entry 3 is of term 2")
-	s.Expect(p[0], AppendEntries{t, 6, 2, nil, 0}, refusal(t, 6), "twice", "it had got 5 entries, some of them twice")
-	s.Expect(p[0], AppendEntries{t, 5, 2, nil, 0}, Appended{t, true, 5}, "eager", "it had confirmed 5 entries, and an old message has come since")
+	s.Expect(p[0], AppendEntries{t, 6, 2, nil, 0}, refusal(t, 6), "twice", "it had received only 5 entries, some of them twice")
+	s.Expect(p[0], AppendEntries{t, 5, 2, nil, 0}, Appended{t, true, 5}, "eager", "it had confirmed 5 entries, and only an old message has arrived since then")
 	s.Expect(p[1], AppendEntries{t + 1, 2, 1, entries(20, t+1), 0}, Appended{t + 1, true, 3}, "timid", "its entry 2 is of term 1")
 	s.Expect(p[1], AppendEntries{t + 1, 3, t + 1, nil, 0}, Appended{t + 1, true, 3}, "stubborn", "it had confirmed the new leader's entry 3")
-	s.Expect(p[1], AppendEntries{t + 1, 5, 2, nil, 0}, refusal(t+1, 5), "leftover", "the new leader's entry 3 has taken the place of all from there on")
+	s.Expect(p[1], AppendEntries{t + 1, 5, 2, nil, 0}, refusal(t+1, 5), "leftover", "the new leader's entry 3 has replaced its own entry 3 and all later ones")
 	followLeaders(s, t+1, append(entries(10, 1, 1), entries(20, t+1)...), 0)
 	return s.Problem
 }
 
-// apply tells n0 what is committed. The second leader has another entry 4 than the
-// first.
+// apply tells n0 what is committed. The two leaders have different entries at index 4.
 func apply(s *play.Stage) *play.Problem {
 	p, t := startFollower(s)
 	s.Ask(p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2, 2), 0})
 	expectApplied(s, "hasty", "nothing is committed")
 	for range 2 {
 		s.Ask(p[0], AppendEntries{t, 4, 2, nil, 2})
-		expectApplied(s, "hasty", "2 entries are committed", 10, 11)
+		expectApplied(s, "hasty", "exactly 2 entries are committed", 10, 11)
 	}
 	s.Ask(p[1], AppendEntries{t + 1, 3, 2, nil, 4})
 	s.Ask(p[1], AppendEntries{t + 1, 2, 1, entries(12, 2), 4})
-	expectApplied(s, "unconfirmed", "4 entries are committed, and only 3 are known to be like the new leader's", 10, 11, 12)
+	expectApplied(s, "unconfirmed", "4 entries are committed, and 3 of its own are known to match the new leader's", 10, 11, 12)
 	s.Ask(p[1], AppendEntries{t + 1, 3, 2, entries(20, 3), 4})
 	expectApplied(s, "unconfirmed", "4 entries are committed, and the new leader has sent the last of them", 10, 11, 12, 20)
 	s.Ask(p[1], AppendEntries{t + 1, 4, 3, entries(21, 3, 3), 6})
@@ -119,8 +118,9 @@ func applied(s *play.Stage) (commands []int) {
 	return commands
 }
 
-// expectApplied wants n0 to have applied these commands so far. kind is the symptom
-// of others, or of more, and the clause reason says why they are wrong.
+// expectApplied checks that n0 has applied exactly these commands so far. kind is the
+// symptom if it has applied different or additional ones, and the clause reason says
+// why that is wrong.
 func expectApplied(s *play.Stage, kind, reason string, commands ...int) {
 	expectOrder(s)
 	got := applied(s)
@@ -128,16 +128,16 @@ func expectApplied(s *play.Stage, kind, reason string, commands ...int) {
 		kind = "idle"
 	}
 	if !slices.Equal(got, commands) {
-		s.Fail(s.Now(), kind, "server n0 has applied the commands %v, and not %v, although %s.", got, commands, reason)
+		s.Fail(s.Now(), kind, "server n0 has applied the commands %v instead of %v, although %s.", got, commands, reason)
 	}
 }
 
-// expectOrder wants each server to apply one entry after the other, and each once.
+// expectOrder checks that each server applies the entries in order, each exactly once.
 func expectOrder(s *play.Stage) {
 	var last [servers]uint64
 	for out, a := range play.Outputs[Applied](s) {
 		if last[out.Node]++; a.Index != last[out.Node] {
-			s.Fail(out.At, "disorder", "server n%d has applied entry %d, and it was the turn of entry %d.", out.Node, a.Index, last[out.Node])
+			s.Fail(out.At, "disorder", "server n%d has applied entry %d, but entry %d was next.", out.Node, a.Index, last[out.Node])
 		}
 	}
 }

@@ -29,8 +29,8 @@ func commands(log []Entry) (list []int) {
 	return list
 }
 
-// followLeaders goes on from a follower that has this log, and has applied so much of it.
-// If that is nothing, nothing gets committed.
+// followLeaders continues with a follower that has this log and has applied the first
+// committed entries. If committed is 0, nothing gets committed.
 func followLeaders(s *play.Stage, term uint64, log []Entry, committed int) {
 	h := &history{Stage: s, term: term + 1, log: log, has: log, committed: committed, told: committed}
 	for range 200 {
@@ -82,7 +82,7 @@ func (h *history) send(previous, end int) {
 
 // expect is Stage.Expect, from the leader of the message's term.
 func (h *history) expect(m AppendEntries, want any) {
-	h.Expect(sim.ID(1+m.Term%4), m, want, "history", fmt.Sprintf("the term is %d, and after all that it has confirmed, its log must be %v", h.term, h.has))
+	h.Expect(sim.ID(1+m.Term%4), m, want, "history", fmt.Sprintf("the term is %d, and, given what it has confirmed, its log must be %v", h.term, h.has))
 }
 
 func message(term uint64, log []Entry, previous, end, commit int) AppendEntries {
@@ -93,12 +93,12 @@ func message(term uint64, log []Entry, previous, end, commit int) AppendEntries 
 	return m
 }
 
-// expectTold wants n0 to have applied what it was told to. It may have worked out
+// expectTold checks that n0 has applied what it was told to. It may have worked out
 // from several messages that more is committed.
 func (h *history) expectTold() {
 	if h.committed == 0 {
 		return
 	}
 	n := max(h.told, min(len(applied(h.Stage)), h.committed))
-	expectApplied(h.Stage, "history", fmt.Sprintf("it knows of %d entries that they are committed and like the leader's", n), commands(h.log[:n])...)
+	expectApplied(h.Stage, "history", fmt.Sprintf("it knows that %d entries are committed and match the leader's", n), commands(h.log[:n])...)
 }

@@ -9,13 +9,13 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// cluster is one that n0 leads; its followers are actors.
+// cluster is a cluster that n0 leads; its followers are actors.
 type cluster struct {
 	*play.Stage
 	term     uint64 // 0: n0 does not lead yet
 	commit   uint64 // as n0 tells it
 	log      []Entry
-	agree    [servers]uint64 // up to here a follower's log is like n0's; at most len(log)
+	agree    [servers]uint64 // up to here a follower's log matches n0's; at most len(log)
 	silent   bool            // the followers say only what they are told to
 	no       play.Line       // the latest refusal
 	empty    uint64          // 1 if n0 has begun its term with an empty entry (§8), else 0
@@ -25,8 +25,9 @@ type cluster struct {
 	floor    [servers]uint64 // the part of match that n0 has stopped sending
 }
 
-// startLeader gives n0 a log from an earlier leader, with so many entries committed,
-// and has it elected. The logs of n1 to n4 are like it up to the entries agree.
+// startLeader gives n0 a log from an earlier leader, with the given number of entries
+// committed, and has it elected. The logs of n1 to n4 match that log up to the indices
+// in agree.
 func startLeader(s *play.Stage, log []Entry, committed uint64, agree ...uint64) *cluster {
 	c := &cluster{Stage: s, log: log, withheld: true}
 	copy(c.agree[1:], agree)
@@ -39,7 +40,7 @@ func startLeader(s *play.Stage, log []Entry, committed uint64, agree ...uint64) 
 	}
 	c.awaitElection()
 	if 0 < c.commit && c.commit < committed {
-		s.Fail(s.Now(), "lowered", "server n0 knew that %d entries are committed, and says Commit %d when it leads.", committed, c.commit)
+		s.Fail(s.Now(), "lowered", "server n0 knew that %d entries are committed, but sends Commit %d as the leader.", committed, c.commit)
 	}
 	return c
 }
@@ -59,12 +60,12 @@ func (c *cluster) answer(me, _ sim.ID, message any) []play.Line {
 		}
 		c.term, c.commit = m.Term, m.Commit
 		if m.PrevIndex < c.floor[me] {
-			c.Fail(c.Now(), "history", "n%d has confirmed %d entries, and server n0 has gone back below that: it has sent %s.", me, c.match[me], sim.Show(m))
+			c.Fail(c.Now(), "history", "n%d has confirmed %d entries, but server n0 has gone back to an earlier index: it has sent %s.", me, c.match[me], sim.Show(m))
 		}
 		c.floor[me] = min(m.PrevIndex, c.match[me])
 		all := append([]Entry{{}}, c.log...)
 		if end >= uint64(len(all)) || all[m.PrevIndex].Term != m.PrevTerm || !slices.Equal(all[m.PrevIndex+1:end+1], m.Entries) {
-			c.Fail(c.Now(), "garbled", "server n0 has sent n%d %s, and its log is %v.", me, sim.Show(m), c.log)
+			c.Fail(c.Now(), "garbled", "server n0 has sent n%d %s, but its log is %v.", me, sim.Show(m), c.log)
 		} else if m.PrevIndex > c.agree[me] {
 			line.Message = Appended{m.Term, false, m.PrevIndex}
 			c.no = line
@@ -110,7 +111,7 @@ func repair(s *play.Stage) *play.Problem {
 		s.SetLinks(sim.Link{Latency: sim.Constant(ms)})
 	}
 	if !s.Within(100*ms, repaired) {
-		s.Fail(s.Now(), "unrepaired", "server n0 leads with %d entries. The followers' logs were like its own up to the entries %v, and after 1.5 seconds they are up to %v.", last, agree[1:], c.agree[1:])
+		s.Fail(s.Now(), "unrepaired", "server n0 is the leader and has %d entries. The followers' logs matched its own up to the indices %v, and after 1.5 seconds they match only up to %v.", last, agree[1:], c.agree[1:])
 	}
 	if s.Config.Seed%2 == 1 && c.no.Message != nil {
 		s.Run(5 * ms)
@@ -119,7 +120,7 @@ func repair(s *play.Stage) *play.Problem {
 		s.Run(60 * ms)
 		for _, e := range s.News() {
 			if m, ok := e.Value.(AppendEntries); ok && e.Peer == c.no.From && m.PrevIndex < last {
-				s.Fail(e.At, "behind", "n%d has confirmed %d entries. Then an old refusal came again, and server n0 has sent it %s.", c.no.From, last, sim.Show(m))
+				s.Fail(e.At, "behind", "n%d has confirmed %d entries. Then an old refusal arrived again, and server n0 sent that follower %s.", c.no.From, last, sim.Show(m))
 			}
 		}
 	}
@@ -136,7 +137,7 @@ func commit(s *play.Stage) *play.Problem {
 	c.propose(7)
 	s.Run(ms)
 	expectApplied(s, "alone", "no other server has command 7 yet")
-	const reason = "only one other server has said that it has command 7"
+	const reason = "only one other server has confirmed command 7"
 	s.Ask(p[0], Appended{c.term, true, first})
 	expectApplied(s, "half", reason)
 	s.Ask(p[0], Appended{c.term, true, first})
@@ -149,7 +150,7 @@ func commit(s *play.Stage) *play.Problem {
 	expectApplied(s, "again", "three of five servers have command 7", 7)
 	s.Run(150 * ms)
 	if c.commit != first {
-		s.Fail(s.Now(), "secret", "server n0 has applied entry %d, and 150 ms later its messages do not say Commit %d.", first, first)
+		s.Fail(s.Now(), "secret", "server n0 has applied entry %d, but 150 ms later its messages still do not say Commit %d.", first, first)
 	}
 	c.propose(8)
 	s.Run(ms)
@@ -157,7 +158,7 @@ func commit(s *play.Stage) *play.Problem {
 	s.Ask(p[0], Appended{c.term, true, first}) // this answer was slow
 	s.Ask(p[3], Appended{c.term, true, first + 1})
 	if !slices.Contains(applied(s), 8) {
-		s.Fail(s.Now(), "forgotten", "two other servers have said that they have command 8, one of them before an older answer came, and server n0 has not applied it.")
+		s.Fail(s.Now(), "forgotten", "two other servers have confirmed command 8, and then an older answer from one of them arrived. Server n0 has not applied the command.")
 	}
 	if m := s.Ask(p[1], Appended{c.term - 1, false, 1}); m != nil {
 		s.Fail(s.Now(), "outdated", "server n0 has answered a refusal of an earlier term with %s.", sim.Show(m))
@@ -189,7 +190,7 @@ func (c *cluster) improvise(elections bool) {
 		if n := int(slices.Sorted(slices.Values(c.match[:]))[servers-2]); n > committed && c.log[n-1].Term == c.term {
 			committed = n
 		}
-		reason := fmt.Sprintf("in term %d the others have confirmed up to the entries %v, so %d entries are committed", c.term, c.match[1:], committed)
+		reason := fmt.Sprintf("in term %d the others have confirmed entries up to the indices %v, so %d entries are committed", c.term, c.match[1:], committed)
 		expectApplied(c.Stage, "history", reason, commands(c.log[:committed])...)
 		if int(c.commit) > committed {
 			c.Fail(c.Now(), "history", "server n0 says Commit %d, although %s.", c.commit, reason)
@@ -208,7 +209,7 @@ func (c *cluster) reelect(committed int) {
 	c.Say(1, 0, message(term, log, kept, len(log), 0))
 	c.Say(2, 0, Appended{term, false, uint64(kept)})
 	if c.Run(5 * ms); c.term == term {
-		c.Fail(c.Now(), "history", "server n0 does not lead in term %d, and has sent an AppendEntries.", term)
+		c.Fail(c.Now(), "history", "server n0 is not the leader of term %d, but has sent an AppendEntries.", term)
 	}
 	*c = cluster{Stage: c.Stage, log: log, silent: true, held: c.held}
 	for id := range c.agree {
@@ -219,24 +220,24 @@ func (c *cluster) reelect(committed int) {
 
 func (c *cluster) awaitElection() {
 	if !c.Within(2*time.Second, func() bool { return c.term > 0 }) {
-		c.Fail(c.Now(), "unelected", "server n0 has everybody's vote, and has sent no AppendEntries as a leader within 2 seconds.")
+		c.Fail(c.Now(), "unelected", "server n0 has the votes of all servers, but has sent no AppendEntries as a leader within 2 seconds.")
 	}
 }
 
 // oldTerms is the paper's Figure 8: n0 leads, and all have entries of earlier terms.
 func oldTerms(s *play.Stage) *play.Problem {
 	c := startLeader(s, entries(10, 1, 2, 2+s.Rand.Uint64N(3)), 0, 3, 3, 3, 3)
-	expectApplied(s, "hasty", "no leader has said that they are committed")
+	expectApplied(s, "hasty", "no leader has said that its entries are committed")
 	s.Run(s.Between(150*ms, 300*ms))
-	expectApplied(s, "counted", "they are of earlier terms: a server whose last entry is of a term in between could still be elected and replace them (Figure 8 of the paper)")
+	expectApplied(s, "counted", "its entries are from earlier terms: a server whose last entry is from a term in between could still be elected and replace them (Figure 8 of the paper)")
 	c.propose(50)
 	s.Run(200 * ms)
-	expectApplied(s, "again", "everybody has the last entry, which is of n0's own term", 10, 11, 12, 50)
+	expectApplied(s, "again", "all servers have the last entry, which is from n0's own term", 10, 11, 12, 50)
 	c.improvise(true)
 	return s.Problem
 }
 
-// together has one of three things go wrong among five servers.
+// together runs five servers under one of three kinds of fault.
 func together(s *play.Stage) *play.Problem {
 	s.Open(nil, func(sim.ID) string { return "Server" })
 	c := &play.Clients{
@@ -247,7 +248,7 @@ func together(s *play.Stage) *play.Problem {
 	}
 	c.Propose(2, 20*ms)
 	switch old, _ := c.Leader(); s.Config.Seed % 3 {
-	case 0: // messages get lost, doubled and delayed
+	case 0: // messages get lost, duplicated and delayed
 		s.SetLinks(sim.Link{Latency: sim.Uniform(2*ms, 30*ms), Loss: 0.15, Duplicate: 0.2})
 		c.Propose(8, 120*ms)
 	case 1: // two leaders are cut off, the first with commands that it cannot commit
@@ -262,7 +263,7 @@ func together(s *play.Stage) *play.Problem {
 		s.Cut(second)
 		c.Successor(second)
 		c.Propose(1, 20*ms)
-	case 2: // two leaders crash for good while their commands are under way
+	case 2: // two leaders crash for good while their commands are in flight
 		for range 2 {
 			c.Propose(2, 20*ms)
 			leader, _ := c.Leader()

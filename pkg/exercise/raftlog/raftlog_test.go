@@ -8,8 +8,8 @@ import (
 
 type nothing struct{ Idle }
 
-// TestNothingEarnsNothing: who carries nothing out never has to take it back,
-// and earns no point for that.
+// TestNothingEarnsNothing: a server that applies nothing never has to revert anything,
+// but earns no points for that.
 func TestNothingEarnsNothing(t *testing.T) {
 	report := Check(new(nothing))
 	if report.Score() != 0 {

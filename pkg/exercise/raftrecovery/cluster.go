@@ -50,8 +50,8 @@ func power(s *play.Stage) *play.Problem {
 	return s.Problem
 }
 
-// lagging keeps 40 commands from one server: it has crashed, or is partitioned. With
-// every fourth seed, only the leader is tried.
+// lagging makes one server miss 40 commands, because it has crashed or is partitioned.
+// Every fourth seed tests only the leader.
 func lagging(s *play.Stage) *play.Problem {
 	if s.Config.Seed%4 == 0 {
 		return offerAgain(s)
@@ -71,7 +71,7 @@ func lagging(s *play.Stage) *play.Problem {
 	return s.Problem
 }
 
-// storm has one thing after the other go wrong.
+// storm injects one random fault after another.
 func storm(s *play.Stage) *play.Problem {
 	c := startFive(s)
 	for range 15 {

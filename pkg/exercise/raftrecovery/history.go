@@ -24,7 +24,7 @@ type history struct {
 	promised uint64  // the latest term in which it has said yes
 	voted    sim.ID  // in the current term; 0: not yet
 	boots    int
-	outputs  int // how many have been looked at
+	outputs  int // how many have been checked
 	applied  int // its last entry since it started
 	reached  int // the last entry that it has ever applied or got in a snapshot
 	saved    int // applied, when it last had to write its log
@@ -85,12 +85,12 @@ func (h *history) expect(from sim.ID, message, want any, reason string) {
 		if got.Success && h.scene != "history" {
 			h.scene += ", yes"
 		}
-		h.Fail(h.Now(), h.scene, "to %s from n%d, n0 answered %s, although %s.", sim.Show(message), from, sim.Show(answer), reason)
+		h.Fail(h.Now(), h.scene, "n0 received %s from n%d and answered %s, although %s.", sim.Show(message), from, sim.Show(answer), reason)
 	}
 }
 
-// readOutputs wants n0 to apply only committed entries, each once between two crashes,
-// and none that a snapshot on its disk must have replaced.
+// readOutputs checks that n0 applies only committed entries, each once between two
+// crashes, and none that a snapshot on its disk must have replaced.
 func (h *history) readOutputs() {
 	for _, out := range h.Outputs()[h.outputs:] {
 		h.outputs++
@@ -98,13 +98,13 @@ func (h *history) readOutputs() {
 		switch i := int(a.Index); {
 		case !ok:
 		case i > h.committed || i < 1:
-			h.Fail(out.At, h.scene, "server n0 has said %s, and only %d entries are committed.", sim.Show(a), h.committed)
+			h.Fail(out.At, h.scene, "server n0 has output %s, but only %d entries are committed.", sim.Show(a), h.committed)
 		case a != Applied{a.Index, h.log[i-1].Command, summary(h.log[:i]).Balance}:
-			h.Fail(out.At, h.scene, "server n0 has said %s; that payment is %d, and the balance after it is %d.", sim.Show(a), h.log[i-1].Command, summary(h.log[:i]).Balance)
+			h.Fail(out.At, h.scene, "server n0 has output %s, but that payment is %d, and the balance after it is %d.", sim.Show(a), h.log[i-1].Command, summary(h.log[:i]).Balance)
 		case i <= h.applied:
 			h.Fail(out.At, h.scene, "server n0 has applied entry %d after entry %d, with no crash in between.", i, h.applied)
 		case h.bounded && i-1+Most <= h.saved:
-			h.Fail(out.At, "bloated", "server n0 had applied %d entries, and after its crash it applies entry %d again: %d or more were not in its snapshot.", h.saved, i, Most)
+			h.Fail(out.At, "bloated", "server n0 had applied %d entries, and after its crash it applies entry %d again, so %d or more applied entries were not in its snapshot.", h.saved, i, Most)
 		default:
 			h.applied, h.reached = i, max(h.reached, i)
 		}
@@ -113,14 +113,14 @@ func (h *history) readOutputs() {
 
 // confirmed describes the log that n0 must have.
 func (h *history) confirmed() string {
-	return fmt.Sprintf("after all that it has confirmed, its log must end with entry %d, of term %d", len(h.has), summary(h.has).Term)
+	return fmt.Sprintf("given what it has confirmed, its log must end with entry %d, of term %d", len(h.has), summary(h.has).Term)
 }
 
-// bring sends a message after which n0's log is like the leader's up to end.
+// bring sends a message after which n0's log matches the leader's up to end.
 func (h *history) bring(message any, end int) {
 	before, boots := h.applied, h.boots
 	h.expect(leaderOf(h.term), message, Appended{Term: h.term, Success: true, Index: uint64(end)},
-		fmt.Sprintf("the answer is yes, up to entry %d: %s", end, h.confirmed()))
+		fmt.Sprintf("the right answer is yes, up to entry %d: %s", end, h.confirmed()))
 	if h.promised = h.term; end > play.CommonPrefix(h.log, h.has) {
 		h.has = h.log[:end]
 		if h.boots == boots {
@@ -134,17 +134,18 @@ func (h *history) replicate(end int) {
 	last, boots, due := summary(h.log[:min(end, play.CommonPrefix(h.log, h.has))]), h.boots, min(end, h.committed)
 	h.bring(AppendEntries{Term: h.term, PrevIndex: last.Index, PrevTerm: last.Term, Entries: h.log[last.Index:end], Commit: uint64(h.committed)}, end)
 	if h.boots == boots && h.reached < due {
-		h.Fail(h.Now(), h.scene, "entry %d is committed, and n0 has not applied it.", due)
+		h.Fail(h.Now(), h.scene, "entry %d is committed, but n0 has not applied it.", due)
 	}
 }
 
-// offer sends n0 a snapshot of so many entries.
+// offer sends n0 a snapshot of the first end entries.
 func (h *history) offer(end int) {
 	h.committed, h.reached = max(h.committed, end), max(h.reached, end)
 	h.bring(InstallSnapshot{h.term, summary(h.log[:end])}, end)
 }
 
-// solicit asks for n0's vote, for a candidate whose log is n0's without so many entries.
+// solicit asks for n0's vote, for a candidate whose log is n0's without the last
+// missing entries.
 func (h *history) solicit(from sim.ID, missing int) {
 	last, reason := summary(h.has[:max(0, len(h.has)-missing)]), h.confirmed()
 	yes := int(last.Index) == len(h.has)

@@ -13,7 +13,7 @@ import (
 type followers struct {
 	*play.Stage
 	voting     bool
-	stood, led uint64 // the latest terms in which n0 has
+	stood, led uint64 // the latest terms in which n0 was a candidate, and the leader
 	offered    *InstallSnapshot
 }
 
@@ -57,7 +57,7 @@ func (f *followers) commit(n int) (log []Entry) {
 		log = append(log, Entry{Term: f.led, Command: a.Command})
 	}
 	if len(log) < n {
-		f.Fail(f.Now(), "other", "server n0 has everybody's vote and got %d commands, which two others have confirmed, and it has applied %d.", n, len(log))
+		f.Fail(f.Now(), "other", "server n0 has the votes of all servers and received %d commands, which two other servers have confirmed, but it has applied only %d.", n, len(log))
 	}
 	return log
 }
@@ -82,20 +82,21 @@ func own(s *play.Stage) *play.Problem {
 	last := summary(f.commit(3))
 	expectOwnVote()
 	s.Expect(1, AppendEntries{Term: f.led + 1, PrevIndex: last.Index, PrevTerm: last.Term}, Appended{Term: f.led + 1, Success: true, Index: last.Index},
-		"unowned", "before its crash it led, and had applied that entry")
+		"unowned", "before its crash it was the leader and had applied that entry")
 	return s.Problem
 }
 
-// offerAgain wants a leader to go on offering its snapshot to a follower that needs it.
+// offerAgain checks that a leader keeps offering its snapshot to a follower that needs
+// it.
 func offerAgain(s *play.Stage) *play.Problem {
 	f := startCandidate(s)
 	log := f.commit(Most + 3)
 	s.Ask(3, Appended{Term: f.led, Index: 1}) // an old refusal comes again
 	f.offered = nil
 	if !s.Within(time.Second, func() bool { return f.offered != nil }) {
-		s.Fail(s.Now(), "stuck", "server n0 leads and has applied %d entries. n3 has confirmed nothing, and has been offered no snapshot for a second.", len(log))
+		s.Fail(s.Now(), "stuck", "server n0 is the leader and has applied %d entries. n3 has confirmed nothing, but n0 has not sent it a snapshot for a second.", len(log))
 	} else if want := (InstallSnapshot{f.led, summary(log[:min(f.offered.Snapshot.Index, uint64(len(log)))])}); *f.offered != want {
-		s.Fail(s.Now(), "parted", "server n0 has sent %s, and right is %s.", sim.Show(*f.offered), sim.Show(want))
+		s.Fail(s.Now(), "parted", "server n0 has sent %s instead of %s.", sim.Show(*f.offered), sim.Show(want))
 	}
 	return s.Problem
 }

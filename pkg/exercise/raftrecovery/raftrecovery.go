@@ -1,12 +1,11 @@
-// Package raftrecovery is the exercise 10c-raft-recovery: what a server of Raft
-// must have on its disk before it says something, how it comes back after a
-// crash, and how a snapshot takes the place of a log that has grown too long
-// (Ongaro and Ousterhout 2014, §5 and §7).
+// Package raftrecovery is the exercise 10c-raft-recovery: what a Raft server must have
+// on its disk before it sends a message, how it recovers from a crash, and how a
+// snapshot replaces a log that has grown too long (Ongaro and Ousterhout 2014, §5 and
+// §7).
 //
-// The messages are those of the exercises 10a and 10b, and [InstallSnapshot].
-// The commands are payments into an account: for each entry that it carries out
-// a server outputs [Applied], with the account's balance. [Check] judges a
-// Server.
+// The messages are those of exercises 10a and 10b, plus [InstallSnapshot]. The
+// commands are payments into an account: for each entry that it applies, a server
+// outputs [Applied], with the account's balance. [Check] judges a Server.
 package raftrecovery
 
 import (
@@ -19,7 +18,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// What is as in the exercises 10a and 10b.
+// These types are the same as in exercises 10a and 10b.
 type (
 	RequestVote   = raftelection.RequestVote
 	Vote          = raftelection.Vote
@@ -32,28 +31,27 @@ type (
 
 const (
 	Majority = raftelection.Majority // of the five servers
-	Nobody   = raftelection.Nobody   // whom a server has voted for before it has voted
+	Nobody   = raftelection.Nobody   // VotedFor of a server that has not voted
 
-	// Most is how many entries that it has carried out a server keeps at most.
+	// Most is the number of applied entries at which a server must compact its log.
 	Most = 16
 )
 
-// Snapshot takes the place of the entries up to Index, the last of which is of
-// that Term.
+// Snapshot replaces the entries up to Index. Term is the term of the last of them.
 type Snapshot struct {
 	Index, Term uint64
-	Balance     int // what these entries come to
+	Balance     int // the sum of these entries' commands
 }
 
-// InstallSnapshot brings a follower what its leader no longer has as entries. It
-// is answered with an Appended: yes, up to the snapshot's Index.
+// InstallSnapshot sends a snapshot to a follower that lacks entries which the leader
+// has compacted. It is answered with an Appended: yes, up to the snapshot's Index.
 type InstallSnapshot struct {
 	Term     uint64
 	Snapshot Snapshot
 }
 
-// Applied is the output of a server that carries out the entry of that index.
-// Balance is the sum of all commands up to there.
+// Applied is the output of a server that has applied the entry at Index. Balance is
+// the sum of all commands up to and including that entry.
 type Applied struct {
 	Index            uint64
 	Command, Balance int
@@ -76,23 +74,23 @@ var Exercise = &exercise.Exercise{
 	Checks:   repertoire.Checks(),
 	Mistakes: exercise.Known(mistakes),
 	Hints: []string{
-		"Each message says something that must still be true after a crash: a vote, a term, a log up to some index. So let send save first, and then send.",
+		"Each message says something that must still be true after a crash: a vote, a term, a log up to some index. So in send, call save before env.Send.",
 		"Write what belongs together as one value under one key. It is on the disk completely or not at all, so the snapshot and the log always fit together.",
-		"After a restart a server does not know what is committed. It begins where its snapshot ends: Committed, Applied and Balance are the snapshot's. A leader will tell the rest.",
+		"After a restart a server does not know what is committed. It begins where its snapshot ends: Committed, Applied and Balance are the snapshot's. A leader will tell it the rest.",
 		"To compact, keep the entries after Applied as the new Log. The snapshot says which entry comes before them, which term it has, and what the balance was there.",
-		"A snapshot that ends before what you have committed is old: say yes, and change nothing. If your log has the snapshot's last entry, keep what follows it. If not, your log belongs to another history: drop it.",
+		"A snapshot that ends before what you have committed is old: say yes, and change nothing. If your log has the snapshot's last entry, keep what follows it. If not, your log belongs to a different history: discard it.",
 	},
 }
 
 // Check judges the type of server, such as new(Server); each process gets a
-// zero value of its own. Without names it runs all checks, else those named.
+// zero value of its own. It runs the named checks, or all of them if none is named.
 func Check(server sim.Node, names ...string) check.Report {
 	return Exercise.Try(exercise.Submission{Nodes: Exercise.Nodes(server)}, exercise.Options{Only: names})
 }
 
-// Run is the trace of one run of the check of that name with that seed. In the
+// Run returns the trace of one run of the named check with the given seed. In the
 // checks promise, own, compact and install, and with every fourth seed of lagging,
-// only n0 is a server of yours; the others say what is written for them.
+// only n0 runs your code; the others follow a script.
 func Run(name string, seed uint64, server sim.Node) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(server))
 }

@@ -8,8 +8,8 @@ import (
 
 type nothing struct{ Idle }
 
-// TestNothingEarnsNothing: who says nothing has nothing to remember,
-// and earns no point for that.
+// TestNothingEarnsNothing: a server that sends nothing has nothing to remember, but
+// earns no points for that.
 func TestNothingEarnsNothing(t *testing.T) {
 	report := Check(new(nothing))
 	if report.Score() != 0 {

@@ -12,7 +12,7 @@ const (
 	ms      = time.Millisecond
 )
 
-// What a disk has not synced is torn by a crash.
+// A crash tears any write that has not been synced.
 var repertoire = play.Repertoire{
 	Config: sim.Config{
 		Nodes:  servers,
@@ -22,18 +22,18 @@ var repertoire = play.Repertoire{
 	},
 	Runs: 12,
 	Scenarios: []play.Scenario{
-		{Name: "promise", Points: 20, Play: promise, Expect: "What a server has said before a crash holds after it: its vote, its term, and the entries that it has confirmed."},
-		{Name: "own", Points: 10, Play: own, Expect: "A leader that crashes still has the entries that it has carried out, and knows in which term it led."},
-		{Name: "power", Points: 15, Play: power, Expect: "When all five lose their power, again and again, nothing that one of them has carried out is lost or changed."},
-		{Name: "compact", Points: 15, Play: compact, Expect: "After a crash a server carries out at most the latest 16 entries again, and its balance is right."},
-		{Name: "install", Points: 15, Play: install, Expect: "A follower takes a snapshot over, keeps what its log has beyond it, and is not set back by an old one."},
-		{Name: "lagging", Points: 15, Play: lagging, Expect: "A server that has missed 40 commands has caught up a second after it is back: the leader offers its snapshot until it is confirmed."},
-		{Name: "storm", Points: 10, Play: storm, Expect: "Five servers agree on every balance, through losses, cuts and crashes, and go on when all is calm."},
+		{Name: "promise", Points: 20, Play: promise, Expect: "After a crash, a server still remembers what it has told others: its vote, its term, and the entries that it has confirmed."},
+		{Name: "own", Points: 10, Play: own, Expect: "A leader that crashes still has the entries that it has applied, and remembers the term in which it was the leader."},
+		{Name: "power", Points: 15, Play: power, Expect: "When all five servers lose power, again and again, no entry that any of them has applied is lost or changed."},
+		{Name: "compact", Points: 15, Play: compact, Expect: "After a crash, a server applies at most the latest 16 entries again, and its balance is right."},
+		{Name: "install", Points: 15, Play: install, Expect: "A follower installs a snapshot, keeps the matching entries that follow it, and is not rolled back by an old snapshot."},
+		{Name: "lagging", Points: 15, Play: lagging, Expect: "A server that has missed 40 commands catches up within a second of coming back: the leader keeps sending its snapshot until the server confirms it."},
+		{Name: "storm", Points: 10, Play: storm, Expect: "Five servers agree on every balance despite lost messages, partitions and crashes, and make progress once the faults have stopped."},
 	},
 }
 
-// promise has n0 vote and confirm entries, crash afterwards or at each point on the
-// way, and be asked about it.
+// promise has n0 vote and confirm entries, crashes it afterwards or at each point on
+// the way, and tests what it remembers.
 func promise(s *play.Stage) *play.Problem {
 	h := startFollower(s)
 	for effects := range 7 {
