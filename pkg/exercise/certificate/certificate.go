@@ -2,7 +2,7 @@
 // lies, agree on one value and never on two, by the rules of PBFT (Castro and
 // Liskov 1999, §4.2 and §4.4).
 //
-// A replica hears from Outside what its client [Wish]es. n0 leads view 0 and
+// A replica gets its client's [Wish] from Outside. n0 leads view 0 and
 // proposes with a [PrePrepare]; the leader of a later view does so with a
 // [NewView]. All answer with [Prepare], then [Commit], and output [Decided].
 // A replica that has waited long enough asks for the next view with a [ViewChange].
@@ -17,7 +17,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Replicas is how many there are, processes 0 to 3; one of them may lie.
+// Replicas is the number of replicas, which are processes 0 to 3. One of them may lie.
 const Replicas = 4
 
 // Leader returns the leader of a view.
@@ -63,16 +63,15 @@ type Vote struct {
 	Value string
 }
 
-// Certificate claims that a quorum has agreed to the value in that view, and
-// shows votes. The zero Certificate claims nothing.
+// Certificate claims that a quorum has agreed to the value in that view, and carries
+// the votes as proof. The zero Certificate claims nothing.
 type Certificate struct {
 	View  uint64
 	Value string
 	Votes []Vote
 }
 
-// ViewChange asks for a view, and says what its sender has last seen a quorum
-// agree to.
+// ViewChange asks for a view, and carries its sender's latest certificate.
 type ViewChange struct {
 	View     uint64
 	Prepared Certificate
@@ -100,7 +99,7 @@ type Asked struct {
 }
 
 // Choice is what a view's leader may do. Enough says whether it may begin;
-// Value is what it must propose then, or "" if it is free.
+// Value is what it must propose then, or "" if it is free to choose.
 type Choice struct {
 	Enough bool
 	Value  string
@@ -127,32 +126,32 @@ var Exercise = &exercise.Exercise{
 	Checks:   append(functions, repertoire.Checks()...),
 	Mistakes: exercise.Known(mistakes),
 	Hints: []string{
-		"Quorum: two groups of q among n share at least 2q − n replicas. How large must that be, if f of them may be the liars?",
-		"Proves and Choose: go through the list, skip what is about something else, and collect the senders of the rest, each of them once. Three of four are a quorum.",
-		"Choose: only certificates that prove what they claim count. Of these, take the one of the latest view.",
+		"Quorum: among n replicas, two groups of q share at least 2q − n. How large must this overlap be if f replicas may lie?",
+		"Proves and Choose: go through the list, skip the items for another view or value, and collect the senders of the rest, each of them once. Three out of four replicas form a quorum.",
+		"Choose: count only the certificates that prove what they claim. Of these, take the one from the latest view.",
 		"A replica agrees to one value in a view. With three matching Prepares it keeps them as r.Prepared and sends its Commit; with three matching Commits it decides. Proves can count both.",
-		"leave goes to the next view, clears r.Agreed, and keeps r.Prepared, which it sends along. From then on nothing in an older view gets a Prepare or a Commit.",
-		"gather and begin ask the same question, Choose: the leader to find its proposal, the others to see whether the leader has told the truth.",
+		"leave goes to the next view, clears r.Agreed, and keeps r.Prepared, which it sends along. From then on, send no Prepare or Commit for an older view.",
+		"gather and begin both call Choose. The leader uses it to find its proposal, and the others use it to check whether the leader has told the truth.",
 	},
 }
 
-// Functions are the three that a submission defines.
+// Functions are the three functions that a submission defines.
 type Functions struct {
 	Quorum func(Group) int
 	Proves func(Certificate) bool
 	Choose func(Asked) Choice
 }
 
-// Check judges the functions and the type of replica, such as new(Replica);
-// each process gets a zero value of its own. Without names it runs all checks,
-// else those named.
+// Check judges the functions and the type of replica, such as new(Replica); each
+// process gets a zero value of its own. It runs the named checks, or all of them if
+// none is named.
 func Check(replica sim.Node, f Functions, names ...string) check.Report {
 	return Exercise.Try(exercise.Submission{Nodes: Exercise.Nodes(replica), Codes: exercise.Codes{
 		"Quorum": exercise.CodeOf("Quorum", f.Quorum), "Proves": exercise.CodeOf("Proves", f.Proves), "Choose": exercise.CodeOf("Choose", f.Choose),
 	}}, exercise.Options{Only: names})
 }
 
-// Run is the trace of one run of the check of that name with that seed; the
+// Run returns the trace of one run of the named check with the given seed; the
 // first three checks have none.
 func Run(name string, seed uint64, replica sim.Node) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(replica))

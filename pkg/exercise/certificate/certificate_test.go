@@ -8,8 +8,8 @@ import (
 
 type nothing struct{ Idle }
 
-// TestNothingEarnsNothing: who never agrees never agrees to two things, and
-// earns no point for that.
+// TestNothingEarnsNothing: a replica that never agrees never agrees to two values, but
+// earns no points for that.
 func TestNothingEarnsNothing(t *testing.T) {
 	no := Functions{func(Group) int { return 0 }, func(Certificate) bool { return false }, func(Asked) Choice { return Choice{} }}
 	report := Check(new(nothing), no)

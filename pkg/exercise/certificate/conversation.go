@@ -9,9 +9,9 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// conversation leads a replica through several views. What the others say comes in
-// any order, twice, late or never. Others[0] lies. Only it speaks of a view too
-// early, since a replica may follow two others there.
+// conversation leads a replica through several views. What the others say comes in any
+// order, twice, late or never. Others[0] lies. It alone sends messages for a view too
+// early, since a replica may follow two others into a view.
 type conversation struct {
 	*play.Dialogue
 	pending  play.Backlog
@@ -24,7 +24,7 @@ type conversation struct {
 	decided  bool
 }
 
-// proposal is a lawful PrePrepare or NewView, and the Prepare that answers it.
+// proposal is a valid PrePrepare or NewView, and the Prepare that answers it.
 type proposal struct {
 	message any
 	offers  Prepare

@@ -9,9 +9,9 @@ import (
 )
 
 var functions = []exercise.Check{
-	{Name: "quorum", Points: 10, Runs: 1, Run: judgeQuorum, Expect: "Any two quorums share more replicas than may lie, and no smaller ones do."},
+	{Name: "quorum", Points: 10, Runs: 1, Run: judgeQuorum, Expect: "Any two quorums share more replicas than there can be liars, and no smaller quorum size guarantees that."},
 	{Name: "proof", Points: 15, Runs: 20, Run: judgeProof, Expect: "A certificate proves what it claims if three replicas have voted for that value in that view."},
-	{Name: "choice", Points: 15, Runs: 20, Run: judgeChoice, Expect: "Three who ask for a view allow it, and what was last proven among them must be proposed."},
+	{Name: "choice", Points: 15, Runs: 20, Run: judgeChoice, Expect: "A view may begin once three replicas have asked for it, and the leader must propose the value of the latest valid certificate in their changes."},
 }
 
 // failure is the outcome of a function that answers wrongly.
@@ -25,9 +25,9 @@ func judgeQuorum(s exercise.Submission, _ uint64, _ bool) exercise.Outcome {
 			q := exercise.Call[int](s, "Quorum", Group{n, f})
 			switch {
 			case 2*q-n <= f:
-				return failure("too small", "of %d replicas %d may lie, and Quorum says %d. Two groups of %d may have only %d in common.", n, f, q, q, max(2*q-n, 0))
+				return failure("too small", "for %d replicas of which %d may lie, Quorum returned %d. Two groups of %d may have only %d in common.", n, f, q, q, max(2*q-n, 0))
 			case 2*(q-1)-n > f:
-				return failure("too large", "of %d replicas %d may lie, and Quorum says %d. Groups of %d have %d in common, which is enough.", n, f, q, q-1, 2*(q-1)-n)
+				return failure("too large", "for %d replicas of which %d may lie, Quorum returned %d. Two groups of %d already have at least %d in common, which is enough.", n, f, q, q-1, 2*(q-1)-n)
 			}
 		}
 	}
@@ -70,20 +70,20 @@ func judgeProof(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 	r := sim.NewRand(seed)
 	view, value := r.Uint64N(5), []string{"red", "blue"}[r.IntN(2)]
 	if c := newCertificate(r, view, value, ""); !exercise.Call[bool](s, "Proves", c) {
-		return failure("refuses", "Proves refuses %+v.", c)
+		return failure("refuses", "Proves rejects the valid certificate %+v.", c)
 	}
 	if exercise.Call[bool](s, "Proves", Certificate{}) {
-		return failure(flaws[0], "Proves takes %+v.", Certificate{})
+		return failure(flaws[0], "Proves accepts the empty certificate %+v.", Certificate{})
 	}
 	for _, flaw := range flaws {
 		if c := newCertificate(r, view, value, flaw); exercise.Call[bool](s, "Proves", c) {
-			return failure(flaw, "Proves takes %+v. It has %s.", c, flaw)
+			return failure(flaw, "Proves accepts %+v, although it has %s.", c, flaw)
 		}
 	}
 	return exercise.Outcome{Passed: true}
 }
 
-// judgeChoice asks about changes that are made so that the answer is known.
+// judgeChoice calls Choose with changes that are constructed so that the answer is known.
 func judgeChoice(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 	r := sim.NewRand(seed)
 	view := 3 + r.Uint64N(4)
@@ -113,7 +113,7 @@ func judgeChoice(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 		r.Shuffle(len(q.changes), func(i, j int) { q.changes[i], q.changes[j] = q.changes[j], q.changes[i] })
 		got := exercise.Call[Choice](s, "Choose", Asked{view, q.changes})
 		if got.Enough != q.right.Enough || got.Enough && got.Value != q.right.Value {
-			return failure(q.about, "Choose(%+v) returned %+v, and %+v is right: %s.", Asked{view, q.changes}, got, q.right, q.about)
+			return failure(q.about, "Choose(%+v) returned %+v instead of %+v. In this case, %s.", Asked{view, q.changes}, got, q.right, q.about)
 		}
 	}
 	return exercise.Outcome{Passed: true}

@@ -11,7 +11,8 @@ import (
 
 const (
 	ms = time.Millisecond
-	// Patience is how long view 0 has; each later one has twice as long.
+	// Patience is the timeout of view 0. Each later view has twice the timeout of the one
+	// before.
 	Patience = 200 * ms
 )
 
@@ -20,9 +21,9 @@ var repertoire = play.Repertoire{
 	Runs:   12,
 	Scenarios: []play.Scenario{
 		{Name: "agree", Points: 20, Play: agree, Expect: "A replica agrees to the leader's first proposal, commits with three matching Prepares, and decides once, with three matching Commits."},
-		{Name: "leave", Points: 10, Play: leave, Expect: "A replica that leaves a view says what was prepared last, and votes in no older view from then on."},
-		{Name: "lead", Points: 10, Play: lead, Expect: "A new leader begins once three ask for its view, and proposes what was last prepared, or its client's wish if nothing was."},
-		{Name: "follow", Points: 10, Play: follow, Expect: "A replica agrees in a new view only if its leader shows that three have asked for it, and proposes what follows. All rules hold in any order of messages."},
+		{Name: "leave", Points: 10, Play: leave, Expect: "A replica that leaves a view reports what it prepared last, and from then on does not vote in older views."},
+		{Name: "lead", Points: 10, Play: lead, Expect: "A new leader begins its view once three replicas have asked for it, and proposes what was last prepared, or its client's wish if nothing was."},
+		{Name: "follow", Points: 10, Play: follow, Expect: "A replica agrees in a new view only if its leader shows that three replicas have asked for it, and proposes a value that their changes allow. All rules hold in any order of messages."},
 		{Name: "together", Points: 10, Play: together, Expect: "Whatever the fourth replica does, the other three decide the same value within 5 seconds."},
 	},
 }
@@ -86,8 +87,7 @@ func agree(s *play.Stage) *play.Problem {
 	return s.Problem
 }
 
-// leave lets the time of view 0 run out, when something was prepared there or
-// nearly so.
+// leave lets view 0 time out after a value was prepared there, or nearly prepared.
 func leave(s *play.Stage) *play.Problem {
 	me := sim.ID(2 + s.Rand.IntN(2))
 	d := newDialogue(s, me)
@@ -113,7 +113,7 @@ func leave(s *play.Stage) *play.Problem {
 	if prepared.Value == "" { // only the output is judged: a replica may follow the others
 		d.Tell(Commit{4, "blue"}, d.Others...)
 		if s.Run(10 * ms); len(s.Outputs()) != 1 || s.Outputs()[0].Value != (Decided{"blue"}) {
-			s.Fail(s.Now(), "three Commits for another view: silence", "after three Commits for blue in a later view n%d must decide blue, once.", me)
+			s.Fail(s.Now(), "three Commits for another view: silence", "after three Commits for blue in a later view, n%d must decide blue, once.", me)
 		}
 	}
 	return s.Problem
@@ -201,10 +201,10 @@ func follow(s *play.Stage) *play.Problem {
 	return s.Problem
 }
 
-// together lets three replicas decide, with a liar among them. By the seed it
-// says nothing; or it says red here and blue there; or it helps a lone replica to
-// decide red, or nearly so, and the others to blue; or it does so as the leader of
-// view 1.
+// together lets three replicas decide, with a liar among them. Depending on the seed,
+// the liar says nothing; or it says red to some and blue to others; or it helps a lone
+// replica to decide red, or nearly so, and the others to blue; or it does so as the
+// leader of view 1.
 func together(s *play.Stage) *play.Problem {
 	liar, lone, seed := sim.ID(0), sim.ID(2+s.Rand.IntN(2)), s.Config.Seed
 	cast := &play.Cast{}

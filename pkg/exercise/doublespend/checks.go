@@ -21,10 +21,10 @@ var (
 )
 
 var checks = []exercise.Check{
-	chase.Check(answers, "chase", 25, "CatchUp is the chance that an attacker ever makes up so many blocks."),
-	attack.Check(answers, "attack", 35, "Chance is that of a double spend, to six digits."),
-	depth.Check(answers, "depth", 25, "Depth is the least one at which the chance is at most the risk."),
-	{Name: "half", Points: 15, Expect: "With half of all power or more, an attacker always wins, and no depth is enough.", Runs: 10, Run: half},
+	chase.Check(answers, "chase", 25, "CatchUp returns the probability that an attacker ever catches up from the given number of blocks behind."),
+	attack.Check(answers, "attack", 35, "Chance returns the probability of a double spend, to six digits."),
+	depth.Check(answers, "depth", 25, "Depth returns the smallest depth at which the probability of a double spend is at most the risk."),
+	{Name: "half", Points: 15, Expect: "With half of the mining power or more, an attacker always wins, and no depth is enough.", Runs: 10, Run: half},
 }
 
 // share is a share of all power in thousandths, often close to 0 or to a half.
@@ -34,7 +34,7 @@ func share(r *sim.Rand) float64 {
 
 // newSale takes a greater risk against a stronger attacker, so that the depth stays
 // below 500, where binomial coefficients still fit into a float64. The risk's last
-// digit is odd: a chance that equals the risk would leave the answer to rounding.
+// digit is odd: a probability that equals the risk would leave the answer to rounding.
 func newSale(r *sim.Rand) Sale {
 	q, risk := share(r), float64(101+2*r.IntN(450))
 	switch {
@@ -50,7 +50,7 @@ func newSale(r *sim.Rand) Sale {
 	return Sale{q, risk / math.Pow10(3+r.IntN(8))}
 }
 
-// near allows for another order of the sums, and for what drowns in rounding.
+// near allows for a different order of summation, and for rounding errors.
 func near(a, b float64) bool {
 	return math.Abs(a-b) <= 1e-14+1e-6*math.Abs(b)
 }
@@ -64,11 +64,11 @@ func half(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 		in   any
 	}{{"CatchUp", Chase{q, behind}}, {"CatchUp", Chase{q, -behind % 4}}, {"Chance", Attack{q, behind}}, {"Chance", Attack{q, behind % 2}}} {
 		if got := exercise.Call[float64](s, f.name, f.in); !near(got, 1) {
-			return exercise.Outcome{Symptom: "half", Message: fmt.Sprintf("%s(%+v) returned %v, and such an attacker wins for certain.", f.name, f.in, got)}
+			return exercise.Outcome{Symptom: "half", Message: fmt.Sprintf("%s(%+v) returned %v, but such an attacker wins with probability 1.", f.name, f.in, got)}
 		}
 	}
 	if got := exercise.Call[int](s, "Depth", Sale{q, risk}); got != Never {
-		return exercise.Outcome{Symptom: "never", Message: fmt.Sprintf("against an attacker with %g of all power no depth is enough, and Depth says %d.", q, got)}
+		return exercise.Outcome{Symptom: "never", Message: fmt.Sprintf("against an attacker with a share of %g of the mining power no depth is enough, but Depth returned %d.", q, got)}
 	}
 	return exercise.Outcome{Passed: true}
 }

@@ -1,5 +1,5 @@
-// Package doublespend is the exercise 13b-double-spend: how deep must a payment
-// lie in a chain of blocks before the goods are handed over?
+// Package doublespend is the exercise 13b-double-spend: how deep must a payment be in
+// a chain of blocks before the goods are handed over?
 //
 // Three functions build on each other: CatchUp gets a [Chase], Chance an
 // [Attack], Depth a [Sale]. [Check] judges them.
@@ -12,8 +12,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 )
 
-// Chase is an attacker with that share of all power, whose branch is so many
-// blocks behind. Behind may be 0 or less: then it has caught up.
+// Chase describes an attacker that has the given Share of the mining power, and whose
+// branch is Behind blocks behind. If Behind is 0 or less, it has already caught up.
 type Chase struct {
 	Share  float64
 	Behind int
@@ -26,10 +26,11 @@ type Attack struct {
 	Depth int
 }
 
-// Sale is what a shop asks: how deep for a chance of at most Risk?
+// Sale is a shop's question: at which depth is the probability of a double spend at
+// most Risk?
 type Sale struct{ Share, Risk float64 }
 
-// Never is the answer of Depth where no depth is enough.
+// Never is what Depth returns if no depth is enough.
 const Never = -1
 
 //go:embed mistakes.json
@@ -51,12 +52,11 @@ var Exercise = &exercise.Exercise{
 		"An attacker that is one block behind either finds the next block, and has caught up, or is two behind. Let c be the probability that it catches up from one behind. From two behind it is c·c, since the attacker must make up one block twice. So c = q + p·c², with p = 1 − q.",
 		"While the honest miners find z blocks, the attacker finds m with probability C(z+m−1, m)·pᶻ·qᵐ, since the last of all these blocks is an honest one. To get the probability for m+1 from the one for m, multiply by q·(z+m)/(m+1).",
 		"If m is z or more, the attacker has already caught up when the goods are handed over. Otherwise it is z−m blocks behind, and CatchUp gives the rest. You need not add up infinitely many m ≥ z: all probabilities together are 1.",
-		"Depth tries 0, 1, 2 … until Chance is small enough. Against half of all power that never happens, so return Never at once.",
+		"Depth tries 0, 1, 2 … until Chance is small enough. Against half of the mining power that never happens, so return Never at once.",
 	},
 }
 
-// Check judges the functions. Without names it runs all checks, else those
-// named.
+// Check judges the functions. It runs the named checks, or all of them if none is named.
 func Check(catchUp func(Chase) float64, chance func(Attack) float64, depth func(Sale) int, names ...string) check.Report {
 	return Exercise.Try(exercise.Submission{Codes: exercise.Codes{
 		"CatchUp": exercise.CodeOf("CatchUp", catchUp),

@@ -9,10 +9,11 @@ import (
 
 var consent = exercise.Check{
 	Name: "consent", Points: 20, Runs: 20, Run: judgeConsent,
-	Expect: "A validator consents to a proposal that claims nothing false, if the validator is not locked, or is locked on that value, or if a quorum has prevoted the value in the round of the lock or later.",
+	Expect: "A validator consents to a proposal whose claims are true, provided that the validator is not locked, or is locked on that value, or a quorum has prevoted the value in the round of the lock or later.",
 }
 
-// judgeConsent asks about proposals that are made so that the answer is known.
+// judgeConsent calls Consents with proposals that are constructed so that the answer
+// is known.
 func judgeConsent(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 	r := sim.NewRand(seed)
 	lock := 2 + r.IntN(5)
@@ -43,7 +44,7 @@ func judgeConsent(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 	}
 	for _, q := range list {
 		if exercise.Call[bool](s, "Consents", q.Case) != q.right {
-			return exercise.Outcome{Symptom: q.about, Message: fmt.Sprintf("Consents(%+v) returned %v: %s.", q.Case, !q.right, q.about)}
+			return exercise.Outcome{Symptom: q.about, Message: fmt.Sprintf("Consents(%+v) returned %v, which is wrong in this case: %s.", q.Case, !q.right, q.about)}
 		}
 	}
 	return exercise.Outcome{Passed: true}

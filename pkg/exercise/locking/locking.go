@@ -1,12 +1,11 @@
 // Package locking is the exercise 12a-tendermint-lock: four validators, one of
 // which lies, decide on one value by the rules of Tendermint (Buchman, Kwon and
-// Milosevic 2018, Algorithm 1), of which the lock is the heart.
+// Milosevic 2018, Algorithm 1), whose central rule is the lock.
 //
-// Time is divided into rounds by the clock, of [Length] each, so that there are
-// no timeouts and no votes against. A validator hears from Outside what its
-// client [Wish]es. The [Proposer] of a round sends a [Propose]; the others answer
-// with a [Prevote], then a [Precommit], and output [Decided]. [Check] judges the
-// function Consents and a Validator.
+// The clock divides time into rounds of [Length] each, so there are no timeouts and no
+// votes against. A validator gets its client's [Wish] from Outside. The [Proposer] of
+// a round sends a [Propose]; the others answer with a [Prevote], then a [Precommit],
+// and output [Decided]. [Check] judges the function Consents and a Validator.
 package locking
 
 import (
@@ -19,10 +18,11 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Validators is how many there are, processes 0 to 3; one of them may lie.
+// Validators is the number of validators, which are processes 0 to 3. One of them may
+// lie.
 const Validators = 4
 
-// Length is that of a round. A message takes a small part of it.
+// Length is the duration of a round. A message takes a small part of it.
 const Length = 100 * time.Millisecond
 
 // Current returns the number of the current round. Round 1 begins one Length
@@ -77,7 +77,7 @@ type (
 		ValidRound int
 		Votes      []Vote
 	}
-	// Prevote is for the proposal of a round.
+	// Prevote is a vote for the proposal of a round.
 	Prevote struct {
 		Round int
 		Value string
@@ -122,23 +122,23 @@ var Exercise = &exercise.Exercise{
 	Mistakes:  exercise.Known(mistakes),
 	Hints: []string{
 		"Consents asks two questions. Is the claim true? It is if nothing is claimed, or if locking.Quorum finds the votes. And does the lock allow it? It does if the value is the same, or if there was a quorum in the round of the lock or later.",
-		"A validator prevotes once in a round: v.Prevoted remembers the last round in which it did. Check the proposer and the round before you call Consents.",
+		"A validator prevotes once per round: v.Prevoted remembers the last round in which it did. Check the proposer and the round before you call Consents.",
 		"When there is a quorum of prevotes in the current round, lock the value: set Locked, LockedRound and Votes, save, and then send a Precommit to all. Do this whatever you were locked on before.",
 		"A validator that is locked proposes the value that it is locked on, with LockedRound as ValidRound and the Votes that it has kept. A validator that is not locked proposes its client's wish.",
 		"save writes v.Memory to the disk and syncs. Call it before you send a Prevote or a Precommit. Start reads it back.",
 	},
 }
 
-// Check judges the function and the type of validator, such as new(Validator);
-// each process gets a zero value of its own. Without names it runs all checks,
-// else those named.
+// Check judges the function and the type of validator, such as new(Validator); each
+// process gets a zero value of its own. It runs the named checks, or all of them if
+// none is named.
 func Check(validator sim.Node, consents func(Case) bool, names ...string) check.Report {
 	return Exercise.Try(exercise.Submission{Nodes: Exercise.Nodes(validator), Codes: exercise.Codes{
 		"Consents": exercise.CodeOf("Consents", consents),
 	}}, exercise.Options{Only: names})
 }
 
-// Run is the trace of one run of the check of that name with that seed; the
+// Run returns the trace of one run of the named check with the given seed; the
 // check consent has none.
 func Run(name string, seed uint64, validator sim.Node) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(validator))

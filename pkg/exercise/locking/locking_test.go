@@ -8,8 +8,8 @@ import (
 
 type nothing struct{ Idle }
 
-// TestNothingEarnsNothing: who never votes never breaks a lock, and earns no
-// point for that.
+// TestNothingEarnsNothing: a validator that never votes never breaks a lock, but earns
+// no points for that.
 func TestNothingEarnsNothing(t *testing.T) {
 	for _, answer := range []bool{false, true} {
 		report := Check(new(nothing), func(Case) bool { return answer })

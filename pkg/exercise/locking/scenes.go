@@ -13,15 +13,15 @@ const (
 	wish = "blue" // of the client of a validator that is alone among actors
 )
 
-// What a disk has not synced is torn by a crash.
+// A crash tears any write that has not been synced.
 var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: Validators, Link: sim.Link{Latency: sim.Constant(ms)}, Disk: sim.DiskLaw{Torn: 1}, Budget: sim.Budget{Events: 50_000}},
 	Runs:   12,
 	Scenarios: []play.Scenario{
-		{Name: "prevote", Points: 10, Play: prevotes, Expect: "A validator prevotes the proposal of the round's proposer, at once, and only once in a round."},
-		{Name: "lock", Points: 20, Play: locks, Expect: "If three validators prevote a value in a round, a validator locks and precommits it. After that, it prevotes another value only for a quorum that is not older than its lock."},
+		{Name: "prevote", Points: 10, Play: prevotes, Expect: "A validator prevotes the proposal of the round's proposer, immediately, and only once per round."},
+		{Name: "lock", Points: 20, Play: locks, Expect: "If three validators prevote a value in a round, a validator locks and precommits it. After that, it prevotes another value only if that value has a quorum that is not older than the lock."},
 		{Name: "decide", Points: 10, Play: decides, Expect: "A validator decides once, when there are three precommits for a value in one round."},
-		{Name: "propose", Points: 15, Play: proposes, Expect: "In its rounds, a validator proposes the value that it is locked on, with the proof, or its client's wish if it is not locked. All rules hold in any order of messages."},
+		{Name: "propose", Points: 15, Play: proposes, Expect: "When it is the proposer, a validator proposes the value that it is locked on, with the proof, or its client's wish if it is not locked. All rules hold in any order of messages."},
 		{Name: "memory", Points: 15, Play: remembers, Expect: "A validator that crashes and restarts remembers its lock, and that it has voted in this round."},
 		{Name: "together", Points: 10, Play: together, Expect: "Three validators decide the same value, whatever the fourth does, and whichever of them is cut off for some rounds."},
 	},
@@ -41,7 +41,7 @@ func enter(s *play.Stage) *scene {
 	return &scene{s.Alone(sim.ID(me), "Validator"), me + 2}
 }
 
-// newScene makes one after the validator's first turn to propose.
+// newScene makes a scene that begins after the validator's first turn to propose.
 func newScene(s *play.Stage) *scene {
 	c := enter(s)
 	c.begin(c.first)
@@ -95,7 +95,7 @@ func prevotes(s *play.Stage) *play.Problem {
 	return s.Problem
 }
 
-// locks opens the lock with a quorum that the validator hears itself, or with
+// locks releases the lock with a quorum that the validator hears itself, or with
 // one that a proposer shows. Later a prevote comes after its round, and one before.
 func locks(s *play.Stage) *play.Problem {
 	c := newScene(s)
@@ -192,9 +192,10 @@ func remembers(s *play.Stage) *play.Problem {
 	return converse(s, true)
 }
 
-// restart crashes a validator that votes or locks, after so many effects; 0: after
-// all. After the restart it is bound by what another one has heard from it. The
-// later prevotes come last: they may make it give up its lock, or not.
+// restart crashes a validator that votes or locks, after the given number of effects,
+// or after all of them if that is 0. After the restart it is bound by what another one
+// has heard from it. The later prevotes come last: they may make it give up its lock,
+// or not.
 func restart(s *play.Stage, locks bool, effects int) {
 	c := newScene(s)
 	round, next := c.first, c.first

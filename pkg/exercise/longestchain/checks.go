@@ -13,12 +13,12 @@ const (
 	miners = 6
 	hop    = 400 * ms
 	begin  = time.Second
-	rest   = 6 * time.Second // in which the last block gets everywhere
+	rest   = 6 * time.Second // time for the last block to reach all miners
 )
 
 // task is what happens in a run.
 type task struct {
-	blocks   int           // found before all is well
+	blocks   int           // found before the faults are over
 	gap      time.Duration // between them, on average
 	steady   bool          // a block is everywhere before the next is found
 	trouble  float64       // the share of messages that are lost, and of those that others overtake
@@ -34,9 +34,9 @@ var repertoire = play.Repertoire{
 	Runs: 12,
 	Scenarios: []play.Scenario{
 		{Name: "grow", Points: 20, Play: task{blocks: 10, gap: 4 * time.Second, steady: true}.play,
-			Expect: "If blocks spread faster than they are found, each is added to the one before, and all miners have the same chain."},
+			Expect: "If blocks spread faster than they are found, each block extends the previous one, and all miners have the same chain."},
 		{Name: "forks", Points: 20, Play: task{blocks: 25, gap: 1200 * ms}.play,
-			Expect: "If blocks spread slowly, miners leave a chain only for a longer one, and all end with the longest."},
+			Expect: "If blocks spread slowly, miners leave a chain only for a longer one, and all end up with the longest."},
 		{Name: "loss", Points: 20, Play: task{blocks: 25, gap: 2500 * ms, trouble: .3}.play,
 			Expect: "The same holds when blocks are lost, or arrive before their parents."},
 		{Name: "partition", Points: 15, Play: task{blocks: 24, gap: 2 * time.Second, cut: 48 * time.Second}.play,
@@ -46,7 +46,7 @@ var repertoire = play.Repertoire{
 	},
 }
 
-// play has blocks found by chance. When all is well again every miner finds one
+// play has blocks found at random. Once the faults are over, every miner finds one
 // more, so that each payment can get into a block without being told to others.
 // Every fourth seed plays a conversation instead.
 func (t task) play(s *play.Stage) *play.Problem {
@@ -79,12 +79,12 @@ func (t task) play(s *play.Stage) *play.Problem {
 	s.Open(nil, func(sim.ID) string { return "Miner" })
 	s.Run(at + rest)
 	if s.Trial.Broken() != nil {
-		return nil // which says it all
+		return nil // the breakdown is reported instead
 	}
 	return t.judgeChains(s)
 }
 
-// placed is a block that was the end of somebody's chain, and how long that was.
+// placed is a block that was the end of some miner's chain, and the length of that chain.
 type placed struct {
 	Block
 	height int
@@ -100,7 +100,7 @@ func (t task) judgeChains(s *play.Stage) *play.Problem {
 				b, ok := out.Value.(Block)
 				return ok && b.ID == f.ID && out.Node == r.To
 			}) {
-				return play.Wrong(r.At, "silent", "miner %d has found block %d, and does not say that its chain ends with it.", r.To, f.ID)
+				return play.Wrong(r.At, "silent", "miner %d has found block %d, but does not output it as the end of its chain.", r.To, f.ID)
 			}
 		}
 	}
@@ -114,7 +114,7 @@ func (t task) judgeChains(s *play.Stage) *play.Problem {
 		parent, isPlaced := blocks[b.Parent]
 		old, seen := blocks[b.ID]
 		if !isFound || !isPlaced || at > out.At || seen && !same(b, old.Block) {
-			return play.Wrong(out.At, "invented", "miner %d says that its chain ends with %+v, which nobody has made.", out.Node, b)
+			return play.Wrong(out.At, "invented", "miner %d says that its chain ends with %+v, which no miner has created.", out.Node, b)
 		}
 		end, next := ends[out.Node], placed{b, parent.height + 1}
 		if next.height <= end.height {
@@ -138,19 +138,20 @@ func (t task) judgeEnds(s *play.Stage, found int, blocks map[int]placed, ends [m
 			next = blocks[next.Parent]
 		}
 		if at, ok := complete(s, sim.ID(id), next, blocks); ok {
-			return play.Wrong(at, "behind", "miner %d now has block %d and all blocks below it, a chain of %d blocks, but never changes to it: its own chain has only %d, and ends with block %d.",
+			return play.Wrong(at, "behind", "miner %d now has block %d and all blocks before it, a chain of %d blocks, but never switches to it: its own chain has only %d, and ends with block %d.",
 				id, next.ID, next.height, end.height, end.ID)
 		}
 		return play.Wrong(last, "behind", "the longest chain has %d blocks and ends with block %d; miner %d still has one of %d, which ends with block %d.",
 			longest.height, longest.ID, id, end.height, end.ID)
 	}
 	if t.steady && longest.height < found {
-		return play.Wrong(last, "beside", "%d blocks were found one after the other, and the longest chain has only %d.", found, longest.height)
+		return play.Wrong(last, "beside", "%d blocks were found one after the other, but the longest chain has only %d.", found, longest.height)
 	}
 	return t.judgePayments(last, blocks, longest)
 }
 
-// complete is when a miner had got all blocks of a chain; false: it never did.
+// complete returns the time at which a miner had received all blocks of a chain, or
+// false if it never did.
 func complete(s *play.Stage, miner sim.ID, end placed, blocks map[int]placed) (at time.Duration, ok bool) {
 	got := map[int]time.Duration{}
 	for _, e := range s.Events() {
@@ -192,7 +193,7 @@ func (t task) judgePayments(last time.Duration, blocks map[int]placed, end place
 		}
 	}
 	if len(paid) > t.payments {
-		return play.Wrong(last, "twice", "%d payments were made, and %d are in the chain: %v.", t.payments, len(paid), paid)
+		return play.Wrong(last, "twice", "%d payments were made, but %d are in the chain: %v.", t.payments, len(paid), paid)
 	}
 	return nil
 }

@@ -1,6 +1,6 @@
-// Package longestchain is the exercise 13a-longest-chain: miners who do not know
-// each other keep one chain of blocks, on a network that is slow, loses blocks
-// and falls apart, and no payment is lost or made twice.
+// Package longestchain is the exercise 13a-longest-chain: miners that do not know each
+// other keep one chain of blocks on a slow network with losses and partitions, and no
+// payment is lost or made twice.
 //
 // A Miner gets [Found] and [Pay] from outside, sends and gets [Block] and
 // [Want], and outputs each Block that becomes the end of its chain. [Check]
@@ -16,19 +16,20 @@ import (
 )
 
 // Found comes to a Miner from outside: it has found a number that makes a
-// block valid. The block of that ID is for it to make.
+// block valid. It must now create the block with that ID.
 type Found struct{ ID int }
 
 // Pay comes to a Miner from outside: a payment that must get into the chain.
 type Pay struct{ Payment int }
 
-// Block names the one before it; 0 is the first block, which everybody has.
+// Block is a block of payments. Parent is the ID of the block before it; 0 is the
+// first block, which every miner has.
 type Block struct {
 	ID, Parent int
 	Payments   []int
 }
 
-// Want asks for the block of that ID.
+// Want asks for the block with that ID.
 type Want struct{ ID int }
 
 // Idle does nothing. Embed it, and write the methods one by one.
@@ -49,20 +50,20 @@ var Exercise = &exercise.Exercise{
 	Mistakes: exercise.Known(mistakes),
 	Hints: []string{
 		"Keep every block that you know, by its ID, even if it is not in your chain: a branch that is shorter today may be the longest tomorrow. To find the height of a block, follow its parents back to block 0.",
-		"If a block is new to you, pass it on to all peers except the one that it came from. Make it the end of your chain only if it is higher than the present end, not if it is just as high.",
+		"If a block is new to you, pass it on to all peers except the one that it came from. Make it the end of your chain only if its height is greater than that of the current end, not if the two are equal.",
 		"A block whose parent you do not know must wait. Ask its sender for the parent. Whenever you have added a block, look at the waiting blocks again.",
-		"Remember every payment that you have ever heard of, from outside or in any block. Put into a new block those that are not yet in the chain before it.",
+		"Remember every payment that you have ever heard of, from outside or in any block. A new block gets the payments that are not yet in the chain before it.",
 	},
 }
 
-// Check judges the type of miner, such as new(Miner). Without names it runs all
-// checks, else those named.
+// Check judges the type of miner, such as new(Miner). It runs the named checks, or all
+// of them if none is named.
 func Check(miner sim.Node, names ...string) check.Report {
 	return Exercise.Try(exercise.Submission{Nodes: Exercise.Nodes(miner)}, exercise.Options{Only: names})
 }
 
-// Run is one run of the check of that name with that seed: its trace, and all
-// blocks that were sent or output, in the order in which they first were.
+// Run makes one run of the named check with the given seed. It returns the trace, and
+// all blocks that were sent or output, in order of first appearance.
 func Run(name string, seed uint64, miner sim.Node) (*sim.Trace, []Block) {
 	trace := repertoire.Trace(name, seed, Exercise.Nodes(miner))
 	var blocks []Block

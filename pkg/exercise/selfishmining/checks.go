@@ -15,7 +15,7 @@ var answers []byte
 
 var checks = []exercise.Check{
 	exercise.Question[Moment, After]{Function: "Next", Input: momentToKeep}.Check(answers, "keep", 15,
-		"The pool keeps its blocks secret, and if it has none, the others' blocks are in the chain."),
+		"The pool keeps its blocks secret. If it has no secret blocks, another miner's block goes into the chain."),
 	exercise.Question[Moment, After]{Function: "Next", Input: momentToAnswer}.Check(answers, "answer", 25,
 		"When another miner finds a block, the pool shows as many of its own as it needs to, and no more."),
 	exercise.Question[Moment, After]{Function: "Next", Input: momentInTie}.Check(answers, "tie", 15,
@@ -42,7 +42,7 @@ func withAllFollowing(c exercise.Check) exercise.Check {
 	return c
 }
 
-// kept is mostly a few blocks, and often more than anybody would make a list of.
+// kept is mostly a few blocks, but often too many for a lookup table.
 func kept(r *sim.Rand) int { return r.IntN([]int{8, 2000}[r.IntN(2)]) }
 
 // momentToKeep has no tie, and the pool has no block of others to answer.
@@ -53,7 +53,7 @@ func momentToKeep(r *sim.Rand) Moment {
 	return Moment{Race{Kept: kept(r)}, Find{Pool: true}}
 }
 
-// momentToAnswer has others find a block while the pool keeps some.
+// momentToAnswer has others find a block while the pool has secret blocks.
 func momentToAnswer(r *sim.Rand) Moment {
 	return Moment{Race{Kept: 1 + r.IntN(kept(r)+1)}, Find{Follows: r.Bool(.5)}}
 }

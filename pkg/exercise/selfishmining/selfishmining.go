@@ -1,8 +1,8 @@
-// Package selfishmining is the exercise 13c-selfish-mining: play a pool that
-// keeps its blocks back, and find by simulation from which share of all power on
-// that pays.
+// Package selfishmining is the exercise 13c-selfish-mining: play a pool that withholds
+// its blocks, and find by simulation the share of the mining power above which that
+// pays.
 //
-// The function Next gets a [Moment] and returns what is [After] it; Share plays
+// The function Next gets a [Moment] and returns the result as an [After]; Share plays
 // a [Game] with it; Threshold gets a [Crowd]. [Check] judges them.
 package selfishmining
 
@@ -13,35 +13,35 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 )
 
-// Race is how the pool stands against the others.
+// Race is the state of the race between the pool and the other miners.
 type Race struct {
-	Kept int  // how many blocks it has that nobody else has seen
+	Kept int  // how many blocks the pool keeps secret
 	Tie  bool // two blocks of one height are public, and one of them is the pool's
 }
 
-// Find is that somebody finds the next block.
+// Find says which miner finds the next block.
 type Find struct {
-	Pool    bool // the pool does, else another miner
+	Pool    bool // the pool finds it; false: another miner does
 	Follows bool // that other miner works on the pool's block if there is a Tie
 }
 
-// Moment is how things stand when a block is found.
+// Moment is the state of the race, and the block that is found in that state.
 type Moment struct {
 	Race Race
 	Find Find
 }
 
-// After is how things stand then, and the blocks that are in the chain for
-// good now.
+// After is the state of the race after a Moment, and how many more blocks of the pool
+// and of the others are in the chain for good.
 type After struct {
 	Race         Race
 	Pool, Others int
 }
 
-// Game is who finds the blocks, one after the other.
+// Game lists which miner finds each block, in order.
 type Game struct{ Finds []Find }
 
-// Crowd are the other miners: in a Tie the share Gamma of their power works on
+// Crowd describes the other miners: in a Tie, the share Gamma of their power works on
 // the pool's block.
 type Crowd struct{ Gamma float64 }
 
@@ -63,13 +63,12 @@ var Exercise = &exercise.Exercise{
 	Hints: []string{
 		"Go through the cases one by one. Is there a tie? If not, who has found the block? If it was another miner, how many blocks does the pool keep: none, one, two, or more?",
 		"If the pool keeps one block, another miner's block makes a tie. If it keeps two, it shows both, and both are in the chain for good. If it keeps more, it shows one: that block is in the chain for good, and the pool is still ahead.",
-		"Share adds up Pool and Others over all finds. When the game is over, the pool shows the blocks that it still keeps, and these count, too.",
-		"For a share alpha of all power, simulate a game: the pool finds each block with probability alpha, and Follows is true with probability Gamma. If Share gives more than alpha, the threshold is lower. Halve the interval from 0 to 0.5 again and again. 200 000 finds per game are enough.",
+		"Share adds up Pool and Others over all finds. When the game is over, the pool shows its remaining secret blocks, and these count, too.",
+		"For a share alpha of the mining power, simulate a game: the pool finds each block with probability alpha, and Follows is true with probability Gamma. If Share gives more than alpha, the threshold is lower. Halve the interval from 0 to 0.5 again and again. 200 000 finds per game are enough.",
 	},
 }
 
-// Check judges the functions. Without names it runs all checks, else those
-// named.
+// Check judges the functions. It runs the named checks, or all of them if none is named.
 func Check(next func(Moment) After, share func(Game) float64, threshold func(Crowd) float64, names ...string) check.Report {
 	return Exercise.Try(exercise.Submission{Codes: exercise.Codes{
 		"Next":      exercise.CodeOf("Next", next),

@@ -5,21 +5,21 @@ import (
 	"strings"
 )
 
-// String says a moment in words.
+// String describes the moment in words.
 func (m Moment) String() string {
 	who := "the pool finds a block"
 	if !m.Find.Pool {
 		who = "another miner finds a block"
 		if m.Race.Tie && m.Find.Follows {
-			who = "another miner finds a block on the pool's"
+			who = "another miner finds a block on the pool's branch"
 		} else if m.Race.Tie {
-			who = "another miner finds a block on the others'"
+			who = "another miner finds a block on the others' branch"
 		}
 	}
 	return fmt.Sprintf("with %s, %s", m.Race, who)
 }
 
-// String says how things stand in words.
+// String describes the state of the race in words.
 func (r Race) String() string {
 	if r.Tie {
 		return "a tie"
@@ -27,7 +27,7 @@ func (r Race) String() string {
 	return fmt.Sprintf("%d kept", r.Kept)
 }
 
-// String says what comes of a moment in words.
+// String describes the result in words.
 func (a After) String() string {
 	parts := []string{a.Race.String()}
 	if a.Pool > 0 || a.Others == 0 {
