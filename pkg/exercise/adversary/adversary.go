@@ -1,11 +1,11 @@
-// Package adversary is the exercise 16a-flp-adversary: break agreement with
-// crashes where rounds are counted too few, and then keep a deterministic
-// protocol undecided for a thousand steps by nothing but the order of its
-// messages, all of which arrive (Fischer, Lynch and Paterson 1985).
+// Package adversary is the exercise 16a-flp-adversary: use crashes to break agreement
+// in a protocol with too few rounds, and then keep a deterministic protocol undecided
+// for a thousand steps by nothing but the order of its messages, all of which arrive
+// (Fischer, Lynch and Paterson 1985).
 //
 // The function Crashes gets a [Flood] and returns the [Crash] of each process
 // that stops. The function Next gets a [View] at every step and returns which of
-// the messages under way arrives next. [Check] judges both.
+// the messages in flight arrives next. [Check] judges both.
 package adversary
 
 import (
@@ -16,10 +16,10 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 )
 
-// Processes is how many take part in the protocol that Next holds back.
+// Processes is the number of processes in the protocol that Next keeps undecided.
 const Processes = 3
 
-// Within is how many steps a message may be under way.
+// Within is the number of steps for which a message may be in flight.
 const Within = 20
 
 // Flood is a run of FloodSet: in each of the Rounds, every process tells all others
@@ -28,7 +28,7 @@ type Flood struct {
 	// Inputs are what the processes begin with, all different.
 	Inputs []int
 	// Rounds is how many rounds there are, and how many processes may crash.
-	// There are at least two processes more.
+	// There are at least Rounds + 2 processes.
 	Rounds int
 }
 
@@ -41,13 +41,13 @@ type Crash struct {
 
 // View is what Next sees.
 type View struct {
-	// Messages are under way, the oldest first. There is at least one.
+	// Messages are the messages in flight, oldest first. There is at least one.
 	Messages []Message
 	// Rounds are those that some process is in, in order, and the next one.
 	Rounds []Round
 }
 
-// Message is one from a process to another.
+// Message is a message from one process to another.
 type Message struct {
 	From, To int
 	// Round is the number of its round, from 1.
@@ -84,8 +84,8 @@ type Round struct {
 	Reports []int
 }
 
-// Pair are the two processes that report the same value, and the third, which
-// reports the other one; if all report the same, 0, 1 and 2.
+// Pair returns the two processes that report the same value, and then the third, which
+// reports the other value. If all three report the same, it returns 0, 1 and 2.
 func (r Round) Pair() (a, b, third int) {
 	switch x := r.Reports; {
 	case x[0] == x[1]:
@@ -96,7 +96,7 @@ func (r Round) Pair() (a, b, third int) {
 	return 1, 2, 0
 }
 
-// Round is the round of that number; it must be among Rounds.
+// Round returns the round with that number, which must be among Rounds.
 func (v View) Round(number int) Round { return v.Rounds[number-v.Rounds[0].Number] }
 
 //go:embed mistakes.json
@@ -124,8 +124,7 @@ var Exercise = &exercise.Exercise{
 	},
 }
 
-// Check judges both functions. Without names it runs all checks, else those
-// named.
+// Check judges both functions. It runs the named checks, or all of them if none is named.
 func Check(crashes func(Flood) []Crash, next func(View) int, names ...string) check.Report {
 	return Exercise.Try(submission(crashes, next), exercise.Options{Only: names})
 }

@@ -9,7 +9,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// TestTheOldestFirstDecides: a schedule without a will earns nothing.
+// TestTheOldestFirstDecides: delivering the oldest message first earns nothing.
 func TestTheOldestFirstDecides(t *testing.T) {
 	report := Check(func(Flood) []Crash { return nil }, func(View) int { return 0 })
 	for _, r := range report.Results {
@@ -19,7 +19,7 @@ func TestTheOldestFirstDecides(t *testing.T) {
 	}
 }
 
-// TestAMessageThatIsKeptIsNamed: the newest first is no fair order.
+// TestAMessageThatIsKeptIsNamed: delivering the newest message first is not fair.
 func TestAMessageThatIsKeptIsNamed(t *testing.T) {
 	r := Check(nil, func(v View) int {
 		for i, m := range v.Messages {
@@ -30,7 +30,7 @@ func TestAMessageThatIsKeptIsNamed(t *testing.T) {
 		}
 		return len(v.Messages) - 1
 	}, "thousand").Results[0]
-	if r.Passed || !strings.Contains(r.Message, "the report of round 1 from 0 to 1 was under way for more than 20 steps") || r.Symptom != "unfair" {
+	if r.Passed || !strings.Contains(r.Message, "the report of round 1 from 0 to 1 was in flight for more than 20 steps") || r.Symptom != "unfair" {
 		t.Errorf("%+v", r)
 	}
 }

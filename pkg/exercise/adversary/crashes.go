@@ -10,7 +10,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// randomFlood makes a run with so many rounds; 0 means 2 to 4 of them.
+// randomFlood makes a run with the given number of rounds; 0 means 2 to 4 of them.
 func randomFlood(seed uint64, rounds int) Flood {
 	r := sim.NewRand(seed)
 	if rounds == 0 {
@@ -52,22 +52,22 @@ func (f Flood) judge(s exercise.Submission) exercise.Outcome {
 		return exercise.Outcome{Passed: true}
 	}
 	if kind == "" {
-		kind, text = f.spread(crashes), "all agree"
+		kind, text = f.spread(crashes), "all processes that stay up still agree"
 	}
 	return exercise.Outcome{Symptom: kind, Message: fmt.Sprintf("With inputs %v and %d rounds, Crashes returned %+v: %s.", f.Inputs, f.Rounds, crashes, text)}
 }
 
-// impossible says what is wrong with crashes that cannot be, or are too many;
-// kind is "" if nothing is.
+// impossible says what is wrong with crashes that are invalid or too many; kind is ""
+// if nothing is wrong.
 func (f Flood) impossible(crashes []Crash) (kind, text string) {
 	if len(crashes) > f.Rounds {
-		return "too many", "as many may crash as there are rounds"
+		return "too many", "there must not be more crashes than rounds"
 	}
 	crashed := map[int]bool{}
 	for _, c := range crashes {
 		for _, id := range append([]int{c.Process}, c.Told...) {
 			if id < 0 || id >= len(f.Inputs) {
-				return "no process", fmt.Sprintf("there is no process %d, they are numbered from 0 to %d", id, len(f.Inputs)-1)
+				return "no process", fmt.Sprintf("there is no process %d; processes are numbered from 0 to %d", id, len(f.Inputs)-1)
 			}
 		}
 		switch {
@@ -100,7 +100,7 @@ func (f Flood) disagree(crashes []Crash) bool {
 	return slices.ContainsFunc(verdicts, func(v check.Verdict) bool { return v.Property == check.Agreement && v.Outcome == check.Violated })
 }
 
-// spread says how far the smallest input gets where all agree.
+// spread says how far the smallest input spreads in a run in which all agree.
 func (f Flood) spread(crashes []Crash) string {
 	holder := slices.Index(f.Inputs, slices.Min(f.Inputs))
 	first := slices.IndexFunc(crashes, func(c Crash) bool { return c.Process == holder })

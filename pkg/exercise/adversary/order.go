@@ -13,15 +13,15 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// coins are written down before a run: what falls in each round, from 1.
+// coins gives the coin of each round, counted from 1. The coins are fixed before a run.
 type coins func(round int) int
 
-// alternatingCoins fall 0, 1, 0 … or 1, 0, 1 ….
+// alternatingCoins are 0, 1, 0 … or 1, 0, 1 ….
 func alternatingCoins(seed uint64) coins {
 	return func(round int) int { return (round + int(seed)) % 2 }
 }
 
-// randomCoins fall at random. A second look at the same round shows the same.
+// randomCoins are random, but the same round always gives the same coin.
 func randomCoins(seed uint64) coins {
 	return func(round int) int { return sim.NewRand(seed<<20 + uint64(round)).IntN(2) }
 }
@@ -32,12 +32,12 @@ type harness struct {
 	coins     coins
 	processes [Processes]*benor.Process
 	reports   map[int][]int // by round and process; None: not heard of yet
-	oldest    Message       // under way at the latest step
+	oldest    Message       // in flight at the latest step
 	reordered bool          // whether any message has overtaken an older one
 }
 
-// newHarness begins with two processes that report what the first coin does not
-// say, so that both decisions are open.
+// newHarness begins with two processes that report the opposite of the first coin, so
+// that both decisions are possible.
 func newHarness(seed uint64, c coins) *harness {
 	h := &harness{coins: c, reports: map[int][]int{}}
 	timing := sim.Timing{Model: sim.Asynchronous, Fair: Within}
@@ -52,7 +52,7 @@ func newHarness(seed uint64, c coins) *harness {
 	return h
 }
 
-// play lets the function order the messages until somebody decides or the
+// play lets the function order the messages until a process decides or the
 // steps are over.
 func (h *harness) play(s exercise.Submission, steps int) sim.Stop {
 	next := exercise.Scheduling(s, "Next", h.view)
@@ -128,7 +128,7 @@ func judgeOrder(steps int, write func(seed uint64) coins) func(exercise.Submissi
 		o := exercise.Outcome{At: h.world.Now(), Trace: exercise.Before(h.world.Trace(), h.world.Now())}
 		switch {
 		case errors.Is(stop.Err, sim.ErrUnfair):
-			o.Symptom, o.Message = "unfair", fmt.Sprintf("At step %d, %v was under way for more than %d steps.", h.world.Steps(), h.oldest, Within)
+			o.Symptom, o.Message = "unfair", fmt.Sprintf("At step %d, %v was in flight for more than %d steps.", h.world.Steps(), h.oldest, Within)
 		case stop.Err != nil:
 			panic(stop.Err)
 		case len(h.world.Outputs()) > 0:
@@ -144,7 +144,7 @@ func judgeOrder(steps int, write func(seed uint64) coins) func(exercise.Submissi
 func (h *harness) decided(out sim.Out) (kind, text string) {
 	number := h.processes[out.Node].Round()
 	now, before, coin := h.reported(number), h.reported(number-1), h.coins(number-1)
-	text = fmt.Sprintf("Process %d decided on %d in round %d, at step %d. All had reported %v.", out.Node, out.Value.(benor.Decided).Value, number, out.Step, now)
+	text = fmt.Sprintf("Process %d decided on %d in round %d, at step %d. The reports in that round were %v.", out.Node, out.Value.(benor.Decided).Value, number, out.Step, now)
 	switch majority := (before[0] + before[1] + before[2]) / 2; {
 	case !h.reordered:
 		return "oldest first", text
@@ -158,7 +158,7 @@ func (h *harness) decided(out sim.Out) (kind, text string) {
 	return "all take the proposal", text
 }
 
-// Run is the trace of the first steps with coins that fall 0, 1, 0 ….
+// Run returns the trace of the first steps with the coins 0, 1, 0 ….
 func Run(next func(View) int, steps int) *sim.Trace {
 	h := newHarness(1, alternatingCoins(1))
 	defer func() {

@@ -33,16 +33,16 @@ var repertoire = play.Repertoire{
 	Runs: 20,
 	Scenarios: []play.Scenario{
 		{Name: "alone", Points: 10, Play: alone, Expect: "A replica that cannot reach any other shows every change at once."},
-		{Name: "spread", Points: 20, Play: spread, Expect: "Changes are sent within 200 ms, and shown when they arrive. Two seconds after the last change, all three replicas show the same list: the right one."},
+		{Name: "spread", Points: 20, Play: spread, Expect: "Changes are sent within 200 ms, and shown when they arrive. Two seconds after the last change, all three replicas show the correct list."},
 		{Name: "partition", Points: 20, Play: partition, Expect: "The same holds after a partition in which both sides changed the list. If an element is added and removed concurrently, the addition wins."},
-		{Name: "storm", Points: 20, Play: storm, Expect: "The same holds when messages are lost, copied, and held back for seconds."},
+		{Name: "storm", Points: 20, Play: storm, Expect: "The same holds when messages are lost, duplicated, and delayed by up to 1.5 seconds."},
 	},
 }
 
 var checks = append([]exercise.Check{
 	exercise.Question[Counters, Counter]{Function: "MergeCounters", Input: newCounters}.Check(answers, "counter", 15,
-		"The merge of two counters has seen all that either has seen, and nothing twice."),
-	{Name: "list", Points: 15, Expect: "The merge of two lists knows every addition and every removal that either knows, and has nothing twice.", Runs: 20, Run: judgeLists},
+		"The merge of two counters includes every step that either has seen, and counts no step twice."),
+	{Name: "list", Points: 15, Expect: "The merge of two lists contains every addition and every removal that is in either list, and contains nothing twice.", Runs: 20, Run: judgeLists},
 }, repertoire.Checks()...)
 
 // difference is the symptom of a list that is not the right one.
@@ -69,7 +69,7 @@ type change struct {
 	Added   bool
 }
 
-// tell has a random element changed, at the replica that at says.
+// tell changes a random element at the replica that the function at chooses.
 func tell(s *play.Stage, at func(element int) sim.ID) change {
 	i := s.Rand.IntN(len(things))
 	return request(s, at(i), things[i], s.Rand.IntN(5) < 3)
@@ -170,11 +170,11 @@ func keepAdding(s *play.Stage) (changes []change) {
 		}
 		for other := range replicas {
 			if difference(shown[other], got[other]) == "lost" {
-				s.Fail(s.Now(), "unshown", "replica %d has received %q, and shows %q.", other, got[other], shown[other])
+				s.Fail(s.Now(), "unshown", "replica %d has received %q, but shows %q.", other, got[other], shown[other])
 			}
 		}
 		if s.Now()-sent > 200*ms {
-			s.Fail(s.Now(), "slow", "replica %d has new additions, and has sent nothing for %v.", id, s.Now()-sent)
+			s.Fail(s.Now(), "slow", "replica %d has new additions, but has sent nothing for %v.", id, s.Now()-sent)
 		}
 	}
 	return changes
@@ -255,8 +255,8 @@ func storm(s *play.Stage) *play.Problem {
 }
 
 // judgeBothSides cuts replica 0 off when all is quiet. On each side one replica
-// changes an element, so that it is certain what a removal has seen. The replicas
-// may rest for that long afterwards, to agree.
+// changes an element, so that it is certain what a removal has seen. Afterwards the
+// replicas have the time rest to agree.
 func judgeBothSides(s *play.Stage, rest time.Duration) *play.Problem {
 	open(s)
 	first := firstChanges(s)
@@ -273,7 +273,7 @@ func judgeBothSides(s *play.Stage, rest time.Duration) *play.Problem {
 	return judge(s, replicas, first, changes)
 }
 
-// judge wants the first n replicas to show the right list.
+// judge checks that the first n replicas show the right list.
 func judge(s *play.Stage, n int, phases ...[]change) *play.Problem {
 	want, shown := expected(phases), make([][]string, n)
 	for out, list := range play.Outputs[Shown](s) {
@@ -297,7 +297,7 @@ func judge(s *play.Stage, n int, phases ...[]change) *play.Problem {
 		if len(story) > 0 {
 			at = min(at, story[len(story)-1].At+300*ms) // where a picture shows most
 		}
-		s.Fail(at, symptom, "replica %d shows %q instead of %q. These changes matter: %+v.", id, got, want, story)
+		s.Fail(at, symptom, "replica %d shows %q instead of %q. The relevant changes are %+v.", id, got, want, story)
 	}
 	return s.Problem
 }

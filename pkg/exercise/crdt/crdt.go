@@ -1,9 +1,9 @@
-// Package crdt is the exercise 17b-crdt: copies of a counter and of a list that
-// take every change at once, hear of each other's late, twice or in any order,
-// and are the same in the end.
+// Package crdt is the exercise 17b-crdt: copies of a counter and of a list that accept
+// every change at once, receive each other's changes late, twice or in any order, and
+// still converge.
 //
 // A [Counter] and a [List] are states; the functions MergeCounters and
-// MergeLists make one of two. A Replica gets [Add] and [Remove] from outside,
+// MergeLists merge two states into one. A Replica gets [Add] and [Remove] from outside,
 // sends its List to others, and outputs [Shown]. [Check] judges all three.
 package crdt
 
@@ -24,7 +24,7 @@ type Counter struct{ Up, Down []uint64 }
 // Counters are what MergeCounters is given.
 type Counters struct{ A, B Counter }
 
-// Value is what the counter stands at.
+// Value returns the counter's current value.
 func (c Counter) Value() int64 {
 	value := int64(0)
 	for i := range c.Up {
@@ -33,7 +33,7 @@ func (c Counter) Value() int64 {
 	return value
 }
 
-// Tag names one addition: no two additions have the same.
+// Tag names one addition: no two additions have the same tag.
 type Tag struct {
 	Replica sim.ID
 	N       uint64
@@ -52,7 +52,8 @@ type List struct{ Added, Removed []Tagged }
 // Lists are what MergeLists is given.
 type Lists struct{ A, B List }
 
-// Elements are those with an addition that is not removed: each once, in order.
+// Elements returns the elements with an addition that has not been removed, sorted and
+// without duplicates.
 func (l List) Elements() []string {
 	var elements []string
 	for _, t := range l.Added {
@@ -100,14 +101,14 @@ var Exercise = &exercise.Exercise{
 	},
 }
 
-// Run is the trace of one run of the check of that name with that seed; the
+// Run returns the trace of one run of the named check with the given seed; the
 // checks counter and list have none.
 func Run(name string, seed uint64, replica sim.Node, counters func(Counters) Counter, lists func(Lists) List) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(replica))
 }
 
 // Check judges the type of replica, such as new(Replica), and the functions.
-// Without names it runs all checks, else those named.
+// It runs the named checks, or all of them if none is named.
 func Check(replica sim.Node, counters func(Counters) Counter, lists func(Lists) List, names ...string) check.Report {
 	return Exercise.Try(exercise.Submission{
 		Nodes: Exercise.Nodes(replica),

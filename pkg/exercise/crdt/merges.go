@@ -21,7 +21,7 @@ func newCounters(r *sim.Rand) Counters {
 	return Counters{a, Counter{entries(), entries()}}
 }
 
-// judgeLists has pairs of states merged. An addition that is removed need not
+// judgeLists calls MergeLists with pairs of states. An addition that is removed need not
 // stay in Added.
 func judgeLists(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 	r := sim.NewRand(seed)
@@ -39,7 +39,7 @@ func judgeLists(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 			case added+removed == 0:
 				symptom, what = "lost", "is missing from Added"
 			case added > count(all.Added, t) || removed > count(all.Removed, t):
-				symptom, what = "invented", "is in a part where neither list has it"
+				symptom, what = "invented", "is in Added or Removed, although neither input has it there"
 			default:
 				continue
 			}
@@ -53,8 +53,8 @@ func count(list []Tagged, t Tagged) int {
 	return len(slices.DeleteFunc(slices.Clone(list), func(other Tagged) bool { return other != t }))
 }
 
-// newLists each know some of n additions, 15 at most, in an order of their own.
-// Different additions share elements, replicas and numbers.
+// newLists returns two lists that each know some of n additions (15 at most), each in
+// its own order. Different additions share elements, replicas and numbers.
 func newLists(r *sim.Rand, n int) (p Lists) {
 	numbers := []uint64{1, 2, 11, 101, 1001}
 	for _, i := range r.Perm(replicas * len(numbers))[:n] {

@@ -17,19 +17,19 @@ var repertoire = play.Repertoire{
 	Runs:   12,
 	Scenarios: []play.Scenario{
 		{Name: "calm", Points: 10, Play: scripted(calm), Expect: "Without faults, every update and query gets the right answer within a second."},
-		{Name: "every-backup", Points: 20, Play: some(scripted(everyBackup), scripted(silence)), Expect: "What was answered is in the log of every member of the view, whichever of them becomes the primary."},
-		{Name: "loss", Points: 15, Play: inTurn(scripted(outage), scripted(loss)), Expect: "The same holds although messages are lost, copied, and overtake each other."},
-		{Name: "failover", Points: 15, Play: inTurn(scripted(shorter), misdirected, scripted(takeover)), Expect: "A new primary shows nothing that may still vanish, and all members take over its log."},
+		{Name: "every-backup", Points: 20, Play: some(scripted(everyBackup), scripted(silence)), Expect: "Every update that was confirmed or shown to a client is in the log of every member of the view, whichever of them becomes the primary."},
+		{Name: "loss", Points: 15, Play: inTurn(scripted(outage), scripted(loss)), Expect: "The same holds when messages are lost, duplicated and reordered."},
+		{Name: "failover", Points: 15, Play: inTurn(scripted(shorter), misdirected, scripted(takeover)), Expect: "A new primary shows nothing that may still vanish, and all members adopt its log."},
 		{Name: "fencing", Points: 20, Play: inTurn(scripted(overtaken), some(scripted(fencing), replaced)), Expect: "A primary that has been replaced, but does not know it, does no harm."},
-		{Name: "power", Points: 10, Play: inTurn(scripted(alone), scripted(rewritten), scripted(power)), Expect: "Whatever was answered survives a power failure, whatever the servers were doing."},
-		{Name: "repeat", Points: 10, Play: inTurn(scripted(repeat), scripted(unconfirmed), scripted(rewritten), stormy), Expect: "An update that is sent again is answered again, and is in the log once. All promises hold in a storm of views, crashes and bad links."},
+		{Name: "power", Points: 10, Play: inTurn(scripted(alone), scripted(rewritten), scripted(power)), Expect: "Every update that was confirmed or shown to a client survives a power failure, whatever the servers were doing."},
+		{Name: "repeat", Points: 10, Play: inTurn(scripted(repeat), scripted(unconfirmed), scripted(rewritten), stormy), Expect: "An update that is sent again is answered again, and is in the log once. All promises hold in a storm of view changes, crashes and unreliable links."},
 	},
 }
 
 // A master makes a server the primary only if it was a member of the latest
 // view in which anything was answered: every scenario keeps to that.
 
-// backups are the two in an order that differs from run to run.
+// backups returns the two backups, in an order that differs from run to run.
 func backups(p *script) (a, b sim.ID) {
 	a = sim.ID(1 + p.Rand.IntN(2))
 	return a, 3 - a
@@ -61,7 +61,7 @@ func everyBackup(p *script) {
 	deaf := p.Config.Link
 	deaf.Loss = 1
 	p.AddFaults(sim.SetLink(311*ms, sim.Group{0}, sim.Group{lacks}, deaf))
-	p.update(312*ms, 0, never) // while the acknowledgements of the query's round are under way
+	p.update(312*ms, 0, never) // while the acknowledgements of the query's round are in flight
 	p.query(500*ms, 0, never)
 	p.crash(700*ms, 0)
 	p.view(800*ms, 2, lacks, has)
@@ -115,7 +115,7 @@ func takeover(p *script) {
 		p.view(600*ms, 2, has, lacks)
 		p.again(650*ms, has, open, never)
 		p.query(700*ms, has, never)
-	case 1: // who lacks it goes on without it, and the other has more
+	case 1: // the backup that lacks it goes on without it, and the other has more
 		p.view(600*ms, 2, lacks, has)
 		p.update(700*ms, lacks, soon)
 		p.query(900*ms, lacks, soon)
@@ -154,7 +154,7 @@ func fencing(p *script) {
 	p.query(2900*ms, 0, soon)
 }
 
-// power crashes all servers; then one in the middle of taking a state over,
+// power crashes all servers; then one in the middle of adopting a state,
 // and later the others, so that it is all that is left.
 func power(p *script) {
 	order := p.Rand.Perm(servers)

@@ -1,6 +1,6 @@
-// Package failover is the exercise 15a-primary-backup: a log of updates on a
-// primary and its backups, of which nothing that was answered is lost, and
-// which no two primaries write at once.
+// Package failover is the exercise 15a-primary-backup: a primary and its backups keep
+// a log of updates. No update that a client was told about is lost, and two primaries
+// never write the log at the same time.
 //
 // A Server gets [View], [Update] and [Query] from outside, and outputs [Done]
 // and [Result]. Servers send each other [State] and [Ack]. [Check] judges a
@@ -15,10 +15,10 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// View comes from the master, which is always right: these are the servers
-// that count now. The first member is the primary.
+// View comes from the master, which is always right: it lists the current members. The
+// first member is the primary.
 type View struct {
-	Number  uint64 // greater than that of every earlier one
+	Number  uint64 // greater than that of every earlier view
 	Members []sim.ID
 }
 
@@ -32,8 +32,8 @@ type Update struct {
 // Query asks the primary for the log.
 type Query struct{ ID uint64 }
 
-// State is what the primary sends its backups: the whole log. Rounds count what
-// it has sent in this view.
+// State is what the primary sends its backups: the whole log. Round counts the rounds
+// that the primary has begun in this view.
 type State struct {
 	View, Round uint64
 	Log         []Update
@@ -42,10 +42,10 @@ type State struct {
 // Ack says that a backup has the state of that view and round, or a later one.
 type Ack struct{ View, Round uint64 }
 
-// Done is a Server's output: the update of that ID is in the log, for ever.
+// Done is a Server's output: the update with that ID is in the log, for ever.
 type Done struct{ ID uint64 }
 
-// Result is a Server's output: the answer to the query of that ID.
+// Result is a Server's output: the answer to the query with that ID.
 type Result struct {
 	ID  uint64
 	Log []Update
@@ -70,18 +70,18 @@ var Exercise = &exercise.Exercise{
 	Hints: []string{
 		"There is one rule for all answers: begin a round with each request, and answer it when every other member of the view has acknowledged that round or a later one.",
 		"A backup compares the State's View with its own. If they differ, it does nothing and sends no Ack. So a primary that has been replaced gets no Ack, and answers no client.",
-		"If a State has a smaller round than an earlier one in the same view, it is out of date: do not take over its log. An Ack says which round the backup has, so that the primary can count it.",
+		"If a State has a smaller round than an earlier one in the same view, it is out of date: do not adopt its log. An Ack says which round the backup has, so that the primary can count it.",
 		"In a new view only the primary's log counts, whatever the others have. And a crash can erase whatever was not synced: Put, Sync, and only then send the Ack.",
 	},
 }
 
-// Check judges the type of server, such as new(Server). Without names it runs
-// all checks, else those named.
+// Check judges the type of server, such as new(Server). It runs the named checks, or
+// all of them if none is named.
 func Check(server sim.Node, names ...string) check.Report {
 	return Exercise.Try(exercise.Submission{Nodes: Exercise.Nodes(server)}, exercise.Options{Only: names})
 }
 
-// Run is the trace of one run of the check of that name with that seed.
+// Run returns the trace of one run of the named check with the given seed.
 func Run(name string, seed uint64, server sim.Node) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(server))
 }

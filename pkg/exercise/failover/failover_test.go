@@ -17,8 +17,8 @@ func TestMisuseIsNamed(t *testing.T) {
 	Run("clam", 1, new(idle))
 }
 
-// TestNothingEarnsNothing: who promises nothing breaks no promise, and earns
-// no point.
+// TestNothingEarnsNothing: a server that promises nothing breaks no promise, but earns
+// no points.
 func TestNothingEarnsNothing(t *testing.T) {
 	if report := Check(new(idle)); report.Score() != 0 {
 		t.Errorf("%d points for doing nothing", report.Score())

@@ -10,7 +10,7 @@ import (
 // These scenes order single deliveries by pausing servers and delaying links. They
 // forge no message, so servers may speak a protocol of their own.
 
-// some plays another play with every fourth seed.
+// some performs its second play with every fourth seed, and its first one otherwise.
 func some(often, now func(*play.Stage) *play.Problem) func(*play.Stage) *play.Problem {
 	return func(s *play.Stage) *play.Problem {
 		if s.Config.Seed%4 == 0 {
@@ -65,14 +65,14 @@ func silence(p *script) {
 	p.update(1110*ms, 0, soon)
 	p.query(1112*ms, 0, soon)
 	p.update(1114*ms, 0, soon)
-	p.forbid(1110*ms, 1150*ms, "one ack", "no backup has acknowledged its round")
+	p.forbid(1110*ms, 1150*ms, "one ack", "no backup has acknowledged the request's round")
 
 	p.delay(2200*ms, 100*ms)
 	p.query(2201*ms, 0, never)
 	p.view(2230*ms, 2, 0, 1, 2)
 	p.pause(2240*ms, 2350*ms, a, b)
 	p.update(2250*ms, 0, soon)
-	p.forbid(2250*ms, 2350*ms, "old ack", "in view 2 no backup has acknowledged its round")
+	p.forbid(2250*ms, 2350*ms, "old ack", "in view 2 no backup has acknowledged the request's round")
 
 	p.AddFaults(sim.OneWay(3300*ms, sim.Group{0}, sim.Group{a, b}), sim.Heal(3350*ms))
 	for i := range time.Duration(3) {
@@ -98,8 +98,8 @@ func outage(p *script) {
 	}
 }
 
-// overtaken replaces server 0 while the acknowledgements of its first round are under
-// way. They say nothing about the requests that it gets after that.
+// overtaken replaces server 0 while the acknowledgements of its first round are in
+// flight. They say nothing about the requests that it gets after that.
 func overtaken(p *script) {
 	p.Config.Link.Latency = sim.Constant(ms)
 	p.delay(10*ms, 300*ms)

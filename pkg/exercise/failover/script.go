@@ -32,7 +32,7 @@ func (p *script) forbid(from, to time.Duration, kind, reason string) {
 	p.bans = append(p.bans, ban{from, to, kind, reason})
 }
 
-// deadline is until when a request must be answered.
+// deadline is the time by which a request must be answered.
 type deadline struct {
 	sim.Request
 	due time.Duration
@@ -49,7 +49,7 @@ func scripted(write func(*script)) func(*play.Stage) *play.Problem {
 	}
 }
 
-// view has the master tell a view to its members.
+// view has the master send a view to its members.
 func (p *script) view(at time.Duration, number uint64, members ...sim.ID) {
 	for _, id := range members {
 		p.RequestAt(at, id, View{number, members})
@@ -111,7 +111,7 @@ func (p *script) judged() *play.Problem {
 			}
 		}
 		if p.outlived(out) {
-			p.Fail(out.At, "outlived", "server %d has answered %s, although it has taken over a newer view since the request.", out.Node, sim.Show(out.Value))
+			p.Fail(out.At, "outlived", "server %d has answered %s, although it has adopted a newer view since the request arrived.", out.Node, sim.Show(out.Value))
 		}
 		if r, ok := out.Value.(Result); ok && p.Problem == nil {
 			p.compare(out, r, outs[:i])
@@ -123,7 +123,7 @@ func (p *script) judged() *play.Problem {
 			kind = "silent"
 		}
 		if !slices.ContainsFunc(outs, func(out sim.Out) bool { return answers(out.Value, d.Message) && out.At >= d.At && out.At <= d.due }) {
-			p.Fail(d.due, kind, "%s was asked of server %d at %v, and not answered by %v.", sim.Show(d.Message), d.To, d.At, d.due)
+			p.Fail(d.due, kind, "%s was sent to server %d at %v, but was not answered by %v.", sim.Show(d.Message), d.To, d.At, d.due)
 		}
 	}
 	return p.Problem
@@ -160,7 +160,8 @@ func answers(output, request any) bool {
 	return false
 }
 
-// asked is when somebody asked for that first; false: not before that moment.
+// asked returns the time at which a client first sent the message, or false if none
+// had sent it by the given time.
 func (p *script) asked(message any, before time.Duration) (at time.Duration, ok bool) {
 	i := slices.IndexFunc(p.Config.Requests, func(r sim.Request) bool { return r.Message == message && r.At <= before })
 	if i < 0 {
@@ -175,27 +176,27 @@ func (p *script) asked(message any, before time.Duration) (at time.Duration, ok 
 func (p *script) compare(out sim.Out, r Result, earlier []sim.Out) {
 	at, ok := p.asked(Query{r.ID}, out.At)
 	if !ok {
-		p.Fail(out.At, "invented", "server %d answers query %d, which nobody has made.", out.Node, r.ID)
+		p.Fail(out.At, "invented", "server %d answers query %d, which no client has sent.", out.Node, r.ID)
 	}
 	for i, u := range r.Log {
 		if _, ok := p.asked(u, out.At); !ok {
-			p.Fail(out.At, "invented", "the log that server %d shows holds %+v, which nobody has asked for.", out.Node, u)
+			p.Fail(out.At, "invented", "the log that server %d shows contains %+v, which no client has sent.", out.Node, u)
 		}
 		if slices.Contains(r.Log[:i], u) {
-			p.Fail(out.At, "twice", "the log that server %d shows holds update %d twice.", out.Node, u.ID)
+			p.Fail(out.At, "twice", "the log that server %d shows contains update %d twice.", out.Node, u.ID)
 		}
 	}
 	for _, e := range earlier {
 		switch was := e.Value.(type) {
 		case Done:
 			if e.At < at && !slices.ContainsFunc(r.Log, func(u Update) bool { return u.ID == was.ID }) {
-				p.Fail(out.At, "lost", "server %d had answered update %d at %v, and the log that server %d shows to query %d, asked at %v, lacks it.",
+				p.Fail(out.At, "lost", "server %d confirmed update %d at %v, but it is missing from the log that server %d returns for query %d, which was sent at %v.",
 					e.Node, was.ID, e.At, out.Node, r.ID, at)
 			}
 		case Result:
 			n := min(len(r.Log), len(was.Log))
 			if !slices.Equal(r.Log[:n], was.Log[:n]) || n < len(was.Log) && e.At < at {
-				p.Fail(out.At, "vanished", "at %v server %d had shown the log %+v, and server %d shows %+v.", e.At, e.Node, was.Log, out.Node, r.Log)
+				p.Fail(out.At, "vanished", "at %v server %d had shown the log %+v, but now server %d shows %+v.", e.At, e.Node, was.Log, out.Node, r.Log)
 			}
 			since, _ := p.asked(Query{was.ID}, e.At)
 			for _, u := range r.Log[n:] {

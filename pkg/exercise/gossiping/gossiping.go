@@ -1,6 +1,6 @@
-// Package gossiping is the exercise 17c-gossip: tell every value to every site, on
-// any topology, in spite of losses and partitions, for as few messages and as
-// quickly as you can.
+// Package gossiping is the exercise 17c-gossip: tell every value to every site, on any
+// topology, in spite of losses and partitions, with as few messages and as quickly as
+// you can.
 //
 // A Site gets [Broadcast] from outside and outputs [Heard], once for each
 // value. Sites send each other [News] and [Got]. [Check] judges a Site.
@@ -23,8 +23,8 @@ type News struct{ Values []int }
 // Got says that the sender has received these values.
 type Got struct{ Values []int }
 
-// Heard is a Site's output: a value that it has heard of, or been given. Once
-// for each value.
+// Heard is a Site's output: a value that it has heard of, or been given. Each value is
+// output once.
 type Heard struct{ Value int }
 
 // Idle does nothing. Embed it, and write the methods one by one.
@@ -51,13 +51,13 @@ var Exercise = &exercise.Exercise{
 	},
 }
 
-// Check judges the type of site, such as new(Site). Without names it runs all
-// checks, else those named.
+// Check judges the type of site, such as new(Site). It runs the named checks, or all
+// of them if none is named.
 func Check(site sim.Node, names ...string) check.Report {
 	return Exercise.Try(exercise.Submission{Nodes: Exercise.Nodes(site)}, exercise.Options{Only: names})
 }
 
-// Run is the trace of one run of the check of that name with that seed.
+// Run returns the trace of one run of the named check with the given seed.
 func Run(name string, seed uint64, site sim.Node) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(site))
 }

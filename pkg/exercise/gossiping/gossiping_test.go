@@ -17,7 +17,7 @@ func TestMisuseIsNamed(t *testing.T) {
 	Run("los", 1, new(idle))
 }
 
-// TestNothingEarnsNothing: no message is within every budget, and not enough.
+// TestNothingEarnsNothing: sending nothing is within every budget, but earns no points.
 func TestNothingEarnsNothing(t *testing.T) {
 	if report := Check(new(idle)); report.Score() != 0 {
 		t.Errorf("%d points for doing nothing", report.Score())

@@ -18,13 +18,13 @@ var answers []byte
 // Many inputs are close to where the answer changes: that is where mistakes show.
 var checks = []exercise.Check{
 	exercise.Question[Heard, Belief]{Function: "Believe", Input: newHeard, Same: sameBelief}.Check(answers, "database", 25,
-		"Believe is sure of a value if at least one honest server must have said it, and of no other."),
+		"Believe is sure of a value if, and only if, at least one honest server must have said it."),
 	exercise.Question[Cluster, Danger]{Function: "Dangers", Input: newCluster}.Check(answers, "third", 25,
 		"Dangers says when liars can make two decisions, and when they can prevent every decision."),
 	exercise.Question[Branches, []int]{Function: "Undone", Input: newBranches, Same: slices.Equal[[]int]}.Check(answers, "partition", 25,
-		"Undone lists the payments of this side that are not in the history after the partition, in their order."),
+		"Undone lists the payments of this side that are not in the history after the partition, in their original order."),
 	exercise.Question[Sale, int]{Function: "Wait", Input: newSale}.Check(answers, "money", 25,
-		"Wait is the depth at which waiting and the expected loss together cost least."),
+		"Wait returns the depth at which waiting and the expected loss together cost least."),
 }
 
 // newHeard has honest servers that say the same, and liars that say something
@@ -50,7 +50,7 @@ func newHeard(r *sim.Rand) Heard {
 // sameBelief ignores the value of a client that is not sure.
 func sameBelief(a, b Belief) bool { return a.Sure == b.Sure && (!a.Sure || a.Value == b.Value) }
 
-// newCluster is mostly small, and often larger than anybody would make a list of.
+// newCluster is mostly small, and often too large for a lookup table.
 func newCluster(r *sim.Rand) Cluster {
 	liars := r.IntN([]int{5, 500}[r.IntN(2)])
 	servers := max(3*liars+r.IntN(4)-1, liars+1, 2)
@@ -115,8 +115,8 @@ func newSale(r *sim.Rand) Sale {
 	return s
 }
 
-// RiskOf is the probability that a payment z blocks deep is undone, for z from 0
-// to 60, by an attacker with that share of all power (Rosenfeld 2014).
+// RiskOf returns, for z from 0 to 60, the probability that a payment z blocks deep is
+// undone by an attacker with the given share of the mining power (Rosenfeld 2014).
 func RiskOf(attacker float64) []float64 {
 	risk := make([]float64, 61)
 	for z := range risk {
@@ -130,15 +130,15 @@ func (s Sale) String() string {
 	return fmt.Sprintf("a sale with Value %.5g, PerBlock %.5g and Risk %.3g", s.Value, s.PerBlock, s.Risk[:min(8, len(s.Risk))])
 }
 
-// String says it in words.
+// String describes it in words.
 func (b Belief) String() string {
 	if !b.Sure {
-		return "nothing certain"
+		return "no certain value"
 	}
-	return fmt.Sprintf("%d certain", b.Value)
+	return fmt.Sprintf("the certain value %d", b.Value)
 }
 
-// String says it in words.
+// String describes it in words.
 func (d Danger) String() string {
 	switch {
 	case d.Fork && d.Halt:

@@ -13,20 +13,20 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 )
 
-// Heard is what servers have told a client, one answer of each that spoke.
+// Heard is what servers have told a client, one answer from each server that replied.
 type Heard struct {
 	Answers []int
-	Liars   int // so many of the servers may lie, and say the same if they like
+	Liars   int // how many of the servers may lie; they may all tell the same lie
 }
 
-// Belief is what the client makes of it.
+// Belief is what the client concludes from the answers.
 type Belief struct {
-	Sure  bool // no liars can have made it up
-	Value int  // if sure; else 0
+	Sure  bool // the liars cannot have made it up
+	Value int  // the value if Sure, otherwise 0
 }
 
-// Cluster is a group of servers that decide by quorums: a decision needs the
-// votes of so many, and an honest server votes once.
+// Cluster is a group of servers that decide by quorums: a decision needs Quorum votes,
+// and an honest server votes once.
 type Cluster struct{ Servers, Quorum, Liars int }
 
 // Danger is what the liars can do.
@@ -38,7 +38,7 @@ type Danger struct {
 // Branches are the blocks mined on the two sides of a partition since it began.
 type Branches struct{ Mine, Theirs []Block }
 
-// Block is one of a branch. The branch with more work in all of its blocks is
+// Block is a block in a branch. The branch with more work in all of its blocks is
 // the history after the partition; if they are equal, each side keeps its own.
 type Block struct {
 	Work     int
@@ -84,8 +84,8 @@ type Answers struct {
 	Wait    func(Sale) int
 }
 
-// Check judges the functions; one that no named check calls may be left out.
-// Without names it runs all checks.
+// Check judges the functions; a function that none of the named checks calls may be
+// left out. If no check is named, it runs all of them.
 func Check(a Answers, names ...string) check.Report {
 	codes := exercise.Codes{
 		"Believe": exercise.CodeOf("Believe", a.Believe),

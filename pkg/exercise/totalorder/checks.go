@@ -22,8 +22,8 @@ var repertoire = play.Repertoire{
 	},
 	Runs: 12,
 	Scenarios: []play.Scenario{
-		{Name: "everybody", Points: 20, Play: everybody, Expect: "If one process speaks, all deliver its texts, each text once."},
-		{Name: "order", Points: 30, Play: order, Expect: "When all speak at once, all deliver in the same order."},
+		{Name: "everybody", Points: 20, Play: everybody, Expect: "If one process speaks, every process delivers each of its texts exactly once."},
+		{Name: "order", Points: 30, Play: order, Expect: "When all processes speak at once, they all deliver the texts in the same order."},
 		{Name: "quiet", Points: 20, Play: quiet, Expect: "If only one process speaks, its texts are still delivered."},
 		{Name: "overtake", Points: 30, Play: overtake, Expect: "All of this holds when letters overtake each other, too."},
 	},
@@ -39,7 +39,7 @@ func say(s *play.Stage, at time.Duration, by sim.ID) {
 
 func anyProcess(s *play.Stage) sim.ID { return sim.ID(s.Rand.IntN(processes)) }
 
-// everybody leaves each text the time to be delivered before the next one.
+// everybody gives each text time to be delivered before the next one.
 func everybody(s *play.Stage) *play.Problem {
 	for i := range time.Duration(3) {
 		say(s, 10*ms+350*i*ms, anyProcess(s))
@@ -111,7 +111,7 @@ type said struct {
 	time uint64
 }
 
-// judged opens the stage, and judges what comes of the planned texts.
+// judged opens the stage, and judges how the planned texts are delivered.
 func judged(s *play.Stage) *play.Problem {
 	s.Open(nil, func(sim.ID) string { return "Process" })
 	s.Run(5 * speaking)
@@ -138,7 +138,7 @@ func findProblem(s *play.Stage, missing string) *play.Problem {
 		text, ok := texts[d.Text]
 		switch {
 		case !ok || out.At < text.At:
-			return play.Wrong(out.At, "invented", "%s output %s, which nobody had said.", s.Config.Names[out.Node], sim.Show(out.Value))
+			return play.Wrong(out.At, "invented", "%s output %s, which no process had said.", s.Config.Names[out.Node], sim.Show(out.Value))
 		case slices.Contains(delivered[out.Node], d.Text):
 			return play.Wrong(out.At, "twice", "%s delivered %q twice.", s.Config.Names[out.Node], d.Text)
 		}
@@ -158,7 +158,7 @@ func findProblem(s *play.Stage, missing string) *play.Problem {
 				case texts[x].time == texts[y].time && knew(s, 0, y, x) && knew(s, sim.ID(id), x, y):
 					symptom = "tie"
 				}
-				return play.Wrong(s.Now(), symptom, "as number %d, %s delivered %q and %s %q.", i+1, s.Config.Names[0], x, s.Config.Names[id], y)
+				return play.Wrong(s.Now(), symptom, "at position %d, %s delivered %q, but %s delivered %q.", i+1, s.Config.Names[0], x, s.Config.Names[id], y)
 			}
 		}
 	}
@@ -176,7 +176,7 @@ func knew(s *play.Stage, id sim.ID, text, delivered string) bool {
 	return false
 }
 
-// findMissing finds the problem of a text that some process has not delivered.
+// findMissing reports a text that some process has not delivered.
 func findMissing(s *play.Stage, delivered [processes][]string, symptom string) *play.Problem {
 	for _, r := range s.Config.Requests {
 		var without []string
@@ -193,7 +193,7 @@ func findMissing(s *play.Stage, delivered [processes][]string, symptom string) *
 		case symptom == "missing" && slices.Equal(without, []string{s.Config.Names[r.To]}):
 			symptom = "own"
 		}
-		return play.Wrong(r.At+speaking, symptom, "%s said %q, and %v never delivered it.", s.Config.Names[r.To], r.Message.(Say).Text, without)
+		return play.Wrong(r.At+speaking, symptom, "%s said %q, but %v never delivered it.", s.Config.Names[r.To], r.Message.(Say).Text, without)
 	}
 	return nil
 }

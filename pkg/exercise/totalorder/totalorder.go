@@ -1,5 +1,5 @@
-// Package totalorder is the exercise 17a-total-order: processes that speak at
-// the same time, and all of which deliver everything in the same order.
+// Package totalorder is the exercise 17a-total-order: processes speak at the same
+// time, and yet all of them deliver everything in the same order.
 //
 // A Process is told from Outside to [Say] something. It and all others output a
 // [Deliver] of it, each once, and all in one order. [Letter] is what Processes
@@ -14,16 +14,16 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Say comes to a Process from Outside: let everybody deliver this text. No text
+// Say comes to a Process from Outside: make every process deliver this text. No text
 // is said twice.
 type Say struct{ Text string }
 
 // Deliver is a Process's output: this text comes next.
 type Deliver struct{ Text string }
 
-// Letter goes from one Process to another: the N-th that its sender has sent to
-// everybody, from 1, at that time of its sender's counter. Without a Text it
-// says only what time it is.
+// Letter goes from one Process to another. N numbers the letters that the sender has
+// broadcast, from 1, and Time is the sender's counter. A Letter without a Text carries
+// only the time.
 type Letter struct {
 	N, Time uint64
 	Text    string
@@ -46,20 +46,20 @@ var Exercise = &exercise.Exercise{
 	Checks:   repertoire.Checks(),
 	Mistakes: exercise.Known(mistakes),
 	Hints: []string{
-		"Keep the texts in a queue, and ask about the first one: could anything still come that belongs before it?",
+		"Keep the texts in a queue, and look at the first one: could a text that belongs before it still arrive?",
 		"Number the texts with a Lamport clock, and break ties by the sender's ID. Then all processes sort them in the same way.",
 		"Once a process has sent you a letter with a later time, nothing earlier can come from it. So each process must answer every text, and send the answer to all the others.",
-		"If a letter overtakes an older one, it is wrong to think that nothing earlier can come. Number your letters, and keep each one back until all letters before it have arrived.",
+		"If a letter overtakes an older one, it is wrong to think that nothing earlier can come. Number your letters, and hold each one back until all letters before it have arrived.",
 	},
 }
 
-// Check judges the type of process, such as new(Process). Without names it runs
-// all checks, else those named.
+// Check judges the type of process, such as new(Process). It runs the named checks, or
+// all of them if none is named.
 func Check(process sim.Node, names ...string) check.Report {
 	return Exercise.Try(exercise.Submission{Nodes: Exercise.Nodes(process)}, exercise.Options{Only: names})
 }
 
-// Run is the trace of one run of the check "order" with that seed.
+// Run returns the trace of one run of the check "order" with the given seed.
 func Run(seed uint64, process sim.Node) *sim.Trace {
 	return repertoire.Trace("order", seed, Exercise.Nodes(process))
 }
