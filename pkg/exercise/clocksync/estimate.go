@@ -17,12 +17,12 @@ var answers []byte
 
 var checks = slices.Concat([]exercise.Check{
 	exercise.Question[Samples, Offset]{Function: "Estimate", Input: newSamples, Same: sameOffset}.Check(answers, "offset", 15,
-		"From an exchange with ways of equal length the offset follows exactly."),
-	{Name: "bound", Points: 15, Expect: "The estimate is never worse than its bound, and the bound is no larger than the exchange's delay allows.", Runs: 20, Run: judgeEstimates(1)},
-	{Name: "best", Points: 15, Expect: "Of several exchanges the best one decides: the bound holds, and is no larger than that of any of them.", Runs: 20, Run: judgeEstimates(8)},
+		"If both messages of an exchange take equally long, Estimate finds the exact offset."),
+	{Name: "bound", Points: 15, Expect: "The error of the estimate never exceeds its bound, and the bound is no larger than the exchange's delay requires.", Runs: 20, Run: judgeEstimates(1)},
+	{Name: "best", Points: 15, Expect: "Given several exchanges, Estimate returns a bound that holds and is no larger than that of the best exchange.", Runs: 20, Run: judgeEstimates(8)},
 }, repertoire.Checks())
 
-// exchange makes one with a clock that has to be moved by offset.
+// exchange makes an exchange with a clock that has to be moved by offset.
 func exchange(r *sim.Rand, offset, there, back time.Duration) Exchange {
 	t1 := r.Duration(sim.Uniform(time.Second, time.Hour))
 	t2 := t1 + offset + there
@@ -34,19 +34,19 @@ func newOffset(r *sim.Rand) time.Duration {
 	return r.Duration(sim.Uniform(0, 4*time.Second)) - 2*time.Second
 }
 
-// newSamples has one exchange, with ways of equal length.
+// newSamples has one exchange, with equal delays in both directions.
 func newSamples(r *sim.Rand) Samples {
 	way := r.Duration(sim.Uniform(2*ms, 80*ms))
 	return Samples{[]Exchange{exchange(r, newOffset(r), way, way)}, Least}
 }
 
-// rounding is what is lost where several values are halved, one after the other.
+// rounding is the error allowed for halving several values in turn.
 const rounding = 5 * time.Nanosecond
 
 // sameOffset ignores the bound.
 func sameOffset(a, b Offset) bool { return (a.By - b.By).Abs() <= rounding }
 
-// unevenSamples has so many exchanges of one clock. It also returns the true offset,
+// unevenSamples makes that many exchanges of one clock. It also returns the true offset,
 // and the bound of the best exchange. Some delays are as short as possible, which
 // shows a bound that is too small.
 func unevenSamples(r *sim.Rand, exchanges int) (s Samples, offset, certain time.Duration) {
@@ -80,7 +80,7 @@ func roundSamples(r *sim.Rand, exchanges int) (s Samples, offset, certain time.D
 	return s, offset, certain
 }
 
-// judgeEstimates asks about so many exchanges at a time.
+// judgeEstimates asks about that many exchanges at a time.
 func judgeEstimates(exchanges int) func(exercise.Submission, uint64, bool) exercise.Outcome {
 	return func(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 		r := sim.NewRand(seed)
@@ -93,9 +93,9 @@ func judgeEstimates(exchanges int) func(exercise.Submission, uint64, bool) exerc
 			got := exercise.Call[Offset](s, "Estimate", samples)
 			switch off := (got.By - offset).Abs(); {
 			case off > got.Bound+rounding:
-				return exercise.Outcome{Symptom: cmp.Or(kind, "too small"), Message: fmt.Sprintf("Estimate returned %v. The clock has to be moved by %v, which is %v off. The exchanges: %+v.", got, offset, off, samples)}
+				return exercise.Outcome{Symptom: cmp.Or(kind, "too small"), Message: fmt.Sprintf("Estimate returned %v, but the true offset is %v: the error of %v exceeds the bound. The exchanges: %+v.", got, offset, off, samples)}
 			case got.Bound > certain+rounding:
-				return exercise.Outcome{Symptom: cmp.Or(kind, "too large"), Message: fmt.Sprintf("Estimate returned %v. A bound of %v is certain. The exchanges: %+v.", got, certain, samples)}
+				return exercise.Outcome{Symptom: cmp.Or(kind, "too large"), Message: fmt.Sprintf("Estimate returned %v, but a bound of %v can be guaranteed. The exchanges: %+v.", got, certain, samples)}
 			}
 		}
 		return exercise.Outcome{Passed: true}

@@ -27,8 +27,8 @@ var repertoire = play.Repertoire{
 	Runs:   20,
 	Scenarios: []play.Scenario{
 		{Name: "close", Points: 20, Play: staysClose, Expect: "From 10 s on, a drifting clock is never more than 5 ms off."},
-		{Name: "smooth", Points: 15, Play: slews, Expect: "It is, and on the way there it never jumps, and no correction makes it more than 1 % faster or slower."},
-		{Name: "storm", Points: 20, Play: weathersStorm, Expect: "It is, although three in ten messages are held up and one in five is lost."},
+		{Name: "smooth", Points: 15, Play: slews, Expect: "From 10 s on, the clock is never more than 5 ms off; it never jumps, and no correction makes it run more than 1 % faster or slower."},
+		{Name: "storm", Points: 20, Play: weathersStorm, Expect: "From 10 s on, the clock is never more than 5 ms off, although three messages in ten are delayed and one in five is lost."},
 	},
 }
 
@@ -117,7 +117,7 @@ type slewEnv struct {
 func (e slewEnv) Adjust(by, over time.Duration) {
 	e.Env.Adjust(by, over)
 	if s := e.stage; by.Abs() > over/100+rounding {
-		s.Fail(s.Now(), "jump", "%s's clock was adjusted by %v over %v, which is more than 1 %%.", s.Config.Names[e.ID()], by, over)
+		s.Fail(s.Now(), "jump", "%s's clock was adjusted by %v over %v, which changes its speed by more than 1 %%.", s.Config.Names[e.ID()], by, over)
 	}
 }
 
@@ -134,7 +134,7 @@ func wrongClock(s *play.Stage, id sim.ID) *play.Problem {
 	if before == 0 {
 		symptom = "silent"
 	}
-	return play.Wrong(now, symptom, "%s's clock says %v, and the server's %v. Its Keeper has asked %d times by then.", s.Config.Names[id], clock.Round(ms/10), now, before)
+	return play.Wrong(now, symptom, "%s's clock shows %v when the server's shows %v. By then its Keeper had asked %d times.", s.Config.Names[id], clock.Round(ms/10), now, before)
 }
 
 // countAsks is how often a keeper has sent the server something.

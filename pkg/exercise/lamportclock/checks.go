@@ -12,7 +12,7 @@ import (
 
 const (
 	ms     = time.Millisecond
-	length = 400 * ms // how long requests usually come; a letter takes less
+	length = 400 * ms // how long requests usually keep coming; a letter takes less
 )
 
 var repertoire = play.Repertoire{
@@ -25,13 +25,13 @@ var repertoire = play.Repertoire{
 	Runs: 20,
 	Scenarios: []play.Scenario{
 		{Name: "alone", Points: 15, Play: alone, Expect: "On one process, every event has a larger number than the one before."},
-		{Name: "chain", Points: 20, Play: chain, Expect: "Along a chain of letters the numbers grow, whatever the clocks show."},
-		{Name: "crossing", Points: 25, Play: crossing, Expect: "Whatever happened before an event has a smaller number, also if letters cross, overtake each other and come late."},
-		{Name: "restart", Points: 20, Play: restart, Expect: "That holds for a process that crashed in between, too."},
+		{Name: "chain", Points: 20, Play: chain, Expect: "The numbers increase along a chain of letters, whatever the clocks show."},
+		{Name: "crossing", Points: 25, Play: crossing, Expect: "If one event happened before another, it has a smaller number, even when letters cross, overtake each other and arrive late."},
+		{Name: "restart", Points: 20, Play: restart, Expect: "If one event happened before another, it has a smaller number, even when a process crashed and restarted in between."},
 	},
 }
 
-// anyProcess is a random one, other than those named.
+// anyProcess returns a random process other than those named.
 func anyProcess(s *play.Stage, not ...sim.ID) sim.ID {
 	for {
 		if id := sim.ID(s.Rand.IntN(s.Config.Nodes)); !slices.Contains(not, id) {
@@ -106,7 +106,7 @@ func judged(s *play.Stage) *play.Problem {
 	s.Open(nil, func(sim.ID) string { return "Process" })
 	s.Run(max(length, s.Config.Requests[len(s.Config.Requests)-1].At) + length)
 	if s.Trial.Broken() != nil {
-		return nil // which says it all
+		return nil // the trial reports that failure itself
 	}
 	events := exercise.AllHandled(s.Trace())
 	for i, b := range events {
@@ -131,13 +131,13 @@ func judged(s *play.Stage) *play.Problem {
 			case a.Node == b.Node:
 				symptom = "back"
 			}
-			return play.Wrong(b.At, symptom, "%s's event at %v happened before %s's event at %v, and their numbers are %d and %d.",
+			return play.Wrong(b.At, symptom, "%s's event at %v happened before %s's event at %v, but their numbers are %d and %d.",
 				s.Config.Names[a.Node], a.At, s.Config.Names[b.Node], b.At, x, y)
 		}
 	}
 	for out := range play.Outputs[Stamped](s) {
 		if !slices.ContainsFunc(events, func(e *exercise.Handled) bool { return e.Node == out.Node && e.Outputs[0] == out.Value }) {
-			return play.Wrong(out.At, "stray", "%s output %s, and had no event.", s.Config.Names[out.Node], sim.Show(out.Value))
+			return play.Wrong(out.At, "stray", "%s output %s, although it had no event.", s.Config.Names[out.Node], sim.Show(out.Value))
 		}
 	}
 	return nil
@@ -154,9 +154,9 @@ func judgeEvent(s *play.Stage, e *exercise.Handled) *play.Problem {
 	case !ok:
 		return play.Wrong(e.At, "outputs", "%s had an event (%s) and output %v instead of one lamportclock.Stamped.", name, sim.Show(e.Message), e.Outputs)
 	case stamped.Process != e.Node:
-		return play.Wrong(e.At, "name", "%s is process %d, and output %s.", name, e.Node, sim.Show(stamped))
+		return play.Wrong(e.At, "name", "%s is process %d, but output %s.", name, e.Node, sim.Show(stamped))
 	case writes && !slices.Equal(e.Sent, []sim.ID{write.To}):
-		return play.Wrong(e.At, "unsent", "%s had to write one letter to %s, and sent %d messages.", name, s.Config.Names[write.To], len(e.Sent))
+		return play.Wrong(e.At, "unsent", "%s should have sent one letter, to %s and to no other process; it sent %d messages.", name, s.Config.Names[write.To], len(e.Sent))
 	}
 	return nil
 }
@@ -180,13 +180,13 @@ func order(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 		later := Stamped{time + 1 + r.Uint64N(gap), sim.ID(r.IntN(4))}
 		switch forth, back := first(x, y), first(y, x); {
 		case !first(x, later) || first(later, x):
-			return problem(cause, "%+v may have caused %+v, and Before does not put it first.", x, later)
+			return problem(cause, "%+v may have caused %+v, but Before does not put it first.", x, later)
 		case forth && back:
-			return problem("both", "of %+v and %+v each comes before the other.", x, y)
+			return problem("both", "Before puts each of %+v and %+v before the other.", x, y)
 		case !forth && !back:
-			return problem("neither", "of %+v and %+v neither comes before the other.", x, y)
+			return problem("neither", "Before puts neither %+v nor %+v first.", x, y)
 		case first(y, z) == forth && first(z, x) == forth:
-			return problem("circle", "%+v, %+v and %+v come before each other in a circle.", x, y, z)
+			return problem("circle", "Before orders %+v, %+v and %+v in a cycle.", x, y, z)
 		}
 	}
 	return exercise.Outcome{Passed: true}

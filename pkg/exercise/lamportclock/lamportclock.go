@@ -26,13 +26,13 @@ type Write struct{ To sim.ID }
 // Letter goes from one Process to another.
 type Letter struct{ Time uint64 }
 
-// Stamped is a Process's output for an event: its number, and whose it is.
+// Stamped is a Process's output for an event: the event's number and process.
 type Stamped struct {
 	Time    uint64
 	Process sim.ID
 }
 
-// Pair are two different events; Before says whether A comes first.
+// Pair holds two different events; Before says whether A comes first.
 type Pair struct{ A, B Stamped }
 
 // Idle does nothing. Embed it, and write the methods one by one.
@@ -43,7 +43,7 @@ func init() { sim.Messages(Work{}, Write{}, Letter{}, Stamped{}) }
 //go:embed mistakes.json
 var mistakes []byte
 
-// Exercise is the exercise as data.
+// Exercise describes the exercise: its roles, checks and hints.
 var Exercise = &exercise.Exercise{
 	Name:      "04b-lamport-clock",
 	Title:     "Lamport's clock",
@@ -54,15 +54,15 @@ var Exercise = &exercise.Exercise{
 		Expect: "Before puts all events in one order, in which no effect comes before its cause."}),
 	Mistakes: exercise.Known(mistakes),
 	Hints: []string{
-		"One number is enough. For each kind of event, ask which earlier events must have smaller numbers: the last event of the same process and, for a receipt, one more.",
-		"Count every event. Count the sending of a letter, too, before you put the number into the letter. The receiver first goes up to the letter's number, if that is larger than its own, and then counts.",
+		"One number is enough. For each kind of event, ask which earlier events must have smaller numbers: the previous event of the same process and, for the receipt of a letter, one other event.",
+		"Count every event. Count the sending of a letter, too, before you put the number into the letter. The receiver first raises its counter to the letter's number, if that is larger, and then counts the receipt.",
 		"What must a process remember after a crash? Put it on the disk, and sync, in the same event in which you count.",
-		"Two events of different processes may have the same number. Break the tie by something that differs between them and that every process knows.",
+		"Two events of different processes may have the same number. Break the tie with something that differs between them and that every process knows.",
 	},
 }
 
 // Check judges the type of process, such as new(Process), and the function.
-// Without names it runs all checks, else those named.
+// It runs the named checks, or all if none is named.
 func Check(process sim.Node, before func(Pair) bool, names ...string) check.Report {
 	return Exercise.Try(exercise.Submission{
 		Nodes: Exercise.Nodes(process),
@@ -70,7 +70,7 @@ func Check(process sim.Node, before func(Pair) bool, names ...string) check.Repo
 	}, exercise.Options{Only: names})
 }
 
-// Run is the trace of one run of the check "crossing" with that seed.
+// Run runs the check "crossing" once with the given seed and returns the trace.
 func Run(seed uint64, process sim.Node) *sim.Trace {
 	return repertoire.Trace("crossing", seed, Exercise.Nodes(process))
 }

@@ -14,7 +14,7 @@ import (
 
 const (
 	ms     = time.Millisecond
-	length = 300 * ms // how long requests come; letters take less than as long again
+	length = 300 * ms // how long requests keep coming; a letter takes less
 )
 
 //go:embed answers.json
@@ -30,13 +30,13 @@ var repertoire = play.Repertoire{
 	Runs: 20,
 	Scenarios: []play.Scenario{
 		{Name: "causes", Points: 30, Play: causes, Expect: "The vector of a cause is before that of its effect."},
-		{Name: "concurrent", Points: 30, Play: concurrent, Expect: "Of two events of which neither happened before the other, neither vector is before the other."},
+		{Name: "concurrent", Points: 30, Play: concurrent, Expect: "If two events are concurrent, neither of their vectors is before the other."},
 	},
 }
 
 var checks = slices.Concat(
 	[]exercise.Check{exercise.Question[Pair, string]{Function: "Compare", Inputs: 800, Input: newPair}.Check(answers, "compare", 20,
-		"Compare says of every two vectors how they stand to each other.")},
+		"Compare says correctly whether one vector is before, after, the same as or concurrent with another.")},
 	repertoire.Checks(),
 	[]exercise.Check{exercise.Question[[]Copy, []Copy]{Function: "Survivors", Input: newCopies, Same: sameCopies}.Check(answers, "survivors", 20,
 		"A copy is left out if and only if another one has seen all its updates.")},
@@ -91,7 +91,7 @@ func sameCopies(a, b []Copy) bool {
 }
 
 func causes(s *play.Stage) *play.Problem {
-	return judged(s, "%s happened before %s, and their vectors %v and %v do not say so.", func(a, b *exercise.Handled, v, w Vector) string {
+	return judged(s, "%s happened before %s, but their vectors %v and %v do not show that.", func(a, b *exercise.Handled, v, w Vector) string {
 		switch {
 		case !a.Before(b):
 			return ""
@@ -107,7 +107,7 @@ func causes(s *play.Stage) *play.Problem {
 }
 
 func concurrent(s *play.Stage) *play.Problem {
-	return judged(s, "%s is concurrent with %s, and their vectors %v and %v do not say so.", func(a, b *exercise.Handled, v, w Vector) string {
+	return judged(s, "%s is concurrent with %s, but their vectors %v and %v do not show that.", func(a, b *exercise.Handled, v, w Vector) string {
 		switch {
 		case a.Before(b) || !v.covers(w) && !w.covers(v):
 			return ""
@@ -128,9 +128,9 @@ func (v Vector) covers(w Vector) bool {
 	return true
 }
 
-// judged opens the stage: everybody works and writes at random. It expects one
-// Stamped for every event, and looks for the symptom of any two. The format is
-// for both events and their vectors.
+// judged opens the stage: all processes work and write at random. It expects one
+// Stamped for every event, and calls symptom for every pair of events. The format
+// takes both events and their vectors.
 func judged(s *play.Stage, format string, symptom func(a, b *exercise.Handled, v, w Vector) string) *play.Problem {
 	for at := ms; at < length; at += s.Between(ms, 12*ms) {
 		id := sim.ID(s.Rand.IntN(Processes))
@@ -143,7 +143,7 @@ func judged(s *play.Stage, format string, symptom func(a, b *exercise.Handled, v
 	s.Open(nil, func(sim.ID) string { return "Process" })
 	s.Run(2 * length)
 	if s.Trial.Broken() != nil {
-		return nil // which says it all
+		return nil // the trial reports that failure itself
 	}
 	name := func(e *exercise.Handled) string {
 		return fmt.Sprintf("%s's event at %v", s.Config.Names[e.Node], e.At.Round(ms/10))
@@ -155,10 +155,10 @@ func judged(s *play.Stage, format string, symptom func(a, b *exercise.Handled, v
 			stamped, ok = b.Outputs[0].(Stamped)
 		}
 		if !ok {
-			return play.Wrong(b.At, "outputs", "%s (%s) had the output %v instead of one vectorclock.Stamped.", name(b), sim.Show(b.Message), b.Outputs)
+			return play.Wrong(b.At, "outputs", "%s (%s) produced the output %v instead of one vectorclock.Stamped.", name(b), sim.Show(b.Message), b.Outputs)
 		}
 		if w, ok := b.Message.(Write); ok && !slices.Equal(b.Sent, []sim.ID{w.To}) {
-			return play.Wrong(b.At, "unsent", "%s was to write one letter to %s, and %d messages were sent.", name(b), s.Config.Names[w.To], len(b.Sent))
+			return play.Wrong(b.At, "unsent", "%s should have sent one letter, to %s and to no other process; it sent %d messages.", name(b), s.Config.Names[w.To], len(b.Sent))
 		}
 		vectors = append(vectors, stamped.Vector)
 		for j, a := range slices.Backward(events[:i]) {
@@ -169,7 +169,7 @@ func judged(s *play.Stage, format string, symptom func(a, b *exercise.Handled, v
 	}
 	for out, stamped := range play.Outputs[Stamped](s) {
 		if !slices.Contains(vectors, stamped.Vector) {
-			return play.Wrong(out.At, "outputs", "%s output %s, and had no event.", s.Config.Names[out.Node], sim.Show(stamped))
+			return play.Wrong(out.At, "outputs", "%s output %s, although it had no event.", s.Config.Names[out.Node], sim.Show(stamped))
 		}
 	}
 	return nil

@@ -1,13 +1,13 @@
 // Package vectorclock is the exercise 04c-vector-clock: processes stamp their
-// events so that of every two stamps one can tell whether one event happened
-// before the other, or neither; and copies of a value are told apart by the
-// same rule.
+// events so that any two stamps show whether one event happened before the
+// other, or the two are concurrent. The same rule shows which copies of a value
+// are out of date.
 //
 // A Process is told from Outside that there is [Work] for it alone, or that it
 // must [Write] a [Letter] to another one. Each of these is an event, and so is
 // the receipt of a letter; for each the Process outputs a [Stamped]. The
-// function Compare says how two vectors stand to each other, and Survivors
-// which copies of a value no other copy has replaced. [Check] judges all three.
+// function Compare says how two vectors are ordered, and Survivors returns
+// the copies that no other copy has replaced. [Check] judges all three.
 package vectorclock
 
 import (
@@ -18,7 +18,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Processes is how many there are: 0, 1, 2 and 3.
+// Processes is the number of processes. Their IDs are 0, 1, 2 and 3.
 const Processes = 4
 
 // Vector has one number for each process.
@@ -36,10 +36,10 @@ type Letter struct{ Vector Vector }
 // Stamped is a Process's output for an event.
 type Stamped struct{ Vector Vector }
 
-// Pair are two vectors that Compare compares.
+// Pair holds the two vectors that Compare compares.
 type Pair struct{ A, B Vector }
 
-// What Compare says of A and B.
+// The results of Compare.
 const (
 	Before     = "before"     // A happened before B
 	After      = "after"      // B happened before A
@@ -47,8 +47,8 @@ const (
 	Concurrent = "concurrent" // neither happened before the other
 )
 
-// Copy is a copy of a value, and which updates of it the copy has seen: how
-// many of each process.
+// Copy is a copy of a value. Its Vector says how many updates from each process
+// the copy has seen.
 type Copy struct {
 	Value  string
 	Vector Vector
@@ -62,7 +62,7 @@ func init() { sim.Messages(Work{}, Write{}, Letter{}, Stamped{}) }
 //go:embed mistakes.json
 var mistakes []byte
 
-// Exercise is the exercise as data.
+// Exercise describes the exercise: its roles, checks and hints.
 var Exercise = &exercise.Exercise{
 	Name:      "04c-vector-clock",
 	Title:     "Vector clocks",
@@ -74,13 +74,13 @@ var Exercise = &exercise.Exercise{
 	Hints: []string{
 		"An entry of a vector says how many events of that process are known. Which entries can change when a letter arrives? And which one changes when the process does something itself?",
 		"Every event adds one to the process's own entry, and to no other. A receipt first takes the larger of the two numbers, entry by entry.",
-		"A is before B if no entry of A is larger and one is smaller. If both have a larger entry somewhere, each knows of an event that the other does not: they are concurrent.",
+		"A is before B if no entry of A is larger and one is smaller. If each has a larger entry somewhere, each knows of an event that the other does not: they are concurrent.",
 		"A copy has been replaced if it is before some other copy in the list. If copies are equal, keep the first one.",
 	},
 }
 
 // Check judges the type of process, such as new(Process), and the functions.
-// Without names it runs all checks, else those named.
+// It runs the named checks, or all if none is named.
 func Check(process sim.Node, compare func(Pair) string, survivors func([]Copy) []Copy, names ...string) check.Report {
 	return Exercise.Try(exercise.Submission{
 		Nodes: Exercise.Nodes(process),
@@ -88,7 +88,7 @@ func Check(process sim.Node, compare func(Pair) string, survivors func([]Copy) [
 	}, exercise.Options{Only: names})
 }
 
-// Run is the trace of one run with that seed.
+// Run runs the check "causes" once with the given seed and returns the trace.
 func Run(seed uint64, process sim.Node) *sim.Trace {
 	return repertoire.Trace("causes", seed, Exercise.Nodes(process))
 }
