@@ -1,6 +1,6 @@
 // Package byzantine is the exercise 08a-byzantine-generals: first play the traitor
 // who splits three generals, whatever their plan; then play the loyal lieutenants
-// of a larger army, who count what they are told, and those who can sign letters
+// of a larger army, who count votes, and the scribes, who sign letters
 // (Lamport, Shostak and Pease 1982; Dolev and Strong 1983).
 //
 // The function Betray gets a [Plan] and returns a [Treason]. A Lieutenant hears an
@@ -23,7 +23,7 @@ import (
 // Commander is the general who gives the order. The others are lieutenants.
 const Commander sim.ID = 0
 
-// Round is how long a round is. A message arrives within one.
+// Round is the length of a round. Every message arrives within one round.
 const Round = time.Second
 
 // Traitors is how many traitors Scribes tolerate, so that they decide after
@@ -36,7 +36,7 @@ func RoundOf(env sim.Env) int { return 1 + int(env.Now()/Round) }
 // Order is what the commander tells a Lieutenant: to attack, or to retreat.
 type Order struct{ Attack bool }
 
-// Claim is what one Lieutenant tells another: that the commander told him so.
+// Claim is one Lieutenant's report to another of what the commander ordered.
 type Claim struct{ Attack bool }
 
 // Letter is what Scribes get and send: an order, and the generals that have signed
@@ -60,7 +60,7 @@ func init() { sim.Messages(Order{}, Claim{}, Letter{}, Obey{}) }
 //go:embed mistakes.json
 var mistakes []byte
 
-// Exercise is the exercise as data.
+// Exercise describes the exercise: its roles, checks and hints.
 var Exercise = &exercise.Exercise{
 	Name:      "08a-byzantine-generals",
 	Title:     "Byzantine generals",
@@ -68,21 +68,21 @@ var Exercise = &exercise.Exercise{
 	Roles:     []string{"Lieutenant", "Scribe"},
 	Functions: []exercise.Function{exercise.Declare[Plan, Treason]("Betray")},
 	Checks: append([]exercise.Check{
-		{Name: "soldiers", Points: 10, Expect: "Where lieutenants obey what the commander tells them, Betray makes them do different things.", Runs: 4, Run: judgeSoldiers},
-		{Name: "plans", Points: 20, Expect: "Whatever the plan of three generals is, Betray breaks one of the two conditions.", Runs: 32, Run: judgePlans},
+		{Name: "soldiers", Points: 10, Expect: "If both lieutenants simply obey the commander, Betray makes them do different things.", Runs: 4, Run: judgeSoldiers},
+		{Name: "plans", Points: 20, Expect: "Whatever plan the three generals follow, Betray breaks one of the two conditions.", Runs: 32, Run: judgePlans},
 	}, repertoire.Checks()...),
 	Mistakes: exercise.Known(mistakes),
 	Hints: []string{
-		"Betray: a lieutenant hears two things. If the other one's word can make him disobey a loyal commander, let the other one be the traitor. If not, he always does what the commander tells him; then let the commander be the traitor.",
-		"A Lieutenant needs a vote for each lieutenant: his own is the commander's order. In the end he attacks if more than half of them say so; who has said nothing says retreat.",
-		"Whom do you believe what? The first Order of the commander counts, and one Claim of each lieutenant. Whoever lies may also send the wrong kind of message, or three instead of one.",
-		"A Scribe asks four things of a letter: is the commander the first to have signed, are all signers different, am I not yet among them, and are there at least as many as this is rounds? Each new order he signs and shows to all others.",
+		"Betray: a lieutenant hears two things. If what the other lieutenant says can make him disobey a loyal commander, make that other lieutenant the traitor. If not, he always does what the commander tells him, so make the commander the traitor.",
+		"A Lieutenant needs a vote for each lieutenant: his own is the commander's order. In the end he attacks if more than half of them say so; silence counts as a vote for retreat.",
+		"Which messages count? Only the first Order from the commander, and one Claim from each lieutenant. A traitor may also send the wrong kind of message, or three instead of one.",
+		"A Scribe checks four things in a letter: the commander signed first, all signers are different, he has not signed it himself, and in round r there are at least r signers. He signs each new order and sends it to all the others.",
 	},
 }
 
 // Check judges the types of the lieutenant and the scribe, such as
-// new(Lieutenant), and the function Betray. Without names it runs all checks, else
-// those named.
+// new(Lieutenant), and the function Betray. It runs the named checks, or all if
+// none is named.
 func Check(lieutenant, scribe sim.Node, betray func(Plan) Treason, names ...string) check.Report {
 	return Exercise.Try(exercise.Submission{
 		Nodes: Exercise.Nodes(lieutenant, scribe),
@@ -90,8 +90,8 @@ func Check(lieutenant, scribe sim.Node, betray func(Plan) Treason, names ...stri
 	}, exercise.Options{Only: names})
 }
 
-// Run is the trace of a battle: "loyal", "liar" or "split" of a Lieutenant among
-// four generals, "signed", "two orders" or "late" of a Scribe.
+// Run returns the trace of the named battle among four generals: "loyal", "liar"
+// or "split" for a Lieutenant, and "signed", "two orders" or "late" for a Scribe.
 func Run(general sim.Node, name string) *sim.Trace {
 	fresh := exercise.Fresh(general)
 	return shown.Trace(name, 1, exercise.Nodes{"Lieutenant": fresh, "Scribe": fresh})

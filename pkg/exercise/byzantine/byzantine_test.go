@@ -66,8 +66,8 @@ func TestNobodyWritesAnothersName(t *testing.T) {
 
 func TestMisuseIsNamed(t *testing.T) {
 	for want, misuse := range map[string]func(){
-		`no check "liars"`:     func() { Check(new(idle), new(idle), nil, "liars") },
-		`there is loyal, liar`: func() { Run(new(idle), "treason") },
+		`no check "liars"`:        func() { Check(new(idle), new(idle), nil, "liars") },
+		`choose from loyal, liar`: func() { Run(new(idle), "treason") },
 	} {
 		func() {
 			defer func() {

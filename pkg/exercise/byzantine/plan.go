@@ -9,7 +9,7 @@ import (
 )
 
 // Plan is what lieutenants 1 and 2 do with an order; true stands for attack. Rules
-// holds it as twelve bits: ask Tells and Obeys.
+// holds it as twelve bits; use Tells and Obeys to read them.
 type Plan struct{ Rules int }
 
 // Tells is what lieutenant me tells the other one if he heard that order from the
@@ -35,8 +35,8 @@ type Treason struct {
 	Traitor int
 	// Order is what the commander says if he is loyal.
 	Order bool
-	// Says is what the traitor tells each general, by number; his own place, and
-	// the loyal commander's, do not matter.
+	// Says is what the traitor tells each general, by number. The entries for the
+	// traitor himself and for the commander are ignored.
 	Says [3]bool
 }
 
@@ -51,7 +51,7 @@ func judgeSoldiers(s exercise.Submission, seed uint64, record bool) exercise.Out
 	return judgeBetray(s, obedientPlan(seed), record)
 }
 
-// judgePlans has every 32nd plan, so that 32 runs have them all.
+// judgePlans tries every 32nd plan, so that 32 runs cover them all.
 func judgePlans(s exercise.Submission, seed uint64, record bool) exercise.Outcome {
 	for rules := int(seed % 32); rules < 1<<12; rules += 32 {
 		if o := judgeBetray(s, Plan{rules}, record); !o.Passed {
@@ -64,7 +64,7 @@ func judgePlans(s exercise.Submission, seed uint64, record bool) exercise.Outcom
 func judgeBetray(s exercise.Submission, p Plan, record bool) exercise.Outcome {
 	t := exercise.Call[Treason](s, "Betray", p)
 	if t.Traitor < 0 || t.Traitor > 2 {
-		return exercise.Outcome{Symptom: "nobody", Message: fmt.Sprintf("Betray made general %d the traitor; there are 0, 1 and 2.", t.Traitor)}
+		return exercise.Outcome{Symptom: "nobody", Message: fmt.Sprintf("Betray made general %d the traitor, but the generals are numbered 0, 1 and 2.", t.Traitor)}
 	}
 	b := t.battle(p)
 	o, err := b.Run()
@@ -78,7 +78,7 @@ func judgeBetray(s exercise.Submission, p Plan, record bool) exercise.Outcome {
 	if t.Traitor == 0 {
 		symptom = "together"
 	}
-	failed := exercise.Outcome{Symptom: symptom, At: b.Length(), Message: fmt.Sprintf("Against Plan{%d}, nothing breaks in this battle: %v In the end: %s.", p.Rules, b, o.Ends())}
+	failed := exercise.Outcome{Symptom: symptom, At: b.Length(), Message: fmt.Sprintf("Against Plan{%d}, both conditions hold in this battle: %v The decisions: %s.", p.Rules, b, o.Ends())}
 	if record {
 		failed.Trace, _ = b.Trace()
 	}

@@ -23,8 +23,8 @@ func anyLiar(r *sim.Rand, order bool) *battle {
 	return b
 }
 
-// poll has the commander order so many lieutenants to attack, and the others to
-// retreat, or nothing. He repeats himself, and sends claims.
+// poll has the commander order a given number of lieutenants to attack. The others
+// are told to retreat, or nothing. He repeats himself, and sends claims.
 func poll(r *sim.Rand, lieutenants, attack int) *battle {
 	b := &battle{name: "poll", role: "Lieutenant", generals: lieutenants + 1, traitors: []sim.ID{Commander}, uneven: true}
 	for i, place := range r.Perm(lieutenants) {
@@ -55,7 +55,7 @@ func polls(s *play.Stage) *play.Problem {
 	if p := fight(s, poll(r, n, []int{(n - 1) / 2, n/2 + 1}[s.Config.Seed%2]), both, poll(r, 3, 0), tie); p != nil {
 		return p
 	}
-	again.order, again.reason = tie.order, "the votes are tied, and at the last tie all chose "+Label(Obey{tie.order})
+	again.order, again.reason = tie.order, "the votes are tied, and in the previous tie all chose to "+Label(Obey{tie.order})
 	return again.fight(s)
 }
 
@@ -84,7 +84,7 @@ func plots(r *sim.Rand, seed uint64) (battles []*battle) {
 		}
 		if b.show(l.round, one, attack, l.signers...); !attack {
 			b.show(1, sim.ID(1+ids[1+r.IntN(n-2)]), true, c)
-			b.reason = "the commander has signed attack, and " + b.reason
+			b.reason = "the commander has signed an order to attack, and " + b.reason
 		}
 		battles = append(battles, b)
 	}

@@ -20,12 +20,12 @@ var repertoire = play.Repertoire{
 	Config: config,
 	Runs:   8,
 	Scenarios: []play.Scenario{
-		{Name: "orders", Points: 10, Play: orders, Expect: "If all are loyal, every Lieutenant obeys the commander."},
-		{Name: "liar", Points: 15, Play: liar, Expect: "If one lieutenant is a traitor, the others obey the commander all the same."},
-		{Name: "split", Points: 15, Play: split, Expect: "If the commander is a traitor, all Lieutenants obey the order that most of them got, and take silence for retreat."},
+		{Name: "orders", Points: 10, Play: orders, Expect: "If all generals are loyal, every Lieutenant obeys the commander."},
+		{Name: "liar", Points: 15, Play: liar, Expect: "If one lieutenant is a traitor, the others still obey the commander."},
+		{Name: "split", Points: 15, Play: split, Expect: "If the commander is a traitor, all Lieutenants obey the order that most of them got, and silence counts as retreat."},
 		{Name: "letters", Points: 10, Play: letters, Expect: "If the commander is loyal, every Scribe obeys him, whatever two traitors write."},
-		{Name: "evidence", Points: 10, Play: evidence, Expect: "If the commander signs two orders, or shows one to some only, all Scribes obey the same order, and retreat if they have seen both or none."},
-		{Name: "late", Points: 10, Play: late, Expect: "So they do if traitors hold letters back."},
+		{Name: "evidence", Points: 10, Play: evidence, Expect: "If the commander signs two orders, or shows an order to only some Scribes, all Scribes obey the same order, and retreat if they have seen both or none."},
+		{Name: "late", Points: 10, Play: late, Expect: "Even if traitors hold letters back, all Scribes obey the same order, and retreat if they have seen both orders or none in valid letters."},
 	},
 }
 
@@ -91,7 +91,7 @@ func fight(s *play.Stage, battles ...*battle) *play.Problem {
 	return nil
 }
 
-// fight runs the battle: a general's decisions are judged if he is no actor.
+// fight runs the battle: only the decisions of loyal lieutenants are judged.
 func (b *battle) fight(s *play.Stage) *play.Problem {
 	var judged []sim.ID
 	s.Config.Nodes, s.Config.Names = b.generals, []string{"commander"}
@@ -123,25 +123,25 @@ func (b *battle) fight(s *play.Stage) *play.Problem {
 	}
 	for _, id := range judged {
 		if n := len(does[id]); n != 1 {
-			return play.Wrong(over, fmt.Sprintf("%d decisions", min(n, 2)), "L%d has said %d times what he obeys by %v, and must once.", id, n, over)
+			return play.Wrong(over, fmt.Sprintf("%d decisions", min(n, 2)), "L%d has output Obey %d times by %v, but must output it exactly once.", id, n, over)
 		}
 	}
 	from := "the commander is loyal and says"
 	if b.reason != "" {
 		from = b.reason + ", so all must"
 	} else if slices.Contains(b.traitors, Commander) {
-		b.order, from = does[judged[0]][0], fmt.Sprintf("L%d obeys", judged[0])
+		b.order, from = does[judged[0]][0], fmt.Sprintf("L%d decides to", judged[0])
 	}
 	for _, id := range judged {
 		if does[id][0] != b.order {
-			return play.Wrong(over, b.name, "%s %s, and L%d obeys %s.", from, Label(Obey{b.order}), id, Label(Obey{!b.order}))
+			return play.Wrong(over, b.name, "%s %s, but L%d decides to %s.", from, Label(Obey{b.order}), id, Label(Obey{!b.order}))
 		}
 	}
 	return nil
 }
 
-// written looks at the letters of scribes. One that no scribe can write is a
-// problem. One without its sender's name explains what is lost later.
+// written checks the letters that scribes send. A forged letter is a problem. A
+// letter without its sender's name sets the symptom, in case the battle is lost.
 func (b *battle) written(s *play.Stage, scribes []sim.ID) *play.Problem {
 	got := map[sim.ID][]Letter{}
 	for _, e := range s.Events() {
@@ -153,7 +153,7 @@ func (b *battle) written(s *play.Stage, scribes []sim.ID) *play.Problem {
 		case !slices.ContainsFunc(got[e.Node], func(g Letter) bool {
 			return g.Attack == l.Attack && (slices.Equal(g.Signers, l.Signers) || slices.Equal(append(slices.Clone(g.Signers), e.Node), l.Signers))
 		}):
-			return play.Wrong(e.At, "forged", "L%d sent the letter %s, and had no letter to add his name to that gives it.", e.Node, Label(l))
+			return play.Wrong(e.At, "forged", "L%d sent the letter %s, which is not a letter that he received, with or without his name added at the end.", e.Node, Label(l))
 		case !l.SignedBy(e.Node):
 			b.name = "unsigned"
 		}

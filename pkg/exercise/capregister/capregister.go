@@ -1,7 +1,7 @@
 // Package capregister is the exercise 06a-cap-register: one register, kept by
-// five servers, in two ways. A CP server gives no answer that one copy could
-// not have given, and answers while it reaches a majority. An AP server always
-// answers, and the copies become equal again when the network lets them.
+// five servers, in two ways. A CP server gives only answers that a single copy
+// could have given, and answers as long as it can reach a majority. An AP server
+// always answers, and the copies converge after a partition heals.
 //
 // The application hands a [Get] or a [Put] to a server, which outputs a [Reply]
 // for it. Among themselves servers send [Ask], [Copy], [Store] and [Stored].
@@ -16,14 +16,14 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Servers is how many there are, and Majority how many are more than half.
+// Servers is the number of servers, and Majority the smallest majority of them.
 const (
 	Servers  = 5
 	Majority = 3
 )
 
-// Get and Put come to a server from Outside; every one has an Op of its own.
-// The register's first value is 0.
+// Get and Put come to a server from Outside; each has a unique Op.
+// The register's initial value is 0.
 type (
 	Get struct{ Op uint64 }
 	Put struct {
@@ -32,15 +32,15 @@ type (
 	}
 )
 
-// Reply is a server's output, once for each Get and each Put. To a Put it has
-// no Value.
+// Reply is a server's output, once for each Get and each Put. In the reply to a
+// Put, Value is ignored.
 type Reply struct {
 	Op    uint64
 	Value int
 }
 
-// Version is a value and what orders it among the others: its number, and of
-// equal numbers the server that wrote it.
+// Version is a value with its place in the order of writes. Versions are ordered
+// by N, and ties are broken by Writer, the server that wrote it.
 type Version struct {
 	N      uint64
 	Writer sim.ID
@@ -71,7 +71,7 @@ func init() {
 //go:embed mistakes.json
 var mistakes []byte
 
-// Exercise is the exercise as data.
+// Exercise describes the exercise: its roles, checks and hints.
 var Exercise = &exercise.Exercise{
 	Name:     "06a-cap-register",
 	Title:    "A register under a cut",
@@ -80,21 +80,21 @@ var Exercise = &exercise.Exercise{
 	Checks:   repertoire.Checks(),
 	Mistakes: exercise.Known(mistakes),
 	Hints: []string{
-		"Begin with CP. Any two majorities of five servers share a server. So if a majority has a write when it ends, which servers must a read ask to be sure to hear of it?",
-		"A CP operation has two phases. First ask all servers for their versions, until a majority has answered, and take the newest. Then store a version at a majority: for a write a new one, numbered one higher, and for a read the one that was found. Then answer. Your own copy is one of the five.",
-		"Count servers, not answers: a message may come twice. And while an operation is waiting, ask the servers that have not answered again, every 100 ms or so.",
-		"An AP server answers at once, from its own copy. A Put makes a version with a number one higher than the one it holds. It sends its version to all servers, again and again, with a timer. A server that has an older version takes it. If two numbers are equal, Writer decides, so that all servers decide in the same way.",
+		"Begin with CP. Any two majorities of five servers share a server. So if a write has reached a majority by the time it finishes, which servers must a read ask to be sure to hear of it?",
+		"A CP operation has two phases. First ask all servers for their versions, until a majority has answered, and take the newest. Then store a version at a majority: a write stores a new version, numbered one higher, and a read stores the version that it found. Then answer. Your own copy is one of the five.",
+		"Count servers, not answers: a message may come twice. And while an operation is waiting, resend every 100 ms or so to the servers that have not answered.",
+		"An AP server answers at once, from its own copy. A Put makes a version with a number one higher than the one it holds. The server uses a timer to keep sending its version to all servers. A server that has an older version adopts it. If two numbers are equal, Writer decides, so that all servers decide in the same way.",
 	},
 }
 
-// Check judges the types of both servers, such as new(CP) and new(AP). Without
-// names it runs all checks, else those named.
+// Check judges the types of both servers, such as new(CP) and new(AP). It runs
+// the named checks, or all if none is named.
 func Check(cp, ap sim.Node, names ...string) check.Report {
 	return Exercise.Try(exercise.Submission{Nodes: Exercise.Nodes(cp, ap)}, exercise.Options{Only: names})
 }
 
-// Run is one run of the check of that name with that seed: its trace, and what
-// the clients saw.
+// Run runs the named check once with the given seed. It returns the trace, and the
+// operations as the clients saw them.
 func Run(name string, seed uint64, cp, ap sim.Node) (*sim.Trace, []sim.Operation) {
 	trace := repertoire.Trace(name, seed, Exercise.Nodes(cp, ap))
 	return trace, operations(trace.Events)

@@ -19,18 +19,18 @@ var repertoire = play.Repertoire{
 	},
 	Runs: 12,
 	Scenarios: []play.Scenario{
-		{Name: "cp-calm", Points: 10, Play: calm, Expect: "On a quiet network every request is answered within 0.5 s, and a read returns the latest write."},
+		{Name: "cp-calm", Points: 10, Play: calm, Expect: "On a network without faults, every request is answered within 0.5 s, and a read returns the latest write."},
 		{Name: "cp-order", Points: 20, Play: order, Expect: "Every request is answered, and the history is linearizable, although operations overlap and some messages take half a second."},
-		{Name: "cp-cut", Points: 15, Play: cut, Expect: "While the network is cut, the side with a majority answers every request within 1 s; the history of all requests is linearizable."},
-		{Name: "cp-loss", Points: 15, Play: loss, Expect: "Every request is answered, and the history is linearizable, although messages are lost and copied; a single server follows steps 1 to 4."},
-		{Name: "ap-always", Points: 15, Play: always, Expect: "Every request is answered within 0.1 s, cut or not."},
-		{Name: "ap-heal", Points: 15, Play: heal, Expect: "Two seconds after the network is whole again, all servers return the same value, and a client wrote it; a single server follows steps 5 and 6."},
-		{Name: "ap-last", Points: 10, Play: last, Expect: "Who has seen a value and writes another one replaces it: no server goes back to what it knows to be overwritten, whatever its clock says."},
+		{Name: "cp-cut", Points: 15, Play: cut, Expect: "During a partition, the side with a majority answers every request within 1 s; the history of all requests is linearizable."},
+		{Name: "cp-loss", Points: 15, Play: loss, Expect: "Every request is answered, and the history is linearizable, although messages are lost and copied; a server that is tested alone follows steps 1 to 4."},
+		{Name: "ap-always", Points: 15, Play: always, Expect: "Every request is answered within 0.1 s, even during a partition."},
+		{Name: "ap-heal", Points: 15, Play: heal, Expect: "Two seconds after the partition heals, all servers return the same value, which some client has written; a server that is tested alone follows steps 5 and 6."},
+		{Name: "ap-last", Points: 10, Play: last, Expect: "If a client has seen a value and then writes another, the new value replaces the old: no server goes back to a value that it knows was overwritten, whatever its clock says."},
 	},
 }
 
-// ask has the client of a server write, or read, at that time, which is not
-// before that of the request before.
+// ask has the client of a server write, or read, at that time. Calls must be
+// made in order of time.
 func ask(s *play.Stage, server sim.ID, at time.Duration, write bool) {
 	op := uint64(len(s.Config.Requests) + 1)
 	var message any = Get{op}
@@ -49,7 +49,7 @@ func shuffled(s *play.Stage) (ids []sim.ID) {
 	return ids
 }
 
-// divide cuts so many servers off from the others for a time.
+// divide partitions few servers from the others for a time.
 func divide(s *play.Stage, few int, from, to time.Duration) (small, large []sim.ID) {
 	ids := shuffled(s)
 	small, large = ids[:few], ids[few:]
@@ -59,7 +59,7 @@ func divide(s *play.Stage, few int, from, to time.Duration) (small, large []sim.
 	return small, large
 }
 
-// alternate has any servers write, and read, one after the other.
+// alternate has random servers write and read in turn.
 func alternate(s *play.Stage, n int, from, every time.Duration) {
 	for i := range n {
 		ask(s, anyServer(s), from+time.Duration(i)*every, i%2 == 0)
@@ -77,8 +77,8 @@ func order(s *play.Stage) *play.Problem {
 	return linearizable(s, length, never, scenes...)
 }
 
-// cut has both sides asked, one operation after the other. The smaller side may
-// be silent.
+// cut sends requests to both sides of a partition, one at a time. The smaller side
+// need not answer.
 func cut(s *play.Stage) *play.Problem {
 	const from, to = 400 * ms, 2000 * ms
 	s.Config.Link = delay(quick)
@@ -123,8 +123,8 @@ func always(s *play.Stage) *play.Problem {
 	return s.Problem
 }
 
-// heal has both sides write, as often on either one, so that the numbers of
-// their versions are alike. Long after the healing all servers are read.
+// heal has both sides write equally often, so that their version numbers tie.
+// Long after the partition heals, all servers are read.
 func heal(s *play.Stage) *play.Problem {
 	const calm = 4000 * ms
 	small, large := divide(s, 1+s.Rand.IntN(2), 200*ms, 2000*ms)
@@ -157,7 +157,7 @@ func last(s *play.Stage) *play.Problem {
 		return ok && write.Client != o.Client
 	})
 	if !heard {
-		s.Fail(s.Now(), "deaf", "no read ever returned what was written at another server, although nothing was cut.")
+		s.Fail(s.Now(), "deaf", "no read ever returned a value that was written at another server, although there was no partition.")
 	}
 	return s.Problem
 }

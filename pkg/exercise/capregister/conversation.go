@@ -9,7 +9,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// conversation tells one server random things, and checks each reaction. It finds
+// conversation sends one server random messages, and checks each reaction. It finds
 // mistakes that clients would see only in rare runs.
 type conversation struct {
 	*play.Dialogue
@@ -29,7 +29,7 @@ func foreign(e sim.Event) bool {
 	return e.Kind == sim.EventSend && e.Node != sim.Outside
 }
 
-// converse follows a run that went well with a conversation.
+// converse tests one server alone, if the run so far has passed.
 func converse(s *play.Stage, role string, talk func(*conversation)) *play.Problem {
 	return s.ThenAlone(role, foreign, func(d *play.Dialogue) {
 		talk(&conversation{Dialogue: d, known: map[Version]bool{{}: true}})
@@ -132,7 +132,7 @@ func (c *conversation) ap() {
 			c.held, has[from] = c.latest(c.held, v), c.latest(has[from], v)
 		}
 		got := read()
-		c.require(got == c.held.Value, "reads %d, although the newest version that it has seen is %+v.", got, c.held)
+		c.require(got == c.held.Value, "answers a read with %d, although the newest version that it has seen is %+v.", got, c.held)
 		if i%10 == 9 {
 			c.Run(c.Between(0, 6*time.Second))
 			c.Said()

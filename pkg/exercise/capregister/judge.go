@@ -63,16 +63,16 @@ func answered(s *play.Stage, role string, bound time.Duration, excused func(sim.
 	for _, out := range s.Outputs() {
 		r, ok := out.Value.(Reply)
 		if ok && replied[r.Op] {
-			s.Fail(out.At, "again", "server %d answers operation %d once more.", out.Node, r.Op)
+			s.Fail(out.At, "again", "server %d answers operation %d a second time.", out.Node, r.Op)
 		}
 		replied[r.Op] = true
 	}
 	for _, o := range list {
 		if (o.Pending || o.Latency() > bound) && !excused(o) {
-			s.Fail(o.Invoked+bound, "late", "%s: that is not within %v.", check.Say(o), bound)
+			s.Fail(o.Invoked+bound, "late", "a request was not answered within %[2]v: %[1]s.", check.Say(o), bound)
 		}
 		if _, written := source(list, o); o.Output != nil && o.Output != any(0) && !written {
-			s.Fail(o.Returned, "invented", "%s, which nobody had written.", check.Say(o))
+			s.Fail(o.Returned, "invented", "a read returned a value that no client had written: %s.", check.Say(o))
 		}
 	}
 	return list

@@ -35,7 +35,7 @@ func (c *conversation) cp() {
 			r := &request{Put: Put{c.next(), c.Rand.IntN(3) - 1}, write: c.Rand.Bool(0.4), version: c.held,
 				copies: map[sim.ID]Version{}, has: map[sim.ID]bool{}}
 			open, said = append(open, r), c.hear(sim.Outside, map[bool]any{true: r.Put, false: Get{r.Op}}[r.write])
-			c.reminded(r, said, "at its beginning")
+			c.reminded(r, said, "at the start of that operation")
 		}
 		said = append(said, c.hear(from, Ask{c.next()})...)
 		c.held = final[Copy](said).Version
@@ -44,14 +44,14 @@ func (c *conversation) cp() {
 				least = c.latest(least, r.version)
 			}
 		}
-		c.require(c.known[c.held] && c.latest(c.held, least) == c.held, "says that it has %+v, after it had to keep %+v.", c.held, least)
+		c.require(c.known[c.held] && c.latest(c.held, least) == c.held, "reports %+v as its copy, but should report a written version at least as new as %+v.", c.held, least)
 		if open = slices.DeleteFunc(open, func(r *request) bool { return r.replied }); i == 50 {
 			c.Run(c.Between(0, 5*time.Second))
 			c.Said()
 			c.Run(time.Second)
 			said = c.Said()
 			for _, r := range open {
-				c.reminded(r, said, "again for a second")
+				c.reminded(r, said, "again, although a second has passed")
 			}
 		}
 	}
@@ -80,7 +80,7 @@ func (c *conversation) reminded(r *request, said []sim.Event, when string) {
 		if r.storing {
 			want, answered = Store{r.Op, r.version}, r.has[id] || v == r.version
 		}
-		c.require(answered || sent(said, id, want), "has an open operation, and has not sent %s to server %d %s.", sim.Show(want), id, when)
+		c.require(answered || sent(said, id, want), "has an open operation, but has not sent %s to server %d %s.", sim.Show(want), id, when)
 	}
 }
 
@@ -95,10 +95,10 @@ func (c *conversation) follow(r *request, said []sim.Event, before Version) {
 			if r.write {
 				fits = v.N > r.version.N && v.N > before.N && v.Writer == c.Me && v.Value == r.Value
 			}
-			c.require(found, "sends %s before a majority has sent its Copy.", sim.Show(m))
-			c.require(fits, "sends %s, although it had found %+v, and had %+v itself.", sim.Show(m), r.version, before)
+			c.require(found, "sends %s before a majority has answered with a Copy.", sim.Show(m))
+			c.require(fits, "sends %s, although it had found %+v and its own copy was %+v.", sim.Show(m), r.version, before)
 			r.version, r.storing, c.known[v] = v, true, true
-			c.reminded(r, said, "at the beginning of the second phase")
+			c.reminded(r, said, "at the start of the second phase")
 		}
 		if m, ok := e.Value.(Reply); ok && m.Op == r.Op {
 			lacking := slices.DeleteFunc(slices.Clone(c.Others), func(id sim.ID) bool { return r.has[id] || r.copies[id] == r.version })
@@ -106,9 +106,9 @@ func (c *conversation) follow(r *request, said []sim.Event, before Version) {
 				lacking = append(lacking, c.Me)
 			}
 			c.require(Servers-len(lacking) >= Majority && (r.storing || !r.write), "answers operation %d before a majority has its version.", r.Op)
-			c.require(r.write || m.Value == r.version.Value, "outputs %s, although the version of that read is %+v.", sim.Show(m), r.version)
+			c.require(r.write || m.Value == r.version.Value, "outputs %s, although that read found the version %+v.", sim.Show(m), r.version)
 			r.replied = true
 		}
 	}
-	c.require(r.replied || found == r.storing && len(r.has)+1 < Majority, "does not go on with operation %d, although a majority has answered.", r.Op)
+	c.require(r.replied || found == r.storing && len(r.has)+1 < Majority, "does not continue with operation %d, although a majority has answered.", r.Op)
 }

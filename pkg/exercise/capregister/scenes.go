@@ -7,9 +7,9 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// players are servers in random order, and when they begin a scene: a short play
-// in which a certain mistake must show. It says who writes and reads when, and
-// which links are slow meanwhile.
+// players holds the servers in random order, and the start time of a scene. A scene
+// is a short script that exposes a certain mistake: it says which servers write and
+// read when, and which links are slow meanwhile.
 type players struct {
 	*play.Stage
 	id    []sim.ID
@@ -26,7 +26,7 @@ const (
 
 const (
 	length = 1500 * ms // of a scene
-	quick  = 10 * ms   // the delay of a link as a rule
+	quick  = 10 * ms   // the usual delay of a link
 	slow   = 500 * ms  // the delay of one that no majority need wait for
 )
 
@@ -63,7 +63,7 @@ func (p players) calm(at time.Duration) {
 	p.AddFaults(sim.SetLink(p.start+at, everybody, everybody, delay(quick)))
 }
 
-// missed: what is written reaches Dan late, and he reads it before.
+// missed: what is written reaches Dan late, and he reads before it does.
 func missed(p players) {
 	p.link(0, writer, delay(slow), dan)
 	p.put(writer, 0)
@@ -71,7 +71,7 @@ func missed(p players) {
 }
 
 // unfinished: a write has reached Ann, and is slow to reach the others. Ann reads
-// it; then Cleo reads, who is slow to reach the writer and Ann.
+// it; then Cleo reads, and is slow to reach the writer and Ann.
 func unfinished(p players) {
 	p.put(writer, 0)
 	p.link(15*ms, writer, delay(slow), ben, cleo, dan)
@@ -81,7 +81,7 @@ func unfinished(p players) {
 }
 
 // few: a write reaches Ann at once, and the others much later. Before that Cleo
-// reads, who reaches Dan first.
+// reads, and reaches Dan first.
 func few(p players) {
 	p.link(0, writer, delay(slow), ben, cleo, dan)
 	p.put(writer, 0)
@@ -127,7 +127,7 @@ func behind(p players) {
 }
 
 // stale: what is written reaches Ann and Ben long after Dan's newer value. Then Ann
-// reads, who is slow to reach Dan.
+// reads, and is slow to reach Dan.
 func stale(p players) {
 	p.put(writer, 0)
 	p.link(15*ms, writer, delay(slow), ann, ben)
@@ -137,7 +137,7 @@ func stale(p players) {
 	p.get(ann, 540*ms)
 }
 
-// half: Dan and Cleo miss two writes. Then Dan writes, who hears of them first from
+// half: Dan and Cleo miss two writes. Then Dan writes. He hears of them first from
 // Ann, and last from Cleo that there were none.
 func half(p players) {
 	p.link(0, writer, delay(slow), cleo, dan)
@@ -150,7 +150,7 @@ func half(p players) {
 }
 
 // setback: while Ann waits for the copies of the writer and of Ben, a newer value
-// reaches her and Dan. Then Ben reads, who is slow to reach the writer and Dan.
+// reaches her and Dan. Then Ben reads, and is slow to reach the writer and Dan.
 func setback(p players) {
 	p.put(writer, 0)
 	p.link(95*ms, writer, delay(slow), ben, cleo)
@@ -163,7 +163,7 @@ func setback(p players) {
 }
 
 // echo: a write reaches only Ann, whose answers come twice; the messages to the
-// others are lost, and have to be sent again. Cleo then reads, who reaches only
+// others are lost, and have to be sent again. Cleo then reads, and reaches only
 // Dan, whose answers come twice as well.
 func echo(p players) {
 	lost, twice := delay(quick), delay(quick)

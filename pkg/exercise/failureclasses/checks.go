@@ -19,26 +19,26 @@ var repertoire = play.Repertoire{
 	Config: sim.Config{Link: sim.Link{Latency: sim.Uniform(5*ms, 60*ms)}, Budget: sim.Budget{Events: 20_000}},
 	Runs:   20,
 	Scenarios: []play.Scenario{
-		{Name: "calm", Points: 10, Play: calm, Expect: "Every broadcast is delivered once by everybody when nothing fails."},
-		{Name: "crash", Points: 15, Play: crashes, Expect: "Those that do not crash all deliver a broadcast, or none does, wherever its sender crashes."},
-		{Name: "omission", Points: 5, Play: omissions, Expect: "The correct processes all deliver a broadcast, or none does, although others omit what they should send or receive."},
-		{Name: "silent", Points: 5, Play: silent, Expect: "Broadcasts of correct processes are delivered although f of the 3f + 1 never say anything."},
-		{Name: "two-faced", Points: 10, Play: twoFaced, Expect: "No two correct processes deliver different values although traitors tell two stories."},
-		{Name: "repeats", Points: 5, Play: repeats, Expect: "Traitors that say everything several times count once."},
-		{Name: "forged", Points: 5, Play: forged, Expect: "Nothing is delivered in the name of a correct process that it has not said."},
-		{Name: "totality", Points: 10, Play: partial, Expect: "The correct processes all deliver a broadcast, or none does, although traitors help only some of them; a single node follows steps 6 and 7."},
+		{Name: "calm", Points: 10, Play: calm, Expect: "When nothing fails, every process delivers every broadcast once."},
+		{Name: "crash", Points: 15, Play: crashes, Expect: "The processes that do not crash all deliver a broadcast, or none does, no matter when its sender crashes."},
+		{Name: "omission", Points: 5, Play: omissions, Expect: "The correct processes all deliver a broadcast, or none does, although other processes fail to send or receive some messages."},
+		{Name: "silent", Points: 5, Play: silent, Expect: "Broadcasts of correct processes are delivered although f of the 3f + 1 processes never send anything."},
+		{Name: "two-faced", Points: 10, Play: twoFaced, Expect: "No two correct processes deliver different values, although traitors tell different processes different things."},
+		{Name: "repeats", Points: 5, Play: repeats, Expect: "A traitor that repeats its messages is counted only once."},
+		{Name: "forged", Points: 5, Play: forged, Expect: "No value is delivered in the name of a correct process unless that process has broadcast it."},
+		{Name: "totality", Points: 10, Play: partial, Expect: "The correct processes all deliver a broadcast, or none does, although traitors help only some of them; a node that is tested alone follows steps 6 and 7."},
 	},
 }
 
-// company is who takes part in a run. Those who are faulty fail, or are traitors.
+// company is the processes of a run. The faulty ones crash, omit, or are traitors.
 type company struct {
 	*play.Stage
 	faulty, correct sim.Group
 }
 
-// gather makes so many processes, some of which are faulty, and lets them speak:
-// a correct one, then a faulty one, if there is any, then others. One speaks
-// twice, and two say the same.
+// gather makes n processes, some of them faulty, and has them broadcast: first a
+// correct one, then a faulty one, if there is any, then others. One broadcasts
+// twice, and two broadcast the same value.
 func gather(s *play.Stage, n, faulty int) *company {
 	c := &company{Stage: s}
 	for i, p := range s.Rand.Perm(n) {
@@ -84,13 +84,13 @@ func omissions(s *play.Stage) *play.Problem {
 	return c.relay()
 }
 
-// generals are four with one traitor, or seven with two.
+// generals makes four processes with one traitor, or seven with two.
 func generals(s *play.Stage) *company {
 	f := 1 + s.Rand.IntN(2)
 	return gather(s, 3*f+1, f)
 }
 
-// sides are the correct processes in two parts, each of at least one.
+// sides splits the correct processes into two non-empty groups.
 func (c *company) sides() (left, right sim.Group) {
 	mixed := slices.Clone(c.correct)
 	c.Rand.Shuffle(len(mixed), func(i, j int) { mixed[i], mixed[j] = mixed[j], mixed[i] })
@@ -98,7 +98,7 @@ func (c *company) sides() (left, right sim.Group) {
 	return mixed[:cut], mixed[cut:]
 }
 
-// liar is the traitor who knows the protocol and keeps to no rule.
+// liar is a traitor that knows the protocol and follows none of its rules.
 func (c *company) liar(left sim.Group) sim.Node {
 	return &broadcast.Traitor{Left: left, Friends: c.faulty, Truth: truth, Lie: lie}
 }
@@ -107,8 +107,8 @@ func silent(s *play.Stage) *play.Problem {
 	return generals(s).betrayed(func() sim.Node { return Idle{} }, false)
 }
 
-// twoFaced is one of two: traitors who know the protocol, or a node of the
-// student's own whose words are changed for some.
+// twoFaced uses either traitors that know the protocol, or the student's own node
+// with its messages to some receivers changed.
 func twoFaced(s *play.Stage) *play.Problem {
 	c := generals(s)
 	left, right := c.sides()
@@ -121,7 +121,7 @@ func twoFaced(s *play.Stage) *play.Problem {
 	}, false)
 }
 
-// repeats lets liars say each word twice.
+// repeats has the liars send each message twice.
 func repeats(s *play.Stage) *play.Problem {
 	c := generals(s)
 	left, _ := c.sides()
@@ -133,8 +133,8 @@ func repeats(s *play.Stage) *play.Problem {
 	}, false)
 }
 
-// forged lets traitors spread, echo and confirm words of a correct process
-// that it has not said, sooner than it says anything.
+// forged has traitors send Data, Echo and Ready for broadcasts that a correct
+// process never made, before that process broadcasts anything.
 func forged(s *play.Stage) *play.Problem {
 	c := generals(s)
 	return c.betrayed(func() sim.Node { return &forger{victim: c.correct[len(c.correct)-1]} }, false)

@@ -8,7 +8,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// conversation tells one node things in random order. It finds mistakes that break
+// conversation sends one node messages in random order. It finds mistakes that break
 // a broadcast only in rare runs.
 type conversation struct {
 	*play.Dialogue
@@ -25,7 +25,7 @@ func foreign(e sim.Event) bool {
 	return e.Kind == sim.EventSend && e.Node != sim.Outside
 }
 
-// converse follows a run that went well with a conversation.
+// converse tests one node alone, if the run so far has passed.
 func converse(s *play.Stage, role string, talk func(conversation)) *play.Problem {
 	return s.ThenAlone(role, foreign, func(d *play.Dialogue) {
 		talk(conversation{d, map[any]sim.Group{}})
@@ -73,7 +73,7 @@ func (c conversation) relay() {
 	}
 	for _, word := range words {
 		times := len(c.told[Delivered(word)])
-		c.require(times == 1, "rule", "has delivered %s %d times.", sim.Show(word), times)
+		c.require(times == 1, "rule", "has delivered %s %d times instead of once.", sim.Show(word), times)
 		c.require(c.reached(word, has[word]...), "rule", "has not passed %s on to all nodes that may lack it.", sim.Show(word))
 	}
 }
@@ -126,9 +126,9 @@ func (c conversation) supports(word, other Data, votes map[any]int) {
 	own := func(message any) int { return min(1, len(c.told[message])) }
 	echoes, readies := votes[Echo(word)]+own(Echo(word)), votes[Ready(word)]
 	ready, times := echoes > 2*f || readies > f, len(c.told[Delivered(word)])
-	c.require(own(Echo(word)) == 0 || own(Echo(other)) == 0 && (votes[word] > 0 || ready), "rule", "must echo one value, the origin's first, and has echoed %s.", show)
-	c.require(votes[word] == 0 || c.reached(Echo(word)) || times+own(Delivered(other))+own(Echo(other)) > 0, "rule", "has not echoed %s to all.", show)
-	const after = " %s after %d echoes and %d readies that count; f is %d."
+	c.require(own(Echo(word)) == 0 || own(Echo(other)) == 0 && (votes[word] > 0 || ready), "rule", "has echoed %s, but must echo only one value: the first that the origin sent.", show)
+	c.require(votes[word] == 0 || c.reached(Echo(word)) || times+own(Delivered(other))+own(Echo(other)) > 0, "rule", "has not echoed %s to all other nodes.", show)
+	const after = " %s after %d valid echoes and %d valid readies; f is %d."
 	c.require(ready || own(Ready(word)) == 0, "rule", "is ready for"+after, show, echoes, readies, f)
 	kind := "some"
 	if times > 0 {
@@ -136,8 +136,8 @@ func (c conversation) supports(word, other Data, votes map[any]int) {
 	} else if readies <= f {
 		kind = "rule"
 	}
-	c.require(!ready || c.reached(Ready(word)), kind, "has not sent all a Ready for"+after, show, echoes, readies, f)
+	c.require(!ready || c.reached(Ready(word)), kind, "has not sent every other node a Ready for"+after, show, echoes, readies, f)
 	readies += own(Ready(word))
 	c.require(times == 0 || readies > 2*f, "few", "has delivered"+after, show, echoes, readies, f)
-	c.require(times == 1 || readies <= 2*f, "rule", "has output %d Delivered for"+after, times, show, echoes, readies, f)
+	c.require(times == 1 || readies <= 2*f, "rule", "has output Delivered %d times for"+after, times, show, echoes, readies, f)
 }

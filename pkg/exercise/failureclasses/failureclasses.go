@@ -4,8 +4,8 @@
 //
 // The function Classify judges a [Log] of what processes sent. A Relay and a
 // Bracha get a [Say] from Outside, send [Data], [Echo] and [Ready], and output
-// [Delivered]: the messages of pkg/broadcast. A Relay lives among processes
-// that crash and omit, a Bracha among traitors. [Check] judges all three.
+// [Delivered]: the messages of pkg/broadcast. A Relay must tolerate crashes
+// and omissions, and a Bracha must tolerate traitors. [Check] judges all three.
 package failureclasses
 
 import (
@@ -20,7 +20,7 @@ import (
 type (
 	// Say comes to a node from Outside: broadcast this value.
 	Say = broadcast.Say
-	// Data is the origin's word: its broadcast of that Number, from 1. A Relay
+	// Data is the origin's broadcast with that Number, counted from 1. A Relay
 	// passes it on.
 	Data = broadcast.Data
 	// Echo says: this is what the origin has told me.
@@ -34,8 +34,8 @@ type (
 // Idle does nothing. Embed it, and write the methods one by one.
 type Idle = exercise.Idle
 
-// Faulty is how many Byzantine processes a node of n, itself included, has to
-// reckon with: the most that n > 3f allows.
+// Faulty returns how many Byzantine processes the nodes must tolerate: the
+// largest f with n > 3f, where n counts all nodes, including this one.
 func Faulty(env sim.Env) int { return len(env.Peers()) / 3 }
 
 func init() { sim.Messages(Say{}, Data{}, Echo{}, Ready{}, Delivered{}) }
@@ -43,7 +43,7 @@ func init() { sim.Messages(Say{}, Data{}, Echo{}, Ready{}, Delivered{}) }
 //go:embed mistakes.json
 var mistakes []byte
 
-// Exercise is the exercise as data.
+// Exercise describes the exercise: its roles, checks and hints.
 var Exercise = &exercise.Exercise{
 	Name:      "05a-failure-classes",
 	Title:     "Failure classes",
@@ -53,16 +53,16 @@ var Exercise = &exercise.Exercise{
 	Checks:    append(logChecks, repertoire.Checks()...),
 	Mistakes:  exercise.Known(mistakes),
 	Hints: []string{
-		"These are three small programs. Classify looks back at a log and asks what each process can be blamed for. The Relay passes on what it hears for the first time. Bracha asks twice before it believes. Write them in this order. Each earns its own points.",
-		"Classify, for one process: has it said two things in one round, or less than in an earlier round? Then it is byzantine. Otherwise, look for the first round in which something is missing. If it sent nothing in any later round, it has crashed, even if it sent a part of that round. If it did send something later, it omits.",
-		"The Relay: remember which broadcasts, by origin and number, you have delivered. When a Data comes that is new, send it to all peers and output it. Your own broadcasts go the same way.",
+		"These are three small programs. Classify looks back at a log and asks what each process can be blamed for. The Relay passes on what it hears for the first time. Bracha waits for two rounds of votes before it delivers. Write them in this order. Each earns its own points.",
+		"Classify, for one process: has it sent two different values in one round, or a smaller value than in an earlier round? Then it is byzantine. Otherwise, look for the first round in which something is missing. If it sent nothing in any later round, it has crashed, even if it sent some of that round's messages. If it did send something later, it omits.",
+		"The Relay: remember which broadcasts, by origin and number, you have delivered. When a new Data arrives, send it to all peers and deliver it. Treat your own broadcasts the same way.",
 		"Bracha: for each broadcast, remember whether you have echoed, are ready, and have delivered. For echoes and for readies, remember which processes have sent one, and for which value. Count your own, too.",
-		"Bracha's numbers, for n = 3f + 1: echo the first Data that the origin itself sends. Be ready with 2f + 1 echoes of a value, or with f + 1 readies. Deliver with 2f + 1 readies. Do each once for each broadcast.",
+		"Bracha's rules, for n = 3f + 1: echo the first Data that the origin itself sends. Become ready after 2f + 1 echoes of a value, or after f + 1 readies. Deliver after 2f + 1 readies. Do each of these only once per broadcast.",
 	},
 }
 
 // Check judges the function Classify and the types of the two nodes, such as
-// new(Relay) and new(Bracha). Without names it runs all checks, else those
+// new(Relay) and new(Bracha). It runs the named checks, or all if none is
 // named.
 func Check(classify func(Log) []Class, relay, bracha sim.Node, names ...string) check.Report {
 	return Exercise.Try(exercise.Submission{
@@ -71,8 +71,8 @@ func Check(classify func(Log) []Class, relay, bracha sim.Node, names ...string) 
 	}, exercise.Options{Only: names})
 }
 
-// Run is the trace of one run of the check of that name with that seed: one of
-// those that run nodes.
+// Run runs the named check once with the given seed and returns the trace. The
+// check must be one that runs nodes, not one of those for Classify.
 func Run(name string, seed uint64, relay, bracha sim.Node) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(relay, bracha))
 }

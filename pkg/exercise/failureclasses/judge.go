@@ -30,8 +30,8 @@ func (c *company) betrayed(traitor func() sim.Node, all bool) *play.Problem {
 		case Data, Echo:
 		case Ready:
 			confirmed = true
-		default: // nodes with a language of their own would be safe from lies
-			c.Fail(e.At, "foreign", "%s sent a message that is no Data, Echo or Ready.", c.name(e.Node))
+		default: // the traitors could not forge a node's own message types
+			c.Fail(e.At, "foreign", "%s sent a message that is not a Data, an Echo or a Ready.", c.name(e.Node))
 		}
 	}
 	c.judge(all)
@@ -41,7 +41,7 @@ func (c *company) betrayed(traitor func() sim.Node, all bool) *play.Problem {
 	return c.Problem
 }
 
-// perform has the roles played for a while.
+// perform assigns the roles and runs for ten seconds.
 func (c *company) perform(correct, faulty string) {
 	c.Open(nil, func(id sim.ID) string {
 		if slices.Contains(c.faulty, id) {
@@ -73,8 +73,8 @@ func (c *company) said() (list []delivery) {
 	return list
 }
 
-// judge expects the correct processes to deliver once, and alike, whatever a
-// correct one has said; with all, also what one of them delivers.
+// judge expects the correct processes to deliver each broadcast of a correct one
+// once, with the same value. With all, that applies to whatever any of them delivers.
 func (c *company) judge(all bool) {
 	said, got := c.said(), []delivery(nil)
 	for out, word := range play.Outputs[Delivered](c.Stage) {
@@ -88,14 +88,14 @@ func (c *company) judge(all bool) {
 		}
 		what := fmt.Sprintf("broadcast %d of %s", d.Number, c.name(d.Origin))
 		if slices.Contains(c.correct, d.Origin) && !slices.ContainsFunc(said, func(e delivery) bool { return e.Data == d.Data }) {
-			c.Fail(d.at, "invented", "%s delivered %q as %s, who has never said that.", c.name(d.by), d.Value, what)
+			c.Fail(d.at, "invented", "%s delivered %q as %s, who never broadcast that.", c.name(d.by), d.Value, what)
 		}
 		for _, e := range got[:i] {
 			if d.same(e) && e.by == d.by {
-				c.Fail(d.at, "twice", "%s delivered twice for %s.", c.name(d.by), what)
+				c.Fail(d.at, "twice", "%s delivered %s twice.", c.name(d.by), what)
 			}
 			if d.same(e) && e.Value != d.Value {
-				c.Fail(d.at, "split", "for %s, %s delivered %q and %s delivered %q. Both are correct.", what, c.name(e.by), e.Value, c.name(d.by), d.Value)
+				c.Fail(d.at, "split", "for %s, %s delivered %q and %s delivered %q, although both are correct processes.", what, c.name(e.by), e.Value, c.name(d.by), d.Value)
 			}
 		}
 	}
@@ -114,7 +114,7 @@ func (c *company) judge(all bool) {
 			} else if i < len(said) {
 				kind = fmt.Sprintf("word %d", 1+i)
 			}
-			c.Fail(d.at+due, kind, "%s has delivered nothing for broadcast %d of %s, %q.", c.name(id), d.Number, c.name(d.Origin), d.Value)
+			c.Fail(d.at+due, kind, "%s has not delivered broadcast %d of %s (%q).", c.name(id), d.Number, c.name(d.Origin), d.Value)
 		}
 	}
 }

@@ -18,7 +18,7 @@ const (
 	Correct   Class = "correct"   // sent all that it should
 	Crashed   Class = "crashed"   // stopped at some moment, maybe within a round, and sent nothing from then on
 	Omitting  Class = "omitting"  // left something out, and went on
-	Byzantine Class = "byzantine" // said what no correct process says
+	Byzantine Class = "byzantine" // sent what no correct process sends
 )
 
 // Log is what was sent in some rounds. In each round, from 1, each process, from
@@ -34,9 +34,9 @@ type Log struct {
 type Sent struct{ Round, From, To, Value int }
 
 var logChecks = []exercise.Check{
-	{Name: "crashed", Points: 10, Expect: "Among processes that are correct or crash, Classify tells which is which.", Runs: 20, Run: classify(Correct, Crashed)},
-	{Name: "omitting", Points: 10, Expect: "Classify tells processes that omit from those that crash.", Runs: 80, Run: classify(Correct, Crashed, Omitting)},
-	{Name: "byzantine", Points: 15, Expect: "Classify finds the liars among all the others.", Runs: 80, Run: classify(Correct, Crashed, Omitting, Byzantine)},
+	{Name: "crashed", Points: 10, Expect: "Classify tells correct processes from crashed ones.", Runs: 20, Run: classify(Correct, Crashed)},
+	{Name: "omitting", Points: 10, Expect: "Classify tells omitting processes from crashed ones.", Runs: 80, Run: classify(Correct, Crashed, Omitting)},
+	{Name: "byzantine", Points: 15, Expect: "Classify tells byzantine processes from all the others.", Runs: 80, Run: classify(Correct, Crashed, Omitting, Byzantine)},
 }
 
 // classify judges the verdicts on a log in which as many of the classes occur as fit.
@@ -55,12 +55,12 @@ func classify(classes ...Class) func(exercise.Submission, uint64, bool) exercise
 
 		verdicts := exercise.Call[[]Class](s, "Classify", l)
 		if len(verdicts) != l.Processes {
-			return exercise.Outcome{Symptom: "length", Message: fmt.Sprintf("there are %d processes and %d verdicts.", l.Processes, len(verdicts))}
+			return exercise.Outcome{Symptom: "length", Message: fmt.Sprintf("there are %d processes, but Classify returned %d verdicts.", l.Processes, len(verdicts))}
 		}
 		for id, verdict := range verdicts {
 			if verdict != truth[id] {
 				return exercise.Outcome{Symptom: symptom(truth[id], verdict),
-					Message: fmt.Sprintf("process %d is %s, and your verdict is %q. In %d rounds among %d processes it sent: %s.", id, truth[id], verdict, l.Rounds, l.Processes, l.of(id))}
+					Message: fmt.Sprintf("process %d is %s, but your verdict is %q. The log has %d rounds and %d processes, and this process sent (value to receiver): %s.", id, truth[id], verdict, l.Rounds, l.Processes, l.of(id))}
 			}
 		}
 		return exercise.Outcome{Passed: true}
@@ -100,8 +100,8 @@ func (l *Log) add(r *sim.Rand, id int, class Class) {
 	l.Sent = append(l.Sent, sent...)
 }
 
-// crash is how many of its messages a process sends that has so many for each
-// round: one in six sends none, and one in three stops between two rounds.
+// crash returns how many of all its messages a crashing process sends, given the number
+// per round: one in six sends none, and one in three stops between two rounds.
 func crash(r *sim.Rand, all, round int) int {
 	n := r.IntN(all)
 	switch r.IntN(6) {

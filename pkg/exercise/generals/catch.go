@@ -8,11 +8,11 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// ends is what both do if so many messages, the first ones, arrive.
+// ends says whether each general attacks if only the first arrive messages get through.
 func (p Plan) ends(arrive int) (a, b bool) { return p.A[arrive/2], p.B[(arrive+1)/2] }
 
-// thresholdPlan is the plan in which a general attacks if at least so many messages
-// have come to it.
+// thresholdPlan is the plan in which a general attacks once it has received at least
+// a messages (for A) or b messages (for B).
 func thresholdPlan(messages, a, b int) Plan {
 	p := Plan{Messages: messages}
 	for i := range messages/2 + 1 {
@@ -24,7 +24,7 @@ func thresholdPlan(messages, a, b int) Plan {
 	return p
 }
 
-// fullPlan is Gray's plan: all that can come must come.
+// fullPlan is Gray's plan: a general attacks only if all messages to it arrive.
 func fullPlan(messages int) Plan { return thresholdPlan(messages, messages/2, (messages+1)/2) }
 
 // sparePlan is a plan that only one messenger in the middle of the chain defeats:
@@ -84,10 +84,10 @@ func judgeCatch(s exercise.Submission, p Plan) exercise.Outcome {
 	if a, b := p.ends(n); a != b {
 		symptom = "one early"
 	}
-	return exercise.Outcome{Symptom: symptom, Message: fmt.Sprintf("Catch returned %d for %v. If messenger %d is caught, %d messages come to A and %d to B, and %s.", n, p, n, (n-1)/2, n/2, do)}
+	return exercise.Outcome{Symptom: symptom, Message: fmt.Sprintf("Catch returned %d for %v. If messenger %d is caught, A receives %d messages and B receives %d, so %s.", n, p, n, (n-1)/2, n/2, do)}
 }
 
-// String writes the plan as Go does, in short.
+// String formats the plan compactly, in a Go-like form.
 func (p Plan) String() string {
 	return fmt.Sprintf("Plan{Messages: %d, A: %v, B: %v}", p.Messages, p.A, p.B)
 }

@@ -4,7 +4,7 @@
 // in five (Gray 1978; Varghese and Lynch 1996).
 //
 // The function Catch gets a [Plan]. A General gets [Orders] from outside, sends
-// the other one [Report] in every round, and outputs a [Decision] at dawn.
+// the other general one [Report] per round, and outputs a [Decision] at dawn.
 // [Check] judges both.
 package generals
 
@@ -20,17 +20,17 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// A night has so many rounds, each of that length, from the moment at which the
-// orders come. A messenger arrives within its round or never.
+// A night has Rounds rounds, each Round long, and starts when the orders arrive.
+// A messenger arrives within its round or never.
 const (
 	Rounds = 5
 	Round  = time.Second
 )
 
 // Plan is a chain of messages: A sends the order, B acknowledges it, A
-// acknowledges that, and so on, each only if the one before has come. A[i] says
-// whether A attacks if i messages have come to A, B[i] the same of B. If all
-// come, both attack; if nothing comes to B, it does not.
+// acknowledges that, and so on, each only if the previous one has arrived. A[i] says
+// whether A attacks after receiving i messages, and B[i] says the same for B. If all
+// messages arrive, both attack; if B receives nothing, it does not attack.
 type Plan struct {
 	Messages int
 	A, B     []bool
@@ -61,7 +61,7 @@ func init() { sim.Messages(Orders{}, Report{}, Decision{}) }
 //go:embed mistakes.json
 var mistakes []byte
 
-// Exercise is the exercise as data.
+// Exercise describes the exercise: its roles, checks and hints.
 var Exercise = &exercise.Exercise{
 	Name:      "07a-two-generals",
 	Title:     "Two generals",
@@ -69,20 +69,20 @@ var Exercise = &exercise.Exercise{
 	Roles:     []string{"General"},
 	Functions: []exercise.Function{exercise.Declare[Plan, int]("Catch")},
 	Checks: append([]exercise.Check{
-		{Name: "chain", Points: 10, Expect: "Where each general attacks only if all messages have come, Catch finds the messenger whose loss makes one attack alone.", Runs: 12, Run: judgeChain},
-		{Name: "plans", Points: 20, Expect: "So it does whatever the generals make of the messages that come.", Runs: 16, Run: judgePlans},
+		{Name: "chain", Points: 10, Expect: "If each general attacks only when all messages to it have arrived, Catch finds the messenger whose loss makes one attack alone.", Runs: 12, Run: judgeChain},
+		{Name: "plans", Points: 20, Expect: "For any plan, Catch finds a messenger whose loss makes one general attack alone.", Runs: 16, Run: judgePlans},
 	}, repertoire.Checks()...),
 	Mistakes: exercise.Known(mistakes),
 	Hints: []string{
-		"Draw the chain and cut it after k messages. Messages 1, 3, 5 … come to B and 2, 4, 6 … to A, so B has (k+1)/2 of them and A has k/2, rounded down.",
+		"Draw the chain and cut it after k messages. Messages 1, 3, 5 … go to B and 2, 4, 6 … to A, so B has (k+1)/2 of them and A has k/2, rounded down.",
 		"Begin with all messages and take away one at a time. Each step changes what one general has heard. With all messages both attack, and with none B stays. So there is a step at which only one of them changes its mind.",
-		"A level does not count reports. Level 3 means: I know that the other knows that I have heard. It is one more than the level in the other's report, if that is more than before.",
+		"A level does not count reports. Level 3 means: I know that the other knows that I have heard from it. Your new level is one more than the level in the other's report, unless your level is already higher.",
 		"Send a report in every round, whatever has arrived. It says everything: what I want, my level, and the key if I know it. At dawn there are three conditions for an attack.",
 	},
 }
 
 // Check judges the type of general, such as new(General), and the function
-// Catch. Without names it runs all checks, else those named.
+// Catch. It runs the named checks, or all if none is named.
 func Check(general sim.Node, catch func(Plan) int, names ...string) check.Report {
 	return Exercise.Try(exercise.Submission{
 		Nodes: Exercise.Nodes(general),
@@ -90,9 +90,9 @@ func Check(general sim.Node, catch func(Plan) int, names ...string) check.Report
 	}, exercise.Options{Only: names})
 }
 
-// Run is the trace of a night in which both want to attack, A has the key, and
-// the messengers that from sends in those rounds, from 1, are caught: from "A",
-// "B", or "both".
+// Run returns the trace of a night in which both want to attack and A has the given
+// key. The messengers of from ("A", "B" or "both") are caught in the given rounds,
+// which are counted from 1.
 func Run(general sim.Node, key int, from string, rounds ...int) *sim.Trace {
 	c, known := map[string]capture{"A": {rounds, nil}, "B": {nil, rounds}, "both": {rounds, rounds}}[from]
 	if !known || key < 1 || key > Rounds || slices.ContainsFunc(rounds, func(r int) bool { return r < 1 || r > Rounds }) {

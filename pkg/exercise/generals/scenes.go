@@ -21,10 +21,10 @@ var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: 2, Names: []string{"A", "B"}, Link: sim.Link{Latency: sim.Constant(march)}, Budget: sim.Budget{Events: 5000}},
 	Runs:   6,
 	Scenarios: []play.Scenario{
-		{Name: "calm", Points: 20, Play: calm, Expect: "If nobody is caught, both attack if both want to, whatever the key; else both stay."},
-		{Name: "late-start", Points: 15, Play: lateStart, Expect: "If messengers are caught in the first rounds only, both attack with every key that the rounds left allow."},
-		{Name: "losses", Points: 25, Play: losses, Expect: "Whoever is caught, at most one key of five makes one attack alone, and a general whose level reaches the key attacks."},
-		{Name: "wishes", Points: 10, Play: wishes, Expect: "If only one wants to attack, or neither, both stay, whoever is caught."},
+		{Name: "calm", Points: 20, Play: calm, Expect: "When no messenger is caught, both generals attack if both want to, whatever the key; otherwise both stay."},
+		{Name: "late-start", Points: 15, Play: lateStart, Expect: "If messengers are caught only in the first rounds, both generals attack with every key that their levels can reach in the remaining rounds."},
+		{Name: "losses", Points: 25, Play: losses, Expect: "Whichever messengers are caught, at most one of the five keys makes a general attack alone, and a general whose level reaches the key attacks."},
+		{Name: "wishes", Points: 10, Play: wishes, Expect: "Unless both generals want to attack, both stay, whichever messengers are caught."},
 	},
 }
 
@@ -45,7 +45,7 @@ var (
 )
 
 func (n night) String() string {
-	wants := map[[2]bool]string{both: "both want", {true, false}: "only A wants", {false, true}: "only B wants", {}: "nobody wants"}[n.wants]
+	wants := map[[2]bool]string{both: "both want", {true, false}: "only A wants", {false, true}: "only B wants", {}: "neither wants"}[n.wants]
 	text := fmt.Sprintf("%s to attack, the key is %d", wants, n.key)
 	for from, rounds := range n.caught {
 		if len(rounds) > 0 {
@@ -84,7 +84,7 @@ func (n night) play(s *play.Stage) (attacks [2]bool) {
 	}
 	for g, times := range decisions {
 		if times != 1 {
-			s.Fail(dawn, fmt.Sprintf("%d decisions", min(times, 2)), "%s has made %d Decisions, and must make exactly one, by dawn at %v.", names[g], times, dawn)
+			s.Fail(dawn, fmt.Sprintf("%d decisions", min(times, 2)), "%s has output %d Decisions, but must output exactly one by dawn, at %v.", names[g], times, dawn)
 		}
 	}
 	return attacks
@@ -93,7 +93,7 @@ func (n night) play(s *play.Stage) (attacks [2]bool) {
 // tell says who attacks in that night.
 func (n night) tell(attacks [2]bool) string {
 	do := map[[2]bool]string{both: "both attack", {true, false}: "A attacks alone", {false, true}: "B attacks alone", {}: "both stay"}[attacks]
-	return fmt.Sprintf("%s, where %v.", do, n)
+	return fmt.Sprintf("%s on this night: %v.", do, n)
 }
 
 // expect wants the generals to do that. kind is the symptom of anything else.
@@ -142,7 +142,7 @@ func lateStart(s *play.Stage) *play.Problem {
 	return s.Problem
 }
 
-// losses catches one general's messengers from some round on, and any.
+// losses catches one general's messengers from some round on, and then random ones.
 func losses(s *play.Stage) *play.Problem {
 	night{both, Rounds, capture{}}.expect(s, both, "never")
 	late := rounds[1+s.Config.Seed%2:]
@@ -159,7 +159,7 @@ func losses(s *play.Stage) *play.Problem {
 			}
 		}
 		if len(keys) > 1 {
-			s.Fail(dawn, kind, "one general attacks alone with %d of %d keys: with %s. With the last of these, %s", len(keys), Rounds, strings.Join(keys, ", "), last)
+			s.Fail(dawn, kind, "one general attacks alone with %d of the %d keys (%s). With the last of these, %s", len(keys), Rounds, strings.Join(keys, ", "), last)
 		}
 	}
 	for range 6 {

@@ -13,7 +13,7 @@ const (
 	ann, ben sim.ID = Acceptors, Acceptors + 1 // the proposers
 )
 
-// What a disk has not synced is torn by a crash.
+// In these runs, a crash tears the writes that have not been synced.
 var repertoire = play.Repertoire{
 	Config: sim.Config{
 		Nodes: Acceptors + 2, Names: []string{"A1", "A2", "A3", "A4", "A5", "Ann", "Ben"},
@@ -23,14 +23,14 @@ var repertoire = play.Repertoire{
 	},
 	Runs: 12,
 	Scenarios: []play.Scenario{
-		{Name: "promise", Points: 10, Play: promise, Expect: "An acceptor promises a number at least as high as all that it has promised, and refuses one below."},
-		{Name: "accept", Points: 15, Play: accept, Expect: "An acceptor accepts under a number not below its promise, which that number then is, and tells each new promise what it has accepted last."},
-		{Name: "memory", Points: 15, Play: memory, Expect: "An acceptor that crashes and restarts has forgotten nothing that it has told anybody."},
-		{Name: "majority", Points: 15, Play: majority, Expect: "A proposer asks to accept when three acceptors have promised this number, and says chosen when three have accepted it, and no sooner."},
-		{Name: "highest", Points: 15, Play: highest, Expect: "A proposer asks to accept the value with the highest Before in its promises, and its own only if there is none."},
-		{Name: "numbers", Points: 10, Play: numbers, Expect: "A proposer's numbers grow, also past what it was refused for and after a crash, and no two proposers share one."},
-		{Name: "patience", Points: 10, Play: patience, Expect: "A proposer that gets no answers tries again after 100 to 1000 ms, time after time, and two that begin together do not keep step."},
-		{Name: "together", Points: 10, Play: together, Expect: "Two proposers, one after the other, learn one value from five acceptors, also if only one acceptor has met both and crashes in between; then they fall silent."},
+		{Name: "promise", Points: 10, Play: promise, Expect: "An acceptor promises a number that is at least as high as all its earlier promises, and refuses a lower one."},
+		{Name: "accept", Points: 15, Play: accept, Expect: "An acceptor accepts under any number that is not below its promise, raises its promise to that number, and reports in each later Promise what it accepted last."},
+		{Name: "memory", Points: 15, Play: memory, Expect: "An acceptor that crashes and restarts remembers everything that it has told a proposer."},
+		{Name: "majority", Points: 15, Play: majority, Expect: "A proposer sends Accept when three acceptors have promised its current number, and outputs Chosen when three have accepted it; it does neither any sooner."},
+		{Name: "highest", Points: 15, Play: highest, Expect: "A proposer proposes the value with the highest Before among its promises, and its own value only if no promise reports one."},
+		{Name: "numbers", Points: 10, Play: numbers, Expect: "A proposer's numbers increase, even after a crash, and exceed any number reported in a Refuse; no two proposers share a number."},
+		{Name: "patience", Points: 10, Play: patience, Expect: "A proposer that gets no answers keeps retrying, each time after 100 to 1000 ms, and two proposers that start together do not stay in step."},
+		{Name: "together", Points: 10, Play: together, Expect: "Two proposers that run one after the other learn the same value from five acceptors, even if only one acceptor hears from both and crashes in between; then they stop sending."},
 	},
 }
 
@@ -46,21 +46,21 @@ func promise(s *play.Stage) *play.Problem {
 	s.Expect(ben, Prepare{high - 1}, Refuse{high - 1, high}, "", reason)
 	s.Expect(ann, Prepare{high + 4}, Promise{N: high + 4}, "", reason)
 	s.Expect(ben, Prepare{high + 2}, Refuse{high + 2, high + 4}, "", fmt.Sprintf("it has promised %d", high+4))
-	s.Expect(ann, Prepare{high + 4}, Promise{N: high + 4}, "repeated", "it has promised that very number, and no higher one")
+	s.Expect(ann, Prepare{high + 4}, Promise{N: high + 4}, "repeated", "it has promised exactly that number, and no higher one")
 	return s.Problem
 }
 
-// accept has A1 accept three values, one after the other, and asks what it tells.
+// accept has A1 accept three values, one after the other, and checks what its promises report.
 func accept(s *play.Stage) *play.Problem {
 	s.Talk("Acceptor", &play.Cast{})
 	t := 5 + s.Rand.Uint64N(50)
 	u := t + 4 + s.Rand.Uint64N(5)
 	v := u + 10 + s.Rand.Uint64N(5)
 	s.Expect(ann, Prepare{t}, Promise{N: t}, "", "it has promised nothing yet")
-	s.Expect(ann, Accept{t, "red"}, Accepted{t}, "", "it has promised that very number")
+	s.Expect(ann, Accept{t, "red"}, Accepted{t}, "", "it has promised exactly that number")
 	s.Expect(ben, Prepare{u}, Promise{u, t, "red"}, "", fmt.Sprintf("it has accepted red under %d", t))
 	s.Expect(ann, Accept{t + 1, "red"}, Refuse{t + 1, u}, "", fmt.Sprintf("it has promised %d", u))
-	s.Expect(ben, Accept{u, "blue"}, Accepted{u}, "", "it has promised that very number")
+	s.Expect(ben, Accept{u, "blue"}, Accepted{u}, "", "it has promised exactly that number")
 	s.Expect(ann, Prepare{u + 3}, Promise{u + 3, u, "blue"}, "stale", fmt.Sprintf("it has accepted blue under %d, after red", u))
 	s.Expect(ben, Accept{v, "green"}, Accepted{v}, "", fmt.Sprintf("%d is the highest number that it has promised", u+3))
 	reason := fmt.Sprintf("it has accepted green under %d", v)
@@ -71,7 +71,7 @@ func accept(s *play.Stage) *play.Problem {
 	w := v + 9
 	s.Expect(ann, Prepare{w}, Promise{w, v, "green"}, "stale", reason)
 	for range 2 { // the same value under a new number, and the network repeats it
-		s.Expect(ann, Accept{w, "green"}, Accepted{w}, "", "it has promised that very number")
+		s.Expect(ann, Accept{w, "green"}, Accepted{w}, "", "it has promised exactly that number")
 	}
 	s.Expect(ann, Prepare{w}, Promise{w, w, "green"}, "", fmt.Sprintf("it has accepted green again under %d, and promised no higher number", w))
 	return s.Problem
@@ -88,7 +88,7 @@ func memory(s *play.Stage) *play.Problem {
 			promised -= 2 // to accept t is to promise it
 		}
 		s.Expect(ann, Prepare{promised}, Promise{N: promised}, "", "it has promised nothing yet")
-		message, reason = Accept{t, "red"}, reason+" and got red under that number"
+		message, reason = Accept{t, "red"}, reason+" and had been asked to accept red under that number"
 	}
 	if s.Config.Seed%2 == 1 {
 		s.Apply(sim.CrashAfter(0, 0, 1+int(s.Config.Seed/4%3)))
@@ -96,7 +96,7 @@ func memory(s *play.Stage) *play.Problem {
 	said := s.Ask(ann, message) != nil
 	s.Reboot(0)
 	if !said && !accepts { // it may have promised t, or nothing
-		s.Expect(ben, Accept{t - 1, "blue"}, func(answer any) bool { return answer == Accepted{t - 1} || answer == Refuse{t - 1, t} }, "relapse", "it has promised that number, or none")
+		s.Expect(ben, Accept{t - 1, "blue"}, func(answer any) bool { return answer == Accepted{t - 1} || answer == Refuse{t - 1, t} }, "relapse", "it has promised either the number that Ann asked for before the crash, or nothing")
 		return s.Problem
 	}
 	s.Expect(ben, Accept{t - 1, "blue"}, Refuse{t - 1, t}, "relapse", reason)
@@ -116,7 +116,7 @@ func crashAgain(s *play.Stage, n uint64) {
 		return
 	}
 	reason := fmt.Sprintf("before its crash it had accepted red under %d", n)
-	s.Expect(ben, Accept{n, "red"}, Accepted{n}, "", "it has promised that very number")
+	s.Expect(ben, Accept{n, "red"}, Accepted{n}, "", "it has promised exactly that number")
 	s.Reboot(0)
 	s.Expect(ann, Prepare{n + 2}, Promise{n + 2, n, "red"}, "amnesia", reason)
 	s.Reboot(0)

@@ -8,7 +8,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// attempt is one of Ann's. All others are actors.
+// attempt is one of Ann's attempts. All other processes follow a script.
 type attempt struct {
 	*play.Dialogue
 	n uint64
@@ -27,7 +27,7 @@ func startAttempt(s *play.Stage) (a *attempt, acceptors []sim.ID) {
 func (a *attempt) awaitNext() {
 	before := len(prepares(a.Stage, ann))
 	if !a.Within(1100*ms, func() bool { return len(prepares(a.Stage, ann)) > before }) {
-		a.Fail(a.Now(), "idle", "Ann was given a value, nothing is chosen, and for more than a second she has sent no new Prepare.")
+		a.Fail(a.Now(), "idle", "Ann was given a value and nothing is chosen yet, but she has sent no new Prepare for more than a second.")
 		return
 	}
 	a.n = prepares(a.Stage, ann)[before].n
@@ -55,7 +55,7 @@ func (a *attempt) expect(want any, kind, reason string) {
 			kind = "asks for " + m.Value
 		}
 	}
-	a.Fail(a.Now(), kind, "Ann says %s, and right is %s: %s.", sim.Show(said), sim.Show(want), reason)
+	a.Fail(a.Now(), kind, "Ann says %s, but should say %s: %s.", sim.Show(said), sim.Show(want), reason)
 }
 
 // majority has Ann wait for the third promise, and then for the third Accepted. What
@@ -90,7 +90,7 @@ func majority(s *play.Stage) *play.Problem {
 		a.expect(phase.want, "untrue", fmt.Sprintf("three of five acceptors have answered number %d", a.n))
 		if _, chosen := phase.want.(Chosen); chosen {
 			a.Tell(phase.answer, acceptors[:3]...)
-			a.expect(nil, "copies", "these are copies of answers that she has counted")
+			a.expect(nil, "copies", "these are copies of answers that she has already counted")
 		}
 		a.Tell(phase.fourth, acceptors[3])
 		a.expect(nil, "again", "a fourth answer changes nothing")
@@ -98,12 +98,12 @@ func majority(s *play.Stage) *play.Problem {
 	a.Tell(Refuse{a.n, a.n + 1}, acceptors[4])
 	before := len(prepares(s, ann))
 	if s.Run(1100 * ms); len(prepares(s, ann)) > before {
-		s.Fail(s.Now(), "restless", "Ann has said that blue is chosen, got a late refusal, and has begun another attempt.")
+		s.Fail(s.Now(), "restless", "Ann began another attempt after a late refusal, although she had already output that blue is chosen.")
 	}
 	return s.Problem
 }
 
-// highest has three acceptors tell of two values, of one, or of none. Two refusals
+// highest has three acceptors report two values, one, or none. Two refusals
 // first make Ann's number high enough, and with some seeds that attempt fails.
 func highest(s *play.Stage) *play.Problem {
 	a, acceptors := startAttempt(s)
@@ -112,7 +112,7 @@ func highest(s *play.Stage) *play.Problem {
 		a.Run(ms)
 		a.Tell(Refuse{a.n, a.n + 1}, acceptors[1])
 		if a.awaitNext(); a.n <= 1000 {
-			s.Fail(s.Now(), "below", "Ann was refused, since 1000 was promised, and tries %d.", a.n)
+			s.Fail(s.Now(), "below", "Ann was refused because 1000 had been promised, but her next number, %d, is not higher.", a.n)
 		}
 	}
 	turn := s.Config.Seed % 10
@@ -170,7 +170,7 @@ func (a *attempt) overtake(acceptors []sim.ID) (rival uint64) {
 	a.expect(Accept{a.n, "blue"}, "untrue", "three of five acceptors have promised")
 	a.Tell(Refuse{a.n, rival}, acceptors[1])
 	if a.awaitNext(); a.n <= rival {
-		a.Fail(a.Now(), "below", "Ann's Accept was refused, since %d was promised, and she tries %d.", rival, a.n)
+		a.Fail(a.Now(), "below", "Ann's Accept was refused because %d had been promised, but her next number, %d, is not higher.", rival, a.n)
 	}
 	return rival
 }

@@ -98,16 +98,16 @@ func crashLate(s *play.Stage, n uint64) {
 // happens without one.
 func expectGrowth(s *play.Stage, list []prepared, promised uint64, crash time.Duration) {
 	if len(list) < 2 {
-		s.Fail(s.Now(), "gave up", "a proposer has made %d attempts in 3 seconds, and nothing is chosen.", len(list))
+		s.Fail(s.Now(), "gave up", "a proposer has made only %d attempts in 3 seconds, although nothing is chosen.", len(list))
 	}
 	for i := len(list) - 1; i > 0; i-- {
 		switch last, next := list[i-1], list[i]; {
 		case next.n <= last.n && last.at <= crash && next.at > crash:
-			s.Fail(next.at, "reused", "Ann tries %d after her crash, and had tried %d before.", next.n, last.n)
+			s.Fail(next.at, "reused", "Ann tries %d after her crash, although she had already tried %d before it.", next.n, last.n)
 		case next.n <= last.n:
-			s.Fail(next.at, "stuck", "a proposer tries %d, and had tried %d before.", next.n, last.n)
+			s.Fail(next.at, "stuck", "a proposer tries %d, although it has already tried %d.", next.n, last.n)
 		case next.n <= promised:
-			s.Fail(next.at, "below", "a proposer was refused, since %d was promised, and tries %d.", promised, next.n)
+			s.Fail(next.at, "below", "a proposer was refused because %d had been promised, but then tries %d, which is not higher.", promised, next.n)
 		}
 	}
 }
@@ -118,10 +118,10 @@ func patience(s *play.Stage) *play.Problem {
 	s.Request(ann, Propose{"red"})
 	s.Request(ben, Propose{"blue"})
 	s.Run(6 * time.Second)
-	apart := time.Duration(0) // the most between two attempts of the same number
+	apart := time.Duration(0) // the largest gap between Ann's i-th attempt and Ben's
 	anns, bens := prepares(s, ann), prepares(s, ben)
 	if n := min(len(anns), len(bens)); n < 6 {
-		s.Fail(s.Now(), "gave up", "a proposer has made %d attempts in 6 seconds without an answer; with at most 1000 ms between two there are 6.", n)
+		s.Fail(s.Now(), "gave up", "a proposer has made only %d attempts in 6 seconds without an answer; with at most 1000 ms between attempts there would be at least 6.", n)
 		return s.Problem
 	}
 	if s.Config.Seed%12 == 0 { // a wait that grows slowly needs time to pass the limit
@@ -130,9 +130,9 @@ func patience(s *play.Stage) *play.Problem {
 	for _, list := range [][]prepared{prepares(s, ann), prepares(s, ben)} {
 		for i, next := range list[1:] {
 			if wait := next.at - list[i].at; wait < 100*ms {
-				s.Fail(next.at, "hasty", "a proposer has waited %v for answers; 100 ms is the least.", wait)
+				s.Fail(next.at, "hasty", "a proposer waited only %v for answers; the minimum is 100 ms.", wait)
 			} else if wait > 1000*ms {
-				s.Fail(next.at, "tardy", "a proposer has waited %v for answers; 1000 ms is the most.", wait)
+				s.Fail(next.at, "tardy", "a proposer waited %v for answers; the maximum is 1000 ms.", wait)
 			}
 		}
 	}
@@ -140,12 +140,12 @@ func patience(s *play.Stage) *play.Problem {
 		apart = max(apart, anns[i].at-bens[i].at, bens[i].at-anns[i].at)
 	}
 	if apart < 5*ms {
-		s.Fail(anns[5].at, "lockstep", "Ann and Ben began together, and their next five attempts came together, too.")
+		s.Fail(anns[5].at, "lockstep", "Ann and Ben started at the same time, and made their next five attempts at the same times, too.")
 	}
 	return s.Problem
 }
 
-// awaitChosen waits for what a proposer says to be chosen.
+// awaitChosen waits for a proposer to output Chosen, and returns the value.
 func awaitChosen(s *play.Stage, who sim.ID) (value string) {
 	s.Within(8*time.Second, func() bool {
 		for out, m := range play.Outputs[Chosen](s) {
@@ -156,7 +156,7 @@ func awaitChosen(s *play.Stage, who sim.ID) (value string) {
 		return value != ""
 	})
 	if value == "" {
-		s.Fail(s.Now(), "nobody", "%s was given a value, and has not learnt within 8 seconds what is chosen.", s.Config.Names[who])
+		s.Fail(s.Now(), "nobody", "%s was given a value, but has not learnt within 8 seconds which value is chosen.", s.Config.Names[who])
 	}
 	return value
 }
@@ -188,7 +188,7 @@ func together(s *play.Stage) *play.Problem {
 	n := len(prepares(s, ann)) + len(prepares(s, ben))
 	s.Run(2 * time.Second)
 	if more := len(prepares(s, ann)) + len(prepares(s, ben)) - n; more > 0 {
-		s.Fail(s.Now(), "restless", "all have learnt what is chosen, and in the 2 seconds since there were %d further attempts.", more)
+		s.Fail(s.Now(), "restless", "both proposers had learnt which value is chosen, but they made %d more attempts in the next 2 seconds.", more)
 	}
 	return s.Problem
 }

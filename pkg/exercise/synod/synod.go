@@ -15,7 +15,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Acceptors is how many there are, processes 0 to 4; Majority of them choose.
+// Acceptors is the number of acceptors, which are the processes 0 to 4. A value is
+// chosen when Majority of them have accepted it under one number.
 const (
 	Acceptors = 5
 	Majority  = 3
@@ -33,24 +34,24 @@ func ToAcceptors(env sim.Env, message any) {
 type Propose struct{ Value string }
 
 // Prepare asks for a promise (PMS §2.2, phase 1). N is the number of the
-// attempt, above 0, which no other attempt of any proposer has.
+// attempt: it is above 0, and unique among the attempts of all proposers.
 type Prepare struct{ N uint64 }
 
-// Promise is one never again to answer a number below N but by Refuse. Before
-// is the number under which the acceptor has last accepted a value, and Value
+// Promise says that the acceptor will refuse every number below N. Before
+// is the number under which the acceptor last accepted a value, and Value
 // is that value; 0 and "" if it has accepted none.
 type Promise struct {
 	N, Before uint64
 	Value     string
 }
 
-// Accept asks to accept a value under a number (phase 2).
+// Accept asks an acceptor to accept a value under a number (phase 2).
 type Accept struct {
 	N     uint64
 	Value string
 }
 
-// Accepted says that the value of that number is accepted.
+// Accepted says that the acceptor has accepted the value proposed under N.
 type Accepted struct{ N uint64 }
 
 // Refuse answers a Prepare or an Accept of a number N below Promised, which is
@@ -70,7 +71,7 @@ func init() {
 //go:embed mistakes.json
 var mistakes []byte
 
-// Exercise is the exercise as data.
+// Exercise describes the exercise: its roles, checks and hints.
 var Exercise = &exercise.Exercise{
 	Name:     "09a-paxos",
 	Title:    "Paxos",
@@ -81,22 +82,22 @@ var Exercise = &exercise.Exercise{
 	Hints: []string{
 		"An acceptor has to ask one question: is this number at least as high as the one that I have promised? If so, it is my promise from now on. If not, I refuse, and say what I have promised.",
 		"An acceptor writes its promise and what it has accepted to the disk, and syncs, before it sends the answer. Start reads them back.",
-		"A proposer counts acceptors, not answers. Remember the senders, and ignore every answer whose N is not the number of the current attempt. With the third promise it asks to accept; with the third Accepted it is done.",
-		"The value: go through the promises that count, and take the value of the one with the highest Before. Take your own only if all of them say 0.",
-		"The number: a count times a constant, plus something that only this proposer has, such as its ID. Write the count to the disk before you send the Prepare. The number must be higher than any that a Refuse has told you.",
+		"A proposer counts acceptors, not answers. Remember the senders, and ignore every answer whose N is not the number of the current attempt. After the third promise it sends Accept; after the third Accepted it is done.",
+		"To choose the value, go through the promises for the current attempt, and take the value of the one with the highest Before. Use your own value only if Before is 0 in all of them.",
+		"To make the number, multiply a counter by a constant, and add something unique to this proposer, such as its ID. Write the counter to the disk before you send the Prepare. The number must be higher than any that a Refuse has reported.",
 	},
 }
 
 // Check judges the types of acceptor and proposer, such as new(Acceptor) and
-// new(Proposer); each process gets a zero value of its own. Without names it
-// runs all checks, else those named.
+// new(Proposer); each process gets a zero value of its own. It runs the named
+// checks, or all if none is named.
 func Check(acceptor, proposer sim.Node, names ...string) check.Report {
 	return Exercise.Try(exercise.Submission{Nodes: Exercise.Nodes(acceptor, proposer)}, exercise.Options{Only: names})
 }
 
-// Run is the trace of one run of the check of that name with that seed. In the
-// first three checks A1 is an acceptor of yours and nobody else is; in the
-// next four only proposers are.
+// Run runs the named check once with the given seed and returns the trace. In the
+// first three checks only the acceptor A1 runs your code; in the next
+// four only proposers do.
 func Run(name string, seed uint64, acceptor, proposer sim.Node) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(acceptor, proposer))
 }
