@@ -9,16 +9,16 @@ import (
 
 var ackChain = &Experiment{
 	Name:  "ack-chain",
-	About: "Two generals send messages in turn, each acknowledging the one before; a general attacks if every message it expects has come (Gray 1978).",
+	About: "Two generals take turns sending messages, each of which acknowledges the previous one; a general attacks if all the messages he expects have arrived (Gray 1978).",
 	Runs:  10_000,
 	Params: []Param{
-		{Name: "loss", Default: 0.3, Max: 1, About: "The chance that a messenger is caught."},
-		{Name: "messages", Kind: Integer, Default: 3, Min: 1, Max: 60, About: "How many messages the plan has, both directions together."},
-		{Name: "copies", Kind: Integer, Default: 1, Min: 1, Max: 60, About: "How many messengers carry each message, every one on a way of its own."},
+		{Name: "loss", Default: 0.3, Max: 1, About: "The probability that a messenger is caught."},
+		{Name: "messages", Kind: Integer, Default: 3, Min: 1, Max: 60, About: "How many messages the plan has, counting both directions."},
+		{Name: "copies", Kind: Integer, Default: 1, Min: 1, Max: 60, About: "How many messengers carry each message, each by a different route."},
 		{Name: "pattern", Kind: Integer, Default: -1, Min: -1, Max: 1 << 40,
-			About: "Which messengers are caught, as a binary number whose lowest digit is the first one, all copies of a message before the next message; -1 leaves it to chance."},
+			About: "Which messengers are caught, as a binary number: the lowest bit is the first messenger, and all copies of a message come before the next message. -1: they are caught at random."},
 	},
-	Metrics: append(attackMetrics[:3:3], Metric{Name: "sent", Unit: "messengers", About: "How many messengers leave, caught ones and copies counted."}),
+	Metrics: append(attackMetrics[:3:3], Metric{Name: "sent", Unit: "messengers", About: "How many messengers are sent, including copies and those who are caught."}),
 	Perform: performAckChain,
 }
 
@@ -99,11 +99,11 @@ func performAckChain(t *Trial) error {
 	return nil
 }
 
-// attackMetrics are what becomes of the attack of two generals.
+// attackMetrics are the possible outcomes of the two generals' attack.
 var attackMetrics = []Metric{
 	{Name: "both", Chance: true, About: "Whether both generals attack."},
 	{Name: "disagree", Chance: true, About: "Whether exactly one general attacks, and is beaten."},
-	{Name: "neither", Chance: true, About: "Whether no general attacks."},
+	{Name: "neither", Chance: true, About: "Whether neither general attacks."},
 }
 
 // measureAttack measures attackMetrics, each output being a general's decision.
@@ -120,8 +120,9 @@ func measureAttack(t *Trial, w *sim.World, attacks func(decision any) bool) {
 }
 
 // lostByPattern makes the network lose those messages between processes 0 and 1
-// that the pattern's binary digits name, from the lowest: all copies of the first
-// message, which the process first sends, then those of the answer, and so on.
+// whose bits are set in the pattern. Starting from the lowest, the bits stand
+// for all copies of the first message (sent by process first), then all copies
+// of the answer, and so on.
 func lostByPattern(pattern int64, first sim.ID, copies int) []sim.Decision {
 	var lost []sim.Decision
 	for i := 0; pattern>>i > 0; i++ {

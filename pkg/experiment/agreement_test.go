@@ -64,10 +64,10 @@ func TestAgreementRefuses(t *testing.T) {
 		name string
 		set  experiment.Set
 	}{
-		"try fewer":            {"flood", experiment.Set{"nodes": 8, "crashes": 4, "schedules": "every"}},
-		"fewer than half may":  {"ben-or", experiment.Set{"nodes": 4, "faults": 2}},
-		"and no more do":       {"ben-or", experiment.Set{"crashes": 2}},
-		"the schedule is unfa": {"flp", experiment.Set{"fair": 10}},
+		"try fewer":                     {"flood", experiment.Set{"nodes": 8, "crashes": 4, "schedules": "every"}},
+		"faults below half of nodes":    {"ben-or", experiment.Set{"nodes": 4, "faults": 2}},
+		"crashes no larger than faults": {"ben-or", experiment.Set{"crashes": 2}},
+		"the schedule is unfa":          {"flp", experiment.Set{"fair": 10}},
 	} {
 		if _, err := experiment.Run(try.name, try.set, 3); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("want an error with %q, got %v", want, err)

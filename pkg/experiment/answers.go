@@ -12,8 +12,8 @@ func differ(outputs []sim.Out) bool {
 	return slices.ContainsFunc(outputs, func(o sim.Out) bool { return o.Value != outputs[0].Value })
 }
 
-// untilAnswered runs a world until its clients have had so many answers, or none
-// for so long that they never will.
+// untilAnswered runs a world until its clients have had want answers, or until
+// no answer has come for longer than patience.
 func untilAnswered(w *sim.World, want int, patience time.Duration) (answered bool) {
 	read, returned, last := 0, 0, time.Duration(0)
 	must(w.RunUntil(func(w *sim.World) bool {
@@ -28,7 +28,7 @@ func untilAnswered(w *sim.World, want int, patience time.Duration) (answered boo
 }
 
 // measureLatency measures latency and delays: how long answers took on average,
-// each client's first left out.
+// not counting each client's first.
 func measureLatency(t *Trial, w *sim.World) {
 	sum, answers := time.Duration(0), 0
 	for _, o := range sim.Operations(w.Outputs()) {
@@ -42,7 +42,7 @@ func measureLatency(t *Trial, w *sim.World) {
 	}
 }
 
-// group has the processes from one ID up to another, which is not in it.
+// group returns the processes with IDs from from up to, but not including, to.
 func group(from, to int) (list sim.Group) {
 	for id := from; id < to; id++ {
 		list = append(list, sim.ID(id))

@@ -10,23 +10,23 @@ import (
 
 var benOr = &Experiment{
 	Name:  "ben-or",
-	About: "Processes of which fewer than half may crash decide between 0 and 1 by reports, proposals and coins, while an adversary picks the order of all messages (Ben-Or 1983).",
+	About: "Processes decide between 0 and 1 using reports, proposals and coin flips; fewer than half of them may crash, and an adversary picks the order of all messages (Ben-Or 1983).",
 	Runs:  10_000,
 	Params: []Param{
 		{Name: "nodes", Kind: Integer, Unit: "processes", Default: 3, Min: 2, Max: 50, About: "How many processes there are."},
-		{Name: "faults", Kind: Integer, Unit: "processes", Default: -1, Min: -1, Max: 24, About: "How many may crash, fewer than half; a process waits for all but so many. -1 stands for as many as can be."},
-		{Name: "crashes", Kind: Integer, Unit: "processes", Default: 0, Max: 24, About: "How many do crash, each in the middle of its first rounds."},
+		{Name: "faults", Kind: Integer, Unit: "processes", Default: -1, Min: -1, Max: 24, About: "How many crashes the protocol tolerates, f, which must be less than half of n; a process waits for n − f messages. -1: as many as possible."},
+		{Name: "crashes", Kind: Integer, Unit: "processes", Default: 0, Max: 24, About: "How many processes actually crash, each partway through one of its first rounds."},
 		{Name: "adversary", Kind: Choice, Choices: []string{"chance", "split", "flp"},
-			About: "Who orders the messages: chance, step by step; one who reads them and lets everybody hear of the rarer value first; or that of the experiment flp, who looks ahead and cannot see coins that have not fallen."},
+			About: "How messages are ordered. chance: randomly, one step at a time; split: an adversary reads them and delivers the rarer value first; flp: the adversary of the flp experiment, which looks ahead but cannot predict coin flips."},
 		{Name: "own", Kind: Choice, Choices: []string{"travels", "at-hand"},
-			About: "Whether a process's message to itself is one like any other and may come too late to count, or always counts; against flp it always does."},
+			About: "Whether a process's message to itself travels like any other and may arrive too late to count, or always counts. With the flp adversary it always counts."},
 		{Name: "inputs", Kind: Choice, Choices: []string{"alternate", "equal"}, About: "Whether the inputs are 0, 1, 0 … or all 1."},
 	},
 	Metrics: []Metric{
 		{Name: "first", Unit: "rounds", About: "The round in which the first process decides."},
-		{Name: "last", Unit: "rounds", About: "The round in which the last one does that has not crashed."},
-		{Name: "messages", About: "How many messages arrive until then."},
-		{Name: "disagree", Chance: true, About: "Whether two decide on different values."},
+		{Name: "last", Unit: "rounds", About: "The round in which the last surviving process decides."},
+		{Name: "messages", About: "How many messages have arrived by then."},
+		{Name: "disagree", Chance: true, About: "Whether two processes decide on different values."},
 	},
 	Perform: performBenOr,
 }
@@ -37,7 +37,7 @@ func performBenOr(t *Trial) error {
 		faults = (n - 1) / 2
 	}
 	if crashes := t.Int("crashes"); 2*faults >= n || crashes > faults {
-		return fmt.Errorf("of %d processes %d may crash and %d do: fewer than half may, and no more do", n, faults, crashes)
+		return fmt.Errorf("nodes is %d, faults is %d and crashes is %d: keep faults below half of nodes, and crashes no larger than faults", n, faults, crashes)
 	}
 	c := sim.Config{Nodes: n, Timing: sim.Timing{Model: sim.Asynchronous, ToSelf: t.Choice("own") == "travels"}}
 	processes := make([]*benor.Process, n)
@@ -67,7 +67,8 @@ func performBenOr(t *Trial) error {
 	return nil
 }
 
-// crashSome lets processes crash as they say something, and returns the others.
+// crashSome makes some processes crash while they are sending, and returns the
+// others.
 func crashSome(t *Trial, c *sim.Config) (correct sim.Group) {
 	r := t.Rand()
 	for i, id := range r.Perm(c.Nodes) {

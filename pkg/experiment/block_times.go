@@ -10,16 +10,16 @@ import (
 
 var blockTimes = &Experiment{
 	Name:  "block-times",
-	About: "Miners of different power find blocks: how long does one wait for the next?",
+	About: "Miners with different hash power find blocks: how long is the wait for the next block?",
 	Runs:  100,
 	Params: []Param{
-		{Name: "interval", Unit: "s", Default: 600, Min: .001, Max: 1_000_000, About: "How long all of them together take for a block on average."},
+		{Name: "interval", Unit: "s", Default: 600, Min: .001, Max: 1_000_000, About: "The mean time between blocks, for all miners together."},
 		{Name: "miners", Kind: Integer, Default: 2, Min: 1, Max: 100, About: "How many miners there are; the second has twice the power of the first, the third three times, and so on."},
 		{Name: "blocks", Kind: Integer, Default: 1000, Min: 1, Max: 1_000_000, About: "How many blocks are found in one run."},
-		{Name: "limit", Unit: "s", Default: 3600, Max: 10_000_000, About: "What counts as a long wait."},
+		{Name: "limit", Unit: "s", Default: 3600, Max: 10_000_000, About: "A wait counts as long if it exceeds this."},
 	},
 	Metrics: []Metric{
-		{Name: "wait", Unit: "s", About: "From one block to the next, on average."},
+		{Name: "wait", Unit: "s", About: "The mean time from one block to the next."},
 		{Name: "long", About: "The share of the waits that are longer than limit."},
 		{Name: "first", About: "The share of the blocks that the weakest miner finds."},
 	},

@@ -10,32 +10,33 @@ import (
 
 var broadcasting = &Experiment{
 	Name:  "broadcast",
-	About: "One process broadcasts a value to all, and some fail: by crashing, omitting or lying (Bracha 1987).",
+	About: "One process broadcasts a value while some processes fail by crashing, omitting messages or lying (Bracha 1987).",
 	Runs:  1000,
 	Params: []Param{
 		{Name: "protocol", Kind: Choice, Choices: []string{"best-effort", "eager", "consistent", "bracha"}, About: "How the value is broadcast."},
 		{Name: "failure", Kind: Choice, Choices: []string{"none", "crash", "omission", "byzantine", "silent"},
-			About: "What the faulty ones do: crash after some of their sends, lose each send by chance, tell everybody one of two values, or say nothing at all."},
+			About: "What the faulty processes do. crash: stop after some of their sends; omission: drop messages at random; byzantine: tell each process one of two values; silent: send nothing."},
 		{Name: "nodes", Kind: Integer, Unit: "processes", Default: 4, Min: 2, Max: 100, About: "How many processes there are."},
 		{Name: "faulty", Kind: Integer, Unit: "processes", Default: 1, Max: 99, About: "How many of them fail; at least one stays correct."},
 		{Name: "tolerate", Kind: Integer, Unit: "processes", Default: -1, Min: -1, Max: 99,
-			About: "How many faulty ones the protocols consistent and bracha reckon with; -1 is the most that n > 3f allows."},
-		{Name: "sender", Kind: Choice, Choices: []string{"faulty", "correct"}, About: "Which kind of process the sender is; if none is faulty it is correct."},
-		{Name: "omit", Default: 0.5, Max: 1, About: "The chance that an omitting process loses a send."},
-		{Name: "delay", Unit: "ms", Default: 20, Max: hour, About: "The one-way delay on average; it is exponential."},
+			About: "How many faulty processes the protocols consistent and bracha are set up to tolerate. -1: the most that n > 3f allows."},
+		{Name: "sender", Kind: Choice, Choices: []string{"faulty", "correct"}, About: "Whether the sender is faulty or correct; if no process is faulty, it is correct."},
+		{Name: "omit", Default: 0.5, Max: 1, About: "The probability that a process with omission failures drops a message that it should send."},
+		{Name: "delay", Unit: "ms", Default: 20, Max: hour, About: "The mean of the exponentially distributed one-way delay; 1 ms is added to every delay."},
 	},
 	Metrics: []Metric{
 		{Name: "disagree", About: "Whether correct processes deliver different values, or only some of them deliver.", Chance: true},
 		{Name: "differ", About: "Whether two correct processes deliver different values.", Chance: true},
 		{Name: "some", About: "Whether some correct processes deliver and others never do.", Chance: true},
-		{Name: "stuck", About: "Whether a correct sender's value is not delivered by all correct processes.", Chance: true},
+		{Name: "stuck", About: "Whether the sender is correct but some correct process never delivers its value.", Chance: true},
 		{Name: "messages", About: "How many messages are sent."},
 	},
 	Perform: performBroadcast,
 }
 
-// betrayal is who fails in a run: the processes from 0 on; the last is always
-// correct. left are those that traitors tell the truth.
+// betrayal says which processes fail in a run: those with the lowest IDs. The
+// last process is always correct. Traitors tell the truth to the processes in
+// left.
 type betrayal struct {
 	faulty, correct, left sim.Group
 	sender                sim.ID
@@ -63,8 +64,8 @@ func betrayalOf(t *Trial, r *sim.Rand) (b betrayal) {
 	return b
 }
 
-// faults are those of the faulty processes, but for lies: these are the nodes'
-// own.
+// faults returns the faults of the faulty processes. Lies are not among them:
+// the nodes themselves tell those.
 func (b betrayal) faults(t *Trial, r *sim.Rand) (faults []sim.Fault) {
 	for _, id := range b.faulty {
 		switch t.Choice("failure") {

@@ -84,11 +84,11 @@ func TestQuorumsForkOrWait(t *testing.T) {
 
 func TestGeneralsRefuse(t *testing.T) {
 	for want, ask := range map[string]func() (*Result, error){
-		"OM(5) among 30 generals takes":           func() (*Result, error) { return Run("generals", Set{"nodes": 30, "m": 5}, 1) },
-		"general 4 is to be a traitor, and there": func() (*Result, error) { return Run("generals", Set{"traitors": 5, "commander": "traitor"}, 1) },
-		"3 of 4 generals are traitors: leave two": func() (*Result, error) { return Run("signed", Set{"traitors": 3}, 1) },
-		"4 of 4 generals are traitors: leave a":   func() (*Result, error) { return Run("quorums", Set{"traitors": 4}, 1) },
-		"can do more than 1048576 things in OM(4):": func() (*Result, error) {
+		"OM(5) among 30 generals takes":              func() (*Result, error) { return Run("generals", Set{"nodes": 30, "m": 5}, 1) },
+		"general 4 is named as a traitor, but there": func() (*Result, error) { return Run("generals", Set{"traitors": 5, "commander": "traitor"}, 1) },
+		"3 of 4 generals are traitors: leave two":    func() (*Result, error) { return Run("signed", Set{"traitors": 3}, 1) },
+		"4 of 4 generals are traitors: leave a":      func() (*Result, error) { return Run("quorums", Set{"traitors": 4}, 1) },
+		"have more than 1048576 strategies in OM(4):": func() (*Result, error) {
 			return Run("generals", Set{"nodes": 13, "traitors": 4, "treason": "every"}, 1)
 		},
 	} {

@@ -11,39 +11,39 @@ import (
 
 var capTheorem = &Experiment{
 	Name:  "cap",
-	About: "Clients read and write a replicated register, and for a while the network is split in two (Gilbert & Lynch 2002).",
+	About: "Clients read and write a replicated register, and for a while the network is partitioned in two (Gilbert & Lynch 2002).",
 	Runs:  200,
 	Params: []Param{
 		{Name: "mode", Kind: Choice, Choices: []string{"cp", "ap"},
 			About: "The register: cp is atomic (ABD), ap answers from the nearest copy and lets the last writer win (Dynamo)."},
 		{Name: "nodes", Kind: Integer, Default: 5, Min: 2, Max: 25, About: "How many servers have a copy."},
 		{Name: "split", Kind: Integer, Default: 3, Min: 1, Max: 24, About: "How many servers are on the first side of the partition."},
-		{Name: "partition_share", Default: .5, Max: .9, About: "The share of the time in which the network is split; the split is in the middle."},
-		{Name: "duration", Unit: "s", Default: 10, Min: 1, Max: 3600, About: "For how long the clients ask."},
+		{Name: "partition_share", Default: .5, Max: .9, About: "The share of the run during which the network is partitioned; the partition is in the middle of the run."},
+		{Name: "duration", Unit: "s", Default: 10, Min: 1, Max: 3600, About: "How long the clients keep sending requests."},
 		{Name: "clients", Kind: Choice, Choices: []string{"uniform", "pair"},
-			About: "uniform: a client at every server, all alike; pair: one write at one server and, when it is over or given up, one read at another, both while the network is split."},
-		{Name: "writer", Kind: Integer, Max: 24, About: "Of pair: the server that is asked to write; the first side has the servers from 0."},
-		{Name: "reader", Kind: Integer, Max: 24, About: "Of pair: the server that is asked to read."},
-		{Name: "rate", Unit: "per s", Default: 5, Min: .1, Max: 1000, About: "Of uniform: how many operations a client begins, at random moments."},
-		{Name: "writes", Default: .3, Max: 1, About: "Of uniform: the share of operations that are writes."},
+			About: "uniform: every server has a client, and all behave alike; pair: one write at one server and, once it has finished or timed out, one read at another, both during the partition."},
+		{Name: "writer", Kind: Integer, Max: 24, About: "With clients=pair: the server that receives the write; servers are numbered from 0, starting on the first side."},
+		{Name: "reader", Kind: Integer, Max: 24, About: "With clients=pair: the server that receives the read."},
+		{Name: "rate", Unit: "per s", Default: 5, Min: .1, Max: 1000, About: "With clients=uniform: how many operations a client starts per second, at random moments."},
+		{Name: "writes", Default: .3, Max: 1, About: "With clients=uniform: the share of operations that are writes."},
 		{Name: "keys", Kind: Integer, Default: 3, Min: 1, Max: 100, About: "How many registers there are."},
-		{Name: "delay", Unit: "ms", Default: 10, Max: 10_000, About: "The mean one-way delay; each is between half of it and one and a half."},
-		{Name: "bound", Unit: "ms", Default: 500, Min: 1, Max: hour, About: "How long a client waits for an answer; then the request counts as unanswered."},
-		{Name: "hand_off", Unit: "ms", Default: 200, Max: hour, About: "Of ap: how often a server offers a value again to those that have not confirmed it; 0 is never."},
-		{Name: "read_repair", Kind: Choice, Choices: []string{"yes", "no"}, About: "Of ap: whether a read compares all copies, after it has answered."},
+		{Name: "delay", Unit: "ms", Default: 10, Max: 10_000, About: "The mean one-way delay; each delay is between 0.5 and 1.5 times this."},
+		{Name: "bound", Unit: "ms", Default: 500, Min: 1, Max: hour, About: "How long a client waits for an answer before the request counts as unanswered."},
+		{Name: "hand_off", Unit: "ms", Default: 200, Max: hour, About: "With mode=ap: the interval at which a server resends a value to servers that have not confirmed it. 0: never."},
+		{Name: "read_repair", Kind: Choice, Choices: []string{"yes", "no"}, About: "With mode=ap: whether a read compares all copies after it has answered."},
 	},
 	Metrics: []Metric{
-		{Name: "availability", About: "The share of requests that were answered within the bound, of those made while the network was split."},
-		{Name: "availability_all", About: "The same of all requests."},
-		{Name: "unexpected", Unit: "requests", About: "Of those made during the split: answered on a side without a majority or unanswered on one with it (cp); unanswered (ap)."},
+		{Name: "availability", About: "The share of requests made during the partition that were answered within the bound."},
+		{Name: "availability_all", About: "The share of all requests that were answered within the bound."},
+		{Name: "unexpected", Unit: "requests", About: "How many requests during the partition had an unexpected outcome. cp: answered on a side without a majority, or unanswered on a side with one; ap: unanswered."},
 		{Name: "linearizable", About: "Whether the history of all requests is linearizable.", Chance: true},
-		{Name: "stale", About: "The share of reads that returned a value although a later one had been written before they began."},
-		{Name: "latency", Unit: "ms", About: "The median latency while the network is whole."},
-		{Name: "latency_p99", Unit: "ms", About: "Its 99th percentile."},
-		{Name: "latency_split", Unit: "ms", About: "The median latency of what is answered while the network is split."},
-		{Name: "latency_split_p99", Unit: "ms", About: "Its 99th percentile."},
+		{Name: "stale", About: "The share of reads that returned an old value although a newer one had been written before they began."},
+		{Name: "latency", Unit: "ms", About: "The median latency while there is no partition."},
+		{Name: "latency_p99", Unit: "ms", About: "The 99th percentile of the latency while there is no partition."},
+		{Name: "latency_split", Unit: "ms", About: "The median latency of the requests answered during the partition."},
+		{Name: "latency_split_p99", Unit: "ms", About: "The 99th percentile of the latency during the partition."},
 		{Name: "converged", About: "Whether all copies are equal at the end.", Chance: true},
-		{Name: "convergence", Unit: "ms", About: "Of pair: how long after the network is whole again all copies are equal, if they converge."},
+		{Name: "convergence", Unit: "ms", About: "With clients=pair: the time from the end of the partition until all copies are equal, if they converge."},
 	},
 	Perform: performCap,
 }
@@ -62,10 +62,10 @@ func performCap(t *Trial) error {
 	run := &capRun{nodes: t.Int("nodes"), split: t.Int("split"), end: t.Time("duration"), bound: t.Time("bound"),
 		cp: t.Choice("mode") == "cp", pair: t.Choice("clients") == "pair"}
 	if run.split >= run.nodes {
-		return fmt.Errorf("split is %d of %d nodes: make it smaller, so that the other side has one", run.split, run.nodes)
+		return fmt.Errorf("split is %d of %d nodes: make it smaller, so that the other side has at least one server", run.split, run.nodes)
 	}
 	if t.Int("writer") >= run.nodes || t.Int("reader") >= run.nodes {
-		return fmt.Errorf("writer is %d and reader %d: the servers are 0 to %d", t.Int("writer"), t.Int("reader"), run.nodes-1)
+		return fmt.Errorf("writer is %d and reader is %d: choose servers from 0 to %d", t.Int("writer"), t.Int("reader"), run.nodes-1)
 	}
 	for i := range t.Int("keys") {
 		run.keys = append(run.keys, fmt.Sprintf("x%d", i))
@@ -98,7 +98,7 @@ func (run *capRun) side(server sim.ID) int {
 	return 1
 }
 
-// server is whom a client asks.
+// server returns the server that a client sends its requests to.
 func (run *capRun) server(t *Trial, client sim.ID) sim.ID {
 	i := client - sim.ID(run.nodes)
 	if run.pair {
@@ -130,7 +130,7 @@ func (run *capRun) node(t *Trial) func(sim.ID) sim.Node {
 	}
 }
 
-// closing is a client that begins nothing from a moment on.
+// closing is a client that starts no operations after a given time.
 type closing struct {
 	*sim.OpenClient
 	at time.Duration
@@ -146,7 +146,8 @@ func (run *capRun) measure(t *Trial, outs []sim.Out) {
 	var whole, split []sim.Operation
 	run.history = register.History(outs)
 	for _, o := range run.history {
-		// What begins shortly before a change of the network is neither.
+		// An operation that begins shortly before the network changes goes in neither
+		// list.
 		switch next := o.Invoked + run.bound; {
 		case o.Invoked >= run.from && next < run.to:
 			split = append(split, o)
@@ -177,8 +178,8 @@ func (run *capRun) measure(t *Trial, outs []sim.Out) {
 	run.convergence(t, outs)
 }
 
-// unexpected counts the requests whose fate is not what the theorem's two
-// sides promise.
+// unexpected counts the requests whose outcome is not what the mode, CP or AP,
+// promises.
 func (run *capRun) unexpected(t *Trial, during []sim.Operation) (n int) {
 	sizes := [2]int{run.split, run.nodes - run.split}
 	for _, o := range during {

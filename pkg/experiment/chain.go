@@ -13,23 +13,23 @@ import (
 
 var chainReplication = &Experiment{
 	Name:  "chain",
-	About: "Clients in a closed loop update and query a store that is replicated by a chain, or by a primary and its backups; nobody fails (van Renesse and Schneider 2004, section 5).",
+	About: "Clients in a closed loop update and query a store that is replicated by a chain, or by a primary and its backups; no server fails (van Renesse and Schneider 2004, section 5).",
 	Runs:  10,
 	Params: []Param{
 		{Name: "protocol", Kind: Choice, Choices: []string{"chain", "primary-backup"}, About: "How the store is replicated."},
 		{Name: "length", Kind: Integer, Default: 3, Min: 1, Max: 50, About: "How many servers there are: the paper's t."},
 		{Name: "updates", Default: 0.05, Max: 1, About: "The share of updates among the operations."},
-		{Name: "clients", Kind: Integer, Default: 25, Min: 1, Max: 1000, About: "How many clients there are; each asks again as soon as it has its answer."},
+		{Name: "clients", Kind: Integer, Default: 25, Min: 1, Max: 1000, About: "How many clients there are; each sends its next request as soon as it has an answer."},
 		{Name: "link", Unit: "ms", Default: 1, Max: hour, About: "How long a message takes."},
-		{Name: "query", Unit: "ms", Default: 5, Max: hour, About: "How long a query keeps a server's processor."},
-		{Name: "update", Unit: "ms", Default: 50, Max: hour, About: "How long an update keeps the processor of the head or the primary."},
-		{Name: "apply", Unit: "ms", Default: 20, Max: hour, About: "How long its outcome keeps every other server's."},
-		{Name: "seconds", Unit: "s", Default: 100, Min: 0.1, Max: 10_000, About: "How long is measured, after a tenth of it to get going."},
+		{Name: "query", Unit: "ms", Default: 5, Max: hour, About: "The processing time of a query at a server."},
+		{Name: "update", Unit: "ms", Default: 50, Max: hour, About: "The processing time of an update at the head or the primary."},
+		{Name: "apply", Unit: "ms", Default: 20, Max: hour, About: "The time that every other server needs to apply the result of an update."},
+		{Name: "seconds", Unit: "s", Default: 100, Min: 0.1, Max: 10_000, About: "How long the measurement lasts; it follows a warm-up that is a tenth as long."},
 	},
 	Metrics: []Metric{
-		{Name: "throughput", Unit: "1/s", About: "Answers per second, to all clients."},
-		{Name: "update_latency", Unit: "ms", About: "From an update's beginning to its answer, on average."},
-		{Name: "query_latency", Unit: "ms", About: "From a query's beginning to its answer, on average."},
+		{Name: "throughput", Unit: "1/s", About: "Answers per second, over all clients."},
+		{Name: "update_latency", Unit: "ms", About: "The mean time from the start of an update to its answer."},
+		{Name: "query_latency", Unit: "ms", About: "The mean time from the start of a query to its answer."},
 	},
 	Perform: performChain,
 }
@@ -62,7 +62,7 @@ func performChain(t *Trial) error {
 	return nil
 }
 
-// replicated makes the servers and clients of a run in which nobody fails.
+// replicated makes the servers and clients of a run without failures.
 func replicated(t *Trial, protocol string, c view.Config) func(sim.ID) sim.Node {
 	if protocol == "primary-backup" {
 		c.Shape = view.Star
@@ -76,8 +76,8 @@ func replicated(t *Trial, protocol string, c view.Config) func(sim.ID) sim.Node 
 	}
 }
 
-// store is a server of a key-value store, of the view's shape, with the
-// service times of its processor.
+// store makes a key-value server for the view's shape (chain or star), with the
+// given processing times.
 func store(c view.Config, update, apply, query time.Duration) sim.Node {
 	return consensus.NewServer(&consensus.Store{}, true, func(app consensus.ReadApplication) consensus.Log {
 		if c.Shape == view.Star {

@@ -10,22 +10,22 @@ import (
 
 var chainFailover = &Experiment{
 	Name:  "chain-failover",
-	About: "One server of a chain, or a primary or backup, fails: for how many message delays after the master's decision do an update and a query wait (van Renesse and Schneider 2004, section 4)?",
+	About: "A server in a chain fails, or a primary or a backup does: how many message delays do an update and a query wait after the master's decision (van Renesse and Schneider 2004, section 4)?",
 	Runs:  1,
 	Params: []Param{
-		{Name: "fails", Kind: Choice, Choices: []string{"head", "middle", "tail", "primary", "backup"}, About: "Who fails, and so which protocol it is."},
+		{Name: "fails", Kind: Choice, Choices: []string{"head", "middle", "tail", "primary", "backup"}, About: "Which server fails; this also selects the protocol."},
 		{Name: "length", Kind: Integer, Default: 3, Min: 2, Max: 50, About: "How many servers there are."},
 		{Name: "link", Unit: "ms", Default: 1, Min: 0.001, Max: 10, About: "How long a message takes."},
 	},
 	Metrics: []Metric{
-		{Name: "update_outage", Unit: "messages", About: "How many message delays pass from the master's decision until the update that waited for it goes on; 0: none waited."},
-		{Name: "query_outage", Unit: "messages", About: "The same of a query."},
-		{Name: "detection", Unit: "ms", About: "From the failure to the master's decision; not part of the outages."},
+		{Name: "update_outage", Unit: "messages", About: "How many message delays pass from the master's decision until the waiting update continues. 0: it did not wait."},
+		{Name: "query_outage", Unit: "messages", About: "The same for a query."},
+		{Name: "detection", Unit: "ms", About: "The time from the failure to the master's decision; it is not included in the outages."},
 	},
 	Perform: performChainFailover,
 }
 
-// failing is when the server fails: long enough for everybody to be known.
+// failing is when the server fails: late enough for all processes to be known.
 const failing = time.Second
 
 func performChainFailover(t *Trial) error {
@@ -71,9 +71,9 @@ func performChainFailover(t *Trial) error {
 	return nil
 }
 
-// measureFailover reads how long the first operations waited. What is left of
-// one when its wait is over is the way of an ordinary one from there on: the
-// second operation's, less the messages that lie before.
+// measureFailover measures how long the first operations waited. Once its wait
+// is over, an operation finishes like an ordinary one. That remaining time is
+// the latency of the second operation minus the messages before that point.
 func measureFailover(t *Trial, outputs []sim.Out, place int) {
 	decided := failing
 	for _, out := range outputs {
@@ -96,7 +96,7 @@ func measureFailover(t *Trial, outputs []sim.Out, place int) {
 	}
 }
 
-// bothOf are a client's two operations.
+// bothOf returns a client's two operations.
 func bothOf(outputs []sim.Out, client sim.ID) (first, second sim.Operation) {
 	for _, o := range sim.Operations(outputs) {
 		switch {

@@ -10,18 +10,18 @@ import (
 
 var clockDrift = &Experiment{
 	Name:  "clock-drift",
-	About: "Two nodes set their clocks right once; one clock then gains, the other loses, and both are read at the end.",
+	About: "Two nodes set their clocks correctly once; one clock then runs fast and the other slow, and both are read at the end.",
 	Runs:  10,
 	Params: []Param{
 		{Name: "rate_ppm", Unit: "ppm", Default: 50, Min: -100_000, Max: 100_000,
-			About: "The rate error of the first clock in parts per million, to a thousandth; the second has the opposite error."},
+			About: "The rate error of the first clock in parts per million, to three decimal places; the second clock has the opposite error."},
 		{Name: "duration", Unit: "s", Default: 86_400, Max: 1e9, About: "How long the clocks run."},
 		{Name: "readings", Kind: Integer, Default: 24, Min: 1, Max: 1_000_000,
-			About: "How often the clocks are read on the way; reading must not disturb them."},
+			About: "How many times the clocks are read during the run; reading them should not affect them."},
 	},
 	Metrics: []Metric{
 		{Name: "offset", Unit: "s", About: "How far the first clock is ahead of true time at the end."},
-		{Name: "apart", Unit: "s", About: "How far the two clocks are apart at the end."},
+		{Name: "apart", Unit: "s", About: "How far apart the two clocks are at the end."},
 	},
 	Perform: performClockDrift,
 }

@@ -18,29 +18,29 @@ import (
 // algorithms:
 //
 //   - its log is any consensus.Log. What it delivers counts as committed: a
-//     chain therefore delivers a block once it is z deep. Who says to be its
-//     Leader, or its Decider, is whom a crash of the leader befalls.
-//   - it reads what it needs of the parameters from its setting; a parameter
-//     that only it has goes to the end of the experiment's Params.
+//     chain therefore delivers a block once it is z deep. crash=leader hits the
+//     server that names itself as the Leader, or as the Decider.
+//   - it reads the parameters that it needs from its setting; a parameter
+//     that only it uses goes at the end of the experiment's Params.
 //   - where one answer is not enough, since servers lie, client wraps the
-//     closed-loop client into one that believes enough equal answers.
-//   - where a faulty server does worse than to be silent, faulty makes it.
-//   - where all servers must be asked for a command, the log makes the batches
-//     itself, and says so: see setting.batch.
+//     closed-loop client in one that waits for enough matching answers.
+//   - if a faulty server can do worse than stay silent, faulty creates it.
+//   - if a command must be sent to all servers, the log makes the batches
+//     itself, and batches is true: see setting.batch.
 type algorithm struct {
 	name    string
 	log     func(s setting, app consensus.ReadApplication) consensus.Log
-	client  func(s setting, c *sim.Client) sim.Node // nil: it believes the first answer, and asks next who gave it
+	client  func(s setting, c *sim.Client) sim.Node // nil: it accepts the first answer, and sends its next request to that server
 	faulty  func(s setting) sim.Node                // nil: it is down from the beginning
 	batches bool
 }
 
-// setting is what the making of one process may depend on.
+// setting holds what is needed to create one process.
 type setting struct {
 	trial   *Trial // for the parameters
 	id      sim.ID
-	nodes   int           // servers, the faulty ones among them
-	faulty  int           // how many of them are: those with the highest IDs
+	nodes   int           // servers, including the faulty ones
+	faulty  int           // how many are faulty: those with the highest IDs
 	timeout time.Duration // after which a leader is suspected, or a message sent again
 }
 
@@ -75,12 +75,12 @@ var algorithms = []algorithm{
 // nearly 50 in 2013, ten minutes against 12.6 seconds (Decker and Wattenhofer),
 // and takes more since blocks spread faster.
 var chainParams = []Param{
-	{Name: "interval", Unit: "ms", Default: 300, Min: .001, Max: 100 * hour, About: "With nakamoto, how long all servers together take for a block on average."},
+	{Name: "interval", Unit: "ms", Default: 300, Min: .001, Max: 100 * hour, About: "With nakamoto: the mean time between blocks, for all servers together."},
 	{Name: "depth", Kind: Integer, Unit: "blocks", Default: 6, Min: 1, Max: 1000,
-		About: "With nakamoto, how deep a command lies when it counts as committed; 6 leaves an attacker with a tenth of all power a chance below 0.1 %: see double-spend."},
+		About: "With nakamoto: how deep a command must be to count as committed. At 6, an attacker with a tenth of the hash power succeeds with a probability below 0.1 %; see double-spend."},
 }
 
-// miner is the part of a server with that many times the power of one.
+// miner configures a miner with the given multiple of one server's hash power.
 func (s setting) miner(times int) nakamoto.Config {
 	return nakamoto.Config{
 		Power: uint64(power * times), Difficulty: max(1, uint64(s.trial.Time("interval").Seconds()*float64(power*s.nodes))),
@@ -88,8 +88,9 @@ func (s setting) miner(times int) nakamoto.Config {
 	}
 }
 
-// censor is nakamoto's faulty server: the first of them has the power of all,
-// and wants nothing to be committed. From a half on it need not give up.
+// censor is nakamoto's faulty server. The first faulty server has the hash power
+// of all of them, and tries to prevent any commit. With half of the total power
+// or more, it never needs to give up.
 func censor(s setting) sim.Node {
 	times, patience := 0, uint32(0)
 	if int(s.id) == s.nodes-s.faulty {
@@ -105,7 +106,8 @@ func raftLog(s setting, app consensus.ReadApplication) consensus.Log {
 	return raft.New(raft.Config{ElectionMin: s.timeout}, app)
 }
 
-// believing asks all servers, and believes an answer of one more than may lie.
+// believing makes a client that asks all servers and accepts an answer once
+// f + 1 of them have given it.
 func believing(s setting, c *sim.Client) sim.Node {
 	return &consensus.QuorumClient{Client: c, Need: consensus.Tolerable(s.nodes) + 1}
 }

@@ -13,35 +13,35 @@ import (
 
 var consensusLatency = &Experiment{
 	Name:  "consensus-latency",
-	About: "Clients in a closed loop write to a store that an algorithm replicates: what does a commit cost, and for how long does nothing move when the leader crashes?",
+	About: "Clients in a closed loop write to a replicated store: what does a commit cost with each algorithm, and how long is the store unavailable when the leader crashes?",
 	Runs:  20,
 	Params: slices.Concat([]Param{
-		{Name: "algorithm", Kind: Choice, Choices: convert.All(algorithms, algorithm.String), About: "How the servers agree on what comes next."},
+		{Name: "algorithm", Kind: Choice, Choices: convert.All(algorithms, algorithm.String), About: "The algorithm that the servers use to agree on the next command."},
 		{Name: "nodes", Kind: Integer, Default: 5, Min: 1, Max: 101, About: "How many servers there are."},
-		{Name: "faulty", Kind: Integer, Max: 100, About: "How many of them are faulty from the beginning: down, or whatever is worst for the algorithm."},
+		{Name: "faulty", Kind: Integer, Max: 100, About: "How many of them are faulty from the start: they are down, or do whatever is worst for the algorithm."},
 		{Name: "fault", Kind: Choice, Choices: []string{"worst", "two-faced"},
-			About: "What faulty servers do: worst is as above; two-faced is a liar with one face for half of the others and of the clients, and another for the rest."},
-		{Name: "clients", Kind: Integer, Default: 1, Min: 1, Max: 1000, About: "How many clients there are; each asks again as soon as it has its answer."},
-		{Name: "batch", Kind: Integer, Default: 1, Min: 1, Max: 1000, About: "How many commands make one entry of the log."},
-		{Name: "linger", Unit: "ms", Default: 5, Max: hour, About: "How long a command waits at most for its batch to fill."},
-		{Name: "loss", Max: 0.9, About: "The chance that a message between servers is lost."},
-		{Name: "crash", Kind: Choice, Choices: []string{"none", "leader"}, About: "Who crashes after all that is measured but the downtime; where nobody leads, server 0 does."},
+			About: "What faulty servers do. worst: as described for faulty; two-faced: each tells one story to half of the correct servers and clients, and another to the rest."},
+		{Name: "clients", Kind: Integer, Default: 1, Min: 1, Max: 1000, About: "How many clients there are; each sends its next request as soon as it has an answer."},
+		{Name: "batch", Kind: Integer, Default: 1, Min: 1, Max: 1000, About: "How many commands go into one log entry."},
+		{Name: "linger", Unit: "ms", Default: 5, Max: hour, About: "The longest that a command waits for its batch to fill."},
+		{Name: "loss", Max: 0.9, About: "The probability that a message between servers is lost."},
+		{Name: "crash", Kind: Choice, Choices: []string{"none", "leader"}, About: "Whether the leader crashes after the other measurements, so that the downtime can be measured; if there is no leader, server 0 crashes."},
 		{Name: "operations", Kind: Integer, Default: 200, Min: 1, Max: 1_000_000, About: "How many answers are measured, after each client's first."},
-		{Name: "service", Unit: "ms", Max: hour, About: "How long a message that comes keeps a server's processor."},
-		{Name: "client_delay", Unit: "ms", Default: 0.5, Min: 0.001, Max: hour, About: "How long a message between a client and a server takes; none is lost."},
-		{Name: "timeout", Unit: "ms", Default: 150, Min: 1, Max: hour, About: "After how long of silence a leader is suspected at the earliest; after how long an unordered message is sent again."},
-		{Name: "retry", Unit: "ms", Default: 100, Min: 1, Max: hour, About: "After how long a client asks another server."},
-		{Name: "limit", Unit: "s", Default: 10, Min: 0.1, Max: 1_000_000, About: "For how long without an answer the clients have hope; then the run has stalled."},
+		{Name: "service", Unit: "ms", Max: hour, About: "How long a server takes to process each incoming message."},
+		{Name: "client_delay", Unit: "ms", Default: 0.5, Min: 0.001, Max: hour, About: "How long a message between a client and a server takes; these messages are never lost."},
+		{Name: "timeout", Unit: "ms", Default: 150, Min: 1, Max: hour, About: "How long a leader must be silent, at least, before it is suspected; also how long before a message that has not been ordered is resent."},
+		{Name: "retry", Unit: "ms", Default: 100, Min: 1, Max: hour, About: "How long a client waits before it tries another server."},
+		{Name: "limit", Unit: "s", Default: 10, Min: 0.1, Max: 1_000_000, About: "The run counts as stalled if no client gets an answer for this long."},
 	}, delaysLike("constant", 5, 5), chainParams),
 	Metrics: []Metric{
-		{Name: "commit", Unit: "ms", About: "From when a request can reach a server until the first server that works has it committed, on average."},
-		{Name: "latency", Unit: "ms", About: "From a client's request to its answer, on average."},
-		{Name: "messages", About: "How many messages servers sent to servers for each answer."},
-		{Name: "throughput", Unit: "1/s", About: "Answers per second, to all clients."},
-		{Name: "stalled", Chance: true, About: "Whether the clients lost hope before all was measured."},
-		{Name: "downtime", Unit: "ms", About: "From the crash on, the longest time in which nothing was committed, until twice as many new requests were as there are servers; if they never are, not counted."},
-		{Name: "dead", Chance: true, About: "Whether after the crash they never are."},
-		{Name: "forked", Chance: true, About: "Whether two servers that work committed different requests at one place of the log, or one took back what it had committed; the longer the run, the likelier."},
+		{Name: "commit", Unit: "ms", About: "The mean time from when a request can reach a server until the first correct server commits it."},
+		{Name: "latency", Unit: "ms", About: "The mean time from a client's request to its answer."},
+		{Name: "messages", About: "How many messages the servers sent each other per answer."},
+		{Name: "throughput", Unit: "1/s", About: "Answers per second, over all clients."},
+		{Name: "stalled", Chance: true, About: "Whether the run stalled before all answers were measured."},
+		{Name: "downtime", Unit: "ms", About: "The longest time without a commit, from the crash until the servers have recovered, that is, committed twice as many new requests as there are servers. Not measured if they never recover."},
+		{Name: "dead", Chance: true, About: "Whether the servers never recover after the crash."},
+		{Name: "forked", Chance: true, About: "Whether two correct servers committed different requests at the same log position, or one reverted a commit; this is more likely in a longer run."},
 	},
 	Perform: performConsensusLatency,
 }
@@ -49,7 +49,7 @@ var consensusLatency = &Experiment{
 func performConsensusLatency(t *Trial) error {
 	l := &latencyRun{Trial: t, algorithm: choiceOf(t, "algorithm", algorithms), nodes: t.Int("nodes"), faulty: t.Int("faulty"), begun: map[operation]time.Duration{}, committed: map[operation]time.Duration{}, log: map[uint64]operation{}}
 	if l.faulty >= l.nodes {
-		return fmt.Errorf("all of %d servers are faulty: set faulty to less than nodes", l.nodes)
+		return fmt.Errorf("all %d servers are faulty: set faulty to less than nodes", l.nodes)
 	}
 	l.build()
 	l.run()
@@ -57,7 +57,7 @@ func performConsensusLatency(t *Trial) error {
 	return nil
 }
 
-// operation is one of a client.
+// operation identifies one operation of a client.
 type operation struct {
 	client sim.ID
 	op     uint64
@@ -83,7 +83,7 @@ type latencyRun struct {
 	commit    time.Duration // of those that were committed
 	honest    int           // how many those are
 
-	crashed time.Duration // 0: nobody has
+	crashed time.Duration // 0: no crash yet
 	moved   time.Duration // when something was committed last
 	pause   time.Duration // the longest since the crash
 	fresh   int           // requests made since, and committed
@@ -135,8 +135,8 @@ func (l *latencyRun) server(s setting) sim.Node {
 	return metered{consensus.NewServer(&consensus.Store{}, false, newLog), l.Time("service"), l.nodes, &l.sent}
 }
 
-// twoFaced is two copies of a server, each of which deals with every other of
-// the servers that work, and of the clients.
+// twoFaced makes two copies of a server. One talks to the correct servers and
+// clients with even IDs, the other to those with odd IDs.
 func (l *latencyRun) twoFaced(s setting) sim.Node {
 	var audiences [2]sim.Group
 	for id := range l.nodes + l.Int("clients") {
@@ -147,8 +147,8 @@ func (l *latencyRun) twoFaced(s setting) sim.Node {
 	return sim.Twins(l.server(s), l.server(s), audiences[0], audiences[1])
 }
 
-// run waits for each client's first answer, measures, and lets the leader
-// crash.
+// run waits for each client's first answer, measures, and then crashes the
+// leader if asked to.
 func (l *latencyRun) run() {
 	stalled := l.until(func() bool { return l.greeted == l.Int("clients") })
 	began, sent, want := l.world.Now(), l.sent, l.Int("operations")
@@ -168,7 +168,7 @@ func (l *latencyRun) run() {
 	}
 }
 
-// crash lets the leader fail at some moment, and measures the downtime.
+// crash crashes the leader at a random moment and measures the downtime.
 func (l *latencyRun) crash() {
 	moment := l.world.Now() + l.Rand().Duration(sim.Uniform(0, l.Time("timeout")))
 	l.until(func() bool { return l.world.Now() >= moment })
@@ -192,7 +192,8 @@ func (l *latencyRun) leader() sim.ID {
 	return 0
 }
 
-// leads says whether the crash of that server is that of the leader.
+// leads reports whether the server with this log and ID considers itself the
+// leader.
 func leads(log consensus.Log, id sim.ID) bool {
 	if b, ok := log.(*batched); ok {
 		log = b.Log
@@ -222,7 +223,7 @@ func (l *latencyRun) until(met func() bool) (stalled bool) {
 	return stalled || stop.Why != sim.Met
 }
 
-// note reads what a process has put out.
+// note processes one output.
 func (l *latencyRun) note(out sim.Out) {
 	switch v := out.Value.(type) {
 	case sim.Invoke:
@@ -249,7 +250,8 @@ func (l *latencyRun) note(out sim.Out) {
 	}
 }
 
-// commits notes what a server has committed, and when that was new.
+// commits records what a server has committed, and the time if it is the first
+// to do so.
 func (l *latencyRun) commits(index uint64, o operation, at time.Duration) {
 	if first, known := l.log[index]; !known {
 		l.log[index] = o
@@ -268,8 +270,8 @@ func (l *latencyRun) commits(index uint64, o operation, at time.Duration) {
 	}
 }
 
-// metered is a server whose processor takes its time for each message that
-// comes, and that counts what it sends to other servers.
+// metered is a server that takes time to process each incoming message, and
+// counts the messages that it sends to other servers.
 type metered struct {
 	*consensus.Server
 	busy   time.Duration
@@ -280,13 +282,13 @@ type metered struct {
 // Start boots the server.
 func (m metered) Start(env sim.Env) { m.Server.Start(counting{env, m}) }
 
-// Receive works, and then does what the message asks for.
+// Receive spends the processing time, and then handles the message.
 func (m metered) Receive(env sim.Env, from sim.ID, message any) {
 	env.Busy(m.busy)
 	m.Server.Receive(counting{env, m}, from, message)
 }
 
-// Timer is the server's.
+// Timer passes the timer on to the server.
 func (m metered) Timer(env sim.Env, name string) { m.Server.Timer(counting{env, m}, name) }
 
 // counting is the Env of a metered server.
@@ -302,11 +304,11 @@ func (c counting) Send(to sim.ID, message any) {
 	c.Env.Send(to, message)
 }
 
-// loyal is a client that asks next the server that has answered: with a leader,
-// the leader.
+// loyal is a client that sends its next request to the server that answered the
+// last one. If there is a leader, that is the leader.
 type loyal struct{ *sim.Client }
 
-// Receive remembers who answers.
+// Receive remembers which server answered.
 func (l loyal) Receive(env sim.Env, from sim.ID, message any) {
 	if _, _, ok := consensus.Answered(message); ok {
 		l.To = from
@@ -319,8 +321,8 @@ type batch struct{ Commands []any }
 
 func init() { sim.Messages(batch{}) }
 
-// batched is any log, but several commands make one entry: the first waits
-// until there are size of them, or until it has waited long enough.
+// batched wraps a log so that several commands form one entry. The first command
+// waits until there are size of them, or until wait has passed.
 type batched struct {
 	consensus.Log
 	app     consensus.ReadApplication
@@ -332,8 +334,8 @@ type batched struct {
 
 const batchTimer = "batch"
 
-// batches puts batches into the log that newLog makes; a size of 1 is the log
-// itself.
+// batches adds batching to the log that newLog makes. A size of 1 leaves the log
+// as it is.
 func batches(size int, wait time.Duration, newLog func(consensus.ReadApplication) consensus.Log) func(consensus.ReadApplication) consensus.Log {
 	if size == 1 {
 		return newLog
@@ -345,8 +347,8 @@ func batches(size int, wait time.Duration, newLog func(consensus.ReadApplication
 	}
 }
 
-// Propose makes a command wait for others, where it is this server that
-// proposes them.
+// Propose adds a command to the next batch, unless another server is known to be
+// the leader.
 func (b *batched) Propose(env sim.Env, command any) bool {
 	if leader, known := b.Leader(); known && leader != env.ID() {
 		return false
@@ -369,7 +371,7 @@ func (b *batched) Timer(env sim.Env, name string) {
 	}
 }
 
-// flush proposes what waits. Where that fails, clients will ask again.
+// flush proposes the waiting commands. If that fails, the clients will retry.
 func (b *batched) flush(env sim.Env) {
 	commands := b.waiting
 	b.waiting = nil
@@ -383,7 +385,7 @@ type unpacking struct {
 	b *batched
 }
 
-// Deliver hands on command by command.
+// Deliver passes on the commands of a batch one by one.
 func (u unpacking) Deliver(env sim.Env, e consensus.Entry) {
 	commands := []any{e.Command}
 	if packed, ok := e.Command.(batch); ok {

@@ -9,20 +9,20 @@ import (
 
 var coordinated = &Experiment{
 	Name:  "coordinated",
-	About: "Two generals send all they know in every round; one of them draws a secret key first, and a general attacks if both want to and its level of information reaches the key (Varghese and Lynch 1996).",
+	About: "In every round, two generals send each other everything they know. One of them first draws a secret key, and a general attacks if both want to and his information level reaches the key (Varghese and Lynch 1996).",
 	Runs:  10_000,
 	Params: []Param{
 		{Name: "rounds", Kind: Integer, Default: 4, Min: 1, Max: 20, About: "How many rounds there are; in each, both generals send one messenger."},
-		{Name: "keys", Kind: Integer, Default: 0, Max: 1000, About: "How many values the key has, each as likely as the others; 0 stands for as many as there are rounds. More are safer, and then both may retreat although all messengers arrive."},
+		{Name: "keys", Kind: Integer, Default: 0, Max: 1000, About: "How many equally likely values the key can take. 0: as many as there are rounds. More values are safer, but then both generals may retreat even if all messengers arrive."},
 		{Name: "enemy", Kind: Choice, Choices: []string{"chance", "last", "pattern", "seer"},
-			About: "Who is caught: each messenger by chance; A's in the last round; those of the pattern; or what splits the generals, by an enemy who sees the key."},
-		{Name: "loss", Default: 0.3, Max: 1, About: "The chance that a messenger is caught, if the enemy is chance."},
+			About: "Which messengers the enemy catches. chance: each one at random; last: A's messenger in the last round; pattern: those given by pattern; seer: the enemy sees the key and catches those that make the generals disagree."},
+		{Name: "loss", Default: 0.3, Max: 1, About: "With enemy=chance: the probability that a messenger is caught."},
 		{Name: "pattern", Kind: Integer, Default: 0, Max: 1 << 40,
-			About: "Which messengers are caught, if the enemy is a pattern: a binary number whose lowest digits are those of A and B in round 1, the next ones those of round 2."},
-		{Name: "key", Kind: Integer, Default: 0, Max: 1000, About: "The key, at most keys; 0 draws it."},
-		{Name: "wants", Kind: Choice, Choices: []string{"both", "neither", "A", "B"}, About: "Who wants to attack."},
+			About: "With enemy=pattern: which messengers are caught, as a binary number. The two lowest bits are A's and B's messengers in round 1, the next two are those in round 2, and so on."},
+		{Name: "key", Kind: Integer, Default: 0, Max: 1000, About: "The key, which must not exceed keys. 0: it is drawn at random."},
+		{Name: "wants", Kind: Choice, Choices: []string{"both", "neither", "A", "B"}, About: "Which generals want to attack."},
 	},
-	Metrics: append(attackMetrics[:3:3], Metric{Name: "level", About: "The lower one of the generals' levels of information in the end."}),
+	Metrics: append(attackMetrics[:3:3], Metric{Name: "level", About: "The lower of the two generals' information levels at the end."}),
 	Perform: performCoordinated,
 }
 
@@ -30,8 +30,8 @@ func performCoordinated(t *Trial) error {
 	p, key := randomAttack(t)
 	wants := t.Choice("wants")
 	inputs := [2]bool{wants == "both" || wants == "A", wants == "both" || wants == "B"}
-	// RandomAttack sends in every round, whatever comes: so a battle without a
-	// loss has the names of all messengers.
+	// RandomAttack sends in every round, whatever it receives, so a battle without
+	// losses contains the names of all messengers.
 	battle := p.Play(inputs, key, caughtBy(t, p, key))
 	config := battle.Config()
 	if t.Choice("enemy") == "chance" {
@@ -57,19 +57,20 @@ func randomAttack(t *Trial) (p twogenerals.Protocol, key int) {
 		key = 1 + t.Rand().IntN(keys)
 	}
 	if key > keys {
-		must(fmt.Errorf("key is %d, and there are %d keys: choose a smaller key or set keys", key, keys))
+		must(fmt.Errorf("key is %d, but there are only %d keys: choose a smaller key or increase keys", key, keys))
 	}
 	return twogenerals.RandomAttack(rounds, keys), key
 }
 
-// caughtBy is what an enemy catches who is not chance.
+// caughtBy returns the messengers that the enemy catches, unless it catches them
+// at random.
 func caughtBy(t *Trial, p twogenerals.Protocol, key int) twogenerals.Slots {
 	switch t.Choice("enemy") {
 	case "last":
 		return twogenerals.Slot(p.Rounds, twogenerals.A)
 	case "pattern":
 		return twogenerals.Slots(t.Number("pattern"))
-	case "seer": // lets A's level, and not B's, come as far as the key
+	case "seer": // lets A's level reach the key, but not B's
 		if key > p.Rounds {
 			return 0
 		}

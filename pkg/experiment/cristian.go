@@ -14,18 +14,18 @@ var cristian = &Experiment{
 	About: "A client with a wrong clock asks a server for the time and adds half of the round trip (Cristian 1989).",
 	Runs:  1000,
 	Params: append(append([]Param{}, delayParams...),
-		Param{Name: "samples", Kind: Integer, Default: 100, Min: 1, Max: 100_000, About: "How often the client asks in one run."},
+		Param{Name: "samples", Kind: Integer, Default: 100, Min: 1, Max: 100_000, About: "How many times the client asks in one run."},
 		Param{Name: "claimed_least", Unit: "ms", Default: -1, Min: -1, Max: hour,
-			About: "The smallest one-way delay that the client believes in; -1 is the true one."},
-		Param{Name: "offset", Unit: "s", Default: 10, Max: 1e6, About: "The client's clock is wrong by up to this much, either way."},
+			About: "The smallest one-way delay that the client assumes. -1: the true minimum."},
+		Param{Name: "offset", Unit: "s", Default: 10, Max: 1e6, About: "The client's clock is up to this far ahead or behind."},
 	),
 	Metrics: []Metric{
-		{Name: "error", Unit: "ms", About: "How wrong the client's estimate is, on average over the samples, without its sign."},
+		{Name: "error", Unit: "ms", About: "The mean absolute error of the client's estimates."},
 		{Name: "max_error", Unit: "ms", About: "The largest error among the samples."},
 		{Name: "best_error", Unit: "ms", About: "The error of the sample with the shortest round trip."},
-		{Name: "bound", Unit: "ms", About: "The error that the client must reckon with: half of the round trip less the smallest delay, on average."},
+		{Name: "bound", Unit: "ms", About: "The client's error bound, on average: half the round trip, minus the smallest delay."},
 		{Name: "bound_violations", Unit: "samples", About: "How many estimates were worse than their bound."},
-		{Name: "round_trip", Unit: "ms", About: "The round trip, on average."},
+		{Name: "round_trip", Unit: "ms", About: "The mean round-trip time."},
 	},
 	Perform: performCristian,
 }
@@ -45,7 +45,7 @@ func performCristian(t *Trial) error {
 		return &clock.Client{Rounds: samples, Watch: true}
 	}))
 	if stop := w.RunUntil(func(w *sim.World) bool { return len(w.Outputs()) == samples }); stop.Why != sim.Met {
-		return fmt.Errorf("%d of %d answers came (%v)", len(w.Outputs()), samples, stop.Why)
+		return fmt.Errorf("only %d of %d answers arrived (%v)", len(w.Outputs()), samples, stop.Why)
 	}
 	least := law.Least()
 	if claimed := t.Time("claimed_least"); claimed >= 0 {

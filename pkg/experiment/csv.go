@@ -10,8 +10,8 @@ import (
 )
 
 // WriteCSV writes a line per point and metric: the experiment, the number of
-// runs, the first seed, the parameters, and the metric's summary. What cannot
-// be said is empty.
+// runs, the first seed, the parameters, and the metric's summary. Undefined
+// values are left empty.
 func (rs Results) WriteCSV(w io.Writer) error {
 	out := csv.NewWriter(w)
 	head := append([]string{"experiment", "runs", "seed"}, rs.paramNames()...)

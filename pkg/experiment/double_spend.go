@@ -5,26 +5,26 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// attackerParam is the share of all power that an attacker has. From a half on
-// it always wins, and a race need never end.
-var attackerParam = Param{Name: "q", Default: .1, Min: 0, Max: .49, About: "The attacker's share of all power."}
+// attackerParam is the attacker's share of the total hash power. With a half or
+// more the attacker always wins, and a race may never end.
+var attackerParam = Param{Name: "q", Default: .1, Min: 0, Max: .49, About: "The attacker's share of the total hash power."}
 
 var whitePaper = &Experiment{
 	Name:  "whitepaper",
-	About: "An attacker mines for exactly as long as the honest miners take for z blocks on average, and then tries to catch up: what section 11 of the Bitcoin paper computes.",
+	About: "An attacker mines for exactly the average time that the honest miners need for z blocks, and then tries to catch up, as in section 11 of the Bitcoin paper.",
 	Runs:  20,
 	Params: []Param{
 		attackerParam,
-		{Name: "z", Kind: Integer, Unit: "blocks", Default: 6, Max: 1000, About: "How deep the payment lies when the goods are handed over."},
-		{Name: "risk", Default: .001, Min: 1e-9, Max: 1, About: "The chance of a double spend that the seller puts up with."},
-		{Name: "trials", Kind: Integer, Default: 10_000, Min: 1, Max: 10_000_000, About: "How often this is tried in one run."},
+		{Name: "z", Kind: Integer, Unit: "blocks", Default: 6, Max: 1000, About: "How deep the payment is in the chain when the goods are handed over."},
+		{Name: "risk", Default: .001, Min: 1e-9, Max: 1, About: "The probability of a double spend that the seller is willing to accept."},
+		{Name: "trials", Kind: Integer, Default: 10_000, Min: 1, Max: 10_000_000, About: "How many attacks are tried in one run."},
 	},
 	Metrics: []Metric{
-		{Name: "formula", About: "The paper's figure: the chance that the attacker catches up."},
-		{Name: "simulated", About: "The share of the trials in which it does."},
-		{Name: "truth", About: "The chance when the time for z blocks is left to chance as well: see double-spend."},
-		{Name: "depth", Unit: "blocks", About: "How deep a payment must lie, by the paper's formula, for the chance to be below risk."},
-		{Name: "true_depth", Unit: "blocks", About: "How deep it must lie in truth."},
+		{Name: "formula", About: "The probability that the attacker catches up, according to the paper's formula."},
+		{Name: "simulated", About: "The share of trials in which the attacker catches up."},
+		{Name: "truth", About: "The true probability, when the time needed for z blocks is random too; see double-spend."},
+		{Name: "depth", Unit: "blocks", About: "How deep a payment must be for the probability to fall below risk, according to the paper's formula."},
+		{Name: "true_depth", Unit: "blocks", About: "How deep it must be according to the true probability."},
 	},
 	Perform: performWhitePaper,
 }
@@ -46,8 +46,7 @@ func performWhitePaper(t *Trial) error {
 	return nil
 }
 
-// arrivals is how many blocks are found in a time in which there are so many on
-// average.
+// arrivals draws the number of blocks found in a period, given the mean number.
 func arrivals(random *sim.Rand, mean float64) int {
 	n := 0
 	for at := random.Exponential(); at < mean; at += random.Exponential() {
@@ -60,19 +59,19 @@ var winnings = map[string]nakamoto.Winning{"tie": nakamoto.Tie, "ahead": nakamot
 
 var doubleSpend = &Experiment{
 	Name:  "double-spend",
-	About: "An attacker pays, mines in secret a branch without the payment, and shows it when the goods have been handed over: how often does it win?",
+	About: "An attacker pays, secretly mines a branch without the payment, and publishes it once the goods have been handed over: how often does the attack succeed?",
 	Runs:  100,
 	Params: []Param{
 		attackerParam,
-		{Name: "z", Kind: Integer, Unit: "blocks", Default: 6, Max: 1000, About: "How deep the payment lies when the goods are handed over."},
+		{Name: "z", Kind: Integer, Unit: "blocks", Default: 6, Max: 1000, About: "How deep the payment is in the chain when the goods are handed over."},
 		{Name: "rule", Kind: Choice, Choices: []string{"tie", "ahead", "premined"},
-			About: "What winning is: to catch up, having begun with the payment (Rosenfeld 2014); to be one block longer; to catch up with one block from before the payment."},
-		{Name: "trials", Kind: Integer, Default: 10_000, Min: 1, Max: 10_000_000, About: "How often this is tried in one run."},
+			About: "What the attacker must do to win. tie: catch up, having started mining at the time of the payment (Rosenfeld 2014); ahead: get one block ahead; premined: catch up, with one block mined before the payment."},
+		{Name: "trials", Kind: Integer, Default: 10_000, Min: 1, Max: 10_000_000, About: "How many attacks are tried in one run."},
 	},
 	Metrics: []Metric{
 		{Name: "succeeds", About: "The share of the trials in which the money is spent twice."},
-		{Name: "computed", About: "The same in closed form: a negative binomial number of blocks, and then a gambler's ruin."},
-		{Name: "poisson", About: "What the Bitcoin paper has for it: see whitepaper."},
+		{Name: "computed", About: "The same probability in closed form: a negative binomial number of blocks, followed by a gambler's ruin."},
+		{Name: "poisson", About: "The probability according to the Bitcoin paper; see whitepaper."},
 	},
 	Perform: performDoubleSpend,
 }
@@ -93,16 +92,16 @@ func performDoubleSpend(t *Trial) error {
 
 var ruin = &Experiment{
 	Name:  "ruin",
-	About: "An attacker is some blocks behind and mines on: does it ever catch up (the gambler's ruin, Feller 1950)?",
+	About: "An attacker is some blocks behind and keeps mining: does it ever catch up (the gambler's ruin, Feller 1950)?",
 	Runs:  100,
 	Params: []Param{
-		{Name: "q", Default: .3, Max: .49, About: "The attacker's share of all power."},
-		{Name: "z", Kind: Integer, Unit: "blocks", Default: 1, Max: 1000, About: "How far behind it is."},
-		{Name: "trials", Kind: Integer, Default: 10_000, Min: 1, Max: 10_000_000, About: "How often this is tried in one run."},
+		{Name: "q", Default: .3, Max: .49, About: "The attacker's share of the total hash power."},
+		{Name: "z", Kind: Integer, Unit: "blocks", Default: 1, Max: 1000, About: "How far behind the attacker starts."},
+		{Name: "trials", Kind: Integer, Default: 10_000, Min: 1, Max: 10_000_000, About: "How many attacks are tried in one run."},
 	},
 	Metrics: []Metric{
-		{Name: "catches", About: "The share of the trials in which it catches up."},
-		{Name: "computed", About: "(q/p)^z."},
+		{Name: "catches", About: "The share of trials in which the attacker catches up."},
+		{Name: "computed", About: "The same probability in closed form: (q/p)^z, where p = 1 − q."},
 	},
 	Perform: func(t *Trial) error {
 		race, random, caught := nakamoto.Race{Q: t.Number("q")}, t.Rand(), 0

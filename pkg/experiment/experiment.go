@@ -1,10 +1,10 @@
 // Package experiment holds the named experiments: parameters in, measured
 // metrics out. An [Experiment] is one pure function of (parameters, seed) that
-// performs one run on pkg/sim; all the rest is shared: many seeds on all
+// performs one run on pkg/sim; everything else is shared: many seeds on all
 // cores, sweeps, intervals, quantiles, CSV and JSON.
 //
-// Start with [Run] and [Sweep], which a notebook cell calls; [Job] is the
-// whole of it. [All] lists the experiments.
+// Start with [Run] and [Sweep], which a notebook cell calls; [Job] gives
+// full control. [All] lists the experiments.
 //
 //	r, err := experiment.Run("retransmit", experiment.Set{"loss": 0.3}, 1000)
 //	fmt.Println(r)               // a table of every metric
@@ -26,7 +26,7 @@ import (
 // Experiment is a named experiment. Its function must be pure: the same
 // parameters and seed give the same measurements.
 type Experiment struct {
-	// Name is what the command line calls it: lower case, with dashes.
+	// Name identifies it on the command line: lower case, with dashes.
 	Name string
 	// About says in one sentence what one run does.
 	About string
@@ -34,10 +34,10 @@ type Experiment struct {
 	Params []Param
 	// Metrics are what a run may measure, in the order shown.
 	Metrics []Metric
-	// Runs is how many runs are made when nobody says.
+	// Runs is the default number of runs.
 	Runs int
-	// Perform makes one run: it reads the parameters from the trial and
-	// measures into it. An error stops the whole job; see also Must.
+	// Perform makes one run: it reads the parameters from the trial and records its
+	// measurements there. An error stops the whole job; see also Must.
 	Perform func(*Trial) error
 }
 
@@ -46,8 +46,8 @@ type Metric struct {
 	Name  string
 	Unit  string // empty: a plain number
 	About string // one sentence
-	// Chance says that a run measures 0 or 1, so that the mean is a
-	// proportion and its interval is Wilson's.
+	// Chance says that a run measures 0 or 1, so that the mean is a proportion and
+	// gets a Wilson interval.
 	Chance bool
 }
 
@@ -56,8 +56,8 @@ var all = []*Experiment{ackChain, benOr, blockTimes, broadcasting, capTheorem, c
 // All lists the experiments, by name.
 func All() []*Experiment { return slices.Clone(all) }
 
-// Find returns the experiment of that name; the error of an unknown name
-// lists those that exist.
+// Find returns the experiment with that name. If there is none, the error lists
+// the names that exist.
 func Find(name string) (*Experiment, error) {
 	i, err := lookUp(all, func(e *Experiment) string { return e.Name }, name, "there is no experiment")
 	if err != nil {
@@ -66,8 +66,8 @@ func Find(name string) (*Experiment, error) {
 	return all[i], nil
 }
 
-// Metric returns the metric of that name; the error of an unknown name lists
-// those that exist.
+// Metric returns the metric with that name. If there is none, the error lists
+// the names that exist.
 func (e *Experiment) Metric(name string) (Metric, error) {
 	i, err := e.metric(name)
 	if err != nil {
@@ -84,8 +84,8 @@ func (e *Experiment) metric(name string) (int, error) {
 	return lookUp(e.Metrics, func(m Metric) string { return m.Name }, name, e.Name+" has no metric")
 }
 
-// lookUp is the place of a name in a list. The error begins with what is
-// missing, and ends with the names that there are.
+// lookUp returns the index of a name in a list. The error begins with the text
+// missing and ends with the names that exist.
 func lookUp[T any](list []T, nameOf func(T) string, name, missing string) (int, error) {
 	if i := slices.IndexFunc(list, func(one T) bool { return nameOf(one) == name }); i >= 0 {
 		return i, nil

@@ -7,22 +7,22 @@ import (
 
 var flooding = &Experiment{
 	Name:  "flood",
-	About: "Processes tell each other all values they have seen, in rounds, while some of them crash in the middle of what they say; then each takes the smallest (FloodSet, Lynch 1996).",
+	About: "In each round, processes tell each other all the values they have seen, while some crash partway through sending; at the end each picks the smallest value (FloodSet, Lynch 1996).",
 	Runs:  1000,
 	Params: []Param{
 		{Name: "nodes", Kind: Integer, Unit: "processes", Default: 3, Min: 2, Max: 12, About: "How many processes there are."},
 		{Name: "crashes", Kind: Integer, Unit: "processes", Default: 1, Max: 11, About: "How many of them may crash."},
-		{Name: "rounds", Kind: Integer, Default: 0, Max: 12, About: "After how many rounds they decide; 0 stands for one more than may crash."},
+		{Name: "rounds", Kind: Integer, Default: 0, Max: 12, About: "How many rounds there are before the processes decide. 0: one more than crashes."},
 		{Name: "schedules", Kind: Choice, Choices: []string{"chance", "every"},
-			About: "Who crashes, in which round and after telling whom, and who has which input: drawn by lot, or every possibility tried in one run (for a few processes)."},
-		{Name: "delay", Unit: "ms", Default: 60, Max: hour, About: "How long a message takes on average. A round takes 100 ms and waits for nobody; every counts on messages that take less."},
+			About: "A schedule fixes the inputs, which processes crash in which round, and which of their messages get out. chance: one random schedule; every: all schedules in one run (only for a few processes)."},
+		{Name: "delay", Unit: "ms", Default: 60, Max: hour, About: "The mean message delay. A round lasts 100 ms and does not wait for late messages; schedules=every assumes that no message is late."},
 		lawParam,
 	},
 	Metrics: []Metric{
 		{Name: "tried", Unit: "schedules", About: "How many schedules were tried, each with its inputs."},
-		{Name: "disagreeing", Unit: "schedules", About: "After how many of them two processes decide on different values."},
+		{Name: "disagreeing", Unit: "schedules", About: "In how many of them two processes decide on different values."},
 		{Name: "disagree", Chance: true, About: "Whether there is any such schedule."},
-		{Name: "messages", About: "How many messages are sent in the last schedule."},
+		{Name: "messages", About: "How many messages are sent in one schedule: with schedules=every the first that causes disagreement, if there is one; otherwise a random one."},
 	},
 	Perform: performFlood,
 }

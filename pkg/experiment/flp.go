@@ -10,20 +10,20 @@ import (
 
 var flpAdversary = &Experiment{
 	Name:  "flp",
-	About: "An adversary delivers every message and lets nobody crash, and yet a deterministic protocol does not decide (Fischer, Lynch and Paterson 1985). The protocol is Ben-Or's with coins that are written down beforehand: each seed is another one.",
+	About: "An adversary delivers every message and crashes no process, yet keeps a deterministic protocol from deciding (Fischer, Lynch and Paterson 1985). The protocol is Ben-Or's with the coin flips fixed in advance, so each seed gives a different protocol.",
 	Runs:  20,
 	Params: []Param{
 		{Name: "steps", Kind: Integer, Unit: "events", Default: 1000, Min: 1, Max: 1_000_000, About: "How many events the adversary orders before it gives up."},
-		{Name: "nodes", Kind: Integer, Unit: "processes", Default: 3, Min: 3, Max: 7, About: "How many processes there are; fewer than half may crash, and none does."},
-		{Name: "coins", Kind: Choice, Choices: []string{"known", "secret"}, About: "Whether the coins are written down beforehand, or fall when they are flipped, which makes the protocol a randomised one."},
-		{Name: "fair", Kind: Integer, Unit: "events", Default: 500, Min: 10, Max: 10_000, About: "Within how many events every message must arrive; the run fails if one does not."},
+		{Name: "nodes", Kind: Integer, Unit: "processes", Default: 3, Min: 3, Max: 7, About: "How many processes there are; the protocol tolerates crashes of fewer than half, but none crashes."},
+		{Name: "coins", Kind: Choice, Choices: []string{"known", "secret"}, About: "Whether the coin flips are fixed in advance, or unknown until they happen, which makes the protocol randomised."},
+		{Name: "fair", Kind: Integer, Unit: "events", Default: 500, Min: 10, Max: 10_000, About: "Every message must arrive within this many events; otherwise the run fails."},
 	},
 	Metrics: []Metric{
-		{Name: "undecided", Chance: true, About: "Whether nobody has decided until then."},
-		{Name: "disagree", Chance: true, About: "Whether two have decided on different values, until then or later."},
-		{Name: "waited", Unit: "events", About: "How many events a message was under way at most while the adversary ordered them."},
-		{Name: "decided", Unit: "events", About: "After how many events the first one has decided, if anybody has while the adversary ordered them."},
-		{Name: "released", Unit: "events", About: "How many more events it takes until all have decided when messages arrive in the order in which they were sent."},
+		{Name: "undecided", Chance: true, About: "Whether no process has decided when the adversary gives up."},
+		{Name: "disagree", Chance: true, About: "Whether two processes decide on different values, before or after the adversary gives up."},
+		{Name: "waited", Unit: "events", About: "The longest time that a message was in transit while the adversary was in control."},
+		{Name: "decided", Unit: "events", About: "When the first process decided, if one did while the adversary was in control."},
+		{Name: "released", Unit: "events", About: "How many more events it takes for all processes to decide once messages arrive in the order they were sent."},
 	},
 	Perform: performFLP,
 }
@@ -68,12 +68,13 @@ func (t *Trial) flpProcess(n, ones int) func(sim.ID) flp.Process {
 	}
 }
 
-// undecidedInputs is how many ones leave both decisions open.
+// undecidedInputs returns how many processes must have the input 1 for both
+// decisions to remain possible.
 func undecidedInputs(t *Trial, n int) int {
 	for ones := 1; ones < n; ones++ {
 		if flp.Bivalent(n, t.flpProcess(n, ones)) {
 			return ones
 		}
 	}
-	panic(errors.New("all inputs seem to fix the decision: try another seed"))
+	panic(errors.New("found no inputs that leave both decisions possible: try another seed"))
 }

@@ -11,36 +11,37 @@ import (
 
 var forks = &Experiment{
 	Name:  "forks",
-	About: "Miners find blocks and flood them over a network: how many are found in vain because another one was still on its way (Decker and Wattenhofer 2013)?",
+	About: "Miners find blocks and flood them through a network: how many blocks are wasted because another block was still on its way (Decker and Wattenhofer 2013)?",
 	Runs:  20,
 	Params: slices.Concat([]Param{
-		{Name: "blocks", Kind: Integer, Default: 100, Min: 1, Max: 10_000_000, About: "How long the chain becomes in one run; the last six heights are not counted."},
-		{Name: "interval", Unit: "s", Default: 600, Min: .001, Max: 1_000_000, About: "How long all miners together take for a block on average."},
+		{Name: "blocks", Kind: Integer, Default: 100, Min: 1, Max: 10_000_000, About: "How many heights are measured in one run; the chain grows by six more, which are not counted."},
+		{Name: "interval", Unit: "s", Default: 600, Min: .001, Max: 1_000_000, About: "The mean time between blocks, for all miners together."},
 		{Name: "topology", Kind: Choice, Choices: []string{"random", "small-world", "ring", "complete", "uniform"},
-			About: "Who has a link to whom. With uniform there is no network but one delay from any miner to all others, and very many small miners."},
-		{Name: "nodes", Kind: Integer, Default: 20, Min: 1, Max: 10_000, About: "How many nodes there are; with uniform it does not matter."},
-		{Name: "miners", Kind: Integer, Same: "nodes", Min: 1, Max: 10_000, About: "How many of them mine, all alike; the others pass blocks on."},
-		{Name: "neighbours", Kind: Integer, Default: 4, Min: 2, Max: 100, About: "How many neighbours a node has, where the topology leaves it open."},
+			About: "How the nodes are connected. With uniform there is no network: there are very many small miners, and a block reaches all of them after the same delay."},
+		{Name: "nodes", Kind: Integer, Default: 20, Min: 1, Max: 10_000, About: "How many nodes there are; it has no effect with topology=uniform."},
+		{Name: "miners", Kind: Integer, Same: "nodes", Min: 1, Max: 10_000, About: "How many of them mine, all with the same hash power; the others only relay blocks."},
+		{Name: "neighbours", Kind: Integer, Default: 4, Min: 2, Max: 100, About: "How many neighbours a node has, unless the topology fixes that."},
 		{Name: "size", Unit: "kB", Max: 1_000_000, About: "How large a block is."},
-		{Name: "bandwidth", Unit: "kB/s", Max: 1e9, About: "How fast a link takes its bytes; 0: at once."},
-		{Name: "rule", Kind: Choice, Choices: []string{"most-work", "ghost"}, About: "Which branch counts: the one with the most work, or at each fork the block with the most work behind it."},
-		{Name: "depth", Kind: Integer, Unit: "blocks", Default: 2, Min: 1, Max: 1000, About: "How deep a block lies when it is taken for settled; 1 is the end of the chain."},
+		{Name: "bandwidth", Unit: "kB/s", Max: 1e9, About: "The bandwidth of a link. 0: unlimited."},
+		{Name: "rule", Kind: Choice, Choices: []string{"most-work", "ghost"}, About: "Which branch a node follows. most-work: the one with the most work; ghost: at each fork, the block whose subtree has the most work."},
+		{Name: "depth", Kind: Integer, Unit: "blocks", Default: 2, Min: 1, Max: 1000, About: "How deep a block must be to count as settled; the tip of the chain has depth 1."},
 	}, delaysLike("exponential", 0, 2000)),
 	Metrics: []Metric{
 		{Name: "forked", About: "The share of heights at which there is more than one block."},
 		{Name: "stale", About: "The share of blocks that are not in the chain."},
-		{Name: "growth", About: "By how many blocks the chain grows in an interval."},
-		{Name: "threshold", About: "The share of all power from which on an attacker who loses none of its own blocks outruns these miners."},
-		{Name: "delay", Unit: "s", About: "How long after it was found a block reaches a node, on average."},
-		{Name: "unsettled", About: "How many blocks a node takes back after it took them for settled, as a share of the chain."},
+		{Name: "growth", About: "How many blocks the chain grows by per interval."},
+		{Name: "threshold", About: "The share of the total hash power above which an attacker who wastes no blocks outruns these miners."},
+		{Name: "delay", Unit: "s", About: "The mean time from when a block is found until it reaches a node."},
+		{Name: "unsettled", About: "How many blocks a node reverts after counting them as settled, as a share of the chain's length."},
 	},
 	Perform: performForks,
 }
 
-// power is a miner's: any number that divides well.
+// power is the hash power of one miner; any number that divides well would do.
 const power = 1000
 
-// unfinished are the last heights, where a race may still be on.
+// unfinished is the number of heights at the end of the chain where a race may
+// still be going on.
 const unfinished = 6
 
 func performForks(t *Trial) error {
@@ -58,7 +59,7 @@ func performForks(t *Trial) error {
 	return nil
 }
 
-// forksMiner is the part of one node.
+// forksMiner configures one node.
 func forksMiner(t *Trial, id sim.ID) nakamoto.Config {
 	miners := t.Int("miners")
 	c := nakamoto.Config{Quiet: true, Depth: uint32(t.Int("depth")), Filler: uint32(1000 * t.Number("size"))}
@@ -81,8 +82,8 @@ func forksWorld(t *Trial) sim.Config {
 	c := sim.Config{Nodes: nodes, Budget: sim.Budget{Events: 1 << 40}, Link: sim.Link{Latency: delayOf(t), Bandwidth: int64(1000 * t.Number("bandwidth"))}}
 	switch topology := t.Choice("topology"); {
 	case t.Int("miners") > nodes:
-		must(fmt.Errorf("%d miners among %d nodes: set miners to at most nodes", t.Int("miners"), nodes))
-	case topology == "uniform": // there and back from a mirror, of which one way takes no time
+		must(fmt.Errorf("there are %d miners but only %d nodes: set miners to at most nodes", t.Int("miners"), nodes))
+	case topology == "uniform": // blocks go to a mirror, which takes no time, and come back after the delay
 		c.Nodes = 2
 		c.Links = []sim.LinkRule{{From: 0, To: 1}}
 	case topology == "complete" || degree >= nodes-1:

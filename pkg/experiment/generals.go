@@ -9,16 +9,16 @@ import (
 
 var byzantineGenerals = &Experiment{
 	Name:  "generals",
-	About: "A commander gives an order to his lieutenants, and some of them all are traitors (Lamport, Shostak and Pease 1982; Dolev and Strong 1983).",
+	About: "A commander gives an order to his lieutenants, and any of these generals may be a traitor (Lamport, Shostak and Pease 1982; Dolev and Strong 1983).",
 	Runs:  1000,
 	Params: []Param{
-		{Name: "algorithm", Kind: Choice, Choices: []string{"om", "sm", "dolev-strong"}, About: "Oral messages, OM(m), or signed ones: SM(m), or that of Dolev and Strong."},
-		{Name: "nodes", Kind: Integer, Unit: "generals", Default: 4, Min: 2, Max: 100, About: "How many generals there are, the commander and the traitors included."},
+		{Name: "algorithm", Kind: Choice, Choices: []string{"om", "sm", "dolev-strong"}, About: "The algorithm: OM(m) with oral messages, SM(m) with signed messages, or Dolev and Strong's, also with signed messages."},
+		{Name: "nodes", Kind: Integer, Unit: "generals", Default: 4, Min: 2, Max: 100, About: "How many generals there are, including the commander and the traitors."},
 		{Name: "traitors", Kind: Integer, Unit: "generals", Default: 1, Max: 99, About: "How many of them are traitors."},
-		{Name: "m", Kind: Integer, Default: -1, Min: -1, Max: 20, About: "How many traitors the algorithm reckons with; it takes one round more. -1: as many as there are."},
-		{Name: "commander", Kind: Choice, Choices: []string{"either", "loyal", "traitor"}, About: "What the commander is; by chance, or both in turn if every treason is tried."},
+		{Name: "m", Kind: Integer, Default: -1, Min: -1, Max: 20, About: "How many traitors the algorithm is set up to tolerate; it takes m + 1 rounds. -1: the actual number of traitors."},
+		{Name: "commander", Kind: Choice, Choices: []string{"either", "loyal", "traitor"}, About: "Whether the commander is loyal or a traitor. either: chosen at random, or both in turn with treason=every."},
 		{Name: "treason", Kind: Choice, Choices: []string{"chance", "every"},
-			About: "What the traitors do: what chance makes up, or everything that there is, until something breaks; the run is then that battle, or the last one."},
+			About: "What the traitors do. chance: act at random; every: try every strategy until one breaks IC1 or IC2, and report that battle, or the last one if none does."},
 	},
 	Metrics: []Metric{
 		{Name: "broken", Chance: true, About: "Whether IC1 or IC2 is broken."},
@@ -30,7 +30,7 @@ var byzantineGenerals = &Experiment{
 	Perform: performGenerals,
 }
 
-// mostMessages bounds what an oral battle may take.
+// mostMessages bounds the number of messages in a battle with oral messages.
 const mostMessages = 2e6
 
 func performGenerals(t *Trial) error {
@@ -74,8 +74,9 @@ func treachery(t *Trial, p generals.Protocol) generals.Battle {
 	return b.Scheming(r)
 }
 
-// betrayers are who may be the traitors: the commander and the first of the
-// lieutenants, or only these. Lieutenants differ in their names alone.
+// betrayers returns the possible groups of traitors: the commander and the first
+// lieutenants, or lieutenants only. Lieutenants differ only in their names, so
+// no other groups are needed.
 func betrayers(t *Trial) (groups []sim.Group) {
 	for first, kind := range []string{"traitor", "loyal"} {
 		if asked := t.Choice("commander"); asked != kind && asked != "either" {
@@ -98,7 +99,8 @@ func anyBroken(p generals.Protocol, n int, groups []sim.Group) (last generals.Ba
 	return last
 }
 
-// fight makes the battle in the trial's world, and measures what it breaks.
+// fight runs the battle in the trial's world and measures which conditions it
+// breaks.
 func fight(t *Trial, b generals.Battle) *sim.World {
 	w := Must(t.World(b.Config(), b.Node))
 	must(w.Run(b.Length()).Err)

@@ -100,7 +100,7 @@ func TestWhoSeesTheKeyAlwaysSplits(t *testing.T) {
 }
 
 func TestAKeyThatThereIsNot(t *testing.T) {
-	want := "coordinated, seed 1: key is 5, and there are 3 keys: choose a smaller key or set keys"
+	want := "coordinated, seed 1: key is 5, but there are only 3 keys: choose a smaller key or increase keys"
 	if _, err := Run("coordinated", Set{"rounds": 3, "key": 5}, 1); err == nil || err.Error() != want {
 		t.Errorf("error %v", err)
 	}

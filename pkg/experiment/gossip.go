@@ -9,32 +9,32 @@ import (
 
 var gossiping = &Experiment{
 	Name:  "gossip",
-	About: "One site knows a rumour; each passes it on to others at random until it loses interest (Demers et al. 1987).",
+	About: "One site starts a rumour; every site that knows it passes it on to random others until it loses interest (Demers et al. 1987).",
 	Runs:  200,
 	Params: []Param{
 		{Name: "n", Kind: Integer, Unit: "sites", Default: 1000, Min: 2, Max: 100_000, About: "How many sites there are."},
-		{Name: "style", Kind: Choice, Choices: []string{"push", "pull", "push-pull"}, About: "Which way the rumour goes in a contact: the caller gives it, takes it, or both."},
-		{Name: "feedback", Kind: Choice, Choices: []string{"feedback", "blind"}, About: "Whether only contacts in which nobody needed the rumour make a site lose interest, or all do."},
+		{Name: "style", Kind: Choice, Choices: []string{"push", "pull", "push-pull"}, About: "Which way the rumour travels in a contact: from the caller, to the caller, or both ways."},
+		{Name: "feedback", Kind: Choice, Choices: []string{"feedback", "blind"}, About: "Which contacts count towards a site losing interest. feedback: only those in which the rumour was not needed; blind: all of them."},
 		{Name: "forget", Kind: Choice, Choices: []string{"counter", "coin", "never"},
-			About: "How a site loses interest: after k such cycles in a row, in each with chance 1/k, or not before everybody knows."},
-		{Name: "k", Kind: Integer, Default: 2, Min: 1, Max: 1000, About: "That number k."},
+			About: "When a site loses interest. counter: after k cycles in a row with such contacts; coin: with probability 1/k in each such cycle; never: not until all sites know the rumour."},
+		{Name: "k", Kind: Integer, Default: 2, Min: 1, Max: 1000, About: "The number k that forget uses."},
 		{Name: "fanout", Kind: Integer, Unit: "sites", Default: 1, Min: 1, Max: 1000, About: "How many others a site calls in a cycle."},
 		{Name: "form", Kind: Choice, Choices: []string{"cycles", "contacts", "messages"},
-			About: "Synchronous cycles, one contact after the other, or messages over a network with each site's own timers."},
-		{Name: "graph", Kind: Choice, Choices: []string{"complete", "ring", "grid", "random-regular", "small-world"}, About: "Who may call whom."},
+			About: "How the spread is simulated: in synchronous cycles, one contact at a time, or with messages over a network and a timer at each site."},
+		{Name: "graph", Kind: Choice, Choices: []string{"complete", "ring", "grid", "random-regular", "small-world"}, About: "Which sites can call each other."},
 		{Name: "degree", Kind: Integer, Unit: "sites", Default: 4, Min: 2, Max: 1000, About: "How many neighbours a site has in a ring, random-regular or small-world graph: an even number."},
-		{Name: "rewire", Default: 0.1, Max: 1, About: "The chance that an edge of a small world leads somewhere else."},
-		{Name: "period", Unit: "ms", Default: 100, Min: 1, Max: 60_000, About: "How long a cycle lasts on a site's clock, in the form messages."},
-		{Name: "delay", Unit: "ms", Default: 10, Max: 60_000, About: "The one-way delay, in the form messages."},
-		{Name: "loss", Max: 0.95, About: "The chance that a message is lost, in the form messages."},
+		{Name: "rewire", Default: 0.1, Max: 1, About: "The probability that an edge of a small-world graph is rewired to another site."},
+		{Name: "period", Unit: "ms", Default: 100, Min: 1, Max: 60_000, About: "With form=messages: how long a cycle lasts on a site's clock."},
+		{Name: "delay", Unit: "ms", Default: 10, Max: 60_000, About: "With form=messages: the one-way delay."},
+		{Name: "loss", Max: 0.95, About: "With form=messages: the probability that a message is lost."},
 	},
 	Metrics: []Metric{
-		{Name: "residue", About: "The share of sites that never hear of it."},
-		{Name: "messages", Unit: "per site", About: "How often the rumour is sent; calls that take nothing along are not counted."},
-		{Name: "t_ave", Unit: "cycles", About: "When a site hears of it, on average over those that do."},
-		{Name: "t_last", Unit: "cycles", About: "When the last of them does."},
-		{Name: "rounds", Unit: "cycles", About: "When all sites know it; a run in which some never do does not count."},
-		{Name: "all", About: "Whether all sites hear of it.", Chance: true},
+		{Name: "residue", About: "The share of sites that never hear the rumour."},
+		{Name: "messages", Unit: "per site", About: "How many times the rumour is sent; calls that do not carry it are not counted."},
+		{Name: "t_ave", Unit: "cycles", About: "The mean time at which a site hears the rumour, over the sites that do."},
+		{Name: "t_last", Unit: "cycles", About: "When the last of those sites hears it."},
+		{Name: "rounds", Unit: "cycles", About: "When all sites know the rumour; runs in which some never hear it are not counted."},
+		{Name: "all", About: "Whether all sites hear the rumour.", Chance: true},
 	},
 	Perform: performGossip,
 }
@@ -95,8 +95,8 @@ func measureCourse(t *Trial, c gossip.Course, timed bool) {
 	}
 }
 
-// performMessages lets site 0 write an item, and waits until it is no rumour any
-// more or, with never, until everybody has it.
+// performMessages makes site 0 write an item, and waits until no site spreads it
+// any more or, with forget=never, until every site has it.
 func performMessages(t *Trial, e gossip.Epidemic, graph sim.Graph) error {
 	period, delay := t.Time("period"), t.Time("delay")
 	plan := gossip.Plan{Rule: e.Rule, Every: period}
@@ -129,8 +129,8 @@ func spreading(w *sim.World, e gossip.Epidemic) bool {
 	return w.Now() == 0
 }
 
-// courseOf is what the sites' outputs tell: each outputs the item once, when it
-// hears of it.
+// courseOf reconstructs the spread from the outputs: each site outputs the item
+// once, when it first hears it.
 func courseOf(w *sim.World, sites int, period float64) (c gossip.Course) {
 	n, known := float64(sites), float64(len(w.Outputs()))
 	for _, out := range w.Outputs() {

@@ -8,16 +8,16 @@ import (
 
 var hlc = &Experiment{
 	Name:   "hlc",
-	About:  "Processes whose clocks differ write to each other at random and stamp every event with a hybrid logical clock (Kulkarni et al. 2014).",
+	About:  "Processes whose clocks differ send each other messages at random and stamp every event with a hybrid logical clock (Kulkarni et al. 2014).",
 	Runs:   200,
 	Params: graphParams,
 	Metrics: []Metric{
-		{Name: "lead", Unit: "ms", About: "How far a stamp was ahead of the clock of its own process, at most: max(l − pt)."},
-		{Name: "skew", Unit: "ms", About: "How far any two clocks were apart at most: the paper's ε."},
-		{Name: "lead_violations", Unit: "events", About: "How many stamps were ahead by more than ε, or behind their process's clock."},
-		{Name: "order_violations", Unit: "pairs", About: "How many pairs of events have e before f, and HLC(e) not below HLC(f)."},
-		{Name: "clock_violations", Unit: "pairs", About: "How many have so by the processes' own clocks."},
-		{Name: "ordered", Unit: "pairs", About: "How many pairs have one event before the other."},
+		{Name: "lead", Unit: "ms", About: "The furthest that a timestamp was ahead of its process's clock: max(l − pt)."},
+		{Name: "skew", Unit: "ms", About: "The largest difference between any two clocks: the paper's ε."},
+		{Name: "lead_violations", Unit: "events", About: "How many timestamps were behind their process's clock, or more than ε ahead of it."},
+		{Name: "order_violations", Unit: "pairs", About: "How many pairs there are in which e happened before f but HLC(e) is not less than HLC(f)."},
+		{Name: "clock_violations", Unit: "pairs", About: "The same count, using the processes' physical clocks instead of the HLC."},
+		{Name: "ordered", Unit: "pairs", About: "How many pairs there are in which one event happened before the other."},
 		{Name: "counter", About: "The largest counter c."},
 	},
 	Perform: performHLC,

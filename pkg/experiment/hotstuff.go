@@ -10,22 +10,22 @@ import (
 
 var hotStuff = &Experiment{
 	Name:  "hotstuff",
-	About: "One client has commands decided by HotStuff, one after the other, while some servers that would lead in their turn are silent.",
+	About: "One client sends commands to HotStuff, one after the other, while some servers stay silent, even when it is their turn to lead.",
 	Runs:  20,
 	Params: []Param{
-		{Name: "protocol", Kind: Choice, Choices: []string{"basic", "chained"}, About: "Whether a view has all phases, or one that counts for the nodes before it as well."},
+		{Name: "protocol", Kind: Choice, Choices: []string{"basic", "chained"}, About: "basic: a view runs all phases; chained: a view runs one phase, which also serves as a later phase for the preceding proposals."},
 		{Name: "nodes", Kind: Integer, Unit: "servers", Default: 4, Min: 1, Max: 100, About: "How many servers there are."},
-		{Name: "faulty", Kind: Integer, Unit: "servers", Max: 99, About: "How many of them say nothing, not even when they lead."},
-		{Name: "term", Kind: Integer, Unit: "views", Max: 1000, About: "For how many views in a row a server leads; 0: 1, and 8 if chained."},
-		{Name: "delay", Unit: "ms", Default: 10, Min: 0.001, Max: hour, About: "The one-way delay of a message on average; the client's, too."},
+		{Name: "faulty", Kind: Integer, Unit: "servers", Max: 99, About: "How many of them stay silent, even as leader."},
+		{Name: "term", Kind: Integer, Unit: "views", Max: 1000, About: "How many views in a row a server leads. 0: one view with basic, eight with chained."},
+		{Name: "delay", Unit: "ms", Default: 10, Min: 0.001, Max: hour, About: "The mean one-way delay of a message, including the client's messages."},
 		lawParam,
-		{Name: "timeout", Unit: "ms", Default: 500, Min: 0.001, Max: hour, About: "After how long a view is given up; twice as long after each that fails."},
-		{Name: "commands", Kind: Integer, Default: 10, Min: 2, Max: 1000, About: "How many commands the client has decided."},
+		{Name: "timeout", Unit: "ms", Default: 500, Min: 0.001, Max: hour, About: "How long a server waits before it abandons a view; this doubles after each failed view."},
+		{Name: "commands", Kind: Integer, Default: 10, Min: 2, Max: 1000, About: "How many commands the client sends."},
 	},
 	Metrics: []Metric{
-		{Name: "messages", Unit: "per node", About: "Messages between servers for each proposal, a node of the tree: those of the views from the second to the last one with a command."},
-		{Name: "latency", Unit: "ms", About: "From asking to the answer, on average from the second command on."},
-		{Name: "delays", Unit: "one-way delays", About: "The same as a multiple of the delay."},
+		{Name: "messages", Unit: "per node", About: "Messages between servers per proposal (a node of the tree), counted from the second view to the last view with a command."},
+		{Name: "latency", Unit: "ms", About: "The mean time from a request to its answer, not counting the first command."},
+		{Name: "delays", Unit: "one-way delays", About: "The same time as a multiple of the delay."},
 		{Name: "stalled", Chance: true, About: "Whether 100 timeouts passed without an answer."},
 	},
 	Perform: performHotStuff,
@@ -34,7 +34,7 @@ var hotStuff = &Experiment{
 func performHotStuff(t *Trial) error {
 	n, commands := t.Int("nodes"), t.Int("commands")
 	if t.Int("faulty") >= n {
-		return fmt.Errorf("all of %d servers are silent: set faulty to less than nodes", n)
+		return fmt.Errorf("all %d servers are silent: set faulty to less than nodes", n)
 	}
 	w := Must(t.World(sim.Config{Nodes: n, Clients: 1, Link: sim.Link{Latency: lawOf(t)}, Record: sim.Everything}, func(id sim.ID) sim.Node {
 		if int(id) == n {
@@ -46,7 +46,7 @@ func performHotStuff(t *Trial) error {
 	if t.MeasureIf("stalled", !answered); !answered {
 		return nil
 	}
-	must(w.Run(20 * t.Time("delay")).Err) // for what is still said about the last command
+	must(w.Run(20 * t.Time("delay")).Err) // for the remaining messages about the last command
 	measureLatency(t, w)
 	t.Measure("messages", perNode(w.Trace()))
 	return nil

@@ -17,30 +17,30 @@ type Job struct {
 	// Axes are swept: every combination of their values is a point, with a
 	// Result of its own. None: one point.
 	Axes []Axis
-	// Runs is how many runs each point gets. Zero: as the experiment says.
+	// Runs is how many runs each point gets. Zero: the experiment's default.
 	Runs int
 	// Seed is the seed of the first run; run i of every point has Seed + i.
 	Seed uint64
 	// Workers is how many runs are made at once. Zero: one per core. The
 	// answer does not depend on it.
 	Workers int
-	// Progress, if not nil, is told how many runs of how many are done: after
-	// each run, or after each millisecond's worth of shorter ones. Calls do not
-	// overlap.
+	// Progress, if not nil, is called with the number of finished runs and the
+	// total: after each run, or about once a millisecond if runs are shorter than
+	// that. Calls do not overlap.
 	Progress func(done, total int)
 }
 
 // mostValues bounds the measurements that one job keeps in memory: 800 MB.
 const mostValues = 100_000_000
 
-// Check says what is wrong with the job, if anything, without a single run.
+// Check reports what is wrong with the job, if anything, without running it.
 func (j Job) Check() error {
 	_, err := j.points()
 	return err
 }
 
-// Do makes all runs. A mistake in the job is found before the first run. When
-// the context ends, the error says how far it got and wraps context.Cause.
+// Do makes all runs. It checks the job before the first run. If the context
+// ends, the error says how many runs were done and wraps context.Cause.
 func (j Job) Do(ctx context.Context) (Results, error) {
 	points, err := j.points()
 	if err != nil {
@@ -60,7 +60,7 @@ func (j Job) Do(ctx context.Context) (Results, error) {
 	return results, nil
 }
 
-// points are the values of every point of the job, once all of it is checked.
+// points checks the whole job and returns the parameter values of every point.
 func (j Job) points() ([][]Value, error) {
 	points, err := j.Experiment.points(j.Set, j.Axes)
 	if err != nil {
@@ -71,19 +71,19 @@ func (j Job) points() ([][]Value, error) {
 		runs = j.Experiment.Runs
 	}
 	if runs < 1 {
-		return nil, fmt.Errorf("%d runs: ask for at least one", runs)
+		return nil, fmt.Errorf("cannot make %d runs: ask for at least one", runs)
 	}
 	if j.Seed > math.MaxUint64-uint64(runs) {
-		return nil, fmt.Errorf("%d runs from seed %d on pass the largest seed: start lower", runs, j.Seed)
+		return nil, fmt.Errorf("%d runs starting at seed %d would pass the largest seed: start at a lower seed", runs, j.Seed)
 	}
 	if values := float64(len(points)) * float64(runs) * float64(len(j.Experiment.Metrics)); values > mostValues {
-		return nil, fmt.Errorf("%d points of %d runs are more than memory should hold: ask for fewer at a time", len(points), runs)
+		return nil, fmt.Errorf("%d points with %d runs each would need too much memory: ask for fewer at a time", len(points), runs)
 	}
 	return points, nil
 }
 
-// Run makes the given number of runs, with the seeds from 1, and returns what
-// they measured. Zero runs: as the experiment says.
+// Run makes the given number of runs, with seeds starting at 1, and returns what
+// they measured. Zero runs means the experiment's default.
 func Run(name string, set Set, runs int) (*Result, error) {
 	e, err := Find(name)
 	if err != nil {
@@ -96,8 +96,8 @@ func Run(name string, set Set, runs int) (*Result, error) {
 	return results[0], nil
 }
 
-// Sweep does what Run does at each of the values of one parameter; Results
-// gives the lines of a chart.
+// Sweep does what Run does for each value of one parameter. Results.Line turns
+// the answer into a line for a chart.
 func Sweep(name string, set Set, param string, values []float64, runs int) (Results, error) {
 	e, err := Find(name)
 	if err != nil {
@@ -110,9 +110,9 @@ func Sweep(name string, set Set, param string, values []float64, runs int) (Resu
 	return Job{Experiment: e, Set: set, Axes: []Axis{axis}, Runs: runs, Seed: 1}.Do(context.Background())
 }
 
-// Must returns the value, or panics with the error: for a notebook's cell,
-// which has nobody to return an error to, and for an Experiment's Perform, whose
-// run then fails with that error.
+// Must returns the value, or panics with the error. It is meant for a notebook
+// cell, which cannot return an error, and for an Experiment's Perform, whose run
+// then fails with that error.
 func Must[T any](v T, err error) T {
 	if err != nil {
 		panic(err)
@@ -148,13 +148,13 @@ func (j Job) run(points [][]Value, i int, row []float64) error {
 	return newTrial(j.Experiment, points[i/j.Runs], j.Seed+uint64(i%j.Runs), row).perform()
 }
 
-// newBallast is memory that nobody reads or writes, so that it costs addresses
-// and nothing else. The garbage collector starts when the heap has doubled.
-// The worlds of a sweep are small and short-lived: without ballast it would
-// start every four megabytes, thousands of times a second, and each time all
-// workers wait for each other.
+// newBallast allocates memory that is never read or written, so it costs only
+// address space. The garbage collector starts when the heap has doubled. The
+// worlds of a sweep are small and short-lived: without ballast it would start
+// every four megabytes, thousands of times a second, and each time all workers
+// would wait for each other.
 func newBallast() *strings.Builder {
 	var b strings.Builder
-	b.Grow(64 << 20) // unlike make, a Builder does not clear what it has not shown
+	b.Grow(64 << 20) // unlike make, a Builder does not zero its spare capacity
 	return &b
 }

@@ -87,7 +87,8 @@ func (o *object) MarshalJSON() ([]byte, error) {
 	return []byte("{" + o.text.String() + "}"), o.err
 }
 
-// WriteJSON writes the results, indented: a list if swept, else the only one.
+// WriteJSON writes the results, indented: as a list if swept is true, otherwise
+// as the single result.
 func (rs Results) WriteJSON(w io.Writer, swept bool) error {
 	out := json.NewEncoder(w)
 	out.SetIndent("", "  ")
@@ -123,10 +124,10 @@ func (rs Results) WriteRunsJSON(w io.Writer) error {
 	return nil
 }
 
-// Merge reads lines that WriteRunsJSON wrote, of any number of machines in any
-// order, and returns the Results that one machine would have given: a point
-// per setting, in the order of first appearance, its runs in the order of
-// seeds. A run that appears twice is an error.
+// Merge reads lines that WriteRunsJSON wrote, from any number of machines and in
+// any order. It returns the Results that one machine would have given: one point
+// per setting, in order of first appearance, with its runs sorted by seed. A run
+// that appears twice is an error.
 func Merge(in io.Reader) (Results, error) {
 	m := merger{index: map[string]int{}}
 	lines := bufio.NewScanner(in)
@@ -171,7 +172,7 @@ type runLine struct {
 func (m *merger) line(text []byte) error {
 	var l runLine
 	if err := json.Unmarshal(text, &l); err != nil || l.Seed == nil {
-		return fmt.Errorf("this is not a run as --each --json writes it")
+		return fmt.Errorf("this is not a run in the format that --each --json writes")
 	}
 	if m.experiment == nil {
 		e, err := Find(l.Experiment)
@@ -181,7 +182,7 @@ func (m *merger) line(text []byte) error {
 		m.experiment = e
 	}
 	if l.Experiment != m.experiment.Name {
-		return fmt.Errorf("a run of %s among runs of %s: merge one experiment at a time", l.Experiment, m.experiment.Name)
+		return fmt.Errorf("found a run of %s among runs of %s: merge one experiment at a time", l.Experiment, m.experiment.Name)
 	}
 	values, err := m.experiment.Resolve(l.Params)
 	if err != nil {

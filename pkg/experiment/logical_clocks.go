@@ -4,19 +4,19 @@ import "github.com/faultline-go/faultline/pkg/clock"
 
 var logicalClocks = &Experiment{
 	Name: "logical-clocks",
-	About: "Processes write to each other at random and stamp every event with Lamport's clock (1978) and with a vector (Fidge, Mattern 1988); " +
-		"all pairs of events are compared with what truly happened before what.",
+	About: "Processes send each other messages at random and stamp every event with a Lamport clock (1978) and a vector clock (Fidge, Mattern 1988); " +
+		"the timestamps of every pair of events are compared with the true happened-before relation.",
 	Runs:   200,
 	Params: graphParams,
 	Metrics: []Metric{
 		{Name: "pairs", Unit: "pairs", About: "How many pairs of events there are."},
-		{Name: "concurrent", About: "The share of pairs of which neither event happened before the other."},
-		{Name: "lamport_violations", Unit: "pairs", About: "How many have e before f, and C(e) not below C(f)."},
-		{Name: "vector_violations", Unit: "pairs", About: "How many are not as their vectors say: VC(e) < VC(f) if and only if e is before f."},
-		{Name: "clock_violations", Unit: "pairs", About: "How many have e before f, and e's own clock not below f's."},
-		{Name: "total_violations", Unit: "pairs", About: "How many the total order of (Lamport's number, process) leaves without an order, or puts wrong."},
-		{Name: "lamport_ordered", About: "The share of concurrent pairs whose Lamport numbers differ, as if one came first."},
-		{Name: "ties", About: "The share of concurrent pairs with the same number, which only a tie-break by process puts in an order."},
+		{Name: "concurrent", About: "The share of pairs in which neither event happened before the other."},
+		{Name: "lamport_violations", Unit: "pairs", About: "How many pairs there are in which e happened before f but C(e) is not less than C(f)."},
+		{Name: "vector_violations", Unit: "pairs", About: "How many pairs break the rule that VC(e) < VC(f) if and only if e happened before f."},
+		{Name: "clock_violations", Unit: "pairs", About: "How many pairs there are in which e happened before f but does not have an earlier time on the physical clocks."},
+		{Name: "total_violations", Unit: "pairs", About: "How many pairs are left unordered, or put in the wrong order, by sorting on (Lamport timestamp, process)."},
+		{Name: "lamport_ordered", About: "The share of concurrent pairs whose Lamport timestamps differ, as if one event had come first."},
+		{Name: "ties", About: "The share of concurrent pairs with equal Lamport timestamps, which can only be ordered by breaking the tie by process."},
 	},
 	Perform: performLogicalClocks,
 }
@@ -45,8 +45,8 @@ func performLogicalClocks(t *Trial) error {
 	return nil
 }
 
-// judgePair counts what the stamps of e and f, the later in the trace, say
-// other than the truth.
+// judgePair counts the ways in which the stamps of e and f contradict their true
+// order; f is the later event in the trace.
 func judgePair(count map[string]float64, e, f stamped, truth clock.Order) {
 	add := func(name string, is bool) {
 		if is {

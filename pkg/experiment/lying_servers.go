@@ -15,22 +15,22 @@ import (
 
 var lyingServers = &Experiment{
 	Name:  "lying-servers",
-	About: "A client sets its balance in a replicated store and reads it back, again and again, while some servers lie, all with one voice: how much does it believe?",
+	About: "A client repeatedly sets its balance in a replicated store and reads it back, while some servers all tell the same lie: how often is the client fooled?",
 	Runs:  20,
 	Params: []Param{
-		{Name: "algorithm", Kind: Choice, Choices: []string{"raft", "paxos", "pbft", "tendermint", "hotstuff"}, About: "How the servers agree on what comes next; the client believes one answer of the first two, and of the others one more than a third may give."},
+		{Name: "algorithm", Kind: Choice, Choices: []string{"raft", "paxos", "pbft", "tendermint", "hotstuff"}, About: "The algorithm that the servers use to agree on the next command. With raft and paxos the client accepts a single answer; with the others it needs f + 1 matching answers, where f is the most that n > 3f allows."},
 		{Name: "nodes", Kind: Integer, Default: 4, Min: 1, Max: 100, About: "How many servers there are."},
 		{Name: "liars", Kind: Integer, Default: 1, Max: 100, About: "How many of them lie; the client asks one of them first."},
 		{Name: "lie", Kind: Choice, Choices: []string{"false", "thief"},
-			About: "false: they write down and answer another balance than the right one; thief: they only let somebody in who sets this client's balance, which honest servers refuse."},
-		{Name: "reads", Kind: Integer, Default: 20, Min: 1, Max: 100_000, About: "How often the balance is set and read back."},
-		{Name: "delay", Unit: "ms", Default: 5, Min: .001, Max: hour, About: "How long a message takes on average; half of that is certain."},
+			About: "false: the liars store and report a wrong balance; thief: they only let another client set this client's balance, which honest servers refuse to do."},
+		{Name: "reads", Kind: Integer, Default: 20, Min: 1, Max: 100_000, About: "How many times the balance is set and read back."},
+		{Name: "delay", Unit: "ms", Default: 5, Min: .001, Max: hour, About: "The mean message delay; half of it is fixed and the rest is exponentially distributed."},
 	},
 	Metrics: []Metric{
-		{Name: "believed", About: "The share of reads whose answer was false, and believed."},
-		{Name: "spoilt", About: "The share of honest servers whose own copy is false in the end."},
+		{Name: "believed", About: "The share of reads in which the client accepted a false answer."},
+		{Name: "spoilt", About: "The share of honest servers whose own copy is wrong at the end."},
 		{Name: "stalled", Chance: true, About: "Whether the client was left without an answer for ten seconds."},
-		{Name: "harmed", Chance: true, About: "Whether it has believed a false answer, or was left without one."},
+		{Name: "harmed", Chance: true, About: "Whether the client accepted a false answer or was left without an answer."},
 	},
 	Perform: performLyingServers,
 }
@@ -51,7 +51,7 @@ type lyingRun struct {
 func performLyingServers(t *Trial) error {
 	l := &lyingRun{Trial: t, nodes: t.Int("nodes"), liars: t.Int("liars")}
 	if l.liars >= l.nodes {
-		return fmt.Errorf("all of %d servers lie: set liars to less than nodes", l.nodes)
+		return fmt.Errorf("all %d servers lie: set liars to less than nodes", l.nodes)
 	}
 	l.stores = make([]*consensus.Store, l.nodes)
 	half, clients := l.Time("delay")/2, 1
@@ -70,8 +70,8 @@ func performLyingServers(t *Trial) error {
 	return nil
 }
 
-// watch runs until the client has read enough, or given up hope, and counts the
-// false answers that it has believed.
+// watch runs until the client has finished its reads or has stalled, and counts
+// the false answers that it accepted.
 func (l *lyingRun) watch(w *sim.World) (reads, deceived int) {
 	seen, last := 0, time.Duration(0)
 	must(w.RunUntil(func(w *sim.World) bool {
@@ -111,7 +111,7 @@ func (l *lyingRun) newProcess(id sim.ID) sim.Node {
 	l.stores[id] = &consensus.Store{}
 	patience := 30 * l.Time("delay")
 	if int(id) < l.liars {
-		patience /= 3 // who wants to lie wants to lead
+		patience /= 3 // a liar times out sooner, so that it becomes the leader
 	}
 	server := consensus.NewServer(l.stores[id], false, func(app consensus.ReadApplication) consensus.Log { return l.log(patience, app) })
 	switch {
@@ -167,7 +167,7 @@ type doorman struct {
 	owner sim.ID
 }
 
-// Receive turns others away, whoever passes their requests on.
+// Receive drops requests from other clients, even if a server forwards them.
 func (d doorman) Receive(env sim.Env, from sim.ID, message any) {
 	client := from
 	switch m := message.(type) {
@@ -182,8 +182,7 @@ func (d doorman) Receive(env sim.Env, from sim.ID, message any) {
 	}
 }
 
-// liar is a server that follows its protocol with what it would have liked to
-// hear from clients.
+// liar is a server that follows its protocol, but on falsified client requests.
 type liar struct{ sim.Node }
 
 // Receive falsifies what a client asks for.
@@ -191,8 +190,8 @@ func (l liar) Receive(env sim.Env, from sim.ID, message any) {
 	l.Node.Receive(env, from, falsified(message))
 }
 
-// falsified is a client's request, or a client's answer, with the loot in it;
-// other messages stay as they are.
+// falsified adds the loot to a client's request or to an answer for a client. It
+// returns other messages unchanged.
 func falsified(message any) any {
 	switch m := message.(type) {
 	case consensus.Request:

@@ -10,14 +10,14 @@ import (
 
 var majority = &Experiment{
 	Name:  "majority",
-	About: "Each server is up or down by chance; a client writes to an atomic register and then reads it.",
+	About: "Each server is randomly up or down; a client writes to an atomic register and then reads it.",
 	Runs:  1000,
 	Params: []Param{
 		{Name: "n", Kind: Integer, Default: 3, Min: 1, Max: 100, About: "How many servers there are."},
-		{Name: "p", Default: .9, Max: 1, About: "The chance that a server is up, each independently of the others."},
+		{Name: "p", Default: .9, Max: 1, About: "The probability that a server is up, independently of the others."},
 		{Name: "byzantine", Kind: Integer, Max: 99,
-			About: "How many servers may lie, and here say nothing: quorums then have more than (n + byzantine)/2 servers, so that any two meet in one that does not lie."},
-		{Name: "trials", Kind: Integer, Default: 100, Min: 1, Max: 100_000, About: "How often this is done in one run."},
+			About: "How many servers may lie; here they just stay silent. A quorum then needs more than (n + byzantine)/2 servers, so that any two quorums share an honest one."},
+		{Name: "trials", Kind: Integer, Default: 100, Min: 1, Max: 100_000, About: "How many trials one run makes."},
 	},
 	Metrics: []Metric{
 		{Name: "available", About: "The share of trials in which both operations were answered."},
@@ -30,7 +30,7 @@ var majority = &Experiment{
 func performMajority(t *Trial) error {
 	n, byzantine, trials := t.Int("n"), t.Int("byzantine"), t.Int("trials")
 	if byzantine >= n {
-		return fmt.Errorf("%d of %d servers may lie: at least one must not", byzantine, n)
+		return fmt.Errorf("%d of %d servers may lie: set byzantine to less than n", byzantine, n)
 	}
 	quorum := (n+byzantine)/2 + 1
 	answered, up := 0, 0

@@ -11,22 +11,22 @@ import (
 
 var nakamotoPartition = &Experiment{
 	Name:  "nakamoto-partition",
-	About: "A cut divides the miners of a chain, both sides mine on, and money is spent on both; then the network is whole again: what is taken back?",
+	About: "A partition divides the miners, both sides keep mining, and the same money is spent on both sides; then the partition heals: what is reverted?",
 	Runs:  50,
 	Params: slices.Concat([]Param{
-		{Name: "nodes", Kind: Integer, Default: 10, Min: 2, Max: 1000, About: "How many miners there are, all alike."},
+		{Name: "nodes", Kind: Integer, Default: 10, Min: 2, Max: 1000, About: "How many miners there are, all with the same hash power."},
 		{Name: "split", Kind: Integer, Default: 3, Min: 1, Max: 999, About: "How many of them are on the first side."},
-		{Name: "duration", Unit: "h", Default: 6, Min: .001, Max: 100_000, About: "How long the cut lasts."},
-		{Name: "interval", Unit: "s", Default: 600, Min: .001, Max: 1_000_000, About: "How long all miners together take for a block on average."},
-		{Name: "depth", Kind: Integer, Unit: "blocks", Default: 6, Min: 1, Max: 1000, About: "How deep a payment lies when the goods are handed over."},
+		{Name: "duration", Unit: "h", Default: 6, Min: .001, Max: 100_000, About: "How long the partition lasts."},
+		{Name: "interval", Unit: "s", Default: 600, Min: .001, Max: 1_000_000, About: "The mean time between blocks, for all miners together."},
+		{Name: "depth", Kind: Integer, Unit: "blocks", Default: 6, Min: 1, Max: 1000, About: "How deep a payment is in the chain when the goods are handed over."},
 	}, delaysLike("exponential", 0, 2000)),
 	Metrics: []Metric{
-		{Name: "undone", Unit: "blocks", About: "How many blocks the side that loses gives up."},
-		{Name: "first", Unit: "blocks", About: "By how many the chain of the first side grows during the cut."},
-		{Name: "second", Unit: "blocks", About: "The same of the other side."},
-		{Name: "first_wins", Chance: true, About: "Whether the first side's branch is the one that stays."},
-		{Name: "taken_back", Unit: "payments", About: "Payments for which goods were handed over during the cut, and which are void after it; in each interval one is made."},
-		{Name: "agreed", Unit: "s", About: "How long after the cut all nodes hold one branch."},
+		{Name: "undone", Unit: "blocks", About: "How many blocks the losing side reverts."},
+		{Name: "first", Unit: "blocks", About: "How many blocks the first side's chain grows by during the partition."},
+		{Name: "second", Unit: "blocks", About: "The same for the other side."},
+		{Name: "first_wins", Chance: true, About: "Whether the first side's branch survives."},
+		{Name: "taken_back", Unit: "payments", About: "How many payments are reverted after their goods were handed over during the partition; one payment is made per interval."},
+		{Name: "agreed", Unit: "s", About: "The time from the end of the partition until all nodes are on the same branch."},
 	},
 	Perform: performNakamotoPartition,
 }
@@ -51,7 +51,7 @@ func performNakamotoPartition(t *Trial) error {
 	grown[0], grown[1] = grown[0]+first.Height(), grown[1]+second.Height()
 	branches := [][]nakamoto.Block{first.Main(), second.Main()}
 	if stop := w.RunUntil(func(*sim.World) bool { return united(replicas) }); stop.Why != sim.Met {
-		return fmt.Errorf("the two sides did not come together until %v: %v %v", w.Now(), stop.Why, stop.Err)
+		return fmt.Errorf("the two sides still had not agreed on a branch at %v: %v %v", w.Now(), stop.Why, stop.Err)
 	}
 	t.Measure("first", float64(grown[0]))
 	t.Measure("second", float64(grown[1]))
@@ -60,8 +60,8 @@ func performNakamotoPartition(t *Trial) error {
 	return nil
 }
 
-// partitionWorld cuts the first nodes off, and in each interval of the cut has
-// the owner of a purse spend it on both sides.
+// partitionWorld separates the first nodes from the rest. In each interval of
+// the partition, the owner of one purse spends it on both sides.
 func partitionWorld(t *Trial, begin time.Duration) sim.Config {
 	nodes, split := t.Int("nodes"), t.Int("split")
 	c := sim.Config{Nodes: nodes, Link: sim.Link{Latency: delayOf(t)}, Budget: sim.Budget{Events: 1 << 40},
@@ -75,14 +75,14 @@ func partitionWorld(t *Trial, begin time.Duration) sim.Config {
 	return c
 }
 
-// The sellers, one on each side, and the first of those who pay.
+// The accounts of the sellers, one on each side, and of the first buyer.
 const (
 	firstSeller nakamoto.Account = 1_000_000 + iota
 	secondSeller
 	firstPurse
 )
 
-// purses are as many as there are intervals in the cut, with one coin each.
+// purses returns one account with one coin for each interval of the partition.
 func purses(t *Trial) []nakamoto.Balance {
 	n := min(t.Time("duration")/t.Time("interval"), 10_000)
 	list := make([]nakamoto.Balance, n)
@@ -92,7 +92,7 @@ func purses(t *Trial) []nakamoto.Balance {
 	return list
 }
 
-// united says whether all hold the same branch.
+// united reports whether all replicas are on the same branch.
 func united(replicas []*nakamoto.Replica) bool {
 	for _, r := range replicas[1:] {
 		if r.Height() != replicas[0].Height() {
@@ -103,8 +103,8 @@ func united(replicas []*nakamoto.Replica) bool {
 	return !slices.ContainsFunc(replicas, func(r *nakamoto.Replica) bool { return r.Tip().ID != tip })
 }
 
-// measureUndone compares the two sides' branches at the end of the cut with the
-// one that stayed.
+// measureUndone compares the two sides' branches at the end of the partition
+// with the branch that survived.
 func measureUndone(t *Trial, branches [][]nakamoto.Block, stayed []nakamoto.Block) {
 	undone, takenBack := make([]int, 2), 0
 	for side, branch := range branches {

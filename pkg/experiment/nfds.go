@@ -9,28 +9,28 @@ import (
 
 var nfds = &Experiment{
 	Name:  "nfd-s",
-	About: "Chen's NFD-S watches a process over a lossy link until it crashes: how often it is wrong, how long, and how quick (Chen, Toueg and Aguilera 2002).",
+	About: "Chen's failure detector NFD-S monitors a process over a lossy link until the process crashes: how often and for how long is it wrong, and how quickly does it detect the crash (Chen, Toueg and Aguilera 2002)?",
 	Runs:  100,
 	Params: []Param{
 		{Name: "eta", Unit: "s", Default: 1, Min: 0.001, Max: 1e6, About: "η, the time between heartbeats."},
-		{Name: "loss", Default: 0.01, Max: 1, About: "The chance that a heartbeat is lost, each independently of the others."},
-		{Name: "delay_mean", Unit: "s", Default: 0.02, Max: 1e6, About: "The mean of a heartbeat's delay, whose law is exponential."},
-		{Name: "delta", Unit: "s", Default: 0.5, Max: 1e6, About: "δ, how long after it was sent a heartbeat is waited for."},
+		{Name: "loss", Default: 0.01, Max: 1, About: "The probability that a heartbeat is lost, independently of the others."},
+		{Name: "delay_mean", Unit: "s", Default: 0.02, Max: 1e6, About: "The mean delay of a heartbeat; delays are exponentially distributed."},
+		{Name: "delta", Unit: "s", Default: 0.5, Max: 1e6, About: "δ, how long the detector waits for a heartbeat, counted from when it was sent."},
 		{Name: "beats", Kind: Integer, Default: 10_000, Min: 1, Max: 1_000_000, About: "How many heartbeats there are before the crash."},
 	},
 	Metrics: []Metric{
-		{Name: "recurrence", Unit: "s", About: "From the beginning of a mistake to the beginning of the next, T_MR."},
+		{Name: "recurrence", Unit: "s", About: "The time from the start of one mistake to the start of the next, T_MR."},
 		{Name: "duration", Unit: "s", About: "How long a mistake lasts, T_M."},
-		{Name: "accuracy", About: "The share of the time in which the opinion is right, P_A."},
-		{Name: "wrong", About: "The share of the time in which it is wrong, 1 − P_A."},
-		{Name: "mistakes", About: "How often a suspicion begins while the process is up."},
-		{Name: "detection", Unit: "s", About: "How long after the crash, which comes at a random moment, suspicion begins for good, T_D."},
+		{Name: "accuracy", About: "The share of the time during which the detector is right, P_A."},
+		{Name: "wrong", About: "The share of the time during which it is wrong, 1 − P_A."},
+		{Name: "mistakes", About: "How many times the detector starts to suspect the process while it is up."},
+		{Name: "detection", Unit: "s", About: "The time from the crash, which happens at a random moment, until the process is suspected permanently, T_D."},
 	},
 	Perform: performNFDS,
 }
 
-// performNFDS measures after the first ten heartbeats, when it does not matter
-// any more how the run began.
+// performNFDS starts measuring after ten heartbeats, when the start of the run
+// no longer has any effect.
 func performNFDS(t *Trial) error {
 	eta, delta, beats := t.Time("eta"), t.Time("delta"), t.Int("beats")
 	crash := eta*time.Duration(beats+10) + t.Rand().Duration(sim.Uniform(1, eta))

@@ -10,23 +10,23 @@ import (
 
 var ntp = &Experiment{
 	Name:  "ntp",
-	About: "A client estimates how wrong its clock is, and believes of several exchanges with a server the one with the least delay (RFC 5905).",
+	About: "A client estimates the error of its clock from several exchanges with a server, using the exchange with the smallest delay (RFC 5905).",
 	Runs:  1000,
 	Params: append(append([]Param{}, delayParams...),
 		Param{Name: "out", Unit: "ms", Max: hour, About: "Added to every delay on the way to the server."},
 		Param{Name: "back", Unit: "ms", Max: hour, About: "Added to every delay on the way back."},
-		Param{Name: "samples", Kind: Integer, Default: clock.Stages, Min: 1, Max: 1000, About: "Of how many exchanges the client believes one; 1 is no filter."},
+		Param{Name: "samples", Kind: Integer, Default: clock.Stages, Min: 1, Max: 1000, About: "The client uses the best of this many exchanges. 1: no filtering."},
 		Param{Name: "rounds", Kind: Integer, Default: 20, Min: 1, Max: 100_000, About: "How many estimates the client makes in one run."},
-		Param{Name: "gap", Unit: "s", Max: 1e5, About: "The pause between two exchanges; NTP's is 64 s and more."},
-		Param{Name: "work", Unit: "ms", Max: hour, About: "How long the server takes to answer; it says so, and it must not matter."},
-		Param{Name: "rate_ppm", Unit: "ppm", Min: -100_000, Max: 100_000, About: "The rate error of the client's clock, which ages the exchanges that it remembers."},
-		Param{Name: "offset", Unit: "s", Default: 10, Max: 1e6, About: "The client's clock is wrong by up to this much at first, either way."},
+		Param{Name: "gap", Unit: "s", Max: 1e5, About: "The pause between two exchanges; in NTP it is 64 s or more."},
+		Param{Name: "work", Unit: "ms", Max: hour, About: "How long the server takes to answer; it reports this time, so the results should not depend on it."},
+		Param{Name: "rate_ppm", Unit: "ppm", Min: -100_000, Max: 100_000, About: "The rate error of the client's clock, which makes older exchanges less accurate."},
+		Param{Name: "offset", Unit: "s", Default: 10, Max: 1e6, About: "At the start, the client's clock is up to this far ahead or behind."},
 	),
 	Metrics: []Metric{
-		{Name: "error", Unit: "ms", About: "How wrong the estimates are, on average, without their signs."},
-		{Name: "bias", Unit: "ms", About: "How wrong they are with their signs: what no number of samples removes."},
+		{Name: "error", Unit: "ms", About: "The mean absolute error of the estimates."},
+		{Name: "bias", Unit: "ms", About: "The mean signed error: the part that no number of samples can remove."},
 		{Name: "max_error", Unit: "ms", About: "The largest error of an estimate."},
-		{Name: "delay", Unit: "ms", About: "The delay of the exchange that is believed, both ways, on average."},
+		{Name: "delay", Unit: "ms", About: "The mean round-trip delay of the exchanges that the client uses."},
 	},
 	Perform: performNTP,
 }
@@ -50,7 +50,7 @@ func performNTP(t *Trial) error {
 		return &clock.Client{Samples: samples, Rounds: rounds, Gap: t.Time("gap"), Every: t.Time("gap"), Watch: true}
 	}))
 	if stop := w.RunUntil(func(w *sim.World) bool { return len(w.Outputs()) == rounds }); stop.Why != sim.Met {
-		return fmt.Errorf("%d of %d estimates were made (%v)", len(w.Outputs()), rounds, stop.Why)
+		return fmt.Errorf("only %d of %d estimates were made (%v)", len(w.Outputs()), rounds, stop.Why)
 	}
 	measureNTP(t, w.Outputs())
 	return nil

@@ -26,9 +26,9 @@ type Param struct {
 	Name string
 	Kind Kind
 	Unit string // empty: a plain number
-	// Default is the value when nobody sets it. Same, if not empty, names an
-	// earlier parameter whose value is the default instead. A Choice's default
-	// is the first of its Choices.
+	// Default is the value used if the parameter is not set. Same, if not empty,
+	// names an earlier parameter whose value is the default instead. A Choice's
+	// default is the first of its Choices.
 	Default float64
 	Same    string
 	// Min and Max bound a Number or Integer, both included.
@@ -146,13 +146,13 @@ func (p Param) DefaultText() string {
 	case p.Kind == Choice:
 		return p.Choices[0]
 	case p.Same != "":
-		return "as " + p.Same
+		return "same as " + p.Same
 	}
 	return Value{Number: p.Default}.String()
 }
 
-// Set gives parameters by name: a number, a time.Duration for a parameter with
-// a unit of time, or text. What is not in it keeps its default.
+// Set gives parameters by name: a number, a time.Duration for a parameter with a
+// unit of time, or text. Parameters that are left out keep their defaults.
 type Set map[string]any
 
 // ParseSet reads settings of the form name=value; naming one twice is an
@@ -225,7 +225,8 @@ func suggest(written string, names []string) string {
 	return fmt.Sprintf(" (did you mean %s?)", best)
 }
 
-// distance is Levenshtein's: how many letters to insert, delete or replace.
+// distance is the Levenshtein distance: how many letters to insert, delete or
+// replace.
 func distance(a, b string) int {
 	row := make([]int, len(b)+1)
 	for j := range row {

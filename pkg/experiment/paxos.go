@@ -27,21 +27,21 @@ var lawParam = Param{Name: "law", Kind: Choice, Choices: laws, About: "How delay
 
 var paxosSteps = &Experiment{
 	Name:  "paxos",
-	About: "One client has commands decided, one after the other, by servers of which none fails.",
+	About: "One client sends commands to the servers, one after the other, and no server fails.",
 	Runs:  100,
 	Params: []Param{
 		{Name: "protocol", Kind: Choice, Choices: []string{"multi-paxos", "paxos", "raft"},
-			About: "Multi-Paxos and Raft keep a leader from the first command on; Paxos runs both phases, for one command."},
+			About: "Multi-Paxos and Raft keep the same leader after the first command; Paxos runs both phases for a single command."},
 		{Name: "nodes", Kind: Integer, Unit: "servers", Default: 5, Min: 1, Max: 100, About: "How many servers there are."},
-		{Name: "delay", Unit: "ms", Default: 10, Min: 0.001, Max: hour, About: "The one-way delay of a message on average; the client's, too."},
+		{Name: "delay", Unit: "ms", Default: 10, Min: 0.001, Max: hour, About: "The mean one-way delay of a message, including the client's messages."},
 		lawParam,
-		{Name: "commands", Kind: Integer, Default: 10, Min: 2, Max: 1000, About: "How many commands the client has decided; with protocol paxos always one."},
+		{Name: "commands", Kind: Integer, Default: 10, Min: 2, Max: 1000, About: "How many commands the client sends; always one with protocol=paxos."},
 	},
 	Metrics: []Metric{
-		{Name: "latency", Unit: "ms", About: "From asking to the answer, on average from the second command on; with protocol paxos of the only one."},
-		{Name: "delays", Unit: "one-way delays", About: "The same as a multiple of the delay."},
-		{Name: "messages", Unit: "per command", About: "Messages between servers that the decision took, on average over the same commands; those that only tell the others of it are left out."},
-		{Name: "first_messages", About: "Messages between servers until the first answer, so with the election of a leader, or phase 1."},
+		{Name: "latency", Unit: "ms", About: "The mean time from a request to its answer, not counting the first command; with protocol=paxos, the time for the only command."},
+		{Name: "delays", Unit: "one-way delays", About: "The same time as a multiple of the delay."},
+		{Name: "messages", Unit: "per command", About: "The mean number of messages between servers needed to decide each of these commands; messages that only announce the decision are not counted."},
+		{Name: "first_messages", About: "Messages between servers until the first answer, including the leader election or phase 1."},
 	},
 	Perform: performPaxos,
 }
@@ -104,14 +104,15 @@ func measureSteps(t *Trial, operations []sim.Operation, trace *sim.Trace) {
 	t.Measure("first_messages", float64(first))
 }
 
-// clientOf asks server 0, again where it takes very long.
+// clientOf makes a client that asks server 0, and retries only after a very long
+// wait.
 func clientOf(t *Trial, commands uint64) *sim.Client {
 	return &sim.Client{Operations: commands, Answer: consensus.Answered, Timeout: 200 * t.Time("delay"), Request: func(op uint64) any {
 		return consensus.Request{Op: op, Command: consensus.Add{Key: "x", Amount: 1}}
 	}}
 }
 
-// singleClient has one value chosen by Paxos itself.
+// singleClient makes a client that asks single-decree Paxos to choose one value.
 func singleClient(t *Trial) *sim.Client {
 	c := clientOf(t, 1)
 	c.Request = func(op uint64) any { return paxos.Propose{Value: op} }
@@ -122,7 +123,7 @@ func singleClient(t *Trial) *sim.Client {
 	return c
 }
 
-// serverOf makes server 0 the leader for good: nobody else ever misses one.
+// serverOf makes server 0 the permanent leader: no other server ever times out.
 func serverOf(t *Trial, id sim.ID) sim.Node {
 	const never = 1000 * time.Hour
 	first := never

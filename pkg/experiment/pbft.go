@@ -12,14 +12,14 @@ import (
 
 var pbftSteps = &Experiment{
 	Name:  "pbft",
-	About: "Clients have commands decided by PBFT, one after the other, while the first servers to lead are traitors.",
+	About: "Clients send commands to PBFT, one after the other, while the first servers to lead are traitors.",
 	Runs:  20,
-	Params: traitorParams("How many of them are traitors: those that lead the first views.",
-		"What traitors do: say nothing, or lie; see pbft.Attack. The last third of the servers are the deceived.",
-		"How long a server waits for a request to be executed before it wants another leader; twice as long after each that fails.", convert.All(pbft.Attacks(), pbft.Attack.String)),
+	Params: traitorParams("How many of them are traitors; these lead the first views.",
+		"What the traitors do: stay silent or lie; see pbft.Attack. The servers that they deceive are the last third.",
+		"How long a server waits for a request to be executed before it asks for a new leader; this doubles after each leader that fails.", convert.All(pbft.Attacks(), pbft.Attack.String)),
 	Metrics: slices.Concat(traitorMetrics, []Metric{
-		{Name: "messages", Unit: "per command", About: "Messages between servers for a command, on average over all but the first to be ordered."},
-		{Name: "first", Unit: "ms", About: "From the beginning to the first answer, so with all changes of leaders before it."},
+		{Name: "messages", Unit: "per command", About: "The mean number of messages between servers per command, not counting the first command to be ordered."},
+		{Name: "first", Unit: "ms", About: "The time from the start to the first answer, including any leader changes before it."},
 		{Name: "views", About: "How many leaders there were."},
 	}),
 	Perform: performPBFT,
@@ -83,7 +83,7 @@ func perCommand(trace *sim.Trace) (float64, bool) {
 	return float64(sent) / float64(max(last, 2)-1), last > 1
 }
 
-// forked says whether servers from the first honest one on disagree.
+// forked reports whether the honest servers disagree; their IDs start at honest.
 func forked(w *sim.World, honest int) bool {
 	decided := map[uint64]any{}
 	for _, out := range w.Outputs() {

@@ -9,26 +9,26 @@ import (
 
 var phi = &Experiment{
 	Name:  "phi",
-	About: "A φ-accrual detector watches a process whose heartbeats come in normally distributed gaps, until it crashes (Hayashibara et al. 2004).",
+	About: "A φ-accrual detector monitors a process until it crashes; the gaps between its heartbeats are normally distributed (Hayashibara et al. 2004).",
 	Runs:  100,
 	Params: []Param{
 		{Name: "mean", Unit: "ms", Default: 1000, Min: 1, Max: hour, About: "The mean gap between heartbeats."},
-		{Name: "sd", Unit: "ms", Default: 100, Min: 0.001, Max: hour, About: "The standard deviation of the gaps; what would be negative is 0."},
-		{Name: "threshold", Default: 1, Min: 0.01, Max: 300, About: "Φ: suspicion begins when φ is larger."},
+		{Name: "sd", Unit: "ms", Default: 100, Min: 0.001, Max: hour, About: "The standard deviation of the gaps; a negative gap is replaced by 0."},
+		{Name: "threshold", Default: 1, Min: 0.01, Max: 300, About: "Φ: the process is suspected when φ exceeds this."},
 		{Name: "window", Kind: Integer, Default: 0, Max: 100_000,
-			About: "How many gaps the detector remembers, to estimate their law; 0 gives it the law itself."},
+			About: "How many gaps the detector remembers to estimate their distribution. 0: it is given the true distribution."},
 		{Name: "beats", Kind: Integer, Default: 10_000, Min: 3, Max: 1_000_000, About: "How many heartbeats there are before the crash."},
 	},
 	Metrics: []Metric{
 		{Name: "suspected", Unit: "of the gaps", About: "The share of gaps in which φ exceeded the threshold although the process was up."},
 		{Name: "deadline", Unit: "ms", About: "How long after the last heartbeat φ reached the threshold."},
-		{Name: "detection", Unit: "ms", About: "How long after the crash, which comes at a random moment of a gap, suspicion began."},
+		{Name: "detection", Unit: "ms", About: "The time from the crash, which happens at a random moment in a gap, until the process is suspected."},
 	},
 	Perform: performPhi,
 }
 
-// irregular sends so many heartbeats in random gaps, and crashes at a moment of
-// the gap after the last one, all moments being as likely.
+// irregular sends a given number of heartbeats with random gaps, and crashes at
+// a uniformly random moment in the gap after the last one.
 type irregular struct {
 	gap         sim.Law
 	beats, sent int64
@@ -70,7 +70,8 @@ func performPhi(t *Trial) error {
 	return nil
 }
 
-// measurePhi counts the suspicions before the crash; the last one belongs to it.
+// measurePhi counts the suspicions before the crash as mistakes; the last
+// suspicion is caused by the crash.
 func (t *Trial) measurePhi(outputs []sim.Out) {
 	mistakes := -1.0
 	var suspected, last, crash time.Duration

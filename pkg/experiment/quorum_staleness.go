@@ -16,21 +16,21 @@ var quorumStaleness = &Experiment{
 		{Name: "n", Kind: Integer, Default: 3, Min: 1, Max: 100, About: "How many servers have a copy."},
 		{Name: "r", Kind: Integer, Default: 1, Min: 1, Max: 100, About: "How many copies a read waits for."},
 		{Name: "w", Kind: Integer, Default: 1, Min: 1, Max: 100, About: "How many copies a write waits for."},
-		{Name: "k", Kind: Integer, Default: 1, Min: 1, Max: 1000, About: "How many versions are written, one after the other, before the read: it is to return one of them."},
-		{Name: "t", Unit: "ms", Max: hour, About: "How long after the last write was answered the read begins."},
+		{Name: "k", Kind: Integer, Default: 1, Min: 1, Max: 1000, About: "How many versions are written, one after the other, before the read; the read should return one of them."},
+		{Name: "t", Unit: "ms", Max: hour, About: "The time from the answer to the last write until the read begins."},
 		{Name: "model", Kind: Choice, Choices: []string{"fixed", "wars"},
-			About: "fixed: a message goes to w or r random servers and to no other, at once; wars: to all, with the delays below, and the first answers count."},
+			About: "fixed: a request goes to just w or r random servers and arrives instantly; wars: it goes to all servers, with the delays below, and the first answers count."},
 		{Name: "delays", Kind: Choice, Choices: []string{"ssd", "disk", "exponential"},
-			About: "The laws of the four delays: the paper's fits for LinkedIn's SSDs and disks, or exponential ones with the means below."},
-		{Name: "w_mean", Unit: "ms", Default: 5, Max: hour, About: "Of exponential: the mean delay of a write to a server."},
-		{Name: "a_mean", Unit: "ms", Default: 1, Max: hour, About: "Of exponential: the mean delay of its acknowledgement."},
-		{Name: "r_mean", Unit: "ms", Default: 1, Max: hour, About: "Of exponential: the mean delay of a read to a server."},
-		{Name: "s_mean", Unit: "ms", Default: 1, Max: hour, About: "Of exponential: the mean delay of the answer with the copy."},
+			About: "The distributions of the four delays: the paper's fits for LinkedIn's SSDs or disks, or exponential distributions with the means below."},
+		{Name: "w_mean", Unit: "ms", Default: 5, Max: hour, About: "With delays=exponential: the mean delay of a write on its way to a server."},
+		{Name: "a_mean", Unit: "ms", Default: 1, Max: hour, About: "With delays=exponential: the mean delay of a write's acknowledgement."},
+		{Name: "r_mean", Unit: "ms", Default: 1, Max: hour, About: "With delays=exponential: the mean delay of a read on its way to a server."},
+		{Name: "s_mean", Unit: "ms", Default: 1, Max: hour, About: "With delays=exponential: the mean delay of the answer to a read."},
 		{Name: "trials", Kind: Integer, Default: 100, Min: 1, Max: 100_000, About: "How many keys are written and read in one run."},
 	},
 	Metrics: []Metric{
 		{Name: "within_k", About: "The share of reads that return one of the k latest versions; with k = 1, the latest."},
-		{Name: "behind", Unit: "versions", About: "How many versions a read is behind the latest, at most k, on average."},
+		{Name: "behind", Unit: "versions", About: "How many versions a read is behind the latest, on average; at most k."},
 		{Name: "write_latency", Unit: "ms", About: "The time that a write takes, on average."},
 		{Name: "read_latency", Unit: "ms", About: "The time that a read takes, on average."},
 	},
@@ -102,7 +102,7 @@ func (s *staleReader) Receive(env sim.Env, from sim.ID, message any) {
 func performQuorumStaleness(t *Trial) error {
 	n, r, w, k, trials := t.Int("n"), t.Int("r"), t.Int("w"), t.Int("k"), t.Int("trials")
 	if r > n || w > n {
-		return fmt.Errorf("r is %d and w is %d of n = %d servers: a quorum has at most n", r, w, n)
+		return fmt.Errorf("r is %d and w is %d, but there are only %d servers: set both to at most n", r, w, n)
 	}
 	driver, writer, reader := sim.ID(n), sim.ID(n+1), sim.ID(n+2)
 	c := sim.Config{Nodes: n, Clients: 3, Budget: sim.Budget{Events: 1000 + 10*uint64(trials)*uint64(k+1)*uint64(n+2)}}
@@ -124,7 +124,7 @@ func performQuorumStaleness(t *Trial) error {
 		return &register.Replica{Volatile: true}
 	}))
 	if stop := world.RunUntil(func(w *sim.World) bool { return len(w.Outputs()) == trials }); stop.Why != sim.Met {
-		return fmt.Errorf("%d of %d reads were answered (%v)", len(world.Outputs()), trials, stop.Why)
+		return fmt.Errorf("only %d of %d reads were answered (%v)", len(world.Outputs()), trials, stop.Why)
 	}
 	measureStaleness(t, world.Outputs(), k)
 	return nil
@@ -171,8 +171,8 @@ func warsLinks(t *Trial, driver, writer, reader sim.ID) []sim.LinkRule {
 	}
 }
 
-// The fits of Bailis et al. 2012, Table 3: LNKD-SSD, and of LNKD-DISK the
-// delay of writes; its other delays are those of LNKD-SSD.
+// The fits from Bailis et al. 2012, Table 3: LNKD-SSD, and the write delay of
+// LNKD-DISK, whose other delays are the same as LNKD-SSD's.
 var (
 	fitSSD = sim.Mixture(
 		sim.Part{Weight: .9122, Law: sim.Pareto(235*time.Microsecond, 10)},
@@ -182,5 +182,6 @@ var (
 		sim.Part{Weight: .62, Law: sim.Exponential(perMs(.183))})
 )
 
-// perMs is the mean of an exponential law with so many events a millisecond.
+// perMs returns the mean of an exponential distribution with the given rate per
+// millisecond.
 func perMs(rate float64) time.Duration { return time.Duration(float64(time.Millisecond) / rate) }

@@ -9,22 +9,22 @@ import (
 
 var byzantineQuorums = &Experiment{
 	Name:  "quorums",
-	About: "Nobody knows how long a message takes: generals vote for the order that they hear, and obey the one for which a quorum votes, while traitors vote twice or not at all.",
+	About: "Message delays have no known bound: generals vote for the order that they hear and obey the order that gets a quorum of votes, while traitors vote twice or not at all.",
 	Runs:  1000,
 	Params: []Param{
-		{Name: "nodes", Kind: Integer, Unit: "generals", Default: 4, Min: 2, Max: 200, About: "How many generals there are, the commander and the traitors included."},
+		{Name: "nodes", Kind: Integer, Unit: "generals", Default: 4, Min: 2, Max: 200, About: "How many generals there are, including the commander and the traitors."},
 		{Name: "traitors", Kind: Integer, Unit: "generals", Default: 1, Max: 199, About: "How many of them are traitors."},
-		{Name: "quorum", Kind: Integer, Unit: "votes", Default: 0, Max: 200, About: "How many votes an order takes; 0: as many as there are loyal generals."},
+		{Name: "quorum", Kind: Integer, Unit: "votes", Default: 0, Max: 200, About: "How many votes an order needs. 0: as many as there are loyal generals."},
 		{Name: "attack", Kind: Choice, Choices: []string{"split", "silent"},
-			About: "What the traitors do: the commander is one of them, and all of them vote for one order toward some and for the other toward the rest; or they are silent lieutenants of a loyal commander."},
-		{Name: "told", Kind: Integer, Unit: "generals", Default: -1, Min: -1, Max: 200, About: "How many loyal lieutenants are told to attack, if the traitors split them; -1: half of them."},
-		{Name: "delay", Unit: "ms", Default: 20, Max: hour, About: "The one-way delay on average; it is exponential."},
+			About: "What the traitors do. split: the commander is one of them, and they all send votes for one order to some generals and for the other order to the rest; silent: the commander is loyal, and they send nothing."},
+		{Name: "told", Kind: Integer, Unit: "generals", Default: -1, Min: -1, Max: 200, About: "With attack=split: how many loyal lieutenants are told to attack. -1: half of them."},
+		{Name: "delay", Unit: "ms", Default: 20, Max: hour, About: "The mean one-way delay; delays are exponentially distributed."},
 	},
 	Metrics: []Metric{
 		{Name: "fork", Chance: true, About: "Whether two loyal generals obey different orders."},
 		{Name: "decided", Chance: true, About: "Whether all loyal generals obey some order."},
 		{Name: "obeying", Unit: "generals", About: "How many loyal generals obey some order."},
-		{Name: "time", Unit: "ms", About: "When the last of them does, in runs where all do."},
+		{Name: "time", Unit: "ms", About: "When the last loyal general obeys, in runs where all do."},
 	},
 	Perform: performQuorums,
 }
@@ -32,7 +32,7 @@ var byzantineQuorums = &Experiment{
 func performQuorums(t *Trial) error {
 	n, f, quorum := t.Int("nodes"), t.Int("traitors"), t.Int("quorum")
 	if f >= n {
-		return fmt.Errorf("%d of %d generals are traitors: leave a loyal one", f, n)
+		return fmt.Errorf("%d of %d generals are traitors: leave at least one loyal general", f, n)
 	}
 	if quorum == 0 {
 		quorum = n - f

@@ -13,7 +13,7 @@ import (
 // timeoutParams are those of Raft's election timeout.
 var timeoutParams = []Param{
 	{Name: "timeout_min", Unit: "ms", Default: 150, Min: 1, Max: hour, About: "The shortest election timeout."},
-	{Name: "timeout_max", Unit: "ms", Default: 300, Min: 1, Max: hour, About: "The longest election timeout; each wait draws uniformly between the two."},
+	{Name: "timeout_max", Unit: "ms", Default: 300, Min: 1, Max: hour, About: "The longest election timeout; each timeout is drawn uniformly between the two."},
 }
 
 var raftElection = &Experiment{
@@ -21,27 +21,27 @@ var raftElection = &Experiment{
 	About: "The leader of a Raft cluster crashes between two heartbeats, and the other servers elect another (Ongaro and Ousterhout 2014, section 9.3).",
 	Runs:  1000,
 	Params: slices.Concat([]Param{
-		{Name: "nodes", Kind: Integer, Default: 5, Min: 1, Max: 101, About: "How many servers the cluster has, the crashed leader and those that are down among them."},
-		{Name: "failed", Kind: Integer, Max: 50, About: "How many servers, drawn at random, are down all the time, besides the leader that crashes."},
+		{Name: "nodes", Kind: Integer, Default: 5, Min: 1, Max: 101, About: "How many servers the cluster has, including the crashed leader and the servers that are down."},
+		{Name: "failed", Kind: Integer, Max: 50, About: "How many randomly chosen servers are down for the whole run, in addition to the leader that crashes."},
 	}, timeoutParams, []Param{
 		{Name: "start", Kind: Choice, Choices: []string{"crash", "fresh"},
-			About: "crash: server 0 has sent a heartbeat to all and crashes before the next; the time counts from its crash. fresh: there was no leader, all timers begin at 0, from where the time counts."},
-		{Name: "heartbeat", Unit: "ms", Max: hour, About: "The interval between heartbeats; the crash is anywhere in it. 0: half of timeout_min."},
+			About: "crash: server 0 sends a heartbeat to all servers and crashes before the next one, and time is measured from the crash; fresh: there is no leader yet, and all timers and the measurement start at 0."},
+		{Name: "heartbeat", Unit: "ms", Max: hour, About: "The interval between heartbeats; the crash happens at a random moment in it. 0: half of timeout_min."},
 		{Name: "log_lengths", Kind: Choice, Choices: []string{"distinct", "equal"},
-			About: "Whether the servers' logs have different lengths, so that those with the shorter ones cannot win, or all the same."},
+			About: "Whether the servers' logs have different lengths, so that servers with shorter logs cannot win, or are all equally long."},
 		{Name: "pre_vote", Kind: Choice, Choices: []string{"off", "on"}, About: "Whether servers ask if they could win before they begin a term."},
 	}, delaysLike("exponential", 1, 2.5)),
 	Metrics: []Metric{
-		{Name: "time", Unit: "ms", About: "From the crash, or from 0, until a server is elected."},
-		{Name: "terms", About: "How many terms began until then."},
-		{Name: "split", Chance: true, About: "Whether the first term brought no leader."},
-		{Name: "messages", About: "How many messages were sent until then, the new leader's first among them."},
+		{Name: "time", Unit: "ms", About: "The time from the crash, or from 0, until a server is elected."},
+		{Name: "terms", About: "How many terms were started by then."},
+		{Name: "split", Chance: true, About: "Whether the first term ended without a leader."},
+		{Name: "messages", About: "How many messages were sent by then, including the new leader's first messages."},
 	},
 	Perform: performRaftElection,
 }
 
-// delaysLike are the delayParams with another law, and other numbers, to begin
-// with.
+// delaysLike returns the delayParams with different defaults for law, least and
+// mean.
 func delaysLike(law string, least, mean float64) []Param {
 	params := slices.Clone(delayParams)
 	for i := range params {
@@ -64,7 +64,7 @@ func (oldLeader) Start(env sim.Env)              { sim.Broadcast(env, raft.Appen
 func (oldLeader) Receive(sim.Env, sim.ID, any)   {}
 func (oldLeader) Timer(env sim.Env, name string) {}
 
-// unapplied is an application that takes no notice.
+// unapplied is an application that ignores everything.
 type unapplied struct{}
 
 func (unapplied) Deliver(sim.Env, consensus.Entry) {}
@@ -76,10 +76,10 @@ func (unapplied) Readable(sim.Env, uint64, bool)   {}
 type election struct {
 	config   sim.Config
 	raft     raft.Config
-	first    sim.Node // in the place of server 0; nil: one like the others
+	first    sim.Node // replaces server 0; nil: an ordinary server
 	distinct bool
-	from     time.Duration // from where the time counts
-	term     uint64        // before it
+	from     time.Duration // when the measurement starts
+	term     uint64        // the term before the election
 }
 
 func performRaftElection(t *Trial) error {
@@ -100,7 +100,7 @@ func performRaftElection(t *Trial) error {
 func (e *election) timeouts(t *Trial) {
 	e.raft.ElectionMin, e.raft.ElectionMax = t.Time("timeout_min"), t.Time("timeout_max")
 	if e.raft.ElectionMax < e.raft.ElectionMin {
-		must(fmt.Errorf("timeout_min is %v and timeout_max only %v: make timeout_max the larger", e.raft.ElectionMin, e.raft.ElectionMax))
+		must(fmt.Errorf("timeout_min is %v but timeout_max is only %v: make timeout_max the larger of the two", e.raft.ElectionMin, e.raft.ElectionMax))
 	}
 }
 
@@ -115,14 +115,15 @@ func (e *election) crashLeader(t *Trial) {
 	e.config.Faults = append(e.config.Faults, sim.Crash(e.from, 0))
 }
 
-// fail takes servers down for good; one more is, if the leader crashes.
+// fail takes servers down permanently, in addition to the leader if that
+// crashes.
 func (e *election) fail(t *Trial, failed int, crashed bool) {
 	n, first := e.config.Nodes, 0
 	if crashed {
 		first = 1
 	}
 	if up := n - first - failed; up <= n/2 {
-		must(fmt.Errorf("of %d servers only %d are up: a leader needs the votes of %d, so let fewer fail", n, max(up, 0), n/2+1))
+		must(fmt.Errorf("of %d servers only %d are up, but a leader needs %d votes: make failed smaller or add nodes", n, max(up, 0), n/2+1))
 	}
 	r := sim.NewRand(t.Seed + 1<<63)
 	var candidates []sim.ID
@@ -136,8 +137,8 @@ func (e *election) fail(t *Trial, failed int, crashed bool) {
 	}
 }
 
-// longestElection is when an election is given up: one whose messages take
-// longer than the timeouts may never end.
+// longestElection is when an election is abandoned. If messages take longer than
+// the timeouts, it may never end.
 const longestElection = 10 * time.Minute
 
 func (e *election) node(id sim.ID) sim.Node {
@@ -153,12 +154,12 @@ func (e *election) node(id sim.ID) sim.Node {
 	return raft.New(c, unapplied{})
 }
 
-// run goes on until somebody is elected, and says in which term.
+// run runs until a server is elected, and returns its term.
 func (e *election) run(t *Trial) (*sim.World, uint64) {
 	w := Must(t.World(e.config, e.node))
 	must(w.RunUntil(func(w *sim.World) bool { return len(w.Outputs()) > 0 || w.Now() > longestElection }).Err)
 	if len(w.Outputs()) == 0 {
-		must(fmt.Errorf("nobody was elected in %v: let messages take less time, or make the timeouts longer and their range wider", longestElection))
+		must(fmt.Errorf("no leader was elected within %v: shorten the message delays, or make the timeouts longer and their range wider", longestElection))
 	}
 	return w, w.Outputs()[0].Value.(raft.Elected).Term
 }
@@ -177,17 +178,17 @@ func (e *election) measure(t *Trial) {
 
 var raftSplit = &Experiment{
 	Name:  "raft-split",
-	About: "Servers of a Raft cluster whose timers all begin anew hold an election: does its first term split the votes (Ongaro 2014, chapter 9)?",
+	About: "The servers of a Raft cluster all restart their timers together and hold an election: does the first term end in a split vote (Ongaro 2014, chapter 9)?",
 	Runs:  10_000,
 	Params: slices.Concat([]Param{
-		{Name: "nodes", Kind: Integer, Default: 5, Min: 1, Max: 101, About: "How many servers the cluster has, those that are down among them."},
+		{Name: "nodes", Kind: Integer, Default: 5, Min: 1, Max: 101, About: "How many servers the cluster has, including those that are down."},
 		{Name: "failed", Kind: Integer, Default: 1, Max: 50, About: "How many servers are down."},
 		{Name: "latency", Default: 0.1, Max: 0.99, About: "The one-way delay as a share of the range of the timeouts, timeout_max − timeout_min."},
 	}, timeoutParams),
 	Metrics: []Metric{
-		{Name: "split", Chance: true, About: "Whether the first term brought no leader."},
-		{Name: "terms", About: "How many terms it took."},
-		{Name: "time", Unit: "ms", About: "Until a server was elected."},
+		{Name: "split", Chance: true, About: "Whether the first term ended without a leader."},
+		{Name: "terms", About: "How many terms the election took."},
+		{Name: "time", Unit: "ms", About: "The time until a server was elected."},
 	},
 	Perform: performRaftSplit,
 }

@@ -148,7 +148,7 @@ func TestRaftMisuse(t *testing.T) {
 		set  experiment.Set
 		says string
 	}{
-		"raft-election": {experiment.Set{"failed": 2}, "let fewer fail"},
+		"raft-election": {experiment.Set{"failed": 2}, "make failed smaller"},
 		"raft-split":    {experiment.Set{"timeout_min": 400}, "make timeout_max the larger"},
 	} {
 		if _, err := experiment.Run(name, c.set, 1); err == nil || !strings.Contains(err.Error(), c.says) {
@@ -156,7 +156,7 @@ func TestRaftMisuse(t *testing.T) {
 		}
 	}
 	slow := experiment.Set{"law": "constant", "least": 1000, "most": 1000}
-	if _, err := experiment.Run("raft-election", slow, 1); err == nil || !strings.Contains(err.Error(), "nobody was elected") {
+	if _, err := experiment.Run("raft-election", slow, 1); err == nil || !strings.Contains(err.Error(), "no leader was elected") {
 		t.Errorf("messages slower than the timeouts: %v", err)
 	}
 }

@@ -9,17 +9,17 @@ import (
 
 var reachAll = &Experiment{
 	Name:  "reach-all",
-	About: "A sender sends a message to all receivers, round after round to those that have not acknowledged it yet.",
+	About: "A sender sends a message to all receivers, and resends it in each round to those that have not yet acknowledged it.",
 	Runs:  1000,
 	Params: []Param{
 		{Name: "receivers", Kind: Integer, Unit: "receivers", Default: 5, Min: 1, Max: 10_000, About: "How many receivers there are."},
-		{Name: "loss", Default: 0.1, Max: 0.95, About: "The chance that a message is lost, each independently of the others."},
-		{Name: "ack_loss", Max: 0.95, About: "The chance that an acknowledgement is lost."},
+		{Name: "loss", Default: 0.1, Max: 0.95, About: "The probability that a message is lost, independently of the others."},
+		{Name: "ack_loss", Max: 0.95, About: "The probability that an acknowledgement is lost."},
 	},
 	Metrics: []Metric{
-		{Name: "rounds", Unit: "rounds", About: "In which round the last receiver gets the message; the first counts as 1."},
-		{Name: "known", Unit: "rounds", About: "After which round the sender knows that all have it."},
-		{Name: "sends", Unit: "per receiver", About: "How often the message is sent."},
+		{Name: "rounds", Unit: "rounds", About: "The round in which the last receiver gets the message, counting from 1."},
+		{Name: "known", Unit: "rounds", About: "The round after which the sender knows that all receivers have it."},
+		{Name: "sends", Unit: "per receiver", About: "How many times the message is sent."},
 	},
 	Perform: performReachAll,
 }
@@ -38,7 +38,8 @@ type (
 	spread struct{ Rounds, Sends int }
 )
 
-// spreader is the sender. Only those that are missing are sent to again.
+// spreader is the sender. It resends only to receivers that have not
+// acknowledged.
 type spreader struct {
 	missing       []sim.ID
 	rounds, sends int

@@ -8,15 +8,15 @@ import (
 
 var redundancy = &Experiment{
 	Name:  "redundancy",
-	About: "A sender sends every message several times over a lossy link and hears nothing back.",
+	About: "A sender sends every message several times over a lossy link, without acknowledgements.",
 	Runs:  1000,
 	Params: []Param{
 		{Name: "copies", Kind: Integer, Default: 2, Min: 1, Max: 1000, About: "How many copies of a message are sent."},
-		{Name: "loss", Default: 0.3, Max: 1, About: "The chance that a copy is lost, each independently of the others."},
+		{Name: "loss", Default: 0.3, Max: 1, About: "The probability that a copy is lost, independently of the others."},
 		{Name: "messages", Kind: Integer, Default: 100, Min: 1, Max: 100_000, About: "How many messages are sent in one run."},
 	},
 	Metrics: []Metric{
-		{Name: "delivered", About: "The share of messages of which at least one copy arrives."},
+		{Name: "delivered", About: "The share of messages for which at least one copy arrives."},
 		{Name: "surplus", Unit: "per message", About: "How many copies arrive after the first."},
 	},
 	Perform: performRedundancy,

@@ -9,14 +9,14 @@ import (
 
 var repair = &Experiment{
 	Name:  "repair",
-	About: "Copies of some data fail one by one, and each is made anew from another one, until the last is gone.",
+	About: "Copies of some data fail at random, and each failed copy is restored from another, until the last copy is lost.",
 	Runs:  1000,
 	Params: []Param{
 		{Name: "copies", Kind: Integer, Default: 2, Min: 1, Max: 5, About: "How many copies there are."},
-		{Name: "failure_rate", Unit: "per h", Default: .001, Min: 1e-6, Max: 1000, About: "How often a copy fails: the time until it does is exponential."},
-		{Name: "repair_rate", Unit: "per h", Default: .1, Max: 1000, About: "How fast a failed copy is replaced: one over the mean time; 0 is never."},
-		{Name: "repair_law", Kind: Choice, Choices: []string{"exponential", "constant"}, About: "The law of the time that a replacement takes."},
-		{Name: "most_failures", Kind: Integer, Default: 1_000_000, Min: 1, Max: 100_000_000, About: "A run that sees more failures than this without losing the data is an error."},
+		{Name: "failure_rate", Unit: "per h", Default: .001, Min: 1e-6, Max: 1000, About: "How often a copy fails; the time to failure is exponentially distributed."},
+		{Name: "repair_rate", Unit: "per h", Default: .1, Max: 1000, About: "How fast a failed copy is replaced: one divided by the mean repair time. 0: never."},
+		{Name: "repair_law", Kind: Choice, Choices: []string{"exponential", "constant"}, About: "The distribution of the repair time."},
+		{Name: "most_failures", Kind: Integer, Default: 1_000_000, Min: 1, Max: 100_000_000, About: "Limits the length of a run: it stops with an error if the data is not lost within 1000 + 20 × most_failures events."},
 	},
 	Metrics: []Metric{
 		{Name: "time_to_loss", Unit: "h", About: "When the data is lost."},
@@ -34,8 +34,8 @@ type (
 
 func init() { sim.Messages(copyWanted{}, copyGiven{}, copyHeld{}) }
 
-// keeper holds a copy. An hour of the experiment is a second of the world's
-// time, which could not count the hours of good repair otherwise.
+// keeper holds a copy. One hour of the experiment is one second of simulated
+// time; otherwise the time to loss with fast repair would overflow a Duration.
 type keeper struct {
 	fails, repairs sim.Law
 	mends          bool
@@ -101,5 +101,6 @@ func performRepair(t *Trial) error {
 	return nil
 }
 
-// hours are hours of the experiment: seconds of the world.
+// hours converts hours of the experiment to simulated time, in which each lasts
+// a second.
 func hours(h float64) time.Duration { return time.Duration(math.Round(h * float64(time.Second))) }

@@ -17,7 +17,7 @@ type Result struct {
 	Experiment *Experiment
 	// Values are the parameters' values, in the order of Experiment.Params.
 	Values []Value
-	// Seeds name the runs, in rising order.
+	// Seeds identify the runs, in ascending order.
 	Seeds []uint64
 	// Metrics are summaries, in the order of Experiment.Metrics.
 	Metrics []Summary
@@ -49,8 +49,8 @@ func resultOf(e *Experiment, values []Value, seeds []uint64, rows [][]float64) *
 // Runs is how many runs were made.
 func (r *Result) Runs() int { return len(r.Seeds) }
 
-// Metric is the summary of a metric; an unknown name panics with those that
-// exist.
+// Metric returns the summary of a metric. It panics on an unknown name, listing
+// the names that exist.
 func (r *Result) Metric(name string) Summary { return r.Metrics[r.index(name)] }
 
 // Mean is the mean of a metric over all runs.
@@ -60,7 +60,7 @@ func (r *Result) Mean(name string) float64 { return r.Metric(name).Mean }
 // the run did not measure it. The slice is shared: read only.
 func (r *Result) Samples(name string) []float64 { return r.samples[r.index(name)] }
 
-// Measured are the same values without NaN, ready for a histogram.
+// Measured returns the Samples without the NaNs, ready for a histogram.
 func (r *Result) Measured(name string) []float64 {
 	var values []float64
 	for _, x := range r.Samples(name) {
@@ -71,7 +71,8 @@ func (r *Result) Measured(name string) []float64 {
 	return values
 }
 
-// Param is a parameter's value; an unknown name panics with those that exist.
+// Param returns a parameter's value. It panics on an unknown name, listing the
+// names that exist.
 func (r *Result) Param(name string) Value {
 	i, err := r.Experiment.param(name)
 	if err != nil {
@@ -139,8 +140,8 @@ type Line struct {
 	X, Mean, Low, High []float64 // Low and High bound the 95 % interval
 }
 
-// Line gives a metric's means and intervals at each point, against a
-// parameter that is a number. An unknown name panics with those that exist.
+// Line gives a metric's mean and interval at each point, against a numeric
+// parameter. It panics on an unknown name, listing the names that exist.
 func (rs Results) Line(param, metric string) Line {
 	var l Line
 	for _, r := range rs {
@@ -202,20 +203,19 @@ func (rs Results) varied() []int {
 	return at
 }
 
-// Summary says how one metric came out over all runs of a point. What cannot
-// be said is NaN: everything if no run measured the metric, the standard error
-// and the interval of a single run.
+// Summary describes one metric over all runs of a point. Undefined values are
+// NaN: all of them if no run measured the metric, and the standard error and
+// Student's interval if only one did.
 type Summary struct {
 	Name, Unit string
 	// N is how many runs measured the metric.
 	N int
-	// Mean is the average, StdErr its standard error, and CI95 the interval
-	// that holds the true mean 95 times in 100: Student's, or Wilson's for a
-	// metric that is a chance.
+	// Mean is the average, StdErr its standard error, and CI95 its 95 % confidence
+	// interval: Student's, or Wilson's if Metric.Chance is set.
 	Mean, StdErr float64
 	CI95         [2]float64
-	// Quantiles are values that occurred: the least one that is not below the
-	// given share of them.
+	// Each quantile is a value that occurred: the smallest one that is at least as
+	// large as the given share of all values.
 	Min, P10, P50, P90, P99, Max float64
 }
 
@@ -241,7 +241,7 @@ func summarize(m Metric, values []float64) Summary {
 	s.P10, s.P50, s.P90, s.P99 = quantile(.1), quantile(.5), quantile(.9), quantile(.99)
 	var variance float64
 	s.Mean, variance = stats.MeanVariance(sorted)
-	if s.Min == s.Max { // no dust from adding equal numbers
+	if s.Min == s.Max { // avoid rounding errors from adding equal numbers
 		s.Mean, variance = s.Min, 0
 	}
 	if n > 1 {
@@ -257,7 +257,7 @@ func summarize(m Metric, values []float64) Summary {
 func student(mean, stdErr float64, n int) [2]float64 {
 	t := stats.Z95
 	if n < 10_000 {
-		// With f degrees of freedom, f/(f+t²) follows the law Beta(f/2, 1/2).
+		// With f degrees of freedom, f/(f+t²) has the distribution Beta(f/2, 1/2).
 		f := float64(n - 1)
 		t = math.Sqrt(f/mathext.InvRegIncBeta(f/2, .5, .05) - f)
 	}

@@ -12,25 +12,25 @@ var retransmit = &Experiment{
 	About: "A client sends requests to a server over a lossy link, one after the other, and resends each until it is acknowledged.",
 	Runs:  1000,
 	Params: []Param{
-		{Name: "loss", Default: 0.1, Max: 0.95, About: "The chance that a request is lost."},
-		{Name: "ack_loss", Same: "loss", Max: 0.95, About: "The chance that an acknowledgement is lost."},
+		{Name: "loss", Default: 0.1, Max: 0.95, About: "The probability that a request is lost."},
+		{Name: "ack_loss", Same: "loss", Max: 0.95, About: "The probability that an acknowledgement is lost."},
 		{Name: "timeout", Unit: "ms", Default: 100, Min: 1, Max: 60_000, About: "How long the client waits before it resends."},
 		{Name: "delay", Unit: "ms", Default: 10, Max: 10_000, About: "The one-way delay of the link."},
-		{Name: "operations", Kind: Integer, Default: 100, Min: 1, Max: 100_000, About: "How many requests are to take effect in one run."},
+		{Name: "operations", Kind: Integer, Default: 100, Min: 1, Max: 100_000, About: "How many different requests the client makes in one run."},
 		{Name: "table", Kind: Choice, Choices: []string{"none", "memory", "disk"},
-			About: "Where the server keeps the requests that it has carried out, in order to carry out none twice."},
-		{Name: "crashes", Kind: Integer, Max: 10_000, About: "How often the server crashes in one run, at random moments."},
-		{Name: "down", Unit: "ms", Default: 50, Min: 1, Max: 60_000, About: "How long it then stays down."},
-		{Name: "sync", Unit: "ms", Default: 1, Max: 1000, About: "How long the server's disk takes to make a write safe."},
+			About: "Where the server records the requests that it has applied, so that it does not apply any twice."},
+		{Name: "crashes", Kind: Integer, Max: 10_000, About: "How many times the server crashes in one run, at random moments."},
+		{Name: "down", Unit: "ms", Default: 50, Min: 1, Max: 60_000, About: "How long the server stays down after a crash."},
+		{Name: "sync", Unit: "ms", Default: 1, Max: 1000, About: "How long the server's disk takes to make a write durable."},
 		{Name: "pattern", Kind: Integer, Default: -1, Min: -1, Max: 1 << 40,
-			About: "Which messages are lost, as a binary number whose digits are, from the lowest, the first request, the first acknowledgement, the second request …; -1 leaves it to chance."},
+			About: "Which messages are lost, as a binary number. From the lowest, the bits are the first request, the first acknowledgement, the second request, and so on. -1: messages are lost at random."},
 		{Name: "crash_after", Kind: Integer, Max: 1_000_000,
-			About: "The server also crashes right after this many effects (outputs, disk writes, syncs, sends), be it in the middle of an event; 0 is never."},
+			About: "The server also crashes right after this many effects (outputs, disk writes, syncs, sends), even in the middle of an event. 0: never."},
 	},
 	Metrics: []Metric{
-		{Name: "sends", Unit: "per operation", About: "How often a request is sent."},
-		{Name: "duplicates", Unit: "per operation", About: "How often the server receives a request again."},
-		{Name: "effects", Unit: "per operation", About: "How often a request takes effect."},
+		{Name: "sends", Unit: "per operation", About: "How many times a request is sent."},
+		{Name: "duplicates", Unit: "per operation", About: "How many times the server receives a duplicate of a request."},
+		{Name: "effects", Unit: "per operation", About: "How many times a request takes effect."},
 		{Name: "not_once", Unit: "operations", About: "How many requests did not take effect exactly once."},
 		{Name: "time", Unit: "ms", About: "How long the client waits for an operation's acknowledgement, on average."},
 	},
@@ -169,9 +169,9 @@ func (c *resender) Receive(env sim.Env, _ sim.ID, message any) {
 	env.Output(finished{c.sends})
 }
 
-// dedupServer carries out each request that its table does not know. The
-// effect is a durable record, which is also the table's entry, so that no
-// crash can keep one without the other.
+// dedupServer applies each request that is not in its table. The effect is a
+// durable record that also serves as the table entry, so a crash cannot keep one
+// and lose the other.
 type dedupServer struct {
 	table string
 	known map[int]bool

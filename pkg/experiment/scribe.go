@@ -8,18 +8,18 @@ import (
 )
 
 // graphParams are the parameters of a random message graph: processes that
-// write to each other at random moments, each with a clock of its own.
+// send each other messages at random moments, each with its own clock.
 var graphParams = append([]Param{
 	{Name: "nodes", Kind: Integer, Default: 4, Min: 2, Max: 100, About: "How many processes there are."},
-	{Name: "duration", Unit: "ms", Default: 500, Min: 1, Max: 1e5, About: "How long the run is; memory grows with the square of its events."},
-	{Name: "pause", Unit: "ms", Default: 20, Min: 0.01, Max: hour, About: "The mean of the pause between two events of a process, exponentially distributed."},
+	{Name: "duration", Unit: "ms", Default: 500, Min: 1, Max: 1e5, About: "How long the run lasts; memory use grows with the square of the number of events."},
+	{Name: "pause", Unit: "ms", Default: 20, Min: 0.01, Max: hour, About: "The mean pause between two events of a process; pauses are exponentially distributed."},
 	{Name: "alone", Default: 0.3, Max: 1, About: "The share of these events that send no message."},
-	{Name: "skew", Unit: "ms", Default: 50, Max: hour, About: "How far apart any two clocks are at most, without the drift."},
-	{Name: "common", Unit: "s", Default: 10, Max: 1e6, About: "How far all clocks are ahead of true time, which must not matter."},
-	{Name: "rate_ppm", Unit: "ppm", Max: 100_000, About: "The rate error of each clock is up to this, either way."},
+	{Name: "skew", Unit: "ms", Default: 50, Max: hour, About: "The largest difference between any two clocks, not counting drift."},
+	{Name: "common", Unit: "s", Default: 10, Max: 1e6, About: "How far all clocks are ahead of true time; this should not affect the results."},
+	{Name: "rate_ppm", Unit: "ppm", Max: 100_000, About: "The largest rate error of a clock, fast or slow."},
 }, delayParams...)
 
-// stamps are an event's, by every clock that there is.
+// stamps are the timestamps of one event, from every kind of clock.
 type stamps struct {
 	Clock   time.Duration // the process's own
 	Lamport clock.Timestamp
@@ -27,8 +27,8 @@ type stamps struct {
 	Hybrid  clock.Hybrid
 }
 
-// scribe outputs the stamps of each of its events; its messages carry those of
-// their sending.
+// scribe outputs the stamps of each of its events. Each message carries the
+// stamps of its send event.
 type scribe struct {
 	pause   sim.Law
 	alone   float64
@@ -60,8 +60,8 @@ type stamped struct {
 	stamps
 }
 
-// scribes makes the run, and returns its events and what truly happened before
-// what. apart is how far any two clocks were apart at most.
+// scribes makes the run, and returns its events and their true happened-before
+// relation. apart is the largest difference between any two clocks.
 func scribes(t *Trial) (events []stamped, past *clock.Past, apart time.Duration) {
 	law := delayOf(t)
 	n := t.Int("nodes")
@@ -73,7 +73,8 @@ func scribes(t *Trial) (events []stamped, past *clock.Past, apart time.Duration)
 	}))
 	apart = skewOf(w, n)
 	must(w.Run(t.Time("duration")).Err)
-	// Drift is steady, so that the clocks were furthest apart at an end.
+	// Drift is constant, so the clocks were furthest apart at the start or at the
+	// end.
 	apart = max(apart, skewOf(w, n))
 	trace := w.Trace()
 	for i, e := range trace.Events {

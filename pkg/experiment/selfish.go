@@ -8,24 +8,24 @@ import (
 
 var selfish = &Experiment{
 	Name:  "selfish",
-	About: "A pool keeps its blocks back and shows them only to make others' blocks stale (Eyal and Sirer 2014): what share of the chain is its own?",
+	About: "A mining pool withholds its blocks and publishes them only to make other miners' blocks stale (Eyal and Sirer 2014): what share of the chain does it get?",
 	Runs:  100,
 	Params: []Param{
-		{Name: "alpha", Default: .3, Max: .499, About: "The pool's share of all power."},
-		{Name: "gamma", Max: 1, About: "Of two blocks of one height, the pool's and another's: what share of the others' power works on the pool's."},
+		{Name: "alpha", Default: .3, Max: .499, About: "The pool's share of the total hash power."},
+		{Name: "gamma", Max: 1, About: "The share of the other miners' hash power that mines on the pool's block when it ties with another block."},
 		{Name: "blocks", Kind: Integer, Default: 100_000, Min: 1, Max: 100_000_000, About: "How many blocks are found in one run, stale ones included."},
 	},
 	Metrics: []Metric{
 		{Name: "share", About: "The pool's share of the blocks in the chain."},
-		{Name: "gain", About: "That less its share of all power: what selfishness earns."},
-		{Name: "computed", About: "The share by equation 8."},
-		{Name: "threshold", About: "From which share of all power on selfishness pays: (1−γ)/(3−2γ)."},
+		{Name: "gain", About: "That share minus the pool's share of the hash power: what it gains by selfish mining."},
+		{Name: "computed", About: "The pool's share according to equation 8 of the paper."},
+		{Name: "threshold", About: "The share of the hash power above which selfish mining pays: (1−γ)/(3−2γ)."},
 	},
 	Perform: func(t *Trial) error {
 		pool := nakamoto.Pool{Alpha: t.Number("alpha"), Gamma: t.Number("gamma")}
 		spoils := pool.Mine(t.Rand(), t.Int("blocks"))
 		if spoils.Pool+spoils.Others == 0 {
-			return fmt.Errorf("no block of %d is in the chain: ask for more", t.Int("blocks"))
+			return fmt.Errorf("none of the %d blocks is in the chain yet: increase blocks", t.Int("blocks"))
 		}
 		t.Measure("share", spoils.Share())
 		t.Measure("gain", spoils.Share()-pool.Alpha)

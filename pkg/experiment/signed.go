@@ -9,21 +9,21 @@ import (
 
 var signedGenerals = &Experiment{
 	Name:  "signed",
-	About: "Generals sign their orders, and the commander and some lieutenants are traitors who know what hurts: an order shown too late, or too many orders (Dolev and Strong 1983).",
+	About: "Generals sign their orders, and the commander and some lieutenants are traitors who try the most harmful attacks: revealing an order too late, or signing too many orders (Dolev and Strong 1983).",
 	Runs:  100,
 	Params: []Param{
 		{Name: "algorithm", Kind: Choice, Choices: []string{"sm", "dolev-strong"}, About: "SM(m) of Lamport, Shostak and Pease, or the algorithm of Dolev and Strong."},
-		{Name: "nodes", Kind: Integer, Unit: "generals", Default: 4, Min: 3, Max: 100, About: "How many generals there are, the commander and the traitors included."},
-		{Name: "traitors", Kind: Integer, Unit: "generals", Default: 2, Min: 1, Max: 98, About: "How many of them are traitors, the commander among them."},
-		{Name: "rounds", Kind: Integer, Default: 0, Max: 99, About: "How many rounds of messages there are; 0: one more than there are traitors."},
+		{Name: "nodes", Kind: Integer, Unit: "generals", Default: 4, Min: 3, Max: 100, About: "How many generals there are, including the commander and the traitors."},
+		{Name: "traitors", Kind: Integer, Unit: "generals", Default: 2, Min: 1, Max: 98, About: "How many of them are traitors, including the commander."},
+		{Name: "rounds", Kind: Integer, Default: 0, Max: 99, About: "How many rounds of messages there are. 0: one more than the number of traitors."},
 		{Name: "treason", Kind: Choice, Choices: []string{"late", "many", "chance", "every"},
-			About: "What the traitors do: sign an order in turn and show it to one loyal lieutenant in the last round in which they can; sign many orders at once; what chance makes up; or everything, until something breaks."},
-		{Name: "orders", Kind: Integer, Default: 10, Min: 1, Max: 1000, About: "How many orders the commander signs, if they are many."},
+			About: "What the traitors do. late: sign an order in turn and show it to one loyal lieutenant in the last possible round; many: sign many orders at once; chance: act at random; every: try every strategy until one breaks IC1 or IC2."},
+		{Name: "orders", Kind: Integer, Default: 10, Min: 1, Max: 1000, About: "With treason=many: how many orders the commander signs."},
 	},
 	Metrics: []Metric{
 		{Name: "broken", Chance: true, About: "Whether IC1 or IC2 is broken."},
 		{Name: "disagree", Chance: true, About: "Whether two loyal lieutenants obey different orders (IC1)."},
-		{Name: "disobey", Chance: true, About: "Whether a loyal lieutenant does not obey a loyal commander (IC2); here he never is."},
+		{Name: "disobey", Chance: true, About: "Whether a loyal lieutenant disobeys a loyal commander (IC2); in this experiment the commander is never loyal."},
 		{Name: "messages", About: "How many messages the loyal lieutenants send."},
 	},
 	Perform: performSigned,
@@ -36,7 +36,7 @@ func performSigned(t *Trial) error {
 	}
 	b := generals.Battle{Protocol: protocolFor(t, rounds-1), Generals: t.Int("nodes"), Traitors: group(0, f)}
 	if f > b.Generals-2 {
-		return fmt.Errorf("%d of %d generals are traitors: leave two loyal ones, or nobody can disagree", f, b.Generals)
+		return fmt.Errorf("%d of %d generals are traitors: leave two loyal ones, since it takes two to disagree", f, b.Generals)
 	}
 	switch t.Choice("treason") {
 	case "late":

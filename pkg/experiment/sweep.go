@@ -61,14 +61,14 @@ func (p Param) parseRange(text string) (Axis, error) {
 	free.Min, free.Max = -math.MaxFloat64, math.MaxFloat64
 	step, err := free.Parse(strings.TrimSpace(parts[2]))
 	if err != nil {
-		return Axis{}, fmt.Errorf("the step of %s is a number, not %q", p.Name, parts[2])
+		return Axis{}, fmt.Errorf("the step of %s must be a number, not %q", p.Name, parts[2])
 	}
 	count := (to.Number-from.Number)/step.Number + 1e-9
 	if step.Number == 0 || !(count >= 0) {
 		return Axis{}, fmt.Errorf("the range %q of %s never gets from %v to %v: change the step", text, p.Name, from, to)
 	}
 	if count >= mostPoints {
-		return Axis{}, fmt.Errorf("the range %q of %s has more than %d values: take a larger step", text, p.Name, mostPoints)
+		return Axis{}, fmt.Errorf("the range %q of %s has more than %d values: use a larger step", text, p.Name, mostPoints)
 	}
 	axis := Axis{Param: p.Name}
 	for i := range int(count) + 1 {
@@ -77,8 +77,8 @@ func (p Param) parseRange(text string) (Axis, error) {
 	return axis, nil
 }
 
-// decimal takes the binary dust off a sum of decimal steps: 0.1 + 2·0.1 is
-// 0.3 and not 0.30000000000000004.
+// decimal removes the rounding error from a sum of decimal steps, so that 0.1 +
+// 2·0.1 is 0.3 and not 0.30000000000000004.
 func decimal(x float64) float64 {
 	y, _ := strconv.ParseFloat(strconv.FormatFloat(x, 'g', 12, 64), 64)
 	return y
@@ -93,13 +93,13 @@ func (e *Experiment) points(set Set, axes []Axis) ([][]Value, error) {
 			return nil, err
 		}
 		if _, twice := sets[0][axis.Param]; twice {
-			return nil, fmt.Errorf("%s is given twice: either set it or sweep it, once", axis.Param)
+			return nil, fmt.Errorf("%s is given twice: either set it or sweep it, and only once", axis.Param)
 		}
 		if len(axis.Values) == 0 {
 			return nil, fmt.Errorf("the sweep of %s has no values: give at least one", axis.Param)
 		}
 		if len(sets)*len(axis.Values) > mostPoints {
-			return nil, fmt.Errorf("the sweep has more than %d points: take larger steps", mostPoints)
+			return nil, fmt.Errorf("the sweep has more than %d points: use larger steps", mostPoints)
 		}
 		sets = cross(sets, axis)
 	}

@@ -9,23 +9,23 @@ import (
 
 var swim = &Experiment{
 	Name:  "swim",
-	About: "A member of a group that runs SWIM crashes in the first protocol period; counted are the periods from the next one on (Das, Gupta and Motivala 2002).",
+	About: "One member of a group that runs SWIM crashes in the first protocol period; periods are counted from the next one (Das, Gupta and Motivala 2002).",
 	Runs:  1000,
 	Params: []Param{
-		{Name: "nodes", Kind: Integer, Default: 10, Min: 2, Max: 10_000, About: "How many members the group has, the one that crashes among them."},
+		{Name: "nodes", Kind: Integer, Default: 10, Min: 2, Max: 10_000, About: "How many members the group has, including the one that crashes."},
 		{Name: "probe", Kind: Choice, Choices: []string{"random", "round-robin"}, About: "How each member picks the one that it pings in a period."},
 		{Name: "until", Kind: Choice, Choices: []string{"known", "probe"},
-			About: "When a run ends: when everybody up has confirmed the crash, or at the first ping to the crashed one."},
+			About: "When a run ends: when all live members have confirmed the crash, or at the first ping to the crashed member."},
 		{Name: "indirect", Kind: Integer, Default: 3, Max: 100, About: "k, how many others are asked to ping a member that does not answer."},
-		{Name: "suspicion", Unit: "s", Default: 0, Max: 1000, About: "How long a suspected member has to refute it, a period being 1 s; 0 is the protocol without suspicion."},
-		{Name: "loss", Default: 0, Max: 1, About: "The chance that a message is lost, each independently of the others."},
+		{Name: "suspicion", Unit: "s", Default: 0, Max: 1000, About: "How long a suspected member has to refute the suspicion; a period is 1 s. 0: the protocol runs without suspicion."},
+		{Name: "loss", Default: 0, Max: 1, About: "The probability that a message is lost, independently of the others."},
 	},
 	Metrics: []Metric{
 		{Name: "first_probe", Unit: "periods", About: "The period, counted from 1, in which the crashed member is first pinged."},
 		{Name: "noticed", Unit: "periods", About: "How many periods pass until the first member suspects it, or confirms that it has failed."},
-		{Name: "known", Unit: "periods", About: "How many periods pass until all members up have confirmed it."},
-		{Name: "mistakes", Unit: "members", About: "How many members that are up somebody confirms as failed."},
-		{Name: "messages", Unit: "per member and period", About: "How many messages a member that is up sends."},
+		{Name: "known", Unit: "periods", About: "How many periods pass until all live members have confirmed the crash."},
+		{Name: "mistakes", Unit: "members", About: "How many live members are wrongly confirmed as failed by some member."},
+		{Name: "messages", Unit: "per member and period", About: "How many messages a live member sends."},
 	},
 	Perform: performSWIM,
 }
@@ -62,8 +62,9 @@ func performSWIM(t *Trial) error {
 	return stop.Err
 }
 
-// firstProbe runs to just after the beginning of the period in which somebody
-// pings the dead member; 0 if nobody does within the limit.
+// firstProbe runs until just after the start of the first period in which a
+// member pings the crashed one, and returns that period. It returns 0 if that
+// does not happen within the limit.
 func firstProbe(w *sim.World, nodes int) int {
 	must(w.Run(swimDelay / 2).Err)
 	for period := 1; period < swimLimit; period++ {
@@ -77,10 +78,11 @@ func firstProbe(w *sim.World, nodes int) int {
 	return 0
 }
 
-// knowledge is what the members up have confirmed, from the outputs so far.
+// knowledge is what the live members have confirmed, according to the outputs so
+// far.
 type knowledge struct {
 	up, seen int
-	of       []bool // members of whom somebody has confirmed that they failed
+	of       []bool // live members that some member has confirmed as failed
 	dead     int    // how many have confirmed the crash
 	last     time.Duration
 }
@@ -123,7 +125,7 @@ func (t *Trial) measureSWIM(w *sim.World, known *knowledge) {
 	}
 }
 
-// about is whom an output suspects; Outside if nobody.
+// about returns the member that an output suspects, or Outside if there is none.
 func about(v any) sim.ID {
 	switch v := v.(type) {
 	case detector.Suspect:

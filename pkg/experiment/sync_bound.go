@@ -13,33 +13,33 @@ import (
 
 var syncBound = &Experiment{
 	Name: "sync-bound",
-	About: "Clocks without drift are set once, each by what the others send, over links whose delays are uncertain: " +
-		"none of n can be guaranteed to be closer than u(1 − 1/n) (Lundelius and Lynch 1984).",
+	About: "Clocks without drift are set once, each from the others' messages, over links with uncertain delays: " +
+		"no algorithm can guarantee that n clocks end up closer together than u(1 − 1/n) (Lundelius and Lynch 1984).",
 	Runs: 1000,
 	Params: []Param{
 		{Name: "nodes", Kind: Integer, Default: 3, Min: 2, Max: 30, About: "How many clocks there are."},
-		{Name: "uncertainty", Unit: "ms", Default: 60, Max: hour, About: "By how much delays may differ: u."},
+		{Name: "uncertainty", Unit: "ms", Default: 60, Max: hour, About: "The difference between the largest and the smallest delay, u."},
 		{Name: "least", Unit: "ms", Default: 10, Max: hour, About: "The smallest delay."},
 		{Name: "algorithm", Kind: Choice, Choices: []string{"average", "first", "midpoint"},
-			About: "What a node does with the differences that it measures: their average, which is optimal; the first node's clock; or the middle of the extremes."},
+			About: "How a node corrects its clock from the differences that it measures. average: by their average, which is optimal; first: it follows the first node's clock; midpoint: by the midpoint of the two extremes."},
 		{Name: "pattern", Kind: Integer, Default: -1, Min: -1, Max: 1 << 40,
-			About: "Which delays are the largest, as a binary number with a digit for each link, the others being the smallest; -1 draws them uniformly."},
+			About: "The delays, as a binary number with one bit per link: 1 for the largest delay, 0 for the smallest. -1: delays are drawn uniformly."},
 		{Name: "shift", Kind: Integer, Default: -1, Min: -1, Max: 29,
-			About: "Makes the execution of that number of the proof: all of them look the same to every node; -1 makes none."},
-		{Name: "offset", Unit: "s", Default: 1, Max: 1e6, About: "The clocks are wrong by up to this much at first, either way."},
+			About: "Which of the proof's executions to run; they all look the same to every node. -1: none of them."},
+		{Name: "offset", Unit: "s", Default: 1, Max: 1e6, About: "At the start, each clock is up to this far ahead or behind."},
 	},
 	Metrics: []Metric{
-		{Name: "skew", Unit: "ms", About: "How far apart the two clocks are that differ most, after all were set."},
-		{Name: "share", Unit: "u", About: "The same as a share of the uncertainty."},
-		{Name: "view", About: "A number made of all that the nodes saw; where it is the same, no program can tell the runs apart."},
+		{Name: "skew", Unit: "ms", About: "The largest difference between two clocks after all have been set."},
+		{Name: "share", Unit: "u", About: "The skew as a share of the uncertainty."},
+		{Name: "view", About: "A hash of everything that the nodes saw; if two runs have the same hash, no program can tell them apart."},
 	},
 	Perform: performSyncBound,
 }
 
 type ownTime struct{ T time.Duration }
 
-// setter broadcasts its clock when that shows moment, and sets it once it has done
-// so and heard from all others.
+// setter broadcasts its clock reading when the clock shows moment. It sets its
+// clock once it has done so and has heard from all the others.
 type setter struct {
 	moment      time.Duration
 	middle      time.Duration // of the smallest and the largest delay
@@ -117,18 +117,18 @@ func performSyncBound(t *Trial) error {
 	return nil
 }
 
-// boundWorld says who is delayed by how much, and which clock shows what.
+// boundWorld sets the delay of each link and the offset of each clock.
 func boundWorld(t *Trial, n int) sim.Config {
 	least, u := t.Time("least"), t.Time("uncertainty")
 	pattern, shift := int64(t.Number("pattern")), t.Int("shift")
 	links := n * (n - 1)
 	switch {
 	case pattern >= 0 && shift >= 0:
-		must(errors.New("pattern and shift are both given: each says all delays, so leave one at -1"))
+		must(errors.New("pattern and shift are both given, but each of them fixes all delays: leave one at -1"))
 	case shift >= n:
-		must(fmt.Errorf("shift is %d with %d nodes: the proof has the executions 0 to %d", shift, n, n-1))
+		must(fmt.Errorf("shift is %d, but with %d nodes the proof has only the executions 0 to %d: choose one of those", shift, n, n-1))
 	case pattern >= 0 && links < 60 && pattern >= 1<<links:
-		must(fmt.Errorf("pattern is %d, and %d nodes have %d links: the largest is %d", pattern, n, links, int64(1)<<links-1))
+		must(fmt.Errorf("pattern is %d, but %d nodes have only %d links: choose a smaller pattern (the largest is %d)", pattern, n, links, int64(1)<<links-1))
 	}
 	c := sim.Config{Nodes: n, Link: sim.Link{Latency: sim.Uniform(least, least+u)}, Clock: sim.Clock{OffsetUpTo: t.Time("offset")}}
 	if pattern < 0 && shift < 0 {
@@ -158,5 +158,6 @@ func boundWorld(t *Trial, n int) sim.Config {
 	return c
 }
 
-// turned is a node's place when the first so many are moved behind the others.
+// turned returns a node's position after the first shift nodes are moved to the
+// end.
 func turned(node, shift, n int) int { return (node - shift + n) % n }

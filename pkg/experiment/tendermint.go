@@ -9,20 +9,20 @@ import (
 
 var tendermintSteps = &Experiment{
 	Name:  "tendermint",
-	About: "Clients have commands decided by Tendermint, one after the other, while some servers that would propose in their turn lie or say nothing.",
+	About: "Clients send commands to Tendermint, one after the other, while some servers lie or stay silent, even when it is their turn to propose.",
 	Runs:  20,
-	Params: traitorParams("How many of them lie: those that propose first.",
-		"What they do: say nothing; vote, but never propose; tell the last third of the servers another value than the rest, and vote for both; or vote for a value toward some only.",
-		"How long a server waits for a proposal, and for votes that are missing, in round 0; half as much longer in each round after it.", convert.All(lies, lie.String)),
+	Params: traitorParams("How many of them are faulty; these are the first to propose.",
+		"What the faulty servers do. mute: send nothing; silent-proposer: vote but never propose; equivocates: propose one value to the last third of the servers and another to the rest, and vote for both; withholds: send a vote for a value to only some servers.",
+		"How long a server waits for a proposal, or for missing votes, in round 0; each further round adds half of this time.", convert.All(lies, lie.String)),
 	Metrics: append([]Metric{
-		{Name: "messages", Unit: "per height", About: "Proposals and votes between servers for each decision, on average from the second height on."},
-		{Name: "rounds", Unit: "per height", About: "How many rounds it took, counted as rounds in which somebody voted."},
+		{Name: "messages", Unit: "per height", About: "The mean number of proposals and votes sent between servers per decision, not counting the first height."},
+		{Name: "rounds", Unit: "per height", About: "How many rounds a decision took, counting the rounds in which some server voted."},
 	}, traitorMetrics...),
 	Perform: performTendermint,
 }
 
-// lie is what faulty servers do, who know each other; the last third of the
-// servers are deceived.
+// lie is an attack by faulty servers that know each other. They deceive the last
+// third of the servers.
 type lie struct {
 	name string
 	tell func(server *consensus.Server, liars, deceived sim.Group) sim.Node
@@ -59,7 +59,8 @@ func tendermintServer(t *Trial, id sim.ID) sim.Node {
 	return choiceOf(t, "attack", lies).tell(server, liars(t), deceived(t))
 }
 
-// convicted counts those whom the honest servers' archives convict.
+// convicted counts the servers that the honest servers' archives prove to be
+// faulty.
 func convicted(t *Trial, w *sim.World) int {
 	n, quorum := t.Int("nodes"), t.Int("quorum")
 	if quorum == 0 {

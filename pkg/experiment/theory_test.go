@@ -216,7 +216,7 @@ func TestAnExperimentWithoutAWorldHasNoTrace(t *testing.T) {
 	before := all
 	t.Cleanup(func() { all = before })
 	all = append(All(), &Experiment{Name: "sum", Perform: func(*Trial) error { return nil }})
-	if _, err := Trace("sum", nil, 1); err == nil || err.Error() != "sum has no trace: it computes and simulates nothing" {
+	if _, err := Trace("sum", nil, 1); err == nil || err.Error() != "sum has no trace: it only calculates, and does not simulate any processes" {
 		t.Errorf("error %v", err)
 	}
 }

@@ -10,11 +10,11 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Trial is one run of an experiment: it gives the parameters and takes the
-// measurements. Asking for a parameter or metric that the experiment does not
-// declare panics.
+// Trial is one run of an experiment: it provides the parameters and records the
+// measurements. It panics if asked for a parameter or metric that the experiment
+// does not declare.
 type Trial struct {
-	// Seed names the run.
+	// Seed identifies the run.
 	Seed uint64
 
 	experiment *Experiment
@@ -55,7 +55,8 @@ func (t *Trial) Choice(name string) string {
 	return v.Text
 }
 
-// choiceOf is the one of a list that a Choice names by its String.
+// choiceOf returns the element of the list whose String is the value of a
+// Choice.
 func choiceOf[T fmt.Stringer](t *Trial, name string, list []T) T {
 	choice := t.Choice(name)
 	return list[slices.IndexFunc(list, func(one T) bool { return one.String() == choice })]
@@ -99,13 +100,13 @@ func (t *Trial) MeasureIf(name string, holds bool) {
 	}
 }
 
-// Rand is a random stream for what the experiment itself draws, such as a
-// schedule of faults; the world's own streams do not depend on it.
+// Rand returns a random stream for the experiment's own use, such as drawing a
+// schedule of faults. The world's streams do not depend on it.
 func (t *Trial) Rand() *sim.Rand { return sim.NewRand(^t.Seed) }
 
-// World makes the run's world: it fills in the seed, and the recording when a
-// trace is wanted; an experiment that looks at its own trace asks for it in
-// the Config.
+// World makes the run's world. It fills in the seed, and turns on recording if a
+// trace is wanted. An experiment that reads its own trace must ask for recording
+// in the Config.
 func (t *Trial) World(c sim.Config, newNode func(sim.ID) sim.Node) (*sim.World, error) {
 	c.Seed, c.Record = t.Seed, max(c.Record, t.record)
 	w, err := sim.New(c, newNode)
@@ -140,9 +141,9 @@ func (t *Trial) perform() (err error) {
 	return t.experiment.Perform(t)
 }
 
-// Trace makes one run of the experiment and returns all that happened in it;
-// of an experiment that makes several worlds, in the last. One that makes none
-// is an error.
+// Trace makes one run of the experiment and returns everything that happened in
+// it. If the experiment makes several worlds, this is the trace of the last one.
+// If it makes none, Trace returns an error.
 func Trace(name string, set Set, seed uint64) (*sim.Trace, error) {
 	e, err := Find(name)
 	if err != nil {
@@ -158,7 +159,7 @@ func Trace(name string, set Set, seed uint64) (*sim.Trace, error) {
 		return nil, err
 	}
 	if t.world == nil {
-		return nil, fmt.Errorf("%s has no trace: it computes and simulates nothing", e.Name)
+		return nil, fmt.Errorf("%s has no trace: it only calculates, and does not simulate any processes", e.Name)
 	}
 	return t.world.Trace(), nil
 }

@@ -10,26 +10,26 @@ import (
 
 var trueTime = &Experiment{
 	Name: "truetime",
-	About: "Servers whose clocks say how wrong they may be give transactions their times, and wait until these have passed; " +
-		"a client does one transaction after another (Spanner, Corbett et al. 2012).",
+	About: "Servers whose clocks report their own uncertainty give each transaction a timestamp and wait until that time has passed; " +
+		"a client runs one transaction after another (Spanner, Corbett et al. 2012).",
 	Runs: 100,
 	Params: []Param{
 		{Name: "servers", Kind: Integer, Default: 3, Min: 2, Max: 100, About: "How many servers there are; two transactions in a row go to different ones."},
-		{Name: "wait", Kind: Choice, Choices: []string{"yes", "no"}, About: "Whether a server waits until the time that it gave has passed, for certain."},
+		{Name: "wait", Kind: Choice, Choices: []string{"yes", "no"}, About: "Whether a server waits until the timestamp that it chose has certainly passed."},
 		{Name: "epsilon", Unit: "ms", Default: 1, Min: 0.001, Max: 1000, About: "The uncertainty right after a server was synchronised: the delay to the time master."},
-		{Name: "poll", Unit: "s", Default: 30, Min: 1, Max: 1e5, About: "How often a server is synchronised."},
-		{Name: "assumed_ppm", Unit: "ppm", Default: 200, Max: 50_000, About: "The rate error that the servers reckon with."},
-		{Name: "drift_ppm", Unit: "ppm", Default: 200, Max: 50_000, About: "The rate error that their clocks really have, at most, either way; more than assumed_ppm breaks the promise."},
-		{Name: "paxos", Unit: "ms", Max: 1e5, About: "How long the Paxos round takes that the wait overlaps."},
-		{Name: "hop", Unit: "ms", Default: 0.1, Max: 1e5, About: "The delay of one way between client and server."},
-		{Name: "pairs", Kind: Integer, Default: 100, Min: 1, Max: 100_000, About: "How many pairs of transactions, one right after the other, a run has."},
+		{Name: "poll", Unit: "s", Default: 30, Min: 1, Max: 1e5, About: "The time between two synchronisations of a server."},
+		{Name: "assumed_ppm", Unit: "ppm", Default: 200, Max: 50_000, About: "The largest rate error that the servers assume."},
+		{Name: "drift_ppm", Unit: "ppm", Default: 200, Max: 50_000, About: "The largest rate error that their clocks really have, fast or slow; if it exceeds assumed_ppm, the guarantee no longer holds."},
+		{Name: "paxos", Unit: "ms", Max: 1e5, About: "How long the Paxos round takes; it runs at the same time as the wait."},
+		{Name: "hop", Unit: "ms", Default: 0.1, Max: 1e5, About: "The one-way delay between client and server."},
+		{Name: "pairs", Kind: Integer, Default: 100, Min: 1, Max: 100_000, About: "How many pairs of back-to-back transactions a run has."},
 	},
 	Metrics: []Metric{
-		{Name: "wait", Unit: "ms", About: "How long it is from the choice of a time until it has passed for certain, on average."},
-		{Name: "latency", Unit: "ms", About: "How long it is from that choice to the commit, by the server's oscillator, on average."},
-		{Name: "epsilon", Unit: "ms", About: "The uncertainty when a time was chosen, on average."},
-		{Name: "violations", Unit: "pairs", About: "How many second transactions of a pair began after the first was committed, and got a time that is not later."},
-		{Name: "misses", Unit: "times", About: "How often true time was outside the interval that a server took to contain it."},
+		{Name: "wait", Unit: "ms", About: "The mean time from choosing a timestamp until it has certainly passed."},
+		{Name: "latency", Unit: "ms", About: "The mean time from choosing a timestamp to the commit, measured by the server's oscillator."},
+		{Name: "epsilon", Unit: "ms", About: "The mean uncertainty at the moment when a timestamp is chosen."},
+		{Name: "violations", Unit: "pairs", About: "In how many pairs the second transaction began after the first had committed, yet did not get a later timestamp."},
+		{Name: "misses", Unit: "times", About: "How many times the true time was outside the interval that a server's clock reported."},
 	},
 	Perform: performTrueTime,
 }
@@ -44,8 +44,8 @@ type (
 	}
 	// certain is its output when that time has passed, for certain.
 	certain struct{ N int }
-	// commits is its output when it commits, so long after it chose the time, by
-	// its own oscillator.
+	// commits is its output when it commits. After is the time since it chose the
+	// timestamp, by its own oscillator.
 	commits struct {
 		N     int
 		After time.Duration
@@ -132,7 +132,7 @@ func (s *shopper) Start(env sim.Env) { env.SetTimer("next", env.Rand().Duration(
 
 func (s *shopper) Timer(env sim.Env, _ string) { s.begin(env) }
 
-// begin goes to another server than the last time.
+// begin sends a transaction to a different server from the previous one.
 func (s *shopper) begin(env sim.Env) {
 	s.server = (s.server + 1 + env.Rand().IntN(s.servers-1)) % s.servers
 	s.n++
@@ -162,8 +162,8 @@ func performTrueTime(t *Trial) error {
 		Clocks: []sim.ClockRule{{Node: master}, {Node: client}},
 		Budget: sim.Budget{Events: 10_000_000},
 	}
-	// Each server's ways to the master are as unequal as they may be, by chance:
-	// together they take 2ε, so that its clock is up to ε wrong.
+	// The delays to and from the master are split at random for each server.
+	// Together they take 2ε, so the server's clock is wrong by up to ε.
 	phase, epsilon := make([]time.Duration, n), t.Time("epsilon")
 	for id := range sim.ID(n) {
 		out := random.Duration(sim.Uniform(0, 2*epsilon))

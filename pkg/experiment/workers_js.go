@@ -14,7 +14,7 @@ import (
 // In a web page a program has one thread. To use more cores, the page starts
 // copies of the program (pkg/site/page/spawn.js), each of which makes a share of
 // the runs and ends before main begins. Only this package's own experiments are
-// delegated: a copy knows nothing of what main has made.
+// delegated: a copy does not know those that main defines.
 
 // share is the runs First, First+Step, ... of a job.
 type share struct {
@@ -24,11 +24,11 @@ type share struct {
 	Runs, First, Step int
 }
 
-// worthCopies is how long a job must take for copies to pay.
+// worthCopies is how long a job must take for copies to be worth starting.
 const worthCopies = 500 * time.Millisecond
 
-// delegate fills the rows and says whether it has. If not, the caller makes all
-// runs, and so finds the error that it would have found anywhere.
+// delegate fills the rows and reports whether it succeeded. If not, the caller
+// makes all runs itself, and so finds the same error as on any other platform.
 func (j Job) delegate(ctx context.Context, points [][]Value, rows [][]float64) bool {
 	page := js.Global().Get("faultlineCopies")
 	if !page.Truthy() || j.Workers == 1 || j.Progress != nil || ctx.Done() != nil || !slices.Contains(all, j.Experiment) {
@@ -55,7 +55,8 @@ func (j Job) delegate(ctx context.Context, points [][]Value, rows [][]float64) b
 	return complete
 }
 
-// order has a copy make the share, and says whether it has filled its rows.
+// order asks a copy to make the runs of the share, and reports whether their
+// rows were filled.
 func (s share) order(page js.Value, rows [][]float64) bool {
 	text, err := json.Marshal(s)
 	if err != nil {
@@ -74,8 +75,8 @@ func (s share) order(page js.Value, rows [][]float64) bool {
 	return err == nil
 }
 
-// A copy prints the bits of what it has measured, which JSON could not hold: NaN
-// is a measurement.
+// A copy prints its measurements as raw bits, because a measurement can be NaN,
+// which JSON cannot represent.
 func init() {
 	text := js.Global().Get("faultlineShare")
 	if !text.Truthy() {
