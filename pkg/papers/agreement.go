@@ -4,7 +4,7 @@ import "github.com/faultline-go/faultline/pkg/experiment"
 
 // floodSet tries every schedule of crashes and every input.
 func floodSet() *Row {
-	row := &Row{ID: "flood", Source: Theorem, Paper: "Lynch 1996", Place: "§6.2.1 and §6.7: f + 1 rounds are enough, and f are not"}
+	row := &Row{ID: "flood", Source: Theorem, Paper: "Lynch 1996", Place: "§6.2.1 and §6.7: f + 1 rounds are enough, but f are not"}
 	for _, c := range []struct{ n, f int }{{3, 1}, {4, 1}, {4, 2}} {
 		tried := func(rounds int) experiment.Set {
 			return experiment.Set{"nodes": c.n, "crashes": c.f, "rounds": rounds, "schedules": "every"}
@@ -17,10 +17,10 @@ func floodSet() *Row {
 	return row
 }
 
-// flp plays the adversary for so many events, against a protocol of its own with
-// each seed.
+// flp runs the adversary for a given number of events. Each seed gives a
+// different protocol.
 func flp() *Row {
-	row := &Row{ID: "flp", Source: Theorem, Paper: "Fischer, Lynch and Paterson 1985", Place: "Theorem 1: undecided for ever, and every message arrives"}
+	row := &Row{ID: "flp", Source: Theorem, Paper: "Fischer, Lynch and Paterson 1985", Place: "Theorem 1: no process ever decides, although every message arrives"}
 	for _, c := range []struct{ steps, quick, full int }{{10, 20, 200}, {100, 20, 200}, {1000, 10, 100}, {10_000, 1, 10}} {
 		row.run("flp", experiment.Set{"steps": c.steps, "fair": 50}, c.quick, c.full,
 			exact("undecided", 1, "undecided after %d events", c.steps),
@@ -29,10 +29,11 @@ func flp() *Row {
 	return row
 }
 
-// randomised is Ben-Or's protocol, of which each process hears n − f at random.
-// Against an adversary that keeps all in doubt, all n coins must fall alike.
+// randomised is Ben-Or's protocol, in which each process hears from a random n −
+// f processes. Against an adversary that keeps all processes undecided, all n
+// coins must show the same side.
 func randomised() *Row {
-	row := &Row{ID: "ben-or", Source: Arithmetic, Paper: "Ben-Or 1983", Place: "protocol A, f = (n−1)/2, inputs alternate"}
+	row := &Row{ID: "ben-or", Source: Arithmetic, Paper: "Ben-Or 1983", Place: "protocol A, f = (n−1)/2, alternating inputs"}
 	for _, c := range []struct {
 		n             int
 		chance, split float64

@@ -7,8 +7,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/experiment"
 )
 
-// bftMessages counts what a decision costs with a correct leader: whether the
-// messages grow with the servers or with their square.
+// bftMessages counts the messages per decision with a correct leader, to see
+// whether they grow linearly or quadratically with the number of servers.
 func bftMessages() *Row {
 	row := &Row{ID: "bft-messages", Source: Arithmetic, Paper: "Yin et al. 2019; Abraham 2019", Place: "a correct leader after GST: basic HotStuff 8(n−1) messages, chained 2(n−1) per node; Tendermint (n−1)(2n+1)"}
 	var sizes []any
@@ -24,9 +24,10 @@ func bftMessages() *Row {
 		row.sweep("hotstuff", experiment.Set{"protocol": c.protocol, "commands": 2}, every, 1, 2,
 			Figure{Name: "messages, " + c.name + ", n = 4", Published: law(4), Of: point(0, farthest("messages", law(4))), Judge: exactly},
 			Figure{Name: fmt.Sprintf("farthest from %g(n−1) for n = 4…100, %s", c.rounds, c.name), Of: strayed(law), Judge: exactly},
-			Figure{Name: "slope of messages against n − 1, both as logarithms, " + c.name, Published: 1, Source: Theorem, Of: slope("messages"), Judge: within(1e-9, "exact but for rounding")})
+			Figure{Name: "slope of messages against n − 1, both as logarithms, " + c.name, Published: 1, Source: Theorem, Of: slope("messages"), Judge: within(1e-9, "exact except for rounding")})
 	}
-	// A proposal to all others, and two votes of every server to every other.
+	// The proposal goes to all other servers, and every server sends two votes to
+	// every other.
 	row.sweep("tendermint", experiment.Set{"commands": 2}, every, 1, 2,
 		Figure{Name: "messages, Tendermint, n = 4", Published: 27, Of: point(0, farthest("messages", 27)), Judge: exactly},
 		Figure{Name: "farthest from (n−1)(2n+1) for n = 4…100, Tendermint", Of: strayed(func(n float64) float64 { return (n - 1) * (2*n + 1) }), Judge: exactly},
@@ -34,8 +35,8 @@ func bftMessages() *Row {
 	return row
 }
 
-// strayed is how far the messages are from a law at most, over all runs of all
-// points.
+// strayed finds the largest difference between the number of messages and a
+// formula, over all runs of all points.
 func strayed(law func(nodes float64) float64) func(experiment.Results) Estimate {
 	return func(rs experiment.Results) Estimate {
 		worst := 0.0
@@ -52,7 +53,8 @@ func strayed(law func(nodes float64) float64) func(experiment.Results) Estimate 
 	}
 }
 
-// tail is an estimate over the points with so many nodes and more.
+// tail restricts an estimate to the points with at least the given number of
+// nodes.
 func tail(nodes float64, of func(experiment.Results) Estimate) func(experiment.Results) Estimate {
 	return func(rs experiment.Results) Estimate {
 		for rs[0].Param("nodes").Number < nodes {
@@ -67,9 +69,9 @@ func point(i int, of func(experiment.Results) Estimate) func(experiment.Results)
 	return func(rs experiment.Results) Estimate { return of(rs[i : i+1]) }
 }
 
-// slope is that of the line between the first and the last point of a sweep over
-// nodes, of a metric against the number of other servers, both as logarithms:
-// 1 where it grows with them, 2 where it grows with their square.
+// slope is the log-log slope of a metric against the number of other servers,
+// between the first and the last point of a sweep over nodes: 1 for linear
+// growth, 2 for quadratic.
 func slope(metric string) func(experiment.Results) Estimate {
 	return func(rs experiment.Results) Estimate {
 		first, last := rs[0], rs[len(rs)-1]

@@ -6,8 +6,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/experiment"
 )
 
-// om1 lets one traitor do everything that there is to do, as the commander and
-// as a lieutenant.
+// om1 tries every strategy of one traitor, both as the commander and as a
+// lieutenant.
 func om1() *Row {
 	row := &Row{ID: "om1", Source: Theorem, Paper: "Lamport, Shostak and Pease 1982", Place: "§2 and Theorem 1: OM(1) needs four generals"}
 	for _, c := range []struct {
@@ -20,7 +20,8 @@ func om1() *Row {
 	return row
 }
 
-// omMessages counts them: (n−1) + (n−1)(n−2) + …, m + 1 terms.
+// omMessages counts the messages of OM(m): (n−1) + (n−1)(n−2) + …, with m + 1
+// terms.
 func omMessages() *Row {
 	row := &Row{ID: "om-messages", Source: Theorem, Paper: "Lamport, Shostak and Pease 1982", Place: "§3: the messages of OM(m)"}
 	for _, c := range []struct {
@@ -33,10 +34,10 @@ func omMessages() *Row {
 	return row
 }
 
-// signed tries every treason of f traitors, the commander among them, against
+// signed tries every strategy of f traitors, including the commander, against
 // both algorithms with signatures.
 func signed() *Row {
-	row := &Row{ID: "signed", Source: Theorem, Paper: "Lamport, Shostak and Pease 1982; Dolev and Strong 1983", Place: "Theorem 2; DS §3 and §4: f + 1 rounds, and f are too few"}
+	row := &Row{ID: "signed", Source: Theorem, Paper: "Lamport, Shostak and Pease 1982; Dolev and Strong 1983", Place: "Theorem 2; DS §3 and §4: f + 1 rounds are enough, but f are not"}
 	algorithms := []experiment.Axis{{Param: "algorithm", Values: []any{"sm", "dolev-strong"}}}
 	for f := 1; f <= 2; f++ {
 		for rounds, broken := f, 2.0; rounds <= f+1; rounds, broken = rounds+1, 0 {
@@ -47,8 +48,8 @@ func signed() *Row {
 	return row
 }
 
-// quorums: the traitors tell every possible number of the loyal to attack, or are
-// silent.
+// quorums has the traitors either tell some loyal generals to attack, trying
+// every possible number of them, or stay silent.
 func quorums() *Row {
 	row := &Row{ID: "quorums", Source: Theorem, Paper: "Bracha and Toueg 1985; Dwork, Lynch and Stockmeyer 1988", Place: "n > 3f: a quorum that neither forks nor waits for ever"}
 	for f := 1; f <= 3; f++ {

@@ -6,9 +6,10 @@ import (
 	"github.com/faultline-go/faultline/pkg/experiment"
 )
 
-// chainReplication has the outages that the paper prints. Latency and throughput
-// it shows as curves only, so these are worked out from the times that it gives
-// each server: a throughput is one over the work of the busiest server.
+// chainReplication checks the outages that the paper prints. The paper shows
+// latency and throughput only as curves, so we work these out from its
+// processing times: the throughput is one divided by the busiest server's work
+// per operation.
 func chainReplication() *Row {
 	row := &Row{ID: "chain", Source: Arithmetic, Paper: "van Renesse and Schneider 2004", Place: "sections 4 and 5: latency, throughput, outage at failover"}
 	row.run("chain", experiment.Set{"updates": 1, "clients": 1, "seconds": 10}, 2, 2, exact("update_latency", 94, "update (ms), three servers"))
@@ -20,7 +21,7 @@ func chainReplication() *Row {
 		row.run("chain", experiment.Set{"protocol": c.protocol, "updates": .05, "clients": 25}, 20, 400,
 			average("throughput", c.throughput, percent(1), "throughput (1/s), 5 %% updates, %s", c.protocol))
 	}
-	early := "here the new tail answers waiting updates at once, before the clients know of it"
+	early := "our new tail answers waiting updates at once, before the clients learn that it is the tail"
 	for _, c := range []struct {
 		fails, metric string
 		messages      float64

@@ -16,8 +16,8 @@ func drift() *Row {
 	return row
 }
 
-// cristian judges the bound under other laws of delay as well, since the paper
-// claims it for every law.
+// cristian checks the bound with other delay distributions too, since the paper
+// claims that it holds for all of them.
 func cristian() *Row {
 	row := &Row{ID: "cristian", Source: Theorem, Paper: "Cristian 1989", Place: "error bound of a reading"}
 	row.run("cristian", experiment.Set{"law": "uniform", "least": 10, "most": 50, "samples": 100}, 1000, 1000,

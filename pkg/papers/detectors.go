@@ -6,8 +6,9 @@ import (
 	"github.com/faultline-go/faultline/pkg/experiment"
 )
 
-// phi gives the detector the gaps' law; one that estimates the deviation from
-// a window is wrong more often. A run has 10 000 gaps.
+// phi gives the detector the true distribution of the gaps; a detector that
+// estimates the deviation from a window is wrong more often. A run has 10 000
+// gaps.
 func phi() *Row {
 	row := &Row{ID: "phi", Source: Theorem, Paper: "Hayashibara et al. 2004", Place: "P(φ > Φ) = 10^−Φ"}
 	for _, c := range []struct {
@@ -21,8 +22,9 @@ func phi() *Row {
 	return row
 }
 
-// nfds judges the share of time wrong beside the accuracy, of which ±3 % would
-// say nothing. Mistakes are counted at their beginnings, the S-transitions.
+// nfds checks the share of time that the detector is wrong as well as its
+// accuracy, for which ±3 % would be meaningless. Mistakes are counted when they
+// begin, at the S-transitions.
 func nfds() *Row {
 	row := &Row{ID: "nfd-s", Source: Theorem, Paper: "Chen, Toueg, Aguilera 2002", Place: "quality of service of NFD-S"}
 	row.run("nfd-s", experiment.Set{"eta": 1, "loss": .01, "delay_mean": .02, "delta": .5, "beats": 30_000}, 40, 100,

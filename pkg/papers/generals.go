@@ -22,10 +22,11 @@ func ackChain() *Row {
 	return row
 }
 
-// coordinated lets the enemy, who does not see the key, catch messengers in
-// every possible way, and takes the chance over all keys; then the key is drawn.
+// coordinated tries every pattern of caught messengers, for an enemy who does
+// not see the key, and computes the probability over all keys. It then makes
+// runs with a random key.
 func coordinated() *Row {
-	row := &Row{ID: "coordinated", Source: Theorem, Paper: "Varghese and Lynch 1996", Place: "a random key of 1 … r in r rounds: disagreement 1/r"}
+	row := &Row{ID: "coordinated", Source: Theorem, Paper: "Varghese and Lynch 1996", Place: "r rounds and a random key from 1 … r: disagreement with probability 1/r"}
 	for r := 1; r <= 5; r++ {
 		row.sweep("coordinated", experiment.Set{"rounds": r, "enemy": "pattern"}, []experiment.Axis{
 			{Param: "wants", Values: []any{"both", "neither", "A", "B"}},
@@ -42,8 +43,8 @@ func coordinated() *Row {
 	return row
 }
 
-// worst is the largest share, over the keys, of battles in which one attacks
-// alone: the largest of all losses and inputs.
+// worst computes, for each loss pattern and input, the share of keys with which
+// one general attacks alone, and returns the largest share.
 func worst(rs experiment.Results) Estimate {
 	type choice struct {
 		wants   string
@@ -62,8 +63,9 @@ func worst(rs experiment.Results) Estimate {
 	return count(most, rs)
 }
 
-// invalid counts the battles that break validity: nobody wants to attack and
-// somebody does, or both want to, nobody is caught, and not both do.
+// invalid counts the battles that break validity: a general attacks although
+// neither wants to, or they do not both attack although both want to and no
+// messenger is caught.
 func invalid(rs experiment.Results) Estimate {
 	broken := 0.0
 	for _, r := range rs {

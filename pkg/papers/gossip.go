@@ -2,10 +2,10 @@ package papers
 
 import "github.com/faultline-go/faultline/pkg/experiment"
 
-// reachAll's mean is that of the largest of N geometric numbers,
-// Σ 1−(1−pᵗ)ᴺ over t ≥ 0.
+// reachAll expects the mean of the maximum of N geometric random variables, Σ
+// 1−(1−pᵗ)ᴺ over t ≥ 0.
 func reachAll() *Row {
-	row := &Row{ID: "reach-all", Source: Arithmetic, Paper: "Reliable send to N receivers", Place: "the largest of N geometric numbers"}
+	row := &Row{ID: "reach-all", Source: Arithmetic, Paper: "Reliable send to N receivers", Place: "the maximum of N geometric random variables"}
 	for _, c := range []struct{ receivers, loss, rounds float64 }{{5, .1, 1.46407}, {5, .3, 2.39294}} {
 		row.run("reach-all", experiment.Set{"receivers": c.receivers, "loss": c.loss}, 20_000, 100_000,
 			average("rounds", c.rounds, standardErrors, "mean rounds, N = %g, p = %g", c.receivers, c.loss).sharp(.02))
@@ -38,7 +38,7 @@ func rumor() *Row {
 }
 
 func pushRounds() *Row {
-	row := &Row{ID: "push-rounds", Source: Arithmetic, Paper: "Push to everyone", Place: "log₂ n + ln n is the order (Pittel 1987), not the value"}
+	row := &Row{ID: "push-rounds", Source: Arithmetic, Paper: "Push to everyone", Place: "log₂ n + ln n gives the growth (Pittel 1987), not the exact value"}
 	for _, c := range []struct{ n, rounds float64 }{{10, 6.05}, {1000, 17.99}} {
 		row.run("gossip", experiment.Set{"n": c.n, "forget": "never"}, 2000, 10_000,
 			average("rounds", c.rounds, within(.1, "±0.1"), "mean rounds, n = %g", c.n))

@@ -2,7 +2,7 @@ package papers
 
 import "github.com/faultline-go/faultline/pkg/experiment"
 
-// graphs are random message graphs of several sizes and laws of delay.
+// graphs are random message graphs of several sizes and delay distributions.
 var graphs = []experiment.Axis{
 	{Param: "nodes", Values: []any{2, 3, 6}},
 	{Param: "law", Values: []any{"uniform", "exponential", "pareto"}},
@@ -20,7 +20,7 @@ func hlc() *Row {
 	return row
 }
 
-// lamport also shows that the reverse does not hold: in every run some
+// lamport also shows that the converse does not hold: in every run some
 // concurrent events have different numbers.
 func lamport() *Row {
 	row := &Row{ID: "lamport", Source: Theorem, Paper: "Lamport 1978", Place: "the clock condition, and the total order"}

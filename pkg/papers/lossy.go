@@ -5,8 +5,8 @@ import "github.com/faultline-go/faultline/pkg/experiment"
 // operations is how many operations, or messages, one run makes.
 const operations = 100
 
-// retransmit's full size is above the 1e5 operations that the sends need: the
-// duplicates are rarer, and at 1e5 their standard error alone is 1 %.
+// retransmit's full size exceeds the 1e5 operations needed to check the sends,
+// because duplicates are rarer: at 1e5 their standard error alone is 1 %.
 func retransmit() *Row {
 	row := &Row{ID: "retransmit", Source: Arithmetic, Paper: "Resend until acknowledged", Place: "sends 1/(1−p)², duplicates p/(1−p)"}
 	for _, c := range []struct{ p, sends, duplicates float64 }{{.1, 1.2346, .1 / .9}, {.3, 2.0408, .3 / .7}} {
@@ -20,7 +20,7 @@ func retransmit() *Row {
 // exactlyOnce tries losses and crashes at random, then every loss pattern of
 // the first messages together with a crash after each of the first effects.
 func exactlyOnce() *Row {
-	row := &Row{ID: "exactly-once", Source: Arithmetic, Paper: "At least once, and deduplication", Place: "effects 1; without a table 1/(1−p)"}
+	row := &Row{ID: "exactly-once", Source: Arithmetic, Paper: "At least once, and deduplication", Place: "1 effect per operation; 1/(1−p) without a table"}
 	row.sweep("retransmit", experiment.Set{"table": "disk", "crashes": 20, "operations": operations},
 		[]experiment.Axis{{Param: "loss", Values: []any{0, .1, .3, .6}}}, 50, 1000,
 		exact("effects", 1, "effects, table on disk, losses and crashes"),

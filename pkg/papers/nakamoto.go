@@ -9,10 +9,10 @@ import (
 // tries is how often a double spend is tried in one run.
 const tries = 100_000
 
-// whitePaper is what the paper's own formula gives, which is not what happens:
-// see doubleSpend.
+// whitePaper checks the values of the paper's own formula, which is only an
+// approximation: see doubleSpend.
 func whitePaper() *Row {
-	row := &Row{ID: "whitepaper", Source: Theorem, Paper: "Nakamoto 2008", Place: "§11, Poisson formula, q = 0.1; and the depth for less than 0.1 %"}
+	row := &Row{ID: "whitepaper", Source: Theorem, Paper: "Nakamoto 2008", Place: "§11, Poisson formula, q = 0.1; and the depth for a risk below 0.1 %"}
 	for z, chance := range []float64{.2045873, .0509779, .0131722, .0034552, .0009137, .0002428} {
 		row.run("whitepaper", experiment.Set{"q": .1, "z": z + 1, "trials": 1}, 1, 1,
 			average("formula", chance, within(1e-7, "±1e-7"), "the attacker succeeds, z = %d", z+1))
@@ -43,9 +43,9 @@ func ruin() *Row {
 	return row
 }
 
-// selfish has the pool's share where the paper's figure has it, and at the
-// thresholds, where selfishness neither pays nor costs. With γ = 1 it pays from
-// nothing on.
+// selfish checks the pool's share at points of the paper's figure, and at the
+// thresholds, where selfish mining neither gains nor loses. With γ = 1 it pays
+// for a pool of any size.
 func selfish() *Row {
 	row := &Row{ID: "selfish", Source: Theorem, Paper: "Eyal and Sirer 2014", Place: "equation 8, and the thresholds (1−γ)/(3−2γ)"}
 	for _, c := range []struct{ alpha, gamma, share float64 }{
@@ -57,20 +57,21 @@ func selfish() *Row {
 	return row
 }
 
-// uniformly is a delay in seconds from any of very many small miners to all.
+// uniformly sets up very many small miners, with the same delay, in seconds,
+// from each to all the others.
 func uniformly(interval, delay float64) experiment.Set {
 	return experiment.Set{"topology": "uniform", "law": "constant", "least": 1000 * delay, "interval": interval, "blocks": 50_000}
 }
 
-// forks is the model's figure, for the delay that its authors measured.
+// forks checks the model's prediction for the delay that its authors measured.
 func forks() *Row {
-	row := &Row{ID: "forks", Source: Theorem, Paper: "Decker and Wattenhofer 2013", Place: "§4: a block in 633.68 s, an effective delay of 11.37 s"}
+	row := &Row{ID: "forks", Source: Theorem, Paper: "Decker and Wattenhofer 2013", Place: "§4: one block every 633.68 s, an effective delay of 11.37 s"}
 	row.run("forks", uniformly(633.68, 11.37), 10, 40, average("forked", .017797, distance(.0005), "heights with a fork"))
 	return row
 }
 
-// stale tells heights with a fork from blocks in vain, which differ when delays
-// are long.
+// stale distinguishes heights with a fork from stale blocks; their shares differ
+// when delays are long.
 func stale() *Row {
 	row := &Row{ID: "stale", Source: Arithmetic, Paper: "Uniform delay D", Place: "many small miners, x = λD: 1 − e^−x, x/(1+x) and 1/(1+x)"}
 	for _, c := range []struct{ delay, forked, stale float64 }{{12.6, .020781, .020568}, {120, .18127, .16667}} {

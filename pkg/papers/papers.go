@@ -5,7 +5,7 @@
 // and [Reproduce].
 //
 // A figure's verdict is "reproduced" if ours lies within its tolerance of the
-// expected one, "differs" if it does not for a reason that is known, else "off".
+// expected one, "differs" if it does not and the reason is known, else "off".
 // A tolerance so wide that the comparison would mean nothing is "off" as well:
 // see [Figure].
 package papers
@@ -37,19 +37,20 @@ const (
 // Row is one result, of one or more figures.
 type Row struct {
 	ID     string // what --only calls it
-	Paper  string // authors and year, or what follows in closed form
+	Paper  string // authors and year, or the name of a closed-form result
 	Place  string // where in the paper, or why it holds
-	Source Source // of those figures that do not name their own
+	Source Source // for figures that do not name their own source
 	Setups []Setup
 }
 
-// Setup is an experiment as the paper had it, and the figures read off it.
+// Setup is an experiment configured as in the paper, and the figures that are
+// computed from its results.
 type Setup struct {
 	Experiment string
 	Set        experiment.Set
 	Axes       []experiment.Axis
-	// Quick and Full are how many runs each point gets: at a size that takes
-	// moments, and at the size that the result is judged at.
+	// Quick and Full are how many runs each point gets: in a quick check, and at the
+	// full size by which the result is judged.
 	Quick, Full int
 	Figures     []Figure
 }
@@ -59,19 +60,20 @@ type Figure struct {
 	Name      string  // what it is, with its unit
 	Published float64 // the expected number, whether or not a paper prints it
 	Source    Source  // empty: the row's
-	// Differs says why ours is known to differ. Empty: it should not.
+	// Differs says why our number is known to differ. Empty: it should agree.
 	Differs string
 	Of      func(experiment.Results) Estimate
 	Judge   Judge
-	// Sharp is the widest tolerance that still tells something, as a share of
-	// the published number. Zero: 5 %. It has no meaning if that number is 0.
+	// Sharp is the widest tolerance at which the comparison is still meaningful, as
+	// a share of the published number. Zero: 5 %. It is ignored if the published
+	// number is 0.
 	Sharp float64
 }
 
 const defaultSharp = 0.05
 
-// run adds an experiment to the row, with so many runs at quick and at full
-// size, and the figures read off it.
+// run adds an experiment to the row, with its number of runs at quick and at
+// full size, and the figures that are computed from its results.
 func (r *Row) run(name string, set experiment.Set, quick, full int, figures ...Figure) {
 	r.sweep(name, set, nil, quick, full, figures...)
 }
@@ -84,13 +86,13 @@ func (r *Row) sweep(name string, set experiment.Set, axes []experiment.Axis, qui
 	r.Setups = append(r.Setups, Setup{name, set, axes, quick, full, figures})
 }
 
-// Rows lists all rows, in the order of the subject.
+// Rows lists all rows, ordered by topic.
 func Rows() []*Row {
 	return []*Row{drift(), cristian(), ntp(), syncBound(), trueTime(), hlc(), lamport(), vector(), retransmit(), exactlyOnce(), reachAll(), redundancy(), ackChain(), coordinated(), phi(), nfds(), swim(), capTheorem(), majority(), kStale(), tVisible(), repair(), paxosSteps(), fastPaxos(), floodSet(), flp(), randomised(), raftFig16(), raftWAN(), raftSplit(), om1(), omMessages(), signed(), quorums(), pbft(), bftMessages(), whitePaper(), doubleSpend(), ruin(), selfish(), forks(), stale(), poisson(), chainReplication(), demers(), rumor(), pushRounds()}
 }
 
-// Select returns the rows of the given IDs, in the order of Rows; no ID means
-// all. The error of an unknown one lists those that exist.
+// Select returns the rows with the given IDs, in the order of Rows, or all rows
+// if there are no IDs. If an ID is unknown, the error lists those that exist.
 func Select(ids []string) ([]*Row, error) {
 	all := Rows()
 	if len(ids) == 0 {

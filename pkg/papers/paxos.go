@@ -2,11 +2,12 @@ package papers
 
 import "github.com/faultline-go/faultline/pkg/experiment"
 
-// paxosSteps counts what a command costs where nothing fails: 4 delays for the
-// client of a stable leader (there, to the acceptors, back, home), 6 with a
-// phase 1 of its own; a message to each other server and one back per phase.
+// paxosSteps counts what a command costs when nothing fails. The client of a
+// stable leader waits for 4 delays (to the leader, to the acceptors, back to the
+// leader, back to the client), or 6 if the command needs its own phase 1. Each
+// phase takes one message to every other server and one back.
 func paxosSteps() *Row {
-	row := &Row{ID: "paxos-steps", Source: Arithmetic, Paper: "Lamport 2001; Ongaro and Ousterhout 2014", Place: "4d and 2(n−1) messages in steady state; with phase 1 4(n−1)"}
+	row := &Row{ID: "paxos-steps", Source: Arithmetic, Paper: "Lamport 2001; Ongaro and Ousterhout 2014", Place: "4 delays and 2(n−1) messages in steady state; 4(n−1) messages with phase 1"}
 	for _, n := range []int{3, 5, 7} {
 		phase := float64(2 * (n - 1)) // messages
 		for _, protocol := range []string{"multi-paxos", "raft"} {
@@ -26,10 +27,10 @@ func paxosSteps() *Row {
 	return row
 }
 
-// fastPaxos: each acceptor hears either of two proposals first, as a coin
-// falls; they collide unless a fast quorum falls alike.
+// fastPaxos has two proposals, and each acceptor is equally likely to hear
+// either one first. They collide unless a fast quorum hears the same one first.
 func fastPaxos() *Row {
-	row := &Row{ID: "fast-paxos", Source: Arithmetic, Paper: "Lamport 2006", Place: "§3.1: fast quorums; two proposals at once collide"}
+	row := &Row{ID: "fast-paxos", Source: Arithmetic, Paper: "Lamport 2006", Place: "§3.1: fast quorums; two simultaneous proposals can collide"}
 	for _, c := range []struct {
 		n                int
 		quorum, collided float64
@@ -41,10 +42,10 @@ func fastPaxos() *Row {
 	return row
 }
 
-// pbft counts a request in the normal case (Figure 1 of the paper): it comes, a
-// pre-prepare, prepares and commits go between the replicas, and it is
-// answered. The primary's n − 1 pre-prepares, (n − 1)² prepares of backups and
-// n(n − 1) commits are 2n(n − 1).
+// pbft counts the cost of a request in the normal case (Figure 1 of the paper):
+// request, pre-prepare, prepare, commit and reply. The primary's n − 1
+// pre-prepares, the backups' (n − 1)² prepares and the n(n − 1) commits add up
+// to 2n(n − 1).
 func pbft() *Row {
 	row := &Row{ID: "pbft", Source: Arithmetic, Paper: "Castro and Liskov 1999", Place: "§4.2, the normal case: 5 delays, 2n(n−1) messages"}
 	for _, n := range []int{4, 7, 10, 13} {

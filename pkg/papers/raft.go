@@ -7,10 +7,10 @@ import (
 	"github.com/faultline-go/faultline/pkg/experiment"
 )
 
-// raftFig16 judges the distribution at the published median, where the
-// Kolmogorov–Smirnov distance is at least what ours differs from a half. The
-// medians and means are read off the paper's curves, but for the median of
-// 150–155 ms, which the text prints.
+// raftFig16 checks the distribution at the published median: the
+// Kolmogorov–Smirnov distance is at least the difference between our share there
+// and one half. The medians and means are read off the paper's curves, except
+// the median for 150–155 ms, which is printed in the text.
 func raftFig16() *Row {
 	row := &Row{ID: "raft-fig16", Source: Measured, Paper: "Ongaro and Ousterhout 2014", Place: "figure 16, top, read off its curves; thesis chapter 9"}
 	set := func(most float64, logs string) experiment.Set {
@@ -25,7 +25,7 @@ func raftFig16() *Row {
 	for _, c := range []struct{ most, median float64 }{{151, 1199}, {155, 287}} {
 		row.run("raft-election", set(c.most, "distinct"), 2000, 20_000,
 			belowMedian(c.median, fmt.Sprintf("150–%g ms", c.most), within(.1, "KS < 0.10")).sharp(.2).
-				differing("with timeouts so alike the network decides, and its delays are not published"))
+				differing("with such similar timeouts the result depends on the network delays, which are not published"))
 	}
 	// Section 9.1: T(1 + 1/(s+1) − 1/4) and a broadcast, for T = 150 ms, s = 4
 	// servers that are left, and the 15 ms that their broadcasts took.
@@ -53,7 +53,7 @@ func belowMedian(median float64, name string, judge Judge) Figure {
 }
 
 func raftSplit() *Row {
-	row := &Row{ID: "raft-split", Source: Theorem, Paper: "Ongaro 2014 (thesis)", Place: "chapter 9, chance of a split vote in the first term"}
+	row := &Row{ID: "raft-split", Source: Theorem, Paper: "Ongaro 2014 (thesis)", Place: "chapter 9, probability of a split vote in the first term"}
 	for _, c := range []struct {
 		nodes, alive int
 		latency      float64
@@ -65,8 +65,9 @@ func raftSplit() *Row {
 	return row
 }
 
-// splitVote is the thesis's chance that of s servers alive of n so many time
-// out within a latency of the first that it cannot win.
+// splitVote is the thesis's probability of a split vote when s of n servers are
+// up: so many of them time out within one latency of the first that it cannot
+// win.
 func splitVote(n, s int, l float64) float64 {
 	sum := 0.0
 	for k := s - n/2; k <= s; k++ {

@@ -2,8 +2,9 @@ package papers
 
 import "github.com/faultline-go/faultline/pkg/experiment"
 
-// everyPair are all ways to split five servers in two, and in each all pairs of
-// a server that is asked to write and one that is asked to read.
+// everyPair covers every way to split five servers in two and, for each split,
+// every pair of a server that receives the write and a server that receives the
+// read.
 var everyPair = []experiment.Axis{
 	{Param: "split", Values: upTo(4)[1:]}, {Param: "writer", Values: upTo(4)}, {Param: "reader", Values: upTo(4)},
 }
@@ -13,7 +14,7 @@ var everyPair = []experiment.Axis{
 const pairsApart = 8 + 12 + 12 + 8
 
 func capTheorem() *Row {
-	row := &Row{ID: "cap", Source: Theorem, Paper: "Gilbert & Lynch 2002", Place: "Theorem 1, and both ways out; 5 servers split 3 / 2"}
+	row := &Row{ID: "cap", Source: Theorem, Paper: "Gilbert & Lynch 2002", Place: "Theorem 1, for both CP and AP; 5 servers split 3 / 2"}
 	broken := func(r *experiment.Result) bool { return r.Metric("linearizable").Min < 1 }
 	row.run("cap", experiment.Set{"mode": "cp"}, 100, 2000,
 		average("availability", .6, standardErrors, "CP: availability while split").from(Arithmetic),
@@ -34,7 +35,7 @@ func runsWithout(metric string) func(experiment.Results) Estimate {
 	return runs(metric, func(x float64) bool { return x != 1 })
 }
 
-// pointsWithout counts the points at which some run lacks something.
+// pointsWithout counts the points at which a yes-or-no metric is 0 in some run.
 func pointsWithout(metric string) func(experiment.Results) Estimate {
 	return func(rs experiment.Results) Estimate {
 		n := 0
@@ -47,7 +48,8 @@ func pointsWithout(metric string) func(experiment.Results) Estimate {
 	}
 }
 
-// valuesWith counts the values of a parameter with which some run is as asked.
+// valuesWith counts the values of a parameter for which some point satisfies a
+// condition.
 func valuesWith(param string, is func(*experiment.Result) bool) func(experiment.Results) Estimate {
 	return func(rs experiment.Results) Estimate {
 		values := map[float64]bool{}
@@ -61,7 +63,7 @@ func valuesWith(param string, is func(*experiment.Result) bool) func(experiment.
 }
 
 func majority() *Row {
-	row := &Row{ID: "majority", Source: Arithmetic, Paper: "Majority availability", Place: "enough of n independent servers are up"}
+	row := &Row{ID: "majority", Source: Arithmetic, Paper: "Majority availability", Place: "a quorum of the n independent servers is up"}
 	for _, c := range []struct {
 		n, byzantine int
 		available    float64
@@ -73,7 +75,7 @@ func majority() *Row {
 	return row
 }
 
-// kStale is equation 2: each of k writes misses the read's quorum by chance.
+// kStale is equation 2: each of k writes misses the read's quorum at random.
 func kStale() *Row {
 	row := &Row{ID: "k-stale", Source: Theorem, Paper: "PBS, Bailis et al. 2012", Place: "§3.1, eq. 2: (N, R, W) = (3, 1, 1)"}
 	for i, within := range []float64{1. / 3, 5. / 9, 19. / 27} {
@@ -95,7 +97,7 @@ func tVisible() *Row {
 	return row
 }
 
-// repair is a chain of three states: both copies, one, none.
+// repair is a Markov chain with three states: two copies, one, none.
 func repair() *Row {
 	row := &Row{ID: "repair", Source: Arithmetic, Paper: "Copies with repair", Place: "mean time to data loss (3λ + μ) / 2λ²"}
 	row.run("repair", experiment.Set{"copies": 2, "failure_rate": .001, "repair_rate": .1}, 4000, 20_000,

@@ -17,18 +17,19 @@ const (
 	Off        = "off"
 )
 
-// Options say how to reproduce.
+// Options configure Reproduce.
 type Options struct {
-	// Full runs at the size that the results are judged at, which takes
-	// minutes; otherwise it takes seconds.
+	// Full makes the full number of runs, by which the results are judged. That
+	// takes minutes instead of seconds.
 	Full bool
-	// Progress, if not nil, is told how many runs of how many are done.
+	// Progress, if not nil, is called with the number of finished runs and the
+	// total.
 	Progress func(done, total int)
 	// Find looks an experiment up. Nil: experiment.Find.
 	Find func(name string) (*experiment.Experiment, error)
 }
 
-// Outcome is what became of one figure.
+// Outcome is the result of checking one figure.
 type Outcome struct {
 	Row       *Row
 	Figure    *Figure
@@ -106,11 +107,11 @@ func judge(row *Row, f *Figure, ours Estimate) Outcome {
 	distance := math.Abs(ours.Value - f.Published)
 	switch {
 	case f.Published != 0 && o.Tolerance > sharp*math.Abs(f.Published):
-		o.Why = fmt.Sprintf("the tolerance ±%.3g is too wide to tell anything", o.Tolerance)
+		o.Why = fmt.Sprintf("the tolerance ±%.3g is too wide for a meaningful comparison", o.Tolerance)
 	case !(distance <= o.Tolerance) && f.Differs != "":
 		o.Verdict, o.Why = Differs, f.Differs
 	case !(distance <= o.Tolerance):
-		o.Why = fmt.Sprintf("%.3g away, %.3g allowed", distance, o.Tolerance)
+		o.Why = fmt.Sprintf("differs by %.3g, but only %.3g is allowed", distance, o.Tolerance)
 	default:
 		o.Verdict = Reproduced
 	}

@@ -7,9 +7,10 @@ import (
 	"github.com/faultline-go/faultline/pkg/experiment"
 )
 
-// ntp has the constant asymmetry, which no filter removes, and exponential
-// delays, of which the filter believes the quickest of k. Then the error is a
-// quarter of the least of k sums of two, whose mean is ∫ ((1+s)e^(−s))ᵏ ds.
+// ntp checks a constant asymmetry, which no filter removes, and exponential
+// delays, where the filter picks the quickest of k exchanges. The mean error is
+// then a quarter of the mean of the smallest of k sums of two delays, which is ∫
+// ((1+s)e^(−s))ᵏ ds times the mean delay.
 func ntp() *Row {
 	row := &Row{ID: "ntp", Source: Arithmetic, Paper: "RFC 5905", Place: "section 8, offset; section 10, the clock filter"}
 	for _, samples := range []int{1, 8} {
@@ -26,9 +27,9 @@ func ntp() *Row {
 	return row
 }
 
-// syncBound enumerates every way in which each delay is the smallest or the
-// largest; then it makes the executions of the proof, which look the same to
-// every node, and in one of which any program does no better than the bound.
+// syncBound tries every combination of smallest and largest delays. It then runs
+// the executions from the proof, which look the same to every node; in at least
+// one of them, any algorithm does no better than the bound.
 func syncBound() *Row {
 	row := &Row{ID: "sync-bound", Source: Theorem, Paper: "Lundelius and Lynch 1984", Place: "best skew of n clocks: u(1 − 1/n)"}
 	for _, c := range []struct {
@@ -72,8 +73,8 @@ func below(share float64) func(experiment.Results) Estimate {
 	}
 }
 
-// told counts the runs in which some node sees something else than it sees,
-// with the same seed, at the first point.
+// told counts the runs in which some node sees something different from what it
+// sees at the first point with the same seed.
 func told(rs experiment.Results) Estimate {
 	differ := 0
 	for _, r := range rs {
@@ -86,8 +87,8 @@ func told(rs experiment.Results) Estimate {
 	return count(float64(differ), rs)
 }
 
-// trueTime's mean is twice that of the saw-tooth, and a little more, since the
-// uncertainty goes on growing during the wait.
+// trueTime expects a mean wait of a little more than twice the mean of the
+// saw-tooth, since the uncertainty keeps growing during the wait.
 func trueTime() *Row {
 	row := &Row{ID: "truetime", Source: Theorem, Paper: "Spanner, OSDI 2012", Place: "sections 3 and 4.1.2"}
 	row.run("truetime", experiment.Set{"wait": "yes"}, 400, 4000,
