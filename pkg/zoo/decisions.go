@@ -20,15 +20,15 @@ func decisionMutants() []Mutant {
 		story          string
 	}{
 		{"counts-heard", check.Agreement, 1, benor.CountsHeard,
-			"A process proposes the value that most of the reports it has heard agree on. It must be most of all processes: otherwise two of them can hear different majorities, and propose different values (Ben-Or 1983, step 2)."},
+			"A process proposes a value if a majority of the reports that it has received agree on it. It needs a majority of all processes: otherwise two processes can see different majorities and propose different values (Ben-Or 1983, step 2)."},
 		{"decides-on-one", check.Agreement, 22, benor.DecidesOnOne,
-			"A process decides as soon as one other proposes a value. A third one may have heard of no proposal, and flips a coin (Ben-Or 1983, step 3 (b): more than t)."},
+			"A process decides as soon as it sees a single proposal for a value. Another process may have seen no proposal at all, and flips a coin (Ben-Or 1983, step 3 (b): more than t)."},
 		{"forgets-proposals", check.Agreement, 3, benor.ForgetsProposals,
-			"A process that cannot decide flips its coin, although it has heard of a proposal. The value that another process has decided on is lost (Ben-Or 1983, step 3 (a))."},
+			"A process that cannot decide flips its coin, even if it has seen a proposal. The value that another process has decided on can then be lost (Ben-Or 1983, step 3 (a))."},
 		{"halts-at-once", check.Termination, 12, benor.HaltsAtOnce,
-			"A process stops as soon as it has decided. The others wait for its messages of the next round, for ever if another process has crashed."},
+			"A process stops as soon as it has decided. If another process has crashed, the rest wait for ever for the messages of the next round."},
 		{"waits-for-all", check.Termination, 1, benor.WaitsForAll,
-			"A process waits for a message from each of the others. One that has crashed sends none, and cannot be told from a slow one."},
+			"A process waits for a message from every other process. A crashed process never sends one, and cannot be told apart from a slow one."},
 	} {
 		list = append(list, Mutant{m.name, "ben-or", m.story, m.property, m.seed, benOr(m.mutant), benOr(benor.Right)})
 	}
@@ -40,11 +40,11 @@ func decisionMutants() []Mutant {
 		story  string
 	}{
 		{"round-too-few", 2144, 2, flood.Right,
-			"Two may crash, and all decide after two rounds. The first to crash tells one other, which crashes a round later and tells one more: only that one knows the value (Lynch 1996, §6.7: f + 1 rounds)."},
+			"Two processes may crash, yet all decide after only two rounds. The first tells one other process its value and crashes. That process tells one more and crashes in the next round, so only one survivor knows the value (Lynch 1996, §6.7: f + 1 rounds)."},
 		{"tells-own", 25, 3, flood.TellsOwn,
-			"A process sends its own value in every round, and not the values that it has heard of. If a process crashes after it has told only a few, the others never learn its value."},
+			"In every round a process sends only its own value, not all the values that it has seen. If a process crashes after reaching only a few others, the rest never learn its value."},
 		{"stops-early", 2144, 3, flood.StopsEarly,
-			"A process decides as soon as a round has brought it nothing new. Others may still hear something new, from a process that crashed."},
+			"A process decides as soon as a round brings it nothing new. But other processes may still learn a new value from a process that crashed."},
 	} {
 		list = append(list, Mutant{m.name, "flood", m.story, check.Agreement, m.seed, floodSet(m.rounds, m.mutant), floodSet(3, flood.Right)})
 	}

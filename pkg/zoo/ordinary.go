@@ -7,10 +7,10 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 )
 
-// Ordinary is the mistake without the setting that was made for it: with the
-// clients, faults and timeouts that a test has whose author does not know the
-// mistake. What the protocol needs (snapshots, leases, other members, a liar, no
-// crashes) stays.
+// Ordinary returns the mutant without its tailor-made setting. It has the clients,
+// faults and timeouts of a test whose author does not know the mistake. Whatever the
+// protocol needs (snapshots, leases, membership changes, a liar, no crashes) is
+// kept.
 func (m Mutant) Ordinary() trial.Service {
 	s := m.Service
 	if s.Once != nil || m.Protocol == "nakamoto" {

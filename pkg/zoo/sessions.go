@@ -19,11 +19,11 @@ type sessionMutant struct {
 
 var sessionTable = []sessionMutant{
 	{"applies-twice", 31, consensus.AppliesTwice,
-		"A server looks for a repeat when a request comes in, and not when it is delivered. A client that asked two servers has its command in the log twice, and it takes effect twice (Ongaro 2014, §6.3)."},
+		"A server checks for duplicates when a request arrives, but not when it is delivered. If a client asks two servers, its command is in the log twice and takes effect twice (Ongaro 2014, §6.3)."},
 	{"snapshot-without-sessions", 344, consensus.SnapshotWithoutSessions,
-		"Snapshots hold the machine's state, but not which operations it has applied. A server that starts from one applies a repeated operation that all others ignore (Ongaro 2014, §6.3)."},
+		"A snapshot holds the machine's state, but does not record which operations have been applied. A server that starts from it applies a duplicate operation that all other servers ignore (Ongaro 2014, §6.3)."},
 	{"sessions-not-replicated", 20, consensus.SessionsNotReplicated,
-		"Only the server that was asked remembers the operation. The others apply it again when it is repeated: the replicas differ, and the next leader's answers show it."},
+		"Only the server that received a request remembers the operation. If the client retries, the other servers apply it again. The replicas then differ, which shows in the next leader's answers."},
 }
 
 func sessionMutants() []Mutant {

@@ -1,7 +1,6 @@
-// Package zoo keeps mutants: protocols with a known mistake built in, each
-// with its story, the property that it breaks and a seed that shows it. That
-// the checks catch every one of them is how we know that the checks see. Start
-// with [All].
+// Package zoo collects mutants: protocols with a known mistake built in. Each has a
+// story, the property that it breaks, and a seed that shows the failure. The checks
+// catch every mutant, which is our evidence that they work. Start with [All].
 package zoo
 
 import (
@@ -17,13 +16,13 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/convert"
 )
 
-// Mutant is a mistake.
+// Mutant is a protocol with a known mistake built in.
 type Mutant struct {
 	Name     string        // lower case, with dashes
-	Protocol string        // what it is a mistake in
-	Story    string        // one or two sentences: what is forgotten, and what comes of it
-	Property string        // what it breaks: a check's name
-	Seed     uint64        // the lowest, from 1, of a run of Service in which it does, and Right does not
+	Protocol string        // the protocol that has the mistake
+	Story    string        // a few sentences: the mistake, and its consequences
+	Property string        // the name of the check that it fails
+	Seed     uint64        // the lowest seed, from 1, with which Service fails and Right passes
 	Service  trial.Service // with the mistake
 	Right    trial.Service // the same, without it
 }
@@ -33,8 +32,8 @@ func All() []Mutant {
 	return slices.Concat(paxosMutants(), raftMutants(), pbftMutants(), sessionMutants(), broadcastMutants(), decisionMutants(), hotstuffMutants(), nakamotoMutants(), replicaMutants(), tendermintMutants())
 }
 
-// Caught performs the mutant's run, and is the verdict on the property that it
-// breaks. An error means that the run does not show it.
+// Caught performs the mutant's run, and returns the verdict on the property that it
+// breaks. It returns an error if the run does not show the mistake.
 func (m Mutant) Caught() (trial.Report, check.Verdict, error) {
 	report, err := trial.Run(m.Service, m.Seed)
 	if err != nil {
@@ -56,9 +55,8 @@ func (m Mutant) violation(r trial.Report) (check.Verdict, bool) {
 	return check.Verdict{}, false
 }
 
-// Hunt looks for the lowest seed that shows the mistake, and with which the
-// right protocol passes. The error is that of
-// an interruption, or says that none of the runs does.
+// Hunt looks for the lowest seed that shows the mistake and with which the correct
+// protocol passes. It returns an error if it is interrupted or finds no such seed.
 func (m Mutant) Hunt(ctx context.Context, runs int) (uint64, error) {
 	result, err := explore.Seeds(ctx, explore.Options{Runs: runs}, func(seed uint64) error {
 		m := m
@@ -84,9 +82,8 @@ func (m Mutant) Hunt(ctx context.Context, runs int) (uint64, error) {
 // several protocols may have a mutant of the same name.
 func (m Mutant) FullName() string { return m.Protocol + "/" + m.Name }
 
-// Find returns the mutant of that name, with or without its protocol. The error
-// of a name that is unknown, or of several mutants, is one sentence that says
-// which there are.
+// Find returns the mutant with that name, given with or without its protocol. If the
+// name is unknown or ambiguous, the error lists the choices.
 func Find(name string) (Mutant, error) {
 	var meant []Mutant
 	var near []string
@@ -109,9 +106,8 @@ func Find(name string) (Mutant, error) {
 	return Mutant{}, fmt.Errorf("there is no mutant %q: `go run . zoo` lists them", name)
 }
 
-// When is the virtual time at which the mutant's run first violates the
-// property; for a property that says that something happens at last, when its
-// run was over.
+// When returns the virtual time at which the mutant's run first violates the
+// property. For a liveness property it returns the time at which the run ended.
 func (m Mutant) When() (time.Duration, error) {
 	report, _, err := m.Caught()
 	if err != nil || trial.Awaited(m.Property) {
