@@ -9,13 +9,14 @@ import (
 
 const causality = "causal consistency"
 
-// Causal checks a history of Read and Write operations, of which no two write
-// the same value to the same key: does every read agree with what it may know?
-// A pending write that nobody has read need not have happened, and is left out.
-// An operation knows those of its own client that ended before it began, the write that a read
-// took its value from, and what those know. A read must not return a value
-// that was never written, one that it knows to be overwritten, or the initial
-// value where it knows of a write; and nothing may know itself.
+// Causal checks that every read is consistent with its causal past. The history
+// consists of Read and Write operations, and no two may write the same value to the
+// same key. A pending write that was never read need not have happened, and is left
+// out. An operation's causal past holds its own client's operations that ended
+// before it began, the write that a read took its value from, and their causal
+// pasts. A read must not return a value that was never written, a value that was
+// overwritten in its causal past, or the initial value if its causal past has a
+// write to that key. No operation may be in its own causal past.
 //
 // These are the bad patterns of causal consistency (CC) of Bouajjani, Enea,
 // Guerraoui & Hamza, POPL 2017, section 3, Table 2; a history without them is
@@ -59,7 +60,7 @@ func newCausal(initial any, history []sim.Operation) (*causal, *Verdict) {
 		switch input := o.Input.(type) {
 		case Write:
 			if other, twice := writes[input]; twice {
-				v := unknown(causality, "Operations %d and %d write the same value to the same key: let every write be of a value of its own.", history[other].Op, o.Op)
+				v := unknown(causality, "Operations %d and %d write the same value to the same key: give every write a different value.", history[other].Op, o.Op)
 				return nil, &v
 			}
 			if writes[input] = i; o.Pending && !read[input] {
@@ -130,7 +131,7 @@ func (c *causal) stale(i int) string {
 			continue
 		}
 		if from := c.source[i]; from < 0 || c.before[from][k] {
-			return fmt.Sprintf("%s, although it knew of a later write: %s.", capital(Say(c.ops[i].Operation)), Say(w.Operation))
+			return fmt.Sprintf("%s, is stale: it causally follows a later write, %s.", capital(Say(c.ops[i].Operation)), Say(w.Operation))
 		}
 	}
 	return ""

@@ -33,7 +33,7 @@ const (
 //
 //   - agreement: no two processes decide on different values, correct or not.
 //   - validity: a value that is decided has been proposed.
-//   - integrity: nobody decides twice.
+//   - integrity: no process decides twice.
 //   - termination: every correct process decides.
 func Consensus(d Decision) []Verdict {
 	return []Verdict{d.agreement(), d.validity(), d.integrity(), d.termination()}
@@ -51,7 +51,7 @@ func (d Decision) agreement() Verdict {
 func (d Decision) validity() Verdict {
 	for _, o := range d.Outputs {
 		if !slices.ContainsFunc(d.Proposed, func(v any) bool { return same(v, o.Value) }) {
-			return violated(Validity, -1, "Process %d decided on %+v, which nobody had proposed.", o.Node, o.Value)
+			return violated(Validity, -1, "Process %d decided on %+v, which no process had proposed.", o.Node, o.Value)
 		}
 	}
 	return holds(Validity, nil)

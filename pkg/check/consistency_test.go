@@ -182,8 +182,8 @@ func TestEventual(t *testing.T) {
 		says string
 	}{
 		"agree":        {[]sim.Operation{op(0, 11, 12, rd("x"), 2), op(1, 11, 12, rd("x"), 2)}, check.Holds, ""},
-		"disagree":     {[]sim.Operation{op(0, 11, 12, rd("x"), 1), op(1, 11, 12, rd("x"), 2)}, check.Violated, "all should agree"},
-		"nobody wrote": {[]sim.Operation{op(0, 11, 12, rd("x"), 3)}, check.Violated, "nobody ever wrote"},
+		"disagree":     {[]sim.Operation{op(0, 11, 12, rd("x"), 1), op(1, 11, 12, rd("x"), 2)}, check.Violated, "all reads should agree"},
+		"nobody wrote": {[]sim.Operation{op(0, 11, 12, rd("x"), 3)}, check.Violated, "no client ever wrote"},
 		"another key":  {[]sim.Operation{op(0, 11, 12, rd("y"), 0)}, check.Holds, ""},
 		"no read":      {nil, check.Unknown, "read every key"},
 		"no answer":    {[]sim.Operation{op(0, 11, 0, rd("x"), nil)}, check.Unknown, "read every key"},
@@ -196,7 +196,7 @@ func TestEventual(t *testing.T) {
 
 func TestCausalNeedsDistinctValues(t *testing.T) {
 	twice := []sim.Operation{op(0, 1, 2, wr("x", 1), nil), op(1, 1, 2, wr("x", 1), nil)}
-	if v := check.Causal(0, twice); v.Outcome != check.Unknown || !strings.Contains(v.Reason, "a value of its own") {
+	if v := check.Causal(0, twice); v.Outcome != check.Unknown || !strings.Contains(v.Reason, "a different value") {
 		t.Error(v)
 	}
 }

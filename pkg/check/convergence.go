@@ -13,10 +13,10 @@ type Reading struct {
 	Value   any
 }
 
-// Convergence is the moment from which on all replicas hold the same value
-// until the readings end. The readings are in order of time; between two of
-// them a replica's value stays. It has not converged if they differ at the
-// end, or if a replica was never read.
+// Convergence returns the time from which all replicas hold the same value until the
+// readings end. The readings are sorted by time, and a replica's value does not
+// change between two of them. The replicas have not converged if they differ at the
+// end, or if one of them was never read.
 func Convergence(readings []Reading, replicas []sim.ID) (at time.Duration, converged bool) {
 	latest := map[sim.ID]any{}
 	agreed := false

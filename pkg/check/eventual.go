@@ -8,11 +8,11 @@ import (
 
 const eventual = "eventual consistency"
 
-// Eventual checks a history of Read and Write operations of which the reads
-// that begin from calm on are known to come late enough: for each key they
-// must all return the same value, which somebody wrote, or the initial one if
-// nobody did (Vogels 2009). Reads before that may return anything. A history
-// without such reads tells nothing.
+// Eventual checks a history of Read and Write operations, assuming that the replicas
+// have converged by the time calm. For each key, all reads that begin at calm or
+// later must return the same value, which is either one that was written or the
+// initial value (Vogels 2009). Earlier reads may return anything. If there are no
+// such late reads, the outcome is Unknown.
 func Eventual(initial any, history []sim.Operation, calm time.Duration) Verdict {
 	if v, bad := malformed(eventual, history, true); bad {
 		return v
@@ -34,13 +34,13 @@ func Eventual(initial any, history []sim.Operation, calm time.Duration) Verdict 
 		case !written[Write{read.Key, o.Output}] && !same(o.Output, initial):
 			return violated(eventual, i, "%s", unwritten(initial, history, o))
 		case known && !same(history[before].Output, o.Output):
-			return violated(eventual, i, "%s; but %s. By %v all should agree.", capital(Say(o)), Say(history[before]), calm)
+			return violated(eventual, i, "%s, disagrees with %s. From %v on, all reads should agree.", capital(Say(o)), Say(history[before]), calm)
 		case !known:
 			first[read.Key] = i
 		}
 	}
 	if len(first) == 0 {
-		return unknown(eventual, "No read begins from %v on: read every key once the writes are over.", calm)
+		return unknown(eventual, "No read begins at %v or later: read every key once the writes are over.", calm)
 	}
 	return holds(eventual, nil)
 }

@@ -18,19 +18,19 @@ const Patience = 20 * time.Second
 
 const linearizability = "linearizability"
 
-// Linearizable checks whether every operation can be given a moment between
-// its beginning and its end at which it took effect at once, as the model says
-// (Herlihy & Wing 1990). A pending operation may have taken effect at any
-// moment after its beginning, or never. Which client an operation belongs to
-// does not matter, and one that begins when another returns overlaps it.
+// Linearizable checks whether every operation can be given an instant between its
+// start and its end at which it took effect atomically, as the model prescribes
+// (Herlihy & Wing 1990). A pending operation may have taken effect at any time after
+// its start, or never. It does not matter which client an operation belongs to. An
+// operation that starts just as another returns overlaps it.
 //
-// For Registers of which each value is written once, the check takes no
-// search, whatever the number of operations. Any other is a search, which the
-// model's States bound.
+// For Registers in which each value is written only once, the check needs no search,
+// however many operations there are. Otherwise it searches at most as many states as
+// the model's States allows.
 //
-// The operation that a violation names is the one with which it is complete:
-// up to the moment before it returned, the history was linearizable. It may be
-// a later one if the States do not suffice to find it.
+// A violation names the operation that completes it: the history was linearizable
+// until just before that operation returned. It may name a later operation if States
+// is too small to find the first.
 func Linearizable(m Model, history []sim.Operation) Verdict {
 	if v, bad := m.cannot(linearizability, history); bad {
 		return v
@@ -126,5 +126,5 @@ func (m Model) why(o sim.Operation, history []sim.Operation) string {
 	if latest == nil || same(latest.Input.(Write).Value, o.Output) {
 		return reason
 	}
-	return reason + fmt.Sprintf(" Before it began, %s.", Say(*latest))
+	return reason + fmt.Sprintf(" The last write to finish before it began was %s.", Say(*latest))
 }

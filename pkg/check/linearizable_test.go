@@ -32,7 +32,7 @@ func TestLinearizable(t *testing.T) {
 	}{
 		"nothing":         {nil, check.Holds, ""},
 		"one by one":      {[]sim.Operation{op(0, 1, 2, write(1), nil), op(1, 3, 4, x, 1)}, check.Holds, ""},
-		"stale":           {[]sim.Operation{op(0, 1, 2, write(1), nil), op(1, 3, 4, x, 0)}, check.Violated, "client 1's read of x (it returned 0), begun at 0s, answered at 0s. Before it began, client 0's write of 1 to x"},
+		"stale":           {[]sim.Operation{op(0, 1, 2, write(1), nil), op(1, 3, 4, x, 0)}, check.Violated, "client 1's read of x (it returned 0), begun at 0s, answered at 0s. The last write to finish before it began was client 0's write of 1 to x"},
 		"overlapping":     {[]sim.Operation{op(0, 1, 5, write(1), nil), op(1, 2, 3, x, 1), op(2, 2, 4, x, 0)}, check.Holds, ""},
 		"new then old":    {[]sim.Operation{op(0, 1, 9, write(1), nil), op(1, 2, 3, x, 1), op(1, 4, 5, x, 0)}, check.Violated, "it returned 0"},
 		"pending took":    {[]sim.Operation{op(0, 1, 0, write(1), nil), op(1, 5, 6, x, 0), op(1, 7, 8, x, 1)}, check.Holds, ""},
@@ -40,9 +40,9 @@ func TestLinearizable(t *testing.T) {
 		"pending read":    {[]sim.Operation{op(0, 1, 0, x, nil), op(1, 5, 6, x, 0)}, check.Holds, ""},
 		"back and forth":  {[]sim.Operation{op(0, 1, 0, write(1), nil), op(1, 5, 6, x, 1), op(1, 7, 8, x, 0)}, check.Violated, "it returned 0"},
 		"from nowhere":    {[]sim.Operation{op(1, 5, 6, x, 7)}, check.Violated, "it returned 7"},
-		"no history":      {[]sim.Operation{op(1, 5, 4, x, 0)}, check.Unknown, "that is no history"},
-		"another type":    {[]sim.Operation{op(0, 1, 2, write(1), nil), op(1, 3, 4, x, "1")}, check.Violated, "It is of type string, and the 1 that the register held is of type int."},
-		"initial type":    {[]sim.Operation{op(1, 3, 4, x, int64(0))}, check.Violated, "It is of type int64, and the 0 that the register held is of type int."},
+		"no history":      {[]sim.Operation{op(1, 5, 4, x, 0)}, check.Unknown, "the history is not valid"},
+		"another type":    {[]sim.Operation{op(0, 1, 2, write(1), nil), op(1, 3, 4, x, "1")}, check.Violated, "It has type string, but the 1 in the register has type int."},
+		"initial type":    {[]sim.Operation{op(1, 3, 4, x, int64(0))}, check.Violated, "It has type int64, but the 0 in the register has type int."},
 		"from the future": {[]sim.Operation{op(1, 1, 2, x, 1), op(0, 3, 4, write(1), nil)}, check.Violated, "it returned 1"},
 		"only pending":    {[]sim.Operation{op(0, 1, 0, x, nil), op(1, 1, 0, write(1), nil), op(2, 1, 0, write(1), nil)}, check.Holds, ""},
 		"two at once":     {[]sim.Operation{op(0, 1, 5, write(1), nil), op(0, 2, 4, write(2), nil)}, check.Holds, ""},
@@ -269,7 +269,7 @@ func TestLinearizableAnswers(t *testing.T) {
 	for i := range 6 {
 		lost = append(lost, op(100, time.Duration(2+2*i), time.Duration(3+2*i), x, i+1))
 	}
-	if v := check.Linearizable(m, append(lost, op(100, 20, 21, x, 9999))); v.Offending != len(lost) || !strings.Contains(v.Reason, "nobody ever wrote") {
+	if v := check.Linearizable(m, append(lost, op(100, 20, 21, x, 9999))); v.Offending != len(lost) || !strings.Contains(v.Reason, "no client ever wrote") {
 		t.Error(v)
 	}
 }
@@ -281,7 +281,7 @@ func TestStates(t *testing.T) {
 	for states, want := range map[int]check.Outcome{3: check.Unknown, 4: check.Holds} {
 		m.States = states
 		for _, v := range []check.Verdict{check.Linearizable(m, good), check.Sequential(m, good)} {
-			if v.Outcome != want || want == check.Unknown && !strings.Contains(v.Reason, "among the first 3 states") {
+			if v.Outcome != want || want == check.Unknown && !strings.Contains(v.Reason, "its limit of 3 states") {
 				t.Errorf("%d states: %v", states, v)
 			}
 		}

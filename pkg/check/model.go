@@ -85,10 +85,10 @@ func malformed(property string, history []sim.Operation, registers bool) (Verdic
 		_, write := o.Input.(Write)
 		switch {
 		case !o.Pending && o.Returned < o.Invoked:
-			return unknown(property, "Operation %d returned at %v, before it began at %v: that is no history.", i, o.Returned, o.Invoked), true
+			return unknown(property, "Operation %d returned at %v, before it began at %v: the history is not valid.", i, o.Returned, o.Invoked), true
 		case registers && !read && !write:
-			return unknown(property, "The input of operation %d is a %T, and only a Read and a Write can be checked: "+
-				"put the one that it stands for in its place, or give Linearizable a Model of your own.", i, o.Input), true
+			return unknown(property, "The input of operation %d is a %T, but only Read and Write can be checked: "+
+				"replace it with one of those, or give Linearizable a Model of your own.", i, o.Input), true
 		}
 	}
 	return Verdict{}, false
@@ -120,7 +120,7 @@ func (m Model) prepare(history []sim.Operation) []*operation {
 func (m Model) states() int { return cmp.Or(max(m.States, 0), 1_000_000) }
 
 func (m Model) gaveUp(property string) Verdict {
-	return unknown(property, "No order was found among the first %d states, and none was ruled out: set the model's States to look at more.", m.states())
+	return unknown(property, "The search reached its limit of %d states without finding an order or ruling one out: raise the model's States.", m.states())
 }
 
 // same compares states or outputs, which need not be comparable.

@@ -17,7 +17,7 @@ type Broadcast struct {
 }
 
 // Sequence is what a process has delivered, in its order. One that has
-// restarted and delivers everything anew has a sequence for each life.
+// restarted and delivers everything again has one sequence for each boot.
 type Sequence struct {
 	Process  sim.ID
 	Messages []any
@@ -74,7 +74,7 @@ func (t *totalOrder) validity(broadcasts []Broadcast) Verdict {
 	for _, b := range broadcasts {
 		for i, s := range t.sequences {
 			if _, delivered := t.delivered[i][b.Message]; b.Correct && s.Correct && s.Process == b.Process && !delivered {
-				return violated(BroadcastValidity, -1, "Process %d has broadcast %v and never delivered it.", b.Process, b.Message)
+				return violated(BroadcastValidity, -1, "Process %d broadcast %v but never delivered it.", b.Process, b.Message)
 			}
 		}
 	}
@@ -89,7 +89,7 @@ func (t *totalOrder) agreement() Verdict {
 		for _, s := range t.sequences {
 			for _, m := range s.Messages {
 				if _, delivered := t.delivered[i][m]; !delivered {
-					return violated(BroadcastAgreement, -1, "Process %d has delivered %v, and process %d never did.", s.Process, m, correct.Process)
+					return violated(BroadcastAgreement, -1, "Process %d delivered %v, but process %d never did.", s.Process, m, correct.Process)
 				}
 			}
 		}
@@ -101,10 +101,10 @@ func (t *totalOrder) integrity() Verdict {
 	for i, s := range t.sequences {
 		for place, m := range s.Messages {
 			if !t.sent[m] {
-				return violated(BroadcastIntegrity, -1, "Process %d has delivered %v, which nobody had broadcast.", s.Process, m)
+				return violated(BroadcastIntegrity, -1, "Process %d delivered %v, which no process had broadcast.", s.Process, m)
 			}
 			if first := t.delivered[i][m]; first != place {
-				return violated(BroadcastIntegrity, -1, "Process %d has delivered %v twice, as its %s and as its %s message.", s.Process, m, ordinal(first+1), ordinal(place+1))
+				return violated(BroadcastIntegrity, -1, "Process %d delivered %v twice, as its %s and as its %s message.", s.Process, m, ordinal(first+1), ordinal(place+1))
 			}
 		}
 	}
@@ -120,7 +120,7 @@ func (t *totalOrder) order() Verdict {
 	for i := range t.sequences {
 		for j := range i {
 			if m, n, differ := t.differ(i, j); differ {
-				return violated(TotalOrder, -1, "Process %d has delivered %v before %v, and process %d the other way round.",
+				return violated(TotalOrder, -1, "Process %d delivered %v before %v, but process %d delivered them in the opposite order.",
 					t.sequences[i].Process, m, n, t.sequences[j].Process)
 			}
 		}
@@ -156,7 +156,7 @@ func (t *totalOrder) prefix() Verdict {
 	for _, s := range t.sequences {
 		for place, m := range s.Messages {
 			if m != longest.Messages[place] {
-				return violated(PrefixOrder, -1, "The %s message of process %d is %v, and that of process %d is %v.",
+				return violated(PrefixOrder, -1, "The %s message of process %d is %v, but that of process %d is %v.",
 					ordinal(place+1), s.Process, m, longest.Process, longest.Messages[place])
 			}
 		}

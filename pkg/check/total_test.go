@@ -48,18 +48,18 @@ func TestAtomicBroadcast(t *testing.T) {
 		"one that fails stops early": {broadcasts("abc"), []check.Sequence{sequence(0, "bac", true), sequence(1, "b", false), sequence(1, "bac", true)},
 			nil, ""},
 		"its sender never delivers c, nor does anybody": {broadcasts("abc"), []check.Sequence{sequence(0, "ab", true), sequence(1, "ab", true)},
-			[]string{check.BroadcastValidity}, "Process 0 has broadcast c and never delivered it"},
+			[]string{check.BroadcastValidity}, "Process 0 broadcast c but never delivered it"},
 		"a sender that failed may be forgotten": {[]check.Broadcast{{Process: 2, Message: "a"}}, []check.Sequence{sequence(0, "", true), sequence(2, "", false)}, nil, ""},
 		"one that fails delivers what the others do not": {[]check.Broadcast{{Process: 2, Message: "a"}}, []check.Sequence{sequence(0, "", true), sequence(2, "a", false)},
-			[]string{check.BroadcastAgreement}, "Process 2 has delivered a, and process 0 never did"},
+			[]string{check.BroadcastAgreement}, "Process 2 delivered a, but process 0 never did"},
 		"twice": {broadcasts("ab"), []check.Sequence{sequence(0, "aba", true), sequence(1, "aba", true)},
 			[]string{check.BroadcastIntegrity}, "delivered a twice, as its 1st and as its 3rd message"},
 		"invented": {broadcasts("a"), []check.Sequence{sequence(0, "ax", true), sequence(1, "ax", true)},
-			[]string{check.BroadcastIntegrity}, "delivered x, which nobody had broadcast"},
+			[]string{check.BroadcastIntegrity}, "delivered x, which no process had broadcast"},
 		"two orders": {broadcasts("abc"), []check.Sequence{sequence(0, "abc", true), sequence(1, "acb", true)},
-			[]string{check.TotalOrder, check.PrefixOrder}, "delivered c before b, and process 0 the other way round"},
+			[]string{check.TotalOrder, check.PrefixOrder}, "delivered c before b, but process 0 delivered them in the opposite order"},
 		"a gap in the sequence of one that fails": {broadcasts("abc"), []check.Sequence{sequence(0, "abc", true), sequence(1, "abc", true), sequence(2, "ac", false)},
-			[]string{check.PrefixOrder}, "The 2nd message of process 2 is c, and that of process 0 is b"},
+			[]string{check.PrefixOrder}, "The 2nd message of process 2 is c, but that of process 0 is b"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			verdicts := check.AtomicBroadcast(c.sent, c.sequences)

@@ -74,8 +74,8 @@ func unwritten(initial any, history []sim.Operation, read sim.Operation) string 
 		case same(w.Value, read.Output):
 			return ""
 		case fmt.Sprint(w.Value) == fmt.Sprint(read.Output):
-			types = fmt.Sprintf(" It is of type %T, and the %v that the register held is of type %T.", read.Output, w.Value, w.Value)
+			types = fmt.Sprintf(" It has type %T, but the %v in the register has type %T.", read.Output, w.Value, w.Value)
 		}
 	}
-	return capital(Say(read)) + ": nobody ever wrote that value." + types
+	return capital(Say(read)) + ": no client ever wrote that value." + types
 }

@@ -8,7 +8,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Outcome is what came of checking a property. Only Holds is a pass.
+// Outcome is the result of checking a property. Only Holds is a pass.
 type Outcome int
 
 // The outcomes. The zero value is Unknown.
@@ -61,7 +61,8 @@ func violated(property string, offending int, format string, args ...any) Verdic
 	return Verdict{Property: property, Outcome: Violated, Reason: fmt.Sprintf(format, args...), Offending: offending}
 }
 
-// Say is an operation in words: "client 3's read of x, from 1.2s to 1.3s".
+// Say describes an operation in words: "client 3's read of x (it returned 0), begun
+// at 1.2s, answered at 1.3s".
 func Say(o sim.Operation) string {
 	what := fmt.Sprintf("%+v", o.Input)
 	switch input := o.Input.(type) {

@@ -2,11 +2,11 @@ package game
 
 import "github.com/faultline-go/faultline/pkg/sim"
 
-// most is how many things may happen by chance at a time.
+// most is the largest number of moves that one command may make.
 const most = 200
 
-// Auto lets n things happen: messages arrive in any order, and when none is
-// under way a timer fires. It stops when a promise is broken, or nothing is left.
+// Auto makes n random moves. Each delivers a message or, if none is in flight, lets
+// a timer fire. It stops early if a property is broken or no move is left.
 func (g *Game) Auto(n int) error {
 	r := sim.NewRand(g.now.config.Seed + uint64(g.Moves()))
 	for i := range n {

@@ -1,11 +1,11 @@
-// Package game makes a person the network and fate of a protocol: which message
-// arrives next, which is lost, who crashes, when time goes on. A [Setup] says
-// what is played, and [Find] has one for each protocol and mutant; a [Game] is
-// one game of it, and [Talk] plays it line by line.
+// Package game lets a player control the network and the faults of a protocol: which
+// message arrives next, which is lost, which server crashes, and when time advances.
+// A [Setup] describes what is played, and [Find] returns one for each protocol and
+// mutant. A [Game] is one game, and [Talk] plays it line by line.
 //
-// A game is nothing but a schedule. Every move adds to it the fate of a message
-// or a fault, and the run is made anew: so a move can be undone, and a game be
-// saved, edited and replayed, as any run can.
+// A game is just a schedule. Every move adds a fault or a decision about a message,
+// and the schedule is run again from the start. So a move can be undone, and a game
+// can be saved, edited and replayed like any other run.
 package game
 
 import (
@@ -28,15 +28,15 @@ type Game struct {
 	past  []sim.Config // before each move
 }
 
-// Begin begins a game. The seed selects what is left to chance: how long
-// timers take.
+// Begin starts a game. The seed determines the one thing that is left to chance: how
+// long timers take.
 func Begin(s Setup, seed uint64) (*Game, error) {
 	nodes, clients := s.processes()
 	return Open(s, sim.Config{Nodes: nodes, Clients: clients, Seed: seed, Link: sim.Link{Latency: sim.Constant(ever)}})
 }
 
-// Open goes on where a run stands at its Budget.Time: that of a saved game, or the
-// one by which explore.States has broken a protocol.
+// Open continues a run from its Budget.Time. The run may be a saved game, or a
+// counterexample that explore.States has found.
 func Open(s Setup, c sim.Config) (*Game, error) {
 	c.Record = sim.Everything
 	g := &Game{Setup: s}
@@ -45,8 +45,8 @@ func Open(s Setup, c sim.Config) (*Game, error) {
 	return g, err
 }
 
-// Deliver lets message n arrive. One that has arrived before arrives again, as
-// networks sometimes have it.
+// Deliver delivers message n. If it has already arrived, the receiver gets a
+// duplicate.
 func (g *Game) Deliver(n int) error {
 	m, err := g.message(n)
 	if err != nil {
@@ -65,7 +65,7 @@ func (g *Game) Drop(n int) error {
 		return err
 	}
 	if !m.Flying {
-		return fmt.Errorf("message %d has arrived: it cannot be lost any more", n)
+		return fmt.Errorf("message %d has already arrived, so it cannot be dropped", n)
 	}
 	return g.move(func(c *sim.Config, _ time.Duration) { decisionOn(c, m.Name) })
 }
@@ -87,7 +87,7 @@ func (g *Game) message(n int) (Message, error) {
 	}
 	m := g.now.messages[n-1]
 	if m.Lost {
-		return m, fmt.Errorf("message %d is lost", n)
+		return m, fmt.Errorf("message %d has been lost", n)
 	}
 	return m, nil
 }
@@ -106,7 +106,7 @@ func (g *Game) Restart(id sim.ID) error {
 	case g.now.servers[id].Up:
 		return fmt.Errorf("there is nothing to restart: %s is up", g.Name(id))
 	case !g.Setup.restarts():
-		return errors.New("who crashes stays down here: this protocol keeps nothing on disk, and promises nothing after a restart")
+		return errors.New("a crashed process cannot restart in this game: the protocol keeps nothing on disk, and guarantees nothing after a restart")
 	}
 	return g.fault(func(at time.Duration) sim.Fault { return sim.Restart(at, id) })
 }
@@ -115,12 +115,12 @@ func (g *Game) Restart(id sim.ID) error {
 func (g *Game) Cut(some sim.Group) error {
 	cut := director.Cut(len(g.now.servers), some...)
 	if len(cut.A) == 0 || len(cut.B) == 0 {
-		return errors.New("a cut has servers on both sides")
+		return errors.New("a partition needs servers on both sides: name some of them, but not all")
 	}
 	return g.fault(func(at time.Duration) sim.Fault { return sim.Partition(at, cut.A, cut.B) })
 }
 
-// Heal ends all cuts.
+// Heal ends all partitions.
 func (g *Game) Heal() error { return g.fault(sim.Heal) }
 
 func (g *Game) fault(f func(at time.Duration) sim.Fault) error {
@@ -130,7 +130,7 @@ func (g *Game) fault(f func(at time.Duration) sim.Fault) error {
 // Wait lets time go on until the next timer fires.
 func (g *Game) Wait() error {
 	if g.now.next.Kind == 0 {
-		return errors.New("no timer is running: only messages and faults can go on from here")
+		return errors.New("no timer is running: deliver a message or cause a fault instead")
 	}
 	return g.play(g.now.config, g.now.next.At)
 }
@@ -164,7 +164,7 @@ func (g *Game) play(c sim.Config, until time.Duration) error {
 // Moves is how many moves were made.
 func (g *Game) Moves() int { return len(g.past) }
 
-// Back returns to the situation after so many moves.
+// Back returns to the position after the given number of moves.
 func (g *Game) Back(moves int) {
 	if moves >= len(g.past) {
 		return

@@ -97,9 +97,9 @@ func TestEverySetupIsExplained(t *testing.T) {
 
 func TestWhatCannotBePlayedSaysWhy(t *testing.T) {
 	for name, want := range map[string]string{
-		"nakamoto":                 "nakamoto cannot be played: its promises are matters of chance",
-		"gap-left":                 "paxos/gap-left cannot be played: what it breaks is termination",
-		"raft/one-step-membership": "you cannot; `go run . zoo raft/one-step-membership` tells its story",
+		"nakamoto":                 "nakamoto cannot be played: its guarantees are probabilistic",
+		"gap-left":                 "paxos/gap-left cannot be played: it breaks termination",
+		"raft/one-step-membership": "the game has no such move; `go run . zoo raft/one-step-membership` tells its story",
 		"chord":                    "there is no protocol \"chord\": choose from paxos, raft, ",
 		"no-lease":                 "choose from primary-backup/no-lease, chain/no-lease",
 	} {
@@ -190,10 +190,10 @@ func TestABadFileSaysWhatIsWrong(t *testing.T) {
 	}
 	for _, c := range []struct{ old, new, want string }{
 		{`"Run": "play raft"`, `"Run": "play chord"`, `there is no protocol "chord"`},
-		{`"Run": "play raft"`, `"Run": "raft"`, `Run is "raft": write what runs, such as "play raft"`},
+		{`"Run": "play raft"`, `"Run": "raft"`, `Run is "raft": name what to run, such as "play raft"`},
 		{`"Run": "play raft"`, `"Run": 7`, `Run is a number: give a string`},
-		{`"Run": "play raft",`, `"Run": "play raft",,`, `line 2 is no JSON`},
-		{`"Run"`, `"Ran"`, `unknown field "Ran": the file has Run, Marks and Schedule`},
+		{`"Run": "play raft",`, `"Run": "play raft",,`, `line 2 is not valid JSON`},
+		{`"Run"`, `"Ran"`, `unknown field "Ran": the only fields are Run, Marks and Schedule`},
 		{`"Nodes": 3`, `"Nodes": 0`, `Nodes is 0`},
 		{`"Nodes": 3`, `"Noodles": 3`, `Noodles: there is no such field`},
 		{`"At": "`, `"At": "x`, `Marks[0].At is "x`},

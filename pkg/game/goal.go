@@ -8,20 +8,20 @@ import (
 
 // goals say how a property is broken.
 var goals = map[string]string{
-	"agreement":              "make two servers deliver different entries at the same place of the log",
+	"agreement":              "make two servers deliver different entries at the same position in the log",
 	"validity":               "make a server deliver something that no client has asked for",
-	"integrity":              "make a server deliver its entries in the wrong order, or twice, or not all of them",
-	"linearizability":        "make a client read what is out of date: somebody has an answer that says otherwise",
+	"integrity":              "make a server skip an entry, deliver one twice, or deliver entries in the wrong order",
+	"linearizability":        "make a client read a stale value, one that contradicts an answer already given",
 	check.BroadcastIntegrity: "make a process deliver the same message twice",
 	check.TotalOrder:         "make two processes deliver the same messages in different orders",
-	check.PrefixOrder:        "make a process leave out a message that another has delivered before the next one",
+	check.PrefixOrder:        "make a process skip a message that another process has delivered, and deliver a later one",
 }
 
 // titles are the protocols' names in a sentence.
 var titles = map[string]string{
 	"raft": "Raft", "paxos": "Multi-Paxos", "pbft": "PBFT", "tendermint": "Tendermint", "hotstuff": "HotStuff",
-	"sessions": "Raft, with sessions for their clients", "broadcast": "atomic broadcast", "chain": "chain replication",
-	"primary-backup": "a primary with backups", "ben-or": "Ben-Or's protocol",
+	"sessions": "Raft with client sessions", "broadcast": "atomic broadcast", "chain": "chain replication",
+	"primary-backup": "primary-backup replication", "ben-or": "Ben-Or's protocol",
 }
 
 // Goal says what the player is to do.
@@ -31,24 +31,24 @@ func (s Setup) Goal() string {
 		goal = "make two processes decide on different values"
 	}
 	if s.Story == "" {
-		return fmt.Sprintf("Your goal: %s. Nobody has managed that, for this protocol is right. Its mutants are not: `go run . zoo` lists them.", goal)
+		return fmt.Sprintf("Your goal: %s. Nobody has managed that, because this protocol is correct. Its mutants are not: `go run . zoo` lists them.", goal)
 	}
-	return fmt.Sprintf("There is a mistake in it. %s\nYour goal: %s.", s.Story, goal)
+	return fmt.Sprintf("This version of the protocol has a bug. %s\nYour goal: %s.", s.Story, goal)
 }
 
-// Intro says what is played, and how: a paragraph a line.
+// Intro explains the game and how to play it, with one paragraph on each line.
 func (s Setup) Intro() string {
 	servers, clients := s.processes()
-	who := fmt.Sprintf("%d processes decide on one value by %s.", servers, titles[s.Protocol()])
+	who := fmt.Sprintf("%d processes agree on one value using %s.", servers, titles[s.Protocol()])
 	if clients > 0 {
-		who = fmt.Sprintf("%d servers keep one log by %s. Two clients, c0 and c1, write (x=1001) and read (x?), and ask again if nobody answers.", s.Service.Servers, titles[s.Protocol()])
+		who = fmt.Sprintf("%d servers replicate a log using %s. Two clients, c0 and c1, write (x=1001) and read (x?), and retry if they get no answer.", s.Service.Servers, titles[s.Protocol()])
 	}
 	if s.Service.Others > 0 {
-		who += fmt.Sprintf(" n%d is the master, who says which servers count.", s.Service.Servers)
+		who += fmt.Sprintf(" n%d is the master, which decides which servers are members.", s.Service.Servers)
 	}
 	for _, id := range s.Service.Faulty {
 		who += fmt.Sprintf(" n%d lies.", id)
 	}
-	return who + " You are the network, and fate: nothing happens until you say so.\n\n" + s.Goal() +
-		"\n\nType a message's number to deliver it, wait to let the next timer fire, or help.\n"
+	return who + " You control the network, the crashes and the clock: nothing happens until you say so.\n\n" + s.Goal() +
+		"\n\nType a message's number to deliver it, `wait` to let the next timer fire, or `help`.\n"
 }

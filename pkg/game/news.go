@@ -23,7 +23,7 @@ func (g *Game) event(e sim.Event) string {
 	who, other := g.Name(e.Node), g.Name(e.Peer)
 	switch e.Kind {
 	case sim.EventStart:
-		return who + " starts anew"
+		return who + " restarts"
 	case sim.EventCrash:
 		return who + " crashes"
 	case sim.EventDeliver:
@@ -47,7 +47,7 @@ func (g *Game) dropped(e sim.Event) string {
 	why := "lost"
 	switch e.Text {
 	case sim.DropCut:
-		why = "lost at the cut"
+		why = "lost in the partition"
 	case sim.DropDown:
 		why = fmt.Sprintf("lost, since %s is down", g.Name(e.Peer))
 	}

@@ -16,15 +16,15 @@ import (
 	"github.com/faultline-go/faultline/pkg/zoo"
 )
 
-// Saved is a run that a file keeps: what ran, its schedule, and by which
-// checksums to recognise it.
+// Saved is a run as it is stored in a file: what ran, its schedule, and the
+// checksums that identify it.
 type Saved struct {
 	// Run is what ran, as the command line calls it: "play raft", or "zoo
 	// raft/votes-twice".
 	Run string
 	// Marks are moments of the run, the last of them its end.
 	Marks []Mark
-	// Schedule is all that the network and fate did.
+	// Schedule holds all faults, and what happened to each message.
 	Schedule sim.Config
 }
 
@@ -109,13 +109,13 @@ func save(run string, s trial.Service, c sim.Config, end time.Duration) (Saved, 
 	return saved, nil
 }
 
-// Replayed is what came of a saved run.
+// Replayed is the result of replaying a saved run.
 type Replayed struct {
 	Trace    *sim.Trace
 	Verdicts []check.Verdict
 	Checksum uint64
-	// Same says that it is the run that was saved. If not, the two were still
-	// the same at Parted, and no more at the next mark.
+	// Same reports whether the replay matches the saved run. If not, Parted is the
+	// last mark at which the two still matched.
 	Same   bool
 	Parted time.Duration
 }
@@ -160,7 +160,7 @@ func (s Saved) service() (trial.Service, func(*sim.World) ([]check.Verdict, erro
 			return report.Verdicts, err
 		}, err
 	}
-	return trial.Service{}, nil, fmt.Errorf("the field Run is %q: write what runs, such as \"play raft\" or \"zoo raft/votes-twice\"", s.Run)
+	return trial.Service{}, nil, fmt.Errorf("the field Run is %q: name what to run, such as \"play raft\" or \"zoo raft/votes-twice\"", s.Run)
 }
 
 // file is the form of a Saved in JSON.
@@ -188,8 +188,8 @@ func (s Saved) Encode() ([]byte, error) {
 	return b.Bytes(), err
 }
 
-// Decode reads what Encode wrote, or what somebody has made of it. The error is
-// one sentence that names the field.
+// Decode reads what Encode wrote, possibly edited by hand. An error is one sentence
+// that names the field.
 func Decode(data []byte) (s Saved, err error) {
 	var f file
 	d := json.NewDecoder(bytes.NewReader(data))
@@ -206,7 +206,7 @@ func Decode(data []byte) (s Saved, err error) {
 	for i, m := range f.Marks {
 		at, err := time.ParseDuration(m.At)
 		if err != nil || at < 0 || i > 0 && at < s.Marks[i-1].At {
-			return s, fmt.Errorf("Marks[%d].At is %q: give a time such as \"1.5s\", not before the last one", i, m.At)
+			return s, fmt.Errorf("Marks[%d].At is %q: give a time such as \"1.5s\", no earlier than the previous mark", i, m.At)
 		}
 		var sum uint64
 		if _, err := fmt.Sscanf(m.Checksum, "%x", &sum); err != nil {
@@ -215,12 +215,12 @@ func Decode(data []byte) (s Saved, err error) {
 		s.Marks = append(s.Marks, Mark{at, sum})
 	}
 	if len(s.Marks) == 0 {
-		return s, errors.New("the field Marks is empty: its last At says how long the run is")
+		return s, errors.New("the field Marks is empty: give at least one mark, since the last one says how long the run is")
 	}
 	return s, nil
 }
 
-// readable says what is wrong with a text that is no JSON of a Saved, and where.
+// readable says what is wrong with a text that is not the JSON of a Saved, and where.
 func readable(data []byte, err error) error {
 	var syntax *json.SyntaxError
 	var kind *json.UnmarshalTypeError
@@ -228,13 +228,13 @@ func readable(data []byte, err error) error {
 	case errors.Is(err, io.EOF):
 		return errors.New("the file is empty")
 	case errors.Is(err, io.ErrUnexpectedEOF):
-		return errors.New("the file ends too early: a bracket is missing, or more")
+		return errors.New("the file ends too early: at least one closing bracket is missing")
 	case errors.As(err, &syntax):
 		line := 1 + bytes.Count(data[:syntax.Offset], []byte("\n"))
-		return fmt.Errorf("line %d is no JSON: %w; look for a comma or bracket too many or too few", line, err)
+		return fmt.Errorf("line %d is not valid JSON: %w; look for a missing or extra comma or bracket", line, err)
 	case errors.As(err, &kind):
 		return fmt.Errorf("%s is a %s: give a %v", kind.Field, kind.Value, kind.Type)
 	}
 	text := strings.TrimPrefix(err.Error(), "json: ")
-	return fmt.Errorf("%s: the file has Run, Marks and Schedule", text)
+	return fmt.Errorf("%s: the only fields are Run, Marks and Schedule", text)
 }

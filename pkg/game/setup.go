@@ -14,14 +14,13 @@ import (
 	"github.com/faultline-go/faultline/pkg/zoo"
 )
 
-// Setup is what a game is about.
+// Setup describes the protocol that a game is played against.
 type Setup struct {
-	// Name is a protocol's, or a mutant's: raft, raft/votes-twice.
+	// Name is the name of a protocol or a mutant: raft, raft/votes-twice.
 	Name string
-	// Story is the mutant's mistake; empty: the protocol is right.
+	// Story describes the mutant's mistake. It is empty for a correct protocol.
 	Story string
-	// Property is what the mutant breaks; of a right protocol, what one would
-	// like to see broken.
+	// Property is the property that the player tries to break.
 	Property string
 	Service  trial.Service
 }
@@ -81,24 +80,24 @@ func small(s trial.Service) trial.Service {
 func unplayable(m zoo.Mutant) string {
 	switch {
 	case trial.Awaited(m.Property):
-		return "what it breaks is " + m.Property + ", and what is missing may always come later"
+		return "it breaks " + m.Property + ", and a game cannot show that something will never happen"
 	case m.Protocol == "nakamoto":
-		return "its promises are matters of chance, and you would be chance"
+		return "its guarantees are probabilistic, and do not hold if you control every event"
 	case m.Protocol == "flood":
-		return "it counts on messages that are in time, and you are the network"
+		return "it assumes that messages arrive on time, and you could delay them"
 	}
 	return beyond[m.FullName()]
 }
 
 // beyond are mutants that a player cannot beat, and why.
 var beyond = map[string]string{
-	"paxos/ballot-reused":          "it takes a server that stops for a while, or in the middle of a step, and yours do neither",
-	"raft/one-step-membership":     "somebody would have to change the members, and you cannot",
-	"raft/changes-too-early":       "somebody would have to change the members, and you cannot",
-	"raft/members-not-reverted":    "somebody would have to change the members, and you cannot",
-	"raft/snapshot-of-new-members": "somebody would have to change the members, and you cannot",
-	"raft/lease-under-drift":       "somebody would have to turn the clocks, and you cannot",
-	"raft/lease-from-answer":       "it shows with many clients, and you have two",
+	"paxos/ballot-reused":          "it needs a server to pause, or to crash in the middle of a step, and the game has neither move",
+	"raft/one-step-membership":     "it needs a membership change, and the game has no such move",
+	"raft/changes-too-early":       "it needs a membership change, and the game has no such move",
+	"raft/members-not-reverted":    "it needs a membership change, and the game has no such move",
+	"raft/snapshot-of-new-members": "it needs a membership change, and the game has no such move",
+	"raft/lease-under-drift":       "it needs clocks that drift, and the game has no such move",
+	"raft/lease-from-answer":       "it needs many clients, and the game has only two",
 }
 
 // Names lists all that can be played.
@@ -109,7 +108,7 @@ func Names() (names []string) {
 	return names
 }
 
-// Protocols lists the right ones among them.
+// Protocols lists the correct protocols that can be played.
 func Protocols() []string {
 	return slices.DeleteFunc(Names(), func(name string) bool { return strings.Contains(name, "/") })
 }

@@ -18,14 +18,14 @@ const (
 func (t *Talk) report(before *position) {
 	lines := t.Game.news(before)
 	if more := len(lines) - 3*few; more > 0 {
-		t.say("  … %d things, and then:", more)
+		t.say("  … %d earlier events, and then:", more)
 		lines = lines[more:]
 	}
 	for _, line := range lines {
 		t.say("  %s", shortened(line))
 	}
 	if before.broken == nil && t.Game.now.broken != nil {
-		t.say("\n%s\nThat took you %d moves. draw game.html shows how it came to it; save game.json keeps it.\n", t.Game.Broken(), t.Game.Moves())
+		t.say("\n%s\nThat took you %d moves. draw game.html shows how it happened; save game.json saves the game.\n", t.Game.Broken(), t.Game.Moves())
 	}
 	t.Show()
 }
@@ -52,7 +52,7 @@ func (t *Talk) Show() {
 		t.say("%s", strings.TrimRight(fmt.Sprintf("  %-4s%-10s%s", g.now.trace.Names[id], status, strings.Join(log, "  ")), " "))
 	}
 	for _, f := range g.cuts() {
-		t.say("  %s and the other servers do not hear each other, until you heal", g.names(f.A))
+		t.say("  a partition separates %s from the other servers until you type heal", g.names(f.A))
 	}
 	t.messages(few)
 	if e := g.now.next; e.Kind != 0 {
@@ -105,7 +105,7 @@ func (t *Talk) messages(most int) {
 		calls = append(calls, c)
 	}
 	if more := len(calls) - most; more > 0 {
-		t.say("  … and %d older lines: list shows all", more)
+		t.say("  … and %d older lines: type list to see them all", more)
 		calls = calls[more:]
 	}
 	for _, c := range calls {

@@ -21,27 +21,27 @@ type Talk struct {
 	before []int // how many moves there were before each line that made some
 }
 
-const help = `  3          message 3 arrives; if it has already, it arrives once more
-  3 4 9-12   these arrive, in this order; all: all that are under way
-  wait       time goes on until the next timer fires; so does an empty line
-  wait n1    time goes on until a timer of n1 fires, whatever others do meanwhile
-  drop 3     message 3 is lost; drop all: all of them
-  crash n1   n1 stops, and forgets what is not on its disk
-  restart n1 n1 comes back
-  cut n1     nothing gets through between n1 and the other servers; cut n1 n2: two against the rest
-  heal       ends all cuts
-  auto 20    20 things happen by chance: messages in any order, a timer when there are none
-  undo       takes back your last line; as often as you like
-  list       all messages under way, however many
-  draw FILE  the game so far as a picture: .svg, .png, or .html to look around in
-  save FILE  keeps it; go run . replay FILE shows it again
-  quit       ends the game
+const help = `  3          deliver message 3; if it has already arrived, deliver a duplicate
+  3 4 9-12   deliver these messages in this order; all delivers every message in flight
+  wait       advance time until the next timer fires; an empty line does the same
+  wait n1    advance time until one of n1's timers fires; other timers may fire first
+  drop 3     lose message 3; drop all loses every message in flight
+  crash n1   crash n1, which forgets everything that is not on its disk
+  restart n1 restart n1 after a crash
+  cut n1     partition n1 from the other servers; cut n1 n2 partitions both from the rest
+  heal       end all partitions
+  auto 20    make 20 random moves: deliver any message, or wait if none is in flight
+  undo       undo your last command; you can repeat this
+  list       list all messages in flight
+  draw FILE  draw the game so far as .svg, .png, or interactive .html
+  save FILE  save the game; go run . replay FILE replays it
+  quit       end the game
 `
 
 // errQuit ends a talk.
 var errQuit = errors.New("quit")
 
-// Do carries out a line, and says what came of it. False: the game is over.
+// Do executes one line and prints the result. It returns false if the game is over.
 func (t *Talk) Do(line string) bool {
 	words := strings.Fields(strings.ToLower(line))
 	if len(words) == 0 {
@@ -132,13 +132,13 @@ func (t *Talk) numbers(word string) (list []int, err error) {
 	case word == "all":
 		from, last = 1, strconv.Itoa(len(t.Game.now.messages))
 	case err != nil:
-		return nil, fmt.Errorf("%.30q is no move: type the number of a message, wait, or help", word)
+		return nil, fmt.Errorf("%.30q is not a move: type the number of a message, wait, or help", word)
 	case !isRange:
 		return []int{from}, nil
 	}
 	to, err := strconv.Atoi(last)
 	if err != nil {
-		return nil, fmt.Errorf("%.30q is no range of messages: write it like 3-5", word)
+		return nil, fmt.Errorf("%.30q is not a range of messages: write it like 3-5", word)
 	}
 	for _, n := range t.Game.flying() {
 		if from <= n && n <= to {
@@ -146,7 +146,7 @@ func (t *Talk) numbers(word string) (list []int, err error) {
 		}
 	}
 	if len(list) == 0 {
-		return nil, errors.New("no such message is under way")
+		return nil, errors.New("no such message is in flight")
 	}
 	return list, nil
 }
@@ -176,7 +176,7 @@ func (t *Talk) wait(words []string) error {
 			return err
 		}
 	}
-	return fmt.Errorf("%s does not wait for anything", t.Game.Name(ids[0]))
+	return fmt.Errorf("%s is not waiting for a timer", t.Game.Name(ids[0]))
 }
 
 func (t *Talk) servers(words []string, verb string, move func(sim.ID) error) error {
@@ -202,7 +202,7 @@ func (t *Talk) ids(words []string, verb string) (ids sim.Group, err error) {
 		ids = append(ids, sim.ID(i))
 	}
 	if len(ids) == 0 {
-		return nil, fmt.Errorf("%s whom? Choose from %s", verb, strings.Join(names, ", "))
+		return nil, fmt.Errorf("%s which server? Choose from %s", verb, strings.Join(names, ", "))
 	}
 	return ids, nil
 }
@@ -220,7 +220,7 @@ func (t *Talk) auto(words []string) error {
 	if len(words) > 0 {
 		var err error
 		if n, err = strconv.Atoi(words[0]); err != nil || n < 1 || n > most {
-			return fmt.Errorf("auto %.30s: say how many things may happen, from 1 to %d", words[0], most)
+			return fmt.Errorf("auto %.30s: give a number of moves from 1 to %d", words[0], most)
 		}
 	}
 	return t.Game.Auto(n)
@@ -228,7 +228,7 @@ func (t *Talk) auto(words []string) error {
 
 func (t *Talk) undo() error {
 	if len(t.before) == 0 {
-		return errors.New("there is nothing to take back")
+		return errors.New("there is nothing to undo")
 	}
 	t.Game.Back(t.before[len(t.before)-1])
 	t.before = t.before[:len(t.before)-1]
@@ -243,6 +243,6 @@ func (t *Talk) file(words []string, verb string, write func(file string) error) 
 	if err := write(words[1]); err != nil {
 		return err
 	}
-	t.say("%s is written.\n", words[1])
+	t.say("Wrote %s.\n", words[1])
 	return nil
 }

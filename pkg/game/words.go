@@ -37,7 +37,7 @@ func Say(v any) string {
 	case sim.Invoke:
 		return "wants " + strings.TrimPrefix(Say(v.Input), "Request ")
 	case sim.Return:
-		return "has its answer: " + Say(v.Output)
+		return "gets its answer: " + Say(v.Output)
 	}
 	if r := reflect.ValueOf(v); r.Kind() == reflect.Struct {
 		return strings.Join(append([]string{r.Type().Name()}, fields(r)...), " ")
