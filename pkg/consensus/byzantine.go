@@ -8,10 +8,10 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Byzantine is a Log that tolerates replicas that lie. Its Server takes
-// requests from their clients only, since another server could invent one, and
-// answers every client whose command it delivers: a QuorumClient believes an
-// answer that enough servers give.
+// Byzantine is a Log that tolerates replicas that lie. Its Server accepts a request
+// only from the client itself, since another server could invent one. It answers
+// every client whose command it delivers, and a QuorumClient accepts an answer once
+// enough servers have given it.
 type Byzantine interface {
 	Log
 	// Tolerates is how many replicas may lie.
@@ -53,9 +53,9 @@ type Statement struct {
 	Signature sim.Signature
 }
 
-// Evidence convicts a process by its own signatures: it has signed two
-// statements of which a correct process signs one at most. Anybody can check
-// it; whether the two exclude each other is for the protocol to say.
+// Evidence convicts a process by its own signatures: it has signed two statements,
+// and a correct process would sign at most one of them. Any process can check the
+// signatures. The protocol decides whether the statements conflict.
 type Evidence struct {
 	Culprit       sim.ID
 	First, Second Statement
@@ -74,9 +74,9 @@ func (e Evidence) String() string { return fmt.Sprintf("server %d is convicted: 
 
 func init() { sim.Messages(Statement{}, Evidence{}) }
 
-// QuorumClient is a client of servers some of which may lie: it asks all of
-// them, and believes an answer that so many have given (f + 1, if f may lie:
-// Castro and Liskov 1999, §4.1). Everything else is the sim.Client's.
+// QuorumClient is a client for servers that may lie. It asks all of them, and
+// accepts an answer once enough have given it (f + 1 if f may lie: Castro and Liskov
+// 1999, §4.1). In all other respects it is a sim.Client.
 type QuorumClient struct {
 	*sim.Client
 	Need int

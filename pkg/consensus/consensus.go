@@ -1,34 +1,33 @@
-// Package consensus is what all replicated logs share, so that the same store,
-// clients, faults and checks run over each of them.
+// Package consensus holds what all replicated logs have in common, so that the same
+// store, clients, faults and checks work with each of them.
 //
-// A [Log] is a protocol that decides entries, one after the other, the same on
-// every replica. It hands them to the [Application] above it: usually a
-// [Server], which answers clients and applies their commands to a [Machine],
-// each exactly once, however often the client has asked (state machine
-// replication: Lamport 1978; Schneider 1990). [Store] is a machine: a
-// key-value store.
+// A [Log] is a protocol that decides a sequence of entries, the same on every
+// replica. It hands them to the [Application] above it. That is usually a [Server],
+// which answers clients and applies each of their commands to a [Machine] exactly
+// once, however often the client retries (state machine replication: Lamport 1978;
+// Schneider 1990). [Store], a key-value store, is such a machine.
 //
 // The protocols are in the packages below this one.
 package consensus
 
 import "github.com/faultline-go/faultline/pkg/sim"
 
-// Entry is one decided place of a log.
+// Entry is one decided position in a log.
 type Entry struct {
 	Index   uint64 // from 1, without gaps
-	Command any    // nil: an entry of the protocol's own
+	Command any    // nil for an entry that the protocol itself has added
 }
 
 // Log is one replica's part of a protocol that decides a log. As a sim.Node it
 // gets the protocol's own messages and timers.
 //
-// Agreement: no two replicas deliver different entries at one index. Validity:
-// only commands are delivered that were proposed. Integrity: entries are
-// delivered in order, without gaps. Termination is each protocol's own matter.
+// Agreement: no two replicas deliver different entries at the same index. Validity:
+// only proposed commands are delivered. Integrity: entries are delivered in order,
+// without gaps. Each protocol has its own conditions for termination.
 type Log interface {
 	sim.Node
-	// Propose asks for a command to be decided. True promises nothing but that
-	// this replica tries; false says that it cannot, and another may: Leader.
+	// Propose asks for a command to be decided. True means only that this replica
+	// will try. False means that it cannot, and that Leader may name one that can.
 	Propose(env sim.Env, command any) bool
 	// Leader is the replica to ask, as far as this one knows.
 	Leader() (id sim.ID, known bool)
@@ -46,19 +45,19 @@ type Application interface {
 	Restore(env sim.Env, snapshot any)
 }
 
-// Reader is a Log that can let a read pass without deciding an entry for it.
+// Reader is a Log that can serve a read without adding an entry for it.
 type Reader interface {
-	// Read asks to be told, by Readable with the same token, when the
-	// application's state holds everything that was decided before now. False:
-	// this replica cannot say.
+	// Read asks for a call of Readable, with the same token, once the application's
+	// state includes everything that was decided before now. It returns false if
+	// this replica cannot tell when that is.
 	Read(env sim.Env, token uint64) bool
 }
 
-// Divided is a Log whose replicas share what a leader does alone elsewhere:
-// updates are proposed at one, queries are for another to answer.
+// Divided is a Log that splits the leader's job: one replica accepts updates, and
+// another answers queries.
 type Divided interface {
-	// Reads is the replica that answers queries past the log, as far as this
-	// one knows.
+	// Reads returns the replica that answers queries without using the log, as far
+	// as this replica knows.
 	Reads() (id sim.ID, known bool)
 	// Answers says whether this replica answers the clients whose commands it
 	// delivers now, wherever they were proposed. If not, it answers none.

@@ -6,16 +6,16 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Server is a process of a replicated service: clients' requests come in, a Log
-// orders them, and a Machine applies them. Each operation of a client takes
-// effect once: as a part of the replicated state, the server keeps the number
-// and the answer of each client's latest operation (Ongaro 2014, §6.3). So a
-// client waits for an answer before its next operation, and gives its
-// operations growing numbers, after a crash as well.
+// Server is one process of a replicated service. It receives clients' requests, a
+// Log orders them, and a Machine applies them. Each operation takes effect once,
+// because the replicated state includes the number and the answer of each client's
+// latest operation (Ongaro 2014, §6.3). A client must therefore wait for an answer
+// before it starts its next operation, and must number its operations in increasing
+// order, even across a crash.
 type Server struct {
 	Log
 	machine Machine
-	reads   bool // go past the log, if it is a Reader
+	reads   bool // reads bypass the log, if it is a Reader
 	rules   rules
 
 	applied  uint64            // the index of the last entry delivered
@@ -45,9 +45,8 @@ type query struct {
 	request Request
 }
 
-// NewServer makes a server of a machine and of a log that delivers to it. With
-// fastReads, a command that changes nothing is not put into the log, if the
-// log is a Reader.
+// NewServer makes a server from a machine and a log that delivers to it. With
+// fastReads, read-only commands bypass the log, provided that it is a Reader.
 func NewServer(machine Machine, fastReads bool, newLog func(ReadApplication) Log) *Server {
 	s := &Server{machine: machine, reads: fastReads, rules: Right.rules(), waiting: map[sim.ID]uint64{}}
 	s.Log = newLog(s)
@@ -94,8 +93,8 @@ func (s *Server) serve(env sim.Env, client sim.ID, r Request, first bool) {
 	}
 }
 
-// read answers a request that changes nothing without the log, where the log
-// can do without. False: the request needs an entry.
+// read answers a read-only request without a log entry, if the log supports that. It
+// returns false if the request needs an entry.
 func (s *Server) read(env sim.Env, client sim.ID, r Request) bool {
 	reader, ok := s.Log.(Reader)
 	if !ok || !s.reads {
@@ -143,8 +142,8 @@ func (s *Server) Readable(env sim.Env, token uint64, ok bool) {
 	}
 }
 
-// Deliver applies an entry, and answers the client if that is for this server
-// to do.
+// Deliver applies an entry, and answers the client if this server is responsible for
+// it.
 func (s *Server) Deliver(env sim.Env, e Entry) {
 	s.applied = e.Index
 	env.Output(Delivered{e})
@@ -260,7 +259,7 @@ func init() {
 	sim.Messages(Entry{}, Request{}, Forward{}, Reply{}, Proposal{}, Delivered{}, Restored{}, Image{})
 }
 
-// Answered reads a Reply, as sim.Client.Answer wants it.
+// Answered unpacks a Reply in the form that sim.Client.Answer needs.
 func Answered(message any) (op uint64, answer any, ok bool) {
 	r, ok := message.(Reply)
 	return r.Op, r.Answer, ok

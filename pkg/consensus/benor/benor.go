@@ -2,11 +2,11 @@
 // protocol A): fewer than half of the processes may crash, messages may take
 // any time, and a process that cannot tell what to do flips a coin.
 //
-// [New] makes a process; its names and steps are those of the paper. [Chance]
-// and [Split] are two adversaries: one delivers in any order, the other keeps
-// the processes from deciding. [Tape] writes the coins down before the run,
-// which makes the protocol a deterministic one, with all that follows from it
-// (see pkg/consensus/flp).
+// [New] makes a process; its names and steps are those of the paper. [Chance] and
+// [Split] are two adversaries: one delivers messages in random order, the other
+// keeps the processes from deciding. [Tape] fixes the coin flips before the run.
+// That makes the protocol deterministic, so the FLP result applies to it (see
+// pkg/consensus/flp).
 package benor
 
 import (
@@ -114,7 +114,7 @@ func (p *Process) X() int { return p.x }
 // Start is step 0, and step 1 for the first time.
 func (p *Process) Start(env sim.Env) {
 	if p.n = len(env.Peers()) + 1; 2*p.c.T >= p.n {
-		panic(fmt.Sprintf("benor: %d of %d processes may crash: fewer than half may", p.c.T, p.n))
+		panic(fmt.Sprintf("benor: %d of %d processes are allowed to crash: allow fewer than half", p.c.T, p.n))
 	}
 	p.begin(env)
 }

@@ -2,29 +2,29 @@
 // others, as a replica in our world: under the same clients, faults and checks
 // as pkg/consensus/raft. Start with [New]; a [Replica] is a consensus.Log.
 //
-// That library is a state machine with neither network, disk nor clock: its
-// user hands it messages and ticks, and does what its Ready asks for. Here the
-// handlers of a sim.Node do so: what Ready wants stable goes to the disk before
-// its messages leave, and a restart reads it back.
+// That library is a state machine without network, disk or clock: its user hands it
+// messages and ticks, and does what its Ready asks for. Here the handlers of a
+// sim.Node do that. They write a Ready's state to disk before they send its
+// messages, and read it back after a restart.
 //
-// # Whose dice
+// # Randomness
 //
-// The library draws its election timeouts from crypto/rand, a source that no
-// seed reaches. Replacing that source for the whole process would make runs
-// depend on what runs beside them. So its clock never reaches a timeout: of a
-// follower or a candidate it is advanced with TickQuiesced, which counts a tick
-// (the leases of CheckQuorum look at that count) and never begins an election;
-// a leader's, whose heartbeats and CheckQuorum involve no chance, with Tick.
-// Elections are begun by Campaign, from a timer of ours, whose length is drawn
-// from the node's own stream whenever the library draws one (a new term or
-// role), and which begins again whenever the library counts from zero again: a
-// message from the leader, a vote that is given, a new term or role. A test
-// compares that with the library's own count after every event of a storm.
+// The library draws its election timeouts from crypto/rand, which cannot be seeded.
+// Replacing that source for the whole process would make runs depend on whatever
+// runs beside them. So the library's own election timeout never fires. Followers and
+// candidates are advanced with TickQuiesced, which counts a tick (the leases of
+// CheckQuorum need that count) but never starts an election. Leaders are advanced
+// with Tick, since heartbeats and CheckQuorum are not random. Our own timer starts
+// elections by calling Campaign. Its length is drawn from the node's random stream
+// whenever the library draws a timeout (a new term or role). It restarts whenever
+// the library resets its count: on a message from the leader, a granted vote, or a
+// new term or role. A test compares this with the library's own count after every
+// event of a storm.
 //
-// One of those rules is not the paper's: a server that learns of a new term
-// counts from zero, even if it refuses the vote that it was asked for.
+// One of those rules differs from the paper: a server that learns of a new term
+// resets its count, even if it refuses the vote.
 //
 // # What is left out
 //
-// The members are all servers of the world, and stay.
+// All servers of the world are members, and the membership never changes.
 package etcdraft

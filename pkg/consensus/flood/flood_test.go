@@ -125,6 +125,6 @@ func ExampleSearch() {
 		fmt.Println(result)
 	}
 	// Output:
-	// 6 of 104 runs go wrong. The first: inputs [0 1 1], rounds 1, and process 0 crashes in round 1 when it has told {1}. Process 1 decided on {Value:0} and process 2 on {Value:1}.
-	// 200 runs, and consensus in all of them
+	// 6 of 104 runs go wrong. The first: inputs [0 1 1], rounds 1, and process 0 crashes in round 1 after telling {1}. Process 1 decided on {Value:0} and process 2 on {Value:1}.
+	// 200 runs, all of which reach consensus
 }

@@ -78,7 +78,7 @@ func (s Schedule) String() string {
 		if len(c.Reached) > 0 {
 			reached = c.Reached.String()
 		}
-		parts = append(parts, fmt.Sprintf("process %d crashes in round %d when it has told %s", c.Process, c.Round, reached))
+		parts = append(parts, fmt.Sprintf("process %d crashes in round %d after telling %s", c.Process, c.Round, reached))
 	}
 	return strings.Join(parts, ", ")
 }

@@ -48,7 +48,7 @@ type Result struct {
 // String is the result in a sentence or two.
 func (r Result) String() string {
 	if r.First == nil {
-		return fmt.Sprintf("%d runs, and consensus in all of them", r.Tried)
+		return fmt.Sprintf("%d runs, all of which reach consensus", r.Tried)
 	}
 	return fmt.Sprintf("%d of %d runs go wrong. The first: %v. %v", r.Broken, r.Tried, r.First, r.Verdict.Reason)
 }

@@ -46,7 +46,7 @@ func (e *env) Rand() *sim.Rand {
 	return e.c.coins
 }
 
-const timeless = "flp: the process uses a clock, a timer, a disk or a signature: in the model of Fischer, Lynch and Paterson there are only messages"
+const timeless = "flp: the process uses a clock, a timer, a disk or a signature: the model of Fischer, Lynch and Paterson allows only messages"
 
 func (e *env) Now() time.Duration             { panic(timeless) }
 func (e *env) Elapsed() time.Duration         { panic(timeless) }

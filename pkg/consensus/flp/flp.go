@@ -3,10 +3,10 @@
 // crashes and every message arrives.
 //
 // A [Configuration] is bivalent if both decisions can still be reached. An
-// [Adversary] goes from one bivalent configuration to the next, as in the proof
-// of Theorem 1: the message that has waited longest arrives, after as many
-// others as it takes for both decisions to stay possible. That both are it does
-// not guess: it has found a schedule that leads to either.
+// [Adversary] goes from one bivalent configuration to the next, as in the proof of
+// Theorem 1: it delivers the message that has waited longest, after as many other
+// messages as it takes to keep both decisions possible. It does not guess that both
+// are possible: it has found a schedule that leads to each.
 //
 //	a := flp.Against(newProcess)
 //	world, err := sim.New(config, a.Node) // Timing: sim.Asynchronous

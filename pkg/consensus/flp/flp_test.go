@@ -173,7 +173,7 @@ func TestRandomisationEscapes(t *testing.T) {
 // TestClocksAreRefused: the theorem is about processes that have none.
 func TestClocksAreRefused(t *testing.T) {
 	defer func() {
-		if r := recover(); r == nil || !strings.Contains(fmt.Sprint(r), "there are only messages") {
+		if r := recover(); r == nil || !strings.Contains(fmt.Sprint(r), "allows only messages") {
 			t.Errorf("it panicked with %v", r)
 		}
 	}()

@@ -43,11 +43,11 @@ func (b Battle) Check() error {
 	case p.Rounds < 1:
 		return fmt.Errorf("the protocol %q has %d rounds: there must be at least 1", p.Name, p.Rounds)
 	case b.Generals < 2:
-		return fmt.Errorf("there are %d generals: take a commander and at least one lieutenant", b.Generals)
+		return fmt.Errorf("there are %d generals: a battle needs a commander and at least one lieutenant", b.Generals)
 	}
 	for _, t := range b.Traitors {
 		if t < 0 || int(t) >= b.Generals {
-			return fmt.Errorf("general %d is to be a traitor, and there are %d generals: choose from 0 to %d", t, b.Generals, b.Generals-1)
+			return fmt.Errorf("general %d is named as a traitor, but there are only %d generals: choose from 0 to %d", t, b.Generals, b.Generals-1)
 		}
 	}
 	return nil

@@ -86,14 +86,14 @@ func (p Protocol) searchable(b Battle) error {
 		return err
 	}
 	if p.Treason == nil {
-		return fmt.Errorf("%s does not say what traitors can do in it: set Treason, or ask Defeat, which needs none", p.Name)
+		return fmt.Errorf("%s does not define what traitors can do: set Treason, or use Defeat, which does not need it", p.Name)
 	}
 	var all choices
 	p.Treason(b, all.choose)
 	battles := 1
 	for _, k := range all.of {
 		if battles *= k; battles > MaxBattles {
-			return fmt.Errorf("%d traitors among %d generals can do more than %d things in %s: take fewer, or chance", len(b.Traitors), b.Generals, MaxBattles, p.Name)
+			return fmt.Errorf("%d traitors among %d generals have more than %d strategies in %s: use fewer generals or traitors, or try random strategies", len(b.Traitors), b.Generals, MaxBattles, p.Name)
 		}
 	}
 	return nil

@@ -7,11 +7,10 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Defeat finds a battle in which the protocol breaks IC1 or IC2 although no more
-// than a third of the generals, rounded up, are traitors. For any protocol there
-// is one, as long as its generals sign nothing and throw no dice (LSP §2; the
-// construction is that of Fischer, Lynch and Merritt 1986). It needs no
-// search: see Scenes.
+// Defeat finds a battle in which the protocol breaks IC1 or IC2 although at most a
+// third of the generals, rounded up, are traitors. Such a battle exists for every
+// deterministic protocol without signatures (LSP §2; the construction is from
+// Fischer, Lynch and Merritt 1986). No search is needed: see Scenes.
 func Defeat(p Protocol, generals int) (Battle, error) {
 	scenes, err := Scenes(p, generals)
 	if err != nil {
@@ -22,25 +21,24 @@ func Defeat(p Protocol, generals int) (Battle, error) {
 			return b, err
 		}
 	}
-	return Battle{}, fmt.Errorf("%s does not always do the same when it hears the same: a general may look at nothing but the round, the order and what he is told", p.Name)
+	return Battle{}, fmt.Errorf("%s is not deterministic: a general may use only the round, the order and the messages that he receives", p.Name)
 }
 
-// Scenes are three battles of which one must go wrong. The generals form three
-// camps, the commander's and two of lieutenants, and in each battle one camp are
-// traitors.
+// Scenes returns three battles, one of which must go wrong. The generals form three
+// camps: the commander's, and two camps of lieutenants. In each battle one camp
+// consists of traitors.
 //
-// They are cut out of a larger world in which everybody is loyal, and there twice:
-// one commander says attack, the other one retreat. Lieutenants of the first kind
-// do not hear those of the second kind from their own side, but from the other.
-// So the camps stand in a ring of six, and each hears two neighbours as it would
-// in a battle. Any two neighbours can be put into a real battle, where the
-// traitors of the third camp play both neighbours that these had in the ring. They
-// cannot tell, and do what they did there. In the first battle the loyal
-// commander says attack, in the last retreat, and the second has one lieutenant of
-// each: so they cannot all keep IC1 and IC2.
+// The battles are cut out of a larger world in which every general is loyal and
+// exists twice. One commander says attack, the other retreat. The six camps form a
+// ring, in which each camp hears two neighbours just as it would in a battle. Any
+// two neighbouring camps can be put into a real battle, where the traitors of the
+// third camp imitate the two camps next to them in the ring. The loyal camps cannot
+// tell the difference, and do what they did in the ring. In the first battle the
+// loyal commander says attack, in the last he says retreat, and the second has loyal
+// lieutenants from both. So IC1 and IC2 cannot hold in all three.
 func Scenes(p Protocol, generals int) ([]Battle, error) {
 	if generals < 3 {
-		return nil, fmt.Errorf("there are %d generals: it takes at least 3 for one to confuse the others", generals)
+		return nil, fmt.Errorf("there are %d generals: use at least 3, so that one can confuse the others", generals)
 	}
 	if err := (Battle{Protocol: p, Generals: generals}).Check(); err != nil {
 		return nil, err
@@ -96,7 +94,7 @@ func (r *ring) play() error {
 		return stop.Err
 	}
 	if r.signs {
-		return fmt.Errorf("the generals of %s sign: traitors cannot play somebody else who does", r.protocol.Name)
+		return fmt.Errorf("the generals of %s sign their messages, so traitors cannot imitate them", r.protocol.Name)
 	}
 	return nil
 }

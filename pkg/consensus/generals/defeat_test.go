@@ -135,14 +135,14 @@ func TestWhatCannotBeDefeated(t *testing.T) {
 		return telepath{&wants}
 	}}
 	for want, defeat := range map[string]func() (Battle, error){
-		"the generals of SM(1) sign":        func() (Battle, error) { return Defeat(Signed(1), 3) },
-		"there are 2 generals":              func() (Battle, error) { return Defeat(Oral(1), 2) },
-		"has no General":                    func() (Battle, error) { return Defeat(Protocol{Rounds: 1}, 3) },
-		"has 0 rounds":                      func() (Battle, error) { return Defeat(Protocol{General: Oral(1).General}, 3) },
-		"telepathy does not always do the ": func() (Battle, error) { return Defeat(telepathy, 3) },
-		"general 7 is to be a traitor, and": func() (Battle, error) { _, _, err := Search(Oral(1), 4, sim.Group{7}); return Battle{}, err },
-		"does not say what traitors can do": func() (Battle, error) { _, _, err := Search(telepathy, 4, sim.Group{1}); return Battle{}, err },
-		"more than 1048576 things in OM(2)": func() (Battle, error) { _, _, err := Search(Oral(2), 12, sim.Group{1, 2}); return Battle{}, err },
+		"the generals of SM(1) sign":            func() (Battle, error) { return Defeat(Signed(1), 3) },
+		"there are 2 generals":                  func() (Battle, error) { return Defeat(Oral(1), 2) },
+		"has no General":                        func() (Battle, error) { return Defeat(Protocol{Rounds: 1}, 3) },
+		"has 0 rounds":                          func() (Battle, error) { return Defeat(Protocol{General: Oral(1).General}, 3) },
+		"telepathy is not deterministic: a ":    func() (Battle, error) { return Defeat(telepathy, 3) },
+		"general 7 is named as a traitor, but":  func() (Battle, error) { _, _, err := Search(Oral(1), 4, sim.Group{7}); return Battle{}, err },
+		"does not define what traitors can do":  func() (Battle, error) { _, _, err := Search(telepathy, 4, sim.Group{1}); return Battle{}, err },
+		"more than 1048576 strategies in OM(2)": func() (Battle, error) { _, _, err := Search(Oral(2), 12, sim.Group{1, 2}); return Battle{}, err },
 	} {
 		if _, err := defeat(); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v, want %q", err, want)

@@ -18,6 +18,6 @@ func Example() {
 	fmt.Printf("%d battles of four: broken %q %v", fought, outcome.Broken(), err)
 	// Output:
 	// OM(1), 3 generals, the commander says attack; traitors: L2. L2 tells L1 that the commander said retreat. <nil>
-	// IC2: violated. The commander is loyal and says attack, and L1 obeys retreat. <nil>
+	// IC2: violated. The commander is loyal and says attack, but L1 obeys retreat. <nil>
 	// 8 battles of four: broken "" <nil>
 }

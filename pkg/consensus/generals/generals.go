@@ -3,11 +3,11 @@
 // do the same (Lamport, Shostak and Pease 1982, here LSP; Dolev and Strong 1983,
 // here DS).
 //
-// [Oral] is the algorithm OM(m) of LSP, [Signed] their SM(m), [DolevStrong] the
-// one that never passes on more than two orders. A [Battle] is one run, with
-// all that the traitors do as data; [Protocol.Battles] are all that there can be,
-// and [Defeat] finds one that any protocol without signatures loses if a third
-// of the generals are traitors.
+// [Oral] is the algorithm OM(m) of LSP, [Signed] is their SM(m), and [DolevStrong]
+// is the variant that never passes on more than two orders. A [Battle] describes one
+// run, including everything that the traitors do. [Protocol.Battles] lists all
+// possible battles. For any protocol without signatures, [Defeat] finds a battle
+// that it loses when a third of the generals are traitors.
 //
 //	battle, err := generals.Defeat(generals.Oral(1), 3)
 //	fmt.Println(battle)

@@ -107,25 +107,25 @@ func Mistakes() []Mistake {
 	forged := oral(4, 1, BelievesAnySender, Attack, 1)
 	forged.Treason = Words{{1, 1, 3, Hearsay{[]sim.ID{0, 1}, Retreat}}, {1, 1, 3, Hearsay{[]sim.ID{0, 2}, Retreat}}}
 	return []Mistake{
-		{"forgets-own", "A lieutenant counts what the others say that they were told, and not what he was told himself: each counts other votes (LSP §3, step 3).",
+		{"forgets-own", "A lieutenant counts the orders that the others report, but not the one that he received himself. So each lieutenant counts a different set of votes (LSP §3, step 3).",
 			IC1, 1, oral(4, 1, ForgetsOwn, "", 0), Oral(1)},
-		{"half-suffices", "Two of four votes are taken for a majority. Everybody counts the same votes, but begins with his own (LSP §3, majority).",
+		{"half-suffices", "Two of four votes count as a majority. All lieutenants count the same votes, but each starts with his own, so they break ties differently (LSP §3, majority).",
 			IC1, 2, oral(5, 1, HalfSuffices, "", 0), Oral(1)},
 		{"one-round-short", "The algorithm for one traitor is used against two (LSP §3, Theorem 1).",
 			IC1, 2, oral(7, 1, Right, "", 0, 1), Oral(2)},
-		{"trusts-lieutenants", "A lieutenant takes another's word for what that one was told, instead of asking all others what he told them: with two traitors, one of them tells everybody something else (LSP §3, step 2).",
+		{"trusts-lieutenants", "A lieutenant believes what another says he was told, instead of asking all the others what that lieutenant told them. With two traitors, one of them can tell each lieutenant something different (LSP §3, step 2).",
 			IC1, 2, oral(7, 2, TrustsLieutenants, "", 0, 1), Oral(2)},
-		{"believes-any-sender", "A report counts for the general in whose name it is written, whoever brings it (LSP §3, A2).",
+		{"believes-any-sender", "A report is credited to the general whose name is on it, no matter who sent it (LSP §3, A2).",
 			IC2, 0, forged, Oral(1)},
-		{"accepts-forged", "Signatures are checked, but not whether the commander's is the first: a lieutenant gives orders (LSP §4, step 2).",
+		{"accepts-forged", "Lieutenants check the signatures, but not that the first one is the commander's. So a lieutenant can give orders (LSP §4, step 2).",
 			IC2, 1, signed(4, 1, AcceptsForged, Attack, 3), Signed(1)},
-		{"accepts-late", "A letter counts whenever it comes. Traitors show one to a single lieutenant when he has no time left to tell the others (DS §4: as many signatures as phases).",
+		{"accepts-late", "A letter counts no matter how late it arrives. The traitors show one to a single lieutenant when he has no time left to tell the others (DS §4: as many signatures as phases).",
 			IC1, 0, late, Signed(1)},
-		{"accepts-repeated", "The commander signs his own letter twice, and holds it back for a round: signatures are counted, and not who signed (DS §4: distinct signatures).",
+		{"accepts-repeated", "Lieutenants count signatures instead of signers. So the commander can sign his own letter twice and hold it back for a round (DS §4: distinct signatures).",
 			IC1, 0, repeated, Signed(1)},
-		{"shows-first", "A lieutenant passes on the first order that he gets, and keeps to himself that there is another one (LSP §4, step 2B).",
+		{"shows-first", "A lieutenant passes on the first order that he receives, but not a second, different one (LSP §4, step 2B).",
 			IC1, 3, signed(4, 2, ShowsFirst, "", 0, 3), Signed(2)},
-		{"obeys-first", "Of two orders a lieutenant obeys the one that came first, which is not the same one for all (LSP §4, choice).",
+		{"obeys-first", "A lieutenant who receives two orders obeys the one that arrived first, and that is not the same order for every lieutenant (LSP §4, choice).",
 			IC1, 1, signed(3, 1, ObeysFirst, "", 0), Signed(1)},
 	}
 }
@@ -146,7 +146,7 @@ func (m Mistake) Caught() (Outcome, error) {
 	}
 	b.Protocol = m.Right
 	if right, err := b.Run(); err != nil || right.Broken() != Whole {
-		return o, fmt.Errorf("%s: with seed %d the right protocol breaks %q, too (error %v)", m.Name, m.Seed, right.Broken(), err)
+		return o, fmt.Errorf("%s: with seed %d the correct protocol breaks %q, too (error %v)", m.Name, m.Seed, right.Broken(), err)
 	}
 	return o, nil
 }

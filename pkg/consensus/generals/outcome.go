@@ -57,7 +57,7 @@ func (o Outcome) Agreement() check.Verdict {
 	loyal := o.Battle.lieutenants()
 	for _, g := range loyal {
 		if o.Does[g] != o.Does[loyal[0]] {
-			return violated(IC1, o.said(loyal[0])+", and "+o.said(g)+".")
+			return violated(IC1, o.said(loyal[0])+", but "+o.said(g)+".")
 		}
 	}
 	return check.Verdict{Property: string(IC1), Outcome: check.Holds, Offending: -1}
@@ -67,7 +67,7 @@ func (o Outcome) Agreement() check.Verdict {
 func (o Outcome) Obedience() check.Verdict {
 	for _, g := range o.Battle.lieutenants() {
 		if o.Battle.Loyal(Commander) && o.Does[g] != o.Battle.Order {
-			return violated(IC2, "The commander is loyal and says "+string(o.Battle.Order)+", and "+o.said(g)+".")
+			return violated(IC2, "The commander is loyal and says "+string(o.Battle.Order)+", but "+o.said(g)+".")
 		}
 	}
 	return check.Verdict{Property: string(IC2), Outcome: check.Holds, Offending: -1}

@@ -65,7 +65,7 @@ func against(signer sim.ID, votes []Vote, nodes tree) (consensus.Evidence, bool)
 		parent, known := nodes[b.Parent]
 		known = known || b.Parent == 0 // otherwise it may be of a later view than the lock
 		if v.Type != PreCommit && v.Type != Commit && known && parent.View <= lock.View && b.Parent != locked {
-			return convict(since, v, fmt.Sprintf("in view %d it voted against what it was locked on since view %d", v.View, since.View))
+			return convict(since, v, fmt.Sprintf("in view %d it voted against the lock that it had held since view %d", v.View, since.View))
 		}
 		node, at := b, v.Node
 		if v.Type == Generic { // which locks what two certificates follow

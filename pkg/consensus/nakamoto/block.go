@@ -19,8 +19,9 @@ func (id ID) String() string { return fmt.Sprintf("%08x", uint64(id)>>32) }
 
 // Item is a command on its way into a block.
 type Item struct {
-	// ID is the command's digest, so that it is one item wherever it was brought
-	// in; of a Payment from outside it is drawn, since two equal ones are two.
+	// ID is the command's digest, so that a command is the same item whichever node
+	// received it. A Payment from outside gets a random ID, since two equal payments
+	// are still two payments.
 	ID      consensus.Digest
 	Command any // a Payment, or anything else that a message can hold
 }
@@ -28,7 +29,7 @@ type Item struct {
 // Block is what miners find.
 type Block struct {
 	ID, Parent ID
-	Height     uint32        // how many blocks lie before it
+	Height     uint32        // how many blocks precede it
 	Miner      sim.ID        // found it, and is paid for it
 	Time       time.Duration // on its miner's clock
 	Difficulty uint64        // how many hashes it takes on average
@@ -45,8 +46,7 @@ const (
 // Size is how many bytes the block takes on the wire.
 func (b Block) Size() int { return headerBytes + itemBytes*len(b.Items) + int(b.Filler) }
 
-// String is the block's height and name, the one that it lies on, and what it
-// holds.
+// String shows the block's height and name, its parent, and its contents.
 func (b Block) String() string {
 	text := fmt.Sprintf("%d %v on %v", b.Height, b.ID, b.Parent)
 	for _, i := range b.Items {
@@ -139,13 +139,14 @@ func (r *Replica) verdict(env sim.Env, parent int32, b Block) verdict {
 // branch requires.
 func sameDifficulty(claimed, required uint64) bool { return claimed == required }
 
-// isEarly says whether a block's time is too far in the future to be taken now.
+// isEarly says whether a block's timestamp is too far in the future to be accepted
+// now.
 func isEarly(at, now time.Duration) bool { return at > now+mostAhead }
 
-// difficulty is what a block after this place must have. It changes after every
-// period of Adjust blocks, by the ratio of the time that they should have taken
-// to the time between the first and the last of them. As in Bitcoin, that is
-// one interval less than there are blocks.
+// difficulty returns the difficulty required of a block after this place. After
+// every period of Adjust blocks it is multiplied by the ratio of the time that they
+// should have taken to the time between the first and the last of them. As in
+// Bitcoin, that time spans one interval fewer than there are blocks.
 func (r *Replica) difficulty(parent int32) uint64 {
 	last := r.blocks[parent]
 	if parent == 0 {

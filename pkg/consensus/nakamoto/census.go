@@ -14,7 +14,8 @@ type Census struct {
 // Stale is how many blocks are not in the branch.
 func (c Census) Stale() int { return c.Blocks - c.Heights }
 
-// Census counts. The last few heights, where the race is still on, are left out.
+// Census counts the replica's blocks. It leaves out the last few heights, where the
+// race is still on.
 func (r *Replica) Census(last uint32) Census {
 	var c Census
 	if r.height() <= last {
@@ -39,8 +40,8 @@ func (r *Replica) Census(last uint32) Census {
 	return c
 }
 
-// counted are the blocks up to a height that an attacker has to outweigh who
-// parts from the branch before its first block.
+// counted returns how many blocks up to a height an attacker must outweigh if it
+// forks before the branch's first block.
 func (r *Replica) counted(highest uint32) int {
 	if r.rule != GHOST {
 		return int(highest)

@@ -5,10 +5,10 @@ import (
 	"time"
 )
 
-// Rule says which branch a node takes for the true one.
+// Rule says which branch a node follows.
 type Rule uint8
 
-// The rules. With both, of equal branches the one that came first stays.
+// The rules. Under both, a tie goes to the branch that arrived first.
 const (
 	MostWork Rule = iota // the branch whose blocks took the most hashes
 	GHOST                // at each fork the block with the most work in it and after it, side branches included
@@ -23,8 +23,8 @@ type Config struct {
 	Difficulty uint64
 	// Interval is the time between blocks that adjustments aim at. Zero: 10 min.
 	Interval time.Duration
-	// Adjust is after how many blocks the difficulty is adjusted (Bitcoin:
-	// 2016), at least 2. Zero: never.
+	// Adjust is the number of blocks between two adjustments of the difficulty
+	// (Bitcoin: 2016), at least 2. Zero: never adjust.
 	Adjust uint32
 	// Rule chooses the branch.
 	Rule Rule
@@ -40,8 +40,8 @@ type Config struct {
 	// Balances are what accounts hold at first.
 	Balances []Balance
 	// Crowd makes this node stand for very many small miners in one place, with
-	// the power of all. The one that finds a block is always another, so that
-	// the node hears of its own blocks over the network only, from a Mirror.
+	// their combined power. Each block is found by a different miner, so the node
+	// learns of its own blocks only over the network, from a Mirror.
 	Crowd bool
 	// Mirror passes a block on to all neighbours, the one that sent it
 	// included. With one in the middle of a star, a block is everywhere two
@@ -84,13 +84,13 @@ func mean(difficulty, power uint64) time.Duration {
 	return time.Duration(min(d, 1<<63-1))
 }
 
-// adjustDifficulty is the difficulty after a period that should have taken one time
-// and took another.
+// adjustDifficulty returns the difficulty after a period, given the time that the
+// period should have taken and the time that it took.
 func adjustDifficulty(old uint64, wanted, took time.Duration) uint64 {
 	took = min(max(took, wanted/mostChange), wanted*mostChange)
 	hi, lo := bits.Mul64(old, uint64(wanted))
 	if hi >= uint64(took) {
-		return old // beyond what a number holds
+		return old // the result would overflow
 	}
 	next, _ := bits.Div64(hi, lo, uint64(took))
 	return max(next, 1)

@@ -39,5 +39,5 @@ func ExampleConfirmations() {
 	// Output:
 	// 6 <nil>
 	// 32 <nil>
-	// 0 an attacker with 0.5 of all power catches up with any lead: no depth is enough
+	// 0 an attacker with 0.5 of the hash power catches up with any lead: no depth is enough
 }

@@ -6,11 +6,12 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus"
 )
 
-// Account is who can hold money. A miner's account has the number of its node.
+// Account identifies a holder of money. A miner's account has the number of its
+// node.
 type Account int32
 
-// Payment moves money. It is valid in a branch where its payer holds that
-// much, and where it is not yet.
+// Payment moves money. It is valid in a branch if the payer has enough money there
+// and the branch does not include it yet.
 type Payment struct {
 	From, To Account
 	Amount   int64
@@ -41,7 +42,7 @@ func newLedger(c Config) *ledger {
 // try applies an item, or says why it is not valid here.
 func (l *ledger) try(i Item) error {
 	if l.rules.includes(l, i.ID) {
-		return fmt.Errorf("the item %v is in the branch already", i.ID)
+		return fmt.Errorf("the item %v is already in the branch", i.ID)
 	}
 	if p, ok := i.Command.(Payment); ok {
 		if held := l.balances[p.From]; !l.rules.canPay(held, p.Amount) {

@@ -86,7 +86,7 @@ func (r *Replica) Propose(env sim.Env, command any) bool {
 	return true
 }
 
-// Leader is this replica itself: all are alike.
+// Leader reports that no leader is known: all replicas are alike.
 func (r *Replica) Leader() (sim.ID, bool) { return 0, false }
 
 // collect keeps an item for a block, and passes it on.

@@ -2,9 +2,9 @@ package nakamoto
 
 import "github.com/faultline-go/faultline/pkg/sim"
 
-// Revenue is the share of the branch's blocks that a selfish pool with the
-// share alpha of all power finds, if the share gamma of the others works on its
-// block when there are two of one height (Eyal and Sirer 2014, equation 8). It
+// Revenue returns the share of the branch's blocks that a selfish pool finds. The
+// pool has the share alpha of the hash power, and the share gamma of the other
+// miners work on its block in a tie (Eyal and Sirer 2014, equation 8). The formula
 // holds for alpha below a half.
 func Revenue(alpha, gamma float64) float64 {
 	a := alpha
@@ -12,7 +12,7 @@ func Revenue(alpha, gamma float64) float64 {
 	return up / (1 - a*(1+(2-a)*a))
 }
 
-// Threshold is the share of all power from which on selfishness pays.
+// Threshold returns the share of the hash power above which selfish mining pays.
 func Threshold(gamma float64) float64 { return (1 - gamma) / (3 - 2*gamma) }
 
 // Pool is a selfish pool against all other miners, as the state machine of Eyal
@@ -20,14 +20,14 @@ func Threshold(gamma float64) float64 { return (1 - gamma) / (3 - 2*gamma) }
 // next block.
 type Pool struct{ Alpha, Gamma float64 }
 
-// Spoils are the blocks of a branch: whose they are.
+// Spoils counts the blocks of a branch by who found them.
 type Spoils struct{ Pool, Others int }
 
 // Share is the pool's part.
 func (s Spoils) Share() float64 { return float64(s.Pool) / float64(s.Pool+s.Others) }
 
-// Mine plays until so many blocks have been found, stale ones included, and
-// then has the pool show what it kept back.
+// Mine runs until the given number of blocks have been found, stale ones included.
+// The pool then publishes the blocks that it has withheld.
 func (p Pool) Mine(random *sim.Rand, blocks int) Spoils {
 	var s Spoils
 	lead, racing := 0, false

@@ -12,13 +12,13 @@ import (
 // their figures.
 type Winning uint8
 
-// The rules. In all of them the attacker starts its branch when the payment is
-// made, the goods are handed over when the payment is z deep, and the attacker
-// goes on for as long as it takes.
+// The rules. In all of them the attacker starts its branch when the payment is made,
+// the goods are handed over when the payment is z blocks deep, and the attacker
+// never gives up.
 const (
-	// Tie: the attacker's branch has caught up. So counts M. Rosenfeld,
-	// "Analysis of Hashrate-Based Double Spending", 2014, for whom the attacker
-	// has one block before it pays and must get ahead, which is the same.
+	// Tie: the attacker's branch has caught up. This matches M. Rosenfeld, "Analysis
+	// of Hashrate-Based Double Spending", 2014, where the attacker has one block
+	// before it pays and must get ahead, which is equivalent.
 	Tie Winning = iota
 	// Ahead: it is one block longer, and nothing was mined before the payment.
 	Ahead
@@ -39,9 +39,9 @@ func (w Winning) deficit(z, mined int) int {
 	}
 }
 
-// Catch is the chance that an attacker with the share q of all power ever makes
-// up a deficit of that many blocks: the gambler's ruin (Feller 1950, ch. XIV;
-// the white paper's q_z, §11).
+// Catch returns the probability that an attacker with the share q of the hash power
+// ever makes up a deficit of that many blocks. This is the gambler's ruin (Feller
+// 1950, ch. XIV; the white paper's q_z, §11).
 func Catch(q float64, deficit int) float64 {
 	p := 1 - q
 	if deficit <= 0 || q >= p {
@@ -50,9 +50,9 @@ func Catch(q float64, deficit int) float64 {
 	return power(q/p, deficit)
 }
 
-// WhitePaper is what §11 of the Bitcoin paper computes: it takes the attacker's
-// progress to be Poisson, as though the honest z blocks took exactly as long as
-// they do on average. The truth is DoubleSpend.
+// WhitePaper is what §11 of the Bitcoin paper computes. It models the attacker's
+// progress as Poisson, as though the z honest blocks took exactly their average
+// time. DoubleSpend gives the exact value.
 func WhitePaper(q float64, z int) float64 {
 	lambda := float64(z) * q / (1 - q)
 	sum, catches := 1.0, 1.0
@@ -68,11 +68,11 @@ func WhitePaper(q float64, z int) float64 {
 	return sum
 }
 
-// DoubleSpend is the chance that a double spend succeeds (Rosenfeld 2014, §5, for
-// Tie). Say that the attacker needs n blocks against z. Either it finds n before
-// the others have found z; or it has m < n then, and makes up the rest. That is
-// the sum of C(z+m−1, m)·pᶻqᵐ·(q/p)ⁿ⁻ᵐ over m, and the same as (q/p)ⁿ⁻ᶻ times the
-// chance to find z blocks before the others find n.
+// DoubleSpend returns the probability that a double spend succeeds (Rosenfeld 2014,
+// §5, for Tie). Suppose that the attacker needs n blocks against z. Either it finds
+// n before the others have found z, or it has m < n by then and makes up the rest.
+// The second case is the sum of C(z+m−1, m)·pᶻqᵐ·(q/p)ⁿ⁻ᵐ over m, which equals
+// (q/p)ⁿ⁻ᶻ times the probability of finding z blocks before the others find n.
 func DoubleSpend(q float64, z int, w Winning) float64 {
 	n := w.deficit(z, 0)
 	if n <= 0 || q >= 0.5 {
@@ -104,11 +104,11 @@ func first(q float64, mine, theirs int) float64 {
 	return sum
 }
 
-// deepest is how far anybody looks for a depth.
+// deepest is the greatest depth that is tried.
 const deepest = 1_000_000
 
-// Confirmations is how deep a payment must lie for the chance of a double spend
-// to be at most risk; the error says that no depth is enough.
+// Confirmations returns how deep a payment must be for the probability of a double
+// spend to be at most risk. It returns an error if no depth is enough.
 func Confirmations(q, risk float64, w Winning) (int, error) {
 	return depth(q, risk, func(z int) float64 { return DoubleSpend(q, z, w) })
 }
@@ -118,10 +118,11 @@ func WhitePaperDepth(q, risk float64) (int, error) {
 	return depth(q, risk, func(z int) float64 { return WhitePaper(q, z) })
 }
 
-// depth is the least one at which a chance that falls with it is at most risk.
+// depth returns the smallest depth at which chance, a decreasing function, is at
+// most risk.
 func depth(q, risk float64, chance func(z int) float64) (int, error) {
 	if q >= 0.5 {
-		return 0, fmt.Errorf("an attacker with %g of all power catches up with any lead: no depth is enough", q)
+		return 0, fmt.Errorf("an attacker with %g of the hash power catches up with any lead: no depth is enough", q)
 	}
 	if risk <= 0 {
 		return 0, fmt.Errorf("the risk is %g: it must be more than 0", risk)
@@ -129,7 +130,7 @@ func depth(q, risk float64, chance func(z int) float64) (int, error) {
 	enough := 1
 	for ; chance(enough) > risk; enough *= 2 {
 		if enough > deepest {
-			return 0, fmt.Errorf("against %g of all power a risk of %g takes more than a million blocks", q, risk)
+			return 0, fmt.Errorf("against an attacker with %g of the hash power, a risk of %g needs more than a million blocks", q, risk)
 		}
 	}
 	return sort.Search(enough, func(z int) bool { return chance(z) <= risk }), nil
@@ -138,7 +139,7 @@ func depth(q, risk float64, chance func(z int) float64) (int, error) {
 // Race is a double spend that can be played, block by block.
 type Race struct {
 	Q     float64 // the attacker's share of all power, below a half
-	Z     int     // how deep the goods are handed over
+	Z     int     // the depth at which the goods are handed over
 	Rule  Winning
 	Hopes float64 // the attacker gives up when the chance to catch up is below this. Zero: 1e-12
 }

@@ -27,10 +27,10 @@ type Replica struct {
 
 	digging   time.Duration // what the timer was drawn from; 0: it is not set
 	ahead     time.Duration // how far into the future it writes its times
-	cheap     uint64        // by how much less difficult its blocks are than the rules say; 0: not at all
+	cheap     uint64        // the factor by which its blocks are easier than the rules require; 0: they are not
 	delivered uint32        // the height up to which entries have been handed up
 	last      ID            // the block at that height
-	late      time.Duration // of all blocks together, how long they took to come here
+	late      time.Duration // the total time that all blocks took to arrive here
 	index     uint64        // of the last entry
 }
 
@@ -254,8 +254,8 @@ func (r *Replica) Main() []Block {
 	return main
 }
 
-// All has every block that this replica knows but the first, in the order in
-// which they came.
+// All returns every block that this replica knows except the first, in order of
+// arrival.
 func (r *Replica) All() []Block {
 	all := make([]Block, 0, len(r.blocks)-1)
 	for place := range r.blocks[1:] {
@@ -267,6 +267,6 @@ func (r *Replica) All() []Block {
 // Height is the length of the best branch.
 func (r *Replica) Height() int { return int(r.height()) }
 
-// Delay is how long after its finder a block was here, on average; 0 if there
-// is none.
+// Delay returns the average time that a block took from its miner to this replica,
+// or 0 if there are no blocks.
 func (r *Replica) Delay() time.Duration { return r.late / time.Duration(max(len(r.blocks)-1, 1)) }

@@ -14,8 +14,8 @@ type Theft struct {
 	// secret branch holds in its place. To spend twice, Public buys something,
 	// and Secret pays the thief.
 	Public, Secret Payment
-	// Depth is how deep Public must lie for the goods to be handed over. The
-	// secret branch is shown then, as soon as it is longer.
+	// Depth is how deep Public must be before the goods are handed over. After that,
+	// the secret branch is published as soon as it is longer.
 	Depth uint32
 	// GiveUp ends the attempt when the secret branch is that far behind. Zero:
 	// never.
@@ -66,9 +66,9 @@ func (t *theftStrategy) pick(env sim.Env, r *Replica) int32 {
 	return t.parent(r)
 }
 
-// begin parts from the public branch. Since hashing has no memory it makes no
-// difference that it only decides so when the next block, its own or another's,
-// is there.
+// begin forks from the public branch. Hashing has no memory, so it makes no
+// difference that this is decided only when the next block arrives, whoever found
+// it.
 func (t *theftStrategy) begin(env sim.Env, r *Replica, start int32) {
 	t.start, t.end, t.phase = start, start, mining
 	env.Note("mines in secret from height %d", r.blocks[start].height)

@@ -45,16 +45,16 @@ func newMiner(c Config, s strategy) *Replica {
 	return r
 }
 
-// NewFuture makes a miner that writes times from the future into its blocks. If
-// other nodes take them, it can lower the difficulty.
+// NewFuture makes a miner that gives its blocks timestamps in the future. If other
+// nodes accept them, it can lower the difficulty.
 func NewFuture(c Config, ahead time.Duration) *Replica {
 	r := New(c, nil)
 	r.ahead = ahead
 	return r
 }
 
-// NewCheap makes a miner whose blocks take only a part of the work of the first
-// ones, so that it finds more of them.
+// NewCheap makes a miner whose blocks need only a fraction of the initial
+// difficulty, so that it finds more of them.
 func NewCheap(c Config, part uint64) *Replica {
 	r := New(c, nil)
 	r.cheap = part
@@ -122,12 +122,12 @@ func (s *selfish) show(env sim.Env, r *Replica, n int) {
 	}
 }
 
-// NewCensor makes a pool that wants to stop all payments: it puts nothing into
-// its blocks, and does not work after blocks of others that hold something (A.
-// Miller, "Feather-forks", 2013). With less than half of all power, it delays
-// the others; with more, it replaces all their blocks in the end. When it is
-// patience blocks behind, it gives up, and begins again from the end of their
-// branch. Zero: never.
+// NewCensor makes a pool that tries to stop all payments. It mines empty blocks, and
+// never builds on a block that holds any items (A. Miller, "Feather-forks", 2013).
+// With less than half of the hash power it delays the other miners; with more, it
+// eventually replaces all their blocks. When it is patience blocks behind, it gives
+// up and starts again from the tip of their branch. If patience is zero, it never
+// gives up.
 func NewCensor(c Config, patience uint32) *Replica {
 	return newMiner(c, &censor{patience: patience})
 }
@@ -153,12 +153,12 @@ func (c *censor) came(env sim.Env, r *Replica, place int32, own bool) {
 	}
 }
 
-// NewNothingAtStake makes a validator of a chain in which blocks are drawn by
-// lot among owners of coins instead of being worked for (A. Poelstra,
-// "Distributed Consensus from Proof of Stake is Impossible", 2014). A lot costs
-// nothing, so that this validator takes part in the draw on every branch at
-// once. An honest one (New, with Power as its stake) takes part in one. It
-// leaves branches that are more than within blocks behind.
+// NewNothingAtStake makes a validator for a chain in which blocks are assigned by
+// lottery among coin owners instead of being mined (A. Poelstra, "Distributed
+// Consensus from Proof of Stake is Impossible", 2014). Taking part costs nothing, so
+// this validator enters the lottery on every branch at once, while an honest one
+// (New, with Power as its stake) enters it on one. It abandons branches that are
+// more than within blocks behind.
 func NewNothingAtStake(c Config, within uint32) *Replica {
 	return newMiner(c, &stakeless{within: within})
 }

@@ -53,17 +53,17 @@ func (r *Replica) audit(now time.Duration) error {
 		b := r.at(place)
 		switch parent := r.blocks[place].parent; {
 		case b.Difficulty != r.difficulty(parent):
-			return fmt.Errorf("block %v took %d hashes where the rules ask for %d", b.ID, b.Difficulty, r.difficulty(parent))
+			return fmt.Errorf("block %v has difficulty %d, but the rules require %d", b.ID, b.Difficulty, r.difficulty(parent))
 		case c.Adjust > 0 && b.Time > now+mostAhead:
-			return fmt.Errorf("block %v is from the future, from %v", b.ID, b.Time)
+			return fmt.Errorf("block %v has the timestamp %v, which is in the future", b.ID, b.Time)
 		}
 		if err := books.apply(b); err != nil {
-			return fmt.Errorf("block %v cannot be carried out: %w", b.ID, err)
+			return fmt.Errorf("block %v cannot be applied: %w", b.ID, err)
 		}
 	}
 	for _, account := range slices.Sorted(maps.Keys(r.ledger.balances)) {
 		if held := r.ledger.balances[account]; books.balances[account] != held {
-			return fmt.Errorf("account %d is said to hold %d and holds %d", account, held, books.balances[account])
+			return fmt.Errorf("account %d holds %d according to the node, but %d according to its blocks", account, held, books.balances[account])
 		}
 	}
 	return nil

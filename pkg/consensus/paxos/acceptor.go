@@ -6,9 +6,9 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// What an acceptor keeps on disk: its ballot; a log of the pvalues that it has
-// accepted, of which the last one of each slot counts; and a snapshot, which
-// replaces the slots up to its own.
+// An acceptor keeps three things on disk: its ballot; a log of the pvalues that it
+// has accepted, in which the last one for each slot counts; and a snapshot, which
+// replaces all slots up to its own.
 const (
 	keyBallot   = "ballot"
 	keySnapshot = "snapshot"
@@ -34,13 +34,13 @@ func (r *Replica) recover(env sim.Env) {
 	r.seen = r.rules.lastNumber(r.ballot)
 }
 
-// lastNumber is the ballot number after which a restarted process goes on. It has
-// promised each of its own ballots before using it, and so uses none twice.
+// lastNumber returns the ballot number from which a restarted process continues. It
+// promised each of its own ballots before using it, so it never uses one twice.
 func lastNumber(promised Ballot) uint64 { return promised.Number }
 
-// mustStore says whether an acceptor writes a promise, which is a Ballot, or an
-// acceptance to its disk before it answers: always, for both hold after a crash,
-// too (PMS §2.5).
+// mustStore says whether an acceptor writes a promise (a Ballot) or an acceptance to
+// disk before it answers. It always does, because both must survive a crash (PMS
+// §2.5).
 func mustStore(any) bool { return true }
 
 // promise raises the ballot: from now on, nothing below it is accepted.
@@ -56,8 +56,8 @@ func (r *Replica) promise(env sim.Env, b Ballot) {
 }
 
 // p1a promises not to accept anything below the ballot, and reports what was
-// accepted so far, unless a higher ballot has the promise (PMMC Figure 4, first
-// case).
+// accepted so far, unless the acceptor has promised a higher ballot (PMMC Figure 4,
+// first case).
 func (r *Replica) p1a(env sim.Env, from sim.ID, m P1a) {
 	if r.ballot.Less(m.Ballot) {
 		r.promise(env, m.Ballot)
@@ -85,8 +85,8 @@ func (r *Replica) pvalues(from uint64) (list []PValue) {
 	return list
 }
 
-// p2a accepts commands, unless a higher ballot has the promise (PMMC Figure 4,
-// second case).
+// p2a accepts commands, unless the acceptor has promised a higher ballot (PMMC
+// Figure 4, second case).
 func (r *Replica) p2a(env sim.Env, from sim.ID, m P2a) {
 	if !r.rules.accepts(m.Ballot, r.ballot) {
 		r.reply(env, from, Preempted{r.ballot})
@@ -125,9 +125,9 @@ func (r *Replica) accept(env sim.Env, p PValue) bool {
 	return true
 }
 
-// compact replaces the slots up to the image's by that snapshot. A crash in the
-// middle leaves pvalues twice, or some that the snapshot replaces: neither does
-// any harm.
+// compact replaces all slots up to the image's slot with that snapshot. A crash in
+// the middle leaves duplicate pvalues, or some that the snapshot replaces. Both are
+// harmless.
 func (r *Replica) compact(env sim.Env, image Image) {
 	disk := env.Disk()
 	disk.Put(keySnapshot, image)

@@ -2,12 +2,12 @@ package paxos
 
 import "time"
 
-// Config sets a Replica up. The zero value is a good one for networks with
-// delays of some ten milliseconds.
+// Config configures a Replica. The zero value suits networks with delays of a few
+// tens of milliseconds.
 type Config struct {
-	// Timeout is how long a replica hears nothing from a leader before it tries
-	// to lead. Each wait is longer by a random part of it, so that two replicas
-	// seldom try at the same time (PMMC §3). Zero: 150 ms.
+	// Timeout is how long a replica waits to hear from a leader before it tries to
+	// lead. Each wait is extended by a random fraction of Timeout, so that two
+	// replicas seldom try at the same time (PMMC §3). Zero: 150 ms.
 	Timeout time.Duration
 	// Heartbeat is how often a leader sends heartbeats, and resends what has not
 	// been accepted. Zero: a third of Timeout.
@@ -17,7 +17,7 @@ type Config struct {
 	Window int
 	// Batch is how many waiting commands go into one P2a. Zero: 1.
 	Batch int
-	// Snapshot is after how many deliveries a snapshot of the application
+	// Snapshot is the number of deliveries after which a snapshot of the application
 	// replaces the log (PML §5.5). Zero: never.
 	Snapshot int
 	// Eager makes the replica try to lead as soon as it boots, without waiting

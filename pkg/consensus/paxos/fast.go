@@ -22,12 +22,12 @@ func init() { sim.Messages(Suggest{}, Voted{}) }
 // in common (Lamport 2006, §3.1).
 func FastQuorum(n int) int { return (2*n-Majority(n))/2 + 1 }
 
-// FastConfig sets a Fast up.
+// FastConfig configures a Fast.
 type FastConfig struct {
 	// Suggest is a value that the process itself suggests. Nil: none.
 	Suggest any
-	// Retry is the law of how long a process that has voted waits for a value
-	// to be chosen before it runs a classic round. Zero: uniform from 150 to
+	// Retry is the distribution of the time that a process waits, after voting, for
+	// a value to be chosen before it runs a classic round. Zero: uniform from 150 to
 	// 300 ms.
 	Retry sim.Law
 	// Recover makes the coordinator, process 0, run a classic round as soon as
@@ -38,9 +38,8 @@ type FastConfig struct {
 	Quorum int
 }
 
-// fastRound is the number of the round that is fast; that of every classic
-// round is above it. Its phase 1 and its "any" message are taken as done at
-// boot (§2.2.3, §3.1).
+// fastRound is the number of the fast round. Every classic round has a higher
+// number. Its phase 1 and its "any" message count as done at boot (§2.2.3, §3.1).
 var fastRound = Ballot{Number: 1, Node: -1}
 
 // Fast is one process of Fast Paxos: acceptor, learner and, in classic rounds,
@@ -98,8 +97,8 @@ func (f *Fast) Receive(env sim.Env, from sim.ID, message any) {
 	}
 }
 
-// onSuggest accepts the first suggestion to come in the fast round, unless a
-// higher one has the promise (phase 2b, §2.2.2).
+// onSuggest accepts the first suggestion that arrives in the fast round, unless the
+// acceptor has promised a higher round (phase 2b, §2.2.2).
 func (f *Fast) onSuggest(env sim.Env, value any) {
 	s := f.single
 	if s.value == nil {
@@ -128,8 +127,8 @@ func (f *Fast) quorum() int {
 	return FastQuorum(f.single.n)
 }
 
-// count learns a value once a fast quorum has voted for it. A coordinator that
-// sees that none can any more begins a classic round.
+// count learns a value once a fast quorum has voted for it. A coordinator that sees
+// that no value can still reach a fast quorum begins a classic round.
 func (f *Fast) count(env sim.Env, from sim.ID, value any) {
 	if f.single.chosen || slices.Contains(f.votes, from) {
 		return
@@ -166,7 +165,7 @@ func (f *Fast) recover(env sim.Env) {
 	s.onAccept(env, env.ID(), ask)
 }
 
-// mostVoted is the value with the most votes, the first of equals.
+// mostVoted returns the value with the most votes; in a tie, the first.
 func (f *Fast) mostVoted() (value any) {
 	most := 0
 	for _, v := range f.cast {
@@ -177,10 +176,10 @@ func (f *Fast) mostVoted() (value any) {
 	return value
 }
 
-// pick is the rule of §2.2.3 for what a classic round may propose, from what a
-// classic quorum has accepted: the value of the highest round, if that is a
-// classic one; if it is the fast one, a value that a fast quorum may have
-// chosen, of which there is at most one; otherwise anything.
+// pick chooses what a classic round may propose, given what a classic quorum has
+// accepted (§2.2.3). If the highest round reported is a classic one, it picks that
+// round's value. If it is the fast round, it picks the value that a fast quorum may
+// have chosen; there is at most one. Otherwise any value will do.
 func (f *Fast) pick(accepted []Proposal, own any) any {
 	var highest Proposal
 	var votes []any

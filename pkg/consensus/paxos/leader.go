@@ -20,8 +20,8 @@ func (r *Replica) campaign(env sim.Env) {
 	sim.Broadcast(env, ask)
 }
 
-// p1b collects promises. Of the pvalues in them it keeps that of the highest
-// ballot in each slot: PMMC's pmax, PMS' P2c.
+// p1b collects promises. For each slot it keeps the reported pvalue with the highest
+// ballot: pmax in PMMC, P2c in PMS.
 func (r *Replica) p1b(env sim.Env, from sim.ID, m P1b) {
 	if r.role != candidate || m.Ballot != r.ballot || slices.Contains(r.promises, from) {
 		return
@@ -38,13 +38,14 @@ func (r *Replica) p1b(env sim.Env, from sim.ID, m P1b) {
 	}
 }
 
-// supersedes says which of the accepted proposals that the promises report is
-// proposed again: the one with the highest ballot, for it may be chosen (PMS,
+// supersedes says whether a reported proposal replaces the best one so far. The one
+// with the highest ballot is proposed again, because it may have been chosen (PMS,
 // P2c). The zero Ballot stands for none.
 func supersedes(reported, best Ballot) bool { return best.Less(reported) }
 
-// decidedBase is up to where a promise says that slots are decided, although it
-// reports none of their pvalues: a snapshot has replaced them (PML §5.5).
+// decidedBase returns the slot up to which a promise says that all slots are
+// decided. It reports no pvalues for them, because a snapshot has replaced them (PML
+// §5.5).
 func decidedBase(m P1b) uint64 { return m.Base }
 
 // beginPhase2 begins phase 2: a majority has promised. What may have been
@@ -74,9 +75,9 @@ func (r *Replica) beginPhase2(env sim.Env) {
 	r.learnMore(env)
 }
 
-// mustPropose says whether a new leader makes a proposal for a slot: also if no
-// promise reports an acceptance there, since later slots can be delivered only
-// after it. The proposal is a no-op then (PMS §3).
+// mustPropose says whether a new leader makes a proposal for a slot. It does even if
+// no promise reports an acceptance there, since later slots cannot be delivered
+// before this one. It then proposes a no-op (PMS §3).
 func mustPropose(accepted bool) bool { return true }
 
 // assign makes a command this leader's proposal for a slot.

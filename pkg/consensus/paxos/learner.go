@@ -58,9 +58,9 @@ func (r *Replica) decidedUpTo(env sim.Env, from sim.ID, b Ballot, slot uint64) {
 	}
 }
 
-// isDecision says whether what was accepted under a ballot is what a leader says is
-// decided. Under the leader's own ballot it is, since a leader proposes one command
-// for each slot; under another one it may be something else.
+// isDecision says whether a command that was accepted under a ballot is the one that
+// the leader reports as decided. That is certain only for the leader's own ballot,
+// since a leader proposes one command for each slot.
 func isDecision(accepted, leader Ballot) bool { return accepted == leader }
 
 // taught is how many decisions a Learned may hold.
@@ -91,7 +91,7 @@ func (r *Replica) onLearned(env sim.Env, from sim.ID, m Learned) {
 	r.learnRest(env, from, m.Slot)
 }
 
-// onImage takes over a snapshot that is ahead of this process.
+// onImage installs a snapshot that is ahead of this process.
 func (r *Replica) onImage(env sim.Env, from sim.ID, m Image) {
 	if m.Slot < r.slotOut {
 		return

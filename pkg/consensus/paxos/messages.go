@@ -34,8 +34,9 @@ type PValue struct {
 
 // The messages of phase 2, in which a leader has commands accepted.
 type (
-	// P2a asks to accept commands for Slot, Slot+1 and so on. All slots up to
-	// Decided are decided: that spares a message for each decision.
+	// P2a asks an acceptor to accept commands for Slot, Slot+1 and so on. It also
+	// says that all slots up to Decided are decided, which saves a message for each
+	// decision.
 	P2a struct {
 		Ballot   Ballot
 		Slot     uint64
@@ -50,20 +51,19 @@ type (
 	}
 )
 
-// Preempted refuses: the ballot is the one that the acceptor has promised,
-// above that of what it answers. It is a message of its own, since a refusal of
-// one attempt must not be taken for a promise to a later one of the same
-// process.
+// Preempted refuses a request, and names the higher ballot that the acceptor has
+// promised. It is a separate message type, so that a refusal of one attempt cannot
+// be mistaken for a promise to a later attempt of the same process.
 type Preempted struct{ Ballot Ballot }
 
-// Heartbeat says that the leader lives, and what is decided.
+// Heartbeat says that the leader is alive, and which slots are decided.
 type Heartbeat struct {
 	Ballot  Ballot
 	Decided uint64
 }
 
-// Confirm asks whether the ballot is still the highest, Confirmed says so: a
-// read needs a quorum of them.
+// Confirm asks whether the ballot is still the highest, and Confirmed answers that
+// it is. A read needs a quorum of such answers.
 type (
 	Confirm struct {
 		Ballot Ballot
@@ -75,8 +75,8 @@ type (
 	}
 )
 
-// Learn asks for decisions from Slot on. The answer is Learned, or, where they
-// are kept no more, an Image.
+// Learn asks for the decisions from Slot on. The answer is Learned, or an Image if a
+// snapshot has replaced them.
 type (
 	Learn   struct{ Slot uint64 }
 	Learned struct {

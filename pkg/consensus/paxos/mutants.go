@@ -26,7 +26,7 @@ const (
 	ForgetsReproposal
 	// ReproposesAny proposes the last command reported, whatever its ballot.
 	ReproposesAny
-	// HalfQuorum takes half of the acceptors for a quorum.
+	// HalfQuorum treats half of the acceptors as a quorum.
 	HalfQuorum
 	// AcceptsBelowPromise accepts under a ballot lower than it has promised.
 	AcceptsBelowPromise
@@ -34,9 +34,9 @@ const (
 	MixesBallots
 	// DeliversGaps delivers a decision although an earlier one is missing.
 	DeliversGaps
-	// TrustsOldAcceptance takes what it accepted under any ballot for the decision.
+	// TrustsOldAcceptance treats what it accepted under any ballot as the decision.
 	TrustsOldAcceptance
-	// ForgetsBase fills slots with no-ops that others have decided, in a snapshot.
+	// ForgetsBase puts no-ops into decided slots that others keep in a snapshot.
 	ForgetsBase
 	// ReadsUnconfirmed answers reads without asking whether it still leads.
 	ReadsUnconfirmed

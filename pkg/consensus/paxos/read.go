@@ -13,12 +13,11 @@ type read struct {
 	slot  uint64 // must be delivered before the read is answered
 }
 
-// Read answers a read without a slot of its own. PMMC §4.5 and PML §5.2 use
-// leases, which need clocks; this leader asks a quorum instead. Unless there is
-// a higher ballot, everything decided so far was decided under this leader's
-// ballot, or found in its phase 1. A quorum that has still promised nothing
-// higher, when it is asked after the read began, shows that there was no higher
-// ballot.
+// Read answers a read without using a slot. PMMC §4.5 and PML §5.2 use leases, which
+// need clocks; this leader asks a quorum instead. If a quorum, asked after the read
+// began, has still promised no higher ballot, then no higher ballot has decided
+// anything. So everything decided so far was decided under this leader's ballot, or
+// found in its phase 1.
 func (r *Replica) Read(env sim.Env, token uint64) bool {
 	if r.role != leading {
 		return false
@@ -34,7 +33,7 @@ func (r *Replica) Read(env sim.Env, token uint64) bool {
 // it found in phase 1 may have been decided under its predecessor.
 func readSlot(settled, delivered uint64) uint64 { return max(settled, delivered) }
 
-// onConfirm confirms a ballot if no higher one has the promise.
+// onConfirm confirms a ballot, unless the acceptor has promised a higher one.
 func (r *Replica) onConfirm(env sim.Env, from sim.ID, m Confirm) {
 	if m.Ballot.Less(r.ballot) {
 		env.Send(from, Preempted{r.ballot})

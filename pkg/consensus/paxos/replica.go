@@ -164,13 +164,13 @@ func (r *Replica) at(s uint64) *slot {
 // last is the highest slot that anything is known about.
 func (r *Replica) last() uint64 { return r.base + uint64(len(r.slots)) }
 
-// wait starts the time in which a leader must be heard from.
+// wait restarts the timeout for hearing from a leader.
 func (r *Replica) wait(env sim.Env) {
 	env.SetTimer(timerLead, r.c.Timeout+time.Duration(env.Rand().Uint64N(uint64(r.c.Timeout))))
 }
 
-// followLeader takes the process of a ballot, which is not below this one's,
-// for the leader.
+// followLeader accepts the owner of a ballot as the leader. The ballot must not be
+// lower than this replica's.
 func (r *Replica) followLeader(env sim.Env, b Ballot) {
 	if r.ballot.Less(b) {
 		r.promise(env, b)

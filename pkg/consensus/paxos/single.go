@@ -11,9 +11,9 @@ import (
 type (
 	// Prepare asks for a promise.
 	Prepare struct{ Number Ballot }
-	// Promise is one never again to accept a proposal numbered less. Accepted
-	// is the proposal with the highest number that the acceptor has accepted;
-	// its Number is zero if there is none.
+	// Promise is a promise never to accept a proposal with a lower number. Accepted
+	// is the highest-numbered proposal that the acceptor has accepted; its Number is
+	// zero if there is none.
 	Promise struct {
 		Number   Ballot
 		Accepted Proposal
@@ -23,7 +23,7 @@ type (
 		Number Ballot
 		Value  any
 	}
-	// Accept asks to accept a proposal; Accepted says that it is.
+	// Accept asks an acceptor to accept a proposal; Accepted says that it has.
 	Accept   struct{ Proposal Proposal }
 	Accepted struct{ Proposal Proposal }
 	// Refuse tells a proposer that the acceptor has promised a higher number,
@@ -36,15 +36,15 @@ type (
 	Propose struct{ Value any }
 )
 
-// SingleConfig sets a Single up.
+// SingleConfig configures a Single.
 type SingleConfig struct {
 	// Value is what the process proposes of its own accord. Nil: it waits for
 	// a Propose.
 	Value any
 	// First is how long it waits before it does so. Zero: it does so at once.
 	First time.Duration
-	// Retry is the law of how long a proposer waits for a value to be chosen
-	// before it tries again with a higher number. A constant makes proposers
+	// Retry is the distribution of the time that a proposer waits for a value to be
+	// chosen before it tries again with a higher number. A constant makes proposers
 	// duel (PMS §2.4). Zero: uniform from 100 to 300 ms.
 	Retry sim.Law
 	// Mutant is a known mistake to make. Zero: none.
@@ -158,9 +158,9 @@ func (s *Single) propose(env sim.Env, from sim.ID, m Propose) {
 	}
 }
 
-// prepare is phase 1 (a): it sends a number above all that it knows of to all
-// acceptors. Its own acceptor comes first, so that the number is on disk, and never
-// used again.
+// prepare is phase 1 (a): the proposer sends all acceptors a number higher than any
+// that it has seen. Its own acceptor comes first, so that the number is on disk and
+// is never used again.
 func (s *Single) prepare(env sim.Env) {
 	s.seen++
 	s.attempts++

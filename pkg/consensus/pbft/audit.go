@@ -16,16 +16,16 @@ func (r *Replica) archiveMessage(m signed) {
 	}
 }
 
-// Archive is what the replica has seen signed by others, if its Config keeps
-// it.
+// Archive returns the signed messages that the replica has seen from others, if
+// Config.Archive is set.
 func (r *Replica) Archive() []consensus.Statement { return r.archive }
 
-// Audit compares the archives of replicas, and convicts those that have signed
-// two statements of which a correct replica signs one at most. There is one
-// piece of evidence for each. If two honest replicas have decided different
-// batches, these are all members of both quorums, at least 2q − n (Sheng et
-// al., BFT Protocol Forensics, 2021). An honest replica is never convicted,
-// unless it has forgotten in a crash what it had signed.
+// Audit compares the archives of replicas, and convicts every replica that has
+// signed two conflicting statements, with one piece of evidence each. If two honest
+// replicas have decided different batches, it convicts every replica that was in
+// both quorums, at least 2q − n (Sheng et al., BFT Protocol Forensics, 2021). An
+// honest replica is never convicted, unless a crash made it forget what it had
+// signed.
 func Audit(archives ...[]consensus.Statement) []consensus.Evidence {
 	a := auditor{first: map[said]consensus.Statement{}}
 	for _, archive := range archives {
@@ -50,7 +50,7 @@ type auditor struct {
 	found   []consensus.Evidence
 }
 
-// said is what a correct replica signs once at most.
+// said identifies a statement that a correct replica signs at most once.
 type said struct {
 	by        sim.ID
 	kind      string
@@ -86,7 +86,7 @@ func (a *auditor) compare(claim consensus.Statement) {
 		p := s.Content.(Commit).Place
 		knows := slices.ContainsFunc(c.Prepared, func(q Place) bool { return q.Seq == p.Seq && q.View >= p.View })
 		if s.Signature.Signer() == by && p.View < c.View && p.Seq > c.Stable && !knows {
-			a.convict(by, s, claim, fmt.Sprintf("it has signed Commit(%v), and then that nothing was prepared there when it asked for view %d", p, c.View))
+			a.convict(by, s, claim, fmt.Sprintf("it has signed Commit(%v), but left that batch out when it asked for view %d", p, c.View))
 		}
 	}
 }

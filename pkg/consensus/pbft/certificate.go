@@ -19,7 +19,7 @@ type vote interface {
 	place() Place
 }
 
-// Claim is what the signature of a view change covers: what its proofs prove.
+// Claim is the signed part of a view change: its assertions, without their proofs.
 type Claim struct {
 	View, Stable uint64
 	Prepared     []Place
@@ -73,7 +73,7 @@ func (r *Replica) genuine(m PrePrepare) bool {
 	return ok && id == r.primary(m.View) && digestOf(m.Requests) == m.Digest
 }
 
-// proves says whether enough replicas, each counted once and without but, have
+// proves says whether enough different replicas, not counting the replica but, have
 // signed votes for the place.
 func proves[V vote](r *Replica, votes []V, about Place, need int, but sim.ID) bool {
 	var by []sim.ID
@@ -123,7 +123,7 @@ func addVote[V vote](votes []V, v V) []V {
 	return append(votes, v)
 }
 
-// matching has the votes for a place, if there are enough of them.
+// matching returns the votes for a place, if there are enough of them.
 func matching[V vote](votes []V, p Place, need int, same func(a, b Place) bool) (list []V, ok bool) {
 	if len(votes) < need {
 		return nil, false

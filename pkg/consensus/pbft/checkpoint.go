@@ -27,8 +27,8 @@ func (r *Replica) onCheckpoint(env sim.Env, m Checkpoint) {
 	r.stabilise(env, m.Place)
 }
 
-// stabilise makes a checkpoint the stable one if a quorum has the same state,
-// and this replica as well.
+// stabilise makes a checkpoint stable once a quorum and this replica have the same
+// state.
 func (r *Replica) stabilise(env sim.Env, p Place) {
 	s := r.at(p.Seq)
 	if proof, ok := matching(s.checkpoints, p, r.c.Quorum, samePlace); ok && s.taken && consensus.DigestOf(s.image) == p.Digest {
@@ -45,9 +45,9 @@ func (r *Replica) raiseWaterMarks(env sim.Env, proof []Checkpoint, image Image) 
 	r.proposeWaiting(env, false)
 }
 
-// onState takes over a stable checkpoint. If it is ahead of this replica, it
-// replaces the state, and the waiting requests are dropped, since it may hold
-// them: a client that still lacks an answer asks again.
+// onState adopts a stable checkpoint. If the checkpoint is ahead of this replica, it
+// replaces the state. The waiting requests are then dropped, since the new state may
+// include them; a client that still has no answer will retry.
 func (r *Replica) onState(env sim.Env, m State) {
 	p, ok := r.stableAt(m.Proof)
 	if !ok || p.Seq <= r.stable || p.Seq != m.Image.Seq || p.Digest != consensus.DigestOf(m.Image) {
@@ -106,7 +106,7 @@ func repeat[V vote](r *Replica, env sim.Env, to sim.ID, votes []V) {
 	}
 }
 
-// onDecision takes over what a quorum has committed, in any view.
+// onDecision adopts a batch that a quorum has committed, in any view.
 func (r *Replica) onDecision(env sim.Env, m Decision) {
 	if p := m.PrePrepare; r.inWindow(p.Seq) && !r.at(p.Seq).decided && r.committed(m) {
 		r.decide(env, m)

@@ -6,24 +6,25 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus"
 )
 
-// Config sets a Replica up. The zero value is a good one for networks with
-// delays of some ten milliseconds. All replicas must have the same.
+// Config configures a Replica. The zero value suits networks with delays of a few
+// tens of milliseconds. All replicas must have the same Config.
 type Config struct {
 	// Faults is f, how many replicas may lie. Zero: the most that n replicas can
 	// tolerate, (n − 1)/3.
 	Faults int
-	// Quorum is how many replicas must agree. Zero: so many that any two
-	// quorums have an honest replica in common, 2f + 1 where n = 3f + 1.
+	// Quorum is how many replicas must agree. Zero: enough for any two quorums to
+	// have an honest replica in common, which is 2f + 1 if n = 3f + 1.
 	Quorum int
 	// Timeout is how long a backup waits for a request to be executed before it
 	// asks for another primary. It doubles with each view that executes nothing
 	// (§4.4). Zero: 300 ms.
 	Timeout time.Duration
-	// Resend is after how long without progress a replica tells the others what
-	// it has, so that they repeat what it lacks. Zero: a third of Timeout.
+	// Resend is how long a replica waits without progress before it tells the others
+	// what it has, so that they resend what it lacks. Zero: a third of Timeout.
 	Resend time.Duration
-	// Checkpoint is K: each sequence number that it divides is a checkpoint,
-	// and 2K may be under way above the last stable one (§4.3). Zero: 100.
+	// Checkpoint is K: every Kth sequence number is a checkpoint, and up to 2K
+	// sequence numbers after the last stable one may be in progress (§4.3). Zero:
+	// 100.
 	Checkpoint int
 	// Batch is how many requests may share a sequence number. Zero: 1.
 	Batch int

@@ -19,9 +19,8 @@ func (p Place) String() string { return fmt.Sprintf("v%d n%d %v", p.View, p.Seq,
 
 // The messages of the normal case (§4.2). Each is signed by its sender.
 type (
-	// PrePrepare is the primary's proposal. Its signature covers the place; the
-	// requests travel along, and anybody can see that they are those of the
-	// digest.
+	// PrePrepare is the primary's proposal. Its signature covers only the place. The
+	// requests are attached, and any replica can check them against the digest.
 	PrePrepare struct {
 		Place
 		Requests  []any
@@ -32,7 +31,7 @@ type (
 		Place
 		Signature sim.Signature
 	}
-	// Commit says that the sender has the batch prepared.
+	// Commit says that the sender has prepared the batch.
 	Commit struct {
 		Place
 		Signature sim.Signature
@@ -64,8 +63,8 @@ type (
 		PrePrepares []PrePrepare
 		Signature   sim.Signature
 	}
-	// Certificate proves that a batch was prepared: a pre-prepare and, of a
-	// quorum without the primary, the prepares that match it.
+	// Certificate proves that a batch was prepared. It holds a pre-prepare, and
+	// matching prepares from enough backups to form a quorum with the primary.
 	Certificate struct {
 		PrePrepare PrePrepare
 		Prepares   []Prepare

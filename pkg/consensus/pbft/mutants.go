@@ -13,7 +13,7 @@ type Mutant int
 // The mutants; Right makes no mistake.
 const (
 	Right Mutant = iota
-	// SmallQuorum takes one replica less for a quorum: 2f of 3f + 1.
+	// SmallQuorum uses a quorum that is one replica too small: 2f of 3f + 1.
 	SmallQuorum
 	// ForgetsPrepared leaves what it has prepared out of its view changes.
 	ForgetsPrepared
@@ -29,11 +29,11 @@ const (
 	MixesDigests
 	// SkipsCommit executes what is prepared.
 	SkipsCommit
-	// BelievesPrimary takes requests for genuine because the primary has them.
+	// BelievesPrimary accepts requests as genuine on the primary's word.
 	BelievesPrimary
-	// StaysLoyal never wants another primary.
+	// StaysLoyal never asks for a view change.
 	StaysLoyal
-	// HurriesOn gives every view the same time.
+	// HurriesOn gives every view the same timeout.
 	HurriesOn
 )
 

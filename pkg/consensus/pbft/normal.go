@@ -35,10 +35,10 @@ func (r *Replica) waitingIndex(d consensus.Digest) int {
 	return slices.IndexFunc(r.waiting, func(q request) bool { return q.digest == d })
 }
 
-// authentic says whether clients have sent the requests of a pre-prepare:
-// either they were sent here as well, or f + 1 replicas vouch for them, one of
-// which is honest: the primary and f others. The paper has signatures of
-// clients instead.
+// authentic says whether the requests of a pre-prepare really come from clients.
+// Either this replica has received them too, or f + 1 replicas (the primary and f
+// others) vouch for them, at least one of which is honest. The paper uses clients'
+// signatures instead.
 func (r *Replica) authentic(s *slot) bool {
 	if _, vouched := matching(s.prepares, s.proposal.Place, r.c.Faults, r.rules.samePlace); vouched {
 		return true
@@ -177,11 +177,12 @@ func (r *Replica) advance(env sim.Env, seq uint64) {
 	}
 }
 
-// committedLocal says whether a prepared batch may be executed: once a quorum has
-// committed it, for only then will every later view know of it (§4.2).
+// committedLocal says whether a prepared batch may be executed. It may once a quorum
+// has committed it, because only then will every later view know of it (§4.2).
 func committedLocal(quorum bool) bool { return quorum }
 
-// prepare sends a backup's prepare. The primary's pre-prepare stands for its own.
+// prepare sends a backup's prepare. The primary sends none: its pre-prepare counts
+// as one.
 func (r *Replica) prepare(env sim.Env, s *slot) {
 	s.stage = prePrepared
 	if r.leads() {
@@ -193,7 +194,8 @@ func (r *Replica) prepare(env sim.Env, s *slot) {
 	sim.Broadcast(env, m)
 }
 
-// commit says that the batch is prepared here: in this view, no other can be.
+// commit announces that the batch is prepared here. No other batch can be prepared
+// for this sequence number in this view.
 func (r *Replica) commit(env sim.Env, s *slot, prepares []Prepare) {
 	s.stage, s.certificate = prepared, Certificate{s.proposal, prepares}
 	m := Commit{Place: s.proposal.Place}

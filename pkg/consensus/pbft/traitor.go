@@ -14,15 +14,15 @@ type Attack uint8
 const (
 	// Mute sends nothing: while it is the primary, no request is executed.
 	Mute Attack = iota
-	// Equivocates tells the deceived that every other batch is empty, and tells
-	// all others, clients included, what they expect.
+	// Equivocates tells the deceived replicas that every other batch is empty, and
+	// tells the rest, clients included, what they expect.
 	Equivocates
 	// Withholds agrees to everything and never commits.
 	Withholds
 	// Conceals what it has prepared when a view changes.
 	Conceals
-	// Forges proofs when a view changes that nothing was asked for, and begins
-	// its own views as if nothing had been.
+	// Forges sends forged proofs in view changes, claiming that the prepared batches
+	// were empty. In its own new views it proposes empty batches in their place.
 	Forges
 	// Invents requests that no client has sent.
 	Invents
@@ -45,9 +45,9 @@ func Attacks() (list []Attack) {
 	return list
 }
 
-// Traitor is a server that keeps to the protocol but for the attack, and gives
-// clients wrong answers. Several with the same attack and the same deceived
-// replicas help each other.
+// Traitor returns a server that follows the protocol except for the attack, and
+// gives clients wrong answers. Traitors with the same attack and the same deceived
+// replicas collude.
 func Traitor(a Attack, server sim.Node, deceived sim.Group) sim.Node {
 	return sim.Mutate(server, func(env sim.Env, to sim.ID, message any) any {
 		if reply, ok := message.(consensus.Reply); ok && a != Equivocates {

@@ -31,11 +31,11 @@ func (r *Replica) viewTimeout(env sim.Env) {
 	r.changeView(env, r.view+1)
 }
 
-// nextPatience doubles the time, so that in the end it suffices (§4.5.2).
+// nextPatience doubles the timeout, so that it is eventually long enough (§4.5.2).
 func nextPatience(patience time.Duration) time.Duration { return 2 * patience }
 
-// changeView leaves the current view and asks for another one. Until that
-// begins, the replica takes part in none (§4.4).
+// changeView leaves the current view and asks for another one. Until the new view
+// begins, the replica takes no part in ordering requests (§4.4).
 func (r *Replica) changeView(env sim.Env, view uint64) {
 	r.view, r.changing, r.timed, r.granted = view, true, 0, false
 	env.CancelTimer(viewTimer)
@@ -52,9 +52,9 @@ func (r *Replica) changeView(env sim.Env, view uint64) {
 	r.beginView(env)
 }
 
-// mustReport says whether a view change lists a sequence number: whenever a
-// batch was prepared there, in whatever view, for it may have been executed
-// (§4.4, the set P).
+// mustReport says whether a view change lists a sequence number. It does if a batch
+// was prepared there in any view, because that batch may have been executed (§4.4,
+// the set P).
 func mustReport(c Certificate) bool { return c.PrePrepare.Seq > 0 }
 
 // onViewChange counts the replicas that want a later view. If there are f + 1
@@ -149,9 +149,8 @@ func (r *Replica) reproposals(view uint64, wanted []ViewChange) (stable uint64, 
 	return stable, places
 }
 
-// supersedes says whether a batch that was prepared in a view is proposed again
-// instead of the best one so far: of several, the one of the latest view may be
-// committed.
+// supersedes says whether a batch that was prepared in a view replaces the best one
+// so far. The batch from the latest view wins, because it may have been committed.
 func supersedes(view, best uint64) bool { return view > best }
 
 // sendNewView sends the new primary's new-view (§4.4).
@@ -166,7 +165,8 @@ func (r *Replica) sendNewView(env sim.Env, wanted []ViewChange) {
 	r.enterView(env, m)
 }
 
-// onNewView enters a view if what its primary says follows from what it proves.
+// onNewView enters a view if the primary's proposals follow from the view changes
+// that it presents.
 func (r *Replica) onNewView(env sim.Env, m NewView) {
 	if m.View < r.view || m.View == r.view && !r.changing {
 		return

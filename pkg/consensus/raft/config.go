@@ -6,8 +6,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Config is how a Replica behaves. The zero value is the Raft of Figure 2,
-// with the timeouts of §5.2.
+// Config configures a Replica. The zero value is the Raft of Figure 2, with the
+// timeouts of §5.2.
 type Config struct {
 	// ElectionMin and ElectionMax bound the election timeout, which is drawn
 	// again for each wait, in the server's own time (§5.2). Zero: 150 ms, and
@@ -24,20 +24,20 @@ type Config struct {
 	// ElectionMin of hearing from a leader, so that removed servers cannot
 	// disturb the others (§6).
 	Disregard bool
-	// Batch is the most entries of one AppendEntries. Zero: 64.
+	// Batch is the maximum number of entries in one AppendEntries. Zero: 64.
 	Batch int
-	// SnapshotEvery is how many entries are applied until the log is compacted
-	// (§7). Zero: never.
+	// SnapshotEvery is how many entries are applied between two compactions of the
+	// log (§7). Zero: never compact.
 	SnapshotEvery uint64
-	// Lease is how long the leader answers reads alone, counted from the
-	// beginning of a round of heartbeats that a majority answers. It must stay
-	// below ElectionMin on every other server's clock, or reads may be stale;
-	// it brings Disregard with it (thesis §6.4.1). Zero: each read makes a
-	// round.
+	// Lease is how long the leader may answer reads without asking the others,
+	// counted from the start of a round of heartbeats that a majority has answered.
+	// It must be shorter than ElectionMin on every other server's clock, or reads
+	// may be stale. It implies Disregard (thesis §6.4.1). Zero: each read needs a
+	// round of heartbeats.
 	Lease time.Duration
 	// WithoutNoOp leaves out the empty entry with which a leader begins its term
-	// (§8), as §5 and its figures do. A leader then commits nothing, and answers
-	// no read past the log, until it is asked for an entry.
+	// (§8), as §5 and its figures do. Until a command is proposed, such a leader
+	// commits nothing and answers no read without the log.
 	WithoutNoOp bool
 	// Members are the servers of the first configuration. Nil: all.
 	Members []sim.ID
@@ -45,8 +45,8 @@ type Config struct {
 	// at a time (thesis §4.1): each Reconfigure adds one server that is missing,
 	// or else removes one, and must be repeated until nothing is left to change.
 	SingleServer bool
-	// Term and Log are what an empty disk begins with: the logs of the paper's
-	// figures. Zero: nothing.
+	// Term and Log are the initial contents of an empty disk, for setting up the
+	// paper's figures. Zero: nothing.
 	Term uint64
 	Log  []Entry
 	// Mutant is a mistake to make. Zero: none.

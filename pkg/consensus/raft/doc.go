@@ -10,16 +10,16 @@
 //	snapshots                   §7                          snapshot.go
 //	membership, joint consensus §6, thesis §4.3             membership.go
 //	single-server changes       thesis §4.1                 membership.go
-//	reads past the log          thesis §6.4                 read.go
+//	reads that bypass the log   thesis §6.4                 read.go
 //
-// Each decision that is easily got wrong is a function of its own, and mutants.go
-// has a wrong version of it.
+// Each rule that is easy to get wrong has its own function, and mutants.go has a
+// wrong version of it.
 //
-// What differs from Figure 2, and why: messages take the place of calls, so
-// that a reply says what it replies to (Index, Round) instead of coming back
-// to the caller; a leader sends entries without waiting for the answer to the
-// earlier ones (thesis §10.2.1), and heartbeats, which are empty, find out
-// what was lost; a follower that refuses says where the logs may agree (end of
-// §5.3); a snapshot is one message. Who sent a message is known from its
-// channel, which stands for candidateId and leaderId.
+// This implementation differs from Figure 2 in a few ways. It uses messages instead
+// of remote calls, so a reply says what it answers (Index, Round). A leader sends
+// entries without waiting for earlier ones to be acknowledged (thesis §10.2.1), and
+// uses its empty heartbeats to find out what was lost. A follower that rejects
+// entries says where the logs may still agree (end of §5.3). A snapshot is sent as a
+// single message. The receiver of a message knows its sender, which replaces
+// candidateId and leaderId.
 package raft

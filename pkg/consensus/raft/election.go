@@ -22,10 +22,10 @@ func (r *Replica) electionTimeout(env sim.Env) {
 	r.startElection(env)
 }
 
-// electable says whether a server may start an election: as a member, or while
-// the configuration that leaves it out may not be committed, for then no other
-// server may have that entry (thesis §4.2.2). A server that is not a member
-// does not count its own vote.
+// electable says whether a server may start an election. A member always may. So may
+// a server whose removal is not known to be committed, because it may be the only
+// one that has that entry (thesis §4.2.2). A server that is not a member does not
+// count its own vote.
 func electable(member, committed bool) bool { return member || !committed }
 
 // startElection begins a new term, in which the server votes for itself (§5.2).
@@ -61,7 +61,7 @@ func (r *Replica) requestVote(env sim.Env, from sim.ID, m RequestVote) {
 		return
 	}
 	if r.config.Disregard && hasLeader {
-		return // §6: it neither takes over the term nor votes
+		return // §6: it neither adopts the term nor votes
 	}
 	r.observeTerm(env, m.Term)
 	granted := m.Term == r.currentTerm && upToDate && r.rules.mayVote(r.votedFor, from)
@@ -84,7 +84,8 @@ func (r *Replica) hasLeader(env sim.Env) bool {
 	return r.state == Leader || env.Elapsed()-r.leaderHeard < r.config.ElectionMin
 }
 
-// mayVote allows one vote in each term, which may be repeated (§5.2).
+// mayVote allows a vote for one candidate in each term; the vote may be repeated
+// (§5.2).
 func mayVote(votedFor, candidate sim.ID) bool { return votedFor == nobody || votedFor == candidate }
 
 // upToDate says whether the candidate's log is at least as up to date as l: it
@@ -93,7 +94,8 @@ func upToDate(m RequestVote, l *log) bool {
 	return m.LastLogTerm > l.lastTerm() || m.LastLogTerm == l.lastTerm() && m.LastLogIndex >= l.last()
 }
 
-// observeTerm makes a server of an older term a follower in the newer one (§5.1).
+// observeTerm makes the server a follower in the given term, if that is newer than
+// its own (§5.1).
 func (r *Replica) observeTerm(env sim.Env, term uint64) {
 	if term <= r.currentTerm {
 		return
@@ -103,8 +105,8 @@ func (r *Replica) observeTerm(env sim.Env, term uint64) {
 	r.stepDown(env)
 }
 
-// stepDown makes the server a follower. A leader has no election timer until
-// then; other servers keep theirs.
+// stepDown makes the server a follower. A former leader starts its election timer
+// now; other servers keep theirs running.
 func (r *Replica) stepDown(env sim.Env) {
 	before := r.state
 	if before != Follower {
@@ -154,8 +156,8 @@ func (r *Replica) countVotes(env sim.Env) {
 	}
 }
 
-// wins says whether the votes are those of a majority, or of both majorities of a
-// joint configuration (§6). A server's vote may be among them more than once.
+// wins says whether the votes form a majority or, in a joint configuration, both
+// majorities (§6). A server's vote may be listed more than once.
 func wins(votes []sim.ID, c Configuration) bool {
 	return majority(votes, c.Old) && (!c.isJoint() || majority(votes, c.New))
 }

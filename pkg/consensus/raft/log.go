@@ -25,22 +25,21 @@ func (l *log) term(index uint64) uint64 {
 // at is the entry with that index, which must be after base.
 func (l *log) at(index uint64) Entry { return l.entries[index-l.base-1] }
 
-// matches is the consistency check of §5.3: the log has an entry with that index
-// and term. What the snapshot replaces is committed, and the same in the logs of
-// all leaders.
+// matches is the consistency check of §5.3: does the log have an entry with that
+// index and term? Entries in the snapshot always match, because they are committed
+// and therefore the same in every leader's log.
 func (l *log) matches(index, term uint64) bool {
 	return index < l.base || index <= l.last() && l.term(index) == term
 }
 
-// from is a copy of the entries from index on, up to most of them.
+// from returns a copy of the entries from index on; most limits their number.
 func (l *log) from(index uint64, most int) []Entry {
 	rest := l.entries[index-l.base-1:]
 	return append([]Entry(nil), rest[:min(len(rest), most)]...)
 }
 
-// mayAgree is where a leader should look next after it was refused at an index:
-// the last earlier entry of another term, so that it skips a whole term at once
-// (§5.3).
+// mayAgree tells a leader where to try next after a rejection at index: the last
+// earlier entry with a different term, so that it skips a whole term at once (§5.3).
 func (l *log) mayAgree(index uint64) uint64 {
 	if index > l.last() {
 		return l.last()
@@ -86,9 +85,10 @@ func (r *Replica) recover(env sim.Env) {
 	}
 }
 
-// recoverLog reads the entries after the snapshot. If the server crashed between
-// the two steps of writeSnapshot, the entries that the snapshot replaces are still
-// there; if their last one differs from the snapshot's, so do all that follow.
+// recoverLog reads the entries after the snapshot. If the server crashed between the
+// two steps of writeSnapshot, the entries that the snapshot replaces are still on
+// disk. If the last of them conflicts with the snapshot, all later entries are
+// dropped too.
 func (r *Replica) recoverLog(disk sim.Disk) {
 	first, end := disk.Bounds(logName)
 	base := int(r.log.base)
@@ -106,7 +106,7 @@ func (r *Replica) recoverLog(disk sim.Disk) {
 	}
 }
 
-// writeFirstLog writes the log that Config gives an empty disk.
+// writeFirstLog writes Config.Log and Config.Term to an empty disk.
 func (r *Replica) writeFirstLog(env sim.Env) {
 	disk := env.Disk()
 	disk.Keep(logName, 0, 0)
@@ -134,8 +134,8 @@ func (r *Replica) save(env sim.Env) {
 	r.unsaved, r.unsynced = false, false
 }
 
-// mustSync says whether a message must wait for the disk: whenever anything of
-// the persistent state may still get lost (Figure 2).
+// mustSync says whether a message must wait for the disk. It must whenever a crash
+// could still lose any of the persistent state (Figure 2).
 func mustSync(unsaved, unsynced bool) bool { return unsaved || unsynced }
 
 // persistent is the part of the state that must survive a crash: all of it

@@ -36,9 +36,9 @@ func median(members []sim.ID, reached func(sim.ID) uint64) uint64 {
 	return numbers[(len(numbers)-1)/2]
 }
 
-// configurationAt is the latest configuration up to an index of the log, which
-// counts whether it is committed or not (§6), and the index of its entry. 0: it is
-// that of the snapshot, or the first.
+// configurationAt returns the latest configuration up to an index, committed or not
+// (§6), and the index of its entry. That index is 0 if the configuration is the
+// snapshot's or the initial one.
 func (r *Replica) configurationAt(index uint64) (Configuration, uint64) {
 	for ; index > r.log.base; index-- {
 		if c, ok := r.log.at(index).Command.(Configuration); ok {
@@ -140,9 +140,9 @@ func (r *Replica) beginReconfiguration(env sim.Env) {
 // so that neither can decide alone (§6).
 func joint(old, wanted []sim.ID) Configuration { return Configuration{Old: old, New: wanted} }
 
-// advanceReconfiguration follows the commitment of a configuration. After the
-// joint one comes the new one; after that, a leader that is no member steps down
-// (§6).
+// advanceReconfiguration takes the next step once a configuration is committed. The
+// joint configuration is followed by the new one. After that, a leader that is not a
+// member steps down (§6).
 func (r *Replica) advanceReconfiguration(env sim.Env) {
 	switch {
 	case r.configurationIndex > r.commitIndex:

@@ -18,8 +18,8 @@ type RequestVote struct {
 	Pre          bool
 }
 
-// RequestVoteReply answers it. Term is the receiver's own; only if a Pre is
-// granted, it is that of the question.
+// RequestVoteReply answers a RequestVote. Term is the voter's current term, except
+// that a granted pre-vote repeats the term of the request.
 type RequestVoteReply struct {
 	Term        uint64
 	VoteGranted bool
@@ -36,13 +36,13 @@ type AppendEntries struct {
 	Round        uint64 // the leader's latest round of heartbeats
 }
 
-// AppendEntriesReply answers AppendEntries, and InstallSnapshot. If Success,
-// the logs agree up to Index; else they may agree up to there.
+// AppendEntriesReply answers AppendEntries and InstallSnapshot. If Success is true,
+// the logs agree up to Index. Otherwise Index is a hint: they may agree up to there.
 type AppendEntriesReply struct {
 	Term    uint64
 	Success bool
 	Index   uint64
-	Round   uint64 // of what it answers; 0 if that is of an earlier term
+	Round   uint64 // of the message that it answers; 0 if that is from an earlier term
 }
 
 // InstallSnapshot sends a snapshot to a follower that lacks entries which it
@@ -61,12 +61,12 @@ type Snapshot struct {
 	Data              any           // of the application
 }
 
-// Configuration is a set of members. While New is not empty it is joint: what
-// is decided needs a majority of Old and one of New (§6).
+// Configuration is a set of members. If New is not empty, the configuration is
+// joint: every decision needs a majority of Old and a majority of New (§6).
 type Configuration struct{ Old, New []sim.ID }
 
-// Reconfigure asks for a change of the members to these, from Outside, from a
-// client or from a server that passes it on.
+// Reconfigure asks to make these servers the members. It comes from Outside, from a
+// client, or from a server that forwards it.
 type Reconfigure struct{ Servers []sim.ID }
 
 // Elected is what a server outputs when it becomes leader.

@@ -13,9 +13,9 @@ type Mutant int
 // The mutants; Right makes no mistake.
 const (
 	Right Mutant = iota
-	// VoteNotPersisted forgets in a crash whom the server voted for.
+	// VoteNotPersisted forgets its vote when it crashes.
 	VoteNotPersisted
-	// TermNotPersisted forgets in a crash which term it is.
+	// TermNotPersisted forgets the current term when it crashes.
 	TermNotPersisted
 	// AckBeforeSync acknowledges entries that its disk may still lose.
 	AckBeforeSync
@@ -48,7 +48,7 @@ const (
 	ReadWithoutRound
 	// ReadTooEarly answers reads before it has committed an entry of its term.
 	ReadTooEarly
-	// LeaseFromAnswer counts a lease from the answer, not from the question.
+	// LeaseFromAnswer counts a lease from the replies, not from the heartbeats.
 	LeaseFromAnswer
 	// SnapshotReplacesLog drops its whole log for any snapshot that it is sent.
 	SnapshotReplacesLog
@@ -59,7 +59,7 @@ const (
 	ChangesTooEarly
 	// VoteCleared forgets its vote when it hears from the leader of the same term.
 	VoteCleared
-	// SnapshotTermIgnored takes 0 for its last term if all entries are compacted.
+	// SnapshotTermIgnored uses 0 as its last term if all entries are compacted.
 	SnapshotTermIgnored
 	// MembersNotReverted keeps a configuration whose entry it has dropped.
 	MembersNotReverted

@@ -15,7 +15,7 @@ type rounds struct {
 	latest    uint64
 	answered  uint64          // by a majority
 	began     []time.Duration // when the rounds after answered began, by the leader's own oscillator
-	confirmed time.Duration   // from when on a lease counts: when round answered began
+	confirmed time.Duration   // when the lease starts: when the round answered began
 }
 
 // read waits until a round is answered, and until an entry is applied.
@@ -48,13 +48,13 @@ func (r *Replica) confirmRound(env sim.Env) {
 	}
 }
 
-// leaseStart is from when on a lease counts: the followers promised not to elect
-// another leader some time after they were asked, and before they were heard
-// (thesis §6.4.1).
+// leaseStart returns the time at which a lease starts: when the leader sent its
+// heartbeats. The followers' promise not to elect another leader began at some point
+// between then and the arrival of their replies (thesis §6.4.1).
 func leaseStart(asked, _ time.Duration) time.Duration { return asked }
 
-// Read answers a read without an entry of the log: after a round of heartbeats
-// that a majority answers (thesis §6.4), or at once under a lease.
+// Read answers a read without adding a log entry: after a majority has answered a
+// round of heartbeats (thesis §6.4), or immediately under a lease.
 func (r *Replica) Read(env sim.Env, token uint64) bool {
 	if r.state != Leader || !r.rules.readable(r.log.term(r.commitIndex), r.currentTerm) {
 		return false

@@ -7,10 +7,10 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// State is what a server is at the moment (§5.1).
+// State is a server's current role (§5.1).
 type State uint8
 
-// The states; PreCandidate is the thesis's (§9.6).
+// The states. PreCandidate comes from the thesis (§9.6).
 const (
 	Follower State = iota
 	PreCandidate
@@ -37,7 +37,7 @@ type Replica struct {
 	rules   rules
 	app     consensus.ReadApplication
 	id      sim.ID
-	servers int // of the world, members or not
+	servers int // how many servers the world has, members or not
 
 	// Persistent state. What is not on the disk yet is saved before the next
 	// message leaves.
@@ -74,11 +74,11 @@ type Replica struct {
 // Invariant: matchIndex < nextIndex.
 type progress struct {
 	nextIndex, matchIndex uint64
-	round                 uint64 // the latest that it has answered
+	round                 uint64 // the latest round of heartbeats that it has answered
 }
 
-// New makes a server. The entries that are committed go to app, which must be
-// fresh, as the replica is, at every boot.
+// New makes a server that delivers committed entries to app. Every boot needs a
+// fresh replica and a fresh app.
 func New(c Config, app consensus.ReadApplication) *Replica {
 	return &Replica{config: c.filled(), rules: c.Mutant.rules(), app: app, votedFor: nobody, leader: nobody, leaderHeard: longAgo}
 }
@@ -148,8 +148,8 @@ func (r *Replica) Term() uint64 { return r.currentTerm }
 // CommitIndex is the highest index known to be committed.
 func (r *Replica) CommitIndex() uint64 { return r.commitIndex }
 
-// Terms are the terms of the entries after the snapshot, as the paper's
-// figures show a log, and how many entries the snapshot replaces.
+// Terms returns the number of entries that the snapshot replaces, and the terms of
+// the entries after it, which is how the paper's figures show a log.
 func (r *Replica) Terms() (snapshot uint64, terms []uint64) {
 	for _, e := range r.log.entries {
 		terms = append(terms, e.Term)
@@ -157,10 +157,10 @@ func (r *Replica) Terms() (snapshot uint64, terms []uint64) {
 	return r.log.base, terms
 }
 
-// Entries are a copy of the log's entries after the snapshot.
+// Entries returns a copy of the log's entries after the snapshot.
 func (r *Replica) Entries() []Entry { return r.log.from(r.log.base+1, len(r.log.entries)) }
 
-// Members are the members by the latest configuration in the log.
+// Members returns the latest configuration in the log.
 func (r *Replica) Members() Configuration { return r.configuration }
 
 func (r *Replica) setState(env sim.Env, s State) {

@@ -59,7 +59,7 @@ func (r *Replica) sendHeartbeats(env sim.Env) {
 	r.confirmRound(env)
 }
 
-// newAppendEntries has the entries that follow the previous index.
+// newAppendEntries makes a message with the entries that follow the index previous.
 func (r *Replica) newAppendEntries(previous uint64, entries []Entry) AppendEntries {
 	return AppendEntries{
 		Term: r.currentTerm, PrevLogIndex: previous, PrevLogTerm: r.log.term(previous),
@@ -67,8 +67,8 @@ func (r *Replica) newAppendEntries(previous uint64, entries []Entry) AppendEntri
 	}
 }
 
-// sendEntries sends a server the next entries, or a snapshot if the log has them
-// no longer (§7), and does not wait for the answer (thesis §10.2.1).
+// sendEntries sends a server its next entries, or a snapshot if they have been
+// compacted (§7). It does not wait for the reply (thesis §10.2.1).
 func (r *Replica) sendEntries(env sim.Env, to sim.ID) {
 	p := &r.progress[to]
 	if p.nextIndex <= r.log.base {
@@ -107,8 +107,9 @@ func (r *Replica) appendEntriesReply(env sim.Env, from sim.ID, m AppendEntriesRe
 	r.beginReconfiguration(env)
 }
 
-// matchIndex is up to where a successful follower's log is known to be the
-// leader's: to the end of what it answers, for later entries may not have come.
+// matchIndex returns how far a follower's log is known to match the leader's after a
+// successful reply: only to the end of the message that it answers, because later
+// entries may not have arrived.
 func matchIndex(m AppendEntriesReply, _ *log) uint64 { return m.Index }
 
 // advanceCommit commits what a majority has.
@@ -130,12 +131,12 @@ func (r *Replica) advanceCommit(env sim.Env) {
 	r.advanceReconfiguration(env)
 }
 
-// committed says whether an entry that a majority has is committed: only if it
-// is of the leader's term. Earlier entries are committed with it (§5.4.2,
-// Figure 8).
+// committed says whether an entry that is stored on a majority is committed. It is
+// only if it belongs to the leader's own term. Earlier entries are then committed
+// with it (§5.4.2, Figure 8).
 func committed(term, currentTerm uint64) bool { return term == currentTerm }
 
-// appendEntries takes what a leader sends (Figure 2).
+// appendEntries handles a leader's entries or heartbeat (Figure 2).
 func (r *Replica) appendEntries(env sim.Env, from sim.ID, m AppendEntries) {
 	if !r.rules.current(m.Term, r.currentTerm) {
 		r.refuseOldTerm(env, from)
@@ -157,8 +158,9 @@ func (r *Replica) appendEntries(env sim.Env, from sim.ID, m AppendEntries) {
 	}
 }
 
-// refuseOldTerm answers a message of an earlier term. The reply names no round: the
-// sender may lead again by now, and would take it for a round of its new term.
+// refuseOldTerm answers a message from an earlier term. The reply names no round,
+// because the sender may be the leader again by now and would mistake it for a round
+// of its new term.
 func (r *Replica) refuseOldTerm(env sim.Env, to sim.ID) {
 	r.send(env, to, AppendEntriesReply{Term: r.currentTerm})
 }
@@ -167,15 +169,16 @@ func (r *Replica) refuseOldTerm(env sim.Env, to sim.ID) {
 // (§5.1).
 func current(term, currentTerm uint64) bool { return term >= currentTerm }
 
-// followerCommit is what a follower knows to be committed: nothing after the
-// last new entry, since only up to there its log is the leader's (Figure 2).
+// followerCommit returns the highest index that a follower knows to be committed. It
+// never exceeds the last new entry, since the log is known to match the leader's
+// only up to there (Figure 2).
 func followerCommit(m AppendEntries, _ *log) uint64 { return min(m.LeaderCommit, m.lastNew()) }
 
 // lastNew is the index of the last new entry.
 func (m AppendEntries) lastNew() uint64 { return m.PrevLogIndex + uint64(len(m.Entries)) }
 
-// followLeader takes the sender for the leader, and restarts the election
-// timeout (§5.2).
+// followLeader accepts the sender as the leader, and restarts the election timeout
+// (§5.2).
 func (r *Replica) followLeader(env sim.Env, leader sim.ID, term uint64) {
 	r.observeTerm(env, term)
 	r.stepDown(env)

@@ -26,7 +26,7 @@ func (r *Replica) storeSnapshot(env sim.Env, s Snapshot, rest []Entry) {
 	r.log = log{s.LastIncludedIndex, s.LastIncludedTerm, rest}
 }
 
-// writeSnapshot stores a snapshot, and then drops all entries but those between
+// writeSnapshot stores a snapshot, and then drops all entries except those between
 // it and end. In this order, a crash in between loses nothing.
 func writeSnapshot(disk sim.Disk, s Snapshot, end int) {
 	disk.Put(snapshotKey, s)

@@ -68,12 +68,12 @@ func (r *Replica) nextProposal() (v Block, validRound int, found bool) {
 	return v, -1, found
 }
 
-// reproposes says whether a proposer proposes its valid value again: whenever
-// it knows one, for other processes may be locked on it.
+// reproposes says whether a proposer proposes its valid value again. It does
+// whenever it has one, because other processes may be locked on it.
 func reproposes(validRound int) bool { return validRound >= 0 }
 
-// timeout is how long each step of the present round waits: longer than in the
-// round before, so that in the end it suffices (§3.1).
+// timeout is how long each step of the current round waits. It grows with every
+// round, so that it is eventually long enough (§3.1).
 func (r *Replica) timeout() time.Duration {
 	return r.c.Timeout + time.Duration(r.Round)*r.c.Increase
 }
@@ -123,9 +123,9 @@ func (r *Replica) upon(env sim.Env) {
 	r.startTimeouts(env)
 }
 
-// prevoteProposal is lines 22 to 33: a prevote for the proposal, unless the
-// process is locked on another value and no quorum has prevoted this one since.
-// A proposal waits until its commands have been asked for here, too.
+// prevoteProposal is lines 22 to 33: prevote for the proposal, unless the process is
+// locked on another value and no quorum has prevoted this one since. A proposal
+// waits until clients have sent its commands to this process too.
 func (r *Replica) prevoteProposal(env sim.Env) bool {
 	now := r.now.at(r.Round)
 	if r.Step != Propose || len(now.proposals) == 0 {
@@ -153,9 +153,9 @@ func (r *Replica) prevoteProposal(env sim.Env) bool {
 // (line 28).
 func isProven(prevotes, quorum int) bool { return prevotes >= quorum }
 
-// mayUnlock says whether a process may vote against its lock: if a quorum has
-// prevoted another value in the same round or later, for then its own was not
-// decided (line 29).
+// mayUnlock says whether a process may vote against its lock. It may if a quorum has
+// prevoted another value in the round of the lock or later, because then the locked
+// value was not decided (line 29).
 func mayUnlock(lockedRound, validRound int) bool { return lockedRound <= validRound }
 
 // precommitValue is lines 36 to 43: a quorum has prevoted the proposal.
@@ -214,8 +214,8 @@ func (r *Replica) startTimeouts(env sim.Env) {
 	}
 }
 
-// decide is lines 49 to 54: a quorum has precommitted a proposal, in any round. Its
-// members know that the value is valid.
+// decide is lines 49 to 54: a quorum has precommitted a proposal, in any round. The
+// members of that quorum have checked that the value is valid.
 func (r *Replica) decide(env sim.Env) bool {
 	for _, round := range r.now.rounds {
 		for _, p := range round.proposals {

@@ -11,15 +11,15 @@ import (
 // fields add to it, and may be combined. Other ways to lie need not know the
 // protocol: see sim.Twins, sim.Delay and sim.Silence.
 //
-// Liars that are Greedy, that are each other's Friends, and that have the same
-// Split vote for both sides at once. Each side decides its own value once it
-// and the liars are a quorum: with 3f + 1 processes, f + 1 liars and two halves
-// of the others are enough, and f liars never. For this, the liars must know
-// each other and which process is on which side; and the sides must not ask
-// each other too soon what they have missed, or all may decide one value.
+// Liars that are Greedy, are each other's Friends and have the same Split vote for
+// both sides at once. Each side decides its own value if it forms a quorum together
+// with the liars. With 3f + 1 processes, f + 1 liars can do this by splitting the
+// others in half, and f liars never can. The liars must know each other, and which
+// process is on which side. The sides must also not ask each other too soon what
+// they have missed, or they may all decide the same value.
 type Attack struct {
-	// Split are told another value than the rest when this process proposes: an
-	// empty one. Friends are told both.
+	// Split are the processes that get an empty value instead of the real one when
+	// this process proposes. Friends get both values.
 	Split, Friends sim.Group
 	// Silent makes it propose nothing.
 	Silent bool
@@ -30,15 +30,15 @@ type Attack struct {
 	// processes only, and nil to the others. One process may then lock a value
 	// that no other knows to be valid.
 	Withhold bool
-	// Stale makes it propose, of the values that a quorum has prevoted at this
-	// height, the first instead of the last. The proof is genuine.
+	// Stale makes it propose the first value that a quorum has prevoted at this
+	// height, instead of the latest. The proof is genuine.
 	Stale bool
 	// Forge makes it propose something new after round 0, and claim that a
 	// quorum has prevoted it in the round before.
 	Forge bool
 }
 
-// On makes a server lie whose log is a fresh Replica.
+// On turns a server into a liar. The server's log must be a fresh Replica.
 func (a Attack) On(server *consensus.Server) sim.Node {
 	l := &liar{a: a, r: server.Log.(*Replica)}
 	l.Node = sim.Mutate(server, l.lie)

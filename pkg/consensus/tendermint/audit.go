@@ -9,8 +9,9 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Archive is every proposal and vote that the process has heard or signed, if its
-// Config keeps them. A crash takes at most what came after its last vote.
+// Archive returns every proposal and vote that the process has received or signed,
+// if Config.Archive is set. A crash loses at most those that came after its last
+// vote.
 func (r *Replica) Archive() []consensus.Statement { return r.archive }
 
 // Audit compares what correct processes have heard. It convicts each process
@@ -22,20 +23,22 @@ func Audit(quorum int, archives ...[]consensus.Statement) []consensus.Evidence {
 }
 
 // Suspects lists the processes that seem to have voted against their locks, once
-// and in order of their IDs: a precommit for one value, and later a prevote for
-// another, which no quorum is known to have prevoted since. That is no proof: the
-// prevotes may be missing from the archives. So a suspect must be asked for its
-// own archive. With that among the others, a correct process is no suspect.
+// each and in order of their IDs. A suspect precommitted one value and later
+// prevoted another, although no quorum is known to have prevoted the second value in
+// between. This is not proof, since those prevotes may be missing from the archives.
+// So a suspect must be asked for its own archive. Once that is included, a correct
+// process is no longer a suspect.
 //
-// If two correct processes have decided differently, there were two quorums,
-// and each process in both is convicted by Audit or a suspect: at least f + 1
-// where n = 3f + 1, unless a whole quorum lies.
+// If two correct processes have decided differently, there were two quorums. Every
+// process that was in both is either convicted by Audit or a suspect. With
+// n = 3f + 1 these are at least f + 1 processes, unless a whole quorum lies.
 func Suspects(quorum int, archives ...[]consensus.Statement) []consensus.Evidence {
 	return newTrial(quorum, archives).list((*trial).brokenLock)
 }
 
-// list has the first two messages of each process that a rule finds fault with.
-// The rule says why, or nothing; the first message is not of a later round.
+// list returns, for each process, the first pair of its messages that breaks a rule.
+// The rule returns the reason, or nothing. The first message of a pair is never from
+// a later round than the second.
 func (t *trial) list(rule func(t *trial, a, b utterance) string) (found []consensus.Evidence) {
 	for i, a := range t.said {
 		listed := len(found) > 0 && found[len(found)-1].Culprit == a.signer

@@ -6,8 +6,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus"
 )
 
-// Config is how a Replica behaves. The zero value is the Tendermint of the
-// paper, for networks with delays of some ten milliseconds.
+// Config configures a Replica. The zero value is the Tendermint of the paper, for
+// networks with delays of a few tens of milliseconds.
 type Config struct {
 	// Timeout is initTimeout of all three steps: how long a process waits in
 	// round 0 for a proposal, and for more votes once it has a quorum of them.
@@ -16,20 +16,20 @@ type Config struct {
 	// Increase is timeoutDelta: how much longer it waits in each round than in
 	// the one before. Zero: half of Timeout.
 	Increase time.Duration
-	// Gossip is after how long without progress a process asks the others what
-	// it has missed. Zero: a third of Timeout.
+	// Gossip is how long a process waits without progress before it asks the others
+	// what it has missed. Zero: a third of Timeout.
 	Gossip time.Duration
-	// Batch is the most commands of one value. Zero: 1.
+	// Batch is the maximum number of commands in one value. Zero: 1.
 	Batch int
-	// Linger is how long a proposer waits at most for so many commands. Zero:
-	// not at all.
+	// Linger is the longest time that a proposer waits for a batch to fill. Zero: it
+	// does not wait.
 	Linger time.Duration
 	// Faulty is f, how many processes may lie. Zero: fewer than a third.
 	Faulty int
-	// Quorum is how many votes are enough. Zero: 2f + 1 where n = 3f + 1, and in
-	// general more than half of n + f. With n = 3f processes, 2f + 1 is more than
-	// answer if f are silent; with n − f, there can be two quorums that have no
-	// correct process in common.
+	// Quorum is how many votes are enough. Zero: more than half of n + f, which is
+	// 2f + 1 if n = 3f + 1. With only n = 3f processes no size works: 2f + 1 votes
+	// cannot be reached if f processes are silent, and two quorums of n − f may have
+	// no correct process in common.
 	Quorum int
 	// Archive keeps every proposal and vote that was heard, for Audit and
 	// Suspects.

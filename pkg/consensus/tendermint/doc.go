@@ -11,13 +11,12 @@
 //	processes that lie                                 attack.go
 //	one rule wrong at a time                           mutants.go
 //
-// The paper leaves some things open. Here, a height begins with the first
-// command that waits, so that an idle service is silent. A value is valid for a
-// process once clients have sent all of its commands to that process, too: a
-// client asks all of them (consensus.QuorumClient). The paper assumes gossip,
-// by which all correct processes hear the same in time; here, a process asks
-// for what it may have missed. In a round that goes well none has to ask, and a
-// decision takes (n − 1)(2n + 1) messages: a proposal to all others, and two
-// votes of each process to all others. The proposer is process (height + round)
-// mod n.
+// The paper leaves some things open. Here, a height begins only when a command is
+// waiting, so an idle service sends nothing. A process considers a value valid once
+// it has received all of the value's commands from the clients themselves; a client
+// sends to all processes (consensus.QuorumClient). The paper assumes that gossip
+// eventually brings every message to all correct processes; here, a process asks for
+// what it may have missed. In a round without faults no process has to ask, and a
+// decision takes (n − 1)(2n + 1) messages: one proposal and each process's two
+// votes, sent to all others. The proposer is process (height + round) mod n.
 package tendermint

@@ -12,12 +12,13 @@ type Block struct{ Commands []any }
 // ID is id(v), which stands for the value in votes.
 func (b Block) ID() consensus.Digest { return consensus.DigestOf(b) }
 
-// Nil is the ID of no value: a vote for it is one against all.
+// Nil is the ID that stands for no value. A vote for Nil is a vote against every
+// value.
 const Nil consensus.Digest = 0
 
 // Proposal is ⟨PROPOSAL, h, r, v, vr⟩, signed by the proposer of that round. A
-// receiver may not have heard the prevotes of round vr, so they come along;
-// they speak for themselves, and the signature is not of them.
+// receiver may have missed the prevotes of round vr, so they are attached. They have
+// their own signatures, and the proposer's does not cover them.
 type Proposal struct {
 	Height     uint64
 	Round      int
@@ -46,8 +47,8 @@ type vote struct {
 	id     consensus.Digest
 }
 
-// Ask says where a process is, and asks what it may have missed. Heard answers:
-// signed messages of others, as they were.
+// Ask reports how far a process has got, and asks what it may have missed. Heard
+// answers with other processes' signed messages, unchanged.
 type (
 	Ask struct {
 		Height uint64
@@ -60,7 +61,7 @@ func init() {
 	sim.Messages(Block{}, Proposal{}, Prevote{}, Precommit{}, Ask{}, Heard{}, State{}, decision{})
 }
 
-// unsigned is what the signature of a proposal is of.
+// unsigned returns the part of a proposal that its signature covers.
 func (p Proposal) unsigned() Proposal {
 	p.Signature, p.Prevotes = sim.Signature{}, nil
 	return p

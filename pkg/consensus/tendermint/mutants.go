@@ -12,7 +12,7 @@ type Mutant int
 // The mutants; Right makes no mistake.
 const (
 	Right Mutant = iota
-	// SmallQuorum takes 2f votes for enough.
+	// SmallQuorum treats 2f votes as a quorum.
 	SmallQuorum
 	// ForgetsLock precommits without locking (lines 38 and 39).
 	ForgetsLock
@@ -24,7 +24,7 @@ const (
 	TrustsProposer
 	// ProposesAnew proposes a new value where it knows a valid one (lines 15, 16).
 	ProposesAnew
-	// DecidesOnPrevotes decides once it has locked: a phase less.
+	// DecidesOnPrevotes decides as soon as it has locked, one phase too early.
 	DecidesOnPrevotes
 	// ForgetsVotes forgets its votes and its lock in a crash.
 	ForgetsVotes

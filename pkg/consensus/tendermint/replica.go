@@ -54,13 +54,13 @@ type Replica struct {
 	pool      []waiting  // in the order in which the commands came
 	accused   []sim.ID
 	archive   []consensus.Statement
-	archived  int // so many of them are on the disk
+	archived  int // how many messages of the archive are on disk
 	asked     int // how often it has asked what it has missed since the last progress
 
 	done
 }
 
-// done notes what happens only once in a round, and has happened.
+// done records which once-per-round actions have happened.
 type done struct{ waits, lingering, lingered, prevoteTimer, precommitTimer, valid bool }
 
 // waiting is a client's command that is not decided yet.
@@ -119,7 +119,7 @@ func (r *Replica) waitsFor(d consensus.Digest) bool {
 	return slices.ContainsFunc(r.pool, func(w waiting) bool { return w.digest == d })
 }
 
-// isValid is valid(v): every command in it has been asked of this process.
+// isValid is valid(v): clients have sent every command in v to this process.
 func (r *Replica) isValid(v Block) bool {
 	for _, command := range v.Commands {
 		if command == nil || !r.waitsFor(consensus.DigestOf(command)) {
@@ -198,8 +198,8 @@ func (r *Replica) save(env sim.Env) {
 	env.Disk().Sync()
 }
 
-// keep writes a decision to the disk. After a crash before the next save, the
-// state there is of the height before, and ignored.
+// keep writes a decision to the disk. After a crash before the next save, the state
+// on disk belongs to the previous height, and is ignored.
 func (r *Replica) keep(env sim.Env, d decision) {
 	env.Disk().Append(logDecisions, d)
 	env.Disk().Sync()

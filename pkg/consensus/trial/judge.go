@@ -102,20 +102,20 @@ func (j *judge) verdicts(calm time.Duration) []check.Verdict {
 	return []check.Verdict{j.agreement, j.validity, j.integrity, j.termination(calm, operations), j.service.linearizable(operations)}
 }
 
-// deliver judges one delivery. A server that begins anew delivers from the
+// deliver judges one delivery. A server that restarts delivers from the
 // first entry on, or from that after a snapshot.
 func (j *judge) deliver(out sim.Out, e consensus.Entry) {
 	if first, known := j.decided[e.Index]; !known {
 		j.decided[e.Index], j.by[e.Index] = e.Command, out.Node
 	} else if !reflect.DeepEqual(first, e.Command) {
-		violate(&j.agreement, "At %v server %d delivered %s as entry %d, and server %d had delivered %s.", out.At, out.Node, j.say(e.Command), e.Index, j.by[e.Index], j.say(first))
+		violate(&j.agreement, "At %v server %d delivered %s as entry %d, but server %d had delivered %s.", out.At, out.Node, j.say(e.Command), e.Index, j.by[e.Index], j.say(first))
 	}
 	if p, ok := e.Command.(consensus.Proposal); ok && !j.asked(p) {
 		violate(&j.validity, "At %v server %d delivered %s as entry %d, which no client had asked for.", out.At, out.Node, j.say(p), e.Index)
 	}
 	want := max(j.next[out.Node], 1)
 	if e.Index != want && e.Index != 1 {
-		violate(&j.integrity, "At %v server %d delivered entry %d; its next one was entry %d.", out.At, out.Node, e.Index, want)
+		violate(&j.integrity, "At %v server %d delivered entry %d, but its next entry should have been %d.", out.At, out.Node, e.Index, want)
 	}
 	j.next[out.Node] = e.Index + 1
 	j.highest = max(j.highest, e.Index)
@@ -133,16 +133,16 @@ func (j *judge) termination(calm time.Duration, operations []sim.Operation) chec
 	v := holding("termination")
 	for i, o := range operations {
 		if o.Pending {
-			violate(&v, "%s, although all faults were over at %v and %v of calm followed.", check.Say(o), calm, grace)
+			violate(&v, "%s, although all faults were over at %v and the run continued for another %v.", check.Say(o), calm, grace)
 			v.Offending = i
 		}
 	}
 	if want := j.service.Clients * j.service.Operations; len(operations) < want {
-		violate(&v, "%d of %d operations were begun: a client still waits.", len(operations), want)
+		violate(&v, "Only %d of %d operations were started: a client is still waiting.", len(operations), want)
 	}
 	for id := range sim.ID(j.service.Servers) {
 		if last, behind := j.progress(id); behind {
-			violate(&v, "Server %d has delivered up to entry %d, and others up to %d, %v after the last answer.", id, last, j.highest, settling)
+			violate(&v, "Server %d has only delivered up to entry %d, while others have reached entry %d, even %v after the last answer.", id, last, j.highest, settling)
 		}
 	}
 	return v

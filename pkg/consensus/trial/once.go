@@ -10,7 +10,7 @@ import (
 // Once makes a Service of servers that keep no log and serve no clients: they
 // decide on one value, output it, and are judged as consensus.
 type Once struct {
-	// Config is the world of a seed. Who is down at the end has failed.
+	// Config is the world of a seed. A server that is down at the end has failed.
 	Config func(seed uint64) sim.Config
 	// Proposed are the servers' inputs, as they would output them.
 	Proposed []any

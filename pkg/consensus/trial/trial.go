@@ -1,11 +1,11 @@
-// Package trial puts a replicated service under clients and faults, and says
-// whether it kept its promises. The same clients, faults and checks serve
-// every protocol: a [Service] says how its servers are made, [Search] looks for a
-// run that breaks it, and [Story] makes that run short. [Run] performs one seeded
-// run, and its [Report] holds a verdict for each property.
+// Package trial tests a replicated service with clients and faults, and says whether
+// it kept its guarantees. The same clients, faults and checks serve every protocol:
+// a [Service] says how to make its servers, [Search] looks for a run that breaks it,
+// and [Story] shortens that run. [Run] performs one seeded run, and its [Report]
+// holds a verdict for each property.
 //
-// A server must speak two messages. A client sends it a [consensus.Request], and
-// it answers with a [consensus.Reply] of the same Op:
+// A server needs to know two messages. A client sends it a [consensus.Request], and
+// it answers with a [consensus.Reply] that has the same Op:
 //
 //	func (s *Server) Receive(env sim.Env, from sim.ID, message any) {
 //		switch m := message.(type) {
@@ -14,10 +14,10 @@
 //		}
 //	}
 //
-// The answer to a [consensus.Get] or a [consensus.Add] is a [consensus.Value]; that
-// to a [consensus.Put] is not looked at. The package's example has commands and
-// answers of its own, and is a whole program. What servers that keep a log output,
-// so that agreement can be judged, is said at [Service].
+// The answer to a [consensus.Get] or a [consensus.Add] is a [consensus.Value]; the
+// answer to a [consensus.Put] is ignored. The package's example is a whole program
+// with its own commands and answers. [Service] explains what servers with a log must
+// output so that agreement can be checked.
 package trial
 
 import (

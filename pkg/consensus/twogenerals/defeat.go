@@ -27,7 +27,7 @@ func Defeat(p Protocol) (Battle, error) {
 		found := false
 		for b := range p.Battles(wants, 0) {
 			if looked++; looked > MaxBattles {
-				return Battle{}, fmt.Errorf("%s can go in more than %d ways: use fewer messengers, or Reason, which needs no search", p.Name, MaxBattles)
+				return Battle{}, fmt.Errorf("%s has more than %d possible battles: use fewer messengers, or call Reason, which needs no search", p.Name, MaxBattles)
 			}
 			if b.Broken() != Whole && (!found || b.Caught.Count() < worst.Caught.Count()) {
 				worst, found = b, true
@@ -45,14 +45,14 @@ func deterministic(p Protocol) error {
 		return err
 	}
 	if p.Keys > 0 {
-		return fmt.Errorf("%s uses random numbers: ask Worst for the losses that hurt it most", p.Name)
+		return fmt.Errorf("%s uses random numbers: call Worst to find the losses that hurt it most", p.Name)
 	}
 	return nil
 }
 
 // fickle is the only explanation of a protocol that no pattern defeats.
 func (p Protocol) fickle() error {
-	return fmt.Errorf("%s does not decide the same when it knows the same: Send and Attack must look at nothing but the view", p.Name)
+	return fmt.Errorf("%s is not deterministic: Send and Attack must depend only on the view", p.Name)
 }
 
 // Chain is the proof that a protocol fails, as data. In the first battle both

@@ -143,12 +143,12 @@ func TestMisuseIsTold(t *testing.T) {
 	busy := Ordered(12)
 	busy.Send = nil
 	for want, p := range map[string]Protocol{
-		"the plan has 0 rounds: set Rounds to 1 … 31":                                                                     {Attack: spy.Attack},
-		"the plan has no Attack: give it a function that says when a general attacks":                                     {Rounds: 2},
-		"the plan has -1 keys: set Keys to 0 for none, or to how many there are":                                          {Rounds: 2, Keys: -1, Attack: spy.Attack},
-		"a random key of 1 … 3, 3 rounds uses random numbers: ask Worst for the losses that hurt it most":                 RandomAttack(3, 3),
-		"the order, 12 times can go in more than 2097152 ways: use fewer messengers, or Reason, which needs no search":    busy,
-		"a chain of 2 does not decide the same when it knows the same: Send and Attack must look at nothing but the view": spy,
+		"the plan has 0 rounds: set Rounds to 1 … 31":                                                                             {Attack: spy.Attack},
+		"the plan has no Attack: give it a function that says when a general attacks":                                             {Rounds: 2},
+		"the plan has -1 keys: set Keys to the number of keys, or to 0 for none":                                                  {Rounds: 2, Keys: -1, Attack: spy.Attack},
+		"a random key of 1 … 3, 3 rounds uses random numbers: call Worst to find the losses that hurt it most":                    RandomAttack(3, 3),
+		"the order, 12 times has more than 2097152 possible battles: use fewer messengers, or call Reason, which needs no search": busy,
+		"a chain of 2 is not deterministic: Send and Attack must depend only on the view":                                         spy,
 	} {
 		if _, err := Defeat(p); err == nil || err.Error() != want {
 			t.Errorf("%v, want %s", err, want)

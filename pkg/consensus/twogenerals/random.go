@@ -94,7 +94,7 @@ func Worst(p Protocol) (Losses, error) {
 		return Losses{}, err
 	}
 	if p.Rounds > 15 || len(inputs)*max(p.Keys, 1)<<(2*p.Rounds) > MaxBattles {
-		return Losses{}, fmt.Errorf("%s can go in more than %d ways: take fewer rounds", p.Name, MaxBattles)
+		return Losses{}, fmt.Errorf("%s has more than %d possible battles: use fewer rounds", p.Name, MaxBattles)
 	}
 	var worst Losses
 	for i, wants := range inputs {

@@ -2,12 +2,12 @@
 // through messengers that may be caught must attack together or not at all
 // (Gray 1978; Akkoyunlu, Ekanadham and Huber 1975).
 //
-// A [Protocol] is any plan of some rounds. [Defeat] tries every way to catch
-// messengers and returns the battle in which the plan fails; [Reason] gives the
-// proof that there is one, as a [Chain] of battles of which each looks to one
-// general like the next. [RandomAttack] is the randomised protocol of Varghese
-// and Lynch (1996), which fails with a chance of at most 1/r, and [Worst] finds
-// the pattern of losses against which it does.
+// A [Protocol] is any plan with a fixed number of rounds. [Defeat] tries every way
+// to catch messengers and returns a battle in which the plan fails. [Reason] proves
+// that there is one, by a [Chain] of battles in which one general cannot tell each
+// battle from the next. [RandomAttack] is the randomised protocol of Varghese and
+// Lynch (1996), which fails with probability at most 1/r, and [Worst] finds the
+// pattern of losses that is worst for it.
 //
 //	plan := twogenerals.Acknowledged(3)
 //	battle, err := twogenerals.Defeat(plan)
@@ -80,7 +80,7 @@ func (v View) Came(round int) bool {
 // Key is A's random number as far as this general knows it; else 0.
 func (v View) Key() int { return max(v.Own.Key, v.Other.Key) }
 
-// String is the view in words: "A wants to attack, came in rounds [2], …".
+// String describes the view in words: "A wants true, came in [2], …".
 func (v View) String() string {
 	text := fmt.Sprintf("%v wants %v, came in %v", v.Me, v.Own.Wants, roundsOf(v.Own.Came))
 	if v.Heard {
@@ -131,7 +131,7 @@ func (p Protocol) Check() error {
 	case p.Attack == nil:
 		return fmt.Errorf("the plan has no Attack: give it a function that says when a general attacks")
 	case p.Keys < 0:
-		return fmt.Errorf("the plan has %d keys: set Keys to 0 for none, or to how many there are", p.Keys)
+		return fmt.Errorf("the plan has %d keys: set Keys to the number of keys, or to 0 for none", p.Keys)
 	}
 	return nil
 }
