@@ -1,5 +1,5 @@
-// Package broadcast sends a message to all processes, so that the correct ones
-// deliver the same, in spite of ever worse failures.
+// Package broadcast sends a message to all processes so that the correct ones all
+// deliver the same. Each protocol tolerates worse failures than the one before.
 //
 //   - [BestEffort] promises it if the sender is correct.
 //   - [Eager] relays what it delivers, so that a sender that crashes half way,

@@ -1,7 +1,7 @@
-// Package clock is time and order in a distributed system: logical clocks,
-// which put events in an order without looking at a clock, and the ways to set
-// real clocks right over a network. Everything is a plain value with rules;
-// where a protocol is needed there is a sim.Node as well.
+// Package clock covers time and order in a distributed system: logical clocks, which
+// order events without reading a real clock, and protocols that synchronise real
+// clocks over a network. Everything is a plain value with rules; where a protocol is
+// needed there is a sim.Node as well.
 //
 // Order: start with [Lamport], [Vector] and [Hybrid]; a [Version] is a vector
 // for the replicas of a datum. [PastOf] is what they are measured against: the

@@ -22,7 +22,7 @@ func (s set) join(other set) {
 	}
 }
 
-var errPartial = errors.New("the past of an event needs every event before it: record the whole run, and do not select")
+var errPartial = errors.New("the past of an event needs every event before it: record the whole run, and do not filter its events")
 
 // PastOf computes the relation between the events of a trace. A trace of which
 // events were left out is refused.

@@ -8,9 +8,9 @@
 // one. With probes, [SWIM] is a whole membership protocol, with suspicion, and
 // with Lifeguard for members that are slow themselves.
 //
-// A Monitor and a SWIM output [Suspect] and [Trust]. [QualityOf] makes of them
-// the quality of service that Chen, Toueg and Aguilera define: how often
-// mistakes recur, how long they last, what share of the time the opinion is
-// right; [DetectionOf] how long a crash stays unnoticed; [Judge] the
-// completeness and accuracy of Chandra and Toueg (1996) in a whole group.
+// A Monitor and a SWIM output [Suspect] and [Trust]. From these, [QualityOf]
+// computes the quality of service that Chen, Toueg and Aguilera define: how often
+// mistakes recur, how long they last, and what share of the time the detector is
+// right. [DetectionOf] measures how long a crash goes unnoticed. [Judge] checks a
+// whole group for the completeness and accuracy of Chandra and Toueg (1996).
 package detector

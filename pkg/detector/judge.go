@@ -7,23 +7,22 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Verdict is how well a group's detectors did in one run, in the classes of
-// Chandra and Toueg (1996). A run ends and theirs do not: what they say of
-// some time on, a Verdict says of the run's end.
+// Verdict says how well a group's detectors did in one run, in the classes of
+// Chandra and Toueg (1996). Their runs are infinite and ours are not, so a Verdict
+// checks at the end of the run what they require eventually.
 type Verdict struct {
-	// Completeness is strong: at the end everybody who is up suspects everybody
-	// who has crashed. Slowest is how long that took after a crash, at most.
+	// Completeness is strong completeness: at the end, every live process suspects
+	// every crashed one. Slowest is the longest that this took after a crash.
 	Completeness bool
 	Slowest      time.Duration
-	// Mistakes is how often somebody up began to suspect somebody up: none is
-	// strong accuracy.
+	// Mistakes counts how often a live process began to suspect a live one. Zero
+	// means strong accuracy.
 	Mistakes int
-	// Eventually is eventual strong accuracy: at the end nobody who is up
-	// suspects anybody who is up; Last is when the last such suspicion ended.
+	// Eventually is eventual strong accuracy: at the end, no live process suspects a
+	// live one. Last is when the last such suspicion ended.
 	Eventually bool
 	Last       time.Duration
-	// Spared is weak accuracy: at least one process that is up was never
-	// suspected by anybody.
+	// Spared is weak accuracy: at least one live process was never suspected.
 	Spared bool
 }
 

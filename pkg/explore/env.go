@@ -55,7 +55,7 @@ func (e *env) Disk() sim.Disk         { return &e.disk }
 func (e *env) Output(value any)       { e.outputs = append(e.outputs, value) }
 
 func (e *env) Adjust(by, over time.Duration) {
-	panic(refusal("sets its clock by Env.Adjust, but time stands still in a search of all runs"))
+	panic(refusal("sets its clock with Env.Adjust, but time stands still in a search of all runs"))
 }
 
 func (e *env) Rand() *sim.Rand {
@@ -111,7 +111,7 @@ func (e *env) CancelTimer(name string) {
 func (e *env) settle(node sim.Node) {
 	for most := 10_000; len(e.soon) > 0; most-- {
 		if most == 0 {
-			panic(misuse("goes on for ever with messages to itself, or timers set to 0"))
+			panic(misuse("loops for ever, sending messages to itself or setting timers to 0"))
 		}
 		next := e.soon[0]
 		e.soon = e.soon[1:]

@@ -104,9 +104,9 @@ func Example() {
 	fmt.Println(err)
 	export.Ladder(os.Stdout, world.Trace(), 50, 80) // chart.SpaceTime draws it; Trace.WriteJSON saves it for the trace command
 	// Output:
-	// 1 of 9 runs failed, the first with seed 9: No order explains client 2's read of x (it returned 0), begun at 919.18ms, answered at 937.271ms. Before it began, client 2's write of 21 to x, begun at 0s, answered at 16.465ms.
+	// 1 of 9 runs failed, the first with seed 9: No order explains client 2's read of x (it returned 0), begun at 919.18ms, answered at 937.271ms. The last write to finish before it began was client 2's write of 21 to x, begun at 0s, answered at 16.465ms.
 	// 2 of 13 faults and 1 of 2 clients are enough:
-	// No order explains client 1's read of x (it returned 0), begun at 352.889ms, answered at 358.566ms. Before it began, client 1's write of 11 to x, begun at 0s, answered at 5.184ms.
+	// No order explains client 1's read of x (it returned 0), begun at 352.889ms, answered at 358.566ms. The last write to finish before it began was client 1's write of 11 to x, begun at 0s, answered at 5.184ms.
 	//                       store                       client 1
 	//           0s            ▲ starts                      │
 	//           0s            │                             ▲ starts

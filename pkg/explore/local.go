@@ -128,7 +128,7 @@ func (m *machine) perform(l *local, by uint32) (list []outcome, err error) {
 				return nil, err
 			}
 			if !o.same(again) {
-				return nil, fmt.Errorf("%s, in %s, does something else when Env.Rand does: use Env.Choose, of which all outcomes are searched; a random number may only say how long a timer takes", m.name(l.id), m.describe(c))
+				return nil, fmt.Errorf("%s, in %s, depends on the result of Env.Rand: use Env.Choose, so that every outcome is searched; a random number may only set the length of a timer", m.name(l.id), m.describe(c))
 			}
 		}
 		list = append(list, o)
@@ -157,7 +157,7 @@ func (m *machine) try(l *local, by uint32, picks []pick, seed uint64) (o outcome
 	if c := &m.causes[by]; c.kind == arrival {
 		same := c.letter
 		if err := m.seal(&same); err != nil || same.digest != c.letter.digest {
-			return o, false, fmt.Errorf("%s changed a message that it received, %s: it belongs to others, too", m.name(l.id), m.describe(c))
+			return o, false, fmt.Errorf("%s changed a message that it received, %s: copy it first, since other processes share it", m.name(l.id), m.describe(c))
 		}
 	}
 	next := &local{id: l.id, node: node, disk: e.disk, timers: e.timers, before: m.localOf[l.digest], by: by, picks: e.picks, broken: broken}
@@ -191,7 +191,7 @@ func (m *machine) revive(l *local, next uint32) (sim.Node, error) {
 	if len(past) > 0 {
 		var d digest
 		if err := recognise(&d, node); err != nil || d.sum() != l.memory {
-			return nil, fmt.Errorf("%s did the same twice and is in another state: it is not deterministic, or memory outlives it; sim.Deterministic finds where", m.name(l.id))
+			return nil, fmt.Errorf("%s reached a different state when the same events were replayed: it is not deterministic, or it keeps state outside the node; sim.Deterministic finds the cause", m.name(l.id))
 		}
 	}
 	return node, nil
@@ -233,7 +233,7 @@ func (m *machine) seal(l *letter) error {
 	err := recognise(&d, l.value)
 	l.digest = d.sum()
 	if err != nil {
-		return fmt.Errorf("%s sent a message that cannot be recognised when it comes again: %w", m.name(l.from), err)
+		return fmt.Errorf("%s sent a message that cannot be compared with other messages: %w", m.name(l.from), err)
 	}
 	return nil
 }
@@ -256,7 +256,7 @@ func (m *machine) recognise(l *local) error {
 		all.text(l.broken.Error())
 	}
 	if l.digest = all.sum(); err != nil {
-		return fmt.Errorf("a state of %s cannot be recognised when it comes again: %w", m.name(l.id), err)
+		return fmt.Errorf("a state of %s cannot be compared with other states: %w", m.name(l.id), err)
 	}
 	return nil
 }

@@ -102,7 +102,7 @@ func (m *memory) value(d *digest, v reflect.Value) error {
 			d.add(0)
 			return nil
 		}
-		return fmt.Errorf(" is a %v, of which nobody can say what it holds: keep data instead", v.Type())
+		return fmt.Errorf(" is a %v, whose contents cannot be inspected: store plain data instead", v.Type())
 	}
 	return nil
 }

@@ -29,7 +29,7 @@ func (s *breadth) schedule() (sim.Config, int, error) {
 			return c, run.events, nil
 		}
 	}
-	return sim.Config{}, 0, fmt.Errorf("%w: but a World that repeats this run does something else: does a node read a clock, set a timer of a few nanoseconds, or keep memory outside itself?", s.wrong.err)
+	return sim.Config{}, 0, fmt.Errorf("%w: but this run behaves differently when a World replays it: does a node read a clock, set a timer of a few nanoseconds, or keep memory outside itself?", s.wrong.err)
 }
 
 // breaks says whether the run of a World is wrong, too.

@@ -33,8 +33,8 @@ func (d *does) Timer(sim.Env, string) {}
 func TestRefusals(t *testing.T) {
 	calls := 0
 	for want, start := range map[string]func(*does, sim.Env){
-		"*explore_test.does.done is a chan int, of which nobody can say what it holds": func(d *does, _ sim.Env) { d.done = make(chan int) },
-		"does something else when Env.Rand does: use Env.Choose":                       func(d *does, env sim.Env) { d.seen = env.Rand().Uint64() },
+		"*explore_test.does.done is a chan int, whose contents cannot be inspected": func(d *does, _ sim.Env) { d.done = make(chan int) },
+		"depends on the result of Env.Rand: use Env.Choose":                         func(d *does, env sim.Env) { d.seen = env.Rand().Uint64() },
 		"time stands still": func(_ *does, env sim.Env) { env.Adjust(1, 0) },
 		"n0 sent to 7, which does not exist: IDs go from 0 to 0": func(_ *does, env sim.Env) { env.Send(7, Receipt{}) },
 		"not deterministic": func(d *does, env sim.Env) {
@@ -56,9 +56,9 @@ func TestRefusals(t *testing.T) {
 		config sim.Config
 		space  explore.Space
 	}{
-		"Space allows 64 crashes":   {sim.Config{Nodes: 1}, explore.Space{Crashes: 64}},
-		"does not heed Config.Link": {sim.Config{Nodes: 1, Link: sim.Link{Loss: 0.1}}, explore.Space{}},
-		"Nodes is 0":                {sim.Config{}, explore.Space{}},
+		"Space allows 64 crashes":      {sim.Config{Nodes: 1}, explore.Space{Crashes: 64}},
+		"does not support Config.Link": {sim.Config{Nodes: 1, Link: sim.Link{Loss: 0.1}}, explore.Space{}},
+		"Nodes is 0":                   {sim.Config{}, explore.Space{}},
 	} {
 		if _, err := explore.States(t.Context(), c.config, duel(false), c.space); err == nil || !strings.Contains(err.Error(), want) {
 			t.Errorf("%v; want %s", err, want)

@@ -26,7 +26,7 @@ func (e *env) Sign(content any) sim.Signature {
 		err = w.RunUntil(nil).Err
 	}
 	if err != nil {
-		panic(misuse("signs what cannot be signed: " + err.Error()))
+		panic(misuse("signs a value that cannot be signed: " + err.Error()))
 	}
 	return n.signature
 }

@@ -154,7 +154,7 @@ func States(ctx context.Context, c sim.Config, newNode func(sim.ID) sim.Node, sp
 	case err != nil:
 		return Verdict{}, fmt.Errorf("explore.States: %w", err)
 	case v.Outcome == Broken && s.wrong.image:
-		return Verdict{}, fmt.Errorf("explore.States: the property holds in a state, but not with its processes permuted (%w): take the processes that it tells apart out of Space.Symmetric", v.Err)
+		return Verdict{}, fmt.Errorf("explore.States: the property holds in a state, but not with its processes permuted (%w): remove the processes that it distinguishes from Space.Symmetric", v.Err)
 	case v.Outcome == Broken:
 		v.Schedule, v.Depth, err = s.schedule()
 	}
@@ -188,10 +188,10 @@ func (s *breadth) levels(ctx context.Context) (Verdict, error) {
 			v.Depth--
 			return v, nil
 		case s.full():
-			v.Err = errors.New("since more states are beyond Space.States")
+			v.Err = errors.New("since the limit Space.States was reached")
 			return v, nil
 		case s.space.Depth > 0 && s.depth == s.space.Depth:
-			v.Err = errors.New("since longer runs are beyond Space.Depth")
+			v.Err = errors.New("since the limit Space.Depth was reached")
 			return v, nil
 		}
 		if err := s.deepen(ctx); err != nil {
@@ -246,7 +246,7 @@ func counts(c sim.Config) error {
 	c.Seed, c.Budget, c.Check, c.Record = 0, sim.Budget{}, false, 0
 	for v, i := reflect.ValueOf(c), 0; i < v.NumField(); i++ {
 		if !v.Field(i).IsZero() {
-			return fmt.Errorf("a search of all runs does not heed Config.%s: leave it out, and say in Space what may happen", v.Type().Field(i).Name)
+			return fmt.Errorf("a search of all runs does not support Config.%s: leave it out, and say in Space what may happen", v.Type().Field(i).Name)
 		}
 	}
 	return nil

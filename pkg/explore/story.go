@@ -22,7 +22,7 @@ import (
 // The same input gives the same story, which need not be the shortest.
 func Story(c sim.Config, newNode func(sim.ID) sim.Node, holds func(*sim.World) error) (sim.Config, error) {
 	if c.Budget.Time <= 0 || holds == nil {
-		return c, errors.New("explore: Story lacks Config.Budget.Time or holds: say how long the run is, and what is wrong with it")
+		return c, errors.New("explore: Story lacks Config.Budget.Time or holds: say how long the run is, and what property it should have")
 	}
 	w, err := sim.New(c, newNode)
 	if err != nil {

@@ -85,7 +85,7 @@ func newSymmetry(groups []sim.Group, processes int) (y symmetry, err error) {
 			// swap of id with an earlier member.
 			before := len(y.products) + 1
 			if before*(i+1) > mostPermutations {
-				return y, fmt.Errorf("Space.Symmetric allows more than %d permutations, those of one group of six: name fewer processes", mostPermutations)
+				return y, fmt.Errorf("Space.Symmetric allows more than %d permutations, the number for one group of six: name fewer processes", mostPermutations)
 			}
 			for _, earlier := range group[:i] {
 				w := &swap{earlier, id, map[uint32]uint32{}, map[uint32]uint32{}}

@@ -1,6 +1,6 @@
-// Package export writes traces for the viewers of others: [ShiViz] for the
-// space-time diagrams of ShiViz, [Perfetto] for the timeline of Perfetto, and
-// [Ladder] for a terminal.
+// Package export writes traces for other viewers: [ShiViz] for the space-time
+// diagrams of ShiViz, [Perfetto] for the timeline of Perfetto, and [Ladder] for a
+// terminal.
 //
 // The first two take the whole trace and a selection of it, since what an event means
 // (its stamp, whether its process is down, what became of its message) depends

@@ -22,7 +22,7 @@ func Ladder(w io.Writer, t *sim.Trace, rows, width int) error {
 		return err
 	}
 	if rows < 1 || width < 2*timeWidth {
-		return fmt.Errorf("export: %d rows of %d columns have no room for a diagram: give at least 1 of %d", rows, width, 2*timeWidth)
+		return fmt.Errorf("export: %d rows of %d columns are too small for a diagram: give at least 1 row of %d columns", rows, width, 2*timeWidth)
 	}
 	events := slices.DeleteFunc(slices.Clone(t.Events), func(e sim.Event) bool { return !drawn(e) })
 	left := len(events) - min(rows, len(events))

@@ -44,7 +44,7 @@ func (e Epidemic) validate() error {
 		return err
 	}
 	if e.Sites < 2 {
-		return fmt.Errorf("gossip: Sites is %d: an epidemic takes 2 or more", e.Sites)
+		return fmt.Errorf("gossip: Sites is %d: an epidemic needs at least 2", e.Sites)
 	}
 	if e.Peers != nil && len(e.Peers) != e.Sites {
 		return fmt.Errorf("gossip: Peers has %d lists for %d sites: give one for each", len(e.Peers), e.Sites)
@@ -63,7 +63,7 @@ func (e Epidemic) validate() error {
 }
 
 func (e Epidemic) stuck(after string, known int) error {
-	return fmt.Errorf("gossip: after %s %d of %d sites know the rumour: are all of them connected?", after, known, e.Sites)
+	return fmt.Errorf("gossip: after %s, only %d of %d sites know the rumour: are they all connected?", after, known, e.Sites)
 }
 
 // choose appends Fanout different partners of a site, or all if it has fewer.

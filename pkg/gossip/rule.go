@@ -71,9 +71,9 @@ func (r Rule) Validate() error {
 	case r.Forget > Never:
 		return fmt.Errorf("gossip: Forget is %d: use gossip.Coin, Counter or Never", r.Forget)
 	case r.Forget != Never && r.K < 1:
-		return fmt.Errorf("gossip: K is %d: a site loses interest after 1 vain cycle or more", r.K)
+		return fmt.Errorf("gossip: K is %d: give at least 1, the number of wasted cycles after which a site loses interest", r.K)
 	case r.Fanout < 0:
-		return fmt.Errorf("gossip: Fanout is %d: a site calls 1 other or more", r.Fanout)
+		return fmt.Errorf("gossip: Fanout is %d: a site must call at least 1 other site", r.Fanout)
 	}
 	return nil
 }

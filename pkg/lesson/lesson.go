@@ -3,7 +3,7 @@
 // run, [Values] and [Share] for many, and [Curve] for the theory beside them.
 //
 // Runs have the seeds 1, 2, 3 …, so that every number in a notebook can be
-// had again.
+// reproduced.
 package lesson
 
 import (

@@ -46,7 +46,7 @@ func TestMistakesEndTheCell(t *testing.T) {
 	}{
 		"config": {sim.Config{Nodes: 1, Link: sim.Link{Loss: 1.2}}, newSilent, "Loss"},
 		"node":   {sim.Config{Nodes: 1}, func(sim.ID) sim.Node { return broken{} }, "out of order"},
-		"timer":  {sim.Config{Nodes: 1}, func(sim.ID) sim.Node { return restless{} }, "only to 0s of 1s. Is a timer set to 0"},
+		"timer":  {sim.Config{Nodes: 1}, func(sim.ID) sim.Node { return restless{} }, "reached only 0s of 1s. Is a timer set to 0"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			told := ending(func() { Run(c.config, time.Second, c.newNode) })

@@ -31,6 +31,6 @@ func (p *patience) done(runs, of int) {
 	}
 	p.told = true
 	if all := time.Duration(float64(took) / float64(runs) * float64(of)); all > long {
-		say(fmt.Sprintf("%d of %d runs are done. All will take about %.0f minutes; ■ in the toolbar stops them.", runs, of, all.Minutes()))
+		say(fmt.Sprintf("%d of %d runs are done. They will take about %.0f minutes in total; ■ in the toolbar stops them.", runs, of, all.Minutes()))
 	}
 }

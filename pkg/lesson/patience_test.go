@@ -14,7 +14,7 @@ func TestLongWaitsAreAnnouncedOnce(t *testing.T) {
 	}{
 		"too early to say": {time.Second, 1, 1000, ""},
 		"soon over":        {10 * time.Second, 9, 10, ""},
-		"minutes":          {10 * time.Second, 10, 600, "10 of 600 runs are done. All will take about 10 minutes"},
+		"minutes":          {10 * time.Second, 10, 600, "10 of 600 runs are done. They will take about 10 minutes in total"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			real := say

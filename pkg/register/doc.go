@@ -4,7 +4,7 @@
 //
 //   - [Atomic] keeps every history linearizable and answers while a majority
 //     can be reached (Attiya, Bar-Noy & Dolev 1995; several writers: Lynch &
-//     Shvartsman 1997). Of the CAP theorem's two it is CP.
+//     Shvartsman 1997). In terms of the CAP theorem it is CP.
 //   - [Dynamo] always answers, from one copy if need be; the last writer wins,
 //     and hinted hand-off and read repair bring the copies together again
 //     (DeCandia et al. 2007). It is AP.

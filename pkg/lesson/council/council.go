@@ -1,5 +1,5 @@
-// Package council plays scenes with PBFT: replicas R0, R1, … between which a
-// message takes 10 ms, and which clients ask for things. Start with [Scene].
+// Package council plays scenes with PBFT. Clients send commands to the replicas R0,
+// R1, …, and messages take 10 ms. Start with [Scene].
 package council
 
 import (

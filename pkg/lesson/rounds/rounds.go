@@ -1,6 +1,6 @@
-// Package rounds plays scenes with Tendermint: validators V0, V1, … between
-// which a message takes 10 ms, which clients ask for things, and the last of
-// which may lie. Start with [Scene].
+// Package rounds plays scenes with Tendermint. Clients send commands to the
+// validators V0, V1, …, the last of which may lie. Messages take 10 ms. Start with
+// [Scene].
 package rounds
 
 import (

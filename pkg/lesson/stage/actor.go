@@ -30,7 +30,7 @@ func newActor(c raft.Config, log string) sim.Node {
 	for _, word := range strings.Fields(log) {
 		term, err := strconv.ParseUint(word, 10, 32)
 		if err != nil {
-			panic("stage: a log is a list of terms such as \"1 1 2\", and " + strconv.Quote(word) + " is no term")
+			panic("stage: a log is a list of terms such as \"1 1 2\", and " + strconv.Quote(word) + " is not a term")
 		}
 		c.Log, c.Term = append(c.Log, raft.Entry{Term: term}), max(c.Term, term)
 	}
@@ -46,7 +46,7 @@ func (a actor) Receive(env sim.Env, from sim.ID, message any) {
 	case o.Timer != "":
 		a.Timer(env, o.Timer)
 	case !a.Propose(env, o.Command):
-		panic("stage: only a leader takes proposals")
+		panic("stage: only a leader accepts proposals")
 	}
 }
 

@@ -69,10 +69,10 @@ func TestFigure8(t *testing.T) {
 func TestMistakesOfTheDirector(t *testing.T) {
 	for want, play := range map[string]func(*stage.Scene){
 		"there is no server \"S9\" among S1, S2, S3": func(s *stage.Scene) { s.Stand("S9") },
-		"name a server":                 func(s *stage.Scene) { s.Cut("S1", " ") },
-		"S2 is down: restart it first":  func(s *stage.Scene) { s.Crash("S2").Stand("S2") },
-		"only a leader takes proposals": func(s *stage.Scene) { s.Propose("S1", "x") },
-		"\"x\" is no term":              func(*stage.Scene) { stage.Open(raft.Config{}, "1 x") },
+		"name a server":                   func(s *stage.Scene) { s.Cut("S1", " ") },
+		"S2 is down: restart it first":    func(s *stage.Scene) { s.Crash("S2").Stand("S2") },
+		"only a leader accepts proposals": func(s *stage.Scene) { s.Propose("S1", "x") },
+		"\"x\" is not a term":             func(*stage.Scene) { stage.Open(raft.Config{}, "1 x") },
 	} {
 		func() {
 			defer func() {

@@ -11,9 +11,9 @@
 //	Update Propagation Invariant    Hist of j is a prefix of Hist of i
 //	Inprocess Requests Invariant    Hist of i = Hist of j, then updates of Sent of i
 //
-// Package view holds the master, and says what of it is assumed. Three things
-// go beyond the paper. Links may lose and reorder, so that Sent is resent and
-// gaps are asked for. A server keeps Hist on disk, synced before it forwards or
-// acknowledges, and may come back with it. And a server that joins at the tail
-// (CR §3.3) gets the history in one message, while the chain waits for it.
+// Package view has the master, and states the assumptions about it. Three things go
+// beyond the paper. Links may lose and reorder messages, so servers resend Sent and
+// ask for missing updates. A server syncs Hist to disk before it forwards or
+// acknowledges an update, and may restart with it. And a server that joins at the
+// tail (CR §3.3) gets the history in one message, while the chain waits for it.
 package chain

@@ -5,10 +5,9 @@
 // primary; it puts their updates in order, sends them to all backups at once,
 // and answers when all have acknowledged.
 //
-// A [Replica] is a consensus.Log. What one delivers, all members of the view
-// have on disk, so that any of them may become the primary. Three fences keep
-// an old primary from doing harm when it does not know yet that it has been
-// replaced:
+// A [Replica] is a consensus.Log. It delivers an update only when all members of the
+// view have it on disk, so any of them may become the primary. Three fences keep an
+// old primary from doing harm before it learns that it has been replaced:
 //
 //	by view     a backup listens to the primary of its own view, and to no other
 //	by consent  an update needs every backup of the view; only the master may
@@ -16,5 +15,5 @@
 //	by lease    a primary answers queries only while the master cannot have
 //	            chosen another
 //
-// Package view holds the master, and says what of it is assumed.
+// Package view has the master, and states the assumptions about it.
 package primarybackup
