@@ -90,7 +90,7 @@ func checkBars(spec Spec, bars []Bar) error {
 			return fmt.Errorf("bar %s has the value %v outside its interval %v to %v", named(b.Name, i), b.Value, b.Low, b.High)
 		}
 		if key := [2]string{b.Name, b.Group}; seen[key] {
-			return fmt.Errorf("there are two bars %s of group %q: give each a name or group of its own", named(b.Name, i), clean(b.Group))
+			return fmt.Errorf("there are two bars %s of group %q: give each its own name or group", named(b.Name, i), clean(b.Group))
 		} else {
 			seen[key] = true
 		}

@@ -147,7 +147,7 @@ func (p *plane) legend() []entry {
 			c.Stroke(dot, stroke(ink, 1.2))
 		}
 	}
-	list := []entry{{"network whole", state(false)}}
+	list := []entry{{"no partition", state(false)}}
 	for _, s := range p.services {
 		if s.Split.measured() {
 			return append(list, entry{"under a partition", state(true)})

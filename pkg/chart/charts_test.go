@@ -38,7 +38,7 @@ func TestErrors(t *testing.T) {
 		"there are 0 panels":                        Panels(Spec{}),
 		"panel 1: chart: lines: there is no series": Panels(Spec{}, Lines(Spec{})),
 		"do not fit in a Height of 160":             Panels(Spec{Height: 160}, Lines(Spec{}, one), Lines(Spec{}, one)),
-		"no axis of numbers to share":               Panels(Spec{}, Bars(Spec{}, Bar{Value: 1})),
+		"no numeric axis to share":                  Panels(Spec{}, Bars(Spec{}, Bar{Value: 1})),
 		"panel 2 and the shared X axis":             Panels(Spec{}, Lines(Spec{}, one), Lines(Spec{X: Axis{Log: true}}, one)),
 		"axis Y has a span from 2 to 1":             Lines(Spec{Y: Axis{Spans: []Span{{From: 2, To: 1}}}}, one),
 		"an end of a span is NaN":                   Lines(Spec{X: Axis{Spans: []Span{{From: nan, To: 1}}}}, one),

@@ -223,5 +223,5 @@ func (s *scene) clockNote() string {
 	if !s.view.Clocks {
 		return ""
 	}
-	return "Ticks below each line: what its own clock shows (" + s.unit().name + ")."
+	return "Ticks below each line show that process's own clock (" + s.unit().name + ")."
 }

@@ -39,7 +39,7 @@ func TestWithoutColour(t *testing.T) {
 		look(label, func(c draw.Canvas, box draw.Rectangle) { paintBand(c, bandBoxKey(box, trouble(kind)), trouble(kind)) })
 	}
 	look("partition", partitionKey)
-	look("idle time, folded", breakKey)
+	look("idle time, skipped", breakKey)
 }
 
 // TestBreaks: time runs forward over breaks, at one scale outside of them, and

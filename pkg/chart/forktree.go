@@ -61,7 +61,7 @@ func (t *tree) check() error {
 	t.parent, t.height, t.total = make([]int, n), make([]int, n), make([]float64, n)
 	for i, b := range t.Blocks {
 		if _, twice := index[b.ID]; twice {
-			return fmt.Errorf("there are two blocks %q: give each an ID of its own", clean(b.ID))
+			return fmt.Errorf("there are two blocks %q: give each its own ID", clean(b.ID))
 		}
 		index[b.ID] = i
 		work := b.Work
@@ -72,7 +72,7 @@ func (t *tree) check() error {
 			return fmt.Errorf("block %q has the work %v: give a positive number, or 0 for 1", clean(b.ID), b.Work)
 		}
 		if b.At < 0 || b.At > math.MaxInt64/4 {
-			return fmt.Errorf("block %q came at %v: time begins at 0", clean(b.ID), b.At)
+			return fmt.Errorf("block %q has the time %v: time begins at 0", clean(b.ID), b.At)
 		}
 		t.total[i], t.parent[i] = work, -1
 		if i == 0 {
@@ -86,7 +86,7 @@ func (t *tree) check() error {
 		case !known || p == i:
 			return fmt.Errorf("the parent %q of block %q is not among the blocks before it: list each block after its parent", clean(b.Parent), clean(b.ID))
 		case t.ByTime && b.At < t.Blocks[p].At:
-			return fmt.Errorf("block %q came at %v, before its parent at %v", clean(b.ID), b.At, t.Blocks[p].At)
+			return fmt.Errorf("block %q appears at %v, before its parent at %v", clean(b.ID), b.At, t.Blocks[p].At)
 		}
 		t.parent[i], t.height[i], t.total[i] = p, t.height[p]+1, t.total[p]+work
 	}
@@ -154,11 +154,11 @@ func (t *tree) describe() string {
 	text := fmt.Sprintf("Fork tree of %s: the winning branch has %d and ends at %s, height %d; %d were replaced in %s",
 		counted2(len(t.Blocks), "block"), won, clean(t.Blocks[t.tip].ID), t.height[t.tip], replaced, counted2(len(t.reorgs), "reorganisation"))
 	if deepest > 0 {
-		text += fmt.Sprintf(", the deepest of %d", deepest)
+		text += fmt.Sprintf(" (greatest depth %d)", deepest)
 	}
 	text += fmt.Sprintf("; %d are stale.", stale)
 	if names := t.miners(); len(names) > 1 {
-		text += " Of the winning branch"
+		text += " On the winning branch,"
 		for i, name := range names[:min(len(names), 4)] {
 			if i > 0 {
 				text += ","

@@ -14,7 +14,7 @@ func (t *tree) legend() (list []entry) {
 		kinds[t.statusOf(i)] = true
 	}
 	for _, k := range []struct{ name, label string }{
-		{"winning", "winning branch"}, {"replaced", "won once, then replaced"}, {"stale", "stale"},
+		{"winning", "winning branch"}, {"replaced", "was winning, then replaced"}, {"stale", "stale"},
 	} {
 		if kinds[k.name] {
 			list = append(list, entry{k.label, func(c draw.Canvas, box draw.Rectangle) {
@@ -136,7 +136,7 @@ func (t *tree) drawFolds(c draw.Canvas, box draw.Rectangle, b *board) {
 		letters(c, bold(labelSize, ink), draw.Point{X: middle, Y: y + 2}, "…")
 		lines := []string{counted2(p.folded-p.forks, "block")}
 		if p.forks > 0 {
-			lines = append(lines, fmt.Sprintf("%d beside", p.forks))
+			lines = append(lines, fmt.Sprintf("%d in forks", p.forks))
 		}
 		for i, line := range lines {
 			line = fit(s, line, foldRoom)

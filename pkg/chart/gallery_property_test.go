@@ -121,7 +121,7 @@ func TestLogVerdicts(t *testing.T) {
 		t.Errorf("the figure says %q", text)
 	}
 	text = gallery()["logs-broken"].Text()
-	if !strings.Contains(text, "Replicas disagree about what is committed: 2 times") {
+	if !strings.Contains(text, "Committed entries that contradict another replica: 2.") {
 		t.Errorf("two commits say %q", text)
 	}
 }

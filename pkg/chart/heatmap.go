@@ -127,7 +127,7 @@ func (h *heat) describe(low, high peak) string {
 	if label == "" {
 		label = "values"
 	}
-	text := fmt.Sprintf("Heat map of %s, %d rows by %d columns: least %s; greatest %s.", label, len(h.Rows), len(h.Columns), cell(low), cell(high))
+	text := fmt.Sprintf("Heat map of %s, %d rows by %d columns: lowest %s; highest %s.", label, len(h.Rows), len(h.Columns), cell(low), cell(high))
 	missing := 0
 	for _, row := range h.Values {
 		for _, v := range row {

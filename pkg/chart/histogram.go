@@ -25,7 +25,7 @@ func Histogram(spec Spec, bins int, samples ...Sample) *Picture {
 		return failed("%w", err)
 	}
 	if bins < 0 || bins > maxBins {
-		return failed("histogram: %d bins: give 1 to %d, or 0 to have the number chosen", bins, maxBins)
+		return failed("histogram: %d bins: give 1 to %d, or 0 to choose the number automatically", bins, maxBins)
 	}
 	if spec.Y.Log {
 		return failed("histogram: bars begin at 0, so their axis cannot be logarithmic: leave out Y.Log")

@@ -70,7 +70,7 @@ func (h *history) check() error {
 	}
 	for _, i := range append([]int{h.verdict.Offending}, h.verdict.Order...) {
 		if i >= len(h.ops) {
-			return fmt.Errorf("the verdict speaks of operation %d, and there are %d: give the history that was checked", i, len(h.ops))
+			return fmt.Errorf("the verdict refers to operation %d, but there are only %d: give the history that was checked", i, len(h.ops))
 		}
 	}
 	return nil
@@ -180,7 +180,7 @@ func (h *history) sentence() string {
 	case h.verdict.Property == "":
 		return ""
 	case h.verdict.Outcome == check.Holds && len(h.verdict.Order) > 0:
-		return capital(h.verdict.Property) + " holds: done one by one, as numbered, the operations give these answers."
+		return capital(h.verdict.Property) + " holds: run one at a time in the numbered order, the operations give these answers."
 	case h.verdict.Outcome == check.Holds:
 		return capital(h.verdict.Property) + " holds."
 	}
@@ -204,7 +204,7 @@ func (h *history) describe() string {
 			pending++
 		}
 	}
-	text := fmt.Sprintf("History of %d operations of %d clients from %v to %v, of which %d pending.", len(h.ops), len(clients), h.from, h.to, pending)
+	text := fmt.Sprintf("History of %d operations by %d clients from %v to %v, %d of them pending.", len(h.ops), len(clients), h.from, h.to, pending)
 	if s := h.sentence(); s != "" {
 		text += " " + s
 	}

@@ -71,7 +71,7 @@ func (h *history) legend() (list []entry) {
 		}})
 	}
 	if h.verdict.Offending >= 0 && h.verdict.Outcome == check.Violated {
-		list = append(list, entry{"violates it", func(c draw.Canvas, box draw.Rectangle) {
+		list = append(list, entry{"violation", func(c draw.Canvas, box draw.Rectangle) {
 			box.Max.X -= 5
 			h.drawWrong(c, key(box))
 		}})

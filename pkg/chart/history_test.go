@@ -65,7 +65,7 @@ func init() {
 // TestHistorySays: the description has the verdict's sentence, or the order.
 func TestHistorySays(t *testing.T) {
 	v := check.Linearizable(check.Registers(0), quarrel(true))
-	if text := History(Spec{}, quarrel(true), v).Text(); !strings.Contains(text, v.Reason) || !strings.Contains(text, "1 pending") {
+	if text := History(Spec{}, quarrel(true), v).Text(); !strings.Contains(text, v.Reason) || !strings.Contains(text, "1 of them pending") {
 		t.Error(text)
 	}
 	v = check.Linearizable(check.Registers(0), quarrel(false))
@@ -96,7 +96,7 @@ func TestHistoryIsRefused(t *testing.T) {
 	for want, p := range map[string]*Picture{
 		"0 operations":            History(Spec{}, nil, check.Verdict{}),
 		"goes from 2ns to 1ns":    History(Spec{}, []sim.Operation{op}, check.Verdict{}),
-		"the verdict speaks of":   History(Spec{}, quarrel(true), check.Verdict{Offending: 7}),
+		"the verdict refers to":   History(Spec{}, quarrel(true), check.Verdict{Offending: 7}),
 		"301 operations":          History(Spec{}, make([]sim.Operation, 301), check.Verdict{}),
 		"50 rows are needed for ": History(Spec{}, busyClients(50, 1), check.Verdict{}),
 	} {

@@ -41,7 +41,7 @@ func (s *scene) keys() []entry {
 		})
 	}
 	if len(s.breaks) > 0 {
-		add("idle time, folded", breakKey)
+		add("idle time, skipped", breakKey)
 	}
 	return list
 }

@@ -81,7 +81,7 @@ func (s Series) check(spec Spec) error {
 	case n != len(s.Y):
 		return fmt.Errorf("has %d X and %d Y: give as many of each", n, len(s.Y))
 	case len(s.Low) != len(s.High) || len(s.Low) != 0 && len(s.Low) != n:
-		return fmt.Errorf("has %d points, %d Low and %d High: give as many of each, or no interval", n, len(s.Low), len(s.High))
+		return fmt.Errorf("has %d points, %d Low and %d High: give as many of each, or leave out the interval", n, len(s.Low), len(s.High))
 	case len(s.Hollow) != 0 && len(s.Hollow) != n:
 		return fmt.Errorf("has %d points and %d Hollow: give as many of each, or none", n, len(s.Hollow))
 	}

@@ -79,9 +79,9 @@ func (t *logTable) check() error {
 		case l.Committed < 0 || l.Applied < 0:
 			return fmt.Errorf("log %s has committed %d and applied %d: give 0 or more", name, l.Committed, l.Applied)
 		case l.Applied > l.Committed:
-			return fmt.Errorf("log %s has applied entry %d and committed only %d: what is applied is committed", name, l.Applied, l.Committed)
+			return fmt.Errorf("log %s has applied entry %d but committed only %d: an entry must be committed before it is applied", name, l.Applied, l.Committed)
 		case l.Committed > l.last():
-			return fmt.Errorf("log %s has committed entry %d and ends at %d", name, l.Committed, l.last())
+			return fmt.Errorf("log %s has committed entry %d but ends at %d", name, l.Committed, l.last())
 		}
 	}
 	if entries == 0 {
@@ -160,7 +160,7 @@ func (t *logTable) describe() string {
 		text = strings.Replace(text, "entrys", "entries", 1)
 	}
 	if t.broken > 0 {
-		text += fmt.Sprintf(" Replicas disagree about what is committed: %d times.", t.broken)
+		text += fmt.Sprintf(" Committed entries that contradict another replica: %d.", t.broken)
 	}
 	return headline(t.spec) + text
 }

@@ -75,9 +75,9 @@ func (t *logTable) fold(room int) {
 			differ++
 		}
 	}
-	t.folded = fmt.Sprintf("Left out: %d indices, alike and committed everywhere.", hidden)
+	t.folded = fmt.Sprintf("Left out: %d indices, identical and committed on every replica.", hidden)
 	if differ > 0 {
-		t.folded = fmt.Sprintf("Left out: %d indices, of which %d are not alike and committed everywhere.", hidden, differ)
+		t.folded = fmt.Sprintf("Left out: %d indices, of which %d differ or are not committed on every replica.", hidden, differ)
 	}
 }
 

@@ -41,7 +41,7 @@ func stack(spec Spec, panels []*Picture) (*frame, error) {
 		case p.Err() != nil:
 			return nil, fmt.Errorf("panel %d: %w", i+1, p.Err())
 		case p.frame == nil || len(p.frame.panes) != 1 || p.frame.panes[0].names != nil:
-			return nil, fmt.Errorf("panel %d has no axis of numbers to share: give pictures that Lines, CDF or Histogram made", i+1)
+			return nil, fmt.Errorf("panel %d has no numeric axis to share: give pictures made by Lines, CDF or Histogram", i+1)
 		}
 		one := *p.frame.panes[0]
 		panes = append(panes, &one)
@@ -58,7 +58,7 @@ func stack(spec Spec, panels []*Picture) (*frame, error) {
 		return nil, err
 	}
 	if least := 60 + 80*len(panels); spec.Height < least {
-		return nil, fmt.Errorf("%d panels do not fit in a Height of %d pixels: give at least %d, or 0 to have it chosen", len(panels), spec.Height, least)
+		return nil, fmt.Errorf("%d panels do not fit in a Height of %d pixels: give at least %d, or 0 to choose it automatically", len(panels), spec.Height, least)
 	}
 	if err := share(spec, panes); err != nil {
 		return nil, err
@@ -95,7 +95,7 @@ func share(spec Spec, panes []*pane) error {
 	base, wide := false, nothing()
 	for i, p := range panes {
 		if p.spec.X.Log != spec.X.Log {
-			return fmt.Errorf("panel %d and the shared X axis: one is logarithmic and the other not; make Log alike", i+1)
+			return fmt.Errorf("panel %d and the shared X axis: one is logarithmic and the other is not; give both the same Log", i+1)
 		}
 		x.add(p.x.low, p.x.high)
 		y.add(p.y.low, p.y.high)
@@ -120,7 +120,7 @@ func share(spec Spec, panes []*pane) error {
 			continue
 		}
 		if own.Y.Log != spec.Y.Log {
-			return fmt.Errorf("panel %d and the shared Y axis: one is logarithmic and the other not; make Log alike", i+1)
+			return fmt.Errorf("panel %d and the shared Y axis: one is logarithmic and the other is not; give both the same Log", i+1)
 		}
 		p.y, p.base = y, base
 		if spec.Y.Label == "" {

@@ -25,7 +25,7 @@ import (
 // ErrNoOption is returned by Picture.Option for pictures without axes of
 // numbers, such as a space-time diagram, and for numbers that echarts cannot
 // tell apart or write, such as 1e15 and 1e15 + 1.
-var ErrNoOption = errors.New("this picture has no form for echarts")
+var ErrNoOption = errors.New("this picture has no ECharts version")
 
 // Picture is something drawn, ready to be written as SVG or PNG.
 type Picture struct {
@@ -112,7 +112,7 @@ func (p *Picture) Write(name string) error {
 		option, err = p.Option()
 		data = []byte(option)
 	default:
-		err = fmt.Errorf("chart: %q does not say its format: end the name in .svg, .png or .json", name)
+		err = fmt.Errorf("chart: cannot tell the format of %q: end the name in .svg, .png or .json", name)
 	}
 	if err != nil {
 		return err

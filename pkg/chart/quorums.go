@@ -99,7 +99,7 @@ func (r *ring) judge() (lines []string) {
 		}
 	}
 	if len(lines) > 3 {
-		return []string{fmt.Sprintf("Of %d pairs, the one with the fewest correct nodes: ", len(lines)) + worst}
+		return []string{fmt.Sprintf("Of %d pairs, this one shares the fewest correct nodes: ", len(lines)) + worst}
 	}
 	if len(r.quorums) == 1 {
 		q := r.quorums[0]

@@ -115,7 +115,7 @@ func (s *scene) gather() {
 		}
 	}
 	if n := max(len(s.bands), len(s.cuts)); n > maxSpans {
-		s.folded = clean(fmt.Sprintf("%s Of %d faults the first %d are drawn.", s.folded, n, maxSpans))
+		s.folded = clean(fmt.Sprintf("%s There are %d faults; only the first %d are drawn.", s.folded, n, maxSpans))
 		s.bands, s.cuts = s.bands[:min(len(s.bands), maxSpans)], s.cuts[:min(len(s.cuts), maxSpans)]
 	}
 	s.foldIdle(typical(s.flights, s.to-s.from))

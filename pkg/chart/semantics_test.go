@@ -129,7 +129,7 @@ func TestTroubles(t *testing.T) {
 		}
 	}
 	trace.Faults = append(trace.Faults, sim.SetLink(150*ms, sim.Group{0}, sim.Group{1}, sim.Link{}))
-	if got := changesOf(trace); len(got) != 1 || got[0] != (change{150 * ms, "new link law: n0 → n1"}) {
+	if got := changesOf(trace); len(got) != 1 || got[0] != (change{150 * ms, "link changed: n0 → n1"}) {
 		t.Errorf("changes %v", got)
 	}
 }

@@ -95,15 +95,15 @@ func (v View) check(t *sim.Trace) error {
 	case v.To != 0 && v.To <= v.From:
 		return fmt.Errorf("the window %v to %v is empty: From must be before To", v.From, v.To)
 	case v.Limit < 0:
-		return fmt.Errorf("limit is %d events: give 1 or more, or 0 for as many as can be read", v.Limit)
+		return fmt.Errorf("limit is %d events: give 1 or more, or 0 for as many as stay legible", v.Limit)
 	case v.Width != 0 && (v.Width < 320 || v.Width > 1600):
-		return fmt.Errorf("width is %d pixels: give 320 to 1600, or 0 for the usual width", v.Width)
+		return fmt.Errorf("width is %d pixels: give 320 to 1600, or 0 for the default", v.Width)
 	case v.Bound < 0:
-		return fmt.Errorf("bound is %v: say how long a message may be under way, or 0", v.Bound)
+		return fmt.Errorf("bound is %v: give the longest allowed message delay, or 0", v.Bound)
 	case v.Stamps > VectorStamps:
 		return fmt.Errorf("stamps are of kind %d: use chart.LamportStamps or chart.VectorStamps", v.Stamps)
 	case v.Clocks && readingsOf(t) == nil:
-		return fmt.Errorf("the trace does not tell what clocks showed: take it from a world, or leave out Clocks")
+		return fmt.Errorf("the trace has no clock readings: take it from a world, or leave out Clocks")
 	}
 	if v.Stamps != NoStamps {
 		if _, err := t.Stamps(); err != nil {
@@ -112,7 +112,7 @@ func (v View) check(t *sim.Trace) error {
 	}
 	for _, f := range append([]Failure{v.Failure}, v.Failures...) {
 		if f.At < 0 {
-			return fmt.Errorf("the failure is at %v: give a moment of the run", f.At)
+			return fmt.Errorf("the failure is at %v: give a time within the run", f.At)
 		}
 	}
 	seen := map[sim.ID]bool{}

@@ -107,12 +107,12 @@ type change struct {
 	text string
 }
 
-// changesOf finds where links got another law.
+// changesOf finds the times at which a link's settings changed.
 func changesOf(t *sim.Trace) []change {
 	var all []change
 	for _, f := range t.Faults {
 		if f.Kind == sim.FaultLink {
-			all = append(all, change{f.At, clean("new link law: " + names(t, f.A) + " → " + names(t, f.B))})
+			all = append(all, change{f.At, clean("link changed: " + names(t, f.A) + " → " + names(t, f.B))})
 		}
 	}
 	return all

@@ -77,7 +77,7 @@ func (s Spec) check() error {
 		value, from int
 	}{{"Width", s.Width, 240}, {"Height", s.Height, 160}} {
 		if side.value != 0 && (side.value < side.from || side.value > 1600) {
-			return fmt.Errorf("%s is %d pixels: give %d to 1600, or 0 for the usual size", side.name, side.value, side.from)
+			return fmt.Errorf("%s is %d pixels: give %d to 1600, or 0 for the default", side.name, side.value, side.from)
 		}
 	}
 	if err := s.X.check("X"); err != nil {

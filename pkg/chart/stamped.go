@@ -83,13 +83,13 @@ func (s *scene) asked() bool {
 func (s *scene) stampNote() string {
 	switch s.view.Stamps {
 	case LamportStamps:
-		return "Numbers at events are Lamport's clocks; of several events at one moment, the last."
+		return "Numbers are Lamport timestamps; where events coincide, the last one is shown."
 	case VectorStamps:
 		names := joined(s.order, " ", s.name)
 		if s.asked() {
 			names += " outside"
 		}
-		return "Stamps are vectors [" + names + "]; of several events at one moment, the last."
+		return "Stamps are vectors [" + names + "]; where events coincide, the last one is shown."
 	}
 	return ""
 }

@@ -104,7 +104,7 @@ func (l *timeline) check() error {
 		return err
 	}
 	if len(l.spans) == 0 {
-		return fmt.Errorf("there is no span: give at least one, or let nodes say their state with Env.Status")
+		return fmt.Errorf("there is no span: give at least one, or have the nodes report their state with Env.Status")
 	}
 	of := map[string][]StateSpan{}
 	names, states := map[string]bool{}, map[string]bool{}
@@ -142,7 +142,7 @@ func (l *timeline) describe() string {
 	for _, s := range l.spans {
 		held[s.State] += s.To - s.From
 	}
-	text := fmt.Sprintf("States of %d processes from %v to %v; together they were %s.", len(l.names), l.from, l.to,
+	text := fmt.Sprintf("States of %d processes from %v to %v; total time in each state: %s.", len(l.names), l.from, l.to,
 		joined(l.states, ", ", func(name string) string { return fmt.Sprintf("%s %v", clean(name), held[name].Round(time.Microsecond)) }))
 	for _, m := range l.moments {
 		text += fmt.Sprintf(" At %v: %s.", m.At, strings.TrimRight(clean(m.Text), "."))

@@ -151,7 +151,7 @@ func (m *mesh) check() error {
 		case w.A == w.B:
 			return fmt.Errorf("link %d joins node %d to itself: leave it out", i, w.A)
 		case seen[key]:
-			return fmt.Errorf("link %d joins %d and %d, which are joined already: give each link once", i, w.A, w.B)
+			return fmt.Errorf("link %d joins %d and %d, which are already joined: give each link once", i, w.A, w.B)
 		}
 		if err := (Axis{}).admits(w.Weight); err != nil {
 			return fmt.Errorf("the weight of link %d %w", i, err)

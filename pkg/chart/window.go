@@ -119,11 +119,11 @@ func (s *scene) fold(first, last, all int) string {
 		part := fmt.Sprintf("%d of %d events", last-first, all)
 		switch {
 		case first > 0 && last < all:
-			part += fmt.Sprintf(", without %d earlier and %d later", first, all-last)
+			part += fmt.Sprintf(" (%d earlier and %d later left out)", first, all-last)
 		case first > 0:
-			part += fmt.Sprintf(", without %d earlier", first)
+			part += fmt.Sprintf(" (%d earlier left out)", first)
 		default:
-			part += fmt.Sprintf(", without %d later", all-last)
+			part += fmt.Sprintf(" (%d later left out)", all-last)
 		}
 		parts = append(parts, "Shown: "+part)
 	}

@@ -13,8 +13,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Stage is a world that is directed. Directions that cannot be followed, such as
-// to crash a process that does not exist, are mistakes in the program and panic.
+// Stage is a world that a script directs. Directions that cannot be followed, such as
+// crashing a process that does not exist, are mistakes in the program and panic.
 type Stage struct {
 	*sim.World
 	seen int // events that News has returned
@@ -38,19 +38,19 @@ func must(err error) {
 	}
 }
 
-// Run lets time pass. It panics if a node does, and if the run would hardly end: a
+// Run lets time pass. It panics if a node does, and if the run exceeds its event budget: a
 // timer of 0 that is set again and again lets no time pass.
 func (s *Stage) Run(d time.Duration) {
 	end := s.Now() + d
 	stop := s.World.Run(d)
 	if stop.Why == sim.BudgetSpent && s.Schedule().Budget.Time == 0 {
-		panic(fmt.Sprintf("after %d events this run has come only to %v of %v. Is a timer set to 0, or does each message cause several others? "+
-			"If it is meant to be so long, give its sim.Config a larger Budget.Events", s.Steps(), s.Now().Round(time.Millisecond), end))
+		panic(fmt.Sprintf("after %d events this run has reached only %v of %v. Is a timer set to 0, or does each message cause several others? "+
+			"If it is meant to be this long, give its sim.Config a larger Budget.Events", s.Steps(), s.Now().Round(time.Millisecond), end))
 	}
 	must(stop.Err)
 }
 
-// Crash stops a process. It forgets all but what its disk has synced.
+// Crash stops a process. It loses everything except what it has synced to disk.
 func (s *Stage) Crash(id sim.ID) { s.Apply(sim.Crash(0, id)) }
 
 // Restart brings a crashed process back with what is on its disk.
@@ -72,14 +72,14 @@ func (s *Stage) Apply(faults ...sim.Fault) {
 // Request gives a process a message from Outside now.
 func (s *Stage) Request(to sim.ID, message any) { must(s.World.Request(to, message)) }
 
-// News are the events since the last call.
+// News returns the events since the last call.
 func (s *Stage) News() []sim.Event {
 	events := s.EventsFrom(s.seen)
 	s.seen += len(events)
 	return events
 }
 
-// Cut is the fault that separates these of so many servers from the others.
+// Cut returns the fault that partitions ids from the rest of the given number of servers.
 func Cut(servers int, ids ...sim.ID) sim.Fault {
 	var rest sim.Group
 	for id := range sim.ID(servers) {

@@ -37,11 +37,11 @@ func (w *World) Oppose(a Adversary) error {
 	case a == nil:
 		return wrong("Oppose(nil): give an Adversary")
 	case w.config.Timing.Model != Asynchronous:
-		return wrong("Oppose needs Timing.Model to be sim.Asynchronous: other models bound what an adversary may do")
+		return wrong("Oppose needs Timing.Model to be sim.Asynchronous: the other models limit what an adversary may do")
 	case len(w.config.Decisions) > 0:
-		return wrong("Oppose in a world with %d Decisions: leave them out, the adversary decides", len(w.config.Decisions))
+		return wrong("Oppose in a world with %d Decisions: leave them out, because the adversary decides", len(w.config.Decisions))
 	case w.steps > 0:
-		return wrong("Oppose after %d events: call it before the first", w.steps)
+		return wrong("Oppose after %d events: call it before the first event", w.steps)
 	}
 	w.asynchrony.adversary = a
 	w.network.opposed = true

@@ -6,13 +6,13 @@ import (
 	"time"
 )
 
-// The usual suspects of Deterministic, and what gives each away.
+// The advice of Deterministic, one text for each common cause.
 const (
-	adviseMap    = "the same effects in another order: does it range over a map? Go through the keys in sorted order"
+	adviseMap    = "the effects are the same but their order differs: does the node range over a map? Go through the keys in sorted order"
 	adviseClock  = "the values look like the time of day: use env.Now or env.Elapsed, not the time package"
-	adviseMemory = "the values go on from run to run: memory outlives a run, such as a package-level variable or one that all nodes share; keep all state in the Node that newNode makes"
-	adviseFirst  = "only the first run differs: memory outlives a run, such as a package-level variable or one that all nodes share; keep all state in the Node that newNode makes"
-	adviseRandom = "draw from env.Rand, not from math/rand or crypto/rand; and do not take the first key of a map range, measure time, or keep memory beyond a run"
+	adviseMemory = "the values carry over from run to run: some memory outlives a run, such as a package-level variable or one that all nodes share; keep all state in the Node that newNode makes"
+	adviseFirst  = "only the first run differs: some memory outlives a run, such as a package-level variable or one that all nodes share; keep all state in the Node that newNode makes"
+	adviseRandom = "draw from env.Rand, not from math/rand or crypto/rand; and do not take the first key of a map range, measure time, or keep state from one run to the next"
 )
 
 // advise tells what the difference of several runs in one event, whose effects

@@ -22,7 +22,7 @@ var changing = map[string]struct {
 		Broadcast(env, list{[]int{1}})
 	}}, {receive: func(_ Env, _ ID, m any) {
 		m.(list).Items[0] = 2
-	}}}, "0>1#1 from n0 to n1 (sim.list) was changed while it was received"},
+	}}}, "0>1#1 from n0 to n1 (sim.list) was changed while it was being received"},
 	"a receiver keeps it and changes it later": {[]script{{start: func(env Env) {
 		Broadcast(env, list{[]int{1}})
 	}}, {receive: func(env Env, from ID, m any) {

@@ -51,7 +51,7 @@ func (c *Client) Start(env Env) {
 func usable(complete, fresh bool) {
 	switch {
 	case !complete:
-		panic("the client has no Request or no Answer: give both")
+		panic("the client has no Request or no Answer: set both")
 	case !fresh:
 		panic("the client has been started before: make a new one in each call of newNode")
 	}

@@ -204,7 +204,7 @@ func TestDecodeRefusesWhatEncodeDoesNotWrite(t *testing.T) {
 		{"endless varint", "sim.number", strings.Repeat("\xff", 20), "end too early"},
 		{"overflow", "sim.color", "\x80\x02", "256 does not fit sim.color"},
 		{"empty with content", "sim.nought", "\x01", "canonical"},
-		{"boolean 2", "sim.inner", "\x00\x01\x01x\x02", "2 is no boolean"},
+		{"boolean 2", "sim.inner", "\x00\x01\x01x\x02", "2 is not a boolean"},
 		{"map unsorted", "sim.inner", "\x00\x02\x01y\x00\x01x\x00", "canonical"},
 		{"key twice", "sim.inner", "\x00\x02\x01x\x00\x01x\x01", "canonical"},
 		{"forged length", "sim.tree", "\xff\xff\xff\xff\x7f", "end too early"},

@@ -22,7 +22,7 @@ type NotDeterministic struct {
 
 // Error says all of it in a sentence.
 func (d *NotDeterministic) Error() string {
-	where := fmt.Sprintf("seed %d: not deterministic: two runs differ first in event %d, at %v", d.Seed, d.Step, d.At)
+	where := fmt.Sprintf("seed %d: not deterministic: two runs first differ at event %d, at %v", d.Seed, d.Step, d.At)
 	if d.Event == "" {
 		return fmt.Sprintf("%s: %s", where, d.Advice)
 	}
@@ -90,7 +90,7 @@ func compare(runs []*diary) error {
 	}
 }
 
-// driven is the error where no node is known to have done something else.
+// driven returns the error for runs that differ although no node is known to have behaved differently.
 func driven(a, b *diary, k int) error {
 	d := &NotDeterministic{Seed: a.seed, Step: a.steps, At: a.end, Node: Outside, Name: "outside"}
 	for _, e := range [][]episode{a.episodes, b.episodes} {
@@ -100,9 +100,9 @@ func driven(a, b *diary, k int) error {
 	}
 	switch {
 	case k >= diaryLength && k < len(a.sums) && k < len(b.sums):
-		d.Advice = fmt.Sprintf("they agree on the first %d events of nodes; find a shorter run that differs to see how", k)
+		d.Advice = fmt.Sprintf("they agree on the first %d node events; to see the difference, find a shorter run that also differs", k)
 	default:
-		d.Advice = "the nodes did the same until then, so that the runs were driven differently (another fault, request or end of run), or a message was changed after it was sent, which Config.Check finds"
+		d.Advice = "the nodes behaved the same until then, so either the runs were driven differently (a different fault, request or end of run) or a message was changed after it was sent, which Config.Check detects"
 	}
 	return d
 }

@@ -145,8 +145,8 @@ func TestADriverThatDiffersIsNamed(t *testing.T) {
 	quiet := eachTick(func(Env, int) {})
 	runs := 0
 	for name, run := range map[string]func(*World){
-		"another end":   func(w *World) { w.Run(time.Duration(100+10*runs) * ms) },
-		"another fault": func(w *World) { w.Run(50 * ms); _ = w.Apply(Crash(0, ID(runs%2))); w.Run(50 * ms) },
+		"another end":       func(w *World) { w.Run(time.Duration(100+10*runs) * ms) },
+		"a different fault": func(w *World) { w.Run(50 * ms); _ = w.Apply(Crash(0, ID(runs%2))); w.Run(50 * ms) },
 		"a fault less": func(w *World) {
 			w.Run(50 * ms)
 			if runs%2 == 0 {

@@ -194,7 +194,7 @@ func TestMisuseOfADiskIsReported(t *testing.T) {
 	}{
 		"nil value":    {func(d Disk) { d.Put("k", nil) }, "nil cannot be stored"},
 		"pointer":      {func(d Disk) { d.Put("k", &number{}) }, "cannot be in a message"},
-		"other type":   {func(d Disk) { d.Put("k", 1); d.Get("k", new(string)) }, "a int was written, and is read into *string"},
+		"other type":   {func(d Disk) { d.Put("k", 1); d.Get("k", new(string)) }, "a int was written, but it is being read into *string"},
 		"no pointer":   {func(d Disk) { d.Put("k", 1); d.Get("k", 1) }, "give a pointer"},
 		"keep outside": {func(d Disk) { d.Append("l", 1); d.Keep("l", 0, 2) }, `Keep("l", 0, 2): the log holds 0 to 1`},
 		"keep nothing": {func(d Disk) { d.Append("l", 1); d.Keep("l", 1, 0) }, `Keep("l", 1, 0)`},

@@ -27,7 +27,7 @@
 // A process is a deterministic state machine that reacts to three kinds of
 // events: its boot ([Node].Start), a message (Receive) and a timer (Timer).
 // This is the model of Lynch's and of Cachin, Guerraoui and Rodrigues' books.
-// It acts only through its [Env], which is good during the call. It sees its
+// It acts only through its [Env], which is valid only during the call. It sees its
 // own clock and never the true time, the seed, or another process's memory.
 // IDs run from 0; the servers come first, then the clients. A process talks to
 // itself over a perfect, instant link.
@@ -35,7 +35,7 @@
 // # Effects
 //
 // What an event does (sends, outputs, timers, disk writes) happens in order,
-// at the process's cursor. The cursor stands at the event's time until
+// at the process's cursor. The cursor stays at the event's time until
 // Env.Busy, or a Disk.Sync that takes time, moves it on; from there on effects
 // happen later, and events that arrive meanwhile wait in line. A crash erases
 // whatever lies after it: a process that is busy for a second, crashes half
@@ -64,11 +64,11 @@
 // from a stabilisation time on, before which it may lose and delay as it likes
 // (partial synchrony); or promises nothing but that messages arrive, and an
 // [Adversary] picks each delivery, as [Decision] values or by [World.Oppose].
-// How many steps it may keep a message is checked.
+// Timing.Fair limits how many steps it may hold a message back.
 //
 // # Crashes and disks
 //
-// A crash takes a process's memory, its timers and the messages that wait for
+// A crash erases a process's memory, its timers and the messages that wait for
 // it. A restart makes a fresh Node, whose Start finds the [Disk] as the crash
 // left it: all that was synced, and of the later writes a prefix of random
 // length, since a disk may write early but keeps the order. A disk whose Sync
@@ -84,9 +84,9 @@
 // # Byzantine processes
 //
 // Any Node may be run at an ID. [Mutate], [Equivocate], [Silence], [Delay] and
-// [Replay] make a Byzantine one of a correct one and compose; [Twins] runs two
+// [Replay] turn a correct node Byzantine, and can be combined; [Twins] runs two
 // copies under one identity. A receiver always knows who a message is from,
-// unless Config.Forgeable lets [Forge] lie about it; nobody can make another's
+// unless Config.Forgeable lets [Forge] lie about it; no process can make another's
 // [Signature].
 //
 // # Clients
@@ -107,7 +107,7 @@
 // # Randomness
 //
 // Each purpose has its own stream, derived from the seed: every message, every
-// clock, the disks, every boot of every node. One draw more in one of them
+// clock, the disks, every boot of every node. An extra draw from one of them
 // leaves the others as they were. A node that uses anything else, such as the
 // order of a map range, the time of day or memory that outlives the run, is
 // found by [Deterministic], which names the first event that differs.

@@ -14,11 +14,11 @@ const mostFlaps = 500_000
 func Flap(from, until, cut, whole time.Duration, a, b Group) (faults []Fault) {
 	switch {
 	case cut <= 0 || whole <= 0:
-		panic("sim: Flap: the times cut and whole must be positive")
+		panic("sim: Flap: the durations cut and whole must be positive")
 	case !within(from, longest) || !within(until, longest) || cut > longest || whole > longest:
 		panic(fmt.Sprintf("sim: Flap: a time is beyond %v", longest))
 	case (until-from)/(cut+whole) >= mostFlaps:
-		panic(fmt.Sprintf("sim: Flap: links come and go more than %d times from %v to %v: make cut and whole longer", mostFlaps, from, until))
+		panic(fmt.Sprintf("sim: Flap: the links would flap more than %d times from %v to %v: make cut and whole longer", mostFlaps, from, until))
 	}
 	for at := from; at < until; at += cut + whole {
 		faults = append(faults, Partition(at, a, b), HealBetween(min(at+cut, until), a, b))

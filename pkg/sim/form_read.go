@@ -53,7 +53,7 @@ func membersOf(path string, form json.RawMessage) (list []jsonField, err error) 
 		return nil, fmt.Errorf("%s: %w", here(path), err)
 	}
 	if _, err := in.Token(); !errors.Is(err, io.EOF) {
-		return nil, fmt.Errorf("%s: something follows after the closing brace: remove it", here(path))
+		return nil, fmt.Errorf("%s: there is text after the closing brace: remove it", here(path))
 	}
 	return list, nil
 }

@@ -144,7 +144,7 @@ func (f former) value(path string, form json.RawMessage) (any, error) {
 		}
 	}
 	if v.shown && Show(made) != v.Text {
-		return nil, fmt.Errorf("%s.Shown is %s, but its Data is %s: Data counts, so change that, or leave Shown out", path, excerpt([]byte(v.Text)), excerpt([]byte(Show(made))))
+		return nil, fmt.Errorf("%s.Shown is %s, but its Data is %s: only Data is used, so change Data or leave Shown out", path, excerpt([]byte(v.Text)), excerpt([]byte(Show(made))))
 	}
 	return made, nil
 }
@@ -153,7 +153,7 @@ func (f former) value(path string, form json.RawMessage) (any, error) {
 // as it did, else a Shown.
 func (v written) trace(path string) (any, error) {
 	if !v.shown {
-		return nil, fmt.Errorf("%s.Shown is missing: it is what a trace shows of a value", path)
+		return nil, fmt.Errorf("%s.Shown is missing: a trace needs it to show the value", path)
 	}
 	if v.opaque {
 		if o := (Opaque{Type: v.Type, Data: v.Data}); v.Data != nil && Show(o) == v.Text {

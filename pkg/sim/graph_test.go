@@ -248,7 +248,7 @@ func TestADecisionNeedsALink(t *testing.T) {
 
 func TestASmallWorldThatCannotBeConnectedIsRefused(t *testing.T) {
 	_, err := New(Config{Nodes: 2000, Seed: 3, Graph: Graph{Kind: SmallWorld, Size: 2, Chance: 1}}, cast())
-	if err == nil || !strings.Contains(err.Error(), "sim.Config: Graph: none of 20 draws is connected") {
+	if err == nil || !strings.Contains(err.Error(), "sim.Config: Graph: none of 20 random graphs was connected") {
 		t.Error(err)
 	}
 }

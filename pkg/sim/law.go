@@ -191,7 +191,7 @@ func (l Law) Validate() error {
 
 func (l Law) usable(d time.Duration) error {
 	if d < 0 || d > longest {
-		return fmt.Errorf("%v has the duration %v: use one from 0 to %v", l, d, longest)
+		return fmt.Errorf("%v contains the duration %v: use one from 0 to %v", l, d, longest)
 	}
 	return nil
 }

@@ -55,7 +55,7 @@ func (l Law) validateParts() error {
 		case !(part.Weight > 0 && part.Weight <= 1e9):
 			return fmt.Errorf("%v has the weight %v: use a number above 0 and at most 1e9", l, part.Weight)
 		case part.Law.Kind == LawMixture:
-			return fmt.Errorf("%v has a mixture within: give its parts instead", l)
+			return fmt.Errorf("%v contains another mixture: list that mixture's parts instead", l)
 		}
 		if err := part.Law.Validate(); err != nil {
 			return err

@@ -271,7 +271,7 @@ func (w *World) receive(p *process, s *slot) {
 	whole := *s
 	w.checkUnchanged(p, whole, "on its way")
 	p.node.Receive(p, whole.sender(), whole.message)
-	w.checkUnchanged(p, whole, "while it was received")
+	w.checkUnchanged(p, whole, "while it was being received")
 	w.remember(whole)
 }
 

@@ -64,12 +64,12 @@ type Env interface {
 	// CancelTimer forgets the timer: it will not fire, not even one that is
 	// due at this very moment. A crash cancels all.
 	CancelTimer(name string)
-	// Busy keeps the processor for that long: effects that follow in this
+	// Busy occupies the processor for that long: effects that follow in this
 	// event, and the node's next event, wait.
 	Busy(d time.Duration)
-	// Disk is what a crash does not take, once synced.
+	// Disk is the node's stable storage: what has been synced survives a crash.
 	Disk() Disk
-	// Sign signs content as this node. Nobody else can.
+	// Sign signs content as this node. No other node can sign as this one.
 	Sign(content any) Signature
 	// Output hands a value to the application above: a decision, a delivery,
 	// a reply, an Invoke or a Return.

@@ -32,7 +32,7 @@ func (o Opaque) unpack(into any, signed map[Signature]struct{}) error {
 		return fmt.Errorf("read into %T: give a pointer, such as &x", into)
 	}
 	if target.Elem().Type().String() != o.Type {
-		return fmt.Errorf("a %s was written, and is read into %T", o.Type, into)
+		return fmt.Errorf("a %s was written, but it is being read into %T", o.Type, into)
 	}
 	target.Elem().SetZero()
 	if err := decodeInto(o.Data, target.Elem(), signed); err != nil {

@@ -91,7 +91,7 @@ func readBool(in *reader, v reflect.Value) error {
 		return err
 	}
 	if b[0] > 1 {
-		return fmt.Errorf("%d is no boolean", b[0])
+		return fmt.Errorf("%d is not a boolean", b[0])
 	}
 	v.SetBool(b[0] == 1)
 	return nil

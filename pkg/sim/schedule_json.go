@@ -72,7 +72,7 @@ func DecodeSchedule(data []byte) (Config, error) {
 
 func readSchedule(data []byte) (c Config, err error) {
 	if !utf8.Valid(data) {
-		return c, errors.New("the text is not UTF-8: save it as such")
+		return c, errors.New("the text is not UTF-8: save it as UTF-8")
 	}
 	list, err := membersOf("", data)
 	if err != nil {
@@ -103,7 +103,7 @@ func ParseMessageName(text string) (m MessageName, err error) {
 	m = MessageName{From: ID(sender), To: ID(receiver)}
 	m.N, _ = strconv.ParseUint(n, 10, 64)
 	if !found || !numbered || err != nil || err2 != nil || m.String() != text {
-		return MessageName{}, fmt.Errorf("%q names no message: write 1>2#7 for the 7th from 1 to 2", text)
+		return MessageName{}, fmt.Errorf("%q is not a message name: write 1>2#7 for the 7th message from 1 to 2", text)
 	}
 	return m, nil
 }

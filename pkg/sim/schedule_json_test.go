@@ -115,7 +115,7 @@ func TestAWrongScheduleIsRefusedByName(t *testing.T) {
 		{`{"Schedule": 1, "Nodes": 3, "Check": 1}`, `Check is 1: give true or false`},
 		{`{"Schedule": 1, "Nodes": 3, "Names": "ada"}`, `Names is "ada": give a list`},
 		{`{"Schedule": 1, "Nodes": 3, "Names": [7]}`, `Names[0] is 7: give a string`},
-		{`{"Schedule": 1, "Nodes": 3, "Link": {"Loss": 1.2}}`, `Link.Loss is 1.2: a chance`},
+		{`{"Schedule": 1, "Nodes": 3, "Link": {"Loss": 1.2}}`, `Link.Loss is 1.2: a probability`},
 		{`{"Schedule": 1, "Nodes": 3, "Link": {"Loss": 1e999}}`, `Link.Loss is 1e999: give a number`},
 		{`{"Schedule": 1, "Nodes": 3, "Link": {"Latency": {"Kind": "gauss"}}}`, `Link.Latency.Kind is "gauss": give one of constant, uniform, normal`},
 		{`{"Schedule": 1, "Nodes": 3, "Link": {"Latency": {"A": 20}}}`, `Link.Latency.A is 20: give a duration such as "20ms"`},

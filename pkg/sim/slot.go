@@ -43,7 +43,7 @@ func (w *World) schedule(at int64, s slot) int32 {
 // enqueue gives a slot its place in the queue, and returns the entry's key.
 func (w *World) enqueue(i int32, at int64) (key uint64) {
 	if at > int64(horizon) {
-		w.fail("something is to happen at %v: virtual time ends after %v", time.Duration(at), horizon)
+		w.fail("an event is scheduled for %v, but virtual time ends after %v", time.Duration(at), horizon)
 		at = w.now
 	}
 	key = w.nextKey(i)

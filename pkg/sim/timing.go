@@ -8,7 +8,7 @@ func (t Timing) validate() error {
 	case t.Model > Asynchronous:
 		return wrong("Model is %d: use sim.Synchronous, PartiallySynchronous or Asynchronous", t.Model)
 	case t.bounded() && (t.Bound <= 0 || t.Bound > longest):
-		return wrong("Bound is %v: give the delay that holds, up to %v", t.Bound, longest)
+		return wrong("Bound is %v: give the longest delay of a message, above 0 and up to %v", t.Bound, longest)
 	case !t.bounded() && t.Bound != 0:
 		return wrong("Bound is %v: only Synchronous and PartiallySynchronous have a bound", t.Bound)
 	case t.GST < 0 || t.GST > longest:
@@ -32,7 +32,7 @@ func (c *Config) validateTiming() error {
 		return wrong("Timing.%w", err)
 	}
 	if c.Timing.ToSelf && c.Graph.Kind != Complete {
-		return wrong("Timing.ToSelf is set, and Graph has no links from a process to itself: use the complete one")
+		return wrong("Timing.ToSelf is set, but Graph has no links from a process to itself: use the complete graph")
 	}
 	if err := c.Link.within(c.Timing); err != nil {
 		return wrong("Link.%w", err)
@@ -44,7 +44,7 @@ func (c *Config) validateTiming() error {
 	}
 	for i, d := range c.Decisions {
 		if len(d.Delays) == 0 && c.Timing.Fair > 0 {
-			return wrong("Decisions[%d]: %v is lost, and Timing.Fair wants every message delivered: give it a delay", i, d.Message)
+			return wrong("Decisions[%d]: %v is lost, but Timing.Fair requires every message to be delivered: give it a delay", i, d.Message)
 		}
 		for _, delay := range d.Delays {
 			if c.Timing.Model == Synchronous && delay > c.Timing.Bound {
@@ -58,7 +58,7 @@ func (c *Config) validateTiming() error {
 // within refuses a link that can never keep a synchronous bound.
 func (l Link) within(t Timing) error {
 	if least := l.Latency.Least(); t.Model == Synchronous && least > t.Bound {
-		return wrong("Latency: %v is never less than %v, more than Timing.Bound (%v)", l.Latency, least, t.Bound)
+		return wrong("Latency: %v is never less than %v, which is more than Timing.Bound (%v)", l.Latency, least, t.Bound)
 	}
 	return nil
 }
@@ -66,7 +66,7 @@ func (l Link) within(t Timing) error {
 // allows refuses a cut at a moment from which on the network is stable.
 func (t Timing) allows(f Fault, at time.Duration) error {
 	if t.Model == PartiallySynchronous && (f.Kind == FaultPartition || f.Kind == FaultOneWay) && at >= t.GST {
-		return wrong("at %v links are never cut any more, since Timing.GST is %v: cut before it", at, t.GST)
+		return wrong("links cannot be cut at %v, because the network is stable from Timing.GST (%v) on: cut them earlier", at, t.GST)
 	}
 	return nil
 }

@@ -92,7 +92,7 @@ func TestACutAfterGSTIsRefusedWhileItRuns(t *testing.T) {
 		t.Error(err)
 	}
 	w.Run(5 * ms)
-	if err := w.Apply(OneWay(0, Group{0}, Group{1})); err == nil || !strings.Contains(err.Error(), "at 5ms links are never cut any more") {
+	if err := w.Apply(OneWay(0, Group{0}, Group{1})); err == nil || !strings.Contains(err.Error(), "links cannot be cut at 5ms") {
 		t.Error(err)
 	}
 	wantReplay(t, w, cast())

@@ -34,7 +34,7 @@ func (g Graph) draw(nodes int, seed uint64) (*graph, error) {
 				return made, nil
 			}
 		}
-		return nil, wrong("Graph: none of %d draws is connected: use a larger Size or a smaller Chance", attempts)
+		return nil, wrong("Graph: none of %d random graphs was connected: use a larger Size or a smaller Chance", attempts)
 	}
 	return nil, nil
 }

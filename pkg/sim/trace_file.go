@@ -79,7 +79,7 @@ func ReadTrace(from io.Reader) (*Trace, error) {
 		t.Events = append(t.Events, e)
 	}
 	if _, err := in.next(); !errors.Is(err, io.EOF) {
-		return nil, in.wrong(fmt.Errorf("there are more than the %d events that the first line promises: give one trace a file", count))
+		return nil, in.wrong(fmt.Errorf("there are more than the %d events that the first line promises: keep each trace in its own file", count))
 	}
 	return t, nil
 }
@@ -127,7 +127,7 @@ func (l *lines) next() ([]jsonField, error) {
 	line = bytes.TrimRight(line, "\r\n")
 	switch {
 	case !utf8.Valid(line):
-		return nil, errors.New("it is not UTF-8: save it as such")
+		return nil, errors.New("it is not UTF-8: save it as UTF-8")
 	case len(line) > 0 && line[0] == '{':
 		return membersOf("", line)
 	}
@@ -145,7 +145,7 @@ func (l *lines) head(list []jsonField, t *Trace) (count int, err error) {
 		return mine
 	})
 	if own["Trace"] != strconv.Itoa(traceVersion) {
-		return 0, fmt.Errorf("this is no trace of version %d: it must begin with Trace and the version", traceVersion)
+		return 0, fmt.Errorf("this is not a trace of version %d: it must begin with Trace and the version", traceVersion)
 	}
 	if count, err = strconv.Atoi(own["Count"]); err != nil || count < 0 {
 		return 0, wrong("Count is %s: give the number of events", excerpt([]byte(own["Count"])))
@@ -155,9 +155,9 @@ func (l *lines) head(list []jsonField, t *Trace) (count int, err error) {
 	}
 	switch {
 	case t.Events != nil:
-		return 0, wrong("Events belong on the lines that follow, one on each")
+		return 0, wrong("Events belong on the lines that follow, one per line")
 	case t.Servers < 0 || t.Servers > len(t.Names):
-		return 0, wrong("Servers is %d of %d processes", t.Servers, len(t.Names))
+		return 0, wrong("Servers is %d, but the trace has %d processes", t.Servers, len(t.Names))
 	}
 	for i, f := range t.Faults {
 		if err := t.known(slices.Concat([]ID{f.Node}, f.A, f.B)...); err != nil {

@@ -144,10 +144,10 @@ func TestAWrongTraceIsRefusedByLineAndName(t *testing.T) {
 	for _, c := range []struct{ text, want string }{
 		{"", "it is empty"},
 		{"\n", "line 1: empty: write each field as name=value"},
-		{`{"Count":1}`, "line 1: this is no trace of version 1"},
-		{`{"Trace":2,"Count":1}`, "line 1: this is no trace of version 1"},
+		{`{"Count":1}`, "line 1: this is not a trace of version 1"},
+		{`{"Trace":2,"Count":1}`, "line 1: this is not a trace of version 1"},
 		{`{"Trace":1,"Count":-1}`, "Count is -1: give the number of events"},
-		{`{"Trace":1,"Count":0,"Servers":1}`, "Servers is 1 of 0 processes"},
+		{`{"Trace":1,"Count":0,"Servers":1}`, "Servers is 1, but the trace has 0 processes"},
 		{`{"Trace":1,"Count":0,"Events":[]}`, "Events belong on the lines that follow"},
 		{`{"Trace":1,"Count":0,"Names":["a"],"Faults":[{"Kind":"heal"},{"Kind":"partition","A":[0],"B":[1]}]}`, "Faults[1]: process 1 is not among the 1"},
 		{head, "it ends after 0 of its 1 events"},

@@ -41,7 +41,7 @@ func (c *Config) validateLinks() error {
 			}
 		}
 		if rule.From == rule.To && rule.From != Any {
-			return wrong("Links[%d] is from %d to itself, where nothing goes wrong: name two processes, or use sim.Any", i, rule.From)
+			return wrong("Links[%d] is from %d to itself, and that link is always perfect: name two processes, or use sim.Any", i, rule.From)
 		}
 	}
 	return nil
@@ -62,14 +62,14 @@ func (l Link) validate() error {
 	case l.FIFO && l.Reorder > 0:
 		return wrong("FIFO contradicts Reorder: choose one")
 	case l.Bandwidth < 0:
-		return wrong("Bandwidth is %d: use bytes a second, or 0 for unlimited", l.Bandwidth)
+		return wrong("Bandwidth is %d: use bytes per second, or 0 for unlimited", l.Bandwidth)
 	}
 	return l.Burst.validate()
 }
 
 func probability(field string, p float64) error {
 	if !(p >= 0 && p <= 1) {
-		return wrong("%s is %v: a chance is between 0 and 1", field, p)
+		return wrong("%s is %v: a probability is between 0 and 1", field, p)
 	}
 	return nil
 }
@@ -99,15 +99,15 @@ func within[T ~int64](x, most T) bool { return -most <= x && x <= most }
 func (c Clock) validate() error {
 	switch {
 	case c.RateUpTo < 0 || c.OffsetUpTo < 0:
-		return wrong("RateUpTo and OffsetUpTo are both ways: give a positive number")
+		return wrong("RateUpTo and OffsetUpTo apply in both directions: give a positive number")
 	case !within(c.RateUpTo, fastest) || !within(c.Rate, fastest-c.RateUpTo):
-		return wrong("Rate is beyond ±%d PPM: a clock does not err by half", fastest/PPM)
+		return wrong("Rate is beyond ±%d PPM: a clock cannot run more than 50%% fast or slow", fastest/PPM)
 	case !within(c.Offset, longest) || c.OffsetUpTo > longest:
 		return wrong("Offset is beyond ±%v", longest)
 	case c.Wave < 0 || c.Wave > longest/8:
 		return wrong("Wave is %v: use an amplitude from 0 to %v", c.Wave, longest/8)
 	case c.Wave == 0 && c.Period != 0:
-		return wrong("Period is %v without a Wave: give both or none", c.Period)
+		return wrong("Period is %v without a Wave: give both or neither", c.Period)
 	case c.Period < 8*c.Wave || c.Period > longest:
 		return wrong("Period is %v: use at least 8 times Wave (%v), so that the clock does not run backwards", c.Period, 8*c.Wave)
 	}
@@ -177,7 +177,7 @@ func (c *Config) validateDecision(d Decision) error {
 	case !c.has(m.From) || !c.has(m.To) || m.N == 0:
 		return wrong("there is no message %v: name one between two processes, numbered from 1", m)
 	case m.From == m.To && !c.Timing.ToSelf:
-		return wrong("%v is from a process to itself: the network has no say in that", m)
+		return wrong("%v is from a process to itself: such a message does not go through the network", m)
 	case len(d.Delays) > 255:
 		return wrong("%v has %d copies: at most 255", m, len(d.Delays))
 	}
@@ -200,13 +200,13 @@ func (c *Config) validateFault(f Fault) error {
 		}
 		switch {
 		case f.Effects < 0:
-			return wrong("Effects is %d: use a positive number, or 0 for at once", f.Effects)
+			return wrong("Effects is %d: use a positive number, or 0 to crash at once", f.Effects)
 		case f.Kept != nil && *f.Kept < 0:
 			return wrong("Kept is %d: give how many writes survive, or leave it out", *f.Kept)
 		case !within(f.By, longest):
 			return wrong("By is %v: at most ±%v", f.By, longest)
 		case !within(f.Rate, fastest):
-			return wrong("Rate is beyond ±%d PPM: a clock does not err by half", fastest/PPM)
+			return wrong("Rate is beyond ±%d PPM: a clock cannot run more than 50%% fast or slow", fastest/PPM)
 		case f.Kind == FaultSlow:
 			return f.validateSpeed()
 		case f.Kind == FaultOmitSend, f.Kind == FaultOmitReceive:

@@ -173,7 +173,7 @@ func (w *World) bootUp(p *process) {
 		return
 	}
 	if p.more != nil && sameMemory(p.node, p.more.before) {
-		w.fail("newNode(%d) returned the node from before the crash: make a fresh one, since a crash takes its memory", p.id)
+		w.fail("newNode(%d) returned the node from before the crash: make a fresh one, since a crash erases its memory", p.id)
 		return
 	}
 	if p.more != nil {
