@@ -9,7 +9,7 @@ import (
 	"golang.org/x/term"
 )
 
-// bar shows on a terminal, and only there, how far a long job is.
+// bar shows the progress of a long job, on a terminal only.
 type bar struct {
 	bar   *progressbar.ProgressBar
 	out   io.Writer
@@ -39,7 +39,7 @@ func (b *bar) clear() {
 	}
 }
 
-// isTerminal says whether a stream ends, or begins, where somebody sits.
+// isTerminal says whether a stream is connected to a terminal.
 func isTerminal(stream any) bool {
 	file, ok := stream.(*os.File)
 	return ok && term.IsTerminal(int(file.Fd()))

@@ -65,7 +65,7 @@ func Main(args []string, stdout, stderr io.Writer) int {
 func newRoot() *cobra.Command {
 	root := &cobra.Command{
 		Use:           "faultline",
-		Short:         "A laboratory for distributed systems that opens in Jupyter and speaks Go",
+		Short:         "A laboratory for distributed systems, with Jupyter notebooks in Go",
 		Annotations:   map[string]string{cobra.CommandDisplayNameAnnotation: exercise.Program()},
 		SilenceUsage:  true,
 		SilenceErrors: true,
@@ -78,7 +78,7 @@ func newRoot() *cobra.Command {
 	return root
 }
 
-// asTyped names the program in a text as the reader calls it.
+// asTyped replaces "go run ." in a text with the command that the user types.
 func asTyped(text string) string { return strings.ReplaceAll(text, "go run .", exercise.Program()) }
 
 func exitCode(err error, stderr io.Writer) int {
@@ -89,7 +89,7 @@ func exitCode(err error, stderr io.Writer) int {
 		return 1
 	default:
 		if errors.Is(err, syscall.ENOSPC) {
-			err = fmt.Errorf("%w: free some there and run this again", err)
+			err = fmt.Errorf("%w: free some space there and run this again", err)
 		}
 		fmt.Fprintf(stderr, "faultline: %s\n", asTyped(err.Error()))
 		return 2

@@ -69,7 +69,7 @@ func newDoctor() *cobra.Command {
 	}
 }
 
-// trials do once what the laboratory is for: what is there may still not work.
+// trials try each main function once, since an installed part may still not work.
 var trials = []struct {
 	name string
 	do   func(context.Context, jupyter.Home) error
@@ -85,7 +85,7 @@ const trialNotebook = `{"cells": [{"cell_type": "code", "execution_count": null,
 func tryCell(ctx context.Context, h jupyter.Home) error {
 	dir, err := os.MkdirTemp("", "faultline-doctor-")
 	if err != nil {
-		return fmt.Errorf("no temporary file can be made: free space for them, or set TMPDIR to another folder (%w)", err)
+		return fmt.Errorf("temporary files cannot be created: free some disk space, or set TMPDIR to another folder (%w)", err)
 	}
 	defer os.RemoveAll(dir)
 	path := filepath.Join(dir, "trial.ipynb")

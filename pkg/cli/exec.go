@@ -27,8 +27,8 @@ func newExec() *cobra.Command {
 			return execAll(cmd, paths, write, timeout)
 		},
 	}
-	cmd.Flags().BoolVar(&write, "write", false, "save the outputs in the notebooks, and fold those that answer a prediction")
-	cmd.Flags().DurationVar(&timeout, "timeout", jupyter.CellTimeout, "limit for each cell")
+	cmd.Flags().BoolVar(&write, "write", false, "save the outputs in the notebooks, and collapse those that give away the answer to a prediction")
+	cmd.Flags().DurationVar(&timeout, "timeout", jupyter.CellTimeout, "time limit for each cell")
 	return cmd
 }
 
@@ -59,7 +59,7 @@ func execAll(cmd *cobra.Command, paths []string, write bool, timeout time.Durati
 	return nil
 }
 
-// execOne executes one notebook. A failing cell is reported and is no error.
+// execOne executes one notebook. A failing cell is reported, but not returned as an error.
 func execOne(cmd *cobra.Command, h jupyter.Home, path string, write bool, timeout time.Duration) (ok bool, err error) {
 	start := time.Now()
 	out, progress := cmd.OutOrStdout(), newCellProgress(cmd.ErrOrStderr(), path)
@@ -74,7 +74,7 @@ func execOne(cmd *cobra.Command, h jupyter.Home, path string, write bool, timeou
 	}
 	if err != nil {
 		if cmd.Context().Err() != nil {
-			return false, fmt.Errorf("interrupted at %s; the file is as it was", path)
+			return false, fmt.Errorf("interrupted at %s; the file is unchanged", path)
 		}
 		return false, err
 	}

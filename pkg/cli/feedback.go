@@ -26,7 +26,7 @@ func openPages(dir string) (feedback.Marks, error) {
 		return nil, nil
 	}
 	if err := os.MkdirAll(filepath.Join(dir, feedback.Students), 0o755); err != nil {
-		return nil, fmt.Errorf("--feedback needs a folder that you may write to: %w", err)
+		return nil, fmt.Errorf("--feedback needs a writable folder: %w", err)
 	}
 	return feedback.ReadMarks(filepath.Join(dir, feedback.MarksFile), course.Exercises)
 }

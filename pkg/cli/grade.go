@@ -47,7 +47,7 @@ WebAssembly in a sandbox, in a process that is stopped when it takes too long.
 A path is a notebook, a folder or a zip; in a folder all notebooks are graded. The
 notebook's metadata or the file's name says which exercise it is.
 
-An exercise's name stands for its notebook. Without a path, grade takes the exercise
+You can also give an exercise's name. Without a path, grade takes the exercise
 whose notebook you saved last, or else the first that you have not finished.`,
 		Example: `  go run . grade
   go run . grade 03a-exactly-once --seed 17
@@ -79,22 +79,22 @@ whose notebook you saved last, or else the first that you have not finished.`,
 	flags := cmd.Flags()
 	flags.BoolVar(&f.json, "json", false, "write JSON")
 	flags.BoolVar(&f.csv, "csv", false, "write CSV with the columns of nbgrader's export: a row for each student and exercise")
-	flags.BoolVar(&f.table, "table", false, "write CSV with a row for each student; with --roster it is that list with the points in it, which Moodle and Canvas import")
+	flags.BoolVar(&f.table, "table", false, "write CSV with a row for each student; with --roster, write the roster with the points filled in, for import into Moodle or Canvas")
 	flags.BoolVar(&f.junit, "junit", false, "write JUnit XML")
 	flags.BoolVar(&f.classroom, "classroom", false, "write what GitHub Classroom's reporter reads, for $GITHUB_OUTPUT")
 	flags.StringVar(&f.gradescope, "gradescope", "", "write Gradescope's results.json to a `file`; takes one submission")
-	flags.StringVar(&f.exercise, "exercise", "", "grade only the exercise of that `name`: notebooks of others are left out, those that name none are taken for it")
-	flags.StringVar(&f.roster, "roster", "", "the class's list, a CSV `file` as Moodle, Canvas or a spreadsheet exports it: names, and who handed in nothing")
+	flags.StringVar(&f.exercise, "exercise", "", "grade only the exercise with this `name`: notebooks of other exercises are skipped, and notebooks that name none are treated as this one")
+	flags.StringVar(&f.roster, "roster", "", "the class list, a CSV `file` exported from Moodle, Canvas or a spreadsheet; it supplies names and shows who handed in nothing")
 	flags.StringArrayVar(&f.deadlines, "deadline", nil, "when submissions were due, such as \"2026-11-03 23:59\", or 04b=2026-11-10 for one exercise; may be repeated")
-	flags.Float64Var(&f.latePenalty, "late-penalty", 0, "`percent` of an exercise's points that each day begun after the deadline costs")
+	flags.Float64Var(&f.latePenalty, "late-penalty", 0, "`percent` of an exercise's points deducted for each day or part of a day after the deadline")
 	flags.StringVar(&f.feedback, "feedback", "", "write a page for each student, and one about the class, into a `folder`")
-	flags.StringVar(&f.secret, "secret", "", "draw other runs and questions from this `word`, for which nobody can prepare")
+	flags.StringVar(&f.secret, "secret", "", "derive different runs and questions from this `word`, so that students cannot prepare for them")
 	flags.Uint64Var(&f.seed, "seed", 0, "replay the run with this seed in each check, and show how it ended")
 	cmd.MarkFlagsMutuallyExclusive("json", "csv", "table", "junit", "classroom")
 	return cmd
 }
 
-// forClass says whether the flags are those of somebody who grades others. A
+// forClass says whether the flags are those of an instructor grading a class. A
 // script whose list of files is empty must not grade an exercise of one's own.
 func (f gradeFlags) forClass() bool {
 	return f.written() || f.gradescope != "" || f.exercise != "" || f.feedback != "" || f.roster != "" || len(f.deadlines) > 0
@@ -145,7 +145,7 @@ func (f gradeFlags) report(cmd *cobra.Command, paths []string) ([]grade.Report, 
 		return nil, err
 	}
 	if f.gradescope != "" && len(submissions) != 1 {
-		return nil, fmt.Errorf("--gradescope takes one submission, and there are %d", len(submissions))
+		return nil, fmt.Errorf("--gradescope takes one submission, but there are %d", len(submissions))
 	}
 	marks, err := openPages(f.feedback)
 	if err != nil {
@@ -155,7 +155,7 @@ func (f gradeFlags) report(cmd *cobra.Command, paths []string) ([]grade.Report, 
 	if err != nil {
 		return nil, err
 	}
-	if f.seed == 0 { // a replay of one seed is no grading
+	if f.seed == 0 { // replaying one seed does not count as grading
 		if err := keepScores(h, reports); err != nil {
 			return nil, err
 		}
@@ -195,7 +195,7 @@ func (f gradeFlags) class(h jupyter.Home, stderr io.Writer) (c grade.Class, err 
 	if f.roster != "" {
 		data, err := os.ReadFile(f.roster)
 		if err != nil {
-			return c, fmt.Errorf("the class's list cannot be read: %w", err)
+			return c, fmt.Errorf("the class list cannot be read: %w", err)
 		}
 		if c.List, err = class.ReadList(data); err != nil {
 			return c, fmt.Errorf("%s: %w", f.roster, err)
@@ -220,7 +220,7 @@ func (f gradeFlags) judge(ctx context.Context, stderr io.Writer, exercises []*ex
 		return nil, err
 	}
 	if !grade.Ready(ctx, root, course.Exercises) {
-		fmt.Fprintln(stderr, "Compiling what grading needs, once; this takes up to a minute.")
+		fmt.Fprintln(stderr, "Compiling the grader. This happens once and takes up to a minute.")
 	}
 	progress := newBar(stderr, "grading")
 	defer progress.clear()
@@ -240,7 +240,7 @@ func (f gradeFlags) judge(ctx context.Context, stderr io.Writer, exercises []*ex
 		}
 	}
 	if ctx.Err() != nil && judged > 0 && f.seed == 0 {
-		return nil, fmt.Errorf("grading was interrupted, %d of %d submissions are judged: the same command goes on from there", judged, len(submissions))
+		return nil, fmt.Errorf("grading was interrupted after %d of %d submissions: run the same command again to continue", judged, len(submissions))
 	}
 	if ctx.Err() != nil {
 		return nil, errors.New("grading was interrupted, and no grade was written")

@@ -18,7 +18,7 @@ func newHint() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "hint [NAME]",
 		Short: "Give the next hint for an exercise",
-		Long: `Hint gives the next hint for an exercise, a little more each time. Name the exercise,
+		Long: `Hint gives the next hint for an exercise; each one reveals more. Name the exercise,
 or give the path of its notebook. Without either, hint takes the exercise whose
 notebook you saved last, or else the first that you have not finished.`,
 		Example: "  go run . hint 03a-exactly-once\n  go run . hint 03a-exactly-once --again",
@@ -39,7 +39,7 @@ notebook you saved last, or else the first that you have not finished.`,
 			return nil
 		},
 	}
-	cmd.Flags().BoolVar(&again, "again", false, "show the hints given so far, and no new one")
+	cmd.Flags().BoolVar(&again, "again", false, "show the hints given so far, without a new one")
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print all hints given so far, the new one last, as JSON")
 	return cmd
 }
@@ -58,9 +58,9 @@ func (p progress) hint(h jupyter.Home, e *exercise.Exercise, again bool) (before
 	given := min(s.Hints, len(e.Hints))
 	switch {
 	case len(e.Hints) == 0:
-		return 0, 0, fmt.Errorf("%s has no hints: a failed check gives one", e.Name)
+		return 0, 0, fmt.Errorf("%s has no general hints, but each failed check gives one", e.Name)
 	case again && given == 0:
-		return 0, 0, fmt.Errorf("no hint for %s was given yet: leave out --again", e.Name)
+		return 0, 0, fmt.Errorf("no hint for %s has been given yet: leave out --again", e.Name)
 	case again:
 		return 0, given, nil
 	case given == len(e.Hints):
@@ -73,7 +73,7 @@ func (p progress) hint(h jupyter.Home, e *exercise.Exercise, again bool) (before
 
 func writeHints(w io.Writer, e *exercise.Exercise, before, after int) {
 	if before == after {
-		fmt.Fprintf(w, "All %d hints for %s were given; see them with: %s hint %s --again\n", after, e.Name, exercise.Program(), e.Name)
+		fmt.Fprintf(w, "You have had all %d hints for %s; see them again with: %s hint %s --again\n", after, e.Name, exercise.Program(), e.Name)
 	}
 	for i := before; i < after; i++ {
 		fmt.Fprintf(w, "%s, hint %d of %d: %s\n", e.Name, i+1, len(e.Hints), e.Hints[i])

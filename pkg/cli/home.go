@@ -41,7 +41,7 @@ func install(ctx context.Context, root string, out io.Writer) error {
 		return nil
 	}
 	if err := os.MkdirAll(filepath.Dir(root), 0o755); err != nil {
-		return fmt.Errorf("%s cannot be written (%w): set XDG_CACHE_HOME to a folder that can", filepath.Dir(root), plainPath(err))
+		return fmt.Errorf("%s cannot be written (%w): set XDG_CACHE_HOME to a writable folder", filepath.Dir(root), plainPath(err))
 	}
 	lock := flock.New(root + ".lock")
 	if err := lock.Lock(); err != nil {
@@ -105,7 +105,7 @@ func furnish(ctx context.Context, h jupyter.Home, out io.Writer) (jupyter.Home, 
 		fmt.Fprintf(out, "The course is in %s: start with notebooks/00-start-here.ipynb\n", h.Folder)
 	}
 	if len(kept) > 0 {
-		fmt.Fprintf(out, "Changed by you, and left as they are: %s\n", strings.Join(kept, ", "))
+		fmt.Fprintf(out, "Not updated, because you have changed them: %s\n", strings.Join(kept, ", "))
 	}
 	return h, nil
 }

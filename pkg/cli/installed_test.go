@@ -80,7 +80,7 @@ func TestInstalled(t *testing.T) {
 	if said := run(second, faultline, "lab", "--setup-only"); strings.Contains(said, "Setting up") {
 		t.Error("the second folder is set up anew")
 	}
-	if said := run(folder, faultline, "lab", "--setup-only"); !strings.Contains(said, "left as they are: exercises/04b-lamport-clock.ipynb") {
+	if said := run(folder, faultline, "lab", "--setup-only"); !strings.Contains(said, "because you have changed them: exercises/04b-lamport-clock.ipynb") {
 		t.Error("nothing is said of the exercise that was solved")
 	}
 	if now, _ := os.ReadFile(exercise); string(now) != string(solved) {

@@ -24,7 +24,7 @@ func newKernelInstall() *cobra.Command {
 	var user bool
 	cmd := &cobra.Command{
 		Use:   "install",
-		Short: "Make the kernel known to Jupyter; --user: to all front ends of yours, VS Code among them",
+		Short: "Register the kernel with Jupyter; with --user, for all your front ends, including VS Code",
 		Args:  cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			h, err := findHome(cmd.Context(), cmd.ErrOrStderr())
@@ -47,7 +47,7 @@ func newKernelInstall() *cobra.Command {
 			name := filepath.Base(filepath.Dir(path))
 			fmt.Fprintf(cmd.OutOrStdout(), "Kernel %q installed in %s\n", name, path)
 			if name != jupyter.KernelName {
-				fmt.Fprintln(cmd.OutOrStdout(), "Your own GoNB stays as it is: choose the kernel “Go (Faultline)” for the course's notebooks.")
+				fmt.Fprintln(cmd.OutOrStdout(), "Your own GoNB kernel is unchanged: choose the kernel “Go (Faultline)” for the course's notebooks.")
 			}
 			return nil
 		},

@@ -15,12 +15,12 @@ func newLab() *cobra.Command {
 	var opt jupyter.LabOptions
 	cmd := &cobra.Command{
 		Use:   "lab",
-		Short: "Set up all that is missing, then open JupyterLab on the notebooks",
+		Short: "Install whatever is missing, then open the notebooks in JupyterLab",
 		Example: `  go run . lab
   go run . lab -- --ServerApp.base_url=/course/ --ServerApp.allow_remote_access=True`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if before := cmd.ArgsLenAtDash(); before > 0 || before < 0 && len(args) > 0 {
-				return fmt.Errorf("lab does not know what to do with %q: JupyterLab's own options follow after --", args[0])
+				return fmt.Errorf("lab does not know what to do with %q: put JupyterLab's own options after --", args[0])
 			}
 			opt.Flags = args
 			return nil
@@ -42,7 +42,7 @@ func newLab() *cobra.Command {
 	flags := cmd.Flags()
 	flags.BoolVar(&setupOnly, "setup-only", false, "set up, and do not start JupyterLab")
 	flags.BoolVar(&opt.NoBrowser, "no-browser", false, "do not open a browser")
-	flags.IntVar(&opt.Port, "port", 0, "port to listen on (default: 8888, or the next that is free)")
+	flags.IntVar(&opt.Port, "port", 0, "port to listen on (default: 8888, or the next free one)")
 	flags.StringVar(&opt.IP, "ip", "", "address to listen on (default: this machine only)")
 	flags.BoolVar(&opt.Instructor, "instructor", false, "show nbgrader's tools: its menu, Create Assignment, Validate")
 	return cmd

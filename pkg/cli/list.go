@@ -27,7 +27,7 @@ type inventory struct {
 	Notebooks   []listedNotebook   `json:"notebooks"`
 	Exercises   []listedExercise   `json:"exercises"`
 	Experiments []listedExperiment `json:"experiments"`
-	// Next is the exercise that one is at; "" if none has points left.
+	// Next is the exercise to work on next; "" if none has points left.
 	Next string `json:"next"`
 }
 
@@ -162,9 +162,9 @@ func (i inventory) print(to io.Writer) error {
 		fmt.Fprintf(w, "  %s\t%s: %d of %d points in %d checks\t%s\n", e.Path, e.Title, e.Best, e.Points, len(e.Checks), i.sign(e))
 	}
 	if len(others) > 0 {
-		fmt.Fprintf(w, "  Not in this folder: %s (%s reset %s brings one)\n", strings.Join(others, ", "), exercise.Program(), others[0])
+		fmt.Fprintf(w, "  Not in this folder: %s (%s reset %s adds the first)\n", strings.Join(others, ", "), exercise.Program(), others[0])
 	}
-	fmt.Fprintf(w, "\nExperiments (%[1]s run says what each is about, %[1]s run NAME --help what it measures)\n", exercise.Program())
+	fmt.Fprintf(w, "\nExperiments (%[1]s run describes them; %[1]s run NAME --help says what one measures)\n", exercise.Program())
 	for row := range slices.Chunk(i.Experiments, 4) {
 		for _, e := range row {
 			fmt.Fprintf(w, "  %s\t", e.Name)

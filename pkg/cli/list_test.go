@@ -74,14 +74,14 @@ func TestReleaseCheck(t *testing.T) {
 // TestReleaseCheckFails runs in a copy of the clone's exercises and solutions
 // in which an exercise was changed, and one in which it is missing.
 func TestReleaseCheckFails(t *testing.T) {
-	for change, want := range map[string]string{"change": "is not what its solution gives", "remove": "is missing"} {
+	for change, want := range map[string]string{"change": "does not match its solution", "remove": "is missing"} {
 		t.Chdir(changedClone(t, change))
 		var out, errs bytes.Buffer
 		if code := Main([]string{"release", "--check"}, &out, &errs); code != 1 || !strings.Contains(errs.String(), want) {
 			t.Errorf("%s: exit %d: %s%s", change, code, &out, &errs)
 		}
 		errs.Reset()
-		if code := Main([]string{"release"}, &out, &errs); code != 0 || strings.Contains(out.String(), "the earlier one is") != (change == "change") {
+		if code := Main([]string{"release"}, &out, &errs); code != 0 || strings.Contains(out.String(), "the previous version is saved as") != (change == "change") {
 			t.Errorf("%s: exit %d: %s%s", change, code, &out, &errs)
 		}
 		out.Reset()

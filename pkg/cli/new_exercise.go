@@ -16,8 +16,8 @@ func newNewExercise() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "new-exercise NAME",
 		Short: "Start an exercise: its package, solution notebook, versions and test",
-		Long: `New-exercise writes an exercise with a small task that works, to be replaced by
-the real one: the package with the checks, the solution notebook, a right and a
+		Long: `New-exercise creates a small working exercise, whose task you then replace with
+your own: the package with the checks, the solution notebook, a right and a
 wrong version of the solution, and a test. Then release writes the notebook that
 students get, and validate says what is missing until the exercise is finished.`,
 		Example: "  go run . new-exercise 13d-eclipse-attack\n  go run . new-exercise 04d-skew --function --title \"How far apart?\"",
@@ -44,7 +44,7 @@ students get, and validate says what is missing until the exercise is finished.`
 			return nil
 		},
 	}
-	cmd.Flags().StringVar(&plan.Title, "title", "", "the first heading; otherwise made of the name")
-	cmd.Flags().BoolVar(&plan.Function, "function", false, "let students write a function instead of a node")
+	cmd.Flags().StringVar(&plan.Title, "title", "", "the first heading (default: derived from the name)")
+	cmd.Flags().BoolVar(&plan.Function, "function", false, "have students write a function instead of a node")
 	return cmd
 }

@@ -32,7 +32,7 @@ func (o *outFiles) open(path string, fallback io.Writer) (io.Writer, error) {
 		if errors.As(err, &why) {
 			err = why.Err
 		}
-		return nil, fmt.Errorf("cannot write %s: %w; give a name in a folder that you may write to", path, err)
+		return nil, fmt.Errorf("cannot write %s: %w; give a name in a writable folder", path, err)
 	}
 	o.waiting = append(o.waiting, outFile{temp, path})
 	return temp, nil

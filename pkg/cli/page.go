@@ -8,7 +8,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/web"
 )
 
-// page is a picture as a page that stands alone and answers the mouse.
+// page is a picture as a self-contained, interactive web page.
 type page struct {
 	picture     *chart.Picture
 	title, text string // the picture has its own title

@@ -17,7 +17,7 @@ func newPapers() *cobra.Command {
 	var full, asJSON bool
 	cmd := &cobra.Command{
 		Use:   "papers",
-		Short: "Compare with what others measured or proved, and with our own arithmetic",
+		Short: "Compare our results with published measurements and theorems, and with our own calculations",
 		Args:  cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			rows, err := papers.Select(only)
@@ -34,7 +34,7 @@ func newPapers() *cobra.Command {
 		},
 	}
 	cmd.Flags().StringSliceVar(&only, "only", nil, "reproduce these results only: `id,id`")
-	cmd.Flags().BoolVar(&full, "full", false, "run at the full size that the results are judged at")
+	cmd.Flags().BoolVar(&full, "full", false, "run the experiments at full size, at which the results are judged")
 	cmd.Flags().BoolVar(&asJSON, "json", false, "write JSON")
 	return cmd
 }

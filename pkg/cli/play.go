@@ -16,12 +16,12 @@ func newPlay() *cobra.Command {
 	var seed uint64
 	cmd := &cobra.Command{
 		Use:   "play PROTOCOL",
-		Short: "Play the network: choose which message arrives next, who crashes, when a timer fires",
+		Short: "Play the network: choose which message arrives next, which process crashes, when a timer fires",
 		Long: `Play against a protocol. Nothing happens until you say so: you choose which
-message arrives next, which is lost, who crashes, when time goes on. After each
-move the protocol's promises are checked. A right protocol keeps them whatever
-you do; a mutant of ` + "`go run . zoo`" + ` has a mistake, and you are to find it. A saved game
-goes on if you name its file instead.
+message arrives next, which is lost, which process crashes and when time passes.
+After each move the protocol's promises are checked. A correct protocol keeps them
+whatever you do; a mutant from ` + "`go run . zoo`" + ` has a mistake for you to find.
+To continue a saved game, name its file instead.
 
 The protocols: ` + strings.Join(game.Protocols(), ", ") + `.`,
 		Example: `  go run . play raft
@@ -43,7 +43,7 @@ The protocols: ` + strings.Join(game.Protocols(), ", ") + `.`,
 			return play(cmd, g)
 		},
 	}
-	cmd.Flags().Uint64Var(&seed, "seed", 1, "selects how long the timers take")
+	cmd.Flags().Uint64Var(&seed, "seed", 1, "seed for the random lengths of the timers")
 	return cmd
 }
 
@@ -62,7 +62,7 @@ func openGame(name string, seed uint64) (*game.Game, error) {
 	}
 	protocol, isGame := strings.CutPrefix(saved.Run, "play ")
 	if !isGame {
-		return nil, fmt.Errorf("%s is no game, but a run of `go run . %s`: look at it with `go run . replay %s`", name, saved.Run, name)
+		return nil, fmt.Errorf("%s is not a game but a run of `go run . %s`: look at it with `go run . replay %s`", name, saved.Run, name)
 	}
 	s, err := game.Find(protocol)
 	if err != nil {

@@ -27,8 +27,8 @@ func TestPlayAndReplay(t *testing.T) {
 	saved, drawn := filepath.Join(dir, "Game.json"), filepath.Join(dir, "Game.svg")
 	moves := "\n3\n5\ncrash n0\nrestart n0\nwait\n8 10\nwait\nwait\n15 16 11 17 22 19 24\nsave " + saved + "\ndraw " + drawn + "\ndraw game.pdf\n1"
 	code, out, errs := typing(moves, "play", "raft/vote-not-persisted")
-	for _, want := range []string{"You are the network, and fate", "There is a mistake in it. A server that crashes forgets whom it voted for",
-		"> 8 10\n", "Agreement is broken: n2 delivered y? as entry 2, and n1 had delivered x=1001.\n", "The name game.pdf does not tell the format", "> 1\n  n0 hears"} {
+	for _, want := range []string{"You control the network", "This version of the protocol has a bug. A server that crashes forgets whom it\nvoted for",
+		"> 8 10\n", "Agreement is broken: n2 delivered y? as entry 2, but n1 had delivered x=1001.\n", "Cannot tell the format from the name game.pdf", "> 1\n  n0 hears"} {
 		if code != 0 || errs != "" || !strings.Contains(out, want) {
 			t.Fatalf("exit %d, %s, no %q in\n%s", code, errs, want, out)
 		}
@@ -81,7 +81,7 @@ func TestPlayAndReplayMisuseIsOneSentence(t *testing.T) {
 		"play raft paxos":               "play needs one protocol",
 		"play nakamoto":                 "nakamoto cannot be played",
 		"replay":                        "replay needs one file",
-		"replay " + broken:              "broken.json: line 3 is no JSON",
+		"replay " + broken:              "broken.json: line 3 is not valid JSON",
 		"replay absent.json":            "cannot read the run: open absent.json",
 		"replay " + broken + " --steps": "--steps says how the run is shown",
 		"zoo half-quorum --save /no/x":  "cannot write /no/x",

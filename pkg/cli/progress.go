@@ -23,8 +23,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/nb"
 )
 
-// progress is how far the one who works in this folder has come, by exercise.
-// It lies in .faultline/progress.json, which git leaves alone.
+// progress records how far the student in this folder has got with each exercise.
+// It is stored in .faultline/progress.json, which git ignores.
 type progress map[string]standing
 
 // standing is what was reached in one exercise.
@@ -85,7 +85,7 @@ func readProgress(h jupyter.Home) (progress, error) {
 		err = json.Unmarshal(data, &p)
 	}
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return nil, fmt.Errorf("%s cannot be read (%w): remove it, and progress begins anew", progressFile(h), err)
+		return nil, fmt.Errorf("%s cannot be read (%w): remove it to reset your progress", progressFile(h), err)
 	}
 	points, err := release.ReadPoints(h.Course())
 	for name, n := range points {
@@ -96,7 +96,7 @@ func readProgress(h jupyter.Home) (progress, error) {
 
 func (p progress) write(h jupyter.Home) error {
 	if err := os.MkdirAll(h.Own(), 0o755); err != nil {
-		return fmt.Errorf("progress cannot be kept: %w", err)
+		return fmt.Errorf("progress cannot be saved: %w", err)
 	}
 	return writeFile(progressFile(h), func(w io.Writer) error { return writeIndented(w, p) })
 }

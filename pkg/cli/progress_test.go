@@ -33,7 +33,7 @@ func TestHintsComeOneByOne(t *testing.T) {
 	if s := said(t, 2, "hint", name, "--again"); !strings.Contains(s, "leave out --again") {
 		t.Error(s)
 	}
-	for _, want := range []string{"hint 1 of 4", "hint 2 of 4", "hint 3 of 4", "hint 4 of 4", "All 4 hints"} {
+	for _, want := range []string{"hint 1 of 4", "hint 2 of 4", "hint 3 of 4", "hint 4 of 4", "all 4 hints"} {
 		if s := said(t, 0, "hint", name); !strings.Contains(s, want) || strings.Count(s, "\n") != 1 {
 			t.Errorf("want %q: %s", want, s)
 		}
@@ -157,7 +157,7 @@ func TestResetKeepsABackup(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	if s := said(t, 0, "reset", name); !strings.Contains(s, "starts over; the earlier one is .faultline/backup/") {
+	if s := said(t, 0, "reset", name); !strings.Contains(s, "was reset; the previous version is saved as .faultline/backup/") {
 		t.Error(s)
 	}
 	kept, err := filepath.Glob(".faultline/backup/*")
@@ -167,7 +167,7 @@ func TestResetKeepsABackup(t *testing.T) {
 	if data, _ := os.ReadFile(kept[0]); !bytes.Equal(data, mine) {
 		t.Error("the backup is not what was there")
 	}
-	if s := said(t, 0, "reset", name); !strings.Contains(s, "as it was handed out") {
+	if s := said(t, 0, "reset", name); !strings.Contains(s, "already in its original state") {
 		t.Error(s)
 	}
 	if s := said(t, 2, "reset"); !strings.Contains(s, "needs the name") {

@@ -46,13 +46,13 @@ func newRelease() *cobra.Command {
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return f.release(cmd) },
 	}
-	cmd.Flags().BoolVar(&f.check, "check", false, "write nothing; fail if an exercise is not what its solution gives")
-	cmd.Flags().StringVar(&f.students, "students", "", "write what a class is given into this new folder: no solutions, no wrong versions, no tests")
-	cmd.Flags().StringVar(&f.autograder, "gradescope", "", "write the autograder that is uploaded to Gradescope to a `file`; it is for the one exercise that --only names")
-	cmd.Flags().StringVar(&f.secret, "secret", "", "let Gradescope grade with this `word`: see grade --secret")
+	cmd.Flags().BoolVar(&f.check, "check", false, "write nothing; fail if an exercise differs from what its solution generates")
+	cmd.Flags().StringVar(&f.students, "students", "", "write the students' copy of the course into this new folder: no solutions, no wrong versions, no tests")
+	cmd.Flags().StringVar(&f.autograder, "gradescope", "", "write a Gradescope autograder to a `file`, for the one exercise that --only names")
+	cmd.Flags().StringVar(&f.secret, "secret", "", "make Gradescope grade with this `word`: see grade --secret")
 	cmd.Flags().StringSliceVar(&f.only, "only", nil, "the exercises that the class gets, such as 03a,04b,10a (default all)")
 	cmd.Flags().StringToIntVar(&f.points, "points", nil, "what exercises are worth from now on, here and in the class's folder, such as 03a=20,10a=50")
-	cmd.Flags().StringVar(&f.nbgrader, "nbgrader", "", "write the solutions, with their points, as assignments into the `folder` of a course of nbgrader")
+	cmd.Flags().StringVar(&f.nbgrader, "nbgrader", "", "write the solutions, with their points, as assignments into the `folder` of an nbgrader course")
 	cmd.MarkFlagsMutuallyExclusive("check", "students", "gradescope", "nbgrader")
 	cmd.MarkFlagsMutuallyExclusive("check", "points")
 	return cmd
@@ -105,7 +105,7 @@ func (f releaseFlags) writeAssignments(cmd *cobra.Command, h jupyter.Home, point
 		err = release.Nbgrader(h.Root, f.nbgrader, chosen, points)
 	}
 	if err == nil {
-		fmt.Fprintf(cmd.OutOrStdout(), "%s has an assignment for each exercise: go on there with nbgrader generate_assignment %s\n", f.nbgrader, chosen[0].Name)
+		fmt.Fprintf(cmd.OutOrStdout(), "%s has an assignment for each exercise: continue in that folder with nbgrader generate_assignment %s\n", f.nbgrader, chosen[0].Name)
 	}
 	return err
 }
@@ -139,18 +139,18 @@ func compareExercises(cmd *cobra.Command, h jupyter.Home, files []release.File, 
 		switch {
 		case errors.Is(err, fs.ErrNotExist):
 			differ++
-			fmt.Fprintf(cmd.ErrOrStderr(), "%s is missing: write it with release\n", f.Path)
+			fmt.Fprintf(cmd.ErrOrStderr(), "%s is missing: run release to generate it\n", f.Path)
 		case err != nil:
 			return err
 		case !here.sameButForPoints(course.Exercises[i], data, f.Data):
 			differ++
-			fmt.Fprintf(cmd.ErrOrStderr(), "%s is not what its solution gives: write it anew with release, or undo what was changed in it\n", f.Path)
+			fmt.Fprintf(cmd.ErrOrStderr(), "%s does not match its solution: run release to regenerate it, or undo the changes to it\n", f.Path)
 		}
 	}
 	if differ > 0 {
 		return ErrFailed
 	}
-	fmt.Fprintf(cmd.OutOrStdout(), "%d of %d exercises are what their solutions give\n", len(files), len(files))
+	fmt.Fprintf(cmd.OutOrStdout(), "%d of %d exercises match their solutions\n", len(files), len(files))
 	return nil
 }
 
@@ -176,7 +176,7 @@ func writeExercises(cmd *cobra.Command, h jupyter.Home, files []release.File) er
 		if err := writeNotebook(path, f.Data); err != nil {
 			return err
 		}
-		fmt.Fprintf(cmd.OutOrStdout(), "%s is written%s\n", f.Path, kept)
+		fmt.Fprintf(cmd.OutOrStdout(), "%s was written%s\n", f.Path, kept)
 	}
 	return nil
 }
@@ -187,7 +187,7 @@ func keepCopy(h jupyter.Home, path string, data []byte) (note string, err error)
 	if err := os.MkdirAll(filepath.Join(h.Own(), "backup"), 0o755); err != nil {
 		return "", err
 	}
-	return "; the earlier one is " + to, os.WriteFile(filepath.Join(h.Course(), to), data, 0o644)
+	return "; the previous version is saved as " + to, os.WriteFile(filepath.Join(h.Course(), to), data, 0o644)
 }
 
 func writeNotebook(path string, data []byte) error {
@@ -225,7 +225,7 @@ func handOut(cmd *cobra.Command, h jupyter.Home, dir string, only []string, file
 	}
 	if err := release.Students(ctx, h.Root, dir, files); err != nil {
 		if ctx.Err() != nil {
-			return fmt.Errorf("interrupted; %s was not made", dir)
+			return fmt.Errorf("interrupted; %s was not created", dir)
 		}
 		return err
 	}
@@ -252,8 +252,8 @@ func handOutSmall(ctx context.Context, root, dir, version string, only []string,
 
 // classReadme is what students read first.
 const classReadme = "# Distributed systems, hands on\n\n" +
-	"Notebooks in which machines crash, messages get lost and clocks drift, and exercises in which you write what survives it.\n\n" +
-	"You need Go 1.26, Python 3.10 or later, and Linux, macOS, or Windows with WSL 2 (with this folder in the Linux home).\n" +
+	"Notebooks in which machines crash, messages get lost and clocks drift, and exercises in which you write programs that survive all this.\n\n" +
+	"You need Go 1.26, Python 3.10 or later, and Linux, macOS, or Windows with WSL 2 (with this folder in the Linux home directory).\n" +
 	"Run these two commands in this folder:\n\n" +
 	"```sh\ngo install %s@%s\n\"$(go env GOPATH)/bin/faultline\" lab\n```\n\n" +
 	"The first start takes a few minutes. Then `notebooks/00-start-here.ipynb` opens in JupyterLab.\n"

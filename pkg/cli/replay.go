@@ -17,9 +17,9 @@ func newReplay() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "replay FILE",
 		Short: "Run a saved schedule again: a game, or the run of a mutant",
-		Long: `Run again what ` + "`save`" + ` in ` + "`go run . play`" + `, or ` + "`go run . zoo MUTANT --save FILE`" + `, has
-written. It says whether it is the same run, by its checksum, and which promises
-are kept. The file is JSON: take a fault out of it, say, and replay it.
+		Long: `Replay a run saved by ` + "`save`" + ` in ` + "`go run . play`" + ` or by ` + "`go run . zoo MUTANT --save FILE`" + `.
+Replay compares checksums to tell whether it is the same run, and says which promises
+are kept. The file is JSON, so you can edit it: remove a fault, say, and replay it.
 
 --out or --format write the run as ` + "`go run . trace`" + ` does. The formats:
 
@@ -72,7 +72,7 @@ func writeReplayed(w io.Writer, path string, s game.Saved, r game.Replayed, draw
 	if r.Same {
 		fmt.Fprintf(w, "%s: the same run as when it was saved, checksum %016x.\n", s.Run, r.Checksum)
 	} else {
-		fmt.Fprintf(w, "%s: not the run that was saved, since the file or the code has changed: after %.3f s something else happens.\nIts checksum is %016x.\n",
+		fmt.Fprintf(w, "%s: not the run that was saved, since the file or the code has changed: the runs differ after %.3f s.\nIts checksum is %016x.\n",
 			s.Run, r.Parted.Seconds(), r.Checksum)
 	}
 	for _, v := range r.Verdicts {
@@ -83,7 +83,7 @@ func writeReplayed(w io.Writer, path string, s game.Saved, r game.Replayed, draw
 	}
 }
 
-// drawn says whether the run is to be written, and not only spoken of.
+// drawn says whether the run is to be written, and not only summarised.
 func (f *traceFlags) drawn(cmd *cobra.Command) (bool, error) {
 	drawn := cmd.Flags().Changed("out") || cmd.Flags().Changed("format")
 	for _, name := range howShown {

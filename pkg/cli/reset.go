@@ -20,9 +20,9 @@ import (
 func newReset() *cobra.Command {
 	return &cobra.Command{
 		Use:   "reset NAME",
-		Short: "Start an exercise over; what was there is kept as a backup",
-		Long: `Reset puts the notebook of an exercise back to how it was handed out, and keeps a
-backup of what was there. Give the exercise's name, or the path of a copy.`,
+		Short: "Start an exercise over, keeping a backup of your work",
+		Long: `Reset restores the notebook of an exercise to its original state, and keeps a
+backup of your work. Give the exercise's name, or the path of a copy.`,
 		Example: `  go run . reset 03a-exactly-once`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 {
@@ -56,7 +56,7 @@ func (w work) reset(out io.Writer, h jupyter.Home) error {
 	kept := ""
 	switch {
 	case err == nil && bytes.Equal(old, fresh):
-		fmt.Fprintf(out, "%s is as it was handed out\n", w.Name)
+		fmt.Fprintf(out, "%s is already in its original state\n", w.Name)
 		return nil
 	case err == nil:
 		if kept, err = keepCopy(h, w.path, old); err != nil {
@@ -68,6 +68,6 @@ func (w work) reset(out io.Writer, h jupyter.Home) error {
 	if err := writeNotebook(w.path, fresh); err != nil {
 		return err
 	}
-	fmt.Fprintf(out, "%s starts over%s\n", w.Name, kept)
+	fmt.Fprintf(out, "%s was reset%s\n", w.Name, kept)
 	return nil
 }

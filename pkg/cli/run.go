@@ -65,15 +65,15 @@ func (f *runFlags) declare(cmd *cobra.Command) {
 	flags := cmd.Flags()
 	flags.StringArrayVar(&f.set, "set", nil, "set a parameter: `name=value`; may be repeated")
 	flags.StringArrayVar(&f.sweep, "sweep", nil, "vary a parameter: `name=from:to:step` or name=value,value; may be repeated")
-	flags.IntVar(&f.runs, "runs", 0, "how many runs at each point (default: as the experiment says)")
+	flags.IntVar(&f.runs, "runs", 0, "how many runs at each point (default: the experiment's own number)")
 	flags.Uint64Var(&f.seed, "seed", 1, "seed of the first run; run i uses seed + i")
 	flags.BoolVar(&f.json, "json", false, "write JSON")
 	flags.BoolVar(&f.csv, "csv", false, "write CSV")
 	flags.BoolVar(&f.each, "each", false, "with --json or --csv: a line for each run instead of the summary")
 	flags.StringVar(&f.out, "out", "", "write the text, JSON or CSV to a `file`")
-	flags.StringVar(&f.plot, "plot", "", "draw a chart: a `file` that ends in .svg, .png or .html, which answers the mouse and needs no network")
+	flags.StringVar(&f.plot, "plot", "", "draw a chart into a `file` that ends in .svg, .png or .html (interactive, works offline)")
 	flags.StringVar(&f.metric, "metric", "", "the metric to draw (default: the first)")
-	flags.StringArrayVar(&f.from, "from", nil, "run nothing: read a `file` that --each --json wrote; may be repeated, the runs are merged")
+	flags.StringArrayVar(&f.from, "from", nil, "run nothing: read a `file` that --each --json wrote; may be repeated to merge runs")
 }
 
 // explainExperiments lets --help after an experiment's name explain it.
@@ -130,7 +130,7 @@ func (f *runFlags) job(e *experiment.Experiment) (experiment.Job, error) {
 	job := experiment.Job{Experiment: e, Runs: f.runs, Seed: f.seed}
 	switch {
 	case f.json && f.csv:
-		return job, errors.New("--json and --csv exclude each other: choose one")
+		return job, errors.New("--json and --csv cannot be combined: choose one")
 	case f.each && !f.json && !f.csv:
 		return job, errors.New("--each needs --json or --csv")
 	case f.metric != "" && f.plot == "":
@@ -163,7 +163,7 @@ func (f *runFlags) results(cmd *cobra.Command, job experiment.Job) (experiment.R
 	return results, interrupted(cmd.Context(), err)
 }
 
-// interrupted says it in a word if the user wanted the error.
+// interrupted marks an error that was caused by the user interrupting the command.
 func interrupted(ctx context.Context, err error) error {
 	if err != nil && ctx.Err() != nil {
 		return fmt.Errorf("interrupted: %w; nothing was written", err)

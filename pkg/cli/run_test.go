@@ -70,7 +70,7 @@ func TestRunMisuseIsOneSentence(t *testing.T) {
 // TestPlotIsRefusedBeforeRunning asks for a job that would take hours.
 func TestPlotIsRefusedBeforeRunning(t *testing.T) {
 	code, _, errs := call("run", "retransmit", "--runs", "10000000", "--plot", filepath.Join(t.TempDir(), "no", "x.svg"))
-	if code != 2 || !strings.Contains(errs, "give a name in a folder that you may write to") {
+	if code != 2 || !strings.Contains(errs, "give a name in a writable folder") {
 		t.Errorf("exit %d, %s", code, errs)
 	}
 }

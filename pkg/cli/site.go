@@ -15,7 +15,7 @@ func newSite() *cobra.Command {
 	var only []string
 	cmd := &cobra.Command{
 		Use:   "site DIR",
-		Short: "Build the laboratory as a web page, for which students install nothing",
+		Short: "Build the laboratory as a web site, so that students need not install anything",
 		Long: `Site writes a folder for any static web server: JupyterLab, the notebooks, the
 exercises without their solutions, and Go's compiler, all of which run in the browser.`,
 		Example: "  go run . site ../site\n  go run . site ../site --only 03a,10a",

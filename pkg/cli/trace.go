@@ -36,12 +36,12 @@ func newTrace() *cobra.Command {
 	var f traceFlags
 	cmd := &cobra.Command{
 		Use:   "trace EXPERIMENT|FILE.jsonl",
-		Short: "Show all that happened in one run of an experiment: as text, a diagram, or for another viewer",
-		Long: `Make one run of an experiment and write what happened in it; or read the run
-of a program of your own from a file that sim.Trace's WriteJSON wrote. The formats:
+		Short: "Show everything that happened in one run of an experiment: as text, a diagram, or for another viewer",
+		Long: `Run an experiment once and write out what happened; or read a run of your own
+program from a file written by sim.Trace's WriteJSON. The formats:
 
 ` + formatHelp() + `
-A picture shows as many events as can be read, and says so; a page has them
+A picture shows as many events as stay legible, and says so; an HTML page has them
 all. perfetto opens at ui.perfetto.dev, shiviz at bestchai.bitbucket.io/shiviz;
 both read the file in your browser.`,
 		Example: `  go run . trace retransmit --set loss=0.3 --seed 7
@@ -93,12 +93,12 @@ var howShown = []string{"from", "to", "process", "limit", "steps", "clocks", "st
 // declareShow declares the flags that say what of a run is shown, and how.
 func (f *traceFlags) declareShow(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.StringVar(&f.format, "format", "", "the `format`: "+strings.Join(formatNames(), ", ")+" (default: as --out ends, else text)")
-	flags.StringVar(&f.out, "out", "", "write to a `file`, whose ending tells the format")
+	flags.StringVar(&f.format, "format", "", "the `format`: "+strings.Join(formatNames(), ", ")+" (default: from the extension of --out, otherwise text)")
+	flags.StringVar(&f.out, "out", "", "write to a `file`; its extension selects the format")
 	flags.StringVar(&f.from, "from", "", "leave out what happened before this `time`, such as 250ms or 1.5s")
 	flags.StringVar(&f.to, "to", "", "leave out what happened after this `time`")
 	flags.StringArrayVar(&f.processes, "process", nil, "show only these `processes`, by name or number, and their messages; may be repeated")
-	flags.IntVar(&f.limit, "limit", 0, "show at most so many `events` (default: all; in a picture, as many as can be read)")
+	flags.IntVar(&f.limit, "limit", 0, "show at most this many `events` (default: all; in a picture, as many as stay legible)")
 	f.view.declare(cmd)
 }
 
@@ -120,7 +120,7 @@ func (f *traceFlags) run(cmd *cobra.Command, e *experiment.Experiment) error {
 func (f *traceFlags) read(cmd *cobra.Command, path string) error {
 	for _, name := range []string{"set", "seed"} {
 		if cmd.Flags().Changed(name) {
-			return fmt.Errorf("--%s is for a new run, and %s holds a finished one: leave it out", name, path)
+			return fmt.Errorf("--%s is for a new run, but %s holds a finished one: leave it out", name, path)
 		}
 	}
 	name := strings.TrimSuffix(filepath.Base(path), ".jsonl")
@@ -152,7 +152,7 @@ func (f *traceFlags) show(cmd *cobra.Command, tracing *tracing, run func() (*sim
 		return err
 	}
 	if format.binary && f.out == "" && isTerminal(cmd.OutOrStdout()) {
-		return fmt.Errorf("%s is not for a terminal: give --out FILE%s", format.name, format.endings[0])
+		return fmt.Errorf("%s cannot be shown in a terminal: give --out FILE%s", format.name, format.endings[0])
 	}
 	signal.Ignore(syscall.SIGPIPE) // so that head, having seen enough, is an error that we can tell
 	files := &outFiles{}
@@ -198,7 +198,7 @@ func (f *traceFlags) choose(cmd *cobra.Command, t *tracing) (err error) {
 	}
 	if f.to != "" {
 		if t.to < t.selection.From || t.to == 0 {
-			return fmt.Errorf("nothing is between --from %v and --to %v: make --to the later", t.selection.From, t.to)
+			return fmt.Errorf("nothing is between --from %v and --to %v: make --to later than --from", t.selection.From, t.to)
 		}
 		t.selection.Before = t.to + 1
 	}
@@ -212,7 +212,7 @@ func moment(flag, text string) (time.Duration, error) {
 	}
 	d, err := time.ParseDuration(text)
 	if err != nil || d < 0 {
-		return 0, fmt.Errorf("%s is %q: give a time of the run, such as 250ms or 1.5s", flag, text)
+		return 0, fmt.Errorf("%s is %q: give a time within the run, such as 250ms or 1.5s", flag, text)
 	}
 	return d, nil
 }

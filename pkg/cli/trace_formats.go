@@ -34,7 +34,7 @@ var traceFormats = []traceFormat{
 	{"shiviz", []string{".shiviz"}, "a log with vector clocks, for ShiViz", false, false, writeShiViz},
 	{"perfetto", []string{".pftrace", ".perfetto-trace"}, "Perfetto's trace format", true, false, writePerfetto},
 	{"svg", []string{".svg"}, "a space-time diagram", false, true, writeTraceSVG},
-	{"png", []string{".png"}, "the same", true, true, writeTracePNG},
+	{"png", []string{".png"}, "the same diagram as a bitmap", true, true, writeTracePNG},
 	{"html", []string{".html"}, "an interactive page that works offline", false, true, writeTraceHTML},
 }
 
@@ -69,7 +69,7 @@ func (f *traceFlags) chooseFormat() (traceFormat, error) {
 		}
 		all = append(all, format.endings...)
 	}
-	return traceFormat{}, fmt.Errorf("the name %s does not tell the format: give --format, or a name that ends in %s", f.out, strings.Join(all, ", "))
+	return traceFormat{}, fmt.Errorf("cannot tell the format from the name %s: give --format, or a name that ends in %s", f.out, strings.Join(all, ", "))
 }
 
 // windowsNoData is ERROR_NO_DATA, which Windows returns where others return
@@ -161,10 +161,10 @@ var stampings = map[string]chart.Stamping{"lamport": chart.LamportStamps, "vecto
 
 func (f *viewFlags) declare(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.BoolVar(&f.steps, "steps", false, "draw a ring of processes with messages on their way instead, which plays in a page")
+	flags.BoolVar(&f.steps, "steps", false, "draw the processes in a ring with their messages in transit instead; animated in HTML")
 	flags.BoolVar(&f.clocks, "clocks", false, "draw what each process's own clock shows")
-	flags.StringVar(&f.stamps, "stamps", "", "write at each event the time of this logical `clock`: lamport or vector")
-	flags.DurationVar(&f.bound, "bound", 0, "call a message late if it takes longer than this `time` (default: one whose sender gave it up)")
+	flags.StringVar(&f.stamps, "stamps", "", "label each event with its time on this logical `clock`: lamport or vector")
+	flags.DurationVar(&f.bound, "bound", 0, "call a message late if it takes longer than this `time` (default: if its sender timed out and sent it again)")
 	flags.BoolVar(&f.noFolds, "no-folds", false, "draw idle time to scale, however long")
 }
 
@@ -175,13 +175,13 @@ func (f *viewFlags) check(cmd *cobra.Command, format traceFormat) error {
 		return fmt.Errorf("--stamps is %q: choose lamport or vector", f.stamps)
 	}
 	if flags.Changed("bound") && f.bound <= 0 {
-		return fmt.Errorf("--bound is %v: say how long a message may be under way, such as 50ms", f.bound)
+		return fmt.Errorf("--bound is %v: give the longest allowed message delay, such as 50ms", f.bound)
 	}
 	for _, name := range []string{"steps", "clocks", "stamps", "bound", "no-folds"} {
 		switch {
 		case !flags.Changed(name):
 		case !format.drawn:
-			return fmt.Errorf("--%s chooses how to draw, but %s is not drawn: choose svg, png or html", name, format.name)
+			return fmt.Errorf("--%s is for pictures, but %s is not a picture format: choose svg, png or html", name, format.name)
 		case f.steps && slices.Contains([]string{"stamps", "no-folds"}, name):
 			return fmt.Errorf("--%s is for a space-time diagram: leave out --%s or --steps", name, name)
 		}

@@ -27,24 +27,24 @@ func TestTraceMisuseIsOneSentence(t *testing.T) {
 		"trace retransmit --set loss=2":                         "loss is a number from 0 to 0.95, not 2",
 		"trace retransmit --seed -1":                            "seed",
 		"trace retransmit --format pdf":                         "choose from text, jsonl, shiviz, perfetto, svg, png, html",
-		"trace retransmit --out x.pdf":                          "does not tell the format: give --format, or a name that ends in .txt",
+		"trace retransmit --out x.pdf":                          "cannot tell the format from the name x.pdf: give --format, or a name that ends in .txt",
 		"trace retransmit --out " + dir + "/no/x.svg":           "cannot write",
 		"trace retransmit --out " + dir + " --format svg":       "it is not a file",
-		"trace retransmit --from soon":                          "--from is \"soon\": give a time of the run",
-		"trace retransmit --to -1s":                             "--to is \"-1s\": give a time of the run",
-		"trace retransmit --to 0s":                              "make --to the later",
+		"trace retransmit --from soon":                          "--from is \"soon\": give a time within the run",
+		"trace retransmit --to -1s":                             "--to is \"-1s\": give a time within the run",
+		"trace retransmit --to 0s":                              "make --to later than --from",
 		"trace retransmit --from 2s --to 1s":                    "nothing is between --from 2s and --to 1s",
 		"trace retransmit --from 5h":                            "no event is left: the run's",
 		"trace retransmit --process server,n9":                  "there is no process \"n9\" in this run: choose from server, client",
 		"trace retransmit --process 2":                          "there is no process \"2\"",
-		"trace retransmit --steps":                              "--steps chooses how to draw, but text is not drawn",
-		"trace retransmit --clocks":                             "--clocks chooses how to draw, but text is not drawn: choose svg, png or html",
-		"trace retransmit --bound 1s --format jsonl":            "--bound chooses how to draw, but jsonl is not drawn",
-		"trace retransmit --no-folds --format perfetto":         "--no-folds chooses how to draw",
-		"trace retransmit --stamps lamport":                     "--stamps chooses how to draw",
+		"trace retransmit --steps":                              "--steps is for pictures, but text is not a picture format",
+		"trace retransmit --clocks":                             "--clocks is for pictures, but text is not a picture format: choose svg, png or html",
+		"trace retransmit --bound 1s --format jsonl":            "--bound is for pictures, but jsonl is not a picture format",
+		"trace retransmit --no-folds --format perfetto":         "--no-folds is for pictures",
+		"trace retransmit --stamps lamport":                     "--stamps is for pictures",
 		"trace retransmit --stamps scalar --format svg":         "--stamps is \"scalar\": choose lamport or vector",
 		"trace retransmit --stamps= --format svg":               "choose lamport or vector",
-		"trace retransmit --bound 0s --format svg":              "--bound is 0s: say how long a message may be under way",
+		"trace retransmit --bound 0s --format svg":              "--bound is 0s: give the longest allowed message delay",
 		"trace retransmit --bound soon --format svg":            "--bound",
 		"trace retransmit --steps --stamps vector --format svg": "--stamps is for a space-time diagram: leave out --stamps or --steps",
 		"trace retransmit --steps --no-folds --format svg":      "--no-folds is for a space-time diagram",
@@ -72,7 +72,7 @@ func TestTraceInEveryFormat(t *testing.T) {
 		want, err := experiment.Trace(e.Name, nil, 3)
 		if err != nil {
 			code, out, errs := call("trace", e.Name, "--seed", "3")
-			if code != 2 || out != "" || !strings.Contains(errs, "simulates nothing") || strings.Count(errs, "\n") != 1 {
+			if code != 2 || out != "" || !strings.Contains(errs, "does not simulate any processes") || strings.Count(errs, "\n") != 1 {
 				t.Errorf("faultline trace %s: exit %d, %q, %q", e.Name, code, out, errs)
 			}
 			continue
@@ -249,7 +249,7 @@ func TestTraceOfATerminal(t *testing.T) {
 	defer terminal.Close()
 	for _, format := range []string{"png", "perfetto"} {
 		var errs bytes.Buffer
-		if code := Main([]string{"trace", "retransmit", "--format", format}, terminal, &errs); code != 2 || !strings.Contains(errs.String(), format+" is not for a terminal: give --out FILE.p") {
+		if code := Main([]string{"trace", "retransmit", "--format", format}, terminal, &errs); code != 2 || !strings.Contains(errs.String(), format+" cannot be shown in a terminal: give --out FILE.p") {
 			t.Errorf("%s: exit %d, %s", format, code, errs.String())
 		}
 	}

@@ -19,14 +19,14 @@ func newValidate() *cobra.Command {
 	var full, all, holes bool
 	cmd := &cobra.Command{
 		Use:   "validate NAME…",
-		Short: "Prove that an exercise is finished, or say what it lacks",
+		Short: "Check that an exercise is finished, or say what it lacks",
 		Long: `Validate tries an exercise's checks on right and wrong versions of its solution:
-the solution and three other right versions must earn everything, the stub and
+the solution and three other right versions must earn full marks, the stub and
 doing nothing must earn nothing, and each of five or more wrong versions must
-get its own hint. How each mistake shows is written into mistakes.json.
+get its own hint. The symptoms of each mistake are written to mistakes.json.
 
-With --holes it looks for what no check looks at: it changes single statements of
-the right versions, and lists the changes that still earn everything.`,
+With --holes it looks for gaps in the checks: it changes single statements of
+the right versions, and lists the changes that still earn full marks.`,
 		Example: `  go run . validate 03a-exactly-once
   go run . validate --holes 03a-exactly-once
   go run . validate --all --full`,
@@ -47,7 +47,7 @@ the right versions, and lists the changes that still earn everything.`,
 	}
 	cmd.Flags().BoolVar(&full, "full", false, "judge in the sandbox, too, and with 600 seeds instead of 150; mistakes.json must be up to date")
 	cmd.Flags().BoolVar(&all, "all", false, "validate every exercise")
-	cmd.Flags().BoolVar(&holes, "holes", false, "change single statements of the right versions, and list what no check notices")
+	cmd.Flags().BoolVar(&holes, "holes", false, "change single statements of the right versions, and list the changes that no check notices")
 	cmd.MarkFlagsMutuallyExclusive("holes", "full")
 	return cmd
 }

@@ -16,9 +16,9 @@ import (
 func newWatch() *cobra.Command {
 	return &cobra.Command{
 		Use:   "watch [NAME]",
-		Short: "Grade an exercise each time its notebook is saved, until it has all points",
-		Long: `Watch grades the notebook of an exercise now and whenever you save it, and ends
-when it has all points, or with Ctrl+C. Without a name, watch takes the exercise
+		Short: "Grade an exercise each time its notebook is saved, until it earns full marks",
+		Long: `Watch grades the notebook of an exercise now and whenever you save it. It stops
+at full marks, or when you press Ctrl+C. Without a name, watch takes the exercise
 whose notebook you saved last, or else the first that you have not finished.`,
 		Example: "  go run . watch\n  go run . watch 03a-exactly-once",
 		Args:    cobra.MaximumNArgs(1),
@@ -33,7 +33,7 @@ whose notebook you saved last, or else the first that you have not finished.`,
 				if !errors.Is(err, ErrFailed) {
 					return err == nil, err
 				}
-				fmt.Fprintf(cmd.ErrOrStderr(), "\nWaiting for you to save %s; Ctrl+C ends.\n", path)
+				fmt.Fprintf(cmd.ErrOrStderr(), "\nWaiting for you to save %s; press Ctrl+C to stop.\n", path)
 				return false, nil
 			})
 		},

@@ -40,7 +40,7 @@ func chosen(args []string) (h jupyter.Home, p progress, w work, err error) {
 	if e := p.next(h); e != nil {
 		return h, p, work{e, notebookOf(h, e.Name)}, nil
 	}
-	return h, p, w, fmt.Errorf("every exercise here has all its points: name the one that you mean, such as %s", course.Exercises[0].Name)
+	return h, p, w, fmt.Errorf("you have full marks in every exercise here: name the one you mean, such as %s", course.Exercises[0].Name)
 }
 
 // meant is the exercise of the notebook at that path, or else the one of that

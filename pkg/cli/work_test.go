@@ -61,7 +61,7 @@ func TestCopiesOfExercises(t *testing.T) {
 	if err := json.Unmarshal([]byte(said(t, 0, "hint", copied, "--json")), &given); err != nil || len(given.Hints) != 2 || given.Total != 4 {
 		t.Errorf("%+v, %v", given, err)
 	}
-	if s := said(t, 0, "reset", copied); !strings.Contains(s, "starts over; the earlier one is .faultline/backup/my week 1 (copy)-") {
+	if s := said(t, 0, "reset", copied); !strings.Contains(s, "was reset; the previous version is saved as .faultline/backup/my week 1 (copy)-") {
 		t.Error(s)
 	}
 	fresh, _ := os.ReadFile(copied)

@@ -39,15 +39,15 @@ func newZoo() *cobra.Command {
 	var save string
 	cmd := &cobra.Command{
 		Use:   "zoo [MUTANT]",
-		Short: "Show protocols with a known mistake being caught; with a name, the story of one and its run",
+		Short: "Show how protocols with a known mistake are caught; with a name, explain one and show its run",
 		Long: `Run every mutant, a protocol with a known mistake built in, with the seed that
-shows it, and list the property that it violates and at what virtual time.
+exposes it, and list which property it violates and at what virtual time.
 
-With the name of one, tell its story and what goes wrong. --out or --format
+Given a mutant's name, explain its mistake and what goes wrong. --out or --format
 write its run instead, as ` + "`go run . trace`" + ` does. --save keeps the run's schedule,
-which can be edited, for ` + "`go run . replay`" + `. With --short they take the run
+which can be edited, for ` + "`go run . replay`" + `. With --short they use the run
 shrunk to what the failure needs. --search looks for a failure without the known
-seed, and says what its runs have reached. The formats:
+seed, and says which situations its runs reached. The formats:
 
 ` + formatHelp(),
 		Example: `  go run . zoo
@@ -86,9 +86,9 @@ seed, and says what its runs have reached. The formats:
 		},
 	}
 	cmd.Flags().BoolVar(&asJSON, "json", false, "write JSON")
-	cmd.Flags().StringVar(&save, "save", "", "keep the run in a `file` for replay")
+	cmd.Flags().StringVar(&save, "save", "", "save the run to a `file` for replay")
 	cmd.Flags().BoolVar(&short, "short", false, "show or save the run shrunk to what the failure needs")
-	cmd.Flags().IntVar(&runs, "search", 0, "look for a failure in at most so many aimed `runs`")
+	cmd.Flags().IntVar(&runs, "search", 0, "look for a failure in at most this many aimed `runs`")
 	f.declareShow(cmd)
 	return cmd
 }
@@ -160,7 +160,7 @@ func writeSightings(w io.Writer, list []sighting) error {
 		}
 		fmt.Fprintf(table, "%s\t%s\t%d\t%s\t%s\n", protocol, s.Mutant, s.Seed, s.Property, at)
 	}
-	fmt.Fprintf(table, "\n%d of %d mutants are caught; `go run . zoo MUTANT` tells the story of one\n", caught, len(list))
+	fmt.Fprintf(table, "\n%d of %d mutants are caught; `go run . zoo MUTANT` explains one of them\n", caught, len(list))
 	return table.Flush()
 }
 
@@ -230,7 +230,7 @@ func writeStory(w io.Writer, m zoo.Mutant, s sighting, right trial.Report, trace
 	} else {
 		fmt.Fprintf(&b, "Without the mistake, all %d properties hold with the same seed.\n", len(right.Verdicts))
 	}
-	fmt.Fprintf(&b, "\nUp to then (states, outputs and faults; %d events in all):\n", len(trace.Events))
+	fmt.Fprintf(&b, "\nLeading up to it (states, outputs and faults; %d events in all):\n", len(trace.Events))
 	for _, line := range lastLines(trace, s.At, 12) {
 		b.WriteString(line + "\n")
 	}
@@ -238,10 +238,10 @@ func writeStory(w io.Writer, m zoo.Mutant, s sighting, right trial.Report, trace
 		fmt.Fprintf(&b, "In this whole run, n0 is server 0 and c0 is client %d.\n", trace.Servers)
 	}
 	from, to := around(s.At)
-	fmt.Fprintf(&b, "\nTo see it, draw it:\n  go run . zoo %s --from %v --to %v --out run.svg\nor the whole run, to look around in:\n  go run . zoo %s --out run.html\n",
+	fmt.Fprintf(&b, "\nTo see it, draw it:\n  go run . zoo %s --from %v --to %v --out run.svg\nor explore the whole run:\n  go run . zoo %s --out run.html\n",
 		m.FullName(), from, to, m.FullName())
 	if _, err := game.Find(m.FullName()); err == nil {
-		fmt.Fprintf(&b, "To bring it about yourself:\n  go run . play %s\n", m.FullName())
+		fmt.Fprintf(&b, "To cause it yourself:\n  go run . play %s\n", m.FullName())
 	}
 	_, err := io.WriteString(w, b.String())
 	return err
@@ -252,7 +252,7 @@ func around(at time.Duration) (from, to time.Duration) {
 	return max(at-250*time.Millisecond, 0).Truncate(time.Millisecond), (at + 2*time.Millisecond).Truncate(time.Millisecond)
 }
 
-// lastLines are the last events until then that are no messages.
+// lastLines are the last events until then, other than messages.
 func lastLines(trace *sim.Trace, at time.Duration, n int) (lines []string) {
 	quiet := []sim.EventKind{sim.EventSend, sim.EventDeliver, sim.EventDrop, sim.EventDuplicate, sim.EventTimer, sim.EventWrite, sim.EventSync, sim.EventNote}
 	for _, e := range trace.Events {

@@ -24,7 +24,7 @@ func searchMutant(cmd *cobra.Command, m zoo.Mutant, runs int) error {
 		return fmt.Errorf("--search is %d: ask for at least one run", runs)
 	}
 	if cmd.Flags().NFlag() > 1 {
-		return errors.New("--search only says what it finds: leave out the other flags")
+		return errors.New("--search only reports what it finds: leave out the other flags")
 	}
 	bar := newBar(cmd.ErrOrStderr(), "search")
 	found, err := m.Search(cmd.Context(), explore.Options{Runs: runs, Aim: true, Done: bar.show})

@@ -107,7 +107,7 @@ func TestZooMisuseIsOneSentence(t *testing.T) {
 		"zoo --json --from 1s":                        "--from shows the run of one mutant",
 		"zoo half-quorum --steps":                     "--steps says how the run is shown: add --out FILE or --format",
 		"zoo half-quorum --json --format text":        "choose --format jsonl",
-		"zoo half-quorum --out x.pdf":                 "does not tell the format",
+		"zoo half-quorum --out x.pdf":                 "cannot tell the format",
 		"zoo half-quorum --format text --from 9h":     "no event is left",
 		"zoo half-quorum --format text --process n99": "there is no process \"n99\"",
 		"zoo half-quorum --seed 3":                    "seed",
