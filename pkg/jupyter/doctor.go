@@ -85,7 +85,7 @@ func (h Home) examineFolder() Finding {
 	probe, err := os.CreateTemp(dir, ".probe")
 	if err != nil {
 		f.Says = fmt.Sprintf("%s cannot be written (%v)", dir, plain(err))
-		f.Cure = "make the folder writable, or clone to a place of your own"
+		f.Cure = "make the folder writable, or clone into a folder that you own"
 		return f
 	}
 	probe.Close()
@@ -105,7 +105,7 @@ func (h Home) examineStep(s step) Finding {
 	case exists(h.stamp(s.name)):
 		f.Says, f.Cure = "out of date", setUpCure
 	default:
-		f.Says, f.Cure = "not there", setUpCure
+		f.Says, f.Cure = "missing", setUpCure
 	}
 	if !f.OK && s.optional {
 		f.Says += ": " + s.missing

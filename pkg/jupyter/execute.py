@@ -66,7 +66,7 @@ async def run(path: str, kernel: str, seconds: int, sockets: str) -> None:
                     reason = failure(cell)
             except CellTimeoutError:
                 await manager.shutdown_kernel(now=True)
-                reason = f"no end after {seconds} seconds, the limit for a cell"
+                reason = f"still running after {seconds} seconds, the limit for a cell"
             except DeadKernelError:
                 reason = "the kernel died"
             except asyncio.CancelledError:

@@ -39,7 +39,7 @@ func TestFailingCellsFail(t *testing.T) {
 		"killed":        {"%%\nsyscall.Kill(os.Getpid(), syscall.SIGKILL)", "signal: killed"},
 		"compile error": {"%%\nnosuch.Thing()", "does not compile: line 2: undefined: nosuch"},
 		"test":          {"%test\nfunc TestNo(t *testing.T) { t.Fatal(\"no\") }", "exit status 1"},
-		"time-out":      {"%%\nfmt.Println(\"on and on\")\nfor {\n}", "no end after 5 seconds"},
+		"time-out":      {"%%\nfmt.Println(\"on and on\")\nfor {\n}", "still running after 5 seconds"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if name != "panic" && name != "killed" && name != "time-out" {

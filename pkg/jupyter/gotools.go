@@ -134,9 +134,9 @@ func (h Home) goProblem(what string, err error) error {
 	case strings.Contains(output, "no space left on device"):
 		return fmt.Errorf("the disk is full: free about 2 GB for %s and Go's caches and run this again", h.Dir())
 	case noCache.MatchString(output):
-		return fmt.Errorf("the home folder cannot hold the caches that Go needs: set HOME to a folder that can be written and run this again (details: %s)", h.log())
+		return fmt.Errorf("the home folder cannot hold the caches that Go needs: set HOME to a writable folder and run this again (details: %s)", h.log())
 	case strings.Contains(output, "x509:"):
-		return fmt.Errorf("the Go modules that %s needs could not be downloaded, since Go does not know the certificate of the network (a company's proxy has its own): set SSL_CERT_FILE to the file with that certificate and run this again (details: %s)", what, h.log())
+		return fmt.Errorf("the Go modules that %s needs could not be downloaded, since Go does not trust the network's certificate (company proxies often have their own): set SSL_CERT_FILE to the file with that certificate and run this again (details: %s)", what, h.log())
 	case goRefused.MatchString(output):
 		return fmt.Errorf("the Go modules that %s needs could not be downloaded: check the network, or the proxy that GOPROXY names, and run this again (details: %s)", what, h.log())
 	}

@@ -42,7 +42,7 @@ func Version() string {
 func FindInstalled() (Home, error) {
 	dir, err := os.Getwd()
 	if err != nil {
-		return Home{}, fmt.Errorf("the working directory cannot be read (%v): go to a folder of yours and run this again", err)
+		return Home{}, fmt.Errorf("the working directory cannot be read (%v): go to one of your own folders and run this again", err)
 	}
 	h := Home{Folder: courseAround(dir)}
 	if self, err := os.Executable(); err == nil {
@@ -53,11 +53,11 @@ func FindInstalled() (Home, error) {
 	}
 	version := Version()
 	if version == "" {
-		return Home{}, fmt.Errorf("%s is not inside a clone of Faultline, and this program was not installed by `go install %s@latest`: do either", dir, Module)
+		return Home{}, fmt.Errorf("%s is not inside a clone of Faultline, and this program was not installed by `go install %s@latest`: run it in a clone, or install it that way", dir, Module)
 	}
 	cache, err := os.UserCacheDir()
 	if err != nil {
-		return Home{}, fmt.Errorf("there is no folder for what set-up makes (%v): set HOME, or XDG_CACHE_HOME, to one that can be written", err)
+		return Home{}, fmt.Errorf("set-up has nowhere to put its files (%v): set HOME or XDG_CACHE_HOME to a writable folder", err)
 	}
 	h.Root = filepath.Join(cache, "faultline", version)
 	return h, nil

@@ -94,7 +94,7 @@ func Lab(ctx context.Context, h Home, opt LabOptions, out io.Writer) error {
 	announce(opt, port, out)
 	err = <-ended
 	if ctx.Err() != nil {
-		fmt.Fprintln(out, "JupyterLab has ended.")
+		fmt.Fprintln(out, "JupyterLab has stopped.")
 		return nil
 	}
 	return labEnd(err)
@@ -201,7 +201,7 @@ func waitReady(ctx context.Context, opt LabOptions, port int, ended chan error) 
 
 func announce(opt LabOptions, port int, out io.Writer) {
 	url := fmt.Sprintf("http://%s%s?token=%s", net.JoinHostPort(reachable(opt.IP), strconv.Itoa(port)), opt.baseURL(), opt.Token)
-	fmt.Fprintf(out, "JupyterLab is at %s (Ctrl-C ends it)\n", url)
+	fmt.Fprintf(out, "JupyterLab is at %s (press Ctrl+C to stop it)\n", url)
 	if !opt.NoBrowser && !openBrowser(url) {
 		fmt.Fprintln(out, "No browser could be opened: open the address yourself.")
 	}
@@ -250,7 +250,7 @@ func labEnd(err error) error {
 	if err == nil {
 		return nil
 	}
-	return fmt.Errorf("JupyterLab ended by itself (%v): what it said is above; `go run . doctor` checks the set-up", err)
+	return fmt.Errorf("JupyterLab stopped unexpectedly (%v): its output is above; `go run . doctor` checks the set-up", err)
 }
 
 // choosePort finds a free port. One that was asked for and is taken is an

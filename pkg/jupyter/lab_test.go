@@ -58,7 +58,7 @@ func TestLabStartsAndEnds(t *testing.T) {
 		t.Errorf("without the token the answer is %d", code)
 	}
 	said := lab.end()
-	if !strings.Contains(said, "JupyterLab is at http://127.0.0.1:") || !strings.Contains(said, "has ended") {
+	if !strings.Contains(said, "JupyterLab is at http://127.0.0.1:") || !strings.Contains(said, "has stopped") {
 		t.Errorf("it said:\n%s", said)
 	}
 }

@@ -14,8 +14,8 @@ func TestProblemsOfTheMachineHaveACure(t *testing.T) {
 		tell       func(error) error
 		said, cure string
 	}{
-		{goSays, "go: could not create module cache: mkdir /home/me: permission denied", "set HOME to a folder"},
-		{goSays, "build cache is required, but could not be located: GOCACHE is not defined and neither $XDG_CACHE_HOME nor $HOME are defined", "set HOME to a folder"},
+		{goSays, "go: could not create module cache: mkdir /home/me: permission denied", "set HOME to a writable folder"},
+		{goSays, "build cache is required, but could not be located: GOCACHE is not defined and neither $XDG_CACHE_HOME nor $HOME are defined", "set HOME to a writable folder"},
 		{goSays, "go: example.org/x@v1: Get \"https://example.org\": tls: failed to verify certificate: x509: certificate signed by unknown authority", "set SSL_CERT_FILE"},
 		{goSays, "go: writing /tmp/x: no space left on device", "free about 2 GB"},
 		{goSays, "dial tcp: lookup proxy.example.org: no such host", "check the network"},

@@ -105,7 +105,7 @@ func venvProblem(py python, err error) error {
 	if output := outputOf(err); noVenvModule.MatchString(output) {
 		return fmt.Errorf("Python %s at %s has no venv module: install it (on Debian and Ubuntu the package is python3-venv) and run this again", py.version, py.path)
 	}
-	return fmt.Errorf("the Python environment could not be made: %w", err)
+	return fmt.Errorf("the Python environment could not be created: %w", err)
 }
 
 var pipRefused = regexp.MustCompile(`(?i)failed to establish a new connection|connection refused|NewConnectionError|name resolution|name or service not known|` +
@@ -119,7 +119,7 @@ func (h Home) pipProblem(err error) error {
 	case strings.Contains(output, "No space left on device"):
 		return fmt.Errorf("the disk is full: free about 1 GB for %s and run this again", h.Dir())
 	case strings.Contains(output, "CERTIFICATE_VERIFY_FAILED"):
-		return fmt.Errorf("the Python packages could not be downloaded, since pip does not know the certificate of the network (a company's proxy has its own): set PIP_CERT to the file with that certificate and run this again (details: %s)", h.log())
+		return fmt.Errorf("the Python packages could not be downloaded, since pip does not trust the network's certificate (company proxies often have their own): set PIP_CERT to the file with that certificate and run this again (details: %s)", h.log())
 	case pipRefused.MatchString(output):
 		return fmt.Errorf("the Python packages could not be downloaded: check the network, or the proxy and index that pip is configured with, and run this again (details: %s)", h.log())
 	}

@@ -23,7 +23,7 @@ import (
 // Each step is reported to out with the time it took. An error is one
 // sentence that says what to do.
 func Setup(ctx context.Context, h Home, out io.Writer) error {
-	report := newReporter(out, fmt.Sprintf("Setting up %s (once; later starts skip what is done)", h.Dir()))
+	report := newReporter(out, fmt.Sprintf("Setting up %s (once; later starts skip the finished steps)", h.Dir()))
 	for _, dir := range []string{h.Dir(), h.Bin(), h.Cells(), h.stamps(), h.state()} {
 		if err := os.MkdirAll(dir, 0o755); err != nil {
 			return h.writable(err)
@@ -154,7 +154,7 @@ func (h Home) labSteps() []step {
 			makes: []string{h.Python(), filepath.Join(h.Venv(), "etc", "jupyter", "nbgrader_config.py")},
 			do:    func(context.Context) error { return h.writable(h.writeSettings()) },
 		}, {
-			name: "charts", says: "the renderer of pictures",
+			name: "charts", says: "the picture renderer",
 			key:   h.extensionKey,
 			makes: []string{h.Python(), filepath.Join(h.extensionDir(), "package.json")},
 			do:    func(context.Context) error { return h.writable(h.installExtension()) },
@@ -178,14 +178,14 @@ func (h Home) toolSteps(m machine) []step {
 			makes: []string{h.Faultline()},
 			do:    func(ctx context.Context) error { return h.build(ctx, m.goCmd, h.Root, ".", "faultline") },
 			// Someone who is changing our sources keeps the last one that built.
-			optional: exists(h.Faultline()), missing: "the program built last time stays in use",
+			optional: exists(h.Faultline()), missing: "the previous build stays in use",
 		}, {
-			name: "cells", says: "what cells import, compiled once",
+			name: "cells", says: "packages for cells, compiled once",
 			key:      always("2", m.goVersion, m.sources),
 			do:       h.warm,
 			optional: true, missing: "the first cells will be slow",
 		}, {
-			name: "sandbox", says: "what grading imports, compiled once",
+			name: "sandbox", says: "packages for grading, compiled once",
 			key:      always("2", m.goVersion, m.sources),
 			do:       h.warmSandbox,
 			optional: true, missing: "the first grade will be slow",

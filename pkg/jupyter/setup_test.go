@@ -174,7 +174,7 @@ func TestInterruptedSetupSaysSo(t *testing.T) {
 		within(30*time.Second, func() bool { return exists(hung) })
 		cancel()
 	}()
-	oneSentence(t, Setup(ctx, smallClone(t), &bytes.Buffer{}), "interrupted", "the same command completes it")
+	oneSentence(t, Setup(ctx, smallClone(t), &bytes.Buffer{}), "interrupted", "run the same command again to continue")
 }
 
 func TestSetupInReadOnlyFolder(t *testing.T) {

@@ -30,7 +30,7 @@ type step struct {
 	missing  string
 }
 
-var errInterrupted = errors.New("set-up was interrupted; what is done is kept, and the same command completes it")
+var errInterrupted = errors.New("set-up was interrupted; run the same command again to continue where it stopped")
 
 // done reports whether the step's result is there, for the key given.
 func (s step) done(h Home, key string) bool {
@@ -85,7 +85,7 @@ func (h Home) writable(err error) error {
 	if err == nil {
 		return nil
 	}
-	return fmt.Errorf("%s cannot be written (%v): make the folder writable, or clone to a place of your own", h.Dir(), plain(err))
+	return fmt.Errorf("%s cannot be written (%v): make the folder writable, or clone into a folder that you own", h.Dir(), plain(err))
 }
 
 // plain strips the operation and path from a file error: "permission denied".

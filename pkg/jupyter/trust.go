@@ -19,7 +19,7 @@ func (h Home) trust(ctx context.Context, out io.Writer) error {
 		return nil
 	}
 	s := step{
-		name: "trust", says: "trust in the course's notebooks",
+		name: "trust", says: "marking the course's notebooks as trusted",
 		key: func() (string, error) {
 			parts := []string{"1"}
 			for _, name := range notebooks {

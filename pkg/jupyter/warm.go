@@ -13,7 +13,7 @@ var notForCells = []string{"pkg/cli", "pkg/grade", "pkg/jupyter", "pkg/sandbox",
 // warm compiles everything that cells import.
 func (h Home) warm(ctx context.Context) error {
 	if _, err := h.Toolchain(ctx, ""); err != nil {
-		return h.goProblem("what cells import", err)
+		return h.goProblem("the code that cells import", err)
 	}
 	return ctx.Err()
 }
@@ -56,7 +56,7 @@ const WarmVerb = "warm"
 func (h Home) warmSandbox(ctx context.Context) error {
 	_, err := h.run(ctx, command{dir: h.Root, argv: []string{h.Faultline(), WarmVerb}})
 	if err != nil {
-		return h.goProblem("the sandbox's side of grading", err)
+		return h.goProblem("the grading sandbox", err)
 	}
 	return nil
 }

@@ -112,7 +112,7 @@ func (v Verdict) again(f check.Result, quote func(string) string) string {
 	if runtime.GOOS == "js" {
 		return ""
 	}
-	return " To see it again, type in a terminal: " + quote(fmt.Sprintf("%s --seed %d", v.Replay, f.Seed))
+	return " To replay it, run this in a terminal: " + quote(fmt.Sprintf("%s --seed %d", v.Replay, f.Seed))
 }
 
 func asCode(text string) string { return "<code>" + html.EscapeString(text) + "</code>" }

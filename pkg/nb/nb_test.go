@@ -187,7 +187,7 @@ func TestCard(t *testing.T) {
 	}
 	for _, want := range []string{
 		"03a-exactly-once: 2 of 10 points", "✓ perfect", "✗ loss", "0/3", "Hint: Who sends again",
-		"Seed 17 fails at 40ms", "type in a terminal: faultline grade 03a-exactly-once --seed 17",
+		"Seed 17 fails at 40ms", "run this in a terminal: faultline grade 03a-exactly-once --seed 17",
 		"Check loss fails in the run with seed 17. Space-time diagram of 2 processes", "At 40ms: ann's deposit took no effect.",
 	} {
 		if !strings.Contains(out, want) {

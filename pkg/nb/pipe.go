@@ -66,7 +66,7 @@ func (p *pipes) send(data *protocol.DisplayData) error {
 	for {
 		var answer protocol.CommValue
 		if err := p.in.Decode(&answer); err != nil {
-			return fmt.Errorf("its answer does not come: %w", err)
+			return fmt.Errorf("no answer arrived: %w", err)
 		}
 		if answer.Address == protocol.GonbuiSyncAckAddress && answer.Value == p.sent {
 			return nil

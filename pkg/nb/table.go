@@ -22,7 +22,7 @@ type Row []any
 func Table(head []string, rows ...Row) {
 	for i, r := range rows {
 		if len(r) > len(head) {
-			fail(fmt.Errorf("nb: row %d of the table has %d cells and the head has %d: name every column", i+1, len(r), len(head)))
+			fail(fmt.Errorf("nb: row %d of the table has %d cells, but the header has %d: name every column", i+1, len(r), len(head)))
 			return
 		}
 	}

@@ -107,7 +107,7 @@ func jsonProblem(data []byte, err error) string {
 	case errors.As(err, &syntax):
 		return fmt.Sprintf("line %d is not JSON (%v)", lineAt(data, syntax.Offset), err)
 	case errors.Is(err, io.ErrUnexpectedEOF):
-		return "the file ends in the middle"
+		return "the file is cut short"
 	}
 	return err.Error()
 }
@@ -128,7 +128,7 @@ func parseCell(value any) (*Cell, error) {
 		return nil, err
 	}
 	if c.Type != Code && c.Type != Markdown && c.Type != Raw {
-		return nil, fmt.Errorf("cell_type %q is none of code, markdown and raw", c.Type)
+		return nil, fmt.Errorf("cell_type %q is not code, markdown or raw", c.Type)
 	}
 	if _, ok := f["id"]; ok {
 		if c.ID, err = f.text("id"); err != nil {

@@ -12,7 +12,7 @@ func TestMalformedNotebooks(t *testing.T) {
 	for text, want := range map[string]string{
 		"":                                  "the file is empty",
 		" \n ":                              "the file is empty",
-		"{":                                 "ends in the middle",
+		"{":                                 "is cut short",
 		"{\n\n x":                           "line 3 is not JSON",
 		"[]":                                "not an object",
 		"{} {}":                             "something follows",

@@ -137,7 +137,7 @@ func (b *Book) remember(r Run, problems []Problem) {
 		}
 		name := undefined.FindStringSubmatch(p.Message)
 		if name != nil && b.past[name[1]] > 0 {
-			problems[i].Cure = fmt.Sprintf("cell [%d] declared `%s` and is no longer as it was: run the cell that declares it now", b.past[name[1]], name[1])
+			problems[i].Cure = fmt.Sprintf("cell [%d] used to declare `%s`, but has changed: run the cell that declares it now", b.past[name[1]], name[1])
 		} else if meant := b.misspelt(r, p); meant != "" {
 			problems[i].Cure = "did you mean `" + meant + "`?"
 		} else if name != nil {
@@ -169,7 +169,7 @@ func (b *Book) setAside(broken []*Unit) []string {
 		if len(fresh[c]) > 1 {
 			verb = "fit"
 		}
-		notes = append(notes, fmt.Sprintf("%s, from cell [%d], no longer %s: run that cell again.", and(fresh[c]), c.Number, verb))
+		notes = append(notes, fmt.Sprintf("%s, from cell [%d], no longer %s the other cells: run that cell again.", and(fresh[c]), c.Number, verb))
 	}
 	return notes
 }

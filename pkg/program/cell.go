@@ -151,7 +151,7 @@ func (c *Cell) body(at int, lines []string) *Unit {
 	main := c.Main
 	switch {
 	case err == nil && len(units) > 0:
-		err = errors.New("there is a } too many")
+		err = errors.New("there is one } too many")
 	case err == nil:
 		return main
 	}

@@ -113,7 +113,7 @@ func readCrash(text string) *Crash {
 	c := &Crash{Message: reason(head)}
 	stack, _, _ := strings.Cut(stacks, "\n\n")
 	if OutOfMemory(head) || OutOfMemory(stack) {
-		c.Message = "The cell needs more memory than it may have: does something grow without end?"
+		c.Message = "The cell has exceeded its memory limit: does something keep growing?"
 	}
 	lines := strings.Split(stack, "\n")
 	for i := 1; i < len(lines); i++ {
@@ -142,7 +142,7 @@ func reason(head string) string {
 		case strings.HasPrefix(line, "fatal error: all goroutines are asleep"):
 			return "The cell waits for ever: all goroutines are asleep (deadlock)."
 		case strings.HasPrefix(line, "runtime: goroutine stack exceeds"), strings.HasPrefix(line, "fatal error: stack overflow"):
-			return "A function calls itself without end (stack overflow)."
+			return "A function calls itself endlessly (stack overflow)."
 		case strings.HasPrefix(line, "panic: "), strings.HasPrefix(line, "fatal error: "), strings.HasPrefix(line, "SIGSEGV: "):
 			line = strings.TrimSuffix(line, " [recovered]")
 			if what := strings.TrimPrefix(line, "panic: "); address.MatchString(what) {

@@ -15,7 +15,7 @@ var crashing = []struct{ body, message, printed, frames string }{
 	{`panic("the bank is gone")`, "panic: the bank is gone", "", "[cell [3], line 2]"},
 	{`println("hello"); var p *int; *p = 1`, "panic: runtime error: invalid memory address or nil pointer dereference", "hello\n", "[cell [3], line 2]"},
 	{`clerk{}.add(3)`, "panic: runtime error: index out of range [3] with length 0", "", "[clerk.add, cell [7], line 5 cell [3], line 2]"},
-	{`deep(1)`, "A function calls itself without end (stack overflow).", "", ""},
+	{`deep(1)`, "A function calls itself endlessly (stack overflow).", "", ""},
 	{`select {}`, "The cell waits for ever: all goroutines are asleep (deadlock).", "", "[cell [3], line 2]"},
 	{`panic(struct{ a *int }{})`, "panic with a value that cannot be printed", "", "[cell [3], line 2]"},
 	{`println("panic: no, only a joke")`, "", "panic: no, only a joke\n", ""},
@@ -75,7 +75,7 @@ func TestCrash(t *testing.T) {
 // a program gets is a matter of chance, so they are recorded.
 func TestCrashAtMemoryLimit(t *testing.T) {
 	const (
-		memory = "The cell needs more memory than it may have: does something grow without end?"
+		memory = "The cell has exceeded its memory limit: does something keep growing?"
 		stack  = "\n\ngoroutine 0 gp=0x556dc0 m=0 mp=0x557b80 [idle]:\n"
 		signal = "SIGSEGV: segmentation violation\nPC=0x42c95d m=0 sigcode=1 addr=0x0" + stack
 	)

@@ -4,15 +4,15 @@ package program
 var blocksSlipped = []slipped{
 	{`fmt.Println("hello")`,
 		`expected declaration, found fmt`,
-		"put a line `%%` above what is to run"},
+		"put a line `%%` above the statements that should run"},
 	{`leader := 2`,
 		`expected declaration, found leader`,
-		"put a line `%%` above what is to run"},
+		"put a line `%%` above the statements that should run"},
 	{`leader := 2
 %%
 fmt.Println(leader)`,
 		`expected declaration, found leader`,
-		"move it below the line `%%`, where things run"},
+		"move it below the line `%%`, where statements run"},
 	{`%%
 for i in range(10):
     fmt.Println(i)`,
@@ -83,7 +83,7 @@ if x == 1 {
 	{`%%
 if x == 1 fmt.Println(x)`,
 		`expected ';', found fmt`,
-		"put braces around what is to run: `if x == 1 { fmt.Println(x) }`"},
+		"put braces around the body: `if x == 1 { fmt.Println(x) }`"},
 	{`def f(x):
     return x`,
 		`expected declaration, found def`,
@@ -128,7 +128,7 @@ if x == 1 fmt.Println(x)`,
 	{`%%
 square := lambda x: x * x`,
 		`expected ';', found x`,
-		"write a function without a name in full, as in `func(x int) int { return x * x }`"},
+		"write out an anonymous function, as in `func(x int) int { return x * x }`"},
 	{`%%
 except ValueError as e:
     x = 2`,

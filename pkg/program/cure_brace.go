@@ -108,10 +108,10 @@ func (c *complaint) declaration() string {
 	}
 	for i := c.at + 1; i < len(c.lines); i++ {
 		if startsMain(command(c.lines[i])) {
-			return "move it below the line `%%`, where things run"
+			return "move it below the line `%%`, where statements run"
 		}
 	}
-	return "put a line `%%` above what is to run"
+	return "put a line `%%` above the statements that should run"
 }
 
 // nearlySame says whether two words are the same but for one letter, or two that have

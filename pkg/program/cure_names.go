@@ -22,7 +22,7 @@ var pythonCalls = map[string]string{
 	"isinstance": "write `_, ok := $first.($second)`",
 }
 
-// pythonWords are names of Python that are no calls.
+// pythonWords are Python names other than functions.
 var pythonWords = map[string]string{
 	"True": "write `true`", "False": "write `false`", "None": "write `nil`", "null": "write `nil`",
 	"pass": "delete it: a block may be empty", "random": "a process gets random numbers from `env.Rand()`",
@@ -43,9 +43,9 @@ func (c *complaint) undefined() string {
 	}
 	if name == "self" || name == "this" {
 		if head := c.function(); submatch(`^func \((\w+) `, head) != nil {
-			return "this method calls it `" + submatch(`^func \((\w+) `, head)[1] + "`"
+			return "in this method it is called `" + submatch(`^func \((\w+) `, head)[1] + "`"
 		}
-		return "a method declares it: `func (" + name + " *T) name() { … }`"
+		return "only a method has one, and must declare it: `func (" + name + " *T) name() { … }`"
 	}
 	if submatch(`^\s*func .*[(,]\s*`+name+`\s*[,)]`, c.line) != nil {
 		return "a parameter needs its type, as in `" + name + " int`"
@@ -145,8 +145,8 @@ func (c *complaint) unused() string {
 var pythonMethods = map[string]map[string]string{
 	"[]": {
 		"append": "write `$x = append($x, $args)`", "extend": "write `$x = append($x, $args...)`",
-		"pop":    "`$x[len($x)-1]` is the last, and `$x = $x[:len($x)-1]` removes it",
-		"pop(0)": "`$x[0]` is the first, and `$x = $x[1:]` removes it",
+		"pop":    "`$x[len($x)-1]` is the last element, and `$x = $x[:len($x)-1]` removes it",
+		"pop(0)": "`$x[0]` is the first element, and `$x = $x[1:]` removes it",
 		"insert": "write `$x = slices.Insert($x, $args)`", "index": "write `slices.Index($x, $args)`",
 		"remove": "write `$x = slices.Delete($x, i, i+1)`, where `i` is its index",
 		"sort":   "write `slices.Sort($x)`", "reverse": "write `slices.Reverse($x)`", "copy": "write `slices.Clone($x)`",
@@ -202,9 +202,9 @@ func (c *complaint) dynamic() string {
 			return fmt.Sprintf("put the type in parentheses: `%s.(%s)`", m[1], m[2])
 		}
 		if t := submatch(`type (\w+) struct ?\{[^}]*\b`+m[2]+`\b`, strings.Join(c.lines, "\n")); t != nil {
-			return fmt.Sprintf("say first what it is: `%s.(%s).%s`", m[1], t[1], m[2])
+			return fmt.Sprintf("state its type first: `%s.(%s).%s`", m[1], t[1], m[2])
 		}
-		return fmt.Sprintf("say first what it is, as in `%s.(Number).%[2]s` for a type `Number`", m[1], m[2])
+		return fmt.Sprintf("state its type first, as in `%s.(Number).%[2]s` for a type `Number`", m[1], m[2])
 	}
 	if m := submatch(`^(\S+) \(type\) is not an expression`, c.message); m != nil {
 		if v := submatch(`([\w.]+) [!=]= `+regexp.QuoteMeta(m[1])+`\b`, c.line); v != nil {
@@ -218,9 +218,9 @@ func (c *complaint) dynamic() string {
 		return "write `switch m := message.(type) {` and a `case` for each type"
 	}
 	if m := submatch(`^cannot (?:use|range over|index) (\S+) \(variable of interface type any\)(?: as (\S+) value)?`, c.message); m != nil && m[2] != "" {
-		return fmt.Sprintf("say first what it is: `%s.(%s)`", m[1], m[2])
+		return fmt.Sprintf("state its type first: `%s.(%s)`", m[1], m[2])
 	} else if m != nil {
-		return fmt.Sprintf("say first what it is, as in `%s.([]int)`", m[1])
+		return fmt.Sprintf("state its type first, as in `%s.([]int)`", m[1])
 	}
 	return ""
 }

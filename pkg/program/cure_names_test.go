@@ -20,7 +20,7 @@ x := 1
 x := 2
 fmt.Println(x)`,
 		`no new variables on left side of :=`,
-		"it exists already, so use `=`: `x = 2`"},
+		"it already exists, so use `=`: `x = 2`"},
 	{`type Server struct{ votes int }
 
 func (s *Server) f() {
@@ -93,7 +93,7 @@ pass`,
 
 type Server struct{ votes int }`,
 		`undefined: self`,
-		"this method calls it `s`"},
+		"in this method it is called `s`"},
 	{`%%
 env.Send(1, 2)`,
 		`undefined: env`,

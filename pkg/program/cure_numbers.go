@@ -32,9 +32,9 @@ func convert(x, from, to string) (why, code string) {
 	case to == durationType && isFloat(from):
 		return "give the unit", "time.Duration(" + operand + "*float64(time.Second))"
 	case from == durationType && isFloat(to):
-		return "take its seconds", operand + ".Seconds()"
+		return "convert it to seconds", operand + ".Seconds()"
 	case from == durationType && numberType.MatchString(to):
-		return "take its milliseconds", to + "(" + operand + ".Milliseconds())"
+		return "convert it to milliseconds", to + "(" + operand + ".Milliseconds())"
 	case isFloat(from) && numberType.MatchString(to) && !isFloat(to):
 		return "this drops the fraction", to + "(" + x + ")"
 	case numberType.MatchString(from) && numberType.MatchString(to):
@@ -47,7 +47,7 @@ func convert(x, from, to string) (why, code string) {
 	return "", ""
 }
 
-// misfit is about a value that is due to be of another type.
+// misfit is about a value of the wrong type.
 func (c *complaint) misfit() string {
 	m := submatch(`^cannot use (.+?) \((?:variable|value|constant .+|field) of (?:\w+ )?type (.+?)\) as (\S+) value in`, c.message)
 	if m == nil {
@@ -65,7 +65,7 @@ func (c *complaint) misfit() string {
 		return ""
 	}
 	if made := c.madeOf(x); isFloat(to) && made != "" {
-		return fmt.Sprintf("write `%s.0` instead of `%[1]s` where you make `%s`, or here `%s`", made, x, code)
+		return fmt.Sprintf("write `%s.0` instead of `%[1]s` where you declare `%s`, or write `%s` here", made, x, code)
 	}
 	return why + ": `" + code + "`"
 }
@@ -97,7 +97,7 @@ func (c *complaint) constant() string {
 		return "a single character goes in single quotes; a longer string needs the type `string`"
 	}
 	if m := submatch(`^cannot use nil as (\S+) value`, c.message); m != nil {
-		return "`nil` is not a `" + m[1] + "`: choose a value that means none"
+		return "`nil` is not a `" + m[1] + "`: choose a value to stand for \"none\""
 	}
 	m := submatch(`^(?:cannot use )?(.+?) \(untyped float constant.*?\) (?:as (\S+) value in .*\(truncated\)|truncated to (\S+))`, c.message)
 	if m == nil {
@@ -111,10 +111,10 @@ func (c *complaint) constant() string {
 		return exact(m[1], time.Second)
 	}
 	if v := submatch(`([\w.]+) ([*/])= `+x+`$`, c.line); v != nil && m[3] == "int" {
-		return fmt.Sprintf("convert there and back: `%s = int(float64(%[1]s) %s %s)`", v[1], v[2], m[1])
+		return fmt.Sprintf("convert to `float64` and back: `%s = int(float64(%[1]s) %s %s)`", v[1], v[2], m[1])
 	}
 	if v := submatch(`([\w.]+) ([*/]) `+x+`\b`, c.line); v != nil && m[3] == "int64" {
-		return fmt.Sprintf("for a duration, convert there and back: `time.Duration(float64(%s) %s %s)`", v[1], v[2], m[1])
+		return fmt.Sprintf("for a duration, convert to `float64` and back: `time.Duration(float64(%s) %s %s)`", v[1], v[2], m[1])
 	} else if v != nil && m[3] != "" {
 		return fmt.Sprintf("convert first: `float64(%s) %s %s`", v[1], v[2], m[1])
 	}
@@ -149,7 +149,7 @@ func exact(part string, unit time.Duration) string {
 // mismatch is about an operator between two types.
 func (c *complaint) mismatch() string {
 	if m := submatch(`^invalid operation: (\S+) ([<>]=?) (\S+) \(operator .* not defined on interface`, c.message); m != nil {
-		return fmt.Sprintf("say first what it is, as in `%s.(int) %s %s`", m[1], m[2], m[3])
+		return fmt.Sprintf("state its type first, as in `%s.(int) %s %s`", m[1], m[2], m[3])
 	}
 	m := submatch(`^invalid operation: (.+) \(mismatched types (.+) and (.+)\)$`, c.message)
 	if m == nil {
@@ -181,9 +181,9 @@ func combine(x, a, op, y, b string) string {
 	write := func(why, x, y string) string { return fmt.Sprintf("%s: `%s %s %s`", why, x, op, y) }
 	switch {
 	case a == "any" && constant != nil:
-		return write("say first what it is", x+".("+strings.Replace(constant[1], "float", "float64", 1)+")", y)
+		return write("state its type first", x+".("+strings.Replace(constant[1], "float", "float64", 1)+")", y)
 	case a == "any" && numberType.MatchString(b):
-		return write("say first what it is", x+".("+b+")", y)
+		return write("state its type first", x+".("+b+")", y)
 	case strings.HasPrefix(a, "func()"):
 		return write("call it with parentheses", x+"()", y)
 	case a == "string" && b == "untyped rune":
@@ -193,7 +193,7 @@ func combine(x, a, op, y, b string) string {
 	case b == "untyped nil" && a == "string":
 		return write("compare with the empty string", x, `""`)
 	case b == "untyped nil" && numberType.MatchString(a):
-		return "a number is never `nil`: compare it with a value that means none"
+		return "a number is never `nil`: compare it with a value that stands for \"none\""
 	case strings.HasPrefix(a, "[]") && (op == "+" || op == "+="):
 		return fmt.Sprintf("add to a list with `%s = append(%[1]s, %s)`", x, y)
 	case strings.HasSuffix(a, "string") && strings.HasSuffix(b, "int") && op == "*":
@@ -206,11 +206,11 @@ func combine(x, a, op, y, b string) string {
 		return write("turn it into a string", "fmt.Sprint("+x+")", y)
 	case a == durationType && isFloat(b) && times:
 		if strings.HasSuffix(op, "=") {
-			return fmt.Sprintf("convert there and back: `%s = time.Duration(float64(%[1]s) %s %s)`", x, op[:1], y)
+			return fmt.Sprintf("convert to `float64` and back: `%s = time.Duration(float64(%[1]s) %s %s)`", x, op[:1], y)
 		}
-		return fmt.Sprintf("convert there and back: `time.Duration(float64(%s) %s %s)`", x, op, y)
+		return fmt.Sprintf("convert to `float64` and back: `time.Duration(float64(%s) %s %s)`", x, op, y)
 	case isFloat(a) && b == durationType && op == "*":
-		return fmt.Sprintf("convert there and back: `time.Duration(%s * float64(%s))`", x, y)
+		return fmt.Sprintf("convert to `float64` and back: `time.Duration(%s * float64(%s))`", x, y)
 	case a == durationType && numberType.MatchString(b) && times:
 		return write("convert the number", x, "time.Duration("+y+")")
 	case numberType.MatchString(a) && b == durationType && op == "*":

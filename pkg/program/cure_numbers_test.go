@@ -7,7 +7,7 @@ var numbersSlipped = []slipped{
 loss, seed := 0, uint64(50)
 count(loss, seed)`,
 		`cannot use loss (variable of type int) as float64 value in argument to count`,
-		"write `0.0` instead of `0` where you make `loss`, or here `float64(loss)`"},
+		"write `0.0` instead of `0` where you declare `loss`, or write `float64(loss)` here"},
 	{`func f(n int) float64 {
 	return math.Pow(0.5, n)
 }`,
@@ -66,17 +66,17 @@ fmt.Println(n * time.Millisecond)`,
 x := 1.5
 fmt.Println(x * time.Second)`,
 		`invalid operation: x * time.Second (mismatched types float64 and time.Duration)`,
-		"convert there and back: `time.Duration(x * float64(time.Second))`"},
+		"convert to `float64` and back: `time.Duration(x * float64(time.Second))`"},
 	{`%%
 d := time.Second
 fmt.Println(d * 0.5)`,
 		`0.5 truncated to int64`,
-		"for a duration, convert there and back: `time.Duration(float64(d) * 0.5)`"},
+		"for a duration, convert to `float64` and back: `time.Duration(float64(d) * 0.5)`"},
 	{`%%
 d, x := time.Second, 0.5
 d *= x`,
 		`invalid operation: d *= x (mismatched types time.Duration and float64)`,
-		"convert there and back: `d = time.Duration(float64(d) * x)`"},
+		"convert to `float64` and back: `d = time.Duration(float64(d) * x)`"},
 	{`%%
 n := 3
 fmt.Println(time.Second > n)`,
@@ -86,7 +86,7 @@ fmt.Println(time.Second > n)`,
 	return d
 }`,
 		`cannot use d (variable of int64 type time.Duration) as float64 value in return statement`,
-		"take its seconds: `d.Seconds()`"},
+		"convert it to seconds: `d.Seconds()`"},
 	{`func f(env sim.Env, n int) {
 	env.Send(n, "hello")
 }`,

@@ -26,7 +26,7 @@ func (c *complaint) returns() string {
 	case method != nil:
 		return fmt.Sprintf("`%s` returns nothing: write `return` alone", method[1])
 	case want != "":
-		return fmt.Sprintf("return what the function's first line promises: `(%s)`", want)
+		return fmt.Sprintf("return what the function's first line declares: `(%s)`", want)
 	case head == "":
 		return "nothing can be returned below `%%`: print it with `fmt.Println`"
 	case submatch(`\) \{`, head) == nil || strings.Contains(have, "number") || strings.Contains(have, "nil"):
@@ -43,7 +43,7 @@ var nodeMethods = map[string]string{
 	"Start": "(env sim.Env)", "Receive": "(env sim.Env, from sim.ID, message any)", "Timer": "(env sim.Env, name string)",
 }
 
-// lacking is about a value that has not all methods.
+// lacking is about a value that lacks a method.
 func lacking(x, name, of, why string) string {
 	method := submatch(`method (\w+)`, why)
 	switch {

@@ -57,7 +57,7 @@ func f(message any) int {
 	return message.N
 }`,
 		`message.N undefined (type any has no field or method N)`,
-		"say first what it is: `message.(Number).N`"},
+		"state its type first: `message.(Number).N`"},
 	{`type Number struct{ N int }
 
 func f(message any) int {
@@ -69,17 +69,17 @@ func f(message any) int {
 	return message.Count
 }`,
 		`message.Count undefined (type any has no field or method Count)`,
-		"say first what it is, as in `message.(Number).Count` for a type `Number`"},
+		"state its type first, as in `message.(Number).Count` for a type `Number`"},
 	{`func f(message any) int {
 	return message
 }`,
 		`cannot use message (variable of interface type any) as int value in return statement: need type assertion`,
-		"say first what it is: `message.(int)`"},
+		"state its type first: `message.(int)`"},
 	{`func f(message any) int {
 	return message + 1
 }`,
 		`invalid operation: message + 1 (mismatched types any and untyped int)`,
-		"say first what it is: `message.(int) + 1`"},
+		"state its type first: `message.(int) + 1`"},
 	{`type Number struct{ N int }
 
 func f(message any) bool {
@@ -142,7 +142,7 @@ fmt.Println(Peer{heard: 3})`,
 	return 3
 }`,
 		`not enough return values; have (number); want (int, bool)`,
-		"return what the function's first line promises: `(int, bool)`"},
+		"return what the function's first line declares: `(int, bool)`"},
 	{`type Server struct{}
 
 func (s *Server) Timer(env sim.Env, name string) {

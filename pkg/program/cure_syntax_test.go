@@ -51,7 +51,7 @@ if x = 1 {
 	{`func f(x: int) {
 }`,
 		`missing ',' in parameter list`,
-		"write no colon before a type: `x int`"},
+		"leave out the colon before the type: `x int`"},
 	{`func f(x int = 3) {
 }`,
 		`missing ',' in parameter list`,
@@ -70,7 +70,7 @@ if x = 1 {
 	N: int
 }`,
 		`expected type, found ':'`,
-		"write no colon before a type: `N int`"},
+		"leave out the colon before the type: `N int`"},
 	{`import math as m`,
 		`import path must be a string`,
 		`delete this line: packages need no import here`},
@@ -175,7 +175,7 @@ int x = 3`,
 	{`%%
 type := 3`,
 		`expected a name, found ':='`,
-		"`type` is a keyword of Go: choose another name"},
+		"`type` is a Go keyword: choose another name"},
 	{`%%
 list := [1, 2]`,
 		`unexpected comma; expecting ]`,
@@ -204,7 +204,7 @@ func f(message any) {
 	}
 }`,
 		`expected operand, found 'type'`,
-		"ask for the type with `switch m := message.(type) {` and a `case` for each"},
+		"check the type with `switch m := message.(type) {` and a `case` for each"},
 	{`type Number struct{ N int }
 
 func f(message any) {

@@ -5,7 +5,7 @@ const invalid = `(?:invalid operation: )?`
 
 // typeSlips are what the type checker complains about.
 var typeSlips = compileSlips([]slip{
-	{`no new variables on left side of :=`, `^\s*(.*?) := (.+)$`, "it exists already, so use `=`: `${1} = ${2}`"},
+	{`no new variables on left side of :=`, `^\s*(.*?) := (.+)$`, "it already exists, so use `=`: `${1} = ${2}`"},
 	{`"(.+)" imported and not used`, ``, "delete the import"},
 	{`(?:label|int|u?int64|float64|string|bool)\b.*`, `^\s*(\w+): ([\w.]+) = (.+)$`, "the type comes after the name, without a colon: `var ${1} ${2} = ${3}`"},
 	{`label (?:try|except|finally) `, ``, "Go has no exceptions: a function returns an `error`, and the caller checks `if err != nil { … }`"},

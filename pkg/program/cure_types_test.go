@@ -34,14 +34,14 @@ append(list, 2)`,
 list := []int{1}
 last := list.pop()`,
 		`list.pop undefined (type []int has no field or method pop)`,
-		"`list[len(list)-1]` is the last, and `list = list[:len(list)-1]` removes it"},
+		"`list[len(list)-1]` is the last element, and `list = list[:len(list)-1]` removes it"},
 	{`type Client struct{ Waiting []int }
 
 func (c *Client) f() {
 	c.Waiting.pop(0)
 }`,
 		`c.Waiting.pop undefined (type []int has no field or method pop)`,
-		"`c.Waiting[0]` is the first, and `c.Waiting = c.Waiting[1:]` removes it"},
+		"`c.Waiting[0]` is the first element, and `c.Waiting = c.Waiting[1:]` removes it"},
 	{`%%
 list := []int{1}
 fmt.Println(list.len())`,

@@ -17,13 +17,13 @@ func (f Failure) Error() string { return f.Name + ": " + f.Value }
 
 // Failures that are always said in the same words.
 var (
-	ErrInterrupted = sentence("interrupted", "This cell was stopped. What it has declared is kept.")
+	ErrInterrupted = sentence("interrupted", "This cell was stopped. Its declarations are kept.")
 	ErrNoVerdict   = sentence("no verdict", "The check ended before its verdict: does the code call os.Exit?")
 )
 
 // Ended is the failure of a cell that has passed a limit: "it ran for more than 1h".
 func Ended(why string) Failure {
-	return sentence("ended", "This cell was ended: "+why+". Does a loop in it never end?")
+	return sentence("ended", "This cell was stopped: "+why+". Does a loop in it never end?")
 }
 
 // Exited is the failure of a program that ended with "exit status 3", or the like.

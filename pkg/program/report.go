@@ -60,7 +60,7 @@ func upper(text string) string {
 func (p Problem) Sentence() string {
 	text := upper(p.Error()) + "."
 	if p.Cure != "" {
-		text += " To mend it: " + p.Cure + "."
+		text += " To fix it: " + p.Cure + "."
 	}
 	return text
 }
@@ -71,7 +71,7 @@ func (c *Crash) Where(cell int) string {
 	var b strings.Builder
 	for i, f := range c.Frames {
 		if i == most {
-			fmt.Fprintf(&b, "\n    … and %d calls more", len(c.Frames)-i)
+			fmt.Fprintf(&b, "\n    … and %d more calls", len(c.Frames)-i)
 			break
 		}
 		at := f.String()

@@ -188,7 +188,7 @@ func (s *simulation) library(e ast.Expr) (path, name string) {
 
 // cures says what is wrong with a name of the library, and what to use.
 var cures = map[string]string{
-	"time.Sleep":           "does not wait in a simulated process: use `env.SetTimer`, and go on in `Timer`",
+	"time.Sleep":           "does not wait in a simulated process: use `env.SetTimer`, and continue in `Timer`",
 	"time.AfterFunc":       "does not run in a simulated process: use `env.SetTimer`",
 	"time.After":           "does not fire in a simulated process: use `env.SetTimer`",
 	"time.Tick":            "does not fire in a simulated process: use `env.SetTimer`",
@@ -205,7 +205,7 @@ var cures = map[string]string{
 	"os.Stdin":             noKeyboard,
 }
 
-const noKeyboard = "reads from a keyboard, which a simulated process does not have: let the input come as a message"
+const noKeyboard = "reads from a keyboard, which a simulated process does not have: send the input as a message"
 
 func (s *simulation) selector(n *ast.SelectorExpr) {
 	path, name := s.library(n)
@@ -214,7 +214,7 @@ func (s *simulation) selector(n *ast.SelectorExpr) {
 	case cure != "":
 		s.warn(n.Pos(), "`%s` %s.", types.ExprString(n), cure)
 	case isRandom(path) && !strings.HasPrefix(name, "New") && !slices.Contains([]string{"Rand", "Source", "Source64", "Zipf", "PCG", "ChaCha8"}, name):
-		s.warn(n.Pos(), "`%s` does not follow the seed of the run: use `env.Rand`.", types.ExprString(n))
+		s.warn(n.Pos(), "`%s` does not use the run's seed: use `env.Rand`.", types.ExprString(n))
 	}
 }
 
@@ -234,13 +234,13 @@ func (s *simulation) call(n *ast.CallExpr) {
 		}
 	}
 	if path, name := s.library(n.Fun); isRandom(path) && strings.HasPrefix(name, "New") && name != "New" && s.readsClock(n) {
-		s.warn(n.Pos(), "`%s` is seeded from the clock here, and not from the seed of the run: use `env.Rand`.", types.ExprString(n.Fun))
+		s.warn(n.Pos(), "`%s` is seeded from the clock here, not from the run's seed: use `env.Rand`.", types.ExprString(n.Fun))
 	}
 	switch of, name := s.synchronises(n); {
 	case of == "WaitGroup" && name == "Go":
 		s.warn(n.Pos(), noGoroutine)
 	case name == "Wait":
-		s.warn(n.Pos(), "`%s` waits for another goroutine, and a simulated process has none: return, and go on in `Receive` or `Timer`.", types.ExprString(n.Fun))
+		s.warn(n.Pos(), "`%s` waits for another goroutine, and a simulated process has none: return, and continue in `Receive` or `Timer`.", types.ExprString(n.Fun))
 	case of != "":
 		s.locks = true
 	}
@@ -343,7 +343,7 @@ func (s *simulation) warnOfShared() {
 			continue
 		}
 		for _, at := range places {
-			s.warn(at, "The variable `%s` is shared by all processes and outlives the run, as no machine's memory does: make it a field of the process.", o.Name())
+			s.warn(at, "The variable `%s` is shared by all processes and outlives the run, unlike a real machine's memory: make it a field of the process.", o.Name())
 			s.warnings[len(s.warnings)-1].Shared = true
 		}
 	}

@@ -46,7 +46,7 @@ func (s *simulation) warnOfLocks(handlers []*ast.FuncDecl) {
 		for _, exit := range w.run(h.Body) {
 			for name, lock := range exit {
 				if !strings.HasPrefix(name, local) {
-					s.warn(lock.at, "`%s` can still be locked when `%s` returns, and then stops the process for ever: leave it out, since a simulated process handles one event at a time.", lock.shown, h.Name.Name)
+					s.warn(lock.at, "`%s` can still be locked when `%s` returns, and would then block the process for ever: leave it out, since a simulated process handles one event at a time.", lock.shown, h.Name.Name)
 				}
 			}
 		}

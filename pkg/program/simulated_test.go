@@ -53,7 +53,7 @@ var bodies = []struct{ body, want string }{
 	{"c := make(chan int)", "7 A channel"},
 	{"n.replies <- 1", "7 A channel"},
 	{"select {\ncase <-n.done:\n}", "7 A channel; 8 A channel"},
-	{"if rand.IntN(2) == 0 {}", "7 `rand.IntN` does not follow the seed"},
+	{"if rand.IntN(2) == 0 {}", "7 `rand.IntN` does not use the run's seed"},
 	{"r := rand.New(rand.NewSource(time.Now().UnixNano()))", "7 `rand.NewSource` is seeded from the clock"},
 	{"r := rand.New(rand.NewPCG(1, 2))\nr.IntN(3)", ""},
 	{"rand := env.Rand()\nrand.IntN(3)", ""},
@@ -135,7 +135,7 @@ func TestCells(t *testing.T) {
 		cells []string
 		want  string
 	}{
-		{[]string{"import mrand \"math/rand\"", "type Node struct{}", "\n// Start begins.\nfunc (Node) Start(env sim.Env) {\n\twork()\n}", "func work() {\n\tmrand.Int()\n}"}, "4:2 `mrand.Int` does not follow the seed"},
+		{[]string{"import mrand \"math/rand\"", "type Node struct{}", "\n// Start begins.\nfunc (Node) Start(env sim.Env) {\n\twork()\n}", "func work() {\n\tmrand.Int()\n}"}, "4:2 `mrand.Int` does not use the run's seed"},
 		{[]string{"type Node struct{}\nfunc (Node) Start(env sim.Env) { time.Sleep(1) }", "func (n *Node) Start(env sim.Env) {}"}, ""},
 		{[]string{"func (n *Gone) Timer(env sim.Env, name string) { time.Sleep(1); undefined(1"}, ""},
 		{[]string{"func (n *Gone) Timer(env sim.Env, name string) { undefined(time.Now()) }"}, "1:1 `time.Now`"},

@@ -130,7 +130,7 @@ func (s *state) lacks(message string) *Unit {
 
 // why says of a unit set aside what is wrong with it.
 func (s *state) why(u *Unit) string {
-	return fmt.Sprintf("`%s`, from cell [%d], does not compile (%s): mend that cell and run it again", u.title(), u.Cell.Number, short(u.err))
+	return fmt.Sprintf("`%s`, from cell [%d], does not compile (%s): fix that cell and run it again", u.title(), u.Cell.Number, short(u.err))
 }
 
 func short(err error) string {

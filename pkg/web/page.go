@@ -35,7 +35,7 @@ var script template.JS
 //go:embed picture.css
 var style template.CSS
 
-// Picture is an SVG for Document.Below that answers the mouse.
+// Picture is an SVG for Document.Below that responds to the mouse.
 func Picture(svg []byte) template.HTML {
 	return template.HTML(`<div class="picture"><div class="faultline-picture">` + string(svg) + `</div></div>`)
 }

@@ -150,7 +150,7 @@ globalThis.showPicture = (place, source) => {
     return made;
   };
   root.append(make("div", "buttons", button("+", "Zoom in (+, or a double click)", () => zoom(0.5)), button("−", "Zoom out (−)", () => zoom(2)),
-    button("⤢", "The whole picture (0)", () => look(left, top, 1))));
+    button("⤢", "Show the whole picture (0)", () => look(left, top, 1))));
 
   // A picture of several moments can show one after the other.
   const moments = tips.filter((tip) => tip.shape.hasAttribute("data-part"));
@@ -170,7 +170,7 @@ globalThis.showPicture = (place, source) => {
     turn();
     timer = setInterval(turn, 1500);
   };
-  if (moments.length > 1) root.lastElementChild?.prepend(button("▶", "Play the moments", play));
+  if (moments.length > 1) root.lastElementChild?.prepend(button("▶", "Play the run step by step", play));
 
   let /** @type {{ x: number, y: number, moved: boolean } | undefined} */ grip;
   svg.addEventListener("pointerdown", (e) => {

@@ -33,7 +33,7 @@
       try {
         showPicture(this.node, text(data["image/svg+xml"]));
       } catch (error) {
-        this.node.textContent = `${text(data["text/plain"])} (There is no picture: ${error instanceof Error ? error.message : error}.)`;
+        this.node.textContent = `${text(data["text/plain"])} (The picture cannot be shown: ${error instanceof Error ? error.message : error}.)`;
       }
     }
   };

@@ -43,11 +43,11 @@ func checkEndless(t *testing.T, lab *Lab) {
 	said := page.Run(1)
 	page.Screenshot("endless-numbers")
 	if !strings.HasPrefix(said, "0\n1\n2\n") || !strings.Contains(said, "lines left out …") ||
-		!strings.HasSuffix(strings.TrimSpace(said), "This cell was ended: it printed more than 8 MB. Does a loop in it never end?") {
+		!strings.HasSuffix(strings.TrimSpace(said), "This cell was stopped: it printed more than 8 MB. Does a loop in it never end?") {
 		t.Errorf("the numbers begin %q and end %q", said[:min(20, len(said))], said[max(0, len(said)-200):])
 	}
 	printing := page.longestWait()
-	if said := page.Run(2); !strings.Contains(said, "This cell was ended: it showed more than") {
+	if said := page.Run(2); !strings.Contains(said, "This cell was stopped: it showed more than") {
 		t.Errorf("the displays end %q", said[max(0, len(said)-200):])
 	}
 	showing := page.longestWait()

@@ -130,7 +130,7 @@ func TestButtonsOfAnExercise(t *testing.T) {
 	page.Press("Start over")
 	page.Screenshot("exercise-start-over")
 	lab.click("Start over in the question", `document.querySelector(".jp-Dialog-button.jp-mod-warn")`)
-	page.Says(20*time.Second, "starts over")
+	page.Says(20*time.Second, "was reset")
 	page.Screenshot("exercise-fresh")
 	fresh, err := os.ReadFile(filepath.Join(lab.Dir, copied))
 	if err != nil || string(fresh) != string(original) {
@@ -140,7 +140,7 @@ func TestButtonsOfAnExercise(t *testing.T) {
 		t.Errorf("the backups are %q", kept)
 	}
 	lab.click("the way back", `document.querySelector(".faultline-panel .faultline-link")`)
-	page.Says(20*time.Second, "as it was before")
+	page.Says(20*time.Second, "has been restored")
 	if back, err := os.ReadFile(filepath.Join(lab.Dir, copied)); err != nil || !strings.Contains(string(back), "env.Disk().Sync()") {
 		t.Errorf("the student's answer is not back (%v)", err)
 	}

@@ -130,7 +130,7 @@ func TestSiteKernel(t *testing.T) {
 	outputs := `JSON.stringify(panel.content.model.cells.get(0).sharedModel.getOutputs())`
 	lab.until(2*time.Minute, "see output as it comes", script(outputs+`.includes("begun")`))
 	lab.click("■", `document.querySelector('[data-command="notebook:interrupt-kernel"]')`)
-	lab.until(time.Minute, "see the cell stopped", script(outputs+`.includes("This cell was stopped")`))
+	lab.until(time.Minute, "see the cell stopped", script(outputs+`.includes("This cell was stopped.")`))
 
 	const compare = `import "syscall/js"
 %%

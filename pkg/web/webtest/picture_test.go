@@ -105,7 +105,7 @@ func TestMomentsPlay(t *testing.T) {
 	const wide = picture + `.viewBox.baseVal.width`
 	whole := Value[float64](b, wide)
 	b.Screenshot("steps")
-	b.Do(`document.querySelector("[title='Play the moments']").click()`)
+	b.Do(`document.querySelector("[title='Play the run step by step']").click()`)
 	b.Until(time.Second, "see one moment", fmt.Sprintf(wide+` < %v`, whole*0.6))
 	b.Screenshot("steps-moment")
 	b.Until(15*time.Second, "see the whole picture again", fmt.Sprintf(wide+` === %v`, whole))

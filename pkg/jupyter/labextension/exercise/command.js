@@ -1,7 +1,7 @@
 // Runs the faultline command where JupyterLab runs, through our server
 // extension: no kernel is needed, and one that is busy is not waited for.
 
-const cure = "end JupyterLab and start it again with “go run . lab”";
+const cure = "stop JupyterLab and start it again with “go run . lab”";
 
 /**
  * @typedef {object} Answer
@@ -14,7 +14,7 @@ const cure = "end JupyterLab and start it again with “go run . lab”";
  * What the command says on stderr, without its name.
  * @param {string} err
  */
-const sentence = (err) => err.trim().replace(/^faultline: /, "") || "the faultline command ended without a word";
+const sentence = (err) => err.trim().replace(/^faultline: /, "") || "the faultline command ended without a message";
 
 /**
  * @param {typeof import("@jupyterlab/services").ServerConnection} ServerConnection

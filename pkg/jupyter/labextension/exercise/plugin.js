@@ -34,17 +34,17 @@ export const pluginOf = async (shared, standIn) => {
     };
 
     /** @param {NotebookPanel} notebook */
-    const verdict = (notebook) => panel.fill("Your code runs in the sandbox. This takes some seconds.", async (signal) => {
+    const verdict = (notebook) => panel.fill("Your code is running in the sandbox. This takes a few seconds.", async (signal) => {
       await save(notebook);
       return views.verdict(rendermime, await run(["grade", "--", pathOf(notebook)], signal));
     });
 
     /** @param {string[]} args */
-    const hints = (...args) => panel.fill("A moment.", async (signal) =>
+    const hints = (...args) => panel.fill("One moment.", async (signal) =>
       views.hints(JSON.parse(await run(["hint", "--json", ...args], signal))));
 
     /** @param {NotebookPanel} notebook beside which another one opens */
-    const exercises = (notebook) => panel.fill("A moment.", async (signal) =>
+    const exercises = (notebook) => panel.fill("One moment.", async (signal) =>
       views.exercises(JSON.parse(await run(["list", "--json"], signal)),
         (path) => app.commands.execute("docmanager:open", { path, options: { ref: notebook.id, mode: "tab-after" } }),
         (name) => hints("--again", name)));
@@ -53,22 +53,22 @@ export const pluginOf = async (shared, standIn) => {
     const startOver = async (notebook) => {
       const { button } = await showDialog({
         title: "Start this exercise over?",
-        body: "The notebook becomes as it was handed out, and its kernel starts again. What you have written is kept as a backup.",
+        body: "The notebook goes back to its original state, and its kernel restarts. What you have written is kept as a backup.",
         buttons: [Dialog.cancelButton(), Dialog.warnButton({ label: "Start over" })],
       });
       if (!button.accept) return;
       panel.open(app.shell, notebook);
-      await panel.fill("A moment.", async () => {
+      await panel.fill("One moment.", async () => {
         await save(notebook);
         const before = notebook.context.model.toJSON();
         const said = await run(["reset", "--", pathOf(notebook)]);
         await notebook.context.revert(); // reads the file again, without a question
         await notebook.sessionContext.session?.kernel?.restart();
-        const undo = views.button("Put back what I had", () => panel.fill("A moment.", async () => {
+        const undo = views.button("Restore my work", () => panel.fill("One moment.", async () => {
           if (notebook.isDisposed) throw new Error("The notebook is closed: copy the backup in a terminal.");
           notebook.context.model.fromJSON(before);
           await notebook.context.save();
-          return [element("The notebook is as it was before.")];
+          return [element("Your work has been restored.")];
         }));
         return [element(said), undo];
       });
@@ -86,7 +86,7 @@ export const pluginOf = async (shared, standIn) => {
         buttons.unshift(
           ["Verdict", "Save the notebook and get the verdict that counts", beside(() => verdict(notebook))],
           ["Hint", "Get one more hint", beside(() => hints("--", pathOf(notebook)))],
-          ["Start over", "Put the notebook back to how it was handed out", () => startOver(notebook)]);
+          ["Start over", "Reset the notebook to its original state", () => startOver(notebook)]);
       }
       for (const [label, tooltip, onClick] of buttons) {
         const name = "faultline-" + label.toLowerCase().replace(" ", "-");
