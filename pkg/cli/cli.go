@@ -72,7 +72,7 @@ func newRoot() *cobra.Command {
 	}
 	for _, verb := range verbs {
 		cmd := verb()
-		cmd.Example = asTyped(cmd.Example)
+		cmd.Long, cmd.Example = asTyped(cmd.Long), asTyped(cmd.Example)
 		root.AddCommand(cmd)
 	}
 	return root

@@ -8,6 +8,7 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/game"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -79,7 +80,7 @@ func writeReplayed(w io.Writer, path string, s game.Saved, r game.Replayed, draw
 		fmt.Fprintf(w, "  %s\n", strings.ReplaceAll(folded(v.String()), "\n", "\n    "))
 	}
 	if !drawn {
-		fmt.Fprintf(w, "To see it: go run . replay %s --out run.html\n", path)
+		fmt.Fprintf(w, "To see it: %s replay %s --out run.html\n", exercise.Program(), path)
 	}
 }
 

@@ -220,7 +220,7 @@ func listExperiments(w io.Writer) error {
 	for _, e := range experiment.All() {
 		fmt.Fprintf(table, "%s\t%s\n", e.Name, e.About)
 	}
-	fmt.Fprintln(table, "\ngo run . run EXPERIMENT --help says what can be set and what is measured.")
+	fmt.Fprintln(table, asTyped("\ngo run . run EXPERIMENT --help says what can be set and what is measured."))
 	return table.Flush()
 }
 

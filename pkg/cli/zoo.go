@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
+	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/explore"
 	"github.com/faultline-go/faultline/pkg/game"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
@@ -160,7 +161,7 @@ func writeSightings(w io.Writer, list []sighting) error {
 		}
 		fmt.Fprintf(table, "%s\t%s\t%d\t%s\t%s\n", protocol, s.Mutant, s.Seed, s.Property, at)
 	}
-	fmt.Fprintf(table, "\n%d of %d mutants are caught; `go run . zoo MUTANT` explains one of them\n", caught, len(list))
+	fmt.Fprintf(table, "\n%d of %d mutants are caught; `%s zoo MUTANT` explains one of them\n", caught, len(list), exercise.Program())
 	return table.Flush()
 }
 
@@ -238,10 +239,10 @@ func writeStory(w io.Writer, m zoo.Mutant, s sighting, right trial.Report, trace
 		fmt.Fprintf(&b, "In this whole run, n0 is server 0 and c0 is client %d.\n", trace.Servers)
 	}
 	from, to := around(s.At)
-	fmt.Fprintf(&b, "\nTo see it, draw it:\n  go run . zoo %s --from %v --to %v --out run.svg\nor explore the whole run:\n  go run . zoo %s --out run.html\n",
-		m.FullName(), from, to, m.FullName())
+	fmt.Fprintf(&b, "\nTo see it, draw it:\n  %[1]s zoo %[2]s --from %v --to %v --out run.svg\nor explore the whole run:\n  %[1]s zoo %[2]s --out run.html\n",
+		exercise.Program(), m.FullName(), from, to)
 	if _, err := game.Find(m.FullName()); err == nil {
-		fmt.Fprintf(&b, "To cause it yourself:\n  go run . play %s\n", m.FullName())
+		fmt.Fprintf(&b, "To cause it yourself:\n  %s play %s\n", exercise.Program(), m.FullName())
 	}
 	_, err := io.WriteString(w, b.String())
 	return err

@@ -12,6 +12,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/chart"
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
+	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/explore"
 	"github.com/faultline-go/faultline/pkg/game"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -76,7 +77,7 @@ func writeShort(w io.Writer, m zoo.Mutant, report trial.Report, verdict check.Ve
 	if len(lines) > most {
 		lines = slices.Replace(lines, most/2, len(lines)-most/2, fmt.Sprintf("    (%d more lines)", len(lines)-most))
 	}
-	_, err := fmt.Fprintf(w, "The same failure, shrunk to %d boots, deliveries and timers\n(states, outputs, faults and the messages that must be lost):\n%s\n%s\n\nTo draw this run:\n  go run . zoo %s --short --out short.svg\n",
-		report.World.Stats().Events, strings.Join(lines, "\n"), folded(verdict.Reason), m.FullName())
+	_, err := fmt.Fprintf(w, "The same failure, shrunk to %d boots, deliveries and timers\n(states, outputs, faults and the messages that must be lost):\n%s\n%s\n\nTo draw this run:\n  %s zoo %s --short --out short.svg\n",
+		report.World.Stats().Events, strings.Join(lines, "\n"), folded(verdict.Reason), exercise.Program(), m.FullName())
 	return err
 }

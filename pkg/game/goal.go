@@ -4,6 +4,7 @@ import (
 	"fmt"
 
 	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/exercise"
 )
 
 // goals say how a property is broken.
@@ -31,7 +32,7 @@ func (s Setup) Goal() string {
 		goal = "make two processes decide on different values"
 	}
 	if s.Story == "" {
-		return fmt.Sprintf("Your goal: %s. Nobody has managed that, because this protocol is correct. Its mutants are not: `go run . zoo` lists them.", goal)
+		return fmt.Sprintf("Your goal: %s. Nobody has managed that, because this protocol is correct. Its mutants are not: `%s zoo` lists them.", goal, exercise.Program())
 	}
 	return fmt.Sprintf("This version of the protocol has a bug. %s\nYour goal: %s.", s.Story, goal)
 }

@@ -34,7 +34,7 @@ const help = `  3          deliver message 3; if it has already arrived, deliver
   undo       undo your last command; you can repeat this
   list       list all messages in flight
   draw FILE  draw the game so far as .svg, .png, or interactive .html
-  save FILE  save the game; go run . replay FILE replays it
+  save FILE  save the game, for the command replay
   quit       end the game
 `
 

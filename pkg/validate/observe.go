@@ -96,7 +96,7 @@ func stale(e *exercise.Exercise, name string, is bool) string {
 	if !is {
 		return ""
 	}
-	return fmt.Sprintf("Its %s is not what the versions show: run go run . validate %s.", name, e.Name)
+	return fmt.Sprintf("Its %s is not what the versions show: run `%s validate %s`.", name, exercise.Program(), e.Name)
 }
 
 // keep says whether a file of the exercise's package has to change, and changes

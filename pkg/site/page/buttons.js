@@ -59,7 +59,7 @@ const reset = async (exercise, contents, path, old) => {
   const backup = path.replace(/(\.ipynb)?$/, `-backup-${new Date().toISOString().replace(/\D/g, "")}.ipynb`);
   await contents.save(backup, { type: "notebook", format: "json", content: old });
   await contents.save(path, { type: "notebook", format: "json", content: fresh });
-  return `${exercise.name} starts over; the earlier one is ${backup}`;
+  return `${exercise.name} was reset; the previous version is saved as ${backup}`;
 };
 
 /** @type {(app: import("@jupyterlab/application").JupyterFrontEnd) => (args: string[], signal?: AbortSignal) => Promise<string>} */
