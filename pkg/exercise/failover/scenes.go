@@ -89,7 +89,7 @@ func silence(p *script) {
 func outage(p *script) {
 	p.view(10*ms, 2, 0, 1)
 	p.AddFaults(sim.OneWay(10*ms, sim.Group{0}, sim.Group{1}), sim.Heal(5000*ms))
-	for i := range time.Duration(20) {
+	for i := range time.Duration(50) {
 		if at := 20*ms + i*ms; p.Config.Seed%2 == 0 {
 			p.query(at, 0, 6500*ms)
 		} else {

@@ -36,7 +36,7 @@ var repertoire = play.Repertoire{
 // heartbeats and twenty links to judge. The seed selects the scenes in turn, so
 // consecutive seeds cover them all.
 func checks() []exercise.Check {
-	runs := map[string]int{"crash": 9, "loss": 16, "slow": 8, "restart": 8, "adapt": 4, "budget": 2}
+	runs := map[string]int{"crash": 9, "loss": 16, "slow": 8, "restart": 8, "adapt": 4, "budget": 3}
 	list := repertoire.Checks()
 	for i := range list {
 		list[i].Runs = runs[list[i].Name]
@@ -145,23 +145,61 @@ func adapt(s *play.Stage) *play.Problem {
 	return g.judged(finally + patience + second)
 }
 
-// budget counts messages. Even seeds add a restart, which must not raise the rate.
+// budget counts the messages on each link, around a crash or a restart.
 func budget(s *play.Stage) *play.Problem {
-	const end, most = 12, 12
+	const end, most = 12 * second, 12
 	g, at, victim := newGroup(s), s.Between(7*second, 8*second), s.Rand.IntN(processes)
-	if s.Config.Seed%2 == 0 {
-		g.reboot(second, 3*second, victim)
-	} else {
+	switch s.Config.Seed % 3 {
+	case 1:
 		g.crash(at, victim)
+	case 2:
+		g.reboot(second, 3*second, victim)
+	case 0:
+		g.crashAfterSend(at, victim)
 	}
-	if p := g.judged(end * second); p != nil {
+	if p := g.judged(end); p != nil {
 		return p
 	}
-	down := g.silent[victim][0]
-	up := processes*end*second - (min(down.to, end*second) - down.from)
-	rounds := float64(s.Stats().Sent)/(processes-1) - (processes + 1) // a heartbeat at each start is free
-	if rate := rounds / up.Seconds(); rate > most {
-		return play.Wrong(s.Now(), "chatty", "a process sent each peer %.1f messages a second, on average.", rate)
+	var sent [processes][processes]int
+	var starts [processes]int // a heartbeat at each start is free
+	for _, e := range s.Events() {
+		if e.Kind == sim.EventStart {
+			starts[e.Node]++
+		} else if e.Kind == sim.EventSend && e.Peer != e.Node {
+			sent[e.Node][e.Peer]++
+		}
+	}
+	for from := range processes {
+		up := end
+		for _, down := range g.silent[from] {
+			up -= min(down.to, end) - down.from
+		}
+		for to, n := range sent[from] {
+			if rate := float64(n-starts[from]) / up.Seconds(); rate > most {
+				return play.Wrong(s.Now(), "chatty", "%s sent %s %.1f messages a second, on average.", g.name(from), g.name(to), rate)
+			}
+		}
 	}
 	return nil
+}
+
+// crashAfterSend opens the stage, and crashes a process when that takes longest to
+// notice: it has just sent a message, which has the longest delay. The others have
+// restarted at different times, so that their timers are out of step with its own.
+func (g *group) crashAfterSend(from time.Duration, victim int) {
+	g.Config.Link.Latency = sim.Constant(50 * ms)
+	for i, id := range without(victim) {
+		at := second + time.Duration(i)*25*ms + g.Between(0, 25*ms)
+		g.reboot(at, at+ms, int(id))
+	}
+	g.open()
+	g.Run(from)
+	g.News()
+	sent := false
+	g.Within(second, func() bool {
+		sent = sent || slices.ContainsFunc(g.News(), func(e sim.Event) bool { return e.Kind == sim.EventSend && int(e.Node) == victim })
+		return sent
+	})
+	g.Crash(sim.ID(victim))
+	g.silent[victim] = []span{{g.Now(), forever}}
 }

@@ -69,11 +69,15 @@ func (g *group) must(by, of int, at time.Duration) (suspect, known bool, since t
 	return false, back == 0 || at >= back+forgive, since
 }
 
-// judged performs the run, and finds the first moment at which a process thinks
+func (g *group) open() { g.Open(nil, func(sim.ID) string { return "Detector" }) }
+
+// judged performs the run up to end, and finds the first moment at which a process thinks
 // what it must not. It looks at each output, and every 10 ms.
 func (g *group) judged(end time.Duration) *play.Problem {
-	g.Open(nil, func(sim.ID) string { return "Detector" })
-	g.Run(end)
+	if g.Trial == nil {
+		g.open()
+	}
+	g.Run(end - g.Now())
 	next := time.Duration(0)
 	for _, e := range append(slices.Clip(g.Events()), sim.Event{At: end}) {
 		for ; next < e.At; next += 10 * ms {
