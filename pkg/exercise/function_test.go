@@ -35,7 +35,7 @@ func TestNativeFunctions(t *testing.T) {
 		"NaN":     {CodeOf("Halve", func(float64) float64 { return math.NaN() }), "cannot be written as JSON"},
 		"nil":     {CodeOf[float64, float64]("Halve", nil), "The function Halve is nil."},
 		"none":    {nil, "There is no function Halve."},
-		"another": {CodeOf("Halve", func(float64) string { return "x" }), "which is no float64"},
+		"another": {CodeOf("Halve", func(float64) string { return "x" }), "which is not a value of type float64"},
 	} {
 		report := halve.try(Submission{Codes: Codes{"Halve": c.code}}, Options{}, time.Minute)
 		if r := report.Results[0]; !strings.Contains(r.Message, c.want) || r.Passed != (name == "right") {

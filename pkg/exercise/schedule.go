@@ -16,7 +16,7 @@ func Scheduling[View any](s Submission, function string, view func([]sim.Pending
 	return func(pending []sim.Pending) int {
 		next := Call[int](s, function, view(pending))
 		if next < 0 || next >= len(pending) {
-			panic(Failure{Message: fmt.Sprintf("%s returned %d, but %d messages are under way, numbered from 0.", function, next, len(pending)),
+			panic(Failure{Message: fmt.Sprintf("%s returned %d, but %d messages are in flight, numbered from 0.", function, next, len(pending)),
 				Hint: "Return the index of a message in the list, not a process or a round.", Symptom: "no such message"})
 		}
 		return next

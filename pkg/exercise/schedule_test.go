@@ -53,7 +53,7 @@ func TestSchedulingAsksTheFunction(t *testing.T) {
 
 func TestSchedulingRefusesWhatIsNotThere(t *testing.T) {
 	defer func() {
-		if f, ok := recover().(Failure); !ok || !strings.Contains(f.Message, "Next returned 6, and 6 messages are under way") {
+		if f, ok := recover().(Failure); !ok || !strings.Contains(f.Message, "Next returned 6, but 6 messages are in flight") {
 			t.Errorf("%+v", f)
 		}
 	}()

@@ -164,7 +164,7 @@ func TestOptions(t *testing.T) {
 		t.Errorf("%+v after %d runs", report, done)
 	}
 	defer func() {
-		if r := recover(); r == nil || !strings.Contains(r.(string), "there is greet, again") {
+		if r := recover(); r == nil || !strings.Contains(r.(string), "choose from greet, again") {
 			t.Errorf("an unknown check: %v", r)
 		}
 	}()
@@ -194,7 +194,7 @@ func TestFind(t *testing.T) {
 	if e, err := Find([]*Exercise{greet}, "00x-greet"); e != greet || err != nil {
 		t.Error(e, err)
 	}
-	if _, err := Find([]*Exercise{greet}, "x"); err == nil || !strings.Contains(err.Error(), "there is 00x-greet") {
+	if _, err := Find([]*Exercise{greet}, "x"); err == nil || !strings.Contains(err.Error(), "choose from 00x-greet") {
 		t.Error(err)
 	}
 	if greet.Max() != 10 {

@@ -67,7 +67,7 @@ var raftTable = []raftMutant{
 
 	// Mistakes that were reported in other implementations.
 	{"changes-too-early", "agreement", 89, raft.ChangesTooEarly, 5, raft.Config{Members: []sim.ID{0, 1, 2, 3}, SingleServer: true}, competingChanges,
-		"Two successive leaders each add or remove a single server, and majorities of their two configurations do not overlap (github.com/atomix/copycat/issues/23). The cure: a leader commits an entry of its own term before it changes the members.", false},
+		"Two successive leaders each add or remove one server, and their configurations have disjoint majorities (github.com/atomix/copycat/issues/23). The cure: a leader commits an entry of its own term before it changes the members.", false},
 	{"vote-cleared", "agreement", 71, raft.VoteCleared, 3, raft.Config{ElectionMin: 70 * time.Millisecond, ElectionMax: 100 * time.Millisecond}, rivalCandidates,
 		"A server clears its vote when it hears from the leader, and then votes for a second candidate of the same term (github.com/camunda/camunda/issues/5356). The cure: only a new term clears the vote.", false},
 	{"snapshot-term-ignored", "agreement", 21, raft.SnapshotTermIgnored, 3, raft.Config{SnapshotEvery: 2}, nil,
