@@ -57,6 +57,15 @@ func writePages(ctx context.Context, out io.Writer, dir string, marks feedback.M
 	if err := writeOnce(filepath.Join(dir, feedback.MarksFile), class.Table()); err != nil {
 		return err
 	}
+	for _, m := range class.Unused() {
+		fmt.Fprintf(out, "%s, line %d is not used: %q has no row for %s; write the student as %s does\n",
+			feedback.MarksFile, m.Line, m.Student, m.Exercise, feedback.ClassPage)
+	}
+	for _, r := range grade.Best(reports) {
+		if r.ByHand && r.Score > r.MaxScore {
+			fmt.Fprintf(out, "%s gives %s %d of %d points in %s: lower them unless that is a bonus\n", feedback.MarksFile, r.From.Student, r.Score, r.MaxScore, r.Exercise)
+		}
+	}
 	fmt.Fprintf(out, "feedback: %s is for you, %s has a page for each student\n",
 		filepath.Join(dir, feedback.ClassPage), filepath.Join(dir, feedback.Students))
 	return nil

@@ -49,6 +49,12 @@ func TestFeedback(t *testing.T) {
 		t.Error("the table that the instructor wrote has changed")
 	}
 
+	if err := os.WriteFile(table, []byte(strings.Replace(given, ",100,", ",120,", 1)+"rihgt,03a,50,"), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	run(0, ",right,,,,100,0,100,100,", `line 4 is not used: "rihgt" has no row`)
+	run(0, "", "gives nosync 120 of 100 points")
+
 	if err := os.WriteFile(table, []byte(given+"right,03a,many,"), 0o644); err != nil {
 		t.Fatal(err)
 	}

@@ -69,6 +69,9 @@ whose notebook you saved last, or else the first that you have not finished.`,
 			if cmd.Flags().Changed("secret") && f.secret == "" {
 				return errors.New("--secret is empty: give a word that students cannot guess")
 			}
+			if f.latePenalty > 0 && (f.junit || f.classroom) {
+				return errors.New("--junit and --classroom report only the checks, so a late penalty would be lost: use --csv or --table")
+			}
 			paths, err := submissions(args)
 			if err != nil {
 				return err

@@ -40,7 +40,7 @@ func (r Report) WriteCard(w io.Writer, diagrams int) error {
 	case r.Full() && !r.Secret:
 		fmt.Fprintf(&b, "  %d of %d points: public checks passed.\n", r.Score, r.MaxScore)
 	case r.MaxScore > 0 && !r.Broken:
-		fmt.Fprintf(&b, "  %d of %d points.\n", r.Score, r.MaxScore)
+		fmt.Fprintf(&b, "  %d of %d points.%s\n", r.Score, r.MaxScore, r.lateness())
 	}
 	_, err := io.WriteString(w, b.String())
 	return err

@@ -15,6 +15,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/convert"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )
 
@@ -59,14 +60,17 @@ func (c Class) Collect(ctx context.Context, paths []string) ([]Submission, error
 	}
 	files := make([]class.File, len(found))
 	for i, f := range found {
-		if e := named(f.path, c.Exercises); e != nil {
-			f.Exercise = e.Name
-		}
-		files[i] = f.File
+		found[i].Exercise = c.exerciseOf(f)
+		files[i] = found[i].File
 	}
-	for i, origin := range class.Students(files, c.List) {
+	origins := class.Students(files, c.List)
+	names := convert.All(origins, func(o class.Origin) string { return o.Student })
+	slices.Sort(names)
+	names = slices.Compact(names)
+	for i, origin := range origins {
+		others := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return name == origin.Student })
 		s := Submission{Path: found[i].path, Name: sandbox.Shown(found[i].path), Student: sandbox.Shown(origin.Student), Origin: origin, Repository: found[i].clone}
-		if who, ok := c.List.Find(origin.Student); ok {
+		if who, ok := c.List.Find(origin.Student, others...); ok {
 			s.Who, s.Student = who, sandbox.Shown(who.ID)
 		}
 		found[i].submission = s
@@ -81,6 +85,19 @@ func (c Class) Collect(ctx context.Context, paths []string) ([]Submission, error
 	return list, nil
 }
 
+// exerciseOf is the exercise that a path names or, if it names none, the notebook
+// itself; "" if neither does.
+func (c Class) exerciseOf(f finding) string {
+	e := named(f.path, c.Exercises)
+	if e == nil && len(c.Exercises) > 0 && f.isNotebook() {
+		e, _ = Identify(f.path, c.Exercises) // grading says what is wrong with it
+	}
+	if e == nil {
+		return ""
+	}
+	return e.Name
+}
+
 // finding is a file, or a folder without files, where submissions are.
 type finding struct {
 	class.File
@@ -91,6 +108,8 @@ type finding struct {
 
 	submission Submission
 }
+
+func (f finding) isNotebook() bool { return !f.Beside && f.problem == "" }
 
 // look finds what is at a path. If several were given, its own name may be a
 // student's.
@@ -229,25 +248,28 @@ func withoutTeachers(found []finding, root string) []finding {
 	})
 }
 
-// handedIn are the notebooks of each student; of a student who has none, what
-// there is instead.
+// handedIn are the notebooks of each student, and archives that cannot be opened and
+// may hold another exercise; of a student who has no notebook, what there is instead.
 func handedIn(found []finding) []Submission {
 	notebooks, others := map[string]bool{}, map[string][]finding{}
+	listed := map[[2]string]bool{} // by student and exercise
 	for _, f := range found {
-		if who := f.submission.Student; f.Beside || f.problem != "" {
-			others[who] = append(others[who], f)
+		if who := f.submission.Student; f.isNotebook() {
+			notebooks[who], listed[[2]string{who, f.Exercise}] = true, f.Exercise != ""
 		} else {
-			notebooks[who] = true
+			others[who] = append(others[who], f)
 		}
 	}
 	var list []Submission
 	for _, f := range found {
 		s := f.submission
-		other := f.Beside || f.problem != ""
-		switch {
-		case other && (notebooks[s.Student] || others[s.Student] == nil):
+		switch key := [2]string{s.Student, f.Exercise}; {
+		case f.isNotebook():
+		case notebooks[s.Student] && f.problem != "" && !listed[key]:
+			s.Problem, listed[key] = instead([]finding{f}), true
+		case notebooks[s.Student] || others[s.Student] == nil:
 			continue
-		case other:
+		default:
 			s.Problem = instead(others[s.Student])
 			delete(others, s.Student)
 		}

@@ -11,6 +11,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/grade/class"
 )
 
 // lay writes files into a new folder; a name that ends in a slash is a folder.
@@ -123,6 +124,34 @@ lea | lea/only docx.zip/a.docx | no notebook was handed in, only a.docx
 	}
 }
 
+// TestNothingIsLostOrMixedUp: each of these once cost a student points.
+func TestNothingIsLostOrMixedUp(t *testing.T) {
+	of := func(name string) string {
+		return `{"nbformat": 4, "nbformat_minor": 4, "cells": [], "metadata": {"faultline": {"exercise": "` + name + `"}}}`
+	}
+	const clock, bank = "04b-lamport-clock", "03a-exactly-once"
+	list, err := class.ReadList([]byte("login,name\nlee,Sam Lee\nklee,Kim Lee-Park\n"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, x := range []struct {
+		files map[string]string
+		list  *class.List
+		want  string
+	}{
+		{map[string]string{"anna/bank.ipynb": of(bank), "anna/lamport.ipynb": of(clock), "ben/once.ipynb": of(bank)}, nil,
+			"anna | anna/bank.ipynb\nanna | anna/lamport.ipynb\nben | ben/once.ipynb\n"},
+		{map[string]string{"anna/03a.rar": "", "anna/04b.ipynb": "", "anna/04b.rar": "", "ben/04b.ipynb": ""}, nil,
+			"anna | anna/03a.rar | anna/03a.rar: this kind of archive cannot be opened: unpack it, or make it a zip\nanna | anna/04b.ipynb\nben | ben/04b.ipynb\n"},
+		{map[string]string{"kim-lee/04b.ipynb": "", "lee/04b.ipynb": ""}, list, "kim-lee | kim-lee/04b.ipynb\nlee | lee/04b.ipynb\n"},
+	} {
+		dir := lay(t, x.files)
+		if got := collected(t, dir, Class{Exercises: append([]*exercise.Exercise{{Name: clock}}, known...), List: x.list}, dir); got != x.want {
+			t.Errorf("%s\nnot\n%s", got, x.want)
+		}
+	}
+}
+
 // TestReadAsPeopleSaveIt reads one notebook from many files.
 func TestReadAsPeopleSaveIt(t *testing.T) {
 	const cell, metadata = `"cell_type": "code", "metadata": {"x": 1}, `, `"metadata": {"faultline": {"exercise": "03a-exactly-once"}}`
@@ -175,6 +204,10 @@ emil | emil/thesis.ipynb
 `
 	if got := collected(t, dir, c, dir); got != want {
 		t.Errorf("%s\nnot\n%s", got, want)
+	}
+	list, _ := c.Collect(t.Context(), []string{dir})
+	if e, _ := list[2].exercise(nil, c.Exercises); e != c.Only {
+		t.Errorf("cem's row is for %v", e)
 	}
 	if _, err := c.Collect(t.Context(), []string{filepath.Join(dir, "cem")}); err == nil || !strings.Contains(err.Error(), "there is no submission of 03a-exactly-once") {
 		t.Error(err)

@@ -118,7 +118,7 @@ type gradescopeTest struct {
 
 // WriteGradescope writes one submission's results.json.
 func WriteGradescope(w io.Writer, r Report) error {
-	g := gradescope{Score: float64(r.Score), ExecutionTime: r.Took.Round(time.Millisecond).Seconds(),
+	g := gradescope{Score: r.Points(), ExecutionTime: r.Took.Round(time.Millisecond).Seconds(),
 		Output: r.headline(), OutputFormat: "text", Visibility: "visible", Tests: []gradescopeTest{}}
 	for i, c := range r.Checks {
 		test := gradescopeTest{Name: c.Name, Number: strconv.Itoa(i + 1), Score: float64(c.earned()), MaxScore: float64(c.Points),
@@ -146,5 +146,5 @@ func (r Report) headline() string {
 	if r.Error != "" {
 		return r.Error
 	}
-	return fmt.Sprintf("%s: %d of %d points.", r.Exercise, r.Score, r.MaxScore)
+	return fmt.Sprintf("%s: %d of %d points.%s", r.Exercise, r.Score, r.MaxScore, r.lateness())
 }

@@ -1,9 +1,11 @@
 package grade
 
 import (
+	"fmt"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/grade/class"
 	"github.com/faultline-go/faultline/pkg/nb"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )
@@ -77,8 +79,18 @@ func (r Report) Judged() bool { return r.ByHand || r.Error == "" || len(r.Checks
 // Points are the score without the penalty.
 func (r Report) Points() float64 { return max(0, float64(r.Score)-r.Penalty) }
 
+// lateness is a sentence about the penalty, after a space; "" if there is none.
+func (r Report) lateness() string {
+	if r.Penalty == 0 {
+		return ""
+	}
+	return fmt.Sprintf(" It was late, so %s points count.", class.Number(r.Points()))
+}
+
 // Full says whether every point was earned.
-func (r Report) Full() bool { return r.Error == "" && r.MaxScore > 0 && r.Score == r.MaxScore }
+func (r Report) Full() bool {
+	return r.Error == "" && r.MaxScore > 0 && r.Points() >= float64(r.MaxScore)
+}
 
 // earned are the points of one check.
 func (c Check) earned() int {

@@ -3,6 +3,7 @@ package grade
 import (
 	"bytes"
 	"encoding/csv"
+	"errors"
 	"strings"
 	"testing"
 	"time"
@@ -94,6 +95,18 @@ func TestEverybodyHasARow(t *testing.T) {
 	c.List, b = nil, bytes.Buffer{}
 	if lines := written(t, c.WriteTable(&b, reports), &b); strings.Join(lines, " ") != "student_id|"+known[0].Name+" 7|75 cem|100 8|" {
 		t.Error(lines)
+	}
+}
+
+// TestPenaltyShows in the formats that have no column for it.
+func TestPenaltyShows(t *testing.T) {
+	r := Report{Exercise: known[0].Name, Score: 100, MaxScore: 100, Penalty: 20}
+	var card, results bytes.Buffer
+	if err := errors.Join(r.WriteCard(&card, 0), WriteGradescope(&results, r)); err != nil || r.Full() {
+		t.Fatal(err, r.Full())
+	}
+	if !strings.Contains(card.String(), "It was late, so 80 points count.") || !strings.Contains(results.String(), `"score": 80,`) {
+		t.Errorf("%s%s", &card, &results)
 	}
 }
 

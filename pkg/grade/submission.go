@@ -115,7 +115,7 @@ func (s Submission) exercise(n *notebook.Notebook, exercises []*exercise.Exercis
 	if n != nil {
 		e, err = identify(n, s.Path, exercises)
 	}
-	if e == nil && s.As != "" {
+	if s.As != "" && (e == nil || s.Problem != "") { // what is handed in instead does not get a row of its own
 		return exercise.Find(exercises, s.As)
 	}
 	return e, err

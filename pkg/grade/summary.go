@@ -41,7 +41,7 @@ func WriteSummary(w io.Writer, reports []Report) error {
 	}
 	writeRepeated(&notes, reports)
 	if timeless > 0 {
-		fmt.Fprintf(&notes, "the time of handing in is unknown, so no late days are counted: %d submissions\n", timeless)
+		fmt.Fprintf(&notes, "no late days are counted for %d submissions whose time is unknown: for Moodle, give its grading worksheet in English or German with --roster, and one --exercise\n", timeless)
 	}
 	if missing > 0 {
 		absent.WriteString("\n")

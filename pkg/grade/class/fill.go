@@ -3,6 +3,7 @@ package class
 import (
 	"encoding/csv"
 	"io"
+	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -29,7 +30,7 @@ func Of(students []string) *List {
 
 // Fill writes the table that the list was read from, with the points of each
 // student, by its index, in a column for each exercise. That is the column whose
-// name has the exercise's name or number in it, for a single exercise also the
+// name has the number of this exercise in it and of no other, for a single exercise also the
 // one of Moodle's grading worksheet, or else a new one. Points are scaled to the most
 // that the table says one can have. Where there are none, a cell stays as it was.
 func (l *List) Fill(w io.Writer, columns []Column, points func(student, column int) (float64, bool)) error {
@@ -88,12 +89,15 @@ func (l *List) Fill(w io.Writer, columns []Column, points func(student, column i
 	return out.WriteAll(rows)
 }
 
+var exerciseNumber = regexp.MustCompile(`^\d\d[a-z]$`)
+
 // columnOf is where the table has that exercise; -1: nowhere.
 func (l *List) columnOf(c Column, of int) int {
 	number, _, _ := strings.Cut(c.Exercise, "-")
 	for i, title := range l.table.rows[l.table.header] {
 		words := strings.FieldsFunc(strings.ToLower(title), func(r rune) bool { return !strings.ContainsRune("0123456789abcdefghijklmnopqrstuvwxyz", r) })
-		if slices.Contains(words, number) {
+		another := func(word string) bool { return word != number && exerciseNumber.MatchString(word) }
+		if slices.Contains(words, number) && !slices.ContainsFunc(words, another) {
 			return i
 		}
 	}

@@ -106,7 +106,11 @@ func (l *List) know(key string, student int) {
 // Find looks for the student whose folder or file is called that: by name,
 // e-mail, login or number, also behind a number or an assignment's name. What
 // fits several students fits none.
-func (l *List) Find(called string) (Student, bool) {
+//
+// Others are the names of the other folders or files. If there are any, a prefix
+// without a digit counts as an assignment's name only if one of them has it too:
+// kim-lee is not lee.
+func (l *List) Find(called string, others ...string) (Student, bool) {
 	if l == nil {
 		return Student{}, false
 	}
@@ -115,7 +119,7 @@ func (l *List) Find(called string) (Student, bool) {
 		keys = append(keys, called[:end], "#"+called[end+1:])
 	}
 	for i, r := range called {
-		if r == '-' || r == '_' {
+		if (r == '-' || r == '_') && isAssignment(called[:i+1], others) {
 			keys = append(keys, called[i+1:])
 		}
 	}
@@ -125,6 +129,11 @@ func (l *List) Find(called string) (Student, bool) {
 		}
 	}
 	return Student{}, false
+}
+
+func isAssignment(prefix string, others []string) bool {
+	return len(others) == 0 || strings.ContainsFunc(prefix, unicode.IsDigit) ||
+		slices.ContainsFunc(others, func(name string) bool { return strings.HasPrefix(name, prefix) })
 }
 
 var (
@@ -152,10 +161,17 @@ func firstOf(texts []string) string {
 	return ""
 }
 
-// moodleTime reads a time as Moodle's grading worksheet has it in English; in
+var (
+	weekday      = regexp.MustCompile(`^\pL+, `)
+	germanMonths = strings.NewReplacer("Januar ", "January ", "Februar ", "February ", "März ", "March ", "Mai ", "May ",
+		"Juni ", "June ", "Juli ", "July ", "Oktober ", "October ", "Dezember ", "December ")
+)
+
+// moodleTime reads a time as Moodle's grading worksheet has it in English or German; in
 // other languages it stays zero.
 func moodleTime(text string) time.Time {
-	for _, layout := range []string{"Monday, 2 January 2006, 3:04 PM", "Monday, 2 January 2006, 15:04", "2006-01-02 15:04:05", time.RFC3339} {
+	text = germanMonths.Replace(weekday.ReplaceAllString(text, ""))
+	for _, layout := range []string{"2 January 2006, 3:04 PM", "2 January 2006, 15:04", "2. January 2006, 15:04", "2006-01-02 15:04:05", time.RFC3339} {
 		if at, err := time.ParseInLocation(layout, text, time.Local); err == nil {
 			return at
 		}

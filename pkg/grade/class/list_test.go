@@ -5,6 +5,7 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"time"
 
 	"golang.org/x/text/encoding/charmap"
 	"golang.org/x/text/encoding/unicode"
@@ -42,6 +43,24 @@ func TestFind(t *testing.T) {
 	} {
 		if got, _ := read(t, x.list).Find(x.called); got.ID != x.want {
 			t.Errorf("%q is %q, not %q, in %.20s", x.called, got.ID, x.want, x.list)
+		}
+	}
+}
+
+// TestDoubleNameIsNoAssignment: a wrong guess would give one student another's points.
+func TestDoubleNameIsNoAssignment(t *testing.T) {
+	for _, x := range []struct{ called, other, want string }{{"kim-lee", "ann", ""}, {"hw-lee", "hw-ann", "lee"}, {"17_lee", "18_ann", "lee"}} {
+		if got, _ := read(t, "login\nlee\nann\n").Find(x.called, x.other); got.ID != x.want {
+			t.Errorf("%q beside %q is %q, not %q", x.called, x.other, got.ID, x.want)
+		}
+	}
+}
+
+func TestMoodleTime(t *testing.T) {
+	want := time.Date(2026, 3, 3, 20, 0, 0, 0, time.Local)
+	for _, text := range []string{"Tuesday, 3 March 2026, 8:00 PM", "Dienstag, 3. März 2026, 20:00", "2026-03-03 20:00:00"} {
+		if got := moodleTime(text); !got.Equal(want) {
+			t.Errorf("%q is %v", text, got)
 		}
 	}
 }
@@ -86,6 +105,7 @@ func TestFill(t *testing.T) {
 			"\"Smith, John\",12346,s2,jsmith,A,5,9,90,,\n" +
 			"\"Student, Test\",99,,test,A,,,,,\n", columns},
 		{moodleSheet, strings.Replace(strings.ReplaceAll(moodleSheet, `"`, ""), "Submitted,,50.00,Monday, 3 November 2025, 2:22 PM", `Submitted,42.75,50.00,"Monday, 3 November 2025, 2:22 PM"`, 1), columns[:1]},
+		{"Name,03a and 04b\nAnna,7\n", "Name,03a and 04b,04b-lamport-clock\nAnna,7,85.5\n", columns[:1]},
 		{"\ufeff" + ownList, "\ufeffTutorial on Mondays;;\nE-Mail-Adresse;Name;Vorname;Gruppe;04b-lamport-clock\nanna@example.org;Müller;Anna;A;85.5\nben@example.org;Ax;Ben;A;\n", columns[:1]},
 	} {
 		var b bytes.Buffer

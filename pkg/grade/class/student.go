@@ -4,7 +4,9 @@
 package class
 
 import (
+	"cmp"
 	"regexp"
+	"slices"
 	"strings"
 	"time"
 
@@ -40,7 +42,7 @@ type File struct {
 	// Above is the folder that all of Parts lies in. It names the student where
 	// nothing else does, as when somebody gives one student's folder.
 	Above string
-	// Exercise is the exercise that the path names, or "".
+	// Exercise is the exercise that the file is for, or "".
 	Exercise string
 	// Beside says that the file is none that is graded. It does not help to find
 	// out which part of the paths names the students.
@@ -66,12 +68,13 @@ type Origin struct {
 func Students(files []File, list *List) []Origin {
 	origins := make([]Origin, len(files))
 	var rest []File
+	withCanvas := fromCanvas(files)
 	for i, f := range files {
-		if origins[i] = named(f.Parts); origins[i].Student == "" && !f.Beside {
+		if origins[i] = named(f.Parts, withCanvas); origins[i].Student == "" && !f.Beside {
 			rest = append(rest, f)
 		}
 	}
-	level := telling(rest, list, downloads(files))
+	level := telling(rest, list, downloads(files, withCanvas))
 	folders := map[[2]string]string{}
 	shared := map[string]bool{}
 	places := make([]string, len(files))
@@ -105,10 +108,10 @@ func Students(files []File, list *List) []Origin {
 const above = -1
 
 // downloads are the paths of the folders around what a platform has named.
-func downloads(files []File) map[string]bool {
+func downloads(files []File, withCanvas bool) map[string]bool {
 	folders := map[string]bool{}
 	for _, f := range files {
-		for i := 1; named(f.Parts[min(i, len(f.Parts)):]).Student != ""; i++ {
+		for i := 1; named(f.Parts[min(i, len(f.Parts)):], withCanvas).Student != ""; i++ {
 			folders[strings.Join(f.Parts[:i], "/")] = true
 		}
 	}
@@ -167,6 +170,10 @@ func (f File) student(level int) (string, int) {
 // numbered is what browsers and file managers add to a name that is taken.
 var numbered = regexp.MustCompile(`^Copy of | ?\(\d+\)$`)
 
+// anonymous fits names that are no student's: a folder of the course, and what people
+// call the versions of their work.
+var anonymous = regexp.MustCompile(`(?i)^(exercises|draft|final|old|new|fixed|copy|backup|solution|submission|untitled|version|v)[-_ ]?\d{0,2}$`)
+
 // edges are what parts a name from what stands before or behind it.
 const edges = "-_. "
 
@@ -195,7 +202,7 @@ func (f File) part(level int) string {
 			part = strings.TrimSuffix(strings.TrimPrefix(part, number+string(edge)), string(edge)+number)
 		}
 	}
-	if part = strings.Trim(part, edges); part == "exercises" { // a folder of the course
+	if part = strings.Trim(part, edges); anonymous.MatchString(part) {
 		return ""
 	}
 	return part
@@ -209,7 +216,28 @@ var (
 	blackboard = regexp.MustCompile(`^[^_]*_(.+)_attempt_(\d{4}(?:-\d\d){5})`)
 )
 
-func named(parts []string) Origin {
+// fromCanvas says whether names that look like those of Canvas are: students call
+// their own files hw_2026_1103_04b, too. In a download several students share a
+// folder, unless there is only one folder.
+func fromCanvas(files []File) bool {
+	numbers := map[string]string{} // of a student in each folder
+	for _, f := range files {
+		at, number := len(f.Parts)-1, ""
+		if i := slices.IndexFunc(f.Parts, canvas.MatchString); i >= 0 {
+			at, number = i, canvas.FindStringSubmatch(f.Parts[i])[3]
+		} else if f.Beside {
+			continue
+		}
+		folder := f.Above + "/" + strings.Join(f.Parts[:max(at, 0)], "/")
+		if other := numbers[folder]; other != "" && number != "" && other != number {
+			return true
+		}
+		numbers[folder] = cmp.Or(number, numbers[folder])
+	}
+	return len(numbers) == 1
+}
+
+func named(parts []string, withCanvas bool) Origin {
 	for _, part := range parts {
 		if m := moodle.FindStringSubmatch(part); m != nil {
 			return Origin{Student: m[1], System: "Moodle"}
@@ -220,7 +248,7 @@ func named(parts []string) Origin {
 				return Origin{Student: m[1], System: "Blackboard", Time: at}
 			}
 		}
-		if m := canvas.FindStringSubmatch(part); m != nil {
+		if m := canvas.FindStringSubmatch(part); m != nil && withCanvas {
 			return Origin{Student: m[1] + m[3], System: "Canvas", Late: m[2] != ""}
 		}
 	}

@@ -50,6 +50,10 @@ func TestStudents(t *testing.T) {
 		{"one more, put into a download", "CS101/Li Wei_13_assignsubmission_file/04b.ipynb|CS101/ben/04b.ipynb", "Li Wei_13|ben"},
 		{"Canvas, a student three times", "smithjohn_12346_6789013_04b-lamport-clock.ipynb|smithjohn_LATE_12346_6789014_-1.ipynb|Assignment 4b/smithjohn_12346_6789015_x.ipynb|doejane_7_555_x.ipynb",
 			"smithjohn_12346|smithjohn_12346|smithjohn_12346|doejane_7"},
+		{"a date in a file's name", "anna/hw_2026_1103_04b.ipynb|ben/hw_2026_1103_04b.ipynb|cem/04b.ipynb", "anna|ben|cem"},
+		{"Canvas, one student", "doejane_7_555_04b.ipynb", "doejane_7"},
+		{"versions of one's work", "anna/04b_draft.ipynb|anna/04b_final.ipynb|anna/04b-v2.ipynb|ben/04b_ben.ipynb", "anna|anna|anna|ben"},
+		{"groups of files", "red/04b_anna.ipynb|red/04b_v1234.ipynb|blue/04b_cem.ipynb", "anna|v1234|cem"},
 		{"Blackboard", "Exercise 4_b_schmidt_attempt_2025-11-03-14-22-10_04b-lamport-clock.ipynb|Exercise 4_a_schmidt_attempt_2025-11-03-14-22-10.txt", "b_schmidt|a_schmidt"},
 	} {
 		if got := strings.Join(students(nil, strings.Split(x.paths, "|")...), "|"); got != x.want {

@@ -77,7 +77,7 @@ type likeness struct {
 const mostPlaces = 6
 
 func (c Class) page(students []student) ([]byte, error) {
-	o := overview{Students: students, Unused: c.unused()}
+	o := overview{Students: students, Unused: c.Unused()}
 	if c.Marks != nil {
 		o.Missing = c.missing()
 	}

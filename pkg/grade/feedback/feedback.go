@@ -100,7 +100,7 @@ func (c Class) students() []student {
 			list = append(list, student{ID: r.Student, Name: cmp.Or(name, r.Student)})
 		}
 		r.Error = strings.TrimLeft(strings.TrimPrefix(r.Error, r.Submission), ": ") // the path is the instructor's
-		list[i].Works = append(list[i].Works, work{r, c.title(r), c.Marks.find(r.Student, r.Exercise).Comment})
+		list[i].Works = append(list[i].Works, work{r, c.title(r), c.Marks.of(r).Comment})
 	}
 	nameFiles(list)
 	slices.SortStableFunc(list, func(a, b student) int { return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })

@@ -144,4 +144,15 @@ func TestMarks(t *testing.T) {
 	}
 }
 
+// TestMarksSurviveAClassList, which calls students by other names than their folders.
+func TestMarksSurviveAClassList(t *testing.T) {
+	marks, err := parseMarks(columnLine+"Anna,04b,90,good, but slow\n7,04b,,\n", []*exercise.Exercise{clock})
+	if err != nil {
+		t.Fatal(err)
+	}
+	r := judged("7", "", "")
+	r.From.Origin.Student = "Anna"
+	want(t, pagesOf(t, marks, r)["students/7.html"], "90 of 100 points.", "good, but slow")
+}
+
 const columnLine = "student,exercise,points,comment\n"

@@ -1,6 +1,7 @@
 package feedback
 
 import (
+	"cmp"
 	"encoding/csv"
 	"errors"
 	"fmt"
@@ -67,6 +68,9 @@ func parseMarks(text string, exercises []*exercise.Exercise) (marks Marks, err e
 			return nil, err
 		}
 		line, _ := in.FieldPos(0)
+		if last := len(columns) - 1; len(row) > last { // a comment that is typed without quotes may have commas
+			row[last] = strings.TrimRight(strings.Join(row[last:], string(in.Comma)), string(in.Comma))
+		}
 		m, err := markOf(append(row, "", "", "")[:len(columns)], exercises)
 		if err != nil {
 			return nil, fmt.Errorf("line %d: %w", line, err)
@@ -106,12 +110,24 @@ func (m Marks) find(student, exercise string) Mark {
 	return Mark{}
 }
 
+// of is the line for a report. It may name the student as the class list does, or as
+// the path does: the table may be from a run without the list.
+func (m Marks) of(r grade.Report) Mark {
+	listed, named := m.find(r.Student, r.Exercise), m.find(cmp.Or(r.From.Origin.Student, r.Student), r.Exercise)
+	if listed.Line == 0 || listed.isEmpty() && named.Line > 0 {
+		return named
+	}
+	return listed
+}
+
+func (m Mark) isEmpty() bool { return m.Points == nil && m.Comment == "" }
+
 // Apply puts points given by hand in place of those of the checks, and of what
 // was taken off for being late.
 func (m Marks) Apply(reports []grade.Report) []grade.Report {
 	for i := range reports {
 		r := &reports[i]
-		points := m.find(r.Student, r.Exercise).Points
+		points := m.of(*r).Points
 		if points == nil {
 			continue
 		}
@@ -134,7 +150,7 @@ func (c Class) missing() string {
 	var out strings.Builder
 	w := csv.NewWriter(&out)
 	for _, r := range grade.Best(c.Reports) {
-		if r.Exercise != "" && c.Marks.find(r.Student, r.Exercise).Line == 0 {
+		if r.Exercise != "" && c.Marks.of(r).Line == 0 {
 			_ = w.Write([]string{class.Plain(r.Student), r.Exercise, "", ""})
 		}
 	}
@@ -142,11 +158,11 @@ func (c Class) missing() string {
 	return out.String()
 }
 
-// unused are the lines that give something and are for nobody.
-func (c Class) unused() Marks {
+// Unused are the lines that give something and match no student.
+func (c Class) Unused() Marks {
 	used := map[int]bool{}
 	for _, r := range c.Reports {
-		used[c.Marks.find(r.Student, r.Exercise).Line] = true
+		used[c.Marks.of(r).Line] = true
 	}
-	return slices.DeleteFunc(slices.Clone(c.Marks), func(m Mark) bool { return used[m.Line] || m.Points == nil && m.Comment == "" })
+	return slices.DeleteFunc(slices.Clone(c.Marks), func(m Mark) bool { return used[m.Line] || m.isEmpty() })
 }
