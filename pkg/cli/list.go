@@ -29,6 +29,8 @@ type inventory struct {
 	Experiments []listedExperiment `json:"experiments"`
 	// Next is the exercise to work on next; "" if none has points left.
 	Next string `json:"next"`
+
+	addable string // the first exercise that is missing and that reset can add
 }
 
 type listedNotebook struct {
@@ -111,6 +113,10 @@ func takeInventory(h jupyter.Home) (inventory, error) {
 		path := filepath.Join(release.ExerciseDir, e.Name+release.NotebookFile)
 		if _, err := os.Stat(filepath.Join(h.Course(), path)); err == nil {
 			listed.Path = path
+		} else if found.addable == "" {
+			if _, err := release.Original(h.Root, e); err == nil {
+				found.addable, _, _ = strings.Cut(e.Name, "-")
+			}
 		}
 		listed.Checks = convert.All(e.Checks, func(c exercise.Check) listedCheck { return listedCheck{c.Name, c.Points, c.Expect} })
 		found.Exercises = append(found.Exercises, listed)
@@ -162,7 +168,11 @@ func (i inventory) print(to io.Writer) error {
 		fmt.Fprintf(w, "  %s\t%s: %d of %d points in %d checks\t%s\n", e.Path, e.Title, e.Best, e.Points, len(e.Checks), i.sign(e))
 	}
 	if len(others) > 0 {
-		fmt.Fprintf(w, "  Not in this folder: %s (%s reset %s adds the first)\n", strings.Join(others, ", "), exercise.Program(), others[0])
+		fmt.Fprintf(w, "  Not in this folder: %s", strings.Join(others, ", "))
+		if i.addable != "" {
+			fmt.Fprintf(w, " (%s reset %s adds %[2]s)", exercise.Program(), i.addable)
+		}
+		fmt.Fprintln(w)
 	}
 	fmt.Fprintf(w, "\nExperiments (%[1]s run describes them; %[1]s run NAME --help says what one measures)\n", exercise.Program())
 	for row := range slices.Chunk(i.Experiments, 4) {

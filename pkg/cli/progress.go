@@ -51,9 +51,9 @@ func (p progress) points() release.Points {
 	return points
 }
 
-// setPoints gives exercises other points in this folder. What was reached before
-// counts in proportion.
-func setPoints(h jupyter.Home, points map[string]int) (progress, error) {
+// withOtherPoints is this folder's progress with other points for some exercises. What was
+// reached before counts in proportion. Nothing is written.
+func withOtherPoints(h jupyter.Home, points map[string]int) (progress, error) {
 	p, err := readProgress(h)
 	if err != nil {
 		return nil, err
@@ -68,10 +68,7 @@ func setPoints(h jupyter.Home, points map[string]int) (progress, error) {
 			return nil, fmt.Errorf("%d points are too few for the %d checks of %s: give it more", n, len(e.Checks), e.Name)
 		}
 	}
-	if len(points) > 0 {
-		err = p.write(h)
-	}
-	return p, err
+	return p, nil
 }
 
 func progressFile(h jupyter.Home) string { return filepath.Join(h.Own(), "progress.json") }

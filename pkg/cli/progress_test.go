@@ -137,7 +137,8 @@ func TestOtherPointsTravel(t *testing.T) {
 	said(t, 2, "release", "--nbgrader", out)
 	holds(os.DirFS(out), "source/03a-exactly-once/03a-exactly-once.ipynb", "OutOf(20, ")
 
-	said(t, 0, "release", "--students", out+"/class")
+	said(t, 2, "release", "--students", out, "--points", "03a=50") // refused: 03a keeps its 20 points
+	said(t, 0, "release", "--students", out+"/class", "--only", "03a")
 	t.Chdir(out + "/class")
 	holds(os.DirFS("."), firstExercise, "OutOf(20, ")
 	if err := errors.Join(os.RemoveAll(".faultline"), os.Remove(firstExercise)); err != nil {
@@ -145,7 +146,7 @@ func TestOtherPointsTravel(t *testing.T) {
 	}
 	said(t, 0, "reset", "03a")
 	holds(os.DirFS("."), firstExercise, "OutOf(20, ")
-	if s := said(t, 0, "list"); !strings.Contains(s, " 0 of 20 points") {
+	if s := said(t, 0, "list"); !strings.Contains(s, " 0 of 20 points") || strings.Contains(s, "reset") {
 		t.Error(s)
 	}
 }
@@ -176,7 +177,7 @@ func TestResetKeepsABackup(t *testing.T) {
 	if err := os.RemoveAll("solutions"); err != nil {
 		t.Fatal(err)
 	}
-	if s := said(t, 2, "reset", name); !strings.Contains(s, "as it was handed out") {
+	if s := said(t, 2, "reset", name); !strings.Contains(s, "ask your instructor") {
 		t.Error(s)
 	}
 }

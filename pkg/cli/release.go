@@ -68,10 +68,18 @@ func (f releaseFlags) release(cmd *cobra.Command) error {
 	case f.secret != "" && f.autograder == "":
 		return errors.New("--secret is for Gradescope's autograder: name its file with --gradescope")
 	}
-	here, err := setPoints(h, f.points)
-	if err != nil {
+	here, err := withOtherPoints(h, f.points)
+	if err == nil {
+		err = f.write(cmd, h, here)
+	}
+	if err != nil || len(f.points) == 0 {
 		return err
 	}
+	return here.write(h) // last, so that a refused release changes no grades
+}
+
+// write writes what the flags ask for, with the points of here.
+func (f releaseFlags) write(cmd *cobra.Command, h jupyter.Home, here progress) error {
 	if f.autograder != "" {
 		return writeAutograder(cmd, h, here, f.autograder, f.only, f.secret)
 	}

@@ -8,7 +8,9 @@
 package release
 
 import (
+	"errors"
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -105,8 +107,11 @@ func Original(root string, e *exercise.Exercise) ([]byte, error) {
 		return handedOutAs(root, e)
 	}
 	data, err := os.ReadFile(filepath.Join(root, ExerciseDir, originals, e.Name+NotebookFile))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, fmt.Errorf("there is no copy of %s in this course: ask your instructor for it", e.Name)
+	}
 	if err != nil {
-		return nil, fmt.Errorf("there is no copy of %s as it was handed out: %w", e.Name, err)
+		return nil, fmt.Errorf("the original of %s cannot be read: %w", e.Name, err)
 	}
 	return data, nil
 }

@@ -142,7 +142,7 @@ func TestStrayAndMissingSolutions(t *testing.T) {
 func TestStudents(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "class")
 	absolute, _ := filepath.Abs(root)
-	if err := Students(context.Background(), absolute, dir, generated(t)); err != nil {
+	if err := Students(context.Background(), absolute, dir, generated(t)[1:]); err != nil { // all but 02a
 		t.Fatal(err)
 	}
 	for _, name := range []string{"go.mod", "main.go", "pkg/sim/node.go", "exercises/03a-exactly-once.ipynb", "pkg/jupyter/execute.py"} {

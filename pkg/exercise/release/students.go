@@ -99,7 +99,28 @@ func handOut(ctx context.Context, root, dir string, exercises []File) error {
 			}
 		}
 	}
-	return nil
+	return unlistOthers(filepath.Join(dir, "README.md"), exercises)
+}
+
+// exerciseRow is a row of the README's table of exercises, and the path in it.
+var exerciseRow = regexp.MustCompile(`(?m)^\| \[.*?\]\((exercises/.*?)\).*\n`)
+
+// unlistOthers removes from the README the exercises that the class does not get.
+func unlistOthers(readme string, exercises []File) error {
+	data, err := os.ReadFile(readme)
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil
+	}
+	if err != nil {
+		return err
+	}
+	return os.WriteFile(readme, exerciseRow.ReplaceAllFunc(data, func(row []byte) []byte {
+		path := string(exerciseRow.FindSubmatch(row)[1])
+		if slices.ContainsFunc(exercises, func(f File) bool { return filepath.ToSlash(f.Path) == path }) {
+			return row
+		}
+		return nil
+	}), 0o644)
 }
 
 // copyTree copies a file or folder of the clone; one that is missing is left
