@@ -13,11 +13,15 @@ import (
 // property: the first moment at which the run, had it ended then, would have
 // been judged so. It is for properties that stay violated whatever follows,
 // such as agreement, and not for those that the future may mend, such as
-// termination. False: the run does not violate it.
+// termination. False: the run does not violate it. It is an error if the
+// service is not judged by the property.
 func Moment(s Service, seed uint64, property string) (time.Duration, bool, error) {
 	s = s.filled()
 	whole, err := Run(s, seed)
 	if err != nil {
+		return 0, false, err
+	}
+	if err := s.validateProperty(property, whole.World); err != nil {
 		return 0, false, err
 	}
 	outputs := whole.World.Outputs() // a verdict changes only with one of them

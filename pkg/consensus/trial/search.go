@@ -3,7 +3,6 @@ package trial
 import (
 	"cmp"
 	"context"
-	"errors"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/explore"
@@ -32,8 +31,8 @@ func marked(c sim.Config) bool {
 //
 // A service that decides Once keeps its own faults.
 func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings, error) {
-	if s.New == nil || s.Once == nil && s.Servers < 1 {
-		return explore.Findings{}, errors.New("trial: the Service has no servers: set Servers and New")
+	if err := s.validate(); err != nil {
+		return explore.Findings{}, err
 	}
 	if s.Once != nil {
 		return explore.Search(ctx, o, explore.System{Config: s.Once.Config, New: s.New, Run: func(w *sim.World) error {
@@ -47,7 +46,7 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 	s = s.filled()
 	system := explore.System{Crashes: s.Weather.Crashes, Pauses: s.Weather.Pauses, Cuts: s.Weather.Cuts, Most: s.Weather.Most, Calm: Calm}
 	variants, first := []variant{storm}, max(o.First, 1)
-	if w := s.Weather; o.Aim && min(w.Crashes, w.Pauses, w.Cuts) >= 0 && w.Crashes+w.Pauses+w.Cuts > 0 {
+	if w := s.Weather; o.Aim && w.Crashes+w.Pauses+w.Cuts > 0 {
 		variants = s.portfolio(first)
 	}
 	system.Tactics = convert.All(variants, func(v variant) explore.Tactic { return v.Tactic })

@@ -15,6 +15,7 @@ import (
 // (empty: the first that it violates); see explore.Story. The Report's World has the
 // trace, in which processes are called as in the verdict, and a Schedule for Replay.
 // If a server panics in the run, the story leads to a panic, which is the error.
+// Otherwise it is an error if the service is not judged by the property.
 //
 // A property that is Awaited fails only when the wait is over, so that run keeps its
 // length, and loses only clients and faults. Any other property of Service.Also must
@@ -26,6 +27,9 @@ func Story(s Service, c sim.Config, property string) (Report, error) {
 	}
 	v := violation(whole.Verdicts, property)
 	if v == nil && failure == nil {
+		if err := s.of(c).validateProperty(property, whole.World); property != "" && err != nil {
+			return whole, err
+		}
 		return whole, fmt.Errorf("trial: this run does not violate %s: give Story the schedule of a failure", cmp.Or(property, "any property"))
 	}
 	if s = s.of(c); !marked(c) {

@@ -74,7 +74,8 @@ type Service struct {
 	// Weather is what may go wrong. The zero value: everything that an
 	// asynchronous protocol with stable storage survives; see Storm.
 	Weather Weather
-	// Also, if not nil, judges further properties of a finished run.
+	// Also, if not nil, judges further properties of a finished run. It should
+	// return a verdict even if a property holds, so that Story and Moment know its name.
 	Also func(w *sim.World) []check.Verdict
 	// Adjust, if not nil, changes the world's Config before a run.
 	Adjust func(c *sim.Config, seed uint64)
@@ -133,7 +134,7 @@ const (
 )
 
 // Run performs the run of that seed. An error means that the service cannot be
-// run: its own misuse of the simulator, or a panic.
+// run: one of its fields is invalid, it misuses the simulator, or it panics.
 func Run(s Service, seed uint64) (Report, error) { return run(s, seed, 0) }
 
 // Recorded is Run with a trace of everything.
@@ -143,6 +144,14 @@ func Recorded(s Service, seed uint64) (Report, error) { return run(s, seed, sim.
 // run of the service: the same run, whatever becomes of Weather. A schedule from Search or
 // Story that ends at its violation gets no verdict on the properties that are awaited.
 func Replay(s Service, c sim.Config) (Report, error) {
+	if s.Once != nil { // the schedule replaces its Config, which may be nil
+		once := *s.Once
+		once.Config = func(uint64) sim.Config { return c }
+		s.Once = &once
+	}
+	if err := s.validate(); err != nil {
+		return Report{}, err
+	}
 	s = s.of(c)
 	if c.Budget.Time > 0 && marked(c) {
 		return s.cutShort(c)
@@ -151,6 +160,9 @@ func Replay(s Service, c sim.Config) (Report, error) {
 }
 
 func run(s Service, seed uint64, record sim.Recording) (Report, error) {
+	if err := s.validate(); err != nil {
+		return Report{}, err
+	}
 	s = s.filled()
 	c, calm := s.config(seed)
 	c.Record = record

@@ -1,6 +1,7 @@
 package trial
 
 import (
+	"fmt"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -58,8 +59,15 @@ const fastest, slowest = 2 * time.Millisecond, 13 * time.Millisecond
 
 func latency(mean time.Duration) sim.Law { return sim.Exponential(mean).Plus(time.Millisecond) }
 
-// Config is a world of that seed in such weather, for any protocol.
+// Config is a world of that seed in such weather, for any protocol. It panics if
+// there are no servers, or if one of the weather's counts is negative.
 func (w Weather) Config(seed uint64, servers, clients int) sim.Config {
+	if servers < 1 {
+		panic(fmt.Sprintf("trial: the argument servers of Weather.Config is %d: use at least 1", servers))
+	}
+	if err := w.validateCounts(); err != nil {
+		panic(err.Error())
+	}
 	r := sim.NewRand(seed)
 	mean := fastest + time.Duration(r.IntN(int((slowest-fastest)/time.Millisecond)+1))*time.Millisecond
 	c := sim.Config{
