@@ -111,7 +111,7 @@ func (m Model) why(o sim.Operation, history []sim.Operation) string {
 	reason := fmt.Sprintf("No order explains %s.", Say(o))
 	read, ok := o.Input.(Read)
 	if !ok {
-		return reason
+		return reason + m.answeredWrite(o)
 	}
 	if invented := unwritten(m.Initial, history, o); m.registers() && invented != "" {
 		return invented

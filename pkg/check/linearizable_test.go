@@ -314,3 +314,25 @@ func TestRegistersMayBeChanged(t *testing.T) {
 		t.Error(v)
 	}
 }
+
+func TestWritesMustAnswerNil(t *testing.T) {
+	const hint = ` A Write must answer nil, but client 0's write returned "ok": set its Output to nil.`
+	read, own := check.Read{Key: "x"}, check.Model{Apply: func(state, _ any) (any, any) { return state, "done" }}
+	for _, c := range []struct {
+		name    string
+		model   check.Model
+		history []sim.Operation
+		hinted  bool
+	}{
+		{"a write alone", check.Registers(0), []sim.Operation{op(0, 0, 1, write(1), "ok")}, true},
+		{"a write that is read", check.Registers(0), []sim.Operation{op(1, 0, 2, read, 1), op(0, 1, 3, write(1), "ok")}, true},
+		{"another mistake", check.Registers(0), []sim.Operation{op(0, 0, 1, write(1), nil), op(0, 2, 3, read, 0)}, false},
+		{"another model", own, []sim.Operation{op(0, 0, 1, write(1), "ok")}, false},
+	} {
+		for _, v := range []check.Verdict{check.Linearizable(c.model, c.history), check.Sequential(c.model, c.history)} {
+			if v.Outcome != check.Violated || strings.HasSuffix(v.Reason, hint) != c.hinted {
+				t.Errorf("%s: %v", c.name, v)
+			}
+		}
+	}
+}

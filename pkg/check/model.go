@@ -2,6 +2,7 @@ package check
 
 import (
 	"cmp"
+	"fmt"
 	"reflect"
 
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -67,6 +68,17 @@ func applyToRegister(state, input any) (next, output any) {
 // registers says whether the model knows Read and Write alone.
 func (m Model) registers() bool {
 	return reflect.ValueOf(m.Apply).Pointer() == reflect.ValueOf(applyToRegister).Pointer()
+}
+
+// answeredWrite returns a sentence to append to a reason if one of the operations is a
+// Write with an Output, which Registers can never explain. Otherwise it returns "".
+func (m Model) answeredWrite(ops ...sim.Operation) string {
+	for _, o := range ops {
+		if _, write := o.Input.(Write); write && !o.Pending && o.Output != nil && m.registers() {
+			return fmt.Sprintf(" A Write must answer nil, but client %d's write returned %#v: set its Output to nil.", o.Client, o.Output)
+		}
+	}
+	return ""
 }
 
 // cannot says why the model cannot judge the history, if it cannot.

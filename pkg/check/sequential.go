@@ -22,7 +22,8 @@ func Sequential(m Model, history []sim.Operation) Verdict {
 	case Unknown:
 		return m.gaveUp(sequential)
 	}
-	return violated(sequential, s.stuck.index, "No order that preserves each client's own order explains %s.", Say(s.stuck.Operation))
+	return violated(sequential, s.stuck.index, "No order that preserves each client's own order explains %s.%s",
+		Say(s.stuck.Operation), m.answeredWrite(history...))
 }
 
 // follows says whether b is later than a, which is not pending, in the order of
