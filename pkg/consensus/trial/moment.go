@@ -13,15 +13,15 @@ import (
 // property: the first moment at which the run, had it ended then, would have
 // been judged so. It is for properties that stay violated whatever follows,
 // such as agreement, and not for those that the future may mend, such as
-// termination. False: the run does not violate it. It is an error if the
-// service is not judged by the property.
+// termination. False: the run does not violate it. An unknown property is an
+// error, unless Service.Also is set, which may name one only when it is violated.
 func Moment(s Service, seed uint64, property string) (time.Duration, bool, error) {
 	s = s.filled()
 	whole, err := Run(s, seed)
 	if err != nil {
 		return 0, false, err
 	}
-	if err := s.validateProperty(property, whole.World); err != nil {
+	if err := s.validateProperty(property, whole.World); err != nil && s.Also == nil {
 		return 0, false, err
 	}
 	outputs := whole.World.Outputs() // a verdict changes only with one of them

@@ -131,8 +131,12 @@ func TestUnknownProperties(t *testing.T) {
 		_, _, moment := trial.Moment(c.service, 1, c.property)
 		_, story := trial.Story(c.service, r.World.Schedule(), c.property)
 		want := fmt.Sprintf("trial: this service is not judged by %q: choose from %s", c.property, c.known)
-		if c.known != "" && (fmt.Sprint(moment) != want || fmt.Sprint(story) != want) ||
-			c.known == "" && (moment != nil || !strings.Contains(fmt.Sprint(story), "does not violate")) {
+		wantMoment := want
+		if c.known == "" || c.service.Also != nil { // Also may name a property only when it is violated
+			wantMoment = "<nil>"
+		}
+		if fmt.Sprint(moment) != wantMoment || c.known != "" && fmt.Sprint(story) != want ||
+			c.known == "" && !strings.Contains(fmt.Sprint(story), "does not violate") {
 			t.Errorf("%s: Moment says %v, Story says %v", c.property, moment, story)
 		}
 	}
