@@ -208,6 +208,9 @@ func (s *breadth) movesFrom(b *batch, i int, moves []move) []move {
 		case local.node == nil && s.limits.left(used, restarts):
 			add(l, s.start, happens, s.limits.digest(restarts))
 		case local.node != nil:
+			if len(local.soon) > 0 {
+				add(l, s.queued, happens, 0)
+			}
 			if s.limits.left(used, timers) {
 				for _, alarm := range local.alarms {
 					add(l, alarm, happens, s.limits.digest(timers))

@@ -22,18 +22,25 @@ type env struct {
 	sent    []letter
 	late    time.Duration // how long it has worked: of interest to a replay alone
 	outputs []any
-	soon    []instant // what happens before anything else does
+	soon    []instant       // what the process has queued for itself, in order
+	posted  []time.Duration // how late each message to itself was sent in this event
 
 	picks []pick // what Choose has returned, and is to return
 	asked int
-	drew  bool // the node has used Rand
+	used  unsearched
 }
 
-// instant is a message to oneself, or a timer that was set to 0.
+// instant is a message to oneself, or a timer that was set to 0. Instants happen in
+// order, and only a crash loses them. Other events may come first: in a World, those
+// that are already waiting do.
 type instant struct {
 	message any // nil: it is the timer
 	timer   string
 }
+
+// unsearched says which inputs a node has used whose values a search does not vary
+// in full. A verdict names them.
+type unsearched struct{ rand, clock bool }
 
 // pick is one of the outcomes of a Choose.
 type pick struct{ chosen, of int }
@@ -44,28 +51,40 @@ type misuse string
 // refusal is panicked with when a node does what a search cannot follow.
 type refusal string
 
+// mostOutcomes bounds the work for one event, which no context can interrupt.
+const mostOutcomes = 10_000
+
+const tooManyOutcomes refusal = "has more than 10,000 outcomes of Env.Choose: choose among fewer, and not in a loop that may go on for ever"
+
 func (e *env) ID() sim.ID             { return e.id }
 func (e *env) Peers() []sim.ID        { return e.peers }
-func (e *env) Now() time.Duration     { return 0 }
-func (e *env) Elapsed() time.Duration { return 0 }
+func (e *env) Elapsed() time.Duration { return e.Now() }
 func (e *env) Busy(d time.Duration)   { e.late += max(d, 0) }
 func (e *env) Status(string)          {}
 func (e *env) Note(string, ...any)    {}
 func (e *env) Disk() sim.Disk         { return &e.disk }
 func (e *env) Output(value any)       { e.outputs = append(e.outputs, value) }
 
+func (e *env) Now() time.Duration {
+	e.used.clock = true
+	return 0
+}
+
 func (e *env) Adjust(by, over time.Duration) {
 	panic(refusal("sets its clock with Env.Adjust, but time stands still in a search of all runs"))
 }
 
 func (e *env) Rand() *sim.Rand {
-	e.drew = true
+	e.used.rand = true
 	return e.rand
 }
 
 func (e *env) Choose(n int) int {
 	if n < 1 {
 		panic(misuse(fmt.Sprintf("called Choose(%d): there must be something to choose from", n)))
+	}
+	if n > mostOutcomes || e.asked == mostOutcomes {
+		panic(tooManyOutcomes)
 	}
 	if e.asked == len(e.picks) {
 		e.picks = append(e.picks, pick{0, n})
@@ -81,7 +100,7 @@ func (e *env) Send(to sim.ID, message any) {
 	case message == nil || reflect.TypeOf(message).Kind() == reflect.Pointer || reflect.TypeOf(message).Name() == "":
 		panic(misuse(fmt.Sprintf("sent a %T: send a value of a named type", message)))
 	case to == e.id:
-		e.soon = append(e.soon, instant{message: message})
+		e.soon, e.posted = append(e.soon, instant{message: message}), append(e.posted, e.late)
 	default:
 		e.sent = append(e.sent, letter{from: e.id, to: to, value: message, late: e.late})
 	}
@@ -107,18 +126,13 @@ func (e *env) CancelTimer(name string) {
 	}
 }
 
-// settle lets everything happen that takes no time.
-func (e *env) settle(node sim.Node) {
-	for most := 10_000; len(e.soon) > 0; most-- {
-		if most == 0 {
-			panic(misuse("loops for ever, sending messages to itself or setting timers to 0"))
-		}
-		next := e.soon[0]
-		e.soon = e.soon[1:]
-		if next.message != nil {
-			node.Receive(e, e.id, next.message)
-		} else {
-			node.Timer(e, next.timer)
-		}
+// next lets the first instant happen.
+func (e *env) next(node sim.Node) {
+	first := e.soon[0]
+	e.soon = e.soon[1:]
+	if first.message != nil {
+		node.Receive(e, e.id, first.message)
+	} else {
+		node.Timer(e, first.timer)
 	}
 }

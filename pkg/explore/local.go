@@ -15,8 +15,9 @@ type local struct {
 	node    sim.Node // nil: it is down
 	disk    disk
 	timers  []string
-	alarms  []uint32 // the causes that these timers are
-	crashes []uint32 // and those that its crashes are: one for each number of writes that survive
+	alarms  []uint32  // the causes that these timers are
+	crashes []uint32  // and those that its crashes are: one for each number of writes that survive
+	soon    []instant // for comparing and describing; revive makes its own
 	outputs []any
 	digest  uint64
 	memory  uint64 // the digest of node alone
@@ -53,6 +54,7 @@ const (
 	arrival
 	timer
 	crash
+	queued // the first of local.soon
 )
 
 func (c *cause) digest() uint64 {
@@ -66,9 +68,11 @@ func (c *cause) digest() uint64 {
 
 // outcome is what comes of a cause in a state: the next state, and what is sent.
 type outcome struct {
-	next *local
-	sent []letter
-	late time.Duration // from the event to its last effect
+	next   *local
+	sent   []letter
+	late   time.Duration   // from the event to its last effect
+	posted []time.Duration // see env
+	used   unsearched
 }
 
 // machine knows the processes: which states they have been in, and what comes
@@ -83,7 +87,9 @@ type machine struct {
 	localOf map[uint64]uint32
 	causes  []cause
 	causeOf map[uint64]uint32
-	start   uint32 // the cause
+	start   uint32     // the cause
+	queued  uint32     // the cause
+	used    unsearched // by any step
 	steps   []step
 	stepOf  map[uint64]uint32 // by pairOf; the first of several
 }
@@ -103,124 +109,8 @@ func pairOf(local, cause uint32) uint64 { return uint64(local)<<32 | uint64(caus
 
 func newMachine(c sim.Config, newNode func(sim.ID) sim.Node, crash bool) *machine {
 	m := &machine{config: c, newNode: newNode, crash: crash, localOf: map[uint64]uint32{}, causeOf: map[uint64]uint32{}, stepOf: map[uint64]uint32{}, steps: make([]step, 1)}
-	m.start = m.cause(cause{kind: start})
+	m.start, m.queued = m.cause(cause{kind: start}), m.cause(cause{kind: queued})
 	return m
-}
-
-// perform finds out what comes of a cause. It changes nothing in the machine.
-func (m *machine) perform(l *local, by uint32) (list []outcome, err error) {
-	c := &m.causes[by]
-	if c.kind == crash {
-		next := &local{id: l.id, outputs: l.outputs, disk: disk{image: l.disk.image}}
-		if c.kept < len(l.disk.unsynced) {
-			next.disk.image = l.disk.unsynced[c.kept]
-		}
-		return []outcome{{next: next}}, m.recognise(next)
-	}
-	for picks := []pick(nil); ; {
-		o, drew, err := m.try(l, by, picks, 1)
-		if err != nil {
-			return nil, err
-		}
-		if drew {
-			again, _, err := m.try(l, by, o.next.picks, 2)
-			if err != nil {
-				return nil, err
-			}
-			if !o.same(again) {
-				return nil, fmt.Errorf("%s, in %s, depends on the result of Env.Rand: use Env.Choose, so that every outcome is searched; a random number may only set the length of a timer", m.name(l.id), m.describe(c))
-			}
-		}
-		list = append(list, o)
-		picks = slices.Clone(o.next.picks)
-		for len(picks) > 0 && picks[len(picks)-1].chosen+1 == picks[len(picks)-1].of {
-			picks = picks[:len(picks)-1]
-		}
-		if len(picks) == 0 {
-			return list, nil
-		}
-		picks[len(picks)-1].chosen++
-	}
-}
-
-// try lets a cause happen, with what Choose is to pick and the seed of Rand.
-func (m *machine) try(l *local, by uint32, picks []pick, seed uint64) (o outcome, drew bool, err error) {
-	node, err := m.revive(l, by)
-	if err != nil {
-		return o, false, err
-	}
-	e := m.env(l, picks, seed)
-	broken, err := m.happen(node, e, &m.causes[by])
-	if err != nil {
-		return o, false, err
-	}
-	if c := &m.causes[by]; c.kind == arrival {
-		same := c.letter
-		if err := m.seal(&same); err != nil || same.digest != c.letter.digest {
-			return o, false, fmt.Errorf("%s changed a message that it received, %s: copy it first, since other processes share it", m.name(l.id), m.describe(c))
-		}
-	}
-	next := &local{id: l.id, node: node, disk: e.disk, timers: e.timers, before: m.localOf[l.digest], by: by, picks: e.picks, broken: broken}
-	next.outputs = append(slices.Clip(l.outputs), e.outputs...)
-	for i := range e.sent {
-		if err := m.seal(&e.sent[i]); err != nil {
-			return o, false, err
-		}
-	}
-	return outcome{next, e.sent, e.late}, e.drew, m.recognise(next)
-}
-
-func (m *machine) env(l *local, picks []pick, seed uint64) *env {
-	return &env{id: l.id, peers: m.peers(l.id), disk: l.disk, timers: l.timers, picks: slices.Clip(picks), rand: sim.NewRand(seed)}
-}
-
-// revive makes a node that is in the given state, by repeating what has happened
-// to it since it started; a fresh one if it is about to start.
-func (m *machine) revive(l *local, next uint32) (sim.Node, error) {
-	var past []*local
-	for at := l; m.causes[next].kind != start; at = m.locals[at.before] {
-		past, next = append(past, at), at.by
-	}
-	node := m.newNode(l.id)
-	if node == nil {
-		return nil, fmt.Errorf("newNode(%d) returned nil: return a node", l.id)
-	}
-	for _, p := range slices.Backward(past) {
-		_, _ = m.happen(node, m.env(m.locals[p.before], p.picks, 1), &m.causes[p.by])
-	}
-	if len(past) > 0 {
-		var d digest
-		if err := recognise(&d, node); err != nil || d.sum() != l.memory {
-			return nil, fmt.Errorf("%s reached a different state when the same events were replayed: it is not deterministic, or it keeps state outside the node; sim.Deterministic finds the cause", m.name(l.id))
-		}
-	}
-	return node, nil
-}
-
-// happen calls the node. Broken is its own fault; err is what a search cannot follow.
-func (m *machine) happen(node sim.Node, e *env, c *cause) (broken, err error) {
-	defer func() {
-		switch r := recover().(type) {
-		case nil:
-		case refusal:
-			err = fmt.Errorf("%s, in %s, %s", m.name(e.id), m.describe(c), string(r))
-		case misuse:
-			broken = fmt.Errorf("%s, in %s, %s", m.name(e.id), m.describe(c), string(r))
-		default:
-			broken = fmt.Errorf("%s panicked in %s: %v", m.name(e.id), m.describe(c), r)
-		}
-	}()
-	switch c.kind {
-	case start:
-		node.Start(e)
-	case arrival:
-		node.Receive(e, c.letter.from, c.letter.value)
-	case timer:
-		e.CancelTimer(c.timer)
-		node.Timer(e, c.timer)
-	}
-	e.settle(node)
-	return nil, nil
 }
 
 func (m *machine) seal(l *letter) error {
@@ -243,12 +133,15 @@ func (m *machine) recognise(l *local) error {
 	var all, memory digest
 	var err error
 	if l.node != nil {
-		err = recognise(&memory, l.node)
+		err = recogniseNode(&memory, l.node)
 	}
 	l.memory = memory.sum()
 	all.add(uint64(l.id))
 	all.add(l.memory)
 	err = errors.Join(err, recognise(&all, l.disk.image), recognise(&all, l.timers), recognise(&all, l.outputs))
+	if len(l.soon) > 0 {
+		err = errors.Join(err, recognise(&all, l.soon))
+	}
 	if m.crash {
 		err = errors.Join(err, recognise(&all, l.disk.unsynced))
 	}
@@ -298,6 +191,7 @@ func (m *machine) learn(pair uint64, list []outcome) {
 	before := m.locals[pair>>32].digest + m.causes[uint32(pair)].letter.digest
 	for i := len(list) - 1; i >= 0; i-- {
 		o := list[i]
+		m.used = unsearched{m.used.rand || o.used.rand, m.used.clock || o.used.clock}
 		s := step{next: m.number(o.next), by: uint32(pair), picks: o.next.picks, delta: o.next.digest - before, more: m.stepOf[pair]}
 		for _, l := range o.sent {
 			s.sent = append(s.sent, m.arrival(l))
@@ -331,7 +225,15 @@ func (m *machine) name(id sim.ID) string {
 	return m.names[id]
 }
 
-func (m *machine) describe(c *cause) string {
+// describe names the call that a cause leads to in state l.
+func (m *machine) describe(l *local, c *cause) string {
+	if c.kind == queued && len(l.soon) > 0 {
+		first := l.soon[0]
+		c = &cause{kind: timer, timer: first.timer}
+		if first.message != nil {
+			c = &cause{kind: arrival, letter: letter{from: l.id, value: first.message}}
+		}
+	}
 	switch c.kind {
 	case arrival:
 		return fmt.Sprintf("Receive(%s from %s)", sim.Show(c.letter.value), m.name(c.letter.from))

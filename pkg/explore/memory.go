@@ -40,10 +40,11 @@ func (d *digest) text(s string) {
 }
 
 // memory recognises what a node or a message holds, unexported fields included.
-// It goes by content: where a slice has room to grow, or which of two equal
-// things a pointer means, makes no difference. A function counts as its code.
+// It goes by content, and notes where that lies. A function counts as its code.
 type memory struct {
-	above []pointer // those that lead to the present value, so that a circle ends
+	above  []pointer // those that lead to the present value, so that a circle ends
+	within uint64    // tells the entries of different maps apart, whose digests start again
+	spans  []span
 }
 
 type pointer struct {
@@ -113,6 +114,9 @@ func (m *memory) list(d *digest, v reflect.Value) error {
 		return nil
 	}
 	d.add(uint64(v.Len()))
+	if v.Kind() == reflect.Slice {
+		m.refers(d, v, uintptr(v.Cap())*v.Type().Elem().Size())
+	}
 	for i := range v.Len() {
 		if err := m.value(d, v.Index(i)); err != nil {
 			return err
@@ -127,6 +131,9 @@ func (m *memory) table(d *digest, v reflect.Value) error {
 		d.add(math.MaxUint64)
 		return nil
 	}
+	m.refers(d, v, 1)
+	defer func(outer uint64) { m.within = outer }(m.within)
+	m.within = m.place(d)
 	sum := uint64(0)
 	for it := v.MapRange(); it.Next(); {
 		var entry digest
@@ -158,18 +165,21 @@ func (m *memory) pointed(d *digest, v reflect.Value) error {
 	m.above = append(m.above, p)
 	defer func() { m.above = m.above[:len(m.above)-1] }()
 	d.add(1)
+	m.refers(d, v, v.Type().Elem().Size())
 	return m.value(d, v.Elem())
 }
 
-// recognise is the digest of a message or of a node.
-func recognise(d *digest, v any) error {
+// recognise adds the content of a value that no process changes, such as a message.
+func recognise(d *digest, v any) error { return new(memory).add(d, v) }
+
+func (m *memory) add(d *digest, v any) error {
 	t := reflect.TypeOf(v)
 	if t == nil {
 		d.add(0)
 		return nil
 	}
 	d.text(t.String())
-	if err := (&memory{}).value(d, reflect.ValueOf(v)); err != nil {
+	if err := m.value(d, reflect.ValueOf(v)); err != nil {
 		return fmt.Errorf("%v%w", t, err)
 	}
 	return nil

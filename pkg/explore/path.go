@@ -14,22 +14,26 @@ const ever = 10_000 * time.Hour
 // schedule is the run that leads to what is wrong, as a World repeats it, and the
 // number of its events.
 func (s *breadth) schedule() (sim.Config, int, error) {
-	// A timer that is shorter than the run would fire unasked.
-	for gap := time.Millisecond; gap > 0; gap /= 10 {
-		run := scribe{breadth: s, config: s.config, sent: map[[2]sim.ID]uint64{}, gap: gap}
-		if err := run.write(); err != nil {
-			return sim.Config{}, 0, err
-		}
-		c := run.config
-		w, err := sim.New(c, s.newNode)
-		if err != nil {
-			return c, 0, err
-		}
-		if stop := w.Run(c.Budget.Time); stop.Err != nil || s.breaks(w) {
-			return c, run.events, nil
+	// A World delivers a message to oneself at once, unless its Timing says otherwise.
+	for _, timing := range []sim.Timing{{}, {Model: sim.Asynchronous, ToSelf: true}} {
+		// A timer that is shorter than the run would fire unasked.
+		for gap := time.Millisecond; gap > 0; gap /= 10 {
+			run := scribe{breadth: s, config: s.config, sent: map[[2]sim.ID]uint64{}, gap: gap, own: make([]ownQueue, s.processes())}
+			run.config.Timing = timing
+			if err := run.write(); err != nil {
+				return sim.Config{}, 0, err
+			}
+			c := run.config
+			w, err := sim.New(c, s.newNode)
+			if err != nil {
+				return c, 0, err
+			}
+			if stop := w.Run(c.Budget.Time); stop.Err != nil || s.breaks(w) {
+				return c, run.events, nil
+			}
 		}
 	}
-	return sim.Config{}, 0, fmt.Errorf("%w: but this run behaves differently when a World replays it: does a node read a clock, set a timer of a few nanoseconds, or keep memory outside itself?", s.wrong.err)
+	return sim.Config{}, 0, fmt.Errorf("%w: but this run behaves differently when a World replays it: does a node read a clock, set a timer of 0 or a few nanoseconds, or keep memory outside itself?", s.wrong.err)
 }
 
 // breaks says whether the run of a World is wrong, too.
@@ -55,7 +59,7 @@ func (w *scribe) write() error {
 	path := w.path(w.wrong.state)
 	first := slices.Index(w.root.states, path[0])
 	for id, step := range w.starts[first] {
-		if err := w.happens(w.off[id], w.start, step); err != nil {
+		if err := w.happens(w.now, w.off[id], w.start, step); err != nil {
 			return err
 		}
 	}
@@ -90,6 +94,13 @@ type scribe struct {
 	now    time.Duration
 	sent   map[[2]sim.ID]uint64
 	flying []flight
+	own    []ownQueue // by process
+}
+
+// ownQueue is what a process has sent to itself and not yet received.
+type ownQueue struct {
+	messages []flight
+	free     time.Duration // when its latest event ended, and a World goes on with the queue
 }
 
 // flight is a message under way.
@@ -108,7 +119,10 @@ func (w *scribe) move(row []uint32, m move) error {
 	}
 	step := &w.steps[m.step]
 	c, id := &w.causes[step.by], w.locals[step.next].id
+	at := w.now
 	switch c.kind {
+	case queued:
+		at = w.dequeue(w.locals[row[id]])
 	case arrival:
 		w.arrive(step.by, m.kind)
 	case start:
@@ -117,10 +131,22 @@ func (w *scribe) move(row []uint32, m move) error {
 		w.config.Faults = append(w.config.Faults, sim.Fire(w.now, id, c.timer))
 	case crash:
 		f := sim.Crash(w.now, id)
-		f.Kept = &c.kept
+		f.Kept, w.own[id].messages = &c.kept, nil
 		w.config.Faults = append(w.config.Faults, f)
 	}
-	return w.happens(row[id], step.by, m.step)
+	return w.happens(at, row[id], step.by, m.step)
+}
+
+// dequeue says when the first instant of a process happens in a World.
+func (w *scribe) dequeue(l *local) time.Duration {
+	own := &w.own[l.id]
+	if l.soon[0].message == nil || !w.config.Timing.ToSelf {
+		return own.free
+	}
+	f := own.messages[0]
+	own.messages = own.messages[1:]
+	w.config.Decisions = append(w.config.Decisions, sim.Decision{Message: f.name, Delays: []time.Duration{w.now - f.at}})
+	return w.now
 }
 
 // arrive decides what becomes of a message: the oldest of those that are equal.
@@ -145,9 +171,9 @@ func (w *scribe) arrive(cause uint32, kind moveKind) {
 	}
 }
 
-// happens lets a process do what it does, and notes the names of its messages and
+// happens lets a process do what it does at a moment, and notes the names of its messages and
 // what it chose.
-func (w *scribe) happens(before, by, step uint32) error {
+func (w *scribe) happens(moment time.Duration, before, by, step uint32) error {
 	list, err := w.perform(w.locals[before], by)
 	if err != nil {
 		return err
@@ -161,10 +187,20 @@ func (w *scribe) happens(before, by, step uint32) error {
 		w.config.Choices = append(w.config.Choices, sim.Choice{Node: id, Pick: p.chosen})
 	}
 	for _, l := range list[i].sent {
-		link := [2]sim.ID{l.from, l.to}
-		w.sent[link]++
-		w.flying = append(w.flying, flight{w.arrival(l), sim.MessageName{From: l.from, To: l.to, N: w.sent[link]}, w.now + l.late})
+		w.flying = append(w.flying, flight{w.arrival(l), w.nextName(l.from, l.to), moment + l.late})
 	}
+	own := &w.own[id]
+	for _, late := range list[i].posted {
+		own.messages = append(own.messages, flight{name: w.nextName(id, id), at: moment + late})
+	}
+	own.free = moment + list[i].late
 	w.now += list[i].late
 	return nil
+}
+
+// nextName is what a World calls the next message on a link.
+func (w *scribe) nextName(from, to sim.ID) sim.MessageName {
+	link := [2]sim.ID{from, to}
+	w.sent[link]++
+	return sim.MessageName{From: from, To: to, N: w.sent[link]}
 }

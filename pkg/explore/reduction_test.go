@@ -189,7 +189,9 @@ func (a *automaton) Receive(env sim.Env, from sim.ID, message any) {
 		return
 	}
 	a.phase++
-	switch r.IntN(6) {
+	switch r.IntN(7) {
+	case 6:
+		env.Send(env.ID(), Name(r.IntN(3)))
 	case 0:
 		sim.Broadcast(env, Name(r.IntN(3)))
 	case 1:

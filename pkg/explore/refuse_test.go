@@ -35,6 +35,15 @@ func TestRefusals(t *testing.T) {
 	for want, start := range map[string]func(*does, sim.Env){
 		"*explore_test.does.done is a chan int, whose contents cannot be inspected": func(d *does, _ sim.Env) { d.done = make(chan int) },
 		"depends on the result of Env.Rand: use Env.Choose":                         func(d *does, env sim.Env) { d.seen = env.Rand().Uint64() },
+		"n0, in Start, has more than 10,000 outcomes":                               func(_ *does, env sim.Env) { env.Choose(1 << 30) },
+		"10,000 outcomes of Env.Choose":                                             func(_ *does, env sim.Env) { _ = env.Choose(200) + env.Choose(200) },
+		"not in a loop that may go on for ever": func(_ *does, env sim.Env) {
+			for env.Choose(2) == 0 {
+			}
+		},
+		"holds in all 2 states (2 transitions) of 1 processes with any number of timers, nothing else; with clocks that always read 0; assuming that Env.Rand only sets": func(_ *does, env sim.Env) {
+			_, _ = env.Elapsed(), env.Rand().Uint64()
+		},
 		"time stands still": func(_ *does, env sim.Env) { env.Adjust(1, 0) },
 		"n0 sent to 7, which does not exist: IDs go from 0 to 0": func(_ *does, env sim.Env) { env.Send(7, Receipt{}) },
 		"not deterministic": func(d *does, env sim.Env) {
@@ -58,6 +67,7 @@ func TestRefusals(t *testing.T) {
 	}{
 		"Space allows 64 crashes":      {sim.Config{Nodes: 1}, explore.Space{Crashes: 64}},
 		"does not support Config.Link": {sim.Config{Nodes: 1, Link: sim.Link{Loss: 0.1}}, explore.Space{}},
+		"ask State.Up first":           {sim.Config{Nodes: 5}, explore.Space{Crashes: 1, Holds: func(s explore.State) error { _ = s.Node(2).(*acceptor); return nil }}},
 		"Nodes is 0":                   {sim.Config{}, explore.Space{}},
 	} {
 		if _, err := explore.States(t.Context(), c.config, duel(false), c.space); err == nil || !strings.Contains(err.Error(), want) {

@@ -75,6 +75,9 @@ type Verdict struct {
 
 // String says it in a sentence, with its bounds.
 func (v Verdict) String() string {
+	if v.bounds == "" {
+		return "nothing was searched" // States has returned an error
+	}
 	size := fmt.Sprintf("%d states (%d transitions) of %s", v.States, v.Transitions, v.bounds)
 	switch v.Outcome {
 	case Holds:
@@ -127,13 +130,16 @@ func (s *breadth) view(row []uint32) view {
 // A state is what the processes have in memory and on disk and what they have
 // output, which of their timers are set, and which messages are under way. So a
 // node must not count for ever: give Timers a number if it does. What memory holds
-// is compared, unexported fields included; a function counts as its code, and must
-// not remember anything, and a channel is refused. States are told apart by 64 bits:
+// is compared, with unexported fields and with which of its parts share memory. A
+// function counts as its code and must not remember anything, a type counts as its name,
+// and a channel is refused. States are told apart by 64 bits:
 // that two of 10 million look the same has a chance of 1 in 400,000.
 //
 // Time stands still: Env.Now and Env.Elapsed are 0, and a timer may fire as soon as
-// it is set. Env.Rand may say how long a timer takes and nothing else, or the node is
-// refused: it must use Env.Choose for the rest, whose every outcome is searched.
+// it is set. Messages to oneself and timers of 0 keep their order, but other events may
+// come before them. Env.Rand may only say how long a timer takes: use Env.Choose for the
+// rest, whose every outcome is searched, up to 10,000 in one event. Other uses of Rand
+// are refused if eight more seeds show them, so a verdict names this assumption.
 // A signature that a node reads back from its disk proves nothing.
 //
 // The error is about nodes that cannot be searched. The verdict does not depend on
@@ -153,6 +159,8 @@ func States(ctx context.Context, c sim.Config, newNode func(sim.ID) sim.Node, sp
 		return v, nil
 	case err != nil:
 		return Verdict{}, fmt.Errorf("explore.States: %w", err)
+	case v.Outcome == Broken && s.wrong.panic:
+		return Verdict{}, fmt.Errorf("explore.States: %w", v.Err)
 	case v.Outcome == Broken && s.wrong.image:
 		return Verdict{}, fmt.Errorf("explore.States: the property holds in a state, but not with its processes permuted (%w): remove the processes that it distinguishes from Space.Symmetric", v.Err)
 	case v.Outcome == Broken:
@@ -208,6 +216,12 @@ func (s *breadth) bounds() string {
 	}
 	if s.space.Reduce {
 		text += "; ignored messages left out"
+	}
+	if s.used.clock {
+		text += "; with clocks that always read 0"
+	}
+	if s.used.rand {
+		text += "; assuming that Env.Rand only sets the lengths of timers"
 	}
 	return text
 }

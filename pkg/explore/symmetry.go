@@ -51,7 +51,7 @@ func (w *swap) id(id sim.ID) sim.ID {
 
 func (w *swap) local(l uint32) uint32 { return w.locals[l] }
 
-// cause is the image of a cause. A start, a timer or a crash is its own.
+// cause is the image of a cause. All but an arrival are their own.
 func (w *swap) cause(c uint32) uint32 {
 	if image, known := w.causes[c]; known {
 		return image
@@ -143,7 +143,7 @@ func (s *breadth) mirror(pairs []uint64) error {
 	for _, w := range y.swaps {
 		for _, pair := range pairs {
 			if !s.matchSteps(w, s.stepOf[pair], s.stepOf[w.pair(pair)]) {
-				return s.asymmetric(w, fmt.Sprintf("swapping them changes what %s does in %s", s.name(s.locals[pair>>32].id), s.describe(&s.causes[uint32(pair)])))
+				return s.asymmetric(w, fmt.Sprintf("swapping them changes what %s does in %s", s.name(s.locals[pair>>32].id), s.describe(s.locals[pair>>32], &s.causes[uint32(pair)])))
 			}
 		}
 	}
@@ -166,7 +166,7 @@ func (m *machine) matchSteps(w *swap, at, image uint32) bool {
 	for ; at != 0 && image != 0; at, image = m.steps[at].more, m.steps[image].more {
 		p, q := &m.steps[at], &m.steps[image]
 		k, l := m.locals[p.next], m.locals[q.next]
-		alike := slices.Equal(k.alarms, l.alarms) && len(k.crashes) == len(l.crashes) && (k.broken == nil) == (l.broken == nil)
+		alike := slices.Equal(k.alarms, l.alarms) && len(k.crashes) == len(l.crashes) && len(k.soon) == len(l.soon) && (k.broken == nil) == (l.broken == nil)
 		if !alike || !match(w.locals, p.next, q.next) || !m.matchMessages(w, p.inOrder, q.inOrder) {
 			return false
 		}

@@ -1,0 +1,141 @@
+package explore_test
+
+import (
+	"errors"
+	"fmt"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/explore"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// TestWorldsStayWithinTheSearch: whatever state a World shows, after any event, the
+// search must have seen. Otherwise "holds" would prove nothing.
+func TestWorldsStayWithinTheSearch(t *testing.T) {
+	for seed := range uint64(sample.Size(480)) {
+		m := model{fmt.Sprint("seed ", seed), 3, func(sim.ID) sim.Node { return &automaton{seed: seed} }, nil, explore.Space{}}
+		seen, _, err := m.visible(t.Context(), 0)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for run := range uint64(30) {
+			c := sim.Config{Nodes: m.nodes, Seed: run, Link: sim.Link{Latency: sim.Exponential(time.Second)}}
+			if run%3 == 0 { // so that messages arrive at the same moment
+				c.Link.Latency = sim.Constant(time.Second)
+			}
+			w, err := sim.New(c, m.node)
+			if err != nil {
+				t.Fatal(err)
+			}
+			for w.Run(0); ; {
+				if !seen[m.describe(w)] {
+					t.Fatalf("%s, run %d: the search has not seen %s", m.name, run, m.describe(w))
+				}
+				if !w.Step() {
+					break
+				}
+			}
+		}
+	}
+}
+
+// deferring grants a lock in two steps, and forgets that a second request may come
+// between them. later starts the second step.
+type deferring struct {
+	later func(sim.Env)
+	held  bool
+}
+
+func (d *deferring) Start(env sim.Env) {
+	if env.ID() != 0 {
+		env.Send(0, Ask{})
+	}
+}
+
+func (d *deferring) Timer(sim.Env, string) { d.held = true }
+
+func (d *deferring) Receive(env sim.Env, from sim.ID, _ any) {
+	if from == env.ID() {
+		d.Timer(env, "")
+	} else if !d.held {
+		env.Output(Grant{})
+		d.later(env)
+	}
+}
+
+func atMostOneOutput(s explore.State) error {
+	if len(s.Outputs()) > 1 {
+		return errors.New("two outputs")
+	}
+	return nil
+}
+
+// TestOthersMayComeFirst, before a message to oneself or a timer of 0.
+func TestOthersMayComeFirst(t *testing.T) {
+	with := func(later func(sim.Env)) model {
+		return model{"lock", 3, func(sim.ID) sim.Node { return &deferring{later: later} }, sim.Group{1, 2}, explore.Space{Holds: atMostOneOutput}}
+	}
+	with(func(env sim.Env) { env.Send(env.ID(), Grant{}) }).compareBroken(t)
+	_, err := with(func(env sim.Env) { env.SetTimer("grant", 0) }).search(t.Context(), 0)
+	if err == nil || !strings.Contains(err.Error(), "two outputs") || !strings.Contains(err.Error(), "a timer of 0") {
+		t.Error(err)
+	}
+}
+
+// restless sets a timer of 0 again and again.
+type restless struct{ does }
+
+func (r *restless) Start(env sim.Env)           { r.Timer(env, "") }
+func (r *restless) Timer(env sim.Env, _ string) { env.SetTimer("again", 0) }
+
+func TestEndlessInstantsAreBroken(t *testing.T) {
+	c := sim.Config{Nodes: 1, Budget: sim.Budget{Events: 1000}}
+	v, err := explore.States(t.Context(), c, func(sim.ID) sim.Node { return &restless{} }, explore.Space{})
+	if err != nil || !strings.Contains(v.String(), "loops for ever") {
+		t.Error(v, err)
+	}
+}
+
+// twins has two references to equal contents, which share memory or do not.
+type twins struct {
+	does
+	a, b []int
+	p    *int
+	m, n map[int]int
+}
+
+// TestSharedMemoryCounts: in either order of the two choices, the search must find
+// the state in which a write through one reference shows in the other.
+func TestSharedMemoryCounts(t *testing.T) {
+	for name, share := range map[string]func(*twins){
+		"slices":    func(n *twins) { n.b = n.a[:1] },
+		"a pointer": func(n *twins) { n.p = &n.a[0] },
+		"maps":      func(n *twins) { n.n = n.m },
+	} {
+		for choice := range 2 {
+			newNode := func(sim.ID) sim.Node {
+				n := &twins{a: []int{0, 0}, b: []int{0}, p: new(int), m: map[int]int{}, n: map[int]int{}}
+				n.start = func(_ *does, env sim.Env) {
+					if env.SetTimer("write", time.Second); env.Choose(2) == choice {
+						share(n)
+					}
+				}
+				return n
+			}
+			apart := func(s explore.State) error {
+				if n := s.Node(0).(*twins); n.b[0]+*n.p+n.n[0] > 0 {
+					return errors.New("the write shows")
+				}
+				return nil
+			}
+			if v, err := explore.States(t.Context(), sim.Config{Nodes: 1}, newNode, explore.Space{Holds: apart}); err != nil || v.Outcome != explore.Broken {
+				t.Errorf("%s, choice %d: %v, %v", name, choice, v, err)
+			}
+		}
+	}
+}
+
+func (n *twins) Timer(sim.Env, string) { n.a[0], n.m[0] = 1, 1 }
