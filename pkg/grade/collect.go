@@ -2,6 +2,7 @@ package grade
 
 import (
 	"archive/zip"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -15,7 +16,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/grade/class"
-	"github.com/faultline-go/faultline/pkg/internal/convert"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )
 
@@ -48,10 +48,16 @@ func Collect(ctx context.Context, paths []string) ([]Submission, error) {
 // else has a submission with a Problem.
 func (c Class) Collect(ctx context.Context, paths []string) ([]Submission, error) {
 	var found []finding
-	for _, path := range paths {
+	around := foldersAround(paths)
+	for i, path := range paths {
 		here, err := look(ctx, path, len(paths) > 1)
 		if err != nil {
 			return nil, err
+		}
+		for j := range here {
+			if around != nil {
+				here[j].Above, here[j].Parts = "", slices.Concat(around[i], here[j].Parts)
+			}
 		}
 		found = append(found, here...)
 	}
@@ -63,16 +69,9 @@ func (c Class) Collect(ctx context.Context, paths []string) ([]Submission, error
 		found[i].Exercise = c.exerciseOf(f)
 		files[i] = found[i].File
 	}
-	origins := class.Students(files, c.List)
-	names := convert.All(origins, func(o class.Origin) string { return o.Student })
-	slices.Sort(names)
-	names = slices.Compact(names)
-	for i, origin := range origins {
-		others := slices.DeleteFunc(slices.Clone(names), func(name string) bool { return name == origin.Student })
-		s := Submission{Path: found[i].path, Name: sandbox.Shown(found[i].path), Student: sandbox.Shown(origin.Student), Origin: origin, Repository: found[i].clone}
-		if who, ok := c.List.Find(origin.Student, others...); ok {
-			s.Who, s.Student = who, sandbox.Shown(who.ID)
-		}
+	for i, origin := range class.Students(files, c.List) {
+		s := Submission{Path: found[i].path, Name: sandbox.Shown(found[i].path), Student: sandbox.Shown(cmp.Or(origin.Who.ID, origin.Student)),
+			Who: origin.Who, Origin: origin, Repository: found[i].clone}
 		found[i].submission = s
 	}
 	list := handedIn(found)
@@ -83,6 +82,30 @@ func (c Class) Collect(ctx context.Context, paths []string) ([]Submission, error
 		}
 	}
 	return list, nil
+}
+
+// foldersAround lists, for each path, its folders below the one that all paths share. It
+// is nil unless these are needed to tell students apart, as in class/*/exercises/*.ipynb.
+func foldersAround(paths []string) (around [][]string) {
+	folders, needed := map[string]string{}, false
+	for _, path := range paths {
+		whole, _ := filepath.Abs(path) // look reports the error
+		around = append(around, strings.Split(filepath.Dir(whole), string(filepath.Separator)))
+		if notebookName.MatchString(path) {
+			whole = filepath.Dir(whole)
+		}
+		name := filepath.Base(whole)
+		needed, folders[name] = needed || cmp.Or(folders[name], whole) != whole, whole
+	}
+	if !needed {
+		return nil
+	}
+	for !slices.ContainsFunc(around, func(parts []string) bool { return len(parts) == 0 || parts[0] != around[0][0] }) {
+		for i := range around {
+			around[i] = around[i][1:]
+		}
+	}
+	return around
 }
 
 // exerciseOf is the exercise that a path names or, if it names none, the notebook

@@ -152,6 +152,20 @@ func TestNothingIsLostOrMixedUp(t *testing.T) {
 	}
 }
 
+// TestGlob names the students as their folder would.
+func TestGlob(t *testing.T) {
+	for _, x := range []struct{ anna, ben, want string }{
+		{"anna/exercises/03a.ipynb", "ben/exercises/03a.ipynb", "anna ben"},
+		{"Anna_1_assignsubmission_file/03a.ipynb", "Ben_2_assignsubmission_file/03a.ipynb", "Anna_1 Ben_2"},
+	} {
+		dir := lay(t, map[string]string{x.anna: "", x.ben: ""})
+		list, err := Class{Exercises: known}.Collect(t.Context(), []string{filepath.Join(dir, x.anna), filepath.Join(dir, x.ben)})
+		if err != nil || list[0].Student+" "+list[1].Student != x.want {
+			t.Errorf("%+v, %v", list, err)
+		}
+	}
+}
+
 // TestReadAsPeopleSaveIt reads one notebook from many files.
 func TestReadAsPeopleSaveIt(t *testing.T) {
 	const cell, metadata = `"cell_type": "code", "metadata": {"x": 1}, `, `"metadata": {"faultline": {"exercise": "03a-exactly-once"}}`

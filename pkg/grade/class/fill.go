@@ -50,7 +50,7 @@ func (l *List) Fill(w io.Writer, columns []Column, points func(student, column i
 		rows[row][column] = text
 	}
 	sums := map[int]float64{}
-	possible := slices.IndexFunc(rows, func(row []string) bool { return fold(row[0]) == "pointspossible" }) // Canvas' line
+	possible := l.table.pointsPossible()
 	for c, column := range columns {
 		at, isNew := l.columnOf(column, len(columns)), false
 		if at < 0 {

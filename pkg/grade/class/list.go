@@ -79,7 +79,9 @@ func (l *List) add(row int) {
 	login, _, _ := strings.Cut(s.Email, "@")
 	keys := append([]string{s.Email, login, s.First + s.Last, s.Last + s.First}, ids...)
 	for _, id := range ids {
-		keys = append(keys, "#"+digits.FindString(id))
+		if number := digits.FindString(id); number == id || l.fromMoodle() {
+			keys = append(keys, "#"+number)
+		}
 	}
 	for _, key := range keys {
 		l.know(key, len(l.Students))
@@ -101,39 +103,6 @@ func (l *List) know(key string, student int) {
 		}
 		l.known[key] = student
 	}
-}
-
-// Find looks for the student whose folder or file is called that: by name,
-// e-mail, login or number, also behind a number or an assignment's name. What
-// fits several students fits none.
-//
-// Others are the names of the other folders or files. If there are any, a prefix
-// without a digit counts as an assignment's name only if one of them has it too:
-// kim-lee is not lee.
-func (l *List) Find(called string, others ...string) (Student, bool) {
-	if l == nil {
-		return Student{}, false
-	}
-	keys := []string{called}
-	if end := strings.LastIndex(called, "_"); end > 0 && digits.FindString(called) == called[end+1:] {
-		keys = append(keys, called[:end], "#"+called[end+1:])
-	}
-	for i, r := range called {
-		if (r == '-' || r == '_') && isAssignment(called[:i+1], others) {
-			keys = append(keys, called[i+1:])
-		}
-	}
-	for _, key := range keys {
-		if i, ok := l.known[fold(key)]; ok && i != nobody && fold(key) != "" {
-			return l.Students[i], true
-		}
-	}
-	return Student{}, false
-}
-
-func isAssignment(prefix string, others []string) bool {
-	return len(others) == 0 || strings.ContainsFunc(prefix, unicode.IsDigit) ||
-		slices.ContainsFunc(others, func(name string) bool { return strings.HasPrefix(name, prefix) })
 }
 
 var (

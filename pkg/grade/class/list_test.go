@@ -47,15 +47,6 @@ func TestFind(t *testing.T) {
 	}
 }
 
-// TestDoubleNameIsNoAssignment: a wrong guess would give one student another's points.
-func TestDoubleNameIsNoAssignment(t *testing.T) {
-	for _, x := range []struct{ called, other, want string }{{"kim-lee", "ann", ""}, {"hw-lee", "hw-ann", "lee"}, {"17_lee", "18_ann", "lee"}} {
-		if got, _ := read(t, "login\nlee\nann\n").Find(x.called, x.other); got.ID != x.want {
-			t.Errorf("%q beside %q is %q, not %q", x.called, x.other, got.ID, x.want)
-		}
-	}
-}
-
 func TestMoodleTime(t *testing.T) {
 	want := time.Date(2026, 3, 3, 20, 0, 0, 0, time.Local)
 	for _, text := range []string{"Tuesday, 3 March 2026, 8:00 PM", "Dienstag, 3. März 2026, 20:00", "2026-03-03 20:00:00"} {

@@ -52,6 +52,8 @@ type File struct {
 // Origin is who handed a file in, and when, as far as its path says.
 type Origin struct {
 	Student string // one name for all files of a student
+	// Who is the student on the class's list; its ID is empty if there is none.
+	Who Student
 	// System is the platform whose way of naming this is: its times of files are
 	// those of the download. "" is none.
 	System string
@@ -62,15 +64,14 @@ type Origin struct {
 // Students finds out who handed in each of the files. Platforms have their ways
 // of naming files. Elsewhere, the students' names are the part of the paths that
 // tells the submissions of an exercise apart, the outermost if there are several;
-// parts that are on the class's list come first. The list may be nil. Where two
-// folders of one name have the same exercise in them, what lies around them is part
-// of the names.
+// parts that are on the class's list come first. The list may be nil. Where one name
+// has the same exercise in two folders, these folders are part of the names.
 func Students(files []File, list *List) []Origin {
 	origins := make([]Origin, len(files))
 	var rest []File
 	withCanvas := fromCanvas(files)
 	for i, f := range files {
-		if origins[i] = named(f.Parts, withCanvas); origins[i].Student == "" && !f.Beside {
+		if origins[i] = named(append([]string{f.Above}, f.Parts...), withCanvas); origins[i].Student == "" && !f.Beside {
 			rest = append(rest, f)
 		}
 	}
@@ -82,11 +83,11 @@ func Students(files []File, list *List) []Origin {
 		if origins[i].Student != "" {
 			continue
 		}
-		name, at := f.student(level)
-		origins[i].Student, places[i] = name, strings.Join(f.Parts[:at+1], "/")
-		if _, ok := list.Find(name); ok {
+		name, at := f.student(level, list)
+		if origins[i].Student = name; list.has(name) {
 			continue
 		}
+		places[i] = f.place(name, at)
 		key := [2]string{name, f.Exercise}
 		if other, ok := folders[key]; ok && other != places[i] && !f.Beside {
 			shared[name] = true
@@ -101,7 +102,20 @@ func Students(files []File, list *List) []Origin {
 		}
 		origins[i].Student = norm.NFC.String(origins[i].Student) // a Mac parts letters from their accents
 	}
+	list.identify(origins, files)
 	return origins
+}
+
+// place is the name at a level with the folders around it, and with the first folder in
+// it that says something: tue/anna and tue/ben may be two students.
+func (f File) place(name string, level int) string {
+	parts := append(slices.Clone(f.Parts[:max(level, 0)]), name)
+	for i := level + 1; i < len(f.Parts)-1; i++ {
+		if inner := f.part(i); inner != "" {
+			return strings.Join(append(parts, inner), "/")
+		}
+	}
+	return strings.Join(parts, "/")
 }
 
 // above is the level of File.Above.
@@ -139,7 +153,7 @@ func telling(files []File, list *List, downloads map[string]bool) int {
 		}
 		score := len(found)
 		for pair := range found {
-			if _, ok := list.Find(pair[0]); ok {
+			if list.has(pair[0]) {
 				score += len(files)
 			}
 		}
@@ -150,10 +164,16 @@ func telling(files []File, list *List, downloads map[string]bool) int {
 	return best
 }
 
-// student is the part at that level or, where that says nothing, the first that
-// says something, and its level.
-func (f File) student(level int) (string, int) {
-	if name := f.part(level); name != "" {
+// student is the part at that level, and the level. A folder inside it counts if only
+// that one is on the list; any other part, if this one says nothing.
+func (f File) student(level int, list *List) (string, int) {
+	name := f.part(level)
+	for i := range len(f.Parts) - 1 {
+		if other := f.part(i); list.lookUp(other) != nobody && !list.has(name) && (i > level || name == "") {
+			return other, i
+		}
+	}
+	if name != "" {
 		return name, level
 	}
 	for i := range f.Parts {
@@ -172,7 +192,7 @@ var numbered = regexp.MustCompile(`^Copy of | ?\(\d+\)$`)
 
 // anonymous fits names that are no student's: a folder of the course, and what people
 // call the versions of their work.
-var anonymous = regexp.MustCompile(`(?i)^(exercises|draft|final|old|new|fixed|copy|backup|solution|submission|untitled|version|v)[-_ ]?\d{0,2}$`)
+var anonymous = regexp.MustCompile(`(?i)^(exercises|late|draft|final|old|new|fixed|copy|backup|solution|submission|untitled|version|v)[-_ ]?\d{0,2}$`)
 
 // edges are what parts a name from what stands before or behind it.
 const edges = "-_. "
@@ -216,25 +236,27 @@ var (
 	blackboard = regexp.MustCompile(`^[^_]*_(.+)_attempt_(\d{4}(?:-\d\d){5})`)
 )
 
-// fromCanvas says whether names that look like those of Canvas are: students call
-// their own files hw_2026_1103_04b, too. In a download several students share a
-// folder, unless there is only one folder.
+// dated fits the numbers in a name such as hw_2026_1103_04b.
+var dated = regexp.MustCompile(`_20\d\d_?[01]\d[0-3]\d_`)
+
+// fromCanvas says whether names that look like those of Canvas are. In a download,
+// several students share a folder. If none do, a date in a name, or one name in two
+// folders, shows that students chose the names themselves.
 func fromCanvas(files []File) bool {
-	numbers := map[string]string{} // of a student in each folder
+	numbers, folders, chosen := map[string]string{}, map[string]string{}, false
 	for _, f := range files {
-		at, number := len(f.Parts)-1, ""
-		if i := slices.IndexFunc(f.Parts, canvas.MatchString); i >= 0 {
-			at, number = i, canvas.FindStringSubmatch(f.Parts[i])[3]
-		} else if f.Beside {
+		i := slices.IndexFunc(f.Parts, canvas.MatchString)
+		if i < 0 {
 			continue
 		}
-		folder := f.Above + "/" + strings.Join(f.Parts[:max(at, 0)], "/")
-		if other := numbers[folder]; other != "" && number != "" && other != number {
+		m, folder := canvas.FindStringSubmatch(f.Parts[i]), f.Above+"/"+strings.Join(f.Parts[:i], "/")
+		if cmp.Or(numbers[folder], m[3]) != m[3] {
 			return true
 		}
-		numbers[folder] = cmp.Or(number, numbers[folder])
+		chosen = chosen || dated.MatchString(m[0]) || cmp.Or(folders[m[0]], folder) != folder
+		numbers[folder], folders[m[0]] = m[3], folder
 	}
-	return len(numbers) == 1
+	return !chosen
 }
 
 func named(parts []string, withCanvas bool) Origin {

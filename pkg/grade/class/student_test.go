@@ -10,8 +10,8 @@ import (
 
 const exercise = "04b-lamport-clock"
 
-// students are those of files at the paths below a folder called class.
-func students(list *List, paths ...string) []string {
+// filesAt are files at the paths below a folder called class.
+func filesAt(paths []string) []File {
 	files := make([]File, len(paths))
 	for i, p := range paths {
 		files[i] = File{Parts: strings.Split(strings.TrimSuffix(p, path.Ext(p)), "/"), Above: "class"}
@@ -21,8 +21,12 @@ func students(list *List, paths ...string) []string {
 			}
 		}
 	}
+	return files
+}
+
+func students(list *List, paths ...string) []string {
 	var names []string
-	for _, o := range Students(files, list) {
+	for _, o := range Students(filesAt(paths), list) {
 		names = append(names, o.Student)
 	}
 	return names
@@ -54,6 +58,11 @@ func TestStudents(t *testing.T) {
 		{"Canvas, one student", "doejane_7_555_04b.ipynb", "doejane_7"},
 		{"versions of one's work", "anna/04b_draft.ipynb|anna/04b_final.ipynb|anna/04b-v2.ipynb|ben/04b_ben.ipynb", "anna|anna|anna|ben"},
 		{"groups of files", "red/04b_anna.ipynb|red/04b_v1234.ipynb|blue/04b_cem.ipynb", "anna|v1234|cem"},
+		{"Canvas, one student in each download", "hw1/leeanna_102_5001_04b.ipynb|hw2/leeanna_102_5002_03a.ipynb", "leeanna_102|leeanna_102"},
+		{"a course's number in a file's name", "anna/cs_1_101_04b.ipynb|ben/cs_1_101_04b.ipynb", "anna|ben"},
+		{"handed in again", "ben_03a.ipynb|ben_04b.ipynb|ben_04b (1).ipynb|ann_04b.ipynb", "ben|ben|ben|ann"},
+		{"a folder for late ones", "anna/04b.ipynb|ben/04b.ipynb|cem/04b.ipynb|late/dan/04b.ipynb|late/04b_eve.ipynb", "anna|ben|cem|dan|eve"},
+		{"doubtful folders are kept apart", "mon/anna/04b.ipynb|tue/anna/04b.ipynb|tue/ben/04b.ipynb", "mon|tue/anna|tue/ben"},
 		{"Blackboard", "Exercise 4_b_schmidt_attempt_2025-11-03-14-22-10_04b-lamport-clock.ipynb|Exercise 4_a_schmidt_attempt_2025-11-03-14-22-10.txt", "b_schmidt|a_schmidt"},
 	} {
 		if got := strings.Join(students(nil, strings.Split(x.paths, "|")...), "|"); got != x.want {
@@ -70,6 +79,35 @@ func TestListTellsWhoIsAStudent(t *testing.T) {
 	}
 	if got := students(list, "red/Anna Bo/04b-lamport-clock.ipynb", "blue/Ben Ax/04b-lamport-clock.ipynb"); !slices.Equal(got, []string{"Anna Bo", "Ben Ax"}) {
 		t.Error(got)
+	}
+}
+
+// TestWhoIsOnTheList: a wrong match would give one student another's points. The
+// expected IDs are parted by |, and a stranger has none.
+func TestWhoIsOnTheList(t *testing.T) {
+	const canvas, moodle = "Student,ID\nPoints Possible,\n\"Lee, Anna\",102\n", "Identifier,Full name,Maximum Grade\nParticipant 102,Anna Lee,10\n"
+	const logins, numbers = "login\nlee\npark\nann\n", "id,name\ns4711,Ben Roy\n1,Anna Lee\n123456,Cem Ay\n"
+	for _, x := range []struct{ list, paths, want string }{
+		{logins, "kim-lee/04b.x|ann/04b.x", "|ann"},
+		{logins, "kim-lee/04b.x|kim-park/04b.x|lee/04b.x", "||lee"},
+		{logins, "hw1-kim-lee/04b.x|hw1-ann/04b.x", "|ann"},
+		{logins, "hw-lee/04b.x|hw-ann/04b.x|bank-lee/03a.x|17_ann/03a.x|bank-park/03a.x|bank-cem/03a.x", "lee|ann|lee|ann|park|"},
+		{logins, "lee/04b.x|extension/ann/04b.x|extension/park/04b.x", "lee|ann|park"},
+		{logins, "lee/04b.x|cem/04b_ann.x|park/04b.x", "lee||park"},
+		{numbers, "Eve Late_4711_assignsubmission_file/04b.x|team_1/04b.x|ay_123456/04b.x", "||123456"},
+		{numbers, "Anna Lee_7_assignsubmission_file/04b.x|Anna Lee_8_assignsubmission_file/03a.x", "1|1"},
+		{numbers, "Anna Lee_7_assignsubmission_file/04b.x|Anna Lee_8_assignsubmission_file/04b.x", "|"},
+		{canvas, "leeanna_101_5001_04b.x", ""},
+		{canvas, "leeanna_101_5001_04b.x|married_102_5002_04b.x", "|102"},
+		{moodle, "Anna Lee_101_assignsubmission_file/04b.x|Anna Lee_102_assignsubmission_file/04b.x", "|Participant 102"},
+	} {
+		var got []string
+		for _, o := range Students(filesAt(strings.Split(x.paths, "|")), read(t, x.list)) {
+			got = append(got, o.Who.ID)
+		}
+		if strings.Join(got, "|") != x.want {
+			t.Errorf("%s: %q, not %s", x.paths, got, x.want)
+		}
 	}
 }
 

@@ -125,4 +125,9 @@ func (t table) all(row int, k kind) []string {
 	return cells
 }
 
+// pointsPossible is the row in which Canvas says what each assignment is worth; -1: none.
+func (t table) pointsPossible() int {
+	return slices.IndexFunc(t.rows, func(row []string) bool { return fold(row[0]) == "pointspossible" })
+}
+
 func (t table) cell(row int, k kind) string { return firstOf(t.all(row, k)) }
