@@ -160,5 +160,8 @@ func (t *trial) missing(versions []version.Version) (missing []string) {
 	if len(t.exercise.Hints) == 0 {
 		missing = append(missing, "It has no Hints for students who ask for help.")
 	}
+	if _, err := release.Original(t.root, t.exercise); err != nil {
+		missing = append(missing, fmt.Sprintf("It cannot be released: %v.", err))
+	}
 	return missing
 }

@@ -15,11 +15,13 @@ func (r Report) Write(w io.Writer) error {
 		if len(f.Problems) > 0 {
 			mark = "BAD "
 		}
-		outcome := "passes everything"
+		outcome := "" // it may not have run at all
 		if len(f.Fails) > 0 {
 			outcome = "fails " + strings.Join(f.Fails, ", ")
+		} else if len(f.Problems) == 0 {
+			outcome = "passes everything"
 		}
-		fmt.Fprintf(&b, "  %s %-18s %s\n", mark, f.Version, outcome)
+		fmt.Fprintln(&b, strings.TrimRight(fmt.Sprintf("  %s %-18s %s", mark, f.Version, outcome), " "))
 		for _, p := range f.Problems {
 			fmt.Fprintf(&b, "       %s\n", p)
 		}

@@ -76,6 +76,12 @@ func New(root string, p Plan) (paths []string, err error) {
 			return nil, fmt.Errorf("%s already exists: choose another name, or remove it", file.path)
 		}
 	}
+	solutions, _ := os.ReadDir(filepath.Join(root, "solutions")) // there may be none yet
+	for _, other := range solutions {
+		if strings.HasPrefix(other.Name(), f.Number+"-") {
+			return nil, fmt.Errorf("the number %s is taken by solutions/%s: choose another letter", f.Number, other.Name())
+		}
+	}
 	list, err := f.listed(root)
 	if err != nil {
 		return nil, err

@@ -58,6 +58,9 @@ func TestNew(t *testing.T) {
 		if _, err := New(root, p); err == nil || !strings.Contains(err.Error(), "choose another name") {
 			t.Errorf("a second time: %v", err)
 		}
+		if _, err := New(root, Plan{Name: p.Name[:4] + "twin"}); err == nil || !strings.Contains(err.Error(), "is taken") {
+			t.Errorf("the same number: %v", err)
+		}
 	}
 }
 
