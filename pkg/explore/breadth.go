@@ -28,6 +28,8 @@ type breadth struct {
 	*machine
 	space  Space
 	limits limits
+	// eager leaves out the runs in which something comes before an instant.
+	eager bool
 
 	symmetry  symmetry
 	dependent map[uint32]bool // arrivals that are ignored in one state, but not in a later one
@@ -76,7 +78,7 @@ type move struct {
 	state uint64 // the other one
 	row   uint16 // of the first, in its batch
 	kind  moveKind
-	step  uint32 // if the message is lost: which one, as a cause
+	step  uint32 // if a message vanishes: which one, as a cause
 }
 
 type moveKind uint16
@@ -85,7 +87,11 @@ const (
 	happens  moveKind = iota // the cause happens
 	repeated                 // the message arrives, and will arrive again
 	lost                     // the message is lost
+	dropped                  // the same, since its receiver is down: no budget pays for that
 )
+
+// vanishes says whether the message never arrives.
+func (k moveKind) vanishes() bool { return k == lost || k == dropped }
 
 // each does a piece of work with every number below total, on all cores.
 func each(ctx context.Context, total int, do func(i int)) error {
@@ -203,14 +209,17 @@ func (s *breadth) movesFrom(b *batch, i int, moves []move) []move {
 			moves = append(moves, move{state + s.steps[at].delta + more, uint16(i), kind, at})
 		}
 	}
+	hurried := s.hurried(row)
 	for _, l := range row[:n] {
-		switch local := s.locals[l]; {
+		local := s.locals[l]
+		if len(local.soon) > 0 {
+			add(l, s.queued, happens, 0)
+		}
+		switch {
+		case hurried:
 		case local.node == nil && s.limits.left(used, restarts):
 			add(l, s.start, happens, s.limits.digest(restarts))
 		case local.node != nil:
-			if len(local.soon) > 0 {
-				add(l, s.queued, happens, 0)
-			}
 			if s.limits.left(used, timers) {
 				for _, alarm := range local.alarms {
 					add(l, alarm, happens, s.limits.digest(timers))
@@ -225,7 +234,7 @@ func (s *breadth) movesFrom(b *batch, i int, moves []move) []move {
 	}
 	under := row[n+1:]
 	for j, m := range under {
-		if j > 0 && under[j-1] == m {
+		if hurried || j > 0 && under[j-1] == m {
 			continue
 		}
 		letter := &s.causes[m].letter
@@ -234,6 +243,8 @@ func (s *breadth) movesFrom(b *batch, i int, moves []move) []move {
 			if s.limits.left(used, duplicates) {
 				add(to, m, repeated, letter.digest+s.limits.digest(duplicates))
 			}
+		} else if s.space.Owed != nil && s.limits.left(used, restarts) { // else it may as well stay under way
+			moves = append(moves, move{state - letter.digest, uint16(i), dropped, m})
 		}
 		if s.limits.left(used, losses) {
 			moves = append(moves, move{state - letter.digest + s.limits.digest(losses), uint16(i), lost, m})
@@ -246,6 +257,11 @@ func (s *breadth) movesFrom(b *batch, i int, moves []move) []move {
 		s.reduce(b, row, moves)
 	}
 	return moves
+}
+
+// hurried says whether an eager search lets only instants happen in a state.
+func (s *breadth) hurried(row []uint32) bool {
+	return s.eager && slices.ContainsFunc(row[:s.processes()], func(l uint32) bool { return len(s.locals[l].soon) > 0 })
 }
 
 // segment is a run of moves from the states of one batch.
@@ -322,7 +338,7 @@ func (s *breadth) follow(rows, row []uint32, m move) []uint32 {
 	n, begin := s.processes(), len(rows)
 	rows = append(rows, row[:n+1]...)
 	by, sent := m.step, []uint32(nil)
-	if m.kind != lost {
+	if !m.kind.vanishes() {
 		step := &s.steps[m.step]
 		rows[begin+int(s.locals[step.next].id)] = step.next
 		by, sent = step.by, step.sent

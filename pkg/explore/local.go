@@ -133,7 +133,7 @@ func (m *machine) recognise(l *local) error {
 	var all, memory digest
 	var err error
 	if l.node != nil {
-		err = recogniseNode(&memory, l.node)
+		err = m.recogniseNode(&memory, l.node, l)
 	}
 	l.memory = memory.sum()
 	all.add(uint64(l.id))

@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"errors"
 	"fmt"
 	"slices"
 	"time"
@@ -10,6 +11,9 @@ import (
 
 // ever is the delay of a message that never arrives, and is not lost either.
 const ever = 10_000 * time.Hour
+
+var errReplay = errors.New("but this run behaves differently when a World replays it: " +
+	"does a node read a clock, set a timer of 0 or one shorter than its work, or keep memory outside itself?")
 
 // schedule is the run that leads to what is wrong, as a World repeats it, and the
 // number of its events.
@@ -33,12 +37,16 @@ func (s *breadth) schedule() (sim.Config, int, error) {
 			}
 		}
 	}
-	return sim.Config{}, 0, fmt.Errorf("%w: but this run behaves differently when a World replays it: does a node read a clock, set a timer of 0 or a few nanoseconds, or keep memory outside itself?", s.wrong.err)
+	return sim.Config{}, 0, fmt.Errorf("%w: %w", s.wrong.err, errReplay)
 }
 
 // breaks says whether the run of a World is wrong, too.
 func (s *breadth) breaks(w *sim.World) bool {
-	return s.space.Holds != nil && s.space.Holds(w) != nil || s.space.Owed != nil && s.space.Owed(w) != nil
+	property := s.space.Holds
+	if s.wrong.owed {
+		property = s.space.Owed
+	}
+	return property != nil && property(w) != nil
 }
 
 // path lists the states on the way to one, the first of all at the front.
@@ -113,7 +121,7 @@ type flight struct {
 func (w *scribe) move(row []uint32, m move) error {
 	w.now += w.gap
 	w.events++
-	if m.kind == lost {
+	if m.kind.vanishes() {
 		w.arrive(m.step, m.kind)
 		return nil
 	}
@@ -157,7 +165,7 @@ func (w *scribe) arrive(cause uint32, kind moveKind) {
 		w.flying = slices.Delete(w.flying, i, i+1)
 	}
 	if f.name.From == sim.Outside {
-		if l := w.causes[cause].letter; kind != lost {
+		if l := w.causes[cause].letter; !kind.vanishes() {
 			w.config.Requests = append(w.config.Requests, sim.Request{When: sim.When{At: w.now}, To: l.to, Message: l.value})
 		}
 		return
@@ -166,7 +174,7 @@ func (w *scribe) arrive(cause uint32, kind moveKind) {
 	if decided < 0 {
 		decided, w.config.Decisions = len(w.config.Decisions), append(w.config.Decisions, sim.Decision{Message: f.name})
 	}
-	if d := &w.config.Decisions[decided]; kind != lost {
+	if d := &w.config.Decisions[decided]; !kind.vanishes() {
 		d.Delays = append(d.Delays, w.now-f.at)
 	}
 }

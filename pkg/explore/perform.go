@@ -91,7 +91,7 @@ func (m *machine) loops(l *local, by uint32, picks []pick) bool {
 			return false
 		}
 	}
-	return err == nil
+	return err == nil && len(e.picks) == len(picks) // else another choice may end it
 }
 
 func (m *machine) env(l *local, soon []instant, picks []pick, seed uint64) *env {
@@ -117,7 +117,7 @@ func (m *machine) revive(l *local, next uint32) (node sim.Node, soon []instant, 
 	}
 	if len(past) > 0 {
 		var d digest
-		if err := recogniseNode(&d, node); err != nil || d.sum() != l.memory {
+		if err := m.recogniseNode(&d, node, l); err != nil || d.sum() != l.memory {
 			return nil, nil, fmt.Errorf("%s reached a different state when the same events were replayed: it is not deterministic, or it keeps state outside the node; sim.Deterministic finds the cause", m.name(l.id))
 		}
 	}

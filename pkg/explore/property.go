@@ -27,6 +27,9 @@ func (s *breadth) look(b *batch, row []uint32, state uint64, looked map[uint64]s
 			return
 		}
 	}
+	if s.hurried(row) { // no schedule ends here
+		return
+	}
 	if s.reduced() {
 		sum = s.symmetry.fingerprint(locals, 0, nil)
 	}

@@ -32,14 +32,23 @@ func (m *memory) refers(d *digest, v reflect.Value, size uintptr) {
 	}
 }
 
-// recogniseNode adds the content of a node, and which of its parts share memory.
-func recogniseNode(d *digest, node sim.Node) error {
-	var m memory
-	err := m.add(d, node)
-	if shared := overlaps(m.spans); shared != 0 {
+// recogniseNode adds the content of a node in state l, and which of its parts share
+// memory. The messages that it has received do not count for that: no node may change
+// them, and equal ones share memory by an accident of the search.
+func (m *machine) recogniseNode(d *digest, node sim.Node, l *local) error {
+	var own, received memory
+	if err := own.add(d, node); err != nil || overlaps(own.spans) == 0 {
+		return err
+	}
+	for at := l; at.by != m.start; at = m.locals[at.before] {
+		_ = received.add(new(digest), m.causes[at.by].letter.value) // it was sealed
+	}
+	if shared := overlaps(slices.DeleteFunc(own.spans, func(s span) bool {
+		return slices.ContainsFunc(received.spans, func(r span) bool { return r.from <= s.from && s.from < r.from+r.size })
+	})); shared != 0 {
 		d.add(shared)
 	}
-	return err
+	return nil
 }
 
 // overlaps is a fingerprint of the groups of spans that overlap; 0 if there are none.

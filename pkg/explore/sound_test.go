@@ -3,10 +3,12 @@ package explore_test
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/consensus/paxos"
 	"github.com/faultline-go/faultline/pkg/explore"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -139,3 +141,89 @@ func TestSharedMemoryCounts(t *testing.T) {
 }
 
 func (n *twins) Timer(sim.Env, string) { n.a[0], n.m[0] = 1, 1 }
+
+// TestCrashLosesMessages, whatever Space.Losses says: a protocol that sends only once
+// may be stuck after its receiver's restart.
+func TestCrashLosesMessages(t *testing.T) {
+	granted := func(s explore.State) error {
+		if s.Up(0) && s.Up(1) && len(s.Outputs()) == 0 {
+			return errors.New("both are up, and nothing is granted")
+		}
+		return nil
+	}
+	newNode := func(sim.ID) sim.Node { return &deferring{later: func(sim.Env) {}} }
+	model{"lock", 2, newNode, nil, explore.Space{Owed: granted, Crashes: 1, Restarts: 1}}.compareBroken(t)
+}
+
+// TestReplayBreaksHolds, and not only Owed, which any unfinished run breaks.
+func TestReplayBreaksHolds(t *testing.T) {
+	newNode := func(sim.ID) sim.Node { return &deferring{later: func(env sim.Env) { env.Send(0, Grant{}) }} }
+	space := explore.Space{Holds: atMostOneOutput, Owed: func(explore.State) error { return errors.New("never enough") }}
+	v, err := explore.States(t.Context(), sim.Config{Nodes: 3}, newNode, space)
+	if err != nil {
+		t.Fatal(err)
+	}
+	w, err := sim.New(v.Schedule, newNode)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if w.Run(v.Schedule.Budget.Time); v.Err.Error() != "two outputs" || atMostOneOutput(w) == nil {
+		t.Error(v, w.Outputs())
+	}
+}
+
+// TestTimerOfZeroReplays: these proposers begin with one, and the shortest runs hold
+// it back.
+func TestTimerOfZeroReplays(t *testing.T) {
+	oneValue := func(s explore.State) error {
+		if outs := s.Outputs(); slices.ContainsFunc(outs, func(o sim.Out) bool { return o.Value.(paxos.Chosen).Value != outs[0].Value.(paxos.Chosen).Value }) {
+			return errors.New("two values are chosen")
+		}
+		return nil
+	}
+	v, err := explore.States(t.Context(), sim.Config{Nodes: 3}, func(id sim.ID) sim.Node {
+		return paxos.NewSingle(paxos.SingleConfig{Mutant: paxos.ForgetsReproposal, Value: []any{1, 2, nil}[id]})
+	}, explore.Space{Holds: oneValue, Timers: 1})
+	if err != nil || v.Outcome != explore.Broken {
+		t.Error(v, err)
+	}
+}
+
+// collector keeps the first list that it gets, which it passes on, and the latest one.
+// The others send it a list, and return what it passes on.
+type collector struct {
+	first, latest list
+	from          sim.ID
+}
+
+type returned list
+
+func (*collector) Timer(sim.Env, string) {}
+
+func (*collector) Start(env sim.Env) {
+	if env.ID() != 0 {
+		env.Send(0, list{1})
+	}
+}
+
+func (c *collector) Receive(env sim.Env, from sim.ID, message any) {
+	switch m, isList := message.(list); {
+	case !isList:
+		c.latest = list(message.(returned))
+	case env.ID() != 0:
+		env.Send(0, returned(m))
+	case c.first == nil:
+		c.first, c.from = m, from
+		sim.Broadcast(env, m)
+	default:
+		c.latest = m
+	}
+}
+
+// TestKeptMessagesStaySymmetric, whichever of them share memory in the search.
+func TestKeptMessagesStaySymmetric(t *testing.T) {
+	m := model{"lists", 3, func(sim.ID) sim.Node { return &collector{} }, sim.Group{1, 2}, explore.Space{}}
+	if v, err := m.search(t.Context(), symmetric); err != nil || v.Outcome != explore.Holds {
+		t.Error(v, err)
+	}
+}

@@ -149,11 +149,24 @@ func States(ctx context.Context, c sim.Config, newNode func(sim.ID) sim.Node, sp
 	if err != nil {
 		return Verdict{}, fmt.Errorf("explore.States: %w", err)
 	}
+	v, err := s.verdict(ctx)
+	if errors.Is(err, errReplay) {
+		// No schedule holds a timer of 0 back, but a longer run may not need that.
+		s.eager = true
+		if other, failed := s.verdict(ctx); failed == nil && other.Outcome == Broken {
+			return other, nil
+		}
+	}
+	return v, err
+}
+
+// verdict searches, and gives a run that is Broken its schedule.
+func (s *breadth) verdict(ctx context.Context) (Verdict, error) {
 	v, err := s.search(ctx)
 	switch {
 	case err != nil && ctx.Err() != nil:
 		v.Outcome, v.Err = Stopped, ctx.Err()
-		if space.Reduce {
+		if s.space.Reduce {
 			v.Depth = 0 // independence has not been checked
 		}
 		return v, nil
