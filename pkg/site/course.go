@@ -5,6 +5,7 @@ import (
 	_ "embed"
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
@@ -65,10 +66,15 @@ func writeCourse(h jupyter.Home, dir string, class Class) ([]listedExercise, err
 	return listed, write(filepath.Join(dir, "about-this-page.md"), about)
 }
 
-// verdictCell joins the graded cells of an exercise into one that shows one card.
+// checkName fits the names of checks in a graded cell.
+var checkName = regexp.MustCompile(`"[\w-]+"`)
+
+// verdictCell joins the graded cells of an exercise into one that shows one card. It
+// prints which checks come next, so that page/buttons.js can name one that never ends.
 func verdictCell(n *notebook.Notebook) string {
 	var b strings.Builder
 	b.WriteString(`import faultlineCheck "` + jupyter.Module + `/pkg/check"
+import faultlineFmt "fmt"
 %%
 var faultlineAll faultlineCheck.Report
 faultlineAdd := func(r faultlineCheck.Report) {
@@ -78,6 +84,7 @@ faultlineAdd := func(r faultlineCheck.Report) {
 	for _, cell := range n.CodeCells() {
 		if g, _ := cell.Grading(); g != nil && g.Grade { // release has refused what is malformed
 			_, body, _ := strings.Cut(cell.Source, "%%\n")
+			fmt.Fprintf(&b, "faultlineFmt.Println(%q)\n", "faultline checks "+strings.Join(checkName.FindAllString(body, -1), " or "))
 			fmt.Fprintf(&b, "{\n%s\n}\n", strings.ReplaceAll(body, "nb.Card(", "faultlineAdd("))
 		}
 	}

@@ -35,8 +35,11 @@
 
   /** @param {Request} request */
   const answer = async (request) => {
-    const { origin, pathname } = new URL(request.url);
-    return await caches.match(origin + pathname.replace(/\/$/, "/index.html"), { cacheName: name, ignoreVary: true }) ?? fetch(request);
+    const { origin, pathname, search } = new URL(request.url);
+    const kept = (/** @type {string} */ path) => caches.match(origin + path.replace(/\/$/, "/index.html"), { cacheName: name, ignoreVary: true });
+    const file = await kept(pathname);
+    if (file) return file;
+    return await kept(pathname + "/") ? Response.redirect(`${origin}${pathname}/${search}`) : fetch(request); // as a server does for a folder
   };
 
   worker.addEventListener("install", (event) => event.waitUntil(keepAll()));

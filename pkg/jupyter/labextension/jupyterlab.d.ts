@@ -31,7 +31,8 @@ declare module "@lumino/widgets" {
 declare module "@jupyterlab/services" {
   interface Contents {
     localPath(path: string): string;
-    get(path: string, options: { content: boolean }): Promise<{ content: any }>;
+    get(path: string, options: { content: boolean; type?: string; format?: string }): Promise<{ content: any }>;
+    rename(from: string, to: string): Promise<unknown>;
     save(path: string, model: object): Promise<unknown>;
   }
   namespace ServerConnection {

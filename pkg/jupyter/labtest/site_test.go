@@ -3,6 +3,8 @@
 package labtest
 
 import (
+	"bytes"
+	"encoding/base64"
 	"fmt"
 	"io/fs"
 	"os"
@@ -49,6 +51,7 @@ func TestSiteAsAStudent(t *testing.T) {
 	if _, err := chromedp.Call(lab.browser, network.ClearBrowserCache, struct{}{}); err != nil {
 		t.Fatal(err)
 	}
+	within(lab, time.Minute, "open a folder without its slash", chromedp.Navigate(strings.TrimSuffix(lab.address, "/")+"/lab"))
 	page = lab.follow("exercises/" + name)
 	page.RunAll(5 * time.Minute)
 	checkCells(t, page.Cells())
@@ -70,6 +73,40 @@ func TestSiteAsAStudent(t *testing.T) {
 	lab.click("the bar", `document.querySelector(".faultline-bar")`)
 	lab.until(time.Minute, "read what differs", `document.querySelector(".jp-MarkdownViewer table")`)
 	page.Screenshot("site-about")
+}
+
+// A student uploads a notebook, works in it with mistakes, and renames it carelessly.
+func TestSiteKeepsAndExplains(t *testing.T) {
+	sample.Whole(t)
+	const name = "04b-lamport-clock.ipynb"
+	lab, _ := visit(t)
+	lab.follow(startHere)
+	solved := committed(t, "solutions/"+name)
+	upload := func(path, old, new string) *Page {
+		data, err := solved.Bytes()
+		if err != nil || !bytes.Contains(data, []byte(old)) {
+			t.Fatal(old, err)
+		}
+		encoded := base64.StdEncoding.EncodeToString(bytes.Replace(data, []byte(old), []byte(new), 1))
+		awaited[bool](lab, "upload", fmt.Sprintf(`jupyterapp.serviceManager.contents.save(%q, {type: "file", format: "base64", content: %q}).then(() => true)`, path, encoded))
+		page := lab.turnTo(path)
+		page.Press("Verdict")
+		return page
+	}
+	page := upload("exercises/mine.ipynb", "", "")
+	page.Says(2*time.Minute, "all 100 points")
+	page.Says(time.Minute, "must not share global variables")
+	page.Screenshot("site-uploaded")
+	upload("exercises/typo.ipynb", ") bool {", ") bool { unused := 1;").Says(2*time.Minute, "from the top")
+	upload("exercises/deep.ipynb", ") bool {", ") bool { var f func(int) int; f = func(n int) int { return f(n+1) + 1 }; f(0);").Says(3*time.Minute, `in the check "order"`)
+
+	said := awaited[string](lab, "rename", `jupyterapp.serviceManager.contents.rename("exercises/typo.ipynb", "exercises/mine.ipynb").then(() => "renamed", (e) => e.message)`)
+	if !strings.Contains(said, "exists already") {
+		t.Errorf("renaming onto a notebook: %s", said)
+	}
+	if path := awaited[string](lab, "rename", `jupyterapp.serviceManager.contents.rename("exercises/typo.ipynb", "exercises/new.ipynb").then((m) => m.path)`); path != "exercises/new.ipynb" {
+		t.Errorf("renamed to %s", path)
+	}
 }
 
 // download chooses File → Download, and returns the file's path.

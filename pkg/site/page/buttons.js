@@ -39,17 +39,31 @@ const hint = (exercise, more) => {
   return JSON.stringify({ exercise: exercise.name, total: exercise.hints.length, hints });
 };
 
+const notRun = 1_000_000; // cells without a number of their own are counted from here
+const checking = /faultline checks (.*)/g; // printed by exercise.verdict
+const caution = "These checks ran in the page. Your instructor's grader also keeps your processes apart, so they must not share global variables.";
+
 /** @type {(exercise: Exercise, cells: Content[], signal?: AbortSignal) => Promise<string>} */
 const grade = async (exercise, cells, signal) => {
   const given = cells.filter((cell) => cell.cell_type === "code")
-    .map((cell, i) => ({ Number: cell.execution_count ?? i + 1, Source: [cell.source].flat().join("") }));
+    .map((cell, i) => ({ Number: cell.execution_count ?? notRun + i + 1, Source: [cell.source].flat().join("") }));
   /** @type {string[]} */
   const shown = [];
-  const reply = await executeOnce({ code: exercise.verdict, given }, (type, { data }) => type === "display_data" && shown.push(JSON.stringify(data)), signal);
-  // A line without a cell is one of exercise.verdict, which the student cannot see.
-  if (reply.status !== "ok") throw new Error(`${exercise.name} was not judged: ${reply.evalue.replace(/^line \d+: /, "")}`);
+  let running = "";
+  const reply = await executeOnce({ code: exercise.verdict, given }, (type, { data, text }) => {
+    if (type === "display_data") shown.push(JSON.stringify(data));
+    if (type === "stream") running = [...text.matchAll(checking)].at(-1)?.[1] ?? running;
+  }, signal);
+  if (reply.status !== "ok") {
+    const why = String(reply.evalue)
+      .replace(/^line \d+: /, "") // a line without a cell is one of exercise.verdict, which the student cannot see
+      .replace(/cell \[(\d+)\]/g, (all, n) => n > notRun ? `code cell ${n - notRun} from the top` : all);
+    const where = running && `\nThat happened in the check ${running}: is there an endless loop or recursion? The other check cells still show their points.`;
+    throw new Error(`${exercise.name} was not judged: ${why}${where}`);
+  }
   const [score, most] = reply.points.split("/").map(Number);
   note(exercise, { share: Math.max(progress(exercise).share, score / most) });
+  if (score > 0) shown.push(JSON.stringify({ "text/markdown": caution }));
   return shown.join("\n");
 };
 
@@ -67,7 +81,7 @@ export const commandOf = ({ serviceManager: { contents } }) => async ([verb, ...
   const last = args[args.length - 1];
   if (verb === "list") return list();
   if (args.includes("--again")) return hint(find(last), 0);
-  const { content } = await contents.get(last, { content: true });
+  const { content } = await contents.get(last, { content: true, type: "notebook", format: "json" }); // an upload is stored as bytes
   const exercise = find(content.metadata.faultline?.exercise);
   if (verb === "hint") return hint(exercise, 1);
   return verb === "grade" ? grade(exercise, content.cells, signal) : reset(exercise, contents, last, content);

@@ -12,6 +12,21 @@ export { commandOf } from "./buttons.js";
 const spec = { name: "gonb", display_name: "Go (gonb)", language: "go", argv: [], resources: {} };
 
 /**
+ * JupyterLite replaces a file that has the new name, without a question or a backup.
+ * @param {import("@jupyterlab/services").Contents} contents
+ */
+const refuseOverwriting = (contents) => {
+  const rename = contents.rename.bind(contents);
+  contents.rename = async (from, to) => {
+    if (from !== to && await contents.get(to, { content: false }).catch(() => null)) {
+      // JupyterLab's dialogs read the status of a response.
+      throw Object.assign(new Error(`${to} exists already: choose another name.`), { response: { status: 400 } });
+    }
+    return rename(from, to);
+  };
+};
+
+/**
  * @param {(name: string) => Promise<any>} shared gives JupyterLab's own modules
  * @returns {Promise<import("@jupyterlab/application").JupyterFrontEndPlugin<void>>}
  */
@@ -26,6 +41,7 @@ export const pluginOf = async (shared) => {
     autoStart: true,
     requires: [IKernelSpecs, IKernelClient, IStatusBar],
     activate: (app, specs, client, statusBar) => {
+      refuseOverwriting(app.serviceManager.contents);
       prepare(app.restored, () => buildAhead(app.shell, (id) => client.getModel(id)));
       specs.register({ spec, create: async (/** @type {any} */ options) => new Kernel(options) });
       // JupyterLite drops the cells that wait, but tells no kernel of an interrupt.

@@ -34,7 +34,7 @@ export const pluginOf = async (shared, standIn) => {
     };
 
     /** @param {NotebookPanel} notebook */
-    const verdict = (notebook) => panel.fill("Your code is running in the sandbox. This takes a few seconds.", async (signal) => {
+    const verdict = (notebook) => panel.fill("Your code is being checked. This usually takes a few seconds.", async (signal) => {
       await save(notebook);
       return views.verdict(rendermime, await run(["grade", "--", pathOf(notebook)], signal));
     });
@@ -65,7 +65,7 @@ export const pluginOf = async (shared, standIn) => {
         await notebook.context.revert(); // reads the file again, without a question
         await notebook.sessionContext.session?.kernel?.restart();
         const undo = views.button("Restore my work", () => panel.fill("One moment.", async () => {
-          if (notebook.isDisposed) throw new Error("The notebook is closed: copy the backup in a terminal.");
+          if (notebook.isDisposed) throw new Error(`The notebook is closed, so copy your work from the backup: ${said}`);
           notebook.context.model.fromJSON(before);
           await notebook.context.save();
           return [element("Your work has been restored.")];
@@ -84,7 +84,7 @@ export const pluginOf = async (shared, standIn) => {
       const buttons = [["Exercises", "List all exercises with your points", beside(() => exercises(notebook))]];
       if (notebook.context.model.getMetadata("faultline")?.exercise) {
         buttons.unshift(
-          ["Verdict", "Save the notebook and get the verdict that counts", beside(() => verdict(notebook))],
+          ["Verdict", `Save the notebook and ${standIn ? "run all checks" : "get the verdict that counts"}`, beside(() => verdict(notebook))],
           ["Hint", "Get one more hint", beside(() => hints("--", pathOf(notebook)))],
           ["Start over", "Reset the notebook to its original state", () => startOver(notebook)]);
       }
