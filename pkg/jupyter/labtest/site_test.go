@@ -109,6 +109,30 @@ func TestSiteKeepsAndExplains(t *testing.T) {
 	}
 }
 
+// Verdict saves the notebook, and so does the page every five seconds. Here the
+// page's save has written the file, but has not heard so, when Verdict is pressed.
+func TestSiteVerdictDuringASave(t *testing.T) {
+	sample.Whole(t)
+	const name = "04b-lamport-clock.ipynb"
+	lab, _ := visit(t)
+	page := lab.follow("exercises/" + name)
+	page.Solve(committed(t, "solutions/"+name), strings.Clone)
+	awaited[bool](lab, "hold up a save", `new Promise((written) => {
+		const contents = jupyterapp.serviceManager.contents, save = contents.save;
+		contents.save = async (...args) => {
+			contents.save = save;
+			const saved = await contents.save(...args);
+			written(true);
+			return new Promise((resolve) => { window.finishSave = () => resolve(saved); });
+		};
+		panel.context.save();
+	})`)
+	page.Press("Verdict")
+	page.Says(time.Minute, "is being checked")
+	awaited[bool](lab, "let the save end", `new Promise((resolve) => setTimeout(resolve, 1000)).then(finishSave).then(() => true)`)
+	page.Says(2*time.Minute, "all 100 points")
+}
+
 // download chooses File → Download, and returns the file's path.
 func (p *Page) download() string {
 	t, dir := p.lab.t, p.lab.t.TempDir()

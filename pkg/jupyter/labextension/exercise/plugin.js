@@ -8,6 +8,17 @@ import * as views from "./views.js";
 /** @typedef {import("@jupyterlab/notebook").NotebookPanel} NotebookPanel */
 
 /**
+ * Makes each save wait for the one before. If a button saves during an autosave,
+ * JupyterLab reports that the file has changed on disk, and offers to revert it.
+ * @param {NotebookPanel["context"]} context
+ */
+const queueSaves = (context) => {
+  const save = context.save.bind(context);
+  let last = Promise.resolve();
+  context.save = () => (last = last.then(save, save));
+};
+
+/**
  * @param {(name: string) => Promise<any>} shared gives JupyterLab's own modules
  * @param {(app: import("@jupyterlab/application").JupyterFrontEnd) => ReturnType<typeof commandOf>} [standIn] for the server
  * @returns {Promise<import("@jupyterlab/application").JupyterFrontEndPlugin<void>>}
@@ -98,6 +109,7 @@ export const pluginOf = async (shared, standIn) => {
 
     app.docRegistry.addWidgetExtension("Notebook", {
       createNew: (/** @type {NotebookPanel} */ notebook) => {
+        queueSaves(notebook.context);
         notebook.context.ready.then(() => notebook.isDisposed || addButtons(notebook));
       },
     });
