@@ -40,14 +40,7 @@ func (p *Page) Press(label string) {
 // Says waits until the panel beside the notebook holds a text.
 func (p *Page) Says(limit time.Duration, text string) {
 	p.lab.t.Helper()
-	read := false
-	defer func() { // tells a click that missed from an answer that is wrong or never comes
-		if !read {
-			p.lab.t.Logf("the panel says %q", within(p.lab, 10*time.Second, "read the panel", chromedp.Evaluate[string](panelText)))
-		}
-	}()
 	p.lab.until(limit, "read "+text, fmt.Sprintf(`%s.includes(%q)`, panelText, text))
-	read = true
 }
 
 // Solve writes the solution's cells into the open notebook, without saving it;
