@@ -56,7 +56,7 @@ const (
 // has n-1 pairs. Code that was handed out does not count.
 func Find(works []Work, handedOut []Cell) [][]Pair {
 	programs := prepare(works, handedOut)
-	list := groups(pairs(works, programs), len(works))
+	list := groups(links(works, programs), len(works))
 	for _, group := range list {
 		for i := range group {
 			group[i].Places = places(programs[group[i].A], programs[group[i].B])
@@ -111,62 +111,12 @@ func share(p, q *program) float64 {
 	return float64(there+back) / float64(p.size+q.size)
 }
 
-// pairs are all that share much, without the places.
-func pairs(works []Work, programs []*program) []Pair {
-	var list []Pair
-	for a, p := range programs {
-		for b, q := range programs[:a] {
-			if works[a].Student == works[b].Student {
-				continue
-			}
-			if s := share(p, q); s >= alike {
-				list = append(list, Pair{A: b, B: a, Share: s})
-			}
-		}
-	}
-	slices.SortStableFunc(list, func(x, y Pair) int { return cmp.Compare(y.Share, x.Share) })
-	return list
-}
-
 func places(p, q *program) []Place {
 	found, _ := p.in(q)
 	slices.SortStableFunc(found, func(x, y common) int { return cmp.Compare(y.words, x.words) })
 	list := make([]Place, len(found))
 	for i, f := range found {
 		list[i] = Place{p.passage(f.p, f.words), q.passage(f.q, f.words)}
-	}
-	return list
-}
-
-// groups keeps of the pairs, the most alike first, those that link works which
-// no pair before them has linked.
-func groups(pairs []Pair, works int) [][]Pair {
-	group := make([]int, works) // the lowest number of those that are linked
-	for i := range group {
-		group[i] = i
-	}
-	var links []Pair
-	for _, p := range pairs {
-		a, b := group[p.A], group[p.B]
-		if a == b {
-			continue
-		}
-		links = append(links, p)
-		for i, g := range group {
-			if g == max(a, b) {
-				group[i] = min(a, b)
-			}
-		}
-	}
-	var list [][]Pair
-	at := map[int]int{}
-	for _, p := range links {
-		i, known := at[group[p.A]]
-		if !known {
-			i = len(list)
-			at[group[p.A]], list = i, append(list, nil)
-		}
-		list[i] = append(list[i], p)
 	}
 	return list
 }
