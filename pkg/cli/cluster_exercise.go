@@ -24,31 +24,6 @@ import (
 
 const realnetPackage = jupyter.Module + "/pkg/realnet"
 
-// clusterShape is the cluster that an exercise's nodes expect.
-type clusterShape struct {
-	nodes, clients int
-	clientRole     string
-	partner        string // a process that only the exercise's checks supply
-}
-
-// clusterShapes is indexed by the exercise's number. The default is five servers.
-var clusterShapes = map[string]clusterShape{
-	"03a": {nodes: 1, clients: 2, clientRole: "Client"},
-	"04a": {partner: "a time server"},
-	"04b": {nodes: 4},
-	"04c": {nodes: 4},
-	"05a": {nodes: 4},
-	"07a": {nodes: 2},
-	"08a": {partner: "a commander"},
-	"09a": {nodes: 5, clients: 2, clientRole: "Proposer"},
-	"11a": {nodes: 4},
-	"12a": {nodes: 4},
-	"13d": {partner: "full nodes"},
-	"15a": {partner: "a master"},
-	"17a": {nodes: 4},
-	"17b": {nodes: 3},
-}
-
 func clusterOfExercise(cmd *cobra.Command, arg, role string, protocolNames []string) error {
 	h, err := findHome(cmd.Context(), cmd.ErrOrStderr())
 	if err != nil {
@@ -101,7 +76,10 @@ func clusterProgram(w work, role string, nodes int) ([][]byte, error) {
 	declared, handled := messageTypes(file)
 	code := fmt.Appendf(source.Code, "\n//line cluster:1\nvar clusterDeclared, clusterHandled = []any{%s}, []any{%s}\n", zeroValues(declared), zeroValues(handled))
 	main := fmt.Appendf(nil, clusterMain, jupyter.Module, cmp.Or(nodes, shape.nodes, 5), shape.clients, role, cmp.Or(shape.clientRole, role))
-	return [][]byte{code, main}, nil
+	if shape.partners == "" {
+		return [][]byte{code, main}, nil
+	}
+	return [][]byte{code, main, fmt.Appendf(nil, clusterPartners, jupyter.Module, w.Package, role, shape.partners)}, nil
 }
 
 func serverRole(e *exercise.Exercise, shape clusterShape, chosen string) (string, error) {
@@ -110,8 +88,6 @@ func serverRole(e *exercise.Exercise, shape clusterShape, chosen string) (string
 	switch {
 	case len(roles) == 0:
 		return "", fmt.Errorf("%s has no node to run, because it asks only for functions or answers: try an exercise such as 10a-raft-election", e.Name)
-	case shape.partner != "":
-		return "", fmt.Errorf("the node of %s needs %s, which only the notebook supplies: copy both into a program that calls realnet.Main", e.Name, shape.partner)
 	case i < 0:
 		return "", fmt.Errorf("%s has no server of type %q: choose from %s", e.Name, chosen, strings.Join(roles, ", "))
 	}
@@ -178,13 +154,21 @@ func clusterRegister(values []any) (messages []any) {
 	return messages
 }
 
+const clusterServers = %[2]d
+
+// clusterPartner returns the node of a process that the student does not write, or nil.
+var clusterPartner = func(clusterSim.ID) clusterSim.Node { return nil }
+
 func main() {
 	clusterRegister(clusterDeclared)
 	clusterNet.Main(func(clusterID clusterSim.ID) clusterSim.Node {
-		if clusterID < %[2]d {
+		if partner := clusterPartner(clusterID); partner != nil {
+			return partner
+		}
+		if clusterID < clusterServers {
 			return new(%[4]s)
 		}
 		return new(%[5]s)
-	}, clusterNet.Options{Nodes: %[2]d, Clients: %[3]d, Messages: clusterRegister(clusterHandled)})
+	}, clusterNet.Options{Nodes: clusterServers, Clients: %[3]d, Messages: clusterRegister(clusterHandled)})
 }
 `

@@ -45,9 +45,27 @@ func TestClusterRunsOrRefusesEveryExercise(t *testing.T) {
 	}
 	for _, e := range course.Exercises {
 		out := clusterSession(t, "wait 500ms\n", "../../solutions/"+e.Name+".ipynb")
-		refused := strings.Contains(out, "has no node") || strings.Contains(out, "only the notebook supplies")
-		if !refused && (!strings.Contains(out, "Starting") || strings.Contains(out, " problem: ")) {
+		if !strings.Contains(out, "has no node") && (!strings.Contains(out, "Starting") || strings.Contains(out, " problem: ")) {
 			t.Errorf("%s:\n%s", e.Name, out)
+		}
+	}
+}
+
+func TestClusterSuppliesPartners(t *testing.T) {
+	sample.Whole(t)
+	for _, c := range []struct{ exercise, role, input, want string }{
+		{"04a-clock-sync", "", "wait n1 is within\nwait n2 is within\n", `(?s)n1 is \d+ms behind.*n1 is within`},
+		{"08a-byzantine-generals", "Lieutenant", "wait n3 output\n", `n3 output: Obey\{Attack:true\}`},
+		{"08a-byzantine-generals", "Scribe", "wait n3 output\n", `n3 output: Obey\{Attack:true\}`},
+		{"13d-light-client", "", `send 1 Order("Mine the payment")` + "\nwait Tip\nwait 500ms\n" +
+			`send 0 Ask{Payment{From: "Eve", To: "shop", Amount: 100}}` + "\nwait Answer\n", `n0 output: Answer\{Confirmations:1\}`},
+		{"13d-light-client", "", `send 1 Order("mine")` + "\nwait no order\n", `choose from \["Mine an easy block"`},
+		{"15a-primary-backup", "", "send 3 View{1, []ID{0, 1, 2}}\nwait 500ms\nsend 0 Update{ID: 1, Value: 7}\nwait Done\n" +
+			"kill 0\nsend 3 View{2, []ID{1, 2}}\nwait 500ms\nsend 1 Query{ID: 2}\nwait Result\n", `n1 output: Result\{ID:2 .*Value:7`},
+	} {
+		out := clusterSession(t, c.input, "../../solutions/"+c.exercise+".ipynb", "--role", c.role)
+		if !regexp.MustCompile(c.want).MatchString(out) {
+			t.Errorf("%s %s: nothing matches %s:\n%s", c.exercise, c.role, c.want, out)
 		}
 	}
 }
@@ -57,7 +75,6 @@ func TestClusterSaysWhatItCannotRun(t *testing.T) {
 		"name one thing to run":       {},
 		"also takes a protocol (raft": {"rafd"},
 		"has no node to run":          {"13b-double-spend"},
-		"needs a commander":           {"08a-byzantine-generals"},
 		"choose from CP, AP":          {"06a-cap-register", "--role", "CA"},
 		"calls realnet.Main":          {"../../examples/ring"},
 		"at least 4 nodes":            {"pbft", "--nodes", "3"},

@@ -75,6 +75,9 @@ func (p *Peer) Receive(env sim.Env, _ sim.ID, message any) {
 		env.Send(0, Proof{Payment: Purchase(), Block: p.chain.tip(), Path: []Step{{Sibling: Genesis}}})
 		return
 	default:
+		if order, ok := message.(Order); ok {
+			env.Note("there is no order %q: choose from %q", order, []Order{MineEasy, MineHard, MinePayment, FakeHeader, ForgeProof})
+		}
 		return
 	}
 	p.chain = p.chain.extend(difficulty, payments...)
