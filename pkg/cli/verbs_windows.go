@@ -18,6 +18,7 @@ var (
 	newKernel        = notOnWindows("kernel")
 	newLab           = notOnWindows("lab")
 	newNewExercise   = notOnWindows("new-exercise")
+	newQuiz          = notOnWindows("quiz")
 	newRelease       = notOnWindows("release")
 	newReset         = notOnWindows("reset")
 	newSandboxHelper = notOnWindows("sandbox-helper")
