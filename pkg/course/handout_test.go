@@ -126,6 +126,9 @@ func (h *handout) read(t *testing.T, path, dir string, names []string) source {
 // functions are what fits the exercise's functions.
 func (h *handout) functions(t *testing.T, p source, e *exercise.Exercise) (list []offer) {
 	t.Helper()
+	if len(e.Functions) == 0 { // a quiz has no package to import
+		return nil
+	}
 	declares := p.types
 	if p.path != e.Package {
 		var err error
