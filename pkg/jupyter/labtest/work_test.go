@@ -138,6 +138,8 @@ func TestSiteWorkUploadedExercise(t *testing.T) {
 		}
 		return data
 	}
+	// A dropped file goes to the folder that is shown, and the link changes that folder last.
+	lab.until(time.Minute, "see the exercises", `document.querySelector(".jp-BreadCrumbs").innerText.includes("exercises")`)
 	lab.drop("exercises_04b-lamport-clock (1).ipynb", version("upload one"))
 	lab.notice("is now your copy of " + clockExercise)
 	page.shows("upload one")
