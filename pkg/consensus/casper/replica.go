@@ -20,7 +20,10 @@ type Replica struct {
 
 	cast      []SignedVote   // its own votes
 	seen      [][]SignedVote // all genuine votes, by validator
+	highest   []span         // the highest source and target epochs in seen, by validator
 	convicted []sim.ID
+	// customRule is set if a mutant or the Config may replace the slashing rule.
+	customRule bool
 
 	pool      []pending                 // the commands that are not finalised
 	known     map[consensus.Digest]bool // the keys of all commands that have been in pool
@@ -30,6 +33,8 @@ type Replica struct {
 	config Config
 	app    consensus.Application
 }
+
+type span struct{ source, target int }
 
 // pending is a command with its key. A branch needs only one command for each key.
 type pending struct {
@@ -50,8 +55,9 @@ func New(c Config, app consensus.Application) *Replica {
 
 // Start recovers the blocks and votes from disk, and waits for the next slot.
 func (r *Replica) Start(env sim.Env) {
+	r.customRule = r.config.Rules.Slashable != nil || r.config.Mutant != 0
 	r.config = r.config.filled(len(env.Peers()) + 1)
-	r.seen = make([][]SignedVote, len(r.config.Stake))
+	r.seen, r.highest = make([][]SignedVote, len(r.config.Stake)), make([]span, len(r.config.Stake))
 	r.slot = int(env.Elapsed() / r.config.Slot)
 	r.cast = records[SignedVote](env.Disk(), voteLog)
 	for _, b := range records[Block](env.Disk(), blockLog) {
@@ -160,7 +166,13 @@ func (r *Replica) vote(env sim.Env) {
 
 // witness records a genuine vote, and outputs the first evidence against its validator.
 func (r *Replica) witness(env sim.Env, v SignedVote) {
-	history := r.seen[v.Validator]
+	history, highest := r.seen[v.Validator], r.highest[v.Validator]
+	r.highest[v.Validator] = span{max(highest.source, v.Source.Epoch), max(highest.target, v.Target.Epoch)}
+	// Nearly every vote moves forward. Such a vote is new, and can neither double nor surround an earlier one.
+	if !r.customRule && v.Source.Epoch >= highest.source && v.Target.Epoch > highest.target {
+		r.seen[v.Validator] = append(history, v)
+		return
+	}
 	for _, old := range slices.Backward(history) {
 		if old.Vote == v.Vote {
 			return
