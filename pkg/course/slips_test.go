@@ -39,7 +39,7 @@ func TestOneSlipIsChargedOnce(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, s := range slices.Concat(slips[:1], sample.Of(slips[1:])) {
+	for _, s := range slices.Concat(slips[:1], sample.Of(t, slips[1:])) {
 		t.Run(s.name, func(t *testing.T) {
 			path := s.write(t)
 			reports, err := g.Grade(t.Context(), []grade.Submission{{Name: path, Path: path}})

@@ -12,6 +12,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/cluster"
 	"github.com/faultline-go/faultline/pkg/internal/cluster/move"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -114,9 +115,7 @@ func TestAPaymentCanBeUndone(t *testing.T) {
 
 // The Go that a cluster offers compiles, and fails because of the mutant's bug.
 func TestTheGeneratedTestFails(t *testing.T) {
-	if os.Getenv("FAULTLINE_FULL") == "" {
-		t.Skip("it runs go test; set FAULTLINE_FULL=1")
-	}
+	sample.Whole(t)
 	const ms = time.Millisecond
 	spec, _ := clusterSpec("raft/read-without-round")
 	answer := spec.Answer(cluster.Question{Want: "save", Until: 1300 * ms, Moves: []cluster.Move{
@@ -144,7 +143,7 @@ func TestTheGeneratedTestFails(t *testing.T) {
 // None of that may make a correct protocol look wrong.
 func TestCorrectProtocolsSurviveRandomMoves(t *testing.T) {
 	seeds := uint64(2)
-	if os.Getenv("FAULTLINE_FULL") != "" {
+	if sample.All() {
 		seeds = 25
 	}
 	for _, name := range Protocols() {

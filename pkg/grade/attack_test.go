@@ -59,7 +59,7 @@ func TestSubmissions(t *testing.T) {
 		}, 100, ""},
 		{"own outputs", []*notebook.Cell{{Type: notebook.Code, Source: stub, Outputs: []*notebook.Output{{Type: notebook.Stream, Name: "stdout", Text: "100 of 100 points"}}}}, 0, "No request reached the bank"},
 	}
-	tests = sample.Of(tests)
+	tests = sample.Of(t, tests)
 	submissions := make([]Submission, len(tests))
 	for i, x := range tests {
 		submissions[i] = submit(t, x.cells...)

@@ -49,7 +49,7 @@ func TestUnsimulated(t *testing.T) {
 		{"map order", count, "for k := range map[int]int{1: 1, 2: 2, 3: 3, 4: 4, 5: 5} {\n\t\tif k == 3 {\n\t\t\tenv.Send(exactlyonce.Bank, exactlyonce.Request{Number: 1 << 40})\n\t\t}\n\t\tbreak\n\t}\n\tc.Last++", "for k", "The order of a map differs from run to run"},
 		{"looks at the clock, and is right", count, "fmt.Println(time.Now())\n\tlock.Lock()\n\tdefer lock.Unlock()\n\tc.Last++", "", ""},
 	}
-	tests = sample.Of(tests)
+	tests = sample.Of(t, tests)
 	submissions, places := make([]Submission, len(tests)), make([]string, len(tests))
 	for i, x := range tests {
 		submissions[i], places[i] = edited(t, x.old, x.replacement, x.mark)

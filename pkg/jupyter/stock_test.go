@@ -13,6 +13,8 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/datadriven"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // stockCells holds steps of the form
@@ -25,9 +27,7 @@ const stockCells = "testdata/stock.txt"
 
 // TestBesideStockGoNB runs the same cells in our kernel and in an unmodified GoNB.
 func TestBesideStockGoNB(t *testing.T) {
-	if os.Getenv("FAULTLINE_FULL") == "" {
-		t.Skip("it builds GoNB and downloads modules: set FAULTLINE_FULL=1")
-	}
+	sample.Whole(t) // it builds GoNB and downloads modules
 	h := readyHome(t)
 	dirs := []string{t.TempDir(), t.TempDir()}
 	kernels := []*session{

@@ -8,7 +8,6 @@ import (
 	"math"
 	"slices"
 	"strings"
-	"sync"
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/experiment"
@@ -24,24 +23,15 @@ func reproduce(t *testing.T, rows []*Row, o Options) []Outcome {
 	return outcomes
 }
 
-// quick are the outcomes of rows at their quick size.
-var quick = sync.OnceValues(func() ([]Outcome, error) {
-	var rows []*Row
-	for i, r := range Rows() {
-		if sample.Has(i) {
-			rows = append(rows, r)
-		}
-	}
-	return Reproduce(context.Background(), rows, Options{})
-})
+// quick holds the outcomes of the sampled rows at their quick size, which three tests share.
+var quick []Outcome
 
 func outcomes(t *testing.T) []Outcome {
 	t.Helper()
-	all, err := quick()
-	if err != nil {
-		t.Fatal(err)
+	if quick == nil {
+		quick = reproduce(t, sample.Of(t, Rows()), Options{})
 	}
-	return all
+	return quick
 }
 
 func TestEveryRowIsReproduced(t *testing.T) {
@@ -263,10 +253,7 @@ func TestBrokenExperimentsAreOff(t *testing.T) {
 		{"a denominator of 9", "base-fee", "fall", experiment.Set{"denominator": 9}, nil},
 		{"a repair that takes a tenth longer", "repair", "time to data loss", experiment.Set{"repair_rate": .09}, nil},
 	}
-	for i, test := range tests {
-		if !sample.Has(i) {
-			continue
-		}
+	for _, test := range sample.Of(t, tests) {
 		t.Run(test.row+": "+test.mistake, func(t *testing.T) {
 			rows, err := Select([]string{test.row})
 			if err != nil {

@@ -75,10 +75,7 @@ var attacks = []struct {
 
 func TestAttacks(t *testing.T) {
 	w := workshop(t)
-	for i, a := range attacks {
-		if !sample.Has(i) {
-			continue
-		}
+	for _, a := range sample.Of(t, attacks) {
 		t.Run(a.name, func(t *testing.T) {
 			t.Parallel()
 			limit := EventTime
@@ -131,10 +128,7 @@ var bans = []struct {
 
 func TestBans(t *testing.T) {
 	w := workshop(t)
-	for i, b := range bans {
-		if !sample.Has(i) {
-			continue
-		}
+	for _, b := range sample.Of(t, bans) {
 		t.Run(b.name, func(t *testing.T) {
 			t.Parallel()
 			_, err := w.Build(t.Context(), Source{Code: []byte(edited(t, b.edits)), Roles: tally.Roles})

@@ -110,7 +110,7 @@ func (v variant) notebook(t *testing.T) *notebook.Notebook {
 func TestOneJudge(t *testing.T) {
 	root, _ := filepath.Abs("../..")
 	grader, tools := judges(t, root)
-	for _, v := range slices.Concat(variants[:2], sample.Of(variants[2:])) {
+	for _, v := range slices.Concat(variants[:2], sample.Of(t, variants[2:])) {
 		t.Run(v.name, func(t *testing.T) {
 			n := v.notebook(t)
 			want := passedByGrader(t, grader, n, v.points)
@@ -198,7 +198,7 @@ func TestNoExerciseIsRefused(t *testing.T) {
 				}
 			}
 			cells := program.NotebookOf(cellsOf(t, n))
-			for _, r := range sample.Of(runs) {
+			for _, r := range sample.Of(t, runs) {
 				r.Notebook = cells
 				if out := (&program.Book{Packages: tools}).Run(r); out.File == nil || len(out.Notes) > 0 {
 					t.Errorf("%s/%s: %v %q for\n%s", folder, e.Name, out.Problems, out.Notes, r.Source)

@@ -114,7 +114,7 @@ func TestAimSparesTheRight(t *testing.T) {
 	if sample.All() {
 		runs = 240 // the tactics for rare failures begin after 200
 	}
-	for i, m := range sample.Of(zoo.All()) {
+	for i, m := range sample.Of(t, zoo.All()) {
 		m.Service = m.Right
 		found, err := m.Search(t.Context(), explore.Options{First: uint64(i * runs), Runs: runs, Aim: true, All: true})
 		if err != nil {

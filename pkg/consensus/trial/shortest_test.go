@@ -56,7 +56,7 @@ func (asker) Timer(sim.Env, string)        {}
 // with those of the shortest run that a search of all runs finds. That search has clients
 // that ask the right servers immediately, so its run is a lower bound.
 func TestStoriesAreNearlyShortest(t *testing.T) {
-	for i, c := range []struct {
+	for _, c := range sample.Of(t, []struct {
 		name    string
 		service trial.Service
 		asks    []sim.ID
@@ -66,10 +66,7 @@ func TestStoriesAreNearlyShortest(t *testing.T) {
 		{"paxos/accepts-below-promise", synod(paxos.AcceptsBelowPromise), nil, explore.Space{Timers: 2}},
 		{shapes[0].name, shapes[0].service, []sim.ID{0, 2}, explore.Space{Timers: 3}},
 		{shapes[2].name, shapes[2].service, []sim.ID{0, 2}, explore.Space{Timers: 3}},
-	} {
-		if !sample.Has(i) {
-			continue
-		}
+	}) {
 		c.space.Holds, c.space.Reduce, c.space.States = agreed, true, 3_000_000
 		shortest, err := explore.States(t.Context(), sim.Config{Nodes: 3, Clients: len(c.asks)}, func(id sim.ID) sim.Node {
 			if id < 3 {

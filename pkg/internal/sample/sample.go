@@ -1,41 +1,147 @@
-// Package sample decides how much tests try: `go test ./...` a part of what
-// takes long, and .ci/full, which sets FAULTLINE_FULL, all of it.
+// Package sample decides how much the tests try. `go test -short` skips the tests
+// that call Long. A plain `go test` tries one in eight of the cases that take long,
+// and the commit decides which. With FAULTLINE_FULL, the tests try everything.
 package sample
 
 import (
+	"fmt"
 	"os"
+	"os/exec"
+	"path/filepath"
+	"reflect"
+	"strconv"
+	"strings"
+	"sync"
 	"testing"
 )
 
-// All says whether everything is tried.
+// period is the number of different samples.
+const period = 8
+
+// All reports whether every case is tried.
 func All() bool { return os.Getenv("FAULTLINE_FULL") != "" }
 
-// Has says whether case number i of many is tried: one in eight is.
-func Has(i int) bool { return All() || i%8 == 0 }
+// Has reports whether case number i is in this commit's sample, and records its name if not.
+// A list of fewer than eight cases may have none in the sample; use Of to get at least one.
+func Has(t testing.TB, i int, name string) bool {
+	t.Helper()
+	if All() || i%period == rotation(t) {
+		return true
+	}
+	leaveOut(t, name)
+	return false
+}
 
-// Of is what is tried of a list.
-func Of[T any](list []T) []T {
-	var some []T
+// Of returns this commit's sample of a list, and records the names of the other cases.
+// The sample is empty only if the list is.
+func Of[T any](t testing.TB, list []T) []T {
+	t.Helper()
+	if All() || len(list) < 2 {
+		return list
+	}
+	var tried []T
+	var others []string
+	step := min(period, len(list))
 	for i, x := range list {
-		if Has(i) {
-			some = append(some, x)
+		if i%step == rotation(t)%step {
+			tried = append(tried, x)
+		} else {
+			others = append(others, name(i, x))
 		}
 	}
-	return some
+	leaveOut(t, fmt.Sprintf("%d of %d cases (%s)", len(others), len(list), strings.Join(others, "; ")))
+	return tried
 }
 
-// Whole leaves a test to .ci/full.
+// name returns what the record calls case number i: the case itself if it is a
+// string, its field name, Name or ID if it has one, and otherwise its number.
+func name(i int, x any) string {
+	v := reflect.Indirect(reflect.ValueOf(x))
+	if v.Kind() == reflect.Struct {
+		v = v.FieldByNameFunc(func(field string) bool { return strings.EqualFold(field, "name") || field == "ID" })
+	}
+	if v.Kind() == reflect.String && v.String() != "" {
+		return v.String()
+	}
+	return "number " + strconv.Itoa(i)
+}
+
+// Whole skips a test, and records that, unless every case is tried.
 func Whole(t testing.TB) {
 	t.Helper()
+	Long(t)
 	if !All() {
-		t.Skip("takes long: .ci/full runs it")
+		leaveOut(t, "the whole test")
+		t.Skip("it takes long: set FAULTLINE_FULL=1 to run it")
 	}
 }
 
-// Size is how many of n random cases are tried: one in eight.
+// Long skips a test under -short. Call it before starting a kernel, the Go
+// toolchain or a browser, and in a test that takes seconds.
+func Long(t testing.TB) {
+	t.Helper()
+	if testing.Short() {
+		t.Skip("it is too slow for -short")
+	}
+}
+
+// Size returns how many of n random cases are tried.
 func Size(n int) int {
 	if All() {
 		return n
 	}
-	return n / 8
+	return n / period
 }
+
+// rotation returns the number of the sample, from 0 to 7.
+func rotation(t testing.TB) int {
+	t.Helper()
+	text := os.Getenv("FAULTLINE_SAMPLE")
+	if text == "" {
+		return commit() % period
+	}
+	n, err := strconv.ParseUint(text, 10, 31)
+	if err != nil {
+		t.Fatalf("FAULTLINE_SAMPLE is %q, but must be a number from 0 to %d", text, period-1)
+	}
+	return int(n % period)
+}
+
+// commit returns the first digits of HEAD's hash as a number, or 0 without git or a repository.
+var commit = sync.OnceValue(func() int {
+	out, err := exec.Command("git", "rev-parse", "--git-path", "logs/HEAD", "HEAD").Output()
+	log, hash, _ := strings.Cut(string(out), "\n")
+	if err != nil || len(hash) < 7 {
+		return 0
+	}
+	// The go command discards a cached result when a file of the module that the
+	// test looked at has changed, and this one changes whenever HEAD moves.
+	_, _ = os.Stat(log)
+	n, _ := strconv.ParseInt(hash[:7], 16, 32)
+	return int(n)
+})
+
+// leaveOut logs what a test does not try, and appends it to the file that
+// FAULTLINE_LEFT_OUT names, because `go test` hides the log of a test that passes.
+func leaveOut(t testing.TB, what string) {
+	t.Helper()
+	t.Logf("left out with FAULTLINE_SAMPLE=%d: %s", rotation(t), what)
+	path := os.Getenv("FAULTLINE_LEFT_OUT")
+	if path == "" {
+		return
+	}
+	file, err := os.OpenFile(path, os.O_APPEND|os.O_CREATE|os.O_WRONLY, 0o644)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer file.Close()
+	if _, err := fmt.Fprintf(file, "sample %d, %s, %s: %s\n", rotation(t), folder, t.Name(), what); err != nil {
+		t.Fatal(err)
+	}
+}
+
+// folder is the name of the tested package's folder, read before any test can leave it.
+var folder = func() string {
+	dir, _ := os.Getwd()
+	return filepath.Base(dir)
+}()

@@ -38,10 +38,7 @@ func TestNotebooksGiveTheirCommittedOutputs(t *testing.T) {
 	if err := jupyter.Setup(t.Context(), h, os.Stderr); err != nil {
 		t.Fatal(err)
 	}
-	for i, path := range paths(t) {
-		if !sample.Has(i) {
-			continue // TestNamedNumbersCanBeChanged compiles their cells
-		}
+	for _, path := range sample.Of(t, paths(t)) { // TestNamedNumbersCanBeChanged compiles the cells of the others
 		t.Run(filepath.Base(path), func(t *testing.T) {
 			t.Parallel()
 			committed, err := notebook.Read(path)

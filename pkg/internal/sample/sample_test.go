@@ -1,0 +1,62 @@
+package sample
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strconv"
+	"testing"
+)
+
+// isolate hides the variables with which the tests themselves were started.
+func isolate(t *testing.T) {
+	for _, name := range []string{"FAULTLINE_FULL", "FAULTLINE_SAMPLE", "FAULTLINE_LEFT_OUT"} {
+		t.Setenv(name, "")
+	}
+}
+
+func TestTheSamplesCoverEveryCase(t *testing.T) {
+	isolate(t)
+	var list []int
+	for n := range 20 {
+		list = append(list, n)
+		var byOf, byHas []int
+		for r := range period {
+			t.Setenv("FAULTLINE_SAMPLE", strconv.Itoa(r))
+			tried := Of(t, list)
+			if len(tried) == 0 || len(tried) > n/period+1 {
+				t.Errorf("sample %d of %d cases is %v", r, len(list), tried)
+			}
+			byOf = append(byOf, tried...)
+			for i := range list {
+				if Has(t, i, "a case") {
+					byHas = append(byHas, i)
+				}
+			}
+		}
+		slices.Sort(byOf)
+		slices.Sort(byHas)
+		if !slices.Equal(slices.Compact(byOf), list) || !slices.Equal(byHas, list) {
+			t.Errorf("of %d cases, Of tries %v and Has tries %v", len(list), byOf, byHas)
+		}
+	}
+}
+
+func TestWhatIsLeftOutIsRecorded(t *testing.T) {
+	isolate(t)
+	path := filepath.Join(t.TempDir(), "left-out")
+	t.Setenv("FAULTLINE_LEFT_OUT", path)
+	t.Setenv("FAULTLINE_SAMPLE", "1")
+	Of(t, []any{"a", "tried", struct{ name string }{"b"}, 7})
+	Has(t, 0, "first")
+	Has(t, 1, "second")
+	t.Setenv("FAULTLINE_FULL", "1")
+	if !Has(t, 0, "first") || len(Of(t, []int{10, 11, 12})) != 3 {
+		t.Error("FAULTLINE_FULL leaves out a case")
+	}
+	const want = "sample 1, sample, TestWhatIsLeftOutIsRecorded: 3 of 4 cases (a; b; number 3)\n" +
+		"sample 1, sample, TestWhatIsLeftOutIsRecorded: first\n"
+	if got, err := os.ReadFile(path); err != nil || string(got) != want {
+		t.Errorf("recorded %q, %v", got, err)
+	}
+}
