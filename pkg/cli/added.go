@@ -8,26 +8,36 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/internal/gradebook"
 )
 
-// addedExercises are the numbers of the exercises that the latest release did not have. A
+// addedExercises returns the numbers of the exercises that an earlier release did not have. A
 // class that names no exercises gets all of them, so an upgrade in mid-term can change its
 // totals. The commands say so until the instructor names the exercises.
-var addedExercises = []string{"00a", "13d", "13e"}
+func addedExercises() (numbers []string) {
+	for _, e := range course.Exercises {
+		if catalog.Of(e.Name).Added != "" {
+			number, _, _ := strings.Cut(e.Name, "-")
+			numbers = append(numbers, number)
+		}
+	}
+	return numbers
+}
 
 // noteAddedInHandout is for a command that has handed out all exercises.
 func noteAddedInHandout(w io.Writer) {
 	fmt.Fprintf(w, "note: this includes exercises that earlier versions of Faultline did not have: %s. To choose what the class gets, list the exercises in the course file or give --only.\n",
-		strings.Join(addedExercises, ", "))
+		strings.Join(addedExercises(), ", "))
 }
 
 // noteAddedInGrades names the added exercises that have reports although nobody asked for them.
 func noteAddedInGrades(w io.Writer, book *gradebook.Book, reports []grade.Report) {
 	named := slices.Concat(book.Asked, book.Course.Names())
 	var found []string
-	for _, number := range addedExercises {
+	for _, number := range addedExercises() {
 		if slices.ContainsFunc(reports, func(r grade.Report) bool {
 			return strings.HasPrefix(r.Exercise, number+"-") && !slices.Contains(named, r.Exercise)
 		}) {

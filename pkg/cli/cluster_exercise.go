@@ -18,6 +18,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -55,8 +56,7 @@ func clusterOfExercise(cmd *cobra.Command, arg, role string, protocolNames []str
 
 // clusterProgram returns the files of a program that runs the notebook's node.
 func clusterProgram(w work, role string, nodes int) ([][]byte, error) {
-	number, _, _ := strings.Cut(w.Name, "-")
-	shape := clusterShapes[number]
+	shape := catalog.Of(w.Name).Cluster
 	role, err := serverRole(w.Exercise, shape, role)
 	if err != nil {
 		return nil, err
@@ -75,15 +75,12 @@ func clusterProgram(w work, role string, nodes int) ([][]byte, error) {
 	}
 	declared, handled := messageTypes(file)
 	code := fmt.Appendf(source.Code, "\n//line cluster:1\nvar clusterDeclared, clusterHandled = []any{%s}, []any{%s}\n", zeroValues(declared), zeroValues(handled))
-	main := fmt.Appendf(nil, clusterMain, jupyter.Module, cmp.Or(nodes, shape.nodes, 5), shape.clients, role, cmp.Or(shape.clientRole, role))
-	if shape.partners == "" {
-		return [][]byte{code, main}, nil
-	}
-	return [][]byte{code, main, fmt.Appendf(nil, clusterPartners, jupyter.Module, w.Package, role, shape.partners)}, nil
+	main := fmt.Appendf(nil, clusterMain, jupyter.Module, cmp.Or(nodes, shape.Servers), shape.Clients, role, cmp.Or(shape.ClientRole, role), w.Package)
+	return [][]byte{code, main}, nil
 }
 
-func serverRole(e *exercise.Exercise, shape clusterShape, chosen string) (string, error) {
-	roles := slices.DeleteFunc(slices.Clone(e.Roles), func(r string) bool { return r == shape.clientRole })
+func serverRole(e *exercise.Exercise, shape catalog.Cluster, chosen string) (string, error) {
+	roles := slices.DeleteFunc(slices.Clone(e.Roles), func(r string) bool { return r == shape.ClientRole })
 	i := slices.IndexFunc(roles, func(r string) bool { return chosen == "" || strings.EqualFold(r, chosen) })
 	switch {
 	case len(roles) == 0:
@@ -135,10 +132,12 @@ func zeroValues(typeNames []string) (list string) {
 }
 
 // clusterMain registers every type that can be a message, because the simulator needs no
-// registration and so a notebook has none.
+// registration and so a notebook has none. Its names begin with "cluster", so that they do
+// not collide with the student's.
 const clusterMain = `package main
 
 import (
+	clusterExercise "%[6]s"
 	clusterNet "%[1]s/pkg/realnet"
 	clusterSim "%[1]s/pkg/sim"
 )
@@ -156,10 +155,8 @@ func clusterRegister(values []any) (messages []any) {
 
 const clusterServers = %[2]d
 
-// clusterPartner returns the node of a process that the student does not write, or nil.
-var clusterPartner = func(clusterSim.ID) clusterSim.Node { return nil }
-
 func main() {
+	clusterPartner, clusterMessages := clusterExercise.Exercise.Partners(clusterServers, %[4]q)
 	clusterRegister(clusterDeclared)
 	clusterNet.Main(func(clusterID clusterSim.ID) clusterSim.Node {
 		if partner := clusterPartner(clusterID); partner != nil {
@@ -169,6 +166,6 @@ func main() {
 			return new(%[4]s)
 		}
 		return new(%[5]s)
-	}, clusterNet.Options{Nodes: clusterServers, Clients: %[3]d, Messages: clusterRegister(clusterHandled)})
+	}, clusterNet.Options{Nodes: clusterServers, Clients: %[3]d, Messages: clusterRegister(append(clusterHandled, clusterMessages...))})
 }
 `

@@ -17,6 +17,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/experiment"
+	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -42,6 +43,7 @@ type listedExercise struct {
 	Name   string        `json:"name"`
 	Title  string        `json:"title"`
 	Path   string        `json:"path"`
+	Lesson string        `json:"lesson"` // the number of its notebook, such as "13.2"
 	Points int           `json:"points"`
 	Best   int           `json:"best"`
 	Hints  int           `json:"hints"` // how many were given
@@ -116,7 +118,7 @@ func takeInventory(h jupyter.Home) (inventory, error) {
 		found.Next = e.Name
 	}
 	for _, e := range convert.All(course.Exercises, reached.worth) {
-		listed := listedExercise{Name: e.Name, Title: e.Title, Points: e.Max(), Best: reached[e.Name].Best, Hints: reached[e.Name].Hints}
+		listed := listedExercise{Name: e.Name, Title: e.Title, Lesson: catalog.Of(e.Name).Lesson, Points: e.Max(), Best: reached[e.Name].Best, Hints: reached[e.Name].Hints}
 		path := filepath.Join(release.ExerciseDir, e.Name+release.NotebookFile)
 		if _, err := os.Stat(filepath.Join(h.Course(), path)); err == nil {
 			listed.Path = path

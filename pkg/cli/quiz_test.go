@@ -152,7 +152,7 @@ func TestAddedExercisesAreAnnounced(t *testing.T) {
 	released := strings.Fields("02a 03a 04a 04b 04c 05a 06a 07a 08a 09a 10a 10b 10c 11a 12a 13a 13b 13c 15a 16a 17a 17b 17c 18a")
 	for _, e := range course.Exercises {
 		number, _, _ := strings.Cut(e.Name, "-")
-		if !slices.Contains(released, number) && !slices.Contains(addedExercises, number) {
+		if !slices.Contains(released, number) && !slices.Contains(addedExercises(), number) {
 			continue // an instructor's own
 		}
 		reports := []grade.Report{{Exercise: e.Name}}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -29,6 +30,7 @@ type listedExercise struct {
 	Name    string   `json:"name"`
 	Title   string   `json:"title"`
 	Path    string   `json:"path"`
+	Lesson  string   `json:"lesson"`
 	Points  int      `json:"points"`
 	Hints   []string `json:"hints"`
 	Verdict string   `json:"verdict"` // a cell that makes all checks; empty for the quiz
@@ -81,7 +83,7 @@ func writeCourse(h jupyter.Home, dir string, class Class) ([]listedExercise, err
 		}
 		path := release.ExerciseDir + "/" + e.Name + release.NotebookFile
 		points := cmp.Or(class.Points[e.Name], e.Max())
-		listed = append(listed, listedExercise{e.Name, e.Title, path, points, append([]string{}, e.Hints...), verdictCell(e, points), e.CheckHints})
+		listed = append(listed, listedExercise{e.Name, e.Title, path, catalog.Of(e.Name).Lesson, points, append([]string{}, e.Hints...), verdictCell(e, points), e.CheckHints})
 		if err := writeNotebook(filepath.Join(dir, path), data); err != nil {
 			return nil, err
 		}

@@ -14,6 +14,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -117,7 +118,9 @@ var mistakes []byte
 
 // Exercise is the exercise as data.
 var Exercise = &exercise.Exercise{
-	Name:    "11a-pbft",
+	Name: catalog.Declare("11a-pbft", catalog.Entry{
+		Cluster: catalog.Cluster{Servers: 4},
+	}),
 	Title:   "Agreeing with a liar",
 	Package: "github.com/faultline-go/faultline/pkg/exercise/certificate",
 	Roles:   []string{"Replica"},

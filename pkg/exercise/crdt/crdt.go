@@ -14,6 +14,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -86,7 +87,9 @@ var mistakes []byte
 
 // Exercise is the exercise as data.
 var Exercise = &exercise.Exercise{
-	Name:       "17b-crdt",
+	Name: catalog.Declare("17b-crdt", catalog.Entry{
+		Cluster: catalog.Cluster{Servers: 3},
+	}),
 	Title:      "Lists that agree",
 	Package:    "github.com/faultline-go/faultline/pkg/exercise/crdt",
 	Roles:      []string{"Replica"},

@@ -14,6 +14,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/broadcast"
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -45,7 +46,9 @@ var mistakes []byte
 
 // Exercise describes the exercise: its roles, checks and hints.
 var Exercise = &exercise.Exercise{
-	Name:       "05a-failure-classes",
+	Name: catalog.Declare("05a-failure-classes", catalog.Entry{
+		Cluster: catalog.Cluster{Servers: 4},
+	}),
 	Title:      "Failure classes",
 	Package:    "github.com/faultline-go/faultline/pkg/exercise/failureclasses",
 	Roles:      []string{"Relay", "Bracha"},

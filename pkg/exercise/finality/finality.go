@@ -14,6 +14,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -104,7 +105,10 @@ var mistakes []byte
 
 // Exercise is the exercise as data.
 var Exercise = &exercise.Exercise{
-	Name:    "13e-finality",
+	Name: catalog.Declare("13e-finality", catalog.Entry{
+		Lesson: "13.3",
+		Added:  "d25d40fa",
+	}),
 	Title:   "Finality and slashing",
 	Package: "github.com/faultline-go/faultline/pkg/exercise/finality",
 	Roles:   []string{"Validator"},

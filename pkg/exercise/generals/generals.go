@@ -17,6 +17,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
+	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -63,7 +64,9 @@ var mistakes []byte
 
 // Exercise describes the exercise: its roles, checks and hints.
 var Exercise = &exercise.Exercise{
-	Name:      "07a-two-generals",
+	Name: catalog.Declare("07a-two-generals", catalog.Entry{
+		Cluster: catalog.Cluster{Servers: 2},
+	}),
 	Title:     "Two generals",
 	Package:   "github.com/faultline-go/faultline/pkg/exercise/generals",
 	Roles:     []string{"General"},

@@ -15,6 +15,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -102,7 +103,11 @@ var mistakes []byte
 
 // Exercise is the exercise as data.
 var Exercise = &exercise.Exercise{
-	Name:       "13d-light-client",
+	Name: catalog.Declare("13d-light-client", catalog.Entry{
+		Lesson:  "13.2",
+		Added:   "d25d40fa",
+		Cluster: catalog.Cluster{Servers: 3, Partner: clusterPartner, Messages: []any{MineEasy}},
+	}),
 	Title:      "A light client",
 	Package:    "github.com/faultline-go/faultline/pkg/exercise/lightclient",
 	Roles:      []string{"Client"},

@@ -15,6 +15,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -113,7 +114,9 @@ var mistakes []byte
 
 // Exercise is the exercise as data.
 var Exercise = &exercise.Exercise{
-	Name:       "12a-tendermint-lock",
+	Name: catalog.Declare("12a-tendermint-lock", catalog.Entry{
+		Cluster: catalog.Cluster{Servers: 4},
+	}),
 	Title:      "The lock",
 	Package:    "github.com/faultline-go/faultline/pkg/exercise/locking",
 	Roles:      []string{"Validator"},

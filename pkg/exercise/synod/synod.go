@@ -12,6 +12,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -73,7 +74,9 @@ var mistakes []byte
 
 // Exercise describes the exercise: its roles, checks and hints.
 var Exercise = &exercise.Exercise{
-	Name:       "09a-paxos",
+	Name: catalog.Declare("09a-paxos", catalog.Entry{
+		Cluster: catalog.Cluster{Servers: 5, Clients: 2, ClientRole: "Proposer"},
+	}),
 	Title:      "Paxos",
 	Package:    "github.com/faultline-go/faultline/pkg/exercise/synod",
 	Roles:      []string{"Acceptor", "Proposer"},

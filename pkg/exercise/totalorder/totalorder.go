@@ -11,6 +11,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -39,7 +40,10 @@ var mistakes []byte
 
 // Exercise is the exercise as data.
 var Exercise = &exercise.Exercise{
-	Name:       "17a-total-order",
+	Name: catalog.Declare("17a-total-order", catalog.Entry{
+		Lesson:  "17.2",
+		Cluster: catalog.Cluster{Servers: 4},
+	}),
 	Title:      "One order for all",
 	Package:    "github.com/faultline-go/faultline/pkg/exercise/totalorder",
 	Roles:      []string{"Process"},

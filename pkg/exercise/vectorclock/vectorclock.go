@@ -15,6 +15,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -64,7 +65,9 @@ var mistakes []byte
 
 // Exercise describes the exercise: its roles, checks and hints.
 var Exercise = &exercise.Exercise{
-	Name:       "04c-vector-clock",
+	Name: catalog.Declare("04c-vector-clock", catalog.Entry{
+		Cluster: catalog.Cluster{Servers: 4},
+	}),
 	Title:      "Vector clocks",
 	Package:    "github.com/faultline-go/faultline/pkg/exercise/vectorclock",
 	Roles:      []string{"Process"},

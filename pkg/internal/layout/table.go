@@ -95,6 +95,7 @@ var table = []Package{
 	{"pkg/internal/atomicfile", 0, Tooling, Nowhere, "Replaces files atomically."},
 	{"pkg/internal/axe", 1, Tooling, LabOnly, "Checks accessibility in browser tests."},
 	{"pkg/internal/bundle", 1, Tooling, Nowhere, "Holds the sources that an installed program carries."},
+	{"pkg/internal/catalog", 2, Tooling, LabOnly, "Records each exercise's lesson, release and cluster."},
 	{"pkg/internal/chartlibs", 1, Tooling, LabOnly, "Lists the packages of chart libraries that cells may use."},
 	{"pkg/internal/cluster", 2, Tooling, LabOnly, "Records runs for the cluster viewer."},
 	{"pkg/internal/cluster/fields", 2, Tooling, LabOnly, "Reads Go values for display."},

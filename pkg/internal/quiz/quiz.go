@@ -19,6 +19,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/chart"
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -26,7 +27,7 @@ import (
 // They are separate because the practice quiz contains its answers, so it must never be
 // accepted in place of a graded one.
 var (
-	Practice = newExercise("00a-quiz", "Quiz: the tour in 25 questions")
+	Practice = newExercise(catalog.Declare("00a-quiz", catalog.Entry{Added: "d25d40fa"}), "Quiz: the tour in 25 questions")
 	Graded   = newExercise("00b-graded-quiz", "Graded quiz")
 )
 

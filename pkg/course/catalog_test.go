@@ -1,0 +1,41 @@
+package course
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/catalog"
+)
+
+func TestEntriesNameALessonAndARole(t *testing.T) {
+	for _, e := range Exercises {
+		entry := catalog.Of(e.Name)
+		if lessons, _ := filepath.Glob("../../notebooks/" + entry.Lesson + "-*.ipynb"); len(lessons) == 0 {
+			t.Errorf("%s belongs to the notebook %s, which does not exist: set Lesson in its catalog.Entry", e.Name, entry.Lesson)
+		}
+		if role := entry.Cluster.ClientRole; role != "" && !slices.Contains(e.Roles, role) {
+			t.Errorf("the ClientRole of %s is %q, but its roles are %q", e.Name, role, e.Roles)
+		}
+	}
+}
+
+func TestTheManualListsEveryExercise(t *testing.T) {
+	page, err := os.ReadFile("../../docs/course.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, e := range Exercises {
+		number, _, _ := strings.Cut(e.Name, "-")
+		link := "](../exercises/" + e.Name + ".ipynb) |"
+		if !strings.Contains(string(page), link) {
+			t.Errorf("add this row to the exercises in docs/course.md, and run go test ./pkg/jupyter/notebooktest -run CourseMinutes -update:\n| [%s %s%s THE TASK | 0 |", number, e.Title, link)
+		}
+		lesson := catalog.Of(e.Name).Lesson
+		if words := number + " belongs to " + lesson; lesson != number[:2] && !strings.Contains(string(page), words) {
+			t.Errorf("add %q to the sentence above the exercises in docs/course.md", words)
+		}
+	}
+}
