@@ -46,13 +46,13 @@ var (
 	solutionMark = regexp.MustCompile(`(?m)^\s*"?(\s|\\t)*(//|#+) BEGIN SOLUTION`)
 )
 
-// TestEmbeddedSources compares what the patterns in main.go match with what a class gets.
+// TestEmbeddedSources compares what embedded.go lists with what a class gets.
 func TestEmbeddedSources(t *testing.T) {
 	embedded, size := embeddedIn(t, clone), 0
 	for name, file := range embedded {
 		size += len(file.Data)
 		if teachersOnly.MatchString(name) || strings.HasSuffix(name, ".ipynb") && solutionMark.Match(file.Data) {
-			t.Errorf("%s is embedded, but it may give away solutions: narrow the patterns in main.go", name)
+			t.Errorf("%s is embedded, but it may give away solutions: exclude it in pkg/internal/bundle/list.go", name)
 		}
 	}
 	// Only package main embeds them, so their size decides what they add to a build.
@@ -73,7 +73,7 @@ func TestEmbeddedSources(t *testing.T) {
 	if err := install(t.Context(), unpacked, io.Discard); err != nil {
 		t.Fatal(err)
 	}
-	for _, dir := range []string{"pkg", "notebooks", "exercises", "go.mod", "go.sum", "main.go", "requirements.txt"} {
+	for _, dir := range []string{"pkg", "notebooks", "exercises", "go.mod", "go.sum", "main.go", bundle.ListFile, "requirements.txt"} {
 		sameFiles(t, class, unpacked, dir)
 	}
 	if files, err := handout(unpacked, ""); err != nil || files["first/main.go"] == nil {
@@ -102,7 +102,7 @@ func sameFiles(t *testing.T, class, unpacked, dir string) {
 		case strings.HasPrefix(name, "exercises/") && !bytes.Equal(got, want):
 			t.Errorf("an installed program has a stale %s: run `go run . release`", name)
 		case missing != nil && !strings.HasPrefix(entry.Name(), "."):
-			t.Errorf("an installed program lacks %s: add a pattern for it to main.go", name)
+			t.Errorf("an installed program lacks %s: run go test ./pkg/internal/layout -update", name)
 		case missing == nil && !bytes.Equal(got, want):
 			t.Errorf("an installed program has a different %s", name)
 		}

@@ -8,6 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/exercise/begin"
+	"github.com/faultline-go/faultline/pkg/internal/bundle"
 )
 
 func newNewExercise() *cobra.Command {
@@ -19,10 +20,10 @@ func newNewExercise() *cobra.Command {
 your own: the package with the checks, the solution notebook, a right and a
 wrong version of the solution, and a test. Then release writes the notebook that
 students get, and validate says what is missing until the exercise is finished.`,
-		Example: "  go run . new-exercise 13d-eclipse-attack\n  go run . new-exercise 04d-skew --function --title \"How far apart?\"",
+		Example: "  go run . new-exercise 13f-eclipse-attack\n  go run . new-exercise 04d-skew --function --title \"How far apart?\"",
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 {
-				return fmt.Errorf("new-exercise needs a name, such as 13d-eclipse-attack")
+				return fmt.Errorf("new-exercise needs a name, such as 13f-eclipse-attack")
 			}
 			return nil
 		},
@@ -35,6 +36,11 @@ students get, and validate says what is missing until the exercise is finished.`
 			paths, err := begin.New(h.Root, plan)
 			if err != nil {
 				return err
+			}
+			if changed, err := bundle.UpdateList(h.Root); err != nil {
+				return err
+			} else if changed {
+				paths = append(paths, bundle.ListFile)
 			}
 			for _, path := range paths {
 				fmt.Fprintln(cmd.OutOrStdout(), path)

@@ -20,6 +20,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/internal/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/jupyter"
@@ -136,7 +137,10 @@ func (f releaseFlags) write(cmd *cobra.Command, h jupyter.Home, here progress) e
 	case f.students != "":
 		return f.handOut(cmd, h, here, files)
 	}
-	return errors.Join(writeExercises(cmd, h, files), updateOriginals(stale))
+	if _, missing := os.Stat(filepath.Join(h.Root, bundle.ListFile)); missing == nil {
+		_, err = bundle.UpdateList(h.Root) // an exercise's package may have gained files
+	}
+	return errors.Join(err, writeExercises(cmd, h, files), updateOriginals(stale))
 }
 
 func (f releaseFlags) writeAssignments(cmd *cobra.Command, h jupyter.Home, points release.Points) error {

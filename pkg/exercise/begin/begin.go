@@ -27,7 +27,7 @@ var templates embed.FS
 // Plan is what a new exercise is to be.
 type Plan struct {
 	// Name is that of its notebooks: a notebook's number, a letter, and words,
-	// such as "13d-eclipse-attack".
+	// such as "13f-eclipse-attack".
 	Name string
 	// Title is the first heading. Empty: made of the name.
 	Title string
@@ -45,7 +45,7 @@ type filled struct {
 
 func (p Plan) fill() (filled, error) {
 	if !nameForm.MatchString(p.Name) {
-		return filled{}, fmt.Errorf("%q is not a valid name for an exercise: give a notebook's number, a letter and words, such as 13d-eclipse-attack", p.Name)
+		return filled{}, fmt.Errorf("%q is not a valid name for an exercise: give a notebook's number, a letter and words, such as 13f-eclipse-attack", p.Name)
 	}
 	number, words, _ := strings.Cut(p.Name, "-")
 	f := filled{Name: p.Name, Number: number, Title: p.Title, Package: strings.ReplaceAll(words, "-", ""), Function: p.Function}

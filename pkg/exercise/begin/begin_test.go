@@ -92,7 +92,7 @@ func lookAt(t *testing.T, data []byte) {
 
 func TestNames(t *testing.T) {
 	for _, name := range []string{"", "x", "12-x", "1a-x", "12a-X", "12a-", "12a-x--y", "../12a-x"} {
-		if _, err := New(t.TempDir(), Plan{Name: name}); err == nil || !strings.Contains(err.Error(), "13d-eclipse-attack") {
+		if _, err := New(t.TempDir(), Plan{Name: name}); err == nil || !strings.Contains(err.Error(), "13f-eclipse-attack") {
 			t.Errorf("%q: %v", name, err)
 		}
 	}

@@ -8,16 +8,15 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"slices"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/bundle"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
-// handedOut is what of a clone students get; within it, keep decides.
+// handedOut is what of a clone students get; within it, bundle.IsPublic decides.
 var handedOut = []string{
-	".devcontainer", ".dockerignore", ".gitignore", "Dockerfile", "LICENSE", "README.md", "go.mod", "go.sum", "main.go", "requirements.txt",
+	".devcontainer", ".dockerignore", ".gitignore", "Dockerfile", "LICENSE", "README.md", bundle.ListFile, "go.mod", "go.sum", "main.go", "requirements.txt",
 	"notebooks", "pkg", "pkg/cli/testdata/readme.svg",
 }
 
@@ -119,7 +118,7 @@ func copyTree(ctx context.Context, root, dir, name string) error {
 		if err != nil {
 			return err
 		}
-		if !keep(path, entry) {
+		if !bundle.IsPublic(entry) {
 			if entry.IsDir() {
 				return fs.SkipDir
 			}
@@ -158,16 +157,6 @@ func Unanswered(data []byte) ([]byte, error) {
 	}
 	n.ClearOutputs()
 	return n.Bytes()
-}
-
-// notForStudents are the names of folders that stay at home.
-var notForStudents = []string{"versions", "testdata", "labtest", "__pycache__", ".ipynb_checkpoints"}
-
-func keep(path string, entry fs.DirEntry) bool {
-	if entry.IsDir() {
-		return !slices.Contains(notForStudents, entry.Name())
-	}
-	return entry.Type().IsRegular() && !strings.HasSuffix(path, "_test.go") && !strings.HasSuffix(path, ".test")
 }
 
 func write(path string, data []byte, mode fs.FileMode) error {
