@@ -5,19 +5,13 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"path/filepath"
 
 	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
 )
 
 // outFiles are files that a verb writes all at once at its end: until keep,
 // what was there before is untouched, and an interruption leaves it so.
-type outFiles struct{ waiting []outFile }
-
-type outFile struct {
-	temp *os.File
-	path string
-}
+type outFiles struct{ waiting []*atomicfile.File }
 
 // open returns a writer that will become the file of that path, or the
 // fallback if there is no path. That the file cannot be written is found now.
@@ -29,7 +23,7 @@ func (o *outFiles) open(path string, fallback io.Writer) (io.Writer, error) {
 		return nil, fmt.Errorf("cannot write %s: it is not a file; give another name", path)
 	}
 	path = atomicfile.Target(path)
-	temp, err := os.CreateTemp(filepath.Dir(path), "."+filepath.Base(path)+".*")
+	temp, err := atomicfile.Create(path)
 	if err != nil {
 		var why *os.PathError
 		if errors.As(err, &why) {
@@ -37,19 +31,15 @@ func (o *outFiles) open(path string, fallback io.Writer) (io.Writer, error) {
 		}
 		return nil, fmt.Errorf("cannot write %s: %w; give a name in a writable folder", path, err)
 	}
-	o.waiting = append(o.waiting, outFile{temp, path})
+	o.waiting = append(o.waiting, temp)
 	return temp, nil
 }
 
 // keep puts all files in place.
 func (o *outFiles) keep() error {
 	for _, f := range o.waiting {
-		err := errors.Join(f.temp.Chmod(0o644), f.temp.Close())
-		if err == nil {
-			err = os.Rename(f.temp.Name(), f.path)
-		}
-		if err != nil {
-			return fmt.Errorf("cannot write %s: %w", f.path, err)
+		if err := f.Commit(0o644); err != nil {
+			return fmt.Errorf("cannot write %s: %w", f.Path(), err)
 		}
 	}
 	o.waiting = nil
@@ -73,7 +63,6 @@ func writeFile(path string, write func(io.Writer) error) error {
 // discard removes what was not kept.
 func (o *outFiles) discard() {
 	for _, f := range o.waiting {
-		f.temp.Close()
-		os.Remove(f.temp.Name())
+		f.Discard()
 	}
 }

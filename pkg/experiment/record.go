@@ -123,20 +123,20 @@ func (r *recorder) open() error {
 }
 
 func (r *recorder) moveAside() error {
-	aside, err := r.createBeside("", ".previous-*")
+	aside, err := os.CreateTemp(filepath.Dir(r.Path), filepath.Base(r.Path)+".previous-*")
 	if err != nil {
-		return err
+		return r.cannotCreate(err)
 	}
 	r.previous = aside.Name()
 	return cmp.Or(aside.Close(), os.Rename(r.Path, r.previous))
 }
 
-func (r *recorder) createBeside(prefix, suffix string) (*os.File, error) {
-	file, err := os.CreateTemp(filepath.Dir(r.Path), prefix+filepath.Base(r.Path)+suffix)
+// cannotCreate explains why a file could not be created beside r.Path.
+func (r *recorder) cannotCreate(err error) error {
 	if why := (*fs.PathError)(nil); errors.As(err, &why) {
-		return nil, fmt.Errorf("cannot write %s: %w; give a name in a writable folder", r.Path, why.Err)
+		return fmt.Errorf("cannot write %s: %w; give a name in a writable folder", r.Path, why.Err)
 	}
-	return file, err
+	return err
 }
 
 // resume takes over the runs in the file, unless they are those of another job.
@@ -245,11 +245,11 @@ func (r *recorder) perform(ctx context.Context) error {
 
 // rewrite atomically replaces the file with the runs made so far, in order.
 func (r *recorder) rewrite(planned bool) error {
-	temp, err := r.createBeside(".", ".*")
+	temp, err := atomicfile.Create(r.Path)
 	if err != nil {
-		return err
+		return r.cannotCreate(err)
 	}
-	defer os.Remove(temp.Name())
+	defer temp.Discard()
 	out := bufio.NewWriter(temp)
 	for run, row := range r.rows {
 		if row == nil {
@@ -261,10 +261,13 @@ func (r *recorder) rewrite(planned bool) error {
 		}
 		out.Write(line) // Flush returns the first error
 	}
-	if err := cmp.Or(out.Flush(), temp.Chmod(0o644), temp.Sync(), temp.Close()); err != nil {
+	if err = out.Flush(); err == nil {
+		err = temp.Commit(0o644)
+	}
+	if err != nil {
 		return fmt.Errorf("cannot write %s: %w", r.Path, err)
 	}
-	return os.Rename(temp.Name(), r.Path)
+	return nil
 }
 
 // abandon adds to an error what has been kept. If no run has finished, it restores the folder.

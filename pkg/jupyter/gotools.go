@@ -11,6 +11,8 @@ import (
 	"path/filepath"
 	"regexp"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
 )
 
 // gonbMain is the kernel's program, each file with .txt at its end: here it
@@ -68,7 +70,7 @@ func (h Home) build(ctx context.Context, goCmd, dir, pkg, name string) error {
 	if err != nil {
 		return h.goProblem(name, err)
 	}
-	return h.writable(os.Rename(fresh, filepath.Join(h.Bin(), name)))
+	return h.writable(atomicfile.Replace(filepath.Join(h.Bin(), name), fresh))
 }
 
 // buildKernel builds gonb from a main of ours in a module of its own, whose

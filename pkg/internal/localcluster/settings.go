@@ -14,7 +14,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/realnode"
+	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
 )
 
 // Settings describe a cluster. Flags explains the fields.
@@ -76,7 +76,7 @@ func loadIdentity(s Settings) (id identity, err error) {
 		if err := os.MkdirAll(s.Dir, 0o700); err != nil {
 			return id, err
 		}
-		return id, errors.Join(realnode.WriteDurably(path, data), realnode.SyncFolder(filepath.Join(s.Dir, "..")))
+		return id, errors.Join(atomicfile.Write(path, data, 0o600), atomicfile.SyncFolder(filepath.Join(s.Dir, "..")))
 	}
 	if err != nil {
 		return id, err

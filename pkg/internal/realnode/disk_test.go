@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -26,9 +27,16 @@ func get(d *disk, key string) (n int) { d.Get(key, &n); return n }
 
 // replaceSync records the names of what is synced, and makes each sync return err.
 func replaceSync(t *testing.T, err error) *[]string {
-	names, original := new([]string), fsync
-	t.Cleanup(func() { fsync = original })
-	fsync = func(f *os.File) error { *names = append(*names, filepath.Base(f.Name())); return err }
+	names, original := new([]string), atomicfile.Fsync
+	t.Cleanup(func() { atomicfile.Fsync = original })
+	atomicfile.Fsync = func(f *os.File) error {
+		name := filepath.Base(f.Name())
+		if strings.HasPrefix(name, ".new-") {
+			name = ".new-*"
+		}
+		*names = append(*names, name)
+		return err
+	}
 	return names
 }
 
@@ -39,7 +47,7 @@ func TestOnlySyncedWritesSurvive(t *testing.T) {
 	d.Put("x", 1)
 	d.Sync()
 	d.Put("x", 2)
-	if want := []string{"disk.new", filepath.Base(dir), "disk"}; runtime.GOOS != "windows" && !slices.Equal(*synced, want) {
+	if want := []string{".new-*", filepath.Base(dir), "disk"}; runtime.GOOS != "windows" && !slices.Equal(*synced, want) {
 		t.Errorf("synced %q, want %q", *synced, want)
 	}
 	if _, err := openDisk(filepath.Join(dir, "disk")); err == nil {

@@ -8,11 +8,10 @@ import (
 	"hash/crc32"
 	"io/fs"
 	"os"
-	"path/filepath"
-	"runtime"
 
 	"github.com/gofrs/flock"
 
+	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -55,9 +54,6 @@ const (
 	headerSize = 12
 	slack      = 1 << 20 // a file is compacted when it has doubled and grown by this much more
 )
-
-// fsync is a variable so that a test can see what is synced.
-var fsync = (*os.File).Sync
 
 func lockJournal(path string) (*fileJournal, error) {
 	j := &fileJournal{path: path, lock: flock.New(path + ".lock")}
@@ -102,46 +98,18 @@ func (j *fileJournal) commit(writes []write, contents func() []write) error {
 	}
 	n, err := j.file.Write(record(writes))
 	j.size += n
-	return cmp.Or(err, fsync(j.file))
+	return cmp.Or(err, atomicfile.Fsync(j.file))
 }
 
 func (j *fileJournal) replace(writes []write) (err error) {
 	j.file.Close() // Windows cannot replace an open file
 	data := record(writes)
-	if err := WriteDurably(j.path, data); err != nil {
+	if err := atomicfile.Write(j.path, data, 0o600); err != nil {
 		return err
 	}
 	j.size, j.compacted = len(data), len(data)
 	j.file, err = os.OpenFile(j.path, os.O_WRONLY|os.O_APPEND, 0)
 	return err
-}
-
-// WriteDurably replaces a private file atomically, and syncs both the file and its folder.
-func WriteDurably(path string, data []byte) error {
-	temp, err := os.OpenFile(path+".new", os.O_WRONLY|os.O_CREATE|os.O_TRUNC, 0o600)
-	if err != nil {
-		return err
-	}
-	_, err = temp.Write(data)
-	if err := cmp.Or(err, fsync(temp), temp.Close()); err != nil {
-		return err
-	}
-	if err := os.Rename(temp.Name(), path); err != nil {
-		return err
-	}
-	return SyncFolder(filepath.Dir(path))
-}
-
-// SyncFolder makes the names in a folder durable. Windows has no such operation.
-func SyncFolder(path string) error {
-	if runtime.GOOS == "windows" {
-		return nil
-	}
-	folder, err := os.Open(path)
-	if err != nil {
-		return err
-	}
-	return cmp.Or(fsync(folder), folder.Close())
 }
 
 func record(writes []write) []byte {
