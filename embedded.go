@@ -737,6 +737,7 @@ import "embed"
 //go:embed pkg/grade/unsimulated.go
 //go:embed pkg/internal/atomicfile/atomicfile.go
 //go:embed pkg/internal/axe/axe.go
+//go:embed pkg/internal/bench/bench.go
 //go:embed pkg/internal/bundle/bundle.go
 //go:embed pkg/internal/bundle/list.go
 //go:embed pkg/internal/bundle/stamp.json

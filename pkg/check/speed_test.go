@@ -18,6 +18,7 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/internal/bench"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -143,12 +144,21 @@ func medianTime(t *testing.T, rounds int, run func()) time.Duration {
 // strings. Our model has neither that nor Reads.
 func TestPorcupineSpeed(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
+	for _, set := range [][]string{{"jepsen/etcd_*.log"}, {"kv/c[01][01]-*.txt", "kv/c50-ok.txt", "kv/c50-bad.txt"}} {
+		measure := func() float64 { return leadOverPorcupine(t, set) }
+		bench.Lead(t, filepath.Dir(set[0])+": the lead over porcupine", measure(), measure)
+	}
+}
+
+// leadOverPorcupine returns porcupine's total time for the histories that match the patterns, divided by ours.
+func leadOverPorcupine(t *testing.T, patterns []string) float64 {
 	folder, err := exec.Command("go", "list", "-m", "-f", "{{.Dir}}", "github.com/anishathalye/porcupine").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
-	seed, lead := maphash.MakeSeed(), map[string]time.Duration{}
-	for _, pattern := range []string{"jepsen/etcd_*.log", "kv/c[01][01]-*.txt", "kv/c50-ok.txt", "kv/c50-bad.txt"} {
+	seed := maphash.MakeSeed()
+	var ourTotal, peerTotal time.Duration
+	for _, pattern := range patterns {
 		paths, _ := filepath.Glob(filepath.Join(strings.TrimSpace(string(folder)), "test_data", pattern))
 		m, hash := stringStore(), func(state any) uint64 { return maphash.String(seed, state.(string)) }
 		var histories [][]sim.Operation
@@ -181,29 +191,30 @@ func TestPorcupineSpeed(t *testing.T) {
 			}
 		})
 		t.Logf("%-20s %3d histories, %2d linearizable: %v, porcupine %v", pattern, len(histories), passed, ours, peer)
-		if lead[filepath.Dir(pattern)] += peer - ours; len(histories) == 0 {
+		ourTotal, peerTotal = ourTotal+ours, peerTotal+peer
+		if len(histories) == 0 {
 			t.Errorf("%s: the histories are missing", pattern)
 		}
 	}
-	if lead["jepsen"] < 0 || lead["kv"] < 0 {
-		t.Errorf("porcupine is faster on one of the two sets: we lead by %v", lead)
-	}
+	return peerTotal.Seconds() / ourTotal.Seconds()
 }
 
 // TestTimeIsLinearInStates gives the search ten times the states on a history that is too hard for it.
 func TestTimeIsLinearInStates(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
-	var took [2]time.Duration
-	for i, states := range []int{100_000, 1_000_000} {
-		m := stringStore()
-		m.States = states
-		took[i] = medianTime(t, 3, func() {
-			if v := check.Linearizable(m, appends(12)); v.Outcome != check.Unknown {
-				t.Error(v)
-			}
-		})
+	measure := func() float64 {
+		var took [2]time.Duration
+		for i, states := range []int{100_000, 1_000_000} {
+			m := stringStore()
+			m.States = states
+			took[i] = medianTime(t, 3, func() {
+				if v := check.Linearizable(m, appends(12)); v.Outcome != check.Unknown {
+					t.Error(v)
+				}
+			})
+		}
+		t.Logf("100,000 states take %v, and a million %v", took[0], took[1])
+		return took[1].Seconds() / took[0].Seconds()
 	}
-	if t.Logf("100,000 states take %v, and a million %v", took[0], took[1]); took[1] > 30*took[0] {
-		t.Error("that is far from linear")
-	}
+	bench.AtMost(t, "the cost of ten times the states", measure(), 30, measure)
 }

@@ -13,6 +13,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/bench"
 )
 
 var newerGo = flag.String("newer-go", "", "the `toolchain` to compare with the one in PATH, such as go1.27.3")
@@ -68,17 +70,18 @@ func TestGradingCostWithNewerGo(t *testing.T) {
 		t.Fatalf("both toolchains are %s: put the oldest supported Go first in PATH", oldVersion)
 	}
 	for _, name := range []string{"04b-lamport-clock", "10a-raft-election"} {
-		var used [2][]time.Duration
-		for range 3 {
-			for i, faultline := range []func(...string) time.Duration{older, newer} {
-				faultline("warm") // the other toolchain has replaced the stamp of this one
-				used[i] = append(used[i], faultline("grade", freshSolution(t, name)))
+		measure := func() float64 {
+			var used [2][]time.Duration
+			for range 3 {
+				for i, faultline := range []func(...string) time.Duration{older, newer} {
+					faultline("warm") // the other toolchain has replaced the stamp of this one
+					used[i] = append(used[i], faultline("grade", freshSolution(t, name)))
+				}
 			}
+			before, after := slices.Min(used[0]).Seconds(), slices.Min(used[1]).Seconds()
+			t.Logf("%s: %.2f s with %s, %.2f s with %s: %.2f times", name, before, oldVersion, after, newVersion, after/before)
+			return after / before
 		}
-		before, after := slices.Min(used[0]).Seconds(), slices.Min(used[1]).Seconds()
-		t.Logf("%s: %.2f s with %s, %.2f s with %s: %.2f times", name, before, oldVersion, after, newVersion, after/before)
-		if after > 1.3*before {
-			t.Errorf("grading %s with %s costs more than 1.3 times as much", name, newVersion)
-		}
+		bench.AtMost(t, name+": the relative cost of grading with "+newVersion, measure(), 1.3, measure)
 	}
 }

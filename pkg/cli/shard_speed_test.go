@@ -12,6 +12,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/bench"
 )
 
 // onCores runs command i as a process that is confined to core i, and returns how long
@@ -32,12 +34,11 @@ func (o office) onCores(commands ...string) time.Duration {
 	return time.Since(start)
 }
 
-func (o office) judgeSpeedup(one, two, merge time.Duration) {
+// speedup reports and returns how many times as fast two shards and their merge are as one process.
+func (o office) speedup(one, two, merge time.Duration) float64 {
 	speedup := float64(one) / float64(two+merge)
 	o.Logf("one core %.2f s; two shards %.2f s and the merge %.2f s: %.2f times as fast", one.Seconds(), two.Seconds(), merge.Seconds(), speedup)
-	if speedup < 1.7 {
-		o.Error("want at least 1.7 times")
-	}
+	return speedup
 }
 
 // TestShardSpeed compares one process on one core with two shards on two cores, including
@@ -46,19 +47,24 @@ func TestShardSpeed(t *testing.T) {
 	if runtime.NumCPU() < 2 {
 		t.Skip("this machine has one core")
 	}
-	t.Run("sweep", func(t *testing.T) {
-		o := office{t, t.TempDir()}
+	judge := func(name string, speedup func(office) float64) {
+		t.Run(name, func(t *testing.T) {
+			measure := func() float64 { return speedup(office{t, t.TempDir()}) }
+			bench.AtLeast(t, "the speed-up", measure(), 1.7, measure)
+		})
+	}
+	judge("sweep", func(o office) float64 {
 		const sweep = "run retransmit --sweep loss=0:0.6:0.1 --runs 6000 --each --json --out "
-		o.judgeSpeedup(
+		speedup := o.speedup(
 			o.onCores(sweep+"@/one"),
 			o.onCores(sweep+"@/1.jsonl --shard 1/2", sweep+"@/2.jsonl --shard 2/2"),
 			o.onCores("run --from @ --each --json --out @/merged"))
 		if o.read(o.path("one")) != o.read(o.path("merged")) {
-			t.Error("the merged runs differ")
+			o.Error("the merged runs differ")
 		}
+		return speedup
 	})
-	t.Run("class", func(t *testing.T) {
-		o := office{t, t.TempDir()}
+	judge("class", func(o office) float64 {
 		right := o.read(filepath.Join(clone, "solutions/04b-lamport-clock.ipynb"))
 		for folder, students := range map[string]int{"warm": 1, "one": 8, "two": 8} {
 			for i := range students { // each program is new, so that no verdict or machine code is reused
@@ -67,7 +73,7 @@ func TestShardSpeed(t *testing.T) {
 			}
 		}
 		o.run(0, "grade @/warm --csv")
-		o.judgeSpeedup(
+		return o.speedup(
 			o.onCores("grade @/one --csv"),
 			o.onCores("grade @/two --shard 1/2 --out @/1.json", "grade @/two --shard 2/2 --out @/2.json"),
 			o.onCores("grade @/two --merge @ --csv"))

@@ -10,6 +10,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/bench"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -48,9 +49,13 @@ func TestTraceSpeed(t *testing.T) {
 		t.Logf("%-24s %5.2f s of processor time, at most %d MB", step, used.Seconds(), cmd.ProcessState.SysUsage().(*syscall.Rusage).Maxrss*1024/1e6)
 		return used
 	}
-	writing := measure("writing:", "TRACE_SPEED_FILE="+path, "-test.run=^TestTraceSpeed$")
-	reading := measure("reading, and the page:", asCommand+"=1", "trace", path, "--out", path+".html")
-	t.Logf("reading takes %.2f times as long as writing", reading.Seconds()/writing.Seconds())
+	compare := func() float64 {
+		writing := measure("writing:", "TRACE_SPEED_FILE="+path, "-test.run=^TestTraceSpeed$")
+		reading := measure("reading, and the page:", asCommand+"=1", "trace", path, "--out", path+".html")
+		t.Logf("reading takes %.2f times as long as writing", reading.Seconds()/writing.Seconds())
+		return reading.Seconds() / writing.Seconds()
+	}
+	bench.AtMost(t, "the time of reading relative to writing", compare(), 1, compare)
 }
 
 func writeLongTrace(t *testing.T, path string) {

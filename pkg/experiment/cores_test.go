@@ -8,6 +8,8 @@ import (
 	"sync"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/bench"
 )
 
 // TestCores says how much faster an experiment is on two cores than on one,
@@ -26,17 +28,21 @@ func TestCores(t *testing.T) {
 		do(t, job)
 		once := wallTime(func() { do(t, job) })
 		job.Runs = int(100*time.Millisecond/(once/1000+1)) + 100
-		var least times
-		for range 20 {
-			least.add(times{spin(1), spin(2), timeOn(t, 1, job), timeOn(t, 2, job)})
+		var machine float64
+		measure := func() float64 {
+			var least times
+			for range 20 {
+				least.add(times{spin(1), spin(2), timeOn(t, 1, job), timeOn(t, 2, job)})
+			}
+			machine = 2 * ratio(least[0], least[1])
+			gained := ratio(least[2], least[3])
+			fmt.Printf("%s, %d runs: two cores are %.2f times as fast as one (≥ 1.6; the machine gives %.2f)\n", name, job.Runs, gained, machine)
+			return gained * 2 / min(machine, 2)
 		}
-		machine, gained := 2*ratio(least[0], least[1]), ratio(least[2], least[3])
-		fmt.Printf("%s, %d runs: two cores are %.2f times as fast as one (≥ 1.6; the machine gives %.2f)\n", name, job.Runs, gained, machine)
-		switch want := 0.8 * min(machine, 2); {
-		case machine < 1.5:
+		if gained := measure(); machine < 1.5 {
 			fmt.Println("\tnot judged: other programs have the second core")
-		case gained < want:
-			t.Errorf("%s: two cores are %.2f times as fast as one, want at least %.2f", name, gained, want)
+		} else {
+			bench.AtLeast(t, name+": the speed-up on two whole cores", gained, 1.6, measure)
 		}
 	}
 }

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/explore"
+	"github.com/faultline-go/faultline/pkg/internal/bench"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -21,9 +22,18 @@ var peer = flag.String("stateright", "", "the program of testdata/stateright")
 // of the processor brings, here and in Stateright.
 func TestStatesSpeed(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
-	const rounds = 5
+	ours := statesTime(t)
+	if *peer != "" {
+		bench.Lead(t, "the lead over Stateright", staterightTime(t)/ours, func() float64 { return staterightTime(t) / statesTime(t) })
+	}
+}
+
+const speedRounds = 5
+
+// statesTime returns the processor seconds of our fastest search.
+func statesTime(t *testing.T) float64 {
 	best := time.Hour
-	for range rounds {
+	for range speedRounds {
 		start := processor(t)
 		v, err := explore.States(t.Context(), sim.Config{Nodes: 5}, duel(false), explore.Space{Holds: agreement})
 		if err != nil || v.States != 157_931 {
@@ -32,11 +42,13 @@ func TestStatesSpeed(t *testing.T) {
 		best = min(best, processor(t)-start)
 	}
 	t.Logf("explore.States: %v, %.2g states/s", best, 157_931/best.Seconds())
-	if *peer == "" {
-		return
-	}
+	return best.Seconds()
+}
+
+// staterightTime returns the processor seconds of Stateright's fastest search.
+func staterightTime(t *testing.T) float64 {
 	theirs := time.Hour
-	for range rounds {
+	for range speedRounds {
 		run := exec.Command(*peer, "paxos")
 		out, err := run.Output()
 		if err != nil || !strings.HasPrefix(string(out), "157931 754789 ") {
@@ -45,9 +57,7 @@ func TestStatesSpeed(t *testing.T) {
 		theirs = min(theirs, run.ProcessState.UserTime()+run.ProcessState.SystemTime())
 	}
 	t.Logf("Stateright:     %v, %.2g states/s", theirs, 157_931/theirs.Seconds())
-	if best > theirs {
-		t.Error("Stateright is faster")
-	}
+	return theirs.Seconds()
 }
 
 func processor(t testing.TB) time.Duration {

@@ -94,6 +94,7 @@ var table = []Package{
 	{"pkg/sim/golden", 2, Tooling, Nowhere, "Prints the checksums that every platform must reproduce."},
 	{"pkg/internal/atomicfile", 0, Tooling, Nowhere, "Replaces files atomically."},
 	{"pkg/internal/axe", 1, Tooling, LabOnly, "Checks accessibility in browser tests."},
+	{"pkg/internal/bench", 0, Tooling, Nowhere, "Decides when a measured time fails a benchmark."},
 	{"pkg/internal/bundle", 1, Tooling, Nowhere, "Holds the sources that an installed program carries."},
 	{"pkg/internal/catalog", 2, Tooling, LabOnly, "Records each exercise's lesson, release and cluster."},
 	{"pkg/internal/chartlibs", 1, Tooling, LabOnly, "Lists the packages of chart libraries that cells may use."},

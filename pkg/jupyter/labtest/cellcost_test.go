@@ -17,6 +17,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/faultline-go/faultline/pkg/internal/bench"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -54,8 +55,8 @@ type cost struct {
 }
 
 // TestCellCost prints where the time of a cell goes, from Shift-Enter to the drawn
-// output, beside GoNB alone in the same run. The numbers mean something only on a
-// machine that does nothing else, so none of them fails the test.
+// output, beside GoNB alone in the same run. It judges the sum of the cells' times
+// against GoNB's.
 func TestCellCost(t *testing.T) {
 	log := filepath.Join(t.TempDir(), "kernel.log")
 	t.Setenv("FAULTLINE_KERNEL_LOG", log)
@@ -73,8 +74,11 @@ func TestCellCost(t *testing.T) {
 	}
 
 	best := map[string][]cost{ours: make([]cost, len(costCells)), alone: make([]cost, len(costCells))}
-	const turns, rounds = 2, 4
-	for turn := range turns {
+	const rounds = 4
+	turn := 0
+	// measure takes one turn in each kernel, and returns our lead by the best times so far.
+	measure := func() float64 {
+		turn++
 		for _, path := range []string{ours, alone} {
 			page := lab.Open(path)
 			page.StartCell(0)
@@ -92,8 +96,18 @@ func TestCellCost(t *testing.T) {
 			}
 			page.Save() // or the browser asks whether to leave the page
 		}
+		return totalOf(best[alone]) / totalOf(best[ours])
 	}
+	measure()
+	bench.Lead(t, "the lead over GoNB alone", measure(), measure)
 	t.Log("\n" + costTable(best[ours], best[alone]))
+}
+
+func totalOf(costs []cost) (sum float64) {
+	for _, c := range costs {
+		sum += c.total()
+	}
+	return sum
 }
 
 // costTable has a column for each cell and a row for each part of its time.

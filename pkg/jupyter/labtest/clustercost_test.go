@@ -3,8 +3,6 @@
 package labtest
 
 import (
-	"fmt"
-	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -22,7 +20,8 @@ func TestClusterCost(t *testing.T) {
 		c := open("%%\ngame.Cluster(\"raft\")").runCluster(0)
 		c.seek(450 * time.Millisecond)
 		c.selectProcess(0)
-		times := awaited[[]float64](lab, "crash and restart a server", `(async (cluster, times) => {
+		judgeMedian(t, "a click", target, func() []float64 {
+			return awaited[[]float64](lab, "crash and restart a server", `(async (cluster, times) => {
 			const frame = () => new Promise(requestAnimationFrame), life = () => cluster.querySelector('[data-process="0"]').dataset.life;
 			while (times.length < 21) {
 				const before = life(), start = performance.now();
@@ -33,11 +32,6 @@ func TestClusterCost(t *testing.T) {
 			}
 			return times;
 		})(`+c.find(".faultline-cluster")+`, [])`)
-		slices.Sort(times)
-		median := milliseconds(times[10]).Round(time.Millisecond)
-		fmt.Printf("%-22s a click: median %v, slowest %v, target %v\n", t.Name(), median, milliseconds(times[20]).Round(time.Millisecond), target)
-		if median > target {
-			t.Error("a click misses its target")
-		}
+		})
 	})
 }

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/bench"
 )
 
 // TestLiveCost measures the time from a slider's move to the frame with the new
@@ -59,16 +61,19 @@ func TestLiveCostOfTheCharts(t *testing.T) {
 	}
 }
 
-// reportMoves prints the median time of a move, and fails if it is above the target.
+// reportMoves measures a cell's slider, and judges it against the target.
 func (p *Page) reportMoves(cell int, name string, count int, target time.Duration) {
-	times := p.moves(cell, count)
-	slices.Sort(times)
-	median := milliseconds(times[count/2])
-	fmt.Printf("%-22s %-20s median %v, slowest %v, target %v\n", p.lab.t.Name(), name,
-		median.Round(time.Millisecond), milliseconds(times[count-1]).Round(time.Millisecond), target)
-	if median > target {
-		p.lab.t.Errorf("%s misses its target", name)
+	judgeMedian(p.lab.t, name, target, func() []float64 { return p.moves(cell, count) })
+}
+
+// judgeMedian prints the median of the milliseconds that measure returns, and judges it against the target.
+func judgeMedian(t testing.TB, name string, target time.Duration, measure func() []float64) {
+	median := func() float64 {
+		times := slices.Sorted(slices.Values(measure()))
+		fmt.Printf("%-22s %-20s median %.0f ms, slowest %.0f ms, target %v\n", t.Name(), name, times[len(times)/2], slices.Max(times), target)
+		return times[len(times)/2]
 	}
+	bench.AtMost(t, name+": the median in milliseconds", median(), float64(target.Milliseconds()), median)
 }
 
 // moves moves a cell's first slider among the positions around its own, each time after

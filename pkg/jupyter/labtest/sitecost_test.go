@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/bench"
 )
 
 // TestSiteCellCost prints what the cells of the first notebook take on a first
@@ -42,8 +44,13 @@ func TestSiteCellCost(t *testing.T) {
 			lab.barSays("works offline")
 			pause = 2 * time.Second
 			time.Sleep(pause)
-			changed := run("\n_ = 0")
-			fmt.Printf("%4d %8.0f %6.0f %7.0f %14.0f %8.0f\n", i+1, took.Build, took.Run, took.End-took.Start, took.End, changed.End-changed.Start)
+			change := func() float64 {
+				changed := run("\n_ = 0")
+				return changed.End - changed.Start
+			}
+			changed := change()
+			fmt.Printf("%4d %8.0f %6.0f %7.0f %14.0f %8.0f\n", i+1, took.Build, took.Run, took.End-took.Start, took.End, changed)
+			bench.AtMost(t, fmt.Sprintf("cell %d: the time after a change, in milliseconds", i+1), changed, 2000, change)
 		}
 	}
 	for i, cell := range page.Cells() {
