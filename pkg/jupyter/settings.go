@@ -72,8 +72,10 @@ pdf = faultline_export:PrintExporter
 `,
 }
 
-// modulesFirst is a line that Python runs when it starts, whoever starts it.
-const modulesFirst = "import sys; sys.path.insert(0, sys.prefix + '/" + modules + "')\n"
+// modulesFirst is a line that Python runs when it starts, whoever starts it. It also
+// hides rfc3987_syntax, which takes seconds to import. jsonschema imports it if it can,
+// to validate the format "iri", which none of Jupyter's schemas asks for.
+const modulesFirst = "import sys; sys.path.insert(0, sys.prefix + '/" + modules + "'); sys.modules['rfc3987_syntax'] = None\n"
 
 // settingsText is all settings as one text, for the step's key.
 func settingsText() string {
