@@ -1,7 +1,6 @@
 package course
 
 import (
-	"encoding/json"
 	"fmt"
 	"go/ast"
 	"go/importer"
@@ -224,15 +223,7 @@ func (p source) nodes(node *types.Interface, e *exercise.Exercise) (list []offer
 // lists those that pass a check.
 func (h *handout) try(t *testing.T, offers []offer) []string {
 	t.Helper()
-	dir := t.TempDir()
-	overlay := map[string]string{}
-	add := func(path, code string) {
-		at := filepath.Join(dir, fmt.Sprintf("%d.go", len(overlay)))
-		if err := os.WriteFile(at, []byte(code), 0o644); err != nil {
-			t.Fatal(err)
-		}
-		overlay[path] = at
-	}
+	files := map[string]string{}
 	imports, calls := map[string]bool{}, ""
 	for i, p := range h.packages {
 		values := ""
@@ -249,33 +240,12 @@ func (h *handout) try(t *testing.T, offers []offer) []string {
 			}
 		}
 		if values != "" {
-			add(filepath.Join(p.dir, "handed_out.go"), fmt.Sprintf("package %s\n\nvar HandedOut = map[string]any{\n%s}\n", p.types.Name(), values))
+			files[filepath.Join(p.dir, "handed_out.go")] = fmt.Sprintf("package %s\n\nvar HandedOut = map[string]any{\n%s}\n", p.types.Name(), values)
 			imports[fmt.Sprintf("p%d %q", i, p.path)] = true
 		}
 	}
-	root, err := filepath.Abs("../..")
-	if err != nil {
-		t.Fatal(err)
-	}
-	program := filepath.Join(root, "pkg", "course", "handedout")
-	add(filepath.Join(program, "main.go"), strings.NewReplacer("IMPORTS", lines(imports), "CALLS", calls).Replace(judging))
-	table, err := json.Marshal(map[string]any{"Replace": overlay})
-	if err != nil {
-		t.Fatal(err)
-	}
-	if err := os.WriteFile(filepath.Join(dir, "overlay.json"), table, 0o644); err != nil {
-		t.Fatal(err)
-	}
-	build := exec.Command("go", "build", "-overlay", filepath.Join(dir, "overlay.json"), "-o", filepath.Join(dir, "judge"), "./pkg/course/handedout")
-	build.Dir = root
-	if said, err := build.CombinedOutput(); err != nil {
-		t.Fatalf("%v\n%s", err, said)
-	}
-	said, err := exec.Command(filepath.Join(dir, "judge")).Output()
-	if err != nil {
-		t.Fatal(err)
-	}
-	return slices.Collect(strings.Lines(string(said)))
+	files[filepath.Join(rootOf(t), "pkg/course/handedout/main.go")] = strings.NewReplacer("IMPORTS", lines(imports), "CALLS", calls).Replace(judging)
+	return slices.Collect(strings.Lines(string(runOverlay(t, "./pkg/course/handedout", files))))
 }
 
 func lines(set map[string]bool) (text string) {

@@ -1,0 +1,133 @@
+package course
+
+import (
+	"bytes"
+	"encoding/json"
+	"fmt"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+// TestSolutionsPassAndStubsFail judges the solution and the stub of every exercise. They
+// are linked into one native program, which is much cheaper than a sandbox for each.
+func TestSolutionsPassAndStubsFail(t *testing.T) {
+	sample.Long(t)
+	root := rootOf(t)
+	natively := judgeNatively(t, root)
+	for _, e := range Exercises {
+		for folder, want := range map[string]bool{release.Solutions: true, release.ExerciseDir: false} {
+			t.Run(folder+"/"+e.Name, func(t *testing.T) {
+				results := natively[t.Name()]
+				if quiz.Is(e) {
+					results = judgeQuiz(t, root, folder, e)
+				}
+				if len(results) != len(e.Checks) {
+					t.Fatalf("%d of %d checks were judged", len(results), len(e.Checks))
+				}
+				for _, r := range results {
+					if r.Passed != want {
+						t.Errorf("%s: passed is %v: %s", r.Name, r.Passed, r.Message)
+					}
+				}
+			})
+		}
+	}
+}
+
+func judgeQuiz(t *testing.T, root, folder string, e *exercise.Exercise) (results []check.Result) {
+	g, err := grade.Open(t.Context(), root, []*exercise.Exercise{e})
+	if err != nil {
+		t.Fatal(err)
+	}
+	reports, err := g.Grade(t.Context(), []grade.Submission{{Path: filepath.Join(root, folder, e.Name+release.NotebookFile)}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range reports[0].Checks {
+		results = append(results, check.Result{Name: c.Name, Passed: c.Passed, Message: c.Message})
+	}
+	return results
+}
+
+// judgeNatively returns the results of every notebook with code, by the name of its subtest.
+func judgeNatively(t *testing.T, root string) (results map[string][]check.Result) {
+	files := map[string]string{}
+	var imports, calls strings.Builder
+	for i, e := range Exercises {
+		if quiz.Is(e) {
+			continue
+		}
+		for _, folder := range []string{release.Solutions, release.ExerciseDir} {
+			n, err := notebook.Read(filepath.Join(root, folder, e.Name+release.NotebookFile))
+			if err != nil {
+				t.Fatal(err)
+			}
+			source, err := grade.Extract(n, e)
+			if err != nil {
+				t.Fatalf("%s/%s: %v", folder, e.Name, err)
+			}
+			name := fmt.Sprint(folder, i)
+			dir := "pkg/course/judged/" + name
+			files[filepath.Join(root, dir, "submission.go")] = strings.Replace(string(source.Code), "package main", "package "+name, 1)
+			files[filepath.Join(root, dir, "export.go")] = exportSubmission(name, e)
+			fmt.Fprintf(&imports, "\t%q\n", "github.com/faultline-go/faultline/"+dir)
+			fmt.Fprintf(&calls, "\tjudge(%q, %d, %s.FaultlineSubmission)\n", t.Name()+"/"+folder+"/"+e.Name, i, name)
+		}
+	}
+	files[filepath.Join(root, "pkg/course/judged/main.go")] = fmt.Sprintf(judgeAll, &imports, &calls)
+	out := runOverlay(t, "./pkg/course/judged", files)
+	if err := json.Unmarshal(out[bytes.LastIndexByte(out, 0)+1:], &results); err != nil {
+		t.Fatal(err)
+	}
+	return results
+}
+
+// exportSubmission returns a Go file that exports the nodes and functions of its package.
+func exportSubmission(pkg string, e *exercise.Exercise) string {
+	var nodes, codes string
+	for _, role := range e.Roles {
+		nodes += fmt.Sprintf("%q: faultline.Fresh(&%[1]s{}), ", role)
+	}
+	for _, f := range e.Functions {
+		codes += fmt.Sprintf("%q: faultline.CodeOf(%[1]q, %[1]s), ", f.Name)
+	}
+	return fmt.Sprintf(`package %s
+
+import faultline "github.com/faultline-go/faultline/pkg/exercise"
+
+var FaultlineSubmission = faultline.Submission{Nodes: faultline.Nodes{%s}, Codes: faultline.Codes{%s}}
+`, pkg, nodes, codes)
+}
+
+// judgeAll is the program. A zero byte separates its results from what submissions print.
+const judgeAll = `package main
+
+import (
+	"encoding/json"
+	"os"
+
+	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/course"
+	"github.com/faultline-go/faultline/pkg/exercise"
+%s)
+
+var results = map[string][]check.Result{}
+
+func judge(name string, number int, s exercise.Submission) {
+	results[name] = course.Exercises[number].Try(s, exercise.Options{}).Results
+}
+
+func main() {
+%s	os.Stdout.WriteString("\x00")
+	json.NewEncoder(os.Stdout).Encode(results)
+}
+`
