@@ -12,6 +12,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/explore"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/zoo"
 )
 
@@ -33,13 +34,13 @@ func general(m zoo.Mutant) bool { return m.Service.Once == nil && m.Protocol != 
 
 // TestHurricanes: the right protocols survive the hurricanes that catch mutants.
 func TestHurricanes(t *testing.T) {
-	tried := map[string]bool{}
+	tried, first := map[string]bool{}, sample.Seed(t)
 	for _, m := range zoo.All() {
 		if tried[m.Protocol] || !general(m) || m.Right.Adjust != nil || m.Right.Weather == trial.Fair {
 			continue
 		}
 		tried[m.Protocol] = true
-		result, err := explore.Seeds(t.Context(), explore.Options{Runs: 60}, func(seed uint64) error {
+		result, err := explore.Seeds(t.Context(), explore.Options{First: first, Runs: 60}, func(seed uint64) error {
 			r, err := trial.Run(busy(m.Right), seed)
 			if err == nil {
 				err = r.Err()

@@ -73,7 +73,7 @@ func TestStorms(t *testing.T) {
 				runs /= 20
 			}
 			began := time.Now()
-			result, err := explore.Seeds(t.Context(), explore.Options{Runs: runs}, func(seed uint64) error {
+			result, err := explore.Seeds(t.Context(), explore.Options{First: sample.Seed(t), Runs: runs}, func(seed uint64) error {
 				n := p.servers[seed%uint64(len(p.servers))]
 				r, err := trial.Run(p.service(n, atomic.Config{}), seed)
 				if err == nil {

@@ -72,7 +72,7 @@ func TestStorm(t *testing.T) {
 	if !sample.All() {
 		runs = 1000
 	}
-	result, err := explore.Seeds(t.Context(), explore.Options{Runs: runs}, func(seed uint64) error { return decide(seed, benor.Right) })
+	result, err := explore.Seeds(t.Context(), explore.Options{First: sample.Seed(t), Runs: runs}, func(seed uint64) error { return decide(seed, benor.Right) })
 	if err != nil || len(result.Failures) > 0 {
 		t.Error(result, err)
 	}

@@ -41,7 +41,7 @@ func TestStorms(t *testing.T) {
 	if sample.All() {
 		runs = 1000
 	}
-	result, err := explore.Seeds(t.Context(), explore.Options{Runs: runs}, func(seed uint64) error {
+	result, err := explore.Seeds(t.Context(), explore.Options{First: sample.Seed(t), Runs: runs}, func(seed uint64) error {
 		c := casper.Config{Lottery: seed, Slot: 60 * time.Millisecond, SlotsPerEpoch: 2 + int(seed/6%3)}
 		if seed%5 == 0 {
 			c.Stake = []int{5, 3, 2, 4}

@@ -62,7 +62,7 @@ func TestStorm(t *testing.T) {
 		runs = 1000
 	}
 	start := time.Now()
-	result, err := explore.Seeds(t.Context(), explore.Options{Runs: runs, All: true}, func(seed uint64) error {
+	result, err := explore.Seeds(t.Context(), explore.Options{First: sample.Seed(t), Runs: runs, All: true}, func(seed uint64) error {
 		i := int(seed) % len(attackers)
 		c := hotstuff.Config{Chained: seed/uint64(len(attackers))%2 == 1}
 		n, f := 4, 1

@@ -64,7 +64,7 @@ func TestStorm(t *testing.T) {
 		runs = 1000
 	}
 	start := time.Now()
-	result, err := explore.Seeds(t.Context(), explore.Options{Runs: runs, All: true}, func(seed uint64) error {
+	result, err := explore.Seeds(t.Context(), explore.Options{First: sample.Seed(t), Runs: runs, All: true}, func(seed uint64) error {
 		c := nakamoto.Config{Depth: 24}
 		if seed%2 == 0 {
 			c.Rule = nakamoto.GHOST

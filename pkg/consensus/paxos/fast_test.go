@@ -18,7 +18,7 @@ func TestFastAgrees(t *testing.T) {
 	if !sample.All() {
 		runs = 600
 	}
-	result, err := explore.Seeds(t.Context(), explore.Options{Runs: runs}, func(seed uint64) error {
+	result, err := explore.Seeds(t.Context(), explore.Options{First: sample.Seed(t), Runs: runs}, func(seed uint64) error {
 		n := 3 + int(seed%5)
 		return decide(n, seed, func(id sim.ID) sim.Node {
 			c := paxos.FastConfig{Suggest: 100 + int(id), Recover: seed%2 == 0}

@@ -101,7 +101,7 @@ func TestSingleAgrees(t *testing.T) {
 	if !sample.All() {
 		runs = 600
 	}
-	result, err := explore.Seeds(t.Context(), explore.Options{Runs: runs}, func(seed uint64) error {
+	result, err := explore.Seeds(t.Context(), explore.Options{First: sample.Seed(t), Runs: runs}, func(seed uint64) error {
 		return decide(3+int(seed%3), seed, singles(paxos.Right))
 	})
 	if err != nil || len(result.Failures) > 0 {

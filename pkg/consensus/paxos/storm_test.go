@@ -38,7 +38,7 @@ func TestStorm(t *testing.T) {
 		service(4, true, paxos.Config{Snapshot: 1}),
 	}
 	start := time.Now()
-	result, err := explore.Seeds(t.Context(), explore.Options{Runs: runs, All: true}, func(seed uint64) error {
+	result, err := explore.Seeds(t.Context(), explore.Options{First: sample.Seed(t), Runs: runs, All: true}, func(seed uint64) error {
 		r, err := trial.Run(kinds[seed%4], seed)
 		if err == nil {
 			err = r.Err()
@@ -64,7 +64,7 @@ func TestManyLeaders(t *testing.T) {
 	hectic.Weather.Loss, hectic.Weather.Cuts, hectic.Weather.Pauses = 0.4, 10, 6
 	five := hectic
 	five.Servers = 5
-	result, err := explore.Seeds(t.Context(), explore.Options{Runs: runs, All: true}, func(seed uint64) error {
+	result, err := explore.Seeds(t.Context(), explore.Options{First: sample.Seed(t), Runs: runs, All: true}, func(seed uint64) error {
 		s := hectic
 		if seed%2 == 0 {
 			s = five

@@ -105,7 +105,7 @@ func TestStorm(t *testing.T) {
 		runs = 1000
 	}
 	start := time.Now()
-	result, err := explore.Seeds(t.Context(), explore.Options{Runs: runs, All: true}, func(seed uint64) error {
+	result, err := explore.Seeds(t.Context(), explore.Options{First: sample.Seed(t), Runs: runs, All: true}, func(seed uint64) error {
 		n := 4
 		if seed%50 == 0 {
 			n = 7

@@ -76,7 +76,7 @@ func TestStorms(t *testing.T) {
 		runs /= 20
 	}
 	began := time.Now()
-	result, err := explore.Seeds(t.Context(), explore.Options{Runs: runs}, func(seed uint64) error {
+	result, err := explore.Seeds(t.Context(), explore.Options{First: sample.Seed(t), Runs: runs}, func(seed uint64) error {
 		s := settings[seed%uint64(len(settings))]
 		under := service(s.servers, s.config)
 		if s.config.Members != nil {

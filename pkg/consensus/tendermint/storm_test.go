@@ -78,7 +78,7 @@ func TestStorms(t *testing.T) {
 		runs /= 20
 	}
 	began := time.Now()
-	result, err := explore.Seeds(t.Context(), explore.Options{Runs: runs}, func(seed uint64) error {
+	result, err := explore.Seeds(t.Context(), explore.Options{First: sample.Seed(t), Runs: runs}, func(seed uint64) error {
 		which := int(seed) % len(lies)
 		s := service(4, tendermint.Config{Batch: 1 + int(seed)%3}, lies[which])
 		if seed%25 == 0 {

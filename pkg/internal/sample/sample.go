@@ -93,6 +93,22 @@ func Size(n int) int {
 	return n / period
 }
 
+// Seed returns the first seed for a test of a correct protocol, which every seed must
+// pass. It is FAULTLINE_SEED, or 1 if that is not set. The test's log names it.
+func Seed(t testing.TB) uint64 {
+	t.Helper()
+	text := os.Getenv("FAULTLINE_SEED")
+	if text == "" {
+		return 1
+	}
+	first, err := strconv.ParseUint(text, 10, 62)
+	if err != nil || first == 0 {
+		t.Fatalf("FAULTLINE_SEED is %q, but must be a positive number below 2^62", text)
+	}
+	t.Logf("to repeat these runs, set FAULTLINE_SEED=%d", first)
+	return first
+}
+
 // rotation returns the number of the sample, from 0 to 7.
 func rotation(t testing.TB) int {
 	t.Helper()

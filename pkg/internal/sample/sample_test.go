@@ -60,3 +60,12 @@ func TestWhatIsLeftOutIsRecorded(t *testing.T) {
 		t.Errorf("recorded %q, %v", got, err)
 	}
 }
+
+func TestSeed(t *testing.T) {
+	for text, want := range map[string]uint64{"": 1, "20261226000000": 20261226000000} {
+		t.Setenv("FAULTLINE_SEED", text)
+		if got := Seed(t); got != want {
+			t.Errorf("FAULTLINE_SEED=%s gives the seed %d", text, got)
+		}
+	}
+}

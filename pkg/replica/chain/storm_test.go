@@ -39,7 +39,7 @@ func TestStorms(t *testing.T) {
 		runs /= 20
 	}
 	began := time.Now()
-	result, err := explore.Seeds(t.Context(), explore.Options{Runs: runs}, func(seed uint64) error {
+	result, err := explore.Seeds(t.Context(), explore.Options{First: sample.Seed(t), Runs: runs}, func(seed uint64) error {
 		n := 2 + int(seed%3)
 		r, err := trial.Run(service(n), seed)
 		if err == nil {
