@@ -6,13 +6,13 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
-	"regexp"
 	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/live"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -75,8 +75,6 @@ type stepHint struct {
 	New   bool   `json:"new"` // it was given in place of a general hint
 }
 
-var notPassed = regexp.MustCompile(`(?m)^not passed: ([^,\n]+)`) // written by nb.Card
-
 // failedCheck returns the first check that the notebook's outputs report as failed.
 // It returns "" if there is none, or if the notebook cannot be read.
 func failedCheck(path string) string {
@@ -86,8 +84,12 @@ func failedCheck(path string) string {
 	}
 	for _, cell := range n.Cells {
 		for _, output := range cell.Outputs {
-			if match := notPassed.FindStringSubmatch(output.Text); match != nil && output.Name == "stderr" {
-				return match[1]
+			var verdict live.Verdict
+			if json.Unmarshal([]byte(output.String(live.VerdictMIME)), &verdict) != nil {
+				continue // it is not a card
+			}
+			if i := slices.IndexFunc(verdict.Checks, func(c live.Check) bool { return !c.Passed }); i >= 0 {
+				return verdict.Checks[i].Name
 			}
 		}
 	}
@@ -95,6 +97,7 @@ func failedCheck(path string) string {
 }
 
 // nextHints gives the hint for the check, unless that was the last check to get one. Then it gives a general hint.
+// The web version has the same rules in progress.js, and both are tested with testdata/progress.json.
 func (p progress) nextHints(h jupyter.Home, e *exercise.Exercise, check string, again bool) (givenHints, error) {
 	given, s := givenHints{Exercise: e.Name, Total: len(e.Hints)}, p[e.Name]
 	if again {

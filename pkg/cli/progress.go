@@ -166,19 +166,38 @@ func notebookOf(h jupyter.Home, name string) string {
 // left the one whose notebook was changed last, else the first. Nil: none has
 // points left.
 func (p progress) next(h jupyter.Home) *exercise.Exercise {
-	var first, latest *exercise.Exercise
-	var saved time.Time
+	var states []exerciseState
 	for _, e := range course.Exercises {
 		info, err := os.Stat(notebookOf(h, e.Name))
-		if err != nil || p[e.Name].Best >= p.worth(e).Max() {
+		if err != nil {
 			continue
 		}
-		first = cmp.Or(first, e)
-		if info.ModTime().After(saved) && p.begun(h, e) {
-			latest, saved = e, info.ModTime()
+		s := exerciseState{Exercise: e, done: p[e.Name].Best >= p.worth(e).Max()}
+		if !s.done && p.begun(h, e) {
+			s.edited = info.ModTime()
+		}
+		states = append(states, s)
+	}
+	return nextExercise(states)
+}
+
+// exerciseState is what the choice of the next exercise depends on.
+type exerciseState struct {
+	*exercise.Exercise
+	done   bool
+	edited time.Time // zero if its notebook is as it was handed out
+}
+
+// nextExercise is the rule of [progress.next]. The web version has the same rule in
+// progress.js, and both are tested with testdata/progress.json.
+func nextExercise(states []exerciseState) *exercise.Exercise {
+	var next exerciseState
+	for _, s := range states {
+		if !s.done && (next.Exercise == nil || s.edited.After(next.edited)) {
+			next = s
 		}
 	}
-	return cmp.Or(latest, first)
+	return next.Exercise
 }
 
 // begun says whether the exercise's notebook is other than it was handed out.

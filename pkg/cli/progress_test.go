@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/live"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -194,7 +195,9 @@ func TestFirstHintIsForTheFailedCheck(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	n.CodeCells()[3].Outputs = []*notebook.Output{{Type: notebook.Stream, Name: "stderr", Text: "not passed: loss, copies\n"}}
+	n.CodeCells()[3].Outputs = []*notebook.Output{{Type: notebook.DisplayData, Data: map[string]any{
+		live.VerdictMIME: `{"checks":[{"name":"perfect","passed":true},{"name":"loss"},{"name":"copies"}]}`,
+	}}}
 	if err := n.Write(path); err != nil {
 		t.Fatal(err)
 	}

@@ -77,7 +77,7 @@ func TestReadmeAnimation(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	wantGenerated(t, "../jupyter/labextension/home/recording.json", string(recording)+"\n")
+	wantGenerated(t, "../web/src/components/home/recording.json", string(recording)+"\n")
 }
 
 // leaders returns the processes whose status is "leader" at the end of a recording.

@@ -12,7 +12,7 @@ import (
 )
 
 // In a web page a program has one thread. To use more cores, the page starts
-// copies of the program (pkg/site/page/spawn.js), each of which makes a share of
+// copies of the program (pkg/web/src/wasm/spawn.js), each of which makes a share of
 // the runs and ends before main begins. Only this package's own experiments are
 // delegated: a copy does not know those that main defines.
 

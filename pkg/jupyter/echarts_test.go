@@ -36,7 +36,7 @@ func TestEChartsIsDownloadedOnce(t *testing.T) {
 		if err := h.installECharts(t.Context()); err != nil {
 			t.Fatal(err)
 		}
-		if content, err := os.ReadFile(filepath.Join(h.chartFrameDir(), "echarts.min.js")); string(content) != "library" {
+		if content, err := os.ReadFile(filepath.Join(h.echartsDir(), "echarts.min.js")); string(content) != "library" {
 			t.Fatalf("the extension has %q (%v)", content, err)
 		}
 		for _, gone := range []string{published, h.extensionDir()} {
@@ -52,7 +52,7 @@ func TestEChartsIsDownloadedOnce(t *testing.T) {
 func TestEChartsWithAnotherHashIsNotUsed(t *testing.T) {
 	h, _ := homeWithPackage(t, "something else")
 	oneSentence(t, h.installECharts(t.Context()), "is not the file that", "not used")
-	if exists(filepath.Join(h.chartFrameDir(), "echarts.min.js")) {
+	if exists(filepath.Join(h.echartsDir(), "echarts.min.js")) {
 		t.Error("the file was installed")
 	}
 }

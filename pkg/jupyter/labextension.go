@@ -1,66 +1,36 @@
 package jupyter
 
 import (
-	"crypto/sha256"
-	"embed"
-	"encoding/hex"
 	"encoding/json"
-	"io/fs"
 	"os"
 	"path/filepath"
 
-	"github.com/faultline-go/faultline/pkg/web"
+	"github.com/faultline-go/faultline/pkg/internal/frontend"
 )
 
 // ChartMIME marks an output with an SVG that our renderer is to show. Its
 // content is not read.
 const ChartMIME = "application/vnd.faultline.chart+json"
 
-// extensionName is the renderer's name in JupyterLab.
+// extensionName is the extension's name in JupyterLab.
 const extensionName = "faultline-charts"
-
-//go:embed labextension/remoteEntry.js
-var remoteEntry string
-
-// extensionModules holds the extension's modules and their styles, one folder for
-// each feature.
-//
-//go:embed labextension/exercise labextension/home labextension/live labextension/quiz
-var extensionModules embed.FS
 
 func (h Home) extensionDir() string {
 	return filepath.Join(h.Data(), "labextensions", extensionName)
 }
 
-// extensionKey fingerprints the renderer: a page loads its files under a name
-// that changes with it.
-func (h Home) extensionKey() (string, error) {
-	parts := []string{"2", h.Root, remoteEntry}
-	for _, files := range []fs.FS{web.Scripts, extensionModules} {
-		err := fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
-			if err != nil || entry.IsDir() {
-				return err
-			}
-			program, err := fs.ReadFile(files, name)
-			parts = append(parts, name, string(program))
-			return err
-		})
-		if err != nil {
-			return "", err
-		}
-	}
-	return fingerprint(parts...), nil
-}
-
-// installExtension writes the renderer to where JupyterLab looks for prebuilt
-// extensions, in place of an older one.
-func (h Home) installExtension() error {
-	key, err := h.extensionKey()
+// extensionFiles returns our prebuilt JupyterLab extension, by path within its folder.
+func (h Home) extensionFiles() (frontend.Files, error) {
+	bundler := frontend.Bundler{Root: h.Root}
+	modules, err := bundler.Modules("hosts/lab/extension.js", "hosts/lab/style.css")
 	if err != nil {
-		return err
+		return nil, err
 	}
-	sum := sha256.Sum256([]byte(key))
-	version := hex.EncodeToString(sum[:8])
+	loader, err := bundler.Script("hosts/lab/remoteEntry.js")
+	if err != nil {
+		return nil, err
+	}
+	version := frontend.Files{"loader": loader, "modules": []byte(modules.Version())}.Version()
 	entry := "static/remoteEntry." + version + ".js"
 	about, err := json.MarshalIndent(map[string]any{
 		"name": extensionName, "version": "1.0.0", "description": "Shows Faultline's pictures, and gives exercises their buttons.",
@@ -69,30 +39,28 @@ func (h Home) installExtension() error {
 			"_build": map[string]string{"load": entry, "mimeExtension": "./mimeExtension", "extension": "./extension"},
 		},
 	}, "", "  ")
+	files := frontend.Files{entry: loader, "package.json": append(about, '\n')}
+	for name, content := range modules {
+		files["static/"+version+"/"+name] = content
+	}
+	return files, err
+}
+
+// extensionKey fingerprints the bundled extension. Bundling takes a few hundredths of a second.
+func (h Home) extensionKey() (string, error) {
+	files, err := h.extensionFiles()
+	return fingerprint("3", h.Root, files.Version()), err
+}
+
+// installExtension writes the extension to where JupyterLab looks for prebuilt
+// extensions, in place of an older one.
+func (h Home) installExtension() error {
+	files, err := h.extensionFiles()
 	if err != nil {
 		return err
 	}
 	if err := os.RemoveAll(h.extensionDir()); err != nil {
 		return err
 	}
-	static := filepath.Join(h.extensionDir(), "static")
-	if err := os.MkdirAll(static, 0o755); err != nil {
-		return err
-	}
-	modules, err := fs.Sub(extensionModules, "labextension")
-	if err != nil {
-		return err
-	}
-	// Modules import each other by plain names, so their folder carries the version.
-	for _, files := range []fs.FS{modules, web.Scripts} {
-		if err := os.CopyFS(filepath.Join(static, "modules."+version), files); err != nil {
-			return err
-		}
-	}
-	for name, content := range map[string]string{entry: remoteEntry, "package.json": string(about) + "\n"} {
-		if err := os.WriteFile(filepath.Join(h.extensionDir(), filepath.FromSlash(name)), []byte(content), 0o644); err != nil {
-			return err
-		}
-	}
-	return nil
+	return files.Write(h.extensionDir())
 }

@@ -154,7 +154,7 @@ func (h Home) labSteps() []step {
 			makes: []string{h.Python(), filepath.Join(h.Venv(), "etc", "jupyter", "nbgrader_config.py")},
 			do:    func(context.Context) error { return h.writable(h.writeSettings()) },
 		}, {
-			name: "charts", says: "the picture renderer",
+			name: "charts", says: "our extension of JupyterLab",
 			key:   h.extensionKey,
 			makes: []string{h.Python(), filepath.Join(h.extensionDir(), "package.json")},
 			do:    func(context.Context) error { return h.writable(h.installExtension()) },

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"syscall"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/frontend"
 )
 
 // fakePython stands in for python3 and, copied into the environment that it
@@ -41,6 +43,9 @@ func smallClone(t *testing.T) Home {
 			t.Fatal(err)
 		}
 		write(t, filepath.Join(h.Root, name), string(content), 0o644)
+	}
+	if err := os.CopyFS(filepath.Join(h.Root, frontend.Dir), os.DirFS(filepath.Join(real.Root, frontend.Dir))); err != nil {
+		t.Fatal(err)
 	}
 	write(t, filepath.Join(h.Root, "requirements.txt"), "jupyterlab==0\n", 0o644)
 	write(t, filepath.Join(h.Root, echartsPins), "{}", 0o644)

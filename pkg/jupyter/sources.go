@@ -8,10 +8,13 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/frontend"
 )
 
 // sourceKey fingerprints the module's sources: what our program and the
-// packages that cells import are built from. Tests do not count.
+// packages that cells import are built from. Tests do not count, and neither
+// does the front end, which set-up bundles from its files.
 func (h Home) sourceKey() (string, error) {
 	sum := sha256.New()
 	add := func(path string) error {
@@ -35,7 +38,7 @@ func (h Home) sourceKey() (string, error) {
 		switch {
 		case err != nil:
 			return err
-		case entry.IsDir() && entry.Name() == "testdata":
+		case entry.IsDir() && (entry.Name() == "testdata" || entry.Name() == "node_modules" || path == filepath.Join(h.Root, frontend.Dir)):
 			return filepath.SkipDir
 		case entry.IsDir() || !entry.Type().IsRegular() || strings.HasSuffix(path, "_test.go"):
 			return nil

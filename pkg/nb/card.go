@@ -2,6 +2,7 @@ package nb
 
 import (
 	"cmp"
+	"encoding/json"
 	"fmt"
 	"html"
 	"os"
@@ -61,7 +62,14 @@ type Verdict struct {
 func (v Verdict) Show() { send(v.card()) }
 
 func (v Verdict) card() Output {
-	return Output{protocol.MIMETextHTML: v.HTML(), protocol.MIMETextPlain: v.text()}
+	data := live.Verdict{Checks: []live.Check{}}
+	if v.Problem == "" {
+		for _, c := range v.Results {
+			data.Checks = append(data.Checks, live.Check{Name: c.Name, Points: c.Points, Passed: c.Passed})
+		}
+	}
+	encoded, _ := json.Marshal(data) // its fields cannot fail
+	return Output{protocol.MIMETextHTML: v.HTML(), protocol.MIMETextPlain: v.text(), live.VerdictMIME: string(encoded)}
 }
 
 // Failure returns the output that Card shows for a failed check, or nil if nothing was

@@ -8,7 +8,7 @@ import (
 )
 
 // writeNotebook writes a notebook with a hash of its cells in its metadata. A student's
-// copy keeps that hash, so page/editions.js can tell when the original has been corrected.
+// copy keeps that hash, so the page (editions.js) can tell when the original has been corrected.
 func writeNotebook(path string, data []byte) error {
 	n, err := notebook.Parse(data)
 	if err != nil {

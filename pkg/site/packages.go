@@ -47,7 +47,7 @@ func writeGo(ctx context.Context, h jupyter.Home, dir string) error {
 	b := &builder{home: h, dir: dir, index: index{
 		Index: kernel.Index{Compiled: map[string]kernel.Package{}}, Programs: map[string]string{}, Sizes: map[string]int{},
 	}}
-	for _, step := range []func(context.Context) error{b.programs, b.packages, b.firstProgram, b.support} {
+	for _, step := range []func(context.Context) error{b.programs, b.packages, b.firstProgram} {
 		if err := step(ctx); err != nil {
 			return err
 		}
@@ -77,15 +77,6 @@ func (b *builder) programs(ctx context.Context) error {
 		}
 	}
 	return nil
-}
-
-// support copies the script that Go's programs need in a browser.
-func (b *builder) support(ctx context.Context) error {
-	script, err := prebuilt.Support(ctx, b.home)
-	if err != nil {
-		return err
-	}
-	return write(filepath.Join(b.dir, "wasm_exec.js"), script)
 }
 
 // listedPackage is what go list says.

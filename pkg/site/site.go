@@ -9,7 +9,7 @@ import (
 	"bytes"
 	"compress/gzip"
 	"context"
-	"embed"
+	_ "embed"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -26,14 +26,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
-var (
-	//go:embed page/*.js page/*.css
-	page embed.FS
-	//go:embed startup.html
-	startup string
-	//go:embed jupyter-lite.json
-	liteConfig []byte
-)
+//go:embed jupyter-lite.json
+var liteConfig []byte
 
 // Size is how large a site is, in bytes.
 type Size struct {
@@ -61,7 +55,7 @@ func Build(ctx context.Context, h jupyter.Home, dir string, class Class, out io.
 		if err := writePages(ctx, h, dir, class, out); err != nil {
 			return err
 		}
-		if err := offline.Write(dir); err != nil {
+		if err := offline.Write(h.Root, dir); err != nil {
 			return err
 		}
 		size, err = measure(dir)
@@ -83,7 +77,11 @@ func writeLite(ctx context.Context, h jupyter.Home, dir string, class Class) err
 	if err != nil {
 		return err
 	}
-	if err := write(filepath.Join(from, "jupyter-lite.json"), liteConfig); err != nil {
+	scripts, folder, err := bundleScripts(ctx, h)
+	if err != nil {
+		return err
+	}
+	if err := write(filepath.Join(from, "jupyter-lite.json"), bytes.Replace(liteConfig, []byte("SCRIPTS"), []byte(folder), 1)); err != nil {
 		return err
 	}
 	if err := h.BuildLite(ctx, from, dir); err != nil {
@@ -94,17 +92,7 @@ func writeLite(ctx context.Context, h jupyter.Home, dir string, class Class) err
 		return err
 	}
 	about := map[string]any{"notebooks": notebooks, "exercises": listed, "language": jupyter.LanguageInfo(), "version": bundle.Running(h.Root).String()}
-	return errors.Join(os.CopyFS(dir, page), explainFailedStart(dir), writeJSON(filepath.Join(dir, "page", "course.json"), about))
-}
-
-// explainFailedStart adds a script to the lab's page that says why it does not start.
-func explainFailedStart(dir string) error {
-	path := filepath.Join(dir, "lab", "index.html")
-	html, err := os.ReadFile(path)
-	if err != nil {
-		return err
-	}
-	return write(path, bytes.Replace(html, []byte("</head>"), []byte(startup+"</head>"), 1))
+	return errors.Join(scripts.Write(filepath.Join(dir, folder)), explainFailedStart(h, dir), writeJSON(filepath.Join(dir, "page", "course.json"), about))
 }
 
 // writePages writes the lessons' pages, and replaces JupyterLite's root page, which only

@@ -14,7 +14,7 @@ import (
 // takes the roles and functions by their names and runs all checks on them.
 func verdictCell(e *exercise.Exercise, points int) string {
 	if quiz.Is(e) {
-		return "" // page/quiz.js grades it without the compiler
+		return "" // the page grades it without the compiler
 	}
 	var nodes, codes []string
 	for _, role := range e.Roles {

@@ -1,6 +1,5 @@
-// Package web shows Faultline's pictures in a page: in JupyterLab, where set-up
-// installs its script as a renderer, and in pages that stand alone. Start with
-// [Page].
+// Package web writes pages that show Faultline's pictures and need no other file.
+// Start with [Page]. The folder src holds the sources of the whole front end.
 //
 // This package is part of Faultline's tooling and is not meant to be imported.
 package web
@@ -8,10 +7,9 @@ package web
 import "embed"
 
 // Scripts has picture.js, which defines showPicture(element, svg), and its style
-// picture.css. They are plain files without a build step. The SVG may come from
-// a notebook that nobody trusts.
+// picture.css. The SVG may come from a notebook that nobody trusts. The folder cluster
+// has the cluster viewer: the ES module viewer.js and its style. All four files are
+// generated from src.
 //
-// The folder cluster has the cluster viewer: ES modules with the entry viewer.js.
-//
-//go:embed picture.js picture.css cluster/*.js cluster/*.css
+//go:embed picture.js picture.css cluster/viewer.js cluster/viewer.css
 var Scripts embed.FS

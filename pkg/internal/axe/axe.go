@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"runtime"
 	"testing"
 )
 
@@ -15,13 +16,10 @@ import (
 // matches nothing rejects the promise.
 func Violations(t testing.TB, selector string) string {
 	t.Helper()
-	cache := os.Getenv("XDG_CACHE_HOME")
-	if cache == "" {
-		cache = filepath.Join(os.Getenv("HOME"), ".cache")
-	}
-	source, err := os.ReadFile(filepath.Join(cache, "faultline-lint/node_modules/axe-core/axe.min.js"))
+	_, self, _, _ := runtime.Caller(0)
+	source, err := os.ReadFile(filepath.Join(filepath.Dir(self), "../../web/node_modules/axe-core/axe.min.js"))
 	if err != nil {
-		t.Fatalf("axe-core is missing (%v): run .ci/lint, which installs it", err)
+		t.Fatalf("axe-core is missing (%v): run .ci/npm, which installs it", err)
 	}
 	return fmt.Sprintf(`(async () => {
 		if (!window.axe) { %s

@@ -74,7 +74,11 @@ var code = sync.OnceValues(func() (string, error) {
 	return hex.EncodeToString(sum.Sum(nil)[:6]), err
 })
 
-func isCode(name string) bool { return strings.HasPrefix(name, "pkg/") || name == "go.mod" }
+// isCode reports whether a file can change what the program does. The front end's sources
+// cannot, because they are read from disk.
+func isCode(name string) bool {
+	return strings.HasPrefix(name, "pkg/") && !strings.HasPrefix(name, "pkg/web/src/") || name == "go.mod"
+}
 
 // Extract writes Sources into dir, stamped with the version of the running program.
 func Extract(dir string) error {

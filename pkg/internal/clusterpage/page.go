@@ -9,9 +9,6 @@ import (
 	"fmt"
 	"html"
 	"io"
-	"io/fs"
-	"path"
-	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/cluster"
 	"github.com/faultline-go/faultline/pkg/web"
@@ -20,41 +17,18 @@ import (
 // Write writes a page that plays the recording. It needs no network and no other
 // file. Where scripts are off, it shows a still picture.
 func Write(w io.Writer, r *cluster.Recording) error {
-	modules, err := importMap()
-	if err != nil {
-		return err
-	}
 	recording, err := json.Marshal(r) // escapes <, so no text can end the script element
 	if err != nil {
 		return err
 	}
 	var files [3][]byte
-	for i, name := range []string{"picture.css", "cluster/viewer.css", "picture.js"} {
+	for i, name := range []string{"picture.css", "cluster/viewer.css", "cluster/viewer.js"} {
 		if files[i], err = web.Scripts.ReadFile(name); err != nil {
 			return err
 		}
 	}
-	_, err = fmt.Fprintf(w, page, html.EscapeString(cmp.Or(r.Title, "A run")), files[0], files[1], r.Still(), files[2], modules, recording)
+	_, err = fmt.Fprintf(w, page, html.EscapeString(cmp.Or(r.Title, "A run")), files[0], files[1], r.Still(), base64.StdEncoding.EncodeToString(files[2]), recording)
 	return err
-}
-
-// importMap returns the viewer's modules as data URLs. Such a module has no folder,
-// so the modules import each other by bare names.
-func importMap() ([]byte, error) {
-	names, err := fs.Glob(web.Scripts, "cluster/*.js")
-	if err != nil {
-		return nil, err
-	}
-	imports := map[string]string{}
-	for _, name := range names {
-		source, err := web.Scripts.ReadFile(name)
-		if err != nil {
-			return nil, err
-		}
-		bare := strings.ReplaceAll(string(source), ` from "./`, ` from "`)
-		imports[path.Base(name)] = "data:text/javascript;base64," + base64.StdEncoding.EncodeToString([]byte(bare))
-	}
-	return json.Marshal(map[string]any{"imports": imports})
 }
 
 const page = `<!DOCTYPE html>
@@ -78,9 +52,8 @@ main .faultline-cluster { margin: auto; font-size: clamp(13px, min(1.15vw, 2vh),
 <h1>%[1]s</h1>
 <div id="cluster">%[4]s</div>
 </main>
-<script>%[5]s</script>
-<script type="importmap">%[6]s</script>
-<script type="application/json" id="recording">%[7]s</script>
+<script type="importmap">{"imports":{"viewer.js":"data:text/javascript;base64,%[5]s"}}</script>
+<script type="application/json" id="recording">%[6]s</script>
 <script type="module">
 import { showCluster } from "viewer.js";
 const place = document.getElementById("cluster");

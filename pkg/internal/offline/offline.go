@@ -4,7 +4,6 @@ package offline
 
 import (
 	"crypto/sha256"
-	_ "embed"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -12,10 +11,9 @@ import (
 	"os"
 	"path/filepath"
 	"strings"
-)
 
-//go:embed offline.js
-var script string
+	"github.com/faultline-go/faultline/pkg/internal/frontend"
+)
 
 // The files that Write adds to a site.
 const (
@@ -32,11 +30,16 @@ type manifest struct {
 }
 
 // Write adds the manifest and the service worker to the site in dir, or updates them.
-func Write(dir string) error {
+// The worker's source comes from the module at root.
+func Write(root, dir string) error {
+	script, err := frontend.Bundler{Root: root}.Script("hosts/site/serviceworker.js")
+	if err != nil {
+		return err
+	}
 	m := manifest{Files: map[string]string{}}
 	version, site := sha256.New(), os.DirFS(dir)
-	fmt.Fprint(version, script)
-	err := fs.WalkDir(site, ".", func(name string, entry fs.DirEntry, err error) error {
+	version.Write(script)
+	err = fs.WalkDir(site, ".", func(name string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() || name == workerFile || name == manifestFile {
 			return err
 		}

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/live"
+	"github.com/faultline-go/faultline/pkg/internal/frontend"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/program"
@@ -122,18 +123,19 @@ func Go(ctx context.Context, h jupyter.Home, args ...string) (string, error) {
 	return strings.TrimSpace(string(out)), nil
 }
 
-// Support returns wasm_exec.js, the script that Go's programs need in a browser, with its licence.
-func Support(ctx context.Context, h jupyter.Home) ([]byte, error) {
+// Bundler returns the bundler for pages that run Go programs. It has wasm_exec.js, the
+// script that those need in a browser, with its licence.
+func Bundler(ctx context.Context, h jupyter.Home) (frontend.Bundler, error) {
 	root, err := Go(ctx, h, "env", "GOROOT")
 	if err != nil {
-		return nil, err
+		return frontend.Bundler{}, err
 	}
 	script, err := os.ReadFile(filepath.Join(root, "lib", "wasm", "wasm_exec.js"))
 	if err != nil {
-		return nil, fmt.Errorf("this Go has no support for browsers (%w): install the one from go.dev", err)
+		return frontend.Bundler{}, fmt.Errorf("this Go has no support for browsers (%w): install the one from go.dev", err)
 	}
 	if licence, err := os.ReadFile(filepath.Join(root, "LICENSE")); err == nil { // distributions keep it elsewhere
-		script = fmt.Appendf(script, "\n/*\n%s*/\n", licence)
+		script = fmt.Appendf(script, "\n/*!\n%s*/\n", licence) // esbuild keeps such a comment
 	}
-	return script, nil
+	return frontend.Bundler{Root: h.Root, Support: script, Minify: true}, nil
 }

@@ -7,7 +7,7 @@ import (
 	"testing"
 )
 
-// The browser test of the quiz gives the same cases to answer.js.
+// answer.test.js gives the same cases to answer.js.
 func TestReadingAnswers(t *testing.T) {
 	var cases []struct {
 		Source, Problem string

@@ -123,7 +123,7 @@ func (l *lesson) outputs(index int) string {
 	if i := slices.IndexFunc(l.programs, func(p program) bool { return slices.Contains(p.cells, index) }); i >= 0 {
 		attributes = fmt.Sprintf(` data-cell="%d" data-program="%d"`, index, i)
 	}
-	return fmt.Sprintf(`<div class="jp-OutputArea"%s>%s</div>`, attributes, renderOutputs(l.notebook.Cells[index]))
+	return fmt.Sprintf(`<div class="faultline-outputs"%s>%s</div>`, attributes, renderOutputs(l.notebook.Cells[index]))
 }
 
 // isAnswer reports whether a cell's outputs would give away the answer to a prediction.

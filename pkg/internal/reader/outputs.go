@@ -18,14 +18,13 @@ var (
 	emptyHeader = regexp.MustCompile(`<th( [^>]*)?></th>`) // screen readers expect a plain cell in a table's corner
 )
 
-// renderOutputs returns a cell's saved outputs as HTML that can be read without scripts. The
-// class of each output is JupyterLab's, so that the style of the lab's controls applies.
-// assets/outputs.js makes them interactive.
+// renderOutputs returns a cell's saved outputs as HTML that can be read without scripts.
+// The page's cell.js makes them interactive.
 func renderOutputs(cell *notebook.Cell) string {
 	var b strings.Builder
 	for _, o := range cell.Outputs {
 		attributes, content := renderOutput(o)
-		fmt.Fprintf(&b, `<div class="jp-OutputArea-child"%s>%s</div>`, attributes, content)
+		fmt.Fprintf(&b, `<div class="faultline-output"%s>%s</div>`, attributes, content)
 	}
 	return b.String()
 }

@@ -126,9 +126,9 @@ func TestFromTheRootPageToALesson(t *testing.T) {
 	v.Visit(v.address + "read/03-unreliable-networks.html")
 	v.Do(unfold)
 	v.Until(patience, "see a saved control", find(".faultline-control input:disabled")+` && !document.body.textContent.includes("control is damaged")`)
-	v.Do(find(".jp-OutputArea:has(input)") + ".scrollIntoView()")
+	v.Do(find(".faultline-outputs:has(input)") + ".scrollIntoView()")
 	v.Screenshot("saved-control")
-	v.click(find(".jp-OutputArea + .note a"))
+	v.click(find(".faultline-outputs + .note a"))
 	v.Until(patience, "arrive in the lab", `location.href.endsWith("/~teacher/lab/index.html?path=notebooks/03-unreliable-networks.ipynb")`)
 	if webtest.Value[bool](v.Browser, "Boolean(navigator.serviceWorker.controller)") {
 		t.Error("the pages have started the offline copy")

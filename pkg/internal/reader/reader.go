@@ -32,10 +32,10 @@ const (
 // folder holds all pages except the site's root page.
 const folder = "read"
 
-//go:embed assets/*.html
+//go:embed templates/*.html
 var templateFiles embed.FS
 
-var templates = template.Must(template.ParseFS(templateFiles, "assets/*.html"))
+var templates = template.Must(template.ParseFS(templateFiles, "templates/*.html"))
 
 // Site describes the pages to write.
 type Site struct {
@@ -59,7 +59,7 @@ type writer struct {
 // common is what the templates of all pages need. Addresses in it are relative to the site's root.
 type common struct {
 	Style          template.CSS
-	Scripts        string // the folder of the modules, which are laid out as in pkg
+	Scripts        string // the folder of the scripts
 	Tour, Glossary string // empty if the site has no such notebook
 	Search, Slides bool
 }
@@ -72,14 +72,7 @@ func WritePages(ctx context.Context, dir string, site Site) (err error) {
 	}
 	w.common = common{Tour: w.address(tourPath), Glossary: w.address(glossaryPath), Search: !site.RootOnly}
 	w.common.Slides = !site.RootOnly && site.Reveal != nil && w.lesson(tourPath) != nil
-	if w.common.Style, err = readStyles(site.Home, "internal/reader/assets/page.css"); err != nil {
-		return err
-	}
-	scripts, err := readModules(ctx, site.Home, "internal/reader/assets/page.js", "internal/reader/assets/search.js", "internal/reader/assets/home.js")
-	if err != nil {
-		return err
-	}
-	if w.common.Scripts, err = w.writeModules(scripts); err != nil {
+	if err := w.writeScripts(ctx); err != nil {
 		return err
 	}
 	if err := w.writeRoot(); err != nil || site.RootOnly {
@@ -155,7 +148,7 @@ func (w *writer) writePacked(packed []byte) (address string, err error) {
 	return address, w.write(folder+"/"+address, packed)
 }
 
-// pack compresses data for assets/download.js, because plain servers compress nothing.
+// pack compresses data for download.js, because plain servers compress nothing.
 func pack(data []byte) []byte {
 	var b bytes.Buffer
 	w := gzip.NewWriter(&b)

@@ -88,10 +88,10 @@ func TestALessonsPage(t *testing.T) {
 		`<title>A &amp; B – Faultline`, `<h2 id="1-·-What-is-x?">`, `<h2 id="Again">`, `<h2 id="Again-2">`, `<a id="old">`,
 		`<a href="02%20b.html#Gr%C3%B6%C3%9Fe">page`, `<a href="../lab/index.html?path=exercises/04b+clock.ipynb">lab`, `<a>withheld`,
 		`<a href="https://go.dev/a.ipynb">`, `<code>&lt;a href=&quot;02 b.ipynb&quot;&gt;`,
-		`<summary>Go code</summary><pre class="code" tabindex="0"><code>hidden()</code></pre></details>`+"\n"+`<div class="jp-OutputArea">`,
+		`<summary>Go code</summary><pre class="code" tabindex="0"><code>hidden()</code></pre></details>`+"\n"+`<div class="faultline-outputs">`,
 		"</ul>\n"+`<label class="faultline-guess">`,
 		`<span class="string">&#34;&lt;b&gt;&#34;</span>, <span class="number">1</span>) <span class="comment">// why</span>`,
-		`<summary>Show the result</summary><div class="jp-OutputArea"><div class="jp-OutputArea-child"><pre tabindex="0">&lt;b&gt;1</pre>`,
+		`<summary>Show the result</summary><div class="faultline-outputs"><div class="faultline-output"><pre tabindex="0">&lt;b&gt;1</pre>`,
 		`href="../lab/index.html?path=notebooks/01-a.ipynb">Open in the lab`, `rel="next" href="02%20b.html"`)
 	wantAll(t, readFile(t, dir, "read/02 b.html"), `rel="prev" href="01-a.html"`)
 }

@@ -5,9 +5,12 @@ import (
 	"fmt"
 	"html/template"
 	"io/fs"
+	"os"
 	"path"
+	"path/filepath"
 
 	"github.com/faultline-go/faultline/pkg/internal/cluster"
+	"github.com/faultline-go/faultline/pkg/internal/frontend"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -26,7 +29,7 @@ func (w *writer) writeRoot() error {
 	if err != nil {
 		return err
 	}
-	data, err := readSource(w.Home, "jupyter/labextension/home/recording.json") // the run that the lab's home page plays
+	data, err := os.ReadFile(filepath.Join(w.Home.Root, frontend.Dir, "components/home/recording.json")) // the run that the lab's home page plays
 	if err != nil {
 		return err
 	}

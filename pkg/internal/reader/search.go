@@ -8,7 +8,7 @@ import (
 	"strings"
 )
 
-// section is the text from one heading to the next. assets/search.js searches a list of them.
+// section is the text from one heading to the next. search.js searches a list of them.
 type section struct {
 	Lesson  string `json:"lesson"`
 	Heading string `json:"heading"`

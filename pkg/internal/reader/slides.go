@@ -2,17 +2,14 @@ package reader
 
 import (
 	"context"
-	"crypto/sha256"
 	"encoding/base64"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"html/template"
 	"io/fs"
-	"path"
-	"regexp"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/prebuilt"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -69,7 +66,7 @@ func (w *writer) writeSlides(ctx context.Context) error {
 }
 
 // slides groups the cells by their slide type, which JupyterLab's property inspector
-// edits. Code is left out. assets/paginate.js splits slides that are too long.
+// edits. Code is left out. paginate.js splits slides that are too long.
 func (l *lesson) slides(text *prose) (slides []template.HTML) {
 	starts := true
 	for i, cell := range l.notebook.Cells {
@@ -101,24 +98,21 @@ func (l *lesson) slides(text *prose) (slides []template.HTML) {
 
 // deck executes the template of the slides, with all scripts and styles embedded.
 func deck(ctx context.Context, h jupyter.Home, reveal map[string][]byte, data map[string]any) ([]byte, error) {
-	const entry = "internal/reader/assets/slides.js"
-	style, err := readStyles(h, "internal/reader/assets/slides.css")
+	bundler, err := prebuilt.Bundler(ctx, h)
 	if err != nil {
 		return nil, err
 	}
-	scripts, err := readModules(ctx, h, entry)
+	style, err := bundler.Module("hosts/pages/slides.css")
 	if err != nil {
 		return nil, err
 	}
-	importMap, err := scripts.importMap()
+	script, err := bundler.Module("hosts/pages/slides.js")
 	if err != nil {
 		return nil, err
 	}
-	hash := sha256.Sum256(importMap)
-	data["ImportMapHash"] = "'sha256-" + base64.StdEncoding.EncodeToString(hash[:]) + "'"
-	data["Style"] = template.CSS(reveal["reveal.css"]) + style
-	data["Scripts"] = template.HTML(fmt.Sprintf("<!-- reveal.js:\n%s-->\n<script type=\"importmap\">%s</script>\n<script src=%q></script>\n<script type=\"module\" src=%q></script>",
-		reveal["LICENSE"], importMap, dataURL(javaScript, reveal["reveal.js"]), dataURL(javaScript, fmt.Appendf(nil, "import %q;", entry))))
+	data["Style"] = template.CSS(reveal["reveal.css"]) + template.CSS(style)
+	data["Scripts"] = template.HTML(fmt.Sprintf("<!-- reveal.js:\n%s-->\n<script src=%q></script>\n<script type=\"module\" src=%q></script>",
+		reveal["LICENSE"], dataURL(javaScript, reveal["reveal.js"]), dataURL(javaScript, script)))
 	var page strings.Builder
 	err = templates.ExecuteTemplate(&page, "slides.html", data)
 	return []byte(page.String()), err
@@ -128,33 +122,4 @@ const javaScript = "text/javascript"
 
 func dataURL(mime string, data []byte) string {
 	return "data:" + mime + ";base64," + base64.StdEncoding.EncodeToString(data)
-}
-
-// startWorker is how spawnModule starts a worker, and moduleSyntax matches what a classic script may not contain.
-const startWorker = `new Worker(new URL("process.js", import.meta.url), { type: "module" })`
-
-var moduleSyntax = regexp.MustCompile(`(?m)^import .*|^export `)
-
-// importMap returns the modules as data URLs, because a page that is opened as a file may not
-// load modules from other files. Nor may it start a module as a worker, so the
-// worker's modules become one classic script.
-func (all modules) importMap() ([]byte, error) {
-	worker := `"use strict";`
-	imports := map[string]string{}
-	for _, match := range append(importPattern.FindAllStringSubmatch(all[workerModule], -1), []string{2: path.Base(workerModule)}) {
-		name := path.Join(path.Dir(workerModule), match[2])
-		worker += moduleSyntax.ReplaceAllString(all[name], "")
-		delete(all, name)
-	}
-	if !strings.Contains(all[spawnModule], startWorker) {
-		return nil, fmt.Errorf("%s no longer starts its worker with %s", spawnModule, startWorker)
-	}
-	quoted, _ := json.Marshal(worker) // a string cannot fail
-	all[spawnModule] = fmt.Sprintf("const workerURL = URL.createObjectURL(new Blob([%s]));\n%s", quoted, strings.Replace(all[spawnModule], startWorker, "new Worker(workerURL)", 1))
-	for name, source := range all {
-		imports[name] = dataURL(javaScript, []byte(replace(importPattern, source, func(match []string) string {
-			return match[1] + path.Join(path.Dir(name), match[2]) + `"`
-		})))
-	}
-	return json.Marshal(map[string]any{"imports": imports})
 }

@@ -37,7 +37,7 @@ type execution struct {
 	out     *limit.Output
 	stop    context.CancelCauseFunc
 	args    []string
-	points  any // "30/100", once a card is shown
+	judged  bool // a card has been shown
 	cell    string
 	live    bool // the cell has shown a control or a cluster
 	verdict bool // see Request
@@ -57,7 +57,7 @@ func (k *Kernel) execute(ctx context.Context, r Request, publish Publish) Conten
 	err := e.run(ctx, r)
 	e.out.Close()
 	if err == nil {
-		return Content{"status": "ok", "execution_count": k.count, "user_expressions": Content{}, "payload": []any{}, "points": e.points}
+		return Content{"status": "ok", "execution_count": k.count, "user_expressions": Content{}, "payload": []any{}}
 	}
 	if errors.Is(err, context.Canceled) {
 		err = program.ErrInterrupted
@@ -129,7 +129,7 @@ func (e *execution) start(ctx context.Context, todo program.Outcome, env map[str
 		return err
 	case exit != 0:
 		return program.Exited(fmt.Sprint("exit status ", exit))
-	case todo.Checks() && e.points == nil:
+	case todo.Checks() && !e.judged:
 		return program.ErrNoVerdict
 	}
 	return nil
@@ -145,8 +145,8 @@ func (e *execution) show(display []byte) {
 		e.stop(fmt.Errorf("an output of the cell cannot be read: %w", err))
 		return
 	}
-	if points, ok := data[program.VerdictMark]; ok {
-		e.points = points
+	if _, ok := data[program.VerdictMark]; ok {
+		e.judged = true
 		delete(data, program.VerdictMark)
 	}
 	e.publish("display_data", Content{"data": data, "metadata": Content{}})

@@ -1,5 +1,5 @@
 // Command wasm runs the kernels of all notebooks of a page. Its other half is
-// pkg/site/page/host.js, which offers the object "host".
+// pkg/web/src/hosts/site/kernels.js, which offers the object "host".
 package main
 
 import (
@@ -62,7 +62,7 @@ func handle(ctx context.Context, k *kernel.Kernel, request js.Value, send kernel
 
 func machine(index kernel.Index) kernel.Machine {
 	return func(ctx context.Context, p kernel.Process) (int, error) {
-		// Without syscall/js a program cannot be told of its deadlock (page/process.js).
+		// Without syscall/js a program cannot be told of its deadlock (wasm/process.js).
 		source := bytes.Replace(p.Source, []byte("package main"), []byte(`package main; import _ "syscall/js"`), 1)
 		compiler, linker, err := index.Needs(source)
 		if err != nil {

@@ -1,0 +1,91 @@
+//go:build !windows
+
+package cli
+
+import (
+	"encoding/json"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/jupyter"
+)
+
+// progressCases are also given to the web version's rules, by progress.test.js.
+type progressCases struct {
+	Hints []struct {
+		Name  string
+		Hints []string
+		Steps []struct {
+			Check, Step, Error string
+			Again, New         bool
+			Given              int
+		}
+	}
+	Next []struct {
+		Exercises []struct {
+			Name   string
+			Done   bool
+			Edited int64
+		}
+		Want string
+	}
+}
+
+func readProgressCases(t *testing.T) (cases progressCases) {
+	t.Helper()
+	data, err := os.ReadFile("testdata/progress.json")
+	if err == nil {
+		err = json.Unmarshal(data, &cases)
+	}
+	if err != nil || len(cases.Hints) == 0 || len(cases.Next) == 0 {
+		t.Fatalf("the cases cannot be read: %v", err)
+	}
+	return cases
+}
+
+func TestRulesForHints(t *testing.T) {
+	for _, c := range readProgressCases(t).Hints {
+		e := &exercise.Exercise{Name: "99z", Hints: c.Hints, CheckHints: map[string]string{"loss": "about loss", "crash": "about crash"}}
+		h, p := jupyter.Home{Root: t.TempDir()}, progress{}
+		for i, want := range c.Steps {
+			got, err := p.nextHints(h, e, want.Check, want.Again)
+			if err != nil || want.Error != "" {
+				if err == nil || want.Error == "" || !strings.Contains(err.Error(), want.Error) {
+					t.Errorf("%s, step %d: the error is %v, want %q", c.Name, i, err, want.Error)
+				}
+				continue
+			}
+			var step stepHint
+			if got.Step != nil {
+				step = *got.Step
+			}
+			if step != (stepHint{want.Step, e.CheckHints[want.Step], want.New}) || !slices.Equal(got.Hints, c.Hints[:want.Given]) {
+				t.Errorf("%s, step %d: got %+v and %q, want %+v", c.Name, i, step, got.Hints, want)
+			}
+		}
+	}
+}
+
+func TestRuleForTheNextExercise(t *testing.T) {
+	for _, c := range readProgressCases(t).Next {
+		var states []exerciseState
+		for _, e := range c.Exercises {
+			s := exerciseState{Exercise: &exercise.Exercise{Name: e.Name}, done: e.Done}
+			if e.Edited > 0 {
+				s.edited = time.UnixMilli(e.Edited)
+			}
+			states = append(states, s)
+		}
+		got := ""
+		if e := nextExercise(states); e != nil {
+			got = e.Name
+		}
+		if got != c.Want {
+			t.Errorf("%+v: got %q", c, got)
+		}
+	}
+}

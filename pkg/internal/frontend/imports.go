@@ -1,0 +1,75 @@
+package frontend
+
+import (
+	"encoding/json"
+	"errors"
+	"fmt"
+	"path/filepath"
+	"slices"
+	"strings"
+	"sync"
+
+	"github.com/evanw/esbuild/pkg/api"
+)
+
+// virtual returns a plugin for the imports that match a pattern. The function load returns
+// their content. It gets a relative import such as "script:./name.js" as a path below [Dir].
+func virtual(name, pattern string, loader api.Loader, load func(path string) (string, error)) api.Plugin {
+	return api.Plugin{Name: name, Setup: func(build api.PluginBuild) {
+		build.OnResolve(api.OnResolveOptions{Filter: pattern}, func(args api.OnResolveArgs) (_ api.OnResolveResult, err error) {
+			path := strings.TrimPrefix(args.Path, name+":")
+			if strings.HasPrefix(path, ".") {
+				path, err = filepath.Rel(build.InitialOptions.AbsWorkingDir, filepath.Join(args.ResolveDir, path))
+			}
+			return api.OnResolveResult{Path: path, Namespace: name}, err
+		})
+		build.OnLoad(api.OnLoadOptions{Filter: ".", Namespace: name}, func(args api.OnLoadArgs) (api.OnLoadResult, error) {
+			content, err := load(args.Path)
+			return api.OnLoadResult{Contents: &content, Loader: loader}, err
+		})
+	}}
+}
+
+// scriptPlugin makes "script:./name.js" the text of that module as a classic script.
+func (b Bundler) scriptPlugin() api.Plugin {
+	return virtual("script", "^script:", api.LoaderText, func(path string) (string, error) {
+		script, err := b.Script(filepath.ToSlash(path))
+		return string(script), err
+	})
+}
+
+// supportPlugin provides "go:wasm_exec.js".
+func (b Bundler) supportPlugin() api.Plugin {
+	return virtual("go", `^go:wasm_exec\.js$`, api.LoaderJS, func(string) (string, error) {
+		if b.Support == nil {
+			return "", errors.New("this page runs no Go programs, so it has no wasm_exec.js")
+		}
+		return string(b.Support), nil
+	})
+}
+
+// sharedPackages collects the imports of JupyterLab's packages. A bundle must use the
+// instances of the running JupyterLab, which hosts/lab/remoteEntry.js provides.
+type sharedPackages struct {
+	mutex sync.Mutex // esbuild loads files in parallel
+	names []string
+}
+
+func (s *sharedPackages) plugin() api.Plugin {
+	return virtual("shared", "^@(jupyterlab|jupyterlite|lumino)/", api.LoaderJS, func(name string) (string, error) {
+		s.mutex.Lock()
+		defer s.mutex.Unlock()
+		s.names = append(s.names, name)
+		return fmt.Sprintf("module.exports = faultlineShared.modules[%q];", name), nil
+	})
+}
+
+// preamble returns the statement that loads the packages before the bundle uses them.
+func (s *sharedPackages) preamble() []byte {
+	if len(s.names) == 0 {
+		return nil
+	}
+	slices.Sort(s.names)
+	names, _ := json.Marshal(s.names) // strings cannot fail
+	return fmt.Appendf(nil, "await faultlineShared.load(%s);\n", names)
+}

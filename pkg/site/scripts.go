@@ -1,0 +1,37 @@
+package site
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+
+	"github.com/faultline-go/faultline/pkg/internal/frontend"
+	"github.com/faultline-go/faultline/pkg/internal/prebuilt"
+	"github.com/faultline-go/faultline/pkg/jupyter"
+)
+
+// bundleScripts returns the scripts of the web version, and their folder below the site's root.
+func bundleScripts(ctx context.Context, h jupyter.Home) (files frontend.Files, folder string, err error) {
+	bundler, err := prebuilt.Bundler(ctx, h)
+	if err != nil {
+		return nil, "", err
+	}
+	files, err = bundler.Modules("hosts/site/plugin.js", "hosts/site/kernels.js", "hosts/site/style.css")
+	return files, "page/" + files.Version(), err
+}
+
+// explainFailedStart adds a script to the lab's page that says why it does not start.
+func explainFailedStart(h jupyter.Home, dir string) error {
+	script, err := frontend.Bundler{Root: h.Root, Minify: true}.Script("hosts/site/startup.js")
+	if err != nil {
+		return err
+	}
+	path := filepath.Join(dir, "lab", "index.html")
+	html, err := os.ReadFile(path)
+	if err != nil {
+		return err
+	}
+	return write(path, bytes.Replace(html, []byte("</head>"), fmt.Appendf(nil, "<script>%s</script></head>", script), 1))
+}

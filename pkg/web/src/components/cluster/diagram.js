@@ -1,0 +1,240 @@
+// The space-time diagram around the current moment. Go has given every event and every
+// message its position on the time axis; this file paints the part that is in view.
+
+import { html } from "../../dom.js";
+import { clamp, shorten } from "./units.js";
+import { flightKey, travels } from "./run.js";
+
+/** @import { Player } from "./player.js" */
+/** @import { Flight, Part } from "./types.js" */
+
+const pixelsPerDelay = 42; // at a font size of 13 pixels
+
+const readable = 200; // messages in view
+const roundSizes = Array.from({ length: 16 }, (_, i) => [5, 2, 1].map((digit) => digit * 10 ** (15 - i))).flat();
+
+/** @implements {Part} */
+export class Diagram {
+  element = html("canvas", { class: "fc-diagram", role: "img", "aria-label": "Space-time diagram around the current moment. The tab Events lists the same events as text." });
+  pen = /** @type {CanvasRenderingContext2D} */ (this.element.getContext("2d"));
+  /** @type {Map<string, string>} */ colours = new Map();
+  // The canvas is measured in units of a thirteenth of the font size.
+  width = 0;
+  height = 0;
+  unit = 1;
+  left = 0;
+  from = 0; // the position on the time axis at the left edge
+  scale = 1;
+
+  /** @param {Player} player */
+  constructor(player) {
+    this.player = player;
+    /** @type {{ clientX: number, x: number, moved: boolean } | undefined} */
+    let grip;
+    this.element.addEventListener("pointerdown", (event) => {
+      grip = { clientX: event.clientX, x: player.x, moved: false };
+      this.element.setPointerCapture(event.pointerId);
+    });
+    this.element.addEventListener("pointermove", (event) => {
+      if (!grip || !grip.moved && Math.abs(event.clientX - grip.clientX) < 4) return;
+      grip.moved = true;
+      player.play(false);
+      const scrolls = player.run.length * this.scale > this.width - this.left;
+      player.seek(grip.x + (scrolls ? -1 : 1) * (event.clientX - grip.clientX) / this.unit / this.scale);
+    });
+    this.element.addEventListener("pointerup", (event) => {
+      if (grip && !grip.moved) this.click(event.offsetX / this.unit, event.offsetY / this.unit);
+      grip = undefined;
+    });
+    this.element.addEventListener("pointercancel", () => { grip = undefined; });
+  }
+
+  /** Reads the size and the theme again. */
+  measure() {
+    const { element } = this;
+    this.unit = parseFloat(getComputedStyle(element).fontSize) / 13 || 1;
+    [this.width, this.height] = [element.clientWidth / this.unit, element.clientHeight / this.unit];
+    [element.width, element.height] = [element.clientWidth * devicePixelRatio, element.clientHeight * devicePixelRatio];
+    this.colours.clear();
+  }
+
+  /** @param {string} name */
+  colour(name) {
+    if (!this.colours.has(name)) { // only a real property resolves light-dark()
+      this.element.style.color = `var(--fc-${name.replace(/[^\w-]/g, "")})`;
+      this.colours.set(name, getComputedStyle(this.element).color);
+    }
+    return this.colours.get(name) ?? "";
+  }
+
+  /** @param {number} x */
+  pixel(x) { return this.left + 8 + (x - this.from) * this.scale; }
+
+  /** @param {number} id */
+  lane(id) { return 4 + (this.height - 22) * (id + 0.5) / this.player.run.processes.length; }
+
+  /** @param {Flight} f @returns {[number, number, number, number]} */
+  ends(f) { return [this.pixel(f.x0), this.lane(f.from), this.pixel(f.x1), this.lane(f.from) + (this.lane(f.to) - this.lane(f.from)) * f.reach]; }
+
+  inView() {
+    const to = this.from + this.width / this.scale;
+    return this.player.run.flights.filter((f) => f.x1 >= this.from - 1 && f.x0 <= to && travels(f));
+  }
+
+  /** Selects the message under the pointer, or else goes to that moment. @param {number} x @param {number} y */
+  click(x, y) {
+    const { player } = this, position = this.from + (x - this.left - 8) / this.scale;
+    const distance = (/** @type {Flight} */ f) => {
+      const [x0, y0, x1, y1] = this.ends(f), part = clamp(((x - x0) * (x1 - x0) + (y - y0) * (y1 - y0)) / ((x1 - x0) ** 2 + (y1 - y0) ** 2), 0, 1);
+      return Math.hypot(x - x0 - part * (x1 - x0), y - y0 - part * (y1 - y0));
+    };
+    const [nearest] = this.inView().filter((f) => distance(f) < 4).sort((a, b) => distance(a) - distance(b));
+    if (nearest) player.select({ message: flightKey(nearest) });
+    player.play(false);
+    player.seek(nearest ? clamp(position, nearest.x0, Math.max(nearest.x1 - 0.01, nearest.x0)) : position);
+  }
+
+  update() {
+    const { pen, width, height } = this, { run, x } = this.player;
+    if (width === 0) return;
+    pen.setTransform(this.unit * devicePixelRatio, 0, 0, this.unit * devicePixelRatio, 0, 0);
+    pen.clearRect(0, 0, width, height);
+    pen.font = `${clamp((height - 22) / run.processes.length, 7, 11)}px system-ui, sans-serif`;
+    const names = run.processes.map((p) => shorten(p.name, 10));
+    this.left = Math.max(...names.map((name) => pen.measureText(name).width)) + 12;
+    const room = width - this.left - 20;
+    const share = Math.min(readable / run.flights.length, 1); // of the run, which has about that many messages
+    this.scale = clamp(room / run.length / share, pixelsPerDelay, 12 * pixelsPerDelay);
+    this.from = clamp(x - 0.7 * room / this.scale, 0, Math.max(run.length - room / this.scale, 0));
+    pen.fillStyle = this.colour("soft");
+    [pen.textAlign, pen.textBaseline] = ["right", "middle"];
+    names.forEach((name, id) => pen.fillText(name, this.left - 4, this.lane(id)));
+    pen.save();
+    pen.beginPath();
+    pen.rect(this.left, 0, width, height);
+    pen.clip();
+    this.paintCuts();
+    this.paintLanes();
+    this.paintMessages();
+    this.paintEvents();
+    const now = this.pixel(x);
+    pen.globalAlpha = 0.72; // the future is pale
+    pen.fillStyle = this.colour("ground");
+    pen.fillRect(now + 1, 0, width, height - 16);
+    pen.globalAlpha = 1;
+    this.paintTicks();
+    this.line(now, 0, now, height - 16, "accent", 2);
+    pen.restore();
+  }
+
+  /** @type {(x0: number, y0: number, x1: number, y1: number, colour: string, width: number, dashes?: number[]) => void} */
+  line(x0, y0, x1, y1, colour, width, dashes = []) {
+    const { pen } = this;
+    [pen.strokeStyle, pen.lineWidth] = [this.colour(colour), width];
+    pen.setLineDash(dashes);
+    pen.beginPath();
+    pen.moveTo(x0, y0);
+    pen.lineTo(x1, y1);
+    pen.stroke();
+  }
+
+  /** @type {(x: number, y: number, size: number, colour: string) => void} */
+  cross(x, y, size, colour) {
+    this.line(x - size, y - size, x + size, y + size, colour, 2);
+    this.line(x - size, y + size, x + size, y - size, colour, 2);
+  }
+
+  /**
+   * Calls paint for each stretch in view during which a history has one value.
+   * @template T
+   * @param {import("./run.js").History<T>} history
+   * @param {(value: T, left: number, right: number) => void} paint
+   */
+  stretches({ frames, values }, paint) {
+    const { run } = this.player;
+    frames.forEach((frame, i) => {
+      const left = this.pixel(run.frames[frame].x), right = this.pixel(run.frames[frames[i + 1]]?.x ?? run.length);
+      if (right > this.left && left < this.width) paint(values[i], Math.max(left, 0), Math.min(right, this.width));
+    });
+  }
+
+  paintCuts() {
+    this.pen.fillStyle = this.colour("bad-tint");
+    this.stretches(this.player.run.cuts, (cuts, left, right) => {
+      if (cuts.length > 0) this.pen.fillRect(left, 0, right - left, this.height - 16);
+    });
+  }
+
+  paintLanes() {
+    this.player.run.tracks.forEach((track, id) => {
+      const y = this.lane(id);
+      this.stretches(track.status, (status, left, right) => {
+        const tone = this.player.run.tone(status);
+        if (tone !== "plain") this.line(left, y, right, y, `tone-${tone}`, tone === "lead" ? 4 : 8);
+      });
+      this.stretches(track.life, (life, left, right) => {
+        this.line(left, y, right, y, life === "down" ? "line" : "edge", 1, { up: [], paused: [6, 3] }[life] ?? [2, 4]);
+        if (life === "down") this.cross(left, y, 4, "bad");
+      });
+    });
+  }
+
+  paintMessages() {
+    const { pen } = this, { run, selection, x } = this.player, flights = this.inView(), crowded = flights.length > 1.5 * readable;
+    const shapes = run.recording.kinds.map((kind) => new Path2D(kind.shape));
+    for (const f of flights.length > 1000 ? flights.filter((f) => f.x0 <= x).slice(-1000) : flights) {
+      const [x0, y0, x1, y1] = this.ends(f), { colour } = run.recording.kinds[f.kind];
+      const selected = selection && "message" in selection && selection.message === flightKey(f);
+      this.line(x0, y0, x1, y1, colour, selected ? 3 : crowded ? 0.6 : 1.1, f.copy > 1 || f.due < 0 && !f.fate ? [3, 2] : []);
+      if (f.fate) {
+        this.cross(x1, y1, 2.5, "bad");
+      } else if (!crowded) {
+        pen.save();
+        pen.transform(2.8, 0, 0, 2.8, x1, y1);
+        pen.fillStyle = this.colour(colour);
+        pen.fill(shapes[f.kind]);
+        pen.restore();
+      }
+    }
+  }
+
+  paintEvents() {
+    const { pen, height } = this, { run } = this.player;
+    const last = run.frameAt(this.from + this.width / this.scale);
+    for (const frame of run.frames.slice(run.frameAt(this.from), last + 1)) {
+      const x = this.pixel(frame.x), y = this.lane(frame.p);
+      if (frame.move) this.line(x, 0, x, height - 16, "ink", 1, [2, 2]);
+      if (frame.kind !== "timer") continue;
+      pen.setLineDash([]);
+      pen.beginPath();
+      pen.arc(x, y, 3, 0, 2 * Math.PI);
+      [pen.fillStyle, pen.strokeStyle, pen.lineWidth] = [this.colour("ground"), this.colour("ink"), 1.2];
+      pen.fill();
+      pen.stroke();
+    }
+    for (const frame of run.violations()) this.line(this.pixel(run.frames[frame].x), 0, this.pixel(run.frames[frame].x), height - 16, "bad", 3);
+  }
+
+  /** The ticks are round times. They show where idle time is compressed. */
+  paintTicks() {
+    const { pen, height } = this, { run } = this.player, { gst } = run.recording;
+    pen.font = "10px system-ui, sans-serif";
+    [pen.textAlign, pen.fillStyle] = ["left", this.colour("soft")];
+    const ticks = [], every = 60 / this.scale; // each stretch of this length offers its roundest time
+    for (let k = Math.max(Math.floor(this.from / every) - 3, 0); k * every <= run.length && this.pixel((k - 2) * every) < this.width; k++) {
+      const [early, late] = [run.timeAt(k * every), run.timeAt((k + 1) * every)];
+      const size = roundSizes.find((s) => Math.ceil(early / s) * s <= late) ?? 1, time = Math.ceil(early / size) * size;
+      ticks.push({ size, time, x: this.pixel(time === run.frames[0].t ? 0 : run.xAt(time)) });
+    }
+    for (const [i, { size, time, x }] of ticks.entries()) {
+      if (x < this.left || ticks.some((other, k) => Math.abs(other.x - x) < 55 && (other.size > size || other.size === size && k < i))) continue;
+      this.line(x, height - 16, x, height - 4, "edge", 1);
+      pen.fillText(time < 1e9 && time > 0 ? `${time / 1e6} ms` : `${time / 1e9} s`, x + 3, height - 8);
+    }
+    if (gst && gst <= run.recording.end) {
+      const x = this.pixel(run.xAt(gst));
+      this.line(x, 0, x, height - 16, "good", 1.5, [5, 3]);
+      pen.fillText("GST", x + 3, 6);
+    }
+  }
+}

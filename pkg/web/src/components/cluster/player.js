@@ -1,0 +1,117 @@
+// The reader's position in a run, and what they have selected.
+
+import { clamp } from "./units.js";
+import { flightKey } from "./run.js";
+
+/** @import { Run } from "./run.js" */
+/** @import { Selection } from "./types.js" */
+
+const pace = 1.5; // typical message delays per second, at normal speed
+const stepsPerSecond = 1.5; // with reduced motion
+
+export const reducedMotion = () => matchMedia("(prefers-reduced-motion: reduce)").matches;
+
+export class Player {
+  frame = 0;
+  x = 0;
+  speed = 1;
+  playing = false;
+  /** Is set if the run has stopped by itself, so that the reader's next move resumes it. */
+  resumes = false;
+  /** The process whose state is shown. It follows the steps unless the reader has selected one. */
+  inspected = 0;
+  /** @type {Selection | undefined} */ selection;
+  /** Is set when everything has to be drawn again, and not only what moves. */
+  stale = true;
+  waited = 0; // seconds since the last step, with reduced motion
+
+  /** @param {Run} run @param {() => void} changed */
+  constructor(run, changed) {
+    this.run = run;
+    this.changed = changed;
+  }
+
+  get time() {
+    const { frames } = this.run, here = frames[this.frame], next = frames[this.frame + 1];
+    if (this.x <= here.x) return here.t;
+    return clamp(this.run.timeAt(this.x), here.t, next ? Math.max(next.t - 1, here.t) : Infinity);
+  }
+
+  /** Reports whether the player has stopped exactly at an event. */
+  get atEvent() { return !this.playing && this.x - this.run.frames[this.frame].x < 0.01; }
+
+  get atEnd() { return this.x >= this.run.length; }
+
+  /** The selected message, if it exists in this branch. */
+  get flight() {
+    const s = this.selection;
+    return s && "message" in s ? this.run.flights.find((f) => flightKey(f) === s.message) : undefined;
+  }
+
+  refresh() {
+    this.stale = true;
+    this.changed();
+  }
+
+  /** @param {number} x */
+  seek(x) {
+    this.x = clamp(x, 0, this.run.length);
+    const frame = this.run.frameAt(this.x);
+    this.stale ||= frame !== this.frame || !this.playing;
+    this.frame = frame;
+    this.changed();
+  }
+
+  /** Stops at a frame. @param {number} frame */
+  goTo(frame) {
+    this.frame = clamp(frame, 0, this.run.frames.length - 1);
+    const { x, p } = this.run.frames[this.frame];
+    this.x = x;
+    if (p >= 0 && !this.run.processes[p]?.scripted && !(this.selection && "process" in this.selection)) this.inspected = p;
+    this.play(false);
+  }
+
+  /** Goes to the next or previous event, or to that of the inspected process. @param {1 | -1} by @param {boolean} [ofInspected] */
+  step(by, ofInspected) {
+    const { frames } = this.run;
+    let frame = by < 0 && !this.atEvent ? this.frame : this.frame + by;
+    while (ofInspected && frames[frame] && frames[frame].p !== this.inspected) frame += by;
+    if (frames[frame]) this.goTo(frame);
+    else this.play(false);
+  }
+
+  /** @param {boolean} playing */
+  play(playing) {
+    this.playing = playing;
+    this.resumes = false;
+    this.refresh();
+  }
+
+  /** @param {Selection | undefined} selection */
+  select(selection) {
+    this.selection = selection;
+    if (selection && "process" in selection) this.inspected = selection.process;
+    if (selection && "message" in selection && this.playing) [this.playing, this.resumes] = [false, true]; // or it would arrive before the reader has chosen
+    this.refresh();
+  }
+
+  /** Plays for some seconds of real time. It stops at the end, and at a violation. @param {number} seconds */
+  advance(seconds) {
+    const { run, frame } = this;
+    let x = this.x + seconds * pace * this.speed;
+    if (reducedMotion()) {
+      this.waited += seconds;
+      if (this.waited * stepsPerSecond * this.speed < 1) return;
+      this.waited = 0;
+      x = run.frames[frame + 1]?.x ?? run.length;
+    }
+    this.seek(x);
+    const violation = this.stale ? run.violations().find((at) => at > frame && at <= this.frame) : undefined;
+    if (violation !== undefined) {
+      this.goTo(violation);
+    } else if (this.atEnd) {
+      this.play(false);
+      this.resumes = true;
+    }
+  }
+}

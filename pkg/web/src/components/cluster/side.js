@@ -1,0 +1,86 @@
+// What is beside the stage: the author's picture, and the tabs.
+
+import { Network, Save } from "./actions.js";
+import { button, html, set } from "../../dom.js";
+import { showPicture } from "../picture/picture.js";
+import { Inspector } from "./inspector.js";
+import { Events, Messages } from "./lists.js";
+
+/** @import { Player } from "./player.js" */
+/** @import { Session } from "./session.js" */
+/** @import { Part, Selection } from "./types.js" */
+
+/** @implements {Part} */
+export class Picture {
+  element = html("div", { class: "fc-picture" });
+  /** @type {string | undefined} */ shown;
+
+  /** @param {Player} player @param {Session} session */
+  constructor(player, session) {
+    this.player = player;
+    this.session = session;
+  }
+
+  update() {
+    if (!this.player.stale) return;
+    const { pictures } = this.player.run.recording, picture = pictures && this.session.picture();
+    set(this.element, { hidden: !pictures, "data-outdated": !picture });
+    const content = picture && (picture.svg ?? picture.error ?? "");
+    if (content === undefined || content === this.shown) return;
+    this.shown = content;
+    if (picture?.svg) showPicture(this.element, picture.svg);
+    else this.element.replaceChildren(html("p", { class: "fc-hint" }, content || "There is nothing to draw yet."));
+  }
+}
+
+/** @implements {Part} */
+export class Tabs {
+  bar = html("div", { class: "fc-tabs", role: "tablist", "aria-label": "Details" });
+  panel = html("div", { class: "fc-panel", role: "tabpanel", tabindex: 0 });
+  element = html("div", { class: "fc-details" }, this.bar, this.panel);
+  current = "";
+  /** @type {Selection | undefined} */ selection;
+
+  /** @param {Player} player @param {Session} session */
+  constructor(player, session) {
+    this.player = player;
+    /** @type {Record<string, Part>} */
+    this.parts = {
+      State: new Inspector(player), Messages: new Messages(player, session), Events: new Events(player),
+      ...session.controls && { Network: new Network(player, session), Save: new Save(player, session) },
+    };
+    const names = Object.keys(this.parts);
+    this.bar.append(...names.map((name) => button(name, () => this.open(name), { role: "tab" })));
+    this.bar.addEventListener("keydown", (event) => {
+      const by = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+      if (!by) return;
+      event.preventDefault();
+      event.stopPropagation();
+      const next = (names.indexOf(this.current) + by + names.length) % names.length;
+      this.open(names[next]);
+      /** @type {HTMLElement} */ (this.bar.children[next]).focus();
+    });
+    this.open(player.run.recording.traced ? "Events" : "State");
+  }
+
+  /** @param {string} name */
+  open(name) {
+    if (name === this.current) return;
+    this.current = name;
+    for (const tab of this.bar.children) set(tab, { "aria-selected": String(tab.textContent === name), tabindex: tab.textContent === name ? 0 : -1 });
+    set(this.panel, { "aria-label": name });
+    this.panel.replaceChildren(this.parts[name].element);
+    this.panel.scrollTop = 0;
+    this.player.refresh();
+  }
+
+  update() {
+    const { selection } = this.player;
+    if (selection !== this.selection && selection) {
+      if ("message" in selection) this.open("Messages");
+      else if ("process" in selection && this.current !== "Events") this.open("State");
+    }
+    this.selection = selection;
+    this.parts[this.current].update();
+  }
+}

@@ -1,0 +1,127 @@
+// The view of nb.Slider, nb.Choice and nb.Text. Labels and options are always text.
+
+import { button, html } from "../../dom.js";
+import { isAborted, NotRun } from "../../errors.js";
+import { controlType, parse } from "../../outputs.js";
+import { textControl } from "./text.js";
+
+/** @import { Bundle } from "../../host.js" */
+/** @import { Control, LiveCell } from "./live.js" */
+/** @typedef {{nodes: HTMLElement[], set: (index: number) => void}} Input */
+
+const mostButtons = 6; // a choice with more options is a menu
+let ids = 0;
+
+/** @type {(control: Control, choose: (index: number) => void) => Input} */
+const slider = ({ label, options }, choose) => {
+  const range = html("input", { type: "range", min: "0", max: String(options.length - 1), "aria-label": label });
+  const value = html("span", { class: "faultline-value", "aria-hidden": "true" });
+  const set = (/** @type {number} */ index) => {
+    range.value = String(index);
+    range.ariaValueText = value.textContent = options[index];
+  };
+  range.addEventListener("input", () => {
+    set(range.valueAsNumber);
+    choose(range.valueAsNumber);
+  });
+  return { nodes: [range, value], set };
+};
+
+/** @type {typeof slider} */
+const buttons = ({ label, options }, choose) => {
+  const name = `faultline-choice-${++ids}`;
+  const radios = options.map((_, index) => html("input", { type: "radio", name, onchange: () => choose(index) }));
+  const group = html("div", { class: "faultline-options", role: "radiogroup", "aria-label": label },
+    ...radios.map((radio, index) => html("label", {}, radio, options[index])));
+  return { nodes: [group], set: (index) => { radios[index].checked = true; } };
+};
+
+/** @type {typeof slider} */
+const menu = ({ label, options }, choose) => {
+  /** @type {HTMLSelectElement} */
+  const select = html("select", { "aria-label": label, onchange: () => choose(select.selectedIndex) }, ...options.map((option) => html("option", {}, option)));
+  return { nodes: [select], set: (index) => { select.selectedIndex = index; } };
+};
+
+export class ControlView {
+  #cell;
+  #message = html("div", { class: "faultline-message", role: "status" });
+  #definition = "";
+  /** @type {(option: string) => void} shows an option as the chosen one */
+  #set = () => {};
+
+  /**
+   * @param {HTMLElement} node
+   * @param {() => LiveCell | undefined} cell returns the cell that the node is in by now, if any
+   */
+  constructor(node, cell) {
+    this.node = node;
+    this.#cell = cell;
+    node.classList.add("faultline-control");
+    // JupyterLab would take the arrow keys to change the active cell.
+    this.node.addEventListener("keydown", (event) => /^(Arrow|Home|End|Page| )/.test(event.key) && event.stopPropagation());
+  }
+
+  /** @param {Bundle} data */
+  show(data) {
+    try {
+      this.#show(parse(data[controlType]));
+    } catch {
+      this.#definition = "";
+      this.node.textContent = "This control is damaged: run its cell again.";
+    }
+  }
+
+  /** @param {Control} control */
+  #show(control) {
+    const { kind, label, options, chosen, multiline } = control, definition = JSON.stringify([kind, label, kind === "text" ? multiline : options]);
+    if (definition !== this.#definition) { // otherwise the element stays, because it may be being dragged or typed in
+      this.#definition = definition;
+      const { nodes, set } = this.#makeInput(control);
+      this.#set = set;
+      this.node.replaceChildren(html("span", { class: "faultline-label", "aria-hidden": "true" }, label), ...nodes, this.#message);
+    }
+    const wanted = this.#cell()?.chosen.get(label);
+    this.#set(wanted !== undefined && (kind === "text" || options.includes(wanted)) ? wanted : options[chosen]);
+    this.node.classList.remove("faultline-placed"); // until a picture has a field for it again
+    this.#message.replaceChildren();
+  }
+
+  /** @type {(control: Control) => {nodes: HTMLElement[], set: (option: string) => void}} */
+  #makeInput(control) {
+    const { kind, label, options } = control;
+    if (kind === "text") return textControl(control, (text) => this.#choose(label, text), (problem) => this.#say(html("pre", {}, problem)));
+    const input = kind === "slider" ? slider : options.length <= mostButtons ? buttons : menu;
+    const { nodes, set } = input(control, (index) => this.#choose(label, options[index]));
+    return { nodes, set: (option) => set(options.indexOf(option)) };
+  }
+
+  /** @type {(label: string, option: string) => Promise<void>} */
+  async #choose(label, option) {
+    const cell = this.#cell();
+    if (!cell) return this.#say("Controls work only in a notebook's cell.");
+    cell.chosen.set(label, option);
+    await this.#report(cell.update(), cell);
+  }
+
+  /** @type {(work: Promise<void>, cell: LiveCell) => Promise<void>} */
+  async #report(work, cell) {
+    try {
+      await work;
+    } catch (error) {
+      if (!(error instanceof Error) || isAborted(error)) return;
+      if (!(error instanceof NotRun)) return this.#say(html("pre", {}, error.message));
+      const onclick = () => {
+        this.#say("Running…");
+        this.#report(cell.activate(), cell);
+      };
+      this.#say(`${error.message} `, button(cell.offer(), onclick));
+    }
+  }
+
+  /** @param {(Node | string)[]} content replaces the messages of all controls of the cell */
+  #say(...content) {
+    for (const message of this.node.closest(".faultline-outputs")?.querySelectorAll(".faultline-message") ?? []) message.replaceChildren();
+    this.#message.replaceChildren(...content);
+  }
+}

@@ -1,0 +1,76 @@
+// The drawer in which verdicts, hints and the list appear. It lies over the bottom of
+// a notebook, so the notebook keeps its width and its toolbar.
+
+import { button, html } from "../../dom.js";
+import { messageOf } from "../../errors.js";
+
+/** @typedef {{node: HTMLElement, dispose(): void}} Rendered an output that the host has drawn */
+
+export class Panel {
+  #content = html("div", { class: "faultline-panel-content", tabindex: 0, "aria-live": "polite" }); // the tabindex lets it scroll by keyboard
+  #shrink = button("Shrink", () => this.#setSmall(!this.#node.classList.contains("faultline-small")), { title: "Make room for the notebook" });
+  /** @type {HTMLElement} */
+  #node = html("section", {
+    id: "faultline-panel", class: "faultline-panel", "aria-label": "Verdict, hints and exercises",
+    onkeydown: ({ key, defaultPrevented }) => key === "Escape" && !defaultPrevented && this.#close(),
+  }, html("div", { class: "faultline-panel-tools" }, this.#shrink, button("Close", () => this.#close())), this.#content);
+  /** @type {Rendered[]} */
+  #renderers = [];
+  /** @type {AbortController | undefined} */
+  #running;
+  #closed = () => {};
+
+  /**
+   * @param {HTMLElement} parent
+   * @param {() => void} closed gives the keyboard back to the parent
+   */
+  open(parent, closed) {
+    this.#closed = closed;
+    if (this.#node.parentElement !== parent) parent.append(this.#node);
+    this.#setSmall(false);
+    this.#content.focus({ preventScroll: true });
+  }
+
+  /**
+   * Shows what a piece of work gives, once it is done, or the message of its
+   * error. What was under way before is ended.
+   * @param {string} meanwhile
+   * @param {(signal: AbortSignal) => Promise<(HTMLElement | Rendered)[]>} work
+   */
+  async fill(meanwhile, work) {
+    this.#running?.abort();
+    const running = this.#running = new AbortController();
+    this.#show([html("p", {}, meanwhile)]);
+    this.#node.setAttribute("aria-busy", "true");
+    let content;
+    try {
+      content = await work(running.signal);
+    } catch (error) {
+      content = [html("p", { class: "faultline-problem" }, messageOf(error))];
+    }
+    if (running.signal.aborted) return;
+    this.#node.removeAttribute("aria-busy");
+    this.#show(content);
+  }
+
+  /** @param {(HTMLElement | Rendered)[]} content */
+  #show(content) {
+    for (const old of this.#renderers) old.dispose();
+    this.#renderers = content.filter((part) => "node" in part);
+    this.#content.replaceChildren(...content.map((part) => "node" in part ? part.node : part));
+    this.#content.scrollTop = 0;
+  }
+
+  /** @param {boolean} small */
+  #setSmall(small) {
+    this.#node.classList.toggle("faultline-small", small);
+    this.#shrink.textContent = small ? "Expand" : "Shrink";
+  }
+
+  #close() {
+    this.#running?.abort();
+    this.#show([]);
+    this.#node.remove();
+    this.#closed();
+  }
+}

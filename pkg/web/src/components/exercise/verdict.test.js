@@ -1,0 +1,27 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+import { verdictType } from "../../outputs.js";
+import { allPassed, checksIn, firstFailed, shareOf } from "./verdict.js";
+
+const card = (...checks) => ({ [verdictType]: JSON.stringify({ checks }) });
+const calm = { name: "calm", points: 30, passed: true }, loss = { name: "loss, twice", points: 70, passed: false };
+
+test("the first failed check is found among other outputs", () => {
+  const outputs = [{ "text/plain": "not passed: calm" }, card(calm), card(loss)];
+  assert.equal(firstFailed(outputs), "loss, twice");
+  assert.equal(allPassed(outputs), false);
+  assert.equal(shareOf(checksIn(outputs)), 0.3);
+});
+
+test("only a card with passed checks is complete", () => {
+  assert.equal(allPassed([card(calm)]), true);
+  assert.equal(allPassed([card()]), false);
+  assert.equal(allPassed([{ "text/html": '<tr class="faultline-passed"></tr>' }]), false);
+  assert.equal(shareOf([]), 0);
+});
+
+test("a damaged verdict is ignored", () => {
+  for (const value of ["{", "null", { checks: 3 }, { checks: [null] }, { checks: [{ name: 3 }] }]) {
+    assert.equal(firstFailed([{ [verdictType]: value }, card(loss)]), loss.name);
+  }
+});

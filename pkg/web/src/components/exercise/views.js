@@ -1,0 +1,50 @@
+// The hints and the list of exercises, as the panel shows them.
+
+import { button, html } from "../../dom.js";
+import { isDone, labelOf, summary } from "../home/progress.js";
+
+/** @import { Hints, Inventory } from "../../host.js" */
+
+/** @type {(text: string, act: () => unknown) => HTMLButtonElement} Returns a button that looks like a link. */
+export const link = (text, act) => button(text, act, { class: "faultline-link" });
+
+/**
+ * Shows the hint for the failing check and the general hints given so far, and marks the new one.
+ * @param {Hints} given
+ */
+export const hints = ({ exercise, total, hints, step }) => {
+  const list = html("ol", {}, ...hints.map((hint) => html("li", {}, hint)));
+  const forStep = step ? [html("p", {}, html("b", {}, `For the check “${step.check}”:`), ` ${step.hint}`)] : [];
+  if (!step?.new) list.lastElementChild?.classList.add("faultline-new");
+  const left = total - hints.length;
+  return [
+    html("h2", {}, `Hints for ${exercise}`), ...forStep, list,
+    html("p", {}, left > 0 ? `There ${left === 1 ? "is 1 more hint" : `are ${left} more hints`}.` : "These are all the hints."),
+  ];
+};
+
+/**
+ * @param {Inventory} inventory
+ * @param {(path: string) => void} open
+ * @param {(name: string) => void} hintsAgain
+ */
+export const exercises = (inventory, open, hintsAgain) => {
+  const { exercises, next } = inventory;
+  const table = html("table");
+  const head = table.createTHead().insertRow();
+  head.append(...["Exercise", "Points", "Hints"].map((text) => html("th", {}, text)));
+  const body = table.createTBody();
+  for (const exercise of exercises) {
+    const row = body.insertRow();
+    const label = labelOf(exercise);
+    row.insertCell().append(exercise.path ? link(label, () => open(exercise.path))
+      : `${label} (missing: “faultline reset ${exercise.name}” in a terminal brings it back)`);
+    row.insertCell().textContent = `${exercise.best} of ${exercise.points}${isDone(exercise) ? " ✓" : ""}`;
+    if (exercise.name === next) {
+      row.className = "faultline-next";
+      row.cells[0].append(" ← next");
+    }
+    row.insertCell().append(exercise.hints > 0 ? link(`${exercise.hints} given`, () => hintsAgain(exercise.name)) : "");
+  }
+  return [html("h2", {}, "Exercises"), html("p", {}, summary(inventory)), table];
+};

@@ -1,0 +1,60 @@
+// The student's place in the course: what is finished, and what comes next.
+
+/** @import { Exercise, Inventory, Lesson } from "../../host.js" */
+
+/** @type {(path: string) => string} Returns "17.2" for notebooks/17.2-total-order.ipynb, and "03a" for 03a-exactly-once. */
+export const numberOf = (path) => path.replace(/^.*\//, "").split("-")[0];
+
+/** @type {(exercise: Exercise) => string} */
+export const labelOf = ({ name, title }) => `${numberOf(name)} ${title}`;
+
+/** @type {(exercise: Exercise) => boolean} */
+export const isDone = ({ best, points }) => best >= points;
+
+/** @type {(exercise: Exercise) => boolean} */
+export const isQuiz = ({ name }) => name.startsWith("00");
+
+/** @type {(inventory: Inventory) => Exercise[]} Returns the exercises that the student has been given. */
+export const assigned = ({ exercises }) => exercises.filter(({ path }) => path);
+
+/** @type {(inventory: Inventory, exercise: Exercise) => Lesson | undefined} */
+export const lessonOf = ({ notebooks }, { lesson }) => notebooks.find(({ path }) => numberOf(path) === lesson);
+
+/** @type {(inventory: Inventory) => string} */
+export const summary = (inventory) => {
+  const all = assigned(inventory), sum = (/** @type {"best" | "points"} */ field) => all.reduce((total, e) => total + e[field], 0);
+  return `Whole course: ${all.filter(isDone).length} of ${all.length} exercises finished; ${sum("best")} of ${sum("points")} points.`;
+};
+
+/**
+ * Returns the first unfinished exercise after the named one. After the last, it starts again at the first.
+ * @type {(inventory: Inventory, name: string) => Exercise | undefined}
+ */
+export const following = (inventory, name) => {
+  const left = assigned(inventory).filter((e) => !isDone(e) && e.name !== name);
+  return left.find((e) => e.name > name) ?? left[0];
+};
+
+/** The notebooks that this browser has shown, with the latest one last. They are only a convenience, so storage may fail. */
+export class Visits {
+  #key;
+
+  /** @param {string} course tells apart the courses that share an origin */
+  constructor(course) { this.#key = `faultline-visits ${course}`; }
+
+  /** @returns {string[]} */
+  get paths() {
+    try {
+      return [...JSON.parse(localStorage.getItem(this.#key) ?? "[]")];
+    } catch {
+      return [];
+    }
+  }
+
+  /** @param {string} path */
+  add(path) {
+    try {
+      localStorage.setItem(this.#key, JSON.stringify([...this.paths.filter((other) => other !== path), path]));
+    } catch { /* the storage is full or forbidden */ }
+  }
+}

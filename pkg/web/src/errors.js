@@ -1,0 +1,15 @@
+// The errors that hosts and components tell apart.
+
+/** The cell's program is not in the kernel, so the cell has to be run first. */
+export class NotRun extends Error {
+  constructor() { super("This cell has not been run since the kernel started."); }
+}
+
+/** Returns the error of a request whose result is no longer wanted. */
+export const replaced = () => new DOMException("A newer request has replaced this one.", "AbortError");
+
+/** @param {unknown} error */
+export const isAborted = (error) => error instanceof Error && error.name === "AbortError";
+
+/** @param {unknown} error */
+export const messageOf = (error) => error instanceof Error ? error.message : String(error);

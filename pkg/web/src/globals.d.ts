@@ -1,0 +1,54 @@
+// What the bundler (pkg/internal/frontend), JupyterLab and Go's wasm_exec.js provide.
+
+/** Go's support for WebAssembly, from the Go installation. It defines the class Go. */
+declare module "go:wasm_exec.js" {}
+
+/** The text of a module and its imports as one classic script, for a worker or a frame. */
+declare module "script:*" {
+  const text: string;
+  export default text;
+}
+
+/** JupyterLab finds the extensions' containers here. */
+declare var _JUPYTERLAB: Record<string, unknown>;
+
+/** JupyterLab's packages, for the imports of a bundle. hosts/lab/remoteEntry.js defines it. */
+declare var faultlineShared: { modules: Record<string, unknown>; load(names: string[]): Promise<void> };
+
+declare class Go {
+  argv: string[];
+  env: Record<string, string>;
+  exit(code: number): void;
+  run(instance: WebAssembly.Instance): Promise<void>;
+  exited: boolean;
+  mem: DataView;
+  importObject: { gojs: Record<string, (stack: number) => void> };
+  _scheduledTimeouts: Map<number, number>;
+  _pendingEvent: { id: number } | null;
+  _resume(): void;
+}
+
+/** One version of a site, as pkg/internal/offline describes it. */
+interface Manifest {
+  version: string;
+  bytes: number;
+  files: Record<string, string>;
+}
+
+interface ServiceWorkerScope {
+  site: Manifest;
+  registration: ServiceWorkerRegistration;
+  clients: { claim(): Promise<void>; matchAll(options: object): Promise<{ postMessage(message: unknown): void }[]> };
+  skipWaiting(): Promise<void>;
+  addEventListener(type: string, listener: (event: {
+    request: Request;
+    data: unknown;
+    waitUntil(work: Promise<void>): void;
+    respondWith(response: Promise<Response>): void;
+  }) => void): void;
+}
+
+type Bytes = Uint8Array<ArrayBuffer>;
+
+/** The content of one of Jupyter's messages. */
+type Content = Record<string, any>;

@@ -1,0 +1,90 @@
+// The interface between components and hosts. A component draws something and knows nothing
+// about where it runs. A host implements the parts below that its pages need.
+//
+//   part      lab                  web version            plain pages and slides
+//   Cell      lab/notebook.js      the lab's              pages/cell.js
+//   TextCell  lab/quiz.js          the lab's              not needed
+//   Course    lab/course.js        site/buttons.js        not needed
+
+/** The representations of one output, by media type. */
+export type Bundle = Record<string, unknown>;
+
+/** One output of a cell, in the form of a notebook file. Printed text has `text` instead of `data`. */
+export type Output = { data?: Bundle; text?: string };
+
+/** The Input of pkg/internal/live: the values of the controls and, from a viewer, its key and question. */
+export type Input = { values: Record<string, string>; key?: string; question?: unknown };
+
+/** The outputs of a repeated program or, if it was asked a question, its answer as JSON. */
+export type Reply = { outputs?: Output[]; answer?: string };
+
+/** A code cell whose program can be run again with other values. */
+export interface Cell {
+  /** Holds one child for each output. */
+  readonly area: HTMLElement;
+  /** Returns the outputs that are shown. */
+  outputs(): Bundle[];
+  /** Replaces the outputs from an index on. A view that can show its new output is kept, so that a drag goes on. */
+  replaceOutputs(from: number, outputs: Output[]): void;
+  /** Rejects with NotRun, with an AbortError if a newer request has replaced this one, or with a message for the reader. */
+  repeat(input: Input): Promise<Reply>;
+  /** Reports whether the program can be repeated without a call of run. */
+  hasRun(): boolean;
+  /** Returns the label of a button that calls run. */
+  offer(): string;
+  run(): Promise<void>;
+  /** Resolves when the cell is not executing, so that its outputs may be replaced. */
+  settled(): Promise<void>;
+  /** Calls the listener whenever the cell starts to execute, which discards its outputs. */
+  onExecute(listener: () => void): void;
+}
+
+/** A text cell, in which a component keeps what the reader has entered. */
+export interface TextCell {
+  text: string;
+  getMetadata(key: string): unknown;
+  /** Stores a value, or deletes it if it is undefined. */
+  setMetadata(key: string, value: unknown): void;
+  /** Gives the keyboard back to the host. */
+  focus(): void;
+}
+
+/** The exercises and the student's progress. Methods reject with a sentence for the student. */
+export interface Course {
+  list(signal?: AbortSignal): Promise<Inventory>;
+  /** Grades a saved notebook. It returns the card, which carries a Verdict, and the outputs around it. */
+  grade(path: string, signal?: AbortSignal): Promise<Bundle[]>;
+  /** Gives one more hint. The check is the one at which the student is stuck, or "". */
+  hint(path: string, check: string, signal?: AbortSignal): Promise<Hints>;
+  /** Returns the hints that have been given for an exercise. */
+  hintsGiven(name: string, signal?: AbortSignal): Promise<Hints>;
+  /** Restores the original notebook, and returns a sentence that names the backup. */
+  reset(path: string): Promise<string>;
+}
+
+/** The output of `faultline list --json`. */
+export type Inventory = { notebooks: Lesson[]; exercises: Exercise[]; next: string };
+export type Lesson = { path: string; title: string };
+export type Exercise = {
+  name: string;
+  title: string;
+  /** The number of its lesson, such as "13.2". */
+  lesson: string;
+  /** The path is "" if the notebook is missing. */
+  path: string;
+  points: number;
+  best: number;
+  /** The number of general hints given. */
+  hints: number;
+};
+
+/** The output of `faultline hint --json`. */
+export type Hints = {
+  exercise: string;
+  total: number;
+  hints: string[];
+  step?: { check: string; hint: string; new: boolean };
+};
+
+/** The data beside a card, which pkg/internal/live defines. It has no checks if none could run. */
+export type Verdict = { checks: { name: string; points: number; passed: boolean }[] };

@@ -1,0 +1,197 @@
+// The buttons of an exercise in the notebook's toolbar and the command palette: Verdict,
+// Hint, Start over, Exercises, Home. Other notebooks have the last two.
+
+import { Dialog, ICommandPalette, showDialog } from "@jupyterlab/apputils";
+import { isCodeCellModel } from "@jupyterlab/cells";
+import { IRenderMimeRegistry } from "@jupyterlab/rendermime";
+import { Widget } from "@lumino/widgets";
+import { Panel } from "../../components/exercise/panel.js";
+import { allPassed, firstFailed } from "../../components/exercise/verdict.js";
+import * as views from "../../components/exercise/views.js";
+import { achievement } from "../../components/home/view.js";
+import { button, html } from "../../dom.js";
+import { sendCells } from "./cells.js";
+import { homeCommand } from "./home.js";
+
+/** @import { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application" */
+/** @import { NotebookPanel } from "@jupyterlab/notebook" */
+/** @import { IRenderMime } from "@jupyterlab/rendermime-interfaces" */
+/** @import { Bundle, Course, Hints } from "../../host.js" */
+
+/**
+ * Returns the first check that a check cell reports as failed, or "".
+ * @param {NotebookPanel} notebook
+ */
+const failedInCells = (notebook) => firstFailed([...notebook.context.model.cells].filter(isCodeCellModel)
+  .flatMap(({ outputs }) => Array.from({ length: outputs.length }, (_, i) => outputs.get(i).data)));
+
+/** @type {(rendermime: IRenderMimeRegistry, data: Bundle) => Promise<Widget>} */
+const render = async (rendermime, data) => {
+  const model = rendermime.createModel({ data: /** @type {IRenderMime.IMimeModel["data"]} */ (data), trusted: true });
+  const type = rendermime.preferredMimeType(model.data, "any");
+  if (!type) throw new Error("JupyterLab cannot show this verdict");
+  const renderer = rendermime.createRenderer(type);
+  await renderer.renderModel(model);
+  return renderer;
+};
+
+/**
+ * Makes each save wait for the one before. If a button saves during an autosave,
+ * JupyterLab reports that the file has changed on disk, and offers to revert it.
+ * @param {NotebookPanel["context"]} context
+ */
+const queueSaves = (context) => {
+  const save = context.save.bind(context);
+  let last = Promise.resolve();
+  context.save = () => (last = last.then(save, save));
+};
+
+/**
+ * Waits until the toolbar has its standard items, which arrive with the user's settings.
+ * Buttons that are added earlier jump to the far end, in reverse order.
+ * @param {NotebookPanel} notebook
+ */
+const toolbarFilled = async (notebook) => {
+  const isFilled = () => notebook.isDisposed || [...notebook.toolbar.names()].some((name) => name !== "toolbar-popup-opener");
+  for (let tries = 0; tries < 400 && !isFilled(); tries++) await new Promise((resolve) => setTimeout(resolve, 50));
+};
+
+/**
+ * @param {(app: JupyterFrontEnd) => Course} courseOf
+ * @param {boolean} counts says that a verdict comes from the grader itself
+ * @returns {JupyterFrontEndPlugin<void>}
+ */
+export const exercisesPlugin = (courseOf, counts) => {
+  /** @type {(app: JupyterFrontEnd, rendermime: IRenderMimeRegistry, palette: ICommandPalette | null) => void} */
+  const activate = (app, rendermime, palette) => {
+    const course = courseOf(app);
+    const panel = new Panel();
+
+    /** @param {NotebookPanel} notebook */
+    const pathOf = (notebook) => app.serviceManager.contents.localPath(notebook.context.path);
+
+    /** @param {NotebookPanel} notebook */
+    const save = async (notebook) => {
+      if (notebook.context.model.dirty) await notebook.context.save();
+    };
+
+    /** @param {NotebookPanel} notebook */
+    const openBeside = (notebook) => (/** @type {string} */ path) =>
+      app.commands.execute("docmanager:open", { path, options: { ref: notebook.id, mode: "tab-after" } });
+
+    /** @type {WeakMap<NotebookPanel, {failed: string, inCells: string}>} the first failure of the latest verdict, and of the cells at that time */
+    const verdicts = new WeakMap();
+
+    /** Returns the failed check that the student has seen most recently. @param {NotebookPanel} notebook */
+    const stuckAt = (notebook) => {
+      const inCells = failedInCells(notebook), latest = verdicts.get(notebook);
+      return latest?.inCells === inCells ? latest.failed : inCells;
+    };
+
+    /** @param {NotebookPanel} notebook */
+    const verdict = (notebook) => panel.fill("Your work is being checked. This usually takes a few seconds.", async (signal) => {
+      await save(notebook);
+      const outputs = await course.grade(pathOf(notebook), signal);
+      const shown = await Promise.all(outputs.map((data) => render(rendermime, data)));
+      verdicts.set(notebook, { failed: firstFailed(outputs), inCells: failedInCells(notebook) });
+      if (!allPassed(outputs)) return shown;
+      return [...achievement(await course.list(signal), notebook.context.model.getMetadata("faultline").exercise, openBeside(notebook)), ...shown];
+    });
+
+    /** @param {(signal: AbortSignal) => Promise<Hints>} ask */
+    const hints = (ask) => panel.fill("One moment.", async (signal) => views.hints(await ask(signal)));
+
+    /** @param {NotebookPanel} notebook */
+    const openPanel = (notebook) => panel.open(notebook.node, () => notebook.activate());
+
+    /** @param {NotebookPanel} notebook beside which another one opens */
+    const exercises = (notebook) => panel.fill("One moment.", async (signal) =>
+      views.exercises(await course.list(signal), openBeside(notebook), (name) => hints((signal) => course.hintsGiven(name, signal))));
+
+    /** @param {NotebookPanel} notebook */
+    const startOver = async (notebook) => {
+      const answer = await showDialog({
+        title: "Start this exercise over?",
+        body: "The notebook goes back to its original state, and its kernel restarts. What you have written is kept as a backup.",
+        buttons: [Dialog.cancelButton(), Dialog.warnButton({ label: "Start over" })],
+      });
+      if (!answer.button.accept) return;
+      openPanel(notebook);
+      await panel.fill("One moment.", async () => {
+        await save(notebook);
+        const before = notebook.context.model.toJSON();
+        const said = await course.reset(pathOf(notebook));
+        await notebook.context.revert(); // reads the file again, without a question
+        await notebook.sessionContext.session?.kernel?.restart();
+        const undo = views.link("Restore my work", () => panel.fill("One moment.", async () => {
+          if (notebook.isDisposed) throw new Error(`The notebook is closed, so copy your work from the backup: ${said}`);
+          notebook.context.model.fromJSON(before);
+          await notebook.context.save();
+          return [html("p", {}, "Your work has been restored.")];
+        }));
+        return [html("p", {}, said), undo];
+      });
+    };
+
+    /** @param {(notebook: NotebookPanel) => void} act */
+    const inPanel = (act) => (/** @type {NotebookPanel} */ notebook) => {
+      openPanel(notebook);
+      act(notebook);
+    };
+
+    /** @type {{label: string, tooltip: string, keys?: string, everywhere?: boolean, act: (notebook: NotebookPanel) => void}[]} */
+    const actions = [
+      { label: "Verdict", tooltip: `Save the notebook and ${counts ? "get the verdict that counts" : "run all checks"}`, keys: "Alt Shift V", act: inPanel(verdict) },
+      { label: "Hint", tooltip: "Get one more hint", keys: "Alt Shift H", act: inPanel((notebook) => hints((signal) => course.hint(pathOf(notebook), stuckAt(notebook), signal))) },
+      { label: "Start over", tooltip: "Reset the notebook to its original state", act: startOver },
+      { label: "Exercises", tooltip: "List all exercises with your points", everywhere: true, act: inPanel(exercises) },
+    ];
+
+    /** @param {NotebookPanel} notebook */
+    const actionsOf = (notebook) => actions.filter(({ everywhere }) => everywhere || notebook.context.model.getMetadata("faultline")?.exercise);
+
+    /** The home page has its own command, except in Notebook 7. */
+    const home = { label: "Home", tooltip: "Show the course and your progress", act: () => app.commands.execute(homeCommand, {}) };
+
+    /** @param {{label: string}} action */
+    const nameOf = ({ label }) => "faultline-" + label.toLowerCase().replace(" ", "-");
+
+    /** @param {NotebookPanel} notebook */
+    const addButtons = (notebook) => {
+      for (const action of [...actionsOf(notebook), ...app.commands.hasCommand(homeCommand) ? [home] : []]) {
+        // JupyterLab's own ToolbarButton presents itself as a toggle, and stays pressed.
+        const name = nameOf(action);
+        const item = new Widget({ node: button(action.label, () => action.act(notebook), { title: action.tooltip, class: `jp-ToolbarButtonComponent faultline-action ${name}` }) });
+        if (!notebook.toolbar.insertBefore("cellType", name, item)) notebook.toolbar.addItem(name, item);
+      }
+    };
+
+    /** @type {WeakSet<object>} */
+    const notebooks = new WeakSet();
+    for (const action of actions) {
+      const command = nameOf(action), current = () => /** @type {NotebookPanel} */ (app.shell.currentWidget);
+      const isEnabled = () => notebooks.has(current()) && actionsOf(current()).includes(action);
+      app.commands.addCommand(command, { label: action.label, caption: action.tooltip, isEnabled, execute: () => isEnabled() && action.act(current()) });
+      palette?.addItem({ command, category: "Exercise" });
+      if (action.keys) app.commands.addKeyBinding({ command, keys: [action.keys], selector: ".jp-NotebookPanel" });
+    }
+
+    app.docRegistry.addWidgetExtension("Notebook", {
+      createNew: (/** @type {NotebookPanel} */ notebook) => {
+        notebooks.add(notebook);
+        queueSaves(notebook.context);
+        sendCells(notebook);
+        notebook.context.ready.then(() => toolbarFilled(notebook)).then(() => notebook.isDisposed || addButtons(notebook));
+      },
+    });
+  };
+
+  return {
+    id: "faultline-charts:exercises",
+    description: "Gives exercises their buttons: Verdict, Hint, Start over, Exercises.",
+    autoStart: true,
+    requires: [IRenderMimeRegistry],
+    optional: [ICommandPalette],
+    activate,
+  };
+};

@@ -1,0 +1,19 @@
+// Everything that Faultline adds to JupyterLab. remoteEntry.js loads this module.
+
+import { PageConfig } from "@jupyterlab/coreutils";
+import { serverCourse } from "./course.js";
+import { exercisesPlugin } from "./exercises.js";
+import { homePlugin } from "./home.js";
+import { livePlugin } from "./live.js";
+import { quizPlugin } from "./quiz.js";
+
+export { renderers } from "./renderers.js";
+
+/** Returns the plugins. The web version has no server, so it names a module that brings a kernel and a course. */
+export const plugins = async () => {
+  const address = PageConfig.getOption("faultlineSiteUrl");
+  /** @type {typeof import("../site/plugin.js") | undefined} */
+  const site = address ? await import(address) : undefined;
+  const courseOf = site?.siteCourse ?? serverCourse;
+  return [exercisesPlugin(courseOf, !site), livePlugin, quizPlugin, ...site ? [await site.sitePlugin()] : [], homePlugin(courseOf, !site)];
+};

@@ -1,0 +1,89 @@
+// The home page: a tab with a running cluster, the paths through the course, and the student's progress.
+
+import { ILabShell } from "@jupyterlab/application";
+import { ICommandPalette } from "@jupyterlab/apputils";
+import { PageConfig } from "@jupyterlab/coreutils";
+import { NotebookPanel } from "@jupyterlab/notebook";
+import { Widget } from "@lumino/widgets";
+import { Visits } from "../../components/home/progress.js";
+import { Home } from "../../components/home/view.js";
+
+/** @import { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application" */
+/** @import { Course } from "../../host.js" */
+
+export const homeCommand = "faultline-home";
+
+/** @type {(place: HTMLElement) => Promise<{dispose(): void}>} */
+const playRecording = async (place) => {
+  const [{ showCluster }, { default: recording }] = await Promise.all([import("../../components/cluster/viewer.js"), import("../../components/home/recording.json")]);
+  return showCluster(place, { data: { recording: /** @type {any} */ (recording) } });
+};
+
+/**
+ * @param {(app: JupyterFrontEnd) => Course} courseOf
+ * @param {boolean} opensAtStart is false in the web version, which decides that from its links
+ * @returns {JupyterFrontEndPlugin<void>}
+ */
+export const homePlugin = (courseOf, opensAtStart) => {
+  const linked = Boolean(PageConfig.getOption("treePath")); // JupyterLab changes this option as soon as it shows a document
+
+  /**
+   * @param {JupyterFrontEnd} app
+   * @param {ILabShell | null} shell null in Notebook 7, which has no tabs
+   * @param {ICommandPalette | null} palette
+   */
+  const activate = (app, shell, palette) => {
+    if (!shell) return;
+    const course = courseOf(app);
+    const visits = new Visits(PageConfig.getOption("serverRoot") || PageConfig.getBaseUrl());
+    const open = (/** @type {string} */ path) => app.commands.execute("docmanager:open", { path });
+
+    class Tab extends Widget {
+      home = new Home();
+      playing = playRecording(this.home.cluster);
+
+      constructor() {
+        super();
+        this.id = homeCommand;
+        this.addClass("faultline-home-page");
+        Object.assign(this.title, { label: "Home", caption: "The course and your progress", closable: true });
+        this.node.tabIndex = 0;
+        this.node.append(this.home.node);
+      }
+
+      /** @override */
+      onAfterShow() {
+        course.list().then((inventory) => this.home.show(inventory, visits.paths, open)).catch((error) => this.home.fail(error));
+      }
+
+      /** @override */
+      onAfterAttach() { if (this.isVisible) this.onAfterShow(); }
+
+      /** @override */
+      onActivateRequest() { this.node.focus({ preventScroll: true }); }
+
+      /** @override */
+      onCloseRequest() {
+        this.playing.then((cluster) => cluster.dispose());
+        this.dispose();
+      }
+    }
+
+    const execute = () => {
+      const tabs = [...shell.widgets("main")];
+      if (!tabs.some(({ id }) => id === homeCommand)) shell.add(new Tab(), "main");
+      if (tabs.length === 1 && tabs[0].id.startsWith("launcher")) tabs[0].dispose(); // JupyterLab opens it in an empty window
+      shell.activateById(homeCommand);
+    };
+    app.commands.addCommand(homeCommand, { label: "Home", caption: "Show the course and your progress", execute });
+    palette?.addItem({ command: homeCommand, category: "Faultline" });
+
+    shell.currentChanged.connect(() => {
+      const { currentWidget } = shell;
+      if (currentWidget instanceof NotebookPanel) visits.add(app.serviceManager.contents.localPath(currentWidget.context.path));
+    });
+    if (opensAtStart && !linked) app.restored.then(execute);
+  };
+
+  return { id: "faultline-charts:home", description: "Shows the home page.", autoStart: true, optional: [ILabShell, ICommandPalette], activate };
+};

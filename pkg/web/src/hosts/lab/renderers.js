@@ -1,0 +1,94 @@
+// Connects the components that show outputs to JupyterLab's registry of renderers. They are
+// safe in notebooks that nobody trusts: they show texts and sanitised pictures, and run
+// nothing until the reader asks.
+
+import { Widget } from "@lumino/widgets";
+import { ControlView } from "../../components/controls/control.js";
+import { placeFields } from "../../components/controls/text.js";
+import { showPicture } from "../../components/picture/picture.js";
+import { messageOf } from "../../errors.js";
+import { clusterType, controlType, echartsType, parse, pictureType, textOf } from "../../outputs.js";
+import { cellOf } from "./notebook.js";
+
+/** @import { IRenderMime } from "@jupyterlab/rendermime-interfaces" */
+/** @import { Bundle } from "../../host.js" */
+
+class Picture extends Widget {
+  /** @param {IRenderMime.IMimeModel} model */
+  async renderModel({ data }) {
+    this.addClass("faultline-chart");
+    try {
+      const fields = showPicture(this.node, textOf(data["image/svg+xml"]));
+      queueMicrotask(() => placeFields(this.node, fields)); // by then, this output is among the cell's others
+    } catch (error) {
+      this.node.textContent = `${textOf(data["text/plain"])} (The picture cannot be shown: ${messageOf(error)}.)`;
+    }
+  }
+}
+
+class ECharts extends Widget {
+  /** @param {IRenderMime.IMimeModel} model */
+  async renderModel({ data, trusted }) {
+    this.addClass("faultline-echarts");
+    try {
+      const { showCharts } = await import("../../components/echarts/renderer.js");
+      await showCharts(this.node, textOf(data[echartsType]), textOf(data["text/plain"]), trusted, new URL("../echarts/", import.meta.url));
+    } catch (error) {
+      this.node.textContent = `The go-echarts chart cannot be shown: ${messageOf(error)}.`;
+    }
+  }
+}
+
+class Control extends Widget {
+  /** @type {ControlView} */
+  #view = new ControlView(this.node, () => cellOf(this));
+
+  /** @param {IRenderMime.IMimeModel} model */
+  async renderModel({ data }) { this.#view.show(data); }
+}
+
+class Cluster extends Widget {
+  /** @type {{dispose(): void} | undefined} */
+  #shown;
+  /** @type {Bundle | undefined} an output that was rendered outside its cell */
+  #withoutCell;
+
+  /**
+   * A folded output joins its cell only when it is unfolded, and can then offer to run it.
+   * @override
+   */
+  onAfterAttach() {
+    if (this.#withoutCell) this.renderModel({ data: this.#withoutCell });
+  }
+
+  /** @param {{data: Bundle}} model */
+  async renderModel({ data }) {
+    try {
+      const { showCluster } = await import("../../components/cluster/viewer.js"); // by then, this widget is in its cell
+      if (this.isDisposed) return;
+      const output = { data: parse(data[clusterType]), svg: textOf(data["image/svg+xml"]), text: textOf(data["text/plain"]) };
+      const { key } = output.data, program = key ? cellOf(this)?.programOf(key) : undefined;
+      this.#withoutCell = key && !program ? data : undefined;
+      const before = this.#shown;
+      this.#shown = showCluster(this.node, output, program);
+      before?.dispose();
+    } catch (error) {
+      this.node.textContent = `${textOf(data["text/plain"])} (The cluster cannot be shown: ${messageOf(error)}.)`;
+    }
+  }
+
+  /** @override */
+  dispose() {
+    this.#shown?.dispose();
+    super.dispose();
+  }
+}
+
+/** @type {IRenderMime.IExtension[]} */
+export const renderers = Object.entries({ [pictureType]: Picture, [echartsType]: ECharts, [controlType]: Control, [clusterType]: Cluster }).map(([type, Renderer]) => ({
+  id: `faultline:${type}`,
+  description: "Shows an output of Faultline.",
+  rank: 0,
+  dataType: "string",
+  rendererFactory: { safe: true, mimeTypes: [type], defaultRank: 0, createRenderer: () => new Renderer() },
+}));

@@ -1,0 +1,155 @@
+// The Cell of a plain page or a slide. It makes the saved outputs interactive.
+
+import { ControlView } from "../../components/controls/control.js";
+import { LiveCell } from "../../components/controls/live.js";
+import { showPicture } from "../../components/picture/picture.js";
+import { html } from "../../dom.js";
+import { messageOf } from "../../errors.js";
+import { clusterType, controlType, parse, textOf } from "../../outputs.js";
+import { Programs } from "./programs.js";
+
+/** @import { Bundle, Cell, Input, Output } from "../../host.js" */
+
+const programs = new Programs();
+
+/** @param {Element} place holds a picture as Go drew it */
+const svgIn = (place) => new XMLSerializer().serializeToString(place.querySelector("svg") ?? place);
+
+/** Shows a still picture until the reader starts the cluster, and then the viewer. */
+class ClusterView {
+  node = html("div");
+  /** @type {{dispose(): void} | undefined} */
+  #viewer;
+  /** @type {Bundle} */
+  #data = {};
+  #started = false;
+  #cell;
+
+  /** @param {PageCell} cell */
+  constructor(cell) { this.#cell = cell; }
+
+  /** @param {Bundle} data */
+  show(data) {
+    this.#data = data;
+    if (this.#started || this.#cell.isLive && programs.isRequested(this.#cell.area)) this.start();
+    else this.#showStill("");
+  }
+
+  /** @param {string} problem */
+  #showStill(problem) {
+    const picture = html("div"), still = html("div", { class: "faultline-cluster fc-still" }, picture);
+    showPicture(picture, textOf(this.#data["image/svg+xml"]));
+    if (this.#cell.isLive || parse(this.#data[clusterType]).recording) {
+      still.append(html("button", { type: "button", class: "button primary start" }, "Start the simulation"), html("span", { role: "status" }, problem));
+      still.addEventListener("click", () => this.start());
+    }
+    this.node.replaceChildren(still);
+  }
+
+  async start() {
+    const { isLive, area, live } = this.#cell;
+    this.#started = true;
+    try {
+      const [{ showCluster }] = await Promise.all([import("../../components/cluster/viewer.js"), isLive && programs.load(area)]);
+      const output = { data: parse(this.#data[clusterType]), svg: textOf(this.#data["image/svg+xml"]) };
+      this.#viewer = showCluster(this.node, output, { ...live.programOf(output.data.key), activate: () => this.start() });
+    } catch (error) {
+      this.#started = false;
+      this.#showStill(messageOf(error));
+    }
+  }
+
+  /** Starts the cluster if that needs no download, or if told to download. @param {boolean} download */
+  wake(download) {
+    if (!this.#started && this.#cell.isLive && (download || programs.isRequested(this.#cell.area))) this.start();
+  }
+
+  dispose() { this.#viewer?.dispose(); }
+}
+
+/** The place of one output. It keeps its view while the type of the output stays the same, so that a drag goes on. */
+class Slot {
+  /** @type {Bundle} */
+  data = {};
+  /** @type {ControlView | ClusterView | undefined} */
+  view;
+
+  /** @param {PageCell} cell @param {HTMLElement} node */
+  constructor(cell, node) {
+    this.cell = cell;
+    this.node = node;
+  }
+
+  /** @param {Output} output */
+  show({ data = {}, text = textOf(data["text/plain"]) }) {
+    if ([controlType, clusterType].some((type) => type in data !== type in this.data)) {
+      this.dispose();
+      if (controlType in data) this.view = new ControlView(html("div"), () => this.cell.live);
+      else if (clusterType in data) this.view = new ClusterView(this.cell);
+      if (this.view) this.node.replaceChildren(this.view.node);
+    }
+    this.data = data;
+    if (this.view) this.view.show(data);
+    else if (data["image/svg+xml"]) showPicture(this.node, textOf(data["image/svg+xml"]));
+    else if (data["text/html"]) this.node.replaceChildren(Object.assign(html("div", { class: "table", tabindex: 0 }), { innerHTML: data["text/html"] }));
+    else this.node.replaceChildren(html("pre", { tabindex: 0 }, text));
+  }
+
+  dispose() {
+    if (this.view instanceof ClusterView) this.view.dispose();
+    this.view = undefined;
+  }
+}
+
+/** @implements {Cell} */
+export class PageCell {
+  /** @type {Slot[]} */
+  #slots;
+
+  /** @param {HTMLElement} area holds the saved outputs */
+  constructor(area) {
+    this.area = area;
+    /** Whether the page has a program for this cell. */
+    this.isLive = "program" in area.dataset;
+    /** @type {LiveCell} */
+    this.live = new LiveCell(this);
+    this.#slots = [...area.children].map((child) => new Slot(this, /** @type {HTMLElement} */ (child)));
+    for (const slot of this.#slots) {
+      const { live, picture } = slot.node.dataset;
+      if (live) slot.show({ data: { ...JSON.parse(live), "image/svg+xml": svgIn(slot.node) } });
+      else if (picture !== undefined) showPicture(slot.node, svgIn(slot.node));
+    }
+    // The download begins with the first touch, before the control has moved. Its failure is reported when one moves.
+    const load = (/** @type {Event} */ { target }) => /** @type {Element} */ (target).closest(".faultline-control :is(input, select, textarea)") && programs.load(area).catch(() => {});
+    if (this.isLive) for (const type of ["pointerdown", "input"]) area.addEventListener(type, load);
+  }
+
+  /** Starts the cell's clusters. @param {boolean} download says whether the program may be downloaded for that */
+  wake(download) {
+    for (const { view } of this.#slots) if (view instanceof ClusterView) view.wake(download);
+  }
+
+  outputs() { return this.#slots.map(({ data }) => data); }
+
+  /** @param {number} from @param {Output[]} outputs */
+  replaceOutputs(from, outputs) {
+    for (const slot of this.#slots.splice(from + outputs.length)) {
+      slot.dispose();
+      slot.node.remove();
+    }
+    outputs.forEach((output, i) => {
+      this.#slots[from + i] ??= new Slot(this, this.area.appendChild(html("div", { class: "faultline-output" })));
+      this.#slots[from + i].show(output);
+    });
+  }
+
+  /** @param {Input} input */
+  repeat(input) { return programs.repeat(this.area, input); }
+
+  // The program is built in advance, so the cell never has to execute.
+  hasRun() { return true; }
+  offer() { return "Try again"; }
+  async run() {}
+  async settled() {}
+  onExecute() {}
+}

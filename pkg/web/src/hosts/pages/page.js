@@ -1,0 +1,76 @@
+// The script of a lesson's page: outputs, guesses and the table of contents. The page
+// can be read without it.
+
+import { html } from "../../dom.js";
+import { PageCell } from "./cell.js";
+
+/** @type {(selector: string, parent?: ParentNode) => any[]} */
+const all = (selector, parent = document) => [...parent.querySelectorAll(selector)];
+
+/** @type {HTMLElement[]} */
+const areas = all(".faultline-outputs");
+
+/**
+ * Disables the controls of a cell that has no program on this page, and links to the lab instead.
+ * @param {HTMLElement} area
+ */
+const offerLab = (area) => {
+  for (const input of all(".faultline-control :is(input, select, textarea, button)", area)) input.disabled = true;
+  const link = html("a", { href: all("#lab")[0].href }, "Open this lesson in the lab");
+  area.after(html("p", { class: "note" }, "This is a saved result. ", link, " to experiment with it."));
+};
+
+const showOutputs = () => {
+  for (const area of areas) {
+    const cell = new PageCell(area);
+    if (cell.isLive) new IntersectionObserver((entries) => entries.at(-1)?.isIntersecting && cell.wake(false), { threshold: 0.3 }).observe(area);
+    else if (area.querySelector("[data-live]")) offerLab(area);
+  }
+};
+
+/**
+ * Stores a guess in the browser, and repeats it above the result that it is about.
+ * @param {HTMLInputElement} field
+ */
+const keepGuess = (field) => {
+  const key = `faultline-guess ${location.pathname} ${field.name}`;
+  const area = areas.find((area) => field.compareDocumentPosition(area) & Node.DOCUMENT_POSITION_FOLLOWING);
+  const repeat = () => field.value ? area?.setAttribute("data-faultline-guess", field.value) : area?.removeAttribute("data-faultline-guess");
+  field.addEventListener("input", repeat);
+  field.addEventListener("keydown", (event) => {
+    const result = area?.closest("details");
+    if (event.key !== "Enter" || event.isComposing || !result) return;
+    event.preventDefault(); // otherwise the key's character reaches the summary, and closes the result again
+    result.open = true;
+    result.querySelector("summary")?.focus({ preventScroll: true });
+    result.scrollIntoView({ block: "nearest" });
+  });
+  try {
+    field.value = localStorage.getItem(key) ?? "";
+  } catch {
+    return; // storage is turned off, so the guess lasts as long as the page
+  }
+  repeat();
+  field.addEventListener("input", () => field.value ? localStorage.setItem(key, field.value) : localStorage.removeItem(key));
+};
+
+/** Opens the table of contents where it has a column of its own, and marks the section that is being read. */
+const followContents = () => {
+  const [contents] = all(".contents"), wide = matchMedia("(width >= 1100px)");
+  if (!contents) return;
+  contents.open = wide.matches;
+  wide.addEventListener("change", () => { contents.open = wide.matches; });
+  const links = all("a", contents), headings = links.map(({ hash }) => document.getElementById(decodeURIComponent(hash.slice(1))));
+  addEventListener("scroll", () => {
+    const current = headings.findLastIndex((heading) => heading && heading.getBoundingClientRect().top < innerHeight / 3);
+    links.forEach((link, i) => { link.ariaCurrent = i === current ? "location" : null; });
+  }, { passive: true });
+};
+
+followContents();
+showOutputs();
+all(".faultline-guess input").forEach(keepGuess);
+for (const result of all(".result")) {
+  result.addEventListener("toggle", () => { result.firstElementChild.textContent = result.open ? "Hide the result" : "Show the result"; });
+}
+addEventListener("beforeprint", () => all("main details:not(.source)").forEach((details) => { details.open = true; }));

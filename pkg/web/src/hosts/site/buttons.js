@@ -1,0 +1,109 @@
+// The Course of the web version. It does in the page what the faultline command does in the lab.
+
+import { checksIn, shareOf } from "../../components/exercise/verdict.js";
+import * as quiz from "../../components/quiz/verdict.js";
+import { html } from "../../dom.js";
+import { course, getJSON, note, progress, published } from "./course.js";
+import { backupPath } from "./documents.js";
+import { nextExercise, nextHints, pointsOf } from "./progress.js";
+import { executeOnce } from "./session.js";
+
+/** @import { JupyterFrontEnd } from "@jupyterlab/application" */
+/** @import { Bundle, Course, Hints } from "../../host.js" */
+/** @import { Exercise } from "./course.js" */
+/** @import { Document } from "./documents.js" */
+
+/** @param {string} name */
+const find = (name) => {
+  const exercise = course.exercises.find((e) => e.name === name);
+  if (!exercise) throw new Error(`This course has no exercise “${name}”: press Exercises for those that it has.`);
+  return exercise;
+};
+
+/** @param {Content} notebook */
+const exerciseOf = (notebook) => find(notebook.metadata.faultline?.exercise);
+
+/**
+ * A graded quiz is uploaded by the student, so the site has neither its original nor its key.
+ * @param {Content} notebook
+ */
+const isGradedQuiz = (notebook) => Boolean(notebook.metadata.faultline?.quiz?.student);
+
+/** @type {(exercise: Exercise, check: string, again: boolean) => Hints} */
+const giveHints = (exercise, check, again) => {
+  const [hints, asked] = nextHints(exercise, progress(exercise), check, again);
+  note(exercise, asked);
+  return hints;
+};
+
+/**
+ * Returns the time at which a stored notebook was saved, unless it is as the site publishes it.
+ * @param {Document | null} file
+ */
+const timeOfEdit = async (file) => {
+  if (!file) return undefined;
+  const original = await published(file.path).catch(() => undefined);
+  return JSON.stringify(file.content) === JSON.stringify(original) ? undefined : Date.parse(file.last_modified);
+};
+
+const limits = "These checks ran in the page, by the grader's rules. Your instructor may use other seeds, and the grader allows each process only 64 MB of memory.";
+
+/** @type {(exercise: Exercise, cells: Content[], signal?: AbortSignal) => Promise<Bundle[]>} */
+const runChecks = async (exercise, cells, signal) => {
+  const faultlineNotebook = cells.map((cell) => ({ ...cell, outputs: [], attachments: {} }));
+  /** @type {Bundle[]} */
+  const shown = [];
+  let notes = "";
+  const reply = await executeOnce({ code: exercise.verdict, faultlineNotebook, faultlineVerdict: true }, (type, { data, text }) => {
+    if (type === "display_data") shown.push(data);
+    if (type === "stream") notes += text;
+  }, signal);
+  if (reply.status !== "ok") {
+    const why = String(reply.evalue).replace(/^line \d+: /, ""); // a line without a cell is one of exercise.verdict, which the student cannot see
+    throw new Error(`${exercise.name} was not judged: ${why}\n${notes}`.trim());
+  }
+  const remarks = `${notes}${shareOf(checksIn(shown)) > 0 ? limits : ""}\nChecked by Faultline ${course.version}.`.split("\n").filter(Boolean);
+  return shown.toSpliced(1, 0, { "text/html": remarks.map((text) => html("p", {}, text).outerHTML).join("") }); // between the card and the diagram
+};
+
+/**
+ * @param {JupyterFrontEnd} app
+ * @param {(path: string) => Promise<Document | null>} stored returns a file from the browser's storage
+ * @returns {Course}
+ */
+export const courseOf = ({ serviceManager: { contents } }, stored) => {
+  /** @type {(path: string) => Promise<Content>} */
+  const read = async (path) => (await contents.get(path, { content: true, type: "notebook", format: "json" })).content; // an upload is stored as bytes
+  return {
+    async list() {
+      const exercises = course.exercises.map((e) => ({ ...e, best: pointsOf(progress(e).share, e.points), hints: progress(e).hints }));
+      const states = exercises.map(async ({ name, path, best, points }) => ({ name, done: best >= points, edited: await timeOfEdit(await stored(path)) }));
+      return { notebooks: course.notebooks, exercises, next: nextExercise(await Promise.all(states)) };
+    },
+
+    async grade(path, signal) {
+      const mine = await read(path);
+      if (isGradedQuiz(mine)) return [{ "text/html": quiz.completeness(mine) }];
+      const exercise = exerciseOf(mine);
+      const shown = exercise.verdict ? await runChecks(exercise, mine.cells, signal) : [quiz.grade(mine, await getJSON(`files/${exercise.path}`), exercise)];
+      note(exercise, { share: Math.max(progress(exercise).share, shareOf(checksIn(shown))) });
+      return shown;
+    },
+
+    async hint(path, check) {
+      const mine = await read(path);
+      if (isGradedQuiz(mine)) throw new Error("A graded quiz has no hints.");
+      return giveHints(exerciseOf(mine), check, false);
+    },
+
+    hintsGiven: async (name) => giveHints(find(name), "", true),
+
+    async reset(path) {
+      const mine = await read(path), backup = backupPath(path);
+      const fresh = isGradedQuiz(mine) ? quiz.cleared(mine) : await getJSON(`files/${exerciseOf(mine).path}`);
+      await contents.save(backup, { type: "notebook", format: "json", content: mine });
+      await contents.save(path, { type: "notebook", format: "json", content: fresh });
+      return `${fresh.metadata.faultline.exercise} was reset; the previous version is saved as ${backup}`;
+    },
+  };
+};

@@ -1,0 +1,37 @@
+// What the site publishes, and the student's points and hints.
+
+import { root } from "./root.js";
+
+/** @typedef {{name: string, title: string, lesson: string, path: string, points: number, hints: string[], checkHints?: Record<string, string>, verdict: string}} Exercise */
+/** @typedef {{share: number} & import("./progress.js").Asked} Progress the best share of the points, and the hints given */
+
+/** @param {string} path below the site's address */
+export const getJSON = async (path) => (await fetch(new URL(path, root))).json();
+
+/** @type {[{notebooks: {path: string, title: string}[], exercises: Exercise[], language: Content, version: string}, Manifest]} */
+export const [course, manifest] = await Promise.all([getJSON("page/course.json"), getJSON("version.json")]);
+
+/** @type {(path: string, version?: Manifest) => boolean} */
+export const isPublished = (path, version = manifest) => Object.hasOwn(version.files, `files/${path}`);
+
+/**
+ * Returns a notebook as the site publishes it, or undefined if it has none at that path.
+ * @param {string} path
+ * @returns {Promise<Content | undefined>}
+ */
+export const published = async (path) => path.endsWith(".ipynb") && isPublished(path) ? getJSON(`files/${path}`) : undefined;
+
+const prefix = `faultline ${root.pathname} `; // of the keys in localStorage
+
+/** @type {(exercise: {name: string}) => Progress} */
+export const progress = ({ name }) => ({ share: 0, hints: 0, ...JSON.parse(localStorage.getItem(prefix + name) ?? "{}") });
+
+/** @type {(exercise: {name: string}, change: Partial<Progress>) => void} */
+export const note = (exercise, change) => localStorage.setItem(prefix + exercise.name, JSON.stringify({ ...progress(exercise), ...change }));
+
+/**
+ * Returns the progress by exercise, including exercises that the site no longer has.
+ * @returns {Record<string, Progress>}
+ */
+export const allProgress = () => Object.fromEntries(Object.keys(localStorage)
+  .filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length)).map((name) => [name, progress({ name })]));

@@ -1,0 +1,72 @@
+// Compares and names the student's files, in the form in which JupyterLite stores them.
+
+import { published } from "./course.js";
+
+/**
+ * @typedef {object} Document
+ * @property {string} path
+ * @property {string} type "notebook", "file" or "directory"
+ * @property {import("@jupyterlab/services").Contents.FileFormat} format
+ * @property {any} content
+ * @property {string} last_modified
+ */
+
+/** @typedef {Pick<Document, "path" | "format" | "content">} Body */
+
+/** @param {string} base64 */
+export const decode = (base64) => Uint8Array.from(atob(base64), (c) => c.charCodeAt(0));
+
+/**
+ * Returns the value of a JSON file, or undefined for any other file.
+ * @param {Body} file
+ * @returns {Content | undefined}
+ */
+export const jsonOf = ({ format, content }) => {
+  try {
+    return format === "json" ? content : JSON.parse(format === "text" ? content : new TextDecoder().decode(decode(content)));
+  } catch {
+    return undefined;
+  }
+};
+
+/** @param {Body} file */
+export const notebookOf = (file) => {
+  const value = /\.ipynb$/i.test(file.path) ? jsonOf(file) : undefined;
+  return Array.isArray(value?.cells) && value.cells.every(Boolean) ? value : undefined;
+};
+
+/** @param {Content} cell */
+export const sourceOf = (cell) => [cell.source].flat().join("");
+
+/**
+ * Returns what a student has written in a file, as a string to compare. A notebook's
+ * outputs are left out, because running it produces them again.
+ * @param {Body} file
+ */
+export const writingOf = (file) => JSON.stringify(
+  notebookOf(file)?.cells.map((/** @type {Content} */ cell) =>
+    [cell.cell_type, sourceOf(cell), cell.metadata?.faultline_guess, Object.entries(cell.attachments ?? {})]) ?? file.content);
+
+/** @type {(a: Body, b: Body) => boolean} */
+export const sameWriting = (a, b) => writingOf(a) === writingOf(b);
+
+/**
+ * Reports whether a file is a course notebook in which nothing has been written.
+ * @param {Body} file
+ */
+export const isBlank = async (file) => {
+  const content = await published(file.path).catch(() => undefined);
+  return content !== undefined && sameWriting(file, { path: file.path, format: "json", content });
+};
+
+/** @param {string} path */
+export const baseName = (path) => path.slice(path.lastIndexOf("/") + 1);
+
+/**
+ * Returns what the paths of all backups of a file begin with.
+ * @param {string} path
+ */
+export const backupPrefix = (path) => path.replace(/(\.[^./]+)?$/, "-backup-");
+
+/** @param {string} path */
+export const backupPath = (path) => backupPrefix(path) + new Date().toISOString().replace(/\D/g, "") + (/\.[^./]+$/.exec(path)?.[0] ?? "");

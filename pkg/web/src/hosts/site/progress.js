@@ -1,0 +1,37 @@
+// The rules for hints and for the next exercise. The faultline command has the same rules in
+// pkg/cli, and both are tested with the cases in pkg/cli/testdata/progress.json.
+
+/** @import { Hints } from "../../host.js" */
+
+/** @typedef {{hints: number, step?: string}} Asked the number of general hints given, and the check whose hint was given last */
+/** @typedef {{name: string, hints: string[], checkHints?: Record<string, string>}} Hinted */
+
+/**
+ * Gives the hint for the check, unless that was the last check to get one. Then it gives a general
+ * hint. With again, it only repeats what has been given. It returns the hints and the new state.
+ * @type {(exercise: Hinted, asked: Asked, check: string, again: boolean) => [Hints, Asked]}
+ */
+export const nextHints = ({ name, hints, checkHints = {} }, asked, check, again) => {
+  if (again) check = asked.step ?? "";
+  const isNew = asked.step !== check || again && asked.hints === 0;
+  const step = Object.hasOwn(checkHints, check) ? { check, hint: checkHints[check], new: isNew } : undefined;
+  const first = (/** @type {number} */ count) => ({ exercise: name, total: hints.length, hints: hints.slice(0, count), ...step && { step } });
+  if (step?.new) return [first(asked.hints), { ...asked, step: check }];
+  if (hints.length === 0) throw new Error(`${name} has no general hints, but each failed check gives one`);
+  if (again && asked.hints === 0) throw new Error(`no hint for ${name} has been given yet`);
+  const count = again || asked.hints >= hints.length ? asked.hints : asked.hints + 1;
+  return [first(count), { ...asked, hints: count }];
+};
+
+/**
+ * Returns the name of the unfinished exercise that was edited last, or else of the first
+ * unfinished one, or "". An exercise that is as it was handed out has no time of editing.
+ * @param {{name: string, done: boolean, edited?: number}[]} exercises
+ */
+export const nextExercise = (exercises) => {
+  const left = exercises.filter(({ done }) => !done);
+  return left.reduce((latest, e) => (e.edited ?? 0) > (latest.edited ?? 0) ? e : latest, left[0])?.name ?? "";
+};
+
+/** @type {(share: number, points: number) => number} Rounds down, so that only a complete solution has all points. */
+export const pointsOf = (share, points) => Math.floor(share * points + 1e-9);

@@ -1,0 +1,34 @@
+import assert from "node:assert/strict";
+import test from "node:test";
+import cases from "../../../../cli/testdata/progress.json" with { type: "json" };
+import { nextExercise, nextHints, pointsOf } from "./progress.js";
+
+const checkHints = { loss: "about loss", crash: "about crash" };
+
+for (const { name, hints, steps } of cases.hints) {
+  test(name, () => {
+    let asked = { hints: 0 };
+    for (const want of steps) {
+      const ask = () => nextHints({ name: "99z", hints, checkHints }, asked, want.check ?? "", want.again ?? false);
+      if (want.error) {
+        assert.throws(ask, new RegExp(want.error));
+        continue;
+      }
+      const [got, next] = ask();
+      asked = next;
+      assert.deepEqual(got.hints, hints.slice(0, want.given));
+      assert.deepEqual(got.step, want.step && { check: want.step, hint: checkHints[want.step], new: want.new ?? false });
+    }
+  });
+}
+
+test("the next exercise is the one that the faultline command chooses", () => {
+  for (const { exercises, want } of cases.next) assert.equal(nextExercise(exercises), want, JSON.stringify(exercises));
+});
+
+test("a stored share gives the points back, and never rounds up to all of them", () => {
+  for (let most = 1; most <= 200; most++) {
+    for (let score = 0; score <= most; score++) assert.equal(pointsOf(score / most, most), score);
+  }
+  assert.equal(pointsOf(0.99, 20), 19);
+});

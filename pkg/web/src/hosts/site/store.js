@@ -1,0 +1,203 @@
+// The student's files: those in the browser's storage, and those open in this tab.
+// Every write goes through here, so that a full storage or a second tab loses nothing.
+
+import { DocumentWidget } from "@jupyterlab/docregistry";
+import { NotebookModel } from "@jupyterlab/notebook";
+import { backupPath, backupPrefix, baseName, sameWriting } from "./documents.js";
+import { notify } from "./notices.js";
+import { removeOfflineCopies } from "./offline.js";
+
+/** @typedef {import("./documents.js").Document} Document */
+
+/** @typedef {import("@jupyterlab/docregistry").DocumentRegistry.Context} Context JupyterLab's handle on an open document */
+/** @typedef {Partial<import("@jupyterlab/services").Contents.IModel>} Model */
+
+/** @type {(widget: import("@lumino/widgets").Widget | null) => Context | undefined} */
+export const contextIn = (widget) => widget instanceof DocumentWidget ? widget.context : undefined;
+
+/** @param {any} error */
+const isQuotaError = (error) => /quota/i.test(`${error?.name} ${error?.message}`);
+
+/**
+ * Returns an open document as it is in memory.
+ * @param {Context} context
+ * @returns {Document}
+ */
+export const inMemory = ({ path, model, contentsModel }) => ({
+  path,
+  last_modified: !model.dirty && contentsModel?.last_modified || new Date().toISOString(),
+  ...model instanceof NotebookModel ? { type: "notebook", format: "json", content: model.toJSON() }
+    : { type: "file", format: contentsModel?.format === "base64" ? "base64" : "text", content: model.toString() },
+});
+
+/** Dispatches "change" after each write, and "full" when writes begin to fail for lack of space. */
+export class Store extends EventTarget {
+  /** Whether the last write failed for lack of space. */
+  full = false;
+  #drive;
+  #save;
+
+  /**
+   * @param {import("@jupyterlab/application").JupyterFrontEnd} app
+   * @param {import("@jupyterlite/services").BrowserStorageDrive} drive
+   */
+  constructor(app, drive) {
+    super();
+    this.app = app;
+    this.contents = app.serviceManager.contents;
+    this.#drive = drive;
+    const save = this.contents.save.bind(this.contents), createCheckpoint = drive.createCheckpoint.bind(drive);
+    this.#save = (/** @type {string} */ path, /** @type {Model | undefined} */ model) => this.#withRoom(() => save(path, model));
+    this.contents.save = (path, model) => this.#exclusively(path, async () => {
+      await this.#keepOtherTabsVersion(path, /** @type {Document} */ (model));
+      return this.#save(path, model);
+    });
+    // Opening a notebook makes a checkpoint, and must work without one.
+    drive.createCheckpoint = (path) => createCheckpoint(path).catch((error) => {
+      if (!isQuotaError(error)) throw error;
+      return { id: "0", last_modified: new Date().toISOString() };
+    });
+    drive.fileChanged.connect(() => this.dispatchEvent(new Event("change")));
+  }
+
+  /**
+   * Runs work while no other tab writes to the path. Browsers offer locks only over https.
+   * @type {<T>(path: string, work: () => Promise<T>) => Promise<T>}
+   */
+  #exclusively = async (path, work) => navigator.locks ? navigator.locks.request(`faultline ${path}`, work) : work();
+
+  /**
+   * Runs a write. If the storage is full, it gives up the offline copy and tries again.
+   * @template T
+   * @param {() => Promise<T>} write
+   */
+  async #withRoom(write) {
+    for (let retries = 0; ; retries--) {
+      try {
+        const result = await write();
+        this.#setFull(false);
+        return result;
+      } catch (cause) {
+        if (!isQuotaError(cause)) throw cause;
+        if (await removeOfflineCopies().catch(() => false)) {
+          notify("offline", "The browser's storage is full, so the offline copy of the course was removed to make room for your work. The site now needs a network connection.");
+          retries = 5; // the browser takes a moment to count the free space
+        }
+        if (retries <= 0) {
+          this.#setFull(true);
+          // With this name, JupyterLab does not open a dialog of its own at every autosave.
+          throw Object.assign(new Error("The browser's storage is full. Choose File → Save All My Work, and then free some space.", { cause }), { name: "ModalCancelError" });
+        }
+        await new Promise((resolve) => setTimeout(resolve, 500));
+      }
+    }
+  }
+
+  /** @param {boolean} full */
+  #setFull(full) {
+    if (full === this.full) return;
+    this.full = full;
+    this.dispatchEvent(new Event(full ? "full" : "change"));
+  }
+
+  /** @type {(path: string, next: Document) => Promise<void>} */
+  #keepOtherTabsVersion = async (path, next) => {
+    const stored = await this.changedElsewhere(this.contextOf(path));
+    if (!stored || sameWriting(stored, { ...next, path })) return;
+    this.tellOfBackup(`${baseName(path)} was also changed in another tab. That version`, await this.backUp(stored));
+  };
+
+  /** Returns JupyterLite's table of files, in IndexedDB. The brackets reach a protected member and keep its type. */
+  #table() { return this.#drive["storage"]; }
+
+  /** Returns the open documents. */
+  contexts() {
+    const all = [...this.app.shell.widgets("main")].map(contextIn);
+    return [...new Set(all)].filter((context) => context !== undefined).filter((context) => context.isReady);
+  }
+
+  /** @param {string} path */
+  contextOf(path) { return this.contexts().find((context) => context.path === path); }
+
+  /** @param {string} path */
+  show(path) { return this.app.commands.execute("docmanager:open", { path }); }
+
+  /**
+   * Returns a file from the browser's storage, which has course notebooks only once they have been changed.
+   * @param {string} path
+   * @returns {Promise<Document | null>}
+   */
+  async stored(path) { return (await this.#table()).getItem(path); }
+
+  /**
+   * Returns the stored version of an open document, if that is not the one it was read from.
+   * @param {Context | undefined} context
+   */
+  async changedElsewhere(context) {
+    const stored = context && await this.stored(context.path);
+    return stored && stored.last_modified !== context?.contentsModel?.last_modified ? stored : undefined;
+  }
+
+  /**
+   * Returns the latest version of a file, including changes that are not stored yet.
+   * @param {string} path
+   */
+  async current(path) {
+    const context = this.contextOf(path);
+    return context?.model.dirty ? inMemory(context) : this.stored(path);
+  }
+
+  /** Returns the paths of all the student's files and folders, sorted. */
+  async paths() {
+    const unsaved = this.contexts().filter(({ model }) => model.dirty).map(({ path }) => path);
+    return [...new Set([...await (await this.#table()).keys(), ...unsaved])].sort();
+  }
+
+  /** Stores all open documents that have changes. */
+  async saveOpen() {
+    for (const context of this.contexts()) {
+      if (context.model.dirty) await context.save();
+    }
+  }
+
+  /**
+   * Stores a file with its own modification time, creates its folders, and shows it if it is open.
+   * @param {Document} file
+   */
+  async put({ path, type, format, content, last_modified }) {
+    const folder = path.slice(0, Math.max(0, path.lastIndexOf("/")));
+    if (folder && !await this.contents.get(folder, { content: false }).catch(() => null)) {
+      await this.put({ path: folder, type: "directory", format: "json", content: null, last_modified });
+    }
+    await this.#exclusively(path, async () => {
+      const saved = /** @type {Document} */ (await this.#save(path.replaceAll("%", "%25"), { name: baseName(path), type, format, content })); // JupyterLite decodes the path
+      await this.#withRoom(async () => (await this.#table()).setItem(path, { ...saved, last_modified }));
+    });
+    const context = this.contextOf(path);
+    if (!context) return;
+    await context.revert();
+    context.model.dirty = false;
+  }
+
+  /**
+   * Keeps a version of a file beside it, unless a backup has it already. Returns the backup's path.
+   * @param {Document} file
+   */
+  async backUp(file) {
+    for (const path of await this.paths()) {
+      const backup = path.startsWith(backupPrefix(file.path)) && await this.stored(path);
+      if (backup && sameWriting(backup, file)) return path;
+    }
+    const path = backupPath(file.path);
+    await this.put({ ...file, path });
+    return path;
+  }
+
+  /**
+   * @param {string} subject what was kept, as the beginning of a sentence
+   * @param {string} path the backup's
+   */
+  tellOfBackup(subject, path) {
+    notify(backupPrefix(path), `${subject} is kept as ${path}.`, { "Open the backup": () => this.show(path) });
+  }
+}

@@ -1,0 +1,19 @@
+// The media types of Faultline's outputs, and how their values are read.
+
+export const pictureType = "application/vnd.faultline.chart+json"; // only a mark: the picture is the output's SVG
+export const controlType = "application/vnd.faultline.control+json";
+export const clusterType = "application/vnd.faultline.cluster+json";
+export const echartsType = "application/vnd.faultline.echarts+json";
+export const verdictType = "application/vnd.faultline.verdict+json";
+
+/**
+ * Reads the JSON of an output, which GoNB can send only as a string.
+ * @param {unknown} value
+ */
+export const parse = (value) => typeof value === "string" ? JSON.parse(value) : value;
+
+/**
+ * Reads a text, which a notebook file may store as a list of lines.
+ * @param {unknown} value
+ */
+export const textOf = (value) => [value ?? ""].flat().join("");
