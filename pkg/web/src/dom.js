@@ -8,7 +8,8 @@ export const set = (element, attributes) => {
   for (const name in attributes) {
     const value = attributes[name];
     if (value === undefined || value === false) element.removeAttribute(name);
-    else if (element.getAttribute(name) !== (value === true ? "" : String(value))) element.setAttribute(name, value === true ? "" : String(value));
+    else if (element.getAttribute(name) !== (value === true ? "" : String(value)))
+      element.setAttribute(name, value === true ? "" : String(value));
   }
 };
 
@@ -31,7 +32,9 @@ const fill = (element, options, content) => {
 export const html = (tag, options = {}, ...content) => fill(document.createElement(tag), options, content);
 
 /** @type {<K extends keyof SVGElementTagNameMap>(tag: K, options?: Options, ...content: (Node | string)[]) => SVGElementTagNameMap[K]} */
-export const svg = (tag, options = {}, ...content) => fill(document.createElementNS("http://www.w3.org/2000/svg", tag), options, content);
+export const svg = (tag, options = {}, ...content) =>
+  fill(document.createElementNS("http://www.w3.org/2000/svg", tag), options, content);
 
 /** @type {(content: Node | string, onclick: () => unknown, options?: Options) => HTMLButtonElement} */
-export const button = (content, onclick, options = {}) => html("button", { type: "button", onclick, ...options }, content);
+export const button = (content, onclick, options = {}) =>
+  html("button", { type: "button", onclick, ...options }, content);

@@ -2,7 +2,9 @@
 
 /** The cell's program is not in the kernel, so the cell has to be run first. */
 export class NotRun extends Error {
-  constructor() { super("This cell has not been run since the kernel started."); }
+  constructor() {
+    super("This cell has not been run since the kernel started.");
+  }
 }
 
 /** Returns the error of a request whose result is no longer wanted. */
@@ -12,4 +14,4 @@ export const replaced = () => new DOMException("A newer request has replaced thi
 export const isAborted = (error) => error instanceof Error && error.name === "AbortError";
 
 /** @param {unknown} error */
-export const messageOf = (error) => error instanceof Error ? error.message : String(error);
+export const messageOf = (error) => (error instanceof Error ? error.message : String(error));

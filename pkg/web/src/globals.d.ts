@@ -40,12 +40,15 @@ interface ServiceWorkerScope {
   registration: ServiceWorkerRegistration;
   clients: { claim(): Promise<void>; matchAll(options: object): Promise<{ postMessage(message: unknown): void }[]> };
   skipWaiting(): Promise<void>;
-  addEventListener(type: string, listener: (event: {
-    request: Request;
-    data: unknown;
-    waitUntil(work: Promise<void>): void;
-    respondWith(response: Promise<Response>): void;
-  }) => void): void;
+  addEventListener(
+    type: string,
+    listener: (event: {
+      request: Request;
+      data: unknown;
+      waitUntil(work: Promise<void>): void;
+      respondWith(response: Promise<Response>): void;
+    }) => void,
+  ): void;
 }
 
 type Bytes = Uint8Array<ArrayBuffer>;

@@ -10,7 +10,7 @@ export const verdictType = "application/vnd.faultline.verdict+json";
  * Reads the JSON of an output, which GoNB can send only as a string.
  * @param {unknown} value
  */
-export const parse = (value) => typeof value === "string" ? JSON.parse(value) : value;
+export const parse = (value) => (typeof value === "string" ? JSON.parse(value) : value);
 
 /**
  * Reads a text, which a notebook file may store as a list of lines.

@@ -3,10 +3,17 @@
 const flags = { O_WRONLY: 1, O_RDWR: 2, O_CREAT: 64, O_EXCL: 128, O_TRUNC: 512, O_APPEND: 1024, O_DIRECTORY: 65536 };
 
 /** @type {(code: string) => never} */
-const fail = (code) => { throw Object.assign(new Error(code), { code }); };
+const fail = (code) => {
+  throw Object.assign(new Error(code), { code });
+};
 
 /** @param {string} path */
-const absolute = (path) => "/" + path.split("/").filter((part) => part && part !== ".").join("/");
+const absolute = (path) =>
+  "/" +
+  path
+    .split("/")
+    .filter((part) => part && part !== ".")
+    .join("/");
 
 /**
  * Gives a file another length, with room to grow.
@@ -36,21 +43,37 @@ export const mount = (files, print) => {
   const stat = (/** @type {string} */ path) => {
     const folder = folders.has(absolute(path));
     return {
-      isDirectory: () => folder, size: folder ? 0 : content(path).length, mode: folder ? 0o40755 : 0o100644,
-      dev: 0, ino: 0, nlink: 1, uid: 0, gid: 0, rdev: 0, blksize: 4096, blocks: 0, atimeMs: 0, mtimeMs: 0, ctimeMs: 0,
+      isDirectory: () => folder,
+      size: folder ? 0 : content(path).length,
+      mode: folder ? 0o40755 : 0o100644,
+      dev: 0,
+      ino: 0,
+      nlink: 1,
+      uid: 0,
+      gid: 0,
+      rdev: 0,
+      blksize: 4096,
+      blocks: 0,
+      atimeMs: 0,
+      mtimeMs: 0,
+      ctimeMs: 0,
     };
   };
   /** @typedef {(fd: number, buffer: Bytes, offset: number, length: number, position: number | null) => number} Transfer */
   /** @type {Record<string, (...args: any[]) => unknown>} */
   const calls = {
-    stat, lstat: stat, fstat: (fd) => stat(handle(fd).path),
+    stat,
+    lstat: stat,
+    fstat: (fd) => stat(handle(fd).path),
     close: (fd) => opened.delete(fd),
     mkdir: (path) => folders.add(absolute(path)),
     unlink: (path) => files.delete(absolute(path)) || fail("ENOENT"),
     rename: (from, to) => files.set(absolute(to), content(from)).delete(absolute(from)),
     ftruncate: (fd, length) => files.set(handle(fd).path, resized(content(handle(fd).path), length)),
-    readdir: (path) => [...files.keys(), ...folders]
-      .filter((name) => name !== "/" && absolute(name.replace(/[^/]*$/, "")) === absolute(path)).map((name) => name.split("/").pop()),
+    readdir: (path) =>
+      [...files.keys(), ...folders]
+        .filter((name) => name !== "/" && absolute(name.replace(/[^/]*$/, "")) === absolute(path))
+        .map((name) => name.split("/").pop()),
     open: (name, how) => {
       const path = absolute(name);
       if (how & (files.has(path) ? flags.O_TRUNC : flags.O_CREAT)) files.set(path, new Uint8Array());
@@ -61,7 +84,9 @@ export const mount = (files, print) => {
     /** @type {Transfer} */
     read: (fd, buffer, offset, length, position) => {
       if (fd === 0) return 0;
-      const file = handle(fd), from = position ?? file.at, part = content(file.path).subarray(from, from + length);
+      const file = handle(fd),
+        from = position ?? file.at,
+        part = content(file.path).subarray(from, from + length);
       buffer.set(part, offset);
       if (position === null) file.at += part.length;
       return part.length;
@@ -73,7 +98,9 @@ export const mount = (files, print) => {
         print(fd, part);
         return length;
       }
-      const file = handle(fd), from = position ?? file.at, old = content(file.path);
+      const file = handle(fd),
+        from = position ?? file.at,
+        old = content(file.path);
       const data = resized(old, Math.max(old.length, from + length));
       data.set(part, from);
       files.set(file.path, data);
@@ -88,13 +115,15 @@ export const mount = (files, print) => {
 };
 
 /** @type {(call: (...args: any[]) => unknown) => (...args: any[]) => void} */
-const withCallback = (call) => (...args) => {
-  const done = args.pop();
-  let result;
-  try {
-    result = call(...args);
-  } catch (error) {
-    return done(error);
-  }
-  done(null, result);
-};
+const withCallback =
+  (call) =>
+  (...args) => {
+    const done = args.pop();
+    let result;
+    try {
+      result = call(...args);
+    } catch (error) {
+      return done(error);
+    }
+    done(null, result);
+  };

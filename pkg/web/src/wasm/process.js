@@ -32,7 +32,10 @@ const print = (fd, data) => {
  * @param {string} why
  */
 const fatal = (why) => {
-  print(2, encoder.encode(`fatal error: ${/call stack|recursion/.test(why) ? "stack overflow" : why}\n\ngoroutine 1:\n`));
+  print(
+    2,
+    encoder.encode(`fatal error: ${/call stack|recursion/.test(why) ? "stack overflow" : why}\n\ngoroutine 1:\n`),
+  );
   flush();
   postMessage({ exit: 2 });
 };
@@ -50,7 +53,8 @@ const run = async ({ module, argv, env, memory, copies = 0, share }) => {
     shares.set(++tickets, then);
     postMessage({ share, ticket: tickets });
   };
-  Object.assign(globalThis, { // for pkg/nb and pkg/experiment
+  Object.assign(globalThis, {
+    // for pkg/nb and pkg/experiment
     faultlineShow: (/** @type {string} */ json) => print(displays, encoder.encode(json)),
     faultlineCopies: copies > 1 && { count: copies, start },
     faultlineShare: share,
@@ -61,14 +65,16 @@ const run = async ({ module, argv, env, memory, copies = 0, share }) => {
     flush();
     postMessage({ exit });
   };
-  const { gojs } = go.importObject, grown = gojs["runtime.resetMemoryDataView"];
+  const { gojs } = go.importObject,
+    grown = gojs["runtime.resetMemoryDataView"];
   gojs["runtime.resetMemoryDataView"] = (stack) => {
     grown(stack);
     if (go.mem.byteLength > memory) throw new Error("out of memory");
   };
   const instance = await WebAssembly.instantiate(module, go.importObject);
-  /** @type {WebAssembly.Memory} */ (instance.exports.mem).grow(memory / 3 >> 16); // Go's own small steps are slow
-  setInterval(() => { // runs only while all goroutines wait
+  /** @type {WebAssembly.Memory} */ (instance.exports.mem).grow((memory / 3) >> 16); // Go's own small steps are slow
+  setInterval(() => {
+    // runs only while all goroutines wait
     if (go.exited || go._scheduledTimeouts.size > 0 || shares.size > 0) return;
     go._pendingEvent = { id: 0 }; // tells the runtime that no event will come: it reports the deadlock
     go._resume();

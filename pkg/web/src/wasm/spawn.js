@@ -20,10 +20,12 @@ const address = URL.createObjectURL(new Blob([script], { type: "text/javascript"
 const hire = () => {
   const worker = new Worker(address);
   /** @type {Promise<never>} */
-  const failed = new Promise((_, reject) => worker.addEventListener("error", (event) => {
-    event.preventDefault();
-    reject(new Error("The browser could not start the cell's program: reload the page, and run the cell again."));
-  }));
+  const failed = new Promise((_, reject) =>
+    worker.addEventListener("error", (event) => {
+      event.preventDefault();
+      reject(new Error("The browser could not start the cell's program: reload the page, and run the cell again."));
+    }),
+  );
   failed.catch(() => {}); // heard when the worker is used
   return { worker, failed };
 };
@@ -38,17 +40,23 @@ let spare = hire(); // starts while another one works
  */
 export const spawn = async (program, write, signal) => {
   signal.throwIfAborted();
-  const { worker, failed } = spare, ended = new AbortController();
+  const { worker, failed } = spare,
+    ended = new AbortController();
   spare = hire();
   try {
     return await new Promise((resolve, reject) => {
       failed.catch(reject);
       signal.addEventListener("abort", () => reject(signal.reason), { signal: ended.signal });
-      worker.addEventListener("message", async ({ data }) => {
-        if (data.fd) write(data.fd, data.data);
-        else if (data.share) worker.postMessage({ ticket: data.ticket, printed: await copy(program, data.share, ended.signal) });
-        else resolve(data.exit);
-      }, { signal: ended.signal });
+      worker.addEventListener(
+        "message",
+        async ({ data }) => {
+          if (data.fd) write(data.fd, data.data);
+          else if (data.share)
+            worker.postMessage({ ticket: data.ticket, printed: await copy(program, data.share, ended.signal) });
+          else resolve(data.exit);
+        },
+        { signal: ended.signal },
+      );
       worker.postMessage(program);
     });
   } finally {
@@ -64,6 +72,12 @@ export const spawn = async (program, write, signal) => {
 const copy = async (program, share, signal) => {
   let printed = "";
   const memory = program.memory / (program.copies ?? 1);
-  const exit = await spawn({ ...program, share, copies: 0, memory }, (_, data) => { printed += new TextDecoder().decode(data); }, signal).catch(() => 1);
+  const exit = await spawn(
+    { ...program, share, copies: 0, memory },
+    (_, data) => {
+      printed += new TextDecoder().decode(data);
+    },
+    signal,
+  ).catch(() => 1);
   return exit === 0 ? printed : "";
 };

@@ -14,10 +14,14 @@ export class Header {
   title = html("div", { class: "fc-title" });
   properties = html("div", { class: "fc-buttons fc-properties", role: "group", "aria-label": "Properties" });
   goal = html("div", { class: "fc-goal" });
-  more = button("more", () => {
-    this.expanded = !this.expanded;
-    this.player.refresh();
-  }, { class: "fc-more" });
+  more = button(
+    "more",
+    () => {
+      this.expanded = !this.expanded;
+      this.player.refresh();
+    },
+    { class: "fc-more" },
+  );
   alert = html("div", { class: "fc-alert", role: "status" });
   text = html("div", { class: "fc-text" }, this.goal, this.alert, this.more);
   element = html("div", { class: "fc-header" }, this.title, this.properties, this.text);
@@ -25,32 +29,57 @@ export class Header {
   measured = "";
 
   /** @param {Player} player */
-  constructor(player) { this.player = player; }
+  constructor(player) {
+    this.player = player;
+  }
 
   update() {
-    const { player } = this, { run, frame } = player, { title = "", goal = "", notes = [], failure } = run.recording;
+    const { player } = this,
+      { run, frame } = player,
+      { title = "", goal = "", notes = [], failure } = run.recording;
     if (!player.stale) return;
     setText(this.title, title);
     const reasons = failure && (frame >= failure.frame || !run.recording.controls) ? [failure.text] : [];
     const chips = [...run.verdicts].map(([name, history]) => {
       const { outcome, reason } = history.at(frame) ?? history.values[0];
-      const at = outcome === "holds" ? history.frames.find((f, i) => f > frame && history.values[i].outcome === "violated") : history.frames[Math.max(history.indexAt(frame), 0)];
+      const at =
+        outcome === "holds"
+          ? history.frames.find((f, i) => f > frame && history.values[i].outcome === "violated")
+          : history.frames[Math.max(history.indexAt(frame), 0)];
       const subject = name.includes(" ") ? `“${name}”` : name.charAt(0).toUpperCase() + name.slice(1);
-      if (outcome !== "holds") reasons.push(`${subject} is ${outcome === "violated" ? "violated" : "not known"}: ${reason ?? ""}`);
+      if (outcome !== "holds")
+        reasons.push(`${subject} is ${outcome === "violated" ? "violated" : "not known"}: ${reason ?? ""}`);
       const label = `${{ holds: "✓", violated: "✗" }[outcome] ?? "?"} ${name}${outcome === "holds" && at !== undefined ? ` until ${run.clock(run.frames[at].t)} →` : ""}`;
       return {
-        key: name, label, tone: outcome === "holds" && at !== undefined ? "doomed" : outcome, disabled: at === undefined,
-        title: at === undefined ? "It holds in the rest of this recording" : "Go to the violation", act: () => player.goTo(at ?? frame),
+        key: name,
+        label,
+        tone: outcome === "holds" && at !== undefined ? "doomed" : outcome,
+        disabled: at === undefined,
+        title: at === undefined ? "It holds in the rest of this recording" : "Go to the violation",
+        act: () => player.goTo(at ?? frame),
       };
     });
-    if (failure) chips.push({ key: "", label: `✗ fails at ${run.clock(failure.at)}`, tone: "violated", disabled: false, title: "Go to the failure", act: () => player.goTo(failure.frame) });
+    if (failure)
+      chips.push({
+        key: "",
+        label: `✗ fails at ${run.clock(failure.at)}`,
+        tone: "violated",
+        disabled: false,
+        title: "Go to the failure",
+        act: () => player.goTo(failure.frame),
+      });
     buttons(this.properties, chips);
     const words = [goal, ...notes].join(" ").trim();
     setText(this.goal, words);
     setText(this.alert, reasons.join(" "));
-    set(this.text, { "data-expanded": this.expanded, "data-alert": reasons.length > 0, "data-reserved": run.verdicts.size > 0 || Boolean(failure) });
+    set(this.text, {
+      "data-expanded": this.expanded,
+      "data-alert": reasons.length > 0,
+      "data-reserved": run.verdicts.size > 0 || Boolean(failure),
+    });
     const shown = reasons.length > 0 ? this.alert : this.goal;
-    if (this.measured !== `${this.expanded}${shown.textContent}` && shown.clientWidth > 0) { // measuring forces a layout
+    if (this.measured !== `${this.expanded}${shown.textContent}` && shown.clientWidth > 0) {
+      // measuring forces a layout
       this.measured = `${this.expanded}${shown.textContent}`;
       this.more.hidden = !this.expanded && shown.scrollHeight <= shown.clientHeight + 2;
       setText(this.more, this.expanded ? "less" : "more");
@@ -63,7 +92,11 @@ export class Transport {
   timeline = html("input", { type: "range", min: 0, step: "any", "aria-label": "Time" });
   marks = html("div", { class: "fc-marks", "aria-hidden": "true" });
   clock = html("span", { class: "fc-clock" });
-  speed = html("select", { "aria-label": "Speed", title: "Speed" }, ...[0.25, 0.5, 1, 2, 4, 8, 16].map((speed) => html("option", { value: speed, selected: speed === 1 }, `${speed}×`)));
+  speed = html(
+    "select",
+    { "aria-label": "Speed", title: "Speed" },
+    ...[0.25, 0.5, 1, 2, 4, 8, 16].map((speed) => html("option", { value: speed, selected: speed === 1 }, `${speed}×`)),
+  );
   branches = html("select", { class: "fc-branches", "aria-label": "Branch", title: "Return to another branch" });
 
   /** @param {Player} player @param {Session} session @param {() => void} toggleFullScreen */
@@ -71,24 +104,39 @@ export class Transport {
     this.player = player;
     this.session = session;
     /** @type {(name: Parameters<typeof icon>[0], label: string, key: string, act: () => void) => HTMLButtonElement} */
-    const tool = (name, label, key, act) => button(icon(name), act, { "aria-label": label, title: `${label} (${key})` });
+    const tool = (name, label, key, act) =>
+      button(icon(name), act, { "aria-label": label, title: `${label} (${key})` });
     this.play = button("", () => this.toggle(), { class: "fc-play" });
     this.undo = button("Undo", () => session.undo(), { title: "Take back the latest move of this branch (U)" });
-    this.element = html("div", { class: "fc-transport", role: "group", "aria-label": "Playback" },
-      this.play, tool("start", "Go to the start", "Home", () => player.goTo(0)), tool("back", "Previous event", "←", () => player.step(-1)),
-      tool("forward", "Next event", "→", () => this.forward()), this.speed, this.clock, html("div", { class: "fc-timeline" }, this.marks, this.timeline),
-      this.branches, this.undo, ...document.fullscreenEnabled ? [tool("expand", "Full screen", "F", toggleFullScreen)] : []);
+    this.element = html(
+      "div",
+      { class: "fc-transport", role: "group", "aria-label": "Playback" },
+      this.play,
+      tool("start", "Go to the start", "Home", () => player.goTo(0)),
+      tool("back", "Previous event", "←", () => player.step(-1)),
+      tool("forward", "Next event", "→", () => this.forward()),
+      this.speed,
+      this.clock,
+      html("div", { class: "fc-timeline" }, this.marks, this.timeline),
+      this.branches,
+      this.undo,
+      ...(document.fullscreenEnabled ? [tool("expand", "Full screen", "F", toggleFullScreen)] : []),
+    );
     this.timeline.addEventListener("input", () => {
       const x = this.timeline.valueAsNumber;
       player.play(false);
       player.seek(x);
     });
-    this.speed.addEventListener("change", () => { player.speed = Number(this.speed.value); });
+    this.speed.addEventListener("change", () => {
+      player.speed = Number(this.speed.value);
+    });
     this.branches.addEventListener("change", () => session.switchTo(session.branches[this.branches.selectedIndex]));
   }
 
   /** Reports whether the program can record more of the run. */
-  get continues() { return Boolean(this.player.run.recording.more && this.session.host); }
+  get continues() {
+    return Boolean(this.player.run.recording.more && this.session.host);
+  }
 
   toggle() {
     const { player } = this;
@@ -106,21 +154,54 @@ export class Transport {
   }
 
   update() {
-    const { player, session } = this, { run } = player, clock = run.clock(player.time);
+    const { player, session } = this,
+      { run } = player,
+      clock = run.clock(player.time);
     set(this.timeline, { max: run.length, "aria-valuetext": player.playing ? "playing" : clock });
     this.timeline.valueAsNumber = player.x;
     setText(this.clock, clock);
-    const label = player.playing ? "Pause" : !player.atEnd ? "Play" : this.continues ? "Continue the run" : "Play again";
+    const label = player.playing
+      ? "Pause"
+      : !player.atEnd
+        ? "Play"
+        : this.continues
+          ? "Continue the run"
+          : "Play again";
     if (this.play.getAttribute("aria-label") !== label) {
       set(this.play, { "aria-label": label, title: `${label} (Space)` });
       this.play.replaceChildren(icon(player.playing ? "pause" : "play"));
     }
     if (!player.stale) return;
-    const marks = [...run.moveFrames.map((frame) => ["move", frame]), ...run.violations().slice(0, 50).map((frame) => ["violation", frame])];
-    list(this.marks, marks, String, ([kind]) => html("i", { "data-kind": kind }), (mark, [, frame]) => { mark.style.left = `${100 * run.frames[Number(frame)].x / run.length}%`; });
-    list(this.branches, [...session.branches.entries()], ([i]) => String(i), () => html("option"), (option, [i, { moves, name }]) => {
-      setText(option, i === 0 ? "Original run" : `Branch ${i}: ${shorten(name, 60)}${moves.length > 1 ? ` (${moves.length} moves)` : ""}`);
-    });
+    const marks = [
+      ...run.moveFrames.map((frame) => ["move", frame]),
+      ...run
+        .violations()
+        .slice(0, 50)
+        .map((frame) => ["violation", frame]),
+    ];
+    list(
+      this.marks,
+      marks,
+      String,
+      ([kind]) => html("i", { "data-kind": kind }),
+      (mark, [, frame]) => {
+        mark.style.left = `${(100 * run.frames[Number(frame)].x) / run.length}%`;
+      },
+    );
+    list(
+      this.branches,
+      [...session.branches.entries()],
+      ([i]) => String(i),
+      () => html("option"),
+      (option, [i, { moves, name }]) => {
+        setText(
+          option,
+          i === 0
+            ? "Original run"
+            : `Branch ${i}: ${shorten(name, 60)}${moves.length > 1 ? ` (${moves.length} moves)` : ""}`,
+        );
+      },
+    );
     if (!session.busy) this.branches.selectedIndex = session.branches.indexOf(session.branch);
     this.branches.hidden = this.undo.hidden = !session.controls;
     this.undo.disabled = session.branch.moves.length === 0;
@@ -141,14 +222,36 @@ export class Narration {
   }
 
   update() {
-    const { run, frame, stale, playing } = this.player, { error, host } = this.session;
+    const { run, frame, stale, playing } = this.player,
+      { error, host } = this.session;
     if (!stale) return;
-    const { more, notes = [], failure } = run.recording, hidden = failure ? notes.map((note) => ` ${note}`).join("") : ""; // the header shows a failure in place of the notes
-    const ended = !this.player.atEnd || playing ? "" : !host ? hidden : more ? " Press Play to continue." : " Nothing more happens by itself.";
+    const { more, notes = [], failure } = run.recording,
+      hidden = failure ? notes.map((note) => ` ${note}`).join("") : ""; // the header shows a failure in place of the notes
+    const ended =
+      !this.player.atEnd || playing
+        ? ""
+        : !host
+          ? hidden
+          : more
+            ? " Press Play to continue."
+            : " Nothing more happens by itself.";
     set(this.sentence, { "aria-live": playing && !error ? "off" : "polite", "data-error": Boolean(error) });
-    setText(this.sentence, error ? error[0].toUpperCase() + error.slice(1) : `${run.texts[run.frames[frame].text]}.${ended}`);
-    buttons(this.activate, error && host && !host.live() ? [{ label: "Run the cell again", tone: "accent", act: () => this.session.enqueue((h) => h.activate()) }] : []);
+    setText(
+      this.sentence,
+      error ? error[0].toUpperCase() + error.slice(1) : `${run.texts[run.frames[frame].text]}.${ended}`,
+    );
+    buttons(
+      this.activate,
+      error && host && !host.live()
+        ? [{ label: "Run the cell again", tone: "accent", act: () => this.session.enqueue((h) => h.activate()) }]
+        : [],
+    );
     const used = new Set(run.flights.filter((f) => f.from >= 0 && f.from !== f.to).map((f) => f.kind));
-    list(this.legend, run.recording.kinds.filter((_, i) => used.has(i)).slice(0, 14), (kind) => JSON.stringify(kind), (kind) => html("span", {}, marker(kind), kind.name));
+    list(
+      this.legend,
+      run.recording.kinds.filter((_, i) => used.has(i)).slice(0, 14),
+      (kind) => JSON.stringify(kind),
+      (kind) => html("span", {}, marker(kind), kind.name),
+    );
   }
 }

@@ -15,7 +15,11 @@ const roundSizes = Array.from({ length: 16 }, (_, i) => [5, 2, 1].map((digit) =>
 
 /** @implements {Part} */
 export class Diagram {
-  element = html("canvas", { class: "fc-diagram", role: "img", "aria-label": "Space-time diagram around the current moment. The tab Events lists the same events as text." });
+  element = html("canvas", {
+    class: "fc-diagram",
+    role: "img",
+    "aria-label": "Space-time diagram around the current moment. The tab Events lists the same events as text.",
+  });
   pen = /** @type {CanvasRenderingContext2D} */ (this.element.getContext("2d"));
   /** @type {Map<string, string>} */ colours = new Map();
   // The canvas is measured in units of a thirteenth of the font size.
@@ -36,17 +40,19 @@ export class Diagram {
       this.element.setPointerCapture(event.pointerId);
     });
     this.element.addEventListener("pointermove", (event) => {
-      if (!grip || !grip.moved && Math.abs(event.clientX - grip.clientX) < 4) return;
+      if (!grip || (!grip.moved && Math.abs(event.clientX - grip.clientX) < 4)) return;
       grip.moved = true;
       player.play(false);
       const scrolls = player.run.length * this.scale > this.width - this.left;
-      player.seek(grip.x + (scrolls ? -1 : 1) * (event.clientX - grip.clientX) / this.unit / this.scale);
+      player.seek(grip.x + ((scrolls ? -1 : 1) * (event.clientX - grip.clientX)) / this.unit / this.scale);
     });
     this.element.addEventListener("pointerup", (event) => {
       if (grip && !grip.moved) this.click(event.offsetX / this.unit, event.offsetY / this.unit);
       grip = undefined;
     });
-    this.element.addEventListener("pointercancel", () => { grip = undefined; });
+    this.element.addEventListener("pointercancel", () => {
+      grip = undefined;
+    });
   }
 
   /** Reads the size and the theme again. */
@@ -60,7 +66,8 @@ export class Diagram {
 
   /** @param {string} name */
   colour(name) {
-    if (!this.colours.has(name)) { // only a real property resolves light-dark()
+    if (!this.colours.has(name)) {
+      // only a real property resolves light-dark()
       this.element.style.color = `var(--fc-${name.replace(/[^\w-]/g, "")})`;
       this.colours.set(name, getComputedStyle(this.element).color);
     }
@@ -68,13 +75,24 @@ export class Diagram {
   }
 
   /** @param {number} x */
-  pixel(x) { return this.left + 8 + (x - this.from) * this.scale; }
+  pixel(x) {
+    return this.left + 8 + (x - this.from) * this.scale;
+  }
 
   /** @param {number} id */
-  lane(id) { return 4 + (this.height - 22) * (id + 0.5) / this.player.run.processes.length; }
+  lane(id) {
+    return 4 + ((this.height - 22) * (id + 0.5)) / this.player.run.processes.length;
+  }
 
   /** @param {Flight} f @returns {[number, number, number, number]} */
-  ends(f) { return [this.pixel(f.x0), this.lane(f.from), this.pixel(f.x1), this.lane(f.from) + (this.lane(f.to) - this.lane(f.from)) * f.reach]; }
+  ends(f) {
+    return [
+      this.pixel(f.x0),
+      this.lane(f.from),
+      this.pixel(f.x1),
+      this.lane(f.from) + (this.lane(f.to) - this.lane(f.from)) * f.reach,
+    ];
+  }
 
   inView() {
     const to = this.from + this.width / this.scale;
@@ -83,19 +101,24 @@ export class Diagram {
 
   /** Selects the message under the pointer, or else goes to that moment. @param {number} x @param {number} y */
   click(x, y) {
-    const { player } = this, position = this.from + (x - this.left - 8) / this.scale;
+    const { player } = this,
+      position = this.from + (x - this.left - 8) / this.scale;
     const distance = (/** @type {Flight} */ f) => {
-      const [x0, y0, x1, y1] = this.ends(f), part = clamp(((x - x0) * (x1 - x0) + (y - y0) * (y1 - y0)) / ((x1 - x0) ** 2 + (y1 - y0) ** 2), 0, 1);
+      const [x0, y0, x1, y1] = this.ends(f),
+        part = clamp(((x - x0) * (x1 - x0) + (y - y0) * (y1 - y0)) / ((x1 - x0) ** 2 + (y1 - y0) ** 2), 0, 1);
       return Math.hypot(x - x0 - part * (x1 - x0), y - y0 - part * (y1 - y0));
     };
-    const [nearest] = this.inView().filter((f) => distance(f) < 4).sort((a, b) => distance(a) - distance(b));
+    const [nearest] = this.inView()
+      .filter((f) => distance(f) < 4)
+      .sort((a, b) => distance(a) - distance(b));
     if (nearest) player.select({ message: flightKey(nearest) });
     player.play(false);
     player.seek(nearest ? clamp(position, nearest.x0, Math.max(nearest.x1 - 0.01, nearest.x0)) : position);
   }
 
   update() {
-    const { pen, width, height } = this, { run, x } = this.player;
+    const { pen, width, height } = this,
+      { run, x } = this.player;
     if (width === 0) return;
     pen.setTransform(this.unit * devicePixelRatio, 0, 0, this.unit * devicePixelRatio, 0, 0);
     pen.clearRect(0, 0, width, height);
@@ -105,7 +128,7 @@ export class Diagram {
     const room = width - this.left - 20;
     const share = Math.min(readable / run.flights.length, 1); // of the run, which has about that many messages
     this.scale = clamp(room / run.length / share, pixelsPerDelay, 12 * pixelsPerDelay);
-    this.from = clamp(x - 0.7 * room / this.scale, 0, Math.max(run.length - room / this.scale, 0));
+    this.from = clamp(x - (0.7 * room) / this.scale, 0, Math.max(run.length - room / this.scale, 0));
     pen.fillStyle = this.colour("soft");
     [pen.textAlign, pen.textBaseline] = ["right", "middle"];
     names.forEach((name, id) => pen.fillText(name, this.left - 4, this.lane(id)));
@@ -153,7 +176,8 @@ export class Diagram {
   stretches({ frames, values }, paint) {
     const { run } = this.player;
     frames.forEach((frame, i) => {
-      const left = this.pixel(run.frames[frame].x), right = this.pixel(run.frames[frames[i + 1]]?.x ?? run.length);
+      const left = this.pixel(run.frames[frame].x),
+        right = this.pixel(run.frames[frames[i + 1]]?.x ?? run.length);
       if (right > this.left && left < this.width) paint(values[i], Math.max(left, 0), Math.min(right, this.width));
     });
   }
@@ -180,12 +204,24 @@ export class Diagram {
   }
 
   paintMessages() {
-    const { pen } = this, { run, selection, x } = this.player, flights = this.inView(), crowded = flights.length > 1.5 * readable;
+    const { pen } = this,
+      { run, selection, x } = this.player,
+      flights = this.inView(),
+      crowded = flights.length > 1.5 * readable;
     const shapes = run.recording.kinds.map((kind) => new Path2D(kind.shape));
     for (const f of flights.length > 1000 ? flights.filter((f) => f.x0 <= x).slice(-1000) : flights) {
-      const [x0, y0, x1, y1] = this.ends(f), { colour } = run.recording.kinds[f.kind];
+      const [x0, y0, x1, y1] = this.ends(f),
+        { colour } = run.recording.kinds[f.kind];
       const selected = selection && "message" in selection && selection.message === flightKey(f);
-      this.line(x0, y0, x1, y1, colour, selected ? 3 : crowded ? 0.6 : 1.1, f.copy > 1 || f.due < 0 && !f.fate ? [3, 2] : []);
+      this.line(
+        x0,
+        y0,
+        x1,
+        y1,
+        colour,
+        selected ? 3 : crowded ? 0.6 : 1.1,
+        f.copy > 1 || (f.due < 0 && !f.fate) ? [3, 2] : [],
+      );
       if (f.fate) {
         this.cross(x1, y1, 2.5, "bad");
       } else if (!crowded) {
@@ -199,10 +235,12 @@ export class Diagram {
   }
 
   paintEvents() {
-    const { pen, height } = this, { run } = this.player;
+    const { pen, height } = this,
+      { run } = this.player;
     const last = run.frameAt(this.from + this.width / this.scale);
     for (const frame of run.frames.slice(run.frameAt(this.from), last + 1)) {
-      const x = this.pixel(frame.x), y = this.lane(frame.p);
+      const x = this.pixel(frame.x),
+        y = this.lane(frame.p);
       if (frame.move) this.line(x, 0, x, height - 16, "ink", 1, [2, 2]);
       if (frame.kind !== "timer") continue;
       pen.setLineDash([]);
@@ -212,22 +250,35 @@ export class Diagram {
       pen.fill();
       pen.stroke();
     }
-    for (const frame of run.violations()) this.line(this.pixel(run.frames[frame].x), 0, this.pixel(run.frames[frame].x), height - 16, "bad", 3);
+    for (const frame of run.violations())
+      this.line(this.pixel(run.frames[frame].x), 0, this.pixel(run.frames[frame].x), height - 16, "bad", 3);
   }
 
   /** The ticks are round times. They show where idle time is compressed. */
   paintTicks() {
-    const { pen, height } = this, { run } = this.player, { gst } = run.recording;
+    const { pen, height } = this,
+      { run } = this.player,
+      { gst } = run.recording;
     pen.font = "10px system-ui, sans-serif";
     [pen.textAlign, pen.fillStyle] = ["left", this.colour("soft")];
-    const ticks = [], every = 60 / this.scale; // each stretch of this length offers its roundest time
-    for (let k = Math.max(Math.floor(this.from / every) - 3, 0); k * every <= run.length && this.pixel((k - 2) * every) < this.width; k++) {
+    const ticks = [],
+      every = 60 / this.scale; // each stretch of this length offers its roundest time
+    for (
+      let k = Math.max(Math.floor(this.from / every) - 3, 0);
+      k * every <= run.length && this.pixel((k - 2) * every) < this.width;
+      k++
+    ) {
       const [early, late] = [run.timeAt(k * every), run.timeAt((k + 1) * every)];
-      const size = roundSizes.find((s) => Math.ceil(early / s) * s <= late) ?? 1, time = Math.ceil(early / size) * size;
+      const size = roundSizes.find((s) => Math.ceil(early / s) * s <= late) ?? 1,
+        time = Math.ceil(early / size) * size;
       ticks.push({ size, time, x: this.pixel(time === run.frames[0].t ? 0 : run.xAt(time)) });
     }
     for (const [i, { size, time, x }] of ticks.entries()) {
-      if (x < this.left || ticks.some((other, k) => Math.abs(other.x - x) < 55 && (other.size > size || other.size === size && k < i))) continue;
+      if (
+        x < this.left ||
+        ticks.some((other, k) => Math.abs(other.x - x) < 55 && (other.size > size || (other.size === size && k < i)))
+      )
+        continue;
       this.line(x, height - 16, x, height - 4, "edge", 1);
       pen.fillText(time < 1e9 && time > 0 ? `${time / 1e6} ms` : `${time / 1e9} s`, x + 3, height - 8);
     }

@@ -12,25 +12,45 @@ import { fates, travels } from "./run.js";
 /** @typedef {{ kind: string, text: string }} Line */
 
 /** @type {Record<string, string>} */
-const verbs = { output: "outputs ", status: "is now ", note: "notes: ", write: "writes ", sync: "syncs its disk ", clock: "clock: ", corrupt: "the network corrupts a message into " };
+const verbs = {
+  output: "outputs ",
+  status: "is now ",
+  note: "notes: ",
+  write: "writes ",
+  sync: "syncs its disk ",
+  clock: "clock: ",
+  corrupt: "the network corrupts a message into ",
+};
 
 /** @type {(run: Run, frame: number) => Line[]} Returns what an event has received and what it has done. */
 export const details = (run, frame) => {
-  const { effects = [], flight = 0 } = run.frames[frame], received = run.flights[flight - 1];
-  const lines = received ? [{ kind: "message", text: run.texts[received.text] + (received.fate ? ` is ${fates[received.fate]}` : "") }] : [];
+  const { effects = [], flight = 0 } = run.frames[frame],
+    received = run.flights[flight - 1];
+  const lines = received
+    ? [{ kind: "message", text: run.texts[received.text] + (received.fate ? ` is ${fates[received.fate]}` : "") }]
+    : [];
   const urgent = effects.filter((e) => e.kind === "print" || e.kind === "panic");
-  for (const e of [...urgent, ...effects.filter((e) => !urgent.includes(e))]) lines.push({ kind: e.kind, text: (Object.hasOwn(verbs, e.kind) ? verbs[e.kind] : "") + run.texts[e.text] });
+  for (const e of [...urgent, ...effects.filter((e) => !urgent.includes(e))])
+    lines.push({ kind: e.kind, text: (Object.hasOwn(verbs, e.kind) ? verbs[e.kind] : "") + run.texts[e.text] });
   /** @type {Map<number, string[]>} receivers by message */
   const sent = new Map();
   for (const f of run.flights) {
-    if (f.first === frame && f.copy === 1 && f.from >= 0 && run.frames[frame].kind !== "earlier") sent.set(f.text, [...sent.get(f.text) ?? [], travels(f) ? run.name(f.to) : "itself"]);
+    if (f.first === frame && f.copy === 1 && f.from >= 0 && run.frames[frame].kind !== "earlier")
+      sent.set(f.text, [...(sent.get(f.text) ?? []), travels(f) ? run.name(f.to) : "itself"]);
   }
-  for (const [text, receivers] of [...sent].slice(0, 30)) lines.push({ kind: "send", text: `sends to ${receivers.join(", ")}: ${run.texts[text]}` });
+  for (const [text, receivers] of [...sent].slice(0, 30))
+    lines.push({ kind: "send", text: `sends to ${receivers.join(", ")}: ${run.texts[text]}` });
   return lines;
 };
 
 /** @type {(parent: Element, lines: Line[]) => void} */
-export const showLines = (parent, lines) => list(parent, [...lines.entries()], (line) => JSON.stringify(line), ([, { kind, text }]) => html("div", { class: "fc-line", "data-kind": kind }, text));
+export const showLines = (parent, lines) =>
+  list(
+    parent,
+    [...lines.entries()],
+    (line) => JSON.stringify(line),
+    ([, { kind, text }]) => html("div", { class: "fc-line", "data-kind": kind }, text),
+  );
 
 /**
  * @typedef {object} Row
@@ -55,35 +75,80 @@ export class Inspector {
   constants = html("div", { class: "fc-rows", "data-section": "constants" });
   prints = html("div", { class: "fc-lines" });
   note = html("p", { class: "fc-hint" });
-  element = html("div", {}, this.heading, this.event, this.prints, this.note, this.fields, ...[
-    ["Disk", this.disk], ["Timers", this.timers], ["What its latest event did", this.lines], ["Fields that do not change in this run", this.constants],
-  ].map(([title, rows]) => html("div", { class: "fc-section" }, html("div", { class: "fc-label" }, title), rows)));
+  element = html(
+    "div",
+    {},
+    this.heading,
+    this.event,
+    this.prints,
+    this.note,
+    this.fields,
+    ...[
+      ["Disk", this.disk],
+      ["Timers", this.timers],
+      ["What its latest event did", this.lines],
+      ["Fields that do not change in this run", this.constants],
+    ].map(([title, rows]) => html("div", { class: "fc-section" }, html("div", { class: "fc-label" }, title), rows)),
+  );
   /** @type {Map<string, boolean>} the rows that the reader has opened or closed, by path */
   opened = new Map();
 
   /** @param {Player} player */
-  constructor(player) { this.player = player; }
+  constructor(player) {
+    this.player = player;
+  }
 
   update() {
-    const { run, frame, inspected: id, stale, time } = this.player, track = run.tracks[id];
-    this.showRows(this.timers, run.pending(frame).filter((t) => t.p === id).slice(0, 20).map((t) => (
-      { key: `timer ${t.name}`, name: run.texts[t.name], value: t.due > time ? `fires in ${duration(t.due - time)}` : "is due", depth: 0 })));
+    const { run, frame, inspected: id, stale, time } = this.player,
+      track = run.tracks[id];
+    this.showRows(
+      this.timers,
+      run
+        .pending(frame)
+        .filter((t) => t.p === id)
+        .slice(0, 20)
+        .map((t) => ({
+          key: `timer ${t.name}`,
+          name: run.texts[t.name],
+          value: t.due > time ? `fires in ${duration(t.due - time)}` : "is due",
+          depth: 0,
+        })),
+    );
     if (!stale) return;
-    const latest = track.events.frames[track.events.indexAt(frame)] ?? -1, condition = run.condition(id, frame);
+    const latest = track.events.frames[track.events.indexAt(frame)] ?? -1,
+      condition = run.condition(id, frame);
     setText(this.heading, run.name(id) + (condition && ` · ${condition}`));
     setText(this.event, latest < 0 ? "" : `${run.clock(run.frames[latest].t)}: ${run.texts[run.frames[latest].text]}`);
-    const lines = latest < 0 ? [] : details(run, latest), first = lines.filter((line) => ["message", "print", "panic"].includes(line.kind));
+    const lines = latest < 0 ? [] : details(run, latest),
+      first = lines.filter((line) => ["message", "print", "panic"].includes(line.kind));
     showLines(this.prints, first);
-    showLines(this.lines, lines.filter((line) => !first.includes(line)));
+    showLines(
+      this.lines,
+      lines.filter((line) => !first.includes(line)),
+    );
     const down = run.life(id, frame) === "down";
-    setText(this.note, run.recording.traced ? "This run was read from a trace, which does not record fields." : down ? "The crash has erased its memory." : "");
+    setText(
+      this.note,
+      run.recording.traced
+        ? "This run was read from a trace, which does not record fields."
+        : down
+          ? "The crash has erased its memory."
+          : "",
+    );
 
-    const fields = this.outline(track.fields, "field", latest), varying = (/** @type {Row[]} */ group) => run.varies(Number(group[0].key.split(" ")[0])) || group.some((row) => row.was !== undefined);
+    const fields = this.outline(track.fields, "field", latest),
+      varying = (/** @type {Row[]} */ group) =>
+        run.varies(Number(group[0].key.split(" ")[0])) || group.some((row) => row.was !== undefined);
     const few = fields.length <= 8;
     this.showRows(this.fields, fields.filter((group) => few || varying(group)).flat());
     this.showRows(this.constants, fields.filter((group) => !few && !varying(group)).flat());
     const unsynced = track.unsynced.at(frame) ?? [];
-    this.showRows(this.disk, this.outline(track.disk, "disk", latest).flat().map((row) => row.depth === 0 && unsynced.includes(row.name) ? { ...row, remark: "not synced" } : row));
+    this.showRows(
+      this.disk,
+      this.outline(track.disk, "disk", latest)
+        .flat()
+        .map((row) => (row.depth === 0 && unsynced.includes(row.name) ? { ...row, remark: "not synced" } : row)),
+    );
   }
 
   /**
@@ -95,21 +160,43 @@ export class Inspector {
    */
   outline(histories, section, latest) {
     const { run, frame, inspected } = this.player;
-    const booted = section === "field" && (run.frames[latest]?.kind === "start" || run.life(inspected, frame) === "down");
+    const booted =
+      section === "field" && (run.frames[latest]?.kind === "start" || run.life(inspected, frame) === "down");
     /** @type {Map<number, number[]>} */
     const parts = new Map();
     for (const [row, history] of histories) {
-      if (history.at(frame)) parts.set(run.rows[row].parent, [...parts.get(run.rows[row].parent) ?? [], row]);
+      if (history.at(frame)) parts.set(run.rows[row].parent, [...(parts.get(run.rows[row].parent) ?? []), row]);
     }
-    const order = (/** @type {number} */ a, /** @type {number} */ b) => run.rows[a].name.startsWith("[") ? run.rows[a].name.localeCompare(run.rows[b].name, "en", { numeric: true }) : a - b;
+    const order = (/** @type {number} */ a, /** @type {number} */ b) =>
+      run.rows[a].name.startsWith("[")
+        ? run.rows[a].name.localeCompare(run.rows[b].name, "en", { numeric: true })
+        : a - b;
     /** @type {(row: number, parent: string, depth: number) => Row[]} */
     const walk = (row, parent, depth) => {
-      const history = /** @type {History<string>} */ (histories.get(row)), i = history.indexAt(frame), { name } = run.rows[row], path = `${parent}/${name}`;
-      const below = (depth < 12 && parts.get(row) || []).sort(order).flatMap((part) => walk(part, path, depth + 1));
-      const was = history.frames[i] === latest && !booted ? history.values[i - 1] ?? "" : undefined;
-      const open = below.length > 0 ? this.opened.get(path) ?? (!this.player.playing && below.length <= 12 && below.some((part) => part.was !== undefined)) : undefined;
+      const history = /** @type {History<string>} */ (histories.get(row)),
+        i = history.indexAt(frame),
+        { name } = run.rows[row],
+        path = `${parent}/${name}`;
+      const below = ((depth < 12 && parts.get(row)) || []).sort(order).flatMap((part) => walk(part, path, depth + 1));
+      const was = history.frames[i] === latest && !booted ? (history.values[i - 1] ?? "") : undefined;
+      const open =
+        below.length > 0
+          ? (this.opened.get(path) ??
+            (!this.player.playing && below.length <= 12 && below.some((part) => part.was !== undefined)))
+          : undefined;
       const inside = below.some((part) => part.was !== undefined) ? history.values[i] : undefined;
-      return [{ key: `${row} ${path}`, name, value: history.values[i], depth, since: history.frames[i], was: was ?? inside, open }, ...open ? below : []];
+      return [
+        {
+          key: `${row} ${path}`,
+          name,
+          value: history.values[i],
+          depth,
+          since: history.frames[i],
+          was: was ?? inside,
+          open,
+        },
+        ...(open ? below : []),
+      ];
     };
     return (parts.get(-1) ?? []).sort(order).map((row) => walk(row, section, 0));
   }
@@ -118,25 +205,48 @@ export class Inspector {
   showRows(parent, rows) {
     if (parent !== this.fields) set(/** @type {Element} */ (parent.parentElement), { hidden: rows.length === 0 });
     set(/** @type {Element} */ (this.lines.parentElement), { hidden: this.lines.childElementCount === 0 });
-    list(parent, rows, (row) => `${row.key} ${row.open === undefined}`, (row) => {
-      const name = row.open === undefined ? html("span") : button("", () => {
-        this.opened.set(row.key.slice(row.key.indexOf(" ") + 1), name.getAttribute("aria-expanded") !== "true");
-        this.player.refresh();
-      });
-      set(name, { class: "fc-key" });
-      name.style.paddingLeft = `${row.depth}em`;
-      const value = row.since === undefined ? html("span") : html("button", { type: "button", title: "Go to the event that set this value" });
-      set(value, { class: "fc-value" });
-      return html("div", { class: "fc-row", "data-name": row.name }, name, html("span", {}, value, html("span", { class: "fc-was" })));
-    }, (element, row) => {
-      const [name, rest] = element.children, [value, was] = rest.children;
-      setText(name, row.name);
-      setText(value, row.value);
-      setText(was, [row.was === "" ? "new" : row.was && row.was !== row.value ? `was ${row.was}` : "", row.remark].filter(Boolean).join(", "));
-      set(name, { "aria-expanded": row.open?.toString() });
-      set(element, { "data-changed": row.was !== undefined });
-      const { since } = row;
-      if (since !== undefined) /** @type {HTMLElement} */ (value).onclick = () => this.player.goTo(since);
-    });
+    list(
+      parent,
+      rows,
+      (row) => `${row.key} ${row.open === undefined}`,
+      (row) => {
+        const name =
+          row.open === undefined
+            ? html("span")
+            : button("", () => {
+                this.opened.set(row.key.slice(row.key.indexOf(" ") + 1), name.getAttribute("aria-expanded") !== "true");
+                this.player.refresh();
+              });
+        set(name, { class: "fc-key" });
+        name.style.paddingLeft = `${row.depth}em`;
+        const value =
+          row.since === undefined
+            ? html("span")
+            : html("button", { type: "button", title: "Go to the event that set this value" });
+        set(value, { class: "fc-value" });
+        return html(
+          "div",
+          { class: "fc-row", "data-name": row.name },
+          name,
+          html("span", {}, value, html("span", { class: "fc-was" })),
+        );
+      },
+      (element, row) => {
+        const [name, rest] = element.children,
+          [value, was] = rest.children;
+        setText(name, row.name);
+        setText(value, row.value);
+        setText(
+          was,
+          [row.was === "" ? "new" : row.was && row.was !== row.value ? `was ${row.was}` : "", row.remark]
+            .filter(Boolean)
+            .join(", "),
+        );
+        set(name, { "aria-expanded": row.open?.toString() });
+        set(element, { "data-changed": row.was !== undefined });
+        const { since } = row;
+        if (since !== undefined) /** @type {HTMLElement} */ (value).onclick = () => this.player.goTo(since);
+      },
+    );
   }
 }

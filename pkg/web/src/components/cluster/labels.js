@@ -19,7 +19,8 @@ export class Labels {
     const { radius, kinds } = run.recording;
     const taken = [
       ...run.processes.map(({ x, y }) => ({ x, y, dx: radius + 2, dy: radius + 2 })),
-      ...run.processes.map(({ x, y, side }) => { // their captions
+      ...run.processes.map(({ x, y, side }) => {
+        // their captions
         const [right, down] = { left: [-1, 0], right: [1, 0], above: [0, -1] }[side] ?? [0, 1];
         return { x: x + right * (radius + 45), y: y + down * (radius + 20), dx: 32, dy: 10 };
       }),
@@ -29,19 +30,42 @@ export class Labels {
     const labels = [];
     const hadLabel = (/** @type {Spot} */ spot) => Number(this.sides.has(flightKey(spot.flight)));
     for (const { flight, x, y } of spots.toSorted((a, b) => hadLabel(b) - hadLabel(a))) {
-      const key = flightKey(flight), whole = run.texts[flight.text], text = whole.length <= 22 ? whole : kinds[flight.kind].name;
+      const key = flightKey(flight),
+        whole = run.texts[flight.text],
+        text = whole.length <= 22 ? whole : kinds[flight.kind].name;
       // One label serves all the messages of a broadcast, or all the replies to it.
-      if (labels.length === most || spots.length > 2 && labels.some((label) => label.text === text)) continue;
-      const dx = textWidth(text, run.processes.length <= 2 ? 14 : 12.5, true) / 2, dy = 7;
-      const boxes = [[0, -17], [0, 17], [dx + 11, 0], [-dx - 11, 0], [dx, -16], [-dx, -16], [dx, 16], [-dx, 16]].map(([right, down]) => ({ x: x + right, y: y + down, dx, dy }));
-      const side = [this.sides.get(key) ?? 0, ...boxes.keys()].find((i) => (
-        boxes[i].x > dx && boxes[i].x < 560 - dx && !taken.some((other) => Math.abs(other.x - boxes[i].x) < other.dx + dx && Math.abs(other.y - boxes[i].y) < other.dy + dy)));
+      if (labels.length === most || (spots.length > 2 && labels.some((label) => label.text === text))) continue;
+      const dx = textWidth(text, run.processes.length <= 2 ? 14 : 12.5, true) / 2,
+        dy = 7;
+      const boxes = [
+        [0, -17],
+        [0, 17],
+        [dx + 11, 0],
+        [-dx - 11, 0],
+        [dx, -16],
+        [-dx, -16],
+        [dx, 16],
+        [-dx, 16],
+      ].map(([right, down]) => ({ x: x + right, y: y + down, dx, dy }));
+      const side = [this.sides.get(key) ?? 0, ...boxes.keys()].find(
+        (i) =>
+          boxes[i].x > dx &&
+          boxes[i].x < 560 - dx &&
+          !taken.some(
+            (other) => Math.abs(other.x - boxes[i].x) < other.dx + dx && Math.abs(other.y - boxes[i].y) < other.dy + dy,
+          ),
+      );
       if (side === undefined) continue;
       taken.push(boxes[side]);
       labels.push({ key, side, text, colour: kinds[flight.kind].colour, ...boxes[side] });
     }
     this.sides = new Map(labels.map(({ key, side }) => [key, side]));
-    list(this.element, labels, ({ key, text }) => `${key} ${text}`, ({ text, colour }) => svg("text", { "data-colour": colour, y: 4 }, text),
-      (element, { x, y }) => set(element, { transform: `translate(${x.toFixed(1)} ${y.toFixed(1)})` }));
+    list(
+      this.element,
+      labels,
+      ({ key, text }) => `${key} ${text}`,
+      ({ text, colour }) => svg("text", { "data-colour": colour, y: 4 }, text),
+      (element, { x, y }) => set(element, { transform: `translate(${x.toFixed(1)} ${y.toFixed(1)})` }),
+    );
   }
 }

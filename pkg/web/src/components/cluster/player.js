@@ -32,15 +32,21 @@ export class Player {
   }
 
   get time() {
-    const { frames } = this.run, here = frames[this.frame], next = frames[this.frame + 1];
+    const { frames } = this.run,
+      here = frames[this.frame],
+      next = frames[this.frame + 1];
     if (this.x <= here.x) return here.t;
     return clamp(this.run.timeAt(this.x), here.t, next ? Math.max(next.t - 1, here.t) : Infinity);
   }
 
   /** Reports whether the player has stopped exactly at an event. */
-  get atEvent() { return !this.playing && this.x - this.run.frames[this.frame].x < 0.01; }
+  get atEvent() {
+    return !this.playing && this.x - this.run.frames[this.frame].x < 0.01;
+  }
 
-  get atEnd() { return this.x >= this.run.length; }
+  get atEnd() {
+    return this.x >= this.run.length;
+  }
 
   /** The selected message, if it exists in this branch. */
   get flight() {
@@ -67,7 +73,8 @@ export class Player {
     this.frame = clamp(frame, 0, this.run.frames.length - 1);
     const { x, p } = this.run.frames[this.frame];
     this.x = x;
-    if (p >= 0 && !this.run.processes[p]?.scripted && !(this.selection && "process" in this.selection)) this.inspected = p;
+    if (p >= 0 && !this.run.processes[p]?.scripted && !(this.selection && "process" in this.selection))
+      this.inspected = p;
     this.play(false);
   }
 

@@ -31,14 +31,19 @@ export class History {
   }
 
   /** @param {number} frame */
-  indexAt(frame) { return lastWhere(this.frames.length, (i) => this.frames[i] <= frame); }
+  indexAt(frame) {
+    return lastWhere(this.frames.length, (i) => this.frames[i] <= frame);
+  }
 
   /** @param {number} frame @returns {T | undefined} */
-  at(frame) { return this.values[this.indexAt(frame)]; }
+  at(frame) {
+    return this.values[this.indexAt(frame)];
+  }
 }
 
 /** @type {<K, T>(histories: Map<K, History<T>>, key: K) => History<T>} */
-const historyOf = (histories, key) => histories.get(key) ?? /** @type {History<any>} */ (histories.set(key, new History()).get(key));
+const historyOf = (histories, key) =>
+  histories.get(key) ?? /** @type {History<any>} */ (histories.set(key, new History()).get(key));
 
 /** The histories of one process. */
 class Track {
@@ -63,13 +68,28 @@ export const inFlight = (f, frame) => travels(f) && f.first <= frame && (f.last 
 
 /** @type {Record<string, string>} */
 export const fates = {
-  lost: "lost by the network", cut: "lost, because its link is cut", crashed: "lost, because its receiver is down", dropped: "dropped by you",
-  forgot: "lost, because its receiver crashed while it waited", damaged: "corrupted beyond reading", unsent: "omitted by its sender", unheard: "omitted by its receiver",
+  lost: "lost by the network",
+  cut: "lost, because its link is cut",
+  crashed: "lost, because its receiver is down",
+  dropped: "dropped by you",
+  forgot: "lost, because its receiver crashed while it waited",
+  damaged: "corrupted beyond reading",
+  unsent: "omitted by its sender",
+  unheard: "omitted by its receiver",
 };
 
 /** Roles and colours look the same in every cluster. Other statuses get one of four tones. */
 const fixedTones = new Map([
-  ["", "plain"], ["follower", "plain"], ["backup", "plain"], ["scripted", "plain"], ["leader", "lead"], ["primary", "lead"], ["candidate", "1"], ["red", "red"], ["blue", "blue"], ["green", "green"],
+  ["", "plain"],
+  ["follower", "plain"],
+  ["backup", "plain"],
+  ["scripted", "plain"],
+  ["leader", "lead"],
+  ["primary", "lead"],
+  ["candidate", "1"],
+  ["red", "red"],
+  ["blue", "blue"],
+  ["green", "green"],
 ]);
 
 /** @type {(status: string) => string} */
@@ -83,7 +103,8 @@ export class Run {
 
   /** @param {Recording} recording @param {Map<string, string>} [tones] of another branch, which its statuses keep */
   constructor(recording, tones = new Map()) {
-    if (recording.version !== 1) throw new Error("This recording comes from another version of Faultline. Run the cell again.");
+    if (recording.version !== 1)
+      throw new Error("This recording comes from another version of Faultline. Run the cell again.");
     this.recording = recording;
     this.frames = recording.frames;
     this.processes = recording.processes;
@@ -99,8 +120,13 @@ export class Run {
     /** Pairs of a time and a position, in order. */
     this.axis = [...recording.axis, ...this.frames.map((f) => [f.t, f.x])].sort((p, q) => p[1] - q[1] || p[0] - q[0]);
     this.length = this.axis[this.axis.length - 1][1];
-    this.captionRows = this.tracks.map((track) => this.tracks.some((t) => t.caption.frames.length > 0) ? [] : this.simpleRows(track));
-    const gaps = this.flights.filter((f) => travels(f) && f.due > f.sent).map((f) => f.due - f.sent).sort((a, b) => a - b);
+    this.captionRows = this.tracks.map((track) =>
+      this.tracks.some((t) => t.caption.frames.length > 0) ? [] : this.simpleRows(track),
+    );
+    const gaps = this.flights
+      .filter((f) => travels(f) && f.due > f.sent)
+      .map((f) => f.due - f.sent)
+      .sort((a, b) => a - b);
     /** How many decimal places of a second tell this run's events apart. */
     this.decimals = clamp(Math.ceil(10 - Math.log10(recording.controls?.delay || gaps[gaps.length >> 1] || 1e7)), 1, 9);
   }
@@ -113,8 +139,10 @@ export class Run {
     for (const v of frame.verdicts ?? []) historyOf(this.verdicts, v.property).add(i, v);
     this.tracks[frame.p]?.events.add(i, true);
     const received = this.flights[(frame.flight ?? 0) - 1];
-    if (received?.from < 0 && !received.fate) this.tracks[frame.p]?.news.add(i, { text: `→ ${this.texts[received.text]}`, request: true });
-    for (const e of frame.effects ?? []) if (e.kind === "output") this.tracks[frame.p]?.news.add(i, { text: this.texts[e.text] });
+    if (received?.from < 0 && !received.fate)
+      this.tracks[frame.p]?.news.add(i, { text: `→ ${this.texts[received.text]}`, request: true });
+    for (const e of frame.effects ?? [])
+      if (e.kind === "output") this.tracks[frame.p]?.news.add(i, { text: this.texts[e.text] });
     for (const s of frame.states ?? []) {
       const track = this.tracks[s.p];
       if (s.life) track.life.add(i, s.life);
@@ -128,18 +156,26 @@ export class Run {
 
   /** Many statuses, such as one for each round, are grouped by their first word. */
   assignTones() {
-    const { tones } = this, statuses = [...new Set(this.tracks.flatMap((track) => track.status.values))].filter((s) => !fixedTones.has(firstWord(s))).sort();
+    const { tones } = this,
+      statuses = [...new Set(this.tracks.flatMap((track) => track.status.values))]
+        .filter((s) => !fixedTones.has(firstWord(s)))
+        .sort();
     for (const status of statuses.filter((s) => !tones.has(s))) {
-      const sibling = statuses.length > 4 ? statuses.find((s) => tones.has(s) && firstWord(s) === firstWord(status)) : undefined;
-      tones.set(status, tones.get(sibling ?? "") ?? String(2 + new Set(tones.values()).size % 4));
+      const sibling =
+        statuses.length > 4 ? statuses.find((s) => tones.has(s) && firstWord(s) === firstWord(status)) : undefined;
+      tones.set(status, tones.get(sibling ?? "") ?? String(2 + (new Set(tones.values()).size % 4)));
     }
   }
 
   /** @param {string} status */
-  tone(status) { return this.tones.get(status) ?? fixedTones.get(firstWord(status)) ?? "plain"; }
+  tone(status) {
+    return this.tones.get(status) ?? fixedTones.get(firstWord(status)) ?? "plain";
+  }
 
   /** Reports whether a row, or a part of it, takes different values in any process. @param {number} row */
-  varies(row) { return this.varying.has(row); }
+  varies(row) {
+    return this.varying.has(row);
+  }
 
   findVarying() {
     for (const [row, { values }] of this.tracks.flatMap(({ fields }) => [...fields])) {
@@ -151,16 +187,23 @@ export class Run {
 
   /** Returns the first two short fields that change, to be shown beside a process. @param {Track} track */
   simpleRows(track) {
-    const short = (/** @type {number} */ row) => this.tracks.every((t) => t.fields.get(row)?.values.every((v) => v.length <= 14 && !v.includes("{")) ?? true);
-    const isStatus = (/** @type {number} */ row) => this.tracks.some((t) => t.fields.get(row)?.values.some((v) => v && t.status.values.includes(v.replaceAll('"', ""))));
-    const rows = [...track.fields.keys()].filter((row) => this.rows[row].parent < 0 && short(row) && !isStatus(row)).sort((a, b) => a - b);
+    const short = (/** @type {number} */ row) =>
+      this.tracks.every((t) => t.fields.get(row)?.values.every((v) => v.length <= 14 && !v.includes("{")) ?? true);
+    const isStatus = (/** @type {number} */ row) =>
+      this.tracks.some((t) =>
+        t.fields.get(row)?.values.some((v) => v && t.status.values.includes(v.replaceAll('"', ""))),
+      );
+    const rows = [...track.fields.keys()]
+      .filter((row) => this.rows[row].parent < 0 && short(row) && !isStatus(row))
+      .sort((a, b) => a - b);
     const changing = rows.filter((row) => this.varies(row));
     return (changing.length > 0 || rows.length > 2 ? changing : rows).slice(0, this.processes.length > 8 ? 1 : 2);
   }
 
   /** @param {number} id @param {number} frame @returns {string[]} The lines beside a process. */
   caption(id, frame) {
-    const track = this.tracks[id], own = track.caption.at(frame);
+    const track = this.tracks[id],
+      own = track.caption.at(frame);
     if (own) return own.split("\n").slice(0, 2);
     return this.captionRows[id].flatMap((row) => {
       const value = track.fields.get(row)?.at(frame);
@@ -169,51 +212,82 @@ export class Run {
   }
 
   /** @param {number} id */
-  name(id) { return this.processes[id]?.name ?? "outside"; }
+  name(id) {
+    return this.processes[id]?.name ?? "outside";
+  }
 
   /** @param {number} id @param {number} frame */
-  life(id, frame) { return this.tracks[id].life.at(frame) ?? "up"; }
+  life(id, frame) {
+    return this.tracks[id].life.at(frame) ?? "up";
+  }
 
   /** Returns a process's status, or that it is not running. @param {number} id @param {number} frame */
   condition(id, frame) {
-    const life = this.life(id, frame), status = this.tracks[id].status.at(frame) ?? "";
+    const life = this.life(id, frame),
+      status = this.tracks[id].status.at(frame) ?? "";
     return life === "down" ? "crashed" : life === "paused" ? `${status}${status && ", "}paused` : status;
   }
 
   /** @param {number} x */
-  frameAt(x) { return Math.max(lastWhere(this.frames.length, (i) => this.frames[i].x <= x), 0); }
+  frameAt(x) {
+    return Math.max(
+      lastWhere(this.frames.length, (i) => this.frames[i].x <= x),
+      0,
+    );
+  }
 
   /** @param {number} time */
-  frameAtTime(time) { return Math.max(lastWhere(this.frames.length, (i) => this.frames[i].t <= time), 0); }
+  frameAtTime(time) {
+    return Math.max(
+      lastWhere(this.frames.length, (i) => this.frames[i].t <= time),
+      0,
+    );
+  }
 
   /** Converts along the axis, from one coordinate to the other. @param {number} value @param {0 | 1} from */
   convert(value, from) {
-    const i = lastWhere(this.axis.length, (k) => this.axis[k][from] <= value), p = this.axis[Math.max(i, 0)], q = this.axis[i + 1];
+    const i = lastWhere(this.axis.length, (k) => this.axis[k][from] <= value),
+      p = this.axis[Math.max(i, 0)],
+      q = this.axis[i + 1];
     if (i < 0 || !q) return p[1 - from];
-    return p[1 - from] + (q[1 - from] - p[1 - from]) * (value - p[from]) / (q[from] - p[from]);
+    return p[1 - from] + ((q[1 - from] - p[1 - from]) * (value - p[from])) / (q[from] - p[from]);
   }
 
   /** @param {number} x */
-  timeAt(x) { return Math.floor(this.convert(x, 1)); }
+  timeAt(x) {
+    return Math.floor(this.convert(x, 1));
+  }
 
   /** @param {number} time */
-  xAt(time) { return this.convert(time, 0); }
+  xAt(time) {
+    return this.convert(time, 0);
+  }
 
   /** Writes a moment in seconds. @param {number} time */
-  clock(time) { return `${(time / 1e9).toFixed(this.decimals)} s`; }
+  clock(time) {
+    return `${(time / 1e9).toFixed(this.decimals)} s`;
+  }
 
   /** @param {number} frame */
-  flying(frame) { return this.flights.filter((f) => inFlight(f, frame)); }
+  flying(frame) {
+    return this.flights.filter((f) => inFlight(f, frame));
+  }
 
   /** Returns the timers that are set, the earliest first. @param {number} frame @returns {Timer[]} */
-  pending(frame) { return this.timers.filter((t) => t.first <= frame && (t.last < 0 || t.last > frame)).sort((a, b) => a.due - b.due); }
+  pending(frame) {
+    return this.timers.filter((t) => t.first <= frame && (t.last < 0 || t.last > frame)).sort((a, b) => a.due - b.due);
+  }
 
   /** @param {number} frame @param {number} from @param {number} to */
-  isCut(frame, from, to) { return this.cuts.at(frame)?.some(([a, b]) => a === from && b === to) ?? false; }
+  isCut(frame, from, to) {
+    return this.cuts.at(frame)?.some(([a, b]) => a === from && b === to) ?? false;
+  }
 
   /** Returns the frames in which a property becomes violated, or the run fails. */
   violations() {
-    const frames = [...this.verdicts.values()].flatMap((h) => h.frames.filter((_, i) => h.values[i].outcome === "violated"));
-    return [...frames, ...this.recording.failure ? [this.recording.failure.frame] : []].sort((a, b) => a - b);
+    const frames = [...this.verdicts.values()].flatMap((h) =>
+      h.frames.filter((_, i) => h.values[i].outcome === "violated"),
+    );
+    return [...frames, ...(this.recording.failure ? [this.recording.failure.frame] : [])].sort((a, b) => a - b);
   }
 }

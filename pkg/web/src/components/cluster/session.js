@@ -30,15 +30,23 @@ export const ask = async (host, question) => {
 /** @type {(run: Run, flight: Flight) => MoveMessage} Describes a message as a move needs it. */
 export const moveMessage = (run, { from, to, n, copy, sent }) => {
   const copies = run.flights.filter((f) => f.n === n && f.from === from && f.to === to).sort((a, b) => a.copy - b.copy);
-  return { name: { From: from, To: to, N: n }, copy, sent, delays: copies.map((f) => f.due < 0 || f.fate === "dropped" ? -1 : f.due - f.sent) };
+  return {
+    name: { From: from, To: to, N: n },
+    copy,
+    sent,
+    delays: copies.map((f) => (f.due < 0 || f.fate === "dropped" ? -1 : f.due - f.sent)),
+  };
 };
 
 /** @type {(player: Player, kind: string, flight: Flight) => Intent} */
 export const messageIntent = ({ run, frame, time }, kind, flight) => {
   const intent = { kind, messages: [moveMessage(run, flight)] };
-  if (kind === "duplicate") return { ...intent, after: Math.max(flight.due - time, 0) + Math.ceil((run.recording.controls?.delay ?? 0) / 2) };
+  if (kind === "duplicate")
+    return { ...intent, after: Math.max(flight.due - time, 0) + Math.ceil((run.recording.controls?.delay ?? 0) / 2) };
   if (kind !== "drop") return intent;
-  const behind = run.flights.filter((f) => f.from === flight.from && f.to === flight.to && f.n > flight.n && f.due >= 0 && inFlight(f, frame));
+  const behind = run.flights.filter(
+    (f) => f.from === flight.from && f.to === flight.to && f.n > flight.n && f.due >= 0 && inFlight(f, frame),
+  );
   return { ...intent, behind: behind.map((f) => moveMessage(run, f)) };
 };
 
@@ -60,10 +68,14 @@ export class Session {
     this.addPictures(player.run.recording.pictures);
   }
 
-  get controls() { return this.host && this.player.run.recording.controls; }
+  get controls() {
+    return this.host && this.player.run.recording.controls;
+  }
 
   /** The moves that have been made by the player's current frame. */
-  get movesSoFar() { return this.branch.moves.filter((_, i) => this.player.run.moveFrames[i] <= this.player.frame); }
+  get movesSoFar() {
+    return this.branch.moves.filter((_, i) => this.player.run.moveFrames[i] <= this.player.frame);
+  }
 
   /** Runs a task after the earlier ones, and shows its error. @param {(host: Program) => Promise<void>} task @param {boolean} [background] */
   enqueue(task, background) {
@@ -74,16 +86,22 @@ export class Session {
       this.error = "";
       player.refresh();
     }
-    this.queue = this.queue.then(() => task(this.host ?? host)).catch((error) => { this.error = error.message; }).then(() => {
-      if (!background) this.busy--;
-      player.refresh();
-    });
+    this.queue = this.queue
+      .then(() => task(this.host ?? host))
+      .catch((error) => {
+        this.error = error.message;
+      })
+      .then(() => {
+        if (!background) this.busy--;
+        player.refresh();
+      });
     return this.queue;
   }
 
   /** Replaces the run, and keeps the player at a time. @param {Program} host @param {Move[]} moves @param {number} time */
   async load(host, moves, time) {
-    const { player } = this, kinds = player.run.recording.kinds.map((kind) => kind.name);
+    const { player } = this,
+      kinds = player.run.recording.kinds.map((kind) => kind.name);
     const { recording } = await ask(host, { moves, at: Math.max(time - 1, 0), kinds });
     if (!recording) throw new Error("The cell's program has sent no recording. Run the cell again.");
     const run = new Run(recording, player.run.tones);
@@ -99,18 +117,24 @@ export class Session {
   /** Makes a move at the player's position. In the past of a branch, it starts a new one. @param {Intent} intent */
   move(intent) {
     return this.enqueue(async (host) => {
-      const { player, branch } = this, { time, frame } = player, { frames } = player.run;
+      const { player, branch } = this,
+        { time, frame } = player,
+        { frames } = player.run;
       // Only a step number can put a move between two events of the same time.
       const between = frames[frame + 1]?.t === time && intent.kind !== "deliver" && intent.kind !== "duplicate";
       const move = between ? { ...intent, at: time, step: frames[frame].step + 1 } : { ...intent, at: time + 1 };
       const moves = [...this.movesSoFar, move];
-      const forks = branch === this.branches[0] || moves.length <= branch.moves.length || player.run.frameAtTime(branch.seen) > player.run.frameAtTime(time);
+      const forks =
+        branch === this.branches[0] ||
+        moves.length <= branch.moves.length ||
+        player.run.frameAtTime(branch.seen) > player.run.frameAtTime(time);
       await this.load(host, moves, move.at);
-      const { run } = player, at = run.moveFrames[moves.length - 1] ?? player.frame;
+      const { run } = player,
+        at = run.moveFrames[moves.length - 1] ?? player.frame;
       if (between) [player.frame, player.x] = [at, run.frames[at].x];
       if (forks) {
         branch.time = Math.max(branch.seen, time);
-        this.branches.push(this.branch = { ...branch });
+        this.branches.push((this.branch = { ...branch }));
       }
       Object.assign(this.branch, { moves, name: run.texts[run.frames[at].text].replace(/^You /, ""), seen: move.at });
       if (player.resumes) player.play(true);
@@ -121,14 +145,23 @@ export class Session {
   /** Takes back the latest move of this branch. */
   undo() {
     return this.enqueue(async (host) => {
-      const { branch, player } = this, last = branch.moves.at(-1), moves = branch.moves.slice(0, -1);
+      const { branch, player } = this,
+        last = branch.moves.at(-1),
+        moves = branch.moves.slice(0, -1);
       if (!last) return;
       const time = last.step ? last.at : last.at - 1;
       await this.load(host, moves, time);
       player.playing = false;
-      const same = this.branches.find((b) => b.moves.length === moves.length && b.moves.every((m, i) => m === moves[i]));
+      const same = this.branches.find(
+        (b) => b.moves.length === moves.length && b.moves.every((m, i) => m === moves[i]),
+      );
       if (same) [this.branches, this.branch] = [this.branches.filter((b) => b !== branch), same];
-      else Object.assign(branch, { moves, seen: time, name: player.run.texts[player.run.frames[player.run.moveFrames[moves.length - 1]].text].replace(/^You /, "") });
+      else
+        Object.assign(branch, {
+          moves,
+          seen: time,
+          name: player.run.texts[player.run.frames[player.run.moveFrames[moves.length - 1]].text].replace(/^You /, ""),
+        });
     });
   }
 
@@ -143,7 +176,9 @@ export class Session {
   }
 
   /** Records more of the run. */
-  extend() { return this.enqueue((host) => this.load(host, this.branch.moves, this.player.time)); }
+  extend() {
+    return this.enqueue((host) => this.load(host, this.branch.moves, this.player.time));
+  }
 
   /**
    * Follows a change of the cell's controls. Moves on messages are given up, because
@@ -158,17 +193,21 @@ export class Session {
         await this.load(host, moves, this.player.time);
       } catch (error) {
         if (moves.length === 0) throw error;
-        await this.load(host, moves = [], this.player.time); // a move may name a process that is gone
+        await this.load(host, (moves = []), this.player.time); // a move may name a process that is gone
       }
-      const { time } = this.player, original = { moves: [], name: "no moves", time, seen: time };
-      this.branches = moves.length > 0 ? [original, { moves, name: "your earlier moves", time, seen: time }] : [original];
+      const { time } = this.player,
+        original = { moves: [], name: "no moves", time, seen: time };
+      this.branches =
+        moves.length > 0 ? [original, { moves, name: "your earlier moves", time, seen: time }] : [original];
       this.branch = this.branches[this.branches.length - 1];
     });
   }
 
   /** Passes the run up to the player's position, as a file and as a test, to a function. @param {(answer: Answer) => void} use */
   save(use) {
-    return this.enqueue(async (host) => use(await ask(host, { want: "save", moves: this.movesSoFar, until: Math.max(this.player.time, 1) })));
+    return this.enqueue(async (host) =>
+      use(await ask(host, { want: "save", moves: this.movesSoFar, until: Math.max(this.player.time, 1) })),
+    );
   }
 
   /** @param {Pictures | undefined} pictures */
@@ -183,14 +222,30 @@ export class Session {
   picture() {
     const { frame, run } = this.player;
     const batch = this.batches.find(({ pictures }) => pictures.from <= frame && frame < pictures.to);
-    if (batch) return { svg: batch.pictures.svgs?.[batch.changes.at(frame) ?? batch.changes.values[0]], error: batch.pictures.error };
+    if (batch)
+      return {
+        svg: batch.pictures.svgs?.[batch.changes.at(frame) ?? batch.changes.values[0]],
+        error: batch.pictures.error,
+      };
     if (this.host && !this.fetchingPictures && !this.busy && !this.error) {
       this.fetchingPictures = true;
       this.enqueue(async (host) => {
         try {
           const from = Math.max(frame - 3, 0);
-          const { pictures } = await ask(host, { want: "pictures", moves: this.branch.moves, until: Math.max(run.recording.end, 1), frame: from });
-          if (run === this.player.run) this.addPictures({ changes: null, svgs: null, ...pictures, from, to: Math.max(pictures?.to ?? 0, frame + 1) });
+          const { pictures } = await ask(host, {
+            want: "pictures",
+            moves: this.branch.moves,
+            until: Math.max(run.recording.end, 1),
+            frame: from,
+          });
+          if (run === this.player.run)
+            this.addPictures({
+              changes: null,
+              svgs: null,
+              ...pictures,
+              from,
+              to: Math.max(pictures?.to ?? 0, frame + 1),
+            });
         } finally {
           this.fetchingPictures = false;
         }

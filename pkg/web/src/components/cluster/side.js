@@ -23,7 +23,8 @@ export class Picture {
 
   update() {
     if (!this.player.stale) return;
-    const { pictures } = this.player.run.recording, picture = pictures && this.session.picture();
+    const { pictures } = this.player.run.recording,
+      picture = pictures && this.session.picture();
     set(this.element, { hidden: !pictures, "data-outdated": !picture });
     const content = picture && (picture.svg ?? picture.error ?? "");
     if (content === undefined || content === this.shown) return;
@@ -46,8 +47,10 @@ export class Tabs {
     this.player = player;
     /** @type {Record<string, Part>} */
     this.parts = {
-      State: new Inspector(player), Messages: new Messages(player, session), Events: new Events(player),
-      ...session.controls && { Network: new Network(player, session), Save: new Save(player, session) },
+      State: new Inspector(player),
+      Messages: new Messages(player, session),
+      Events: new Events(player),
+      ...(session.controls && { Network: new Network(player, session), Save: new Save(player, session) }),
     };
     const names = Object.keys(this.parts);
     this.bar.append(...names.map((name) => button(name, () => this.open(name), { role: "tab" })));
@@ -67,7 +70,8 @@ export class Tabs {
   open(name) {
     if (name === this.current) return;
     this.current = name;
-    for (const tab of this.bar.children) set(tab, { "aria-selected": String(tab.textContent === name), tabindex: tab.textContent === name ? 0 : -1 });
+    for (const tab of this.bar.children)
+      set(tab, { "aria-selected": String(tab.textContent === name), tabindex: tab.textContent === name ? 0 : -1 });
     set(this.panel, { "aria-label": name });
     this.panel.replaceChildren(this.parts[name].element);
     this.panel.scrollTop = 0;

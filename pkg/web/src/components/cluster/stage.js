@@ -18,9 +18,13 @@ const fewMessages = 14; // up to this many get labels
 
 /** @type {(run: Run, from: number, to: number, part: number) => [number, number]} Returns a point on a link's right-hand lane. */
 const along = (run, from, to, part) => {
-  const p = run.processes[from], q = run.processes[to], length = Math.hypot(q.x - p.x, q.y - p.y) || 1;
-  const [dx, dy] = [(q.x - p.x) / length, (q.y - p.y) / length], gap = Math.min(run.recording.radius + 12, length * 0.4);
-  const distance = gap + part * (length - 2 * gap), lane = run.recording.radius > 20 ? 7 : 4;
+  const p = run.processes[from],
+    q = run.processes[to],
+    length = Math.hypot(q.x - p.x, q.y - p.y) || 1;
+  const [dx, dy] = [(q.x - p.x) / length, (q.y - p.y) / length],
+    gap = Math.min(run.recording.radius + 12, length * 0.4);
+  const distance = gap + part * (length - 2 * gap),
+    lane = run.recording.radius > 20 ? 7 : 4;
   return [p.x + dx * distance - dy * lane, p.y + dy * distance + dx * lane];
 };
 
@@ -31,7 +35,13 @@ const translate = (x, y) => `translate(${x.toFixed(1)} ${y.toFixed(1)})`;
 const onActivate = (element, act) => {
   element.addEventListener("click", act);
   element.addEventListener("keydown", (event) => {
-    if (!(event instanceof KeyboardEvent) || event.shiftKey || event.ctrlKey || event.key !== "Enter" && event.key !== " ") return;
+    if (
+      !(event instanceof KeyboardEvent) ||
+      event.shiftKey ||
+      event.ctrlKey ||
+      (event.key !== "Enter" && event.key !== " ")
+    )
+      return;
     event.preventDefault();
     event.stopPropagation();
     act();
@@ -45,7 +55,15 @@ export class Stage {
   messages = svg("g", { "aria-hidden": "true" });
   labels = new Labels();
   bubbles = svg("g", { "aria-hidden": "true", class: "fc-bubbles" });
-  element = svg("svg", { class: "fc-stage", viewBox: "0 0 560 320", role: "group", "aria-label": "Processes and messages" }, this.links, this.processes, this.messages, this.labels.element, this.bubbles);
+  element = svg(
+    "svg",
+    { class: "fc-stage", viewBox: "0 0 560 320", role: "group", "aria-label": "Processes and messages" },
+    this.links,
+    this.processes,
+    this.messages,
+    this.labels.element,
+    this.bubbles,
+  );
   /** @type {Timer[]} */ timers = [];
   /** @type {Flight[]} those in flight, and those that were lost a moment ago */ visible = [];
 
@@ -60,12 +78,23 @@ export class Stage {
   update() {
     const { run, frame, stale, atEvent } = this.player;
     if (stale) {
-      const here = run.frames[frame], received = atEvent ? run.flights[(here.flight ?? 0) - 1] : undefined;
+      const here = run.frames[frame],
+        received = atEvent ? run.flights[(here.flight ?? 0) - 1] : undefined;
       this.timers = run.pending(frame);
-      this.visible = run.flights.filter((f) => inFlight(f, frame) || travels(f) && (f === received || f.fate && f.first <= frame && f.x1 + lingers > here.x));
+      this.visible = run.flights.filter(
+        (f) =>
+          inFlight(f, frame) ||
+          (travels(f) && (f === received || (f.fate && f.first <= frame && f.x1 + lingers > here.x))),
+      );
       set(this.element, { "data-few": run.processes.length <= 2 });
       this.drawLinks();
-      list(this.processes, run.processes, (p) => JSON.stringify([p, run.processes.indexOf(p), run.recording.radius]), (p) => this.createProcess(p), (g, p) => this.drawProcess(g, p));
+      list(
+        this.processes,
+        run.processes,
+        (p) => JSON.stringify([p, run.processes.indexOf(p), run.recording.radius]),
+        (p) => this.createProcess(p),
+        (g, p) => this.drawProcess(g, p),
+      );
     }
     this.drawTimers();
     this.drawMessages();
@@ -73,71 +102,139 @@ export class Stage {
   }
 
   drawLinks() {
-    const { player } = this, { run, frame, selection } = player;
+    const { player } = this,
+      { run, frame, selection } = player;
     set(this.links, { "data-many": run.recording.links.length > 30 });
-    list(this.links, run.recording.links, String, (link) => {
-      const g = svg("g", { class: "fc-link", "data-link": link.join(" ") }, svg("path", { class: "fc-wire" }), svg("path", { class: "fc-gap" }), svg("path", { class: "fc-hit" }));
-      g.addEventListener("click", () => player.select({ link }));
-      return g;
-    }, (g, [a, b]) => {
-      const p = run.processes[a], q = run.processes[b], d = `M${p.x} ${p.y}L${q.x} ${q.y}`;
-      const forth = run.isCut(frame, a, b), back = run.isCut(frame, b, a), angle = Math.atan2(q.y - p.y, q.x - p.x) * 180 / Math.PI;
-      const selected = selection && "link" in selection && String(selection.link) === String([a, b]);
-      set(g, { "data-cut": forth || back, "data-selected": Boolean(selected), "data-client": Boolean(q.client) && run.processes.length > 3 });
-      set(g.children[0], { d });
-      set(g.children[2], { d });
-      // Two bars mark a cut. A cut in one direction has a bar across that lane only.
-      const bars = `M-3 ${back ? -8 : 0}V${forth ? 8 : 0}M3 ${back ? -8 : 0}V${forth ? 8 : 0}`;
-      set(g.children[1], { d: forth || back ? bars : undefined, transform: `${translate((p.x + q.x) / 2, (p.y + q.y) / 2)} rotate(${angle.toFixed()})` });
-    });
+    list(
+      this.links,
+      run.recording.links,
+      String,
+      (link) => {
+        const g = svg(
+          "g",
+          { class: "fc-link", "data-link": link.join(" ") },
+          svg("path", { class: "fc-wire" }),
+          svg("path", { class: "fc-gap" }),
+          svg("path", { class: "fc-hit" }),
+        );
+        g.addEventListener("click", () => player.select({ link }));
+        return g;
+      },
+      (g, [a, b]) => {
+        const p = run.processes[a],
+          q = run.processes[b],
+          d = `M${p.x} ${p.y}L${q.x} ${q.y}`;
+        const forth = run.isCut(frame, a, b),
+          back = run.isCut(frame, b, a),
+          angle = (Math.atan2(q.y - p.y, q.x - p.x) * 180) / Math.PI;
+        const selected = selection && "link" in selection && String(selection.link) === String([a, b]);
+        set(g, {
+          "data-cut": forth || back,
+          "data-selected": Boolean(selected),
+          "data-client": Boolean(q.client) && run.processes.length > 3,
+        });
+        set(g.children[0], { d });
+        set(g.children[2], { d });
+        // Two bars mark a cut. A cut in one direction has a bar across that lane only.
+        const bars = `M-3 ${back ? -8 : 0}V${forth ? 8 : 0}M3 ${back ? -8 : 0}V${forth ? 8 : 0}`;
+        set(g.children[1], {
+          d: forth || back ? bars : undefined,
+          transform: `${translate((p.x + q.x) / 2, (p.y + q.y) / 2)} rotate(${angle.toFixed()})`,
+        });
+      },
+    );
   }
 
   /** @param {Process} p */
   createProcess(p) {
-    const { player } = this, id = player.run.processes.indexOf(p), r = player.run.recording.radius;
-    const body = p.client ? svg("rect", { x: -r * 0.85, y: -r * 0.85, width: r * 1.7, height: r * 1.7, rx: r * 0.4 }) : svg("circle", { r });
+    const { player } = this,
+      id = player.run.processes.indexOf(p),
+      r = player.run.recording.radius;
+    const body = p.client
+      ? svg("rect", { x: -r * 0.85, y: -r * 0.85, width: r * 1.7, height: r * 1.7, rx: r * 0.4 })
+      : svg("circle", { r });
     set(body, { class: "fc-body" });
-    const name = shorten(p.name, 10), size = Math.min(r * 0.68, r * 1.7 / textWidth(name, 1, true));
-    const ring = (/** @type {number} */ radius) => svg("circle", { class: "fc-timer", r: radius, pathLength: 100, transform: "rotate(-90)" });
-    const g = svg("g", { class: "fc-process", transform: translate(p.x, p.y), role: "button", tabindex: 0, "data-process": id },
-      svg("circle", { class: "fc-halo", r: r + 11 }), body, ring(r + 4), ring(r + 8),
-      svg("text", { class: "fc-name", y: size * 0.35, "font-size": size.toFixed(1) }, name), svg("g", { class: "fc-caption" }));
+    const name = shorten(p.name, 10),
+      size = Math.min(r * 0.68, (r * 1.7) / textWidth(name, 1, true));
+    const ring = (/** @type {number} */ radius) =>
+      svg("circle", { class: "fc-timer", r: radius, pathLength: 100, transform: "rotate(-90)" });
+    const g = svg(
+      "g",
+      { class: "fc-process", transform: translate(p.x, p.y), role: "button", tabindex: 0, "data-process": id },
+      svg("circle", { class: "fc-halo", r: r + 11 }),
+      body,
+      ring(r + 4),
+      ring(r + 8),
+      svg("text", { class: "fc-name", y: size * 0.35, "font-size": size.toFixed(1) }, name),
+      svg("g", { class: "fc-caption" }),
+    );
     onActivate(g, () => player.select({ process: id }));
     return g;
   }
 
   /** @param {SVGGElement} g @param {Process} p */
   drawProcess(g, p) {
-    const { run, frame, selection, atEvent } = this.player, id = run.processes.indexOf(p);
-    const condition = run.condition(id, frame), caption = run.caption(id, frame), { failure } = run.recording;
+    const { run, frame, selection, atEvent } = this.player,
+      id = run.processes.indexOf(p);
+    const condition = run.condition(id, frame),
+      caption = run.caption(id, frame),
+      { failure } = run.recording;
     set(g, {
-      "data-life": run.life(id, frame), "data-tone": run.tone(run.tracks[id].status.at(frame) ?? ""), "data-acting": atEvent && run.frames[frame].p === id,
+      "data-life": run.life(id, frame),
+      "data-tone": run.tone(run.tracks[id].status.at(frame) ?? ""),
+      "data-acting": atEvent && run.frames[frame].p === id,
       "data-failed": failure?.process === id && frame >= failure.frame,
       "aria-pressed": String(Boolean(selection && "process" in selection && selection.process === id)),
     });
-    list(g.children[5], [caption], () => JSON.stringify([condition, caption]), () => createCaption(run, p, condition, caption));
+    list(
+      g.children[5],
+      [caption],
+      () => JSON.stringify([condition, caption]),
+      () => createCaption(run, p, condition, caption),
+    );
   }
 
   /** Each ring shows what is left of one of the process's next two timers. */
   drawTimers() {
     const { time } = this.player;
     [...this.processes.children].forEach((g, id) => {
-      const timers = this.timers.filter((t) => t.p === id).slice(0, 2).sort((a, b) => a.name - b.name);
+      const timers = this.timers
+        .filter((t) => t.p === id)
+        .slice(0, 2)
+        .sort((a, b) => a.name - b.name);
       for (const i of [0, 1]) {
-        const t = timers[i], left = t ? clamp((t.due - time) / (t.due - t.set || 1), 0, 1) : 0;
-        set(g.children[2 + i], { "stroke-dasharray": `${(100 * left).toFixed(1)} 100`, visibility: left > 0 ? undefined : "hidden" });
+        const t = timers[i],
+          left = t ? clamp((t.due - time) / (t.due - t.set || 1), 0, 1) : 0;
+        set(g.children[2 + i], {
+          "stroke-dasharray": `${(100 * left).toFixed(1)} 100`,
+          visibility: left > 0 ? undefined : "hidden",
+        });
       }
     });
   }
 
   /** @param {Flight} f */
   createMessage(f) {
-    const { player } = this, kind = player.run.recording.kinds[f.kind], key = flightKey(f);
-    const p = player.run.processes[f.from], q = player.run.processes[f.to], size = player.run.recording.radius > 20 ? 7 : 5;
-    const tail = { class: "fc-tail", d: "M0-.6L-3.4 0L0 .6", transform: `rotate(${(Math.atan2(q.y - p.y, q.x - p.x) * 180 / Math.PI).toFixed()}) scale(${size})` };
-    const g = svg("g", { class: "fc-message", "data-colour": kind.colour, "data-message": key, "data-kind": kind.name },
-      svg("circle", { class: "fc-hit", r: 13 }), svg("path", tail), svg("path", { class: "fc-shape", d: kind.shape, transform: `scale(${size})` }),
-      svg("path", { class: "fc-cross", d: "M-8-8L8 8M-8 8L8-8" }), svg("title", {}, player.run.texts[f.text]));
+    const { player } = this,
+      kind = player.run.recording.kinds[f.kind],
+      key = flightKey(f);
+    const p = player.run.processes[f.from],
+      q = player.run.processes[f.to],
+      size = player.run.recording.radius > 20 ? 7 : 5;
+    const tail = {
+      class: "fc-tail",
+      d: "M0-.6L-3.4 0L0 .6",
+      transform: `rotate(${((Math.atan2(q.y - p.y, q.x - p.x) * 180) / Math.PI).toFixed()}) scale(${size})`,
+    };
+    const g = svg(
+      "g",
+      { class: "fc-message", "data-colour": kind.colour, "data-message": key, "data-kind": kind.name },
+      svg("circle", { class: "fc-hit", r: 13 }),
+      svg("path", tail),
+      svg("path", { class: "fc-shape", d: kind.shape, transform: `scale(${size})` }),
+      svg("path", { class: "fc-cross", d: "M-8-8L8 8M-8 8L8-8" }),
+      svg("title", {}, player.run.texts[f.text]),
+    );
     g.addEventListener("pointerdown", () => player.select({ message: key })); // by the time of a click, it has moved on
     return g;
   }
@@ -149,20 +246,33 @@ export class Stage {
     const waiting = new Map();
     /** @type {Spot[]} */
     const spots = [];
-    list(this.messages, shown, (f) => `${flightKey(f)} ${f.kind} ${run.processes.length} ${run.texts[f.text]}`, (f) => this.createMessage(f), (g, f) => {
-      const flying = inFlight(f, frame), done = x >= f.x1;
-      let part = (done ? 1 : clamp((x - f.x0) / (f.x1 - f.x0), 0, 1)) * f.reach;
-      const held = flying && f.due < 0 && !f.fate;
-      if (held || flying && done && this.player.time > f.due) { // they queue up, the oldest in front
-        const link = `${f.from} ${f.to}`, place = waiting.get(link) ?? 0;
-        waiting.set(link, place + 1);
-        part = (held ? 0.72 : 1) * 0.76 ** place;
-      }
-      const at = along(run, f.from, f.to, part);
-      set(g, { transform: translate(...at), "data-lost": Boolean(f.fate) && done && !flying });
-      if (stale) set(g, { "data-held": held, "data-selected": Boolean(selection && "message" in selection && selection.message === flightKey(f)) });
-      if (shown.length <= fewMessages) spots.push({ flight: f, x: at[0], y: at[1] });
-    });
+    list(
+      this.messages,
+      shown,
+      (f) => `${flightKey(f)} ${f.kind} ${run.processes.length} ${run.texts[f.text]}`,
+      (f) => this.createMessage(f),
+      (g, f) => {
+        const flying = inFlight(f, frame),
+          done = x >= f.x1;
+        let part = (done ? 1 : clamp((x - f.x0) / (f.x1 - f.x0), 0, 1)) * f.reach;
+        const held = flying && f.due < 0 && !f.fate;
+        if (held || (flying && done && this.player.time > f.due)) {
+          // they queue up, the oldest in front
+          const link = `${f.from} ${f.to}`,
+            place = waiting.get(link) ?? 0;
+          waiting.set(link, place + 1);
+          part = (held ? 0.72 : 1) * 0.76 ** place;
+        }
+        const at = along(run, f.from, f.to, part);
+        set(g, { transform: translate(...at), "data-lost": Boolean(f.fate) && done && !flying });
+        if (stale)
+          set(g, {
+            "data-held": held,
+            "data-selected": Boolean(selection && "message" in selection && selection.message === flightKey(f)),
+          });
+        if (shown.length <= fewMessages) spots.push({ flight: f, x: at[0], y: at[1] });
+      },
+    );
     this.labels.draw(run, spots);
   }
 
@@ -171,13 +281,27 @@ export class Stage {
     const { run, frame, x } = this.player;
     const recent = run.tracks.flatMap(({ news }, id) => {
       const i = news.indexAt(frame);
-      return i >= 0 && x - run.frames[news.frames[i]].x < bubbleLasts ? [{ p: run.processes[id], ...news.values[i] }] : [];
+      return i >= 0 && x - run.frames[news.frames[i]].x < bubbleLasts
+        ? [{ p: run.processes[id], ...news.values[i] }]
+        : [];
     });
-    list(this.bubbles, run.processes.length > 12 ? recent.slice(0, 4) : recent, (b) => JSON.stringify(b), ({ p, text: whole, request }) => {
-      const few = run.processes.length <= 2, text = shorten(whole, few ? 32 : 24), width = textWidth(text, few ? 14 : 12, true) + 16, r = run.recording.radius;
-      const y = p.side === "below" ? p.y - r - (few ? 22 : 4) : p.y + r + 4;
-      return svg("g", { "data-request": request, transform: translate(clamp(p.x, width / 2, 560 - width / 2), clamp(y, 11, 309)) },
-        svg("rect", { x: -width / 2, y: -10, width, height: 20, rx: 10 }), svg("text", { y: 4 }, text));
-    });
+    list(
+      this.bubbles,
+      run.processes.length > 12 ? recent.slice(0, 4) : recent,
+      (b) => JSON.stringify(b),
+      ({ p, text: whole, request }) => {
+        const few = run.processes.length <= 2,
+          text = shorten(whole, few ? 32 : 24),
+          width = textWidth(text, few ? 14 : 12, true) + 16,
+          r = run.recording.radius;
+        const y = p.side === "below" ? p.y - r - (few ? 22 : 4) : p.y + r + 4;
+        return svg(
+          "g",
+          { "data-request": request, transform: translate(clamp(p.x, width / 2, 560 - width / 2), clamp(y, 11, 309)) },
+          svg("rect", { x: -width / 2, y: -10, width, height: 20, rx: 10 }),
+          svg("text", { y: 4 }, text),
+        );
+      },
+    );
   }
 }

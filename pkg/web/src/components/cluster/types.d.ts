@@ -5,38 +5,113 @@ export type Link = [number, number];
 export type Process = { name: string; client?: boolean; scripted?: boolean; x: number; y: number; side: string };
 export type Kind = { name: string; colour: string; shape: string };
 export type Verdict = { property: string; outcome: string; reason?: string };
-export type State = { p: number; life?: string; status?: number; caption?: number; fields?: Link[]; disk?: Link[]; unsynced?: string[] };
+export type State = {
+  p: number;
+  life?: string;
+  status?: number;
+  caption?: number;
+  fields?: Link[];
+  disk?: Link[];
+  unsynced?: string[];
+};
 export type Frame = {
-  t: number; x: number; step: number; p: number; kind: string; text: number; move?: number; flight?: number;
-  effects?: { kind: string; text: number }[]; states?: State[]; verdicts?: Verdict[]; cuts?: Link[];
+  t: number;
+  x: number;
+  step: number;
+  p: number;
+  kind: string;
+  text: number;
+  move?: number;
+  flight?: number;
+  effects?: { kind: string; text: number }[];
+  states?: State[];
+  verdicts?: Verdict[];
+  cuts?: Link[];
 };
 export type Flight = {
-  from: number; to: number; n: number; copy: number; kind: number; text: number; sent: number; due: number;
-  first: number; last: number; fate?: string; x0: number; x1: number; reach: number;
+  from: number;
+  to: number;
+  n: number;
+  copy: number;
+  kind: number;
+  text: number;
+  sent: number;
+  due: number;
+  first: number;
+  last: number;
+  fate?: string;
+  x0: number;
+  x1: number;
+  reach: number;
 };
 export type Timer = { p: number; name: number; set: number; due: number; first: number; last: number };
 export type Pictures = { from: number; to: number; changes: Link[] | null; svgs: string[] | null; error?: string };
-export type Controls = { requests: { label: string; on: number[] }[]; noRestart?: string; loss: number; delay: number; hold?: boolean };
+export type Controls = {
+  requests: { label: string; on: number[] }[];
+  noRestart?: string;
+  loss: number;
+  delay: number;
+  hold?: boolean;
+};
 export type Recording = {
-  version: number; title?: string; goal?: string; notes?: string[];
-  processes: Process[]; radius: number; links: Link[]; kinds: Kind[]; rows: { parent: number; name: string }[] | null; texts: string[];
-  frames: Frame[]; flights: Flight[] | null; timers: Timer[] | null; axis: Link[];
-  open: number; openAt?: number; paused?: boolean; end: number; more?: boolean; gst?: number; traced?: boolean;
-  failure?: { at: number; process: number; text: string; frame: number }; pictures?: Pictures; controls?: Controls;
+  version: number;
+  title?: string;
+  goal?: string;
+  notes?: string[];
+  processes: Process[];
+  radius: number;
+  links: Link[];
+  kinds: Kind[];
+  rows: { parent: number; name: string }[] | null;
+  texts: string[];
+  frames: Frame[];
+  flights: Flight[] | null;
+  timers: Timer[] | null;
+  axis: Link[];
+  open: number;
+  openAt?: number;
+  paused?: boolean;
+  end: number;
+  more?: boolean;
+  gst?: number;
+  traced?: boolean;
+  failure?: { at: number; process: number; text: string; frame: number };
+  pictures?: Pictures;
+  controls?: Controls;
 };
 
-export type MoveMessage = { name: { From: number; To: number; N: number }; copy: number; sent: number; delays: number[] };
+export type MoveMessage = {
+  name: { From: number; To: number; N: number };
+  copy: number;
+  sent: number;
+  delays: number[];
+};
 /** Intent is a move without its moment. pkg/internal/cluster/move explains the fields. */
 export type Intent = {
-  kind: string; process?: number; timer?: string; request?: number; a?: number[]; b?: number[];
-  loss?: number; scale?: number; hold?: boolean; messages?: MoveMessage[]; behind?: MoveMessage[]; after?: number;
+  kind: string;
+  process?: number;
+  timer?: string;
+  request?: number;
+  a?: number[];
+  b?: number[];
+  loss?: number;
+  scale?: number;
+  hold?: boolean;
+  messages?: MoveMessage[];
+  behind?: MoveMessage[];
+  after?: number;
 };
 export type Move = Intent & { at: number; step?: number };
 export type Question = { want?: string; moves?: Move[]; until?: number; at?: number; frame?: number; kinds?: string[] };
 export type Answer = { recording?: Recording; pictures?: Pictures; file?: string; test?: string; error?: string };
 
 /** Program connects a viewer with the program of its cell. LiveCell provides it. */
-export type Program = { ask(question: Question): Promise<Answer>; live(): boolean; offer?(): string; activate(): Promise<void> };
+export type Program = {
+  ask(question: Question): Promise<Answer>;
+  live(): boolean;
+  offer?(): string;
+  activate(): Promise<void>;
+};
 export type Output = { data: { key?: string; recording?: Recording }; svg?: string; text?: string };
 
 /** Selection is what the reader has clicked on. A message is named by flightKey. */

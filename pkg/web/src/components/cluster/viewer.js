@@ -23,40 +23,58 @@ class Viewer {
 
   /** @param {Recording} recording @param {Program | undefined} host */
   constructor(recording, host) {
-    const player = this.player = new Player(new Run(recording), () => this.schedule());
-    const session = this.session = new Session(player, host);
-    const header = this.header = new Header(player), narration = new Narration(player, session), stage = new Stage(player), actions = new Actions(player, session);
-    const picture = new Picture(player, session), tabs = new Tabs(player, session);
+    const player = (this.player = new Player(new Run(recording), () => this.schedule()));
+    const session = (this.session = new Session(player, host));
+    const header = (this.header = new Header(player)),
+      narration = new Narration(player, session),
+      stage = new Stage(player),
+      actions = new Actions(player, session);
+    const picture = new Picture(player, session),
+      tabs = new Tabs(player, session);
     this.transport = new Transport(player, session, () => this.toggleFullScreen());
     this.diagram = new Diagram(player);
     /** @type {Part[]} */
     this.parts = [header, this.transport, stage, narration, actions, picture, tabs, this.diagram];
-    this.element = html("div", { class: "faultline-cluster", role: "group", "aria-label": recording.title || "Cluster", tabindex: -1 },
-      header.element, this.transport.element, actions.element,
-      html("div", { class: "fc-main" },
+    this.element = html(
+      "div",
+      { class: "faultline-cluster", role: "group", "aria-label": recording.title || "Cluster", tabindex: -1 },
+      header.element,
+      this.transport.element,
+      actions.element,
+      html(
+        "div",
+        { class: "fc-main" },
         html("div", { class: "fc-scene" }, stage.element, narration.element),
         html("div", { class: "fc-side" }, picture.element, tabs.element),
-        html("div", { class: "fc-history" }, this.diagram.element)),
-      narration.legend);
+        html("div", { class: "fc-history" }, this.diagram.element),
+      ),
+      narration.legend,
+    );
     Object.assign(this.element, { viewer: this }); // for tests
     this.element.addEventListener("keydown", (event) => this.press(event));
     player.goTo(recording.open);
     if ((recording.openAt ?? 0) > player.time) player.seek(player.run.xAt(recording.openAt ?? 0));
-    player.inspected = recording.failure && recording.failure.process >= 0 ? recording.failure.process : recording.open > 0 && !host ? player.inspected : 0;
+    player.inspected =
+      recording.failure && recording.failure.process >= 0
+        ? recording.failure.process
+        : recording.open > 0 && !host
+          ? player.inspected
+          : 0;
     player.play(!recording.paused && !reducedMotion());
   }
 
   /** Starts to follow the size, the theme and the visibility. */
   attach() {
     this.detach();
-    const { signal } = this.attached = new AbortController();
+    const { signal } = (this.attached = new AbortController());
     const measure = () => {
       this.diagram.measure();
       this.header.measured = "";
       this.player.stale = true;
       this.draw();
     };
-    const size = new ResizeObserver(measure), theme = new MutationObserver(measure);
+    const size = new ResizeObserver(measure),
+      theme = new MutationObserver(measure);
     const visibility = new IntersectionObserver((entries) => {
       this.onScreen = entries[entries.length - 1].isIntersecting;
       this.schedule();
@@ -67,9 +85,16 @@ class Viewer {
     signal.addEventListener("abort", () => [size, theme, visibility].forEach((observer) => observer.disconnect()));
     matchMedia("(prefers-color-scheme: dark)").addEventListener("change", measure, { signal });
     // JupyterLab's shortcuts are off inside the viewer, except those with a modifier, such as Shift+Enter.
-    addEventListener("keydown", (event) => {
-      set(this.element, { "data-lm-suppress-shortcuts": !(event.ctrlKey || event.metaKey || event.shiftKey && event.key === "Enter") && "true" });
-    }, { signal, capture: true });
+    addEventListener(
+      "keydown",
+      (event) => {
+        set(this.element, {
+          "data-lm-suppress-shortcuts":
+            !(event.ctrlKey || event.metaKey || (event.shiftKey && event.key === "Enter")) && "true",
+        });
+      },
+      { signal, capture: true },
+    );
     measure();
     this.schedule();
   }
@@ -87,7 +112,8 @@ class Viewer {
 
   /** @param {number} now */
   tick(now) {
-    const { player, session } = this, running = player.playing && this.onScreen && !session.busy;
+    const { player, session } = this,
+      running = player.playing && this.onScreen && !session.busy;
     if (running && this.previous) player.advance(Math.min(now - this.previous, 100) / 1000);
     this.previous = running ? now : 0;
     this.draw();
@@ -96,10 +122,14 @@ class Viewer {
   }
 
   draw() {
-    const { player, session } = this, { branch } = session;
+    const { player, session } = this,
+      { branch } = session;
     if (!session.busy) branch.seen = Math.max(branch.seen, player.time);
     if (player.stale) {
-      set(this.element, { "aria-busy": session.busy > 0 && "true", "data-picture": Boolean(player.run.recording.pictures) });
+      set(this.element, {
+        "aria-busy": session.busy > 0 && "true",
+        "data-picture": Boolean(player.run.recording.pictures),
+      });
       this.element.style.setProperty("--fc-lanes", String(player.run.processes.length));
     }
     for (const part of this.parts) part.update();
@@ -112,14 +142,23 @@ class Viewer {
 
   /** @param {KeyboardEvent} event */
   press(event) {
-    const { player, transport } = this, { target } = event;
-    const hasOwnKeys = target instanceof Element && target !== transport.timeline && target.matches(event.key === " " ? "button, input, select, textarea" : "input, select, textarea");
+    const { player, transport } = this,
+      { target } = event;
+    const hasOwnKeys =
+      target instanceof Element &&
+      target !== transport.timeline &&
+      target.matches(event.key === " " ? "button, input, select, textarea" : "input, select, textarea");
     if (hasOwnKeys || event.ctrlKey || event.metaKey || event.altKey) return;
     /** @type {Record<string, () => void>} */
     const keys = {
-      " ": () => transport.toggle(), ArrowLeft: () => player.step(-1, event.shiftKey), ArrowRight: () => transport.forward(event.shiftKey),
-      Home: () => player.goTo(0), End: () => player.goTo(Infinity), Escape: () => player.select(undefined),
-      u: () => this.session.undo(), f: () => this.toggleFullScreen(),
+      " ": () => transport.toggle(),
+      ArrowLeft: () => player.step(-1, event.shiftKey),
+      ArrowRight: () => transport.forward(event.shiftKey),
+      Home: () => player.goTo(0),
+      End: () => player.goTo(Infinity),
+      Escape: () => player.select(undefined),
+      u: () => this.session.undo(),
+      f: () => this.toggleFullScreen(),
     };
     if (!Object.hasOwn(keys, event.key)) return;
     event.preventDefault();
@@ -136,19 +175,40 @@ const showStill = (place, { svg, text = "" }, message, ...more) => {
   } catch {
     picture.append(text);
   }
-  place.replaceChildren(html("div", { class: "faultline-cluster fc-still" }, picture, html("div", { class: "fc-buttons" }, ...more, html("span", { role: "status" }, message))));
+  place.replaceChildren(
+    html(
+      "div",
+      { class: "faultline-cluster fc-still" },
+      picture,
+      html("div", { class: "fc-buttons" }, ...more, html("span", { role: "status" }, message)),
+    ),
+  );
 };
 
 /** @type {(place: Element, output: Output, host: Program, message?: string) => void} */
-const offerToRun = (place, output, host, message = "This is a still picture. To play the run and make moves, the cell has to run.") => {
-  showStill(place, output, message, button(host.offer?.() ?? "Run this cell", async () => {
-    showStill(place, output, "Running the cells that it needs…");
-    try {
-      await host.activate();
-    } catch (error) {
-      offerToRun(place, output, host, /** @type {Error} */ (error).message);
-    }
-  }, { "data-tone": "accent" }));
+const offerToRun = (
+  place,
+  output,
+  host,
+  message = "This is a still picture. To play the run and make moves, the cell has to run.",
+) => {
+  showStill(
+    place,
+    output,
+    message,
+    button(
+      host.offer?.() ?? "Run this cell",
+      async () => {
+        showStill(place, output, "Running the cells that it needs…");
+        try {
+          await host.activate();
+        } catch (error) {
+          offerToRun(place, output, host, /** @type {Error} */ (error).message);
+        }
+      },
+      { "data-tone": "accent" },
+    ),
+  );
 };
 
 /** @type {WeakMap<Element, { viewer?: Viewer, calls: number }>} */
@@ -163,7 +223,9 @@ const places = new WeakMap();
  * @returns {{ dispose(): void }}
  */
 export function showCluster(place, output, host) {
-  const state = places.get(place) ?? { calls: 0 }, call = ++state.calls, { recording } = output.data;
+  const state = places.get(place) ?? { calls: 0 },
+    call = ++state.calls,
+    { recording } = output.data;
   places.set(place, state);
   const open = (/** @type {Recording} */ shown, /** @type {Program | undefined} */ from) => {
     state.viewer = new Viewer(shown, from);
@@ -196,7 +258,9 @@ export function showCluster(place, output, host) {
       offerToRun(place, output, host);
     } else {
       showStill(place, output, "Starting…");
-      ask(host, {}).then((answer) => call === state.calls && answer.recording && open(answer.recording, host)).catch((error) => call === state.calls && failed(error));
+      ask(host, {})
+        .then((answer) => call === state.calls && answer.recording && open(answer.recording, host))
+        .catch((error) => call === state.calls && failed(error));
     }
   }
   return {

@@ -17,10 +17,12 @@ const children = new WeakMap();
  * @param {(element: E, item: T) => void} [update]
  */
 export const list = (parent, items, keyOf, create, update) => {
-  const old = children.get(parent) ?? new Map(), wanted = new Map(items.map((item) => [keyOf(item), item]));
+  const old = children.get(parent) ?? new Map(),
+    wanted = new Map(items.map((item) => [keyOf(item), item]));
   for (const [key, element] of old) {
     if (wanted.has(key)) continue;
-    if (element.contains(document.activeElement)) /** @type {HTMLElement | null} */ (parent.closest("[tabindex]"))?.focus({ preventScroll: true });
+    if (element.contains(document.activeElement))
+      /** @type {HTMLElement | null} */ (parent.closest("[tabindex]"))?.focus({ preventScroll: true });
     element.remove();
     old.delete(key);
   }
@@ -38,29 +40,49 @@ export const list = (parent, items, keyOf, create, update) => {
 /** @typedef {{ key?: string, label: string, act: () => void, title?: string, tone?: string, pressed?: boolean, disabled?: boolean }} Choice */
 
 /** @type {(parent: Element, choices: Choice[]) => void} Shows a button for each choice. */
-export const buttons = (parent, choices) => list(parent, choices, (c) => c.key ?? c.label, () => html("button", { type: "button" }), (element, c) => {
-  setText(element, c.label);
-  set(element, { title: c.title, "data-tone": c.tone, "aria-pressed": c.pressed?.toString(), disabled: c.disabled });
-  element.onclick = c.act;
-});
+export const buttons = (parent, choices) =>
+  list(
+    parent,
+    choices,
+    (c) => c.key ?? c.label,
+    () => html("button", { type: "button" }),
+    (element, c) => {
+      setText(element, c.label);
+      set(element, {
+        title: c.title,
+        "data-tone": c.tone,
+        "aria-pressed": c.pressed?.toString(),
+        disabled: c.disabled,
+      });
+      element.onclick = c.act;
+    },
+  );
 
 const icons = {
-  play: "M4 2l10 6-10 6z", pause: "M3 2h4v12H3zM9 2h4v12H9z", start: "M1 3h2v10H1zM9 3v10L3 8zM15 3v10L9 8z",
-  back: "M3 3h2v10H3zM13 3v10L5 8z", forward: "M11 3h2v10h-2zM3 3v10l8-5z",
+  play: "M4 2l10 6-10 6z",
+  pause: "M3 2h4v12H3zM9 2h4v12H9z",
+  start: "M1 3h2v10H1zM9 3v10L3 8zM15 3v10L9 8z",
+  back: "M3 3h2v10H3zM13 3v10L5 8z",
+  forward: "M11 3h2v10h-2zM3 3v10l8-5z",
   expand: "M1 1h6v2H3v4H1zM9 1h6v6h-2V3H9zM1 9h2v4h4v2H1zM13 9h2v6H9v-2h4z",
 };
 
 /** @type {(name: keyof typeof icons) => SVGElement} */
-export const icon = (name) => svg("svg", { viewBox: "0 0 16 16", class: "fc-icon", "aria-hidden": "true" }, svg("path", { d: icons[name] }));
+export const icon = (name) =>
+  svg("svg", { viewBox: "0 0 16 16", class: "fc-icon", "aria-hidden": "true" }, svg("path", { d: icons[name] }));
 
 /** @type {(kind: import("./types.js").Kind) => SVGElement} Returns the marker of a kind of message. */
-export const marker = (kind) => svg("svg", { viewBox: "-1.6 -1.6 3.2 3.2", class: "fc-marker", "data-colour": kind.colour, "aria-hidden": "true" }, svg("path", { d: kind.shape }));
+export const marker = (kind) =>
+  svg(
+    "svg",
+    { viewBox: "-1.6 -1.6 3.2 3.2", class: "fc-marker", "data-colour": kind.colour, "aria-hidden": "true" },
+    svg("path", { d: kind.shape }),
+  );
 
 const ruler = /** @type {CanvasRenderingContext2D} */ (html("canvas").getContext("2d"));
 
 /** @type {(text: string, size: number, bold?: boolean) => number} Measures a text in the font of viewer.css, without a layout. */
 export const textWidth = (text, size, bold) => {
   ruler.font = `${bold ? 650 : 400} 20px system-ui, "Liberation Sans", Arial, sans-serif`;
-  return ruler.measureText(text).width * size / 20;
+  return (ruler.measureText(text).width * size) / 20;
 };
-

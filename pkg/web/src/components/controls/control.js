@@ -31,16 +31,33 @@ const slider = ({ label, options }, choose) => {
 const buttons = ({ label, options }, choose) => {
   const name = `faultline-choice-${++ids}`;
   const radios = options.map((_, index) => html("input", { type: "radio", name, onchange: () => choose(index) }));
-  const group = html("div", { class: "faultline-options", role: "radiogroup", "aria-label": label },
-    ...radios.map((radio, index) => html("label", {}, radio, options[index])));
-  return { nodes: [group], set: (index) => { radios[index].checked = true; } };
+  const group = html(
+    "div",
+    { class: "faultline-options", role: "radiogroup", "aria-label": label },
+    ...radios.map((radio, index) => html("label", {}, radio, options[index])),
+  );
+  return {
+    nodes: [group],
+    set: (index) => {
+      radios[index].checked = true;
+    },
+  };
 };
 
 /** @type {typeof slider} */
 const menu = ({ label, options }, choose) => {
   /** @type {HTMLSelectElement} */
-  const select = html("select", { "aria-label": label, onchange: () => choose(select.selectedIndex) }, ...options.map((option) => html("option", {}, option)));
-  return { nodes: [select], set: (index) => { select.selectedIndex = index; } };
+  const select = html(
+    "select",
+    { "aria-label": label, onchange: () => choose(select.selectedIndex) },
+    ...options.map((option) => html("option", {}, option)),
+  );
+  return {
+    nodes: [select],
+    set: (index) => {
+      select.selectedIndex = index;
+    },
+  };
 };
 
 export class ControlView {
@@ -59,7 +76,10 @@ export class ControlView {
     this.#cell = cell;
     node.classList.add("faultline-control");
     // JupyterLab would take the arrow keys to change the active cell.
-    this.node.addEventListener("keydown", (event) => /^(Arrow|Home|End|Page| )/.test(event.key) && event.stopPropagation());
+    this.node.addEventListener(
+      "keydown",
+      (event) => /^(Arrow|Home|End|Page| )/.test(event.key) && event.stopPropagation(),
+    );
   }
 
   /** @param {Bundle} data */
@@ -74,12 +94,18 @@ export class ControlView {
 
   /** @param {Control} control */
   #show(control) {
-    const { kind, label, options, chosen, multiline } = control, definition = JSON.stringify([kind, label, kind === "text" ? multiline : options]);
-    if (definition !== this.#definition) { // otherwise the element stays, because it may be being dragged or typed in
+    const { kind, label, options, chosen, multiline } = control,
+      definition = JSON.stringify([kind, label, kind === "text" ? multiline : options]);
+    if (definition !== this.#definition) {
+      // otherwise the element stays, because it may be being dragged or typed in
       this.#definition = definition;
       const { nodes, set } = this.#makeInput(control);
       this.#set = set;
-      this.node.replaceChildren(html("span", { class: "faultline-label", "aria-hidden": "true" }, label), ...nodes, this.#message);
+      this.node.replaceChildren(
+        html("span", { class: "faultline-label", "aria-hidden": "true" }, label),
+        ...nodes,
+        this.#message,
+      );
     }
     const wanted = this.#cell()?.chosen.get(label);
     this.#set(wanted !== undefined && (kind === "text" || options.includes(wanted)) ? wanted : options[chosen]);
@@ -90,7 +116,12 @@ export class ControlView {
   /** @type {(control: Control) => {nodes: HTMLElement[], set: (option: string) => void}} */
   #makeInput(control) {
     const { kind, label, options } = control;
-    if (kind === "text") return textControl(control, (text) => this.#choose(label, text), (problem) => this.#say(html("pre", {}, problem)));
+    if (kind === "text")
+      return textControl(
+        control,
+        (text) => this.#choose(label, text),
+        (problem) => this.#say(html("pre", {}, problem)),
+      );
     const input = kind === "slider" ? slider : options.length <= mostButtons ? buttons : menu;
     const { nodes, set } = input(control, (index) => this.#choose(label, options[index]));
     return { nodes, set: (option) => set(options.indexOf(option)) };
@@ -121,7 +152,8 @@ export class ControlView {
 
   /** @param {(Node | string)[]} content replaces the messages of all controls of the cell */
   #say(...content) {
-    for (const message of this.node.closest(".faultline-outputs")?.querySelectorAll(".faultline-message") ?? []) message.replaceChildren();
+    for (const message of this.node.closest(".faultline-outputs")?.querySelectorAll(".faultline-message") ?? [])
+      message.replaceChildren();
     this.#message.replaceChildren(...content);
   }
 }

@@ -28,7 +28,9 @@ export class LiveCell {
   }
 
   /** Returns the label of a button that calls activate. */
-  offer() { return this.#cell.offer(); }
+  offer() {
+    return this.#cell.offer();
+  }
 
   /** Runs what is needed, and then restores the controls to where they are now. */
   async activate() {
@@ -45,7 +47,8 @@ export class LiveCell {
   update() {
     return this.#queue("").run(async () => {
       await this.#cell.settled();
-      const executions = this.#executions, started = performance.now();
+      const executions = this.#executions,
+        started = performance.now();
       this.#showState("computing");
       try {
         const { outputs = [] } = await this.#cell.repeat({ values: this.#values() });
@@ -68,10 +71,11 @@ export class LiveCell {
    */
   programOf(key) {
     return {
-      ask: (question) => this.#queue(key).run(async () => {
-        const { answer = "null" } = await this.#cell.repeat({ values: this.#shownValues(), key, question });
-        return JSON.parse(answer);
-      }),
+      ask: (question) =>
+        this.#queue(key).run(async () => {
+          const { answer = "null" } = await this.#cell.repeat({ values: this.#shownValues(), key, question });
+          return JSON.parse(answer);
+        }),
       live: () => this.#cell.hasRun(),
       offer: () => this.offer(),
       activate: () => this.activate(),
@@ -87,14 +91,21 @@ export class LiveCell {
 
   #shownValues() {
     /** @type {Control[]} */
-    const controls = this.#cell.outputs().filter((data) => controlType in data).map((data) => parse(data[controlType]));
+    const controls = this.#cell
+      .outputs()
+      .filter((data) => controlType in data)
+      .map((data) => parse(data[controlType]));
     return Object.fromEntries(controls.map(({ label, options, chosen }) => [label, options[chosen]]));
   }
 
-  #values() { return { ...this.#shownValues(), ...Object.fromEntries(this.chosen) }; }
+  #values() {
+    return { ...this.#shownValues(), ...Object.fromEntries(this.chosen) };
+  }
 
   /** @param {"" | "computing" | "stale"} state dims outputs that do not match the controls */
-  #showState(state) { this.#cell.area.dataset.faultlineState = state; }
+  #showState(state) {
+    this.#cell.area.dataset.faultlineState = state;
+  }
 
   /**
    * What precedes the first control cannot depend on it, and may include the kernel's warnings, so it stays.
@@ -102,7 +113,8 @@ export class LiveCell {
    */
   #replace(outputs) {
     const { area } = this.#cell;
-    const shown = this.#cell.outputs().findIndex((data) => controlType in data), fresh = outputs.findIndex(({ data = {} }) => controlType in data);
+    const shown = this.#cell.outputs().findIndex((data) => controlType in data),
+      fresh = outputs.findIndex(({ data = {} }) => controlType in data);
     area.style.minHeight = `${area.offsetHeight}px`; // a shorter result must not scroll the notebook
     this.#cell.replaceOutputs(Math.max(shown, 0), outputs.slice(Math.max(fresh, 0)));
   }

@@ -3,7 +3,9 @@ import test from "node:test";
 import { controlType } from "../../outputs.js";
 import { LiveCell } from "./live.js";
 
-const slider = (option) => ({ [controlType]: { kind: "slider", label: "k", options: ["1", "2", "3"], chosen: option - 1 } });
+const slider = (option) => ({
+  [controlType]: { kind: "slider", label: "k", options: ["1", "2", "3"], chosen: option - 1 },
+});
 const outputsFor = (k) => [{ data: slider(k) }, { data: { "text/plain": "square " + k * k } }];
 
 /** A host whose program squares the value of its slider. It answers when the test calls answer. */
@@ -11,10 +13,16 @@ class FakeCell {
   area = { style: {}, dataset: {}, offsetHeight: 0 };
   shown = [{ "text/plain": "a warning" }, ...outputsFor(1).map(({ data }) => data)];
   asked = [];
-  outputs() { return this.shown; }
-  replaceOutputs(from, outputs) { this.shown = [...this.shown.slice(0, from), ...outputs.map(({ data }) => data)]; }
+  outputs() {
+    return this.shown;
+  }
+  replaceOutputs(from, outputs) {
+    this.shown = [...this.shown.slice(0, from), ...outputs.map(({ data }) => data)];
+  }
   async settled() {}
-  onExecute(listener) { this.execute = listener; }
+  onExecute(listener) {
+    this.execute = listener;
+  }
   repeat({ values }) {
     this.asked.push(values.k);
     return new Promise((resolve, reject) => {
@@ -22,14 +30,17 @@ class FakeCell {
       this.fail = reject;
     });
   }
-  get texts() { return this.shown.flatMap((data) => data["text/plain"] ?? []); }
+  get texts() {
+    return this.shown.flatMap((data) => data["text/plain"] ?? []);
+  }
 }
 
 const idle = () => new Promise((resolve) => setTimeout(resolve));
 
 /** Moves the slider of a new cell to 2, and waits until the program has been asked. */
 const moved = async () => {
-  const cell = new FakeCell(), live = new LiveCell(cell);
+  const cell = new FakeCell(),
+    live = new LiveCell(cell);
   live.chosen.set("k", "2");
   const update = live.update();
   await idle();

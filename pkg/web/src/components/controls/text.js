@@ -18,7 +18,8 @@ const textInput = (label, multiline, changed) => {
   Object.assign(input, { "aria-label": label, autocomplete: "off", autocapitalize: "off", spellcheck: false });
   input.oninput = () => changed(input.value);
   input.onkeydown = (event) => {
-    if (event.key === "Escape") /** @type {HTMLElement | null} */ (input.closest("[tabindex]"))?.focus({ preventScroll: true });
+    if (event.key === "Escape")
+      /** @type {HTMLElement | null} */ (input.closest("[tabindex]"))?.focus({ preventScroll: true });
     if (!event.ctrlKey && !event.metaKey && !(event.shiftKey && event.key === "Enter")) event.stopPropagation();
   };
   return input;
@@ -29,8 +30,14 @@ const textInput = (label, multiline, changed) => {
  * @param {File} file
  */
 const textOf = async (file) => {
-  const bytes = new Uint8Array(await file.arrayBuffer()), [a, b] = bytes;
-  const encoding = a === 0xfe && b === 0xff || a === 0 && b > 0 ? "utf-16be" : a === 0xff && b === 0xfe || a > 0 && b === 0 ? "utf-16le" : "utf-8";
+  const bytes = new Uint8Array(await file.arrayBuffer()),
+    [a, b] = bytes;
+  const encoding =
+    (a === 0xfe && b === 0xff) || (a === 0 && b > 0)
+      ? "utf-16be"
+      : (a === 0xff && b === 0xfe) || (a > 0 && b === 0)
+        ? "utf-16le"
+        : "utf-8";
   return new TextDecoder(encoding).decode(bytes);
 };
 
@@ -42,7 +49,7 @@ const textOf = async (file) => {
  */
 export const textControl = ({ label, multiline = false }, choose, refuse) => {
   const tooLong = `This field takes at most ${mostCharacters.toLocaleString("en")} characters, so the result below has not changed. Use a part of the text.`;
-  const input = textInput(label, multiline, (text) => text.length > mostCharacters ? refuse(tooLong) : choose(text));
+  const input = textInput(label, multiline, (text) => (text.length > mostCharacters ? refuse(tooLong) : choose(text)));
   const set = (/** @type {string} */ text) => {
     if (input.value !== text) input.value = text; // assigning would move the caret
   };
@@ -74,17 +81,26 @@ export const textControl = ({ label, multiline = false }, choose, refuse) => {
 export const placeFields = (place, fields) => {
   /** @type {(within: Element | null, selector: string, label: string) => TextInput | undefined} */
   const find = (within, selector, label) =>
-    /** @type {TextInput[]} */ ([...within?.querySelectorAll(selector) ?? []]).find((input) => input.ariaLabel === label);
-  const controlOf = (/** @type {string} */ label) => find(place.closest(".faultline-outputs"), ".faultline-control > input[type=text]", label);
-  const layer = /** @type {HTMLElement | null} */ (place.querySelector(".faultline-fields")) ?? html("div", { class: "faultline-fields" });
+    /** @type {TextInput[]} */ ([...(within?.querySelectorAll(selector) ?? [])]).find(
+      (input) => input.ariaLabel === label,
+    );
+  const controlOf = (/** @type {string} */ label) =>
+    find(place.closest(".faultline-outputs"), ".faultline-control > input[type=text]", label);
+  const layer =
+    /** @type {HTMLElement | null} */ (place.querySelector(".faultline-fields")) ??
+    html("div", { class: "faultline-fields" });
   const inputs = fields.flatMap(({ label, left, top, width, height }) => {
     const control = controlOf(label);
     if (!control) return [];
     control.parentElement?.classList.add("faultline-placed");
-    const input = find(layer, "input", label) ?? layer.appendChild(textInput(label, false, (text) => {
-      const current = controlOf(label);
-      if (current) Object.assign(current, { value: text }).dispatchEvent(new Event("input"));
-    }));
+    const input =
+      find(layer, "input", label) ??
+      layer.appendChild(
+        textInput(label, false, (text) => {
+          const current = controlOf(label);
+          if (current) Object.assign(current, { value: text }).dispatchEvent(new Event("input"));
+        }),
+      );
     if (input.value !== control.value) input.value = control.value;
     Object.assign(input.style, { left: `${left}%`, top: `${top}%`, width: `${width}%`, height: `${height}%` });
     return [input];

@@ -16,12 +16,15 @@ const isObject = (value) => typeof value === "object" && value !== null && !Arra
 export const disarm = (source) => {
   let hadScript = false;
   const content = JSON.parse(source, (key, value) => {
-    if (key === "script" || key === "scripts" || typeof value === "string" && value.startsWith("__f__")) {
+    if (key === "script" || key === "scripts" || (typeof value === "string" && value.startsWith("__f__"))) {
       hadScript = true;
       return undefined;
     }
     if (key === "tooltip") {
-      const plain = (/** @type {unknown} */ tooltip) => ({ ...isObject(tooltip) ? tooltip : {}, renderMode: "richText" });
+      const plain = (/** @type {unknown} */ tooltip) => ({
+        ...(isObject(tooltip) ? tooltip : {}),
+        renderMode: "richText",
+      });
       return Array.isArray(value) ? value.map(plain) : plain(value);
     }
     if (key === "formatter" && typeof value === "string") return value.replace(/<br\s*\/?>/gi, "\n");
@@ -30,4 +33,3 @@ export const disarm = (source) => {
   });
   return { content, hadScript };
 };
-

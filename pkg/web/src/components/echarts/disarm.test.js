@@ -3,9 +3,17 @@ import test from "node:test";
 import { disarm } from "./disarm.js";
 
 test("scripts, functions, links and HTML tooltips are removed", () => {
-  const option = { title: { text: "Loss", link: "javascript:x" }, tooltip: { formatter: "a<br>b" }, yAxis: { formatter: "__f__x__f__" } };
+  const option = {
+    title: { text: "Loss", link: "javascript:x" },
+    tooltip: { formatter: "a<br>b" },
+    yAxis: { formatter: "__f__x__f__" },
+  };
   const { content, hadScript } = disarm(JSON.stringify({ scripts: ["x"], charts: [{ script: "x", option }] }));
-  assert.deepEqual(content, { charts: [{ option: { title: { text: "Loss" }, tooltip: { formatter: "a\nb", renderMode: "richText" }, yAxis: {} } }] });
+  assert.deepEqual(content, {
+    charts: [
+      { option: { title: { text: "Loss" }, tooltip: { formatter: "a\nb", renderMode: "richText" }, yAxis: {} } },
+    ],
+  });
   assert.equal(hadScript, true);
 });
 

@@ -3,59 +3,66 @@
 
 import { html } from "../../dom.js";
 
-  /** @typedef {{ id: string, width: number, height: number, theme: string, renderer: string, option: any, script?: string }} Chart */
+/** @typedef {{ id: string, width: number, height: number, theme: string, renderer: string, option: any, script?: string }} Chart */
 
-  const page = /** @type {any} */ (globalThis);
-  const { nonce } = /** @type {HTMLScriptElement} */ (document.currentScript);
-  /** @type {string[]} */
-  const problems = [];
-  addEventListener("error", (event) => problems.push(`The chart's JavaScript has failed: ${event.message}.`));
+const page = /** @type {any} */ (globalThis);
+const { nonce } = /** @type {HTMLScriptElement} */ (document.currentScript);
+/** @type {string[]} */
+const problems = [];
+addEventListener("error", (event) => problems.push(`The chart's JavaScript has failed: ${event.message}.`));
 
-  const run = (/** @type {string} */ text) => document.head.append(html("script", { nonce }, text));
+const run = (/** @type {string} */ text) => document.head.append(html("script", { nonce }, text));
 
-  /** Turns what opts.FuncOpts has marked into functions. @type {(key: string, value: unknown) => unknown} */
-  const revive = (_, value) => typeof value === "string" && /^__f__.*__f__$/s.test(value) ? page.eval(`(${value.slice(5, -5)})`) : value;
+/** Turns what opts.FuncOpts has marked into functions. @type {(key: string, value: unknown) => unknown} */
+const revive = (_, value) =>
+  typeof value === "string" && /^__f__.*__f__$/s.test(value) ? page.eval(`(${value.slice(5, -5)})`) : value;
 
-  /** @type {(chart: Chart, trusted: boolean) => void} */
-  const draw = (chart, trusted) => {
-    const place = html("div", { id: chart.id, style: `max-width: ${chart.width}px; height: ${chart.height}px` });
-    document.body.append(place);
-    const option = trusted ? JSON.parse(JSON.stringify(chart.option), revive) : chart.option;
-    for (const series of [option.series ?? []].flat()) {
-      // go-echarts writes the colours of a word cloud in the form of ECharts 4.
-      if (series.type === "wordCloud") series.textStyle = { ...series.textStyle, ...series.textStyle?.normal };
-    }
-    const instance = page.echarts.init(place, chart.theme, { renderer: chart.renderer === "svg" && trusted ? "svg" : "canvas" });
-    instance.setOption(option);
-    new ResizeObserver(() => { // resizing would cut the opening animation short, so do it only when needed
-      if (place.clientWidth !== instance.getWidth()) instance.resize();
-    }).observe(place);
-    if (!trusted) return;
-    Object.assign(page, { [`goecharts_${chart.id}`]: instance, [`option_${chart.id}`]: option });
-    if (chart.script) run(chart.script);
-  };
-
-  // A click leaves the keyboard with JupyterLab, so that Shift+Enter still works.
-  addEventListener("mousedown", (event) => {
-    if (!(event.target instanceof HTMLTextAreaElement || event.target instanceof HTMLInputElement)) event.preventDefault();
+/** @type {(chart: Chart, trusted: boolean) => void} */
+const draw = (chart, trusted) => {
+  const place = html("div", { id: chart.id, style: `max-width: ${chart.width}px; height: ${chart.height}px` });
+  document.body.append(place);
+  const option = trusted ? JSON.parse(JSON.stringify(chart.option), revive) : chart.option;
+  for (const series of [option.series ?? []].flat()) {
+    // go-echarts writes the colours of a word cloud in the form of ECharts 4.
+    if (series.type === "wordCloud") series.textStyle = { ...series.textStyle, ...series.textStyle?.normal };
+  }
+  const instance = page.echarts.init(place, chart.theme, {
+    renderer: chart.renderer === "svg" && trusted ? "svg" : "canvas",
   });
+  instance.setOption(option);
+  new ResizeObserver(() => {
+    // resizing would cut the opening animation short, so do it only when needed
+    if (place.clientWidth !== instance.getWidth()) instance.resize();
+  }).observe(place);
+  if (!trusted) return;
+  Object.assign(page, { [`goecharts_${chart.id}`]: instance, [`option_${chart.id}`]: option });
+  if (chart.script) run(chart.script);
+};
 
-  addEventListener("message", ({ source, data, ports }) => {
-    if (source !== parent || page.echarts) return;
-    for (const { name, text } of data.files) {
-      if (name === "world.json") page.echarts.registerMap("world", JSON.parse(text));
-      else run(text);
+// A click leaves the keyboard with JupyterLab, so that Shift+Enter still works.
+addEventListener("mousedown", (event) => {
+  if (!(event.target instanceof HTMLTextAreaElement || event.target instanceof HTMLInputElement))
+    event.preventDefault();
+});
+
+addEventListener("message", ({ source, data, ports }) => {
+  if (source !== parent || page.echarts) return;
+  for (const { name, text } of data.files) {
+    if (name === "world.json") page.echarts.registerMap("world", JSON.parse(text));
+    else run(text);
+  }
+  if (data.trusted) data.scripts.forEach(run);
+  for (const chart of data.charts) {
+    try {
+      draw(chart, data.trusted);
+    } catch (error) {
+      problems.push(`ECharts cannot draw the chart: ${error instanceof Error ? error.message : error}.`);
     }
-    if (data.trusted) data.scripts.forEach(run);
-    for (const chart of data.charts) {
-      try {
-        draw(chart, data.trusted);
-      } catch (error) {
-        problems.push(`ECharts cannot draw the chart: ${error instanceof Error ? error.message : error}.`);
-      }
-      if (!["white", "dark", "light"].includes(chart.theme) && data.scripts.length === 0) {
-        problems.push(`The theme "${chart.theme}" is not installed, so the chart has the default colours. To use it, give its file to AddCustomizedJSAssets.`);
-      }
+    if (!["white", "dark", "light"].includes(chart.theme) && data.scripts.length === 0) {
+      problems.push(
+        `The theme "${chart.theme}" is not installed, so the chart has the default colours. To use it, give its file to AddCustomizedJSAssets.`,
+      );
     }
-    ports[0].postMessage(problems);
-  });
+  }
+  ports[0].postMessage(problems);
+});

@@ -14,7 +14,10 @@ import { disarm } from "./disarm.js";
 /** @typedef {{ charts: Drawing[], needs?: string[], scripts?: string[] }} ChartDocument */
 
 const optional = new Map([
-  ["gl", "echarts-gl.min.js"], ["liquidfill", "echarts-liquidfill.min.js"], ["wordcloud", "echarts-wordcloud.min.js"], ["world", "world.json"],
+  ["gl", "echarts-gl.min.js"],
+  ["liquidfill", "echarts-liquidfill.min.js"],
+  ["wordcloud", "echarts-wordcloud.min.js"],
+  ["world", "world.json"],
 ]);
 const trustIt = "run the cell, or choose Trust Notebook in the command palette";
 
@@ -23,10 +26,12 @@ const loaded = new Map();
 
 /** @type {(name: string, library: URL) => Promise<string>} */
 const load = (name, library) => {
-  const text = loaded.get(name) ?? fetch(new URL(name, library)).then((response) => {
-    if (!response.ok) throw new Error(`${name} is not installed; start Faultline again with a network connection`);
-    return response.text();
-  });
+  const text =
+    loaded.get(name) ??
+    fetch(new URL(name, library)).then((response) => {
+      if (!response.ok) throw new Error(`${name} is not installed; start Faultline again with a network connection`);
+      return response.text();
+    });
   loaded.set(name, text);
   text.catch(() => loaded.delete(name));
   return text;
@@ -42,7 +47,8 @@ const framePage = (trusted) => {
 };
 
 /** @type {(size: unknown, otherwise: number) => number} */
-const pixels = (size, otherwise) => /^\d+(\.\d+)?px$/.test(String(size)) ? Math.min(parseFloat(String(size)), 10000) : otherwise;
+const pixels = (size, otherwise) =>
+  /^\d+(\.\d+)?px$/.test(String(size)) ? Math.min(parseFloat(String(size)), 10000) : otherwise;
 
 /**
  * Draws the charts of an output into an element. The library is the folder with the files of ECharts.
@@ -56,17 +62,28 @@ export const showCharts = async (place, source, title, trusted, library) => {
   if (!trusted && content.needs?.includes("gl")) throw new Error(`a 3D chart needs a trusted notebook; ${trustIt}`);
   const names = ["echarts.min.js", ...needs.map(([, name]) => name)];
   const texts = await Promise.all(names.map((name) => load(name, library)));
-  const charts = content.charts.map((chart) => ({ ...chart, width: pixels(chart.width, 10000), height: pixels(chart.height, 500) }));
+  const charts = content.charts.map((chart) => ({
+    ...chart,
+    width: pixels(chart.width, 10000),
+    height: pixels(chart.height, 500),
+  }));
 
-  const frame = html("iframe"), note = html("p");
+  const frame = html("iframe"),
+    note = html("p");
   const say = (/** @type {string[]} */ problems) => {
-    note.textContent = [...problems, ...hadScript ? [`The chart's JavaScript is left out because the notebook is not trusted: ${trustIt}.`] : []].join(" ");
+    note.textContent = [
+      ...problems,
+      ...(hadScript ? [`The chart's JavaScript is left out because the notebook is not trusted: ${trustIt}.`] : []),
+    ].join(" ");
     note.hidden = note.textContent === "";
   };
   say([]);
   frame.title = title;
   frame.sandbox.value = trusted ? "allow-scripts allow-downloads" : "allow-scripts";
-  frame.classList.toggle("dark", charts.every((chart) => chart.theme === "dark"));
+  frame.classList.toggle(
+    "dark",
+    charts.every((chart) => chart.theme === "dark"),
+  );
   frame.width = String(Math.max(...charts.map((chart) => chart.width)));
   frame.height = String(charts.reduce((sum, chart) => sum + chart.height, 0));
   // The frame loads again whenever JupyterLab moves its cell.

@@ -8,12 +8,26 @@ import { messageOf } from "../../errors.js";
 
 export class Panel {
   #content = html("div", { class: "faultline-panel-content", tabindex: 0, "aria-live": "polite" }); // the tabindex lets it scroll by keyboard
-  #shrink = button("Shrink", () => this.#setSmall(!this.#node.classList.contains("faultline-small")), { title: "Make room for the notebook" });
+  #shrink = button("Shrink", () => this.#setSmall(!this.#node.classList.contains("faultline-small")), {
+    title: "Make room for the notebook",
+  });
   /** @type {HTMLElement} */
-  #node = html("section", {
-    id: "faultline-panel", class: "faultline-panel", "aria-label": "Verdict, hints and exercises",
-    onkeydown: ({ key, defaultPrevented }) => key === "Escape" && !defaultPrevented && this.#close(),
-  }, html("div", { class: "faultline-panel-tools" }, this.#shrink, button("Close", () => this.#close())), this.#content);
+  #node = html(
+    "section",
+    {
+      id: "faultline-panel",
+      class: "faultline-panel",
+      "aria-label": "Verdict, hints and exercises",
+      onkeydown: ({ key, defaultPrevented }) => key === "Escape" && !defaultPrevented && this.#close(),
+    },
+    html(
+      "div",
+      { class: "faultline-panel-tools" },
+      this.#shrink,
+      button("Close", () => this.#close()),
+    ),
+    this.#content,
+  );
   /** @type {Rendered[]} */
   #renderers = [];
   /** @type {AbortController | undefined} */
@@ -39,7 +53,7 @@ export class Panel {
    */
   async fill(meanwhile, work) {
     this.#running?.abort();
-    const running = this.#running = new AbortController();
+    const running = (this.#running = new AbortController());
     this.#show([html("p", {}, meanwhile)]);
     this.#node.setAttribute("aria-busy", "true");
     let content;
@@ -57,7 +71,7 @@ export class Panel {
   #show(content) {
     for (const old of this.#renderers) old.dispose();
     this.#renderers = content.filter((part) => "node" in part);
-    this.#content.replaceChildren(...content.map((part) => "node" in part ? part.node : part));
+    this.#content.replaceChildren(...content.map((part) => ("node" in part ? part.node : part)));
     this.#content.scrollTop = 0;
   }
 

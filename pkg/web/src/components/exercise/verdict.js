@@ -8,13 +8,14 @@ import { parse, verdictType } from "../../outputs.js";
  * Returns the checks of all cards among the outputs. A damaged verdict has none.
  * @type {(outputs: Bundle[]) => Verdict["checks"]}
  */
-export const checksIn = (outputs) => outputs.flatMap((data) => {
-  try {
-    return [...parse(data[verdictType]).checks].filter((check) => typeof check.name === "string");
-  } catch {
-    return [];
-  }
-});
+export const checksIn = (outputs) =>
+  outputs.flatMap((data) => {
+    try {
+      return [...parse(data[verdictType]).checks].filter((check) => typeof check.name === "string");
+    } catch {
+      return [];
+    }
+  });
 
 /** @type {(outputs: Bundle[]) => string} Returns the name of the first failed check, or "". */
 export const firstFailed = (outputs) => checksIn(outputs).find(({ passed }) => !passed)?.name ?? "";

@@ -4,7 +4,8 @@ import { verdictType } from "../../outputs.js";
 import { allPassed, checksIn, firstFailed, shareOf } from "./verdict.js";
 
 const card = (...checks) => ({ [verdictType]: JSON.stringify({ checks }) });
-const calm = { name: "calm", points: 30, passed: true }, loss = { name: "loss, twice", points: 70, passed: false };
+const calm = { name: "calm", points: 30, passed: true },
+  loss = { name: "loss, twice", points: 70, passed: false };
 
 test("the first failed check is found among other outputs", () => {
   const outputs = [{ "text/plain": "not passed: calm" }, card(calm), card(loss)];

@@ -18,8 +18,14 @@ export const hints = ({ exercise, total, hints, step }) => {
   if (!step?.new) list.lastElementChild?.classList.add("faultline-new");
   const left = total - hints.length;
   return [
-    html("h2", {}, `Hints for ${exercise}`), ...forStep, list,
-    html("p", {}, left > 0 ? `There ${left === 1 ? "is 1 more hint" : `are ${left} more hints`}.` : "These are all the hints."),
+    html("h2", {}, `Hints for ${exercise}`),
+    ...forStep,
+    list,
+    html(
+      "p",
+      {},
+      left > 0 ? `There ${left === 1 ? "is 1 more hint" : `are ${left} more hints`}.` : "These are all the hints.",
+    ),
   ];
 };
 
@@ -37,8 +43,13 @@ export const exercises = (inventory, open, hintsAgain) => {
   for (const exercise of exercises) {
     const row = body.insertRow();
     const label = labelOf(exercise);
-    row.insertCell().append(exercise.path ? link(label, () => open(exercise.path))
-      : `${label} (missing: “faultline reset ${exercise.name}” in a terminal brings it back)`);
+    row
+      .insertCell()
+      .append(
+        exercise.path
+          ? link(label, () => open(exercise.path))
+          : `${label} (missing: “faultline reset ${exercise.name}” in a terminal brings it back)`,
+      );
     row.insertCell().textContent = `${exercise.best} of ${exercise.points}${isDone(exercise) ? " ✓" : ""}`;
     if (exercise.name === next) {
       row.className = "faultline-next";

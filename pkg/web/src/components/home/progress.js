@@ -22,7 +22,8 @@ export const lessonOf = ({ notebooks }, { lesson }) => notebooks.find(({ path })
 
 /** @type {(inventory: Inventory) => string} */
 export const summary = (inventory) => {
-  const all = assigned(inventory), sum = (/** @type {"best" | "points"} */ field) => all.reduce((total, e) => total + e[field], 0);
+  const all = assigned(inventory),
+    sum = (/** @type {"best" | "points"} */ field) => all.reduce((total, e) => total + e[field], 0);
   return `Whole course: ${all.filter(isDone).length} of ${all.length} exercises finished; ${sum("best")} of ${sum("points")} points.`;
 };
 
@@ -40,7 +41,9 @@ export class Visits {
   #key;
 
   /** @param {string} course tells apart the courses that share an origin */
-  constructor(course) { this.#key = `faultline-visits ${course}`; }
+  constructor(course) {
+    this.#key = `faultline-visits ${course}`;
+  }
 
   /** @returns {string[]} */
   get paths() {
@@ -55,6 +58,8 @@ export class Visits {
   add(path) {
     try {
       localStorage.setItem(this.#key, JSON.stringify([...this.paths.filter((other) => other !== path), path]));
-    } catch { /* the storage is full or forbidden */ }
+    } catch {
+      /* the storage is full or forbidden */
+    }
   }
 }

@@ -5,11 +5,19 @@ import { following, lessonOf, summary } from "./progress.js";
 const exercise = (name, lesson, best, path = name + ".ipynb") => ({ name, lesson, best, path, points: 100 });
 const inventory = {
   notebooks: [{ path: "notebooks/13-nakamoto.ipynb" }, { path: "notebooks/13.2-bitcoin.ipynb" }],
-  exercises: [exercise("13a-chain", "13", 40), exercise("13b-race", "13", 0, ""), exercise("13d-light", "13.2", 100), exercise("17a-order", "17.2", 0)],
+  exercises: [
+    exercise("13a-chain", "13", 40),
+    exercise("13b-race", "13", 0, ""),
+    exercise("13d-light", "13.2", 100),
+    exercise("17a-order", "17.2", 0),
+  ],
 };
 
 test("an exercise belongs to the lesson that it declares", () => {
-  assert.deepEqual(inventory.exercises.map((e) => lessonOf(inventory, e)), [0, 0, 1, 2].map((i) => inventory.notebooks[i]));
+  assert.deepEqual(
+    inventory.exercises.map((e) => lessonOf(inventory, e)),
+    [0, 0, 1, 2].map((i) => inventory.notebooks[i]),
+  );
 });
 
 test("the following exercise is neither finished nor missing, and the course wraps around", () => {

@@ -8,30 +8,69 @@ import { assigned, following, isDone, isQuiz, labelOf, lessonOf, numberOf, summa
 /** @import { Exercise, Inventory, Lesson } from "../../host.js" */
 /** @typedef {(path: string) => void} Open */
 
-const tour = "notebooks/00-blockchain-tour.ipynb", start = "notebooks/00-start-here.ipynb";
+const tour = "notebooks/00-blockchain-tour.ipynb",
+  start = "notebooks/00-start-here.ipynb";
 
 /** @type {(text: string, act: () => void) => HTMLElement} */
 const mainButton = (text, act) => button(text, act, { class: "faultline-main-button" });
 
 /** @type {(inventory: Inventory) => HTMLElement} Draws one segment for each exercise, filled by its share of the points. */
-const meter = (inventory) => html("div", { class: "faultline-meter" }, html("p", {}, summary(inventory)), html("div", { class: "faultline-segments" }, ...assigned(inventory).map((exercise) => {
-  const segment = html("span", { title: labelOf(exercise) });
-  segment.style.setProperty("--filled", `${100 * exercise.best / exercise.points}%`);
-  return segment;
-})));
+const meter = (inventory) =>
+  html(
+    "div",
+    { class: "faultline-meter" },
+    html("p", {}, summary(inventory)),
+    html(
+      "div",
+      { class: "faultline-segments" },
+      ...assigned(inventory).map((exercise) => {
+        const segment = html("span", { title: labelOf(exercise) });
+        segment.style.setProperty("--filled", `${(100 * exercise.best) / exercise.points}%`);
+        return segment;
+      }),
+    ),
+  );
 
 /** @type {(inventory: Inventory, open: Open) => HTMLElement} */
 const paths = (inventory, open) => {
-  const has = (/** @type {string} */ wanted) => inventory.notebooks.some(({ path }) => path === wanted) ? wanted : "";
+  const has = (/** @type {string} */ wanted) => (inventory.notebooks.some(({ path }) => path === wanted) ? wanted : "");
   const toProgram = assigned(inventory).filter((e) => !isDone(e) && !isQuiz(e));
   const next = toProgram.find(({ name }) => name === inventory.next) ?? toProgram[0];
   const offers = [
-    ["The two-hour tour", "Learn why a blockchain is hard to build, by moving sliders and crashing servers. You need no programming.", "Start the tour", has(tour)],
-    ["The full course", "Go from lost messages to Raft, Bitcoin and proof of stake. The first lesson teaches the Go that you need.", "Start the course", has(start)],
-    ["Straight to the exercises", "Write the missing part of a protocol, and have it tested against crashes and a faulty network.", next ? `Open exercise ${numberOf(next.name)}` : "", next?.path ?? ""],
+    [
+      "The two-hour tour",
+      "Learn why a blockchain is hard to build, by moving sliders and crashing servers. You need no programming.",
+      "Start the tour",
+      has(tour),
+    ],
+    [
+      "The full course",
+      "Go from lost messages to Raft, Bitcoin and proof of stake. The first lesson teaches the Go that you need.",
+      "Start the course",
+      has(start),
+    ],
+    [
+      "Straight to the exercises",
+      "Write the missing part of a protocol, and have it tested against crashes and a faulty network.",
+      next ? `Open exercise ${numberOf(next.name)}` : "",
+      next?.path ?? "",
+    ],
   ];
-  return html("div", { class: "faultline-paths" }, ...offers.filter((offer) => offer[3]).map(([title, text, label, path]) =>
-    html("section", { class: "faultline-path" }, html("h2", {}, title), html("p", {}, text), mainButton(label, () => open(path)))));
+  return html(
+    "div",
+    { class: "faultline-paths" },
+    ...offers
+      .filter((offer) => offer[3])
+      .map(([title, text, label, path]) =>
+        html(
+          "section",
+          { class: "faultline-path" },
+          html("h2", {}, title),
+          html("p", {}, text),
+          mainButton(label, () => open(path)),
+        ),
+      ),
+  );
 };
 
 /** @type {(exercise: Exercise, open: Open) => HTMLElement} */
@@ -46,19 +85,51 @@ const chip = (exercise, open) => {
 /** @type {(inventory: Inventory, visited: string[], open: Open) => HTMLElement} */
 const outline = (inventory, visited, open) => {
   /** @type {(lesson: Lesson | undefined) => HTMLElement[]} */
-  const chips = (lesson) => assigned(inventory).filter((e) => lessonOf(inventory, e) === lesson).map((e) => chip(e, open));
-  const rows = inventory.notebooks.map((lesson) => html("li", { class: "faultline-lesson" },
-    html("div", { class: "faultline-title" }, link(lesson.title, () => open(lesson.path)), visited.includes(lesson.path) ? html("span", { class: "faultline-visited" }, "opened") : ""),
-    html("div", { class: "faultline-chips" }, ...chips(lesson))));
+  const chips = (lesson) =>
+    assigned(inventory)
+      .filter((e) => lessonOf(inventory, e) === lesson)
+      .map((e) => chip(e, open));
+  const rows = inventory.notebooks.map((lesson) =>
+    html(
+      "li",
+      { class: "faultline-lesson" },
+      html(
+        "div",
+        { class: "faultline-title" },
+        link(lesson.title, () => open(lesson.path)),
+        visited.includes(lesson.path) ? html("span", { class: "faultline-visited" }, "opened") : "",
+      ),
+      html("div", { class: "faultline-chips" }, ...chips(lesson)),
+    ),
+  );
   const others = chips(undefined);
-  return html("ul", { class: "faultline-outline" }, ...rows, others.length > 0 ? html("li", { class: "faultline-lesson" }, html("div", { class: "faultline-title" }, "Other exercises"), html("div", { class: "faultline-chips" }, ...others)) : "");
+  return html(
+    "ul",
+    { class: "faultline-outline" },
+    ...rows,
+    others.length > 0
+      ? html(
+          "li",
+          { class: "faultline-lesson" },
+          html("div", { class: "faultline-title" }, "Other exercises"),
+          html("div", { class: "faultline-chips" }, ...others),
+        )
+      : "",
+  );
 };
 
 /** @type {(inventory: Inventory, visited: string[], open: Open) => HTMLElement | string} */
 const resume = (inventory, visited, open) => {
   const known = [...inventory.notebooks, ...assigned(inventory).map((e) => ({ path: e.path, title: labelOf(e) }))];
   const last = visited.map((path) => known.find((k) => k.path === path)).findLast(Boolean);
-  return last ? html("p", { class: "faultline-resume" }, "Continue where you left off: ", link(last.title, () => open(last.path))) : "";
+  return last
+    ? html(
+        "p",
+        { class: "faultline-resume" },
+        "Continue where you left off: ",
+        link(last.title, () => open(last.path)),
+      )
+    : "";
 };
 
 /** Builds the home page. Its cluster stays in place while the rest is updated. */
@@ -66,12 +137,24 @@ export class Home {
   cluster = html("div", { class: "faultline-showcase" });
   #top = html("div");
   #bottom = html("div");
-  node = html("div", { class: "faultline-home-content" },
+  node = html(
+    "div",
+    { class: "faultline-home-content" },
     html("h1", {}, "Faultline"),
-    html("p", {}, "A blockchain is many computers that must agree, although messages get lost, clocks drift and some of the computers lie. Here you make those things happen, and see which protocols survive."),
-    this.#top, this.cluster,
-    html("p", { class: "faultline-caption" }, "This is a recording of five servers running the Raft protocol. Each dot is a message. In the lessons, you choose which servers crash."),
-    this.#bottom);
+    html(
+      "p",
+      {},
+      "A blockchain is many computers that must agree, although messages get lost, clocks drift and some of the computers lie. Here you make those things happen, and see which protocols survive.",
+    ),
+    this.#top,
+    this.cluster,
+    html(
+      "p",
+      { class: "faultline-caption" },
+      "This is a recording of five servers running the Raft protocol. Each dot is a message. In the lessons, you choose which servers crash.",
+    ),
+    this.#bottom,
+  );
 
   /** @param {Inventory} inventory @param {string[]} visited @param {Open} open */
   show(inventory, visited, open) {
@@ -81,7 +164,9 @@ export class Home {
 
   /** @param {unknown} error */
   fail(error) {
-    this.#top.replaceChildren(html("p", { class: "faultline-problem" }, `The course cannot be listed: ${messageOf(error)}`));
+    this.#top.replaceChildren(
+      html("p", { class: "faultline-problem" }, `The course cannot be listed: ${messageOf(error)}`),
+    );
   }
 }
 
@@ -90,15 +175,33 @@ export class Home {
  * @type {(inventory: Inventory, name: string, open: Open) => HTMLElement[]}
  */
 export const achievement = (inventory, name, open) => {
-  const finished = inventory.exercises.find((e) => e.name === name), next = following(inventory, name);
+  const finished = inventory.exercises.find((e) => e.name === name),
+    next = following(inventory, name);
   if (!finished) return [];
   const afterQuiz = isQuiz(finished) && inventory.notebooks.find(({ path }) => path === start); // its reader has learned no Go yet
   const lesson = next && (afterQuiz || lessonOf(inventory, next));
-  const steps = !next ? ["You have finished every exercise."]
+  const steps = !next
+    ? ["You have finished every exercise."]
     : lesson && lesson !== lessonOf(inventory, finished)
-      ? [mainButton(`Next lesson: ${lesson.title}`, () => open(lesson.path)), link(`Skip to exercise ${labelOf(next)}`, () => open(next.path))]
+      ? [
+          mainButton(`Next lesson: ${lesson.title}`, () => open(lesson.path)),
+          link(`Skip to exercise ${labelOf(next)}`, () => open(next.path)),
+        ]
       : [mainButton(`Next exercise: ${labelOf(next)}`, () => open(next.path))];
   const medal = html("div", { class: "faultline-medal" }, "✓");
   medal.ariaHidden = "true";
-  return [html("div", { class: "faultline-achievement" }, medal, html("div", { class: "faultline-praise" }, html("h2", {}, `You finished ${labelOf(finished)} with all ${finished.points} points`), meter(inventory), html("div", { class: "faultline-steps" }, ...steps)))];
+  return [
+    html(
+      "div",
+      { class: "faultline-achievement" },
+      medal,
+      html(
+        "div",
+        { class: "faultline-praise" },
+        html("h2", {}, `You finished ${labelOf(finished)} with all ${finished.points} points`),
+        meter(inventory),
+        html("div", { class: "faultline-steps" }, ...steps),
+      ),
+    ),
+  ];
 };

@@ -17,17 +17,51 @@ import { html, svg as createShape } from "../../dom.js";
  */
 export const showPicture = (place, source) => {
   const elements = new Set(["svg", "g", "path", "rect", "circle", "line", "text", "image", "title", "desc"]);
-  const attributes = new Set(["viewBox", "width", "height", "role", "d", "x", "y", "cx", "cy", "r", "transform", "style", "fill", "fill-opacity",
-    "stroke", "stroke-opacity", "stroke-width", "stroke-dasharray", "font-family", "font-size", "font-weight", "text-anchor", "text-rendering", "textLength",
-    "lengthAdjust", "preserveAspectRatio", "data-from", "data-to", "data-colors", "data-field"]);
-  const plain = /^[\w\s:;#.,%+-]*$/, turned = /^[\w\s.,()-]*$/; // no way to write an address
+  const attributes = new Set([
+    "viewBox",
+    "width",
+    "height",
+    "role",
+    "d",
+    "x",
+    "y",
+    "cx",
+    "cy",
+    "r",
+    "transform",
+    "style",
+    "fill",
+    "fill-opacity",
+    "stroke",
+    "stroke-opacity",
+    "stroke-width",
+    "stroke-dasharray",
+    "font-family",
+    "font-size",
+    "font-weight",
+    "text-anchor",
+    "text-rendering",
+    "textLength",
+    "lengthAdjust",
+    "preserveAspectRatio",
+    "data-from",
+    "data-to",
+    "data-colors",
+    "data-field",
+  ]);
+  const plain = /^[\w\s:;#.,%+-]*$/,
+    turned = /^[\w\s.,()-]*$/; // no way to write an address
   const png = /^data:image\/(png|jpg);base64,[\w+/=]*$/;
 
   /** @type {(from: Element) => SVGElement} */
   const copy = (from) => {
     const to = createShape(/** @type {keyof SVGElementTagNameMap} */ (from.localName));
     for (const { localName, name, value } of from.attributes) {
-      if (attributes.has(name) && (name === "transform" ? turned : plain).test(value) || localName === "href" && png.test(value)) to.setAttribute(localName, value);
+      if (
+        (attributes.has(name) && (name === "transform" ? turned : plain).test(value)) ||
+        (localName === "href" && png.test(value))
+      )
+        to.setAttribute(localName, value);
     }
     for (const child of from.childNodes) {
       if (child.nodeType === Node.TEXT_NODE) to.append(child.nodeValue ?? "");
@@ -39,8 +73,10 @@ export const showPicture = (place, source) => {
   const read = new DOMParser().parseFromString(source, "image/svg+xml").documentElement;
   if (read.localName !== "svg") throw new Error("the picture is damaged");
   const svg = /** @type {SVGSVGElement} */ (copy(read));
-  const whole = svg.viewBox.baseVal, [left, top, width, height] = [whole.x, whole.y, whole.width, whole.height];
-  const name = svg.querySelector(":scope > title")?.textContent || svg.querySelector(":scope > desc")?.textContent || "Picture";
+  const whole = svg.viewBox.baseVal,
+    [left, top, width, height] = [whole.x, whole.y, whole.width, whole.height];
+  const name =
+    svg.querySelector(":scope > title")?.textContent || svg.querySelector(":scope > desc")?.textContent || "Picture";
   svg.querySelector(":scope > title")?.remove(); // or it would be said wherever the mouse is
   svg.setAttribute("aria-label", name);
   svg.setAttribute("tabindex", "0");
@@ -48,14 +84,16 @@ export const showPicture = (place, source) => {
   const said = html("div", { class: "said", role: "status", hidden: true });
   const root = html("div", { class: "faultline-picture" }, svg, said);
   const earlier = place.querySelector(":scope > .faultline-picture");
-  if (earlier) earlier.replaceWith(root); // inputs beside it keep the focus
+  if (earlier)
+    earlier.replaceWith(root); // inputs beside it keep the focus
   else place.replaceChildren(root);
 
   /** @type {Field[]} */
   const fields = [...svg.querySelectorAll("[data-field]")].map((shape) => {
     shape.remove();
     const numbers = (shape.getAttribute("d")?.match(/[\d.]+/g) ?? []).map(Number);
-    const xs = numbers.filter((_, i) => i % 2 === 0).map((x) => 100 * x / width), ys = numbers.filter((_, i) => i % 2 === 1).map((y) => 100 * y / height);
+    const xs = numbers.filter((_, i) => i % 2 === 0).map((x) => (100 * x) / width),
+      ys = numbers.filter((_, i) => i % 2 === 1).map((y) => (100 * y) / height);
     const [x, y] = [Math.min(...xs), Math.min(...ys)];
     return { label: shape.textContent ?? "", left: x, top: y, width: Math.max(...xs) - x, height: Math.max(...ys) - y };
   });
@@ -82,24 +120,31 @@ export const showPicture = (place, source) => {
   /** @type {(of: Moment) => Tip[]} */
   const causes = (of) => {
     const last = new Map([[of.process, of.order]]);
-    return tips.filter((tip) => end(tip) > 0).sort((a, b) => end(b) - end(a)).filter(({ from, to = from }) => {
-      if (!to || to.order >= of.order || to.order > (last.get(to.process) ?? 0)) return false;
-      if (from) last.set(from.process, Math.max(last.get(from.process) ?? 0, from.order));
-      return true;
-    });
+    return tips
+      .filter((tip) => end(tip) > 0)
+      .sort((a, b) => end(b) - end(a))
+      .filter(({ from, to = from }) => {
+        if (!to || to.order >= of.order || to.order > (last.get(to.process) ?? 0)) return false;
+        if (from) last.set(from.process, Math.max(last.get(from.process) ?? 0, from.order));
+        return true;
+      });
   };
   // effects are what a moment can have led to.
   /** @type {(of: Moment) => Tip[]} */
   const effects = (of) => {
     const first = new Map([[of.process, of.order]]);
-    return tips.filter((tip) => start(tip) > 0).sort((a, b) => start(a) - start(b)).filter(({ from, to }) => {
-      if (!from || from.order <= of.order || from.order < (first.get(from.process) ?? Infinity)) return false;
-      if (to) first.set(to.process, Math.min(first.get(to.process) ?? Infinity, to.order));
-      return true;
-    });
+    return tips
+      .filter((tip) => start(tip) > 0)
+      .sort((a, b) => start(a) - start(b))
+      .filter(({ from, to }) => {
+        if (!from || from.order <= of.order || from.order < (first.get(from.process) ?? Infinity)) return false;
+        if (to) first.set(to.process, Math.min(first.get(to.process) ?? Infinity, to.order));
+        return true;
+      });
   };
 
-  let /** @type {Tip | undefined} */ shown, pinned = false;
+  let /** @type {Tip | undefined} */ shown,
+    pinned = false;
   /** @type {(tip?: Tip, x?: number, y?: number) => void} */
   const show = (tip, x = 0, y = 0) => {
     if (tip !== shown) {
@@ -107,34 +152,52 @@ export const showPicture = (place, source) => {
       shown = tip;
       if (tip) {
         const { from = tip.to, to = tip.from } = tip;
-        const before = from ? causes(from) : [], after = to ? effects(to) : [];
+        const before = from ? causes(from) : [],
+          after = to ? effects(to) : [];
         for (const { shape } of before) shape.setAttribute("class", "cause");
         for (const { shape } of after) shape.setAttribute("class", "effect");
         tip.shape.setAttribute("class", "shown");
         const colors = tip.shape.getAttribute("data-colors")?.split(",") ?? [];
-        said.replaceChildren(...tip.text.split("\n").map((line, i) => {
-          const row = html("div", {}, line);
-          if (colors[i]) {
-            const swatch = html("span", { class: "swatch" });
-            swatch.style.backgroundColor = colors[i];
-            row.prepend(swatch);
-          }
-          return row;
-        }));
-        if (from) said.append(html("div", {}, html("span", { class: "cause" }, `${before.length} possible causes`), " ", html("span", { class: "effect" }, `${after.length} possible effects`)));
+        said.replaceChildren(
+          ...tip.text.split("\n").map((line, i) => {
+            const row = html("div", {}, line);
+            if (colors[i]) {
+              const swatch = html("span", { class: "swatch" });
+              swatch.style.backgroundColor = colors[i];
+              row.prepend(swatch);
+            }
+            return row;
+          }),
+        );
+        if (from)
+          said.append(
+            html(
+              "div",
+              {},
+              html("span", { class: "cause" }, `${before.length} possible causes`),
+              " ",
+              html("span", { class: "effect" }, `${after.length} possible effects`),
+            ),
+          );
       }
     }
     said.hidden = !tip;
     if (!tip) return;
     const box = root.getBoundingClientRect();
     const scale = box.width / root.offsetWidth || 1; // a slide scales its pictures
-    const across = (x - box.left) / scale, down = (y - box.top) / scale;
-    const right = across + 14, below = down + 16, edge = Math.max(box.width, svg.getBoundingClientRect().width) / scale;
+    const across = (x - box.left) / scale,
+      down = (y - box.top) / scale;
+    const right = across + 14,
+      below = down + 16,
+      edge = Math.max(box.width, svg.getBoundingClientRect().width) / scale;
     said.style.left = `${Math.max(Math.min(right, edge - said.offsetWidth - 4), 0)}px`;
     said.style.top = `${below + said.offsetHeight < box.height / scale ? below : Math.max(down - said.offsetHeight - 10, 0)}px`;
   };
   // The arrow keys go through events by time. Tips without a moment keep their order, after the events.
-  const inOrder = [...tips.filter((tip) => start(tip) > 0).sort((a, b) => start(a) - start(b)), ...tips.filter((tip) => start(tip) === 0)];
+  const inOrder = [
+    ...tips.filter((tip) => start(tip) > 0).sort((a, b) => start(a) - start(b)),
+    ...tips.filter((tip) => start(tip) === 0),
+  ];
   /** @type {(by: number) => void} */
   const step = (by) => {
     const tip = inOrder.at((shown ? inOrder.indexOf(shown) + by : by > 0 ? 0 : -1) % tips.length);
@@ -155,8 +218,12 @@ export const showPicture = (place, source) => {
   const view = () => svg.viewBox.baseVal;
   /** @type {(by: number, event?: MouseEvent) => void} */
   const zoom = (by, event) => {
-    const box = svg.getBoundingClientRect(), v = view(), part = Math.min(Math.max(v.width / width * by, 1 / 32), 1);
-    const [px, py] = event ? [(event.clientX - box.left) / box.width, (event.clientY - box.top) / box.height] : [0.5, 0.5];
+    const box = svg.getBoundingClientRect(),
+      v = view(),
+      part = Math.min(Math.max((v.width / width) * by, 1 / 32), 1);
+    const [px, py] = event
+      ? [(event.clientX - box.left) / box.width, (event.clientY - box.top) / box.height]
+      : [0.5, 0.5];
     look(v.x + px * (v.width - width * part), v.y + py * (v.height - height * part), part);
   };
   /** @type {(x: number, y: number) => void} */
@@ -169,8 +236,15 @@ export const showPicture = (place, source) => {
     };
     return html("button", { type: "button", title, "aria-label": title, onclick: act, onkeydown }, label);
   };
-  root.append(html("div", { class: "buttons" }, button("+", "Zoom in (+, or a double click)", () => zoom(0.5)), button("−", "Zoom out (−)", () => zoom(2)),
-    button("⤢", "Show the whole picture (0)", () => look(left, top, 1))));
+  root.append(
+    html(
+      "div",
+      { class: "buttons" },
+      button("+", "Zoom in (+, or a double click)", () => zoom(0.5)),
+      button("−", "Zoom out (−)", () => zoom(2)),
+      button("⤢", "Show the whole picture (0)", () => look(left, top, 1)),
+    ),
+  );
 
   let /** @type {{ x: number, y: number, moved: boolean } | undefined} */ grip;
   svg.addEventListener("pointerdown", (e) => {
@@ -181,7 +255,8 @@ export const showPicture = (place, source) => {
       if (!pinned) show(tipOf.get(e.target), e.clientX, e.clientY);
       return;
     }
-    const x = grip.x - e.clientX, y = grip.y - e.clientY;
+    const x = grip.x - e.clientX,
+      y = grip.y - e.clientY;
     if (!grip.moved && Math.hypot(x, y) < 4) return;
     if (!grip.moved) svg.setPointerCapture(e.pointerId);
     pan(x / svg.clientWidth, y / svg.clientHeight);
@@ -195,22 +270,37 @@ export const showPicture = (place, source) => {
     }
     grip = undefined;
   });
-  svg.addEventListener("pointerleave", () => { if (!pinned) show(); });
+  svg.addEventListener("pointerleave", () => {
+    if (!pinned) show();
+  });
   svg.addEventListener("dblclick", (e) => zoom(0.5, e));
-  svg.addEventListener("wheel", (e) => {
-    if (!e.ctrlKey && !e.metaKey) return; // the page scrolls
-    e.preventDefault();
-    zoom(Math.exp(Math.min(Math.max(e.deltaY / 300, -1), 1)), e);
-  }, { passive: false });
+  svg.addEventListener(
+    "wheel",
+    (e) => {
+      if (!e.ctrlKey && !e.metaKey) return; // the page scrolls
+      e.preventDefault();
+      zoom(Math.exp(Math.min(Math.max(e.deltaY / 300, -1), 1)), e);
+    },
+    { passive: false },
+  );
   /** @type {Record<string, () => void>} */
   const keys = {
-    "+": () => zoom(0.5), "=": () => zoom(0.5), "-": () => zoom(2), 0: () => look(left, top, 1), Escape: () => { pinned = false; show(); },
-    ArrowRight: () => step(1), ArrowLeft: () => step(-1),
+    "+": () => zoom(0.5),
+    "=": () => zoom(0.5),
+    "-": () => zoom(2),
+    0: () => look(left, top, 1),
+    Escape: () => {
+      pinned = false;
+      show();
+    },
+    ArrowRight: () => step(1),
+    ArrowLeft: () => step(-1),
   };
   svg.addEventListener("keydown", (e) => {
     if (!Object.hasOwn(keys, e.key) || e.ctrlKey || e.metaKey || e.altKey) return;
     keys[e.key]();
-    if (e.key === "Escape") { // the keyboard goes back to what is around the picture, such as its cell
+    if (e.key === "Escape") {
+      // the keyboard goes back to what is around the picture, such as its cell
       /** @type {HTMLElement | null} */ (root.closest("[tabindex]"))?.focus({ preventScroll: true });
       return;
     }

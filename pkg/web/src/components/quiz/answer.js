@@ -14,7 +14,8 @@
 
 /** @typedef {{value: number, problem?: undefined} | {value?: undefined, problem: string}} Reading a number or an option's index, or why there is none */
 
-export const fieldKey = "faultline_quiz", checkedKey = "faultline_quiz_checked";
+export const fieldKey = "faultline_quiz",
+  checkedKey = "faultline_quiz_checked";
 export const blankAnswer = "**Your answer:** ";
 export const longestAnswer = 200;
 
@@ -22,18 +23,35 @@ export const longestAnswer = 200;
  * Returns what a student has written in an answer cell, on one line.
  * @param {string} source
  */
-export const answerIn = (source) => [...source.replaceAll("**", "").replace(/^[\s*]*your answer\s*:?/i, "").replace(/\s+/g, " ").replace(/^[ *`]+|[ *`]+$/g, "")]
-  .slice(0, longestAnswer).join("");
+export const answerIn = (source) =>
+  [
+    ...source
+      .replaceAll("**", "")
+      .replace(/^[\s*]*your answer\s*:?/i, "")
+      .replace(/\s+/g, " ")
+      .replace(/^[ *`]+|[ *`]+$/g, ""),
+  ]
+    .slice(0, longestAnswer)
+    .join("");
 
 /** @param {number} option */
 export const letter = (option) => String.fromCharCode(65 + option);
 
 /** @param {string} text */
-const fold = (text) => text.normalize("NFKC").toLowerCase().replaceAll("−", "-").replaceAll("’", "'").trim().replace(/\s+/g, " ").replace(/\.$/, "");
+const fold = (text) =>
+  text
+    .normalize("NFKC")
+    .toLowerCase()
+    .replaceAll("−", "-")
+    .replaceAll("’", "'")
+    .trim()
+    .replace(/\s+/g, " ")
+    .replace(/\.$/, "");
 
 /** @type {(answer: string, options: string[]) => Reading} */
 const parseOption = (answer, options) => {
-  const text = fold(answer), named = options.map(fold).indexOf(text);
+  const text = fold(answer),
+    named = options.map(fold).indexOf(text);
   if (named >= 0) return { value: named };
   const [, first, rest] = /^\(?([a-z])(?:[.):]\s*(.*))?$/.exec(text) ?? [];
   const value = first ? first.charCodeAt(0) - 97 : options.length;
@@ -44,16 +62,22 @@ const parseOption = (answer, options) => {
 /** @type {(answer: string, units: string[]) => Reading} */
 const parseNumber = (answer, units) => {
   const [, sign, digits, unit] = /^([+-]?) ?([\d.,' ]*\d)[.,]? ?(.*)$/.exec(fold(answer)) ?? [];
-  if (!digits || /\d/.test(unit)) return { problem: "it is not a number: type one number in digits, such as 12 or 1.5" };
-  if (unit && !units.includes(unit)) return { problem: `it has an unexpected unit: give the answer in ${units[0]}, or type only the number` };
-  if (/^[1-9]\d{0,2},\d{3}$/.test(digits)) return { problem: `it is ambiguous: type either ${digits.replace(",", ".")} or ${digits.replace(",", "")}` };
-  if (/^(\d*|[1-9]\d{0,2}([,' ]\d{3})+)(\.\d+)?$/.test(digits)) return { value: Number(sign + digits.replace(/[,' ]/g, "")) };
-  if (/^(\d*|[1-9]\d{0,2}([.' ]\d{3})+),\d+$/.test(digits)) return { value: Number(sign + digits.replace(/[.' ]/g, "").replace(",", ".")) };
+  if (!digits || /\d/.test(unit))
+    return { problem: "it is not a number: type one number in digits, such as 12 or 1.5" };
+  if (unit && !units.includes(unit))
+    return { problem: `it has an unexpected unit: give the answer in ${units[0]}, or type only the number` };
+  if (/^[1-9]\d{0,2},\d{3}$/.test(digits))
+    return { problem: `it is ambiguous: type either ${digits.replace(",", ".")} or ${digits.replace(",", "")}` };
+  if (/^(\d*|[1-9]\d{0,2}([,' ]\d{3})+)(\.\d+)?$/.test(digits))
+    return { value: Number(sign + digits.replace(/[,' ]/g, "")) };
+  if (/^(\d*|[1-9]\d{0,2}([.' ]\d{3})+),\d+$/.test(digits))
+    return { value: Number(sign + digits.replace(/[.' ]/g, "").replace(",", ".")) };
   return { problem: "it is ambiguous: type a single number, without spaces or separators for thousands" };
 };
 
 /** @type {(answer: string, field: Pick<Field, "options" | "units">) => Reading} */
-export const read = (answer, { options, units = [] }) => options ? parseOption(answer, options) : parseNumber(answer, units);
+export const read = (answer, { options, units = [] }) =>
+  options ? parseOption(answer, options) : parseNumber(answer, units);
 
 /** @type {(value: number, key: NonNullable<Field["key"]>) => boolean} */
 export const isRight = (value, key) => Math.abs(value - key.value) <= key.tolerance + 1e-9;

@@ -12,21 +12,41 @@ let groups = 0;
 
 /** @type {(field: Field, write: (answer: string) => void) => Input} */
 const choices = (field, write) => {
-  const name = `faultline-quiz-${groups++}`, options = field.options ?? [];
+  const name = `faultline-quiz-${groups++}`,
+    options = field.options ?? [];
   const radios = options.map((_, i) => html("input", { type: "radio", name, onchange: () => write(letter(i)) }));
   return {
-    nodes: radios.map((radio, i) => html("label", { class: "faultline-quiz-option" }, radio, html("b", {}, `${letter(i)}.`), html("span", {}, options[i]))),
-    show: (answer) => radios.forEach((radio, i) => { radio.checked = read(answer, field).value === i; }),
+    nodes: radios.map((radio, i) =>
+      html(
+        "label",
+        { class: "faultline-quiz-option" },
+        radio,
+        html("b", {}, `${letter(i)}.`),
+        html("span", {}, options[i]),
+      ),
+    ),
+    show: (answer) =>
+      radios.forEach((radio, i) => {
+        radio.checked = read(answer, field).value === i;
+      }),
   };
 };
 
 /** @type {(field: Field, write: (answer: string) => void) => Input} */
 const numberField = ({ units = [] }, write) => {
   /** @type {HTMLInputElement} */
-  const input = html("input", { type: "text", inputmode: "decimal", maxlength: longestAnswer, autocomplete: "off", oninput: () => write(input.value) });
+  const input = html("input", {
+    type: "text",
+    inputmode: "decimal",
+    maxlength: longestAnswer,
+    autocomplete: "off",
+    oninput: () => write(input.value),
+  });
   return {
     nodes: [html("label", { class: "faultline-quiz-number" }, html("b", {}, "Your answer"), input, String(units[0]))],
-    show: (answer) => { if (answerIn(input.value) !== answer) input.value = answer; },
+    show: (answer) => {
+      if (answerIn(input.value) !== answer) input.value = answer;
+    },
   };
 };
 
@@ -35,14 +55,20 @@ const numberField = ({ units = [] }, write) => {
  * @type {(answer: string, field: Field, checked: boolean) => [string, ...(string | HTMLElement)[]]}
  */
 const feedback = (answer, field, checked) => {
-  const { value, problem } = read(answer, field), { key } = field;
+  const { value, problem } = read(answer, field),
+    { key } = field;
   if (!answer) return checked ? ["unread", field.options ? "Choose an option first." : "Type a number first."] : [""];
   if (problem !== undefined) return ["unread", `“${answer}” cannot be graded, because ${problem}.`];
   if (!key || !checked) return ["", field.options ? "" : `Read as ${value} ${field.units?.[0]}.`];
   const explanation = html("p", {}, key.explanation);
   if (isRight(value, key)) return ["right", html("b", {}, "✓ Correct."), explanation];
   explanation.prepend(html("b", {}, `The answer is ${key.solution}. `));
-  return ["wrong", html("b", {}, "✗ Not quite."), " Try again, or read the explanation.", html("details", {}, html("summary", {}, "Show the answer and why"), explanation)];
+  return [
+    "wrong",
+    html("b", {}, "✗ Not quite."),
+    " Try again, or read the explanation.",
+    html("details", {}, html("summary", {}, "Show the answer and why"), explanation),
+  ];
 };
 
 /**
@@ -57,11 +83,13 @@ export const formOf = (cell, field) => {
   });
   const status = html("div", { role: "status" });
   const fields = html("fieldset", { "aria-label": `Your answer to question ${field.number}` }, ...input.nodes);
-  if (field.key) fields.append(html("button", { type: "submit", "aria-label": `Check question ${field.number}` }, "Check"));
+  if (field.key)
+    fields.append(html("button", { type: "submit", "aria-label": `Check question ${field.number}` }, "Check"));
   const form = html("form", { class: "faultline-quiz" }, fields, status);
   let shown = "";
   const refresh = () => {
-    const answer = answerIn(cell.text), checked = Boolean(cell.getMetadata(checkedKey));
+    const answer = answerIn(cell.text),
+      checked = Boolean(cell.getMetadata(checkedKey));
     if (shown === (shown = `${checked} ${answer}`)) return; // an open explanation stays open
     input.show(answer);
     const [outcome, ...content] = feedback(answer, field, checked);

@@ -9,16 +9,25 @@ import { answerIn, blankAnswer, checkedKey, fieldKey, isRight, read } from "./an
 /** @typedef {import("./answer.js").Field} Field */
 
 /** @type {(notebook: Content) => {field: Field, answer: string}[]} */
-const answersIn = (notebook) => notebook.cells.filter((/** @type {Content} */ cell) => cell.metadata?.[fieldKey])
-  .map((/** @type {Content} */ cell) => ({ field: cell.metadata[fieldKey], answer: answerIn([cell.source].flat().join("")) }));
+const answersIn = (notebook) =>
+  notebook.cells
+    .filter((/** @type {Content} */ cell) => cell.metadata?.[fieldKey])
+    .map((/** @type {Content} */ cell) => ({
+      field: cell.metadata[fieldKey],
+      answer: answerIn([cell.source].flat().join("")),
+    }));
 
 /** @type {(field: Field, cells: ReturnType<typeof answersIn>) => {correct?: boolean, message: string}} */
 const mark = (field, cells) => {
   const [first, ...others] = cells.filter((cell) => cell.field.question === field.question && cell.answer);
   if (!first) return { message: "There is no answer yet." };
-  const { value, problem } = read(first.answer, field), other = others.find(({ answer }) => answer !== first.answer);
-  const why = other ? `another cell answers the same question with “${other.answer}”: keep one of them`
-    : first.field.version !== field.version ? "it answers another version of this question: get the current one with Start over" : problem;
+  const { value, problem } = read(first.answer, field),
+    other = others.find(({ answer }) => answer !== first.answer);
+  const why = other
+    ? `another cell answers the same question with “${other.answer}”: keep one of them`
+    : first.field.version !== field.version
+      ? "it answers another version of this question: get the current one with Start over"
+      : problem;
   if (why || value === undefined || !field.key) return { message: `“${first.answer}” does not count, because ${why}.` };
   const correct = isRight(value, field.key);
   return { correct, message: `“${first.answer}” is ${correct ? "right" : "not right"}.` };
@@ -29,20 +38,34 @@ const mark = (field, cells) => {
  * @type {(mine: Content, published: Content, exercise: {name: string, points: number}) => Bundle}
  */
 export const grade = (mine, published, { name, points }) => {
-  const cells = answersIn(mine), questions = answersIn(published);
-  const upTo = (/** @type {number} */ count) => Math.floor(count * points / questions.length); // as Exercise.Worth divides them
+  const cells = answersIn(mine),
+    questions = answersIn(published);
+  const upTo = (/** @type {number} */ count) => Math.floor((count * points) / questions.length); // as Exercise.Worth divides them
   /** @type {Verdict["checks"]} */
   const checks = [];
   let score = 0;
   const rows = questions.map(({ field }, i) => {
-    const { correct, message } = mark(field, cells), worth = upTo(i + 1) - upTo(i);
+    const { correct, message } = mark(field, cells),
+      worth = upTo(i + 1) - upTo(i);
     score += correct ? worth : 0;
     checks.push({ name: field.question, points: worth, passed: Boolean(correct) });
     const texts = [correct ? "✓" : "✗", `Question ${field.number}`, `${correct ? worth : 0} / ${worth}`, message];
-    return html("tr", { class: correct ? "faultline-passed" : "faultline-failed" }, ...texts.map((text) => html("td", {}, text)));
+    return html(
+      "tr",
+      { class: correct ? "faultline-passed" : "faultline-failed" },
+      ...texts.map((text) => html("td", {}, text)),
+    );
   });
   const heading = html("h2", {}, `${name}: ${score === points ? "all" : `${score} of`} ${points} points`);
-  return { [verdictType]: { checks }, "text/html": html("div", { class: "faultline-quiz-verdict" }, heading, html("table", {}, html("tbody", {}, ...rows))).outerHTML };
+  return {
+    [verdictType]: { checks },
+    "text/html": html(
+      "div",
+      { class: "faultline-quiz-verdict" },
+      heading,
+      html("table", {}, html("tbody", {}, ...rows)),
+    ).outerHTML,
+  };
 };
 
 /**
@@ -50,9 +73,19 @@ export const grade = (mine, published, { name, points }) => {
  * @param {Content} mine
  */
 export const completeness = (mine) => {
-  const open = answersIn(mine).filter(({ field, answer }) => read(answer, field).problem).map(({ field }) => field.number);
-  const state = open.length > 0 ? `These questions have no readable answer yet: ${open.join(", ")}.` : "Every question has an answer.";
-  return html("div", {}, html("h2", {}, state), html("p", {}, "Only your instructor can grade this quiz. To hand it in, choose File → Download.")).outerHTML;
+  const open = answersIn(mine)
+    .filter(({ field, answer }) => read(answer, field).problem)
+    .map(({ field }) => field.number);
+  const state =
+    open.length > 0
+      ? `These questions have no readable answer yet: ${open.join(", ")}.`
+      : "Every question has an answer.";
+  return html(
+    "div",
+    {},
+    html("h2", {}, state),
+    html("p", {}, "Only your instructor can grade this quiz. To hand it in, choose File → Download."),
+  ).outerHTML;
 };
 
 /**
@@ -62,5 +95,8 @@ export const completeness = (mine) => {
 export const cleared = (mine) => ({
   ...mine,
   cells: mine.cells.map((/** @type {Content} */ cell) =>
-    cell.metadata?.[fieldKey] ? { ...cell, source: blankAnswer, metadata: { ...cell.metadata, [checkedKey]: false } } : cell),
+    cell.metadata?.[fieldKey]
+      ? { ...cell, source: blankAnswer, metadata: { ...cell.metadata, [checkedKey]: false } }
+      : cell,
+  ),
 });

@@ -10,11 +10,18 @@ import { isCodeCellModel } from "@jupyterlab/cells";
  * The cells in the form of a notebook file, without their outputs.
  * @param {NotebookPanel} notebook
  */
-const cellsOf = (notebook) => [...notebook.context.model.cells].map((cell) => {
-  const nbgrader = cell.getMetadata("nbgrader");
-  const source = cell.type === "code" || nbgrader ? cell.sharedModel.getSource() : "";
-  return { id: cell.id, cell_type: cell.type, source, execution_count: isCodeCellModel(cell) ? cell.executionCount : null, metadata: { nbgrader } };
-});
+const cellsOf = (notebook) =>
+  [...notebook.context.model.cells].map((cell) => {
+    const nbgrader = cell.getMetadata("nbgrader");
+    const source = cell.type === "code" || nbgrader ? cell.sharedModel.getSource() : "";
+    return {
+      id: cell.id,
+      cell_type: cell.type,
+      source,
+      execution_count: isCodeCellModel(cell) ? cell.executionCount : null,
+      metadata: { nbgrader },
+    };
+  });
 
 /** @param {NotebookPanel} notebook */
 export const sendCells = (notebook) => {
@@ -25,7 +32,8 @@ export const sendCells = (notebook) => {
     wrapped.add(kernel);
     const request = kernel.requestExecute.bind(kernel);
     kernel.requestExecute = (content, dispose, metadata) => {
-      const inExercise = metadata?.cellId && !notebook.isDisposed && notebook.context.model.getMetadata("faultline")?.exercise;
+      const inExercise =
+        metadata?.cellId && !notebook.isDisposed && notebook.context.model.getMetadata("faultline")?.exercise;
       return request(content, dispose, inExercise ? { ...metadata, faultlineNotebook: cellsOf(notebook) } : metadata);
     };
   };

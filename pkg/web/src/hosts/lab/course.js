@@ -19,9 +19,15 @@ export const serverCourse = ({ serviceManager: { serverSettings } }) => {
   /** @type {(args: string[], signal?: AbortSignal) => Promise<string>} Returns what the command prints. */
   const run = async (args, signal) => {
     const request = { method: "POST", body: JSON.stringify({ args }), signal };
-    const response = await ServerConnection.makeRequest(serverSettings.baseUrl + "faultline/run", request, serverSettings);
+    const response = await ServerConnection.makeRequest(
+      serverSettings.baseUrl + "faultline/run",
+      request,
+      serverSettings,
+    );
     if (!response.ok) {
-      throw new Error(`JupyterLab's server does not run faultline (${response.status} ${response.statusText}): ${cure}`);
+      throw new Error(
+        `JupyterLab's server does not run faultline (${response.status} ${response.statusText}): ${cure}`,
+      );
     }
     /** @type {{code: number, out: string, err: string}} */
     const { code, out, err } = await response.json();
@@ -30,8 +36,13 @@ export const serverCourse = ({ serviceManager: { serverSettings } }) => {
   };
   return {
     list: async (signal) => JSON.parse(await run(["list", "--json"], signal)),
-    grade: async (path, signal) => (await run(["grade", "--", path], signal)).trim().split("\n").map((line) => JSON.parse(line)),
-    hint: async (path, check, signal) => JSON.parse(await run(["hint", "--json", "--check", check, "--", path], signal)),
+    grade: async (path, signal) =>
+      (await run(["grade", "--", path], signal))
+        .trim()
+        .split("\n")
+        .map((line) => JSON.parse(line)),
+    hint: async (path, check, signal) =>
+      JSON.parse(await run(["hint", "--json", "--check", check, "--", path], signal)),
     hintsGiven: async (name, signal) => JSON.parse(await run(["hint", "--json", "--again", name], signal)),
     reset: (path) => run(["reset", "--", path]),
   };

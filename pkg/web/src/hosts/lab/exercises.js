@@ -22,8 +22,12 @@ import { homeCommand } from "./home.js";
  * Returns the first check that a check cell reports as failed, or "".
  * @param {NotebookPanel} notebook
  */
-const failedInCells = (notebook) => firstFailed([...notebook.context.model.cells].filter(isCodeCellModel)
-  .flatMap(({ outputs }) => Array.from({ length: outputs.length }, (_, i) => outputs.get(i).data)));
+const failedInCells = (notebook) =>
+  firstFailed(
+    [...notebook.context.model.cells]
+      .filter(isCodeCellModel)
+      .flatMap(({ outputs }) => Array.from({ length: outputs.length }, (_, i) => outputs.get(i).data)),
+  );
 
 /** @type {(rendermime: IRenderMimeRegistry, data: Bundle) => Promise<Widget>} */
 const render = async (rendermime, data) => {
@@ -52,7 +56,8 @@ const queueSaves = (context) => {
  * @param {NotebookPanel} notebook
  */
 const toolbarFilled = async (notebook) => {
-  const isFilled = () => notebook.isDisposed || [...notebook.toolbar.names()].some((name) => name !== "toolbar-popup-opener");
+  const isFilled = () =>
+    notebook.isDisposed || [...notebook.toolbar.names()].some((name) => name !== "toolbar-popup-opener");
   for (let tries = 0; tries < 400 && !isFilled(); tries++) await new Promise((resolve) => setTimeout(resolve, 50));
 };
 
@@ -84,19 +89,28 @@ export const exercisesPlugin = (courseOf, counts) => {
 
     /** Returns the failed check that the student has seen most recently. @param {NotebookPanel} notebook */
     const stuckAt = (notebook) => {
-      const inCells = failedInCells(notebook), latest = verdicts.get(notebook);
+      const inCells = failedInCells(notebook),
+        latest = verdicts.get(notebook);
       return latest?.inCells === inCells ? latest.failed : inCells;
     };
 
     /** @param {NotebookPanel} notebook */
-    const verdict = (notebook) => panel.fill("Your work is being checked. This usually takes a few seconds.", async (signal) => {
-      await save(notebook);
-      const outputs = await course.grade(pathOf(notebook), signal);
-      const shown = await Promise.all(outputs.map((data) => render(rendermime, data)));
-      verdicts.set(notebook, { failed: firstFailed(outputs), inCells: failedInCells(notebook) });
-      if (!allPassed(outputs)) return shown;
-      return [...achievement(await course.list(signal), notebook.context.model.getMetadata("faultline").exercise, openBeside(notebook)), ...shown];
-    });
+    const verdict = (notebook) =>
+      panel.fill("Your work is being checked. This usually takes a few seconds.", async (signal) => {
+        await save(notebook);
+        const outputs = await course.grade(pathOf(notebook), signal);
+        const shown = await Promise.all(outputs.map((data) => render(rendermime, data)));
+        verdicts.set(notebook, { failed: firstFailed(outputs), inCells: failedInCells(notebook) });
+        if (!allPassed(outputs)) return shown;
+        return [
+          ...achievement(
+            await course.list(signal),
+            notebook.context.model.getMetadata("faultline").exercise,
+            openBeside(notebook),
+          ),
+          ...shown,
+        ];
+      });
 
     /** @param {(signal: AbortSignal) => Promise<Hints>} ask */
     const hints = (ask) => panel.fill("One moment.", async (signal) => views.hints(await ask(signal)));
@@ -105,8 +119,12 @@ export const exercisesPlugin = (courseOf, counts) => {
     const openPanel = (notebook) => panel.open(notebook.node, () => notebook.activate());
 
     /** @param {NotebookPanel} notebook beside which another one opens */
-    const exercises = (notebook) => panel.fill("One moment.", async (signal) =>
-      views.exercises(await course.list(signal), openBeside(notebook), (name) => hints((signal) => course.hintsGiven(name, signal))));
+    const exercises = (notebook) =>
+      panel.fill("One moment.", async (signal) =>
+        views.exercises(await course.list(signal), openBeside(notebook), (name) =>
+          hints((signal) => course.hintsGiven(name, signal)),
+        ),
+      );
 
     /** @param {NotebookPanel} notebook */
     const startOver = async (notebook) => {
@@ -123,12 +141,15 @@ export const exercisesPlugin = (courseOf, counts) => {
         const said = await course.reset(pathOf(notebook));
         await notebook.context.revert(); // reads the file again, without a question
         await notebook.sessionContext.session?.kernel?.restart();
-        const undo = views.link("Restore my work", () => panel.fill("One moment.", async () => {
-          if (notebook.isDisposed) throw new Error(`The notebook is closed, so copy your work from the backup: ${said}`);
-          notebook.context.model.fromJSON(before);
-          await notebook.context.save();
-          return [html("p", {}, "Your work has been restored.")];
-        }));
+        const undo = views.link("Restore my work", () =>
+          panel.fill("One moment.", async () => {
+            if (notebook.isDisposed)
+              throw new Error(`The notebook is closed, so copy your work from the backup: ${said}`);
+            notebook.context.model.fromJSON(before);
+            await notebook.context.save();
+            return [html("p", {}, "Your work has been restored.")];
+          }),
+        );
         return [html("p", {}, said), undo];
       });
     };
@@ -141,27 +162,47 @@ export const exercisesPlugin = (courseOf, counts) => {
 
     /** @type {{label: string, tooltip: string, keys?: string, everywhere?: boolean, act: (notebook: NotebookPanel) => void}[]} */
     const actions = [
-      { label: "Verdict", tooltip: `Save the notebook and ${counts ? "get the verdict that counts" : "run all checks"}`, keys: "Alt Shift V", act: inPanel(verdict) },
-      { label: "Hint", tooltip: "Get one more hint", keys: "Alt Shift H", act: inPanel((notebook) => hints((signal) => course.hint(pathOf(notebook), stuckAt(notebook), signal))) },
+      {
+        label: "Verdict",
+        tooltip: `Save the notebook and ${counts ? "get the verdict that counts" : "run all checks"}`,
+        keys: "Alt Shift V",
+        act: inPanel(verdict),
+      },
+      {
+        label: "Hint",
+        tooltip: "Get one more hint",
+        keys: "Alt Shift H",
+        act: inPanel((notebook) => hints((signal) => course.hint(pathOf(notebook), stuckAt(notebook), signal))),
+      },
       { label: "Start over", tooltip: "Reset the notebook to its original state", act: startOver },
       { label: "Exercises", tooltip: "List all exercises with your points", everywhere: true, act: inPanel(exercises) },
     ];
 
     /** @param {NotebookPanel} notebook */
-    const actionsOf = (notebook) => actions.filter(({ everywhere }) => everywhere || notebook.context.model.getMetadata("faultline")?.exercise);
+    const actionsOf = (notebook) =>
+      actions.filter(({ everywhere }) => everywhere || notebook.context.model.getMetadata("faultline")?.exercise);
 
     /** The home page has its own command, except in Notebook 7. */
-    const home = { label: "Home", tooltip: "Show the course and your progress", act: () => app.commands.execute(homeCommand, {}) };
+    const home = {
+      label: "Home",
+      tooltip: "Show the course and your progress",
+      act: () => app.commands.execute(homeCommand, {}),
+    };
 
     /** @param {{label: string}} action */
     const nameOf = ({ label }) => "faultline-" + label.toLowerCase().replace(" ", "-");
 
     /** @param {NotebookPanel} notebook */
     const addButtons = (notebook) => {
-      for (const action of [...actionsOf(notebook), ...app.commands.hasCommand(homeCommand) ? [home] : []]) {
+      for (const action of [...actionsOf(notebook), ...(app.commands.hasCommand(homeCommand) ? [home] : [])]) {
         // JupyterLab's own ToolbarButton presents itself as a toggle, and stays pressed.
         const name = nameOf(action);
-        const item = new Widget({ node: button(action.label, () => action.act(notebook), { title: action.tooltip, class: `jp-ToolbarButtonComponent faultline-action ${name}` }) });
+        const item = new Widget({
+          node: button(action.label, () => action.act(notebook), {
+            title: action.tooltip,
+            class: `jp-ToolbarButtonComponent faultline-action ${name}`,
+          }),
+        });
         if (!notebook.toolbar.insertBefore("cellType", name, item)) notebook.toolbar.addItem(name, item);
       }
     };
@@ -169,9 +210,15 @@ export const exercisesPlugin = (courseOf, counts) => {
     /** @type {WeakSet<object>} */
     const notebooks = new WeakSet();
     for (const action of actions) {
-      const command = nameOf(action), current = () => /** @type {NotebookPanel} */ (app.shell.currentWidget);
+      const command = nameOf(action),
+        current = () => /** @type {NotebookPanel} */ (app.shell.currentWidget);
       const isEnabled = () => notebooks.has(current()) && actionsOf(current()).includes(action);
-      app.commands.addCommand(command, { label: action.label, caption: action.tooltip, isEnabled, execute: () => isEnabled() && action.act(current()) });
+      app.commands.addCommand(command, {
+        label: action.label,
+        caption: action.tooltip,
+        isEnabled,
+        execute: () => isEnabled() && action.act(current()),
+      });
       palette?.addItem({ command, category: "Exercise" });
       if (action.keys) app.commands.addKeyBinding({ command, keys: [action.keys], selector: ".jp-NotebookPanel" });
     }
@@ -181,7 +228,9 @@ export const exercisesPlugin = (courseOf, counts) => {
         notebooks.add(notebook);
         queueSaves(notebook.context);
         sendCells(notebook);
-        notebook.context.ready.then(() => toolbarFilled(notebook)).then(() => notebook.isDisposed || addButtons(notebook));
+        notebook.context.ready
+          .then(() => toolbarFilled(notebook))
+          .then(() => notebook.isDisposed || addButtons(notebook));
       },
     });
   };

@@ -15,5 +15,11 @@ export const plugins = async () => {
   /** @type {typeof import("../site/plugin.js") | undefined} */
   const site = address ? await import(address) : undefined;
   const courseOf = site?.siteCourse ?? serverCourse;
-  return [exercisesPlugin(courseOf, !site), livePlugin, quizPlugin, ...site ? [await site.sitePlugin()] : [], homePlugin(courseOf, !site)];
+  return [
+    exercisesPlugin(courseOf, !site),
+    livePlugin,
+    quizPlugin,
+    ...(site ? [await site.sitePlugin()] : []),
+    homePlugin(courseOf, !site),
+  ];
 };

@@ -21,9 +21,12 @@ const guessOf = ({ model }) => String(model.getMetadata(key) ?? "");
  */
 const place = (cell, label) => {
   if (cell.node.contains(label)) return;
-  const keyword = [...cell.node.querySelectorAll(".jp-RenderedMarkdown strong")].findLast(({ textContent }) => textContent === "Predict:");
+  const keyword = [...cell.node.querySelectorAll(".jp-RenderedMarkdown strong")].findLast(
+    ({ textContent }) => textContent === "Predict:",
+  );
   let last = keyword?.parentElement;
-  while (last?.nextElementSibling?.matches("ul, ol, table, pre")) last = /** @type {HTMLElement} */ (last.nextElementSibling);
+  while (last?.nextElementSibling?.matches("ul, ol, table, pre"))
+    last = /** @type {HTMLElement} */ (last.nextElementSibling);
   last?.after(label);
 };
 
@@ -36,12 +39,19 @@ export const addGuesses = ({ content: notebook, context }) => {
   const fieldOf = (cell) => {
     let field = fields.get(cell);
     if (field) return field;
-    const input = field = html("input", { type: "text", maxlength: longest, placeholder: "Type it here and press Enter", autocomplete: "off" });
-    input.addEventListener("input", () => input.value ? cell.model.setMetadata(key, input.value) : cell.model.deleteMetadata(key));
+    const input = (field = html("input", {
+      type: "text",
+      maxlength: longest,
+      placeholder: "Type it here and press Enter",
+      autocomplete: "off",
+    }));
+    input.addEventListener("input", () =>
+      input.value ? cell.model.setMetadata(key, input.value) : cell.model.deleteMetadata(key),
+    );
     input.addEventListener("keydown", (event) => {
       if (event.ctrlKey || event.metaKey) return; // such as saving
       event.stopPropagation(); // JupyterLab would read letters as commands
-      if (event.isComposing || event.key !== "Enter" && event.key !== "Escape") return;
+      if (event.isComposing || (event.key !== "Enter" && event.key !== "Escape")) return;
       event.preventDefault();
       cell.node.focus();
       if (event.key === "Enter") notebook.activeCellIndex = notebook.widgets.indexOf(cell) + 1; // the next Shift+Enter runs it
@@ -59,7 +69,8 @@ export const addGuesses = ({ content: notebook, context }) => {
     let guess = "";
     for (const cell of notebook.widgets) {
       if (isPrediction(cell)) {
-        const field = fieldOf(cell), label = /** @type {HTMLElement} */ (field.parentElement);
+        const field = fieldOf(cell),
+          label = /** @type {HTMLElement} */ (field.parentElement);
         guess = guessOf(cell);
         if (field.value !== guess) field.value = guess;
         place(cell, label);
@@ -69,7 +80,8 @@ export const addGuesses = ({ content: notebook, context }) => {
       if (!(cell instanceof CodeCell)) continue;
       // The style sheet shows this attribute as text.
       const { dataset } = cell.outputArea.node;
-      if (guess && /^%%|\bnb\.|^func main\b/m.test(cell.model.sharedModel.getSource())) [dataset.faultlineGuess, guess] = [guess, ""];
+      if (guess && /^%%|\bnb\.|^func main\b/m.test(cell.model.sharedModel.getSource()))
+        [dataset.faultlineGuess, guess] = [guess, ""];
       else delete dataset.faultlineGuess;
     }
   };

@@ -15,7 +15,10 @@ export const homeCommand = "faultline-home";
 
 /** @type {(place: HTMLElement) => Promise<{dispose(): void}>} */
 const playRecording = async (place) => {
-  const [{ showCluster }, { default: recording }] = await Promise.all([import("../../components/cluster/viewer.js"), import("../../components/home/recording.json")]);
+  const [{ showCluster }, { default: recording }] = await Promise.all([
+    import("../../components/cluster/viewer.js"),
+    import("../../components/home/recording.json"),
+  ]);
   return showCluster(place, { data: { recording: /** @type {any} */ (recording) } });
 };
 
@@ -53,14 +56,21 @@ export const homePlugin = (courseOf, opensAtStart) => {
 
       /** @override */
       onAfterShow() {
-        course.list().then((inventory) => this.home.show(inventory, visits.paths, open)).catch((error) => this.home.fail(error));
+        course
+          .list()
+          .then((inventory) => this.home.show(inventory, visits.paths, open))
+          .catch((error) => this.home.fail(error));
       }
 
       /** @override */
-      onAfterAttach() { if (this.isVisible) this.onAfterShow(); }
+      onAfterAttach() {
+        if (this.isVisible) this.onAfterShow();
+      }
 
       /** @override */
-      onActivateRequest() { this.node.focus({ preventScroll: true }); }
+      onActivateRequest() {
+        this.node.focus({ preventScroll: true });
+      }
 
       /** @override */
       onCloseRequest() {
@@ -80,10 +90,17 @@ export const homePlugin = (courseOf, opensAtStart) => {
 
     shell.currentChanged.connect(() => {
       const { currentWidget } = shell;
-      if (currentWidget instanceof NotebookPanel) visits.add(app.serviceManager.contents.localPath(currentWidget.context.path));
+      if (currentWidget instanceof NotebookPanel)
+        visits.add(app.serviceManager.contents.localPath(currentWidget.context.path));
     });
     if (opensAtStart && !linked) app.restored.then(execute);
   };
 
-  return { id: "faultline-charts:home", description: "Shows the home page.", autoStart: true, optional: [ILabShell, ICommandPalette], activate };
+  return {
+    id: "faultline-charts:home",
+    description: "Shows the home page.",
+    autoStart: true,
+    optional: [ILabShell, ICommandPalette],
+    activate,
+  };
 };

@@ -51,11 +51,14 @@ const adapt = (notebook, cell) => {
     hasRun: () => notebook.hasRun(cell),
     offer: () => {
       const count = notebook.missing(cell).length;
-      return count === 0 ? "Run this cell" : `Run this cell and the ${count === 1 ? "cell" : `${count} cells`} above with its declarations`;
+      return count === 0
+        ? "Run this cell"
+        : `Run this cell and the ${count === 1 ? "cell" : `${count} cells`} above with its declarations`;
     },
     run: () => notebook.run(cell),
     settled: () => notebook.settled(cell),
-    onExecute: (listener) => notebook.addEventListener("execute", (event) => /** @type {CustomEvent} */ (event).detail === id && listener()),
+    onExecute: (listener) =>
+      notebook.addEventListener("execute", (event) => /** @type {CustomEvent} */ (event).detail === id && listener()),
   };
 };
 
@@ -74,7 +77,8 @@ export class LiveNotebook extends EventTarget {
     notebooks.set(panel, this);
     const { sessionContext, content } = panel;
     // Components find their cell's outputs by this class.
-    const mark = () => content.widgets.forEach((cell) => cell instanceof CodeCell && cell.outputArea.addClass("faultline-outputs"));
+    const mark = () =>
+      content.widgets.forEach((cell) => cell instanceof CodeCell && cell.outputArea.addClass("faultline-outputs"));
     content.model?.cells.changed.connect(mark); // the notebook has made the widgets by then
     mark();
     const listen = () => sessionContext.session?.kernel?.anyMessage.connect((_, { msg }) => this.#hear(msg));
@@ -92,14 +96,17 @@ export class LiveNotebook extends EventTarget {
   #hear({ header, parent_header, metadata, content }) {
     if (header.msg_type === "execute_request" && metadata.cellId) {
       let finish = () => {};
-      const done = new Promise((resolve) => { finish = () => resolve(undefined); });
+      const done = new Promise((resolve) => {
+        finish = () => resolve(undefined);
+      });
       this.#executing.set(header.msg_id, { cell: metadata.cellId, done, finish });
       this.#given.add(metadata.cellId);
       this.dispatchEvent(new CustomEvent("execute", { detail: metadata.cellId }));
       return;
     }
     const execution = this.#executing.get(parent_header?.msg_id);
-    if (execution && header.msg_type === "execute_reply" && content.status === "aborted") this.#given.delete(execution.cell);
+    if (execution && header.msg_type === "execute_reply" && content.status === "aborted")
+      this.#given.delete(execution.cell);
     if (execution && header.msg_type === "status" && content.execution_state === "idle") {
       this.#executing.delete(parent_header.msg_id);
       setTimeout(execution.finish); // after JupyterLab has handled the cell's outputs
@@ -113,7 +120,9 @@ export class LiveNotebook extends EventTarget {
   }
 
   /** @param {CodeCell} cell */
-  hasRun(cell) { return this.#given.has(cell.model.id); }
+  hasRun(cell) {
+    return this.#given.has(cell.model.id);
+  }
 
   /**
    * Resolves when the cell is not executing, so that its outputs may be replaced.
@@ -133,8 +142,14 @@ export class LiveNotebook extends EventTarget {
   missing(cell) {
     if (this.#panel.context.model.getMetadata("faultline_standalone_cells") === true) return [];
     const { widgets } = this.#panel.content;
-    return widgets.slice(0, widgets.indexOf(cell)).filter((above) =>
-      above instanceof CodeCell && !this.hasRun(above) && /^(func|type|var|const|import)\b/m.test(above.model.sharedModel.getSource().split(/^%%/m)[0]));
+    return widgets
+      .slice(0, widgets.indexOf(cell))
+      .filter(
+        (above) =>
+          above instanceof CodeCell &&
+          !this.hasRun(above) &&
+          /^(func|type|var|const|import)\b/m.test(above.model.sharedModel.getSource().split(/^%%/m)[0]),
+      );
   }
 
   /**
@@ -144,7 +159,7 @@ export class LiveNotebook extends EventTarget {
   async run(cell) {
     const { content, sessionContext } = this.#panel;
     await sessionContext.ready;
-    if (!await NotebookActions.runCells(content, [...this.missing(cell), cell], sessionContext)) {
+    if (!(await NotebookActions.runCells(content, [...this.missing(cell), cell], sessionContext))) {
       throw new Error("A cell has failed: read its message above, fix it, and try again.");
     }
   }
@@ -160,12 +175,20 @@ export class LiveNotebook extends EventTarget {
     await this.settled(cell);
     const kernel = this.#panel.sessionContext.session?.kernel;
     if (!kernel) throw new NotRun();
-    if (!/faultline|in this page/i.test((await kernel.info).banner)) throw new Error("Controls need Faultline's kernel, “Go (gonb)”.");
+    if (!/faultline|in this page/i.test((await kernel.info).banner))
+      throw new Error("Controls need Faultline's kernel, “Go (gonb)”.");
     const { id } = cell.model;
     // JupyterLab's types know only Jupyter's own messages, so ours takes the type of one of those.
-    const request = KernelMessage.createMessage(/** @type {KernelMessage.IOptions<KernelMessage.IInfoRequestMsg>} */ (/** @type {unknown} */ ({
-      msgType: "faultline_repeat_request", channel: "shell", session: kernel.clientId, content: { ...input, cell: id },
-    })));
+    const request = KernelMessage.createMessage(
+      /** @type {KernelMessage.IOptions<KernelMessage.IInfoRequestMsg>} */ (
+        /** @type {unknown} */ ({
+          msgType: "faultline_repeat_request",
+          channel: "shell",
+          session: kernel.clientId,
+          content: { ...input, cell: id },
+        })
+      ),
+    );
     const future = kernel.sendShellMessage(request, true);
     /** @type {Reply & {status: string, evalue?: string}} */
     const reply = await new Promise((resolve) => {

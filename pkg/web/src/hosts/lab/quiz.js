@@ -10,10 +10,14 @@ import { formOf } from "../../components/quiz/form.js";
 
 /** @type {(cell: Cell) => TextCell} */
 const adapt = ({ model, node }) => ({
-  get text() { return model.sharedModel.getSource(); },
-  set text(text) { model.sharedModel.setSource(text); },
+  get text() {
+    return model.sharedModel.getSource();
+  },
+  set text(text) {
+    model.sharedModel.setSource(text);
+  },
   getMetadata: (key) => model.getMetadata(key),
-  setMetadata: (key, value) => value === undefined ? model.deleteMetadata(key) : model.setMetadata(key, value),
+  setMetadata: (key, value) => (value === undefined ? model.deleteMetadata(key) : model.setMetadata(key, value)),
   focus: () => node.focus(),
 });
 
@@ -23,7 +27,9 @@ const addForms = (panel) => {
   const forms = new WeakMap();
   const refresh = () => {
     for (const cell of panel.isDisposed ? [] : panel.content.widgets) {
-      const field = /** @type {import("../../components/quiz/answer.js").Field | undefined} */ (cell.model.getMetadata(fieldKey));
+      const field = /** @type {import("../../components/quiz/answer.js").Field | undefined} */ (
+        cell.model.getMetadata(fieldKey)
+      );
       if (!forms.has(cell) && Array.isArray(field?.options ?? field?.units) && field) {
         const { form, refresh } = formOf(adapt(cell), field);
         forms.set(cell, refresh);
@@ -46,7 +52,8 @@ const keepRendered = (panel) => {
   };
   hideEditors();
   // JupyterLab resets the property whenever it applies its settings, which may be after the quiz has opened.
-  for (const type of ["focusin", "dblclick", "keydown"]) panel.node.addEventListener(type, hideEditors, { capture: true });
+  for (const type of ["focusin", "dblclick", "keydown"])
+    panel.node.addEventListener(type, hideEditors, { capture: true });
 };
 
 /** @type {import("@jupyterlab/application").JupyterFrontEndPlugin<void>} */
@@ -61,7 +68,12 @@ export const quizPlugin = {
         const isQuiz = () => Boolean(context.model.getMetadata("faultline")?.quiz);
         // The metadata is read before JupyterLab decides whether to start a kernel.
         context.model.metadataChanged.connect(() => {
-          if (isQuiz()) sessionContext.kernelPreference = { ...sessionContext.kernelPreference, shouldStart: false, canStart: false };
+          if (isQuiz())
+            sessionContext.kernelPreference = {
+              ...sessionContext.kernelPreference,
+              shouldStart: false,
+              canStart: false,
+            };
         });
         context.ready.then(() => {
           if (panel.isDisposed || !isQuiz()) return;

@@ -16,26 +16,35 @@ let scope = {};
 globalThis.faultlineShared = {
   modules: {},
   async load(names) {
-    await Promise.all(names.map(async (name) => {
-      const [shared] = Object.values(scope[name] ?? {});
-      if (!shared) throw new Error(`JupyterLab does not share ${name}`);
-      this.modules[name] = (await shared.get())();
-    }));
+    await Promise.all(
+      names.map(async (name) => {
+        const [shared] = Object.values(scope[name] ?? {});
+        if (!shared) throw new Error(`JupyterLab does not share ${name}`);
+        this.modules[name] = (await shared.get())();
+      }),
+    );
   },
 };
 
 /** @type {Promise<typeof import("./extension.js")> | undefined} */
 let loading;
 
-const load = () => loading ??= Promise.all([
-  import(addressOf("extension.js")),
-  // The viewer measures itself when it opens, so its style must be there. Without a style, the lab is still usable.
-  new Promise((done) => document.head.append(html("link", { rel: "stylesheet", href: addressOf("style.css"), onload: done, onerror: done }))),
-]).then(([extension]) => extension);
+const load = () =>
+  (loading ??= Promise.all([
+    import(addressOf("extension.js")),
+    // The viewer measures itself when it opens, so its style must be there. Without a style, the lab is still usable.
+    new Promise((done) =>
+      document.head.append(
+        html("link", { rel: "stylesheet", href: addressOf("style.css"), onload: done, onerror: done }),
+      ),
+    ),
+  ]).then(([extension]) => extension));
 
 globalThis._JUPYTERLAB ??= {};
 globalThis._JUPYTERLAB["faultline-charts"] = {
-  init: (/** @type {typeof scope} */ shared) => { scope = shared; },
+  init: (/** @type {typeof scope} */ shared) => {
+    scope = shared;
+  },
   get: async (/** @type {string} */ name) => {
     const { renderers, plugins } = await load();
     const exported = name === "./mimeExtension" ? renderers : await plugins();

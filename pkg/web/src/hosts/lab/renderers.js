@@ -32,7 +32,13 @@ class ECharts extends Widget {
     this.addClass("faultline-echarts");
     try {
       const { showCharts } = await import("../../components/echarts/renderer.js");
-      await showCharts(this.node, textOf(data[echartsType]), textOf(data["text/plain"]), trusted, new URL("../echarts/", import.meta.url));
+      await showCharts(
+        this.node,
+        textOf(data[echartsType]),
+        textOf(data["text/plain"]),
+        trusted,
+        new URL("../echarts/", import.meta.url),
+      );
     } catch (error) {
       this.node.textContent = `The go-echarts chart cannot be shown: ${messageOf(error)}.`;
     }
@@ -44,7 +50,9 @@ class Control extends Widget {
   #view = new ControlView(this.node, () => cellOf(this));
 
   /** @param {IRenderMime.IMimeModel} model */
-  async renderModel({ data }) { this.#view.show(data); }
+  async renderModel({ data }) {
+    this.#view.show(data);
+  }
 }
 
 class Cluster extends Widget {
@@ -66,8 +74,13 @@ class Cluster extends Widget {
     try {
       const { showCluster } = await import("../../components/cluster/viewer.js"); // by then, this widget is in its cell
       if (this.isDisposed) return;
-      const output = { data: parse(data[clusterType]), svg: textOf(data["image/svg+xml"]), text: textOf(data["text/plain"]) };
-      const { key } = output.data, program = key ? cellOf(this)?.programOf(key) : undefined;
+      const output = {
+        data: parse(data[clusterType]),
+        svg: textOf(data["image/svg+xml"]),
+        text: textOf(data["text/plain"]),
+      };
+      const { key } = output.data,
+        program = key ? cellOf(this)?.programOf(key) : undefined;
       this.#withoutCell = key && !program ? data : undefined;
       const before = this.#shown;
       this.#shown = showCluster(this.node, output, program);
@@ -85,7 +98,12 @@ class Cluster extends Widget {
 }
 
 /** @type {IRenderMime.IExtension[]} */
-export const renderers = Object.entries({ [pictureType]: Picture, [echartsType]: ECharts, [controlType]: Control, [clusterType]: Cluster }).map(([type, Renderer]) => ({
+export const renderers = Object.entries({
+  [pictureType]: Picture,
+  [echartsType]: ECharts,
+  [controlType]: Control,
+  [clusterType]: Cluster,
+}).map(([type, Renderer]) => ({
   id: `faultline:${type}`,
   description: "Shows an output of Faultline.",
   rank: 0,

@@ -17,7 +17,8 @@ const gestures = ["wheel", "pointerdown", "touchstart", "keydown"];
  * @type {(cell: CodeCell, scroller: Element) => void}
  */
 const reveal = (cell, scroller) => {
-  const result = cell.outputArea.node.getBoundingClientRect(), view = scroller.getBoundingClientRect();
+  const result = cell.outputArea.node.getBoundingClientRect(),
+    view = scroller.getBoundingClientRect();
   if (result.height === 0) return;
   const by = Math.min(Math.max(result.bottom + margin - view.bottom, 0), result.top - margin - view.top);
   if (Math.abs(by) >= 1) scroller.scrollTop += by;
@@ -28,19 +29,28 @@ export const keepResultsInView = (app) => {
   /** @type {{notebook: Notebook, cell: Cell} | undefined} */
   let scheduled;
   let following = new AbortController();
-  NotebookActions.executionScheduled.connect((_, execution) => { scheduled = execution; });
+  NotebookActions.executionScheduled.connect((_, execution) => {
+    scheduled = execution;
+  });
 
   app.commands.commandExecuted.connect(async (_, { id, result }) => {
     if (id !== command) return;
     following.abort();
-    const { signal } = following = new AbortController(), mine = following;
+    const { signal } = (following = new AbortController()),
+      mine = following;
     await new Promise(requestAnimationFrame); // the cell is scheduled by now, and the key has been handled
     // The reader's own scrolling always wins.
     for (const gesture of gestures) addEventListener(gesture, () => mine.abort(), { capture: true, signal });
     result.catch(() => {}).then(() => setTimeout(() => mine.abort(), afterwards));
     while (!signal.aborted) {
       const scroller = scheduled?.notebook.node.querySelector(".jp-WindowedPanel-outer");
-      if (scheduled && scroller && scheduled.notebook.widgets[scheduled.notebook.activeCellIndex - 1] === scheduled.cell && scheduled.cell instanceof CodeCell) reveal(scheduled.cell, scroller);
+      if (
+        scheduled &&
+        scroller &&
+        scheduled.notebook.widgets[scheduled.notebook.activeCellIndex - 1] === scheduled.cell &&
+        scheduled.cell instanceof CodeCell
+      )
+        reveal(scheduled.cell, scroller);
       await new Promise(requestAnimationFrame);
     }
   });

@@ -26,21 +26,27 @@ class ClusterView {
   #cell;
 
   /** @param {PageCell} cell */
-  constructor(cell) { this.#cell = cell; }
+  constructor(cell) {
+    this.#cell = cell;
+  }
 
   /** @param {Bundle} data */
   show(data) {
     this.#data = data;
-    if (this.#started || this.#cell.isLive && programs.isRequested(this.#cell.area)) this.start();
+    if (this.#started || (this.#cell.isLive && programs.isRequested(this.#cell.area))) this.start();
     else this.#showStill("");
   }
 
   /** @param {string} problem */
   #showStill(problem) {
-    const picture = html("div"), still = html("div", { class: "faultline-cluster fc-still" }, picture);
+    const picture = html("div"),
+      still = html("div", { class: "faultline-cluster fc-still" }, picture);
     showPicture(picture, textOf(this.#data["image/svg+xml"]));
     if (this.#cell.isLive || parse(this.#data[clusterType]).recording) {
-      still.append(html("button", { type: "button", class: "button primary start" }, "Start the simulation"), html("span", { role: "status" }, problem));
+      still.append(
+        html("button", { type: "button", class: "button primary start" }, "Start the simulation"),
+        html("span", { role: "status" }, problem),
+      );
       still.addEventListener("click", () => this.start());
     }
     this.node.replaceChildren(still);
@@ -50,9 +56,15 @@ class ClusterView {
     const { isLive, area, live } = this.#cell;
     this.#started = true;
     try {
-      const [{ showCluster }] = await Promise.all([import("../../components/cluster/viewer.js"), isLive && programs.load(area)]);
+      const [{ showCluster }] = await Promise.all([
+        import("../../components/cluster/viewer.js"),
+        isLive && programs.load(area),
+      ]);
       const output = { data: parse(this.#data[clusterType]), svg: textOf(this.#data["image/svg+xml"]) };
-      this.#viewer = showCluster(this.node, output, { ...live.programOf(output.data.key), activate: () => this.start() });
+      this.#viewer = showCluster(this.node, output, {
+        ...live.programOf(output.data.key),
+        activate: () => this.start(),
+      });
     } catch (error) {
       this.#started = false;
       this.#showStill(messageOf(error));
@@ -64,7 +76,9 @@ class ClusterView {
     if (!this.#started && this.#cell.isLive && (download || programs.isRequested(this.#cell.area))) this.start();
   }
 
-  dispose() { this.#viewer?.dispose(); }
+  dispose() {
+    this.#viewer?.dispose();
+  }
 }
 
 /** The place of one output. It keeps its view while the type of the output stays the same, so that a drag goes on. */
@@ -91,7 +105,10 @@ class Slot {
     this.data = data;
     if (this.view) this.view.show(data);
     else if (data["image/svg+xml"]) showPicture(this.node, textOf(data["image/svg+xml"]));
-    else if (data["text/html"]) this.node.replaceChildren(Object.assign(html("div", { class: "table", tabindex: 0 }), { innerHTML: data["text/html"] }));
+    else if (data["text/html"])
+      this.node.replaceChildren(
+        Object.assign(html("div", { class: "table", tabindex: 0 }), { innerHTML: data["text/html"] }),
+      );
     else this.node.replaceChildren(html("pre", { tabindex: 0 }, text));
   }
 
@@ -120,7 +137,9 @@ export class PageCell {
       else if (picture !== undefined) showPicture(slot.node, svgIn(slot.node));
     }
     // The download begins with the first touch, before the control has moved. Its failure is reported when one moves.
-    const load = (/** @type {Event} */ { target }) => /** @type {Element} */ (target).closest(".faultline-control :is(input, select, textarea)") && programs.load(area).catch(() => {});
+    const load = (/** @type {Event} */ { target }) =>
+      /** @type {Element} */ (target).closest(".faultline-control :is(input, select, textarea)") &&
+      programs.load(area).catch(() => {});
     if (this.isLive) for (const type of ["pointerdown", "input"]) area.addEventListener(type, load);
   }
 
@@ -129,7 +148,9 @@ export class PageCell {
     for (const { view } of this.#slots) if (view instanceof ClusterView) view.wake(download);
   }
 
-  outputs() { return this.#slots.map(({ data }) => data); }
+  outputs() {
+    return this.#slots.map(({ data }) => data);
+  }
 
   /** @param {number} from @param {Output[]} outputs */
   replaceOutputs(from, outputs) {
@@ -144,11 +165,17 @@ export class PageCell {
   }
 
   /** @param {Input} input */
-  repeat(input) { return programs.repeat(this.area, input); }
+  repeat(input) {
+    return programs.repeat(this.area, input);
+  }
 
   // The program is built in advance, so the cell never has to execute.
-  hasRun() { return true; }
-  offer() { return "Try again"; }
+  hasRun() {
+    return true;
+  }
+  offer() {
+    return "Try again";
+  }
   async run() {}
   async settled() {}
   onExecute() {}

@@ -7,5 +7,7 @@
 export const download = async (address, type = "application/json") => {
   const response = await fetch(address);
   if (!response.ok || !response.body) throw new Error(`the server answered with status ${response.status}`);
-  return new Response(response.body.pipeThrough(new DecompressionStream("gzip")), { headers: { "Content-Type": type } });
+  return new Response(response.body.pipeThrough(new DecompressionStream("gzip")), {
+    headers: { "Content-Type": type },
+  });
 };

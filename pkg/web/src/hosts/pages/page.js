@@ -23,7 +23,10 @@ const offerLab = (area) => {
 const showOutputs = () => {
   for (const area of areas) {
     const cell = new PageCell(area);
-    if (cell.isLive) new IntersectionObserver((entries) => entries.at(-1)?.isIntersecting && cell.wake(false), { threshold: 0.3 }).observe(area);
+    if (cell.isLive)
+      new IntersectionObserver((entries) => entries.at(-1)?.isIntersecting && cell.wake(false), {
+        threshold: 0.3,
+      }).observe(area);
     else if (area.querySelector("[data-live]")) offerLab(area);
   }
 };
@@ -35,7 +38,10 @@ const showOutputs = () => {
 const keepGuess = (field) => {
   const key = `faultline-guess ${location.pathname} ${field.name}`;
   const area = areas.find((area) => field.compareDocumentPosition(area) & Node.DOCUMENT_POSITION_FOLLOWING);
-  const repeat = () => field.value ? area?.setAttribute("data-faultline-guess", field.value) : area?.removeAttribute("data-faultline-guess");
+  const repeat = () =>
+    field.value
+      ? area?.setAttribute("data-faultline-guess", field.value)
+      : area?.removeAttribute("data-faultline-guess");
   field.addEventListener("input", repeat);
   field.addEventListener("keydown", (event) => {
     const result = area?.closest("details");
@@ -51,26 +57,46 @@ const keepGuess = (field) => {
     return; // storage is turned off, so the guess lasts as long as the page
   }
   repeat();
-  field.addEventListener("input", () => field.value ? localStorage.setItem(key, field.value) : localStorage.removeItem(key));
+  field.addEventListener("input", () =>
+    field.value ? localStorage.setItem(key, field.value) : localStorage.removeItem(key),
+  );
 };
 
 /** Opens the table of contents where it has a column of its own, and marks the section that is being read. */
 const followContents = () => {
-  const [contents] = all(".contents"), wide = matchMedia("(width >= 1100px)");
+  const [contents] = all(".contents"),
+    wide = matchMedia("(width >= 1100px)");
   if (!contents) return;
   contents.open = wide.matches;
-  wide.addEventListener("change", () => { contents.open = wide.matches; });
-  const links = all("a", contents), headings = links.map(({ hash }) => document.getElementById(decodeURIComponent(hash.slice(1))));
-  addEventListener("scroll", () => {
-    const current = headings.findLastIndex((heading) => heading && heading.getBoundingClientRect().top < innerHeight / 3);
-    links.forEach((link, i) => { link.ariaCurrent = i === current ? "location" : null; });
-  }, { passive: true });
+  wide.addEventListener("change", () => {
+    contents.open = wide.matches;
+  });
+  const links = all("a", contents),
+    headings = links.map(({ hash }) => document.getElementById(decodeURIComponent(hash.slice(1))));
+  addEventListener(
+    "scroll",
+    () => {
+      const current = headings.findLastIndex(
+        (heading) => heading && heading.getBoundingClientRect().top < innerHeight / 3,
+      );
+      links.forEach((link, i) => {
+        link.ariaCurrent = i === current ? "location" : null;
+      });
+    },
+    { passive: true },
+  );
 };
 
 followContents();
 showOutputs();
 all(".faultline-guess input").forEach(keepGuess);
 for (const result of all(".result")) {
-  result.addEventListener("toggle", () => { result.firstElementChild.textContent = result.open ? "Hide the result" : "Show the result"; });
+  result.addEventListener("toggle", () => {
+    result.firstElementChild.textContent = result.open ? "Hide the result" : "Show the result";
+  });
 }
-addEventListener("beforeprint", () => all("main details:not(.source)").forEach((details) => { details.open = true; }));
+addEventListener("beforeprint", () =>
+  all("main details:not(.source)").forEach((details) => {
+    details.open = true;
+  }),
+);

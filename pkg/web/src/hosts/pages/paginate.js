@@ -19,7 +19,9 @@ class Page {
     before.before(this.section);
   }
 
-  get overflows() { return this.text.offsetHeight > this.column.clientHeight; }
+  get overflows() {
+    return this.text.offsetHeight > this.column.clientHeight;
+  }
 
   /** @param {Element} block */
   add(block) {
@@ -37,7 +39,8 @@ const copyOf = (title) => title && html("h2", { class: title.className }, title.
  * @type {(page: Page, next: Element) => Element[]}
  */
 const companions = (page, next) => {
-  const blocks = [...page.text.children], last = blocks.at(-1);
+  const blocks = [...page.text.children],
+    last = blocks.at(-1);
   const prediction = blocks.findLastIndex((block) => block.matches(".prediction"));
   if (next.matches(".figure") && prediction >= 0 && !page.figure) return blocks.slice(prediction);
   return last && blocks.length > 1 && (last.matches("h3, h4") || last.textContent?.trim().endsWith(":")) ? [last] : [];
@@ -50,18 +53,21 @@ const companions = (page, next) => {
  * @returns {Element | undefined} the title for the next slide
  */
 const split = (slide, title) => {
-  const blocks = [...slide.children], own = blocks[0]?.matches("h1, h2, h3") ? blocks.shift() : undefined;
+  const blocks = [...slide.children],
+    own = blocks[0]?.matches("h1, h2, h3") ? blocks.shift() : undefined;
   let page = new Page(slide, own ?? copyOf(title));
   title = own ?? title;
   for (const block of blocks) {
-    const isFigure = block.matches(".figure"), isEmpty = !page.figure && page.text.children.length === 0;
+    const isFigure = block.matches(".figure"),
+      isEmpty = !page.figure && page.text.children.length === 0;
     if (!(isFigure && page.figure)) {
       page.add(block);
       if (isEmpty || !page.overflows) continue;
       block.remove();
       if (isFigure) page.figure = undefined;
     }
-    const full = page, moved = companions(page, block);
+    const full = page,
+      moved = companions(page, block);
     page = new Page(slide, copyOf(title));
     for (const one of [...moved, block]) page.add(one);
     if (!full.figure && full.text.children.length === 0) full.section.remove();
@@ -76,8 +82,15 @@ const split = (slide, title) => {
  * @param {Element} section
  */
 const joinAnswers = (section) => {
-  const sheet = section.previousElementSibling?.querySelector(".sheet:has(.figure)"), column = section.querySelector(".column");
-  if (!sheet || !column || section.querySelector(".figure, .text > :not(.answer)") || sheet.querySelector(".text:empty")) return;
+  const sheet = section.previousElementSibling?.querySelector(".sheet:has(.figure)"),
+    column = section.querySelector(".column");
+  if (
+    !sheet ||
+    !column ||
+    section.querySelector(".figure, .text > :not(.answer)") ||
+    sheet.querySelector(".text:empty")
+  )
+    return;
   column.classList.add("fragment");
   sheet.append(column);
   section.remove();
@@ -106,12 +119,16 @@ const keepFitted = (box, scale) => {
 export const paginate = (slides, printing) => {
   slides.classList.add("measuring");
   [...slides.children].reduce((/** @type {Element | undefined} */ title, slide) => split(slide, title), undefined);
-  for (const first of slides.querySelectorAll(".sheet:not(:has(.figure)) .text > .answer:first-child")) first.classList.remove("fragment"); // or the slide would start empty
+  for (const first of slides.querySelectorAll(".sheet:not(:has(.figure)) .text > .answer:first-child"))
+    first.classList.remove("fragment"); // or the slide would start empty
   if (!printing) [...slides.children].forEach(joinAnswers);
-  for (const area of /** @type {NodeListOf<HTMLElement>} */ (slides.querySelectorAll(".figure > :not(:has(.faultline-cluster))"))) {
+  for (const area of /** @type {NodeListOf<HTMLElement>} */ (
+    slides.querySelectorAll(".figure > :not(:has(.faultline-cluster))")
+  )) {
     const widths = [...area.querySelectorAll("svg, img, table")].map((picture) => picture.clientWidth);
     area.style.width = `${Math.max(narrowestFigure, ...widths)}px`; // so that a narrow picture is enlarged
   }
-  for (const box of slides.querySelectorAll(".column, .figure")) keepFitted(/** @type {HTMLElement} */ (box), box.matches(".figure") ? 1.6 : 1);
+  for (const box of slides.querySelectorAll(".column, .figure"))
+    keepFitted(/** @type {HTMLElement} */ (box), box.matches(".figure") ? 1.6 : 1);
   slides.classList.remove("measuring");
 };

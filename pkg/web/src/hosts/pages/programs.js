@@ -18,7 +18,8 @@ const readRecords = (stdout, marker) => {
   /** @type {Output[]} */
   const outputs = [{ text: first }];
   for (const record of records) {
-    const end = record.indexOf("\n"), content = record.slice(1, end);
+    const end = record.indexOf("\n"),
+      content = record.slice(1, end);
     if (record.startsWith("A")) return { outputs: [], answer: content };
     outputs.push({ data: JSON.parse(content) }, { text: record.slice(end + 1) });
   }
@@ -35,13 +36,17 @@ export class Programs {
   #status = document.body.appendChild(html("div", { class: "loading", role: "status" }));
 
   /** @param {HTMLElement} cell */
-  #address(cell) { return this.#addresses[Number(cell.dataset.program)]; }
+  #address(cell) {
+    return this.#addresses[Number(cell.dataset.program)];
+  }
 
   /**
    * Reports whether the cell's program has been requested, so that running it downloads nothing more.
    * @param {HTMLElement} cell
    */
-  isRequested(cell) { return this.#loading.has(this.#address(cell)); }
+  isRequested(cell) {
+    return this.#loading.has(this.#address(cell));
+  }
 
   /**
    * Downloads and compiles the cell's program, once. After a failure, the next call tries again.
@@ -55,10 +60,14 @@ export class Programs {
     loading = Promise.all([
       import("../../wasm/spawn.js"),
       WebAssembly.compileStreaming(download(address, "application/wasm")),
-    ]).catch((cause) => {
-      this.#loading.delete(address);
-      throw new Error("The simulator could not be loaded. Check the network and try again, or reload the page.", { cause });
-    }).finally(() => this.#status.replaceChildren());
+    ])
+      .catch((cause) => {
+        this.#loading.delete(address);
+        throw new Error("The simulator could not be loaded. Check the network and try again, or reload the page.", {
+          cause,
+        });
+      })
+      .finally(() => this.#status.replaceChildren());
     this.#loading.set(address, loading);
     return loading;
   }
@@ -69,7 +78,9 @@ export class Programs {
    * @param {Input} input
    */
   async repeat(cell, input) {
-    const index = cell.dataset.cell ?? "", key = `${index} ${input.key ?? ""}`, run = new AbortController();
+    const index = cell.dataset.cell ?? "",
+      key = `${index} ${input.key ?? ""}`,
+      run = new AbortController();
     this.#running.get(key)?.abort(replaced());
     this.#running.set(key, run);
     const [{ spawn }, module] = await this.load(cell);
@@ -77,11 +88,17 @@ export class Programs {
     const env = { GOGC: "400", FAULTLINE_CELL: index, FAULTLINE_REPEAT: JSON.stringify({ ...input, marker }) };
     /** @type {Bytes[][]} by file descriptor */
     const written = [[], [], []];
-    const timer = setTimeout(() => run.abort(new Error("The simulation was stopped after a minute. Try smaller values.")), timeLimit);
+    const timer = setTimeout(
+      () => run.abort(new Error("The simulation was stopped after a minute. Try smaller values.")),
+      timeLimit,
+    );
     const program = { module, argv: ["faultline"], env, memory, copies: Math.min(navigator.hardwareConcurrency, 4) };
-    const exit = await spawn(program, (fd, data) => written[fd]?.push(data), run.signal).finally(() => clearTimeout(timer));
+    const exit = await spawn(program, (fd, data) => written[fd]?.push(data), run.signal).finally(() =>
+      clearTimeout(timer),
+    );
     const [, stdout, stderr] = await Promise.all(written.map((pieces) => new Blob(pieces).text()));
-    if (exit !== 0) throw new Error(stderr.split("\n\ngoroutine ")[0].trim() || `The simulation ended with exit status ${exit}.`);
+    if (exit !== 0)
+      throw new Error(stderr.split("\n\ngoroutine ")[0].trim() || `The simulation ended with exit status ${exit}.`);
     const reply = readRecords(stdout, marker);
     if (input.key && !reply.answer) throw new Error(`With these values, the cell does not show ${input.key}.`);
     return reply;

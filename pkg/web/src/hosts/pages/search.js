@@ -17,19 +17,21 @@ const list = /** @type {HTMLElement} */ (document.querySelector("main ol"));
  * ending, and accepts both spellings of words such as "linearizable".
  * @param {string} word has only letters and digits
  */
-const patternOf = (word) => `(?<![\\p{L}\\p{N}])${word.replace(/(?<=...)(ies|[sy])$/, "").replace(/(?<=.i)[sz]/g, "[sz]")}\\p{L}*`;
+const patternOf = (word) =>
+  `(?<![\\p{L}\\p{N}])${word.replace(/(?<=...)(ies|[sy])$/, "").replace(/(?<=.i)[sz]/g, "[sz]")}\\p{L}*`;
 
 /**
  * Returns how well a section matches, or 0 if it lacks a word. Words in the heading count most.
  * @type {(section: Section, patterns: RegExp[]) => number}
  */
-const score = ({ heading, text }, patterns) => patterns.reduce((product, pattern) => {
-  const inHeading = (heading.match(pattern) ?? []).join("").length / (heading.length || 1);
-  return product * (20 * inHeading + Math.log1p((text.match(pattern) ?? []).length));
-}, 1);
+const score = ({ heading, text }, patterns) =>
+  patterns.reduce((product, pattern) => {
+    const inHeading = (heading.match(pattern) ?? []).join("").length / (heading.length || 1);
+    return product * (20 * inHeading + Math.log1p((text.match(pattern) ?? []).length));
+  }, 1);
 
 /** @type {(text: string, words: RegExp) => (Node | string)[]} */
-const marked = (text, words) => text.split(words).map((piece, i) => i % 2 ? html("mark", {}, piece) : piece);
+const marked = (text, words) => text.split(words).map((piece, i) => (i % 2 ? html("mark", {}, piece) : piece));
 
 /** @type {(section: Section, words: RegExp) => HTMLElement} */
 const result = ({ lesson, heading, address, text }, words) => {
@@ -43,18 +45,36 @@ const result = ({ lesson, heading, address, text }, words) => {
 /** @param {Section[]} sections */
 const search = (sections) => {
   const patterns = (field.value.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).map(patternOf);
-  const each = patterns.map((pattern) => new RegExp(pattern, "giu")), any = new RegExp(`(${patterns.join("|")})`, "iu");
-  const found = sections.map((section) => ({ section, score: each.length && score(section, each) })).filter(({ score }) => score > 0).sort((a, b) => b.score - a.score);
+  const each = patterns.map((pattern) => new RegExp(pattern, "giu")),
+    any = new RegExp(`(${patterns.join("|")})`, "iu");
+  const found = sections
+    .map((section) => ({ section, score: each.length && score(section, each) }))
+    .filter(({ score }) => score > 0)
+    .sort((a, b) => b.score - a.score);
   list.replaceChildren(...found.slice(0, mostResults).map(({ section }) => result(section, any)));
   if (each.length === 0) status.textContent = "";
-  else if (found.length === 0) status.textContent = "No section contains all of these words. Try fewer words, or check the spelling.";
-  else status.textContent = found.length > mostResults ? `The best ${mostResults} of ${found.length} sections:` : `${found.length} ${found.length === 1 ? "section" : "sections"}:`;
+  else if (found.length === 0)
+    status.textContent = "No section contains all of these words. Try fewer words, or check the spelling.";
+  else
+    status.textContent =
+      found.length > mostResults
+        ? `The best ${mostResults} of ${found.length} sections:`
+        : `${found.length} ${found.length === 1 ? "section" : "sections"}:`;
 };
 
 field.value ||= new URLSearchParams(location.search).get("q") ?? "";
 field.form?.addEventListener("submit", (event) => event.preventDefault());
-download(field.dataset.index ?? "").then((response) => response.json()).then((sections) => {
-  field.addEventListener("input", () => search(sections));
-  list.addEventListener("click", () => history.replaceState(null, "", `?${new URLSearchParams({ q: field.value })}`)); // for the Back button
-  search(sections);
-}, () => { status.textContent = "The index could not be loaded. Check the network and reload the page."; });
+download(field.dataset.index ?? "")
+  .then((response) => response.json())
+  .then(
+    (sections) => {
+      field.addEventListener("input", () => search(sections));
+      list.addEventListener("click", () =>
+        history.replaceState(null, "", `?${new URLSearchParams({ q: field.value })}`),
+      ); // for the Back button
+      search(sections);
+    },
+    () => {
+      status.textContent = "The index could not be loaded. Check the network and reload the page.";
+    },
+  );

@@ -48,7 +48,9 @@ const press = (event) => {
   event.stopPropagation();
 };
 
-const cells = [...slides.querySelectorAll(".faultline-outputs")].map((area) => new PageCell(/** @type {HTMLElement} */ (area)));
+const cells = [...slides.querySelectorAll(".faultline-outputs")].map(
+  (area) => new PageCell(/** @type {HTMLElement} */ (area)),
+);
 
 /** Starts the clusters that the audience can see. */
 const wake = () => {
@@ -67,7 +69,18 @@ if (printing) {
   for (const type of ["ready", "slidechanged", "fragmentshown"]) Reveal.on(type, wake);
 }
 Reveal.initialize({
-  width: 1280, height: 720, margin: 0, maxScale: 4, center: false, hash: true, slideNumber: "c/t", transition: "none", scrollActivationWidth: null,
-  controlsTutorial: false, postMessage: false, pdfSeparateFragments: false, pdfMaxPagesPerSlide: 1,
+  width: 1280,
+  height: 720,
+  margin: 0,
+  maxScale: 4,
+  center: false,
+  hash: true,
+  slideNumber: "c/t",
+  transition: "none",
+  scrollActivationWidth: null,
+  controlsTutorial: false,
+  postMessage: false,
+  pdfSeparateFragments: false,
+  pdfMaxPagesPerSlide: 1,
   keyboardCondition: (/** @type {KeyboardEvent} */ event) => !isInFigure(event.target),
 });

@@ -16,9 +16,13 @@ export const buildAhead = (shell, kernelOf) => {
     return widget instanceof NotebookPanel ? widget : undefined;
   };
   const build = async () => {
-    const id = panel()?.sessionContext?.session?.kernel?.id, notebook = panel()?.content;
+    const id = panel()?.sessionContext?.session?.kernel?.id,
+      notebook = panel()?.content;
     if (!id || !notebook?.model?.cells) return;
-    const cells = [...notebook.model.cells].slice(notebook.activeCellIndex).filter((cell) => cell.type === "code").slice(0, reach);
+    const cells = [...notebook.model.cells]
+      .slice(notebook.activeCellIndex)
+      .filter((cell) => cell.type === "code")
+      .slice(0, reach);
     (await kernelOf(id))?.expect(cells.map((cell) => ({ id: cell.id, source: cell.sharedModel.getSource() })));
   };
   const moved = () => {

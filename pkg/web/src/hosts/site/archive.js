@@ -17,20 +17,32 @@ const formatVersion = 1;
 export const pack = async (store) => {
   const files = [];
   for (const path of await store.paths()) {
-    const file = await store.current(path), otherTabs = await store.changedElsewhere(store.contextOf(path));
+    const file = await store.current(path),
+      otherTabs = await store.changedElsewhere(store.contextOf(path));
     if (file) files.push(file);
     if (file && otherTabs && !sameWriting(file, otherTabs)) files.push({ ...otherTabs, path: backupPath(path) });
   }
   return {
-    faultline_work: formatVersion, faultline_version: course.version, progress: allProgress(),
-    files: files.map(({ path, type, format, content, last_modified }) => ({ path, type, format, content, last_modified })),
+    faultline_work: formatVersion,
+    faultline_version: course.version,
+    progress: allProgress(),
+    files: files.map(({ path, type, format, content, last_modified }) => ({
+      path,
+      type,
+      format,
+      content,
+      last_modified,
+    })),
   };
 };
 
 /** @param {any} file */
-const isValidFile = (file) => typeof file?.path === "string" && file.path.split("/").every((/** @type {string} */ part) => !["", ".", ".."].includes(part))
-  && ["notebook", "file", "directory"].includes(file.type) && !Number.isNaN(Date.parse(file.last_modified))
-  && (file.format === "json" || ["text", "base64"].includes(file.format) && typeof file.content === "string");
+const isValidFile = (file) =>
+  typeof file?.path === "string" &&
+  file.path.split("/").every((/** @type {string} */ part) => !["", ".", ".."].includes(part)) &&
+  ["notebook", "file", "directory"].includes(file.type) &&
+  !Number.isNaN(Date.parse(file.last_modified)) &&
+  (file.format === "json" || (["text", "base64"].includes(file.format) && typeof file.content === "string"));
 
 /** @param {any} entry */
 const isValidProgress = (entry) => entry?.share >= 0 && entry.share <= 1 && Number.isInteger(entry.hints);
@@ -40,10 +52,18 @@ const isValidProgress = (entry) => entry?.share >= 0 && entry.share <= 1 && Numb
  * @type {(value: any, name: string) => Archive}
  */
 export const checked = (value, name) => {
-  if (value?.faultline_work > formatVersion) throw new Error(`${name} was saved by a newer version of Faultline. Update this page, and load it again.`);
-  if (value?.faultline_work !== formatVersion || !Array.isArray(value.files) || !value.files.every(isValidFile)
-    || !value.progress || !Object.values(value.progress).every(isValidProgress)) {
-    throw new Error(`${name} is damaged, or was not made by Save All My Work. Choose a file such as faultline-work-….json. Nothing was changed.`);
+  if (value?.faultline_work > formatVersion)
+    throw new Error(`${name} was saved by a newer version of Faultline. Update this page, and load it again.`);
+  if (
+    value?.faultline_work !== formatVersion ||
+    !Array.isArray(value.files) ||
+    !value.files.every(isValidFile) ||
+    !value.progress ||
+    !Object.values(value.progress).every(isValidProgress)
+  ) {
+    throw new Error(
+      `${name} is damaged, or was not made by Save All My Work. Choose a file such as faultline-work-….json. Nothing was changed.`,
+    );
   }
   return value;
 };
@@ -58,15 +78,21 @@ export const checked = (value, name) => {
 const unpackFile = async (store, file) => {
   const here = await store.current(file.path);
   if (here && (here.type === "directory") !== (file.type === "directory")) {
-    throw new Error(`Loading stopped, because ${file.path} is a folder in one place and a file in the other. Rename it here, and load your work again.`);
+    throw new Error(
+      `Loading stopped, because ${file.path} is a folder in one place and a file in the other. Rename it here, and load your work again.`,
+    );
   }
   const newer = !here || Date.parse(file.last_modified) > Date.parse(here.last_modified);
   let remark;
   if (here && (file.type === "directory" || sameWriting(here, file))) {
     if (!newer) return { loaded: false };
-  } else if (here && !await isBlank(here)) {
+  } else if (here && !(await isBlank(here))) {
     if (await isBlank(file)) return { loaded: false };
-    if (!newer) return { loaded: false, remark: `${file.path} is newer in this browser and was left as it is. The version from the file is ${await store.backUp(file)}.` };
+    if (!newer)
+      return {
+        loaded: false,
+        remark: `${file.path} is newer in this browser and was left as it is. The version from the file is ${await store.backUp(file)}.`,
+      };
     remark = `${file.path} was replaced by the newer version from the file. The previous one is ${await store.backUp(here)}.`;
   }
   await store.put(file);
@@ -86,7 +112,9 @@ export const unpack = async (store, archive) => {
   const results = [];
   for (const file of archive.files) results.push(await unpackFile(store, file));
   const count = results.filter(({ loaded }) => loaded).length;
-  const summary = count === 0 ? "Loaded your points and hints. No file was newer than the one in this browser."
-    : `Loaded ${count === 1 ? "1 file" : `${count} files`}, and your points and hints.`;
+  const summary =
+    count === 0
+      ? "Loaded your points and hints. No file was newer than the one in this browser."
+      : `Loaded ${count === 1 ? "1 file" : `${count} files`}, and your points and hints.`;
   return [summary, ...results.flatMap(({ remark }) => remark ?? [])].join("\n\n");
 };

@@ -32,21 +32,32 @@ let failed = false; // after a failure, only a cell that was built proves that G
  */
 const warmUp = async (code) => {
   await idle();
-  const giveWay = new AbortController(), reply = executeOnce({ code }, () => {}, giveWay.signal);
+  const giveWay = new AbortController(),
+    reply = executeOnce({ code }, () => {}, giveWay.signal);
   news.addEventListener("request", () => giveWay.abort(), { once: true });
-  return (await reply).status === "ok" || giveWay.signal.aborted && !failed;
+  return (await reply).status === "ok" || (giveWay.signal.aborted && !failed);
 };
 
-const progress = html("progress"), words = html("span");
-export const bar = html("button", {
-  class: "faultline-bar jp-StatusBar-TextItem", title: "Where your work is kept, and what differs from an installed Faultline",
-  style: "border: 0; background: none; cursor: pointer; display: flex; gap: 8px; align-items: center",
-}, progress, words);
+const progress = html("progress"),
+  words = html("span");
+export const bar = html(
+  "button",
+  {
+    class: "faultline-bar jp-StatusBar-TextItem",
+    title: "Where your work is kept, and what differs from an installed Faultline",
+    style: "border: 0; background: none; cursor: pointer; display: flex; gap: 8px; align-items: center",
+  },
+  progress,
+  words,
+);
 
-let state = "Starting Go's compiler", ready = false, loading = { done: 0, total: 0 };
+let state = "Starting Go's compiler",
+  ready = false,
+  loading = { done: 0, total: 0 };
 
 const draw = () => {
-  const { done, total } = loading, busy = done < total;
+  const { done, total } = loading,
+    busy = done < total;
   progress.hidden = ready && !busy;
   if (busy) progress.value = done / total;
   else progress.removeAttribute("value");
@@ -61,11 +72,12 @@ const say = (text) => {
 };
 
 /** Resolves when it is worth trying to load Go again. */
-const nextChance = () => new Promise((resolve) => {
-  addEventListener("online", resolve, { once: true });
-  news.addEventListener("request", resolve, { once: true }); // the student runs a cell
-  setTimeout(resolve, 60_000);
-});
+const nextChance = () =>
+  new Promise((resolve) => {
+    addEventListener("online", resolve, { once: true });
+    news.addEventListener("request", resolve, { once: true }); // the student runs a cell
+    setTimeout(resolve, 60_000);
+  });
 
 /**
  * @param {Promise<unknown>} shown resolves when the student has something to read
@@ -80,7 +92,7 @@ export const prepare = async (shown, warm) => {
   await warmUp("var show = nb.Show"); // starts the kernel, but leaves the processor to JupyterLab
   await shown;
   await new Promise((resolve) => setTimeout(resolve, 1500)); // the notebook is being drawn
-  while (!await warmUp(usualCell)) {
+  while (!(await warmUp(usualCell))) {
     ready = failed = true;
     loading = { done: 0, total: 0 };
     say("Go could not be loaded: check the network");
@@ -92,6 +104,11 @@ export const prepare = async (shown, warm) => {
   warm();
   if (!isSecureContext) return say("Go is ready; offline use needs an https address");
   say("Go is ready; storing the course for offline use");
-  say(await keepOffline().then(() => "Go is ready, and works offline", (error) => `Go is ready, but not offline: ${error.message}`));
+  say(
+    await keepOffline().then(
+      () => "Go is ready, and works offline",
+      (error) => `Go is ready, but not offline: ${error.message}`,
+    ),
+  );
   offlineNews.addEventListener("removed", () => say("Go is ready, but not offline: the browser's storage is full"));
 };

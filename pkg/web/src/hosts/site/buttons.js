@@ -46,7 +46,8 @@ const timeOfEdit = async (file) => {
   return JSON.stringify(file.content) === JSON.stringify(original) ? undefined : Date.parse(file.last_modified);
 };
 
-const limits = "These checks ran in the page, by the grader's rules. Your instructor may use other seeds, and the grader allows each process only 64 MB of memory.";
+const limits =
+  "These checks ran in the page, by the grader's rules. Your instructor may use other seeds, and the grader allows each process only 64 MB of memory.";
 
 /** @type {(exercise: Exercise, cells: Content[], signal?: AbortSignal) => Promise<Bundle[]>} */
 const runChecks = async (exercise, cells, signal) => {
@@ -54,15 +55,21 @@ const runChecks = async (exercise, cells, signal) => {
   /** @type {Bundle[]} */
   const shown = [];
   let notes = "";
-  const reply = await executeOnce({ code: exercise.verdict, faultlineNotebook, faultlineVerdict: true }, (type, { data, text }) => {
-    if (type === "display_data") shown.push(data);
-    if (type === "stream") notes += text;
-  }, signal);
+  const reply = await executeOnce(
+    { code: exercise.verdict, faultlineNotebook, faultlineVerdict: true },
+    (type, { data, text }) => {
+      if (type === "display_data") shown.push(data);
+      if (type === "stream") notes += text;
+    },
+    signal,
+  );
   if (reply.status !== "ok") {
     const why = String(reply.evalue).replace(/^line \d+: /, ""); // a line without a cell is one of exercise.verdict, which the student cannot see
     throw new Error(`${exercise.name} was not judged: ${why}\n${notes}`.trim());
   }
-  const remarks = `${notes}${shareOf(checksIn(shown)) > 0 ? limits : ""}\nChecked by Faultline ${course.version}.`.split("\n").filter(Boolean);
+  const remarks = `${notes}${shareOf(checksIn(shown)) > 0 ? limits : ""}\nChecked by Faultline ${course.version}.`
+    .split("\n")
+    .filter(Boolean);
   return shown.toSpliced(1, 0, { "text/html": remarks.map((text) => html("p", {}, text).outerHTML).join("") }); // between the card and the diagram
 };
 
@@ -76,8 +83,16 @@ export const courseOf = ({ serviceManager: { contents } }, stored) => {
   const read = async (path) => (await contents.get(path, { content: true, type: "notebook", format: "json" })).content; // an upload is stored as bytes
   return {
     async list() {
-      const exercises = course.exercises.map((e) => ({ ...e, best: pointsOf(progress(e).share, e.points), hints: progress(e).hints }));
-      const states = exercises.map(async ({ name, path, best, points }) => ({ name, done: best >= points, edited: await timeOfEdit(await stored(path)) }));
+      const exercises = course.exercises.map((e) => ({
+        ...e,
+        best: pointsOf(progress(e).share, e.points),
+        hints: progress(e).hints,
+      }));
+      const states = exercises.map(async ({ name, path, best, points }) => ({
+        name,
+        done: best >= points,
+        edited: await timeOfEdit(await stored(path)),
+      }));
       return { notebooks: course.notebooks, exercises, next: nextExercise(await Promise.all(states)) };
     },
 
@@ -85,7 +100,9 @@ export const courseOf = ({ serviceManager: { contents } }, stored) => {
       const mine = await read(path);
       if (isGradedQuiz(mine)) return [{ "text/html": quiz.completeness(mine) }];
       const exercise = exerciseOf(mine);
-      const shown = exercise.verdict ? await runChecks(exercise, mine.cells, signal) : [quiz.grade(mine, await getJSON(`files/${exercise.path}`), exercise)];
+      const shown = exercise.verdict
+        ? await runChecks(exercise, mine.cells, signal)
+        : [quiz.grade(mine, await getJSON(`files/${exercise.path}`), exercise)];
       note(exercise, { share: Math.max(progress(exercise).share, shareOf(checksIn(shown))) });
       return shown;
     },
@@ -99,7 +116,8 @@ export const courseOf = ({ serviceManager: { contents } }, stored) => {
     hintsGiven: async (name) => giveHints(find(name), "", true),
 
     async reset(path) {
-      const mine = await read(path), backup = backupPath(path);
+      const mine = await read(path),
+        backup = backupPath(path);
       const fresh = isGradedQuiz(mine) ? quiz.cleared(mine) : await getJSON(`files/${exerciseOf(mine).path}`);
       await contents.save(backup, { type: "notebook", format: "json", content: mine });
       await contents.save(path, { type: "notebook", format: "json", content: fresh });

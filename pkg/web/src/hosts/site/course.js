@@ -19,19 +19,30 @@ export const isPublished = (path, version = manifest) => Object.hasOwn(version.f
  * @param {string} path
  * @returns {Promise<Content | undefined>}
  */
-export const published = async (path) => path.endsWith(".ipynb") && isPublished(path) ? getJSON(`files/${path}`) : undefined;
+export const published = async (path) =>
+  path.endsWith(".ipynb") && isPublished(path) ? getJSON(`files/${path}`) : undefined;
 
 const prefix = `faultline ${root.pathname} `; // of the keys in localStorage
 
 /** @type {(exercise: {name: string}) => Progress} */
-export const progress = ({ name }) => ({ share: 0, hints: 0, ...JSON.parse(localStorage.getItem(prefix + name) ?? "{}") });
+export const progress = ({ name }) => ({
+  share: 0,
+  hints: 0,
+  ...JSON.parse(localStorage.getItem(prefix + name) ?? "{}"),
+});
 
 /** @type {(exercise: {name: string}, change: Partial<Progress>) => void} */
-export const note = (exercise, change) => localStorage.setItem(prefix + exercise.name, JSON.stringify({ ...progress(exercise), ...change }));
+export const note = (exercise, change) =>
+  localStorage.setItem(prefix + exercise.name, JSON.stringify({ ...progress(exercise), ...change }));
 
 /**
  * Returns the progress by exercise, including exercises that the site no longer has.
  * @returns {Record<string, Progress>}
  */
-export const allProgress = () => Object.fromEntries(Object.keys(localStorage)
-  .filter((key) => key.startsWith(prefix)).map((key) => key.slice(prefix.length)).map((name) => [name, progress({ name })]));
+export const allProgress = () =>
+  Object.fromEntries(
+    Object.keys(localStorage)
+      .filter((key) => key.startsWith(prefix))
+      .map((key) => key.slice(prefix.length))
+      .map((name) => [name, progress({ name })]),
+  );

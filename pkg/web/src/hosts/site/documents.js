@@ -23,7 +23,9 @@ export const decode = (base64) => Uint8Array.from(atob(base64), (c) => c.charCod
  */
 export const jsonOf = ({ format, content }) => {
   try {
-    return format === "json" ? content : JSON.parse(format === "text" ? content : new TextDecoder().decode(decode(content)));
+    return format === "json"
+      ? content
+      : JSON.parse(format === "text" ? content : new TextDecoder().decode(decode(content)));
   } catch {
     return undefined;
   }
@@ -43,9 +45,15 @@ export const sourceOf = (cell) => [cell.source].flat().join("");
  * outputs are left out, because running it produces them again.
  * @param {Body} file
  */
-export const writingOf = (file) => JSON.stringify(
-  notebookOf(file)?.cells.map((/** @type {Content} */ cell) =>
-    [cell.cell_type, sourceOf(cell), cell.metadata?.faultline_guess, Object.entries(cell.attachments ?? {})]) ?? file.content);
+export const writingOf = (file) =>
+  JSON.stringify(
+    notebookOf(file)?.cells.map((/** @type {Content} */ cell) => [
+      cell.cell_type,
+      sourceOf(cell),
+      cell.metadata?.faultline_guess,
+      Object.entries(cell.attachments ?? {}),
+    ]) ?? file.content,
+  );
 
 /** @type {(a: Body, b: Body) => boolean} */
 export const sameWriting = (a, b) => writingOf(a) === writingOf(b);
@@ -69,4 +77,5 @@ export const baseName = (path) => path.slice(path.lastIndexOf("/") + 1);
 export const backupPrefix = (path) => path.replace(/(\.[^./]+)?$/, "-backup-");
 
 /** @param {string} path */
-export const backupPath = (path) => backupPrefix(path) + new Date().toISOString().replace(/\D/g, "") + (/\.[^./]+$/.exec(path)?.[0] ?? "");
+export const backupPath = (path) =>
+  backupPrefix(path) + new Date().toISOString().replace(/\D/g, "") + (/\.[^./]+$/.exec(path)?.[0] ?? "");

@@ -28,7 +28,10 @@ const downloaded = () => JSON.parse(localStorage.getItem(key) ?? "{}");
  */
 export const markDownloaded = (files) => {
   try {
-    localStorage.setItem(key, JSON.stringify({ ...downloaded(), ...Object.fromEntries(files.map((file) => [file.path, fingerprint(file)])) }));
+    localStorage.setItem(
+      key,
+      JSON.stringify({ ...downloaded(), ...Object.fromEntries(files.map((file) => [file.path, fingerprint(file)])) }),
+    );
   } catch {
     // With a full storage, the files keep counting as not downloaded.
   }

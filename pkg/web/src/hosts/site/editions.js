@@ -17,7 +17,9 @@ const isAnswer = (cell) => Boolean(cell.metadata?.nbgrader?.solution);
  * An answer in a quiz is carried over only if its question has not changed.
  * @type {(mine: Content, latest: Content) => boolean}
  */
-const isSameQuestion = (mine, latest) => Boolean(latest.metadata?.faultline_quiz) && latest.metadata.faultline_quiz.version === mine.metadata?.faultline_quiz?.version;
+const isSameQuestion = (mine, latest) =>
+  Boolean(latest.metadata?.faultline_quiz) &&
+  latest.metadata.faultline_quiz.version === mine.metadata?.faultline_quiz?.version;
 
 /**
  * JupyterLab gives new cells a UUID, whereas the course's cells have names.
@@ -65,7 +67,10 @@ const fetchLatest = async (store, context) => {
   if (!mine) return;
   const backup = await store.backUp(mine);
   await store.put({ ...mine, content: merge(mine.content, latest), last_modified: new Date().toISOString() });
-  store.tellOfBackup(`${baseName(mine.path)} is up to date, and still has your answers, your guesses and the cells that you added. Your previous copy`, backup);
+  store.tellOfBackup(
+    `${baseName(mine.path)} is up to date, and still has your answers, your guesses and the cells that you added. Your previous copy`,
+    backup,
+  );
 };
 
 /**
@@ -74,7 +79,8 @@ const fetchLatest = async (store, context) => {
  * @param {import("./workmenu.js").Menus["palette"]} palette
  */
 export const offerCorrections = (store, menu, palette) => {
-  const { commands, docRegistry, shell } = store.app, command = "faultline-latest";
+  const { commands, docRegistry, shell } = store.app,
+    command = "faultline-latest";
   const current = () => contextIn(shell.currentWidget);
   commands.addCommand(command, {
     label: "Get the Latest Version of This Notebook",
@@ -86,10 +92,13 @@ export const offerCorrections = (store, menu, palette) => {
   docRegistry.addWidgetExtension("Notebook", {
     createNew: (_, context) => {
       context.ready.then(async () => {
-        const latest = await store.stored(context.path) && await published(context.path);
+        const latest = (await store.stored(context.path)) && (await published(context.path));
         if (!latest || !isOutdated(inMemory(context).content, latest)) return;
-        notify(`edition ${context.path}`, `The course has a newer version of ${baseName(context.path)} than your copy.`,
-          { "Get the new version": () => fetchLatest(store, context) });
+        notify(
+          `edition ${context.path}`,
+          `The course has a newer version of ${baseName(context.path)} than your copy.`,
+          { "Get the new version": () => fetchLatest(store, context) },
+        );
       });
     },
   });

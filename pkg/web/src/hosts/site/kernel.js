@@ -38,7 +38,8 @@ export class Kernel extends ObservableDisposableDelegate {
    */
   async handleMessage(message) {
     if (String(message.header.msg_type) === "faultline_repeat_request") this.#repeat(message).catch(reportError);
-    else if (message.header.msg_type.endsWith("_request")) this.#queue = this.#queue.then(() => this.#answer(message)).catch(reportError);
+    else if (message.header.msg_type.endsWith("_request"))
+      this.#queue = this.#queue.then(() => this.#answer(message)).catch(reportError);
   }
 
   /**
@@ -52,9 +53,9 @@ export class Kernel extends ObservableDisposableDelegate {
 
   /** @param {{id: string, source: string}[]} given the cells that will probably run next */
   expect(given) {
-    const last = this.#queue = this.#queue.then(async () => {
+    const last = (this.#queue = this.#queue.then(async () => {
       if (last === this.#queue && !this.isDisposed) await this.session.ask({ msg_type: "expect", given }, () => {});
-    });
+    }));
   }
 
   /** @param {Message} message */
@@ -75,7 +76,8 @@ export class Kernel extends ObservableDisposableDelegate {
       case "execute_request": {
         if (Date.parse(date) < this.#failed) return { status: "aborted" };
         const reply = await ask();
-        if (reply.status === "error" && /** @type {Content} */ (content).stop_on_error !== false) this.#failed = Date.now();
+        if (reply.status === "error" && /** @type {Content} */ (content).stop_on_error !== false)
+          this.#failed = Date.now();
         return reply;
       }
       case "complete_request":
@@ -83,8 +85,13 @@ export class Kernel extends ObservableDisposableDelegate {
         return ask();
       case "kernel_info_request":
         return {
-          status: "ok", protocol_version: "5.3", implementation: "faultline", implementation_version: "1",
-          banner: "Go, in this page", language_info: course.language, help_links: [],
+          status: "ok",
+          protocol_version: "5.3",
+          implementation: "faultline",
+          implementation_version: "1",
+          banner: "Go, in this page",
+          language_info: course.language,
+          help_links: [],
         };
       case "is_complete_request":
         return { status: "unknown" };

@@ -10,7 +10,8 @@ const memory = 768 << 20;
 const copies = Math.min(navigator.hardwareConcurrency, 4);
 const encoder = new TextEncoder();
 
-const notDownloaded = "a part of Go could not be downloaded: check the network, and run the cell again or reload the page";
+const notDownloaded =
+  "a part of Go could not be downloaded: check the network, and run the cell again or reload the page";
 
 /** @type {(name: string, cache: RequestCache) => Promise<Response>} */
 const get = async (name, cache) => {
@@ -41,10 +42,16 @@ const download = async (name, read, cache = "default") => {
     postMessage({ loading });
   };
   try {
-    const counter = new TransformStream({ transform: (chunk, out) => { count(chunk.length); out.enqueue(chunk); } });
+    const counter = new TransformStream({
+      transform: (chunk, out) => {
+        count(chunk.length);
+        out.enqueue(chunk);
+      },
+    });
     const body = (await get(name, cache)).body?.pipeThrough(counter).pipeThrough(new DecompressionStream("gzip"));
     return await read(new Response(body, { headers: { "Content-Type": "application/wasm" } }));
-  } catch (cause) { // the file was cut short, or failed gzip's checksum; a cache may hold the bad copy
+  } catch (cause) {
+    // the file was cut short, or failed gzip's checksum; a cache may hold the bad copy
     if (cache === "reload") throw new Error(notDownloaded, { cause });
     return download(name, read, "reload");
   } finally {
@@ -76,14 +83,17 @@ const moduleOf = remembered(async (name) => download((await index).Programs[name
  * @param {Record<string, string>} archives by import path
  */
 const packages = async (archives) => {
-  const config = Object.entries(archives).map(([path, name]) => `packagefile ${path}=/${name}.a\n`).join("");
+  const config = Object.entries(archives)
+    .map(([path, name]) => `packagefile ${path}=/${name}.a\n`)
+    .join("");
   const files = new Map([["/importcfg", encoder.encode(config)]]);
   await Promise.all(Object.values(archives).map(async (name) => files.set(`/${name}.a`, await load(name))));
   return files;
 };
 
 /** @type {(name: string, args: string[], files: Map<string, Bytes>, signal: AbortSignal) => Promise<Bytes>} */
-const tool = async (name, args, files, signal) => runTool(await moduleOf(name), [name, "-importcfg=/importcfg", "-o=/out", ...args], files, signal);
+const tool = async (name, args, files, signal) =>
+  runTool(await moduleOf(name), [name, "-importcfg=/importcfg", "-o=/out", ...args], files, signal);
 
 /**
  * @typedef {object} Order
@@ -99,7 +109,13 @@ const tool = async (name, args, files, signal) => runTool(await moduleOf(name), 
 /** @type {(order: Order, signal: AbortSignal) => Promise<WebAssembly.Module>} */
 const build = async ({ cell, source, compiler, linker }, signal) => {
   if (cell === (await index).First) return moduleOf("first"); // see pkg/site/first.go
-  const compile = async () => tool("compile", ["-p=main", "-complete", "-pack", "/main.go"], (await packages(compiler)).set("/main.go", encoder.encode(source)), signal);
+  const compile = async () =>
+    tool(
+      "compile",
+      ["-p=main", "-complete", "-pack", "/main.go"],
+      (await packages(compiler)).set("/main.go", encoder.encode(source)),
+      signal,
+    );
   const [object, linked] = await Promise.all([compile(), packages(linker), moduleOf("link")]);
   return WebAssembly.compile(await tool("link", ["-s", "-w", "/main.a"], linked.set("/main.a", object), signal));
 };
@@ -122,7 +138,8 @@ const keep = (source, module) => {
  * @type {(order: Order, write: (fd: number, data: Bytes) => void, signal: AbortSignal) => Promise<number>}
  */
 const run = async (order, write, signal) => {
-  const { args, env } = order, start = performance.now();
+  const { args, env } = order,
+    start = performance.now();
   const kept = recent.get(order.source);
   if (!kept && expected?.source !== order.source) expected?.stop.abort();
   const ready = kept ? Promise.resolve(kept) : expected?.stop.signal.aborted ? undefined : expected?.module;
@@ -136,9 +153,14 @@ const run = async (order, write, signal) => {
   const building = ready?.catch(() => build(order, signal)) ?? build(order, signal);
   /** @type {Promise<never>} an interrupt does not wait for downloads */
   const interrupted = new Promise((_, reject) => signal.addEventListener("abort", () => reject(signal.reason)));
-  const module = await Promise.race([building, interrupted]), built = performance.now();
+  const module = await Promise.race([building, interrupted]),
+    built = performance.now();
   keep(order.source, module);
-  const exit = await spawn({ module, argv: ["faultline", ...args ?? []], env: { GOGC: "400", ...env }, memory, copies }, write, signal);
+  const exit = await spawn(
+    { module, argv: ["faultline", ...(args ?? [])], env: { GOGC: "400", ...env }, memory, copies },
+    write,
+    signal,
+  );
   postMessage({ took: { ahead: Boolean(ready), build: built - start, run: performance.now() - built } });
   return exit;
 };

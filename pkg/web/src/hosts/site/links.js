@@ -12,7 +12,8 @@ const updateFor = async (paths) => {
   const unknown = paths.filter((path) => !isPublished(path));
   const latest = unknown.length > 0 ? await newerVersion() : undefined;
   if (!latest || !unknown.some((path) => isPublished(path, latest))) return;
-  const key = "faultline switch", step = `${manifest.version} ${latest.version}`;
+  const key = "faultline switch",
+    step = `${manifest.version} ${latest.version}`;
   if (sessionStorage.getItem(key) === step) return; // it did not help last time, and must not become a loop
   sessionStorage.setItem(key, step);
   await switchTo(latest);
@@ -22,7 +23,9 @@ const updateFor = async (paths) => {
 /** Returns the paths in the page's address, and removes them so that JupyterLite does not open them too early. */
 export const takeLinks = async () => {
   const address = new URL(location.href);
-  const paths = address.searchParams.getAll("path").filter(Boolean)
+  const paths = address.searchParams
+    .getAll("path")
+    .filter(Boolean)
     .map((path) => path.replace(/%2F/gi, "/").replace(/^\.?\/+/, "")); // some platforms encode a link twice
   await updateFor(paths).catch(reportError);
   address.searchParams.delete("path");
@@ -33,7 +36,11 @@ export const takeLinks = async () => {
 /** @type {(store: import("./store.js").Store, path: string) => Promise<void>} */
 const openLink = async (store, path) => {
   const file = /** @type {Content | null} */ (await store.contents.get(path, { content: false }).catch(() => null));
-  if (!file) return notify("link", `The link names ${path}, but this site has no such file. Check the link and the network, or ask your instructor whether it has been published.`);
+  if (!file)
+    return notify(
+      "link",
+      `The link names ${path}, but this site has no such file. Check the link and the network, or ask your instructor whether it has been published.`,
+    );
   if (file.type !== "directory") await store.show(path);
   await store.app.commands.execute("filebrowser:go-to-path", { path, dontShowBrowser: true });
 };
@@ -44,5 +51,6 @@ const openLink = async (store, path) => {
  */
 export const openLinked = async (store, paths) => {
   for (const path of paths) await openLink(store, path);
-  if (paths.length === 0 && ![...store.app.shell.widgets("main")].some((widget) => "context" in widget)) await store.app.commands.execute("faultline-home", {});
+  if (paths.length === 0 && ![...store.app.shell.widgets("main")].some((widget) => "context" in widget))
+    await store.app.commands.execute("faultline-home", {});
 };

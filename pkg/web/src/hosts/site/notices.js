@@ -5,7 +5,11 @@ import { button, html } from "../../dom.js";
 import { messageOf } from "../../errors.js";
 import { idle, news } from "./session.js";
 
-const list = html("section", { class: "faultline-notices jp-ThemedContainer", "aria-label": "Messages", "aria-live": "polite" });
+const list = html("section", {
+  class: "faultline-notices jp-ThemedContainer",
+  "aria-label": "Messages",
+  "aria-live": "polite",
+});
 document.body.append(list);
 
 /** @type {Map<string, HTMLElement>} by topic */
@@ -23,10 +27,12 @@ export const dismiss = (topic) => shown.get(topic)?.remove();
 export const notify = (topic, text, actions = {}) => {
   const notice = html("div", {}, html("p", {}, text));
   for (const [label, act] of Object.entries({ ...actions, Dismiss: () => {} })) {
-    notice.append(button(label, () => {
-      notice.remove();
-      attempt(act);
-    }));
+    notice.append(
+      button(label, () => {
+        notice.remove();
+        attempt(act);
+      }),
+    );
   }
   dismiss(topic);
   shown.set(topic, notice);
@@ -54,13 +60,19 @@ export const isWebKit = /AppleWebKit/.test(navigator.userAgent) && !/Chrom(e|ium
  */
 export const warnAfterStop = (save) => {
   if (!isWebKit) return;
-  notify("stop", "This browser cannot stop a cell that is in an endless loop: the loop goes on using the processor in the background. " +
-    "Reload the page to end it. If the computer stays busy, close this tab and open the course again.",
-  { "Save and reload": () => save().then(() => location.reload()) });
+  notify(
+    "stop",
+    "This browser cannot stop a cell that is in an endless loop: the loop goes on using the processor in the background. " +
+      "Reload the page to end it. If the computer stays busy, close this tab and open the course again.",
+    { "Save and reload": () => save().then(() => location.reload()) },
+  );
 };
 
 news.addEventListener("long output", async () => {
-  notify("output", "A cell has printed 64 KB, so it shows nothing more until it ends. If it is in an endless loop, press ■ to stop it.");
+  notify(
+    "output",
+    "A cell has printed 64 KB, so it shows nothing more until it ends. If it is in an endless loop, press ■ to stop it.",
+  );
   await idle();
   dismiss("output");
 });

@@ -24,12 +24,16 @@ export const keepOffline = async () => {
   navigator.serviceWorker.onmessage = ({ data }) => {
     if (data.scope === root.href) problem = data.problem;
   };
-  const { installing } = await navigator.serviceWorker.register(script).catch((cause) => { throw new Error(problem, { cause }); });
+  const { installing } = await navigator.serviceWorker.register(script).catch((cause) => {
+    throw new Error(problem, { cause });
+  });
   if (!installing) return;
-  await new Promise((resolve, reject) => installing.addEventListener("statechange", () => {
-    if (installing.state === "activated") resolve(undefined);
-    if (installing.state === "redundant") setTimeout(() => reject(new Error(problem)), 500); // the worker's message may come later
-  }));
+  await new Promise((resolve, reject) =>
+    installing.addEventListener("statechange", () => {
+      if (installing.state === "activated") resolve(undefined);
+      if (installing.state === "redundant") setTimeout(() => reject(new Error(problem)), 500); // the worker's message may come later
+    }),
+  );
   installing.postMessage("tidy");
 };
 
@@ -38,7 +42,7 @@ export const keepOffline = async () => {
  * quota. Returns whether there were any.
  */
 export const removeOfflineCopies = async () => {
-  const names = (await globalThis.caches?.keys() ?? []).filter((name) => name.startsWith("faultline "));
+  const names = ((await globalThis.caches?.keys()) ?? []).filter((name) => name.startsWith("faultline "));
   if (names.length === 0) return false;
   removed = true;
   for (const one of await navigator.serviceWorker.getRegistrations()) {

@@ -41,7 +41,7 @@ const spec = { name: "gonb", display_name: "Go (gonb)", language: "go", argv: []
 const refuseOverwriting = (contents) => {
   const rename = contents.rename.bind(contents);
   contents.rename = async (from, to) => {
-    if (from !== to && await contents.get(to, { content: false }).catch(() => null)) {
+    if (from !== to && (await contents.get(to, { content: false }).catch(() => null))) {
       // JupyterLab's dialogs read the status of a response.
       throw Object.assign(new Error(`${to} exists already: choose another name.`), { response: { status: 400 } });
     }
@@ -65,7 +65,7 @@ export const sitePlugin = async () => {
         const kernel = await client.getModel(id);
         return kernel instanceof Kernel ? kernel : undefined;
       };
-      const store = files = new Store(app, drive);
+      const store = (files = new Store(app, drive));
       const work = addWorkCommands(store, { menu, palette, browsers });
       placeUploads(store, work.load);
       watchOtherTabs(store);
@@ -80,9 +80,19 @@ export const sitePlugin = async () => {
       };
 
       const open = (/** @type {string} */ path) => app.commands.execute("docmanager:open", { path });
-      statusBar.registerStatusItem("faultline-bar", { item: new Widget({ node: bar }), align: "left", rank: 100, priority: 100 });
+      statusBar.registerStatusItem("faultline-bar", {
+        item: new Widget({ node: bar }),
+        align: "left",
+        rank: 100,
+        priority: 100,
+      });
       bar.addEventListener("click", () => open("about-this-page.md"));
-      statusBar.registerStatusItem("faultline-work", { item: new Widget({ node: work.status }), align: "left", rank: 99, priority: 101 });
+      statusBar.registerStatusItem("faultline-work", {
+        item: new Widget({ node: work.status }),
+        align: "left",
+        rank: 99,
+        priority: 101,
+      });
       app.restored.then(() => openLinked(store, linked)); // restoring the layout would hide a notebook that was opened earlier
     },
   };

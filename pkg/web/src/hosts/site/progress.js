@@ -13,9 +13,14 @@
  */
 export const nextHints = ({ name, hints, checkHints = {} }, asked, check, again) => {
   if (again) check = asked.step ?? "";
-  const isNew = asked.step !== check || again && asked.hints === 0;
+  const isNew = asked.step !== check || (again && asked.hints === 0);
   const step = Object.hasOwn(checkHints, check) ? { check, hint: checkHints[check], new: isNew } : undefined;
-  const first = (/** @type {number} */ count) => ({ exercise: name, total: hints.length, hints: hints.slice(0, count), ...step && { step } });
+  const first = (/** @type {number} */ count) => ({
+    exercise: name,
+    total: hints.length,
+    hints: hints.slice(0, count),
+    ...(step && { step }),
+  });
   if (step?.new) return [first(asked.hints), { ...asked, step: check }];
   if (hints.length === 0) throw new Error(`${name} has no general hints, but each failed check gives one`);
   if (again && asked.hints === 0) throw new Error(`no hint for ${name} has been given yet`);
@@ -30,7 +35,7 @@ export const nextHints = ({ name, hints, checkHints = {} }, asked, check, again)
  */
 export const nextExercise = (exercises) => {
   const left = exercises.filter(({ done }) => !done);
-  return left.reduce((latest, e) => (e.edited ?? 0) > (latest.edited ?? 0) ? e : latest, left[0])?.name ?? "";
+  return left.reduce((latest, e) => ((e.edited ?? 0) > (latest.edited ?? 0) ? e : latest), left[0])?.name ?? "";
 };
 
 /** @type {(share: number, points: number) => number} Rounds down, so that only a complete solution has all points. */

@@ -17,7 +17,10 @@ for (const { name, hints, steps } of cases.hints) {
       const [got, next] = ask();
       asked = next;
       assert.deepEqual(got.hints, hints.slice(0, want.given));
-      assert.deepEqual(got.step, want.step && { check: want.step, hint: checkHints[want.step], new: want.new ?? false });
+      assert.deepEqual(
+        got.step,
+        want.step && { check: want.step, hint: checkHints[want.step], new: want.new ?? false },
+      );
     }
   });
 }

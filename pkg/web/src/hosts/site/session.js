@@ -22,10 +22,12 @@ const host = () => {
     else if (data.took) performance.mark("faultline-cell", { detail: data.took });
     else open.get(data.ticket)?.(data.type, data.content);
   });
-  worker.addEventListener("error", (event) => { // the next request tries a new one
+  worker.addEventListener("error", (event) => {
+    // the next request tries a new one
     worker?.terminate();
     worker = undefined;
-    for (const hear of open.values()) hear("broken", { why: event.message?.replace(/^.*Error: /, "") ?? "its scripts could not be loaded" });
+    for (const hear of open.values())
+      hear("broken", { why: event.message?.replace(/^.*Error: /, "") ?? "its scripts could not be loaded" });
   });
   return worker;
 };
@@ -55,7 +57,7 @@ export class Session {
         }
         if (type === "broken") {
           const evalue = `The kernel has failed (${content.why}). Run the notebook again from its first cell.`;
-          publish("error", content = { ename: "failed", evalue, traceback: [evalue] });
+          publish("error", (content = { ename: "failed", evalue, traceback: [evalue] }));
         } else if (type !== "reply") return publish(type, content);
         open.delete(ticket);
         resolve({ status: "error", ...content });
@@ -64,9 +66,13 @@ export class Session {
     });
   }
 
-  interrupt() { worker?.postMessage({ kernel: this.#kernel }); }
+  interrupt() {
+    worker?.postMessage({ kernel: this.#kernel });
+  }
 
-  close() { worker?.postMessage({ kernel: this.#kernel, forGood: true }); }
+  close() {
+    worker?.postMessage({ kernel: this.#kernel, forGood: true });
+  }
 }
 
 /**

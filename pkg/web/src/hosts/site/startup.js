@@ -3,7 +3,8 @@
 /** @param {unknown} problem */
 const explain = (problem) => {
   if ("jupyterapp" in window || !/imported module|importing a module|MIME type/i.test(String(problem))) return;
-  document.body.textContent = "Faultline could not load its scripts. Check the network and reload the page. " +
+  document.body.textContent =
+    "Faultline could not load its scripts. Check the network and reload the page. " +
     "If that does not help, tell your instructor: the web server must send .js files with the type text/javascript.";
   document.body.style.cssText = "margin: 3em; font: 18px sans-serif";
 };

@@ -13,7 +13,7 @@ import { removeOfflineCopies } from "./offline.js";
 /** @typedef {Partial<import("@jupyterlab/services").Contents.IModel>} Model */
 
 /** @type {(widget: import("@lumino/widgets").Widget | null) => Context | undefined} */
-export const contextIn = (widget) => widget instanceof DocumentWidget ? widget.context : undefined;
+export const contextIn = (widget) => (widget instanceof DocumentWidget ? widget.context : undefined);
 
 /** @param {any} error */
 const isQuotaError = (error) => /quota/i.test(`${error?.name} ${error?.message}`);
@@ -25,9 +25,10 @@ const isQuotaError = (error) => /quota/i.test(`${error?.name} ${error?.message}`
  */
 export const inMemory = ({ path, model, contentsModel }) => ({
   path,
-  last_modified: !model.dirty && contentsModel?.last_modified || new Date().toISOString(),
-  ...model instanceof NotebookModel ? { type: "notebook", format: "json", content: model.toJSON() }
-    : { type: "file", format: contentsModel?.format === "base64" ? "base64" : "text", content: model.toString() },
+  last_modified: (!model.dirty && contentsModel?.last_modified) || new Date().toISOString(),
+  ...(model instanceof NotebookModel
+    ? { type: "notebook", format: "json", content: model.toJSON() }
+    : { type: "file", format: contentsModel?.format === "base64" ? "base64" : "text", content: model.toString() }),
 });
 
 /** Dispatches "change" after each write, and "full" when writes begin to fail for lack of space. */
@@ -46,17 +47,21 @@ export class Store extends EventTarget {
     this.app = app;
     this.contents = app.serviceManager.contents;
     this.#drive = drive;
-    const save = this.contents.save.bind(this.contents), createCheckpoint = drive.createCheckpoint.bind(drive);
-    this.#save = (/** @type {string} */ path, /** @type {Model | undefined} */ model) => this.#withRoom(() => save(path, model));
-    this.contents.save = (path, model) => this.#exclusively(path, async () => {
-      await this.#keepOtherTabsVersion(path, /** @type {Document} */ (model));
-      return this.#save(path, model);
-    });
+    const save = this.contents.save.bind(this.contents),
+      createCheckpoint = drive.createCheckpoint.bind(drive);
+    this.#save = (/** @type {string} */ path, /** @type {Model | undefined} */ model) =>
+      this.#withRoom(() => save(path, model));
+    this.contents.save = (path, model) =>
+      this.#exclusively(path, async () => {
+        await this.#keepOtherTabsVersion(path, /** @type {Document} */ (model));
+        return this.#save(path, model);
+      });
     // Opening a notebook makes a checkpoint, and must work without one.
-    drive.createCheckpoint = (path) => createCheckpoint(path).catch((error) => {
-      if (!isQuotaError(error)) throw error;
-      return { id: "0", last_modified: new Date().toISOString() };
-    });
+    drive.createCheckpoint = (path) =>
+      createCheckpoint(path).catch((error) => {
+        if (!isQuotaError(error)) throw error;
+        return { id: "0", last_modified: new Date().toISOString() };
+      });
     drive.fileChanged.connect(() => this.dispatchEvent(new Event("change")));
   }
 
@@ -64,7 +69,7 @@ export class Store extends EventTarget {
    * Runs work while no other tab writes to the path. Browsers offer locks only over https.
    * @type {<T>(path: string, work: () => Promise<T>) => Promise<T>}
    */
-  #exclusively = async (path, work) => navigator.locks ? navigator.locks.request(`faultline ${path}`, work) : work();
+  #exclusively = async (path, work) => (navigator.locks ? navigator.locks.request(`faultline ${path}`, work) : work());
 
   /**
    * Runs a write. If the storage is full, it gives up the offline copy and tries again.
@@ -80,13 +85,21 @@ export class Store extends EventTarget {
       } catch (cause) {
         if (!isQuotaError(cause)) throw cause;
         if (await removeOfflineCopies().catch(() => false)) {
-          notify("offline", "The browser's storage is full, so the offline copy of the course was removed to make room for your work. The site now needs a network connection.");
+          notify(
+            "offline",
+            "The browser's storage is full, so the offline copy of the course was removed to make room for your work. The site now needs a network connection.",
+          );
           retries = 5; // the browser takes a moment to count the free space
         }
         if (retries <= 0) {
           this.#setFull(true);
           // With this name, JupyterLab does not open a dialog of its own at every autosave.
-          throw Object.assign(new Error("The browser's storage is full. Choose File → Save All My Work, and then free some space.", { cause }), { name: "ModalCancelError" });
+          throw Object.assign(
+            new Error("The browser's storage is full. Choose File → Save All My Work, and then free some space.", {
+              cause,
+            }),
+            { name: "ModalCancelError" },
+          );
         }
         await new Promise((resolve) => setTimeout(resolve, 500));
       }
@@ -108,7 +121,9 @@ export class Store extends EventTarget {
   };
 
   /** Returns JupyterLite's table of files, in IndexedDB. The brackets reach a protected member and keep its type. */
-  #table() { return this.#drive["storage"]; }
+  #table() {
+    return this.#drive["storage"];
+  }
 
   /** Returns the open documents. */
   contexts() {
@@ -117,24 +132,30 @@ export class Store extends EventTarget {
   }
 
   /** @param {string} path */
-  contextOf(path) { return this.contexts().find((context) => context.path === path); }
+  contextOf(path) {
+    return this.contexts().find((context) => context.path === path);
+  }
 
   /** @param {string} path */
-  show(path) { return this.app.commands.execute("docmanager:open", { path }); }
+  show(path) {
+    return this.app.commands.execute("docmanager:open", { path });
+  }
 
   /**
    * Returns a file from the browser's storage, which has course notebooks only once they have been changed.
    * @param {string} path
    * @returns {Promise<Document | null>}
    */
-  async stored(path) { return (await this.#table()).getItem(path); }
+  async stored(path) {
+    return (await this.#table()).getItem(path);
+  }
 
   /**
    * Returns the stored version of an open document, if that is not the one it was read from.
    * @param {Context | undefined} context
    */
   async changedElsewhere(context) {
-    const stored = context && await this.stored(context.path);
+    const stored = context && (await this.stored(context.path));
     return stored && stored.last_modified !== context?.contentsModel?.last_modified ? stored : undefined;
   }
 
@@ -149,8 +170,10 @@ export class Store extends EventTarget {
 
   /** Returns the paths of all the student's files and folders, sorted. */
   async paths() {
-    const unsaved = this.contexts().filter(({ model }) => model.dirty).map(({ path }) => path);
-    return [...new Set([...await (await this.#table()).keys(), ...unsaved])].sort();
+    const unsaved = this.contexts()
+      .filter(({ model }) => model.dirty)
+      .map(({ path }) => path);
+    return [...new Set([...(await (await this.#table()).keys()), ...unsaved])].sort();
   }
 
   /** Stores all open documents that have changes. */
@@ -166,11 +189,13 @@ export class Store extends EventTarget {
    */
   async put({ path, type, format, content, last_modified }) {
     const folder = path.slice(0, Math.max(0, path.lastIndexOf("/")));
-    if (folder && !await this.contents.get(folder, { content: false }).catch(() => null)) {
+    if (folder && !(await this.contents.get(folder, { content: false }).catch(() => null))) {
       await this.put({ path: folder, type: "directory", format: "json", content: null, last_modified });
     }
     await this.#exclusively(path, async () => {
-      const saved = /** @type {Document} */ (await this.#save(path.replaceAll("%", "%25"), { name: baseName(path), type, format, content })); // JupyterLite decodes the path
+      const saved = /** @type {Document} */ (
+        await this.#save(path.replaceAll("%", "%25"), { name: baseName(path), type, format, content })
+      ); // JupyterLite decodes the path
       await this.#withRoom(async () => (await this.#table()).setItem(path, { ...saved, last_modified }));
     });
     const context = this.contextOf(path);
@@ -185,7 +210,7 @@ export class Store extends EventTarget {
    */
   async backUp(file) {
     for (const path of await this.paths()) {
-      const backup = path.startsWith(backupPrefix(file.path)) && await this.stored(path);
+      const backup = path.startsWith(backupPrefix(file.path)) && (await this.stored(path));
       if (backup && sameWriting(backup, file)) return path;
     }
     const path = backupPath(file.path);

@@ -12,9 +12,12 @@ import { inMemory } from "./store.js";
 const backUpBeforeRevert = (store, context) => {
   const revert = context.revert.bind(context);
   context.revert = async () => {
-    const stored = context.model.dirty && await store.changedElsewhere(context);
+    const stored = context.model.dirty && (await store.changedElsewhere(context));
     if (stored && !sameWriting(stored, inMemory(context))) {
-      store.tellOfBackup(`${baseName(context.path)} was replaced by another version. What you had written in this tab`, await store.backUp(inMemory(context)));
+      store.tellOfBackup(
+        `${baseName(context.path)} was replaced by another version. What you had written in this tab`,
+        await store.backUp(inMemory(context)),
+      );
     }
     return revert();
   };
@@ -26,7 +29,10 @@ export const watchOtherTabs = (store) => {
   channel.addEventListener("message", ({ data: { opened, alsoOpen } }) => {
     if (store.contextOf(opened)) channel.postMessage({ alsoOpen: opened });
     if (alsoOpen && store.contextOf(alsoOpen)) {
-      notify("tabs", `${baseName(alsoOpen)} is also open in another tab. If you edit it in both at the same time, one version becomes a backup.`);
+      notify(
+        "tabs",
+        `${baseName(alsoOpen)} is also open in another tab. If you edit it in both at the same time, one version becomes a backup.`,
+      );
     }
   });
   /** @type {WeakSet<object>} several views can share a context */
@@ -44,7 +50,7 @@ export const watchOtherTabs = (store) => {
   // A tab that the student returns to shows what was written elsewhere, which avoids most conflicts.
   addEventListener("focus", async () => {
     for (const context of store.contexts()) {
-      if (await store.changedElsewhere(context) && !context.model.dirty) await context.revert();
+      if ((await store.changedElsewhere(context)) && !context.model.dirty) await context.revert();
     }
   });
 };

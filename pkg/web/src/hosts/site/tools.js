@@ -7,8 +7,11 @@ import { mount } from "../../wasm/files.js";
 /** @type {Map<string, Bytes>} */
 const files = new Map();
 const memory = new WebAssembly.Memory({ initial: (176 << 20) >> 16 }); // enough to link a usual cell; it grows
-let used = false, printed = "";
-mount(files, (_, data) => { printed += new TextDecoder().decode(data); });
+let used = false,
+  printed = "";
+mount(files, (_, data) => {
+  printed += new TextDecoder().decode(data);
+});
 
 /** @type {(module: WebAssembly.Module, argv: string[], given: Map<string, Bytes>, signal: AbortSignal) => Promise<Bytes>} */
 const run = async (module, argv, given, signal) => {
@@ -20,7 +23,9 @@ const run = async (module, argv, given, signal) => {
   printed = "";
   let exit = 0;
   const go = Object.assign(new Go(), { argv, env: { GOGC: "off", GOMEMLIMIT: "300MiB" } }); // it ends before collecting would pay
-  go.exit = (code) => { exit = code; };
+  go.exit = (code) => {
+    exit = code;
+  };
   try {
     await go.run(await WebAssembly.instantiate(module, { gojs: { ...go.importObject.gojs, memory } }));
   } finally {

@@ -13,7 +13,8 @@ const interval = 10 * 60_000; // milliseconds between two checks
  */
 export const newerVersion = async () => {
   const latest = await fetch(new URL("version.json", root), { cache: "no-store", signal: AbortSignal.timeout(15_000) })
-    .then((response) => response.json()).catch(() => undefined);
+    .then((response) => response.json())
+    .catch(() => undefined);
   return latest?.files && latest.version !== manifest.version ? latest : undefined;
 };
 
@@ -23,7 +24,9 @@ export const newerVersion = async () => {
  */
 export const switchTo = async (latest) => {
   const registered = await registration();
-  const stored = await globalThis.caches?.match(new URL("version.json", root), { cacheName: `faultline ${root.href} ${latest.version}` });
+  const stored = await globalThis.caches?.match(new URL("version.json", root), {
+    cacheName: `faultline ${root.href} ${latest.version}`,
+  });
   if (stored && registered?.waiting) {
     await new Promise((resolve) => {
       navigator.serviceWorker.addEventListener("controllerchange", resolve);
@@ -31,10 +34,15 @@ export const switchTo = async (latest) => {
       registered.waiting?.postMessage("take over");
     });
   } else if (!stored || registered?.installing) {
-    if (!await newerVersion()) throw new Error("The new version could not be downloaded. Check the network, and reload the page.");
+    if (!(await newerVersion()))
+      throw new Error("The new version could not be downloaded. Check the network, and reload the page.");
     // The HTTP cache may hold the files that have changed. The old offline copy stays until the next one has reused it.
-    const changed = Object.keys(manifest.files).filter((file) => latest.files[file] && latest.files[file] !== manifest.files[file]);
-    await Promise.allSettled([...changed, "version.json"].map(async (file) => (await fetch(new URL(file, root), { cache: "reload" })).blob()));
+    const changed = Object.keys(manifest.files).filter(
+      (file) => latest.files[file] && latest.files[file] !== manifest.files[file],
+    );
+    await Promise.allSettled(
+      [...changed, "version.json"].map(async (file) => (await fetch(new URL(file, root), { cache: "reload" })).blob()),
+    );
     await registered?.unregister();
   }
   location.reload();
@@ -55,7 +63,7 @@ export const announceUpdates = (save) => {
         announced = ""; // announce it again if this fails
         await save();
         notify("update", "Updating…");
-        await switchTo(await newerVersion() ?? latest);
+        await switchTo((await newerVersion()) ?? latest);
       },
     });
     (await registration())?.update().catch(() => {}); // the next visit tries again

@@ -17,7 +17,7 @@ import { notify } from "./notices.js";
  */
 const choosePath = async (store, upload, place) => {
   const here = await store.current(place);
-  if (upload.path === place || !here || sameWriting(here, upload) || await isBlank(here)) return place;
+  if (upload.path === place || !here || sameWriting(here, upload) || (await isBlank(here))) return place;
   const { button } = await showDialog({
     title: `Replace your work on ${baseName(place)}?`,
     body: `This browser has different work on that exercise. If you replace it with ${baseName(upload.path)}, it is kept as a backup.`,
@@ -32,14 +32,19 @@ const placeFile = async (store, upload) => {
   const exercise = course.exercises.find(({ name }) => name === content?.metadata?.faultline?.exercise);
   const path = exercise ? await choosePath(store, upload, exercise.path) : upload.path;
   /** @type {Document} */
-  const file = { ...upload, path, ...content && { type: "notebook", format: "json", content } };
+  const file = { ...upload, path, ...(content && { type: "notebook", format: "json", content }) };
   const here = await store.current(path);
   if (here?.type === "directory") throw new Error(`${path} is a folder. Rename the file, and upload it again.`);
-  if (here && !sameWriting(here, file) && !await isBlank(here)) store.tellOfBackup(`The previous version of ${baseName(path)}`, await store.backUp(here));
+  if (here && !sameWriting(here, file) && !(await isBlank(here)))
+    store.tellOfBackup(`The previous version of ${baseName(path)}`, await store.backUp(here));
   await store.put(file);
   markDownloaded([file]);
   if (path === exercise?.path) {
-    notify(`upload ${path}`, `${baseName(upload.path)} is now your copy of ${path}. Press Verdict in it to record its points.`, { "Open it": () => store.show(path) });
+    notify(
+      `upload ${path}`,
+      `${baseName(upload.path)} is now your copy of ${path}. Press Verdict in it to record its points.`,
+      { "Open it": () => store.show(path) },
+    );
   }
   return path;
 };
@@ -49,7 +54,8 @@ const placeFile = async (store, upload) => {
  * @param {(archive: unknown, name: string) => Promise<void>} loadWork
  */
 export const placeUploads = (store, loadWork) => {
-  const { contents } = store, save = contents.save;
+  const { contents } = store,
+    save = contents.save;
   /** @type {Map<string, string>} the bytes so far of uploads that arrive in chunks */
   const partial = new Map();
   /** @type {Promise<unknown>} several files may be dropped together, and may be the same exercise */
@@ -57,15 +63,17 @@ export const placeUploads = (store, loadWork) => {
   contents.save = async (path, model) => {
     const { name, format, content, chunk } = /** @type {Content} */ (model);
     if (!name || format !== "base64") return save(path, model); // not from the list of files
-    const bytes = (chunk && chunk !== 1 && partial.get(path) || "") + atob(content ?? "");
+    const bytes = ((chunk && chunk !== 1 && partial.get(path)) || "") + atob(content ?? "");
     partial.set(path, bytes);
     if (chunk > 0) return /** @type {Saved} */ ({ name, path }); // the last chunk is -1
     partial.delete(path);
     const upload = { path, type: "file", format, content: btoa(bytes), last_modified: new Date().toISOString() };
     const value = /\.ipynb$/i.test(path) ? undefined : jsonOf(upload);
-    const placed = turn.then(async () => value?.faultline_work
-      ? loadWork(value, name).then(() => /** @type {Saved} */ ({ name, path, type: "file" }))
-      : contents.get(await placeFile(store, upload), { content: false }));
+    const placed = turn.then(async () =>
+      value?.faultline_work
+        ? loadWork(value, name).then(() => /** @type {Saved} */ ({ name, path, type: "file" }))
+        : contents.get(await placeFile(store, upload), { content: false }),
+    );
     turn = placed.catch(() => {});
     return placed;
   };

@@ -33,7 +33,9 @@ export class WorkStatus {
     });
     addEventListener("storage", () => this.update()); // another tab has downloaded something
     addEventListener("focus", () => this.update());
-    navigator.storage?.persisted?.().then((persistent) => { this.#persistent = persistent; });
+    navigator.storage?.persisted?.().then((persistent) => {
+      this.#persistent = persistent;
+    });
     this.#draw();
     this.update();
   }
@@ -50,7 +52,9 @@ export class WorkStatus {
   }
 
   /** Safari's seven days apply whatever it answers about persistence. */
-  get #mayDiscard() { return isWebKit || !this.#persistent; }
+  get #mayDiscard() {
+    return isWebKit || !this.#persistent;
+  }
 
   /** Asks only once there is work to keep, because Firefox passes the question on to the student. */
   async #askToPersist() {
@@ -68,20 +72,28 @@ export class WorkStatus {
 
   #explanation() {
     if (this.#store.full) {
-      return "The browser's storage is full, so your latest changes exist only in this tab. Save all your work to a file now. " +
-        "Then free some disk space or delete files that you no longer need; the page keeps trying to store your changes.";
+      return (
+        "The browser's storage is full, so your latest changes exist only in this tab. Save all your work to a file now. " +
+        "Then free some disk space or delete files that you no longer need; the page keeps trying to store your changes."
+      );
     }
-    const risk = isWebKit ? "Safari, like all browsers on an iPhone or iPad, deletes it after seven days without a visit to this site."
-      : this.#persistent ? "It is deleted if you clear the browser's data."
+    const risk = isWebKit
+      ? "Safari, like all browsers on an iPhone or iPad, deletes it after seven days without a visit to this site."
+      : this.#persistent
+        ? "It is deleted if you clear the browser's data."
         : "The browser may discard it when the disk is nearly full, and does so when you clear its data or close a private window.";
     return `Your work is stored only in this browser. ${risk} Save it to a file at the end of each session.`;
   }
 
   #draw() {
-    const count = this.#count, { full } = this.#store;
-    const changes = count === 0 ? "My work" : `${count === 1 ? "1 changed file" : `${count} changed files`} not downloaded`;
+    const count = this.#count,
+      { full } = this.#store;
+    const changes =
+      count === 0 ? "My work" : `${count === 1 ? "1 changed file" : `${count} changed files`} not downloaded`;
     const risk = !this.#mayDiscard ? "" : isWebKit ? " (Safari keeps it 7 days)" : " (the browser may discard it)";
-    this.node.textContent = full ? "Not saved: the browser's storage is full" : changes + (count > 1 ? risk.replace(" it", " them") : risk);
+    this.node.textContent = full
+      ? "Not saved: the browser's storage is full"
+      : changes + (count > 1 ? risk.replace(" it", " them") : risk);
     this.node.title = this.#explanation();
     this.node.classList.toggle("faultline-at-risk", full || count > 0);
   }
