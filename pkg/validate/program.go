@@ -39,7 +39,7 @@ func FaultlineSubmission() faultlineExercise.Submission {
 // those that mutant.Verb says. Without arguments it prints the answers of all.
 func program(dir, task string, numbers []int) []byte {
 	var b strings.Builder
-	fmt.Fprintf(&b, "package main\n\nimport (\n\t\"encoding/json\"\n\t\"os\"\n\t\"strconv\"\n\n\t\"github.com/faultline-go/faultline/pkg/check\"\n\t\"github.com/faultline-go/faultline/pkg/exercise\"\n\t%q\n\ttask %q\n\n", mutantPackage, task)
+	fmt.Fprintf(&b, "package main\n\nimport (\n\t\"encoding/json\"\n\t\"os\"\n\t\"runtime/debug\"\n\t\"strconv\"\n\n\t\"github.com/faultline-go/faultline/pkg/check\"\n\t\"github.com/faultline-go/faultline/pkg/exercise\"\n\t%q\n\ttask %q\n\n", mutantPackage, task)
 	for _, n := range numbers {
 		fmt.Fprintf(&b, "\t%q\n", "github.com/faultline-go/faultline/.faultline/validate/"+dir+"/"+folderOf(n))
 	}
@@ -75,6 +75,7 @@ func say(result any) {
 }
 
 func main() {
+	debug.SetGCPercent(400) // the process is short-lived
 	if len(os.Args) == 1 {
 		record()
 		return
