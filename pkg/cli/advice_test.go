@@ -8,11 +8,14 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // TestAdviceNamesTheInstalledProgram: a reader who has installed faultline has no
 // clone, so "go run ." would not work.
 func TestAdviceNamesTheInstalledProgram(t *testing.T) {
+	sample.Long(t)
 	self, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)

@@ -19,10 +19,12 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade/feedback"
 	"github.com/faultline-go/faultline/pkg/internal/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 func TestPointsByHandSurviveAForgottenFlag(t *testing.T) {
+	sample.Long(t)
 	o := office{t, t.TempDir()}
 	for _, student := range []string{"a", "b"} {
 		o.write("in/"+student+"/04b.ipynb", `{"nbformat": 4, "nbformat_minor": 4, "metadata": {}, "cells": []}`)
@@ -46,6 +48,7 @@ func TestPointsByHandSurviveAForgottenFlag(t *testing.T) {
 }
 
 func TestCourseFileInTheClone(t *testing.T) {
+	sample.Long(t)
 	o := office{t, changedClone(t, "")}
 	t.Chdir(o.dir)
 	o.write("course.yaml", "secret: "+termSecret+"\nexercises:\n  03a: {points: 20}\n")
@@ -128,6 +131,7 @@ func TestRightVersionsAreCompared(t *testing.T) {
 
 // TestGradingLibrariesStayOutOfCells allows them only in packages for grading a class.
 func TestGradingLibrariesStayOutOfCells(t *testing.T) {
+	sample.Long(t)
 	allowed := []string{"pkg/internal/table", "pkg/internal/coursefile", "pkg/internal/gradebook", "pkg/grade/class", "pkg/grade/feedback", "pkg/cli"}
 	for importer, imports := range importsOf(t) {
 		for _, path := range imports {

@@ -18,6 +18,7 @@ import (
 
 func clusterSession(t *testing.T, input string, args ...string) string {
 	t.Helper()
+	sample.Long(t)
 	var out strings.Builder
 	cmd := newCluster()
 	cmd.SilenceUsage = true
@@ -71,6 +72,7 @@ func TestClusterSuppliesPartners(t *testing.T) {
 }
 
 func TestClusterSaysWhatItCannotRun(t *testing.T) {
+	sample.Long(t)
 	for want, args := range map[string][]string{
 		"name one thing to run":       {},
 		"also takes a protocol (raft": {"rafd"},
@@ -87,6 +89,7 @@ func TestClusterSaysWhatItCannotRun(t *testing.T) {
 
 // The nodes inherit the console's standard error, so that pipe ends only when all have exited.
 func TestClusterLeavesNoProcessBehind(t *testing.T) {
+	sample.Long(t)
 	program := filepath.Join(t.TempDir(), "network")
 	if out, err := exec.Command("go", "build", "-o", program, "../../examples/network").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)

@@ -17,6 +17,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/internal/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // embeddedIn returns the files that `go build` embeds in the program at root.
@@ -48,6 +49,7 @@ var (
 
 // TestEmbeddedSources compares what embedded.go lists with what a class gets.
 func TestEmbeddedSources(t *testing.T) {
+	sample.Long(t)
 	embedded, size := embeddedIn(t, clone), 0
 	for name, file := range embedded {
 		size += len(file.Data)

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -16,6 +17,7 @@ import (
 // command line, and returns what that said and the notebook afterwards.
 func execNotebook(t *testing.T, source string, flags ...string) (code int, said string, after *notebook.Notebook) {
 	t.Helper()
+	sample.Long(t)
 	path := filepath.Join(t.TempDir(), "one.ipynb")
 	n := &notebook.Notebook{FormatMinor: 5, Cells: []*notebook.Cell{{Type: notebook.Code, ID: "a", Source: source}}}
 	if err := n.Write(path); err != nil {
@@ -52,6 +54,7 @@ func TestExec(t *testing.T) {
 }
 
 func TestExecMisuse(t *testing.T) {
+	sample.Long(t)
 	for _, args := range [][]string{
 		{"exec"},
 		{"exec", "--timeout", "0s", "x.ipynb"},

@@ -12,12 +12,14 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/experiment"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/zoo"
 )
 
 // buildOwnProgram builds examples/commands as a module of its own, without the network, and
 // with two packages called raft. It returns the module's folder, which holds the program mine.
 func buildOwnProgram(t *testing.T) string {
+	sample.Long(t)
 	dir := t.TempDir()
 	clone, err := filepath.Abs("../..")
 	if err != nil {

@@ -11,6 +11,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -18,6 +19,7 @@ import (
 // with wrong, its bank forgets to sync.
 func submission(t *testing.T, name string, wrong bool) string {
 	t.Helper()
+	sample.Long(t)
 	n, err := notebook.Read("../../solutions/03a-exactly-once.ipynb")
 	if err != nil {
 		t.Fatal(err)
@@ -116,6 +118,7 @@ func TestGradeJSON(t *testing.T) {
 
 // TestGradescopeAlwaysWritten grades what cannot be graded.
 func TestGradescopeAlwaysWritten(t *testing.T) {
+	sample.Long(t)
 	dir := t.TempDir()
 	bad, results := filepath.Join(dir, "03a-exactly-once.ipynb"), filepath.Join(dir, "results.json")
 	if err := os.WriteFile(bad, []byte("{"), 0o644); err != nil {

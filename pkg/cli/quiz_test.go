@@ -14,6 +14,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -42,6 +43,7 @@ func (o office) solvedQuiz(s quiz.Student) string {
 }
 
 func TestAGradedQuiz(t *testing.T) {
+	sample.Long(t)
 	o := office{t, t.TempDir()}
 	anna := quiz.Student{ID: "17", Name: "Anna Berg", Email: "anna@example.org"}
 	o.write("class.csv", "id;name;email\n17;Berg, Anna;anna@example.org\n18;Ben Cole;ben@example.org\n")
@@ -111,6 +113,7 @@ func TestQuizRefusesMisuse(t *testing.T) {
 }
 
 func TestThePracticeQuizIsAnExercise(t *testing.T) {
+	sample.Long(t)
 	o := office{t, t.TempDir()}
 	card, _ := o.run(0, "grade "+clone+"/solutions/00a-quiz.ipynb --secret any --gradescope @/results.json")
 	o.has(card, "100 of 100 points")
@@ -121,6 +124,7 @@ func TestThePracticeQuizIsAnExercise(t *testing.T) {
 
 // An instructor who upgrades in mid-term is told when a new exercise enters the grades.
 func TestAnAddedExerciseDoesNotCountSilently(t *testing.T) {
+	sample.Long(t)
 	const note = "exercises that earlier versions of Faultline did not have: 00a."
 	o := office{t, t.TempDir()}
 	for _, student := range []string{"anna", "ben"} {

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 const readmePath = "../../README.md"
@@ -67,6 +69,7 @@ func TestReadmeFigures(t *testing.T) {
 // TestDocsShowWhatExamplesPrint runs every program in examples/. Some page must show its
 // command and its output in a console block.
 func TestDocsShowWhatExamplesPrint(t *testing.T) {
+	sample.Long(t)
 	for _, source := range matchingFiles(t, "../../examples/*/main.go") {
 		// Reading the source also keeps go test from reusing a result after the example has changed.
 		if text := readText(t, source); strings.Contains(text, `/pkg/realnet"`) || strings.Contains(text, `/pkg/cli"`) {

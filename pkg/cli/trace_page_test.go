@@ -9,6 +9,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/cluster"
 	"github.com/faultline-go/faultline/pkg/internal/cluster/fields"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // played returns the recording in the page that a command writes.
@@ -36,6 +37,7 @@ func TestPagesPlayTheSelection(t *testing.T) {
 }
 
 func TestZooPageOpensAtTheViolation(t *testing.T) {
+	sample.Long(t)
 	for _, flags := range []string{"", " --short"} {
 		r := played(t, "zoo raft/votes-twice"+flags)
 		if r.Failure == nil || r.Open != r.Failure.Frame || r.Frames[r.Open].At > r.Failure.At || r.Failure.Text == "" {

@@ -8,10 +8,13 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/zoo"
 )
 
+// The table and the JSON come from two runs of all mutants, which must agree.
 func TestZooListsAndCatchesAll(t *testing.T) {
+	sample.Long(t)
 	code, out, errs := call("zoo")
 	if code != 0 || errs != "" {
 		t.Fatalf("exit %d: %s", code, errs)
@@ -21,16 +24,14 @@ func TestZooListsAndCatchesAll(t *testing.T) {
 			t.Errorf("no %q in:\n%s", want, out)
 		}
 	}
-	if _, again, _ := call("zoo"); again != out {
-		t.Errorf("the second time it says\n%s\nand the first time it said\n%s", again, out)
-	}
-}
-
-func TestZooJSON(t *testing.T) {
-	code, out, errs := call("zoo", "--json")
+	code, asJSON, errs := call("zoo", "--json")
 	var list []sighting
-	if err := json.Unmarshal([]byte(out), &list); err != nil || code != 0 {
+	if err := json.Unmarshal([]byte(asJSON), &list); err != nil || code != 0 {
 		t.Fatalf("exit %d, %v: %s", code, err, errs)
+	}
+	var again strings.Builder
+	if err := writeSightings(&again, list); err != nil || again.String() != out {
+		t.Errorf("the second time it says\n%s\nand the first time it said\n%s(%v)", &again, out, err)
 	}
 	if len(list) != len(zoo.All()) {
 		t.Errorf("%d mutants of %d", len(list), len(zoo.All()))
@@ -45,6 +46,7 @@ func TestZooJSON(t *testing.T) {
 // TestZooStory: what is told of one mutant, and that the drawing it proposes
 // can be made.
 func TestZooStory(t *testing.T) {
+	sample.Long(t)
 	code, out, errs := call("zoo", "raft/vote-not-persisted")
 	if code != 0 {
 		t.Fatalf("exit %d: %s", code, errs)

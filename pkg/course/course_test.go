@@ -39,25 +39,21 @@ func TestAHundredPointsEach(t *testing.T) {
 	}
 }
 
-// sampled says whether an exercise is tried. One with nodes and one with questions
-// stand for all, which .ci/full tries.
-func sampled(e *exercise.Exercise) bool {
-	return sample.All() && !quiz.Is(e) || e.Name == "04b-lamport-clock" || e.Name == "13b-double-spend"
-}
+// withCode returns the exercises other than the quiz.
+func withCode() []*exercise.Exercise { return slices.DeleteFunc(slices.Clone(Exercises), quiz.Is) }
 
 // TestExercisesAreFinished tries exercises on their right and wrong versions, natively
 // and with the public seeds.
 func TestExercisesAreFinished(t *testing.T) {
+	sample.Long(t)
 	root := "../.."
 	g, err := grade.Open(t.Context(), root, Exercises)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range Exercises {
-		if !sampled(e) {
-			continue
-		}
+	for _, e := range sample.One(t, withCode()) {
 		t.Run(e.Name, func(t *testing.T) {
+			t.Parallel() // a validation uses only one core while it links and compares
 			report, err := validate.Exercise(t.Context(), root, g, e, validate.Options{Seeds: 50})
 			if err != nil {
 				t.Fatal(err)

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -16,9 +17,10 @@ import (
 )
 
 // TestSecret: whatever the secret, a solution earns everything, and a submission
-// that has learnt the public answers by heart fails the questions. Two exercises
-// stand for all, which .ci/full tries.
+// that has learnt the public answers by heart fails the questions. The sample has
+// one exercise with questions and one without.
 func TestSecret(t *testing.T) {
+	sample.Long(t)
 	const root = "../.."
 	words := []string{"amber"}
 	if sample.All() {
@@ -37,10 +39,9 @@ func TestSecret(t *testing.T) {
 		}
 		return reports[0].Checks
 	}
-	for _, e := range Exercises {
-		if !sampled(e) {
-			continue
-		}
+	asking := slices.DeleteFunc(withCode(), func(e *exercise.Exercise) bool { return !e.Asks() })
+	others := slices.DeleteFunc(withCode(), (*exercise.Exercise).Asks)
+	for _, e := range slices.Concat(sample.One(t, asking), sample.One(t, others)) {
 		t.Run(e.Name, func(t *testing.T) {
 			for _, word := range words {
 				for _, c := range judged(t, filepath.Join(root, release.Solutions, e.Name+release.NotebookFile), word) {

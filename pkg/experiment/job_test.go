@@ -11,6 +11,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 var update = flag.Bool("update", false, "write the golden files instead of comparing")
@@ -42,6 +44,7 @@ func output(t *testing.T, j Job) string {
 
 // TestSameAnswerOnAnyNumberOfCores runs one job at GOMAXPROCS 1 and 8.
 func TestSameAnswerOnAnyNumberOfCores(t *testing.T) {
+	sample.Long(t)
 	for _, e := range All() {
 		j := Job{Experiment: e, Runs: 10, Seed: 7}
 		before := runtime.GOMAXPROCS(1)

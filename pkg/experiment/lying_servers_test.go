@@ -1,11 +1,16 @@
 package experiment
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+)
 
 // TestLyingServers: one voice is believed whatever it says; where servers check
 // each other a third of liars achieves nothing, and half of them what they want
 // or a standstill.
 func TestLyingServers(t *testing.T) {
+	sample.Long(t)
 	for _, algorithm := range []string{"raft", "paxos"} {
 		r := run(t, "lying-servers", Set{"algorithm": algorithm}, 10)
 		if r.Mean("believed") < .9 || r.Mean("spoilt") != 1 {

@@ -4,12 +4,14 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/experiment"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // TestDuel: proposers who always wait equally long interrupt each other for
 // ever (Lamport 2001, §2.4); some randomness ends it, and the rule about the
 // highest number keeps them in agreement whatever is lost.
 func TestDuel(t *testing.T) {
+	sample.Long(t)
 	for _, c := range []struct {
 		set               experiment.Set
 		decided, disagree bool

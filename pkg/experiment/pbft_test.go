@@ -1,6 +1,10 @@
 package experiment
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+)
 
 // TestPBFTIsQuadratic: 2n(n − 1) messages, whatever the delays; five delays from
 // client to client, three of them between the servers (Castro and Liskov 1999,
@@ -40,6 +44,7 @@ func TestMuteLeadersCostTime(t *testing.T) {
 // convicted; where 2f + 1 are, they cannot, but can stop everybody. f of 3f + 1
 // can do neither.
 func TestAThird(t *testing.T) {
+	sample.Long(t)
 	for f := 1; f <= 2; f++ {
 		for _, c := range []struct {
 			nodes, quorum int

@@ -17,6 +17,7 @@ import (
 )
 
 func TestEveryGameOpensInACluster(t *testing.T) {
+	sample.Long(t)
 	for _, name := range append(Names(), "nakamoto") {
 		spec, err := clusterSpec(name)
 		if err != nil {
@@ -142,6 +143,7 @@ func TestTheGeneratedTestFails(t *testing.T) {
 // The cluster has moves that play lacks, and its clients may abandon an operation.
 // None of that may make a correct protocol look wrong.
 func TestCorrectProtocolsSurviveRandomMoves(t *testing.T) {
+	sample.Long(t)
 	seeds := uint64(2)
 	if sample.All() {
 		seeds = 25

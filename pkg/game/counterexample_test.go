@@ -1,8 +1,13 @@
 package game
 
-import "testing"
+import (
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+)
 
 func TestCounterexampleOpensAtTheViolation(t *testing.T) {
+	sample.Long(t)
 	r, err := counterexample("raft/votes-twice")
 	if err != nil {
 		t.Fatal(err)

@@ -91,6 +91,7 @@ func worth(source string, points float64) *notebook.Cell {
 
 // TestFiles offers things that are no notebooks.
 func TestFiles(t *testing.T) {
+	sample.Long(t)
 	dir := t.TempDir()
 	at := func(name string) string { return filepath.Join(dir, name) }
 	write := func(name, text string) {

@@ -16,6 +16,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/exactlyonce"
 	"github.com/faultline-go/faultline/pkg/exercise/version"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )
@@ -41,6 +42,7 @@ var repository = func() string {
 
 func grader(t testing.TB) *Grader {
 	t.Helper()
+	sample.Long(t)
 	g, err := Open(t.Context(), repository, known)
 	if err != nil {
 		t.Fatal(err)

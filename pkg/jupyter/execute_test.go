@@ -39,7 +39,7 @@ func TestFailingCellsFail(t *testing.T) {
 		"killed":        {"%%\nsyscall.Kill(os.Getpid(), syscall.SIGKILL)", "signal: killed"},
 		"compile error": {"%%\nnosuch.Thing()", "does not compile: line 2: undefined: nosuch"},
 		"test":          {"%test\nfunc TestNo(t *testing.T) { t.Fatal(\"no\") }", "exit status 1"},
-		"time-out":      {"%%\nfmt.Println(\"on and on\")\nfor {\n}", "still running after 5 seconds"},
+		"time-out":      {"%%\nfmt.Println(\"on and on\")\nfor {\n\ttime.Sleep(time.Second)\n}", "still running after 5 seconds"},
 	} {
 		t.Run(name, func(t *testing.T) {
 			if name != "panic" && name != "killed" && name != "time-out" {
@@ -146,15 +146,9 @@ func TestInterruptLeavesNothingRunning(t *testing.T) {
 	ctx, cancel := context.WithCancel(t.Context())
 	defer cancel()
 	go func() {
-		for range 600 {
-			if pidOf(pidFile) != 0 {
-				break
-			}
-			time.Sleep(50 * time.Millisecond)
-		}
+		within(CellTimeout, func() bool { return pidOf(pidFile) != 0 })
 		cancel()
 	}()
-	start := time.Now()
 	_, err := Execute(ctx, h, path, ExecOptions{})
 	if !errors.Is(err, context.Canceled) {
 		t.Errorf("got %v, want the interrupt", err)
@@ -163,14 +157,9 @@ func TestInterruptLeavesNothingRunning(t *testing.T) {
 	if pid == 0 {
 		t.Fatal("the cell never ran")
 	}
-	for range 100 {
-		if err := syscall.Kill(pid, 0); err != nil {
-			t.Logf("all gone after %v", time.Since(start).Round(time.Millisecond))
-			return
-		}
-		time.Sleep(50 * time.Millisecond)
+	if !within(5*time.Second, func() bool { return syscall.Kill(pid, 0) != nil }) {
+		t.Errorf("the cell's program %d still runs", pid)
 	}
-	t.Errorf("the cell's program %d still runs", pid)
 }
 
 func TestBadNotebooks(t *testing.T) {

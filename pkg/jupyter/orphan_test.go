@@ -29,7 +29,7 @@ func TestKilledRunnerLeavesNothingRunning(t *testing.T) {
 	if err := cmd.Start(); err != nil {
 		t.Fatal(err)
 	}
-	if !within(30*time.Second, func() bool { return pidOf(pidFile) != 0 }) {
+	if !within(CellTimeout, func() bool { return pidOf(pidFile) != 0 }) {
 		t.Error("the cell never ran")
 	}
 	_ = cmd.Process.Kill()

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	_ "github.com/faultline-go/faultline/pkg/internal/updateflag"
 	"github.com/faultline-go/faultline/pkg/jupyter/sessiontest"
 )
@@ -109,6 +110,7 @@ var setUp struct {
 // that needs it.
 func readyHome(t testing.TB) Home {
 	t.Helper()
+	sample.Long(t)
 	setUp.once.Do(func() {
 		if setUp.home, setUp.err = FindHere(); setUp.err == nil {
 			setUp.err = Setup(t.Context(), setUp.home, os.Stderr)

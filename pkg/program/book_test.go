@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/program"
 	"github.com/faultline-go/faultline/pkg/program/toolchain"
 )
@@ -14,6 +15,10 @@ import (
 // packages are those of the standard library.
 func packages(t testing.TB) program.Packages {
 	t.Helper()
+	sample.Long(t)
+	if opened != nil {
+		return opened
+	}
 	goCmd, err := exec.LookPath("go")
 	if err != nil {
 		t.Fatal(err)
@@ -23,12 +28,15 @@ func packages(t testing.TB) program.Packages {
 		t.Fatal(err)
 	}
 	none := func(context.Context) ([]string, error) { return nil, nil }
-	tools, err := toolchain.Open(t.Context(), toolchain.Options{Go: goCmd, Root: root, Index: filepath.Join(t.TempDir(), "index"), Packages: none})
+	opened, err = toolchain.Open(t.Context(), toolchain.Options{Go: goCmd, Root: root, Index: filepath.Join(t.TempDir(), "index"), Packages: none})
 	if err != nil {
 		t.Fatal(err)
 	}
-	return tools
+	return opened
 }
+
+// opened is the toolchain that the tests share, since opening one runs the go command three times.
+var opened *toolchain.Toolchain
 
 // What a book says of cells in a live kernel is in pkg/jupyter's sessions; here
 // is what they cannot show.

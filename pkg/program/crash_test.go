@@ -9,6 +9,8 @@ import (
 	"strconv"
 	"strings"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 var crashing = []struct{ body, message, printed, frames string }{
@@ -44,6 +46,7 @@ func crasher(t *testing.T) string {
 
 // TestCrash runs programs that end badly, and reads what Go says of them.
 func TestCrash(t *testing.T) {
+	sample.Long(t)
 	exe := crasher(t)
 	for i, c := range crashing {
 		var printed strings.Builder

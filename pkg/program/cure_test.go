@@ -16,6 +16,8 @@ import (
 	"golang.org/x/tools/go/analysis/passes/inspect"
 	"golang.org/x/tools/go/analysis/passes/stringintconv"
 	"golang.org/x/tools/go/ast/inspector"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // simSource stands in for the simulator: the part that cells of a beginner touch.
@@ -54,10 +56,15 @@ type cellCompiler struct {
 	sim   *types.Package
 }
 
+// The tests share one importer, which checks each package of the standard library once.
+var (
+	cellFiles  = token.NewFileSet()
+	fromSource = importer.ForCompiler(cellFiles, "source", nil)
+)
+
 func newCellCompiler(t *testing.T) *cellCompiler {
 	t.Helper()
-	c := &cellCompiler{files: token.NewFileSet()}
-	c.std = importer.ForCompiler(c.files, "source", nil)
+	c := &cellCompiler{files: cellFiles, std: fromSource}
 	file, err := parser.ParseFile(c.files, "sim.go", simSource, 0)
 	if err != nil {
 		t.Fatal(err)
@@ -143,6 +150,7 @@ func (c *cellCompiler) complaint(t *testing.T, source string) (message string, l
 type slipped struct{ cell, message, cure string }
 
 func TestCure(t *testing.T) {
+	sample.Long(t)
 	compiler := newCellCompiler(t)
 	for _, s := range slices.Concat(syntaxSlipped, blocksSlipped, namesSlipped, typesSlipped, numbersSlipped, processSlipped, clearAlready) {
 		message, line, column := compiler.complaint(t, s.cell)
@@ -157,6 +165,7 @@ func TestCure(t *testing.T) {
 
 // A kernel may not know the column of what the type checker says.
 func TestCureNeedsNoColumnOfTypes(t *testing.T) {
+	sample.Long(t)
 	compiler := newCellCompiler(t)
 	for _, s := range slices.Concat(namesSlipped, typesSlipped, numbersSlipped, processSlipped) {
 		message, line, _ := compiler.complaint(t, s.cell)

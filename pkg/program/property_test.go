@@ -14,6 +14,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // TestRealFilesKeepTheirSyntaxTrees puts this module's own files into cells, and
@@ -21,6 +23,7 @@ import (
 // commands stand between the declarations. One function of each file is also read as
 // the code below %%. With FAULTLINE_FULL it takes every file instead of a sample.
 func TestRealFilesKeepTheirSyntaxTrees(t *testing.T) {
+	sample.Long(t)
 	const seed = 1
 	random := rand.New(rand.NewPCG(seed, 0))
 	doubtful := 0

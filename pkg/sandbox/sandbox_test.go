@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // repo is the folder of our go.mod.
@@ -20,6 +22,7 @@ func repo(t testing.TB) string {
 
 func workshop(t testing.TB) *Workshop {
 	t.Helper()
+	sample.Long(t)
 	w, err := Open(t.Context(), repo(t))
 	if err != nil {
 		t.Fatal(err)

@@ -10,6 +10,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // forbidden are functions whose result differs between runs or machines.
@@ -47,6 +49,7 @@ func parsePackage(t *testing.T) (*token.FileSet, []*ast.File) {
 // goroutine, no global random source, no range over a map, and no function of
 // math whose last bit depends on the machine.
 func TestSourceIsDeterministic(t *testing.T) {
+	sample.Long(t)
 	files, list := parsePackage(t)
 	info := types.Info{Types: map[ast.Expr]types.TypeAndValue{}}
 	config := types.Config{Importer: importer.ForCompiler(files, "source", nil)}
@@ -94,6 +97,7 @@ func TestSourceIsDeterministic(t *testing.T) {
 // A product that is added to something must be converted first: the compiler
 // of some machines would fuse the two and round once instead of twice.
 func TestSourceForbidsFusedMultiplyAdd(t *testing.T) {
+	sample.Long(t)
 	files, list := parsePackage(t)
 	info := types.Info{Types: map[ast.Expr]types.TypeAndValue{}}
 	config := types.Config{Importer: importer.ForCompiler(files, "source", nil)}

@@ -209,6 +209,7 @@ func TestNoExerciseIsRefused(t *testing.T) {
 }
 
 func judges(t *testing.T, root string) (*grade.Grader, *toolchain.Toolchain) {
+	sample.Long(t)
 	grader, err := grade.Open(t.Context(), root, judged)
 	if err != nil {
 		t.Fatal(err)

@@ -21,6 +21,7 @@ var (
 // the right protocol passes with that seed; that the run's schedule, kept as
 // data, still gives the same run.
 func TestMutantsAreCaught(t *testing.T) {
+	sample.Long(t)
 	for _, m := range zoo.All() {
 		t.Run(m.Protocol+"/"+m.Name, func(t *testing.T) {
 			report, verdict, err := m.Caught()
@@ -64,6 +65,7 @@ func replayed(t *testing.T, m zoo.Mutant, report trial.Report) {
 // TestSeedsAreTheLowest: a mutant's seed is how many runs it takes to find the
 // mistake. Those with high seeds are left to .ci/full.
 func TestSeedsAreTheLowest(t *testing.T) {
+	sample.Long(t)
 	for _, m := range zoo.All() {
 		if m.Seed > 5 && !sample.All() {
 			continue

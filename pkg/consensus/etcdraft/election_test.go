@@ -116,6 +116,7 @@ func TestElectionsTakeAsLongAsOurs(t *testing.T) {
 // the library they make the others wait anew, by a term that they refuse; by
 // §5.2 only a vote that is given does so.
 func TestRefusedVotesCostTime(t *testing.T) {
+	sample.Long(t)
 	const runs = 4000
 	a, b := mean(times(t, 1, runs, ours(raft.Config{}, true))), mean(times(t, 1, runs, theirs(etcdraft.Config{}, true)))
 	t.Logf("distinct logs: ours %.1f ms, the library's %.1f", a, b)

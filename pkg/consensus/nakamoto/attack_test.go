@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/explore"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -43,6 +44,7 @@ func theft(t *testing.T, seed uint64, q float64, plan Theft, graph sim.Graph, no
 }
 
 func TestDoubleSpendsSucceedAsOftenAsComputed(t *testing.T) {
+	sample.Long(t)
 	const runs = 4000
 	for _, c := range []struct {
 		q float64

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/cluster/move"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -153,6 +154,7 @@ func (r *Recording) subject(f Flight) move.Message {
 }
 
 func TestAMoveChangesOnlyTheFuture(t *testing.T) {
+	sample.Long(t)
 	for _, link := range []sim.Link{jitter, {Latency: jitter.Latency, FIFO: true}, {Latency: jitter.Latency, Duplicate: 0.5}} {
 		s := tickers(link)
 		before := answer(t, s, Question{}).Recording

@@ -13,6 +13,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus/raft"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/internal/realnode"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -157,6 +158,7 @@ func (x *experiment) verdict() check.Verdict {
 }
 
 func TestRaftIsLinearizableInRealProcesses(t *testing.T) {
+	sample.Long(t)
 	x := begin(t, "raft")
 	leader := x.progress("at first", clients...)
 

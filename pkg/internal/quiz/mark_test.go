@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -65,6 +66,7 @@ func TestMarkingThePracticeQuiz(t *testing.T) {
 }
 
 func TestGradedQuiz(t *testing.T) {
+	sample.Long(t)
 	z := GradedQuiz(secret, anna)
 	data := must(must(z.Notebook()).Bytes())
 	hidden := []string{secret, `"key"`, "seed", "<Berg>*** ", fmt.Sprintf("%x", studentKey(secret, anna)[:4])}

@@ -12,6 +12,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -109,6 +110,7 @@ func TestWithoutPagesTheRootLeadsToTheLab(t *testing.T) {
 
 // The course's own lessons: no cell is lost, and every link leads to a page and an anchor that exist.
 func TestTheCoursesPages(t *testing.T) {
+	sample.Long(t)
 	h := clone(t)
 	lessons, err := readLessons(h)
 	if err != nil {

@@ -15,8 +15,10 @@ import (
 	"testing"
 )
 
-// period is the number of different samples.
-const period = 8
+const (
+	period  = 8    // the usual sample has one in so many cases
+	samples = 1000 // a commit chooses one of so many samples
+)
 
 // All reports whether every case is tried.
 func All() bool { return os.Getenv("FAULTLINE_FULL") != "" }
@@ -25,7 +27,7 @@ func All() bool { return os.Getenv("FAULTLINE_FULL") != "" }
 // A list of fewer than eight cases may have none in the sample; use Of to get at least one.
 func Has(t testing.TB, i int, name string) bool {
 	t.Helper()
-	if All() || i%period == rotation(t) {
+	if All() || i%period == rotation(t)%period {
 		return true
 	}
 	leaveOut(t, name)
@@ -36,12 +38,23 @@ func Has(t testing.TB, i int, name string) bool {
 // The sample is empty only if the list is.
 func Of[T any](t testing.TB, list []T) []T {
 	t.Helper()
+	return every(t, list, min(period, len(list)))
+}
+
+// One is like Of, but the sample is a single case. It is for costly cases that .ci/run tries in full.
+func One[T any](t testing.TB, list []T) []T {
+	t.Helper()
+	return every(t, list, len(list))
+}
+
+// every returns the cases that are step apart, from a start that depends on the sample.
+func every[T any](t testing.TB, list []T, step int) []T {
+	t.Helper()
 	if All() || len(list) < 2 {
 		return list
 	}
 	var tried []T
 	var others []string
-	step := min(period, len(list))
 	for i, x := range list {
 		if i%step == rotation(t)%step {
 			tried = append(tried, x)
@@ -83,7 +96,13 @@ func Long(t testing.TB) {
 	if testing.Short() {
 		t.Skip("it is too slow for -short")
 	}
+	ballast()
 }
+
+// ballast makes garbage collections rarer. A simulation allocates much but keeps little,
+// so without it the collector takes a fifth of a long test's time. Unlike a higher GOGC,
+// it does not multiply the memory of a test that keeps much.
+var ballast = sync.OnceValue(func() []byte { return make([]byte, 16<<20) })
 
 // Size returns how many of n random cases are tried.
 func Size(n int) int {
@@ -109,18 +128,18 @@ func Seed(t testing.TB) uint64 {
 	return first
 }
 
-// rotation returns the number of the sample, from 0 to 7.
+// rotation returns the number of the sample.
 func rotation(t testing.TB) int {
 	t.Helper()
 	text := os.Getenv("FAULTLINE_SAMPLE")
 	if text == "" {
-		return commit() % period
+		return commit() % samples
 	}
 	n, err := strconv.ParseUint(text, 10, 31)
 	if err != nil {
-		t.Fatalf("FAULTLINE_SAMPLE is %q, but must be a number from 0 to %d", text, period-1)
+		t.Fatalf("FAULTLINE_SAMPLE is %q, but must be a number from 0 up", text)
 	}
-	return int(n % period)
+	return int(n)
 }
 
 // commit returns the first digits of HEAD's hash as a number, or 0 without git or a repository.

@@ -5,6 +5,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strconv"
+	"strings"
 	"testing"
 )
 
@@ -38,6 +39,17 @@ func TestTheSamplesCoverEveryCase(t *testing.T) {
 		slices.Sort(byHas)
 		if !slices.Equal(slices.Compact(byOf), list) || !slices.Equal(byHas, list) {
 			t.Errorf("of %d cases, Of tries %v and Has tries %v", len(list), byOf, byHas)
+		}
+	}
+}
+
+func TestOneTakesEachCaseInTurn(t *testing.T) {
+	isolate(t)
+	list := strings.Split("abcdefghijk", "")
+	for r := range 2 * len(list) {
+		t.Setenv("FAULTLINE_SAMPLE", strconv.Itoa(r))
+		if got := One(t, list); len(got) != 1 || got[0] != list[r%len(list)] {
+			t.Errorf("sample %d is %q", r, got)
 		}
 	}
 }

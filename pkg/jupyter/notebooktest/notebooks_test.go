@@ -34,11 +34,12 @@ func paths(t *testing.T) []string {
 // Every notebook, executed in a fresh kernel, gives what is committed, and its controls
 // work at both ends of their ranges.
 func TestNotebooksGiveTheirCommittedOutputs(t *testing.T) {
+	sample.Long(t)
 	h := home(t)
 	if err := jupyter.Setup(t.Context(), h, os.Stderr); err != nil {
 		t.Fatal(err)
 	}
-	for _, path := range sample.Of(t, paths(t)) { // TestNamedNumbersCanBeChanged compiles the cells of the others
+	for _, path := range sample.One(t, paths(t)) { // TestNamedNumbersCanBeChanged compiles the cells of the others
 		t.Run(filepath.Base(path), func(t *testing.T) {
 			t.Parallel()
 			committed, err := notebook.Read(path)
