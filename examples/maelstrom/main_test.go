@@ -8,12 +8,10 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/check"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 func TestLinKVReplies(t *testing.T) {
-	sample.Long(t)
 	r := newRouter(t, "lin-kv")
 	for _, line := range []string{"", "not JSON", "[]", `{"src":"c1","body":null}`, `{"src":"n2","body":{"type":"int","to":0,"data":""}}`, strings.Repeat("x", 9<<20)} {
 		r.inputs["n1"] <- line
@@ -91,7 +89,6 @@ func (c *client) until(prefix string, n int) {
 }
 
 func TestLinKVIsLinearizableUnderPartitions(t *testing.T) {
-	sample.Long(t)
 	r, began := newRouter(t, "lin-kv"), time.Now()
 	clients := []*client{{router: r, id: 0, began: began}, {router: r, id: 1, began: began}, {router: r, id: 2, began: began}}
 	for _, isolated := range []string{"", "n1", "n2", "n3", ""} { // one of them is the leader
