@@ -776,6 +776,11 @@ import "embed"
 //go:embed pkg/internal/gradebook/gradebook.go
 //go:embed pkg/internal/gradebook/people.go
 //go:embed pkg/internal/gradebook/quiz.go
+//go:embed pkg/internal/hands/chromium.go
+//go:embed pkg/internal/hands/files.go
+//go:embed pkg/internal/hands/hands.go
+//go:embed pkg/internal/hands/keyboard.go
+//go:embed pkg/internal/hands/pointer.go
 //go:embed pkg/internal/layout/layout.go
 //go:embed pkg/internal/layout/table.go
 //go:embed pkg/internal/live/input.go
@@ -1322,7 +1327,6 @@ import "embed"
 //go:embed pkg/web/tsconfig.json
 //go:embed pkg/web/web.go
 //go:embed pkg/web/webtest/browser.go
-//go:embed pkg/web/webtest/hands.go
 //go:embed pkg/zoo/all.go
 //go:embed pkg/zoo/broadcast.go
 //go:embed pkg/zoo/casper.go

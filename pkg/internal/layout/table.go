@@ -107,6 +107,7 @@ var table = []Package{
 	{"pkg/internal/coursefile", 4, Tooling, Nowhere, "Reads an instructor's course file."},
 	{"pkg/internal/extension", 0, Tooling, LabOnly, "Holds the experiments, protocols and mutants of a user's program."},
 	{"pkg/internal/gradebook", 8, Tooling, Nowhere, "Turns verdicts into the grades of a class."},
+	{"pkg/internal/hands", 1, Tooling, LabOnly, "Sends real key and pointer events in browser tests."},
 	{"pkg/internal/layout", 0, Tooling, Nowhere, "Holds this table."},
 	{"pkg/internal/live", 1, Tooling, LabOnly, "Implements a cell's side of live outputs."},
 	{"pkg/internal/localcluster", 3, Tooling, Nowhere, "Starts real processes, and gives them a console."},

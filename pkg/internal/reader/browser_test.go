@@ -109,13 +109,6 @@ func (v *visitor) setBroken(broken bool) {
 	v.broken = broken
 }
 
-func (v *visitor) click(element string) {
-	v.t.Helper()
-	v.Until(patience, "see "+element, element)
-	v.Do(element + `.scrollIntoView({ block: "center" })`)
-	v.Click(v.Centre(element))
-}
-
 func (v *visitor) checkAccessibility(selector string) {
 	v.t.Helper()
 	v.Do(`(window.found = undefined, ` + axe.Violations(v.t, selector) + `.then(list => window.found = list))`)
@@ -190,26 +183,43 @@ func (c tourCell) native(t *testing.T, request string) map[string]any {
 // move changes a cell's first control, and returns the request that this should cause.
 func (v *visitor) move(cell int) (request string) {
 	v.t.Helper()
-	return webtest.Value[string](v.Browser, `(() => {
-		const area = `+find(area(cell))+`, output = area.querySelector("[data-live]:has(.faultline-control)");
-		const { label, options } = JSON.parse(Object.values(JSON.parse(output.dataset.live))[0]);
-		const radios = [...output.querySelectorAll("[type=radio]")], input = output.querySelector("select, input");
-		let value;
-		if (radios.length > 0) {
-			const index = radios.findLastIndex(radio => !radio.checked);
-			radios[index].click();
-			value = options[index];
-		} else if (input.type === "range" || input.options) {
-			const property = input.options ? "selectedIndex" : "valueAsNumber";
-			input[property] = input[property] > 0 ? input[property] - 1 : 1;
-			value = options[input[property]];
-		} else {
-			value = input.value += "x";
-		}
-		if (radios.length === 0) for (const type of ["input", "change"]) input.dispatchEvent(new Event(type, { bubbles: true }));
-		area.dataset.faultlineState = "computing";
-		return JSON.stringify({ values: { [label]: value } });
-	})()`)
+	output := find(area(cell) + " [data-live]:has(.faultline-control)")
+	input := output + `.querySelector("select, textarea, input:not([hidden])")`
+	control := webtest.Value[struct {
+		Label, Type, Text string
+		Options           []string
+		Index             int
+	}](v.Browser, `((output, input) => ({
+		...JSON.parse(Object.values(JSON.parse(output.dataset.live))[0]), type: input.type, text: input.value,
+		index: input.type === "radio" ? [...output.querySelectorAll("input")].findLastIndex(radio => !radio.checked) : input.selectedIndex ?? (input.valueAsNumber || 0),
+	}))(`+output+`, `+input+`)`)
+	neighbour := control.Index - 1
+	if neighbour < 0 {
+		neighbour = 1
+	}
+	// A new result takes the place of this mark, so awaitResult cannot mistake the old one for it.
+	v.Do(find(area(cell)) + `.dataset.faultlineState = "computing"`)
+	var value string
+	switch control.Type {
+	case "radio":
+		v.Click(fmt.Sprintf(`%s.querySelectorAll("label")[%d]`, output, control.Index))
+		value = control.Options[control.Index]
+	case "select-one":
+		v.Choose(input, neighbour)
+		value = control.Options[neighbour]
+	case "range":
+		v.Aim(input)
+		v.Do(input + ".focus()") // scripted: a click would move the slider, and Tab would pass other cells
+		v.Press(map[bool]string{true: "ArrowLeft", false: "ArrowRight"}[neighbour < control.Index])
+		value = control.Options[neighbour]
+	default:
+		// A picture may have a field that stands in for the control.
+		v.Click(fmt.Sprintf(`[...document.querySelectorAll(%q)].find(e => e.ariaLabel === %q && e.checkVisibility())`, area(cell)+" :is(input, textarea)", control.Label))
+		v.Press("Control+End", "x")
+		value = control.Text + "x"
+	}
+	data, _ := json.Marshal(map[string]any{"values": map[string]string{control.Label: value}}) // strings always have a JSON form
+	return string(data)
 }
 
 func (v *visitor) awaitResult(cell int) {
@@ -247,9 +257,9 @@ func (v *visitor) checkCluster(c tourCell) {
 	viewer := find(area(c.index)+" .faultline-cluster") + ".viewer"
 	v.Until(patience, "see the cluster run", viewer+"?.session.busy === 0")
 	v.Do(viewer + ".player.goTo(Infinity)")
-	v.click(find(area(c.index) + ` [data-process="0"] .fc-body`))
+	v.Click(find(area(c.index) + ` [data-process="0"] .fc-body`))
 	v.Do(`(s => { const ask = s.host.ask; s.host.ask = q => ask(q).then(a => (a.recording && (window.last = { q, a }), a)); })(` + viewer + ".session)")
-	v.click(fmt.Sprintf(`[...document.querySelectorAll(%q)].find(b => /^(Crash|Restart)/.test(b.textContent))`, area(c.index)+" .fc-actions button"))
+	v.Click(fmt.Sprintf(`[...document.querySelectorAll(%q)].find(b => /^(Crash|Restart)/.test(b.textContent))`, area(c.index)+" .fc-actions button"))
 	v.Until(patience, "see the move", viewer+".session.branch.moves.length === 1 && "+viewer+".session.busy === 0")
 	request := webtest.Value[string](v.Browser, `JSON.stringify({ key: "cluster 1", question: last.q })`)
 	if want := c.native(v.t, request)["answer"]; !webtest.Value[bool](v.Browser, fmt.Sprintf(`JSON.stringify(last.a) === JSON.stringify(%s)`, want)) {

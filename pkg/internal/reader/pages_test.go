@@ -34,9 +34,9 @@ func TestTheTourOnAPhone(t *testing.T) {
 		t.Errorf("the page has downloaded %d bytes before anything was touched", bytes)
 	}
 
-	v.click(find(".faultline-guess input"))
-	v.Do(`document.execCommand("insertText", false, "<b>seven")`)
-	v.Key("Enter")
+	v.Click(find(".faultline-guess input"))
+	v.Type("<b>seven")
+	v.Press("Enter")
 	v.Until(patience, "see the result under the guess", find(`details[open] [data-faultline-guess="<b>seven"]`))
 	v.Screenshot("phone-guess")
 
@@ -55,10 +55,33 @@ func TestTheTourOnAPhone(t *testing.T) {
 	v.Visit(v.address + tourPage)
 	v.Until(patience, "see the guess again", find(".faultline-guess input")+`.value === "<b>seven"`)
 	v.Do(unfold)
-	v.click(find(area(cluster.index) + " .start"))
+	v.Click(find(area(cluster.index) + " .start"))
 	v.checkCluster(cluster)
 	v.Screenshot("phone-cluster")
 	v.checkWidth()
+}
+
+// Enter in the field of a guess opens the result below it, and leaves it open.
+func TestEnterOpensEveryResult(t *testing.T) {
+	v := newVisitor(t)
+	v.Visit(v.address + tourPage)
+	const fields = `document.querySelectorAll(".faultline-guess input")`
+	count := webtest.Value[int](v.Browser, fields+".length")
+	for i := range count {
+		v.Click(fmt.Sprintf("%s[%d]", fields, i))
+		v.Type("B")
+		v.Press("Enter")
+	}
+	if open := webtest.Value[int](v.Browser, `document.querySelectorAll("details.result[open]").length`); count == 0 || open != count {
+		t.Errorf("%d of %d results are open", open, count)
+	}
+}
+
+// start starts a cell's cluster. Once its program has been downloaded, a cluster starts
+// by itself when it comes into view, so the button may go at any moment.
+func (v *visitor) start(cell int) {
+	v.t.Helper()
+	v.Click(find(area(cell)+" .start") + " ?? " + find(area(cell)+` [data-process="0"] .fc-body`))
 }
 
 func TestAllFiguresOfTheTour(t *testing.T) {
@@ -68,7 +91,7 @@ func TestAllFiguresOfTheTour(t *testing.T) {
 	v.Do(unfold)
 	for _, c := range tourCells(t) {
 		if c.cluster {
-			v.Do(find(area(c.index)+" .start") + "?.click()")
+			v.start(c.index)
 			v.checkCluster(c)
 		}
 		if c.controls {
@@ -115,10 +138,11 @@ func TestFromTheRootPageToALesson(t *testing.T) {
 		t.Errorf("the root page has downloaded %d bytes", bytes)
 	}
 
-	v.click(find(`nav a[href$="search.html"]`))
+	v.Click(find(`nav a[href$="search.html"]`))
 	for query, want := range map[string]string{"(xyzzy*": "No section", "Vector CLOCKS": "Vector clock"} {
-		v.Until(patience, "see the search page", find("[type=search]"))
-		v.Do(fmt.Sprintf(`(field => { field.focus(); field.select(); document.execCommand("insertText", false, %q); })(%s)`, query, find("[type=search]")))
+		v.Click(find("[type=search]"))
+		v.Press("Control+a")
+		v.Type(query)
 		v.Until(patience, "find "+want, fmt.Sprintf(`(%s ?? %s).textContent.startsWith(%q)`, find("main li a"), find("[role=status]"), want))
 	}
 	v.Screenshot("search")
@@ -128,7 +152,7 @@ func TestFromTheRootPageToALesson(t *testing.T) {
 	v.Until(patience, "see a saved control", find(".faultline-control input:disabled")+` && !document.body.textContent.includes("control is damaged")`)
 	v.Do(find(".faultline-outputs:has(input)") + ".scrollIntoView()")
 	v.Screenshot("saved-control")
-	v.click(find(".faultline-outputs + .note a"))
+	v.Click(find(".faultline-outputs + .note a"))
 	v.Until(patience, "arrive in the lab", `location.href.endsWith("/~teacher/lab/index.html?path=notebooks/03-unreliable-networks.ipynb")`)
 	if webtest.Value[bool](v.Browser, "Boolean(navigator.serviceWorker.controller)") {
 		t.Error("the pages have started the offline copy")

@@ -57,7 +57,7 @@ func TestSlidesAreLiveWithoutAServer(t *testing.T) {
 	turns := func(key string, want bool) {
 		t.Helper()
 		before := position()
-		v.Do(fmt.Sprintf(`document.activeElement.dispatchEvent(new KeyboardEvent("keydown", { key: %q, keyCode: %d, bubbles: true }))`, key, map[string]int{"ArrowRight": 39, "PageDown": 34, "Escape": 27}[key]))
+		v.Press(key)
 		if turned := position() != before; turned != want {
 			t.Errorf("%s has turned the slide: %v, want %v", key, turned, want)
 		}
@@ -67,7 +67,6 @@ func TestSlidesAreLiveWithoutAServer(t *testing.T) {
 	control := cells[slices.IndexFunc(cells, func(c tourCell) bool { return c.controls })]
 	v.showCell(control.index)
 	v.checkControl(control)
-	v.Do(find(area(control.index)+" :is(input, select)") + ".focus()")
 	turns("ArrowRight", false)
 	turns("PageDown", true)
 
@@ -76,7 +75,7 @@ func TestSlidesAreLiveWithoutAServer(t *testing.T) {
 	v.checkCluster(cluster)
 	v.Screenshot("slides-cluster")
 	v.checkFit()
-	v.Do(find(area(cluster.index)+" .faultline-cluster") + ".focus()")
+	v.Click(find(area(cluster.index) + ` [data-process="0"] .fc-body`))
 	turns("ArrowRight", false)
 	turns("Escape", false)
 	turns("ArrowRight", true)
@@ -92,7 +91,7 @@ func TestEverySlideFitsWhenItIsLive(t *testing.T) {
 	for i := range webtest.Value[int](v.Browser, "Reveal.getTotalSlides()") {
 		v.Do(fmt.Sprintf("Reveal.slide(%d, 0, 99)", i))
 		v.Until(patience, "see the clusters run", "!"+find(".present .fc-still"))
-		v.Move(5, 5) // gives the page time to draw
+		v.Settle()
 		v.Screenshot(fmt.Sprintf("slide-%03d", i+1))
 		v.checkFit()
 	}

@@ -41,11 +41,11 @@ func (l *Lab) Read(name string) []byte {
 	return content
 }
 
-// Choose makes a cell the active one, as a click beside it does.
+// Choose makes a cell the active one, through JupyterLab's API.
 func (p *Page) Choose(cell int) {
 	p.lab.t.Helper()
 	within(p.lab, 20*time.Second, "choose a cell", chromedp.Evaluate[bool](script(fmt.Sprintf(
-		`(panel.content.deselectAll(), panel.content.activeCellIndex = %d, panel.content.mode = "command", panel.node.focus(), true)`, cell))))
+		`(panel.content.deselectAll(), panel.content.activeCellIndex = %d, panel.content.mode = "command", panel.node.focus(), true)`, cell)))) // scripted: the cell may not be rendered yet
 }
 
 // Command carries out a command of JupyterLab's on the active cell.
@@ -79,7 +79,7 @@ func (p *Page) Shown(cell int) string {
 			[o.text ?? o.traceback ?? o.data["text/plain"]].flat().join("").replace(/\x1b\[[\d;]*m/g, "")).join("")`, cell))))
 }
 
-// Type replaces a cell's text, as typing does.
+// Type replaces a cell's text through JupyterLab's API.
 func (p *Page) Type(cell int, source string) {
 	p.lab.t.Helper()
 	within(p.lab, 20*time.Second, "write a cell", chromedp.Evaluate[bool](script(fmt.Sprintf(

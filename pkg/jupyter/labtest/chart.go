@@ -22,7 +22,7 @@ func (p *Page) Chart(cell int) *Chart {
 	within(p.lab, 10*time.Second, "scroll to the chart", chromedp.Evaluate[bool](script(fmt.Sprintf(`(panel.content.scrollToItem(%d, "start"), true)`, cell))))
 	p.lab.until(30*time.Second, "see the chart drawn", c.script(`chart.querySelector("svg")?.getBoundingClientRect().width > 100`))
 	within(p.lab, 10*time.Second, "scroll to the chart", chromedp.Evaluate[bool](c.script(`(chart.scrollIntoView({block: "center"}), true)`)))
-	time.Sleep(500 * time.Millisecond)
+	p.lab.hands().Aim(c.script("chart"))
 	return c
 }
 
@@ -50,13 +50,7 @@ func (c *Chart) Text() string {
 // PointAt moves the mouse to what the picture says a text of that begins so.
 func (c *Chart) PointAt(text string) {
 	c.page.lab.t.Helper()
-	at := within(c.page.lab, 10*time.Second, "find "+text, chromedp.Evaluate[[2]float64](c.script(fmt.Sprintf(`(() => {
-		const { tips } = chart.querySelector(".faultline-picture"), box = tips.find(tip => tip.text.startsWith(%q)).shape.getBoundingClientRect();
-		return [box.x + box.width/2, box.y + box.height/2];
-	})()`, text))))
-	for _, by := range []float64{5, 0} {
-		within(c.page.lab, 10*time.Second, "point at "+text, chromedp.MouseEvent(chromedp.MouseMoved, at[0]-by, at[1]-by))
-	}
+	c.page.lab.hands().Hover(c.script(fmt.Sprintf(`chart.querySelector(".faultline-picture").tips.find(tip => tip.text.startsWith(%q)).shape`, text)))
 }
 
 // Theme changes JupyterLab's theme, and waits for it.
@@ -64,8 +58,9 @@ func (p *Page) Theme(name string, light bool) {
 	p.lab.t.Helper()
 	within(p.lab, 20*time.Second, "change the theme", chromedp.Evaluate[bool](fmt.Sprintf(
 		`window.jupyterapp.commands.execute("apputils:change-theme", { theme: %q }).then(() => true)`, name), chromedp.EvalAwaitPromise))
-	p.lab.until(20*time.Second, "see the theme "+name, fmt.Sprintf(`document.body.dataset.jpThemeLight === "%v"`, light))
-	time.Sleep(time.Second)
+	p.lab.until(20*time.Second, "see the theme "+name, fmt.Sprintf(`document.body.dataset.jpThemeLight === "%v" &&
+		document.body.dataset.jpThemeName === %q && !document.querySelector("#jupyterlab-splash")`, light, name))
+	p.lab.hands().Settle()
 }
 
 // Strangers are the addresses outside this machine from which the page has
@@ -76,17 +71,12 @@ func (p *Page) Strangers() []string {
 		`performance.getEntriesByType("resource").map(e => e.name).filter(n => new URL(n).hostname !== "127.0.0.1" && !/^(data|blob):/.test(n))`))
 }
 
-// Save saves the notebook from the menu's command and waits until it is done.
-func (p *Page) Save() {
-	p.lab.t.Helper()
-	within(p.lab, 30*time.Second, "save", chromedp.Evaluate[bool](script(`panel.context.save().then(() => true)`), chromedp.EvalAwaitPromise))
-}
-
 // Window changes the size of the browser's window.
 func (p *Page) Window(width, height int64) {
 	p.lab.t.Helper()
 	within(p.lab, 10*time.Second, "resize the window", chromedp.EmulateViewport(width, height))
-	time.Sleep(time.Second)
+	p.lab.until(time.Minute, "see the new size", fmt.Sprintf("innerWidth === %d && innerHeight === %d", width, height))
+	p.lab.hands().Settle()
 }
 
 // Trusted reports whether JupyterLab trusts a cell's outputs.

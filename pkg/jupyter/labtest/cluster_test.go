@@ -5,8 +5,6 @@ package labtest
 import (
 	"bytes"
 	"fmt"
-	"os"
-	"path/filepath"
 	"strings"
 	"testing"
 	"time"
@@ -112,15 +110,15 @@ func checkElectionAndBranches(t *testing.T, c clusterPage) {
 	if c.seek(460 * time.Millisecond); c.leader() != first {
 		t.Error("the crash has happened in the new branch too")
 	}
-	evaluate[bool](c.Page, `(s => (s.selectedIndex = 1, s.dispatchEvent(new Event("change"))))(`+c.find(".fc-branches")+`)`)
+	c.lab.hands().Choose(c.find(".fc-branches"), 1)
 	c.lab.until(time.Minute, "return to the crash", c.find(`[data-life="down"]`))
 
 	// The viewer has the arrow keys, and JupyterLab keeps Shift+Enter.
 	c.selectProcess(other)
 	frame := evaluate[int](c.Page, c.viewer()+`.player.frame`)
-	c.key("ArrowRight", 39)
+	c.Page.press("ArrowRight")
 	c.lab.until(20*time.Second, "step", fmt.Sprintf(`%s.player.frame === %d`, c.viewer(), frame+1))
-	c.key("Enter", 13, shift)
+	c.Page.press("Shift+Enter")
 	c.lab.until(time.Minute, "go on to the next cell", script(`panel.content.activeCellIndex === 1`))
 }
 
@@ -148,14 +146,8 @@ func checkBrokenMutant(t *testing.T, c clusterPage) {
 
 // replay downloads the schedule and returns what the command line says about it.
 func (c clusterPage) replay(t *testing.T) string {
-	evaluate[bool](c.Page, `(window.file = "", HTMLAnchorElement.prototype.click = function () { fetch(this.href).then(r => r.text()).then(text => window.file = text); }, true)`)
 	c.press("Save")
-	c.press("Download the schedule")
-	c.lab.until(time.Minute, "get the file", `window.file`)
-	path := filepath.Join(t.TempDir(), "run.json")
-	if err := os.WriteFile(path, []byte(evaluate[string](c.Page, `window.file`)), 0o644); err != nil {
-		t.Fatal(err)
-	}
+	path := c.lab.hands().Download(func() { c.press("Download the schedule") })
 	var out bytes.Buffer
 	if code := cli.Main([]string{"replay", path}, &out, &out); code != 0 {
 		t.Errorf("replay has ended with %d", code)
@@ -167,7 +159,7 @@ func checkOwnNode(t *testing.T, c clusterPage) {
 	c.cellSays(c.cell, "], line 10: n")
 	c.cellSays(c.cell, "I have seen")
 	c.Screenshot("cluster-panic")
-	c.drag(c.find(`input[type="range"]`), 0.02, 1, 2)
+	c.lab.hands().Drag(c.find(`input[type="range"]`), 0.02, 1, 2)
 	c.lab.until(time.Minute, "see five processes", c.find(`[data-process="4"]`))
 	c.idle()
 	if said := c.replay(t); !strings.Contains(said, "as they were recorded") {

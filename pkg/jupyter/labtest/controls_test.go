@@ -9,7 +9,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 
 	"github.com/faultline-go/faultline/pkg/internal/axe"
@@ -66,39 +65,6 @@ func evaluate[T any](p *Page, expression string) T {
 func (p *Page) cellSays(cell int, text string) {
 	p.lab.t.Helper()
 	p.lab.until(time.Minute, "read "+text, fmt.Sprintf(`%s?.innerText.includes(%q)`, inCell(cell, ".jp-OutputArea"), text))
-}
-
-// drag moves a slider with the mouse from one fraction of its length to another.
-func (p *Page) drag(slider string, from, to float64, steps int) {
-	p.lab.t.Helper()
-	box := evaluate[struct{ X, Y, Width, Height float64 }](p, slider+`.getBoundingClientRect().toJSON()`)
-	mouse := func(kind input.DispatchMouseEventType, at float64) {
-		within(p.lab, 20*time.Second, "drag", chromedp.MouseEvent(kind, box.X+1+at*(box.Width-2), box.Y+box.Height/2,
-			func(e *input.DispatchMouseEventParams) {
-				e.Button, e.Buttons, e.ClickCount = input.MouseButtonLeft, 1, 1
-			}))
-	}
-	mouse(chromedp.MousePressed, from)
-	for i := range steps {
-		mouse(chromedp.MouseMoved, from+(to-from)*float64(i+1)/float64(steps))
-	}
-	mouse(chromedp.MouseReleased, to)
-}
-
-const shift = 8 // the modifier's bit in Chromium's protocol
-
-// key presses a key by its name and its code.
-func (p *Page) key(name string, code int64, modifiers ...int64) {
-	p.lab.t.Helper()
-	for _, kind := range []input.DispatchKeyEventType{input.DispatchKeyEventTypeRawKeyDown, input.DispatchKeyEventTypeKeyUp} {
-		event := input.DispatchKeyEventParams{Type: kind, Key: name, Code: name, WindowsVirtualKeyCode: code}
-		for _, m := range modifiers {
-			event.Modifiers |= m
-		}
-		if _, err := chromedp.Call(p.lab.browser, input.DispatchKeyEvent, event); err != nil {
-			p.lab.t.Fatal(err)
-		}
-	}
 }
 
 // accessible fails the test if axe-core objects to the elements that match a selector.
@@ -159,7 +125,7 @@ var lossSlider = inCell(1, `input[type="range"]`)
 func checkDrag(t *testing.T, page *Page) {
 	page.lab.until(time.Minute, "see the slider", lossSlider)
 	evaluate[bool](page, `(`+lossSlider+`.scrollIntoView({block: "center"}), true)`)
-	time.Sleep(500 * time.Millisecond)
+	page.lab.hands().Aim(lossSlider)
 	// Every frame must have the picture, the same slider in the same place, and an idle kernel.
 	evaluate[bool](page, `(() => {
 		const slider = `+lossSlider+`, top = slider.getBoundingClientRect().top;
@@ -175,15 +141,15 @@ func checkDrag(t *testing.T, page *Page) {
 		};
 		return look(), true;
 	})()`)
-	page.drag(lossSlider, 0.12, 1, 20)
+	page.lab.hands().Drag(lossSlider, 0.12, 1, 20)
 	page.cellSays(1, "at a loss of 1 the network lost 40 messages")
-	page.key("ArrowLeft", 37)
+	page.press("ArrowLeft")
 	page.cellSays(1, "at a loss of 0.99 ")
 	// Fifty positions within one frame are one repeat.
 	evaluate[bool](page, `(() => {
 		const slider = `+lossSlider+`;
 		window.repeats = 0;
-		for (slider.value = 50; slider.value > 0; ) { slider.value--; slider.dispatchEvent(new Event("input")); }
+		for (slider.value = 50; slider.value > 0; ) { slider.value--; slider.dispatchEvent(new Event("input")); } // scripted: the browser merges real moves within a frame
 		return true;
 	})()`)
 	page.cellSays(1, "at a loss of 0 the network lost 0 messages")
@@ -222,7 +188,7 @@ func checkFailedRepeats(t *testing.T, page *Page) {
 
 func checkAfterRestart(t *testing.T, page *Page) {
 	awaited[bool](page.lab, "restart the kernel", `panel.sessionContext.restartKernel().then(() => true)`)
-	page.drag(lossSlider, 0, 1, 2)
+	page.lab.hands().Drag(lossSlider, 0, 1, 2)
 	page.cellSays(1, "has not been run since the kernel started")
 	page.Screenshot("controls-restarted")
 	page.lab.click("the offer", inCell(1, ".faultline-message button"))
@@ -232,17 +198,28 @@ func checkAfterRestart(t *testing.T, page *Page) {
 func checkGuessAndScroll(t *testing.T, page *Page) {
 	page.Window(1280, 720)
 	page.lab.click("the guess", inCell(0, "p:first-child + .faultline-guess input"))
-	within(page.lab, 20*time.Second, "type a guess", chromedp.KeyEvent("about <40>"))
-	page.key("Enter", 13)
-	page.key("Enter", 13, shift)
+	page.lab.hands().Type("about <40>")
+	page.press("Enter")
+	page.lab.until(time.Minute, "see Enter go to the next cell", script(`panel.content.activeCellIndex === 1 && panel.content.mode === "command"`))
+	page.lab.completes(time.Minute, "notebook:run-cell-and-select-next", func() { page.press("Shift+Enter") })
 	page.cellSays(1, "42")
-	time.Sleep(2 * time.Second)
+	// The page asks for animation frames for as long as it keeps the result in view.
+	page.lab.until(time.Minute, "see the scrolling end", `(async (request) => {
+		let asked = false;
+		window.requestAnimationFrame = (draw) => (asked = true, request(draw));
+		for (let i = 0; i < 10; i++) await new Promise(request);
+		window.requestAnimationFrame = request;
+		return !asked;
+	})(requestAnimationFrame.bind(window))`)
 	page.Screenshot("guess")
 	if above := evaluate[float64](page, inCell(1, ".jp-OutputArea")+`.getBoundingClientRect().top - panel.content.node.getBoundingClientRect().top`); above < 0 || above > 400 {
 		t.Errorf("after Shift+Enter, the result starts %v pixels below the top of the notebook", above)
 	}
 	path := page.path
 	page.lab.turnTo(startHere)
+	if saved := string(page.lab.saved(path)); !strings.Contains(saved, "about <40>") {
+		t.Errorf("the saved notebook lacks the guess: %.500s", saved)
+	}
 	page = page.lab.turnTo(path)
 	page.lab.until(time.Minute, "see the guess again", inCell(0, ".faultline-guess input")+`?.value === "about <40>"`)
 	page.lab.until(time.Minute, "see the guess by the result", `getComputedStyle(`+inCell(1, ".jp-OutputArea")+`, "::before").content.includes("about <40>")`)

@@ -80,7 +80,7 @@ func (p *Page) findsOldVotes(t *testing.T, place, screenshot string) {
 	t.Helper()
 	viewer := place + `.querySelector(".faultline-cluster")`
 	p.lab.until(time.Minute, "see the debugger", viewer+"?.viewer")
-	evaluate[bool](p, `(`+viewer+`.scrollIntoView({block: "end"}), `+viewer+`.focus({preventScroll: true}), true)`)
+	p.lab.click("the debugger", viewer+`.querySelector(".fc-sentence")`)
 	field := func(name string) string {
 		p.lab.until(time.Minute, "see the fields", `!`+viewer+`.viewer.player.stale`)
 		return evaluate[string](p, fmt.Sprintf(`%s.querySelector('[data-section="fields"] [data-name=%q][data-changed]')?.innerText ?? ""`, viewer, name))
@@ -93,7 +93,7 @@ func (p *Page) findsOldVotes(t *testing.T, place, screenshot string) {
 		if field("Term") != "" && field("Votes") != "" {
 			break
 		}
-		p.key("ArrowLeft", 37)
+		p.press("ArrowLeft")
 		field("Votes")
 	}
 	p.Screenshot(screenshot + "-found")

@@ -106,6 +106,7 @@ func milliseconds(n float64) time.Duration {
 // returns the time from there to its end, by the page's clock.
 func (p *Page) stop(cell int) time.Duration {
 	p.lab.t.Helper()
+	x, y := p.lab.hands().Hover(`document.querySelector('.jp-Toolbar [data-command="notebook:interrupt-kernel"], .jp-Toolbar [data-jp-item-name="interrupt"] jp-button')`)
 	p.StartCell(cell)
 	p.lab.until(time.Minute, "see the first output", script(`panel.content.activeCell.model.outputs.length > 0`))
 	within(p.lab, 10*time.Second, "watch the kernel", chromedp.Evaluate[bool](script(`(() => {
@@ -113,7 +114,7 @@ func (p *Page) stop(cell int) time.Duration {
 		panel.sessionContext.statusChanged.connect((_, status) => { if (status === "idle") window.stopped ??= performance.now(); });
 		return true;
 	})()`)))
-	p.lab.click("the stop button", `document.querySelector('.jp-Toolbar [data-command="notebook:interrupt-kernel"], .jp-Toolbar [data-jp-item-name="interrupt"] jp-button')`)
+	p.lab.hands().ClickAt(x, y)
 	p.lab.until(30*time.Second, "see the end", `window.stopped > 0`)
 	return milliseconds(within(p.lab, 10*time.Second, "read the time", chromedp.Evaluate[float64](`window.stopped - window.pressed`)))
 }

@@ -30,8 +30,12 @@ func (p *Page) Press(label string) {
 	p.lab.t.Helper()
 	button := fmt.Sprintf(`[...document.querySelectorAll(".jp-Toolbar .jp-ToolbarButtonComponent, .jp-Toolbar-responsive-popup .jp-ToolbarButtonComponent")].find(b => b.textContent.trim() === %q)`, label)
 	const dots = `document.querySelector(".jp-NotebookPanel-toolbar .jp-Toolbar-responsive-opener .jp-ToolbarButtonComponent")`
-	p.lab.until(30*time.Second, "see the toolbar", button+"?.getBoundingClientRect().width > 0 || "+dots+"?.getBoundingClientRect().width > 0")
-	if !within(p.lab, 10*time.Second, "look for "+label, chromedp.Evaluate[bool](button+"?.getBoundingClientRect().width > 0")) {
+	shown := func(element string) string {
+		return "[" + element + "].find(e => e?.getBoundingClientRect().width > 0)"
+	}
+	p.lab.until(30*time.Second, "see the toolbar", shown(button)+" ?? "+shown(dots))
+	p.lab.hands().Aim(shown(button) + " ?? " + shown(dots))
+	if !within(p.lab, 10*time.Second, "look for "+label, chromedp.Evaluate[bool]("Boolean("+shown(button)+")")) {
 		p.lab.click("the three dots", dots)
 	}
 	p.lab.click("the button "+label, button)
@@ -125,12 +129,13 @@ func TestButtonsOfAnExercise(t *testing.T) {
 	page.Solve(solved, func(source string) string { return source })
 	page.Press("Verdict")
 	page.Says(2*time.Minute, "all 100 points")
+	lab.expectSaved() // Verdict saves the notebook
 
 	page.Press("Hint")
 	page.Says(20*time.Second, "There are 3 more hints.")
 	page.Command("apputils:activate-command-palette")
 	lab.click("the palette's field", `document.querySelector(".lm-CommandPalette-input")`)
-	within(lab, 20*time.Second, "search the palette", chromedp.KeyEvent("hint"))
+	lab.hands().Type("hint")
 	lab.click("Hint in the palette", `document.querySelector('.lm-CommandPalette-item[data-command="faultline-hint"]')`)
 	page.Says(20*time.Second, "There are 2 more hints.")
 	page.Screenshot("exercise-hints")

@@ -6,8 +6,6 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 func TestCheckJudgesWhatIsSeen(t *testing.T) {
@@ -15,7 +13,7 @@ func TestCheckJudgesWhatIsSeen(t *testing.T) {
 }
 
 func TestSiteCheckJudgesWhatIsSeen(t *testing.T) {
-	sample.Whole(t)
+	inSample(t, 4)
 	lab, _ := visit(t)
 	lab.follow(exercise).judgesWhatIsSeen()
 }
@@ -81,7 +79,7 @@ func (p *Page) judgesWhatIsSeen() {
 // The page's Verdict gives what TestOneJudge has the grader give, and code that does
 // not return costs only the check that calls it.
 func TestSiteVerdictIsTheGraders(t *testing.T) {
-	sample.Whole(t)
+	inSample(t, 3)
 	const name, before = "04b-lamport-clock.ipynb", "a, b := pair.A, pair.B"
 	lab, _ := visit(t)
 	page := lab.follow("exercises/" + name)

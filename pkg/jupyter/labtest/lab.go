@@ -8,7 +8,7 @@ package labtest
 
 import (
 	"context"
-	"net"
+	"errors"
 	"net/url"
 	"os"
 	"path/filepath"
@@ -18,6 +18,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/faultline-go/faultline/pkg/internal/hands"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
@@ -29,26 +30,45 @@ type Lab struct {
 	browser context.Context
 }
 
-// Start sets up the clone if needed, starts JupyterLab on a folder of the
-// test's own that holds copies of the files given (paths below the clone's
-// root), and a browser. Both end with the test.
+// Start sets up the clone if needed, and returns a new tab for a JupyterLab whose folder
+// holds only copies of the given files (paths below the clone's root). Tests that call
+// it must not run in parallel.
 func Start(t testing.TB, files ...string) *Lab {
 	t.Helper()
 	h, err := jupyter.FindHere()
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := jupyter.Setup(t.Context(), h, os.Stderr); err != nil {
-		t.Fatal(err)
-	}
-	l := &Lab{Dir: t.TempDir(), t: t}
+	s := sharedServer(t)
+	t.Cleanup(func() {
+		if err := s.reset(); err != nil {
+			t.Error(errors.Join(err, stopServer()))
+		}
+	})
 	for _, name := range files {
-		copyFile(t, filepath.Join(h.Root, name), filepath.Join(l.Dir, name))
+		copyFile(t, filepath.Join(h.Root, name), filepath.Join(s.served(), name))
 	}
-	l.serve(h)
-	l.startBrowser()
-	return l
+	return (&Lab{Dir: s.served(), t: t, address: s.address, browser: s.browser}).newTab()
 }
+
+// newTab opens another tab of the same browser, which is closed when the test ends.
+func (l *Lab) newTab() *Lab {
+	l.t.Helper()
+	tab := *l
+	var closeTab func()
+	tab.browser, closeTab = chromedp.NewContext(l.browser)
+	l.t.Cleanup(closeTab)
+	if err := chromedp.Do(tab.browser); err != nil {
+		l.t.Fatal(err)
+	}
+	tab.hands().Front()
+	return &tab
+}
+
+func (l *Lab) hands() hands.Hands { return hands.On(l.t, l.browser) }
+
+// inBrowser reports whether this is the web version, which has no Jupyter server.
+func (l *Lab) inBrowser() bool { return !strings.Contains(l.address, "token=") }
 
 // In returns the same laboratory for a subtest, which then fails alone.
 func (l *Lab) In(t testing.TB) *Lab {
@@ -71,65 +91,16 @@ func copyFile(t testing.TB, from, to string) {
 	}
 }
 
-// serve starts JupyterLab and waits until it answers.
-func (l *Lab) serve(h jupyter.Home) {
-	l.t.Helper()
-	ctx, cancel := context.WithCancel(context.Background())
-	ready, ended := make(chan string, 1), make(chan error, 1)
-	go func() {
-		ended <- jupyter.Lab(ctx, h, jupyter.LabOptions{
-			Port: freePort(l.t), NoBrowser: true, Dir: l.Dir, Ready: func(url string) { ready <- url },
-			// What a test changes, such as the theme, is not the developer's choice.
-			Flags: []string{"--expose-app-in-browser", "--LabApp.user_settings_dir=" + l.t.TempDir(), "--LabApp.workspaces_dir=" + l.t.TempDir()},
-		}, logWriter{l.t})
-	}()
-	select {
-	case l.address = <-ready:
-	case err := <-ended:
-		cancel()
-		l.t.Fatalf("JupyterLab did not start: %v", err)
-	}
-	l.t.Cleanup(func() {
-		cancel()
-		if err := <-ended; err != nil {
-			l.t.Errorf("JupyterLab ended with: %v", err)
-		}
-	})
-}
-
-// freePort is a port of the test's own. Laboratories that start at the same time
-// would all find the usual one free.
-func freePort(t testing.TB) int {
-	t.Helper()
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	defer listener.Close()
-	return listener.Addr().(*net.TCPAddr).Port
-}
-
+// startBrowser starts a browser with a new profile, which ends with the test.
 func (l *Lab) startBrowser() {
-	options := append(chromedp.DefaultExecAllocatorOptions[:],
-		chromedp.WindowSize(1280, 1000),
-		chromedp.Flag("disable-dev-shm-usage", true),
-		chromedp.Flag("force-color-profile", "srgb"),
-		// The network is cut: no name has an address but this machine's.
-		chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"),
-	)
-	if os.Geteuid() == 0 {
-		options = append(options, chromedp.NoSandbox)
+	l.t.Helper()
+	browser, stop, err := hands.Chromium()
+	if err != nil {
+		l.t.Fatal(err)
 	}
-	allocator, cancelAllocator := chromedp.NewExecAllocator(context.Background(), options...)
-	browser, cancelBrowser := chromedp.NewContext(allocator)
 	l.browser = browser
-	l.t.Cleanup(func() {
-		cancelBrowser()
-		cancelAllocator()
-	})
-	if err := chromedp.Do(browser); err != nil {
-		l.t.Fatalf("no browser starts (%v): install Chromium", err)
-	}
+	l.t.Cleanup(stop)
+	l.hands().Front()
 }
 
 // pageURL is the address of a file's page, in a workspace that is empty.
@@ -152,7 +123,7 @@ func within[T any](l *Lab, limit time.Duration, what string, action chromedp.Act
 	defer cancel()
 	value, err := chromedp.Run(ctx, action)
 	if err != nil {
-		l.snapshot("failed-" + strings.ReplaceAll(what, " ", "-"))
+		l.snapshot("failed-" + what)
 		l.t.Fatalf("%s: %v", what, err)
 	}
 	return value
@@ -161,26 +132,5 @@ func within[T any](l *Lab, limit time.Duration, what string, action chromedp.Act
 // until waits for a JavaScript expression to be true.
 func (l *Lab) until(limit time.Duration, what, expression string) {
 	l.t.Helper()
-	deadline := time.Now().Add(limit)
-	for {
-		ctx, cancel := context.WithTimeout(l.browser, 5*time.Second)
-		holds, err := chromedp.Run(ctx, chromedp.Evaluate[bool]("Boolean("+expression+")"))
-		cancel()
-		if err == nil && holds {
-			return
-		}
-		if time.Now().After(deadline) {
-			l.snapshot("failed-" + strings.ReplaceAll(what, " ", "-"))
-			l.t.Fatalf("waited %v to %s (%v)", limit, what, err)
-		}
-		time.Sleep(200 * time.Millisecond)
-	}
-}
-
-// logWriter puts what JupyterLab says into the test's log.
-type logWriter struct{ t testing.TB }
-
-func (w logWriter) Write(p []byte) (int, error) {
-	w.t.Logf("lab: %s", strings.TrimRight(string(p), "\n"))
-	return len(p), nil
+	l.hands().Until(limit, what, expression)
 }

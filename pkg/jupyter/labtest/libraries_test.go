@@ -12,7 +12,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/hands"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -42,6 +42,9 @@ bar.SetXAxis([]string{"steady"}).AddSeries("lost", []opts.BarData{{Value: 30}})
 bar.AddJSFuncs(report("added"), "try { parent.document.title; " + report("in JupyterLab") + " } catch {}")
 echarts.Show(bar)`
 
+// allScripts is what scriptedCell reports in a trusted notebook.
+const allScripts = "added function html listener"
+
 const extensionsCell = `%%
 size := charts.WithInitializationOpts(opts.Initialization{Width: "600px", Height: "200px"})
 cloud, liquid, world := charts.NewWordCloud(), charts.NewLiquid(), charts.NewMap()
@@ -64,7 +67,7 @@ echarts.Show(cube)`
 func TestChartLibraries(t *testing.T) {
 	lab := Start(t)
 	page := lab.Open(lab.Write("libraries.ipynb", plotCell, scriptedCell, extensionsCell, threeDCell))
-	const libraryLoaded = `performance.getEntriesByType("resource").some(e => e.name.includes("chartframe"))`
+	const libraryLoaded = `performance.getEntriesByType("resource").some(e => /echarts[^/]*\.js/.test(e.name))`
 	awaited[bool](lab, "make room in the list of downloads", `Promise.resolve((performance.setResourceTimingBufferSize(10000), true))`)
 	page.Run(0)
 	page.Chart(0).Until("read the plot's title", `chart.textContent.includes("Loss by load")`)
@@ -74,9 +77,7 @@ func TestChartLibraries(t *testing.T) {
 		page.Run(cell)
 	}
 	checkCells(t, page.Cells())
-	if ran, want := page.provoke(1), "added function html listener"; ran != want {
-		t.Errorf("in a trusted notebook, these scripts ran: %q, want %q", ran, want)
-	}
+	page.provoke(1, allScripts)
 	lab.until(time.Second, "see that ECharts is loaded", libraryLoaded)
 	for cell := 2; cell < 4; cell++ {
 		if note := page.echarts(cell); note != "" {
@@ -103,9 +104,7 @@ func TestChartLibraries(t *testing.T) {
 	if note := page.echarts(1); page.Trusted(1) || !strings.Contains(note, "not trusted") {
 		t.Errorf("the notebook is trusted, or the chart does not say that it is not: %q", note)
 	}
-	if ran := page.provoke(1); ran != "" {
-		t.Errorf("in a notebook that is not trusted, these scripts ran: %s", ran)
-	}
+	page.provoke(1, "")
 	page.echarts(2)
 	page.Screenshot("libraries-untrusted-extensions")
 	if strangers := page.Strangers(); len(strangers) > 0 {
@@ -115,7 +114,7 @@ func TestChartLibraries(t *testing.T) {
 
 // The web version runs both libraries after its server has gone.
 func TestSiteChartLibraries(t *testing.T) {
-	sample.Whole(t)
+	inSample(t, 5)
 	lab, server := visit(t)
 	page := lab.follow(startHere)
 	lab.barSays("works offline")
@@ -127,9 +126,7 @@ func TestSiteChartLibraries(t *testing.T) {
 	page.Chart(cell).Until("read the plot's title", `chart.textContent.includes("Loss by load")`)
 	page.Type(cell, scriptedCell)
 	page.Run(cell)
-	if ran := page.provoke(cell); !strings.Contains(ran, "listener") {
-		t.Errorf("the chart did not answer a click: %q", ran)
-	}
+	page.provoke(cell, allScripts)
 }
 
 func frameOf(cell int) string {
@@ -155,8 +152,8 @@ func (p *Page) echarts(cell int) string {
 }
 
 // provoke reloads the chart of scriptedCell, points at its bar, clicks it,
-// and returns the scripts that have run, in alphabetical order.
-func (p *Page) provoke(cell int) string {
+// and checks which scripts have run. They are listed in alphabetical order.
+func (p *Page) provoke(cell int, want string) {
 	p.lab.t.Helper()
 	p.echarts(cell)
 	awaited[bool](p.lab, "listen", script(`Promise.resolve((frame => {
@@ -168,18 +165,22 @@ func (p *Page) provoke(cell int) string {
 	})(`+frameOf(cell)+`))`))
 	p.echarts(cell)
 	before := encode(p.look("the chart", frameOf(cell)))
-	box := within(p.lab, 10*time.Second, "find the chart", chromedp.Evaluate[[4]float64](script(`(r => [r.x, r.y, r.width, r.height])(`+frameOf(cell)+`.getBoundingClientRect())`)))
-	x, y := box[0]+box[2]/2, box[1]+box[3]/2
-	for _, by := range []float64{5, 0} {
-		within(p.lab, 10*time.Second, "point at the bar", chromedp.MouseEvent(chromedp.MouseMoved, x-by, y-by))
-		time.Sleep(time.Second)
-	}
-	if bytes.Equal(before, encode(p.look("the chart", frameOf(cell)))) {
+	frame := script(frameOf(cell))
+	if !hands.Poll(time.Minute, func() bool {
+		p.lab.hands().Hover(frame)
+		return !bytes.Equal(before, encode(p.look("the chart", frameOf(cell))))
+	}) {
 		p.lab.t.Error("the chart does not respond to the mouse")
 	}
 	p.Screenshot("libraries-hover-" + filepath.Base(p.path))
-	within(p.lab, 10*time.Second, "click the bar", chromedp.MouseClickXY(x, y))
-	time.Sleep(time.Second)
-	p.lab.until(time.Second, "see that JupyterLab keeps the keyboard", `document.activeElement.localName !== "iframe"`)
-	return within(p.lab, 10*time.Second, "list what ran", chromedp.Evaluate[string](`[...ran].sort().join(" ")`))
+	p.lab.hands().Click(frame)
+	p.look("the chart", frameOf(cell)) // a screenshot waits for the frame, which has then handled the click
+	p.lab.until(10*time.Second, "see that JupyterLab keeps the keyboard", `document.activeElement.localName !== "iframe"`)
+	var ran string
+	if !hands.Poll(20*time.Second, func() bool {
+		ran = evaluate[string](p, `[...ran].sort().join(" ")`)
+		return ran == want
+	}) {
+		p.lab.t.Errorf("these scripts ran: %q, want %q", ran, want)
+	}
 }

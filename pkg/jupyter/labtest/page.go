@@ -4,12 +4,10 @@ package labtest
 
 import (
 	"bytes"
-	"context"
 	"fmt"
 	"image"
 	"image/draw"
 	"image/png"
-	"os"
 	"path/filepath"
 	"strings"
 	"time"
@@ -59,33 +57,39 @@ func script(expression string) string {
 // waits until every code cell has an execution count.
 func (p *Page) RunAll(limit time.Duration) {
 	p.lab.t.Helper()
-	p.lab.click("the Run menu", `[...document.querySelectorAll(".lm-MenuBar-itemLabel")].find(e => e.textContent === "Run")`)
-	p.lab.click("Run All Cells", `document.querySelector('.lm-Menu-item[data-command="runmenu:run-all"]')`)
-	time.Sleep(500 * time.Millisecond)
+	p.lab.completes(limit, "runmenu:run-all", func() {
+		p.lab.click("the Run menu", `[...document.querySelectorAll(".lm-MenuBar-itemLabel")].find(e => e.textContent === "Run")`)
+		p.lab.click("Run All Cells", `document.querySelector('.lm-Menu-item[data-command="runmenu:run-all"]')`)
+	})
 	p.lab.until(limit, "see all cells done", script(`panel.sessionContext.session.kernel.status === "idle" &&
 		[...panel.content.model.cells].every(c => c.type !== "code" || c.sharedModel.getSource().trim() === "" ||
 			c.executionCount !== null && c.executionState !== "running")`))
 }
 
-// click moves the mouse to what a JavaScript expression finds and clicks, as
-// a hand does: a menu of JupyterLab's heeds only a mouse that has moved.
+// completes waits for the end of the command of JupyterLab's that an action starts.
+func (l *Lab) completes(limit time.Duration, command string, action func()) {
+	l.t.Helper()
+	within(l, time.Minute, "watch the commands", chromedp.Evaluate[bool](fmt.Sprintf(`(window.completed = false,
+		jupyterapp.commands.commandExecuted.connect(function heard(commands, { id, result }) {
+			if (id !== %q) return;
+			commands.commandExecuted.disconnect(heard);
+			result.finally(() => { window.completed = true; });
+		}))`, command)))
+	action()
+	l.until(limit, "see the end of "+command, "window.completed")
+}
+
+// click clicks what a JavaScript expression finds.
 func (l *Lab) click(what, find string) {
 	l.t.Helper()
-	l.until(20*time.Second, "see "+what, find+"?.getBoundingClientRect().width > 0")
-	centre := func() [2]float64 {
-		return within(l, 10*time.Second, "find "+what, chromedp.Evaluate[[2]float64](
-			`(() => { const r = `+find+`.getBoundingClientRect(); return [r.x + r.width/2, r.y + r.height/2]; })()`))
-	}
-	at := centre()
-	for range 20 { // a page that is still being laid out moves its buttons
-		within(l, 10*time.Second, "point at "+what, chromedp.MouseEvent(chromedp.MouseMoved, at[0], at[1]))
-		time.Sleep(100 * time.Millisecond)
-		before := at
-		if at = centre(); at == before {
-			break
-		}
-	}
-	within(l, 10*time.Second, "click "+what, chromedp.MouseClickXY(at[0], at[1]))
+	l.until(2*time.Minute, "see "+what, find)
+	l.hands().Click(find)
+}
+
+// press presses keys, as [hands.Hands.Press] does.
+func (p *Page) press(keys ...string) {
+	p.lab.t.Helper()
+	p.lab.hands().Press(keys...)
 }
 
 // Cells returns the notebook's cells as the front end has them now.
@@ -144,7 +148,7 @@ func (p *Page) picturesOf(cell int) []Picture {
 	var pictures []Picture
 	for n, size := range sizes {
 		shot := p.look(fmt.Sprintf("cell %d", cell+1), fmt.Sprintf(`(() => {%s; return found[%d]})()`, find, n))
-		p.lab.keep(fmt.Sprintf("%s-cell%02d-%d", strings.TrimSuffix(filepath.Base(p.path), ".ipynb"), cell+1, n+1), encode(shot))
+		p.lab.hands().Keep(fmt.Sprintf("%s-cell%02d-%d", strings.TrimSuffix(filepath.Base(p.path), ".ipynb"), cell+1, n+1), encode(shot))
 		pictures = append(pictures, Picture{Cell: cell, Width: size[0], Height: size[1], Shot: shot})
 	}
 	return pictures
@@ -155,7 +159,7 @@ func (p *Page) look(what, element string) image.Image {
 	p.lab.t.Helper()
 	within(p.lab, 10*time.Second, "scroll to "+what, chromedp.Evaluate[bool](
 		script(`(`+element+`.scrollIntoView({block: "center"}), true)`)))
-	time.Sleep(500 * time.Millisecond)
+	p.lab.hands().Aim(script(element))
 	box := within(p.lab, 10*time.Second, "find "+what, chromedp.Evaluate[[4]float64](
 		script(`(() => { const r = `+element+`.getBoundingClientRect(); return [r.left, r.top, r.right, r.bottom]; })()`)))
 	shot := within(p.lab, 20*time.Second, "look at "+what, chromedp.CaptureScreenshot())
@@ -200,28 +204,4 @@ func (p *Page) Screenshot(name string) {
 	p.lab.snapshot(name)
 }
 
-func (l *Lab) snapshot(name string) {
-	ctx, cancel := context.WithTimeout(l.browser, 10*time.Second)
-	defer cancel()
-	shot, err := chromedp.Run(ctx, chromedp.CaptureScreenshot())
-	if err != nil {
-		l.t.Logf("no screenshot %s: %v", name, err)
-		return
-	}
-	l.keep(name, shot)
-}
-
-// keep writes a PNG where FAULTLINE_SCREENSHOTS says.
-func (l *Lab) keep(name string, png []byte) {
-	dir := os.Getenv("FAULTLINE_SCREENSHOTS")
-	if dir == "" {
-		return
-	}
-	if err := os.MkdirAll(dir, 0o755); err != nil {
-		l.t.Log(err)
-		return
-	}
-	if err := os.WriteFile(filepath.Join(dir, name+".png"), png, 0o644); err != nil {
-		l.t.Log(err)
-	}
-}
+func (l *Lab) snapshot(name string) { l.hands().Screenshot(name) }

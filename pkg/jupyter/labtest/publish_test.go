@@ -14,7 +14,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/chromedp"
 
 	"github.com/faultline-go/faultline/pkg/internal/offline"
@@ -23,7 +22,6 @@ import (
 const (
 	clockExercise = "exercises/04b-lamport-clock.ipynb"
 	raftExercise  = "exercises/10a-raft-election.ipynb"
-	coursePath    = "/~teacher/course/"
 )
 
 // publication is a web server whose site a test can change. Like GitHub Pages, it
@@ -114,18 +112,6 @@ func (p *publication) browser() *Lab {
 	return l
 }
 
-// newTab opens another tab of the same browser.
-func (l *Lab) newTab() *Lab {
-	tab := *l
-	var closeTab func()
-	tab.browser, closeTab = chromedp.NewContext(l.browser)
-	l.t.Cleanup(closeTab)
-	if err := chromedp.Do(tab.browser); err != nil {
-		l.t.Fatal(err)
-	}
-	return &tab
-}
-
 // arrive follows a link, and waits until its notebook is the one in front.
 func (l *Lab) arrive(path string) *Page {
 	l.t.Helper()
@@ -141,11 +127,29 @@ func (l *Lab) inFront(path string) {
 		!document.querySelector("#jupyterlab-splash, #jupyterlite-loading-indicator")?.checkVisibility()`, path))
 }
 
+// storeOffline asks the service worker for the offline copy. It is a promise for the reason
+// why that has failed, or for "".
+const storeOffline = `(async () => {
+	const workers = navigator.serviceWorker;
+	const problem = new Promise((resolve) => workers.addEventListener("message", ({ data }) => resolve(data.problem)));
+	const active = (await workers.getRegistration())?.active;
+	workers.startMessages();
+	const worker = active ?? (await workers.register("../offline.js")).installing;
+	const activated = new Promise((resolve) => {
+		const look = () => worker?.state === "activated" && resolve("");
+		worker?.addEventListener("statechange", look);
+		look();
+	});
+	const result = await Promise.race([problem, activated]);
+	if (result === "") worker?.postMessage("tidy");
+	return result;
+})()`
+
 // storeOffline makes the offline copy, which the page itself begins only once Go is ready.
 // It returns the reason if that fails.
 func (l *Lab) storeOffline() string {
 	l.t.Helper()
-	return awaited[string](l, "store the site", fmt.Sprintf(`import(%q).then(m => m.keepOffline()).then(() => "", e => e.message)`, l.address+"page/offline.js"))
+	return awaited[string](l, "store the site", storeOffline)
 }
 
 // notice waits for a notice with a text.
@@ -164,45 +168,6 @@ func (l *Lab) fileMenu(command string) {
 	l.t.Helper()
 	l.click("the File menu", `[...document.querySelectorAll(".lm-MenuBar-itemLabel")].find(e => e.textContent === "File")`)
 	l.click(command, fmt.Sprintf(`document.querySelector('.lm-Menu-item[data-command=%q]')`, command))
-}
-
-// downloaded returns the path of the file that an action downloads.
-func (l *Lab) downloaded(action func()) string {
-	l.t.Helper()
-	dir := l.t.TempDir()
-	if _, err := chromedp.Call(l.browser, browser.SetDownloadBehavior, browser.SetDownloadBehaviorParams{Behavior: "allow", DownloadPath: dir}); err != nil {
-		l.t.Fatal(err)
-	}
-	action()
-	return awaitDownload(l.t, dir)
-}
-
-func awaitDownload(t testing.TB, dir string) string {
-	t.Helper()
-	for range 1200 {
-		if paths, _ := filepath.Glob(filepath.Join(dir, "*")); len(paths) == 1 && (strings.HasSuffix(paths[0], ".json") || strings.HasSuffix(paths[0], ".ipynb")) {
-			if info, err := os.Stat(paths[0]); err == nil && info.Size() > 0 {
-				return paths[0]
-			}
-		}
-		time.Sleep(100 * time.Millisecond)
-	}
-	t.Fatal("nothing was downloaded")
-	return ""
-}
-
-// storedFiles returns the contents of all files in the browser's storage as JSON, by path.
-// It reads IndexedDB directly, so it does not depend on the code under test.
-func (l *Lab) storedFiles() map[string]string {
-	l.t.Helper()
-	return awaited[map[string]string](l, "read the storage", fmt.Sprintf(`new Promise((resolve) => {
-		indexedDB.open("JupyterLite Storage - %s").onsuccess = ({target: {result: db}}) => {
-			db.transaction("files").objectStore("files").getAll().onsuccess = ({target: {result}}) => {
-				db.close();
-				resolve(Object.fromEntries(result.map(file => [file.path, JSON.stringify(file.content)])));
-			};
-		};
-	})`, coursePath))
 }
 
 // expectStored checks that a file contains one text, and that each of the others is in exactly one backup.

@@ -9,9 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
-	"github.com/chromedp/chromedp/kb"
 
 	"github.com/faultline-go/faultline/pkg/internal/axe"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
@@ -26,6 +24,13 @@ func quizForm(number int) string {
 	return fmt.Sprintf(`document.querySelector('.jp-NotebookPanel:not(.lm-mod-hidden) .faultline-quiz:has([aria-label="Your answer to question %d"])')`, number)
 }
 
+// openQuiz opens a quiz in place of the notebook that is open.
+func (l *Lab) openQuiz(path string) *Page {
+	l.t.Helper()
+	awaited[bool](l, "open "+filepath.Base(path), fmt.Sprintf(`jupyterapp.commands.execute("docmanager:open", {path: %q}).then(() => (panel.dispose(), true))`, path))
+	return &Page{lab: l, path: path}
+}
+
 // toQuestion waits for the quiz, which has no kernel to wait for, and scrolls to a question.
 func (p *Page) toQuestion(number int) string {
 	p.lab.t.Helper()
@@ -38,23 +43,12 @@ func (p *Page) toQuestion(number int) string {
 	return quizForm(number)
 }
 
-func (p *Page) typeKeys(keys string) {
-	p.lab.t.Helper()
-	within(p.lab, time.Minute, "type", chromedp.KeyEvent(keys))
-}
-
-// clickInput clicks a field or an option until it has the focus. A click can miss while
-// JupyterLab is still rendering the cells above.
+// clickInput clicks a field or an option of a question.
 func (p *Page) clickInput(number, index int) {
 	p.lab.t.Helper()
-	for range 10 {
-		input := fmt.Sprintf(`%s.querySelectorAll("input")[%d]`, p.toQuestion(number), index)
-		p.lab.click("the input", input)
-		if awaited[bool](p.lab, "find the focus", "document.activeElement === "+input) {
-			return
-		}
-	}
-	p.lab.t.Fatalf("clicks do not focus input %d of question %d", index, number)
+	field := fmt.Sprintf(`%s.querySelectorAll("input")[%d]`, p.toQuestion(number), index)
+	p.lab.click("the input", field)
+	p.lab.until(10*time.Second, "see the input focused", "document.activeElement === "+field)
 }
 
 func (p *Page) formSays(number int, text string) {
@@ -67,19 +61,21 @@ func (p *Page) formSays(number int, text string) {
 func (p *Page) answerTwo() {
 	questions := quiz.PracticeQuiz().Questions
 	p.clickInput(1, (questions[0].Right+3)%4)
-	p.typeKeys(kb.Tab + kb.Enter)
+	p.press("Tab", "Enter")
 	p.formSays(1, "Not quite")
 	p.Screenshot("quiz-wrong")
-	within(p.lab, 10*time.Second, "go back", chromedp.Evaluate[bool](`(`+quizForm(1)+`.querySelector(":checked").focus(), true)`))
-	p.typeKeys(kb.ArrowDown + kb.Tab + kb.Enter)
+	p.press("Shift+Tab", "ArrowDown", "Tab", "Enter")
 	p.formSays(1, questions[0].Explanation)
 
 	p.clickInput(6, 0)
-	p.typeKeys("add") // these letters are also commands of JupyterLab
+	p.lab.hands().Type("add") // these letters are also commands of JupyterLab
 	p.formSays(6, "not a number")
-	p.typeKeys(strings.Repeat(kb.Backspace, 3) + "1,440")
+	p.press("Backspace", "Backspace", "Backspace")
+	p.lab.hands().Type("1,440")
 	p.formSays(6, "ambiguous")
-	p.typeKeys(strings.Repeat(kb.Backspace, 5) + strings.Replace(questions[5].Solution(), ".", ",", 1) + kb.Enter)
+	p.press("Control+a")
+	p.lab.hands().Type(strings.Replace(questions[5].Solution(), ".", ",", 1))
+	p.press("Enter")
 	p.formSays(6, "Correct")
 	p.Screenshot("quiz-right")
 }
@@ -89,19 +85,11 @@ func (p *Page) tryToEdit(number int) {
 	p.lab.t.Helper()
 	p.toQuestion(number)
 	cell := fmt.Sprintf("panel.content.widgets[%d]", 2*number-1)
-	awaited[bool](p.lab, "watch for a double-click", script(fmt.Sprintf(`(%s.node.addEventListener("dblclick", () => { window.doubleClicked = true; }), true)`, cell)))
-	for try := 0; !awaited[bool](p.lab, "look for the double-click", "Boolean(window.doubleClicked)"); try++ {
-		if try == 10 { // a click can miss, as in clickInput
-			p.lab.t.Fatalf("double-clicks do not reach question %d", number)
-		}
-		p.toQuestion(number)
-		box := evaluate[struct{ X, Bottom float64 }](p, cell+`.node.querySelector(".jp-RenderedMarkdown > p:last-of-type").getBoundingClientRect().toJSON()`)
-		within(p.lab, 10*time.Second, "double-click", chromedp.MouseClickXY(box.X+10, box.Bottom-8, func(e *input.DispatchMouseEventParams) { e.ClickCount = 2 }))
-	}
+	p.lab.hands().DoubleClick(script(cell + `.node.querySelector(".jp-RenderedMarkdown > p:last-of-type")`))
 	if !awaited[bool](p.lab, "look at the question", script(cell+".rendered")) {
 		p.lab.t.Fatal("a double-click shows the question's source")
 	}
-	p.typeKeys(kb.Enter)
+	p.press("Enter")
 	if !awaited[bool](p.lab, "look at the question", script(cell+".rendered")) {
 		p.lab.t.Fatal("Enter shows the question's source")
 	}
@@ -112,7 +100,7 @@ func (p *Page) clearQuiz() {
 	p.Press("Start over")
 	p.lab.click("the dialog's button", `document.querySelector(".jp-Dialog-button.jp-mod-warn")`)
 	p.Says(time.Minute, "was reset")
-	p.typeKeys(kb.Escape)
+	p.press("Escape")
 	p.lab.until(30*time.Second, "see an empty form", p.toQuestion(6)+`?.querySelector("input").value === ""`)
 }
 
@@ -127,6 +115,7 @@ func TestQuizInTheLab(t *testing.T) {
 	}
 	page.Press("Verdict")
 	page.Says(2*time.Minute, "00a-quiz: 8 of 100 points")
+	lab.expectSaved() // Verdict saves the notebook
 	page.Screenshot("quiz-verdict")
 	if awaited[bool](lab, "look for a kernel", script(`Boolean(panel.sessionContext.session?.kernel || document.querySelector(".jp-Dialog"))`)) {
 		t.Error("the quiz starts a kernel, or asks for one")
@@ -149,14 +138,10 @@ func TestQuizInTheLab(t *testing.T) {
 }
 
 func TestSiteQuiz(t *testing.T) {
-	sample.Whole(t)
+	inSample(t, 5)
 	lab, _ := visit(t)
 	lab.follow(startHere)
-	open := func(path string) *Page { // in place of the notebook that is open
-		awaited[bool](lab, "open "+filepath.Base(path), fmt.Sprintf(`jupyterapp.commands.execute("docmanager:open", {path: %q}).then(() => (panel.dispose(), true))`, path))
-		return &Page{lab: lab, path: path}
-	}
-	page := open(practiceQuiz)
+	page := lab.openQuiz(practiceQuiz)
 	page.answerTwo()
 	// A key in the student's copy does not count.
 	awaited[bool](lab, "change a key", script(`(() => {
@@ -167,6 +152,7 @@ func TestSiteQuiz(t *testing.T) {
 	})()`))
 	page.Press("Verdict")
 	page.Says(time.Minute, "00a-quiz: 8 of 100 points")
+	lab.expectSaved()
 	page.Screenshot("site-quiz-verdict")
 	page.clearQuiz()
 
@@ -179,12 +165,12 @@ func TestSiteQuiz(t *testing.T) {
 	data, _ := n.Bytes()
 	lab.drop(name, data)
 	lab.until(time.Minute, "see the upload", `document.querySelector(".jp-DirListing-content").textContent.includes("00b-graded-quiz")`)
-	page = open("notebooks/" + name) // an upload goes into the folder that is shown
+	page = lab.openQuiz("notebooks/" + name) // an upload goes into the folder that is shown
 	page.toQuestion(1)
 	lab.until(30*time.Second, "read the name", `document.body.innerText.includes("Anna <b>$Berg$</b> (17)")`)
 	page.Screenshot("site-graded")
 	page.clickInput(6, 0)
-	page.typeKeys(graded.Questions[5].Solution())
+	page.lab.hands().Type(graded.Questions[5].Solution())
 	page.Press("Verdict")
 	page.Says(time.Minute, "no readable answer yet: 1, 2, 3, 4, 5, 7,")
 	downloaded := page.download()

@@ -10,6 +10,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -30,7 +31,7 @@ import (
 // A student follows the link, runs the first notebook, solves an exercise, loses
 // the network, goes on, and hands the work in.
 func TestSiteAsAStudent(t *testing.T) {
-	sample.Whole(t)
+	inSample(t, 0)
 	const name = "04b-lamport-clock.ipynb"
 	lab, server := visit(t)
 	within(lab, time.Minute, "follow the link", chromedp.Navigate(lab.address))
@@ -51,6 +52,7 @@ func TestSiteAsAStudent(t *testing.T) {
 	page.Says(time.Minute, "Hints for 04b")
 	page.Solve(committed(t, "solutions/"+name), strings.Clone)
 	lab.until(time.Minute, "see it saved unasked", script(`!panel.context.model.dirty`))
+	lab.expectSaved()
 
 	server.Close()
 	if _, err := chromedp.Call(lab.browser, network.ClearBrowserCache, struct{}{}); err != nil {
@@ -82,7 +84,7 @@ func TestSiteAsAStudent(t *testing.T) {
 
 // A student uploads a notebook, works in it with mistakes, and renames it carelessly.
 func TestSiteKeepsAndExplains(t *testing.T) {
-	sample.Whole(t)
+	inSample(t, 2)
 	const name = "04b-lamport-clock.ipynb"
 	lab, _ := visit(t)
 	lab.follow(startHere)
@@ -118,7 +120,7 @@ func TestSiteKeepsAndExplains(t *testing.T) {
 // Verdict saves the notebook, and so does the page every five seconds. Here the
 // page's save has written the file, but has not heard so, when Verdict is pressed.
 func TestSiteVerdictDuringASave(t *testing.T) {
-	sample.Whole(t)
+	inSample(t, 6)
 	const name = "04b-lamport-clock.ipynb"
 	lab, _ := visit(t)
 	page := lab.follow("exercises/" + name)
@@ -135,14 +137,20 @@ func TestSiteVerdictDuringASave(t *testing.T) {
 	})`)
 	page.Press("Verdict")
 	page.Says(time.Minute, "is being checked")
-	awaited[bool](lab, "let the save end", `new Promise((resolve) => setTimeout(resolve, 1000)).then(finishSave).then(() => true)`)
+	// A second save that did not wait for the first one would have found the file changed after these reads.
+	awaited[bool](lab, "let the save end", `(async () => {
+		for (let i = 0; i < 10; i++) await jupyterapp.serviceManager.contents.get(panel.context.path, {content: true});
+		finishSave();
+		return true;
+	})()`)
 	page.Says(2*time.Minute, "all 100 points")
+	lab.expectSaved()
 }
 
 // download chooses File → Download, and returns the file's path.
 func (p *Page) download() string {
 	p.Choose(0)
-	path := p.lab.downloaded(func() { p.lab.fileMenu("docmanager:download") })
+	path := p.lab.hands().Download(func() { p.lab.fileMenu("docmanager:download") })
 	if want := strings.ReplaceAll(p.path, "/", "_"); filepath.Base(path) != want {
 		p.lab.t.Errorf("the download is named %s, want %s", filepath.Base(path), want)
 	}
@@ -168,7 +176,7 @@ func (p *Page) givesWhatIsCommitted() {
 
 // The kernel of the page answers as the lab's does.
 func TestSiteSessions(t *testing.T) {
-	sample.Whole(t) // pkg/site/kernel runs most of them without a browser
+	inSample(t, 1) // pkg/site/kernel runs most of them without a browser
 	lab, _ := visit(t)
 	lab.follow(startHere)
 	sessiontest.Run(t, "../testdata/sessions/*.txt", sessiontest.Page, func(t *testing.T) sessiontest.Kernel { return lab.In(t).restarted() })
@@ -177,6 +185,7 @@ func TestSiteSessions(t *testing.T) {
 // What only a browser shows: ■, a chart that answers, help with its comments, and
 // an experiment on several workers.
 func TestSiteKernel(t *testing.T) {
+	t.Parallel()
 	lab, _ := visit(t)
 	page := lab.follow(startHere)
 	ask := lab.restarted()
@@ -218,16 +227,24 @@ fmt.Print(kept, started > 1)`
 
 // The cell below the reader is built ahead, and yet what runs is what it says by then.
 func TestSiteBuildsAhead(t *testing.T) {
-	sample.Whole(t)
+	inSample(t, 6)
 	lab, _ := visit(t)
 	page := lab.follow(startHere)
 	lab.barSays("works offline")
 	page.Choose(1)
 	page.Command("notebook:change-cell-to-code")
+	awaited[bool](lab, "watch the requests to the kernel's worker", `(post => {
+		Worker.prototype.postMessage = function (message, ...rest) {
+			if (message.request?.msg_type === "expect" && JSON.stringify(message).includes("fmt.Print(\x60first")) window.expected = true;
+			post.call(this, message, ...rest);
+		};
+		return true;
+	})(Worker.prototype.postMessage)`)
 	for _, word := range []string{"first", "second"} {
 		page.Type(1, "%%\nfmt.Print(`first`)")
+		evaluate[bool](page, `window.expected = false`)
 		page.Choose(0)
-		time.Sleep(2 * time.Second) // a reader's pause, after which the build begins
+		lab.until(time.Minute, "see the build begin", "window.expected")
 		got := awaited[string](lab, "change the cell and run it", script(fmt.Sprintf(`(async () => {
 			const cell = panel.content.model.cells.get(1).sharedModel;
 			cell.setSource(cell.getSource().replace("first", %q));
@@ -242,25 +259,26 @@ func TestSiteBuildsAhead(t *testing.T) {
 }
 
 func TestSiteRunsAllNotebooks(t *testing.T) {
-	sample.Whole(t)
+	t.Parallel()
 	lab, _ := visit(t)
 	lab.follow(exercise)
 	paths, err := fs.Glob(os.DirFS(root), "notebooks/*.ipynb")
 	if err != nil || len(paths) == 0 {
 		t.Fatal("there are no notebooks", err)
 	}
-	for _, path := range paths {
+	for _, path := range sample.Of(t, paths) {
 		t.Run(filepath.Base(path), func(t *testing.T) { lab.In(t).turnTo(path).givesWhatIsCommitted() })
 	}
 }
 
 func TestSiteChecksAllExercises(t *testing.T) {
-	sample.Whole(t)
+	t.Parallel()
 	lab, _ := visit(t)
 	lab.follow(startHere)
-	for _, e := range course.Exercises {
-		if quiz.Is(e) {
-			continue // it has no code
+	withCode := slices.DeleteFunc(slices.Clone(course.Exercises), quiz.Is)
+	for i, e := range withCode {
+		if !sample.Has(t, i, e.Name) {
+			continue
 		}
 		t.Run(e.Name, func(t *testing.T) {
 			page := lab.In(t).turnTo("exercises/" + e.Name + ".ipynb")

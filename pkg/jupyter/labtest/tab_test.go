@@ -15,11 +15,10 @@ import (
 func checkTab(t *testing.T, lab *Lab) {
 	page := lab.Open(lab.Write("tab.ipynb", "type Me struct{}", ""))
 	page.Run(0)
-	page.Choose(1)
-	within(lab, 10*time.Second, "begin to write", chromedp.Evaluate[bool](script(`(panel.content.mode = "edit", panel.content.activeCell.editor.focus(), true)`)))
-	within(lab, 30*time.Second, "write a method", chromedp.KeyEvent("func (m *Me) Start(env sim.Env) {\renv."))
+	lab.click("the empty cell", inCell(1, ".cm-content"))
+	lab.hands().Type("func (m *Me) Start(env sim.Env) {\renv.")
 	const list = `[...document.querySelectorAll(".jp-Completer-item, .cm-tooltip-autocomplete li")].map(e => e.textContent.trim())`
-	within(lab, 10*time.Second, "press Tab", chromedp.KeyEvent("\t"))
+	page.press("Tab")
 	lab.until(time.Minute, "see the list", list+".length > 0")
 	page.Screenshot("tab")
 	names := within(lab, 10*time.Second, "read the list", chromedp.Evaluate[[]string](list))

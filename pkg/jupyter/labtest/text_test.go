@@ -8,9 +8,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-	"time"
-
-	"github.com/chromedp/chromedp"
 )
 
 const textCell = `%%
@@ -29,10 +26,9 @@ func TestTextFields(t *testing.T) {
 		page.cellSays(0, "signed: true")
 		field := inCell(0, ".faultline-fields input")
 		lab.click("the field in the picture", field)
-		page.key("End", 35)
-		page.key("Backspace", 8)
+		page.press("End", "Backspace")
 		page.cellSays(0, `typed "Ann pays Ben 2"`)
-		page.typeKeys(" <b>add</b>") // outside a field, these letters would add and delete cells
+		lab.hands().Type(" <b>add</b>") // outside a field, these letters would add and delete cells
 		page.cellSays(0, `typed "Ann pays Ben 2 <b>add</b>"`)
 		if !evaluate[bool](page, fmt.Sprintf(`document.activeElement === %s && panel.content.widgets.length === 1 && !%s`, field, inCell(0, ".jp-OutputArea b"))) {
 			t.Error("typing has moved the focus, changed the notebook, or been taken for HTML")
@@ -46,7 +42,7 @@ func TestTextFields(t *testing.T) {
 			if err := os.WriteFile(path, []byte(content), 0o644); err != nil {
 				t.Fatal(err)
 			}
-			within(lab, time.Minute, "open a file", chromedp.SetUploadFiles(`.faultline-control input[type="file"]`, []string{path}))
+			lab.hands().Upload(path, func() { lab.click("Open a file", inCell(0, ".faultline-control > button")) })
 		}
 		upload("\xff\xfea\x00\r\x00\n\x00\xe9\x00") // UTF-16
 		page.cellSays(0, `read "a\né"`)

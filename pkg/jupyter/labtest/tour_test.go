@@ -15,15 +15,8 @@ func (p *Page) revealResult(id string) int {
 	p.lab.t.Helper()
 	cell := evaluate[int](p, fmt.Sprintf(`panel.content.widgets.findIndex(c => c.model.id === %q)`, id))
 	awaited[bool](p.lab, "scroll to "+id, fmt.Sprintf(`panel.content.scrollToItem(%d, "center").then(() => true)`, cell))
-	p.clickWhenShown("the folded result", inCell(cell, ".jp-OutputPlaceholder .jp-PlaceholderText"))
+	p.lab.click("the folded result", inCell(cell, ".jp-OutputPlaceholder .jp-PlaceholderText"))
 	return cell
-}
-
-// clickWhenShown clicks an element once it is displayed. It does not aim with the mouse,
-// because a long notebook moves while JupyterLab renders its cells.
-func (p *Page) clickWhenShown(what, element string) {
-	p.lab.t.Helper()
-	p.lab.until(time.Minute, "click "+what, `(e => e?.getBoundingClientRect().width > 0 && (e.click(), true))(`+element+`)`)
 }
 
 // A reader who does not program starts in the middle of the tour, moves a slider, and
@@ -31,16 +24,15 @@ func (p *Page) clickWhenShown(what, element string) {
 func TestTourNeedsNoCode(t *testing.T) {
 	page := Start(t, tourPath).Open(tourPath)
 	cell := page.revealResult("quorums")
-	page.lab.until(time.Minute, "focus the slider",
-		`(s => s && (s.focus(), document.activeElement === s))(`+inCell(cell, "input[type=range]")+`)`)
-	page.key("End", 35)
-	page.clickWhenShown("the control's offer to run", inCell(cell, ".faultline-message button"))
+	page.lab.click("the slider", inCell(cell, "input[type=range]"))
+	page.press("End")
+	page.lab.click("the control's offer to run", inCell(cell, ".faultline-message button"))
 	page.lab.until(2*time.Minute, "see ten generals", script(fmt.Sprintf(
 		`JSON.stringify(panel.content.widgets[%d].model.outputs.toJSON()).includes("General A counts 9 for attack")`, cell)))
 	page.Screenshot("tour-quorums")
 
 	cell = page.revealResult("raft")
-	page.clickWhenShown("the cluster's offer to run", inCell(cell, ".fc-still button[data-tone=accent]"))
+	page.lab.click("the cluster's offer to run", inCell(cell, ".fc-still button[data-tone=accent]"))
 	page.lab.until(2*time.Minute, "see the cluster", inCell(cell, ".faultline-cluster")+"?.viewer")
 
 	if runs := page.Cells()[cell].Count; runs != 2 {

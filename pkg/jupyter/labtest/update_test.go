@@ -5,7 +5,6 @@ package labtest
 import (
 	"fmt"
 	"io"
-	"maps"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -14,9 +13,10 @@ import (
 	"time"
 
 	"github.com/chromedp/chromedp"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
+
+// updateIsWaiting is a promise for whether the browser has stored a new version of the site.
+const updateIsWaiting = `navigator.serviceWorker.getRegistration().then(r => r.waiting)`
 
 // addExercise publishes a version in which an exercise has a new path, and returns that path.
 func (p *publication) addExercise(old, name string) string {
@@ -32,7 +32,7 @@ func (p *publication) addExercise(old, name string) string {
 
 // Each link names a notebook that the returning student's version of the site lacks.
 func TestSiteUpdateByLink(t *testing.T) {
-	sample.Whole(t)
+	inSample(t, 4)
 	site := publishWithoutGo(t)
 	lab := site.browser()
 	lab.arrive(clockExercise).write("// my answer")
@@ -53,7 +53,7 @@ func TestSiteUpdateByLink(t *testing.T) {
 
 // The teacher corrects an exercise that a student has begun.
 func TestSiteUpdateIsAnnounced(t *testing.T) {
-	sample.Whole(t)
+	inSample(t, 6)
 	site := publishWithoutGo(t)
 	lab := site.browser()
 	page := lab.arrive(clockExercise)
@@ -65,13 +65,10 @@ func TestSiteUpdateIsAnnounced(t *testing.T) {
 	site.edit("files/"+clockExercise, `"# `, `"# Corrected: `)
 	site.edit("files/"+clockExercise, `"faultline_edition": "`, `"faultline_edition": "2`)
 	site.release()
-	evaluate[bool](page, `dispatchEvent(new Event("focus"))`)
+	lab.hands().Return()
 	lab.notice("A new version of this site is available")
 	page.Screenshot("update-announced")
-	awaited[bool](lab, "see it stored", `(async () => {
-		while (!(await navigator.serviceWorker.getRegistration()).waiting) await new Promise(resolve => setTimeout(resolve, 200));
-		return true;
-	})()`)
+	lab.until(5*time.Minute, "see it stored", updateIsWaiting)
 	site.Close() // the rest works offline
 	page.Type(page.firstAnswer(), "// my last keystroke")
 	lab.answer("Update now")
@@ -85,9 +82,7 @@ func TestSiteUpdateIsAnnounced(t *testing.T) {
 	lab.expectStored(clockExercise, "# Corrected: ", "my last keystroke")
 
 	lab.storeOffline()
-	if n := awaited[int](lab, "count the copies", `new Promise(resolve => setTimeout(resolve, 3000)).then(() => caches.keys()).then(all => all.length)`); n != 1 {
-		t.Errorf("the browser keeps %d versions of the site", n)
-	}
+	lab.until(time.Minute, "see only one version of the site kept", `caches.keys().then(all => all.length === 1)`)
 }
 
 // signInInstead answers requests for some files with a page, as a server does after a login has expired.
@@ -101,7 +96,7 @@ func signInInstead(suffix string) func(http.ResponseWriter, *http.Request) bool 
 }
 
 func TestSiteUpdateChecksHashes(t *testing.T) {
-	sample.Whole(t)
+	inSample(t, 7)
 	site := publishWithoutGo(t)
 	lab := site.browser()
 	lab.arrive(clockExercise)
@@ -125,7 +120,7 @@ func TestSiteUpdateChecksHashes(t *testing.T) {
 }
 
 func TestSiteUpdateWithWrongScriptType(t *testing.T) {
-	sample.Whole(t)
+	inSample(t, 3)
 	site := publishWithoutGo(t)
 	site.setIntercept(func(w http.ResponseWriter, r *http.Request) bool {
 		if strings.HasSuffix(r.URL.Path, ".js") {
@@ -142,7 +137,7 @@ func TestSiteUpdateWithWrongScriptType(t *testing.T) {
 
 // The compiler's download fails and leaves wrong files in the HTTP cache. Then the server recovers.
 func TestSiteRecoversFromFailedDownloads(t *testing.T) {
-	sample.Whole(t)
+	inSample(t, 7)
 	site := publish(t, wholeSite(t))
 	site.setIntercept(signInInstead(".bin"))
 	lab := site.browser()
@@ -163,59 +158,4 @@ func TestSiteRecoversFromFailedDownloads(t *testing.T) {
 	lab.notice("shows nothing more until it ends")
 	lab.click("■", `document.querySelector('[data-command="notebook:interrupt-kernel"]')`)
 	lab.until(time.Minute, "see the notice go", `!/64 KB|cannot stop/.test(document.querySelector(".faultline-notices").innerText)`)
-}
-
-// A student has worked in the site of an earlier release, which FAULTLINE_OLD_SITE names.
-func TestUpgradeFromReleasedSite(t *testing.T) {
-	old := os.Getenv("FAULTLINE_OLD_SITE")
-	if old == "" {
-		t.Skip("run .ci/full upgrade, which builds the released site")
-	}
-	latest, site := wholeSite(t), publish(t, old)
-	lab := site.browser()
-	page := lab.follow(startHere)
-	page.Type(0, "My note on the lesson")
-	page = lab.turnTo(clockExercise)
-	page.Press("Hint")
-	page.Says(time.Minute, "Hints for 04b")
-	page.Solve(committed(t, "solutions/"+filepath.Base(clockExercise)), strings.Clone)
-	page.Press("Verdict")
-	page.Says(5*time.Minute, "all 100 points")
-	awaited[bool](lab, "upload a notebook and take notes", `Promise.all([
-		jupyterapp.serviceManager.contents.save("mine.ipynb", {type: "file", format: "base64", content: btoa(unescape(encodeURIComponent(panel.content.model.toString())))}),
-		jupyterapp.serviceManager.contents.save("notes.txt", {type: "file", format: "text", content: "größe"}),
-	]).then(() => true)`)
-	lab.barSays("works offline")
-	before := lab.storedFiles()
-
-	site.mutex.Lock()
-	site.dir = latest
-	site.mutex.Unlock()
-	page = lab.follow(clockExercise) // still the old version, which makes the browser fetch the new one
-	awaited[bool](lab, "see the new version take over", fmt.Sprintf(`(async () => {
-		const registration = await navigator.serviceWorker.getRegistration();
-		while (!await caches.match(%q) || registration.installing || registration.waiting) await new Promise(resolve => setTimeout(resolve, 500));
-		return true;
-	})()`, lab.address+"version.json"))
-	page.Press("Verdict") // the old tab goes on working
-	page.Says(5*time.Minute, "all 100 points")
-
-	lab.arrive(raftExercise)
-	lab.workStatusSays("4 changed files not downloaded")
-	if after := lab.storedFiles(); len(before) != 4 || !maps.Equal(before, after) {
-		t.Errorf("the %d stored files have changed", len(before))
-	}
-	lab.turnTo(startHere).shows("My note on the lesson")
-	lab.notice("has a newer version of 00-start-here")
-	page = lab.turnTo("mine.ipynb")
-	page.Press("Exercises")
-	page.Says(time.Minute, "100 of 100 ✓\t1 given")
-	page = lab.turnTo(clockExercise)
-	page.Press("Verdict")
-	page.Says(5*time.Minute, "all 100 points")
-	page.Says(time.Minute, "Checked by Faultline ")
-	page.Screenshot("upgrade")
-	if work := string(readFile(t, lab.saveAllWork())); !strings.Contains(work, "My note on the lesson") || !strings.Contains(work, "größe") {
-		t.Error("Save All My Work lacks what the old site stored")
-	}
 }

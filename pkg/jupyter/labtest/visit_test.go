@@ -7,11 +7,13 @@ import (
 	"context"
 	_ "embed"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"path/filepath"
+	"strconv"
 	"strings"
 	"sync"
 	"testing"
@@ -20,6 +22,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/faultline-go/faultline/pkg/cli"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	_ "github.com/faultline-go/faultline/pkg/internal/updateflag"
 	"github.com/faultline-go/faultline/pkg/jupyter/sessiontest"
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -31,7 +34,21 @@ var siteDir string // removed when all tests have ended
 
 func TestMain(m *testing.M) {
 	m.Run()
-	os.RemoveAll(siteDir)
+	if err := errors.Join(stopServer(), os.RemoveAll(siteDir)); err != nil {
+		fmt.Fprintln(os.Stderr, err)
+		os.Exit(1)
+	}
+}
+
+// inSample skips a long test of the web version unless the commit selects the sample
+// with that number, from 0 to 7. Give a new test to the sample that takes the least time.
+// The test has a browser of its own, so it runs in parallel with others.
+func inSample(t *testing.T, number int) {
+	t.Helper()
+	if !sample.Has(t, number, "the whole test") {
+		t.Skipf("it runs with FAULTLINE_SAMPLE=%d or FAULTLINE_FULL=1", number)
+	}
+	t.Parallel()
 }
 
 // builtSite is built once for all tests, unless FAULTLINE_SITE names one.
@@ -57,7 +74,7 @@ func visit(t *testing.T) (*Lab, *httptest.Server) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	files := http.StripPrefix("/~teacher/course/", http.FileServer(http.Dir(dir)))
+	files := http.StripPrefix(coursePath, http.FileServer(http.Dir(dir)))
 	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) {
 		if r.Method != http.MethodGet {
 			t.Errorf("the page sends %s %s", r.Method, r.URL)
@@ -65,10 +82,10 @@ func visit(t *testing.T) (*Lab, *httptest.Server) {
 		files.ServeHTTP(w, r)
 	}))
 	t.Cleanup(server.Close)
-	l := &Lab{Dir: dir, t: t, address: server.URL + "/~teacher/course/"}
+	l := &Lab{Dir: dir, t: t, address: server.URL + coursePath}
 	l.startBrowser()
 	peak := make(chan int)
-	go func() { peak <- peakMemory(t.Context()) }()
+	go func() { peak <- peakMemory(t.Context(), chromedp.FromContext(l.browser).Browser.Process().Pid) }()
 	t.Cleanup(func() {
 		megabytes := <-peak >> 10
 		t.Logf("all processes of the browser had %d MB at most", megabytes)
@@ -79,28 +96,28 @@ func visit(t *testing.T) (*Lab, *httptest.Server) {
 	return l, server
 }
 
-// peakMemory watches all processes that the test has started, in KB. It is 0 on
+// peakMemory watches a process and its descendants, in KB. It is 0 on
 // other systems than Linux.
-func peakMemory(ctx context.Context) (most int) {
+func peakMemory(ctx context.Context, pid int) (most int) {
 	for ; ctx.Err() == nil; time.Sleep(500 * time.Millisecond) {
-		most = max(most, memoryBelow("self"))
+		most = max(most, memoryOf(strconv.Itoa(pid)))
 	}
 	return most
 }
 
-func memoryBelow(pid string) (sum int) {
+func memoryOf(pid string) (sum int) {
+	status, _ := os.ReadFile("/proc/" + pid + "/status") // a process may have ended
+	for _, kind := range []string{"RssAnon:", "RssShmem:"} {
+		_, rest, _ := bytes.Cut(status, []byte(kind))
+		var kilobytes int
+		fmt.Sscan(string(rest), &kilobytes)
+		sum += kilobytes
+	}
 	lists, _ := filepath.Glob("/proc/" + pid + "/task/*/children")
 	for _, list := range lists {
-		children, _ := os.ReadFile(list) // a process may have ended
+		children, _ := os.ReadFile(list)
 		for child := range strings.FieldsSeq(string(children)) {
-			status, _ := os.ReadFile("/proc/" + child + "/status")
-			for _, kind := range []string{"RssAnon:", "RssShmem:"} {
-				_, rest, _ := bytes.Cut(status, []byte(kind))
-				var kilobytes int
-				fmt.Sscan(string(rest), &kilobytes)
-				sum += kilobytes
-			}
-			sum += memoryBelow(child)
+			sum += memoryOf(child)
 		}
 	}
 	return sum
@@ -137,11 +154,12 @@ func (l *Lab) follow(path string) *Page {
 	return l.showing(path)
 }
 
-// turnTo closes the notebook that is open in a site, and opens another one.
+// turnTo saves and closes the notebook that is open in a site, and opens another one.
 func (l *Lab) turnTo(path string) *Page {
 	l.t.Helper()
+	awaited[bool](l, "save", `panel.context.save().then(() => true)`)
+	l.expectSaved()
 	awaited[bool](l, "turn to "+filepath.Base(path), fmt.Sprintf(`(async () => {
-		await panel.context.save();
 		await jupyterapp.commands.execute("application:close-all");
 		while (!panel.isDisposed) await new Promise(resolve => setTimeout(resolve, 50));
 		return Boolean(await jupyterapp.commands.execute("docmanager:open", {path: %q}));
@@ -152,7 +170,7 @@ func (l *Lab) turnTo(path string) *Page {
 func (l *Lab) showing(path string) *Page {
 	l.t.Helper()
 	ready := `status === "idle"`
-	if strings.Contains(l.address, "token=") { // a server's kernel may have no status until its first cell
+	if !l.inBrowser() { // a server's kernel may have no status until its first cell
 		ready = `connectionStatus === "connected"`
 	}
 	l.until(3*time.Minute, "see "+filepath.Base(path), script(fmt.Sprintf(`panel.context.path === %q && panel.sessionContext.session?.kernel?.%s &&

@@ -15,30 +15,30 @@ import (
 	"github.com/chromedp/cdproto/storage"
 	"github.com/chromedp/chromedp"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/hands"
 )
+
+// clockProgress is the key in localStorage for the points and hints of clockExercise.
+const clockProgress = "faultline " + coursePath + " 04b-lamport-clock"
 
 func (l *Lab) saveAllWork() string {
 	l.t.Helper()
-	return l.downloaded(func() { l.fileMenu("faultline-save-work") })
+	return l.hands().Download(func() { l.fileMenu("faultline-save-work") })
 }
 
 func (l *Lab) loadWork(path string) {
 	l.t.Helper()
-	l.fileMenu("faultline-load-work")
-	within(l, time.Minute, "choose the file", chromedp.SetUploadFiles(".faultline-chooser", []string{path}))
+	l.hands().Upload(path, func() { l.fileMenu("faultline-load-work") })
 }
 
 // drop drags a file into the list of files.
 func (l *Lab) drop(name string, content []byte) {
 	l.t.Helper()
-	within(l, time.Minute, "drop a file", chromedp.Evaluate[bool](fmt.Sprintf(`(() => {
-		const file = new File([%q], %q), entry = {isFile: true, name: file.name, file: (use) => use(file)};
-		const event = new Event("drop", {bubbles: true, cancelable: true});
-		event.dataTransfer = {files: [file], items: [{kind: "file", webkitGetAsEntry: () => entry}]};
-		document.querySelector(".jp-DirListing-content").dispatchEvent(event);
-		return true;
-	})()`, content, name)))
+	path := filepath.Join(l.t.TempDir(), name)
+	if err := os.WriteFile(path, content, 0o644); err != nil {
+		l.t.Fatal(err)
+	}
+	l.hands().Drop(path, `document.querySelector(".jp-DirListing-content")`)
 }
 
 func (l *Lab) workStatusSays(text string) {
@@ -57,6 +57,7 @@ func readFile(t testing.TB, path string) []byte {
 
 // A student works at home, continues in the library, and then loads the wrong files.
 func TestSiteWorkMovesBetweenBrowsers(t *testing.T) {
+	t.Parallel()
 	site := publishWithoutGo(t)
 	home := site.browser()
 	page := home.arrive(clockExercise)
@@ -64,11 +65,12 @@ func TestSiteWorkMovesBetweenBrowsers(t *testing.T) {
 	page.Press("Hint")
 	page.Says(time.Minute, "Hints for 04b")
 	awaited[bool](home, "earn points and take notes", fmt.Sprintf(`(async () => {
-		(await import(%q)).note({name: "04b-lamport-clock"}, {share: 0.35});
+		const key = %q;
+		localStorage.setItem(key, JSON.stringify({...JSON.parse(localStorage.getItem(key)), share: 0.35}));
 		const {contents} = jupyterapp.serviceManager, {path} = await contents.newUntitled({type: "directory"});
 		await contents.save(path + "/größe.txt", {type: "file", format: "text", content: "my notes ✓"});
 		return Boolean(await contents.save("dot.png", {type: "file", format: "base64", content: "AP+A"}));
-	})()`, home.address+"page/course.js"))
+	})()`, clockProgress))
 	page.write("// Monday")
 	home.workStatusSays("3 changed files not downloaded")
 	home.notice("stored only in this browser")
@@ -125,7 +127,7 @@ func TestSiteWorkMovesBetweenBrowsers(t *testing.T) {
 }
 
 func TestSiteWorkUploadedExercise(t *testing.T) {
-	sample.Whole(t)
+	inSample(t, 4)
 	site := publishWithoutGo(t)
 	lab := site.browser()
 	page := lab.arrive(clockExercise)
@@ -159,7 +161,7 @@ func TestSiteWorkUploadedExercise(t *testing.T) {
 }
 
 func TestSiteWorkWithFullStorage(t *testing.T) {
-	sample.Whole(t)
+	inSample(t, 7)
 	site := publishWithoutGo(t)
 	lab := site.browser()
 	setQuota := func(bytes float64) {
@@ -174,13 +176,10 @@ func TestSiteWorkWithFullStorage(t *testing.T) {
 	}
 	// Chromium looks at the quota again only when what it has set aside for IndexedDB is used up or stale.
 	overflow := func(mark, notice string) {
-		for range 30 {
+		hands.Poll(2*time.Minute, func() bool {
 			page.Type(page.firstAnswer(), "// "+mark+" "+rand.Text())
-			if awaited[bool](lab, "save", fmt.Sprintf(`panel.context.save().catch(() => {}).then(() => document.querySelector(".faultline-notices").innerText.includes(%q))`, notice)) {
-				break
-			}
-			time.Sleep(2 * time.Second)
-		}
+			return awaited[bool](lab, "save", fmt.Sprintf(`panel.context.save().catch(() => {}).then(() => document.querySelector(".faultline-notices").innerText.includes(%q))`, notice))
+		})
 		lab.notice(notice)
 	}
 	setQuota(5e6)
@@ -194,7 +193,7 @@ func TestSiteWorkWithFullStorage(t *testing.T) {
 	overflow("only in memory", "your latest changes exist only in this tab")
 	lab.workStatusSays("Not saved")
 	page.Screenshot("work-storage-full")
-	for name, path := range map[string]string{"Download": page.download(), "Save all my work": lab.downloaded(func() { lab.answer("Save all my work") })} {
+	for name, path := range map[string]string{"Download": page.download(), "Save all my work": lab.hands().Download(func() { lab.answer("Save all my work") })} {
 		if !strings.Contains(string(readFile(t, path)), page.Cells()[page.firstAnswer()].Source) {
 			t.Errorf("%s lacks the latest change", name)
 		}
@@ -210,7 +209,7 @@ func TestSiteWorkWithFullStorage(t *testing.T) {
 }
 
 func TestSiteWorkInTwoTabs(t *testing.T) {
-	sample.Whole(t)
+	inSample(t, 5)
 	site := publishWithoutGo(t)
 	first := site.browser()
 	one := first.arrive(clockExercise)
@@ -219,7 +218,9 @@ func TestSiteWorkInTwoTabs(t *testing.T) {
 	second.notice("is also open in another tab")
 	conflict := func(there, here, answer string) {
 		evaluate[bool](two, `(panel.context.model.dirty = true)`) // the student is typing
-		one.write(there)
+		one.Type(one.firstAnswer(), there)
+		awaited[bool](first, "save in the background", `panel.context.save().then(() => true)`)
+		first.expectSaved()
 		two.Type(two.firstAnswer(), here)
 		evaluate[bool](two, `(panel.context.save(), true)`)
 		second.answer(answer)
@@ -230,8 +231,9 @@ func TestSiteWorkInTwoTabs(t *testing.T) {
 	second.expectStored(clockExercise, "second edit", "first edit")
 	two.Screenshot("work-two-tabs")
 
-	evaluate[bool](one, `dispatchEvent(new Event("focus"))`)
+	first.hands().Front()
 	one.shows("second edit")
+	second.hands().Front()
 	conflict("// third edit", "// fourth edit", "Revert")
 	two.shows("third edit")
 	second.expectStored(clockExercise, "third edit", "first edit", "fourth edit")
@@ -239,7 +241,7 @@ func TestSiteWorkInTwoTabs(t *testing.T) {
 
 // The page recognises WebKit by its user agent, so Chromium can stand in for it.
 func TestSiteWorkWarningsInSafari(t *testing.T) {
-	sample.Whole(t)
+	inSample(t, 2)
 	lab := publishWithoutGo(t).browser()
 	const safari = "Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/18.0 Safari/605.1.15"
 	if _, err := chromedp.Call(lab.browser, emulation.SetUserAgentOverride, emulation.SetUserAgentOverrideParams{UserAgent: safari}); err != nil {

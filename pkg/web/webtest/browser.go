@@ -21,6 +21,8 @@ import (
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
+
+	"github.com/faultline-go/faultline/pkg/internal/hands"
 )
 
 // picture is the one of a page.
@@ -28,6 +30,7 @@ const picture = `document.querySelector(".faultline-picture > svg")`
 
 // Browser is a window that shows one page after the other.
 type Browser struct {
+	hands.Hands
 	t       testing.TB
 	context context.Context
 
@@ -41,23 +44,14 @@ type Browser struct {
 // shown in it asks for anything or has an error.
 func Start(t testing.TB) *Browser {
 	t.Helper()
-	options := append(chromedp.DefaultExecAllocatorOptions[:],
-		chromedp.WindowSize(1280, 1000),
-		chromedp.Flag("disable-dev-shm-usage", true),
-		chromedp.Flag("force-color-profile", "srgb"),
-	)
-	if os.Geteuid() == 0 {
-		options = append(options, chromedp.NoSandbox)
+	ctx, stop, err := hands.Chromium()
+	if err != nil {
+		t.Fatal(err)
 	}
-	allocator, cancelAllocator := chromedp.NewExecAllocator(context.Background(), options...)
-	ctx, cancel := chromedp.NewContext(allocator)
-	b := &Browser{t: t, context: ctx}
-	t.Cleanup(func() {
-		cancel()
-		cancelAllocator()
-	})
+	t.Cleanup(stop)
+	b := &Browser{Hands: hands.On(t, ctx), t: t, context: ctx}
 	if _, err := chromedp.Call(ctx, network.Enable, network.EnableParams{}); err != nil {
-		t.Fatalf("no browser starts (%v): install Chromium", err)
+		t.Fatal(err)
 	}
 	if err := chromedp.Listen(ctx, b.listen); err != nil {
 		t.Fatal(err)
@@ -115,7 +109,7 @@ func (b *Browser) Dark(dark bool) {
 	if _, err := chromedp.Call(b.context, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: features}); err != nil {
 		b.t.Fatal(err)
 	}
-	time.Sleep(200 * time.Millisecond)
+	b.Settle()
 }
 
 // Phone makes the window as small as a phone.
@@ -140,8 +134,7 @@ func (b *Browser) Open(page []byte) {
 	if err := os.WriteFile(path, page, 0o644); err != nil {
 		b.t.Fatal(err)
 	}
-	b.do("open the page", chromedp.Navigate((&url.URL{Scheme: "file", Path: path}).String()))
-	b.Until(20*time.Second, "see the page", `document.readyState === "complete"`)
+	b.Visit((&url.URL{Scheme: "file", Path: path}).String())
 }
 
 // Visit shows the page at an address, and allows requests to its server from now on.
@@ -162,15 +155,6 @@ func (b *Browser) Visit(address string) {
 // Context returns the context for calls to chromedp.
 func (b *Browser) Context() context.Context { return b.context }
 
-func (b *Browser) do(what string, action chromedp.Action[chromedp.Void]) {
-	b.t.Helper()
-	ctx, cancel := context.WithTimeout(b.context, 30*time.Second)
-	defer cancel()
-	if err := chromedp.Do(ctx, action); err != nil {
-		b.t.Fatalf("%s: %v", what, err)
-	}
-}
-
 // Value evaluates a JavaScript expression.
 func Value[T any](b *Browser, expression string) T {
 	b.t.Helper()
@@ -187,36 +171,4 @@ func Value[T any](b *Browser, expression string) T {
 func (b *Browser) Do(expression string) {
 	b.t.Helper()
 	Value[bool](b, "("+expression+", true)")
-}
-
-// Until waits for a JavaScript expression to be true.
-func (b *Browser) Until(limit time.Duration, what, expression string) {
-	b.t.Helper()
-	for deadline := time.Now().Add(limit); ; time.Sleep(20 * time.Millisecond) {
-		if Value[bool](b, "Boolean("+expression+")") {
-			return
-		}
-		if time.Now().After(deadline) {
-			b.Screenshot("failed-" + strings.ReplaceAll(what, " ", "-"))
-			b.t.Fatalf("waited %v to %s", limit, what)
-		}
-	}
-}
-
-// Screenshot keeps a picture of the window where FAULTLINE_SCREENSHOTS says.
-func (b *Browser) Screenshot(name string) {
-	dir := os.Getenv("FAULTLINE_SCREENSHOTS")
-	if dir == "" {
-		return
-	}
-	shot, err := chromedp.Run(b.context, chromedp.CaptureScreenshot())
-	if err == nil {
-		err = os.MkdirAll(dir, 0o755)
-	}
-	if err == nil {
-		err = os.WriteFile(filepath.Join(dir, name+".png"), shot, 0o644)
-	}
-	if err != nil {
-		b.t.Log(err)
-	}
 }

@@ -40,7 +40,7 @@ func TestClustersFitALaptop(t *testing.T) {
 	v.press("Full screen")
 	v.Until(10*time.Second, "fill the screen", `document.fullscreenElement && `+root+`.offsetWidth === innerWidth`)
 	v.shots("projector")
-	v.Key("f")
+	v.Press("f")
 	v.resize(390, 1100)
 	v.Until(10*time.Second, "fit a phone", `!document.fullscreenElement && document.documentElement.scrollWidth <= 390`)
 	v.shots("phone")

@@ -134,9 +134,7 @@ func (v viewer) idle() {
 
 func (v viewer) clickOn(element string) {
 	v.t.Helper()
-	v.Until(10*time.Second, "see "+element, element)
-	v.Do(element + `.scrollIntoView({ block: "nearest" })`)
-	v.Click(v.Centre(element))
+	v.Click(element)
 	v.idle()
 }
 

@@ -5,12 +5,12 @@ package webtest
 import (
 	"encoding/json"
 	"fmt"
+	"os"
 	"strings"
 	"testing"
 	"time"
 
 	"github.com/chromedp/cdproto/emulation"
-	"github.com/chromedp/cdproto/input"
 	"github.com/chromedp/chromedp"
 
 	"github.com/faultline-go/faultline/pkg/game"
@@ -38,7 +38,7 @@ func (v viewer) leaders() []int {
 }
 
 func (v viewer) choose(selector string, index int) {
-	v.Do(fmt.Sprintf(`(select => { select.selectedIndex = %d; select.dispatchEvent(new Event("change")); })(document.querySelector(%q))`, index, selector))
+	v.Choose(fmt.Sprintf("document.querySelector(%q)", selector), index)
 	v.idle()
 }
 
@@ -101,10 +101,11 @@ func (v viewer) breakTheMutant() {
 	v.accessible()
 
 	v.press("Save")
-	v.Do(`(HTMLAnchorElement.prototype.click = () => {}, URL.createObjectURL = (blob) => (blob.text().then(text => window.file = text), ""))`)
-	v.press("Download the schedule")
-	v.Until(10*time.Second, "get the file", `window.file`)
-	saved, err := game.Decode([]byte(Value[string](v.Browser, `file`)))
+	file, err := os.ReadFile(v.Download(func() { v.press("Download the schedule") }))
+	if err != nil {
+		v.t.Fatal(err)
+	}
+	saved, err := game.Decode(file)
 	if err != nil {
 		v.t.Fatal(err)
 	}
@@ -129,7 +130,7 @@ func (v viewer) bobEndsWith(balance int) {
 func (v viewer) actOnMessages() {
 	act := func(move string) {
 		v.seek(15 * ms)
-		v.clickOn(`document.querySelector('.fc-message .fc-shape')`)
+		v.clickOn(`document.querySelector('.fc-message')`)
 		v.says(".fc-selected", "Transfer{Amount: 30}")
 		v.press(move)
 	}
@@ -164,8 +165,7 @@ func (v viewer) actOnTheNetwork() {
 	v.press("Pay 10")
 	v.bobEndsWith(110)
 	v.press("Network")
-	x, y := v.Centre(`document.querySelector(".fc-slider input")`)
-	v.Drag(x, y, x+200, y)
+	v.Drag(`document.querySelector(".fc-slider input")`, 0.5, 1.2, 2)
 	v.idle()
 	v.says(".fc-sentence", "You set the loss to 100%")
 	v.press("Pay 10")
@@ -174,20 +174,13 @@ func (v viewer) actOnTheNetwork() {
 }
 
 func (v viewer) useKeysAndFingers() {
-	v.Do(`document.querySelector('[data-process="1"]').focus()`)
-	for _, key := range []string{"Home", "ArrowRight", "ArrowRight", "ArrowLeft", "Enter"} {
-		v.Key(key)
-	}
+	v.TabTo(`document.querySelector('[data-process="1"]')`)
+	v.Press("Home", "ArrowRight", "ArrowRight", "ArrowLeft", "Enter")
 	v.idle()
 	v.says(".fc-sentence", "Bob starts")
 	v.says(".fc-subject", "Bob")
 	for _, element := range []string{`document.querySelector('[data-process="0"] .fc-body')`, buttonNamed("Crash")} {
-		x, y := v.Centre(element)
-		for _, touch := range []input.DispatchTouchEventParams{{Type: "touchStart", TouchPoints: []*input.TouchPoint{{X: x, Y: y}}}, {Type: "touchEnd", TouchPoints: []*input.TouchPoint{}}} {
-			if _, err := chromedp.Call(v.context, input.DispatchTouchEvent, touch); err != nil {
-				v.t.Fatal(err)
-			}
-		}
+		v.Tap(element)
 		v.Until(10*time.Second, "see the tap's effect", `document.querySelector(".fc-subject").textContent === "Alice"`)
 	}
 	v.Until(30*time.Second, "see the crash", `document.querySelector('[data-process="0"][data-life="down"]')`)
@@ -203,7 +196,7 @@ func (v viewer) followTheCell() {
 	v.Do(`(isLive = false, show())`)
 	v.says(".fc-still", "This is a still picture")
 	v.accessible()
-	v.Click(v.Centre(buttonNamed("Run this cell")))
+	v.Click(buttonNamed("Run this cell"))
 	v.Until(30*time.Second, "see the cluster again", root+`.viewer`)
 }
 
@@ -303,20 +296,20 @@ func BenchmarkClusterFrames(b *testing.B) {
 		v.Do(`(viewer => {
 			const tick = Object.getPrototypeOf(viewer).tick, sum = { Frames: 0, Busy: 0, Fewest: 1e9 };
 			let start;
-			window.played = undefined;
+			const { promise, resolve } = Promise.withResolvers();
+			window.playing = promise;
 			viewer.tick = (now) => {
 				const before = performance.now();
 				tick.call(viewer, now);
 				sum.Busy += performance.now() - before;
 				sum.Fewest = Math.min(sum.Fewest, viewer.element.querySelectorAll(".fc-message").length);
 				if (now - (start ??= now) < 4000) return void sum.Frames++;
-				window.played = { ...sum, Seconds: (now - start) / 1000 };
+				resolve(window.played = { ...sum, Seconds: (now - start) / 1000 });
 				delete viewer.tick;
 			};
 			viewer.player.play(true);
 		})(` + root + `.viewer)`)
-		time.Sleep(4 * time.Second)
-		v.Until(30*time.Second, "play", `window.played`)
+		v.Until(30*time.Second, "play", `window.playing`)
 		got := Value[struct{ Frames, Seconds, Busy, Fewest float64 }](v.Browser, `played`)
 		total.Frames, total.Seconds, total.Busy, total.Fewest = total.Frames+got.Frames, total.Seconds+got.Seconds, total.Busy+got.Busy, min(total.Fewest, got.Fewest)
 	}

@@ -45,8 +45,7 @@ func TestHostilePicture(t *testing.T) {
 	b := Start(t)
 	b.Open(page(t, chart.Lines(chart.Spec{Title: "harmless"}, chart.Series{X: []float64{1}, Y: []float64{1}})))
 	got := Value[string](b, `(() => { showPicture(document.getElementById("picture"), `+quoted(hostile)+`); return `+picture+`.outerHTML; })()`)
-	x, y := b.Centre(picture + `.querySelector("path")`)
-	b.Click(x, y)
+	b.Click(picture + `.querySelector("path")`)
 	b.Until(5*time.Second, "see a title's text as text", `document.querySelector(".said").textContent.includes("<img src=x")`)
 	if Value[bool](b, `window.hacked !== undefined || document.querySelector("#picture img, #picture script, #picture a, #picture style") !== null`) {
 		t.Errorf("the picture ran as a program: %s", got)

@@ -21,11 +21,14 @@ func quoted(text string) string {
 	return string(data)
 }
 
-const said = `document.querySelector(".said")`
+const (
+	said = `document.querySelector(".said")`
+	tips = `document.querySelector(".faultline-picture").tips`
+)
 
 // tip is the shape whose text begins so.
 func tip(text string) string {
-	return fmt.Sprintf(`%s.tips.find(tip => tip.text.startsWith(%s)).shape`, `document.querySelector(".faultline-picture")`, quoted(text))
+	return fmt.Sprintf(`%s.find(tip => tip.text.startsWith(%s)).shape`, tips, quoted(text))
 }
 
 func (b *Browser) said() string { return Value[string](b, said+`.hidden ? "" : `+said+`.textContent`) }
@@ -36,33 +39,27 @@ func TestPointing(t *testing.T) {
 	b.Open(page(t, chart.Lines(chart.Spec{Title: "Latency", X: chart.Axis{Label: "load", Unit: "requests/s"}, Y: chart.Axis{Label: "latency", Unit: "ms"}},
 		chart.Series{Name: "steady", X: []float64{10, 20, 40}, Y: []float64{10, 11, 12.5}, Low: []float64{9, 10, 11}, High: []float64{11, 12, 14}},
 		chart.Series{Name: "bursty", X: []float64{10, 20, 40}, Y: []float64{10, 12, 64}, Hollow: []bool{false, false, true}})))
-	x, y := b.Centre(tip("load 40 requests/s"))
-	b.Move(x, y)
+	b.Hover(tip("load 40 requests/s"))
 	for _, want := range []string{"load 40 requests/s", "steady: 12.5 ms (between 11 and 14)", "bursty: 64 ms, not finished"} {
 		if got := b.said(); !strings.Contains(got, want) {
 			t.Errorf("under the mouse is %q, want %q", got, want)
 		}
 	}
 	b.Screenshot("picture-values")
-	b.Move(5, 5)
+	b.MoveTo(5, 5)
 	if got := b.said(); got != "" {
 		t.Errorf("beside the picture the page says %q", got)
 	}
 
 	trace := election(t, 4, 120)
 	b.Open(page(t, chart.SpaceTime(trace, chart.View{Title: "An election"})))
-	for range 12 {
-		b.Key("ArrowRight")
-	}
-	b.Do(picture + `.focus()`)
-	for range 30 {
-		b.Key("ArrowRight")
-	}
+	b.TabTo(picture)
+	b.Press(slices.Repeat([]string{"ArrowRight"}, 30)...)
 	b.Screenshot("picture-causes")
 	b.Dark(true)
 	b.Screenshot("picture-causes-dark")
 	b.Until(time.Second, "see causes and effects", `document.querySelectorAll("path.cause").length > 0 && document.querySelectorAll("path.effect").length > 0`)
-	b.Key("Escape")
+	b.Press("Escape")
 	if Value[int](b, `document.querySelectorAll("path.cause").length`) > 0 || b.said() != "" {
 		t.Error("Escape does not let go")
 	}
@@ -72,10 +69,12 @@ func TestPointing(t *testing.T) {
 func TestArrowKeysGoByTime(t *testing.T) {
 	b := Start(t)
 	b.Open(page(t, chart.SpaceTime(election(t, 4, 120), chart.View{})))
-	orders := Value[[]int](b, `document.querySelector(".faultline-picture").tips.filter(tip => tip.from).map(() => {
-		`+picture+`.dispatchEvent(new KeyboardEvent("keydown", { key: "ArrowRight" }));
-		return Number(document.querySelector("path.shown").getAttribute("data-from").split(" ")[1]);
-	})`)
+	b.TabTo(picture)
+	orders := make([]int, Value[int](b, tips+`.filter(tip => tip.from).length`))
+	for i := range orders {
+		b.Press("ArrowRight")
+		orders[i] = Value[int](b, `Number(document.querySelector("path.shown").getAttribute("data-from").split(" ")[1])`)
+	}
 	if len(orders) < 20 || !slices.IsSorted(orders) {
 		t.Errorf("the keys visit the events in the order %v", orders)
 	}
@@ -89,23 +88,22 @@ func TestZoom(t *testing.T) {
 		return Value[[3]float64](b, `(v => [v.x, v.y, v.width])(`+picture+`.viewBox.baseVal)`)
 	}
 	whole := view()
-	x, y := b.Centre(picture)
-	b.Wheel(x, y, -300)
+	b.Wheel(picture, -300)
 	if view() != whole {
 		t.Error("the wheel alone zooms, and the page cannot be scrolled")
 	}
-	b.Do(picture + `.focus()`)
-	b.Key("+")
+	b.TabTo(picture)
+	b.Press("+")
 	near := view()
 	if near[2] > whole[2]*0.51 || near[0] <= whole[0] {
 		t.Errorf("zoomed in it shows %v of %v", near, whole)
 	}
-	b.Drag(x, y, x+60, y)
+	b.Drag(picture, 0.5, 0.6, 2)
 	if moved := view(); moved[0] >= near[0] || moved[2] != near[2] {
 		t.Errorf("dragged it shows %v, before %v", moved, near)
 	}
 	b.Screenshot("picture-zoomed")
-	b.Key("0")
+	b.Press("0")
 	if view() != whole {
 		t.Errorf("the whole picture is %v, not %v", view(), whole)
 	}
@@ -120,7 +118,6 @@ func TestLongRun(t *testing.T) {
 		t.Errorf("the picture is %v times as wide as the page", wide)
 	}
 	b.Do(place + `.scrollTo(2000, 0)`)
-	b.Do(picture + `.focus({ preventScroll: true })`)
 	b.Screenshot("picture-long")
 	if n := Value[int](b, picture+`.querySelectorAll("path[data-to]").length`); n < 1000 {
 		t.Errorf("%d messages can be pointed at", n)
@@ -147,13 +144,16 @@ func TestCausesAreThoseOfTheStamps(t *testing.T) {
 		Causes []moment
 	}
 	// Of every tenth message that arrived, the events that caused its arrival.
-	all := Value[[]found](b, `(() => {
-		const { tips } = document.querySelector(".faultline-picture"), at = tip => tip.to ?? tip.from;
-		return tips.filter(tip => tip.to).filter((_, i) => i % 10 === 0).map(tip => {
-			tip.shape.dispatchEvent(new PointerEvent("pointermove", { bubbles: true }));
-			return { Of: tip.from ?? tip.to, Causes: tips.filter(other => other.shape.getAttribute("class") === "cause").map(at) };
-		});
-	})()`)
+	var all []found
+	const arrived = tips + `.filter(tip => tip.to)`
+	for i := 0; i < Value[int](b, arrived+".length"); i += 10 {
+		message := fmt.Sprintf("%s[%d]", arrived, i)
+		b.Hover(message + ".shape")
+		all = append(all, Value[found](b, `(tip => ({
+			Of: tip.from ?? tip.to,
+			Causes: `+tips+`.filter(other => other.shape.getAttribute("class") === "cause").map(other => other.to ?? other.from),
+		}))(`+message+`)`))
+	}
 	before := func(a, b int) bool { // whether a is in the past of b
 		for i, n := range vectors[a] {
 			if n > vectors[b][i] {
@@ -162,7 +162,7 @@ func TestCausesAreThoseOfTheStamps(t *testing.T) {
 		}
 		return true
 	}
-	drawn := Value[[]moment](b, `document.querySelector(".faultline-picture").tips.map(tip => tip.to ?? tip.from).filter(Boolean)`)
+	drawn := Value[[]moment](b, tips+`.map(tip => tip.to ?? tip.from).filter(Boolean)`)
 	for _, f := range all {
 		lit := map[moment]bool{}
 		for _, c := range f.Causes {
