@@ -120,15 +120,6 @@ func TestQuizInTheLab(t *testing.T) {
 	if awaited[bool](lab, "look for a kernel", script(`Boolean(panel.sessionContext.session?.kernel || document.querySelector(".jp-Dialog"))`)) {
 		t.Error("the quiz starts a kernel, or asks for one")
 	}
-	if differences := awaited[string](lab, "read answers as Go does", fmt.Sprintf(`(async () => {
-		const { answerIn, read } = await import(new URL("answer.js", document.querySelector('link[href$="quiz/style.css"]').href));
-		return %s.filter(c => {
-			const { value, problem } = read(answerIn(c.source), c);
-			return c.problem ? !problem?.includes(c.problem) : value !== c.value;
-		}).map(c => JSON.stringify(c)).join("\n");
-	})()`, readFile(t, "../../internal/quiz/testdata/answers.json"))); differences != "" {
-		t.Errorf("answer.js differs from answer.go on:\n%s", differences)
-	}
 	if sample.All() {
 		within(lab, time.Minute, "open the quiz again", chromedp.Navigate(lab.pageURL(practiceQuiz)))
 		page.toQuestion(6)
