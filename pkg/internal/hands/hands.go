@@ -93,7 +93,7 @@ func (h Hands) Settle() {
 // Return switches to another tab and back, so that the page gets the focus again.
 func (h Hands) Return() {
 	h.t.Helper()
-	other, closeOther := chromedp.NewContext(h.tab)
+	other, closeOther := chromedp.NewContext(h.tab, chromedp.WithNewWindow(false))
 	defer closeOther()
 	if err := chromedp.Do(other); err != nil {
 		h.t.Fatal(err)

@@ -231,9 +231,8 @@ func TestSiteWorkInTwoTabs(t *testing.T) {
 	second.expectStored(clockExercise, "second edit", "first edit")
 	two.Screenshot("work-two-tabs")
 
-	first.hands().Front()
+	first.hands().Return()
 	one.shows("second edit")
-	second.hands().Front()
 	conflict("// third edit", "// fourth edit", "Revert")
 	two.shows("third edit")
 	second.expectStored(clockExercise, "third edit", "first edit", "fourth edit")
