@@ -16,6 +16,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/cdproto/cdp"
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
@@ -90,16 +91,17 @@ func (h Hands) Settle() {
 		`document.getAnimations().every(a => a.playState !== "running" || a.effect.getComputedTiming().endTime === Infinity)`)
 }
 
-// Return switches to another tab and back, so that the page gets the focus again.
+// Return minimises the tab's window and restores it, so that the page gets the focus again.
+// Switching windows would not do, because all windows of a headless browser keep the focus.
 func (h Hands) Return() {
 	h.t.Helper()
-	other, closeOther := chromedp.NewContext(h.tab, chromedp.WithNewWindow(false))
-	defer closeOther()
-	if err := chromedp.Do(other); err != nil {
+	window, err := chromedp.Call(h.tab, browser.GetWindowForTarget, browser.GetWindowForTargetParams{})
+	if err != nil {
 		h.t.Fatal(err)
 	}
-	call(On(h.t, other), page.BringToFront, cdp.Empty{})
+	call(h, browser.SetWindowBounds, browser.SetWindowBoundsParams{WindowID: window.WindowID, Bounds: &browser.Bounds{WindowState: "minimized"}})
 	h.Until(patience, "leave the tab", "!document.hasFocus()")
+	call(h, browser.SetWindowBounds, browser.SetWindowBoundsParams{WindowID: window.WindowID, Bounds: &browser.Bounds{WindowState: "normal"}})
 	h.Front()
 }
 

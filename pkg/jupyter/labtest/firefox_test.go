@@ -67,5 +67,5 @@ func TestFirefoxSavesAndLoads(t *testing.T) {
 func (f *firefox) fileMenu(command string) {
 	f.t.Helper()
 	f.click(`[...document.querySelectorAll(".lm-MenuBar-itemLabel")].find(e => e.textContent === "File")`)
-	f.click(fmt.Sprintf(`document.querySelector('.lm-Menu-item[data-command=%q]')`, command))
+	f.click(fmt.Sprintf(`document.querySelector('.lm-Menu-item[data-command=%q] .lm-Menu-itemLabel')`, command))
 }

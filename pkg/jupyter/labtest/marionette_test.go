@@ -48,7 +48,7 @@ func startFirefox(t *testing.T, address string) *firefox {
 		t.Fatal(err)
 	}
 	cmd := exec.CommandContext(t.Context(), "firefox-esr", "--headless", "--no-remote", "--marionette", "--profile", profile)
-	cmd.Env = append(os.Environ(), "HOME="+profile)
+	cmd.Env = append(os.Environ(), "HOME="+profile, "MOZ_HEADLESS_WIDTH=1400", "MOZ_HEADLESS_HEIGHT=1200")
 	cmd.Stderr, cmd.WaitDelay = io.Discard, 10*time.Second // Wait then also waits for its child processes
 	if err := cmd.Start(); err != nil {
 		t.Fatalf("Firefox does not start (%v): run .ci/full firefox, which installs it", err)
@@ -69,6 +69,7 @@ func startFirefox(t *testing.T, address string) *firefox {
 	f.server = bufio.NewReadWriter(bufio.NewReader(connection), bufio.NewWriter(connection))
 	f.receive(new(any)) // the greeting
 	f.must("NewSession", map[string]any{})
+	f.must("SetWindowRect", map[string]any{"width": 1280, "height": 1100}) // the File menu is long
 	f.must("Navigate", map[string]any{"url": address})
 	return f
 }
