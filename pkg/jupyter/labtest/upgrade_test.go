@@ -33,11 +33,12 @@ func TestUpgradeFromReleasedSite(t *testing.T) {
 	isFirstRelease := err != nil
 	latest, site := wholeSite(t), publish(t, old)
 	lab, files := site.browser(), 4
-	if !isFirstRelease {
-		lab.guessAndAnswer()
+	if isFirstRelease {
+		lab.solveAndTakeNotes(lab.follow(startHere))
+	} else {
+		lab.solveAndTakeNotes(lab.guessAndAnswer())
 		files += 2
 	}
-	lab.solveAndTakeNotes()
 	lab.barSays("works offline")
 	before := lab.storedFiles()
 
@@ -92,9 +93,8 @@ func TestUpgradeFromReleasedSite(t *testing.T) {
 	}
 }
 
-// solveAndTakeNotes stores four files, a hint and a verdict.
-func (l *Lab) solveAndTakeNotes() {
-	page := l.follow(startHere)
+// solveAndTakeNotes stores four files, a hint and a verdict, beginning in the open lesson.
+func (l *Lab) solveAndTakeNotes(page *Page) {
 	page.Type(0, "My note on the lesson")
 	page = l.turnTo(clockExercise)
 	page.Press("Hint")
@@ -108,8 +108,9 @@ func (l *Lab) solveAndTakeNotes() {
 	]).then(() => true)`)
 }
 
-// guessAndAnswer stores a guess on a plain page, and two files: a lesson with a guess, and a quiz with two answers.
-func (l *Lab) guessAndAnswer() {
+// guessAndAnswer stores a guess on a plain page, and two files: a lesson with a guess, and a quiz
+// with two answers. It returns the first lesson, which is then the only open notebook.
+func (l *Lab) guessAndAnswer() *Page {
 	within(l, time.Minute, "open the tour", chromedp.Navigate(l.address+tourPage))
 	l.click("the guess", guessField)
 	l.hands().Type("Bob")
@@ -124,7 +125,7 @@ func (l *Lab) guessAndAnswer() {
 	page = l.openQuiz(practiceQuiz)
 	page.answerTwo()
 	page.Save()
-	awaited[bool](l, "close the quiz", `jupyterapp.commands.execute("docmanager:open", {path: "`+startHere+`"}).then(() => (panel.dispose(), true))`)
+	return l.turnTo(startHere)
 }
 
 // findGuessesAndAnswers expects what guessAndAnswer has stored.
