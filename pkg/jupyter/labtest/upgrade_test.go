@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"fmt"
 	"maps"
+	"net/http"
 	"os"
 	"path/filepath"
 	"slices"
@@ -32,6 +33,10 @@ func TestUpgradeFromReleasedSite(t *testing.T) {
 	_, err := os.Stat(filepath.Join(old, "version.json"))
 	isFirstRelease := err != nil
 	latest, site := wholeSite(t), publish(t, old)
+	site.setIntercept(func(_ http.ResponseWriter, r *http.Request) bool {
+		r.Header.Del("If-Modified-Since") // the old site may have been built after today's
+		return false
+	})
 	lab, files := site.browser(), 4
 	if isFirstRelease {
 		lab.solveAndTakeNotes(lab.follow(startHere))
