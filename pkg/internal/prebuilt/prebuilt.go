@@ -12,8 +12,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/live"
 	"github.com/faultline-go/faultline/pkg/internal/frontend"
+	"github.com/faultline-go/faultline/pkg/internal/live"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/program"
