@@ -22,6 +22,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/prebuilt"
 	"github.com/faultline-go/faultline/pkg/internal/repeat"
 	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/web"
 	"github.com/faultline-go/faultline/pkg/web/webtest"
 )
 
@@ -233,7 +234,12 @@ func (v *visitor) checkControl(c tourCell) {
 	request := v.move(c.index)
 	v.awaitResult(c.index)
 	outputs, _ := json.Marshal(c.native(v.t, request)["outputs"])
+	showPicture, err := web.Scripts.ReadFile("picture.js")
+	if err != nil {
+		v.t.Fatal(err)
+	}
 	differences := webtest.Value[[]string](v.Browser, `(() => {
+		`+string(showPicture)+`
 		const area = `+find(area(c.index))+`, outputs = `+string(outputs)+`;
 		if (area.dataset.faultlineState || area.children.length !== outputs.length) return [area.innerText];
 		return outputs.flatMap(({ data = {}, text }, i) => {

@@ -38,7 +38,8 @@ func TestHome(t *testing.T) {
 	solved := committed(t, solution)
 	page.Solve(solved, strings.Clone)
 	lab.until(10*time.Second, "let a check fail", script(`([...panel.content.model.cells].find(c => c.id === "exactly-once-loss")
-		.outputs.add({output_type: "stream", name: "stderr", text: "not passed: loss\n"}), true)`))
+		.outputs.add({output_type: "display_data", metadata: {}, data: {"text/plain": "a card",
+			"application/vnd.faultline.verdict+json": '{"checks": [{"name": "loss", "points": 20, "passed": false}]}'}}), true)`))
 	page.Press("Hint")
 	page.Says(30*time.Second, "For the check “loss”")
 	page.Says(time.Second, "There are 4 more hints.")

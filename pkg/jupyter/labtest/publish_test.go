@@ -127,23 +127,10 @@ func (l *Lab) inFront(path string) {
 		!document.querySelector("#jupyterlab-splash, #jupyterlite-loading-indicator")?.checkVisibility()`, path))
 }
 
-// storeOffline asks the service worker for the offline copy. It is a promise for the reason
-// why that has failed, or for "".
-const storeOffline = `(async () => {
-	const workers = navigator.serviceWorker;
-	const problem = new Promise((resolve) => workers.addEventListener("message", ({ data }) => resolve(data.problem)));
-	const active = (await workers.getRegistration())?.active;
-	workers.startMessages();
-	const worker = active ?? (await workers.register("../offline.js")).installing;
-	const activated = new Promise((resolve) => {
-		const look = () => worker?.state === "activated" && resolve("");
-		worker?.addEventListener("statechange", look);
-		look();
-	});
-	const result = await Promise.race([problem, activated]);
-	if (result === "") worker?.postMessage("tidy");
-	return result;
-})()`
+// storeOffline calls the page's own function for the offline copy. It is a promise for the
+// reason why that has failed, or for "".
+const storeOffline = `import(JSON.parse(document.getElementById("jupyter-config-data").textContent).faultlineSiteUrl)
+	.then((site) => site.keepOffline()).then(() => "", (error) => error.message)`
 
 // storeOffline makes the offline copy, which the page itself begins only once Go is ready.
 // It returns the reason if that fails.

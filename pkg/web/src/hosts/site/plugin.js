@@ -22,6 +22,8 @@ import { announceUpdates } from "./updates.js";
 import { placeUploads } from "./uploads.js";
 import { addWorkCommands } from "./workmenu.js";
 
+export { keepOffline } from "./offline.js"; // for tests, which need not wait until Go is ready
+
 /** @import { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application" */
 /** @import { BrowserStorageDrive } from "@jupyterlite/services" */
 
