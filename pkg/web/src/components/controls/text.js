@@ -13,9 +13,11 @@ const mostCharacters = 110_000;
  * @type {(label: string, multiline: boolean, changed: (text: string) => void) => TextInput}
  */
 const textInput = (label, multiline, changed) => {
+  const attributes = { "aria-label": label, autocomplete: "off", autocapitalize: "off", spellcheck: "false" };
   /** @type {TextInput} */
-  const input = multiline ? html("textarea", { rows: 5, wrap: "off" }) : html("input", { type: "text" });
-  Object.assign(input, { "aria-label": label, autocomplete: "off", autocapitalize: "off", spellcheck: false });
+  const input = multiline
+    ? html("textarea", { ...attributes, rows: 5, wrap: "off" })
+    : html("input", { ...attributes, type: "text" });
   input.oninput = () => changed(input.value);
   input.onkeydown = (event) => {
     if (event.key === "Escape")
