@@ -37,15 +37,22 @@ func TestHome(t *testing.T) {
 	lab.until(90*time.Second, "see the exercise", script(`panel.sessionContext.isReady`))
 	solved := committed(t, solution)
 	page.Solve(solved, strings.Clone)
-	lab.until(10*time.Second, "let a check fail", script(`([...panel.content.model.cells].find(c => c.id === "exactly-once-loss")
+	const failLoss = `([...panel.content.model.cells].find(c => c.id === "exactly-once-loss")
 		.outputs.add({output_type: "display_data", metadata: {}, data: {"text/plain": "a card",
-			"application/vnd.faultline.verdict+json": '{"checks": [{"name": "loss", "points": 20, "passed": false}]}'}}), true)`))
+			"application/vnd.faultline.verdict+json": '{"checks": [{"name": "loss", "points": 20, "passed": false}]}'}}), true)`
+	lab.until(10*time.Second, "let a check fail", script(failLoss))
 	page.Press("Hint")
 	page.Says(30*time.Second, "For the check “loss”")
 	page.Says(time.Second, "There are 4 more hints.")
 	page.Press("Hint")
 	page.Says(30*time.Second, "There are 3 more hints.")
 	page.Screenshot("home-hint")
+
+	page.Press("Verdict")
+	page.Says(2*time.Minute, "You finished 03a")
+	lab.until(10*time.Second, "let the same check fail after the verdict", script(failLoss))
+	page.Press("Hint")
+	page.Says(30*time.Second, "For the check “loss”")
 
 	page.Press("Verdict")
 	page.Says(2*time.Minute, "You finished 03a")

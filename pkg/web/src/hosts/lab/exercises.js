@@ -10,6 +10,7 @@ import { allPassed, firstFailed } from "../../components/exercise/verdict.js";
 import * as views from "../../components/exercise/views.js";
 import { achievement } from "../../components/home/view.js";
 import { button, html } from "../../dom.js";
+import { verdictType } from "../../outputs.js";
 import { sendCells } from "./cells.js";
 import { homeCommand } from "./home.js";
 
@@ -19,15 +20,14 @@ import { homeCommand } from "./home.js";
 /** @import { Bundle, Course, Hints } from "../../host.js" */
 
 /**
- * Returns the first check that a check cell reports as failed, or "".
+ * Returns the cards that the notebook's check cells show. Running a cell gives it a new one.
  * @param {NotebookPanel} notebook
  */
-const failedInCells = (notebook) =>
-  firstFailed(
-    [...notebook.context.model.cells]
-      .filter(isCodeCellModel)
-      .flatMap(({ outputs }) => Array.from({ length: outputs.length }, (_, i) => outputs.get(i).data)),
-  );
+const cardsIn = (notebook) =>
+  [...notebook.context.model.cells]
+    .filter(isCodeCellModel)
+    .flatMap(({ outputs }) => Array.from({ length: outputs.length }, (_, i) => outputs.get(i)))
+    .filter(({ data }) => verdictType in data);
 
 /** @type {(rendermime: IRenderMimeRegistry, data: Bundle) => Promise<Widget>} */
 const render = async (rendermime, data) => {
@@ -84,14 +84,15 @@ export const exercisesPlugin = (courseOf, counts) => {
     const openBeside = (notebook) => (/** @type {string} */ path) =>
       app.commands.execute("docmanager:open", { path, options: { ref: notebook.id, mode: "tab-after" } });
 
-    /** @type {WeakMap<NotebookPanel, {failed: string, inCells: string}>} the first failure of the latest verdict, and of the cells at that time */
+    /** @type {WeakMap<NotebookPanel, {failed: string, cards: object[]}>} the first failure of the latest verdict, and the cells' cards at that time */
     const verdicts = new WeakMap();
 
     /** Returns the failed check that the student has seen most recently. @param {NotebookPanel} notebook */
     const stuckAt = (notebook) => {
-      const inCells = failedInCells(notebook),
+      const cards = cardsIn(notebook),
         latest = verdicts.get(notebook);
-      return latest?.inCells === inCells ? latest.failed : inCells;
+      if (latest && cards.every((card) => latest.cards.includes(card))) return latest.failed;
+      return firstFailed(cards.map(({ data }) => data));
     };
 
     /** @param {NotebookPanel} notebook */
@@ -100,7 +101,7 @@ export const exercisesPlugin = (courseOf, counts) => {
         await save(notebook);
         const outputs = await course.grade(pathOf(notebook), signal);
         const shown = await Promise.all(outputs.map((data) => render(rendermime, data)));
-        verdicts.set(notebook, { failed: firstFailed(outputs), inCells: failedInCells(notebook) });
+        verdicts.set(notebook, { failed: firstFailed(outputs), cards: cardsIn(notebook) });
         if (!allPassed(outputs)) return shown;
         return [
           ...achievement(
@@ -139,6 +140,7 @@ export const exercisesPlugin = (courseOf, counts) => {
         await save(notebook);
         const before = notebook.context.model.toJSON();
         const said = await course.reset(pathOf(notebook));
+        verdicts.delete(notebook);
         await notebook.context.revert(); // reads the file again, without a question
         await notebook.sessionContext.session?.kernel?.restart();
         const undo = views.link("Restore my work", () =>
