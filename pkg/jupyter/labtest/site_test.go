@@ -245,12 +245,14 @@ func TestSiteBuildsAhead(t *testing.T) {
 		evaluate[bool](page, `window.expected = false`)
 		page.Choose(0)
 		lab.until(time.Minute, "see the build begin", "window.expected")
-		got := awaited[string](lab, "change the cell and run it", script(fmt.Sprintf(`(async () => {
-			const cell = panel.content.model.cells.get(1).sharedModel;
-			cell.setSource(cell.getSource().replace("first", %q));
-			panel.content.activeCellIndex = 1;
-			await jupyterapp.commands.execute("notebook:run-cell");
-			return cell.getOutputs()[0].text + " " + performance.getEntriesByName("faultline-cell").at(-1).detail.ahead;
+		// Selecting the changed cell would have it built ahead too, on a machine that is slow to run it.
+		got := awaited[string](lab, "run the cell with a change", script(fmt.Sprintf(`(async () => {
+			const cell = panel.content.model.cells.get(1), code = cell.sharedModel.getSource().replace("first", %q);
+			const future = panel.sessionContext.session.kernel.requestExecute({ code }, true, { cellId: cell.id });
+			let printed = "";
+			future.onIOPub = ({ content }) => { printed += content.text ?? ""; };
+			await future.done;
+			return printed + " " + performance.getEntriesByName("faultline-cell").at(-1).detail.ahead;
 		})()`, word)))
 		if want := fmt.Sprint(word, " ", word == "first"); got != want {
 			t.Errorf("the output, and whether it was built ahead: got %q, want %q", got, want)
