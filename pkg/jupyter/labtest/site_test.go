@@ -241,6 +241,7 @@ func TestSiteBuildsAhead(t *testing.T) {
 		return true;
 	})(Worker.prototype.postMessage)`)
 	for _, word := range []string{"first", "second"} {
+		page.Choose(1)
 		page.Type(1, "%%\nfmt.Print(`first`)")
 		evaluate[bool](page, `window.expected = false`)
 		page.Choose(0)
