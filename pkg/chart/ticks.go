@@ -30,12 +30,17 @@ func (t linearTicks) Ticks(low, high float64) []scaleTick {
 		return ticks
 	}
 	step, digits := tickStep(high - low)
-	ticks := real(multiples(low, high, step, digits))
+	finest := real(multiples(low, high, step, digits))
+	ticks := finest
 	for t.fits != nil && !t.fits(ticks) {
 		step, digits = coarser(step, digits)
 		fewer := real(multiples(low, high, step, digits))
 		if len(fewer) < 2 {
-			return outermost(ticks)
+			if t.fits(outermost(ticks)) {
+				return outermost(ticks)
+			}
+			// The last two of a coarse step can be close together, above all on a logarithmic axis.
+			return outermost(finest)
 		}
 		ticks = fewer
 	}
