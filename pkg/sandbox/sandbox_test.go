@@ -58,7 +58,9 @@ func judgedWithin(t *testing.T, w *Workshop, event time.Duration, edits []string
 	if err != nil {
 		t.Fatal(err)
 	}
-	verdicts, err := Judge(context.Background(), Job{Exercise: tally, WASM: wasm, Compiled: w.Compiled(), EventTime: event})
+	// The total time is ample, so that a slow machine does not end a flood before the limit
+	// on actions does. TestTotalTime covers the limit on time.
+	verdicts, err := Judge(context.Background(), Job{Exercise: tally, WASM: wasm, Compiled: w.Compiled(), EventTime: event, TotalTime: 5 * time.Minute})
 	if err != nil {
 		t.Fatal(err)
 	}
