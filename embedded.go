@@ -854,6 +854,7 @@ import "embed"
 //go:embed pkg/internal/table/table.go
 //go:embed pkg/internal/table/text.go
 //go:embed pkg/internal/table/workbook.go
+//go:embed pkg/internal/terminal/terminal.go
 //go:embed pkg/internal/updateflag/updateflag.go
 //go:embed pkg/internal/wasmfile/wasmfile.go
 //go:embed pkg/jupyter/doctor.go

@@ -2,11 +2,11 @@ package cli
 
 import (
 	"io"
-	"os"
 	"time"
 
 	"github.com/schollz/progressbar/v3"
-	"golang.org/x/term"
+
+	"github.com/faultline-go/faultline/pkg/internal/terminal"
 )
 
 // bar shows the progress of a long job, on a terminal only.
@@ -18,7 +18,7 @@ type bar struct {
 }
 
 func newBar(out io.Writer, what string) *bar {
-	return &bar{out: out, what: what, shown: isTerminal(out)}
+	return &bar{out: terminal.Raw(out), what: what, shown: terminal.Is(out)}
 }
 
 func (b *bar) show(done, total int) {
@@ -37,10 +37,4 @@ func (b *bar) clear() {
 	if b.bar != nil {
 		_ = b.bar.Clear()
 	}
-}
-
-// isTerminal says whether a stream is connected to a terminal.
-func isTerminal(stream any) bool {
-	file, ok := stream.(*os.File)
-	return ok && term.IsTerminal(int(file.Fd()))
 }

@@ -10,7 +10,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/faultline-go/faultline/pkg/internal/terminal"
 	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/sandbox"
 )
 
 func newExec() *cobra.Command {
@@ -104,7 +106,7 @@ type cellProgress struct {
 }
 
 func newCellProgress(out io.Writer, path string) *cellProgress {
-	return &cellProgress{out: out, path: path, on: isTerminal(out)}
+	return &cellProgress{out: terminal.Raw(out), path: sandbox.Shown(path), on: terminal.Is(out)}
 }
 
 func (p *cellProgress) show(n, all int) {

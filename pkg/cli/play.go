@@ -10,6 +10,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/game"
+	"github.com/faultline-go/faultline/pkg/internal/terminal"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -62,11 +63,11 @@ func openGame(name string, seed uint64) (*game.Game, error) {
 		return nil, err
 	}
 	if strings.HasPrefix(saved.Run, "cluster ") {
-		return nil, fmt.Errorf("%s was saved from a cluster in a notebook: look at it with `%s replay %s`", name, exercise.Program(), name)
+		return nil, fmt.Errorf("%s was saved from a cluster in a notebook: look at it with `%s replay %s`", name, exercise.Program(), terminal.Quote(name))
 	}
 	protocol, isGame := strings.CutPrefix(saved.Run, "play ")
 	if !isGame {
-		return nil, fmt.Errorf("%s is not a game but a run of `go run . %s`: look at it with `go run . replay %s`", name, saved.Run, name)
+		return nil, fmt.Errorf("%s is not a game but a run of %q: look at it with `go run . replay %s`", name, saved.Run, terminal.Quote(name))
 	}
 	s, err := game.Find(protocol)
 	if err != nil {
@@ -80,7 +81,7 @@ func openGame(name string, seed uint64) (*game.Game, error) {
 // them in the output.
 func play(cmd *cobra.Command, g *game.Game) error {
 	in, out := cmd.InOrStdin(), cmd.OutOrStdout()
-	typed := isTerminal(in)
+	typed := terminal.Is(in)
 	talk := &game.Talk{Game: g, Out: out, Draw: drawGame(cmd, g), Save: func(file string) error { return saveRun(file, g.Save) }}
 	for line := range strings.SplitSeq(g.Setup.Intro(), "\n") {
 		fmt.Fprintln(out, folded(line))

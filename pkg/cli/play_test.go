@@ -96,3 +96,27 @@ func TestPlayAndReplayMisuseIsOneSentence(t *testing.T) {
 		}
 	}
 }
+
+// A file that somebody has sent reaches neither the terminal as escape sequences, nor the shell unquoted.
+func TestTextsOfASavedRunAreHarmless(t *testing.T) {
+	path := filepath.Join(t.TempDir(), "run (1).json")
+	const run = `{"Run": "notebook", "End": "0s", "Title": "a\u001b[2Jb", "Schedule": {}, "Trace": [{"Trace": 1, "Count": 1, "Names": ["n\u001b]0;x\u0007"], "Servers": 1}, {"Step": 1, "At": "0s", "Local": "0s", "Kind": "start", "Node": 0}]}`
+	if err := os.WriteFile(path, []byte(run), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range []struct {
+		args []string
+		says string
+	}{
+		{[]string{"replay", path}, "a·[2Jb"},
+		{[]string{"replay", path}, " replay '" + path + "' --out"},
+		{[]string{"replay", path, "--format", "text"}, "n·]0;x·"},
+		{[]string{"play", path}, " replay '" + path + "'`"},
+		{[]string{"replay", path + "\x1b[2J"}, "·[2J"},
+	} {
+		var said strings.Builder
+		if Main(c.args, &said, &said); !strings.Contains(said.String(), c.says) || strings.ContainsAny(said.String(), "\x1b\a") {
+			t.Errorf("%q should say %q, and says %q", c.args, c.says, said.String())
+		}
+	}
+}

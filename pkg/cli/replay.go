@@ -12,6 +12,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/game"
 	"github.com/faultline-go/faultline/pkg/internal/cluster"
+	"github.com/faultline-go/faultline/pkg/internal/terminal"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -100,7 +101,7 @@ func (f *traceFlags) replayNotebookRun(cmd *cobra.Command, path string, data []b
 		fmt.Fprintf(report, "  %s\n", saved.Failure)
 	}
 	if !drawn {
-		fmt.Fprintf(report, "To see it: %s replay %s --out run.html\n", exercise.Program(), path)
+		fmt.Fprintf(report, "To see it: %s replay %s --out run.html\n", exercise.Program(), terminal.Quote(path))
 	}
 	return nil
 }
@@ -116,7 +117,7 @@ func writeReplayed(w io.Writer, path string, s game.Saved, r game.Replayed, draw
 		fmt.Fprintf(w, "  %s\n", strings.ReplaceAll(folded(v.String()), "\n", "\n    "))
 	}
 	if !drawn {
-		fmt.Fprintf(w, "To see it: %s replay %s --out run.html\n", exercise.Program(), path)
+		fmt.Fprintf(w, "To see it: %s replay %s --out run.html\n", exercise.Program(), terminal.Quote(path))
 	}
 }
 
@@ -137,7 +138,7 @@ func readSaved(path string) (game.Saved, error) {
 		return game.Saved{}, fmt.Errorf("cannot read the run: %w", err)
 	}
 	if cluster.IsSavedRun(data) {
-		return game.Saved{}, fmt.Errorf("%s was saved from a cluster in a notebook: look at it with `%s replay %s`", path, exercise.Program(), path)
+		return game.Saved{}, fmt.Errorf("%s was saved from a cluster in a notebook: look at it with `%s replay %s`", path, exercise.Program(), terminal.Quote(path))
 	}
 	saved, err := game.Decode(data)
 	if err != nil {

@@ -19,6 +19,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/chart"
 	"github.com/faultline-go/faultline/pkg/experiment"
 	"github.com/faultline-go/faultline/pkg/internal/cluster"
+	"github.com/faultline-go/faultline/pkg/internal/terminal"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -159,13 +160,17 @@ func (f *traceFlags) show(cmd *cobra.Command, tracing *tracing, run func() (*sim
 	if err := f.view.check(cmd, format); err != nil {
 		return err
 	}
-	if format.binary && f.out == "" && isTerminal(cmd.OutOrStdout()) {
+	stdout := cmd.OutOrStdout()
+	if format.binary {
+		stdout = terminal.Raw(stdout)
+	}
+	if format.binary && f.out == "" && terminal.Is(stdout) {
 		return fmt.Errorf("%s cannot be shown in a terminal: give --out FILE%s", format.name, format.endings[0])
 	}
 	signal.Ignore(syscall.SIGPIPE) // so that head, having seen enough, is an error that we can tell
 	files := &outFiles{}
 	defer files.discard()
-	out, err := files.open(f.out, cmd.OutOrStdout())
+	out, err := files.open(f.out, stdout)
 	if err != nil {
 		return err
 	}

@@ -7,6 +7,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/terminal"
 )
 
 const cardWidth = 96
@@ -74,7 +75,7 @@ func (r Report) writeCheck(b *strings.Builder, c Check, diagram bool) {
 // again is the command that grades the submission once more. It does not give a
 // secret away: with a seed, any word will do.
 func (r Report) again() string {
-	command := exercise.Program() + " grade " + quoted(r.Submission)
+	command := exercise.Program() + " grade " + terminal.Quote(r.Submission)
 	if r.Secret {
 		command += " --secret WORD"
 	}
@@ -96,14 +97,4 @@ func wrap(b *strings.Builder, first, next, words string) {
 		line += word
 	}
 	b.WriteString(line + "\n")
-}
-
-// quoted is a path as a shell takes it.
-func quoted(path string) string {
-	if strings.ContainsFunc(path, func(r rune) bool {
-		return !strings.ContainsRune("/._-+,:@%", r) && (r < '0' || r > '9') && (r < 'A' || r > 'Z') && (r < 'a' || r > 'z')
-	}) {
-		return "'" + strings.ReplaceAll(path, "'", `'\''`) + "'"
-	}
-	return path
 }

@@ -3,13 +3,12 @@ package jupyter
 import (
 	"fmt"
 	"io"
-	"os"
 	"slices"
 	"strings"
 	"sync"
 	"time"
 
-	"golang.org/x/term"
+	"github.com/faultline-go/faultline/pkg/internal/terminal"
 )
 
 // reporter tells a person what set-up does. On a terminal the last line names
@@ -31,8 +30,7 @@ type running struct {
 }
 
 func newReporter(out io.Writer, header string) *reporter {
-	file, ok := out.(*os.File)
-	return &reporter{out: out, terminal: ok && term.IsTerminal(int(file.Fd())), header: header}
+	return &reporter{out: terminal.Raw(out), terminal: terminal.Is(out), header: header}
 }
 
 // begin announces a step and returns what to call with its result.

@@ -125,6 +125,7 @@ var table = []Package{
 	{"pkg/internal/repeat", 2, Tooling, LabOnly, "Implements the kernels' side of live outputs."},
 	{"pkg/internal/sample", 1, Tooling, LabOnly, "Decides whether tests try all cases or a sample."},
 	{"pkg/internal/saved", 1, Tooling, LabOnly, "Reads text files in any common encoding."},
+	{"pkg/internal/terminal", 0, Tooling, Nowhere, "Keeps text from files harmless in a terminal."},
 	{"pkg/internal/shard", 0, Tooling, LabOnly, "Splits work between machines, and checks the parts before a merge."},
 	{"pkg/internal/show", 1, Tooling, LabOnly, "Formats values with the names of their types."},
 	{"pkg/internal/signing", 0, Tooling, LabOnly, "Lets a sim.Signature carry a real signature."},
