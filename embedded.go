@@ -936,6 +936,7 @@ import "embed"
 //go:embed pkg/nb/drain_unix.go
 //go:embed pkg/nb/echarts/echarts.go
 //go:embed pkg/nb/gonbui/gonbui.go
+//go:embed pkg/nb/gonum/canvas.go
 //go:embed pkg/nb/gonum/gonum.go
 //go:embed pkg/nb/log.go
 //go:embed pkg/nb/page.go

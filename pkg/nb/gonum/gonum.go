@@ -11,7 +11,6 @@ import (
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
-	"gonum.org/v1/plot/vg/vgsvg"
 
 	"github.com/faultline-go/faultline/pkg/chart"
 	"github.com/faultline-go/faultline/pkg/nb"
@@ -20,6 +19,14 @@ import (
 // mimePicture selects the renderer of our own pictures, which adds zoom and the
 // dark theme, and also works in a notebook that is not trusted.
 const mimePicture protocol.MIMEType = "application/vnd.faultline.chart+json"
+
+// corrections make a browser draw gonum's SVG as gonum draws its PNG: an image fills
+// its rectangle, a text keeps its spaces, and the corners of a line are round.
+var corrections = strings.NewReplacer(
+	"<image ", `<image preserveAspectRatio="none" `,
+	`style="font-family:`, `style="white-space:pre;font-family:`,
+	`style="fill:none;`, `style="stroke-linejoin:round;fill:none;`,
+)
 
 // fallbackFonts adds fonts with the same character widths as those that gonum
 // lays the text out in, which many computers do not have.
@@ -55,7 +62,7 @@ func output(p *plot.Plot, size []vg.Length) (nb.Output, error) {
 	case len(size) != 2 || !(size[0] >= vg.Inch/4 && size[1] >= vg.Inch/4):
 		return nil, errors.New("give a width and a height of at least a quarter of an inch, with their unit, as in gonum.Show(p, 4*vg.Inch, 3*vg.Inch)")
 	}
-	canvas := vgsvg.New(size[0], size[1])
+	canvas := newCanvas(size[0], size[1])
 	p.Draw(draw.New(canvas))
 	var svg strings.Builder
 	if _, err := canvas.WriteTo(&svg); err != nil {
@@ -65,5 +72,5 @@ func output(p *plot.Plot, size []vg.Length) (nb.Output, error) {
 	if p.Title.Text != "" {
 		text += ": " + p.Title.Text
 	}
-	return nb.Output{protocol.MIMEImageSVG: fallbackFonts.Replace(svg.String()), protocol.MIMETextPlain: text, mimePicture: "{}"}, nil
+	return nb.Output{protocol.MIMEImageSVG: corrections.Replace(fallbackFonts.Replace(svg.String())), protocol.MIMETextPlain: text, mimePicture: "{}"}, nil
 }

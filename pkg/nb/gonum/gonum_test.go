@@ -11,7 +11,7 @@ import (
 	"gonum.org/v1/plot/vg"
 )
 
-func TestOutputIsWhatGonumWritesWithFallbackFonts(t *testing.T) {
+func TestOutputIsWhatGonumWritesWithCorrections(t *testing.T) {
 	p := plot.New()
 	p.Title.Text = "loss <&>"
 	p.Add(plotter.NewFunction(math.Sin))
@@ -29,6 +29,7 @@ func TestOutputIsWhatGonumWritesWithFallbackFonts(t *testing.T) {
 		t.Fatal(err)
 	}
 	svg := strings.ReplaceAll(want.String(), "Liberation Serif;", "Liberation Serif,Times New Roman,serif;")
+	svg = corrections.Replace(svg)
 	if svg == want.String() || out[protocol.MIMEImageSVG] != svg || out[protocol.MIMETextPlain] != "A gonum plot: loss <&>" {
 		t.Errorf("the output is %v", out)
 	}
