@@ -30,11 +30,11 @@ func extract(cells []cell, e *exercise.Exercise) (sandbox.Source, error) {
 			skipped = append(skipped, c.problem())
 		}
 	}
-	units, imports := declarations(cells)
+	units, imports := answer(cells, e)
 	if err := allDeclared(units, e, skipped); err != nil {
 		return source, err
 	}
-	code, err := program.Submission(program.Needed(units, asked(e)...), imports, e.Package)
+	code, err := program.Submission(units, imports, e.Package)
 	if err != nil {
 		return source, &sandbox.Refused{Message: "The code does not parse: " + err.Error() + "."}
 	}
@@ -42,13 +42,13 @@ func extract(cells []cell, e *exercise.Exercise) (sandbox.Source, error) {
 	return source, nil
 }
 
-// declarations are what running the cells from the top leaves.
-func declarations(cells []cell) (units []*program.Unit, imports []program.Import) {
+// answer returns the declarations that are graded, and the notebook's imports.
+func answer(cells []cell, e *exercise.Exercise) ([]*program.Unit, []program.Import) {
+	var all []*program.Cell
 	for _, c := range cells {
-		units, imports = append(units, c.Units...), append(imports, c.Imports...)
+		all = append(all, c.Cell)
 	}
-	program.Latest(units)
-	return units, imports
+	return program.Answer(all, e.Package, asked(e)...)
 }
 
 // asked are the names that a submission must declare.
@@ -64,7 +64,7 @@ func allDeclared(units []*program.Unit, e *exercise.Exercise, skipped []string) 
 	declared := map[string]bool{}
 	for _, u := range units {
 		for _, name := range u.Names {
-			declared[name] = declared[name] || !u.Dropped
+			declared[name] = true
 		}
 	}
 	names := asked(e)

@@ -33,7 +33,7 @@ func withStubs(n *notebook.Notebook, e *exercise.Exercise, judge func([]cell) (R
 		if first == nil {
 			first = explained(err, n)
 		}
-		if !stubs.Replace(refused.Cell, refused.Line, refused.Complaint) {
+		if !stubs.Replace(refused.Cell, refused.Line, refused.Complaint) && !stubs.Screen(e.Package) {
 			return notJudged(e, first)
 		}
 	}

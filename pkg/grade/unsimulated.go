@@ -18,10 +18,9 @@ func (r Report) hinted(cells []cell, e *exercise.Exercise) Report {
 	if !slices.ContainsFunc(r.Checks, func(c Check) bool { return !c.Passed }) {
 		return r
 	}
-	units, imports := declarations(cells)
 	var first []string
 	named := map[string]bool{}
-	for _, w := range program.Unsimulated(program.Needed(units, asked(e)...), imports) {
+	for _, w := range program.Unsimulated(answer(cells, e)) {
 		if !w.Shared && !named[w.Text] && len(first) < mostNamed {
 			named[w.Text] = true
 			first = append(first, program.Problem{Cell: w.Unit.Cell.Number, Line: w.Line, Message: strings.TrimSuffix(w.Text, ".")}.Sentence())

@@ -31,7 +31,7 @@ type Packages interface {
 type Book struct {
 	Packages Packages
 
-	pages        []page
+	pages        []page            // in the order in which they were run last
 	fitted       map[string]bool   // the units that compiled in the last successful run
 	past         map[string]int    // the last cell that declared a name
 	packageNames map[string]string // by import path, where the path does not tell
@@ -47,6 +47,7 @@ type Book struct {
 type page struct {
 	id      string
 	number  int
+	place   int // orders the cells as the notebook does
 	source  string
 	without map[string]bool // declarations that were given up, by their keys
 }
@@ -63,6 +64,9 @@ type Run struct {
 	// Notebook is the notebook that the cell is in, if the front end has sent it.
 	// The cell then sees other cells as they stand, not as they were run last.
 	Notebook *Notebook
+	// Order lists the IDs of the notebook's cells from the top, if the front end has sent
+	// them. Otherwise a cell's place is where it was first run.
+	Order []string
 }
 
 // Outcome is what is to be done for a run.
@@ -99,18 +103,18 @@ func (b *Book) Run(r Run) Outcome {
 	if r.Notebook != nil {
 		return b.runIn(r)
 	}
-	if r.ID != "" {
-		b.Delete(r.ID)
-	}
 	b.learnPackageNames(r.Source)
-	b.pages = append(b.pages, page{id: r.ID, number: r.Number, source: r.Source})
+	b.add(page{id: r.ID, number: r.Number, source: r.Source})
+	b.arrange(r.Order)
 	s := b.read()
 	current := s.cells[len(s.cells)-1]
 	if problems := current.Syntax(); len(problems) > 0 {
 		return Outcome{Problems: problems}
 	}
 	main := current.Main
-	s.fit(b.Packages, current, main)
+	exercise, checked := checkedBy(current, s.imports, b.Packages)
+	s.exercise = exercise
+	s.fit(b.Packages, current)
 	if problems := s.problems(current); len(problems) > 0 {
 		b.remember(r, problems)
 		return Outcome{Problems: problems}
@@ -132,8 +136,43 @@ func (b *Book) Run(r Run) Outcome {
 	if main == nil || !strings.Contains(main.text, "nb.Card(") { // A check runs only what the grader would.
 		names = append(names, withEffects(s.units)...)
 	}
-	out.File = s.program(b.Packages, main, names)
-	return b.judged(s, current, out)
+	out.File = s.program(main, names)
+	if exercise == "" {
+		return out
+	}
+	return b.judged(s, current, checked, out)
+}
+
+// add makes a page the last one that was run. It takes the place of its cell's
+// earlier page, or else comes below all others.
+func (b *Book) add(p page) {
+	for _, other := range b.pages {
+		if p.id != "" && other.id == p.id {
+			p.place = other.place
+			break
+		}
+		p.place = max(p.place, other.place+1)
+	}
+	b.Delete(p.id)
+	b.pages = append(b.pages, p)
+}
+
+// arrange puts the cells with these IDs into this order, below any others.
+func (b *Book) arrange(ids []string) {
+	if len(ids) == 0 {
+		return
+	}
+	first := 0
+	for _, p := range b.pages {
+		if !slices.Contains(ids, p.id) {
+			first = max(first, p.place+1)
+		}
+	}
+	for i, p := range b.pages {
+		if at := slices.Index(ids, p.id); at >= 0 {
+			b.pages[i].place = first + at
+		}
+	}
 }
 
 // note keeps in mind which cells have declared what.

@@ -2,8 +2,11 @@
 //
 // A cell declares things and, below a line %%, runs something. [Read] takes a
 // cell apart into [Unit]s, one for each declaration. [Latest] drops what a
-// later cell declares again, [Needed] leaves what some names refer to, and
-// [Text] writes it down so that the compiler names cells and their lines.
+// later cell declares again, and [Needed] leaves what some names refer to.
+//
+// Each cell is type-checked as a Go file with imports of its own (imports.go,
+// typecheck.go). The declarations that are needed are then bundled into one file,
+// in which the compiler names cells and their lines (text.go).
 //
 // A [Book] is a notebook whose cells are run in any order, as a kernel sees
 // it; it says in plain words what does not fit.
@@ -36,6 +39,7 @@ type Cell struct {
 	Err error
 
 	id    string // see Run
+	place int    // cells with a lower one are above it in the notebook
 	lines []string
 	parts Parts
 	text  string // that was parsed last

@@ -21,30 +21,33 @@ var ownFlagSet = []string{"NewFlagSet", "FlagSet", "ContinueOnError", "ExitOnErr
 // parsesFlags reports whether a generated main has to call flag.Parse first, as it does
 // in GoNB. A program that has no use for flags does not link the package, and a program
 // that parses them itself may still have to define some.
-func parsesFlags(main *Unit, body string, imports []Import) bool {
+func parsesFlags(main *Unit, units []*Unit, imports []Import) bool {
 	if main == nil || !main.generated {
 		return false
 	}
-	members, library := membersOf("flag", body), false
-	for _, i := range imports {
-		if i.Path == "flag" && token.IsIdentifier(i.Name) {
-			members = append(members, membersOf(i.Name, body)...)
-		}
-		library = library || i.isForeign() && (i.Name == "_" || strings.Contains(body, i.Local()+"."))
-	}
+	members := takenFrom("flag", units)
 	if slices.Contains(members, "Parse") {
 		return false
 	}
 	if len(members) == 0 { // A library may define flags of its own.
-		return library && slices.ContainsFunc(main.Cell.parts.Args, func(arg string) bool { return strings.HasPrefix(arg, "-") }) && !strings.Contains(body, "os.Args")
+		return slices.ContainsFunc(imports, Import.isForeign) && !slices.Contains(takenFrom("os", units), "Args") &&
+			slices.ContainsFunc(main.Cell.parts.Args, func(arg string) bool { return strings.HasPrefix(arg, "-") })
 	}
 	return slices.ContainsFunc(members, func(name string) bool { return !slices.Contains(ownFlagSet, name) })
 }
 
-// withFlagParse adds the call to the main at the end of a program, without moving any line.
-func withFlagParse(body string, main *Unit) string {
-	at := strings.LastIndex(body, main.text) + len(mainOpening) - 1
-	return body[:at] + " " + flagAlias + ".Parse()" + body[at:]
+// takenFrom returns the names that the units take from a package.
+func takenFrom(path string, units []*Unit) (members []string) {
+	for _, u := range units {
+		for _, m := range u.mentions {
+			if i := u.packages[m.name]; i.Path == path && i.Name == "." {
+				members = append(members, m.name)
+			} else if i.Path == path {
+				members = append(members, m.member)
+			}
+		}
+	}
+	return members
 }
 
 // localsOf returns the variables that a function declares outside any inner block.
@@ -109,7 +112,7 @@ func testsOf(units []*Unit) (names []string) {
 func (s *state) untestable(current *Cell) []Problem {
 	needed := Needed(s.units, testsOf(s.units)...)
 	for _, u := range s.broken {
-		if u.isTest() || slices.ContainsFunc(needed, func(t *Unit) bool { return slices.Contains(t.Names, u.Receiver) }) {
+		if u.isTest() || slices.ContainsFunc(needed, func(t *Unit) bool { return slices.Contains(t.Names, u.owner) }) {
 			return []Problem{{Cell: current.Number, Message: s.why(u)}}
 		}
 	}

@@ -29,32 +29,45 @@ func GradedImports() []string {
 // Submission returns the file that the grader compiles for these declarations, given
 // the import path of the exercise's package.
 func Submission(units []*Unit, imports []Import, exercise string) ([]byte, error) {
-	body := Text(units)
-	head, err := Header(body, imports, func(name string) string { return gradedPackage(name, body, exercise) })
-	return []byte(head + body), err
-}
-
-// gradedPackage returns the path of the allowed package with that name, or "".
-func gradedPackage(name, body, exercise string) string {
-	if name == "rand" && usesRandV1(body) {
-		return "math/rand"
-	}
-	for _, path := range append([]string{exercise, simulator}, GradedImports()...) {
-		if path != "" && path != "math/rand" && (Import{Path: path}).Local() == name {
-			return path
+	for _, u := range units {
+		if u.err != nil {
+			return nil, u.err
 		}
 	}
-	return ""
+	bind(units, imports, gradedLibrary(exercise))
+	return submission(units, imports), nil
 }
 
-// usesRandV1 tells math/rand from math/rand/v2 by names that only the first has.
-func usesRandV1(body string) bool {
-	for _, name := range []string{"Intn", "Int31", "Int31n", "Int63", "Int63n", "Seed", "NewSource", "Read"} {
-		if strings.Contains(body, "rand."+name+"(") {
-			return true
-		}
+// submission is the file for units that have their imports.
+func submission(units []*Unit, imports []Import) []byte {
+	renamed, used := bundle(units)
+	cells := cellsOf(units)
+	blank := slices.DeleteFunc(blankImports(imports), func(i Import) bool { return i.Cell != nil && !cells[i.Cell] })
+	return []byte(header(append(used, blank...)) + Text(renamed))
+}
+
+// gradedLibrary returns the packages that graded code may import. Of their contents it
+// knows only what tells the two named rand apart.
+func gradedLibrary(exercise string) library {
+	const randV1, randV2 = "math/rand", "math/rand/v2"
+	paths := append([]string{exercise, simulator}, GradedImports()...)
+	only := map[string][]string{
+		randV1: {"Intn", "Int31", "Int31n", "Int63", "Int63n", "Seed", "NewSource", "Source64", "Read"},
+		randV2: {"N", "IntN", "Int32", "Int32N", "Int64", "Int64N", "Uint", "UintN", "Uint32N", "Uint64N", "PCG", "NewPCG", "ChaCha8", "NewChaCha8"},
 	}
-	return false
+	return library{
+		allowed: func(path string) bool { return slices.Contains(paths, path) },
+		named: func(name string) []string {
+			if name == "rand" {
+				return []string{randV2, randV1}
+			}
+			return slices.DeleteFunc(slices.Clone(paths), func(path string) bool { return Import{Path: path}.Local() != name })
+		},
+		has: func(path, member string) (bool, bool) {
+			distinctive := slices.Contains(only[randV1], member) || slices.Contains(only[randV2], member)
+			return slices.Contains(only[path], member), distinctive && only[path] != nil
+		},
+	}
 }
 
 const maxSubmission = 1 << 20 // bytes
@@ -161,12 +174,12 @@ func inspectArrays(files *token.FileSet, file *ast.File) (refusal string) {
 	return refusal
 }
 
-var cellFile = regexp.MustCompile(CellPrefix + `(\d+)$`)
+var cellFileName = regexp.MustCompile(CellPrefix + `(\d+)$`)
 
 // placeOf names a position by its cell and line, if it is in a cell.
 func placeOf(files *token.FileSet, at token.Pos) string {
 	p := files.Position(at)
-	if m := cellFile.FindStringSubmatch(p.Filename); m != nil {
+	if m := cellFileName.FindStringSubmatch(p.Filename); m != nil {
 		cell, _ := strconv.Atoi(m[1])
 		return upper(Place(cell, p.Line))
 	}

@@ -72,47 +72,36 @@ func (u *Unit) initialise(c *Cell, s *ast.ValueSpec, start int) {
 	}
 }
 
-// noteChanges records the variables that a node assigns to, or passes to other code.
-func (u *Unit) noteChanges(n ast.Node) {
-	switch n := n.(type) {
-	case *ast.AssignStmt:
-		for _, target := range n.Lhs {
-			if n.Tok != token.DEFINE {
-				u.assigns = append(u.assigns, rootOf(target))
+// noteChanges records the top-level variables that a node assigns to, or passes to other code.
+func (u *Unit) noteChanges(n ast.Node, free map[*ast.Ident]bool) {
+	note := func(names *[]string, list ...ast.Expr) {
+		for _, e := range list {
+			if id := root(e); free[id] {
+				*names = append(*names, id.Name)
 			}
 		}
+	}
+	switch n := n.(type) {
+	case *ast.AssignStmt:
+		note(&u.assigns, n.Lhs...)
 	case *ast.IncDecStmt:
-		u.assigns = append(u.assigns, rootOf(n.X))
+		note(&u.assigns, n.X)
 	case *ast.UnaryExpr:
 		if n.Op == token.AND {
-			u.assigns = append(u.assigns, rootOf(n.X))
+			note(&u.assigns, n.X)
 		}
 	case *ast.CallExpr:
-		u.passes = append(u.passes, rootOf(n.Fun))
-		for _, arg := range n.Args {
-			u.passes = append(u.passes, rootOf(arg))
-		}
+		note(&u.passes, n.Fun)
+		note(&u.passes, n.Args...)
 	}
 }
 
 // rootOf returns the name at the start of an expression such as a.b[i], or "".
 func rootOf(e ast.Expr) string {
-	for {
-		switch x := ast.Unparen(e).(type) {
-		case *ast.Ident:
-			return x.Name
-		case *ast.SelectorExpr:
-			e = x.X
-		case *ast.IndexExpr:
-			e = x.X
-		case *ast.SliceExpr:
-			e = x.X
-		case *ast.StarExpr:
-			e = x.X
-		default:
-			return ""
-		}
+	if id := root(e); id != nil {
+		return id.Name
 	}
+	return ""
 }
 
 // withEffects returns the names of all variables whose initialisers have side effects.
@@ -125,10 +114,10 @@ func withEffects(units []*Unit) (names []string) {
 	return names
 }
 
-// preparing returns the names of the variables that are not among the kept units,
+// preparing returns the variables that are not among the kept units,
 // but whose initialisers may change a variable that is, as in var ready = fillTable().
 // An initialiser that uses one of the given names is an experiment with them, and is left out.
-func preparing(units, kept []*Unit, names []string) (found []string) {
+func preparing(units, kept []*Unit, names []string) (found []*Unit) {
 	variables, isKept := map[string]*Unit{}, map[*Unit]bool{}
 	for _, u := range kept {
 		isKept[u] = true
@@ -145,15 +134,20 @@ func preparing(units, kept []*Unit, names []string) (found []string) {
 		return slices.ContainsFunc(u.assigns, func(name string) bool { return variables[name] != nil }) ||
 			slices.ContainsFunc(u.passes, func(name string) bool { return variables[name] != nil && variables[name].mutable })
 	})
-	experiments := dependents(units, func(u *Unit) bool {
-		return u.kind != "var" && slices.ContainsFunc(u.Names, func(name string) bool { return slices.Contains(names, name) })
-	})
+	experiments := experimentsWith(units, names)
 	for _, u := range units {
 		if u.effects && changing[u] && !experiments[u] && !isKept[u] {
-			found = append(found, u.Names...)
+			found = append(found, u)
 		}
 	}
 	return found
+}
+
+// experimentsWith returns the types and functions with these names, and all that refer to them.
+func experimentsWith(units []*Unit, names []string) map[*Unit]bool {
+	return dependents(units, func(u *Unit) bool {
+		return u.kind != "var" && slices.ContainsFunc(u.Names, func(name string) bool { return slices.Contains(names, name) })
+	})
 }
 
 // dependents returns the units that satisfy a condition, and all that refer to them,
@@ -175,7 +169,7 @@ func dependents(units []*Unit, condition func(*Unit) bool) map[*Unit]bool {
 	for ; len(waiting) > 0; waiting = waiting[1:] {
 		if u := waiting[0]; !found[u] {
 			found[u] = true
-			for _, name := range append(slices.Clip(u.Names), u.Receiver) {
+			for _, name := range append(slices.Clip(u.Names), u.owner) {
 				waiting = append(waiting, users[name]...)
 				delete(users, name)
 			}

@@ -94,13 +94,9 @@ func freeNames(e ast.Expr) (names []string) {
 
 // judged holds the program of a check cell to the grader's rules: it refuses what
 // the grader refuses, and keeps the processes' package variables apart.
-func (b *Book) judged(s *state, current *Cell, out Outcome) Outcome {
-	exercise, names := checkedBy(current, s.imports, b.Packages)
-	if exercise == "" {
-		return out
-	}
-	needed := Needed(slices.Concat(s.units, s.broken), names...)
-	if refusal := b.refusal(s, current, needed, exercise); refusal != "" {
+func (b *Book) judged(s *state, current *Cell, names []string, out Outcome) Outcome {
+	needed := answer(slices.Concat(s.units, s.broken), names...)
+	if refusal := b.refusal(s, current, needed); refusal != "" {
 		return Outcome{Notes: out.Notes, Problems: []Problem{{Cell: current.Number, Message: refusal}}}
 	}
 	out.File = capturable(out.File)
@@ -122,11 +118,7 @@ func (b *Book) judged(s *state, current *Cell, out Outcome) Outcome {
 }
 
 // refusal says why the grader would not judge these declarations; "" if it would.
-func (b *Book) refusal(s *state, current *Cell, needed []*Unit, exercise string) string {
-	imports := s.imports
-	if b.ignored {
-		imports = slices.DeleteFunc(slices.Clone(imports), func(i Import) bool { return i.Cell == current })
-	}
+func (b *Book) refusal(s *state, current *Cell, needed []*Unit) string {
 	for _, u := range needed {
 		switch {
 		case slices.Contains(s.broken, u):
@@ -135,45 +127,21 @@ func (b *Book) refusal(s *state, current *Cell, needed []*Unit, exercise string)
 			return fmt.Sprintf("the grader ignores everything in a check cell: move `%s` to another cell", u.title())
 		}
 	}
-	body, refused := Text(needed), ""
-	head, err := Header(body, imports, func(name string) string {
-		path := gradedPackage(name, body, exercise)
-		if !provides(b.Packages, path, membersOf(name, body)) && (refused == "" || name < refused) {
-			refused = name
+	graded := gradedLibrary(s.exercise)
+	for _, u := range needed {
+		for _, m := range u.mentions {
+			i, ok := u.packages[m.name]
+			unwritten := i.Cell == nil || b.ignored && i.Cell == current
+			if ok && unwritten && !slices.Contains(graded.named(m.name), i.Path) {
+				line, _ := u.at(u.text[:m.at])
+				return fmt.Sprintf("%s%s uses the package `%s`, which graded code may not import. %s", noPoints, upper(Place(u.Cell.Number, line)), m.name, allowedImports(s.exercise))
+			}
 		}
-		return path
-	})
-	if err != nil {
-		panic(fmt.Sprintf("program: what was checked does not parse: %v", err))
 	}
-	if refused != "" {
-		return fmt.Sprintf("%s%s uses the package `%s`, which graded code may not import. %s", noPoints, upper(firstMention(needed, refused)), refused, allowedImports(exercise))
-	}
-	if _, refusal := Inspect([]byte(head+body), exercise); refusal != "" {
+	if _, refusal := Inspect(submission(needed, s.imports), s.exercise); refusal != "" {
 		return noPoints + refusal
 	}
 	return ""
-}
-
-// provides reports whether the package exists and declares all the members.
-func provides(packages Packages, path string, members []string) bool {
-	if path != "math/rand" && path != "math/rand/v2" { // no other name of a graded package is ambiguous
-		return path != ""
-	}
-	pkg, err := packages.Import(path)
-	return err != nil || !slices.ContainsFunc(members, func(m string) bool { return pkg.Scope().Lookup(m) == nil })
-}
-
-// firstMention returns the place where the units first select something from a package.
-func firstMention(units []*Unit, name string) string {
-	selects := regexp.MustCompile(`(?m)^(?:[^/\n]|/[^/\n])*?\b` + name + `\.[A-Z]`)
-	for _, u := range units {
-		if at := selects.FindStringIndex(u.text); at != nil {
-			line, _ := u.at(u.text[:at[1]])
-			return Place(u.Cell.Number, line)
-		}
-	}
-	return "the code"
 }
 
 func allowedImports(exercise string) string {

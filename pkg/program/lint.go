@@ -12,16 +12,6 @@ import (
 	"golang.org/x/tools/go/ast/inspector"
 )
 
-// typed is the notebook as the type checker saw it last.
-type typed struct {
-	files  *token.FileSet
-	file   *ast.File
-	text   string // of the file
-	pkg    *types.Package
-	info   *types.Info
-	unitAt func(token.Pos) *Unit // nil for a position in the imports
-}
-
 // fullInfo asks the type checker for everything that the linter reads.
 func fullInfo() *types.Info {
 	return &types.Info{
@@ -50,17 +40,16 @@ func (s *state) lint(current *Cell) (notes []string) {
 			notes = []string{fmt.Sprintf("Faultline could not check this cell for likely mistakes (%v). The cell runs normally.", failure)}
 		}
 	}()
-	l := &linter{typed: s.typed, syntax: inspector.New([]*ast.File{s.typed.file}), current: current}
+	if s.typed.usesC { // the checks need types, which C's names do not have
+		return nil
+	}
+	l := &linter{typed: s.typed, syntax: inspector.New(s.typed.syntax), current: current}
 	if current.Main != nil {
-		var names []string
-		for name := range current.Main.uses {
-			names = append(names, name)
-		}
-		l.running = append(Needed(s.units, names...), current.Main)
+		l.running = s.needs(current.Main, nil)
 		// Only our own front end gets them: nbgrader takes any warning for a failed check.
 		l.checks = s.complete && strings.Contains(current.Main.text, "nb.Card(")
 	}
-	for _, check := range []func(){l.vet, l.receivers, l.durations, l.divisions, l.ranges, l.nilMaps, l.charts} {
+	for _, check := range []func(){l.vet, l.receivers, l.durations, l.divisions, l.ranges, l.nilMaps, l.charts, l.sharedControls} {
 		check()
 	}
 	slices.SortFunc(l.warnings, func(a, b Problem) int {
@@ -91,7 +80,7 @@ func (l *linter) warnIn(u *Unit, at token.Pos, text string) {
 // source returns a node as its author wrote it, on one line.
 func (l *linter) source(n ast.Node) string {
 	file := l.files.File(n.Pos())
-	return strings.Join(strings.Split(l.text[file.Offset(n.Pos()):file.Offset(n.End())], "\n"), " ")
+	return strings.Join(strings.Split(l.cells[file].text[file.Offset(n.Pos()):file.Offset(n.End())], "\n"), " ")
 }
 
 // underlying returns the underlying type of an expression, or nil if it has no type.

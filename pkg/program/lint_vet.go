@@ -42,7 +42,7 @@ var vetFixes = compileSlips([]slip{
 func (l *linter) vet() {
 	for _, a := range analyzers {
 		_, _ = a.Run(&analysis.Pass{ // these analyzers return no errors
-			Analyzer: a, Fset: l.files, Files: []*ast.File{l.file}, Pkg: l.pkg, TypesInfo: l.info,
+			Analyzer: a, Fset: l.files, Files: l.typed.syntax, Pkg: l.pkg, TypesInfo: l.info,
 			ResultOf:         map[*analysis.Analyzer]any{inspect.Analyzer: l.syntax},
 			ImportObjectFact: func(types.Object, analysis.Fact) bool { return false },
 			ExportObjectFact: func(types.Object, analysis.Fact) {},

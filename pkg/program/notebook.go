@@ -101,10 +101,13 @@ func (n *Notebook) Graded() []GradedCell {
 // take; any other cell sees the cells above it as they stand.
 func (b *Book) runIn(r Run) Outcome {
 	n := numbered(r)
-	r.Notebook = nil
+	r.Notebook, r.Order = nil, nil
 	out, isCheck := b.runCheck(n, r)
 	if !isCheck {
 		b.takeAbove(n, r.ID)
+		for _, c := range n.Cells {
+			r.Order = append(r.Order, c.ID)
+		}
 		b.complete = true
 		out = b.Run(r)
 		b.complete = false
@@ -158,7 +161,7 @@ func (b *Book) runGraded(n *Notebook, cells []GradedCell, r Run) Outcome {
 		case cell.Err != nil:
 			notes = append(notes, "The checks and the grader leave out a cell that does not parse. "+cell.Syntax()[0].Sentence())
 		default:
-			graded.pages = append(graded.pages, page{id: c.ID, number: c.Number, source: c.Source})
+			graded.pages = append(graded.pages, page{id: c.ID, number: c.Number, place: len(graded.pages), source: c.Source})
 		}
 	}
 	if len(unparsed) > 0 {

@@ -77,9 +77,6 @@ type simulation struct {
 	read    map[types.Object]bool
 }
 
-// usual are the packages that a notebook need not import and that matter here.
-var usual = []string{simulator, "context", "fmt", "maps", "math/rand/v2", "os", "sync", "time"}
-
 const simulator = "github.com/faultline-go/faultline/pkg/sim"
 
 // isHandler says whether the simulator calls the method for an event.

@@ -7,31 +7,23 @@ import (
 	"go/parser"
 	"go/token"
 	"go/types"
+	"slices"
 	"sync"
 )
 
 func (s *simulation) parse(units []*Unit, imports []Import) []*ast.File {
-	paths := map[string]string{}
-	for _, path := range usual {
-		paths[Import{Path: path}.Local()] = path
-	}
-	for _, i := range imports {
-		paths[i.Local()] = i.Path
+	if slices.ContainsFunc(units, func(u *Unit) bool { return u.packages == nil }) {
+		bind(units, imports, gradedLibrary(""))
 	}
 	for i, u := range units {
 		s.order[u] = i
-		for _, name := range u.Names {
-			delete(paths, name)
-		}
-	}
-	for _, u := range units {
 		if u.Dropped {
 			continue
 		}
 		head := "package main"
-		for name := range u.uses {
-			if path := paths[name]; path != "" {
-				head += fmt.Sprintf("; import %s %q", name, path)
+		for name, i := range u.packages {
+			if i.Name != "." {
+				head += fmt.Sprintf("; import %s %q", name, i.Path)
 			}
 		}
 		file, err := parser.ParseFile(s.files, "", head+"\n"+u.text, parser.SkipObjectResolution)

@@ -1,6 +1,8 @@
 package program
 
 import (
+	"go/parser"
+	"go/token"
 	"regexp"
 	"slices"
 	"strings"
@@ -13,8 +15,8 @@ type sketch struct {
 	at   int // the byte of text at which the cursor is
 }
 
-// selected finds the names before a dot.
-var selected = regexp.MustCompile(`\b([a-z]\w*)\.`)
+// selected finds the names before a dot, each with the exported name that follows it.
+var selected = regexp.MustCompile(`\b([a-z]\w*)\.([A-Z]\w*)?`)
 
 // sketch writes the program with the cell's unfinished source in place of what
 // that cell declared before. The cursor is at a byte of source. What it is in
@@ -56,6 +58,15 @@ func (b *Book) sketch(id, source string, cursor int) sketch {
 			others.WriteString(main + "\n}\n\n")
 		}
 	}
+	if file, _ := parser.ParseFile(token.NewFileSet(), "", opening+declarations, parser.ImportsOnly); file != nil {
+		for _, spec := range file.Imports { // the cell's own imports hide those of other cells
+			i := Import{Path: strings.Trim(spec.Path.Value, "`\"")}
+			if spec.Name != nil {
+				i.Name = spec.Name.Name
+			}
+			declared[i.Local()] = true
+		}
+	}
 	head := "package main\n\n" + b.guessed(others.String()+last, s.imports, declared) + "\n" + others.String()
 	return sketch{text: head + last + "\n", at: len(head) + lineStart(last, line) + column}
 }
@@ -72,16 +83,22 @@ func lineStart(text string, line int) (at int) {
 // other cells, and else the likeliest. What is declared is no package.
 func (b *Book) guessed(text string, imports []Import, declared map[string]bool) string {
 	var lines strings.Builder
-	for _, i := range imports {
+	for _, i := range slices.Backward(imports) {
 		if name := i.Local(); !declared[name] {
 			declared[name] = true
 			lines.WriteString("import " + i.Name + " \"" + i.Path + "\"\n")
 		}
 	}
-	for _, m := range selected.FindAllStringSubmatch(text, -1) {
+	selections, members := selected.FindAllStringSubmatch(text, -1), map[string][]string{}
+	for _, m := range selections {
+		if m[2] != "" {
+			members[m[1]] = append(members[m[1]], m[2])
+		}
+	}
+	for _, m := range selections {
 		if name := m[1]; !declared[name] {
 			declared[name] = true
-			if path := likeliest(b.Packages, text)(name); path != "" {
+			if path := likeliest(b.Packages, name, members[name]); path != "" {
 				lines.WriteString("import \"" + path + "\"\n")
 			}
 		}

@@ -1,6 +1,7 @@
 package program
 
 import (
+	"cmp"
 	"fmt"
 	"regexp"
 	"slices"
@@ -8,15 +9,18 @@ import (
 
 // state is all cells of a notebook, taken apart.
 type state struct {
-	cells   []*Cell
-	units   []*Unit // that are not dropped; those set aside are not among them
-	broken  []*Unit // set aside, in the order of the cells
+	cells   []*Cell // in the order in which they were run
+	units   []*Unit // that are neither dropped nor set aside, in the order of the notebook
+	broken  []*Unit // set aside
 	imports []Import
-	found   map[*Unit][]Problem // by the last check
-	depends map[*Unit][]*Unit   // what a unit refers to, by the last check
-	typed   typed
 
-	complete bool // see Book
+	// The last check has found these.
+	found         map[*Unit][]Problem
+	failedImports map[string]string // the errors, by import path
+	typed         typed
+
+	complete bool   // see Book
+	exercise string // the package of the exercise that the current cell checks, if any
 }
 
 func (b *Book) read() *state {
@@ -29,6 +33,8 @@ func (b *Book) read() *state {
 	}
 	Latest(s.units)
 	s.units = slices.DeleteFunc(s.units, func(u *Unit) bool { return u.Dropped })
+	slices.SortStableFunc(s.units, func(a, b *Unit) int { return cmp.Compare(a.Cell.place, b.Cell.place) })
+	slices.SortStableFunc(s.imports, func(a, b Import) int { return cmp.Compare(a.Cell.place, b.Cell.place) })
 	s.put(func(u *Unit) bool { return u.err != nil })
 	return s
 }
@@ -48,13 +54,14 @@ func (s *state) put(aside func(*Unit) bool) (some bool) {
 }
 
 // fit sets aside what does not fit in other cells than the current one.
-func (s *state) fit(packages Packages, current *Cell, main *Unit) {
+func (s *state) fit(packages Packages, current *Cell) {
+	var main []*Unit
+	if current.Main != nil {
+		main = append(main, current.Main)
+	}
+	bind(slices.Concat(s.units, s.broken, main), s.imports, libraryOf(packages, s.exercise))
 	for {
-		units := s.units
-		if main != nil {
-			units = append(slices.Clone(units), main)
-		}
-		s.check(packages, units)
+		s.check(packages, slices.Concat(s.units, main))
 		if !s.put(func(u *Unit) bool {
 			if u.Cell == current || len(s.found[u]) == 0 {
 				return false
@@ -74,6 +81,11 @@ func (s *state) problems(current *Cell) []Problem {
 	for _, u := range append(slices.Clone(current.Units), current.Main) {
 		list = append(list, s.found[u]...)
 	}
+	for _, i := range blankImports(current.Imports) {
+		if message := s.failedImports[i.Path]; message != "" {
+			list = append(list, current.problem(i.Line, 0, message))
+		}
+	}
 	var names []string
 	for _, u := range s.units {
 		if u.Cell != current {
@@ -90,14 +102,9 @@ func (s *state) problems(current *Cell) []Problem {
 	if len(list) > 0 || current.Main == nil {
 		return list
 	}
-	reached := map[string]bool{}
-	for _, u := range reach(current.Main, s.depends) {
-		for _, name := range u.Names {
-			reached[name] = true
-		}
-	}
+	reached := scopeOf(graphOf(s.units).reach([]*Unit{current.Main}))
 	for _, u := range s.broken {
-		if reached[u.Receiver] {
+		if reached[u.owner] != nil {
 			return []Problem{{Cell: current.Number, Message: s.why(u)}}
 		}
 	}
@@ -131,16 +138,4 @@ func short(err error) string {
 		return fmt.Sprintf("line %d: %s", p.Line, plain(p.Message))
 	}
 	return err.Error()
-}
-
-func reach(from *Unit, depends map[*Unit][]*Unit) []*Unit {
-	seen, list := map[*Unit]bool{from: true}, []*Unit{from}
-	for i := 0; i < len(list); i++ {
-		for _, u := range depends[list[i]] {
-			if !seen[u] {
-				seen[u], list = true, append(list, u)
-			}
-		}
-	}
-	return list
 }

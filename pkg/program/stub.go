@@ -18,8 +18,8 @@ const stubBody = ` panic("not implemented") }`
 
 // Stubs replaces what does not compile in a submission's answer cells, so that the
 // rest can still be judged. A function gets the body of an unsolved exercise, and any
-// other declaration is left out. Lines keep their numbers. The grader and both kernels
-// use it.
+// other declaration is left out. So is what does not compile in a cell that the answers do
+// not use. Lines keep their numbers. The grader and both kernels use it.
 type Stubs struct {
 	Cells []GradedCell
 	// Notes tell the student what was replaced, and why.
@@ -60,16 +60,20 @@ func (s *Stubs) parse(c *GradedCell) {
 	}
 }
 
-// Replace replaces the declaration that the compiler complains about. It returns false
-// if that is not in an answer cell, or if too many have been replaced.
+// Replace replaces the declaration that the compiler complains about. It returns false if
+// that is in a cell that the answer cells use, or if too many have been replaced.
 func (s *Stubs) Replace(cell, line int, complaint string) bool {
-	i := slices.IndexFunc(s.Cells, func(c GradedCell) bool { return c.Number == cell })
-	if cell == 0 || i < 0 || !s.Cells[i].Solution || len(s.Notes) >= maxStubs {
+	i := s.index(cell)
+	if cell == 0 || i < 0 || len(s.Notes) >= maxStubs {
 		return false
 	}
 	c := Read(cell, s.Cells[i].Source)
-	for _, u := range c.Units {
-		if last, _ := u.at(u.text); u.Line <= line && line <= last {
+	units := c.Units
+	if !s.Cells[i].Solution {
+		units, _ = incidental(s.Cells, "")
+	}
+	for _, u := range units {
+		if last, _ := u.at(u.text); u.Cell.Number == cell && u.Line <= line && line <= last {
 			s.replace(&s.Cells[i], u.Line-1, last, "`"+u.title()+"`", c.GradedProblem(line, complaint))
 			return true
 		}
@@ -77,18 +81,42 @@ func (s *Stubs) Replace(cell, line int, complaint string) bool {
 	return false
 }
 
+// Screen leaves out what graded code may not contain, such as the use of a forbidden package,
+// from the cells that the answer cells do not use. It reports whether it has found any.
+func (s *Stubs) Screen(exercise string) (found bool) {
+	units, imports := incidental(s.Cells, exercise)
+	for _, u := range units {
+		if _, refusal := Inspect(submission([]*Unit{u}, imports), exercise); refusal != "" && len(s.Notes) < maxStubs {
+			last, _ := u.at(u.text)
+			s.Cells[s.index(u.Cell.Number)].write(u.Line-1, last, "")
+			s.Notes = append(s.Notes, fmt.Sprintf("`%s`, from cell [%d], was left out for the checks. %s", u.title(), u.Cell.Number, refusal))
+			found = true
+		}
+	}
+	return found
+}
+
+func (s *Stubs) index(cell int) int {
+	return slices.IndexFunc(s.Cells, func(c GradedCell) bool { return c.Number == cell })
+}
+
 // replace stubs or empties a cell's lines from index from up to, but not including, to.
 func (s *Stubs) replace(c *GradedCell, from, to int, subject string, why Problem) {
-	lines := linesOf(c.Source)
-	text := strings.Join(lines[from:to], "\n")
+	text := strings.Join(linesOf(c.Source)[from:to], "\n")
 	stub, fate := stubOf(text), "replaced by its stub"
-	if stub == "" || stub == strings.TrimRight(text, "\n") { // the mistake is not in a function's body
+	if stub == "" || !c.Solution || stub == strings.TrimRight(text, "\n") { // the mistake is not in the body of an answer
 		stub, fate = "", "left out"
 	}
-	clear(lines[from:to])
-	copy(lines[from:to], strings.Split(stub, "\n"))
-	c.Source = strings.Join(lines, "\n")
+	c.write(from, to, stub)
 	s.Notes = append(s.Notes, fmt.Sprintf("%s, from cell [%d], does not compile, so it was %s for the checks. %s", subject, c.Number, fate, why.Sentence()))
+}
+
+// write puts text in place of some lines, and keeps the numbers of all others.
+func (c *GradedCell) write(from, to int, text string) {
+	lines := linesOf(c.Source)
+	clear(lines[from:to])
+	copy(lines[from:to], strings.Split(text, "\n"))
+	c.Source = strings.Join(lines, "\n")
 }
 
 func linesOf(source string) []string {
@@ -96,7 +124,8 @@ func linesOf(source string) []string {
 }
 
 // stubOf returns the function that text begins with, with a stub as its body. It
-// returns "" if text does not begin with a function's signature.
+// returns "" if text does not begin with a function's signature, and for an init
+// function, whose stub would end the program.
 func stubOf(text string) string {
 	const braces = 20 // the comment and the signature may have some before the body's
 	at := 0
@@ -106,7 +135,7 @@ func stubOf(text string) string {
 			break
 		}
 		at += next + 1
-		if c := Read(0, text[:at]+stubBody); c.Err == nil && len(c.Units) == 1 && c.Units[0].kind == "func" {
+		if c := Read(0, text[:at]+stubBody); c.Err == nil && len(c.Units) == 1 && c.Units[0].kind == "func" && !c.Units[0].always {
 			return text[:at] + stubBody
 		}
 	}
@@ -126,15 +155,16 @@ func (c *Cell) GradedProblem(line int, complaint string) Problem {
 // would build for these names. It reports whether that has succeeded.
 func (s *Stubs) compile(packages Packages, exercise string, names []string) bool {
 	for {
-		var units []*Unit
-		var imports []Import
+		var cells []*Cell
 		for _, c := range s.Cells {
-			cell := Read(c.Number, c.Source)
-			units, imports = append(units, cell.Units...), append(imports, cell.Imports...)
+			cells = append(cells, Read(c.Number, c.Source))
 		}
-		Latest(units)
-		code, err := Submission(Needed(units, names...), imports, exercise)
+		units, imports := Answer(cells, exercise, names...)
+		code, err := Submission(units, imports, exercise)
 		if _, refusal := Inspect(code, exercise); err != nil || refusal != "" {
+			if s.Screen(exercise) {
+				continue
+			}
 			return false
 		}
 		first, found := firstComplaint(packages, code)

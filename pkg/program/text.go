@@ -2,76 +2,10 @@ package program
 
 import (
 	"fmt"
-	"go/ast"
-	"go/parser"
-	"go/token"
 	"maps"
-	"regexp"
 	"slices"
 	"strings"
 )
-
-// Needed returns the declarations that the names refer to, directly or not, the init
-// functions, and the variables whose initialisers may change any of those. It keeps
-// the order of units.
-func Needed(units []*Unit, names ...string) []*Unit {
-	const rounds = 8 // An initialiser that is added may itself depend on further ones.
-	kept, all := referred(units, names), slices.Clone(names)
-	for range rounds {
-		more := preparing(units, kept, names)
-		if len(more) == 0 {
-			break
-		}
-		all = append(all, more...)
-		kept = referred(units, all)
-	}
-	return kept
-}
-
-func referred(units []*Unit, names []string) []*Unit {
-	byName, methods := map[string][]*Unit{}, map[string][]*Unit{}
-	kept, waiting := map[*Unit]bool{}, []*Unit{}
-	keep := func(list []*Unit) {
-		for _, u := range list {
-			if !u.Dropped && !kept[u] {
-				kept[u] = true
-				waiting = append(waiting, u)
-			}
-		}
-	}
-	receivers := map[string]bool{}
-	for _, u := range units {
-		receivers[u.Receiver] = true
-	}
-	for _, u := range units {
-		for _, name := range u.Names {
-			byName[name] = append(byName[name], u)
-		}
-		if u.Receiver != "" {
-			methods[u.Receiver] = append(methods[u.Receiver], u)
-		}
-		if u.alias != "" && slices.ContainsFunc(u.Names, func(name string) bool { return receivers[name] }) {
-			methods[u.alias] = append(methods[u.alias], u) // Its methods belong to that type.
-		}
-		if u.always {
-			keep([]*Unit{u})
-		}
-	}
-	for _, name := range names {
-		keep(byName[name])
-	}
-	for len(waiting) > 0 {
-		u := waiting[len(waiting)-1]
-		waiting = waiting[:len(waiting)-1]
-		for name := range u.uses {
-			keep(byName[name])
-		}
-		for _, name := range u.Names {
-			keep(methods[name])
-		}
-	}
-	return slices.DeleteFunc(slices.Clone(units), func(u *Unit) bool { return !kept[u] })
-}
 
 // Text puts the declarations into one text, each with the place it is from.
 func Text(units []*Unit) string {
@@ -86,66 +20,130 @@ func (u *Unit) write(b *strings.Builder) {
 	fmt.Fprintf(b, "//line %s%d:%d\n%s\n\n", CellPrefix, u.Cell.Number, u.Line, u.text)
 }
 
-// Header is the beginning of a file whose declarations are body: its package and
-// the imports that it needs. They are those given, the last one of each name,
-// and for a name that none of them has, the path that missing finds; "" is none.
-func Header(body string, imports []Import, missing func(name string) string) (string, error) {
-	file, err := parser.ParseFile(token.NewFileSet(), "", opening+body, 0)
-	if err != nil {
-		return "", err
+// bundle prepares units with their own imports for one file. Where a name means one package
+// in one cell and something else in another, the package gets a new name. A name from an import
+// with a dot gets a qualifier. It returns copies of the units, and the file's imports.
+func bundle(units []*Unit) (renamed []*Unit, imports []Import) {
+	meanings := map[string]string{} // the path that a name stands for in the file; "" if it is no package
+	for _, u := range units {
+		for _, name := range u.Names {
+			meanings[name] = ""
+		}
+		for _, m := range u.mentions {
+			if _, isPackage := u.packages[m.name]; !isPackage {
+				meanings[m.name] = ""
+			}
+		}
 	}
-	open := packagesOf(file)
-	chosen := map[string]Import{}
+	nameOf := func(i Import) string {
+		name, base := i.Local(), i.Local()
+		if i.Name == "." {
+			base = "imported"
+		}
+		for n := 2; !i.guessed && i.Path != cgo; n++ {
+			if path, used := meanings[name]; name != "." && (!used || path == i.Path) {
+				break
+			}
+			name = fmt.Sprintf("_%d_%s", n, base)
+		}
+		meanings[name] = i.Path
+		if name != i.Local() {
+			i.Name = name
+		}
+		imports = append(imports, i)
+		return name
+	}
+	renamed = make([]*Unit, len(units))
+	for index, u := range slices.Backward(units) { // the cell that runs comes last, and keeps its names
+		var text strings.Builder
+		done := 0
+		for _, m := range u.mentions {
+			i, ok := u.packages[m.name]
+			if !ok {
+				continue
+			}
+			name := nameOf(i)
+			if i.guessed {
+				imports = append(imports, i.besides()...)
+				continue
+			}
+			text.WriteString(u.text[done:m.at] + name)
+			if done = m.at + len(m.name); i.Name == "." {
+				text.WriteString("." + m.name)
+			}
+		}
+		renamed[index] = &Unit{Cell: u.Cell, Line: u.Line, text: text.String() + u.text[done:]}
+	}
+	return renamed, imports
+}
+
+// besides returns all imports with a dot in the cell of this one.
+func (i Import) besides() []Import {
+	if i.Cell == nil {
+		return nil
+	}
+	return slices.DeleteFunc(slices.Clone(i.Cell.Imports), func(other Import) bool { return other.Name != "." })
+}
+
+// blankImports returns the imports that are only there for their effects.
+func blankImports(imports []Import) []Import {
+	return slices.DeleteFunc(slices.Clone(imports), func(i Import) bool { return i.Name != "_" })
+}
+
+// header returns the beginning of a file with these imports, each of them once.
+func header(imports []Import) string {
+	distinct := map[string]Import{}
 	for _, i := range imports {
-		switch name := i.Local(); {
-		case name == "_" || name == ".":
-			chosen[name+i.Path] = i
-		case open[name]:
-			chosen[name] = i
-		}
-	}
-	for name := range open {
-		if _, ok := chosen[name]; ok {
-			continue
-		}
-		if path := missing(name); path != "" {
-			chosen[name] = Import{Path: path}
-		}
+		distinct[i.Local()+" "+i.Path+" "+i.preamble] = i
 	}
 	var b strings.Builder
 	b.WriteString("package main\n\n")
-	for _, key := range slices.Sorted(maps.Keys(chosen)) {
-		i := chosen[key]
-		if i.Cell != nil {
+	for _, key := range slices.Sorted(maps.Keys(distinct)) {
+		i := distinct[key]
+		switch {
+		case i.Cell == nil:
+		case i.preamble == "":
 			fmt.Fprintf(&b, "//line %s%d:%d\n", CellPrefix, i.Cell.Number, i.Line)
+		default: // Without the empty line, the directive would be a part of the C code.
+			fmt.Fprintf(&b, "//line %s%d:%d\n\n%s", CellPrefix, i.Cell.Number, max(i.Line-strings.Count(i.preamble, "\n")-1, 1), i.preamble)
 		}
 		fmt.Fprintf(&b, "import %s %q\n\n", i.Name, i.Path)
 	}
-	return b.String(), nil
+	return b.String()
 }
 
-// packagesOf are the names before a dot that a file does not declare.
-func packagesOf(file *ast.File) map[string]bool {
-	open, used := map[*ast.Ident]bool{}, map[string]bool{}
-	for _, id := range file.Unresolved {
-		open[id] = true
+// Header is the beginning of a file whose declarations are body: its package and
+// the imports that it needs. They are those given, the last one of each name,
+// and for a name that none of them has, the path that missing finds; "" is none.
+//
+// Deprecated: one name can stand for different packages in different cells, which a
+// header alone cannot express. Use [Submission] or [Book.Run].
+func Header(body string, imports []Import, missing func(name string) string) (string, error) {
+	c := &Cell{}
+	units, _, err := c.parse(opening + body)
+	if err != nil {
+		return "", err
 	}
-	ast.Inspect(file, func(n ast.Node) bool {
-		if s, ok := n.(*ast.SelectorExpr); ok {
-			if id, ok := s.X.(*ast.Ident); ok && open[id] {
-				used[id.Name] = true
+	if c.Main != nil {
+		units = append(units, c.Main)
+	}
+	declared, chosen := resolve(units), map[string]Import{}
+	for _, i := range imports {
+		chosen[i.Local()] = i
+	}
+	used := slices.DeleteFunc(slices.Clone(imports), func(i Import) bool { return i.Name != "_" && i.Name != "." })
+	for _, u := range units {
+		for _, m := range u.mentions {
+			if m.member == "" || declared[m.name] != nil {
+				continue
+			}
+			if _, ok := chosen[m.name]; !ok {
+				chosen[m.name] = Import{Path: missing(m.name)}
+			}
+			if chosen[m.name].Path != "" {
+				used = append(used, chosen[m.name])
 			}
 		}
-		return true
-	})
-	return used
-}
-
-// membersOf are the names that a text takes from a package.
-func membersOf(name, body string) []string {
-	var members []string
-	for _, m := range regexp.MustCompile(`\b`+name+`\.([A-Z]\w*)`).FindAllStringSubmatch(body, -1) {
-		members = append(members, m[1])
 	}
-	return members
+	return header(used), nil
 }

@@ -1,6 +1,7 @@
 package program
 
 import (
+	"cmp"
 	"go/ast"
 	"go/token"
 	"slices"
@@ -20,19 +21,27 @@ type Unit struct {
 
 	kind    string // type, const, var or func
 	text    string
-	column  int             // of the cell, where text begins, from 0
-	key     string          // of a function or method; a later one replaces it
-	uses    map[string]bool // every identifier in it
-	always  bool            // an initialisation: it runs even if nothing refers to it
+	column  int    // of the cell, where text begins, from 0
+	key     string // of a function or method; a later one replaces it
+	always  bool   // an initialisation: it runs even if nothing refers to it
 	renames []rename
 	err     error // why it does not compile
 
-	alias           string   // the type that an alias stands for
-	effects         bool     // a variable whose initialiser has side effects
-	mutable         bool     // a variable that can be changed through a copy or a method
-	assigns, passes []string // the names that it assigns to, and that it passes to calls
-	generated       bool     // a main that stands for %% or %exec
-	locals          []string // the variables of a main
+	alias      string   // the type that an alias stands for
+	definition ast.Expr // of a type
+	effects    bool     // a variable whose initialiser has side effects
+	mutable    bool     // a variable that can be changed through a copy or a method
+	generated  bool     // a main that stands for %% or %exec
+	locals     []string // the variables of a main
+
+	// resolve sets these, once the unit's text is final.
+	owner           string          // the defined type that a method belongs to
+	mentions        []mention       // in the order of the text
+	uses            map[string]bool // the top-level names that it refers to
+	members         map[string]bool // the names of the fields and methods that it selects or lists
+	assigns, passes []string        // the top-level names that it assigns to, and that it passes to calls
+
+	packages map[string]Import // by the names that stand for them; bind sets it
 }
 
 // rename is a piece of a unit's text that is replaced when the unit loses a name.
@@ -47,6 +56,9 @@ type Import struct {
 	Line int
 	Name string // "" unless the import gives one
 	Path string
+
+	preamble string // the C code in the comment above import "C"
+	guessed  bool   // it has a dot, and only the compiler can tell which names it provides
 }
 
 // Local is the name by which the code calls the package, as far as its path
@@ -71,16 +83,9 @@ func (c *Cell) unit(kind token.Token, from ast.Node, doc *ast.CommentGroup, befo
 	if doc != nil && before == "" {
 		start = doc.Pos()
 	}
-	u := &Unit{kind: kind.String(), Cell: c, Line: c.line(start), uses: map[string]bool{}}
+	u := &Unit{kind: kind.String(), Cell: c, Line: c.line(start)}
 	u.column = c.files.Position(start).Column - 1 - len(before)
 	u.text = before + c.text[c.offset(start):c.offset(from.End())]
-	ast.Inspect(from, func(n ast.Node) bool {
-		if id, ok := n.(*ast.Ident); ok {
-			u.uses[id.Name] = true
-		}
-		u.noteChanges(n)
-		return true
-	})
 	return u
 }
 
@@ -177,7 +182,7 @@ func (c *Cell) specs(d *ast.GenDecl) []*Unit {
 		start := c.offset(node.End()) - len(u.text)
 		switch s := spec.(type) {
 		case *ast.TypeSpec:
-			u.Names = []string{s.Name.Name}
+			u.Names, u.definition = []string{s.Name.Name}, definitionOf(s)
 			if s.Assign.IsValid() {
 				u.alias = rootOf(s.Type)
 			}
@@ -211,6 +216,9 @@ func (c *Cell) imports(d *ast.GenDecl) []Import {
 		if s.Name != nil {
 			i.Name = s.Name.Name
 		}
+		if doc := cmp.Or(s.Doc, d.Doc); path == cgo && doc != nil {
+			i.preamble = c.text[c.offset(doc.Pos()):c.offset(doc.End())] + "\n"
+		}
 		list = append(list, i)
 	}
 	return list
@@ -219,21 +227,22 @@ func (c *Cell) imports(d *ast.GenDecl) []Import {
 // Latest drops what a later cell declares again: a whole declaration, or single
 // names of a line of variables or a group of constants.
 func Latest(units []*Unit) {
-	keys := map[string]*Unit{}
-	names := map[string]*Unit{}
+	names := scope{}
 	for _, u := range units {
-		if old := keys[u.key]; u.key != "" && old != nil && old.Cell != u.Cell {
-			old.Dropped = true
-		}
-		if u.key != "" {
-			keys[u.key] = u
-		}
 		for _, name := range u.Names {
 			if old := names[name]; old != nil && old.Cell != u.Cell {
 				old.lose(name)
 			}
 			names[name] = u
 		}
+	}
+	keys := map[string]*Unit{}
+	for _, u := range units {
+		key := names.unalias(u.Receiver) + strings.TrimPrefix(u.key, u.Receiver)
+		if old := keys[key]; key != "" && old != nil && old.Cell != u.Cell {
+			old.Dropped = true
+		}
+		keys[key] = u
 	}
 }
 
@@ -244,6 +253,7 @@ func (u *Unit) lose(name string) {
 		u.Dropped = true
 		return
 	}
+	u.uses, u.mentions, u.assigns, u.passes = nil, nil, nil, nil // the text changes
 	for i := range u.renames {
 		r := u.renames[i]
 		if r.name != name {

@@ -37,10 +37,11 @@ func TestMain(m *testing.M) {
 	os.Exit(m.Run())
 }
 
-// A variant is the solution of 04b with some texts replaced and a cell added at its end.
+// A variant is the solution of 04b with some texts replaced, and a cell added at each end.
 type variant struct {
 	name    string
 	replace []string // pairs of an old and a new text
+	first   string
 	last    string
 	points  int
 	says    string // what the kernel tells the student
@@ -69,10 +70,22 @@ var variants = []variant{
 		replace: []string{inTick, "if seen[env.ID()] = true; len(alias) == 2 && step == 3 { p.Time++ }", inStart, inStart + "\nif boot() != 1 { panic(`shared`) }"},
 		last:    "var alias = seen\nvar seen = map[sim.ID]bool{-5: true}\nvar step int\nvar boot = func() func() int { n := 0; return func() int { n++; return n } }()\nfunc init() { step++ }\nfunc bump() int { step++; return 0 }\nvar _ = bump()\nvar unused = bump()"},
 	{name: "a written import", says: `imports "net/url", which graded code may not`,
+		replace: []string{inTick, "p.Time += uint64(len(url.PathEscape(`a`)))"}, first: `import "net/url"`},
+	{name: "a refused import below the answer", points: 20, says: "if `url` is a package",
 		replace: []string{inTick, "p.Time += uint64(len(url.PathEscape(`a`)))"}, last: `import "net/url"`},
 	{name: "a package with an allowed name", points: 20, says: "rand.Text", replace: []string{inTick, "_ = rand.Text(); p.Time++"}},
 	{name: "a directive", says: "uses //go:noinline", replace: []string{inTick, "p.Time = next(p.Time)"}, last: "//go:noinline\nfunc next(n uint64) uint64 { return n + 1 }"},
-	{name: "a refused package in an init function", says: "uses the package `nb`", last: "func init() { nb.Markdown(`hello`) }"},
+	{name: "a refused package in an answer's init function", points: 100, says: "if `nb` is a package", replace: []string{inStart, "func init() { nb.Markdown(`hello`) }\n" + inStart}},
+	{name: "scratch cells import other packages", points: 100, first: "import (\nslices \"net/url\"\n\"math/rand\"\n. \"sort\"\n)",
+		replace: []string{inTick, "p.Time += uint64(slices.Max([]int{1}) + rand.IntN(1))"},
+		last:    "import (\n_ \"embed\"\n\"crypto/rand\"\nslices \"net/url\"\n)\nfunc key() string { return slices.PathEscape(rand.Text()) }"},
+	{name: "a scratch cell runs code and has clashing names", points: 100, replace: []string{inTick, "type step struct{ by uint64 }; p.Time += step{by: uint64(time.Nanosecond)}.by"},
+		last: "func init() { nb.Markdown(`hello`); panic(`init`) }\nvar by = boom()\nvar _ = boom()\nvar time, a = 5, boom()\nfunc boom() int { panic(`boom`) }"},
+	{name: "a scratch cell adds methods that cannot be graded", points: 100, says: "left out",
+		last: "import \"net/url\"\nfunc (p *Process) Show() { nb.Markdown(`hello`) }\nfunc (p *Process) wrong() int { return `` }\nfunc (p *Process) Link() { url.Parse(``) }"},
+	{name: "two answers import packages of one name", points: 100,
+		replace: []string{inTick, "p.Time += one()", "return a.Time < b.Time", "return rand.IntN(1) == 0 && a.Time < b.Time"},
+		last:    "import \"math/rand\"\nfunc one() uint64 { return uint64(rand.Intn(1)) + 1 }"},
 	{name: "a refused package that the submission does not need", points: 100, last: "func greet() { nb.Markdown(`hello`) }"},
 	{name: "a later cell declares a function again", points: 80, last: "func Before(lamportclock.Pair) bool { return true }"},
 	{name: "a helper in a check cell", points: 20, says: "replaced by its stub",
@@ -100,6 +113,9 @@ func (v variant) notebook(t *testing.T) *notebook.Notebook {
 	}
 	for _, c := range n.Cells {
 		c.Outputs, c.ExecutionCount = nil, 0
+	}
+	if v.first != "" {
+		n.Cells = slices.Insert(n.Cells, 0, &notebook.Cell{Type: notebook.Code, ID: "first", Source: v.first})
 	}
 	n.Cells = append(n.Cells, &notebook.Cell{Type: notebook.Code, ID: "last", Source: v.last})
 	return n

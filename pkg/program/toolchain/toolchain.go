@@ -12,6 +12,7 @@ import (
 	"bytes"
 	"cmp"
 	"context"
+	"encoding/json"
 	"errors"
 	"fmt"
 	"go/importer"
@@ -22,6 +23,7 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -208,12 +210,27 @@ func (t *Toolchain) Import(path string) (*types.Package, error) {
 	if path == "unsafe" {
 		return types.Unsafe, nil
 	}
+	if path == "C" {
+		if err := t.cgoProblem(); err != nil {
+			return nil, err
+		}
+		return types.NewPackage(path, path), nil
+	}
 	if t.known.Exports[path] == "" {
 		if err := t.fetch(context.Background(), path); err != nil {
 			return nil, err
 		}
 	}
 	return t.imported.Import(path)
+}
+
+// cgoProblem returns nil if programs can call C.
+func (t *Toolchain) cgoProblem() error {
+	enabled, err := t.goCommand(context.Background(), "env", "CGO_ENABLED")
+	if err == nil && strings.TrimSpace(enabled) != "1" {
+		return errors.New("cgo is turned off: install a C compiler such as gcc, unset CGO_ENABLED, and start the lab again")
+	}
+	return err
 }
 
 // AutoGet says whether [Toolchain.Import] downloads missing packages. At first it does.
@@ -267,15 +284,19 @@ func lastLine(text string) string {
 type Took struct{ Compile, Link time.Duration }
 
 // Build compiles and links a program, the one file of package main, into out.
-// The folder dir is for what lies between; it is inside the module.
+// The folder dir is for what lies between; it is inside the module. The files of
+// //go:embed and #include are looked for in the working directory.
 func (t *Toolchain) Build(ctx context.Context, dir string, file []byte, out string) (Took, error) {
 	start, took := time.Now(), Took{}
 	source := filepath.Join(dir, "main.go")
 	if err := os.WriteFile(source, file, 0o644); err != nil {
 		return took, err
 	}
-	if !direct || bytes.Contains(file, []byte("//go:embed")) || bytes.Contains(file, []byte(`import  "C"`)) {
-		return took, t.slowly(ctx, dir, out)
+	if bytes.Contains(file, []byte("//go:embed")) || bytes.Contains(file, []byte(`import  "C"`)) {
+		return took, t.besideFiles(ctx, dir, out)
+	}
+	if !direct {
+		return took, t.slowly(ctx, dir, out, "main.go")
 	}
 	t.mu.Lock()
 	known := t.known
@@ -285,11 +306,11 @@ func (t *Toolchain) Build(ctx context.Context, dir string, file []byte, out stri
 		return took, err
 	}
 	if err := t.tool(ctx, known, dir, "compile", "-p=main", "-complete", "-pack", "-importcfg="+config, "-o="+object, source); err != nil {
-		return took, t.slowly(ctx, dir, out)
+		return took, t.slowly(ctx, dir, out, "main.go")
 	}
 	took.Compile = time.Since(start)
 	if err := t.tool(ctx, known, dir, "link", "-s", "-w", "-buildmode=exe", "-importcfg="+config, "-o="+out, object); err != nil {
-		return took, t.slowly(ctx, dir, out)
+		return took, t.slowly(ctx, dir, out, "main.go")
 	}
 	took.Link = time.Since(start) - took.Compile
 	return took, nil
@@ -301,13 +322,37 @@ func (t *Toolchain) tool(ctx context.Context, known index, dir, name string, arg
 	return cmd.Run()
 }
 
+// besideFiles builds the program as if its file were in the working directory, without writing there.
+func (t *Toolchain) besideFiles(ctx context.Context, dir, out string) error {
+	here, err := os.Getwd()
+	if err != nil {
+		return err
+	}
+	source, overlay := filepath.Join(here, "faultline-cell.go"), filepath.Join(dir, "overlay.json")
+	replace, _ := json.Marshal(map[string]any{"Replace": map[string]string{source: filepath.Join(dir, "main.go")}}) // strings cannot fail
+	if err := os.WriteFile(overlay, replace, 0o644); err != nil {
+		return err
+	}
+	err = t.slowly(ctx, dir, out, "-overlay="+overlay, source)
+	if err != nil && strings.Contains(err.Error(), ": pattern ") {
+		return fmt.Errorf("%w\n//go:embed looks for files in %s", err, here)
+	}
+	return err
+}
+
+var (
+	packageLine = regexp.MustCompile(`(?m)^# (\[?command-line-arguments\]?)\n`)
+	cellLine    = regexp.MustCompile(`(?m)^(?:.*[/\\])?cell-(\d+):(\d+)(?::\d+)?`)
+)
+
 // slowly leaves the work to the go command: it knows all cases, and whatever
-// is wrong.
-func (t *Toolchain) slowly(ctx context.Context, dir, out string) error {
-	cmd := exec.CommandContext(ctx, t.options.Go, t.flags([]string{"build", "-o", out, "main.go"})...)
+// is wrong. The arguments end with the program's file.
+func (t *Toolchain) slowly(ctx context.Context, dir, out string, args ...string) error {
+	cmd := exec.CommandContext(ctx, t.options.Go, t.flags(append([]string{"build", "-o", out}, args...))...)
 	cmd.Dir, cmd.Env = dir, t.options.Env
 	said, err := cmd.CombinedOutput()
 	if err != nil && ctx.Err() == nil {
+		said = cellLine.ReplaceAll(packageLine.ReplaceAll(said, nil), []byte("Cell [$1], line $2"))
 		return errors.New(strings.TrimSpace(string(said)))
 	}
 	return err
