@@ -1324,6 +1324,7 @@ import "embed"
 //go:embed pkg/web/src/hosts/site/style.css
 //go:embed pkg/web/src/hosts/site/tabs.js
 //go:embed pkg/web/src/hosts/site/tools.js
+//go:embed pkg/web/src/hosts/site/trust.js
 //go:embed pkg/web/src/hosts/site/updates.js
 //go:embed pkg/web/src/hosts/site/uploads.js
 //go:embed pkg/web/src/hosts/site/workmenu.js

@@ -68,9 +68,6 @@ func Lab(ctx context.Context, h Home, opt LabOptions, out io.Writer) error {
 	if err != nil {
 		return err
 	}
-	if err := h.trust(ctx, out); err != nil {
-		return err
-	}
 	// A closed terminal ends the laboratory as Ctrl-C does.
 	ctx, stop := signal.NotifyContext(ctx, syscall.SIGHUP)
 	defer stop()

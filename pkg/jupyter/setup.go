@@ -34,6 +34,9 @@ func Setup(ctx context.Context, h Home, out io.Writer) error {
 		return err
 	}
 	defer unlock()
+	if err := h.revokeOldSignatures(); err != nil {
+		return err
+	}
 	m, err := h.machine(ctx)
 	if err != nil {
 		return err

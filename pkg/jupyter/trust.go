@@ -1,67 +1,27 @@
 package jupyter
 
 import (
-	"context"
-	"io"
+	"errors"
+	"fmt"
+	"io/fs"
 	"os"
-	"os/exec"
 	"path/filepath"
-	"slices"
-	"strings"
 )
 
-// trust signs the course's own notebooks, those that git knows and that
-// nobody has changed, so that JupyterLab shows all their committed outputs.
-// Without git, or with changes, a notebook just stays untrusted.
-func (h Home) trust(ctx context.Context, out io.Writer) error {
-	notebooks := h.unmodified(ctx)
-	if len(notebooks) == 0 {
-		return nil
-	}
-	s := step{
-		name: "trust", says: "marking the course's notebooks as trusted",
-		key: func() (string, error) {
-			parts := []string{"1"}
-			for _, name := range notebooks {
-				content, err := os.ReadFile(filepath.Join(h.Root, name))
-				if err != nil {
-					return "", err
-				}
-				parts = append(parts, name, string(content))
-			}
-			return fingerprint(parts...), nil
-		},
-		do: func(ctx context.Context) error {
-			cmd := exec.CommandContext(ctx, h.Python(), append([]string{"-m", "jupyter", "trust"}, notebooks...)...)
-			cmd.Dir, cmd.Env = h.Root, h.jupyterEnv()
-			return cmd.Run()
-		},
-		optional: true, missing: "JupyterLab may hide some pictures until the cells are run",
-	}
-	_, err := s.perform(ctx, h, newReporter(out, ""))
-	return err
-}
+// The lab signs no notebook, because our renderers need no trust. Jupyter itself signs a
+// notebook whose outputs its user has produced, or that the user has chosen to trust.
 
-// unmodified lists, by path below the root, the notebooks whose content is
-// what git has.
-func (h Home) unmodified(ctx context.Context) []string {
-	tracked, err := h.git(ctx, "ls-files", "-z", "--", "*.ipynb")
-	if err != nil {
+// revokeOldSignatures deletes Jupyter's signatures if an earlier version may have written
+// some. That version signed every notebook that git tracked, including students' submissions.
+func (h Home) revokeOldSignatures() error {
+	revoked, signed := h.stamp("signatures-revoked"), h.stamp("trust")
+	if exists(revoked) && !exists(signed) {
 		return nil
 	}
-	changed, err := h.git(ctx, "diff", "-z", "--name-only", "HEAD", "--", "*.ipynb")
-	if err != nil {
-		return nil
+	for _, path := range []string{filepath.Join(h.state(), "data", "nbsignatures.db"), signed} {
+		if err := os.Remove(path); err != nil && !errors.Is(err, fs.ErrNotExist) {
+			return fmt.Errorf("notebooks that an earlier version has signed would run their scripts when they are opened: delete %s (%w)", path, err)
+		}
 	}
-	return slices.DeleteFunc(tracked, func(name string) bool { return slices.Contains(changed, name) })
-}
-
-// git runs git on the clone and splits its answer at zero bytes.
-func (h Home) git(ctx context.Context, args ...string) ([]string, error) {
-	cmd := exec.CommandContext(ctx, "git", append([]string{"-c", "safe.directory=*", "-C", h.Root}, args...)...)
-	answer, err := cmd.Output()
-	if err != nil {
-		return nil, err
-	}
-	return strings.FieldsFunc(string(answer), func(r rune) bool { return r == 0 }), nil
+	return h.writable(os.WriteFile(revoked, nil, 0o644))
 }

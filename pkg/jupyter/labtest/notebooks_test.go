@@ -3,12 +3,9 @@
 package labtest
 
 import (
-	"path/filepath"
 	"slices"
 	"testing"
 	"time"
-
-	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 // inkOfAChart is the least share of a chart's pixels that its lines, axes and
@@ -16,24 +13,15 @@ import (
 const inkOfAChart = 0.005
 
 // A reader opens the gallery of a fresh clone and sees the committed charts before
-// running anything: where JupyterLab trusts the notebook, and where it does
-// not, since our renderer draws there, too, and a PNG what it does not know.
+// running anything, although JupyterLab does not trust the notebook.
 func TestCommittedChartsAreDrawn(t *testing.T) {
-	const trusted, untrusted = "notebooks/90-gallery.ipynb", "notebooks/untrusted.ipynb"
-	lab := Start(t, trusted)
-	n, err := notebook.Read(filepath.Join(lab.Dir, trusted))
-	if err != nil {
-		t.Fatal(err)
+	const path = "notebooks/90-gallery.ipynb"
+	page := Start(t, path).Open(path)
+	if first := slices.IndexFunc(page.Cells(), Cell.hasPicture); page.Trusted(first) {
+		t.Error("the lab has signed the notebook")
 	}
-	n.Metadata["changed"] = "so that no signature fits"
-	if err := n.Write(filepath.Join(lab.Dir, untrusted)); err != nil {
-		t.Fatal(err)
-	}
-	for _, path := range []string{trusted, untrusted} {
-		page := lab.Open(path)
-		page.Screenshot("committed-" + filepath.Base(path))
-		checkPictures(t, page, 1)
-	}
+	page.Screenshot("committed-gallery")
+	checkPictures(t, page, 1)
 }
 
 // A reader opens the first notebook, where results that answer a prediction are

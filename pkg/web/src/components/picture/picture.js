@@ -50,18 +50,24 @@ export const showPicture = (place, source) => {
     "data-field",
   ]);
   const plain = /^[\w\s:;#.,%+-]*$/,
-    turned = /^[\w\s.,()-]*$/; // no way to write an address
+    turned = /^[\w\s.,()+-]*$/; // no way to write an address
+  const painting = /^\s*((fill|stroke|font)(-[a-z]+)?|white-space)\s*:/; // what our charts and gonum's write; none of it moves a box
   const png = /^data:image\/(png|jpg);base64,[\w+/=]*$/;
 
   /** @type {(from: Element) => SVGElement} */
   const copy = (from) => {
     const to = createShape(/** @type {keyof SVGElementTagNameMap} */ (from.localName));
     for (const { localName, name, value } of from.attributes) {
-      if (
-        (attributes.has(name) && (name === "transform" ? turned : plain).test(value)) ||
-        (localName === "href" && png.test(value))
-      )
-        to.setAttribute(localName, value);
+      const allowed = attributes.has(name) && (name === "transform" ? turned : plain).test(value);
+      if (allowed && name === "style")
+        to.setAttribute(
+          name,
+          value
+            .split(";")
+            .filter((property) => painting.test(property))
+            .join(";"),
+        );
+      else if (allowed || (localName === "href" && png.test(value))) to.setAttribute(localName, value);
     }
     for (const child of from.childNodes) {
       if (child.nodeType === Node.TEXT_NODE) to.append(child.nodeValue ?? "");
@@ -73,6 +79,7 @@ export const showPicture = (place, source) => {
   const read = new DOMParser().parseFromString(source, "image/svg+xml").documentElement;
   if (read.localName !== "svg") throw new Error("the picture is damaged");
   const svg = /** @type {SVGSVGElement} */ (copy(read));
+  svg.removeAttribute("transform"); // on the outermost element, it would move the picture over the page
   const whole = svg.viewBox.baseVal,
     [left, top, width, height] = [whole.x, whole.y, whole.width, whole.height];
   const name =

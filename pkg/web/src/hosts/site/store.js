@@ -6,6 +6,7 @@ import { NotebookModel } from "@jupyterlab/notebook";
 import { backupPath, backupPrefix, baseName, sameWriting } from "./documents.js";
 import { notify } from "./notices.js";
 import { removeOfflineCopies } from "./offline.js";
+import { noteOrigin, trustOwnNotebooks } from "./trust.js";
 
 /** @typedef {import("./documents.js").Document} Document */
 
@@ -56,6 +57,7 @@ export class Store extends EventTarget {
         await this.#keepOtherTabsVersion(path, /** @type {Document} */ (model));
         return this.#save(path, model);
       });
+    trustOwnNotebooks(this.contents);
     // Opening a notebook makes a checkpoint, and must work without one.
     drive.createCheckpoint = (path) =>
       createCheckpoint(path).catch((error) => {
@@ -193,6 +195,7 @@ export class Store extends EventTarget {
       await this.put({ path: folder, type: "directory", format: "json", content: null, last_modified });
     }
     await this.#exclusively(path, async () => {
+      noteOrigin(path);
       const saved = /** @type {Document} */ (
         await this.#save(path.replaceAll("%", "%25"), { name: baseName(path), type, format, content })
       ); // JupyterLite decodes the path
