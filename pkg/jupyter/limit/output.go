@@ -9,8 +9,10 @@ import (
 	"bytes"
 	"fmt"
 	"io"
+	"slices"
 	"sync"
 	"time"
+	"unicode/utf8"
 )
 
 // What a cell may show. A page with more text than this is slow.
@@ -39,8 +41,9 @@ type Output struct {
 	timer    *time.Timer
 	tail     []piece
 	tailSize int
-	left     int // bytes that have left the tail
-	lines    int // line breaks in them
+	left     int     // bytes that have left the tail
+	lines    int     // line breaks in them
+	partial  []piece // for each stream, the first bytes of a character that the next write completes
 }
 
 type piece struct {
@@ -70,13 +73,34 @@ func (s stream) Write(p []byte) (int, error) {
 func (o *Output) write(stream string, p []byte) {
 	o.mu.Lock()
 	defer o.mu.Unlock()
+	if i := slices.IndexFunc(o.partial, func(held piece) bool { return held.stream == stream }); i >= 0 {
+		p = append(o.partial[i].text, p...)
+		o.partial = slices.Delete(o.partial, i, i+1)
+	}
+	if last := characterStart(p, len(p)-1); last >= 0 && !utf8.FullRune(p[last:]) {
+		p, o.partial = p[:last], add(o.partial, stream, p[last:])
+	}
+	o.print(stream, p)
+}
+
+// characterStart moves an index back to the first byte of the character that it is in.
+func characterStart(text []byte, at int) int {
+	for i := at; 0 <= i && i < len(text) && at-i < utf8.UTFMax; i-- {
+		if utf8.RuneStart(text[i]) {
+			return i
+		}
+	}
+	return at
+}
+
+func (o *Output) print(stream string, p []byte) {
 	if room := max(Head-o.printed, 0); room > 0 {
 		head := p
 		if len(p) > room { // up to the end of the line
 			if end := bytes.IndexByte(p[room:], '\n'); end >= 0 && end < Tail {
 				head = p[:room+end+1]
 			} else {
-				head = p[:room]
+				head = p[:characterStart(p, room)]
 			}
 		}
 		o.waiting = add(o.waiting, stream, head)
@@ -113,7 +137,7 @@ func add(list []piece, stream string, text []byte) []piece {
 
 // keep holds back the end of what was printed.
 func (o *Output) keep(stream string, text []byte) {
-	if more := len(text) - Tail; more > 0 {
+	if more := characterStart(text, len(text)-Tail); more > 0 {
 		o.drop(o.tail)
 		o.tail, o.tailSize = nil, 0
 		o.drop([]piece{{stream, text[:more]}})
@@ -127,6 +151,9 @@ func (o *Output) keep(stream string, text []byte) {
 	for excess := o.tailSize - Tail; excess > 0; {
 		first := &o.tail[0]
 		cut := min(excess, len(first.text))
+		for cut < len(first.text) && !utf8.RuneStart(first.text[cut]) {
+			cut++
+		}
 		o.drop([]piece{{stream, first.text[:cut]}})
 		first.text = bytes.Clone(first.text[cut:])
 		excess, o.tailSize = excess-cut, o.tailSize-cut
@@ -200,6 +227,10 @@ func (o *Output) Update(size int) bool {
 func (o *Output) Close() {
 	o.mu.Lock()
 	defer o.mu.Unlock()
+	for _, p := range o.partial {
+		o.print(p.stream, p.text)
+	}
+	o.partial = nil
 	o.flush()
 	if o.left > 0 {
 		// Begin with a whole line, if there is one.

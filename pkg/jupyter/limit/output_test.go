@@ -2,9 +2,11 @@ package limit
 
 import (
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 	"time"
+	"unicode/utf8"
 )
 
 // notebook gathers what a cell shows.
@@ -114,5 +116,31 @@ func TestDisplaysWithoutEnd(t *testing.T) {
 	}
 	if why := <-n.ended; why != "it showed more than 300 things" {
 		t.Error(why)
+	}
+}
+
+// A message is JSON, in which half a character becomes U+FFFD.
+func TestNoMessageEndsInsideACharacter(t *testing.T) {
+	for _, size := range []int{1, 7, 4096, Head + 1} {
+		for _, line := range []string{"→ 節点 µs 😀\n", "節😀"} {
+			var all strings.Builder
+			o := NewOutput(func(_, text string) {
+				if all.WriteString(text); !utf8.ValidString(text) {
+					t.Fatalf("with writes of %d bytes, a message is %.40q…", size, text)
+				}
+			}, func(string) {})
+			for piece := range slices.Chunk([]byte(strings.Repeat(line, 30_000)), size) {
+				o.Stream("stdout").Write(piece)
+				o.Flush()
+			}
+			if o.Close(); !strings.HasPrefix(all.String(), line+line) || !strings.HasSuffix(all.String(), line+line) {
+				t.Errorf("with writes of %d bytes, the beginning or the end is missing", size)
+			}
+		}
+	}
+	n, o := newNotebook()
+	fmt.Fprint(o.Stream("stdout"), "a\xe2\x86")
+	if o.Close(); n.text.String() != "a\xe2\x86" {
+		t.Errorf("an incomplete last character is lost: %q", n.text.String())
 	}
 }
