@@ -939,6 +939,7 @@ import "embed"
 //go:embed pkg/nb/gonum/canvas.go
 //go:embed pkg/nb/gonum/gonum.go
 //go:embed pkg/nb/log.go
+//go:embed pkg/nb/options.go
 //go:embed pkg/nb/page.go
 //go:embed pkg/nb/pipe.go
 //go:embed pkg/nb/pipe_js.go

@@ -2,6 +2,7 @@ package jupyter
 
 import (
 	"context"
+	"crypto/rand"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -17,6 +18,9 @@ import (
 	"github.com/faultline-go/faultline/pkg/program"
 )
 
+// maxVariable stays below the 128 KB that Linux allows an environment variable.
+const maxVariable = 64 << 10
+
 // Repeater runs the programs of cells again when the reader moves a control. It is
 // exported only for the lab's kernel, which is built in a module of its own. The zero
 // value is ready for use.
@@ -27,6 +31,11 @@ func (*Repeater) Needs(display []byte) bool { return repeat.IsLive(display) }
 
 // Keep takes over the file of a cell's program, which has just run with these arguments.
 func (r *Repeater) Keep(cell string, number int, binary string, args []string) error {
+	return r.KeepWithNotes(cell, number, binary, args, nil)
+}
+
+// KeepWithNotes is Keep for a cell that has got warnings, which each repeat shows again.
+func (r *Repeater) KeepWithNotes(cell string, number int, binary string, args, notes []string) error {
 	r.Forget(cell)
 	kept := fmt.Sprintf("%s-%d", binary, time.Now().UnixNano())
 	if err := os.Rename(binary, kept); err != nil {
@@ -36,8 +45,16 @@ func (r *Repeater) Keep(cell string, number int, binary string, args []string) e
 	args, env := append([]string{"-c", script, kept}, args...), os.Environ()
 	dir, _ := os.Getwd() // if it is unknown, repeats run wherever the kernel is
 	r.programs.Keep(repeat.Program{
-		Cell: cell, Number: number, Time: limit.Time(), Release: func() { _ = os.Remove(kept) },
+		Cell: cell, Number: number, Time: limit.Time(), Notes: notes, Release: func() { _ = os.Remove(kept) },
 		Run: func(ctx context.Context, input string, stdout, stderr io.Writer) error {
+			if len(input) > maxVariable {
+				path := kept + "-" + rand.Text()
+				defer os.Remove(path)
+				if err := os.WriteFile(path, []byte(input), 0o600); err != nil {
+					return err
+				}
+				input = "@" + path
+			}
 			cmd := exec.CommandContext(ctx, "/bin/sh", args...)
 			// The kernel's pipes belong to the cell that is executing, if any.
 			cmd.Env = slices.Concat(env, []string{live.Variable + "=" + input, "GONB_PIPE=", "GONB_PIPE_BACK="})

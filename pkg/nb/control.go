@@ -10,9 +10,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/live"
 )
 
-// maxOptions is the most options that a Choice may have.
-const maxOptions = 100
-
 // Slider shows a slider from one value to another, and returns its position. The
 // values may be integers, floats or durations; the slider stops at round ones, in
 // at most a hundred steps.
@@ -22,17 +19,25 @@ const maxOptions = 100
 // When the reader moves it, the cell's program runs again from the start, Slider
 // returns the new value, and the cell's output is replaced. Where nobody can move it,
 // Slider returns the initial value. The label identifies the control within its cell.
+//
+// The range may depend on another control, and may be a single value. When it
+// changes, the slider moves to the nearest stop.
 func Slider[T ~int | ~int64 | ~uint64 | ~float64](label string, from, to, initial T) T {
+	if live.Repeating() && from <= to { // another control may have moved an end past it
+		initial = min(max(initial, from), to)
+	}
 	values, options, err := stops(from, to, initial)
 	if err != nil {
 		fail(fmt.Errorf("nb.Slider(%q, …): %w", label, err))
 		return initial
 	}
-	return values[choose(control{Kind: "slider", Label: label, Options: options, Chosen: slices.Index(values, initial)})]
+	c := control{Kind: "slider", Label: label, Options: options, Chosen: slices.Index(values, initial)}
+	return values[resolve(c, func(option string) (int, bool) { return nearest(values, option) }).Chosen]
 }
 
 // Choice shows a choice among the options, and returns the chosen one. The first
 // option is the initial value. A new choice runs the cell again, as with [Slider].
+// The options may have any type; give it a String method to choose how they are shown.
 //
 //	algorithm := nb.Choice("algorithm", "raft", "pbft")
 func Choice[T any](label string, options ...T) T {
@@ -41,7 +46,7 @@ func Choice[T any](label string, options ...T) T {
 		fail(fmt.Errorf("nb.Choice(%q, …): %w", label, err))
 		return *new(T)
 	}
-	return options[choose(control{Kind: "choice", Label: label, Options: names})]
+	return options[resolve(control{Kind: "choice", Label: label, Options: names}, nil).Chosen]
 }
 
 // Text shows a text field, and returns what the reader has typed into it. Every change
@@ -53,22 +58,8 @@ func Choice[T any](label string, options ...T) T {
 // that fills it from a file. A picture in the same cell can show a one-line field inside
 // itself: see [chart.ChainBlock].
 func Text(label, initial string) string {
-	c := resolve(control{Kind: "text", Label: label, Options: []string{initial}, Multiline: strings.Contains(initial, "\n")})
+	c := resolve(control{Kind: "text", Label: label, Options: []string{initial}, Multiline: strings.Contains(initial, "\n")}, nil)
 	return c.Options[0]
-}
-
-func optionNames[T any](options []T) (names []string, err error) {
-	if len(options) == 0 || len(options) > maxOptions {
-		return nil, fmt.Errorf("it has %d options: give from 1 to %d after the label", len(options), maxOptions)
-	}
-	for _, option := range options {
-		name := formatOption(option)
-		if slices.Contains(names, name) {
-			return nil, fmt.Errorf("two options are shown as %q: remove one, or offer names and look the values up in a map", name)
-		}
-		names = append(names, name)
-	}
-	return names, nil
 }
 
 // control is what the front end gets. Go formats the options, so the front end
@@ -88,12 +79,10 @@ var (
 	controls = map[string]control{} // by label, with their initial values
 )
 
-// choose returns the index of the chosen option.
-func choose(c control) int { return resolve(c).Chosen }
-
 // resolve returns the control with the reader's value. It shows the control the first
-// time only, so a function that has a control may be called many times.
-func resolve(c control) control {
+// time only, so a function that has a control may be called many times. For a slider,
+// nearest finds the stop for an option that it no longer has.
+func resolve(c control, nearest func(option string) (int, bool)) control {
 	choosing.Lock()
 	defer choosing.Unlock()
 	first, shown := controls[c.Label]
@@ -107,14 +96,31 @@ func resolve(c control) control {
 	switch option, ok := live.Value(c.Label); {
 	case ok && c.Kind == "text":
 		c.Options = []string{option}
-	case ok && slices.Contains(c.Options, option): // it may be gone if the options depend on another control
-		c.Chosen = slices.Index(c.Options, option)
+	case ok:
+		c.Chosen = c.find(option, nearest)
 	}
 	if !shown {
 		data, _ := json.Marshal(c) // strings and an int cannot fail
 		send(Output{live.ControlMIME: string(data), "text/plain": c.text()})
 	}
 	return c
+}
+
+// find returns the index of the reader's option. Its text may be gone, because the options
+// depend on another control or are not the same in every run.
+func (c control) find(option string, nearest func(string) (int, bool)) int {
+	if i := slices.Index(c.Options, option); i >= 0 {
+		return i
+	}
+	if nearest != nil {
+		if i, ok := nearest(option); ok {
+			return i
+		}
+	}
+	if was := live.PositionOf(c.Label); was.Of == len(c.Options) || was.Of > 0 && nearest != nil {
+		return min(max(was.Index, 0), len(c.Options)-1)
+	}
+	return c.Chosen
 }
 
 func (c control) text() string {

@@ -98,3 +98,37 @@ func TestMistakenControlsEndTheCell(t *testing.T) {
 		}
 	}
 }
+
+func TestOptionsAreNamedWithoutAddresses(t *testing.T) {
+	type network struct {
+		Name string
+		loss *float64
+		next *network
+	}
+	ring := &network{Name: "ring"}
+	ring.next = ring
+	above := func(n int) func(int) bool { return func(m int) bool { return m > n } }
+	names, err := optionNames([]any{network{"wan", new(0.3), nil}, ring, new(1), new(1), 1, "1", time.Minute, map[string]*int{"b": nil, "a": new(2)},
+		math.Sin, make(chan int), nil, []int{1}, []int{1}})
+	want := []string{"{wan 0.3 <nil>}", "{ring <nil> {ring … …}}", "1", "1 (2)", "1 (3)", "1 (4)", "1m", "map[a:2 b:<nil>]", "math.Sin", "chan int", "<nil>", "[1]", "[1] (2)"}
+	if err != nil || !slices.Equal(names, want) {
+		t.Errorf("got %q and %v, want %q", names, err, want)
+	}
+	if names, err := optionNames([]func(int) bool{above(1), above(2)}); err != nil || strings.Contains(names[0], "0x") {
+		t.Errorf("two closures give %q and %v", names, err)
+	}
+}
+
+func TestASliderFindsItsNearestStop(t *testing.T) {
+	if texts := textsOf(t, 0, 0, 0); !slices.Equal(texts, []string{"0"}) {
+		t.Errorf("a range of one value has the stops %q", texts)
+	}
+	for text, want := range map[string]int{"9": 2, "-4": 0, "2.4": 1, "3ns": 1, "1h": 2} {
+		if got, ok := nearest([]int{0, 2, 8}, text); got != want || !ok {
+			t.Errorf("the stop for %s is %d (%v), want %d", text, got, ok, want)
+		}
+	}
+	if _, ok := nearest([]int{0}, "high"); ok {
+		t.Error("a word has a nearest stop")
+	}
+}

@@ -19,10 +19,13 @@ func stops[T ~int | ~int64 | ~uint64 | ~float64](from, to, initial T) (values []
 	switch {
 	case math.IsNaN(span+float64(initial)) || math.IsInf(span, 0):
 		return nil, nil, errors.New("its values must be finite numbers")
-	case from >= to:
+	case from > to:
 		return nil, nil, fmt.Errorf("it goes from %v to %v: give the smallest value, then the largest, then the initial one", from, to)
 	case initial < from || initial > to:
 		return nil, nil, fmt.Errorf("the initial value %v is not between %v and %v: give the smallest value, then the largest, then the initial one", initial, from, to)
+	}
+	if from == to {
+		return []T{from}, []string{formatOption(from)}, nil
 	}
 	step := roundStep(span / maxSteps)
 	if _, isDuration := any(from).(time.Duration); isDuration {
@@ -44,6 +47,21 @@ func stops[T ~int | ~int64 | ~uint64 | ~float64](from, to, initial T) (values []
 		texts = append(texts, formatOption(v))
 	}
 	return values, texts, nil
+}
+
+// nearest returns the index of the stop that is closest to a formatted value. It reports
+// false if the text is neither a number nor a duration.
+func nearest[T ~int | ~int64 | ~uint64 | ~float64](values []T, text string) (index int, ok bool) {
+	wanted, err := strconv.ParseFloat(text, 64)
+	if duration, durationErr := time.ParseDuration(text); durationErr == nil {
+		wanted, err = float64(duration), nil
+	}
+	for i, v := range values {
+		if math.Abs(float64(v)-wanted) < math.Abs(float64(values[index])-wanted) {
+			index = i
+		}
+	}
+	return index, err == nil
 }
 
 // roundStep returns the smallest of 1, 2 or 5 times a power of ten that is at least least.

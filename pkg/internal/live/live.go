@@ -17,13 +17,16 @@ const (
 	ClusterMIME = "application/vnd.faultline.cluster+json"
 )
 
-// Variable is the environment variable that holds a repeat's Input as JSON.
+// Variable is the environment variable that holds a repeat's Input as JSON. For an input that
+// is too long for that, it holds @ and the path of a file.
 const Variable = "FAULTLINE_REPEAT"
 
 // Input is what distinguishes a repeat from the cell's first run.
 type Input struct {
 	// Values holds the chosen option of each control, by the control's label.
 	Values map[string]string `json:"values,omitempty"`
+	// Positions says where these options stood, in case their texts are gone.
+	Positions map[string]Position `json:"positions,omitempty"`
 	// Key names the viewer that asks Question. It is empty if the repeat is to
 	// replace the cell's outputs.
 	Key      string          `json:"key,omitempty"`
@@ -32,6 +35,12 @@ type Input struct {
 	// with the cell's prints, which keeps them in order. The kernel chooses the
 	// marker at random, so printed text is never mistaken for a record.
 	Marker string `json:"marker,omitempty"`
+}
+
+// Position is the index of an option, and the number of options that its control had.
+type Position struct {
+	Index int `json:"index"`
+	Of    int `json:"of"`
 }
 
 // A record is the marker, one of these bytes, JSON, and a line break.
@@ -75,6 +84,9 @@ func Value(label string) (option string, ok bool) {
 	option, ok = input().Values[label]
 	return option, ok
 }
+
+// PositionOf returns where the chosen option of a control stood. It is zero if that is not known.
+func PositionOf(label string) Position { return input().Positions[label] }
 
 var (
 	mu   sync.Mutex // a cell may show things from several goroutines

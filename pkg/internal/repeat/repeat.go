@@ -14,6 +14,7 @@ import (
 	"fmt"
 	"io"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -27,13 +28,20 @@ const RequestType = "faultline_repeat_request"
 const (
 	// maxPrograms bounds the disk space of a kernel: a program has about 8 MB.
 	maxPrograms = 32
-	// maxInput stays below the 128 KB that Linux allows an environment variable.
-	maxInput = 120 << 10
+	// maxQuestion bounds the moves in a cluster, all of which each repeat makes again.
+	maxQuestion = 120 << 10
+	// maxInput has room for a dozen full text fields in which JSON escapes every character.
+	maxInput = 8 << 20
 )
 
 // Request is the content of the front end's message.
 type Request struct {
 	Cell string `json:"cell"`
+	// Count is the execution count that the front end shows beside the cell, if it has one. After
+	// a reload, the page may show an older execution than the one whose program is kept.
+	Count int `json:"count"`
+	// View tells apart the copies of a viewer in several views of the cell.
+	View string `json:"view"`
 	live.Input
 }
 
@@ -42,6 +50,8 @@ type Program struct {
 	Cell   string
 	Number int           // by which errors name the cell
 	Time   time.Duration // the limit of one run
+	// Notes are the kernel's warnings about the cell. They precede the outputs of every run.
+	Notes []string
 	// Run runs the program with live.Variable set to input, until ctx ends.
 	Run func(ctx context.Context, input string, stdout, stderr io.Writer) error
 	// Release, if not nil, is called when the program is no longer kept.
@@ -62,7 +72,7 @@ type Programs struct {
 
 type kept struct {
 	Program
-	running map[string]context.CancelCauseFunc // the latest repeat for each viewer's key
+	running map[string]context.CancelCauseFunc // the latest repeat for each viewer's view and key
 }
 
 var (
@@ -132,16 +142,16 @@ func (ps *Programs) Begin(ctx context.Context, r Request) (run func() map[string
 	ps.mu.Lock()
 	defer ps.mu.Unlock()
 	i := ps.index(r.Cell)
-	if i < 0 {
+	if i < 0 || r.Count != 0 && r.Count != ps.kept[i].Number {
 		return func() map[string]any { return map[string]any{"status": "missing"} }
 	}
 	k := ps.kept[i]
 	ps.kept = append(slices.Delete(ps.kept, i, i+1), k)
-	if cancel := k.running[r.Key]; cancel != nil {
+	if cancel := k.running[r.View+" "+r.Key]; cancel != nil {
 		cancel(errReplaced)
 	}
 	ctx, cancel := context.WithCancelCause(ctx)
-	k.running[r.Key] = cancel
+	k.running[r.View+" "+r.Key] = cancel
 	return func() map[string]any {
 		defer cancel(nil)
 		out := newCollector(rand.Text(), func(why string) { cancel(program.Ended(why)) })
@@ -150,7 +160,7 @@ func (ps *Programs) Begin(ctx context.Context, r Request) (run func() map[string
 		case errors.Is(err, errReplaced):
 			return map[string]any{"status": "aborted"}
 		case err != nil:
-			return map[string]any{"status": "error", "evalue": explain(err, out)}
+			return map[string]any{"status": "error", "evalue": k.explain(err, out)}
 		case r.Key != "":
 			return map[string]any{"status": "ok", "answer": out.answer}
 		}
@@ -165,8 +175,14 @@ func (p Program) run(ctx context.Context, in live.Input, out *collector) error {
 	if err != nil {
 		return err
 	}
-	if len(input) > maxInput {
-		return fmt.Errorf("the moves or texts take more than %d KB: run the cell again to start afresh", maxInput>>10)
+	switch {
+	case len(in.Question) > maxQuestion:
+		return fmt.Errorf("the moves take more than %d KB: run the cell again to start afresh", maxQuestion>>10)
+	case len(input) > maxInput:
+		return fmt.Errorf("the texts of this cell take more than %d MB together: shorten them", maxInput>>20)
+	}
+	for _, note := range p.Notes {
+		fmt.Fprintln(out.limit.Stream("stderr"), note)
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, p.Time, program.Ended(fmt.Sprintf("it ran for more than %v", p.Time)))
 	defer cancel()
@@ -184,12 +200,12 @@ func (p Program) run(ctx context.Context, in live.Input, out *collector) error {
 }
 
 // explain returns the message for a failed repeat. It may contain colour codes.
-func explain(err error, out *collector) string {
+func (p Program) explain(err error, out *collector) string {
 	if errors.Is(err, context.Canceled) || errors.Is(err, errInterrupted) {
 		return "The run was interrupted."
 	}
 	failure := program.AsFailure(err)
-	if stderr := out.stderr(); failure.Name == "exit" && stderr != "" {
+	if stderr := strings.TrimSpace(strings.TrimPrefix(out.stderr(), strings.Join(p.Notes, "\n"))); failure.Name == "exit" && stderr != "" {
 		return stderr
 	}
 	return failure.Text

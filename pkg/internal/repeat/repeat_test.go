@@ -29,7 +29,7 @@ func replyTo(t *testing.T, p Program, in live.Input) string {
 	t.Helper()
 	var ps Programs
 	ps.Keep(p)
-	reply, err := json.Marshal(ps.Begin(t.Context(), Request{p.Cell, in})())
+	reply, err := json.Marshal(ps.Begin(t.Context(), Request{Cell: p.Cell, Input: in})())
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -84,7 +84,7 @@ func TestRepeatsHaveTheLimitsOfACell(t *testing.T) {
 			t.Errorf("want an error with %q, got %.200s", want, got)
 		}
 	}
-	huge := live.Input{Key: "cluster 1", Question: json.RawMessage(`"` + strings.Repeat("x", maxInput) + `"`)}
+	huge := live.Input{Key: "cluster 1", Question: json.RawMessage(`"` + strings.Repeat("x", maxQuestion) + `"`)}
 	if got := replyTo(t, slow, huge); !strings.Contains(got, "more than 120 KB") {
 		t.Errorf("a huge question gets %s", got)
 	}
@@ -108,7 +108,7 @@ func TestAQuestionGetsOnlyItsAnswer(t *testing.T) {
 func TestRepeatsAreStopped(t *testing.T) {
 	var ps Programs
 	ps.Keep(programOf("a", endless))
-	first, viewer := ps.Begin(t.Context(), Request{Cell: "a"}), ps.Begin(t.Context(), Request{"a", live.Input{Key: "cluster 1"}})
+	first, viewer := ps.Begin(t.Context(), Request{Cell: "a"}), ps.Begin(t.Context(), Request{Cell: "a", Input: live.Input{Key: "cluster 1"}})
 	second := ps.Begin(t.Context(), Request{Cell: "a"})
 	if reply := first(); reply["status"] != "aborted" {
 		t.Errorf("a repeat that was replaced: %v", reply)
@@ -132,5 +132,17 @@ func TestTheLeastRecentlyUsedProgramIsReleased(t *testing.T) {
 	}
 	if reply := ps.Begin(t.Context(), Request{Cell: "1"})(); reply["status"] != "missing" || fmt.Sprint(released) != "[1]" {
 		t.Errorf("released %v; cell 1 gets %v", released, reply)
+	}
+}
+
+// After a reload, the page may show an earlier execution of the cell than the one that is kept.
+func TestARepeatBelongsToTheExecutionThatIsShown(t *testing.T) {
+	var ps Programs
+	ps.Keep(Program{Cell: "a", Number: 7, Time: time.Minute, Notes: []string{"a warning"}, Run: func(context.Context, string, io.Writer, io.Writer) error { return nil }})
+	const shown = "map[outputs:[map[name:stderr output_type:stream text:a warning\n]] status:ok]"
+	for count, want := range map[int]string{0: shown, 7: shown, 6: "map[status:missing]"} {
+		if got := fmt.Sprint(ps.Begin(t.Context(), Request{Cell: "a", Count: count})()); got != want {
+			t.Errorf("for execution %d, the reply is %q, want %q", count, got, want)
+		}
 	}
 }

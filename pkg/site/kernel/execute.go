@@ -84,7 +84,7 @@ func (e *execution) run(ctx context.Context, r Request) error {
 		e.book.Delete(r.Cell)
 		return nil
 	}
-	todo := e.book.Run(program.Run{ID: r.Cell, Number: e.count, Source: r.Code, Notebook: program.NotebookOf(r.Notebook)})
+	todo := e.book.Run(program.Run{ID: r.Cell, Number: e.count, Source: r.Code, Notebook: program.NotebookOf(r.Notebook), Order: r.Order})
 	for _, note := range todo.Notes {
 		fmt.Fprintln(e.out.Stream("stderr"), note)
 	}
@@ -93,6 +93,9 @@ func (e *execution) run(ctx context.Context, r Request) error {
 	}
 	if todo.File == nil {
 		return nil
+	}
+	if embeds(todo.File) {
+		return errors.New("//go:embed needs files, which this web page does not have: use nb.Text to read a file, or " + inTheLab)
 	}
 	return e.startWatched(ctx, todo)
 }
@@ -120,7 +123,7 @@ func (e *execution) start(ctx context.Context, todo program.Outcome, env map[str
 	exit, err := e.machine(ctx, Process{Source: todo.File, Args: e.args, Env: env, Stdout: stdout, Stderr: crashes, Show: show})
 	err = cmp.Or(context.Cause(ctx), err)
 	if e.live {
-		e.keep(todo.File, most)
+		e.keep(todo, most)
 	}
 	switch crash := crashes.Close(); {
 	case crash != nil:

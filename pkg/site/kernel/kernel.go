@@ -47,6 +47,8 @@ type Request struct {
 	Given []program.Run `json:"given"`
 	// Notebook has the cells of an exercise as they stand; see program.NotebookOf.
 	Notebook any `json:"faultlineNotebook"`
+	// Order lists the IDs of all cells from the top.
+	Order []string `json:"faultlineOrder"`
 	// Verdict says that the request comes from the button Verdict. What the program
 	// prints is then discarded, so that the streams hold only notes for the student.
 	Verdict bool `json:"faultlineVerdict"`

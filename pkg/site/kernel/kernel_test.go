@@ -95,6 +95,8 @@ func TestACellThatFailsSaysWhy(t *testing.T) {
 		{"!faultline grade 03a", nil, "press Verdict"},
 		{"%env", nil, "needs a name and a value"},
 		{"import \"net/http\"\nvar c http.Client", nil, "this web page does not have the package"},
+		{"import \"C\"\nvar c C.int", nil, "this web page has no C compiler"},
+		{"//go:embed a.txt\nvar text string\n%%\nprintln(text)", nil, "//go:embed needs files"},
 		{runs, func(context.Context, Process) (int, error) { return 3, nil }, "exit status 3"},
 		{runs, endless(func(p Process) { p.Stdout.Write(make([]byte, 1<<16)) }), "printed more than 8 MB"},
 		{runs, endless(func(p Process) { p.Show([]byte("{}")) }), "showed more than 300 things"},

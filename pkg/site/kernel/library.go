@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/json"
 	"errors"
+	"go/ast"
 	"go/importer"
 	"go/parser"
 	"go/token"
@@ -12,7 +13,9 @@ import (
 	"os"
 	"path"
 	"path/filepath"
+	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/faultline-go/faultline/pkg/program/toolchain"
 )
@@ -54,7 +57,24 @@ func NewLibrary(index Index, load func(file string) ([]byte, error), sources str
 }
 
 // Import returns a package for the type checker.
-func (l *Library) Import(path string) (*types.Package, error) { return l.importer.Import(path) }
+func (l *Library) Import(path string) (*types.Package, error) {
+	if path == "C" {
+		return nil, errors.New("this web page has no C compiler: to use cgo, " + inTheLab)
+	}
+	return l.importer.Import(path)
+}
+
+// embeds reports whether a program has a //go:embed directive.
+func embeds(source []byte) bool {
+	const directive = "//go:embed "
+	if !bytes.Contains(source, []byte(directive)) {
+		return false
+	}
+	file, _ := parser.ParseFile(token.NewFileSet(), "", source, parser.ParseComments|parser.SkipObjectResolution) // it has been checked
+	return slices.ContainsFunc(file.Comments, func(group *ast.CommentGroup) bool {
+		return slices.ContainsFunc(group.List, func(c *ast.Comment) bool { return strings.HasPrefix(c.Text, directive) })
+	})
+}
 
 // Source is where something that was imported is declared. If the file cannot be
 // had, help goes without its comments.

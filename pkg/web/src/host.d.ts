@@ -13,19 +13,25 @@ export type Bundle = Record<string, unknown>;
 export type Output = { data?: Bundle; text?: string };
 
 /** The Input of pkg/internal/live: the values of the controls and, from a viewer, its key and question. */
-export type Input = { values: Record<string, string>; key?: string; question?: unknown };
+export type Input = {
+  values: Record<string, string>;
+  positions: Record<string, { index: number; of: number }>;
+  key?: string;
+  view?: string;
+  question?: unknown;
+};
 
 /** The outputs of a repeated program or, if it was asked a question, its answer as JSON. */
 export type Reply = { outputs?: Output[]; answer?: string };
 
 /** A code cell whose program can be run again with other values. */
 export interface Cell {
-  /** Holds one child for each output. */
-  readonly area: HTMLElement;
+  /** Returns an element for each view of the cell. It holds one child for each output. */
+  areas(): HTMLElement[];
   /** Returns the outputs that are shown. */
   outputs(): Bundle[];
-  /** Replaces the outputs from an index on. A view that can show its new output is kept, so that a drag goes on. */
-  replaceOutputs(from: number, outputs: Output[]): void;
+  /** Replaces all outputs. A component that can show its new output is kept, so that a drag goes on. */
+  replaceOutputs(outputs: Output[]): void;
   /** Rejects with NotRun, with an AbortError if a newer request has replaced this one, or with a message for the reader. */
   repeat(input: Input): Promise<Reply>;
   /** Reports whether the program can be repeated without a call of run. */

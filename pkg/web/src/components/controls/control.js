@@ -60,12 +60,22 @@ const menu = ({ label, options }, choose) => {
   };
 };
 
+/** Resolves when the pointer is lifted, wherever that happens. */
+const released = () =>
+  new Promise((resolve) => {
+    const listening = new AbortController();
+    listening.signal.addEventListener("abort", resolve);
+    for (const type of ["pointerup", "pointercancel"])
+      window.addEventListener(type, () => listening.abort(), { capture: true, signal: listening.signal });
+  });
+
 export class ControlView {
   #cell;
   #message = html("div", { class: "faultline-message", role: "status" });
   #definition = "";
   /** @type {(option: string) => void} shows an option as the chosen one */
   #set = () => {};
+  #label = "";
 
   /**
    * @param {HTMLElement} node
@@ -75,6 +85,13 @@ export class ControlView {
     this.node = node;
     this.#cell = cell;
     node.classList.add("faultline-control");
+    node.addEventListener("faultline-chosen", (event) => {
+      const option = this.#cell()?.chosen.get(this.#label);
+      if (/** @type {CustomEvent} */ (event).detail === this.#label && option !== undefined) this.#set(option);
+    });
+    node.addEventListener("pointerdown", ({ target }) => {
+      if (/** @type {Element} */ (target).matches('[type="range"]')) this.#cell()?.hold(this.#label, released());
+    });
     // JupyterLab would take the arrow keys to change the active cell.
     this.node.addEventListener(
       "keydown",
@@ -101,6 +118,7 @@ export class ControlView {
       this.#definition = definition;
       const { nodes, set } = this.#makeInput(control);
       this.#set = set;
+      this.#label = label;
       this.node.replaceChildren(
         html("span", { class: "faultline-label", "aria-hidden": "true" }, label),
         ...nodes,
@@ -124,15 +142,14 @@ export class ControlView {
       );
     const input = kind === "slider" ? slider : options.length <= mostButtons ? buttons : menu;
     const { nodes, set } = input(control, (index) => this.#choose(label, options[index]));
-    return { nodes, set: (option) => set(options.indexOf(option)) };
+    return { nodes, set: (option) => options.includes(option) && set(options.indexOf(option)) };
   }
 
   /** @type {(label: string, option: string) => Promise<void>} */
   async #choose(label, option) {
     const cell = this.#cell();
     if (!cell) return this.#say("Controls work only in a notebook's cell.");
-    cell.chosen.set(label, option);
-    await this.#report(cell.update(), cell);
+    await this.#report(cell.choose(label, option), cell);
   }
 
   /** @type {(work: Promise<void>, cell: LiveCell) => Promise<void>} */

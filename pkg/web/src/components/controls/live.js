@@ -1,29 +1,41 @@
-// A cell with live outputs: the values of its controls, and replacing its outputs.
+// A cell with live outputs: the values of its controls, and replacing its outputs. All views of
+// a cell share one LiveCell, and all of its outputs always come from one run of its program.
 
 import { isAborted } from "../../errors.js";
 import { controlType, parse } from "../../outputs.js";
 import { Latest } from "./latest.js";
 
-/** @import { Cell, Output } from "../../host.js" */
+/** @import { Bundle, Cell, Input, Output } from "../../host.js" */
 /** @import { Program } from "../cluster/types.js" */
 /** @typedef {{kind: string, label: string, options: string[], chosen: number, multiline?: boolean}} Control */
 
+/**
+ * Returns the controls among a cell's outputs, each with the index of its output.
+ * @type {(outputs: Bundle[]) => (Control & {output: number})[]}
+ */
+const controlsIn = (outputs) =>
+  outputs.flatMap((data, output) => (controlType in data ? [{ ...parse(data[controlType]), output }] : []));
+
 export class LiveCell {
-  /** @type {Map<string, string>} what the reader has chosen since the cell was run, by label */
+  /** @type {Map<string, string>} what the reader has chosen and the outputs do not show yet, by label */
   chosen = new Map();
-  /** @type {Map<string, Latest>} by the key of a viewer; "" is for the controls */
+  /** @type {Map<string, Latest>} by a viewer's view and key; "" is for the controls */
   #queues = new Map();
-  #executions = 0;
+  /** Counts executions and repeats as they start. A result is dropped if a later one is shown already. */
+  #runs = 0;
+  #shownRun = 0;
+  /** @type {{label: string, released: Promise<unknown>} | undefined} */
+  #drag;
   #cell;
 
   /** @param {Cell} cell */
   constructor(cell) {
     this.#cell = cell;
     cell.onExecute(() => {
-      this.#executions++;
+      this.#shownRun = ++this.#runs;
       this.chosen.clear();
       this.#showState("");
-      cell.area.style.minHeight = "";
+      for (const area of cell.areas()) area.style.minHeight = "";
     });
   }
 
@@ -43,22 +55,47 @@ export class LiveCell {
     if (this.chosen.size > 0) await this.update();
   }
 
+  /**
+   * Notes that the reader holds a slider. Outputs that would take it away wait for its release.
+   * @type {(label: string, released: Promise<unknown>) => void}
+   */
+  hold(label, released) {
+    const drag = (this.#drag = { label, released });
+    released.then(() => this.#drag === drag && (this.#drag = undefined));
+  }
+
+  /**
+   * Moves a control in all views of the cell, and runs the program with the new value.
+   * @type {(label: string, option: string) => Promise<void>}
+   */
+  choose(label, option) {
+    this.chosen.set(label, option);
+    for (const area of this.#cell.areas())
+      for (const control of area.querySelectorAll(".faultline-control"))
+        control.dispatchEvent(new CustomEvent("faultline-chosen", { detail: label }));
+    return this.update();
+  }
+
   /** Runs the program with the chosen values, and replaces the cell's outputs. */
   update() {
     return this.#queue("").run(async () => {
       await this.#cell.settled();
-      const executions = this.#executions,
-        started = performance.now();
+      const run = ++this.#runs,
+        started = performance.now(),
+        values = this.#values();
       this.#showState("computing");
       try {
-        const { outputs = [] } = await this.#cell.repeat({ values: this.#values() });
-        if (executions !== this.#executions) return;
-        this.#replace(outputs);
-        this.#showState("");
+        const { outputs = [] } = await this.#cell.repeat(this.#input(values));
+        if (this.#displacesDrag(outputs)) await this.#drag?.released;
+        if (run < this.#shownRun) return;
+        this.#shownRun = run;
+        this.#replace(outputs, values);
+        if (run === this.#runs) this.#showState("");
         performance.measure("faultline-repeat", { start: started });
         performance.clearMeasures("faultline-repeat"); // an observer has seen it
       } catch (error) {
-        if (executions === this.#executions && !isAborted(error)) this.#showState("stale");
+        if (run !== this.#runs && !isAborted(error)) return; // the reader has moved on
+        if (!isAborted(error)) this.#showState("stale");
         throw error;
       }
     });
@@ -67,13 +104,15 @@ export class LiveCell {
   /**
    * Returns the program as the viewer with this key sees it. It answers for the controls' values that are shown.
    * @param {string} key
+   * @param {string} view tells apart the copies of a viewer in several views of the cell
    * @returns {Program}
    */
-  programOf(key) {
+  programOf(key, view = "") {
     return {
       ask: (question) =>
-        this.#queue(key).run(async () => {
-          const { answer = "null" } = await this.#cell.repeat({ values: this.#shownValues(), key, question });
+        this.#queue(`${view} ${key}`).run(async () => {
+          const input = { ...this.#input(this.#shownValues()), key, question, ...(view && { view }) };
+          const { answer = "null" } = await this.#cell.repeat(input);
           return JSON.parse(answer);
         }),
       live: () => this.#cell.hasRun(),
@@ -90,11 +129,7 @@ export class LiveCell {
   }
 
   #shownValues() {
-    /** @type {Control[]} */
-    const controls = this.#cell
-      .outputs()
-      .filter((data) => controlType in data)
-      .map((data) => parse(data[controlType]));
+    const controls = controlsIn(this.#cell.outputs());
     return Object.fromEntries(controls.map(({ label, options, chosen }) => [label, options[chosen]]));
   }
 
@@ -102,20 +137,55 @@ export class LiveCell {
     return { ...this.#shownValues(), ...Object.fromEntries(this.chosen) };
   }
 
+  /** @type {(values: Record<string, string>) => Input} */
+  #input(values) {
+    const positions = controlsIn(this.#cell.outputs())
+      .filter(({ kind, label, options }) => kind !== "text" && options.includes(values[label]))
+      .map(({ label, options }) => [label, { index: options.indexOf(values[label]), of: options.length }]);
+    return { values, positions: Object.fromEntries(positions) };
+  }
+
   /** @param {"" | "computing" | "stale"} state dims outputs that do not match the controls */
   #showState(state) {
-    this.#cell.area.dataset.faultlineState = state;
+    for (const area of this.#cell.areas()) area.dataset.faultlineState = state;
   }
 
   /**
-   * What precedes the first control cannot depend on it, and may include the kernel's warnings, so it stays.
+   * Reports whether these outputs have the slider that is being dragged at another index, where it gets a new element.
    * @param {Output[]} outputs
    */
-  #replace(outputs) {
-    const { area } = this.#cell;
-    const shown = this.#cell.outputs().findIndex((data) => controlType in data),
-      fresh = outputs.findIndex(({ data = {} }) => controlType in data);
-    area.style.minHeight = `${area.offsetHeight}px`; // a shorter result must not scroll the notebook
-    this.#cell.replaceOutputs(Math.max(shown, 0), outputs.slice(Math.max(fresh, 0)));
+  #displacesDrag(outputs) {
+    const indexIn = (/** @type {Bundle[]} */ list) =>
+      controlsIn(list).find(({ label }) => label === this.#drag?.label)?.output;
+    return indexIn(this.#cell.outputs()) !== indexIn(outputs.map(({ data = {} }) => data));
+  }
+
+  /** @type {(outputs: Output[], values: Record<string, string>) => void} */
+  #replace(outputs, values) {
+    // The program has the last word: it may have moved a slider to its nearest stop.
+    for (const { label } of controlsIn(outputs.map(({ data = {} }) => data)))
+      if (this.chosen.get(label) === values[label]) this.chosen.delete(label);
+    const areas = this.#cell.areas();
+    for (const area of areas) area.style.minHeight = `${area.offsetHeight}px`; // a shorter result must not scroll the notebook
+    const refocus = areas.map(keepFocus);
+    this.#cell.replaceOutputs(outputs);
+    for (const restore of refocus) restore();
   }
 }
+
+/**
+ * Returns a function that gives the keyboard back to the control that has it now, if its element has been replaced by then.
+ * @param {HTMLElement} area
+ */
+const keepFocus = (area) => {
+  const focused = /** @type {HTMLInputElement | null} */ (area.querySelector(".faultline-control :focus")),
+    label = focused?.closest("[aria-label]")?.ariaLabel,
+    caret = focused?.selectionStart;
+  return () => {
+    if (!focused || focused.matches(":focus")) return;
+    const named = [...area.querySelectorAll(".faultline-control > [aria-label]")].find((e) => e.ariaLabel === label);
+    const input = /** @type {HTMLInputElement | undefined} */ (named?.querySelector("input:checked") ?? named);
+    input?.focus({ preventScroll: true });
+    if (typeof caret === "number") input?.setSelectionRange?.(caret, caret);
+  };
+};

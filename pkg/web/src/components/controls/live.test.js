@@ -6,18 +6,25 @@ import { LiveCell } from "./live.js";
 const slider = (option) => ({
   [controlType]: { kind: "slider", label: "k", options: ["1", "2", "3"], chosen: option - 1 },
 });
-const outputsFor = (k) => [{ data: slider(k) }, { data: { "text/plain": "square " + k * k } }];
+const outputsFor = (k) => [
+  { data: { "text/plain": "run " + k } },
+  { data: slider(k) },
+  { data: { "text/plain": "square " + k * k } },
+];
 
 /** A host whose program squares the value of its slider. It answers when the test calls answer. */
 class FakeCell {
-  area = { style: {}, dataset: {}, offsetHeight: 0 };
-  shown = [{ "text/plain": "a warning" }, ...outputsFor(1).map(({ data }) => data)];
+  area = { style: {}, dataset: {}, offsetHeight: 0, querySelector: () => null };
+  shown = outputsFor(1).map(({ data }) => data);
   asked = [];
   outputs() {
     return this.shown;
   }
-  replaceOutputs(from, outputs) {
-    this.shown = [...this.shown.slice(0, from), ...outputs.map(({ data }) => data)];
+  areas() {
+    return [this.area];
+  }
+  replaceOutputs(outputs) {
+    this.shown = outputs.map(({ data }) => data);
   }
   async settled() {}
   onExecute(listener) {
@@ -26,7 +33,7 @@ class FakeCell {
   repeat({ values }) {
     this.asked.push(values.k);
     return new Promise((resolve, reject) => {
-      this.answer = () => resolve({ outputs: outputsFor(values.k) });
+      this.answer = (outputs = outputsFor(values.k)) => resolve({ outputs });
       this.fail = reject;
     });
   }
@@ -47,7 +54,7 @@ const moved = async () => {
   return { cell, live, update };
 };
 
-test("a drag computes its last position, and keeps what precedes the controls", async () => {
+test("a drag computes its last position, and replaces what precedes the controls too", async () => {
   const { cell, live, update } = await moved();
   const skipped = assert.rejects(live.update(), { name: "AbortError" });
   live.chosen.set("k", "3");
@@ -57,7 +64,7 @@ test("a drag computes its last position, and keeps what precedes the controls", 
   cell.answer();
   await last;
   assert.deepEqual(cell.asked, ["2", "3"]);
-  assert.deepEqual(cell.texts, ["a warning", "square 9"]);
+  assert.deepEqual(cell.texts, ["run 3", "square 9"]);
 });
 
 test("an answer that arrives after the cell was run again is dropped", async () => {
@@ -65,8 +72,29 @@ test("an answer that arrives after the cell was run again is dropped", async () 
   cell.execute();
   cell.answer();
   await update;
-  assert.deepEqual(cell.texts, ["a warning", "square 1"]);
+  assert.deepEqual(cell.texts, ["run 1", "square 1"]);
   assert.equal(live.chosen.size, 0);
+});
+
+test("the program has the last word on a control's position", async () => {
+  const { cell, live, update } = await moved();
+  cell.answer(outputsFor(3));
+  await update;
+  live.update();
+  await idle();
+  assert.deepEqual(cell.asked, ["2", "3"]);
+});
+
+test("outputs that would displace a held slider wait for its release", async () => {
+  const { cell, live, update } = await moved(),
+    { promise, resolve } = Promise.withResolvers();
+  live.hold("k", promise);
+  cell.answer(outputsFor(2).slice(1));
+  await idle();
+  assert.deepEqual(cell.texts, ["run 1", "square 1"]);
+  resolve();
+  await update;
+  assert.deepEqual(cell.texts, ["square 4"]);
 });
 
 test("outputs are marked as stale when the program fails", async () => {

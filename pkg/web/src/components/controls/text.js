@@ -5,8 +5,13 @@ import { button, html } from "../../dom.js";
 /** @import { Field } from "../picture/picture.js" */
 /** @typedef {HTMLInputElement | HTMLTextAreaElement} TextInput */
 
-// A kernel accepts 120 KB for the values of all controls of a cell.
 const mostCharacters = 110_000;
+
+/**
+ * Counts code points, as Go counts runes. A string's length counts an emoji twice.
+ * @param {string} text
+ */
+const isTooLong = (text) => text.length > 2 * mostCharacters || [...text].length > mostCharacters;
 
 /**
  * Makes an element in which the reader can type without triggering JupyterLab's commands.
@@ -51,7 +56,7 @@ const textOf = async (file) => {
  */
 export const textControl = ({ label, multiline = false }, choose, refuse) => {
   const tooLong = `This field takes at most ${mostCharacters.toLocaleString("en")} characters, so the result below has not changed. Use a part of the text.`;
-  const input = textInput(label, multiline, (text) => (text.length > mostCharacters ? refuse(tooLong) : choose(text)));
+  const input = textInput(label, multiline, (text) => (isTooLong(text) ? refuse(tooLong) : choose(text)));
   const set = (/** @type {string} */ text) => {
     if (input.value !== text) input.value = text; // assigning would move the caret
   };
@@ -61,8 +66,8 @@ export const textControl = ({ label, multiline = false }, choose, refuse) => {
     const [file] = picker.files ?? [];
     if (!file) return;
     try {
-      const text = file.size <= 2 * mostCharacters + 2 ? await textOf(file) : undefined;
-      if (text === undefined || text.length > mostCharacters) return refuse(tooLong);
+      const text = file.size <= 4 * mostCharacters + 3 ? await textOf(file) : undefined;
+      if (text === undefined || isTooLong(text)) return refuse(tooLong);
       set(text);
       choose(input.value);
     } catch (error) {

@@ -1,10 +1,13 @@
-// Shows the kernel what the student sees. Each request to run a cell of an exercise
-// carries all of the notebook's cells, so that a check does not depend on which of
-// them have been run (pkg/program/notebook.go).
+// Shows the kernel what the student sees. Each request to run a cell carries the order of the
+// cells. In an exercise, it carries the cells themselves, so that a check does not depend
+// on which of them have been run (pkg/program/notebook.go).
 
 import { isCodeCellModel } from "@jupyterlab/cells";
 
 /** @typedef {import("@jupyterlab/notebook").NotebookPanel} NotebookPanel */
+
+/** @param {import("@jupyterlab/cells").ICodeCellModel} cell */
+export const outputsOf = ({ outputs }) => Array.from({ length: outputs.length }, (_, i) => outputs.get(i));
 
 /**
  * The cells in the form of a notebook file, without their outputs.
@@ -32,9 +35,14 @@ export const sendCells = (notebook) => {
     wrapped.add(kernel);
     const request = kernel.requestExecute.bind(kernel);
     kernel.requestExecute = (content, dispose, metadata) => {
-      const inExercise =
-        metadata?.cellId && !notebook.isDisposed && notebook.context.model.getMetadata("faultline")?.exercise;
-      return request(content, dispose, inExercise ? { ...metadata, faultlineNotebook: cellsOf(notebook) } : metadata);
+      if (!metadata?.cellId || notebook.isDisposed) return request(content, dispose, metadata);
+      const { model } = notebook.context;
+      return request(content, dispose, {
+        ...metadata,
+        ...(model.getMetadata("faultline")?.exercise
+          ? { faultlineNotebook: cellsOf(notebook) }
+          : { faultlineOrder: [...model.cells].filter(isCodeCellModel).map(({ id }) => id) }),
+      });
     };
   };
   notebook.sessionContext.kernelChanged.connect(wrap);

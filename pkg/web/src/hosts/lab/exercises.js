@@ -11,7 +11,7 @@ import * as views from "../../components/exercise/views.js";
 import { achievement } from "../../components/home/view.js";
 import { button, html } from "../../dom.js";
 import { verdictType } from "../../outputs.js";
-import { sendCells } from "./cells.js";
+import { outputsOf, sendCells } from "./cells.js";
 import { homeCommand } from "./home.js";
 
 /** @import { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application" */
@@ -26,7 +26,7 @@ import { homeCommand } from "./home.js";
 const cardsIn = (notebook) =>
   [...notebook.context.model.cells]
     .filter(isCodeCellModel)
-    .flatMap(({ outputs }) => Array.from({ length: outputs.length }, (_, i) => outputs.get(i)))
+    .flatMap(outputsOf)
     .filter(({ data }) => verdictType in data);
 
 /** @type {(rendermime: IRenderMimeRegistry, data: Bundle) => Promise<Widget>} */

@@ -1,8 +1,19 @@
 // Makes notebooks interactive: controls, clusters, guesses, and results that stay in view.
 
 import { addGuesses } from "./guess.js";
-import { LiveNotebook } from "./notebook.js";
+import { watchNotebook } from "./notebook.js";
 import { keepResultsInView } from "./scroll.js";
+
+/**
+ * Notebook 7 looks for its shortcuts before an output sees a key, unless the element has this attribute.
+ * @param {KeyboardEvent} event
+ */
+const leaveArrowsToOutputs = ({ target, key, ctrlKey, metaKey, altKey }) => {
+  if (!(target instanceof Element) || !target.closest(".faultline-control, .faultline-picture, .faultline-cluster"))
+    return;
+  const keys = target.closest(".faultline-control") ? /^(Arrow|Home|End|Page| )/ : /^Arrow(Left|Right)/;
+  target.toggleAttribute("data-lm-suppress-shortcuts", keys.test(key) && !ctrlKey && !metaKey && !altKey);
+};
 
 /** @type {import("@jupyterlab/application").JupyterFrontEndPlugin<void>} */
 export const livePlugin = {
@@ -11,9 +22,10 @@ export const livePlugin = {
   autoStart: true,
   activate: (app) => {
     keepResultsInView(app);
+    window.addEventListener("keydown", leaveArrowsToOutputs, true);
     app.docRegistry.addWidgetExtension("Notebook", {
       createNew: (/** @type {import("@jupyterlab/notebook").NotebookPanel} */ panel) => {
-        new LiveNotebook(panel);
+        watchNotebook(panel);
         addGuesses(panel);
       },
     });

@@ -1,51 +1,72 @@
 // What the live outputs of one notebook know about its kernel: which cells it has
 // run, and how to ask it to run one's program again (pkg/internal/repeat).
 
-import { CodeCell } from "@jupyterlab/cells";
+import { isCodeCellModel } from "@jupyterlab/cells";
 import { NotebookActions } from "@jupyterlab/notebook";
 import { KernelMessage } from "@jupyterlab/services";
 import { LiveCell } from "../../components/controls/live.js";
 import { NotRun, replaced } from "../../errors.js";
+import { outputsOf } from "./cells.js";
 
 /** @import { NotebookPanel } from "@jupyterlab/notebook" */
+/** @import { ICellModel, ICodeCellModel } from "@jupyterlab/cells" */
 /** @import { IOutput } from "@jupyterlab/nbformat" */
 /** @import { Widget } from "@lumino/widgets" */
 /** @import { Cell, Input, Reply } from "../../host.js" */
 
-/** @type {WeakMap<Widget, LiveNotebook>} by panel */
-const notebooks = new WeakMap();
-/** @type {WeakMap<CodeCell, LiveCell>} */
+/** @type {Map<NotebookPanel["context"], LiveNotebook>} the views of a notebook share its context */
+const notebooks = new Map();
+/** @type {WeakMap<object, {live: LiveCell, areas: Set<Widget>}>} by the model of a cell's outputs */
 const cells = new WeakMap();
 
+/** @param {NotebookPanel} panel is a new view of a notebook */
+export const watchNotebook = (panel) => {
+  const { context } = panel;
+  if (!notebooks.has(context)) {
+    notebooks.set(context, new LiveNotebook(context));
+    context.disposed.connect(() => notebooks.delete(context));
+  }
+  notebooks.get(context)?.panels.push(panel);
+};
+
+/** @param {object} outputs may be the model of a cell's outputs */
+const findCell = (outputs) => {
+  for (const [{ model }, notebook] of cells.has(outputs) ? [] : notebooks) {
+    const cell = [...model.cells].filter(isCodeCellModel).find((cell) => cell.outputs === outputs);
+    /** @type {Set<Widget>} */
+    const areas = new Set();
+    if (cell) cells.set(outputs, { live: new LiveCell(adapt(notebook, cell, areas)), areas });
+  }
+  return cells.get(outputs);
+};
+
 /**
- * Returns the cell that shows an output, or undefined outside a notebook.
+ * Returns the cell that an output belongs to, in a notebook or in a view of that cell's output. It returns undefined elsewhere.
  * @param {Widget} renderer
  */
 export const cellOf = (renderer) => {
-  /** @type {CodeCell | undefined} */
-  let cell;
-  for (let widget = renderer.parent; widget; widget = widget.parent) {
-    if (widget instanceof CodeCell) cell = widget;
-    const notebook = notebooks.get(widget);
-    if (!notebook || !cell) continue;
-    if (!cells.has(cell)) cells.set(cell, new LiveCell(adapt(notebook, cell)));
-    return cells.get(cell);
-  }
-  return undefined;
+  let area = renderer.parent;
+  while (area && !area.hasClass("jp-OutputArea")) area = area.parent;
+  const cell = area && "model" in area ? findCell(Object(area.model)) : undefined;
+  if (!area || !cell) return undefined;
+  area.addClass("faultline-outputs"); // components find their cell's other outputs by this class
+  cell.areas.add(area);
+  return cell.live;
 };
 
-/** @type {(notebook: LiveNotebook, cell: CodeCell) => Cell} */
-const adapt = (notebook, cell) => {
-  const { id, outputs: shown } = cell.model;
+/** @type {(notebook: LiveNotebook, cell: ICodeCellModel, areas: Set<Widget>) => Cell} */
+const adapt = (notebook, cell, areas) => {
+  const { id, outputs: shown, sharedModel } = cell;
   return {
-    area: cell.outputArea.node,
-    outputs: () => Array.from({ length: shown.length }, (_, i) => shown.get(i).data),
-    replaceOutputs: (from, outputs) => {
+    areas: () => [...areas].filter(({ isDisposed }) => !isDisposed).map(({ node }) => node),
+    outputs: () => (cell.isDisposed ? [] : outputsOf(cell).map(({ data }) => data)),
+    replaceOutputs: (outputs) => {
       if (cell.isDisposed) return;
-      while (shown.length > from + outputs.length) shown.remove(shown.length - 1);
+      // JupyterLab does not pass shown.remove on to the model that is saved, but it does the reverse.
+      if (shown.length > outputs.length) sharedModel.updateOutputs(outputs.length, shown.length, []);
       // add would append text to an earlier stream that it remembers, so it only makes room.
-      while (shown.length < from + outputs.length) shown.add({ output_type: "display_data", data: {}, metadata: {} });
-      outputs.forEach((output, i) => shown.set(from + i, /** @type {IOutput} */ (output)));
+      while (shown.length < outputs.length) shown.add({ output_type: "display_data", data: {}, metadata: {} });
+      outputs.forEach((output, i) => shown.set(i, /** @type {IOutput} */ (output)));
     },
     repeat: (input) => notebook.repeat(cell, input),
     hasRun: () => notebook.hasRun(cell),
@@ -63,24 +84,20 @@ const adapt = (notebook, cell) => {
 };
 
 /** Dispatches "execute" with the id of a cell that is sent to the kernel. */
-export class LiveNotebook extends EventTarget {
+class LiveNotebook extends EventTarget {
+  /** @type {NotebookPanel[]} the views, including closed ones */
+  panels = [];
   /** @type {Set<string>} the ids of the cells that this kernel has been given */
   #given = new Set();
   /** @type {Map<string, {cell: string, done: Promise<void>, finish: () => void}>} executions without a reply, by message id */
   #executing = new Map();
-  #panel;
+  #context;
 
-  /** @param {NotebookPanel} panel */
-  constructor(panel) {
+  /** @param {NotebookPanel["context"]} context */
+  constructor(context) {
     super();
-    this.#panel = panel;
-    notebooks.set(panel, this);
-    const { sessionContext, content } = panel;
-    // Components find their cell's outputs by this class.
-    const mark = () =>
-      content.widgets.forEach((cell) => cell instanceof CodeCell && cell.outputArea.addClass("faultline-outputs"));
-    content.model?.cells.changed.connect(mark); // the notebook has made the widgets by then
-    mark();
+    this.#context = context;
+    const { sessionContext } = context;
     const listen = () => sessionContext.session?.kernel?.anyMessage.connect((_, { msg }) => this.#hear(msg));
     listen();
     sessionContext.kernelChanged.connect(() => {
@@ -119,47 +136,51 @@ export class LiveNotebook extends EventTarget {
     this.#given.clear();
   }
 
-  /** @param {CodeCell} cell */
+  /** @param {ICellModel} cell */
   hasRun(cell) {
-    return this.#given.has(cell.model.id);
+    return this.#given.has(cell.id);
   }
 
   /**
    * Resolves when the cell is not executing, so that its outputs may be replaced.
-   * @param {CodeCell} cell
+   * @param {ICodeCellModel} cell
    */
   async settled(cell) {
     for (const execution of this.#executing.values()) {
-      if (execution.cell === cell.model.id) await execution.done;
+      if (execution.cell === cell.id) await execution.done;
     }
   }
 
   /**
    * Returns the cells above this one that declare something and have not been run. A
    * notebook's metadata can say that each of its cells is a complete program.
-   * @param {CodeCell} cell
+   * @param {ICodeCellModel} cell
    */
   missing(cell) {
-    if (this.#panel.context.model.getMetadata("faultline_standalone_cells") === true) return [];
-    const { widgets } = this.#panel.content;
-    return widgets
-      .slice(0, widgets.indexOf(cell))
+    if (this.#context.model.getMetadata("faultline_standalone_cells") === true) return [];
+    const all = [...this.#context.model.cells];
+    return all
+      .slice(0, all.indexOf(cell))
       .filter(
         (above) =>
-          above instanceof CodeCell &&
+          isCodeCellModel(above) &&
           !this.hasRun(above) &&
-          /^(func|type|var|const|import)\b/m.test(above.model.sharedModel.getSource().split(/^%%/m)[0]),
+          /^(func|type|var|const|import)\b/m.test(above.sharedModel.getSource().split(/^%%/m)[0]),
       );
   }
 
   /**
    * Runs the cell after the declarations that it may need.
-   * @param {CodeCell} cell
+   * @param {ICodeCellModel} cell
    */
   async run(cell) {
-    const { content, sessionContext } = this.#panel;
+    const { sessionContext } = this.#context;
     await sessionContext.ready;
-    if (!(await NotebookActions.runCells(content, [...this.missing(cell), cell], sessionContext))) {
+    const content = this.panels.find(({ isDisposed }) => !isDisposed)?.content,
+      wanted = [...this.missing(cell), cell];
+    if (!content) throw new Error("The notebook has been closed.");
+    const widgets = content.widgets.filter(({ model }) => wanted.includes(model));
+    if (!(await NotebookActions.runCells(content, widgets, sessionContext))) {
       throw new Error("A cell has failed: read its message above, fix it, and try again.");
     }
   }
@@ -167,17 +188,17 @@ export class LiveNotebook extends EventTarget {
   /**
    * Runs the cell's program again. It rejects with NotRun, with an AbortError if a
    * newer request has replaced this one, or with an error that is meant for the reader.
-   * @param {CodeCell} cell
+   * @param {ICodeCellModel} cell
    * @param {Input} input
    * @returns {Promise<Reply>}
    */
   async repeat(cell, input) {
     await this.settled(cell);
-    const kernel = this.#panel.sessionContext.session?.kernel;
+    const kernel = this.#context.sessionContext.session?.kernel;
     if (!kernel) throw new NotRun();
     if (!/faultline|in this page/i.test((await kernel.info).banner))
       throw new Error("Controls need Faultline's kernel, “Go (gonb)”.");
-    const { id } = cell.model;
+    const { id, executionCount } = cell;
     // JupyterLab's types know only Jupyter's own messages, so ours takes the type of one of those.
     const request = KernelMessage.createMessage(
       /** @type {KernelMessage.IOptions<KernelMessage.IInfoRequestMsg>} */ (
@@ -185,7 +206,7 @@ export class LiveNotebook extends EventTarget {
           msgType: "faultline_repeat_request",
           channel: "shell",
           session: kernel.clientId,
-          content: { ...input, cell: id },
+          content: { ...input, cell: id, count: executionCount ?? 0 },
         })
       ),
     );

@@ -19,7 +19,11 @@ class Picture extends Widget {
     this.addClass("faultline-chart");
     try {
       const fields = showPicture(this.node, textOf(data["image/svg+xml"]));
-      queueMicrotask(() => placeFields(this.node, fields)); // by then, this output is among the cell's others
+      // By then, this output is among the cell's others.
+      queueMicrotask(() => {
+        if (fields.length > 0) cellOf(this);
+        placeFields(this.node, fields);
+      });
     } catch (error) {
       this.node.textContent = `${textOf(data["text/plain"])} (The picture cannot be shown: ${messageOf(error)}.)`;
     }
@@ -49,25 +53,26 @@ class Control extends Widget {
   /** @type {ControlView} */
   #view = new ControlView(this.node, () => cellOf(this));
 
+  /**
+   * Makes the cell aware of this view of its outputs.
+   * @override
+   */
+  onAfterAttach() {
+    cellOf(this);
+  }
+
   /** @param {IRenderMime.IMimeModel} model */
   async renderModel({ data }) {
     this.#view.show(data);
   }
 }
 
+let viewers = 0;
+
 class Cluster extends Widget {
   /** @type {{dispose(): void} | undefined} */
   #shown;
-  /** @type {Bundle | undefined} an output that was rendered outside its cell */
-  #withoutCell;
-
-  /**
-   * A folded output joins its cell only when it is unfolded, and can then offer to run it.
-   * @override
-   */
-  onAfterAttach() {
-    if (this.#withoutCell) this.renderModel({ data: this.#withoutCell });
-  }
+  #view = String(++viewers);
 
   /** @param {{data: Bundle}} model */
   async renderModel({ data }) {
@@ -80,8 +85,7 @@ class Cluster extends Widget {
         text: textOf(data["text/plain"]),
       };
       const { key } = output.data,
-        program = key ? cellOf(this)?.programOf(key) : undefined;
-      this.#withoutCell = key && !program ? data : undefined;
+        program = key ? cellOf(this)?.programOf(key, this.#view) : undefined;
       const before = this.#shown;
       this.#shown = showCluster(this.node, output, program);
       before?.dispose();

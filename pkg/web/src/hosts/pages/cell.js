@@ -152,15 +152,19 @@ export class PageCell {
     return this.#slots.map(({ data }) => data);
   }
 
-  /** @param {number} from @param {Output[]} outputs */
-  replaceOutputs(from, outputs) {
-    for (const slot of this.#slots.splice(from + outputs.length)) {
+  areas() {
+    return [this.area];
+  }
+
+  /** @param {Output[]} outputs */
+  replaceOutputs(outputs) {
+    for (const slot of this.#slots.splice(outputs.length)) {
       slot.dispose();
       slot.node.remove();
     }
     outputs.forEach((output, i) => {
-      this.#slots[from + i] ??= new Slot(this, this.area.appendChild(html("div", { class: "faultline-output" })));
-      this.#slots[from + i].show(output);
+      this.#slots[i] ??= new Slot(this, this.area.appendChild(html("div", { class: "faultline-output" })));
+      this.#slots[i].show(output);
     });
   }
 
