@@ -42,6 +42,8 @@ type Request struct {
 	Count int `json:"count"`
 	// View tells apart the copies of a viewer in several views of the cell.
 	View string `json:"view"`
+	// Probe asks only whether the program is kept.
+	Probe bool `json:"probe"`
 	live.Input
 }
 
@@ -144,6 +146,9 @@ func (ps *Programs) Begin(ctx context.Context, r Request) (run func() map[string
 	i := ps.index(r.Cell)
 	if i < 0 || r.Count != 0 && r.Count != ps.kept[i].Number {
 		return func() map[string]any { return map[string]any{"status": "missing"} }
+	}
+	if r.Probe {
+		return func() map[string]any { return map[string]any{"status": "ok"} }
 	}
 	k := ps.kept[i]
 	ps.kept = append(slices.Delete(ps.kept, i, i+1), k)

@@ -221,6 +221,9 @@ fmt.Println("of", n, "crashed", f, "late", late)`,
 	page.cellSays(2, "is not shared between cells")
 
 	page.Save()
+	page = lab.Open(path)
+	page.Choose(4)
+	lab.until(time.Minute, "see the cluster go on after a reload", inCell(4, ".faultline-cluster")+"?.viewer")
 	within(lab, time.Minute, "open Notebook 7", chromedp.Navigate(strings.Replace(lab.pageURL(path), "/lab/tree/", "/notebooks/", 1)))
 	lab.until(90*time.Second, "see the notebook with its kernel", `document.querySelector(".jp-Toolbar-kernelName")?.textContent.includes("gonb")`)
 	lab.click("a slider", `document.querySelector('[aria-label="servers"]')`)

@@ -1,7 +1,7 @@
 // What the live outputs of one notebook know about its kernel: which cells it has
 // run, and how to ask it to run one's program again (pkg/internal/repeat).
 
-import { isCodeCellModel } from "@jupyterlab/cells";
+import { CodeCell, isCodeCellModel } from "@jupyterlab/cells";
 import { NotebookActions } from "@jupyterlab/notebook";
 import { KernelMessage } from "@jupyterlab/services";
 import { LiveCell } from "../../components/controls/live.js";
@@ -14,9 +14,11 @@ import { outputsOf } from "./cells.js";
 /** @import { Widget } from "@lumino/widgets" */
 /** @import { Cell, Input, Reply } from "../../host.js" */
 
+const outputsClass = "faultline-outputs"; // by which components find their cell's outputs
+
 /** @type {Map<NotebookPanel["context"], LiveNotebook>} the views of a notebook share its context */
 const notebooks = new Map();
-/** @type {WeakMap<object, {live: LiveCell, areas: Set<Widget>}>} by the model of a cell's outputs */
+/** @type {WeakMap<object, {live: LiveCell, areas: Set<Widget>, isKept: () => Promise<boolean>}>} by the model of a cell's outputs */
 const cells = new WeakMap();
 
 /** @param {NotebookPanel} panel is a new view of a notebook */
@@ -27,6 +29,10 @@ export const watchNotebook = (panel) => {
     context.disposed.connect(() => notebooks.delete(context));
   }
   notebooks.get(context)?.panels.push(panel);
+  const mark = () =>
+    panel.content.widgets.forEach((cell) => cell instanceof CodeCell && cell.outputArea.addClass(outputsClass));
+  context.model.cells.changed.connect(mark, panel); // the notebook has made the widgets by then
+  mark();
 };
 
 /** @param {object} outputs may be the model of a cell's outputs */
@@ -35,24 +41,38 @@ const findCell = (outputs) => {
     const cell = [...model.cells].filter(isCodeCellModel).find((cell) => cell.outputs === outputs);
     /** @type {Set<Widget>} */
     const areas = new Set();
-    if (cell) cells.set(outputs, { live: new LiveCell(adapt(notebook, cell, areas)), areas });
+    if (cell)
+      cells.set(outputs, {
+        live: new LiveCell(adapt(notebook, cell, areas)),
+        areas,
+        isKept: () => notebook.isKept(cell),
+      });
   }
   return cells.get(outputs);
+};
+
+/** @param {Widget} renderer */
+const entryOf = (renderer) => {
+  let area = renderer.parent;
+  while (area && !area.hasClass("jp-OutputArea")) area = area.parent;
+  const cell = area && "model" in area ? findCell(Object(area.model)) : undefined;
+  if (!area || !cell) return undefined;
+  area.addClass(outputsClass);
+  cell.areas.add(area);
+  return cell;
 };
 
 /**
  * Returns the cell that an output belongs to, in a notebook or in a view of that cell's output. It returns undefined elsewhere.
  * @param {Widget} renderer
  */
-export const cellOf = (renderer) => {
-  let area = renderer.parent;
-  while (area && !area.hasClass("jp-OutputArea")) area = area.parent;
-  const cell = area && "model" in area ? findCell(Object(area.model)) : undefined;
-  if (!area || !cell) return undefined;
-  area.addClass("faultline-outputs"); // components find their cell's other outputs by this class
-  cell.areas.add(area);
-  return cell.live;
-};
+export const cellOf = (renderer) => entryOf(renderer)?.live;
+
+/**
+ * Reports whether the kernel still has the program of an output, which it has run before the page was loaded.
+ * @param {Widget} renderer
+ */
+export const isKept = async (renderer) => Boolean(await entryOf(renderer)?.isKept());
 
 /** @type {(notebook: LiveNotebook, cell: ICodeCellModel, areas: Set<Widget>) => Cell} */
 const adapt = (notebook, cell, areas) => {
@@ -141,6 +161,16 @@ class LiveNotebook extends EventTarget {
     return this.#given.has(cell.id);
   }
 
+  /** @param {ICodeCellModel} cell */
+  async isKept(cell) {
+    await this.#context.sessionContext.ready;
+    if (cell.isDisposed || !cell.executionCount) return false;
+    return this.repeat(cell, { values: {}, positions: {}, probe: true }).then(
+      () => true,
+      () => false,
+    );
+  }
+
   /**
    * Resolves when the cell is not executing, so that its outputs may be replaced.
    * @param {ICodeCellModel} cell
@@ -189,7 +219,7 @@ class LiveNotebook extends EventTarget {
    * Runs the cell's program again. It rejects with NotRun, with an AbortError if a
    * newer request has replaced this one, or with an error that is meant for the reader.
    * @param {ICodeCellModel} cell
-   * @param {Input} input
+   * @param {Input & {probe?: boolean}} input
    * @returns {Promise<Reply>}
    */
   async repeat(cell, input) {
@@ -224,6 +254,7 @@ class LiveNotebook extends EventTarget {
     }
     // eslint-disable-next-line no-control-regex -- the kernel's messages have colour codes
     if (reply.status !== "ok") throw new Error(reply.evalue?.replace(/\x1b\[[\d;]*m/g, ""));
+    this.#given.add(id);
     return reply;
   }
 }

@@ -8,7 +8,7 @@ import { placeFields } from "../../components/controls/text.js";
 import { showPicture } from "../../components/picture/picture.js";
 import { messageOf } from "../../errors.js";
 import { clusterType, controlType, echartsType, parse, pictureType, textOf } from "../../outputs.js";
-import { cellOf } from "./notebook.js";
+import { cellOf, isKept } from "./notebook.js";
 
 /** @import { IRenderMime } from "@jupyterlab/rendermime-interfaces" */
 /** @import { Bundle } from "../../host.js" */
@@ -86,9 +86,15 @@ class Cluster extends Widget {
       };
       const { key } = output.data,
         program = key ? cellOf(this)?.programOf(key, this.#view) : undefined;
-      const before = this.#shown;
-      this.#shown = showCluster(this.node, output, program);
-      before?.dispose();
+      const show = () => {
+        const before = this.#shown;
+        this.#shown = showCluster(this.node, output, program);
+        before?.dispose();
+        return this.#shown;
+      };
+      const shown = show();
+      if (program && !program.live())
+        isKept(this).then((kept) => kept && shown === this.#shown && !this.isDisposed && show());
     } catch (error) {
       this.node.textContent = `${textOf(data["text/plain"])} (The cluster cannot be shown: ${messageOf(error)}.)`;
     }
