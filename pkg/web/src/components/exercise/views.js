@@ -53,7 +53,7 @@ export const exercises = (inventory, open, hintsAgain) => {
     row.insertCell().textContent = `${exercise.best} of ${exercise.points}${isDone(exercise) ? " ✓" : ""}`;
     if (exercise.name === next) {
       row.className = "faultline-next";
-      row.cells[0].append(" ← next");
+      row.cells[0].append(" ← go on here");
     }
     row.insertCell().append(exercise.hints > 0 ? link(`${exercise.hints} given`, () => hintsAgain(exercise.name)) : "");
   }

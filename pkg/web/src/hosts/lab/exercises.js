@@ -131,7 +131,7 @@ export const exercisesPlugin = (courseOf, counts) => {
     const startOver = async (notebook) => {
       const answer = await showDialog({
         title: "Start this exercise over?",
-        body: "The notebook goes back to its original state, and its kernel restarts. What you have written is kept as a backup.",
+        body: "The notebook goes back to its original state, and its kernel restarts. What you have written is kept as a backup, and your best points stay.",
         buttons: [Dialog.cancelButton(), Dialog.warnButton({ label: "Start over" })],
       });
       if (!answer.button.accept) return;

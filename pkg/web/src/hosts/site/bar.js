@@ -45,7 +45,6 @@ export const bar = html(
   {
     class: "faultline-bar jp-StatusBar-TextItem",
     title: "Where your work is kept, and what differs from an installed Faultline",
-    style: "border: 0; background: none; cursor: pointer; display: flex; gap: 8px; align-items: center",
   },
   progress,
   words,

@@ -67,10 +67,16 @@ const runChecks = async (exercise, cells, signal) => {
     const why = String(reply.evalue).replace(/^line \d+: /, ""); // a line without a cell is one of exercise.verdict, which the student cannot see
     throw new Error(`${exercise.name} was not judged: ${why}\n${notes}`.trim());
   }
-  const remarks = `${notes}${shareOf(checksIn(shown)) > 0 ? limits : ""}\nChecked by Faultline ${course.version}.`
-    .split("\n")
-    .filter(Boolean);
-  return shown.toSpliced(1, 0, { "text/html": remarks.map((text) => html("p", {}, text).outerHTML).join("") }); // between the card and the diagram
+  const paragraphs = (/** @type {string} */ text) => ({
+    "text/html": text
+      .split("\n")
+      .filter(Boolean)
+      .map((line) => html("p", {}, line).outerHTML)
+      .join(""),
+  });
+  const remarks = `${shareOf(checksIn(shown)) > 0 ? limits : ""}\nChecked by Faultline ${course.version}.`;
+  // A note, such as a syntax error, explains the card, so it comes first. The remarks go between the card and the diagram.
+  return [...(notes ? [paragraphs(notes)] : []), ...shown.toSpliced(1, 0, paragraphs(remarks))];
 };
 
 /**
