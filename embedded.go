@@ -821,7 +821,9 @@ import "embed"
 //go:embed pkg/internal/reader/highlight.go
 //go:embed pkg/internal/reader/lesson.go
 //go:embed pkg/internal/reader/markdown.go
+//go:embed pkg/internal/reader/outline.go
 //go:embed pkg/internal/reader/outputs.go
+//go:embed pkg/internal/reader/quiz.go
 //go:embed pkg/internal/reader/reader.go
 //go:embed pkg/internal/reader/reveal.json
 //go:embed pkg/internal/reader/root.go
@@ -830,6 +832,7 @@ import "embed"
 //go:embed pkg/internal/reader/slides.go
 //go:embed pkg/internal/reader/templates/layout.html
 //go:embed pkg/internal/reader/templates/lesson.html
+//go:embed pkg/internal/reader/templates/quiz.html
 //go:embed pkg/internal/reader/templates/root.html
 //go:embed pkg/internal/reader/templates/search.html
 //go:embed pkg/internal/reader/templates/slides.html
@@ -1299,6 +1302,7 @@ import "embed"
 //go:embed pkg/web/src/hosts/pages/page.js
 //go:embed pkg/web/src/hosts/pages/paginate.js
 //go:embed pkg/web/src/hosts/pages/programs.js
+//go:embed pkg/web/src/hosts/pages/quiz.js
 //go:embed pkg/web/src/hosts/pages/search.js
 //go:embed pkg/web/src/hosts/pages/slides.css
 //go:embed pkg/web/src/hosts/pages/slides.js

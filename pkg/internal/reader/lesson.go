@@ -1,6 +1,7 @@
 package reader
 
 import (
+	"cmp"
 	"context"
 	"fmt"
 	"html"
@@ -20,9 +21,10 @@ import (
 // lesson is a notebook with its saved outputs.
 type lesson struct {
 	Title, Page string // Page is an address relative to the other lessons' pages
-	Question    string // the question that the lesson opens with, if any
+	Description string // from the outline, or else the question that the lesson opens with, if any
 
 	path     string // in the lab
+	part     int    // of the outline
 	notebook *notebook.Notebook
 	programs []program // for its live cells; only the tour has them
 	sections []section // its text, once its page is written
@@ -61,10 +63,11 @@ func readLesson(h jupyter.Home, path string) (*lesson, error) {
 	}
 	name := strings.TrimSuffix(filepath.Base(path), ".ipynb")
 	l := &lesson{Title: titleOf(n, name), Page: url.PathEscape(name) + ".html", path: path, notebook: n}
+	l.part, l.Description = placeOf(name)
 	for _, cell := range n.Cells[:min(len(n.Cells), 2)] {
-		if match := questionPattern.FindStringSubmatch(unlinked().render(cell, "")); match != nil && l.Question == "" {
+		if match := questionPattern.FindStringSubmatch(unlinked().render(cell, "")); match != nil && l.Description == "" {
 			question := []rune(textOf(match[1]))
-			l.Question = strings.ToUpper(string(question[:1])) + string(question[1:])
+			l.Description = strings.ToUpper(string(question[:1])) + string(question[1:])
 		}
 	}
 	return l, nil
@@ -131,17 +134,22 @@ func (l *lesson) isAnswer(cell *notebook.Cell) bool {
 	return cell.OutputsFolded() || slices.Contains(l.notebook.Answers(), cell)
 }
 
-// body returns all cells as HTML.
-func (l *lesson) body(text *prose) string {
+// body returns all cells as HTML. Each of the questions follows the part that teaches it.
+func (l *lesson) body(text *prose, questions []question) string {
 	var b strings.Builder
+	start := 0 // of the current part
 	for i, cell := range l.notebook.Cells {
+		if cell.Type == notebook.Markdown && strings.HasPrefix(cell.Source, "## ") {
+			b.WriteString(questionsOn(l.notebook.Cells[start:i], questions))
+			start = i
+		}
 		switch {
 		case cell.Type == notebook.Markdown:
 			guess := fmt.Sprintf(`<label class="faultline-guess">Your guess <input type="text" name="%s" maxlength="500" autocomplete="off" `+
 				`placeholder="Type it and press Enter"></label>`, html.EscapeString(cell.ID))
 			rendered := text.render(cell, guess)
 			l.addSections(rendered)
-			fmt.Fprintf(&b, "<div class=\"text\">%s</div>\n", rendered)
+			fmt.Fprintf(&b, "<div class=\"text\" id=\"%s\">%s</div>\n", html.EscapeString(cellAnchor(cmp.Or(cell.ID, fmt.Sprint(i)))), rendered)
 		case cell.Type == notebook.Code && strings.TrimSpace(cell.Source) != "":
 			b.WriteString(sourceOf(cell))
 			if len(cell.Outputs) > 0 && l.isAnswer(cell) {
@@ -151,7 +159,7 @@ func (l *lesson) body(text *prose) string {
 			}
 		}
 	}
-	return b.String()
+	return b.String() + questionsOn(l.notebook.Cells[start:], questions)
 }
 
 func sourceOf(cell *notebook.Cell) string {
@@ -165,8 +173,12 @@ func sourceOf(cell *notebook.Cell) string {
 func (w *writer) writeLessons() error {
 	for i, l := range w.lessons {
 		text := &prose{link: w.link}
+		var questions []question
+		if l.path == tourPath {
+			questions = w.questions
+		}
 		data := map[string]any{
-			"Title": l.Title, "Description": l.Question, "Body": template.HTML(l.body(text)), "Contents": contents(text.headings, l.path == glossaryPath),
+			"Title": l.Title, "Description": l.Description, "Body": template.HTML(l.body(text, questions)), "Contents": contents(text.headings, l.path == glossaryPath),
 			"Lab": "../" + labAddress(l.path), "Programs": l.programAddresses(), "IsTour": l.path == tourPath, "IsGlossary": l.path == glossaryPath,
 		}
 		if i > 0 {

@@ -54,6 +54,9 @@ type writer struct {
 	dir     string
 	lessons []*lesson
 	common  common
+
+	questions []question // of the practice quiz, if it has a page
+	quizFile  []byte
 }
 
 // common is what the templates of all pages need. Addresses in it are relative to the site's root.
@@ -70,6 +73,9 @@ func WritePages(ctx context.Context, dir string, site Site) (err error) {
 	if w.lessons, err = readLessons(site.Home); err != nil {
 		return err
 	}
+	if err := w.readQuiz(); err != nil {
+		return err
+	}
 	w.common = common{Tour: w.address(tourPath), Glossary: w.address(glossaryPath), Search: !site.RootOnly}
 	w.common.Slides = !site.RootOnly && site.Reveal != nil && w.lesson(tourPath) != nil
 	if err := w.writeScripts(ctx); err != nil {
@@ -81,7 +87,7 @@ func WritePages(ctx context.Context, dir string, site Site) (err error) {
 	if err := w.writeTourPrograms(ctx); err != nil {
 		return err
 	}
-	return errors.Join(w.writeLessons(), w.writeSearch(), w.writeSlides(ctx))
+	return errors.Join(w.writeLessons(), w.writeQuiz(), w.writeSearch(), w.writeSlides(ctx))
 }
 
 func (w *writer) lesson(path string) *lesson {
@@ -98,6 +104,9 @@ func (w *writer) lesson(path string) *lesson {
 func (w *writer) address(path string) string {
 	if l := w.lesson(path); l != nil && !w.RootOnly {
 		return folder + "/" + l.Page
+	}
+	if path == quizPath && len(w.questions) > 0 {
+		return folder + "/" + quizPage
 	}
 	if _, err := fs.Stat(w.Lab, path); err != nil {
 		return ""

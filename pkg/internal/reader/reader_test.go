@@ -1,6 +1,7 @@
 package reader
 
 import (
+	"errors"
 	"html"
 	"io/fs"
 	"net/url"
@@ -117,13 +118,25 @@ func TestTheCoursesPages(t *testing.T) {
 		t.Fatal(err)
 	}
 	w := &writer{Site: Site{Home: h, Lab: os.DirFS(h.Root)}, dir: t.TempDir(), lessons: lessons}
-	if err := w.writeLessons(); err != nil {
+	if err := errors.Join(w.readQuiz(), w.writeLessons(), w.writeQuiz()); err != nil {
 		t.Fatal(err)
+	}
+	tour := readFile(t, w.dir, folder, w.lesson(tourPath).Page)
+	if folds := strings.Count(tour, `<details class="questions"`); folds != 8 || len(w.questions) != len(taughtBy) {
+		t.Errorf("%d of the tour's 8 parts have questions, and the quiz has %d of %d", folds, len(w.questions), len(taughtBy))
+	}
+	for _, q := range w.questions {
+		if _, anchor, _ := strings.Cut(q.Lesson, "#"); !strings.Contains(tour, ` id="`+anchor+`"`) || !regexp.MustCompile(`data-questions="[^"]*\b`+q.ID+`\b`).MatchString(tour) {
+			t.Errorf("the tour does not teach or does not ask the question %s", q.ID)
+		}
 	}
 	links, formula := regexp.MustCompile(`<a href="([^"#:/]*)(?:#([^"]*))?"|<a>[^<]*`), regexp.MustCompile(`\$\$|\$[^$\s]*[\\^_][^$]*\$`)
 	for _, l := range lessons {
 		page := readFile(t, w.dir, folder, l.Page)
 		text := textOf(page)
+		if l.part == len(outline) && l.path != tourPath {
+			t.Errorf("the outline lacks %s", l.path)
+		}
 		for _, cell := range l.notebook.Cells {
 			if cell.Type == notebook.Code && !strings.Contains(text, cell.Source) {
 				t.Errorf("%s lacks the code of cell %s", l.Page, cell.ID)

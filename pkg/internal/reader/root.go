@@ -15,16 +15,10 @@ import (
 )
 
 // entry is a link in one of the root page's lists.
-type entry struct{ Title, Question, Address string }
+type entry struct{ Title, Description, Address string }
 
 // writeRoot writes the page that says what Faultline is.
 func (w *writer) writeRoot() error {
-	var lessons []entry
-	for _, l := range w.lessons {
-		if l.path != tourPath {
-			lessons = append(lessons, entry{l.Title, l.Question, w.address(l.path)})
-		}
-	}
 	exercises, err := w.exercises()
 	if err != nil {
 		return err
@@ -43,7 +37,7 @@ func (w *writer) writeRoot() error {
 	}
 	return w.writePage("index.html", "root.html", map[string]any{
 		"Description": "Faultline is a laboratory and a course on distributed systems, from lost messages to Raft, PBFT and Bitcoin.",
-		"Lessons":     lessons, "Exercises": exercises, "Start": w.address(startPath), "Quiz": w.address(quizPath),
+		"Parts":       w.parts(), "Exercises": exercises, "Start": w.address(startPath), "Quiz": w.address(quizPath),
 		"Still": template.HTML(picture(run.Still())), "Recording": folder + "/" + recording,
 	})
 }

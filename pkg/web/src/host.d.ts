@@ -3,7 +3,7 @@
 //
 //   part      lab                  web version            plain pages and slides
 //   Cell      lab/notebook.js      the lab's              pages/cell.js
-//   TextCell  lab/quiz.js          the lab's              not needed
+//   TextCell  lab/quiz.js          the lab's              pages/quiz.js
 //   Course    lab/course.js        site/buttons.js        not needed
 
 /** The representations of one output, by media type. */

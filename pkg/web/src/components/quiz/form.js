@@ -52,9 +52,9 @@ const numberField = ({ units = [] }, write) => {
 
 /**
  * Returns the outcome of an answer, as a class for the style sheet and what to show.
- * @type {(answer: string, field: Field, checked: boolean) => [string, ...(string | HTMLElement)[]]}
+ * @type {(answer: string, field: Field, checked: boolean, lesson?: string) => [string, ...(string | HTMLElement)[]]}
  */
-const feedback = (answer, field, checked) => {
+const feedback = (answer, field, checked, lesson) => {
   const { value, problem } = read(answer, field),
     { key } = field;
   if (!answer) return checked ? ["unread", field.options ? "Choose an option first." : "Type a number first."] : [""];
@@ -66,16 +66,17 @@ const feedback = (answer, field, checked) => {
   return [
     "wrong",
     html("b", {}, "✗ Not quite."),
+    ...(lesson ? [" Look at ", html("a", { href: lesson }, "the part of the tour that teaches this"), "."] : []),
     " Try again, or read the explanation.",
     html("details", {}, html("summary", {}, "Show the answer and why"), explanation),
   ];
 };
 
 /**
- * Returns the form, and a function that updates it from the cell.
- * @type {(cell: TextCell, field: Field) => {form: HTMLFormElement, refresh: () => void}}
+ * Returns the form, and a function that updates it from the cell. A wrong answer links to the lesson's address, if there is one.
+ * @type {(cell: TextCell, field: Field, lesson?: string) => {form: HTMLFormElement, refresh: () => void}}
  */
-export const formOf = (cell, field) => {
+export const formOf = (cell, field, lesson) => {
   const input = (field.options ? choices : numberField)(field, (answer) => {
     cell.setMetadata(checkedKey, undefined);
     cell.text = blankAnswer + answer;
@@ -92,7 +93,7 @@ export const formOf = (cell, field) => {
       checked = Boolean(cell.getMetadata(checkedKey));
     if (shown === (shown = `${checked} ${answer}`)) return; // an open explanation stays open
     input.show(answer);
-    const [outcome, ...content] = feedback(answer, field, checked);
+    const [outcome, ...content] = feedback(answer, field, checked, lesson);
     status.className = outcome && `faultline-quiz-${outcome}`;
     status.replaceChildren(...content);
   };

@@ -1,4 +1,4 @@
-// The script of a lesson's page: outputs, guesses and the table of contents. The page
+// The script of a lesson's page: outputs, guesses, questions and the table of contents. The page
 // can be read without it.
 
 import { html } from "../../dom.js";
@@ -90,13 +90,19 @@ const followContents = () => {
 followContents();
 showOutputs();
 all(".faultline-guess input").forEach(keepGuess);
+for (const fold of all(".questions"))
+  fold.addEventListener(
+    "toggle",
+    () => fold.open && import("./quiz.js").then(({ fillFold }) => fillFold(fold)).catch(() => {}),
+  ); // its link to the quiz stays
+for (const result of all("#result[data-notebook]")) import("./quiz.js").then(({ startQuiz }) => startQuiz(result));
 for (const result of all(".result")) {
   result.addEventListener("toggle", () => {
     result.firstElementChild.textContent = result.open ? "Hide the result" : "Show the result";
   });
 }
 addEventListener("beforeprint", () =>
-  all("main details:not(.source)").forEach((details) => {
+  all("main details:not(.source, .questions, .faultline-quiz *)").forEach((details) => {
     details.open = true;
   }),
 );

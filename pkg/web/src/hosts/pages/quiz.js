@@ -1,0 +1,149 @@
+// The practice quiz on the plain pages: on its own page, and after each part of the tour.
+// Both keep the answers in the same place in the browser.
+
+import { answerIn, blankAnswer, checkedKey, fieldKey, isRight, read } from "../../components/quiz/answer.js";
+import { formOf } from "../../components/quiz/form.js";
+import { html } from "../../dom.js";
+import { messageOf } from "../../errors.js";
+import { download } from "./download.js";
+
+/** @import { Field } from "../../components/quiz/answer.js" */
+/** @import { TextCell } from "../../host.js" */
+/** @typedef {{text: string, checked?: boolean}} Stored */
+
+const page = new URL("quiz.html", location.href);
+
+/** @type {Map<string, string>} the answers that the browser's storage has refused */
+const unsaved = new Map();
+
+/**
+ * The key has the question's version, so that an answer does not count for a question that has changed.
+ * @param {Field} field
+ */
+const keyOf = ({ question, version }) => `faultline-quiz ${page.pathname} ${question} ${version}`;
+
+/** @type {(field: Field) => Stored} */
+const load = (field) => {
+  try {
+    const { text, checked } = JSON.parse(unsaved.get(keyOf(field)) ?? localStorage.getItem(keyOf(field)) ?? "");
+    return { text: String(text), checked };
+  } catch {
+    return { text: blankAnswer };
+  }
+};
+
+/** @type {(field: Field, changes: Partial<Stored>) => void} */
+const store = (field, changes) => {
+  const stored = JSON.stringify({ ...load(field), ...changes });
+  try {
+    localStorage.setItem(keyOf(field), stored);
+    unsaved.delete(keyOf(field));
+  } catch {
+    unsaved.set(keyOf(field), stored);
+  }
+};
+
+/** @type {(section: HTMLElement) => Field} */
+const fieldOf = (section) => JSON.parse(section.dataset.field ?? "");
+
+/** Calls the listener when another tab has changed an answer, or the reader comes back to this page. @param {() => void} listener */
+const onChangeElsewhere = (listener) => ["storage", "pageshow"].forEach((type) => addEventListener(type, listener));
+
+/** @param {HTMLElement} section holds a question */
+const addForm = (section) => {
+  const field = fieldOf(section),
+    { lesson } = section.dataset;
+  /** @type {TextCell} */
+  const cell = {
+    get text() {
+      return load(field).text;
+    },
+    set text(text) {
+      store(field, { text });
+    },
+    getMetadata: () => load(field).checked,
+    setMetadata: (_, checked) => store(field, { checked: Boolean(checked) }),
+    focus: () => {},
+  };
+  const { form, refresh } = formOf(cell, field, lesson);
+  const warning = html(
+    "p",
+    { class: "note", hidden: true },
+    "This browser cannot keep your answers, so they last only as long as this page.",
+  );
+  form.addEventListener("input", () => setTimeout(() => (warning.hidden = !unsaved.has(keyOf(field)))));
+  section.querySelector(".faultline-quiz-fallback")?.remove();
+  section.append(form, warning);
+  refresh();
+  onChangeElsewhere(refresh);
+};
+
+/**
+ * Fills a fold of the tour with its questions. If they cannot be loaded, it keeps its link to the quiz.
+ * @param {HTMLElement} fold
+ */
+export const fillFold = async (fold) => {
+  const response = await fetch(page);
+  const source = new DOMParser().parseFromString(await response.text(), "text/html");
+  const sections = (fold.dataset.questions ?? "")
+    .split(" ")
+    .flatMap((id) => source.getElementById(`question-${id}`) ?? []);
+  if (sections.length === 0 || fold.querySelector(".question")) return;
+  for (const section of sections) {
+    const heading = section.querySelector("h2");
+    heading?.replaceWith(html("h3", {}, heading.textContent.replace(/^\d+\. /, "")));
+    addForm(section);
+  }
+  const result = html("a", { href: `${page.href}#result` }, "See your result in the whole quiz");
+  fold.lastElementChild?.replaceWith(...sections, html("p", {}, result));
+};
+
+/** @param {Field[]} fields */
+const scoreOf = (fields) => {
+  const answered = fields.filter((field) => answerIn(load(field).text)),
+    checked = answered.filter((field) => load(field).checked);
+  const right = checked.filter((field) => {
+    const { value } = read(answerIn(load(field).text), field);
+    return value !== undefined && field.key && isRight(value, field.key);
+  });
+  const unchecked = answered.length - checked.length;
+  return `You have answered ${answered.length} of ${fields.length} questions, and ${right.length} correctly.${unchecked > 0 ? ` You have not yet checked ${unchecked} of your answers.` : ""}`;
+};
+
+/** @param {string} address of the blank notebook */
+const downloadAnswers = async (address) => {
+  const notebook = await (await download(address)).json();
+  for (const cell of notebook.cells) {
+    const field = cell.metadata[fieldKey];
+    if (!field) continue;
+    const { text, checked } = load(field);
+    cell.source = text;
+    if (checked) cell.metadata[checkedKey] = true;
+  }
+  const href = URL.createObjectURL(new Blob([JSON.stringify(notebook, null, 1)], { type: "application/x-ipynb+json" }));
+  html("a", { href, download: `${notebook.metadata.faultline.exercise}.ipynb` }).click();
+};
+
+/** @param {HTMLElement} result is the last section of the quiz's page */
+export const startQuiz = (result) => {
+  const sections = /** @type {HTMLElement[]} */ ([...document.querySelectorAll(".question")]),
+    fields = sections.map(fieldOf);
+  const say = (/** @type {string} */ selector, /** @type {string} */ text) =>
+    result.querySelector(selector)?.replaceChildren(text);
+  const showScore = () => say(".score", scoreOf(fields));
+  sections.forEach(addForm);
+  for (const type of ["input", "change", "submit"]) addEventListener(type, showScore);
+  onChangeElsewhere(showScore);
+  showScore();
+  document.getElementById(location.hash.slice(1))?.scrollIntoView(); // the forms have moved it
+  result.querySelector("button")?.addEventListener("click", () =>
+    downloadAnswers(result.dataset.notebook ?? "").then(
+      () => say(".problem", ""),
+      (error) =>
+        say(
+          ".problem",
+          `The notebook could not be made (${messageOf(error)}). Your answers are kept. Check the network, reload the page, and try again.`,
+        ),
+    ),
+  );
+};
