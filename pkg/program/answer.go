@@ -1,6 +1,8 @@
 package program
 
 import (
+	"go/ast"
+	"go/types"
 	"slices"
 	"strings"
 )
@@ -72,8 +74,42 @@ func incidental(cells []GradedCell, exercise string) (found []*Unit, imports []I
 	for _, u := range roots {
 		names = append(names, u.owner)
 	}
-	usedCells := cellsOf(used)
+	usedCells := cellsOf(slices.DeleteFunc(used, func(u *Unit) bool { // the answer may mean Go's own max
+		return slices.ContainsFunc(u.Names, func(name string) bool { return types.Universe.Lookup(name) != nil })
+	}))
 	return slices.DeleteFunc(answer(units, names...), func(u *Unit) bool { return usedCells[u.Cell] }), imports
+}
+
+func hasField(t ast.Expr, name string) bool {
+	s, ok := t.(*ast.StructType)
+	return ok && slices.ContainsFunc(s.Fields.List, func(f *ast.Field) bool {
+		return slices.ContainsFunc(f.Names, func(id *ast.Ident) bool { return id.Name == name })
+	})
+}
+
+// hiding returns a declaration, in a cell below the one with this index that is not an answer cell,
+// which takes a name in that line away from Go itself or from an earlier cell.
+func hiding(cells []GradedCell, index, line int) (hider *Unit, name string) {
+	var all []*Unit
+	answers, below := map[*Cell]bool{}, map[*Cell]bool{}
+	for i, c := range cells {
+		cell := Read(c.Number, c.Source)
+		all, answers[cell], below[cell] = append(all, cell.Units...), c.Solution, i > index
+	}
+	latest := resolve(all)
+	for _, u := range all {
+		for _, m := range u.mentions {
+			h := latest[m.name]
+			if u.Cell.Number != cells[index].Number || h == nil || h.kind == "type" || !below[h.Cell] || answers[h.Cell] {
+				continue
+			}
+			earlier := slices.ContainsFunc(all, func(other *Unit) bool { return other.Cell != h.Cell && slices.Contains(other.Names, m.name) })
+			if at, _ := u.at(u.text[:m.at]); at == line && (earlier || types.Universe.Lookup(m.name) != nil) {
+				return h, m.name
+			}
+		}
+	}
+	return nil, ""
 }
 
 // usedBy is graph.reach with only the methods that the code names, and those that the simulator calls.
@@ -90,7 +126,10 @@ func usedBy(roots []*Unit, g *graph, answered map[string]bool) []*Unit {
 				methods = append(methods, g.methods[name]...)
 			}
 		}
-		methods = slices.DeleteFunc(methods, func(m *Unit) bool { return !answered[m.key] && !named[strings.TrimPrefix(m.key, m.Receiver+".")] })
+		methods = slices.DeleteFunc(methods, func(m *Unit) bool {
+			name := strings.TrimPrefix(m.key, m.Receiver+".")
+			return !answered[m.key] && (!named[name] || hasField(g.named[m.owner][0].definition, name))
+		})
 		more := withoutMethods.reach(append(used, methods...))
 		if len(more) == len(used) {
 			return used

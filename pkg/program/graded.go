@@ -56,6 +56,7 @@ func gradedLibrary(exercise string) library {
 		randV2: {"N", "IntN", "Int32", "Int32N", "Int64", "Int64N", "Uint", "UintN", "Uint32N", "Uint64N", "PCG", "NewPCG", "ChaCha8", "NewChaCha8"},
 	}
 	return library{
+		fixed:   paths[:2],
 		allowed: func(path string) bool { return slices.Contains(paths, path) },
 		named: func(name string) []string {
 			if name == "rand" {

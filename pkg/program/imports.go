@@ -19,7 +19,7 @@ import (
 //  4. the imports of the cells below it.
 //
 // In a submission, the packages that graded code may import come before all others,
-// and no other package is taken from below.
+// and no other package is taken from below. The simulator and the exercise's package keep their names.
 
 // library knows the packages among which imports are chosen.
 type library struct {
@@ -29,6 +29,8 @@ type library struct {
 	has func(path, member string) (has, known bool)
 	// allowed, if it is not nil, reports whether graded code may import a package.
 	allowed func(path string) bool
+	// fixed lists packages whose names no other cell can give another meaning.
+	fixed []string
 }
 
 // libraryOf returns a kernel's library. The exercise is "" unless a check is being run.
@@ -44,7 +46,8 @@ func libraryOf(packages Packages, exercise string) library {
 		return pkg != nil && pkg.Scope().Lookup(member) != nil, pkg != nil
 	}
 	if exercise != "" {
-		l.allowed = gradedLibrary(exercise).allowed
+		graded := gradedLibrary(exercise)
+		l.allowed, l.fixed = graded.allowed, graded.fixed
 	}
 	return l
 }
@@ -134,6 +137,9 @@ func (b *binder) packageNamed(c *Cell, name string) (Import, bool) {
 	if len(own) > 0 {
 		return own[0], true
 	}
+	if i := slices.IndexFunc(b.fixed, func(path string) bool { return path != "" && Import{Path: path}.Local() == name }); i >= 0 {
+		return Import{Path: b.fixed[i]}, true
+	}
 	var automatic, shared []Import
 	for _, path := range b.named(name) {
 		automatic = append(automatic, Import{Path: path})
@@ -143,7 +149,7 @@ func (b *binder) packageNamed(c *Cell, name string) (Import, bool) {
 		shared, sharedMembers = b.sharedWith(c, name)
 	}
 	candidates := b.allowedFirst(slices.Concat(above, shared, automatic, below))
-	if len(candidates) == 0 || declared != nil && b.mayHave(declared, members) {
+	if len(candidates) == 0 || declared != nil && b.mayHave(declared, name, members) {
 		return Import{}, false
 	}
 	if declared == nil && !slices.ContainsFunc(candidates, func(i Import) bool { return i.Path != candidates[0].Path }) {
@@ -181,11 +187,15 @@ func (b *binder) provides(i Import, members []string) bool {
 
 // mayHave reports whether selecting the members from a declaration might compile. If it
 // cannot, then a variable named time in one cell does not hide the package from the others.
-func (b *binder) mayHave(declared *Unit, members []string) bool {
+func (b *binder) mayHave(declared *Unit, name string, members []string) bool {
 	if slices.ContainsFunc(members, func(member string) bool { return !token.IsExported(member) }) {
 		return true
 	}
-	return declared.kind != "func" && slices.ContainsFunc(b.reach(declared), func(u *Unit) bool {
+	reached := b.reach(declared)
+	circular := slices.ContainsFunc(reached, func(u *Unit) bool { // its own type would have to come from itself
+		return u.kind == "type" && slices.ContainsFunc(u.mentions, func(m mention) bool { return m.name == name && m.member != "" })
+	})
+	return declared.kind != "func" && !circular && slices.ContainsFunc(reached, func(u *Unit) bool {
 		return u.err != nil || slices.ContainsFunc(u.mentions, b.showsImported) || slices.ContainsFunc(members, func(member string) bool {
 			return u.members[member] || u.uses[member] || strings.HasSuffix(u.key, "."+member)
 		})

@@ -19,6 +19,7 @@ func TestWhichPackageACellGets(t *testing.T) {
 		"a shared type":             {"func roll(r *rand.Rand) bool { return r.Float64() < 1 }---%%\nfmt.Println(roll(rand.New(rand.NewSource(1))))", "true"},
 		"a shared type from below":  {"var r *rand.Rand---import \"math/rand\"\n%%\nr = rand.New(rand.NewSource(1))\nfmt.Println(r.Intn(1))", "0"},
 		"despite a variable":        {"func f() any { return time.Second }---var time = 5---%%\nfmt.Println(f(), time)", "1s 5"},
+		"despite a cycle":           {"type T struct{ d time.Duration }---var time = fmt.Sprint(T{})---%%\nfmt.Println(time)", "{0}"},
 		"despite a function":        {"func sort(xs []int) {}---%%\nxs := []int{2, 1}\nsort.Ints(xs)\nfmt.Println(xs)", "[1 2]"},
 		"a variable with a method":  {"func f() { log.Print(`a`) }---type L int\nfunc (L) Print(s string) { fmt.Println(`mine`) }\nvar log L---%%\nf()", "mine"},
 		"a variable from a package": {"func f() { log.Print(`a`) }---import l \"log\"\nvar log = l.New(os.Stdout, `mine `, 0)---%%\nf()", "mine a"},

@@ -60,7 +60,11 @@ func exerciseCalled(call *ast.CallExpr, imports []Import, packages Packages) str
 	}
 	paths := packages.Named(id.Name)
 	for _, i := range imports {
-		if i.Local() == id.Name {
+		if i.Local() != id.Name {
+			continue
+		}
+		// Another cell's import of this name does not count if the package has nothing to check with.
+		if pkg, _ := packages.Import(i.Path); pkg == nil || pkg.Scope().Lookup("Check") != nil || pkg.Scope().Lookup("Exercise") != nil {
 			paths = []string{i.Path}
 		}
 	}

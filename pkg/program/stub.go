@@ -14,6 +14,8 @@ import (
 // maxStubs bounds how often one submission is compiled again.
 const maxStubs = 20
 
+const stubbed = "replaced by its stub"
+
 const stubBody = ` panic("not implemented") }`
 
 // Stubs replaces what does not compile in a submission's answer cells, so that the
@@ -67,6 +69,12 @@ func (s *Stubs) Replace(cell, line int, complaint string) bool {
 	if cell == 0 || i < 0 || len(s.Notes) >= maxStubs {
 		return false
 	}
+	if u, name := hiding(s.Cells, i, line); u != nil {
+		last, _ := u.at(u.text)
+		s.Cells[s.index(u.Cell.Number)].write(u.Line-1, last, "")
+		s.Notes = append(s.Notes, fmt.Sprintf("`%s`, from cell [%d], hides the `%[1]s` that %[3]s needs, so it was left out for the checks. Give it another name.", name, u.Cell.Number, Place(cell, line)))
+		return true
+	}
 	c := Read(cell, s.Cells[i].Source)
 	units := c.Units
 	if !s.Cells[i].Solution {
@@ -103,12 +111,14 @@ func (s *Stubs) index(cell int) int {
 // replace stubs or empties a cell's lines from index from up to, but not including, to.
 func (s *Stubs) replace(c *GradedCell, from, to int, subject string, why Problem) {
 	text := strings.Join(linesOf(c.Source)[from:to], "\n")
-	stub, fate := stubOf(text), "replaced by its stub"
+	stub, fate := stubOf(text), stubbed
 	if stub == "" || !c.Solution || stub == strings.TrimRight(text, "\n") { // the mistake is not in the body of an answer
 		stub, fate = "", "left out"
 	}
 	c.write(from, to, stub)
-	s.Notes = append(s.Notes, fmt.Sprintf("%s, from cell [%d], does not compile, so it was %s for the checks. %s", subject, c.Number, fate, why.Sentence()))
+	start := fmt.Sprintf("%s, from cell [%d], does not compile, so it was ", subject, c.Number)
+	s.Notes = slices.DeleteFunc(s.Notes, func(note string) bool { return subject[0] == '`' && strings.HasPrefix(note, start+stubbed) }) // its stub has failed too
+	s.Notes = append(s.Notes, start+fate+" for the checks. "+why.Sentence())
 }
 
 // write puts text in place of some lines, and keeps the numbers of all others.
@@ -194,6 +204,9 @@ func firstComplaint(packages Packages, code []byte) (first Problem, found bool) 
 		return first, false
 	}
 	e := slices.MinFunc(all, func(a, b types.Error) int { return cmp.Compare(a.Pos, b.Pos) })
+	if i := slices.IndexFunc(all, func(e types.Error) bool { return strings.HasPrefix(e.Msg, "field and method with the same name") }); i >= 0 {
+		e = all[i] // it causes an error wherever the field is used
+	}
 	at := files.Position(e.Pos)
 	first.Line = at.Line
 	first.Message, _, _ = strings.Cut(e.Msg, "\n")
