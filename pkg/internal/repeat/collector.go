@@ -97,11 +97,11 @@ func (c *collector) close() error {
 	return c.err
 }
 
-// stderr returns what the program has written to standard error.
-func (c *collector) stderr() string {
+// printed returns what the program has written to a stream.
+func (c *collector) printed(stream string) string {
 	var text strings.Builder
 	for _, output := range c.outputs {
-		if output["name"] == "stderr" {
+		if output["name"] == stream {
 			text.WriteString(output["text"].(string))
 		}
 	}

@@ -210,8 +210,14 @@ func (p Program) explain(err error, out *collector) string {
 		return "The run was interrupted."
 	}
 	failure := program.AsFailure(err)
-	if stderr := strings.TrimSpace(strings.TrimPrefix(out.stderr(), strings.Join(p.Notes, "\n"))); failure.Name == "exit" && stderr != "" {
+	if failure.Name != "exit" {
+		return failure.Text
+	}
+	if stderr := strings.TrimSpace(strings.TrimPrefix(out.printed("stderr"), strings.Join(p.Notes, "\n"))); stderr != "" {
 		return stderr
+	}
+	if stdout := out.printed("stdout"); stdout != "" { // its last line may say why
+		return stdout[strings.LastIndexByte(stdout, '\n')+1:] + "\n" + failure.Text
 	}
 	return failure.Text
 }

@@ -143,7 +143,7 @@ func checkViews(t *testing.T, lab *Lab, reload func(path string) *Page) {
 			page, views, reloaded = reload(page.path), 1, true
 			wanted = func(v viewState) bool { return slices.Equal(v.Texts, before.Texts) }
 			if lab.inBrowser() { // the page restores its views
-				views = max(evaluate[int](page, `[...shell.widgets("main")].filter(w => w.context || w.hasClass("jp-LinkedOutputView")).length`), 1)
+				awaited[bool](lab, "close the other views", `jupyterapp.restored.then(() => ([...shell.widgets("main")].forEach(w => w === panel || w.dispose()), true))`)
 			}
 		default:
 			if views < 4 {
@@ -160,6 +160,9 @@ func checkViews(t *testing.T, lab *Lab, reload func(path string) *Page) {
 		shown = page.agreement(views, fmt.Sprintf("step %d, %s", i+1, step), wanted)
 	}
 	page.Screenshot("views")
+	awaited[bool](lab, "restart the kernel", `panel.sessionContext.restartKernel().then(() => true)`)
+	lab.click("the other network", outputAreas+`[0].querySelector("label:not(:has(:checked))")`)
+	lab.until(time.Minute, "see the offer in every view", outputAreas+`.every(area => area.querySelector(".faultline-message button"))`)
 }
 
 // runThroughOffer changes the network of a cell that has not been run, and accepts the offer to run it.
@@ -214,6 +217,12 @@ fmt.Println("of", n, "crashed", f, "late", late)`,
 	lab.click("Crash", `[...`+inView+`.querySelectorAll("button")].find(b => b.textContent.includes("Crash"))`)
 	lab.until(time.Minute, "see the crash in the output view", inView+`.querySelector('[data-life="down"]')`)
 	page.Screenshot("output-view")
+
+	page.Type(3, "")
+	page.Type(1, "%%\nfmt.Println(Note{})")
+	if shown := page.Run(1); !strings.Contains(shown, "undefined: Note") {
+		t.Errorf("after its cell was emptied, a type gives %q", shown)
+	}
 
 	page.Run(2)
 	lab.hands().Drag(slider(2, "loss"), 0.2, 1, 2)

@@ -86,8 +86,11 @@ export class ControlView {
     this.#cell = cell;
     node.classList.add("faultline-control");
     node.addEventListener("faultline-chosen", (event) => {
-      const option = this.#cell()?.chosen.get(this.#label);
-      if (/** @type {CustomEvent} */ (event).detail === this.#label && option !== undefined) this.#set(option);
+      const { label, option, work } = /** @type {CustomEvent} */ (event).detail,
+        live = this.#cell();
+      if (label !== this.#label || !live) return;
+      this.#set(option);
+      this.#report(work, live);
     });
     node.addEventListener("pointerdown", ({ target }) => {
       if (/** @type {Element} */ (target).matches('[type="range"]')) this.#cell()?.hold(this.#label, released());
@@ -149,7 +152,7 @@ export class ControlView {
   async #choose(label, option) {
     const cell = this.#cell();
     if (!cell) return this.#say("Controls work only in a notebook's cell.");
-    await this.#report(cell.choose(label, option), cell);
+    await cell.choose(label, option).catch(() => {}); // every view of the control reports the failure
   }
 
   /** @type {(work: Promise<void>, cell: LiveCell) => Promise<void>} */

@@ -65,15 +65,16 @@ export class LiveCell {
   }
 
   /**
-   * Moves a control in all views of the cell, and runs the program with the new value.
+   * Moves a control in all views of the cell, and runs the program with the new value. Each view reports a failure.
    * @type {(label: string, option: string) => Promise<void>}
    */
   choose(label, option) {
     this.chosen.set(label, option);
+    const work = this.update();
     for (const area of this.#cell.areas())
       for (const control of area.querySelectorAll(".faultline-control"))
-        control.dispatchEvent(new CustomEvent("faultline-chosen", { detail: label }));
-    return this.update();
+        control.dispatchEvent(new CustomEvent("faultline-chosen", { detail: { label, option, work } }));
+    return work;
   }
 
   /** Runs the program with the chosen values, and replaces the cell's outputs. */

@@ -39,6 +39,13 @@ export const sendCells = (notebook) => {
       const { model } = notebook.context;
       return request(content, dispose, {
         ...metadata,
+        // JupyterLab never runs an empty cell or a text, so the kernel would keep what such a cell used to declare.
+        deletedCells: [
+          ...[metadata.deletedCells ?? []].flat(),
+          ...[...model.cells]
+            .filter((cell) => !isCodeCellModel(cell) || !cell.sharedModel.getSource().trim())
+            .map(({ id }) => id),
+        ],
         ...(model.getMetadata("faultline")?.exercise
           ? { faultlineNotebook: cellsOf(notebook) }
           : { faultlineOrder: [...model.cells].filter(isCodeCellModel).map(({ id }) => id) }),
