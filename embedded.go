@@ -672,6 +672,7 @@ import "embed"
 //go:embed pkg/game/auto.go
 //go:embed pkg/game/cluster.go
 //go:embed pkg/game/cluster_chain.go
+//go:embed pkg/game/cluster_goal.go
 //go:embed pkg/game/cluster_stake.go
 //go:embed pkg/game/cluster_store.go
 //go:embed pkg/game/counterexample.go
@@ -750,6 +751,7 @@ import "embed"
 //go:embed pkg/internal/cluster/fields/text.go
 //go:embed pkg/internal/cluster/fields/tree.go
 //go:embed pkg/internal/cluster/follow.go
+//go:embed pkg/internal/cluster/goal.go
 //go:embed pkg/internal/cluster/layout.go
 //go:embed pkg/internal/cluster/move/move.go
 //go:embed pkg/internal/cluster/observe.go
@@ -760,6 +762,7 @@ import "embed"
 //go:embed pkg/internal/cluster/recorder.go
 //go:embed pkg/internal/cluster/recording.go
 //go:embed pkg/internal/cluster/save.go
+//go:embed pkg/internal/cluster/scene.go
 //go:embed pkg/internal/cluster/serve.go
 //go:embed pkg/internal/cluster/still.go
 //go:embed pkg/internal/cluster/words.go
@@ -823,6 +826,7 @@ import "embed"
 //go:embed pkg/internal/reader/markdown.go
 //go:embed pkg/internal/reader/outline.go
 //go:embed pkg/internal/reader/outputs.go
+//go:embed pkg/internal/reader/preview.png
 //go:embed pkg/internal/reader/quiz.go
 //go:embed pkg/internal/reader/reader.go
 //go:embed pkg/internal/reader/reveal.json
@@ -911,7 +915,9 @@ import "embed"
 //go:embed pkg/lesson/cards/render.go
 //go:embed pkg/lesson/council/council.go
 //go:embed pkg/lesson/council/scenes.go
+//go:embed pkg/lesson/extras.go
 //go:embed pkg/lesson/latest.go
+//go:embed pkg/lesson/ledger.go
 //go:embed pkg/lesson/lesson.go
 //go:embed pkg/lesson/many.go
 //go:embed pkg/lesson/measured/measured.go
@@ -941,11 +947,14 @@ import "embed"
 //go:embed pkg/nb/gonbui/gonbui.go
 //go:embed pkg/nb/gonum/canvas.go
 //go:embed pkg/nb/gonum/gonum.go
+//go:embed pkg/nb/guess.go
 //go:embed pkg/nb/log.go
 //go:embed pkg/nb/options.go
 //go:embed pkg/nb/page.go
 //go:embed pkg/nb/pipe.go
 //go:embed pkg/nb/pipe_js.go
+//go:embed pkg/nb/scene.go
+//go:embed pkg/nb/scene_still.go
 //go:embed pkg/nb/show.go
 //go:embed pkg/nb/stops.go
 //go:embed pkg/nb/table.go
@@ -1244,11 +1253,14 @@ import "embed"
 //go:embed pkg/web/src/components/cluster/inspector.js
 //go:embed pkg/web/src/components/cluster/labels.js
 //go:embed pkg/web/src/components/cluster/lists.js
+//go:embed pkg/web/src/components/cluster/partition.js
 //go:embed pkg/web/src/components/cluster/player.js
 //go:embed pkg/web/src/components/cluster/run.js
 //go:embed pkg/web/src/components/cluster/session.js
 //go:embed pkg/web/src/components/cluster/side.js
 //go:embed pkg/web/src/components/cluster/stage.js
+//go:embed pkg/web/src/components/cluster/swarm.js
+//go:embed pkg/web/src/components/cluster/terms.js
 //go:embed pkg/web/src/components/cluster/types.d.ts
 //go:embed pkg/web/src/components/cluster/units.js
 //go:embed pkg/web/src/components/cluster/viewer.css
@@ -1277,6 +1289,16 @@ import "embed"
 //go:embed pkg/web/src/components/quiz/form.js
 //go:embed pkg/web/src/components/quiz/style.css
 //go:embed pkg/web/src/components/quiz/verdict.js
+//go:embed pkg/web/src/components/scene/cast.js
+//go:embed pkg/web/src/components/scene/chains.js
+//go:embed pkg/web/src/components/scene/chart.js
+//go:embed pkg/web/src/components/scene/play.js
+//go:embed pkg/web/src/components/scene/scene.css
+//go:embed pkg/web/src/components/scene/scene.js
+//go:embed pkg/web/src/components/scene/stage.js
+//go:embed pkg/web/src/components/scene/story.js
+//go:embed pkg/web/src/components/scene/touch.js
+//go:embed pkg/web/src/components/scene/types.d.ts
 //go:embed pkg/web/src/dom.js
 //go:embed pkg/web/src/errors.js
 //go:embed pkg/web/src/globals.d.ts
@@ -1302,6 +1324,7 @@ import "embed"
 //go:embed pkg/web/src/hosts/pages/page.js
 //go:embed pkg/web/src/hosts/pages/paginate.js
 //go:embed pkg/web/src/hosts/pages/programs.js
+//go:embed pkg/web/src/hosts/pages/progress.js
 //go:embed pkg/web/src/hosts/pages/quiz.js
 //go:embed pkg/web/src/hosts/pages/search.js
 //go:embed pkg/web/src/hosts/pages/slides.css

@@ -35,9 +35,8 @@ func wantGenerated(t *testing.T, file, content string) {
 	}
 }
 
-// TestReadmeAnimation records five Raft servers whose leader crashes, and draws the recording.
-// The home page plays the same recording.
-func TestReadmeAnimation(t *testing.T) {
+// TestHomeRecording records five Raft servers whose leader crashes, for the home page.
+func TestHomeRecording(t *testing.T) {
 	const ms = time.Millisecond
 	const crash, restart, end = 330 * ms, 750 * ms, 930 * ms
 	setup, err := game.Find("raft")
@@ -67,11 +66,6 @@ func TestReadmeAnimation(t *testing.T) {
 	if last := leaders(r); len(last) != 1 || slices.Equal(last, first) {
 		t.Fatalf("the run ends with the leaders %v, which its title does not describe: choose another seed", last)
 	}
-	svg := animate(r)
-	if most := 64 << 10; len(svg) > most {
-		t.Errorf("the animation has %d bytes, more than %d", len(svg), most)
-	}
-	wantGenerated(t, "testdata/readme.svg", svg)
 	r.Paused = false
 	recording, err := json.Marshal(r)
 	if err != nil {
@@ -82,9 +76,17 @@ func TestReadmeAnimation(t *testing.T) {
 
 // leaders returns the processes whose status is "leader" at the end of a recording.
 func leaders(r *cluster.Recording) (ids []sim.ID) {
-	for id := range sim.ID(len(r.Processes)) {
-		if all := phasesOf(r, id); all[len(all)-1].status == "leader" {
-			ids = append(ids, id)
+	leads := make([]bool, len(r.Processes))
+	for _, f := range r.Frames {
+		for _, s := range f.States {
+			if s.Status != nil || s.Life == "down" {
+				leads[s.Process] = s.Life != "down" && r.Texts[*s.Status] == "leader"
+			}
+		}
+	}
+	for id, is := range leads {
+		if is {
+			ids = append(ids, sim.ID(id))
 		}
 	}
 	return ids

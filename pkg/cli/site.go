@@ -5,6 +5,8 @@ package cli
 import (
 	"errors"
 	"fmt"
+	"net/url"
+	"strings"
 
 	"github.com/spf13/cobra"
 
@@ -13,7 +15,7 @@ import (
 
 func newSite() *cobra.Command {
 	var only []string
-	var courseFile string
+	var courseFile, address string
 	var noPages bool
 	cmd := &cobra.Command{
 		Use:   "site DIR",
@@ -25,6 +27,9 @@ It also writes every lesson as a plain web page with its results, and the tour a
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 || args[0] == "" {
 				return errors.New("site needs the name of one new folder: go run . site ../site")
+			}
+			if u, err := url.Parse(address); address != "" && (err != nil || u.Scheme != "https" && u.Scheme != "http" || u.Host == "" || strings.ContainsAny(address, "?#")) {
+				return fmt.Errorf("--address is %q: give the web address of the site's folder, such as https://example.org/course/", address)
 			}
 			return nil
 		},
@@ -54,7 +59,7 @@ It also writes every lesson as a plain web page with its results, and the tour a
 			if !cmd.Flags().Changed("no-pages") {
 				noPages = plan.NoPages
 			}
-			size, err := site.Build(cmd.Context(), h, args[0], site.Class{Exercises: exercises, Points: here.points(), NoPages: noPages}, out)
+			size, err := site.Build(cmd.Context(), h, args[0], site.Class{Exercises: exercises, Points: here.points(), NoPages: noPages, Address: address}, out)
 			if err != nil {
 				return err
 			}
@@ -69,6 +74,7 @@ It also writes every lesson as a plain web page with its results, and the tour a
 	}
 	cmd.Flags().StringSliceVar(&only, "only", nil, "the exercises that the class gets, such as 03a,04b,10a (default: those of the course file, or all)")
 	cmd.Flags().BoolVar(&noPages, "no-pages", false, "leave out the lessons' pages and the slides, so that students see a result only by running its cell")
+	cmd.Flags().StringVar(&address, "address", "", "where the site will be served, such as https://example.org/course/, so that previews of links to it find their picture")
 	addCourseFlag(cmd, &courseFile)
 	return cmd
 }

@@ -16,7 +16,8 @@ import (
 
 // ClusterOptions changes what Cluster shows. Every field is optional.
 type ClusterOptions struct {
-	// Title and Goal replace the protocol's own.
+	// Title and Goal replace the protocol's own. A Goal of your own is reached when
+	// the reader's moves cause a property to be violated.
 	Title, Goal string
 	// Servers is the number of servers of "raft", "paxos" or "nakamoto". Zero: 5.
 	// It is also the number of validators of "casper", where zero means 10.
@@ -56,9 +57,11 @@ func Cluster(name string, options ...ClusterOptions) {
 // exhibit is a protocol as a cluster shows it.
 type exhibit struct {
 	name    string
-	spec    cluster.Spec // without NewNode, Judge, Picture, Save and Test
+	spec    cluster.Spec // without NewNode, Picture, Save and Test
 	newNode func(sim.ID) sim.Node
 	judge   func(*sim.World) []check.Verdict
+	// goal, if not nil, returns the Goal and the Reached of the spec, depending on the option Hold.
+	goal func(held bool) (string, func(*sim.World) bool)
 	// picture is given the latest node of each process, which outlives a crash.
 	picture func(w *sim.World, nodes []sim.Node) (key string, draw func() ([]byte, error))
 }
@@ -98,6 +101,11 @@ func clusterSpec(name string, options ...ClusterOptions) (cluster.Spec, error) {
 		return cluster.Spec{}, err
 	}
 	spec := e.spec
+	if spec.NeedsMove = true; o.Goal != "" {
+		spec.Reached = nil
+	} else if e.goal != nil {
+		spec.Goal, spec.Reached = e.goal(o.Hold)
+	}
 	spec.Title, spec.Goal, spec.Duration = cmp.Or(o.Title, spec.Title), cmp.Or(o.Goal, spec.Goal), cmp.Or(o.Duration, spec.Duration)
 	spec.At, spec.Paused, spec.Hold = o.At, o.Paused, o.Hold
 	if latency := o.Link.Latency; latency.Kind == sim.LawConstant && latency.Least() == 0 {

@@ -35,8 +35,10 @@ func stakeExhibit(validators int) exhibit {
 		},
 		spec: cluster.Spec{
 			Config: network, Title: o.Title, Duration: 4 * stake.Epoch, Label: o.Label, Kind: o.Kind, Caption: o.Caption,
-			Goal: "Partition the validators, and see which side still finalises. Then try to make two of them finalise conflicting checkpoints. " +
-				"You should fail, because all of them are honest.",
+			Goal:    o.Goal + " Then try to make two of them finalise conflicting checkpoints. You should fail, because all of them are honest.",
+			Reached: o.Reached,
+			// Progress is shown, but a saved run that lacks it does not fail.
+			Judge: []func(*sim.World) []cluster.Verdict{cluster.Property(o.Properties[1].Name, o.Properties[1].Check)},
 		},
 	}
 }

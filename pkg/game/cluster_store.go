@@ -56,6 +56,7 @@ func (s Setup) exhibit() exhibit {
 	servers, clients := s.processes()
 	e := exhibit{
 		name:  s.Name,
+		goal:  s.clusterGoal,
 		judge: func(w *sim.World) []check.Verdict { return s.Service.Now(w, Say) },
 		newNode: func(id sim.ID) sim.Node {
 			if int(id) < servers {
@@ -65,8 +66,11 @@ func (s Setup) exhibit() exhibit {
 		},
 		spec: cluster.Spec{
 			Config: sim.Config{Nodes: servers, Clients: clients, Link: sim.Link{Latency: sim.Uniform(10*time.Millisecond, 18*time.Millisecond)}},
-			Title:  s.title(), Goal: s.clusterGoal(), Label: clusterLabel, Caption: s.caption,
+			Title:  s.title(), Label: clusterLabel, Caption: s.caption,
 		},
+	}
+	if s.Protocol() == "raft" { // red and green are left for outcomes
+		e.spec.Colors = map[string]string{"AppendEntriesReply": "pink", "Request": "teal", "Forward": "gold", "Reply": "grey", "Ask": "grey"}
 	}
 	if !s.restarts() {
 		e.spec.NoRestart = noRestart
@@ -87,13 +91,6 @@ func (s Setup) title() string {
 		return fmt.Sprintf("%s with the bug “%s”", title, mutant)
 	}
 	return title
-}
-
-func (s Setup) clusterGoal() string {
-	if s.Story == "" {
-		return fmt.Sprintf("Try to %s. You should fail, because this protocol is correct.", s.aim())
-	}
-	return fmt.Sprintf("Your goal: %s. The bug: %s", s.aim(), s.Story)
 }
 
 func clusterLabel(value any) string {

@@ -29,8 +29,11 @@ func TestEveryGameOpensInACluster(t *testing.T) {
 			t.Errorf("%s does not open: %s %+v", name, answer.Error, r)
 			continue
 		}
-		if r.Title == "" || !strings.Contains(r.Goal, "make ") && name != "nakamoto" || len(r.Flights) == 0 {
+		if r.Title == "" || r.Goal == "" || len(r.Flights) == 0 {
 			t.Errorf("%s has the title %q, the goal %q and %d messages", name, r.Title, r.Goal, len(r.Flights))
+		}
+		if r.Reached == nil || *r.Reached >= 0 {
+			t.Errorf("the goal of %s has no condition, or is reached without a move", name)
 		}
 		judged := false
 		for _, f := range r.Frames {

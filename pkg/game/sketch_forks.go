@@ -87,9 +87,9 @@ func drawForks(tree []*placedBlock, byID map[nakamoto.ID]*placedBlock) *sketch {
 	}
 	const legend = "Blue: Bob is paid. Orange: Carol. Dashed: abandoned."
 	s := newSketch(top+row*lanes+18, "The fork tree. "+legend)
-	s.text(sketchWidth/2, top+row*lanes+6, 12, softColour, legend, 80)
+	s.text(sketchWidth/2, top+row*lanes+6, 13, softColour, legend, 80)
 	for i := range columns {
-		s.text(left+i*column+width/2, top-13, 12, softColour, fmt.Sprint(first+i), 6)
+		s.text(left+i*column+width/2, top-13, 13, softColour, fmt.Sprint(first+i), 6)
 	}
 	colours := map[nakamoto.Account]string{alice: palette.Grey.Hex(), bob: palette.Styles[0].Hex(), carol: palette.Styles[1].Hex()}
 	for _, b := range tree {
@@ -102,12 +102,12 @@ func drawForks(tree []*placedBlock, byID map[nakamoto.ID]*placedBlock) *sketch {
 		if b.paid {
 			s.text(x+width/2, y+height/2, 13, inkColour, accountNames[b.owner], 5)
 		} else {
-			s.text(x+width/2, y+height/2, 12, softColour, shortID(b.ID), 4)
+			s.text(x+width/2, y+height/2, 13, softColour, shortID(b.ID), 4)
 		}
 		if miners := strings.Join(b.miners, " "); len(b.miners) > 2 {
-			s.text(x+width/2, y+height+9, 11, inkColour, fmt.Sprint("▲ ", len(b.miners), " miners"), 20)
+			s.text(x+width/2, y+height+9, 13, inkColour, fmt.Sprint("▲ ", len(b.miners), " miners"), 20)
 		} else if miners != "" {
-			s.text(x+width/2, y+height+9, 11, inkColour, "▲ "+miners, 20)
+			s.text(x+width/2, y+height+9, 13, inkColour, "▲ "+miners, 20)
 		}
 	}
 	return s

@@ -74,31 +74,38 @@ func entryAt(l chart.Log, index int) chart.LogEntry {
 	return chart.LogEntry{}
 }
 
+// termColour returns the colour that the viewer's stage gives a term (components/cluster/terms.js).
+func termColour(term int) string {
+	names := []string{"blue", "orange", "purple", "teal", "pink", "gold"}
+	style, _ := palette.Named(names[max(term-1, 0)%len(names)])
+	return style.Hex()
+}
+
 // drawLogs draws the last indices of the logs, one row for each server.
 func drawLogs(logs []chart.Log, legend string) *sketch {
-	const columns, left, top, width, row = 6, 34, 22, 54, 31
+	const columns, left, top, width, row = 6, 34, 22, 54, 38
 	last := columns
 	for _, l := range logs {
 		last = max(last, l.First+len(l.Entries)-1)
 	}
 	s := newSketch(top+row*len(logs)+22, legend)
-	s.text(sketchWidth/2, top+row*len(logs)+9, 12, softColour, legend, 80)
+	s.text(sketchWidth/2, top+row*len(logs)+9, 13, softColour, legend, 80)
 	for column := range columns {
 		index, x := last-columns+1+column, left+column*width
-		s.text(x+width/2-1, top-10, 12, softColour, fmt.Sprint(index), 8)
+		s.text(x+width/2-1, top-10, 13, softColour, fmt.Sprint(index), 8)
 		for id, l := range logs {
 			y, e := top+row*id, entryAt(l, index)
 			if column == 0 {
 				s.text(left/2, y+row/2-2, 14, inkColour, fmt.Sprint("n", id), 4)
 			}
 			if index < l.First {
-				s.text(x+width/2-1, y+row/2-2, 11, softColour, "snapshot", 8)
+				s.text(x+width/2-1, y+row/2-2, 13, softColour, "snapshot", 8)
 			}
 			if e.Command == "" {
 				continue
 			}
 			committed := index <= l.Committed
-			colour, tip := palette.Styles[max(e.Term-1, 0)%7].Hex(), fmt.Sprintf("n%d, index %d: %s", id, index, e.Command)
+			colour, tip := termColour(e.Term), fmt.Sprintf("n%d, index %d: %s", id, index, e.Command)
 			if committed && slices.ContainsFunc(logs, func(other chart.Log) bool {
 				theirs := entryAt(other, index).Command
 				return index <= other.Committed && theirs != "" && theirs != e.Command
@@ -109,9 +116,9 @@ func drawLogs(logs []chart.Log, legend string) *sketch {
 			}
 			s.box(x, y, width-3, row-4, colour, committed, tip)
 			if e.Term > 0 {
-				s.text(x+7, y+7, 10, inkColour, fmt.Sprint(e.Term), 3)
+				s.text(x+11, y+9, 13, colour, fmt.Sprint(e.Term), 3)
 			}
-			s.text(x+width/2+2, y+row/2+1, 13, inkColour, e.Command, 6)
+			s.text(x+width/2, y+row/2+4, 13, inkColour, e.Command, 6)
 		}
 	}
 	return s

@@ -22,6 +22,10 @@ import (
 type ClusterOptions struct {
 	// Title is the headline, and Goal tells the reader what to try.
 	Title, Goal string
+	// Reached reports whether the Goal is reached at this moment. From the first such moment
+	// on, the cluster says "Goal reached". If it is nil, the goal is reached when the reader's
+	// moves cause a property to be violated.
+	Reached func(w *sim.World) bool
 	// Duration is how much of the run is shown at first; the reader can continue beyond it.
 	// The default is about 400 events, or 10 seconds if that is shorter.
 	Duration time.Duration
@@ -108,8 +112,11 @@ func clusterSpec(c sim.Config, newNode func(sim.ID) sim.Node, options []ClusterO
 	} else if len(options) == 1 {
 		o = options[0]
 	}
+	if o.Reached != nil && o.Goal == "" {
+		return cluster.Spec{}, fmt.Errorf("the option Reached needs a Goal, which tells the reader what to try")
+	}
 	spec := cluster.Spec{
-		Config: c, NewNode: newNode, Prints: true, Title: o.Title, Goal: o.Goal, Duration: o.Duration, At: o.At,
+		Config: c, NewNode: newNode, Prints: true, Title: o.Title, Goal: o.Goal, Reached: o.Reached, Duration: o.Duration, At: o.At,
 		Paused: o.Paused, Hold: o.Hold, Caption: o.Caption, Kind: o.Kind, Label: o.Label, Colors: o.Colors,
 	}
 	for _, kind := range slices.Sorted(maps.Keys(o.Colors)) {

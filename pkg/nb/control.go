@@ -77,6 +77,7 @@ type control struct {
 var (
 	choosing sync.Mutex
 	controls = map[string]control{} // by label, with their initial values
+	resolved []control              // in the order in which they were shown, with the reader's values
 )
 
 // resolve returns the control with the reader's value. It shows the control the first
@@ -100,10 +101,17 @@ func resolve(c control, nearest func(option string) (int, bool)) control {
 		c.Chosen = c.find(option, nearest)
 	}
 	if !shown {
+		resolved = append(resolved, c)
 		data, _ := json.Marshal(c) // strings and an int cannot fail
 		send(Output{live.ControlMIME: string(data), "text/plain": c.text()})
 	}
 	return c
+}
+
+func shownControls() []control {
+	choosing.Lock()
+	defer choosing.Unlock()
+	return slices.Clone(resolved)
 }
 
 // find returns the index of the reader's option. Its text may be gone, because the options

@@ -23,6 +23,8 @@ type Class struct {
 	Points    release.Points
 	// NoPages leaves out the lessons' pages and the slides, which contain the results of all experiments.
 	NoPages bool
+	// Address, if not empty, is where the site will be served. Link previews need it to find their picture.
+	Address string
 }
 
 // listedExercise is what the buttons of the page know of an exercise.

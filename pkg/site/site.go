@@ -98,7 +98,7 @@ func writeLite(ctx context.Context, h jupyter.Home, dir string, class Class) err
 // writePages writes the lessons' pages, and replaces JupyterLite's root page, which only
 // redirects to the lab. If reveal.js cannot be downloaded, it leaves out the slides and says so.
 func writePages(ctx context.Context, h jupyter.Home, dir string, class Class, out io.Writer) (err error) {
-	pages := reader.Site{Home: h, Lab: os.DirFS(filepath.Join(dir, "files")), RootOnly: class.NoPages}
+	pages := reader.Site{Home: h, Lab: os.DirFS(filepath.Join(dir, "files")), RootOnly: class.NoPages, Address: class.Address}
 	if !class.NoPages {
 		if pages.Reveal, err = reader.Reveal(ctx, h); err != nil {
 			fmt.Fprintln(out, "The site will have no slides:", err)

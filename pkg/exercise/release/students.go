@@ -17,7 +17,7 @@ import (
 // handedOut is what of a clone students get; within it, bundle.IsPublic decides.
 var handedOut = []string{
 	".devcontainer", ".dockerignore", ".gitignore", "Dockerfile", "LICENSE", "README.md", bundle.ListFile, "go.mod", "go.sum", "main.go", "requirements.txt",
-	"notebooks", "pkg", "pkg/cli/testdata/readme.svg",
+	"notebooks", "pkg", "pkg/internal/reader/testdata/scene.gif",
 }
 
 // teachersPart is what students do not get of the README: the links to docs/,

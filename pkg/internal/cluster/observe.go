@@ -16,6 +16,7 @@ import (
 type watched struct {
 	fields, disk *fields.Tree
 	caption      string
+	waiting      bool  // for the answer to an operation
 	timers       []int // indices of Timers
 
 	// A disk can only be read with the name and the type of what it holds, which the
@@ -29,7 +30,8 @@ type watched struct {
 // observe records the changes to the processes that the events belong to, or to all.
 func (r *recorder) observe(events []sim.Event, all bool) {
 	for id := range sim.ID(len(r.watched)) {
-		if all || slices.ContainsFunc(events, func(e sim.Event) bool { return e.Node == id && e.Kind != sim.EventDrop }) {
+		changed := all || slices.ContainsFunc(events, func(e sim.Event) bool { return e.Node == id && e.Kind != sim.EventDrop })
+		if changed && !r.isScene { // a scene shows no fields or disks
 			r.readFields(id)
 			r.readDisk(id)
 		}
@@ -46,6 +48,9 @@ func (r *recorder) observe(events []sim.Event, all bool) {
 	}
 	if len(events) > 0 || all {
 		r.judge()
+	}
+	if r.interactive {
+		r.judgeGoal()
 	}
 }
 

@@ -29,11 +29,15 @@ type recorder struct {
 	draws, drawFrom int
 	drawAt          time.Duration
 	onlyPictures    bool
+	isScene         bool
+	interactive     bool     // the reader can make moves, so the goal and the clients are followed
 	knownKinds      []string // see Question.Kinds
 
+	director   director
 	world      *sim.World
 	watched    []watched
 	verdicts   []Verdict
+	goalFailed bool // Spec.Reached has panicked
 	capture    *prints.Capture
 	steps      int
 	begun      uint64 // World.Steps after the previous step
@@ -140,6 +144,9 @@ func (r *recorder) take(events []sim.Event) {
 		}
 		r.add(e)
 		r.followDisk(e)
+		if r.interactive {
+			r.followClient(e)
+		}
 		r.previous = e
 	}
 	r.steps++
@@ -158,6 +165,9 @@ func (r *recorder) take(events []sim.Event) {
 	r.endPrints(r.last())
 	if !r.onlyPictures {
 		r.observe(events, all)
+	}
+	if r.isScene {
+		r.direct(events)
 	}
 	r.draw()
 }

@@ -36,6 +36,11 @@ type Spec struct {
 	Kind, Label func(any) string
 	Colors      map[string]string // names of palette styles, by kind
 
+	// Reached is the condition of the Goal. Nil: a verdict of Judge is violated, and NeedsMove applies.
+	Reached func(*sim.World) bool
+	// NeedsMove says that the goal does not count if it is reached without the reader's moves.
+	NeedsMove bool
+
 	// Picture returns a function that draws the picture of this moment as SVG, or nil
 	// if there is none. A key that is not empty identifies the picture, so that it
 	// is drawn only once.
@@ -45,6 +50,9 @@ type Spec struct {
 	State func(sim.ID) any
 	// Decode describes a stored value of a type that this program does not have, or returns nil.
 	Decode func(sim.Opaque) fields.Description
+
+	// Script, if not nil, lets the run be asked for as a scene.
+	Script *Script
 
 	// Failure is marked, and the viewer opens there.
 	Failure *Failure
@@ -117,6 +125,10 @@ type Recording struct {
 	Failure *Failure      `json:"failure,omitempty"`
 	Traced  bool          `json:"traced,omitempty"` // it was made from a trace, and has no fields
 
+	// Reached is the frame in which the goal is reached, or -1. It is nil if the goal has no condition.
+	Reached *int `json:"reached,omitempty"`
+
+	Scene    *Scene    `json:"scene,omitempty"`
 	Pictures *Pictures `json:"pictures,omitempty"`
 	Controls *Controls `json:"controls,omitempty"` // nil: the reader cannot make moves
 }
@@ -177,6 +189,8 @@ type State struct {
 	Disk    [][2]int `json:"disk,omitempty"`
 	// Unsynced, if not nil, lists the keys and logs with writes that a crash may lose.
 	Unsynced *[]string `json:"unsynced,omitempty"`
+	// Waiting, if not nil, says whether the process has output a sim.Invoke since its last sim.Return.
+	Waiting *bool `json:"waiting,omitempty"`
 }
 
 // Flight is one copy of a message.

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -18,7 +19,7 @@ const defaultDelay = 10 * time.Millisecond
 // Question is what the viewer asks about the run with the reader's moves.
 type Question struct {
 	// Want is empty for a recording, "pictures" for only the pictures from Frame on,
-	// and "save" for the run up to Until as a file and as a test.
+	// "scene" for a recording with a Scene, and "save" for the run up to Until as a file and as a test.
 	Want  string        `json:"want,omitempty"`
 	Moves []Move        `json:"moves,omitempty"`
 	Until time.Duration `json:"until,omitempty"` // zero: the Spec's duration, or some time after At
@@ -47,14 +48,7 @@ type Answer struct {
 // cluster's viewer, Serve answers and ends the program. Otherwise it returns the
 // output to show, by media type, which is nil if nobody would see it.
 func Serve(spec Spec) (map[string]string, error) {
-	key := live.Key("cluster")
-	if data, asked := live.Question(key); asked {
-		var q Question
-		if err := json.Unmarshal(data, &q); err != nil {
-			live.Answer(Answer{Error: "The viewer's question cannot be read: " + err.Error()})
-		}
-		live.Answer(spec.Answer(q))
-	}
+	key := spec.answerIfAsked("cluster")
 	if live.Asked() {
 		return nil, nil
 	}
@@ -77,17 +71,37 @@ func Serve(spec Spec) (map[string]string, error) {
 	return r.forms(map[string]string{"key": key}), nil
 }
 
+// answerIfAsked returns the key of this kind of viewer. If the program was started to
+// answer that viewer, it answers and ends the program.
+func (s Spec) answerIfAsked(kind string) (key string) {
+	key = live.Key(kind)
+	if data, asked := live.Question(key); asked {
+		var q Question
+		if err := json.Unmarshal(data, &q); err != nil {
+			live.Answer(Answer{Error: "The viewer's question cannot be read: " + err.Error()})
+		}
+		live.Answer(s.Answer(q))
+	}
+	return key
+}
+
 // Answer answers one question of the viewer.
 func (s Spec) Answer(q Question) Answer {
 	r, err := s.recorder(q)
 	if err == nil {
-		r.onlyPictures = q.Want == "pictures"
+		r.onlyPictures, r.interactive = q.Want == "pictures", q.Want == ""
 		err = r.run()
 	}
 	if err != nil {
 		return Answer{Error: err.Error()}
 	}
 	switch q.Want {
+	case "scene":
+		scene, err := r.scene()
+		if err != nil {
+			return Answer{Error: err.Error()}
+		}
+		return Answer{Recording: scene}
 	case "pictures":
 		return Answer{Pictures: r.Pictures}
 	case "save":
@@ -97,6 +111,7 @@ func (s Spec) Answer(q Question) Answer {
 		}
 		return Answer{File: string(file), Test: r.test()}
 	}
+	r.concludeGoal()
 	r.Controls = &Controls{Requests: append([]Request{}, s.Requests...), NoRestart: s.NoRestart, Loss: s.Config.Link.Loss, Delay: r.typical, Hold: s.Hold}
 	if !hasLatency(s.Config) {
 		r.Notes = append(r.Notes, fmt.Sprintf("The Config gives the links no latency, so each message takes %v here.", defaultDelay))
@@ -122,6 +137,14 @@ func (s Spec) recorder(q Question) (*recorder, error) {
 		c.Link.Latency = sim.Constant(defaultDelay)
 	}
 	r := &recorder{spec: &s, until: q.Until, limit: MaxEvents, typical: typicalDelay(c), draws: 12, drawAt: q.At, knownKinds: q.Kinds}
+	if q.Want == "scene" {
+		if s.Script == nil {
+			return nil, errors.New("this cluster is not a scene")
+		}
+		label := s.Label
+		s.Label = func(message any) string { return cmp.Or(describe(label, message), unseen) }
+		r.isScene, r.limit = true, maxSceneEvents
+	}
 	if q.Want == "pictures" {
 		r.draws, r.drawFrom, r.drawAt = 60, q.Frame, 0
 	}
@@ -132,6 +155,9 @@ func (s Spec) recorder(q Question) (*recorder, error) {
 		r.until = s.Duration
 		if q.At > 0 || len(q.Moves) > 0 {
 			r.until = min(max(s.Duration, r.anchor+s.Duration/2), maxTime)
+		}
+		if s.Script != nil && len(q.Moves) > 0 { // a scene cannot be continued, so a move's effects need time to settle
+			r.until = min(r.anchor+2*s.Duration, maxTime)
 		}
 	}
 	if s.Hold {

@@ -15,7 +15,11 @@ import (
 const (
 	ControlMIME = "application/vnd.faultline.control+json"
 	ClusterMIME = "application/vnd.faultline.cluster+json"
+	SceneMIME   = "application/vnd.faultline.scene+json"
 )
+
+// MIMEs lists them.
+func MIMEs() []string { return []string{ControlMIME, ClusterMIME, SceneMIME} }
 
 // Variable is the environment variable that holds a repeat's Input as JSON. For an input that
 // is too long for that, it holds @ and the path of a file.

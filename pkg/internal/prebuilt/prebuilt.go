@@ -89,7 +89,7 @@ func Sources(ctx context.Context, h jupyter.Home, n *notebook.Notebook) (map[int
 // IsLive reports whether a cell's outputs include a control or a cluster.
 func IsLive(cell *notebook.Cell) bool {
 	return slices.ContainsFunc(cell.Outputs, func(o *notebook.Output) bool {
-		return o.Data[live.ControlMIME] != nil || o.Data[live.ClusterMIME] != nil
+		return slices.ContainsFunc(live.MIMEs(), func(mime string) bool { return o.Data[mime] != nil })
 	})
 }
 

@@ -5,13 +5,16 @@ package reader
 import (
 	"context"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
+	"log"
 	"net/http"
 	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -31,37 +34,83 @@ const (
 	patience = 2 * time.Minute
 )
 
-var pagesDir = os.Getenv("FAULTLINE_SITE")
+// scratch holds the pages that the tests write.
+var scratch string
 
 func TestMain(m *testing.M) {
-	m.Run()
-	if os.Getenv("FAULTLINE_SITE") == "" {
-		os.RemoveAll(pagesDir)
+	var err error
+	if scratch, err = os.MkdirTemp("", "pages ü *"); err != nil {
+		log.Fatal(err)
 	}
+	m.Run()
+	os.RemoveAll(scratch)
 }
 
-// builtPages writes the course's pages once for all tests, without JupyterLite, unless FAULTLINE_SITE names a site.
-var builtPages = sync.OnceValue(func() (err error) {
-	if pagesDir != "" {
-		return nil
+// course is a folder of pages, and the live cells of its tour.
+type course struct {
+	dir   string
+	cells []liveCell
+}
+
+// ours is the real course, without JupyterLite, unless FAULTLINE_SITE names a site.
+var ours = sync.OnceValues(func() (course, error) { return build("ours", "", os.Getenv("FAULTLINE_SITE")) })
+
+// folded is a course whose tour has text fields for guesses, folded results, plain controls and a
+// cluster, as an instructor's own tour may.
+var folded = sync.OnceValues(func() (course, error) {
+	tour, err := os.ReadFile("testdata/folded.ipynb")
+	if err != nil {
+		return course{}, err
 	}
+	path := filepath.Join(scratch, "sources", tourPath)
+	if err := errors.Join(os.MkdirAll(filepath.Dir(path), 0o755), os.WriteFile(path, tour, 0o644)); err != nil {
+		return course{}, err
+	}
+	return build("folded", filepath.Join(scratch, "sources"), "")
+})
+
+// build writes the pages of the course in a folder, unless they are in dir already.
+func build(name, folder, dir string) (c course, err error) {
+	ctx := context.Background()
 	h, err := jupyter.FindHere()
 	if err != nil {
-		return err
+		return c, err
 	}
 	site := Site{Home: h, Lab: os.DirFS(h.Root)}
-	if site.Reveal, err = Reveal(context.Background(), h); err != nil {
-		return err
+	if folder != "" {
+		site.Home = jupyter.Home{Root: h.Root, Folder: folder}
 	}
-	if pagesDir, err = os.MkdirTemp("", "pages ü *"); err != nil {
-		return err
+	tour, err := readLesson(site.Home, tourPath)
+	if err != nil {
+		return c, err
 	}
-	return WritePages(context.Background(), pagesDir, site)
-})
+	sources, err := prebuilt.Sources(ctx, h, tour.notebook)
+	if err != nil {
+		return c, err
+	}
+	for i, cell := range tour.notebook.Cells {
+		l := liveCell{index: i, ID: cell.ID, source: sources[i]}
+		for _, o := range cell.Outputs {
+			l.controls, l.cluster = l.controls || o.Data[live.ControlMIME] != nil, l.cluster || o.Data[live.ClusterMIME] != nil
+		}
+		if l.source != nil {
+			c.cells = append(c.cells, l)
+		}
+	}
+	if c.dir = dir; dir != "" {
+		return c, nil
+	}
+	if site.Reveal, err = Reveal(ctx, h); err != nil {
+		return c, err
+	}
+	c.dir = filepath.Join(scratch, name)
+	return c, WritePages(ctx, c.dir, site)
+}
 
 // visitor is a browser, and a server that has the pages below a path and compresses nothing.
 type visitor struct {
 	*webtest.Browser
+	course
 	t       *testing.T
 	address string
 
@@ -70,12 +119,13 @@ type visitor struct {
 	broken bool  // whether the server answers with a sign-in page instead of compressed files
 }
 
-func newVisitor(t *testing.T) *visitor {
+func newVisitor(t *testing.T, built func() (course, error)) *visitor {
 	t.Helper()
-	if err := builtPages(); err != nil {
+	c, err := built()
+	if err != nil {
 		t.Fatal(err)
 	}
-	v := &visitor{t: t}
+	v := &visitor{t: t, course: c}
 	server := httptest.NewServer(http.StripPrefix("/~teacher/", v))
 	t.Cleanup(server.Close)
 	v.Browser, v.address = webtest.Start(t), server.URL+"/~teacher/"
@@ -85,7 +135,7 @@ func newVisitor(t *testing.T) *visitor {
 func (v *visitor) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	v.mutex.Lock()
 	broken := v.broken && strings.HasSuffix(r.URL.Path, ".bin")
-	if info, err := os.Stat(filepath.Join(pagesDir, r.URL.Path)); err == nil && !broken {
+	if info, err := os.Stat(filepath.Join(v.dir, r.URL.Path)); err == nil && !broken {
 		v.sent += info.Size()
 	}
 	v.mutex.Unlock()
@@ -93,7 +143,7 @@ func (v *visitor) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 		_, _ = io.WriteString(w, "<html>Another page")
 		return
 	}
-	http.FileServer(http.Dir(pagesDir)).ServeHTTP(w, r)
+	http.FileServer(http.Dir(v.dir)).ServeHTTP(w, r)
 }
 
 // downloaded returns how many bytes the server has sent since the last call.
@@ -123,38 +173,21 @@ func find(selector string) string { return fmt.Sprintf("document.querySelector(%
 
 func area(cell int) string { return fmt.Sprintf(`[data-cell="%d"]`, cell) }
 
-// tourCell is a live cell of the tour.
-type tourCell struct {
+// liveCell is a live cell of a tour.
+type liveCell struct {
 	index    int
+	ID       string
 	source   []byte
 	controls bool
 	cluster  bool
 }
 
-func tourCells(t *testing.T) (cells []tourCell) {
-	t.Helper()
-	tour, err := readLesson(clone(t), tourPath)
-	if err != nil {
-		t.Fatal(err)
-	}
-	sources, err := prebuilt.Sources(t.Context(), clone(t), tour.notebook)
-	if err != nil {
-		t.Fatal(err)
-	}
-	for i, cell := range tour.notebook.Cells {
-		c := tourCell{index: i, source: sources[i]}
-		for _, o := range cell.Outputs {
-			c.controls, c.cluster = c.controls || o.Data[live.ControlMIME] != nil, c.cluster || o.Data[live.ClusterMIME] != nil
-		}
-		if c.source != nil {
-			cells = append(cells, c)
-		}
-	}
-	return cells
+func (c course) cell(id string) liveCell {
+	return c.cells[slices.IndexFunc(c.cells, func(c liveCell) bool { return c.ID == id })]
 }
 
 // native returns the lab's reply to a request: the cell is compiled alone, for this machine, and package repeat runs it.
-func (c tourCell) native(t *testing.T, request string) map[string]any {
+func (c liveCell) native(t *testing.T, request string) map[string]any {
 	t.Helper()
 	h, dir := clone(t), t.TempDir()
 	tools, err := h.Toolchain(t.Context(), "")
@@ -229,7 +262,7 @@ func (v *visitor) awaitResult(cell int) {
 }
 
 // checkControl moves a control, and compares the cell's pictures, tables and text with those of the native program.
-func (v *visitor) checkControl(c tourCell) {
+func (v *visitor) checkControl(c liveCell) {
 	v.t.Helper()
 	request := v.move(c.index)
 	v.awaitResult(c.index)
@@ -258,7 +291,7 @@ func (v *visitor) checkControl(c tourCell) {
 }
 
 // checkCluster crashes a process of a running cluster, and compares the run with that of the native program.
-func (v *visitor) checkCluster(c tourCell) {
+func (v *visitor) checkCluster(c liveCell) {
 	v.t.Helper()
 	viewer := find(area(c.index)+" .faultline-cluster") + ".viewer"
 	v.Until(patience, "see the cluster run", viewer+"?.session.busy === 0")

@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/live"
 	"github.com/faultline-go/faultline/pkg/internal/prebuilt"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -151,6 +152,10 @@ func (l *lesson) body(text *prose, questions []question) string {
 			l.addSections(rendered)
 			fmt.Fprintf(&b, "<div class=\"text\" id=\"%s\">%s</div>\n", html.EscapeString(cellAnchor(cmp.Or(cell.ID, fmt.Sprint(i)))), rendered)
 		case cell.Type == notebook.Code && strings.TrimSpace(cell.Source) != "":
+			if isScene(cell) { // the code would stand between the text and its picture
+				b.WriteString(l.outputs(i) + sourceOf(cell))
+				continue
+			}
 			b.WriteString(sourceOf(cell))
 			if len(cell.Outputs) > 0 && l.isAnswer(cell) {
 				fmt.Fprintf(&b, "<details class=\"result\"><summary>Show the result</summary>%s</details>\n", l.outputs(i))
@@ -162,9 +167,17 @@ func (l *lesson) body(text *prose, questions []question) string {
 	return b.String() + questionsOn(l.notebook.Cells[start:], questions)
 }
 
+func isScene(cell *notebook.Cell) bool {
+	return slices.ContainsFunc(cell.Outputs, func(o *notebook.Output) bool { return o.Data[live.SceneMIME] != nil })
+}
+
 func sourceOf(cell *notebook.Cell) string {
-	code := `<pre class="code" tabindex="0"><code>` + highlight(cell.Source) + "</code></pre>"
-	if settings, _ := cell.Metadata["jupyter"].(map[string]any); settings["source_hidden"] == true {
+	settings, _ := cell.Metadata["jupyter"].(map[string]any)
+	isFolded, code := settings["source_hidden"] == true, highlight(cell.Source)
+	if isFolded && isScene(cell) { // colours would add a fifth to the tour's download, for code that few readers open
+		code = strings.NewReplacer("&", "&amp;", "<", "&lt;").Replace(cell.Source)
+	}
+	if code = `<pre class="code" tabindex="0"><code>` + code + "</code></pre>"; isFolded {
 		return `<details class="source"><summary>Go code</summary>` + code + "</details>\n"
 	}
 	return code + "\n"

@@ -42,6 +42,10 @@ func renderOutput(o *notebook.Output) (attributes, content string) {
 		return "", preformatted(strings.Join(o.Traceback, "\n"))
 	case has(live.ControlMIME):
 		return liveAttributes(o, live.ControlMIME), `<div class="faultline-control">` + html.EscapeString(description) + "</div>"
+	case has(live.SceneMIME):
+		// The scene is not an attribute, because escaping its quotation marks would double its size.
+		data := strings.ReplaceAll(o.String(live.SceneMIME), "<", `\u003c`)
+		return "", `<div class="faultline-scene"><p class="fs-panel">` + html.EscapeString(description) + `</p></div><script type="application/json">` + data + "</script>"
 	case has(live.ClusterMIME):
 		return liveAttributes(o, live.ClusterMIME), `<div class="faultline-cluster fc-still">` + picture(svg) + "</div>"
 	case has(jupyter.ChartMIME) && svg != "":

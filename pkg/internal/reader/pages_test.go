@@ -23,12 +23,13 @@ const (
 
 const unfold = `document.querySelectorAll("main details").forEach(details => details.open = true)`
 
-func TestTheTourOnAPhone(t *testing.T) {
-	v, cells := newVisitor(t), tourCells(t)
+func TestFoldedResultsOnAPhone(t *testing.T) {
+	v := newVisitor(t, folded)
+	cells := v.cells
 	v.Resize(390, 844)
 	v.Visit(v.address + tourPage)
 	v.Until(patience, "see a control and a picture", find(".faultline-control input")+" && "+find(".faultline-picture")+".tips")
-	v.Screenshot("phone-tour")
+	v.Screenshot("phone-folded")
 	v.Do("scrollTo(0, 1e6)")
 	if bytes := v.downloaded(); bytes > pageBudget {
 		t.Errorf("the page has downloaded %d bytes before anything was touched", bytes)
@@ -41,7 +42,7 @@ func TestTheTourOnAPhone(t *testing.T) {
 	v.Screenshot("phone-guess")
 
 	v.Do(unfold)
-	first := cells[slices.IndexFunc(cells, func(c tourCell) bool { return c.controls })]
+	first := cells[slices.IndexFunc(cells, func(c liveCell) bool { return c.controls })]
 	v.setBroken(true)
 	v.move(first.index)
 	v.Until(patience, "read that the download failed", find(area(first.index))+`.innerText.includes("could not be loaded")`)
@@ -51,7 +52,7 @@ func TestTheTourOnAPhone(t *testing.T) {
 		t.Errorf("the first control has downloaded %d bytes", bytes)
 	}
 
-	cluster := cells[slices.IndexFunc(cells, func(c tourCell) bool { return c.cluster })]
+	cluster := cells[slices.IndexFunc(cells, func(c liveCell) bool { return c.cluster })]
 	v.Visit(v.address + tourPage)
 	v.Until(patience, "see the guess again", find(".faultline-guess input")+`.value === "<b>seven"`)
 	v.Do(unfold)
@@ -63,7 +64,7 @@ func TestTheTourOnAPhone(t *testing.T) {
 
 // Enter in the field of a guess opens the result below it, and leaves it open.
 func TestEnterOpensEveryResult(t *testing.T) {
-	v := newVisitor(t)
+	v := newVisitor(t, folded)
 	v.Visit(v.address + tourPage)
 	const fields = `document.querySelectorAll(".faultline-guess input")`
 	count := webtest.Value[int](v.Browser, fields+".length")
@@ -84,12 +85,12 @@ func (v *visitor) start(cell int) {
 	v.Click(find(area(cell)+" .start") + " ?? " + find(area(cell)+` [data-process="0"] .fc-body`))
 }
 
-func TestAllFiguresOfTheTour(t *testing.T) {
+func TestFiguresAgreeWithTheNativeProgram(t *testing.T) {
 	sample.Whole(t)
-	v := newVisitor(t)
+	v := newVisitor(t, folded)
 	v.Visit(v.address + tourPage)
 	v.Do(unfold)
-	for _, c := range tourCells(t) {
+	for _, c := range v.cells {
 		if c.cluster {
 			v.start(c.index)
 			v.checkCluster(c)
@@ -108,10 +109,10 @@ func (v *visitor) checkWidth() {
 }
 
 func TestPagesAreNarrowAndAccessible(t *testing.T) {
-	v := newVisitor(t)
+	v := newVisitor(t, ours)
 	pages := []string{"index.html", tourPage}
 	if sample.All() {
-		pages, _ = fs.Glob(os.DirFS(pagesDir), "read/[0-9]*.html") // the pattern is valid
+		pages, _ = fs.Glob(os.DirFS(v.dir), "read/[0-9]*.html") // the pattern is valid
 		pages = append(pages, "index.html", "read/search.html")
 	}
 	for i, page := range pages {
@@ -130,13 +131,16 @@ func TestPagesAreNarrowAndAccessible(t *testing.T) {
 }
 
 func TestFromTheRootPageToALesson(t *testing.T) {
-	v := newVisitor(t)
+	v := newVisitor(t, ours)
 	v.Visit(v.address)
-	v.Until(patience, "see the cluster run", find("#cluster .faultline-cluster")+".viewer?.player.frame > 5")
+	p := v.sceneIn("#cluster")
+	v.Until(patience, "see a leader", p.scene+`.innerText.includes("Bo is the leader")`)
 	v.Screenshot("root")
 	if bytes := v.downloaded(); bytes > pageBudget {
 		t.Errorf("the root page has downloaded %d bytes", bytes)
 	}
+	p.move("Crash Bo")
+	p.want("another node leads", `.innerText.match(/(Ada|Cy|Ed) is the leader/)?.length`, "2")
 
 	v.Click(find(`nav a[href$="search.html"]`))
 	for query, want := range map[string]string{"(xyzzy*": "No section", "Vector CLOCKS": "Vector clock"} {

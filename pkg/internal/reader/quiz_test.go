@@ -14,7 +14,7 @@ import (
 
 // A reader on a phone answers in the tour, goes on on the quiz's page, and hands in the notebook.
 func TestTheQuizWithoutTheLab(t *testing.T) {
-	v := newVisitor(t)
+	v := newVisitor(t, ours)
 	v.Resize(390, 844)
 	v.Visit(v.address + tourPage)
 	says := func(selector, text string) {

@@ -44,6 +44,8 @@ type Site struct {
 	Lab fs.FS
 	// RootOnly leaves out everything but the root page, whose links then open the lab.
 	RootOnly bool
+	// Address is where the site will be served, or "" if that is not known. Link previews need it for their picture.
+	Address string
 	// Reveal holds the files of reveal.js by name. Without them the site has no slides.
 	Reveal map[string][]byte
 }
@@ -65,6 +67,7 @@ type common struct {
 	Scripts        string // the folder of the scripts
 	Tour, Glossary string // empty if the site has no such notebook
 	Search, Slides bool
+	Address        string // of the site, with a slash at the end, or ""
 }
 
 // WritePages writes the root page, index.html, into dir, and a page for each lesson into dir/read.
@@ -77,17 +80,20 @@ func WritePages(ctx context.Context, dir string, site Site) (err error) {
 		return err
 	}
 	w.common = common{Tour: w.address(tourPath), Glossary: w.address(glossaryPath), Search: !site.RootOnly}
+	if site.Address != "" {
+		w.common.Address = strings.TrimSuffix(site.Address, "/") + "/"
+	}
 	w.common.Slides = !site.RootOnly && site.Reveal != nil && w.lesson(tourPath) != nil
 	if err := w.writeScripts(ctx); err != nil {
 		return err
 	}
-	if err := w.writeRoot(); err != nil || site.RootOnly {
-		return err
+	if site.RootOnly {
+		return w.writeRoot()
 	}
 	if err := w.writeTourPrograms(ctx); err != nil {
 		return err
 	}
-	return errors.Join(w.writeLessons(), w.writeQuiz(), w.writeSearch(), w.writeSlides(ctx))
+	return errors.Join(w.writeRoot(), w.writeLessons(), w.writeQuiz(), w.writeSearch(), w.writeSlides(ctx))
 }
 
 func (w *writer) lesson(path string) *lesson {

@@ -164,9 +164,9 @@ func TestCellsAreGroupedIntoSlides(t *testing.T) {
 		kind string
 		cell *notebook.Cell
 	}{
-		{"", textCell("first")}, {"fragment", textCell("later")}, {"notes", textCell("secret")}, {"skip", codeCell("code", "secret")},
+		{"", textCell("first")}, {"fragment", textCell("later")}, {"notes", textCell("note")}, {"skip", codeCell("code", "secret")},
 		{"slide", &notebook.Cell{Type: notebook.Code, Source: "code"}}, {"-", textCell("**Predict:** what?")}, {"-", codeCell("code", "answer")},
-		{"subslide", codeCell("code", "figure")},
+		{"notes", textCell("## Title\nintroduction")}, {"subslide", codeCell("code", "figure")},
 	} {
 		c.cell.Metadata = map[string]any{"slideshow": map[string]any{"slide_type": c.kind}}
 		l.notebook.Cells = append(l.notebook.Cells, c.cell)
@@ -175,7 +175,7 @@ func TestCellsAreGroupedIntoSlides(t *testing.T) {
 	for _, slide := range l.slides(unlinked()) {
 		got = append(got, strings.Join(strings.Fields(textOf(strings.ReplaceAll(string(slide), ` fragment"`, `">+<`))), " "))
 	}
-	if want := "first +later | Predict: what? +answer | figure"; strings.Join(got, " | ") != want {
+	if want := "first +later note | Predict: what? +answer | Title figureTitle introduction"; strings.Join(got, " | ") != want {
 		t.Errorf("the slides are %q, want %q", got, want)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"html/template"
 	"io/fs"
+	"regexp"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/prebuilt"
@@ -65,10 +66,19 @@ func (w *writer) writeSlides(ctx context.Context) error {
 	return errors.Join(w.write(folder+"/slides.html", online), w.write(folder+"/"+download, offline))
 }
 
+var headingLine = regexp.MustCompile(`(?m)^#{1,3} .*$`)
+
 // slides groups the cells by their slide type, which JupyterLab's property inspector
-// edits. Code is left out. paginate.js splits slides that are too long.
+// edits. Code is left out. Notes belong to the slide before them, except that a heading
+// begins those of the next slide, and gives it a title.
+// paginate.js splits slides that are too long.
 func (l *lesson) slides(text *prose) (slides []template.HTML) {
-	starts := true
+	starts, title, notes := true, "", ""
+	attachNotes := func() {
+		if notes != "" && len(slides) > 0 {
+			slides[len(slides)-1], notes = slides[len(slides)-1]+template.HTML(`<aside class="notes">`+notes+"</aside>"), ""
+		}
+	}
 	for i, cell := range l.notebook.Cells {
 		settings, _ := cell.Metadata["slideshow"].(map[string]any)
 		kind, _ := settings["slide_type"].(string)
@@ -79,6 +89,14 @@ func (l *lesson) slides(text *prose) (slides []template.HTML) {
 		}
 		var content string
 		switch {
+		case kind == "notes" && cell.Type == notebook.Markdown:
+			notes += text.render(cell, "")
+			if heading := headingLine.FindAllString(cell.Source, -1); heading != nil {
+				title = unlinked().render(&notebook.Cell{Source: heading[len(heading)-1]}, "")
+			} else if title == "" {
+				attachNotes()
+			}
+			continue
 		case kind == "skip" || kind == "notes":
 			continue
 		case cell.Type == notebook.Markdown:
@@ -90,9 +108,12 @@ func (l *lesson) slides(text *prose) (slides []template.HTML) {
 		}
 		if starts {
 			slides, starts = append(slides, ""), false
+			content, title = title+content, ""
 		}
 		slides[len(slides)-1] += template.HTML(content)
+		attachNotes()
 	}
+	attachNotes()
 	return slides
 }
 

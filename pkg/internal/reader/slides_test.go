@@ -22,7 +22,7 @@ import (
 func (v *visitor) openSlides(query string) {
 	v.t.Helper()
 	v.Resize(1280, 720)
-	v.Visit((&url.URL{Scheme: "file", Path: filepath.Join(pagesDir, "read/slides-offline.html"), RawQuery: query}).String())
+	v.Visit((&url.URL{Scheme: "file", Path: filepath.Join(v.dir, "read/slides-offline.html"), RawQuery: query}).String())
 	v.Until(patience, "see the slides", "Reveal.isReady()")
 }
 
@@ -50,9 +50,9 @@ func (v *visitor) checkFit() {
 }
 
 func TestSlidesAreLiveWithoutAServer(t *testing.T) {
-	v, cells := newVisitor(t), tourCells(t)
+	v := newVisitor(t, folded)
 	v.openSlides("")
-	cells = slices.DeleteFunc(cells, func(c tourCell) bool { return !webtest.Value[bool](v.Browser, "Boolean("+find(area(c.index))+")") })
+	cells := slices.DeleteFunc(slices.Clone(v.cells), func(c liveCell) bool { return !webtest.Value[bool](v.Browser, "Boolean("+find(area(c.index))+")") })
 	position := func() string { return webtest.Value[string](v.Browser, "JSON.stringify(Reveal.getIndices())") }
 	turns := func(key string, want bool) {
 		t.Helper()
@@ -64,13 +64,13 @@ func TestSlidesAreLiveWithoutAServer(t *testing.T) {
 	}
 	turns("ArrowRight", true)
 
-	control := cells[slices.IndexFunc(cells, func(c tourCell) bool { return c.controls })]
+	control := cells[slices.IndexFunc(cells, func(c liveCell) bool { return c.controls })]
 	v.showCell(control.index)
 	v.checkControl(control)
 	turns("ArrowRight", false)
 	turns("PageDown", true)
 
-	cluster := cells[slices.IndexFunc(cells, func(c tourCell) bool { return c.cluster })]
+	cluster := cells[slices.IndexFunc(cells, func(c liveCell) bool { return c.cluster })]
 	v.showCell(cluster.index)
 	v.checkCluster(cluster)
 	v.Screenshot("slides-cluster")
@@ -81,9 +81,32 @@ func TestSlidesAreLiveWithoutAServer(t *testing.T) {
 	turns("ArrowRight", true)
 }
 
+// A lecturer plays a scene from a file, and reads the notes.
+func TestASceneOnASlide(t *testing.T) {
+	v := newVisitor(t, ours)
+	v.openSlides("")
+	for _, long := range webtest.Value[[]string](v.Browser, `[...document.querySelectorAll(".sheet")]
+		.map(sheet => [...sheet.querySelectorAll("h1, h2, h3, .text, .fs-question")].filter(e => !e.parentElement.closest(".text, .notes")).map(e => e.textContent).join(" "))
+		.filter(text => text.trim().split(/\s+/).length > 40)`) {
+		t.Errorf("a slide has more than 40 words: %s", long)
+	}
+	c := v.cell("cap")
+	v.showCell(c.index)
+	p := v.sceneIn(area(c.index))
+	p.bet(true)
+	p.finish()
+	p.move(solutions["cap"][0])
+	p.want("goals reached", `.querySelectorAll("[data-reached]").length`, "1")
+	p.want("the question is visible", `.querySelector(".fs-question").checkVisibility()`, "true")
+	v.Screenshot("slides-scene")
+	v.checkFit()
+	v.Press("Escape", "s")
+	v.Until(patience, "read the notes", `(text => text.includes("three properties") && text.includes("Simplification 1"))(open("", "faultline-notes").document.body.textContent)`)
+}
+
 func TestEverySlideFitsWhenItIsLive(t *testing.T) {
 	sample.Whole(t)
-	v := newVisitor(t)
+	v := newVisitor(t, ours)
 	v.Resize(1280, 720)
 	v.Visit(v.address + "read/slides.html")
 	v.Until(patience, "see the slides", "Reveal.isReady()")
@@ -99,15 +122,15 @@ func TestEverySlideFitsWhenItIsLive(t *testing.T) {
 
 func TestSlidesPrintWithAllFiguresAndAnswers(t *testing.T) {
 	sample.Whole(t)
-	v := newVisitor(t)
+	v := newVisitor(t, ours)
 	if _, err := chromedp.Call(v.Context(), page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: "print = () => window.printed = true"}); err != nil {
 		t.Fatal(err)
 	}
 	v.openSlides("print-pdf")
 	v.Until(patience, "see the print dialog", "window.printed")
 	v.checkFit()
-	if hidden := webtest.Value[int](v.Browser, `[...document.querySelectorAll(".answer, .figure")].filter(e => !e.checkVisibility({ opacityProperty: true, visibilityProperty: true })).length`); hidden > 0 {
-		t.Errorf("%d answers and figures are hidden", hidden)
+	if hidden := webtest.Value[[]string](v.Browser, `[...document.querySelectorAll(".answer, .figure, .fs-why")].filter(e => !e.checkVisibility({ opacityProperty: true, visibilityProperty: true })).map(e => e.className + " in " + e.parentElement.className)`); len(hidden) > 0 {
+		t.Errorf("these answers and figures are hidden: %q", hidden)
 	}
 	yes := true
 	pdf, err := chromedp.Call(v.Context(), page.PrintToPDF, page.PrintToPDFParams{PreferCSSPageSize: &yes})

@@ -3,6 +3,7 @@
 package reader
 
 import (
+	"strings"
 	"testing"
 	"time"
 
@@ -14,59 +15,68 @@ import (
 	"github.com/faultline-go/faultline/pkg/web/webtest"
 )
 
-// TestPageCost measures first visits to the tour at 10 Mbit/s, with 40 ms of latency and a server that does not
-// compress. Each visit uses a new browser and touches one control: the first one or, with FAULTLINE_FULL, each in turn.
+// TestPageCost measures a first visit to the tour at 10 Mbit/s, with 40 ms of latency and a server that does not
+// compress. Each visit uses a new browser and plays one scene: the first one or, with FAULTLINE_FULL, each in turn.
 func TestPageCost(t *testing.T) {
-	isFirst := true
-	for _, c := range tourCells(t) {
-		if !c.controls || !isFirst && !sample.All() {
-			continue
+	c, err := ours()
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, cell := range c.cells {
+		if i > 0 && !sample.All() {
+			break
 		}
-		t.Run(area(c.index), func(t *testing.T) {
-			whole, response := firstVisit(t, c.index)
-			bench.AtMost(t, "the page's time in seconds", whole.Seconds(), 2, func() float64 {
-				whole, _ := firstVisit(t, c.index)
-				return whole.Seconds()
-			})
-			if isFirst {
-				bench.AtMost(t, "the first control's time in seconds", response.Seconds(), 4, func() float64 {
-					_, response := firstVisit(t, c.index)
-					return response.Seconds()
-				})
+		t.Run(cell.ID, func(t *testing.T) {
+			first := firstVisit(t, cell)
+			t.Logf("%+v", first)
+			atMost := func(what string, limit float64, figure func(visit) float64) {
+				bench.AtMost(t, what, figure(first), limit, func() float64 { return figure(firstVisit(t, cell)) })
 			}
+			atMost("seconds until the first scene is visible", 1, func(v visit) float64 { return v.visible.Seconds() })
+			atMost("seconds until a bet plays", 0.1, func(v visit) float64 { return v.bet.Seconds() })
+			atMost("seconds until the first move is answered", 1.5, func(v visit) float64 { return v.move.Seconds() })
+			atMost("seconds for each frame", 1.0/55, func(v visit) float64 { return v.frame.Seconds() })
 		})
-		isFirst = false
 	}
 }
 
-// firstVisit returns how long the whole page takes in a new browser, and how long the control of a cell then takes to respond.
-func firstVisit(t *testing.T, cell int) (whole, response time.Duration) {
-	v := newVisitor(t)
+type visit struct {
+	visible, bet, move, frame time.Duration
+	kilobytes                 int64
+}
+
+// firstVisit bets, watches for five seconds, and makes a move.
+func firstVisit(t *testing.T, cell liveCell) (m visit) {
+	v := newVisitor(t, ours)
 	link := []*network.Conditions{{Latency: 40, DownloadThroughput: 10e6 / 8, UploadThroughput: 10e6 / 8}}
 	if _, err := chromedp.Call(v.Context(), network.EmulateNetworkConditionsByRule, network.EmulateNetworkConditionsByRuleParams{MatchedNetworkConditions: link}); err != nil {
 		t.Fatal(err)
 	}
 	v.Resize(390, 844)
 	v.Visit(v.address + tourPage)
-	const painted = `performance.getEntriesByName("first-contentful-paint")[0]?.startTime`
-	v.Until(patience, "see the text", painted+" && "+find(".faultline-control input"))
-	text := milliseconds(v, painted)
-	// Pictures are part of the HTML, and this event also waits for the scripts.
-	whole, bytes := milliseconds(v, `performance.getEntriesByType("navigation")[0].domContentLoadedEventEnd`), v.downloaded()
+	p := v.sceneIn(area(cell.index))
+	// The scenes are part of the HTML, and this event also waits for the scripts that show them.
+	m.visible, m.kilobytes = milliseconds(v, `performance.getEntriesByType("navigation")[0].domContentLoadedEventEnd`), v.downloaded()/1000
 
-	v.Do(find(area(cell)) + `.closest("details")?.setAttribute("open", "")`)
-	touched := time.Now()
-	v.move(cell)
-	v.awaitResult(cell)
-	response = time.Since(touched).Round(time.Millisecond)
-	if state := webtest.Value[string](v.Browser, find(area(cell))+".dataset.faultlineState"); state != "" {
-		t.Fatalf("the result is %s", state)
-	}
-	t.Logf("text after %v; all pictures and controls after %v and %d KB; the control responds after %v and %d KB more",
-		text, whole, bytes/1000, response, v.downloaded()/1000)
-	return whole, response
+	v.Do(`addEventListener("click", ({ timeStamp }) => {
+		window.drawn = [timeStamp];
+		const note = () => drawn.push(performance.now()) < 120 && requestAnimationFrame(note);
+		requestAnimationFrame(note);
+	})`)
+	p.bet(true)
+	time.Sleep(5 * time.Second)
+	m.bet, m.frame = milliseconds(v, "drawn[2] - drawn[0]"), milliseconds(v, "(drawn.at(-1) - drawn[1]) / (drawn.length - 2)")
+	p.finish()
+
+	v.Do(`(addEventListener("pointerdown", ({ timeStamp }) => window.touched = timeStamp, true),
+		new MutationObserver(changes => changes.some(({ oldValue }) => oldValue) && (window.answered ??= performance.now()))
+			.observe(` + find(area(cell.index)) + `, { subtree: true, attributeOldValue: true, attributeFilter: ["data-faultline-state", "aria-busy"] }))`)
+	first, _, _ := strings.Cut(solutions[cell.ID][0], "; ")
+	p.move(first)
+	m.move = milliseconds(v, "answered - touched")
+	return m
 }
 
 func milliseconds(v *visitor, expression string) time.Duration {
-	return time.Duration(webtest.Value[float64](v.Browser, expression)) * time.Millisecond
+	return time.Duration(webtest.Value[float64](v.Browser, expression) * float64(time.Millisecond)).Round(10 * time.Microsecond)
 }

@@ -62,7 +62,7 @@ type Program struct {
 
 // IsLive reports whether a display, as JSON, is one that causes repeats.
 func IsLive(display []byte) bool {
-	return bytes.Contains(display, []byte(`"`+live.ControlMIME+`":`)) || bytes.Contains(display, []byte(`"`+live.ClusterMIME+`":`))
+	return slices.ContainsFunc(live.MIMEs(), func(mime string) bool { return bytes.Contains(display, []byte(`"`+mime+`":`)) })
 }
 
 // Programs holds the programs of one notebook. The zero value is ready for use, also

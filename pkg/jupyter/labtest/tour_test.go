@@ -4,41 +4,62 @@ package labtest
 
 import (
 	"fmt"
+	"strings"
 	"testing"
 	"time"
 )
 
 const tourPath = "notebooks/00-blockchain-tour.ipynb"
 
-// revealResult scrolls to the cell with that ID, unfolds its result, and returns its index.
-func (p *Page) revealResult(id string) int {
+// toScene scrolls to the cell with that ID, and returns its index.
+func (p *Page) toScene(id string) int {
 	p.lab.t.Helper()
 	cell := evaluate[int](p, fmt.Sprintf(`panel.content.widgets.findIndex(c => c.model.id === %q)`, id))
-	awaited[bool](p.lab, "scroll to "+id, fmt.Sprintf(`panel.content.scrollToItem(%d, "center").then(() => true)`, cell))
-	p.lab.click("the folded result", inCell(cell, ".jp-OutputPlaceholder .jp-PlaceholderText"))
+	awaited[bool](p.lab, "scroll to "+id, fmt.Sprintf(`panel.content.scrollToItem(%d, "start").then(() => true)`, cell))
 	return cell
 }
 
-// A reader who does not program starts in the middle of the tour, moves a slider, and
-// starts a cluster. No other cell runs, and no code is unfolded.
-func TestTourNeedsNoCode(t *testing.T) {
-	page := Start(t, tourPath).Open(tourPath)
-	cell := page.revealResult("quorums")
-	page.lab.click("the slider", inCell(cell, "input[type=range]"))
-	page.press("End")
-	page.lab.click("the control's offer to run", inCell(cell, ".faultline-message button"))
-	page.lab.until(2*time.Minute, "see ten generals", script(fmt.Sprintf(
-		`JSON.stringify(panel.content.widgets[%d].model.outputs.toJSON()).includes("General A counts 9 for attack")`, cell)))
-	page.Screenshot("tour-quorums")
+// inScene returns an expression for the button or option of a cell's scene whose name begins with a text.
+func inScene(cell int, name string) string {
+	return fmt.Sprintf(`[...%s.querySelectorAll("button, label, [role=button]")].find(e => (e.title || e.textContent).startsWith(%q))`, inCell(cell, ".faultline-scene"), name)
+}
 
-	cell = page.revealResult("raft")
-	page.lab.click("the cluster's offer to run", inCell(cell, ".fc-still button[data-tone=accent]"))
-	page.lab.until(2*time.Minute, "see the cluster", inCell(cell, ".faultline-cluster")+"?.viewer")
+// A reader who does not program starts in the middle of the tour, bets, and reaches two goals.
+// No other cell runs, no code is unfolded, and the saved notebook remembers it all.
+func TestTourNeedsNoCode(t *testing.T) {
+	lab := Start(t, tourPath)
+	page := lab.Open(tourPath)
+	cell := page.toScene("cap")
+	lab.click("a wrong answer", inScene(cell, "Nobody"))
+	lab.click("the way to the end", inScene(cell, "Skip to the end"))
+	lab.until(time.Minute, "lose the bet", inCell(cell, `[data-won="false"]`))
+	lab.click("the other rule", inScene(cell, "asks the other first"))
+	lab.click("the control's offer to run", inCell(cell, ".faultline-scene .faultline-message button"))
+	lab.until(2*time.Minute, "reach the goal", inCell(cell, "[data-reached]"))
+	page.Screenshot("tour-cap")
+
+	cell = page.toScene("raft")
+	lab.click("the way past the bet", inScene(cell, "Just show me"))
+	lab.click("the way to the end", inScene(cell, "Skip to the end"))
+	lab.click("the leader", inScene(cell, "Crash Bo"))
+	lab.click("the scene's offer to run", inCell(cell, ".faultline-scene .faultline-message button"))
+	lab.until(2*time.Minute, "see the cell run", script(fmt.Sprintf(`panel.content.widgets[%d].model.executionCount === 2`, cell)))
+	lab.click("the leader", inScene(cell, "Crash Bo"))
+	lab.click("the way to the end", inScene(cell, "Skip to the end"))
+	lab.until(time.Minute, "reach the goal", inCell(cell, "[data-reached]"))
+	page.Screenshot("tour-raft")
 
 	if runs := page.Cells()[cell].Count; runs != 2 {
 		t.Errorf("the kernel has run %d cells, want only these two", runs)
 	}
 	if open := evaluate[int](page, `panel.content.widgets.filter(c => c.model.type === "code" && !c.inputHidden).length`); open != 0 {
 		t.Errorf("the code of %d cells is unfolded", open)
+	}
+	page.Save()
+	saved := string(lab.saved(tourPath))
+	for _, want := range []string{`"faultline_scenes"`, `"guess": "Nobody"`, `"Prevent the double spend while the cable is cut."`} {
+		if !strings.Contains(saved, want) {
+			t.Errorf("the saved notebook lacks %s", want)
+		}
 	}
 }

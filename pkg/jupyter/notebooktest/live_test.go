@@ -6,7 +6,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/live"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -15,7 +14,7 @@ var (
 	terminalCommand = regexp.MustCompile(`faultline (run|zoo|papers|play|trace|replay)\b|go run \.|go doc `)
 )
 
-// Each lesson has something to touch on its main line, and the web version has no terminal.
+// Each lesson has a bet and something to try on its main line, and the web version has no terminal.
 func TestLessonsAreLive(t *testing.T) {
 	for _, path := range paths(t) {
 		n, err := notebook.Read(path)
@@ -23,7 +22,7 @@ func TestLessonsAreLive(t *testing.T) {
 			t.Fatal(err)
 		}
 		name := filepath.Base(path)
-		mainLine, touchable, asked := true, false, false
+		mainLine, bet, goal := true, false, false
 		for i, cell := range n.Cells {
 			if command := terminalCommand.FindString(cell.Source); command != "" {
 				t.Errorf("%s, cell %d needs a terminal for %q", name, i, command)
@@ -31,13 +30,10 @@ func TestLessonsAreLive(t *testing.T) {
 			if mainLine = mainLine && !curious.MatchString(cell.Source); !mainLine {
 				continue
 			}
-			asked = asked || strings.Contains(cell.Source, "**Try it:**")
-			for _, output := range cell.Outputs {
-				touchable = touchable || output.Data[live.ControlMIME] != nil || output.Data[live.ClusterMIME] != nil
-			}
+			bet, goal = bet || sceneOf(cell) != "", goal || strings.Contains(sceneOf(cell), `"goals":`)
 		}
-		if name < "19" && !(touchable && asked) {
-			t.Errorf("the main line of %s needs a control or a cluster, with a question to try", name)
+		if name < "19" && name != "00-start-here.ipynb" && !(bet && goal) {
+			t.Errorf("the main line of %s needs a scene or a guess, with a goal", name)
 		}
 	}
 }

@@ -25,11 +25,11 @@ var (
 )
 
 // effort is what the main line of a notebook asks of its reader.
-type effort struct{ words, runs, predictions, solutionLines int }
+type effort struct{ words, runs, predictions, goals, solutionLines int }
 
 // minutes returns the estimate that docs/course.md describes.
 func (e effort) minutes() float64 {
-	return float64(e.words)/120 + float64(e.runs+e.predictions+e.solutionLines)
+	return float64(e.words)/120 + float64(e.runs+e.predictions+e.solutionLines) + float64(e.goals)/2
 }
 
 // effortOf counts everything above the heading "For the curious".
@@ -45,6 +45,10 @@ func effortOf(n *notebook.Notebook) (e effort) {
 		}
 		if runs.MatchString(cell.Source) {
 			e.runs++
+		}
+		if _, goals, isScene := strings.Cut(sceneOf(cell), `"goals":`); isScene {
+			e.predictions++
+			e.goals += strings.Count(goals, `"text":`)
 		}
 		for _, region := range solution.FindAllStringSubmatch(cell.Source, -1) {
 			for line := range strings.Lines(region[1]) {

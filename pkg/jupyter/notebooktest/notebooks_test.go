@@ -64,8 +64,11 @@ func TestNotebooksGiveTheirCommittedOutputs(t *testing.T) {
 
 // Committed notebooks carry no path of a machine and stay small.
 func TestNotebooksAreFitToCommit(t *testing.T) {
-	const most = 300 << 10
 	for _, path := range paths(t) {
+		most := 300 << 10
+		if filepath.Base(path) == "00-blockchain-tour.ipynb" { // it holds the runs of all of its scenes
+			most = 400 << 10
+		}
 		n, err := notebook.Read(path)
 		if err != nil {
 			t.Fatal(err)

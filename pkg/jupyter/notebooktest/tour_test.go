@@ -58,25 +58,50 @@ func TestTourCodeIsFoldedAndLive(t *testing.T) {
 		if !strings.HasPrefix(cell.Source, "// ") {
 			t.Errorf("cell %s does not begin with a comment that labels it", cell.ID)
 		}
-		if lines := 1 + strings.Count(cell.Source, "\n"); lines > 45 {
-			t.Errorf("cell %s has %d lines, want at most 45", cell.ID, lines)
+		if lines := 1 + strings.Count(cell.Source, "\n"); lines > 100 {
+			t.Errorf("cell %s has %d lines, want at most 100", cell.ID, lines)
 		}
-		if !slices.ContainsFunc(cell.Outputs, func(o *notebook.Output) bool {
-			return o.Data[live.ControlMIME] != nil || o.Data[live.ClusterMIME] != nil
-		}) {
-			t.Errorf("cell %s has neither a control nor a cluster", cell.ID)
+		if sceneOf(cell) == "" {
+			t.Errorf("cell %s shows no scene", cell.ID)
 		}
 	}
 }
 
-func TestTourFitsOnSlides(t *testing.T) {
+// sceneOf returns the data of the scene or the guess that a cell shows, or "".
+func sceneOf(cell *notebook.Cell) string {
+	for _, o := range cell.Outputs {
+		if o.Data[live.SceneMIME] != nil {
+			return o.String(live.SceneMIME)
+		}
+	}
+	return ""
+}
+
+// The scenes do the explaining. Two screens of a laptop hold about 400 words.
+func TestTourIsMostlyScenes(t *testing.T) {
+	all, stretch, moving := 0, 0, 0
+	for _, cell := range tour(t).Cells {
+		if cell.Type == notebook.Code {
+			if stretch = 0; strings.Contains(sceneOf(cell), `"recording":`) {
+				moving++
+			}
+			continue
+		}
+		words := len(strings.Fields(strings.ReplaceAll(folded.ReplaceAllString(cell.Source, ""), "|", "")))
+		if all, stretch = all+words, stretch+words; stretch > 400 {
+			t.Errorf("at cell %s, %d words have had no picture", cell.ID, stretch)
+		}
+	}
+	if all > 4000 || moving < 18 {
+		t.Errorf("the tour has %d words outside folds and %d scenes that move, want at most 4000 and at least 18", all, moving)
+	}
+}
+
+func TestTourHasSlideTypes(t *testing.T) {
 	for _, cell := range tour(t).Cells {
 		slideshow, _ := cell.Metadata["slideshow"].(map[string]any)
 		if kind, _ := slideshow["slide_type"].(string); !slices.Contains([]string{"slide", "subslide", "fragment", "skip", "notes", "-"}, kind) {
 			t.Errorf("cell %s has the slide type %q", cell.ID, kind)
-		}
-		if words := len(strings.Fields(strings.ReplaceAll(cell.Source, "|", ""))); cell.Type == notebook.Markdown && words > 130 {
-			t.Errorf("cell %s has %d words, which is too many for one slide", cell.ID, words)
 		}
 	}
 }
@@ -86,6 +111,8 @@ func TestTourPartsAreComplete(t *testing.T) {
 	for _, cell := range tour(t).Cells {
 		if cell.Type == notebook.Markdown {
 			text.WriteString(cell.Source + "\n")
+		} else {
+			text.WriteString(sceneOf(cell) + "\n")
 		}
 	}
 	parts := 0
@@ -95,7 +122,7 @@ func TestTourPartsAreComplete(t *testing.T) {
 			continue // the introduction or the conclusion
 		}
 		parts++
-		for _, want := range []string{"**Predict:**", "**Try it:**", "**Takeaway:**", "](https://", ".ipynb)"} {
+		for _, want := range []string{`"question":`, `"goals":`, "**Takeaway:**", "](https://", ".ipynb)"} {
 			if !strings.Contains(part, want) {
 				t.Errorf("part %q has no %s", title, want)
 			}

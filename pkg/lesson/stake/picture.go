@@ -2,10 +2,12 @@ package stake
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"maps"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/chart"
 	"github.com/faultline-go/faultline/pkg/consensus"
@@ -99,7 +101,8 @@ func payments(b casper.Block) string {
 }
 
 // ClusterOptions returns options for nb.Cluster that show the fork tree beside the
-// validators, and check that no conflicting checkpoints are finalised.
+// validators, and check that no conflicting checkpoints are finalised and that finality
+// advances. Their goal is to stop finality by crashes alone.
 func ClusterOptions(title string) nb.ClusterOptions {
 	return nb.ClusterOptions{
 		Title: title, Duration: 8 * Epoch, Picture: latestTree(), Caption: caption, Label: label,
@@ -109,8 +112,32 @@ func ClusterOptions(title string) nb.ClusterOptions {
 			}
 			return ""
 		},
-		Properties: []nb.Property{{Name: "no conflicting checkpoints are finalised", Check: Conflict}},
+		Properties: []nb.Property{{Name: "no conflicting checkpoints are finalised", Check: Conflict}, {Name: "finality advances", Check: advances}},
+		Goal:       "Without a partition, crash validators until finality stops.",
+		Reached: func(w *sim.World) bool {
+			if advances(w) == nil {
+				return false
+			}
+			c := w.Schedule()
+			crashed := slices.ContainsFunc(IDs(0, c.Nodes-1), func(id sim.ID) bool { return !w.Up(id) })
+			return crashed && !slices.ContainsFunc(c.Faults, func(f sim.Fault) bool { return f.Kind == sim.FaultPartition && f.At <= w.Now() })
+		},
 	}
+}
+
+// advances returns an error if no checkpoint has been finalised for three epochs.
+func advances(w *sim.World) error {
+	var latest casper.Checkpoint
+	var at time.Duration
+	for _, out := range w.Outputs() {
+		if f, ok := out.Value.(casper.Finalised); ok && f.Checkpoint.Epoch > latest.Epoch {
+			latest, at = f.Checkpoint, out.At
+		}
+	}
+	if w.Now()-max(at, Epoch) > 3*Epoch { // nothing can be finalised in the first epoch
+		return errors.New("no checkpoint has been finalised for three epochs")
+	}
+	return nil
 }
 
 // latestTree returns a function that draws the top of the fork tree. That function returns
@@ -121,8 +148,8 @@ func latestTree() func(*sim.World) *chart.Picture {
 	return func(w *sim.World) *chart.Picture {
 		f := forks(validators(w), nil)
 		if !slices.Equal(f.Blocks, shown.Blocks) || !slices.Equal(f.Heads, shown.Heads) {
-			f.Last = 17
-			shown, picture = f, chart.ForkTree(chart.Spec{Width: 420, Height: 245}, f)
+			f.Last = 12 // with more heights, the blocks are too small for their slots
+			shown, picture = f, chart.ForkTree(chart.Spec{Width: 314, Height: 260}, f)
 		}
 		return picture
 	}

@@ -28,6 +28,10 @@ export type Reply = { outputs?: Output[]; answer?: string };
 export interface Cell {
   /** Returns an element for each view of the cell. It holds one child for each output. */
   areas(): HTMLElement[];
+  /** Keeps the reader's bets and goals, by the question of their scene. */
+  readonly progress: { get(question: string): unknown; set(question: string, value: unknown): void };
+  /** It is false where the cell has no program, so that only its saved outputs can be shown. */
+  readonly isLive?: boolean;
   /** Returns the outputs that are shown. */
   outputs(): Bundle[];
   /** Replaces all outputs. A component that can show its new output is kept, so that a drag goes on. */

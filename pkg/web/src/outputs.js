@@ -3,6 +3,7 @@
 export const pictureType = "application/vnd.faultline.chart+json"; // only a mark: the picture is the output's SVG
 export const controlType = "application/vnd.faultline.control+json";
 export const clusterType = "application/vnd.faultline.cluster+json";
+export const sceneType = "application/vnd.faultline.scene+json";
 export const echartsType = "application/vnd.faultline.echarts+json";
 export const verdictType = "application/vnd.faultline.verdict+json";
 

@@ -119,6 +119,11 @@ var cells = map[string]func(){
 	"grid":   func() { gossip(sim.Config{Nodes: 24, Graph: sim.Graph{Kind: sim.Grid, Size: 6}}) },
 	"large":  func() { gossip(sim.Config{Nodes: 25}) },
 	"held":   func() { game.Cluster("raft/votes-twice", game.ClusterOptions{Hold: true}) },
+	"split": func() {
+		game.Cluster("casper", game.ClusterOptions{
+			Faults: []sim.Fault{sim.Partition(12*time.Second, sim.Group{0, 1, 2, 3, 4}, sim.Group{5, 6, 7, 8, 9})}, Duration: 28 * time.Second,
+		})
+	},
 	"busy": func() {
 		nb.Cluster(sim.Config{Nodes: 7, Link: link}, func(sim.ID) sim.Node { return &chatter{} }, nb.ClusterOptions{Duration: 400 * time.Millisecond})
 	},

@@ -16,7 +16,7 @@ func TestClustersFitALaptop(t *testing.T) {
 		at   time.Duration
 	}{
 		{"raft", 625 * ms}, {"paxos", 625 * ms}, {"pbft", 335 * ms}, {"nakamoto", 9100 * ms}, {"ben-or", 20 * ms}, {"held", 400 * ms},
-		{"bank", 22 * ms}, {"gossip", 130 * ms}, {"grid", 260 * ms}, {"busy", 100 * ms},
+		{"bank", 22 * ms}, {"gossip", 130 * ms}, {"grid", 260 * ms}, {"busy", 100 * ms}, {"split", 27640 * ms},
 	} {
 		t.Run(c.cell, func(t *testing.T) {
 			v.run(c.cell)
@@ -34,6 +34,10 @@ func TestClustersFitALaptop(t *testing.T) {
 			}
 		})
 	}
+	v.says(".fc-picture text", "27") // the blocks of the fork tree are large enough for their slots
+	v.resize(390, 1100)
+	v.readableOnAPhone("split-phone")
+	v.resize(880, 720)
 	v.run("raft")
 	v.seek(632 * ms)
 	v.resize(1600, 900)
@@ -43,5 +47,21 @@ func TestClustersFitALaptop(t *testing.T) {
 	v.Press("f")
 	v.resize(390, 1100)
 	v.Until(10*time.Second, "fit a phone", `!document.fullscreenElement && document.documentElement.scrollWidth <= 390`)
-	v.shots("phone")
+	v.press("State")
+	v.readableOnAPhone("phone")
+}
+
+// readableOnAPhone checks the size of every text, after any scaling of its SVG.
+func (v viewer) readableOnAPhone(name string) {
+	v.t.Helper()
+	v.Until(10*time.Second, "adapt to a phone", root+`.viewer.stage.least > 0`)
+	v.idle()
+	v.shots(name)
+	small := Value[[]string](v.Browser, `[...`+root+`.querySelectorAll(":not(title)")]
+		.filter((e) => e.checkVisibility() && [...e.childNodes].some((n) => n.nodeType === Node.TEXT_NODE && n.data.trim()))
+		.map((e) => [parseFloat(getComputedStyle(e).fontSize) * (e.getScreenCTM?.().a ?? 1), e.textContent])
+		.filter(([size]) => size < 11.95).map(String)`)
+	if len(small) > 0 {
+		v.t.Errorf("%s: these texts are smaller than 12 pixels: %q", name, small)
+	}
 }

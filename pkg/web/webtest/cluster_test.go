@@ -23,9 +23,14 @@ import (
 func TestClusterMoves(t *testing.T) {
 	v := startViewer(t)
 	v.run("raft")
+	v.watchTheFirstElection()
 	v.crashTheLeaderAndBranch()
+	v.run("pbft")
+	v.stallTheService()
 	v.run("raft/read-without-round")
 	v.breakTheMutant()
+	v.run("busy")
+	v.catchAMovingMessage()
 	v.run("bank")
 	v.actOnMessages()
 	v.actOnTheNetwork()
@@ -42,8 +47,50 @@ func (v viewer) choose(selector string, index int) {
 	v.idle()
 }
 
+func (v viewer) count(selector string) int {
+	return Value[int](v.Browser, `[...document.querySelectorAll(`+quoted(selector)+`)].filter(e => e.checkVisibility()).length`)
+}
+
+func (v viewer) watchTheFirstElection() {
+	if v.count(".fc-row") > 0 || v.count(".fc-properties button") != 1 {
+		v.t.Error("the first view shows fields, or lists the properties")
+	}
+	v.Do(`(p => p.goTo(p.run.frames.findIndex(f => p.run.texts[f.text].includes("receives RequestVoteReply")) - 1))(` + player + `)`)
+	v.idle()
+	for _, want := range []int{1, 2} {
+		if given, all := v.count(".fc-votes [data-given]"), v.count(".fc-votes circle"); given != want || all != 5 {
+			v.t.Errorf("the candidate shows %d of %d votes, want %d of 5", given, all, want)
+		}
+		v.shots(fmt.Sprint("votes-", want))
+		v.press("Next event")
+	}
+	v.press("State")
+	v.says(".fc-panel", "currentTerm")
+	if v.press("State"); v.count(".fc-row") > 0 {
+		v.t.Error("a second click does not fold the panel")
+	}
+}
+
+// PBFT stays safe without two of its replicas, but it no longer answers.
+func (v viewer) stallTheService() {
+	v.seek(290 * ms)
+	for _, id := range []int{2, 3} {
+		v.selectProcess(id)
+		v.press("Crash")
+	}
+	if v.says(".fc-badge", "○ Goal"); v.count("[data-overdue]") > 0 {
+		v.t.Error("an answer is overdue before the first request")
+	}
+	v.seek(1400 * ms)
+	v.says(".fc-properties", "c0: no answer for 1 s")
+	v.says(`[data-process="4"][data-overdue]`, "no answer")
+	v.says(".fc-badge", "Goal reached")
+	v.shots("stalled")
+}
+
 func (v viewer) crashTheLeaderAndBranch() {
 	v.seek(450 * ms)
+	v.says(`[data-tone="lead"][data-colour="blue"] .fc-name`, "1")
 	first := v.leaders()[0]
 	v.selectProcess(first)
 	v.press("Crash")
@@ -55,12 +102,20 @@ func (v viewer) crashTheLeaderAndBranch() {
 		v.t.Fatalf("after the crash of %d, the leaders are %v", first, now)
 	}
 	v.says(".fc-picture", "x=1")
+	if term := v.text(`[data-tone="lead"]:not([data-colour="blue"]) .fc-name`); term <= "1" {
+		v.t.Errorf("the new leader has the colour of term 1, or shows the term %q", term)
+	}
+	v.says(".fc-badge", "Goal reached")
 	v.shots("crashed")
 
 	v.seek(400 * ms)
 	v.press("Isolate")
 	v.seek(time.Second)
 	v.shots("isolated")
+	v.says(".fc-badge", "○ Goal")
+	if sides, bars := v.count(".fc-partition [data-side]"), v.count(".fc-gap[d]"); sides != 2 || bars > 0 {
+		v.t.Errorf("the partition has %d sides and %d marks on links", sides, bars)
+	}
 	if now := v.leaders(); len(now) != 1 || now[0] == first {
 		v.t.Errorf("with an isolated leader, the leaders are %v", now)
 	}
@@ -118,6 +173,27 @@ func (v viewer) breakTheMutant() {
 	}
 	v.shots("save")
 	v.accessible()
+}
+
+// While a crowd of messages moves, they have no elements of their own.
+func (v viewer) catchAMovingMessage() {
+	v.seek(50 * ms)
+	v.Do(player + `.speed = 0.001`)
+	v.press("Play")
+	v.shots("crowd")
+	if elements := v.count(".fc-message"); elements > 10 {
+		v.t.Errorf("%d moving messages are elements", elements)
+	}
+	at := Value[[2]float64](v.Browser, `(({ element, swarm }) => {
+		const spot = swarm.spots.toSorted((a, b) => Math.hypot(a.x - 280, a.y - 160) - Math.hypot(b.x - 280, b.y - 160))[0];
+		const { x, y } = new DOMPoint(spot.x, spot.y).matrixTransform(element.getScreenCTM());
+		return [x, y];
+	})(`+root+`.viewer.stage)`)
+	v.ClickAt(at[0], at[1])
+	v.idle()
+	if v.count(".fc-message[data-selected]") != 1 || v.count(".fc-message") < 100 {
+		v.t.Error("a click into the crowd has not stopped it and selected a message")
+	}
 }
 
 func (v viewer) bobEndsWith(balance int) {
@@ -285,7 +361,7 @@ func (v viewer) respectReducedMotion() {
 }
 
 // BenchmarkClusterFrames plays seven processes with more than 100 messages in flight.
-// The goal is 50 frames per second, on a quiet machine.
+// The goal is 55 frames per second, on a quiet machine.
 func BenchmarkClusterFrames(b *testing.B) {
 	v := startViewer(b)
 	v.run("busy")
@@ -302,7 +378,7 @@ func BenchmarkClusterFrames(b *testing.B) {
 				const before = performance.now();
 				tick.call(viewer, now);
 				sum.Busy += performance.now() - before;
-				sum.Fewest = Math.min(sum.Fewest, viewer.element.querySelectorAll(".fc-message").length);
+				sum.Fewest = Math.min(sum.Fewest, viewer.element.querySelectorAll(".fc-message").length + viewer.stage.swarm.spots.length);
 				if (now - (start ??= now) < 4000) return void sum.Frames++;
 				resolve(window.played = { ...sum, Seconds: (now - start) / 1000 });
 				delete viewer.tick;

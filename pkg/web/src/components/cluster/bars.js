@@ -2,12 +2,16 @@
 // narrates the current event.
 
 import { button, html, set, setText } from "../../dom.js";
+import { travels } from "./run.js";
+import { Terms } from "./terms.js";
 import { shorten } from "./units.js";
 import { buttons, icon, list, marker } from "./widgets.js";
 
 /** @import { Player } from "./player.js" */
+/** @import { Run } from "./run.js" */
 /** @import { Session } from "./session.js" */
 /** @import { Part } from "./types.js" */
+/** @import { Choice } from "./widgets.js" */
 
 /** @implements {Part} */
 export class Header {
@@ -23,9 +27,12 @@ export class Header {
     { class: "fc-more" },
   );
   alert = html("div", { class: "fc-alert", role: "status" });
-  text = html("div", { class: "fc-text" }, this.goal, this.alert, this.more);
+  badge = html("div", { class: "fc-badge", role: "status" });
+  text = html("div", { class: "fc-text" }, this.badge, this.goal, this.alert, this.more);
   element = html("div", { class: "fc-header" }, this.title, this.properties, this.text);
   expanded = false;
+  /** Is set when the reader has asked to see each of the properties that hold. */
+  listed = false;
   measured = "";
 
   /** @param {Player} player */
@@ -36,11 +43,12 @@ export class Header {
   update() {
     const { player } = this,
       { run, frame } = player,
-      { title = "", goal = "", notes = [], failure } = run.recording;
+      { title = "", goal = "", notes = [], failure, reached } = run.recording;
     if (!player.stale) return;
     setText(this.title, title);
     const reasons = failure && (frame >= failure.frame || !run.recording.controls) ? [failure.text] : [];
-    const chips = [...run.verdicts].map(([name, history]) => {
+    /** @type {Choice[]} */
+    let chips = [...run.verdicts].map(([name, history]) => {
       const { outcome, reason } = history.at(frame) ?? history.values[0];
       const at =
         outcome === "holds"
@@ -59,6 +67,18 @@ export class Header {
         act: () => player.goTo(at ?? frame),
       };
     });
+    const holding = chips.filter((chip) => chip.tone === "holds");
+    if (holding.length > 2 && !this.listed)
+      chips = [this.summary(holding), ...chips.filter((chip) => chip.tone !== "holds")];
+    const waiting = [...run.processes.keys()].filter((id) => run.overdue(id, frame, player.time));
+    if (waiting.length > 0)
+      chips.push({
+        key: " waiting",
+        label: `✗ ${run.name(waiting[0])}: ${run.overdue(waiting[0], frame, player.time)}`,
+        tone: "bad",
+        title: "Select the client that is waiting",
+        act: () => player.select({ process: waiting[0] }),
+      });
     if (failure)
       chips.push({
         key: "",
@@ -70,20 +90,38 @@ export class Header {
       });
     buttons(this.properties, chips);
     const words = [goal, ...notes].join(" ").trim();
+    const won = reached !== undefined && reached >= 0 && frame >= reached;
+    setText(this.badge, won ? "✓ Goal reached" : "○ Goal");
+    set(this.badge, { hidden: reached === undefined || (reasons.length > 0 && !won) });
     setText(this.goal, words);
     setText(this.alert, reasons.join(" "));
     set(this.text, {
       "data-expanded": this.expanded,
+      "data-reached": won,
       "data-alert": reasons.length > 0,
       "data-reserved": run.verdicts.size > 0 || Boolean(failure),
     });
     const shown = reasons.length > 0 ? this.alert : this.goal;
-    if (this.measured !== `${this.expanded}${shown.textContent}` && shown.clientWidth > 0) {
+    if (this.measured !== `${this.expanded}${won}${shown.textContent}` && shown.clientWidth > 0) {
       // measuring forces a layout
-      this.measured = `${this.expanded}${shown.textContent}`;
+      this.measured = `${this.expanded}${won}${shown.textContent}`;
       this.more.hidden = !this.expanded && shown.scrollHeight <= shown.clientHeight + 2;
       setText(this.more, this.expanded ? "less" : "more");
     }
+  }
+
+  /** Returns one button in place of those of several properties that hold. @param {Choice[]} holding @returns {Choice} */
+  summary(holding) {
+    return {
+      key: " holding",
+      label: `✓ ${holding.length} properties hold`,
+      tone: "holds",
+      title: `Show them: ${holding.map(({ key }) => key).join(", ")}`,
+      act: () => {
+        this.listed = true;
+        this.player.refresh();
+      },
+    };
   }
 }
 
@@ -172,7 +210,9 @@ export class Transport {
       this.play.replaceChildren(icon(player.playing ? "pause" : "play"));
     }
     if (!player.stale) return;
+    const { reached = -1 } = run.recording;
     const marks = [
+      ...(reached >= 0 ? [["goal", reached]] : []),
       ...run.moveFrames.map((frame) => ["move", frame]),
       ...run
         .violations()
@@ -214,6 +254,7 @@ export class Narration {
   activate = html("span", { class: "fc-buttons" });
   legend = html("div", { class: "fc-legend" });
   element = html("div", { class: "fc-narration" }, this.sentence, this.activate);
+  /** @type {Run | undefined} the run that the legend is about */ explained;
 
   /** @param {Player} player @param {Session} session */
   constructor(player, session) {
@@ -246,12 +287,16 @@ export class Narration {
         ? [{ label: "Run the cell again", tone: "accent", act: () => this.session.enqueue((h) => h.activate()) }]
         : [],
     );
-    const used = new Set(run.flights.filter((f) => f.from >= 0 && f.from !== f.to).map((f) => f.kind));
-    list(
-      this.legend,
-      run.recording.kinds.filter((_, i) => used.has(i)).slice(0, 14),
-      (kind) => JSON.stringify(kind),
-      (kind) => html("span", {}, marker(kind), kind.name),
+    if (run === this.explained) return;
+    this.explained = run;
+    const used = new Set(run.flights.filter(travels).map((f) => f.kind)),
+      terms = new Terms(run);
+    this.legend.replaceChildren(
+      ...(run.processes.some((_, id) => terms.has(id)) ? [html("b", {}, "Number: term")] : []),
+      ...run.recording.kinds
+        .filter((_, i) => used.has(i))
+        .slice(0, 14)
+        .map((kind) => html("span", {}, marker(kind), kind.name)),
     );
   }
 }

@@ -29,10 +29,9 @@ const cutToFit = (row, size, room) => {
   return row;
 };
 
-/** @type {(run: Run, p: Process, pieces: Piece[]) => { rows: Piece[][], x: number, y: number, anchor: string, room: number }} */
-const place = (run, p, pieces) => {
+/** @type {(run: Run, p: Process, pieces: Piece[], size: number) => { rows: Piece[][], x: number, y: number, anchor: string, room: number }} */
+const place = (run, p, pieces, size) => {
   const r = run.recording.radius,
-    size = fontSize(run),
     height = size + 1;
   let rows = pieces.map((piece) => [piece]);
   const crowded = run.processes.length > 7,
@@ -42,11 +41,12 @@ const place = (run, p, pieces) => {
   if (p.side === "left" || p.side === "right") {
     const sign = p.side === "left" ? -1 : 1,
       edge = (sign < 0 ? p.x : stageWidth - p.x) - 2,
-      room = edge - r - 15;
+      margin = crowded ? 9 : 15,
+      room = edge - r - margin;
     if (crowded || rows.every((row) => widthOf(row, size) * 0.9 <= room)) {
       return {
         rows,
-        x: sign * (r + 15),
+        x: sign * (r + margin),
         y: 5 - ((rows.length - 1) * height) / 2,
         anchor: sign < 0 ? "end" : "start",
         room,
@@ -66,22 +66,24 @@ const place = (run, p, pieces) => {
     rows = [pieces.map((piece, i) => ({ ...piece, text: (i > 0 ? " · " : "") + piece.text }))];
   }
   const gaps = run.processes.filter((q) => q !== p && Math.abs(q.y - p.y) < 40).map((q) => Math.abs(q.x - p.x) - 8);
+  const room = Math.min(2 * p.x, 2 * (stageWidth - p.x), 300, ...gaps) - 4;
+  if (crowded && rows.length === 1 && widthOf(rows[0], size) * squeeze > room) rows = [rows[0].slice(0, 1)];
   return {
     rows,
     x: 0,
     y: p.side === "above" ? above() : below,
     anchor: "middle",
-    room: Math.min(2 * p.x, 2 * (stageWidth - p.x), 300, ...gaps) - 4,
+    room,
   };
 };
 
-/** @type {(run: Run, p: Process, status: string, caption: string[]) => SVGGElement} Returns the texts, relative to the process's centre. */
-export const createCaption = (run, p, status, caption) => {
+/** @type {(run: Run, p: Process, status: string, caption: string[], least: number) => SVGGElement} Returns the texts, relative to the process's centre, in a size of at least least. */
+export const createCaption = (run, p, status, caption, least) => {
   const pieces = [{ text: status, strong: true }, ...caption.map((text) => ({ text, strong: false }))].filter(
     ({ text }) => text,
   );
-  const { rows, x, y, anchor, room } = place(run, p, pieces.slice(0, run.processes.length > 12 ? 1 : 3)),
-    size = fontSize(run);
+  const size = Math.max(fontSize(run), least),
+    { rows, x, y, anchor, room } = place(run, p, pieces.slice(0, run.processes.length > 12 ? 1 : 3), size);
   return svg(
     "g",
     { "font-size": size, "text-anchor": anchor },

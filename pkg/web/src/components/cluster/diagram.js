@@ -6,11 +6,13 @@ import { clamp, shorten } from "./units.js";
 import { flightKey, travels } from "./run.js";
 
 /** @import { Player } from "./player.js" */
-/** @import { Flight, Part } from "./types.js" */
+/** @import { Run } from "./run.js" */
+/** @import { Flight, Part, Selection } from "./types.js" */
 
 const pixelsPerDelay = 42; // at a font size of 13 pixels
 
 const readable = 200; // messages in view
+const mostLines = 4000; // on the strip; more would only darken it
 const roundSizes = Array.from({ length: 16 }, (_, i) => [5, 2, 1].map((digit) => digit * 10 ** (15 - i))).flat();
 
 /** @implements {Part} */
@@ -20,14 +22,19 @@ export class Diagram {
     role: "img",
     "aria-label": "Space-time diagram around the current moment. The tab Events lists the same events as text.",
   });
-  pen = /** @type {CanvasRenderingContext2D} */ (this.element.getContext("2d"));
+  screen = /** @type {CanvasRenderingContext2D} */ (this.element.getContext("2d"));
+  /** Holds a stretch of the run that is twice as wide as the view, so that playing only has to shift it. */
+  strip = html("canvas");
+  pen = /** @type {CanvasRenderingContext2D} */ (this.strip.getContext("2d"));
+  /** @type {{ run: Run, selection: Selection | undefined } | undefined} what the strip shows */ painted;
   /** @type {Map<string, string>} */ colours = new Map();
   // The canvas is measured in units of a thirteenth of the font size.
   width = 0;
   height = 0;
   unit = 1;
   left = 0;
-  from = 0; // the position on the time axis at the left edge
+  from = 0; // the position on the time axis at the strip's left edge
+  shift = 0; // of the view along the strip
   scale = 1;
 
   /** @param {Player} player */
@@ -47,7 +54,7 @@ export class Diagram {
       player.seek(grip.x + ((scrolls ? -1 : 1) * (event.clientX - grip.clientX)) / this.unit / this.scale);
     });
     this.element.addEventListener("pointerup", (event) => {
-      if (grip && !grip.moved) this.click(event.offsetX / this.unit, event.offsetY / this.unit);
+      if (grip && !grip.moved) this.click(event.offsetX / this.unit + this.shift, event.offsetY / this.unit);
       grip = undefined;
     });
     this.element.addEventListener("pointercancel", () => {
@@ -61,7 +68,9 @@ export class Diagram {
     this.unit = parseFloat(getComputedStyle(element).fontSize) / 13 || 1;
     [this.width, this.height] = [element.clientWidth / this.unit, element.clientHeight / this.unit];
     [element.width, element.height] = [element.clientWidth * devicePixelRatio, element.clientHeight * devicePixelRatio];
+    [this.strip.width, this.strip.height] = [2 * element.width, element.height];
     this.colours.clear();
+    this.painted = undefined;
   }
 
   /** @param {string} name */
@@ -74,7 +83,7 @@ export class Diagram {
     return this.colours.get(name) ?? "";
   }
 
-  /** @param {number} x */
+  /** Returns where a position is on the strip. @param {number} x */
   pixel(x) {
     return this.left + 8 + (x - this.from) * this.scale;
   }
@@ -94,8 +103,9 @@ export class Diagram {
     ];
   }
 
+  /** Returns the messages on the strip. */
   inView() {
-    const to = this.from + this.width / this.scale;
+    const to = this.from + (2 * this.width) / this.scale;
     return this.player.run.flights.filter((f) => f.x1 >= this.from - 1 && f.x0 <= to && travels(f));
   }
 
@@ -117,36 +127,74 @@ export class Diagram {
   }
 
   update() {
-    const { pen, width, height } = this,
-      { run, x } = this.player;
-    if (width === 0) return;
-    pen.setTransform(this.unit * devicePixelRatio, 0, 0, this.unit * devicePixelRatio, 0, 0);
-    pen.clearRect(0, 0, width, height);
-    pen.font = `${clamp((height - 22) / run.processes.length, 7, 11)}px system-ui, sans-serif`;
-    const names = run.processes.map((p) => shorten(p.name, 10));
-    this.left = Math.max(...names.map((name) => pen.measureText(name).width)) + 12;
-    const room = width - this.left - 20;
+    const { screen, element, width, height } = this,
+      { run, x, selection } = this.player,
+      ratio = this.unit * devicePixelRatio;
+    if (element.width === 0 || element.height === 0) return;
+    if (this.painted?.run !== run) this.layOut();
+    const room = (width - this.left - 20) / this.scale,
+      from = clamp(x - 0.7 * room, 0, Math.max(run.length - room, 0));
+    if (
+      this.painted?.run !== run ||
+      this.painted.selection !== selection ||
+      from < this.from ||
+      from > this.from + room
+    ) {
+      this.from = Math.max(from - room / 4, 0);
+      this.painted = { run, selection };
+      this.paintStrip();
+    }
+    // The strip is copied by whole pixels, which keeps it sharp.
+    const left = Math.ceil(this.left * ratio),
+      shift = Math.round((from - this.from) * this.scale * ratio),
+      shown = element.width - left;
+    this.shift = shift / ratio;
+    screen.resetTransform();
+    screen.clearRect(0, 0, element.width, element.height);
+    screen.drawImage(this.strip, 0, 0, left, element.height, 0, 0, left, element.height);
+    screen.drawImage(this.strip, left + shift, 0, shown, element.height, left, 0, shown, element.height);
+    screen.scale(ratio, ratio);
+    const now = this.pixel(x) - this.shift;
+    [screen.globalAlpha, screen.fillStyle] = [0.72, this.colour("ground")]; // the future is pale
+    screen.fillRect(now + 1, 0, width, height - 16);
+    [screen.globalAlpha, screen.fillStyle] = [1, this.colour("accent")];
+    screen.fillRect(now - 1, 0, 2, height - 16);
+  }
+
+  get nameFont() {
+    return `${clamp((this.height - 22) / this.player.run.processes.length, 7, 12)}px system-ui, sans-serif`;
+  }
+
+  /** Makes room for the names, and chooses the scale of the time axis. */
+  layOut() {
+    const { pen } = this,
+      { run } = this.player;
+    pen.font = this.nameFont;
+    this.left = Math.max(...run.processes.map((p) => pen.measureText(shorten(p.name, 10)).width)) + 12;
     const share = Math.min(readable / run.flights.length, 1); // of the run, which has about that many messages
-    this.scale = clamp(room / run.length / share, pixelsPerDelay, 12 * pixelsPerDelay);
-    this.from = clamp(x - (0.7 * room) / this.scale, 0, Math.max(run.length - room / this.scale, 0));
-    pen.fillStyle = this.colour("soft");
-    [pen.textAlign, pen.textBaseline] = ["right", "middle"];
-    names.forEach((name, id) => pen.fillText(name, this.left - 4, this.lane(id)));
+    this.scale = clamp((this.width - this.left - 20) / run.length / share, pixelsPerDelay, 12 * pixelsPerDelay);
+  }
+
+  paintStrip() {
+    const { pen, width, height } = this;
+    pen.setTransform(this.unit * devicePixelRatio, 0, 0, this.unit * devicePixelRatio, 0, 0);
+    pen.clearRect(0, 0, 2 * width, height);
+    [pen.font, pen.fillStyle, pen.textAlign, pen.textBaseline] = [
+      this.nameFont,
+      this.colour("soft"),
+      "right",
+      "middle",
+    ];
+    this.player.run.processes.forEach((p, id) => pen.fillText(shorten(p.name, 10), this.left - 4, this.lane(id)));
     pen.save();
     pen.beginPath();
-    pen.rect(this.left, 0, width, height);
+    pen.rect(this.left + 1, 0, 2 * width, height);
     pen.clip();
     this.paintCuts();
     this.paintLanes();
     this.paintMessages();
     this.paintEvents();
-    const now = this.pixel(x);
-    pen.globalAlpha = 0.72; // the future is pale
-    pen.fillStyle = this.colour("ground");
-    pen.fillRect(now + 1, 0, width, height - 16);
-    pen.globalAlpha = 1;
     this.paintTicks();
-    this.line(now, 0, now, height - 16, "accent", 2);
     pen.restore();
   }
 
@@ -178,7 +226,8 @@ export class Diagram {
     frames.forEach((frame, i) => {
       const left = this.pixel(run.frames[frame].x),
         right = this.pixel(run.frames[frames[i + 1]]?.x ?? run.length);
-      if (right > this.left && left < this.width) paint(values[i], Math.max(left, 0), Math.min(right, this.width));
+      if (right > this.left && left < 2 * this.width)
+        paint(values[i], Math.max(left, 0), Math.min(right, 2 * this.width));
     });
   }
 
@@ -205,14 +254,16 @@ export class Diagram {
 
   paintMessages() {
     const { pen } = this,
-      { run, selection, x } = this.player,
+      { run, selection } = this.player,
       flights = this.inView(),
-      crowded = flights.length > 1.5 * readable;
+      crowded = flights.length > 3 * readable;
     const shapes = run.recording.kinds.map((kind) => new Path2D(kind.shape));
-    for (const f of flights.length > 1000 ? flights.filter((f) => f.x0 <= x).slice(-1000) : flights) {
+    const every = Math.ceil(flights.length / mostLines);
+    for (const [i, f] of flights.entries()) {
+      const selected = selection && "message" in selection && selection.message === flightKey(f);
+      if (i % every > 0 && !selected) continue;
       const [x0, y0, x1, y1] = this.ends(f),
         { colour } = run.recording.kinds[f.kind];
-      const selected = selection && "message" in selection && selection.message === flightKey(f);
       this.line(
         x0,
         y0,
@@ -237,7 +288,7 @@ export class Diagram {
   paintEvents() {
     const { pen, height } = this,
       { run } = this.player;
-    const last = run.frameAt(this.from + this.width / this.scale);
+    const last = run.frameAt(this.from + (2 * this.width) / this.scale);
     for (const frame of run.frames.slice(run.frameAt(this.from), last + 1)) {
       const x = this.pixel(frame.x),
         y = this.lane(frame.p);
@@ -259,13 +310,13 @@ export class Diagram {
     const { pen, height } = this,
       { run } = this.player,
       { gst } = run.recording;
-    pen.font = "10px system-ui, sans-serif";
+    pen.font = "12px system-ui, sans-serif";
     [pen.textAlign, pen.fillStyle] = ["left", this.colour("soft")];
     const ticks = [],
-      every = 60 / this.scale; // each stretch of this length offers its roundest time
+      every = 70 / this.scale; // each stretch of this length offers its roundest time
     for (
       let k = Math.max(Math.floor(this.from / every) - 3, 0);
-      k * every <= run.length && this.pixel((k - 2) * every) < this.width;
+      k * every <= run.length && this.pixel((k - 2) * every) < 2 * this.width;
       k++
     ) {
       const [early, late] = [run.timeAt(k * every), run.timeAt((k + 1) * every)];
@@ -276,7 +327,7 @@ export class Diagram {
     for (const [i, { size, time, x }] of ticks.entries()) {
       if (
         x < this.left ||
-        ticks.some((other, k) => Math.abs(other.x - x) < 55 && (other.size > size || (other.size === size && k < i)))
+        ticks.some((other, k) => Math.abs(other.x - x) < 65 && (other.size > size || (other.size === size && k < i)))
       )
         continue;
       this.line(x, height - 16, x, height - 4, "edge", 1);

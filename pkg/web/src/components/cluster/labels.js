@@ -14,8 +14,10 @@ export class Labels {
   /** @type {Map<string, number>} The side that each labelled message has used, which it keeps while it can. */
   sides = new Map();
 
-  /** @param {Run} run @param {Spot[]} spots */
-  draw(run, spots) {
+  /** @param {Run} run @param {Spot[]} spots @param {number} least the smallest font size */
+  draw(run, spots, least) {
+    const size = Math.max(run.processes.length <= 2 ? 14 : 12.5, least);
+    set(this.element, { "font-size": size });
     const { radius, kinds } = run.recording;
     const taken = [
       ...run.processes.map(({ x, y }) => ({ x, y, dx: radius + 2, dy: radius + 2 })),
@@ -35,8 +37,8 @@ export class Labels {
         text = whole.length <= 22 ? whole : kinds[flight.kind].name;
       // One label serves all the messages of a broadcast, or all the replies to it.
       if (labels.length === most || (spots.length > 2 && labels.some((label) => label.text === text))) continue;
-      const dx = textWidth(text, run.processes.length <= 2 ? 14 : 12.5, true) / 2,
-        dy = 7;
+      const dx = textWidth(text, size, true) / 2,
+        dy = Math.max(size / 2, 7);
       const boxes = [
         [0, -17],
         [0, 17],
@@ -46,7 +48,7 @@ export class Labels {
         [-dx, -16],
         [dx, 16],
         [-dx, 16],
-      ].map(([right, down]) => ({ x: x + right, y: y + down, dx, dy }));
+      ].map(([right, down]) => ({ x: x + right, y: y + down + Math.sign(down) * (dy - 7), dx, dy }));
       const side = [this.sides.get(key) ?? 0, ...boxes.keys()].find(
         (i) =>
           boxes[i].x > dx &&

@@ -1,6 +1,6 @@
 // A recording, indexed so that its state at any frame can be looked up.
 
-import { clamp } from "./units.js";
+import { clamp, duration } from "./units.js";
 
 /** @import { Flight, Link, Recording, Timer, Verdict } from "./types.js" */
 
@@ -52,6 +52,7 @@ class Track {
   /** @type {History<string>} */ caption = new History();
   /** @type {History<{ text: string, request?: boolean }>} outputs, and requests from outside */ news = new History();
   /** @type {History<string[]>} */ unsynced = new History();
+  /** @type {History<boolean>} for the answer to an operation */ waiting = new History();
   /** @type {History<boolean>} its own events */ events = new History();
   /** @type {Map<number, History<string>>} by row */ fields = new Map();
   /** @type {Map<number, History<string>>} by row */ disk = new Map();
@@ -77,6 +78,8 @@ export const fates = {
   unsent: "omitted by its sender",
   unheard: "omitted by its receiver",
 };
+
+const patience = 25; // typical message delays, after which an answer is overdue
 
 /** Roles and colours look the same in every cluster. Other statuses get one of four tones. */
 const fixedTones = new Map([
@@ -148,6 +151,7 @@ export class Run {
       if (s.life) track.life.add(i, s.life);
       if (s.status !== undefined) track.status.add(i, this.texts[s.status]);
       if (s.caption !== undefined) track.caption.add(i, this.texts[s.caption]);
+      if (s.waiting !== undefined) track.waiting.add(i, s.waiting);
       if (s.unsynced) track.unsynced.add(i, s.unsynced);
       for (const [row, text] of s.fields ?? []) historyOf(track.fields, row).add(i, this.texts[text]);
       for (const [row, text] of s.disk ?? []) historyOf(track.disk, row).add(i, this.texts[text]);
@@ -226,6 +230,18 @@ export class Run {
     const life = this.life(id, frame),
       status = this.tracks[id].status.at(frame) ?? "";
     return life === "down" ? "crashed" : life === "paused" ? `${status}${status && ", "}paused` : status;
+  }
+
+  /** Says for how long a client has had no answer, if that is overdue. @param {number} id @param {number} frame @param {number} time */
+  overdue(id, frame, time) {
+    const { waiting } = this.tracks[id],
+      i = waiting.indexAt(frame),
+      waited = waiting.values[i] ? time - this.frames[waiting.frames[i]].t : 0;
+    const { controls, end, more, failure } = this.recording;
+    if (waited <= patience * (controls?.delay ?? Infinity))
+      return waiting.values[i] && time >= end && !more && !failure ? "no answer" : ""; // nothing more will happen
+    const unit = 10 ** Math.floor(Math.log10(waited)); // one digit, so that the text rarely changes
+    return `no answer for ${duration(Math.floor(waited / unit) * unit)}`;
   }
 
   /** @param {number} x */

@@ -39,6 +39,7 @@ export class Tabs {
   bar = html("div", { class: "fc-tabs", role: "tablist", "aria-label": "Details" });
   panel = html("div", { class: "fc-panel", role: "tabpanel", tabindex: 0 });
   element = html("div", { class: "fc-details" }, this.bar, this.panel);
+  /** The open tab. It is empty while the panel is folded, which leaves its room to the picture. */
   current = "";
   /** @type {Selection | undefined} */ selection;
 
@@ -53,27 +54,39 @@ export class Tabs {
       ...(session.controls && { Network: new Network(player, session), Save: new Save(player, session) }),
     };
     const names = Object.keys(this.parts);
-    this.bar.append(...names.map((name) => button(name, () => this.open(name), { role: "tab" })));
+    const folds = Boolean(session.controls && player.run.recording.pictures);
+    this.bar.append(
+      ...names.map((name) =>
+        button(name, () => this.open(folds && name === this.current ? "" : name), { role: "tab" }),
+      ),
+    );
     this.bar.addEventListener("keydown", (event) => {
       const by = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
       if (!by) return;
       event.preventDefault();
       event.stopPropagation();
-      const next = (names.indexOf(this.current) + by + names.length) % names.length;
+      const next = (Math.max(names.indexOf(this.current), 0) + by + names.length) % names.length;
       this.open(names[next]);
       /** @type {HTMLElement} */ (this.bar.children[next]).focus();
     });
-    this.open(player.run.recording.traced ? "Events" : "State");
+    this.show(folds ? "" : player.run.recording.traced ? "Events" : "State");
   }
 
   /** @param {string} name */
   open(name) {
-    if (name === this.current) return;
+    if (name !== this.current) this.show(name);
+  }
+
+  /** @param {string} name */
+  show(name) {
     this.current = name;
     for (const tab of this.bar.children)
-      set(tab, { "aria-selected": String(tab.textContent === name), tabindex: tab.textContent === name ? 0 : -1 });
-    set(this.panel, { "aria-label": name });
-    this.panel.replaceChildren(this.parts[name].element);
+      set(tab, {
+        "aria-selected": String(tab.textContent === name),
+        tabindex: tab.textContent === (name || "State") ? 0 : -1,
+      });
+    set(this.panel, { "aria-label": name, hidden: !name });
+    this.panel.replaceChildren(...(name ? [this.parts[name].element] : []));
     this.panel.scrollTop = 0;
     this.player.refresh();
   }
@@ -82,9 +95,9 @@ export class Tabs {
     const { selection } = this.player;
     if (selection !== this.selection && selection) {
       if ("message" in selection) this.open("Messages");
-      else if ("process" in selection && this.current !== "Events") this.open("State");
+      else if ("process" in selection && this.current && this.current !== "Events") this.open("State");
     }
     this.selection = selection;
-    this.parts[this.current].update();
+    this.parts[this.current]?.update();
   }
 }

@@ -5,7 +5,10 @@ import { set, svg } from "../../dom.js";
 import { clamp, shorten } from "./units.js";
 import { list, textWidth } from "./widgets.js";
 import { Labels } from "./labels.js";
+import { createPartition, sidesAt } from "./partition.js";
 import { flightKey, inFlight, travels } from "./run.js";
+import { Swarm, messageSize } from "./swarm.js";
+import { Terms, termColour, voteDots } from "./terms.js";
 
 /** @import { Player } from "./player.js" */
 /** @import { Spot } from "./labels.js" */
@@ -15,6 +18,7 @@ import { flightKey, inFlight, travels } from "./run.js";
 const lingers = 0.5; // how long a lost message stays in view, on the time axis
 const bubbleLasts = 1.6;
 const fewMessages = 14; // up to this many get labels
+const manyMessages = 40; // beyond this many, those that move are drawn together
 
 /** @type {(run: Run, from: number, to: number, part: number) => [number, number]} Returns a point on a link's right-hand lane. */
 const along = (run, from, to, part) => {
@@ -50,34 +54,59 @@ const onActivate = (element, act) => {
 
 /** @implements {Part} */
 export class Stage {
+  ground = svg("g");
   links = svg("g", { "aria-hidden": "true" });
   processes = svg("g");
   messages = svg("g", { "aria-hidden": "true" });
+  swarm = new Swarm();
   labels = new Labels();
   bubbles = svg("g", { "aria-hidden": "true", class: "fc-bubbles" });
   element = svg(
     "svg",
     { class: "fc-stage", viewBox: "0 0 560 320", role: "group", "aria-label": "Processes and messages" },
+    this.ground,
     this.links,
     this.processes,
+    this.swarm.element,
     this.messages,
     this.labels.element,
     this.bubbles,
   );
   /** @type {Timer[]} */ timers = [];
   /** @type {Flight[]} those in flight, and those that were lost a moment ago */ visible = [];
+  /** The smallest font size, in the stage's units. */
+  least = 0;
+  /** What the links were last drawn from. @type {unknown[]} */ network = [];
+  /** @type {WeakMap<Flight, string>} identifies a message's element */ keys = new WeakMap();
 
   /** @param {Player} player */
   constructor(player) {
     this.player = player;
+    this.terms = new Terms(player.run);
+    /** @type {Flight | undefined} */
+    let caught;
+    this.element.addEventListener("pointerdown", (event) => {
+      const onProcess = event.target instanceof Element && event.target.closest(".fc-process");
+      caught = onProcess ? undefined : this.swarm.find(event);
+      if (caught) player.select({ message: flightKey(caught) });
+    });
     this.element.addEventListener("click", (event) => {
-      if (event.target === this.element) player.select(undefined);
+      if (caught)
+        player.select({ message: flightKey(caught) }); // and not the link beneath it
+      else if (event.target === this.element) player.select(undefined);
     });
   }
 
+  /** Keeps texts at 12 pixels or more where the stage is scaled down to the width of a phone. */
+  measure() {
+    const scale = this.element.getBoundingClientRect().width / 560;
+    this.least = scale > 0 && scale < 0.75 ? Math.ceil(12 / Math.max(scale, 0.5)) : 0;
+  }
+
   update() {
-    const { run, frame, stale, atEvent } = this.player;
+    const { run, frame, stale, atEvent, selection } = this.player;
     if (stale) {
+      if (this.terms.run !== run) this.terms = new Terms(run);
       const here = run.frames[frame],
         received = atEvent ? run.flights[(here.flight ?? 0) - 1] : undefined;
       this.timers = run.pending(frame);
@@ -86,8 +115,9 @@ export class Stage {
           inFlight(f, frame) ||
           (travels(f) && (f === received || (f.fate && f.first <= frame && f.x1 + lingers > here.x))),
       );
-      set(this.element, { "data-few": run.processes.length <= 2 });
-      this.drawLinks();
+      const network = [run, run.cuts.at(frame), selection];
+      if (network.some((part, i) => part !== this.network[i])) this.drawLinks();
+      this.network = network;
       list(
         this.processes,
         run.processes,
@@ -104,6 +134,14 @@ export class Stage {
   drawLinks() {
     const { player } = this,
       { run, frame, selection } = player;
+    const sides = sidesAt(run, frame);
+    list(
+      this.ground,
+      sides ? [sides] : [],
+      (s) => JSON.stringify([s, run.processes]),
+      (s) => createPartition(run, s),
+    );
+    set(this.element, { "data-split": Boolean(sides) });
     set(this.links, { "data-many": run.recording.links.length > 30 });
     list(
       this.links,
@@ -128,8 +166,10 @@ export class Stage {
           back = run.isCut(frame, b, a),
           angle = (Math.atan2(q.y - p.y, q.x - p.x) * 180) / Math.PI;
         const selected = selection && "link" in selection && String(selection.link) === String([a, b]);
+        const cracked = Boolean(sides && sides[a] !== sides[b] && sides[a] >= 0 && sides[b] >= 0);
         set(g, {
           "data-cut": forth || back,
+          "data-cracked": cracked,
           "data-selected": Boolean(selected),
           "data-client": Boolean(q.client) && run.processes.length > 3,
         });
@@ -138,7 +178,7 @@ export class Stage {
         // Two bars mark a cut. A cut in one direction has a bar across that lane only.
         const bars = `M-3 ${back ? -8 : 0}V${forth ? 8 : 0}M3 ${back ? -8 : 0}V${forth ? 8 : 0}`;
         set(g.children[1], {
-          d: forth || back ? bars : undefined,
+          d: (forth || back) && !cracked ? bars : undefined,
           transform: `${translate((p.x + q.x) / 2, (p.y + q.y) / 2)} rotate(${angle.toFixed()})`,
         });
       },
@@ -154,8 +194,6 @@ export class Stage {
       ? svg("rect", { x: -r * 0.85, y: -r * 0.85, width: r * 1.7, height: r * 1.7, rx: r * 0.4 })
       : svg("circle", { r });
     set(body, { class: "fc-body" });
-    const name = shorten(p.name, 10),
-      size = Math.min(r * 0.68, (r * 1.7) / textWidth(name, 1, true));
     const ring = (/** @type {number} */ radius) =>
       svg("circle", { class: "fc-timer", r: radius, pathLength: 100, transform: "rotate(-90)" });
     const g = svg(
@@ -165,7 +203,7 @@ export class Stage {
       body,
       ring(r + 4),
       ring(r + 8),
-      svg("text", { class: "fc-name", y: size * 0.35, "font-size": size.toFixed(1) }, name),
+      svg("g"),
       svg("g", { class: "fc-caption" }),
     );
     onActivate(g, () => player.select({ process: id }));
@@ -174,12 +212,24 @@ export class Stage {
 
   /** @param {SVGGElement} g @param {Process} p */
   drawProcess(g, p) {
-    const { run, frame, selection, atEvent } = this.player,
+    const { run, frame, time, selection, atEvent } = this.player,
+      { terms, least } = this,
       id = run.processes.indexOf(p);
-    const condition = run.condition(id, frame),
-      caption = run.caption(id, frame),
-      { failure } = run.recording;
+    const { failure, radius } = run.recording,
+      term = terms.has(id) ? terms.term(id, frame) : undefined,
+      votes = terms.votes(id, frame),
+      overdue = run.overdue(id, frame, time);
+    let condition = run.condition(id, frame),
+      caption = run.caption(id, frame);
+    if (overdue) [condition, ...caption] = overdue.split(/ (?=for)/);
+    if (term !== undefined) {
+      // The term takes the name's place in the circle.
+      condition = `${shorten(p.name, 10)} ${condition}`.trim();
+      caption = caption.map((line) => line.replace(/^(current)?term:? \d+(, |$)/i, ""));
+    }
     set(g, {
+      "data-colour": term !== undefined && termColour(term),
+      "data-overdue": Boolean(overdue),
       "data-life": run.life(id, frame),
       "data-tone": run.tone(run.tracks[id].status.at(frame) ?? ""),
       "data-acting": atEvent && run.frames[frame].p === id,
@@ -187,11 +237,32 @@ export class Stage {
       "aria-pressed": String(Boolean(selection && "process" in selection && selection.process === id)),
     });
     list(
+      g.children[4],
+      [term],
+      () => `${term} ${votes} ${least}`,
+      () =>
+        svg(
+          "g",
+          {},
+          this.createName(term === undefined ? shorten(p.name, 10) : String(term), term === undefined ? 0.68 : 1.3),
+          ...(votes === undefined ? [] : [voteDots(votes, terms.voters, radius - 1)]),
+        ),
+    );
+    list(
       g.children[5],
       [caption],
-      () => JSON.stringify([condition, caption]),
-      () => createCaption(run, p, condition, caption),
+      () => JSON.stringify([condition, caption, least]),
+      () => createCaption(run, p, condition, caption, least),
     );
+  }
+
+  /** Returns the text inside a process. @param {string} text @param {number} largest its size, relative to the radius */
+  createName(text, largest) {
+    const r = this.player.run.recording.radius,
+      width = textWidth(text, 1, true),
+      size = Math.max(Math.min(r * largest, (r * 1.7) / width), this.least);
+    const fit = size * width > r * 1.9 ? { textLength: r * 1.9, lengthAdjust: "spacingAndGlyphs" } : {};
+    return svg("text", { class: "fc-name", y: size * 0.35, "font-size": size.toFixed(1), ...fit }, text);
   }
 
   /** Each ring shows what is left of one of the process's next two timers. */
@@ -220,7 +291,7 @@ export class Stage {
       key = flightKey(f);
     const p = player.run.processes[f.from],
       q = player.run.processes[f.to],
-      size = player.run.recording.radius > 20 ? 7 : 5;
+      size = messageSize(player.run);
     const tail = {
       class: "fc-tail",
       d: "M0-.6L-3.4 0L0 .6",
@@ -239,6 +310,14 @@ export class Stage {
     return g;
   }
 
+  /** @param {Flight} f */
+  keyOf(f) {
+    const { run } = this.player;
+    let key = this.keys.get(f);
+    if (!key) this.keys.set(f, (key = `${flightKey(f)} ${f.kind} ${run.processes.length} ${run.texts[f.text]}`));
+    return key;
+  }
+
   drawMessages() {
     const { run, frame, x, selection, stale } = this.player;
     const shown = this.visible.filter((f) => !f.fate || inFlight(f, frame) || x < f.x1 + lingers);
@@ -246,15 +325,27 @@ export class Stage {
     const waiting = new Map();
     /** @type {Spot[]} */
     const spots = [];
+    const progress = (/** @type {Flight} */ f) => (x >= f.x1 ? 1 : clamp((x - f.x0) / (f.x1 - f.x0), 0, 1)) * f.reach;
+    const crowded = this.player.playing && shown.length > manyMessages,
+      selected = selection && "message" in selection ? selection.message : "";
+    const swarms = (/** @type {Flight} */ f) =>
+      crowded && f.due >= 0 && x < f.x1 && !(selected && selected === flightKey(f));
+    this.swarm.draw(
+      run,
+      shown.filter(swarms).map((flight) => {
+        const at = along(run, flight.from, flight.to, progress(flight));
+        return { flight, x: at[0], y: at[1] };
+      }),
+    );
     list(
       this.messages,
-      shown,
-      (f) => `${flightKey(f)} ${f.kind} ${run.processes.length} ${run.texts[f.text]}`,
+      shown.filter((f) => !swarms(f)),
+      (f) => this.keyOf(f),
       (f) => this.createMessage(f),
       (g, f) => {
         const flying = inFlight(f, frame),
           done = x >= f.x1;
-        let part = (done ? 1 : clamp((x - f.x0) / (f.x1 - f.x0), 0, 1)) * f.reach;
+        let part = progress(f);
         const held = flying && f.due < 0 && !f.fate;
         if (held || (flying && done && this.player.time > f.due)) {
           // they queue up, the oldest in front
@@ -268,12 +359,12 @@ export class Stage {
         if (stale)
           set(g, {
             "data-held": held,
-            "data-selected": Boolean(selection && "message" in selection && selection.message === flightKey(f)),
+            "data-selected": selected === flightKey(f),
           });
         if (shown.length <= fewMessages) spots.push({ flight: f, x: at[0], y: at[1] });
       },
     );
-    this.labels.draw(run, spots);
+    this.labels.draw(run, spots, this.least);
   }
 
   /** A bubble shows what a process has just output, or has been asked from outside. */
@@ -288,18 +379,19 @@ export class Stage {
     list(
       this.bubbles,
       run.processes.length > 12 ? recent.slice(0, 4) : recent,
-      (b) => JSON.stringify(b),
+      (b) => JSON.stringify([b, this.least]),
       ({ p, text: whole, request }) => {
         const few = run.processes.length <= 2,
           text = shorten(whole, few ? 32 : 24),
-          width = textWidth(text, few ? 14 : 12, true) + 16,
+          size = Math.max(few ? 14 : 12, this.least),
+          width = textWidth(text, size, true) + 16,
           r = run.recording.radius;
         const y = p.side === "below" ? p.y - r - (few ? 22 : 4) : p.y + r + 4;
         return svg(
           "g",
           { "data-request": request, transform: translate(clamp(p.x, width / 2, 560 - width / 2), clamp(y, 11, 309)) },
-          svg("rect", { x: -width / 2, y: -10, width, height: 20, rx: 10 }),
-          svg("text", { y: 4 }, text),
+          svg("rect", { x: -width / 2, y: -size / 2 - 4, width, height: size + 8, rx: 10 }),
+          svg("text", { y: size * 0.35, "font-size": size }, text),
         );
       },
     );

@@ -13,6 +13,7 @@ export type State = {
   fields?: Link[];
   disk?: Link[];
   unsynced?: string[];
+  waiting?: boolean;
 };
 export type Frame = {
   t: number;
@@ -76,6 +77,8 @@ export type Recording = {
   gst?: number;
   traced?: boolean;
   failure?: { at: number; process: number; text: string; frame: number };
+  reached?: number;
+  scene?: unknown;
   pictures?: Pictures;
   controls?: Controls;
 };

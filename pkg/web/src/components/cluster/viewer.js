@@ -13,12 +13,13 @@ import { Session, ask } from "./session.js";
 import { Picture, Tabs } from "./side.js";
 import { Stage } from "./stage.js";
 
-/** @import { Program, Output, Part, Recording } from "./types.js" */
+/** @import { Move, Program, Output, Part, Recording } from "./types.js" */
 
 class Viewer {
   request = 0; // of the next animation frame
   previous = 0; // its predecessor's time, while the run plays
   onScreen = true;
+  overdue = ""; // what the waiting clients say
   /** @type {AbortController | undefined} ends the listeners outside the viewer */ attached;
 
   /** @param {Recording} recording @param {Program | undefined} host */
@@ -27,10 +28,10 @@ class Viewer {
     const session = (this.session = new Session(player, host));
     const header = (this.header = new Header(player)),
       narration = new Narration(player, session),
-      stage = new Stage(player),
+      stage = (this.stage = new Stage(player)),
       actions = new Actions(player, session);
     const picture = new Picture(player, session),
-      tabs = new Tabs(player, session);
+      tabs = (this.tabs = new Tabs(player, session));
     this.transport = new Transport(player, session, () => this.toggleFullScreen());
     this.diagram = new Diagram(player);
     /** @type {Part[]} */
@@ -69,6 +70,7 @@ class Viewer {
     const { signal } = (this.attached = new AbortController());
     const measure = () => {
       this.diagram.measure();
+      this.stage.measure();
       this.header.measured = "";
       this.player.stale = true;
       this.draw();
@@ -125,9 +127,14 @@ class Viewer {
     const { player, session } = this,
       { branch } = session;
     if (!session.busy) branch.seen = Math.max(branch.seen, player.time);
+    const { run, frame, time } = player,
+      overdue = run.processes.map((_, id) => run.overdue(id, frame, time)).join();
+    player.stale ||= overdue !== this.overdue; // it changes between events
+    this.overdue = overdue;
     if (player.stale) {
       set(this.element, {
         "aria-busy": session.busy > 0 && "true",
+        "data-folded": !this.tabs.current,
         "data-picture": Boolean(player.run.recording.pictures),
       });
       this.element.style.setProperty("--fc-lanes", String(player.run.processes.length));
@@ -209,6 +216,23 @@ const offerToRun = (
       { "data-tone": "accent" },
     ),
   );
+};
+
+/**
+ * Shows the run that some moves give, stopped at a time.
+ * @type {(place: Element, host: Program, moves: Move[], time: number) => Promise<{dispose(): void}>}
+ */
+export const showRun = async (place, host, moves, time) => {
+  const { recording } = await ask(host, { moves, at: moves.at(-1)?.at });
+  if (!recording) throw new Error("The cell's program has sent no recording. Run the cell again.");
+  const viewer = new Viewer(recording, host),
+    { player, session } = viewer;
+  if (moves.length > 0) session.branches.push((session.branch = { moves, name: "your moves", time, seen: time }));
+  player.goTo(player.run.frameAtTime(time));
+  player.seek(Math.max(player.run.xAt(time), player.x));
+  place.replaceChildren(viewer.element);
+  viewer.attach();
+  return { dispose: () => viewer.detach() };
 };
 
 /** @type {WeakMap<Element, { viewer?: Viewer, calls: number }>} */

@@ -31,6 +31,8 @@ export class LiveCell {
   /** @param {Cell} cell */
   constructor(cell) {
     this.#cell = cell;
+    this.progress = cell.progress;
+    this.hasProgram = cell.isLive !== false;
     cell.onExecute(() => {
       this.#shownRun = ++this.#runs;
       this.chosen.clear();

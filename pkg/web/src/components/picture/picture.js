@@ -51,7 +51,7 @@ export const showPicture = (place, source) => {
   ]);
   const plain = /^[\w\s:;#.,%+-]*$/,
     turned = /^[\w\s.,()+-]*$/; // no way to write an address
-  const painting = /^\s*((fill|stroke|font)(-[a-z]+)?|white-space)\s*:/; // what our charts and gonum's write; none of it moves a box
+  const painting = /^\s*((fill|stroke|font)(-[a-z]+)?|white-space|max-width)\s*:|^\s*height\s*:\s*auto\s*$/; // what our charts and gonum's write; none of it moves a box
   const png = /^data:image\/(png|jpg);base64,[\w+/=]*$/;
 
   /** @type {(from: Element) => SVGElement} */

@@ -10,7 +10,9 @@ const key = "faultline_guess";
 const longest = 500;
 
 /** @param {Cell} cell */
-const isPrediction = ({ model }) => model.type === "markdown" && model.sharedModel.getSource().includes("**Predict:**");
+const isPrediction = ({ model }) =>
+  model.type === "markdown" &&
+  (model.sharedModel.getSource().includes("**Predict:**") || Boolean(model.getMetadata(key))); // a bet may have replaced the prediction
 
 /** @param {Cell} cell */
 const guessOf = ({ model }) => String(model.getMetadata(key) ?? "");
@@ -24,7 +26,7 @@ const place = (cell, label) => {
   const keyword = [...cell.node.querySelectorAll(".jp-RenderedMarkdown strong")].findLast(
     ({ textContent }) => textContent === "Predict:",
   );
-  let last = keyword?.parentElement;
+  let last = keyword?.parentElement ?? cell.node.querySelector(".jp-RenderedMarkdown > :last-child");
   while (last?.nextElementSibling?.matches("ul, ol, table, pre"))
     last = /** @type {HTMLElement} */ (last.nextElementSibling);
   last?.after(label);

@@ -8,7 +8,15 @@ import { keepResultsInView } from "./scroll.js";
  * Notebook 7 looks for its shortcuts before an output sees a key, unless the element has this attribute.
  * @param {KeyboardEvent} event
  */
-const leaveArrowsToOutputs = ({ target, key, ctrlKey, metaKey, altKey }) => {
+const leaveArrowsToOutputs = ({ target, key, ctrlKey, metaKey, altKey, shiftKey }) => {
+  if (target instanceof Element && target.closest(".faultline-scene") && !target.closest(".faultline-cluster")) {
+    // Enter and Space press a scene's buttons, and arrows move its sliders.
+    target.toggleAttribute(
+      "data-lm-suppress-shortcuts",
+      !ctrlKey && !metaKey && !altKey && !shiftKey && key !== "Escape",
+    );
+    return;
+  }
   if (!(target instanceof Element) || !target.closest(".faultline-control, .faultline-picture, .faultline-cluster"))
     return;
   const keys = target.closest(".faultline-control") ? /^(Arrow|Home|End|Page| )/ : /^Arrow(Left|Right)/;

@@ -14,6 +14,7 @@ import { outputsOf } from "./cells.js";
 /** @import { Widget } from "@lumino/widgets" */
 /** @import { Cell, Input, Reply } from "../../host.js" */
 
+const progressKey = "faultline_scenes";
 const outputsClass = "faultline-outputs"; // by which components find their cell's outputs
 
 /** @type {Map<NotebookPanel["context"], LiveNotebook>} the views of a notebook share its context */
@@ -78,6 +79,15 @@ export const isKept = async (renderer) => Boolean(await entryOf(renderer)?.isKep
 const adapt = (notebook, cell, areas) => {
   const { id, outputs: shown, sharedModel } = cell;
   return {
+    progress: {
+      get: (question) => cell.getMetadata(progressKey)?.[question],
+      set: (question, value) =>
+        cell.isDisposed ||
+        cell.setMetadata(progressKey, {
+          ...cell.getMetadata(progressKey),
+          [question]: JSON.parse(JSON.stringify(value)),
+        }),
+    },
     areas: () => [...areas].filter(({ isDisposed }) => !isDisposed).map(({ node }) => node),
     outputs: () => (cell.isDisposed ? [] : outputsOf(cell).map(({ data }) => data)),
     replaceOutputs: (outputs) => {

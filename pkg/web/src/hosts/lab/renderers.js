@@ -7,7 +7,7 @@ import { ControlView } from "../../components/controls/control.js";
 import { placeFields } from "../../components/controls/text.js";
 import { showPicture } from "../../components/picture/picture.js";
 import { messageOf } from "../../errors.js";
-import { clusterType, controlType, echartsType, parse, pictureType, textOf } from "../../outputs.js";
+import { clusterType, controlType, echartsType, parse, pictureType, sceneType, textOf } from "../../outputs.js";
 import { cellOf, isKept } from "./notebook.js";
 
 /** @import { IRenderMime } from "@jupyterlab/rendermime-interfaces" */
@@ -107,12 +107,34 @@ class Cluster extends Widget {
   }
 }
 
+class Scene extends Widget {
+  /** @type {{dispose(): void} | undefined} */
+  #shown;
+
+  /** @param {IRenderMime.IMimeModel} model */
+  async renderModel({ data }) {
+    try {
+      const { showScene } = await import("../../components/scene/scene.js"); // by then, this widget is in its cell
+      if (!this.isDisposed) this.#shown = showScene(this.node, parse(data[sceneType]), cellOf(this));
+    } catch (error) {
+      this.node.textContent = `${textOf(data["text/plain"])} (The scene cannot be shown: ${messageOf(error)}.)`;
+    }
+  }
+
+  /** @override */
+  dispose() {
+    this.#shown?.dispose();
+    super.dispose();
+  }
+}
+
 /** @type {IRenderMime.IExtension[]} */
 export const renderers = Object.entries({
   [pictureType]: Picture,
   [echartsType]: ECharts,
   [controlType]: Control,
   [clusterType]: Cluster,
+  [sceneType]: Scene,
 }).map(([type, Renderer]) => ({
   id: `faultline:${type}`,
   description: "Shows an output of Faultline.",

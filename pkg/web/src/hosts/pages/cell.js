@@ -3,9 +3,10 @@
 import { ControlView } from "../../components/controls/control.js";
 import { LiveCell } from "../../components/controls/live.js";
 import { showPicture } from "../../components/picture/picture.js";
+import { showScene } from "../../components/scene/scene.js";
 import { html } from "../../dom.js";
 import { messageOf } from "../../errors.js";
-import { clusterType, controlType, parse, textOf } from "../../outputs.js";
+import { clusterType, controlType, parse, sceneType, textOf } from "../../outputs.js";
 import { Programs } from "./programs.js";
 
 /** @import { Bundle, Cell, Input, Output } from "../../host.js" */
@@ -104,6 +105,7 @@ class Slot {
     }
     this.data = data;
     if (this.view) this.view.show(data);
+    else if (sceneType in data) showScene(this.node, parse(data[sceneType]), this.cell.live);
     else if (data["image/svg+xml"]) showPicture(this.node, textOf(data["image/svg+xml"]));
     else if (data["text/html"])
       this.node.replaceChildren(
@@ -123,9 +125,13 @@ export class PageCell {
   /** @type {Slot[]} */
   #slots;
 
-  /** @param {HTMLElement} area holds the saved outputs */
-  constructor(area) {
+  /**
+   * @param {HTMLElement} area holds the saved outputs
+   * @param {Cell["progress"]} progress by default, it lasts as long as the page
+   */
+  constructor(area, progress = new Map()) {
     this.area = area;
+    this.progress = progress;
     /** Whether the page has a program for this cell. */
     this.isLive = "program" in area.dataset;
     /** @type {LiveCell} */
@@ -133,14 +139,20 @@ export class PageCell {
     this.#slots = [...area.children].map((child) => new Slot(this, /** @type {HTMLElement} */ (child)));
     for (const slot of this.#slots) {
       const { live, picture } = slot.node.dataset;
-      if (live) slot.show({ data: { ...JSON.parse(live), "image/svg+xml": svgIn(slot.node) } });
+      const scene = slot.node.querySelector(":scope > script");
+      if (scene) slot.show({ data: { [sceneType]: scene.textContent } });
+      else if (live) slot.show({ data: { ...JSON.parse(live), "image/svg+xml": svgIn(slot.node) } });
       else if (picture !== undefined) showPicture(slot.node, svgIn(slot.node));
     }
-    // The download begins with the first touch, before the control has moved. Its failure is reported when one moves.
-    const load = (/** @type {Event} */ { target }) =>
-      /** @type {Element} */ (target).closest(".faultline-control :is(input, select, textarea)") &&
-      programs.load(area).catch(() => {});
-    if (this.isLive) for (const type of ["pointerdown", "input"]) area.addEventListener(type, load);
+    // The download begins before any control has moved: with the first touch, such as a bet, or when the
+    // mouse comes to a scene. Its failure is reported when a control moves.
+    const load = (/** @type {Event} */ { target, type }) =>
+      /** @type {Element} */ (target).closest(
+        type === "mouseover" ? ".faultline-scene" : ".faultline-control :is(input, select, textarea), .faultline-scene",
+      ) && programs.load(area).catch(() => {});
+    if (!this.isLive) return;
+    for (const type of ["pointerdown", "input", "keydown"]) area.addEventListener(type, load);
+    area.addEventListener("mouseover", load, { once: true });
   }
 
   /** Starts the cell's clusters. @param {boolean} download says whether the program may be downloaded for that */

@@ -3,6 +3,7 @@
 
 import { html } from "../../dom.js";
 import { PageCell } from "./cell.js";
+import { keptProgress, showProgress } from "./progress.js";
 
 /** @type {(selector: string, parent?: ParentNode) => any[]} */
 const all = (selector, parent = document) => [...parent.querySelectorAll(selector)];
@@ -22,21 +23,24 @@ const offerLab = (area) => {
 
 const showOutputs = () => {
   for (const area of areas) {
-    const cell = new PageCell(area);
+    const cell = new PageCell(area, keptProgress);
     if (cell.isLive)
       new IntersectionObserver((entries) => entries.at(-1)?.isIntersecting && cell.wake(false), {
         threshold: 0.3,
       }).observe(area);
-    else if (area.querySelector("[data-live]")) offerLab(area);
+    else if (area.querySelector("[data-live], .faultline-scene")) offerLab(area);
   }
 };
+
+/** @param {string} cell */
+const guessKey = (cell) => `faultline-guess ${location.pathname} ${cell}`;
 
 /**
  * Stores a guess in the browser, and repeats it above the result that it is about.
  * @param {HTMLInputElement} field
  */
 const keepGuess = (field) => {
-  const key = `faultline-guess ${location.pathname} ${field.name}`;
+  const key = guessKey(field.name);
   const area = areas.find((area) => field.compareDocumentPosition(area) & Node.DOCUMENT_POSITION_FOLLOWING);
   const repeat = () =>
     field.value
@@ -60,6 +64,22 @@ const keepGuess = (field) => {
   field.addEventListener("input", () =>
     field.value ? localStorage.setItem(key, field.value) : localStorage.removeItem(key),
   );
+};
+
+/**
+ * Shows a guess that was typed when this text still had a field for it.
+ * @param {HTMLElement} text
+ */
+const showEarlierGuess = (text) => {
+  const name = text.id.replace(/^cell-/, "");
+  try {
+    if (!localStorage.getItem(guessKey(name))) return;
+  } catch {
+    return; // storage is turned off
+  }
+  const field = html("input", { type: "text", name, maxlength: 500 });
+  text.append(html("label", { class: "faultline-guess" }, "Your earlier guess ", field));
+  keepGuess(field);
 };
 
 /** Opens the table of contents where it has a column of its own, and marks the section that is being read. */
@@ -90,6 +110,8 @@ const followContents = () => {
 followContents();
 showOutputs();
 all(".faultline-guess input").forEach(keepGuess);
+all("main > .text:not(:has(.faultline-guess))").forEach(showEarlierGuess);
+showProgress(all(".contents a"));
 for (const fold of all(".questions"))
   fold.addEventListener(
     "toggle",

@@ -53,9 +53,11 @@ const companions = (page, next) => {
  * @returns {Element | undefined} the title for the next slide
  */
 const split = (slide, title) => {
-  const blocks = [...slide.children],
+  const notes = [...slide.querySelectorAll(":scope > .notes")],
+    blocks = [...slide.children].filter((block) => !notes.includes(block)),
     own = blocks[0]?.matches("h1, h2, h3") ? blocks.shift() : undefined;
   let page = new Page(slide, own ?? copyOf(title));
+  page.section.append(...notes);
   title = own ?? title;
   for (const block of blocks) {
     const isFigure = block.matches(".figure"),
@@ -123,7 +125,7 @@ export const paginate = (slides, printing) => {
     first.classList.remove("fragment"); // or the slide would start empty
   if (!printing) [...slides.children].forEach(joinAnswers);
   for (const area of /** @type {NodeListOf<HTMLElement>} */ (
-    slides.querySelectorAll(".figure > :not(:has(.faultline-cluster))")
+    slides.querySelectorAll(".figure > :not(:has(.faultline-cluster, .faultline-scene))")
   )) {
     const widths = [...area.querySelectorAll("svg, img, table")].map((picture) => picture.clientWidth);
     area.style.width = `${Math.max(narrowestFigure, ...widths)}px`; // so that a narrow picture is enlarged

@@ -10,7 +10,7 @@ const printing = new URLSearchParams(location.search).has("print-pdf");
 
 /** Turns folded answers into fragments, which the next key press reveals, and marks the predictions. */
 const prepareText = () => {
-  for (const details of slides.querySelectorAll("details")) {
+  for (const details of slides.querySelectorAll("details:not(.notes *, .faultline-scene *)")) {
     const summary = details.querySelector("summary");
     summary?.replaceWith(html("p", { class: "label" }, ...summary.childNodes));
     details.replaceWith(html("div", { class: "answer fragment" }, ...details.childNodes));
@@ -29,6 +29,21 @@ const isInFigure = (target) => target instanceof Element && target.closest(".fig
 
 const leaveFigure = () => /** @type {HTMLElement | null} */ (document.activeElement)?.blur();
 
+/** @type {Window | null} the lecturer's own window, which the audience does not see */
+let speaker = null;
+
+const showNotes = () => {
+  if (!speaker || speaker.closed) return;
+  const notes = [...Reveal.getCurrentSlide().querySelectorAll(".notes")].map((aside) => aside.cloneNode(true));
+  speaker.document.title = "Speaker notes";
+  speaker.document.body.style.font = "20px/1.5 system-ui, sans-serif";
+  speaker.document.body.replaceChildren(...(notes.length > 0 ? notes : ["This slide has no notes."]));
+  speaker.onkeydown = ({ key }) => {
+    if (key === "ArrowRight" || key === "PageDown") Reveal.next();
+    if (key === "ArrowLeft" || key === "PageUp") Reveal.prev();
+  };
+};
+
 /**
  * A figure that has the focus gets the arrow keys and Space. Page Up and Page Down, which
  * presenters' remote controls send, always turn the slides, and Esc leaves the figure.
@@ -37,6 +52,9 @@ const leaveFigure = () => /** @type {HTMLElement | null} */ (document.activeElem
 const press = (event) => {
   if ((event.ctrlKey || event.metaKey) && event.key === "p") {
     location.search = "print-pdf";
+  } else if (event.key === "s" && !isInFigure(event.target)) {
+    speaker = open("", "faultline-notes", "popup,width=560,height=720");
+    showNotes();
   } else if (isInFigure(event.target) && ["PageDown", "PageUp", "Escape"].includes(event.key)) {
     leaveFigure();
     if (event.key === "PageDown") Reveal.next();
@@ -48,8 +66,10 @@ const press = (event) => {
   event.stopPropagation();
 };
 
+/** On paper, a scene shows its outcome. */
+const skippedBets = { get: () => ({ goals: [] }), set: () => {} };
 const cells = [...slides.querySelectorAll(".faultline-outputs")].map(
-  (area) => new PageCell(/** @type {HTMLElement} */ (area)),
+  (area) => new PageCell(/** @type {HTMLElement} */ (area), printing ? skippedBets : undefined),
 );
 
 /** Starts the clusters that the audience can see. */
@@ -66,6 +86,7 @@ if (printing) {
 } else {
   addEventListener("keydown", press, { capture: true });
   Reveal.on("slidechanged", leaveFigure);
+  Reveal.on("slidechanged", showNotes);
   for (const type of ["ready", "slidechanged", "fragmentshown"]) Reveal.on(type, wake);
 }
 Reveal.initialize({

@@ -51,6 +51,7 @@ export const writingOf = (file) =>
       cell.cell_type,
       sourceOf(cell),
       cell.metadata?.faultline_guess,
+      cell.metadata?.faultline_scenes,
       Object.entries(cell.attachments ?? {}),
     ]) ?? file.content,
   );

@@ -47,8 +47,9 @@ const merge = (mine, latest) => {
     const at = cells.findIndex(({ id }) => id === cell.id);
     if (at >= 0) {
       if (isAnswer(cells[at]) || isSameQuestion(cell, cells[at])) cells[at] = { ...cells[at], source: cell.source };
-      const guess = cell.metadata?.faultline_guess;
-      if (guess) cells[at] = { ...cells[at], metadata: { ...cells[at].metadata, faultline_guess: guess } };
+      for (const key of ["faultline_guess", "faultline_scenes"])
+        if (cell.metadata?.[key])
+          cells[at] = { ...cells[at], metadata: { ...cells[at].metadata, [key]: cell.metadata[key] } };
       next = at + 1;
     } else if (isAdded(cell) || isAnswer(cell)) {
       cells.splice(next++, 0, { ...cell, metadata: {} });

@@ -1,0 +1,224 @@
+//go:build browser
+
+package reader
+
+import (
+	"fmt"
+	"os"
+	"strconv"
+	"strings"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/web/webtest"
+)
+
+// solutions has, for each scene of the tour, the moves that reach its goals in their order. A move is
+// "LABEL=OPTION" for a control, "catch TEXT" for a message, or the start of a button's name.
+var solutions = map[string][]string{
+	"fork-2013":         {"most miners=go back to the old one"},
+	"double-spend":      {"Alice waits=72ms", "Alice waits=150ms"},
+	"hash-links":        {"the link in block 2", "the link in block 3"},
+	"proof-of-work":     {"Mine the next; Mine the next", "the hash must begin with=00"},
+	"mining":            {"minutes that a block travels=0", "minutes that a block travels=20"},
+	"silence":           {"the timeout=800ms"},
+	"network":           {"largest extra delay=0s", "catch 3", "messages may be=also lost or copied; dice"},
+	"message-loss":      {"retries allowed=10"},
+	"clock-drift":       {"set the clocks every=2m"},
+	"byzantine":         {"you tell Bo", "Ada and Bo=compare notes"},
+	"cap":               {"a node=asks the other first", "the cable"},
+	"bitcoin-partition": {"Bob's side has this % of the miners=80"},
+	"two-generals":      {"messages in the plan=2", "catch attack at dawn"},
+	"quorums":           {"votes for a decision=3", "generals=4"},
+	"raft":              {"Crash Bo", "Crash Ada; Crash Cy; Crash Ed"},
+	"consensus-latency": {"message delay (ms)=220"},
+	"crashes":           {"algorithm=Raft", "algorithm=Nakamoto; Bo:; Cy:; Di:"},
+	"primary-backup":    {"the primary says “done”=after the backup", "it crashes=when you click it; Crash the primary"},
+	"state-machine":     {"order: BCD", "replica 3=refuses more than 7 coins"},
+	"timing-models":     {"the network is=asynchronous", "the network is=synchronous"},
+	"needs-synchrony":   {"minutes that a message takes=0"},
+	"idempotency":       {"catch OK", "the node=remembers numbers"},
+	"finality":          {"Bo:", "the partition=ends"},
+	"database":          {"Alice believes=two that match", "Bo:"},
+	"a-third":           {"confirmations=60", "confirmations=6; attackers among the ten=3"},
+	"race":              {"Bob's confirmations=1", "your % of the hash rate=60; Bob's confirmations=6"},
+	"confirmations":     {"the attacker's % of the hash rate=50"},
+}
+
+// player plays one scene.
+type player struct {
+	*visitor
+	scene string // an expression for its element
+}
+
+func (v *visitor) sceneIn(selector string) player {
+	p := player{v, find(selector + " .faultline-scene")}
+	v.Until(patience, "see the scene", p.scene+"?.scene")
+	return p
+}
+
+func (p player) button(name string) string {
+	return fmt.Sprintf(`[...%s.querySelectorAll("button, [role=button]")].find(b => (b.title || b.textContent).startsWith(%q))`, p.scene, name)
+}
+
+// bet gives the right answer or a wrong one. On a chart, it moves the guess with the keyboard.
+func (p player) bet(win bool) {
+	p.t.Helper()
+	if webtest.Value[bool](p.Browser, "Boolean("+p.scene+".scene.data.recording)") {
+		p.Click(p.button(webtest.Value[string](p.Browser, fmt.Sprintf(`(({ data }) => data.answers.find(a => a === data.recording.scene.outcome.answer === %v))(%s.scene)`, win, p.scene))))
+		return
+	}
+	plot := p.scene + `.querySelector(".fs-plot")`
+	p.Do(plot + `.scrollIntoView({ block: "center", behavior: "instant" })`)
+	x, _ := p.Hover(plot)
+	p.ClickAt(x, webtest.Value[float64](p.Browser, fmt.Sprintf(`((box, at) => box.bottom - 1 - (box.height - 2) * (%v ? at : (at + 0.5) %% 1))(%s.getBoundingClientRect(), %s.scene.data.chart.truth.at)`, win, plot, p.scene)))
+	p.Click(p.button("That is my guess"))
+}
+
+// finish waits for the program, and goes to the end of the run.
+func (p player) finish() {
+	p.t.Helper()
+	p.Until(patience, "see the result", fmt.Sprintf(`!%s.closest(".faultline-outputs").dataset.faultlineState && !%[1]s.querySelector("[aria-busy]")`, p.scene))
+	p.Frame()
+	if webtest.Value[bool](p.Browser, p.scene+`.dataset.phase !== "ended"`) {
+		p.Click(p.button("Skip to the end") + " ?? " + p.scene + `.querySelector(".fs-caption")`)
+	}
+	p.Until(patience, "see the end", p.scene+`.dataset.phase === "ended"`)
+}
+
+func (p player) move(move string) {
+	p.t.Helper()
+	label, option, isControl := strings.Cut(move, "=")
+	control := fmt.Sprintf(`[...%s.querySelectorAll(".faultline-control > [aria-label]")].find(e => e.ariaLabel === %q)`, p.scene, label)
+	switch text, catches := strings.CutPrefix(move, "catch "); {
+	case catches:
+		// It takes the last such message, because the first may be lost anyway.
+		p.Click(p.button("↻ Play again"))
+		p.Until(patience, "see the message", fmt.Sprintf(`(({ player }, text) => {
+			const { x0, x1 } = player.run.flights.findLast(f => player.run.texts[f.text] === text);
+			player.play(false), player.seek((x0 + x1) / 2); // scripted: the mouse of a test cannot follow a moving message
+			return true;
+		})(%s.scene.play, %q)`, p.scene, text))
+		x, y := p.Hover(p.button("Catch “" + text))
+		p.ClickAt(x, y)
+	case !isControl:
+		p.Click(p.button(label))
+	case webtest.Value[bool](p.Browser, control+`.type === "range"`):
+		share := webtest.Value[float64](p.Browser, fmt.Sprintf(`(({ options }) => options.indexOf(%q) / (options.length - 1))(%s.scene.data.controls.find(c => c.label === %q))`, option, p.scene, label))
+		p.Drag(control, share, share, 1)
+	default:
+		p.Click(fmt.Sprintf(`[...%s.querySelectorAll("label")].find(l => l.textContent === %q)`, control, option))
+	}
+	p.finish()
+}
+
+func (p player) want(what, expression, want string) {
+	p.t.Helper()
+	if got := webtest.Value[string](p.Browser, "String("+p.scene+expression+")"); got != want {
+		p.t.Errorf("%s: got %s, want %s; the scene says:\n%s", what, got, want, webtest.Value[string](p.Browser, p.scene+".innerText"))
+	}
+}
+
+// smallest is the size of the smallest text in an element, in pixels.
+const smallest = `(scene => Math.min(...[...scene.querySelectorAll("*")]
+	.filter(e => e.checkVisibility() && [...e.childNodes].some(n => n.nodeType === 3 && n.data.trim()))
+	.map(e => parseFloat(getComputedStyle(e).fontSize))))`
+
+func (p player) screenshot(name string) {
+	if os.Getenv("FAULTLINE_SCREENSHOTS") == "" {
+		return
+	}
+	p.Do("document.getAnimations().forEach(a => a.finish())")
+	p.Do(p.scene + `.scrollIntoView({ block: "start", behavior: "instant" })`)
+	p.Screenshot(name)
+}
+
+// A reader wins every bet and reaches every goal, and finds all of that again after a reload.
+func TestEveryGoalOfTheTour(t *testing.T) {
+	v := newVisitor(t, ours)
+	cells := v.cells
+	v.Resize(1366, 768)
+	v.Visit(v.address + tourPage)
+	v.sceneIn("main").want("the first bet is on the first screen", `.querySelector(".fs-answers").getBoundingClientRect().bottom < innerHeight`, "true")
+	v.Screenshot("wide-tour")
+	goals := 0
+	for _, c := range cells {
+		p := v.sceneIn(area(c.index))
+		p.screenshot("wide-" + c.ID + "-1")
+		p.bet(true)
+		p.finish()
+		p.screenshot("wide-" + c.ID + "-2")
+		p.want(c.ID+", the bet is won", ".dataset.won", "true")
+		p.want(c.ID+", goals", `.querySelectorAll(".fs-goals li").length`, strconv.Itoa(len(solutions[c.ID])))
+		for i, moves := range solutions[c.ID] {
+			reached := fmt.Sprintf(`.querySelectorAll(".fs-goals li")[%d].matches("[data-reached]")`, i)
+			p.want(c.ID+", a goal is reached before "+moves, reached, "false")
+			for move := range strings.SplitSeq(moves, "; ") {
+				p.move(move)
+			}
+			p.want(c.ID+", a goal is reached after "+moves, reached, "true")
+			goals++
+		}
+		p.screenshot("wide-" + c.ID + "-3")
+	}
+	v.Visit(v.address + tourPage)
+	score := fmt.Sprintf("You have played %d of %[1]d scenes, won %[1]d of your %[1]d bets, and reached %d of %[2]d goals.", len(cells), goals)
+	v.Until(patience, "read "+score, fmt.Sprintf("%s?.textContent === %q", find(".score"), score))
+	v.Until(patience, "see the parts ticked", `document.querySelectorAll('.contents [data-progress="✓"]').length === 8`)
+	for _, dark := range []bool{true, false} {
+		v.Dark(dark)
+		v.checkAccessibility("main")
+	}
+}
+
+// A reader on a phone loses every bet, and needs no program for that.
+func TestEveryBetOfTheTourOnAPhone(t *testing.T) {
+	v := newVisitor(t, ours)
+	v.Resize(390, 844)
+	v.Visit(v.address + tourPage)
+	v.sceneIn("main")
+	v.Screenshot("phone-tour")
+	if bytes := v.downloaded(); bytes > pageBudget {
+		t.Errorf("the page has downloaded %d bytes before anything was touched", bytes)
+	}
+	v.setBroken(true)
+	for _, c := range sample.Of(t, v.cells) {
+		p := v.sceneIn(area(c.index))
+		p.screenshot("phone-" + c.ID + "-1")
+		p.want(c.ID+", the outcome shows before the bet", `.innerText.includes(`+p.scene+`.scene.play?.outcome.text ?? `+p.scene+`.scene.data.chart.outcome.text)`, "false")
+		p.want(c.ID+", the question fits on the screen", ".offsetHeight < 760", "true")
+		p.bet(false)
+		p.finish()
+		p.screenshot("phone-" + c.ID + "-2")
+		p.want(c.ID+", the bet is won", ".dataset.won", "false")
+		if size := webtest.Value[float64](v.Browser, smallest+"("+p.scene+")"); size < 12 {
+			t.Errorf("%s has a text of %v pixels", c.ID, size)
+		}
+	}
+	v.checkWidth()
+}
+
+// Details opens the cluster viewer on the run with the reader's moves, and a failed download can be tried again.
+func TestASceneAndItsDetails(t *testing.T) {
+	v := newVisitor(t, ours)
+	v.Visit(v.address + tourPage)
+	v.setBroken(true)
+	p := v.sceneIn(area(v.cell("raft").index))
+	p.Click(p.button("Just show me"))
+	p.finish()
+	p.want("a skipped bet is judged", ".dataset.won", "undefined")
+	p.Click(p.button("Crash Bo"))
+	v.Until(patience, "read that the download failed", p.scene+`.innerText.includes("could not be loaded")`)
+	v.setBroken(false)
+	v.downloaded()
+	p.move("Crash Bo")
+	if bytes := v.downloaded(); bytes > programBudget {
+		t.Errorf("the first move has downloaded %d bytes", bytes)
+	}
+	p.Click(p.button("Details"))
+	viewer := p.scene + `.querySelector(".faultline-cluster")?.viewer`
+	v.Until(patience, "see the details", viewer)
+	p.screenshot("details")
+	p.want("in the details, Bo is", `.querySelector(".faultline-cluster").viewer.player.run.life(1, `+viewer+`.player.frame)`, "down")
+	p.want("the details are at the scene's time", ".scene.play.player.time === "+viewer+".player.time", "true")
+}

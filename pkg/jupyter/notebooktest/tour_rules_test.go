@@ -1,0 +1,84 @@
+package notebooktest
+
+import (
+	"encoding/json"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/live"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/nb"
+)
+
+// otherRules has, for each scene of the tour, a piece of its protocol or its network, and a replacement.
+var otherRules = map[string][2]string{
+	"fork-2013":         {`if v.old && slices.Contains(m, "large")`, `if false`},
+	"double-spend":      {`if b.owner != "" {`, `if b.owner == "Bob" {`},
+	"hash-links":        {`if link != hash {`, `if false {`},
+	"proof-of-work":     {`strings.HasPrefix(hash, d.zeros)`, `hash != ""`},
+	"mining":            {`if env.Now() > 70*time.Minute {`, `if env.Now() > 70*time.Minute || env.ID() > 0 {`},
+	"silence":           {`a.heard[from] = !a.over`, `a.heard[from] = true`},
+	"network":           {`m.got = append(m.got, number)`, `m.got = slices.Sorted(slices.Values(append(m.got, number)))`},
+	"message-loss":      {`Attempts: 1 + retries`, `Attempts: 1`},
+	"clock-drift":       {`[]int{ppm, -ppm}`, `[]int{ppm, ppm}`},
+	"byzantine":         {`if w.compares {`, `if true {`},
+	"cap":               {`case o.careful:`, `case true:`},
+	"bitcoin-partition": {`Power: uint64(power)`, `Power: uint64(100 - power)`},
+	"two-generals":      {`g.latest >= g.planned-1`, `g.latest >= 1`},
+	"quorums":           {`g.votes[vote] >= g.quorum`, `g.votes[vote] > g.quorum`},
+	"raft":              {`ElectionMin: 200 * ms, ElectionMax: 450 * ms`, `ElectionMin: time.Minute, ElectionMax: time.Hour`},
+	"consensus-latency": {`"interval": 600_000`, `"interval": 60_000`},
+	"crashes":           {`pbft.New(pbft.Config{Timeout: time.Hour, Resend: time.Hour}, l)`, `paxos.New(paxos.Config{Timeout: 7 * unit, Heartbeat: 4 * unit}, l)`},
+	"primary-backup":    {`env.SetTimer("copy", 50*time.Millisecond)`, `k.Timer(env, "copy")`},
+	"state-machine":     {`t.Amount <= a.balance && `, ``},
+	"timing-models":     {`Timeout: 100 * ms, Gossip: time.Hour`, `Timeout: 100 * ms, Quorum: 5, Gossip: time.Hour`},
+	"needs-synchrony":   {`Difficulty: 100 * 600`, `Difficulty: 100 * 6000`},
+	"idempotency":       {`!t.remembers || `, ``},
+	"finality":          {`sim.Partition(95*ms,`, `sim.Partition(time.Hour,`},
+	"database":          {`c.heard[answer] == c.needs`, `c.heard[answer] == 2`},
+	"a-third":           {`wait, nakamoto.Tie`, `wait + 1, nakamoto.Tie`},
+	"race":              {`minutes: 1000 / share`, `minutes: 100 / share`},
+	"confirmations":     {`confirmations, nakamoto.Tie`, `confirmations + 1, nakamoto.Tie`},
+}
+
+// rightAnswer returns the answer that wins a scene's bet.
+func rightAnswer(t *testing.T, scene string) string {
+	t.Helper()
+	var data struct {
+		Recording struct{ Scene struct{ Outcome nb.Outcome } }
+		Chart     struct{ Outcome nb.Outcome }
+	}
+	if err := json.Unmarshal([]byte(scene), &data); err != nil {
+		t.Fatal(err)
+	}
+	return data.Recording.Scene.Outcome.Answer + data.Chart.Outcome.Answer
+}
+
+// No scene is scripted: with another rule, another answer wins its bet.
+func TestOtherRulesGiveOtherAnswers(t *testing.T) {
+	tools := packages(t)
+	for _, cell := range sample.Of(t, tour(t).CodeCells()) {
+		t.Run(cell.ID, func(t *testing.T) {
+			rule, dir := otherRules[cell.ID], t.TempDir()
+			if strings.Count(cell.Source, rule[0]) != 1 {
+				t.Fatalf("the cell does not contain %q exactly once", rule[0])
+			}
+			cmd := exec.CommandContext(t.Context(), filepath.Join(dir, "cell"))
+			source := programs(t, tools, []string{strings.Replace(cell.Source, rule[0], rule[1], 1)})[0]
+			if _, err := tools.Build(t.Context(), dir, []byte(source), cmd.Path); err != nil {
+				t.Fatal(err)
+			}
+			cmd.Env = []string{live.Variable + `={"marker": "@"}`}
+			out, err := cmd.CombinedOutput()
+			var shown map[string]string
+			if _, last, _ := strings.Cut(string(out), `@D{"`+live.SceneMIME); err != nil || json.Unmarshal([]byte(`{"`+live.SceneMIME+last), &shown) != nil {
+				t.Fatalf("the cell shows no scene (%v): %.500s", err, out)
+			}
+			if answer := rightAnswer(t, shown[live.SceneMIME]); answer == rightAnswer(t, sceneOf(cell)) {
+				t.Errorf("with %q, the answer is still %q", rule[1], answer)
+			}
+		})
+	}
+}

@@ -1,0 +1,261 @@
+package nb
+
+import (
+	"cmp"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"maps"
+	"math"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/janpfeifer/gonb/gonbui/protocol"
+
+	"github.com/faultline-go/faultline/pkg/internal/cluster"
+	"github.com/faultline-go/faultline/pkg/internal/live"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// SceneOptions says what a [Scene] shows. Question, Answers and End are required.
+type SceneOptions struct {
+	// Title describes the situation before the run begins.
+	Title string
+	// Question is what the reader bets on, by choosing one of two to four Answers.
+	Question string
+	Answers  []string
+	// End judges the finished run. It must not change the world.
+	End func(w *sim.World) Outcome
+
+	// Cast has the actor of each process, in the order of the IDs. Further actors only stand
+	// on the stage. By default, the processes are computers that stand in a ring.
+	Cast []Actor
+	// View, if not nil, is called after every event, and may change what is shown.
+	View func(w *sim.World, v *View)
+	// Label returns the text on a message, or "" if the message is not to be drawn. The default is fmt.Sprint.
+	Label func(message any) string
+	// Colors gives words a colour: ochre, blue, magenta or purple. An actor, message or block takes the
+	// colour of the first such word in its text. Alice, Bob, Carol and Dave have these four already.
+	Colors map[string]string
+	// Timer is the name of a timer that is drawn as a ring around each process that has set it.
+	Timer string
+	// Duration is the length of the run. The default is that of [ClusterOptions].
+	Duration time.Duration
+
+	// The reader may crash and restart the processes in Crash, catch messages if Catch
+	// is set, and send each of the Requests to the first process that it lists.
+	Crash    sim.Group
+	Catch    bool
+	Requests []Request
+}
+
+// Actor is somebody or something on the stage.
+type Actor struct {
+	Name string `json:"name,omitempty"`
+	// Kind is "" for a computer, "person", "clock", or "sign", which is only a text.
+	Kind string `json:"kind,omitempty"`
+	// X and Y are its place, in percent of the stage from the top left.
+	X float64 `json:"x"`
+	Y float64 `json:"y"`
+	// Says is shown above it. For a process, it starts as the process's status.
+	Says string `json:"says,omitempty"`
+	// Mood is "", "happy", "sad", "slow", "lying" or "leader".
+	Mood string `json:"mood,omitempty"`
+	// Coins are drawn beside it, up to 12.
+	Coins int `json:"coins,omitempty"`
+	// Hand is where the second hand of a clock stands, in seconds from the top.
+	Hand float64 `json:"hand,omitempty"`
+	// Votes of the votes that it Needs are shown as dots.
+	Votes int `json:"votes,omitempty"`
+	Needs int `json:"needs,omitempty"`
+	// Control is the label of a control of the cell, which a click on the actor moves to its next option.
+	Control string `json:"control,omitempty"`
+}
+
+// View is one moment of a scene.
+type View struct {
+	// Caption starts as the latest text that a process has passed to Env.Note. If it is empty, the previous one stays.
+	Caption string
+	Cast    []Actor
+	// Chains are drawn below the actors.
+	Chains []Chain
+}
+
+// Chain is a row of blocks.
+type Chain struct {
+	Name   string  `json:"name"`
+	Blocks []Block `json:"blocks"`
+	// After, if not zero, draws the chain as a branch that builds on this many blocks of the first chain.
+	After int `json:"after,omitempty"`
+	// Unlinked leaves out the links between the blocks, for a row that is only a list.
+	Unlinked bool `json:"unlinked,omitempty"`
+}
+
+// Block is a box in a [Chain].
+type Block struct {
+	Text string `json:"text,omitempty"`
+	// By gives the block the colour of this word, instead of one in its Text. If the word has no colour, those in the Text get theirs.
+	By string `json:"by,omitempty"`
+	// State is "", "bad" for a block that is invalid, or "dropped" for one that no longer counts.
+	State string `json:"state,omitempty"`
+	// Control is as in [Actor]. With an Option, a click chooses that one instead of the next.
+	Control string `json:"control,omitempty"`
+	Option  string `json:"option,omitempty"`
+}
+
+// Outcome is how a run has ended.
+type Outcome struct {
+	// Answer is the right one of the scene's Answers.
+	Answer string `json:"answer"`
+	// Text states the outcome in a few words, in green if it is Good and in red otherwise. Why explains it.
+	Good  bool   `json:"good"`
+	Text  string `json:"text"`
+	Why   string `json:"why,omitempty"`
+	Goals []Goal `json:"goals,omitempty"`
+}
+
+// Goal is a task for the reader. Once it has been reached, it stays ticked.
+type Goal struct {
+	Text    string `json:"text"`
+	Reached bool   `json:"reached,omitempty"`
+}
+
+// Scene shows a run to a beginner. The reader sees the situation, bets on the outcome, watches
+// the run, and then tries to reach its goals with the cell's controls and the scene's moves.
+// The first two arguments are those of sim.New. Make all controls before calling Scene.
+//
+// The run is stored in the output, so it plays without a kernel. It may have at most 3,000 events.
+func Scene(c sim.Config, newNode func(sim.ID) sim.Node, o SceneOptions) {
+	data := sceneData{Title: o.Title, Question: o.Question, Answers: o.Answers, Colors: o.Colors, Crash: o.Crash, Catch: o.Catch}
+	spec, err := o.spec(c, newNode)
+	if err == nil {
+		data.Requests = spec.Requests
+		data.Key, data.Recording, err = cluster.ServeScene(spec)
+	}
+	if err != nil {
+		fail(fmt.Errorf("nb.Scene: %w", err))
+	} else if data.Recording != nil {
+		data.show(still(o.Title, o.cast(c)), "", data.Recording.Scene.Outcome.(Outcome))
+	}
+}
+
+// sceneData is what the front end gets. It has a Recording or a Chart.
+type sceneData struct {
+	Key       string             `json:"key,omitempty"`
+	Title     string             `json:"title,omitempty"`
+	Question  string             `json:"question"`
+	Answers   []string           `json:"answers,omitempty"`
+	Colors    map[string]string  `json:"colors,omitempty"`
+	Controls  []control          `json:"controls,omitempty"`
+	Crash     sim.Group          `json:"crash,omitempty"`
+	Catch     bool               `json:"catch,omitempty"`
+	Requests  []cluster.Request  `json:"requests,omitempty"`
+	Recording *cluster.Recording `json:"recording,omitempty"`
+	Chart     *guessChart        `json:"chart,omitempty"`
+}
+
+// show sends the scene. A viewer without our renderer gets the picture of the situation, and
+// below it, folded, the outcome with its picture.
+func (d sceneData) show(situation, result string, outcome Outcome) {
+	d.Controls = shownControls()
+	encoded, err := json.Marshal(d)
+	if err != nil {
+		fail(fmt.Errorf("a scene's numbers must be finite: %w", err))
+		return
+	}
+	text := strings.TrimSpace(d.Title + " " + d.Question)
+	escape := strings.NewReplacer("&", "&amp;", "<", "&lt;", ">", "&gt;").Replace
+	page := fmt.Sprintf("%s<p>%s</p><details><summary>What happens</summary>%s<p><b>%s</b> %s</p></details>", situation, escape(text), result, escape(outcome.Text), escape(outcome.Why))
+	send(Output{live.SceneMIME: string(encoded), protocol.MIMETextHTML: page, protocol.MIMETextPlain: text})
+}
+
+func (o SceneOptions) spec(c sim.Config, newNode func(sim.ID) sim.Node) (cluster.Spec, error) {
+	processes := c.Nodes + c.Clients
+	if err := o.check(processes); err != nil {
+		return cluster.Spec{}, err
+	}
+	cast := o.cast(c)
+	if c.Names == nil {
+		for _, actor := range cast[:max(processes, 0)] {
+			c.Names = append(c.Names, actor.Name)
+		}
+	}
+	spec, err := clusterSpec(c, newNode, []ClusterOptions{{Title: o.Title, Duration: o.Duration, Requests: o.Requests, Paused: true, Label: o.Label}})
+	spec.Script = &cluster.Script{View: o.view(cast, processes), End: o.end, Timer: o.Timer}
+	if o.Label == nil {
+		spec.Label = func(message any) string { return fmt.Sprint(message) }
+	}
+	return spec, err
+}
+
+// cast gives each process an actor with a name.
+func (o SceneOptions) cast(c sim.Config) []Actor {
+	cast, processes := slices.Clone(o.Cast), c.Nodes+c.Clients
+	for id := range processes {
+		if len(o.Cast) == 0 {
+			sin, cos := math.Sincos(2 * math.Pi * float64(id) / float64(processes))
+			cast = append(cast, Actor{X: math.Round(50 + 34*sin), Y: math.Round(52 - 30*cos)})
+		}
+		if id < len(c.Names) {
+			cast[id].Name = cmp.Or(cast[id].Name, c.Names[id])
+		}
+		cast[id].Name = cmp.Or(cast[id].Name, fmt.Sprint("n", id))
+	}
+	return cast
+}
+
+func (o SceneOptions) check(processes int) error {
+	switch {
+	case o.Question == "" || len(o.Answers) < 2 || len(o.Answers) > 4:
+		return errors.New("it needs a Question and two to four Answers")
+	case o.End == nil:
+		return errors.New("it needs the function End, which finds the right answer in the finished run")
+	case len(o.Cast) > 0 && len(o.Cast) < processes:
+		return fmt.Errorf("the Cast has %d actors for %d processes: give one for each, or none", len(o.Cast), processes)
+	case slices.ContainsFunc(o.Crash, func(id sim.ID) bool { return id < 0 || int(id) >= processes }):
+		return fmt.Errorf("the option Crash is %v, but the IDs go from 0 to %d", o.Crash, processes-1)
+	}
+	for _, word := range slices.Sorted(maps.Keys(o.Colors)) {
+		if word == "" || !slices.Contains([]string{"ochre", "blue", "magenta", "purple"}, o.Colors[word]) {
+			return fmt.Errorf("the colour of %q is %q: give a word ochre, blue, magenta or purple; red and green are kept for outcomes", word, o.Colors[word])
+		}
+	}
+	return nil
+}
+
+func (o SceneOptions) view(cast []Actor, processes int) func(*sim.World, string) (string, []any, any) {
+	return func(w *sim.World, note string) (caption string, actors []any, chains any) {
+		v := View{Caption: note, Cast: slices.Clone(cast)}
+		for id := range sim.ID(processes) {
+			v.Cast[id].Says = cmp.Or(w.Status(id), v.Cast[id].Says)
+		}
+		if o.View != nil {
+			o.View(w, &v)
+		}
+		for _, actor := range v.Cast {
+			actors = append(actors, actor)
+		}
+		if v.Chains == nil {
+			return v.Caption, actors, nil
+		}
+		return v.Caption, actors, copyOf(v.Chains)
+	}
+}
+
+// copyOf returns chains that stay as they are if the author goes on changing these. No list of blocks is nil.
+func copyOf(chains []Chain) []Chain {
+	chains = slices.Clone(chains)
+	for i, chain := range chains {
+		chains[i].Blocks = append([]Block{}, chain.Blocks...)
+	}
+	return chains
+}
+
+func (o SceneOptions) end(w *sim.World) (any, error) {
+	outcome := o.End(w)
+	if !slices.Contains(o.Answers, outcome.Answer) {
+		return nil, fmt.Errorf("the function End gives the answer %q, which is not among the Answers %q", outcome.Answer, o.Answers)
+	}
+	return outcome, nil
+}

@@ -1,0 +1,80 @@
+package nb
+
+import (
+	"math"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/chart"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// rally passes a ball back and forth until it has been hit so many times.
+type rally int
+
+func (r rally) Start(env sim.Env) {
+	if env.ID() == 0 {
+		env.Send(1, 1)
+	}
+}
+func (rally) Timer(sim.Env, string) {}
+func (r rally) Receive(env sim.Env, from sim.ID, hits any) {
+	if hits.(int) < int(r) {
+		env.Send(from, hits.(int)+1)
+	}
+}
+
+func TestMistakesInAScene(t *testing.T) {
+	for want, change := range map[string]func(*SceneOptions, *rally){
+		"Who wins?":                     func(*SceneOptions, *rally) {},
+		"two to four Answers":           func(o *SceneOptions, _ *rally) { o.Answers = o.Answers[:1] },
+		"needs the function End":        func(o *SceneOptions, _ *rally) { o.End = nil },
+		"1 actors for 2 processes":      func(o *SceneOptions, _ *rally) { o.Cast = []Actor{{}} },
+		"the IDs go from 0 to 1":        func(o *SceneOptions, _ *rally) { o.Crash = sim.Group{2} },
+		"red and green are kept":        func(o *SceneOptions, _ *rally) { o.Colors = map[string]string{"ball": "red"} },
+		"which is not among":            func(o *SceneOptions, _ *rally) { o.Answers = []string{"Ben", "Cleo"} },
+		"the function View panicked: x": func(o *SceneOptions, _ *rally) { o.View = func(*sim.World, *View) { panic("x") } },
+		"the function End panicked: x":  func(o *SceneOptions, _ *rally) { o.End = func(*sim.World) Outcome { panic("x") } },
+		"must be finite":                func(o *SceneOptions, _ *rally) { o.Cast = []Actor{{X: math.Inf(1)}, {}} },
+		"too many for a scene":          func(o *SceneOptions, hits *rally) { *hits, o.Duration = 1e6, time.Hour },
+	} {
+		hits := rally(3)
+		o := SceneOptions{Question: "Who wins?", Answers: []string{"Ann", "Ben"}, End: func(*sim.World) Outcome { return Outcome{Answer: "Ann"} }}
+		change(&o, &hits)
+		var text string
+		var code int
+		complaint := stderrOf(t, func() {
+			text, code = shownBy(t, func() { Scene(sim.Config{Nodes: 2}, func(sim.ID) sim.Node { return hits }, o) })
+		})
+		if text += complaint; !strings.Contains(text, want) || (code == 0) != (want == o.Question) {
+			t.Errorf("the cell exits with %d and prints %q, want %q", code, text, want)
+		}
+	}
+}
+
+func TestAGuessIsPlacedOnItsAxis(t *testing.T) {
+	series := []chart.Series{{X: []float64{0, 5, 20}, Y: []float64{1, 10, 1e9}}}
+	for _, c := range []struct {
+		axis  chart.Axis
+		truth float64
+	}{{chart.Axis{Max: 40}, 0.25}, {chart.Axis{Min: 1, Max: 100, Log: true}, 0.5}} {
+		got, err := GuessOptions{Question: "?", At: 5, Y: c.axis}.chart(series)
+		if err != nil {
+			t.Fatal(err)
+		}
+		first, last := got.Stops[0], got.Stops[len(got.Stops)-1]
+		if got.At != 0.25 || got.Truth != (tick{c.truth, "10"}) || first.At != 0 || last.At != 1 || got.Lines[0].Points[2] != [2]float64{1, 1} {
+			t.Errorf("with the axis %+v, the chart is %+v", c.axis, got)
+		}
+	}
+	for want, o := range map[string]GuessOptions{
+		"would give the answer away": {Question: "?", At: 5},
+		"no point at 6":              {Question: "?", At: 6, Y: chart.Axis{Max: 1}},
+		"one value for each":         {Question: "?", Y: chart.Axis{Max: 1}, Names: []string{"a"}},
+	} {
+		if _, err := o.chart(series); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("the error is %v, want %q", err, want)
+		}
+	}
+}

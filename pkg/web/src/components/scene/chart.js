@@ -1,0 +1,177 @@
+// A chart on which the reader places a guess. Go gives all positions as shares of the axes.
+
+import { html, svg } from "../../dom.js";
+import { clamp } from "../cluster/units.js";
+import { Stage } from "./stage.js";
+
+/** @import { Palette } from "./cast.js" */
+/** @import { Chart, Tick } from "./types.js" */
+
+const tolerance = 0.1; // of the axis
+const colours = ["blue", "grey", "ochre", "purple"];
+
+/** @type {(share: number) => string} */
+const percent = (share) => `${(100 * clamp(Number(share), 0, 1)).toFixed(1)}%`;
+
+/** @type {(style: string, x: number, y: number, ...content: (Node | string)[]) => HTMLElement} */
+const at = (style, x, y, ...content) => {
+  const element = html("div", { class: style, "data-right": x > 0.55, "data-high": y > 0.85 }, ...content);
+  Object.assign(element.style, { left: percent(x), bottom: percent(y) });
+  return element;
+};
+
+/** @type {(points: [number, number][], attributes: Record<string, string>) => SVGElement} */
+const line = (points, attributes) =>
+  svg("path", { d: `M${points.map(([x, y]) => `${Number(x)} ${1 - y}`).join("L")}`, ...attributes });
+
+export class GuessChart {
+  #plot = html("div", { class: "fs-plot" });
+  #yLabel = html("div", { class: "fs-axis" });
+  #xLabel = html("div", { class: "fs-axis fs-across" });
+  #stage = new Stage();
+  element = html("div", { class: "fs-stage fs-chart" }, this.#stage.element, this.#yLabel, this.#plot, this.#xLabel);
+  /** @type {HTMLInputElement} the keyboard's way to place the guess */
+  slider = html("input", {
+    type: "range",
+    min: 0,
+    "aria-label": "Your guess",
+    oninput: () => this.#place(this.slider.valueAsNumber),
+  });
+  /** @type {Chart | undefined} the one before the latest change of a control */ #previous;
+  /** @type {Tick | undefined} */ #mark;
+  #revealed = false;
+
+  /** @param {Chart} chart @param {Palette} palette */
+  constructor(chart, palette) {
+    this.chart = chart;
+    this.palette = palette;
+    this.slider.max = String(chart.stops.length - 1);
+    this.#place(0); // in the middle, it would often be right already;
+    const point = (/** @type {PointerEvent} */ { clientY, buttons }) => {
+      if (this.#revealed || !buttons) return;
+      const { bottom, height } = this.#plot.getBoundingClientRect(),
+        distances = this.chart.stops.map((stop) => Math.abs(stop.at - (bottom - clientY) / height));
+      this.#place(distances.indexOf(Math.min(...distances)));
+    };
+    this.#plot.addEventListener("pointerdown", point);
+    this.#plot.addEventListener("pointermove", point);
+  }
+
+  /** The reader's guess, and whether it is close enough. */
+  get guess() {
+    const { at: position, text } = this.chart.stops[this.slider.valueAsNumber];
+    return { guess: text, position, won: Math.abs(position - this.chart.truth.at) <= tolerance };
+  }
+
+  /** @param {number} index */
+  #place(index) {
+    this.#mark = this.chart.stops[index];
+    this.slider.value = String(index);
+    this.slider.ariaValueText = this.#mark.text;
+    this.#draw();
+  }
+
+  /**
+   * Shows the whole chart, with a faint trace of the one before.
+   * @type {(chart: Chart, mark: Tick | undefined) => void}
+   */
+  reveal(chart, mark) {
+    if (chart !== this.chart) this.#previous = this.chart;
+    [this.chart, this.#mark, this.#revealed] = [chart, mark, true];
+    this.#draw();
+  }
+
+  #draw() {
+    const { xLabel, yLabel, xTicks, yTicks, marks = [], at: x, truth, outcome } = this.chart,
+      mark = this.#mark;
+    const { cast = [], chains = [] } = this.chart;
+    if (this.#revealed) this.#stage.drawStill(cast, chains, this.palette);
+    else
+      this.#stage.drawStill(
+        cast.map(({ name, kind, x, y }) => ({ name, kind, x, y })),
+        [],
+        this.palette,
+      );
+    const shapes = svg(
+      "svg",
+      { viewBox: "0 0 1 1", preserveAspectRatio: "none", "aria-hidden": "true" },
+      ...yTicks.map(({ at: y }) =>
+        line(
+          [
+            [0, y],
+            [1, y],
+          ],
+          { class: "fs-grid" },
+        ),
+      ),
+    );
+    for (const where of [...marks.map((m) => m.at), ...(this.chart.bars ? [] : [x])])
+      shapes.append(
+        line(
+          [
+            [where, 0],
+            [where, 1],
+          ],
+          { class: "fs-rule" },
+        ),
+      );
+    const label = `${yLabel} by ${xLabel}. ${this.#revealed ? outcome.text : ""}`;
+    [this.#yLabel.textContent, this.#xLabel.textContent] = [yLabel, xLabel];
+    Object.assign(this.#plot, { role: "img", ariaLabel: label }).dataset.open = String(this.#revealed);
+    this.#plot.replaceChildren(
+      shapes,
+      ...yTicks.map((tick) => at("fs-y-tick", 0, tick.at, tick.text)),
+      ...xTicks.map((tick) => at("fs-x-tick", tick.at, 0, tick.text)),
+      ...marks.map((m) => at("fs-mark", m.at, 1, m.text)),
+      ...(this.chart.bars ? this.#bars() : this.#lines(shapes)),
+      ...(this.#revealed && !this.chart.bars ? [at("fs-point", x, truth.at, html("span", {}, truth.text))] : []),
+      ...(mark ? [this.#ring(mark)] : []),
+    );
+  }
+
+  /** Once a bar is shown, the guess moves to its edge, where it does not cover the value. @param {Tick} mark */
+  #ring(mark) {
+    const { at: x, bars, truth } = this.chart,
+      isClose = !bars && Math.abs(mark.at - truth.at) < 0.07;
+    if (!this.#revealed) return at("fs-point fs-guess", x, mark.at, html("span", {}, `${mark.text}?`));
+    return at(
+      "fs-point fs-guess",
+      x - (bars ? 0.36 / bars.length : 0),
+      mark.at,
+      isClose ? "" : html("span", {}, "you"),
+    );
+  }
+
+  #bars() {
+    const { bars = [], xTicks, at: asked } = this.chart;
+    return bars.flatMap(({ at: height, text }, i) => {
+      const hidden = !this.#revealed && xTicks[i].at === asked,
+        bar = at(hidden ? "fs-bar fs-unknown" : "fs-bar", xTicks[i].at, 0, ...(hidden ? [] : [html("span", {}, text)]));
+      Object.assign(bar.style, { height: percent(hidden ? 1 : height), width: percent(0.6 / bars.length) });
+      bar.dataset.colour = xTicks[i].at === asked ? "blue" : "grey";
+      const before = this.#previous?.bars?.[i];
+      if (!before) return [bar];
+      const trace = at("fs-trace", xTicks[i].at, before.at);
+      trace.style.width = percent(0.8 / bars.length);
+      return [bar, trace];
+    });
+  }
+
+  /** Adds the lines to the shapes, and returns their labels. @param {SVGElement} shapes */
+  #lines(shapes) {
+    for (const { points } of this.#previous?.lines ?? []) shapes.append(line(points, { class: "fs-curve fs-faint" }));
+    return (this.chart.lines ?? []).flatMap(({ name, points }, i) => {
+      if (i === 0 && !this.#revealed) return [];
+      const curve = line(points, { class: "fs-curve", "data-colour": colours[i] });
+      shapes.insertBefore(curve, shapes.querySelector("[data-colour]")); // the first line lies on top
+      // Each line is named at another part of its length, so that the names do not meet.
+      const wanted = [0.22, 0.8, 0.42, 0.6][i],
+        [x, y] = points.reduce((best, point) =>
+          Math.abs(point[0] - wanted) < Math.abs(best[0] - wanted) ? point : best,
+        );
+      const label = at("fs-curve-name", x, y, name);
+      label.dataset.colour = colours[i];
+      return [label];
+    });
+  }
+}

@@ -1,0 +1,249 @@
+// Plays a scene's run at a beginner's pace, and passes on the reader's moves. It uses the cluster
+// viewer's player and session, so a move here is the same move there.
+
+import { button, html, set } from "../../dom.js";
+import { Player, reducedMotion } from "../cluster/player.js";
+import { Run } from "../cluster/run.js";
+import { Session, messageIntent } from "../cluster/session.js";
+import { buttons } from "../cluster/widgets.js";
+import { Stage } from "./stage.js";
+import { Story } from "./story.js";
+
+/** @import { Intent, Recording } from "../cluster/types.js" */
+/** @import { Scene } from "./scene.js" */
+
+const unitsPerSecond = 0.6; // a typical message takes one unit
+const secondsPerChange = 0.6; // of the stage
+const longestRun = 12; // seconds, apart from the pauses for captions
+const reading = { least: 0.8, perWord: 0.17 }; // seconds for a caption
+const hurry = 1.7; // how much faster a run plays after the first one
+
+export class Play {
+  #stage = new Stage({
+    actor: (id, { name, control }) => {
+      if (!this.#scene.data.crash?.includes(id)) return this.#scene.actionFor(control);
+      const crashed = this.player.run.life(id, this.player.frame) === "down";
+      return this.#action(`${crashed ? "Restart" : "Crash"} ${name}`, () => ({
+        kind: crashed ? "restart" : "crash",
+        process: id,
+      }));
+    },
+    control: (label, option) => this.#scene.actionFor(label, option),
+    flight: (f) =>
+      this.#scene.data.catch
+        ? this.#action(`Catch “${this.player.run.texts[f.text]}”`, () => messageIntent(this.player, "drop", f))
+        : undefined,
+  });
+  element = this.#stage.element;
+  /** The buttons that belong below the goals. */
+  tools = html("div", { class: "fs-tools" });
+  /** The buttons that send requests. */
+  requests = html("div", { class: "fs-answers" });
+  details = html("div", { class: "fs-details" });
+  /** @type {{dispose(): void} | undefined} */ #viewer;
+  #scene;
+  #animation = 0;
+  #previous = 0;
+  #shownFor = 0; // seconds since the caption changed
+  #plays = 0;
+  #moving = false;
+  #drawn = "";
+
+  /** @param {Scene} scene @param {Recording} recording */
+  constructor(scene, recording) {
+    this.#scene = scene;
+    this.player = new Player(new Run(recording), () => this.#schedule());
+    this.session = new Session(this.player, undefined);
+    this.story = new Story(this.player.run);
+    this.player.goTo(this.story.opening);
+  }
+
+  get outcome() {
+    return this.story.outcome;
+  }
+
+  get finished() {
+    return this.player.atEnd && !this.#moving;
+  }
+
+  get caption() {
+    return this.story.captions[this.story.captionAt(this.player.x)]?.text ?? this.#scene.data.title ?? "";
+  }
+
+  /** Plays a run from its start, without the reader's moves. @param {Recording} recording */
+  start(recording) {
+    this.#closeDetails();
+    this.player.run = new Run(recording);
+    this.session = new Session(this.player, undefined);
+    this.story = new Story(this.player.run);
+    this.player.goTo(this.story.opening);
+    this.#shownFor = Infinity; // the reader knows the situation already
+    this.#plays++;
+    this.player.play(!reducedMotion());
+    this.draw();
+  }
+
+  finish() {
+    this.player.seek(Infinity);
+    this.player.play(false);
+    this.draw();
+  }
+
+  /** @type {(label: string, intent: () => Intent) => import("./touch.js").Action | undefined} */
+  #action(label, intent) {
+    return this.#scene.isPlayable ? { label, act: () => this.#move(intent()) } : undefined;
+  }
+
+  /** @param {Intent} intent */
+  async #move(intent) {
+    if (this.#moving) return;
+    const { player, session } = this;
+    this.#moving = true;
+    this.#scene.isChanged = true;
+    this.#closeDetails();
+    player.play(false);
+    await this.#scene.attempt(async (program) => {
+      // The session would keep only the message of an error, so the scene gets the error itself.
+      let failure;
+      session.host = {
+        ...program,
+        ask: (question) =>
+          program.ask({ ...question, want: "scene" }).catch((error) => Promise.reject((failure = error))),
+      };
+      await session.move(intent);
+      if (session.error) throw failure ?? new Error(session.error);
+    });
+    this.#moving = false;
+    if (session !== this.session) return; // a control has moved meanwhile
+    this.story = new Story(player.run);
+    this.#shownFor = reading.least;
+    player.play(!reducedMotion() && !player.atEnd);
+  }
+
+  #schedule() {
+    this.#animation ||= requestAnimationFrame((now) => {
+      const { playing } = this.player;
+      if (playing && this.#previous) this.#advance(Math.min(now - this.#previous, 100) / 1000);
+      this.#previous = playing ? now : 0;
+      this.#animation = 0;
+      this.draw();
+      if (this.player.playing && this.element.isConnected) this.#schedule();
+    });
+  }
+
+  /** Moves on, but not past a caption before the one that is shown has been read. @param {number} seconds */
+  #advance(seconds) {
+    const { player, story } = this,
+      { length } = player.run;
+    if (this.#plays > 1 && !this.#scene.data.catch) seconds *= hurry;
+    const next = story.captions[story.captionAt(player.x) + 1]?.x ?? length,
+      duration = Math.min(Math.max(length / unitsPerSecond, story.changes * secondsPerChange), longestRun),
+      x = player.x + (seconds * Math.min(length, 60)) / duration;
+    this.#shownFor += seconds;
+    if (x < next) return player.seek(x);
+    const needed = reading.least + reading.perWord * this.caption.split(" ").length;
+    if (this.#shownFor < needed * Math.min(1, 7 / story.captions.length))
+      return player.seek(Math.max(player.x, next - 0.001));
+    this.#shownFor = 0;
+    player.seek(next);
+    if (player.atEnd) player.play(false);
+  }
+
+  /** Pauses at the caption before this one. */
+  #back() {
+    const { player, story } = this;
+    player.play(false);
+    player.seek(story.captions.findLast(({ x }) => x < player.x - 0.3)?.x ?? player.run.frames[story.opening].x);
+    this.draw();
+  }
+
+  #step() {
+    const { player, story } = this;
+    player.seek(story.captions[story.captionAt(player.x) + 1]?.x ?? Infinity);
+    this.draw();
+  }
+
+  draw() {
+    const { player, story } = this,
+      { isOpen, palette } = this.#scene;
+    if (story.run !== player.run) return; // a move has replaced the run, and its story is about to follow
+    if (player.stale) this.#stage.drawFrame(story, palette, player.frame);
+    this.#stage.drawMessages(story, palette, player.frame, !isOpen ? -Infinity : this.finished ? Infinity : player.x);
+    this.#stage.drawTimers(story, player.frame, this.finished ? Infinity : player.time);
+    const state = JSON.stringify([
+      this.caption,
+      this.finished,
+      player.playing,
+      isOpen,
+      this.#moving,
+      Boolean(this.#viewer),
+    ]);
+    if (player.stale || state !== this.#drawn) {
+      this.#drawn = state;
+      this.#drawButtons();
+      this.#scene.refresh();
+    }
+    player.stale = false;
+  }
+
+  #drawButtons() {
+    const { player } = this,
+      { data, isOpen, isPlayable } = this.#scene,
+      { recording, requests = [] } = data;
+    const back = { label: "‹ Back", act: () => this.#back() };
+    const again = { key: "main", label: "↻ Play again", act: () => recording && this.start(recording) };
+    const running = reducedMotion()
+      ? { key: "main", label: "Next", act: () => this.#step() }
+      : { key: "main", label: player.playing ? "Pause" : "Continue", act: () => player.play(!player.playing) };
+    const details = isPlayable
+      ? [{ label: "Details", pressed: Boolean(this.#viewer), act: () => this.#toggleDetails() }]
+      : [];
+    set(this.element, { "aria-busy": this.#moving && "true" });
+    buttons(
+      this.tools,
+      !isOpen
+        ? []
+        : this.finished
+          ? [back, again, ...details]
+          : [back, running, { label: "Skip to the end", act: () => this.finish() }, ...details],
+    );
+    buttons(
+      this.requests,
+      isPlayable
+        ? requests.map(({ label, on }, request) => ({
+            label,
+            tone: "accent",
+            act: () => this.#move({ kind: "request", request, process: on[0] }),
+          }))
+        : [],
+    );
+  }
+
+  /** Opens the cluster viewer at the same moment of the same run. */
+  #toggleDetails() {
+    if (this.#viewer) return this.#closeDetails();
+    const { player, session } = this;
+    player.play(false);
+    return this.#scene.attempt(async (program) => {
+      const { showRun } = await import("../cluster/viewer.js");
+      const viewer = await showRun(this.details, program, session.branch.moves, player.time);
+      this.#viewer?.dispose();
+      this.#viewer = viewer;
+      this.details.append(button("Close the details", () => this.#closeDetails()));
+      player.refresh();
+    });
+  }
+
+  #closeDetails() {
+    this.#viewer?.dispose();
+    this.#viewer = undefined;
+    this.details.replaceChildren();
+    this.player.refresh();
+  }
+
+  dispose() {
+    this.#viewer?.dispose();
+    this.player.playing = false;
+    cancelAnimationFrame(this.#animation);
+  }
+}

@@ -1,0 +1,311 @@
+// A scene or a chart with its bet, its controls and its goals, in one frame. The data may
+// come from a notebook that nobody trusts, so its values are only ever shown as text.
+
+import { button, html, set, setText } from "../../dom.js";
+import { isAborted, messageOf, NotRun } from "../../errors.js";
+import { controlType } from "../../outputs.js";
+import { buttons, list } from "../cluster/widgets.js";
+import { ControlView } from "../controls/control.js";
+import { Palette } from "./cast.js";
+import { GuessChart } from "./chart.js";
+import { Play } from "./play.js";
+
+/** @import { Program } from "../cluster/types.js" */
+/** @import { LiveCell } from "../controls/live.js" */
+/** @import { Outcome, Progress, SceneData } from "./types.js" */
+
+let scenes = 0;
+
+/** Dispatches "faultline-progress" from its element when the bet or a goal changes. */
+export class Scene {
+  #caption = html("p", { class: "fs-caption", role: "status" });
+  #question = html("p", { class: "fs-question" });
+  #answers = html("div", { class: "fs-answers" });
+  #verdict = html("b", { class: "fs-verdict" });
+  #why = html("span");
+  #badge = html("span", { class: "fs-badge", role: "status" });
+  #explanation = html("p", { class: "fs-why" }, this.#badge, this.#verdict, " ", this.#why);
+  #recap = html("p");
+  /** Whether the reader has changed the run, so that the bet is no longer about what is shown. */
+  isChanged = false;
+  #controls = html("div", { class: "fs-controls" });
+  #goals = html("ul", { class: "fs-goals", "aria-label": "Goals" });
+  #message = html("div", { class: "faultline-message", role: "status" });
+  /** @type {Progress | undefined} undefined until the reader bets or skips */ #progress;
+  /** Whether the bet's verdict may be shown, which is after the run has first ended. */ #judged = false;
+  /** @type {Play | undefined} */ play;
+  /** @type {GuessChart | undefined} */ #chart;
+  /** @type {WeakMap<Element, ControlView>} */ #views = new WeakMap();
+  #view = String(++scenes);
+  #cell;
+
+  /** @param {SceneData} data @param {LiveCell | undefined} cell */
+  constructor(data, cell) {
+    this.data = data;
+    this.#cell = cell;
+    this.palette = new Palette(data.colors);
+    const kept = /** @type {Progress | undefined} */ (cell?.progress.get(data.question));
+    if (Array.isArray(kept?.goals)) [this.#progress, this.#judged] = [kept, true];
+    if (data.recording) this.play = new Play(this, data.recording);
+    else if (data.chart) this.#chart = new GuessChart(data.chart, this.palette);
+    const figure = this.play ?? this.#chart;
+    if (!figure) throw new Error("it has neither a run nor a chart");
+    const { requests = "", tools = "", details = "" } = this.play ?? {};
+    const panel = html(
+      "div",
+      { class: "fs-panel" },
+      this.#question,
+      this.#chart?.slider ?? "",
+      this.#answers,
+      this.#explanation,
+      requests,
+      this.#controls,
+      this.#goals,
+      this.#message,
+      html("div", { class: "fs-footer" }, html("details", {}, html("summary", {}, "The question"), this.#recap), tools),
+    );
+    this.element = html(
+      "div",
+      { class: "faultline-scene", role: "group", "aria-label": data.title || data.question, tabindex: -1 },
+      html("div", { class: "fs-picture" }, figure.element, this.#caption),
+      panel,
+      details,
+    );
+    Object.assign(this.element, { scene: this }); // for tests
+    this.#showControls();
+    if (this.isOpen) this.play?.finish();
+    this.#showChart();
+    this.play?.draw();
+    this.refresh();
+  }
+
+  /** Whether the reader has bet or skipped, and so may see and change the run. */
+  get isOpen() {
+    return Boolean(this.#progress);
+  }
+
+  /** Whether the reader may make moves. */
+  get isPlayable() {
+    return this.isOpen && Boolean(this.#cell?.hasProgram);
+  }
+
+  /** @returns {Outcome} */
+  get #outcome() {
+    return /** @type {Outcome} */ (this.play?.outcome ?? this.data.chart?.outcome);
+  }
+
+  /** Follows a change of the cell's controls by playing the new run. @param {SceneData} data */
+  show(data) {
+    this.data = data;
+    this.palette = new Palette(data.colors);
+    this.isChanged = true;
+    this.#badge.replaceChildren();
+    this.#message.replaceChildren();
+    this.#showControls();
+    if (!this.isOpen)
+      this.#bet({}); // another view has moved a control
+    else if (data.recording) this.play?.start(data.recording);
+    this.#showChart();
+    this.refresh();
+  }
+
+  /** @param {Partial<Progress>} bet has no guess if the reader skips it */
+  #bet(bet) {
+    const { answer } = this.#outcome;
+    this.#progress = { right: answer, won: bet.guess === answer, goals: [], ...bet };
+    this.#save();
+    if (this.element.matches(":focus-within")) this.element.focus({ preventScroll: true }); // the button is about to be disabled
+    if (this.data.recording) this.play?.start(this.data.recording);
+    this.#showChart();
+    this.refresh();
+  }
+
+  #save() {
+    this.#cell?.progress.set(this.data.question, this.#progress);
+  }
+
+  #showChart() {
+    const { chart } = this.data,
+      { position, guess = "", right } = this.#progress ?? {};
+    if (chart && this.isOpen)
+      this.#chart?.reveal(
+        chart,
+        position !== undefined && right === chart.truth.text ? { at: position, text: guess } : undefined,
+      );
+  }
+
+  /** A control that belongs to something on the stage is not repeated below it. */
+  #showControls() {
+    const { cast = [], chains } = this.play?.story ?? {};
+    const things = [
+      ...cast.flatMap(({ values }) => values),
+      ...(chains?.values.flat().flatMap(({ blocks }) => blocks) ?? []),
+    ];
+    const controls = (this.data.controls ?? []).filter(({ label }) => !things.some(({ control }) => control === label));
+    list(
+      this.#controls,
+      controls,
+      ({ label }) => label,
+      () => html("div"),
+      (node, control) => {
+        if (!this.#views.has(node)) this.#views.set(node, new ControlView(node, () => this.#cell));
+        this.#views.get(node)?.show({ [controlType]: control });
+      },
+    );
+  }
+
+  /**
+   * Returns what a click on a thing with this control does.
+   * @param {string | undefined} label
+   * @param {string} [option] by default, the control's next one
+   */
+  actionFor(label, option) {
+    const control = this.data.controls?.find((c) => c.label === label),
+      cell = this.#cell;
+    if (!control || !cell || !this.isPlayable) return undefined;
+    const next = () => {
+      const { options, chosen } = this.data.controls?.find((c) => c.label === label) ?? control;
+      return options[(options.indexOf(cell.chosen.get(control.label) ?? options[chosen]) + 1) % options.length];
+    };
+    return {
+      label: option ? `${label}: ${option}` : `${label}: ${control.options[control.chosen]}. Change it`,
+      act: () => this.attempt(() => cell.choose(control.label, option ?? next())),
+    };
+  }
+
+  /**
+   * Does something that needs the cell's program, and says what has gone wrong.
+   * @param {(program: Program) => Promise<unknown>} work
+   */
+  async attempt(work) {
+    const cell = this.#cell;
+    if (!cell) return;
+    try {
+      await work(cell.programOf(this.data.key ?? "", this.#view));
+      this.#message.replaceChildren();
+    } catch (error) {
+      if (isAborted(error)) return;
+      const run = button(cell.offer(), () => {
+        this.#message.replaceChildren("Running…");
+        this.attempt(() => cell.activate());
+      });
+      this.#message.replaceChildren(
+        ...(error instanceof NotRun ? [`${error.message} `, run] : [html("pre", {}, messageOf(error))]),
+      );
+    }
+  }
+
+  /** Shows the caption, the bet and the goals as they are now. */
+  refresh() {
+    if (!this.element) return; // it is still being made
+    const progress = this.#progress,
+      outcome = this.#outcome,
+      ended = this.isOpen && (this.play?.finished ?? true);
+    const reached = ended
+      ? (outcome.goals ?? []).filter(({ text, reached }) => reached && !progress?.goals.includes(text))
+      : [];
+    if (progress && reached.length > 0) {
+      this.#progress = { ...progress, goals: [...progress.goals, ...reached.map(({ text }) => text)] };
+      this.#badge.replaceChildren(html("span", {}, "★ Goal reached"));
+      this.#save();
+    }
+    if (!ended) this.#badge.replaceChildren();
+    this.#judged ||= ended;
+    const sign = this.play && ended ? (outcome.good ? "✓ " : "✗ ") : "",
+      caption = ended
+        ? outcome.text
+        : this.#chart
+          ? "Drag the ring to your guess."
+          : progress
+            ? this.play?.caption
+            : this.data.title;
+    this.#paint(this.#caption, sign + (caption ?? ""), !sign);
+    set(this.#caption, { "data-good": sign && String(outcome.good) });
+    this.#paint(this.#question, this.data.question, true);
+    this.#paint(this.#why, this.#judged ? (outcome.why ?? "") : "", true);
+    set(this.#explanation, { "data-waiting": !ended });
+    this.#showAnswers();
+    this.#showVerdict();
+    this.#showGoals();
+    const summary = {
+      "data-phase": ended ? "ended" : progress ? "playing" : "bet",
+      "data-judged": this.#judged,
+      "data-won": this.#judged && progress?.guess !== undefined && String(progress.won),
+    };
+    set(this.element, summary);
+    this.element.dispatchEvent(new Event("faultline-progress", { bubbles: true }));
+  }
+
+  /** @type {(element: Element, text: string, coloured: boolean) => void} */
+  #paint(element, text, coloured) {
+    if (element.textContent !== text) element.replaceChildren(...(coloured ? this.palette.paint(text) : [text]));
+  }
+
+  #showAnswers() {
+    const chart = this.#chart,
+      guess = this.#progress?.guess,
+      disabled = this.isOpen;
+    const answers = (this.data.answers ?? []).map((label) => ({
+      label,
+      tone: !disabled ? undefined : label === guess ? "accent" : "past",
+      disabled,
+      act: () => this.#bet({ guess: label }),
+    }));
+    const guesses = chart && [{ label: "That is my guess", tone: "accent", act: () => this.#bet(chart.guess) }],
+      skip = { label: "Just show me", tone: "quiet", act: () => this.#bet({}) };
+    buttons(this.#answers, this.#judged ? [] : disabled ? answers : [...(guesses ?? answers), skip]);
+  }
+
+  #showVerdict() {
+    const { guess, right, won } = this.#progress ?? {},
+      bet = this.#chart
+        ? `You guessed ${guess}, and it is ${right}.`
+        : won
+          ? "You won your bet."
+          : `You bet “${guess}”, but the answer is “${right}”.`,
+      isShown = this.#judged && guess !== undefined && !this.isChanged && right === this.#outcome.answer;
+    setText(this.#verdict, isShown ? `${won ? "✓" : "✗"} ${bet}` : "");
+    set(this.#verdict, { "data-good": String(won) });
+    const mine = guess === undefined ? "" : ` Your bet: ${guess}.`;
+    setText(this.#recap, this.#judged ? `${this.data.title ?? ""} ${this.data.question} Answer: ${right}.${mine}` : "");
+  }
+
+  #showGoals() {
+    list(
+      this.#goals,
+      this.#outcome.goals ?? [],
+      ({ text }) => text,
+      ({ text }) =>
+        html("li", {}, html("span", { class: "fs-tick", role: "img" }), html("span", {}, ...this.palette.paint(text))),
+      (item, { text }) => {
+        const reached = Boolean(this.#progress?.goals.includes(text));
+        set(item, { "data-reached": reached });
+        set(item.children[0], { "aria-label": reached ? "Reached:" : "Not yet reached:" });
+        setText(item.children[0], reached ? "✓" : "");
+      },
+    );
+  }
+
+  dispose() {
+    this.play?.dispose();
+  }
+}
+
+/** @type {WeakMap<Element, Scene>} */
+const shown = new WeakMap();
+
+/**
+ * Shows a scene in place. If the place has that scene already, a control has moved, and the new run is played.
+ * @type {(place: Element, data: SceneData, cell: LiveCell | undefined) => Scene}
+ */
+export const showScene = (place, data, cell) => {
+  let scene = shown.get(place);
+  if (scene?.data.question === data.question && place.contains(scene.element)) {
+    scene.show(data);
+    return scene;
+  }
+  scene?.dispose();
+  shown.set(place, (scene = new Scene(data, cell)));
+  place.replaceChildren(scene.element);
+  return scene;
+};

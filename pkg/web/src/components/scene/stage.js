@@ -1,0 +1,223 @@
+// A scene's stage: actors, links, messages and chains of blocks. Everything is placed in
+// percent and keeps its size, so the stage fits any width without shrinking its texts.
+
+import { html, set, svg } from "../../dom.js";
+import { flightKey, inFlight } from "../cluster/run.js";
+import { clamp } from "../cluster/units.js";
+import { list } from "../cluster/widgets.js";
+import { envelope, figure } from "./cast.js";
+import { Chains } from "./chains.js";
+import { offer, refill } from "./touch.js";
+
+/** @import { Flight } from "../cluster/types.js" */
+/** @import { Palette } from "./cast.js" */
+/** @import { Story } from "./story.js" */
+/** @import { Touch } from "./touch.js" */
+/** @import { Actor, Chain } from "./types.js" */
+
+const lingers = 0.6; // how long a lost message stays in view, on the run's axis
+const mostKept = 3; // so few lost messages stay in view for good
+const mostLabels = 5;
+
+/** @type {(element: HTMLElement, x: number, y: number) => void} */
+const place = (element, x, y) => {
+  element.style.left = `${clamp(x, 0, 100).toFixed(2)}%`;
+  element.style.top = `${clamp(y, 0, 100).toFixed(2)}%`;
+};
+
+export class Stage {
+  #links = svg("svg", {
+    class: "fs-links",
+    viewBox: "0 0 100 100",
+    preserveAspectRatio: "none",
+    "aria-hidden": "true",
+  });
+  #actors = html("div");
+  #messages = html("div");
+  #floor = html("div", { class: "fs-floor" }, this.#links, this.#actors, this.#messages);
+  element = html("div", { class: "fs-stage" }, this.#floor);
+  /** @type {Actor[]} */ #cast = [];
+  #chains;
+  #touch;
+
+  /** @param {Touch} [touch] */
+  constructor(touch) {
+    this.#touch = touch;
+    this.#chains = new Chains(touch);
+    this.element.append(this.#chains.element);
+  }
+
+  /**
+   * Draws a picture that belongs to no run.
+   * @type {(cast: Actor[], chains: Chain[], palette: Palette) => void}
+   */
+  drawStill(cast, chains, palette) {
+    this.#floor.hidden = cast.length === 0;
+    this.#drawCast(cast, () => false, palette);
+    this.#fit(cast);
+    this.#chains.draw(chains, [chains], palette);
+  }
+
+  /**
+   * Draws everything that changes only from one frame to the next.
+   * @type {(story: Story, palette: Palette, frame: number) => void}
+   */
+  drawFrame(story, palette, frame) {
+    const { run, chains } = story;
+    this.#drawCast(story.castAt(frame), (id) => id < run.processes.length && run.life(id, frame) === "down", palette);
+    this.#fit(story.cast.flatMap(({ values }) => values));
+    this.#drawLinks(story, frame);
+    this.#chains.draw(chains.at(frame) ?? chains.values[0] ?? [], chains.values, palette);
+  }
+
+  /** A stage on which everybody always stands in one row is lower. @param {Actor[]} states */
+  #fit(states) {
+    const heights = states.filter(({ kind }) => kind !== "sign").map(({ y }) => y);
+    set(this.#floor, {
+      "data-flat": Math.max(...heights) - Math.min(...heights) < 20,
+      "data-crowded": this.#cast.length > 8,
+    });
+  }
+
+  /** @type {(cast: Actor[], isCrashed: (id: number) => boolean, palette: Palette) => void} */
+  #drawCast(cast, isCrashed, palette) {
+    this.#cast = cast;
+    list(
+      this.#actors,
+      [...cast.keys()],
+      String,
+      () => html("div", { class: "fs-actor" }),
+      (element, id) => {
+        const actor = cast[id],
+          crashed = isCrashed(id);
+        const colour =
+          actor.kind === "person" ? palette.of(actor.name, actor.says) : palette.of(actor.says, actor.name);
+        place(element, actor.x, actor.y);
+        set(element, {
+          "data-actor": actor.name,
+          "data-kind": actor.kind,
+          "data-colour": colour,
+          "data-crashed": crashed,
+        });
+        refill(element, [actor, crashed], () => this.#partsOf(actor, palette, colour, crashed));
+        offer(element, this.#touch?.actor(id, actor));
+      },
+    );
+  }
+
+  /** @type {(actor: Actor, palette: Palette, colour: string, crashed: boolean) => Element[]} */
+  #partsOf(actor, palette, colour, crashed) {
+    const { name = "", says, kind, votes = 0, needs = 0 } = actor;
+    const dots = Array.from({ length: clamp(needs, 0, 9) }, (_, i) => html("i", { "data-filled": i < votes }));
+    if (kind === "sign")
+      return [html("span", { class: "fs-sign" }, says ?? name, html("span", { class: "fs-votes" }, ...dots))];
+    return [
+      ...(says && !crashed
+        ? [
+            html(
+              "span",
+              {
+                class: "fs-says",
+                "data-colour": palette.of(says),
+                "data-high": ["leader", "lying"].includes(actor.mood ?? ""),
+              },
+              says,
+            ),
+          ]
+        : []),
+      figure(actor, colour, crashed),
+      html("span", { class: "fs-name" }, name, ...(crashed ? [] : [html("span", { class: "fs-votes" }, ...dots)])),
+    ];
+  }
+
+  /** A link is drawn if any message uses it. A crack runs between the ends of the links that are cut. @type {(story: Story, frame: number) => void} */
+  #drawLinks({ run }, frame) {
+    const cast = this.#cast,
+      cuts = run.cuts.at(frame) ?? [];
+    const lineOf = (/** @type {number[]} */ ends) =>
+      `M${ends
+        .toSorted((a, b) => a - b)
+        .map((id) => `${Number(cast[id].x)} ${Number(cast[id].y)}`)
+        .join("L")}`;
+    const broken = new Set(cuts.map(lineOf)),
+      whole = new Set(run.flights.map(({ from, to }) => lineOf([from, to])));
+    // Among a few processes, a missing link would give away that no message uses it.
+    for (let id = 1; id < run.processes.length && run.processes.length <= 3; id++) whole.add(lineOf([id - 1, id]));
+    for (const line of broken) whole.delete(line);
+    const shapes = [
+      ["fs-wire", [...whole].join("")],
+      ["fs-wire fs-broken", broken.size <= 2 ? [...broken].join("") : ""],
+    ];
+    if (cuts.length > 0) {
+      const middles = cuts.map(([a, b]) => [(cast[a].x + cast[b].x) / 2, (cast[a].y + cast[b].y) / 2]),
+        [x, y] = [0, 1].map((i) => middles.reduce((sum, middle) => sum + middle[i], 0) / middles.length);
+      const [top, bottom] = broken.size === 1 && whole.size > 1 ? [y - 11, y + 11] : [-2, 102];
+      const d = `M${Array.from({ length: 7 }, (_, i) => `${x + (i % 2 ? 1.6 : -1.6)} ${top + ((bottom - top) * i) / 6}`).join("L")}`;
+      shapes.push(["fs-crack", d], ["fs-crack fs-gap", d]);
+    }
+    list(this.#links, shapes, String, ([style, d]) => svg("path", { class: style, d }));
+  }
+
+  /**
+   * Draws what is left of each actor's timer as a ring.
+   * @type {(story: Story, frame: number, time: number) => void}
+   */
+  drawTimers({ run }, frame, time) {
+    const timers = run.pending(frame);
+    [...this.#actors.children].forEach((actor, id) => {
+      const timer = timers.find(({ p }) => p === id),
+        left = timer ? clamp((timer.due - time) / (timer.due - timer.set || 1), 0, 1) : 0,
+        ring = actor.querySelector(".fs-timer");
+      if (ring) set(ring, { "stroke-dasharray": `${(100 * left).toFixed(1)} 100`, "data-running": left > 0 });
+    });
+  }
+
+  /**
+   * Draws the messages at a position on the axis. Infinity is the finished run, and -Infinity the situation before it.
+   * @type {(story: Story, palette: Palette, frame: number, x: number) => void}
+   */
+  drawMessages({ run }, palette, frame, x) {
+    const isLost = (/** @type {Flight} */ f) => Boolean(f.fate) && x >= f.x1,
+      kept = run.flights.filter(({ fate }) => fate === "lost" || fate === "dropped");
+    const shown = run.flights.filter(
+      (f) =>
+        f.first <= frame &&
+        x > -Infinity &&
+        (f.fate
+          ? (kept.length <= mostKept && kept.includes(f)) || x < f.x1 + lingers
+          : x < Infinity && inFlight(f, frame)),
+    );
+    set(this.#messages, { "data-many": shown.length > mostLabels });
+    list(
+      this.#messages,
+      shown,
+      (f) => `${flightKey(f)} ${run.texts[f.text]}`,
+      (f) =>
+        html(
+          "div",
+          {
+            class: "fs-message",
+            "data-colour": palette.of(run.texts[f.text]),
+            // Messages keep to their side of a link, and a very short label is written on the envelope.
+            "data-lane": run.texts[f.text].length <= 2 ? f.n % 3 : this.#cast[f.from].x < this.#cast[f.to].x ? 0 : 2,
+            "data-short": run.texts[f.text].length <= 2,
+          },
+          envelope(),
+          html("span", {}, run.texts[f.text]),
+        ),
+      (element, f) => {
+        const from = this.#cast[f.from],
+          to = this.#cast[f.to],
+          reach = f.fate === "cut" ? 0.45 : f.reach;
+        const gap = Math.min(11 / (Math.hypot(to.x - from.x, (to.y - from.y) * 0.6) || 1), 0.4),
+          part = gap + clamp((x - f.x0) / (f.x1 - f.x0 || 1), 0, 1) * reach * (1 - 2 * gap);
+        place(element, from.x + part * (to.x - from.x), from.y + part * (to.y - from.y));
+        const action = f.fate && isLost(f) ? undefined : this.#touch?.flight(f);
+        set(element, { "data-lost": isLost(f) });
+        offer(element, action);
+        element.onclick = null; // by the time of a click, the message has moved on
+        element.onpointerdown = action?.act ?? null;
+      },
+    );
+  }
+}

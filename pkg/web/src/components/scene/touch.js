@@ -1,0 +1,32 @@
+// What the things on a stage have in common: they can be touched, and they keep their elements.
+
+import { html, set } from "../../dom.js";
+import { list } from "../cluster/widgets.js";
+
+/** @import { Flight } from "../cluster/types.js" */
+/** @import { Actor } from "./types.js" */
+
+/**
+ * What the reader can do on the stage. Each function returns nothing for a thing that cannot be touched.
+ * @typedef {{label: string, act: () => void}} Action
+ * @typedef {object} Touch
+ * @property {(id: number, actor: Actor) => Action | undefined} actor
+ * @property {(control: string | undefined, option?: string) => Action | undefined} control
+ * @property {(flight: Flight) => Action | undefined} flight
+ */
+
+/** @type {(element: HTMLElement, action: Action | undefined) => void} Makes an element a button, or a plain thing again. */
+export const offer = (element, action) => {
+  set(element, { role: action && "button", tabindex: action && 0, title: action?.label });
+  element.onclick = action?.act ?? null;
+  element.onkeydown = (event) => {
+    if (!action || event.shiftKey || event.ctrlKey || !["Enter", " "].includes(event.key)) return;
+    event.preventDefault();
+    event.stopPropagation();
+    action.act();
+  };
+};
+
+/** @type {(element: Element, value: unknown, make: () => (Node | string)[]) => void} Refills an element if the value has changed. */
+export const refill = (element, value, make) =>
+  list(element, [JSON.stringify(value)], String, () => html("span", { class: "fs-content" }, ...make()));

@@ -1,0 +1,63 @@
+// The data of a scene. pkg/nb/scene.go and guess.go define it and explain its fields.
+
+import type { Recording } from "../cluster/types.js";
+import type { Control } from "../controls/live.js";
+
+export type Actor = {
+  name?: string;
+  kind?: string;
+  x: number;
+  y: number;
+  says?: string;
+  mood?: string;
+  coins?: number;
+  hand?: number;
+  votes?: number;
+  needs?: number;
+  control?: string;
+};
+export type Block = { text?: string; by?: string; state?: string; control?: string; option?: string };
+export type Chain = { name: string; blocks: Block[]; after?: number; unlinked?: boolean };
+export type Outcome = {
+  answer: string;
+  good: boolean;
+  text: string;
+  why?: string;
+  goals?: { text: string; reached?: boolean }[];
+};
+export type Beat = { f: number; caption?: string; cast?: Record<string, Actor>; chains?: Chain[] };
+export type Script = { beats: Beat[]; outcome: Outcome };
+
+export type Tick = { at: number; text: string };
+export type Chart = {
+  xLabel: string;
+  yLabel: string;
+  xTicks: Tick[];
+  yTicks: Tick[];
+  marks?: Tick[];
+  stops: Tick[];
+  bars?: Tick[];
+  lines?: { name: string; points: [number, number][] }[];
+  at: number;
+  truth: Tick;
+  cast?: Actor[];
+  chains?: Chain[];
+  outcome: Outcome;
+};
+
+export type SceneData = {
+  key?: string;
+  title?: string;
+  question: string;
+  answers?: string[];
+  colors?: Record<string, string>;
+  controls?: Control[];
+  crash?: number[];
+  catch?: boolean;
+  requests?: { label: string; on: number[] }[];
+  recording?: Recording;
+  chart?: Chart;
+};
+
+/** What is kept of a reader's play. A skipped bet has no guess. The position is that of a guess on a chart. */
+export type Progress = { guess?: string; position?: number; right: string; won: boolean; goals: string[] };

@@ -1,0 +1,72 @@
+// Keeps a page's bets and goals in the browser, and shows how far the reader has come.
+
+import { html, setText } from "../../dom.js";
+
+/** @import { Cell } from "../../host.js" */
+
+/** @type {Map<string, unknown>} what could not be stored */
+const unsaved = new Map();
+
+/** @param {string} question */
+const keyOf = (question) => `faultline-scene ${location.pathname} ${question}`;
+
+/** @type {Cell["progress"]} */
+export const keptProgress = {
+  get(question) {
+    try {
+      return unsaved.get(question) ?? JSON.parse(localStorage.getItem(keyOf(question)) ?? "null");
+    } catch {
+      return undefined;
+    }
+  },
+  set(question, value) {
+    try {
+      localStorage.setItem(keyOf(question), JSON.stringify(value));
+    } catch {
+      unsaved.set(question, value); // it then lasts as long as the page
+    }
+  },
+};
+
+/** @type {(selector: string) => number} */
+const count = (selector) => document.querySelectorAll(selector).length;
+
+/** @type {(links: HTMLAnchorElement[], scenes: Element[]) => void} */
+const markContents = (links, scenes) => {
+  const headings = links.map(({ hash }) => document.getElementById(decodeURIComponent(hash.slice(1))));
+  const partOf = (/** @type {Element} */ scene) =>
+    headings.findLastIndex(
+      (heading) => heading && heading.compareDocumentPosition(scene) & Node.DOCUMENT_POSITION_FOLLOWING,
+    );
+  links.forEach((link, i) => {
+    const own = scenes.filter((scene) => partOf(scene) === i),
+      played = own.filter((scene) => scene.matches("[data-judged]")).length;
+    if (played > 0) link.dataset.progress = played === own.length ? "✓" : `${played}/${own.length}`;
+  });
+};
+
+/**
+ * Marks the parts in the table of contents, and puts the reader's score below the last heading.
+ * @param {HTMLAnchorElement[]} links those of the table of contents
+ */
+export const showProgress = (links) => {
+  const scenes = [...document.querySelectorAll(".faultline-scene")],
+    score = html("p", { class: "score" });
+  if (scenes.length < 2) return;
+  [...document.querySelectorAll("main h2")].at(-1)?.after(score);
+  const update = () => {
+    markContents(links, scenes);
+    const played = count(".faultline-scene[data-judged]"),
+      bets = count(".faultline-scene[data-won]");
+    setText(
+      score,
+      `You have played ${played} of ${scenes.length} scenes, won ${count('.faultline-scene[data-won="true"]')} of your ${bets} ${bets === 1 ? "bet" : "bets"}, and reached ${count(".fs-goals [data-reached]")} of ${count(".fs-goals li")} goals.`,
+    );
+  };
+  let pending = 0;
+  addEventListener("faultline-progress", () => {
+    clearTimeout(pending);
+    pending = window.setTimeout(update, 100);
+  });
+  update();
+};
