@@ -14,14 +14,20 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/axe"
 )
 
-// bothKernels runs a test in JupyterLab and in the web version.
-func bothKernels(t *testing.T, test func(t *testing.T, lab *Lab, open func(cells ...string) *Page)) {
+// always is the sample of a test whose part in the web version is never left out.
+const always = -1
+
+// bothKernels runs a test in JupyterLab and, in the sample with this number, in the web version.
+func bothKernels(t *testing.T, number int, test func(t *testing.T, lab *Lab, open func(cells ...string) *Page)) {
 	t.Run("lab", func(t *testing.T) {
 		lab := Start(t, startHere)
 		lab.Open(startHere)
 		test(t, lab, lab.openNew)
 	})
 	t.Run("site", func(t *testing.T) {
+		if number != always {
+			onlyInSample(t, number)
+		}
 		lab, _ := visit(t)
 		lab.follow(startHere)
 		test(t, lab, lab.openNew)
@@ -107,7 +113,7 @@ fmt.Println("at a loss of", loss, "the network lost", world.Stats().Lost, "messa
 nb.Show(chart.SpaceTime(world.Trace(), chart.View{Title: fmt.Sprint("Loss ", loss), NoTimers: true}))`
 
 func TestLive(t *testing.T) {
-	bothKernels(t, func(t *testing.T, lab *Lab, open func(...string) *Page) {
+	bothKernels(t, 2, func(t *testing.T, lab *Lab, open func(...string) *Page) {
 		page := open(pingers, lossCell, "%%\nfmt.Println(6 * 7)")
 		page.Run(0)
 		page.Run(1)

@@ -17,6 +17,7 @@ func TestDebugger(t *testing.T) {
 		Start(t, "go.mod", "exercises/"+election).Open("exercises/"+election).debugsAnElection(t, "lab")
 	})
 	t.Run("site", func(t *testing.T) {
+		onlyInSample(t, 3)
 		lab, _ := visit(t)
 		lab.follow("exercises/"+election).debugsAnElection(t, "site")
 	})

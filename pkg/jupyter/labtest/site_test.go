@@ -269,7 +269,7 @@ func TestSiteRunsAllNotebooks(t *testing.T) {
 	if err != nil || len(paths) == 0 {
 		t.Fatal("there are no notebooks", err)
 	}
-	for _, path := range sample.Of(t, paths) {
+	for _, path := range sample.One(t, paths) {
 		t.Run(filepath.Base(path), func(t *testing.T) { lab.In(t).turnTo(path).givesWhatIsCommitted() })
 	}
 }

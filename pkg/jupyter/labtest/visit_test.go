@@ -45,10 +45,15 @@ func TestMain(m *testing.M) {
 // The test has a browser of its own, so it runs in parallel with others.
 func inSample(t *testing.T, number int) {
 	t.Helper()
+	onlyInSample(t, number)
+	t.Parallel()
+}
+
+func onlyInSample(t *testing.T, number int) {
+	t.Helper()
 	if !sample.Has(t, number, "the whole test") {
 		t.Skipf("it runs with FAULTLINE_SAMPLE=%d or FAULTLINE_FULL=1", number)
 	}
-	t.Parallel()
 }
 
 // builtSite is built once for all tests, unless FAULTLINE_SITE names one.
