@@ -64,9 +64,9 @@ type Run struct {
 	// Notebook is the notebook that the cell is in, if the front end has sent it.
 	// The cell then sees other cells as they stand, not as they were run last.
 	Notebook *Notebook
-	// Order lists the IDs of the notebook's cells from the top, if the front end has sent
-	// them. Otherwise a cell's place is where it was first run.
-	Order []string
+	// Order lists the IDs of the notebook's cells from the top, one on each line, if the front end has
+	// sent them. Otherwise a cell's place is where it was first run.
+	Order string
 }
 
 // Outcome is what is to be done for a run.
@@ -105,7 +105,7 @@ func (b *Book) Run(r Run) Outcome {
 	}
 	b.learnPackageNames(r.Source)
 	b.add(page{id: r.ID, number: r.Number, source: r.Source})
-	b.arrange(r.Order)
+	b.arrange(strings.FieldsFunc(r.Order, func(c rune) bool { return c == '\n' }))
 	s := b.read()
 	current := s.cells[len(s.cells)-1]
 	if problems := current.Syntax(); len(problems) > 0 {

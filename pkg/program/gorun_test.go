@@ -188,7 +188,7 @@ func runAndRerun(t *testing.T, random *rand.Rand, cells []string) (printed, sour
 	book := program.Book{Packages: opened}
 	var out program.Outcome
 	for number, i := range slices.Concat(sequence, random.Perm(len(cells))[:len(cells)/2], []int{len(cells) - 1}) {
-		out = book.Run(program.Run{ID: fmt.Sprint(i), Number: number + 1, Source: cells[i], Order: order})
+		out = book.Run(program.Run{ID: fmt.Sprint(i), Number: number + 1, Source: cells[i], Order: strings.Join(order, "\n")})
 	}
 	if len(out.Problems) > 0 {
 		return program.Report(0, out.Problems), ""

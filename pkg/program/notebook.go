@@ -101,12 +101,12 @@ func (n *Notebook) Graded() []GradedCell {
 // take; any other cell sees the cells above it as they stand.
 func (b *Book) runIn(r Run) Outcome {
 	n := numbered(r)
-	r.Notebook, r.Order = nil, nil
+	r.Notebook, r.Order = nil, ""
 	out, isCheck := b.runCheck(n, r)
 	if !isCheck {
 		b.takeAbove(n, r.ID)
 		for _, c := range n.Cells {
-			r.Order = append(r.Order, c.ID)
+			r.Order += c.ID + "\n"
 		}
 		b.complete = true
 		out = b.Run(r)

@@ -84,7 +84,7 @@ func (e *execution) run(ctx context.Context, r Request) error {
 		e.book.Delete(r.Cell)
 		return nil
 	}
-	todo := e.book.Run(program.Run{ID: r.Cell, Number: e.count, Source: r.Code, Notebook: program.NotebookOf(r.Notebook), Order: r.Order})
+	todo := e.book.Run(program.Run{ID: r.Cell, Number: e.count, Source: r.Code, Notebook: program.NotebookOf(r.Notebook), Order: strings.Join(r.Order, "\n")})
 	for _, note := range todo.Notes {
 		fmt.Fprintln(e.out.Stream("stderr"), note)
 	}
