@@ -144,15 +144,11 @@ export class PageCell {
       else if (live) slot.show({ data: { ...JSON.parse(live), "image/svg+xml": svgIn(slot.node) } });
       else if (picture !== undefined) showPicture(slot.node, svgIn(slot.node));
     }
-    // The download begins before any control has moved: with the first touch, such as a bet, or when the
-    // mouse comes to a scene. Its failure is reported when a control moves.
-    const load = (/** @type {Event} */ { target, type }) =>
-      /** @type {Element} */ (target).closest(
-        type === "mouseover" ? ".faultline-scene" : ".faultline-control :is(input, select, textarea), .faultline-scene",
-      ) && programs.load(area).catch(() => {});
-    if (!this.isLive) return;
-    for (const type of ["pointerdown", "input", "keydown"]) area.addEventListener(type, load);
-    area.addEventListener("mouseover", load, { once: true });
+    // The download begins with the first touch, such as a bet, before any control has moved. Its failure is reported when one moves.
+    const load = (/** @type {Event} */ { target }) =>
+      /** @type {Element} */ (target).closest(".faultline-control :is(input, select, textarea), .faultline-scene") &&
+      programs.load(area).catch(() => {});
+    if (this.isLive) for (const type of ["pointerdown", "input", "keydown"]) area.addEventListener(type, load);
   }
 
   /** Starts the cell's clusters. @param {boolean} download says whether the program may be downloaded for that */
