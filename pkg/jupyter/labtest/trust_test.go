@@ -107,9 +107,8 @@ func TestSiteHostileNotebookByEveryRoute(t *testing.T) {
 	open := func(path string) {
 		stored(path)
 		awaited[bool](lab, "open "+path, fmt.Sprintf(`(async () => {
-			panel.context.model.dirty = false;
-			await jupyterapp.commands.execute("application:close-all");
-			while (!panel.isDisposed) await new Promise(resolve => setTimeout(resolve, 50));
+			// Closing would ask to save a notebook that its kernel has just added metadata to.
+			for (const widget of [...jupyterapp.shell.widgets("main")]) if (widget.context) widget.dispose();
 			return Boolean(await jupyterapp.commands.execute("docmanager:open", {path: %q, factory: "Notebook"}));
 		})()`, path))
 	}
