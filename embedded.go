@@ -936,6 +936,7 @@ import "embed"
 //go:embed pkg/lesson/stake/picture.go
 //go:embed pkg/lesson/stake/stake.go
 //go:embed pkg/lesson/stake/theft.go
+//go:embed pkg/nb/actor.go
 //go:embed pkg/nb/card.go
 //go:embed pkg/nb/cluster.go
 //go:embed pkg/nb/control.go
@@ -1292,7 +1293,10 @@ import "embed"
 //go:embed pkg/web/src/components/scene/cast.js
 //go:embed pkg/web/src/components/scene/chains.js
 //go:embed pkg/web/src/components/scene/chart.js
+//go:embed pkg/web/src/components/scene/drag.js
+//go:embed pkg/web/src/components/scene/drawings.js
 //go:embed pkg/web/src/components/scene/play.js
+//go:embed pkg/web/src/components/scene/props.css
 //go:embed pkg/web/src/components/scene/scene.css
 //go:embed pkg/web/src/components/scene/scene.js
 //go:embed pkg/web/src/components/scene/stage.js

@@ -26,7 +26,7 @@ type GuessOptions struct {
 	// Text states the result, and Why explains it. Both are shown after the guess.
 	Text, Why string
 	Goals     []Goal
-	// Cast and Chains illustrate the result above the chart. Before the guess, only the actors and their names are shown.
+	// Cast and Chains illustrate the result above the chart. Before the guess, only the actors that have names are shown, without their state.
 	Cast   []Actor
 	Chains []Chain
 }
@@ -94,6 +94,10 @@ func (o GuessOptions) chart(series []chart.Series) (*guessChart, error) {
 	if err := o.check(series); err != nil {
 		return nil, err
 	}
+	cast, err := arrange(o.Cast, nil)
+	if err != nil {
+		return nil, err
+	}
 	if o.Format == nil {
 		o.Format = func(y float64) string { return formatOption(significant(y, 3)) }
 	}
@@ -108,7 +112,7 @@ func (o GuessOptions) chart(series []chart.Series) (*guessChart, error) {
 	truth := o.tickAt(series[0].Y[slices.Index(series[0].X, o.At)])
 	c := &guessChart{XLabel: o.X.Label, YLabel: o.Y.Label, At: across(o.At), Truth: truth, YTicks: o.yTicks(), Stops: o.stops(),
 		Outcome: Outcome{Answer: truth.Text, Text: o.Text, Why: o.Why, Goals: o.Goals}}
-	c.Cast, c.Chains = o.Cast, copyOf(o.Chains)
+	c.Cast, c.Chains = cast, copyOf(o.Chains)
 	for _, mark := range o.X.Marks {
 		c.Marks = append(c.Marks, tick{across(mark.At), mark.Label})
 	}

@@ -35,6 +35,8 @@ type SceneOptions struct {
 	View func(w *sim.World, v *View)
 	// Label returns the text on a message, or "" if the message is not to be drawn. The default is fmt.Sprint.
 	Label func(message any) string
+	// Messages is how messages are drawn: "" as envelopes, or as a "coin", a "block" or a "runner".
+	Messages string
 	// Colors gives words a colour: ochre, blue, magenta or purple. An actor, message or block takes the
 	// colour of the first such word in its text. Alice, Bob, Carol and Dave have these four already.
 	Colors map[string]string
@@ -50,34 +52,12 @@ type SceneOptions struct {
 	Requests []Request
 }
 
-// Actor is somebody or something on the stage.
-type Actor struct {
-	Name string `json:"name,omitempty"`
-	// Kind is "" for a computer, "person", "clock", or "sign", which is only a text.
-	Kind string `json:"kind,omitempty"`
-	// X and Y are its place, in percent of the stage from the top left.
-	X float64 `json:"x"`
-	Y float64 `json:"y"`
-	// Says is shown above it. For a process, it starts as the process's status.
-	Says string `json:"says,omitempty"`
-	// Mood is "", "happy", "sad", "slow", "lying" or "leader".
-	Mood string `json:"mood,omitempty"`
-	// Coins are drawn beside it, up to 12.
-	Coins int `json:"coins,omitempty"`
-	// Hand is where the second hand of a clock stands, in seconds from the top.
-	Hand float64 `json:"hand,omitempty"`
-	// Votes of the votes that it Needs are shown as dots.
-	Votes int `json:"votes,omitempty"`
-	Needs int `json:"needs,omitempty"`
-	// Control is the label of a control of the cell, which a click on the actor moves to its next option.
-	Control string `json:"control,omitempty"`
-}
-
 // View is one moment of a scene.
 type View struct {
 	// Caption starts as the latest text that a process has passed to Env.Note. If it is empty, the previous one stays.
 	Caption string
-	Cast    []Actor
+	// Cast starts as that of the options. Actors may be added at its end.
+	Cast []Actor
 	// Chains are drawn below the actors.
 	Chains []Chain
 }
@@ -90,6 +70,9 @@ type Chain struct {
 	After int `json:"after,omitempty"`
 	// Unlinked leaves out the links between the blocks, for a row that is only a list.
 	Unlinked bool `json:"unlinked,omitempty"`
+	// Control lets the reader drag the blocks into another order. It is the label of a control
+	// whose options have one letter for each block, in the blocks' order.
+	Control string `json:"control,omitempty"`
 }
 
 // Block is a box in a [Chain].
@@ -99,7 +82,7 @@ type Block struct {
 	By string `json:"by,omitempty"`
 	// State is "", "bad" for a block that is invalid, or "dropped" for one that no longer counts.
 	State string `json:"state,omitempty"`
-	// Control is as in [Actor]. With an Option, a click chooses that one instead of the next.
+	// Control is the label of a control, as in [Actor]. With an Option, a click chooses that one instead of the next.
 	Control string `json:"control,omitempty"`
 	Option  string `json:"option,omitempty"`
 }
@@ -127,8 +110,12 @@ type Goal struct {
 //
 // The run is stored in the output, so it plays without a kernel. It may have at most 3,000 events.
 func Scene(c sim.Config, newNode func(sim.ID) sim.Node, o SceneOptions) {
-	data := sceneData{Title: o.Title, Question: o.Question, Answers: o.Answers, Colors: o.Colors, Crash: o.Crash, Catch: o.Catch}
-	spec, err := o.spec(c, newNode)
+	data := sceneData{Title: o.Title, Question: o.Question, Answers: o.Answers, Messages: o.Messages, Colors: o.Colors, Crash: o.Crash, Catch: o.Catch}
+	var spec cluster.Spec
+	var err error
+	if o.Cast, err = arrange(o.Cast, o.Requests); err == nil {
+		spec, err = o.spec(c, newNode)
+	}
 	if err == nil {
 		data.Requests = spec.Requests
 		data.Key, data.Recording, err = cluster.ServeScene(spec)
@@ -146,6 +133,7 @@ type sceneData struct {
 	Title     string             `json:"title,omitempty"`
 	Question  string             `json:"question"`
 	Answers   []string           `json:"answers,omitempty"`
+	Messages  string             `json:"messages,omitempty"`
 	Colors    map[string]string  `json:"colors,omitempty"`
 	Controls  []control          `json:"controls,omitempty"`
 	Crash     sim.Group          `json:"crash,omitempty"`
@@ -211,6 +199,8 @@ func (o SceneOptions) check(processes int) error {
 		return errors.New("it needs a Question and two to four Answers")
 	case o.End == nil:
 		return errors.New("it needs the function End, which finds the right answer in the finished run")
+	case !slices.Contains([]string{"", "coin", "block", "runner"}, o.Messages):
+		return fmt.Errorf("the option Messages is %q: leave it out for envelopes, or choose coin, block or runner", o.Messages)
 	case len(o.Cast) > 0 && len(o.Cast) < processes:
 		return fmt.Errorf("the Cast has %d actors for %d processes: give one for each, or none", len(o.Cast), processes)
 	case slices.ContainsFunc(o.Crash, func(id sim.ID) bool { return id < 0 || int(id) >= processes }):

@@ -24,15 +24,19 @@ func still(title string, cast []Actor) string {
 	for _, a := range cast {
 		x, y := 5.6*a.X, 2*a.Y
 		switch a.Kind {
+		case "area", "hill":
+			continue
 		case "sign":
 			texts += textAt(x, y+5, cmp.Or(a.Says, a.Name))
 			continue
-		case "person":
+		case "person", "general":
 			outlines += fmt.Sprintf("M%.0f %.0fa13 15 0 0 1 26 0zm13-15a8 8 0 1 1 1 0", x-13, y+15)
-		default:
+		case "", "miner", "phone", "bank":
 			outlines += fmt.Sprintf("M%.0f %.0fh34v24h-34zm9 30h16", x-17, y-15)
 		}
-		texts += textAt(x, y+31, a.Name)
+		if a.Name != "" {
+			texts += textAt(x, y+31, a.Name)
+		}
 	}
 	return stillOf(200, title, `<path fill="#fff" stroke="#222" d="`+outlines+`"/>`+texts)
 }

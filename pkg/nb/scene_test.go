@@ -2,6 +2,7 @@ package nb
 
 import (
 	"math"
+	"os"
 	"strings"
 	"testing"
 	"time"
@@ -37,6 +38,10 @@ func TestMistakesInAScene(t *testing.T) {
 		"the function View panicked: x": func(o *SceneOptions, _ *rally) { o.View = func(*sim.World, *View) { panic("x") } },
 		"the function End panicked: x":  func(o *SceneOptions, _ *rally) { o.End = func(*sim.World) Outcome { panic("x") } },
 		"must be finite":                func(o *SceneOptions, _ *rally) { o.Cast = []Actor{{X: math.Inf(1)}, {}} },
+		"choose sign, area, person":     func(o *SceneOptions, _ *rally) { o.Cast = []Actor{{Kind: "horse"}, {}} },
+		"make the control first":        func(o *SceneOptions, _ *rally) { o.Cast = []Actor{{Control: "absent"}, {}} },
+		"needs two different ends":      func(o *SceneOptions, _ *rally) { o.Cast = []Actor{{Track: [2]float64{10, 90}}, {}} },
+		"leave it out for envelopes":    func(o *SceneOptions, _ *rally) { o.Messages = "pigeon" },
 		"too many for a scene":          func(o *SceneOptions, hits *rally) { *hits, o.Duration = 1e6, time.Hour },
 	} {
 		hits := rally(3)
@@ -49,6 +54,18 @@ func TestMistakesInAScene(t *testing.T) {
 		})
 		if text += complaint; !strings.Contains(text, want) || (code == 0) != (want == o.Question) {
 			t.Errorf("the cell exits with %d and prints %q, want %q", code, text, want)
+		}
+	}
+}
+
+func TestEveryKindOfActorHasADrawing(t *testing.T) {
+	script, err := os.ReadFile("../web/src/components/scene/drawings.js")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, kind := range drawings {
+		if !strings.Contains(string(script), "\n  "+kind+": (") {
+			t.Errorf("drawings.js has no %s", kind)
 		}
 	}
 }

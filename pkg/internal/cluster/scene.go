@@ -34,7 +34,9 @@ type Beat struct {
 	Frame   int         `json:"f"`
 	Caption string      `json:"caption,omitempty"`
 	Cast    map[int]any `json:"cast,omitempty"`
-	Chains  any         `json:"chains,omitempty"`
+	// Actors is the new size of the cast. It is left out if the cast never changes its size.
+	Actors int `json:"actors,omitempty"`
+	Chains any `json:"chains,omitempty"`
 }
 
 // director follows a run with a Script.
@@ -68,6 +70,9 @@ func (r *recorder) direct(events []sim.Event) {
 				beat.Cast[i] = actor
 			}
 		}
+		if len(d.beats) > 0 && len(cast) != len(d.cast) {
+			beat.Actors, d.beats[0].Actors = len(cast), len(d.beats[0].Cast)
+		}
 		if !reflect.DeepEqual(chains, d.chains) {
 			beat.Chains = chains
 		}
@@ -76,7 +81,7 @@ func (r *recorder) direct(events []sim.Event) {
 	if err != nil && d.err == nil {
 		d.err = fmt.Errorf("at %v, the function View %w", r.world.Now(), err)
 	}
-	if beat.Caption != "" || beat.Cast != nil || beat.Chains != nil {
+	if beat.Caption != "" || beat.Cast != nil || beat.Actors > 0 || beat.Chains != nil {
 		d.beats = append(d.beats, beat)
 	}
 }

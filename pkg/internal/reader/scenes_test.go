@@ -14,35 +14,35 @@ import (
 )
 
 // solutions has, for each scene of the tour, the moves that reach its goals in their order. A move is
-// "LABEL=OPTION" for a control, "catch TEXT" for a message, or the start of a button's name.
+// "LABEL=OPTION" for a control, "catch TEXT" for a message, "swap FROM TO" for a block, or the start of a button's name.
 var solutions = map[string][]string{
-	"fork-2013":         {"most miners=go back to the old one"},
+	"fork-2013":         {"Mine on the new", "Mine on the old; Mine on the old; Mine on the old"},
 	"double-spend":      {"Alice waits=72ms", "Alice waits=150ms"},
-	"hash-links":        {"the link in block 2", "the link in block 3"},
+	"hash-links":        {"type your own block 1=99 coins; the link in block 2", "the link in block 3"},
 	"proof-of-work":     {"Mine the next; Mine the next", "the hash must begin with=00"},
-	"mining":            {"minutes that a block travels=0", "minutes that a block travels=20"},
-	"silence":           {"the timeout=800ms"},
-	"network":           {"largest extra delay=0s", "catch 3", "messages may be=also lost or copied; dice"},
-	"message-loss":      {"retries allowed=10"},
-	"clock-drift":       {"set the clocks every=2m"},
-	"byzantine":         {"you tell Bo", "Ada and Bo=compare notes"},
+	"mining":            {"Alice finds one; ‹ Back; Bob finds one", "Bob finds one", "minutes that a block travels=0"},
+	"silence":           {"the timeout=900ms", "Ada:"},
+	"network":           {"catch 1", "the storm's strength=0", "the storm's strength=3; dice"},
+	"message-loss":      {"retries allowed=4", "tenths of the messages lost=6; retries allowed=0"},
+	"clock-drift":       {"time passed=3m", "time passed=24h; the clocks are set=every 2 minutes"},
+	"byzantine":         {"you tell Bo", "you tell Bo; you tell Bo; Ada and Bo", "you tell Bo; you tell Bo; Bo:"},
 	"cap":               {"a node=asks the other first", "the cable"},
-	"bitcoin-partition": {"Bob's side has this % of the miners=80"},
-	"two-generals":      {"messages in the plan=2", "catch attack at dawn"},
-	"quorums":           {"votes for a decision=3", "generals=4"},
+	"bitcoin-partition": {"miners on Bob's side=7"},
+	"two-generals":      {"messages in the plan=2", "catch attack at dawn", "the enemy"},
+	"quorums":           {"votes for a decision=3", "generals"},
 	"raft":              {"Crash Bo", "Crash Ada; Crash Cy; Crash Ed"},
-	"consensus-latency": {"message delay (ms)=220"},
+	"consensus-latency": {"distance=0", "distance=4"},
 	"crashes":           {"algorithm=Raft", "algorithm=Nakamoto; Bo:; Cy:; Di:"},
-	"primary-backup":    {"the primary says “done”=after the backup", "it crashes=when you click it; Crash the primary"},
-	"state-machine":     {"order: BCD", "replica 3=refuses more than 7 coins"},
-	"timing-models":     {"the network is=asynchronous", "the network is=synchronous"},
-	"needs-synchrony":   {"minutes that a message takes=0"},
-	"idempotency":       {"catch OK", "the node=remembers numbers"},
-	"finality":          {"Bo:", "the partition=ends"},
+	"primary-backup":    {"the moment of the crash=150ms", "the primary says “done”=after the backup"},
+	"state-machine":     {"swap 0 2", "swap 2 1", "replica 3"},
+	"timing-models":     {"the end of the bad spell=6", "the end of the bad spell=0"},
+	"needs-synchrony":   {"minutes that a message takes=20", "minutes that a message takes=0"},
+	"idempotency":       {"catch OK", "the node", "catch OK"},
+	"finality":          {"Bo=right", "the partition"},
 	"database":          {"Alice believes=two that match", "Bo:"},
-	"a-third":           {"confirmations=60", "confirmations=6; attackers among the ten=3"},
-	"race":              {"Bob's confirmations=1", "your % of the hash rate=60; Bob's confirmations=6"},
-	"confirmations":     {"the attacker's % of the hash rate=50"},
+	"a-third":           {"validator 4", "validator 4; votes that make a payment final=8"},
+	"race":              {"Bob's confirmations=1", "your miners=6; Bob's confirmations=6"},
+	"confirmations":     {"confirmations=9", "the attacker's % of the hash rate=45"},
 }
 
 // player plays one scene.
@@ -84,12 +84,21 @@ func (p player) finish() {
 		p.Click(p.button("Skip to the end") + " ?? " + p.scene + `.querySelector(".fs-caption")`)
 	}
 	p.Until(patience, "see the end", p.scene+`.dataset.phase === "ended"`)
+	p.settle()
+}
+
+// settle ends the transitions, so that everything stands in its place.
+func (p player) settle() {
+	p.Do("document.getAnimations().forEach(a => a.effect.getTiming().iterations === 1 && a.finish())")
 }
 
 func (p player) move(move string) {
 	p.t.Helper()
 	label, option, isControl := strings.Cut(move, "=")
 	control := fmt.Sprintf(`[...%s.querySelectorAll(".faultline-control > [aria-label]")].find(e => e.ariaLabel === %q)`, p.scene, label)
+	handle := fmt.Sprintf(`[...%s.querySelectorAll("[role=slider]")].find(e => e.ariaLabel === %q)`, p.scene, label)
+	var from, to int
+	_, notSwap := fmt.Sscanf(move, "swap %d %d", &from, &to)
 	switch text, catches := strings.CutPrefix(move, "catch "); {
 	case catches:
 		// It takes the last such message, because the first may be lost anyway.
@@ -101,8 +110,25 @@ func (p player) move(move string) {
 		})(%s.scene.play, %q)`, p.scene, text))
 		x, y := p.Hover(p.button("Catch “" + text))
 		p.ClickAt(x, y)
+	case notSwap == nil:
+		p.Drag(fmt.Sprintf(`%s.querySelectorAll("[data-movable]")[%d]`, p.scene, from), 0.5, 0.5+1.1*float64(to-from), 3)
+	case move == "‹ Back": // the next move is made at that earlier moment
+		p.Click(p.button(label))
+		return
 	case !isControl:
 		p.Click(p.button(label))
+	case webtest.Value[bool](p.Browser, "Boolean("+handle+")"):
+		widths := webtest.Value[float64](p.Browser, fmt.Sprintf(`(({ data, play }, handle, label, option) => {
+			const { options, chosen } = data.controls.find(c => c.label === label), [from, to] = (play?.story.castAt(0) ?? data.chart.cast).find(a => a.control === label).track;
+			return (options.indexOf(option) - chosen) / (options.length - 1) * (to - from) / 100 * handle.offsetParent.clientWidth / (handle.offsetWidth - 2);
+		})(%s.scene, %s, %q, %q)`, p.scene, handle, label, option))
+		p.Drag(handle, 0.5, 0.5+widths, 2)
+	case webtest.Value[bool](p.Browser, control+`.matches("textarea, [type=text]")`):
+		p.Click(control)
+		p.Press("Control+a")
+		p.Type(option)
+		p.Press("Enter")
+		p.Until(patience, "see the text in the scene", fmt.Sprintf(`%s.querySelector(".fs-stage").textContent.includes(%q)`, p.scene, option))
 	case webtest.Value[bool](p.Browser, control+`.type === "range"`):
 		share := webtest.Value[float64](p.Browser, fmt.Sprintf(`(({ options }) => options.indexOf(%q) / (options.length - 1))(%s.scene.data.controls.find(c => c.label === %q))`, option, p.scene, label))
 		p.Drag(control, share, share, 1)
@@ -128,7 +154,7 @@ func (p player) screenshot(name string) {
 	if os.Getenv("FAULTLINE_SCREENSHOTS") == "" {
 		return
 	}
-	p.Do("document.getAnimations().forEach(a => a.finish())")
+	p.settle()
 	p.Do(p.scene + `.scrollIntoView({ block: "start", behavior: "instant" })`)
 	p.Screenshot(name)
 }
@@ -186,6 +212,7 @@ func TestEveryBetOfTheTourOnAPhone(t *testing.T) {
 		p := v.sceneIn(area(c.index))
 		p.screenshot("phone-" + c.ID + "-1")
 		p.want(c.ID+", the outcome shows before the bet", `.innerText.includes(`+p.scene+`.scene.play?.outcome.text ?? `+p.scene+`.scene.data.chart.outcome.text)`, "false")
+		p.want(c.ID+", something is red or green before the bet", `.querySelector(".fs-actor:is([data-kind=area], [data-kind=sign])[data-mood], [data-state=bad]")`, "null")
 		p.want(c.ID+", the question fits on the screen", ".offsetHeight < 760", "true")
 		p.bet(false)
 		p.finish()

@@ -18,7 +18,7 @@ var otherRules = map[string][2]string{
 	"double-spend":      {`if b.owner != "" {`, `if b.owner == "Bob" {`},
 	"hash-links":        {`if link != hash {`, `if false {`},
 	"proof-of-work":     {`strings.HasPrefix(hash, d.zeros)`, `hash != ""`},
-	"mining":            {`if env.Now() > 70*time.Minute {`, `if env.Now() > 70*time.Minute || env.ID() > 0 {`},
+	"mining":            {`if env.Now() <= 70*time.Minute {`, `if env.Now() <= 70*time.Minute && env.ID() == 0 {`},
 	"silence":           {`a.heard[from] = !a.over`, `a.heard[from] = true`},
 	"network":           {`m.got = append(m.got, number)`, `m.got = slices.Sorted(slices.Values(append(m.got, number)))`},
 	"message-loss":      {`Attempts: 1 + retries`, `Attempts: 1`},
@@ -27,7 +27,7 @@ var otherRules = map[string][2]string{
 	"cap":               {`case o.careful:`, `case true:`},
 	"bitcoin-partition": {`Power: uint64(power)`, `Power: uint64(100 - power)`},
 	"two-generals":      {`g.latest >= g.planned-1`, `g.latest >= 1`},
-	"quorums":           {`g.votes[vote] >= g.quorum`, `g.votes[vote] > g.quorum`},
+	"quorums":           {`len(g.votes[vote]) >= g.quorum`, `len(g.votes[vote]) > g.quorum`},
 	"raft":              {`ElectionMin: 200 * ms, ElectionMax: 450 * ms`, `ElectionMin: time.Minute, ElectionMax: time.Hour`},
 	"consensus-latency": {`"interval": 600_000`, `"interval": 60_000`},
 	"crashes":           {`pbft.New(pbft.Config{Timeout: time.Hour, Resend: time.Hour}, l)`, `paxos.New(paxos.Config{Timeout: 7 * unit, Heartbeat: 4 * unit}, l)`},
@@ -38,9 +38,9 @@ var otherRules = map[string][2]string{
 	"idempotency":       {`!t.remembers || `, ``},
 	"finality":          {`sim.Partition(95*ms,`, `sim.Partition(time.Hour,`},
 	"database":          {`c.heard[answer] == c.needs`, `c.heard[answer] == 2`},
-	"a-third":           {`wait, nakamoto.Tie`, `wait + 1, nakamoto.Tie`},
+	"a-third":           {`cmp.Or(v.saw, seller)`, `cmp.Or(v.saw, "Bob")`},
 	"race":              {`minutes: 1000 / share`, `minutes: 100 / share`},
-	"confirmations":     {`confirmations, nakamoto.Tie`, `confirmations + 1, nakamoto.Tie`},
+	"confirmations":     {`n, nakamoto.Tie`, `n+1, nakamoto.Tie`},
 }
 
 // rightAnswer returns the answer that wins a scene's bet.

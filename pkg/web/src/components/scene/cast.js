@@ -1,11 +1,9 @@
-// The drawings of a scene's actors, and the colours of its words. Colours come from the style sheet.
+// The faces, moods and coins of a scene's actors, and the colours of its words.
 
 import { html, svg } from "../../dom.js";
+import { carriers, drawings, path } from "./drawings.js";
 
 /** @import { Actor } from "./types.js" */
-
-/** @type {(d: string, style: string) => SVGElement} */
-const path = (d, style) => svg("path", { d, class: style });
 
 const dots = "M-6-2v2M6-2v2";
 
@@ -20,13 +18,6 @@ const faces = {
   crashed: "M-9-4l5 5m0-5l-5 5M4-4l5 5m0-5l-5 5M-4 8h8",
 };
 
-/** @type {Record<string, string>} a second cue beside the colour */
-const hair = {
-  ochre: "M-13-9a13 13 0 0 1 26 0l3 13-6-2-1-13q-9 2-17-2l-2 15-6 2z",
-  magenta: "M-13-9a13 13 0 0 1 26 0q-10-1-13-7-3 6-13 7zM9-21a5 5 0 1 1 5 5z",
-  "": "M-13-9a13 13 0 0 1 26 0q-13-8-26 0z",
-};
-
 /** @type {(mood: string, top: number) => SVGElement[]} */
 const headwear = (mood, top) =>
   mood === "leader"
@@ -37,33 +28,6 @@ const headwear = (mood, top) =>
         ? [path(`M19 ${top - 2}h5l-5 6h5M27 ${top - 9}h6l-6 7h6`, "fs-line")]
         : [];
 
-/** @type {(face: SVGElement, colour: string) => SVGElement[]} */
-const person = (face, colour) => [
-  path("M-16 24q0-19 16-19t16 19z", "fs-filled"),
-  svg("circle", { cy: -8, r: 13, class: "fs-case" }),
-  path(hair[colour] ?? hair[""], "fs-filled"),
-  svg("g", { transform: "translate(0 -7) scale(.72)" }, face),
-];
-
-/** @type {(face: SVGElement) => SVGElement[]} */
-const computer = (face) => [
-  svg("rect", { x: -23, y: -20, width: 46, height: 43, rx: 9, class: "fs-case" }),
-  svg("rect", { x: -18, y: -15, width: 36, height: 29, rx: 5, class: "fs-screen" }),
-  svg("g", { transform: "translate(0 -2)" }, face),
-  path("M14 18.5h2", "fs-line"),
-];
-
-/** @type {(seconds: number) => SVGElement[]} The wedge reaches from the top of the dial to the second hand. */
-const clock = (seconds) => {
-  const angle = (Math.PI * (seconds % 60)) / 30,
-    tip = `${(21 * Math.sin(angle)).toFixed(1)} ${(-21 * Math.cos(angle)).toFixed(1)}`;
-  return [
-    svg("circle", { r: 24, class: "fs-case" }),
-    path("M0-24v4M24 0h-4M0 24v-4M-24 0h4", "fs-line"),
-    path(`M0 0V-21A21 21 0 ${Number(Math.abs(angle) > Math.PI)} ${Number(angle > 0)} ${tip}z`, "fs-filled"),
-  ];
-};
-
 /** @type {(coins: number) => SVGElement[]} One coin faces the reader, and more are stacked. */
 const money = (coins) =>
   coins === 1
@@ -73,27 +37,29 @@ const money = (coins) =>
       );
 
 /**
- * Draws a computer, a person or a clock.
+ * Draws an actor that is neither a sign nor an area.
  * @type {(actor: Actor, colour: string, crashed: boolean) => SVGElement}
  */
-export const figure = ({ kind, mood = "", coins = 0, hand = 0 }, colour, crashed) => {
-  const face = path(faces[crashed ? "crashed" : Object.hasOwn(faces, mood) ? mood : ""], "fs-face");
+export const figure = ({ kind = "", mood = "", coins = 0, hand = 0 }, colour, crashed) => {
+  const face = path(faces[crashed ? "crashed" : Object.hasOwn(faces, mood) ? mood : ""], "fs-face"),
+    hasHeadwear = !crashed && ["leader", "lying"].includes(mood);
   return svg(
     "svg",
-    { viewBox: "-25 -25 50 50", class: "fs-figure", "aria-hidden": "true" },
+    { viewBox: "-25 -25 50 50", preserveAspectRatio: "none", class: "fs-figure", "aria-hidden": "true" },
     svg("circle", { class: "fs-timer", r: 33, pathLength: 100, transform: "rotate(-90)" }),
-    ...(kind === "person" ? person(face, colour) : kind === "clock" ? clock(hand) : computer(face)),
+    ...drawings[Object.hasOwn(drawings, kind) ? kind : ""]({ face, colour, hand, hasHeadwear }),
     ...(crashed ? [] : headwear(mood, -20)),
+    ...(kind === "coin" && mood === "sad" ? [path("M-16-16l32 32m0-32l-32 32", "fs-cross")] : []),
     ...money(coins),
   );
 };
 
-export const envelope = () =>
+/** @type {(kind: string) => SVGElement} Draws a message. */
+export const carrier = (kind) =>
   svg(
     "svg",
     { viewBox: "-14 -11 28 22", "aria-hidden": "true" },
-    svg("rect", { x: -13, y: -10, width: 26, height: 20, rx: 3, class: "fs-filled" }),
-    path("M-9-6l9 8 9-8", "fs-flap"),
+    ...carriers[Object.hasOwn(carriers, kind) ? kind : ""](),
   );
 
 /** The words that have a colour. */

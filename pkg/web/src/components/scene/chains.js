@@ -3,6 +3,7 @@
 import { html, set } from "../../dom.js";
 import { clamp } from "../cluster/units.js";
 import { list } from "../cluster/widgets.js";
+import { offerOrder } from "./drag.js";
 import { offer, refill } from "./touch.js";
 
 /** @import { Palette } from "./cast.js" */
@@ -19,7 +20,7 @@ export class Chains {
   element = html("div", { class: "fs-chains" });
   #touch;
 
-  /** @param {Touch | undefined} touch */
+  /** @param {Touch} touch */
   constructor(touch) {
     this.#touch = touch;
   }
@@ -53,7 +54,7 @@ export class Chains {
   }
 
   /** @type {(row: HTMLElement, chain: Chain, hiddenColumns: number, palette: Palette) => void} */
-  #drawRow(row, { name, blocks, after = 0, unlinked }, hiddenColumns, palette) {
+  #drawRow(row, { name, blocks, after = 0, unlinked, control: order }, hiddenColumns, palette) {
     const hidden = clamp(hiddenColumns - after, 0, Math.max(blocks.length - 1, 0)),
       column = clamp(after - hiddenColumns, 0, mostBlocks - 1);
     set(row, { "data-branch": column > 0, "data-unlinked": unlinked });
@@ -68,7 +69,9 @@ export class Chains {
         const { text = "", by, state, control, option } = blocks[i];
         set(element, { "data-colour": palette.of(by ?? text), "data-state": state });
         refill(element, [text, by, ...palette.colours], () => (by && !palette.of(by) ? palette.paint(text) : [text]));
-        offer(element, this.#touch?.control(control, option));
+        const slider = this.#touch.slider(order);
+        if (slider) offerOrder(element, i, slider);
+        else offer(element, this.#touch.control(control, option));
       },
     );
   }

@@ -4,7 +4,7 @@ import { html, svg } from "../../dom.js";
 import { clamp } from "../cluster/units.js";
 import { Stage } from "./stage.js";
 
-/** @import { Palette } from "./cast.js" */
+/** @import { Scene } from "./scene.js" */
 /** @import { Chart, Tick } from "./types.js" */
 
 const tolerance = 0.1; // of the axis
@@ -28,7 +28,13 @@ export class GuessChart {
   #plot = html("div", { class: "fs-plot" });
   #yLabel = html("div", { class: "fs-axis" });
   #xLabel = html("div", { class: "fs-axis fs-across" });
-  #stage = new Stage();
+  #scene;
+  #stage = new Stage({
+    actor: (_, { control }) => this.#scene.actionFor(control),
+    control: (label, option) => this.#scene.actionFor(label, option),
+    slider: (label) => this.#scene.sliderFor(label),
+    flight: () => undefined,
+  });
   element = html("div", { class: "fs-stage fs-chart" }, this.#stage.element, this.#yLabel, this.#plot, this.#xLabel);
   /** @type {HTMLInputElement} the keyboard's way to place the guess */
   slider = html("input", {
@@ -41,12 +47,12 @@ export class GuessChart {
   /** @type {Tick | undefined} */ #mark;
   #revealed = false;
 
-  /** @param {Chart} chart @param {Palette} palette */
-  constructor(chart, palette) {
+  /** @param {Chart} chart @param {Scene} scene */
+  constructor(chart, scene) {
     this.chart = chart;
-    this.palette = palette;
+    this.#scene = scene;
     this.slider.max = String(chart.stops.length - 1);
-    this.#place(0); // in the middle, it would often be right already;
+    this.#place(0); // in the middle, it would often be right already
     const point = (/** @type {PointerEvent} */ { clientY, buttons }) => {
       if (this.#revealed || !buttons) return;
       const { bottom, height } = this.#plot.getBoundingClientRect(),
@@ -85,13 +91,11 @@ export class GuessChart {
     const { xLabel, yLabel, xTicks, yTicks, marks = [], at: x, truth, outcome } = this.chart,
       mark = this.#mark;
     const { cast = [], chains = [] } = this.chart;
-    if (this.#revealed) this.#stage.drawStill(cast, chains, this.palette);
-    else
-      this.#stage.drawStill(
-        cast.map(({ name, kind, x, y }) => ({ name, kind, x, y })),
-        [],
-        this.palette,
-      );
+    const named = cast
+      .filter(({ name }) => name)
+      .map(({ name, kind, x, y, w, h, small, by }) => ({ name, kind, x, y, w, h, small, by }));
+    this.#stage.drawStill(this.#revealed ? cast : named, this.#revealed ? chains : [], this.#scene.palette);
+    this.element.toggleAttribute("data-first", this.#revealed && !this.#previous);
     const shapes = svg(
       "svg",
       { viewBox: "0 0 1 1", preserveAspectRatio: "none", "aria-hidden": "true" },

@@ -5,6 +5,7 @@ import { button, html, set } from "../../dom.js";
 import { Player, reducedMotion } from "../cluster/player.js";
 import { Run } from "../cluster/run.js";
 import { Session, messageIntent } from "../cluster/session.js";
+import { clamp } from "../cluster/units.js";
 import { buttons } from "../cluster/widgets.js";
 import { Stage } from "./stage.js";
 import { Story } from "./story.js";
@@ -16,12 +17,21 @@ const unitsPerSecond = 0.6; // a typical message takes one unit
 const secondsPerChange = 0.6; // of the stage
 const longestRun = 12; // seconds, apart from the pauses for captions
 const reading = { least: 0.8, perWord: 0.17 }; // seconds for a caption
+const aiming = 0.15; // the speed while the pointer is on a message that can be caught
 const hurry = 1.7; // how much faster a run plays after the first one
 
 export class Play {
   #stage = new Stage({
     actor: (id, { name, control }) => {
-      if (!this.#scene.data.crash?.includes(id)) return this.#scene.actionFor(control);
+      const { requests = [], crash = [] } = this.#scene.data,
+        request = requests.findIndex(({ label }) => label === control);
+      if (request >= 0)
+        return this.#action(requests[request].label, () => ({
+          kind: "request",
+          request,
+          process: requests[request].on[0],
+        }));
+      if (!crash.includes(id)) return this.#scene.actionFor(control);
       const crashed = this.player.run.life(id, this.player.frame) === "down";
       return this.#action(`${crashed ? "Restart" : "Crash"} ${name}`, () => ({
         kind: crashed ? "restart" : "crash",
@@ -29,6 +39,7 @@ export class Play {
       }));
     },
     control: (label, option) => this.#scene.actionFor(label, option),
+    slider: (label) => this.#scene.sliderFor(label),
     flight: (f) =>
       this.#scene.data.catch
         ? this.#action(`Catch “${this.player.run.texts[f.text]}”`, () => messageIntent(this.player, "drop", f))
@@ -46,6 +57,7 @@ export class Play {
   #previous = 0;
   #shownFor = 0; // seconds since the caption changed
   #plays = 0;
+  #from = 0; // the position of the latest move; the pace suits the run from there on
   #moving = false;
   #drawn = "";
 
@@ -79,6 +91,7 @@ export class Play {
     this.player.goTo(this.story.opening);
     this.#shownFor = Infinity; // the reader knows the situation already
     this.#plays++;
+    this.#from = 0;
     this.player.play(!reducedMotion());
     this.draw();
   }
@@ -116,6 +129,7 @@ export class Play {
     this.#moving = false;
     if (session !== this.session) return; // a control has moved meanwhile
     this.story = new Story(player.run);
+    this.#from = player.x;
     this.#shownFor = reading.least;
     player.play(!reducedMotion() && !player.atEnd);
   }
@@ -135,10 +149,12 @@ export class Play {
   #advance(seconds) {
     const { player, story } = this,
       { length } = player.run;
-    if (this.#plays > 1 && !this.#scene.data.catch) seconds *= hurry;
+    if (this.#plays > 1 && !this.#scene.data.catch && this.#from === 0) seconds *= hurry;
+    if (this.#scene.data.catch && this.element.querySelector(".fs-message:hover")) seconds *= aiming;
     const next = story.captions[story.captionAt(player.x) + 1]?.x ?? length,
-      duration = Math.min(Math.max(length / unitsPerSecond, story.changes * secondsPerChange), longestRun),
-      x = player.x + (seconds * Math.min(length, 60)) / duration;
+      rest = length - this.#from,
+      duration = Math.max(rest / unitsPerSecond, story.changesAfter(this.#from) * secondsPerChange),
+      x = player.x + (seconds * Math.min(rest, 60)) / clamp(duration, 0.1, longestRun);
     this.#shownFor += seconds;
     if (x < next) return player.seek(x);
     const needed = reading.least + reading.perWord * this.caption.split(" ").length;
@@ -154,6 +170,7 @@ export class Play {
     const { player, story } = this;
     player.play(false);
     player.seek(story.captions.findLast(({ x }) => x < player.x - 0.3)?.x ?? player.run.frames[story.opening].x);
+    this.#from = Math.min(this.#from, player.x);
     this.draw();
   }
 
@@ -168,7 +185,8 @@ export class Play {
       { isOpen, palette } = this.#scene;
     if (story.run !== player.run) return; // a move has replaced the run, and its story is about to follow
     if (player.stale) this.#stage.drawFrame(story, palette, player.frame);
-    this.#stage.drawMessages(story, palette, player.frame, !isOpen ? -Infinity : this.finished ? Infinity : player.x);
+    const x = !isOpen ? -Infinity : this.finished ? Infinity : player.x;
+    this.#stage.drawMessages(story, palette, player.frame, x, this.#scene.data.messages ?? "");
     this.#stage.drawTimers(story, player.frame, this.finished ? Infinity : player.time);
     const state = JSON.stringify([
       this.caption,

@@ -47,7 +47,7 @@ export class Scene {
     const kept = /** @type {Progress | undefined} */ (cell?.progress.get(data.question));
     if (Array.isArray(kept?.goals)) [this.#progress, this.#judged] = [kept, true];
     if (data.recording) this.play = new Play(this, data.recording);
-    else if (data.chart) this.#chart = new GuessChart(data.chart, this.palette);
+    else if (data.chart) this.#chart = new GuessChart(data.chart, this);
     const figure = this.play ?? this.#chart;
     if (!figure) throw new Error("it has neither a run nor a chart");
     const { requests = "", tools = "", details = "" } = this.play ?? {};
@@ -58,9 +58,9 @@ export class Scene {
       this.#chart?.slider ?? "",
       this.#answers,
       this.#explanation,
+      this.#goals,
       requests,
       this.#controls,
-      this.#goals,
       this.#message,
       html("div", { class: "fs-footer" }, html("details", {}, html("summary", {}, "The question"), this.#recap), tools),
     );
@@ -136,11 +136,11 @@ export class Scene {
 
   /** A control that belongs to something on the stage is not repeated below it. */
   #showControls() {
-    const { cast = [], chains } = this.play?.story ?? {};
-    const things = [
-      ...cast.flatMap(({ values }) => values),
-      ...(chains?.values.flat().flatMap(({ blocks }) => blocks) ?? []),
-    ];
+    const { story } = this.play ?? {},
+      { chart } = this.data,
+      cast = story?.cast.flatMap(({ values }) => values) ?? chart?.cast ?? [],
+      chains = story?.chains.values.flat() ?? chart?.chains ?? [];
+    const things = [...cast, ...chains, ...chains.flatMap(({ blocks }) => blocks)];
     const controls = (this.data.controls ?? []).filter(({ label }) => !things.some(({ control }) => control === label));
     list(
       this.#controls,
@@ -160,16 +160,29 @@ export class Scene {
    * @param {string} [option] by default, the control's next one
    */
   actionFor(label, option) {
+    const slider = this.sliderFor(label);
+    if (!slider) return undefined;
+    const { options, chosen, choose } = slider;
+    return {
+      label: option ? `${label}: ${option}` : `${label}: ${options[chosen()]}. Change it`,
+      act: () => choose(option ?? options[(chosen() + 1) % options.length]),
+    };
+  }
+
+  /**
+   * Returns the control with this label, if the reader may move it.
+   * @type {(label: string | undefined) => import("./touch.js").Slider | undefined}
+   */
+  sliderFor(label) {
     const control = this.data.controls?.find((c) => c.label === label),
       cell = this.#cell;
     if (!control || !cell || !this.isPlayable) return undefined;
-    const next = () => {
-      const { options, chosen } = this.data.controls?.find((c) => c.label === label) ?? control;
-      return options[(options.indexOf(cell.chosen.get(control.label) ?? options[chosen]) + 1) % options.length];
-    };
+    const { options } = control;
     return {
-      label: option ? `${label}: ${option}` : `${label}: ${control.options[control.chosen]}. Change it`,
-      act: () => this.attempt(() => cell.choose(control.label, option ?? next())),
+      label: control.label,
+      options,
+      chosen: () => Math.max(options.indexOf(cell.chosen.get(control.label) ?? options[control.chosen]), 0),
+      choose: (option) => this.attempt(() => cell.choose(control.label, option)),
     };
   }
 
@@ -211,6 +224,7 @@ export class Scene {
     }
     if (!ended) this.#badge.replaceChildren();
     this.#judged ||= ended;
+    set(this.element, { "data-cheering": this.#badge.hasChildNodes() });
     const sign = this.play && ended ? (outcome.good ? "✓ " : "✗ ") : "",
       caption = ended
         ? outcome.text
@@ -261,11 +275,11 @@ export class Scene {
       bet = this.#chart
         ? `You guessed ${guess}, and it is ${right}.`
         : won
-          ? "You won your bet."
+          ? "You called it!"
           : `You bet “${guess}”, but the answer is “${right}”.`,
       isShown = this.#judged && guess !== undefined && !this.isChanged && right === this.#outcome.answer;
-    setText(this.#verdict, isShown ? `${won ? "✓" : "✗"} ${bet}` : "");
-    set(this.#verdict, { "data-good": String(won) });
+    setText(this.#verdict, isShown ? bet : "");
+    set(this.#verdict, { "data-won": won });
     const mine = guess === undefined ? "" : ` Your bet: ${guess}.`;
     setText(this.#recap, this.#judged ? `${this.data.title ?? ""} ${this.data.question} Answer: ${right}.${mine}` : "");
   }

@@ -5,8 +5,9 @@ import { html, set, svg } from "../../dom.js";
 import { flightKey, inFlight } from "../cluster/run.js";
 import { clamp } from "../cluster/units.js";
 import { list } from "../cluster/widgets.js";
-import { envelope, figure } from "./cast.js";
+import { carrier, figure } from "./cast.js";
 import { Chains } from "./chains.js";
+import { offerTrack } from "./drag.js";
 import { offer, refill } from "./touch.js";
 
 /** @import { Flight } from "../cluster/types.js" */
@@ -32,15 +33,19 @@ export class Stage {
     preserveAspectRatio: "none",
     "aria-hidden": "true",
   });
+  #tracks = html("div");
   #actors = html("div");
   #messages = html("div");
-  #floor = html("div", { class: "fs-floor" }, this.#links, this.#actors, this.#messages);
+  #floor = html("div", { class: "fs-floor" }, this.#links, this.#tracks, this.#actors, this.#messages);
   element = html("div", { class: "fs-stage" }, this.#floor);
   /** @type {Actor[]} */ #cast = [];
   #chains;
   #touch;
 
-  /** @param {Touch} [touch] */
+  /** @type {{id: number, x: number} | undefined} the actor that the reader is dragging */ #held;
+  #redraw = () => {};
+
+  /** @param {Touch} touch */
   constructor(touch) {
     this.#touch = touch;
     this.#chains = new Chains(touch);
@@ -52,6 +57,7 @@ export class Stage {
    * @type {(cast: Actor[], chains: Chain[], palette: Palette) => void}
    */
   drawStill(cast, chains, palette) {
+    this.#redraw = () => this.drawStill(cast, chains, palette);
     this.#floor.hidden = cast.length === 0;
     this.#drawCast(cast, () => false, palette);
     this.#fit(cast);
@@ -64,6 +70,7 @@ export class Stage {
    */
   drawFrame(story, palette, frame) {
     const { run, chains } = story;
+    this.#redraw = () => this.drawFrame(story, palette, frame);
     this.#drawCast(story.castAt(frame), (id) => id < run.processes.length && run.life(id, frame) === "down", palette);
     this.#fit(story.cast.flatMap(({ values }) => values));
     this.#drawLinks(story, frame);
@@ -72,16 +79,18 @@ export class Stage {
 
   /** A stage on which everybody always stands in one row is lower. @param {Actor[]} states */
   #fit(states) {
-    const heights = states.filter(({ kind }) => kind !== "sign").map(({ y }) => y);
+    const heights = states.filter(({ kind }) => kind !== "sign").map(({ y, h = 0 }) => y + h / 2);
     set(this.#floor, {
       "data-flat": Math.max(...heights) - Math.min(...heights) < 20,
-      "data-crowded": this.#cast.length > 8,
+      "data-crowded": this.#cast.filter(({ kind, small }) => !kind && !small).length > 8,
     });
   }
 
   /** @type {(cast: Actor[], isCrashed: (id: number) => boolean, palette: Palette) => void} */
   #drawCast(cast, isCrashed, palette) {
-    this.#cast = cast;
+    const held = this.#held;
+    this.#cast = cast = cast.map((actor, id) => (id === held?.id ? { ...actor, x: held.x } : actor));
+    this.#drawTracks();
     list(
       this.#actors,
       [...cast.keys()],
@@ -90,17 +99,46 @@ export class Stage {
       (element, id) => {
         const actor = cast[id],
           crashed = isCrashed(id);
-        const colour =
-          actor.kind === "person" ? palette.of(actor.name, actor.says) : palette.of(actor.says, actor.name);
-        place(element, actor.x, actor.y);
+        const colour = actor.by
+          ? palette.of(actor.by)
+          : actor.kind === "person"
+            ? palette.of(actor.name, actor.says)
+            : palette.of(actor.says, actor.name);
+        const { x, y, w, h, track, ...look } = actor,
+          hasSize = ["area", "hill"].includes(actor.kind ?? "");
+        place(element, x, y);
+        element.style.width = hasSize ? `${clamp(w ?? 0, 0, 100)}%` : "";
+        element.style.height = hasSize ? `${clamp(h ?? 0, 0, 100)}%` : "";
+        element.style.setProperty("--index", String(id));
         set(element, {
           "data-actor": actor.name,
           "data-kind": actor.kind,
           "data-colour": colour,
+          "data-mood": actor.mood,
+          "data-small": actor.small,
           "data-crashed": crashed,
         });
-        refill(element, [actor, crashed], () => this.#partsOf(actor, palette, colour, crashed));
-        offer(element, this.#touch?.actor(id, actor));
+        refill(element, [look, colour, crashed], () => this.#partsOf(actor, palette, colour, crashed));
+        const slider = track && this.#touch.slider(actor.control);
+        if (!slider) return offer(element, this.#touch.actor(id, actor));
+        offerTrack(element, track, slider, (at) => {
+          this.#held = at === undefined ? undefined : { id, x: at };
+          this.#redraw();
+        });
+      },
+    );
+  }
+
+  #drawTracks() {
+    list(
+      this.#tracks,
+      this.#cast.flatMap(({ track, y, control }) => (track && this.#touch.slider(control) ? [[...track, y]] : [])),
+      String,
+      ([from, to, y]) => {
+        const element = html("div", { class: "fs-track" });
+        place(element, Math.min(from, to), y);
+        element.style.width = `${clamp(Math.abs(to - from), 0, 100)}%`;
+        return element;
       },
     );
   }
@@ -109,6 +147,8 @@ export class Stage {
   #partsOf(actor, palette, colour, crashed) {
     const { name = "", says, kind, votes = 0, needs = 0 } = actor;
     const dots = Array.from({ length: clamp(needs, 0, 9) }, (_, i) => html("i", { "data-filled": i < votes }));
+    if (kind === "area")
+      return [html("span", { class: "fs-area-name" }, name), html("span", { class: "fs-area-text" }, says ?? "")];
     if (kind === "sign")
       return [html("span", { class: "fs-sign" }, says ?? name, html("span", { class: "fs-votes" }, ...dots))];
     return [
@@ -119,7 +159,9 @@ export class Stage {
               {
                 class: "fs-says",
                 "data-colour": palette.of(says),
-                "data-high": ["leader", "lying"].includes(actor.mood ?? ""),
+                "data-high":
+                  ["leader", "lying"].includes(actor.mood ?? "") || ["miner", "general"].includes(kind ?? ""),
+                "data-edge": actor.x < 13 ? "left" : actor.x > 87 && "right",
               },
               says,
             ),
@@ -155,6 +197,7 @@ export class Stage {
       const d = `M${Array.from({ length: 7 }, (_, i) => `${x + (i % 2 ? 1.6 : -1.6)} ${top + ((bottom - top) * i) / 6}`).join("L")}`;
       shapes.push(["fs-crack", d], ["fs-crack fs-gap", d]);
     }
+    set(this.#links, { "data-many": whole.size > 8 });
     list(this.#links, shapes, String, ([style, d]) => svg("path", { class: style, d }));
   }
 
@@ -174,9 +217,9 @@ export class Stage {
 
   /**
    * Draws the messages at a position on the axis. Infinity is the finished run, and -Infinity the situation before it.
-   * @type {(story: Story, palette: Palette, frame: number, x: number) => void}
+   * @type {(story: Story, palette: Palette, frame: number, x: number, kind: string) => void}
    */
-  drawMessages({ run }, palette, frame, x) {
+  drawMessages({ run }, palette, frame, x, kind) {
     const isLost = (/** @type {Flight} */ f) => Boolean(f.fate) && x >= f.x1,
       kept = run.flights.filter(({ fate }) => fate === "lost" || fate === "dropped");
     const shown = run.flights.filter(
@@ -197,12 +240,14 @@ export class Stage {
           "div",
           {
             class: "fs-message",
+            "data-carrier": kind,
+            "data-leftward": this.#cast[f.from].x > this.#cast[f.to].x,
             "data-colour": palette.of(run.texts[f.text]),
             // Messages keep to their side of a link, and a very short label is written on the envelope.
             "data-lane": run.texts[f.text].length <= 2 ? f.n % 3 : this.#cast[f.from].x < this.#cast[f.to].x ? 0 : 2,
             "data-short": run.texts[f.text].length <= 2,
           },
-          envelope(),
+          carrier(kind),
           html("span", {}, run.texts[f.text]),
         ),
       (element, f) => {
@@ -212,7 +257,7 @@ export class Stage {
         const gap = Math.min(11 / (Math.hypot(to.x - from.x, (to.y - from.y) * 0.6) || 1), 0.4),
           part = gap + clamp((x - f.x0) / (f.x1 - f.x0 || 1), 0, 1) * reach * (1 - 2 * gap);
         place(element, from.x + part * (to.x - from.x), from.y + part * (to.y - from.y));
-        const action = f.fate && isLost(f) ? undefined : this.#touch?.flight(f);
+        const action = f.fate && isLost(f) ? undefined : this.#touch.flight(f);
         set(element, { "data-lost": isLost(f) });
         offer(element, action);
         element.onclick = null; // by the time of a click, the message has moved on

@@ -10,16 +10,19 @@ export class Story {
   /** @type {History<Chain[]>} */ chains = new History();
   /** @type {{x: number, text: string}[]} in order; x is a position on the run's axis */ captions = [];
 
+  /** @type {History<number>} how many actors there are */ #size = new History();
+
   /** @param {Run} run */
   constructor(run) {
     const { beats, outcome } = /** @type {Script} */ (run.recording.scene);
     this.run = run;
     this.outcome = outcome;
-    this.changes = beats.length;
+    this.changes = beats.map(({ f }) => run.frames[f].x);
     this.#narrateFaults();
-    for (const { f, caption, cast = {}, chains } of beats) {
+    for (const { f, caption, cast = {}, actors, chains } of beats) {
       for (const [id, actor] of Object.entries(cast))
         if (Number(id) < 100) (this.cast[Number(id)] ??= new History()).add(f, actor);
+      if (actors !== undefined) this.#size.add(f, actors);
       if (chains) this.chains.add(f, chains);
       if (caption) this.captions.push({ x: run.frames[f].x, text: caption });
     }
@@ -60,7 +63,14 @@ export class Story {
 
   /** @param {number} frame @returns {Actor[]} */
   castAt(frame) {
-    return this.cast.map((history) => history.at(frame) ?? history.values[0]);
+    return this.cast
+      .slice(0, this.#size.at(frame) ?? this.#size.values[0])
+      .map((history) => history.at(frame) ?? history.values[0]);
+  }
+
+  /** Returns how often the stage changes from a position on. @param {number} x */
+  changesAfter(x) {
+    return this.changes.filter((at) => at >= x).length;
   }
 
   /** Returns the index of the caption at a position, or -1. @param {number} x */

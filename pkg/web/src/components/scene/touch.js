@@ -9,7 +9,9 @@ import { list } from "../cluster/widgets.js";
 /**
  * What the reader can do on the stage. Each function returns nothing for a thing that cannot be touched.
  * @typedef {{label: string, act: () => void}} Action
+ * @typedef {{label: string, options: string[], chosen: () => number, choose: (option: string) => Promise<void>}} Slider
  * @typedef {object} Touch
+ * @property {(control: string | undefined) => Slider | undefined} slider
  * @property {(id: number, actor: Actor) => Action | undefined} actor
  * @property {(control: string | undefined, option?: string) => Action | undefined} control
  * @property {(flight: Flight) => Action | undefined} flight
@@ -19,6 +21,7 @@ import { list } from "../cluster/widgets.js";
 export const offer = (element, action) => {
   set(element, { role: action && "button", tabindex: action && 0, title: action?.label });
   element.onclick = action?.act ?? null;
+  element.onpointerdown = null;
   element.onkeydown = (event) => {
     if (!action || event.shiftKey || event.ctrlKey || !["Enter", " "].includes(event.key)) return;
     event.preventDefault();

@@ -8,6 +8,11 @@ export type Actor = {
   kind?: string;
   x: number;
   y: number;
+  w?: number;
+  h?: number;
+  small?: boolean;
+  by?: string;
+  track?: [number, number];
   says?: string;
   mood?: string;
   coins?: number;
@@ -17,7 +22,7 @@ export type Actor = {
   control?: string;
 };
 export type Block = { text?: string; by?: string; state?: string; control?: string; option?: string };
-export type Chain = { name: string; blocks: Block[]; after?: number; unlinked?: boolean };
+export type Chain = { name: string; blocks: Block[]; after?: number; unlinked?: boolean; control?: string };
 export type Outcome = {
   answer: string;
   good: boolean;
@@ -25,7 +30,7 @@ export type Outcome = {
   why?: string;
   goals?: { text: string; reached?: boolean }[];
 };
-export type Beat = { f: number; caption?: string; cast?: Record<string, Actor>; chains?: Chain[] };
+export type Beat = { f: number; caption?: string; cast?: Record<string, Actor>; actors?: number; chains?: Chain[] };
 export type Script = { beats: Beat[]; outcome: Outcome };
 
 export type Tick = { at: number; text: string };
@@ -50,6 +55,7 @@ export type SceneData = {
   title?: string;
   question: string;
   answers?: string[];
+  messages?: string;
   colors?: Record<string, string>;
   controls?: Control[];
   crash?: number[];

@@ -1,0 +1,69 @@
+package nb
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+)
+
+// Actor is somebody or something on the stage.
+type Actor struct {
+	Name string `json:"name,omitempty"`
+	// Kind is "" for a computer, "sign" for a text, "area" for a rectangle, or one of these drawings:
+	// person, general, miner, phone, bank, clock, castle, hill, sun, moon, cloud, bolt, scissors,
+	// dice, hourglass, flag, coin, coffee, bike and car.
+	Kind string `json:"kind,omitempty"`
+	// X and Y are its centre, in percent of the stage from the top left. For an area or a hill,
+	// they are the top left corner, and W and H are the size.
+	X float64 `json:"x"`
+	Y float64 `json:"y"`
+	W float64 `json:"w,omitempty"`
+	H float64 `json:"h,omitempty"`
+	// Small draws it at half the size.
+	Small bool `json:"small,omitempty"`
+	// By gives it the colour of this word, instead of one in its texts.
+	By string `json:"by,omitempty"`
+	// Says is shown above it. For a process, it starts as the process's status.
+	Says string `json:"says,omitempty"`
+	// Mood is "", "happy", "sad", "slow", "lying" or "leader". A happy area or sign is green, a sad
+	// one is red, and a sad coin is crossed out.
+	Mood string `json:"mood,omitempty"`
+	// Coins are drawn beside it, up to 12.
+	Coins int `json:"coins,omitempty"`
+	// Hand is where the second hand of a clock stands, in seconds from the top.
+	Hand float64 `json:"hand,omitempty"`
+	// Votes of the votes that it Needs are shown as dots.
+	Votes int `json:"votes,omitempty"`
+	Needs int `json:"needs,omitempty"`
+	// Control is the label of a control of the cell, which a click on the actor moves to its
+	// next option, or of one of the scene's Requests, which a click sends.
+	Control string `json:"control,omitempty"`
+	// Track, if it is not zero, lets the reader drag the actor sideways to move its Control.
+	// It holds the X of the control's first and last options, and replaces the actor's own X.
+	Track [2]float64 `json:"track,omitzero"`
+}
+
+var drawings = strings.Fields("person general miner phone bank clock castle hill sun moon cloud bolt scissors dice hourglass flag coin coffee bike car")
+
+// arrange checks the actors, and returns a copy in which each one with a Track stands at its control's option.
+func arrange(cast []Actor, requests []Request) ([]Actor, error) {
+	cast, controls := slices.Clone(cast), shownControls()
+	for i, a := range cast {
+		k := slices.IndexFunc(controls, func(c control) bool { return c.Label == a.Control })
+		isRequest := slices.ContainsFunc(requests, func(r Request) bool { return r.Label == a.Control })
+		switch {
+		case a.Kind != "" && a.Kind != "sign" && a.Kind != "area" && !slices.Contains(drawings, a.Kind):
+			return nil, fmt.Errorf("actor %d has the Kind %q: leave it out for a computer, or choose sign, area, %s", i, a.Kind, strings.Join(drawings, ", "))
+		case a.Control != "" && k < 0 && !isRequest:
+			return nil, fmt.Errorf("actor %d has the Control %q, but no control or request has that label: make the control first", i, a.Control)
+		case a.Track == [2]float64{}:
+		case k < 0 || len(controls[k].Options) < 2 || a.Track[0] == a.Track[1]:
+			return nil, fmt.Errorf("actor %d has a Track, which needs two different ends and the Control of a slider or a choice", i)
+		default:
+			share := float64(controls[k].Chosen) / float64(len(controls[k].Options)-1)
+			cast[i].X = math.Round(10*(a.Track[0]+float64(share*(a.Track[1]-a.Track[0])))) / 10
+		}
+	}
+	return cast, nil
+}

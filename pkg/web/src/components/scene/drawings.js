@@ -1,0 +1,149 @@
+// The drawings of a scene's actors and messages. An actor fills a square from -25 to 25.
+// Colours come from the style sheet.
+
+import { svg } from "../../dom.js";
+
+/** @type {(d: string, style?: string) => SVGElement} */
+export const path = (d, style = "fs-line") => svg("path", { d, class: style });
+
+/** @type {(cx: number, cy: number, r: number, style: string) => SVGElement} */
+const disc = (cx, cy, r, style) => svg("circle", { cx, cy, r, class: style });
+
+/** @type {(x: number, y: number, width: number, height: number, rx: number, style: string) => SVGElement} */
+const box = (x, y, width, height, rx, style) => svg("rect", { x, y, width, height, rx, class: style });
+
+/** @type {(transform: string, ...parts: SVGElement[]) => SVGElement} */
+const moved = (transform, ...parts) => svg("g", { transform }, ...parts);
+
+/** @type {Record<string, string>} a second cue beside the colour */
+const hair = {
+  ochre: "M-13-9a13 13 0 0 1 26 0l3 13-6-2-1-13q-9 2-17-2l-2 15-6 2z",
+  magenta: "M-13-9a13 13 0 0 1 26 0q-10-1-13-7-3 6-13 7zM9-21a5 5 0 1 1 5 5z",
+  "": "M-13-9a13 13 0 0 1 26 0q-13-8-26 0z",
+};
+
+/** @typedef {{face: SVGElement, colour: string, hand: number, hasHeadwear: boolean}} Look */
+
+/** @type {(look: Look) => SVGElement[]} */
+const computer = ({ face }) => [
+  box(-23, -20, 46, 43, 9, "fs-case"),
+  box(-18, -15, 36, 29, 5, "fs-screen"),
+  moved("translate(0 -2)", face),
+  path("M14 18.5h2"),
+];
+
+/** @type {(look: Look) => SVGElement[]} */
+const person = ({ face, colour }) => [
+  path("M-16 24q0-19 16-19t16 19z", "fs-filled"),
+  disc(0, -8, 13, "fs-case"),
+  path(hair[colour] ?? hair[""], "fs-filled"),
+  moved("translate(0 -7) scale(.72)", face),
+];
+
+/** @type {Record<string, (look: Look) => SVGElement[]>} by the kinds that pkg/nb/actor.go lists */
+export const drawings = {
+  "": computer,
+  person: (look) => person(look),
+  general: (look) => [
+    path("M-22 24V-24"),
+    path("M-22-24h-15l5 6-5 6h15z", "fs-filled"),
+    ...person(look),
+    path("M-12 9l21 14", "fs-sash"),
+    ...(look.hasHeadwear
+      ? []
+      : [path("M-19-14q10-16 19-16t19 16q-19-5-38 0z", "fs-solid"), disc(0, -22, 3, "fs-gold")]),
+  ],
+  miner: (look) => [
+    svg(
+      "g",
+      { class: "fs-pick" },
+      path("M-22 12l-8-26", "fs-handle"),
+      path("M-41-6q6-14 22-11-13 2-22 11z", "fs-steel"),
+    ),
+    ...computer(look),
+    ...(look.hasHeadwear ? [] : [path("M-21-16q3-11 21-11t21 11z", "fs-gold"), disc(0, -21.5, 3, "fs-case")]),
+  ],
+  phone: ({ face }) => [
+    box(-15, -24, 30, 48, 6, "fs-case"),
+    box(-11, -19, 22, 34, 3, "fs-screen"),
+    moved("translate(0 -4) scale(.85)", face),
+    path("M-3 19.5h6"),
+  ],
+  bank: ({ face }) => [
+    box(-22, -10, 44, 29, 0, "fs-case"),
+    box(-13, -6, 26, 22, 3, "fs-screen"),
+    path("M-26-10L0-24l26 14z", "fs-stone"),
+    box(-26, 19, 52, 5, 1, "fs-stone"),
+    path("M-17.5-6v21M17.5-6v21"),
+    moved("translate(0 3) scale(.85)", face),
+  ],
+  // The wedge reaches from the top of the dial to the second hand.
+  clock: ({ hand }) => {
+    const angle = (Math.PI * (hand % 60)) / 30,
+      tip = `${(21 * Math.sin(angle)).toFixed(1)} ${(-21 * Math.cos(angle)).toFixed(1)}`;
+    return [
+      disc(0, 0, 24, "fs-case"),
+      path("M0-24v4M24 0h-4M0 24v-4M-24 0h4"),
+      path(`M0 0V-21A21 21 0 ${Number(Math.abs(angle) > Math.PI)} ${Number(angle > 0)} ${tip}z`, "fs-filled"),
+    ];
+  },
+  castle: ({ face }) => [
+    path("M-30 24v-44h5v5h5v-5h5v12h6v-5h6v5h6v-5h6v5h6v-12h5v5h5v-5h5v44z", "fs-stone"),
+    path("M-6 24v-3a6 6 0 0 1 12 0v3zM-23-7v6M23-7v6", "fs-solid"),
+    moved("translate(0 2)", face),
+  ],
+  hill: () => [path("M-25 25C-17 20-17-25 0-25S17 20 25 25z", "fs-ground")],
+  sun: () => [
+    path("M0-24v6M0 18v6M-24 0h6M18 0h6M-17-17l4 4M13 13l4 4M17-17l-4 4M-13 13l-4 4", "fs-rays"),
+    disc(0, 0, 13, "fs-gold"),
+  ],
+  moon: () => [path("M6-19A20 20 0 1 0 19 8 16 16 0 0 1 6-19z", "fs-gold")],
+  cloud: ({ face }) => [
+    path("M-15 17l-3 7M-4 17l-3 7M7 17l-3 7M18 17l-3 7", "fs-rain"),
+    path("M-17 12a10 10 0 0 1-1-20 14 14 0 0 1 26-6 10 10 0 0 1 12 8 9 9 0 0 1-2 18z", "fs-steel"),
+    moved("translate(-1 -3) scale(.8)", face),
+  ],
+  bolt: () => [path("M8-24L-14 4H-2l-5 20L15-6H3z", "fs-gold")],
+  scissors: () => [
+    path("M-7 10L11-23 4 1zM7 10L-11-23-4 1z", "fs-steel"),
+    disc(-10, 16, 7, "fs-gold"),
+    disc(10, 16, 7, "fs-gold"),
+  ],
+  dice: () => [
+    moved("rotate(12)", box(-17, -17, 34, 34, 7, "fs-case"), path("M-8-8h0M8-8h0M0 0h0M-8 8h0M8 8h0", "fs-pips")),
+  ],
+  hourglass: () => [
+    path("M-13-20h26q0 15-11 20 11 5 11 20h-26q0-15 11-20-11-5-11-20z", "fs-case"),
+    path("M-8-9H8L0-1zM-11 20L0 9l11 11z", "fs-gold"),
+    path("M-17-21h34M-17 21h34", "fs-handle"),
+  ],
+  flag: () => [path("M0 25V-23", "fs-handle"), path("M0-23l24 9-24 9z", "fs-filled")],
+  coin: () => [disc(0, 0, 18, "fs-gold"), disc(0, 0, 10, "fs-gold")],
+  coffee: () => [
+    path("M12-1q13-1 12 7T11 13M-7-10q-4-5 0-9M4-10q-4-5 0-9M-20 22h36"),
+    path("M-17-5h30v12q0 14-15 14T-17 7z", "fs-filled"),
+  ],
+  bike: () => [
+    disc(-16, 11, 11, "fs-case"),
+    disc(16, 11, 11, "fs-case"),
+    path("M-16 11l9-16h17L-1 11zM-1 11l-8-21m-4 0h8M16 11L8-12h7", "fs-frame"),
+  ],
+  car: () => [
+    path("M-29 13V3q0-4 8-5l7-11H9l9 11q11 1 11 7v8z", "fs-filled"),
+    path("M-15-2l4-7h8v7zM1-2v-7h6l6 7z", "fs-case"),
+    disc(-15, 14, 6, "fs-solid"),
+    disc(16, 14, 6, "fs-solid"),
+  ],
+};
+
+/** @type {Record<string, () => SVGElement[]>} A message fills a rectangle of 28 by 22. */
+export const carriers = {
+  "": () => [box(-13, -10, 26, 20, 3, "fs-filled"), path("M-9-6l9 8 9-8", "fs-flap")],
+  coin: () => [disc(0, 0, 13, "fs-filled"), disc(0, 0, 8, "fs-gold")],
+  block: () => [box(-12, -12, 24, 24, 4, "fs-filled"), path("M-6-5H6M-6 0H6M-6 5H2", "fs-flap")],
+  runner: () => [
+    path("M1-12L-2 0l7 4-1 7M-2 0l-4 7h-6M0-9l-7 1-2 4M0-9l6 3 4-4", "fs-handle"),
+    disc(3, -18, 5, "fs-case"),
+    box(8, -18, 12, 9, 1, "fs-gold"),
+  ],
+};
