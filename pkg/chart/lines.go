@@ -28,6 +28,18 @@ type Series struct {
 	Hollow []bool
 }
 
+// Add appends a point. It leaves Low, High and Hollow to the caller.
+func (s *Series) Add(x, y float64) {
+	s.X = append(s.X, x)
+	s.Y = append(s.Y, y)
+}
+
+// Len returns the number of points. With XY, it makes a Series a plotter.XYer of gonum/plot.
+func (s Series) Len() int { return len(s.X) }
+
+// XY returns the point with index i.
+func (s Series) XY(i int) (x, y float64) { return s.X[i], s.Y[i] }
+
 // Lines draws each series as a line with its own colour, dash and marker. A
 // series that later ones would hide is drawn wider, with larger markers.
 func Lines(spec Spec, series ...Series) *Picture {

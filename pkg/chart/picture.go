@@ -74,6 +74,9 @@ func (p *Picture) Text() string {
 
 // Option returns a chart with axes as an ECharts option object, in JSON. It fails with the
 // picture's error or with ErrNoOption.
+//
+// It is meant for a web page of your own, which passes the object to ECharts' setOption.
+// A notebook's cell does not need it.
 func (p *Picture) Option() (string, error) {
 	if err := p.Err(); err != nil {
 		return "", err

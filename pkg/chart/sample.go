@@ -21,6 +21,13 @@ type Sample struct {
 	Unfinished int
 }
 
+// Len returns the number of values, which leaves out the unfinished runs. With Value, it
+// makes a Sample a plotter.Valuer of gonum/plot.
+func (s Sample) Len() int { return len(s.Values) }
+
+// Value returns the value with index i.
+func (s Sample) Value(i int) float64 { return s.Values[i] }
+
 func checkSamples(kind string, spec Spec, samples []Sample) error {
 	if err := spec.check(); err != nil {
 		return fmt.Errorf("%s: %w", kind, err)

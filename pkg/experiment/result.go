@@ -143,6 +143,12 @@ type Line struct {
 	X, Mean, Low, High []float64 // Low and High bound the 95 % interval
 }
 
+// Len returns the number of points. With XY, it makes a Line a plotter.XYer of gonum/plot.
+func (l Line) Len() int { return len(l.X) }
+
+// XY returns the parameter and the mean at the point with index i.
+func (l Line) XY(i int) (x, y float64) { return l.X[i], l.Mean[i] }
+
 // Line gives a metric's mean and interval at each point, against a numeric
 // parameter. It panics on an unknown name, listing the names that exist.
 func (rs Results) Line(param, metric string) Line {

@@ -1,6 +1,7 @@
 // Package lesson is what the notebooks of the course share, so that a cell
 // shows the idea that is taught and not its plumbing. Start with [Run] for one
-// run, [Values] and [Share] for many, and [Curve] for the theory beside them.
+// run, [Watch] to follow it over time, [Values] to repeat it over seeds, [Spread] and
+// [Share] to vary a parameter as well, and [Curve] for the theory beside them.
 //
 // Runs have the seeds 1, 2, 3 …, so that every number in a notebook can be
 // reproduced.
