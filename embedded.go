@@ -821,6 +821,7 @@ import "embed"
 //go:embed pkg/internal/quiz/quiz.go
 //go:embed pkg/internal/quiz/replicas.go
 //go:embed pkg/internal/quiz/runs.go
+//go:embed pkg/internal/reader/echarts.go
 //go:embed pkg/internal/reader/highlight.go
 //go:embed pkg/internal/reader/lesson.go
 //go:embed pkg/internal/reader/markdown.go
@@ -936,6 +937,7 @@ import "embed"
 //go:embed pkg/lesson/stake/picture.go
 //go:embed pkg/lesson/stake/stake.go
 //go:embed pkg/lesson/stake/theft.go
+//go:embed pkg/lesson/watch.go
 //go:embed pkg/nb/card.go
 //go:embed pkg/nb/cluster.go
 //go:embed pkg/nb/control.go
@@ -944,6 +946,7 @@ import "embed"
 //go:embed pkg/nb/drain_other.go
 //go:embed pkg/nb/drain_unix.go
 //go:embed pkg/nb/echarts/echarts.go
+//go:embed pkg/nb/echarts/still.go
 //go:embed pkg/nb/gonbui/gonbui.go
 //go:embed pkg/nb/gonum/canvas.go
 //go:embed pkg/nb/gonum/gonum.go
@@ -1273,6 +1276,7 @@ import "embed"
 //go:embed pkg/web/src/components/controls/text.js
 //go:embed pkg/web/src/components/echarts/disarm.js
 //go:embed pkg/web/src/components/echarts/frame.js
+//go:embed pkg/web/src/components/echarts/library.js
 //go:embed pkg/web/src/components/echarts/renderer.js
 //go:embed pkg/web/src/components/echarts/style.css
 //go:embed pkg/web/src/components/exercise/panel.js
@@ -1319,6 +1323,7 @@ import "embed"
 //go:embed pkg/web/src/hosts/pages/cell.js
 //go:embed pkg/web/src/hosts/pages/content.css
 //go:embed pkg/web/src/hosts/pages/download.js
+//go:embed pkg/web/src/hosts/pages/echarts.js
 //go:embed pkg/web/src/hosts/pages/home.js
 //go:embed pkg/web/src/hosts/pages/page.css
 //go:embed pkg/web/src/hosts/pages/page.js

@@ -97,11 +97,15 @@ func writeLite(ctx context.Context, h jupyter.Home, dir string, class Class) err
 
 // writePages writes the lessons' pages, and replaces JupyterLite's root page, which only
 // redirects to the lab. If reveal.js cannot be downloaded, it leaves out the slides and says so.
+// The same goes for ECharts and the interactive charts.
 func writePages(ctx context.Context, h jupyter.Home, dir string, class Class, out io.Writer) (err error) {
 	pages := reader.Site{Home: h, Lab: os.DirFS(filepath.Join(dir, "files")), RootOnly: class.NoPages, Address: class.Address}
 	if !class.NoPages {
 		if pages.Reveal, err = reader.Reveal(ctx, h); err != nil {
 			fmt.Fprintln(out, "The site will have no slides:", err)
+		}
+		if pages.ECharts, err = reader.ECharts(ctx, h); err != nil {
+			fmt.Fprintln(out, "The pages will show go-echarts charts as still pictures:", err)
 		}
 	}
 	return reader.WritePages(ctx, dir, pages)

@@ -103,6 +103,9 @@ func build(name, folder, dir string) (c course, err error) {
 	if site.Reveal, err = Reveal(ctx, h); err != nil {
 		return c, err
 	}
+	if site.ECharts, err = ECharts(ctx, h); err != nil {
+		return c, err
+	}
 	c.dir = filepath.Join(scratch, name)
 	return c, WritePages(ctx, c.dir, site)
 }

@@ -28,6 +28,7 @@ type lesson struct {
 	part     int    // of the outline
 	notebook *notebook.Notebook
 	programs []program // for its live cells; only the tour has them
+	echarts  string    // the folder of the ECharts library, relative to its page, or ""
 	sections []section // its text, once its page is written
 }
 
@@ -127,7 +128,7 @@ func (l *lesson) outputs(index int) string {
 	if i := slices.IndexFunc(l.programs, func(p program) bool { return slices.Contains(p.cells, index) }); i >= 0 {
 		attributes = fmt.Sprintf(` data-cell="%d" data-program="%d"`, index, i)
 	}
-	return fmt.Sprintf(`<div class="faultline-outputs"%s>%s</div>`, attributes, renderOutputs(l.notebook.Cells[index]))
+	return fmt.Sprintf(`<div class="faultline-outputs"%s>%s</div>`, attributes, renderOutputs(l.notebook.Cells[index], l.echarts))
 }
 
 // isAnswer reports whether a cell's outputs would give away the answer to a prediction.

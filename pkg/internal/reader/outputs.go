@@ -19,11 +19,15 @@ var (
 )
 
 // renderOutputs returns a cell's saved outputs as HTML that can be read without scripts.
-// The page's cell.js makes them interactive.
-func renderOutputs(cell *notebook.Cell) string {
+// The page's cell.js makes them interactive, and so does echarts.js if the folder of its library is not "".
+func renderOutputs(cell *notebook.Cell, echartsFolder string) string {
 	var b strings.Builder
 	for _, o := range cell.Outputs {
 		attributes, content := renderOutput(o)
+		if isECharts(o) && echartsFolder != "" {
+			attributes += fmt.Sprintf(` data-echarts="%s" data-library="%s" data-description="%s"`,
+				html.EscapeString(o.String(echartsMIME)), echartsFolder, html.EscapeString(o.String("text/plain")))
+		}
 		fmt.Fprintf(&b, `<div class="faultline-output"%s>%s</div>`, attributes, content)
 	}
 	return b.String()
@@ -48,7 +52,7 @@ func renderOutput(o *notebook.Output) (attributes, content string) {
 		return "", `<div class="faultline-scene"><p class="fs-panel">` + html.EscapeString(description) + `</p></div><script type="application/json">` + data + "</script>"
 	case has(live.ClusterMIME):
 		return liveAttributes(o, live.ClusterMIME), `<div class="faultline-cluster fc-still">` + picture(svg) + "</div>"
-	case has(jupyter.ChartMIME) && svg != "":
+	case (has(jupyter.ChartMIME) || isECharts(o)) && svg != "":
 		return " data-picture", picture(svg)
 	case svg != "":
 		return "", image("image/svg+xml", base64.StdEncoding.EncodeToString([]byte(svg)))

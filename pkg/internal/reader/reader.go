@@ -48,6 +48,8 @@ type Site struct {
 	Address string
 	// Reveal holds the files of reveal.js by name. Without them the site has no slides.
 	Reveal map[string][]byte
+	// ECharts holds the files of ECharts by name. Without them, charts of go-echarts are still pictures.
+	ECharts map[string][]byte
 }
 
 // writer writes the pages of one site.
@@ -91,6 +93,9 @@ func WritePages(ctx context.Context, dir string, site Site) (err error) {
 		return w.writeRoot()
 	}
 	if err := w.writeTourPrograms(ctx); err != nil {
+		return err
+	}
+	if err := w.writeECharts(); err != nil {
 		return err
 	}
 	return errors.Join(w.writeRoot(), w.writeLessons(), w.writeQuiz(), w.writeSearch(), w.writeSlides(ctx))

@@ -7,6 +7,7 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
+	"math"
 	"os"
 	"path"
 	"reflect"
@@ -57,6 +58,9 @@ var installed = map[string]string{
 // Show shows a chart, such as a *charts.Bar, or a *components.Page with several
 // charts. If the chart cannot be shown, Show shows the error and ends the program,
 // as [nb.Show] does.
+//
+// A single chart of bars, or of lines over numbers, is saved with a still picture of
+// its data, for viewers that run no scripts.
 func Show(c render.Renderer) {
 	out, err := output(c)
 	if err != nil {
@@ -104,11 +108,40 @@ func output(c render.Renderer) (nb.Output, error) {
 	if err != nil {
 		return nil, fmt.Errorf(`the chart has a value that JSON cannot hold (%w): use "-" for a missing number`, err)
 	}
-	text := "An interactive go-echarts chart, which Faultline's JupyterLab shows"
+	text := "An interactive go-echarts chart"
 	if len(titles) > 0 {
 		text += ": " + strings.Join(titles, "; ")
 	}
-	return nb.Output{mimeType: string(data), protocol.MIMETextPlain: text}, nil
+	out := nb.Output{mimeType: string(data), protocol.MIMETextPlain: text}
+	if svg, err := still(d).SVG(); err == nil { // other charts have only their title
+		out[protocol.MIMEImageSVG] = string(svg)
+	}
+	return out, nil
+}
+
+// LineData converts points, such as a chart.Series or an experiment.Line, into the data
+// of a line chart. The chart's X axis must have the type "value" or "log". A value that
+// is not finite leaves a gap in the line.
+//
+//	line.AddSeries(s.Name, echarts.LineData(s))
+func LineData(points interface {
+	Len() int
+	XY(i int) (x, y float64)
+}) []opts.LineData {
+	data := make([]opts.LineData, points.Len())
+	for i := range data {
+		x, y := points.XY(i)
+		data[i].Value = []any{number(x), number(y)}
+	}
+	return data
+}
+
+// number returns v, or ECharts' mark for a missing value if JSON cannot hold v.
+func number(v float64) any {
+	if math.IsNaN(v) || math.IsInf(v, 0) {
+		return "-"
+	}
+	return v
 }
 
 // configurationOf completes a chart as rendering it would, and returns its

@@ -2,6 +2,7 @@
 // charts in one message, draws them, and replies with a list of problems.
 
 import { html } from "../../dom.js";
+import { themeOf } from "./library.js";
 
 /** @typedef {{ id: string, width: number, height: number, theme: string, renderer: string, option: any, script?: string }} Chart */
 
@@ -26,7 +27,7 @@ const draw = (chart, trusted) => {
     // go-echarts writes the colours of a word cloud in the form of ECharts 4.
     if (series.type === "wordCloud") series.textStyle = { ...series.textStyle, ...series.textStyle?.normal };
   }
-  const instance = page.echarts.init(place, chart.theme, {
+  const instance = page.echarts.init(place, themeOf(chart.theme), {
     renderer: chart.renderer === "svg" && trusted ? "svg" : "canvas",
   });
   instance.setOption(option);

@@ -9,6 +9,7 @@
 import program from "script:./frame.js";
 import { html } from "../../dom.js";
 import { disarm } from "./disarm.js";
+import { libraryFiles, pixels } from "./library.js";
 
 /** @typedef {{ id: string, width: string, height: string, theme: string, renderer: string, option: any, script?: string }} Drawing */
 /** @typedef {{ charts: Drawing[], needs?: string[], scripts?: string[] }} ChartDocument */
@@ -46,10 +47,6 @@ const framePage = (trusted) => {
     <body style="margin: 0; background: white; overflow: hidden"><script nonce="${nonce}">${program}</script>`;
 };
 
-/** @type {(size: unknown, otherwise: number) => number} */
-const pixels = (size, otherwise) =>
-  /^\d+(\.\d+)?px$/.test(String(size)) ? Math.min(parseFloat(String(size)), 10000) : otherwise;
-
 /**
  * Draws the charts of an output into an element. The library is the folder with the files of ECharts.
  * @type {(place: HTMLElement, source: string, title: string, trusted: boolean, library: URL) => Promise<void>}
@@ -60,7 +57,7 @@ export const showCharts = async (place, source, title, trusted, library) => {
   const needs = [...optional].filter(([need]) => content.needs?.includes(need));
   // The library for 3D charts does not start without eval.
   if (!trusted && content.needs?.includes("gl")) throw new Error(`a 3D chart needs a trusted notebook; ${trustIt}`);
-  const names = ["echarts.min.js", ...needs.map(([, name]) => name)];
+  const names = [...libraryFiles, ...needs.map(([, name]) => name)];
   const texts = await Promise.all(names.map((name) => load(name, library)));
   const charts = content.charts.map((chart) => ({
     ...chart,

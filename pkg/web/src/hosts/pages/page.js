@@ -107,8 +107,19 @@ const followContents = () => {
   );
 };
 
+/** Downloads ECharts only when a chart of go-echarts comes into view. @param {HTMLElement} output */
+const watchChart = (output) => {
+  const observer = new IntersectionObserver((entries) => {
+    if (!entries.some((entry) => entry.isIntersecting)) return;
+    observer.disconnect();
+    import("./echarts.js").then(({ drawCharts }) => drawCharts(output)).catch(() => {}); // the still picture stays
+  });
+  observer.observe(output);
+};
+
 followContents();
 showOutputs();
+all("[data-echarts]").forEach(watchChart);
 all(".faultline-guess input").forEach(keepGuess);
 all("main > .text:not(:has(.faultline-guess))").forEach(showEarlierGuess);
 showProgress(all(".contents a"));

@@ -1,0 +1,33 @@
+//go:build browser
+
+package reader
+
+import (
+	"fmt"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/web/webtest"
+)
+
+// A chart of go-echarts is a still picture until it comes into view. Then the page
+// downloads ECharts, and the chart answers the mouse.
+func TestEChartsOnThePages(t *testing.T) {
+	v := newVisitor(t, ours)
+	output := find("[data-echarts]")
+	chart := "echarts.getInstanceByDom(" + find(".faultline-echarts > div") + ")"
+	for _, name := range []string{"03-unreliable-networks", "04-no-global-clock", "14-consensus-compared"} {
+		v.Visit(v.address + "read/" + name + ".html")
+		v.Until(patience, "see the still picture", output+`.querySelector("svg")`)
+		if webtest.Value[bool](v.Browser, `"echarts" in window`) {
+			t.Errorf("%s has loaded ECharts before it is needed", name)
+		}
+		v.Do(output + `.scrollIntoView({ block: "center", behavior: "instant" })`)
+		v.Until(patience, "see the chart in its place", output+`.querySelector("canvas") && !`+output+`.querySelector("svg")`)
+		v.Do(chart + `.on("showTip", () => { window.tipShown = true })`)
+		v.Hover(find(".faultline-echarts canvas"))
+		v.Until(patience, "see a tooltip", "window.tipShown")
+		v.Until(patience, "see the lines drawn", chart+".getZr().animation.isFinished()")
+		v.Screenshot(fmt.Sprint("echarts-", name))
+	}
+	v.checkAccessibility("[data-echarts]")
+}
