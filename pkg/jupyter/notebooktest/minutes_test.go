@@ -19,7 +19,7 @@ import (
 var update = flag.Bool("update", false, "regenerate the minutes in docs/course.md")
 
 var (
-	timedRow = regexp.MustCompile(`(?m)^(\| \[[^\]]+\]\(\.\./([^)]+)\) \|.*\| )(\d+) \|$`)
+	timedRow = regexp.MustCompile(`(?m)^(\| \[[^\]]+\]\(\.\./([^)]+)\) \|.*\| )(\d+)(?:–\d+)? \|$`)
 	runs     = regexp.MustCompile(`(?m)^(%%|func main\()`)
 	solution = regexp.MustCompile(`(?s)BEGIN SOLUTION[^\n]*\n(.*?)[^\n]*END SOLUTION`)
 )
@@ -102,7 +102,11 @@ func TestCourseMinutes(t *testing.T) {
 		if listed, _ := strconv.ParseFloat(match[3], 64); !*update && math.Abs(listed-estimate) > tolerance {
 			t.Errorf("docs/course.md gives %s %s minutes, but the estimate is %.0f: go test ./pkg/jupyter/notebooktest -run CourseMinutes -update", match[2], match[3], estimate)
 		}
-		return fmt.Sprintf("%s%.0f |", match[1], 5*math.Round(estimate/5))
+		rounded := 5 * math.Round(estimate/5)
+		if !isExercise {
+			return fmt.Sprintf("%s%.0f–%.0f |", match[1], rounded, 5*math.Ceil(1.5*rounded/5))
+		}
+		return fmt.Sprintf("%s%.0f |", match[1], rounded)
 	})
 	if checked < len(exercises(t)) {
 		t.Errorf("only %d rows of docs/course.md have minutes: has the format of its tables changed?", checked)
