@@ -103,7 +103,7 @@ func TestCourseMinutes(t *testing.T) {
 			t.Errorf("docs/course.md gives %s %s minutes, but the estimate is %.0f: go test ./pkg/jupyter/notebooktest -run CourseMinutes -update", match[2], match[3], estimate)
 		}
 		rounded := 5 * math.Round(estimate/5)
-		if !isExercise {
+		if !isExercise && !strings.Contains(source, "tour") { // the tour has no code to change
 			return fmt.Sprintf("%s%.0f–%.0f |", match[1], rounded, 5*math.Ceil(1.5*rounded/5))
 		}
 		return fmt.Sprintf("%s%.0f |", match[1], rounded)
