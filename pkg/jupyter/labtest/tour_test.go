@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 const tourPath = "notebooks/00-blockchain-tour.ipynb"
@@ -24,21 +26,39 @@ func inScene(cell int, name string) string {
 	return fmt.Sprintf(`[...%s.querySelectorAll("button, label, [role=button]")].find(e => (e.title || e.textContent).startsWith(%q))`, inCell(cell, ".faultline-scene"), name)
 }
 
-// A reader who does not program starts in the middle of the tour, bets, and reaches two goals.
+// A reader who does not program starts in the middle of the tour, bets, and reaches goals.
 // No other cell runs, no code is unfolded, and the saved notebook remembers it all.
 func TestTourNeedsNoCode(t *testing.T) {
 	lab := Start(t, tourPath)
 	page := lab.Open(tourPath)
-	cell := page.toScene("cap")
+	page.playTheTour()
+	page.Save()
+	saved := string(lab.saved(tourPath))
+	for _, want := range []string{`"faultline_scenes"`, `"guess": "Nobody"`, `"Prevent the double spend while the cable is cut."`} {
+		if !strings.Contains(saved, want) {
+			t.Errorf("the saved notebook lacks %s", want)
+		}
+	}
+}
+
+func TestSiteTourNeedsNoCode(t *testing.T) {
+	sample.Whole(t)
+	lab, _ := visit(t)
+	lab.follow(tourPath).playTheTour()
+}
+
+func (p *Page) playTheTour() {
+	lab, t := p.lab, p.lab.t
+	cell := p.toScene("cap")
 	lab.click("a wrong answer", inScene(cell, "Nobody"))
 	lab.click("the way to the end", inScene(cell, "Skip to the end"))
 	lab.until(time.Minute, "lose the bet", inCell(cell, `[data-won="false"]`))
 	lab.click("the other rule", inScene(cell, "asks the other first"))
 	lab.click("the control's offer to run", inCell(cell, ".faultline-scene .faultline-message button"))
 	lab.until(2*time.Minute, "reach the goal", inCell(cell, "[data-reached]"))
-	page.Screenshot("tour-cap")
+	p.Screenshot("tour-cap")
 
-	cell = page.toScene("raft")
+	cell = p.toScene("raft")
 	lab.click("the way past the bet", inScene(cell, "Just show me"))
 	lab.click("the way to the end", inScene(cell, "Skip to the end"))
 	lab.click("the leader", inScene(cell, "Crash Bo"))
@@ -47,19 +67,22 @@ func TestTourNeedsNoCode(t *testing.T) {
 	lab.click("the leader", inScene(cell, "Crash Bo"))
 	lab.click("the way to the end", inScene(cell, "Skip to the end"))
 	lab.until(time.Minute, "reach the goal", inCell(cell, "[data-reached]"))
-	page.Screenshot("tour-raft")
+	p.Screenshot("tour-raft")
 
-	if runs := page.Cells()[cell].Count; runs != 2 {
-		t.Errorf("the kernel has run %d cells, want only these two", runs)
+	// One drag passes through several options, and each of them replaces the cell's outputs.
+	cell = p.toScene("primary-backup")
+	lab.click("the way past the bet", inScene(cell, "Just show me"))
+	lab.click("the way to the end", inScene(cell, "Skip to the end"))
+	lab.click("the other rule", inScene(cell, "after the backup"))
+	lab.click("the control's offer to run", inCell(cell, ".faultline-scene .faultline-message button"))
+	lab.until(2*time.Minute, "reach the second goal", inCell(cell, "li:last-child[data-reached]"))
+	lab.hands().Drag(inCell(cell, ".fs-actor[role=slider]"), 0.5, 12, 12)
+	lab.until(time.Minute, "reach the first goal", inCell(cell, "li:first-child[data-reached]"))
+
+	if runs := p.Cells()[cell].Count; runs != 3 {
+		t.Errorf("the kernel has run %d cells, want only these three", runs)
 	}
-	if open := evaluate[int](page, `panel.content.widgets.filter(c => c.model.type === "code" && !c.inputHidden).length`); open != 0 {
+	if open := evaluate[int](p, `panel.content.widgets.filter(c => c.model.type === "code" && !c.inputHidden).length`); open != 0 {
 		t.Errorf("the code of %d cells is unfolded", open)
-	}
-	page.Save()
-	saved := string(lab.saved(tourPath))
-	for _, want := range []string{`"faultline_scenes"`, `"guess": "Nobody"`, `"Prevent the double spend while the cable is cut."`} {
-		if !strings.Contains(saved, want) {
-			t.Errorf("the saved notebook lacks %s", want)
-		}
 	}
 }

@@ -67,8 +67,9 @@ func TestNotebooksAreFitToCommit(t *testing.T) {
 	for _, path := range paths(t) {
 		most := 300 << 10
 		switch filepath.Base(path) {
-		case "00-blockchain-tour.ipynb", // it holds the runs of all of its scenes
-			"03-unreliable-networks.ipynb", "04-no-global-clock.ipynb", "90-gallery.ipynb": // they hold charts of both libraries
+		case "00-blockchain-tour.ipynb": // it holds the runs of all of its scenes
+			most = 500 << 10
+		case "03-unreliable-networks.ipynb", "04-no-global-clock.ipynb", "90-gallery.ipynb": // they hold charts of both libraries
 			most = 400 << 10
 		}
 		n, err := notebook.Read(path)
