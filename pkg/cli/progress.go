@@ -20,6 +20,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/nb"
 )
@@ -163,8 +164,8 @@ func notebookOf(h jupyter.Home, name string) string {
 }
 
 // next is the exercise that one is at: of those in the folder that have points
-// left the one whose notebook was changed last, else the first. Nil: none has
-// points left.
+// left the one whose notebook was changed last, else the first. A quiz that has
+// not been begun comes last. Nil: none has points left.
 func (p progress) next(h jupyter.Home) *exercise.Exercise {
 	var states []exerciseState
 	for _, e := range course.Exercises {
@@ -193,7 +194,11 @@ type exerciseState struct {
 func nextExercise(states []exerciseState) *exercise.Exercise {
 	var next exerciseState
 	for _, s := range states {
-		if !s.done && (next.Exercise == nil || s.edited.After(next.edited)) {
+		if s.done {
+			continue
+		}
+		skipsQuiz := next.Exercise != nil && next.Name == quiz.Practice.Name && next.edited.IsZero()
+		if next.Exercise == nil || skipsQuiz || s.edited.After(next.edited) {
 			next = s
 		}
 	}

@@ -66,7 +66,7 @@ func TestWhereOneIs(t *testing.T) {
 			t.Errorf("one is at %s, not %s", e.Name, want)
 		}
 	}
-	at(progress{}, "00a-quiz")
+	at(progress{}, "00c-warm-up")
 	for i, name := range []string{"10a-raft-election", "03a-exactly-once"} {
 		path, when := notebookOf(h, name), time.Now().Add(time.Duration(i+1)*time.Hour)
 		if err := errors.Join(os.WriteFile(path, []byte("{}"), 0o644), os.Chtimes(path, when, when)); err != nil {

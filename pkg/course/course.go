@@ -23,6 +23,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/lightclient"
 	"github.com/faultline-go/faultline/pkg/exercise/locking"
 	"github.com/faultline-go/faultline/pkg/exercise/longestchain"
+	"github.com/faultline-go/faultline/pkg/exercise/measuring"
 	"github.com/faultline-go/faultline/pkg/exercise/questions"
 	"github.com/faultline-go/faultline/pkg/exercise/raftelection"
 	"github.com/faultline-go/faultline/pkg/exercise/raftlog"
@@ -31,12 +32,14 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/synod"
 	"github.com/faultline-go/faultline/pkg/exercise/totalorder"
 	"github.com/faultline-go/faultline/pkg/exercise/vectorclock"
+	"github.com/faultline-go/faultline/pkg/exercise/warmup"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 )
 
 // Exercises are all that there are, in the order of their names.
 var Exercises = []*exercise.Exercise{
 	quiz.Practice,
+	warmup.Exercise,
 	failuredetector.Exercise,
 	exactlyonce.Exercise,
 	clocksync.Exercise,
@@ -57,6 +60,7 @@ var Exercises = []*exercise.Exercise{
 	selfishmining.Exercise,
 	lightclient.Exercise,
 	finality.Exercise,
+	measuring.Exercise,
 	failover.Exercise,
 	adversary.Exercise,
 	totalorder.Exercise,

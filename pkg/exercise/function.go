@@ -51,7 +51,7 @@ func CodeOf[In, Out any](name string, f func(In) Out) Code {
 		}
 		if out, err = json.Marshal(f(in)); err != nil {
 			return nil, Failure{Message: fmt.Sprintf("%s returned a value that cannot be written as JSON: %v.", name, err),
-				Hint: "Is there a number that is infinite or not a number, such as 0/0?"}
+				Hint: "Does the result contain an infinite number or NaN? Dividing by zero produces both."}
 		}
 		return out, nil
 	}
@@ -75,7 +75,7 @@ func Call[Out any](s Submission, name string, in any) (out Out) {
 	failure := Failure{}
 	switch {
 	case errors.Is(err, ErrNotImplemented):
-		panic(Failure{Message: fmt.Sprintf("%s is not written yet.", name), Symptom: NotImplemented})
+		panic(Failure{Message: fmt.Sprintf("%s is not implemented yet.", name), Symptom: NotImplemented})
 	case errors.As(err, &failure):
 		panic(failure)
 	case err != nil:

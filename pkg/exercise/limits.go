@@ -56,9 +56,9 @@ type limitedEnv struct {
 func (e *limitedEnv) act(method string, bytes int) {
 	switch e.actions++; {
 	case bytes > maxValue:
-		panic(Failure{Message: fmt.Sprintf("%s handed %d bytes to %s: at most %d are allowed.", e.role, bytes, method, maxValue)})
+		panic(Failure{Message: fmt.Sprintf("%s passed %d bytes to %s: at most %d are allowed.", e.role, bytes, method, maxValue)})
 	case e.actions > maxActions:
-		panic(Failure{Message: fmt.Sprintf("%s did more than %d things in one event (the last was %s).", e.role, maxActions, method)})
+		panic(Failure{Message: fmt.Sprintf("%s performed more than %d actions in one event (the last was %s).", e.role, maxActions, method)})
 	}
 }
 

@@ -3,6 +3,7 @@ package exercise
 import (
 	"fmt"
 	"reflect"
+	"slices"
 
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -73,6 +74,48 @@ func Outputs[T any](w *sim.World, id sim.ID) (values []T) {
 	return values
 }
 
+// Latest returns a process's latest output of type T, or the zero value if it has none.
+func Latest[T any](w *sim.World, id sim.ID) (latest T) {
+	if values := Outputs[T](w, id); len(values) > 0 {
+		latest = values[len(values)-1]
+	}
+	return latest
+}
+
+// HasOutput returns a goal that is reached once any process has output the value.
+func HasOutput[T comparable](value T) func(*sim.World) bool {
+	return func(w *sim.World) bool {
+		return slices.ContainsFunc(w.Outputs(), func(out sim.Out) bool { return out.Value == any(value) })
+	}
+}
+
+// Field returns an exported field of the student's node at a process. It returns the zero
+// value if the process is crashed, or if the student has renamed the field or changed its type.
+func Field[T any](w *sim.World, id sim.ID, name string) (value T) {
+	node := reflect.Indirect(reflect.ValueOf(Inside(w, id)))
+	if node.Kind() != reflect.Struct {
+		return value
+	}
+	description, found := node.Type().FieldByName(name)
+	if !found {
+		return value
+	}
+	if field, err := node.FieldByIndexErr(description.Index); err == nil && field.CanInterface() {
+		value, _ = field.Interface().(T)
+	}
+	return value
+}
+
+// AllBut returns the processes from 0 to n−1, except for one.
+func AllBut(id sim.ID, n int) (others sim.Group) {
+	for other := range sim.ID(n) {
+		if other != id {
+			others = append(others, other)
+		}
+	}
+	return others
+}
+
 // Agreement returns a property that holds while no two outputs of type T contradict
 // each other. The function claim says what an output is about, such as "the leader of
 // term 3", and what it says about that. Outputs with an empty subject do not count.
@@ -92,14 +135,15 @@ func Agreement[T any](claim func(by sim.ID, output T) (subject string, value any
 			if earlier, known := first[subject]; !known {
 				first[subject] = said{out.Node, value}
 			} else if subject != "" && !reflect.DeepEqual(earlier.value, value) {
-				return fmt.Errorf("%s says that %s is %v, but %s says %v", nameIn(w, earlier.by), subject, earlier.value, nameIn(w, out.Node), value)
+				return fmt.Errorf("%s says that %s is %v, but %s says %v", NameOf(w, earlier.by), subject, earlier.value, NameOf(w, out.Node), value)
 			}
 		}
 		return nil
 	}
 }
 
-func nameIn(w *sim.World, id sim.ID) string {
+// NameOf returns the name that a process has in the world, or else n0, n1 and so on.
+func NameOf(w *sim.World, id sim.ID) string {
 	if names := w.Schedule().Names; int(id) < len(names) {
 		return names[id]
 	}

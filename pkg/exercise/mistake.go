@@ -96,9 +96,9 @@ func (e *Exercise) resembled(failed check.Result, results []check.Result) (hint 
 // panicHints are for what Go says when a node panics.
 var panicHints = []struct{ says, hint string }{
 	{"index out of range", "A list is shorter than the code expects. Did a late or duplicated message arrive while the list was empty?"},
-	{"nil map", "A map has to be made before something is put into it. Do that in Start, since all fields are empty at first, and again after a crash."},
+	{"nil map", "A map must be created before you store anything in it. Create it in Start, because all fields are empty at first and again after a crash."},
 	{"nil pointer", "Something is still nil: all fields are empty at first, and again after a crash."},
-	{"interface conversion", "A message has a type that the code does not expect. Tell the types apart: switch m := message.(type)."},
+	{"interface conversion", "A message has a type that the code does not expect. Distinguish the types with switch m := message.(type)."},
 }
 
 func panicHint(message string) string {

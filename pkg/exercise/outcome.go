@@ -74,7 +74,7 @@ func (c Check) failed(s Submission, seed uint64, seen Outcome) check.Result {
 	if outcome.Passed {
 		result.At = seen.At
 		result.Fail(seen.Message+" When it was run again with the same seed, it did not fail.", c.Expect)
-		result.Hint = "The same events did not lead to the same actions. A node must not depend on a map's order, the time of day, a random source of its own, or memory that nodes share."
+		result.Hint = "The same events did not lead to the same actions. A node must not depend on a map's order, the time of day, its own source of random numbers, or memory that is shared between nodes."
 		return result
 	}
 	result.Fail(outcome.Message, c.Expect)

@@ -113,8 +113,8 @@ func (t *Trial) Broken() *Outcome {
 func explain(stop sim.Stop) *Failure {
 	if stop.Why == sim.BudgetSpent {
 		return &Failure{
-			Message: "The run does not come to rest: " + stop.Err.Error() + ".",
-			Hint:    "Something happens again and again. Is a timer set to a time near zero, or does every message cause another one?",
+			Message: "The run does not end: " + stop.Err.Error() + ".",
+			Hint:    "The nodes keep producing events. Is a timer set to a time near zero, or does every message cause another one?",
 		}
 	}
 	text, _, _ := strings.Cut(stop.Err.Error(), "\n")

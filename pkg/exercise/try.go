@@ -139,7 +139,7 @@ func await(verdict <-chan check.Result, runs *atomic.Int64, patience time.Durati
 // endless returns the result of a check whose run with that seed did not end.
 func endless(c Check, seed uint64, happened string) check.Result {
 	result := check.Result{Name: c.Name, Points: c.Points, Seed: seed,
-		Hint: "Look for a loop or a recursion that never ends. A node never waits: it returns, and continues when its next message or timer comes."}
+		Hint: "Look for a loop or a recursion that never ends. A node never waits: it returns, and continues when the next message arrives or a timer expires."}
 	result.Fail(happened, c.Expect)
 	return result
 }

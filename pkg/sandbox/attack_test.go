@@ -51,7 +51,7 @@ var attacks = []struct {
 	{"endless stdout", []string{imports, imports + "\"fmt\"\n", receive, "for { fmt.Println(\"PASS\") }\n" + receive}, "printed more than 256 KB"},
 	{"deep recursion", []string{receive, "deep(1)\n" + receive, helpers, "func deep(n int) int { return deep(n+1) + 1 }\n" + helpers}, "called functions too deeply"},
 	{"huge message", []string{"Mine struct{ Number int }", "Mine struct{ Number int; Pad string }", "Mine{int(env.ID())}", "Mine{int(env.ID()), string(make([]byte, 1<<20))}"}, "bytes to Send: at most 65536 are allowed"},
-	{"million sends", []string{receive, "for range 1_000_000 { env.Send(0, Mine{}) }\n" + receive}, "did more than 10000 things in one event"},
+	{"million sends", []string{receive, "for range 1_000_000 { env.Send(0, Mine{}) }\n" + receive}, "performed more than 10000 actions in one event"},
 	{"many bytes", []string{receive, "for range 5000 { env.Note(\"%s\", string(make([]byte, 20_000))) }\n" + receive}, "produced more than"},
 	{"flood", []string{receive, "for range 5000 { env.Send(env.Peers()[0], Mine{}) }\n" + receive}, "pushed the total actions of this run's nodes over"},
 	{"global memory", []string{helpers, "var all = map[sim.ID]int{}\n" + helpers, "\tn.heard[from] = message.(Mine).Number", "\tn.heard = all; all[env.ID()] = int(env.ID())"}, "ot every node output the sum"},

@@ -203,7 +203,7 @@ func (j Job) fail(child *child, err error, left []string, verdicts map[string]Ve
 	message, hint := sentence(s.node, s.role, s.happening, "broke the sandbox")+".", memoryHint
 	if errors.Is(err, errEventTime) {
 		message = sentence(s.node, s.role, s.happening, fmt.Sprintf("did not return within %v", j.EventTime)) + ": is there an endless loop?"
-		hint = "A node never waits: it returns, and continues when its next message or timer comes."
+		hint = "A node never waits: it returns, and continues when the next message arrives or a timer expires."
 	}
 	j.put(c, s, message, hint, verdicts)
 	return nil

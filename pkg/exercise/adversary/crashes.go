@@ -52,7 +52,7 @@ func (f Flood) judge(s exercise.Submission) exercise.Outcome {
 		return exercise.Outcome{Passed: true}
 	}
 	if kind == "" {
-		kind, text = f.spread(crashes), "all processes that stay up still agree"
+		kind, text = f.spread(crashes), "all surviving processes still agree"
 	}
 	return exercise.Outcome{Symptom: kind, Message: fmt.Sprintf("With inputs %v and %d rounds, Crashes returned %+v: %s.", f.Inputs, f.Rounds, crashes, text)}
 }
@@ -72,7 +72,7 @@ func (f Flood) impossible(crashes []Crash) (kind, text string) {
 		}
 		switch {
 		case slices.Contains(c.Told, c.Process):
-			return "no process", fmt.Sprintf("process %d cannot tell itself", c.Process)
+			return "no process", fmt.Sprintf("process %d cannot send a message to itself", c.Process)
 		case c.Round < 1 || c.Round > f.Rounds:
 			return "no round", fmt.Sprintf("there is no round %d", c.Round)
 		case crashed[c.Process]:

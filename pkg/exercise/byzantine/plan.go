@@ -78,7 +78,7 @@ func judgeBetray(s exercise.Submission, p Plan, record bool) exercise.Outcome {
 	if t.Traitor == 0 {
 		symptom = "together"
 	}
-	failed := exercise.Outcome{Symptom: symptom, At: b.Length(), Message: fmt.Sprintf("Against Plan{%d}, both conditions hold in this battle: %v The decisions: %s.", p.Rules, b, o.Ends())}
+	failed := exercise.Outcome{Symptom: symptom, At: b.Length(), Message: fmt.Sprintf("Against Plan{%d}, both conditions hold in this battle: %v The decisions are: %s.", p.Rules, b, o.Ends())}
 	if record {
 		failed.Trace, _ = b.Trace()
 	}

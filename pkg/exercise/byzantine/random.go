@@ -55,7 +55,7 @@ func polls(s *play.Stage) *play.Problem {
 	if p := fight(s, poll(r, n, []int{(n - 1) / 2, n/2 + 1}[s.Config.Seed%2]), both, poll(r, 3, 0), tie); p != nil {
 		return p
 	}
-	again.order, again.reason = tie.order, "the votes are tied, and in the previous tie all chose to "+Label(Obey{tie.order})
+	again.order, again.reason = tie.order, "the votes are tied, and the previous tie was resolved by deciding to "+Label(Obey{tie.order})
 	return again.fight(s)
 }
 

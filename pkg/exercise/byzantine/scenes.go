@@ -22,10 +22,10 @@ var repertoire = play.Repertoire{
 	Scenarios: []play.Scenario{
 		{Name: "orders", Points: 10, Play: orders, Expect: "If all generals are loyal, every Lieutenant obeys the commander."},
 		{Name: "liar", Points: 15, Play: liar, Expect: "If one lieutenant is a traitor, the others still obey the commander."},
-		{Name: "split", Points: 15, Play: split, Expect: "If the commander is a traitor, all Lieutenants obey the order that most of them got, and silence counts as retreat."},
+		{Name: "split", Points: 15, Play: split, Expect: "If the commander is a traitor, all Lieutenants obey the order that most of them received. A missing order counts as retreat."},
 		{Name: "letters", Points: 10, Play: letters, Expect: "If the commander is loyal, every Scribe obeys him, whatever two traitors write."},
-		{Name: "evidence", Points: 10, Play: evidence, Expect: "If the commander signs two orders, or shows an order to only some Scribes, all Scribes obey the same order, and retreat if they have seen both or none."},
-		{Name: "late", Points: 10, Play: late, Expect: "Even if traitors hold letters back, all Scribes obey the same order, and retreat if they have seen both orders or none in valid letters."},
+		{Name: "evidence", Points: 10, Play: evidence, Expect: "All Scribes obey the same order, even if the commander signs both orders or sends an order to only some of them. They retreat if they have seen both orders or neither."},
+		{Name: "late", Points: 10, Play: late, Expect: "All Scribes obey the same order, even if traitors delay letters. They retreat if the valid letters contain both orders or neither."},
 	},
 }
 
@@ -153,7 +153,7 @@ func (b *battle) written(s *play.Stage, scribes []sim.ID) *play.Problem {
 		case !slices.ContainsFunc(got[e.Node], func(g Letter) bool {
 			return g.Attack == l.Attack && (slices.Equal(g.Signers, l.Signers) || slices.Equal(append(slices.Clone(g.Signers), e.Node), l.Signers))
 		}):
-			return play.Wrong(e.At, "forged", "L%d sent the letter %s, which is not a letter that he received, with or without his name added at the end.", e.Node, Label(l))
+			return play.Wrong(e.At, "forged", "L%d sent the letter %s, but he may only forward a letter that he has received, either unchanged or with his signature appended.", e.Node, Label(l))
 		case !l.SignedBy(e.Node):
 			b.name = "unsigned"
 		}

@@ -22,10 +22,10 @@ var repertoire = play.Repertoire{
 		{Name: "cp-calm", Points: 10, Play: calm, Expect: "On a network without faults, every request is answered within 0.5 s, and a read returns the latest write."},
 		{Name: "cp-order", Points: 20, Play: order, Expect: "Every request is answered, and the history is linearizable, although operations overlap and some messages take half a second."},
 		{Name: "cp-cut", Points: 15, Play: cut, Expect: "During a partition, the side with a majority answers every request within 1 s; the history of all requests is linearizable."},
-		{Name: "cp-loss", Points: 15, Play: loss, Expect: "Every request is answered, and the history is linearizable, although messages are lost and copied; a server that is tested alone follows steps 1 to 4."},
+		{Name: "cp-loss", Points: 15, Play: loss, Expect: "Every request is answered, and the history is linearizable, although messages are lost and duplicated. When tested on its own, a server follows the rules of steps 1 to 4."},
 		{Name: "ap-always", Points: 15, Play: always, Expect: "Every request is answered within 0.1 s, even during a partition."},
-		{Name: "ap-heal", Points: 15, Play: heal, Expect: "Two seconds after the partition heals, all servers return the same value, which some client has written; a server that is tested alone follows steps 5 and 6."},
-		{Name: "ap-last", Points: 10, Play: last, Expect: "If a client has seen a value and then writes another, the new value replaces the old: no server goes back to a value that it knows was overwritten, whatever its clock says."},
+		{Name: "ap-heal", Points: 15, Play: heal, Expect: "Two seconds after the partition heals, all servers return the same value, which some client has written. When tested on its own, a server follows the rules of steps 5 and 6."},
+		{Name: "ap-last", Points: 10, Play: last, Expect: "If a client has seen a value and then writes another, the new value replaces the old one. No server reverts to a value that it knows was overwritten, even if its clock is wrong."},
 	},
 }
 

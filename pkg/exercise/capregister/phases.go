@@ -81,7 +81,7 @@ func (c *conversation) reminded(r *request, said []sim.Event, when string) {
 		if r.storing {
 			want, answered = Store{r.Op, r.version}, r.has[id] || v == r.version
 		}
-		c.require(answered || sent(said, id, want), "has an open operation, but has not sent %s to server %d %s.", sim.Show(want), id, when)
+		c.require(answered || sent(said, id, want), "has an operation in progress, but has not sent %s to server %d %s.", sim.Show(want), id, when)
 	}
 }
 
@@ -95,7 +95,7 @@ func (c *conversation) follow(r *request, said []sim.Event, before Version) {
 			fits, rule := c.known[v] && c.latest(v, r.version) == v, "A read must store the newest version that it has found."
 			if r.write {
 				fits = v.N > r.version.N && v.N > before.N && v.Writer == c.Me && v.Value == r.Value
-				rule = fmt.Sprintf("A write must store a new version: here the value %d, with a higher N than both, and with this server as Writer.", r.Value)
+				rule = fmt.Sprintf("A write must store a new version with the value %d, an N that is higher than both, and this server as its Writer.", r.Value)
 			}
 			c.require(found, "sends %s before a majority has answered with a Copy.", sim.Show(m))
 			c.require(fits, "sends %s, although it had found %+v and its own copy was %+v. %s", sim.Show(m), r.version, before, rule)
@@ -107,7 +107,7 @@ func (c *conversation) follow(r *request, said []sim.Event, before Version) {
 			if c.latest(c.held, r.version) != c.held {
 				lacking = append(lacking, c.Me)
 			}
-			c.require(Servers-len(lacking) >= Majority && (r.storing || !r.write), "answers operation %d before a majority has its version.", r.Op)
+			c.require(Servers-len(lacking) >= Majority && (r.storing || !r.write), "answers operation %d before a majority has stored its version.", r.Op)
 			c.require(r.write || m.Value == r.version.Value, "outputs %s, although that read found the version %+v.", sim.Show(m), r.version)
 			r.replied = true
 		}

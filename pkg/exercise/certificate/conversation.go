@@ -71,7 +71,7 @@ func (c *conversation) open(view uint64) string {
 	}
 	if leader == c.Me {
 		if view == 0 {
-			c.Reacts("its client's wish", PrePrepare{wishes[0]}, c.agree(wishes[0]))
+			c.Reacts("its client's request", PrePrepare{wishes[0]}, c.agree(wishes[0]))
 		}
 		c.deliver(12)
 		return c.agreed

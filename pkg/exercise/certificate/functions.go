@@ -9,9 +9,9 @@ import (
 )
 
 var functions = []exercise.Check{
-	{Name: "quorum", Points: 10, Runs: 1, Run: judgeQuorum, Expect: "Any two quorums share more replicas than there can be liars, and no smaller quorum size guarantees that."},
-	{Name: "proof", Points: 15, Runs: 20, Run: judgeProof, Expect: "A certificate proves what it claims if three replicas have voted for that value in that view."},
-	{Name: "choice", Points: 15, Runs: 20, Run: judgeChoice, Expect: "A view may begin once three replicas have asked for it, and the leader must propose the value of the latest valid certificate in their changes."},
+	{Name: "quorum", Points: 10, Runs: 1, Run: judgeQuorum, Expect: "Quorum returns the smallest size for which any two quorums have at least one correct replica in common."},
+	{Name: "proof", Points: 15, Runs: 20, Run: judgeProof, Expect: "A certificate is valid if three replicas have voted for that value in that view."},
+	{Name: "choice", Points: 15, Runs: 20, Run: judgeChoice, Expect: "A view may begin once three replicas have asked for it, and the leader must propose the value of the latest valid certificate in their view changes."},
 }
 
 // failure is the outcome of a function that answers wrongly.
@@ -25,9 +25,9 @@ func judgeQuorum(s exercise.Submission, _ uint64, _ bool) exercise.Outcome {
 			q := exercise.Call[int](s, "Quorum", Group{n, f})
 			switch {
 			case 2*q-n <= f:
-				return failure("too small", "for %d replicas of which %d may lie, Quorum returned %d. Two groups of %d may have only %d in common.", n, f, q, q, max(2*q-n, 0))
+				return failure("too small", "for %d replicas of which %d may be Byzantine, Quorum returned %d. Two groups of %d may have only %d in common.", n, f, q, q, max(2*q-n, 0))
 			case 2*(q-1)-n > f:
-				return failure("too large", "for %d replicas of which %d may lie, Quorum returned %d. Two groups of %d already have at least %d in common, which is enough.", n, f, q, q-1, 2*(q-1)-n)
+				return failure("too large", "for %d replicas of which %d may be Byzantine, Quorum returned %d. Two groups of %d already have at least %d in common, which is enough.", n, f, q, q-1, 2*(q-1)-n)
 			}
 		}
 	}
@@ -97,18 +97,18 @@ func judgeChoice(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 		right   Choice
 	}
 	list := []situation{
-		{"three ask, and one shows what was prepared", []Change{first, ask(1, view, proven(0, "red")), third}, Choice{true, "red"}},
-		{"two ask", []Change{first, second}, Choice{}},
-		{"two ask, one of them twice", []Change{first, second, first}, Choice{}},
-		{"two ask, and one for another view", []Change{first, second, ask(2, view^1, none)}, Choice{}},
-		{"the latest certificate is neither first nor last", []Change{ask(0, view, proven(0, "red")), ask(1, view, proven(2, "blue")), ask(2, view, proven(1, "red"))}, Choice{true, "blue"}},
-		{"a certificate comes with a change to another view", []Change{first, second, third, ask(r.IntN(4), view^1, proven(1, "red"))}, Choice{true, ""}},
-		{"four ask, and one shows what was prepared", []Change{first, second, third, ask(3, view, proven(view-1, "red"))}, Choice{true, "red"}},
+		{"three replicas ask for the view, and one of them has a certificate", []Change{first, ask(1, view, proven(0, "red")), third}, Choice{true, "red"}},
+		{"only two replicas ask for the view", []Change{first, second}, Choice{}},
+		{"only two replicas ask for the view, one of them twice", []Change{first, second, first}, Choice{}},
+		{"two replicas ask for the view, and the third asks for a different one", []Change{first, second, ask(2, view^1, none)}, Choice{}},
+		{"the latest certificate is in the middle of the list", []Change{ask(0, view, proven(0, "red")), ask(1, view, proven(2, "blue")), ask(2, view, proven(1, "red"))}, Choice{true, "blue"}},
+		{"the only certificate is in a request for a different view", []Change{first, second, third, ask(r.IntN(4), view^1, proven(1, "red"))}, Choice{true, ""}},
+		{"four replicas ask for the view, and one of them has a certificate", []Change{first, second, third, ask(3, view, proven(view-1, "red"))}, Choice{true, "red"}},
 	}
 	for _, flaw := range flaws {
 		list = append(list, situation{"a certificate has " + flaw, []Change{ask(0, view, proven(r.Uint64N(view-1), "red")), ask(1, view, newCertificate(r, view-1, "blue", flaw)), third}, Choice{true, "red"}})
 	}
-	list = append(list, situation{"the earliest and the latest certificate are for one value", []Change{ask(0, view, proven(0, "red")), ask(1, view, proven(1, "blue")), ask(2, view, proven(2, "red"))}, Choice{true, "red"}})
+	list = append(list, situation{"the earliest and the latest certificate are for the same value", []Change{ask(0, view, proven(0, "red")), ask(1, view, proven(1, "blue")), ask(2, view, proven(2, "red"))}, Choice{true, "red"}})
 	for _, q := range slices.Repeat(list, 3) { // each time in another order
 		r.Shuffle(len(q.changes), func(i, j int) { q.changes[i], q.changes[j] = q.changes[j], q.changes[i] })
 		got := exercise.Call[Choice](s, "Choose", Asked{view, q.changes})

@@ -20,10 +20,10 @@ var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: Replicas, Link: sim.Link{Latency: sim.Constant(10 * ms)}, Budget: sim.Budget{Events: 50_000}},
 	Runs:   12,
 	Scenarios: []play.Scenario{
-		{Name: "agree", Points: 20, Play: agree, Expect: "A replica agrees to the leader's first proposal, commits with three matching Prepares, and decides once, with three matching Commits."},
-		{Name: "leave", Points: 10, Play: leave, Expect: "A replica that leaves a view reports what it prepared last, and from then on does not vote in older views."},
-		{Name: "lead", Points: 10, Play: lead, Expect: "A new leader begins its view once three replicas have asked for it, and proposes what was last prepared, or its client's wish if nothing was."},
-		{Name: "follow", Points: 10, Play: follow, Expect: "A replica agrees in a new view only if its leader shows that three replicas have asked for it, and proposes a value that their changes allow. All rules hold in any order of messages."},
+		{Name: "agree", Points: 20, Play: agree, Expect: "A replica accepts the leader's first proposal, sends Commit after three matching Prepares, and decides exactly once, after three matching Commits."},
+		{Name: "leave", Points: 10, Play: leave, Expect: "A replica that leaves a view reports the value that it prepared most recently, and from then on does not vote in older views."},
+		{Name: "lead", Points: 10, Play: lead, Expect: "A new leader begins its view once three replicas have asked for it, and proposes the most recently prepared value, or its client's value if none was prepared."},
+		{Name: "follow", Points: 10, Play: follow, Expect: "A replica accepts a new view only if the leader proves that three replicas have asked for it, and proposes a value that their view changes allow. All rules hold whatever the order of the messages."},
 		{Name: "together", Points: 10, Play: together, Expect: "Whatever the fourth replica does, the other three decide the same value within 5 seconds."},
 	},
 }
@@ -58,14 +58,14 @@ func agree(s *play.Stage) *play.Problem {
 	ids := s.Rand.Perm(Replicas - 1)
 	a, b := sim.ID(1+ids[1]), sim.ID(1+ids[2])
 	d := newDialogue(s, sim.ID(1+ids[0]))
-	d.Ignores("a proposal of a replica that does not lead", PrePrepare{"blue"}, a)
+	d.Ignores("a proposal from a replica other than the leader", PrePrepare{"blue"}, a)
 	d.Ignores("a Prepare before the proposal", Prepare{0, "red"}, a)
 	d.Tell(PrePrepare{"red"}, 0)
 	d.Reacts("the leader's first proposal", Prepare{0, "red"})
 	d.Ignores("the leader's second proposal", PrePrepare{"blue"}, 0)
 	d.Ignores("the leader's first proposal again", PrePrepare{"red"}, 0)
 	if s.Config.Seed%2 == 1 { // otherwise the early one must count
-		d.Ignores("two Prepares, one of which came twice", Prepare{0, "red"}, a)
+		d.Ignores("two Prepares, one of which arrived twice", Prepare{0, "red"}, a)
 	}
 	d.Ignores("two Prepares, and one for another value", Prepare{0, "blue"}, b)
 	d.Ignores("two Prepares, and one in another view", Prepare{1, "red"}, b)
@@ -82,7 +82,7 @@ func agree(s *play.Stage) *play.Problem {
 		d.Tell(Commit{0, "red"}, d.Others...)
 		d.Reacts("three Commits before the proposal", Decided{"red"})
 		d.Tell(PrePrepare{"red"}, 0)
-		d.Reacts("a proposal that comes after its decision", Prepare{0, "red"})
+		d.Reacts("a proposal that arrived after its decision", Prepare{0, "red"})
 	}
 	return s.Problem
 }
@@ -109,7 +109,7 @@ func leave(s *play.Stage) *play.Problem {
 	}
 	expire(d, 2, prepared)
 	asked := []Change{{0, 1, Certificate{}}, {1, 1, Certificate{}}, {5 - me, 1, Certificate{}}}
-	d.Ignores("the beginning of a view that it has left", NewView{1, asked, "blue"}, 1)
+	d.Ignores("a NewView for a view that it has left", NewView{1, asked, "blue"}, 1)
 	if prepared.Value == "" { // only the output is judged: a replica may follow the others
 		d.Tell(Commit{4, "blue"}, d.Others...)
 		if s.Run(10 * ms); len(s.Outputs()) != 1 || s.Outputs()[0].Value != (Decided{"blue"}) {
@@ -125,30 +125,30 @@ func lead(s *play.Stage) *play.Problem {
 	d := newDialogue(s, 2)
 	a, b, c, none := d.Others[0], d.Others[1], d.Others[2], Certificate{}
 	expire(d, 1, none)
-	d.Ignores("a replica that asks for its view early", ViewChange{2, none}, a)
-	d.Ignores("three replicas that ask for a view that it does not lead", ViewChange{1, none}, a, b)
+	d.Ignores("one early ViewChange for a view that it leads", ViewChange{2, none}, a)
+	d.Ignores("three ViewChanges for a view that it does not lead", ViewChange{1, none}, a, b)
 	expire(d, 2, none)
-	d.Ignores("three replicas that ask for an earlier view", ViewChange{1, none}, c)
-	d.Ignores("two replicas that ask for its view, and one for another view", ViewChange{3, none}, c)
+	d.Ignores("three ViewChanges for an earlier view", ViewChange{1, none}, c)
+	d.Ignores("two ViewChanges for a view that it leads, and one for another view", ViewChange{3, none}, c)
 	d.Tell(ViewChange{2, none}, b)
-	d.Reacts("three replicas that ask for its view, when nothing was prepared", NewView{2, []Change{{2, 2, none}, {a, 2, none}, {b, 2, none}}, wishes[2]}, Prepare{2, wishes[2]})
-	d.Ignores("a fourth replica that asks for its view", ViewChange{2, newCertificate(s.Rand, 1, "late", "")}, c)
+	d.Reacts("three ViewChanges without certificates for a view that it leads", NewView{2, []Change{{2, 2, none}, {a, 2, none}, {b, 2, none}}, wishes[2]}, Prepare{2, wishes[2]})
+	d.Ignores("a fourth ViewChange for a view that it leads", ViewChange{2, newCertificate(s.Rand, 1, "late", "")}, c)
 	d.Tell(Prepare{2, wishes[2]}, a, b)
 	d.Reacts("three Prepares", Commit{2, wishes[2]})
 	own := Certificate{View: 2, Value: wishes[2]}
 	for view := uint64(3); view <= 6; view++ {
 		expire(d, view, own)
-		d.Ignores("a late request for the view that it led", ViewChange{2, none}, a)
+		d.Ignores("a late ViewChange for a view that it used to lead", ViewChange{2, none}, a)
 	}
 	shown := []Certificate{newCertificate(s.Rand, 4, "gold", ""), newCertificate(s.Rand, 3, "red", "")}
 	if s.Config.Seed%2 == 0 {
 		shown[1] = newCertificate(s.Rand, 5, "red", flaws[0])
 	}
 	first, second := shown[s.Config.Seed/2%2], shown[1-s.Config.Seed/2%2]
-	d.Ignores("two replicas that ask for its view, one of them twice", ViewChange{6, first}, a, a)
-	d.Ignores("two replicas that ask for its view, and one for another view", ViewChange{7, first}, a)
+	d.Ignores("two ViewChanges for a view that it leads, one of which arrived twice", ViewChange{6, first}, a, a)
+	d.Ignores("two ViewChanges for a view that it leads, and one for another view", ViewChange{7, first}, a)
 	d.Tell(ViewChange{6, second}, b)
-	d.Reacts("three replicas that ask for its view, with what was prepared", NewView{6, []Change{{2, 6, own}, {a, 6, first}, {b, 6, second}}, "gold"}, Prepare{6, "gold"})
+	d.Reacts("three ViewChanges with certificates for a view that it leads", NewView{6, []Change{{2, 6, own}, {a, 6, first}, {b, 6, second}}, "gold"}, Prepare{6, "gold"})
 	return s.Problem
 }
 
@@ -164,32 +164,32 @@ func follow(s *play.Stage) *play.Problem {
 	d.Said()
 	a, b, c := Change{0, 1, Certificate{}}, Change{1, 1, newCertificate(s.Rand, 0, "red", "")}, Change{5 - me, 1, newCertificate(s.Rand, 0, "blue", flaws[0])}
 	right := NewView{1, []Change{a, b, c}, "red"}
-	d.Ignores("a new view of a replica that does not lead it", right, 0)
-	d.Ignores("a new view that two have asked for", NewView{1, []Change{a, c}, "blue"}, 1)
-	d.Ignores("a new view that two have asked for, one of them twice", NewView{1, []Change{a, c, a}, "blue"}, 1)
-	d.Ignores("a new view that two have asked for, and one for another view", NewView{1, []Change{a, c, {1, 2, Certificate{}}}, "blue"}, 1)
-	d.Ignores("a new view with another value than was prepared", NewView{1, right.Changes, "blue"}, 1)
+	d.Ignores("a NewView from a replica other than that view's leader", right, 0)
+	d.Ignores("a NewView with only two view changes", NewView{1, []Change{a, c}, "blue"}, 1)
+	d.Ignores("a NewView with only two view changes, one of which is listed twice", NewView{1, []Change{a, c, a}, "blue"}, 1)
+	d.Ignores("a NewView with two view changes for that view and one for another", NewView{1, []Change{a, c, {1, 2, Certificate{}}}, "blue"}, 1)
+	d.Ignores("a NewView that does not propose the prepared value", NewView{1, right.Changes, "blue"}, 1)
 	d.Tell(right, 1)
-	d.Reacts("a new view that is right", Prepare{1, "red"})
+	d.Reacts("a valid NewView", Prepare{1, "red"})
 	d.Ignores("a second proposal in the new view", NewView{1, right.Changes, "blue"}, 1)
-	d.Ignores("late Prepares of an earlier view", Prepare{0, "red"}, d.Others...)
+	d.Ignores("late Prepares for an earlier view", Prepare{0, "red"}, d.Others...)
 	d.Ignores("two Prepares in the new view", Prepare{1, "red"}, 1)
 	d.Tell(Prepare{1, "red"}, 0)
 	d.Reacts("three Prepares in the new view", Commit{1, "red"})
 	d.Ignores("a fourth Prepare", Prepare{1, "red"}, 5-me)
-	d.Ignores("a late Prepare of an earlier view", Prepare{0, "red"}, 5-me)
+	d.Ignores("a late Prepare for an earlier view", Prepare{0, "red"}, 5-me)
 	free := []Change{{0, 4, Certificate{}}, {1, 4, Certificate{}}, {5 - me, 4, Certificate{}}}
-	d.Ignores("a new view for which three have asked for another one", NewView{4, right.Changes, "red"}, 0)
-	d.Ignores("a new view of the replica that leads the current one", NewView{4, free, "gold"}, 1)
+	d.Ignores("a NewView whose view changes are for a different view", NewView{4, right.Changes, "red"}, 0)
+	d.Ignores("a NewView for a later view from the leader of the current one", NewView{4, free, "gold"}, 1)
 	bound := []Change{{0, 5, b.Prepared}, {1, 5, newCertificate(s.Rand, 2, "blue", "")}, {5 - me, 5, Certificate{}}}
-	d.Ignores("a later view that two have asked for", NewView{5, bound[1:], "blue"}, 1)
-	d.Ignores("a later view with another value than was prepared", NewView{5, bound, "red"}, 1)
+	d.Ignores("a NewView for a later view with only two view changes", NewView{5, bound[1:], "blue"}, 1)
+	d.Ignores("a NewView for a later view that does not propose the prepared value", NewView{5, bound, "red"}, 1)
 	d.Tell(NewView{4, free, "gold"}, 0)
-	d.Reacts("a later view that is right", Prepare{4, "gold"})
-	d.Ignores("a second proposal of a leader that was free", NewView{4, free, "green"}, 0)
-	d.Ignores("three Prepares for another value than it has agreed to", Prepare{4, "green"}, d.Others...)
+	d.Reacts("a valid NewView for a later view", Prepare{4, "gold"})
+	d.Ignores("a second proposal from a leader that could choose any value", NewView{4, free, "green"}, 0)
+	d.Ignores("three Prepares for a value other than the one that it accepted", Prepare{4, "green"}, d.Others...)
 	d.Tell(Commit{4, "green"}, d.Others...)
-	d.Reacts("three Commits for another value than it has agreed to", Decided{"green"})
+	d.Reacts("three Commits for a value other than the one that it accepted", Decided{"green"})
 	s.Run(Patience << 8) // into view 8
 	d.Said()
 	d.Ignores("a PrePrepare in a later view that n0 leads", PrePrepare{"blue"}, 0)

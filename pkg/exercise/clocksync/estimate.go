@@ -17,7 +17,7 @@ var answers []byte
 
 var checks = slices.Concat([]exercise.Check{
 	exercise.Question[Samples, Offset]{Function: "Estimate", Input: newSamples, Same: sameOffset}.Check(answers, "offset", 15,
-		"If both messages of an exchange take equally long, Estimate finds the exact offset."),
+		"If both messages of an exchange have the same delay, Estimate finds the exact offset."),
 	{Name: "bound", Points: 15, Expect: "The error of the estimate never exceeds its bound, and the bound is no larger than the exchange's delay requires.", Runs: 20, Run: judgeEstimates(1)},
 	{Name: "best", Points: 15, Expect: "Given several exchanges, Estimate returns a bound that holds and is no larger than that of the best exchange.", Runs: 20, Run: judgeEstimates(8)},
 }, repertoire.Checks())
@@ -93,9 +93,9 @@ func judgeEstimates(exchanges int) func(exercise.Submission, uint64, bool) exerc
 			got := exercise.Call[Offset](s, "Estimate", samples)
 			switch off := (got.By - offset).Abs(); {
 			case off > got.Bound+rounding:
-				return exercise.Outcome{Symptom: cmp.Or(kind, "too small"), Message: fmt.Sprintf("Estimate returned %v, but the true offset is %v: the error of %v exceeds the bound. The exchanges: %+v.", got, offset, off, samples)}
+				return exercise.Outcome{Symptom: cmp.Or(kind, "too small"), Message: fmt.Sprintf("Estimate returned %v, but the true offset is %v: the error of %v exceeds the bound. The exchanges were %+v.", got, offset, off, samples)}
 			case got.Bound > certain+rounding:
-				return exercise.Outcome{Symptom: cmp.Or(kind, "too large"), Message: fmt.Sprintf("Estimate returned %v, but a bound of %v can be guaranteed. The exchanges: %+v.", got, certain, samples)}
+				return exercise.Outcome{Symptom: cmp.Or(kind, "too large"), Message: fmt.Sprintf("Estimate returned %v, but a bound of %v can be guaranteed. The exchanges were %+v.", got, certain, samples)}
 			}
 		}
 		return exercise.Outcome{Passed: true}

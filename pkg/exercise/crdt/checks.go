@@ -32,7 +32,7 @@ var repertoire = play.Repertoire{
 	},
 	Runs: 20,
 	Scenarios: []play.Scenario{
-		{Name: "alone", Points: 10, Play: alone, Expect: "A replica that cannot reach any other shows every change at once."},
+		{Name: "alone", Points: 10, Play: alone, Expect: "An isolated replica shows each of its own changes immediately."},
 		{Name: "spread", Points: 20, Play: spread, Expect: "Changes are sent within 200 ms, and shown when they arrive. Two seconds after the last change, all three replicas show the correct list."},
 		{Name: "partition", Points: 20, Play: partition, Expect: "The same holds after a partition in which both sides changed the list. If an element is added and removed concurrently, the addition wins."},
 		{Name: "storm", Points: 20, Play: storm, Expect: "The same holds when messages are lost, duplicated, and delayed by up to 1.5 seconds."},
@@ -41,7 +41,7 @@ var repertoire = play.Repertoire{
 
 var checks = append([]exercise.Check{
 	exercise.Question[Counters, Counter]{Function: "MergeCounters", Input: newCounters}.Check(answers, "counter", 15,
-		"The merge of two counters includes every step that either has seen, and counts no step twice."),
+		"The merge of two counters includes every update that either has seen, and counts no update twice."),
 	{Name: "list", Points: 15, Expect: "The merge of two lists contains every addition and every removal that is in either list, and contains nothing twice.", Runs: 20, Run: judgeLists},
 }, repertoire.Checks()...)
 

@@ -24,7 +24,7 @@ var checks = []exercise.Check{
 	chase.Check(answers, "chase", 25, "CatchUp returns the probability that an attacker ever catches up from the given number of blocks behind."),
 	attack.Check(answers, "attack", 35, "Chance returns the probability of a double spend, to six digits."),
 	depth.Check(answers, "depth", 25, "Depth returns the smallest depth at which the probability of a double spend is at most the risk."),
-	{Name: "half", Points: 15, Expect: "With half of the mining power or more, an attacker always wins, and no depth is enough.", Runs: 10, Run: half},
+	{Name: "half", Points: 15, Expect: "An attacker with at least half of the hash rate always wins, so no depth is enough.", Runs: 10, Run: half},
 }
 
 // share is a share of all power in thousandths, often close to 0 or to a half.
@@ -68,7 +68,7 @@ func half(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 		}
 	}
 	if got := exercise.Call[int](s, "Depth", Sale{q, risk}); got != Never {
-		return exercise.Outcome{Symptom: "never", Message: fmt.Sprintf("against an attacker with a share of %g of the mining power no depth is enough, but Depth returned %d.", q, got)}
+		return exercise.Outcome{Symptom: "never", Message: fmt.Sprintf("no depth is enough against an attacker whose share of the hash rate is %g, but Depth returned %d.", q, got)}
 	}
 	return exercise.Outcome{Passed: true}
 }

@@ -57,7 +57,7 @@ func silence(p *script) {
 	p.pause(10*ms, 250*ms, b)
 	p.update(20*ms, 0, soon)
 	p.forbid(20*ms, 100*ms, "one ack", "no backup has acknowledged anything")
-	p.forbid(100*ms, 250*ms, "one ack", "one backup has acknowledged nothing")
+	p.forbid(100*ms, 250*ms, "one ack", "one of the backups has not acknowledged anything")
 
 	p.pause(1100*ms, 1150*ms, a, b)
 	p.update(1110*ms, 0, soon)
@@ -133,7 +133,7 @@ func misdirected(s *play.Stage) *play.Problem {
 	})(s)
 	for out, r := range play.Outputs[Result](s) {
 		if len(r.Log) > 0 {
-			s.Fail(out.At, "misdirected", "server %d shows update %d, which was sent only to a backup.", out.Node, r.Log[0].ID)
+			s.Fail(out.At, "misdirected", "server %d returns update %d, which was sent only to a backup.", out.Node, r.Log[0].ID)
 		}
 	}
 	return s.Problem

@@ -200,10 +200,10 @@ func (p *script) compare(out sim.Out, r Result, earlier []sim.Out) {
 	}
 	for i, u := range r.Log {
 		if _, ok := p.asked(u, out.At); !ok {
-			p.Fail(out.At, "invented", "the log that server %d shows contains %+v, which no client has sent.", out.Node, u)
+			p.Fail(out.At, "invented", "the log that server %d returns contains %+v, which no client has sent.", out.Node, u)
 		}
 		if slices.Contains(r.Log[:i], u) {
-			p.Fail(out.At, "twice", "the log that server %d shows contains update %d twice.", out.Node, u.ID)
+			p.Fail(out.At, "twice", "the log that server %d returns contains update %d twice.", out.Node, u.ID)
 		}
 	}
 	for _, e := range earlier {
@@ -216,12 +216,12 @@ func (p *script) compare(out sim.Out, r Result, earlier []sim.Out) {
 		case Result:
 			n := min(len(r.Log), len(was.Log))
 			if !slices.Equal(r.Log[:n], was.Log[:n]) || n < len(was.Log) && e.At < at {
-				p.Fail(out.At, "vanished", "at %v server %d had shown the log %+v, but now server %d shows %+v.", e.At, e.Node, was.Log, out.Node, r.Log)
+				p.Fail(out.At, "vanished", "at %v, server %d returned the log %+v, but now server %d returns %+v.", e.At, e.Node, was.Log, out.Node, r.Log)
 			}
 			since, _ := p.asked(Query{was.ID}, e.At)
 			for _, u := range r.Log[n:] {
 				if p.latest[u.ID] < since {
-					p.Fail(out.At, "revived", "server %d shows update %d. The log that server %d showed at %v lacked it, and no client has sent it since.", out.Node, u.ID, e.Node, e.At)
+					p.Fail(out.At, "revived", "server %d returns update %d. It was missing from the log that server %d returned at %v, and no client has sent it since.", out.Node, u.ID, e.Node, e.At)
 				}
 			}
 		}

@@ -20,13 +20,13 @@ var repertoire = play.Repertoire{
 	Runs:   20,
 	Scenarios: []play.Scenario{
 		{Name: "calm", Points: 10, Play: calm, Expect: "When nothing fails, every process delivers every broadcast once."},
-		{Name: "crash", Points: 15, Play: crashes, Expect: "The processes that do not crash all deliver a broadcast, or none does, no matter when its sender crashes."},
-		{Name: "omission", Points: 5, Play: omissions, Expect: "The correct processes all deliver a broadcast, or none does, although other processes fail to send or receive some messages."},
+		{Name: "crash", Points: 15, Play: crashes, Expect: "Either all surviving processes deliver a broadcast or none does, no matter when its sender crashes."},
+		{Name: "omission", Points: 5, Play: omissions, Expect: "Either all correct processes deliver a broadcast or none does, although other processes fail to send or receive some messages."},
 		{Name: "silent", Points: 5, Play: silent, Expect: "Broadcasts of correct processes are delivered although f of the 3f + 1 processes never send anything."},
-		{Name: "two-faced", Points: 10, Play: twoFaced, Expect: "No two correct processes deliver different values, although traitors tell different processes different things."},
-		{Name: "repeats", Points: 5, Play: repeats, Expect: "A traitor that repeats its messages is counted only once."},
-		{Name: "forged", Points: 5, Play: forged, Expect: "No value is delivered in the name of a correct process unless that process has broadcast it."},
-		{Name: "totality", Points: 10, Play: partial, Expect: "The correct processes all deliver a broadcast, or none does, although traitors help only some of them; a node that is tested alone follows steps 6 and 7."},
+		{Name: "two-faced", Points: 10, Play: twoFaced, Expect: "No two correct processes deliver different values, although Byzantine processes send conflicting messages."},
+		{Name: "repeats", Points: 5, Play: repeats, Expect: "A Byzantine process that repeats its messages is counted only once."},
+		{Name: "forged", Points: 5, Play: forged, Expect: "A value is delivered as coming from a correct process only if that process has broadcast it."},
+		{Name: "totality", Points: 10, Play: partial, Expect: "Either all correct processes deliver a broadcast or none does, although Byzantine processes send to only some of them. When tested on its own, a node follows the rules of steps 6 and 7."},
 	},
 }
 

@@ -74,7 +74,7 @@ func (c conversation) relay() {
 	for _, word := range words {
 		times := len(c.told[Delivered(word)])
 		c.require(times == 1, "rule", "has delivered %s %d times instead of once.", sim.Show(word), times)
-		c.require(c.reached(word, has[word]...), "rule", "has not passed %s on to all nodes that may lack it.", sim.Show(word))
+		c.require(c.reached(word, has[word]...), "rule", "has not forwarded %s to all nodes that may not have it.", sim.Show(word))
 	}
 }
 

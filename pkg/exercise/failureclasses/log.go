@@ -34,9 +34,9 @@ type Log struct {
 type Sent struct{ Round, From, To, Value int }
 
 var logChecks = []exercise.Check{
-	{Name: "crashed", Points: 10, Expect: "Classify tells correct processes from crashed ones.", Runs: 20, Run: classify(Correct, Crashed)},
-	{Name: "omitting", Points: 10, Expect: "Classify tells omitting processes from crashed ones.", Runs: 80, Run: classify(Correct, Crashed, Omitting)},
-	{Name: "byzantine", Points: 15, Expect: "Classify tells byzantine processes from all the others.", Runs: 80, Run: classify(Correct, Crashed, Omitting, Byzantine)},
+	{Name: "crashed", Points: 10, Expect: "Classify distinguishes correct processes from crashed ones.", Runs: 20, Run: classify(Correct, Crashed)},
+	{Name: "omitting", Points: 10, Expect: "Classify distinguishes processes that omit messages from crashed ones.", Runs: 80, Run: classify(Correct, Crashed, Omitting)},
+	{Name: "byzantine", Points: 15, Expect: "Classify distinguishes Byzantine processes from all the others.", Runs: 80, Run: classify(Correct, Crashed, Omitting, Byzantine)},
 }
 
 // classify judges the verdicts on a log in which as many of the classes occur as fit.

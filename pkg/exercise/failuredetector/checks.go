@@ -26,9 +26,9 @@ var repertoire = play.Repertoire{
 		{Name: "crash", Points: 25, Play: crashes, Expect: "Every process suspects a crashed process within 2 seconds, and none suspects a live one."},
 		{Name: "loss", Points: 15, Play: losses, Expect: "Although one message in ten is lost, no live process is suspected, and a crash is still detected within 2 seconds."},
 		{Name: "slow", Points: 20, Play: slow, Expect: "A process that is paused or cut off for several seconds is suspected, and is trusted again within 1 second of its return."},
-		{Name: "restart", Points: 15, Play: restart, Expect: "A process that crashes and restarts is suspected and then trusted again, and it finds out for itself which processes have crashed in the meantime."},
-		{Name: "adapt", Points: 15, Play: adapt, Expect: "A process whose link keeps breaking, for more than 2 seconds at a time, may be suspected at first, but at most once more after 17 seconds; real crashes are still detected."},
-		{Name: "budget", Points: 10, Play: budget, Expect: "A crash is detected, and on average a process sends each peer at most 12 messages a second."},
+		{Name: "restart", Points: 15, Play: restart, Expect: "A process that crashes and restarts is suspected and then trusted again, and it detects the processes that crashed while it was down."},
+		{Name: "adapt", Points: 15, Play: adapt, Expect: "If a link repeatedly fails for more than 2 seconds, the process behind it may be suspected at first, but at most once after the first 17 seconds. Real crashes are still detected."},
+		{Name: "budget", Points: 10, Play: budget, Expect: "A crash is detected, and on average a process sends each peer at most 12 messages per second."},
 	},
 }
 
@@ -176,7 +176,7 @@ func budget(s *play.Stage) *play.Problem {
 		}
 		for to, n := range sent[from] {
 			if rate := float64(n-starts[from]) / up.Seconds(); rate > most {
-				return play.Wrong(s.Now(), "chatty", "%s sent %s %.1f messages a second, on average.", g.name(from), g.name(to), rate)
+				return play.Wrong(s.Now(), "chatty", "%s sent %s %.1f messages per second, on average.", g.name(from), g.name(to), rate)
 			}
 		}
 	}

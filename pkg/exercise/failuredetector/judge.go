@@ -118,12 +118,12 @@ func (g *group) note(e sim.Event) *play.Problem {
 	case who == e.Node || who < 0 || who >= processes:
 		return play.Wrong(e.At, "itself", "%s outputs %s, which does not name one of its peers.", g.name(by), sim.Show(e.Value))
 	case g.suspects[by][who] == suspect:
-		return play.Wrong(e.At, "repeated", "%s outputs %s, although its opinion has not changed.", g.name(by), sim.Show(e.Value))
+		return play.Wrong(e.At, "repeated", "%s outputs %s, although that does not change whom it suspects.", g.name(by), sim.Show(e.Value))
 	}
 	g.suspects[by][who] = suspect
 	if suspect && (g.shaky == by || g.shaky == int(who)) && (span{learned, mended}).has(e.At) {
 		if g.relapses[by][who]++; g.relapses[by][who] > 1 {
-			return play.Wrong(e.At, "unlearned", "%s wrongly suspects %s yet again, although their link has been breaking in the same way since %v.", g.name(by), g.name(int(who)), flapping)
+			return play.Wrong(e.At, "unlearned", "%s wrongly suspects %s again, although their link has been failing in the same way since %v.", g.name(by), g.name(int(who)), flapping)
 		}
 	}
 	return g.wrong(by, int(who), e.At)

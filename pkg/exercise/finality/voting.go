@@ -17,7 +17,7 @@ var repertoire = play.Repertoire{
 	Scenarios: []play.Scenario{
 		{Name: "convict", Points: 15, Play: convicts, Expect: "A validator outputs evidence against every validator whose slashable votes it has received, and against no other."},
 		{Name: "vote", Points: 15, Play: castsVotes, Expect: "A validator votes from its latest justified checkpoint to every later target that it is given, unless that vote would be slashable."},
-		{Name: "crash", Points: 20, Play: survivesCrashes, Expect: "A validator never casts a slashable vote, wherever it crashes, and votes again once it has caught up."},
+		{Name: "crash", Points: 20, Play: survivesCrashes, Expect: "A validator never casts a slashable vote, no matter when it crashes, and votes again once it has caught up."},
 	},
 }
 

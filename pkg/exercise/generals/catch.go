@@ -84,7 +84,7 @@ func judgeCatch(s exercise.Submission, p Plan) exercise.Outcome {
 	if a, b := p.ends(n); a != b {
 		symptom = "one early"
 	}
-	return exercise.Outcome{Symptom: symptom, Message: fmt.Sprintf("Catch returned %d for %v. If messenger %d is caught, A receives %d messages and B receives %d, so %s.", n, p, n, (n-1)/2, n/2, do)}
+	return exercise.Outcome{Symptom: symptom, Message: fmt.Sprintf("Catch returned %d for %v. If messenger %d is captured, A receives %d messages and B receives %d, so %s.", n, p, n, (n-1)/2, n/2, do)}
 }
 
 // String formats the plan compactly, in a Go-like form.

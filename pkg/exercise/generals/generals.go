@@ -72,8 +72,8 @@ var Exercise = &exercise.Exercise{
 	Roles:     []string{"General"},
 	Functions: []exercise.Function{exercise.Declare[Plan, int]("Catch")},
 	Checks: append([]exercise.Check{
-		{Name: "chain", Points: 10, Expect: "If each general attacks only when all messages to it have arrived, Catch finds the messenger whose loss makes one attack alone.", Runs: 12, Run: judgeChain},
-		{Name: "plans", Points: 20, Expect: "For any plan, Catch finds a messenger whose loss makes one general attack alone.", Runs: 16, Run: judgePlans},
+		{Name: "chain", Points: 10, Expect: "If each general attacks only after receiving every message, Catch finds the messenger whose capture makes one general attack alone.", Runs: 12, Run: judgeChain},
+		{Name: "plans", Points: 20, Expect: "For any plan, Catch finds a messenger whose capture makes one general attack alone.", Runs: 16, Run: judgePlans},
 	}, repertoire.Checks()...),
 	Mistakes:   exercise.Known(mistakes),
 	Hints:      hints,
@@ -95,7 +95,7 @@ func Check(general sim.Node, catch func(Plan) int, names ...string) check.Report
 func Run(general sim.Node, key int, from string, rounds ...int) *sim.Trace {
 	c, known := map[string]capture{"A": {rounds, nil}, "B": {nil, rounds}, "both": {rounds, rounds}}[from]
 	if !known || key < 1 || key > Rounds || slices.ContainsFunc(rounds, func(r int) bool { return r < 1 || r > Rounds }) {
-		panic(fmt.Sprintf("there is no night with key %d and messengers of %q caught in rounds %v: keys and rounds are 1 … %d, and from is A, B or both", key, from, rounds, Rounds))
+		panic(fmt.Sprintf("cannot run with key %d and the messengers of %q captured in rounds %v: keys and rounds must be between 1 and %d, and from must be A, B or both", key, from, rounds, Rounds))
 	}
 	one := repertoire
 	one.Scenarios = []play.Scenario{{Name: "night", Play: func(s *play.Stage) *play.Problem {

@@ -21,10 +21,10 @@ var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: 2, Names: []string{"A", "B"}, Link: sim.Link{Latency: sim.Constant(march)}, Budget: sim.Budget{Events: 5000}},
 	Runs:   6,
 	Scenarios: []play.Scenario{
-		{Name: "calm", Points: 20, Play: calm, Expect: "When no messenger is caught, both generals attack if both want to, whatever the key, and both stay if neither does."},
-		{Name: "late-start", Points: 15, Play: lateStart, Expect: "If messengers are caught only in the first rounds, both generals attack with every key that their levels can reach in the remaining rounds."},
-		{Name: "losses", Points: 25, Play: losses, Expect: "Whichever messengers are caught, at most one of the five keys makes a general attack alone, and a general whose level reaches the key attacks."},
-		{Name: "wishes", Points: 10, Play: wishes, Expect: "Unless both generals want to attack, both stay, whichever messengers are caught."},
+		{Name: "calm", Points: 20, Play: calm, Expect: "When no messenger is captured, the generals attack if both want to, whatever the key is, and stay if neither wants to."},
+		{Name: "late-start", Points: 15, Play: lateStart, Expect: "If messengers are captured only in the first rounds, both generals still attack, provided that enough rounds remain for their levels to reach the key."},
+		{Name: "losses", Points: 25, Play: losses, Expect: "No matter which messengers are captured, the generals disagree for at most one of the five keys. A general attacks if his level reaches the key."},
+		{Name: "wishes", Points: 10, Play: wishes, Expect: "Unless both generals want to attack, both stay, no matter which messengers are captured."},
 	},
 }
 
@@ -49,7 +49,7 @@ func (n night) String() string {
 	text := fmt.Sprintf("%s to attack, the key is %d", wants, n.key)
 	for from, rounds := range n.caught {
 		if len(rounds) > 0 {
-			text += fmt.Sprintf(", %s's messengers are caught in rounds %v", names[from], rounds)
+			text += fmt.Sprintf(", %s's messengers are captured in rounds %v", names[from], rounds)
 		}
 	}
 	return text
@@ -93,7 +93,7 @@ func (n night) play(s *play.Stage) (attacks [2]bool) {
 // tell says who attacks in that night.
 func (n night) tell(attacks [2]bool) string {
 	do := map[[2]bool]string{both: "both attack", {true, false}: "A attacks alone", {false, true}: "B attacks alone", {}: "both stay"}[attacks]
-	return fmt.Sprintf("%s on this night: %v.", do, n)
+	return fmt.Sprintf("%s in this run: %v.", do, n)
 }
 
 // expect wants the generals to do that. kind is the symptom of anything else.
@@ -159,7 +159,7 @@ func losses(s *play.Stage) *play.Problem {
 			}
 		}
 		if len(keys) > 1 {
-			s.Fail(dawn, kind, "one general attacks alone with %d of the %d keys (%s). With the last of these, %s", len(keys), Rounds, strings.Join(keys, ", "), last)
+			s.Fail(dawn, kind, "one general attacks alone for %d of the %d keys (%s). For the last of these, %s", len(keys), Rounds, strings.Join(keys, ", "), last)
 		}
 	}
 	for range 6 {

@@ -24,10 +24,10 @@ var repertoire = play.Repertoire{
 	},
 	Runs: 20,
 	Scenarios: []play.Scenario{
-		{Name: "alone", Points: 15, Play: alone, Expect: "On one process, every event has a larger number than the one before."},
-		{Name: "chain", Points: 20, Play: chain, Expect: "The numbers increase along a chain of letters, whatever the clocks show."},
-		{Name: "crossing", Points: 25, Play: crossing, Expect: "If one event happened before another, it has a smaller number, even when letters cross, overtake each other and arrive late."},
-		{Name: "restart", Points: 20, Play: restart, Expect: "If one event happened before another, it has a smaller number, even when a process crashed and restarted in between."},
+		{Name: "alone", Points: 15, Play: alone, Expect: "On one process, every event has a larger timestamp than the previous one."},
+		{Name: "chain", Points: 20, Play: chain, Expect: "Timestamps increase along a chain of messages, whatever the physical clocks show."},
+		{Name: "crossing", Points: 25, Play: crossing, Expect: "If one event happened before another, it has a smaller timestamp, even when messages cross, are reordered or arrive late."},
+		{Name: "restart", Points: 20, Play: restart, Expect: "If one event happened before another, it has a smaller timestamp, even when a process crashed and restarted in between."},
 	},
 }
 
@@ -131,13 +131,13 @@ func judged(s *play.Stage) *play.Problem {
 			case a.Node == b.Node:
 				symptom = "back"
 			}
-			return play.Wrong(b.At, symptom, "%s's event at %v happened before %s's event at %v, but their numbers are %d and %d.",
+			return play.Wrong(b.At, symptom, "%s's event at %v happened before %s's event at %v, but their timestamps are %d and %d.",
 				s.Config.Names[a.Node], a.At, s.Config.Names[b.Node], b.At, x, y)
 		}
 	}
 	for out := range play.Outputs[Stamped](s) {
 		if !slices.ContainsFunc(events, func(e *exercise.Handled) bool { return e.Node == out.Node && e.Outputs[0] == out.Value }) {
-			return play.Wrong(out.At, "stray", "%s output %s, although it had no event.", s.Config.Names[out.Node], sim.Show(out.Value))
+			return play.Wrong(out.At, "stray", "%s output %s, although no event occurred at that process.", s.Config.Names[out.Node], sim.Show(out.Value))
 		}
 	}
 	return nil
@@ -152,11 +152,11 @@ func judgeEvent(s *play.Stage, e *exercise.Handled) *play.Problem {
 	write, writes := e.Message.(Write)
 	switch {
 	case !ok:
-		return play.Wrong(e.At, "outputs", "%s had an event (%s) and output %v instead of one lamportclock.Stamped.", name, sim.Show(e.Message), e.Outputs)
+		return play.Wrong(e.At, "outputs", "%s handled an event (%s) and output %v instead of one lamportclock.Stamped.", name, sim.Show(e.Message), e.Outputs)
 	case stamped.Process != e.Node:
 		return play.Wrong(e.At, "name", "%s is process %d, but output %s.", name, e.Node, sim.Show(stamped))
 	case writes && !slices.Equal(e.Sent, []sim.ID{write.To}):
-		return play.Wrong(e.At, "unsent", "%s should have sent one letter, to %s and to no other process; it sent %d messages.", name, s.Config.Names[write.To], len(e.Sent))
+		return play.Wrong(e.At, "unsent", "%s should have sent exactly one Letter, addressed to %s. It sent %d messages.", name, s.Config.Names[write.To], len(e.Sent))
 	}
 	return nil
 }
@@ -182,9 +182,9 @@ func order(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 		case !first(x, later) || first(later, x):
 			return problem(cause, "%+v may have caused %+v, but Before does not put it first.", x, later)
 		case forth && back:
-			return problem("both", "Before puts each of %+v and %+v before the other.", x, y)
+			return problem("both", "Before returns true for %+v and %+v in both orders.", x, y)
 		case !forth && !back:
-			return problem("neither", "Before puts neither %+v nor %+v first.", x, y)
+			return problem("neither", "Before returns false for %+v and %+v in both orders.", x, y)
 		case first(y, z) == forth && first(z, x) == forth:
 			return problem("circle", "Before orders %+v, %+v and %+v in a cycle.", x, y, z)
 		}

@@ -54,7 +54,7 @@ var Exercise = &exercise.Exercise{
 	Roles:     []string{"Process"},
 	Functions: []exercise.Function{exercise.Declare[Pair, bool]("Before")},
 	Checks: append(repertoire.Checks(), exercise.Check{Name: "order", Points: 20, Runs: 20, Run: order,
-		Expect: "Before puts all events in one order, in which no effect comes before its cause."}),
+		Expect: "Before defines a total order of the events, in which no effect comes before its cause."}),
 	Mistakes:   exercise.Known(mistakes),
 	Hints:      hints,
 	CheckHints: checkHints,

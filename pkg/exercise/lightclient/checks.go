@@ -17,7 +17,7 @@ var repertoire = play.Repertoire{
 		{Name: "headers", Points: 20, Play: scripted(headers), Expect: "The client ignores a chain with an invalid header, and still adopts valid ones."},
 		{Name: "confirm", Points: 15, Play: scripted(confirm), Expect: "The client reports the confirmations of a payment that has a valid proof, and 0 for any other."},
 		{Name: "forged", Points: 15, Play: scripted(forged), Expect: "A forged proof confirms nothing, and does not displace a valid one."},
-		{Name: "branches", Points: 20, Play: scripted(branches), Expect: "A payment is confirmed exactly while a valid proof puts it into the client's current chain."},
+		{Name: "branches", Points: 20, Play: scripted(branches), Expect: "A payment is confirmed for as long as, and only while, a valid proof places it in the client's current chain."},
 	},
 }
 
@@ -27,7 +27,7 @@ func follow(s *session) {
 	for range 3 {
 		s.adopts(s.grow(s.best, s.between(1, 3)), "extension", "an extension of its chain")
 		s.ignores(s.best, "tie", "its own chain again")
-		s.ignores(s.best[:s.Rand.IntN(len(s.best))], "shorter", "the beginning of its own chain")
+		s.ignores(s.best[:s.Rand.IntN(len(s.best))], "shorter", "a prefix of its own chain")
 		fork := s.Rand.IntN(len(s.best))
 		rival := s.grow(s.best[:fork], len(s.best)-fork)
 		s.ignores(rival[:len(rival)-1], "shorter", "a shorter branch")
@@ -104,14 +104,14 @@ func withZeros(difficulty, zeros int) func(*session, Header) Header {
 var flaws = []flaw{
 	{"no work", "has a hash without leading zeros", withZeros(MinDifficulty, 0)},
 	{"one zero short", "has a hash with one zero bit too few", withZeros(MinDifficulty, MinDifficulty-1)},
-	{"claims more", "states a higher difficulty than its hash meets", withZeros(MinDifficulty+2, MinDifficulty+1)},
-	{"claims more", "states a far higher difficulty than its hash meets", withZeros(40, MinDifficulty)},
-	{"claims more", "states a difficulty that no hash can meet", withZeros(256+MinDifficulty, MinDifficulty)},
-	{"too easy", "states a difficulty below the minimum", withZeros(MinDifficulty-1, MinDifficulty-1)},
-	{"too easy but lucky", "states a difficulty below the minimum", withZeros(MinDifficulty-1, MinDifficulty+1)},
-	{"too easy", "states the difficulty 0", withZeros(0, MinDifficulty)},
-	{"negative", "states a negative difficulty", withZeros(-1, MinDifficulty)},
-	{"link", "does not name the hash of the block before it", func(s *session, h Header) Header {
+	{"claims more", "claims a higher difficulty than its hash meets", withZeros(MinDifficulty+2, MinDifficulty+1)},
+	{"claims more", "claims a far higher difficulty than its hash meets", withZeros(40, MinDifficulty)},
+	{"claims more", "claims a difficulty that no hash can meet", withZeros(256+MinDifficulty, MinDifficulty)},
+	{"too easy", "claims a difficulty below the minimum", withZeros(MinDifficulty-1, MinDifficulty-1)},
+	{"too easy but lucky", "claims a difficulty below the minimum", withZeros(MinDifficulty-1, MinDifficulty+1)},
+	{"too easy", "claims a difficulty of 0", withZeros(0, MinDifficulty)},
+	{"negative", "claims a negative difficulty", withZeros(-1, MinDifficulty)},
+	{"link", "does not contain the hash of the previous block", func(s *session, h Header) Header {
 		others := []Hash{s.fresh(1)[0].Hash(), Genesis, s.best.tip(), s.best[0].Hash(), ""}
 		others = slices.DeleteFunc(others, func(other Hash) bool { return other == h.Previous })
 		h.Previous = others[s.Rand.IntN(len(others))]
@@ -150,7 +150,7 @@ func headers(s *session) {
 	edited, at := slices.Clone(honest), s.Rand.IntN(len(honest)-1)
 	edited[at].Root = s.fresh(1)[0].Hash()
 	edited[at].Header = mine(edited[at].Header, MinDifficulty, MinDifficulty)
-	s.ignores(edited, "edited", fmt.Sprintf("a chain in which header %d was edited and mined again, so that the next one no longer names it", at+1))
-	s.ignores(s.grow(honest, len(honest))[len(s.best):], "link to genesis", "new headers without the chain before them")
+	s.ignores(edited, "edited", fmt.Sprintf("a chain in which header %d was edited and mined again, so that the next header no longer links to it", at+1))
+	s.ignores(s.grow(honest, len(honest))[len(s.best):], "link to genesis", "new headers without their ancestors")
 	s.adopts(honest, "after an invalid chain", "a valid extension of its chain, after an edited copy of it")
 }

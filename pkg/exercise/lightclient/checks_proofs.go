@@ -82,9 +82,9 @@ var forgeries = []forgery{
 	{"short path", "stops below the root", func(p *Proof, _ branch, _ *sim.Rand) { p.Path = p.Path[:len(p.Path)-1] }},
 	{"long path", "continues beyond the root", func(p *Proof, _ branch, _ *sim.Rand) { p.Path = append(p.Path, p.Path[0]) }},
 	{"root as sibling", "has the root as its last sibling", func(p *Proof, b branch, _ *sim.Rand) { p.Path[len(p.Path)-1].Sibling = b[len(b)-1].Root }},
-	{"other block", "names an older block than the one whose root it leads to", func(p *Proof, b branch, _ *sim.Rand) { p.Block = b[0].Hash() }},
-	{"unknown block", "names a block that does not exist", func(p *Proof, _ branch, _ *sim.Rand) { p.Block = p.Payment.Hash() }},
-	{"unknown block", "names the genesis block", func(p *Proof, _ branch, _ *sim.Rand) { p.Block = Genesis }},
+	{"other block", "refers to an older block than the one whose Merkle root it leads to", func(p *Proof, b branch, _ *sim.Rand) { p.Block = b[0].Hash() }},
+	{"unknown block", "refers to a block that does not exist", func(p *Proof, _ branch, _ *sim.Rand) { p.Block = p.Payment.Hash() }},
+	{"unknown block", "refers to the genesis block", func(p *Proof, _ branch, _ *sim.Rand) { p.Block = Genesis }},
 }
 
 // forged surrounds each valid proof with forged ones for the same payment.

@@ -9,7 +9,7 @@ import (
 
 var consent = exercise.Check{
 	Name: "consent", Points: 20, Runs: 20, Run: judgeConsent,
-	Expect: "A validator consents to a proposal whose claims are true, provided that the validator is not locked, or is locked on that value, or a quorum has prevoted the value in the round of the lock or later.",
+	Expect: "Consents accepts a proposal only if the votes that it cites are valid. In addition, the validator must be unlocked or locked on that value, or a quorum must have prevoted the value in the round of the lock or later.",
 }
 
 // judgeConsent calls Consents with proposals that are constructed so that the answer

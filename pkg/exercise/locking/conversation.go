@@ -58,7 +58,7 @@ func (c *conversation) open() {
 	if Proposer(round) == c.Me {
 		p = c.held
 		p.Round = round
-		c.Reacts("the beginning of its own round", p, c.prevote(p.Value))
+		c.Reacts("the start of a round in which it is the proposer", p, c.prevote(p.Value))
 	} else {
 		if past := c.quorums[p.Value]; len(past) > 0 && c.Rand.IntN(3) > 0 {
 			p.ValidRound = past[max(0, len(past)-1-c.Rand.IntN(2))]

@@ -18,12 +18,12 @@ var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: Validators, Link: sim.Link{Latency: sim.Constant(ms)}, Disk: sim.DiskLaw{Torn: 1}, Budget: sim.Budget{Events: 50_000}},
 	Runs:   12,
 	Scenarios: []play.Scenario{
-		{Name: "prevote", Points: 10, Play: prevotes, Expect: "A validator prevotes the proposal of the round's proposer, immediately, and only once per round."},
+		{Name: "prevote", Points: 10, Play: prevotes, Expect: "A validator immediately prevotes the proposal from the round's proposer, and prevotes only once per round."},
 		{Name: "lock", Points: 20, Play: locks, Expect: "If three validators prevote a value in a round, a validator locks and precommits it. After that, it prevotes another value only if that value has a quorum that is not older than the lock."},
 		{Name: "decide", Points: 10, Play: decides, Expect: "A validator decides once, when there are three precommits for a value in one round."},
-		{Name: "propose", Points: 15, Play: proposes, Expect: "When it is the proposer, a validator proposes the value that it is locked on, with the proof, or its client's wish if it is not locked. All rules hold in any order of messages."},
+		{Name: "propose", Points: 15, Play: proposes, Expect: "When it is the proposer, a validator proposes the value that it is locked on, with the proof, or its client's value if it is not locked. All rules hold whatever the order of the messages."},
 		{Name: "memory", Points: 15, Play: remembers, Expect: "A validator that crashes and restarts remembers its lock, and that it has voted in this round."},
-		{Name: "together", Points: 10, Play: together, Expect: "Three validators decide the same value, whatever the fourth does, and whichever of them is cut off for some rounds."},
+		{Name: "together", Points: 10, Play: together, Expect: "Three validators decide the same value, whatever the fourth does, even if one of them is cut off for some rounds."},
 	},
 }
 
@@ -63,9 +63,9 @@ func (c *scene) lock(round int) {
 	c.Reacts("a new value", Prevote{round, "pink"})
 	c.Tell(Prevote{round, "pink"}, c.Others[0], c.Others[0])
 	c.Tell(Prevote{round, "grey"}, c.Others[2])
-	c.Ignores("prevotes of two validators", Prevote{round - 1, "pink"}, c.Others[2])
+	c.Ignores("prevotes from two validators", Prevote{round - 1, "pink"}, c.Others[2])
 	c.Tell(Prevote{round, "pink"}, c.Others[1])
-	c.Reacts("prevotes of three validators", Precommit{round, "pink"})
+	c.Reacts("prevotes from three validators", Precommit{round, "pink"})
 	c.Ignores("a fourth prevote", Prevote{round, "pink"}, c.Others[2])
 }
 
@@ -89,7 +89,7 @@ func prevotes(s *play.Stage) *play.Problem {
 			c.Tell(Propose{Round: round + 2, Value: "grey"}, id)
 		}
 	}
-	c.Reacts("proposals of validators whose turn it is not")
+	c.Reacts("proposals from validators other than the proposer")
 	c.offer(Propose{Round: round + 2, Value: "teal"})
 	c.Reacts("a new value", Prevote{round + 2, "teal"})
 	return s.Problem
@@ -102,33 +102,33 @@ func locks(s *play.Stage) *play.Problem {
 	round := c.first
 	c.lock(round)
 	c.begin(round + 1)
-	c.Ignores("another value than its lock's", Propose{Round: round + 1, Value: "grey"}, Proposer(round+1))
+	c.Ignores("a proposal that conflicts with its lock", Propose{Round: round + 1, Value: "grey"}, Proposer(round+1))
 	if s.Config.Seed%2 == 0 {
 		c.Tell(Prevote{round + 1, "grey"}, c.Others...)
-		c.Reacts("three prevotes for another value than its lock's", Precommit{round + 1, "grey"})
+		c.Reacts("three prevotes for a value other than its locked one", Precommit{round + 1, "grey"})
 	}
 	c.begin(round + 2)
 	if s.Config.Seed%2 == 0 {
-		c.Ignores("another value than its lock's, with older prevotes", Propose{round + 2, "pink", round, quorum(s.Rand, round, "pink")}, Proposer(round+2))
+		c.Ignores("a proposal that conflicts with its lock, with older prevotes", Propose{round + 2, "pink", round, quorum(s.Rand, round, "pink")}, Proposer(round+2))
 	} else {
 		c.offer(Propose{round + 2, "grey", round + 1, quorum(s.Rand, round+1, "grey")})
-		c.Reacts("another value than its lock's, with later prevotes", Prevote{round + 2, "grey"})
+		c.Reacts("a proposal that conflicts with its lock, with later prevotes", Prevote{round + 2, "grey"})
 	}
 	round += 4
 	c.begin(round)
 	c.Said()
 	locked := []string{"grey", "pink"}[s.Config.Seed%2]
 	c.offer(Propose{Round: round, Value: locked})
-	c.Reacts("its lock's value as a new one", Prevote{round, locked})
+	c.Reacts("a new proposal of its locked value", Prevote{round, locked})
 	c.Tell(Prevote{round, "teal"}, c.Others...)
-	c.Reacts("three prevotes for another value than its lock's", Precommit{round, "teal"})
+	c.Reacts("three prevotes for a value other than its locked one", Precommit{round, "teal"})
 	c.begin(round + 1)
 	c.Tell(Prevote{round + 1, "grey"}, c.Others[:2]...)
 	c.Ignores("a prevote for the next round", Prevote{round + 2, "pink"}, c.Others[0])
 	c.begin(round + 2)
 	c.Ignores("a third prevote for a round that is over", Prevote{round + 1, "grey"}, c.Others[2])
 	c.Tell(Prevote{round + 2, "pink"}, c.Others[1:]...)
-	c.Reacts("three prevotes, one of which came early", Precommit{round + 2, "pink"})
+	c.Reacts("three prevotes, one of which arrived early", Precommit{round + 2, "pink"})
 	return s.Problem
 }
 
@@ -145,12 +145,12 @@ func decides(s *play.Stage) *play.Problem {
 	c.Tell(Precommit{round, "grey"}, c.Others[0])
 	c.Tell(Precommit{round, value}, c.Others[0], c.Others[0], c.Others[1])
 	c.Tell(Precommit{round, "grey"}, c.Others[0], c.Others[1])
-	c.Ignores("precommits of two validators", Precommit{round - 1, value}, c.Others[2])
+	c.Ignores("precommits from two validators", Precommit{round - 1, value}, c.Others[2])
 	if s.Config.Seed%3 == 1 {
 		c.lock(round + 2)
 	}
 	c.Tell(Precommit{round, value}, c.Others[2])
-	c.Reacts("precommits of three validators", Decided{value})
+	c.Reacts("precommits from three validators", Decided{value})
 	c.Tell(Precommit{round, value}, c.Others[2])
 	c.Ignores("more precommits after its decision", Precommit{round, "grey"}, c.Others[2])
 	return s.Problem
@@ -168,17 +168,17 @@ func proposes(s *play.Stage) *play.Problem {
 			c.Reacts("a new value", Prevote{1, "teal"})
 		}
 		c.begin(turn)
-		c.Reacts("the beginning of its own round", Propose{Round: turn, Value: wish}, Prevote{turn, wish})
+		c.Reacts("the start of a round in which it is the proposer", Propose{Round: turn, Value: wish}, Prevote{turn, wish})
 		locked = turn + 1 + s.Rand.IntN(3)
 		turn += Validators
 	}
 	c.lock(locked)
 	c.begin(turn)
-	c.Reacts("the beginning of its own round, with a lock", Propose{turn, "pink", locked, c.proof(locked)}, Prevote{turn, "pink"})
+	c.Reacts("the start of a round in which it is the proposer, with a lock", Propose{turn, "pink", locked, c.proof(locked)}, Prevote{turn, "pink"})
 	c.Ignores("a precommit for the next round", Precommit{turn + 1, "pink"}, c.Others[0])
 	c.begin(turn + 1)
 	c.Tell(Precommit{turn + 1, "pink"}, c.Others[1:]...)
-	c.Reacts("three precommits, one of which came early", Decided{"pink"})
+	c.Reacts("three precommits, one of which arrived early", Decided{"pink"})
 	return converse(s, false)
 }
 
@@ -204,7 +204,7 @@ func restart(s *play.Stage, locks bool, effects int) {
 	if locks {
 		ask()
 		c.Reacts(what, promise)
-		what, promise, next = "prevotes of three validators", Precommit{round, "pink"}, round+1
+		what, promise, next = "prevotes from three validators", Precommit{round, "pink"}, round+1
 		ask = func() { c.Tell(Prevote{round, "pink"}, c.Others[:2]...) }
 	}
 	bound := true
@@ -221,16 +221,16 @@ func restart(s *play.Stage, locks bool, effects int) {
 	c.begin(next)
 	c.offer(Propose{Round: next, Value: "grey"})
 	if bound {
-		c.Reacts("another value than before its crash")
+		c.Reacts("a proposal that conflicts with its vote from before the crash")
 	}
 	if bound && next > round {
 		c.begin(round + 3)
-		c.Reacts("the beginning of its own round, with a lock from before its crash", Propose{round + 3, "pink", round, c.proof(round)}, Prevote{round + 3, "pink"})
+		c.Reacts("the start of a round in which it is the proposer, with a lock from before its crash", Propose{round + 3, "pink", round, c.proof(round)}, Prevote{round + 3, "pink"})
 	}
 	c.begin(round + 4)
 	c.Said()
 	c.offer(Propose{round + 4, "grey", round + 1, quorum(s.Rand, round+1, "grey")})
-	c.Reacts("another value than before its crash, with later prevotes", Prevote{round + 4, "grey"})
+	c.Reacts("a proposal that conflicts with its vote from before the crash, with later prevotes", Prevote{round + 4, "grey"})
 }
 
 const liar sim.ID = 3

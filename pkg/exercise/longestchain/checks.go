@@ -36,13 +36,13 @@ var repertoire = play.Repertoire{
 		{Name: "grow", Points: 20, Play: task{blocks: 10, gap: 4 * time.Second, steady: true}.play,
 			Expect: "If blocks spread faster than they are found, each block extends the previous one, and all miners have the same chain."},
 		{Name: "forks", Points: 20, Play: task{blocks: 25, gap: 1200 * ms}.play,
-			Expect: "If blocks spread slowly, miners leave a chain only for a longer one, and all end up with the longest."},
+			Expect: "If blocks spread slowly, miners switch only to longer chains, and all end up with the longest."},
 		{Name: "loss", Points: 20, Play: task{blocks: 25, gap: 2500 * ms, trouble: .3}.play,
 			Expect: "The same holds when blocks are lost, or arrive before their parents."},
 		{Name: "partition", Points: 15, Play: task{blocks: 24, gap: 2 * time.Second, cut: 48 * time.Second}.play,
 			Expect: "The same holds after a partition in which both sides have found many blocks."},
 		{Name: "payments", Points: 25, Play: task{blocks: 30, gap: 1200 * ms, payments: 25}.play,
-			Expect: "In the end every payment is in the chain, and none is there twice."},
+			Expect: "Eventually, every payment is in the chain exactly once."},
 	},
 }
 
@@ -100,7 +100,7 @@ func (t task) judgeChains(s *play.Stage) *play.Problem {
 				b, ok := out.Value.(Block)
 				return ok && b.ID == f.ID && out.Node == r.To
 			}) {
-				return play.Wrong(r.At, "silent", "miner %d has found block %d, but does not output it as the end of its chain.", r.To, f.ID)
+				return play.Wrong(r.At, "silent", "miner %d has found block %d, but does not output it as the tip of its chain.", r.To, f.ID)
 			}
 		}
 	}
@@ -118,7 +118,7 @@ func (t task) judgeChains(s *play.Stage) *play.Problem {
 		}
 		end, next := ends[out.Node], placed{b, parent.height + 1}
 		if next.height <= end.height {
-			return play.Wrong(out.At, "not longer", "miner %d leaves a chain of %d blocks, which ends with block %d, for one of %d, which ends with block %d.",
+			return play.Wrong(out.At, "not longer", "miner %d switches from a chain of %d blocks (tip %d) to a chain of %d blocks (tip %d).",
 				out.Node, end.height, end.ID, next.height, b.ID)
 		}
 		blocks[b.ID], ends[out.Node] = next, next
@@ -138,10 +138,10 @@ func (t task) judgeEnds(s *play.Stage, found int, blocks map[int]placed, ends [m
 			next = blocks[next.Parent]
 		}
 		if at, ok := complete(s, sim.ID(id), next, blocks); ok {
-			return play.Wrong(at, "behind", "miner %d now has block %d and all blocks before it, a chain of %d blocks, but never switches to it: its own chain has only %d, and ends with block %d.",
+			return play.Wrong(at, "behind", "miner %d has block %d and all its ancestors, but does not switch to that chain of %d blocks. Its own chain has only %d blocks (tip %d).",
 				id, next.ID, next.height, end.height, end.ID)
 		}
-		return play.Wrong(last, "behind", "the longest chain has %d blocks and ends with block %d; miner %d still has one of %d, which ends with block %d.",
+		return play.Wrong(last, "behind", "the longest chain has %d blocks (tip %d), but miner %d is still on a chain of %d blocks (tip %d).",
 			longest.height, longest.ID, id, end.height, end.ID)
 	}
 	if t.steady && longest.height < found {

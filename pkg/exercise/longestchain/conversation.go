@@ -133,7 +133,7 @@ func (c *conversation) tell(id int) {
 	sent := c.judgeStep(id, from)
 	asked := func(to sim.ID) bool { return c.has[to][c.gap(id)] && includes(sent[to], Want{c.gap(id)}) }
 	if fresh && c.gap(id) != 0 && !slices.ContainsFunc(neighbours, asked) {
-		c.Fail(c.at, "behind", "miner 1 got block %d from miner %d, but does not ask for block %d, an ancestor that it lacks. An earlier Want may have been lost.", id, from, c.gap(id))
+		c.Fail(c.at, "behind", "miner 1 received block %d from miner %d, but does not ask for block %d, an ancestor that it lacks. An earlier Want may have been lost.", id, from, c.gap(id))
 	}
 }
 
@@ -161,13 +161,13 @@ func (c *conversation) find() {
 	c.chains[id] = append([]Block{{id, c.end, made.Payments}}, c.chains[c.end]...)
 	switch paid := slices.Sorted(slices.Values(c.paid(id))); {
 	case made.ID != id:
-		c.Fail(c.Now(), "silent", "miner 1 has found block %d, but does not output it as the end of its chain.", id)
+		c.Fail(c.Now(), "silent", "miner 1 has found block %d, but does not output it as the tip of its chain.", id)
 	case made.Parent != c.end:
 		c.Fail(c.Now(), "beside", "the chain of miner 1 ends with block %d, but its new block %+v has a different parent.", c.end, made)
 	case len(slices.Compact(paid)) < len(paid):
 		c.Fail(c.Now(), "twice", "miner 1 creates %+v, and now a payment is in its chain twice.", made)
 	case len(c.unpaid(id)) > 0:
-		c.Fail(c.Now(), "lost", "miner 1 creates %+v. It was given the payments %v, or had them in blocks that were replaced, but they are not in its chain.", made, c.unpaid(id))
+		c.Fail(c.Now(), "lost", "miner 1 creates %+v. The payments %v are missing from its chain, although it had received them, either directly or in blocks that it has since abandoned.", made, c.unpaid(id))
 	}
 	c.judgeStep(id, sim.Outside)
 	if c.payments > 0 {
@@ -197,10 +197,10 @@ func (c *conversation) judgeStep(id int, from sim.ID) (sent [miners][]any) {
 		case c.chains[b.ID] == nil || !same(b, c.chains[b.ID][0]):
 			c.Fail(e.At, "empty", "miner 1 sends or outputs %+v, but has never had such a block.", b)
 		case c.gap(b.ID) != 0 && (cause.Value != Want{b.ID}):
-			c.Fail(e.At, "early", "miner 1 passes on or outputs block %d, but does not have its ancestor %d yet.", b.ID, c.gap(b.ID))
+			c.Fail(e.At, "early", "miner 1 forwards or outputs block %d, but does not have its ancestor %d yet.", b.ID, c.gap(b.ID))
 		case e.Kind == sim.EventOutput:
 			if len(c.chains[b.ID]) <= len(c.chains[c.end]) {
-				c.Fail(e.At, "not longer", "miner 1 leaves the chain that ends with block %d for that of block %d, which is not longer.", c.end, b.ID)
+				c.Fail(e.At, "not longer", "miner 1 switches its tip from block %d to block %d, although the new chain is not longer.", c.end, b.ID)
 			}
 			c.end, c.due = b.ID, append(c.unpaid(b.ID), c.paid(b.ID)...)
 		case c.steady && e.Step == cause.Step && e.Peer == cause.Peer && same(b, cause.Value):
@@ -215,11 +215,11 @@ func (c *conversation) judgeStep(id int, from sim.ID) (sent [miners][]any) {
 			continue
 		}
 		if len(c.chains[id]) > len(c.chains[c.end]) {
-			c.Fail(c.at, "behind", "miner 1 has block %d and all blocks before it, but stays on the shorter chain that ends with block %d.", id, c.end)
+			c.Fail(c.at, "behind", "miner 1 has block %d and all its ancestors, but stays on the shorter chain that ends with block %d.", id, c.end)
 		}
 		for _, to := range neighbours {
 			if to != from && !c.has[to][id] && !includes(sent[to], c.chains[id][0]) {
-				c.Fail(c.at, "kept", "miner 1 now has block %d and all blocks before it, but does not pass it on to miner %d.", id, to)
+				c.Fail(c.at, "kept", "miner 1 now has block %d and all its ancestors, but does not forward it to miner %d.", id, to)
 			}
 		}
 	}

@@ -54,9 +54,9 @@ func (s *Stage) Expect(from sim.ID, message, want any, kind, reason string) {
 	}
 	name := s.Trace().Name
 	if answer == nil {
-		s.Fail(s.Now(), "mute", "%s from %s got no answer.", sim.Show(message), name(from))
+		s.Fail(s.Now(), "mute", "%s from %s was not answered.", sim.Show(message), name(from))
 		return
 	}
 	kind = cmp.Or(kind, fmt.Sprintf("%T for %T", answer, want))
-	s.Fail(s.Now(), kind, "after %s from %s, %s answered %s, although %s.", sim.Show(message), name(from), name(0), sim.Show(answer), reason)
+	s.Fail(s.Now(), kind, "after receiving %s from %s, %s answered %s, although %s.", sim.Show(message), name(from), name(0), sim.Show(answer), reason)
 }

@@ -88,11 +88,11 @@ func (c *Clients) Finish() {
 		if was, known := first[index]; !known {
 			first[index] = out
 		} else if was.Value != out.Value {
-			s.Fail(out.At, "parted", "server n%d says %s, but n%d has said %s.", out.Node, sim.Show(out.Value), was.Node, sim.Show(was.Value))
+			s.Fail(out.At, "parted", "server n%d outputs %s, but n%d has output %s.", out.Node, sim.Show(out.Value), was.Node, sim.Show(was.Value))
 		}
 	}
 	if list := c.laggards(); len(list) > 0 {
-		s.Fail(s.Now(), "stuck", "the leader got command %d while the network had no faults, but a second later n%d has not applied it.", c.Latest, list[0])
+		s.Fail(s.Now(), "stuck", "the leader received command %d while the network had no faults, but a second later n%d has not applied it.", c.Latest, list[0])
 	}
 }
 

@@ -78,7 +78,7 @@ func (d *Dialogue) Reacts(to string, with ...any) { d.reactsWithin(10*time.Milli
 // due. when is a phrase such as "in round 3".
 func (d *Dialogue) Deliver(message any, from sim.ID, when string, due ...any) {
 	d.Tell(message, from)
-	if what := fmt.Sprintf("%s from n%d, %s,", sim.Show(message), from, when); len(due) > 0 {
+	if what := fmt.Sprintf("%s from n%d %s", sim.Show(message), from, when); len(due) > 0 {
 		d.Reacts(what, due...)
 	} else {
 		d.reactsWithin(2*time.Millisecond, what, nil)
@@ -102,12 +102,12 @@ func (d *Dialogue) reactsWithin(limit time.Duration, to string, with []any) {
 			}
 			kind += "." + field
 		}
-		d.Fail(e.At, to+": "+kind, "after %s %s said %s.", to, d.Trace().Name(d.Me), sim.Show(e.Value))
+		d.Fail(e.At, to+": "+kind, "after %s, %s reacted with %s, which is wrong at that point.", to, d.Trace().Name(d.Me), sim.Show(e.Value))
 		return // only the first problem counts, and each would copy the trace
 	}
 	for i, want := range with {
 		if slices.ContainsFunc(d.Others, func(id sim.ID) bool { return !slices.Contains(told[i], id) }) {
-			d.Fail(d.Now(), to+": silence", "after %s %s must send %s, but has not sent it to all the others.", to, d.Trace().Name(d.Me), sim.Show(want))
+			d.Fail(d.Now(), to+": silence", "after %s, %s should have sent %s to all other processes, but it has not.", to, d.Trace().Name(d.Me), sim.Show(want))
 		}
 	}
 }
@@ -158,7 +158,7 @@ func (s *Stage) Decided(right any, processes int, limit time.Duration) *Problem 
 		}
 	}
 	if len(decided) < processes {
-		return Wrong(s.Now(), "undecided", "only %d of %d have decided within %v.", len(decided), processes, limit)
+		return Wrong(s.Now(), "undecided", "only %d of %d processes have decided within %v.", len(decided), processes, limit)
 	}
 	return nil
 }

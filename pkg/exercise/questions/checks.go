@@ -18,13 +18,13 @@ var answers []byte
 // Many inputs are close to where the answer changes: that is where mistakes show.
 var checks = []exercise.Check{
 	exercise.Question[Heard, Belief]{Function: "Believe", Input: newHeard, Same: sameBelief}.Check(answers, "database", 25,
-		"Believe is sure of a value if, and only if, at least one honest server must have said it."),
+		"Believe is sure of a value if, and only if, at least one correct server must have reported it."),
 	exercise.Question[Cluster, Danger]{Function: "Dangers", Input: newCluster}.Check(answers, "third", 25,
-		"Dangers says when liars can make two decisions, and when they can prevent every decision."),
+		"Dangers reports whether the Byzantine nodes can cause two conflicting decisions, and whether they can prevent any decision."),
 	exercise.Question[Branches, []int]{Function: "Undone", Input: newBranches, Same: slices.Equal[[]int]}.Check(answers, "partition", 25,
 		"Undone lists the payments of this side that are not in the history after the partition, in their original order."),
 	exercise.Question[Sale, int]{Function: "Wait", Input: newSale}.Check(answers, "money", 25,
-		"Wait returns the depth at which waiting and the expected loss together cost least."),
+		"Wait returns the depth that minimises the cost of waiting plus the expected loss."),
 }
 
 // newHeard has honest servers that say the same, and liars that say something
@@ -133,9 +133,9 @@ func (s Sale) String() string {
 // String describes it in words.
 func (b Belief) String() string {
 	if !b.Sure {
-		return "no certain value"
+		return "not sure of any value"
 	}
-	return fmt.Sprintf("the certain value %d", b.Value)
+	return fmt.Sprintf("sure of the value %d", b.Value)
 }
 
 // String describes it in words.

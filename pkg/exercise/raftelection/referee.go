@@ -124,7 +124,7 @@ func (r *referee) received(from sim.ID, message any) {
 		r.asked = &m
 	case Heartbeat:
 		if m.Term == r.term {
-			r.restartTimeout("a heartbeat of its term")
+			r.restartTimeout("a heartbeat in its current term")
 		}
 	case Vote:
 		if r.voters != nil && m == (Vote{r.term, true}) {
@@ -170,7 +170,7 @@ func (r *referee) answered(to sim.ID, m RequestVote, answer Vote) {
 	case answer.Granted && r.id >= 0 && r.id != to:
 		kind, reason = "twice", fmt.Sprintf("it has voted for n%d in this term", r.id)
 	case answer.Granted && behind && r.id == Nobody:
-		kind, reason = "log", fmt.Sprintf("its own log has %d entries, the last one of term %d", r.end.LastIndex, r.end.LastTerm)
+		kind, reason = "log", fmt.Sprintf("its own log has %d entries, the last of them from term %d", r.end.LastIndex, r.end.LastTerm)
 	case !answer.Granted && m.Term == r.term && !behind && (r.id == Nobody || r.id == to):
 		kind, reason = "refused", "it has voted for no other server in this term, and the candidate's log is up to date"
 	case answer.Granted:
@@ -194,7 +194,7 @@ func (r *referee) stood(m RequestVote) {
 	case m.Term <= r.term:
 		r.fail("vote: old term", "has started an election in term %d, although it had already reached term %d", m.Term, r.term)
 	case m.LastIndex != r.end.LastIndex || m.LastTerm != r.end.LastTerm:
-		r.fail("vote: misreports", "has sent %s, but its log has %d entries, the last one of term %d", sim.Show(m), r.end.LastIndex, r.end.LastTerm)
+		r.fail("vote: misreports", "has sent %s, but its log has %d entries, the last of them from term %d", sim.Show(m), r.end.LastIndex, r.end.LastTerm)
 	}
 	r.ballot, r.promised = ballot{m.Term, 0}, ballot{m.Term, 0}
 	r.voters, r.leads = map[sim.ID]bool{0: true}, false
@@ -206,7 +206,7 @@ func (r *referee) elected(l Leader) {
 	if l.Term == r.led {
 		r.fail("lead: again", "has output %s a second time", sim.Show(l))
 	} else if l.Term != r.term || len(r.voters) < Majority {
-		r.fail("lead: early", "has output %s, but it has %d of five votes as a candidate in term %d", sim.Show(l), len(r.voters), r.term)
+		r.fail("lead: early", "has output %s, but it has only %d of five votes as a candidate in term %d", sim.Show(l), len(r.voters), r.term)
 	}
 	if r.owed[1].value == nil { // the heartbeats may come before the output
 		r.oweAll(Heartbeat(l))

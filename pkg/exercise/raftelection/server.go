@@ -55,7 +55,7 @@ func votes(s *play.Stage) *play.Problem {
 // one n0 does not vote; then it is asked in an earlier one.
 func logs(s *play.Stage) *play.Problem {
 	_, p, t := startFollower(s)
-	const own = "its own log has 3 entries, the last one of term 2"
+	const own = "its own log has 3 entries, the last of them from term 2"
 	s.Expect(p[0], RequestVote{t, 3, 2}, Vote{t, true}, "equal", own)
 	s.Expect(p[1], RequestVote{t + 1, 5, 2}, Vote{t + 1, true}, "stale", own)
 	s.Expect(p[2], RequestVote{t + 2, 6, 1}, Vote{t + 2, false}, "backward", own)

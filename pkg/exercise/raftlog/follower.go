@@ -23,13 +23,13 @@ var repertoire = play.Repertoire{
 	},
 	Runs: 12,
 	Scenarios: []play.Scenario{
-		{Name: "match", Points: 15, Play: match, Expect: "A follower accepts entries if it has the one before them, with the same term, and refuses them otherwise."},
+		{Name: "match", Points: 15, Play: match, Expect: "A follower accepts entries if its log contains the preceding entry with the same term, and refuses them otherwise."},
 		{Name: "conflict", Points: 15, Play: conflict, Expect: "A follower deletes its own entries only where they conflict with the leader's, so an old message deletes nothing."},
-		{Name: "apply", Points: 10, Play: apply, Expect: "A follower applies the entries that are committed and known to match this leader's log, in order and exactly once."},
+		{Name: "apply", Points: 10, Play: apply, Expect: "A follower applies the entries that are committed and known to match the current leader's log, in order and exactly once."},
 		{Name: "repair", Points: 15, Play: repair, Expect: "A leader makes every follower's log match its own within 1.5 seconds, wherever the logs diverge."},
 		{Name: "commit", Points: 15, Play: commit, Expect: "A leader applies an entry of its own term when three of five servers have it, and no sooner, and tells the others in its next messages."},
 		{Name: "old-terms", Points: 15, Play: oldTerms, Expect: "A leader does not commit entries of earlier terms just because three servers have them. It commits them only together with an entry of its own term."},
-		{Name: "together", Points: 15, Play: together, Expect: "Five servers apply the same commands in the same order and keep making progress, whichever of them is cut off or crashes."},
+		{Name: "together", Points: 15, Play: together, Expect: "Five servers apply the same commands in the same order and keep making progress, even if any one of them is cut off or crashes."},
 	},
 }
 
@@ -59,13 +59,13 @@ func refusal(term, index uint64) func(any) bool {
 // match sends n0 entries that fit its log and others that do not.
 func match(s *play.Stage) *play.Problem {
 	p, t := startFollower(s)
-	s.Expect(p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2), 0}, Appended{t, true, 3}, "timid", "nothing comes before these entries")
+	s.Expect(p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2), 0}, Appended{t, true, 3}, "timid", "these entries are at the start of the log")
 	s.Expect(p[0], AppendEntries{t, 5, 2, entries(60, t), 0}, refusal(t, 5), "short", "it has 3 entries")
 	s.Expect(p[1], AppendEntries{t - 1, 3, 2, entries(50, t-1), 0}, refusal(t, 0), "obsolete", "a later term has begun")
-	s.Expect(p[0], AppendEntries{t, 3, 2, entries(13, t), 0}, Appended{t, true, 4}, "lost", "it had confirmed entry 3, which is of term 2")
+	s.Expect(p[0], AppendEntries{t, 3, 2, entries(13, t), 0}, Appended{t, true, 4}, "lost", "it had confirmed entry 3, which is from term 2")
 	s.Expect(p[0], AppendEntries{t, 4, t, nil, 0}, Appended{t, true, 4}, "lost", "it has just confirmed that entry")
-	s.Expect(p[2], AppendEntries{t + 1, 3, 1, entries(40, t+1), 0}, refusal(t+1, 3), "unlike", "its entry 3 is of term 2")
-	s.Expect(p[3], AppendEntries{t + 2, 1, t + 2, nil, 0}, refusal(t+2, 1), "unlike", "its entry 1 is of term 1")
+	s.Expect(p[2], AppendEntries{t + 1, 3, 1, entries(40, t+1), 0}, refusal(t+1, 3), "unlike", "its entry 3 is from term 2")
+	s.Expect(p[3], AppendEntries{t + 2, 1, t + 2, nil, 0}, refusal(t+2, 1), "unlike", "its entry 1 is from term 1")
 	return s.Problem
 }
 
@@ -74,14 +74,14 @@ func match(s *play.Stage) *play.Problem {
 func conflict(s *play.Stage) *play.Problem {
 	p, t := startFollower(s)
 	old := 1 + s.Rand.Uint64N(3)
-	s.Expect(p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2, 2, 2), 0}, Appended{t, true, 5}, "timid", "nothing comes before these entries")
+	s.Expect(p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2, 2, 2), 0}, Appended{t, true, 5}, "timid", "these entries are at the start of the log")
 	s.Expect(p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2)[:old], 0}, Appended{t, true, old}, "miscount", fmt.Sprintf("this message covers its log only up to entry %d", old))
 	s.Expect(p[0], AppendEntries{t, 6, 1, nil, 0}, refusal(t, 6), "twice", "it had received only 5 entries, some of them twice")
 	s.Expect(p[0], AppendEntries{t, 5, 2, nil, 0}, Appended{t, true, 5}, "eager", "it had confirmed 5 entries, and only an old message has arrived since then")
-	s.Expect(p[0], AppendEntries{t, 3, 2, entries(13, 2), 0}, Appended{t, true, 4}, "timid", "its entry 3 is of term 2")
+	s.Expect(p[0], AppendEntries{t, 3, 2, entries(13, 2), 0}, Appended{t, true, 4}, "timid", "its entry 3 is from term 2")
 	s.Expect(p[0], AppendEntries{t, 6, 2, nil, 0}, refusal(t, 6), "twice", "it had received only 5 entries, some of them twice")
 	s.Expect(p[0], AppendEntries{t, 5, 2, nil, 0}, Appended{t, true, 5}, "eager", "it had confirmed 5 entries, and only an old message has arrived since then")
-	s.Expect(p[1], AppendEntries{t + 1, 2, 1, entries(20, t+1), 0}, Appended{t + 1, true, 3}, "timid", "its entry 2 is of term 1")
+	s.Expect(p[1], AppendEntries{t + 1, 2, 1, entries(20, t+1), 0}, Appended{t + 1, true, 3}, "timid", "its entry 2 is from term 1")
 	s.Expect(p[1], AppendEntries{t + 1, 3, t + 1, nil, 0}, Appended{t + 1, true, 3}, "stubborn", "it had confirmed the new leader's entry 3")
 	s.Expect(p[1], AppendEntries{t + 1, 5, 2, nil, 0}, refusal(t+1, 5), "leftover", "the new leader's entry 3 has replaced its own entry 3 and all later ones")
 	followLeaders(s, t+1, append(entries(10, 1, 1), entries(20, t+1)...), 0)

@@ -40,7 +40,7 @@ func startLeader(s *play.Stage, log []Entry, committed uint64, agree ...uint64) 
 	}
 	c.awaitElection()
 	if 0 < c.commit && c.commit < committed {
-		s.Fail(s.Now(), "lowered", "server n0 knew that %d entries are committed, but sends Commit %d as the leader.", committed, c.commit)
+		s.Fail(s.Now(), "lowered", "server n0 knew that %d entries are committed, but as the leader it sends Commit %d.", committed, c.commit)
 	}
 	return c
 }
@@ -150,7 +150,7 @@ func commit(s *play.Stage) *play.Problem {
 	expectApplied(s, "again", "three of five servers have command 7", 7)
 	s.Run(150 * ms)
 	if c.commit != first {
-		s.Fail(s.Now(), "secret", "server n0 has applied entry %d, but 150 ms later its messages still do not say Commit %d.", first, first)
+		s.Fail(s.Now(), "secret", "server n0 has applied entry %d, but 150 ms later its messages still do not carry Commit %d.", first, first)
 	}
 	c.propose(8)
 	s.Run(ms)
@@ -161,7 +161,7 @@ func commit(s *play.Stage) *play.Problem {
 		s.Fail(s.Now(), "forgotten", "two other servers have confirmed command 8, and then an older answer from one of them arrived. Server n0 has not applied the command.")
 	}
 	if m := s.Ask(p[1], Appended{c.term - 1, false, 1}); m != nil {
-		s.Fail(s.Now(), "outdated", "server n0 has answered a refusal of an earlier term with %s.", sim.Show(m))
+		s.Fail(s.Now(), "outdated", "server n0 has answered a refusal from an earlier term with %s.", sim.Show(m))
 	}
 	c.improvise(false)
 	return s.Problem
@@ -193,7 +193,7 @@ func (c *cluster) improvise(elections bool) {
 		reason := fmt.Sprintf("in term %d the others have confirmed entries up to the indices %v, so %d entries are committed", c.term, c.match[1:], committed)
 		expectApplied(c.Stage, "history", reason, commands(c.log[:committed])...)
 		if int(c.commit) > committed {
-			c.Fail(c.Now(), "history", "server n0 says Commit %d, although %s.", c.commit, reason)
+			c.Fail(c.Now(), "history", "server n0 sends Commit %d, although %s.", c.commit, reason)
 		}
 	}
 }
@@ -227,7 +227,7 @@ func (c *cluster) awaitElection() {
 // oldTerms is the paper's Figure 8: n0 leads, and all have entries of earlier terms.
 func oldTerms(s *play.Stage) *play.Problem {
 	c := startLeader(s, entries(10, 1, 2, 2+s.Rand.Uint64N(3)), 0, 3, 3, 3, 3)
-	expectApplied(s, "hasty", "no leader has said that its entries are committed")
+	expectApplied(s, "hasty", "no leader has reported its entries as committed")
 	s.Run(s.Between(150*ms, 300*ms))
 	expectApplied(s, "counted", "its entries are from earlier terms: a server whose last entry is from a term in between could still be elected and replace them (Figure 8 of the paper)")
 	c.propose(50)

@@ -80,7 +80,7 @@ func (h *history) expect(from sim.ID, message, want any, reason string) {
 	right, _ := want.(Appended)
 	switch {
 	case answer == nil:
-		h.Fail(h.Now(), "mute", "%s from n%d got no answer.", sim.Show(message), from)
+		h.Fail(h.Now(), "mute", "%s from n%d was not answered.", sim.Show(message), from)
 	case answer != want && (!isAppended || got.Success || right.Success || got.Term < right.Term):
 		if got.Success && h.scene != "history" {
 			h.scene += ", yes"
@@ -113,14 +113,14 @@ func (h *history) readOutputs() {
 
 // confirmed describes the log that n0 must have.
 func (h *history) confirmed() string {
-	return fmt.Sprintf("given what it has confirmed, its log must end with entry %d, of term %d", len(h.has), summary(h.has).Term)
+	return fmt.Sprintf("given what it has confirmed, its log must end with entry %d, from term %d", len(h.has), summary(h.has).Term)
 }
 
 // bring sends a message after which n0's log matches the leader's up to end.
 func (h *history) bring(message any, end int) {
 	before, boots := h.applied, h.boots
 	h.expect(leaderOf(h.term), message, Appended{Term: h.term, Success: true, Index: uint64(end)},
-		fmt.Sprintf("the right answer is yes, up to entry %d: %s", end, h.confirmed()))
+		fmt.Sprintf("it should report success up to entry %d: %s", end, h.confirmed()))
 	if h.promised = h.term; end > play.CommonPrefix(h.log, h.has) {
 		h.has = h.log[:end]
 		if h.boots == boots {
@@ -167,7 +167,7 @@ func (h *history) stale(snapshot bool) {
 	if snapshot {
 		m = InstallSnapshot{h.promised - 1, summary(h.log[:1+h.Rand.IntN(h.committed)])}
 	}
-	h.expect(leaderOf(h.promised-1), m, Appended{Term: h.promised}, fmt.Sprintf("it has said yes in term %d", h.promised))
+	h.expect(leaderOf(h.promised-1), m, Appended{Term: h.promised}, fmt.Sprintf("it has already accepted a request in term %d", h.promised))
 }
 
 // improvise mixes elections, entries, votes and crashes at random, with commits if

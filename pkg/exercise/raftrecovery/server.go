@@ -24,10 +24,10 @@ var repertoire = play.Repertoire{
 	Scenarios: []play.Scenario{
 		{Name: "promise", Points: 20, Play: promise, Expect: "After a crash, a server still remembers what it has told others: its vote, its term, and the entries that it has confirmed."},
 		{Name: "own", Points: 10, Play: own, Expect: "A leader that crashes still has the entries that it has applied, and remembers the term in which it was the leader."},
-		{Name: "power", Points: 15, Play: power, Expect: "When all five servers lose power, again and again, no entry that any of them has applied is lost or changed."},
-		{Name: "compact", Points: 15, Play: compact, Expect: "After a crash, a server applies at most the latest 16 entries again, and its balance is right."},
+		{Name: "power", Points: 15, Play: power, Expect: "When all five servers lose power repeatedly, no entry that any of them has applied is lost or changed."},
+		{Name: "compact", Points: 15, Play: compact, Expect: "After a crash, a server reapplies at most the latest 16 entries, and its balance is correct."},
 		{Name: "install", Points: 15, Play: install, Expect: "A follower installs a snapshot, keeps the matching entries that follow it, and is not rolled back by an old snapshot."},
-		{Name: "lagging", Points: 15, Play: lagging, Expect: "A server that has missed 40 commands catches up when it comes back: the leader keeps sending its snapshot until the server confirms it."},
+		{Name: "lagging", Points: 15, Play: lagging, Expect: "A server that has missed 40 commands catches up when it returns: the leader keeps sending its snapshot until the server confirms it."},
 		{Name: "storm", Points: 10, Play: storm, Expect: "Five servers agree on every balance despite lost messages, partitions and crashes, and make progress once the faults have stopped."},
 	},
 }

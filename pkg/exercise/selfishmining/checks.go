@@ -17,13 +17,13 @@ var checks = []exercise.Check{
 	exercise.Question[Moment, After]{Function: "Next", Input: momentToKeep}.Check(answers, "keep", 15,
 		"The pool keeps its blocks secret. If it has no secret blocks, another miner's block goes into the chain."),
 	exercise.Question[Moment, After]{Function: "Next", Input: momentToAnswer}.Check(answers, "answer", 25,
-		"When another miner finds a block, the pool shows as many of its own as it needs to, and no more."),
+		"When another miner finds a block, the pool publishes only as many of its secret blocks as it needs to."),
 	exercise.Question[Moment, After]{Function: "Next", Input: momentInTie}.Check(answers, "tie", 15,
-		"The next block decides a tie."),
+		"A tie is resolved by the next block that is found."),
 	exercise.Question[Game, float64]{Function: "Share", Input: newGame, Same: within(1e-9)}.Check(answers, "share", 20,
-		"Share is the pool's share of the chain after a whole game."),
+		"Share returns the pool's share of the blocks in the chain at the end of a game."),
 	withAllFollowing(exercise.Question[Crowd, float64]{Function: "Threshold", Inputs: 5, Input: newCrowd, Same: within(.015)}.Check(answers, "threshold", 25,
-		"Threshold is the share of all mining power above which selfish mining pays, within 0.015.")),
+		"Threshold returns the share of the hash rate above which selfish mining is profitable, to within 0.015.")),
 }
 
 // withAllFollowing adds γ = 1 to one run of the check. A small pool gains so little

@@ -24,13 +24,13 @@ var repertoire = play.Repertoire{
 	Runs: 12,
 	Scenarios: []play.Scenario{
 		{Name: "promise", Points: 10, Play: promise, Expect: "An acceptor promises a number that is at least as high as all its earlier promises, and refuses a lower one."},
-		{Name: "accept", Points: 15, Play: accept, Expect: "An acceptor accepts under any number that is not below its promise, raises its promise to that number, and reports in each later Promise what it accepted last."},
+		{Name: "accept", Points: 15, Play: accept, Expect: "An acceptor accepts any proposal whose number is at least as high as its promise, and raises its promise to that number. Each later Promise reports the proposal that it accepted most recently."},
 		{Name: "memory", Points: 15, Play: memory, Expect: "An acceptor that crashes and restarts remembers everything that it has told a proposer."},
 		{Name: "majority", Points: 15, Play: majority, Expect: "A proposer sends Accept when three acceptors have promised its current number, and outputs Chosen when three have accepted it; it does neither any sooner."},
 		{Name: "highest", Points: 15, Play: highest, Expect: "A proposer proposes the value with the highest Before among its promises, and its own value only if no promise reports one."},
 		{Name: "numbers", Points: 10, Play: numbers, Expect: "A proposer's numbers increase, even after a crash, and exceed any number reported in a Refuse; no two proposers share a number."},
-		{Name: "patience", Points: 10, Play: patience, Expect: "A proposer that gets no answers keeps retrying, each time after 100 to 1000 ms, and two proposers that start together do not stay in step."},
-		{Name: "together", Points: 10, Play: together, Expect: "Two proposers that run one after the other learn the same value from five acceptors, even if only one acceptor hears from both and crashes in between; then they stop sending."},
+		{Name: "patience", Points: 10, Play: patience, Expect: "A proposer that gets no answers keeps retrying, each time after 100 to 1000 ms, and two proposers that start together do not keep retrying at the same moments."},
+		{Name: "together", Points: 10, Play: together, Expect: "Two proposers that run one after the other learn the same value from five acceptors, even if the only acceptor that hears from both crashes in between. After that, they stop sending."},
 	},
 }
 
@@ -58,22 +58,22 @@ func accept(s *play.Stage) *play.Problem {
 	v := u + 10 + s.Rand.Uint64N(5)
 	s.Expect(ann, Prepare{t}, Promise{N: t}, "", "it has promised nothing yet")
 	s.Expect(ann, Accept{t, "red"}, Accepted{t}, "", "it has promised exactly that number")
-	s.Expect(ben, Prepare{u}, Promise{u, t, "red"}, "", fmt.Sprintf("it has accepted red under %d", t))
+	s.Expect(ben, Prepare{u}, Promise{u, t, "red"}, "", fmt.Sprintf("it has accepted red with number %d", t))
 	s.Expect(ann, Accept{t + 1, "red"}, Refuse{t + 1, u}, "", fmt.Sprintf("it has promised %d", u))
 	s.Expect(ben, Accept{u, "blue"}, Accepted{u}, "", "it has promised exactly that number")
-	s.Expect(ann, Prepare{u + 3}, Promise{u + 3, u, "blue"}, "stale", fmt.Sprintf("it has accepted blue under %d, after red", u))
+	s.Expect(ann, Prepare{u + 3}, Promise{u + 3, u, "blue"}, "stale", fmt.Sprintf("it has accepted blue with number %d, after red", u))
 	s.Expect(ben, Accept{v, "green"}, Accepted{v}, "", fmt.Sprintf("%d is the highest number that it has promised", u+3))
-	reason := fmt.Sprintf("it has accepted green under %d", v)
+	reason := fmt.Sprintf("it has accepted green with number %d", v)
 	s.Expect(ann, Prepare{v - 2}, Refuse{v - 2, v}, "lapsed", reason)
 	s.Expect(ann, Accept{u + 3, "blue"}, Refuse{u + 3, v}, "lapsed", reason)
 	s.Expect(ben, Prepare{v + 7}, Promise{v + 7, v, "green"}, "stale", reason)
-	s.Expect(ben, Accept{v, "green"}, Refuse{v, v + 7}, "", fmt.Sprintf("it has promised %d since it accepted that", v+7))
+	s.Expect(ben, Accept{v, "green"}, Refuse{v, v + 7}, "", fmt.Sprintf("it has promised %d since it accepted that proposal", v+7))
 	w := v + 9
 	s.Expect(ann, Prepare{w}, Promise{w, v, "green"}, "stale", reason)
 	for range 2 { // the same value under a new number, and the network repeats it
 		s.Expect(ann, Accept{w, "green"}, Accepted{w}, "", "it has promised exactly that number")
 	}
-	s.Expect(ann, Prepare{w}, Promise{w, w, "green"}, "", fmt.Sprintf("it has accepted green again under %d, and promised no higher number", w))
+	s.Expect(ann, Prepare{w}, Promise{w, w, "green"}, "", fmt.Sprintf("it has accepted green again with number %d, and promised no higher number", w))
 	return s.Problem
 }
 
@@ -88,7 +88,7 @@ func memory(s *play.Stage) *play.Problem {
 			promised -= 2 // to accept t is to promise it
 		}
 		s.Expect(ann, Prepare{promised}, Promise{N: promised}, "", "it has promised nothing yet")
-		message, reason = Accept{t, "red"}, reason+" and had been asked to accept red under that number"
+		message, reason = Accept{t, "red"}, reason+" and had been asked to accept red with that number"
 	}
 	if s.Config.Seed%2 == 1 {
 		s.Apply(sim.CrashAfter(0, 0, 1+int(s.Config.Seed/4%3)))
@@ -115,7 +115,7 @@ func crashAgain(s *play.Stage, n uint64) {
 	if s.Problem != nil {
 		return
 	}
-	reason := fmt.Sprintf("before its crash it had accepted red under %d", n)
+	reason := fmt.Sprintf("before its crash it had accepted red with number %d", n)
 	s.Expect(ben, Accept{n, "red"}, Accepted{n}, "", "it has promised exactly that number")
 	s.Reboot(0)
 	s.Expect(ann, Prepare{n + 2}, Promise{n + 2, n, "red"}, "amnesia", reason)

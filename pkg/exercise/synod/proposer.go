@@ -55,7 +55,7 @@ func (a *attempt) expect(want any, kind, reason string) {
 			kind = "asks for " + m.Value
 		}
 	}
-	a.Fail(a.Now(), kind, "Ann says %s, but should say %s: %s.", sim.Show(said), sim.Show(want), reason)
+	a.Fail(a.Now(), kind, "Ann reacts with %s instead of %s: %s.", sim.Show(said), sim.Show(want), reason)
 }
 
 // majority has Ann wait for the third promise, and then for the third Accepted. What
@@ -90,7 +90,7 @@ func majority(s *play.Stage) *play.Problem {
 		a.expect(phase.want, "untrue", fmt.Sprintf("three of five acceptors have answered number %d", a.n))
 		if _, chosen := phase.want.(Chosen); chosen {
 			a.Tell(phase.answer, acceptors[:3]...)
-			a.expect(nil, "copies", "these are copies of answers that she has already counted")
+			a.expect(nil, "copies", "these are duplicates of answers that she has already counted")
 		}
 		a.Tell(phase.fourth, acceptors[3])
 		a.expect(nil, "again", "a fourth answer changes nothing")

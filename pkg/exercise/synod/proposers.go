@@ -156,7 +156,7 @@ func awaitChosen(s *play.Stage, who sim.ID) (value string) {
 		return value != ""
 	})
 	if value == "" {
-		s.Fail(s.Now(), "nobody", "%s was given a value, but has not learnt within 8 seconds which value is chosen.", s.Config.Names[who])
+		s.Fail(s.Now(), "nobody", "%s was given a value, but has not learned within 8 seconds which value is chosen.", s.Config.Names[who])
 	}
 	return value
 }
@@ -182,13 +182,13 @@ func together(s *play.Stage) *play.Problem {
 	}
 	s.Request(ben, Propose{"blue"})
 	if bens := awaitChosen(s, ben); anns != bens {
-		s.Fail(s.Now(), "split", "Ann has learnt that %q is chosen, and Ben that %q is.", anns, bens)
+		s.Fail(s.Now(), "split", "Ann has learned that %q is chosen, and Ben that %q is.", anns, bens)
 	}
 	s.Run(100 * ms)
 	n := len(prepares(s, ann)) + len(prepares(s, ben))
 	s.Run(2 * time.Second)
 	if more := len(prepares(s, ann)) + len(prepares(s, ben)) - n; more > 0 {
-		s.Fail(s.Now(), "restless", "both proposers had learnt which value is chosen, but they made %d more attempts in the next 2 seconds.", more)
+		s.Fail(s.Now(), "restless", "both proposers had learned which value is chosen, but they made %d more attempts in the next 2 seconds.", more)
 	}
 	return s.Problem
 }

@@ -22,10 +22,10 @@ var repertoire = play.Repertoire{
 	},
 	Runs: 12,
 	Scenarios: []play.Scenario{
-		{Name: "everybody", Points: 20, Play: everybody, Expect: "If one process speaks, every process delivers each of its texts exactly once."},
-		{Name: "order", Points: 30, Play: order, Expect: "When all processes speak at once, they all deliver the texts in the same order."},
-		{Name: "quiet", Points: 20, Play: quiet, Expect: "If only one process speaks, its texts are still delivered."},
-		{Name: "overtake", Points: 30, Play: overtake, Expect: "All of this holds when letters overtake each other, too."},
+		{Name: "everybody", Points: 20, Play: everybody, Expect: "If one process broadcasts, every process delivers each of its texts exactly once."},
+		{Name: "order", Points: 30, Play: order, Expect: "When all processes broadcast at the same time, they all deliver the texts in the same order."},
+		{Name: "quiet", Points: 20, Play: quiet, Expect: "A process's texts are delivered even if no other process broadcasts anything."},
+		{Name: "overtake", Points: 30, Play: overtake, Expect: "All of this also holds when the network reorders messages."},
 	},
 }
 
@@ -138,7 +138,7 @@ func findProblem(s *play.Stage, missing string) *play.Problem {
 		text, ok := texts[d.Text]
 		switch {
 		case !ok || out.At < text.At:
-			return play.Wrong(out.At, "invented", "%s output %s, which no process had said.", s.Config.Names[out.Node], sim.Show(out.Value))
+			return play.Wrong(out.At, "invented", "%s output %s, which no process had broadcast.", s.Config.Names[out.Node], sim.Show(out.Value))
 		case slices.Contains(delivered[out.Node], d.Text):
 			return play.Wrong(out.At, "twice", "%s delivered %q twice.", s.Config.Names[out.Node], d.Text)
 		}
@@ -193,7 +193,7 @@ func findMissing(s *play.Stage, delivered [processes][]string, symptom string) *
 		case symptom == "missing" && slices.Equal(without, []string{s.Config.Names[r.To]}):
 			symptom = "own"
 		}
-		return play.Wrong(r.At+speaking, symptom, "%s said %q, but %v never delivered it.", s.Config.Names[r.To], r.Message.(Say).Text, without)
+		return play.Wrong(r.At+speaking, symptom, "%s broadcast %q, but %v never delivered it.", s.Config.Names[r.To], r.Message.(Say).Text, without)
 	}
 	return nil
 }

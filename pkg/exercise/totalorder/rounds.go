@@ -96,7 +96,7 @@ func stream(s *play.Stage, fifo bool) *play.Problem {
 			return findProblem(s, "stuck")
 		}
 	}
-	return play.Wrong(r.At+speaking, "starved", "%s said %q and went on speaking. After %v the speaker has still not delivered it, although a letter takes 100 ms.",
+	return play.Wrong(r.At+speaking, "starved", "%s broadcast %q, followed by more texts. After %v, the sender has still not delivered it, although a message takes only 100 ms.",
 		s.Config.Names[id], r.Message.(Say).Text, s.Now()-r.At)
 }
 

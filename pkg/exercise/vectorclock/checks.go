@@ -29,17 +29,17 @@ var repertoire = play.Repertoire{
 	},
 	Runs: 20,
 	Scenarios: []play.Scenario{
-		{Name: "causes", Points: 30, Play: causes, Expect: "The vector of a cause is before that of its effect."},
+		{Name: "causes", Points: 30, Play: causes, Expect: "If one event happened before another, its vector is before the other's."},
 		{Name: "concurrent", Points: 30, Play: concurrent, Expect: "If two events are concurrent, neither of their vectors is before the other."},
 	},
 }
 
 var checks = slices.Concat(
 	[]exercise.Check{exercise.Question[Pair, string]{Function: "Compare", Inputs: 800, Input: newPair}.Check(answers, "compare", 20,
-		"Compare says correctly whether one vector is before, after, the same as or concurrent with another.")},
+		"Compare correctly reports whether one vector is before, after, the same as or concurrent with another.")},
 	repertoire.Checks(),
 	[]exercise.Check{exercise.Question[[]Copy, []Copy]{Function: "Survivors", Input: newCopies, Same: sameCopies}.Check(answers, "survivors", 20,
-		"A copy is left out if and only if another one has seen all its updates.")},
+		"Survivors discards a copy if, and only if, another copy includes all of its updates.")},
 )
 
 // newVectors makes vectors that are often near to each other, or equal. They share
@@ -158,7 +158,7 @@ func judged(s *play.Stage, format string, symptom func(a, b *exercise.Handled, v
 			return play.Wrong(b.At, "outputs", "%s (%s) produced the output %v instead of one vectorclock.Stamped.", name(b), sim.Show(b.Message), b.Outputs)
 		}
 		if w, ok := b.Message.(Write); ok && !slices.Equal(b.Sent, []sim.ID{w.To}) {
-			return play.Wrong(b.At, "unsent", "%s should have sent one letter, to %s and to no other process; it sent %d messages.", name(b), s.Config.Names[w.To], len(b.Sent))
+			return play.Wrong(b.At, "unsent", "%s should have sent exactly one Letter, addressed to %s. It sent %d messages.", name(b), s.Config.Names[w.To], len(b.Sent))
 		}
 		vectors = append(vectors, stamped.Vector)
 		for j, a := range slices.Backward(events[:i]) {
@@ -169,7 +169,7 @@ func judged(s *play.Stage, format string, symptom func(a, b *exercise.Handled, v
 	}
 	for out, stamped := range play.Outputs[Stamped](s) {
 		if !slices.Contains(vectors, stamped.Vector) {
-			return play.Wrong(out.At, "outputs", "%s output %s, although it had no event.", s.Config.Names[out.Node], sim.Show(stamped))
+			return play.Wrong(out.At, "outputs", "%s output %s, although no event occurred at that process.", s.Config.Names[out.Node], sim.Show(stamped))
 		}
 	}
 	return nil

@@ -56,6 +56,7 @@ var table = []Package{
 	{"pkg/exercise/*", 6, Course, LabAndWeb, "Holds the task, checks and hints of one exercise."},
 	{"pkg/exercise/raftelection", 5, Course, LabAndWeb, "Holds the exercise on Raft's elections, which the other Raft exercises build on."},
 	{"pkg/exercise/raftrecovery", 7, Course, LabAndWeb, "Holds the exercise on Raft's recovery, which builds on the other Raft exercises."},
+	{"pkg/exercise/panel", 7, Course, LabAndWeb, "Holds the buttons and pictures of the clusters at the end of exercises."},
 	{"examples/*", 5, Course, Nowhere, "Is a complete program that the manual shows."},
 	{"examples/commands", 10, Course, Nowhere, "Adds its own experiment, protocol and mutant to the commands."},
 

@@ -19,7 +19,7 @@ import (
 var update = flag.Bool("update", false, "regenerate the minutes in docs/course.md")
 
 var (
-	timedRow = regexp.MustCompile(`(?m)^(\| \[[^\]]+\]\(\.\./([^)]+)\) \|.*\| )(\d+) \|$`)
+	timedRow = regexp.MustCompile(`(?m)^(\| \[[^\]]+\]\(\.\./([^)]+)\) \|.*\| )(\d+)(–\d+)? \|$`)
 	runs     = regexp.MustCompile(`(?m)^(%%|func main\()`)
 	solution = regexp.MustCompile(`(?s)BEGIN SOLUTION[^\n]*\n(.*?)[^\n]*END SOLUTION`)
 )
@@ -78,6 +78,7 @@ func TestEffortCountsTheMainLine(t *testing.T) {
 // than that, so that a small edit to a notebook does not fail this test.
 func TestCourseMinutes(t *testing.T) {
 	const tolerance = 7.5
+	const debugging = 3 // an exercise may take this many times as long as its estimate
 	root := home(t).Root
 	page := filepath.Join(root, "docs", "course.md")
 	text, err := os.ReadFile(page)
@@ -102,7 +103,14 @@ func TestCourseMinutes(t *testing.T) {
 		if listed, _ := strconv.ParseFloat(match[3], 64); !*update && math.Abs(listed-estimate) > tolerance {
 			t.Errorf("docs/course.md gives %s %s minutes, but the estimate is %.0f: go test ./pkg/jupyter/notebooktest -run CourseMinutes -update", match[2], match[3], estimate)
 		}
-		return fmt.Sprintf("%s%.0f |", match[1], 5*math.Round(estimate/5))
+		rounded := 5 * math.Round(estimate/5)
+		if !isExercise {
+			return fmt.Sprintf("%s%.0f |", match[1], rounded)
+		}
+		if least, _ := strconv.Atoi(match[3]); !*update && match[4] != fmt.Sprint("–", debugging*least) {
+			t.Errorf("docs/course.md gives %s %s%s minutes, but the range must end at %d", match[2], match[3], match[4], debugging*least)
+		}
+		return fmt.Sprintf("%s%.0f–%.0f |", match[1], rounded, debugging*rounded)
 	})
 	if checked < len(exercises(t)) {
 		t.Errorf("only %d rows of docs/course.md have minutes: has the format of its tables changed?", checked)

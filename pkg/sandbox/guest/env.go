@@ -57,7 +57,7 @@ func (e *env) act(op Op, method string, weight int) {
 	case weight > MaxMessage:
 		e.end(OpRefused, fmt.Sprintf("handed %d bytes to %s: at most %d are allowed", weight, method, MaxMessage))
 	case e.actions > MaxActions:
-		e.end(OpRefused, fmt.Sprintf("did more than %d things in one event (the last was %s)", MaxActions, method))
+		e.end(OpRefused, fmt.Sprintf("performed more than %d actions in one event (the last was %s)", MaxActions, method))
 	case len(e.out)+weight > MaxBytes-MaxMessage:
 		e.end(OpRefused, fmt.Sprintf("produced more than %d bytes in one event (the last by %s)", MaxBytes-MaxMessage, method))
 	}

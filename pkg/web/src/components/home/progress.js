@@ -11,14 +11,21 @@ export const labelOf = ({ name, title }) => `${numberOf(name)} ${title}`;
 /** @type {(exercise: Exercise) => boolean} */
 export const isDone = ({ best, points }) => best >= points;
 
-/** @type {(exercise: Exercise) => boolean} */
-export const isQuiz = ({ name }) => name.startsWith("00");
+/** @type {(exercise: {name: string}) => boolean} */
+export const isQuiz = ({ name }) => /^00[ab]-/.test(name);
 
 /** @type {(inventory: Inventory) => Exercise[]} Returns the exercises that the student has been given. */
 export const assigned = ({ exercises }) => exercises.filter(({ path }) => path);
 
-/** @type {(inventory: Inventory, exercise: Exercise) => Lesson | undefined} */
-export const lessonOf = ({ notebooks }, { lesson }) => notebooks.find(({ path }) => numberOf(path) === lesson);
+/**
+ * Returns the lesson that an exercise belongs to. Two lessons have the number 00: the quiz
+ * belongs to the tour, which comes first, and the warm-up belongs to "Start here".
+ * @type {(inventory: Inventory, exercise: Exercise) => Lesson | undefined}
+ */
+export const lessonOf = ({ notebooks }, exercise) => {
+  const lessons = notebooks.filter(({ path }) => numberOf(path) === exercise.lesson);
+  return lessons.at(exercise.lesson === "00" && !isQuiz(exercise) ? -1 : 0);
+};
 
 /** @type {(inventory: Inventory) => string} */
 export const summary = (inventory) => {

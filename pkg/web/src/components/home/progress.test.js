@@ -28,3 +28,9 @@ test("the following exercise is neither finished nor missing, and the course wra
 test("the summary leaves out exercises that were not handed out", () => {
   assert.equal(summary(inventory), "Whole course: 1 of 3 exercises finished; 140 of 300 points.");
 });
+
+test("the quiz belongs to the tour, and the warm-up to Start here", () => {
+  const notebooks = [{ path: "notebooks/00-blockchain-tour.ipynb" }, { path: "notebooks/00-start-here.ipynb" }];
+  assert.equal(lessonOf({ notebooks }, exercise("00a-quiz", "00", 0)), notebooks[0]);
+  assert.equal(lessonOf({ notebooks }, exercise("00c-warm-up", "00", 0)), notebooks[1]);
+});

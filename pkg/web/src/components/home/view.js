@@ -9,7 +9,8 @@ import { assigned, following, isDone, isQuiz, labelOf, lessonOf, numberOf, summa
 /** @typedef {(path: string) => void} Open */
 
 const tour = "notebooks/00-blockchain-tour.ipynb",
-  start = "notebooks/00-start-here.ipynb";
+  start = "notebooks/00-start-here.ipynb",
+  warmUp = "00c-warm-up";
 
 /** @type {(text: string, act: () => void) => HTMLElement} */
 const mainButton = (text, act) => button(text, act, { class: "faultline-main-button" });
@@ -52,7 +53,7 @@ const paths = (inventory, open) => {
     [
       "Straight to the exercises",
       "Write the missing part of a protocol, and have it tested against crashes and a faulty network.",
-      next ? `Open exercise ${numberOf(next.name)}` : "",
+      next?.name === warmUp ? "Start the warm-up" : `Open exercise ${numberOf(next?.name ?? "")}`,
       next?.path ?? "",
     ],
   ];
@@ -179,7 +180,8 @@ export const achievement = (inventory, name, open) => {
     next = following(inventory, name);
   if (!finished) return [];
   const afterQuiz = isQuiz(finished) && inventory.notebooks.find(({ path }) => path === start); // its reader has learned no Go yet
-  const lesson = next && (afterQuiz || lessonOf(inventory, next));
+  const afterWarmUp = name === warmUp && inventory.notebooks.find(({ path }) => numberOf(path) === "01"); // that lesson has no exercise
+  const lesson = next && (afterQuiz || afterWarmUp || lessonOf(inventory, next));
   const steps = !next
     ? ["You have finished every exercise."]
     : lesson && lesson !== lessonOf(inventory, finished)

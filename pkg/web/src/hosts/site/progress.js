@@ -1,6 +1,8 @@
 // The rules for hints and for the next exercise. The faultline command has the same rules in
 // pkg/cli, and both are tested with the cases in pkg/cli/testdata/progress.json.
 
+import { isQuiz } from "../../components/home/progress.js";
+
 /** @import { Hints } from "../../host.js" */
 
 /** @typedef {{hints: number, step?: string}} Asked the number of general hints given, and the check whose hint was given last */
@@ -30,12 +32,14 @@ export const nextHints = ({ name, hints, checkHints = {} }, asked, check, again)
 
 /**
  * Returns the name of the unfinished exercise that was edited last, or else of the first
- * unfinished one, or "". An exercise that is as it was handed out has no time of editing.
+ * unfinished one, or "". A quiz that has not been edited comes last.
+ * An exercise that is as it was handed out has no time of editing.
  * @param {{name: string, done: boolean, edited?: number}[]} exercises
  */
 export const nextExercise = (exercises) => {
   const left = exercises.filter(({ done }) => !done);
-  return left.reduce((latest, e) => ((e.edited ?? 0) > (latest.edited ?? 0) ? e : latest), left[0])?.name ?? "";
+  const first = left.find((e) => !isQuiz(e)) ?? left[0];
+  return left.reduce((latest, e) => ((e.edited ?? 0) > (latest.edited ?? 0) ? e : latest), first)?.name ?? "";
 };
 
 /** @type {(share: number, points: number) => number} Rounds down, so that only a complete solution has all points. */

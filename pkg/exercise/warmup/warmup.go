@@ -1,0 +1,56 @@
+// Package warmup is the exercise 00c-warm-up: answer a ping, and retry it with a timer.
+//
+// A Client sends [Ping] to the process [ServerID] until a [Pong] arrives. A Server
+// answers every Ping. [Check] judges both.
+package warmup
+
+import (
+	_ "embed"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/catalog"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// ServerID is the process that runs the Server.
+const ServerID sim.ID = 0
+
+// Timeout is a suitable time to wait for a Pong before retrying.
+const Timeout = 200 * time.Millisecond
+
+// Ping asks the Server for a Pong.
+type Ping struct{ Number int }
+
+// Pong answers the Ping with the same Number.
+type Pong struct{ Number int }
+
+// Idle does nothing. Embed it, and write the methods one by one.
+type Idle = exercise.Idle
+
+func init() { sim.Messages(Ping{}, Pong{}) }
+
+//go:embed mistakes.json
+var mistakes []byte
+
+// Exercise describes the exercise: its roles, checks and hints.
+var Exercise = &exercise.Exercise{
+	Name: catalog.Declare("00c-warm-up", catalog.Entry{
+		Added:   "next",
+		Cluster: catalog.Cluster{Servers: 1, Clients: 1, ClientRole: "Client"},
+	}),
+	Title:      "Warm-up: ping and pong",
+	Package:    "github.com/faultline-go/faultline/pkg/exercise/warmup",
+	Roles:      []string{"Server", "Client"},
+	Checks:     repertoire.Checks(),
+	Mistakes:   exercise.Known(mistakes),
+	Hints:      hints,
+	CheckHints: checkHints,
+}
+
+// Check judges the types of server and client, such as new(Server) and new(Client).
+// It runs the named checks, or all if none is named.
+func Check(server, client sim.Node, names ...string) check.Report {
+	return Exercise.Try(exercise.Submission{Nodes: Exercise.Nodes(server, client)}, exercise.Options{Only: names})
+}
