@@ -76,7 +76,7 @@ func TestNonsense(t *testing.T) {
 		"secret output": {start(func(env sim.Env) { env.Output(secret{"x"}) }), "field word"},
 		"unknown ID":    {start(func(env sim.Env) { env.Send(7, hello{}) }), "which does not exist"},
 		"negative":      {start(func(env sim.Env) { env.SetTimer("x", -1) }), "a timer cannot fire in the past"},
-		"busy":          {node{start: func(env sim.Env) { env.Send(1-env.ID(), hello{}) }, receive: func(env sim.Env, m any) { env.Send(1-env.ID(), m) }}, "does not come to rest"},
+		"busy":          {node{start: func(env sim.Env) { env.Send(1-env.ID(), hello{}) }, receive: func(env sim.Env, m any) { env.Send(1-env.ID(), m) }}, "does not end"},
 		"recovered":     {start(func(env sim.Env) { defer func() { _ = recover() }(); env.Send(1-env.ID(), &hello{}) }), "Not both did."},
 		"own failure":   {start(func(sim.Env) { panic(Failure{Message: "Left with exit code 0.", Hint: "Stay."}) }), "Left with exit code 0."},
 	} {

@@ -13,6 +13,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/failover"
 	"github.com/faultline-go/faultline/pkg/exercise/lightclient"
 	"github.com/faultline-go/faultline/pkg/exercise/longestchain"
+	"github.com/faultline-go/faultline/pkg/exercise/synod"
 	"github.com/faultline-go/faultline/pkg/nb"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -32,6 +33,14 @@ func Orders() (buttons []nb.Request) {
 		}
 	}
 	return buttons
+}
+
+// Proposals returns the buttons of 09a, in which process 5 proposes red and process 6 proposes blue.
+func Proposals() []nb.Request {
+	return []nb.Request{
+		{Label: "Propose red", To: sim.Group{5}, Message: synod.Propose{Value: "red"}},
+		{Label: "Propose blue", To: sim.Group{6}, Message: synod.Propose{Value: "blue"}},
+	}
 }
 
 // MinersTree draws the blocks that the miners of 13a have output.
