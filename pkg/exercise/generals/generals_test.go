@@ -46,10 +46,10 @@ func TestNothingEarnsNothing(t *testing.T) {
 
 func TestMisuseIsNamed(t *testing.T) {
 	for want, misuse := range map[string]func(){
-		`no check "los"`:      func() { Check(new(idle), nil, "los") },
+		`no check "los"`:        func() { Check(new(idle), nil, "los") },
 		"cannot run with key 6": func() { Run(new(idle), 6, "A", 1) },
-		`messengers of "C"`:   func() { Run(new(idle), 1, "C") },
-		"in rounds [6]":       func() { Run(new(idle), 1, "both", 6) },
+		`messengers of "C"`:     func() { Run(new(idle), 1, "C") },
+		"in rounds [6]":         func() { Run(new(idle), 1, "both", 6) },
 	} {
 		func() {
 			defer func() {
