@@ -30,7 +30,7 @@ func TestNativeFunctions(t *testing.T) {
 	}{
 		"right":   {CodeOf("Halve", func(x float64) float64 { return x / 2 }), "It held in 2 runs."},
 		"wrong":   {CodeOf("Halve", func(x float64) float64 { return x }), "It did not. Seed 1"},
-		"stub":    {CodeOf("Halve", func(float64) float64 { panic(NotImplemented) }), "Halve is not written yet."},
+		"stub":    {CodeOf("Halve", func(float64) float64 { panic(NotImplemented) }), "Halve is not implemented yet."},
 		"panic":   {CodeOf("Halve", func(float64) float64 { panic("oops") }), "Halve panicked in Halve: oops."},
 		"NaN":     {CodeOf("Halve", func(float64) float64 { return math.NaN() }), "cannot be written as JSON"},
 		"nil":     {CodeOf[float64, float64]("Halve", nil), "The function Halve is nil."},
@@ -77,7 +77,7 @@ func TestExplain(t *testing.T) {
 	}
 	for message, want := range map[string]string{
 		"Client panicked in Receive, in settle: runtime error: index out of range [0] with length 0.": "a late or duplicated message",
-		"Node 1 (Client) panicked: assignment to entry in nil map.":                                   "Do that in Start",
+		"Node 1 (Client) panicked: assignment to entry in nil map.":                                   "Create it in Start",
 		"Client panicked in Start: not implemented.":                                                  "",
 		"The index out of range was chosen.":                                                          "",
 	} {
