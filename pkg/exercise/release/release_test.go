@@ -14,6 +14,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise/exactlyonce"
+	"github.com/faultline-go/faultline/pkg/internal/live"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -159,7 +160,7 @@ func TestStudents(t *testing.T) {
 			return err
 		}
 		data, _ := os.ReadFile(path)
-		if n, err := notebook.Parse(data); strings.HasSuffix(path, NotebookFile) && (err != nil || slices.ContainsFunc(n.Cells, func(c *notebook.Cell) bool { return len(c.Outputs) > 0 })) {
+		if n, err := notebook.Parse(data); strings.HasSuffix(path, NotebookFile) && (err != nil || slices.ContainsFunc(n.Cells, givesAway)) {
 			t.Errorf("%s has outputs, which answer what students are to predict (%v)", path, err)
 		}
 		if strings.Contains(string(data), `env.SetTimer("retry", 200*time.Millisecond)`+"\n") || strings.HasSuffix(path, "_test.go") {
@@ -203,5 +204,35 @@ func TestStudentsInterrupted(t *testing.T) {
 	}
 	if left, _ := os.ReadDir(parent); len(left) > 0 {
 		t.Errorf("left behind: %v", left)
+	}
+}
+
+// givesAway reports whether a cell has outputs other than a scene and its controls.
+func givesAway(c *notebook.Cell) bool {
+	return slices.ContainsFunc(c.Outputs, func(o *notebook.Output) bool {
+		return o.Data[live.SceneMIME] == nil && o.Data[live.ControlMIME] == nil
+	})
+}
+
+func TestStudentsGetTheScenesWithoutTheAuthorsBets(t *testing.T) {
+	shown := func(mime string) *notebook.Output {
+		return &notebook.Output{Type: notebook.DisplayData, Data: map[string]any{mime: "{}"}}
+	}
+	n := &notebook.Notebook{Cells: []*notebook.Cell{
+		{ID: "scene", Type: notebook.Code, Metadata: map[string]any{"faultline_scenes": "a bet"}, Outputs: []*notebook.Output{shown(live.ControlMIME), shown(live.SceneMIME), shown("text/plain")}},
+		{ID: "chart", Type: notebook.Code, Outputs: []*notebook.Output{shown(live.ControlMIME), shown("image/svg+xml")}},
+	}}
+	data, err := n.Bytes()
+	if err == nil {
+		data, err = Unanswered(data)
+	}
+	if err == nil {
+		n, err = notebook.Parse(data)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	if scene := n.Cells[0]; len(scene.Outputs) != 2 || givesAway(scene) || len(scene.Metadata) > 0 || len(n.Cells[1].Outputs) > 0 {
+		t.Errorf("students get %s", data)
 	}
 }

@@ -8,9 +8,11 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/live"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -149,13 +151,21 @@ func copyTree(ctx context.Context, root, dir, name string) error {
 }
 
 // Unanswered is a notebook as its readers get it: without outputs, since these
-// answer what the text asks them to predict.
+// answer what the text asks them to predict. A scene and its controls stay, because
+// a scene hides its outcome until the reader has bet. The author's own bets are removed.
 func Unanswered(data []byte) ([]byte, error) {
 	n, err := notebook.Parse(data)
 	if err != nil {
 		return nil, err
 	}
-	n.ClearOutputs()
+	for _, cell := range n.CodeCells() {
+		hasScene := slices.ContainsFunc(cell.Outputs, func(o *notebook.Output) bool { return o.Data[live.SceneMIME] != nil })
+		cell.Outputs = slices.DeleteFunc(cell.Outputs, func(o *notebook.Output) bool {
+			return !hasScene || o.Data[live.SceneMIME] == nil && o.Data[live.ControlMIME] == nil
+		})
+		cell.ExecutionCount = 0
+		delete(cell.Metadata, "faultline_scenes")
+	}
 	return n.Bytes()
 }
 
