@@ -225,7 +225,9 @@ export class Scene {
     if (!ended) this.#badge.replaceChildren();
     this.#judged ||= ended;
     set(this.element, { "data-cheering": this.#badge.hasChildNodes() });
-    const sign = this.play && ended ? (outcome.good ? "✓ " : "✗ ") : "",
+    // A reader who was asked to do harm, and did, has not failed.
+    const mark = outcome.goals?.some(({ reached }) => reached) ? "★ " : outcome.good ? "✓ " : "✗ ";
+    const sign = this.play && ended ? mark : "",
       caption = ended
         ? outcome.text
         : this.#chart

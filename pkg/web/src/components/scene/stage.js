@@ -110,15 +110,20 @@ export class Stage {
         element.style.width = hasSize ? `${clamp(w ?? 0, 0, 100)}%` : "";
         element.style.height = hasSize ? `${clamp(h ?? 0, 0, 100)}%` : "";
         element.style.setProperty("--index", String(id));
+        if (id === 0) this.#floor.style.setProperty("--origin", element.style.left);
         set(element, {
           "data-actor": actor.name,
           "data-kind": actor.kind,
           "data-colour": colour,
           "data-mood": actor.mood,
           "data-small": actor.small,
+          "data-short": actor.says?.length === 1,
           "data-crashed": crashed,
         });
-        refill(element, [look, colour, crashed], () => this.#partsOf(actor, palette, colour, crashed));
+        // All lanes start again together, so that their counts can be compared.
+        refill(element, [look, colour, crashed, look.period && cast.map(({ period }) => period)], () =>
+          this.#partsOf(actor, palette, colour, crashed),
+        );
         const slider = track && this.#touch.slider(actor.control);
         if (!slider) return offer(element, this.#touch.actor(id, actor));
         offerTrack(element, track, slider, (at) => {
@@ -147,6 +152,11 @@ export class Stage {
   #partsOf(actor, palette, colour, crashed) {
     const { name = "", says, kind, votes = 0, needs = 0 } = actor;
     const dots = Array.from({ length: clamp(needs, 0, 9) }, (_, i) => html("i", { "data-filled": i < votes }));
+    if (kind === "area" && actor.period) {
+      const lane = html("span", { class: "fs-lane" }, html("span", {}, name), html("span", {}, html("i")), html("b"));
+      lane.style.setProperty("--period", `${Math.max(Number(actor.period), 0.001)}s`);
+      return [lane];
+    }
     if (kind === "area")
       return [html("span", { class: "fs-area-name" }, name), html("span", { class: "fs-area-text" }, says ?? "")];
     if (kind === "sign")

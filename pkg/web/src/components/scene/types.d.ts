@@ -16,6 +16,7 @@ export type Actor = {
   says?: string;
   mood?: string;
   coins?: number;
+  period?: number;
   hand?: number;
   votes?: number;
   needs?: number;
