@@ -107,11 +107,14 @@ func TestSlipsOfTheHand(t *testing.T) {
 	book := program.Book{Packages: packages(t)}
 	book.Run(program.Run{ID: "a", Number: 1, Source: "func visit() int { return 1 }\n\ntype Clerk struct{ stamped int }\n"})
 	for source, want := range map[string]string{
-		"%%\nfmt.Println(vist())":              "did you mean `visit`?",
-		"%%\nfmt.Prntln(visit())":              "did you mean `Println`?",
-		"%%\nvar c Clerk\nc.stmaped = 1":       "did you mean `stamped`?",
-		"%%\namount := 3\nfmt.Println(amuont)": "did you mean `amount`?",
-		"%%\nfmt.Println(Voter{})":             "if another cell declares `Voter`, run that cell first",
+		"%%\nfmt.Println(vist())":                          "did you mean `visit`?",
+		"%%\nfmt.Println(strings.ToLower(ToUpper(\"a\")))": "did you mean `strings.ToUpper`?",
+		"%%\nfmt.Println(ping.Number)":                     "if another cell declares `ping`, run that cell first",
+		"%%\nfmt.Println(receiver)":                        "if another cell declares `receiver`, run that cell first",
+		"%%\nfmt.Prntln(visit())":                          "did you mean `Println`?",
+		"%%\nvar c Clerk\nc.stmaped = 1":                   "did you mean `stamped`?",
+		"%%\namount := 3\nfmt.Println(amuont)":             "did you mean `amount`?",
+		"%%\nfmt.Println(Voter{})":                         "if another cell declares `Voter`, run that cell first",
 	} {
 		problems := book.Run(program.Run{ID: "b", Number: 2, Source: source}).Problems
 		if len(problems) == 0 || problems[0].Cure != want {

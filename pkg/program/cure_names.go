@@ -204,7 +204,7 @@ func (c *complaint) dynamic() string {
 		if t := submatch(`type (\w+) struct ?\{[^}]*\b`+m[2]+`\b`, strings.Join(c.lines, "\n")); t != nil {
 			return fmt.Sprintf("state its type first: `%s.(%s).%s`", m[1], t[1], m[2])
 		}
-		return fmt.Sprintf("state its type first, as in `%s.(Number).%[2]s` for a type `Number`", m[1], m[2])
+		return fmt.Sprintf("state its type first, as in `%s.(T).%[2]s`, where `T` is the name of that type", m[1], m[2])
 	}
 	if m := submatch(`^(\S+) \(type\) is not an expression`, c.message); m != nil {
 		if v := submatch(`([\w.]+) [!=]= `+regexp.QuoteMeta(m[1])+`\b`, c.line); v != nil {

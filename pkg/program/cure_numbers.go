@@ -37,6 +37,8 @@ func convert(x, from, to string) (why, code string) {
 		return "convert it to milliseconds", to + "(" + operand + ".Milliseconds())"
 	case isFloat(from) && numberType.MatchString(to) && !isFloat(to):
 		return "this drops the fraction", to + "(" + x + ")"
+	case whole && isFloat(to) && strings.Contains(x, "/"):
+		return "convert before you divide, or the fraction is dropped", convertOperands(x, to)
 	case numberType.MatchString(from) && numberType.MatchString(to):
 		return "convert it", to + "(" + x + ")"
 	case to == "string" && (from == "byte" || from == "rune"):
@@ -45,6 +47,21 @@ func convert(x, from, to string) (why, code string) {
 		return "turn it into a string", "fmt.Sprint(" + x + ")"
 	}
 	return "", ""
+}
+
+// convertOperands converts each operand of a calculation to a type, instead of its result.
+func convertOperands(x, to string) string {
+	e, _ := parser.ParseExpr(x)
+	switch e.(type) {
+	case *ast.BasicLit:
+		return x
+	case *ast.ParenExpr:
+		return "(" + convertOperands(x[1:len(x)-1], to) + ")"
+	}
+	if left, op, right := operands(x); op != "" && strings.Contains("+-*/", op) {
+		return convertOperands(left, to) + " " + op + " " + convertOperands(right, to)
+	}
+	return to + "(" + x + ")"
 }
 
 // misfit is about a value of the wrong type.
@@ -158,6 +175,9 @@ func (c *complaint) mismatch() string {
 	x, op, y := operands(m[1])
 	if op == "" {
 		return ""
+	}
+	if made := c.madeOf(x); made != "" && isFloat(m[3]) && strings.HasSuffix(op, "=") && strings.Contains("+-*/", op[:1]) {
+		return fmt.Sprintf("write `%s.0` instead of `%[1]s` where you declare `%s`, so that it can hold a fraction", made, x)
 	}
 	return combine(x, m[2], op, y, m[3])
 }

@@ -27,7 +27,17 @@ fmt.Println(n * x)`,
 n, x := 3, 0.5
 n += x`,
 		`invalid operation: n += x (mismatched types int and float64)`,
+		"write `3.0` instead of `3` where you declare `n`, so that it can hold a fraction"},
+	{`func f(n int, x float64) {
+	n += x
+}`,
+		`invalid operation: n += x (mismatched types int and float64)`,
 		"this drops the fraction: `n += int(x)`"},
+	{`func f(got, lost int) float64 {
+	return got / (got + lost) * 100
+}`,
+		`cannot use got / (got + lost) * 100 (value of type int) as float64 value in return statement`,
+		"convert before you divide, or the fraction is dropped: `float64(got) / (float64(got) + float64(lost)) * 100`"},
 	{`%%
 n := 3
 fmt.Println(n * 0.5)`,

@@ -69,7 +69,7 @@ func f(message any) int {
 	return message.Count
 }`,
 		`message.Count undefined (type any has no field or method Count)`,
-		"state its type first, as in `message.(Number).Count` for a type `Number`"},
+		"state its type first, as in `message.(T).Count`, where `T` is the name of that type"},
 	{`func f(message any) int {
 	return message
 }`,

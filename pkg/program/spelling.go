@@ -1,7 +1,10 @@
 package program
 
 import (
+	"go/token"
+	"go/types"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/spelling"
@@ -21,15 +24,47 @@ func (b *Book) misspelt(r Run, p Problem) string {
 	if at > len(r.Source) || !strings.HasPrefix(r.Source[at:], name) {
 		return ""
 	}
+	// fitsAfter reports whether the selector is known if the name is replaced by "owner.selector".
+	fitsAfter := func(owner, selector string) bool {
+		from := at + len(owner) + 1
+		rest := strings.TrimPrefix(r.Source[at+len(name):], "."+selector)
+		return slices.Contains(b.fitting(r.ID, r.Source[:at]+owner+"."+selector+rest, from, from+len(selector)), selector)
+	}
+	if p.Message == "undefined: "+name && token.IsExported(name) {
+		for _, owner := range b.qualifiers(r.Source) {
+			if fitsAfter(owner, name) {
+				return owner + "." + name
+			}
+		}
+	}
+	selector := submatch(`^\.([A-Z]\w*)`, r.Source[at+len(name):])
 	best, least := "", 2*(2+len(name)/6)
 	for _, known := range b.fitting(r.ID, r.Source, at, at+len(name)) {
 		slips := 2 * spelling.Distance(name, known)
 		if known[0] != name[0] { // seldom mistyped
 			slips++
 		}
-		if len(name) > 2 && slips < least {
+		if slips > 2 && types.Universe.Lookup(known) != nil { // "receiver" is no slip for "recover"
+			continue
+		}
+		if len(name) > 2 && slips < least && (selector == nil || fitsAfter(known, selector[1])) {
 			best, least = known, slips
 		}
 	}
 	return best
+}
+
+var qualified = regexp.MustCompile(`\b([a-z]\w*)\.[A-Z]`)
+
+// qualifiers returns the first few names that the cells use as packages, beginning with those of a source.
+func (b *Book) qualifiers(source string) (names []string) {
+	for _, p := range b.pages {
+		source += "\n" + p.source
+	}
+	for _, m := range qualified.FindAllStringSubmatch(source, -1) {
+		if len(names) < 6 && !slices.Contains(names, m[1]) {
+			names = append(names, m[1])
+		}
+	}
+	return names
 }

@@ -14,6 +14,13 @@ export class Labels {
   /** @type {Map<string, number>} The side that each labelled message has used, which it keeps while it can. */
   sides = new Map();
 
+  #select;
+
+  /** @param {(key: string) => void} select is told which message's label the reader has pressed */
+  constructor(select) {
+    this.#select = select;
+  }
+
   /** @param {Run} run @param {Spot[]} spots @param {number} least the smallest font size */
   draw(run, spots, least) {
     const size = Math.max(run.processes.length <= 2 ? 14 : 12.5, least);
@@ -66,7 +73,11 @@ export class Labels {
       this.element,
       labels,
       ({ key, text }) => `${key} ${text}`,
-      ({ text, colour }) => svg("text", { "data-colour": colour, y: 4 }, text),
+      ({ key, text, colour }) => {
+        const label = svg("text", { "data-colour": colour, y: 4 }, text);
+        label.addEventListener("pointerdown", () => this.#select(key));
+        return label;
+      },
       (element, { x, y }) => set(element, { transform: `translate(${x.toFixed(1)} ${y.toFixed(1)})` }),
     );
   }

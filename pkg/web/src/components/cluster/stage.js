@@ -59,7 +59,7 @@ export class Stage {
   processes = svg("g");
   messages = svg("g", { "aria-hidden": "true" });
   swarm = new Swarm();
-  labels = new Labels();
+  labels = new Labels((message) => this.player.select({ message }));
   bubbles = svg("g", { "aria-hidden": "true", class: "fc-bubbles" });
   element = svg(
     "svg",
