@@ -225,6 +225,34 @@ func TestEveryBetOfTheTourOnAPhone(t *testing.T) {
 	v.checkWidth()
 }
 
+// A machine's many steps play in seconds, and the keyboard moves what the mouse can drag.
+func TestPaceAndKeysOfAScene(t *testing.T) {
+	v := newVisitor(t, ours)
+	v.Visit(v.address + tourPage)
+	p := v.sceneIn(area(v.cell("proof-of-work").index))
+	p.bet(true)
+	p.finish()
+	p.move("the hash must begin with=00")
+	p.Click(p.button("↻ Play again"))
+	// No frame advances the run by more than a tenth of a second, however slow the machine is.
+	p.Do(fmt.Sprintf(`(window.played = 0, requestAnimationFrame(function count(now, before = now) {
+		played += Math.min(now - before, 100);
+		if (%s.scene.play.player.playing) requestAnimationFrame(next => count(next, now));
+	}))`, p.scene))
+	p.Until(patience, "see the end", p.scene+`.dataset.phase === "ended"`)
+	if played := webtest.Value[float64](p.Browser, "played"); played > 20_000 {
+		t.Errorf("the run plays for %.0f ms", played)
+	}
+
+	p = v.sceneIn(area(v.cell("finality").index))
+	p.bet(true)
+	p.finish()
+	p.Do(p.scene + `.querySelector("[role=slider]").focus()`)
+	p.Press("ArrowRight")
+	p.finish()
+	p.want("after the arrow key, the first goal is reached", `.querySelector(".fs-goals li").matches("[data-reached]")`, "true")
+}
+
 // Details opens the cluster viewer on the run with the reader's moves, and a failed download can be tried again.
 func TestASceneAndItsDetails(t *testing.T) {
 	v := newVisitor(t, ours)

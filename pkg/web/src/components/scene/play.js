@@ -15,6 +15,8 @@ import { Story } from "./story.js";
 
 const unitsPerSecond = 0.6; // a typical message takes one unit
 const secondsPerChange = 0.6; // of the stage
+const manyChanges = 8;
+const secondsPerStep = 0.2; // of a machine
 const longestRun = 12; // seconds, apart from the pauses for captions
 const reading = { least: 0.8, perWord: 0.17 }; // seconds for a caption
 const aiming = 0.15; // the speed while the pointer is on a message that can be caught
@@ -153,8 +155,11 @@ export class Play {
     if (this.#scene.data.catch && this.element.querySelector(".fs-message:hover")) seconds *= aiming;
     const next = story.captions[story.captionAt(player.x) + 1]?.x ?? length,
       rest = length - this.#from,
-      duration = Math.max(rest / unitsPerSecond, story.changesAfter(this.#from) * secondsPerChange),
-      x = player.x + (seconds * Math.min(rest, 60)) / clamp(duration, 0.1, longestRun);
+      changes = story.changesAfter(this.#from),
+      // Messages must stay slow enough to follow. A long run without any is a machine at work.
+      isMachine = player.run.flights.length === 0 && changes > manyChanges,
+      duration = isMachine ? changes * secondsPerStep : Math.max(rest / unitsPerSecond, changes * secondsPerChange),
+      x = player.x + (seconds * (isMachine ? rest : Math.min(rest, 60))) / clamp(duration, 0.1, longestRun);
     this.#shownFor += seconds;
     if (x < next) return player.seek(x);
     const needed = reading.least + reading.perWord * this.caption.split(" ").length;

@@ -236,7 +236,7 @@ export class Scene {
             ? this.play?.caption
             : this.data.title;
     this.#paint(this.#caption, sign + (caption ?? ""), !sign);
-    set(this.#caption, { "data-good": sign && String(outcome.good) });
+    set(this.#caption, { "data-good": sign && (mark === "★ " && !outcome.good ? "goal" : String(outcome.good)) });
     this.#paint(this.#question, this.data.question, true);
     this.#paint(this.#why, this.#judged ? (outcome.why ?? "") : "", true);
     set(this.#explanation, { "data-waiting": !ended });

@@ -91,6 +91,7 @@ export class Stage {
     const held = this.#held;
     this.#cast = cast = cast.map((actor, id) => (id === held?.id ? { ...actor, x: held.x } : actor));
     this.#drawTracks();
+    this.#floor.style.setProperty("--actors", String(cast.length));
     list(
       this.#actors,
       [...cast.keys()],
