@@ -18,6 +18,9 @@ const (
 	SceneMIME   = "application/vnd.faultline.scene+json"
 )
 
+// EChartsMIME is the media type of a go-echarts chart.
+const EChartsMIME = "application/vnd.faultline.echarts+json"
+
 // MIMEs lists them.
 func MIMEs() []string { return []string{ControlMIME, ClusterMIME, SceneMIME} }
 

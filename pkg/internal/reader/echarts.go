@@ -6,14 +6,12 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/internal/frontend"
+	"github.com/faultline-go/faultline/pkg/internal/live"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
-// echartsMIME marks an output of pkg/nb/echarts.
-const echartsMIME = "application/vnd.faultline.echarts+json"
-
-func isECharts(o *notebook.Output) bool { return o.Data[echartsMIME] != nil }
+func isECharts(o *notebook.Output) bool { return o.Data[live.EChartsMIME] != nil }
 
 func (l *lesson) hasECharts() bool {
 	return slices.ContainsFunc(l.notebook.Cells, func(c *notebook.Cell) bool { return slices.ContainsFunc(c.Outputs, isECharts) })

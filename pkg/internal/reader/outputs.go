@@ -26,7 +26,7 @@ func renderOutputs(cell *notebook.Cell, echartsFolder string) string {
 		attributes, content := renderOutput(o)
 		if isECharts(o) && echartsFolder != "" {
 			attributes += fmt.Sprintf(` data-echarts="%s" data-library="%s" data-description="%s"`,
-				html.EscapeString(o.String(echartsMIME)), echartsFolder, html.EscapeString(o.String("text/plain")))
+				html.EscapeString(o.String(live.EChartsMIME)), echartsFolder, html.EscapeString(o.String("text/plain")))
 		}
 		fmt.Fprintf(&b, `<div class="faultline-output"%s>%s</div>`, attributes, content)
 	}

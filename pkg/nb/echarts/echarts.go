@@ -21,12 +21,13 @@ import (
 	"github.com/janpfeifer/gonb/gonbui/protocol"
 
 	"github.com/faultline-go/faultline/pkg/chart"
+	"github.com/faultline-go/faultline/pkg/internal/live"
 	"github.com/faultline-go/faultline/pkg/nb"
 )
 
 // mimeType marks an output for pkg/web/src/components/echarts. Its content is a
 // document in JSON.
-const mimeType protocol.MIMEType = "application/vnd.faultline.echarts+json"
+const mimeType protocol.MIMEType = live.EChartsMIME
 
 // document is the content of one output. Notebooks store it, so its fields must
 // keep their meaning.
