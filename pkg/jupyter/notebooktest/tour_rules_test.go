@@ -2,8 +2,6 @@ package notebooktest
 
 import (
 	"encoding/json"
-	"os/exec"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -17,7 +15,7 @@ var otherRules = map[string][2]string{
 	"fork-2013":         {`if v.old && slices.Contains(m, "large")`, `if false`},
 	"double-spend":      {`if b.owner != "" {`, `if b.owner == "Bob" {`},
 	"hash-links":        {`if link != hash {`, `if false {`},
-	"proof-of-work":     {`strings.HasPrefix(hash, d.zeros)`, `hash != ""`},
+	"proof-of-work":     {`!strings.HasPrefix(hash, d.zeros)`, `hash == ""`},
 	"mining":            {`if env.Now() <= 70*time.Minute {`, `if env.Now() <= 70*time.Minute && env.ID() == 0 {`},
 	"silence":           {`a.heard[from] = !a.over`, `a.heard[from] = true`},
 	"network":           {`m.got = append(m.got, word.(string))`, `m.got = slices.Sorted(slices.Values(append(m.got, word.(string))))`},
@@ -58,23 +56,13 @@ func rightAnswer(t *testing.T, scene string) string {
 
 // No scene is scripted: with another rule, another answer wins its bet.
 func TestOtherRulesGiveOtherAnswers(t *testing.T) {
-	tools := packages(t)
 	for _, cell := range sample.Of(t, tour(t).CodeCells()) {
 		t.Run(cell.ID, func(t *testing.T) {
-			rule, dir := otherRules[cell.ID], t.TempDir()
-			if strings.Count(cell.Source, rule[0]) != 1 {
-				t.Fatalf("the cell does not contain %q exactly once", rule[0])
-			}
-			cmd := exec.CommandContext(t.Context(), filepath.Join(dir, "cell"))
-			source := programs(t, tools, []string{strings.Replace(cell.Source, rule[0], rule[1], 1)})[0]
-			if _, err := tools.Build(t.Context(), dir, []byte(source), cmd.Path); err != nil {
-				t.Fatal(err)
-			}
-			cmd.Env = []string{live.Variable + `={"marker": "@"}`}
-			out, err := cmd.CombinedOutput()
+			rule := otherRules[cell.ID]
+			out := runEdited(t, "00-blockchain-tour", []string{cell.ID}, rule[:])
 			var shown map[string]string
-			if _, last, _ := strings.Cut(string(out), `@D{"`+live.SceneMIME); err != nil || json.Unmarshal([]byte(`{"`+live.SceneMIME+last), &shown) != nil {
-				t.Fatalf("the cell shows no scene (%v): %.500s", err, out)
+			if _, last, _ := strings.Cut(out, `@D{"`+live.SceneMIME); json.Unmarshal([]byte(`{"`+live.SceneMIME+last), &shown) != nil {
+				t.Fatalf("the cell shows no scene: %.500s", out)
 			}
 			if answer := rightAnswer(t, shown[live.SceneMIME]); answer == rightAnswer(t, sceneOf(cell)) {
 				t.Errorf("with %q, the answer is still %q", rule[1], answer)
