@@ -247,7 +247,7 @@ func TestPaceAndKeysOfAScene(t *testing.T) {
 	p = v.sceneIn(area(v.cell("finality").index))
 	p.bet(true)
 	p.finish()
-	p.Do(p.scene + `.querySelector("[role=slider]").focus()`)
+	p.TabTo(p.scene + `.querySelector("[role=slider]")`)
 	p.Press("ArrowRight")
 	p.finish()
 	p.want("after the arrow key, the first goal is reached", `.querySelector(".fs-goals li").matches("[data-reached]")`, "true")

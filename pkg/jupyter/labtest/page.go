@@ -139,10 +139,10 @@ func (c Cell) hasPicture() bool {
 
 func (p *Page) picturesOf(cell int) []Picture {
 	p.lab.t.Helper()
-	find := fmt.Sprintf(`const cell = panel.content.widgets[%d]; const found = [...cell.node.querySelectorAll(".jp-OutputArea-output img, .faultline-chart, .faultline-cluster")].filter(e => !e.parentElement.closest(".faultline-chart, .faultline-cluster"))`, cell)
+	find := fmt.Sprintf(`const cell = panel.content.widgets[%d]; const found = [...cell.node.querySelectorAll(".jp-OutputArea-output img, .faultline-chart, .faultline-cluster, .faultline-echarts iframe")].filter(e => !e.parentElement.closest(".faultline-chart, .faultline-cluster"))`, cell)
 	within(p.lab, 10*time.Second, "scroll", chromedp.Evaluate[bool](script(fmt.Sprintf(`(panel.content.scrollToItem(%d, "start"), true)`, cell))))
 	p.lab.until(15*time.Second, fmt.Sprintf("see the pictures of cell %d", cell+1),
-		script(`(() => {`+find+`; return found.length > 0 && found.every(i => i.complete ?? i.querySelector("svg, img"))})()`))
+		script(`(() => {`+find+`; return found.length > 0 && found.every(i => i.complete ?? i.dataset.drawn ?? i.querySelector("svg, img"))})()`))
 	sizes := within(p.lab, 10*time.Second, "measure", chromedp.Evaluate[[][2]int](
 		script(`(() => {`+find+`; return found.map(i => [i.naturalWidth ?? i.clientWidth, i.naturalHeight ?? i.clientHeight])})()`)))
 	var pictures []Picture
