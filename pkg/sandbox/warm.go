@@ -70,7 +70,9 @@ func (w *Workshop) Sources(packages ...string) string {
 	sum := sha256.New()
 	fmt.Fprintln(sum, w.goCmd, packages, Imports)
 	note := func(path string, e fs.DirEntry, err error) error {
-		if err != nil || e.IsDir() {
+		if err == nil && e.Name() == "node_modules" {
+			return fs.SkipDir
+		} else if err != nil || e.IsDir() {
 			return nil // what is missing shows in the sum
 		}
 		if info, err := e.Info(); err == nil && !strings.HasSuffix(path, "_test.go") {

@@ -93,7 +93,7 @@ func (t *Toolchain) now() string {
 	visit := func(path string, d fs.DirEntry, err error) error {
 		switch {
 		case err != nil || strings.HasSuffix(path, "_test.go"):
-		case d.IsDir() && (d.Name() == "testdata" || strings.HasPrefix(d.Name(), ".")):
+		case d.IsDir() && (d.Name() == "testdata" || d.Name() == "node_modules" || strings.HasPrefix(d.Name(), ".")):
 			return fs.SkipDir
 		case strings.HasSuffix(path, ".go"):
 			info, err := d.Info()
