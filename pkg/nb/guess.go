@@ -26,9 +26,8 @@ type GuessOptions struct {
 	// Text states the result, and Why explains it. Both are shown after the guess.
 	Text, Why string
 	Goals     []Goal
-	// Cast and Chains illustrate the result above the chart. Before the guess, only the actors that have names are shown, without their state.
-	Cast   []Actor
-	Chains []Chain
+	// Cast illustrates the result. The reader turns to it after seeing the chart.
+	Cast []Actor
 }
 
 // Guess shows a chart on which the reader places a guess before seeing the first series. A guess
@@ -58,7 +57,6 @@ type guessChart struct {
 	At      float64     `json:"at"`
 	Truth   tick        `json:"truth"`
 	Cast    []Actor     `json:"cast,omitempty"`
-	Chains  []Chain     `json:"chains,omitempty"`
 	Outcome Outcome     `json:"outcome"`
 }
 
@@ -112,7 +110,7 @@ func (o GuessOptions) chart(series []chart.Series) (*guessChart, error) {
 	truth := o.tickAt(series[0].Y[slices.Index(series[0].X, o.At)])
 	c := &guessChart{XLabel: o.X.Label, YLabel: o.Y.Label, At: across(o.At), Truth: truth, YTicks: o.yTicks(), Stops: o.stops(),
 		Outcome: Outcome{Answer: truth.Text, Text: o.Text, Why: o.Why, Goals: o.Goals}}
-	c.Cast, c.Chains = cast, copyOf(o.Chains)
+	c.Cast = cast
 	for _, mark := range o.X.Marks {
 		c.Marks = append(c.Marks, tick{across(mark.At), mark.Label})
 	}

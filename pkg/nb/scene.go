@@ -13,18 +13,22 @@ import (
 
 	"github.com/janpfeifer/gonb/gonbui/protocol"
 
+	"github.com/faultline-go/faultline/pkg/chart"
 	"github.com/faultline-go/faultline/pkg/internal/cluster"
 	"github.com/faultline-go/faultline/pkg/internal/live"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// SceneOptions says what a [Scene] shows. Question, Answers and End are required.
+// SceneOptions says what a [Scene] shows. End is required, and so are Question and Answers, or Chart.
 type SceneOptions struct {
 	// Title describes the situation before the run begins.
 	Title string
 	// Question is what the reader bets on, by choosing one of two to four Answers.
 	Question string
 	Answers  []string
+	// Chart, if not nil, returns the arguments of a [Guess], which takes the place of Question and
+	// Answers. The reader plays the run after seeing the chart. It is not called for the reader's moves.
+	Chart func() (GuessOptions, []chart.Series)
 	// End judges the finished run. It must not change the world.
 	End func(w *sim.World) Outcome
 
@@ -46,7 +50,8 @@ type SceneOptions struct {
 	Duration time.Duration
 
 	// The reader may crash and restart the processes in Crash, catch messages if Catch
-	// is set, and send each of the Requests to the first process that it lists.
+	// is set, and send each of the Requests to the first process that it lists. If the message
+	// of a request is a sim.Fault, that fault happens instead, at the moment of the move.
 	Crash    sim.Group
 	Catch    bool
 	Requests []Request
@@ -60,6 +65,10 @@ type View struct {
 	Cast []Actor
 	// Chains are drawn below the actors.
 	Chains []Chain
+	// Requests starts as the labels of all requests. The reader is offered those that it is left with.
+	Requests []string
+	// Waits stops the run when it becomes true, until the reader makes a move. End then says what there is to decide.
+	Waits bool
 }
 
 // Chain is a row of blocks.
@@ -121,14 +130,22 @@ func Scene(c sim.Config, newNode func(sim.ID) sim.Node, o SceneOptions) {
 		data.Requests = spec.Requests
 		data.Key, data.Recording, err = cluster.ServeScene(spec)
 	}
-	if err != nil {
+	if err == nil && data.Recording != nil && o.Chart != nil {
+		guess, series := o.Chart()
+		data.Question = guess.Question
+		data.Chart, err = guess.chart(series)
+	}
+	switch {
+	case err != nil:
 		fail(fmt.Errorf("nb.Scene: %w", err))
-	} else if data.Recording != nil {
+	case data.Chart != nil:
+		data.show("", data.Chart.still(), data.Chart.Outcome)
+	case data.Recording != nil:
 		data.show(still(o.Title, o.cast(c)), "", data.Recording.Scene.Outcome.(Outcome))
 	}
 }
 
-// sceneData is what the front end gets. It has a Recording or a Chart.
+// sceneData is what the front end gets. It has a Recording, a Chart or both.
 type sceneData struct {
 	Key       string             `json:"key,omitempty"`
 	Title     string             `json:"title,omitempty"`
@@ -196,7 +213,9 @@ func (o SceneOptions) cast(c sim.Config) []Actor {
 
 func (o SceneOptions) check(processes int) error {
 	switch {
-	case o.Question == "" || len(o.Answers) < 2 || len(o.Answers) > 4:
+	case o.Chart != nil && (o.Question != "" || o.Answers != nil):
+		return errors.New("it has a Chart, which asks its own question: leave out Question and Answers")
+	case o.Chart == nil && (o.Question == "" || len(o.Answers) < 2 || len(o.Answers) > 4):
 		return errors.New("it needs a Question and two to four Answers")
 	case o.End == nil:
 		return errors.New("it needs the function End, which finds the right answer in the finished run")
@@ -215,22 +234,32 @@ func (o SceneOptions) check(processes int) error {
 	return nil
 }
 
-func (o SceneOptions) view(cast []Actor, processes int) func(*sim.World, string) (string, []any, any) {
-	return func(w *sim.World, note string) (caption string, actors []any, chains any) {
-		v := View{Caption: note, Cast: slices.Clone(cast)}
+func (o SceneOptions) view(cast []Actor, processes int) func(*sim.World, string) cluster.Moment {
+	var labels []string
+	for _, request := range o.Requests {
+		labels = append(labels, request.Label)
+	}
+	return func(w *sim.World, note string) cluster.Moment {
+		v := View{Caption: note, Cast: slices.Clone(cast), Requests: slices.Clone(labels)}
 		for id := range sim.ID(processes) {
 			v.Cast[id].Says = cmp.Or(w.Status(id), v.Cast[id].Says)
 		}
 		if o.View != nil {
 			o.View(w, &v)
 		}
+		for _, label := range v.Requests {
+			if !slices.Contains(labels, label) {
+				panic(fmt.Sprintf("it offers %q, but the labels of the Requests are %q", label, labels))
+			}
+		}
+		moment := cluster.Moment{Caption: v.Caption, Requests: slices.Clone(v.Requests), Waits: v.Waits}
 		for _, actor := range v.Cast {
-			actors = append(actors, actor)
+			moment.Cast = append(moment.Cast, actor)
 		}
-		if v.Chains == nil {
-			return v.Caption, actors, nil
+		if v.Chains != nil {
+			moment.Chains = copyOf(v.Chains)
 		}
-		return v.Caption, actors, copyOf(v.Chains)
+		return moment
 	}
 }
 
@@ -245,7 +274,7 @@ func copyOf(chains []Chain) []Chain {
 
 func (o SceneOptions) end(w *sim.World) (any, error) {
 	outcome := o.End(w)
-	if !slices.Contains(o.Answers, outcome.Answer) {
+	if o.Chart == nil && !slices.Contains(o.Answers, outcome.Answer) {
 		return nil, fmt.Errorf("the function End gives the answer %q, which is not among the Answers %q", outcome.Answer, o.Answers)
 	}
 	return outcome, nil

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/chart"
+	"github.com/faultline-go/faultline/pkg/internal/cluster"
+	"github.com/faultline-go/faultline/pkg/internal/cluster/move"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -42,7 +44,13 @@ func TestMistakesInAScene(t *testing.T) {
 		"make the control first":        func(o *SceneOptions, _ *rally) { o.Cast = []Actor{{Control: "absent"}, {}} },
 		"needs two different ends":      func(o *SceneOptions, _ *rally) { o.Cast = []Actor{{Track: [2]float64{10, 90}}, {}} },
 		"leave it out for envelopes":    func(o *SceneOptions, _ *rally) { o.Messages = "pigeon" },
-		"too many for a scene":          func(o *SceneOptions, hits *rally) { *hits, o.Duration = 1e6, time.Hour },
+		"leave out Question and Answers": func(o *SceneOptions, _ *rally) {
+			o.Chart = func() (GuessOptions, []chart.Series) { return GuessOptions{}, nil }
+		},
+		"the labels of the Requests are": func(o *SceneOptions, _ *rally) {
+			o.View = func(_ *sim.World, v *View) { v.Requests = []string{"serve"} }
+		},
+		"too many for a scene": func(o *SceneOptions, hits *rally) { *hits, o.Duration = 1e6, time.Hour },
 	} {
 		hits := rally(3)
 		o := SceneOptions{Question: "Who wins?", Answers: []string{"Ann", "Ben"}, End: func(*sim.World) Outcome { return Outcome{Answer: "Ann"} }}
@@ -54,6 +62,51 @@ func TestMistakesInAScene(t *testing.T) {
 		})
 		if text += complaint; !strings.Contains(text, want) || (code == 0) != (want == o.Question) {
 			t.Errorf("the cell exits with %d and prints %q, want %q", code, text, want)
+		}
+	}
+}
+
+// A run waits after every second hit, until the reader lets it go on or cuts the link.
+func TestASceneTakesTurns(t *testing.T) {
+	hits, seen := 0, 0
+	o := SceneOptions{Question: "?", Answers: []string{"a", "b"}, Duration: time.Minute,
+		Requests: []Request{{Label: "go on", Message: 100}, {Label: "cut", Message: sim.Partition(0, sim.Group{0}, sim.Group{1})}},
+		View: func(w *sim.World, v *View) {
+			for _, e := range w.EventsFrom(seen) {
+				if seen++; e.Kind == sim.EventDeliver && e.Peer != sim.Outside {
+					hits++
+				}
+			}
+			if v.Waits = hits > 0 && hits%2 == 0; !v.Waits {
+				v.Requests = nil
+			}
+		},
+		End: func(*sim.World) Outcome { return Outcome{Answer: "a"} }}
+	spec, err := o.spec(sim.Config{Nodes: 2, Link: sim.Link{Latency: sim.Constant(time.Second)}}, func(sim.ID) sim.Node { return rally(7) })
+	if err != nil {
+		t.Fatal(err)
+	}
+	request := func(index int, after time.Duration) cluster.Move {
+		return cluster.Move{Move: move.Move{Kind: move.Request, At: after + 1}, Request: index}
+	}
+	for _, c := range []struct {
+		moves []cluster.Move
+		hits  int
+		waits bool
+	}{
+		{nil, 2, true},
+		{[]cluster.Move{request(0, 2*time.Second)}, 4, true},
+		{[]cluster.Move{request(0, 2*time.Second), request(0, 4*time.Second), request(0, 6*time.Second)}, 7, false},
+		{[]cluster.Move{request(0, 2*time.Second), request(1, 3*time.Second)}, 3, false},
+	} {
+		hits, seen = 0, 0
+		answer := spec.Answer(cluster.Question{Want: "scene", Moves: c.moves})
+		if answer.Error != "" {
+			t.Fatal(answer.Error)
+		}
+		scene := answer.Recording.Scene
+		if offered := scene.Beats[len(scene.Beats)-1].Requests; hits != c.hits || scene.Waits != c.waits || (len(offered) == 2) != c.waits {
+			t.Errorf("after %d moves, there are %d hits, the scene waits: %v, and it offers %q; want %d and %v", len(c.moves), hits, scene.Waits, offered, c.hits, c.waits)
 		}
 	}
 }

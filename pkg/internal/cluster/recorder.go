@@ -115,7 +115,7 @@ func (r *recorder) enough() bool {
 	switch {
 	case n >= r.limit || len(r.Flights) >= 2*MaxEvents && !r.skipping || r.events > int(sim.Everything)*3/4:
 		return true
-	case r.onlyPictures && r.draws == 0:
+	case r.onlyPictures && r.draws == 0, r.director.stops:
 		return true
 	}
 	if r.until > 0 || now <= r.anchor {
@@ -205,6 +205,8 @@ func (r *recorder) conclude(stop sim.Stop) {
 	case stop.Why == sim.Failed:
 		r.fail(stop.Err)
 		return
+	case r.director.stops:
+		r.More = true
 	case stop.Why == sim.Met && (r.until > 0 || len(r.Frames) >= r.limit):
 		r.Notes = append(r.Notes, fmt.Sprintf("The run is shown only up to %v, because this view holds at most %d events.", r.End.Round(time.Microsecond), r.limit))
 		return

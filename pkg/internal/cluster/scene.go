@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"reflect"
@@ -16,17 +17,30 @@ const maxSceneEvents = 3000
 // Script makes a run a scene. Its values are package nb's, and only have to have a JSON form.
 type Script struct {
 	// View describes the moment. It gets the latest note of a process.
-	View func(w *sim.World, note string) (caption string, cast []any, chains any)
+	View func(w *sim.World, note string) Moment
 	// End judges the finished run.
 	End func(w *sim.World) (any, error)
 	// Timer is the name of the only timer that is shown.
 	Timer string
 }
 
+// Moment is what a scene shows after one step.
+type Moment struct {
+	Caption string
+	Cast    []any
+	Chains  any
+	// Requests are the labels of the requests that the reader is offered.
+	Requests []string
+	// Waits ends the recording at the first step after the reader's last move in which it becomes true.
+	Waits bool
+}
+
 // Scene is the part of a recording that says what a scene shows.
 type Scene struct {
 	Beats   []Beat `json:"beats"`
 	Outcome any    `json:"outcome"`
+	// Waits means that the run has ended only until the reader's next move.
+	Waits bool `json:"waits,omitempty"`
 }
 
 // Beat holds what changes on the stage in one frame.
@@ -37,15 +51,17 @@ type Beat struct {
 	// Actors is the new size of the cast. It is left out if the cast never changes its size.
 	Actors int `json:"actors,omitempty"`
 	Chains any `json:"chains,omitempty"`
+	// Requests is nil if the requests that are offered stay the same. At first, all of them are.
+	Requests []string `json:"requests,omitzero"`
 }
 
 // director follows a run with a Script.
 type director struct {
-	note, caption string
-	cast          []any
-	chains        any
-	beats         []Beat
-	err           error
+	note  string
+	shown Moment
+	beats []Beat
+	stops bool // the recording ends here
+	err   error
 }
 
 // direct records how the latest step has changed the scene.
@@ -58,30 +74,33 @@ func (r *recorder) direct(events []sim.Event) {
 	}
 	beat := Beat{Frame: r.last()}
 	err := guard(func() {
-		caption, cast, chains := r.spec.Script.View(r.world, d.note)
-		if caption != "" && caption != d.caption {
-			beat.Caption, d.caption = caption, caption
+		now, before := r.spec.Script.View(r.world, d.note), d.shown
+		if now.Caption = cmp.Or(now.Caption, before.Caption); now.Caption != before.Caption {
+			beat.Caption = now.Caption
 		}
-		for i, actor := range cast {
-			if i >= len(d.cast) || actor != d.cast[i] {
+		for i, actor := range now.Cast {
+			if i >= len(before.Cast) || actor != before.Cast[i] {
 				if beat.Cast == nil {
 					beat.Cast = map[int]any{}
 				}
 				beat.Cast[i] = actor
 			}
 		}
-		if len(d.beats) > 0 && len(cast) != len(d.cast) {
-			beat.Actors, d.beats[0].Actors = len(cast), len(d.beats[0].Cast)
+		if len(d.beats) > 0 && len(now.Cast) != len(before.Cast) {
+			beat.Actors, d.beats[0].Actors = len(now.Cast), len(d.beats[0].Cast)
 		}
-		if !reflect.DeepEqual(chains, d.chains) {
-			beat.Chains = chains
+		if !reflect.DeepEqual(now.Chains, before.Chains) {
+			beat.Chains = now.Chains
 		}
-		d.cast, d.chains = cast, chains
+		if len(d.beats) == 0 && len(now.Requests) < len(r.spec.Requests) || len(d.beats) > 0 && !slices.Equal(now.Requests, before.Requests) {
+			beat.Requests = append([]string{}, now.Requests...)
+		}
+		d.shown, d.stops = now, now.Waits && !before.Waits && r.moved == len(r.moves)
 	})
 	if err != nil && d.err == nil {
 		d.err = fmt.Errorf("at %v, the function View %w", r.world.Now(), err)
 	}
-	if beat.Caption != "" || beat.Cast != nil || beat.Actors > 0 || beat.Chains != nil {
+	if beat.Caption != "" || beat.Cast != nil || beat.Actors > 0 || beat.Chains != nil || beat.Requests != nil {
 		d.beats = append(d.beats, beat)
 	}
 }
@@ -113,7 +132,7 @@ func (r *recorder) scene() (*Recording, error) {
 	case len(r.Frames) >= r.limit:
 		return nil, fmt.Errorf("the run has more than %d events, which is too many for a scene: start again, or shorten its Duration", r.limit)
 	}
-	s := &Scene{Beats: r.director.beats}
+	s := &Scene{Beats: r.director.beats, Waits: r.director.shown.Waits}
 	var err error
 	if panicked := guard(func() { s.Outcome, err = r.spec.Script.End(r.world) }); panicked != nil {
 		return nil, fmt.Errorf("the function End %w", panicked)

@@ -176,6 +176,9 @@ func (s Spec) recorder(q Question) (*recorder, error) {
 			if err := guard(func() { m.Process, m.Value = s.Requests[m.Request].Make(requests, m.Process) }); err != nil {
 				return nil, fmt.Errorf("the request %q %w", s.Requests[m.Request].Label, err)
 			}
+			if fault, ok := m.Value.(sim.Fault); ok && s.Script != nil {
+				m.Kind, m.Fault = move.Inject, fault
+			}
 		}
 		if m.Kind == move.Restart && s.NoRestart != "" {
 			return nil, errors.New(s.NoRestart)

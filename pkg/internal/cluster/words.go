@@ -47,6 +47,8 @@ func (b *builder) describeMove(m move.Move) string {
 		return fmt.Sprintf("You fire %s's timer %q", b.name(m.Process), m.Timer)
 	case move.Request:
 		return fmt.Sprintf("You send %s to %s", b.label(m.Value), b.name(m.Process))
+	case move.Inject:
+		return b.describeFault(m.Fault)
 	case move.Cut:
 		return verb + b.names(m.A) + " off from " + b.names(m.B)
 	case move.Heal:

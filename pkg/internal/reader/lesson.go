@@ -154,10 +154,10 @@ func (l *lesson) body(text *prose, questions []question) string {
 			fmt.Fprintf(&b, "<div class=\"text\" id=\"%s\">%s</div>\n", html.EscapeString(cellAnchor(cmp.Or(cell.ID, fmt.Sprint(i)))), rendered)
 		case cell.Type == notebook.Code && strings.TrimSpace(cell.Source) != "":
 			if isScene(cell) { // the code would stand between the text and its picture
-				b.WriteString(l.outputs(i) + sourceOf(cell))
+				b.WriteString(l.outputs(i) + l.sourceOf(i))
 				continue
 			}
-			b.WriteString(sourceOf(cell))
+			b.WriteString(l.sourceOf(i))
 			if len(cell.Outputs) > 0 && l.isAnswer(cell) {
 				fmt.Fprintf(&b, "<details class=\"result\"><summary>Show the result</summary>%s</details>\n", l.outputs(i))
 			} else if len(cell.Outputs) > 0 {
@@ -172,13 +172,27 @@ func isScene(cell *notebook.Cell) bool {
 	return slices.ContainsFunc(cell.Outputs, func(o *notebook.Output) bool { return o.Data[live.SceneMIME] != nil })
 }
 
-func sourceOf(cell *notebook.Cell) string {
+func isFolded(cell *notebook.Cell) bool {
 	settings, _ := cell.Metadata["jupyter"].(map[string]any)
-	isFolded, code := settings["source_hidden"] == true, highlight(cell.Source)
-	if isFolded && isScene(cell) { // colours would add a fifth to the tour's download, for code that few readers open
-		code = strings.NewReplacer("&", "&amp;", "<", "&lt;").Replace(cell.Source)
+	return settings["source_hidden"] == true
+}
+
+// codeFile returns the file that has a cell's code, or "" if the page has it. The folded code of
+// the tour's scenes would add a quarter to the first download, and few readers open it.
+func (l *lesson) codeFile(i int) string {
+	if cell := l.notebook.Cells[i]; l.path != tourPath || !isFolded(cell) || !isScene(cell) {
+		return ""
 	}
-	if code = `<pre class="code" tabindex="0"><code>` + code + "</code></pre>"; isFolded {
+	return fmt.Sprintf("code/%d.txt", i)
+}
+
+func (l *lesson) sourceOf(i int) string {
+	cell := l.notebook.Cells[i]
+	code := `<pre class="code" tabindex="0"><code>` + highlight(cell.Source) + "</code></pre>"
+	if file := l.codeFile(i); file != "" {
+		code = `<a class="code-file" href="` + file + `">Open the code</a>`
+	}
+	if isFolded(cell) {
 		return `<details class="source"><summary>Go code</summary>` + code + "</details>\n"
 	}
 	return code + "\n"
@@ -200,6 +214,14 @@ func (w *writer) writeLessons() error {
 		}
 		if i+1 < len(w.lessons) {
 			data["Next"] = w.lessons[i+1]
+		}
+		for k, cell := range l.notebook.Cells {
+			if file := l.codeFile(k); file != "" {
+				// The mark at the start tells a browser the encoding, which servers often do not.
+				if err := w.write(folder+"/"+file, []byte("\uFEFF"+cell.Source)); err != nil {
+					return err
+				}
+			}
 		}
 		name := strings.TrimSuffix(filepath.Base(l.path), ".ipynb") + ".html"
 		if err := w.writePage(folder+"/"+name, "lesson.html", data); err != nil {

@@ -137,6 +137,9 @@ func TestTheCoursesPages(t *testing.T) {
 		if l.part == len(outline) && l.path != tourPath {
 			t.Errorf("the outline lacks %s", l.path)
 		}
+		for _, file := range regexp.MustCompile(`class="code-file" href="([^"]*)"`).FindAllStringSubmatch(page, -1) {
+			text += readFile(t, w.dir, folder, file[1])
+		}
 		for _, cell := range l.notebook.Cells {
 			if cell.Type == notebook.Code && !strings.Contains(text, cell.Source) {
 				t.Errorf("%s lacks the code of cell %s", l.Page, cell.ID)

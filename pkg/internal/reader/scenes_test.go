@@ -19,30 +19,30 @@ var solutions = map[string][]string{
 	"fork-2013":         {"Mine on the new", "Mine on the old; Mine on the old; Mine on the old"},
 	"double-spend":      {"Alice waits=72ms", "Alice waits=150ms"},
 	"hash-links":        {"type your own block 1=99 coins; the link in block 2", "the link in block 3"},
-	"proof-of-work":     {"Try one; Try one; Try one; Try one", "the hash must begin with=00"},
+	"proof-of-work":     {"Try a; Try a; Try a; Try a; Try a", "Buy; Buy"},
 	"mining":            {"Alice finds one; ‹ Back; Bob finds one", "Bob finds one", "minutes that a block travels=0"},
-	"silence":           {"the timeout=900ms", "Ada:"},
+	"silence":           {"Call three; Wait; Wait; Declare", "Call three; Wait; Wait; Wait; Wait; Declare; Call three; Wait; Wait; Wait; Wait; Wait; Wait; Wait; Declare"},
 	"network":           {"the storm's strength=0", "catch 0", "the storm's strength=3; dice"},
-	"message-loss":      {"retries allowed=4", "tenths of the messages lost=6; retries allowed=0"},
-	"clock-drift":       {"time passed=3m", "time passed=24h; the clocks are set=every 2 minutes"},
+	"message-loss":      {"Send a coin; Send it again; Send it again", "Send a coin; Stop; Send a coin"},
+	"clock-drift":       {"Pay twice; Wait; Wait; Wait; Pay twice", "Set the clocks; Turn; Pay twice"},
 	"byzantine":         {"you tell Bo", "you tell Bo; you tell Bo; Ada and Bo", "you tell Bo; you tell Bo; Bo:"},
 	"cap":               {"a node=asks the other first", "the cable"},
 	"bitcoin-partition": {"miners on Bob's side=7"},
 	"two-generals":      {"messages in the plan=2", "catch attack at dawn", "the enemy"},
-	"quorums":           {"votes for a decision=3", "generals"},
+	"quorums":           {"loyal generals=3; votes for a decision=3", "traitors; loyal generals=5; votes for a decision=5"},
 	"raft":              {"Crash Bo", "Crash Ada; Crash Cy; Crash Ed"},
 	"consensus-latency": {"distance=0", "distance=4"},
 	"crashes":           {"algorithm=Raft", "algorithm=Nakamoto; Bo:; Cy:; Di:"},
 	"primary-backup":    {"the moment of the crash=150ms", "the primary says “done”=after the backup"},
 	"state-machine":     {"swap 0 2", "swap 2 1", "replica 3"},
-	"timing-models":     {"the end of the bad spell=6", "the end of the bad spell=0"},
-	"needs-synchrony":   {"minutes that a message takes=40", "minutes that a message takes=0"},
+	"timing-models":     {"the network; Slow; Slow; Slow", "Let it calm"},
+	"needs-synchrony":   {"the day; Wait; Wait; Wait; Let the news", "Alice can delay the news=by a minute"},
 	"idempotency":       {"catch OK", "the node", "catch OK"},
-	"finality":          {"Bo=right", "the partition"},
-	"database":          {"matching answers that Bob waits for=2", "Bo:", "matching answers that Bob waits for=3"},
+	"finality":          {"Bo=right", "Repair"},
+	"database": {"Next; Hear; Sell; Next; Hear; Hear; Refuse; Next; Hear; Hear; Sell", "nodes that can be bribed=2; Next; Sell; Next; Hear; Hear; Hear"},
 	"a-third":           {"validator 4", "validator 4; votes that make a payment final=8"},
 	"race":              {"Bob's confirmations=1", "your miners=6; Bob's confirmations=6"},
-	"confirmations":     {"confirmations=9", "the attacker's % of the hash rate=45"},
+	"confirmations":     {"confirmations that Bob waits for=1", "each thief's tenths of the hash rate=5; confirmations that Bob waits for=8"},
 }
 
 // player plays one scene.
@@ -64,7 +64,7 @@ func (p player) button(name string) string {
 // bet gives the right answer or a wrong one. On a chart, it moves the guess with the keyboard.
 func (p player) bet(win bool) {
 	p.t.Helper()
-	if webtest.Value[bool](p.Browser, "Boolean("+p.scene+".scene.data.recording)") {
+	if webtest.Value[bool](p.Browser, "!"+p.scene+".scene.data.chart") {
 		p.Click(p.button(webtest.Value[string](p.Browser, fmt.Sprintf(`(({ data }) => data.answers.find(a => a === data.recording.scene.outcome.answer === %v))(%s.scene)`, win, p.scene))))
 		return
 	}
@@ -87,9 +87,20 @@ func (p player) finish() {
 	p.settle()
 }
 
+// turnToStage leaves the scene's chart for its stage, and reports whether it has both.
+func (p player) turnToStage() bool {
+	p.t.Helper()
+	if !webtest.Value[bool](p.Browser, p.scene+`.matches("[data-charting]")`) {
+		return false
+	}
+	p.Click(p.button("Now try it yourself"))
+	p.finish()
+	return true
+}
+
 // settle ends the transitions, so that everything stands in its place.
 func (p player) settle() {
-	p.Do("document.getAnimations().forEach(a => a.effect.getTiming().iterations === 1 && a.finish())")
+	p.Do("document.getAnimations().forEach(a => a.effect.getTiming().iterations < Infinity && a.finish())")
 }
 
 func (p player) move(move string) {
@@ -175,6 +186,9 @@ func TestEveryGoalOfTheTour(t *testing.T) {
 		p.finish()
 		p.screenshot("wide-" + c.ID + "-2")
 		p.want(c.ID+", the bet is won", ".dataset.won", "true")
+		if p.turnToStage() {
+			p.screenshot("wide-" + c.ID + "-2-stage")
+		}
 		p.want(c.ID+", goals", `.querySelectorAll(".fs-goals li").length`, strconv.Itoa(len(solutions[c.ID])))
 		for i, moves := range solutions[c.ID] {
 			reached := fmt.Sprintf(`.querySelectorAll(".fs-goals li")[%d].matches("[data-reached]")`, i)
@@ -183,9 +197,9 @@ func TestEveryGoalOfTheTour(t *testing.T) {
 				p.move(move)
 			}
 			p.want(c.ID+", a goal is reached after "+moves, reached, "true")
+			p.screenshot(fmt.Sprint("wide-", c.ID, "-goal-", i+1))
 			goals++
 		}
-		p.screenshot("wide-" + c.ID + "-3")
 	}
 	v.Visit(v.address + tourPage)
 	score := fmt.Sprintf("You have played %d of %[1]d scenes, won %[1]d of your %[1]d bets, and reached %d of %[2]d goals.", len(cells), goals)
@@ -211,13 +225,16 @@ func TestEveryBetOfTheTourOnAPhone(t *testing.T) {
 	for _, c := range sample.Of(t, v.cells) {
 		p := v.sceneIn(area(c.index))
 		p.screenshot("phone-" + c.ID + "-1")
-		p.want(c.ID+", the outcome shows before the bet", `.innerText.includes(`+p.scene+`.scene.play?.outcome.text ?? `+p.scene+`.scene.data.chart.outcome.text)`, "false")
+		p.want(c.ID+", the outcome shows before the bet", `.innerText.includes(`+p.scene+`.scene.data.chart?.outcome.text ?? `+p.scene+`.scene.play.outcome.text)`, "false")
 		p.want(c.ID+", something is red or green before the bet", `.querySelector(".fs-actor:is([data-kind=area], [data-kind=sign])[data-mood], [data-state=bad]")`, "null")
 		p.want(c.ID+", the question fits on the screen", ".offsetHeight < 760", "true")
 		p.bet(false)
 		p.finish()
 		p.screenshot("phone-" + c.ID + "-2")
 		p.want(c.ID+", the bet is won", ".dataset.won", "false")
+		if p.turnToStage() {
+			p.screenshot("phone-" + c.ID + "-2-stage")
+		}
 		if size := webtest.Value[float64](v.Browser, smallest+"("+p.scene+")"); size < 12 {
 			t.Errorf("%s has a text of %v pixels", c.ID, size)
 		}
@@ -232,8 +249,11 @@ func TestPaceAndKeysOfAScene(t *testing.T) {
 	p := v.sceneIn(area(v.cell("proof-of-work").index))
 	p.bet(true)
 	p.finish()
-	p.move("the hash must begin with=00")
-	p.Click(p.button("↻ Play again"))
+	for range 3 { // until a hash needs two zeros
+		p.move("Buy")
+	}
+	p.Click(p.button("Run the machines"))
+	p.Until(patience, "see the machines run", p.scene+`.scene.play.player.playing`)
 	// No frame advances the run by more than a tenth of a second, however slow the machine is.
 	p.Do(fmt.Sprintf(`(window.played = 0, requestAnimationFrame(function count(now, before = now) {
 		played += Math.min(now - before, 100);
@@ -251,6 +271,14 @@ func TestPaceAndKeysOfAScene(t *testing.T) {
 	p.Press("ArrowRight")
 	p.finish()
 	p.want("after the arrow key, the first goal is reached", `.querySelector(".fs-goals li").matches("[data-reached]")`, "true")
+}
+
+// The code of a scene is downloaded when its fold is opened.
+func TestTheCodeOfAScene(t *testing.T) {
+	v := newVisitor(t, ours)
+	v.Visit(v.address + tourPage)
+	v.Click(find(".source > summary"))
+	v.Until(patience, "read the code", fmt.Sprintf("%s?.textContent === %q", find(".source pre"), v.cells[0].Source))
 }
 
 // Details opens the cluster viewer on the run with the reader's moves, and a failed download can be tried again.

@@ -68,7 +68,7 @@ func firstVisit(t *testing.T, cell liveCell) (m visit) {
 	m.bet, m.frame = milliseconds(v, "drawn[2] - drawn[0]"), milliseconds(v, "(drawn.at(-1) - drawn[1]) / (drawn.length - 2)")
 	p.finish()
 
-	v.Do(`(addEventListener("pointerdown", ({ timeStamp }) => window.touched = timeStamp, true),
+	v.Do(`(addEventListener("pointerdown", ({ timeStamp }) => window.touched ??= timeStamp, true),
 		new MutationObserver(changes => changes.some(({ oldValue }) => oldValue) && (window.answered ??= performance.now()))
 			.observe(` + find(area(cell.index)) + `, { subtree: true, attributeOldValue: true, attributeFilter: ["data-faultline-state", "aria-busy"] }))`)
 	first, _, _ := strings.Cut(solutions[cell.ID][0], "; ")

@@ -1,6 +1,7 @@
 package notebooktest
 
 import (
+	"encoding/json"
 	"errors"
 	"flag"
 	"fmt"
@@ -47,8 +48,9 @@ func effortOf(n *notebook.Notebook) (e effort) {
 			e.runs++
 		}
 		if _, goals, isScene := strings.Cut(sceneOf(cell), `"goals":`); isScene {
-			e.predictions++
-			e.goals += strings.Count(goals, `"text":`)
+			var list []any
+			_ = json.NewDecoder(strings.NewReader(goals)).Decode(&list) // it stops at the end of the list
+			e.predictions, e.goals = e.predictions+1, e.goals+len(list)
 		}
 		for _, region := range solution.FindAllStringSubmatch(cell.Source, -1) {
 			for line := range strings.Lines(region[1]) {

@@ -33,6 +33,7 @@ const (
 	Drop      Kind = "drop"      // Messages, Behind
 	Hold      Kind = "hold"      // Messages
 	Duplicate Kind = "duplicate" // Messages, After
+	Inject    Kind = "inject"    // Fault
 )
 
 // Move is one action of the player.
@@ -45,6 +46,7 @@ type Move struct {
 	Process sim.ID    `json:"process,omitempty"`
 	Timer   string    `json:"timer,omitempty"`
 	Value   any       `json:"-"`
+	Fault   sim.Fault `json:"-"`
 	A       sim.Group `json:"a,omitempty"`
 	B       sim.Group `json:"b,omitempty"`
 
@@ -95,6 +97,8 @@ func (m Move) Apply(c *sim.Config) error {
 		m.add(c, sim.Fault{Kind: sim.FaultHeal, A: m.A, B: m.B})
 	case Request:
 		c.Requests = append(slices.Clip(c.Requests), sim.Request{When: sim.When{At: m.At, Step: m.Step}, To: m.Process, Message: m.Value})
+	case Inject:
+		m.add(c, m.Fault)
 	case Network:
 		m.changeLinks(c)
 	case Deliver, Drop, Hold, Duplicate:

@@ -10,6 +10,7 @@ import { offer, refill } from "./touch.js";
 /** @import { Touch } from "./touch.js" */
 /** @import { Chain } from "./types.js" */
 
+const fewestColumns = 3;
 const mostBlocks = 12;
 const mostLines = 6;
 
@@ -32,7 +33,7 @@ export class Chains {
   draw(chains, states, palette) {
     const all = states.flat(),
       lines = Math.max(1, ...all.flatMap(({ blocks }) => blocks.map(({ text = "" }) => text.split("\n").length))),
-      columns = Math.min(widthOf(all), mostBlocks);
+      columns = clamp(widthOf(all), fewestColumns, mostBlocks);
     this.element.style.cssText = `--lines: ${Math.min(lines, mostLines)}; --blocks: ${columns}`;
     set(this.element, { "data-many": columns > 7 });
     list(

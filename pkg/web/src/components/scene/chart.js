@@ -2,9 +2,7 @@
 
 import { html, svg } from "../../dom.js";
 import { clamp } from "../cluster/units.js";
-import { Stage } from "./stage.js";
 
-/** @import { Scene } from "./scene.js" */
 /** @import { Chart, Tick } from "./types.js" */
 
 const tolerance = 0.1; // of the axis
@@ -28,14 +26,7 @@ export class GuessChart {
   #plot = html("div", { class: "fs-plot" });
   #yLabel = html("div", { class: "fs-axis" });
   #xLabel = html("div", { class: "fs-axis fs-across" });
-  #scene;
-  #stage = new Stage({
-    actor: (_, { control }) => this.#scene.actionFor(control),
-    control: (label, option) => this.#scene.actionFor(label, option),
-    slider: (label) => this.#scene.sliderFor(label),
-    flight: () => undefined,
-  });
-  element = html("div", { class: "fs-stage fs-chart" }, this.#stage.element, this.#yLabel, this.#plot, this.#xLabel);
+  element = html("div", { class: "fs-stage fs-chart" }, this.#yLabel, this.#plot, this.#xLabel);
   /** @type {HTMLInputElement} the keyboard's way to place the guess */
   slider = html("input", {
     type: "range",
@@ -46,11 +37,12 @@ export class GuessChart {
   /** @type {Chart | undefined} the one before the latest change of a control */ #previous;
   /** @type {Tick | undefined} */ #mark;
   #revealed = false;
+  #hidesAll;
 
-  /** @param {Chart} chart @param {Scene} scene */
-  constructor(chart, scene) {
+  /** @param {Chart} chart @param {boolean} hidesAll says whether the guess hides all lines, and not only the first */
+  constructor(chart, hidesAll) {
+    this.#hidesAll = hidesAll;
     this.chart = chart;
-    this.#scene = scene;
     this.slider.max = String(chart.stops.length - 1);
     this.#place(0); // in the middle, it would often be right already
     const point = (/** @type {PointerEvent} */ { clientY, buttons }) => {
@@ -90,11 +82,6 @@ export class GuessChart {
   #draw() {
     const { xLabel, yLabel, xTicks, yTicks, marks = [], at: x, truth, outcome } = this.chart,
       mark = this.#mark;
-    const { cast = [], chains = [] } = this.chart;
-    const named = cast
-      .filter(({ name }) => name)
-      .map(({ name, kind, x, y, w, h, small, by }) => ({ name, kind, x, y, w, h, small, by }));
-    this.#stage.drawStill(this.#revealed ? cast : named, this.#revealed ? chains : [], this.#scene.palette);
     this.element.toggleAttribute("data-first", this.#revealed && !this.#previous);
     const shapes = svg(
       "svg",
@@ -165,7 +152,7 @@ export class GuessChart {
   #lines(shapes) {
     for (const { points } of this.#previous?.lines ?? []) shapes.append(line(points, { class: "fs-curve fs-faint" }));
     return (this.chart.lines ?? []).flatMap(({ name, points }, i) => {
-      if (i === 0 && !this.#revealed) return [];
+      if (!this.#revealed && (i === 0 || this.#hidesAll)) return [];
       const curve = line(points, { class: "fs-curve", "data-colour": colours[i] });
       shapes.insertBefore(curve, shapes.querySelector("[data-colour]")); // the first line lies on top
       // Each line is named at another part of its length, so that the names do not meet.

@@ -112,27 +112,18 @@ export const drawings = {
   dice: () => [
     moved("rotate(12)", box(-17, -17, 34, 34, 7, "fs-case"), path("M-8-8h0M8-8h0M0 0h0M-8 8h0M8 8h0", "fs-pips")),
   ],
-  hourglass: () => [
-    path("M-13-20h26q0 15-11 20 11 5 11 20h-26q0-15 11-20-11-5-11-20z", "fs-case"),
-    path("M-8-9H8L0-1zM-11 20L0 9l11 11z", "fs-gold"),
-    path("M-17-21h34M-17 21h34", "fs-handle"),
+  curtain: () => [
+    path("M-30-25h60v49q-5 4-10 0-5 4-10 0-5 4-10 0-5 4-10 0-5 4-10 0-5 4-10 0z", "fs-velvet"),
+    path("M-20-22v44M20-22v44M-10 14v8M10 14v8", "fs-fold"),
+    path("M-7-9a7 7 0 1 1 11 6q-4 2-4 6M0 11h0", "fs-mystery"),
+    path("M-34-26h68", "fs-handle"),
   ],
   flag: () => [path("M0 25V-23", "fs-handle"), path("M0-23l24 9-24 9z", "fs-filled")],
   coin: () => [disc(0, 0, 18, "fs-gold"), disc(0, 0, 10, "fs-gold")],
-  coffee: () => [
-    path("M12-1q13-1 12 7T11 13M-7-10q-4-5 0-9M4-10q-4-5 0-9M-20 22h36"),
-    path("M-17-5h30v12q0 14-15 14T-17 7z", "fs-filled"),
-  ],
   bike: () => [
     disc(-16, 11, 11, "fs-case"),
     disc(16, 11, 11, "fs-case"),
     path("M-16 11l9-16h17L-1 11zM-1 11l-8-21m-4 0h8M16 11L8-12h7", "fs-frame"),
-  ],
-  car: () => [
-    path("M-29 13V3q0-4 8-5l7-11H9l9 11q11 1 11 7v8z", "fs-filled"),
-    path("M-15-2l4-7h8v7zM1-2v-7h6l6 7z", "fs-case"),
-    disc(-15, 14, 6, "fs-solid"),
-    disc(16, 14, 6, "fs-solid"),
   ],
 };
 

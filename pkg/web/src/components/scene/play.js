@@ -18,21 +18,17 @@ const secondsPerChange = 0.6; // of the stage
 const manyChanges = 8;
 const secondsPerStep = 0.2; // of a machine
 const longestRun = 12; // seconds, apart from the pauses for captions
+const longestTurn = 6; // the same after a move in a game of turns
 const reading = { least: 0.8, perWord: 0.17 }; // seconds for a caption
 const aiming = 0.15; // the speed while the pointer is on a message that can be caught
-const hurry = 1.7; // how much faster a run plays after the first one
+const hurry = 1.7; // how much faster a run plays after the first one, and in a game of turns
 
 export class Play {
   #stage = new Stage({
     actor: (id, { name, control }) => {
-      const { requests = [], crash = [] } = this.#scene.data,
-        request = requests.findIndex(({ label }) => label === control);
-      if (request >= 0)
-        return this.#action(requests[request].label, () => ({
-          kind: "request",
-          request,
-          process: requests[request].on[0],
-        }));
+      const { crash = [] } = this.#scene.data,
+        request = this.#offers().find(({ label }) => label === control);
+      if (request) return request;
       if (!crash.includes(id)) return this.#scene.actionFor(control);
       const crashed = this.player.run.life(id, this.player.frame) === "down";
       return this.#action(`${crashed ? "Restart" : "Crash"} ${name}`, () => ({
@@ -51,7 +47,7 @@ export class Play {
   /** The buttons that belong below the goals. */
   tools = html("div", { class: "fs-tools" });
   /** The buttons that send requests. */
-  requests = html("div", { class: "fs-answers" });
+  requests = html("div", { class: "fs-answers fs-moves" });
   details = html("div", { class: "fs-details" });
   /** @type {{dispose(): void} | undefined} */ #viewer;
   #scene;
@@ -60,6 +56,7 @@ export class Play {
   #shownFor = 0; // seconds since the caption changed
   #plays = 0;
   #from = 0; // the position of the latest move; the pace suits the run from there on
+  #takesTurns = false; // whether the scene has ever waited for a move
   #moving = false;
   #drawn = "";
 
@@ -109,11 +106,23 @@ export class Play {
     return this.#scene.isPlayable ? { label, act: () => this.#move(intent()) } : undefined;
   }
 
+  /** Returns the requests that the reader can send at the moment that is shown. */
+  #offers() {
+    const { requests = [] } = this.#scene.data,
+      offered = this.story.requests.at(this.player.frame);
+    return requests.flatMap(({ label, on }, request) =>
+      offered?.includes(label) === false
+        ? []
+        : (this.#action(label, () => ({ kind: "request", request, process: on[0] })) ?? []),
+    );
+  }
+
   /** @param {Intent} intent */
   async #move(intent) {
     if (this.#moving) return;
     const { player, session } = this;
     this.#moving = true;
+    this.#takesTurns ||= this.story.waits || this.story.requests.values.length > 0;
     this.#scene.isChanged = true;
     this.#closeDetails();
     player.play(false);
@@ -151,15 +160,18 @@ export class Play {
   #advance(seconds) {
     const { player, story } = this,
       { length } = player.run;
-    if (this.#plays > 1 && !this.#scene.data.catch && this.#from === 0) seconds *= hurry;
+    const isTurn = this.#from > 0 && this.#takesTurns;
+    if (isTurn || (this.#plays > 1 && !this.#scene.data.catch && this.#from === 0)) seconds *= hurry;
     if (this.#scene.data.catch && this.element.querySelector(".fs-message:hover")) seconds *= aiming;
     const next = story.captions[story.captionAt(player.x) + 1]?.x ?? length,
       rest = length - this.#from,
       changes = story.changesAfter(this.#from),
       // Messages must stay slow enough to follow. A long run without any is a machine at work.
-      isMachine = player.run.flights.length === 0 && changes > manyChanges,
+      isMachine = player.run.flights.every(({ x1 }) => x1 <= this.#from) && (changes > manyChanges || isTurn),
       duration = isMachine ? changes * secondsPerStep : Math.max(rest / unitsPerSecond, changes * secondsPerChange),
-      x = player.x + (seconds * (isMachine ? rest : Math.min(rest, 60))) / clamp(duration, 0.1, longestRun);
+      x =
+        player.x +
+        (seconds * (isMachine ? rest : Math.min(rest, 60))) / clamp(duration, 0.1, isTurn ? longestTurn : longestRun);
     this.#shownFor += seconds;
     if (x < next) return player.seek(x);
     const needed = reading.least + reading.perWord * this.caption.split(" ").length;
@@ -212,7 +224,7 @@ export class Play {
   #drawButtons() {
     const { player } = this,
       { data, isOpen, isPlayable } = this.#scene,
-      { recording, requests = [] } = data;
+      { recording } = data;
     const back = { label: "‹ Back", act: () => this.#back() };
     const again = { key: "main", label: "↻ Play again", act: () => recording && this.start(recording) };
     const running = reducedMotion()
@@ -232,14 +244,11 @@ export class Play {
     );
     buttons(
       this.requests,
-      isPlayable
-        ? requests.map(({ label, on }, request) => ({
-            label,
-            tone: "accent",
-            act: () => this.#move({ kind: "request", request, process: on[0] }),
-          }))
-        : [],
+      // A button keeps its place, and so the focus, when another request takes it.
+      this.#offers().map((offer, place) => ({ ...offer, key: String(place), tone: "accent" })),
     );
+    // The goals below do not move up and down between two turns.
+    set(this.requests, { "data-reserved": this.#takesTurns && !this.finished });
   }
 
   /** Opens the cluster viewer at the same moment of the same run. */

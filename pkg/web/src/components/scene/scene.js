@@ -9,6 +9,7 @@ import { ControlView } from "../controls/control.js";
 import { Palette } from "./cast.js";
 import { GuessChart } from "./chart.js";
 import { Play } from "./play.js";
+import { Stage } from "./stage.js";
 
 /** @import { Program } from "../cluster/types.js" */
 /** @import { LiveCell } from "../controls/live.js" */
@@ -35,6 +36,10 @@ export class Scene {
   /** Whether the bet's verdict may be shown, which is after the run has first ended. */ #judged = false;
   /** @type {Play | undefined} */ play;
   /** @type {GuessChart | undefined} */ #chart;
+  /** @type {Stage | undefined} the illustration of a chart that has no run */ #still;
+  /** Whether the chart is shown, and not the run or the illustration. They take turns. */ #isCharting = false;
+  #turn = html("div", { class: "fs-answers fs-turn" });
+  #picture = html("div", { class: "fs-picture" });
   /** @type {WeakMap<Element, ControlView>} */ #views = new WeakMap();
   #view = String(++scenes);
   #cell;
@@ -47,8 +52,16 @@ export class Scene {
     const kept = /** @type {Progress | undefined} */ (cell?.progress.get(data.question));
     if (Array.isArray(kept?.goals)) [this.#progress, this.#judged] = [kept, true];
     if (data.recording) this.play = new Play(this, data.recording);
-    else if (data.chart) this.#chart = new GuessChart(data.chart, this);
-    const figure = this.play ?? this.#chart;
+    else if (data.chart?.cast)
+      this.#still = new Stage({
+        actor: (_, { control }) => this.actionFor(control),
+        control: (label, option) => this.actionFor(label, option),
+        slider: (label) => this.sliderFor(label),
+        flight: () => undefined,
+      });
+    if (data.chart) this.#chart = new GuessChart(data.chart, Boolean(data.recording));
+    this.#isCharting = Boolean(this.#chart && !(this.#stage && this.#progress?.goals.length));
+    const figure = this.#isCharting ? this.#chart : this.#stage;
     if (!figure) throw new Error("it has neither a run nor a chart");
     const { requests = "", tools = "", details = "" } = this.play ?? {};
     const panel = html(
@@ -57,17 +70,19 @@ export class Scene {
       this.#question,
       this.#chart?.slider ?? "",
       this.#answers,
+      requests,
       this.#explanation,
       this.#goals,
-      requests,
       this.#controls,
+      this.#turn,
       this.#message,
       html("div", { class: "fs-footer" }, html("details", {}, html("summary", {}, "The question"), this.#recap), tools),
     );
+    this.#picture.append(figure.element, this.#caption);
     this.element = html(
       "div",
       { class: "faultline-scene", role: "group", "aria-label": data.title || data.question, tabindex: -1 },
-      html("div", { class: "fs-picture" }, figure.element, this.#caption),
+      this.#picture,
       panel,
       details,
     );
@@ -89,9 +104,30 @@ export class Scene {
     return this.isOpen && Boolean(this.#cell?.hasProgram);
   }
 
-  /** @returns {Outcome} */
+  get #stage() {
+    return this.play ?? this.#still;
+  }
+
+  /** The outcome that has the goals. @returns {Outcome} */
   get #outcome() {
     return /** @type {Outcome} */ (this.play?.outcome ?? this.data.chart?.outcome);
+  }
+
+  /** The answer that wins the bet. */
+  get #answer() {
+    return (this.data.chart?.outcome ?? this.#outcome).answer;
+  }
+
+  /** Turns from the chart to the stage, or back. */
+  #turnOver() {
+    const figure = this.#isCharting ? this.#stage : this.#chart;
+    if (!figure) return;
+    this.#isCharting = !this.#isCharting;
+    this.#picture.children[0].replaceWith(figure.element);
+    this.#badge.replaceChildren();
+    if (this.#isCharting) this.play?.finish();
+    else if (this.data.recording && !this.isChanged) this.play?.start(this.data.recording);
+    this.refresh();
   }
 
   /** Follows a change of the cell's controls by playing the new run. @param {SceneData} data */
@@ -111,8 +147,7 @@ export class Scene {
 
   /** @param {Partial<Progress>} bet has no guess if the reader skips it */
   #bet(bet) {
-    const { answer } = this.#outcome;
-    this.#progress = { right: answer, won: bet.guess === answer, goals: [], ...bet };
+    this.#progress = { right: this.#answer, won: bet.guess === this.#answer, goals: [], ...bet };
     this.#save();
     if (this.element.matches(":focus-within")) this.element.focus({ preventScroll: true }); // the button is about to be disabled
     if (this.data.recording) this.play?.start(this.data.recording);
@@ -127,6 +162,7 @@ export class Scene {
   #showChart() {
     const { chart } = this.data,
       { position, guess = "", right } = this.#progress ?? {};
+    if (chart?.cast) this.#still?.drawStill(chart.cast, this.palette);
     if (chart && this.isOpen)
       this.#chart?.reveal(
         chart,
@@ -139,7 +175,7 @@ export class Scene {
     const { story } = this.play ?? {},
       { chart } = this.data,
       cast = story?.cast.flatMap(({ values }) => values) ?? chart?.cast ?? [],
-      chains = story?.chains.values.flat() ?? chart?.chains ?? [];
+      chains = story?.chains.values.flat() ?? [];
     const things = [...cast, ...chains, ...chains.flatMap(({ blocks }) => blocks)];
     const controls = (this.data.controls ?? []).filter(({ label }) => !things.some(({ control }) => control === label));
     list(
@@ -212,8 +248,9 @@ export class Scene {
   refresh() {
     if (!this.element) return; // it is still being made
     const progress = this.#progress,
-      outcome = this.#outcome,
-      ended = this.isOpen && (this.play?.finished ?? true);
+      play = this.#isCharting ? undefined : this.play,
+      outcome = play?.outcome ?? this.data.chart?.outcome ?? this.#outcome,
+      ended = this.isOpen && (play?.finished ?? true);
     const reached = ended
       ? (outcome.goals ?? []).filter(({ text, reached }) => reached && !progress?.goals.includes(text))
       : [];
@@ -227,23 +264,34 @@ export class Scene {
     set(this.element, { "data-cheering": this.#badge.hasChildNodes() });
     // A reader who was asked to do harm, and did, has not failed.
     const mark = outcome.goals?.some(({ reached }) => reached) ? "★ " : outcome.good ? "✓ " : "✗ ";
-    const sign = this.play && ended ? mark : "",
+    const sign = play && ended && !play.story.waits ? mark : "",
       caption = ended
         ? outcome.text
-        : this.#chart
+        : this.#isCharting
           ? "Drag the ring to your guess."
           : progress
-            ? this.play?.caption
+            ? play?.caption
             : this.data.title;
     this.#paint(this.#caption, sign + (caption ?? ""), !sign);
-    set(this.#caption, { "data-good": sign && (mark === "★ " && !outcome.good ? "goal" : String(outcome.good)) });
+    set(this.#caption, {
+      "data-good": sign && (mark === "★ " && !outcome.good ? "goal" : String(outcome.good)),
+      "data-asks": ended && Boolean(play?.story.waits),
+    });
     this.#paint(this.#question, this.data.question, true);
     this.#paint(this.#why, this.#judged ? (outcome.why ?? "") : "", true);
     set(this.#explanation, { "data-waiting": !ended });
     this.#showAnswers();
     this.#showVerdict();
     this.#showGoals();
+    const turn = this.#isCharting
+      ? { label: "Now try it yourself ›", tone: "accent" }
+      : { label: "‹ The chart", tone: "quiet" };
+    buttons(
+      this.#turn,
+      this.#chart && this.#stage && progress ? [{ ...turn, key: "turn", act: () => this.#turnOver() }] : [],
+    );
     const summary = {
+      "data-charting": this.#isCharting && Boolean(this.#stage),
       "data-phase": ended ? "ended" : progress ? "playing" : "bet",
       "data-judged": this.#judged,
       "data-won": this.#judged && progress?.guess !== undefined && String(progress.won),
@@ -279,7 +327,12 @@ export class Scene {
         : won
           ? "You called it!"
           : `You bet “${guess}”, but the answer is “${right}”.`,
-      isShown = this.#judged && guess !== undefined && !this.isChanged && right === this.#outcome.answer;
+      isShown =
+        this.#judged &&
+        guess !== undefined &&
+        !this.isChanged &&
+        right === this.#answer &&
+        this.#isCharting === Boolean(this.#chart);
     setText(this.#verdict, isShown ? bet : "");
     set(this.#verdict, { "data-won": won });
     const mine = guess === undefined ? "" : ` Your bet: ${guess}.`;

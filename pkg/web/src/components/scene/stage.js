@@ -14,7 +14,7 @@ import { offer, refill } from "./touch.js";
 /** @import { Palette } from "./cast.js" */
 /** @import { Story } from "./story.js" */
 /** @import { Touch } from "./touch.js" */
-/** @import { Actor, Chain } from "./types.js" */
+/** @import { Actor } from "./types.js" */
 
 const lingers = 0.6; // how long a lost message stays in view, on the run's axis
 const mostKept = 3; // so few lost messages stay in view for good
@@ -54,14 +54,12 @@ export class Stage {
 
   /**
    * Draws a picture that belongs to no run.
-   * @type {(cast: Actor[], chains: Chain[], palette: Palette) => void}
+   * @type {(cast: Actor[], palette: Palette) => void}
    */
-  drawStill(cast, chains, palette) {
-    this.#redraw = () => this.drawStill(cast, chains, palette);
-    this.#floor.hidden = cast.length === 0;
+  drawStill(cast, palette) {
+    this.#redraw = () => this.drawStill(cast, palette);
     this.#drawCast(cast, () => false, palette);
     this.#fit(cast);
-    this.#chains.draw(chains, [chains], palette);
   }
 
   /**
@@ -91,7 +89,6 @@ export class Stage {
     const held = this.#held;
     this.#cast = cast = cast.map((actor, id) => (id === held?.id ? { ...actor, x: held.x } : actor));
     this.#drawTracks();
-    this.#floor.style.setProperty("--actors", String(cast.length));
     list(
       this.#actors,
       [...cast.keys()],
@@ -110,8 +107,6 @@ export class Stage {
         place(element, x, y);
         element.style.width = hasSize ? `${clamp(w ?? 0, 0, 100)}%` : "";
         element.style.height = hasSize ? `${clamp(h ?? 0, 0, 100)}%` : "";
-        element.style.setProperty("--index", String(id));
-        if (id === 0) this.#floor.style.setProperty("--origin", element.style.left);
         set(element, {
           "data-actor": actor.name,
           "data-kind": actor.kind,

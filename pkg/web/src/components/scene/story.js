@@ -8,22 +8,27 @@ import { History } from "../cluster/run.js";
 export class Story {
   /** @type {History<Actor>[]} */ cast = [];
   /** @type {History<Chain[]>} */ chains = new History();
+  /** @type {History<string[]>} the labels of the requests that are offered; without an entry, all are */
+  requests = new History();
   /** @type {{x: number, text: string}[]} in order; x is a position on the run's axis */ captions = [];
 
   /** @type {History<number>} how many actors there are */ #size = new History();
 
   /** @param {Run} run */
   constructor(run) {
-    const { beats, outcome } = /** @type {Script} */ (run.recording.scene);
+    const { beats, outcome, waits = false } = /** @type {Script} */ (run.recording.scene);
     this.run = run;
     this.outcome = outcome;
+    /** Whether the run has ended only until the reader's next move. */
+    this.waits = waits;
     this.changes = beats.map(({ f }) => run.frames[f].x);
     this.#narrateFaults();
-    for (const { f, caption, cast = {}, actors, chains } of beats) {
+    for (const { f, caption, cast = {}, actors, chains, requests } of beats) {
       for (const [id, actor] of Object.entries(cast))
         if (Number(id) < 100) (this.cast[Number(id)] ??= new History()).add(f, actor);
       if (actors !== undefined) this.#size.add(f, actors);
       if (chains) this.chains.add(f, chains);
+      if (requests) this.requests.add(f, requests);
       if (caption) this.captions.push({ x: run.frames[f].x, text: caption });
     }
     /** The situation that the reader bets on: everything has started, and no time has passed. */

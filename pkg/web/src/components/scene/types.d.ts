@@ -31,8 +31,15 @@ export type Outcome = {
   why?: string;
   goals?: { text: string; reached?: boolean }[];
 };
-export type Beat = { f: number; caption?: string; cast?: Record<string, Actor>; actors?: number; chains?: Chain[] };
-export type Script = { beats: Beat[]; outcome: Outcome };
+export type Beat = {
+  f: number;
+  caption?: string;
+  cast?: Record<string, Actor>;
+  actors?: number;
+  chains?: Chain[];
+  requests?: string[];
+};
+export type Script = { beats: Beat[]; outcome: Outcome; waits?: boolean };
 
 export type Tick = { at: number; text: string };
 export type Chart = {
@@ -47,7 +54,6 @@ export type Chart = {
   at: number;
   truth: Tick;
   cast?: Actor[];
-  chains?: Chain[];
   outcome: Outcome;
 };
 

@@ -21,8 +21,11 @@ const offerLab = (area) => {
   area.after(html("p", { class: "note" }, "This is a saved result. ", link, " to experiment with it."));
 };
 
-const showOutputs = () => {
+/** Lets the browser draw the first output before it makes the others, which together take long. */
+const showOutputs = async () => {
   for (const area of areas) {
+    if (area === areas[1] && !document.hidden)
+      await new Promise((resolve) => requestAnimationFrame(() => setTimeout(resolve)));
     const cell = new PageCell(area, keptProgress);
     if (cell.isLive)
       new IntersectionObserver((entries) => entries.at(-1)?.isIntersecting && cell.wake(false), {
@@ -117,12 +120,20 @@ const watchChart = (output) => {
   observer.observe(output);
 };
 
+/** Replaces the link to a scene's code by the code, when its fold is opened. @param {HTMLAnchorElement} link */
+const watchCode = (link) =>
+  link.parentElement?.addEventListener("toggle", async () => {
+    const response = link.isConnected && (await fetch(link.href).catch(() => undefined));
+    if (response && response.ok)
+      link.replaceWith(html("pre", { class: "code", tabindex: 0 }, html("code", {}, await response.text())));
+  });
+
 followContents();
-showOutputs();
+showOutputs().then(() => showProgress(all(".contents a")));
+all(".code-file").forEach(watchCode);
 all("[data-echarts]").forEach(watchChart);
 all(".faultline-guess input").forEach(keepGuess);
 all("main > .text:not(:has(.faultline-guess))").forEach(showEarlierGuess);
-showProgress(all(".contents a"));
 for (const fold of all(".questions"))
   fold.addEventListener(
     "toggle",
