@@ -116,7 +116,7 @@ func (v viewer) run(cell string) {
 	}
 	v.play(r)
 	v.Do(`(window.cell = ` + quoted(cell) + `, window.isLive = true, import("viewer.js").then(({ showCluster }) => {
-		const host = { live: () => isLive, activate: async () => { isLive = true; show(); },
+		const host = { progress: new Map(), live: () => isLive, activate: async () => { isLive = true; show(); },
 			ask: (question) => new Promise((resolve) => { window.answered = resolve; askGo(JSON.stringify({ cell, question })); }) };
 		window.show = () => showCluster(document.getElementById("cluster"), { data: { key: "cluster 1" }, text: "a cluster" }, host);
 		show();

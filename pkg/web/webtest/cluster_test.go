@@ -112,7 +112,7 @@ func (v viewer) crashTheLeaderAndBranch() {
 	v.press("Isolate")
 	v.seek(time.Second)
 	v.shots("isolated")
-	v.says(".fc-badge", "○ Goal")
+	v.says(".fc-badge", "Reached before") // but not in this branch
 	if sides, bars := v.count(".fc-partition [data-side]"), v.count(".fc-gap[d]"); sides != 2 || bars > 0 {
 		v.t.Errorf("the partition has %d sides and %d marks on links", sides, bars)
 	}

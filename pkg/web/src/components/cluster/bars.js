@@ -35,9 +35,10 @@ export class Header {
   listed = false;
   measured = "";
 
-  /** @param {Player} player */
-  constructor(player) {
+  /** @param {Player} player @param {import("./types.js").Program["progress"]} progress */
+  constructor(player, progress) {
     this.player = player;
+    this.progress = progress;
   }
 
   update() {
@@ -91,7 +92,10 @@ export class Header {
     buttons(this.properties, chips);
     const words = [goal, ...notes].join(" ").trim();
     const won = reached !== undefined && reached >= 0 && frame >= reached;
-    setText(this.badge, won ? "✓ Goal reached" : "○ Goal");
+    const key = `Goal: ${goal}`,
+      wonBefore = Boolean(this.progress?.get(key));
+    if (won && !wonBefore) this.progress?.set(key, { goals: [goal] });
+    setText(this.badge, won ? "✓ Goal reached" : wonBefore ? "✓ Reached before" : "○ Goal");
     set(this.badge, { hidden: reached === undefined || (reasons.length > 0 && !won) });
     setText(this.goal, words);
     setText(this.alert, reasons.join(" "));

@@ -114,6 +114,8 @@ export type Program = {
   live(): boolean;
   offer?(): string;
   activate(): Promise<void>;
+  /** Keeps the goal that the reader has reached. */
+  progress?: import("../../host.js").Cell["progress"];
 };
 export type Output = { data: { key?: string; recording?: Recording }; svg?: string; text?: string };
 

@@ -26,7 +26,7 @@ class Viewer {
   constructor(recording, host) {
     const player = (this.player = new Player(new Run(recording), () => this.schedule()));
     const session = (this.session = new Session(player, host));
-    const header = (this.header = new Header(player)),
+    const header = (this.header = new Header(player, host?.progress)),
       narration = new Narration(player, session),
       stage = (this.stage = new Stage(player)),
       actions = new Actions(player, session);

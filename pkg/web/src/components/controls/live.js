@@ -121,6 +121,7 @@ export class LiveCell {
       live: () => this.#cell.hasRun(),
       offer: () => this.offer(),
       activate: () => this.activate(),
+      progress: this.progress,
     };
   }
 
