@@ -30,4 +30,6 @@ func TestEChartsOnThePages(t *testing.T) {
 		v.Screenshot(fmt.Sprint("echarts-", name))
 	}
 	v.checkAccessibility("[data-echarts]")
+	v.Resize(390, 844)
+	v.Until(patience, "see the whole chart on a phone", chart+".getWidth() <= 390")
 }

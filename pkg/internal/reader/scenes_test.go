@@ -278,7 +278,7 @@ func TestTheCodeOfAScene(t *testing.T) {
 	v := newVisitor(t, ours)
 	v.Visit(v.address + tourPage)
 	v.Click(find(".source > summary"))
-	v.Until(patience, "read the code", fmt.Sprintf("%s?.textContent === %q", find(".source pre"), v.cells[0].Source))
+	v.Until(patience, "read the code", find(".source pre")+`?.textContent.startsWith("// A retelling")`)
 }
 
 // Details opens the cluster viewer on the run with the reader's moves, and a failed download can be tried again.

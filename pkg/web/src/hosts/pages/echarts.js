@@ -8,6 +8,15 @@ import { html } from "../../dom.js";
 /** @type {Promise<any> | undefined} */
 let library;
 
+const narrow = 480; // pixels
+
+/** Returns the changes that fit a chart's title, legend and axes to a phone. @param {any} option */
+const compact = ({ title, legend, grid }) => ({
+  ...(title && { title: { textStyle: { fontSize: 14 } } }),
+  ...(legend && { legend: { itemWidth: 16, itemGap: 6 } }),
+  ...(grid && { grid: { left: 62, right: 14 } }),
+});
+
 /** @param {string} folder the address of the library's files */
 const load = async (folder) => {
   for (const name of libraryFiles) {
@@ -37,15 +46,17 @@ export const drawCharts = async (output) => {
     for (const chart of content.charts) {
       const place = html("div", {
         class: chart.theme === "dark" ? "dark" : "",
-        style: `width: ${pixels(chart.width, 900)}px; height: ${pixels(chart.height, 500)}px`,
+        style: `max-width: ${pixels(chart.width, 900)}px; height: ${pixels(chart.height, 500)}px`,
       });
       all.append(place);
-      echarts.init(place, themeOf(chart.theme)).setOption(chart.option);
+      const instance = echarts.init(place, themeOf(chart.theme));
+      instance.setOption(chart.option);
+      if (place.clientWidth < narrow) instance.setOption(compact(chart.option));
+      new ResizeObserver(() => place.clientWidth !== instance.getWidth() && instance.resize()).observe(place);
     }
   } catch (error) {
     all.remove();
     throw error;
   }
-  all.tabIndex = 0; // it scrolls sideways on a narrow screen
   for (const element of still) element.remove();
 };
