@@ -18,31 +18,31 @@ import (
 var solutions = map[string][]string{
 	"fork-2013":         {"Mine on the new", "Mine on the old; Mine on the old; Mine on the old"},
 	"double-spend":      {"Alice waits=72ms", "Alice waits=150ms"},
-	"hash-links":        {"type your own block 1=99 coins; the link in block 2", "the link in block 3"},
-	"proof-of-work":     {"Try a; Try a; Try a; Try a; Try a", "Buy; Buy"},
+	"hash-links":        {"Write your own block 1=you get 99; Repair", "Repair; Repair"},
+	"proof-of-work":     {"Try a; Try a; Try a; Try a; Try a", "Buy; Buy; Run; Run"},
 	"mining":            {"Alice finds one; ‹ Back; Bob finds one", "Bob finds one", "minutes that a block travels=0"},
 	"silence":           {"Call three; Wait; Wait; Declare", "Call three; Wait; Wait; Wait; Wait; Declare; Call three; Wait; Wait; Wait; Wait; Wait; Wait; Wait; Declare"},
 	"network":           {"the storm's strength=0", "catch 0", "the storm's strength=3; dice"},
 	"message-loss":      {"Send a coin; Send it again; Send it again", "Send a coin; Stop; Send a coin"},
-	"clock-drift":       {"Pay twice; Wait; Wait; Wait; Pay twice", "Set the clocks; Turn; Pay twice"},
-	"byzantine":         {"you tell Bo", "you tell Bo; you tell Bo; Ada and Bo", "you tell Bo; you tell Bo; Bo:"},
+	"clock-drift":       {"Pay twice; Wait; Wait; Wait; Pay twice", "Set the clocks; Rig; Pay twice"},
+	"byzantine":         {"Next; Accuse Cy; Next; Accuse Bo", "Demand; Accuse Cy; Next; Accuse Bo"},
 	"cap":               {"a node=asks the other first", "the cable"},
 	"bitcoin-partition": {"miners on Bob's side=7"},
 	"two-generals":      {"messages in the plan=2", "catch attack at dawn", "the enemy"},
 	"quorums":           {"loyal generals=3; votes for a decision=3", "traitors; loyal generals=5; votes for a decision=5"},
 	"raft":              {"Crash Bo", "Crash Ada; Crash Cy; Crash Ed"},
 	"consensus-latency": {"distance=0", "distance=4"},
-	"crashes":           {"algorithm=Raft", "algorithm=Nakamoto; Bo:; Cy:; Di:"},
-	"primary-backup":    {"the moment of the crash=150ms", "the primary says “done”=after the backup"},
+	"crashes":           {"crashed nodes=2", "crashed nodes=6"},
+	"primary-backup":    {"Repair; ‹ Back; ‹ Back; Crash it", "the primary says “done”=after the backup; Repair; ‹ Back; ‹ Back; Crash it; Repair; ‹ Back; ‹ Back; Crash it"},
 	"state-machine":     {"swap 0 2", "swap 2 1", "replica 3"},
-	"timing-models":     {"the network; Slow; Slow; Slow", "Let it calm"},
+	"timing-models":     {"the delay in tenths of a second=6", "the network; Let the"},
 	"needs-synchrony":   {"the day; Wait; Wait; Wait; Let the news", "Alice can delay the news=by a minute"},
 	"idempotency":       {"catch OK", "the node", "catch OK"},
 	"finality":          {"Bo=right", "Repair"},
-	"database": {"Next; Hear; Sell; Next; Hear; Hear; Refuse; Next; Hear; Hear; Sell", "nodes that can be bribed=2; Next; Sell; Next; Hear; Hear; Hear"},
-	"a-third":           {"validator 4", "validator 4; votes that make a payment final=8"},
+	"database":          {"Next; Hear; Sell; Next; Hear; Hear; Refuse; Next; Hear; Hear; Sell", "Allow two; Hear; Hear; Hear"},
+	"a-third":           {"the quorum=8", "the quorum=7; attackers=3"},
 	"race":              {"Bob's confirmations=1", "your miners=6; Bob's confirmations=6"},
-	"confirmations":     {"confirmations that Bob waits for=1", "each thief's tenths of the hash rate=5; confirmations that Bob waits for=8"},
+	"confirmations":     {"confirmations that Bob waits for=1", "each thief's % of the hash rate=50; confirmations that Bob waits for=8"},
 }
 
 // player plays one scene.
@@ -249,8 +249,8 @@ func TestPaceAndKeysOfAScene(t *testing.T) {
 	p := v.sceneIn(area(v.cell("proof-of-work").index))
 	p.bet(true)
 	p.finish()
-	for range 3 { // until a hash needs two zeros
-		p.move("Buy")
+	for move := range strings.SplitSeq("Buy; Run; Buy; Run; Run", "; ") { // until a hash needs two zeros
+		p.move(move)
 	}
 	p.Click(p.button("Run the machines"))
 	p.Until(patience, "see the machines run", p.scene+`.scene.play.player.playing`)

@@ -70,17 +70,28 @@ func (p *Page) playTheTour() {
 	p.Screenshot("tour-raft")
 
 	// One drag passes through several options, and each of them replaces the cell's outputs.
-	cell = p.toScene("primary-backup")
-	lab.click("the way past the bet", inScene(cell, "Just show me"))
-	lab.click("the way to the end", inScene(cell, "Skip to the end"))
-	lab.click("the other rule", inScene(cell, "after the backup"))
+	cell = p.toScene("consensus-latency")
+	lab.click("the way past the guess", inScene(cell, "Just show me"))
+	lab.click("the way to the stage", inScene(cell, "Now try it"))
+	lab.click("the distance", inCell(cell, ".fs-actor[role=slider]"))
 	lab.click("the control's offer to run", inCell(cell, ".faultline-scene .faultline-message button"))
-	lab.until(2*time.Minute, "reach the second goal", inCell(cell, "li:last-child[data-reached]"))
-	lab.hands().Drag(inCell(cell, ".fs-actor[role=slider]"), 0.5, 12, 12)
+	lab.until(2*time.Minute, "still see the stage", inCell(cell, `[role=slider][aria-valuenow="3"]`)+" && "+script(fmt.Sprintf(`panel.content.widgets[%d].model.executionCount === 3`, cell)))
+	lab.hands().Drag(inCell(cell, ".fs-actor[role=slider]"), 0.5, -12, 12)
 	lab.until(time.Minute, "reach the first goal", inCell(cell, "li:first-child[data-reached]"))
 
-	if runs := p.Cells()[cell].Count; runs != 3 {
-		t.Errorf("the kernel has run %d cells, want only these three", runs)
+	// In a game of turns, each move continues the run.
+	cell = p.toScene("hash-links")
+	lab.click("the way past the bet", inScene(cell, "Just show me"))
+	lab.click("a move", inScene(cell, "Repair"))
+	lab.click("the scene's offer to run", inCell(cell, ".faultline-scene .faultline-message button"))
+	lab.until(2*time.Minute, "see the cell run", script(fmt.Sprintf(`panel.content.widgets[%d].model.executionCount === 4 && panel.content.widgets[%[1]d].model.executionState === "idle"`, cell)))
+	for _, outcome := range []string{"in block 3", "in block 4", "accepts your forgery"} {
+		lab.click("a move", inScene(cell, "Repair"))
+		lab.until(time.Minute, "read "+outcome, inCell(cell, ".fs-caption")+fmt.Sprintf(".textContent.includes(%q)", outcome))
+	}
+
+	if runs := p.Cells()[cell].Count; runs != 4 {
+		t.Errorf("the kernel has run %d cells, want only these four", runs)
 	}
 	if open := evaluate[int](p, `panel.content.widgets.filter(c => c.model.type === "code" && !c.inputHidden).length`); open != 0 {
 		t.Errorf("the code of %d cells is unfolded", open)

@@ -47,7 +47,7 @@ export const figure = ({ kind = "", mood = "", coins = 0, hand = 0 }, colour, cr
     "svg",
     { viewBox: "-25 -25 50 50", preserveAspectRatio: "none", class: "fs-figure", "aria-hidden": "true" },
     svg("circle", { class: "fs-timer", r: 33, pathLength: 100, transform: "rotate(-90)" }),
-    ...drawings[Object.hasOwn(drawings, kind) ? kind : ""]({ face, colour, hand, hasHeadwear }),
+    ...drawings[Object.hasOwn(drawings, kind) ? kind : ""]({ face, colour, mood, hand, hasHeadwear }),
     ...(crashed ? [] : headwear(mood, -20)),
     ...(kind === "coin" && mood === "sad" ? [path("M-16-16l32 32m0-32l-32 32", "fs-cross")] : []),
     ...money(coins),

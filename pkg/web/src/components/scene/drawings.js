@@ -22,7 +22,7 @@ const hair = {
   "": "M-13-9a13 13 0 0 1 26 0q-13-8-26 0z",
 };
 
-/** @typedef {{face: SVGElement, colour: string, hand: number, hasHeadwear: boolean}} Look */
+/** @typedef {{face: SVGElement, colour: string, mood: string, hand: number, hasHeadwear: boolean}} Look */
 
 /** @type {(look: Look) => SVGElement[]} */
 const computer = ({ face }) => [
@@ -118,6 +118,10 @@ export const drawings = {
     path("M-7-9a7 7 0 1 1 11 6q-4 2-4 6M0 11h0", "fs-mystery"),
     path("M-34-26h68", "fs-handle"),
   ],
+  link: ({ mood }) =>
+    mood === "sad"
+      ? [path("M-12-13l-14-4a10 10 0 0 0-6 19l14 5M12-7l14-4a10 10 0 0 1 6 19l-14 5M-2-18l3 7M3 12l-4 8", "fs-cross")]
+      : [box(-34, -10, 38, 20, 10, "fs-metal"), box(-4, -10, 38, 20, 10, "fs-metal")],
   flag: () => [path("M0 25V-23", "fs-handle"), path("M0-23l24 9-24 9z", "fs-filled")],
   coin: () => [disc(0, 0, 18, "fs-gold"), disc(0, 0, 10, "fs-gold")],
   bike: () => [

@@ -111,7 +111,7 @@ export class Play {
     const { requests = [] } = this.#scene.data,
       offered = this.story.requests.at(this.player.frame);
     return requests.flatMap(({ label, on }, request) =>
-      offered?.includes(label) === false
+      offered?.includes(label) === false || !this.#scene.isJudged
         ? []
         : (this.#action(label, () => ({ kind: "request", request, process: on[0] })) ?? []),
     );
@@ -215,8 +215,10 @@ export class Play {
     ]);
     if (player.stale || state !== this.#drawn) {
       this.#drawn = state;
-      this.#drawButtons();
+      const { isJudged } = this.#scene;
       this.#scene.refresh();
+      if (this.#scene.isJudged !== isJudged) this.#stage.drawFrame(story, palette, player.frame); // with its requests
+      this.#drawButtons();
     }
     player.stale = false;
   }

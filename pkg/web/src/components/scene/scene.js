@@ -60,7 +60,7 @@ export class Scene {
         flight: () => undefined,
       });
     if (data.chart) this.#chart = new GuessChart(data.chart, Boolean(data.recording));
-    this.#isCharting = Boolean(this.#chart && !(this.#stage && this.#progress?.goals.length));
+    this.#isCharting = Boolean(this.#chart && !(this.#stage && this.#progress?.onStage));
     const figure = this.#isCharting ? this.#chart : this.#stage;
     if (!figure) throw new Error("it has neither a run nor a chart");
     const { requests = "", tools = "", details = "" } = this.play ?? {};
@@ -99,6 +99,11 @@ export class Scene {
     return Boolean(this.#progress);
   }
 
+  /** Whether the bet has been judged. Until then, no request may change the run that it is about. */
+  get isJudged() {
+    return this.#judged;
+  }
+
   /** Whether the reader may make moves. */
   get isPlayable() {
     return this.isOpen && Boolean(this.#cell?.hasProgram);
@@ -124,6 +129,8 @@ export class Scene {
     if (!figure) return;
     this.#isCharting = !this.#isCharting;
     this.#picture.children[0].replaceWith(figure.element);
+    if (this.#progress) this.#progress = { ...this.#progress, onStage: !this.#isCharting };
+    this.#save();
     this.#badge.replaceChildren();
     if (this.#isCharting) this.play?.finish();
     else if (this.data.recording && !this.isChanged) this.play?.start(this.data.recording);

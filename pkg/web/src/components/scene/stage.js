@@ -113,6 +113,7 @@ export class Stage {
           "data-colour": colour,
           "data-mood": actor.mood,
           "data-small": actor.small,
+          "data-control": Boolean(actor.control),
           "data-short": actor.says?.length === 1,
           "data-crashed": crashed,
         });
@@ -188,7 +189,9 @@ export class Stage {
         .map((id) => `${Number(cast[id].x)} ${Number(cast[id].y)}`)
         .join("L")}`;
     const broken = new Set(cuts.map(lineOf)),
-      whole = new Set(run.flights.map(({ from, to }) => lineOf([from, to])));
+      // Among many processes, the links that will be used would give away who leads.
+      used = run.flights.filter(({ first }) => first <= frame || run.processes.length <= 3),
+      whole = new Set(used.map(({ from, to }) => lineOf([from, to])));
     // Among a few processes, a missing link would give away that no message uses it.
     for (let id = 1; id < run.processes.length && run.processes.length <= 3; id++) whole.add(lineOf([id - 1, id]));
     for (const line of broken) whole.delete(line);

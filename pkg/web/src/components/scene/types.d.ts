@@ -72,5 +72,12 @@ export type SceneData = {
   chart?: Chart;
 };
 
-/** What is kept of a reader's play. A skipped bet has no guess. The position is that of a guess on a chart. */
-export type Progress = { guess?: string; position?: number; right: string; won: boolean; goals: string[] };
+/** What is kept of a reader's play. A skipped bet has no guess. The position is that of a guess on a chart, and onStage means that the reader has turned from it to the stage. */
+export type Progress = {
+  guess?: string;
+  position?: number;
+  right: string;
+  won: boolean;
+  goals: string[];
+  onStage?: boolean;
+};
