@@ -12,7 +12,7 @@ type Actor struct {
 	Name string `json:"name,omitempty"`
 	// Kind is "" for a computer, "sign" for a text, "area" for a rectangle, or one of these drawings:
 	// person, general, miner, phone, bank, clock, castle, hill, sun, moon, cloud, bolt, scissors,
-	// dice, curtain, link, flag, coin and bike.
+	// dice, curtain, link, seal, flag, coin and bike.
 	Kind string `json:"kind,omitempty"`
 	// X and Y are its centre, in percent of the stage from the top left. For an area or a hill,
 	// they are the top left corner, and W and H are the size.
@@ -47,7 +47,7 @@ type Actor struct {
 	Track [2]float64 `json:"track,omitzero"`
 }
 
-var drawings = strings.Fields("person general miner phone bank clock castle hill sun moon cloud bolt scissors dice curtain link flag coin bike")
+var drawings = strings.Fields("person general miner phone bank clock castle hill sun moon cloud bolt scissors dice curtain link seal flag coin bike")
 
 // arrange checks the actors, and returns a copy in which each one with a Track stands at its control's option.
 func arrange(cast []Actor, requests []Request) ([]Actor, error) {

@@ -25,7 +25,7 @@ var solutions = map[string][]string{
 	"network":           {"the storm's strength=0", "catch 0", "the storm's strength=3; dice"},
 	"message-loss":      {"Send a coin; Send it again; Send it again", "Send a coin; Stop; Send a coin"},
 	"clock-drift":       {"Pay twice; Wait; Wait; Wait; Pay twice", "Set the clocks; Rig; Pay twice"},
-	"byzantine":         {"Next; Accuse Cy; Next; Accuse Bo", "Demand; Accuse Cy; Next; Accuse Bo"},
+	"byzantine":         {"Next; Accuse Cy", "Demand; Accuse Bo; Next; Accuse Cy"},
 	"cap":               {"a node=asks the other first", "the cable"},
 	"bitcoin-partition": {"miners on Bob's side=7"},
 	"two-generals":      {"messages in the plan=2", "catch attack at dawn", "the enemy"},

@@ -34,7 +34,7 @@ var otherRules = map[string][2]string{
 	"timing-models":     {`Increase: 100 * ms`, `Increase: 1`},
 	"needs-synchrony":   {`if len(chain) > len(p.chain) {`, `if len(chain) > len(p.chain) && len(p.chain) < 6 {`},
 	"idempotency":       {`!t.remembers || `, ``},
-	"finality":          {`sim.Partition(95*ms,`, `sim.Partition(time.Hour,`},
+	"finality":          {`sim.Partition(0, sides[0]`, `sim.Partition(time.Hour, sides[0]`},
 	"database":          {`if c.round == 0 && c.undecided {`, `if c.round == 0 && len(c.answers) == 3 {`},
 	"a-third":           {`cmp.Or(v.saw, seller)`, `cmp.Or(v.saw, "Bob")`},
 	"race":              {`minutes: 1000 / share`, `minutes: 100 / share`},

@@ -122,6 +122,12 @@ export const drawings = {
     mood === "sad"
       ? [path("M-12-13l-14-4a10 10 0 0 0-6 19l14 5M12-7l14-4a10 10 0 0 1 6 19l-14 5M-2-18l3 7M3 12l-4 8", "fs-cross")]
       : [box(-34, -10, 38, 20, 10, "fs-metal"), box(-4, -10, 38, 20, 10, "fs-metal")],
+  seal: () => [
+    path("M-9 10l-8 16 9-2 4 7 6-17M9 10l8 16-9 -2-4 7-6-17", "fs-gold"),
+    ...[0, 30, 60].map((angle) => moved(`rotate(${angle})`, box(-16, -16, 32, 32, 5, "fs-filled"))),
+    disc(0, 0, 13, "fs-filled"),
+    path("M0-8l2.4 5.3 5.7.6-4.3 3.9 1.2 5.6L0 4.5l-5 2.9 1.2-5.6-4.3-3.9 5.7-.6z", "fs-case"),
+  ],
   flag: () => [path("M0 25V-23", "fs-handle"), path("M0-23l24 9-24 9z", "fs-filled")],
   coin: () => [disc(0, 0, 18, "fs-gold"), disc(0, 0, 10, "fs-gold")],
   bike: () => [

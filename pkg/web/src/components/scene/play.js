@@ -56,7 +56,7 @@ export class Play {
   #shownFor = 0; // seconds since the caption changed
   #plays = 0;
   #from = 0; // the position of the latest move; the pace suits the run from there on
-  #takesTurns = false; // whether the scene has ever waited for a move
+  #takesTurns = false; // whether the scene has ever waited for a move, or changed its offers
   #moving = false;
   #drawn = "";
 
@@ -122,7 +122,7 @@ export class Play {
     if (this.#moving) return;
     const { player, session } = this;
     this.#moving = true;
-    this.#takesTurns ||= this.story.waits || this.story.requests.values.length > 0;
+    this.#takesTurns ||= this.story.waits;
     this.#scene.isChanged = true;
     this.#closeDetails();
     player.play(false);
@@ -140,6 +140,7 @@ export class Play {
     this.#moving = false;
     if (session !== this.session) return; // a control has moved meanwhile
     this.story = new Story(player.run);
+    this.#takesTurns ||= this.story.requests.values.length > 0;
     this.#from = player.x;
     this.#shownFor = reading.least;
     player.play(!reducedMotion() && !player.atEnd);

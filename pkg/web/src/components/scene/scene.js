@@ -269,8 +269,8 @@ export class Scene {
     if (!ended) this.#badge.replaceChildren();
     this.#judged ||= ended;
     set(this.element, { "data-cheering": this.#badge.hasChildNodes() });
-    // A reader who was asked to do harm, and did, has not failed.
-    const mark = outcome.goals?.some(({ reached }) => reached) ? "★ " : outcome.good ? "✓ " : "✗ ";
+    // A reader who was asked to do harm, and has just done so, has not failed.
+    const mark = this.#badge.hasChildNodes() ? "★ " : outcome.good ? "✓ " : "✗ ";
     const sign = play && ended && !play.story.waits ? mark : "",
       caption = ended
         ? outcome.text
