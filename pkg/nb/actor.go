@@ -36,8 +36,8 @@ type Actor struct {
 	// Votes of the votes that it Needs are shown as dots.
 	Votes int `json:"votes,omitempty"`
 	Needs int `json:"needs,omitempty"`
-	// Period, in seconds, sends a coin across an area again and again in the reader's own time,
-	// and counts the coins that have arrived. It shows a rate that the cell has measured.
+	// Period, in seconds, adds a coin to an area again and again in the reader's own time,
+	// and counts the coins. It shows a rate that the cell has measured.
 	Period float64 `json:"period,omitempty"`
 	// Control is the label of a control of the cell, which a click on the actor moves to its
 	// next option, or of one of the scene's Requests, which a click sends.

@@ -270,7 +270,7 @@ export class Scene {
     this.#judged ||= ended;
     set(this.element, { "data-cheering": this.#badge.hasChildNodes() });
     // A reader who was asked to do harm, and has just done so, has not failed.
-    const mark = this.#badge.hasChildNodes() ? "★ " : outcome.good ? "✓ " : "✗ ";
+    const mark = this.#badge.hasChildNodes() ? "★ " : outcome.good ? "✓ " : "⚠\uFE0E ";
     const sign = play && ended && !play.story.waits ? mark : "",
       caption = ended
         ? outcome.text
