@@ -42,7 +42,7 @@ var solutions = map[string][]string{
 	"database":          {"Next; Hear; Sell; Next; Hear; Hear; Refuse; Next; Hear; Hear; Sell", "Allow two; Hear; Hear; Hear"},
 	"a-third":           {"the quorum=8", "the quorum=7; attackers=3"},
 	"race":              {"Bob's confirmations=1", "your miners=6; Bob's confirmations=6"},
-	"confirmations":     {"confirmations that Bob waits for=1", "each thief's % of the hash rate=50; confirmations that Bob waits for=8"},
+	"confirmations":     {"confirmations that Bob waits for=6", "each thief's % of the hash rate=50; confirmations that Bob waits for=8"},
 }
 
 // player plays one scene.

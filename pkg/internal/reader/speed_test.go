@@ -55,8 +55,10 @@ func firstVisit(t *testing.T, cell liveCell) (m visit) {
 	v.Resize(390, 844)
 	v.Visit(v.address + tourPage)
 	p := v.sceneIn(area(cell.index))
-	// The scenes are part of the HTML, and this event also waits for the scripts that show them.
-	m.visible, m.kilobytes = milliseconds(v, `performance.getEntriesByType("navigation")[0].domContentLoadedEventEnd`), v.downloaded()/1000
+	// The script has made the first scene by this event, and the browser may paint for the first time after it.
+	v.Until(patience, "see the first paint", `performance.getEntriesByName("first-contentful-paint")[0]`)
+	m.visible, m.kilobytes = milliseconds(v, `Math.max(performance.getEntriesByType("navigation")[0].domContentLoadedEventEnd,
+		performance.getEntriesByName("first-contentful-paint")[0].startTime)`), v.downloaded()/1000
 
 	v.Do(`addEventListener("click", ({ timeStamp }) => {
 		window.drawn = [timeStamp];
@@ -67,11 +69,15 @@ func firstVisit(t *testing.T, cell liveCell) (m visit) {
 	time.Sleep(5 * time.Second)
 	m.bet, m.frame = milliseconds(v, "drawn[2] - drawn[0]"), milliseconds(v, "(drawn.at(-1) - drawn[1]) / (drawn.length - 2)")
 	p.finish()
+	p.turnToStage()
 
 	v.Do(`(addEventListener("pointerdown", ({ timeStamp }) => window.touched ??= timeStamp, true),
 		new MutationObserver(changes => changes.some(({ oldValue }) => oldValue) && (window.answered ??= performance.now()))
 			.observe(` + find(area(cell.index)) + `, { subtree: true, attributeOldValue: true, attributeFilter: ["data-faultline-state", "aria-busy"] }))`)
 	first, _, _ := strings.Cut(solutions[cell.ID][0], "; ")
+	if strings.HasPrefix(first, "catch ") {
+		first = solutions[cell.ID][1] // to catch a message, the test would have to play the run again
+	}
 	p.move(first)
 	m.move = milliseconds(v, "answered - touched")
 	return m
