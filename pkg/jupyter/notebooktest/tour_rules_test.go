@@ -35,7 +35,7 @@ var otherRules = map[string][2]string{
 	"needs-synchrony":   {`if len(chain) > len(p.chain) {`, `if len(chain) > len(p.chain) && len(p.chain) < 6 {`},
 	"idempotency":       {`!t.remembers || `, ``},
 	"finality":          {`sim.Partition(0, sides[0]`, `sim.Partition(time.Hour, sides[0]`},
-	"database":          {`if c.round == 0 && c.undecided {`, `if c.round == 0 && len(c.answers) == 3 {`},
+	"database":          {`message.(string), c.decision == nil`, `message.(string), c.decision == nil && len(c.answers) >= 2`},
 	"a-third":           {`cmp.Or(v.saw, seller)`, `cmp.Or(v.saw, "Bob")`},
 	"race":              {`minutes: 1000 / share`, `minutes: 100 / share`},
 	"confirmations":     {`wait, nakamoto.Tie`, `wait+1, nakamoto.Tie`},
