@@ -530,6 +530,7 @@ import "embed"
 //go:embed pkg/exercise/longestchain/live.go
 //go:embed pkg/exercise/longestchain/longestchain.go
 //go:embed pkg/exercise/longestchain/mistakes.json
+//go:embed pkg/exercise/lost.go
 //go:embed pkg/exercise/measuring/answers.json
 //go:embed pkg/exercise/measuring/benchmark.go
 //go:embed pkg/exercise/measuring/checks.go
@@ -819,6 +820,7 @@ import "embed"
 //go:embed pkg/internal/catalog/catalog.go
 //go:embed pkg/internal/chartlibs/chartlibs.go
 //go:embed pkg/internal/cluster/builder.go
+//go:embed pkg/internal/cluster/code.go
 //go:embed pkg/internal/cluster/excerpt.go
 //go:embed pkg/internal/cluster/fields/description.go
 //go:embed pkg/internal/cluster/fields/text.go
@@ -859,6 +861,11 @@ import "embed"
 //go:embed pkg/internal/hands/pointer.go
 //go:embed pkg/internal/layout/layout.go
 //go:embed pkg/internal/layout/table.go
+//go:embed pkg/internal/lines/calls.go
+//go:embed pkg/internal/lines/instrument/instrument.go
+//go:embed pkg/internal/lines/lines.go
+//go:embed pkg/internal/lines/listing.go
+//go:embed pkg/internal/lines/log.go
 //go:embed pkg/internal/live/input.go
 //go:embed pkg/internal/live/input_js.go
 //go:embed pkg/internal/live/live.go
@@ -1090,6 +1097,7 @@ import "embed"
 //go:embed pkg/program/initialise.go
 //go:embed pkg/program/isolate.go
 //go:embed pkg/program/judged.go
+//go:embed pkg/program/lineprobe/lineprobe.go
 //go:embed pkg/program/link.go
 //go:embed pkg/program/lint.go
 //go:embed pkg/program/lint_collections.go
@@ -1179,10 +1187,12 @@ import "embed"
 //go:embed pkg/sandbox/guest/export_wasip1.go
 //go:embed pkg/sandbox/guest/function.go
 //go:embed pkg/sandbox/guest/guest.go
+//go:embed pkg/sandbox/guest/lines.go
 //go:embed pkg/sandbox/helper.go
 //go:embed pkg/sandbox/instance.go
 //go:embed pkg/sandbox/judge.go
 //go:embed pkg/sandbox/limit.go
+//go:embed pkg/sandbox/lines.go
 //go:embed pkg/sandbox/memory.go
 //go:embed pkg/sandbox/overlay.go
 //go:embed pkg/sandbox/process_linux.go
@@ -1232,6 +1242,7 @@ import "embed"
 //go:embed pkg/sim/inflight.go
 //go:embed pkg/sim/kinds.go
 //go:embed pkg/sim/law.go
+//go:embed pkg/sim/logged.go
 //go:embed pkg/sim/mixture.go
 //go:embed pkg/sim/names.go
 //go:embed pkg/sim/network.go
@@ -1325,14 +1336,18 @@ import "embed"
 //go:embed pkg/web/picture.css
 //go:embed pkg/web/picture.js
 //go:embed pkg/web/src/components/cluster/actions.js
+//go:embed pkg/web/src/components/cluster/again.js
 //go:embed pkg/web/src/components/cluster/bars.js
 //go:embed pkg/web/src/components/cluster/captions.js
+//go:embed pkg/web/src/components/cluster/code.js
 //go:embed pkg/web/src/components/cluster/diagram.js
 //go:embed pkg/web/src/components/cluster/inspector.js
 //go:embed pkg/web/src/components/cluster/labels.js
 //go:embed pkg/web/src/components/cluster/lists.js
+//go:embed pkg/web/src/components/cluster/locate.js
 //go:embed pkg/web/src/components/cluster/partition.js
 //go:embed pkg/web/src/components/cluster/player.js
+//go:embed pkg/web/src/components/cluster/repeat.js
 //go:embed pkg/web/src/components/cluster/run.js
 //go:embed pkg/web/src/components/cluster/session.js
 //go:embed pkg/web/src/components/cluster/side.js
@@ -1396,6 +1411,7 @@ import "embed"
 //go:embed pkg/web/src/hosts/lab/quiz.js
 //go:embed pkg/web/src/hosts/lab/remoteEntry.js
 //go:embed pkg/web/src/hosts/lab/renderers.js
+//go:embed pkg/web/src/hosts/lab/reveal.js
 //go:embed pkg/web/src/hosts/lab/scroll.js
 //go:embed pkg/web/src/hosts/lab/style.css
 //go:embed pkg/web/src/hosts/pages/cell.js

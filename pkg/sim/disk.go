@@ -102,13 +102,14 @@ func (d *disk) sync(upTo int) {
 }
 
 // crash leaves a prefix of the unsynced writes that were made by time at, of a
-// length drawn from r; the last of them is lost too if it is torn.
-func (d *disk) crash(at int64, torn chance, r *Rand) {
+// length drawn from r; the last of them is lost too if it is torn. It returns
+// the number of writes that are lost.
+func (d *disk) crash(at int64, torn chance, r *Rand) (undone int) {
 	kept := r.IntN(d.made(at) + 1)
 	if tear := torn.hit(r.Uint64()); tear && kept > 0 {
 		kept--
 	}
-	d.cut(kept)
+	return d.cut(kept)
 }
 
 // made counts the unsynced writes that were made by time at.
@@ -119,12 +120,14 @@ func (d *disk) made(at int64) (n int) {
 	return n
 }
 
-// cut leaves so many of the unsynced writes.
-func (d *disk) cut(kept int) {
+// cut leaves so many of the unsynced writes, and returns the number of the others.
+func (d *disk) cut(kept int) (undone int) {
+	undone = len(d.journal) - kept
 	for i := len(d.journal) - 1; i >= kept; i-- {
 		d.undo(d.journal[i])
 	}
 	d.sync(d.written())
+	return undone
 }
 
 func (d *disk) undo(w write) {

@@ -36,13 +36,20 @@ type (
 
 // do is generic so that an effect which happens at once is not boxed.
 func do[E effect](p *process, e E) {
-	if p.cursor <= p.w.now {
+	switch {
+	case p.w.log != nil:
+		doLogged(p, e)
+	case p.cursor <= p.w.now:
 		e.happen(p)
-		return
+	default:
+		p.postpone(e)
 	}
+}
+
+func (p *process) postpone(e effect) {
 	p.rarely().later++
 	p.hold()
-	p.w.schedule(p.cursor, slot{kind: slotEffect, to: p.id, boot: p.boot, message: effect(e)})
+	p.w.schedule(p.cursor, slot{kind: slotEffect, to: p.id, boot: p.boot, message: e})
 }
 
 func (e sending) happen(p *process) {

@@ -71,12 +71,16 @@ func (w *World) happen(f Fault) {
 // crash takes the node's memory, timers and line; its synced disk stays.
 func (w *World) crash(p *process, kept *int) {
 	w.stats.Crashes++
+	event := w.recorder.count()
 	w.record(Event{Kind: EventCrash, Node: p.id})
-	more := p.rarely()
+	more, undone := p.rarely(), 0
 	if kept != nil {
-		more.disk.cut(min(*kept, more.disk.made(w.now)))
+		undone = more.disk.cut(min(*kept, more.disk.made(w.now)))
 	} else {
-		more.disk.crash(w.now, chanceOf(p.diskLaw().Torn), &more.diskRand)
+		undone = more.disk.crash(w.now, chanceOf(p.diskLaw().Torn), &more.diskRand)
+	}
+	if w.log != nil {
+		w.log.Crashed(int(p.id), event, w.Now(), undone)
 	}
 	p.disarmAll()
 	for _, i := range more.waiting {

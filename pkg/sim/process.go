@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/lines"
 )
 
 // process is one node's place in the world, and the Env that the node sees.
@@ -114,7 +116,13 @@ func (p *process) illegal(method string) bool {
 
 // effect says whether the next effect may happen, and counts it.
 func (p *process) effect(method string) bool {
-	if !p.legal(method) || p.is(severed) {
+	if !p.legal(method) {
+		return false
+	}
+	if p.is(severed) {
+		if p.w.log != nil {
+			p.w.log.Act(lines.Action{Method: method, Prevented: true})
+		}
 		return false
 	}
 	if p.is(counted) {
@@ -230,7 +238,7 @@ func (p *process) sendWithCare(to ID, message any) {
 	}
 	switch {
 	case !p.effect("Send"):
-	case p.cursor <= p.w.now:
+	case p.cursor <= p.w.now && p.w.log == nil:
 		p.w.send(p, to, message)
 	default:
 		do(p, sending{to, message, p.w.forged})
@@ -255,7 +263,7 @@ func (p *process) setTimerWithCare(name string, after time.Duration) {
 	}
 	switch {
 	case !p.effect("SetTimer"):
-	case p.cursor <= p.w.now:
+	case p.cursor <= p.w.now && p.w.log == nil:
 		p.arm(name, p.elapsed()+int64(min(after, longest)))
 	default:
 		do(p, arming{name, min(after, longest)})

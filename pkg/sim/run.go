@@ -195,7 +195,9 @@ func (w *World) handle(p *process, i int32) {
 	}
 	w.stats.Events++
 	w.handling, w.acting = i, p.id
-	if p.cursor <= w.now && p.state&(uncommon&^lined) == 0 && !w.config.Check && !w.config.Timing.Stepwise {
+	if w.log != nil {
+		w.log.Begin(w.recorder.count())
+	} else if p.cursor <= w.now && p.state&(uncommon&^lined) == 0 && !w.config.Check && !w.config.Timing.Stepwise {
 		w.swift = p.id
 	}
 	switch s.kind {
@@ -209,6 +211,7 @@ func (w *World) handle(p *process, i int32) {
 		w.record(Event{Kind: EventStart, Node: p.id})
 		p.node.Start(p)
 	}
+	w.log.End()
 	w.acting, w.swift = nobody, nobody
 	w.release(i)
 	if p.is(severed) {
@@ -223,6 +226,7 @@ func (w *World) rescue() {
 	if w.acting != nobody {
 		p := &w.processes[w.acting]
 		if r := recover(); r != nil {
+			w.log.End()
 			w.acting, w.swift = nobody, nobody
 			if p.is(severed) && w.failure == nil {
 				w.release(w.handling)

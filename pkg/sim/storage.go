@@ -50,19 +50,19 @@ func (d *nodeDisk) At(log string, i int, into any) bool {
 }
 
 func (d *nodeDisk) Put(key string, value any) {
-	if p := (*process)(d); p.effect("Disk.Put") {
+	if p := (*process)(d); p.mayWrite("Disk.Put", key) {
 		p.wrote(key, value, p.beforeWrite().put(p.cursor, key, value))
 	}
 }
 
 func (d *nodeDisk) Append(log string, record any) {
-	if p := (*process)(d); p.effect("Disk.Append") {
+	if p := (*process)(d); p.mayWrite("Disk.Append", log) {
 		p.wrote(log, record, p.beforeWrite().append(p.cursor, log, record))
 	}
 }
 
 func (d *nodeDisk) Keep(log string, from, to int) {
-	if p := (*process)(d); p.effect("Disk.Keep") {
+	if p := (*process)(d); p.mayWrite("Disk.Keep", log) {
 		p.wrote(log, nil, p.beforeWrite().keep(p.cursor, log, from, to))
 	}
 }

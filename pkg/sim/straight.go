@@ -28,7 +28,7 @@ func (w *World) burst(end time.Duration, limit uint64) (some bool) {
 		}
 		some = true
 		w.queue.take()
-		if p := &w.processes[s.to]; p.idle(s, head.at) && !w.network.troubled && !w.checking {
+		if p := &w.processes[s.to]; p.idle(s, head.at) && !w.network.troubled && !w.checking && w.log == nil {
 			w.handleSwiftly(p, s, head)
 		} else {
 			w.dispatch(head)

@@ -54,7 +54,7 @@ func (t *Trace) write(to io.Writer, line func([]jsonField) json.RawMessage) erro
 // Signatures in them no longer verify. For invalid or truncated input, the error names the
 // line and the field.
 func ReadTrace(from io.Reader) (*Trace, error) {
-	in := &lines{in: bufio.NewReader(from), recent: map[string]any{}}
+	in := &traceLines{in: bufio.NewReader(from), recent: map[string]any{}}
 	list, err := in.next()
 	if err != nil {
 		return nil, in.wrong(err)
@@ -117,16 +117,16 @@ func (t *Trace) known(ids ...ID) error {
 	return nil
 }
 
-// lines reads a trace's lines, in either form.
-type lines struct {
+// traceLines reads a trace's lines, in either form.
+type traceLines struct {
 	in     *bufio.Reader
 	number int
 	recent map[string]any // see former
 }
 
-func (l *lines) former() former { return former{showing: true, recent: l.recent} }
+func (l *traceLines) former() former { return former{showing: true, recent: l.recent} }
 
-func (l *lines) wrong(err error) error {
+func (l *traceLines) wrong(err error) error {
 	if errors.Is(err, io.EOF) {
 		err = errors.New("it is empty")
 	}
@@ -134,7 +134,7 @@ func (l *lines) wrong(err error) error {
 }
 
 // next is the next line taken apart; io.EOF after the last.
-func (l *lines) next() ([]jsonField, error) {
+func (l *traceLines) next() ([]jsonField, error) {
 	line, err := l.in.ReadBytes('\n')
 	if err != nil && (len(line) == 0 || !errors.Is(err, io.EOF)) {
 		return nil, err
@@ -151,7 +151,7 @@ func (l *lines) next() ([]jsonField, error) {
 }
 
 // head reads the first line, and how many events follow.
-func (l *lines) head(list []jsonField, t *Trace) (count int, err error) {
+func (l *traceLines) head(list []jsonField, t *Trace) (count int, err error) {
 	own := map[string]string{}
 	list = slices.DeleteFunc(list, func(m jsonField) bool {
 		mine := m.name == "Trace" || m.name == "Count"

@@ -5,6 +5,8 @@ import (
 	"reflect"
 	"slices"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/lines"
 )
 
 // World is one run. It is not safe for concurrent use; different worlds are
@@ -56,6 +58,7 @@ type World struct {
 	statuses interned
 	status   []int32 // of each process, an index of statuses; made when first needed
 	sendable sendable
+	log      *lines.Log // nil unless the run is recorded for the debugger
 }
 
 // nobody is no process.

@@ -98,6 +98,9 @@ var releasedTooling = strings.Fields(`chart/draw cli course exercise/begin exerc
 	grade grade/class grade/feedback grade/similar jupyter jupyter/limit jupyter/notebooktest jupyter/sessiontest notebook
 	program program/toolchain sandbox sandbox/guest site site/kernel validate validate/mutant web`)
 
+// importedByCells cannot be internal, because the kernels add its import to programs outside pkg.
+const importedByCells = "pkg/program/lineprobe"
+
 func TestToolingIsInternalOrSaysSo(t *testing.T) {
 	const notice = "not meant to be imported"
 	for path, p := range packages(t) {
@@ -105,7 +108,7 @@ func TestToolingIsInternalOrSaysSo(t *testing.T) {
 		if row.Audience != Tooling || p.Name == "main" || strings.Contains(path, "/internal/") {
 			continue
 		}
-		if !slices.Contains(releasedTooling, strings.TrimPrefix(path, "pkg/")) {
+		if !slices.Contains(releasedTooling, strings.TrimPrefix(path, "pkg/")) && path != importedByCells {
 			t.Errorf("%s is new tooling: move it to pkg/internal, or its API has to be kept forever", path)
 		}
 		comment := ""
