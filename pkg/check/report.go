@@ -61,7 +61,8 @@ type Result struct {
 // Fail marks the check as failed, and writes Message from what happened, the
 // seed and time of the failing run, and what was expected. Set Seed and At first.
 func (r *Result) Fail(happened, expected string) {
-	if first, size := utf8.DecodeRuneInString(happened); size > 0 {
+	word, _, _ := strings.Cut(happened, " ")
+	if first, size := utf8.DecodeRuneInString(happened); size > 0 && !strings.ContainsAny(word, "0123456789") { // n1 keeps its name
 		happened = string(unicode.ToUpper(first)) + happened[size:]
 	}
 	r.Passed, r.Happened, r.Expected, r.Message = false, happened, expected, happened

@@ -29,7 +29,7 @@ func TestNativeFunctions(t *testing.T) {
 		want string
 	}{
 		"right":   {CodeOf("Halve", func(x float64) float64 { return x / 2 }), "It held in 2 runs."},
-		"wrong":   {CodeOf("Halve", func(x float64) float64 { return x }), "It did not. Seed 1"},
+		"wrong":   {CodeOf("Halve", func(x float64) float64 { return x }), "It did not. Expected: "},
 		"stub":    {CodeOf("Halve", func(float64) float64 { panic(NotImplemented) }), "Halve is not implemented yet."},
 		"panic":   {CodeOf("Halve", func(float64) float64 { panic("oops") }), "Halve panicked in Halve: oops."},
 		"NaN":     {CodeOf("Halve", func(float64) float64 { return math.NaN() }), "cannot be written as JSON"},

@@ -50,6 +50,6 @@ func forgive() {
 		panic(failure)
 	}
 	if r != nil && r != NotImplemented {
-		panic(panicIn{r, panicking(), panickingLine()})
+		panic(panicIn{r, panicking(), panickingCalls()})
 	}
 }

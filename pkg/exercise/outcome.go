@@ -69,7 +69,8 @@ func (c Check) run(s Submission, seed uint64, record bool) (o Outcome) {
 }
 
 func (c Check) failed(s Submission, seed uint64, seen Outcome) check.Result {
-	outcome := c.run(s, seed, true)
+	var again replay
+	outcome := again.run(c, s, seed)
 	result := check.Result{Name: c.Name, Points: c.Points, Seed: seed, At: outcome.At, Hint: outcome.Hint, Symptom: outcome.Symptom, Trace: outcome.Trace}
 	if outcome.Passed {
 		result.At = seen.At
@@ -77,6 +78,19 @@ func (c Check) failed(s Submission, seed uint64, seen Outcome) check.Result {
 		result.Hint = "The same events did not lead to the same actions. A node must not depend on a map's order, the time of day, its own source of random numbers, or memory that is shared between nodes."
 		return result
 	}
-	result.Fail(outcome.Message, c.Expect)
+	if len(again.trials) == 0 && outcome.Trace == nil && outcome.At == 0 {
+		failWithoutRun(&result, outcome.Message, c.Expect)
+	} else {
+		result.Fail(outcome.Message+again.lostWrite(outcome), c.Expect)
+	}
 	return result
+}
+
+// failWithoutRun is Fail for a check that only calls functions. Its seed chooses the
+// arguments and is kept, but the message names neither it nor a time.
+func failWithoutRun(r *check.Result, happened, expected string) {
+	seed := r.Seed
+	r.Seed = 0
+	r.Fail(happened, expected)
+	r.Seed = seed
 }

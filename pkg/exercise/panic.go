@@ -4,15 +4,17 @@ import (
 	"errors"
 	"fmt"
 	"runtime"
-	"strconv"
+	runtimedebug "runtime/debug"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/lines"
 )
 
-// panicIn is a panic that was passed on, with the function and the line that it came from.
+// panicIn is a panic that was passed on, with the function and the calls that it came from.
 type panicIn struct {
 	value    any
 	function string
-	line     string
+	calls    string
 }
 
 // panicked says what a node panicked with, and where.
@@ -23,35 +25,18 @@ func panicked(role, method string, value any) *Failure {
 	}
 	from, passedOn := value.(panicIn)
 	if !passedOn {
-		from = panicIn{value, panicking(), panickingLine()}
+		from = panicIn{value, panicking(), panickingCalls()}
 	}
 	if from.function != "" && from.function != method {
 		method += ", in " + from.function
 	}
-	return &Failure{Message: fmt.Sprintf("%s panicked in %s: %v%s.", role, method, from.value, from.line)}
+	return &Failure{Message: fmt.Sprintf("%s panicked in %s: %v%s.", role, method, from.value, from.calls)}
 }
 
-// unnumbered is what package program adds to the position of a cell that has no number.
-const unnumbered = 1_000_000
-
-// panickingLine returns the innermost line of the stack that is in a notebook's cell,
-// as " (cell [3], line 7)". It is empty if there is none.
-func panickingLine() string {
-	var callers [64]uintptr
-	frames := runtime.CallersFrames(callers[:runtime.Callers(2, callers[:])])
-	for more := true; more; {
-		var frame runtime.Frame
-		frame, more = frames.Next()
-		number, inCell := strings.CutPrefix(frame.File[strings.LastIndexAny(frame.File, `/\`)+1:], "cell-")
-		switch cell, err := strconv.Atoi(number); {
-		case !inCell || err != nil:
-		case cell > unnumbered:
-			return fmt.Sprintf(" (code cell %d from the top, line %d)", cell-unnumbered, frame.Line)
-		default:
-			return fmt.Sprintf(" (cell [%d], line %d)", cell, frame.Line)
-		}
-	}
-	return ""
+// panickingCalls returns the calls on the stack that are in a notebook's cells, with the
+// text of each line. It is empty if there are none.
+func panickingCalls() string {
+	return lines.Parse(lines.Source).Quote(lines.Chain(lines.Calls(string(runtimedebug.Stack()))))
 }
 
 // panicking is the name of the function that panicked, without its package and

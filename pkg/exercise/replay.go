@@ -9,6 +9,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/internal/cluster"
 	"github.com/faultline-go/faultline/pkg/internal/cluster/fields"
+	"github.com/faultline-go/faultline/pkg/internal/lines"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -63,6 +64,7 @@ type replay struct {
 	Idle
 	trials  []*Trial
 	nodes   []map[sim.ID]sim.Node // for each trial, the submission's node at each process
+	logs    []*lines.Log          // of each trial
 	onTrial func(*Trial)
 }
 
@@ -83,6 +85,7 @@ func (p *replay) run(c Check, s Submission, seed uint64) Outcome {
 // join adds a trial that has not begun.
 func (p *replay) join(t *Trial) {
 	p.trials, p.nodes = append(p.trials, t), append(p.nodes, map[sim.ID]sim.Node{})
+	p.logs = append(p.logs, lines.NewLog(t.World))
 	if p.onTrial != nil {
 		p.onTrial(t)
 	}
@@ -138,8 +141,7 @@ func (p *replay) blame(trial int, r *check.Result) sim.ID {
 	if t := p.trials[trial]; t.culprit != nil {
 		return t.culprit.id
 	}
-	for _, word := range strings.FieldsFunc(r.Happened, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }) {
-		id := sim.ID(slices.IndexFunc(r.Trace.Names, func(name string) bool { return strings.EqualFold(name, word) }))
+	for _, id := range namedIn(r.Happened, r.Trace.Names) {
 		if p.nodes[trial][id] != nil {
 			return id
 		}
@@ -150,6 +152,16 @@ func (p *replay) blame(trial int, r *check.Result) sim.ID {
 		}
 	}
 	return sim.Outside
+}
+
+// namedIn returns the processes that a message names, in its order.
+func namedIn(message string, names []string) (ids []sim.ID) {
+	for _, word := range strings.FieldsFunc(message, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }) {
+		if id := slices.IndexFunc(names, func(name string) bool { return strings.EqualFold(name, word) }); id >= 0 {
+			ids = append(ids, sim.ID(id))
+		}
+	}
+	return ids
 }
 
 // record repeats the run once more and follows one of its trials. It returns "" if

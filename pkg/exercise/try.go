@@ -31,11 +31,11 @@ func (e *Exercise) try(s Submission, o Options, patience time.Duration) check.Re
 	hung := false
 	for _, c := range e.selected(o) {
 		a := &attempt{}
-		result, lost := lostResult(c)
+		result, lost := lostResult(c, len(s.Nodes) > 0)
 		switch {
 		case lost:
 		case hung && variables != nil: // the code that hangs may still be changing them
-			result = endless(c, 0, "Not run, since an earlier check did not end.")
+			result = endless(c, 0, false, "Not run, since an earlier check did not end.")
 		default:
 			var ended bool
 			if result, ended = a.judge(c, s, o, patience); !ended && !hung {
@@ -111,7 +111,7 @@ func (a *attempt) judge(c Check, s Submission, o Options, patience time.Duration
 	verdict := make(chan check.Result, 1)
 	go func() { verdict <- c.Judge(s, o) }()
 	if result, ended = await(verdict, &a.runs, patience); !ended {
-		result = endless(c, a.seed.Load(), fmt.Sprintf("%s did not return within %v.", a.name(), patience))
+		result = endless(c, a.seed.Load(), s.Codes[a.name()] == nil, fmt.Sprintf("%s did not return within %v.", a.name(), patience))
 	}
 	var loud bool
 	if result.Printed, loud = a.printed.end(); loud && ended {
@@ -136,24 +136,29 @@ func await(verdict <-chan check.Result, runs *atomic.Int64, patience time.Durati
 	}
 }
 
-// endless returns the result of a check whose run with that seed did not end.
-func endless(c Check, seed uint64, happened string) check.Result {
+// endless returns the result of a check whose run with that seed did not end. A check
+// is not simulated if it only calls functions.
+func endless(c Check, seed uint64, simulated bool, happened string) check.Result {
 	result := check.Result{Name: c.Name, Points: c.Points, Seed: seed,
 		Hint: "Look for a loop or a recursion that never ends. A node never waits: it returns, and continues when the next message arrives or a timer expires."}
-	result.Fail(happened, c.Expect)
+	if simulated {
+		result.Fail(happened, c.Expect)
+	} else {
+		failWithoutRun(&result, happened, c.Expect)
+	}
 	return result
 }
 
 // lostResult returns the result of a check that hung or crashed when this program
 // ran before. A program in a web page has no second thread that could notice
 // that, so the page's kernel starts it again and names the check in the environment.
-func lostResult(c Check) (result check.Result, lost bool) {
+func lostResult(c Check, simulated bool) (result check.Result, lost bool) {
 	seed, happened, lost := strings.Cut(os.Getenv("FAULTLINE_LOST_"+c.Name), " ")
 	if !lost {
 		return result, false
 	}
 	number, _ := strconv.ParseUint(seed, 10, 64) // without a seed, the result names none
-	return endless(c, number, happened), true
+	return endless(c, number, simulated, happened), true
 }
 
 // place is which method of which role, or which function, runs now.

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/live"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/terminal"
 )
@@ -62,7 +63,7 @@ func (r Report) writeCheck(b *strings.Builder, c Check, diagram bool) {
 	if c.Hint != "" {
 		wrap(b, "        hint: ", "              ", c.Hint)
 	}
-	if c.Seed != 0 {
+	if c.Seed != 0 && !live.OfFunctions(c.Happened, c.Message) {
 		fmt.Fprintf(b, "        replay: %s --seed %d\n", r.again(), c.Seed)
 	}
 	if diagram {

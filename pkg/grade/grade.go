@@ -13,11 +13,13 @@ import (
 	"errors"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"syscall"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/lines"
 	"github.com/faultline-go/faultline/pkg/internal/parallel"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -151,7 +153,7 @@ func (g *Grader) judgeCells(ctx context.Context, cells []cell, e *exercise.Exerc
 		return Report{}, err
 	}
 	if verdicts := known.recall(e, source); verdicts != nil && !(g.Draw && undrawn(verdicts)) {
-		return reportOf(e, verdicts).hinted(cells, e), nil
+		return reportOf(e, quoted(verdicts, source)).hinted(cells, e), nil
 	}
 	source.Debug = g.Debug
 	wasm, err := g.Workshop.Build(ctx, source)
@@ -171,8 +173,32 @@ func (g *Grader) judgeCells(ctx context.Context, cells []cell, e *exercise.Exerc
 	if err != nil {
 		return notJudged(e, err), nil
 	}
+	if source.Debug && slices.ContainsFunc(verdicts, func(v sandbox.Verdict) bool { return v.Stopped }) {
+		// The debugger's probes take time, so only the code without them can exceed a limit.
+		source.Debug = false
+		if job.WASM, err = g.Workshop.Build(ctx, source); err != nil {
+			return Report{}, err
+		}
+		plain, err := sandbox.Judge(ctx, job)
+		if err != nil {
+			return notJudged(e, err), nil
+		}
+		if !slices.EqualFunc(plain, verdicts, func(a, b sandbox.Verdict) bool { return a.Passed == b.Passed && a.Stopped == b.Stopped }) {
+			verdicts = plain
+		}
+	}
 	known.keep(e, source, verdicts)
-	return reportOf(e, verdicts).hinted(cells, e), nil
+	return reportOf(e, quoted(verdicts, source)).hinted(cells, e), nil
+}
+
+// quoted returns the verdicts with the text of each line that their messages name.
+func quoted(verdicts []sandbox.Verdict, source sandbox.Source) []sandbox.Verdict {
+	listing := lines.Parse(string(source.Code))
+	verdicts = slices.Clone(verdicts)
+	for i, v := range verdicts {
+		verdicts[i].Message, verdicts[i].Happened = sandbox.Shown(listing.Quote(v.Message)), sandbox.Shown(listing.Quote(v.Happened))
+	}
+	return verdicts
 }
 
 // explained is a compiler's complaint in plain words, with the cure.

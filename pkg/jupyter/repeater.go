@@ -31,11 +31,11 @@ func (*Repeater) Needs(display []byte) bool { return repeat.IsLive(display) }
 
 // Keep takes over the file of a cell's program, which has just run with these arguments.
 func (r *Repeater) Keep(cell string, number int, binary string, args []string) error {
-	return r.KeepWithNotes(cell, number, binary, args, nil)
+	return r.KeepOutcome(cell, number, binary, args, program.Outcome{})
 }
 
-// KeepWithNotes is Keep for a cell that has got warnings, which each repeat shows again.
-func (r *Repeater) KeepWithNotes(cell string, number int, binary string, args, notes []string) error {
+// KeepOutcome is Keep with the outcome that the program was built from. Each repeat shows its notes again.
+func (r *Repeater) KeepOutcome(cell string, number int, binary string, args []string, o program.Outcome) error {
 	r.Forget(cell)
 	kept := fmt.Sprintf("%s-%d", binary, time.Now().UnixNano())
 	if err := os.Rename(binary, kept); err != nil {
@@ -45,7 +45,7 @@ func (r *Repeater) KeepWithNotes(cell string, number int, binary string, args, n
 	args, env := append([]string{"-c", script, kept}, args...), os.Environ()
 	dir, _ := os.Getwd() // if it is unknown, repeats run wherever the kernel is
 	r.programs.Keep(repeat.Program{
-		Cell: cell, Number: number, Time: limit.Time(), Notes: notes, Release: func() { _ = os.Remove(kept) },
+		Cell: cell, Number: number, Time: limit.Time(), Notes: o.Notes, File: o.File, Release: func() { _ = os.Remove(kept) },
 		Run: func(ctx context.Context, input string, stdout, stderr io.Writer) error {
 			if len(input) > maxVariable {
 				path := kept + "-" + rand.Text()

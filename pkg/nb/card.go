@@ -132,6 +132,20 @@ func (v Verdict) again(f check.Result, quote func(string) string) string {
 
 func asCode(text string) string { return "<code>" + html.EscapeString(text) + "</code>" }
 
+// withCode returns a message as HTML, with the quoted lines of a panic's calls as code.
+func withCode(message string) string {
+	var b strings.Builder
+	for {
+		before, rest, _ := strings.Cut(message, ": `")
+		code, after, quoted := strings.Cut(rest, "`)")
+		if !quoted {
+			return b.String() + html.EscapeString(message)
+		}
+		b.WriteString(html.EscapeString(before) + ": " + asCode(code) + ")")
+		message = after
+	}
+}
+
 func (v Verdict) heading() string {
 	switch {
 	case v.Problem != "":
@@ -164,7 +178,7 @@ func (v Verdict) text() string {
 		if f.Hint != "" {
 			lines = append(lines, "Hint: "+oneLine(f.Hint))
 		}
-		if f.Seed != 0 {
+		if f.Seed != 0 && !live.OfFunctions(f.Happened, f.Message) {
 			lines = append(lines, fmt.Sprintf("Seed %d fails at %v.%s", f.Seed, f.At.Round(time.Microsecond), v.again(*f, strings.TrimSpace)))
 		}
 	}
@@ -211,7 +225,7 @@ func (v Verdict) HTML() string {
 		if f.Hint != "" {
 			fmt.Fprintf(&b, `<p style="margin:6px 0"><b>Hint.</b> %s</p>`, html.EscapeString(f.Hint))
 		}
-		if f.Seed != 0 {
+		if f.Seed != 0 && !live.OfFunctions(f.Happened, f.Message) {
 			fmt.Fprintf(&b, `<p style="margin:6px 0">Seed %d fails at %v of virtual time.%s%s</p>`,
 				f.Seed, f.At.Round(time.Microsecond), v.again(*f, asCode), pointer(*f))
 		}
@@ -241,5 +255,5 @@ func resultHTML(c check.Result) string {
 	}
 	return fmt.Sprintf(`<tr class="%s"><td style="%sleft;color:%s;white-space:nowrap"><b>%s</b></td><td style="%sleft;white-space:nowrap"><b>%s</b></td>`+
 		`<td style="%sright;white-space:nowrap">%d / %d</td><td style="%sleft">%s</td></tr>`,
-		class, cellStyle, colour, sign, cellStyle, html.EscapeString(c.Name), cellStyle, got, c.Points, cellStyle, html.EscapeString(c.Message))
+		class, cellStyle, colour, sign, cellStyle, html.EscapeString(c.Name), cellStyle, got, c.Points, cellStyle, withCode(c.Message))
 }

@@ -7,6 +7,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/lines/instrument"
 )
 
 // Packages is what a notebook's program may import.
@@ -137,11 +139,20 @@ func (b *Book) Run(r Run) Outcome {
 		names = append(names, withEffects(s.units)...)
 	}
 	out.File = s.program(main, names)
-	if exercise == "" {
-		return out
+	if exercise != "" {
+		out = b.judged(s, current, checked, out)
 	}
-	return b.judged(s, current, checked, out)
+	if out.File != nil && (exercise != "" || showsRun.Match(out.File) && hasHandler.Match(out.File)) {
+		out.File = instrument.Program(out.File)
+	}
+	return out
 }
+
+// Besides checks, only programs that can show their own nodes in the viewer get probes.
+var (
+	showsRun   = regexp.MustCompile(`\.(Cluster|Counterexample)\(`)
+	hasHandler = regexp.MustCompile(`\bsim\.Env\b`)
+)
 
 // add makes a page the last one that was run. It takes the place of its cell's
 // earlier page, or else comes below all others.

@@ -6,6 +6,9 @@ import (
 	"regexp"
 	"strconv"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/lines"
+	"github.com/faultline-go/faultline/pkg/internal/lines/instrument"
 )
 
 // Crash is how Go's runtime ended a program: by a panic, or since it could not
@@ -13,6 +16,13 @@ import (
 type Crash struct {
 	Message string  // "panic: the bank is gone"
 	Frames  []Frame // the calls in cells that led there, the innermost first
+
+	listing lines.Listing
+}
+
+// In returns the crash with the text of the program, from which its Failure quotes each call.
+func (c *Crash) In(file []byte) *Crash {
+	return &Crash{c.Message, c.Frames, lines.Parse(string(instrument.Original(file)))}
 }
 
 // Frame is a place in a cell that was being executed.

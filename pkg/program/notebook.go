@@ -7,6 +7,8 @@ import (
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/lines"
 )
 
 // Notebook is an exercise's notebook as the student sees it, whether or not its
@@ -205,7 +207,7 @@ func (b *Book) ran(c NotebookCell) (page, bool) {
 
 // unnumbered is added to the position of a cell that its number does not identify:
 // it has none, or another cell got the same one before the kernel restarted.
-const unnumbered = 1_000_000
+const unnumbered = lines.Unnumbered
 
 // numbered returns r.Notebook with a distinct number for each code cell.
 func numbered(r Run) *Notebook {

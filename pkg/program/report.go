@@ -3,6 +3,8 @@ package program
 import (
 	"fmt"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/lines"
 	"unicode/utf8"
 )
 
@@ -79,6 +81,9 @@ func (c *Crash) Where(cell int) string {
 			at = strings.Replace(at, fmt.Sprintf("cell [%d], ", cell), "", 1)
 		}
 		fmt.Fprintf(&b, "\n    in %s", at)
+		if text := c.listing.Text(lines.Place{Cell: f.Cell, Line: f.Line}); text != "" {
+			fmt.Fprintf(&b, "\n        %s", text)
+		}
 	}
 	return b.String()
 }

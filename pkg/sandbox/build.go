@@ -13,6 +13,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/lines/instrument"
 	"github.com/faultline-go/faultline/pkg/program"
 )
 
@@ -104,6 +105,15 @@ func (w *Workshop) Build(ctx context.Context, s Source) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	if s.Debug && len(s.Roles) > 0 {
+		if wasm, err := w.build(ctx, s, p, instrument.Program(s.Code)); err == nil || ctx.Err() != nil {
+			return wasm, err
+		}
+	}
+	return w.build(ctx, s, p, s.Code) // only the code without probes may be refused
+}
+
+func (w *Workshop) build(ctx context.Context, s Source, p parsed, code []byte) ([]byte, error) {
 	dir, err := os.MkdirTemp(w.dir, "build-")
 	if err != nil {
 		return nil, fmt.Errorf("grading needs to write below %s: %w", w.dir, err)
@@ -115,7 +125,7 @@ func (w *Workshop) Build(ctx context.Context, s Source) ([]byte, error) {
 	}
 	overlay, err := w.overlay(dir, trimmed...)
 	err = firstError(err,
-		os.WriteFile(filepath.Join(dir, "submission.go"), s.Code, 0o644),
+		os.WriteFile(filepath.Join(dir, "submission.go"), code, 0o644),
 		os.WriteFile(filepath.Join(dir, "shim.go"), s.shim(p.types), 0o644),
 	)
 	if err != nil {

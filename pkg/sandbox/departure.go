@@ -9,6 +9,7 @@ import (
 
 	"github.com/tetratelabs/wazero/sys"
 
+	"github.com/faultline-go/faultline/pkg/internal/lines"
 	"github.com/faultline-go/faultline/pkg/program"
 	"github.com/faultline-go/faultline/pkg/sandbox/guest"
 )
@@ -60,6 +61,15 @@ func runtimeSaid(said string) string {
 		}
 	}
 	return ""
+}
+
+// callsIn describes the chain of calls in the stack of a guest's panic.
+func callsIn(stack []byte) string {
+	calls := lines.Calls(string(stack))
+	for i, c := range calls {
+		calls[i].Function = text(clip([]byte(c.Function)))
+	}
+	return lines.Chain(calls)
 }
 
 var cellName = regexp.MustCompile(guest.CellPrefix + `(\d+):(\d+)`)

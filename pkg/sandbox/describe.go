@@ -5,10 +5,10 @@ import (
 	"encoding/json"
 	"io"
 	"os"
-	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/cluster/fields"
+	"github.com/faultline-go/faultline/pkg/internal/lines"
 	"github.com/faultline-go/faultline/pkg/nb"
 	"github.com/faultline-go/faultline/pkg/sandbox/guest"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -46,6 +46,9 @@ func (p *Program) replay(e *exercise.Exercise, solution exercise.Codes, f failed
 	c, v := f.check, f.verdict
 	c.Run = func(s exercise.Submission, seed uint64, record bool) exercise.Outcome {
 		defer p.EndRun(context.Background())
+		if lines.Source == "" {
+			lines.Source = p.source()
+		}
 		return f.check.Run(s, seed, record)
 	}
 	p.echo = true
@@ -56,13 +59,7 @@ func (p *Program) replay(e *exercise.Exercise, solution exercise.Codes, f failed
 }
 
 // echo passes on what a guest prints, as text, to where Check.Replay captures it.
-func echo(printed []byte) {
-	lines := strings.Split(strings.ReplaceAll(string(printed), "\t", "    "), "\n")
-	for i, line := range lines {
-		lines[i] = Shown(line)
-	}
-	_, _ = os.Stdout.WriteString(strings.Join(lines, "\n"))
-}
+func echo(printed []byte) { _, _ = os.Stdout.WriteString(shownLines(string(printed))) }
 
 // DescribeFields returns what the guest says about the fields of its node.
 func (p *proxy) DescribeFields(names []string) fields.Description {

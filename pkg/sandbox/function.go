@@ -55,11 +55,7 @@ func answer(name string, packed []byte) ([]byte, error) {
 	case op == guest.OpPanic && string(said) == exercise.NotImplemented:
 		return nil, exercise.ErrNotImplemented
 	case op == guest.OpPanic:
-		what := name + " panicked: " + text(clip(said))
-		if place := cellPlace(text(clip(in.Bytes()))); place != "" {
-			what += " (" + place + ")"
-		}
-		return nil, exercise.Failure{Message: what + "."}
+		return nil, exercise.Failure{Message: name + " panicked: " + text(clip(said)) + callsIn(in.Bytes()) + "."}
 	case op == guest.OpMisuse:
 		return nil, exercise.Failure{Message: name + " " + strings.TrimSuffix(text(clip(said)), ".") + "."}
 	default:

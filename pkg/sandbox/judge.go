@@ -13,6 +13,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/nb"
+	"github.com/faultline-go/faultline/pkg/sandbox/guest"
 )
 
 // Limits of judging one submission, in time of a processor. A usual event takes
@@ -210,8 +211,12 @@ func (j Job) fail(child *child, err error, left []string, verdicts map[string]Ve
 }
 
 func (j Job) put(c exercise.Check, s seen, happened, hint string, verdicts map[string]Verdict) {
-	r := check.Result{Name: c.Name, Points: c.Points, Hint: hint, Seed: s.seed, At: s.elapsed}
+	r := check.Result{Name: c.Name, Points: c.Points, Hint: hint, At: s.elapsed}
+	if s.happening.kind != guest.EventCall { // the message about a function names no seed
+		r.Seed = s.seed
+	}
 	r.Fail(happened, c.Expect)
+	r.Seed = s.seed
 	verdicts[c.Name] = Verdict{Result: r, At: s.elapsed, Stopped: true}
 }
 

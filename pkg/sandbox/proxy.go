@@ -1,10 +1,12 @@
 package sandbox
 
 import (
+	"bytes"
 	"context"
 	"fmt"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/lines"
 	"github.com/faultline-go/faultline/pkg/sandbox/guest"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -71,7 +73,7 @@ func (p *proxy) boot(ctx context.Context, env sim.Env, run *run) {
 	if err != nil {
 		p.left(env, happening{}, err)
 	}
-	p.do(env, happening{}, packed)
+	p.do(env, happening{}, packed, nil)
 }
 
 func (p *proxy) Receive(env sim.Env, from sim.ID, message any) {
@@ -97,6 +99,10 @@ func (p *proxy) event(ctx context.Context, env sim.Env, h happening, payload []b
 	if p.dead || p.inst == nil {
 		p.fail(env, h, "was used after it had failed", "")
 	}
+	tracker := lines.Current
+	if tracker != nil {
+		p.program.askLines(p.inst, lines.AskStart)
+	}
 	before := p.inst.memory()
 	packed, err := p.inst.event(ctx, h.kind, h.from, payload, env.Now(), env.Elapsed())
 	if err != nil {
@@ -106,11 +112,18 @@ func (p *proxy) event(ctx context.Context, env sim.Env, h happening, payload []b
 	if run.memory += p.inst.memory() - before; run.memory > runMemory {
 		p.fail(env, h, fmt.Sprintf("pushed the total memory of this run's nodes over %d MB", runMemory>>20), memoryHint)
 	}
-	p.do(env, h, packed)
+	var places []lines.Place
+	if tracker != nil {
+		packed = bytes.Clone(packed) // the next call may move the guest's memory
+		tracker.Enter(lines.Place{})
+		defer tracker.Leave()
+		places = p.followLines(tracker)
+	}
+	p.do(env, h, packed, places)
 }
 
-// do lets the actions happen in the world, in order.
-func (p *proxy) do(env sim.Env, h happening, packed []byte) {
+// do lets the actions happen in the world, in order. If the event is tracked, places has their lines.
+func (p *proxy) do(env sim.Env, h happening, packed []byte, places []lines.Place) {
 	actions, err := decode(packed)
 	if err != nil {
 		p.fail(env, h, "handed out actions that cannot be read: "+err.Error(), "")
@@ -122,7 +135,10 @@ func (p *proxy) do(env sim.Env, h happening, packed []byte) {
 		p.fail(env, h, fmt.Sprintf("pushed the total actions of this run's nodes over %d, or over %d MB", runActions, runBytes>>20),
 			"Messages and timers multiply: does every message that arrives cause more than one new one?")
 	}
-	for _, a := range actions {
+	for i, a := range actions {
+		if i < len(places) {
+			lines.Current.Reach(places[i])
+		}
 		switch a.op {
 		case guest.OpPanic:
 			p.panicked(env, h, a)
@@ -141,11 +157,8 @@ func (p *proxy) panicked(env sim.Env, h happening, a action) {
 	if string(a.texts[0]) == exercise.NotImplemented {
 		return
 	}
-	what := "panicked: " + text(clip(a.texts[0]))
-	if place := cellPlace(text(clip(a.texts[1]))); place != "" {
-		what += " (" + place + ")"
-	}
-	p.fail(env, h, what, "")
+	p.dead = true
+	panic(exercise.Failure{Message: sentence(env.ID(), p.role, h, "panicked") + ": " + text(clip(a.texts[0])) + callsIn(a.texts[1]) + "."})
 }
 
 // fail ends the run: what says what the node did.

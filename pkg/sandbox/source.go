@@ -24,7 +24,7 @@ type Source struct {
 	// Package is the import path of the exercise's own package; it may be
 	// imported beside the standard packages of Imports and pkg/sim.
 	Package string
-	// Debug makes a slightly larger program that can describe its fields; see Job.Debug.
+	// Debug makes a slightly larger program that can describe its fields and the lines that it runs; see Job.Debug.
 	Debug bool
 }
 
@@ -70,6 +70,8 @@ var Imports = program.GradedImports()
 const simPackage = "github.com/faultline-go/faultline/pkg/sim"
 
 // Allowed says whether a submission to an exercise may import the package.
+//
+// Deprecated: [Workshop.Build] refuses an import that is not allowed, and says which one.
 func (s Source) Allowed(path string) bool {
 	_, refusal := program.Inspect(fmt.Appendf(nil, "package main\nimport _ %q", path), s.Package)
 	return refusal == ""

@@ -14,6 +14,8 @@ import (
 	"time"
 
 	"github.com/gofrs/flock"
+
+	"github.com/faultline-go/faultline/pkg/internal/lines/instrument"
 )
 
 // goRoot is where the Go that built this program is, if it says so.
@@ -43,7 +45,7 @@ func (w *Workshop) Warm(ctx context.Context, packages ...string) error {
 	if err != nil {
 		return fmt.Errorf("the packages that submissions use cannot be prepared: %w", err)
 	}
-	args := slices.Concat([]string{overlay, guestPackage, simPackage}, Imports, packages)
+	args := slices.Concat([]string{overlay, guestPackage, simPackage, instrument.Package}, Imports, packages)
 	said, err := w.run(ctx, warmTime, warmTime, w.root, w.warm(), args...)
 	if err != nil {
 		return fmt.Errorf("the packages that submissions use do not build: %s (%w)", tidy(said), err)

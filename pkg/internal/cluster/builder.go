@@ -22,6 +22,7 @@ type builder struct {
 	// skipping is set while events come before the part that is kept. They all go
 	// into the first frame, which then holds the state at the start of that part.
 	skipping bool
+	line     Line // that has caused the event that is being added
 }
 
 type copyName struct {
@@ -205,11 +206,15 @@ func (b *builder) effect(e sim.Event) {
 	default:
 		return
 	}
+	b.addEffect(e.Kind.String(), text, b.line)
+}
+
+func (b *builder) addEffect(kind, text string, line Line) {
 	const most = 50
 	if f := b.frame(); len(f.Effects) < most {
-		f.Effects = append(f.Effects, Effect{e.Kind.String(), b.text(fields.Shorten(text, 1000))})
+		f.Effects = append(f.Effects, Effect{kind, b.text(fields.Shorten(text, 1000)), line})
 	} else if len(f.Effects) == most {
-		f.Effects = append(f.Effects, Effect{"note", b.text("… (more effects are left out)")})
+		f.Effects = append(f.Effects, Effect{Kind: "note", Text: b.text("… (more effects are left out)")})
 	}
 }
 
@@ -234,7 +239,7 @@ func (b *builder) depart(e sim.Event) int {
 	}
 	f := Flight{
 		From: e.Message.From, To: e.Message.To, N: e.Message.N, Copy: max(e.Copy, 1), Kind: slices.Index(b.kinds, kind),
-		Text: b.text(label), Sent: e.At, Due: -1, First: b.last(), Last: -1,
+		Text: b.text(label), Line: b.line, Sent: e.At, Due: -1, First: b.last(), Last: -1,
 	}
 	b.flying[f.name()] = len(b.Flights)
 	b.Flights = append(b.Flights, f)

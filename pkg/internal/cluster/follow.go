@@ -48,6 +48,8 @@ func Follow(w *sim.World, t *sim.Trace, spec Spec, halts bool) (*Follower, error
 		f.skip(skipped)
 		f.skipped = math.MaxInt
 	}
+	f.startLog()
+	f.track(f.first == 0)
 	if spec.Prints {
 		f.capture, _ = prints.Start() // without a pipe, prints go where they always go
 	}
@@ -59,17 +61,25 @@ func (f *Follower) Step() {
 	if f.events >= f.end {
 		return
 	}
-	events := f.world.EventsFrom(f.events)
-	if f.events += len(events); f.events >= f.first {
+	var events []sim.Event
+	var indices []int
+	for _, e := range f.world.EventsFrom(f.events) {
+		if f.events++; !isCue(e) {
+			events, indices = append(events, e), append(indices, f.events-1)
+		}
+	}
+	if f.events >= f.first {
 		f.skipped = 0
 	}
-	if events = WithoutCues(events); len(events) > 0 {
-		f.take(events)
+	if len(events) > 0 {
+		f.take(events, indices)
 	}
+	f.track(f.events >= f.first && f.events < f.end)
 }
 
 // Stop ends the recording and the capture of prints. It may be called more than once.
 func (f *Follower) Stop() {
+	f.track(false)
 	if f.end = 0; f.capture != nil {
 		f.printed, f.capture = f.capture.Stop(), nil
 	}
@@ -100,6 +110,7 @@ func (f *Follower) Finish(scripted func(sim.ID) bool) *Recording {
 	}
 	faults := f.world.Trace().Faults
 	f.finish(faults[:seenFaults(faults, len(f.network))], 0)
+	f.markCalls()
 	return f.Recording
 }
 
@@ -118,9 +129,11 @@ func seenFaults(faults []sim.Fault, n int) int {
 // WithoutCues returns the events without the requests by which a check tells a
 // scripted process what to send. Readers only need to see what it sends.
 func WithoutCues(events []sim.Event) []sim.Event {
-	return slices.DeleteFunc(slices.Clone(events), func(e sim.Event) bool {
-		return e.Value != nil && reflect.TypeOf(e.Value).String() == "play.Cue"
-	})
+	return slices.DeleteFunc(slices.Clone(events), isCue)
+}
+
+func isCue(e sim.Event) bool {
+	return e.Value != nil && reflect.TypeOf(e.Value).String() == "play.Cue"
 }
 
 // Data returns the recording as the content of an output of the type live.ClusterMIME.

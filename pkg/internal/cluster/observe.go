@@ -184,7 +184,7 @@ func (r *recorder) readTimers(id sim.ID) {
 	})
 	for _, t := range pending {
 		p.timers = append(p.timers, len(r.Timers))
-		r.Timers = append(r.Timers, Timer{Process: id, Name: r.text(t.Name), Set: r.world.Now(), Due: t.Due, First: r.last(), Last: -1})
+		r.Timers = append(r.Timers, Timer{Process: id, Name: r.text(t.Name), Set: r.world.Now(), Due: t.Due, First: r.last(), Last: -1, Line: r.armedBy[timerName{id, t.Name}]})
 	}
 }
 

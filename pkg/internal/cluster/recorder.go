@@ -9,12 +9,14 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/cluster/move"
 	"github.com/faultline-go/faultline/pkg/internal/cluster/prints"
+	"github.com/faultline-go/faultline/pkg/internal/lines"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 // recorder runs a world and observes it after every step.
 type recorder struct {
 	*builder
+	coder
 	spec    *Spec
 	config  sim.Config
 	moves   []move.Move   // which the config already includes
@@ -69,13 +71,14 @@ func (r *recorder) run() error {
 	r.conclude(stop)
 	r.markMessageMoves()
 	r.finish(r.world.Trace().Faults, r.typical)
+	r.markCalls()
 	return nil
 }
 
 func (r *recorder) addPrints(printed prints.Printed) {
 	for i := range r.Frames {
 		if text := strings.TrimRight(printed[i], "\n"); text != "" {
-			r.Frames[i].Effects = append(r.Frames[i].Effects, Effect{"print", r.text(text)})
+			r.Frames[i].Effects = append(r.Frames[i].Effects, Effect{Kind: "print", Text: r.text(text)})
 		}
 	}
 }
@@ -95,6 +98,10 @@ func (r *recorder) simulate() (sim.Stop, error) {
 	r.watched = make([]watched, len(r.Processes))
 	if r.skipped > 0 {
 		r.skip(r.skipped)
+	}
+	if !r.onlyPictures && !r.isScene {
+		r.startLog()
+		r.track(r.skipped <= 1)
 	}
 	first := true // the condition is also asked before the first step
 	stop := w.RunUntil(func(*sim.World) bool {
@@ -128,12 +135,17 @@ func (r *recorder) enough() bool {
 // step records what the world's latest step has done.
 func (r *recorder) step() {
 	events := r.world.EventsFrom(r.events)
+	indices := make([]int, len(events))
+	for i := range events {
+		indices[i] = r.events + i
+	}
 	r.events += len(events)
-	r.take(events)
+	r.take(events, indices)
+	r.track(r.steps+1 >= r.skipped)
 }
 
-// take records the events of a step.
-func (r *recorder) take(events []sim.Event) {
+// take records the events of a step, which have these indices in the trace.
+func (r *recorder) take(events []sim.Event, indices []int) {
 	w := r.world
 	r.addMoves(w.Now(), w.Steps(), w.Steps() == r.begun)
 	r.begun = w.Steps()
@@ -142,7 +154,9 @@ func (r *recorder) take(events []sim.Event) {
 		if (r.last() < 0 || startsFrame(e, &r.previous)) && !ownFault {
 			r.open(e)
 		}
+		r.line = r.cause(indices[i])
 		r.add(e)
+		r.addCode(e, indices[i])
 		r.followDisk(e)
 		if r.interactive {
 			r.followClient(e)
@@ -243,30 +257,26 @@ func (r *recorder) fail(err error) {
 	if i := strings.LastIndex(text, " (seed "); i >= 0 {
 		text = text[:i]
 	}
-	if where := failingLine(stack); where != "" {
+	if calls := lines.Calls(stack); len(calls) > 0 {
+		text = lines.Parse(lines.Source).Quote(text + lines.Chain(calls) + ".")
+	} else if where := failingLine(stack); where != "" {
 		text = "In " + where + ": " + text
 	}
 	f := r.frame()
-	f.Effects = append(f.Effects, Effect{"panic", r.text(text)})
+	f.Effects = append(f.Effects, Effect{Kind: "panic", Text: r.text(text)})
 	r.Failure = &Failure{At: f.At, Process: f.Process, Text: text, Frame: r.last()}
 }
 
-// failingLine returns the innermost line of a panic's stack that is in a cell or, if
-// there is none, outside the simulator.
-func failingLine(stack string) (where string) {
+// failingLine returns the innermost line of a panic's stack that is outside the simulator.
+func failingLine(stack string) string {
 	for call := range strings.SplitSeq(stack, "\tin ") {
 		function, position, _ := strings.Cut(strings.TrimSpace(call), "\n")
 		colon := strings.LastIndexByte(position, ':')
-		if colon < 0 || strings.Contains(function, "/pkg/sim.") {
-			continue
+		if colon >= 0 && !strings.Contains(function, "/pkg/sim.") {
+			return strings.TrimSpace(position[strings.LastIndexAny(position, `/\`)+1:colon]) + ", line " + position[colon+1:]
 		}
-		file, line := strings.TrimSpace(position[strings.LastIndexAny(position, `/\`)+1:colon]), position[colon+1:]
-		if cell, ok := strings.CutPrefix(file, "cell-"); ok {
-			return fmt.Sprintf("cell [%s], line %s", cell, line)
-		}
-		where = cmp.Or(where, file+", line "+line)
 	}
-	return where
+	return ""
 }
 
 // markMessageMoves lets dropped messages end, and duplicates start, at the reader's

@@ -85,6 +85,8 @@ type Failure struct {
 	Process sim.ID        `json:"process"` // sim.Outside if no single process is to blame
 	Text    string        `json:"text"`
 	Frame   int           `json:"frame"` // set by the recorder
+	// Calls is the chain of calls that led to a panic, innermost first. The recorder sets it.
+	Calls []Line `json:"calls,omitempty"`
 }
 
 // Verdict is the state of one property. Its outcome is "holds", "violated" or "unknown".
@@ -128,6 +130,7 @@ type Recording struct {
 	// Reached is the frame in which the goal is reached, or -1. It is nil if the goal has no condition.
 	Reached *int `json:"reached,omitempty"`
 
+	Code     *Code     `json:"code,omitempty"` // nil if no line of a notebook has run
 	Scene    *Scene    `json:"scene,omitempty"`
 	Pictures *Pictures `json:"pictures,omitempty"`
 	Controls *Controls `json:"controls,omitempty"` // nil: the reader cannot make moves
@@ -165,6 +168,7 @@ type Frame struct {
 	Text    Text          `json:"text"`
 	Move    int           `json:"move,omitempty"`   // which move it is, from 1
 	Flight  int           `json:"flight,omitempty"` // which flight it ends, from 1
+	Path    int           `json:"path,omitempty"`   // which of the Code's Paths its handler took, from 1
 
 	Effects  []Effect  `json:"effects,omitempty"`
 	States   []State   `json:"states,omitempty"`
@@ -173,10 +177,13 @@ type Frame struct {
 	Cuts *[][2]sim.ID `json:"cuts,omitempty"`
 }
 
-// Effect is something that an event did, other than sending a message or setting a timer.
+// Effect is something that an event did, other than sending a message.
 type Effect struct {
-	Kind string `json:"kind"` // of the sim.Event, or "print" or "panic"
+	// Kind is that of the sim.Event, or "print", "panic", "timer", "cancel", "lost" for a write
+	// that a crash has lost, or "prevented" for an action that came after a crash.
+	Kind string `json:"kind"`
 	Text Text   `json:"text"`
+	Line Line   `json:"line,omitempty"`
 }
 
 // State holds what has changed about a process.
@@ -201,6 +208,7 @@ type Flight struct {
 	Copy uint8  `json:"copy"`
 	Kind int    `json:"kind"`
 	Text Text   `json:"text"`
+	Line Line   `json:"line,omitempty"` // that sent it
 
 	Sent time.Duration `json:"sent"`
 	Due  time.Duration `json:"due"` // when it reaches the receiver; -1 while it is held
@@ -224,7 +232,8 @@ type Timer struct {
 	Set     time.Duration `json:"set"`
 	Due     time.Duration `json:"due"`
 	First   int           `json:"first"`
-	Last    int           `json:"last"` // -1 if it is still set at the end
+	Last    int           `json:"last"`           // -1 if it is still set at the end
+	Line    Line          `json:"line,omitempty"` // that set it
 }
 
 // Pictures holds the author's pictures for the frames From to To-1.

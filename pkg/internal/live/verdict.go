@@ -1,5 +1,7 @@
 package live
 
+import "strings"
+
 // VerdictMIME is the media type of the [Verdict] that a card carries beside its HTML and its text.
 const VerdictMIME = "application/vnd.faultline.verdict+json"
 
@@ -13,4 +15,11 @@ type Check struct {
 	Name   string `json:"name"`
 	Points int    `json:"points"` // what it is worth
 	Passed bool   `json:"passed"`
+}
+
+// OfFunctions reports whether a failure, given as the fields of a check.Result, comes from a
+// check that only calls functions. Its seed and its time mean nothing to a student, so
+// its message leaves them out, and so does a card.
+func OfFunctions(happened, message string) bool {
+	return happened != "" && strings.HasPrefix(message, happened+" Expected:")
 }

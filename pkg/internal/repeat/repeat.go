@@ -54,6 +54,8 @@ type Program struct {
 	Time   time.Duration // the limit of one run
 	// Notes are the kernel's warnings about the cell. They precede the outputs of every run.
 	Notes []string
+	// File is the program's source, from which a panic quotes its lines.
+	File []byte
 	// Run runs the program with live.Variable set to input, until ctx ends.
 	Run func(ctx context.Context, input string, stdout, stderr io.Writer) error
 	// Release, if not nil, is called when the program is no longer kept.
@@ -197,7 +199,7 @@ func (p Program) run(ctx context.Context, in live.Input, out *collector) error {
 	err = cmp.Or(out.close(), context.Cause(ctx), err)
 	switch {
 	case crash != nil:
-		return crash.Failure(p.Number)
+		return crash.In(p.File).Failure(p.Number)
 	case err == nil && in.Key != "" && out.answer == "":
 		return fmt.Errorf("with these values, the cell does not show %s", in.Key)
 	}

@@ -79,11 +79,12 @@ nb.Cluster(sim.Config{Nodes: nodes, Link: sim.Link{Latency: sim.Uniform(time.Mil
 
 func TestCluster(t *testing.T) {
 	bothKernels(t, 7, func(t *testing.T, lab *Lab, open func(...string) *Page) {
-		page := open("%%\ngame.Cluster(\"raft\")", "%%\ngame.Cluster(\"raft/read-without-round\")", forgetful, forgetfulCluster)
+		page := open("%%\ngame.Cluster(\"raft\")", "%%\ngame.Cluster(\"raft/read-without-round\")", forgetful, forgetfulCluster, hasty)
 		checkElectionAndBranches(t, page.runCluster(0))
 		checkBrokenMutant(t, page.runCluster(1))
 		page.Run(2)
 		checkOwnNode(t, page.runCluster(3))
+		checkRepeatedMoves(t, page.runCluster(4))
 	})
 }
 
@@ -155,8 +156,64 @@ func (c clusterPage) replay(t *testing.T) string {
 	return strings.Join(strings.Fields(out.String()), " ")
 }
 
+const hasty = `type Hello struct{}
+type Order struct{}
+type Extra struct{}
+type Hasty struct{ Got int }
+
+func (h *Hasty) Start(env sim.Env) {
+	if env.ID() == 0 {
+		env.Send(1, Order{})
+		env.Send(2, Extra{})
+	}
+}
+func (h *Hasty) Timer(env sim.Env, _ string) { env.Send(1, Order{}) }
+func (h *Hasty) Receive(env sim.Env, _ sim.ID, message any) {
+	switch message.(type) {
+	case Order:
+		env.Output("served")
+	case Hello:
+		env.Output("greeted")
+	}
+}
+%%
+nb.Cluster(sim.Config{Nodes: 3, Link: sim.Link{Latency: sim.Constant(time.Second)}}, func(sim.ID) sim.Node { return &Hasty{} }, nb.ClusterOptions{Paused: true})`
+
+// checkRepeatedMoves drops two messages and crashes a process. The fix gives the first message another
+// number and no longer sends the second, so that the old moves as they stand would hit the wrong message.
+func checkRepeatedMoves(t *testing.T, c clusterPage) {
+	c.seek(300 * time.Millisecond)
+	c.press("Messages")
+	for _, kind := range []string{"Order", "Extra"} {
+		c.press(kind)
+		c.cellSays(c.cell, "sent by line ")
+		c.lab.click("Drop", `[...`+c.find(".fc-actions")+`.querySelectorAll("button")].find(b => b.textContent === "Drop")`)
+		c.idle()
+		c.seek(evaluate[time.Duration](c.Page, c.viewer()+".player.time") + time.Millisecond)
+	}
+	c.selectProcess(2)
+	c.press("Crash")
+	fixed := strings.NewReplacer("\t\tenv.Send(1, Order{})\n", "\t\tenv.Send(1, Hello{})\n\t\tenv.Send(1, Order{})\n", "env.Send(2, Extra{})", `env.SetTimer("retry", 2*time.Second)`)
+	c.Type(c.cell, fixed.Replace(hasty))
+	c = c.runCluster(c.cell)
+	c.Screenshot("cluster-offer")
+	c.press("Repeat your 3 moves")
+	c.cellSays(c.cell, "for 1 of your moves: You drop Extra from n0 to n2.")
+	got := evaluate[string](c.Page, `(r => r.flights.map(f => r.texts[f.text] + (f.fate ?? "")).join() + " " + r.life(2, Infinity))(`+c.viewer()+`.player.run)`)
+	if want := "Hello,Orderdropped,Order down"; got != want {
+		t.Errorf("the repeated run has %q, want %q", got, want)
+	}
+	c.press("Next event")
+	c.lab.click("the code", c.find(".fc-code > summary"))
+	c.cellSays(c.cell, "outputs greeted")
+	c.Screenshot("cluster-repeated")
+	c.lab.click("a line", `[...`+c.find(".fc-listing")+`.querySelectorAll("[data-ran] button")].at(-1)`)
+	c.lab.until(time.Minute, "have the cursor in that line", `(e => e.hasFocus() && e.getLine(e.getCursorPosition().line).includes("greeted"))(jupyterapp.shell.currentWidget.content.activeCell.editor)`)
+}
+
 func checkOwnNode(t *testing.T, c clusterPage) {
-	c.cellSays(c.cell, "], line 10: n")
+	c.cellSays(c.cell, "], line 10: `env.Send(from, Note{[]int{1, 2, 3}[n]})`)")
+	c.cellSays(c.cell, "panics here")
 	c.cellSays(c.cell, "I have seen")
 	c.Screenshot("cluster-panic")
 	c.lab.hands().Drag(c.find(`input[type="range"]`), 0.02, 1, 2)

@@ -43,11 +43,13 @@ func (p *Page) debugsAnElection(t *testing.T, kernel string) {
 		t.Errorf("the cell's output has %d bytes", len(saved))
 	}
 	p.findsOldVotes(t, inCell(failing, ".jp-OutputArea"), "debugger-cell-"+kernel)
+	p.goesToTheLine(t, inCell(failing, ".jp-OutputArea"), "debugger-line-cell-"+kernel)
 
 	p.Press("Verdict")
 	p.Says(3*time.Minute, " of 100 points")
 	p.Screenshot("debugger-verdict-card-" + kernel)
 	p.findsOldVotes(t, `document.querySelector(".faultline-panel")`, "debugger-verdict-"+kernel)
+	p.goesToTheLine(t, `document.querySelector(".faultline-panel")`, "debugger-line-verdict-"+kernel)
 	for _, theme := range []string{"Dark", "Light"} {
 		p.Theme("JupyterLab "+theme, theme == "Light")
 		evaluate[bool](p, `(document.querySelector(".faultline-panel-content").scrollTop = 0, true)`)
@@ -56,8 +58,36 @@ func (p *Page) debugsAnElection(t *testing.T, kernel string) {
 	}
 	p.lab.click("Close", `document.querySelector(".faultline-panel-tools button:last-child")`)
 
-	p.edit(`println("built-in")`, `_ = s.Votes[7]`)
+	p.edit(`println("built-in")`, `_ = s.voter(7)`)
+	p.edit(receive, "func (s *Server) voter(i int) sim.ID {\n\treturn s.Votes[i]\n}\n\n"+receive)
 	p.expect("a panic", passing, "index out of range [7] with length 0 (code cell ")
+	p.cellSays(passing, ": return s.Votes[i]). voter was called by Receive (")
+	p.cellSays(passing, "panics here")
+	evaluate[bool](p, `(`+inCell(passing, ".jp-OutputArea")+`.scrollIntoView(), true)`)
+	p.Screenshot("debugger-panic-" + kernel)
+	p.accessible(".faultline-cluster")
+}
+
+// goesToTheLine expects the event in which the server stands for election. It clicks the line that
+// keeps the old votes, and then the link of a message.
+func (p *Page) goesToTheLine(t *testing.T, place, screenshot string) {
+	t.Helper()
+	const wrong = "s.Votes = append(s.Votes, env.ID())"
+	cursor := `(e => e?.hasFocus() ? e.getLine(e.getCursorPosition().line) : "")(window.jupyterapp.shell.currentWidget.content.activeCell.editor)`
+	rows := `[...` + place + `.querySelectorAll(".fc-source")]`
+	if skipped := evaluate[string](p, rows+`.filter(r => !r.matches("[data-ran]")).map(r => r.innerText).join()`); !strings.Contains(skipped, "s.heartbeat(") && !strings.Contains(skipped, "return") {
+		t.Errorf("these lines did not run: %s", skipped)
+	}
+	p.lab.click("the line", fmt.Sprintf(`%s.find(r => r.matches("[data-ran]") && r.innerText.includes(%q))?.querySelector("button")`, rows, wrong))
+	p.lab.until(time.Minute, "have the cursor in that line", fmt.Sprintf("%s.includes(%q)", cursor, wrong))
+	p.lab.until(time.Minute, "see that line", fmt.Sprintf(`[...document.querySelectorAll(".cm-line")].some(l => l.textContent.includes(%q) && (r => l.contains(document.elementFromPoint(r.x + 20, r.y + r.height / 2)))(l.getBoundingClientRect()))`, wrong))
+	p.Screenshot(screenshot)
+	if strings.Contains(place, "faultline-panel") { // a cell's output has been scrolled away
+		p.lab.click("Expand", `document.querySelector(".faultline-panel-tools button")`)
+		p.lab.click("the line of a message", place+`.querySelector('.fc-line[data-kind="send"] .fc-place')`)
+		p.lab.until(time.Minute, "have the cursor in the line that sends", cursor+`.includes("RequestVote")`)
+		p.lab.click("Expand", `document.querySelector(".faultline-panel-tools button")`)
+	}
 }
 
 // cardComesFirst expects a short card at the top of the cell's output, with the prints folded away.

@@ -4,19 +4,23 @@ import (
 	"reflect"
 
 	"github.com/faultline-go/faultline/pkg/internal/cluster/fields"
+	"github.com/faultline-go/faultline/pkg/internal/lines"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 // Describer is the name of the function that Describe adds.
 const Describer = "(describe)"
 
-// Describe lets the host ask for the node's fields, and for values of the submission's
-// own types. Only a build for the debugger calls it, so other builds do not link this code.
+// Describe lets the host ask for the node's fields, for values of the submission's own
+// types, and for the lines that an event has run. Only a build for the debugger calls it, so other builds do not link this code.
 //
 // The function's argument is the type and the bytes of a value, or two empty texts for
 // the node, and then the names of the processes. Its result is the value on one line,
 // and then the parent, the name and the text of each row.
-func Describe() { theGuest.functions[Describer] = theGuest.describe }
+func Describe() {
+	theGuest.functions[Describer] = theGuest.describe
+	theGuest.functions[lines.GuestFunction] = theGuest.reportLines
+}
 
 func (g *Guest) describe(argument []byte) ([]byte, error) {
 	in := &Cutter{Data: argument}

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/lines"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -19,6 +20,7 @@ type env struct {
 	out          []byte
 	actions      int
 	inEvent      bool
+	places       []lines.Place // of the actions, if the event is tracked
 }
 
 // stop is panicked with to end an event that cannot go on; the action that
@@ -62,6 +64,9 @@ func (e *env) act(op Op, method string, weight int) {
 		e.end(OpRefused, fmt.Sprintf("produced more than %d bytes in one event (the last by %s)", MaxBytes-MaxMessage, method))
 	}
 	e.out = append(e.out, byte(op))
+	if lines.Current != nil {
+		e.places = append(e.places, lines.Current.Here())
+	}
 }
 
 func (e *env) number(n int64) *env  { e.out = AppendNumber(e.out, n); return e }
@@ -144,7 +149,7 @@ func (e *env) Note(format string, args ...any) {
 // begin opens the Env for one event.
 func (e *env) begin(now, elapsed time.Duration) {
 	e.now, e.elapsed = now, elapsed
-	e.out, e.actions, e.inEvent = e.out[:0], 0, true
+	e.out, e.places, e.actions, e.inEvent = e.out[:0], e.places[:0], 0, true
 	if cap(e.out) > 1<<20 {
 		e.out = slices.Clip(e.out)
 	}

@@ -29,7 +29,7 @@ func (g *Guest) Call(n int) (out []byte) {
 	defer func() {
 		if r := recover(); r != nil {
 			out = AppendText([]byte{byte(OpPanic)}, clip(fmt.Sprint(r)))
-			out = AppendText(out, clip(place(string(debug.Stack()))))
+			out = AppendText(out, clip(inCells(string(debug.Stack()))))
 		}
 	}()
 	in := &Cutter{Data: g.in[:n]}

@@ -108,27 +108,26 @@ func (g *Guest) message(payload []byte) any {
 	return message
 }
 
-// panicked hands out the panic's value and the line of the submission in
-// which it happened.
+// panicked hands out the panic's value and the calls in the submission that led to it.
 func (e *env) panicked(r any) {
 	if _, ended := r.(stop); ended {
 		return
 	}
 	e.out = append(e.out, byte(OpPanic))
 	e.out = AppendText(e.out, clip(fmt.Sprint(r)))
-	e.out = AppendText(e.out, clip(place(string(debug.Stack()))))
+	e.out = AppendText(e.out, clip(inCells(string(debug.Stack()))))
 }
 
-// place finds, in a stack, the innermost line that is in a cell.
-func place(stack string) string {
+// inCells keeps the calls of a stack that are in a cell. Each takes two lines.
+func inCells(stack string) (calls string) {
+	previous := ""
 	for line := range strings.Lines(stack) {
-		line = strings.TrimSpace(line)
-		if i := strings.Index(line, CellPrefix); i >= 0 {
-			where, _, _ := strings.Cut(line[i:], " +0x")
-			return where
+		if strings.Contains(line, CellPrefix) {
+			calls += previous + line
 		}
+		previous = line
 	}
-	return ""
+	return calls
 }
 
 // CellPrefix begins the name under which a cell is compiled: "cell-3".

@@ -127,7 +127,7 @@ func (e *execution) start(ctx context.Context, todo program.Outcome, env map[str
 	}
 	switch crash := crashes.Close(); {
 	case crash != nil:
-		return crash.Failure(e.count)
+		return crash.In(todo.File).Failure(e.count)
 	case err != nil:
 		return err
 	case exit != 0:

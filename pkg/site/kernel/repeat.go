@@ -17,7 +17,7 @@ import (
 // programs compiled, so running the same source again is quick.
 func (e *execution) keep(todo program.Outcome, limit time.Duration) {
 	machine, args, env := e.machine, e.args, maps.Clone(e.env)
-	e.repeats.Keep(repeat.Program{Cell: e.cell, Number: e.count, Time: limit, Notes: todo.Notes,
+	e.repeats.Keep(repeat.Program{Cell: e.cell, Number: e.count, Time: limit, Notes: todo.Notes, File: todo.File,
 		Run: func(ctx context.Context, input string, stdout, stderr io.Writer) error {
 			env := maps.Clone(env)
 			env[live.Variable] = input

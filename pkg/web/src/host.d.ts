@@ -49,6 +49,20 @@ export interface Cell {
   onExecute(listener: () => void): void;
 }
 
+/** A line of a recorded run. locate in components/cluster finds it in a notebook that has been edited since. */
+export type Place = {
+  /** The execution count of its cell during the run, and its number in that cell. */
+  cell: number;
+  line: number;
+  text: string;
+  /** The first line of its declaration, and its distance from that line. */
+  header: string;
+  offset: number;
+};
+
+/** Moves the editor to a place. It returns false if the notebook no longer has it. A host with an editor passes it to showCluster. */
+export type Reveal = (place: Place) => boolean | void;
+
 /** A text cell, in which a component keeps what the reader has entered. */
 export interface TextCell {
   text: string;

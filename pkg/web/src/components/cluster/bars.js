@@ -80,6 +80,7 @@ export class Header {
         title: "Select the client that is waiting",
         act: () => player.select({ process: waiting[0] }),
       });
+    if (failure) chips.push(...this.losses(failure.frame));
     if (failure)
       chips.push({
         key: "",
@@ -112,6 +113,27 @@ export class Header {
       this.more.hidden = !this.expanded && shown.scrollHeight <= shown.clientHeight + 2;
       setText(this.more, this.expanded ? "less" : "more");
     }
+  }
+
+  /** Returns a button for the latest crash of each process that has lost a write up to a frame. @param {number} until @returns {Choice[]} */
+  losses(until) {
+    const { player } = this,
+      { frames } = player.run;
+    const latest = new Map(
+      frames.flatMap(({ p, effects }, i) =>
+        i <= until && effects?.some(({ kind }) => kind === "lost") ? [[p, i]] : [],
+      ),
+    );
+    return [...latest].slice(-3).map(([p, i]) => ({
+      key: ` lost ${p}`,
+      label: `${player.run.name(p)} lost a write at ${player.run.clock(frames[i].t)}`,
+      tone: "bad",
+      title: "Go to the crash",
+      act: () => {
+        player.goTo(i);
+        player.select({ process: p });
+      },
+    }));
   }
 
   /** Returns one button in place of those of several properties that hold. @param {Choice[]} holding @returns {Choice} */
@@ -268,7 +290,8 @@ export class Narration {
 
   update() {
     const { run, frame, stale, playing } = this.player,
-      { error, host } = this.session;
+      { host } = this.session,
+      error = this.session.error || this.player.notice;
     if (!stale) return;
     const { more, notes = [], failure } = run.recording,
       hidden = failure ? notes.map((note) => ` ${note}`).join("") : ""; // the header shows a failure in place of the notes

@@ -9,7 +9,7 @@ import { fates, travels } from "./run.js";
 /** @import { History, Run } from "./run.js" */
 /** @import { Part } from "./types.js" */
 
-/** @typedef {{ kind: string, text: string }} Line */
+/** @typedef {{ kind: string, text: string, line?: number }} Line */
 
 /** @type {Record<string, string>} */
 const verbs = {
@@ -19,6 +19,10 @@ const verbs = {
   write: "writes ",
   sync: "syncs its disk ",
   clock: "clock: ",
+  timer: "sets the timer ",
+  cancel: "cancels the timer ",
+  lost: "the crash loses the write to ",
+  prevented: "too late, because the crash came first: ",
   corrupt: "the network corrupts a message into ",
 };
 
@@ -26,30 +30,62 @@ const verbs = {
 export const details = (run, frame) => {
   const { effects = [], flight = 0 } = run.frames[frame],
     received = run.flights[flight - 1];
+  /** @type {Line[]} */
   const lines = received
-    ? [{ kind: "message", text: run.texts[received.text] + (received.fate ? ` is ${fates[received.fate]}` : "") }]
+    ? [
+        {
+          kind: "message",
+          line: received.line,
+          text: run.texts[received.text] + (received.fate ? ` is ${fates[received.fate]}` : ""),
+        },
+      ]
     : [];
   const urgent = effects.filter((e) => e.kind === "print" || e.kind === "panic");
   for (const e of [...urgent, ...effects.filter((e) => !urgent.includes(e))])
-    lines.push({ kind: e.kind, text: (Object.hasOwn(verbs, e.kind) ? verbs[e.kind] : "") + run.texts[e.text] });
-  /** @type {Map<number, string[]>} receivers by message */
+    lines.push({
+      kind: e.kind,
+      line: e.line,
+      text: (Object.hasOwn(verbs, e.kind) ? verbs[e.kind] : "") + run.texts[e.text],
+    });
+  /** @type {Map<string, {text: number, line?: number, receivers: string[]}>} by message and line */
   const sent = new Map();
   for (const f of run.flights) {
-    if (f.first === frame && f.copy === 1 && f.from >= 0 && run.frames[frame].kind !== "earlier")
-      sent.set(f.text, [...(sent.get(f.text) ?? []), travels(f) ? run.name(f.to) : "itself"]);
+    if (f.first !== frame || f.copy !== 1 || f.from < 0 || run.frames[frame].kind === "earlier") continue;
+    const key = `${f.text} ${f.line}`,
+      { text, line } = f;
+    sent.set(key, {
+      text,
+      line,
+      receivers: [...(sent.get(key)?.receivers ?? []), travels(f) ? run.name(f.to) : "itself"],
+    });
   }
-  for (const [text, receivers] of [...sent].slice(0, 30))
-    lines.push({ kind: "send", text: `sends to ${receivers.join(", ")}: ${run.texts[text]}` });
+  for (const { text, line, receivers } of [...sent.values()].slice(0, 30))
+    lines.push({ kind: "send", line, text: `sends to ${receivers.join(", ")}: ${run.texts[text]}` });
   return lines;
 };
 
-/** @type {(parent: Element, lines: Line[]) => void} */
-export const showLines = (parent, lines) =>
+/** @type {(player: Player, line: number | undefined, verb?: string) => HTMLElement[]} Returns a link to a line of the notebook, or nothing for no line. */
+const lineLink = (player, line = 0, verb = "") => {
+  const place = player.run.lines[line];
+  if (!place) return [];
+  const label = `${verb}line ${place.line}`,
+    attributes = { class: "fc-place", title: place.text.trim() };
+  return [player.reveal ? button(label, () => player.goToLine(line), attributes) : html("span", attributes, label)];
+};
+
+/** @type {(parent: Element, lines: Line[], player: Player) => void} */
+export const showLines = (parent, lines, player) =>
   list(
     parent,
     [...lines.entries()],
-    (line) => JSON.stringify(line),
-    ([, { kind, text }]) => html("div", { class: "fc-line", "data-kind": kind }, text),
+    (line) => JSON.stringify([line, player.run.lines[line[1].line ?? 0]]),
+    ([, { kind, text, line }]) =>
+      html(
+        "div",
+        { class: "fc-line", "data-kind": kind },
+        text,
+        ...lineLink(player, line, kind === "message" ? "sent by " : ""),
+      ),
   );
 
 /**
@@ -62,6 +98,7 @@ export const showLines = (parent, lines) =>
  * @property {string} [was] its value before the process's latest event, if that has changed it
  * @property {boolean} [open] undefined if it has no parts
  * @property {string} [remark]
+ * @property {number} [line] of the notebook that set it
  */
 
 /** @implements {Part} */
@@ -108,7 +145,8 @@ export class Inspector {
         .filter((t) => t.p === id)
         .slice(0, 20)
         .map((t) => ({
-          key: `timer ${t.name}`,
+          key: `timer ${t.name} ${t.line} ${run.lines[t.line ?? 0]?.line}`,
+          line: t.line,
           name: run.texts[t.name],
           value: t.due > time ? `fires in ${duration(t.due - time)}` : "is due",
           depth: 0,
@@ -120,11 +158,12 @@ export class Inspector {
     setText(this.heading, run.name(id) + (condition && ` · ${condition}`));
     setText(this.event, latest < 0 ? "" : `${run.clock(run.frames[latest].t)}: ${run.texts[run.frames[latest].text]}`);
     const lines = latest < 0 ? [] : details(run, latest),
-      first = lines.filter((line) => ["message", "print", "panic"].includes(line.kind));
-    showLines(this.prints, first);
+      first = lines.filter((line) => ["message", "print", "panic", "lost"].includes(line.kind));
+    showLines(this.prints, first, this.player);
     showLines(
       this.lines,
       lines.filter((line) => !first.includes(line)),
+      this.player,
     );
     const down = run.life(id, frame) === "down";
     setText(
@@ -228,7 +267,7 @@ export class Inspector {
           "div",
           { class: "fc-row", "data-name": row.name },
           name,
-          html("span", {}, value, html("span", { class: "fc-was" })),
+          html("span", {}, value, html("span", { class: "fc-was" }), ...lineLink(this.player, row.line)),
         );
       },
       (element, row) => {

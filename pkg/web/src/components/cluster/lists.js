@@ -26,7 +26,7 @@ const whereabouts = ({ run, frame, time }, f) => {
 /** @implements {Part} */
 export class Messages {
   heading = html("div", { class: "fc-heading" });
-  content = html("div", { class: "fc-line", "data-kind": "message" });
+  content = html("div");
   fate = html("div", { class: "fc-cause" });
   selected = html("div", { class: "fc-selected" }, this.heading, this.content, this.fate);
   count = html("span", { class: "fc-label" });
@@ -51,7 +51,7 @@ export class Messages {
         this.heading,
         `${run.name(flight.from)} → ${run.name(flight.to)}${flight.copy > 1 ? ", a duplicate" : ""}`,
       );
-      setText(this.content, run.texts[flight.text]);
+      showLines(this.content, [{ kind: "message", text: run.texts[flight.text], line: flight.line }], player);
     }
     const flying = run.flying(frame),
       most = player.playing ? 15 : 200;
@@ -136,6 +136,7 @@ export class Events {
           i === frame && !player.playing
             ? details(run, i)
             : printed(i).map((e) => ({ kind: e.kind, text: run.texts[e.text] })),
+          player,
         );
       },
     );

@@ -24,9 +24,12 @@ export class Player {
   /** Is set when everything has to be drawn again, and not only what moves. */
   stale = true;
   waited = 0; // seconds since the last step, with reduced motion
+  /** Why the latest click on a line has not led there. */
+  notice = "";
 
-  /** @param {Run} run @param {() => void} changed */
-  constructor(run, changed) {
+  /** @param {Run} run @param {() => void} changed @param {import("../../host.js").Reveal} [reveal] */
+  constructor(run, changed, reveal) {
+    this.reveal = reveal;
     this.run = run;
     this.changed = changed;
   }
@@ -87,8 +90,17 @@ export class Player {
     else this.play(false);
   }
 
+  /** Shows one of the run's lines in the notebook's editor. @param {number} line */
+  goToLine(line) {
+    this.play(false);
+    if (document.fullscreenElement) document.exitFullscreen();
+    if (this.reveal?.(this.run.lines[line]) === false)
+      this.notice = "That function is no longer in the notebook as it was in this run. Run the cell again.";
+  }
+
   /** @param {boolean} playing */
   play(playing) {
+    this.notice = "";
     this.playing = playing;
     this.resumes = false;
     this.refresh();

@@ -98,6 +98,17 @@ const fixedTones = new Map([
 /** @type {(status: string) => string} */
 const firstWord = (status) => status.toLowerCase().match(/\p{L}+/u)?.[0] ?? status;
 
+/** @type {(code: Recording["code"]) => (import("../../host.js").Place & {start: number})[]} */
+const linesOf = (code) => {
+  /** @type {ReturnType<typeof linesOf>} */
+  const all = Array(1); // numbers start at 1
+  for (const { cell, first, lines } of code?.declarations ?? []) {
+    const start = all.length;
+    lines.forEach((text, offset) => all.push({ cell, line: first + offset, text, header: lines[0], offset, start }));
+  }
+  return all;
+};
+
 export class Run {
   /** @type {Map<string, History<Verdict>>} */ verdicts = new Map();
   /** @type {History<Link[]>} */ cuts = new History();
@@ -115,6 +126,8 @@ export class Run {
     this.flights = recording.flights ?? [];
     this.timers = recording.timers ?? [];
     this.rows = recording.rows ?? [];
+    /** The lines of the notebook, by the numbers that the recording uses. Start is the first one of a line's declaration. */
+    this.lines = linesOf(recording.code);
     this.tracks = this.processes.map(() => new Track());
     this.frames.forEach((_, i) => this.index(i));
     this.findVarying();

@@ -38,7 +38,7 @@ export const moveMessage = (run, { from, to, n, copy, sent }) => {
   };
 };
 
-/** @type {(player: Player, kind: string, flight: Flight) => Intent} */
+/** @type {(player: Pick<Player, "run" | "frame" | "time">, kind: string, flight: Flight) => Intent} */
 export const messageIntent = ({ run, frame, time }, kind, flight) => {
   const intent = { kind, messages: [moveMessage(run, flight)] };
   if (kind === "duplicate")

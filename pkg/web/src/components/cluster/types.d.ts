@@ -24,7 +24,8 @@ export type Frame = {
   text: number;
   move?: number;
   flight?: number;
-  effects?: { kind: string; text: number }[];
+  path?: number;
+  effects?: { kind: string; text: number; line?: number }[];
   states?: State[];
   verdicts?: Verdict[];
   cuts?: Link[];
@@ -36,6 +37,7 @@ export type Flight = {
   copy: number;
   kind: number;
   text: number;
+  line?: number;
   sent: number;
   due: number;
   first: number;
@@ -45,7 +47,8 @@ export type Flight = {
   x1: number;
   reach: number;
 };
-export type Timer = { p: number; name: number; set: number; due: number; first: number; last: number };
+export type Timer = { p: number; name: number; set: number; due: number; first: number; last: number; line?: number };
+export type Code = { declarations: { cell: number; first: number; lines: string[] }[]; paths: number[][] | null };
 export type Pictures = { from: number; to: number; changes: Link[] | null; svgs: string[] | null; error?: string };
 export type Controls = {
   requests: { label: string; on: number[] }[];
@@ -76,7 +79,8 @@ export type Recording = {
   more?: boolean;
   gst?: number;
   traced?: boolean;
-  failure?: { at: number; process: number; text: string; frame: number };
+  failure?: { at: number; process: number; text: string; frame: number; calls?: number[] };
+  code?: Code;
   reached?: number;
   scene?: unknown;
   pictures?: Pictures;
@@ -116,6 +120,8 @@ export type Program = {
   activate(): Promise<void>;
   /** Keeps the goal that the reader has reached. */
   progress?: import("../../host.js").Cell["progress"];
+  /** Outlasts an execution of the cell, and holds the reader's latest moves with the time that they had reached. */
+  memory?: { kept?: { moves: import("./repeat.js").KeptMove[]; time: number } };
 };
 export type Output = { data: { key?: string; recording?: Recording }; svg?: string; text?: string };
 

@@ -5,7 +5,9 @@
 import { button, html, set } from "../../dom.js";
 import { showPicture } from "../picture/picture.js";
 import { Actions } from "./actions.js";
+import { Again } from "./again.js";
 import { Header, Narration, Transport } from "./bars.js";
+import { Code } from "./code.js";
 import { Diagram } from "./diagram.js";
 import { Player, reducedMotion } from "./player.js";
 import { Run } from "./run.js";
@@ -13,6 +15,7 @@ import { Session, ask } from "./session.js";
 import { Picture, Tabs } from "./side.js";
 import { Stage } from "./stage.js";
 
+/** @import { Reveal } from "../../host.js" */
 /** @import { Move, Program, Output, Part, Recording } from "./types.js" */
 
 class Viewer {
@@ -22,9 +25,9 @@ class Viewer {
   overdue = ""; // what the waiting clients say
   /** @type {AbortController | undefined} ends the listeners outside the viewer */ attached;
 
-  /** @param {Recording} recording @param {Program | undefined} host */
-  constructor(recording, host) {
-    const player = (this.player = new Player(new Run(recording), () => this.schedule()));
+  /** @param {Recording} recording @param {Program | undefined} host @param {Reveal} [reveal] */
+  constructor(recording, host, reveal) {
+    const player = (this.player = new Player(new Run(recording), () => this.schedule(), reveal));
     const session = (this.session = new Session(player, host));
     const header = (this.header = new Header(player, host?.progress)),
       narration = new Narration(player, session),
@@ -34,12 +37,15 @@ class Viewer {
       tabs = (this.tabs = new Tabs(player, session));
     this.transport = new Transport(player, session, () => this.toggleFullScreen());
     this.diagram = new Diagram(player);
+    const again = new Again(player, session),
+      code = new Code(player);
     /** @type {Part[]} */
-    this.parts = [header, this.transport, stage, narration, actions, picture, tabs, this.diagram];
+    this.parts = [again, code, header, this.transport, stage, narration, actions, picture, tabs, this.diagram];
     this.element = html(
       "div",
       { class: "faultline-cluster", role: "group", "aria-label": recording.title || "Cluster", tabindex: -1 },
       header.element,
+      again.element,
       this.transport.element,
       actions.element,
       html(
@@ -50,6 +56,7 @@ class Viewer {
         html("div", { class: "fc-history" }, this.diagram.element),
       ),
       narration.legend,
+      code.element,
     );
     Object.assign(this.element, { viewer: this }); // for tests
     this.element.addEventListener("keydown", (event) => this.press(event));
@@ -154,7 +161,7 @@ class Viewer {
     const hasOwnKeys =
       target instanceof Element &&
       target !== transport.timeline &&
-      target.matches(event.key === " " ? "button, input, select, textarea" : "input, select, textarea");
+      target.matches(event.key === " " ? "button, summary, input, select, textarea" : "input, select, textarea");
     if (hasOwnKeys || event.ctrlKey || event.metaKey || event.altKey) return;
     /** @type {Record<string, () => void>} */
     const keys = {
@@ -244,15 +251,16 @@ const places = new WeakMap();
  * @param {Element} place
  * @param {Output} output
  * @param {Program} [host] without it, the output must hold a recording
+ * @param {Reveal} [reveal] without it, lines are shown but are no links
  * @returns {{ dispose(): void }}
  */
-export function showCluster(place, output, host) {
+export function showCluster(place, output, host, reveal) {
   const state = places.get(place) ?? { calls: 0 },
     call = ++state.calls,
     { recording } = output.data;
   places.set(place, state);
   const open = (/** @type {Recording} */ shown, /** @type {Program | undefined} */ from) => {
-    state.viewer = new Viewer(shown, from);
+    state.viewer = new Viewer(shown, from, reveal);
     place.replaceChildren(state.viewer.element);
     state.viewer.attach();
   };

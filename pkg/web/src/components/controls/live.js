@@ -21,6 +21,8 @@ export class LiveCell {
   chosen = new Map();
   /** @type {Map<string, Latest>} by a viewer's view and key; "" is for the controls */
   #queues = new Map();
+  /** @type {Map<string, NonNullable<Program["memory"]>>} by a viewer's key */
+  #memories = new Map();
   /** Counts executions and repeats as they start. A result is dropped if a later one is shown already. */
   #runs = 0;
   #shownRun = 0;
@@ -111,7 +113,10 @@ export class LiveCell {
    * @returns {Program}
    */
   programOf(key, view = "") {
+    const memory = this.#memories.get(key) ?? {};
+    this.#memories.set(key, memory);
     return {
+      memory,
       ask: (question) =>
         this.#queue(`${view} ${key}`).run(async () => {
           const input = { ...this.#input(this.#shownValues()), key, question, ...(view && { view }) };

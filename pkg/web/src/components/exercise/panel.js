@@ -18,6 +18,7 @@ export class Panel {
       id: "faultline-panel",
       class: "faultline-panel",
       "aria-label": "Verdict, hints and exercises",
+      onfaultlinereveal: () => this.#setSmall(true), // the debugger has gone to a line of the notebook
       onkeydown: ({ key, defaultPrevented }) => key === "Escape" && !defaultPrevented && this.#close(),
     },
     html(

@@ -36,6 +36,16 @@ export const watchNotebook = (panel) => {
   mark();
 };
 
+/**
+ * Returns the notebook that shows an element, among its cells or in the panel of Verdict. For
+ * a view of a cell's output, it returns the notebook that was opened last.
+ * @param {Element} element
+ */
+export const notebookAround = (element) => {
+  const open = [...notebooks.values()].flatMap(({ panels }) => panels).filter(({ isDisposed }) => !isDisposed);
+  return (open.find(({ node }) => node.contains(element)) ?? open.at(-1))?.content;
+};
+
 /** @param {object} outputs may be the model of a cell's outputs */
 const findCell = (outputs) => {
   for (const [{ model }, notebook] of cells.has(outputs) ? [] : notebooks) {

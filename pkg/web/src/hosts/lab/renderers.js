@@ -9,6 +9,7 @@ import { showPicture } from "../../components/picture/picture.js";
 import { messageOf } from "../../errors.js";
 import { clusterType, controlType, echartsType, parse, pictureType, sceneType, textOf } from "../../outputs.js";
 import { cellOf, isKept } from "./notebook.js";
+import { reveal } from "./reveal.js";
 
 /** @import { IRenderMime } from "@jupyterlab/rendermime-interfaces" */
 /** @import { Bundle } from "../../host.js" */
@@ -88,7 +89,7 @@ class Cluster extends Widget {
         program = key ? cellOf(this)?.programOf(key, this.#view) : undefined;
       const show = () => {
         const before = this.#shown;
-        this.#shown = showCluster(this.node, output, program);
+        this.#shown = showCluster(this.node, output, program, (place) => reveal(this.node, place));
         before?.dispose();
         return this.#shown;
       };
