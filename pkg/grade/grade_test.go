@@ -15,6 +15,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/exactlyonce"
+	"github.com/faultline-go/faultline/pkg/exercise/finality"
 	"github.com/faultline-go/faultline/pkg/exercise/version"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -23,10 +24,13 @@ import (
 
 var known = []*exercise.Exercise{exactlyonce.Exercise}
 
+// judged are the exercises that the tests can grade.
+var judged = []*exercise.Exercise{exactlyonce.Exercise, finality.Exercise}
+
 // TestMain lets the test binary be the sandbox's helper.
 func TestMain(m *testing.M) {
 	if len(os.Args) > 1 && os.Args[1] == sandbox.HelperVerb {
-		os.Exit(sandbox.Helper(os.Args[2:], known))
+		os.Exit(sandbox.Helper(os.Args[2:], judged))
 	}
 	os.Exit(m.Run())
 }
@@ -43,7 +47,7 @@ var repository = func() string {
 func grader(t testing.TB) *Grader {
 	t.Helper()
 	sample.Long(t)
-	g, err := Open(t.Context(), repository, known)
+	g, err := Open(t.Context(), repository, judged)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -1,0 +1,109 @@
+package grade
+
+import (
+	"encoding/json"
+	"path/filepath"
+	"regexp"
+	"strings"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/exercise/finality"
+	"github.com/faultline-go/faultline/pkg/internal/cluster"
+	"github.com/faultline-go/faultline/pkg/internal/live"
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+// debugFinality grades the solution of 13e with replacements, as a class is graded and as Verdict
+// does. Both must say the same. It returns the latter report.
+func debugFinality(t *testing.T, replacements ...string) Report {
+	t.Helper()
+	g := grader(t)
+	n, err := notebook.Read(filepath.Join(repository, "solutions", finality.Exercise.Name+".ipynb"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range n.Cells {
+		c.Source = strings.NewReplacer(replacements...).Replace(c.Source)
+	}
+	path := filepath.Join(t.TempDir(), finality.Exercise.Name+".ipynb")
+	if err := n.Write(path); err != nil {
+		t.Fatal(err)
+	}
+	var reports []Report
+	for _, g.Debug = range []bool{false, true} {
+		g.Draw = g.Debug
+		graded, err := g.Grade(t.Context(), []Submission{{Path: path, Name: filepath.Base(path)}})
+		if err != nil || graded[0].Error != "" {
+			t.Fatal(err, graded)
+		}
+		reports = append(reports, graded[0])
+	}
+	for i, plain := range reports[0].Checks {
+		if probed := reports[1].Checks[i]; probed.Passed != plain.Passed || probed.Message != plain.Message {
+			t.Errorf("without probes: %s\nwith probes: %s", plain.Message, probed.Message)
+		}
+	}
+	return reports[1]
+}
+
+func firstFailure(t *testing.T, r Report) Check {
+	t.Helper()
+	for _, c := range r.Checks {
+		if !c.Passed {
+			return c
+		}
+	}
+	t.Fatal("every check has passed")
+	return Check{}
+}
+
+func TestALostWriteIsNamedWithItsLine(t *testing.T) {
+	failed := firstFailure(t, debugFinality(t, "\tenv.Disk().Sync()\n", ""))
+	if !regexp.MustCompile(`When n\d crashed at \S+, it lost .*"cast" that w\w+ not yet synced\.$`).MatchString(failed.Happened) {
+		t.Errorf("the card says: %s", failed.Happened)
+	}
+	var output struct{ Recording cluster.Recording }
+	if err := json.Unmarshal([]byte(failed.Drawing[live.ClusterMIME]), &output); err != nil || output.Recording.Code == nil {
+		t.Fatalf("the recording has no code: %v", err)
+	}
+	r, source := output.Recording, []string{"no line"}
+	for _, d := range r.Code.Declarations {
+		source = append(source, d.Lines...)
+	}
+	causes := map[string]string{"write": `Put\("cast"`, "lost": `Put\("cast"`, "output": `env.Output\(`, "timer": `SetTimer\(|finality.Next\(`}
+	seen := map[string]bool{}
+	for i, f := range r.Frames {
+		for _, e := range f.Effects {
+			if want, known := causes[e.Kind]; known && !r.Processes[f.Process].Scripted && i <= r.Failure.Frame {
+				if seen[e.Kind] = true; !regexp.MustCompile(want).MatchString(source[e.Line]) {
+					t.Errorf("%s %s has the line %q", e.Kind, r.Texts[e.Text], source[e.Line])
+				}
+			}
+		}
+	}
+	for _, m := range r.Flights {
+		if m.First > 0 && m.From >= 0 && !r.Processes[m.From].Scripted {
+			if seen["send"] = true; !regexp.MustCompile(`finality.ToAll\(|sim.Broadcast\(`).MatchString(source[m.Line]) {
+				t.Errorf("%s has the line %q", r.Texts[m.Text], source[m.Line])
+			}
+		}
+	}
+	if !seen["write"] || !seen["lost"] || !seen["timer"] || !seen["send"] {
+		t.Errorf("the recording has only %v", seen)
+	}
+}
+
+func TestAPanicInAFunctionNamesItsCallsButNoSeed(t *testing.T) {
+	r := debugFinality(t, "total += stake\n", "total += stake + 0*t.Stake[id+1]\n")
+	var card strings.Builder
+	if err := (Report{Checks: []Check{firstFailure(t, r)}}).WriteCard(&card, 0); err != nil {
+		t.Fatal(err)
+	}
+	if text := strings.ToLower(card.String()); strings.Contains(text, "seed") || strings.Contains(text, "at 0s") {
+		t.Errorf("the card is\n%s", &card)
+	}
+	chain := regexp.MustCompile("line \\d+: `total \\+= stake .*`\\)\\. Supermajority was called by Progress \\(.*, which was called by status \\(cell \\[\\d+\\], line 3: `return Progress\\(")
+	if last := r.Checks[len(r.Checks)-1]; !chain.MatchString(last.Happened) {
+		t.Errorf("the check %s says: %s", last.Name, last.Happened)
+	}
+}
