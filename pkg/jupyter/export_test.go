@@ -46,6 +46,15 @@ func TestExports(t *testing.T) {
 	if code != http.StatusOK || !strings.Contains(page, `<span class="kd">func</span>`) || strings.Contains(page, "hl-ipython") {
 		t.Errorf("the exported page (%d) is not coloured as Go", code)
 	}
+	folds := strings.Split(page, "<summary>Show the result</summary>")[1:]
+	if len(folds) == 0 || len(folds) != len(n.Answers()) {
+		t.Errorf("the exported page folds %d results, and the notebook has %d predictions", len(folds), len(n.Answers()))
+	}
+	for _, fold := range folds {
+		if inside, _, _ := strings.Cut(fold, "</details>"); !strings.Contains(inside, "jp-OutputArea-output") {
+			t.Errorf("a fold holds no output: %.200s", inside)
+		}
+	}
 	if _, script, found := strings.Cut(page, "<script src="); found {
 		t.Errorf("the exported page loads %.80s", script)
 	}

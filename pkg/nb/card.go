@@ -243,7 +243,7 @@ func pointer(f check.Result) string {
 	if f.Recording == "" {
 		return ""
 	}
-	return " The debugger below shows the run at that moment."
+	return " The run at that moment is shown below."
 }
 
 // resultHTML takes its colours from the theme of our JupyterLab. No single colour can

@@ -40,6 +40,9 @@ func (o Output) Show() { send(o) }
 // send shows an output and waits until it has arrived, since outputs that are
 // still on their way are lost or come after later prints.
 func send(o Output) {
+	if InNotebook() {
+		o = advised(o)
+	}
 	switch {
 	case live.Repeating():
 		live.Display(o)

@@ -70,7 +70,8 @@ func fallback(text string) string {
 	return "\n\n<div class=\"faultline-quiz-fallback\">\n\n" + text + "\n\n</div>"
 }
 
-const howToType = "To answer in this viewer, double-click the line *Your answer* below a question, and type a letter or a number at its end."
+const howToType = "This viewer has no forms or buttons for the quiz; `faultline lab` has them. To answer here, double-click the line *Your answer* below a question, " +
+	"and type a letter or a number at its end. Instead of pressing **Verdict**, save the notebook and run `faultline grade` with its path."
 
 // Notebook returns the quiz as a notebook without answers filled in. It has only markdown
 // cells, so it needs no kernel. Only the practice quiz contains its key.

@@ -35,7 +35,7 @@ func renderOutputs(cell *notebook.Cell, echartsFolder string) string {
 
 func renderOutput(o *notebook.Output) (attributes, content string) {
 	has := func(mime string) bool { return o.Data[mime] != nil }
-	description, svg := o.String("text/plain"), o.String("image/svg+xml")
+	description, svg := live.WithoutAdvice(o.String("text/plain")), live.WithoutAdvice(o.String("image/svg+xml"))
 	image := func(mime, encoded string) string {
 		return fmt.Sprintf(`<img src="data:%s;base64,%s" alt="%s">`, mime, html.EscapeString(encoded), html.EscapeString(description))
 	}

@@ -74,7 +74,7 @@ class PrintExporter(PageExporter):
         browser = find_browser()
         if browser is None:
             raise RuntimeError(NO_BROWSER)
-        page, resources = super().from_notebook_node(nb, resources, **kw)
+        page, resources = super().from_notebook_node(nb, {**(resources or {}), "faultline_printed": True}, **kw)
         folder = resources["metadata"].get("path", "")
         return print_page(browser, stand_alone(page, folder)), resources
 
