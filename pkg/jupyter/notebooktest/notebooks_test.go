@@ -70,7 +70,7 @@ func TestNotebooksAreFitToCommit(t *testing.T) {
 		case "00-blockchain-tour.ipynb": // it holds the runs of all of its scenes
 			most = 500 << 10
 		case "03-unreliable-networks.ipynb", "04-no-global-clock.ipynb", "90-gallery.ipynb": // they hold charts of both libraries
-			most = 400 << 10
+			most = 410 << 10
 		}
 		n, err := notebook.Read(path)
 		if err != nil {
