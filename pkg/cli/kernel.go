@@ -4,10 +4,14 @@ package cli
 
 import (
 	"fmt"
+	"io"
+	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/faultline-go/faultline/pkg/internal/vscode"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
@@ -24,7 +28,7 @@ func newKernelInstall() *cobra.Command {
 	var user bool
 	cmd := &cobra.Command{
 		Use:   "install",
-		Short: "Register the kernel with Jupyter; with --user, for all your front ends, including VS Code",
+		Short: "Register the kernel with Jupyter (with --user, for all your front ends), and build the extension for VS Code",
 		Args:  cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			h, err := findHome(cmd.Context(), cmd.ErrOrStderr())
@@ -49,11 +53,29 @@ func newKernelInstall() *cobra.Command {
 			if name != jupyter.KernelName {
 				fmt.Fprintln(cmd.OutOrStdout(), "Your own GoNB kernel is unchanged: choose the kernel “Go (Faultline)” for the course's notebooks.")
 			}
-			return nil
+			return provideExtension(cmd.OutOrStdout(), h, user)
 		},
 	}
 	cmd.Flags().BoolVar(&user, "user", false, "write into your own Jupyter folder instead of the clone's")
 	return cmd
+}
+
+// provideExtension writes the extension for VS Code and says how to install it. It leaves the editor alone.
+func provideExtension(out io.Writer, h jupyter.Home, user bool) error {
+	packed, err := vscode.Pack(h.Root, h.Faultline())
+	if err != nil {
+		return err
+	}
+	path := filepath.Join(h.Dir(), "faultline.vsix")
+	if err := os.WriteFile(path, packed, 0o644); err != nil {
+		return fmt.Errorf("the extension for VS Code cannot be written (%v): check the folder's permissions", err)
+	}
+	fmt.Fprintf(out, "The extension for VS Code is in %s\nTo install it, choose “Extensions: Install from VSIX…” in VS Code, or run:\n  code --install-extension '%s'\n",
+		path, strings.ReplaceAll(path, "'", `'\''`))
+	if !user {
+		fmt.Fprintln(out, "VS Code finds the kernel only after `faultline kernel install --user`.")
+	}
+	return nil
 }
 
 func newKernelRun() *cobra.Command {

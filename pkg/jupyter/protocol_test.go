@@ -37,6 +37,15 @@ func TestWhatOnlyTheLabDoes(t *testing.T) {
 	want(with("typed", "yes", "%with_inputs\n!read answer; echo \"got $answer\""), "ok", "got yes")
 	want(s.ask("execute", "%with_inputs\n!read answer"), "error", "does not accept requests for input")
 
+	with("cell", "live", "%%\nfmt.Println(11 * nb.Slider(\"n\", 1, 9, 3))")
+	for request, reply := range map[string]string{
+		`{"cell": "live", "values": {"n": "7"}}`: `77`, `{"cell": "other"}`: "missing", `{"cell": `: "cannot read the request",
+	} {
+		if a := s.ask("execute", "%faultline_repeat "+request); a.Status != "ok" || len(a.Displays) != 1 || !strings.Contains(a.Displays[0], reply) {
+			t.Errorf("the command with %s gives %s and %q, want %q", request, a.Status, a.Displays, reply)
+		}
+	}
+
 	for _, date := range []string{"%Y-%m-%dT%H:%M:%S.%f", "%Y-%m-%dT%H:%M:%S.%f+0000", "%Y-%m-%dT%H:%M:%SZ", "today"} {
 		want(with("date", date, "%%\noops()"), "error", "oops")
 		want(with("date", date, "type fine int"), "ok", "")

@@ -8,7 +8,10 @@
 // This package is part of Faultline's tooling and is not meant to be imported.
 package notebook
 
-import "strings"
+import (
+	"encoding/json"
+	"strings"
+)
 
 // Notebook is one notebook, format 4. All fields may be changed.
 type Notebook struct {
@@ -156,8 +159,13 @@ func (c *Cell) Tagged(tag string) bool {
 }
 
 // String returns the output's value of the given MIME type as text; "" if it
-// has none.
+// has none. A JSON object is returned as its text, because VS Code saves JSON that
+// has arrived as text as an object.
 func (o *Output) String(mime string) string {
+	if object, ok := o.Data[mime].(map[string]any); ok {
+		text, _ := json.Marshal(object) // it was read from JSON
+		return string(text)
+	}
 	text, _ := o.Data[mime].(string)
 	return text
 }

@@ -269,3 +269,10 @@ func firstDifference(got, want string) string {
 	}
 	return "one is longer"
 }
+
+func TestJSONThatVSCodeHasSavedIsText(t *testing.T) {
+	o := Output{Data: map[string]any{"a+json": map[string]any{"checks": []any{}}}}
+	if got := o.String("a+json"); got != `{"checks":[]}` {
+		t.Errorf("got %q", got)
+	}
+}

@@ -11,7 +11,7 @@ export default [
   { ignores: ["picture.js", "cluster/"] }, // generated
   js.configs.recommended,
   {
-    languageOptions: { globals: { ...globals.browser, Go: "readonly" } },
+    languageOptions: { globals: { ...globals.browser, Go: "readonly", acquireVsCodeApi: "readonly" } },
     rules: { "no-restricted-properties": ["error", ...createsElements] },
   },
   { files: ["src/dom.js"], rules: { "no-restricted-properties": "off" } },

@@ -74,6 +74,13 @@ func (b Bundler) Module(entry string) ([]byte, error) { return b.single(entry, a
 // Script returns an entry and all that it imports as one classic script.
 func (b Bundler) Script(entry string) ([]byte, error) { return b.single(entry, api.FormatIIFE) }
 
+// CommonJS returns an entry and all that it imports as one module for Node, which provides
+// its own modules and those named as external.
+func (b Bundler) CommonJS(entry string, external ...string) ([]byte, error) {
+	files, err := b.build(api.BuildOptions{EntryPoints: []string{entry}, Format: api.FormatCommonJS, Platform: api.PlatformNode, External: external})
+	return files[path.Base(entry)], err
+}
+
 func (b Bundler) single(entry string, format api.Format) ([]byte, error) {
 	options := api.BuildOptions{EntryPoints: []string{entry}, Format: format}
 	if format == api.FormatIIFE {

@@ -144,12 +144,18 @@ func (h Hands) Drag(element string, from, to float64, steps int) {
 		h.fail(element, err)
 	}
 	x := func(fraction float64) float64 { return box.X + 1 + fraction*(box.Width-2) }
-	h.MoveTo(x(from), y)
-	h.mouse(input.DispatchMouseEventTypeMousePressed, x(from), y, 1)
+	h.DragAt(x(from), x(to), y, steps)
+}
+
+// DragAt is Drag between two points of the window, in pixels.
+func (h Hands) DragAt(from, to, y float64, steps int) {
+	h.t.Helper()
+	h.MoveTo(from, y)
+	h.mouse(input.DispatchMouseEventTypeMousePressed, from, y, 1)
 	for i := range steps {
-		h.mouse(input.DispatchMouseEventTypeMouseMoved, x(from+(to-from)*float64(i+1)/float64(steps)), y, 1)
+		h.mouse(input.DispatchMouseEventTypeMouseMoved, from+(to-from)*float64(i+1)/float64(steps), y, 1)
 	}
-	h.mouse(input.DispatchMouseEventTypeMouseReleased, x(to), y, 1)
+	h.mouse(input.DispatchMouseEventTypeMouseReleased, to, y, 1)
 	h.Frame()
 }
 

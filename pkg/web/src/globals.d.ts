@@ -1,4 +1,4 @@
-// What the bundler (pkg/internal/frontend), JupyterLab and Go's wasm_exec.js provide.
+// What the bundler (pkg/internal/frontend), JupyterLab, VS Code and Go's wasm_exec.js provide.
 
 /** Go's support for WebAssembly, from the Go installation. It defines the class Go. */
 declare module "go:wasm_exec.js" {}
@@ -55,3 +55,19 @@ type Bytes = Uint8Array<ArrayBuffer>;
 
 /** The content of one of Jupyter's messages. */
 type Content = Record<string, any>;
+
+/** The one function of Node that the extension for VS Code calls. */
+declare module "node:child_process" {
+  export function execFile(
+    file: string,
+    args: string[],
+    options: { cwd: string; env: Record<string, string | undefined>; maxBuffer: number; signal?: AbortSignal },
+    done: (error: (Error & { code?: number | string }) | null, stdout: string, stderr: string) => void,
+  ): void;
+}
+declare module "node:process" {
+  export const env: Record<string, string | undefined>;
+}
+
+/** VS Code defines this function in a web view. */
+declare function acquireVsCodeApi(): { postMessage(message: unknown): void };

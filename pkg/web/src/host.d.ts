@@ -1,10 +1,10 @@
 // The interface between components and hosts. A component draws something and knows nothing
 // about where it runs. A host implements the parts below that its pages need.
 //
-//   part      lab                  web version            plain pages and slides
-//   Cell      lab/notebook.js      the lab's              pages/cell.js
-//   TextCell  lab/quiz.js          the lab's              pages/quiz.js
-//   Course    lab/course.js        site/buttons.js        not needed
+//   part      lab                  web version            plain pages and slides  VS Code
+//   Cell      lab/notebook.js      the lab's              pages/cell.js           vscode/page/cell.js
+//   TextCell  lab/quiz.js          the lab's              pages/quiz.js           none
+//   Course    lab/course.js        site/buttons.js        not needed              vscode/course.js
 
 /** The representations of one output, by media type. */
 export type Bundle = Record<string, unknown>;

@@ -1,0 +1,70 @@
+// The editor beside an exercise in which its verdict and its hints appear. page/panel.js draws them.
+
+import { Uri, ViewColumn, window } from "vscode";
+import { messageOf } from "../../errors.js";
+
+/** @import { NotebookDocument, WebviewPanel } from "vscode" */
+/** @import { PanelContent } from "./types.js" */
+
+export class Panel {
+  /** @type {WebviewPanel | undefined} */
+  #panel;
+  /** @type {PanelContent | undefined} */
+  #content;
+  /** @type {AbortController | undefined} */
+  #running;
+  /** @type {NotebookDocument | undefined} the notebook that the content is about */
+  notebook;
+  #folder;
+
+  /** @param {Uri} extension is the folder of the extension */
+  constructor(extension) {
+    this.#folder = Uri.joinPath(extension, "page");
+  }
+
+  /**
+   * Shows the result of some work, or the message of its error. Earlier work is stopped.
+   * @type {(notebook: NotebookDocument, title: string, meanwhile: string, work: (signal: AbortSignal) => Promise<PanelContent>) => Promise<void>}
+   */
+  async fill(notebook, title, meanwhile, work) {
+    this.#running?.abort();
+    const { signal } = (this.#running = new AbortController());
+    this.notebook = notebook;
+    this.#panel ??= this.#open();
+    this.#panel.title = title;
+    this.#panel.reveal(undefined, true);
+    this.#show({ message: meanwhile });
+    const content = await work(signal).catch((error) => ({ message: messageOf(error), isProblem: true }));
+    if (!signal.aborted) this.#show(content);
+  }
+
+  /** @param {PanelContent | undefined} content */
+  #show(content) {
+    this.#content = content;
+    this.#panel?.webview.postMessage(content);
+  }
+
+  #open() {
+    const panel = window.createWebviewPanel(
+      "faultline",
+      "Faultline",
+      { viewColumn: ViewColumn.Beside, preserveFocus: true },
+      { enableScripts: true, enableForms: false, retainContextWhenHidden: true, localResourceRoots: [this.#folder] },
+    );
+    const { webview } = panel,
+      own = webview.cspSource;
+    webview.onDidReceiveMessage(() => this.#show(this.#content)); // the page has loaded
+    webview.html = `<!doctype html><html lang="en"><meta charset="utf-8">
+      <meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src ${own}; style-src ${own} 'unsafe-inline'; img-src data:">
+      <script type="module" src="${webview.asWebviewUri(Uri.joinPath(this.#folder, "panel.js"))}"></script></html>`;
+    panel.onDidDispose(() => {
+      this.#running?.abort();
+      this.#panel = undefined;
+    });
+    return panel;
+  }
+
+  dispose() {
+    this.#panel?.dispose();
+  }
+}
