@@ -15,9 +15,8 @@ const apply = async (editor, cells, command) => {
   const { selections } = editor,
     ranges = cells.map(({ index }) => new NotebookRange(index, index + 1));
   editor.selections = [...ranges, ranges[0]]; // a single range would also move the focus
-  const done = commands.executeCommand(command);
+  await commands.executeCommand(command);
   editor.selections = selections;
-  await done;
 };
 
 export const keepAnswersFolded = () => {
