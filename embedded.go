@@ -866,6 +866,7 @@ import "embed"
 //go:embed pkg/internal/lines/lines.go
 //go:embed pkg/internal/lines/listing.go
 //go:embed pkg/internal/lines/log.go
+//go:embed pkg/internal/live/advice.go
 //go:embed pkg/internal/live/input.go
 //go:embed pkg/internal/live/input_js.go
 //go:embed pkg/internal/live/live.go
@@ -1022,6 +1023,7 @@ import "embed"
 //go:embed pkg/lesson/stake/theft.go
 //go:embed pkg/lesson/watch.go
 //go:embed pkg/nb/actor.go
+//go:embed pkg/nb/advice.go
 //go:embed pkg/nb/card.go
 //go:embed pkg/nb/cluster.go
 //go:embed pkg/nb/control.go
