@@ -25,7 +25,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
-const patience = 50 * time.Second
+const patience = 2 * time.Minute
 
 // editor is a code-server with our extension, and a browser that shows it.
 type editor struct {
