@@ -1106,7 +1106,9 @@ import "embed"
 //go:embed pkg/program/lint.go
 //go:embed pkg/program/lint_collections.go
 //go:embed pkg/program/lint_controls.go
+//go:embed pkg/program/lint_handlers.go
 //go:embed pkg/program/lint_numbers.go
+//go:embed pkg/program/lint_range.go
 //go:embed pkg/program/lint_receiver.go
 //go:embed pkg/program/lint_vet.go
 //go:embed pkg/program/needed.go

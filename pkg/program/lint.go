@@ -49,7 +49,7 @@ func (s *state) lint(current *Cell) (notes []string) {
 		// Only our own front end gets them: nbgrader takes any warning for a failed check.
 		l.checks = s.complete && strings.Contains(current.Main.text, "nb.Card(")
 	}
-	for _, check := range []func(){l.vet, l.receivers, l.durations, l.divisions, l.ranges, l.nilMaps, l.charts, l.sharedControls} {
+	for _, check := range []func(){l.vet, l.receivers, l.durations, l.divisions, l.ranges, l.rangeCopies, l.nilMaps, l.pointerCases, l.misnamedHandlers, l.charts, l.sharedControls} {
 		check()
 	}
 	slices.SortFunc(l.warnings, func(a, b Problem) int {
@@ -139,9 +139,9 @@ func pointee(t types.Type) types.Type {
 }
 
 // typeName returns a type as a cell writes it.
-func (l *linter) typeName(t types.Type) string {
-	return types.TypeString(t, func(p *types.Package) string {
-		if p == l.pkg {
+func (t typed) typeName(of types.Type) string {
+	return types.TypeString(of, func(p *types.Package) string {
+		if p == t.pkg {
 			return ""
 		}
 		return p.Name()

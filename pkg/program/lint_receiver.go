@@ -16,15 +16,15 @@ type method struct {
 	uses     []inspector.Cursor // of the receiver
 }
 
-// change is a place where a method changes the memory of its receiver itself, as
-// opposed to a map, a slice or a pointer's target that the receiver refers to.
+// change is a place where code changes the memory of a variable itself, as
+// opposed to a map, a slice or a pointer's target that the variable refers to.
 type change struct {
 	target  inspector.Cursor // the expression that is changed, such as c.count
 	updates bool             // the new value depends on the old one, as in c.count++
 }
 
-// receivers warns about methods whose changes are lost because the receiver is a copy.
-func (l *linter) receivers() {
+// methods returns the methods of the notebook whose receivers have names.
+func (l *linter) methods() map[types.Object]*method {
 	methods := map[types.Object]*method{}
 	for c := range l.syntax.Root().Preorder((*ast.FuncDecl)(nil)) {
 		d := c.Node().(*ast.FuncDecl)
@@ -35,11 +35,17 @@ func (l *linter) receivers() {
 			methods[l.info.Defs[d.Name]] = &method{d, receiver, l.usesOf(receiver, c)}
 		}
 	}
+	return methods
+}
+
+// receivers warns about methods whose changes are lost because the receiver is a copy.
+func (l *linter) receivers() {
+	methods := l.methods()
 	for _, m := range methods {
 		if isPointer(m.receiver.Type()) || l.returnsReceiver(m) {
 			continue
 		}
-		for _, c := range l.changes(m, methods, map[*method]bool{}) {
+		for _, c := range l.changes(m.uses, methods, map[*method]bool{}) {
 			if l.isLost(m, c) {
 				l.warn(m.Pos(), "`%s` gets a copy of the `%s`, so its change to `%s` in line %d is lost: write `func (%s *%s) %[1]s`.",
 					m.Name.Name, receiverOf(m.FuncDecl), l.source(c.target.Node()), l.files.Position(c.target.Node().Pos()).Line,
@@ -52,12 +58,11 @@ func (l *linter) receivers() {
 
 func isPointer(t types.Type) bool { return pointee(t) != t }
 
-// changes returns the places where a method changes its receiver, directly or by
-// calling another method. Visited holds the methods that were examined already.
-func (l *linter) changes(m *method, methods map[types.Object]*method, visited map[*method]bool) []change {
-	visited[m] = true
+// changes returns those uses of a variable that change it, directly or by
+// calling a method. Changing records whether the methods examined so far change their receivers.
+func (l *linter) changes(uses []inspector.Cursor, methods map[types.Object]*method, changing map[*method]bool) []change {
 	var list []change
-	for _, use := range m.uses {
+	for _, use := range uses {
 		target := l.widen(use)
 		if target != use && isPointer(l.info.TypeOf(target.Node().(ast.Expr))) && !isAssigned(target) {
 			continue
@@ -79,7 +84,14 @@ func (l *linter) changes(m *method, methods map[types.Object]*method, visited ma
 				continue
 			}
 			called := methods[f.Origin()]
-			if called != nil && isPointer(called.receiver.Type()) && !visited[called] && len(l.changes(called, methods, visited)) > 0 {
+			if called == nil || !isPointer(called.receiver.Type()) {
+				continue
+			}
+			if _, known := changing[called]; !known {
+				changing[called] = false // a recursive call adds nothing
+				changing[called] = len(l.changes(called.uses, methods, changing)) > 0
+			}
+			if changing[called] {
 				list = append(list, change{target, true})
 			}
 		}
@@ -87,8 +99,8 @@ func (l *linter) changes(m *method, methods map[types.Object]*method, visited ma
 	return list
 }
 
-// widen extends a use of the receiver to the field or array element that is
-// selected from it, as long as that is stored inside the receiver.
+// widen extends a use of a variable to the field or array element that is
+// selected from it, as long as that is stored inside the variable.
 func (l *linter) widen(use inspector.Cursor) inspector.Cursor {
 	for c := use; ; c = c.Parent() {
 		e := c.Node().(ast.Expr)

@@ -29,6 +29,8 @@ func runCells(packages program.Packages, cells string) (out program.Outcome) {
 const client = "type Memory struct{ Last int; Waiting []int }\ntype Client struct{ Memory; seen map[int]bool; next *Client; pair [2]int }\n" +
 	"func (c *Client) bump() { c.Last++ }\nfunc (c *Client) look() { println(c.Last) }\nfunc (c *Client) mark() { c.seen[1] = true; c.next.Last++ }\n---\n"
 
+const node = "import \"github.com/faultline-go/faultline/pkg/exercise\"\ntype Won struct{ ID sim.ID }\ntype Ring struct{ exercise.Idle }\n---\n"
+
 var warned = []struct{ cells, want string }{
 	{"type Clerk struct{ stamped int }\n\nfunc (c Clerk) stamp() { c.stamped++ }",
 		"Line 3: `stamp` gets a copy of the `Clerk`, so its change to `c.stamped` in line 3 is lost: write `func (c *Clerk) stamp`."},
@@ -61,6 +63,26 @@ var warned = []struct{ cells, want string }{
 	{"func f(xs []int, seen map[int]bool) { for x := range xs { seen[x] = true } }", "`x` takes the indices"},
 	{"func f(names []string) { for name := range names { fmt.Println(name) } }", "`name` takes the indices"},
 	{"func f(xs []float64) (sum float64) { for x := range xs { sum += float64(x) }; return }", "`x` takes the indices"},
+
+	{"%%\ntype Acc struct{ Balance int }\nas := []Acc{{1}, {2}}\nfor _, a := range as {\n\ta.Balance += 10\n}\nfmt.Println(as)",
+		"Line 5: `a` is a copy of an element of `as`, so the change to `a.Balance` is lost: write `for i := range as`, and change `as[i].Balance`."},
+	{client + "func f(byID map[int]Client) { for id, c := range byID { c.Last = id; c.pair[0]++ } }", "write `for id, c := range byID`, and store the copy with `byID[id] = c`."},
+	{client + "func f(cs []Client) { for n, c := range cs { if c.Last > 0 { c.Last = n; println(c.Waiting) } } }", "change `cs[n].Last`"},
+	{client + "func f(cs *[3]Client) { for _, c := range cs { c.bump(); c.bump() } }", "the change to `c` is lost"},
+	{"func f(xs []int) { for _, x := range xs { x *= 2 } }", "change `xs[i]`"},
+	{"func f(lists map[int][]int) { for _, l := range lists { l = append(l, 1) } }", "`lists[key] = l`"},
+
+	{node + "func (r *Ring) Receive(env sim.Env, from sim.ID, message any) {\n\tswitch m := message.(type) {\n\tcase *Won:\n\t\tenv.Send(m.ID, m)\n\t}\n}",
+		"Line 3: A message is never a pointer, so `case *Won` never matches: write `case Won`."},
+	{node + "func (r *Ring) Receive(_ sim.Env, _ sim.ID, m any) { if _, ok := m.(*Won); ok { return } }", "`m.(*Won)` never matches: write `m.(Won)`."},
+	{node + "func (r *Ring) Receive(_ sim.Env, _ sim.ID, m any) { r.handle(m); r.handle(Won{}) }\nfunc (r *Ring) handle(x any) { switch x.(type) { case nil, int, *Won: r.handle(x) } }", "Line 2: A message is never"},
+
+	{node + "func (r *Ring) Recieve(env sim.Env, from sim.ID, message any) {}",
+		"Line 1: Nothing calls `Recieve`, and `Ring` gets its `Receive` from `Idle`, which does nothing: name the method `Receive(env sim.Env, from sim.ID, message any)`."},
+	{node + "func (Ring) start(sim.Env) {}", "`Start(env sim.Env)`"},
+	{node + "func (r *Ring) timer(env sim.Env) {}", "`Timer(env sim.Env, name string)`"},
+	{node + "func (r *Ring) OnTimeout(env sim.Env, name string) {}", "its `Timer`"},
+	{node + "type Base struct{ exercise.Idle }\ntype N struct{ *Base }\nfunc (n *N) HandleMessage(sim.Env, sim.ID, any) {}", "`N` gets its `Receive`"},
 
 	{"%%\nchart.SpaceTime(nil, chart.View{})", "Line 2: This picture is never shown: write `nb.Show(chart.SpaceTime(…))`."},
 	{"%%\np := plot.New()\np.Title.Text = \"loss\"\np.Add()", "Line 2: The chart `p` is never shown: add `gonum.Show(p)` after the lines that fill it."},
@@ -108,6 +130,22 @@ var notWarned = []string{
 	"func f(xs, ys []int) { for i := range xs { ys[i] = 1 }; for i := range xs { println(xs[i+1:]) }; for range xs {}; for i := range len(xs) { println(i) } }",
 	"func f(nodes []sim.Node, m map[int]int, env sim.Env) { for id := range nodes { env.Send(sim.ID(id), 1) }; for k := range m { println(k) } }",
 
+	client + "func f(cs []Client) (out []Client) { for i, c := range cs { c.Last++; cs[i] = c }; for _, c := range cs { c.bump(); out = append(out, c) }; return }",
+	client + "func f(cs []Client, ps []*Client) { for _, c := range cs { c.seen[1] = true; c.Waiting[0]++; c.next.Last++; c.mark(); c.look() }; for _, p := range ps { p.Last++; p.bump() } }",
+	client + "func f(cs []Client, i int) { for _, c := range cs { c.Last = 1; fmt.Println(c.Memory) }; for _, c := range cs { c.pair[i] = 1; println(c.pair[0]) } }",
+	client + "func f(cs []Client) (p *Client) { for _, c := range cs { p = &c; c.Last++ }; for _, c := range cs { defer func() { c.look() }(); c.Last++ }; return }",
+	client + "func (c *Client) take() int { c.Last++; return c.Last }\nfunc f(cs []Client) { for _, c := range cs { println(c.take()) } }",
+	"func f(xs []int, s string) (bits int) { for _, x := range xs { for x > 0 { x /= 2; bits++ } }; for _, r := range s { r++ }; for _, bits = range xs { bits++ }; return }",
+
+	node + "func (r *Ring) Receive(_ sim.Env, _ sim.ID, m any) { switch m.(type) { case Won, *Won: } }\nfunc f(x any) { _ = x.(*Ring) }",
+	node + "func (r *Ring) Receive(_ sim.Env, _ sim.ID, m any) { if w, ok := m.(Won); ok { m = &w }; _ = m.(*Won) }",
+	node + "func (r *Ring) Receive(_ sim.Env, _ sim.ID, m any) { f(m); f(&Won{}); g(m); _ = g }\nfunc f(x any) { _ = x.(*Won) }\nfunc g(x any) { _ = x.(*Won) }",
+	node + "func (r *Ring) Receive(_ sim.Env, _ sim.ID, m any) { _ = m.(*Won) }\nfunc (r *Ring) Start(env sim.Env) { r.Receive(env, 0, &Won{}) }",
+
+	node + "func (r *Ring) start(env sim.Env) {}\nfunc (r *Ring) Timer(env sim.Env, _ string) { r.start(env) }\nfunc (r *Ring) timer(sim.Env, string) {}",
+	node + "func (r *Ring) restart(sim.Env) {}\nfunc (r *Ring) Stats(sim.Env) {}\nfunc (r *Ring) Received() int { return 0 }\nfunc (r *Ring) start() {}",
+	"type Part struct{}\nfunc (Part) start(sim.Env) {}",
+
 	"%%\nnb.Show(chart.SpaceTime(nil, chart.View{}))",
 	"%%\np := plot.New()\np.Save(1, 1, \"a.png\")",
 	"func f() *charts.Bar { bar := charts.NewBar(); return bar.SetXAxis(nil) }",
@@ -148,6 +186,20 @@ func TestACheckRepeatsTheWarningsOfWhatItRuns(t *testing.T) {
 	}
 	if len(out.Notes) > 0 || out.File == nil {
 		t.Errorf("under nbgrader, the check has the warnings %q and the problems %v", out.Notes, out.Problems)
+	}
+}
+
+func TestACheckWarnsOfAMisnamedHandler(t *testing.T) {
+	const check = "%%\nnb.Card(exactlyonce.Check(new(Client), nil, \"loss\"))"
+	n := &program.Notebook{Cells: []program.NotebookCell{
+		{ID: "a", Number: 1, Source: chartImports + "\nimport \"github.com/faultline-go/faultline/pkg/exercise/exactlyonce\"\ntype Client struct{ exactlyonce.Idle }"},
+		{ID: "b", Number: 2, Source: "func (c *Client) Recieve(sim.Env, sim.ID, any) {}"},
+		{ID: "c", Source: check, Grade: true},
+	}}
+	book := program.Book{Packages: packages(t)}
+	out := book.Run(program.Run{ID: "c", Number: 3, Source: check, Notebook: n})
+	if len(out.Notes) != 1 || !strings.HasPrefix(out.Notes[0], "Cell [2], line 1: Nothing calls `Recieve`") {
+		t.Errorf("the check has the warnings %q and the problems %v", out.Notes, out.Problems)
 	}
 }
 
