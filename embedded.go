@@ -1077,6 +1077,7 @@ import "embed"
 //go:embed pkg/program/answer.go
 //go:embed pkg/program/blame.go
 //go:embed pkg/program/book.go
+//go:embed pkg/program/causes.go
 //go:embed pkg/program/cell.go
 //go:embed pkg/program/charts.go
 //go:embed pkg/program/check.go

@@ -15,6 +15,8 @@ type Problem struct {
 	Source  string
 	Message string
 	Cure    string // what to do about it; "" if the message says it
+
+	related string // a sentence about the other lines in which the same mistake shows
 }
 
 // Error is the complaint in one line: "cell [7], line 2: undefined: x".

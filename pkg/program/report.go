@@ -38,6 +38,9 @@ func (p Problem) report(b *strings.Builder, cell int) {
 	if p.Cure != "" {
 		fmt.Fprintf(b, "  → %s\n", p.Cure)
 	}
+	if p.related != "" {
+		fmt.Fprintf(b, "  %s\n", p.related)
+	}
 }
 
 // Said is the complaint for the reader of a cell: "line 2: undefined: x".

@@ -3,6 +3,7 @@ package program
 import (
 	"cmp"
 	"fmt"
+	"go/token"
 	"regexp"
 	"slices"
 )
@@ -16,7 +17,8 @@ type state struct {
 
 	// The last check has found these.
 	found         map[*Unit][]Problem
-	failedImports map[string]string // the errors, by import path
+	positions     map[Problem]token.Pos // of those that are about a place in the code
+	failedImports map[string]string     // the errors, by import path
 	typed         typed
 
 	complete bool   // see Book
@@ -92,12 +94,18 @@ func (s *state) problems(current *Cell) []Problem {
 			names = append(names, u.Names...)
 		}
 	}
-	for i, p := range list {
+	mistakes := s.mistakes(list)
+	list = nil
+	for _, m := range mistakes {
+		p := m.shown
 		if u := s.lacks(p.Message); u != nil {
-			list[i].Message = s.why(u)
+			p.Message = s.why(u)
 		} else {
-			list[i] = current.explain(p, names...)
+			p = current.explain(p, names...)
+			p.Cure = cmp.Or(s.outOfScope(m.shown), p.Cure)
 		}
+		p.related = m.related()
+		list = append(list, p)
 	}
 	if len(list) > 0 || current.Main == nil {
 		return list

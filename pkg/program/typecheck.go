@@ -82,7 +82,7 @@ func (t typed) unitAt(at token.Pos) *Unit {
 // check type-checks the cells as the files of one package. It notes what was found
 // in each unit, and which declarations the unit refers to.
 func (s *state) check(packages Packages, units []*Unit) {
-	s.found, s.failedImports = map[*Unit][]Problem{}, map[string]string{}
+	s.found, s.positions, s.failedImports = map[*Unit][]Problem{}, map[Problem]token.Pos{}, map[string]string{}
 	t := typed{files: token.NewFileSet(), cells: map[*token.File]*cellFile{}, info: fullInfo()}
 	for _, f := range filesOf(units, s.blankImports(nil)) {
 		var err error
@@ -127,7 +127,7 @@ func (s *state) report(at token.Pos, message string) {
 	u, offset := s.typed.locate(at)
 	line, column := u.at(u.text[:min(offset, len(u.text))])
 	if p := u.Cell.problem(line, column, message); !slices.Contains(s.found[u], p) { // go/types reports some errors twice
-		s.found[u] = append(s.found[u], p)
+		s.found[u], s.positions[p] = append(s.found[u], p), at
 	}
 }
 
