@@ -959,6 +959,7 @@ import "embed"
 //go:embed pkg/jupyter/goimports/main.go
 //go:embed pkg/jupyter/gonb/commands.go.txt
 //go:embed pkg/jupyter/gonb/execute.go.txt
+//go:embed pkg/jupyter/gonb/format.go.txt
 //go:embed pkg/jupyter/gonb/help.go.txt
 //go:embed pkg/jupyter/gonb/main.go.txt
 //go:embed pkg/jupyter/gonb/protocol.go.txt
@@ -1097,6 +1098,7 @@ import "embed"
 //go:embed pkg/program/entry.go
 //go:embed pkg/program/explain.go
 //go:embed pkg/program/failure.go
+//go:embed pkg/program/format.go
 //go:embed pkg/program/graded.go
 //go:embed pkg/program/imports.go
 //go:embed pkg/program/initialise.go

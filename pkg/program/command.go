@@ -10,7 +10,8 @@ type Command struct {
 	// Text starts with ! or %. Lines that were continued with a backslash are joined.
 	Text string
 
-	first, last int // the indices of its lines
+	first, last int  // the indices of its lines
+	nested      bool // it stands inside brackets
 }
 
 // commentPrefix makes a command look like a Go comment to other tools.

@@ -201,7 +201,7 @@ func (r *reader) inExpression(at int) bool {
 // joins to it, and returns the offset of its end.
 func (r *reader) take(at int) (end int) {
 	r.line, r.counted = r.line+bytes.Count(r.text[r.counted:at], []byte("\n")), at
-	c := Command{first: r.line, last: r.line - 1}
+	c := Command{first: r.line, last: r.line - 1, nested: r.depth > 0}
 	var text strings.Builder
 	end = at
 	for raw := range bytes.Lines(r.text[at:]) {

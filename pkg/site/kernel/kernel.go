@@ -20,7 +20,7 @@ import (
 type Machine func(ctx context.Context, p Process) (exit int, err error)
 
 // Kernel is the kernel of one notebook. It handles one request at a time, and any
-// number of repeats beside it.
+// number of repeats and requests to format beside it.
 type Kernel struct {
 	book    program.Book
 	machine Machine
@@ -62,7 +62,7 @@ type Content = map[string]any
 // Publish sends a message of a type, such as "stream", to the notebook.
 type Publish func(kind string, content Content)
 
-// Handle returns the reply to a request to execute, complete or inspect. To end
+// Handle returns the reply to a request to execute, complete, inspect or format. To end
 // ctx is to interrupt.
 func (k *Kernel) Handle(ctx context.Context, r Request, publish Publish) Content {
 	switch r.Type {
@@ -70,6 +70,12 @@ func (k *Kernel) Handle(ctx context.Context, r Request, publish Publish) Content
 		return k.execute(ctx, r, publish)
 	case repeat.RequestType:
 		return k.repeat(ctx, r.Repeat)
+	case "faultline_format_request":
+		code, err := program.Format(r.Code)
+		if err != nil {
+			return Content{"status": "error", "evalue": err.Error()}
+		}
+		return Content{"status": "ok", "code": code}
 	case "expect":
 		k.expect(ctx, r.Given)
 		return Content{"status": "ok"}

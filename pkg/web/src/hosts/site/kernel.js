@@ -37,18 +37,20 @@ export class Kernel extends ObservableDisposableDelegate {
    * @param {Message} message
    */
   async handleMessage(message) {
-    if (String(message.header.msg_type) === "faultline_repeat_request") this.#repeat(message).catch(reportError);
-    else if (message.header.msg_type.endsWith("_request"))
-      this.#queue = this.#queue.then(() => this.#answer(message)).catch(reportError);
+    const type = String(message.header.msg_type);
+    if (type === "faultline_repeat_request") this.#beside(message, { repeat: message.content }).catch(reportError);
+    else if (type === "faultline_format_request") this.#beside(message, message.content).catch(reportError);
+    else if (type.endsWith("_request")) this.#queue = this.#queue.then(() => this.#answer(message)).catch(reportError);
   }
 
   /**
-   * Runs a cell's program again, beside the queue and without making the kernel busy.
+   * Answers one of our own requests, beside the queue and without making the kernel busy.
    * @param {Message} message
+   * @param {Content} request
    */
-  async #repeat({ header, content: repeat }) {
-    const content = await this.session.ask({ msg_type: header.msg_type, repeat }, () => {});
-    this.#send(header, "faultline_repeat_reply", content, "shell");
+  async #beside({ header }, request) {
+    const content = await this.session.ask({ ...request, msg_type: header.msg_type }, () => {});
+    this.#send(header, header.msg_type.replace(/request$/, "reply"), content, "shell");
   }
 
   /** @param {{id: string, source: string}[]} given the cells that will probably run next */
