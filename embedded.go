@@ -1413,6 +1413,7 @@ import "embed"
 //go:embed pkg/web/src/hosts/lab/course.js
 //go:embed pkg/web/src/hosts/lab/exercises.js
 //go:embed pkg/web/src/hosts/lab/extension.js
+//go:embed pkg/web/src/hosts/lab/format.js
 //go:embed pkg/web/src/hosts/lab/guess.js
 //go:embed pkg/web/src/hosts/lab/home.js
 //go:embed pkg/web/src/hosts/lab/live.js
@@ -1420,7 +1421,9 @@ import "embed"
 //go:embed pkg/web/src/hosts/lab/quiz.js
 //go:embed pkg/web/src/hosts/lab/remoteEntry.js
 //go:embed pkg/web/src/hosts/lab/renderers.js
+//go:embed pkg/web/src/hosts/lab/request.js
 //go:embed pkg/web/src/hosts/lab/reveal.js
+//go:embed pkg/web/src/hosts/lab/sameplace.js
 //go:embed pkg/web/src/hosts/lab/scroll.js
 //go:embed pkg/web/src/hosts/lab/style.css
 //go:embed pkg/web/src/hosts/pages/cell.js

@@ -31,7 +31,8 @@ var exportTemplate string
 
 // settings are files of the environment, by path below it. JupyterLab is told
 // not to fetch news or look for newer versions: nothing of ours reaches for
-// the network once set up. Its menu offers no export that needs LaTeX, pandoc,
+// the network once set up. Code cells show line numbers, because errors cite them;
+// these are defaults, which a user's own settings replace. Its menu offers no export that needs LaTeX, pandoc,
 // Playwright or Qt. nbgrader is told what an empty solution is in Go, where a
 // comment alone does not compile; its tools in JupyterLab's window are hidden,
 // unless instructorConfig is among Jupyter's folders of settings.
@@ -52,7 +53,10 @@ var settings = map[string]string{
 `,
 	"etc/jupyter/jupyter_server_config.d/faultline.json": `{"ServerApp": {"jpserver_extensions": {"faultline_page": true}}}
 `,
-	"share/jupyter/lab/settings/overrides.json": `{"@jupyterlab/apputils-extension:notification": {"fetchNews": "false", "checkForUpdates": false}}
+	"share/jupyter/lab/settings/overrides.json": `{
+  "@jupyterlab/apputils-extension:notification": {"fetchNews": "false", "checkForUpdates": false},
+  "@jupyterlab/notebook-extension:tracker": {"codeCellConfig": {"lineNumbers": true}}
+}
 `,
 	"etc/jupyter/nbgrader_config.py": `c = get_config()
 c.ClearSolutions.code_stub = {"go": "panic(\"not implemented\")"}

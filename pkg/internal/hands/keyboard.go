@@ -11,7 +11,7 @@ import (
 	"github.com/chromedp/chromedp/kb"
 )
 
-var modifiers = map[string]kb.Modifier{"Control+": kb.ModifierCtrl, "Shift+": kb.ModifierShift}
+var modifiers = map[string]kb.Modifier{"Alt+": kb.ModifierAlt, "Control+": kb.ModifierCtrl, "Shift+": kb.ModifierShift}
 
 var namedKeys = map[string]string{
 	"Enter": kb.Enter, "Tab": kb.Tab, "Escape": kb.Escape, "Backspace": kb.Backspace, "F1": kb.F1,

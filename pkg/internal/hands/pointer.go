@@ -93,6 +93,16 @@ func (h Hands) Click(element string) { h.t.Helper(); h.click(element, 1) }
 // DoubleClick clicks an element twice.
 func (h Hands) DoubleClick(element string) { h.t.Helper(); h.click(element, 2) }
 
+// RightClick opens the context menu of an element.
+func (h Hands) RightClick(element string) {
+	h.t.Helper()
+	x, y := h.Hover(element)
+	for _, kind := range []input.DispatchMouseEventType{input.DispatchMouseEventTypeMousePressed, input.DispatchMouseEventTypeMouseReleased} {
+		call(h, input.DispatchMouseEvent, input.DispatchMouseEventParams{Type: kind, X: x, Y: y, Button: input.MouseButtonRight, ClickCount: 1})
+	}
+	h.Frame()
+}
+
 // click tries again if the page moved the element just before the button went down.
 func (h Hands) click(element string, count int64) {
 	h.t.Helper()

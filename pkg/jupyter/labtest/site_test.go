@@ -223,6 +223,7 @@ fmt.Print(kept, started > 1)`
 	page.Type(0, chartCell)
 	page.Run(0)
 	checkLines(t, page.Chart(0))
+	checkEditor(t, page)
 }
 
 // The cell below the reader is built ahead, and yet what runs is what it says by then.

@@ -27,4 +27,6 @@ func checkTab(t *testing.T, lab *Lab) {
 			t.Errorf("the list has no %s: %q", want, names)
 		}
 	}
+	page.press("Escape")
+	checkEditor(t, page)
 }

@@ -3,6 +3,7 @@
 import { PageConfig } from "@jupyterlab/coreutils";
 import { serverCourse } from "./course.js";
 import { exercisesPlugin } from "./exercises.js";
+import { formatPlugin } from "./format.js";
 import { homePlugin } from "./home.js";
 import { livePlugin } from "./live.js";
 import { quizPlugin } from "./quiz.js";
@@ -17,6 +18,7 @@ export const plugins = async () => {
   const courseOf = site?.siteCourse ?? serverCourse;
   return [
     exercisesPlugin(courseOf, !site),
+    formatPlugin,
     livePlugin,
     quizPlugin,
     ...(site ? [await site.sitePlugin()] : []),

@@ -3,10 +3,10 @@
 
 import { CodeCell, isCodeCellModel } from "@jupyterlab/cells";
 import { NotebookActions } from "@jupyterlab/notebook";
-import { KernelMessage } from "@jupyterlab/services";
 import { LiveCell } from "../../components/controls/live.js";
 import { NotRun, replaced } from "../../errors.js";
 import { outputsOf } from "./cells.js";
+import { ask, isOurs } from "./request.js";
 
 /** @import { NotebookPanel } from "@jupyterlab/notebook" */
 /** @import { ICellModel, ICodeCellModel } from "@jupyterlab/cells" */
@@ -246,27 +246,9 @@ class LiveNotebook extends EventTarget {
     await this.settled(cell);
     const kernel = this.#context.sessionContext.session?.kernel;
     if (!kernel) throw new NotRun();
-    if (!/faultline|in this page/i.test((await kernel.info).banner))
-      throw new Error("Controls need Faultline's kernel, “Go (gonb)”.");
+    if (!(await isOurs(kernel))) throw new Error("Controls need Faultline's kernel, “Go (gonb)”.");
     const { id, executionCount } = cell;
-    // JupyterLab's types know only Jupyter's own messages, so ours takes the type of one of those.
-    const request = KernelMessage.createMessage(
-      /** @type {KernelMessage.IOptions<KernelMessage.IInfoRequestMsg>} */ (
-        /** @type {unknown} */ ({
-          msgType: "faultline_repeat_request",
-          channel: "shell",
-          session: kernel.clientId,
-          content: { ...input, cell: id, count: executionCount ?? 0 },
-        })
-      ),
-    );
-    const future = kernel.sendShellMessage(request, true);
-    /** @type {Reply & {status: string, evalue?: string}} */
-    const reply = await new Promise((resolve) => {
-      future.onReply = ({ content }) => resolve(/** @type {any} */ (content));
-      future.done.catch(() => resolve({ status: "missing" })); // the kernel has restarted
-    });
-    future.dispose(); // it would wait for a status message, which a repeat does not send
+    const reply = await ask(kernel, "faultline_repeat_request", { ...input, cell: id, count: executionCount ?? 0 });
     if (reply.status === "aborted") throw replaced();
     if (reply.status === "missing") {
       this.#given.delete(id);
