@@ -1409,6 +1409,7 @@ import "embed"
 //go:embed pkg/web/src/errors.js
 //go:embed pkg/web/src/globals.d.ts
 //go:embed pkg/web/src/host.d.ts
+//go:embed pkg/web/src/hosts/lab/attention.js
 //go:embed pkg/web/src/hosts/lab/cells.js
 //go:embed pkg/web/src/hosts/lab/course.js
 //go:embed pkg/web/src/hosts/lab/exercises.js

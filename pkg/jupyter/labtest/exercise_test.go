@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -168,6 +170,28 @@ func TestButtonsOfAnExercise(t *testing.T) {
 	if within(lab, 10*time.Second, "look for a question", chromedp.Evaluate[bool](`document.querySelector(".jp-Dialog") !== null`)) {
 		t.Error("JupyterLab asks something")
 	}
+	checkHintFollows(t, page)
+}
+
+// checkHintFollows runs two checks that fail, and then selects the first again.
+func checkHintFollows(t *testing.T, page *Page) {
+	page.Solve(committed(t, exercise), strings.Clone)
+	cellOf := func(check string) int {
+		return slices.IndexFunc(page.Cells(), func(c Cell) bool {
+			return strings.Contains(c.Source, "nb.Card(") && strings.Contains(c.Source, strconv.Quote(check))
+		})
+	}
+	first, second := cellOf("perfect"), cellOf("loss")
+	page.Run(first)
+	page.Run(second)
+	page.Choose(0)
+	page.Press("Hint")
+	page.Says(20*time.Second, "For the check “loss”")
+	page.press("Escape")
+	evaluate[bool](page, fmt.Sprintf(`(panel.content.scrollToItem(%d, "start"), true)`, first))
+	page.lab.click("the first check", inCell(first, ".jp-InputPrompt"))
+	page.press("Alt+H")
+	page.Says(20*time.Second, "For the check “perfect”")
 }
 
 // A notebook that is no exercise has the list, and a click there opens one,

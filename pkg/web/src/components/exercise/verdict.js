@@ -17,8 +17,23 @@ export const checksIn = (outputs) =>
     }
   });
 
-/** @type {(outputs: Bundle[]) => string} Returns the name of the first failed check, or "". */
-export const firstFailed = (outputs) => checksIn(outputs).find(({ passed }) => !passed)?.name ?? "";
+/**
+ * Cards that the student got together, from one run of some cells or from one verdict.
+ * @typedef {{at: number, outputs: Bundle[]}} Results `at` is larger for later ones
+ */
+
+/**
+ * Returns the name of the check that a hint should be about, or "". It is the first failed check
+ * in whatever the student has run or selected last. A check that has passed since then does not count.
+ * @type {(runs: Results[], selected?: Results) => string}
+ */
+export const checkToHint = (runs, selected) => {
+  const latestFirst = (/** @type {Results[]} */ list) =>
+    list.toSorted((a, b) => b.at - a.at).flatMap(({ outputs }) => checksIn(outputs));
+  const results = latestFirst(runs);
+  const fails = (/** @type {{name: string}} */ { name }) => !results.find((check) => check.name === name)?.passed;
+  return latestFirst(selected ? [...runs, selected] : runs).find(fails)?.name ?? "";
+};
 
 /** @type {(outputs: Bundle[]) => boolean} Reports whether checks have run, and all have passed. */
 export const allPassed = (outputs) => {

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { verdictType } from "../../outputs.js";
-import { allPassed, checksIn, firstFailed, shareOf } from "./verdict.js";
+import { allPassed, checksIn, checkToHint, shareOf } from "./verdict.js";
 
 const card = (...checks) => ({ [verdictType]: JSON.stringify({ checks }) });
 const calm = { name: "calm", points: 30, passed: true },
@@ -9,7 +9,7 @@ const calm = { name: "calm", points: 30, passed: true },
 
 test("the first failed check is found among other outputs", () => {
   const outputs = [{ "text/plain": "not passed: calm" }, card(calm), card(loss)];
-  assert.equal(firstFailed(outputs), "loss, twice");
+  assert.equal(checkToHint([{ at: 0, outputs }]), "loss, twice");
   assert.equal(allPassed(outputs), false);
   assert.equal(shareOf(checksIn(outputs)), 0.3);
 });
@@ -23,6 +23,18 @@ test("only a card with passed checks is complete", () => {
 
 test("a damaged verdict is ignored", () => {
   for (const value of ["{", "null", { checks: 3 }, { checks: [null] }, { checks: [{ name: 3 }] }]) {
-    assert.equal(firstFailed([{ [verdictType]: value }, card(loss)]), loss.name);
+    assert.equal(checkToHint([{ at: 0, outputs: [{ [verdictType]: value }, card(loss)] }]), loss.name);
   }
+});
+
+test("a hint follows what was run or selected last", () => {
+  const at = (time, ...checks) => ({ at: time, outputs: [card(...checks)] });
+  const match = { name: "match", passed: false },
+    repair = { name: "repair", passed: false };
+  assert.equal(checkToHint([at(1, match), at(2, repair)]), "repair");
+  assert.equal(checkToHint([at(1, match, repair)]), "match");
+  assert.equal(checkToHint([at(1, match), at(2, repair)], at(3, match)), "match");
+  assert.equal(checkToHint([at(1, match), at(3, repair)], at(2, match)), "repair");
+  assert.equal(checkToHint([at(1, repair), at(2, calm)], at(3, calm)), "repair");
+  assert.equal(checkToHint([at(1, match), at(2, { ...match, passed: true })], at(3, match)), "");
 });

@@ -2,32 +2,21 @@
 // Hint, Start over, Exercises, Home. Other notebooks have the last two.
 
 import { Dialog, ICommandPalette, showDialog } from "@jupyterlab/apputils";
-import { isCodeCellModel } from "@jupyterlab/cells";
 import { IRenderMimeRegistry } from "@jupyterlab/rendermime";
 import { Widget } from "@lumino/widgets";
 import { Panel } from "../../components/exercise/panel.js";
-import { allPassed, firstFailed } from "../../components/exercise/verdict.js";
+import { allPassed } from "../../components/exercise/verdict.js";
 import * as views from "../../components/exercise/views.js";
 import { achievement } from "../../components/home/view.js";
 import { button, html } from "../../dom.js";
-import { verdictType } from "../../outputs.js";
-import { outputsOf, sendCells } from "./cells.js";
+import { Attention } from "./attention.js";
+import { sendCells } from "./cells.js";
 import { homeCommand } from "./home.js";
 
 /** @import { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application" */
 /** @import { NotebookPanel } from "@jupyterlab/notebook" */
 /** @import { IRenderMime } from "@jupyterlab/rendermime-interfaces" */
 /** @import { Bundle, Course, Hints } from "../../host.js" */
-
-/**
- * Returns the cards that the notebook's check cells show. Running a cell gives it a new one.
- * @param {NotebookPanel} notebook
- */
-const cardsIn = (notebook) =>
-  [...notebook.context.model.cells]
-    .filter(isCodeCellModel)
-    .flatMap(outputsOf)
-    .filter(({ data }) => verdictType in data);
 
 /** @type {(rendermime: IRenderMimeRegistry, data: Bundle) => Promise<Widget>} */
 const render = async (rendermime, data) => {
@@ -84,16 +73,11 @@ export const exercisesPlugin = (courseOf, counts) => {
     const openBeside = (notebook) => (/** @type {string} */ path) =>
       app.commands.execute("docmanager:open", { path, options: { ref: notebook.id, mode: "tab-after" } });
 
-    /** @type {WeakMap<NotebookPanel, {failed: string, cards: object[]}>} the first failure of the latest verdict, and the cells' cards at that time */
-    const verdicts = new WeakMap();
+    /** @type {WeakMap<NotebookPanel, Attention>} */
+    const notebooks = new WeakMap();
 
-    /** Returns the failed check that the student has seen most recently. @param {NotebookPanel} notebook */
-    const stuckAt = (notebook) => {
-      const cards = cardsIn(notebook),
-        latest = verdicts.get(notebook);
-      if (latest && cards.every((card) => latest.cards.includes(card))) return latest.failed;
-      return firstFailed(cards.map(({ data }) => data));
-    };
+    /** @param {NotebookPanel} notebook */
+    const stuckAt = (notebook) => notebooks.get(notebook)?.failedCheck() ?? "";
 
     /** @param {NotebookPanel} notebook */
     const verdict = (notebook) =>
@@ -101,7 +85,7 @@ export const exercisesPlugin = (courseOf, counts) => {
         await save(notebook);
         const outputs = await course.grade(pathOf(notebook), signal);
         const shown = await Promise.all(outputs.map((data) => render(rendermime, data)));
-        verdicts.set(notebook, { failed: firstFailed(outputs), cards: cardsIn(notebook) });
+        notebooks.get(notebook)?.noteVerdict(outputs);
         if (!allPassed(outputs)) return shown;
         return [
           ...achievement(
@@ -140,7 +124,7 @@ export const exercisesPlugin = (courseOf, counts) => {
         await save(notebook);
         const before = notebook.context.model.toJSON();
         const said = await course.reset(pathOf(notebook));
-        verdicts.delete(notebook);
+        notebooks.get(notebook)?.noteVerdict([]);
         await notebook.context.revert(); // reads the file again, without a question
         await notebook.sessionContext.session?.kernel?.restart();
         const undo = views.link("Restore my work", () =>
@@ -209,8 +193,6 @@ export const exercisesPlugin = (courseOf, counts) => {
       }
     };
 
-    /** @type {WeakSet<object>} */
-    const notebooks = new WeakSet();
     for (const action of actions) {
       const command = nameOf(action),
         current = () => /** @type {NotebookPanel} */ (app.shell.currentWidget);
@@ -227,7 +209,7 @@ export const exercisesPlugin = (courseOf, counts) => {
 
     app.docRegistry.addWidgetExtension("Notebook", {
       createNew: (/** @type {NotebookPanel} */ notebook) => {
-        notebooks.add(notebook);
+        notebooks.set(notebook, new Attention(notebook));
         queueSaves(notebook.context);
         sendCells(notebook);
         notebook.context.ready
