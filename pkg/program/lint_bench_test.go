@@ -36,6 +36,7 @@ func (n *Node%[1]d) Receive(from int) {
 `, i)})
 	}
 	s := book.read()
+	bind(s.units, s.imports, libraryOf(book.Packages, ""))
 	s.check(book.Packages, s.units)
 	b.Run("check", func(b *testing.B) {
 		for b.Loop() {
