@@ -143,7 +143,7 @@ func doubleSpend(seed uint64) {
 		fmt.Println("seed", seed, "misses a goal, or breaks the property:", launch.Conserved(s.World))
 	}
 	for id := range sim.ID(3) {
-		if caption := launch.Caption(s.World, id); caption[len(caption)-11:] != "shop has 20" {
+		if caption := launch.Caption(s.World, id); caption[:12] != "shop has 20 " {
 			fmt.Println("seed", seed, "ends with", caption)
 		}
 	}

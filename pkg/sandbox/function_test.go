@@ -33,7 +33,7 @@ func runDouble(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 func TestFunctions(t *testing.T) {
 	cases := []struct{ name, body, want, hint string }{
 		{"right", "return []int{2*in[0]}", "It held in 3 runs.", ""},
-		{"square", "return []int{in[0]*in[0]}", "A number was not doubled. Seed 101", "A square is no double."},
+		{"square", "return []int{in[0]*in[0]}", "A number was not doubled. Expected: ", "A square is no double."},
 		{"stub", `panic("not implemented")`, "Double is not implemented yet.", ""},
 		{"index", "return in[7:]", "Double panicked: runtime error: slice bounds out of range [7:2] (cell [1], line 4).", ""},
 		{"exit", "os.Exit(0); return in", "Double called os.Exit(0).", exitHint},

@@ -181,7 +181,7 @@ func (c *console) parseIDs(text string) (ids []sim.ID, err error) {
 	for _, word := range strings.Fields(strings.ReplaceAll(text, ",", " ")) {
 		id, err := strconv.Atoi(strings.TrimPrefix(word, "n"))
 		if err != nil || id < 0 || id >= len(c.processes) {
-			return nil, fmt.Errorf("%q is not a process: give a number from 0 to %d, or all", word, len(c.processes)-1)
+			return nil, fmt.Errorf("%q is not a process: give a number from 0 to %d, or all; type status to see them", word, len(c.processes)-1)
 		}
 		ids = append(ids, sim.ID(id))
 	}
@@ -203,6 +203,9 @@ func (c *console) partition(text string) error {
 			return errors.New("a process can be in only one group")
 		}
 		groups = append(groups, group)
+	}
+	if len(groups) == 1 && !slices.ContainsFunc(c.All(), func(id sim.ID) bool { return !slices.Contains(groups[0], id) }) {
+		return errors.New("this group has every process, so nothing would be cut off: name only some, as in: partition 0")
 	}
 	c.Partition(groups...)
 	c.status()

@@ -25,6 +25,8 @@ func (c *console) runExtra(verb string, args []string) (err error) {
 	for _, r := range requests {
 		if failed := c.Request(r.To, r.Message); failed != nil && len(requests) > 1 {
 			c.printf("%v here.\n", failed)
+		} else if failed != nil && int(r.To) < c.Nodes {
+			return fmt.Errorf("this command needs a process that is down (%w): type restart %d%s", failed, r.To, c.extra.Down)
 		} else if failed != nil {
 			return fmt.Errorf("this command needs a process that is down (%w): type restart %d", failed, r.To)
 		} else if _, ok := c.await(timeout, func(e realnode.Event) bool { return e.Node == r.To && c.extra.IsReply(e.Value) }); !ok {

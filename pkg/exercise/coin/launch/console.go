@@ -16,8 +16,13 @@ func (*miner) Commands() catalog.Commands {
 		Help: `  pay Ann shop 10     pay, with a fee of 1; the names are Ann, Ben, Eve, shop, and miners such as n0
   pay Eve Ben 5 at 2  give the payment to n2 instead of n0
   balance             show each node's balances, or only some, as in: balance Ann shop
+  send 0 MineNow{}    let the miner n0 find a block now; wallets do not mine
+  send 0 HashRate(50) let n0 try 50 nonces per second; 0 stops it
+If there are wallets, Ann's is the first process after the miners, and the shop's is the second.
+A wallet reports a payment until it has three confirmations, and again if it loses them.
 This chain is a toy. Anybody can compute its keys, so it must never hold anything of value.
 `,
+		Down: `, or end a payment with "at" and the number of another miner`,
 		Parse: func(verb string, args []string, servers, clients int) ([]sim.Request, error) {
 			switch verb {
 			case "pay":
@@ -35,6 +40,9 @@ func parsePay(args []string, servers int, hasWallet bool) (_ []sim.Request, err 
 	if len(args) != 3 && (len(args) != 5 || !strings.EqualFold(args[3], "at")) {
 		return nil, errors.New("pay needs a sender, a receiver and an amount, as in: pay Ann shop 10")
 	}
+	if _, err := strconv.Atoi(args[1]); err == nil {
+		return nil, errors.New("the amount comes after the receiver, as in: pay Ann shop 10")
+	}
 	var p Pay
 	if p.From, err = lookUp(args[0], servers); err != nil {
 		return nil, err
@@ -42,7 +50,9 @@ func parsePay(args []string, servers int, hasWallet bool) (_ []sim.Request, err 
 	if p.To, err = lookUp(args[1], servers); err != nil {
 		return nil, err
 	}
-	if p.Amount, err = strconv.Atoi(args[2]); err != nil || p.Amount < 1 {
+	if p.Amount, err = strconv.Atoi(args[2]); errors.Is(err, strconv.ErrRange) && p.Amount > 0 {
+		return nil, fmt.Errorf("the amount %s is too large: type balance to see what there is", args[2])
+	} else if err != nil || p.Amount < 1 {
 		return nil, fmt.Errorf("%q is not an amount: give a whole number of at least 1", args[2])
 	}
 	to := 0

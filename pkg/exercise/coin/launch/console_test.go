@@ -21,7 +21,8 @@ func TestCommands(t *testing.T) {
 		"balance n3":                       `nobody is called "n3"`,
 		"pay Eve Ben 1.5":                  "not an amount",
 		"pay Eve Ben -5":                   "not an amount",
-		"pay Eve Ben 99999999999999999999": "not an amount",
+		"pay Eve Ben 99999999999999999999": "too large",
+		"pay Ann 10 shop":                  "the amount comes after the receiver",
 		"pay Eve Ben 5 at 3":               "from 0 to 2",
 		"pay Eve 5":                        "as in: pay Ann shop 10",
 	} {

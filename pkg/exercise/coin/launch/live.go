@@ -46,7 +46,7 @@ func Caption(w *sim.World, id sim.ID) string {
 	case v.barren:
 		return "cannot mine yet: see step 3"
 	default:
-		return fmt.Sprintf("block %d · pool %d · shop has %d", len(v.chain), len(v.Pool), v.State[coin.Shop].Balance)
+		return fmt.Sprintf("shop has %d · block %d · pool %d", v.State[coin.Shop].Balance, len(v.chain), len(v.Pool)) // a narrow screen cuts the end
 	}
 }
 

@@ -206,7 +206,7 @@ export class Network {
       { run, frame } = player;
     if (!player.stale) return;
     const { loss, scale, hold } = this.current();
-    if (this.shown !== String([loss, scale, hold]) && !session.busy) {
+    if (this.shown !== String([loss, scale, hold]) && (!session.busy || !this.lossText.textContent)) {
       // otherwise it would interrupt a drag
       this.shown = String([loss, scale, hold]);
       [this.loss.valueAsNumber, this.delay.valueAsNumber, this.hold.checked] = [100 * loss, Math.log2(scale), hold];

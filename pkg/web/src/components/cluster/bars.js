@@ -274,6 +274,13 @@ export class Transport {
   }
 }
 
+/** @type {(run: Run, frame: number) => string} Returns what a process outputs when it gets a request, which its bubble may cut short. */
+const answerIn = (run, frame) => {
+  const { flight = 0, effects = [] } = run.frames[frame],
+    output = effects.find(({ kind }) => kind === "output");
+  return run.flights[flight - 1]?.from < 0 && output ? ` It outputs: ${shorten(run.texts[output.text], 120)}` : "";
+};
+
 /** The current event in words, or what has gone wrong, and the legend. @implements {Part} */
 export class Narration {
   sentence = html("span", { class: "fc-sentence" });
@@ -306,7 +313,9 @@ export class Narration {
     set(this.sentence, { "aria-live": playing && !error ? "off" : "polite", "data-error": Boolean(error) });
     setText(
       this.sentence,
-      error ? error[0].toUpperCase() + error.slice(1) : `${run.texts[run.frames[frame].text]}.${ended}`,
+      error
+        ? error[0].toUpperCase() + error.slice(1)
+        : `${run.texts[run.frames[frame].text]}.${answerIn(run, frame)}${ended}`,
     );
     buttons(
       this.activate,

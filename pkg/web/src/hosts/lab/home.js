@@ -88,6 +88,12 @@ export const homePlugin = (courseOf, opensAtStart) => {
     app.commands.addCommand(homeCommand, { label: "Home", caption: "Show the course and your progress", execute });
     palette?.addItem({ command: homeCommand, category: "Faultline" });
 
+    // On a phone, the file browser would leave a notebook a few letters per line.
+    const narrow = matchMedia("(width < 700px)"),
+      makeRoom = () => narrow.matches && shell.collapseLeft();
+    app.restored.then(makeRoom);
+    narrow.addEventListener("change", makeRoom);
+
     shell.currentChanged.connect(() => {
       const { currentWidget } = shell;
       if (currentWidget instanceof NotebookPanel)
