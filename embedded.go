@@ -1486,6 +1486,7 @@ import "embed"
 //go:embed pkg/web/src/hosts/vscode/page/style.css
 //go:embed pkg/web/src/hosts/vscode/page/theme.js
 //go:embed pkg/web/src/hosts/vscode/panel.js
+//go:embed pkg/web/src/hosts/vscode/reveal.js
 //go:embed pkg/web/src/hosts/vscode/types.d.ts
 //go:embed pkg/web/src/outputs.js
 //go:embed pkg/web/src/wasm/files.js

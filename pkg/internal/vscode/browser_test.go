@@ -24,9 +24,14 @@ nb.Table([]string{"side"}, nb.Row{n * 111})
 nb.Show(chart.Lines(chart.Spec{Title: fmt.Sprint("Up to ", n), Height: 160}, chart.Series{X: []float64{0, 1}, Y: []float64{0, float64(n)}}))`
 	pictureCell = `%%
 nb.Show(chart.Lines(chart.Spec{Title: "66 terms", Height: 160}, chart.Series{X: []float64{0, 1}, Y: []float64{0, 1}}))`
-	checkCell = `type Server struct{ raftlog.Idle }
+	serverCell = `type Server struct{ raftlog.Idle }
 
-%%
+func (s *Server) Receive(env sim.Env, from sim.ID, message any) {
+	if from < 0 {
+		env.Send(from, message)
+	}
+}`
+	checkCell = `%%
 nb.Card(raftlog.Check(new(Server), "match"))`
 	slider = `.faultline-control input[type="range"]`
 )
@@ -81,8 +86,12 @@ func TestVerdictAndHint(t *testing.T) {
 	e.open("-a $(touch expanded); b.ipynb", e.course("exercises/03a-exactly-once.ipynb", func(*notebook.Cell) bool { return true }))
 	e.click(".notebook-toolbar-container .action-item", "Verdict")
 	e.see(".faultline-panel", "0 of 100 points")
-	e.see(".faultline-panel .fc-process", "")
 	e.Screenshot("verdict")
+	e.click(".faultline-panel b", "0 of 100 points")
+	e.Press("End")
+	e.click(".faultline-panel .fc-source[data-ran] button", "")
+	e.see(".monaco-editor.focused .view-line", "message")
+	e.Screenshot("verdict-line")
 	e.command("Faultline: Hint")
 	e.see(".faultline-panel", "For the check “perfect”")
 	e.Screenshot("hint")
@@ -91,9 +100,10 @@ func TestVerdictAndHint(t *testing.T) {
 	}
 	e.command("View: Close All Editors")
 
-	e.open("check.ipynb", e.executed(checkCell))
+	e.open("check.ipynb", e.executed(serverCell, checkCell))
 	e.see(".faultline-failed", "match")
-	e.see(".faultline-cluster .fc-process", "")
+	e.click(`.fc-source button[aria-label="Go to line 4, which ran"]`, "")
+	e.see(".statusbar-item", "Ln 4, Col 2")
 	e.Screenshot("debugger")
 	e.command("Faultline: Verdict")
 	e.see(".notification-list-item", "Open one of Faultline's exercises")

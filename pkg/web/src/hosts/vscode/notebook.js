@@ -4,6 +4,7 @@ import { commands, NotebookCellKind, NotebookEdit, notebooks, workspace, Workspa
 import { messageOf } from "../../errors.js";
 import { idOf, metadataOf, outputsOf } from "./cells.js";
 import { jupyter, repeat } from "./kernel.js";
+import { reveal } from "./reveal.js";
 
 /** @import { NotebookCell, NotebookDocument } from "vscode" */
 /** @import { CellState, Request, Services } from "./types.js" */
@@ -84,6 +85,7 @@ const servicesOf = (notebook, publish) => {
       await run(cellAt(uri));
       return stateOf(cellAt(uri));
     },
+    reveal: (place) => reveal(notebook, place),
     keepProgress: async (uri, progress) => {
       const cell = cellAt(uri),
         metadata = { ...cell.metadata, metadata: { ...metadataOf(cell), [progressKey]: progress } },

@@ -2,6 +2,7 @@
 
 import { Uri, ViewColumn, window } from "vscode";
 import { messageOf } from "../../errors.js";
+import { reveal } from "./reveal.js";
 
 /** @import { NotebookDocument, WebviewPanel } from "vscode" */
 /** @import { PanelContent } from "./types.js" */
@@ -53,7 +54,10 @@ export class Panel {
     );
     const { webview } = panel,
       own = webview.cspSource;
-    webview.onDidReceiveMessage(() => this.#show(this.#content)); // the page has loaded
+    // A message without a place says that the page has loaded.
+    webview.onDidReceiveMessage(({ place }) =>
+      place && this.notebook ? reveal(this.notebook, place) : this.#show(this.#content),
+    );
     webview.html = `<!doctype html><html lang="en"><meta charset="utf-8">
       <meta http-equiv="Content-Security-Policy" content="default-src 'none'; script-src ${own}; style-src ${own} 'unsafe-inline'; img-src data:">
       <script type="module" src="${webview.asWebviewUri(Uri.joinPath(this.#folder, "panel.js"))}"></script></html>`;

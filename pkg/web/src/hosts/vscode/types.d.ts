@@ -2,7 +2,7 @@
 // those in the folder page run in its web views. This file describes what passes between them.
 
 import type { CancellationToken, Uri } from "vscode";
-import type { Bundle, Hints, Input, Output, Reply } from "../../host.js";
+import type { Bundle, Hints, Input, Output, Place, Reply } from "../../host.js";
 
 /** What a page knows of a code cell. */
 export type CellState = {
@@ -16,9 +16,6 @@ export type CellState = {
   missing: number;
 };
 
-/** A line of the notebook. */
-export type Place = { cell: string; line: number; text: string };
-
 /** The kernel's reply to a repeat, which pkg/internal/repeat defines. */
 export type KernelReply = Reply & { status: "ok" | "error" | "aborted" | "missing"; evalue?: string };
 
@@ -29,6 +26,7 @@ export interface Services {
   repeat(cell: string, input: Input): Promise<KernelReply>;
   /** Runs the cell after the declarations that it may need. */
   run(cell: string): Promise<CellState>;
+  reveal(place: Place): Promise<void>;
   keepProgress(cell: string, progress: CellState["progress"]): Promise<void>;
 }
 

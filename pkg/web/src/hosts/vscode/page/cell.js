@@ -23,8 +23,8 @@ export class NotebookCell {
   /** @type {Surroundings} */
   #surroundings;
 
-  /** @param {CellState} state @param {Call} call @param {Surroundings["showOther"]} showOther */
-  constructor(state, call, showOther) {
+  /** @param {CellState} state @param {Call} call @param {Surroundings} surroundings */
+  constructor(state, call, surroundings) {
     this.#state = { ...state, outputs: /** @type {CellState["outputs"]} */ ([]) };
     this.#call = call;
     const progress = new Map(Object.entries(state.progress));
@@ -36,7 +36,7 @@ export class NotebookCell {
         call("keepProgress", state.uri, Object.fromEntries(progress)).catch(() => {}); // the page still has it
       },
     };
-    this.#surroundings = { cell: new LiveCell(this), showOther };
+    this.#surroundings = { ...surroundings, cell: new LiveCell(this) };
   }
 
   /**

@@ -30,7 +30,7 @@ const show = (content) => {
   else if ("message" in content)
     main.replaceChildren(html("p", { class: content.isProblem && "faultline-problem" }, content.message));
   else {
-    slots = content.outputs.map(() => new Slot({ showOther }));
+    slots = content.outputs.map(() => new Slot({ showOther, reveal: (place) => vscode.postMessage({ place }) }));
     main.replaceChildren(...slots.map(({ node }) => node));
     content.outputs.forEach((data, i) => slots[i].show({ data }));
   }

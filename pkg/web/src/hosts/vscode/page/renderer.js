@@ -46,7 +46,8 @@ export const activate = async (context) => {
     waiting.delete(message.id);
   });
 
-  const showOther = byVSCode(context);
+  /** @type {import("./slot.js").Surroundings} */
+  const surroundings = { showOther: byVSCode(context), reveal: (place) => void call("reveal", place) };
   await applyStyles(new URL("style.css", import.meta.url));
   return {
     async renderOutputItem({ id }, element, signal) {
@@ -57,12 +58,12 @@ export const activate = async (context) => {
       element.replaceChildren();
       const first = state.outputs.find(isLive);
       if (!first) {
-        const slot = new Slot({ showOther });
+        const slot = new Slot(surroundings);
         element.append(slot.node);
         slot.show(state.outputs.find((output) => output.id === id) ?? {});
         removers.set(id, () => slot.dispose());
       } else if (first.id === id) {
-        const cell = cells.get(state.uri) ?? new NotebookCell(state, call, showOther);
+        const cell = cells.get(state.uri) ?? new NotebookCell(state, call, surroundings);
         cells.set(state.uri, cell);
         element.append(cell.area);
         cell.follow(state);

@@ -10,10 +10,11 @@ import { messageOf } from "../../../errors.js";
 import { clusterType, controlType, parse, pictureType, sceneType, textOf } from "../../../outputs.js";
 
 /** @import { LiveCell } from "../../../components/controls/live.js" */
-/** @import { Bundle, Output } from "../../../host.js" */
+/** @import { Bundle, Output, Reveal } from "../../../host.js" */
 /**
  * @typedef {object} Surroundings
  * @property {(place: HTMLElement, data: Bundle) => boolean} showOther draws a type that is not ours, and reports whether it could
+ * @property {Reveal} reveal
  * @property {LiveCell} [cell]
  */
 
@@ -62,7 +63,7 @@ export class Slot {
   /** @param {string} text */
   #draw(text) {
     const { data } = this,
-      { cell, showOther } = this.#surroundings,
+      { cell, showOther, reveal } = this.#surroundings,
       place = this.#place,
       svg = textOf(data["image/svg+xml"]);
     if (this.#type === controlType) (this.#control ??= new ControlView(place, () => cell)).show(data);
@@ -70,7 +71,7 @@ export class Slot {
     else if (this.#type === clusterType) {
       const output = { data: parse(data[clusterType]), svg, text },
         { key } = output.data;
-      this.#shown = showCluster(place, output, key ? cell?.programOf(key, this.#view) : undefined);
+      this.#shown = showCluster(place, output, key ? cell?.programOf(key, this.#view) : undefined, reveal);
     } else if (svg) {
       place.classList.add("faultline-chart");
       placeFields(place, showPicture(place, svg));
