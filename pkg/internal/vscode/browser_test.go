@@ -68,6 +68,7 @@ func TestSavedOutputs(t *testing.T) {
 	e.see(".faultline-picture", "Up to 3")
 	e.see(".faultline-output pre", "the area is 9 "+markup)
 	e.see(".faultline-label", markup)
+	e.see(".expandOutputIcon", "")
 	e.seeNo(".faultline-picture", "66 terms")
 	e.click(".expandOutputIcon", "")
 	e.see(".faultline-picture", "66 terms")
@@ -89,6 +90,8 @@ func TestVerdictAndHint(t *testing.T) {
 	e.Screenshot("verdict")
 	e.click(".faultline-panel b", "0 of 100 points")
 	e.Press("End")
+	e.click(".faultline-panel .fc-process", "ben")
+	e.click(".faultline-panel button[aria-label=\"Next event\"]", "")
 	e.click(".faultline-panel .fc-source[data-ran] button", "")
 	e.see(".monaco-editor.focused .view-line", "message")
 	e.Screenshot("verdict-line")
@@ -103,8 +106,10 @@ func TestVerdictAndHint(t *testing.T) {
 	e.open("check.ipynb", e.executed(serverCell, checkCell))
 	e.see(".faultline-failed", "match")
 	e.click(`.fc-source button[aria-label="Go to line 4, which ran"]`, "")
-	e.see(".statusbar-item", "Ln 4, Col 2")
+	e.see(".monaco-editor.focused .view-line", "Receive")
 	e.Screenshot("debugger")
+	e.Type("1")
+	e.see(".view-line", "1if")
 	e.command("Faultline: Verdict")
 	e.see(".notification-list-item", "Open one of Faultline's exercises")
 
@@ -150,9 +155,10 @@ func (e *editor) moveASlider() {
 }
 
 func (e *editor) crashAProcess() {
-	n := written("%%\ngame.Cluster(\"raft\")")
-	n.Cells[0].FoldOutputs()
+	n := e.executed(declaration, "%%\ngame.Cluster(\"raft\")")
+	n.Cells[1].FoldOutputs()
 	e.open("cluster.ipynb", n)
+	e.see(".expandOutputIcon", "")
 	e.click(".notebook-toolbar-container .action-item", "Run All")
 	e.click(`.fc-process[data-process="2"]`, "")
 	e.click(".faultline-cluster button", "Crash")

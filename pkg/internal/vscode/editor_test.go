@@ -42,7 +42,7 @@ const settings = `{
   "workbench.startupEditor": "none", "workbench.colorTheme": "Default Light Modern", "workbench.tips.enabled": false,
   "workbench.secondarySideBar.defaultVisibility": "hidden", "chat.disableAIFeatures": true, "files.autoSave": "off",
   "extensions.ignoreRecommendations": true, "extensions.autoCheckUpdates": false, "extensions.autoUpdate": false,
-  "telemetry.telemetryLevel": "off", "security.workspace.trust.startupPrompt": "never"
+  "telemetry.telemetryLevel": "off", "remote.autoForwardPorts": false, "security.workspace.trust.startupPrompt": "never"
 }`
 
 // startEditor installs the extension that `faultline kernel install` provides. Unless it is

@@ -1,12 +1,13 @@
 // The commands Verdict and Hint, which are also buttons above an exercise.
 
 import { commands, window, workspace } from "vscode";
-import { checksIn, firstFailed } from "../../components/exercise/verdict.js";
+import { checkToHint } from "../../components/exercise/verdict.js";
 import { bundlesOf, metadataOf } from "./cells.js";
 import { course } from "./course.js";
 import { Panel } from "./panel.js";
 
-/** @import { NotebookDocument, NotebookEditor, Uri } from "vscode" */
+/** @import { NotebookCell, NotebookDocument, NotebookEditor, Uri } from "vscode" */
+/** @import { Results } from "../../components/exercise/verdict.js" */
 
 /** @param {NotebookDocument | undefined} notebook */
 const isExercise = (notebook) => Boolean(notebook && metadataOf(notebook).faultline?.exercise);
@@ -14,20 +15,26 @@ const isExercise = (notebook) => Boolean(notebook && metadataOf(notebook).faultl
 /** @param {Uri} extension is the folder of the extension */
 export const addExerciseCommands = (extension) => {
   const panel = new Panel(extension);
-  /** @type {WeakMap<NotebookDocument, string>} the failure on the latest card, from a cell or from Verdict */
-  const latest = new WeakMap();
+  let clock = 0;
+  /** @type {WeakMap<NotebookCell | NotebookEditor, number>} when each cell last ran, and each editor's selection last moved */
+  const times = new WeakMap();
+  /** @type {WeakMap<NotebookDocument, Results>} */
+  const verdicts = new WeakMap();
 
-  /** Returns the failed check of the selected cell, or else the one that the student has seen last. @param {NotebookEditor} editor */
-  const stuckAt = ({ notebook, selection }) =>
-    firstFailed(notebook.getCells(selection).flatMap(bundlesOf)) ||
-    (latest.get(notebook) ?? firstFailed(notebook.getCells().flatMap(bundlesOf)));
+  /** Returns the failed check that the student has run or selected last. @param {NotebookEditor} editor */
+  const stuckAt = (editor) => {
+    const { notebook, selection } = editor;
+    const runs = notebook.getCells().map((cell) => ({ at: times.get(cell) ?? 0, outputs: bundlesOf(cell) }));
+    const selected = { at: times.get(editor) ?? 0, outputs: notebook.getCells(selection).flatMap(bundlesOf) };
+    return checkToHint([...runs, verdicts.get(notebook) ?? []].flat(), selected);
+  };
 
   /** @param {NotebookEditor} editor */
   const verdict = ({ notebook }) =>
     panel.fill(notebook, "Verdict", "Your work is being checked. This usually takes a few seconds.", async (signal) => {
       if (notebook.isDirty && !(await notebook.save())) throw new Error("The notebook could not be saved.");
       const outputs = await course.grade(notebook.uri.fsPath, signal);
-      latest.set(notebook, firstFailed(outputs));
+      verdicts.set(notebook, { at: ++clock, outputs });
       return { outputs };
     });
 
@@ -61,11 +68,9 @@ export const addExerciseCommands = (extension) => {
     commands.registerCommand("faultline.verdict", onExercise(verdict)),
     commands.registerCommand("faultline.hint", onExercise(hint)),
     window.onDidChangeVisibleNotebookEditors(showButtons),
-    workspace.onDidChangeNotebookDocument(({ notebook, cellChanges }) => {
-      const outputs = cellChanges.flatMap(({ cell, outputs }) =>
-        outputs && isExercise(notebook) ? bundlesOf(cell) : [],
-      );
-      if (checksIn(outputs).length > 0) latest.set(notebook, firstFailed(outputs));
+    window.onDidChangeNotebookEditorSelection(({ notebookEditor }) => times.set(notebookEditor, ++clock)),
+    workspace.onDidChangeNotebookDocument(({ cellChanges }) => {
+      for (const { cell, outputs } of cellChanges) if (outputs) times.set(cell, ++clock);
     }),
   ];
 };

@@ -7,14 +7,13 @@ import { metadataOf } from "./cells.js";
 /** @import { NotebookCell, NotebookDocument, NotebookEditor } from "vscode" */
 
 /**
- * Applies a command to some cells. VS Code's commands for outputs act only on the selection of the active editor.
+ * Applies a command that acts on the selection of the active editor. The first cell has the focus meanwhile.
  * @type {(editor: NotebookEditor, cells: NotebookCell[], command: string) => Promise<void>}
  */
 const apply = async (editor, cells, command) => {
   if (cells.length === 0) return;
-  const { selections } = editor,
-    ranges = cells.map(({ index }) => new NotebookRange(index, index + 1));
-  editor.selections = [...ranges, ranges[0]]; // a single range would also move the focus
+  const { selections } = editor;
+  editor.selections = cells.map(({ index }) => new NotebookRange(index, index + 1));
   await commands.executeCommand(command);
   editor.selections = selections;
 };
@@ -25,30 +24,36 @@ export const keepAnswersFolded = () => {
   /** @type {WeakSet<NotebookCell>} */
   const folded = new WeakSet();
 
-  /** @param {NotebookEditor | undefined} editor */
-  const fold = async (editor) => {
-    if (!editor || opened.has(editor.notebook) || metadataOf(editor.notebook).kernelspec?.language !== "go") return;
-    opened.add(editor.notebook);
+  const fold = async () => {
+    const editor = window.activeNotebookEditor;
+    // Until it has laid out its cells, an editor forgets selections and folds.
+    if (!editor?.visibleRanges.some(({ isEmpty }) => !isEmpty)) return;
+    const { notebook } = editor;
+    if (opened.has(notebook) || metadataOf(notebook).kernelspec?.language !== "go") return;
+    opened.add(notebook);
     const marked = (/** @type {string} */ mark) =>
-      editor.notebook.getCells().filter((cell) => metadataOf(cell).jupyter?.[mark] === true);
+      notebook.getCells().filter((cell) => metadataOf(cell).jupyter?.[mark] === true);
     const answers = marked("outputs_hidden");
     for (const cell of answers) folded.add(cell);
     await apply(editor, answers, "notebook.cell.collapseCellOutput");
     await apply(editor, marked("source_hidden"), "notebook.cell.collapseCellInput");
   };
 
-  fold(window.activeNotebookEditor);
+  /** @type {(editor: NotebookEditor, cell: NotebookCell) => Promise<void>} */
+  const unfold = (editor, cell) => {
+    // The focus stays where it is, unless that would unfold another answer.
+    const focused = editor.notebook.getCells(editor.selection).filter((other) => !folded.has(other));
+    return apply(editor, [...focused, cell], "notebook.cell.expandCellOutput");
+  };
+
+  fold();
   return [
     window.onDidChangeActiveNotebookEditor(fold),
+    window.onDidChangeNotebookEditorVisibleRanges(fold),
     workspace.onDidChangeNotebookDocument(({ notebook, cellChanges }) => {
       const editor = window.activeNotebookEditor;
-      if (editor?.notebook !== notebook) return;
-      const run = cellChanges.filter(({ cell, outputs }) => outputs?.length && folded.delete(cell));
-      apply(
-        editor,
-        run.map(({ cell }) => cell),
-        "notebook.cell.expandCellOutput",
-      );
+      for (const { cell, outputs } of cellChanges)
+        if (editor?.notebook === notebook && outputs?.length && folded.delete(cell)) unfold(editor, cell);
     }),
   ];
 };
