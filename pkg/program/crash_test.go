@@ -10,6 +10,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/lines/instrument"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
@@ -99,6 +100,17 @@ func TestCrashAtMemoryLimit(t *testing.T) {
 		}
 		if crash := w.Close(); crash == nil || crash.Message != c.want || printed.Len() > 0 {
 			t.Errorf("%q: the crash is %v, and %q was printed", c.report, crash, printed.String())
+		}
+	}
+}
+
+func TestACrashQuotesItsLines(t *testing.T) {
+	file := []byte("package main\n\n//line cell-7:4\nfunc (clerk) add(n int) {\n\t_ = []int{}[n]\n}\n\n//line cell-3:1\nfunc main() {\nclerk{}.add(3)\n}\n")
+	crash := &Crash{Message: "panic: no", Frames: []Frame{{"clerk.add", 7, 5}, {"main", 3, 2}}}
+	const want = "\n    in clerk.add, cell [7], line 5\n        _ = []int{}[n]\n    in line 2\n        clerk{}.add(3)"
+	for _, file := range [][]byte{file, instrument.Program(file)} {
+		if got := crash.In(file).Where(3); got != want {
+			t.Errorf("got %q, want %q", got, want)
 		}
 	}
 }
