@@ -17,9 +17,6 @@ export const checksIn = (outputs) =>
     }
   });
 
-/** @type {(outputs: Bundle[]) => string} Returns the name of the first failed check, or "". */
-export const firstFailed = (outputs) => checksIn(outputs).find(({ passed }) => !passed)?.name ?? "";
-
 /**
  * Cards that the student got together, from one run of some cells or from one verdict.
  * @typedef {{at: number, outputs: Bundle[]}} Results `at` is larger for later ones

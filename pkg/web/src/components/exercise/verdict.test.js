@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { verdictType } from "../../outputs.js";
-import { allPassed, checksIn, checkToHint, firstFailed, shareOf } from "./verdict.js";
+import { allPassed, checksIn, checkToHint, shareOf } from "./verdict.js";
 
 const card = (...checks) => ({ [verdictType]: JSON.stringify({ checks }) });
 const calm = { name: "calm", points: 30, passed: true },
@@ -9,7 +9,7 @@ const calm = { name: "calm", points: 30, passed: true },
 
 test("the first failed check is found among other outputs", () => {
   const outputs = [{ "text/plain": "not passed: calm" }, card(calm), card(loss)];
-  assert.equal(firstFailed(outputs), "loss, twice");
+  assert.equal(checkToHint([{ at: 1, outputs }]), "loss, twice");
   assert.equal(allPassed(outputs), false);
   assert.equal(shareOf(checksIn(outputs)), 0.3);
 });
