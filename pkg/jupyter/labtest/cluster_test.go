@@ -177,7 +177,7 @@ func (h *Hasty) Receive(env sim.Env, _ sim.ID, message any) {
 	}
 }
 %%
-nb.Cluster(sim.Config{Nodes: 3, Link: sim.Link{Latency: sim.Constant(time.Second)}}, func(sim.ID) sim.Node { return &Hasty{} }, nb.ClusterOptions{Paused: true})`
+nb.Cluster(sim.Config{Nodes: nb.Slider("processes", 3, 4, 3), Link: sim.Link{Latency: sim.Constant(time.Second)}}, func(sim.ID) sim.Node { return &Hasty{} }, nb.ClusterOptions{Paused: true})`
 
 // checkRepeatedMoves drops two messages and crashes a process. The fix gives the first message another
 // number and no longer sends the second, so that the old moves as they stand would hit the wrong message.
@@ -186,7 +186,7 @@ func checkRepeatedMoves(t *testing.T, c clusterPage) {
 	c.press("Messages")
 	for _, kind := range []string{"Order", "Extra"} {
 		c.press(kind)
-		c.cellSays(c.cell, "sent by line ")
+		c.cellSays(c.cell, "sent by Start, line ")
 		c.lab.click("Drop", `[...`+c.find(".fc-actions")+`.querySelectorAll("button")].find(b => b.textContent === "Drop")`)
 		c.idle()
 		c.seek(evaluate[time.Duration](c.Page, c.viewer()+".player.time") + time.Millisecond)
@@ -209,6 +209,11 @@ func checkRepeatedMoves(t *testing.T, c clusterPage) {
 	c.Screenshot("cluster-repeated")
 	c.lab.click("a line", `[...`+c.find(".fc-listing")+`.querySelectorAll("[data-ran] button")].at(-1)`)
 	c.lab.until(time.Minute, "have the cursor in that line", `(e => e.hasFocus() && e.getLine(e.getCursorPosition().line).includes("greeted"))(jupyterapp.shell.currentWidget.content.activeCell.editor)`)
+
+	c.lab.hands().Drag(c.find(`.faultline-control input[type="range"]`), 0.02, 1, 2)
+	c.cellSays(c.cell, "some of your moves have been left out. You made them with “processes” at 3, and it is now 4.")
+	c.press("Repeat your 3 moves")
+	c.lab.until(time.Minute, "have the message dropped again", c.viewer()+`.player.run.flights.some(f => f.fate === "dropped")`)
 }
 
 func checkOwnNode(t *testing.T, c clusterPage) {

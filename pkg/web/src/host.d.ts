@@ -55,8 +55,8 @@ export type Place = {
   cell: number;
   line: number;
   text: string;
-  /** The first line of its declaration, and its distance from that line. */
-  header: string;
+  /** The lines of its declaration, and its index among them. */
+  declaration: string[];
   offset: number;
 };
 

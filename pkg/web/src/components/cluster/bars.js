@@ -47,7 +47,8 @@ export class Header {
       { title = "", goal = "", notes = [], failure, reached } = run.recording;
     if (!player.stale) return;
     setText(this.title, title);
-    const reasons = failure && (frame >= failure.frame || !run.recording.controls) ? [failure.text] : [];
+    const reasons =
+      failure && (frame >= failure.frame || !run.recording.controls) ? [failure.text.replaceAll("`", "")] : [];
     /** @type {Choice[]} */
     let chips = [...run.verdicts].map(([name, history]) => {
       const { outcome, reason } = history.at(frame) ?? history.values[0];
@@ -88,7 +89,11 @@ export class Header {
         tone: "violated",
         disabled: false,
         title: "Go to the failure",
-        act: () => player.goTo(failure.frame),
+        act: () => {
+          player.select(undefined);
+          player.goTo(failure.frame);
+          if (failure.process >= 0) player.inspected = failure.process;
+        },
       });
     buttons(this.properties, chips);
     const words = [goal, ...notes].join(" ").trim();

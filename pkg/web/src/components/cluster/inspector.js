@@ -68,7 +68,8 @@ export const details = (run, frame) => {
 const lineLink = (player, line = 0, verb = "") => {
   const place = player.run.lines[line];
   if (!place) return [];
-  const label = `${verb}line ${place.line}`,
+  const name = place.declaration[0].match(/^func\s*(?:\(.*?\))?\s*([\p{L}\d_]+)/u)?.[1];
+  const label = `${verb}${name ? `${name}, ` : ""}line ${place.line}`,
     attributes = { class: "fc-place", title: place.text.trim() };
   return [player.reveal ? button(label, () => player.goToLine(line), attributes) : html("span", attributes, label)];
 };

@@ -2,21 +2,36 @@ import assert from "node:assert/strict";
 import { test } from "node:test";
 import { locate } from "./locate.js";
 
-const header = "func (n *Node) Timer(env sim.Env, name string) {";
-const source = (...body) => ["// Timer retries.", header, ...body, "}"].join("\n");
-const place = { cell: 7, line: 4, text: "    env.Send(0, Ping{})", header, offset: 2 };
-const send = "\tenv.Send(0, Ping{})";
+const header = "func (n *Node) Timer(env sim.Env, name string) {",
+  send = "\tenv.Send(0, Ping{})",
+  body = ["if n.late {", send, "} else {", "n.tries++", send, "}"];
+const source = (...lines) => ["// Timer retries.", header, ...lines, "}", "", "func other() {", send, "}"].join("\n");
+const place = { cell: 7, line: 7, text: send, declaration: [header, ...body, "}"], offset: 5 }; // the second Send
 
-test("a line is found after the notebook has changed", () => {
+test("a line is found after its function has been edited", () => {
   const cases = [
-    [[{ source: "%%" }, { source: source("n.tries++", send) }], { index: 1, line: 4 }],
-    [[{ source: source("a()", "b()", "n.tries++", "env.Send(0,Ping{})") }], { index: 0, line: 6 }],
-    [[{ source: source(send, send, send) }], { index: 0, line: 4 }],
-    [[{ source: source("n.tries++", "env.Send(1, Ping{})") }], { index: 0, line: 4 }],
-    [[{ source: source("a()", send), count: 7 }, { source: source("a()", send) }], { index: 0, line: 4 }],
-    [[{ source: source("a()", send) }, { source: source("a()", send) }], { index: 1, line: 4 }],
-    [[{ source: source("a()", send) }, { source: source('panic("not implemented")') }], { index: 0, line: 4 }],
-    [[{ source: send, count: 7 }], undefined],
+    [body, 7],
+    [body.map((line) => line.replaceAll(" ", "")), 7],
+    [body.with(4, "env.Send(1, Ping{})"), 7],
+    [body.with(1, "env.Send(1, Ping{})"), 7],
+    [body.with(3, "n.tries--").with(4, "env.Send(1, Ping{})"), 7],
+    [["if n.done {", send, "return", "}", ...body], 11],
+    [body.toSpliced(4, 0, "a()", "b()"), 9],
+    [body.toSpliced(1, 1), 6],
+    [body.toSpliced(4, 1), 7],
   ];
-  for (const [cells, want] of cases) assert.deepEqual(locate(cells, place), want);
+  for (const [lines, line] of cases)
+    assert.deepEqual(
+      locate([{ source: "%%" }, { source: source(...lines) }], place),
+      { index: 1, line },
+      String(lines),
+    );
+});
+
+test("of several declarations, the one that ran is found", () => {
+  const same = { source: source(...body) };
+  assert.equal(locate([{ ...same, count: 7 }, same], place).index, 0);
+  assert.equal(locate([same, same], place).index, 1);
+  assert.equal(locate([same, { source: source('panic("not implemented")') }], place).index, 0);
+  assert.equal(locate([{ source: send, count: 7 }], place), undefined);
 });

@@ -36,7 +36,7 @@ export const keepMoves = (run, moves) =>
  * link and kind, and if possible the same content and the same number.
  * @type {(run: Run, frame: number, sketches: Sketch[]) => Flight[]}
  */
-export const counterparts = (run, frame, sketches) => {
+const counterparts = (run, frame, sketches) => {
   const free = new Set(run.flights.filter((f) => inFlight(f, frame)));
   return sketches.flatMap((old) => {
     const likeness = (/** @type {Flight} */ f) =>

@@ -104,7 +104,7 @@ const linesOf = (code) => {
   const all = Array(1); // numbers start at 1
   for (const { cell, first, lines } of code?.declarations ?? []) {
     const start = all.length;
-    lines.forEach((text, offset) => all.push({ cell, line: first + offset, text, header: lines[0], offset, start }));
+    lines.forEach((text, offset) => all.push({ cell, line: first + offset, text, declaration: lines, offset, start }));
   }
   return all;
 };

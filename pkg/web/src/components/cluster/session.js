@@ -56,6 +56,8 @@ export class Session {
   /** How many questions are waiting that will replace the run. */
   busy = 0;
   error = "";
+  /** Is set when a change of a control has cost the reader some moves. */
+  hasLostMoves = false;
   /** @type {{ pictures: Pictures, changes: History<number> }[]} */ batches = [];
   fetchingPictures = false;
   /** Questions are asked one after the other, because a new one would cancel the one before. */
@@ -195,6 +197,7 @@ export class Session {
         if (moves.length === 0) throw error;
         await this.load(host, (moves = []), this.player.time); // a move may name a process that is gone
       }
+      this.hasLostMoves = moves.length < this.branch.moves.length;
       const { time } = this.player,
         original = { moves: [], name: "no moves", time, seen: time };
       this.branches =

@@ -60,6 +60,8 @@ export class Tabs {
         button(name, () => this.open(folds && name === this.current ? "" : name), { role: "tab" }),
       ),
     );
+    // After a click with the mouse, the arrow keys go on stepping through the run instead of through the tabs.
+    this.bar.addEventListener("click", ({ detail }) => detail > 0 && this.panel.focus({ preventScroll: true }));
     this.bar.addEventListener("keydown", (event) => {
       const by = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
       if (!by) return;

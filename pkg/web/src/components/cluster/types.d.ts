@@ -121,7 +121,9 @@ export type Program = {
   /** Keeps the goal that the reader has reached. */
   progress?: import("../../host.js").Cell["progress"];
   /** Outlasts an execution of the cell, and holds the reader's latest moves with the time that they had reached. */
-  memory?: { kept?: { moves: import("./repeat.js").KeptMove[]; time: number } };
+  memory?: { kept?: { moves: import("./repeat.js").KeptMove[]; time: number; values: Record<string, string> } };
+  /** Returns the values of the cell's controls, by label. */
+  values?(): Record<string, string>;
 };
 export type Output = { data: { key?: string; recording?: Recording }; svg?: string; text?: string };
 

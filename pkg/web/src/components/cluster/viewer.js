@@ -38,7 +38,8 @@ class Viewer {
     this.transport = new Transport(player, session, () => this.toggleFullScreen());
     this.diagram = new Diagram(player);
     const again = new Again(player, session),
-      code = new Code(player);
+      code = new Code(player),
+      debugs = Boolean(recording.failure && recording.code && !recording.pictures); // then the code matters more than the diagram
     /** @type {Part[]} */
     this.parts = [again, code, header, this.transport, stage, narration, actions, picture, tabs, this.diagram];
     this.element = html(
@@ -53,10 +54,11 @@ class Viewer {
         { class: "fc-main" },
         html("div", { class: "fc-scene" }, stage.element, narration.element),
         html("div", { class: "fc-side" }, picture.element, tabs.element),
+        ...(debugs ? [code.element] : []),
         html("div", { class: "fc-history" }, this.diagram.element),
       ),
       narration.legend,
-      code.element,
+      ...(debugs ? [] : [code.element]),
     );
     Object.assign(this.element, { viewer: this }); // for tests
     this.element.addEventListener("keydown", (event) => this.press(event));

@@ -117,6 +117,7 @@ export class LiveCell {
     this.#memories.set(key, memory);
     return {
       memory,
+      values: () => this.#shownValues(),
       ask: (question) =>
         this.#queue(`${view} ${key}`).run(async () => {
           const input = { ...this.#input(this.#shownValues()), key, question, ...(view && { view }) };
