@@ -41,6 +41,7 @@ export class Again {
   repeat() {
     const { player, session, earlier } = this;
     if (!earlier || session.busy) return;
+    /** @type {HTMLElement | null} */ (this.element.closest("[tabindex]"))?.focus({ preventScroll: true }); // the button is about to disappear
     session.enqueue(async (host) => {
       const { moves, skipped } = await repeatMoves(host, earlier.moves),
         time = Math.max(earlier.time, moves.at(-1)?.at ?? 0);

@@ -60,7 +60,7 @@ export class Code {
         : !event
           ? `No handler of ${run.name(inspected)} has run in this part of the recording. Step forward, or click another process.`
           : path.length === 0
-            ? "No line of the notebook ran in this event."
+            ? "No line of the notebook ran in this event. Step back, or click another process."
             : "",
     );
     this.list(path, remarks);

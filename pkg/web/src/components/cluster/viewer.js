@@ -38,7 +38,7 @@ class Viewer {
     this.transport = new Transport(player, session, () => this.toggleFullScreen());
     this.diagram = new Diagram(player);
     const again = new Again(player, session),
-      code = new Code(player),
+      code = (this.code = new Code(player)),
       debugs = Boolean(recording.failure && recording.code && !recording.pictures); // then the code matters more than the diagram
     /** @type {Part[]} */
     this.parts = [again, code, header, this.transport, stage, narration, actions, picture, tabs, this.diagram];
@@ -81,6 +81,7 @@ class Viewer {
       this.diagram.measure();
       this.stage.measure();
       this.header.measured = "";
+      this.code.shown = undefined; // it can scroll to a line only once it has a size
       this.player.stale = true;
       this.draw();
     };

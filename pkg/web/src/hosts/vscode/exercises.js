@@ -20,6 +20,20 @@ export const addExerciseCommands = (extension) => {
   const times = new WeakMap();
   /** @type {WeakMap<NotebookDocument, Results>} */
   const verdicts = new WeakMap();
+  /** @type {{at: number, reached: number} | undefined} the cells that are running together, up to an index */
+  let batch;
+
+  /**
+   * VS Code does not say which cells one command runs. Run All goes downwards and leaves the selection
+   * alone, so a new run begins when the selection has moved, or a cell that has been reached is cleared.
+   * @param {NotebookCell} cell
+   */
+  const noteOutputs = (cell) => {
+    if (!batch || batch.at < clock || (cell.outputs.length === 0 && cell.index <= batch.reached))
+      batch = { at: ++clock, reached: -1 };
+    if (cell.outputs.length > 0) batch.reached = cell.index;
+    times.set(cell, batch.at);
+  };
 
   /** Returns the failed check that the student has run or selected last. @param {NotebookEditor} editor */
   const stuckAt = (editor) => {
@@ -70,7 +84,7 @@ export const addExerciseCommands = (extension) => {
     window.onDidChangeVisibleNotebookEditors(showButtons),
     window.onDidChangeNotebookEditorSelection(({ notebookEditor }) => times.set(notebookEditor, ++clock)),
     workspace.onDidChangeNotebookDocument(({ cellChanges }) => {
-      for (const { cell, outputs } of cellChanges) if (outputs) times.set(cell, ++clock);
+      for (const { cell, outputs } of cellChanges) if (outputs) noteOutputs(cell);
     }),
   ];
 };
