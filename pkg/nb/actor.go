@@ -29,8 +29,10 @@ type Actor struct {
 	// Mood is "", "happy", "sad", "slow", "lying", "leader" or "crashed". A happy area or sign is green, a sad
 	// one is red, a sad coin is crossed out, and a sad link is broken.
 	Mood string `json:"mood,omitempty"`
-	// Coins are drawn beside it, up to 12.
+	// Coins are drawn beside it, up to 12. An area is drawn as a pile of them.
 	Coins int `json:"coins,omitempty"`
+	// Blocks draws an area as a pile of this many blocks, up to 12.
+	Blocks int `json:"blocks,omitempty"`
 	// Hand is where the second hand of a clock stands, in seconds from the top.
 	Hand float64 `json:"hand,omitempty"`
 	// Votes of the votes that it Needs are shown as dots.

@@ -135,7 +135,9 @@ func Scene(c sim.Config, newNode func(sim.ID) sim.Node, o SceneOptions) {
 		guess, series := o.Chart()
 		data.Question = cmp.Or(o.Question, guess.Question)
 		guess.Question = data.Question
-		data.Chart, err = guess.chart(series)
+		if data.Chart, err = guess.chart(series); err == nil && o.Answers != nil {
+			data.Chart.Stops = data.Chart.Stops[:1] // nobody guesses on this chart
+		}
 	}
 	switch {
 	case err != nil:

@@ -31,6 +31,9 @@ export class Scene {
   isChanged = false;
   #controls = html("div", { class: "fs-controls" });
   #goals = html("ul", { class: "fs-goals", "aria-label": "Goals" });
+  /** @type {string | undefined} the goal that the reader has picked, instead of the first open one */ #picked;
+  /** @type {string | undefined} the explanation of the bet, which a reached goal does not repeat */ #firstWhy;
+  /** The text of the goal that the badge is for. */ #achieved = "";
   #message = html("div", { class: "faultline-message", role: "status" });
   /** @type {Progress | undefined} undefined until the reader bets or skips */ #progress;
   /** Whether the bet's verdict may be shown, which is after the run has first ended. */ #judged = false;
@@ -74,9 +77,14 @@ export class Scene {
       this.#explanation,
       this.#goals,
       this.#controls,
-      this.#turn,
       this.#message,
-      html("div", { class: "fs-footer" }, html("details", {}, html("summary", {}, "The question"), this.#recap), tools),
+      html(
+        "div",
+        { class: "fs-footer" },
+        html("details", {}, html("summary", {}, "The question"), this.#recap),
+        tools,
+        this.#turn,
+      ),
     );
     this.#picture.append(figure.element, this.#caption);
     this.element = html(
@@ -269,6 +277,7 @@ export class Scene {
     if (progress && reached.length > 0) {
       this.#progress = { ...progress, goals: [...progress.goals, ...reached.map(({ text }) => text)] };
       this.#badge.replaceChildren(html("span", {}, "★ Goal reached"));
+      [this.#achieved, this.#picked] = [reached[0].text, undefined];
       this.#save();
     }
     if (!ended) this.#badge.replaceChildren();
@@ -290,7 +299,9 @@ export class Scene {
       "data-asks": ended && Boolean(play?.story.waits),
     });
     this.#paint(this.#question, this.data.question, true);
-    this.#paint(this.#why, this.#judged ? (outcome.why ?? "") : "", true);
+    if (ended && !this.isChanged) this.#firstWhy = outcome.why;
+    const repeats = this.isChanged && this.#badge.hasChildNodes() && outcome.why === this.#firstWhy;
+    this.#paint(this.#why, repeats ? this.#achieved : this.#judged ? (outcome.why ?? "") : "", true);
     set(this.#explanation, { "data-waiting": !ended });
     this.#showAnswers();
     this.#showVerdict();
@@ -358,18 +369,30 @@ export class Scene {
     setText(this.#recap, this.#judged ? `${this.data.title ?? ""} ${this.data.question} Answer: ${right}.${mine}` : "");
   }
 
+  /** One goal is spelled out. The others are only their numbers, which the reader can pick. */
   #showGoals() {
+    const goals = (this.#outcome.goals ?? []).map(({ text }) => text),
+      isReached = (/** @type {string} */ text) => Boolean(this.#progress?.goals.includes(text)),
+      current = goals.find((text) => text === this.#picked) ?? goals.find((text) => !isReached(text));
+    set(this.#goals, { "data-complete": current === undefined });
     list(
       this.#goals,
-      this.#outcome.goals ?? [],
-      ({ text }) => text,
-      ({ text }) =>
-        html("li", {}, html("span", { class: "fs-tick", role: "img" }), html("span", {}, ...this.palette.paint(text))),
-      (item, { text }) => {
-        const reached = Boolean(this.#progress?.goals.includes(text));
-        set(item, { "data-reached": reached });
-        set(item.children[0], { "aria-label": reached ? "Reached:" : "Not yet reached:" });
-        setText(item.children[0], reached ? "✓" : "");
+      goals,
+      String,
+      (text) => {
+        const tick = button("", () => {
+          this.#picked = text;
+          this.#showGoals();
+        });
+        tick.className = "fs-tick";
+        return html("li", {}, tick, html("span", {}, ...this.palette.paint(text)));
+      },
+      (item, text) => {
+        const reached = isReached(text),
+          number = String(goals.indexOf(text) + 1);
+        set(item, { "data-reached": reached, "data-current": text === current });
+        set(item.children[0], { "aria-label": `Goal ${number}, ${reached ? "reached" : "not yet reached"}` });
+        setText(item.children[0], reached ? "✓" : number);
       },
     );
   }

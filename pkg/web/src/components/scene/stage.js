@@ -160,6 +160,10 @@ export class Stage {
       lane.style.setProperty("--period", `${Math.max(Number(actor.period), 0.001)}s`);
       return [lane];
     }
+    if (kind === "area" && (actor.blocks || actor.coins)) {
+      const pieces = Array.from({ length: clamp(actor.blocks || actor.coins || 0, 0, 12) }, () => html("i"));
+      return [html("span", { class: "fs-pile", "data-coins": !actor.blocks }, ...pieces)];
+    }
     if (kind === "area")
       return [html("span", { class: "fs-area-name" }, name), html("span", { class: "fs-area-text" }, says ?? "")];
     if (kind === "sign")

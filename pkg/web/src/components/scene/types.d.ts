@@ -16,6 +16,7 @@ export type Actor = {
   says?: string;
   mood?: string;
   coins?: number;
+  blocks?: number;
   period?: number;
   hand?: number;
   votes?: number;
