@@ -23,7 +23,7 @@ var solutions = map[string][]string{
 	"mining":            {"Alice finds one; ‹ Back; Bob finds one", "Bob finds one"},
 	"silence":           {"Call three; Wait; Wait; Declare", "Call three; Wait; Wait; Wait; Wait; Declare; Call three; Wait; Wait; Wait; Wait; Wait; Wait; Wait; Declare"},
 	"network":           {"the storm's strength=0", "catch 0", "the storm's strength=3; dice"},
-	"message-loss":      {"Retry; Retry; Retry", "the storm=0"},
+	"message-loss":      {"Play Alice; Pay Di; Pay Di; Pay Ada; Pay Ed; Open the", "the storm=0"},
 	"clock-drift":       {"Set the clocks; Pay twice", "Rig; Pay twice"},
 	"byzantine":         {"Accuse Cy; Accuse Bo", "Demand", "Forge"},
 	"cap":               {"a node=asks the other first", "Repair; New coin; Pay Bob", "a node=answers at once; Repair; New coin; Pay Bob; ‹ Back; Pay Carol"},
@@ -35,9 +35,9 @@ var solutions = map[string][]string{
 	"crashes":           {"Restart PBFT node 5", "Crash Nakamoto node 1; Crash Nakamoto node 2; Crash Nakamoto node 3"},
 	"primary-backup":    {"Repair; ‹ Back; Crash it", "the primary says “done”=after the backup; Repair; ‹ Back; Crash it"},
 	"state-machine":     {"swap 0 2", "swap 2 1", "replica 2"},
-	"timing-models":     {"the delay=6", "the network=obeys you; Slow; Slow; Slow; Leave"},
+	"timing-models":     {"the delay=6", "the network; Slow; Slow; Slow; Leave"},
 	"needs-synchrony":   {"the day; Wait; Wait; Wait; Let the news", "Alice can delay the news=by a minute"},
-	"idempotency":       {"catch OK", "the node", "catch OK"},
+	"idempotency":       {"Play the storm; Swallow; Swallow; Swallow", "Let it; Give the node; Swallow; Swallow"},
 	"finality":          {"upper node=right", "Repair"},
 	"database":          {"Next; Hear; Sell; Next; Hear; Hear; Refuse; Next; Hear; Hear; Sell", "Allow two; Hear; Hear; Hear"},
 	"a-third":           {"the quorum=8", "the quorum=7; validator 4"},
@@ -251,7 +251,7 @@ func TestTheChartAfterAScene(t *testing.T) {
 	p.want("before the bet, there is a chart", `.querySelector(".fs-plot, .fs-turn button")`, "null")
 	p.bet(true)
 	p.finish()
-	p.move("Retry")
+	p.move("Play Alice")
 	stage := webtest.Value[string](p.Browser, p.scene+`.querySelector(".fs-stage").textContent`)
 	p.Click(p.button("See the chart"))
 	p.want("the lines of the chart", `.querySelectorAll(".fs-curve").length`, "2")
@@ -276,6 +276,21 @@ func TestQuickMovesInAScene(t *testing.T) {
 	p.finish()
 	p.want("the crashed miners", `.querySelectorAll("[data-kind=miner][data-crashed]").length`, "6")
 	p.want("the caption", `.querySelector(".fs-caption").textContent`, "✓ With 1 of 7 miners, Nakamoto's chain carries on.")
+}
+
+// One goal is spelled out at a time, and a reached one does not repeat the bet's explanation.
+func TestTheGoalsOfAScene(t *testing.T) {
+	v := newVisitor(t, ours)
+	v.Visit(v.address + tourPage)
+	p := v.sceneIn(area(v.cell("timing-models").index))
+	p.bet(true)
+	p.finish()
+	const current = `.querySelector(".fs-goals [data-current] > span").textContent.slice(0, 9)`
+	p.want("the first goal", current, "Drag the ")
+	p.Click(p.button("2"))
+	p.want("the picked goal", current, "Take over")
+	p.move("the delay=6")
+	p.want("the explanation", `.querySelector(".fs-why").textContent.includes("Drag the cloud")`, "true")
 }
 
 // A machine's many steps play in seconds, and the keyboard moves what the mouse can drag.

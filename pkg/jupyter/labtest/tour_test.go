@@ -71,8 +71,7 @@ func (p *Page) playTheTour() {
 
 	// One drag passes through several options, and each of them replaces the cell's outputs.
 	cell = p.toScene("consensus-latency")
-	lab.click("the way past the guess", inScene(cell, "Just show me"))
-	lab.click("the way to the stage", inScene(cell, "Now try it"))
+	lab.click("the way past the bet", inScene(cell, "Just show me"))
 	lab.click("the distance", inCell(cell, ".fs-actor[role=slider]"))
 	lab.click("the control's offer to run", inCell(cell, ".faultline-scene .faultline-message button"))
 	lab.until(2*time.Minute, "still see the stage", inCell(cell, `[role=slider][aria-valuenow="3"]`)+" && "+script(fmt.Sprintf(`panel.content.widgets[%d].model.executionCount === 3`, cell)))
