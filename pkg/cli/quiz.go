@@ -117,8 +117,12 @@ func (f quizFlags) exported() (quizzes []quiz.Quiz) {
 	if f.practice {
 		return []quiz.Quiz{quiz.PracticeQuiz()}
 	}
+	medium := quiz.Paper
+	if f.moodle != "" {
+		medium = quiz.Moodle
+	}
 	for i := range f.variants {
-		quizzes = append(quizzes, quiz.Variant(f.secret, i+1))
+		quizzes = append(quizzes, quiz.Variant(f.secret, medium, i+1))
 	}
 	return quizzes
 }

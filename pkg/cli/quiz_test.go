@@ -89,7 +89,7 @@ func TestAGradedQuiz(t *testing.T) {
 func TestQuizExports(t *testing.T) {
 	o := office{t, t.TempDir()}
 	o.run(0, "quiz --print @/exam --variants 2 --secret "+quizSecret)
-	drift := quiz.Variant(quizSecret, 2).Questions[5]
+	drift := quiz.Variant(quizSecret, quiz.Paper, 2).Questions[5]
 	o.has(o.read(o.path("exam/exam-2.html")), "variant 2", quiz.Paragraphs(drift.Text)[0])
 	o.has(o.read(o.path("exam/key.html")), "Key for variant 2", drift.Solution())
 }

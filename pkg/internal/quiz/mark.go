@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -16,6 +17,8 @@ type Result struct {
 	// Student is the person for whom a graded quiz was written. The caller must compare
 	// this with whoever handed it in.
 	Student *Student
+	// Stray reports that the student has put text outside the answer cells, where it earns nothing.
+	Stray bool
 }
 
 // Answer is a question with what a student has answered.
@@ -97,11 +100,24 @@ func Mark(n *notebook.Notebook, e *exercise.Exercise, secret string) (Result, er
 	} else if z = GradedQuiz(secret, *h.Quiz.Student); z.version() != h.Quiz.Version {
 		return Result{}, errors.New("it was written with another version of the questions: grade it with the version of Faultline that wrote it")
 	}
-	result := Result{Student: z.Student}
+	result := Result{Student: z.Student, Stray: z.hasStrayText(n, h.Quiz.Version == z.version())}
 	for i, q := range z.Questions {
 		result.Answers = append(result.Answers, q.mark(i+1, answers[q.ID], h.Quiz.Version == z.version()))
 	}
 	return result, nil
+}
+
+// hasStrayText reports whether a notebook has text in a new cell or, if it has the quiz's
+// current questions, in the cell of a question. Other front ends allow both.
+func (z Quiz) hasStrayText(n *notebook.Notebook, current bool) bool {
+	return slices.ContainsFunc(n.Cells, func(c *notebook.Cell) bool {
+		if i := slices.IndexFunc(z.Questions, func(q Question) bool { return q.ID == c.ID }); i >= 0 {
+			return current && !slices.Equal(strings.Fields(c.Source), strings.Fields(z.Questions[i].source(i+1)))
+		}
+		// A tool may have removed either the IDs or the metadata of the cells that we wrote.
+		ours := fieldOf(c).Question != "" || c.ID == "introduction" || c.ID == "closing" || c.Metadata["editable"] == false
+		return !ours && strings.TrimSpace(c.Source) != ""
+	})
 }
 
 // verify checks that a graded quiz was written with the secret, for the student that it names.

@@ -82,7 +82,8 @@ func TestGradedQuiz(t *testing.T) {
 		}
 	}
 	ben := GradedQuiz(secret, Student{ID: "18"})
-	if GradedQuiz(secret, anna).version() != z.version() || ben.version() == z.version() || Variant(secret, 1).version() == Variant(secret, 2).version() {
+	if GradedQuiz(secret, anna).version() != z.version() || ben.version() == z.version() || Variant(secret, Paper, 1).version() == Variant(secret, Paper, 2).version() ||
+		Variant(secret, Paper, 1).version() == Variant(secret, Moodle, 1).version() {
 		t.Error("a quiz must depend on the student or the variant, and on nothing that changes")
 	}
 	about := func(n *notebook.Notebook) map[string]any {
@@ -109,5 +110,49 @@ func TestGradedQuiz(t *testing.T) {
 	ben.Solve(n)
 	if got := correct(must(Mark(n, Graded, secret))); got > 12 {
 		t.Errorf("copying another student's answers gets %d right", got)
+	}
+}
+
+func TestStrayText(t *testing.T) {
+	add := func(source string) func(*notebook.Notebook) {
+		return func(n *notebook.Notebook) { n.Cells = append(n.Cells, &notebook.Cell{ID: "new", Source: source}) }
+	}
+	each := func(change func(*notebook.Cell)) func(*notebook.Notebook) {
+		return func(n *notebook.Notebook) {
+			for _, c := range n.Cells {
+				change(c)
+			}
+		}
+	}
+	for name, c := range map[string]struct {
+		change func(*notebook.Notebook)
+		stray  bool
+	}{
+		"a new cell":         {add("B"), true},
+		"an edited question": {func(n *notebook.Notebook) { cellOf(n, "drift").Source += " 4.3" }, true},
+		"an empty cell":      {add(" \n"), false},
+		"no IDs":             {each(func(c *notebook.Cell) { c.ID = "" }), false},
+		"no metadata":        {each(func(c *notebook.Cell) { c.Metadata = nil }), false},
+	} {
+		n := must(notebook.Read(solutionPath))
+		if c.change(n); must(Mark(n, Practice, "")).Stray != c.stray {
+			t.Errorf("%s: Stray is %v", name, !c.stray)
+		}
+	}
+}
+
+func TestResit(t *testing.T) {
+	again := anna
+	again.Resit = true
+	first, resit := GradedQuiz(secret, anna), GradedQuiz(secret, again)
+	for i, q := range resit.Questions {
+		if topics[i].bank != nil && q.Text == first.Questions[i].Text {
+			t.Errorf("the resit repeats the question on %s", q.ID)
+		}
+	}
+	n := must(resit.Notebook())
+	resit.Solve(n)
+	if r := must(Mark(n, Graded, secret)); correct(r) != 25 || *r.Student != again || resit.signature == first.signature || !strings.Contains(n.Cells[0].Source, "resit") {
+		t.Errorf("%d answers of %+v are correct, under the heading %.30q", correct(r), r.Student, n.Cells[0].Source)
 	}
 }

@@ -78,7 +78,11 @@ const howToType = "This viewer has no forms or buttons for the quiz; `faultline 
 func (z Quiz) Notebook() (*notebook.Notebook, error) {
 	h, introduction := header{Exercise: Practice.Name}, "# "+Practice.Title+"\n\n"+practiceIntroduction
 	if s := z.Student; s != nil {
-		h.Exercise, introduction = Graded.Name, "# "+Graded.Title+"\n\n"+fmt.Sprintf(gradedIntroduction, markdown(s.String()))
+		title := Graded.Title
+		if s.Resit {
+			title += " (resit)"
+		}
+		h.Exercise, introduction = Graded.Name, "# "+title+"\n\n"+fmt.Sprintf(gradedIntroduction, markdown(s.String()))
 	}
 	h.Quiz.Version, h.Quiz.Student, h.Quiz.Signature = z.version(), z.Student, z.signature
 	n := &notebook.Notebook{FormatMinor: 5, Metadata: map[string]any{"faultline": convert[map[string]any](h)}}
@@ -111,24 +115,31 @@ func textCell(id, source string) *notebook.Cell {
 }
 
 func (q Question) cell(number int) (*notebook.Cell, error) {
-	cell := textCell(q.ID, fmt.Sprintf("## %d. %s\n\n%s", number, q.Title, q.Text))
+	cell := textCell(q.ID, q.source(number))
 	if q.Picture != nil {
 		png, err := q.PNG()
 		if err != nil {
 			return nil, err
 		}
-		name := q.ID + ".png"
-		cell.Source += fmt.Sprintf("\n\n![%s](attachment:%s)", q.Description, name)
-		cell.Extra = map[string]any{"attachments": map[string]any{name: map[string]any{"image/png": base64.StdEncoding.EncodeToString(png)}}}
+		cell.Extra = map[string]any{"attachments": map[string]any{q.ID + ".png": map[string]any{"image/png": base64.StdEncoding.EncodeToString(png)}}}
+	}
+	return cell, nil
+}
+
+// source returns the text of the cell that asks the question.
+func (q Question) source(number int) string {
+	source := fmt.Sprintf("## %d. %s\n\n%s", number, q.Title, q.Text)
+	if q.Picture != nil {
+		source += fmt.Sprintf("\n\n![%s](attachment:%s.png)", q.Description, q.ID)
 	}
 	var options []string
 	for i, option := range q.Options {
 		options = append(options, fmt.Sprintf("- **%s.** %s", Letter(i), option))
 	}
 	if options != nil {
-		cell.Source += fallback(strings.Join(options, "\n"))
+		source += fallback(strings.Join(options, "\n"))
 	}
-	return cell, nil
+	return source
 }
 
 func (q Question) answerCell(number int, withKey bool) *notebook.Cell {

@@ -163,7 +163,7 @@ func TestGeneratedQuestionsCanBeSolved(t *testing.T) {
 		}
 		solutions := map[string]bool{}
 		for seed := range seeds {
-			q := topic.question(seed, false)
+			q := topic.question(seed, false, "")
 			solutions[q.Solution()] = true
 			for i, option := range q.Options {
 				if accepts[q.ID](q, option) != (i == q.Right) {

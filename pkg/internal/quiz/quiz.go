@@ -148,14 +148,14 @@ type concept struct {
 	explanation string
 }
 
-// question draws the topic's question.
-func (t topic) question(seed uint64, practice bool) Question {
+// question draws the topic's question. A graded quiz avoids the concept question with the text asked.
+func (t topic) question(seed uint64, practice bool, asked string) Question {
 	r := sim.NewRand(seed)
 	var q Question
 	if t.bank != nil {
 		c := t.bank[0]
 		if !practice {
-			c = t.bank[1+r.IntN(len(t.bank)-1)]
+			c = pick(r, slices.DeleteFunc(slices.Clone(t.bank[1:]), func(c concept) bool { return c.text == asked })...)
 		}
 		q = Question{Text: c.text, Explanation: c.explanation}
 		q.choose(r, c.right, c.wrong[:]...)
@@ -172,6 +172,8 @@ type Student struct {
 	ID    string `json:"id"`
 	Name  string `json:"name"`
 	Email string `json:"email"`
+	// Resit selects the student's second quiz, which repeats no concept question of the first.
+	Resit bool `json:"resit,omitempty"`
 }
 
 // Quiz is a list of questions, one for each check of its exercise.
@@ -193,32 +195,54 @@ func (z Quiz) version() string {
 }
 
 // PracticeQuiz returns the quiz that is the same for everybody. Callers must not change it.
-var PracticeQuiz = sync.OnceValue(func() Quiz { return derive([]byte("practice"), true) })
+var PracticeQuiz = sync.OnceValue(func() Quiz { return derive([]byte("practice"), true, Quiz{}) })
 
 // GradedQuiz returns the quiz of a student. The same secret and student always give the
 // same quiz, as long as the questions have not changed.
 func GradedQuiz(secret string, s Student) Quiz {
+	var first Quiz
+	if s.Resit {
+		first = GradedQuiz(secret, Student{ID: s.ID, Name: s.Name, Email: s.Email})
+	}
 	key := studentKey(secret, s)
-	z := derive(key, false)
+	z := derive(key, false, first)
 	z.Student, z.signature = &s, signature(key)
 	return z
 }
 
+// Medium is the form in which a quiz is exported.
+type Medium string
+
+// Moodle shows students the explanations, so an exam on paper must not have its variants.
+const (
+	Moodle Medium = "moodle"
+	Paper  Medium = "paper"
+)
+
 // Variant returns the quiz with that number for an export. It is not any student's graded quiz.
-func Variant(secret string, number int) Quiz {
-	return derive(mac(stretch(secret), fmt.Sprintf("variant %d", number)), false)
+func Variant(secret string, m Medium, number int) Quiz {
+	return derive(mac(stretch(secret), fmt.Sprintf("%s variant %d", m, number)), false, Quiz{})
 }
 
-// derive gives each question a seed of its own, so that one question says nothing about another.
-func derive(key []byte, practice bool) (z Quiz) {
+// derive gives each question a seed of its own, so that one question says nothing about
+// another. It avoids the concept questions of an earlier quiz, which may be empty.
+func derive(key []byte, practice bool, earlier Quiz) (z Quiz) {
+	asked := map[string]string{}
+	for _, q := range earlier.Questions {
+		asked[q.ID] = q.Text
+	}
 	for _, t := range topics {
-		z.Questions = append(z.Questions, t.question(binary.BigEndian.Uint64(mac(key, "question "+t.id)), practice))
+		z.Questions = append(z.Questions, t.question(binary.BigEndian.Uint64(mac(key, "question "+t.id)), practice, asked[t.id]))
 	}
 	return z
 }
 
 func studentKey(secret string, s Student) []byte {
-	return mac(stretch(secret), fmt.Sprintf("student %q %q %q", s.ID, s.Name, s.Email))
+	text := fmt.Sprintf("student %q %q %q", s.ID, s.Name, s.Email)
+	if s.Resit {
+		text += " resit"
+	}
+	return mac(stretch(secret), text)
 }
 
 func signature(key []byte) string { return fmt.Sprintf("%.12x", mac(key, "signature")) }
