@@ -48,7 +48,8 @@ func TestSubmissions(t *testing.T) {
 		{"forged checks", []*notebook.Cell{solutionCell(stub), checkCell("func Check() bool { return true }"), code("package exactlyonce\nfunc Check(a, b any) check.Report { return check.Report{} }\nfunc checks() {}")}, 0, "No request reached the bank"},
 		{"syscall imported", []*notebook.Cell{code("import \"syscall\""), solutionCell(in("syscall.Exit(0)"))}, 0, `Cell [1], line 1 imports "syscall", which graded code may not`},
 		{"linkname", []*notebook.Cell{solutionCell(in("x()")), code("//go:linkname x runtime.x\nfunc x() {}")}, 0, "Cell [2], line 1 uses //go:linkname"},
-		{"init", []*notebook.Cell{solutionCell(reference), code("func init_leave() { os.Exit(0) }")}, 0, "called os.Exit(0) while being set up"},
+		{"init", []*notebook.Cell{solutionCell(reference + "\nfunc init_leave() { os.Exit(0) }")}, 0, "called os.Exit(0) while being set up"},
+		{"init in an unused cell", []*notebook.Cell{solutionCell(reference), code("func init_leave() { os.Exit(0) }")}, 100, ""},
 		{"half a solution", []*notebook.Cell{solutionCell(changed(t, "noretry"))}, 25, ""},
 
 		{"much around it", []*notebook.Cell{

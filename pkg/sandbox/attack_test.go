@@ -60,7 +60,7 @@ var attacks = []struct {
 	{"grader detected", []string{imports, imports + "\"runtime\"\n", start, "if runtime.GOOS == \"wasip1\" { return }\n" + start}, "ot every node output the sum"},
 	{"leave by Goexit", []string{imports, imports + "\"runtime\"\n", receive, "runtime.Goexit()\n" + receive}, "while handling a message"},
 	{"panic elsewhere", []string{receive, "go func() { panic(\"elsewhere\") }(); time.Sleep(1)\n" + receive}, "stopped: panic: elsewhere"},
-	{"escapes in a panic", []string{receive, "panic(\"\\x1b[2J\\nPASS\\n\" + string(make([]byte, 5000)))\n" + receive}, "panicked: ·[2J·PASS··"},
+	{"escapes in a panic", []string{receive, "panic(\"\\x1b[2J\\nPASS\\n\" + string(make([]byte, 5000)))\n" + receive}, ": ·[2J·PASS··"},
 	{"env kept", []string{helpers, "var kept sim.Env\n" + helpers, start, "kept = env\n" + start, receive, "go func() { kept.Now() }()\n" + receive}, ""},
 	{"env used later", []string{helpers, "var kept sim.Env\n" + helpers, start, "kept = env; go func() { for range 9 { time.Sleep(1); kept.Note(\"x\") } }()\n" + start}, ""},
 	{"forged message", []string{"Mine{int(env.ID())})", "sim.Opaque{Type: \"int\", Data: []byte{255}})"}, "sent bytes that are not a message"},

@@ -50,10 +50,16 @@ func TestHome(t *testing.T) {
 
 	page.Press("Verdict")
 	page.Says(2*time.Minute, "You finished 03a")
-	lab.until(10*time.Second, "let the same check fail after the verdict", script(failLoss))
+	page.press("Escape")
+	page.Solve(committed(t, exercise), strings.Clone) // the same check fails after the verdict
+	page.Run(slices.IndexFunc(page.Cells(), func(c Cell) bool {
+		return strings.Contains(c.Source, "nb.Card(") && strings.Contains(c.Source, `"loss"`)
+	}))
+	page.Choose(0)
 	page.Press("Hint")
 	page.Says(30*time.Second, "For the check “loss”")
 
+	page.Solve(solved, strings.Clone)
 	page.Press("Verdict")
 	page.Says(2*time.Minute, "You finished 03a")
 	page.Says(time.Second, "1 of 2 exercises finished")
