@@ -20,7 +20,7 @@ func (g *Grader) judgeQuiz(n *notebook.Notebook, e *exercise.Exercise) Report {
 	}
 	r.Quiz = &result
 	for i, a := range result.Answers {
-		c := Check{Name: e.Checks[i].Name, Points: e.Checks[i].Points, Passed: a.Correct, Message: sandbox.Shown(a.Message())}
+		c := Check{Name: a.CheckName(), Points: e.Checks[i].Points, Passed: a.Correct, Message: sandbox.Shown(a.Message())}
 		if !a.Correct && a.Given != "" && a.Problem == "" {
 			c.Hint = a.Explanation
 		}

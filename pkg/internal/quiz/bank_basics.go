@@ -1,104 +1,158 @@
 package quiz
 
-// The concept questions on the first half of the module. An explanation must not refer
-// to an option by its letter, because the options are shuffled.
+// The concept questions on parts 1 to 4 of the tour. Each statement is given in its true
+// wording and then in its false one.
 
 var definitionBank = []concept{{
-	"Which of these is a distributed system?",
-	"A search engine whose servers exchange messages to answer each query",
-	[3]string{"A laptop that runs several programs at the same time on its eight cores", "A thousand offline calculators that all run the same software", "A single large server that holds the accounts of a million customers"},
-	"A distributed system consists of independent computers that cooperate over a network and look like one system to their users. " +
-		"Size and parallel work are not enough: the laptop and the large server each fail as a whole, and the calculators never communicate.",
+	"A new blockchain runs on 50 nodes.",
+	claim{"Each node stores the whole ledger.", "Each node stores a part of the ledger."},
+	claim{"The nodes have equal authority over the ledger.", "One node has the last word on the ledger."},
+	"Every node keeps its own copy of the whole ledger, and no node is in charge. That is why the nodes have to agree.",
 }, {
-	"Why is building a blockchain a distributed systems problem?",
-	"Independent computers must agree on one ledger although some of them fail",
-	[3]string{"The ledger is too large for one disk, so each computer stores a different part", "Signatures take too long to check unless many computers share the work", "Payments must be encrypted so that only the sender and the receiver can read them"},
-	"Every full node keeps its own copy of the ledger and checks every payment itself, so the work is repeated rather than shared. " +
-		"The hard part is to make these copies agree when messages are delayed and some nodes crash or lie. Bitcoin's ledger is public and is not encrypted.",
+	"Alice signs two payments of the same coin, and sends them to different nodes.",
+	claim{"Both signatures pass the nodes' checks.", "The later signature fails the nodes' checks."},
+	claim{"The nodes have to agree on an order to settle this.", "The nodes have to check Alice's identity to settle this."},
+	"Alice really did sign both payments, so both signatures are valid. The nodes must agree on which payment came first.",
 }, {
-	"A video service runs on thousands of servers, but viewers see a single website. What can happen to it that cannot happen to a program on one computer?",
-	"Some parts fail while the others keep running without knowing it",
-	[3]string{"A bug in the software makes it give a wrong answer to a request", "It becomes slow because too many people use it at the same time", "It stops completely because the electricity has been cut off"},
-	"Bugs, overload and power cuts also affect a single computer. What is new in a distributed system is partial failure: " +
-		"one server or link fails, the rest carry on, and nothing tells them what has happened.",
+	"Two honest nodes each receive the same two payments of one coin, and accept the one that arrives first.",
+	claim{"They may end up with different ledgers.", "They can count on having matching ledgers."},
+	claim{"A node learns what the other has accepted from its messages.", "A node learns what the other has accepted from the payment's signature."},
+	"The payments can arrive in different orders, so honest nodes can disagree. A node knows about another only what messages tell it.",
+}, {
+	"A search engine and a blockchain both run on thousands of computers.",
+	claim{"The search engine counts as a distributed system.", "The search engine has one owner, so it is not a distributed system."},
+	claim{"The blockchain uses many computers to avoid having an owner.", "The blockchain uses many computers to process payments faster."},
+	"Independent computers that look like one system are a distributed system, whoever owns them. A blockchain is distributed so that no owner can freeze an account or rewrite the ledger.",
 }}
 
 var silenceBank = []concept{{
-	"A node sends a request to another node and has no reply after five seconds. What does it know for certain?",
-	"Only that no reply has arrived so far",
-	[3]string{"That the other node has crashed", "That the request was not carried out", "That the network has lost a message"},
-	"The other node may have crashed or may be slow. The request or the reply may be lost or still on its way. All of these look the same to the sender, " +
-		"and in some of them the request has been carried out. A timeout is a guess, not a proof.",
+	"A wallet calls a node over the internet, and its timeout expires without a reply.",
+	claim{"The node may be working correctly.", "The node or its connection must be broken."},
+	claim{"The node may have carried out the request.", "The request cannot have had an effect on the node."},
+	"A slow node looks exactly like a dead one. The request may have been carried out, with the reply still in flight.",
 }, {
-	"A computer declares a server dead after one second of silence, and is sometimes wrong. The network has no limit on delays. What happens if the timeout is raised to ten seconds?",
-	"It is wrong less often, but notices real crashes later",
-	[3]string{"It is never wrong again, but notices real crashes later", "It is wrong less often, and notices real crashes sooner", "It is wrong just as often, because timeouts do not matter"},
-	"A longer timeout tolerates more delay, so fewer healthy servers are suspected. A real crash also goes unnoticed for longer. " +
-		"No timeout removes all mistakes, because a message can always take a little longer than the computer is willing to wait.",
+	"A wallet on the internet raises its timeout from one second to ten.",
+	claim{"It can still give up on a healthy node.", "It can now be sure that a silent node has failed."},
+	claim{"It takes longer to react to a real crash.", "It reacts to a real crash as quickly as before."},
+	"A longer timeout makes fewer mistakes, but a reply can be later than any timeout. The price is that a real crash goes unnoticed for longer.",
 }, {
-	"A wallet sends a payment to a node, and the connection times out before any reply arrives. What should the wallet assume?",
-	"The payment may or may not have been accepted",
-	[3]string{"The payment failed, so it is safe to create a new one", "The payment was accepted, since no error came back", "The node crashed and has forgotten the payment"},
-	"A lost request and a lost reply look the same to the sender. Creating a new payment could therefore pay twice. " +
-		"The safe action is to send the same payment again, because nodes recognise its ID and apply it only once.",
+	"A wallet calls three nodes. One has crashed, one is cut off by a partition, and one is very slow. None has replied yet.",
+	claim{"So far, the slow node and the crashed node look alike to it.", "So far, it can tell the slow node from the crashed node."},
+	claim{"Calling again would leave it unsure which node is cut off.", "Calling again would show it which node is cut off."},
+	"The wallet sees the same silence from all three. A second call to a crashed node and to one that is cut off also gives the same silence.",
+}, {
+	"Ada has heard nothing from Bo for a minute, and concludes that Bo has crashed.",
+	claim{"Bo may be concluding the same about Ada.", "If Bo is running, he can tell that Ada is also running."},
+	claim{"A third node may be exchanging messages with Bo.", "Ada can conclude that Bo is also silent towards a third node."},
+	"Failures can be partial. If the link between Ada and Bo is cut, each sees a silent partner, while other nodes may still reach both.",
+}}
+
+var lossBank = []concept{{
+	"Alice sends a message, and retries until an acknowledgement arrives. It arrives after her third attempt.",
+	claim{"Bob may have received the message three times.", "Bob must have received the message exactly once."},
+	claim{"Her first attempt may have reached Bob.", "Her first attempt must have been lost on its way to Bob."},
+	"Acknowledgements can also be lost or late, so any of the attempts may have arrived. Retries turn losses into duplicates.",
+}, {
+	"Alice sends one message and then another over an unreliable network. She does not retry.",
+	claim{"Bob may receive three messages.", "Bob can receive at most two messages."},
+	claim{"If Bob has the second message, the first may still come.", "If Bob has the second message without the first, he can tell that the first is lost."},
+	"The network can duplicate a message by itself, and can delay one so that a later one overtakes it.",
+}, {
+	"Bob acknowledges each message that he receives, and Alice retries until she has an acknowledgement.",
+	claim{"An acknowledgement proves to Alice that a copy has arrived.", "An acknowledgement proves to Alice that her latest copy has arrived."},
+	claim{"Bob should acknowledge a duplicate again.", "Bob should leave a duplicate unanswered."},
+	"An acknowledgement may belong to an earlier copy. A duplicate suggests that the acknowledgement was lost, so Alice keeps retrying unless Bob sends another.",
+}, {
+	"A network delivers all of Alice's messages to Bob, but loses half of his acknowledgements. Alice retries.",
+	claim{"Alice sends more messages than on a perfect network.", "Alice sends as many messages as on a perfect network."},
+	claim{"To Alice, this looks like a network that loses her messages.", "Alice can work out that her own messages are getting through each time."},
+	"Alice sees only that an acknowledgement is missing. She cannot tell which direction lost a message, so she retries and Bob gets duplicates.",
 }}
 
 var faultsBank = []concept{{
-	"Which behaviour is a Byzantine failure, and cannot be described as a crash or an omission?",
-	"A node votes for one block to some nodes and for another to the rest",
-	[3]string{"A node loses power in the middle of a vote and never comes back again", "An overloaded node drops every third message that it receives", "A node sends its vote to half of the others and then stops for good"},
-	"A crashed node stops, possibly halfway through sending, and a node with omission failures skips some messages. In both cases, whatever it does send is correct. " +
-		"Only a Byzantine node sends wrong or contradictory messages. A public blockchain must expect this, because anybody can join.",
+	"Ada keeps running, but fails to send some of her votes. Bo sends different votes to different nodes.",
+	claim{"Ada's fault is an omission failure.", "Ada's fault is a crash failure."},
+	claim{"Bo's behaviour is called equivocation.", "Bo's behaviour is called split brain."},
+	"A node that runs but drops messages has an omission failure. Telling different nodes different things is equivocation, a Byzantine failure.",
 }, {
-	"A node follows the rules and keeps running, but a faulty network card sometimes fails to send its messages. What is the most specific name for this?",
-	"An omission failure",
-	[3]string{"A crash failure", "A Byzantine failure", "A consensus failure"},
-	"The node skips some messages, but it has not stopped and never sends anything wrong, so this is an omission failure. " +
-		"A crashed node would stay silent from then on. Byzantine failure covers any behaviour at all, so it is the least specific description.",
+	"One system is designed for crash failures, and another for Byzantine failures.",
+	claim{"The second also copes with a node that drops messages.", "The first also copes with a node that sends wrong messages."},
+	claim{"The second allows for faulty nodes that work together.", "The second assumes that faulty nodes act independently."},
+	"A Byzantine node may do anything, including dropping messages and colluding. A design for crashes assumes that whatever a node sends is correct.",
 }, {
-	"All messages in a blockchain are digitally signed. What can a Byzantine validator still do?",
-	"Sign two conflicting votes and send them to different nodes",
-	[3]string{"Create a vote that appears to come from an honest validator", "Change the amount of a signed payment without being noticed", "Spend the coins of any user whose payments it has relayed"},
-	"A signature proves who wrote a message and that it has not been changed, so forging and tampering are detected. " +
-		"It does not make the author honest. A validator can use its own key to sign contradictory messages, which is called equivocation.",
+	"Bo tells Ada that Cy announced one payment to him. Cy announced a different payment to Ada.",
+	claim{"Without signatures, Ada cannot tell who is lying.", "Without signatures, Ada can conclude that Cy is lying."},
+	claim{"If Cy has signed both announcements, Ada can rule out that Bo made one up.", "If Cy has signed both announcements, Ada still has to take Bo's word."},
+	"Without signatures, a lying Cy and a lying Bo look the same to Ada. Two conflicting announcements with Cy's signature can only have come from Cy.",
+}, {
+	"A thief steals a node's key and signs false messages in its name. A second node loses power for good.",
+	claim{"To the others, the first node has a Byzantine failure.", "To the others, the first node has an omission failure."},
+	claim{"An omission failure is harder to handle than the second node's failure.", "An omission failure is easier to handle than the second node's failure."},
+	"False messages are a Byzantine failure, whoever causes them. The second node has crashed, which is the easiest of the three kinds to handle.",
 }}
 
 var capBank = []concept{{
-	"The link between a bank's two data centres is cut, and customers keep sending requests to both. According to the CAP theorem, what must the bank accept until the link is repaired?",
-	"Either some requests go unanswered, or some answers are out of date or conflicting",
-	[3]string{"Nothing, provided that it chose consistency and availability in advance", "Both data centres must refuse all requests until they can talk again", "Some of the data that was stored before the cut will be lost for good"},
-	"One side cannot learn of the other side's updates. It can refuse to answer, which keeps consistency (CP), or answer from its own copy, which keeps availability (AP). " +
-		"“Two out of three” is misleading, because nobody can choose not to have partitions. A CP system may still serve customers on one side.",
+	"A bank has two nodes and a CP design.",
+	claim{"While the network works, it is consistent and available.", "While the network works, it gives up availability."},
+	claim{"During a partition, some customers are refused.", "During a partition, some customers see old balances."},
+	"The choice arises only during a partition. A CP system then refuses to answer rather than be wrong.",
 }, {
-	"During a partition, a shop's servers on both sides keep accepting changes to shopping carts, and reconcile them afterwards. Which choice has the shop made in terms of CAP?",
-	"It keeps availability and gives up consistency",
-	[3]string{"It keeps consistency and gives up availability", "It keeps both and gives up partition tolerance", "It keeps all three, since the carts agree in the end"},
-	"Every request is answered, so the shop is available. During the partition, a read on one side can miss a write on the other, so it is not consistent in the sense of CAP. " +
-		"Agreeing afterwards is the weaker promise of eventual consistency.",
+	"During a partition, a shop's nodes on both sides keep taking orders for the last item in stock.",
+	claim{"The shop has an AP design.", "The shop has a CP design."},
+	claim{"Comparing the orders afterwards does not make it consistent in the sense of CAP.", "Comparing the orders afterwards makes it consistent in the sense of CAP."},
+	"The shop keeps answering at the risk of being wrong, which is AP. Consistency means behaving like a single copy in every answer, including those given during the partition.",
 }, {
-	"A Tendermint blockchain needs votes from more than two thirds of its validators for each block. A partition splits the validators into two equal halves. What happens?",
-	"Both halves stop adding blocks until the partition heals",
-	[3]string{"Both halves add blocks, and the longer branch wins later", "The half with the current proposer goes on adding blocks", "Both halves add blocks, and the branches are merged later"},
-	"Neither half can collect more than two thirds of the votes, so the chain halts instead of forking. It gives up availability to keep consistency. " +
-		"Bitcoin makes the opposite choice, which shows that not every blockchain is eventually consistent.",
+	"A ledger has three nodes and a CP design. A partition cuts one node off.",
+	claim{"The other two can carry on accepting payments.", "The other two have to stop accepting payments."},
+	claim{"The isolated node has to refuse to state a current balance.", "The isolated node can still state a current balance."},
+	"A CP system need not stop completely, because two of three nodes can carry on. The isolated node may have missed payments, so it has to refuse.",
+}, {
+	"An architect plans a ledger for two data centres, and says: “We pick consistency and availability.”",
+	claim{"The plan holds for as long as the two centres are connected.", "The plan fails even while the two centres are connected."},
+	claim{"Availability requires both centres to answer while their link is cut.", "Availability requires just one centre to answer while their link is cut."},
+	"Both properties are possible while the network works, but nobody can opt out of partitions. Availability means that every working node answers.",
 }}
 
 var generalsBank = []concept{{
-	"Two generals must attack together or not at all. They communicate by messengers, any of whom may be captured. How many acknowledgements make both of them certain that the other will attack?",
-	"No number is enough",
-	[3]string{"One, for the original order", "Two, one in each direction", "Three, to form a majority"},
-	"Whoever sends the last message cannot know whether it arrived, and so must act in the same way in either case. That message is then unnecessary, " +
-		"and the same argument applies to the one before it. More messengers make disagreement less likely, but never impossible.",
+	"Two generals need to attack together at dawn, and their messengers may be captured.",
+	claim{"The problem arises even if both generals are loyal.", "The problem arises because one general may be a traitor."},
+	claim{"A plan with three acknowledgements can leave one attacking alone.", "A plan with three acknowledgements keeps either from attacking alone."},
+	"Message loss alone causes the problem. However long the plan is, the sender of the last message does not know whether it arrived.",
 }, {
-	"In the Two Generals problem, what makes guaranteed agreement impossible?",
-	"Any message between the generals may be lost",
-	[3]string{"One of the two generals may be a traitor", "The enemy may forge a general's signature", "The generals' clocks may show different times"},
-	"Both generals are loyal, and the result holds even with perfect clocks and genuine messages. Message loss alone is enough, because the sender of the last message never knows whether it arrived. " +
-		"Traitors belong to a different problem, that of the Byzantine Generals.",
+	"Two generals plan to exchange four messages in turn. Each attacks after receiving all that the plan promises. The fourth message is lost.",
+	claim{"The general who sent the fourth message attacks.", "The general who sent the fourth message stays in camp."},
+	claim{"With a fifth message in the plan, one loss could still divide them.", "With a fifth message in the plan, they could withstand the loss of one message."},
+	"The sender of the last message has received everything, and attacks alone. A longer plan just has another last message.",
 }, {
-	"In the Two Generals problem, the first general sends 100 messengers with the same order instead of one, and then attacks. Each is captured independently with a probability of 50%. What does this achieve?",
-	"Disagreement becomes very unlikely, but remains possible",
-	[3]string{"Agreement is guaranteed, since about 50 of them get through", "Nothing, since the risk of disagreement remains at 50%", "Agreement is guaranteed if the other general also sends 100"},
-	"The plan fails only if all 100 messengers are captured, which is extremely unlikely but not impossible. The theorem rules out certainty, not high probability. " +
-		"Real systems work in the same way: they retry until the remaining risk is acceptable.",
+	"A shop and a bank have to agree on whether a payment was made. Any message between them may be lost.",
+	claim{"Perfect clocks would leave agreement by a deadline impossible to guarantee.", "Perfect clocks would make agreement by a deadline possible to guarantee."},
+	claim{"Real systems cope by giving up the deadline.", "Real systems cope by signing their messages."},
+	"This is the Two Generals problem. Neither clocks nor signatures reveal whether the last message arrived, so real systems keep retrying while the payment is pending.",
+}, {
+	"Two generals try two plans. In the first, neither ever decides. In the second, each decides immediately without asking the other.",
+	claim{"The first plan has safety.", "The first plan lacks safety."},
+	claim{"The second plan has liveness.", "The second plan lacks liveness."},
+	"Safety means never deciding differently, which holds if nobody decides. Liveness means deciding eventually, whatever the decision. Consensus needs both.",
+}}
+
+var algorithmsBank = []concept{{
+	"Twenty known companies want to share a ledger, and a few of them might cheat.",
+	claim{"PBFT is designed for this situation.", "Paxos is designed for this situation."},
+	claim{"Tendermint would confirm payments about as fast as PBFT.", "Tendermint would confirm payments much faster than PBFT."},
+	"Paxos tolerates only crashes, while PBFT and Tendermint tolerate Byzantine nodes. Those two both need up to three message delays.",
+}, {
+	"A company compares Paxos, Raft, PBFT and Nakamoto consensus on one network.",
+	claim{"PBFT's latency is closer to Raft's than to Nakamoto's.", "PBFT's latency is closer to Nakamoto's than to Raft's."},
+	claim{"Paxos tolerates the same kind of failure as Raft.", "Paxos tolerates the same kind of failure as PBFT."},
+	"Raft needs about two message delays and PBFT up to three, while Nakamoto consensus takes about an hour. Paxos and Raft tolerate crashes.",
+}, {
+	"The leader of a Raft cluster crashes.",
+	claim{"A follower notices through a timeout.", "A follower notices through a message from the leader."},
+	claim{"The next leader is chosen by an election.", "The next leader is the next node in a fixed rotation."},
+	"A follower that stops hearing from the leader becomes a candidate, and starts a new term with an election. Taking turns is Tendermint's method.",
+}, {
+	"A designer chooses between Tendermint and Nakamoto consensus.",
+	claim{"Tendermint needs to know who takes part.", "Nakamoto consensus needs to know who takes part."},
+	claim{"Nakamoto consensus survives more crashes.", "Tendermint survives more crashes."},
+	"Voting needs known members and a quorum of them. Mining needs neither, and continues as long as one miner is left.",
 }}

@@ -1,123 +1,136 @@
 package quiz
 
-// The concept questions on the second half of the module.
-
-var algorithmsBank = []concept{{
-	"Twenty known companies want to share a ledger. Some of them might cheat, and a payment must be final as soon as it is in a block. Which consensus algorithm fits?",
-	"Tendermint",
-	[3]string{"Raft", "Paxos", "Nakamoto consensus"},
-	"Raft and Paxos tolerate crashes, but a single lying server can break them. Nakamoto consensus tolerates cheaters, but its newest blocks can be replaced. " +
-		"Tendermint, like PBFT, tolerates Byzantine validators if they are fewer than a third, and its blocks are final as soon as they are added.",
-}, {
-	"A company replicates a database on five of its own servers. They may crash but are trusted not to lie, and the company wants low latency with few messages. Which consensus algorithm fits best?",
-	"Raft",
-	[3]string{"PBFT", "Tendermint", "Nakamoto consensus"},
-	"Raft, like Paxos, decides after one round trip from the leader to a majority, and five servers tolerate two crashes. " +
-		"The other three also tolerate Byzantine nodes, and pay for this with more rounds of votes or with mining.",
-}, {
-	"Anybody may join Bitcoin without registering. Why does it use proof of work instead of giving each node one vote, as PBFT does?",
-	"One attacker could create any number of nodes and outvote everybody",
-	[3]string{"Proof of work confirms a payment faster than a round of voting can", "Voting algorithms tolerate only crashes, and never nodes that lie", "Proof of work guarantees that the chain will never have a fork"},
-	"Votes work only if the voters are known. In an open network, identities are free, so Nakamoto consensus weights influence by computing power, which is not. " +
-		"PBFT does tolerate lying nodes, and it is much faster than mining. Proof of work still produces temporary forks.",
-}}
+// The concept questions on parts 5 to 8 of the tour. Each statement is given in its true
+// wording and then in its false one.
 
 var replicationBank = []concept{{
-	"In state machine replication, every replica starts in the same state and executes commands. What else is needed to keep the replicas identical?",
-	"Deterministic commands, applied in the same order everywhere",
-	[3]string{"Synchronised clocks, so that commands run at the same instant", "Identical hardware, so that commands run at the same speed", "One permanent leader, which is never allowed to be replaced"},
-	"The same deterministic commands in the same order always lead to the same state, no matter when or how fast a replica executes them. " +
-		"A blockchain is state machine replication without a fixed leader: the payments are the commands, and the chain gives their order.",
+	"A primary confirms each payment immediately, and copies it to its backup a moment later. Then the backup stops hearing from it and takes over.",
+	claim{"A confirmed payment may be missing.", "The backup must have each confirmed payment."},
+	claim{"There may now be two primaries.", "There can now be just one primary."},
+	"The last payments may not have been copied yet. The old primary may also be merely slow, which gives two primaries: split brain.",
 }, {
-	"A primary confirms each write to the client immediately, and copies it to its backup a moment later. The primary crashes, and the backup takes over. What can go wrong?",
-	"A write that was already confirmed can be missing",
-	[3]string{"Nothing, since the backup has a copy of every write", "Only writes that were never confirmed can be missing", "All writes since the backup was started are missing"},
-	"If the primary crashes after confirming a write but before copying it, the backup never learns of that write. Older writes are safe. " +
-		"Waiting for the backup before confirming closes this gap, at the cost of a slower reply.",
+	"A system uses state machine replication.",
+	claim{"The replicas are sent commands, and compute the balances.", "The replicas are sent balances, which one node has computed."},
+	claim{"A replica that runs at half the speed reaches the same states.", "A replica that runs at half the speed reaches different states."},
+	"Each replica works out the result from the same log. A deterministic program gives the same states however fast it runs.",
 }, {
-	"Every node of a blockchain executes the same programs, called smart contracts, in the same order. Which instruction must a contract not be allowed to use?",
-	"Read the current time from the clock of the node that executes it",
-	[3]string{"Read the timestamp that is written in the block that contains it", "Read a balance that an earlier payment in the block has changed", "Reject the payment if the sender's balance is too low to pay"},
-	"State machine replication needs deterministic commands. Each node's clock shows a different time, so the nodes would compute different results. " +
-		"The block's timestamp and the balances are the same on every node, so anything that depends only on them is safe.",
+	"A blockchain is viewed as state machine replication.",
+	claim{"The chain is the log, and the balances are the state.", "The chain is the state, and the balances are the log."},
+	claim{"A fee that depends on each node's own clock would break it.", "A fee that depends on the sender's balance would break it."},
+	"The chain is the log of commands, and the balances are the state. All nodes have the same balances, but their clocks differ, so reading a clock is not deterministic.",
+}, {
+	"Two strangers keep a ledger with primary-backup replication.",
+	claim{"The backup would copy a false entry from the primary.", "The backup would reject a false entry from the primary."},
+	claim{"Split brain can arise when the primary is slow.", "Split brain can arise when the backup has crashed."},
+	"The backup copies whatever it is told. It cannot tell a slow primary from a crashed one, so it may take over while the primary is still running.",
+}}
+
+var orderBank = []concept{{
+	"Four honest nodes receive payments through atomic broadcast. Ada accepts payment X and then payment Y.",
+	claim{"Bo may accept X a minute later than Ada.", "Bo has to accept X at the same moment as Ada."},
+	claim{"Y may have been sent before X.", "X must have been sent before Y."},
+	"Atomic broadcast promises the same messages in the same order. It does not promise the same moment, or the order in which different people sent them.",
+}, {
+	"A network delivers every payment to every node, but in any order. Each node rejects a payment that would overdraw an account.",
+	claim{"This falls short of atomic broadcast.", "This amounts to atomic broadcast."},
+	claim{"The nodes can end up with different balances.", "The nodes can count on having the same balances."},
+	"Atomic broadcast also needs a common order. Without one, the nodes may reject different payments, so their balances diverge.",
+}, {
+	"An engineer wants to build atomic broadcast.",
+	claim{"The task is as hard as consensus.", "The task is easier than consensus."},
+	claim{"Retrying until each node has each message solves a part of it.", "Retrying until each node has each message solves the whole of it."},
+	"Retries deliver every message, but in no common order. Agreeing on the first message, then on the second and so on, is consensus.",
+}, {
+	"Ada and Bo are honest nodes that use atomic broadcast. A sender crashes while sending a payment, and Ada accepts that payment.",
+	claim{"Bo will also accept the payment.", "Bo may miss the payment for good."},
+	claim{"If they run programs with different rules, their ledgers can still differ.", "If they run programs with different rules, the broadcast can keep their ledgers equal."},
+	"If one honest node accepts a message, all do. The broadcast provides only the order, and the replicas must also apply the same rules.",
 }}
 
 var timingBank = []concept{{
-	"The FLP theorem is about asynchronous systems, in which messages arrive eventually but may take arbitrarily long. What does it say?",
-	"If one node may crash, no deterministic consensus algorithm always finishes",
-	[3]string{"If one node may crash, every consensus algorithm sometimes decides two values", "Consensus is impossible as soon as a third of the nodes are malicious", "No run of any consensus algorithm can ever finish in such a system"},
-	"A slow node cannot be told from a crashed one, so an unlucky sequence of delays can postpone the decision forever. Most runs do finish, and an algorithm can always stay safe. " +
-		"Practical algorithms avoid the problem by using randomness, or by assuming that the network eventually becomes timely.",
+	"The FLP theorem is a result about consensus.",
+	claim{"It applies even if no node lies.", "It applies once some node lies."},
+	claim{"It says that a decision can be postponed forever.", "It says that a wrong decision is eventually made."},
+	"In an asynchronous system, one possible crash is enough. An algorithm can stay safe, but some sequence of delays keeps it from deciding.",
 }, {
-	"A network may delay messages arbitrarily for a while, but after some unknown moment it delivers every message within a fixed time. What is this timing model called?",
-	"Partially synchronous",
-	[3]string{"Fully synchronous", "Fully asynchronous", "Eventually consistent"},
-	"A synchronous network always keeps a known bound on delays, and an asynchronous one has no bound. Partial synchrony lies between them. " +
-		"PBFT and Tendermint stay safe during the bad period and make progress after it. Eventual consistency is a promise about data, not a timing model.",
+	"A network is partially synchronous.",
+	claim{"The nodes do not know when its delays will become bounded.", "The nodes know when its delays will become bounded."},
+	claim{"Before that moment, Tendermint may lose liveness.", "Before that moment, Tendermint may lose safety."},
+	"The global stabilisation time is unknown to the nodes. Until then Tendermint may pause, but it stays safe whatever the delays.",
 }, {
-	"Messages suddenly take much longer than expected, and fewer than a third of the validators are malicious. What happens to an algorithm for partial synchrony, such as PBFT or Tendermint?",
-	"It may stop confirming blocks, but never confirms conflicting ones",
-	[3]string{"It keeps confirming blocks, but some of them may conflict", "It keeps confirming blocks at its usual speed, without conflicts", "It stops for good, and has to be restarted from the first block"},
-	"These algorithms rely on timing only to make progress. Their safety comes from overlapping quorums of votes, so they wait and resume when the network recovers. " +
-		"Nakamoto consensus is different: its safety depends on blocks spreading much faster than they are found.",
+	"Somebody proposes that Bitcoin should find a block every second, on the same network.",
+	claim{"Payments with six confirmations would be reversed more often.", "Payments with six confirmations would be as safe as before."},
+	claim{"Bitcoin's guarantees assume synchrony.", "Bitcoin's guarantees assume partial synchrony."},
+	"Bitcoin needs synchrony: blocks must spread much faster than they are found. The long interval is its safety margin.",
+}, {
+	"A network is asynchronous.",
+	claim{"Each message arrives eventually.", "A message may be lost for good."},
+	claim{"Raft keeps its safety on this network.", "Raft keeps its liveness on this network."},
+	"In the asynchronous model, messages arrive, but with no bound on the delay. Raft stays safe, and by the FLP theorem it cannot also guarantee liveness.",
 }}
 
 var databaseBank = []concept{{
-	"A bank's database is replicated, survives crashes and is much faster than Bitcoin. What does a public blockchain offer that this database does not?",
-	"Users do not have to trust any single operator",
-	[3]string{"Its data survives when one of the machines fails", "It stays consistent and available in a partition", "It applies all payments in a definite order"},
-	"A replicated database already orders payments and survives failures, and no system escapes the CAP theorem. But whoever operates the database can change or refuse any entry. " +
-		"A blockchain lets parties who do not trust each other keep one ledger, and pays for this with speed.",
+	"A bank compares its replicated database with a public blockchain.",
+	claim{"The database can also survive the crash of a node.", "Surviving the crash of a node takes a blockchain."},
+	claim{"The blockchain faces the same choice in a partition.", "The blockchain avoids the database's choice in a partition."},
+	"Replicated databases survive crashes, and no system escapes the CAP theorem. A blockchain adds that nobody has to trust an operator.",
 }, {
-	"Five rival banks each run one server of a shared database that uses Raft. Why does this not protect them from each other?",
-	"Raft assumes that every server follows the rules",
-	[3]string{"Raft stops working as soon as any one server is offline", "Raft keeps the only complete copy of the data on the leader", "Raft works only if all servers are in the same building"},
-	"Raft tolerates a minority of crashed servers, keeps the data on all of them, and works over long distances. However, servers believe what they are told. " +
-		"A dishonest leader could send different entries to different banks. Preventing that takes an algorithm that tolerates Byzantine failures.",
+	"Five rival banks each run one node of a database that uses Raft.",
+	claim{"One dishonest bank can corrupt the ledger.", "The ledger can withstand two dishonest banks."},
+	claim{"The followers take the leader's entries on trust.", "The followers compare the leader's entries with each other."},
+	"Raft's followers believe whatever the leader says, so it withstands not even one attacker.",
 }, {
-	"In which situation is a traditional replicated database a better choice than a blockchain?",
-	"All users trust one operator, and they need fast responses",
-	[3]string{"Strangers must share a ledger that none of them controls", "No single party may be able to block another's payments", "Some of the servers' owners may try to rewrite old records"},
-	"A blockchain removes the need for a trusted operator, and is slower and more expensive as a result. If everybody trusts the operator anyway, that cost buys nothing. " +
-		"The other three situations are those for which blockchains were designed.",
+	"A company owns all of its nodes, and its customers trust it. It considers moving its database to a blockchain.",
+	claim{"The move would make payments slower.", "The move would make payments faster."},
+	claim{"Its present database can already put payments in one order.", "It needs the blockchain to put payments in one order."},
+	"A database with an algorithm like Raft already orders payments, and is faster and cheaper. A blockchain helps when the operator is not trusted.",
+}, {
+	"An operator adds ten more replicas to its own Raft database.",
+	claim{"The operator can rewrite the ledger as before.", "The new replicas can stop the operator from rewriting the ledger."},
+	claim{"The database now tolerates more crashed nodes.", "The database now tolerates more lying nodes."},
+	"More replicas tolerate more crashes. They do not protect against a lying node, or against an operator who controls them all.",
 }}
 
 var thirdBank = []concept{{
-	"In a Tendermint blockchain, validators with 40% of the votes collude, and they can also delay messages between the honest validators. What can they do?",
-	"Halt the chain, or make honest nodes confirm conflicting blocks",
-	[3]string{"Nothing, because the honest validators are still the majority", "Halt the chain, but never cause a conflict between honest nodes", "Forge other people's signatures, and spend those people's coins"},
-	"A block needs more than two thirds of the votes, so 40% can halt the chain by staying silent. They can also vote for two blocks and show each to half of the honest validators, " +
-		"which gives both blocks 70%. They still cannot forge signatures.",
+	"Attackers have 40% of the votes in a Tendermint blockchain, and can delay messages.",
+	claim{"They can make honest nodes confirm conflicting blocks.", "They can halt the chain, but not make it fork."},
+	claim{"An honest user's coins stay out of their reach.", "They can spend an honest user's coins."},
+	"By voting both ways, they can give two groups of honest validators a quorum each. They still cannot forge a signature.",
 }, {
-	"An attacker runs 40% of the nodes in the Bitcoin network, but has only 1% of the hash rate. Can it rewrite old blocks, given that it has more than a third of the nodes?",
-	"No, because the chain is chosen by work and not by counting nodes",
-	[3]string{"Yes, because Bitcoin needs 3f + 1 nodes to tolerate f attackers", "Yes, because its nodes can outvote the miners on which chain is valid", "No, but it could as soon as it ran more than half of all the nodes"},
-	"The bound of 3f + 1 applies to algorithms in which known participants vote. Bitcoin follows the valid chain with the most work, so the number of nodes does not matter. " +
-		"Reliably overtaking the honest chain takes more than half of the hash rate.",
+	"An attacker runs 70% of Bitcoin's nodes, and has 5% of the hash rate.",
+	claim{"Its chance of replacing six blocks is small.", "Its chance of replacing six blocks is large."},
+	claim{"Doubling its number of nodes would leave that chance as it is.", "Doubling its number of nodes would raise that chance."},
+	"Anybody can invent identities, so Bitcoin counts work instead of nodes. With 5% of the hash rate, a secret branch rarely catches up.",
 }, {
-	"A miner controls 60% of Bitcoin's hash rate for a long time. What can it do?",
-	"Undo its own recent payments by building a longer branch",
-	[3]string{"Transfer coins out of any wallet without the owner's key", "Make honest nodes accept blocks that break the rules", "Nothing, until it controls more than two thirds of the rate"},
-	"With most of the hash rate, its private branch eventually overtakes the honest one, so it can reverse payments and block new ones. " +
-		"Honest nodes still check every block, and reject forged signatures and other violations however much work a chain has.",
+	"A miner has 60% of Bitcoin's hash rate for a month.",
+	claim{"It can reverse its own payments that have six confirmations.", "Sellers can rely on its payments after six confirmations."},
+	claim{"It can keep Bob's payments out of the chain.", "It can put payments from Bob's account into the chain."},
+	"Its branch eventually overtakes any other, so it can reverse its own payments and block those of others. Honest nodes reject a payment that Bob has not signed.",
+}, {
+	"Attackers control 40% of the hash rate of one blockchain, and 40% of the validators of another, which uses PBFT. The network is fast.",
+	claim{"On the first chain, more confirmations reduce a seller's risk.", "On the first chain, more confirmations leave a seller's risk unchanged."},
+	claim{"On the second chain, they can stop progress by staying silent.", "On the second chain, the honest 60% can carry on without them."},
+	"Nakamoto consensus withstands less than half of the hash rate, given enough confirmations. PBFT withstands fewer than a third, so 60% is not a quorum.",
 }}
 
 var eventualBank = []concept{{
-	"Bitcoin's nodes can disagree about the newest blocks. Why can it still be used for money?",
-	"Recipients wait until a reversal has become unlikely enough",
-	[3]string{"Conflicting payments are both kept when the branches merge", "A payment can never be reversed once it is in any block", "The nodes use timestamps to decide which payment came first"},
-	"Disagreement is normally limited to the last few blocks. As long as most of the hash rate is honest and the network is connected, each further block makes a reversal less likely. " +
-		"The recipient chooses how long to wait. Branches are never merged, and clocks do not decide between them.",
+	"A partition divides both a Bitcoin network and a Tendermint network into equal halves.",
+	claim{"Both halves of Tendermint stop adding blocks.", "One half of Tendermint keeps adding blocks."},
+	claim{"Of the two, Bitcoin is the eventually consistent one.", "Of the two, Tendermint is the eventually consistent one."},
+	"Neither half of Tendermint has a quorum, so it stops rather than fork. Bitcoin's copies diverge and later converge.",
 }, {
-	"What does an eventually consistent system promise?",
-	"If updates stop and messages get through, all replicas come to agree",
-	[3]string{"Every read returns the value of the most recent completed write", "All replicas agree within a fixed number of seconds after each write", "A value that a client has once read will never be replaced by another"},
-	"Eventual consistency promises that the replicas converge, but gives no deadline, and reads may be out of date until then. " +
-		"Always returning the latest write is the stronger promise of linearizability, which cannot be kept on both sides of a partition.",
+	"A system is eventually consistent.",
+	claim{"It leaves open how long its replicas may disagree.", "It sets a time limit on how long its replicas may disagree."},
+	claim{"A change that a user has seen may be discarded later.", "A user who has seen a change can rely on its being kept."},
+	"The replicas converge once messages get through, with no deadline. To converge, a ledger may have to discard one of two conflicting changes.",
 }, {
-	"A café accepts a Bitcoin payment after one confirmation, but a car dealer waits for six. Why does the dealer wait longer?",
-	"A reversal would cost more, and each block makes it less likely",
-	[3]string{"A large payment is split up and needs several blocks to be stored", "Bitcoin's rules make a payment impossible to reverse after six blocks", "It takes six blocks before the payment has reached all of the nodes"},
-	"Finality in Bitcoin is a matter of probability, so each recipient weighs the waiting time against the possible loss. Six confirmations are a convention, not a rule of Bitcoin. " +
-		"A large payment needs no more room in a block than a small one, and a block normally reaches the nodes within seconds.",
+	"A café waits for one confirmation in Bitcoin, and a car dealer for six.",
+	claim{"The dealer's payment could still be reversed.", "The dealer can rule out a reversal."},
+	claim{"The number six is the dealer's own choice.", "The number six is set by Bitcoin's rules."},
+	"A Bitcoin payment is never final. Each seller weighs the remaining risk against the cost of waiting.",
+}, {
+	"An honest customer's Bitcoin payment is in a block that is discarded in a reorganisation.",
+	claim{"The payment becomes unconfirmed again.", "The payment keeps the confirmations that it had."},
+	claim{"The same payment can be included in a later block.", "The customer has to sign a new payment for a later block."},
+	"Payments in discarded blocks become unconfirmed. They are still valid unless their coins were spent on the winning chain, so miners usually include them again.",
 }}

@@ -31,6 +31,10 @@ type Answer struct {
 	Problem string
 }
 
+// CheckName returns the name of the answer's check. For a retired question, it may differ
+// from the name of the exercise's check at the same position.
+func (a Answer) CheckName() string { return checkName(a.Number, a.ID) }
+
 // Message describes the outcome in a sentence, without revealing the right answer.
 func (a Answer) Message() string {
 	switch {
@@ -92,19 +96,34 @@ func Mark(n *notebook.Notebook, e *exercise.Exercise, secret string) (Result, er
 	if len(answers) == 0 {
 		return Result{}, errors.New("it has no answer cells, so it is not a notebook of the quiz")
 	}
-	var z Quiz
-	if e.Name == Practice.Name && h.Quiz.Student == nil {
-		z = PracticeQuiz()
-	} else if err := h.verify(secret, n); err != nil {
+	z, err := h.quiz(n, e, secret)
+	if err != nil {
 		return Result{}, err
-	} else if z = GradedQuiz(secret, *h.Quiz.Student); z.version() != h.Quiz.Version {
-		return Result{}, errors.New("it was written with another version of the questions: grade it with the version of Faultline that wrote it")
 	}
 	result := Result{Student: z.Student, Stray: z.hasStrayText(n, h.Quiz.Version == z.version())}
 	for i, q := range z.Questions {
 		result.Answers = append(result.Answers, q.mark(i+1, answers[q.ID], h.Quiz.Version == z.version()))
 	}
 	return result, nil
+}
+
+// quiz returns the quiz that a notebook was written from, with the current or the retired questions.
+func (h header) quiz(n *notebook.Notebook, e *exercise.Exercise, secret string) (Quiz, error) {
+	if e.Name == Practice.Name && h.Quiz.Student == nil {
+		if isRetiredPractice(h.Quiz.Version, answersIn(n)) {
+			return retiredPractice(), nil
+		}
+		return PracticeQuiz(), nil
+	}
+	if err := h.verify(secret, n); err != nil {
+		return Quiz{}, err
+	}
+	for _, write := range []func(string, Student) Quiz{GradedQuiz, retiredGraded} {
+		if z := write(secret, *h.Quiz.Student); z.version() == h.Quiz.Version {
+			return z, nil
+		}
+	}
+	return Quiz{}, errors.New("it was written with another version of the questions: grade it with the version of Faultline that wrote it")
 }
 
 // hasStrayText reports whether a notebook has text in a new cell or, if it has the quiz's

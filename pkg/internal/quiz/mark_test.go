@@ -23,6 +23,8 @@ func metadataOf(n *notebook.Notebook, question string) map[string]any {
 	return cellOf(n, question+answerSuffix).Metadata[cellKey].(map[string]any)
 }
 
+func situation(q Question) string { return Paragraphs(q.Text)[0] }
+
 func correct(r Result) int {
 	return len(slices.DeleteFunc(slices.Clone(r.Answers), func(a Answer) bool { return !a.Correct }))
 }
@@ -72,7 +74,7 @@ func TestGradedQuiz(t *testing.T) {
 	hidden := []string{secret, `"key"`, "seed", "<Berg>*** ", fmt.Sprintf("%x", studentKey(secret, anna)[:4])}
 	for i, q := range z.Questions {
 		hidden = append(hidden, q.Explanation[:40], fmt.Sprint(binary.BigEndian.Uint64(mac(studentKey(secret, anna), "question "+q.ID))))
-		if topics[i].bank != nil && q.Text == PracticeQuiz().Questions[i].Text {
+		if q.Options != nil && situation(q) == situation(PracticeQuiz().Questions[i]) {
 			t.Errorf("%s is the question of the practice quiz", q.ID)
 		}
 	}
@@ -146,7 +148,7 @@ func TestResit(t *testing.T) {
 	again.Resit = true
 	first, resit := GradedQuiz(secret, anna), GradedQuiz(secret, again)
 	for i, q := range resit.Questions {
-		if topics[i].bank != nil && q.Text == first.Questions[i].Text {
+		if q.Options != nil && situation(q) == situation(first.Questions[i]) {
 			t.Errorf("the resit repeats the question on %s", q.ID)
 		}
 	}

@@ -1,6 +1,6 @@
 // Package quiz implements the quiz on the module, which needs no programming. A [Quiz]
 // has one question on each topic. Some questions come from a bank of concept questions,
-// and the others are generated from seeded runs of the simulator.
+// and the others are generated from a seed, some by running the simulator.
 //
 // [PracticeQuiz] returns the quiz that everybody gets, and [GradedQuiz] derives one for a
 // student from a secret. [Quiz.Notebook] writes a quiz, and [Mark] grades a notebook.
@@ -40,57 +40,55 @@ const pointsPerQuestion = 4
 
 func newExercise(name, title string) *exercise.Exercise {
 	e := &exercise.Exercise{Name: name, Title: title, Hints: []string{
-		"The questions roughly follow the order of the tour. Keep it open in another tab, and read the section on the question's topic again. " +
-			"The three questions marked “New idea” are not in the tour: work through their examples instead.",
-		"In a diagram, time runs from left to right and an arrow is a message. Take the events one at a time, and write down each node's state on paper.",
-		"For each option, ask what the node itself can know. It sees only its own clock and the messages that have reached it.",
+		"The questions follow the tour. Keep it open in another tab, and read the section on the question's topic again.",
+		"A question does not state the rule that it tests. Find the rule in the tour first, and then work through the numbers on paper.",
+		"Judge each statement separately, and ask what the node itself can know. It sees only its own clock and the messages that have reached it.",
 	}}
 	noCode := func(exercise.Submission, uint64, bool) exercise.Outcome {
 		return exercise.Outcome{Message: "A quiz has no code to run. Answer it in its notebook, and press Verdict."}
 	}
 	for i, t := range topics {
-		e.Checks = append(e.Checks, exercise.Check{Name: fmt.Sprintf("%02d-%s", i+1, t.id), Points: pointsPerQuestion, Runs: 1, Run: noCode,
+		e.Checks = append(e.Checks, exercise.Check{Name: checkName(i+1, t.id), Points: pointsPerQuestion, Runs: 1, Run: noCode,
 			Expect: fmt.Sprintf("Question %d (%s) is answered correctly.", i+1, t.title)})
 	}
 	return e
 }
 
-// topic is a place in the quiz. It has either a bank or a generator.
+func checkName(number int, topic string) string { return fmt.Sprintf("%02d-%s", number, topic) }
+
+// topic is a place in the quiz. Its ID is stored in notebooks.
 type topic struct {
 	id, title string
-	// bank has the practice question first. Graded quizzes draw one of the others.
-	bank []concept
-	// generate returns false if its draw would make an unclear or trivial question.
-	generate func(*sim.Rand) (Question, bool)
+	draw      drawFunc
 }
 
-// topics follow the outline of the module. The IDs are stored in notebooks.
+// topics keep their positions between releases, because those are part of the checks' names.
 var topics = []topic{
-	{id: "definition", title: "Distributed systems", bank: definitionBank},
-	{id: "silence", title: "Partial failures", bank: silenceBank},
-	{id: "timeouts", title: "Timeouts", generate: falseSuspicions},
-	{id: "loss", title: "Message loss", generate: roundTrips},
-	{id: "retries", title: "Retries and idempotency", generate: retriedPayment},
-	{id: "drift", title: "Clock drift", generate: driftingClocks},
-	{id: "causality", title: "New idea: which event came first?", generate: happenedBefore},
-	{id: "vector", title: "New idea: vector clocks", generate: vectorClock},
-	{id: "faults", title: "Kinds of failure", bank: faultsBank},
-	{id: "cap", title: "The CAP theorem", bank: capBank},
-	{id: "history", title: "New idea: testing consistency", generate: linearizableHistory},
-	{id: "majority", title: "Majorities in a partition", generate: partitionedRaft},
-	{id: "generals", title: "The Two Generals", bank: generalsBank},
-	{id: "byzantine", title: "The Byzantine Generals", generate: byzantineBound},
-	{id: "algorithms", title: "Consensus algorithms", bank: algorithmsBank},
-	{id: "latency", title: "Consensus latency", generate: commitLatency},
-	{id: "replication", title: "Replication", bank: replicationBank},
-	{id: "order", title: "Atomic broadcast", generate: divergingReplicas},
-	{id: "timing", title: "Timing models", bank: timingBank},
-	{id: "database", title: "Databases and blockchains", bank: databaseBank},
-	{id: "third", title: "Too many malicious nodes", bank: thirdBank},
-	{id: "forks", title: "Confirmations", generate: countConfirmations},
-	{id: "partition", title: "Bitcoin in a partition", generate: healedPartition},
-	{id: "risk", title: "How long to wait", generate: enoughConfirmations},
-	{id: "eventual", title: "Eventual consistency", bank: eventualBank},
+	{"definition", "Distributed systems", fromBank(definitionBank)},
+	{"silence", "Partial failures", fromBank(silenceBank)},
+	{"timeouts", "Timeouts", generated(provenCrash)},
+	{"loss", "Message loss", fromBank(lossBank)},
+	{"retries", "Idempotency", generated(idempotentPayments)},
+	{"drift", "Clock drift", generated(misleadingTimestamps)},
+	{"links", "Hash links", generated(hashLinks)},
+	{"stake", "Proof of stake", generated(smallestQuorum)},
+	{"faults", "Kinds of failure", fromBank(faultsBank)},
+	{"cap", "The CAP theorem", fromBank(capBank)},
+	{"slashing", "Slashing", generated(slashedStake)},
+	{"majority", "Crashes in Raft", generated(spareCrashes)},
+	{"generals", "The Two Generals", fromBank(generalsBank)},
+	{"byzantine", "The Byzantine Generals", generated(traitorsTolerated)},
+	{"algorithms", "Consensus algorithms", fromBank(algorithmsBank)},
+	{"latency", "The cost of voting", generated(costOfVoting)},
+	{"replication", "Replication", fromBank(replicationBank)},
+	{"order", "Atomic broadcast", fromBank(orderBank)},
+	{"timing", "Timing models", fromBank(timingBank)},
+	{"database", "Databases and blockchains", fromBank(databaseBank)},
+	{"third", "Too many malicious nodes", fromBank(thirdBank)},
+	{"forks", "Confirmations", generated(confirmationsInForks)},
+	{"partition", "Bitcoin in a partition", generated(blocksAfterPartition)},
+	{"risk", "How long to wait", generated(expectedWait)},
+	{"eventual", "Eventual consistency", fromBank(eventualBank)},
 }
 
 // Question is one question with its answer. All texts are plain text, in which a blank
@@ -134,35 +132,9 @@ func (q Question) version() string {
 	return fmt.Sprintf("%.6x", sha256.Sum256(fmt.Appendf(nil, "%q %q %q %q", q.Text, q.Description, q.Options, q.Units)))
 }
 
-// choose sets the options, in a random order.
-func (q *Question) choose(r *sim.Rand, right string, wrong ...string) {
-	q.Options = append([]string{right}, wrong...)
-	r.Shuffle(len(q.Options), func(i, j int) { q.Options[i], q.Options[j] = q.Options[j], q.Options[i] })
-	q.Right = slices.Index(q.Options, right)
-}
-
-// concept is a question of the bank.
-type concept struct {
-	text, right string
-	wrong       [3]string
-	explanation string
-}
-
 // question draws the topic's question. A graded quiz avoids the concept question with the text asked.
 func (t topic) question(seed uint64, practice bool, asked string) Question {
-	r := sim.NewRand(seed)
-	var q Question
-	if t.bank != nil {
-		c := t.bank[0]
-		if !practice {
-			c = pick(r, slices.DeleteFunc(slices.Clone(t.bank[1:]), func(c concept) bool { return c.text == asked })...)
-		}
-		q = Question{Text: c.text, Explanation: c.explanation}
-		q.choose(r, c.right, c.wrong[:]...)
-	}
-	for ok := t.bank != nil; !ok; {
-		q, ok = t.generate(r)
-	}
+	q := t.draw(sim.NewRand(seed), practice, asked)
 	q.ID, q.Title = t.id, t.title
 	return q
 }
@@ -195,7 +167,7 @@ func (z Quiz) version() string {
 }
 
 // PracticeQuiz returns the quiz that is the same for everybody. Callers must not change it.
-var PracticeQuiz = sync.OnceValue(func() Quiz { return derive([]byte("practice"), true, Quiz{}) })
+var PracticeQuiz = sync.OnceValue(func() Quiz { return derive(topics, []byte("practice"), true, Quiz{}) })
 
 // GradedQuiz returns the quiz of a student. The same secret and student always give the
 // same quiz, as long as the questions have not changed.
@@ -205,7 +177,7 @@ func GradedQuiz(secret string, s Student) Quiz {
 		first = GradedQuiz(secret, Student{ID: s.ID, Name: s.Name, Email: s.Email})
 	}
 	key := studentKey(secret, s)
-	z := derive(key, false, first)
+	z := derive(topics, key, false, first)
 	z.Student, z.signature = &s, signature(key)
 	return z
 }
@@ -221,12 +193,12 @@ const (
 
 // Variant returns the quiz with that number for an export. It is not any student's graded quiz.
 func Variant(secret string, m Medium, number int) Quiz {
-	return derive(mac(stretch(secret), fmt.Sprintf("%s variant %d", m, number)), false, Quiz{})
+	return derive(topics, mac(stretch(secret), fmt.Sprintf("%s variant %d", m, number)), false, Quiz{})
 }
 
 // derive gives each question a seed of its own, so that one question says nothing about
 // another. It avoids the concept questions of an earlier quiz, which may be empty.
-func derive(key []byte, practice bool, earlier Quiz) (z Quiz) {
+func derive(topics []topic, key []byte, practice bool, earlier Quiz) (z Quiz) {
 	asked := map[string]string{}
 	for _, q := range earlier.Questions {
 		asked[q.ID] = q.Text

@@ -18,13 +18,13 @@ const quizPage = "quiz.html"
 
 // taughtBy names the text cell of the tour that teaches each question, or that it builds on.
 var taughtBy = map[string]string{
-	"definition": "part-1", "forks": "mining-ask",
-	"silence": "silence-ask", "timeouts": "silence-ask", "loss": "loss-ask", "drift": "clock-ask", "causality": "clock-ask", "vector": "clock-ask", "faults": "byzantine-intro",
-	"cap": "cap-ask", "history": "part-3", "partition": "partition-ask",
-	"generals": "generals-ask", "byzantine": "quorums-ask", "majority": "raft-ask", "algorithms": "table", "latency": "latency-ask",
-	"replication": "smr-ask", "order": "smr-ask",
-	"timing":   "flp",
-	"retries":  "idempotency-ask",
+	"definition": "part-1", "links": "hash-ask", "forks": "mining-ask",
+	"silence": "silence-ask", "loss": "loss-ask", "drift": "clock-ask", "faults": "byzantine-intro",
+	"cap": "cap-ask", "partition": "partition-ask",
+	"generals": "generals-ask", "byzantine": "quorums-ask", "majority": "raft-ask", "algorithms": "table", "latency": "speed-simplified",
+	"replication": "smr-ask",
+	"timeouts":    "part-6", "timing": "flp",
+	"retries": "idempotency-ask", "order": "broadcast", "stake": "finality-simplified", "slashing": "finality-simplified",
 	"database": "part-8", "third": "third-ask", "risk": "money-ask", "eventual": "money-ask",
 }
 

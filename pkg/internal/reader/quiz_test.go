@@ -27,19 +27,21 @@ func TestTheQuizWithoutTheLab(t *testing.T) {
 		v.Click(find(fmt.Sprintf("#question-%s label:nth-of-type(%d)", question, option)))
 		v.Click(find("#question-" + question + " button"))
 	}
+	questions := quiz.PracticeQuiz().Questions
+	rightOption := func(question int) int { return questions[question].Right + 1 }
 	v.Click(find(`[data-questions~="silence"] > summary`))
-	choose("silence", 3)
+	choose("silence", rightOption(1)%4+1)
 	says("#question-silence", "Not quite")
 	v.Screenshot("quiz-in-the-tour")
 	v.checkWidth()
 	v.Click(find("#question-silence [role=status] a"))
 	v.Until(patience, "arrive at the experiment", `Math.abs(`+find("#cell-silence-ask")+`.getBoundingClientRect().top) < 100`)
-	choose("silence", 1)
+	choose("silence", rightOption(1))
 	says("#question-silence", "Correct")
 
 	v.Click(find(`[data-questions~="silence"] > p > a`))
 	says(".score", "answered 1 of 25 questions, and 1 correctly")
-	choose("definition", 1)
+	choose("definition", rightOption(0)%4+1)
 	v.Click(find("#question-drift input"))
 	v.Type(webtest.Value[string](v.Browser, `String(JSON.parse(`+find("#question-drift")+`.dataset.field).key.value)`))
 	says(".score", "answered 3 of 25 questions, and 1 correctly. You have not yet checked 1")
@@ -75,5 +77,21 @@ func TestTheQuizWithoutTheLab(t *testing.T) {
 	}
 	if bytes := v.downloaded(); bytes > 3*pageBudget {
 		t.Errorf("the tour and the quiz have downloaded %d bytes", bytes)
+	}
+}
+
+func TestAnswersToRetiredQuestionsCanBeHandedIn(t *testing.T) {
+	v := newVisitor(t, ours)
+	v.Visit(v.address + folder + "/" + quizPage)
+	webtest.Value[bool](v.Browser, "(localStorage.setItem(`faultline-quiz ${location.pathname} definition 221843604ca3`, JSON.stringify({text: 'C'})), true)")
+	v.Visit(v.address + folder + "/" + quizPage)
+	button := find("#result button:not(.primary)")
+	v.Until(patience, "see the offer", button)
+	n, err := notebook.Read(v.Download(func() { v.Click(button) }))
+	if err != nil {
+		t.Fatal(err)
+	}
+	if result, err := quiz.Mark(n, quiz.Practice, ""); err != nil || !result.Answers[0].Correct {
+		t.Errorf("the earlier answer does not count: %v", err)
 	}
 }

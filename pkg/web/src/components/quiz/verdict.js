@@ -4,6 +4,7 @@
 import { html } from "../../dom.js";
 import { verdictType } from "../../outputs.js";
 import { answerIn, blankAnswer, checkedKey, fieldKey, isRight, read } from "./answer.js";
+import { retiredFields } from "./retired.js";
 
 /** @import { Bundle, Verdict } from "../../host.js" */
 /** @typedef {import("./answer.js").Field} Field */
@@ -34,17 +35,28 @@ const mark = (field, cells) => {
 };
 
 /**
+ * Returns the questions that a copy of the practice quiz answers: the published ones, or the retired ones.
+ * @type {(mine: Content, published: Content) => Field[]}
+ */
+export const questionsOf = (mine, published) => {
+  const own = new Map(answersIn(mine).map(({ field }) => [field.version, field]));
+  return retiredFields.some(({ version }) => own.has(version))
+    ? retiredFields.map((field) => ({ ...own.get(field.version), ...field }))
+    : answersIn(published).map(({ field }) => field);
+};
+
+/**
  * Grades the practice quiz. The key and the points come from the site, never from the student's copy.
  * @type {(mine: Content, published: Content, exercise: {name: string, points: number}) => Bundle}
  */
 export const grade = (mine, published, { name, points }) => {
   const cells = answersIn(mine),
-    questions = answersIn(published);
+    questions = questionsOf(mine, published);
   const upTo = (/** @type {number} */ count) => Math.floor((count * points) / questions.length); // as Exercise.Worth divides them
   /** @type {Verdict["checks"]} */
   const checks = [];
   let score = 0;
-  const rows = questions.map(({ field }, i) => {
+  const rows = questions.map((field, i) => {
     const { correct, message } = mark(field, cells),
       worth = upTo(i + 1) - upTo(i);
     score += correct ? worth : 0;

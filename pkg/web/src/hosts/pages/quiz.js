@@ -3,6 +3,7 @@
 
 import { answerIn, blankAnswer, checkedKey, fieldKey, isRight, read } from "../../components/quiz/answer.js";
 import { formOf } from "../../components/quiz/form.js";
+import { retiredFields } from "../../components/quiz/retired.js";
 import { html } from "../../dom.js";
 import { messageOf } from "../../errors.js";
 import { download } from "./download.js";
@@ -110,6 +111,37 @@ const scoreOf = (fields) => {
   return `You have answered ${answered.length} of ${fields.length} questions, and ${right.length} correctly.${unchecked > 0 ? ` You have not yet checked ${unchecked} of your answers.` : ""}`;
 };
 
+/** @param {Content} notebook */
+const save = (notebook) => {
+  const href = URL.createObjectURL(new Blob([JSON.stringify(notebook, null, 1)], { type: "application/x-ipynb+json" }));
+  html("a", { href, download: `${notebook.metadata.faultline.exercise}.ipynb` }).click();
+};
+
+/**
+ * Offers the stored answers to the retired questions, as a notebook that has only answer cells.
+ * @param {HTMLElement} result
+ */
+const offerRetiredAnswers = (result) => {
+  const answered = retiredFields.filter((field) => answerIn(load(field).text));
+  if (answered.length === 0) return;
+  const cells = answered.map((field) => ({
+    cell_type: "markdown",
+    id: `${field.question}-answer`,
+    metadata: { [fieldKey]: { question: field.question, number: field.number, version: field.version } },
+    source: load(field).text,
+  }));
+  const onclick = () =>
+    save({ cells, metadata: { faultline: { exercise: "00a-quiz" } }, nbformat: 4, nbformat_minor: 5 });
+  result.firstElementChild?.append(
+    html(
+      "p",
+      {},
+      `You have also answered ${answered.length} of the questions that this quiz used to have. You can still hand in those answers instead.`,
+    ),
+    html("p", {}, html("button", { type: "button", class: "button", onclick }, "Download my earlier answers")),
+  );
+};
+
 /** @param {string} address of the blank notebook */
 const downloadAnswers = async (address) => {
   const notebook = await (await download(address)).json();
@@ -120,8 +152,7 @@ const downloadAnswers = async (address) => {
     cell.source = text;
     if (checked) cell.metadata[checkedKey] = true;
   }
-  const href = URL.createObjectURL(new Blob([JSON.stringify(notebook, null, 1)], { type: "application/x-ipynb+json" }));
-  html("a", { href, download: `${notebook.metadata.faultline.exercise}.ipynb` }).click();
+  save(notebook);
 };
 
 /** @param {HTMLElement} result is the last section of the quiz's page */
@@ -135,6 +166,7 @@ export const startQuiz = (result) => {
   for (const type of ["input", "change", "submit"]) addEventListener(type, showScore);
   onChangeElsewhere(showScore);
   showScore();
+  offerRetiredAnswers(result);
   document.getElementById(location.hash.slice(1))?.scrollIntoView(); // the forms have moved it
   result.querySelector("button")?.addEventListener("click", () =>
     downloadAnswers(result.dataset.notebook ?? "").then(

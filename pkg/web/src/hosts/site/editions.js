@@ -68,10 +68,10 @@ const fetchLatest = async (store, context) => {
   if (!mine) return;
   const backup = await store.backUp(mine);
   await store.put({ ...mine, content: merge(mine.content, latest), last_modified: new Date().toISOString() });
-  store.tellOfBackup(
-    `${baseName(mine.path)} is up to date, and still has your answers, your guesses and the cells that you added. Your previous copy`,
-    backup,
-  );
+  const kept = latest.metadata.faultline?.quiz
+    ? "your answers to the questions that have not changed"
+    : "your answers, your guesses and the cells that you added";
+  store.tellOfBackup(`${baseName(mine.path)} is up to date, and still has ${kept}. Your previous copy`, backup);
 };
 
 /**

@@ -1,3 +1,5 @@
+// These questions are retired, and kept only to grade the quizzes of d25d40fa. Do not change them; see retired.go.
+
 package quiz
 
 import (

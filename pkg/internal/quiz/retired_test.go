@@ -1,0 +1,27 @@
+package quiz
+
+import (
+	"crypto/sha256"
+	"fmt"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+)
+
+// The hashes come from the same loop in d25d40fa. They also notice a change in the simulator
+// or in a checker that affects only a few variants. pkg/grade tests whole notebooks.
+func TestRetiredQuestionsAreAsReleased(t *testing.T) {
+	students, want := 10, "3ec66e1e0969ab8e"
+	if sample.All() {
+		students, want = 200, "e991aec856204d5e"
+	}
+	sum := sha256.New()
+	for i := range students {
+		for _, q := range retiredGraded(secret, Student{ID: fmt.Sprint(i)}).Questions {
+			fmt.Fprintln(sum, q.ID, q.Title, q.version(), q.Solution(), q.Tolerance, q.Explanation)
+		}
+	}
+	if got := fmt.Sprintf("%.8x", sum.Sum(nil)); got != want {
+		t.Errorf("the quizzes of %d students have the hash %s instead of %s, so those of d25d40fa can no longer be graded", students, got, want)
+	}
+}
