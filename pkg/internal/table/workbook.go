@@ -1,48 +1,54 @@
 package table
 
 import (
-	"archive/zip"
 	"bytes"
-	"cmp"
+	"errors"
 	"fmt"
+	"regexp"
+	"slices"
 	"strconv"
 	"strings"
-	"time"
 
-	"github.com/thedatashed/xlsxreader"
+	"github.com/xuri/excelize/v2"
 )
 
 // The limits of a workbook.
 const (
 	maxUnpacked = 100 << 20 // bytes
-	maxColumns  = 2000
+	maxCells    = 2_000_000 // in all visible sheets, including empty cells before and above a full one
 )
 
-// readWorkbook returns the first of the sheets with the most known column names.
-func readWorkbook(data []byte, known func(string) bool) (Table, error) {
-	unreadable := func(err error) error {
-		return fmt.Errorf("this spreadsheet cannot be read (%w): save it as .xlsx, or export it as CSV", err)
-	}
-	archive, err := zip.NewReader(bytes.NewReader(data), int64(len(data)))
-	if err != nil {
-		return Table{}, unreadable(err)
-	}
-	var size uint64
-	for _, f := range archive.File {
-		if size += min(f.UncompressedSize64, maxUnpacked+1); size > maxUnpacked {
-			return Table{}, fmt.Errorf("this spreadsheet unpacks to more than %d MB: export the sheet as CSV", maxUnpacked>>20)
+var errTooManyCells = errors.New("this spreadsheet has more than 2,000,000 cells, counting the empty ones between them: export the sheet as CSV, or delete its distant cells")
+
+// readWorkbook returns the first of the visible sheets with the most known column names.
+func readWorkbook(data []byte, known func(string) bool) (best Table, err error) {
+	defer func() {
+		if reason := recover(); reason != nil { // the library does not check every index in a file
+			err = fmt.Errorf("it is damaged: %v", reason)
 		}
-	}
-	book, err := xlsxreader.NewReaderZip(archive)
+		if err != nil && !errors.Is(err, errTooManyCells) {
+			err = fmt.Errorf("this spreadsheet cannot be read (%w): save it as .xlsx, or export it as CSV", err)
+		}
+	}()
+	file, err := excelize.OpenReader(bytes.NewReader(data), excelize.Options{UnzipSizeLimit: maxUnpacked, UnzipXMLSizeLimit: maxUnpacked})
 	if err != nil {
-		return Table{}, unreadable(err)
+		return Table{}, err
 	}
-	best, chosen := Table{Header: -1}, ""
+	defer file.Close()
+	book := workbook{File: file}
+	if err := book.standardizeDates(); err != nil {
+		return Table{}, err
+	}
+	best.Header = -1
 	var candidates []string
-	for _, name := range book.Sheets {
-		t, err := readSheet(book, name)
+	chosen := ""
+	for _, name := range file.GetSheetList() {
+		if visible, _ := file.GetSheetVisible(name); !visible {
+			continue
+		}
+		t, err := book.readSheet(name)
 		if err != nil {
-			return Table{}, unreadable(fmt.Errorf("sheet %q: %w", name, err))
+			return Table{}, fmt.Errorf("sheet %q: %w", name, err)
 		}
 		if t.findHeader(known); t.known > 0 {
 			candidates = append(candidates, strconv.Quote(name))
@@ -51,47 +57,122 @@ func readWorkbook(data []byte, known func(string) bool) (Table, error) {
 			best, chosen = t, name
 		}
 	}
+	if chosen == "" {
+		return Table{}, errors.New("it has no visible sheet")
+	}
 	if len(candidates) > 1 {
 		best.Warning = fmt.Sprintf("the sheets %s all have suitable columns, and only %q is read", strings.Join(candidates, ", "), chosen)
 	}
-	return best, nil
+	return best, book.checkStrings()
 }
 
-func readSheet(book *xlsxreader.XlsxFile, name string) (t Table, err error) {
-	t = Table{Separator: ',', Marked: true} // Excel recognizes UTF-8 in a CSV file by the mark
-	// The loop never ends early, because the library's goroutine would be left waiting.
-	for row := range book.ReadRows(name) {
-		err = cmp.Or(err, row.Error)
-		var cells []string
-		for _, cell := range row.Cells {
-			if cell.ColumnIndex() >= maxColumns {
-				err = cmp.Or(err, fmt.Errorf("it has more than %d columns", maxColumns))
-				break
-			}
-			for len(cells) < cell.ColumnIndex() {
-				cells = append(cells, "")
-			}
-			cells = append(cells, cellText(cell))
-		}
-		if len(cells) > 0 {
-			t.Rows, t.Lines = append(t.Rows, cells), append(t.Lines, row.Index)
-		}
-	}
-	return t, err
+type workbook struct {
+	*excelize.File
+	cells int // read so far
 }
 
-func cellText(cell xlsxreader.Cell) string {
-	switch cell.Type {
-	case xlsxreader.TypeDateTime:
-		// A workbook has no time zone, although the library writes UTC. The library
-		// also truncates fractions of a day, which can lose a second.
-		if at, err := time.Parse(time.RFC3339, cell.Value); err == nil {
-			return at.Round(time.Minute).Format(time.DateTime)
+// readSheet returns the cells as a spreadsheet program displays them.
+func (b *workbook) readSheet(name string) (Table, error) {
+	t := Table{Separator: ',', Marked: true} // Excel recognizes UTF-8 in a CSV file by the mark
+	stored, err := b.rows(name, true)
+	if err != nil {
+		return t, err
+	}
+	shown, err := b.rows(name, false)
+	if err != nil {
+		return t, err
+	}
+	for i, row := range shown {
+		for j := range row[:min(len(row), len(stored[i]))] {
+			if row[j] != stored[i][j] {
+				row[j] = withoutExponent(stored[i][j], row[j])
+			}
 		}
-	case xlsxreader.TypeNumerical:
-		if n, err := strconv.ParseFloat(cell.Value, 64); err == nil { // such as 1.2345678E7
-			return strconv.FormatFloat(n, 'f', -1, 64)
+		if len(row) > 0 {
+			t.Rows, t.Lines = append(t.Rows, row), append(t.Lines, i+1)
 		}
 	}
-	return cell.Value
+	return t, nil
+}
+
+// rows returns the stored values of a sheet, which count towards the limit, or the displayed ones.
+func (b *workbook) rows(sheet string, stored bool) (all [][]string, err error) {
+	rows, err := b.Rows(sheet)
+	if err != nil {
+		return nil, err
+	}
+	defer rows.Close()
+	width := 1
+	for rows.Next() {
+		row, err := rows.Columns(excelize.Options{RawCellValue: stored})
+		if err != nil {
+			return nil, err
+		}
+		// A table that is written again pads every row to the widest.
+		if width = max(width, len(row)); stored && b.cells+width*(len(all)+1) > maxCells {
+			return nil, errTooManyCells
+		}
+		all = append(all, row)
+	}
+	if stored {
+		b.cells += width * len(all)
+	}
+	return all, rows.Error()
+}
+
+// withoutExponent replaces the display of a long number, such as an ID, that loses digits.
+func withoutExponent(stored, shown string) string {
+	number, err := strconv.ParseFloat(stored, 64)
+	if _, notShown := strconv.ParseFloat(shown, 64); err == nil && notShown == nil && strings.ContainsAny(shown, "eE") {
+		return strconv.FormatFloat(number, 'f', -1, 64)
+	}
+	return shown
+}
+
+// standardizeDates gives all dates one format, because a date is shown differently in each
+// country. Asking for the style of a cell instead would load its sheet without any limit.
+func (b *workbook) standardizeDates() error {
+	standard, err := b.NewStyle(&excelize.Style{CustomNumFmt: new("yyyy-mm-dd hh:mm:ss")})
+	if err != nil {
+		return err
+	}
+	styles := b.Styles.CellXfs.Xf
+	for i := range styles {
+		if style, err := b.GetStyle(i); err == nil && isDate(style) {
+			styles[i].NumFmtID = styles[standard].NumFmtID
+		}
+	}
+	return nil
+}
+
+// sharedString matches a cell that refers to its text by an index.
+var sharedString = regexp.MustCompile(`\bt="s"[^>]*><v>([^<]+)<`)
+
+// checkStrings finds a cell whose text is lost, which the library reads as empty.
+func (b *workbook) checkStrings() (err error) {
+	b.Pkg.Range(func(name, content any) bool {
+		if data, _ := content.([]byte); strings.HasPrefix(name.(string), "xl/worksheets/") {
+			for _, m := range sharedString.FindAllSubmatch(data, -1) {
+				if i, _ := strconv.Atoi(string(m[1])); i < 0 || b.SharedStrings != nil && i >= len(b.SharedStrings.SI) {
+					err = errors.New("the text of a cell is missing from the file")
+				}
+			}
+		}
+		return err == nil
+	})
+	return err
+}
+
+var (
+	// dateFormats are the numbers of the built-in formats with a date (ECMA-376, part 1, 18.8.30).
+	dateFormats = []int{14, 15, 16, 17, 22, 27, 28, 29, 30, 31, 36, 50, 51, 52, 53, 54, 57, 58}
+	// literal matches the parts of a custom format that stand for themselves, or for a colour or locale.
+	literal = regexp.MustCompile(`"[^"]*"|\[[^\]]*\]|[\\_*].`)
+)
+
+func isDate(style *excelize.Style) bool {
+	if style.CustomNumFmt != nil {
+		return strings.ContainsAny(literal.ReplaceAllString(*style.CustomNumFmt, ""), "dyDY")
+	}
+	return slices.Contains(dateFormats, style.NumFmt)
 }
