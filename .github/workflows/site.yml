@@ -1,10 +1,11 @@
 # Publishes the laboratory as a web page. Once: Settings → Pages → Source: GitHub Actions.
+# Git ignores the course file, so its text comes from the repository's secret COURSE_FILE.
 name: site
 on:
   workflow_dispatch:
     inputs:
       only:
-        description: The exercises to publish, such as 03a,10a. Leave it empty for all.
+        description: The exercises to publish, such as 03a,10a. If empty, those in the secret COURSE_FILE, or all. Without that secret, your course file does not apply.
         required: false
 permissions:
   contents: read
@@ -20,14 +21,28 @@ jobs:
       url: ${{ steps.deploy.outputs.page_url }}
     steps:
       - uses: actions/checkout@v7
+        with:
+          fetch-depth: 0 # the course file may name a version, which is derived from the tags
       - uses: actions/setup-go@v7
         with:
           go-version-file: go.mod
       - uses: actions/setup-python@v7
         with:
           python-version: "3.11"
-      - run: go run . site "$RUNNER_TEMP/site" --only "$ONLY"
+      - name: Build the site
+        run: |
+          course=none
+          if [ -n "$COURSE_FILE" ]; then
+            course=$RUNNER_TEMP/course.yaml
+            printf '%s\n' "$COURSE_FILE" >"$course"
+          elif [ -e course.yaml ] || [ -e course.yml ]; then
+            course=
+          else
+            echo "::warning::There is no secret COURSE_FILE, so the site has the default points and shows the results of all lessons."
+          fi
+          go run . site "$RUNNER_TEMP/site" --only "$ONLY" --course "$course"
         env:
+          COURSE_FILE: ${{ secrets.COURSE_FILE }}
           ONLY: ${{ inputs.only }}
       - uses: actions/upload-pages-artifact@v5
         with:
