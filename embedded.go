@@ -164,6 +164,7 @@ import "embed"
 //go:embed pkg/cli/progress.go
 //go:embed pkg/cli/quiz.go
 //go:embed pkg/cli/quiz_exercise.go
+//go:embed pkg/cli/quiz_students.go
 //go:embed pkg/cli/release.go
 //go:embed pkg/cli/replay.go
 //go:embed pkg/cli/reset.go
@@ -771,6 +772,7 @@ import "embed"
 //go:embed pkg/grade/archive.go
 //go:embed pkg/grade/card.go
 //go:embed pkg/grade/cells.go
+//go:embed pkg/grade/class/columns.go
 //go:embed pkg/grade/class/fill.go
 //go:embed pkg/grade/class/git.go
 //go:embed pkg/grade/class/late.go
@@ -779,6 +781,7 @@ import "embed"
 //go:embed pkg/grade/class/moodle.go
 //go:embed pkg/grade/class/student.go
 //go:embed pkg/grade/class/table.go
+//go:embed pkg/grade/class/total.go
 //go:embed pkg/grade/classroom.go
 //go:embed pkg/grade/code.go
 //go:embed pkg/grade/collect.go
@@ -846,14 +849,25 @@ import "embed"
 //go:embed pkg/internal/coursefile/coursefile.go
 //go:embed pkg/internal/coursefile/nodes.go
 //go:embed pkg/internal/coursefile/read.go
+//go:embed pkg/internal/coursefile/secret.go
 //go:embed pkg/internal/extension/extension.go
 //go:embed pkg/internal/frontend/frontend.go
 //go:embed pkg/internal/frontend/imports.go
+//go:embed pkg/internal/gradebook/attempts.go
+//go:embed pkg/internal/gradebook/downloads.go
 //go:embed pkg/internal/gradebook/exercises.go
 //go:embed pkg/internal/gradebook/git.go
 //go:embed pkg/internal/gradebook/gradebook.go
 //go:embed pkg/internal/gradebook/people.go
 //go:embed pkg/internal/gradebook/quiz.go
+//go:embed pkg/internal/gradebook/reports.go
+//go:embed pkg/internal/gradebook/rules.go
+//go:embed pkg/internal/gradebook/worksheet.go
+//go:embed pkg/internal/grading/attempt.go
+//go:embed pkg/internal/grading/entry.go
+//go:embed pkg/internal/grading/grades.go
+//go:embed pkg/internal/grading/late.go
+//go:embed pkg/internal/grading/rules.go
 //go:embed pkg/internal/hands/chromium.go
 //go:embed pkg/internal/hands/files.go
 //go:embed pkg/internal/hands/hands.go
@@ -942,6 +956,7 @@ import "embed"
 //go:embed pkg/internal/repeat/repeat.go
 //go:embed pkg/internal/sample/sample.go
 //go:embed pkg/internal/saved/text.go
+//go:embed pkg/internal/secret/secret.go
 //go:embed pkg/internal/shard/auto.go
 //go:embed pkg/internal/shard/file.go
 //go:embed pkg/internal/shard/shard.go

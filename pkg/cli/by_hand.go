@@ -16,6 +16,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade/feedback"
 	"github.com/faultline-go/faultline/pkg/internal/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
@@ -119,13 +120,23 @@ func mergeByHand(files []handFile, book *gradebook.Book, reports []grade.Report,
 			fmt.Fprintf(stderr, "%s: points with a sign, such as +5, adjust the result; only points without a sign replace it\n", file.path)
 		}
 		if book.WholeClass || len(reports) > 1 {
-			for _, m := range (feedback.Class{Reports: reports, Marks: used}).Unused() {
+			for _, m := range (feedback.Class{Reports: book.Reports(asRules(used)), Marks: used}).Unused() {
 				fmt.Fprintf(stderr, "%s, line %d is not used: %q has no row for %s; write the student as the class list or the folder does\n", file.path, m.Line, m.Student, m.Exercise)
 			}
 		}
 		merged = append(merged, used...)
 	}
 	return merged, nil
+}
+
+// asRules returns the lines that give points.
+func asRules(marks feedback.Marks) (rules []grading.Mark) {
+	for _, m := range marks {
+		if m.Points != nil {
+			rules = append(rules, grading.Mark{Name: m.Student, Exercise: m.Exercise, Points: float64(*m.Points) + m.Fraction, Relative: m.Relative})
+		}
+	}
+	return rules
 }
 
 func givesSomething(m feedback.Mark) bool { return m.Points != nil || m.Comment != "" }
@@ -135,6 +146,8 @@ func studentOf(m feedback.Mark, book *gradebook.Book) (string, error) {
 	id, known := book.Student(m.Student, m.Exercise)
 	byName, named := book.Student(m.Name, m.Exercise)
 	switch {
+	case book.Ambiguous(m.Student, m.Exercise) && givesSomething(m):
+		return "", fmt.Errorf("%q fits both a group and a student: name the student by e-mail address, or write a line for each member of the group", m.Student)
 	case known && named && id != byName && givesSomething(m):
 		return "", fmt.Errorf("%q and %q are different students: correct one of them", m.Student, m.Name)
 	case known:

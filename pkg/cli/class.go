@@ -11,6 +11,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -25,7 +26,7 @@ import (
 // book combines the flags and the course file. A flag overrides the file.
 func (f gradeFlags) book(cmd *cobra.Command, h jupyter.Home, plan coursefile.Course, lists rosters) (*gradebook.Book, error) {
 	o := gradebook.Options{Course: plan, Table: f.table, Worksheets: map[string]*class.List{},
-		WholeClass: f.table || f.feedback != "" || f.roster != "" || f.csv && plan.Path != ""}
+		Now: time.Now(), WholeClass: f.table || f.feedback != "" || f.roster != "" || f.csv && plan.Path != ""}
 	here, err := readProgress(h)
 	if err == nil {
 		here, err = withCoursePoints(here, plan)

@@ -20,6 +20,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/internal/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
@@ -63,26 +64,36 @@ func (f releaseFlags) handOut(cmd *cobra.Command, h jupyter.Home, here progress,
 	return nil
 }
 
-// writeClassReadme takes only deadlines and the late rule from the course file. Its other
-// settings are not for students.
+// writeClassReadme takes only the exercises, their dates and the late rule from the course
+// file. Its other settings are not for students.
 func writeClassReadme(w io.Writer, version bundle.Version, chosen []*exercise.Exercise, here progress, plan coursefile.Course) error {
 	type row struct {
-		Path, Deadline string
-		Points         int
+		Notebook, Deadline, Closes string
+		Points                     int
 	}
 	page := struct {
-		Version   bundle.Version
-		Exercises []row
-		Deadlines bool
-		Percent   float64
-		Example   string
+		Version             bundle.Version
+		Exercises           []row
+		Deadlines, Closings bool
+		Percent             float64
+		Example             string
 	}{Version: version, Percent: plan.Percent}
 	page.Example, _, _ = strings.Cut(chosen[0].Name, "-")
+	if slices.Contains(plan.Names(), quiz.Graded.Name) {
+		chosen = append([]*exercise.Exercise{quiz.Graded}, chosen...)
+	}
+	const layout = "Monday, 2 January 2006, 15:04 MST"
 	for _, e := range chosen {
-		r := row{Path: release.ExerciseDir + "/" + e.Name + release.NotebookFile, Points: here.worth(e).Max(), Deadline: "none"}
+		r := row{Notebook: fmt.Sprintf("[%s](%[1]s)", release.ExerciseDir+"/"+e.Name+release.NotebookFile), Points: here.worth(e).Max(), Deadline: "none", Closes: "never"}
+		if e == quiz.Graded {
+			r.Notebook = e.Name + release.NotebookFile + ", which your instructor gives you; answer it alone"
+		}
 		for _, planned := range plan.Exercises {
 			if planned.Name == e.Name && !planned.Deadline.IsZero() {
-				r.Deadline, page.Deadlines = planned.Deadline.Format("Monday, 2 January 2006, 15:04 MST"), true
+				r.Deadline, page.Deadlines = planned.Deadline.Format(layout), true
+			}
+			if planned.Name == e.Name && !planned.Closes.IsZero() {
+				r.Closes, page.Closings = planned.Closes.Format(layout), true
 			}
 		}
 		page.Exercises = append(page.Exercises, r)

@@ -19,6 +19,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade/feedback"
 	"github.com/faultline-go/faultline/pkg/internal/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -123,7 +124,14 @@ func TestRightVersionsAreCompared(t *testing.T) {
 		t.Fatal(err)
 	}
 	reports := []grade.Report{{Student: "a", Exercise: "04b-lamport-clock", From: grade.Submission{Path: o.path("04b.ipynb")}}}
-	if err := errors.Join(openPages(o.dir), writePages(t.Context(), io.Discard, o.dir, o.path("by-hand.csv"), nil, reports)); err != nil {
+	book, err := gradebook.New(gradebook.Options{Class: grade.Class{Exercises: gradable}})
+	if err == nil {
+		err = book.Read(reports)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	if err := errors.Join(openPages(o.dir), writePages(t.Context(), io.Discard, o.dir, o.path("by-hand.csv"), nil, book)); err != nil {
 		t.Fatal(err)
 	}
 	o.has(o.read(o.path("class.html")), "100 %: a and the published version right-from-the-text")

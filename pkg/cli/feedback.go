@@ -20,6 +20,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/feedback"
 	"github.com/faultline-go/faultline/pkg/grade/similar"
+	"github.com/faultline-go/faultline/pkg/internal/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -36,14 +37,14 @@ func openPages(dir string) error {
 	return nil
 }
 
-// writePages writes the feedback for reports to which the marks have not been applied.
+// writePages writes the pages for the students and the class.
 // It creates the table of points by hand at marksPath, unless there is one.
-func writePages(ctx context.Context, out io.Writer, dir, marksPath string, marks feedback.Marks, reports []grade.Report) error {
+func writePages(ctx context.Context, out io.Writer, dir, marksPath string, marks feedback.Marks, book *gradebook.Book) error {
 	root, err := findClone(ctx, out)
 	if err != nil {
 		return err
 	}
-	class := feedback.Class{Exercises: gradable, Reports: marks.Apply(slices.Clone(reports)), Marks: marks, MarksPath: marksPath}
+	class := feedback.Class{Exercises: gradable, Reports: book.Reports(asRules(marks)), Marks: marks, MarksPath: marksPath}
 	if err := addKnownCode(&class, root, out); err != nil {
 		return err
 	}
@@ -51,7 +52,11 @@ func writePages(ctx context.Context, out io.Writer, dir, marksPath string, marks
 	if err != nil {
 		return err
 	}
-	archives, err := feedback.MoodleArchives(gradable, reports, marks)
+	comments := slices.Clone(marks)
+	for i := range comments {
+		comments[i].Points = nil // the reports already have them
+	}
+	archives, err := feedback.MoodleArchives(gradable, book.ForFolders(asRules(marks)), comments)
 	if err != nil {
 		return err
 	}

@@ -11,7 +11,6 @@ import (
 	"math"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
 
 	"github.com/spf13/cobra"
@@ -177,14 +176,14 @@ func (f gradeFlags) report(cmd *cobra.Command, paths []string) ([]grade.Report, 
 	if err != nil {
 		return nil, err
 	}
-	reports := marks.Apply(slices.Clone(checked))
+	reports := book.Reports(asRules(marks))
 	if f.gradescope != "" {
 		if reports, err = bestCopy(reports); err != nil {
 			return nil, err
 		}
 	}
 	if f.feedback != "" {
-		if err := writePages(ctx, stderr, f.feedback, f.handPath(plan), marks, checked); err != nil {
+		if err := writePages(ctx, stderr, f.feedback, f.handPath(plan), marks, book); err != nil {
 			return reports, err
 		}
 	}
@@ -213,7 +212,7 @@ func (f gradeFlags) check(cmd *cobra.Command, h jupyter.Home, book *gradebook.Bo
 		return nil, err
 	}
 	var reports []grade.Report
-	if submissions = book.Attempts(ctx, submissions); len(f.merge) > 0 {
+	if submissions = book.Revisions(ctx, submissions); len(f.merge) > 0 {
 		reports, err = f.mergeVerdicts(cmd, book, submissions)
 	} else {
 		reports, err = f.judge(ctx, cmd.ErrOrStderr(), book.Class.Exercises, submissions, func(*grade.Grader) {})
@@ -226,7 +225,10 @@ func (f gradeFlags) check(cmd *cobra.Command, h jupyter.Home, book *gradebook.Bo
 			return nil, err
 		}
 	}
-	return book.Settle(reports)
+	if err := book.Read(reports); err != nil {
+		return nil, err
+	}
+	return book.Reports(nil), nil
 }
 
 // summarize writes what the tables do not show.
@@ -240,7 +242,7 @@ func (f gradeFlags) summarize(w io.Writer, book *gradebook.Book, reports []grade
 	if strangers := book.Class.Strangers(reports); len(strangers) > 0 {
 		fmt.Fprintf(w, "not in %s: %s\n", f.rosterName(book.Course), strings.Join(strangers, ", "))
 	}
-	if len(reports) > 1 || len(book.Class.Late.Deadlines) > 0 {
+	if len(reports) > 1 || book.WholeClass || len(book.Class.Late.Deadlines) > 0 {
 		return grade.WriteSummary(w, reports)
 	}
 	return nil

@@ -23,6 +23,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/parallel"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/secret"
 	"github.com/faultline-go/faultline/pkg/internal/shard"
 	"github.com/faultline-go/faultline/pkg/nb"
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -95,8 +96,8 @@ func (f gradeFlags) classWork(ctx context.Context, book *gradebook.Book, submiss
 		}
 	}
 	work, err := newWork("grade", map[string]string{
-		"secret":           hashOf(f.secret),
-		"course file":      hashOf(courseFile),
+		"secret":           hashOf(shardKey(f.secret)),
+		"course file":      hashOf([][]byte{shardKey(book.Course.Secret), courseFile}),
 		"--exercise":       fmt.Sprint(slices.Sorted(slices.Values(book.Asked))),
 		"number of points": hashOf(convert.All(book.Class.Exercises, (*exercise.Exercise).Max)),
 	})
@@ -126,7 +127,7 @@ func (f gradeFlags) gradeShard(cmd *cobra.Command, book *gradebook.Book, paths [
 	if err != nil {
 		return err
 	}
-	submissions = book.Attempts(ctx, submissions)
+	submissions = book.Revisions(ctx, submissions)
 	work, hashes, err := f.classWork(ctx, book, submissions)
 	if err != nil {
 		return err
@@ -196,4 +197,13 @@ func (f gradeFlags) mergeVerdicts(cmd *cobra.Command, book *gradebook.Book, subm
 		return nil, fmt.Errorf("no shard has a verdict on %s, so it has changed or been renamed since: run the shards again", reports[i].Submission)
 	}
 	return reports, interrupted(ctx, err)
+}
+
+// shardKey stands for a secret in the hashes of a shard's file, which must not let anybody
+// test guesses quickly.
+func shardKey(words string) []byte {
+	if words == "" {
+		return nil
+	}
+	return secret.Derive(secret.Key(words), "shard")
 }

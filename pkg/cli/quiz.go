@@ -7,17 +7,12 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"os"
 	"path/filepath"
-	"regexp"
 	"slices"
-	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/exercise/release"
-	"github.com/faultline-go/faultline/pkg/grade/class"
-	"github.com/faultline-go/faultline/pkg/internal/parallel"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/quiz/exam"
 )
@@ -52,7 +47,7 @@ See docs/quiz.md.`,
 		RunE: func(cmd *cobra.Command, _ []string) error { return f.run(cmd) },
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&f.students, "students", "", "write a notebook for each student on the roster into this new `folder`")
+	flags.StringVar(&f.students, "students", "", "write a notebook for each student on the roster into this `folder`; if it has quizzes, add those of new students and of resits")
 	flags.StringVar(&f.moodle, "moodle", "", "write the questions, with their answers, to a `file` in Moodle XML")
 	flags.StringVar(&f.print, "print", "", "write an exam and a separate key, as pages to print, into this new `folder`")
 	flags.StringVar(&f.roster, "roster", "", "the class list, a CSV or .xlsx `file` (default: that of the course file)")
@@ -109,7 +104,7 @@ func (f quizFlags) run(cmd *cobra.Command) error {
 	if names := plan.Names(); len(names) > 0 && !slices.Contains(names, quiz.Graded.Name) {
 		fmt.Fprintf(stderr, "warning: add 00b to the exercises in %s, or grade will leave the quiz out of its tables\n", plan.Path)
 	}
-	return f.writeNotebooks(cmd, h.Root)
+	return f.writeNotebooks(cmd, h.Root, plan)
 }
 
 // exported returns the quizzes for Moodle or for print.
@@ -145,56 +140,4 @@ func (f quizFlags) writeExam(out io.Writer, root string) error {
 		fmt.Fprintf(out, "%s is ready: open its pages in a browser and print them; key.html has the answers\n", f.print)
 	}
 	return err
-}
-
-func (f quizFlags) writeNotebooks(cmd *cobra.Command, root string) error {
-	if f.roster == "" {
-		return errors.New("--students needs the class list: give --roster, or set it in the course file")
-	}
-	lists := rosters{}
-	list, err := lists.read(f.roster)
-	if err != nil {
-		return err
-	}
-	lists.warn(cmd.ErrOrStderr())
-	folders := quizFolders(list.Students)
-	progress := newBar(cmd.ErrOrStderr(), "writing")
-	err = release.Fill(root, f.students, func(dir string) error {
-		_, err := parallel.Each(cmd.Context(), 0, len(folders), progress.show, func(i int) error {
-			s := list.Students[i]
-			n, err := quiz.GradedQuiz(f.secret, quiz.Student{ID: s.ID, Name: strings.TrimSpace(s.First + " " + s.Last), Email: s.Email}).Notebook()
-			if err == nil {
-				err = os.Mkdir(filepath.Join(dir, folders[i]), 0o755)
-			}
-			if err != nil {
-				return err
-			}
-			return n.Write(filepath.Join(dir, folders[i], quiz.Graded.Name+release.NotebookFile))
-		})
-		return cmp.Or(cmd.Context().Err(), err)
-	})
-	progress.clear()
-	if err == nil {
-		fmt.Fprintf(cmd.OutOrStdout(), "%s has a folder with a quiz for each student on the roster (%d): give each student their own notebook, and grade with the same secret\n", f.students, len(folders))
-	}
-	return err
-}
-
-var unsafeInName = regexp.MustCompile(`[^\pL\pM\pN@._-]+|^\.`)
-
-// quizFolders names a folder after each student's ID. The names differ even on a file
-// system that ignores letter case.
-func quizFolders(students []class.Student) (folders []string) {
-	const longest = 50 // characters
-	taken := map[string]bool{}
-	for _, s := range students {
-		letters := []rune(unsafeInName.ReplaceAllString(s.ID, "_"))
-		base := string(letters[:min(len(letters), longest)])
-		name := base
-		for n := 2; taken[strings.ToLower(name)]; n++ {
-			name = fmt.Sprintf("%s (%d)", base, n)
-		}
-		folders, taken[strings.ToLower(name)] = append(folders, name), true
-	}
-	return folders
 }

@@ -20,13 +20,16 @@ func (r Report) checked() (sum int) {
 }
 
 // adjusted reports whether the points that count may differ from those of the checks.
-func (r Report) adjusted() bool { return r.ByHand || r.Penalty > 0 }
+func (r Report) adjusted() bool { return r.ByHand || r.Penalty > 0 || r.Unknown != "" && r.Error == "" }
 
 // adjustmentName names the extra test with which formats that only have tests show an adjustment.
 const adjustmentName = "points that count"
 
 // adjustment explains the points of an adjusted report.
 func (r Report) adjustment() string {
+	if r.Unknown != "" {
+		return fmt.Sprintf("The points that count are unknown: %s.", r.Unknown)
+	}
 	text := fmt.Sprintf("%s of %d points count.", class.Number(r.Points()), r.MaxScore)
 	if r.ByHand {
 		text += " " + r.Note

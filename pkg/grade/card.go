@@ -7,7 +7,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/live"
-	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/terminal"
 )
 
@@ -42,8 +41,9 @@ func (r Report) WriteCard(w io.Writer, diagrams int) error {
 	switch {
 	case r.Full() && !r.Secret && r.Quiz == nil && !r.adjusted():
 		fmt.Fprintf(&b, "  %d of %d points: public checks passed.\n", r.Score, r.MaxScore)
-	case r.Exercise == quiz.Graded.Name && !r.Judged(): // a student must not read this as a score of 0
-	case r.MaxScore > 0 && !r.Broken:
+	case r.Unknown != "" && r.Error == "":
+		wrap(&b, "  ", "  ", r.adjustment())
+	case r.MaxScore > 0 && r.Judged():
 		wrap(&b, "  ", "  ", r.result())
 	}
 	_, err := io.WriteString(w, b.String())

@@ -164,7 +164,7 @@ func (c Check) explained() string {
 
 func (r Report) headline() string {
 	switch {
-	case r.ByHand:
+	case r.ByHand, r.Unknown != "" && r.Error == "":
 		return strings.TrimSpace(fmt.Sprintf("%s: %s %s", r.Exercise, r.adjustment(), r.Error))
 	case r.Error != "":
 		return r.Error

@@ -42,7 +42,9 @@ type Report struct {
 	Team string `json:"team,omitempty"`
 	// Untouched reports that nothing in the notebook is solved.
 	Untouched bool `json:"-"`
-	fileTime  bool // only the file's time is known, and it does not count
+	// Unknown says why the points that count are not known, and what the instructor can do
+	// about it. Score and Penalty are then not a grade.
+	Unknown string `json:"unknown,omitempty"`
 
 	// Quiz has the questions and answers of a quiz that was graded, and is nil otherwise.
 	Quiz *quiz.Result `json:"-"`
@@ -99,7 +101,9 @@ func reportOf(e *exercise.Exercise, verdicts []sandbox.Verdict) Report {
 
 // Judged says whether the score counts, if only as zero: code that does not
 // compile has earned nothing, and of a file that cannot be read nobody knows.
-func (r Report) Judged() bool { return r.ByHand || r.Error == "" || len(r.Checks) > 0 && !r.Broken }
+func (r Report) Judged() bool {
+	return r.Unknown == "" && (r.ByHand || r.Error == "" || len(r.Checks) > 0 && !r.Broken)
+}
 
 // Points are the score without the penalty.
 func (r Report) Points() float64 { return max(0, r.raw()-r.Penalty) }
@@ -114,7 +118,7 @@ func (r Report) lateness() string {
 
 // Full says whether every point was earned.
 func (r Report) Full() bool {
-	return (r.Error == "" || r.ByHand) && r.MaxScore > 0 && r.Points() >= float64(r.MaxScore)
+	return r.Unknown == "" && (r.Error == "" || r.ByHand) && r.MaxScore > 0 && r.Points() >= float64(r.MaxScore)
 }
 
 // earned are the points of one check.

@@ -11,10 +11,14 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
 // Complete adds what a class knows beyond its notebooks: how late they were, and
 // who on the list has handed in nothing.
+//
+// Deprecated: it knows nothing of teams, closing times or unknown grades. Run the grade
+// command with --json instead.
 func (c Class) Complete(reports []Report) []Report {
 	exercises := c.exercises(reports)
 	has := map[[2]string]bool{}
@@ -24,9 +28,6 @@ func (c Class) Complete(reports []Report) []Report {
 			r.Exercise, r.MaxScore = exercises[0].Name, exercises[0].Max()
 		}
 		c.charge(r)
-		if r.markedLate() && (r.Due.IsZero() || c.Late.Percent == 0) {
-			r.note("Canvas marks this as late.")
-		}
 		has[[2]string{r.Student, r.Exercise}] = true
 	}
 	if c.List == nil {
@@ -110,6 +111,9 @@ func (r Report) problem() string {
 	if r.Submission != "" {
 		text = strings.TrimLeft(strings.TrimPrefix(text, r.Submission), ": ")
 	}
+	if r.Submission == "" || text == "" {
+		text = cmp.Or(r.Unknown, text)
+	}
 	return strings.TrimSpace(text + " " + r.Note)
 }
 
@@ -134,20 +138,30 @@ func (c Class) WriteTable(w io.Writer, reports []Report) error {
 		}
 		list = class.Of(students)
 	}
-	points := map[[2]string]float64{}
+	entries := map[[2]string]grading.Entry{}
 	for _, r := range reports {
-		if r.Judged() {
-			points[[2]string{r.Student, r.Exercise}] = r.Points()
-		}
+		entries[[2]string{r.Student, r.Exercise}] = r.entry()
 	}
 	var columns []class.Column
 	for _, e := range c.exercises(reports) {
 		columns = append(columns, class.Column{Exercise: e.Name, Most: e.Max()})
 	}
-	return list.Fill(w, columns, func(student, column int) (float64, bool) {
-		got, ok := points[[2]string{list.Students[student].ID, columns[column].Exercise}]
-		return got, ok
+	return list.FillGrades(w, columns, func(student, column int) grading.Entry {
+		return entries[[2]string{list.Students[student].ID, columns[column].Exercise}]
 	})
+}
+
+// entry returns the report as a table shows it.
+func (r Report) entry() grading.Entry {
+	switch {
+	case r.Unknown != "":
+		return grading.Entry{State: grading.Unknown}
+	case !r.Judged():
+		return grading.Entry{State: grading.Pending}
+	case r.Submission == "" && !r.ByHand:
+		return grading.Entry{State: grading.Missing}
+	}
+	return grading.Entry{State: grading.Earned, Points: r.Points()}
 }
 
 // Strangers are those who handed in and are not on the class's list.

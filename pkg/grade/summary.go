@@ -6,17 +6,22 @@ import (
 	"io"
 	"slices"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
 // WriteSummary says of a class what a table of points does not show at a glance:
 // which submissions were not judged and why, who handed in more than one, who none,
-// and who lost points for lateness.
+// who lost points for lateness, and which grades the instructor has to look at.
 func WriteSummary(w io.Writer, reports []Report) error {
 	full, judged, missing := 0, 0, 0
 	var notes, absent strings.Builder
 	for _, r := range reports {
 		if r.Submission == "" {
-			if missing++; missing == 1 {
+			if missing++; r.Unknown != "" {
+				continue
+			}
+			if absent.Len() == 0 {
 				absent.WriteString("nothing was handed in by: ")
 			} else {
 				absent.WriteString(", ")
@@ -39,11 +44,13 @@ func WriteSummary(w io.Writer, reports []Report) error {
 		}
 	}
 	writeRepeated(&notes, reports)
-	writeLateness(&notes, Best(reports))
-	if missing > 0 {
+	best := Best(reports)
+	writeLateness(&notes, best)
+	if absent.Len() > 0 {
 		absent.WriteString("\n")
 	}
-	_, err := fmt.Fprintf(w, "%s: %d judged, %d of them with all points\n%s%s", count(len(reports)-missing, "submission"), judged, full, notes.String(), absent.String())
+	writeUnsettled(&absent, best)
+	_, err := fmt.Fprintf(w, "%s: %d judged, %d of them with all points\n%s%s", grading.Count(len(reports)-missing, "submission"), judged, full, notes.String(), absent.String())
 	return err
 }
 
@@ -63,7 +70,7 @@ func writeRepeated(w io.Writer, reports []Report) {
 	}
 }
 
-// writeLateness says who lost points for lateness, and for whom that cannot be known.
+// writeLateness says who lost points for lateness.
 func writeLateness(w io.Writer, best []Report) {
 	names := func(is func(Report) bool) (int, string) {
 		var ids, list []string
@@ -77,24 +84,38 @@ func writeLateness(w io.Writer, best []Report) {
 	due := func(r Report) bool { return !r.Due.IsZero() }
 	switch n, list := names(Report.lostPoints); {
 	case n > 0:
-		fmt.Fprintf(w, "%s lost points for lateness: %s\n", count(n, "student"), list)
+		fmt.Fprintf(w, "%s lost points for lateness: %s\n", grading.Count(n, "student"), list)
 	case slices.ContainsFunc(best, due):
 		fmt.Fprintln(w, "0 students lost points for lateness")
 	default:
 		fmt.Fprintln(w, "0 students lost points for lateness, because no deadline is set")
 	}
-	if n, list := names(func(r Report) bool { return r.markedLate() && r.lostPoints() }); n > 0 {
-		fmt.Fprintf(w, "Canvas marks the work of %s as late without saying by how much, so one day is deducted; deduct further days by hand: %s\n", count(n, "student"), list)
+	if n, list := names(func(r Report) bool { return r.markedLate() && r.lostPoints() && r.Penalty < float64(r.MaxScore) }); n > 0 {
+		fmt.Fprintf(w, "Canvas marks the work of %s as late without saying by how much, so one day is deducted; deduct further days by hand: %s\n", grading.Count(n, "student"), list)
 	}
-	if n, list := names(func(r Report) bool { return r.markedLate() && r.Penalty == 0 && !r.ByHand }); n > 0 {
-		fmt.Fprintf(w, "Canvas marks the work of %s as late, but nothing is deducted: %s\n", count(n, "student"), list)
+	if n, list := names(func(r Report) bool { return r.markedLate() && r.Judged() && r.Penalty == 0 && !r.ByHand }); n > 0 {
+		fmt.Fprintf(w, "Canvas marks the work of %s as late, but nothing is deducted: %s\n", grading.Count(n, "student"), list)
 	}
-	if n, _ := names(func(r Report) bool { return r.fileTime }); n > 0 {
-		fmt.Fprintf(w, "no late days are counted for %s, because only the time of the file is known, and copying changes it: to count that time, add --file-times\n", count(n, "student"))
+}
+
+// writeUnsettled lists the grades that are unknown, and those of notebooks that seem untouched.
+func writeUnsettled(w io.Writer, best []Report) {
+	var unknown, untouched []string
+	for _, r := range best {
+		whose := fmt.Sprintf("%s (%s)", cmp.Or(r.From.Who.String(), r.Student), r.Exercise)
+		switch {
+		case r.Unknown != "" && r.Exercise != "":
+			unknown = append(unknown, whose+": "+r.Unknown)
+		case r.Untouched && !r.ByHand:
+			untouched = append(untouched, whose+": "+r.Submission)
+		}
 	}
-	if n, list := names(func(r Report) bool {
-		return due(r) && r.Judged() && r.HandedIn.IsZero() && !r.fileTime && r.Clock != canvas
-	}); n > 0 {
-		fmt.Fprintf(w, "no late days are counted for %s whose time of submission is unknown (for Moodle it comes from the assignment's grading worksheet, in English or German): %s\n", count(n, "student"), list)
+	if unknown != nil {
+		fmt.Fprintf(w, "unknown, and so is any sum with it (%s); follow the advice, or give points by hand without a sign:\n  %s\n",
+			grading.Count(len(unknown), "grade"), strings.Join(unknown, "\n  "))
+	}
+	if untouched != nil {
+		fmt.Fprintf(w, "0 points, because the notebook seems untouched (%s); ask whether the work is in another file, in other cells or on another branch:\n  %s\n",
+			grading.Count(len(untouched), "grade"), strings.Join(untouched, "\n  "))
 	}
 }

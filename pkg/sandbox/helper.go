@@ -2,7 +2,6 @@ package sandbox
 
 import (
 	"context"
-	"crypto/sha256"
 	"encoding/binary"
 	"encoding/json"
 	"errors"
@@ -15,6 +14,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/export"
+	"github.com/faultline-go/faultline/pkg/internal/secret"
 	"github.com/faultline-go/faultline/pkg/nb"
 )
 
@@ -30,7 +30,7 @@ type order struct {
 	Exercise, WASM, Compiled string
 	Solution                 string // its file; "": the recorded answers are right
 	Only                     []string
-	Secret                   string
+	Key                      []byte // the stretched secret, or nil
 	First                    uint64
 	Runs                     int
 	Draw, Debug              bool
@@ -41,11 +41,10 @@ type order struct {
 // for each check. This is not done in package exercise, since submissions are
 // compiled with that, and would be with the checksum.
 func (o order) first(check string) uint64 {
-	if o.Secret == "" || o.First > 0 {
+	if o.Key == nil || o.First > 0 {
 		return o.First
 	}
-	sum := sha256.Sum256([]byte(o.Secret + "\x00" + check))
-	return exercise.Hidden + binary.BigEndian.Uint64(sum[:])%exercise.Hidden
+	return exercise.Hidden + binary.BigEndian.Uint64(secret.Derive(o.Key, "seed "+check))%exercise.Hidden
 }
 
 // Helper does what the arguments after HelperVerb say and returns the exit

@@ -12,6 +12,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/secret"
 	"github.com/faultline-go/faultline/pkg/nb"
 	"github.com/faultline-go/faultline/pkg/sandbox/guest"
 )
@@ -84,7 +85,10 @@ func Judge(ctx context.Context, j Job) ([]Verdict, error) {
 	defer os.RemoveAll(dir)
 	o := order{
 		Exercise: j.Exercise.Name, WASM: filepath.Join(dir, "submission.wasm"), Compiled: j.Compiled,
-		Secret: j.Secret, First: j.First, Runs: j.Runs, Draw: j.Draw, Debug: j.Debug, Lean: true,
+		First: j.First, Runs: j.Runs, Draw: j.Draw, Debug: j.Debug, Lean: true,
+	}
+	if j.Secret != "" && j.First == 0 {
+		o.Key = secret.Key(j.Secret)
 	}
 	err = os.WriteFile(o.WASM, j.WASM, 0o600)
 	if j.Solution != nil {

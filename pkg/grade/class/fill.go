@@ -8,8 +8,8 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
-	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 	"github.com/faultline-go/faultline/pkg/internal/table"
 )
 
@@ -18,9 +18,6 @@ type Column struct {
 	Exercise string
 	Most     int // the points that one can have
 }
-
-// total is a column that Canvas, when it imports the table, knows as no assignment.
-const total = "Final Points"
 
 // Of is a list of the students with these names, in that order.
 func Of(students []string) *List {
@@ -32,14 +29,26 @@ func Of(students []string) *List {
 	return l
 }
 
-// Fill writes the table that the list was read from, with the points of each student,
+// Fill is [List.FillGrades] for points that are either known or missing.
+//
+// Deprecated: use FillGrades, which can also leave a sum unknown.
+func (l *List) Fill(w io.Writer, columns []Column, points func(student, column int) (float64, bool)) error {
+	return l.FillGrades(w, columns, func(student, column int) grading.Entry {
+		if got, ok := points(student, column); ok {
+			return grading.Entry{State: grading.Earned, Points: got}
+		}
+		return grading.Entry{}
+	})
+}
+
+// FillGrades writes the table that the list was read from, with the grades of each student,
 // by index. An exercise goes into the column whose name has its number, or into a new
 // column. A column that names several of the exercises gets their sum, and the Grade of
 // Moodle's grading worksheet gets the sum of all. Points are scaled to the maximum that
-// the table states. Where there are no points, a cell stays as it was. If it is unclear
-// where the points belong, Fill writes nothing and returns an error.
-func (l *List) Fill(w io.Writer, columns []Column, points func(student, column int) (float64, bool)) error {
-	f := filling{List: l, columns: columns, points: points, width: l.table.Width(), possible: l.table.pointsPossible()}
+// the table states. Missing work never replaces what a cell contains. If it is unclear
+// where the points belong, FillGrades writes nothing and returns an error.
+func (l *List) FillGrades(w io.Writer, columns []Column, grades func(student, column int) grading.Entry) error {
+	f := filling{List: l, columns: columns, grades: grades, width: l.table.Width(), possible: l.table.pointsPossible(), filled: map[int][]int{}}
 	for i, row := range l.table.Rows {
 		f.out = append(f.out, slices.Clone(row))
 		for j, cell := range row {
@@ -65,11 +74,12 @@ func (l *List) Fill(w io.Writer, columns []Column, points func(student, column i
 // harmless matches the cells that start like a formula but are a number or a placeholder.
 var harmless = regexp.MustCompile(`^(-+|-\d[\d.,]*%?)$`)
 
-// filling is the state of one call of Fill.
+// filling is the state of one call of FillGrades.
 type filling struct {
 	*List
 	columns  []Column
-	points   func(student, column int) (float64, bool)
+	grades   func(student, column int) grading.Entry
+	filled   map[int][]int // the exercises in each column of the table that has been filled
 	out      [][]string
 	width    int
 	possible int // Canvas's row of maximum points, or -1
@@ -93,25 +103,21 @@ func (f *filling) fill() error {
 		case err != nil:
 			return err
 		case at >= 0:
-			if text := f.possibleIn(at); text != "" && !isNumber(text) {
-				return fmt.Errorf("the Points Possible of %q are %q, so the points cannot be scaled to them: write a number such as 100", f.out[f.table.Header][at], text)
+			limit, err := f.maximumOf(at)
+			if err != nil {
+				return err
 			}
-			f.fillColumn(at, summed)
+			f.fillColumn(at, summed, limit)
 		case !worksheet || len(all) > 1:
 			at = f.addColumn(column.Exercise)
 			if f.canvas {
 				f.set(f.possible, at, strconv.Itoa(column.Most))
 				f.warn("no assignment has %s in its name, so Canvas will offer to create one from the new column", numberOf(column))
 			}
-			f.fillColumn(at, []int{c})
+			f.fillColumn(at, []int{c}, 0)
 		}
 	}
-	switch at := slices.Index(f.out[f.table.Header], total); {
-	case len(all) > 1 && at < 0:
-		f.fillSums(f.addColumn(total), all)
-	case len(all) > 1 && !f.canvas:
-		f.fillSums(at, all)
-	}
+	f.fillTotal()
 	return nil
 }
 
@@ -133,57 +139,54 @@ func (f *filling) addColumn(title string) int {
 	return f.width - 1
 }
 
-// sum returns a student's points in some exercises, their maximum, and whether the
-// student has points in any of them.
-func (f *filling) sum(student int, exercises []int) (got, most float64, ok bool) {
+// sum returns a student's grade in some exercises together, and their maximum.
+func (f *filling) sum(student int, exercises []int) (sum grading.Entry, most float64) {
 	for _, c := range exercises {
-		if points, has := f.points(student, c); has {
-			got, ok = got+points, true
-		}
-		most += float64(f.columns[c].Most)
+		sum, most = sum.Plus(f.grades(student, c)), most+float64(f.columns[c].Most)
 	}
-	return got, most, ok
+	return sum, most
 }
 
-func (f *filling) fillSums(at int, exercises []int) {
-	for i, row := range f.rows {
-		if got, _, ok := f.sum(i, exercises); ok {
-			f.set(row, at, Number(got))
+// keeps reports whether a student's cell stays as it is, and says so where that hides a grade.
+func (f *filling) keeps(student, at int, sum grading.Entry) bool {
+	old, title := f.table.Cell(f.rows[student], at), f.out[f.table.Header][at]
+	switch {
+	case sum.State == grading.Pending:
+	case sum.State == grading.Unknown:
+		if isNumber(old) {
+			f.warn("%q keeps the earlier %s of %s, although the points are now unknown", title, old, f.Students[student])
 		}
+	case excused.MatchString(old):
+		f.warn("%s is excused from %q or is not assigned to it, so %s stays in place of %s points", f.Students[student], title, old, Number(sum.Points))
+	case sum.State == grading.Missing && isNumber(old):
+		if n, _ := table.Number(old); n > 0 {
+			f.warn("%q keeps the earlier %s of %s, of whom this run has no work", title, old, f.Students[student])
+		}
+	default:
+		return false
 	}
+	return true
 }
 
-// fillColumn fills the column of an exercise, or of an assignment in Canvas.
-func (f *filling) fillColumn(at int, exercises []int) {
+// excused matches how Canvas and Blackboard mark a student who needs no grade.
+var excused = regexp.MustCompile(`^((?i:EX|Exempt)|N/A)$`)
+
+// fillColumn fills the column of some exercises. Points are scaled to the limit, unless it is 0.
+func (f *filling) fillColumn(at int, exercises []int, limit float64) {
+	f.filled[at] = exercises
 	title := f.out[f.table.Header][at]
-	if !f.canvas && !canvasAssignment.MatchString(title) {
-		f.fillSums(at, exercises)
-		return
-	}
-	limit, scaled := table.Number(f.possibleIn(at))
 	for i, row := range f.rows {
-		got, most, ok := f.sum(i, exercises)
-		switch old := f.table.Cell(row, at); {
-		case !ok:
-		case strings.EqualFold(old, "EX") || old == "N/A":
-			f.warn("%s is excused from %q or is not assigned to it, so %s stays in place of %s points", f.Students[i], title, old, Number(got))
-		case scaled && limit > 0 && most > 0:
-			f.set(row, at, Number(got*limit/most))
-		default:
-			if at < f.table.Width() {
-				f.warn("%q has no Points Possible, so the points in it are out of %s", title, Number(most))
-			}
-			f.set(row, at, Number(got))
+		sum, most := f.sum(i, exercises)
+		if f.keeps(i, at, sum) {
+			continue
 		}
+		if limit > 0 && most > 0 {
+			sum.Points *= limit / most
+		} else if at < f.table.Width() && (f.canvas || canvasAssignment.MatchString(title)) {
+			f.warn("%q has no Points Possible, so the points in it are out of %s", title, Number(most))
+		}
+		f.set(row, at, Number(sum.Points))
 	}
-}
-
-// possibleIn returns a column's cell in Canvas's row of maximum points, or "".
-func (f *filling) possibleIn(column int) string {
-	if f.possible < 0 {
-		return ""
-	}
-	return f.table.Cell(f.possible, column)
 }
 
 func isNumber(text string) bool {
@@ -201,10 +204,14 @@ func (f *filling) fillGrade(exercises []int) error {
 		return errors.New("the worksheet has no column Maximum grade, so the assignment is graded on a scale or not at all: set its grade type to Point, and download the worksheet again")
 	}
 	for i, row := range f.rows {
-		got, ours, ok := f.sum(i, exercises)
-		if !ok {
+		sum, ours := f.sum(i, exercises)
+		if sum.State == grading.Pending && t.cell(row, grade) == "" {
+			f.warn("Grade stays empty for missing work until its exercises have closed, and Moodle leaves empty grades out of totals by default: to write 0, set closes in the course file")
+		}
+		if f.keeps(i, t.columns[grade][0], sum) {
 			continue
 		}
+		got := sum.Points
 		limit, ok := table.Number(t.cell(row, most))
 		if !ok || limit == 0 {
 			return fmt.Errorf("line %d of the worksheet: the maximum grade is %q, so the points cannot be scaled to it: write a number such as 100", t.Lines[row], t.cell(row, most))
@@ -223,59 +230,8 @@ func (f *filling) fillGrade(exercises []int) error {
 	return nil
 }
 
-var (
-	exerciseNumber = regexp.MustCompile(`^\d\d[a-z]$`)
-	notAlphanum    = regexp.MustCompile(`[^0-9a-z]+`)
-	// notPoints matches the totals that Canvas computes, and the columns that Moodle's
-	// gradebook exports beside the points.
-	notPoints = regexp.MustCompile(`(Current|Final|Override) (Score|Points|Grade)|\((Percentage|Letter|Feedback)\)$`)
-	// canvasAssignment matches the title of an assignment, unlike that of a column for notes.
-	canvasAssignment = regexp.MustCompile(`\(\d+\)$`)
-)
-
-func numberOf(c Column) string {
-	number, _, _ := strings.Cut(c.Exercise, "-")
-	return number
-}
-
-// columnOf returns the table's column for an exercise, or -1, and the exercises that
-// are summed in that column.
-func (f *filling) columnOf(c int) (at int, summed []int, err error) {
-	titles := f.table.Rows[f.table.Header]
-	at = -1
-	for i, title := range titles {
-		named := f.exercisesIn(title)
-		switch {
-		case !slices.Contains(named, c) || notPoints.MatchString(title):
-		case f.canvas && !canvasAssignment.MatchString(strings.TrimSpace(title)) && f.possibleIn(i) == "":
-		case f.canvas && fold(f.possibleIn(i)) == "readonly":
-		case slices.Contains(named, -1):
-			f.warn("the column %q is left as it is, because it also names an exercise that was not graded", title)
-		case at < 0 || len(named) < len(summed):
-			at, summed, err = i, named, nil
-		case len(named) == len(summed):
-			err = fmt.Errorf("the columns %q and %q both name %s: rename or remove the one that should not get the points", titles[at], title, numberOf(f.columns[c]))
-		}
-	}
-	return at, summed, err
-}
-
-// exercisesIn returns the indexes of the exercises that a title names, with -1 for
-// any that is not among the columns.
-func (f *filling) exercisesIn(title string) (named []int) {
-	for _, word := range notAlphanum.Split(strings.ToLower(title), -1) {
-		c := slices.IndexFunc(f.columns, func(c Column) bool { return numberOf(c) == word })
-		if (c >= 0 || exerciseNumber.MatchString(word)) && !slices.Contains(named, c) {
-			named = append(named, c)
-		}
-	}
-	return named
-}
-
 // Number writes points, with two decimals where they are needed.
-func Number(points float64) string {
-	return strings.TrimRight(strings.TrimRight(strconv.FormatFloat(points, 'f', 2, 64), "0"), ".")
-}
+func Number(points float64) string { return grading.Number(points) }
 
 // Plain keeps a spreadsheet from taking a text for a formula.
 func Plain(s string) string {

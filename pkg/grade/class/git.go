@@ -20,6 +20,10 @@ var commit = regexp.MustCompile(`^[0-9a-f]{40}$`)
 type Revision struct {
 	Name string    // COMMIT:PATH, as git names it
 	Time time.Time // by the committer's clock
+	// Earliest is the earliest time at which this version may have been finished. A rebase
+	// keeps only the author's date, which is earlier than Time. Earliest is zero if the
+	// history of a shallow clone begins here.
+	Earliest time.Time
 }
 
 // Committed is when the file was committed last in that clone, as the committer's
@@ -64,15 +68,38 @@ func gitLog(clone, path string, options ...string) (list []Revision) {
 		return nil
 	}
 	const maxLog = 10 << 20
-	out, _ := git(clone, maxLog, slices.Concat([]string{"log", "-z", "--format=%x01%H %cI"}, options, []string{head, "--", ":(top,literal)" + inside})...)
+	out, _ := git(clone, maxLog, slices.Concat([]string{"log", "-z", "--format=%x01%H %cI %aI"}, options, []string{head, "--", ":(top,literal)" + inside})...)
+	cut := shallowCommits(clone)
 	for record := range strings.SplitSeq(string(out), "\x01") {
 		line, name, _ := strings.Cut(record, "\x00")
-		hash, when, _ := strings.Cut(line, " ")
-		if at, err := time.Parse(time.RFC3339, strings.TrimSpace(when)); err == nil {
-			list = append(list, Revision{hash + ":" + firstOf([]string{strings.Trim(name, "\n\x00"), inside}), at})
+		words := strings.Fields(line)
+		if len(words) != 3 {
+			continue
 		}
+		at, err := time.Parse(time.RFC3339, words[1])
+		if err != nil {
+			continue
+		}
+		r := Revision{Name: words[0] + ":" + firstOf([]string{strings.Trim(name, "\n\x00"), inside}), Time: at, Earliest: at}
+		if written, err := time.Parse(time.RFC3339, words[2]); slices.Contains(cut, words[0]) {
+			r.Earliest = time.Time{}
+		} else if err == nil && written.Before(at) {
+			r.Earliest = written
+		}
+		list = append(list, r)
 	}
 	return list
+}
+
+// shallowCommits returns the commits whose parents a shallow clone lacks.
+func shallowCommits(clone string) []string {
+	const limit = 1 << 20
+	path := filepath.Join(clone, ".git", "shallow")
+	if info, err := os.Lstat(path); err != nil || !info.Mode().IsRegular() || info.Size() > limit {
+		return nil
+	}
+	data, _ := os.ReadFile(path) // without it, git finds no history, and the time is reported as unknown
+	return slices.DeleteFunc(strings.Fields(string(data)), func(hash string) bool { return !commit.MatchString(hash) })
 }
 
 // git runs a command on the objects of a clone. The clone is a stranger's: git does not
@@ -90,6 +117,11 @@ func git(clone string, limit int64, args ...string) ([]byte, error) {
 	if err := errors.Join(os.Mkdir(filepath.Join(own, "objects"), 0o700), os.Mkdir(filepath.Join(own, "refs"), 0o700),
 		os.WriteFile(filepath.Join(own, "HEAD"), []byte("ref: refs/heads/main\n"), 0o600)); err != nil {
 		return nil, err
+	}
+	if cut := shallowCommits(clone); len(cut) > 0 {
+		if err := os.WriteFile(filepath.Join(own, "shallow"), []byte(strings.Join(cut, "\n")+"\n"), 0o600); err != nil {
+			return nil, err
+		}
 	}
 	cmd := exec.Command("git", append([]string{"--git-dir", own}, args...)...)
 	cmd.Dir = own

@@ -5,6 +5,8 @@ import (
 	"math"
 	"strings"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
 // Late is a rule for what is handed in late: for each day that has begun after
@@ -80,14 +82,4 @@ func (l Late) Penalty(exercise string, at time.Time, most int) float64 {
 
 // DaysLate returns the number of days that have begun after a deadline. It returns 0
 // if either time is zero.
-func DaysLate(due, at time.Time) int {
-	if due.IsZero() || at.IsZero() || !at.After(due.Add(time.Minute)) {
-		return 0
-	}
-	// Days are counted on the clock, since one day a year has 25 hours.
-	days := max(1, int(at.Sub(due).Hours()/24))
-	for at.After(due.AddDate(0, 0, days)) {
-		days++
-	}
-	return days
-}
+func DaysLate(due, at time.Time) int { return grading.DaysLate(due, at) }

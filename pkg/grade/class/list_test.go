@@ -92,8 +92,8 @@ func TestFill(t *testing.T) {
 		{canvasList, "Student,ID,SIS User ID,SIS Login ID,Section,Essay (77),Exercise 04b (78),Final Score,03a-exactly-once,Final Points\n" +
 			",,,,,,Manual Posting,,,\n" +
 			"\"    Points Possible\",,,,,5,10,(read only),100,\n" +
-			"\"Müller, Anna\",12345,s1,amueller,A,4,8.55,80,85.5,171\n" +
-			"\"Smith, John\",12346,s2,jsmith,A,5,9,90,,\n" +
+			"\"Müller, Anna\",12345,s1,amueller,A,4,8.55,80,85.5,94.05\n" +
+			"\"Smith, John\",12346,s2,jsmith,A,5,9,90,,9\n" +
 			"\"Student, Test\",99,,test,A,,,,,\n", columns},
 		{moodleSheet, strings.Replace(strings.ReplaceAll(moodleSheet, `"`, ""), "Submitted,,50.00,Monday, 3 November 2025, 2:22 PM", `Submitted,42.75,50.00,"Monday, 3 November 2025, 2:22 PM"`, 1), columns[:1]},
 		{"Name,03a and 04b\nAnna,7\n", "Name,03a and 04b,04b-lamport-clock\nAnna,7,85.5\n", columns[:1]},

@@ -80,7 +80,6 @@ var (
 func (l *List) readWorksheet() {
 	t := l.table
 	l.groups = map[string][]int{}
-	usual := l.usualDueDate()
 	for i, row := range l.rows {
 		s := &l.Students[i]
 		e := Entry{Group: t.cell(row, group), Draft: draft.MatchString(t.cell(row, status)),
@@ -93,10 +92,8 @@ func (l *List) readWorksheet() {
 			return at
 		}
 		read(t.cell(row, handedIn))
-		if text := t.cell(row, dueDate); text != usual && read(text).After(moodleTime(usual)) {
-			s.Due = read(text)
-		}
-		if m := extension.FindStringSubmatch(t.cell(row, status)); m != nil {
+		s.Due = read(t.cell(row, dueDate))
+		if m := extension.FindStringSubmatch(t.cell(row, status)); m != nil && read(m[1]).After(s.Due) {
 			s.Due = read(m[1])
 		}
 		if noGroup.MatchString(e.Group) {
@@ -108,20 +105,6 @@ func (l *List) readWorksheet() {
 		e.Student = *s
 		l.worksheet = append(l.worksheet, e)
 	}
-}
-
-// usualDueDate returns the most common due date. Moodle adds that column for everybody
-// as soon as one student has an override.
-func (l *List) usualDueDate() string {
-	count, usual := map[string]int{}, ""
-	for _, row := range l.rows {
-		text := l.table.cell(row, dueDate)
-		count[text]++
-		if count[text] > count[usual] || count[text] == count[usual] && moodleTime(text).Before(moodleTime(usual)) {
-			usual = text
-		}
-	}
-	return usual
 }
 
 var (

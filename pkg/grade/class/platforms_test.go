@@ -58,7 +58,7 @@ func TestEveryColumnOfMoodle(t *testing.T) {
 		row("3", `"Zur Bewertung abgegeben - Verlängertes Abgabeende bis: Dienstag, 10. November 2026, 23:59 -  - "`, due, "Yes")+
 		row("4", "Draft (not submitted) - Assignment is overdue by: 3 days 2 hours", due, "No")+
 		row("11", "Submitted for grading", later, "Yes"))
-	for i, want := range []time.Time{{}, at(t, "2026-11-10 23:59"), at(t, "2026-11-10 23:59"), {}, at(t, "2026-11-06 23:59")} {
+	for i, want := range []time.Time{at(t, "2026-11-03 23:59"), at(t, "2026-11-10 23:59"), at(t, "2026-11-10 23:59"), at(t, "2026-11-03 23:59"), at(t, "2026-11-06 23:59")} {
 		if e := l.Worksheet()[i]; !e.Student.Due.Equal(want) || e.Draft != (i == 3) || e.Unreadable != "" || e.Group != "Pair 1" {
 			t.Errorf("row %d: %+v", i, e)
 		}

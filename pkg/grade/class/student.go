@@ -26,7 +26,8 @@ type Student struct {
 	Email string `json:"email"`
 	// HandedIn is when, as Moodle's grading worksheet says it. Zero: it is not said.
 	HandedIn time.Time `json:"-"`
-	// Due is the student's own deadline, from an extension. It is zero if there is none.
+	// Due is the student's deadline in a grading worksheet, including any extension. It is
+	// zero if the worksheet states none.
 	Due time.Time `json:"-"`
 }
 

@@ -22,6 +22,7 @@ var classPage = template.Must(template.New("class").Parse(classHTML))
 type overview struct {
 	Students  []student
 	Exercises []section
+	Unknown   []entry
 	Problems  []entry // what no check looked at
 	Missing   string  // lines that the table of marks lacks
 	MarksPath string
@@ -88,7 +89,9 @@ func (c Class) page(students []student) ([]byte, error) {
 	}
 	for _, s := range students {
 		for _, w := range s.Works {
-			if w.Error != "" {
+			if w.Unknown != "" {
+				o.Unknown = append(o.Unknown, entry{s, w})
+			} else if w.Error != "" {
 				o.Problems = append(o.Problems, entry{s, w})
 			}
 		}

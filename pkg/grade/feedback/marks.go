@@ -77,11 +77,12 @@ func (m Mark) value() float64 { return float64(*m.Points) + m.Fraction }
 
 // Apply puts points given by hand in place of those of the checks, and of what was taken
 // off for being late. Relative points are added to the result after the late penalty.
+// They leave an unknown result unknown.
 func (m Marks) Apply(reports []grade.Report) []grade.Report {
 	for i := range reports {
 		r := &reports[i]
 		mark := m.of(*r)
-		if mark.Points == nil || mark.Relative && r.Broken {
+		if mark.Points == nil || mark.Relative && (r.Broken || r.Unknown != "") {
 			continue
 		}
 		points, note := max(0, mark.value()), "Given by hand."
@@ -99,7 +100,7 @@ func (m Marks) Apply(reports []grade.Report) []grade.Report {
 		if r.Score, r.Fraction = split(points); r.Fraction != 0 {
 			note += fmt.Sprintf(" The exact score is %s.", class.Number(points))
 		}
-		r.ByHand, r.Note = true, strings.TrimSpace(note+" "+r.Note)
+		r.ByHand, r.Unknown, r.Note = true, "", strings.TrimSpace(note+" "+r.Note)
 	}
 	return reports
 }

@@ -22,7 +22,9 @@ var moodleFolder = regexp.MustCompile(`^(.+)_(\d+)$`)
 // it leaves out what was given to one of them.
 func MoodleArchives(exercises []*exercise.Exercise, reports []grade.Report, marks Marks) ([]File, error) {
 	downloads := map[string]map[string][]grade.Report{} // by the download's path, and then by folder
+	byWork := map[[2]string][]grade.Report{}
 	for _, r := range reports {
+		byWork[[2]string{r.Student, r.Exercise}] = append(byWork[[2]string{r.Student, r.Exercise}], r)
 		end := strings.Index(r.From.Path, "_assignsubmission_")
 		if folder := r.From.Origin.Student; r.From.Origin.System == "Moodle" && end >= 0 && moodleFolder.MatchString(folder) {
 			download := r.From.Path[:strings.LastIndex(r.From.Path[:end], "/")+1]
@@ -30,6 +32,11 @@ func MoodleArchives(exercises []*exercise.Exercise, reports []grade.Report, mark
 				downloads[download] = map[string][]grade.Report{}
 			}
 			downloads[download][folder] = append(downloads[download][folder], r)
+		}
+	}
+	for _, folders := range downloads {
+		for folder, own := range folders {
+			folders[folder] = withOtherAttempts(own, byWork)
 		}
 	}
 	archives := map[string]map[string][]grade.Report{} // downloads of the same exercises share an archive
@@ -54,6 +61,22 @@ func MoodleArchives(exercises []*exercise.Exercise, reports []grade.Report, mark
 		files = append(files, File{name + ".zip", data})
 	}
 	return files, nil
+}
+
+// withOtherAttempts adds the attempts from elsewhere to the reports of a folder, since one
+// of them may be the one that counts.
+func withOtherAttempts(own []grade.Report, byWork map[[2]string][]grade.Report) []grade.Report {
+	all := slices.Clone(own)
+	for _, r := range own {
+		for _, other := range byWork[[2]string{r.Student, r.Exercise}] {
+			if r.Exercise != "" && !slices.ContainsFunc(all, func(have grade.Report) bool {
+				return have.Student == other.Student && have.Submission == other.Submission
+			}) {
+				all = append(all, other)
+			}
+		}
+	}
+	return all
 }
 
 // exerciseSuffix returns the numbers of the exercises in a download, such as "-04b-04c".

@@ -5,6 +5,7 @@ import (
 	"html/template"
 
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/quiz/exam"
 	"github.com/faultline-go/faultline/pkg/web"
 )
@@ -27,6 +28,12 @@ func (w work) Card() template.HTML {
 	return template.HTML(v.HTML())
 }
 
+// Withheld reports whether the work is a graded quiz whose key must not be shown yet. The
+// page then does not even say which answers are right.
+func (w work) Withheld() bool {
+	return w.Exercise == quiz.Graded.Name && w.Quiz == nil && w.Error == ""
+}
+
 // Review shows each question of a quiz with the student's answer and the explanation.
 func (w work) Review() (template.HTML, error) {
 	if w.Quiz == nil {
@@ -45,7 +52,7 @@ type failure struct {
 // Failures are the checks that failed.
 func (w work) Failures() (list []failure) {
 	for _, c := range w.Checks {
-		if c.Passed || w.Error != "" || w.Quiz != nil {
+		if c.Passed || w.Error != "" || w.Quiz != nil || w.Withheld() {
 			continue
 		}
 		f := failure{Check: c, First: len(list) == 0}

@@ -27,6 +27,8 @@ type Course struct {
 	Exercises  []Exercise
 	Extensions []Extension
 	Teams      []Team
+	Resits     []Resit
+	Renamed    []Rename
 }
 
 // Value is a text with its line, so that a mistake that is noticed later can be located.
@@ -40,6 +42,7 @@ type Exercise struct {
 	Name      string    // the full name
 	Points    int       // 0 means the exercise's own points
 	Deadline  time.Time // zero means no deadline
+	Closes    time.Time // no later attempt counts; zero means never
 	Worksheet Value     // the path of Moodle's grading worksheet
 }
 
@@ -57,6 +60,15 @@ type Team struct {
 	Members   []Value
 	Exercises Scope
 }
+
+// Resit lets a student take the graded quiz again, with other questions.
+type Resit struct {
+	Student Value
+	Until   time.Time
+}
+
+// Rename accepts a student's graded quiz that was written for another ID, name or address.
+type Rename struct{ Student, Former Value }
 
 // Scope lists the full names of exercises. An empty scope covers all exercises.
 type Scope []string

@@ -19,8 +19,9 @@ import (
 // scalar as text, so that YAML's own types do not change a login such as 007 or no.
 type reader struct {
 	Course
-	known []*exercise.Exercise
-	err   error
+	known  []*exercise.Exercise
+	err    error
+	merges int
 }
 
 func (r *reader) fail(n *yaml.Node, format string, args ...any) {
@@ -40,13 +41,32 @@ func (r *reader) pairs(n *yaml.Node, example string, visit func(key, value *yaml
 		return
 	}
 	lines := map[string]int{}
+	var merged []*yaml.Node
 	for pair := range slices.Chunk(n.Content, 2) {
 		key := pair[0]
+		if key.Tag == "!!merge" {
+			merged = append(merged, items(resolved(pair[1]))...)
+			continue
+		}
 		if line, twice := lines[normal(key.Value)]; twice {
 			r.fail(key, "%s is already given in line %d: merge the two", key.Value, line)
 		}
 		lines[normal(key.Value)] = key.Line
 		visit(key, resolved(pair[1]))
+	}
+	// The entries behind << count unless the mapping has its own.
+	const mostMerges = 10_000 // it also ends a mapping that includes itself
+	for _, other := range merged {
+		if r.merges++; r.merges > mostMerges {
+			r.fail(n, "<< is used too often, or refers to itself: write the settings out")
+			return
+		}
+		r.pairs(other, example, func(key, value *yaml.Node) {
+			if lines[normal(key.Value)] == 0 {
+				lines[normal(key.Value)] = key.Line
+				visit(key, value)
+			}
+		})
 	}
 }
 
@@ -66,6 +86,8 @@ func (r *reader) fields(n *yaml.Node, example string, known settings) {
 			r.fail(key, "there is no setting %q here: check its indentation, or use one of %s", key.Value, strings.Join(slices.Sorted(maps.Keys(known)), ", "))
 		case !isEmpty(value):
 			read(value)
+		case value.Style&yaml.TaggedStyle != 0 || value.Anchor != "":
+			r.fail(key, "YAML does not read a value that starts with ! or & as text: put it in single quotation marks")
 		}
 	})
 }

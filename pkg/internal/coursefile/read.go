@@ -41,12 +41,14 @@ func parse(path string, data []byte, known []*exercise.Exercise) (Course, error)
 	r := &reader{Course: Course{Path: path}, known: known}
 	data, _ = saved.Text(data)
 	// Text that is copied from a web page is often indented with no-break spaces.
-	text := strings.NewReplacer("\r\n", "\n", "\r", "\n", "\u00a0", " ").Replace(string(data))
+	lineEnds := strings.NewReplacer("\r\n", "\n", "\r", "\n")
+	text := strings.ReplaceAll(lineEnds.Replace(string(data)), "\u00a0", " ")
 	top, err := decode(text)
 	if err != nil {
 		return Course{}, r.syntaxError(text, err)
 	}
 	if top != nil {
+		r.checkSecret(top, strings.Split(lineEnds.Replace(string(data)), "\n"))
 		r.course(top)
 	}
 	return r.Course, r.err
@@ -111,7 +113,14 @@ func (r *reader) course(top *yaml.Node) {
 				"file_times":      func(n *yaml.Node) { r.FileTimes = r.flag(n) },
 			})
 		},
-		"exercises": keep("exercises"), "extensions": keep("extensions"), "teams": keep("teams"),
+		"exercises": keep("exercises"), "extensions": keep("extensions"), "teams": keep("teams"), "resits": keep("resits"),
+		"renamed": func(n *yaml.Node) {
+			for _, item := range items(n) {
+				r.pairs(item, "new@example.org: old@example.org", func(now, former *yaml.Node) {
+					r.Renamed = append(r.Renamed, Rename{r.value(now), r.value(former)})
+				})
+			}
+		},
 	})
 	if n := later["exercises"]; n != nil {
 		r.exercises(n)
@@ -119,6 +128,11 @@ func (r *reader) course(top *yaml.Node) {
 	if n := later["extensions"]; n != nil {
 		for _, item := range items(n) {
 			r.extension(item)
+		}
+	}
+	if n := later["resits"]; n != nil {
+		for _, item := range items(n) {
+			r.resit(item)
 		}
 	}
 	if n := later["teams"]; n != nil {
@@ -155,6 +169,7 @@ func (r *reader) addExercise(name, values *yaml.Node) {
 	e := Exercise{Name: known.Name}
 	r.fields(values, "points: 20", settings{
 		"deadline":  func(n *yaml.Node) { e.Deadline = r.time(n) },
+		"closes":    func(n *yaml.Node) { e.Closes = r.time(n) },
 		"worksheet": func(n *yaml.Node) { e.Worksheet = r.path(n) },
 		"points": func(n *yaml.Node) {
 			e.Points = r.whole(n)
@@ -163,6 +178,9 @@ func (r *reader) addExercise(name, values *yaml.Node) {
 			}
 		},
 	})
+	if !e.Closes.IsZero() && e.Closes.Before(e.Deadline.Truncate(time.Minute)) {
+		r.fail(values, "%s closes before its deadline: correct one of the two", e.Name)
+	}
 	r.Exercises = append(r.Exercises, e)
 }
 
@@ -187,6 +205,18 @@ func (r *reader) extension(n *yaml.Node) {
 		r.fail(n, "this extension ends on %s, which is not after the deadline", x.Until.Format("2006-01-02 15:04"))
 	}
 	r.Extensions = append(r.Extensions, x)
+}
+
+func (r *reader) resit(n *yaml.Node) {
+	var x Resit
+	r.fields(n, "student: anna", settings{
+		"student": func(n *yaml.Node) { x.Student = r.value(n) },
+		"until":   func(n *yaml.Node) { x.Until = r.time(n) },
+	})
+	if x.Student.Text == "" || x.Until.IsZero() {
+		r.fail(n, "a resit needs a student and until, as in {student: anna, until: 2026-12-15}")
+	}
+	r.Resits = append(r.Resits, x)
 }
 
 func (r *reader) team(name, values *yaml.Node) {

@@ -36,10 +36,10 @@ func (b *Book) worked(reports []grade.Report) []string {
 	return b.handedIn(reports, func(grade.Report) bool { return true })
 }
 
-// assignment returns the exercises that the class list describes, if it is a grading
+// assignmentOf returns the exercises that the class list describes, if it is a grading
 // worksheet. The worksheet does not name them, so they are those that the instructor
 // has named, or else those on which most students have worked.
-func (b *Book) assignment(reports []grade.Report) (names []string, err error) {
+func (b *Book) assignmentOf(reports []grade.Report) (names []string, err error) {
 	sheet := b.Class.List
 	if sheet.Worksheet() == nil {
 		return nil, nil
@@ -62,8 +62,10 @@ func (b *Book) assignment(reports []grade.Report) (names []string, err error) {
 	return b.infer(reports)
 }
 
-// infer takes an exercise as assigned if more than half of the students have worked on
-// it. It takes it as a stray if only one of at least three has, or at most one in ten.
+// stray reports whether so few students have worked on an exercise that it was probably not assigned.
+func stray(n, all int) bool { return n == 1 && all >= 3 || 10*n <= all }
+
+// infer takes an exercise as assigned if more than half of the students have worked on it.
 func (b *Book) infer(reports []grade.Report) (names []string, err error) {
 	candidates := b.worked(reports)
 	if len(candidates) <= 1 {
@@ -85,7 +87,7 @@ func (b *Book) infer(reports []grade.Report) (names []string, err error) {
 		counts = append(counts, fmt.Sprintf("%s by %d", number(name), n))
 		if 2*n > all {
 			names = append(names, name)
-		} else if stray := n == 1 && all >= 3 || 10*n <= all; !stray {
+		} else if !stray(n, all) {
 			unclear = true
 		}
 	}
@@ -140,7 +142,7 @@ func (b *Book) keepOnly(exercises []string, reports []grade.Report) (kept []grad
 		}
 		if !has[r.Student] {
 			has[r.Student] = true
-			kept = append(kept, grade.Report{Submission: r.Submission, Student: r.Student, From: r.From, Team: r.Team, Exercise: exercises[0], MaxScore: b.most(exercises[0]),
+			kept = append(kept, grade.Report{Submission: r.Submission, Student: r.Student, From: r.From, Exercise: exercises[0], MaxScore: b.most(exercises[0]),
 				Error: fmt.Sprintf("nothing of %s was handed in, only a notebook of %s", exercises[0], r.Exercise)})
 		}
 	}
@@ -148,24 +150,6 @@ func (b *Book) keepOnly(exercises []string, reports []grade.Report) (kept []grad
 		b.warn("untouched notebooks of %s are left out", numbers(untouched, ", "))
 	}
 	return kept
-}
-
-// addUnsubmitted adds the rows for an assigned exercise that nobody has handed in, so
-// that its points still count towards the maximum.
-func (b *Book) addUnsubmitted(exercises []string, reports []grade.Report) []grade.Report {
-	if !b.WholeClass || b.Class.List == nil {
-		return reports
-	}
-	for _, name := range exercises {
-		if slices.ContainsFunc(reports, func(r grade.Report) bool { return r.Exercise == name }) {
-			continue
-		}
-		for _, who := range b.Class.List.Students {
-			reports = append(reports, grade.Report{Exercise: name, MaxScore: b.most(name), Student: who.ID, From: grade.Submission{Student: who.ID, Who: who},
-				Due: b.Class.Late.Deadline(name), Error: "nothing was handed in"})
-		}
-	}
-	return reports
 }
 
 // most returns the points that an exercise is worth.

@@ -7,18 +7,21 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 	"github.com/faultline-go/faultline/pkg/internal/parallel"
 )
 
-// Attempts adds earlier versions of the notebooks whose last commit is late: the last
+// Revisions adds earlier versions of the notebooks whose last commit is late: the last
 // commit before the deadline, and the last one of each late day that costs less. It
 // also removes the repository from submissions whose commits do not show when they
 // were handed in.
-func (b *Book) Attempts(ctx context.Context, submissions []grade.Submission) []grade.Submission {
-	if len(b.Class.Late.Deadlines) == 0 {
+func (b *Book) Revisions(ctx context.Context, submissions []grade.Submission) []grade.Submission {
+	if !slices.ContainsFunc(b.Class.Exercises, func(e *exercise.Exercise) bool { return b.dated(e.Name) }) {
 		return submissions
 	}
 	submissions = slices.Clone(submissions)
@@ -28,9 +31,24 @@ func (b *Book) Attempts(ctx context.Context, submissions []grade.Submission) []g
 		histories[i] = b.historyOf(submissions[i])
 		return nil
 	})
+	owners := make([]work, len(submissions))
+	for i, s := range submissions {
+		if histories[i].revisions != nil {
+			owners[i].report = grade.Report{From: s, Exercise: histories[i].exercise}
+			b.readOwner(&owners[i], nil)
+		}
+	}
+	course := b.stateRules().Index()
 	var all []grade.Submission
 	for i, s := range submissions {
 		h := histories[i]
+		if h.revisions == nil {
+			all = append(all, s)
+			continue
+		}
+		if b.revisions[[2]string{s.Path, ""}] = h.revisions[0]; h.revisions[len(h.revisions)-1].Earliest.IsZero() {
+			b.warn("%s is a shallow clone, which lacks earlier commits: run git fetch --unshallow in it", s.Repository)
+		}
 		if h.uncommitted {
 			b.warn("%s differs from its last commit, so the time of the commit does not count for it", s.Name)
 			current := s
@@ -39,7 +57,10 @@ func (b *Book) Attempts(ctx context.Context, submissions []grade.Submission) []g
 		} else {
 			all = append(all, s)
 		}
-		all = append(all, b.earlier(s, h)...)
+		for _, student := range course.Owners(owners[i].Attempt, h.exercise) {
+			all = append(all, b.earlier(s, h, course.Term(student, h.exercise))...)
+			break // the members of a team have the same dates
+		}
 	}
 	return all
 }
@@ -79,7 +100,7 @@ func (b *Book) historyOf(s grade.Submission) (h history) {
 	} else if h.exercise == "" {
 		h.exercise = b.namedIn(s.Path) // the last commit may have broken the file
 	}
-	if b.Class.Late.Deadline(h.exercise).IsZero() {
+	if !b.dated(h.exercise) {
 		return h
 	}
 	if h.revisions = class.History(s.Repository, s.Path); len(h.revisions) > 0 {
@@ -113,36 +134,47 @@ func differs(s grade.Submission, last class.Revision) bool {
 }
 
 // earlier returns the revisions that could earn more than the later ones.
-func (b *Book) earlier(s grade.Submission, h history) (attempts []grade.Submission) {
-	if len(h.revisions) == 0 {
-		return nil
-	}
-	due := later(later(b.Class.Late.Deadline(h.exercise), s.Who.Due), b.extended(b.ownersOf(s, h.exercise, nil), h.exercise))
-	cost := func(r class.Revision) float64 {
-		days := class.DaysLate(due, r.Time)
-		if days == 0 {
+func (b *Book) earlier(s grade.Submission, h history, term grading.Term) (attempts []grade.Submission) {
+	cost := func(at time.Time) float64 {
+		if class.DaysLate(term.Due, at) == 0 {
 			return -1 // even without a penalty, the version at the deadline is an attempt
 		}
-		return min(float64(days)*b.Class.Late.Percent, 100)
+		return term.Penalty(at)
 	}
-	least := cost(h.revisions[0])
+	surely, possibly := cost(h.revisions[0].Time), cost(h.revisions[0].Earliest)
 	for _, r := range h.revisions[1:] {
-		if cost(r) < least {
-			least = cost(r)
-			s.Revision, s.Origin.Time = r.Name, r.Time
+		if cost(r.Time) < surely || cost(r.Earliest) < possibly {
+			surely, possibly = min(surely, cost(r.Time)), min(possibly, cost(r.Earliest))
+			s.Revision, s.Origin.Time, b.revisions[[2]string{s.Path, r.Name}] = r.Name, r.Time, r
 			attempts = append(attempts, s)
 		}
 	}
 	return attempts
 }
 
+// committed returns what git knows about the time of a version.
+func (b *Book) committed(r grade.Report) grading.When {
+	when := grading.When{Evidence: grading.Exact, At: r.HandedIn, Source: "the time of the commit"}
+	revision, known := b.revisions[[2]string{r.From.Path, r.From.Revision}]
+	switch {
+	case !known || revision.Earliest.Equal(revision.Time):
+		return when
+	case revision.Earliest.IsZero():
+		when.Doubt = fmt.Sprintf("the history of this shallow clone begins on %s; run git fetch --unshallow in it", grading.Minute(revision.Time))
+	default:
+		when.Doubt = fmt.Sprintf("its author's date is %s, but it was committed on %s, as after a rebase or an amended commit; look up when it was first pushed", grading.Minute(revision.Earliest), grading.Minute(revision.Time))
+	}
+	when.Evidence, when.Earliest = grading.Between, revision.Earliest
+	return when
+}
+
 // bestRevisions keeps one report for each file and student: that of the version with the
 // most points. If that is an earlier version, its note says what the latest one earned.
 func bestRevisions(reports []grade.Report) (kept []grade.Report) {
-	type file struct{ student, path string }
+	type file struct{ student, exercise, path string }
 	at, latest := map[file]int{}, map[int]grade.Report{}
 	for _, r := range reports {
-		key := file{r.Student, r.From.Path}
+		key := file{r.Student, r.Exercise, r.From.Path}
 		i, seen := at[key]
 		switch {
 		case !seen || r.From.Revision == "":
@@ -151,7 +183,7 @@ func bestRevisions(reports []grade.Report) (kept []grade.Report) {
 		case kept[i].Broken: // no grade is given before all attempts have been judged
 		case r.Broken:
 			kept[i] = r
-		case r.Judged() && r.Exercise == kept[i].Exercise && (!kept[i].Judged() || r.Points() > kept[i].Points()):
+		case r.Judged() && (!kept[i].Judged() || r.Points() > kept[i].Points()):
 			last := "cannot be graded"
 			if l := latest[i]; l.Judged() {
 				last = fmt.Sprintf("has %s points from the checks, of which %s would count", class.Number(float64(l.Score)), class.Number(l.Points()))

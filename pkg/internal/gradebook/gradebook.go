@@ -1,19 +1,20 @@
-// Package gradebook turns verdicts into the grades of a class. It decides whose work a
-// submission is, which deadline applies to it, and which exercises belong in a table.
-// Whenever the evidence is weak, it records a warning or returns an error.
+// Package gradebook connects a class's files to the rules in package grading. It reads each
+// verdict as an attempt, states the course file and the worksheets as rules, and writes the
+// resulting grades back into reports, which tables and pages display. It decides no grade
+// itself. Whenever the evidence is weak, it records a warning or returns an error.
 //
-// Call [New], then [Book.Attempts] before grading and [Book.Settle] after it.
+// Call [New], then [Book.Revisions] before grading, and [Book.Read] and [Book.Reports] after it.
 package gradebook
 
 import (
 	"fmt"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/class"
 	"github.com/faultline-go/faultline/pkg/internal/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
 // Options describe a class and what is wanted of its grades.
@@ -31,6 +32,8 @@ type Options struct {
 	WholeClass bool
 	// Table reports that the points will be written into the class list.
 	Table bool
+	// Now decides which exercises have closed.
+	Now time.Time
 }
 
 // Book is the state of one run.
@@ -41,17 +44,37 @@ type Book struct {
 
 	teams      []team
 	extensions []extension
-	folders    map[[2]string]string // a student's ID, by the name in the path and the exercise
+	resits     []resit
+	renamed    Renamed
+	people     people
+	unmasked   map[string]string            // the ID on the list of each anonymous participant who has handed in a quiz
+	revisions  map[[2]string]class.Revision // by the submission's path and revision
+	folders    map[[2]string]string         // a student's ID or a group's name, by the name in the path and the exercise
+
+	assignment []string // the exercises that the run's list describes, if it is a worksheet
+	kept       []string // the exercises in which the class gets a result
+	work       []work
+	rules      grading.Rules
+}
+
+// work is a verdict, with what was read from it.
+type work struct {
+	grading.Attempt
+	report grade.Report
+	sheet  *class.List // the worksheet that describes it, or nil
+	group  bool        // Moodle has one folder for all members of its team
 }
 
 // New looks up the students that the course file names. The error names the line of
 // one who is not on the roster.
 func New(o Options) (*Book, error) {
-	b := &Book{Options: o, folders: map[[2]string]string{}}
-	if err := b.readTeams(); err != nil {
-		return nil, err
+	b := &Book{Options: o, people: people{byID: map[string]person{}}, revisions: map[[2]string]class.Revision{}, folders: map[[2]string]string{}, unmasked: map[string]string{}}
+	if o.Class.List != nil {
+		for _, s := range o.Class.List.Students {
+			b.people.add(person{Student: s, listed: true})
+		}
 	}
-	return b, b.readExtensions()
+	return b, b.readCourse()
 }
 
 func (b *Book) warn(format string, args ...any) {
@@ -60,99 +83,60 @@ func (b *Book) warn(format string, args ...any) {
 	}
 }
 
-// Settle returns the reports with their owners, deadlines and penalties. Every member
-// of a team gets a report for each of the team's submissions.
-func (b *Book) Settle(reports []grade.Report) ([]grade.Report, error) {
-	assignment, err := b.assignment(reports)
-	if err != nil {
-		return nil, err
+// Read turns verdicts into attempts, and finds out which exercises are graded.
+func (b *Book) Read(reports []grade.Report) (err error) {
+	if b.assignment, err = b.assignmentOf(reports); err != nil {
+		return err
 	}
-	kept := b.assigned(reports, assignment)
-	var shared []grade.Report
-	for _, r := range reports {
-		if r.Exercise == "" && len(kept) == 1 {
-			r.Exercise, r.MaxScore = kept[0], b.most(kept[0])
-		}
-		sheet := b.Worksheets[r.Exercise]
-		if b.Class.List.Worksheet() != nil && (r.Exercise == "" || slices.Contains(assignment, r.Exercise)) {
-			sheet = b.Class.List
-		}
-		shared = append(shared, b.checkQuiz(b.share(r, sheet))...)
+	b.kept = b.assigned(reports, b.assignment)
+	if b.WholeClass || len(b.Asked) > 1 {
+		reports = b.keepOnly(b.kept, reports)
 	}
-	b.warnOfUnusedNames(shared)
+	elsewhere := b.fromOtherAssignments(reports)
+	for i, r := range reports {
+		b.work = append(b.work, b.read(r, elsewhere[i]))
+	}
+	b.checkQuizzes()
+	b.addUndownloaded()
+	b.rules = b.stateRules()
+	b.warnOfUnusedNames()
+	b.warnOfUnknownTimes()
 	for _, e := range b.Course.Exercises {
-		if e.Worksheet.Text != "" && b.Worksheets[e.Name] == nil && slices.Contains(kept, e.Name) && !slices.Contains(assignment, e.Name) {
+		if e.Worksheet.Text != "" && b.sheetOf(e.Name) == nil && slices.Contains(b.kept, e.Name) {
 			b.warn("%v", b.Course.Errorf(e.Worksheet.Line, "there is no file %s, so its times, extensions and groups are not used", e.Worksheet.Text))
 		}
 	}
-	c := b.Class
-	if !b.WholeClass {
-		c.List = nil
-	}
-	if b.WholeClass || len(b.Asked) > 1 {
-		shared = b.keepOnly(kept, shared)
-	}
-	return b.addUnsubmitted(kept, bestRevisions(c.Complete(shared))), nil
+	return nil
 }
 
-// share returns a copy of a report for each student whose work it is.
-func (b *Book) share(r grade.Report, sheet *class.List) (copies []grade.Report) {
-	o := b.ownersOf(r.From, r.Exercise, sheet)
-	for _, who := range o.members {
-		copy := r
-		if who.ID == o.submitter {
-			b.folders[[2]string{r.From.Origin.Student, r.Exercise}] = who.ID
-		} else if !o.group {
-			copy.From.Origin.Student = b.folderOf(who, sheet)
-		}
-		if who.ID != "" && (o.listed || b.Class.List == nil) {
-			copy.Student = who.ID
-		}
-		if copy.From.Who = who; !o.listed && b.Class.List != nil {
-			copy.From.Who = class.Student{}
-		}
-		copy.From.Who.HandedIn, copy.From.Who.Due = o.handedIn, b.extended(o, r.Exercise)
-		if copy.Team, copy.From.Student = o.team, copy.Student; o.team != "" {
-			copy.Note = strings.TrimSpace(fmt.Sprintf("%s Handed in by the team %s.", r.Note, o.team))
-		}
-		copies = append(copies, copy)
-	}
-	return copies
-}
-
-// extended returns the latest extension of any of the owners, or the zero time.
-func (b *Book) extended(o owners, exercise string) time.Time {
-	due := o.due
-	for _, x := range b.extensions {
-		mine := sameName(x.team, o.team) || slices.ContainsFunc(o.members, func(m class.Student) bool { return b.is(m, x.who) })
-		if mine && x.Exercises.Covers(exercise) {
-			due = later(due, x.Until)
-			if x.Days > 0 {
-				due = later(due, b.Class.Late.Deadline(exercise).AddDate(0, 0, x.Days))
-			}
-		}
-	}
-	return due
-}
-
-func later(a, b time.Time) time.Time {
-	if b.After(a) {
-		return b
-	}
-	return a
-}
-
-// Student returns the name under which the settled reports know a student, given any
-// name that a list or a folder has for the student.
+// Student returns the name under which the reports know a student or a team, given any
+// name that a list or a folder has for them.
 func (b *Book) Student(name, exercise string) (string, bool) {
-	if id, ok := b.folders[[2]string{name, exercise}]; ok && id != "" {
+	if id, ok := b.folders[[2]string{name, exercise}]; ok {
 		return id, true
 	}
 	for _, list := range []*class.List{b.Class.List, b.Worksheets[exercise], b.Roster} {
 		if s, ok := list.Named(name); ok {
 			s, ok = b.onList(s, list)
-			return s.ID, ok
+			return b.canonical(s).ID, ok
+		}
+	}
+	for _, t := range b.teams {
+		if sameName(t.Name.Text, name) {
+			return t.Name.Text, true
 		}
 	}
 	return "", false
+}
+
+// Ambiguous reports whether a name fits both a student and one of Moodle's groups.
+func (b *Book) Ambiguous(name, exercise string) bool {
+	sheet := b.sheetOf(exercise)
+	if !slices.ContainsFunc(sheet.Worksheet(), func(e class.Entry) bool { return e.Group == name }) {
+		return false
+	}
+	return slices.ContainsFunc([]*class.List{b.Class.List, sheet, b.Roster}, func(l *class.List) bool {
+		_, ok := l.Named(name)
+		return ok
+	})
 }

@@ -75,7 +75,7 @@ func TestTheInstructorsRepositoryMakesNobodyLate(test *testing.T) {
 func TestMoodlesTimesAndExtensions(test *testing.T) {
 	t := newTerm(test)
 	for _, folder := range []string{"Student A_1", "Student B_2", "Student C_3", "Student D_4", "Student E_5", "Student F_96"} {
-		t.put(moodle(folder, "04b"), 100)
+		t.put(inMoodle(folder, "04b"), 100)
 	}
 	t.list = worksheet(
 		[5]string{"1", "A", submitted, "Friday, November 6, 2026, 9:15 PM"},
@@ -84,7 +84,7 @@ func TestMoodlesTimesAndExtensions(test *testing.T) {
 		[5]string{"4", "D", submitted, "11/6/26 21:15"},
 		[5]string{"5", "E", "Draft (not submitted) - Plazo ampliado hasta: martes, 10 de noviembre de 2026, 23:59", late},
 		[5]string{"6", "F", submitted, late})
-	t.expect("Grade", "70|100|90|100|100|100", "2 students lost points for lateness: Student A, Student C", `the date "11/6/26 21:15"`,
+	t.expect("Grade", "70|100|90|100|100|", "2 students lost points for lateness: Student A, Student C", `the date "11/6/26 21:15"`,
 		`the date "martes, 10 de noviembre de 2026, 23:59"`, "Student E is graded, although Moodle lists it as a draft", `"Student F_96" matches Student F by name only`)
 	if got := t.reports[2].Lateness; !strings.Contains(got, "the extended deadline was 2026-11-05 23:59") {
 		t.Error(got)
@@ -106,9 +106,9 @@ func TestCanvasMarksWorkAsLate(test *testing.T) {
 
 func TestEachMemberGetsTheGroupsResult(test *testing.T) {
 	t := newTerm(test)
-	t.put(moodle("Pair 1_13", "04b"), 100) // the groups' numbers are also those of participants in the other group
-	t.put(moodle("Pair 2_14", "04b"), untouched)
-	t.put(moodle("Default group", "04b"), 60)
+	t.put(inMoodle("Pair 1_13", "04b"), 100) // the groups' numbers are also those of participants in the other group
+	t.put(inMoodle("Pair 2_14", "04b"), untouched)
+	t.put(inMoodle("Default group", "04b"), 60)
 	t.list = worksheet([5]string{"14", "A", submitted, late, "Pair 1"}, [5]string{"15", "B", submitted + " - Extension granted until: " + late, late, "Pair 1"},
 		[5]string{"12", "C", submitted, onTime, "Pair 2"}, [5]string{"13", "D", submitted, onTime, "Pair 2"},
 		[5]string{"16", "E", submitted, late, "Default group"}, [5]string{"17", "F", "No submission", "-", "Pair 3"})
@@ -143,23 +143,23 @@ func TestWhichExercisesMakeUpTheGrade(test *testing.T) {
 	t.list = worksheet([5]string{"1", "A", submitted, onTime}, [5]string{"2", "B", submitted, late}, [5]string{"3", "C", submitted, onTime}, [5]string{"4", "D", submitted, onTime})
 	folders := []string{"Student A_1", "Student B_2", "Student C_3", "Student D_4"}
 	for _, folder := range folders[:3] {
-		t.put(moodle(folder, "04b"), 100)
+		t.put(inMoodle(folder, "04b"), 100)
 	}
-	t.put(moodle(folders[3], "04c"), untouched)
+	t.put(inMoodle(folders[3], "04c"), untouched)
 	t.expect("Grade", "100|70|100|", "untouched notebooks of 04c are left out", "nothing of 04b-lamport-clock was handed in")
 	t.expect("04c", "")
 
-	t.put(moodle(folders[3], "04b"), 100)
-	t.put(moodle(folders[3], "04c"), 50)
+	t.put(inMoodle(folders[3], "04b"), 100)
+	t.put(inMoodle(folders[3], "04c"), 50)
 	t.expect("Grade", "100|70|100|100", "Grade is made up of 04b,", "04c.ipynb is left out")
 
-	t.put(moodle(folders[2], "04c"), 50)
+	t.put(inMoodle(folders[2], "04c"), 50)
 	t.refused("(of 4 students, work was handed in for 04b by 4, 04c by 2): name them, as in --exercise 04b,04c")
 	t.asked = []string{exercises[0].Name, exercises[1].Name}
 	t.expect("Grade", "50|35|75|75")
 
 	t.asked = nil
-	t.put(moodle(folders[1], "04c"), 50)
+	t.put(inMoodle(folders[1], "04c"), 50)
 	t.expect("Grade", "50|45|75|75", "Grade is made up of 04b and 04c")
 }
 
@@ -168,7 +168,7 @@ func TestAnAssignedExerciseCountsIfNobodyHandsItIn(test *testing.T) {
 	t.list = worksheet([5]string{"1", "A", submitted, onTime})
 	t.write("week1.csv", t.list)
 	t.course = "exercises:\n  04b: {worksheet: week1.csv}\n  04c: {worksheet: week1.csv}\n"
-	t.put(moodle("Student A_1", "04b"), 100)
+	t.put(inMoodle("Student A_1", "04b"), 100)
 	t.expect("Grade", "50")
 }
 
@@ -178,10 +178,10 @@ func TestTwoAssignments(test *testing.T) {
 	namesakes := strings.NewReplacer("Student B", "Student A")
 	t.write("week1.csv", namesakes.Replace(worksheet([5]string{"1", "A", submitted, onTime}, [5]string{"2", "B", submitted, late})))
 	t.course = strings.NewReplacer("04b: {", "04b: {worksheet: week1.csv, ", "04c: {", "04c: {worksheet: week2.csv, ").Replace(deadlines)
-	t.put("week1/"+moodle("Student A_1", "04b"), 100)
-	t.put("week1/"+moodle("Student A_2", "04b"), 90)
-	t.put("week2/"+moodle("Student A_3", "04c"), 80)
-	t.put("week2/"+moodle("Student A_4", "04c"), 70)
+	t.put("week1/"+inMoodle("Student A_1", "04b"), 100)
+	t.put("week1/"+inMoodle("Student A_2", "04b"), 90)
+	t.put("week2/"+inMoodle("Student A_3", "04c"), 80)
+	t.put("week2/"+inMoodle("Student A_4", "04c"), 70)
 	t.expect("04c", "||80|70", "line 4: there is no file")
 	t.write("week2.csv", namesakes.Replace(worksheet([5]string{"4", "A", submitted, late}, [5]string{"3", "B", submitted, onTime})))
 	t.expect("student_id", "A@example.org|B@example.org")

@@ -1,57 +1,28 @@
 package gradebook
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/grade/class"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )
 
-// checkQuiz takes the copies of one report, one for each member of a team. A graded quiz
-// counts only for the student for whom it was written.
-func (b *Book) checkQuiz(copies []grade.Report) []grade.Report {
-	if len(copies) == 0 || copies[0].Quiz == nil {
-		return copies
-	}
-	r := copies[0]
-	if numbers := r.Quiz.Unjudged(); numbers != "" && b.WholeClass {
-		b.warn("%s: the answers to these questions could not be judged, and earn no points: %s", r.Submission, numbers)
-	}
-	if r.Quiz.Student == nil {
-		return copies
-	}
-	author := *r.Quiz.Student
-	if i := slices.IndexFunc(copies, func(r grade.Report) bool { return b.handedInBy(r, author) }); i >= 0 {
-		return copies[i : i+1]
-	}
-	if b.Class.List == nil && len(copies) == 1 { // a path alone does not prove that it is somebody else
-		note := sandbox.Shown(fmt.Sprintf("This quiz was written for %s, whom its path does not name.", author))
-		b.warn("%s: %s Check who handed it in, or grade with a roster.", r.Submission, note)
-		r.Note = strings.TrimSpace(r.Note + " " + note)
-		return []grade.Report{r}
-	}
-	for i := range copies {
-		r := &copies[i]
-		r.Error = sandbox.Shown(fmt.Sprintf("The quiz was not graded: it was written for %s, but handed in as %s.", author, r.Student))
-		r.Score, r.Checks, r.Quiz, r.Note = 0, nil, nil, ""
-	}
-	b.warn("%s: %s", r.Submission, copies[0].Error)
-	return copies
+// Renamed lists the students whose quiz was written for another ID, name or address.
+type Renamed []rename
+
+type rename struct {
+	who    name
+	former string
 }
 
-// handedInBy reports whether a report belongs to the student for whom a quiz was written.
-// The list of this run may number its students differently from the one that wrote the quiz.
-func (b *Book) handedInBy(r grade.Report, author quiz.Student) bool {
-	if b.Class.List == nil {
-		return slices.ContainsFunc([]string{author.ID, author.Name, author.Email}, func(name string) bool {
-			return sameName(name, r.Student) || sameName(name, platformNumber.ReplaceAllString(r.Student, ""))
-		})
-	}
-	who := r.From.Who
-	_, unique := b.Class.List.Named(author.Name)
+// Wrote reports whether a quiz was written for a student of a list. That list may number
+// its students differently from the one with which the quiz was written.
+func (renamed Renamed) Wrote(list *class.List, who class.Student, author quiz.Student) bool {
+	_, unique := list.Named(author.Name)
 	switch {
 	case who.ID == "":
 		return false
@@ -59,6 +30,125 @@ func (b *Book) handedInBy(r grade.Report, author quiz.Student) bool {
 		return true
 	case who.ID == author.ID && (who.First+who.Last == "" || author.Name == "" || sameName(who.String(), author.Name)):
 		return true
+	case slices.ContainsFunc(renamed, func(r rename) bool {
+		return (who.ID == r.who.here.ID || who == r.who.onRoster) && isCalled(author, r.former)
+	}):
+		return true
 	}
 	return unique && (who.Email == "" || author.Email == "") && sameName(who.String(), author.Name)
+}
+
+func isCalled(s quiz.Student, text string) bool {
+	return sameName(s.ID, text) || sameName(s.Name, text) || sameName(s.Email, text)
+}
+
+// Wrote reports whether a quiz was written for a student of this run's list.
+func (b *Book) Wrote(who class.Student, author quiz.Student) bool {
+	return b.renamed.Wrote(b.Class.List, who, author)
+}
+
+// MayResit reports whether the course file sets a resit for a student of this run's list.
+func (b *Book) MayResit(who class.Student) bool {
+	return slices.ContainsFunc(b.resits, func(x resit) bool { return x.who.here.ID == who.ID })
+}
+
+// HowToAccept returns the advice for a quiz that was written for somebody else.
+func HowToAccept(who class.Student, author quiz.Student) string {
+	return fmt.Sprintf("if that is the same person, add this to the course file: renamed: {%q: %q}", cmp.Or(who.Email, who.ID), cmp.Or(author.Email, author.ID))
+}
+
+// checkQuizzes makes sure that a graded quiz counts only for the student for whom it was written.
+func (b *Book) checkQuizzes() {
+	handedIn := map[quiz.Student][]string{} // the folders that have each student's quiz
+	for _, w := range b.work {
+		if r := w.report; r.Quiz != nil && r.Quiz.Student != nil && !slices.Contains(handedIn[*r.Quiz.Student], r.From.Origin.Student) {
+			handedIn[*r.Quiz.Student] = append(handedIn[*r.Quiz.Student], r.From.Origin.Student)
+		}
+	}
+	for i := range b.work {
+		w := &b.work[i]
+		if result := w.report.Quiz; result != nil {
+			b.checkAnswers(w)
+			if result.Student != nil {
+				b.checkAuthor(w, *result.Student, handedIn[*result.Student])
+			}
+		}
+	}
+}
+
+func (b *Book) checkAnswers(w *work) {
+	r := w.report
+	if numbers := r.Quiz.Unjudged(); numbers != "" && b.WholeClass {
+		b.warn("%s: the answers to these questions could not be judged, and earn no points: %s", r.Submission, numbers)
+	}
+	switch unanswered := slices.ContainsFunc(r.Quiz.Answers, func(a quiz.Answer) bool { return a.Given == "" }); {
+	case !r.Quiz.Stray || !unanswered || !b.WholeClass:
+	case r.Untouched:
+		w.Problem = "it has text outside the answer cells, and none in them; move the answers into the answer cells"
+	default:
+		b.warn("%s has text outside the answer cells, which earns no points: check whether it has the missing answers", r.Submission)
+	}
+}
+
+func (b *Book) checkAuthor(w *work, author quiz.Student, folders []string) {
+	r, who := &w.report, b.people.byID[w.Student]
+	folder := r.From.Origin.Student
+	named, problem := fmt.Sprintf("it was written for %s, but handed in as %s", describe(author), cmp.Or(w.Team, describe(quiz.Student{ID: who.ID, Name: strings.TrimSpace(who.First + " " + who.Last), Email: who.Email}))), ""
+	switch {
+	case w.Team != "":
+		members := b.stateRules().Index().Owners(w.Attempt, r.Exercise)
+		if i := slices.IndexFunc(members, func(id string) bool { return b.isAuthor(b.people.byID[id], author) }); i >= 0 {
+			// The team must not get the page of one member.
+			w.Student, w.Team, r.From.Origin.System = members[i], "", ""
+			return
+		}
+		problem = "that student is not a member"
+	case b.isAuthor(who, author):
+		return
+	case r.From.Origin.System == moodle && anonymous.MatchString(folder) && !anonymous.MatchString(author.ID):
+		if len(folders) == 1 {
+			b.unmask(w, author)
+			return
+		}
+		problem = fmt.Sprintf("the same quiz is in the folders %s; reveal the identities in Moodle, and download again", strings.Join(folders, " and "))
+	case b.Class.List == nil: // a path alone does not prove that it is somebody else
+		note := sandbox.Shown(fmt.Sprintf("This quiz was written for %s, whom its path does not name.", author))
+		b.warn("%s: %s Check who handed it in, or grade with a roster.", r.Submission, note)
+		r.Note = strings.TrimSpace(r.Note + " " + note)
+		return
+	case !who.listed:
+		problem = "rename the folder after its student"
+	default:
+		problem = HowToAccept(who.Student, author)
+	}
+	w.Problem, w.Resit = sandbox.Shown(named+"; "+problem), false
+	r.Error = sandbox.Shown(fmt.Sprintf("The quiz was not graded: it was written for %s, but handed in as %s.", author, cmp.Or(w.Team, w.Student)))
+	r.Score, r.Checks, r.Quiz, r.Note, r.Untouched = 0, nil, nil, "", false
+}
+
+// unmask takes the author of a quiz as the anonymous participant who has handed it in.
+func (b *Book) unmask(w *work, author quiz.Student) {
+	b.warn("marking is anonymous, so each quiz counts for the participant who handed it in, unless two have handed in the same one")
+	who := b.people.byID[w.Student]
+	who.author = &author
+	b.people.byID[w.Student] = who
+	if b.Class.List != nil && !who.listed {
+		if i := slices.IndexFunc(b.Class.List.Students, func(s class.Student) bool { return b.Wrote(s, author) }); i >= 0 {
+			b.unmasked[w.Student] = b.Class.List.Students[i].ID
+			w.Student, w.Stranger = b.Class.List.Students[i].ID, false
+		}
+	}
+}
+
+func (b *Book) isAuthor(who person, author quiz.Student) bool {
+	if b.Class.List != nil {
+		return who.listed && b.Wrote(who.Student, author)
+	}
+	return isCalled(author, who.ID) || isCalled(author, platformNumber.ReplaceAllString(who.ID, "")) ||
+		slices.ContainsFunc(b.renamed, func(r rename) bool { return b.is(who.Student, r.who.here) && isCalled(author, r.former) })
+}
+
+// describe returns everything that identifies a student, so that a reader sees what differs.
+func describe(s quiz.Student) string {
+	return strings.Join(slices.Compact(slices.DeleteFunc([]string{s.Name, s.ID, s.Email}, func(part string) bool { return part == "" })), ", ")
 }

@@ -3,23 +3,27 @@ package gradebook
 import (
 	"bytes"
 	"encoding/csv"
+	"encoding/json"
 	"fmt"
 	"os"
 	"os/exec"
 	"path/filepath"
-	"strconv"
 	"strings"
 	"testing"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/class"
 	"github.com/faultline-go/faultline/pkg/internal/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/quiz"
 )
 
 var exercises = []*exercise.Exercise{
 	{Name: "04b-lamport-clock", Roles: []string{"Absent"}, Checks: []exercise.Check{{Points: 100}}},
 	{Name: "04c-vector-clock", Roles: []string{"Absent"}, Checks: []exercise.Check{{Points: 100}}},
+	quiz.Graded,
 }
 
 // term is a folder of submissions whose verdicts are made up, so that nothing is compiled.
@@ -29,7 +33,10 @@ type term struct {
 	course  string // the text of the course file
 	list    string // the text of the class list
 	asked   []string
+	marks   []grading.Mark
+	now     time.Time
 	reports []grade.Report
+	book    *Book
 }
 
 const deadlines = "late: {percent_per_day: 10}\nexercises:\n  04b: {deadline: 2026-11-03 23:59}\n  04c: {deadline: 2026-11-03 23:59}\n"
@@ -54,12 +61,26 @@ const untouched = -1
 
 // put hands in a notebook that earns a score.
 func (t *term) put(name string, score int) {
-	t.write("in/"+name+".ipynb", fmt.Sprintf(`{"nbformat": 4, "nbformat_minor": 4, "metadata": {}, "cells": [{"cell_type": "markdown", "metadata": {}, "source": "%d"}]}`, score))
+	t.write("in/"+name+".ipynb", madeUp(verdict{Score: score}))
+}
+
+// verdict is what a made-up notebook earns. A graded quiz also has an author.
+type verdict struct {
+	Score  int
+	Author *quiz.Student
+}
+
+// theKey is the explanation of every made-up quiz.
+const theKey = "The right answer is Paris."
+
+func madeUp(v verdict) string {
+	text, _ := json.Marshal(v)
+	return fmt.Sprintf(`{"nbformat": 4, "nbformat_minor": 4, "metadata": {}, "cells": [{"cell_type": "markdown", "metadata": {}, "source": %q}]}`, text)
 }
 
 func (t *term) git(repository, when string, args ...string) {
 	cmd := exec.Command("git", append([]string{"-C", filepath.Join(t.dir, "in", repository), "-c", "user.name=a", "-c", "user.email=a@example.org", "-c", "gc.auto=0"}, args...)...)
-	cmd.Env = append(os.Environ(), "GIT_COMMITTER_DATE="+when+"T12:00:00")
+	cmd.Env = append(os.Environ(), "GIT_COMMITTER_DATE="+when+"T12:00:00", "GIT_AUTHOR_DATE="+when+"T12:00:00")
 	if out, err := cmd.CombinedOutput(); err != nil {
 		t.Fatalf("git %q: %v\n%s", args, err, out)
 	}
@@ -85,7 +106,7 @@ func (t *term) options() Options {
 		t.must(err)
 		return list
 	}
-	o := Options{Course: plan, Roster: read(plan.Roster.Text), Worksheets: map[string]*class.List{}, Asked: t.asked, WholeClass: true, Table: true}
+	o := Options{Course: plan, Roster: read(plan.Roster.Text), Worksheets: map[string]*class.List{}, Asked: t.asked, WholeClass: true, Table: true, Now: t.now}
 	o.Class = grade.Class{Exercises: exercises, List: o.Roster}
 	o.Class.Late, _ = class.ParseLate(nil, 0, nil)
 	o.Class.Late.Percent, o.Class.Late.FileTimes = plan.Percent, plan.FileTimes
@@ -107,21 +128,32 @@ func (t *term) run() (table [][]string, said string, err error) {
 	}
 	submissions, err := b.Class.Collect(t.Context(), []string{filepath.Join(t.dir, "in")})
 	t.must(err)
-	reports, err := (&grade.Grader{Exercises: exercises}).Grade(t.Context(), b.Attempts(t.Context(), submissions))
+	reports, err := (&grade.Grader{Exercises: exercises}).Grade(t.Context(), b.Revisions(t.Context(), submissions))
 	t.must(err)
 	for i := range reports {
 		if n, err := reports[i].From.Read(); err == nil {
-			score, _ := strconv.Atoi(n.Cells[0].Source)
-			reports[i].Error, reports[i].Checks, reports[i].Score, reports[i].Untouched = "", nil, max(score, 0), score == untouched
+			var v verdict
+			t.must(json.Unmarshal([]byte(n.Cells[0].Source), &v))
+			r := &reports[i]
+			r.Error, r.Score, r.Untouched = "", max(v.Score, 0), v.Score == untouched
+			r.Checks = []grade.Check{{Name: "one", Points: r.Score, Passed: r.Score > 0}, {Name: "two", Points: 100 - r.Score, Passed: r.Score == 100}}
+			if v.Author != nil {
+				r.Quiz = &quiz.Result{Student: v.Author, Answers: []quiz.Answer{{Question: quiz.Question{Explanation: theKey, Options: []string{"Paris"}}, Number: 1}}}
+				r.Checks[1].Hint = theKey
+			}
 		}
 	}
-	if t.reports, err = b.Settle(reports); err != nil {
+	if err := b.Read(reports); err != nil {
 		return nil, "", err
 	}
+	t.reports, t.book = b.Reports(t.marks), b
 	var out, summary bytes.Buffer
 	t.must(b.Class.WriteTable(&out, t.reports))
 	t.must(grade.WriteSummary(&summary, t.reports))
 	table, err = csv.NewReader(&out).ReadAll()
+	if b.Class.List != nil {
+		b.Warnings = append(b.Warnings, b.Class.List.Warnings...)
+	}
 	return table, strings.Join(b.Warnings, "\n") + "\n" + summary.String(), err
 }
 
@@ -170,4 +202,4 @@ func worksheet(rows ...[5]string) string {
 	return text
 }
 
-func moodle(folder, exercise string) string { return folder + "_assignsubmission_file/" + exercise }
+func inMoodle(folder, exercise string) string { return folder + "_assignsubmission_file/" + exercise }

@@ -136,6 +136,8 @@ var table = []Package{
 	{"pkg/internal/terminal", 0, Tooling, Nowhere, "Keeps text from files harmless in a terminal."},
 	{"pkg/internal/shard", 0, Tooling, LabOnly, "Splits work between machines, and checks the parts before a merge."},
 	{"pkg/internal/show", 1, Tooling, LabOnly, "Formats values with the names of their types."},
+	{"pkg/internal/grading", 0, Tooling, LabOnly, "Has the rules that turn attempts into grades."},
+	{"pkg/internal/secret", 0, Tooling, LabOnly, "Stretches an instructor's secret into a key."},
 	{"pkg/internal/signing", 0, Tooling, LabOnly, "Lets a sim.Signature carry a real signature."},
 	{"pkg/internal/spelling", 0, Tooling, Nowhere, "Measures edit distance for suggestions."},
 	{"pkg/internal/stats", 1, Tooling, LabOnly, "Computes basic statistics."},

@@ -8,10 +8,11 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/secret"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
-const secret = "four quite random words"
+const words = "four quite random words"
 
 var anna = Student{ID: "17", Name: "Anna *<Berg>*", Email: "anna@example.org"}
 
@@ -57,7 +58,7 @@ func TestMarkingThePracticeQuiz(t *testing.T) {
 	} {
 		n := must(notebook.Read(solutionPath))
 		c.change(n)
-		r := must(Mark(n, Practice, secret))
+		r := must(Mark(n, Practice, words))
 		if problem := r.Answers[5].Problem; correct(r) != c.correct || (problem == "") != (c.problem == "") || !strings.Contains(problem, c.problem) {
 			t.Errorf("%s: %d answers are correct, and the problem is %q", name, correct(r), problem)
 		}
@@ -69,11 +70,11 @@ func TestMarkingThePracticeQuiz(t *testing.T) {
 
 func TestGradedQuiz(t *testing.T) {
 	sample.Long(t)
-	z := GradedQuiz(secret, anna)
+	z := GradedQuiz(words, anna)
 	data := must(must(z.Notebook()).Bytes())
-	hidden := []string{secret, `"key"`, "seed", "<Berg>*** ", fmt.Sprintf("%x", studentKey(secret, anna)[:4])}
+	hidden := []string{words, `"key"`, "seed", "<Berg>*** ", fmt.Sprintf("%x", studentKey(words, anna)[:4])}
 	for i, q := range z.Questions {
-		hidden = append(hidden, q.Explanation[:40], fmt.Sprint(binary.BigEndian.Uint64(mac(studentKey(secret, anna), "question "+q.ID))))
+		hidden = append(hidden, q.Explanation[:40], fmt.Sprint(binary.BigEndian.Uint64(secret.Derive(studentKey(words, anna), "question "+q.ID))))
 		if q.Options != nil && situation(q) == situation(PracticeQuiz().Questions[i]) {
 			t.Errorf("%s is the question of the practice quiz", q.ID)
 		}
@@ -83,23 +84,23 @@ func TestGradedQuiz(t *testing.T) {
 			t.Errorf("the notebook contains %q", text)
 		}
 	}
-	ben := GradedQuiz(secret, Student{ID: "18"})
-	if GradedQuiz(secret, anna).version() != z.version() || ben.version() == z.version() || Variant(secret, Paper, 1).version() == Variant(secret, Paper, 2).version() ||
-		Variant(secret, Paper, 1).version() == Variant(secret, Moodle, 1).version() {
+	ben := GradedQuiz(words, Student{ID: "18"})
+	if GradedQuiz(words, anna).version() != z.version() || ben.version() == z.version() || Variant(words, Paper, 1).version() == Variant(words, Paper, 2).version() ||
+		Variant(words, Paper, 1).version() == Variant(words, Moodle, 1).version() {
 		t.Error("a quiz must depend on the student or the variant, and on nothing that changes")
 	}
 	about := func(n *notebook.Notebook) map[string]any {
 		return n.Metadata["faultline"].(map[string]any)["quiz"].(map[string]any)
 	}
 	for want, change := range map[string]func(n *notebook.Notebook) (secret string){
-		"":                             func(*notebook.Notebook) string { return secret },
+		"":                             func(*notebook.Notebook) string { return words },
 		"written with another secret":  func(*notebook.Notebook) string { return "another" },
 		"Every question has an answer": func(*notebook.Notebook) string { return "" },
 		"no readable answer yet: 6":    func(n *notebook.Notebook) string { cellOf(n, "drift-answer").Source = "?"; return "" },
-		"18, has been changed":         func(n *notebook.Notebook) string { about(n)["student"] = ben.Student; return secret },
-		"another version":              func(n *notebook.Notebook) string { about(n)["version"] = "old"; return secret },
-		"not a graded quiz":            func(n *notebook.Notebook) string { *n = *must(notebook.Read(solutionPath)); return secret },
-		"no answer cells":              func(n *notebook.Notebook) string { n.Cells = nil; return secret },
+		"18, has been changed":         func(n *notebook.Notebook) string { about(n)["student"] = ben.Student; return words },
+		"another version":              func(n *notebook.Notebook) string { about(n)["version"] = "old"; return words },
+		"not a graded quiz":            func(n *notebook.Notebook) string { *n = *must(notebook.Read(solutionPath)); return words },
+		"no answer cells":              func(n *notebook.Notebook) string { n.Cells = nil; return words },
 	} {
 		n := must(notebook.Parse(data))
 		z.Solve(n)
@@ -110,7 +111,7 @@ func TestGradedQuiz(t *testing.T) {
 	}
 	n := must(notebook.Parse(data))
 	ben.Solve(n)
-	if got := correct(must(Mark(n, Graded, secret))); got > 12 {
+	if got := correct(must(Mark(n, Graded, words))); got > 12 {
 		t.Errorf("copying another student's answers gets %d right", got)
 	}
 }
@@ -146,7 +147,7 @@ func TestStrayText(t *testing.T) {
 func TestResit(t *testing.T) {
 	again := anna
 	again.Resit = true
-	first, resit := GradedQuiz(secret, anna), GradedQuiz(secret, again)
+	first, resit := GradedQuiz(words, anna), GradedQuiz(words, again)
 	for i, q := range resit.Questions {
 		if q.Options != nil && situation(q) == situation(first.Questions[i]) {
 			t.Errorf("the resit repeats the question on %s", q.ID)
@@ -154,7 +155,7 @@ func TestResit(t *testing.T) {
 	}
 	n := must(resit.Notebook())
 	resit.Solve(n)
-	if r := must(Mark(n, Graded, secret)); correct(r) != 25 || *r.Student != again || resit.signature == first.signature || !strings.Contains(n.Cells[0].Source, "resit") {
+	if r := must(Mark(n, Graded, words)); correct(r) != 25 || *r.Student != again || resit.signature == first.signature || !strings.Contains(n.Cells[0].Source, "resit") {
 		t.Errorf("%d answers of %+v are correct, under the heading %.30q", correct(r), r.Student, n.Cells[0].Source)
 	}
 }

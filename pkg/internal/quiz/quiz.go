@@ -8,8 +8,6 @@
 package quiz
 
 import (
-	"crypto/hmac"
-	"crypto/pbkdf2"
 	"crypto/sha256"
 	"encoding/binary"
 	"fmt"
@@ -20,6 +18,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/chart"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/catalog"
+	"github.com/faultline-go/faultline/pkg/internal/secret"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -192,8 +191,8 @@ const (
 )
 
 // Variant returns the quiz with that number for an export. It is not any student's graded quiz.
-func Variant(secret string, m Medium, number int) Quiz {
-	return derive(topics, mac(stretch(secret), fmt.Sprintf("%s variant %d", m, number)), false, Quiz{})
+func Variant(words string, m Medium, number int) Quiz {
+	return derive(topics, secret.Derive(secret.Key(words), fmt.Sprintf("%s variant %d", m, number)), false, Quiz{})
 }
 
 // derive gives each question a seed of its own, so that one question says nothing about
@@ -204,39 +203,20 @@ func derive(topics []topic, key []byte, practice bool, earlier Quiz) (z Quiz) {
 		asked[q.ID] = q.Text
 	}
 	for _, t := range topics {
-		z.Questions = append(z.Questions, t.question(binary.BigEndian.Uint64(mac(key, "question "+t.id)), practice, asked[t.id]))
+		z.Questions = append(z.Questions, t.question(binary.BigEndian.Uint64(secret.Derive(key, "question "+t.id)), practice, asked[t.id]))
 	}
 	return z
 }
 
-func studentKey(secret string, s Student) []byte {
+func studentKey(words string, s Student) []byte {
 	text := fmt.Sprintf("student %q %q %q", s.ID, s.Name, s.Email)
 	if s.Resit {
 		text += " resit"
 	}
-	return mac(stretch(secret), text)
+	return secret.Derive(secret.Key(words), text)
 }
 
-func signature(key []byte) string { return fmt.Sprintf("%.12x", mac(key, "signature")) }
-
-func mac(key []byte, text string) []byte {
-	h := hmac.New(sha256.New, key)
-	h.Write([]byte(text))
-	return h.Sum(nil)
-}
-
-// stretched holds a function that returns the key for each secret that has been used.
-var stretched sync.Map
-
-// stretch turns a secret into a key, slowly, because a student can test guesses of the
-// secret against a notebook.
-func stretch(secret string) []byte {
-	const iterations = 600_000
-	key, _ := stretched.LoadOrStore(secret, sync.OnceValue(func() []byte {
-		return must(pbkdf2.Key(sha256.New, secret, []byte("faultline graded quiz"), iterations, sha256.Size))
-	}))
-	return key.(func() []byte)()
-}
+func signature(key []byte) string { return fmt.Sprintf("%.12x", secret.Derive(key, "signature")) }
 
 // must is for errors that only a bug in this package can cause.
 func must[T any](value T, err error) T {

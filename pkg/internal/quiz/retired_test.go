@@ -17,7 +17,7 @@ func TestRetiredQuestionsAreAsReleased(t *testing.T) {
 	}
 	sum := sha256.New()
 	for i := range students {
-		for _, q := range retiredGraded(secret, Student{ID: fmt.Sprint(i)}).Questions {
+		for _, q := range retiredGraded(words, Student{ID: fmt.Sprint(i)}).Questions {
 			fmt.Fprintln(sum, q.ID, q.Title, q.version(), q.Solution(), q.Tolerance, q.Explanation)
 		}
 	}

@@ -1,0 +1,154 @@
+//go:build !windows
+
+package cli
+
+import (
+	"archive/zip"
+	"html"
+	"io/fs"
+	"os"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+var (
+	annaBerg = quiz.Student{ID: "17", Name: "Anna Berg", Email: "anna@example.org"}
+	benCole  = quiz.Student{ID: "18", Name: "Ben Cole", Email: "ben@example.org"}
+)
+
+const quizCourse = "roster: class.csv\nsecret: " + quizSecret + "\nlate: {percent_per_day: 10}\n"
+
+// quizOffice has handed out the quizzes of Anna and Ben.
+func quizOffice(t *testing.T, settings string) office {
+	sample.Long(t)
+	o := office{t, t.TempDir()}
+	o.write("class.csv", "id,name,email\n17,Anna Berg,anna@example.org\n18,Ben Cole,ben@example.org\n")
+	o.write("course.yaml", quizCourse+settings)
+	o.run(0, "quiz --students @/out --course @/course.yaml")
+	return o
+}
+
+const gradeQuizzes = "grade @/in --course @/course.yaml --table"
+
+func TestTheKeyIsWithheldUntilTheQuizHasClosed(t *testing.T) {
+	o := quizOffice(t, "exercises:\n  00b: {deadline: 2020-11-10, closes: 2020-11-12}\nextensions: [{student: 18, until: 2090-01-01}]\n")
+	o.write("in/Quiz_anna_attempt_2020-11-10-20-00-00_quiz.ipynb", o.read(o.path("out/17/00b-graded-quiz.ipynb")))
+	key := quiz.GradedQuiz(quizSecret, annaBerg).Questions[3].Explanation
+	page := func() string { return html.UnescapeString(o.read(o.path("pages/students/Anna-Berg.html"))) }
+	_, said := o.run(1, gradeQuizzes+" --feedback @/pages")
+	o.has(said, "withheld until the quiz has closed for everybody: grade again after 2090-01-01", "seems untouched (1 grade)")
+	o.lacks(page(), key)
+
+	o.write("course.yaml", quizCourse+"exercises:\n  00b: {deadline: 2020-11-10, closes: 2020-11-12}\n")
+	o.run(1, gradeQuizzes+" --feedback @/pages")
+	o.has(page(), key)
+	o.write("in/Quiz_anna_attempt_2020-11-13-08-00-00_quiz.ipynb", o.solvedQuiz(annaBerg))
+	table, _ := o.run(1, gradeQuizzes)
+	o.has(table, "anna@example.org,0\n", "ben@example.org,0\n")
+}
+
+func TestLateEnrolmentAndResit(t *testing.T) {
+	const dates = "exercises:\n  00b: {closes: 2020-11-10, worksheet: sheet.csv}\n"
+	o := quizOffice(t, dates)
+	first := o.read(o.path("out/17/00b-graded-quiz.ipynb"))
+	o.write("class.csv", o.read(o.path("class.csv"))+"19,Cem Kaya,cem@example.org\n")
+	o.write("sheet.csv", "Identifier,Full name,Email address,Grade,Maximum grade\nParticipant 501,Anna Berg,anna@example.org,,100\nParticipant 503,Cem Kaya,cem@example.org,,100\n")
+	o.write("course.yaml", quizCourse+dates+"resits: [{student: 17, until: 2020-12-01}]\n")
+	_, said := o.run(2, "quiz --students @/out --course @/course.yaml --secret another-long-secret")
+	o.has(said, "written with another secret")
+	out, said := o.run(0, "quiz --students @/out --course @/course.yaml")
+	o.has(out, "17/00b-graded-quiz-resit.ipynb for Anna Berg", "19/00b-graded-quiz.ipynb for Cem Kaya", "2 notebooks from earlier runs")
+	o.has(said, "whom the worksheet does not name", ": Ben Cole\n")
+
+	archive, err := zip.OpenReader(o.path("out/moodle-feedback.zip"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer archive.Close()
+	for name, path := range map[string]string{"Anna Berg_501": "17/00b-graded-quiz.ipynb", "Cem Kaya_503": "19/00b-graded-quiz.ipynb"} {
+		if data, _ := fs.ReadFile(archive, name+"_assignsubmission_file_/00b-graded-quiz.ipynb"); string(data) != o.read(o.path("out/"+path)) {
+			t.Errorf("the archive does not give %s to %s", path, name)
+		}
+	}
+	if len(archive.File) != 3 || o.read(o.path("out/17/00b-graded-quiz.ipynb")) != first {
+		t.Errorf("the archive has %d files, or an earlier quiz has changed", len(archive.File))
+	}
+
+	resit, err := notebook.Read(o.path("out/17/00b-graded-quiz-resit.ipynb"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	again := annaBerg
+	again.Resit = true
+	quiz.GradedQuiz(quizSecret, again).Solve(resit)
+	data, _ := resit.Bytes()
+	o.write("in/Resit_anna_attempt_2020-11-30-08-00-00_quiz.ipynb", string(data))
+	o.write("in/Resit_anna_attempt_2020-11-29-08-00-00_quiz.ipynb", o.solvedQuiz(annaBerg)) // its key is public by now
+	table, _ := o.run(1, gradeQuizzes)
+	o.has(table, "anna@example.org,100\n")
+	if err := os.Remove(o.path("in/Resit_anna_attempt_2020-11-30-08-00-00_quiz.ipynb")); err != nil {
+		t.Fatal(err)
+	}
+	table, _ = o.run(1, gradeQuizzes)
+	o.has(table, "anna@example.org,0\n")
+}
+
+func TestARenamedStudentKeepsHerQuiz(t *testing.T) {
+	o := quizOffice(t, "")
+	o.write("class.csv", "id,name,email\n17,Anna Roth,roth@example.org\n")
+	o.write("in/17/quiz.ipynb", o.solvedQuiz(annaBerg))
+	const accept = `renamed: {"roth@example.org": "anna@example.org"}`
+	table, said := o.run(1, gradeQuizzes)
+	o.has(table, "roth@example.org,\n")
+	o.has(said, "written for Anna Berg, 17, anna@example.org, but handed in as Anna Roth, 17, roth@example.org", accept)
+	_, said = o.run(2, "quiz --students @/out --course @/course.yaml")
+	o.has(said, accept)
+
+	o.write("course.yaml", quizCourse+accept+"\n")
+	table, _ = o.run(1, gradeQuizzes)
+	o.has(table, "roth@example.org,96\n")
+	out, _ := o.run(0, "quiz --students @/out --course @/course.yaml")
+	o.lacks(out, "added")
+}
+
+func TestAnonymousMarking(t *testing.T) {
+	o := quizOffice(t, "")
+	o.write("sheet.csv", "Identifier,Status,Grade,Maximum grade\nParticipant 900,Submitted for grading,,100\nParticipant 901,Submitted for grading,,100\n")
+	o.write("in/Participant_900_assignsubmission_file/quiz.ipynb", o.solvedQuiz(annaBerg))
+	o.write("in/Participant_901_assignsubmission_file/quiz.ipynb", o.solvedQuiz(benCole))
+	table, _ := o.run(1, gradeQuizzes+" --roster @/sheet.csv")
+	o.has(table, "900,Submitted for grading,96,", "901,Submitted for grading,96,")
+	o.write("in/Participant_901_assignsubmission_file/quiz.ipynb", o.solvedQuiz(annaBerg))
+	table, said := o.run(1, gradeQuizzes+" --roster @/sheet.csv")
+	o.has(table, "900,Submitted for grading,,", "901,Submitted for grading,,")
+	o.has(said, "the same quiz is in the folders")
+}
+
+func TestAnswersInOtherCellsAreNotAZero(t *testing.T) {
+	o := quizOffice(t, "")
+	n, err := notebook.Read(o.path("out/17/00b-graded-quiz.ipynb"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	n.Cells = slices.Insert(n.Cells, 3, &notebook.Cell{ID: "new", Type: notebook.Markdown, Source: "B"})
+	data, _ := n.Bytes()
+	o.write("in/17/quiz.ipynb", string(data))
+	table, said := o.run(1, gradeQuizzes)
+	o.has(table, "anna@example.org,\n")
+	o.has(said, "text outside the answer cells")
+}
+
+func TestTheClassIsToldOfTheQuizAndOfClosings(t *testing.T) {
+	o := quizOffice(t, "timezone: UTC\nexercises:\n  00b: {deadline: 2026-11-10, closes: 2026-11-12}\n  04b: {}\n")
+	o.run(0, "release --students @/class --course @/course.yaml")
+	readme := o.read(o.path("class/README.md"))
+	o.has(readme, "which your instructor gives you; answer it alone | 100 | Tuesday, 10 November 2026, 23:59 UTC | Thursday, 12 November 2026, 23:59 UTC |", "| 100 | none | never |")
+	if strings.Contains(readme, quizSecret) {
+		t.Error("the README has the secret")
+	}
+}

@@ -1,0 +1,164 @@
+package gradebook
+
+import (
+	"fmt"
+	"slices"
+)
+
+// This file states the rules of docs/teaching.md a second time, without any of the code
+// that applies them. Times are days of November: work arrives at noon, and deadlines are at
+// midnight.
+
+const (
+	deadline = 10
+	never    = 99
+	damaged  = -2 // the score of a file that cannot be read
+	theQuiz  = "00b"
+)
+
+// story is what happened in a term.
+type story struct {
+	platform       string
+	percent, today int
+	closes         map[string]int // by exercise
+	team           []string       // the members of the team red
+	teamFor        string         // its exercise, or "" for all
+	extensions     []granted
+	resits         map[string]int
+	handedIn       []handIn
+	marks          []byHand
+}
+
+type granted struct {
+	who, exercise string // the exercise is "" for all
+	days          int
+}
+
+type handIn struct {
+	who, exercise string
+	day, score    int
+	resit         bool
+}
+
+type byHand struct {
+	who, exercise string
+	points        int
+	relative      bool
+}
+
+// partners returns the names that stand for a student in an exercise.
+func (s story) partners(who, exercise string) []string {
+	if exercise != theQuiz && slices.Contains(s.team, who) && (s.teamFor == "" || s.teamFor == exercise) {
+		return append([]string{"red"}, s.team...)
+	}
+	return []string{who}
+}
+
+// dates returns a student's deadline and closing day.
+func (s story) dates(who, exercise string) (due, closes int) {
+	due = deadline
+	for _, x := range s.extensions {
+		if slices.Contains(s.partners(who, exercise), x.who) && (x.exercise == "" || x.exercise == exercise) {
+			due = max(due, deadline+x.days)
+		}
+	}
+	return due, max(due, s.closes[exercise])
+}
+
+// cost returns what lateness costs a student if work arrives on that day.
+func (s story) cost(who string, h handIn, day int) int {
+	due, closes := s.dates(who, h.exercise)
+	if h.resit {
+		due, closes = s.resits[who], s.resits[who]
+	}
+	if day > closes {
+		return 100
+	}
+	return min(100, max(0, day-due)*s.percent)
+}
+
+// days returns the days on which the work may have arrived, as far as the platform tells.
+func (s story) days(who string, h handIn) []int {
+	_, closes := s.dates(who, h.exercise)
+	switch {
+	case s.platform == "files", s.platform == "canvas" && h.day <= deadline:
+		return []int{deadline}
+	case s.platform != "canvas":
+		return []int{h.day}
+	case closes == never:
+		return []int{deadline + 1}
+	}
+	return []int{deadline + 1, closes + 1}
+}
+
+// replaced reports whether a later commit takes the place of this one.
+func (s story) replaced(who string, h handIn) bool {
+	due, _ := s.dates(who, h.exercise)
+	return s.platform == "git" && slices.ContainsFunc(s.handedIn, func(o handIn) bool {
+		return o.who == h.who && o.exercise == h.exercise && o.day > h.day && o.day > due == (h.day > due) && s.cost(who, o, o.day) == s.cost(who, h, h.day)
+	})
+}
+
+const (
+	unknown = "unknown"
+	pending = "pending"
+)
+
+// grade returns a number, unknown or pending.
+func (s story) grade(who, exercise string) string {
+	worst, best, anything := 0, 0, false
+	for _, h := range s.handedIn {
+		if h.exercise != exercise || !slices.Contains(s.partners(who, exercise), h.who) || s.replaced(who, h) {
+			continue
+		}
+		low, high, days := max(0, h.score), max(0, h.score), s.days(who, h)
+		if anything = true; h.score == damaged {
+			high = 100
+		}
+		worst, best = max(worst, low-s.cost(who, h, slices.Max(days))), max(best, high-s.cost(who, h, slices.Min(days)))
+	}
+	added := 0
+	for _, name := range []string{"red", who} {
+		for _, m := range s.marks {
+			if m.who != name || m.exercise != exercise || !slices.Contains(s.partners(who, exercise), name) {
+				continue
+			}
+			if anything = true; m.relative {
+				added += m.points
+			} else {
+				worst, best, added = m.points, m.points, 0
+			}
+		}
+	}
+	_, closes := s.dates(who, exercise)
+	switch {
+	case !anything && (s.today <= closes || exercise == theQuiz && s.today <= s.resits[who]):
+		return pending
+	case max(0, worst+added) != max(0, best+added):
+		return unknown
+	}
+	return fmt.Sprint(max(0, worst+added))
+}
+
+// total returns the sum of a student's grades.
+func (s story) total(who string, exercises ...string) string {
+	sum, result := 0, pending
+	for _, e := range exercises {
+		var points int
+		if g := s.grade(who, e); g == unknown {
+			return unknown
+		} else if _, err := fmt.Sscan(g, &points); err == nil {
+			sum += points
+			result = fmt.Sprint(sum)
+		}
+	}
+	return result
+}
+
+// showsKey reports whether the quiz has closed for everybody.
+func (s story) showsKey(students []string) bool {
+	return !slices.ContainsFunc(students, func(who string) bool {
+		_, closes := s.dates(who, theQuiz)
+		return s.today <= max(closes, s.resits[who])
+	})
+}

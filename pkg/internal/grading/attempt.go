@@ -1,0 +1,61 @@
+package grading
+
+import "time"
+
+// Attempt is one piece of work that was handed in, as a platform's reader has found it.
+// It states the evidence, and leaves every decision to [Grades].
+type Attempt struct {
+	// Name is the path by which the instructor knows the attempt.
+	Name string
+
+	// Student has handed it in. It is empty if the attempt is named after Team.
+	Student, Team string
+	// Stranger reports that the student is not on the class list, so the attempt may be
+	// that of a listed student under another name.
+	Stranger bool
+
+	// Exercise is empty if it is unknown.
+	Exercise string
+	// Empty reports that the folder is certain to contain no work on the exercise.
+	Empty bool
+
+	// OtherAssignment reports that the attempt was handed in for an assignment that does
+	// not seem to be the exercise's own. The platform's verdict on lateness is then about
+	// another deadline.
+	OtherAssignment bool
+	// Resit reports that the attempt answers the questions of the resit.
+	Resit bool
+
+	When When
+
+	// Score is what the checks give, if Problem is empty. Otherwise Problem says why the
+	// attempt cannot be judged, and what the instructor can do about it.
+	Score   float64
+	Problem string
+}
+
+// Evidence is the kind of knowledge about the time of an attempt.
+type Evidence int
+
+const (
+	// NoEvidence means that nothing is known.
+	NoEvidence Evidence = iota
+	// Exact means that the attempt was made at When.At.
+	Exact
+	// Between means that it was made at When.At or earlier, but not before When.Earliest.
+	Between
+	// MarkedPunctual and MarkedLate mean that the platform has compared the time with its
+	// own deadline, and reports only the result.
+	MarkedPunctual
+	MarkedLate
+)
+
+// When is what is known about the time of an attempt.
+type When struct {
+	Evidence     Evidence
+	Earliest, At time.Time
+	// Source names the origin of the evidence, such as "the time of the commit".
+	Source string
+	// Doubt is a clause that says why the time is not exact, and what would settle it.
+	Doubt string
+}

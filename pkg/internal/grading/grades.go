@@ -1,0 +1,206 @@
+// Package grading has the rules that turn attempts into grades. [Grades] is the only place
+// in which a grade is decided: readers produce its attempts, and tables and pages display
+// its results. docs/teaching.md states the rules.
+//
+// Weak evidence gives a range of points instead of a number. A grade is known if the
+// evidence leaves only one value for the best attempt.
+package grading
+
+import (
+	"fmt"
+	"slices"
+	"time"
+)
+
+// Range has the least and the most points that agree with the evidence.
+type Range struct{ Least, Most float64 }
+
+func exactly(points float64) Range { return Range{points, points} }
+
+// Known reports whether only one value is possible.
+func (r Range) Known() bool { return r.Most-r.Least < 1e-9 }
+
+// Grade is the result of a student in an exercise.
+type Grade struct {
+	Student, Exercise, Team string
+	Due                     time.Time
+	Points                  Range
+	// Unknown says why the points are not known, and what the instructor can do about it.
+	// It is empty if they are known.
+	Unknown string
+	// Pending reports that nothing was handed in, and that the exercise has not closed.
+	// Such a grade adds nothing to a sum, but is not written as 0.
+	Pending bool
+	// Results has one entry for each attempt. Without an attempt, it has one whose Attempt is -1.
+	Results []Result
+	// Suspect is the index of an attempt that may be the missing work, or -1.
+	Suspect int
+}
+
+// Result is what one attempt is worth to one student.
+type Result struct {
+	// Attempt is an index into the attempts.
+	Attempt int
+	Points  Range
+	// Penalty is what lateness has cost, and Lateness explains it to the student.
+	Penalty  float64
+	Lateness string
+	// ByHand explains points by hand. It is empty if there are none.
+	ByHand string
+	// Unknown is set as in a Grade.
+	Unknown string
+}
+
+// Grades returns a grade for each student and exercise with an attempt, in the order of
+// the attempts, and then for the assigned exercises that students have not handed in.
+func Grades(rules Rules, attempts []Attempt) []Grade {
+	c := rules.Index()
+	var keys [][2]string
+	made := map[[2]string][]int{}
+	add := func(key [2]string, indexes ...int) {
+		if _, seen := made[key]; !seen {
+			keys = append(keys, key)
+		}
+		made[key] = append(made[key], indexes...)
+	}
+	var doubtful []int
+	for i, a := range attempts {
+		if !a.Empty && (a.Stranger || a.Exercise == "") {
+			doubtful = append(doubtful, i)
+		}
+		if a.Exercise != "" {
+			for _, student := range c.Owners(a, a.Exercise) {
+				add([2]string{student, a.Exercise}, i)
+			}
+		}
+	}
+	for _, student := range c.Students {
+		for _, e := range c.Exercises {
+			if e.Assigned {
+				add([2]string{student, e.Name})
+			}
+		}
+	}
+	grades := make([]Grade, len(keys))
+	for i, key := range keys {
+		grades[i] = c.grade(key[0], c.exercises[key[1]], attempts, made[key], doubtful)
+	}
+	return grades
+}
+
+// grade takes the indexes of the student's attempts, and of all attempts whose student or
+// exercise is unknown.
+func (c Course) grade(student string, e Exercise, attempts []Attempt, own, doubtful []int) Grade {
+	term := c.term(student, e, true)
+	g := Grade{Student: student, Exercise: e.Name, Team: c.teamOf(student, e).Name, Due: term.Due, Suspect: -1}
+	missing := true
+	for _, i := range own {
+		r := Result{}
+		if !attempts[i].Empty {
+			r, missing = c.judge(attempts[i], student, e), false
+		}
+		r.Attempt = i
+		g.Results = append(g.Results, r)
+	}
+	if len(own) == 0 {
+		g.Results = []Result{{Attempt: -1}}
+	}
+	if missing {
+		g.Pending = !term.closed(c.Now) || e.Individual && !c.Resits[student].IsZero() && DaysLate(c.Resits[student], c.Now) == 0
+		if g.Suspect = c.suspect(student, e, attempts, doubtful); g.Suspect >= 0 {
+			g.Pending, g.Results[0].Points.Most, g.Results[0].Unknown = false, e.Points, suspicion(attempts[g.Suspect])
+		}
+	}
+	for i := range g.Results {
+		r := &g.Results[i]
+		if c.byHand(r, g, missing); r.ByHand != "" {
+			g.Pending = false
+		}
+		if r.Points.Known() {
+			r.Unknown = ""
+		}
+		if r.Points.Most > g.Points.Most {
+			g.Unknown = r.Unknown
+		}
+		g.Points = Range{max(g.Points.Least, r.Points.Least), max(g.Points.Most, r.Points.Most)}
+	}
+	if g.Points.Known() {
+		g.Unknown = ""
+	}
+	return g
+}
+
+// judge returns what an attempt earns after the late penalty.
+func (c Course) judge(a Attempt, student string, e Exercise) Result {
+	score, charge := exactly(a.Score), c.term(student, e, true).charge(a)
+	until, mayResit := c.Resits[student]
+	switch mayResit = mayResit && e.Individual; {
+	case a.Resit && mayResit:
+		a.OtherAssignment = false // a resit may have an assignment of its own
+		charge = Term{Due: until, closes: until, extended: true, points: e.Points}.charge(a)
+	case a.Resit:
+		charge.penalty, charge.doubt = Range{0, e.Points}, "it is a resit, but this student is not listed under resits in the course file; add the student there"
+	case mayResit:
+		// The key of the first sitting may have been published before the resit was set.
+		if strict := c.term(student, e, false).charge(a); strict.penalty.Most > charge.penalty.Most {
+			charge.penalty.Most, charge.doubt = strict.penalty.Most, "it answers the first sitting during an extension that may be meant for the resit; if it is not, list the extension in the course file"
+		}
+	}
+	doubt := charge.doubt
+	if a.Problem != "" {
+		score, doubt = Range{0, e.Points}, a.Problem
+	}
+	r := Result{Points: Range{max(0, score.Least-charge.penalty.Most), max(0, score.Most-charge.penalty.Least)}, Penalty: charge.penalty.Most, Lateness: charge.reason}
+	if r.Unknown = a.Name + ": " + doubt; a.Problem == "" {
+		r.Unknown += fmt.Sprintf(" (it earns %s to %s points)", Number(r.Points.Least), Number(r.Points.Most))
+	}
+	return r
+}
+
+// suspect returns the first doubtful attempt that may be a student's missing work, or -1.
+// It prefers the student's own.
+func (c Course) suspect(student string, e Exercise, attempts []Attempt, doubtful []int) int {
+	found := -1
+	for _, i := range doubtful {
+		switch a := attempts[i]; {
+		case a.Exercise == "" && slices.Contains(c.Owners(a, e.Name), student):
+			return i
+		case a.Stranger && found < 0 && (a.Exercise == "" || a.Exercise == e.Name):
+			found = i
+		}
+	}
+	return found
+}
+
+func suspicion(a Attempt) string {
+	if a.Stranger {
+		return fmt.Sprintf("nothing was found, but %s matches nobody on the class list and may be this work; rename it after its student, or remove it", a.Name)
+	}
+	return fmt.Sprintf("%s may be this work: %s", a.Name, a.Problem)
+}
+
+// byHand applies the team's line and then the student's.
+func (c Course) byHand(r *Result, g Grade, missing bool) {
+	var change Mark
+	for _, name := range []string{g.Team, g.Student} {
+		if m, ok := c.marks[[2]string{name, g.Exercise}]; ok && m.Relative && change.Name != "" {
+			change.Points += m.Points
+		} else if ok {
+			change = m
+		}
+	}
+	before := r.Points
+	switch {
+	case change.Name == "":
+		return
+	case change.Relative:
+		r.Points = Range{max(0, before.Least+change.Points), max(0, before.Most+change.Points)}
+		r.ByHand = fmt.Sprintf("Adjusted by hand from %s by %+g.", Number(before.Least), change.Points)
+		return
+	case before.Known() && !missing:
+		r.ByHand = fmt.Sprintf("Given by hand; the checks gave %s.", Number(before.Least))
+	default:
+		r.ByHand = "Given by hand."
+	}
+	r.Points, r.Penalty, r.Lateness = exactly(max(0, change.Points)), 0, ""
+}
