@@ -36,6 +36,7 @@ type breadth struct {
 	head    int // where the messages of a row begin
 	orders  *orders
 	goals   []string      // the names in Space.Sometimes, sorted
+	ended   atomic.Bool   // Space.Owed has judged a state in which every process is up
 	sight   atomic.Uint32 // what the properties have looked at
 
 	symmetry  symmetry

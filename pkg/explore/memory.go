@@ -171,7 +171,7 @@ func (m *memory) pointed(d *digest, v reflect.Value) error {
 	p := pointer{v.Pointer(), v.Type()}
 	for i := range m.above {
 		if m.above[i] == p {
-			d.add(uint64(len(m.above) - i))
+			d.add(uint64(len(m.above)-i) + 1) // 0 is nil, and 1 is a new target
 			return nil
 		}
 	}

@@ -51,6 +51,9 @@ func (s *breadth) look(b *batch, row []uint32, state uint64, looked map[uint64]s
 		}
 	}
 	if b.wrong == nil && s.space.Owed != nil && s.stuck(row) {
+		if !slices.ContainsFunc(row[:s.processes()], func(l uint32) bool { return s.locals[l].node == nil }) {
+			s.ended.Store(true)
+		}
 		if b.wrong = s.judge(s.space.Owed, row, state); b.wrong != nil && !b.wrong.panic {
 			b.wrong.owed, b.wrong.err = true, fmt.Errorf("nothing can happen any more, and %w", b.wrong.err)
 		}

@@ -21,7 +21,8 @@ type Space struct {
 	// Owed is the liveness property: it returns an error if something is still missing in a
 	// final state. A state is final if no timer is set and no message is in flight to a
 	// process that is up, so that only a failure or a restart could follow. The same rules
-	// apply to it as to Holds.
+	// apply to it as to Holds. If no final state has every process up, as with a permanent
+	// heartbeat, the verdict is Vacuous.
 	Owed func(State) error
 	// Sometimes are named conditions, such as "a value is chosen", that must each be true in
 	// at least one state. If one never is, the verdict is Vacuous, because Holds may be true
@@ -67,7 +68,7 @@ const (
 	Stopped Outcome = iota // a limit was reached, and nothing is known about the runs beyond it
 	Holds                  // the properties hold in all runs
 	Broken                 // a property is violated in the run that Schedule replays
-	Vacuous                // nothing is broken, but no state satisfies a condition of Space.Sometimes
+	Vacuous                // nothing is broken, but a condition of Space.Sometimes was never met, or Space.Owed was not judged
 )
 
 // Verdict is the result of States.
@@ -199,6 +200,8 @@ func (s *breadth) levels(ctx context.Context) (Verdict, error) {
 			v.Outcome, v.Depth = Holds, v.Depth-1
 			if len(missed) > 0 {
 				v.Outcome, v.Err = Vacuous, fmt.Errorf("no state satisfies %s", quoted(missed))
+			} else if s.space.Owed != nil && !s.ended.Load() {
+				v.Outcome, v.Err = Vacuous, errors.New("Space.Owed has judged no run that ends with every process up")
 			}
 			return v, nil
 		case s.full():
