@@ -10,17 +10,17 @@ import (
 // Actor is somebody or something on the stage.
 type Actor struct {
 	Name string `json:"name,omitempty"`
-	// Kind is "" for a computer, "sign" for a text, "area" for a rectangle, or one of these drawings:
+	// Kind is "" for a computer, "sign" for a text, "area" for a rectangle, "line", or one of these drawings:
 	// person, general, miner, phone, bank, clock, castle, hill, sun, moon, cloud, bolt, scissors,
 	// dice, curtain, link, seal, flag, coin and bike.
 	Kind string `json:"kind,omitempty"`
-	// X and Y are its centre, in percent of the stage from the top left. For an area or a hill,
-	// they are the top left corner, and W and H are the size.
+	// X and Y are its centre, in percent of the stage from the top left. For an area, a hill or a curtain
+	// that has a W, they are the top left corner, and W and H are the size. A line goes from there to X+W and Y+H.
 	X float64 `json:"x"`
 	Y float64 `json:"y"`
 	W float64 `json:"w,omitempty"`
 	H float64 `json:"h,omitempty"`
-	// Small draws it at half the size.
+	// Small draws it at half the size, or makes a line dashed.
 	Small bool `json:"small,omitempty"`
 	// By gives it the colour of this word, instead of one in its texts.
 	By string `json:"by,omitempty"`
@@ -31,7 +31,7 @@ type Actor struct {
 	Mood string `json:"mood,omitempty"`
 	// Coins are drawn beside it, up to 12. An area is drawn as a pile of them.
 	Coins int `json:"coins,omitempty"`
-	// Blocks draws an area as a pile of this many blocks, up to 12.
+	// Blocks draws an area as a pile of this many blocks, up to 12, with Says written on it. A crashed pile is struck out.
 	Blocks int `json:"blocks,omitempty"`
 	// Hand is where the second hand of a clock stands, in seconds from the top.
 	Hand float64 `json:"hand,omitempty"`
@@ -58,8 +58,8 @@ func arrange(cast []Actor, requests []Request) ([]Actor, error) {
 		k := slices.IndexFunc(controls, func(c control) bool { return c.Label == a.Control })
 		isRequest := slices.ContainsFunc(requests, func(r Request) bool { return r.Label == a.Control })
 		switch {
-		case a.Kind != "" && a.Kind != "sign" && a.Kind != "area" && !slices.Contains(drawings, a.Kind):
-			return nil, fmt.Errorf("actor %d has the Kind %q: leave it out for a computer, or choose sign, area, %s", i, a.Kind, strings.Join(drawings, ", "))
+		case a.Kind != "" && a.Kind != "sign" && a.Kind != "area" && a.Kind != "line" && !slices.Contains(drawings, a.Kind):
+			return nil, fmt.Errorf("actor %d has the Kind %q: leave it out for a computer, or choose sign, area, line, %s", i, a.Kind, strings.Join(drawings, ", "))
 		case a.Control != "" && k < 0 && !isRequest:
 			return nil, fmt.Errorf("actor %d has the Control %q, but no control or request has that label: make the control first", i, a.Control)
 		case a.Track == [2]float64{}:

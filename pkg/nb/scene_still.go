@@ -24,7 +24,7 @@ func still(title string, cast []Actor) string {
 	for _, a := range cast {
 		x, y := 5.6*a.X, 2*a.Y
 		switch a.Kind {
-		case "area", "hill":
+		case "area", "hill", "line":
 			continue
 		case "sign":
 			texts += textAt(x, y+5, cmp.Or(a.Says, a.Name))

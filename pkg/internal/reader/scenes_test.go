@@ -24,12 +24,12 @@ var solutions = map[string][]string{
 	"silence":           {"Call three; Wait; Wait; Declare", "Call three; Wait; Wait; Wait; Wait; Declare; Call three; Wait; Wait; Wait; Wait; Wait; Wait; Wait; Declare"},
 	"network":           {"the storm's strength=0", "catch 0", "the storm's strength=3; dice"},
 	"message-loss":      {"Play Alice; Pay Di; Pay Di; Pay Ada; Pay Ed; Open the", "the storm=0"},
-	"clock-drift":       {"Set the clocks; Pay twice", "Rig; Pay twice"},
+	"clock-drift":       {"time since the clocks were set=2", "Berlin's clock"},
 	"byzantine":         {"Accuse Cy; Accuse Bo", "Demand", "Forge"},
 	"cap":               {"a node=asks the other first", "Repair; New coin; Pay Bob", "a node=answers at once; Repair; New coin; Pay Bob; ‹ Back; Pay Carol"},
 	"bitcoin-partition": {"miners on Bob's side=7", "miners on Bob's side=3; the repair=when you say; Wait; Wait; Wait; Wait; Wait; Repair"},
 	"two-generals":      {"messages in the plan=2", "catch attack at dawn", "the enemy"},
-	"quorums":           {"tell Bo", "loyal generals=3; votes for a decision=3", "traitors; loyal generals=5; votes for a decision=5"},
+	"quorums":           {"tell Bo", "loyal generals; votes for a decision=3", "traitors; loyal generals; loyal generals; votes for a decision=5"},
 	"raft":              {"Crash Bo", "Crash Ada; Crash Cy; Crash Ed"},
 	"consensus-latency": {"distance=0", "distance=4"},
 	"crashes":           {"Restart PBFT node 5", "Crash Nakamoto node 1; Crash Nakamoto node 2; Crash Nakamoto node 3"},
@@ -278,7 +278,7 @@ func TestQuickMovesInAScene(t *testing.T) {
 	p.want("the caption", `.querySelector(".fs-caption").textContent`, "✓ With 1 of 7 miners, Nakamoto's chain carries on.")
 }
 
-// One goal is spelled out at a time, and a reached one does not repeat the bet's explanation.
+// One goal is spelled out at a time, and a reached one repeats neither its instruction nor the bet's explanation.
 func TestTheGoalsOfAScene(t *testing.T) {
 	v := newVisitor(t, ours)
 	v.Visit(v.address + tourPage)
@@ -290,7 +290,7 @@ func TestTheGoalsOfAScene(t *testing.T) {
 	p.Click(p.button("2"))
 	p.want("the picked goal", current, "Take over")
 	p.move("the delay=6")
-	p.want("the explanation", `.querySelector(".fs-why").textContent.includes("Drag the cloud")`, "true")
+	p.want("the explanation", `.querySelector(".fs-why").textContent.trim()`, "★ Goal reached")
 }
 
 // A machine's many steps play in seconds, and the keyboard moves what the mouse can drag.

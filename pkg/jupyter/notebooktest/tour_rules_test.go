@@ -25,7 +25,7 @@ var otherRules = map[string][2]string{
 	"cap":               {`case o.careful:`, `case true:`},
 	"bitcoin-partition": {`Power: uint64(power)`, `Power: uint64(100 - power)`},
 	"two-generals":      {`g.latest >= g.planned-1`, `g.latest >= 1`},
-	"quorums":           {`g.votes[plan] >= g.quorum`, `g.votes[plan] > g.quorum`},
+	"quorums":           {`len(g.votes[plan]) >= g.quorum`, `len(g.votes[plan]) > g.quorum`},
 	"raft":              {`ElectionMin: 200 * ms, ElectionMax: 450 * ms`, `ElectionMin: time.Minute, ElectionMax: time.Hour`},
 	"consensus-latency": {`"interval": 600_000`, `"interval": 60_000`},
 	"crashes":           {`pbft.New(pbft.Config{Timeout: 200 * ms}, l)`, `paxos.New(paxos.Config{Timeout: 20 * ms, Heartbeat: 10 * ms}, l)`},

@@ -33,7 +33,6 @@ export class Scene {
   #goals = html("ul", { class: "fs-goals", "aria-label": "Goals" });
   /** @type {string | undefined} the goal that the reader has picked, instead of the first open one */ #picked;
   /** @type {string | undefined} the explanation of the bet, which a reached goal does not repeat */ #firstWhy;
-  /** The text of the goal that the badge is for. */ #achieved = "";
   #message = html("div", { class: "faultline-message", role: "status" });
   /** @type {Progress | undefined} undefined until the reader bets or skips */ #progress;
   /** Whether the bet's verdict may be shown, which is after the run has first ended. */ #judged = false;
@@ -277,7 +276,7 @@ export class Scene {
     if (progress && reached.length > 0) {
       this.#progress = { ...progress, goals: [...progress.goals, ...reached.map(({ text }) => text)] };
       this.#badge.replaceChildren(html("span", {}, "★ Goal reached"));
-      [this.#achieved, this.#picked] = [reached[0].text, undefined];
+      this.#picked = undefined;
       this.#save();
     }
     if (!ended) this.#badge.replaceChildren();
@@ -301,7 +300,7 @@ export class Scene {
     this.#paint(this.#question, this.data.question, true);
     if (ended && !this.isChanged) this.#firstWhy = outcome.why;
     const repeats = this.isChanged && this.#badge.hasChildNodes() && outcome.why === this.#firstWhy;
-    this.#paint(this.#why, repeats ? this.#achieved : this.#judged ? (outcome.why ?? "") : "", true);
+    this.#paint(this.#why, this.#judged && !repeats ? (outcome.why ?? "") : "", true);
     set(this.#explanation, { "data-waiting": !ended });
     this.#showAnswers();
     this.#showVerdict();

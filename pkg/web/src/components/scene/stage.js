@@ -109,8 +109,9 @@ export class Stage {
             ? palette.of(actor.name, actor.says)
             : palette.of(actor.says, actor.name);
         const { x, y, w, h, track, ...look } = actor,
-          hasSize = ["area", "hill"].includes(actor.kind ?? "");
-        place(element, x, y);
+          hasSize = ["area", "hill"].includes(actor.kind ?? "") || (actor.kind === "curtain" && Boolean(w)),
+          ends = actor.kind === "line" && [x, y, w, h];
+        place(element, ends ? 0 : x, ends ? 0 : y);
         element.style.width = hasSize ? `${clamp(w ?? 0, 0, 100)}%` : "";
         element.style.height = hasSize ? `${clamp(h ?? 0, 0, 100)}%` : "";
         set(element, {
@@ -119,12 +120,13 @@ export class Stage {
           "data-colour": colour,
           "data-mood": actor.mood,
           "data-small": actor.small,
+          "data-sized": hasSize,
           "data-control": Boolean(actor.control),
           "data-short": actor.says?.length === 1,
           "data-crashed": crashed,
         });
         // All lanes start again together, so that their counts can be compared.
-        refill(element, [look, colour, crashed, look.period && cast.map(({ period }) => period)], () =>
+        refill(element, [look, ends, colour, crashed, look.period && cast.map(({ period }) => period)], () =>
           this.#partsOf(actor, palette, colour, crashed),
         );
         const slider = track && this.#touch.slider(actor.control);
@@ -155,6 +157,12 @@ export class Stage {
   #partsOf(actor, palette, colour, crashed) {
     const { name = "", says, kind, votes = 0, needs = 0 } = actor;
     const dots = Array.from({ length: clamp(needs, 0, 9) }, (_, i) => html("i", { "data-filled": i < votes }));
+    if (kind === "line") {
+      const [x, y, w, h] = [actor.x, actor.y, actor.w, actor.h].map((n) => Number(n ?? 0)),
+        frame = { viewBox: "0 0 100 100", preserveAspectRatio: "none", "aria-hidden": "true" };
+      return [svg("svg", frame, svg("path", { d: `M${x} ${y}l${w} ${h}` }))];
+    }
+    if (kind === "curtain" && actor.w) return [html("span", { class: "fs-drape" }, html("span", {}, name))];
     if (kind === "area" && actor.period) {
       const lane = html("span", { class: "fs-lane" }, html("span", {}, name), html("span", {}, html("i")), html("b"));
       lane.style.setProperty("--period", `${Math.max(Number(actor.period), 0.001)}s`);
@@ -162,7 +170,10 @@ export class Stage {
     }
     if (kind === "area" && (actor.blocks || actor.coins)) {
       const pieces = Array.from({ length: clamp(actor.blocks || actor.coins || 0, 0, 12) }, () => html("i"));
-      return [html("span", { class: "fs-pile", "data-coins": !actor.blocks }, ...pieces)];
+      return [
+        html("span", { class: "fs-pile", "data-coins": !actor.blocks }, ...pieces),
+        html("span", { class: "fs-area-text" }, says ?? ""),
+      ];
     }
     if (kind === "area")
       return [html("span", { class: "fs-area-name" }, name), html("span", { class: "fs-area-text" }, says ?? "")];
