@@ -65,7 +65,7 @@ export class Stage {
   drawStill(cast, palette) {
     this.#redraw = () => this.drawStill(cast, palette);
     this.#drawCast(cast, () => false, palette);
-    this.#fit(cast);
+    this.#fit(cast.map((actor) => [actor]));
   }
 
   /**
@@ -76,17 +76,20 @@ export class Stage {
     const { run, chains } = story;
     this.#redraw = () => this.drawFrame(story, palette, frame);
     this.#drawCast(story.castAt(frame), (id) => id < run.processes.length && run.life(id, frame) === "down", palette);
-    this.#fit(story.cast.flatMap(({ values }) => values));
+    this.#fit(story.cast.map(({ values }) => values));
     this.#drawLinks(story, frame);
     this.#chains.draw(chains.at(frame) ?? chains.values[0] ?? [], chains.values, palette);
   }
 
-  /** A stage on which everybody always stands in one row is lower. @param {Actor[]} states */
-  #fit(states) {
-    const heights = states.filter(({ kind }) => kind !== "sign").map(({ y, h = 0 }) => y + h / 2);
+  /** A stage on which everybody always stands in one row is lower. @param {Actor[][]} actors the states of each */
+  #fit(actors) {
+    const heights = actors
+      .flat()
+      .filter(({ kind }) => kind !== "sign")
+      .map(({ y, h = 0 }) => y + h / 2);
     set(this.#floor, {
       "data-flat": Math.max(...heights) - Math.min(...heights) < 20,
-      "data-crowded": this.#cast.filter(({ kind, small }) => !kind && !small).length > 8,
+      "data-crowded": actors.filter((states) => states.some(({ kind, small }) => !kind && !small)).length > 8,
     });
   }
 
