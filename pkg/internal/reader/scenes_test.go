@@ -290,7 +290,13 @@ func TestTheGoalsOfAScene(t *testing.T) {
 	p.Click(p.button("2"))
 	p.want("the picked goal", current, "Take over")
 	p.move("the delay=6")
-	p.want("the explanation", `.querySelector(".fs-why").textContent.trim()`, "★ Goal reached")
+	p.want("a new explanation", `.querySelector(".fs-why").textContent.includes("A longer delay")`, "true")
+
+	p = v.sceneIn(area(v.cell("two-generals").index))
+	p.bet(true)
+	p.finish()
+	p.move("messages in the plan=2")
+	p.want("an unchanged explanation", `.querySelector(".fs-why").textContent.trim()`, "★ Goal reached")
 }
 
 // A machine's many steps play in seconds, and the keyboard moves what the mouse can drag.
