@@ -49,13 +49,19 @@ func idempotentPayments(r *sim.Rand) (Question, bool) {
 	}, len(applied) == len(amounts) && len(arrivals) >= 5 && len(arrivals) <= 6
 }
 
-// misleadingTimestamps asks by how much two drifting clocks can misorder payments.
-func misleadingTimestamps(r *sim.Rand) (Question, bool) {
-	fast, slow, hours := between(r, 2, 10)*5, between(r, 2, 10)*5, pick(r, 10, 12, 20, 24, 36, 48)
+// secondsApart simulates two clocks that run fast and slow by so many ppm, and returns their
+// difference after that time. The retired questions also use it, so its results must not change.
+func secondsApart(r *sim.Rand, fast, slow, hours int) float64 {
 	world := script{start: func(env sim.Env) { env.SetTimer("compare", time.Duration(hours+1)*time.Hour) }}.run(sim.Config{Nodes: 2, Seed: r.Uint64(),
 		Clocks: []sim.ClockRule{{Node: 0, Clock: sim.Drift(sim.Rate(fast) * sim.PPM)}, {Node: 1, Clock: sim.Drift(-sim.Rate(slow) * sim.PPM)}}},
 		time.Duration(hours)*time.Hour)
-	apart := float64((world.ClockOf(0)-world.ClockOf(1)).Round(10*ms)/ms) / 1000
+	return float64((world.ClockOf(0)-world.ClockOf(1)).Round(10*ms)/ms) / 1000
+}
+
+// misleadingTimestamps asks by how much two drifting clocks can misorder payments.
+func misleadingTimestamps(r *sim.Rand) (Question, bool) {
+	fast, slow, hours := between(r, 2, 10)*5, between(r, 2, 10)*5, pick(r, 10, 12, 20, 24, 36, 48)
+	apart := secondsApart(r, fast, slow, hours)
 	return Question{
 		Text: fmt.Sprintf("Two nodes, Ada and Bo, set their clocks correctly. The clock at Ada then runs fast by %d ppm, and the one at Bo runs slow by %d ppm. After %d hours (%d seconds), Ada puts a timestamp on a payment.\n\n"+
 			"For how many more seconds can Bo give a new payment an earlier timestamp than hers? Give one decimal place.", fast, slow, hours, hours*3600),

@@ -96,7 +96,7 @@ func Mark(n *notebook.Notebook, e *exercise.Exercise, secret string) (Result, er
 	if len(answers) == 0 {
 		return Result{}, errors.New("it has no answer cells, so it is not a notebook of the quiz")
 	}
-	z, err := h.quiz(n, e, secret)
+	z, err := h.quiz(n, answers, e, secret)
 	if err != nil {
 		return Result{}, err
 	}
@@ -108,9 +108,9 @@ func Mark(n *notebook.Notebook, e *exercise.Exercise, secret string) (Result, er
 }
 
 // quiz returns the quiz that a notebook was written from, with the current or the retired questions.
-func (h header) quiz(n *notebook.Notebook, e *exercise.Exercise, secret string) (Quiz, error) {
+func (h header) quiz(n *notebook.Notebook, answers map[string][]written, e *exercise.Exercise, secret string) (Quiz, error) {
 	if e.Name == Practice.Name && h.Quiz.Student == nil {
-		if isRetiredPractice(h.Quiz.Version, answersIn(n)) {
+		if isRetiredPractice(h.Quiz.Version, answers) {
 			return retiredPractice(), nil
 		}
 		return PracticeQuiz(), nil

@@ -140,10 +140,7 @@ func retriedPayment(r *sim.Rand) (Question, bool) {
 // driftingClocks asks how far two clocks drift apart.
 func driftingClocks(r *sim.Rand) (Question, bool) {
 	fast, slow, hours := between(r, 2, 10)*5, between(r, 2, 10)*5, pick(r, 5, 10, 12, 20, 24, 48)
-	world := script{start: func(env sim.Env) { env.SetTimer("compare", time.Duration(hours+1)*time.Hour) }}.run(sim.Config{Nodes: 2, Seed: r.Uint64(),
-		Clocks: []sim.ClockRule{{Node: 0, Clock: sim.Drift(sim.Rate(fast) * sim.PPM)}, {Node: 1, Clock: sim.Drift(-sim.Rate(slow) * sim.PPM)}}},
-		time.Duration(hours)*time.Hour)
-	apart := float64((world.ClockOf(0)-world.ClockOf(1)).Round(10*ms)/ms) / 1000
+	apart := secondsApart(r, fast, slow, hours)
 	return Question{
 		Text: fmt.Sprintf("Two servers set their clocks to exactly the same time. One clock runs fast by %d parts per million (ppm), which means that it gains %[1]d seconds in a million seconds. "+
 			"The other runs slow by %d ppm.\n\nHow many seconds apart are the clocks after %d hours (%d seconds)? Give one decimal place.", fast, slow, hours, hours*3600),
