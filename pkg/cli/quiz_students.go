@@ -35,7 +35,7 @@ type quizFile struct {
 	path    string // relative to the folder
 	author  quiz.Student
 	written bool          // by an earlier run
-	owner   class.Student // on the class list; zero if that student has left
+	owner   class.Student // on the class list
 }
 
 // writeNotebooks writes the quizzes that the folder lacks. It never changes a quiz that

@@ -30,8 +30,6 @@ func Of(students []string) *List {
 }
 
 // Fill is [List.FillGrades] for points that are either known or missing.
-//
-// Deprecated: use FillGrades, which can also leave a sum unknown.
 func (l *List) Fill(w io.Writer, columns []Column, points func(student, column int) (float64, bool)) error {
 	return l.FillGrades(w, columns, func(student, column int) grading.Entry {
 		if got, ok := points(student, column); ok {
