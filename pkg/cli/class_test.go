@@ -123,7 +123,7 @@ func TestRightVersionsAreCompared(t *testing.T) {
 	if err := n.Write(o.path("04b.ipynb")); err != nil {
 		t.Fatal(err)
 	}
-	reports := []grade.Report{{Student: "a", Exercise: "04b-lamport-clock", From: grade.Submission{Path: o.path("04b.ipynb")}}}
+	reports := []grade.Report{{Student: "a", Exercise: "04b-lamport-clock", From: grade.Submission{Student: "a", Path: o.path("04b.ipynb")}}}
 	book, err := gradebook.New(gradebook.Options{Class: grade.Class{Exercises: gradable}})
 	if err == nil {
 		err = book.Read(reports)
