@@ -893,6 +893,9 @@ import "embed"
 //go:embed pkg/internal/localcluster/settings.go
 //go:embed pkg/internal/localcluster/store.go
 //go:embed pkg/internal/measure/main.go
+//go:embed pkg/internal/mutation/change.go
+//go:embed pkg/internal/mutation/expression.go
+//go:embed pkg/internal/mutation/switches.go
 //go:embed pkg/internal/offline/offline.go
 //go:embed pkg/internal/palette/contrast.go
 //go:embed pkg/internal/palette/palette.go
@@ -1346,10 +1349,8 @@ import "embed"
 //go:embed pkg/site/scripts.go
 //go:embed pkg/site/site.go
 //go:embed pkg/site/verdict.go
-//go:embed pkg/validate/change.go
 //go:embed pkg/validate/code.go
 //go:embed pkg/validate/equal.go
-//go:embed pkg/validate/expression.go
 //go:embed pkg/validate/holes.go
 //go:embed pkg/validate/job.go
 //go:embed pkg/validate/mutant/mutant.go

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/mutation"
 )
 
 // acceptor has one of each kind of statement that is changed.
@@ -44,11 +46,11 @@ func rival(id ID) ID { return 2*Size+1-id }
 func share(f float64) float64 { return (Size+1)/4*f }
 `
 
-func read(t *testing.T, source string) *rightVersion {
+func read(t *testing.T, source string) *mutation.Program {
 	t.Helper()
-	r, err := readRight([]byte(source))
+	r, err := mutation.Read([]byte(source))
 	if err == nil {
-		err = r.find(importer{}, func(*rightVersion, *ast.FuncDecl, ast.Node) bool { return true })
+		err = r.Find(importer{}, func(*mutation.Program, *ast.FuncDecl, ast.Node) bool { return true })
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -59,8 +61,8 @@ func read(t *testing.T, source string) *rightVersion {
 func TestChanges(t *testing.T) {
 	r := read(t, acceptor)
 	var got []Line
-	for _, c := range r.changes {
-		got = append(got, r.line(c))
+	for _, c := range r.Changes {
+		got = append(got, lineOf(r, c))
 	}
 	for _, want := range []Line{
 		{Before: "if m.View != n.View || len(n.held) > 2 {", After: "if false {"},
@@ -93,13 +95,13 @@ func TestSwitched(t *testing.T) {
 	signature := types.NewSignatureType(nil, nil, nil, types.NewTuple(types.NewParam(0, mutants, "", types.Typ[types.Int])), types.NewTuple(types.NewParam(0, mutants, "", types.Typ[types.Bool])), false)
 	mutants.Scope().Insert(types.NewFunc(0, mutants, "Is", signature))
 	mutants.MarkComplete()
-	text := r.switched(7)
-	if n := strings.Count(string(text), ".Is("); n != len(r.changes) {
-		t.Errorf("%d switches for %d changes", n, len(r.changes))
+	text := switched(r, 7)
+	if n := strings.Count(string(text), ".Is("); n != len(r.Changes) {
+		t.Errorf("%d switches for %d changes", n, len(r.Changes))
 	}
-	again, err := readRight(text)
+	again, err := mutation.Read(text)
 	if err == nil {
-		err = again.find(importer{mutantPackage: mutants}, func(*rightVersion, *ast.FuncDecl, ast.Node) bool { return false })
+		err = again.Find(importer{mutantPackage: mutants}, func(*mutation.Program, *ast.FuncDecl, ast.Node) bool { return false })
 	}
 	if err != nil {
 		t.Errorf("%v in\n%s", err, text)

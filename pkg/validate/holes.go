@@ -18,6 +18,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/exercise/version"
+	"github.com/faultline-go/faultline/pkg/internal/mutation"
 	"github.com/faultline-go/faultline/pkg/internal/parallel"
 	cells "github.com/faultline-go/faultline/pkg/program"
 	"github.com/faultline-go/faultline/pkg/validate/mutant"
@@ -83,13 +84,13 @@ func FindHoles(ctx context.Context, root string, e *exercise.Exercise, done func
 	}
 	known := map[Line]bool{}
 	for i, r := range rights {
-		found.Changes += len(r.changes)
-		for j, c := range r.changes {
-			hole := Hole{Line: r.line(c), Unreached: outcomes[i][j] == unreached}
+		found.Changes += len(r.Changes)
+		for j, c := range r.Changes {
+			hole := Hole{Line: lineOf(r, c), Unreached: outcomes[i][j] == unreached}
 			if hole.Unreached {
 				hole.After = ""
 			}
-			if outcomes[i][j] == noticed || known[hole.Line] || r.covered(j, outcomes[i]) {
+			if outcomes[i][j] == noticed || known[hole.Line] || covered(r, j, outcomes[i]) {
 				continue
 			}
 			known[hole.Line] = true
@@ -131,11 +132,11 @@ func (t *trial) rights() ([]*entry, error) {
 
 // changed puts all changes into the entries' code. In the solution, what students
 // get is left as it is; in a version, the functions that are the solution's.
-func changed(ctx context.Context, root string, entries []*entry) ([]*rightVersion, error) {
-	rights := make([]*rightVersion, len(entries))
+func changed(ctx context.Context, root string, entries []*entry) ([]*mutation.Program, error) {
+	rights := make([]*mutation.Program, len(entries))
 	for i, e := range entries {
 		var err error
-		if rights[i], err = readRight(e.source.Code); err != nil {
+		if rights[i], err = mutation.Read(e.source.Code); err != nil {
 			return nil, fmt.Errorf("%s: %w", e.version.Name, err)
 		}
 	}
@@ -143,45 +144,45 @@ func changed(ctx context.Context, root string, entries []*entry) ([]*rightVersio
 	if err != nil {
 		return nil, err
 	}
-	own, solutions, number := rights[0].written(), map[string]bool{}, 1
+	own, solutions, number := writtenIn(rights[0]), map[string]bool{}, 1
 	for i, r := range rights {
-		if err := r.find(imports, own); err != nil {
+		if err := r.Find(imports, own); err != nil {
 			return nil, fmt.Errorf("%s: %w", entries[i].version.Name, err)
 		}
-		entries[i].source.Code = r.switched(number)
-		number += len(r.changes)
+		entries[i].source.Code = switched(r, number)
+		number += len(r.Changes)
 		if i > 0 {
 			continue
 		}
-		for _, d := range r.file.Decls {
-			solutions[version.Plain([]byte(r.text(d)))] = true
+		for _, d := range r.File.Decls {
+			solutions[version.Plain([]byte(r.Text(d)))] = true
 		}
-		own = func(r *rightVersion, f *ast.FuncDecl, _ ast.Node) bool {
-			return !solutions[version.Plain([]byte(r.text(f)))]
+		own = func(r *mutation.Program, f *ast.FuncDecl, _ ast.Node) bool {
+			return !solutions[version.Plain([]byte(r.Text(f)))]
 		}
 	}
 	return rights, nil
 }
 
-// written says what of the solution students write. That excludes the code which they bring
+// writtenIn says what of the solution students write. That excludes the code which they bring
 // from an earlier exercise, because the checks of that exercise are responsible for it.
-func (r *rightVersion) written() func(*rightVersion, *ast.FuncDecl, ast.Node) bool {
-	var written []span
-	for _, group := range r.file.Comments {
+func writtenIn(r *mutation.Program) func(*mutation.Program, *ast.FuncDecl, ast.Node) bool {
+	var written []mutation.Span
+	for _, group := range r.File.Comments {
 		for _, c := range group.List {
 			if strings.Contains(c.Text, "SOLUTION FROM") {
 				continue
 			}
 			if strings.Contains(c.Text, "BEGIN SOLUTION") {
-				written = append(written, span{r.offset(c.Pos()), len(r.source)})
+				written = append(written, mutation.Span{Start: r.Offset(c.Pos()), End: len(r.Source)})
 			} else if strings.Contains(c.Text, "END SOLUTION") && len(written) > 0 {
-				written[len(written)-1].end = r.offset(c.Pos())
+				written[len(written)-1].End = r.Offset(c.Pos())
 			}
 		}
 	}
-	return func(_ *rightVersion, _ *ast.FuncDecl, n ast.Node) bool {
-		at := r.offset(n.Pos())
-		return slices.ContainsFunc(written, func(s span) bool { return s.start <= at && at < s.end })
+	return func(_ *mutation.Program, _ *ast.FuncDecl, n ast.Node) bool {
+		at := r.Offset(n.Pos())
+		return slices.ContainsFunc(written, func(s mutation.Span) bool { return s.Start <= at && at < s.End })
 	}
 }
 
@@ -209,7 +210,7 @@ const (
 const stuck = 10 * time.Minute
 
 // outcomes judges every version with each of its changes.
-func (t *trial) outcomes(ctx context.Context, entries []*entry, rights []*rightVersion, done func(done, total int)) ([][]outcome, error) {
+func (t *trial) outcomes(ctx context.Context, entries []*entry, rights []*mutation.Program, done func(done, total int)) ([][]outcome, error) {
 	type work struct {
 		entry, change int
 		args          []string
@@ -224,8 +225,8 @@ func (t *trial) outcomes(ctx context.Context, entries []*entry, rights []*rightV
 		if !v.Passed {
 			return nil, fmt.Errorf("%s does not earn everything: run validate without --holes first", entries[i].version.Name)
 		}
-		outcomes[i] = make([]outcome, len(r.changes))
-		for j := range r.changes {
+		outcomes[i] = make([]outcome, len(r.Changes))
+		for j := range r.Changes {
 			args := []string{mutant.Verb, strconv.Itoa(number), strconv.Itoa(i), strconv.Itoa(1000 + 10*v.Most)}
 			for _, name := range t.exercise.Names() {
 				if v.Reached[name][number] {
@@ -252,11 +253,11 @@ func (t *trial) outcomes(ctx context.Context, entries []*entry, rights []*rightV
 }
 
 // covered says whether nobody notices either when all that the change is in goes.
-func (r *rightVersion) covered(number int, outcomes []outcome) bool {
-	c := r.changes[number]
-	for i, other := range r.changes {
-		whole := other.gone.holds(span{c.start, c.end})
-		if i != number && outcomes[i] != noticed && whole && (c.gone != other.gone || i < number && outcomes[i] == unreached) {
+func covered(r *mutation.Program, number int, outcomes []outcome) bool {
+	c := r.Changes[number]
+	for i, other := range r.Changes {
+		whole := other.Gone.Holds(mutation.Span{Start: c.Start, End: c.End})
+		if i != number && outcomes[i] != noticed && whole && (c.Gone != other.Gone || i < number && outcomes[i] == unreached) {
 			return true
 		}
 	}
@@ -264,10 +265,10 @@ func (r *rightVersion) covered(number int, outcomes []outcome) bool {
 }
 
 // place says where a change is: in a cell of the solution, or in the version's file.
-func (t *trial) place(v version.Version, c change) string {
-	if cell, ok := strings.CutPrefix(c.at.Filename, cells.CellPrefix); ok && v.Name == t.reference().version.Name {
+func (t *trial) place(v version.Version, c mutation.Change) string {
+	if cell, ok := strings.CutPrefix(c.At.Filename, cells.CellPrefix); ok && v.Name == t.reference().version.Name {
 		number, _ := strconv.Atoi(cell)
-		return "solution, " + cells.Place(number, c.at.Line)
+		return "solution, " + cells.Place(number, c.At.Line)
 	}
 	return v.Name
 }
@@ -306,22 +307,22 @@ func (l Line) lines() string {
 	return fmt.Sprintf("- %s\n+ %s\n", l.Before, l.After)
 }
 
-// line is that of a change. One that is spread over several is shown as one.
-func (r *rightVersion) line(c change) Line {
-	first := strings.LastIndexByte(r.source[:c.start], '\n') + 1
-	end := c.end + strings.IndexByte(r.source[c.end:]+"\n", '\n')
-	rest, _, _ := strings.Cut(r.source[c.end:end], "//")
+// lineOf returns the line of a change. One that is spread over several is shown as one.
+func lineOf(r *mutation.Program, c mutation.Change) Line {
+	first := strings.LastIndexByte(r.Source[:c.Start], '\n') + 1
+	end := c.End + strings.IndexByte(r.Source[c.End:]+"\n", '\n')
+	rest, _, _ := strings.Cut(r.Source[c.End:end], "//")
 	show := func(text string) string {
-		return strings.Join(strings.Fields(r.source[first:c.start]+text+rest), " ")
+		return strings.Join(strings.Fields(r.Source[first:c.Start]+text+rest), " ")
 	}
-	return Line{c.function, show(r.source[c.start:c.end]), show(c.with)}
+	return Line{c.Function, show(r.Source[c.Start:c.End]), show(c.With)}
 }
 
 // imported has the types of all packages that the versions import.
-func imported(ctx context.Context, root string, rights []*rightVersion) (importer, error) {
+func imported(ctx context.Context, root string, rights []*mutation.Program) (importer, error) {
 	var paths []string
 	for _, r := range rights {
-		for _, spec := range r.file.Imports {
+		for _, spec := range r.File.Imports {
 			paths = append(paths, strings.Trim(spec.Path.Value, `"`))
 		}
 	}

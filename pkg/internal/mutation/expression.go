@@ -1,4 +1,4 @@
-package validate
+package mutation
 
 import (
 	"go/ast"
@@ -13,36 +13,36 @@ import (
 )
 
 // expression turns conditions, and moves numbers, fields and values.
-func (r *rightVersion) expression(f *ast.FuncDecl, c inspector.Cursor) {
+func (r *Program) expression(f *ast.FuncDecl, c inspector.Cursor) {
 	e, ok := c.Node().(ast.Expr)
 	if !ok || !r.isValue(c) {
 		return
 	}
-	value := r.info.Types[e].Value
-	if isBool(r.info.TypeOf(e)) {
+	value := r.Info.Types[e].Value
+	if isBool(r.Info.TypeOf(e)) {
 		r.condition(c, e, value)
 	}
 	switch n := e.(type) {
 	case *ast.BinaryExpr:
 		r.binary(n)
 	case *ast.CallExpr:
-		if name, ok := n.Fun.(*ast.Ident); ok && (name.Name == "min" || name.Name == "max") && len(n.Args) == 2 && !isNamed(r.info.TypeOf(n), "time", "Duration") {
-			r.without(n.Args[1], n, r.text(n.Args[0]))
-			r.without(n.Args[0], n, r.text(n.Args[1]))
+		if name, ok := n.Fun.(*ast.Ident); ok && (name.Name == "min" || name.Name == "max") && len(n.Args) == 2 && !isNamed(r.Info.TypeOf(n), "time", "Duration") {
+			r.without(n.Args[1], n, r.Text(n.Args[0]))
+			r.without(n.Args[0], n, r.Text(n.Args[1]))
 		}
 	case *ast.SelectorExpr:
 		if value == nil {
 			r.add(n, slices.DeleteFunc(r.others(f, n), func(text string) bool { return text == r.opposite(c) })...)
 		}
 	}
-	if value != nil && r.counts(r.info.TypeOf(e)) && !scales(c) {
+	if value != nil && r.counts(r.Info.TypeOf(e)) && !scales(c) {
 		switch n := e.(type) {
 		case *ast.BasicLit:
 			if i, exact := constant.Int64Val(value); exact {
 				r.move(c, constant.MakeInt64(i+1).String(), constant.MakeInt64(i-1).String())
 			}
 		case *ast.Ident, *ast.SelectorExpr:
-			r.move(c, "("+r.text(n)+"+1)", "("+r.text(n)+"-1)")
+			r.move(c, "("+r.Text(n)+"+1)", "("+r.Text(n)+"-1)")
 		}
 	}
 	if c.ParentEdgeKind() == edge.KeyValueExpr_Value && c.Parent().ParentEdgeKind() == edge.CompositeLit_Elts {
@@ -53,24 +53,24 @@ func (r *rightVersion) expression(f *ast.FuncDecl, c inspector.Cursor) {
 // move notes that texts may stand for a constant number. The change spans all the
 // constant arithmetic around it: in 2*N+1-id only 2*N+1 has the type of id, and a
 // switch around the untyped 1 would make it an int.
-func (r *rightVersion) move(c inspector.Cursor, with ...string) {
+func (r *Program) move(c inspector.Cursor, with ...string) {
 	whole := c.Node()
 	for outer := range c.Enclosing() {
 		e, _ := outer.Node().(ast.Expr)
-		if t := r.info.Types[e]; t.Value == nil || isBool(t.Type) {
+		if t := r.Info.Types[e]; t.Value == nil || isBool(t.Type) {
 			break
 		}
 		whole = e
 	}
-	part, all := r.span(c.Node()), r.span(whole)
+	part, all := r.Span(c.Node()), r.Span(whole)
 	for _, text := range with {
-		r.add(whole, r.source[all.start:part.start]+text+r.source[part.end:all.end])
+		r.add(whole, r.Source[all.Start:part.Start]+text+r.Source[part.End:all.End])
 	}
 }
 
 // isValue says whether an expression is computed, not written to, called, or a
 // part of a name.
-func (r *rightVersion) isValue(c inspector.Cursor) bool {
+func (r *Program) isValue(c inspector.Cursor) bool {
 	switch c.ParentEdgeKind() {
 	case edge.AssignStmt_Lhs, edge.IncDecStmt_X, edge.SelectorExpr_Sel, edge.KeyValueExpr_Key, edge.CallExpr_Fun, edge.RangeStmt_Key, edge.RangeStmt_Value,
 		edge.BranchStmt_Label, edge.LabeledStmt_Label, edge.ExprStmt_X, edge.TypeAssertExpr_Type, edge.ValueSpec_Names, edge.Field_Names:
@@ -80,7 +80,7 @@ func (r *rightVersion) isValue(c inspector.Cursor) bool {
 			return false
 		}
 	}
-	return r.info.Types[c.Node().(ast.Expr)].IsValue()
+	return r.Info.Types[c.Node().(ast.Expr)].IsValue()
 }
 
 // scales says whether an expression is a factor, a divisor or the like, which is
@@ -96,7 +96,7 @@ func isBool(t types.Type) bool {
 }
 
 // counts says whether numbers of this type are counted, unlike processes and times.
-func (r *rightVersion) counts(t types.Type) bool {
+func (r *Program) counts(t types.Type) bool {
 	b, ok := t.Underlying().(*types.Basic)
 	return ok && b.Info()&types.IsInteger != 0 && !isNamed(t, "time", "Duration") && !isNamed(t, simPackage, "ID")
 }
@@ -109,7 +109,7 @@ func isNamed(t types.Type, path, name string) bool {
 }
 
 // condition takes what is decided for true, and for false.
-func (r *rightVersion) condition(c inspector.Cursor, e ast.Expr, value constant.Value) {
+func (r *Program) condition(c inspector.Cursor, e ast.Expr, value constant.Value) {
 	switch c.ParentEdgeKind() {
 	case edge.BinaryExpr_X, edge.BinaryExpr_Y, edge.ParenExpr_X, edge.UnaryExpr_X: // a part of a condition
 	case edge.ForStmt_Cond:
@@ -149,24 +149,24 @@ func asserts(s ast.Stmt) bool {
 
 // binary drops one side of a condition, and lets a comparison hold for more or for
 // fewer: what is older or newer, and what is equal.
-func (r *rightVersion) binary(n *ast.BinaryExpr) {
-	if isNamed(r.info.TypeOf(n.X), "time", "Duration") {
+func (r *Program) binary(n *ast.BinaryExpr) {
+	if isNamed(r.Info.TypeOf(n.X), "time", "Duration") {
 		return // no task means a single nanosecond
 	}
-	ordered := r.counts(r.info.TypeOf(n.X))
-	if ordered && n.Op != token.EQL && n.Op != token.NEQ && (r.info.Types[n.X].Value != nil || r.info.Types[n.Y].Value != nil) {
+	ordered := r.counts(r.Info.TypeOf(n.X))
+	if ordered && n.Op != token.EQL && n.Op != token.NEQ && (r.Info.Types[n.X].Value != nil || r.Info.Types[n.Y].Value != nil) {
 		return // the number moves by one instead
 	}
 	other := func(operators ...token.Token) {
 		for _, op := range operators {
-			r.add(n, r.text(n.X)+" "+op.String()+" "+r.text(n.Y))
+			r.add(n, r.Text(n.X)+" "+op.String()+" "+r.Text(n.Y))
 		}
 	}
 	switch n.Op {
 	case token.LAND, token.LOR:
-		r.without(n.Y, n, r.text(n.X))
+		r.without(n.Y, n, r.Text(n.X))
 		if x, ok := n.X.(*ast.BinaryExpr); !ok || x.Op != n.Op {
-			r.without(n.X, n, r.text(n.Y))
+			r.without(n.X, n, r.Text(n.Y))
 		}
 	case token.LSS:
 		other(token.LEQ)
@@ -188,15 +188,15 @@ func (r *rightVersion) binary(n *ast.BinaryExpr) {
 }
 
 // isZero says whether an expression is 0, below which few things are.
-func (r *rightVersion) isZero(e ast.Expr) bool {
-	value := r.info.Types[e].Value
+func (r *Program) isZero(e ast.Expr) bool {
+	value := r.Info.Types[e].Value
 	return value != nil && constant.Sign(value) == 0
 }
 
 // others are the fields of the same name and type that others have whom the
 // function knows: the own term instead of a message's.
-func (r *rightVersion) others(f *ast.FuncDecl, n *ast.SelectorExpr) (texts []string) {
-	if _, ok := r.info.TypeOf(n).Underlying().(*types.Basic); !ok || r.info.Selections[n] == nil {
+func (r *Program) others(f *ast.FuncDecl, n *ast.SelectorExpr) (texts []string) {
+	if _, ok := r.Info.TypeOf(n).Underlying().(*types.Basic); !ok || r.Info.Selections[n] == nil {
 		return nil
 	}
 	lists := []*ast.FieldList{f.Type.Params}
@@ -206,11 +206,11 @@ func (r *rightVersion) others(f *ast.FuncDecl, n *ast.SelectorExpr) (texts []str
 	for _, list := range lists {
 		for _, field := range list.List {
 			for _, name := range field.Names {
-				if name.Name == "_" || name.Name == r.text(n.X) {
+				if name.Name == "_" || name.Name == r.Text(n.X) {
 					continue
 				}
-				found, _, _ := types.LookupFieldOrMethod(r.info.TypeOf(field.Type), true, r.pkg, r.like(field.Type, n.Sel.Name))
-				if v, ok := found.(*types.Var); ok && types.Identical(v.Type(), r.info.TypeOf(n)) {
+				found, _, _ := types.LookupFieldOrMethod(r.Info.TypeOf(field.Type), true, r.Package, r.like(field.Type, n.Sel.Name))
+				if v, ok := found.(*types.Var); ok && types.Identical(v.Type(), r.Info.TypeOf(n)) {
 					texts = append(texts, name.Name+"."+v.Name())
 				}
 			}
@@ -220,20 +220,20 @@ func (r *rightVersion) others(f *ast.FuncDecl, n *ast.SelectorExpr) (texts []str
 }
 
 // opposite is the other side of the comparison that an expression is in.
-func (r *rightVersion) opposite(c inspector.Cursor) string {
+func (r *Program) opposite(c inspector.Cursor) string {
 	switch b, _ := c.Parent().Node().(*ast.BinaryExpr); c.ParentEdgeKind() {
 	case edge.BinaryExpr_X:
-		return r.text(b.Y)
+		return r.Text(b.Y)
 	case edge.BinaryExpr_Y:
-		return r.text(b.X)
+		return r.Text(b.X)
 	}
 	return ""
 }
 
 // like is how a type calls its field of that name: a message's N may be the own n.
-func (r *rightVersion) like(typ ast.Expr, name string) string {
+func (r *Program) like(typ ast.Expr, name string) string {
 	for _, spelling := range []string{name, strings.ToLower(name[:1]) + name[1:], strings.ToUpper(name[:1]) + name[1:]} {
-		if found, _, _ := types.LookupFieldOrMethod(r.info.TypeOf(typ), true, r.pkg, spelling); found != nil {
+		if found, _, _ := types.LookupFieldOrMethod(r.Info.TypeOf(typ), true, r.Package, spelling); found != nil {
 			return spelling
 		}
 	}
@@ -241,13 +241,13 @@ func (r *rightVersion) like(typ ast.Expr, name string) string {
 }
 
 // field leaves a field of a literal empty, or as it was.
-func (r *rightVersion) field(c inspector.Cursor, e ast.Expr, value constant.Value) {
+func (r *Program) field(c inspector.Cursor, e ast.Expr, value constant.Value) {
 	literal := c.Parent().Parent()
-	if _, ok := r.info.TypeOf(literal.Node().(ast.Expr)).Underlying().(*types.Struct); !ok {
+	if _, ok := r.Info.TypeOf(literal.Node().(ast.Expr)).Underlying().(*types.Struct); !ok {
 		return
 	}
 	zero := ""
-	switch t := r.info.TypeOf(e).Underlying().(type) {
+	switch t := r.Info.TypeOf(e).Underlying().(type) {
 	case *types.Basic:
 		switch {
 		case t.Info()&types.IsNumeric != 0 && (value == nil || constant.Sign(value) != 0):
@@ -264,7 +264,7 @@ func (r *rightVersion) field(c inspector.Cursor, e ast.Expr, value constant.Valu
 	if literal.ParentEdgeKind() == edge.AssignStmt_Rhs {
 		if s := literal.Parent().Node().(*ast.AssignStmt); s.Tok == token.ASSIGN && len(s.Lhs) == 1 {
 			key := c.Parent().Node().(*ast.KeyValueExpr).Key
-			r.addFor(e, key, r.text(s.Lhs[0])+"."+r.text(key))
+			r.addFor(e, key, r.Text(s.Lhs[0])+"."+r.Text(key))
 		}
 	}
 }
