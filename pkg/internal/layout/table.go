@@ -129,6 +129,8 @@ var table = []Package{
 	{"pkg/internal/protocols", 4, Tooling, Nowhere, "Registers the protocols for the experiments and the game."},
 	{"pkg/internal/quiz", 4, Tooling, LabOnly, "Generates and grades the quiz."},
 	{"pkg/internal/quiz/exam", 5, Tooling, Nowhere, "Writes a quiz for Moodle, for print and for feedback pages."},
+	{"pkg/internal/quiz/own", 8, Tooling, Nowhere, "Writes questions on a student's own program, with the answers from the sandbox."},
+	{"pkg/internal/quiz/own/witness", 2, Tooling, Nowhere, "Reports from inside the sandbox what a node knows and does."},
 	{"pkg/internal/reader", 5, Tooling, Nowhere, "Writes the lessons as plain web pages, and the tour as slides."},
 	{"pkg/internal/realnode", 2, Tooling, Nowhere, "Implements sim.Env with real timers, files, keys and TCP."},
 	{"pkg/internal/repeat", 2, Tooling, LabOnly, "Implements the kernels' side of live outputs."},

@@ -24,6 +24,13 @@ var pages = template.Must(template.New("pages").Funcs(template.FuncMap{
 	},
 }).Parse(pagesHTML))
 
+// Layout returns templates for another kind of printed page. The template "head" takes a title,
+// and opens the body.
+func Layout() *template.Template { return template.Must(layout.Clone()) }
+
+// layout is never executed, because a template cannot be cloned after that.
+var layout = template.Must(pages.Clone())
+
 // WritePaper writes the exam that students get, as a page to print. The variant's number
 // is shown unless it is 0.
 func WritePaper(w io.Writer, z quiz.Quiz, variant int) error {
