@@ -164,6 +164,7 @@ import "embed"
 //go:embed pkg/cli/progress.go
 //go:embed pkg/cli/quiz.go
 //go:embed pkg/cli/quiz_exercise.go
+//go:embed pkg/cli/quiz_own.go
 //go:embed pkg/cli/quiz_students.go
 //go:embed pkg/cli/release.go
 //go:embed pkg/cli/replay.go

@@ -45,6 +45,7 @@ var verbs = []func() *cobra.Command{
 	newPapers,
 	newPlay,
 	newQuiz,
+	newQuizHelper,
 	newRelease,
 	newReplay,
 	newReset,

@@ -23,6 +23,9 @@ type quizFlags struct {
 	roster, secret, course  string
 	variants                int
 	practice                bool
+
+	submissions []string // the arguments
+	exercise    string
 }
 
 const (
@@ -33,18 +36,24 @@ const (
 func newQuiz() *cobra.Command {
 	var f quizFlags
 	cmd := &cobra.Command{
-		Use:   "quiz",
+		Use:   "quiz [SUBMISSIONS…]",
 		Short: "Write a graded quiz for each student, or export the quiz for Moodle or for print",
 		Long: `Quiz writes 25 questions on the tour that need no programming. The questions,
 their numbers and the order of the options are derived from the secret. Keep the
 secret and this version of Faultline, because grade needs both to rebuild the key.
-See docs/quiz.md.`,
+See docs/quiz.md.
+
+With submissions and --print, it writes a page of questions on each student's own
+program instead. See docs/own-code.md.`,
 		Example: `  go run . quiz --students ../quizzes --roster class.csv --secret WORDS
   go run . quiz --moodle questions.xml --variants 10 --secret WORDS
   go run . quiz --print ../exam --variants 2 --secret WORDS
-  go run . quiz --print ../exam --practice`,
-		Args: cobra.NoArgs,
-		RunE: func(cmd *cobra.Command, _ []string) error { return f.run(cmd) },
+  go run . quiz --print ../exam --practice
+  go run . quiz submissions/ --print ../oral --exercise 10a --secret WORDS`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			f.submissions = args
+			return f.run(cmd)
+		},
 	}
 	flags := cmd.Flags()
 	flags.StringVar(&f.students, "students", "", "write a notebook for each student on the roster into this `folder`; if it has quizzes, add those of new students and of resits")
@@ -54,6 +63,7 @@ See docs/quiz.md.`,
 	flags.StringVar(&f.secret, "secret", "", "the `words` from which the questions are derived (default: those of the course file)")
 	flags.IntVar(&f.variants, "variants", 1, "how many different quizzes --moodle or --print writes")
 	flags.BoolVar(&f.practice, "practice", false, "export the practice quiz, whose answers are public; it needs no secret")
+	flags.StringVar(&f.exercise, "exercise", "", "with submissions of several exercises: the `name` of the one to ask about")
 	addCourseFlag(cmd, &f.course)
 	cmd.MarkFlagsOneRequired("students", "moodle", "print")
 	cmd.MarkFlagsMutuallyExclusive("students", "moodle", "print")
@@ -71,8 +81,11 @@ func (f quizFlags) run(cmd *cobra.Command) error {
 		return errEmptySecret
 	case f.variants < 1 || f.variants > mostVariants:
 		return fmt.Errorf("--variants is %d: give a number from 1 to %d", f.variants, mostVariants)
-	case f.roster != "" && f.students == "":
+	case f.roster != "" && f.students == "" && len(f.submissions) == 0:
 		return errors.New("--roster is for the students' notebooks: name their folder with --students")
+	}
+	if err := f.checkOwn(cmd); err != nil {
+		return err
 	}
 	h, err := findHome(cmd.Context(), stderr)
 	if err != nil {
@@ -92,6 +105,8 @@ func (f quizFlags) run(cmd *cobra.Command) error {
 		fmt.Fprintln(stderr, "warning: this secret is easy to guess, and a student can test guesses against a quiz: use four or more random words")
 	}
 	switch {
+	case len(f.submissions) > 0:
+		return f.writeOwn(cmd, h.Root, plan)
 	case f.moodle != "":
 		err = writeFile(f.moodle, func(w io.Writer) error { return exam.WriteMoodle(w, f.exported()) })
 		if err == nil {

@@ -21,6 +21,7 @@ var (
 	newQuiz          = notOnWindows("quiz")
 	newRelease       = notOnWindows("release")
 	newReset         = notOnWindows("reset")
+	newQuizHelper    = notOnWindows("quiz-helper")
 	newSandboxHelper = notOnWindows("sandbox-helper")
 	newSite          = notOnWindows("site")
 	newSlides        = notOnWindows("slides")

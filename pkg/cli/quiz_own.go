@@ -1,0 +1,241 @@
+//go:build !windows
+
+package cli
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/spf13/cobra"
+
+	"github.com/faultline-go/faultline/pkg/course"
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/parallel"
+	"github.com/faultline-go/faultline/pkg/internal/quiz/own"
+	"github.com/faultline-go/faultline/pkg/sandbox"
+)
+
+// newQuizHelper is how this program starts itself for the questions on one submission.
+func newQuizHelper() *cobra.Command {
+	return &cobra.Command{
+		Use: own.HelperVerb, Hidden: true, DisableFlagParsing: true,
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			return own.Helper(cmd.InOrStdin(), cmd.OutOrStdout(), course.Exercises)
+		},
+	}
+}
+
+// checkOwn refuses flags that do not fit the presence or absence of submissions.
+func (f quizFlags) checkOwn(cmd *cobra.Command) error {
+	switch {
+	case len(f.submissions) == 0 && f.exercise != "":
+		return errors.New("--exercise is for questions on submissions: name their folder")
+	case len(f.submissions) > 0 && (f.print == "" || f.practice || cmd.Flags().Changed("variants")):
+		return errors.New("questions on submissions are written with --print, and without --variants or --practice")
+	}
+	return nil
+}
+
+// examinee is a student, and the submission that the questions are about.
+type examinee struct {
+	class.Student
+	submission grade.Submission
+}
+
+// writeOwn writes a page of questions on each student's own program, a key and a table for the marks.
+func (f quizFlags) writeOwn(cmd *cobra.Command, root string, plan coursefile.Course) error {
+	ctx, stderr := cmd.Context(), cmd.ErrOrStderr()
+	if err := release.Vacant(root, f.print); err != nil {
+		return err
+	}
+	e, students, err := f.examinees(ctx, stderr, plan)
+	if err != nil {
+		return err
+	}
+	clone, err := findClone(ctx, stderr)
+	if err != nil {
+		return err
+	}
+	if len(e.Roles) > 0 && !grade.Ready(ctx, clone, []*exercise.Exercise{e}) {
+		fmt.Fprintln(stderr, "Compiling the grader. This happens once and takes up to a minute.")
+	}
+	// Without the handout, questions may also be about lines that the student was given.
+	handout, _ := codeOf(grade.Submission{Path: filepath.Join(clone, release.ExerciseDir, e.Name+release.NotebookFile)}, e)
+	examiner, err := own.Open(ctx, clone, e, handout, f.secret)
+	if err != nil {
+		return err
+	}
+	papers, progress := make([]own.Paper, len(students)), newBar(stderr, "running")
+	_, err = parallel.Each(ctx, 0, len(students), progress.show, func(i int) error {
+		s := students[i]
+		papers[i] = own.Paper{ID: sandbox.Shown(s.ID), Name: sandbox.Shown(s.String()), Exercise: e.Name, Submission: s.submission.Name}
+		code, err := codeOf(s.submission, e)
+		if err == nil {
+			papers[i].Sheet, _, err = examiner.Ask(ctx, s.ID, code)
+		}
+		if err != nil { // one submission must not cost the others their pages
+			papers[i].Problem = sandbox.Shown(err.Error())
+		}
+		return nil
+	})
+	progress.clear()
+	if err = cmp.Or(ctx.Err(), err); err == nil {
+		err = release.Fill(root, f.print, func(dir string) error { return writePapers(dir, papers) })
+	}
+	if err != nil {
+		return err
+	}
+	return f.summarizeOwn(cmd, papers)
+}
+
+func codeOf(s grade.Submission, e *exercise.Exercise) ([]byte, error) {
+	n, err := s.Read()
+	if err != nil {
+		return nil, err
+	}
+	source, err := grade.Extract(n, e)
+	return source.Code, err
+}
+
+// examinees returns the exercise, and every student who is on the roster or has handed in.
+func (f quizFlags) examinees(ctx context.Context, stderr io.Writer, plan coursefile.Course) (e *exercise.Exercise, students []examinee, err error) {
+	c, lists := grade.Class{Exercises: gradable}, rosters{}
+	if f.roster != "" {
+		if c.List, err = lists.read(f.roster); err != nil {
+			return nil, nil, err
+		}
+		lists.warn(stderr)
+	}
+	if c.Only, err = f.ownExercise(ctx, c); err != nil {
+		return nil, nil, err
+	}
+	found, err := c.Collect(ctx, f.submissions)
+	if err != nil {
+		return nil, nil, err
+	}
+	byID := map[string]examinee{}
+	for _, s := range found {
+		for _, who := range authorsOf(s, c, plan.Teams) {
+			known, twice := byID[who.ID]
+			if !twice || isPreferred(s, known.submission) {
+				byID[who.ID] = examinee{who, s}
+			}
+			if twice {
+				fmt.Fprintf(stderr, "warning: %s has several submissions; the key names the one that is used\n", sandbox.Shown(who.String()))
+			} else if c.List != nil && !slices.ContainsFunc(c.List.Students, func(s class.Student) bool { return s.ID == who.ID }) {
+				fmt.Fprintf(stderr, "warning: %s is not in %s\n", sandbox.Shown(who.String()), f.roster)
+			}
+		}
+	}
+	if c.List != nil {
+		for _, s := range c.List.Students {
+			if _, ok := byID[s.ID]; !ok {
+				byID[s.ID] = examinee{s, grade.Submission{Problem: "Nothing was handed in under this name."}}
+			}
+		}
+	}
+	for _, id := range slices.Sorted(maps.Keys(byID)) {
+		students = append(students, byID[id])
+	}
+	return c.Only, students, nil
+}
+
+// authorsOf returns the student who handed in a submission, or all members of that student's team.
+func authorsOf(s grade.Submission, c grade.Class, teams []coursefile.Team) []class.Student {
+	who := s.Who
+	who.ID = cmp.Or(who.ID, s.Student)
+	for _, t := range teams {
+		var members []class.Student
+		ours := s.Who.ID == "" && strings.EqualFold(t.Name.Text, s.Student)
+		for _, name := range t.Members {
+			member := class.Student{ID: name.Text}
+			if c.List != nil {
+				if listed, ok := c.List.Named(name.Text); ok {
+					member = listed
+				}
+			} else if strings.EqualFold(member.ID, who.ID) {
+				member = who
+			}
+			members, ours = append(members, member), ours || member.ID == who.ID
+		}
+		if ours && t.Exercises.Covers(c.Only.Name) {
+			return members
+		}
+	}
+	return []class.Student{who}
+}
+
+// isPreferred reports whether a submission replaces an earlier one of the list: a notebook
+// replaces other files, and a later time an earlier one.
+func isPreferred(s, earlier grade.Submission) bool {
+	if (s.Problem == "") != (earlier.Problem == "") {
+		return s.Problem == ""
+	}
+	return !s.Origin.Time.Before(earlier.Origin.Time)
+}
+
+// ownExercise returns the exercise that --exercise names, or else the only one with a node that was handed in.
+func (f quizFlags) ownExercise(ctx context.Context, c grade.Class) (*exercise.Exercise, error) {
+	if f.exercise != "" {
+		return exercise.Find(c.Exercises, f.exercise)
+	}
+	found, err := c.Collect(ctx, f.submissions)
+	if err != nil {
+		return nil, err
+	}
+	names := map[string]bool{}
+	for _, s := range found {
+		if e, err := grade.Identify(s.Path, c.Exercises); err == nil && len(e.Roles) > 0 {
+			names[e.Name] = true
+		}
+	}
+	switch list := slices.Sorted(maps.Keys(names)); len(list) {
+	case 0:
+		return nil, errors.New("no submission is of an exercise with a node, so there are no events to ask about")
+	case 1:
+		return exercise.Find(c.Exercises, list[0])
+	default:
+		return nil, fmt.Errorf("the submissions are of several exercises: give --exercise with one of %s", strings.Join(list, ", "))
+	}
+}
+
+func writePapers(dir string, papers []own.Paper) error {
+	taken, err := map[string]bool{}, os.Mkdir(filepath.Join(dir, "students"), 0o755)
+	for _, p := range papers {
+		if err == nil && len(p.Questions) > 0 {
+			name := quizFolder(class.Student{ID: p.ID}, taken) + ".html"
+			err = writeFile(filepath.Join(dir, "students", name), func(w io.Writer) error { return own.WritePage(w, p) })
+		}
+	}
+	return cmp.Or(err,
+		writeFile(filepath.Join(dir, "key.html"), func(w io.Writer) error { return own.WriteKey(w, papers) }),
+		writeFile(filepath.Join(dir, "marks.csv"), func(w io.Writer) error { return own.WriteMarks(w, papers) }))
+}
+
+// summarizeOwn names the students who have too few questions, and fails if there are any.
+func (f quizFlags) summarizeOwn(cmd *cobra.Command, papers []own.Paper) (failed error) {
+	pages := 0
+	for _, p := range papers {
+		if len(p.Questions) > 0 {
+			pages++
+		}
+		if p.Problem != "" {
+			fmt.Fprintf(cmd.ErrOrStderr(), "%s has too few questions (%d of 3): %s\n", p.Name, len(p.Questions), p.Problem)
+			failed = ErrFailed
+		}
+	}
+	fmt.Fprintf(cmd.OutOrStdout(), "%s is ready: print the pages in its folder students (%d); key.html has the answers, and marks.csv takes the marks\n", f.print, pages)
+	return failed
+}
