@@ -66,7 +66,7 @@ func (h *history) witnesses(among []int) (list []int) {
 	for _, i := range among {
 		o := h.ops[i]
 		w, writes := o.Input.(check.Write)
-		if writes && !o.Pending && o.Returned < read.Invoked && (latest < 0 || o.Returned > h.ops[latest].Returned) {
+		if writes && o.Precedes(read) && (latest < 0 || o.Returned > h.ops[latest].Returned) {
 			latest = i
 		}
 		if writes && (source < 0 || o.Invoked <= read.Returned) && fmt.Sprint(w.Value) == value {

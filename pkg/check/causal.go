@@ -30,13 +30,20 @@ func Causal(initial any, history []sim.Operation) Verdict {
 		return *problem
 	}
 	c.close()
+	undecided := false
 	for i, o := range c.ops {
 		if c.before[i][i] {
 			return violated(causality, o.index, "%s depends on itself.", capital(Say(o.Operation)))
 		}
-		if reason := c.stale(i); reason != "" {
+		reason := c.stale(i)
+		if reason != "" && c.source[i] < 0 && c.rewritten(o) {
+			undecided = true
+		} else if reason != "" {
 			return violated(causality, o.index, "%s", reason)
 		}
+	}
+	if undecided {
+		return unknown(causality, "A write has the initial value, so the source of a read is ambiguous: give every write a different value.")
 	}
 	return holds(causality, nil)
 }
@@ -49,21 +56,22 @@ type causal struct {
 
 func newCausal(initial any, history []sim.Operation) (*causal, *Verdict) {
 	c := &causal{}
-	read := map[Write]bool{}
+	read, all := map[any]bool{}, writes{}
 	for _, o := range history {
 		if r, ok := o.Input.(Read); ok && !o.Pending {
-			read[Write{r.Key, o.Output}] = true
+			read[all.key(Write{r.Key, o.Output})] = true
 		}
 	}
-	writes := map[Write]int{}
-	for i, o := range history {
+	index := map[any]int{} // of each write
+	for i, o := range operations(history) {
 		switch input := o.Input.(type) {
 		case Write:
-			if other, twice := writes[input]; twice {
+			key := all.key(input)
+			if other, twice := index[key]; twice {
 				v := unknown(causality, "Operations %d and %d write the same value to the same key: give every write a different value.", history[other].Op, o.Op)
 				return nil, &v
 			}
-			if writes[input] = i; o.Pending && !read[input] {
+			if index[key] = i; o.Pending && !read[key] {
 				continue
 			}
 		case Read:
@@ -71,7 +79,7 @@ func newCausal(initial any, history []sim.Operation) (*causal, *Verdict) {
 				continue
 			}
 		}
-		c.ops = append(c.ops, operation{Operation: o, index: i})
+		c.ops = append(c.ops, o)
 	}
 	place := map[int]int{} // from the history to c.ops
 	for i, o := range c.ops {
@@ -83,7 +91,7 @@ func newCausal(initial any, history []sim.Operation) (*causal, *Verdict) {
 		if !ok || same(o.Output, initial) {
 			continue
 		}
-		w, written := writes[Write{read.Key, o.Output}]
+		w, written := index[all.key(Write{read.Key, o.Output})]
 		if !written {
 			v := violated(causality, o.index, "%s", unwritten(initial, history, o.Operation))
 			return nil, &v
@@ -100,9 +108,9 @@ func (c *causal) close() {
 	for i := range c.before {
 		c.before[i] = make([]bool, n)
 	}
-	for i, o := range c.ops {
+	for i := range c.ops {
 		for p, earlier := range c.ops[:i] { // a pending one may take effect after what its client does next
-			c.before[p][i] = !earlier.Pending && follows(o.Operation, earlier.Operation)
+			c.before[p][i] = !earlier.Pending && follows(&c.ops[i], &earlier)
 		}
 		if c.source[i] >= 0 {
 			c.before[c.source[i]][i] = true
@@ -117,6 +125,11 @@ func (c *causal) close() {
 			}
 		}
 	}
+}
+
+// rewritten reports whether a write has the value of a read that seems to return the initial one.
+func (c *causal) rewritten(read operation) bool {
+	return slices.ContainsFunc(c.ops, func(o operation) bool { return same(o.Input, Write{read.Input.(Read).Key, read.Output}) })
 }
 
 // stale says why the read i should have returned a later write.

@@ -17,10 +17,10 @@ func Eventual(initial any, history []sim.Operation, calm time.Duration) Verdict 
 	if v, bad := malformed(eventual, history, true); bad {
 		return v
 	}
-	written := map[Write]bool{}
+	written, all := map[any]bool{}, writes{}
 	for _, o := range history {
 		if w, ok := o.Input.(Write); ok {
-			written[w] = true
+			written[all.key(w)] = true
 		}
 	}
 	first := map[string]int{}
@@ -31,7 +31,7 @@ func Eventual(initial any, history []sim.Operation, calm time.Duration) Verdict 
 		}
 		before, known := first[read.Key]
 		switch {
-		case !written[Write{read.Key, o.Output}] && !same(o.Output, initial):
+		case !written[all.key(Write{read.Key, o.Output})] && !same(o.Output, initial):
 			return violated(eventual, i, "%s", unwritten(initial, history, o))
 		case known && !same(history[before].Output, o.Output):
 			return violated(eventual, i, "%s, disagrees with %s. From %v on, all reads should agree.", capital(Say(o)), Say(history[before]), calm)

@@ -33,13 +33,61 @@ func hashState(state any) uint64 {
 	return hashValue(reflect.ValueOf(state), nil)
 }
 
-// sameState compares the contents of two states.
-func sameState(a, b any) bool {
+// same compares the contents of two states or outputs.
+func same(a, b any) bool {
 	switch a.(type) {
 	case string, int, int64, bool, nil:
 		return a == b
 	}
 	return reflect.DeepEqual(a, b)
+}
+
+// plain reports whether == compares the contents of a value, so that it can be a map's key.
+func plain(v any) bool {
+	switch v.(type) {
+	case string, int, int64, bool, nil:
+		return true
+	}
+	return plainValue(reflect.ValueOf(v))
+}
+
+func plainValue(v reflect.Value) bool {
+	switch v.Kind() {
+	case reflect.Pointer, reflect.Map, reflect.Slice, reflect.Func:
+		return false
+	case reflect.Interface:
+		return plainValue(v.Elem())
+	case reflect.Struct:
+		for i := range v.NumField() {
+			if !plainValue(v.Field(i)) {
+				return false
+			}
+		}
+	case reflect.Array:
+		for i := range v.Len() {
+			if !plainValue(v.Index(i)) {
+				return false
+			}
+		}
+		return v.Type().Comparable()
+	}
+	return true
+}
+
+// writes gives equal keys to the writes that have the same register and equal contents.
+type writes map[uint64][]*Write
+
+// key returns a value that identifies a write under ==.
+func (known writes) key(w Write) any {
+	if plain(w.Value) {
+		return w
+	}
+	hash := hashState(w)
+	i := slices.IndexFunc(known[hash], func(other *Write) bool { return same(*other, w) })
+	if i < 0 {
+		i, known[hash] = len(known[hash]), append(known[hash], &w)
+	}
+	return known[hash][i]
 }
 
 // hashValue follows references unless they are among those above, which lead to v.
@@ -119,7 +167,7 @@ func (t *visited) find(done opSet, state any, stateHash uint64) (p *place, known
 	i, rivals := hash&mask, 0
 	for ; t.slots[i] != 0; i = (i + 1) & mask {
 		if p := &t.places[t.slots[i]-1]; p.hash == hash && p.done == done {
-			if sameState(p.state, state) {
+			if same(p.state, state) {
 				return p, true
 			}
 			if rivals++; rivals == mostComparisons {

@@ -21,8 +21,11 @@ const linearizability = "linearizability"
 // Linearizable checks whether every operation can be given an instant between its
 // start and its end at which it took effect atomically, as the model prescribes
 // (Herlihy & Wing 1990). A pending operation may have taken effect at any time after
-// its start, or never. It does not matter which client an operation belongs to. An
-// operation that starts just as another returns overlaps it.
+// its start, or never. It does not matter which client an operation belongs to.
+// Answers are compared by their contents.
+//
+// If one operation starts just as another returns, a history from [sim.Operations] knows
+// which came first in its world. In any other history, the two overlap.
 //
 // For Registers in which each value is written only once, the check needs no search,
 // however many operations there are. Otherwise it searches at most as many states as
@@ -151,12 +154,12 @@ func (c *checker) culprit(ops []*operation, from *operation) *operation {
 func (c *checker) until(ops []*operation, last *operation) (cut []*operation) {
 	for _, o := range ops {
 		switch {
-		case o.Invoked > last.Returned:
+		case o.begin > last.end:
 		case byReturn(o, last) <= 0:
 			cut = append(cut, o)
 		case c.model.Reads == nil || !c.model.Reads(o.Input):
 			pending := *o
-			pending.Pending, pending.Returned = true, never
+			pending.Pending, pending.end = true, never
 			cut = append(cut, &pending)
 		}
 	}
@@ -167,17 +170,17 @@ func (c *checker) until(ops []*operation, last *operation) (cut []*operation) {
 // order; the one that results from sorting the returns with them is the order
 // that the notebooks' pictures show.
 func byBeginning(ops []*operation) (sorted []*operation) {
-	type moment struct {
-		at      time.Duration
+	type point struct {
+		at      moment
 		returns int
 		*operation
 	}
-	var moments []moment
+	var points []point
 	for _, o := range ops {
-		moments = append(moments, moment{o.Invoked, 0, o}, moment{o.Returned, 1, o})
+		points = append(points, point{o.begin, 0, o}, point{o.end, 1, o})
 	}
-	slices.SortFunc(moments, func(a, b moment) int { return cmp.Or(cmp.Compare(a.at, b.at), a.returns-b.returns) })
-	for _, m := range moments {
+	slices.SortFunc(points, func(a, b point) int { return cmp.Or(cmp.Compare(a.at, b.at), a.returns-b.returns) })
+	for _, m := range points {
 		if m.returns == 0 {
 			sorted = append(sorted, m.operation)
 		}
@@ -197,8 +200,8 @@ func (m Model) why(o sim.Operation, history []sim.Operation) string {
 	}
 	var latest *sim.Operation
 	for i, w := range history {
-		if input, ok := w.Input.(Write); ok && input.Key == read.Key && !w.Pending && w.Returned < o.Invoked &&
-			(latest == nil || w.Returned > latest.Returned) {
+		if input, ok := w.Input.(Write); ok && input.Key == read.Key && w.Precedes(o) &&
+			(latest == nil || w.Returned > latest.Returned || latest.Precedes(w)) {
 			latest = &history[i]
 		}
 	}

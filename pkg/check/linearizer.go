@@ -44,7 +44,7 @@ type entry struct {
 	*operation
 	before, after int
 	bit           uint64 // of a pending operation; 0 if the 64 bits are taken
-	comparable    bool   // its output can be compared with ==
+	comparable    bool   // == compares the contents of its output
 }
 
 // frame is a place on the way, and how far its successors have been tried.
@@ -67,7 +67,7 @@ func newLinearizer(m *Model, ops []*operation) *linearizer {
 	}
 	ops = slices.Clone(ops)
 	slices.SortFunc(ops, func(a, b *operation) int {
-		return cmp.Or(cmp.Compare(a.Invoked, b.Invoked), cmp.Compare(a.index, b.index))
+		return cmp.Or(cmp.Compare(a.begin, b.begin), cmp.Compare(a.index, b.index))
 	})
 	return &linearizer{model: m, ops: ops, plain: len(ops) <= plainOperations}
 }
@@ -81,7 +81,7 @@ func (l *linearizer) begin() {
 	}
 	bit := uint64(1)
 	for i, o := range l.ops {
-		e, head := entry{operation: o, comparable: hashable(o.Output)}, n+others
+		e, head := entry{operation: o, comparable: plain(o.Output)}, n+others
 		switch {
 		case l.plain:
 		case o.Pending:
@@ -114,9 +114,9 @@ func (l *linearizer) unlink(i int) {
 func (l *linearizer) push(f frame) {
 	n, deadline := len(l.ops), never
 	for head := n + reads; head <= n+others; head++ {
-		for i := l.entries[head].after; i < n && l.entries[i].Invoked <= deadline; i = l.entries[i].after {
-			if o := l.entries[i].operation; o.Returned < deadline || f.first == nil || o.Returned == deadline && o.index < f.first.index {
-				f.first, deadline = o, o.Returned
+		for i := l.entries[head].after; i < n && l.entries[i].begin <= deadline; i = l.entries[i].after {
+			if o := l.entries[i].operation; o.end < deadline || f.first == nil || o.end == deadline && o.index < f.first.index {
+				f.first, deadline = o, o.end
 			}
 		}
 	}
@@ -167,8 +167,8 @@ func (l *linearizer) advance(states int) (spent int) {
 // descend goes to the next new successor of the last frame, if there is one.
 func (l *linearizer) descend() bool {
 	f, n := &l.stack[len(l.stack)-1], len(l.ops)
-	for deadline := f.first.Returned; f.list < lists; {
-		if f.at = l.entries[f.at].after; f.at >= n || l.entries[f.at].Invoked > deadline {
+	for deadline := f.first.end; f.list < lists; {
+		if f.at = l.entries[f.at].after; f.at >= n || l.entries[f.at].begin > deadline {
 			f.list++
 			f.at = n + f.list
 			continue

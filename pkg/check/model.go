@@ -16,7 +16,7 @@ type Model struct {
 	// Initial is the object's initial state.
 	Initial any
 	// Apply returns an operation's result and the state after it. It must not modify the state
-	// that it is given. States are compared by their contents.
+	// that it is given. States and outputs are compared by their contents.
 	Apply func(state, input any) (next, output any)
 	// Key, if not nil, returns the object that an operation belongs to. The objects are
 	// independent, and each starts in the Initial state. Checking them separately is faster
@@ -44,7 +44,7 @@ type (
 )
 
 // Registers returns the model of a store with one register per key, each of which starts
-// with the initial value. Values must be comparable.
+// with the initial value. Values are compared by their contents.
 func Registers(initial any) Model {
 	return Model{
 		Initial: initial,
@@ -111,12 +111,11 @@ func malformed(property string, history []sim.Operation, registers bool) (Verdic
 func (m Model) prepare(history []sim.Operation) []*operation {
 	var ops []*operation
 	objects := map[string]int{}
-	for i, o := range history {
+	all := operations(history)
+	for i := range all {
+		o := &all[i]
 		if o.Pending && m.Reads != nil && m.Reads(o.Input) {
 			continue
-		}
-		if o.Pending {
-			o.Returned = never
 		}
 		key := ""
 		if m.Key != nil {
@@ -125,7 +124,8 @@ func (m Model) prepare(history []sim.Operation) []*operation {
 		if _, known := objects[key]; !known {
 			objects[key] = len(objects)
 		}
-		ops = append(ops, &operation{Operation: o, index: i, object: objects[key]})
+		o.object = objects[key]
+		ops = append(ops, o)
 	}
 	return ops
 }
@@ -135,17 +135,6 @@ func (m Model) states() int { return cmp.Or(max(m.States, 0), 1_000_000) }
 func (m Model) gaveUp(property string) Verdict {
 	return unknown(property, "The search reached its limit of %d states without finding an order or ruling one out: raise the model's States.", m.states())
 }
-
-// same compares states or outputs, which need not be comparable.
-func same(a, b any) bool {
-	if hashable(a) && hashable(b) {
-		return a == b
-	}
-	return reflect.DeepEqual(a, b)
-}
-
-// hashable says whether a value can be compared with == and be a map's key.
-func hashable(v any) bool { return v == nil || reflect.ValueOf(v).Comparable() }
 
 // fits says whether the object, in that state, could have answered so; any
 // answer fits an operation that is pending.

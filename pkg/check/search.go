@@ -9,19 +9,71 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
+// moment is a point in a history. Only the order of moments has a meaning.
+type moment int64
+
 // never is when a pending operation returns.
-const never = time.Duration(math.MaxInt64)
+const never moment = math.MaxInt64
 
 // operation is one of a history.
 type operation struct {
 	sim.Operation
-	index  int // in the history
-	object int // which of the model's objects it is on
-	chain  int // of the search
+	begin, end moment
+	index      int // in the history
+	object     int // which of the model's objects it is on
+	chain      int // of the search
+}
+
+// operations returns the operations of a history with their moments. These are the times,
+// unless a world has ordered equal times. In that case they are numbered instead.
+func operations(history []sim.Operation) []operation {
+	ops, ranked := make([]operation, len(history)), false
+	for i, o := range history {
+		ops[i] = operation{Operation: o, begin: moment(o.Invoked), end: moment(o.Returned), index: i}
+		if o.Pending {
+			ops[i].end = never
+		}
+		invoked, returned := o.Ranks()
+		ranked = ranked || invoked+returned > 0
+	}
+	if ranked {
+		renumber(ops)
+	}
+	return ops
+}
+
+// renumber gives the operations moments that follow both their times and their ranks.
+func renumber(ops []operation) {
+	type point struct {
+		at     time.Duration
+		rank   int
+		moment *moment
+	}
+	points := make([]point, 0, 2*len(ops))
+	for i := range ops {
+		o := &ops[i]
+		invoked, returned := o.Ranks()
+		if points = append(points, point{o.Invoked, invoked, &o.begin}); o.Pending {
+			continue
+		}
+		if o.Returned == o.Invoked { // the caller may have rounded the times
+			returned = max(returned, invoked)
+		}
+		points = append(points, point{o.Returned, returned, &o.end})
+	}
+	compare := func(a, b point) int { return cmp.Or(cmp.Compare(a.at, b.at), cmp.Compare(a.rank, b.rank)) }
+	slices.SortFunc(points, compare)
+	var now moment
+	for i, p := range points {
+		if i > 0 && compare(points[i-1], p) < 0 {
+			now++
+		}
+		*p.moment = now
+	}
 }
 
 func byReturn(a, b *operation) int {
-	return cmp.Or(cmp.Compare(a.Returned, b.Returned), cmp.Compare(a.index, b.index))
+	return cmp.Or(cmp.Compare(a.end, b.end), cmp.Compare(a.index, b.index))
 }
 
 // search looks for an order in which the operations on all objects could have happened
@@ -120,7 +172,7 @@ func (s *search) next() []*operation {
 		return slices.ContainsFunc(heads, func(h *operation) bool { return s.precedes(h, o) })
 	})
 	slices.SortFunc(next, func(a, b *operation) int {
-		return cmp.Or(cmp.Compare(a.Invoked, b.Invoked), cmp.Compare(a.index, b.index))
+		return cmp.Or(cmp.Compare(a.begin, b.begin), cmp.Compare(a.index, b.index))
 	})
 	return next
 }

@@ -15,7 +15,7 @@ func Sequential(m Model, history []sim.Operation) Verdict {
 	if v, bad := m.cannot(sequential, history); bad {
 		return v
 	}
-	s := &search{model: m, before: func(a, b *operation) bool { return a.index < b.index && follows(b.Operation, a.Operation) }, states: m.states()}
+	s := &search{model: m, before: func(a, b *operation) bool { return a.index < b.index && follows(b, a) }, states: m.states()}
 	switch order, outcome := s.find(m.prepare(history)); outcome {
 	case Holds:
 		return holds(sequential, order)
@@ -28,7 +28,7 @@ func Sequential(m Model, history []sim.Operation) Verdict {
 
 // follows says whether b is later than a, which is not pending, in the order of
 // their client, given that it is later in the history.
-func follows(b, a sim.Operation) bool {
-	together := b.Invoked < a.Returned && (b.Pending || a.Invoked < b.Returned)
+func follows(b, a *operation) bool {
+	together := b.begin < a.end && a.begin < b.end
 	return a.Client == b.Client && !together
 }

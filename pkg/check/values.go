@@ -5,16 +5,15 @@ import (
 	"fmt"
 	"math"
 	"slices"
-	"time"
 
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 // cluster is the write of a value and the reads that returned it.
 type cluster struct {
-	order         []int         // the write and then the reads, as indices
-	began         time.Duration // when the write did
-	first, latest time.Duration // the first return and the latest beginning
+	order         []int  // the write and then the reads, as indices
+	began         moment // when the write did
+	first, latest moment // the first return and the latest beginning
 }
 
 // byValue orders the operations on one register, given by their beginning. If
@@ -23,7 +22,7 @@ type cluster struct {
 // (Gibbons & Korach 1997, "Testing shared memories"). The outcome is Unknown if
 // a value is written twice and every read returned what had been written.
 func byValue(initial any, ops []*operation) (order []int, outcome Outcome) {
-	if slices.ContainsFunc(ops, func(o *operation) bool { w, _ := o.Input.(Write); return !hashable(w.Value) || !hashable(o.Output) }) || !hashable(initial) {
+	if slices.ContainsFunc(ops, func(o *operation) bool { w, _ := o.Input.(Write); return !plain(w.Value) || !plain(o.Output) }) || !plain(initial) {
 		return nil, Unknown
 	}
 	values := []*cluster{{began: math.MinInt64, first: math.MinInt64, latest: math.MinInt64}}
@@ -37,17 +36,17 @@ func byValue(initial any, ops []*operation) (order []int, outcome Outcome) {
 		case write && of[w.Value] != nil:
 			outcome = Unknown
 		case write:
-			of[w.Value] = &cluster{[]int{o.index}, o.Invoked, o.Returned, o.Invoked}
+			of[w.Value] = &cluster{[]int{o.index}, o.begin, o.end, o.begin}
 			values = append(values, of[w.Value])
 		}
 	}
 	for _, o := range ops {
 		if _, read := o.Input.(Read); read && !o.Pending {
 			c := of[o.Output]
-			if c == nil || o.Returned < c.began {
+			if c == nil || o.end < c.began {
 				return nil, Violated
 			}
-			c.order, c.first, c.latest = append(c.order, o.index), min(c.first, o.Returned), max(c.latest, o.Invoked)
+			c.order, c.first, c.latest = append(c.order, o.index), min(c.first, o.end), max(c.latest, o.begin)
 		}
 	}
 	slices.SortStableFunc(values, func(a, b *cluster) int {

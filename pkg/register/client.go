@@ -117,8 +117,8 @@ func Stale(history []sim.Operation) (stale, reads int) {
 		source, written := writes[check.Write{Key: r.Key, Value: o.Output}]
 		for _, w := range history {
 			input, ok := w.Input.(check.Write)
-			after := !written || !source.Pending && source.Returned < w.Invoked
-			if ok && input.Key == r.Key && after && !w.Pending && w.Returned < o.Invoked {
+			after := !written || source.Precedes(w)
+			if ok && input.Key == r.Key && after && w.Precedes(o) {
 				stale++
 				break
 			}

@@ -12,6 +12,23 @@ type Operation struct {
 	Input, Output     any
 	Invoked, Returned time.Duration // true times
 	Pending           bool          // true if it has no Return; Output and Returned are then zero
+
+	ranks ranks
+}
+
+type ranks struct{ Invoked, Returned int32 }
+
+// Ranks returns the places of the invocation and the return among those of other operations
+// at the same time. A higher rank is later. Both are 0 if no order is known or needed.
+func (o Operation) Ranks() (invoked, returned int) {
+	return int(o.ranks.Invoked), int(o.ranks.Returned)
+}
+
+// Precedes reports whether the operation returned before the later one was invoked. If
+// both happened at the same time, the order of the world's outputs decides. Operations
+// that did not come from a world have no such order, and overlap in that case.
+func (o Operation) Precedes(later Operation) bool {
+	return !o.Pending && (o.Returned < later.Invoked || o.Returned == later.Invoked && o.ranks.Returned < later.ranks.Invoked)
 }
 
 // Latency returns the time from Invoke to Return, or 0 if the operation is pending.
@@ -25,6 +42,10 @@ func (o Operation) Latency() time.Duration {
 // Operations returns the operations that the outputs invoke, in order of invocation. If a
 // client reuses a number, as it may after a restart, the earlier operation with that
 // number stays pending.
+//
+// The operations remember the order of outputs that have the same time; see
+// [Operation.Precedes]. Copies keep that order, but JSON does not. Outputs whose Step is 0
+// did not come from a world, and are ordered only by their times.
 func Operations(outs []Out) []Operation {
 	type name struct {
 		client ID
@@ -32,20 +53,41 @@ func Operations(outs []Out) []Operation {
 	}
 	var list []Operation
 	open := map[name]int{}
+	var order ranking
 	for _, out := range outs {
 		switch v := out.Value.(type) {
 		case Invoke:
 			open[name{out.Node, v.Op}] = len(list)
-			list = append(list, Operation{Client: out.Node, Op: v.Op, Input: v.Input, Invoked: out.At, Pending: true})
+			list = append(list, Operation{Client: out.Node, Op: v.Op, Input: v.Input, Invoked: out.At, Pending: true,
+				ranks: ranks{Invoked: order.next(out, false)}})
 		case Return:
 			key := name{out.Node, v.Op}
 			if i, known := open[key]; known {
 				delete(open, key)
 				list[i].Output, list[i].Returned, list[i].Pending = v.Output, out.At, false
+				list[i].ranks.Returned = order.next(out, true)
 			}
 		}
 	}
 	return list
+}
+
+// ranking numbers the invocations and returns of one instant. The rank rises only where
+// one kind follows the other, since no other order matters to an operation.
+type ranking struct {
+	at             time.Duration
+	rank           int32
+	begun, returns bool
+}
+
+func (r *ranking) next(out Out, returns bool) int32 {
+	if !r.begun || out.At != r.at || out.Step == 0 {
+		r.rank = 0
+	} else if returns != r.returns {
+		r.rank++
+	}
+	r.at, r.begun, r.returns = out.At, true, returns
+	return r.rank
 }
 
 // Load summarises the clients' operations in a window of time.

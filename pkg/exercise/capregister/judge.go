@@ -15,7 +15,7 @@ import (
 func operations(events []sim.Event) []sim.Operation {
 	var outs []sim.Out
 	for _, e := range events {
-		out := sim.Out{At: e.At, Node: e.Node}
+		out := sim.Out{Step: e.Step, At: e.At, Node: e.Node}
 		asked := e.Kind == sim.EventDeliver && e.Peer == sim.Outside
 		switch m := e.Value.(type) {
 		case Get:
@@ -46,7 +46,7 @@ func source(list []sim.Operation, read sim.Operation) (write sim.Operation, ok b
 	}
 	write = list[value-1]
 	_, ok = write.Input.(check.Write)
-	return write, ok && write.Invoked <= read.Returned
+	return write, ok && !read.Precedes(write)
 }
 
 // answered opens the stage for servers of a role. They must answer each request
