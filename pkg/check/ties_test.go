@@ -57,3 +57,13 @@ func TestAnswersAreComparedByContent(t *testing.T) {
 		}
 	}
 }
+
+// TestCausalWithAWriteOfTheInitialValue: the read may have either source, so it is not stale.
+func TestCausalWithAWriteOfTheInitialValue(t *testing.T) {
+	for value, want := range map[int]check.Outcome{0: check.Unknown, 2: check.Violated} {
+		history := []sim.Operation{op(0, 1, 2, wr("x", 1), nil), op(0, 3, 4, wr("x", value), nil), op(0, 5, 6, rd("x"), 0)}
+		if v := check.Causal(0, history); v.Outcome != want {
+			t.Errorf("a read of 0 after a write of %d: %v", value, v)
+		}
+	}
+}
