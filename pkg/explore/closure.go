@@ -39,6 +39,14 @@ func capturesNothing(v reflect.Value) bool {
 	return at < uintptr(unsafe.Pointer(&anchor)) && (runtime.GOARCH == "wasm" || at > v.Pointer())
 }
 
+// Each kind of function value adds a different number of words, so a tag comes first.
+const (
+	staticFunction = iota
+	sharedClosure
+	boundMethod
+	ownClosure
+)
+
 // function adds a function by its name, and notes whether it hides state.
 func (m *memory) function(d *digest, v reflect.Value) {
 	if v.IsNil() {
@@ -51,13 +59,16 @@ func (m *memory) function(d *digest, v reflect.Value) {
 	number, shared := m.shared[funcValue(v)]
 	switch {
 	case capturesNothing(v):
+		d.add(staticFunction)
 		if strings.Contains(name, "[...]") { // all instances of a generic function have one name
 			d.add(uint64(uintptr(unsafe.Pointer(&anchor)) - uintptr(funcValue(v))))
 		}
 	case shared:
+		d.add(sharedClosure)
 		d.add(number)
 	case m.boundToEnclosing(d, name, funcValue(v)):
 	default:
+		d.add(ownClosure)
 		m.closures = append(m.closures, closure{funcValue(v), m.place(d), m.field})
 	}
 }
@@ -78,6 +89,7 @@ func (m *memory) boundToEnclosing(d *digest, name string, value unsafe.Pointer) 
 	receiver := (*[2]uintptr)(value)[1]
 	for i, p := range m.above {
 		if receiver >= p.at && receiver < p.at+p.kind.Elem().Size() {
+			d.add(boundMethod)
 			d.add(uint64(len(m.above) - i))
 			d.add(uint64(receiver - p.at))
 			return true

@@ -3,6 +3,7 @@ package explore
 import (
 	"reflect"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 	"time"
@@ -23,7 +24,7 @@ type inspector struct {
 // layout describes a type.
 type layout struct {
 	name   string
-	twin   uint64 // how many other types with this name came before it
+	unique string // the name, with a number if other types with this name came before it
 	fields []field
 }
 
@@ -41,7 +42,10 @@ func (in *inspector) layout(t reflect.Type) *layout {
 	if l, known := in.types.Load(t); known {
 		return l.(*layout)
 	}
-	l := &layout{name: t.String(), twin: in.names[t.String()]}
+	l := &layout{name: t.String(), unique: t.String()}
+	if twins := in.names[l.name]; twins > 0 {
+		l.unique += "#" + strconv.FormatUint(twins, 10)
+	}
 	in.names[l.name]++
 	for i := 0; t.Kind() == reflect.Struct && i < t.NumField(); i++ {
 		f := field{name: l.name + "." + t.Field(i).Name}
@@ -56,10 +60,7 @@ func (in *inspector) layout(t reflect.Type) *layout {
 
 // addType adds the type of a value in an interface.
 func (in *inspector) addType(d *digest, t reflect.Type) {
-	l := in.layout(t)
-	if d.text(l.name); l.twin > 0 {
-		d.add(l.twin)
-	}
+	d.text(in.layout(t).unique)
 }
 
 // addressable returns v, or a copy of it that has an address.

@@ -48,6 +48,8 @@ type memory struct {
 	spans    []span
 	closures []closure
 	keys     int // of the largest map
+
+	ambiguous []uint64 // places that several entries of a map have in common
 }
 
 type pointer struct {
@@ -148,13 +150,29 @@ func (m *memory) table(d *digest, v reflect.Value) error {
 	defer func(outer uint64) { m.within = outer }(m.within)
 	m.within = m.place(d)
 	sum := uint64(0)
+	var entries map[digest]bool // those whose keys hold pointers
 	for it := v.MapRange(); it.Next(); {
 		var entry digest
+		first := len(m.spans)
 		if err := m.value(&entry, it.Key()); err != nil {
 			return err
 		}
+		pointers := len(m.spans) > first
 		if err := m.value(&entry, it.Value()); err != nil {
 			return err
+		}
+		if pointers { // different keys may have equal contents, so only the whole entry names a place
+			for i := first; i < len(m.spans); i++ {
+				m.spans[i].place = hashPair(m.spans[i].place, entry.sum())
+			}
+			if entries[entry] {
+				for _, s := range m.spans[first:] {
+					m.ambiguous = append(m.ambiguous, s.place)
+				}
+			} else if entries == nil {
+				entries = map[digest]bool{}
+			}
+			entries[entry] = true
 		}
 		sum += entry.sum()
 	}

@@ -2,6 +2,7 @@ package explore
 
 import (
 	"cmp"
+	"errors"
 	"reflect"
 	"slices"
 
@@ -43,13 +44,20 @@ func (m *machine) recogniseNode(d *digest, node sim.Node, l *local) (*memory, er
 	for at := l; at.by != m.start; at = m.locals[at.before] {
 		_ = received.add(new(digest), m.causes[at.by].letter.value) // it was sealed
 	}
-	if shared := overlaps(slices.DeleteFunc(own.spans, func(s span) bool {
+	spans := slices.DeleteFunc(own.spans, func(s span) bool {
 		return slices.ContainsFunc(received.spans, func(r span) bool { return r.from <= s.from && s.from < r.from+r.size })
-	})); shared != 0 {
+	})
+	shared := overlaps(spans)
+	if shared != 0 {
 		d.add(shared)
+	}
+	if len(own.ambiguous) > 0 && shared != overlaps(slices.DeleteFunc(spans, func(s span) bool { return slices.Contains(own.ambiguous, s.place) })) {
+		return own, errEqualEntries
 	}
 	return own, nil
 }
+
+var errEqualEntries = errors.New("a map has pointers as keys, and entries with equal contents that share memory with other parts of the node: use numbers or names as keys")
 
 // overlaps is a fingerprint of the groups of spans that overlap; 0 if there are none.
 // It depends neither on addresses nor on the order of the spans.
