@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"slices"
+	"sync"
 	"sync/atomic"
 
 	"github.com/faultline-go/faultline/pkg/internal/parallel"
@@ -38,6 +39,7 @@ type breadth struct {
 	goals   []string      // the names in Space.Sometimes, sorted
 	ended   atomic.Bool   // Space.Owed has judged a state in which every process is up
 	sight   atomic.Uint32 // what the properties have looked at
+	passed  sync.Map      // the properties and histories for which judge need not ask again
 
 	symmetry  symmetry
 	dependent map[uint32]bool // arrivals that are ignored in one state, but not in a later one

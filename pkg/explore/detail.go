@@ -27,7 +27,9 @@ const (
 	sawOutputs     sight = 1 << iota
 	sawWriters           // outputs of several processes
 	sawOperations        // a sim.Return among the outputs
-	sawOrderMatter       // see dependsOnOrder
+	sawOrderMatter       // see probe
+	sawTimesMatter       // see probe
+	sawHistory           // the outputs, even if there are none
 	sawMessages
 )
 
@@ -41,6 +43,7 @@ func (s *breadth) notice(what sight) {
 
 var (
 	errDetail        = errors.New("the search needs more detail")
+	errTimes         = errors.New("a property depends on how much time passes between outputs, but time stands still in a search of all runs: use only the order of the outputs, or test the property with explore.Search")
 	errAsymmetricCut = errors.New("a crash in the middle of an event tells symmetric processes apart")
 )
 

@@ -24,6 +24,7 @@ type local struct {
 	memory  uint64 // the digest of node alone
 	broken  error  // it panicked, or misused its Env: it does nothing any more
 
+	history  uint64 // the digest of outputs alone
 	returned bool   // a sim.Return is among the outputs
 	keys     int    // of the largest map in node
 	closure  string // a field of node that holds one; see closure.go
@@ -203,6 +204,9 @@ func (m *machine) number(l *local) uint32 {
 		n = uint32(len(m.locals))
 		m.locals, m.localOf[l.digest] = append(m.locals, l), n
 		m.closure = cmp.Or(m.closure, l.closure)
+		var history digest
+		_ = (&memory{inspector: m.inspector}).add(&history, l.outputs) // recognise has reported any error
+		l.history = history.sum()
 		l.returned = slices.ContainsFunc(l.outputs, func(v any) bool { return operationOrder.mark(v) == response })
 		for _, name := range l.timers {
 			l.alarms = append(l.alarms, m.cause(cause{kind: timer, timer: name}))

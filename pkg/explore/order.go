@@ -1,11 +1,10 @@
 package explore
 
 import (
-	"cmp"
 	"fmt"
+	"iter"
 	"slices"
 	"sync"
-	"time"
 
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -97,21 +96,63 @@ func (w *swap) order(o order) order {
 	return image
 }
 
-// timed returns the outputs of a process. Each block takes a millisecond, and an output
-// without a mark has the time of the one before it.
-func (o order) timed(l *local, by ordering) []sim.Out {
-	list := make([]sim.Out, len(l.outputs))
-	b, taken := 0, 0
+// output is an output of a process, and what a state remembers of its place.
+type output struct {
+	sim.Out
+	marked bool
+	after  int // how many marked outputs are in earlier blocks
+}
+
+// place returns the outputs of a process.
+func (o order) place(l *local, by ordering) []output {
+	list := make([]output, len(l.outputs))
+	b, taken, earlier := 0, 0, 0
 	for i, value := range l.outputs {
-		if by.mark(value) != unmarked {
-			for taken == o[b].counts[l.id] {
-				b, taken = b+1, 0
-			}
-			taken++
+		list[i].Out = sim.Out{Node: l.id, Value: value}
+		if by.mark(value) == unmarked {
+			continue
 		}
-		list[i] = sim.Out{At: time.Duration(b) * time.Millisecond, Node: l.id, Value: value}
+		for ; taken == o[b].counts[l.id]; b, taken = b+1, 0 {
+			for _, n := range o[b].counts {
+				earlier += n
+			}
+		}
+		list[i].marked, list[i].after = true, earlier
+		taken++
 	}
 	return list
+}
+
+// interleavings yields every sequence of the processes' outputs that agrees with what the
+// state remembers. The sequences share their memory.
+func interleavings(byProcess [][]output) iter.Seq[[]sim.Out] {
+	return func(yield func([]sim.Out) bool) {
+		rest, total := slices.Clone(byProcess), 0
+		for _, list := range rest {
+			total += len(list)
+		}
+		var extend func(sequence []sim.Out, marked int) bool
+		extend = func(sequence []sim.Out, marked int) bool {
+			if len(sequence) == total {
+				return yield(sequence)
+			}
+			for i, list := range rest {
+				if len(list) == 0 || list[0].after > marked {
+					continue
+				}
+				next := marked
+				if rest[i] = list[1:]; list[0].marked {
+					next++
+				}
+				if !extend(append(sequence, list[0].Out), next) {
+					return false
+				}
+				rest[i] = list
+			}
+			return true
+		}
+		extend(make([]sim.Out, 0, total), 0)
+	}
 }
 
 // orders numbers the orders of a search, so that a row holds one as a number. Workers
@@ -206,10 +247,4 @@ func (s *breadth) openings(steps []uint32) ([]opening, error) {
 		}
 	}
 	return list, nil
-}
-
-// inTimeOrder sorts outputs by their time alone.
-func inTimeOrder(list []sim.Out) []sim.Out {
-	slices.SortStableFunc(list, func(a, b sim.Out) int { return cmp.Compare(a.At, b.At) })
-	return list
 }

@@ -4,6 +4,7 @@ import (
 	"errors"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/convert"
 )
@@ -17,6 +18,19 @@ type finding struct {
 	panic bool // the property has panicked, so nothing is known of the protocol
 	image bool // it is wrong only after a permutation
 }
+
+// property is one of the functions of a Space.
+type property struct {
+	number int
+	judge  func(State) error
+}
+
+// The numbers of the properties.
+const (
+	holds = iota
+	owed
+	firstGoal
+)
 
 // look asks whether all is well in a state. Holds and Sometimes are not asked if all
 // that they can see has been the same before.
@@ -47,14 +61,14 @@ func (s *breadth) look(b *batch, row []uint32, state uint64, looked map[uint64]s
 		looked[sum] = struct{}{}
 		b.looked = append(b.looked, sum)
 		if b.wrong = s.lookForGoals(b, row, state); b.wrong == nil && s.space.Holds != nil {
-			b.wrong = s.judge(s.space.Holds, row, state)
+			b.wrong = s.judge(property{holds, s.space.Holds}, row, state)
 		}
 	}
 	if b.wrong == nil && s.space.Owed != nil && s.stuck(row) {
 		if !slices.ContainsFunc(row[:s.processes()], func(l uint32) bool { return s.locals[l].node == nil }) {
 			s.ended.Store(true)
 		}
-		if b.wrong = s.judge(s.space.Owed, row, state); b.wrong != nil && !b.wrong.panic {
+		if b.wrong = s.judge(property{owed, s.space.Owed}, row, state); b.wrong != nil && !b.wrong.panic {
 			b.wrong.owed, b.wrong.err = true, fmt.Errorf("nothing can happen any more, and %w", b.wrong.err)
 		}
 	}
@@ -65,16 +79,16 @@ var errReached = errors.New("reached")
 // lookForGoals notes which conditions of Space.Sometimes the state is the first to
 // satisfy. It returns a finding if one of them panics.
 func (s *breadth) lookForGoals(b *batch, row []uint32, state uint64) *finding {
-	for _, name := range s.goals {
+	for i, name := range s.goals {
 		if slices.Contains(s.reached, name) || slices.Contains(b.reached, name) {
 			continue
 		}
-		f := s.judge(func(state State) error {
+		f := s.judge(property{firstGoal + i, func(state State) error {
 			if s.space.Sometimes[name](state) {
 				return errReached
 			}
 			return nil
-		}, row, state)
+		}}, row, state)
 		if f != nil && f.panic {
 			return f
 		} else if f != nil {
@@ -85,7 +99,7 @@ func (s *breadth) lookForGoals(b *batch, row []uint32, state uint64) *finding {
 }
 
 // judge applies a property to a state, and to all its images.
-func (s *breadth) judge(property func(State) error, row []uint32, state uint64) (f *finding) {
+func (s *breadth) judge(p property, row []uint32, state uint64) (f *finding) {
 	n := s.processes()
 	defer func() { // on a worker, where the caller of States could not recover
 		if r := recover(); r != nil {
@@ -101,19 +115,27 @@ func (s *breadth) judge(property func(State) error, row []uint32, state uint64) 
 		messages = orbit(&s.symmetry, row[s.head:], func(w *swap, list []uint32) []uint32 { return convert.All(list, w.cause) })
 	}
 	for k, locals := range orbit(&s.symmetry, row[:n], (*swap).row) {
-		v := &view{search: s, locals: locals, merge: byProcess}
+		v := &view{search: s, locals: locals, gap: time.Millisecond}
 		if s.messages {
 			v.messages = messages[k]
 		}
 		if s.order != noOrder {
 			v.order = s.orders.get(row[n+1]).images[k]
 		}
-		err := property(v)
-		if v.dependsOnOrder(property, err != nil) {
-			s.notice(sawOrderMatter)
+		if s.saw(sawHistory) {
+			if _, known := s.passed.Load(hashPair(uint64(p.number), v.history())); known {
+				continue
+			}
+		}
+		err := p.judge(v)
+		if v.probed {
+			v.probe(p, err != nil)
 		}
 		if err != nil {
 			return &finding{state: state, err: err, image: k > 0}
+		}
+		if v.sequence != nil && !v.beyond {
+			s.passed.Store(hashPair(uint64(p.number), v.history()), nil)
 		}
 	}
 	return nil
@@ -124,7 +146,8 @@ func (s *breadth) judge(property func(State) error, row []uint32, state uint64) 
 func (s *breadth) changedItsMind() bool {
 	path := s.path(s.wrong.state)
 	first := s.starts[path[0]]
-	return len(path) > 1 && s.space.Holds != nil && !s.hurried(first.row) && s.judge(s.space.Holds, first.row, first.state) != nil
+	s.passed.Clear()
+	return len(path) > 1 && s.space.Holds != nil && !s.hurried(first.row) && s.judge(property{holds, s.space.Holds}, first.row, first.state) != nil
 }
 
 // stuck says whether nothing can happen unless something fails or restarts. A timer

@@ -108,9 +108,8 @@ func (x experiment) String() string {
 
 func (x experiment) node(sim.ID) sim.Node { return &chaotic{seed: x.seed, busy: x.busy} }
 
-// describe writes down what is observed. It reads the order of operations from the
-// times of the outputs, or else from their places in the list.
-func (x experiment) describe(s explore.State, byTime bool) string {
+// describe writes down what is observed.
+func (x experiment) describe(s explore.State) string {
 	var parts [3][]byte
 	for id := range sim.ID(3) {
 		var kept int
@@ -126,7 +125,7 @@ func (x experiment) describe(s explore.State, byTime bool) string {
 			_, invokes := o.Value.(sim.Invoke)
 			returned := []byte("[000]")
 			for j, p := range outs {
-				if _, returns := p.Value.(sim.Return); returns && (byTime && p.At < o.At || !byTime && j < i) {
+				if _, returns := p.Value.(sim.Return); returns && j < i {
 					returned[1+p.Node]++
 				}
 			}
@@ -153,7 +152,7 @@ func (x experiment) seen(t *testing.T) map[string]bool {
 	all := map[string]bool{}
 	note := func(prefix string) func(explore.State) error {
 		return func(s explore.State) error {
-			text := prefix + x.describe(s, true)
+			text := prefix + x.describe(s)
 			lock.Lock()
 			defer lock.Unlock()
 			all[text] = true
@@ -227,15 +226,15 @@ func TestWorldsStayWithinTheSearch(t *testing.T) {
 		for run := range uint64(60) {
 			w := x.world(t, run)
 			for w.Run(0); ; {
-				if !starting(w) && !seen[x.describe(w, false)] {
-					t.Fatalf("%v, run %d: the search has not seen %s", x, run, x.describe(w, false))
+				if !starting(w) && !seen[x.describe(w)] {
+					t.Fatalf("%v, run %d: the search has not seen %s", x, run, x.describe(w))
 				}
 				if !w.Step() {
 					break
 				}
 			}
-			if x.owed && !seen["stuck "+x.describe(w, false)] {
-				t.Fatalf("%v, run %d: the search has not seen the end, %s", x, run, x.describe(w, false))
+			if x.owed && !seen["stuck "+x.describe(w)] {
+				t.Fatalf("%v, run %d: the search has not seen the end, %s", x, run, x.describe(w))
 			}
 			if w.Stats().Crashes > 0 && w.Schedule().Faults[0].Effects > 0 {
 				cut++
@@ -275,7 +274,7 @@ func TestEveryCounterexampleReplays(t *testing.T) {
 
 func (x experiment) forbid(t *testing.T, state string) explore.Verdict {
 	property := func(s explore.State) error {
-		if text := x.describe(s, true); text == state || "stuck "+text == state {
+		if text := x.describe(s); text == state || "stuck "+text == state {
 			return errors.New("this state is forbidden")
 		}
 		return nil
@@ -296,7 +295,7 @@ func (x experiment) forbid(t *testing.T, state string) explore.Verdict {
 	within := func(n uint64, budget int) bool { return budget == explore.Any || int(n) <= budget }
 	if s := w.Stats(); property(w) == nil || !within(s.Crashes, x.space.Crashes) || !within(s.Duplicated, x.space.Duplicates) ||
 		!v.Schedule.Timing.ToSelf && !within(s.Lost, x.space.Losses) || v.Schedule.Link.FIFO != x.config.Link.FIFO {
-		t.Fatalf("%v: the run ends in %s, not in %s: %s", x, x.describe(w, true), state, fmt.Sprint(s))
+		t.Fatalf("%v: the run ends in %s, not in %s: %s", x, x.describe(w), state, fmt.Sprint(s))
 	}
 	return v
 }

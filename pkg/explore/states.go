@@ -147,13 +147,18 @@ func States(ctx context.Context, c sim.Config, newNode func(sim.ID) sim.Node, sp
 func (s *breadth) verdict(ctx context.Context) (Verdict, error) {
 	v, err := s.search(ctx)
 	if err == nil && v.Outcome != Broken {
+		if s.saw(sawTimesMatter) {
+			return v, errTimes
+		}
 		err = s.repeatAll(ctx)
 	}
 	switch {
+	case err != nil && errors.Is(err, ctx.Err()) && s.saw(sawTimesMatter):
+		return v, errTimes
 	case err != nil && errors.Is(err, ctx.Err()):
 		v.Outcome, v.Err = Stopped, ctx.Err()
-		if s.space.Reduce {
-			v.Depth = 0 // independence has not been checked
+		if s.space.Reduce || s.needs(nil) != s.detail {
+			v.Depth = 0 // independence has not been checked, or the states lack detail
 		}
 		return v, nil
 	case err != nil || v.Outcome != Broken:

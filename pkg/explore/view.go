@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -12,11 +13,9 @@ import (
 // property function works for a single run and for an exhaustive search. [InFlight]
 // returns its messages.
 //
-// In a search, the times of outputs are artificial. They show only which operations
-// (outputs of sim.Invoke and sim.Return) had returned when each one began, which is what
-// check.Linearizable needs. The outputs of one process are in order. The outputs of
-// different processes are in their real order only if the search notices that a property
-// depends on it; otherwise the verdict lists that as an assumption.
+// In a search, outputs are a millisecond apart, and a property may use their order or
+// compare their times. If it accepts these times, but rejects the same outputs when they are
+// simultaneous, closer together or further apart, the search returns an error instead of Holds.
 type State interface {
 	Up(id sim.ID) bool
 	Node(id sim.ID) sim.Node // read only; nil while it is crashed
@@ -44,35 +43,67 @@ type view struct {
 	locals   []uint32
 	messages []uint32
 	order    order
-	merge    func(byProcess [][]sim.Out) []sim.Out
 
-	writers int // how many processes have outputs, if the property has asked for them
+	sequence []sim.Out     // the outputs, once the property has asked for them
+	gap      time.Duration // between two outputs
+	probed   bool          // the property has called Outputs
+	beyond   bool          // it has looked at something other than outputs
 }
 
-func (v *view) local(id sim.ID) *local    { return v.search.locals[v.locals[id]] }
+func (v *view) local(id sim.ID) *local {
+	v.beyond = true
+	return v.search.locals[v.locals[id]]
+}
+
 func (v *view) Up(id sim.ID) bool         { return v.local(id).node != nil }
 func (v *view) Node(id sim.ID) sim.Node   { return v.local(id).node }
 func (v *view) Disk(id sim.ID) sim.Stored { return &v.local(id).disk }
 
 func (v *view) Outputs() []sim.Out {
+	if !v.probed {
+		v.probed, v.sequence = true, v.OutputsInAnyOrder()
+		if len(v.sequence) > 0 {
+			v.search.notice(sawOutputs)
+		}
+		if slices.ContainsFunc(v.sequence, func(o sim.Out) bool { return o.Node != v.sequence[0].Node }) {
+			v.search.notice(sawWriters)
+		}
+	}
+	return stamp(slices.Clone(v.sequence), v.gap)
+}
+
+// OutputsInAnyOrder is Outputs for package trial, whose properties are known to depend only
+// on which operations overlap. The search does not try other orders or times for them.
+func (v *view) OutputsInAnyOrder() []sim.Out {
+	v.search.notice(sawHistory)
+	for v.sequence = range interleavings(v.byProcess()) {
+		break
+	}
+	return stamp(v.sequence, time.Millisecond)
+}
+
+func (v *view) byProcess() (lists [][]output) {
 	s := v.search
-	var lists [][]sim.Out
-	for id := range sim.ID(len(v.locals)) {
-		if l := v.local(id); len(l.outputs) > 0 {
-			lists = append(lists, v.order.timed(l, s.order))
-			s.notice(sawOutputs)
-			if l.returned {
+	for _, number := range v.locals {
+		if l := s.locals[number]; len(l.outputs) > 0 {
+			if lists = append(lists, v.order.place(l, s.order)); l.returned {
 				s.notice(sawOperations)
 			}
 		}
 	}
-	if v.writers = len(lists); v.writers > 1 {
-		s.notice(sawWriters)
+	return lists
+}
+
+// stamp gives outputs their steps and times.
+func stamp(list []sim.Out, gap time.Duration) []sim.Out {
+	for i := range list {
+		list[i].Step, list[i].At = uint64(i+1), time.Duration(i+1)*gap
 	}
-	return inTimeOrder(v.merge(lists))
+	return list
 }
 
 func (v *view) InFlight() (list []sim.Envelope) {
+	v.beyond = true
 	v.search.notice(sawMessages)
 	for _, c := range v.messages {
 		if l := &v.search.causes[c].letter; l.from != sim.Outside {
@@ -90,41 +121,46 @@ func (v *view) InFlight() (list []sim.Envelope) {
 	return list
 }
 
-// A property gets the outputs whose order the state does not know by process. To see
-// whether that matters, it also gets them in the two other ways.
+// A state stands for all orders of its outputs that it does not remember, so a property is
+// shown each of them. If they are too many, or its answers differ, the search starts again
+// and remembers the whole order. A property that reads only outputs is allowed more orders,
+// because it is asked only once for the same outputs.
+const (
+	mostOrders              = 24
+	mostOrdersOfOutputsOnly = 2000
+)
 
-func byProcess(lists [][]sim.Out) []sim.Out { return slices.Concat(lists...) }
+// otherGaps are the times between outputs that a property must also accept.
+var otherGaps = []time.Duration{0, 1, 1000 * time.Hour}
 
-func backwards(lists [][]sim.Out) []sim.Out {
-	slices.Reverse(lists)
-	return byProcess(lists)
-}
-
-func inTurns(lists [][]sim.Out) (all []sim.Out) {
-	for i, before := 0, -1; len(all) > before; i++ {
-		before = len(all)
-		for _, list := range lists {
-			if i < len(list) {
-				all = append(all, list[i])
+// probe notices whether a property that has just judged the view depends on the order of
+// the outputs, or on their times.
+func (v *view) probe(p property, failed bool) {
+	s := v.search
+	differs := func() (differs bool) {
+		defer func() { differs = recover() != nil || differs }()
+		return (p.judge(v) != nil) != failed
+	}
+	orders := 0
+	for v.sequence = range interleavings(v.byProcess()) {
+		v.gap = time.Millisecond
+		if orders++; orders > mostOrdersOfOutputsOnly || v.beyond && orders > mostOrders || orders > 1 && differs() {
+			s.notice(sawOrderMatter)
+			return
+		}
+		for _, v.gap = range otherGaps {
+			if !failed && p.number <= owed && len(v.sequence) > 0 && differs() {
+				s.notice(sawTimesMatter)
 			}
 		}
 	}
-	return all
 }
 
-// dependsOnOrder says whether a property that has just judged the view gives another
-// answer when the outputs are merged in another way.
-func (v *view) dependsOnOrder(property func(State) error, failed bool) (depends bool) {
-	if v.writers < 2 || v.search.order == outputOrder {
-		return false
+// history returns a fingerprint of the outputs, and of what the state remembers of their order.
+func (v *view) history() uint64 {
+	d := digest(v.order.digest())
+	for _, l := range v.locals {
+		d.add(v.search.locals[l].history)
 	}
-	defer func() { depends = recover() != nil || depends }()
-	given := v.Outputs()
-	for _, v.merge = range []func([][]sim.Out) []sim.Out{backwards, inTurns} {
-		same := slices.EqualFunc(given, v.Outputs(), func(a, b sim.Out) bool { return a.Node == b.Node })
-		if !same && (property(v) != nil) != failed {
-			return true
-		}
-	}
-	return false
+	return d.sum()
 }
