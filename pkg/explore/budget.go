@@ -77,7 +77,7 @@ func (l *limits) cost(c *cause, kind moveKind) uint32 {
 		b = crashes
 	case c.kind == start:
 		b = restarts
-	case c.kind == timer:
+	case c.kind == timer && !c.free:
 		b = timers
 	}
 	return l.one(b)

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 
+	"github.com/faultline-go/faultline/pkg/internal/restrict"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -67,6 +68,7 @@ type problem struct {
 	config  sim.Config
 	newNode func(sim.ID) sim.Node
 	space   Space
+	rules   restrict.Rules
 	names   []string
 }
 

@@ -80,7 +80,7 @@ func (s *breadth) launches() []launch {
 			for at := s.stepOf[pairOf(off, s.start)]; at != 0; at = s.steps[at].more {
 				add(l, at)
 				for _, cut := range s.steps[at].cuts {
-					if s.limits.left(l.row[n], crashes) {
+					if s.limits.left(l.row[n], crashes) && s.mayBeDown(l.row[:id], sim.ID(id)) {
 						add(l, cut)
 					}
 				}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/restrict"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -54,7 +55,8 @@ type cause struct {
 	kind   causeKind
 	letter letter // of arrival
 	timer  string
-	kept   int // of crash: how many of the unsynced writes survive
+	free   bool // of timer: no budget pays for it
+	kept   int  // of crash: how many of the unsynced writes survive
 }
 
 type causeKind uint8
@@ -73,6 +75,9 @@ func (c *cause) digest() uint64 {
 	d.add(c.letter.digest)
 	d.text(c.timer)
 	d.add(uint64(c.kept))
+	if c.free {
+		d.add(1)
+	}
 	return d.sum()
 }
 
@@ -90,6 +95,7 @@ type machine struct {
 	*inspector
 	detail
 	config  sim.Config
+	rules   restrict.Rules
 	names   []string
 	newNode func(sim.ID) sim.Node
 	crash   bool // so that unsynced writes matter
@@ -98,9 +104,8 @@ type machine struct {
 	// arrives, and that no loss can stand in for it; see cut.go.
 	everyCut bool
 
-	closure    string // a field of some state that holds one
-	repeated   map[eventKind]bool
-	mapRepeats int
+	closure string // a field of some state that holds one
+	*repetitions
 
 	locals  []*local
 	localOf map[uint64]uint32
@@ -134,9 +139,9 @@ func pairOf(local, cause uint32) uint64 { return uint64(local)<<32 | uint64(caus
 func newMachine(p problem, d detail) *machine {
 	m := &machine{
 		inspector: &inspector{ignore: p.space.Ignore, names: map[string]uint64{}}, detail: d,
-		config: p.config, names: p.names, newNode: p.newNode,
+		config: p.config, rules: p.rules, names: p.names, newNode: p.newNode,
 		crash: p.space.Crashes > 0 || p.space.Crashes == Any, fifo: p.config.Link.FIFO,
-		repeated: map[eventKind]bool{}, localOf: map[uint64]uint32{}, causeOf: map[uint64]uint32{}, stepOf: map[uint64]uint32{}, steps: make([]step, 1),
+		repetitions: newRepetitions(p.rules.Repeated), localOf: map[uint64]uint32{}, causeOf: map[uint64]uint32{}, stepOf: map[uint64]uint32{}, steps: make([]step, 1),
 	}
 	m.everyCut = (m.fifo || d.messages || p.space.Owed != nil) && p.space.Losses != Any
 	m.start, m.queued = m.cause(cause{kind: start}), m.cause(cause{kind: queued})
@@ -209,7 +214,8 @@ func (m *machine) number(l *local) uint32 {
 		l.history = history.sum()
 		l.returned = slices.ContainsFunc(l.outputs, func(v any) bool { return operationOrder.mark(v) == response })
 		for _, name := range l.timers {
-			l.alarms = append(l.alarms, m.cause(cause{kind: timer, timer: name}))
+			free := name != "" && name == m.rules.FreeTimer && int(l.id) >= m.config.Nodes
+			l.alarms = append(l.alarms, m.cause(cause{kind: timer, timer: name, free: free}))
 		}
 		for kept := 0; m.crash && l.node != nil && kept <= len(l.disk.unsynced); kept++ {
 			l.crashes = append(l.crashes, m.cause(cause{kind: crash, kept: kept}))

@@ -1,6 +1,10 @@
 package explore
 
-import "slices"
+import (
+	"slices"
+
+	"github.com/faultline-go/faultline/pkg/sim"
+)
 
 // move leads from a state to another.
 type move struct {
@@ -34,7 +38,7 @@ func (s *breadth) movesFrom(b *batch, i int, moves []move) []move {
 		}
 		for at := first; at != 0; at = s.steps[at].more {
 			moves = append(moves, move{state + s.steps[at].delta + more, uint16(i), kind, at})
-			if !mayCrash {
+			if !mayCrash || !s.mayBeDown(row[:n], s.locals[local].id) {
 				continue
 			}
 			for _, cut := range s.steps[at].cuts {
@@ -55,12 +59,14 @@ func (s *breadth) movesFrom(b *batch, i int, moves []move) []move {
 		case local.node == nil && s.limits.left(used, restarts):
 			add(l, s.start, happens, s.limits.digest(restarts))
 		case local.node != nil:
-			if s.limits.left(used, timers) {
-				for _, alarm := range local.alarms {
+			for _, alarm := range local.alarms {
+				if s.causes[alarm].free {
+					add(l, alarm, happens, 0)
+				} else if s.limits.left(used, timers) {
 					add(l, alarm, happens, s.limits.digest(timers))
 				}
 			}
-			if mayCrash {
+			if mayCrash && s.mayBeDown(row[:n], local.id) {
 				for _, crash := range local.crashes {
 					add(l, crash, happens, s.limits.digest(crashes))
 				}
@@ -96,6 +102,20 @@ func (s *breadth) movesFrom(b *batch, i int, moves []move) []move {
 		s.reduce(b, row, moves)
 	}
 	return moves
+}
+
+// mayBeDown reports whether the rules let a process crash while the others are in these states.
+func (s *breadth) mayBeDown(locals []uint32, id sim.ID) bool {
+	if s.rules.ReliableClients && int(id) >= s.config.Nodes {
+		return false
+	}
+	down := 0
+	for _, l := range locals {
+		if s.locals[l].node == nil && s.locals[l].id != id {
+			down++
+		}
+	}
+	return s.rules.MostDown == 0 || down < s.rules.MostDown
 }
 
 // hurried says whether an eager search lets only instants happen in a state.

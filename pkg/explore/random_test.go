@@ -19,6 +19,7 @@ import (
 type chaotic struct {
 	seed         uint64
 	busy         bool // it calls Env.Busy, which a World does not treat as atomic
+	loud         bool // it also outputs each event that it handles
 	started      bool
 	events, last int
 }
@@ -41,6 +42,9 @@ func (c *chaotic) Receive(env sim.Env, from sim.ID, m any) { c.handle(env, from,
 func (c *chaotic) handle(env sim.Env, from sim.ID, event int) {
 	if c.events < 2-int(min(env.ID(), 1)&sim.ID(c.seed>>2)) {
 		c.events, c.last = c.events+1, event
+		if c.loud {
+			env.Output(event)
+		}
 		c.act(env, from, event, 4)
 	}
 }
@@ -85,7 +89,7 @@ func (c *chaotic) act(env sim.Env, from sim.ID, event, effects int) {
 // experiment is a random protocol, the faults that it meets, and what is observed.
 type experiment struct {
 	seed                       uint64
-	busy                       bool
+	busy, loud                 bool
 	config                     sim.Config
 	space                      explore.Space
 	messages, operations, owed bool
@@ -106,7 +110,16 @@ func (x experiment) String() string {
 	return fmt.Sprintf("seed %d, FIFO %v, messages %v, operations %v, owed %v, %+v", x.seed, x.config.Link.FIFO, x.messages, x.operations, x.owed, x.space)
 }
 
-func (x experiment) node(sim.ID) sim.Node { return &chaotic{seed: x.seed, busy: x.busy} }
+func (x experiment) node(id sim.ID) sim.Node {
+	if int(id) >= x.config.Nodes {
+		return &sim.Client{Operations: 2, Request: nameOf, Answer: anyName}
+	}
+	return &chaotic{seed: x.seed, busy: x.busy, loud: x.loud}
+}
+
+func nameOf(op uint64) any { return Name(op) }
+
+func anyName(m any) (op uint64, output any, ok bool) { return 1 + uint64(m.(Name))/2, m, true }
 
 // describe writes down what is observed.
 func (x experiment) describe(s explore.State) string {

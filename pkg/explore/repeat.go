@@ -29,6 +29,23 @@ type eventKind struct {
 	message                      reflect.Type
 }
 
+// repetitions records which events have been run many times.
+type repetitions struct {
+	repeated   map[eventKind]bool
+	mapRepeats int
+}
+
+// newRepetitions returns the record that is kept in a place, or a new one if there is no place.
+func newRepetitions(place *any) *repetitions {
+	if place == nil {
+		place = new(any)
+	}
+	if *place == nil {
+		*place = &repetitions{repeated: map[eventKind]bool{}}
+	}
+	return (*place).(*repetitions)
+}
+
 // signature is a fingerprint of an outcome. It leaves out the order of the messages
 // as far as the search does.
 func (m *machine) signature(o outcome) uint64 {

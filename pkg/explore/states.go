@@ -9,6 +9,7 @@ import (
 	"reflect"
 	"slices"
 
+	"github.com/faultline-go/faultline/pkg/internal/restrict"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -133,7 +134,7 @@ func (v Verdict) String() string {
 // States returns an error if the nodes cannot be searched. The verdict does not depend on
 // the number of cores. If ctx ends, the outcome is Stopped.
 func States(ctx context.Context, c sim.Config, newNode func(sim.ID) sim.Node, space Space) (v Verdict, err error) {
-	p := problem{config: c, newNode: newNode, space: space}
+	p := problem{config: c, newNode: newNode, space: space, rules: restrict.Of(ctx)}
 	if err = p.validate(); err == nil {
 		v, err = p.solve(ctx)
 	}

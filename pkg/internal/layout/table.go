@@ -110,6 +110,7 @@ var table = []Package{
 	{"pkg/internal/clusterpage", 3, Tooling, LabOnly, "Writes a recording as a standalone HTML page."},
 	{"pkg/internal/convert", 1, Tooling, LabOnly, "Maps one slice to another."},
 	{"pkg/internal/coursefile", 4, Tooling, Nowhere, "Reads an instructor's course file."},
+	{"pkg/internal/restrict", 0, Tooling, LabOnly, "Confines an exhaustive search to the runs of a trial."},
 	{"pkg/internal/extension", 0, Tooling, LabOnly, "Holds the experiments, protocols and mutants of a user's program."},
 	{"pkg/internal/gradebook", 8, Tooling, Nowhere, "Turns verdicts into the grades of a class."},
 	{"pkg/internal/hands", 1, Tooling, LabOnly, "Sends real key and pointer events in browser tests."},
