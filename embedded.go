@@ -312,6 +312,8 @@ import "embed"
 //go:embed pkg/consensus/tendermint/messages.go
 //go:embed pkg/consensus/tendermint/mutants.go
 //go:embed pkg/consensus/tendermint/replica.go
+//go:embed pkg/consensus/trial/all.go
+//go:embed pkg/consensus/trial/bounds.go
 //go:embed pkg/consensus/trial/commands.go
 //go:embed pkg/consensus/trial/faults.go
 //go:embed pkg/consensus/trial/judge.go
@@ -974,6 +976,7 @@ import "embed"
 //go:embed pkg/internal/realnode/wire.go
 //go:embed pkg/internal/repeat/collector.go
 //go:embed pkg/internal/repeat/repeat.go
+//go:embed pkg/internal/restrict/restrict.go
 //go:embed pkg/internal/sample/sample.go
 //go:embed pkg/internal/saved/text.go
 //go:embed pkg/internal/secret/secret.go

@@ -1,5 +1,5 @@
-// Command store tests a key-value server with clients and random faults. A server that
-// answers before it has synced its disk loses a write. See docs/testing.md.
+// Command store tests a key-value server in all short runs and in long random ones. A server
+// that answers before it has synced its disk loses a write. See docs/testing.md.
 package main
 
 import (
@@ -7,6 +7,7 @@ import (
 	"fmt"
 	"log"
 	"maps"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
@@ -74,6 +75,12 @@ func (s *Server) apply(command any) int64 {
 func main() {
 	for _, careful := range []bool{false, true} {
 		service := trial.Service{Servers: 1, New: func(sim.ID) sim.Node { return &Server{careful: careful} }}
+		verdict, err := trial.SearchAll(context.Background(), service, 3*time.Second)
+		if err != nil {
+			log.Fatal(err)
+		}
+		fmt.Printf("careful=%v: %v\n\n", careful, verdict)
+
 		found, err := trial.Search(context.Background(), explore.Options{Runs: 1000, Aim: true}, service)
 		if err != nil {
 			log.Fatal(err)
@@ -86,6 +93,6 @@ func main() {
 		if err != nil {
 			log.Fatal(err)
 		}
-		fmt.Printf("careful=%v: broken in %d events\n%v\n", careful, story.World.Stats().Events, story.Violated())
+		fmt.Printf("careful=%v: broken in %d events\n%v\n\n", careful, story.World.Stats().Events, story.Violated())
 	}
 }

@@ -2,6 +2,7 @@ package trial
 
 import (
 	"fmt"
+	"strings"
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/consensus"
@@ -27,6 +28,33 @@ func Mixed(client int, op uint64) any {
 		return consensus.Add{Key: put.Key, Amount: put.Value}
 	}
 	return command
+}
+
+// seeded returns the service with the commands that its Workload, if any, has for a seed.
+func (s Service) seeded(seed uint64) Service {
+	if workload := s.Workload; workload != nil {
+		s.Command = func(client int, op uint64) any { return workload(seed, client, op) }
+	}
+	return s
+}
+
+const seedLabel = " with seed "
+
+// label adds the seed of a Workload to a sim.Config.Workload, since Story may change the run's own seed.
+func (s *Service) label(workload string, seed uint64) string {
+	if s.Workload == nil {
+		return workload
+	}
+	return fmt.Sprint(workload, seedLabel, seed)
+}
+
+// workloadSeed returns the seed that label has added, or else that of the run.
+func workloadSeed(c sim.Config) (seed uint64) {
+	_, text, _ := strings.Cut(c.Workload, seedLabel)
+	if _, err := fmt.Sscanf(text, "%d", &seed); err != nil {
+		return c.Seed
+	}
+	return seed
 }
 
 // linearizable judges the state machine as its clients saw it.

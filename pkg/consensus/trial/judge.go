@@ -84,16 +84,21 @@ func (j *judge) also() []check.Verdict {
 func (j *judge) follow() {
 	for _, out := range j.world.Outputs()[j.followed:] {
 		j.followed++
-		switch v := out.Value.(type) {
-		case sim.Invoke:
-			j.proposed[operation{out.Node, v.Op}] = v.Input.(consensus.Request).Command
-		case consensus.Delivered:
-			if !slices.Contains(j.service.Faulty, out.Node) {
-				j.deliver(out, v.Entry)
-			}
-		case consensus.Restored:
-			j.next[out.Node] = v.Index + 1
+		j.read(out)
+	}
+}
+
+// read judges one output.
+func (j *judge) read(out sim.Out) {
+	switch v := out.Value.(type) {
+	case sim.Invoke:
+		j.proposed[operation{out.Node, v.Op}] = v.Input.(consensus.Request).Command
+	case consensus.Delivered:
+		if !slices.Contains(j.service.Faulty, out.Node) {
+			j.deliver(out, v.Entry)
 		}
+	case consensus.Restored:
+		j.next[out.Node] = v.Index + 1
 	}
 }
 

@@ -17,7 +17,7 @@ import (
 // An unknown property is an error, unless Service.Also is set, because Also may report a
 // property only when it is violated.
 func Moment(s Service, seed uint64, property string) (time.Duration, bool, error) {
-	s = s.filled()
+	s = s.seeded(seed).filled()
 	whole, err := Run(s, seed)
 	if err != nil {
 		return 0, false, err

@@ -3,6 +3,7 @@ package trial
 import (
 	"cmp"
 	"context"
+	"errors"
 	"slices"
 	"strings"
 
@@ -31,7 +32,8 @@ func marked(c sim.Config) bool {
 // violation, so Service.Also is also called during the run, as by Now. A run may also end
 // once the service has recovered. With Faulty servers, one run in nine ends at a limit on
 // events, without a verdict on termination. Ten runs cover every common kind of run. After
-// 200, they alternate with runs that aim at rare failures.
+// 200, they alternate with runs that aim at rare failures. Service.Tactics replace all of
+// these kinds.
 //
 // A service that sets Once keeps its own faults.
 func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings, error) {
@@ -43,17 +45,19 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 			return cmp.Or(w.Run(s.Once.Length).Err, unmet(s.judged(s.Once.verdicts(w))))
 		}})
 	}
-	workload := own
-	if s.Command == nil {
-		s.Command, workload = Mixed, mixed
+	if len(s.Tactics) > 0 && (!o.Aim || s.filled().Weather.strikes() == 0) {
+		return explore.Findings{}, errors.New("trial: Service.Tactics would have no effect: set Options.Aim, and use a Weather with crashes, pauses or cuts")
 	}
+	s, workload := s.searched()
 	offered := slices.Clone(builtIn)
-	s = s.filled()
 	s.offered = &offered
 	system := explore.System{Crashes: s.Weather.Crashes, Pauses: s.Weather.Pauses, Cuts: s.Weather.Cuts, Most: s.Weather.Most, Calm: Calm, Properties: byProperty}
 	variants, first := []variant{storm}, max(o.First, 1)
 	later := variants
-	if w := s.Weather; o.Aim && w.Crashes+w.Pauses+w.Cuts > 0 {
+	if len(s.Tactics) > 0 {
+		variants = convert.All(s.Tactics, usersVariant)
+		later = variants
+	} else if o.Aim && s.Weather.strikes() > 0 {
 		variants = s.portfolio(first)
 		later = slices.Concat(variants, rare)
 	}
@@ -65,9 +69,9 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 		if v = variants[(seed-first)%uint64(len(variants))]; seed-first >= commonRuns {
 			v = later[(seed-first)%uint64(len(later))]
 		}
-		current = seed
+		current, s.Command = seed, s.seeded(seed).Command
 		c := v.config(&s, seed)
-		s.pace, c.Workload = v.pace, v.mark(workload)
+		s.pace, c.Workload = v.pace, v.mark(s.label(workload, seed))
 		return c
 	}
 	system.New = s.node
@@ -100,8 +104,18 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 	return found, err
 }
 
+// searched returns the service with the defaults of a search, and the sim.Config.Workload of its schedules.
+func (s Service) searched() (Service, string) {
+	if s.Command == nil && s.Workload == nil {
+		s.Command = Mixed
+		return s.filled(), mixed
+	}
+	return s.seeded(1).filled(), own
+}
+
 // of is the service with the clients of a schedule.
 func (s Service) of(c sim.Config) Service {
+	s = s.seeded(workloadSeed(c))
 	if s.Command == nil && strings.HasPrefix(c.Workload, mixed) {
 		s.Command = Mixed
 	}

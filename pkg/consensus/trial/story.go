@@ -36,7 +36,7 @@ func Story(s Service, c sim.Config, property string) (Report, error) {
 		return whole, fmt.Errorf("trial: this run does not violate %s: give Story the schedule of a failure; Findings.Violations has one for each property", cmp.Or(property, "any property"))
 	}
 	if s = s.of(c); !marked(c) {
-		c.Workload = own
+		c.Workload = s.label(own, workloadSeed(c))
 	}
 	c.Names = names(c, v != nil && strings.Contains(strings.ToLower(v.Reason), "process "))
 	if v != nil && violation(s.Now(whole.World, plainly), v.Property) == nil {

@@ -1,8 +1,8 @@
 // Package trial tests a replicated service with clients and faults, and says whether
 // it kept its guarantees. The same clients, faults and checks serve every protocol:
-// a [Service] says how to make its servers, [Search] looks for a run that breaks it,
-// and [Story] shortens that run. [Run] performs one seeded run, and its [Report]
-// holds a verdict for each property.
+// a [Service] says how to make its servers, [SearchAll] tries all of its small runs, [Search]
+// tries long random ones, and [Story] shortens a run that fails.
+// [Run] performs one seeded run, and its [Report] holds a verdict for each property.
 //
 // A server needs to know two messages. A client sends it a [consensus.Request], and
 // it answers with a [consensus.Reply] that has the same Op:
@@ -27,6 +27,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/consensus"
+	"github.com/faultline-go/faultline/pkg/explore"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -62,6 +63,9 @@ type Service struct {
 	// existing seeds keep their runs. Only Mixed can reveal a command that is applied twice in
 	// a row.
 	Command func(client int, op uint64) any
+	// Workload, if not nil, replaces Command with commands that also depend on the seed of the
+	// run. A schedule remembers that seed for Replay and Story. SearchAll and Node use seed 1.
+	Workload func(seed uint64, client int, op uint64) any
 	// Model is the sequential specification of the state machine. Its inputs are commands, and
 	// its outputs are the Answer of a Reply. If its Apply is nil, the model is a
 	// consensus.Store, which supports Put, Get and Add.
@@ -75,6 +79,9 @@ type Service struct {
 	// Weather is the fault model. The zero value means [Storm]: every fault that an
 	// asynchronous protocol with stable storage must survive. For no faults at all, use Fair.
 	Weather Weather
+	// Tactics, if not empty, replace the tactics of an aimed Search. Its runs use them in
+	// rotation, within the limits of the Weather.
+	Tactics []explore.Tactic
 	// Also, if not nil, judges further properties of a finished run. It should
 	// return a verdict even if a property holds, so that Properties, Story and Moment
 	// know its name.
@@ -160,7 +167,7 @@ func run(s Service, seed uint64, record sim.Recording) (Report, error) {
 	if err := s.validate(); err != nil {
 		return Report{}, err
 	}
-	s = s.filled()
+	s = s.seeded(seed).filled()
 	c, calm := s.config(seed)
 	c.Record = record
 	return s.perform(c, calm)
@@ -207,6 +214,9 @@ func (s Service) filled() Service {
 	}
 	if s.Operations == 0 {
 		s.Operations = 4
+	}
+	if s.Command == nil {
+		s = s.seeded(1)
 	}
 	if s.Command == nil {
 		s.Command = Registers

@@ -15,6 +15,12 @@ type variant struct {
 	length
 }
 
+// usersVariant returns a run with the clients and the length of a storm, in which a tactic
+// injects the crashes, pauses and cuts.
+func usersVariant(t explore.Tactic) variant {
+	return variant{Tactic: t, network: network{latency: fastest, loss: 0.5, duplicate: 0.5}, length: storm.length}
+}
+
 // network replaces the links that a storm draws, and leaves out its crashes, pauses,
 // cuts and the time that a sync takes. The zero network is the storm.
 type network struct {

@@ -32,6 +32,9 @@ type Weather struct {
 	Lie float64
 }
 
+// strikes returns how many faults a tactic may inject.
+func (w Weather) strikes() int { return w.Crashes + w.Pauses + w.Cuts }
+
 // Storm includes every fault that an asynchronous protocol with stable storage must
 // survive: loss, duplication, reordering, one-way partitions, pauses, clock drift, and
 // crashes with torn writes. All servers may be down at the same time.
@@ -98,5 +101,7 @@ func (s Service) config(seed uint64) (sim.Config, time.Duration) {
 	if s.Once != nil {
 		return s.Once.Config(seed), 0
 	}
-	return storm.config(&s, seed), Calm
+	c := storm.config(&s, seed)
+	c.Workload = s.label(c.Workload, seed)
+	return c, Calm
 }

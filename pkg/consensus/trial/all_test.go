@@ -1,0 +1,201 @@
+package trial_test
+
+import (
+	"context"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/consensus"
+	"github.com/faultline-go/faultline/pkg/consensus/trial"
+	"github.com/faultline-go/faultline/pkg/explore"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// adder is a counter on a disk, with the bug that it names.
+type adder struct{ bug string }
+
+type sums struct {
+	Total int64
+	Op    [4]uint64 // by client
+	Last  [4]int64
+}
+
+func (adder) Start(sim.Env)         {}
+func (adder) Timer(sim.Env, string) {}
+func (a adder) Receive(env sim.Env, client sim.ID, message any) {
+	var s sums
+	env.Disk().Get("sums", &s)
+	r := message.(consensus.Request)
+	if r.Op > s.Op[client] || a.bug == "no sessions" {
+		if add, is := r.Command.(consensus.Add); is {
+			s.Total += add.Amount
+		}
+		s.Op[client], s.Last[client] = r.Op, s.Total
+		env.Disk().Put("sums", s)
+	}
+	switch a.bug {
+	case "silent":
+		return
+	case "panics":
+		panic("out of order")
+	case "invents":
+		env.Output(consensus.Delivered{Entry: consensus.Entry{Index: 1, Command: consensus.Proposal{Client: client, Op: r.Op + 1, Command: r.Command}}})
+	}
+	if a.bug != "no sync" {
+		env.Disk().Sync()
+	}
+	env.Send(client, consensus.Reply{Op: s.Op[client], Answer: consensus.Value{Value: s.Last[client]}})
+}
+
+func adding(bug string) trial.Service {
+	return trial.Service{Servers: 1, Clients: 2, Operations: 2, New: func(sim.ID) sim.Node { return adder{bug} },
+		Command: func(int, uint64) any { return consensus.Add{Key: "x", Amount: 1} }}
+}
+
+func TestSearchAllFindsShortestRuns(t *testing.T) {
+	replicas := adding("")
+	replicas.Servers, replicas.Operations, replicas.Weather = 2, 1, trial.Fair
+	for _, c := range []struct {
+		service trial.Service
+		events  int
+		want    string
+	}{
+		{adding("no sessions"), 4, "linearizability: violated"},
+		{adding("no sync"), 7, "linearizability: violated"},
+		{adding("invents"), 1, "validity: violated"},
+		{adding("panics"), 1, "out of order"},
+		{replicas, 4, "linearizability: violated"},
+	} {
+		v, err := trial.SearchAll(t.Context(), c.service, time.Minute)
+		if err != nil || v.Outcome != explore.Broken || v.Events != c.events || !strings.Contains(v.String(), c.want) {
+			t.Errorf("%v, %v; want %s at event %d", v, err, c.want, c.events)
+			continue
+		}
+		data, err := sim.EncodeSchedule(v.Schedule)
+		if err != nil {
+			t.Fatal(err)
+		}
+		saved, _ := sim.DecodeSchedule(data)
+		r, err := trial.Replay(c.service, saved)
+		if !strings.Contains(fmt.Sprint(r.Err(), err), v.Err.Error()) {
+			t.Errorf("found %v, replayed %v, %v", v.Err, r.Err(), err)
+		}
+		w, _ := sim.New(v.Schedule, v.Node)
+		if w.Run(v.Schedule.Budget.Time); fmt.Sprint(w.Outputs()) != fmt.Sprint(r.World.Outputs()) || len(w.Trace().Events) == 0 {
+			t.Errorf("the viewer would show %v instead of %v", w.Outputs(), r.World.Outputs())
+		}
+	}
+}
+
+func TestSearchAllSaysWhatItJudged(t *testing.T) {
+	trial.WithMostBudget(t, 1)
+	fair, also := adding("no sync"), adding("invents")
+	fair.Weather = trial.Fair
+	also.Properties, also.Also = []string{"agreement", "mine"}, func(*sim.World) []check.Verdict { return []check.Verdict{{Property: "mine", Outcome: check.Violated}} }
+	also.Clients, also.Operations = 1, 1
+	for want, s := range map[string]trial.Service{
+		"integrity, linearizability in any run with\n  clients ≤ 2, operations each ≤ 2, timers ≤ 1, duplicates ≤ 1, crashes ≤ 1\nnot covered: termination\nassumes": adding(""),
+		"timers ≤ 1, duplicates ≤ 0, crashes ≤ 0\nnot covered": fair,
+		"vacuous: no client gets an answer":                    adding("silent"),
+		"no violation of agreement in any run with\n  clients ≤ 1, operations each ≤ 1, timers ≤ 1, duplicates ≤ 1, crashes ≤ 1\nnot covered: termination, the properties of Service.Also": also,
+	} {
+		if v, err := trial.SearchAll(t.Context(), s, time.Minute); err != nil || !strings.Contains(v.String(), want) {
+			t.Errorf("%v, %v; want %s", v, err, want)
+		}
+	}
+}
+
+func TestSearchAllStops(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	cancel()
+	if v, err := trial.SearchAll(ctx, adding(""), time.Minute); err != nil || v.Outcome != explore.Stopped || len(v.Bounds) > 0 {
+		t.Error(v, err)
+	}
+	start := time.Now()
+	if v, err := trial.SearchAll(t.Context(), membership(true), 100*time.Millisecond); err != nil || v.Outcome == explore.Broken || time.Since(start) > 30*time.Second {
+		t.Error(v, err, time.Since(start))
+	}
+}
+
+func TestSearchAllRefusals(t *testing.T) {
+	timed, live, unknown := adding(""), adding(""), adding("")
+	timed.Timed, live.Properties, unknown.Command = true, []string{"termination"}, func(int, uint64) any { return Take{} }
+	for want, s := range map[string]trial.Service{"Timed": timed, "can judge none": live, "Once": decision(), "New is nil": {}, "set Service.Model": unknown} {
+		if v, err := trial.SearchAll(t.Context(), s, time.Minute); !strings.Contains(fmt.Sprint(err), want) {
+			t.Errorf("%v, %v; want %s", v, err, want)
+		}
+	}
+	if _, err := trial.SearchAll(t.Context(), adding(""), 0); err == nil {
+		t.Error("no time limit")
+	}
+}
+
+// TestMembershipBugIsReal plays the published scenario: two leaders each remove a server.
+func TestMembershipBugIsReal(t *testing.T) {
+	const ms = time.Millisecond
+	late := func(client, server sim.ID, delay time.Duration) sim.Decision {
+		return sim.Decision{Message: sim.MessageName{From: client, To: server, N: 1}, Delays: []time.Duration{delay}}
+	}
+	c := sim.Config{Nodes: 4, Clients: 2, Workload: "trial.Service", Link: sim.Link{Latency: sim.Constant(ms)}, Budget: sim.Budget{Time: 60 * ms},
+		Timing:    sim.Timing{Model: sim.Asynchronous, Stepwise: true},
+		Decisions: []sim.Decision{late(4, 0, 10*ms), late(5, 1, 30*ms), {Message: sim.MessageName{From: 0, To: 1, N: 2}}},
+	}
+	c.Faults = []sim.Fault{sim.Fire(ms, 0, "tick"), sim.Partition(9*ms, sim.Group{0}, sim.Group{2, 3}), sim.Fire(20*ms, 1, "tick"),
+		sim.Heal(28 * ms), sim.Partition(29*ms, sim.Group{0, 2}, sim.Group{1, 3}), sim.Fire(40*ms, 0, "tick")}
+	for _, fixed := range []bool{false, true} {
+		if r, err := trial.Replay(membership(fixed), c); err != nil || (r.Violated() == nil) != fixed {
+			t.Errorf("fixed: %v: %v, %v", fixed, r.Err(), err)
+		}
+	}
+}
+
+func TestWorkloadKeepsItsSeed(t *testing.T) {
+	s := adding("no sessions")
+	s.Workload = func(seed uint64, _ int, _ uint64) any {
+		return consensus.Add{Key: "x", Amount: int64(seed / 40 * seed)}
+	}
+	usesSeed := func(r trial.Report, seed uint64) bool {
+		ops := sim.Operations(r.World.Outputs())
+		return len(ops) > 0 && !slices.ContainsFunc(ops, func(o sim.Operation) bool { return o.Input.(consensus.Request).Command != s.Workload(seed, 0, 0) })
+	}
+	found, err := trial.Search(t.Context(), explore.Options{Runs: 200, Aim: true}, s)
+	if err != nil || len(found.Failures) == 0 || found.Failures[0].Seed < 40 {
+		t.Fatal(found, err)
+	}
+	seed := found.Failures[0].Seed
+	story, err := trial.Story(s, found.Schedule, "")
+	if err != nil || story.Violated() == nil || !usesSeed(story, seed) {
+		t.Fatal(story.Err(), err)
+	}
+	other := story.World.Schedule()
+	other.Seed++
+	if r, err := trial.Replay(s, other); err != nil || !usesSeed(r, seed) {
+		t.Errorf("the commands depend on the seed of the replay: %v", err)
+	}
+	run, err := trial.Run(s, 77)
+	if err != nil || !usesSeed(run, 77) {
+		t.Fatal(err)
+	}
+	if r, err := trial.Replay(s, run.World.Schedule()); err != nil || !usesSeed(r, 77) {
+		t.Errorf("Replay has other commands than Run: %v", err)
+	}
+}
+
+// TestOwnTactics: a server that does not sync fails under a tactic that reboots it, and not under one that pauses it.
+func TestOwnTactics(t *testing.T) {
+	s, o := adding("no sync"), explore.Options{Runs: 250, Aim: true}
+	for strike, fails := range map[explore.Strike]bool{explore.Reboot: true, explore.Pause: false} {
+		s.Weather = trial.Weather{Crashes: 1, Pauses: 60}
+		s.Tactics = []explore.Tactic{{After: explore.OnAnswer, Chance: 1, Strikes: []explore.Strike{strike}, Length: 100 * time.Millisecond, Rest: time.Second}}
+		if found, err := trial.Search(t.Context(), o, s); err != nil || len(found.Failures) > 0 != fails {
+			t.Errorf("strike %v: %v, %v", strike, found, err)
+		}
+	}
+	if _, err := trial.Search(t.Context(), explore.Options{Runs: 1}, s); err == nil {
+		t.Error("the tactics are ignored without an error")
+	}
+}
