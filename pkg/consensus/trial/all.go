@@ -21,8 +21,8 @@ type Verdict struct {
 	// no run within any of the Bounds does, and Vacuous if no client gets an answer in those
 	// runs either. It is Stopped if not even the first search was finished.
 	Outcome explore.Outcome
-	// Bounds lists the largest bounds that were searched completely. If the outcome is Broken,
-	// it holds only those of the search that found the failure.
+	// Bounds lists the largest bounds that were searched completely, the widest first. If the
+	// outcome is Broken, it holds only those of the search that found the failure.
 	Bounds []Bounds
 
 	// Err describes the failure, and Events is the length of its run.
@@ -39,6 +39,8 @@ type Verdict struct {
 	notes  []string // what was not judged, and the assumptions
 }
 
+const shownBounds = 3
+
 // String describes the failure, or else what was judged, within which bounds, and under
 // which assumptions.
 func (v Verdict) String() string {
@@ -53,8 +55,11 @@ func (v Verdict) String() string {
 	default:
 		text = fmt.Sprintf("no violation of %s in any run with", v.judged)
 	}
-	for _, b := range v.Bounds {
+	for _, b := range v.Bounds[:min(len(v.Bounds), shownBounds)] {
 		text += "\n  " + b.String()
+	}
+	if more := len(v.Bounds) - shownBounds; more > 0 {
+		text += fmt.Sprintf("\n  and %d more in Verdict.Bounds", more)
 	}
 	return text + "\n" + strings.Join(v.notes, "\n")
 }
@@ -204,11 +209,15 @@ func (s Service) safe(state explore.State) error {
 
 // add records a search that found no failure.
 func (v *Verdict) add(found explore.Verdict, b Bounds) {
-	if v.Outcome != explore.Holds {
-		v.Outcome = found.Outcome
+	if v.Outcome == explore.Holds && found.Outcome == explore.Vacuous {
+		return
+	}
+	if v.Outcome != found.Outcome {
+		v.Outcome, v.Bounds = found.Outcome, nil
 	}
 	if !slices.ContainsFunc(v.Bounds, b.within) {
 		v.Bounds = append(slices.DeleteFunc(v.Bounds, func(old Bounds) bool { return old.within(b) }), b)
+		slices.SortStableFunc(v.Bounds, func(a, b Bounds) int { return cmp.Compare(b.volume(), a.volume()) })
 	}
 	// The first line has the search's own bounds, and then clauses. Each further line is an assumption.
 	lines := strings.Split(found.String(), "\n")

@@ -3,6 +3,7 @@ package trial
 import (
 	"cmp"
 	"fmt"
+	"math/bits"
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/explore"
@@ -26,6 +27,11 @@ func (b Bounds) String() string {
 
 func (b *Bounds) fields() []*int {
 	return []*int{&b.Operations, &b.Timers, &b.Crashes, &b.Clients, &b.Duplicates}
+}
+
+// volume ranks bounds for display. Timers count least, since many of them add only retries.
+func (b Bounds) volume() int {
+	return b.Clients * b.Operations * (bits.Len(uint(b.Timers)) + 1) * (b.Duplicates + 1) * (b.Crashes + 1)
 }
 
 // within reports whether no bound exceeds that of the other.

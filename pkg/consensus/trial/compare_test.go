@@ -47,3 +47,22 @@ func BenchmarkSearchAll(b *testing.B) {
 		})
 	}
 }
+
+// BenchmarkMembership looks for the membership bug with a service that is cut down to the two
+// changes, and counts the failures of 30,000 aimed runs.
+func BenchmarkMembership(b *testing.B) {
+	b.Run("all", func(b *testing.B) {
+		s := membership(false)
+		s.Clients, s.Operations, s.Weather = 2, 1, trial.Fair
+		b.Log(trial.SearchAll(b.Context(), s, 10*time.Minute))
+	})
+	for _, fixed := range []bool{false, true} {
+		b.Run(fmt.Sprint("aimed/fixed=", fixed), func(b *testing.B) {
+			found, err := trial.Search(b.Context(), explore.Options{Runs: 30_000, Aim: true, All: true}, membership(fixed))
+			if err != nil || fixed && len(found.Failures) > 0 {
+				b.Fatal(found, err)
+			}
+			b.ReportMetric(float64(len(found.Failures)), "failures")
+		})
+	}
+}
