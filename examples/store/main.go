@@ -73,14 +73,15 @@ func (s *Server) apply(command any) int64 {
 }
 
 func main() {
+	careless := trial.Service{Servers: 1, New: func(sim.ID) sim.Node { return &Server{careful: false} }}
+	verdict, err := trial.SearchAll(context.Background(), careless, time.Minute)
+	if err != nil {
+		log.Fatal(err)
+	}
+	fmt.Println(verdict)
+
 	for _, careful := range []bool{false, true} {
 		service := trial.Service{Servers: 1, New: func(sim.ID) sim.Node { return &Server{careful: careful} }}
-		verdict, err := trial.SearchAll(context.Background(), service, 3*time.Second)
-		if err != nil {
-			log.Fatal(err)
-		}
-		fmt.Printf("careful=%v: %v\n\n", careful, verdict)
-
 		found, err := trial.Search(context.Background(), explore.Options{Runs: 1000, Aim: true}, service)
 		if err != nil {
 			log.Fatal(err)
@@ -93,6 +94,6 @@ func main() {
 		if err != nil {
 			log.Fatal(err)
 		}
-		fmt.Printf("careful=%v: broken in %d events\n%v\n\n", careful, story.World.Stats().Events, story.Violated())
+		fmt.Printf("careful=%v: broken in %d events\n%v\n", careful, story.World.Stats().Events, story.Violated())
 	}
 }
