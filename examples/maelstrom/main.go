@@ -15,10 +15,20 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
+// latency is the highest delay of a message that the timeouts allow for. The environment
+// variable LATENCY, such as 1s, changes it.
+var latency = 200 * time.Millisecond
+
+type server struct{ *consensus.Server }
+
+// Timeout tells LinKV to wait for as long as Maelstrom's client does.
+func (server) Timeout() time.Duration { return 10 * latency }
+
 func newServer(machine consensus.Machine) sim.Node {
-	return consensus.NewServer(machine, true, func(app consensus.ReadApplication) consensus.Log {
-		return raft.New(raft.Config{}, app)
-	})
+	return server{consensus.NewServer(machine, true, func(app consensus.ReadApplication) consensus.Log {
+		// An election needs a round trip, and the winner's first heartbeat must arrive too.
+		return raft.New(raft.Config{ElectionMin: max(150*time.Millisecond, 5*latency)}, app)
+	})}
 }
 
 // Rumour passes a value on, and Ack confirms it.
@@ -67,6 +77,11 @@ func without(ids []sim.ID, id sim.ID) []sim.ID {
 func main() {
 	sim.Messages(Rumour{}, Ack{})
 	var err error
+	if text := os.Getenv("LATENCY"); text != "" {
+		if latency, err = time.ParseDuration(text); err != nil {
+			log.Fatalf("LATENCY is %q: give a time such as 500ms", text)
+		}
+	}
 	switch args := os.Args[1:]; {
 	case len(args) == 0 || args[0] == "lin-kv":
 		err = realnet.LinKV(os.Stdin, os.Stdout, newServer)

@@ -29,6 +29,14 @@ func TestLinKVReplies(t *testing.T) {
 	}
 }
 
+func TestLinKVCopesWithLatency(t *testing.T) {
+	r := newSlowRouter(t, "lin-kv", 200*time.Millisecond)
+	for i, name := range names { // two of these are followers
+		r.eventually(name, body{"type": "write", "key": 1, "value": i}, "write_ok")
+	}
+	r.eventually("n1", body{"type": "read", "key": 1}, "read_ok 2")
+}
+
 type cas struct{ from, to int }
 
 // register is the specification of one key. Its inputs are nil for a read, an int for a

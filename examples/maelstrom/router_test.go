@@ -45,6 +45,7 @@ var names = []string{"n1", "n2", "n3"}
 type router struct {
 	t        *testing.T
 	workload string
+	latency  time.Duration // between nodes
 	inputs   map[string]chan string
 
 	mu       sync.Mutex
@@ -55,7 +56,12 @@ type router struct {
 }
 
 func newRouter(t *testing.T, workload string) *router {
-	r := &router{t: t, workload: workload, inputs: map[string]chan string{}, links: map[string]bool{}, waiting: map[string]chan body{}}
+	t.Setenv("LATENCY", "1ms")
+	return newSlowRouter(t, workload, 0)
+}
+
+func newSlowRouter(t *testing.T, workload string, latency time.Duration) *router {
+	r := &router{t: t, workload: workload, latency: latency, inputs: map[string]chan string{}, links: map[string]bool{}, waiting: map[string]chan body{}}
 	for _, name := range names {
 		r.inputs[name] = make(chan string, 1<<14)
 	}
@@ -118,7 +124,11 @@ func (r *router) route(from, line string) {
 	}
 	if input, isNode := r.inputs[m.Dest]; isNode {
 		if r.links[from+">"+m.Dest] = true; r.isolated != from && r.isolated != m.Dest && len(input) < cap(input) {
-			input <- line
+			if r.latency == 0 {
+				input <- line
+			} else {
+				time.AfterFunc(r.latency, func() { input <- line })
+			}
 		}
 		return
 	}

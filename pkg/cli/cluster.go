@@ -20,6 +20,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/internal/localcluster"
 	"github.com/faultline-go/faultline/pkg/internal/protocols"
+	"github.com/faultline-go/faultline/pkg/internal/terminal"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -83,7 +84,12 @@ func clusterOfProtocol(cmd *cobra.Command, p protocols.Protocol, s localcluster.
 		})
 	}
 	messages := []any{consensus.Request{}, consensus.Put{}, consensus.Add{}, consensus.Get{}}
-	return localcluster.Console(cmd.Context(), s, newNode, messages, cmd.InOrStdin(), cmd.OutOrStdout())
+	s.Script = !terminal.Is(cmd.InOrStdin())
+	err := localcluster.Console(cmd.Context(), s, newNode, messages, cmd.InOrStdin(), cmd.OutOrStdout())
+	if errors.Is(err, localcluster.ErrFailed) {
+		return ErrFailed
+	}
+	return err
 }
 
 func clusterOfPackage(cmd *cobra.Command, path string, isDir bool) error {
@@ -110,7 +116,7 @@ func clusterOfPackage(cmd *cobra.Command, path string, isDir bool) error {
 	if err := buildNode(cmd, dir, program, target); err != nil {
 		return err
 	}
-	return runCluster(cmd, program)
+	return runCluster(cmd, "", program)
 }
 
 // buildNode builds a program that calls realnet.Main.
@@ -124,10 +130,14 @@ func buildNode(cmd *cobra.Command, dir, program string, targets ...string) error
 }
 
 // runCluster runs the first program with the user's flags. It gives the others to its processes.
-func runCluster(cmd *cobra.Command, programs ...string) error {
+// The protocol is the name of the exercise, or empty.
+func runCluster(cmd *cobra.Command, protocol string, programs ...string) error {
 	run := exec.CommandContext(cmd.Context(), programs[0])
+	if run.Env = append(os.Environ(), localcluster.ProtocolVariable+"="+protocol); terminal.Is(cmd.InOrStdin()) {
+		run.Env = append(run.Env, localcluster.TerminalVariable+"=1")
+	}
 	if len(programs) > 1 {
-		run.Env = append(os.Environ(), localcluster.ProgramsVariable+"="+strings.Join(programs, string(filepath.ListSeparator)))
+		run.Env = append(run.Env, localcluster.ProgramsVariable+"="+strings.Join(programs, string(filepath.ListSeparator)))
 	}
 	clusterFlags(new(localcluster.Settings)).VisitAll(func(f *flag.Flag) {
 		if given := cmd.Flags().Lookup(f.Name); given.Changed {
@@ -145,8 +155,12 @@ func runCluster(cmd *cobra.Command, programs ...string) error {
 		io.Copy(stdin, cmd.InOrStdin())
 		stdin.Close()
 	}()
-	if err := run.Run(); err != nil && cmd.Context().Err() == nil {
+	switch err := run.Run(); {
+	case err == nil || cmd.Context().Err() != nil:
+		return nil
+	case run.ProcessState.ExitCode() == 1: // the program has said what failed
+		return ErrFailed
+	default:
 		return fmt.Errorf("the cluster has stopped: %w", err)
 	}
-	return nil
 }

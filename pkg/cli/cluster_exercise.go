@@ -71,7 +71,7 @@ func clusterOfExercise(cmd *cobra.Command, args []string, role string, protocolN
 			return err
 		}
 	}
-	return runCluster(cmd, programs...)
+	return runCluster(cmd, works[0].Name, programs...)
 }
 
 // clusterProgram returns the files of a program that runs the notebook's node.

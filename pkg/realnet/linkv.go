@@ -19,15 +19,17 @@ import (
 // node receives a consensus.Request from a client ID, possibly several times, and must apply
 // its command at most once. Any server may send the consensus.Reply to that ID. If the node has
 // the Leader method of a consensus.Log, requests are refused while it knows no leader.
+//
+// A request is given up after a second. For a slower network, give the node a method
+// Timeout() time.Duration that returns a longer time.
 func LinKV(in io.Reader, out io.Writer, newServer func(consensus.Machine) sim.Node) error {
 	w := &linKV{newServer: newServer, pending: map[sim.ID]*operation{}}
 	return w.serve(in, out, w)
 }
 
 const (
-	retryTimer    = "lin-kv#" // followed by a client ID
-	retryInterval = 250 * time.Millisecond
-	attempts      = 4
+	retryTimer = "lin-kv#" // followed by a client ID
+	attempts   = 4
 )
 
 type linKV struct {
@@ -95,16 +97,23 @@ func (w *linKV) leaderless() bool {
 	return false
 }
 
+func (w *linKV) timeout() time.Duration {
+	if patient, ok := w.server.(interface{ Timeout() time.Duration }); ok {
+		return max(patient.Timeout(), time.Second)
+	}
+	return time.Second
+}
+
 // attempt hands a request to the server. From then on, a failure can only be indefinite.
 func (w *linKV) attempt(env sim.Env, client sim.ID) {
 	switch o := w.pending[client]; {
 	case o == nil:
 	case o.attempts == attempts:
 		delete(w.pending, client)
-		w.refuse(o.envelope, codeTimeout, "no answer within %v", attempts*retryInterval)
+		w.refuse(o.envelope, codeTimeout, "no answer within %v", w.timeout())
 	default:
 		o.attempts++
-		env.SetTimer(retryTimer+strconv.Itoa(int(client)), retryInterval)
+		env.SetTimer(retryTimer+strconv.Itoa(int(client)), w.timeout()/attempts)
 		w.server.Receive(env, client, o.request)
 	}
 }

@@ -10,6 +10,7 @@ import (
 	"io"
 	"log"
 	"slices"
+	"strings"
 	"sync"
 	"time"
 
@@ -166,7 +167,12 @@ func (s *session) initialise(e envelope, w workload) bool {
 	s.names, s.host = names, realnode.NewHost(config, func(sim.ID) sim.Node { return gateway{w} })
 	s.host.Send = func(to sim.ID, m sim.Opaque) {
 		if owner := int(to) % n; owner != int(id) {
-			s.write(name, names[owner], body{"type": m.Type, "to": to, "data": m.Data})
+			kind, marks, marked := strings.Cut(m.Type, realnode.MarkSeparator)
+			b := body{"type": kind, "to": to, "data": m.Data}
+			if marked {
+				b["empty"] = marks
+			}
+			s.write(name, names[owner], b)
 		} else if message, err := realnode.Decode(m); err == nil {
 			w.output(toClient{to, message})
 		}
@@ -187,7 +193,9 @@ func (s *session) fromPeer(e envelope) {
 	var to sim.ID
 	m := sim.Opaque{Type: e.kind()}
 	complete := e.field("to", &to) && e.field("data", &m.Data)
-	message, err := realnode.Decode(m)
+	var marks string
+	e.field("empty", &marks)
+	message, err := realnode.Decode(sim.Opaque{Type: m.Type + realnode.MarkSeparator + marks, Data: m.Data})
 	switch {
 	case !complete || err != nil:
 		log.Printf("ignored a malformed %.80q from %s", m.Type, e.Src)

@@ -10,6 +10,7 @@ package realnet
 import (
 	"cmp"
 	"context"
+	"errors"
 	"flag"
 	"fmt"
 	"os"
@@ -17,6 +18,7 @@ import (
 	"syscall"
 
 	"github.com/faultline-go/faultline/pkg/internal/localcluster"
+	"github.com/faultline-go/faultline/pkg/internal/terminal"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -35,16 +37,20 @@ type Options struct {
 // of the program for each node, prints the nodes' statuses and outputs, and reads commands
 // from standard input that send requests, kill and restart nodes, and partition the network.
 // It returns, with all processes stopped, after Ctrl-C, "quit" or the end of the input. If
-// the cluster cannot start, it prints the reason and exits with status 2.
+// the cluster cannot start, it prints the reason and exits with status 2. If the input is not
+// a terminal, it exits with status 1 after a command has failed or a process has ended by itself.
 //
 // Whatever the program does before calling Main, it also does in each node's process.
 func Main(newNode func(sim.ID) sim.Node, o Options) {
-	settings := localcluster.Settings{Nodes: cmp.Or(o.Nodes, 3), Clients: o.Clients}
+	settings := localcluster.Settings{Nodes: cmp.Or(o.Nodes, 3), Clients: o.Clients, Protocol: os.Getenv(localcluster.ProtocolVariable),
+		Script: !terminal.Is(os.Stdin) && os.Getenv(localcluster.TerminalVariable) == ""}
 	settings.Flags(flag.CommandLine)
 	flag.Parse()
 	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
 	defer stop()
-	if err := localcluster.Console(ctx, settings, newNode, o.Messages, os.Stdin, os.Stdout); err != nil {
+	if err := localcluster.Console(ctx, settings, newNode, o.Messages, os.Stdin, os.Stdout); errors.Is(err, localcluster.ErrFailed) {
+		os.Exit(1)
+	} else if err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(2)
 	}

@@ -21,6 +21,7 @@ const childVariable = "FAULTLINE_NODE"
 type order struct {
 	Config  *realnode.Config `json:",omitempty"` // only in the first order
 	Listen  string           `json:",omitempty"` // likewise
+	Client  sim.ID           // the console's ID in the first order, or the sender of a request
 	Routes  *realnode.Routes `json:",omitempty"`
 	Boot    bool             `json:",omitempty"`
 	Request *sim.Opaque      `json:",omitempty"`
@@ -68,7 +69,7 @@ func (c *child) obey(o order) {
 	var err error
 	switch {
 	case o.Config != nil:
-		c.host = realnode.NewHost(*o.Config, c.newNode)
+		c.host = realnode.NewHost(*o.Config, func(id sim.ID) sim.Node { return withConsoles(c.newNode(id), o.Config.Processes, o.Client) })
 		c.host.Report = c.report
 		if c.network, err = realnode.Listen(context.Background(), c.host, o.Listen); err != nil {
 			c.fail(err)
@@ -76,11 +77,14 @@ func (c *child) obey(o order) {
 	case o.Routes != nil:
 		c.network.SetRoutes(*o.Routes)
 	case o.Boot:
+		if err := c.host.OpenDisk(); err != nil {
+			c.fail(err)
+		}
 		go func() { c.fail(c.host.Run(context.Background())) }()
 	case o.Request != nil:
 		if request, err := realnode.Decode(*o.Request); err != nil {
 			c.problem(err.Error())
-		} else if !c.host.Offer(sim.Outside, request) {
+		} else if !c.host.Offer(o.Client, request) {
 			c.problem("dropped a request, because too many messages are waiting")
 		}
 	}

@@ -13,8 +13,10 @@ import (
 	"os/exec"
 	"path/filepath"
 	"slices"
+	"sync/atomic"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/internal/realnode"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -28,19 +30,65 @@ type Cluster struct {
 	report    func(realnode.Event)
 	processes []*process // by ID; nil if it has not been started here
 	addresses []string
-	groups    []int // by ID: processes can communicate if they have the same number
+	groups    []int  // by ID: processes can communicate if they have the same number
+	client    sim.ID // the sender of a consensus.Request
+	crashes   atomic.Int32
 }
 
 // process is a child, or a node that runs in this process.
 type process struct {
-	tell   func(order) // returns when the order has been obeyed, or the process has ended
+	obey   func(order) // returns when the order has been obeyed, or the process has ended
 	kill   func()
+	killed atomic.Bool
 	exited chan struct{}
+	idle   chan struct{} // closed when the latest order has been obeyed; nil before the first
+}
+
+// patience is how long a process may take for an order before it counts as paused.
+const patience = 3 * time.Second
+
+// paused reports whether a process has yet to obey an earlier order.
+func (p *process) paused() bool { return p.idle != nil && !closed(p.idle) }
+
+func closed(c chan struct{}) bool {
+	select {
+	case <-c:
+		return true
+	default:
+		return false
+	}
+}
+
+// tell gives a process an order. It does not wait for one that is paused, which obeys its
+// orders in sequence when it continues.
+func (c *Cluster) tell(id sim.ID, o order) {
+	p, done := c.processes[id], make(chan struct{})
+	paused, previous := p.paused(), p.idle
+	p.idle = done
+	go func() {
+		if previous != nil {
+			<-previous
+		}
+		p.obey(o)
+		close(done)
+	}()
+	if paused {
+		return
+	}
+	select {
+	case <-done:
+	case <-time.After(patience):
+		c.report(realnode.Event{Node: id, At: time.Since(c.Epoch), Kind: realnode.Problem, Text: "it does not respond and may be paused, so it is skipped until it does"})
+	}
 }
 
 // ProgramsVariable names the environment variable that lists the programs of a mixed cluster,
 // in the form of PATH. The processes take turns to run them, in place of the running program.
 const ProgramsVariable = "FAULTLINE_PROGRAMS"
+
+// The command that starts a program for the user passes on Settings.Protocol in the first of
+// these environment variables, and sets the second if its own input is a terminal.
+const ProtocolVariable, TerminalVariable = "FAULTLINE_PROTOCOL", "FAULTLINE_TERMINAL"
 
 // Exited is the kind of event that reports that a process has ended.
 const Exited realnode.Kind = "exited"
@@ -52,7 +100,7 @@ func Open(ctx context.Context, s Settings, report func(realnode.Event)) (c *Clus
 		return nil, err
 	}
 	n := s.Nodes + s.Clients
-	c = &Cluster{Settings: s, ctx: ctx, report: report, processes: make([]*process, n), addresses: make([]string, n), groups: make([]int, n)}
+	c = &Cluster{Settings: s, ctx: ctx, report: report, client: sim.Outside, processes: make([]*process, n), addresses: make([]string, n), groups: make([]int, n)}
 	copy(c.addresses, s.addresses())
 	if c.temporary = s.Dir == ""; c.temporary {
 		if c.Dir, err = os.MkdirTemp("", "faultline-cluster-"); err != nil {
@@ -84,15 +132,7 @@ func (c *Cluster) All() (ids []sim.ID) {
 
 // Up reports whether the process is running on this machine.
 func (c *Cluster) Up(id sim.ID) bool {
-	if c.processes[id] == nil {
-		return false
-	}
-	select {
-	case <-c.processes[id].exited:
-		return false
-	default:
-		return true
-	}
+	return c.processes[id] != nil && !closed(c.processes[id].exited)
 }
 
 func (c *Cluster) config(id sim.ID) (config realnode.Config, listen string) {
@@ -102,7 +142,7 @@ func (c *Cluster) config(id sim.ID) (config realnode.Config, listen string) {
 	}
 	return realnode.Config{
 		ID: id, Peers: realnode.Peers(id, c.Nodes), Processes: len(c.processes), Epoch: c.Epoch,
-		Disk: filepath.Join(c.Dir, realnode.Name(id)+".disk"), Keys: realnode.KeysOf(id, c.Seeds),
+		Disk: c.diskOf(id), Keys: realnode.KeysOf(id, c.Seeds),
 	}, listen
 }
 
@@ -120,7 +160,7 @@ func (c *Cluster) Start(ids ...sim.ID) error {
 	}
 	c.route()
 	for _, id := range ids {
-		c.processes[id].tell(order{Boot: true})
+		c.tell(id, order{Boot: true})
 	}
 	return nil
 }
@@ -152,6 +192,9 @@ func (c *Cluster) spawn(id sim.ID) error {
 		c.readReports(stdout, answers)
 		p.kill()
 		cmd.Wait()
+		if !p.killed.Load() {
+			c.crashes.Add(1)
+		}
 		c.report(realnode.Event{Node: id, At: time.Since(c.Epoch), Kind: Exited, Text: cmd.ProcessState.String()})
 		close(p.exited)
 		close(answers)
@@ -160,9 +203,9 @@ func (c *Cluster) spawn(id sim.ID) error {
 		json.NewEncoder(stdin).Encode(o) // if this fails, the process has ended, which closes answers
 		return <-answers
 	}
-	p.tell = func(o order) { ask(o) }
+	p.obey = func(o order) { ask(o) }
 	config, listen := c.config(id)
-	address := ask(order{Config: &config, Listen: listen})
+	address := ask(order{Config: &config, Listen: listen, Client: c.client})
 	if address == "" {
 		return fmt.Errorf("%s could not start", realnode.Name(id))
 	}
@@ -205,7 +248,7 @@ func (c *Cluster) Embed(id sim.ID, node sim.Node) error {
 		cancel()
 		return err
 	}
-	p := &process{exited: make(chan struct{}), kill: cancel, tell: func(o order) {
+	p := &process{exited: make(chan struct{}), kill: cancel, obey: func(o order) {
 		if o.Routes != nil {
 			network.SetRoutes(*o.Routes)
 		}
@@ -225,6 +268,7 @@ func (c *Cluster) Embed(id sim.ID, node sim.Node) error {
 func (c *Cluster) Kill(ids ...sim.ID) {
 	ids = slices.DeleteFunc(slices.Clone(ids), func(id sim.ID) bool { return !c.Up(id) })
 	for _, id := range ids {
+		c.processes[id].killed.Store(true)
 		c.processes[id].kill()
 	}
 	for _, id := range ids {
@@ -255,19 +299,26 @@ func (c *Cluster) route() {
 	for _, id := range c.All() {
 		if c.Up(id) {
 			cut := slices.DeleteFunc(c.All(), func(other sim.ID) bool { return c.groups[other] == c.groups[id] })
-			c.processes[id].tell(order{Routes: &realnode.Routes{Addresses: slices.Clone(c.addresses), Cut: cut}})
+			c.tell(id, order{Routes: &realnode.Routes{Addresses: slices.Clone(c.addresses), Cut: cut}})
 		}
 	}
 }
 
-// Request sends a message from sim.Outside to a child.
+// Request sends a message to a child, from sim.Outside or as the console's own client.
 func (c *Cluster) Request(id sim.ID, message any) error {
 	if !c.Up(id) {
 		return fmt.Errorf("%s is not running", realnode.Name(id))
 	}
+	if c.processes[id].paused() {
+		return fmt.Errorf("%s does not respond", realnode.Name(id))
+	}
+	from := sim.Outside
+	if _, ok := message.(consensus.Request); ok {
+		from = c.client
+	}
 	encoded, err := realnode.Encode(message)
 	if err == nil {
-		c.processes[id].tell(order{Request: &encoded})
+		c.tell(id, order{Request: &encoded, Client: from})
 	}
 	return err
 }

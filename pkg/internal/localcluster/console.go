@@ -2,6 +2,7 @@ package localcluster
 
 import (
 	"bufio"
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -58,12 +59,16 @@ func Console(ctx context.Context, s Settings, newNode func(sim.ID) sim.Node, mes
 	sim.Messages(messages...)
 	ServeIfChild(newNode)
 	c := &console{messages: messages, out: out, began: time.Now(), statuses: map[sim.ID]string{}, changed: make(chan struct{}, 1)}
+	server, isServer := newNode(0).(*consensus.Server)
+	if c.store = isServer; isServer && s.Protocol == "" {
+		s.Protocol, _, _ = strings.Cut(strings.TrimPrefix(fmt.Sprintf("%T", server.Log), "*"), ".")
+	}
+	s.Protocol = cmp.Or(s.Protocol, "your own program")
 	if c.Cluster, err = Open(ctx, s, c.show); err != nil {
 		return err
 	}
 	defer c.Close()
 	defer c.mute()
-	_, c.store = newNode(0).(*consensus.Server)
 	if node, ok := newNode(0).(interface{ Commands() catalog.Commands }); ok {
 		c.extra = node.Commands()
 	}
@@ -72,11 +77,25 @@ func Console(ctx context.Context, s Settings, newNode func(sim.ID) sim.Node, mes
 		if ids, err = c.parseIDs(s.Only); err != nil {
 			return fmt.Errorf("--only: %w", err)
 		}
+		if c.store {
+			c.client = sim.ID(len(c.processes)) + ids[0]
+		}
 	}
 	c.printf("Starting %d processes, with their disks in %s.\n%s", len(ids), c.Dir, c.help())
 	if err := c.Start(ids...); err != nil && ctx.Err() == nil {
 		return err
 	}
+	if !slices.ContainsFunc(ids, c.Up) && ctx.Err() == nil {
+		return errors.New("no process could start; the lines above say why")
+	}
+	return c.executeAll(in)
+}
+
+// ErrFailed is the result of a script in which a command has failed or a process has crashed.
+var ErrFailed = errors.New("the script has failed")
+
+func (c *console) executeAll(in io.Reader) error {
+	ctx, failures := c.ctx, 0
 	for lines := readLines(ctx, in); ; {
 		select {
 		case <-ctx.Done():
@@ -84,13 +103,23 @@ func Console(ctx context.Context, s Settings, newNode func(sim.ID) sim.Node, mes
 		case line, ok := <-lines:
 			verb, rest := firstWord(line)
 			if verb = strings.ToLower(verb); !ok || verb == "quit" || verb == "exit" {
-				return nil
+				return c.conclude(failures)
 			}
 			if err := c.execute(verb, rest); err != nil && ctx.Err() == nil {
 				c.printf("error: %v\n", err)
+				failures++
 			}
 		}
 	}
+}
+
+func (c *console) conclude(failures int) error {
+	crashes := c.crashes.Load()
+	if !c.Script || c.ctx.Err() != nil || failures == 0 && crashes == 0 {
+		return nil
+	}
+	c.printf("The script has failed (commands with an error: %d; processes that ended by themselves: %d).\n", failures, crashes)
+	return ErrFailed
 }
 
 func readLines(ctx context.Context, in io.Reader) <-chan string {
@@ -237,6 +266,9 @@ func (c *console) status() {
 		line := "not running here"
 		if c.Up(id) {
 			line = fmt.Sprintf("%-21s %-12s", c.addresses[id], printable(c.statuses[id]))
+		}
+		if c.Up(id) && c.processes[id].paused() {
+			line += " (does not respond)"
 		}
 		if c.Up(id) && slices.Max(c.groups) > 0 {
 			line += fmt.Sprint(" in group ", c.groups[id])

@@ -1,6 +1,7 @@
 package localcluster
 
 import (
+	"fmt"
 	"os"
 	"slices"
 	"sync"
@@ -20,7 +21,13 @@ import (
 // nodeVariable tells the children, which are copies of the test program, what to run.
 const nodeVariable = "TEST_NODE"
 
-func newNode(sim.ID) sim.Node {
+// pidVariable names a folder into which the children write their process IDs.
+const pidVariable = "TEST_PIDS"
+
+func newNode(id sim.ID) sim.Node {
+	if dir := os.Getenv(pidVariable); dir != "" && os.Getenv(childVariable) != "" {
+		os.WriteFile(fmt.Sprintf("%s/%d.pid", dir, id), fmt.Append(nil, os.Getpid()), 0o600)
+	}
 	kind := os.Getenv(nodeVariable)
 	server := consensus.NewServer(&consensus.Store{}, true, func(app consensus.ReadApplication) consensus.Log {
 		if kind == "pbft" {

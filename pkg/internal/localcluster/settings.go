@@ -1,6 +1,7 @@
 package localcluster
 
 import (
+	"cmp"
 	"crypto/ed25519"
 	"crypto/rand"
 	"encoding/json"
@@ -11,21 +12,29 @@ import (
 	"net"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
+	"github.com/faultline-go/faultline/pkg/internal/realnode"
+	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Settings describe a cluster. Flags explains the fields.
+// Settings describe a cluster. Flags explains the other fields.
 type Settings struct {
 	Nodes, Clients       int
 	Dir, Addresses, Only string
+	// Protocol names what the nodes run, so that another protocol's folder is refused. If it
+	// is empty, Console names a consensus.Server after its log.
+	Protocol string
+	// Script reports that nobody is watching, so Console returns ErrFailed after a failure.
+	Script bool
 }
 
 const maxProcesses = 64
 
-// Flags defines a flag for each field, with the field's current value as the default.
+// Flags defines the flags, with the current values as their defaults.
 func (s *Settings) Flags(f *flag.FlagSet) {
 	f.IntVar(&s.Nodes, "nodes", s.Nodes, "the number of servers")
 	f.IntVar(&s.Clients, "clients", s.Clients, "the number of client processes, whose IDs follow the servers'")
@@ -61,6 +70,8 @@ type identity struct {
 	Servers int
 	Epoch   time.Time
 	Seeds   [][ed25519.SeedSize]byte // of the private keys, by ID
+	// Runs is the Protocol of the Settings. Folders of release d25d40fa do not have it.
+	Runs string `json:"Protocol,omitempty"`
 }
 
 // loadIdentity reads the folder's cluster.json, or creates it.
@@ -68,7 +79,7 @@ func loadIdentity(s Settings) (id identity, err error) {
 	path := filepath.Join(s.Dir, "cluster.json")
 	data, err := os.ReadFile(path)
 	if errors.Is(err, fs.ErrNotExist) {
-		id = identity{s.Nodes, time.Now(), make([][ed25519.SeedSize]byte, s.Nodes+s.Clients)}
+		id = identity{s.Nodes, time.Now(), make([][ed25519.SeedSize]byte, s.Nodes+s.Clients), s.Protocol}
 		for i := range id.Seeds {
 			rand.Read(id.Seeds[i][:])
 		}
@@ -87,5 +98,24 @@ func loadIdentity(s Settings) (id identity, err error) {
 	if id.Servers != s.Nodes || len(id.Seeds) != s.Nodes+s.Clients {
 		return id, fmt.Errorf("%s belongs to a cluster with --nodes %d --clients %d: use these numbers, or another --dir", s.Dir, id.Servers, len(id.Seeds)-id.Servers)
 	}
+	if runs := cmp.Or(id.Runs, s.protocolOnDisks()); runs != "" && runs != s.Protocol {
+		return id, fmt.Errorf("%s belongs to a cluster of %s, not of %s: run that one, or choose another --dir", s.Dir, runs, s.Protocol)
+	}
 	return id, nil
+}
+
+func (s Settings) diskOf(id sim.ID) string { return filepath.Join(s.Dir, realnode.Name(id)+".disk") }
+
+// protocolOnDisks tells the protocols of release d25d40fa apart by the types that they have stored.
+// It returns "" if it cannot, or if the cluster runs something else, which may be built on one of them.
+func (s Settings) protocolOnDisks() string {
+	released := []string{"raft", "paxos", "pbft", "tendermint", "hotstuff"}
+	for id := sim.ID(0); int(id) < s.Nodes && slices.Contains(released, s.Protocol); id++ {
+		for _, name := range realnode.StoredTypes(s.diskOf(id)) {
+			if pkg, _, _ := strings.Cut(strings.TrimPrefix(name, "[]"), "."); slices.Contains(released, pkg) {
+				return pkg
+			}
+		}
+	}
+	return ""
 }

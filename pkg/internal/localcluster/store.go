@@ -20,14 +20,14 @@ func (c *console) useStore(verb string, args []string) error {
 		return err
 	}
 	// The numbers must also increase when a cluster is started again from its folder.
-	c.op = max(c.op+1, uint64(time.Since(c.Epoch).Milliseconds()))
+	c.op = max(c.op+1, uint64(max(0, time.Since(c.Epoch).Microseconds())))
 	isReply := func(e realnode.Event) bool {
 		op, _, ok := consensus.Answered(e.Value)
 		return ok && op == c.op
 	}
 	for i := range attempts {
 		if c.Request(sim.ID(i%c.Nodes), consensus.Request{Op: c.op, Command: command}) != nil {
-			continue // that server is down
+			continue // that server is down, paused or elsewhere
 		}
 		if e, ok := c.await(timeout, isReply); ok {
 			c.printf("%s %s: %s\n", verb, args[0], sim.Show(e.Value.(consensus.Reply).Answer))

@@ -66,6 +66,7 @@ func TestATornRecordIsDroppedAndOtherDamageRefused(t *testing.T) {
 	d.Put("x", 1)
 	d.Sync()
 	before, _ := os.ReadFile(path)
+	markBefore, _ := os.ReadFile(path + ".synced")
 	d.Put("x", 2)
 	d.Sync()
 	d.close()
@@ -82,6 +83,7 @@ func TestATornRecordIsDroppedAndOtherDamageRefused(t *testing.T) {
 		}
 		for _, torn := range [][]byte{whole[:i], flipped, slices.Concat(whole[:i], make([]byte, 100))[:len(whole)-3]} {
 			os.WriteFile(path, torn, 0o600)
+			os.WriteFile(path+".synced", markBefore, 0o600)
 			d := open(t, path)
 			d.Put("y", 3)
 			d.Sync()
@@ -91,6 +93,46 @@ func TestATornRecordIsDroppedAndOtherDamageRefused(t *testing.T) {
 			d.close()
 		}
 	}
+}
+
+func TestLostSyncedWritesAreRefused(t *testing.T) {
+	replaceSync(t, nil)
+	path := filepath.Join(t.TempDir(), "disk")
+	d, last := open(t, path), 0
+	for i := range 10 {
+		last = d.journal.(*fileJournal).size
+		d.Append("log", i)
+		d.Sync()
+	}
+	d.close()
+	whole, _ := os.ReadFile(path)
+	mark, _ := os.ReadFile(path + ".synced")
+	refused := func(what string, journal, mark []byte) {
+		t.Helper()
+		os.WriteFile(path, journal, 0o600)
+		os.WriteFile(path+".synced", mark, 0o600)
+		_, err := openDisk(path)
+		if after, _ := os.ReadFile(path); err == nil || !strings.Contains(err.Error(), "synced writes are lost") || !slices.Equal(after, journal) {
+			t.Fatalf("%s at byte %d: %v", what, len(journal), err)
+		}
+	}
+	zeroedFrom := func(i int) []byte { return slices.Concat(whole[:i], make([]byte, len(whole)-i)) }
+	for i := range whole {
+		if refused("cut", whole[:i], mark); !slices.Equal(zeroedFrom(i), whole) {
+			refused("zeroed", zeroedFrom(i), mark)
+		}
+	}
+	// Release d25d40fa wrote no mark.
+	refused("empty", nil, nil)
+	refused("zeroed in the last but one record", zeroedFrom(last-8), nil)
+	os.WriteFile(path, whole[:len(whole)-1], 0o600)
+	var said string
+	h := NewHost(Config{Disk: path}, nil)
+	h.Report = func(e Event) { said += e.Text }
+	if err := h.OpenDisk(); err != nil || !strings.Contains(said, "dropped the last") {
+		t.Fatalf("a torn write: %v, %q", err, said)
+	}
+	h.disk.close()
 }
 
 func TestCompactionKeepsTheContents(t *testing.T) {

@@ -16,15 +16,29 @@ type env struct {
 	active  bool          // an event is being handled
 	elapsed time.Duration // when that event began
 	status  string
-	timers  map[string]timer
-	armed   uint64 // how many timers have been set
-	toSelf  []any
+	cursor  time.Duration // the same, plus the time for which that event has been Busy
+
+	// Timers and messages to the node itself form one queue, as in the simulator.
+	timers map[string]ownEvent
+	toSelf []ownEvent
+	queued uint64 // how many of both there have been
 }
 
-// timer is due at a reading of the monotonic clock. Order breaks ties.
-type timer struct {
-	due   time.Duration
-	order uint64
+// ownEvent is a timer, or a message to the node itself. It is due at a reading of the
+// monotonic clock, and order breaks ties.
+type ownEvent struct {
+	due       time.Duration
+	order     uint64
+	immediate bool // it has no delay
+	timer     string
+	message   any // nil for a timer
+}
+
+func (e *env) newEvent(after time.Duration) ownEvent {
+	if e.queued++; after == 0 {
+		return ownEvent{due: e.cursor, order: e.queued, immediate: true}
+	}
+	return ownEvent{due: e.host.clock.elapsed() + min(after, longest), order: e.queued}
 }
 
 // longest limits a timer's duration, so that its deadline cannot overflow.
@@ -72,7 +86,9 @@ func (e *env) Send(to sim.ID, message any) {
 	case err != nil:
 		misuse("sent to %s: %v", Name(to), err)
 	case to == e.host.ID:
-		e.toSelf = append(e.toSelf, message)
+		own := e.newEvent(0)
+		own.message = message
+		e.toSelf = append(e.toSelf, own)
 	default:
 		e.host.Send(to, encoded)
 	}
@@ -82,20 +98,24 @@ func (e *env) SetTimer(name string, after time.Duration) {
 	if e.legal("SetTimer"); after < 0 {
 		misuse("set timer %q to %v: a timer cannot fire in the past", name, after)
 	}
-	e.armed++
-	e.timers[name] = timer{e.host.clock.elapsed() + min(after, longest), e.armed}
+	own := e.newEvent(after)
+	own.timer = name
+	e.timers[name] = own
 }
 
 func (e *env) CancelTimer(name string) { e.legal("CancelTimer"); delete(e.timers, name) }
 
-func (e *env) nextTimer() (name string, due time.Duration, armed bool) {
-	var first timer
-	for n, t := range e.timers {
-		if !armed || t.due < first.due || t.due == first.due && t.order < first.order {
-			name, first, armed = n, t, true
+// next returns the first event in the node's own queue, if there is one.
+func (e *env) next() (first ownEvent, ok bool) {
+	if ok = len(e.toSelf) > 0; ok {
+		first = e.toSelf[0]
+	}
+	for _, t := range e.timers {
+		if !ok || t.due < first.due || t.due == first.due && t.order < first.order {
+			first, ok = t, true
 		}
 	}
-	return name, first.due, armed
+	return first, ok
 }
 
 func (e *env) Busy(d time.Duration) {
@@ -103,6 +123,7 @@ func (e *env) Busy(d time.Duration) {
 		misuse("called Busy(%v): work cannot take less than no time", d)
 	}
 	time.Sleep(d)
+	e.cursor += d
 }
 
 func (e *env) Sign(content any) sim.Signature {

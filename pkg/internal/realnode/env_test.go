@@ -21,7 +21,36 @@ type (
 	unregistered struct{}
 )
 
-func init() { sim.Messages(number{}, signed{}) }
+func init() { sim.Messages(number{}, signed{}, tree{}) }
+
+type tree struct {
+	Bytes [2][]byte
+	List  []tree
+	Map   map[int]tree
+	Any   any
+}
+
+// randomTree has maps and slices that are nil, empty or filled.
+func randomTree(r *sim.Rand, depth int) (t tree) {
+	t.Bytes[r.IntN(2)] = make([]byte, r.IntN(2))
+	if r.IntN(3) > 0 {
+		t.List = []tree{}
+	}
+	if r.IntN(3) > 0 {
+		t.Map = map[int]tree{}
+	}
+	for i := r.IntN(4); depth > 0 && i > 0; i-- {
+		switch child := randomTree(r, depth-1); {
+		case t.Map != nil:
+			t.Map[r.IntN(300)] = child
+		case t.List != nil:
+			t.List = append(t.List, child)
+		default:
+			t.Any = child
+		}
+	}
+	return t
+}
 
 // script is a node made of functions, any of which may be nil.
 type script struct {
@@ -118,6 +147,31 @@ var conformance = map[string]script{
 				env.Send(env.Peers()[0], number{m.(number).N + 1})
 			}
 		},
+	},
+	"own messages and timers share a queue": {
+		start: func(env sim.Env) {
+			for i := range 20 {
+				if i%3 != 1 {
+					env.Send(env.ID(), number{i})
+				}
+				env.SetTimer(fmt.Sprint(i), 0)
+			}
+		},
+		receive: func(env sim.Env, _ sim.ID, m any) {
+			if say(env, m); m.(number).N < 20 {
+				env.SetTimer(fmt.Sprint("after ", m), 0)
+				env.Send(env.ID(), number{100 + m.(number).N})
+			}
+		},
+		timer: func(env sim.Env, name string) { say(env, name) },
+	},
+	"empty maps and slices": {
+		start: func(env sim.Env) {
+			for seed := range uint64(50) {
+				env.Send(env.Peers()[0], randomTree(sim.NewRand(seed), 3))
+			}
+		},
+		receive: func(env sim.Env, _ sim.ID, m any) { env.Output(fmt.Sprintf("%#v", m)) },
 	},
 	"timers": {
 		start: func(env sim.Env) {

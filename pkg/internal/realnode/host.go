@@ -77,6 +77,9 @@ type Host struct {
 const (
 	inboxSize    = 256
 	restartDelay = 100 * time.Millisecond // keeps a node that always panics from spinning
+	// headStart is how long a node's own events without a delay go before other processes' messages.
+	// In the simulator they always do, but a node that never pauses would hear nothing.
+	headStart = 20 * time.Millisecond
 )
 
 // NewHost returns a host that accepts messages immediately, and handles them once it runs.
@@ -109,52 +112,65 @@ func (h *Host) Offer(from sim.ID, message any) bool {
 	}
 }
 
+// OpenDisk loads the node's disk. Run calls it if that has not been done.
+func (h *Host) OpenDisk() (err error) {
+	h.clock = newClock(h.Epoch)
+	if h.disk, err = openDisk(h.Disk); err != nil {
+		return err
+	}
+	if j, ok := h.disk.journal.(*fileJournal); ok && j.dropped > 0 {
+		h.report(Problem, fmt.Sprintf("dropped the last %d bytes of %s, which look like a write that was never synced", j.dropped, h.Disk), nil)
+	}
+	return nil
+}
+
 // Run boots the node and handles its events until the context ends. It returns an error
 // if the disk fails, or if the node panics in Start or Timer.
 func (h *Host) Run(ctx context.Context) (err error) {
 	defer close(h.done)
 	trust(h.Keys.Public)
-	h.clock = newClock(h.Epoch)
-	if h.disk, err = openDisk(h.Disk); err != nil {
-		return err
+	if h.disk == nil {
+		if err := h.OpenDisk(); err != nil {
+			return err
+		}
 	}
 	defer h.disk.close()
-	alarm := time.NewTimer(0)
+	alarm, polled := time.NewTimer(0), time.Now()
 	defer alarm.Stop()
 	for err = h.boot(); err == nil; {
+		own, waiting := h.env.next()
+		if waiting && own.immediate && time.Since(polled) < headStart {
+			err = h.handle(own)
+			continue
+		}
+		if alarm.Stop(); waiting {
+			alarm.Reset(own.due - h.clock.elapsed())
+		}
 		// When several cases are ready, select picks one at random, so none can starve.
-		name, due, armed := h.env.nextTimer()
-		if alarm.Stop(); armed {
-			alarm.Reset(due - h.clock.elapsed())
-		}
-		var own chan struct{}
-		if len(h.env.toSelf) > 0 {
-			own = ready
-		}
 		select {
 		case <-ctx.Done():
 			return nil
-		case handle := <-h.inbox:
-			err = handle()
-		case <-own:
-			message := h.env.toSelf[0]
-			h.env.toSelf = h.env.toSelf[1:]
-			err = h.receive(h.ID, message, nil)
+		case receive := <-h.inbox:
+			polled, err = time.Now(), receive()
 		case <-alarm.C:
-			delete(h.env.timers, name)
-			err = h.event(fmt.Sprintf("Timer(%q)", name), func() { h.node.Timer(h.env, name) })
+			polled, err = time.Now(), h.handle(own)
 		}
 	}
 	return err
 }
 
-// ready is a channel from which a receive never waits.
-var ready = make(chan struct{})
-
-func init() { close(ready) }
+// handle removes the first event from the node's own queue, and passes it to the node.
+func (h *Host) handle(own ownEvent) error {
+	if own.message != nil {
+		h.env.toSelf = h.env.toSelf[1:]
+		return h.receive(h.ID, own.message, nil)
+	}
+	delete(h.env.timers, own.timer)
+	return h.event(fmt.Sprintf("Timer(%q)", own.timer), func() { h.node.Timer(h.env, own.timer) })
+}
 
 func (h *Host) boot() error {
-	h.env = &env{host: h, rand: sim.NewRand(rand.Uint64()), timers: map[string]timer{}}
+	h.env = &env{host: h, rand: sim.NewRand(rand.Uint64()), timers: map[string]ownEvent{}}
 	return h.event("Start", func() {
 		h.node = h.NewNode(h.ID)
 		h.node.Start(h.env)
@@ -186,6 +202,7 @@ func (h *Host) receive(from sim.ID, message any, source *Source) error {
 // event makes one call to the node, and turns a panic into an error.
 func (h *Host) event(method string, call func()) (err error) {
 	h.env.elapsed, h.env.active = h.clock.elapsed(), true
+	h.env.cursor = h.env.elapsed
 	defer func() {
 		h.env.active = false
 		switch p := recover().(type) {

@@ -8,6 +8,8 @@ import (
 	"hash/crc32"
 	"io/fs"
 	"os"
+	"path/filepath"
+	"slices"
 
 	"github.com/gofrs/flock"
 
@@ -47,7 +49,9 @@ type fileJournal struct {
 	path            string
 	lock            *flock.Flock
 	file            *os.File
+	synced          syncedMark
 	size, compacted int // the file's length now, and after the last compaction
+	dropped         int // the length of the torn write that load has found
 }
 
 const (
@@ -56,7 +60,7 @@ const (
 )
 
 func lockJournal(path string) (*fileJournal, error) {
-	j := &fileJournal{path: path, lock: flock.New(path + ".lock")}
+	j := &fileJournal{path: path, lock: flock.New(path + ".lock"), synced: syncedMark{path: path + ".synced"}}
 	locked, err := j.lock.TryLock()
 	if err == nil && !locked {
 		err = fmt.Errorf("another process is using %s: stop it, or choose another folder", path)
@@ -66,30 +70,59 @@ func lockJournal(path string) (*fileJournal, error) {
 
 func (j *fileJournal) close() {
 	j.file.Close()
+	j.synced.file.Close()
 	j.lock.Unlock()
 }
 
-// load reads the file and rewrites it as one record. A bad record at the end is a torn
-// write, whose Sync never returned, and is dropped. Anywhere else it is an error. That
-// includes the first record, which is always written atomically.
-func (j *fileJournal) load() (all []write, err error) {
+// load reads the file and rewrites it as one record. A torn write at the end, whose Sync
+// never returned, is dropped. Any other damage is an error.
+func (j *fileJournal) load() ([]write, error) {
 	data, err := os.ReadFile(j.path)
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, j.replace(nil)
+	} else if err != nil {
 		return nil, err
 	}
-	for at := 0; at < len(data); {
-		payload, ok := readRecord(data[at:])
-		if !ok && at > 0 && !containsRecord(data[at+1:]) {
-			break
-		}
-		var writes []write
-		if !ok || unpack(payload, &writes) != nil {
-			return nil, fmt.Errorf("%s is damaged at byte %d: restore it, or delete it to start this node with an empty disk", j.path, at)
-		}
-		all = append(all, writes...)
-		at += headerSize + len(payload)
+	writes, end := readRecords(data)
+	// The first record is always written atomically, so even an empty file is damaged.
+	if end == 0 || end < j.synced.read(data) || !isTorn(data[end:]) {
+		return nil, fmt.Errorf("%s is damaged at byte %d, and synced writes are lost: restore it together with %s, or delete it to start this node with an empty disk",
+			j.path, end, filepath.Base(j.synced.path))
 	}
-	return all, j.replace(all)
+	j.dropped = len(data) - end
+	return writes, j.replace(writes)
+}
+
+// readRecords returns the writes of the intact records at the start of a journal, and where these end.
+func readRecords(data []byte) (all []write, end int) {
+	for {
+		var writes []write
+		payload, ok := readRecord(data[end:])
+		if !ok || unpack(payload, &writes) != nil {
+			return all, end
+		}
+		all, end = append(all, writes...), end+headerSize+len(payload)
+	}
+}
+
+// isTorn reports whether the rest of a journal can be a part of a single record.
+func isTorn(rest []byte) bool {
+	if length, ok := recordLength(rest); ok && length < int64(len(rest)) {
+		return false
+	}
+	return !containsRecord(rest)
+}
+
+// StoredTypes returns the names of the types of the values on a disk, without changing its file.
+func StoredTypes(path string) (names []string) {
+	data, _ := os.ReadFile(path) // its node reports a file that cannot be read
+	writes, _ := readRecords(data)
+	for _, w := range writes {
+		if !slices.Contains(names, w.Type) {
+			names = append(names, w.Type)
+		}
+	}
+	return names
 }
 
 func (j *fileJournal) commit(writes []write, contents func() []write) error {
@@ -98,18 +131,24 @@ func (j *fileJournal) commit(writes []write, contents func() []write) error {
 	}
 	n, err := j.file.Write(record(writes))
 	j.size += n
-	return cmp.Or(err, atomicfile.Fsync(j.file))
+	if err := cmp.Or(err, atomicfile.Fsync(j.file)); err != nil {
+		return err
+	}
+	return j.synced.write(j.size)
 }
 
 func (j *fileJournal) replace(writes []write) (err error) {
 	j.file.Close() // Windows cannot replace an open file
 	data := record(writes)
+	if err := j.synced.remove(); err != nil {
+		return err
+	}
 	if err := atomicfile.Write(j.path, data, 0o600); err != nil {
 		return err
 	}
 	j.size, j.compacted = len(data), len(data)
 	j.file, err = os.OpenFile(j.path, os.O_WRONLY|os.O_APPEND, 0)
-	return err
+	return cmp.Or(err, j.synced.create(data))
 }
 
 func record(writes []write) []byte {
@@ -120,12 +159,17 @@ func record(writes []write) []byte {
 	return append(b, packed.Data...)
 }
 
-func readRecord(data []byte) (payload []byte, ok bool) {
+// recordLength returns the length that an intact header gives its record.
+func recordLength(data []byte) (length int64, ok bool) {
 	if len(data) < headerSize || crc32.ChecksumIEEE(data[:8]) != binary.BigEndian.Uint32(data[8:]) {
-		return nil, false
+		return 0, false
 	}
-	end := headerSize + int64(binary.BigEndian.Uint32(data))
-	if end > int64(len(data)) {
+	return headerSize + int64(binary.BigEndian.Uint32(data)), true
+}
+
+func readRecord(data []byte) (payload []byte, ok bool) {
+	end, ok := recordLength(data)
+	if !ok || end > int64(len(data)) {
 		return nil, false
 	}
 	payload = data[headerSize:end]

@@ -4,12 +4,17 @@ import (
 	"encoding/binary"
 	"fmt"
 	"io"
+	"strings"
 
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 // MaxMessage is the largest size of an encoded message, including the name of its type.
 const MaxMessage = 4 << 20
+
+// MarkSeparator stands between the name of an encoded message's type and the marks of its
+// empty maps and slices, if it has any.
+const MarkSeparator = "\x00"
 
 // Encode encodes a message. It also decodes it again, so that an unregistered type is
 // reported by the process that sends it.
@@ -18,21 +23,29 @@ func Encode(message any) (sim.Opaque, error) {
 	if err != nil {
 		return sim.Opaque{}, err
 	}
-	if size := len(name) + len(data); size > MaxMessage {
+	encoded := sim.Opaque{Type: name, Data: data}
+	if _, isEncoded := message.(sim.Opaque); !isEncoded {
+		encoded.Type = strings.TrimSuffix(name+MarkSeparator+emptyMarks(message), MarkSeparator)
+	}
+	if size := len(encoded.Type) + len(data); size > MaxMessage {
 		return sim.Opaque{}, fmt.Errorf("a %s of %d bytes is too large: the limit is %d", name, size, MaxMessage)
 	}
-	encoded := sim.Opaque{Type: name, Data: data}
 	_, err = Decode(encoded)
 	return encoded, err
 }
 
 // Decode is the inverse of Encode.
 func Decode(o sim.Opaque) (any, error) {
+	var marks string
+	o.Type, marks, _ = strings.Cut(o.Type, MarkSeparator)
 	message, known, err := sim.Unwrap(o)
 	if !known {
 		return nil, fmt.Errorf("the message type %.80q is not registered: pass a value of that type to sim.Messages", o.Type)
 	}
-	return message, err
+	if err != nil {
+		return nil, err
+	}
+	return withEmpties(message, marks), nil
 }
 
 // unpack decodes the Data of what sim.Pack returned for a T.
