@@ -5,6 +5,7 @@ package cli
 import (
 	"fmt"
 	"os"
+	"regexp"
 	"strings"
 	"testing"
 
@@ -98,18 +99,33 @@ func TestMergeNamesUnequalParts(t *testing.T) {
 	o.sameOutputs(smallSweep, "run --from @/a --from @/b")
 }
 
+var codeField = regexp.MustCompile(`,"code":"\w+"`)
+
+// runs reads a finished file without the field that names the program's version.
+func (o office) runs(name string) string { return codeField.ReplaceAllString(o.read(o.path(name)), "") }
+
 func TestResume(t *testing.T) {
 	o := office{t, t.TempDir()}
 	const command = smallSweep + " --each --json --out @/runs --resume"
 	whole, _ := o.run(0, smallSweep+" --each --json")
 	for _, kept := range []int{0, 30} { // from no file, and from the finished one
 		_, said := o.run(0, command)
-		if o.read(o.path("runs")) != whole || kept > 0 && !strings.Contains(said, "30 runs are kept, and 0 remain") {
+		if o.runs("runs") != whole || kept > 0 && !strings.Contains(said, "30 runs are kept, and 0 remain") {
 			t.Errorf("%s\n%s", said, o.read(o.path("runs")))
 		}
 	}
 	o.refuses(command+" --set timeout=9", "it has runs that this command does not make")
 	o.refuses(command+" --seed 5", "and the seeds 4;")
+
+	other := codeField.ReplaceAllString(o.read(o.path("runs")), `,"code":"other"`)
+	o.write("runs", other)
+	o.refuses(command+" --runs 6", "another version of the program (code other")
+	if o.read(o.path("runs")) != other {
+		t.Error("a refusal changed the finished file")
+	}
+	o.write("runs", whole) // as an earlier release wrote it
+	_, said := o.run(0, command+" --runs 6")
+	o.has(said, "does not say which version", "30 runs are kept, and 6 remain")
 
 	planned, _ := o.run(0, smallSweep+" --each --json --shard 1/1")
 	lines := strings.SplitAfter(strings.Replace(planned, `"shard":"1/1",`, "", 1), "\n")
@@ -125,7 +141,7 @@ func TestResume(t *testing.T) {
 		t.Error("a refusal changed the file")
 	}
 	_, said = o.run(0, command)
-	if o.has(said, "truncated", "12 runs are kept, and 18 remain"); o.read(o.path("runs")) != whole {
+	if o.has(said, "truncated", "12 runs are kept, and 18 remain"); o.runs("runs") != whole {
 		t.Errorf("resuming gave\n%s", o.read(o.path("runs")))
 	}
 
@@ -151,7 +167,7 @@ func TestOutFollowsASymbolicLink(t *testing.T) {
 	for _, format := range []string{"--each --json", "--csv"} {
 		want, _ := o.run(0, "run retransmit --runs 2 "+format)
 		o.run(0, "run retransmit --runs 2 --out @/link "+format)
-		if _, err := os.Readlink(o.path("link")); err != nil || o.read(o.path("scratch/runs")) != want {
+		if _, err := os.Readlink(o.path("link")); err != nil || o.runs("scratch/runs") != want {
 			t.Errorf("%s: the link or its target is wrong: %v", format, err)
 		}
 	}

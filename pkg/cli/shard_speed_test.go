@@ -59,7 +59,7 @@ func TestShardSpeed(t *testing.T) {
 			o.onCores(sweep+"@/one"),
 			o.onCores(sweep+"@/1.jsonl --shard 1/2", sweep+"@/2.jsonl --shard 2/2"),
 			o.onCores("run --from @ --each --json --out @/merged"))
-		if o.read(o.path("one")) != o.read(o.path("merged")) {
+		if o.runs("one") != o.runs("merged") {
 			o.Error("the merged runs differ")
 		}
 		return speedup

@@ -75,9 +75,9 @@ func (f lineFormat) line(seed uint64, row []float64) []byte {
 	return append(line, "}}\n"...)
 }
 
-// withPlan adds the field "job" to a line.
-func withPlan(line, plan []byte) []byte {
-	return fmt.Appendf(nil, "%s,\"job\":%s}\n", bytes.TrimSuffix(line, []byte("}\n")), plan)
+// withField adds a field to a line.
+func withField(line []byte, name string, value any) []byte {
+	return fmt.Appendf(nil, "%s,%q:%s}\n", bytes.TrimSuffix(line, []byte("}\n")), name, Must(json.Marshal(value)))
 }
 
 // runLine is a line as it is read.
@@ -88,6 +88,7 @@ type runLine struct {
 	Metrics    map[string]*float64 `json:"metrics"`
 	Infinite   map[string]int      `json:"infinite"`
 	Job        *plan               `json:"job"`
+	Code       string              `json:"code"` // in a finished file, which has no Job
 }
 
 // row returns the measurements in the order of the experiment's metrics.

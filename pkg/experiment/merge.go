@@ -58,7 +58,8 @@ type merger struct {
 	points     map[string]*mergedPoint // by keyOf
 	spellings  map[string]*mergedPoint // by the JSON of their parameters, which is then parsed only once
 	order      []*mergedPoint
-	plans      []*plan // one for each different job
+	plans      []*plan  // one for each different job
+	codes      []string // of the different programs that the files name
 	repeated   int
 	warnings   []string
 }
@@ -112,6 +113,12 @@ func (m *merger) read(in io.Reader, source string) error {
 			if err := m.addPlan(l.Job); err != nil {
 				return err
 			}
+		}
+		if l.Job != nil {
+			l.Code = l.Job.Code
+		}
+		if (l.Job != nil || l.Code != "") && !slices.Contains(m.codes, l.Code) {
+			m.codes = append(m.codes, l.Code)
 		}
 		return m.addRun(l)
 	})
@@ -183,7 +190,9 @@ func (m *merger) merge() (Merged, error) {
 		seeds := slices.Sorted(maps.Keys(p.rows))
 		return resultOf(m.experiment, p.values, seeds, convert.All(seeds, func(seed uint64) []float64 { return p.rows[seed] }))
 	}))
-	m.warnOfGaps(results)
+	if m.warnOfGaps(results); len(m.codes) > 1 {
+		m.warn("the runs were made by different versions of the program (codes %s): if the experiment has changed, make all parts with one version", strings.Join(m.codes, ", "))
+	}
 	if len(m.plans) > 0 && results.hasPoints(m.plans[0].points) {
 		return Merged{Results: results, Axes: m.plans[0].job(m.experiment).Axes}, nil
 	}

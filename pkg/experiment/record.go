@@ -4,7 +4,6 @@ import (
 	"bufio"
 	"cmp"
 	"context"
-	"encoding/json"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -27,7 +26,8 @@ type RunFile struct {
 	Resume bool
 	// Shard and Shards select one part of the runs, from 1 to Shards. Zero means all runs.
 	Shard, Shards int
-	// Code identifies the program. Files with different Codes are neither resumed nor merged.
+	// Code identifies the program. A file with another Code is not resumed, and shards with
+	// different Codes are not merged.
 	Code string
 	// Warn, if not nil, is told of anything unusual about the file.
 	Warn func(text string)
@@ -35,7 +35,7 @@ type RunFile struct {
 
 // Record is like Do, but appends each run to a file as soon as it finishes, so that the
 // process can be killed without losing any. At the end, the file is what
-// Results.WriteRunsJSON writes. For a shard, Record returns no Results: pass the files of all
+// Results.WriteRunsJSON writes, with the Code on its first line. For a shard, Record returns no Results: pass the files of all
 // shards to MergeFiles.
 func (j Job) Record(ctx context.Context, f RunFile) (Results, error) {
 	r, err := newRecorder(j, f)
@@ -160,6 +160,9 @@ func (r *recorder) resume() error {
 	for _, warning := range m.warnings {
 		r.Warn(warning)
 	}
+	if m.codes == nil && r.Code != "" && r.written > 0 {
+		r.Warn(r.Path + " does not say which version of the program wrote it: if the experiment has changed since, run it again without --resume")
+	}
 	r.Warn(fmt.Sprintf("resuming %s: %d runs are kept, and %d remain", r.Path, r.written, len(r.missing())))
 	return nil
 }
@@ -172,15 +175,18 @@ func (r *recorder) otherJob(m *merger) string {
 			return "it was made with " + difference
 		case p.Shard.Count > 1 && p.Shard != r.plan.Shard:
 			return fmt.Sprintf("it holds shard %v instead of %v", p.Shard, r.plan.Shard)
-		case p.Code != r.Code:
-			return fmt.Sprintf("it was made by another version of the program (code %s instead of %s)", p.Code, r.Code)
+		}
+	}
+	for _, code := range m.codes {
+		if code != r.Code {
+			return fmt.Sprintf("it was made by another version of the program (code %s instead of %s)", code, r.Code)
 		}
 	}
 	return ""
 }
 
 // otherRuns names runs in the file that this job does not make, or returns "". A finished
-// file names no job, so this is all that can be checked about it.
+// file names no job, so its runs must show that it is the same.
 func (r *recorder) otherRuns(m *merger) string {
 	firstRuns := map[string][]int{} // a sweep may list a value twice
 	for i, values := range r.plan.points {
@@ -228,7 +234,7 @@ func (r *recorder) perform(ctx context.Context) error {
 		r.mutex.Lock()
 		defer r.mutex.Unlock()
 		if r.written == 0 {
-			line = withPlan(line, Must(json.Marshal(r.plan)))
+			line = withField(line, "job", r.plan)
 		}
 		if _, err := r.file.Write(line); err != nil {
 			return err
@@ -250,15 +256,18 @@ func (r *recorder) rewrite(planned bool) error {
 		return r.cannotCreate(err)
 	}
 	defer temp.Discard()
-	out := bufio.NewWriter(temp)
+	out, first := bufio.NewWriter(temp), true
 	for run, row := range r.rows {
 		if row == nil {
 			continue
 		}
 		line := r.line(run, row)
-		if planned {
-			line, planned = withPlan(line, Must(json.Marshal(r.plan))), false
+		if first && planned {
+			line = withField(line, "job", r.plan)
+		} else if first && r.Code != "" {
+			line = withField(line, "code", r.Code)
 		}
+		first = false
 		out.Write(line) // Flush returns the first error
 	}
 	if err = out.Flush(); err == nil {
