@@ -22,6 +22,8 @@ func stringStore() check.Model {
 			return c.value, nil
 		case "append":
 			return state.(string) + c.value, nil
+		case "swap":
+			return c.value, state
 		}
 		return state, state
 	}}
@@ -96,7 +98,7 @@ func TestCancel(t *testing.T) {
 func noisyHistory(r *sim.Rand, n, keys int) (history []sim.Operation) {
 	m, states := stringStore(), map[string]any{"x": "", "y": ""}
 	for i := range n {
-		c := command{[]string{"get", "get", "put", "append"}[r.IntN(4)], []string{"x", "y"}[r.IntN(keys)], []string{"a", "b"}[r.IntN(2)]}
+		c := command{[]string{"get", "get", "put", "append", "swap"}[r.IntN(5)], []string{"x", "y"}[r.IntN(keys)], []string{"a", "b"}[r.IntN(2)]}
 		at := time.Duration(10 + 2*i)
 		next, output := m.Apply(states[c.key], c)
 		o := op(sim.ID(i), at-time.Duration(r.IntN(4)), at+time.Duration(r.IntN(4)), c, output)
@@ -107,7 +109,7 @@ func noisyHistory(r *sim.Rand, n, keys int) (history []sim.Operation) {
 			states[c.key] = next
 		}
 	}
-	if o := &history[r.IntN(n)]; isGet(o.Input) && !o.Pending {
+	if o := &history[r.IntN(n)]; o.Output != nil {
 		o.Output = []string{"", "a", "b", "ab"}[r.IntN(4)]
 	}
 	return history
@@ -162,7 +164,7 @@ func upTo(history []sim.Operation, last int, included bool) (cut []sim.Operation
 // TestShortcutsAgainstTheDefinition uses histories that are too long for the plain search.
 func TestShortcutsAgainstTheDefinition(t *testing.T) {
 	var count [3]int
-	for seed := range uint64(300) {
+	for seed := range uint64(600) {
 		r := sim.NewRand(seed)
 		m, history := stringStore(), noisyHistory(r, 36+r.IntN(10), 1+int(seed%5/4))
 		if seed%2 == 0 {

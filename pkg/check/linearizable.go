@@ -116,7 +116,7 @@ func (c *checker) takeTurns(searches []*linearizer) int {
 // search of object i has found one. The other objects get a share of the states that
 // grows with the work so far.
 func (c *checker) earliest(objects [][]*operation, searches []*linearizer, i, operations int) *operation {
-	last := c.culprit(objects[i], searches[i].furthest)
+	last := c.culprit(objects[i], searches[i])
 	c.states = min(c.states, (c.model.states()-c.states)/8+2*operations+2000)
 	searches[i] = nil
 	for k, s := range searches {
@@ -126,7 +126,7 @@ func (c *checker) earliest(objects [][]*operation, searches []*linearizer, i, op
 		}
 	}
 	for i = c.takeTurns(searches); i >= 0; i = c.takeTurns(searches) {
-		if o := c.culprit(objects[i], searches[i].furthest); byReturn(o, last) < 0 {
+		if o := c.culprit(objects[i], searches[i]); byReturn(o, last) < 0 {
 			last = o
 		}
 		searches[i] = nil
@@ -134,10 +134,16 @@ func (c *checker) earliest(objects [][]*operation, searches []*linearizer, i, op
 	return last
 }
 
-// culprit returns the operation that completes the violation on one object. It is no
-// earlier than from, if that is given, and usually the same. A history that begins with
-// one that is not linearizable is not linearizable either.
-func (c *checker) culprit(ops []*operation, from *operation) *operation {
+// culprit returns the operation that completes the violation that a search has found on one
+// object. It is no earlier than the search's furthest operation, and usually the same. A history
+// that begins with one that is not linearizable is not linearizable either.
+func (c *checker) culprit(ops []*operation, failed *linearizer) *operation {
+	from := failed.furthest
+	// Cutting the history there only removes the answers of operations that return later. If
+	// none of these answers ruled out a change of state, a second search would fail in the same way.
+	if from != nil && (failed.rejected == nil || byReturn(failed.rejected, from) <= 0) {
+		return from
+	}
 	returned := slices.DeleteFunc(slices.Clone(ops), func(o *operation) bool { return o.Pending || from != nil && byReturn(o, from) < 0 })
 	slices.SortFunc(returned, byReturn)
 	fails := func(i int) bool {

@@ -26,6 +26,9 @@ type linearizer struct {
 	// furthest is the latest operation such that all that returned before it have been
 	// linearized; nil if that is not known.
 	furthest *operation
+	// rejected is the last operation to return that would have changed a state, but was not
+	// taken because of its answer; nil if there is none.
+	rejected *operation
 	order    []int // if the outcome is Holds
 }
 
@@ -176,6 +179,9 @@ func (l *linearizer) descend() bool {
 		e := &l.entries[f.at]
 		state, output := l.model.Apply(f.state, e.Input)
 		if !e.Pending && (e.comparable && output != e.Output || !e.comparable && !same(output, e.Output)) {
+			if (l.rejected == nil || byReturn(e.operation, l.rejected) > 0) && !same(state, f.state) {
+				l.rejected = e.operation
+			}
 			continue
 		}
 		next := frame{state: state, done: f.done, used: f.used | e.bit, taken: f.at}
