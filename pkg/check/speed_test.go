@@ -156,47 +156,59 @@ func leadOverPorcupine(t *testing.T, patterns []string) float64 {
 	if err != nil {
 		t.Fatal(err)
 	}
-	seed := maphash.MakeSeed()
 	var ourTotal, peerTotal time.Duration
 	for _, pattern := range patterns {
 		paths, _ := filepath.Glob(filepath.Join(strings.TrimSpace(string(folder)), "test_data", pattern))
-		m, hash := stringStore(), func(state any) uint64 { return maphash.String(seed, state.(string)) }
+		m := stringStore()
 		var histories [][]sim.Operation
 		for _, path := range paths {
 			history := readHistory(t, path, kvLine)
 			if strings.HasSuffix(path, ".log") {
-				history, m, hash = etcdHistory(readHistory(t, path, jepsenLine)), etcdRegister(), nil
+				history, m = etcdHistory(readHistory(t, path, jepsenLine)), etcdRegister()
 			}
 			if len(history) > 0 {
 				histories = append(histories, history)
 			}
 		}
-		model, theirs := forPorcupine(m, histories)
-		model.Hash = hash
-		verdicts, passed := make([]check.Verdict, len(histories)), 0
-		ours := medianTime(t, 5, func() {
-			for i, history := range histories {
-				verdicts[i] = check.Linearizable(m, history)
-			}
-		})
-		peer := medianTime(t, 5, func() {
-			passed = 0
-			for i, history := range theirs {
-				ok := porcupine.CheckOperations(model, history)
-				if v := verdicts[i]; ok != v.Passed() || v.Outcome == check.Unknown {
-					t.Errorf("%s, history %d: %v; porcupine says %v", pattern, i, v, ok)
-				} else if ok {
-					passed++
-				}
-			}
-		})
-		t.Logf("%-20s %3d histories, %2d linearizable: %v, porcupine %v", pattern, len(histories), passed, ours, peer)
+		ours, peer := compareWithPorcupine(t, pattern, m, histories)
 		ourTotal, peerTotal = ourTotal+ours, peerTotal+peer
 		if len(histories) == 0 {
 			t.Errorf("%s: the histories are missing", pattern)
 		}
 	}
 	return peerTotal.Seconds() / ourTotal.Seconds()
+}
+
+// compareWithPorcupine returns our time and porcupine's, and fails the test if a verdict differs.
+func compareWithPorcupine(t *testing.T, name string, m check.Model, histories [][]sim.Operation) (ours, peer time.Duration) {
+	model, theirs := forPorcupine(m, histories)
+	if _, is := m.Initial.(string); is {
+		seed := maphash.MakeSeed()
+		model.Hash = func(state any) uint64 { return maphash.String(seed, state.(string)) }
+	}
+	rounds := 5
+	if len(histories) == 1 {
+		rounds = 21 // nothing else evens out the order of porcupine's goroutines
+	}
+	verdicts, passed := make([]check.Verdict, len(histories)), 0
+	ours = medianTime(t, rounds, func() {
+		for i, history := range histories {
+			verdicts[i] = check.Linearizable(m, history)
+		}
+	})
+	peer = medianTime(t, rounds, func() {
+		passed = 0
+		for i, history := range theirs {
+			ok := porcupine.CheckOperations(model, history)
+			if v := verdicts[i]; ok != v.Passed() || v.Outcome == check.Unknown {
+				t.Errorf("%s, history %d: %v; porcupine says %v", name, i, v, ok)
+			} else if ok {
+				passed++
+			}
+		}
+	})
+	t.Logf("%-32s %3d histories, %2d linearizable: %v, porcupine %v, lead %.1f", name, len(histories), passed, ours, peer, peer.Seconds()/ours.Seconds())
+	return ours, peer
 }
 
 // TestTimeIsLinearInStates gives the search ten times the states on a history that is too hard for it.
