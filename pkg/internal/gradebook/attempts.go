@@ -3,6 +3,7 @@ package gradebook
 import (
 	"cmp"
 	"fmt"
+	"path"
 	"slices"
 	"strings"
 	"time"
@@ -33,6 +34,9 @@ func (b *Book) read(r grade.Report, otherAssignment bool) work {
 		}
 	}
 	w.report, w.Resit = r, r.Quiz != nil && r.Quiz.Student != nil && r.Quiz.Student.Resit
+	if w.isQuiz() && r.Quiz == nil { // only its name can tell whether an unreadable file is a resit
+		w.Resit = strings.Contains(path.Base(r.Submission), quiz.Graded.Name+"-resit")
+	}
 	switch reason := strings.TrimRight(strings.TrimLeft(strings.TrimPrefix(r.Error, r.Submission), ": "), "."); {
 	case r.Broken:
 		w.Problem = reason + "; grade again"

@@ -102,3 +102,15 @@ func TestTotalsAndMaximumsOfOtherTables(test *testing.T) {
 		t.Errorf("a column of percentages: %v", err)
 	}
 }
+
+func TestALaterExerciseHidesTheTimeOfAnEarlierOne(test *testing.T) {
+	t := newTerm(test)
+	t.course = "late: {percent_per_day: 10}\nexercises:\n  04b: {deadline: 2026-11-03, worksheet: both.csv}\n  04c: {deadline: 2026-11-10, worksheet: both.csv}\n"
+	t.write("both.csv", worksheet([5]string{"1", "A", submitted, onTime}, [5]string{"2", "B", submitted, late}, [5]string{"3", "C", submitted, late}))
+	for folder, second := range map[string]int{"Student A_1": 80, "Student B_2": 80, "Student C_3": untouched} {
+		t.put(inMoodle(folder, "04b"), 100)
+		t.put(inMoodle(folder, "04c"), second)
+	}
+	t.expect("04b", "100||70", "also has 04c.ipynb, which was due later", "it earns 70 to 100 points")
+	t.expect("04c", "80|80|0")
+}

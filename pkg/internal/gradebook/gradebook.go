@@ -96,6 +96,7 @@ func (b *Book) Read(reports []grade.Report) (err error) {
 	for i, r := range reports {
 		b.work = append(b.work, b.read(r, elsewhere[i]))
 	}
+	b.doubtSharedTimes()
 	b.checkQuizzes()
 	b.addUndownloaded()
 	b.rules = b.stateRules()

@@ -1,8 +1,11 @@
 package gradebook
 
 import (
+	"cmp"
 	"fmt"
+	"path"
 	"slices"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/class"
@@ -55,6 +58,38 @@ func (b *Book) readWorksheet(w *work) []class.Entry {
 		}
 	}
 	return entries
+}
+
+// doubtSharedTimes handles a submission with files that are due at different times. Moodle
+// records only its last change, so the work that was due first may have arrived earlier.
+func (b *Book) doubtSharedTimes() {
+	files := map[[2]string][]*work{} // by student and team
+	for i := range b.work {
+		if w := &b.work[i]; w.sheet != nil && w.report.Clock == byList && w.When.Evidence == grading.Exact && !w.Empty {
+			key := [2]string{w.Student, w.Team}
+			files[key] = append(files[key], w)
+		}
+	}
+	for _, together := range files {
+		for _, w := range together {
+			if i := slices.IndexFunc(together, func(other *work) bool {
+				return other.When.At.Equal(w.When.At) && b.isDueLater(*other, *w) && sameAssignment(other.sheet, w.sheet)
+			}); i >= 0 {
+				w.When.Evidence = grading.Between
+				w.When.Doubt = fmt.Sprintf("its time is not known, because Moodle records only the last change of a submission (%s), and this one also has %s, which was due later; look up the time in Moodle's logs or in an earlier worksheet, and give points by hand",
+					grading.Minute(w.When.At), path.Base(together[i].Name))
+			}
+		}
+	}
+}
+
+// isDueLater reports whether a student had a reason to add some work after handing in the first.
+func (b *Book) isDueLater(added, first work) bool {
+	if added.Resit || first.Resit {
+		return !first.Resit
+	}
+	due := func(w work) time.Time { return cmp.Or(b.Class.Late.Deadline(w.Exercise), b.closes(w.Exercise)) }
+	return !added.report.Untouched && due(added).After(due(first))
 }
 
 // participant returns the person in a row of a worksheet.

@@ -1,0 +1,42 @@
+package gradebook
+
+import (
+	"strings"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/quiz"
+)
+
+const (
+	firstQuiz = "00b-graded-quiz"
+	resitQuiz = "00b-graded-quiz-resit"
+	resitDay  = "Monday, 16 November 2026, 9:15 PM"
+)
+
+// quizTerm has the students A, B and C, and a quiz that has closed. B may resit it.
+func quizTerm(test *testing.T) *term {
+	t := newTerm(test)
+	t.write("roster.csv", "id,name,email\nA,Student A,A@example.org\nB,Student B,B@example.org\nC,Student C,C@example.org\n")
+	t.course = "roster: roster.csv\nexercises:\n  00b: {deadline: 2026-11-03, closes: 2026-11-05, worksheet: quiz.csv}\nresits: [{student: B, until: 2026-11-17}]\n"
+	t.now = noon(30)
+	return t
+}
+
+// answer hands in a quiz that was written for the student with that letter.
+func (t *term) answer(name, letter string, score int) {
+	author := quiz.Student{ID: letter, Name: "Student " + letter, Email: letter + "@example.org", Resit: strings.HasSuffix(name, resitQuiz)}
+	t.write("in/"+name+".ipynb", madeUp(verdict{score, &author}))
+}
+
+func TestAResitHidesTheTimeOfTheFirstQuiz(test *testing.T) {
+	t := quizTerm(test)
+	t.write("quiz.csv", worksheet([5]string{"2", "B", submitted, resitDay}))
+	t.answer(inMoodle("Student B_2", firstQuiz), "B", 48)
+	t.expect("00b", "0|0|0")
+	t.answer(inMoodle("Student B_2", resitQuiz), "B", 32)
+	t.expect("00b", "0||0", "its time is not known", "also has 00b-graded-quiz-resit.ipynb", "it earns 0 to 48 points")
+	t.answer(inMoodle("Student B_2", resitQuiz), "B", 72)
+	t.expect("00b", "0|72|0")
+	t.write("in/"+inMoodle("Student B_2", resitQuiz+".ipynb"), "{")
+	t.expect("00b", "0||0", "ask the student for the file again")
+}
