@@ -40,3 +40,16 @@ func TestAResitHidesTheTimeOfTheFirstQuiz(test *testing.T) {
 	t.write("in/"+inMoodle("Student B_2", resitQuiz+".ipynb"), "{")
 	t.expect("00b", "0||0", "ask the student for the file again")
 }
+
+func TestMoodlesExtensionsAreUnknownWithoutTheWorksheet(test *testing.T) {
+	t := quizTerm(test)
+	t.answer(inMoodle("Student A_1", firstQuiz), "A", 80)
+	t.expect("00b", "80||", "the key of 00b is withheld, because the quiz may still be open", "may have an extension", "name it as the worksheet of 00b")
+	if t.reports[0].Quiz != nil {
+		t.Error("the key is shown without the worksheet")
+	}
+	t.write("quiz.csv", worksheet([5]string{"1", "A", submitted, onTime}))
+	if t.expect("00b", "80|0|0"); t.reports[0].Quiz == nil {
+		t.Error("the worksheet does not release the key")
+	}
+}

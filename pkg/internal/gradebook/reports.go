@@ -139,6 +139,8 @@ func (b *Book) withholdKey(reports []grade.Report) []grade.Report {
 			continue
 		case closes.IsZero():
 			b.warn("the key of 00b is withheld, because the quiz never closes: set closes for it in the course file")
+		case e.UnknownExtensions != "":
+			b.warn("the key of 00b is withheld, because the quiz may still be open for somebody: %s", e.UnknownExtensions)
 		default:
 			b.warn("the key of 00b is withheld until the quiz has closed for everybody: grade again after %s", grading.Minute(closes))
 		}

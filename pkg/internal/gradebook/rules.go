@@ -117,7 +117,7 @@ func (b *Book) stateRules() grading.Rules {
 	rules := grading.Rules{PercentPerDay: b.Class.Late.Percent, Resits: map[string]time.Time{}, Now: b.Now}
 	for _, e := range b.Class.Exercises {
 		rules.Exercises = append(rules.Exercises, grading.Exercise{Name: e.Name, Points: float64(e.Max()), Deadline: b.Class.Late.Deadline(e.Name), Closes: b.closes(e.Name),
-			Assigned: b.WholeClass && slices.Contains(b.kept, e.Name), Individual: e.Name == quiz.Graded.Name})
+			Assigned: b.WholeClass && slices.Contains(b.kept, e.Name), Individual: e.Name == quiz.Graded.Name, UnknownExtensions: b.unknownExtensions(e.Name)})
 		b.addWorksheet(&rules, e.Name)
 	}
 	for _, t := range b.teams {
@@ -166,6 +166,15 @@ func (b *Book) closes(exercise string) time.Time {
 // dated reports whether the time of an attempt can matter.
 func (b *Book) dated(exercise string) bool {
 	return !b.Class.Late.Deadline(exercise).IsZero() || !b.closes(exercise).IsZero()
+}
+
+// unknownExtensions returns the advice for an exercise that was handed in through Moodle
+// and has no worksheet, or "".
+func (b *Book) unknownExtensions(exercise string) string {
+	if b.sheetOf(exercise) != nil || !slices.ContainsFunc(b.work, func(w work) bool { return w.Exercise == exercise && w.report.From.Origin.System == moodle }) {
+		return ""
+	}
+	return "only the grading worksheet shows the extensions that were granted in Moodle; name it as the worksheet of " + number(exercise) + " in the course file, or give it as --roster"
 }
 
 // addWorksheet states the groups and the due dates in an exercise's worksheet.

@@ -109,6 +109,8 @@ func (c Course) grade(student string, e Exercise, attempts []Attempt, own, doubt
 		g.Pending = !term.closed(c.Now) || e.Individual && !c.Resits[student].IsZero() && DaysLate(c.Resits[student], c.Now) == 0
 		if g.Suspect = c.suspect(student, e, attempts, doubtful); g.Suspect >= 0 {
 			g.Pending, g.Results[0].Points.Most, g.Results[0].Unknown = false, e.Points, suspicion(attempts[g.Suspect])
+		} else if !g.Pending && e.UnknownExtensions != "" {
+			g.Results[0].Points.Most, g.Results[0].Unknown = e.Points, "nothing was handed in, but the student may have an extension: "+e.UnknownExtensions
 		}
 	}
 	for i := range g.Results {

@@ -29,6 +29,9 @@ type Exercise struct {
 	Assigned         bool
 	// Individual reports that teams have no effect on the exercise.
 	Individual bool
+	// UnknownExtensions is set if a platform may have granted extensions that the rules lack.
+	// It says why they are not known, and what the instructor can do about it.
+	UnknownExtensions string
 }
 
 // Team is a set of students who hand in together. No exercises means all of them.
@@ -107,7 +110,7 @@ func (x Extension) appliesTo(e Exercise) bool {
 // exercise without any date has no time at which they could be released, so its answers
 // are not withheld.
 func (r Rules) WithholdsKey(e Exercise) bool {
-	return !e.due().IsZero() && DaysLate(r.ClosesForEverybody(e), r.Now) == 0
+	return !e.due().IsZero() && (e.UnknownExtensions != "" || DaysLate(r.ClosesForEverybody(e), r.Now) == 0)
 }
 
 // Course is the rules, with indexes for a large class.
