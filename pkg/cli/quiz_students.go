@@ -129,8 +129,11 @@ func (f quizFlags) planNotebooks(book *gradebook.Book, earlier []quizFile) (file
 		if i := find(false); i >= 0 {
 			first = earlier[i]
 		} else if i := slices.IndexFunc(earlier, func(file quizFile) bool { return file.author.ID == s.ID }); i >= 0 {
-			return nil, fmt.Errorf("%s was written for %s, but the class list gives that ID to %s: remove that folder, or, %s",
-				filepath.Join(f.students, earlier[i].path), earlier[i].author, s, gradebook.HowToAccept(s, earlier[i].author))
+			advice := "use the IDs with which the quizzes were written"
+			if accept := book.HowToAccept(s, earlier[i].author); accept != "" {
+				advice = "remove that folder, or, " + accept
+			}
+			return nil, fmt.Errorf("%s was written for %s, but the class list gives that ID to %s: %s", filepath.Join(f.students, earlier[i].path), earlier[i].author, s, advice)
 		} else {
 			first.path = filepath.Join(quizFolder(s, taken), quizFileName(false))
 		}

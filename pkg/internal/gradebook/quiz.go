@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )
@@ -19,9 +20,17 @@ type rename struct {
 	former string
 }
 
-// Wrote reports whether a quiz was written for a student of a list. That list may number
-// its students differently from the one with which the quiz was written.
+// Wrote reports whether a quiz was written for a student of a list, possibly under a former
+// name. A rename never gives a student the quiz of somebody who is still on the list.
 func (renamed Renamed) Wrote(list *class.List, who class.Student, author quiz.Student) bool {
+	return isWrittenFor(author, list, who) || who.ID != "" && slices.ContainsFunc(renamed, func(r rename) bool {
+		return (who.ID == r.who.here.ID || who == r.who.onRoster) && isCalled(author, r.former) && !isListed(author, list)
+	})
+}
+
+// isWrittenFor reports whether the author of a quiz is a student of a list. That list may number
+// its students differently from the one with which the quiz was written.
+func isWrittenFor(author quiz.Student, list *class.List, who class.Student) bool {
 	_, unique := list.Named(author.Name)
 	switch {
 	case who.ID == "":
@@ -30,12 +39,42 @@ func (renamed Renamed) Wrote(list *class.List, who class.Student, author quiz.St
 		return true
 	case who.ID == author.ID && (who.First+who.Last == "" || author.Name == "" || sameName(who.String(), author.Name)):
 		return true
-	case slices.ContainsFunc(renamed, func(r rename) bool {
-		return (who.ID == r.who.here.ID || who == r.who.onRoster) && isCalled(author, r.former)
-	}):
-		return true
 	}
 	return unique && (who.Email == "" || author.Email == "") && sameName(who.String(), author.Name)
+}
+
+// isListed reports whether the author of a quiz is on a list, which may be nil.
+func isListed(author quiz.Student, list *class.List) bool {
+	return list != nil && slices.ContainsFunc(list.Students, func(s class.Student) bool { return isWrittenFor(author, list, s) })
+}
+
+// readRename refuses a line that would let one quiz count for two students.
+func (b *Book) readRename(written coursefile.Rename) error {
+	who, err := b.lookUp(written.Student)
+	if err != nil {
+		return err
+	}
+	former := written.Former
+	if other, ok := b.classmate(who, former.Text); ok {
+		return b.Course.Errorf(former.Line, "%q is %s, who is still in the class, so that quiz cannot count for %s: remove this entry", former.Text, other, who.Text)
+	}
+	for _, r := range b.renamed {
+		if sameName(r.former, former.Text) && r.who.here.ID != who.here.ID {
+			return b.Course.Errorf(former.Line, "%q is also the former name of %s (line %d): remove one", former.Text, r.who.Text, r.who.Line)
+		}
+	}
+	b.renamed = append(b.renamed, rename{who, former.Text})
+	return nil
+}
+
+// classmate returns the student whom a text names, unless that is who.
+func (b *Book) classmate(who name, text string) (class.Student, bool) {
+	list, self := b.Roster, who.onRoster
+	if list == nil {
+		list, self = b.Class.List, who.here
+	}
+	other, ok := list.Named(text)
+	return other, ok && self.ID != "" && other.ID != self.ID
 }
 
 func isCalled(s quiz.Student, text string) bool {
@@ -52,9 +91,20 @@ func (b *Book) MayResit(who class.Student) bool {
 	return slices.ContainsFunc(b.resits, func(x resit) bool { return x.who.here.ID == who.ID })
 }
 
-// HowToAccept returns the advice for a quiz that was written for somebody else.
-func HowToAccept(who class.Student, author quiz.Student) string {
-	return fmt.Sprintf("if that is the same person, add this to the course file: renamed: {%q: %q}", cmp.Or(who.Email, who.ID), cmp.Or(author.Email, author.ID))
+// HowToAccept returns the advice for a quiz that was written for somebody else. It returns
+// "" if that is another student of the class.
+func (b *Book) HowToAccept(who class.Student, author quiz.Student) string {
+	if isListed(author, b.Class.List) || isListed(author, b.Roster) {
+		return ""
+	}
+	now := cmp.Or(who.Email, who.ID)
+	n, _ := b.lookUp(coursefile.Value{Text: now}) // a student who is not on the roster is reported when the line is used
+	for _, former := range []string{author.Email, author.ID, author.Name} {
+		if _, taken := b.classmate(n, former); former != "" && !taken {
+			return fmt.Sprintf("if that is the same person, add this to the course file: renamed: {%q: %q}", now, former)
+		}
+	}
+	return ""
 }
 
 // checkQuizzes makes sure that a graded quiz counts only for the student for whom it was written.
@@ -119,7 +169,7 @@ func (b *Book) checkAuthor(w *work, author quiz.Student, folders []string) {
 	case !who.listed:
 		problem = "rename the folder after its student"
 	default:
-		problem = HowToAccept(who.Student, author)
+		problem = cmp.Or(b.HowToAccept(who.Student, author), "both are in the class, so find out why, and give points by hand or set a resit")
 	}
 	w.Problem, w.Resit = sandbox.Shown(named+"; "+problem), false
 	r.Error = sandbox.Shown(fmt.Sprintf("The quiz was not graded: it was written for %s, but handed in as %s.", author, cmp.Or(w.Team, w.Student)))
@@ -144,7 +194,10 @@ func (b *Book) isAuthor(who person, author quiz.Student) bool {
 	if b.Class.List != nil {
 		return who.listed && b.Wrote(who.Student, author)
 	}
-	return isCalled(author, who.ID) || isCalled(author, platformNumber.ReplaceAllString(who.ID, "")) ||
+	isNamed := func(id string) bool {
+		return isCalled(author, id) || isCalled(author, platformNumber.ReplaceAllString(id, ""))
+	}
+	return isNamed(who.ID) || !slices.ContainsFunc(b.people.ids, isNamed) &&
 		slices.ContainsFunc(b.renamed, func(r rename) bool { return b.is(who.Student, r.who.here) && isCalled(author, r.former) })
 }
 

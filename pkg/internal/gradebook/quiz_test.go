@@ -53,3 +53,26 @@ func TestMoodlesExtensionsAreUnknownWithoutTheWorksheet(test *testing.T) {
 		t.Error("the worksheet does not release the key")
 	}
 }
+
+func TestARenameDoesNotAcceptAClassmatesQuiz(test *testing.T) {
+	t := quizTerm(test)
+	t.answer("A/"+firstQuiz, "A", 100)
+	t.answer("C/"+firstQuiz, "A", 100)
+	t.expect("00b", "100|0|", "both are in the class")
+	if _, said, _ := t.run(); strings.Contains(said, "renamed") {
+		t.Errorf("a rename is suggested:\n%s", said)
+	}
+	course := t.course
+	for _, former := range []string{"A", "Student A", "a@example.org"} {
+		t.course = course + "renamed: {C: " + former + "}\n"
+		t.refused("is Student A, who is still in the class")
+	}
+	t.course = course + "renamed: {B: Z, C: Z}\n"
+	t.refused(`"Z" is also the former name of B`)
+
+	t.course = course + "renamed: {C: Student A}\n" // with a namesake, this names nobody
+	t.write("roster.csv", "id,name,email\nA,Student A,A@example.org\nB,Student A,B@example.org\nC,Student C,C@example.org\n")
+	t.expect("00b", "100|0|")
+	t.course = "renamed: {C: A}\n"
+	t.expect("00b", "100|100", "Check who handed it in")
+}

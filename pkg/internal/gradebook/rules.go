@@ -55,11 +55,9 @@ func (b *Book) readCourse() (err error) {
 		b.resits = append(b.resits, resit{who, written.Until})
 	}
 	for _, written := range b.Course.Renamed {
-		who, err := b.lookUp(written.Student)
-		if err != nil {
+		if err := b.readRename(written); err != nil {
 			return err
 		}
-		b.renamed = append(b.renamed, rename{who, written.Former.Text})
 	}
 	return nil
 }
