@@ -118,6 +118,8 @@ func (b *Book) when(w *work, entries []class.Entry) grading.When {
 		return grading.When{Evidence: grading.MarkedLate, Source: canvas}
 	case r.Clock == canvas:
 		return grading.When{Evidence: grading.MarkedPunctual, Source: canvas}
+	case r.Clock == moodle && w.Resit && w.OtherAssignment:
+		return grading.When{Doubt: "the worksheet has no time for a resit in another assignment (check in Moodle that it arrived by its date)"}
 	case r.Clock == moodle:
 		return grading.When{Doubt: "Moodle has the time only in the assignment's grading worksheet (name it in the course file, or give it as --roster)"}
 	case r.HandedIn.IsZero():
@@ -135,7 +137,7 @@ func (b *Book) warnOfUnknownTimes() {
 	var doubts []string
 	names := map[string][]string{}
 	for _, w := range b.work {
-		if doubt := w.When.Doubt; w.When.Evidence == grading.NoEvidence && b.dated(w.Exercise) && w.Problem == "" && !w.Empty && !w.OtherAssignment {
+		if doubt := w.When.Doubt; w.When.Evidence == grading.NoEvidence && b.dated(w.Exercise) && w.Problem == "" && !w.Empty && (!w.OtherAssignment || w.Resit) {
 			if names[doubt] == nil {
 				doubts = append(doubts, doubt)
 			}

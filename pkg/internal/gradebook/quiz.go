@@ -142,7 +142,7 @@ func (b *Book) checkAnswers(w *work) {
 
 func (b *Book) checkAuthor(w *work, author quiz.Student, folders []string) {
 	r, who := &w.report, b.people.byID[w.Student]
-	folder := r.From.Origin.Student
+	folder, resit := r.From.Origin.Student, false
 	named, problem := fmt.Sprintf("it was written for %s, but handed in as %s", describe(author), cmp.Or(w.Team, describe(quiz.Student{ID: who.ID, Name: strings.TrimSpace(who.First + " " + who.Last), Email: who.Email}))), ""
 	switch {
 	case w.Team != "":
@@ -167,11 +167,23 @@ func (b *Book) checkAuthor(w *work, author quiz.Student, folders []string) {
 		r.Note = strings.TrimSpace(r.Note + " " + note)
 		return
 	case !who.listed:
-		problem = "rename the folder after its student"
+		problem = "rename the folder after its student, or remove it"
+		owner, listed := b.writtenFor(author)
+		byName, _ := b.Class.List.Named(platformNumber.ReplaceAllString(folder, ""))
+		switch {
+		case listed && r.From.Origin.System == moodle && byName.ID == owner.ID: // each assignment has new participant numbers
+			b.folders[[2]string{folder, r.Exercise}] = owner.ID
+			w.Student, w.Stranger, w.sheet = owner.ID, false, nil
+			return
+		case listed && w.Stranger:
+			// It can only count for its author, whose page must not go into this folder.
+			w.Student, w.Stranger, w.sheet, r.From.Origin.System = owner.ID, false, nil, ""
+			resit = w.Resit
+		}
 	default:
 		problem = cmp.Or(b.HowToAccept(who.Student, author), "both are in the class, so find out why, and give points by hand or set a resit")
 	}
-	w.Problem, w.Resit = sandbox.Shown(named+"; "+problem), false
+	w.Problem, w.Resit = sandbox.Shown(named+"; "+problem), resit
 	r.Error = sandbox.Shown(fmt.Sprintf("The quiz was not graded: it was written for %s, but handed in as %s.", author, cmp.Or(w.Team, w.Student)))
 	r.Score, r.Checks, r.Quiz, r.Note, r.Untouched = 0, nil, nil, "", false
 }
@@ -183,11 +195,21 @@ func (b *Book) unmask(w *work, author quiz.Student) {
 	who.author = &author
 	b.people.byID[w.Student] = who
 	if b.Class.List != nil && !who.listed {
-		if i := slices.IndexFunc(b.Class.List.Students, func(s class.Student) bool { return b.Wrote(s, author) }); i >= 0 {
-			b.unmasked[w.Student] = b.Class.List.Students[i].ID
-			w.Student, w.Stranger = b.Class.List.Students[i].ID, false
+		if owner, ok := b.writtenFor(author); ok {
+			b.unmasked[w.Student] = owner.ID
+			w.Student, w.Stranger = owner.ID, false
 		}
 	}
+}
+
+// writtenFor returns the student of this run's list who is the author of a quiz.
+func (b *Book) writtenFor(author quiz.Student) (class.Student, bool) {
+	for _, s := range b.Class.List.Students {
+		if b.Wrote(s, author) {
+			return s, true
+		}
+	}
+	return class.Student{}, false
 }
 
 func (b *Book) isAuthor(who person, author quiz.Student) bool {

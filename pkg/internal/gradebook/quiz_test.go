@@ -76,3 +76,19 @@ func TestARenameDoesNotAcceptAClassmatesQuiz(test *testing.T) {
 	t.course = "renamed: {C: A}\n"
 	t.expect("00b", "100|100", "Check who handed it in")
 }
+
+func TestAResitInItsOwnAssignment(test *testing.T) {
+	t := quizTerm(test)
+	t.write("quiz.csv", worksheet([5]string{"1", "A", submitted, onTime}, [5]string{"2", "B", submitted, onTime}))
+	t.answer("quiz/"+inMoodle("Student A_1", firstQuiz), "A", 80)
+	t.answer("quiz/"+inMoodle("Student B_2", firstQuiz), "B", 48)
+	t.answer("resit/"+inMoodle("Student B_52", resitQuiz), "B", 72)
+	t.expect("00b", "80|72|0", "check in Moodle that it arrived by its date): Student B")
+}
+
+func TestAStrangersQuizLeavesOnlyItsAuthorUnknown(test *testing.T) {
+	t := quizTerm(test)
+	t.answer("B/"+firstQuiz, "B", 48)
+	t.answer("xq7/"+resitQuiz, "B", 72)
+	t.expect("00b", "0||0", "but handed in as xq7; rename the folder")
+}
