@@ -10,6 +10,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/class"
@@ -17,6 +18,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
@@ -91,10 +93,18 @@ func mergeByHand(files []handFile, book *gradebook.Book, reports []grade.Report,
 	given := map[[2]string]place{}
 	for _, file := range files {
 		var used feedback.Marks
+		var ungraded []string
 		for _, m := range file.marks {
 			if !graded[m.Exercise] {
-				if givesSomething(m) && !file.remembered && book.Course.Path == "" {
+				switch listed := book.Course.Names(); {
+				case !givesSomething(m):
+				case len(listed) > 0 && !slices.Contains(listed, m.Exercise):
+					fmt.Fprintf(stderr, "%s, line %d is not used: %s is not among the exercises of the course file\n", file.path, m.Line, m.Exercise)
+				case file.remembered:
+				case book.Course.Path == "":
 					fmt.Fprintf(stderr, "%s, line %d is not used: %s is not graded in this run\n", file.path, m.Line, m.Exercise)
+				case book.WholeClass && !slices.Contains(ungraded, m.Exercise): // one table serves the whole term, so its lines are not listed
+					ungraded = append(ungraded, m.Exercise)
 				}
 				continue
 			}
@@ -113,6 +123,9 @@ func mergeByHand(files []handFile, book *gradebook.Book, reports []grade.Report,
 				fmt.Fprintf(stderr, "%s, line %d is not used: %s, line %d is for the same work\n", file.path, m.Line, first.path, first.line)
 			}
 		}
+		if ungraded != nil {
+			fmt.Fprintf(stderr, "%s: the lines for %s are not used, because this run grades only other exercises\n", file.path, strings.Join(ungraded, ", "))
+		}
 		if file.remembered && len(used) > 0 {
 			fmt.Fprintf(stderr, "using the points by hand in %s, as an earlier run on these submissions did (--by-hand none leaves them out)\n", file.path)
 		}
@@ -121,12 +134,23 @@ func mergeByHand(files []handFile, book *gradebook.Book, reports []grade.Report,
 		}
 		if book.WholeClass || len(reports) > 1 {
 			for _, m := range (feedback.Class{Reports: book.Reports(asRules(used)), Marks: used}).Unused() {
-				fmt.Fprintf(stderr, "%s, line %d is not used: %q has no row for %s; write the student as the class list or the folder does\n", file.path, m.Line, m.Student, m.Exercise)
+				fmt.Fprintf(stderr, "%s, line %d is not used: %s\n", file.path, m.Line, whyUnused(m, book.Course))
 			}
 		}
 		merged = append(merged, used...)
 	}
 	return merged, nil
+}
+
+// whyUnused explains why a line fits no report.
+func whyUnused(m feedback.Mark, plan coursefile.Course) string {
+	switch isTeam := slices.ContainsFunc(plan.Teams, func(t coursefile.Team) bool { return t.Name.Text == m.Student }); {
+	case isTeam && m.Exercise == quiz.Graded.Name:
+		return fmt.Sprintf("%q is a team, and the graded quiz is individual; write a line for each member", m.Student)
+	case isTeam:
+		return fmt.Sprintf("the team %q has no row for %s; write a line for each member", m.Student, m.Exercise)
+	}
+	return fmt.Sprintf("%q has no row for %s; write the student as the class list or the folder does", m.Student, m.Exercise)
 }
 
 // asRules returns the lines that give points.

@@ -152,3 +152,20 @@ func TestTheClassIsToldOfTheQuizAndOfClosings(t *testing.T) {
 		t.Error("the README has the secret")
 	}
 }
+
+// unreadableQuiz returns a folder in which Anna has handed in a quiz that needs no secret to be graded.
+func unreadableQuiz(t *testing.T, settings string) office {
+	o := office{t, t.TempDir()}
+	o.write("class.csv", "id,name\n17,Anna Berg\n18,Ben Cole\n")
+	o.write("course.yaml", "roster: class.csv\n"+settings)
+	o.write("in/17/00b-graded-quiz.ipynb", "{")
+	return o
+}
+
+func TestUnusedPointsByHandAreExplained(t *testing.T) {
+	o := unreadableQuiz(t, "by_hand: hand.csv\nexercises: {00b: {}, 04b: {}}\nteams: {red: [17, 18]}\n")
+	o.write("hand.csv", "student,exercise,points\n17,03a,4\nred,00b,10\n17,04b,50\n")
+	_, said := o.run(1, gradeQuizzes)
+	o.has(said, "line 2 is not used: 03a-exactly-once is not among the exercises of the course file",
+		`line 3 is not used: "red" is a team, and the graded quiz is individual`, "the lines for 04b-lamport-clock are not used")
+}
