@@ -2,8 +2,10 @@ package table
 
 import (
 	"bytes"
+	"encoding/xml"
 	"errors"
 	"fmt"
+	"path"
 	"regexp"
 	"slices"
 	"strconv"
@@ -18,6 +20,8 @@ const (
 	maxCells    = 2_000_000 // in all visible sheets, including empty cells before and above a full one
 )
 
+var errUncomputed = errors.New("has a formula whose result is not stored in the file: open the file in a spreadsheet program and save it, or type the value")
+
 var errTooManyCells = errors.New("this spreadsheet has more than 2,000,000 cells, counting the empty ones between them: export the sheet as CSV, or delete its distant cells")
 
 // readWorkbook returns the first of the visible sheets with the most known column names.
@@ -26,7 +30,7 @@ func readWorkbook(data []byte, known func(string) bool) (best Table, err error) 
 		if reason := recover(); reason != nil { // the library does not check every index in a file
 			err = fmt.Errorf("it is damaged: %v", reason)
 		}
-		if err != nil && !errors.Is(err, errTooManyCells) {
+		if err != nil && !errors.Is(err, errTooManyCells) && !errors.Is(err, errUncomputed) {
 			err = fmt.Errorf("this spreadsheet cannot be read (%w): save it as .xlsx, or export it as CSV", err)
 		}
 	}()
@@ -62,6 +66,9 @@ func readWorkbook(data []byte, known func(string) bool) (best Table, err error) 
 	}
 	if len(candidates) > 1 {
 		best.Warning = fmt.Sprintf("the sheets %s all have suitable columns, and only %q is read", strings.Join(candidates, ", "), chosen)
+	}
+	if err := book.checkFormulas(chosen); err != nil {
+		return Table{}, err
 	}
 	return best, book.checkStrings()
 }
@@ -140,6 +147,56 @@ func (b *workbook) standardizeDates() error {
 	for i := range styles {
 		if style, err := b.GetStyle(i); err == nil && isDate(style) {
 			styles[i].NumFmtID = styles[standard].NumFmtID
+		}
+	}
+	return nil
+}
+
+// checkFormulas finds a formula that has never been computed, which the library reads as
+// empty. Programs other than spreadsheets write such files.
+func (b *workbook) checkFormulas(sheet string) error {
+	data := b.sheetXML(sheet)
+	for in := xml.NewDecoder(bytes.NewReader(data)); ; {
+		token, err := in.Token()
+		if err != nil { // the library has already accepted the sheet
+			return nil
+		}
+		var cell struct {
+			Name    string  `xml:"r,attr"`
+			Type    string  `xml:"t,attr"`
+			Formula *string `xml:"f"`
+			Value   *string `xml:"v"`
+			Inline  *string `xml:"is"`
+		}
+		start, ok := token.(xml.StartElement)
+		if !ok || start.Name.Local != "c" || in.DecodeElement(&cell, &start) != nil || cell.Formula == nil || cell.Inline != nil {
+			continue
+		}
+		if cell.Value == nil || *cell.Value == "" && cell.Type != "str" { // only a text can be empty
+			return fmt.Errorf("cell %s of sheet %q %w", cell.Name, sheet, errUncomputed)
+		}
+	}
+}
+
+// sheetXML returns the part of the file that has a sheet, or nil if it is not in the usual place.
+func (b *workbook) sheetXML(sheet string) []byte {
+	part := func(name string) []byte {
+		content, _ := b.Pkg.Load(name)
+		data, _ := content.([]byte)
+		return data
+	}
+	var links struct {
+		Relationship []struct {
+			ID     string `xml:"Id,attr"`
+			Target string `xml:",attr"`
+		}
+	}
+	_ = xml.Unmarshal(part("xl/_rels/workbook.xml.rels"), &links) // an error leaves no links
+	for _, s := range b.WorkBook.Sheets.Sheet {
+		for _, link := range links.Relationship {
+			if s.Name == sheet && s.ID == link.ID {
+				return part("xl/worksheets/" + path.Base(link.Target))
+			}
 		}
 	}
 	return nil

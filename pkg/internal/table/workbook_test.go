@@ -98,3 +98,17 @@ func TestBadWorkbooksAreRefused(t *testing.T) {
 		}
 	}
 }
+
+func TestAFormulaNeedsAStoredResult(t *testing.T) {
+	for cell, stored := range map[string]bool{
+		`><f>40+5</f><v>45</v>`:     true,
+		` t="str"><f>""</f><v></v>`: true,
+		`><f>40+5</f><v />`:         false,
+		` t="str"><f>40+5</f>`:      false,
+	} {
+		_, err := Read(written(t, formatted(77, "0"), "><v>77</v>", cell), isKnown)
+		if stored != (err == nil) || err != nil && !strings.HasPrefix(err.Error(), `cell A2 of sheet "Sheet1" has a formula`) {
+			t.Errorf("%s: %v", cell, err)
+		}
+	}
+}
