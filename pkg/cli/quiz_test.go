@@ -55,7 +55,7 @@ func TestAGradedQuiz(t *testing.T) {
 
 	table, said := o.run(1, "grade @/in --course @/course.yaml --table --feedback @/pages")
 	o.has(table, "00b-graded-quiz", "anna@example.org;48\n", "ben@example.org;\n")
-	o.has(said, "it was written for Anna Berg (17), but handed in as 18")
+	o.has(said, "it was written for Anna Berg, 17", "but handed in as Ben Cole, 18")
 	pages, _ := filepath.Glob(o.path("pages/students/*.html"))
 	if len(pages) != 2 {
 		t.Fatal(pages)

@@ -97,7 +97,10 @@ func (s student) In(exercise string) *work {
 
 func (c Class) students() []student {
 	var list []student
-	at := map[string]int{}
+	at, paths := map[string]int{}, map[string][]string{}
+	for _, r := range c.Reports {
+		paths[r.Student] = append(paths[r.Student], r.Submission)
+	}
 	for _, r := range grade.Best(c.Reports) {
 		i, known := at[r.Student]
 		if !known {
@@ -106,12 +109,33 @@ func (c Class) students() []student {
 			name := strings.TrimSpace(r.From.Who.First + " " + r.From.Who.Last)
 			list = append(list, student{ID: r.Student, Name: cmp.Or(name, r.Student)})
 		}
-		r.Error = strings.TrimLeft(strings.TrimPrefix(r.Error, r.Submission), ": ") // the path is the instructor's
+		short := withoutFolders(paths[r.Student])
+		r.Error, r.Note = short.Replace(strings.TrimLeft(strings.TrimPrefix(r.Error, r.Submission), ": ")), short.Replace(r.Note)
 		list[i].Works = append(list[i].Works, work{r, c.title(r), c.Marks.of(r).Comment})
 	}
 	nameFiles(list)
 	slices.SortStableFunc(list, func(a, b student) int { return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })
 	return list
+}
+
+// withoutFolders returns a replacer that shortens paths to the names of their files, because
+// the folders are the instructor's. It also removes the absolute folders around them.
+func withoutFolders(paths []string) *strings.Replacer {
+	var pairs [][2]string
+	for _, p := range paths {
+		if strings.Contains(p, "/") {
+			pairs = append(pairs, [2]string{p, path.Base(p)})
+		}
+		for dir := path.Dir(p); path.IsAbs(dir) && dir != "/"; dir = path.Dir(dir) {
+			pairs = append(pairs, [2]string{dir + "/", ""})
+		}
+	}
+	slices.SortStableFunc(pairs, func(a, b [2]string) int { return len(b[0]) - len(a[0]) }) // the first match wins
+	var list []string
+	for _, pair := range pairs {
+		list = append(list, pair[:]...)
+	}
+	return strings.NewReplacer(list...)
 }
 
 // title is the exercise's number and title, or the file's name if nobody knows

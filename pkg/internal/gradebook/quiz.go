@@ -162,9 +162,8 @@ func (b *Book) checkAuthor(w *work, author quiz.Student, folders []string) {
 		}
 		problem = fmt.Sprintf("the same quiz is in the folders %s; reveal the identities in Moodle, and download again", strings.Join(folders, " and "))
 	case b.Class.List == nil: // a path alone does not prove that it is somebody else
-		note := sandbox.Shown(fmt.Sprintf("This quiz was written for %s, whom its path does not name.", author))
-		b.warn("%s: %s Check who handed it in, or grade with a roster.", r.Submission, note)
-		r.Note = strings.TrimSpace(r.Note + " " + note)
+		b.warn("%s: This quiz was written for %s, whom its path does not name. Check who handed it in, or grade with a roster.", r.Submission, sandbox.Shown(author.String()))
+		r.Note = strings.TrimSpace(r.Note + " The path of this quiz does not name the student for whom it was written.")
 		return
 	case !who.listed:
 		problem = "rename the folder after its student, or remove it"
@@ -184,7 +183,9 @@ func (b *Book) checkAuthor(w *work, author quiz.Student, folders []string) {
 		problem = cmp.Or(b.HowToAccept(who.Student, author), "both are in the class, so find out why, and give points by hand or set a resit")
 	}
 	w.Problem, w.Resit = sandbox.Shown(named+"; "+problem), resit
-	r.Error = sandbox.Shown(fmt.Sprintf("The quiz was not graded: it was written for %s, but handed in as %s.", author, cmp.Or(w.Team, w.Student)))
+	// Students see the report's error and note, so only the instructor's messages have the names.
+	b.warn("%s: %s", r.Submission, sandbox.Shown(named))
+	r.Error = "The quiz was not graded: it was handed in under another name than the one for which it was written."
 	r.Score, r.Checks, r.Quiz, r.Note, r.Untouched = 0, nil, nil, "", false
 }
 

@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/grade/feedback"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 )
 
@@ -91,4 +92,25 @@ func TestAStrangersQuizLeavesOnlyItsAuthorUnknown(test *testing.T) {
 	t.answer("B/"+firstQuiz, "B", 48)
 	t.answer("xq7/"+resitQuiz, "B", 72)
 	t.expect("00b", "0||0", "but handed in as xq7; rename the folder")
+}
+
+func TestAPageShowsNoClassmateAndNoFolder(test *testing.T) {
+	t := quizTerm(test)
+	t.answer("A/"+firstQuiz, "A", 100)
+	t.answer("C/"+firstQuiz, "A", 100)
+	t.put("C/04b", 50)
+	t.put("C/04b-final", 70)
+	t.write("in/C/04c-vector-clock.zip", "PK")
+	for _, course := range []string{"roster: roster.csv\n", ""} {
+		t.course = course
+		if _, said, err := t.run(); err != nil || !strings.Contains(said, "written for Student A") {
+			t.Fatalf("the instructor is not told: %v\n%s", err, said)
+		}
+		pages, err := feedback.Class{Exercises: exercises, Reports: t.reports}.Pages()
+		t.must(err)
+		page := string(pages[len(pages)-1].Data)
+		if strings.Contains(page, "Student A") || strings.Contains(page, t.dir) || !strings.Contains(page, "Also handed in: 04b.ipynb.") {
+			t.Errorf("with %q:\n%s", course, page[strings.Index(page, "<section>"):])
+		}
+	}
 }

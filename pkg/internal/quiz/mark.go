@@ -147,7 +147,7 @@ func (h header) verify(secret string, n *notebook.Notebook) error {
 	case secret == "":
 		return fmt.Errorf("a graded quiz can be graded only with the instructor's secret, from --secret or the course file. %s", completeness(n))
 	case signature(studentKey(secret, *s)) != h.Quiz.Signature:
-		return fmt.Errorf("it was written with another secret, or the student that it names, %s, has been changed: grade it with the secret that wrote it", s)
+		return errors.New("it was written with another secret, or the student that it names has been changed: grade it with the secret that wrote it")
 	}
 	return nil
 }
