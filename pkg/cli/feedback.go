@@ -79,7 +79,24 @@ func writePages(ctx context.Context, out io.Writer, dir, marksPath string, marks
 	for _, f := range archives {
 		fmt.Fprintf(out, "feedback: give %s to Moodle with \"Upload multiple feedback files in a zip\"\n", filepath.Join(dir, f.Path))
 	}
+	if stale := stalePages(dir, append(files, archives...)); stale != nil {
+		fmt.Fprintf(out, "feedback: this run did not write these files, which may show outdated grades or the quiz's key; remove them before you hand out the pages: %s\n", strings.Join(stale, ", "))
+	}
 	return nil
+}
+
+// stalePages returns the students' pages and Moodle's archives in a folder that are not among
+// the current ones. They are not removed, because a run may cover only a part of the class.
+func stalePages(dir string, current []feedback.File) (stale []string) {
+	for _, pattern := range []string{feedback.Students + "/*.html", "moodle-feedback*.zip"} {
+		found, _ := fs.Glob(os.DirFS(dir), pattern) // the patterns are valid
+		for _, name := range found {
+			if !slices.ContainsFunc(current, func(f feedback.File) bool { return f.Path == name }) {
+				stale = append(stale, filepath.Join(dir, filepath.FromSlash(name)))
+			}
+		}
+	}
+	return stale
 }
 
 // addKnownCode adds the code that students got, and the code that anybody can find in

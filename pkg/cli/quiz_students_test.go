@@ -169,3 +169,12 @@ func TestUnusedPointsByHandAreExplained(t *testing.T) {
 	o.has(said, "line 2 is not used: 03a-exactly-once is not among the exercises of the course file",
 		`line 3 is not used: "red" is a team, and the graded quiz is individual`, "the lines for 04b-lamport-clock are not used")
 }
+
+func TestStalePagesAreReported(t *testing.T) {
+	o := unreadableQuiz(t, "")
+	_, said := o.run(1, gradeQuizzes+" --feedback @/pages")
+	o.lacks(said, "did not write")
+	o.write("class.csv", "id,name\n17,Anna Roth\n18,Ben Cole\n")
+	_, said = o.run(1, gradeQuizzes+" --feedback @/pages")
+	o.has(said, "before you hand out the pages: "+o.path("pages/students/Anna-Berg.html")+"\n")
+}
