@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/faultline-go/faultline/pkg/grade/class"
 	"github.com/faultline-go/faultline/pkg/internal/coursefile"
@@ -153,7 +154,7 @@ func (b *Book) checkAuthor(w *work, author quiz.Student, folders []string) {
 			return
 		}
 		problem = "that student is not a member"
-	case b.isAuthor(who, author):
+	case b.isAuthor(who, author), r.From.Origin.System == moodle && isParticipant(author, folder):
 		return
 	case r.From.Origin.System == moodle && anonymous.MatchString(folder) && !anonymous.MatchString(author.ID):
 		if len(folders) == 1 {
@@ -187,6 +188,13 @@ func (b *Book) checkAuthor(w *work, author quiz.Student, folders []string) {
 	b.warn("%s: %s", r.Submission, sandbox.Shown(named))
 	r.Error = "The quiz was not graded: it was handed in under another name than the one for which it was written."
 	r.Score, r.Checks, r.Quiz, r.Note, r.Untouched = 0, nil, nil, "", false
+}
+
+// isParticipant reports whether a quiz was written for the anonymous participant whose number
+// a folder has. Moodle keeps that number when it reveals the identities.
+func isParticipant(author quiz.Student, folder string) bool {
+	suffix := platformNumber.FindString(folder)
+	return suffix != "" && anonymous.MatchString(author.ID) && strings.TrimLeftFunc(author.ID, func(r rune) bool { return !unicode.IsDigit(r) }) == suffix[1:]
 }
 
 // unmask takes the author of a quiz as the anonymous participant who has handed it in.

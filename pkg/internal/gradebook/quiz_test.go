@@ -114,3 +114,12 @@ func TestAPageShowsNoClassmateAndNoFolder(test *testing.T) {
 		}
 	}
 }
+
+func TestAnAnonymousQuizCountsAfterIdentitiesAreRevealed(test *testing.T) {
+	t := quizTerm(test)
+	t.write("quiz.csv", worksheet([5]string{"900", "A", submitted, onTime}, [5]string{"90", "B", submitted, onTime}))
+	for _, folder := range []string{"Student A_900", "Student B_90"} {
+		t.write("in/"+inMoodle(folder, firstQuiz+".ipynb"), madeUp(verdict{80, &quiz.Student{ID: "Participant 900"}}))
+	}
+	t.expect("00b", "80||0")
+}
