@@ -204,7 +204,7 @@ func (f *filling) fillGrade(exercises []int) error {
 	for i, row := range f.rows {
 		sum, ours := f.sum(i, exercises)
 		if sum.State == grading.Pending && t.cell(row, grade) == "" {
-			f.warn("Grade stays empty for missing work until its exercises have closed, and Moodle leaves empty grades out of totals by default: to write 0, set closes in the course file")
+			f.warn("Grade stays empty for missing work until its exercises have closed, and Moodle leaves empty grades out of totals by default: it becomes 0 after closes in the course file, and after any extension or resit of the student")
 		}
 		if f.keeps(i, t.columns[grade][0], sum) {
 			continue
