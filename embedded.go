@@ -889,6 +889,7 @@ import "embed"
 //go:embed pkg/internal/live/live.go
 //go:embed pkg/internal/live/verdict.go
 //go:embed pkg/internal/localcluster/child.go
+//go:embed pkg/internal/localcluster/clients.go
 //go:embed pkg/internal/localcluster/cluster.go
 //go:embed pkg/internal/localcluster/console.go
 //go:embed pkg/internal/localcluster/extra.go
@@ -968,10 +969,12 @@ import "embed"
 //go:embed pkg/internal/reader/templates/search.html
 //go:embed pkg/internal/reader/templates/slides.html
 //go:embed pkg/internal/realnode/disk.go
+//go:embed pkg/internal/realnode/empty.go
 //go:embed pkg/internal/realnode/env.go
 //go:embed pkg/internal/realnode/host.go
 //go:embed pkg/internal/realnode/journal.go
 //go:embed pkg/internal/realnode/sign.go
+//go:embed pkg/internal/realnode/synced.go
 //go:embed pkg/internal/realnode/tcp.go
 //go:embed pkg/internal/realnode/wire.go
 //go:embed pkg/internal/repeat/collector.go
