@@ -53,6 +53,7 @@ func (s *breadth) assumptions() (text string) {
 		operationOrder: "the properties use the times and order of outputs only to tell which operations overlap",
 		outputOrder:    "the properties use the times of outputs only to order them",
 	}[s.order])
+	add(s.space.Owed != nil, "every run comes to an end: Space.Owed has not judged runs that go on forever or exceed Space.Timers")
 	add(s.used&usesReferences != 0, "no node changes a message or an output after handing it over")
 	add(s.used&(usesSelf|usesZeroTimer) != 0, "messages to oneself and timers of 0 keep their order, and do not survive a crash")
 	add(s.used&usesBusy != 0, "Env.Busy takes no time, so that nothing else happens between the effects of an event")

@@ -2,6 +2,7 @@ package explore_test
 
 import (
 	"errors"
+	"strings"
 	"testing"
 	"time"
 
@@ -24,6 +25,23 @@ func TestLivenessThatIsNotJudgedIsVacuous(t *testing.T) {
 	}
 	for crashes := range 2 {
 		expect(t, sim.Config{Nodes: 1}, func(sim.ID) sim.Node { return &beating{} }, explore.Space{Owed: owed, Timers: 3, Crashes: crashes}, "vacuous")
+	}
+}
+
+// dithering either finishes or tries again.
+type dithering struct{ does }
+
+func (d *dithering) Start(env sim.Env) { d.Timer(env, "") }
+func (*dithering) Timer(env sim.Env, _ string) {
+	if env.Choose(2) == 0 {
+		env.SetTimer("again", time.Second)
+	}
+}
+
+func TestLivenessSaysThatEndlessRunsAreNotJudged(t *testing.T) {
+	v, err := explore.States(t.Context(), sim.Config{Nodes: 1}, func(sim.ID) sim.Node { return &dithering{} }, explore.Space{Owed: anything, Timers: 3})
+	if err != nil || !strings.Contains(v.String(), "has not judged runs that go on forever") {
+		t.Error(v, err)
 	}
 }
 
@@ -78,6 +96,20 @@ func TestDurationsAreRefused(t *testing.T) {
 		expect(t, sim.Config{Nodes: 2}, func(sim.ID) sim.Node { return visitor{true} }, explore.Space{Holds: func(s explore.State) error {
 			if outs := s.Outputs(); len(outs) > 2 && wrong(outs[2].At-outs[1].At) {
 				return errors.New("the handover took the wrong time")
+			}
+			return nil
+		}}, "error: explore.States: a property depends on how much time passes")
+	}
+}
+
+func TestComparedDurationsAreRefused(t *testing.T) {
+	for _, wrong := range []func(first, second time.Duration) bool{
+		func(first, second time.Duration) bool { return second > 2*first },
+		func(first, second time.Duration) bool { return first > 2*second },
+	} {
+		expect(t, sim.Config{Nodes: 2}, func(sim.ID) sim.Node { return visitor{true} }, explore.Space{Holds: func(s explore.State) error {
+			if outs := s.Outputs(); len(outs) > 2 && wrong(outs[1].At-outs[0].At, outs[2].At-outs[1].At) {
+				return errors.New("one step took more than twice as long as another")
 			}
 			return nil
 		}}, "error: explore.States: a property depends on how much time passes")

@@ -4,7 +4,6 @@ import (
 	"errors"
 	"fmt"
 	"slices"
-	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/convert"
 )
@@ -115,7 +114,7 @@ func (s *breadth) judge(p property, row []uint32, state uint64) (f *finding) {
 		messages = orbit(&s.symmetry, row[s.head:], func(w *swap, list []uint32) []uint32 { return convert.All(list, w.cause) })
 	}
 	for k, locals := range orbit(&s.symmetry, row[:n], (*swap).row) {
-		v := &view{search: s, locals: locals, gap: time.Millisecond}
+		v := &view{search: s, locals: locals, gap: usualGap}
 		if s.messages {
 			v.messages = messages[k]
 		}

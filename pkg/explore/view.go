@@ -15,7 +15,7 @@ import (
 //
 // In a search, outputs are a millisecond apart, and a property may use their order or
 // compare their times. If it accepts these times, but rejects the same outputs when they are
-// simultaneous, closer together or further apart, the search returns an error instead of Holds.
+// simultaneous or spaced differently, the search returns an error instead of Holds.
 type State interface {
 	Up(id sim.ID) bool
 	Node(id sim.ID) sim.Node // read only; nil while it is crashed
@@ -44,10 +44,10 @@ type view struct {
 	messages []uint32
 	order    order
 
-	sequence []sim.Out     // the outputs, once the property has asked for them
-	gap      time.Duration // between two outputs
-	probed   bool          // the property has called Outputs
-	beyond   bool          // it has looked at something other than outputs
+	sequence []sim.Out // the outputs, once the property has asked for them
+	gap      spacing
+	probed   bool // the property has called Outputs
+	beyond   bool // it has looked at something other than outputs
 }
 
 func (v *view) local(id sim.ID) *local {
@@ -79,7 +79,7 @@ func (v *view) OutputsInAnyOrder() []sim.Out {
 	for v.sequence = range interleavings(v.byProcess()) {
 		break
 	}
-	return stamp(v.sequence, time.Millisecond)
+	return stamp(v.sequence, usualGap)
 }
 
 func (v *view) byProcess() (lists [][]output) {
@@ -95,9 +95,11 @@ func (v *view) byProcess() (lists [][]output) {
 }
 
 // stamp gives outputs their steps and times.
-func stamp(list []sim.Out, gap time.Duration) []sim.Out {
+func stamp(list []sim.Out, gap spacing) []sim.Out {
+	var at time.Duration
 	for i := range list {
-		list[i].Step, list[i].At = uint64(i+1), time.Duration(i+1)*gap
+		at += gap(i)
+		list[i].Step, list[i].At = uint64(i+1), at
 	}
 	return list
 }
@@ -130,8 +132,19 @@ const (
 	mostOrdersOfOutputsOnly = 2000
 )
 
-// otherGaps are the times between outputs that a property must also accept.
-var otherGaps = []time.Duration{0, 1, 1000 * time.Hour}
+// spacing returns the time between an output and the one before it, given the output's index.
+type spacing func(i int) time.Duration
+
+func even(gap time.Duration) spacing { return func(int) time.Duration { return gap } }
+
+var usualGap = even(time.Millisecond)
+
+// otherGaps are the spacings that a property must also accept. The last two grow and shrink
+// by a factor of 16, which reveals a property that compares two durations.
+var otherGaps = []spacing{even(0), even(1), even(1000 * time.Hour),
+	func(i int) time.Duration { return time.Millisecond << (4 * (i % 6)) },
+	func(i int) time.Duration { return time.Millisecond << (4 * (5 - i%6)) },
+}
 
 // probe notices whether a property that has just judged the view depends on the order of
 // the outputs, or on their times.
@@ -143,7 +156,7 @@ func (v *view) probe(p property, failed bool) {
 	}
 	orders := 0
 	for v.sequence = range interleavings(v.byProcess()) {
-		v.gap = time.Millisecond
+		v.gap = usualGap
 		if orders++; orders > mostOrdersOfOutputsOnly || v.beyond && orders > mostOrders || orders > 1 && differs() {
 			s.notice(sawOrderMatter)
 			return
