@@ -135,6 +135,23 @@ func TestLostSyncedWritesAreRefused(t *testing.T) {
 	h.disk.close()
 }
 
+func TestADeletedJournalIsRefusedUntilItsMarkIsDeleted(t *testing.T) {
+	replaceSync(t, nil)
+	path := filepath.Join(t.TempDir(), "disk")
+	d := open(t, path)
+	d.Put("x", 1)
+	d.Sync()
+	d.close()
+	os.Remove(path)
+	if _, err := openDisk(path); err == nil || !strings.Contains(err.Error(), "is missing, and synced writes are lost") {
+		t.Fatal(err)
+	}
+	os.Remove(path + ".synced")
+	if x := get(open(t, path), "x"); x != 0 {
+		t.Errorf("x is %d on a new disk", x)
+	}
+}
+
 func TestCompactionKeepsTheContents(t *testing.T) {
 	replaceSync(t, nil)
 	file := filepath.Join(t.TempDir(), "disk")

@@ -79,6 +79,9 @@ func (j *fileJournal) close() {
 func (j *fileJournal) load() ([]write, error) {
 	data, err := os.ReadFile(j.path)
 	if errors.Is(err, fs.ErrNotExist) {
+		if _, err := os.Stat(j.synced.path); err == nil {
+			return nil, j.lost("is missing")
+		}
 		return nil, j.replace(nil)
 	} else if err != nil {
 		return nil, err
@@ -86,11 +89,16 @@ func (j *fileJournal) load() ([]write, error) {
 	writes, end := readRecords(data)
 	// The first record is always written atomically, so even an empty file is damaged.
 	if end == 0 || end < j.synced.read(data) || !isTorn(data[end:]) {
-		return nil, fmt.Errorf("%s is damaged at byte %d, and synced writes are lost: restore it together with %s, or delete it to start this node with an empty disk",
-			j.path, end, filepath.Base(j.synced.path))
+		return nil, j.lost(fmt.Sprint("is damaged at byte ", end))
 	}
 	j.dropped = len(data) - end
 	return writes, j.replace(writes)
+}
+
+// lost returns the error for a journal that no longer has everything that was synced.
+func (j *fileJournal) lost(how string) error {
+	return fmt.Errorf("%s %s, and synced writes are lost: restore it together with %s, or delete both to start this node with an empty disk, "+
+		"which may make the cluster lose acknowledged writes", j.path, how, filepath.Base(j.synced.path))
 }
 
 // readRecords returns the writes of the intact records at the start of a journal, and where these end.
