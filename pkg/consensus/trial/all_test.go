@@ -198,4 +198,8 @@ func TestOwnTactics(t *testing.T) {
 	if _, err := trial.Search(t.Context(), explore.Options{Runs: 1}, s); err == nil {
 		t.Error("the tactics are ignored without an error")
 	}
+	s.Tactics[0].Chance = 0
+	if _, err := trial.Search(t.Context(), o, s); err == nil || !strings.Contains(err.Error(), "would never strike") {
+		t.Errorf("a tactic without a Chance: %v", err)
+	}
 }

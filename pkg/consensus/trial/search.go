@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"context"
 	"errors"
+	"fmt"
 	"slices"
 	"strings"
 
@@ -47,6 +48,9 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 	}
 	if len(s.Tactics) > 0 && (!o.Aim || s.filled().Weather.strikes() == 0) {
 		return explore.Findings{}, errors.New("trial: Service.Tactics would have no effect: set Options.Aim, and use a Weather with crashes, pauses or cuts")
+	}
+	if i := slices.IndexFunc(s.Tactics, neverStrikes); i >= 0 {
+		return explore.Findings{}, fmt.Errorf("trial: Service.Tactics[%d] would never strike: set After and Chance as well as Strikes", i)
 	}
 	s, workload := s.searched()
 	offered := slices.Clone(builtIn)
@@ -102,6 +106,10 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 		err = s.validateProperties(offered)
 	}
 	return found, err
+}
+
+func neverStrikes(t explore.Tactic) bool {
+	return len(t.Strikes) > 0 && (t.After == 0 || t.Chance == 0)
 }
 
 // searched returns the service with the defaults of a search, and the sim.Config.Workload of its schedules.
