@@ -163,6 +163,19 @@ func TestOnlyUnambiguousEventsAreAskedAbout(t *testing.T) {
 	}
 }
 
+func TestThePictureShowsTheEventThatIsAskedAbout(t *testing.T) {
+	events := []sim.Event{
+		{Step: 1, Kind: sim.EventDeliver, Peer: 1},
+		{Step: 2, Kind: sim.EventDeliver, Peer: 2},
+		{Step: 2, Kind: sim.EventNote, Text: stopped},
+		{Step: 3, Kind: sim.EventDeliver, Peer: 3},
+	}
+	asked := &event{handler: "Receive", from: 2}
+	if got, unmarked := stoppedAt(events, asked), stoppedAt(events[:2], asked); got != 1 || unmarked != -1 {
+		t.Errorf("the indices are %d and, without the note, %d; want 1 and -1", got, unmarked)
+	}
+}
+
 func TestThePictureEndsBeforeTheEvent(t *testing.T) {
 	const now = 50 * time.Millisecond
 	message := func(kind sim.EventKind, at time.Duration, name sim.MessageName, value string) sim.Event {

@@ -24,13 +24,8 @@ func (r *recorder) picture(e *event) string {
 	if outcome.Trace == nil {
 		return ""
 	}
-	trace, kind := *outcome.Trace, map[string]sim.EventKind{"Start": sim.EventStart, "Receive": sim.EventDeliver, "Timer": sim.EventTimer}[e.handler]
-	last := -1
-	for i, at := range trace.Events {
-		if at.Node == e.node && at.Kind == kind {
-			last = i
-		}
-	}
+	trace := *outcome.Trace
+	last := stoppedAt(trace.Events, e)
 	if last < 0 {
 		return ""
 	}
@@ -40,6 +35,19 @@ func (r *recorder) picture(e *event) string {
 		return ""
 	}
 	return strings.TrimSpace(string(svg))
+}
+
+// stoppedAt returns the index of the event at which the recorder stopped a run, or -1. It need
+// not be the node's last event, because a check may finish the instant.
+func stoppedAt(events []sim.Event, e *event) int {
+	note := slices.IndexFunc(events, func(at sim.Event) bool { return at.Kind == sim.EventNote && at.Text == stopped })
+	if note < 0 {
+		return -1
+	}
+	kind := map[string]sim.EventKind{"Start": sim.EventStart, "Receive": sim.EventDeliver, "Timer": sim.EventTimer}[e.handler]
+	return slices.IndexFunc(events[:note], func(at sim.Event) bool {
+		return at.Step == events[note].Step && at.Node == e.node && at.Kind == kind
+	})
 }
 
 // excerpt reduces a trace to a node's last few events before the one at an index, and returns its

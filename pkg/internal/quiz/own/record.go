@@ -69,7 +69,8 @@ type plan struct {
 	first, end int // the events to report
 	change     int // is switched on in these
 	steps      int // that an event may take, if not endless
-	// seen gets each reported event, and ends the run by returning false.
+	// seen gets each reported event, and ends the run by returning false. That event then has
+	// the note stopped in the trace.
 	seen func(*event) bool
 }
 
@@ -160,7 +161,9 @@ func (n *recorded) handle(env sim.Env, e event, handler func(sim.Env)) {
 		for _, place := range tracker.Ran() {
 			e.ran = append(e.ran, place.Line)
 		}
-		s.over = !s.seen(&e)
+		if s.over = !s.seen(&e); s.over {
+			env.Note(stopped)
+		}
 	}
 	if s.over {
 		panic(exercise.Failure{Message: stopped}) // this is how a node ends a check's run
