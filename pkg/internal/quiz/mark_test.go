@@ -97,7 +97,7 @@ func TestGradedQuiz(t *testing.T) {
 		"written with another secret":  func(*notebook.Notebook) string { return "another" },
 		"Every question has an answer": func(*notebook.Notebook) string { return "" },
 		"no readable answer yet: 6":    func(n *notebook.Notebook) string { cellOf(n, "drift-answer").Source = "?"; return "" },
-		"18, has been changed":         func(n *notebook.Notebook) string { about(n)["student"] = ben.Student; return words },
+		"names has been changed":       func(n *notebook.Notebook) string { about(n)["student"] = ben.Student; return words },
 		"another version":              func(n *notebook.Notebook) string { about(n)["version"] = "old"; return words },
 		"not a graded quiz":            func(n *notebook.Notebook) string { *n = *must(notebook.Read(solutionPath)); return words },
 		"no answer cells":              func(n *notebook.Notebook) string { n.Cells = nil; return words },
