@@ -97,7 +97,7 @@ var variants = []variant{
 	{name: "a solution cell does not parse", points: 80, says: "replaced by its stub", replace: []string{inStart, inStart + " if {"}},
 	{name: "just within the limits of an event", points: 100,
 		replace: []string{inStart, inStart + "\nif env.ID() == 0 { env.CancelTimer(strings.Repeat(`x`, 65536)); for range 9990 { env.CancelTimer(`x`) } }"}},
-	{name: "too many actions", points: 20, says: "more than 10000 things", replace: []string{inStart, inStart + "\nfor range 10001 { env.CancelTimer(`x`) }"}},
+	{name: "too many actions", points: 20, says: "more than 10000 actions", replace: []string{inStart, inStart + "\nfor range 10001 { env.CancelTimer(`x`) }"}},
 	{name: "too large a record", points: 20, says: "at most 65536", replace: []string{inStart, inStart + "\nenv.Disk().Put(`x`, strings.Repeat(`x`, 65536))"}},
 	{name: "a signature", points: 20, says: "called Sign", replace: []string{inStart, inStart + "\nenv.Sign(1)"}},
 }
