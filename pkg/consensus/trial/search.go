@@ -46,11 +46,8 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 			return cmp.Or(w.Run(s.Once.Length).Err, unmet(s.judged(s.Once.verdicts(w))))
 		}})
 	}
-	if len(s.Tactics) > 0 && (!o.Aim || s.filled().Weather.strikes() == 0) {
-		return explore.Findings{}, errors.New("trial: Service.Tactics would have no effect: set Options.Aim, and use a Weather with crashes, pauses or cuts")
-	}
-	if i := slices.IndexFunc(s.Tactics, neverStrikes); i >= 0 {
-		return explore.Findings{}, fmt.Errorf("trial: Service.Tactics[%d] would never strike: set After and Chance as well as Strikes", i)
+	if err := s.validateTactics(o); err != nil {
+		return explore.Findings{}, err
 	}
 	s, workload := s.searched()
 	offered := slices.Clone(builtIn)
@@ -106,6 +103,17 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 		err = s.validateProperties(offered)
 	}
 	return found, err
+}
+
+// validateTactics refuses tactics that would inject no faults.
+func (s Service) validateTactics(o explore.Options) error {
+	if len(s.Tactics) > 0 && (!o.Aim || s.filled().Weather.strikes() == 0) {
+		return errors.New("trial: Service.Tactics would have no effect: set Options.Aim, and use a Weather with crashes, pauses or cuts")
+	}
+	if i := slices.IndexFunc(s.Tactics, neverStrikes); i >= 0 {
+		return fmt.Errorf("trial: Service.Tactics[%d] would never strike: set After and Chance as well as Strikes", i)
+	}
+	return nil
 }
 
 func neverStrikes(t explore.Tactic) bool {
