@@ -140,7 +140,7 @@ func TestRightVersionsAreCompared(t *testing.T) {
 // TestGradingLibrariesStayOutOfCells allows them only in packages for grading a class.
 func TestGradingLibrariesStayOutOfCells(t *testing.T) {
 	sample.Long(t)
-	allowed := []string{"pkg/internal/table", "pkg/internal/coursefile", "pkg/internal/gradebook", "pkg/grade/class", "pkg/grade/feedback", "pkg/internal/quiz/own", "pkg/cli"}
+	allowed := []string{"pkg/internal/table", "pkg/internal/coursefile", "pkg/internal/gradebook", "pkg/grade/class", "pkg/grade/feedback", "pkg/cli"}
 	for importer, imports := range importsOf(t) {
 		for _, path := range imports {
 			restricted := strings.Contains(path, "yaml") || strings.Contains(path, "excelize") || slices.Contains(allowed[:3], within(path))

@@ -8,8 +8,8 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/grade/class"
 	"github.com/faultline-go/faultline/pkg/internal/quiz/exam"
-	"github.com/faultline-go/faultline/pkg/internal/table"
 )
 
 // Paper is a sheet and whose it is.
@@ -48,16 +48,10 @@ func WriteKey(w io.Writer, papers []Paper) error { return pages.ExecuteTemplate(
 
 // WriteMarks writes a table of points by hand, with an empty line for each student who has a page.
 func WriteMarks(w io.Writer, papers []Paper) error {
-	text := func(cell string) string {
-		if table.IsFormula(cell) {
-			return "'" + cell
-		}
-		return cell
-	}
 	rows := [][]string{{"student", "name", "exercise", "points", "bonus", "comment"}}
 	for _, p := range papers {
 		if len(p.Questions) > 0 {
-			rows = append(rows, []string{text(p.ID), text(p.Name), p.Exercise, "", "", ""})
+			rows = append(rows, []string{class.Plain(p.ID), class.Plain(p.Name), p.Exercise, "", "", ""})
 		}
 	}
 	return csv.NewWriter(w).WriteAll(rows)
