@@ -14,7 +14,8 @@ RUN apt-get update \
 # Nothing that is built lies in the home: a hub puts the reader's own there.
 # The links are for a hub's terminals, login shells, which have Debian's PATH.
 RUN useradd --create-home --uid 1000 --shell /bin/bash student \
- && install -d -o student -g student /opt/faultline /opt/go /home/student/work \
+ && install -d -o student -g student /opt/faultline /home/student/work \
+ && install -d -m 0777 /opt/go \
  && ln -s /usr/local/go/bin/go /opt/faultline/.faultline/bin/faultline /usr/local/bin/
 USER student
 WORKDIR /opt/faultline
@@ -23,18 +24,23 @@ ENV HOME=/home/student \
     GOCACHE=/opt/go/cache \
     PATH=/opt/faultline/.faultline/bin:/opt/faultline/.faultline/venv/bin:/usr/local/go/bin:/usr/local/bin:/usr/bin:/bin
 
-# The dependencies change less often than the rest: they get a layer of their own.
+# A dev container runs under the user ID of its host, and must be able to add to Go's caches.
+# Every step that writes to them therefore begins with umask 0. A later chmod would copy
+# them into another layer.
+#
+# The dependencies change less often than the rest, so they get a layer of their own.
 COPY --chown=student:student go.mod go.sum ./
-RUN go mod download
+RUN umask 0 && go mod download
 
 COPY --chown=student:student . .
 ARG JUPYTERHUB=5.5.4
-RUN go run . lab --setup-only \
+RUN umask 0 && go run . lab --setup-only \
  && pip install --no-cache-dir --no-compile "jupyterhub==$JUPYTERHUB" \
  && python -m compileall -q .faultline/venv \
  && ln -s /opt/faultline/pkg/jupyter/server/jupyterhub-singleuser .faultline/bin/
 
 WORKDIR /home/student/work
-RUN faultline lab --setup-only
+RUN umask 0 && faultline lab --setup-only
+COPY pkg/internal/notices/NOTICES.txt /usr/share/doc/faultline/
 EXPOSE 8888
 CMD ["faultline", "lab", "--no-browser", "--ip", "0.0.0.0", "--port", "8888"]
