@@ -153,6 +153,7 @@ import "embed"
 //go:embed pkg/cli/home.go
 //go:embed pkg/cli/kernel.go
 //go:embed pkg/cli/lab.go
+//go:embed pkg/cli/licences.go
 //go:embed pkg/cli/list.go
 //go:embed pkg/cli/module.go
 //go:embed pkg/cli/new_exercise.go
@@ -900,6 +901,8 @@ import "embed"
 //go:embed pkg/internal/mutation/change.go
 //go:embed pkg/internal/mutation/expression.go
 //go:embed pkg/internal/mutation/switches.go
+//go:embed pkg/internal/notices/NOTICES.txt
+//go:embed pkg/internal/notices/notices.go
 //go:embed pkg/internal/offline/offline.go
 //go:embed pkg/internal/palette/contrast.go
 //go:embed pkg/internal/palette/palette.go
@@ -964,6 +967,7 @@ import "embed"
 //go:embed pkg/internal/reader/slides.go
 //go:embed pkg/internal/reader/templates/layout.html
 //go:embed pkg/internal/reader/templates/lesson.html
+//go:embed pkg/internal/reader/templates/notices.html
 //go:embed pkg/internal/reader/templates/quiz.html
 //go:embed pkg/internal/reader/templates/root.html
 //go:embed pkg/internal/reader/templates/search.html

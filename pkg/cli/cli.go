@@ -40,6 +40,7 @@ var verbs = []func() *cobra.Command{
 	newHint,
 	newKernel,
 	newLab,
+	newLicences,
 	newList,
 	newNewExercise,
 	newPapers,

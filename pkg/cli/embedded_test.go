@@ -17,6 +17,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/internal/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/notices"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
@@ -116,6 +117,13 @@ func sameFiles(t *testing.T, class, unpacked, dir string) {
 }
 
 var courseNotebook = regexp.MustCompile(`^notebooks/\d[a-z\d.-]*\.ipynb$`)
+
+func TestLicences(t *testing.T) {
+	code, out, errs := call("licences")
+	if code != 0 || out != notices.Text || !strings.Contains(out, readText(t, "../../LICENSE")) {
+		t.Errorf("exit code %d, %d of %d bytes, %s", code, len(out), len(notices.Text), errs)
+	}
+}
 
 func TestVersionFlag(t *testing.T) {
 	code, out, errs := call("--version")

@@ -123,6 +123,7 @@ var table = []Package{
 	{"pkg/internal/frontend", 0, Tooling, Nowhere, "Bundles the scripts and styles in pkg/web/src."},
 	{"pkg/internal/vscode", 1, Tooling, Nowhere, "Packs the extension for VS Code."},
 	{"pkg/internal/mutation", 0, Tooling, LabOnly, "Lists small changes of a Go program, and puts each behind a switch."},
+	{"pkg/internal/notices", 0, Tooling, Nowhere, "Holds the licences of Faultline and its dependencies."},
 	{"pkg/internal/offline", 1, Tooling, Nowhere, "Gives the web version a manifest and a service worker."},
 	{"pkg/internal/palette", 1, Tooling, LabOnly, "Assigns colours and shapes to groups of messages."},
 	{"pkg/internal/parallel", 1, Tooling, LabOnly, "Runs work on all cores with deterministic results."},

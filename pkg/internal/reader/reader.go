@@ -18,6 +18,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/notices"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
@@ -32,6 +33,9 @@ const (
 // folder holds all pages except the site's root page.
 const folder = "read"
 
+// noticesPage shows the licences. It is in the site's root, because every site has it.
+const noticesPage = "licences.html"
+
 //go:embed templates/*.html
 var templateFiles embed.FS
 
@@ -42,7 +46,7 @@ type Site struct {
 	Home jupyter.Home
 	// Lab holds the files that the site's lab offers. Links to them open the lab.
 	Lab fs.FS
-	// RootOnly leaves out everything but the root page, whose links then open the lab.
+	// RootOnly leaves out everything but the licences and the root page, whose links then open the lab.
 	RootOnly bool
 	// Address is where the site will be served, or "" if that is not known. Link previews need it for their picture.
 	Address string
@@ -72,7 +76,7 @@ type common struct {
 	Address        string // of the site, with a slash at the end, or ""
 }
 
-// WritePages writes the root page, index.html, into dir, and a page for each lesson into dir/read.
+// WritePages writes the root page, index.html, and the licences into dir, and a page for each lesson into dir/read.
 func WritePages(ctx context.Context, dir string, site Site) (err error) {
 	w := &writer{Site: site, dir: dir}
 	if w.lessons, err = readLessons(site.Home); err != nil {
@@ -87,6 +91,9 @@ func WritePages(ctx context.Context, dir string, site Site) (err error) {
 	}
 	w.common.Slides = !site.RootOnly && site.Reveal != nil && w.lesson(tourPath) != nil
 	if err := w.writeScripts(ctx); err != nil {
+		return err
+	}
+	if err := w.writePage(noticesPage, "notices.html", map[string]any{"Title": "Licences", "Text": notices.Text}); err != nil {
 		return err
 	}
 	if site.RootOnly {

@@ -1,6 +1,7 @@
 package reader
 
 import (
+	"encoding/base64"
 	"errors"
 	"html"
 	"io/fs"
@@ -13,6 +14,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/faultline-go/faultline/pkg/internal/notices"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -106,6 +108,22 @@ func TestWithoutPagesTheRootLeadsToTheLab(t *testing.T) {
 	wantAll(t, root, "Faultline is a laboratory", `href="lab/index.html?path=`+startPath, `id="jupyter-config-data"`, ">follower</text>")
 	if pages, _ := fs.Glob(os.DirFS(dir), "read/*.html"); len(pages) > 0 || strings.Contains(root, `href="read/`) || strings.Contains(root, "search.html") {
 		t.Errorf("the site has the pages %v, or links to pages", pages)
+	}
+}
+
+func TestTheSiteAndTheSlidesCarryTheLicences(t *testing.T) {
+	dir := writeCourse(t, Site{Lab: fstest.MapFS{}, RootOnly: true}, map[string]*notebook.Notebook{"01-a.ipynb": {}})
+	wantAll(t, readFile(t, dir, "index.html"), `href="`+noticesPage+`"`)
+	if !strings.Contains(html.UnescapeString(readFile(t, dir, noticesPage)), notices.Text) {
+		t.Errorf("%s lacks the licences", noticesPage)
+	}
+	slides, err := standalone(t.Context(), clone(t), &lesson{notebook: &notebook.Notebook{}}, nil)
+	if err != nil {
+		t.Fatal(err)
+	}
+	link := base64.StdEncoding.EncodeToString([]byte(notices.Text)) + `" download="faultline-licences.txt">Licences</a>`
+	if !strings.Contains(html.UnescapeString(string(slides)), link) {
+		t.Error("the file of slides lacks the licences")
 	}
 }
 

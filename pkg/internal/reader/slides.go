@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/notices"
 	"github.com/faultline-go/faultline/pkg/internal/prebuilt"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -43,7 +44,10 @@ func standalone(ctx context.Context, h jupyter.Home, tour *lesson, reveal map[st
 	for _, p := range tour.programs {
 		programs = append(programs, dataURL("application/octet-stream", p.packed))
 	}
-	return deck(ctx, h, reveal, map[string]any{"Title": tour.Title, "Slides": tour.slides(unlinked()), "Programs": programs})
+	return deck(ctx, h, reveal, map[string]any{
+		"Title": tour.Title, "Slides": tour.slides(unlinked()), "Programs": programs,
+		"Licences": template.URL(dataURL("text/plain;charset=utf-8", []byte(notices.Text))),
+	})
 }
 
 // writeSlides writes the slides that load their programs from the site, and the file for offline use.
@@ -55,6 +59,7 @@ func (w *writer) writeSlides(ctx context.Context) error {
 	tour := w.lesson(tourPath)
 	online, err := deck(ctx, w.Home, w.Reveal, map[string]any{
 		"Title": tour.Title, "Slides": tour.slides(&prose{link: w.link}), "Programs": tour.programAddresses(), "Page": tour.Page, "Download": download,
+		"Licences": "../" + noticesPage,
 	})
 	if err != nil {
 		return err

@@ -12,6 +12,7 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/internal/frontend"
+	"github.com/faultline-go/faultline/pkg/internal/notices"
 )
 
 const host = "hosts/vscode/"
@@ -64,6 +65,7 @@ func contents(root, program string) (frontend.Files, error) {
 		"extension.vsixmanifest": fmt.Appendf(nil, vsixManifest, about.Name, about.Version, about.Publisher, about.DisplayName),
 		"extension/package.json": bytes.Replace(manifest, []byte(`"default": "faultline"`), append([]byte(`"default": `), quoted...), 1),
 		"extension/extension.js": main,
+		"extension/LICENSE.txt":  []byte(notices.Text),
 	}
 	for name, content := range page {
 		files["extension/page/"+name] = content
@@ -76,6 +78,7 @@ const contentTypes = `<?xml version="1.0" encoding="utf-8"?>
   <Default Extension=".css" ContentType="text/css"/>
   <Default Extension=".js" ContentType="application/javascript"/>
   <Default Extension=".json" ContentType="application/json"/>
+  <Default Extension=".txt" ContentType="text/plain"/>
   <Default Extension=".vsixmanifest" ContentType="text/xml"/>
 </Types>
 `
@@ -85,6 +88,7 @@ const vsixManifest = `<?xml version="1.0" encoding="utf-8"?>
   <Metadata>
     <Identity Language="en-US" Id="%s" Version="%s" Publisher="%s"/>
     <DisplayName>%s</DisplayName>
+    <License>extension/LICENSE.txt</License>
   </Metadata>
   <Installation><InstallationTarget Id="Microsoft.VisualStudio.Code"/></Installation>
   <Dependencies/>

@@ -10,6 +10,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/live"
+	"github.com/faultline-go/faultline/pkg/internal/notices"
 )
 
 func TestPackHasWhatItsManifestNames(t *testing.T) {
@@ -53,6 +54,9 @@ func TestPackHasWhatItsManifestNames(t *testing.T) {
 		if !bytes.Contains(read(manifest.Main), []byte(`registerCommand("`+c.Command+`"`)) {
 			t.Errorf("nothing implements the command %s", c.Command)
 		}
+	}
+	if string(read("LICENSE.txt")) != notices.Text {
+		t.Error("the extension lacks the licences")
 	}
 	renderer := manifest.Contributes.NotebookRenderer[0]
 	read(renderer.Entrypoint)
