@@ -14,6 +14,7 @@ import (
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
 
+	"github.com/faultline-go/faultline/pkg/internal/notices"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/web/webtest"
 )
@@ -82,6 +83,22 @@ func TestSlidesAreLiveWithoutAServer(t *testing.T) {
 }
 
 // A lecturer plays a scene from a file, and reads the notes.
+func TestLinksLeadToTheLicences(t *testing.T) {
+	v := newVisitor(t, folded)
+	v.openSlides("")
+	if got := readFile(t, v.Download(func() { v.Click(find(".tools a[download]")) })); got != notices.Text {
+		t.Errorf("the slides give %d bytes of licences, want %d", len(got), len(notices.Text))
+	}
+	v.Resize(390, 844)
+	for _, page := range []string{"index.html", "read/slides.html"} {
+		v.Visit(v.address + page)
+		v.Click(find(`a[href$="` + noticesPage + `"]`))
+		v.Until(patience, "see the licences", `document.querySelector("main pre")?.textContent.includes("The Faultline authors")`)
+	}
+	v.checkWidth()
+	v.checkAccessibility("html")
+}
+
 func TestASceneOnASlide(t *testing.T) {
 	v := newVisitor(t, ours)
 	v.openSlides("")
