@@ -5,6 +5,7 @@ package cli
 import (
 	"fmt"
 	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -90,17 +91,17 @@ func newList() *cobra.Command {
 
 func takeInventory(h jupyter.Home) (inventory, error) {
 	found := inventory{Notebooks: []listedNotebook{}}
-	paths, err := filepath.Glob(filepath.Join(h.Notebooks(), "*.ipynb"))
+	paths, err := fs.Glob(os.DirFS(h.Notebooks()), "*.ipynb")
 	if err != nil {
 		return found, err
 	}
 	slices.Sort(paths)
 	for _, path := range paths {
-		n, err := notebook.Read(path)
+		n, err := notebook.Read(filepath.Join(h.Notebooks(), path))
 		if err != nil {
 			return found, err
 		}
-		name := filepath.Join(filepath.Base(h.Notebooks()), filepath.Base(path))
+		name := filepath.Join(filepath.Base(h.Notebooks()), path)
 		found.Notebooks = append(found.Notebooks, listedNotebook{name, n.Title()})
 	}
 	reached, err := readProgress(h)

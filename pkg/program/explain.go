@@ -7,6 +7,8 @@ import (
 	"go/parser"
 	"go/token"
 	"go/types"
+	"io/fs"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -77,9 +79,10 @@ func (d *draft) packageComment(pkg *types.Package) string {
 		return ""
 	}
 	file, _ := d.packages.Source(pkg.Scope().Lookup(names[0]))
-	paths, _ := filepath.Glob(filepath.Join(filepath.Dir(file), "*.go"))
-	for _, path := range paths {
-		file, err := parser.ParseFile(token.NewFileSet(), path, nil, parser.ParseComments|parser.PackageClauseOnly)
+	dir := filepath.Dir(file)
+	sources, _ := fs.Glob(os.DirFS(dir), "*.go")
+	for _, name := range sources {
+		file, err := parser.ParseFile(token.NewFileSet(), filepath.Join(dir, name), nil, parser.ParseComments|parser.PackageClauseOnly)
 		if err == nil && file.Name.Name == pkg.Name() && file.Doc != nil {
 			return file.Doc.Text()
 		}

@@ -129,7 +129,7 @@ const originals = ".original"
 // strays refuses a solution notebook that no exercise stands for: it would be
 // left out in silence.
 func strays(root string, exercises []*exercise.Exercise) error {
-	paths, err := filepath.Glob(filepath.Join(root, Solutions, "*"+NotebookFile))
+	paths, err := fs.Glob(os.DirFS(filepath.Join(root, Solutions)), "*"+NotebookFile)
 	if err != nil {
 		return err
 	}

@@ -181,11 +181,12 @@ func write(path string, data []byte, mode fs.FileMode) error {
 func Notebooks(root string, folders ...string) (map[string][]byte, error) {
 	files := map[string][]byte{}
 	for _, folder := range folders {
-		paths, err := filepath.Glob(filepath.Join(root, folder, "*"+NotebookFile))
+		paths, err := fs.Glob(os.DirFS(filepath.Join(root, folder)), "*"+NotebookFile)
 		if err != nil {
 			return nil, err
 		}
-		for _, path := range paths {
+		for _, name := range paths {
+			path := filepath.Join(root, folder, name)
 			data, err := os.ReadFile(path)
 			if err == nil {
 				data, err = Unanswered(data)

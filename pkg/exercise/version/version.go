@@ -6,6 +6,7 @@ package version
 
 import (
 	"fmt"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -66,13 +67,14 @@ func (v Version) Wrong() bool { return v.Hint != "" }
 
 // Read reads an exercise's versions, in the order of their names.
 func Read(dir string) ([]Version, error) {
-	paths, err := filepath.Glob(filepath.Join(dir, "*.txt"))
+	paths, err := fs.Glob(os.DirFS(dir), "*.txt")
 	if err != nil {
 		return nil, err
 	}
 	slices.Sort(paths)
 	var list []Version
-	for _, path := range paths {
+	for _, name := range paths {
+		path := filepath.Join(dir, name)
 		data, err := os.ReadFile(path)
 		if err != nil {
 			return nil, err
