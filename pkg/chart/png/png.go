@@ -11,8 +11,8 @@ import (
 	"image/png"
 	"unicode"
 
-	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/font"
+	"gonum.org/v1/plot/font/liberation"
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/vgimg"
 
@@ -22,6 +22,10 @@ import (
 )
 
 func init() { draw.PNG = encode }
+
+// fonts are gonum's usual ones. Its package plot has them too, but would make every
+// program compile writers of PDF and other formats.
+var fonts = font.NewCache(liberation.Collection())
 
 // encode leaves the image clear around the card's round corners.
 func encode(width, height draw.Length, paint func(draw.Surface)) ([]byte, error) {
@@ -84,7 +88,7 @@ func (s *surface) Text(at draw.Point, up draw.Length, style draw.TextStyle, line
 	if style.Bold {
 		f.Weight = stdfont.WeightBold
 	}
-	face := plot.DefaultTextHandler.Cache().Lookup(f, f.Size)
+	face := fonts.Lookup(f, f.Size)
 	for _, r := range line {
 		if glyph, _ := face.Face.GlyphIndex(nil, r); glyph == 0 && s.missing == nil && unicode.IsPrint(r) {
 			s.missing = fmt.Errorf("chart: the font for PNG has no character %q, which %q needs: write the picture as SVG, which uses the reader's fonts", r, line)
