@@ -1001,6 +1001,7 @@ import "embed"
 //go:embed pkg/internal/updateflag/updateflag.go
 //go:embed pkg/internal/vscode/vscode.go
 //go:embed pkg/internal/wasmfile/wasmfile.go
+//go:embed pkg/jupyter/background.go
 //go:embed pkg/jupyter/doctor.go
 //go:embed pkg/jupyter/echarts.go
 //go:embed pkg/jupyter/echarts.json
@@ -1018,6 +1019,7 @@ import "embed"
 //go:embed pkg/jupyter/gonb/protocol.go.txt
 //go:embed pkg/jupyter/gonb/repeat.go.txt
 //go:embed pkg/jupyter/gonb/serve.go.txt
+//go:embed pkg/jupyter/gonb/setup.go.txt
 //go:embed pkg/jupyter/gotools.go
 //go:embed pkg/jupyter/home.go
 //go:embed pkg/jupyter/installed.go
@@ -1046,6 +1048,7 @@ import "embed"
 //go:embed pkg/jupyter/step.go
 //go:embed pkg/jupyter/toolchain.go
 //go:embed pkg/jupyter/trust.go
+//go:embed pkg/jupyter/uv.go
 //go:embed pkg/jupyter/warm.go
 //go:embed pkg/lesson/answered.go
 //go:embed pkg/lesson/bitcoin/bitcoin.go
@@ -1478,6 +1481,7 @@ import "embed"
 //go:embed pkg/web/src/hosts/lab/reveal.js
 //go:embed pkg/web/src/hosts/lab/sameplace.js
 //go:embed pkg/web/src/hosts/lab/scroll.js
+//go:embed pkg/web/src/hosts/lab/setup.js
 //go:embed pkg/web/src/hosts/lab/style.css
 //go:embed pkg/web/src/hosts/pages/cell.js
 //go:embed pkg/web/src/hosts/pages/content.css

@@ -40,7 +40,7 @@ func execAll(cmd *cobra.Command, paths []string, write bool, options jupyter.Exe
 	if err != nil {
 		return err
 	}
-	if err := jupyter.Setup(cmd.Context(), h, cmd.ErrOrStderr()); err != nil {
+	if err := jupyter.SetupKernel(cmd.Context(), h, cmd.ErrOrStderr()); err != nil {
 		return err
 	}
 	failed := 0

@@ -35,7 +35,7 @@ func newKernelInstall() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			if err := jupyter.Setup(cmd.Context(), h, cmd.ErrOrStderr()); err != nil {
+			if err := jupyter.SetupKernel(cmd.Context(), h, cmd.ErrOrStderr()); err != nil {
 				return err
 			}
 			data := h.Data()

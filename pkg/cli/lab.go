@@ -12,7 +12,7 @@ import (
 
 func newLab() *cobra.Command {
 	var setupOnly bool
-	var opt jupyter.LabOptions
+	opt := jupyter.LabOptions{SetUp: true}
 	cmd := &cobra.Command{
 		Use:   "lab",
 		Short: "Install whatever is missing, then open the notebooks in JupyterLab",
@@ -33,17 +33,17 @@ func newLab() *cobra.Command {
 			if h, err = furnish(h, cmd.OutOrStdout()); err != nil {
 				return err
 			}
-			if err := jupyter.Setup(cmd.Context(), h, cmd.OutOrStdout()); err != nil || setupOnly {
-				return err
+			if setupOnly {
+				return jupyter.Setup(cmd.Context(), h, cmd.OutOrStdout())
 			}
 			return jupyter.Lab(cmd.Context(), h, opt, cmd.OutOrStdout())
 		},
 	}
 	flags := cmd.Flags()
-	flags.BoolVar(&setupOnly, "setup-only", false, "set up, and do not start JupyterLab")
+	flags.BoolVar(&setupOnly, "setup-only", false, "set up everything, including the tools for instructors, and do not start JupyterLab")
 	flags.BoolVar(&opt.NoBrowser, "no-browser", false, "do not open a browser")
 	flags.IntVar(&opt.Port, "port", 0, "port to listen on (default: 8888, or the next free one)")
 	flags.StringVar(&opt.IP, "ip", "", "address to listen on (default: this machine only)")
-	flags.BoolVar(&opt.Instructor, "instructor", false, "show nbgrader's tools: its menu, Create Assignment, Validate")
+	flags.BoolVar(&opt.Instructor, "instructor", false, "install nbgrader and show its tools: its menu, Create Assignment, Validate")
 	return cmd
 }

@@ -14,7 +14,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
 	"github.com/faultline-go/faultline/pkg/internal/reader"
-	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
 func newSlides() *cobra.Command {
@@ -34,9 +33,6 @@ its link "PDF" prints all slides with their figures and answers.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx, out := cmd.Context(), cmd.OutOrStdout()
 			h, err := findHome(ctx, out)
-			if err == nil {
-				err = jupyter.Setup(ctx, h, out)
-			}
 			if err != nil {
 				return err
 			}

@@ -34,7 +34,7 @@ func Examine(ctx context.Context, h Home) []Finding {
 		}
 	}
 	for _, s := range h.steps(m) {
-		findings = append(findings, h.examineStep(s))
+		findings = append(findings, h.examineStep(ctx, s))
 	}
 	return append(findings, h.examineVenv(ctx))
 }
@@ -89,6 +89,9 @@ func (h Home) examineFolder() Finding {
 	if err != nil {
 		f.Says = fmt.Sprintf("%s cannot be written (%v)", dir, plain(err))
 		f.Cure = "make the folder writable, or clone into a folder that you own"
+		if noSpace.MatchString(err.Error()) {
+			f.Cure = "free some disk space"
+		}
 		return f
 	}
 	probe.Close()
@@ -97,13 +100,13 @@ func (h Home) examineFolder() Finding {
 	return f
 }
 
-func (h Home) examineStep(s step) Finding {
-	f := Finding{Name: s.says, Optional: s.optional}
+func (h Home) examineStep(ctx context.Context, s step) Finding {
+	f := Finding{Name: s.says, Optional: s.optional || s.name == instructorStep}
 	key, err := s.key()
 	switch {
 	case err != nil:
 		f.Says, f.Cure = err.Error(), setUpCure
-	case s.done(h, key):
+	case s.done(ctx, h, key):
 		f.OK, f.Says = true, "ready"
 	case exists(h.stamp(s.name)):
 		f.Says, f.Cure = "out of date", setUpCure

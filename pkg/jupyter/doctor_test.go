@@ -56,7 +56,7 @@ func TestDoctorAfterSetup(t *testing.T) {
 	if f := finding(t, findings, "gonb, the Go kernel"); f.OK {
 		t.Error("a removed program is not missed")
 	}
-	if f := finding(t, findings, "Python packages (JupyterLab, nbclient, nbgrader)"); f.OK || f.Says != "out of date" {
+	if f := finding(t, findings, "Python packages (JupyterLab, nbclient)"); f.OK || f.Says != "out of date" {
 		t.Errorf("with new pins: %+v", f)
 	}
 }

@@ -22,7 +22,7 @@ func (h Home) echartsStep() step {
 		},
 		makes:    []string{h.echartsDir()},
 		do:       h.installECharts,
-		optional: true, missing: "go-echarts charts cannot be shown",
+		optional: true, missing: "go-echarts charts cannot be shown", background: true,
 	}
 }
 

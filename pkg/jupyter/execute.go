@@ -251,7 +251,7 @@ func (h Home) jupyterEnv() []string {
 	}
 	state := h.state()
 	return append(kept,
-		"PATH="+filepath.Join(h.Venv(), "bin")+string(os.PathListSeparator)+os.Getenv("PATH"),
+		"PATH="+filepath.Join(h.listable(h.Venv()), "bin")+string(os.PathListSeparator)+os.Getenv("PATH"),
 		"VIRTUAL_ENV="+h.Venv(),
 		"JUPYTER_CONFIG_DIR="+filepath.Join(state, "config"),
 		"JUPYTER_DATA_DIR="+filepath.Join(state, "data"),

@@ -40,7 +40,8 @@ func TestFindPythonUnderstandsARealPython(t *testing.T) {
 }
 
 func TestFailureWithTooNewAPythonNamesTheCause(t *testing.T) {
-	onlyThese(t, map[string]string{"python3": strings.Replace(fakePython, `"-m pip")`, `"-m pip") echo "No matching distribution found"; exit 1`, 1)})
+	onlyThese(t, map[string]string{"python3": fakePython})
+	t.Setenv("FAKE_PIP_ERROR", "No matching distribution found")
 	t.Setenv("FAKE_VERSION", "3.16.0")
 	h := smallClone(t)
 	if err := os.MkdirAll(h.Dir(), 0o755); err != nil {

@@ -65,8 +65,13 @@ func goVersion(ctx context.Context, h Home, goCmd string) (string, error) {
 // by renaming, so that one that is running is left alone.
 func (h Home) build(ctx context.Context, goCmd, dir, pkg, name string) error {
 	fresh := filepath.Join(h.Bin(), name+".new")
-	_, err := h.run(ctx, command{dir: dir, env: []string{"GOWORK=off", "CGO_ENABLED=0"},
-		argv: []string{goCmd, "build", "-buildvcs=false", "-o", fresh, pkg}})
+	// With the settings that `go run` had, the packages are in the build cache already.
+	c := command{dir: dir, env: []string{"GOWORK=off"}, argv: []string{goCmd, "build", "-buildvcs=false", "-ldflags=-w", "-o", fresh, pkg}}
+	output, err := h.run(ctx, c)
+	if err != nil && strings.Contains(output, "cgo") { // The C compiler does not work, and neither program needs it.
+		c.env = append(c.env, "CGO_ENABLED=0")
+		_, err = h.run(ctx, c)
+	}
 	if err != nil {
 		return h.goProblem(name, err)
 	}
@@ -90,7 +95,7 @@ func (h Home) buildKernel(ctx context.Context, goCmd string) error {
 	}
 	files := map[string]string{
 		"go.mod": strings.Replace(string(goMod), "module "+Module, "module github.com/janpfeifer/gonb/faultline", 1) +
-			fmt.Sprintf("\nrequire %s v0.0.0\n\nreplace %s => %q\n", Module, Module, h.Root),
+			fmt.Sprintf("\nrequire %s v0.0.0\n\nreplace %s => ../..\n", Module, Module),
 		"go.sum": string(goSum),
 	}
 	sources, err := gonbSources()
@@ -133,8 +138,8 @@ func (h Home) goProblem(what string, err error) error {
 	switch {
 	case errors.Is(err, context.Canceled):
 		return err
-	case strings.Contains(output, "no space left on device"):
-		return fmt.Errorf("the disk is full: free about 2 GB for %s and Go's caches and run this again", h.Dir())
+	case noSpace.MatchString(output):
+		return h.diskFull()
 	case noCache.MatchString(output):
 		return fmt.Errorf("the home folder cannot hold the caches that Go needs: set HOME to a writable folder and run this again (details: %s)", h.log())
 	case strings.Contains(output, "x509:"):

@@ -67,6 +67,21 @@ func (h Home) stamps() string { return filepath.Join(h.Dir(), "stamps") }
 func (h Home) state() string  { return filepath.Join(h.Dir(), "jupyter") }
 func (h Home) log() string    { return filepath.Join(h.Dir(), "setup.log") }
 
+// listable returns a name for a path below Dir that can be part of a list such as PATH.
+// If the path has a colon, the name leads through a link in the user's cache folder.
+func (h Home) listable(path string) string {
+	cache, err := os.UserCacheDir()
+	if err != nil || !strings.ContainsRune(path, os.PathListSeparator) {
+		return path
+	}
+	link := filepath.Join(cache, "faultline", "links", fingerprint(h.Root)[:16], filepath.Base(h.Dir()))
+	_ = os.MkdirAll(filepath.Dir(link), 0o755)
+	if err := os.Symlink(h.Dir(), link); err != nil && !errors.Is(err, fs.ErrExist) {
+		return path
+	}
+	return link + strings.TrimPrefix(path, h.Dir())
+}
+
 // Find returns the clone that contains dir: the nearest folder upwards whose
 // go.mod is ours. The error says that there is none.
 func Find(dir string) (Home, error) {

@@ -3,7 +3,9 @@ package jupyter
 import (
 	"encoding/json"
 	"os"
+	"os/exec"
 	"path/filepath"
+	"strings"
 	"testing"
 	"time"
 )
@@ -78,6 +80,35 @@ func TestGoShim(t *testing.T) {
 		got, err := h.run(t.Context(), command{argv: append([]string{filepath.Join(h.shim(), "go")}, argv...)})
 		if err != nil || got != want {
 			t.Errorf("in the clone, go %v says %q, %v; want %q", argv, got, err, want)
+		}
+	}
+}
+
+// Whatever the clone is called, a cell finds our go in PATH, and that go edits the notebook's go.mod.
+func TestAnyFolderName(t *testing.T) {
+	cache, err := exec.Command(realGo(t), "env", "GOCACHE").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Setenv("GOCACHE", strings.TrimSpace(string(cache)))
+	t.Setenv("XDG_CACHE_HOME", t.TempDir())
+	for _, name := range []string{"Zoë's course #1", `the "best" course`, `Zoë's "course" [2026] $x \ *`, "2026:27"} {
+		h := Home{Root: filepath.Join(t.TempDir(), name)}
+		mod := filepath.Join(h.Cells(), "gonb_1", "notebook.mod")
+		write(t, filepath.Join(h.Root, "go.mod"), "module clone\n", 0o644)
+		write(t, mod, "module notebook\n", 0o644)
+		if err := h.writeShim(); err != nil {
+			t.Fatal(err)
+		}
+		env, err := h.KernelEnv()
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, dir := range []string{h.Root, filepath.Dir(mod)} {
+			got, err := h.run(t.Context(), command{dir: dir, only: env, env: []string{"FAULTLINE_MODFILE=" + mod}, argv: []string{"sh", "-c", "go list -m"}})
+			if got != "notebook\n" {
+				t.Errorf("in %s, the module is %q (%v)", dir, got, err)
+			}
 		}
 	}
 }

@@ -18,7 +18,6 @@ import (
 	"runtime"
 	"strconv"
 	"strings"
-	"sync"
 	"syscall"
 	"time"
 )
@@ -33,6 +32,10 @@ type LabOptions struct {
 
 	// Instructor shows nbgrader's tools in the window, which students do not need.
 	Instructor bool
+
+	// SetUp does the set-up first. JupyterLab starts as soon as it can show the lessons,
+	// and the remaining steps run beside it.
+	SetUp bool
 
 	// Flags are passed on to JupyterLab, after ours.
 	Flags []string
@@ -64,15 +67,23 @@ func Lab(ctx context.Context, h Home, opt LabOptions, out io.Writer) error {
 	if opt.Token == "" {
 		opt.Token = rand.Text()
 	}
+	// A closed terminal ends the laboratory as Ctrl-C does.
+	ctx, stop := signal.NotifyContext(ctx, syscall.SIGHUP)
+	defer stop()
+	report := h.newReporter(out)
+	if opt.SetUp {
+		stopSetup, err := h.startSetup(ctx, report, opt.Instructor)
+		if err != nil {
+			return err
+		}
+		defer stopSetup()
+	}
 	port, err := choosePort(opt.IP, opt.Port)
 	if err != nil {
 		return err
 	}
-	// A closed terminal ends the laboratory as Ctrl-C does.
-	ctx, stop := signal.NotifyContext(ctx, syscall.SIGHUP)
-	defer stop()
 	cmd := h.labCommand(ctx, opt, port)
-	out = &labOutput{out: out}
+	out = &labOutput{report: report, out: out}
 	cmd.Stdout, cmd.Stderr = out, out
 	hold, err := cmd.StdinPipe()
 	if err != nil {
@@ -109,9 +120,9 @@ func (h Home) labCommand(ctx context.Context, opt LabOptions, port int) *exec.Cm
 	}
 	cmd := exec.CommandContext(ctx, h.Python(), append(argv, opt.Flags...)...)
 	cmd.Dir = opt.Dir
-	cmd.Env = append(h.jupyterEnv(), "JUPYTER_TOKEN="+opt.Token, "PATH="+h.labPath())
+	cmd.Env = append(h.jupyterEnv(), "JUPYTER_TOKEN="+opt.Token, "PATH="+h.labPath(), setupVariable+"="+h.setupFile())
 	if opt.Instructor {
-		cmd.Env = append(cmd.Env, "JUPYTER_CONFIG_PATH="+filepath.Join(h.Venv(), instructorConfig))
+		cmd.Env = append(cmd.Env, "JUPYTER_CONFIG_PATH="+filepath.Join(h.listable(h.Venv()), instructorConfig))
 	}
 	ownGroup(cmd)
 	return cmd
@@ -134,23 +145,22 @@ func terminalSettings() string {
 // labPath is the PATH of JupyterLab and hence of its terminals: it has
 // faultline and, whatever the user's own PATH says, go.
 func (h Home) labPath() string {
-	folders := []string{filepath.Join(h.Venv(), "bin"), h.Bin(), os.Getenv("PATH")}
+	folders := []string{filepath.Join(h.listable(h.Venv()), "bin"), h.listable(h.Bin()), os.Getenv("PATH")}
 	if goCmd, err := findGo(); err == nil {
 		folders = append(folders, filepath.Dir(goCmd))
 	}
 	return strings.Join(folders, string(os.PathListSeparator))
 }
 
-// labOutput lets JupyterLab and us write to one place, and leaves out what
+// labOutput lets JupyterLab, set-up and us write to one place, and leaves out what
 // JupyterLab says when we end it.
 type labOutput struct {
-	mu  sync.Mutex
-	out io.Writer
+	report *reporter
+	out    io.Writer
 }
 
 func (w *labOutput) Write(p []byte) (int, error) {
-	w.mu.Lock()
-	defer w.mu.Unlock()
+	defer w.report.pause()()
 	for line := range bytes.Lines(p) {
 		if bytes.Contains(line, []byte("received signal 15, stopping")) {
 			continue

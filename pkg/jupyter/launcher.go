@@ -30,7 +30,7 @@ func (h Home) KernelEnv() ([]string, error) {
 	if err != nil {
 		return nil, err
 	}
-	path := strings.Join([]string{h.shim(), h.Bin(), os.Getenv("PATH"), filepath.Dir(goCmd)}, string(os.PathListSeparator))
+	path := strings.Join([]string{h.listable(h.shim()), h.listable(h.Bin()), os.Getenv("PATH"), filepath.Dir(goCmd)}, string(os.PathListSeparator))
 	return append(append(os.Environ(), withoutC()...),
 		"PATH="+path,
 		"TMPDIR="+h.Cells(),
@@ -40,7 +40,7 @@ func (h Home) KernelEnv() ([]string, error) {
 		"GO111MODULE=on",
 		"FAULTLINE_GO="+goCmd,
 		"FAULTLINE_ROOT="+h.Root,
-		"FAULTLINE_SHIM="+h.shim(),
+		"FAULTLINE_SHIM="+h.listable(h.shim()),
 	), nil
 }
 
@@ -75,7 +75,14 @@ if [ "$1" = work ] && [ -f "$FAULTLINE_MODFILE" ] && [ . -ef "$GONB_TMP_DIR" ]; 
 fi
 if [ -f "$FAULTLINE_MODFILE" ] && [ "$("$FAULTLINE_GO" env GOMOD)" = "$FAULTLINE_ROOT/go.mod" ]; then
 	if [ "$1" = mod ] && [ "$2" = edit ]; then shift 2; exec "$FAULTLINE_GO" mod edit "$@" "$FAULTLINE_MODFILE"; fi
-	export GOFLAGS="$GOFLAGS '-modfile=$FAULTLINE_MODFILE'"
+	case $FAULTLINE_MODFILE in
+	*\'*\"* | *\"*\'*) # GOFLAGS cannot quote this path, so name the file from the working directory.
+		up=.
+		until [ "$up" -ef "$FAULTLINE_ROOT" ] || [ "$up" -ef / ]; do up=$up/..; done
+		export GOFLAGS="$GOFLAGS -modfile=$up${FAULTLINE_MODFILE#"$FAULTLINE_ROOT"}" ;;
+	*\'*) export GOFLAGS="$GOFLAGS \"-modfile=$FAULTLINE_MODFILE\"" ;;
+	*) export GOFLAGS="$GOFLAGS '-modfile=$FAULTLINE_MODFILE'" ;;
+	esac
 fi
 exec "$FAULTLINE_GO" "$@"
 `

@@ -21,7 +21,10 @@ func TestProblemsOfTheMachineHaveACure(t *testing.T) {
 		{goSays, "go: writing /tmp/x: no space left on device", "free about 2 GB"},
 		{goSays, "dial tcp: lookup proxy.example.org: no such host", "check the network"},
 		{pip, "SSLError(SSLCertVerificationError(1, '[SSL: CERTIFICATE_VERIFY_FAILED] certificate verify failed: self-signed certificate'))", "set PIP_CERT"},
-		{pip, "ERROR: Could not install packages due to an OSError: [Errno 28] No space left on device", "free about 1 GB"},
+		{pip, "ERROR: Could not install packages due to an OSError: [Errno 28] No space left on device", "free about 2 GB"},
+		{pip, "OSError: [Errno 122] Disk quota exceeded", "your quota is used up"},
+		{h.writable, "write /clone/.faultline/stamps/python: no space left on device", "the disk is full"},
+		{h.writable, "read-only file system", "clone into a folder that you own"},
 		{pip, "ERROR: No matching distribution found for jupyterlab==4.6.6", "check the network"},
 	} {
 		oneSentence(t, c.tell(errors.New(c.said)), c.cure)

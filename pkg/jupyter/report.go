@@ -18,9 +18,10 @@ type reporter struct {
 	out      io.Writer
 	terminal bool
 
-	mu      sync.Mutex
-	header  string // written before the first step
-	running []running
+	mu       sync.Mutex
+	header   string // written before the first step
+	running  []running
+	warnings []string
 }
 
 // running is a step under way.
@@ -29,7 +30,8 @@ type running struct {
 	since time.Time
 }
 
-func newReporter(out io.Writer, header string) *reporter {
+func (h Home) newReporter(out io.Writer) *reporter {
+	header := fmt.Sprintf("Setting up %s (once; later starts skip the finished steps)", h.Dir())
 	return &reporter{out: terminal.Raw(out), terminal: terminal.Is(out), header: header}
 }
 
@@ -60,6 +62,16 @@ func (r *reporter) print(line string) {
 	}
 	fmt.Fprint(r.out, line)
 	r.now()
+}
+
+// pause removes the line that ticks, and lets the caller write until it calls resume.
+// The next tick shows the line again.
+func (r *reporter) pause() (resume func()) {
+	r.mu.Lock()
+	if r.terminal && len(r.running) > 0 {
+		fmt.Fprint(r.out, "\r\x1b[K")
+	}
+	return r.mu.Unlock
 }
 
 // now shows what is under way.
@@ -93,4 +105,16 @@ func (r *reporter) say(format string, args ...any) {
 	r.print(fmt.Sprintf(format+"\n", args...))
 }
 
-func (r *reporter) warn(format string, args ...any) { r.say("  warning: "+format, args...) }
+func (r *reporter) warn(warning string) {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	r.warnings = append(r.warnings, warning)
+	r.print("  warning: " + warning + "\n")
+}
+
+// warned returns all warnings so far as one text.
+func (r *reporter) warned() string {
+	r.mu.Lock()
+	defer r.mu.Unlock()
+	return strings.Join(r.warnings, "; ")
+}

@@ -3,6 +3,7 @@ package jupyter
 import (
 	_ "embed"
 	"errors"
+	"io/fs"
 	"maps"
 	"os"
 	"path/filepath"
@@ -100,9 +101,9 @@ func (h Home) writeSettings() error {
 			return err
 		}
 	}
-	packages, err := filepath.Glob(filepath.Join(h.Venv(), "lib", "python3*", "site-packages"))
+	packages, err := fs.Glob(os.DirFS(h.Venv()), "lib/python3*/site-packages")
 	for _, dir := range packages {
-		err = errors.Join(err, os.WriteFile(filepath.Join(dir, "faultline.pth"), []byte(modulesFirst), 0o644))
+		err = errors.Join(err, os.WriteFile(filepath.Join(h.Venv(), dir, "faultline.pth"), []byte(modulesFirst), 0o644))
 	}
 	return err
 }

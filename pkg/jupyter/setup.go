@@ -1,8 +1,8 @@
 package jupyter
 
 import (
+	"cmp"
 	"context"
-	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -23,7 +23,16 @@ import (
 // Each step is reported to out with the time it took. An error is one
 // sentence that says what to do.
 func Setup(ctx context.Context, h Home, out io.Writer) error {
-	report := newReporter(out, fmt.Sprintf("Setting up %s (once; later starts skip the finished steps)", h.Dir()))
+	return h.setUp(ctx, h.newReporter(out), true, nil)
+}
+
+// SetupKernel is [Setup] without the Python packages that only instructors need.
+func SetupKernel(ctx context.Context, h Home, out io.Writer) error {
+	return h.setUp(ctx, h.newReporter(out), false, nil)
+}
+
+// setUp does the steps. If observe is set, it is called with the unfinished steps after each step.
+func (h Home) setUp(ctx context.Context, report *reporter, instructor bool, observe func(unfinished []step)) error {
 	for _, dir := range []string{h.Dir(), h.Bin(), h.Cells(), h.stamps(), h.state()} {
 		if err := os.MkdirAll(dir, 0o755); err != nil {
 			return h.writable(err)
@@ -42,50 +51,46 @@ func Setup(ctx context.Context, h Home, out io.Writer) error {
 		return err
 	}
 	start := time.Now()
-	ran, err := h.perform(ctx, report, h.labSteps(), h.toolSteps(m))
-	if err != nil {
-		return err
-	}
-	last, err := h.perform(ctx, report, h.kernelSteps(m))
-	if err != nil {
-		return err
-	}
-	if ran+last > 0 {
+	ran, err := h.perform(ctx, report, observe, h.labSteps(m, instructor), h.toolSteps(m))
+	if err == nil && ran {
 		report.say("Set up in %.1f s.", time.Since(start).Seconds())
 	}
-	return nil
+	return err
 }
 
 // perform does lists of steps, all lists at the same time: one waits for the
-// network while the other one compiles. It returns how many steps had to be done.
-func (h Home) perform(ctx context.Context, report *reporter, lists ...[]step) (ran int, err error) {
+// network while the other one compiles. It reports whether any step had to be done.
+func (h Home) perform(ctx context.Context, report *reporter, observe func([]step), lists ...[]step) (ran bool, err error) {
 	ctx, cancel := context.WithCancel(ctx)
 	defer cancel()
-	counts, problems := make([]int, len(lists)), make([]error, len(lists))
+	var mu sync.Mutex
+	unfinished := slices.Concat(lists...)
+	finish := func(s step, did bool, problem error) {
+		mu.Lock()
+		defer mu.Unlock()
+		ran = ran || did
+		if problem != nil {
+			err = cmp.Or(err, problem) // The first failure is the cause; it interrupts the other lists.
+			cancel()
+			return
+		}
+		unfinished = slices.DeleteFunc(unfinished, func(u step) bool { return u.name == s.name })
+		if observe != nil && err == nil {
+			observe(unfinished)
+		}
+	}
 	var all sync.WaitGroup
-	for i, steps := range lists {
+	for _, steps := range lists {
 		all.Go(func() {
 			for _, s := range steps {
-				did, err := s.perform(ctx, h, report)
-				if err != nil {
-					problems[i] = err
-					cancel()
+				did, problem := s.perform(ctx, h, report)
+				if finish(s, did, problem); problem != nil {
 					return
-				}
-				if did {
-					counts[i]++
 				}
 			}
 		})
 	}
 	all.Wait()
-	for i, problem := range problems {
-		ran += counts[i]
-		// What another list's failure has interrupted is not the problem.
-		if problem != nil && (err == nil || errors.Is(err, errInterrupted)) {
-			err = problem
-		}
-	}
 	return ran, err
 }
 
@@ -132,7 +137,7 @@ func (h Home) machine(ctx context.Context) (machine, error) {
 // steps lists all of set-up. Each depends on the ones before it in its own list
 // only through what its key holds.
 func (h Home) steps(m machine) []step {
-	return slices.Concat(h.labSteps(), h.toolSteps(m), h.kernelSteps(m))
+	return slices.Concat(h.labSteps(m, true), h.toolSteps(m))
 }
 
 // always is the key of a step that depends on no file of the clone.
@@ -141,15 +146,18 @@ func always(parts ...string) func() (string, error) {
 }
 
 // labSteps make JupyterLab, and what it draws with.
-func (h Home) labSteps() []step {
-	return []step{
+func (h Home) labSteps(m machine, instructor bool) []step {
+	pins := func() (string, error) {
+		pins, err := h.fileKey(requirements)
+		return fingerprint("1", newPip, pins, h.Root), err
+	}
+	script := func(name string) string { return filepath.Join(h.Venv(), "bin", name) }
+	steps := []step{
 		{
-			name: "python", says: "Python packages (JupyterLab, nbclient, nbgrader)",
-			key: func() (string, error) {
-				pins, err := h.fileKey("requirements.txt")
-				return fingerprint("1", newPip, pins, h.Root), err
-			},
-			makes: []string{h.Python(), filepath.Join(h.Venv(), "bin", "jupyter-lab")},
+			name: "python", says: "Python packages (JupyterLab, nbclient)",
+			key:   pins,
+			makes: []string{h.Python(), script("jupyter-lab")},
+			check: h.checkVenv,
 			do:    h.makeVenv,
 		}, {
 			name: "settings", says: "JupyterLab's settings",
@@ -161,10 +169,30 @@ func (h Home) labSteps() []step {
 			key:   h.extensionKey,
 			makes: []string{h.Python(), filepath.Join(h.extensionDir(), "package.json")},
 			do:    func(context.Context) error { return h.writable(h.installExtension()) },
+		}, {
+			name: "kernelspec", says: "the kernel's entry in Jupyter",
+			key:   always("1", h.Root, m.goCmd),
+			makes: []string{filepath.Join(h.Data(), "kernels", KernelName, "kernel.json"), filepath.Join(h.shim(), "go")},
+			do: func(context.Context) error {
+				if _, err := h.InstallKernel(h.Data()); err != nil {
+					return h.writable(err)
+				}
+				return h.writable(h.writeShim())
+			},
 		},
-		h.echartsStep(),
 	}
+	if instructor {
+		steps = append(steps, step{
+			name: instructorStep, says: "tools for instructors (nbgrader, JupyterLite)",
+			key:   pins,
+			makes: []string{script("nbgrader"), script("jupyter-lite")},
+			do:    h.addInstructorPackages,
+		})
+	}
+	return append(steps, h.echartsStep())
 }
+
+const instructorStep = "instructor"
 
 // toolSteps build the programs, and what they import: the first cell and the
 // first grade are then as fast as the next.
@@ -186,28 +214,13 @@ func (h Home) toolSteps(m machine) []step {
 		}, {
 			name: "cells", says: "packages for cells, compiled once",
 			key:      always("2", m.goVersion, m.sources),
-			do:       h.warm,
-			optional: true, missing: "the first cells will be slow",
+			do:       func(ctx context.Context) error { return h.warm(ctx, m.goCmd) },
+			optional: true, missing: "the first cells will be slow", background: true,
 		}, {
 			name: "sandbox", says: "packages for grading, compiled once",
 			key:      always("2", m.goVersion, m.sources),
 			do:       h.warmSandbox,
-			optional: true, missing: "the first grade will be slow",
+			optional: true, missing: "the first grade will be slow", background: true,
 		},
 	}
-}
-
-// kernelSteps make the kernel known to the JupyterLab that is there by then.
-func (h Home) kernelSteps(m machine) []step {
-	return []step{{
-		name: "kernelspec", says: "the kernel's entry in Jupyter",
-		key:   always("1", h.Root, m.goCmd),
-		makes: []string{filepath.Join(h.Data(), "kernels", KernelName, "kernel.json"), filepath.Join(h.shim(), "go")},
-		do: func(context.Context) error {
-			if _, err := h.InstallKernel(h.Data()); err != nil {
-				return h.writable(err)
-			}
-			return h.writable(h.writeShim())
-		},
-	}}
 }

@@ -14,17 +14,28 @@ import (
 )
 
 // fakePython stands in for python3 and, copied into the environment that it
-// "makes", for the environment's own. FAKE_LOG collects what it was asked.
+// "makes", for the environment's own. FAKE_LOG collects what it was asked. Its pip
+// prints FAKE_PIP_ERROR and fails if that is set, and installs into FAKE_ELSEWHERE if that is.
 const fakePython = `#!/bin/sh
+version=${FAKE_VERSION:-3.11.2}
+bin=$(dirname "$0")
+case "$2" in *find_spec*) [ -e "$bin/packages-$version" ]; exit;; esac
 echo "$@" >> "$FAKE_LOG"
-case "$1 $2" in
-"-c "*) echo "${FAKE_VERSION:-3.11.2}";;
-"-m venv")
-	mkdir -p "$3/bin" && cp "$0" "$3/bin/python" && echo started > "$3/leftover-$$"
+case "$*" in
+"-c "*) echo "$version";;
+"-m venv"*)
+	mkdir -p "$4/bin" "$4/lib/python3.11/site-packages" && cp "$0" "$4/bin/python" && echo started > "$4/leftover-$$"
 	;;
-"-m pip")
+"-m pip config"*) printf %s "${FAKE_SETTINGS-global.proxy='http://proxy'}";;
+"-m pip install"*)
 	if [ -n "$FAKE_HANG" ]; then touch "$FAKE_HANG"; exec sleep 60; fi
-	touch "$(dirname "$0")/jupyter-lab"
+	if [ -n "$FAKE_PIP_ERROR" ]; then echo "$FAKE_PIP_ERROR"; exit 1; fi
+	bin=${FAKE_ELSEWHERE:-$bin}
+	case $4 in
+	uv==*) mkdir -p "$7/bin" && cp "$bin/fake-uv" "$7/bin/uv";;
+	-c) touch "$bin/jupyter-lab" "$bin/packages-$version";;
+	-r) touch "$bin/nbgrader" "$bin/jupyter-lite";;
+	esac
 	;;
 esac
 `
@@ -37,7 +48,7 @@ func smallClone(t *testing.T) Home {
 	if err != nil {
 		t.Fatal(err)
 	}
-	h := Home{Root: t.TempDir()}
+	h := Home{Root: filepath.Join(t.TempDir(), `Zoë's "course" #1 [$x] 50%`)}
 	for _, name := range []string{"go.mod", "go.sum"} {
 		content, err := os.ReadFile(filepath.Join(real.Root, name))
 		if err != nil {
@@ -65,12 +76,16 @@ func write(t testing.TB, path, content string, mode os.FileMode) {
 	}
 }
 
-// quickGo is the go command, except that it makes nothing of the kernel, which
-// takes seconds to link. Set-up itself builds it in earnest before these tests
-// run.
+// quickGo is the go command, except that it builds nothing, which would take seconds.
+// Set-up itself builds everything before these tests run. If FAKE_GATE is set, building
+// the packages for cells waits for that file, and fails if it is not empty.
 const quickGo = `#!/bin/sh
 case "$*" in
-*gonb.new*) while [ "$1" != -o ]; do shift; done; : > "$2";;
+*.new*) while [ "$1" != -o ]; do shift; done; cp "$0" "$2";;
+warm) ;;
+"build -tags"*)
+	while [ -n "$FAKE_GATE" ] && [ ! -e "$FAKE_GATE" ]; do sleep 0.05; done
+	if [ -s "$FAKE_GATE" ]; then echo "dial tcp: connection refused"; exit 1; fi;;
 *) exec REAL "$@";;
 esac
 `

@@ -3,6 +3,9 @@ package jupyter
 import (
 	"bytes"
 	"context"
+	"encoding/json"
+	"io"
+	"io/fs"
 	"os"
 	"path/filepath"
 	"strings"
@@ -84,6 +87,9 @@ func TestSecondSetupDoesNothing(t *testing.T) {
 	if strings.Contains(first.String(), "warning") {
 		t.Errorf("the first set-up warns:\n%s", &first)
 	}
+	if !exists(filepath.Join(h.Venv(), "lib", "python3.11", "site-packages", "faultline.pth")) {
+		t.Errorf("the settings are incomplete in %s", h.Venv())
+	}
 	nowhere := refusing(t)
 	for _, name := range []string{"GOPROXY", "HTTP_PROXY", "HTTPS_PROXY", "PIP_INDEX_URL"} {
 		t.Setenv(name, nowhere)
@@ -127,7 +133,7 @@ func TestSetupsTakeTurns(t *testing.T) {
 			t.Error(err)
 		}
 	}
-	if n := asked(t, log, "-m pip install -r"); n != 1 {
+	if n := asked(t, log, "-m pip install -c"); n != 1 {
 		t.Errorf("the packages were installed %d times", n)
 	}
 }
@@ -149,7 +155,7 @@ func TestKilledSetupIsCompleted(t *testing.T) {
 		t.Fatal(err)
 	}
 	_ = child.Wait()
-	halfDone, _ := filepath.Glob(filepath.Join(h.Venv(), "leftover-*"))
+	halfDone, _ := fs.Glob(os.DirFS(h.Venv()), "leftover-*")
 	if len(halfDone) != 1 {
 		t.Fatalf("the child left %q", halfDone)
 	}
@@ -157,10 +163,10 @@ func TestKilledSetupIsCompleted(t *testing.T) {
 	if err := Setup(t.Context(), h, &out); err != nil {
 		t.Fatalf("%v\n%s", err, &out)
 	}
-	if exists(halfDone[0]) {
+	if exists(filepath.Join(h.Venv(), halfDone[0])) {
 		t.Error("the half-made environment was not made anew")
 	}
-	if n := asked(t, log, "-m pip install -r"); n != 1 {
+	if n := asked(t, log, "-m pip install -c"); n != 1 {
 		t.Errorf("the packages were installed %d times, want once", n)
 	}
 }
@@ -199,7 +205,7 @@ func TestSetupInReadOnlyFolder(t *testing.T) {
 		t.Fatal(err)
 	}
 	write(t, program, string(self), 0o755)
-	for _, dir := range []string{public, h.Root, filepath.Dir(h.Root)} {
+	for _, dir := range []string{public, filepath.Dir(h.Root), filepath.Dir(filepath.Dir(h.Root))} {
 		if err := os.Chmod(dir, 0o755); err != nil {
 			t.Fatal(err)
 		}
@@ -215,16 +221,51 @@ func TestSetupInReadOnlyFolder(t *testing.T) {
 
 // What the caller's Python is told to do elsewhere does not lead pip astray.
 func TestSetupHeedsNoSettingsOfTheCallersPython(t *testing.T) {
-	log := onlyThese(t, map[string]string{"python3": strings.Replace(fakePython, `echo "$@"`, `echo "$PIP_USER $PIP_TARGET $PYTHONPATH $VIRTUAL_ENV $PIP_INDEX_URL $@"`, 1)})
+	log := onlyThese(t, map[string]string{"python3": strings.Replace(fakePython, `echo "$@"`, `echo "$PYTHONPATH $VIRTUAL_ENV $PIP_INDEX_URL $@"`, 1)})
 	h := smallClone(t)
-	for name, value := range map[string]string{"PIP_USER": "1", "PIP_TARGET": "/elsewhere", "PYTHONPATH": "/cluster", "VIRTUAL_ENV": "/other", "PIP_INDEX_URL": "http://index"} {
+	for name, value := range map[string]string{"PYTHONPATH": "/cluster", "VIRTUAL_ENV": "/other", "PIP_INDEX_URL": "http://index"} {
 		t.Setenv(name, value)
 	}
-	if err := Setup(t.Context(), h, &bytes.Buffer{}); err != nil {
+	if err := setUpPython(t, h); err != nil {
 		t.Fatal(err)
 	}
-	if want := "0   " + h.Venv() + " http://index -m pip install -r"; asked(t, log, want) != 1 {
+	if want := " " + h.Venv() + " http://index -m pip install -c"; asked(t, log, want) != 1 {
 		said, _ := os.ReadFile(log)
 		t.Errorf("no call is %q:\n%s", want, said)
+	}
+}
+
+// The lab opens while the packages for cells are compiled, and without the instructors' packages.
+// A step that fails afterwards is reported, and the next start does it again.
+func TestLabDoesNotWaitForBackgroundSteps(t *testing.T) {
+	onlyThese(t, map[string]string{"python3": fakePython})
+	h, gate := smallClone(t), filepath.Join(t.TempDir(), "gate")
+	t.Setenv("FAKE_GATE", gate)
+	stop, err := h.startSetup(t.Context(), h.newReporter(io.Discard), false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer stop()
+	state := func() (s setupState) {
+		content, _ := os.ReadFile(h.setupFile())
+		_ = json.Unmarshal(content, &s)
+		return s
+	}
+	if s := state(); s.Pending["cells"] == "" || s.Pending["sandbox"] == "" || s.Problem != "" {
+		t.Errorf("when the lab opens, the state is %+v", s)
+	}
+	if exists(h.stamp(instructorStep)) {
+		t.Error("the instructors' packages were installed")
+	}
+	write(t, gate+".new", "fail", 0o644)
+	if err := os.Rename(gate+".new", gate); err != nil {
+		t.Fatal(err)
+	}
+	within(time.Minute, func() bool { return len(state().Pending) == 0 })
+	if s := state(); len(s.Pending) > 0 || !strings.Contains(s.Problem, "could not be downloaded: check the network") {
+		t.Errorf("after a failed download, the state is %+v", s)
+	}
+	if stop(); exists(h.setupFile()) || exists(h.stamp("cells")) {
+		t.Errorf("the state is left: %v; the failed step counts as done: %v", exists(h.setupFile()), exists(h.stamp("cells")))
 	}
 }

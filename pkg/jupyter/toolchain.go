@@ -28,12 +28,14 @@ func (h Home) Toolchain(ctx context.Context, modfile string) (*toolchain.Toolcha
 	}
 	return toolchain.Open(ctx, toolchain.Options{
 		Go: goCmd, Root: h.Root, Modfile: modfile,
-		Packages: func(ctx context.Context) ([]string, error) {
-			packages, err := h.CellPackages(ctx)
-			return append(append(packages, gonbui), chartlibs.Packages...), err
-		},
-		Index: filepath.Join(h.Dir(), "packages.json"),
+		Packages: h.cellImports, Index: filepath.Join(h.Dir(), "packages.json"),
 	})
+}
+
+// cellImports lists the packages outside the standard library that cells find by name.
+func (h Home) cellImports(ctx context.Context) ([]string, error) {
+	packages, err := h.CellPackages(ctx)
+	return append(append(packages, gonbui), chartlibs.Packages...), err
 }
 
 // copyModule puts our go.mod and go.sum beside a notebook's program under the

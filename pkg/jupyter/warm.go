@@ -3,14 +3,25 @@ package jupyter
 import (
 	"context"
 	"os"
+	"slices"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/program/toolchain"
 )
 
-// warm compiles everything that cells import.
-func (h Home) warm(ctx context.Context) error {
-	if _, err := h.Toolchain(ctx, ""); err != nil {
+// warm compiles everything that cells import. The toolchain alone would silently
+// leave out a package that cannot be downloaded or compiled.
+func (h Home) warm(ctx context.Context, goCmd string) error {
+	packages, err := h.cellImports(ctx)
+	if err != nil {
+		return err
+	}
+	_, err = h.run(ctx, command{dir: h.Root, env: append(withoutC(), "GOWORK=off"), argv: slices.Concat([]string{goCmd, "build", toolchain.Tags}, packages)})
+	if err == nil {
+		_, err = h.Toolchain(ctx, "")
+	}
+	if err != nil {
 		return h.goProblem("the code that cells import", err)
 	}
 	return ctx.Err()

@@ -1,4 +1,4 @@
-"""Lets the buttons of a notebook run the faultline command."""
+"""Lets the buttons of a notebook run the faultline command, and tells the page how far set-up is."""
 
 from __future__ import annotations
 
@@ -53,10 +53,25 @@ class RunHandler(APIHandler):
             self.process.terminate()
 
 
+class SetupHandler(APIHandler):
+    """Answers with the steps of set-up that are still pending, or with its problem."""
+
+    auth_resource = "kernels"
+
+    @web.authenticated
+    @authorized
+    def get(self) -> None:
+        try:
+            with open(os.environ.get("FAULTLINE_SETUP", ""), encoding="utf-8") as state:
+                self.finish(state.read())
+        except OSError:  # set-up has ended
+            self.finish({})
+
+
 def _jupyter_server_extension_points() -> list[dict[str, Any]]:
     return [{"module": "faultline_page"}]
 
 
 def _load_jupyter_server_extension(app: Any) -> None:
-    url = url_path_join(app.web_app.settings["base_url"], "faultline", "run")
-    app.web_app.add_handlers(".*$", [(url, RunHandler)])
+    url = url_path_join(app.web_app.settings["base_url"], "faultline")
+    app.web_app.add_handlers(".*$", [(url + "/run", RunHandler), (url + "/setup", SetupHandler)])

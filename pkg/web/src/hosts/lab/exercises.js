@@ -12,6 +12,7 @@ import { button, html } from "../../dom.js";
 import { Attention } from "./attention.js";
 import { sendCells } from "./cells.js";
 import { homeCommand } from "./home.js";
+import { ended, isPending } from "./setup.js";
 
 /** @import { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application" */
 /** @import { NotebookPanel } from "@jupyterlab/notebook" */
@@ -80,8 +81,12 @@ export const exercisesPlugin = (courseOf, counts) => {
     const stuckAt = (notebook) => notebooks.get(notebook)?.failedCheck() ?? "";
 
     /** @param {NotebookPanel} notebook */
-    const verdict = (notebook) =>
-      panel.fill("Your work is being checked. This usually takes a few seconds.", async (signal) => {
+    const verdict = async (notebook) => {
+      const meanwhile = (await isPending("sandbox"))
+        ? "Your work will be checked as soon as set-up has compiled the packages for grading."
+        : "Your work is being checked. This usually takes a few seconds.";
+      await panel.fill(meanwhile, async (signal) => {
+        await ended("sandbox");
         await save(notebook);
         const outputs = await course.grade(pathOf(notebook), signal);
         const shown = await Promise.all(outputs.map((data) => render(rendermime, data)));
@@ -96,6 +101,7 @@ export const exercisesPlugin = (courseOf, counts) => {
           ...shown,
         ];
       });
+    };
 
     /** @param {(signal: AbortSignal) => Promise<Hints>} ask */
     const hints = (ask) => panel.fill("One moment.", async (signal) => views.hints(await ask(signal)));

@@ -7,6 +7,7 @@ import { formatPlugin } from "./format.js";
 import { homePlugin } from "./home.js";
 import { livePlugin } from "./live.js";
 import { quizPlugin } from "./quiz.js";
+import { setupPlugin } from "./setup.js";
 
 export { renderers } from "./renderers.js";
 
@@ -21,7 +22,7 @@ export const plugins = async () => {
     formatPlugin,
     livePlugin,
     quizPlugin,
-    ...(site ? [await site.sitePlugin()] : []),
+    ...(site ? [await site.sitePlugin()] : [setupPlugin]),
     homePlugin(courseOf, !site),
   ];
 };

@@ -10,6 +10,7 @@ import { messageOf } from "../../errors.js";
 import { clusterType, controlType, echartsType, parse, pictureType, sceneType, textOf } from "../../outputs.js";
 import { cellOf, isKept } from "./notebook.js";
 import { reveal } from "./reveal.js";
+import { ended, isPending } from "./setup.js";
 
 /** @import { IRenderMime } from "@jupyterlab/rendermime-interfaces" */
 /** @import { Bundle } from "../../host.js" */
@@ -35,6 +36,11 @@ class ECharts extends Widget {
   /** @param {IRenderMime.IMimeModel} model */
   async renderModel({ data, trusted }) {
     this.addClass("faultline-echarts");
+    if (await isPending("echarts")) {
+      this.node.textContent = "This chart will appear as soon as set-up has downloaded the ECharts library.";
+      await ended("echarts");
+      this.node.textContent = "";
+    }
     try {
       const { showCharts } = await import("../../components/echarts/renderer.js");
       await showCharts(

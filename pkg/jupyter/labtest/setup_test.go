@@ -1,0 +1,58 @@
+//go:build browser
+
+package labtest
+
+import (
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"testing"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
+	"github.com/faultline-go/faultline/pkg/jupyter"
+)
+
+// While set-up runs beside the lab, the page lists its steps, and a cell and a verdict wait for theirs.
+func TestWaitingForSetup(t *testing.T) {
+	lab := Start(t, "go.mod", exercise)
+	h, err := jupyter.FindHere()
+	if err != nil {
+		t.Fatal(err)
+	}
+	file := filepath.Join(h.Dir(), "jupyter", fmt.Sprintf("setup-%d.json", os.Getpid()))
+	defer os.Remove(file)
+	publish := func(state string) {
+		if err := atomicfile.Write(file, []byte(state), 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	stripSays := func(text string) {
+		lab.until(20*time.Second, "read "+text, fmt.Sprintf(`document.getElementById("faultline-setup")?.innerText.includes(%q)`, text))
+	}
+	publish(`{"pending": {"cells": "packages for cells, compiled once", "sandbox": "packages for grading, compiled once"}}`)
+	page := lab.Open(exercise)
+	stripSays("still preparing: packages for cells, packages for grading.")
+
+	cell := slices.IndexFunc(page.Cells(), func(c Cell) bool { return c.Type == "code" })
+	shows := func(what, condition string) {
+		lab.until(time.Minute, what, script(fmt.Sprintf(`(text => %s)(panel.content.model.cells.get(%d).sharedModel.getOutputs().map(o => o.text).join(""))`, condition, cell)))
+	}
+	page.Type(cell, "%%\nfmt.Print(6 * 7)")
+	page.StartCell(cell)
+	shows("see the cell wait", `text.startsWith("This cell will run as soon as")`)
+	page.Press("Verdict")
+	page.Says(10*time.Second, "as soon as set-up has compiled the packages for grading")
+	page.Screenshot("setup-waiting")
+
+	publish(`{"pending": {"sandbox": "packages for grading, compiled once"}}`)
+	shows("see only the result", `text === "42"`)
+	page.Says(time.Second, "as soon as set-up has compiled the packages for grading")
+
+	publish(`{"problem": "the disk is full"}`)
+	stripSays("Set-up is incomplete: the disk is full")
+	page.Says(2*time.Minute, "not judged") // the cell has replaced a type that the exercise needs
+	lab.click("Close", `document.querySelector("#faultline-setup button")`)
+	lab.until(10*time.Second, "see the strip go", `document.getElementById("jp-top-panel").getBoundingClientRect().top === 0`)
+}

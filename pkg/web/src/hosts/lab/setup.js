@@ -1,0 +1,57 @@
+// The lab opens before set-up has ended. A strip above all tabs shows the steps that are left.
+
+import { ServerConnection } from "@jupyterlab/services";
+import { Widget } from "@lumino/widgets";
+import { button, html } from "../../dom.js";
+
+/** @import { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application" */
+/** @typedef {{pending?: Record<string, string>, problem?: string}} State see pkg/jupyter/background.go */
+
+/** @type {Promise<State>} The web version has no set-up, so this stays empty there. */
+let state = Promise.resolve({});
+
+const pause = () => new Promise((resolve) => setTimeout(resolve, 500));
+
+/** @type {(step: string) => Promise<boolean>} */
+export const isPending = async (step) => step in ((await state).pending ?? {});
+
+/** @type {(step: string) => Promise<void>} Resolves when a step has ended, whether or not it has succeeded. */
+export const ended = async (step) => {
+  while (await isPending(step)) await pause();
+};
+
+/** @type {(app: JupyterFrontEnd) => Promise<State>} */
+const ask = ({ serviceManager: { serverSettings } }) =>
+  ServerConnection.makeRequest(serverSettings.baseUrl + "faultline/setup", {}, serverSettings)
+    .then((response) => (response.ok ? response.json() : {}))
+    .catch(() => ({})); // JupyterLab itself reports a server that does not answer
+
+/** @param {JupyterFrontEnd} app */
+const follow = async (app) => {
+  let now = await (state = ask(app));
+  if (!now.pending && !now.problem) return;
+  const bar = html("progress", { "aria-label": "Set-up" }),
+    text = html("span", { role: "status" });
+  const strip = new Widget({ node: html("div", { id: "faultline-setup" }, bar, text) });
+  app.shell.add(strip, "header");
+  /** @param {string} message */
+  const say = (message) => text.textContent === message || text.replaceChildren(message); // a screen reader repeats each change
+  while (now.pending) {
+    const steps = Object.values(now.pending).map((step) => step.split(",")[0]);
+    say(`You can start reading. Set-up is still preparing: ${steps.join(", ")}.`);
+    await pause();
+    now = await (state = ask(app));
+  }
+  if (!now.problem) return strip.dispose();
+  bar.remove();
+  say(`Set-up is incomplete: ${now.problem}`);
+  strip.node.append(button("Close", () => strip.dispose()));
+};
+
+/** @type {JupyterFrontEndPlugin<void>} */
+export const setupPlugin = {
+  id: "faultline-charts:setup",
+  description: "Shows what set-up is still preparing.",
+  autoStart: true,
+  activate: (app) => void follow(app),
+};
