@@ -1447,6 +1447,7 @@ import "embed"
 //go:embed pkg/web/src/components/quiz/retired.js
 //go:embed pkg/web/src/components/quiz/style.css
 //go:embed pkg/web/src/components/quiz/verdict.js
+//go:embed pkg/web/src/components/scene/backdrops.js
 //go:embed pkg/web/src/components/scene/cast.js
 //go:embed pkg/web/src/components/scene/chains.js
 //go:embed pkg/web/src/components/scene/chart.js
@@ -1456,6 +1457,8 @@ import "embed"
 //go:embed pkg/web/src/components/scene/props.css
 //go:embed pkg/web/src/components/scene/scene.css
 //go:embed pkg/web/src/components/scene/scene.js
+//go:embed pkg/web/src/components/scene/scenery.css
+//go:embed pkg/web/src/components/scene/shapes.js
 //go:embed pkg/web/src/components/scene/stage.js
 //go:embed pkg/web/src/components/scene/story.js
 //go:embed pkg/web/src/components/scene/touch.js

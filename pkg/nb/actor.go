@@ -10,12 +10,14 @@ import (
 // Actor is somebody or something on the stage.
 type Actor struct {
 	Name string `json:"name,omitempty"`
-	// Kind is "" for a computer, "sign" for a text, "area" for a rectangle, "line", or one of these drawings:
-	// person, general, miner, phone, bank, clock, castle, hill, sun, moon, cloud, bolt, scissors,
-	// dice, curtain, link, seal, flag, coin and bike.
+	// Kind is "" for a computer, "sign" for a text, "line", a shape or a drawing.
+	// The shapes are area (a rectangle), page, water, island, hill, bridge and heap. The drawings are person,
+	// general, miner, phone, bank, clock, castle, tent, house, lighthouse, skyscraper, mountain, sun, moon,
+	// cloud, bolt, shark, scissors, dice, curtain, link, seal, flag, coin, block, cup and bike.
 	Kind string `json:"kind,omitempty"`
-	// X and Y are its centre, in percent of the stage from the top left. For an area, a hill or a curtain
-	// that has a W, they are the top left corner, and W and H are the size. A line goes from there to X+W and Y+H.
+	// X and Y are its centre, in percent of the stage from the top left. For a shape, or a curtain that has a W,
+	// they are the top left corner, and W and H are the size. A line goes from there to X+W and Y+H.
+	// A drawing that has an H is that high.
 	X float64 `json:"x"`
 	Y float64 `json:"y"`
 	W float64 `json:"w,omitempty"`
@@ -29,18 +31,16 @@ type Actor struct {
 	// Mood is "", "happy", "sad", "slow", "lying", "leader" or "crashed". A happy area or sign is green, a sad
 	// one is red, a sad coin is crossed out, and a sad link is broken.
 	Mood string `json:"mood,omitempty"`
-	// Coins are drawn beside it, up to 12. An area is drawn as a pile of them.
+	// Coins are drawn beside it, up to 12. An area is drawn as a pile of any number of them.
 	Coins int `json:"coins,omitempty"`
 	// Blocks draws an area as a pile of this many blocks, up to 12, with Says written on it. A crashed pile is struck out.
+	// A bridge has this many planks. A heap has this many slips of paper, or one for each line that it Says.
 	Blocks int `json:"blocks,omitempty"`
 	// Hand is where the second hand of a clock stands, in seconds from the top.
 	Hand float64 `json:"hand,omitempty"`
 	// Votes of the votes that it Needs are shown as dots.
 	Votes int `json:"votes,omitempty"`
 	Needs int `json:"needs,omitempty"`
-	// Period, in seconds, adds a coin to an area again and again in the reader's own time,
-	// and counts the coins. It shows a rate that the cell has measured.
-	Period float64 `json:"period,omitempty"`
 	// Control is the label of a control of the cell, which a click on the actor moves to its
 	// next option, or of one of the scene's Requests, which a click sends.
 	Control string `json:"control,omitempty"`
@@ -49,7 +49,11 @@ type Actor struct {
 	Track [2]float64 `json:"track,omitzero"`
 }
 
-var drawings = strings.Fields("person general miner phone bank clock castle hill sun moon cloud bolt scissors dice curtain link seal flag coin bike")
+var (
+	shapes = strings.Fields("area page water island hill bridge heap")
+	kinds  = slices.Concat([]string{"sign", "line"}, shapes, strings.Fields(`person general miner phone bank clock castle tent house
+		lighthouse skyscraper mountain sun moon cloud bolt shark scissors dice curtain link seal flag coin block cup bike`))
+)
 
 // arrange checks the actors, and returns a copy in which each one with a Track stands at its control's option.
 func arrange(cast []Actor, requests []Request) ([]Actor, error) {
@@ -58,8 +62,8 @@ func arrange(cast []Actor, requests []Request) ([]Actor, error) {
 		k := slices.IndexFunc(controls, func(c control) bool { return c.Label == a.Control })
 		isRequest := slices.ContainsFunc(requests, func(r Request) bool { return r.Label == a.Control })
 		switch {
-		case a.Kind != "" && a.Kind != "sign" && a.Kind != "area" && a.Kind != "line" && !slices.Contains(drawings, a.Kind):
-			return nil, fmt.Errorf("actor %d has the Kind %q: leave it out for a computer, or choose sign, area, line, %s", i, a.Kind, strings.Join(drawings, ", "))
+		case a.Kind != "" && !slices.Contains(kinds, a.Kind):
+			return nil, fmt.Errorf("actor %d has the Kind %q: leave it out for a computer, or choose %s", i, a.Kind, strings.Join(kinds, ", "))
 		case a.Control != "" && k < 0 && !isRequest:
 			return nil, fmt.Errorf("actor %d has the Control %q, but no control or request has that label: make the control first", i, a.Control)
 		case a.Track == [2]float64{}:

@@ -42,6 +42,8 @@ type SceneOptions struct {
 	Label func(message any) string
 	// Messages is how messages are drawn: "" as envelopes, or as a "coin", a "block" or a "runner".
 	Messages string
+	// Backdrop is the scenery behind the actors: "" for none, or town, country, sea, sky, mine or theatre.
+	Backdrop string
 	// Colors gives words a colour: ochre, blue, magenta or purple. An actor, message or block takes the
 	// colour of the first such word in its text. Alice, Bob, Carol and Dave have these four already.
 	Colors map[string]string
@@ -121,7 +123,7 @@ type Goal struct {
 //
 // The run is stored in the output, so it plays without a kernel. It may have at most 3,000 events.
 func Scene(c sim.Config, newNode func(sim.ID) sim.Node, o SceneOptions) {
-	data := sceneData{Title: o.Title, Question: o.Question, Answers: o.Answers, Messages: o.Messages, Colors: o.Colors, Crash: o.Crash, Catch: o.Catch}
+	data := sceneData{Title: o.Title, Question: o.Question, Answers: o.Answers, Messages: o.Messages, Backdrop: o.Backdrop, Colors: o.Colors, Crash: o.Crash, Catch: o.Catch}
 	var spec cluster.Spec
 	var err error
 	if o.Cast, err = arrange(o.Cast, o.Requests); err == nil {
@@ -156,6 +158,7 @@ type sceneData struct {
 	Question  string             `json:"question"`
 	Answers   []string           `json:"answers,omitempty"`
 	Messages  string             `json:"messages,omitempty"`
+	Backdrop  string             `json:"backdrop,omitempty"`
 	Colors    map[string]string  `json:"colors,omitempty"`
 	Controls  []control          `json:"controls,omitempty"`
 	Crash     sim.Group          `json:"crash,omitempty"`
@@ -223,6 +226,8 @@ func (o SceneOptions) check(processes int) error {
 		return errors.New("it needs the function End, which finds the right answer in the finished run")
 	case !slices.Contains([]string{"", "coin", "block", "runner"}, o.Messages):
 		return fmt.Errorf("the option Messages is %q: leave it out for envelopes, or choose coin, block or runner", o.Messages)
+	case !slices.Contains([]string{"", "town", "country", "sea", "sky", "mine", "theatre"}, o.Backdrop):
+		return fmt.Errorf("the option Backdrop is %q: leave it out for a plain stage, or choose town, country, sea, sky, mine or theatre", o.Backdrop)
 	case len(o.Cast) > 0 && len(o.Cast) < processes:
 		return fmt.Errorf("the Cast has %d actors for %d processes: give one for each, or none", len(o.Cast), processes)
 	case slices.ContainsFunc(o.Crash, func(id sim.ID) bool { return id < 0 || int(id) >= processes }):

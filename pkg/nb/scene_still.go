@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"html"
+	"slices"
 	"strings"
 )
 
@@ -23,9 +24,10 @@ func still(title string, cast []Actor) string {
 	var outlines, texts string
 	for _, a := range cast {
 		x, y := 5.6*a.X, 2*a.Y
-		switch a.Kind {
-		case "area", "hill", "line":
+		if a.Kind == "line" || slices.Contains(shapes, a.Kind) {
 			continue
+		}
+		switch a.Kind {
 		case "sign":
 			texts += textAt(x, y+5, cmp.Or(a.Says, a.Name))
 			continue

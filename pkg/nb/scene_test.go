@@ -3,6 +3,7 @@ package nb
 import (
 	"math"
 	"os"
+	"slices"
 	"strings"
 	"testing"
 	"time"
@@ -43,6 +44,7 @@ func TestMistakesInAScene(t *testing.T) {
 		"choose sign, area, line":       func(o *SceneOptions, _ *rally) { o.Cast = []Actor{{Kind: "horse"}, {}} },
 		"make the control first":        func(o *SceneOptions, _ *rally) { o.Cast = []Actor{{Control: "absent"}, {}} },
 		"needs two different ends":      func(o *SceneOptions, _ *rally) { o.Cast = []Actor{{Track: [2]float64{10, 90}}, {}} },
+		"leave it out for a plain":      func(o *SceneOptions, _ *rally) { o.Backdrop = "desert" },
 		"leave it out for envelopes":    func(o *SceneOptions, _ *rally) { o.Messages = "pigeon" },
 		"needs a Question and two": func(o *SceneOptions, _ *rally) {
 			o.Answers = nil
@@ -113,13 +115,19 @@ func TestASceneTakesTurns(t *testing.T) {
 }
 
 func TestEveryKindOfActorHasADrawing(t *testing.T) {
-	script, err := os.ReadFile("../web/src/components/scene/drawings.js")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, kind := range drawings {
-		if !strings.Contains(string(script), "\n  "+kind+": (") {
-			t.Errorf("drawings.js has no %s", kind)
+	for _, kind := range kinds {
+		file := "drawings.js"
+		if kind == "sign" || kind == "line" {
+			continue // the stage draws these itself
+		} else if slices.Contains(shapes, kind) {
+			file = "shapes.js"
+		}
+		script, err := os.ReadFile("../web/src/components/scene/" + file)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if !strings.Contains(string(script), "\n  "+kind+": ") && !strings.Contains(string(script), "\n  "+kind+",") {
+			t.Errorf("%s has no %s", file, kind)
 		}
 	}
 }

@@ -134,13 +134,13 @@ func TestFromTheRootPageToALesson(t *testing.T) {
 	v := newVisitor(t, ours)
 	v.Visit(v.address)
 	p := v.sceneIn("#cluster")
-	v.Until(patience, "see a leader", p.scene+`.innerText.includes("Bo is the leader")`)
+	v.Until(patience, "see a leader", p.scene+`.innerText.includes("Ed leads, and Bob has")`)
 	v.Screenshot("root")
 	if bytes := v.downloaded(); bytes > pageBudget {
 		t.Errorf("the root page has downloaded %d bytes", bytes)
 	}
-	p.move("Crash Bo")
-	p.want("another node leads", `.innerText.match(/(Ada|Cy|Ed) has taken over/)?.length`, "2")
+	p.move("Crash Ed")
+	p.want("another node leads", `.innerText.match(/(Ada|Bo|Cy) leads, and Bob has/)?.length`, "2")
 
 	v.Click(find(`nav a[href$="search.html"]`))
 	for query, want := range map[string]string{"(xyzzy*": "No section", "Vector CLOCKS": "Vector clock"} {

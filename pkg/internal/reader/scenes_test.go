@@ -26,18 +26,18 @@ var solutions = map[string][]string{
 	"message-loss":      {"Play Alice; Pay Di; Pay Di; Pay Ada; Pay Ed; Open the", "the storm=0"},
 	"clock-drift":       {"time since the clocks were set=2", "Berlin's clock"},
 	"byzantine":         {"Accuse Cy; Accuse Bo", "Demand", "Forge"},
-	"cap":               {"a node=asks the other first", "Repair; New coin; Pay Bob", "a node=answers at once; Repair; New coin; Pay Bob; ‹ Back; Pay Carol"},
+	"cap":               {"a node=asks the other first", "Chase", "a node=obeys East"},
 	"bitcoin-partition": {"miners on Bob's side=7", "miners on Bob's side=3; the repair=when you say; Wait; Wait; Wait; Wait; Wait; Repair"},
 	"two-generals":      {"messages in the plan=2", "catch attack at dawn", "the enemy"},
 	"quorums":           {"tell Bo", "loyal generals; votes for a decision=3", "traitors; loyal generals; loyal generals; votes for a decision=5"},
-	"raft":              {"Crash Bo", "Crash Ada; Crash Cy; Crash Ed"},
+	"raft":              {"Crash Ed", "Crash Ada", "Restart Ed"},
 	"consensus-latency": {"distance=0", "distance=4"},
 	"crashes":           {"Restart PBFT node 5", "Crash Nakamoto node 1; Crash Nakamoto node 2; Crash Nakamoto node 3"},
-	"primary-backup":    {"Repair; ‹ Back; Crash it", "the primary says “done”=after the backup; Repair; ‹ Back; Crash it"},
+	"primary-backup":    {"customers before the crash=7", "the primary says “paid”=after the backup"},
 	"state-machine":     {"swap 0 2", "swap 2 1", "replica 2"},
-	"timing-models":     {"the delay=6", "the network; Slow; Slow; Slow; Leave"},
+	"timing-models":     {"the delay=7", "the network; Widen; Widen; Widen; Leave"},
 	"needs-synchrony":   {"the day; Wait; Wait; Wait; Let the news", "Alice can delay the news=by a minute"},
-	"idempotency":       {"Play the storm; Swallow; Swallow; Swallow", "Let it; Give the node; Swallow; Swallow"},
+	"idempotency":       {"the node ignores=nothing", "the node ignores=known numbers", "Send it; Send it; Send it"},
 	"finality":          {"upper node=right", "Repair"},
 	"database":          {"Next; Hear; Sell; Next; Hear; Hear; Refuse; Next; Hear; Hear; Sell", "Allow two; Hear; Hear; Hear"},
 	"a-third":           {"the quorum=8", "the quorum=7; validator 4"},
@@ -227,7 +227,7 @@ func TestEveryBetOfTheTourOnAPhone(t *testing.T) {
 		p := v.sceneIn(area(c.index))
 		p.screenshot("phone-" + c.ID + "-1")
 		p.want(c.ID+", the outcome shows before the bet", `.innerText.includes(`+p.scene+`.scene.data.chart?.outcome.text ?? `+p.scene+`.scene.play.outcome.text)`, "false")
-		p.want(c.ID+", something is red or green before the bet", `.querySelector(".fs-actor:is([data-kind=area], [data-kind=sign])[data-mood], [data-state=bad]")`, "null")
+		p.want(c.ID+", something is red or green before the bet", `.querySelector(".fs-actor:is([data-kind=area], [data-kind=page], [data-kind=sign])[data-mood], [data-state=bad]")`, "null")
 		p.want(c.ID+", the question fits on the screen", ".offsetHeight < 760", "true")
 		p.bet(false)
 		p.finish()
@@ -278,7 +278,7 @@ func TestQuickMovesInAScene(t *testing.T) {
 	p.want("the caption", `.querySelector(".fs-caption").textContent`, "✓ With 1 of 7 miners, Nakamoto's chain carries on.")
 }
 
-// One goal is spelled out at a time, and a reached one repeats neither its instruction nor the bet's explanation.
+// One goal is spelled out at a time, and a changed run gets its own explanation.
 func TestTheGoalsOfAScene(t *testing.T) {
 	v := newVisitor(t, ours)
 	v.Visit(v.address + tourPage)
@@ -289,14 +289,15 @@ func TestTheGoalsOfAScene(t *testing.T) {
 	p.want("the first goal", current, "Drag the ")
 	p.Click(p.button("2"))
 	p.want("the picked goal", current, "Take over")
-	p.move("the delay=6")
+	p.move("the delay=7")
 	p.want("a new explanation", `.querySelector(".fs-why").textContent.includes("A longer delay")`, "true")
 
-	p = v.sceneIn(area(v.cell("two-generals").index))
+	// One more general needs one more control, so the page makes the scene again.
+	p = v.sceneIn(area(v.cell("quorums").index))
 	p.bet(true)
 	p.finish()
-	p.move("messages in the plan=2")
-	p.want("an unchanged explanation", `.querySelector(".fs-why").textContent.trim()`, "★ Goal reached")
+	p.move("loyal generals")
+	p.want("the bet's verdict on another run", `.querySelector(".fs-verdict").textContent`, "")
 }
 
 // A machine's many steps play in seconds, and the keyboard moves what the mouse can drag.
@@ -347,11 +348,11 @@ func TestASceneAndItsDetails(t *testing.T) {
 	p.Click(p.button("Just show me"))
 	p.finish()
 	p.want("a skipped bet is judged", ".dataset.won", "undefined")
-	p.Click(p.button("Crash Bo"))
+	p.Click(p.button("Crash Ed"))
 	v.Until(patience, "read that the download failed", p.scene+`.innerText.includes("could not be loaded")`)
 	v.setBroken(false)
 	v.downloaded()
-	p.move("Crash Bo")
+	p.move("Crash Ed")
 	if bytes := v.downloaded(); bytes > programBudget {
 		t.Errorf("the first move has downloaded %d bytes", bytes)
 	}
@@ -359,6 +360,6 @@ func TestASceneAndItsDetails(t *testing.T) {
 	viewer := p.scene + `.querySelector(".faultline-cluster")?.viewer`
 	v.Until(patience, "see the details", viewer)
 	p.screenshot("details")
-	p.want("in the details, Bo is", `.querySelector(".faultline-cluster").viewer.player.run.life(1, `+viewer+`.player.frame)`, "down")
+	p.want("in the details, Ed is", `.querySelector(".faultline-cluster").viewer.player.run.life(4, `+viewer+`.player.frame)`, "down")
 	p.want("the details are at the scene's time", ".scene.play.player.time === "+viewer+".player.time", "true")
 }

@@ -34,7 +34,7 @@ func TestTourNeedsNoCode(t *testing.T) {
 	page.playTheTour()
 	page.Save()
 	saved := string(lab.saved(tourPath))
-	for _, want := range []string{`"faultline_scenes"`, `"guess": "Nobody"`, `"Prevent the double spend while the cable is cut."`} {
+	for _, want := range []string{`"faultline_scenes"`, `"guess": "Exactly four"`, `"Prevent the double spend while the cable is cut."`} {
 		if !strings.Contains(saved, want) {
 			t.Errorf("the saved notebook lacks %s", want)
 		}
@@ -50,7 +50,7 @@ func TestSiteTourNeedsNoCode(t *testing.T) {
 func (p *Page) playTheTour() {
 	lab, t := p.lab, p.lab.t
 	cell := p.toScene("cap")
-	lab.click("a wrong answer", inScene(cell, "Nobody"))
+	lab.click("a wrong answer", inScene(cell, "Exactly four"))
 	lab.click("the way to the end", inScene(cell, "Skip to the end"))
 	lab.until(time.Minute, "lose the bet", inCell(cell, `[data-won="false"]`))
 	lab.click("the other rule", inScene(cell, "asks the other first"))
@@ -61,10 +61,10 @@ func (p *Page) playTheTour() {
 	cell = p.toScene("raft")
 	lab.click("the way past the bet", inScene(cell, "Just show me"))
 	lab.click("the way to the end", inScene(cell, "Skip to the end"))
-	lab.click("the leader", inScene(cell, "Crash Bo"))
+	lab.click("the leader", inScene(cell, "Crash Ed"))
 	lab.click("the scene's offer to run", inCell(cell, ".faultline-scene .faultline-message button"))
 	lab.until(2*time.Minute, "see the cell run", script(fmt.Sprintf(`panel.content.widgets[%d].model.executionCount === 2`, cell)))
-	lab.click("the leader", inScene(cell, "Crash Bo"))
+	lab.click("the leader", inScene(cell, "Crash Ed"))
 	lab.click("the way to the end", inScene(cell, "Skip to the end"))
 	lab.until(time.Minute, "reach the goal", inCell(cell, "[data-reached]"))
 	p.Screenshot("tour-raft")

@@ -19,6 +19,8 @@ const controlsIn = (outputs) =>
 export class LiveCell {
   /** @type {Map<string, string>} what the reader has chosen and the outputs do not show yet, by label */
   chosen = new Map();
+  /** Whether the reader has moved a control since the cell was executed. */
+  isMoved = false;
   /** @type {Map<string, Latest>} by a viewer's view and key; "" is for the controls */
   #queues = new Map();
   /** @type {Map<string, NonNullable<Program["memory"]>>} by a viewer's key */
@@ -38,6 +40,7 @@ export class LiveCell {
     cell.onExecute(() => {
       this.#shownRun = ++this.#runs;
       this.chosen.clear();
+      this.isMoved = false;
       this.#showState("");
       for (const area of cell.areas()) area.style.minHeight = "";
     });
@@ -74,6 +77,7 @@ export class LiveCell {
    */
   choose(label, option) {
     this.chosen.set(label, option);
+    this.isMoved = true;
     const work = this.update();
     for (const area of this.#cell.areas())
       for (const control of area.querySelectorAll(".faultline-control"))

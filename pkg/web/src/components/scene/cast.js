@@ -28,6 +28,8 @@ const headwear = (mood, top) =>
         ? [path(`M19 ${top - 2}h5l-5 6h5M27 ${top - 9}h6l-6 7h6`, "fs-line")]
         : [];
 
+const smoke = () => path("M-3-24a5 5 0 0 1-1-10 7 7 0 0 1 13-2 6 6 0 0 1 0 12zM13-40a3 3 0 1 1 .1 0z", "fs-steel");
+
 /** @type {(coins: number) => SVGElement[]} Up to three coins face the reader, and more are stacked. */
 const money = (coins) =>
   coins <= 3
@@ -50,7 +52,7 @@ export const figure = ({ kind = "", mood = "", coins = 0, hand = 0 }, colour, cr
     { viewBox: "-25 -25 50 50", preserveAspectRatio: "none", class: "fs-figure", "aria-hidden": "true" },
     svg("circle", { class: "fs-timer", r: 33, pathLength: 100, transform: "rotate(-90)" }),
     ...drawings[Object.hasOwn(drawings, kind) ? kind : ""]({ face, colour, mood, hand, hasHeadwear }),
-    ...(crashed ? [] : headwear(mood, -20)),
+    ...(crashed ? [smoke()] : headwear(mood, -20)),
     ...(kind === "coin" && mood === "sad" ? [path("M-16-16l32 32m0-32l-32 32", "fs-cross")] : []),
     ...money(coins),
   );

@@ -33,11 +33,15 @@ const computer = ({ face }) => [
 ];
 
 /** @type {(look: Look) => SVGElement[]} */
-const person = ({ face, colour }) => [
+const person = ({ face, colour, mood }) => [
+  ...(mood === "happy"
+    ? [path("M-11 13l-10-11M11 13l10-11", "fs-handle"), disc(-22, 0, 3, "fs-skin"), disc(22, 0, 3, "fs-skin")]
+    : []),
   path("M-16 24q0-19 16-19t16 19z", "fs-filled"),
-  disc(0, -8, 13, "fs-case"),
+  disc(0, -8, 13, "fs-skin"),
   path(hair[colour] ?? hair[""], "fs-filled"),
   moved("translate(0 -7) scale(.72)", face),
+  ...(mood === "sad" ? [path("M7-5q4 6 0 6t0-6z", "fs-tear")] : []),
 ];
 
 /** @type {Record<string, (look: Look) => SVGElement[]>} by the kinds that pkg/nb/actor.go lists */
@@ -92,7 +96,51 @@ export const drawings = {
     path("M-6 24v-3a6 6 0 0 1 12 0v3zM-23-7v6M23-7v6", "fs-solid"),
     moved("translate(0 2)", face),
   ],
-  hill: () => [path("M-25 25C-17 20-17-25 0-25S17 20 25 25z", "fs-ground")],
+  tent: () => [
+    path("M-28 24L0-20l28 44z", "fs-filled"),
+    path("M-9 24L0 2l9 22z", "fs-solid"),
+    path("M0-20v-7l9 3-9 3", "fs-gold"),
+  ],
+  house: () => [
+    box(7, -23, 5, 12, 0, "fs-stone"),
+    box(-17, -6, 34, 31, 0, "fs-case"),
+    path("M-21-6L0-25 21-6z", "fs-stone"),
+    box(-11, 13, 7, 12, 0, "fs-gold"),
+    path("M3 12h9v7H3zM3-1h9v7H3zM-12-1h9v7h-9z", "fs-steel"),
+  ],
+  lighthouse: () => [
+    path("M-7 25l3-40h8l3 40z", "fs-case"),
+    path("M-6.4 17l.6-8H5.8l.6 8zM-5.2 1l.6-8h9.2l.6 8z", "fs-steel"),
+    box(-3, -21, 6, 6, 0, "fs-gold"),
+    path("M-4.5-21L0-25l4.5 4zM-5.5-15h11v1h-11z", "fs-solid"),
+  ],
+  skyscraper: () => [
+    path("M-7 25V-4h2.5v-10h2v-5H0v-6 6h2.5v5h2v10H7v29z", "fs-steel"),
+    path("M-4 0v22M0-12v34M4 0v22"),
+  ],
+  mountain: () => [
+    path("M-34 25l18-30 5 6L0-25 12-4l4-4 18 33z", "fs-stone"),
+    path("M-6-12L0-25l8 14-5-3-3 5-3-5z", "fs-case"),
+  ],
+  shark: ({ mood }) => [
+    path("M-28 2q10-14 26-13l8-11 3 12q8 3 13 9l9-10-3 14 3 12-9-8Q2 20-28 2z", "fs-steel"),
+    path("M-1 8l5 11 5-12", "fs-steel"),
+    path(mood === "happy" ? "M-26 3l3 4 2-4 3 5 2-5 3 5 2-5z" : "M-24 4q7 3 13 0", "fs-case"),
+    disc(-14, -3, 1.3, "fs-solid"),
+    path("M-5-4v7M-2-4v7"),
+  ],
+  block: ({ face }) => [
+    path("M-22-14l9-9h36l-9 9zM14-14l9-9v38l-9 9z", "fs-filled"),
+    box(-22, -14, 36, 38, 1, "fs-case"),
+    box(-20, -12, 32, 34, 1, "fs-screen"),
+    moved("translate(-4 3)", face),
+  ],
+  cup: () => [
+    path("M13-5h4a7 7 0 0 1 0 14h-5", "fs-handle"),
+    path("M-18-11h32v16q0 19-16 19T-18 5z", "fs-case"),
+    path("M-18-11h32v6h-32z", "fs-filled"),
+    path("M-8-15q-3-4 0-9M3-15q-3-4 0-9"),
+  ],
   sun: () => [
     path("M0-24v6M0 18v6M-24 0h6M18 0h6M-17-17l4 4M13 13l4 4M17-17l-4 4M-13 13l-4 4", "fs-rays"),
     disc(0, 0, 13, "fs-gold"),

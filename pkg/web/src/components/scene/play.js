@@ -64,6 +64,7 @@ export class Play {
   /** @param {Scene} scene @param {Recording} recording */
   constructor(scene, recording) {
     this.#scene = scene;
+    this.#stage.drawBackdrop(scene.data.backdrop ?? "");
     this.player = new Player(new Run(recording), () => this.#schedule());
     this.session = new Session(this.player, undefined);
     this.story = new Story(this.player.run);

@@ -32,7 +32,6 @@ export class Scene {
   #controls = html("div", { class: "fs-controls" });
   #goals = html("ul", { class: "fs-goals", "aria-label": "Goals" });
   /** @type {string | undefined} the goal that the reader has picked, instead of the first open one */ #picked;
-  /** @type {string | undefined} the explanation of the bet, which a reached goal does not repeat */ #firstWhy;
   #message = html("div", { class: "faultline-message", role: "status" });
   /** @type {Progress | undefined} undefined until the reader bets or skips */ #progress;
   /** Whether the bet's verdict may be shown, which is after the run has first ended. */ #judged = false;
@@ -51,6 +50,7 @@ export class Scene {
     this.data = data;
     this.#cell = cell;
     this.palette = new Palette(data.colors);
+    this.isChanged = Boolean(cell?.isMoved); // a host makes the scene again if a control has added another
     const kept = /** @type {Progress | undefined} */ (cell?.progress.get(data.question));
     if (Array.isArray(kept?.goals)) [this.#progress, this.#judged] = [kept, true];
     if (data.recording) this.play = new Play(this, data.recording);
@@ -298,9 +298,7 @@ export class Scene {
       "data-asks": ended && Boolean(play?.story.waits),
     });
     this.#paint(this.#question, this.data.question, true);
-    if (ended && !this.isChanged) this.#firstWhy = outcome.why;
-    const repeats = this.isChanged && this.#badge.hasChildNodes() && outcome.why === this.#firstWhy;
-    this.#paint(this.#why, this.#judged && !repeats ? (outcome.why ?? "") : "", true);
+    this.#paint(this.#why, this.#judged ? (outcome.why ?? "") : "", true);
     set(this.#explanation, { "data-waiting": !ended });
     this.#showAnswers();
     this.#showVerdict();

@@ -5,9 +5,11 @@ import { html, set, svg } from "../../dom.js";
 import { flightKey, inFlight } from "../cluster/run.js";
 import { clamp } from "../cluster/units.js";
 import { list } from "../cluster/widgets.js";
+import { backdrop } from "./backdrops.js";
 import { carrier, figure } from "./cast.js";
 import { Chains } from "./chains.js";
 import { offerTrack } from "./drag.js";
+import { hasSize, shapeParts } from "./shapes.js";
 import { offer, refill } from "./touch.js";
 
 /** @import { Flight } from "../cluster/types.js" */
@@ -58,6 +60,13 @@ export class Stage {
     this.element.append(this.#chains.element);
   }
 
+  /** @param {string} name one of those that SceneOptions.Backdrop lists */
+  drawBackdrop(name) {
+    const scenery = backdrop(name);
+    set(this.element, { "data-backdrop": scenery && name });
+    if (scenery) this.#floor.prepend(scenery);
+  }
+
   /**
    * Draws a picture that belongs to no run.
    * @type {(cast: Actor[], palette: Palette) => void}
@@ -86,7 +95,7 @@ export class Stage {
     const heights = actors
       .flat()
       .filter(({ kind }) => kind !== "sign")
-      .map(({ y, h = 0 }) => y + h / 2);
+      .map((actor) => actor.y + (hasSize(actor) ? (actor.h ?? 0) / 2 : 0));
     set(this.#floor, {
       "data-flat": Math.max(...heights) - Math.min(...heights) < 20,
       "data-crowded": actors.filter((states) => states.some(({ kind, small }) => !kind && !small)).length > 8,
@@ -101,7 +110,8 @@ export class Stage {
     list(
       this.#actors,
       [...cast.keys()],
-      String,
+      // A line has no place of its own, so an actor that replaces one must not slide in from there.
+      (id) => `${id} ${cast[id].kind === "line"}`,
       () => html("div", { class: "fs-actor" }),
       (element, id) => {
         const actor = cast[id],
@@ -112,26 +122,25 @@ export class Stage {
             ? palette.of(actor.name, actor.says)
             : palette.of(actor.says, actor.name);
         const { x, y, w, h, track, ...look } = actor,
-          hasSize = ["area", "hill"].includes(actor.kind ?? "") || (actor.kind === "curtain" && Boolean(w)),
-          ends = actor.kind === "line" && [x, y, w, h];
+          ends = actor.kind === "line" && [x, y, w, h],
+          isSized = hasSize(actor),
+          isScaled = !isSized && !ends && Boolean(h);
         place(element, ends ? 0 : x, ends ? 0 : y);
-        element.style.width = hasSize ? `${clamp(w ?? 0, 0, 100)}%` : "";
-        element.style.height = hasSize ? `${clamp(h ?? 0, 0, 100)}%` : "";
+        element.style.width = isSized ? `${clamp(w ?? 0, 0, 100)}%` : "";
+        element.style.height = isSized || isScaled ? `${clamp(h ?? 0, 0, 100)}%` : "";
         set(element, {
           "data-actor": actor.name,
           "data-kind": actor.kind,
           "data-colour": colour,
           "data-mood": actor.mood,
           "data-small": actor.small,
-          "data-sized": hasSize,
+          "data-sized": isSized,
+          "data-scaled": isScaled,
           "data-control": Boolean(actor.control),
           "data-short": actor.says?.length === 1,
           "data-crashed": crashed,
         });
-        // All lanes start again together, so that their counts can be compared.
-        refill(element, [look, ends, colour, crashed, look.period && cast.map(({ period }) => period)], () =>
-          this.#partsOf(actor, palette, colour, crashed),
-        );
+        refill(element, [look, ends, colour, crashed], () => this.#partsOf(actor, palette, colour, crashed));
         const slider = track && this.#touch.slider(actor.control);
         if (!slider) return offer(element, this.#touch.actor(id, actor));
         offerTrack(element, track, slider, (at) => {
@@ -165,21 +174,7 @@ export class Stage {
         frame = { viewBox: "0 0 100 100", preserveAspectRatio: "none", "aria-hidden": "true" };
       return [svg("svg", frame, svg("path", { d: `M${x} ${y}l${w} ${h}` }))];
     }
-    if (kind === "curtain" && actor.w) return [html("span", { class: "fs-drape" }, html("span", {}, name))];
-    if (kind === "area" && actor.period) {
-      const lane = html("span", { class: "fs-lane" }, html("span", {}, name), html("span", {}, html("i")), html("b"));
-      lane.style.setProperty("--period", `${Math.max(Number(actor.period), 0.001)}s`);
-      return [lane];
-    }
-    if (kind === "area" && (actor.blocks || actor.coins)) {
-      const pieces = Array.from({ length: clamp(actor.blocks || actor.coins || 0, 0, 12) }, () => html("i"));
-      return [
-        html("span", { class: "fs-pile", "data-coins": !actor.blocks }, ...pieces),
-        html("span", { class: "fs-area-text" }, says ?? ""),
-      ];
-    }
-    if (kind === "area")
-      return [html("span", { class: "fs-area-name" }, name), html("span", { class: "fs-area-text" }, says ?? "")];
+    if (hasSize(actor)) return shapeParts(actor);
     if (kind === "sign")
       return [html("span", { class: "fs-sign" }, says ?? name, html("span", { class: "fs-votes" }, ...dots))];
     return [

@@ -59,11 +59,14 @@ export class Story {
       cutLinks = cuts.length;
     }
     const lost = run.flights.filter(({ fate }) => fate === "lost" || fate === "dropped");
-    for (const { x1, fate, text } of lost.length <= 12 ? lost : [])
+    for (const { x1, fate, text } of lost.length <= 12 ? lost : []) {
+      // A label such as $ cannot be read as a word.
+      const what = /[\p{L}\p{N}]/u.test(run.texts[text]) ? `“${run.texts[text]}”` : undefined;
       captions.push({
         x: x1,
-        text: fate === "dropped" ? `You caught “${run.texts[text]}”.` : `“${run.texts[text]}” never arrives.`,
+        text: fate === "dropped" ? `You caught ${what ?? "a message"}.` : `${what ?? "A message"} never arrives.`,
       });
+    }
   }
 
   /** @param {number} frame @returns {Actor[]} */

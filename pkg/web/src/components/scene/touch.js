@@ -20,6 +20,7 @@ import { list } from "../cluster/widgets.js";
 /** @type {(element: HTMLElement, action: Action | undefined) => void} Makes an element a button, or a plain thing again. */
 export const offer = (element, action) => {
   set(element, { role: action && "button", tabindex: action && 0, title: action?.label });
+  set(element, { "aria-label": !element.textContent?.trim() && action?.label });
   element.onclick = action?.act ?? null;
   element.onpointerdown = null;
   element.onkeydown = (event) => {

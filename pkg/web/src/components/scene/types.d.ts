@@ -17,7 +17,6 @@ export type Actor = {
   mood?: string;
   coins?: number;
   blocks?: number;
-  period?: number;
   hand?: number;
   votes?: number;
   needs?: number;
@@ -64,6 +63,7 @@ export type SceneData = {
   question: string;
   answers?: string[];
   messages?: string;
+  backdrop?: string;
   colors?: Record<string, string>;
   controls?: Control[];
   crash?: number[];
