@@ -41,7 +41,7 @@ func TestMistakesInAScene(t *testing.T) {
 		"the function View panicked: x": func(o *SceneOptions, _ *rally) { o.View = func(*sim.World, *View) { panic("x") } },
 		"the function End panicked: x":  func(o *SceneOptions, _ *rally) { o.End = func(*sim.World) Outcome { panic("x") } },
 		"must be finite":                func(o *SceneOptions, _ *rally) { o.Cast = []Actor{{X: math.Inf(1)}, {}} },
-		"choose sign, area, line":       func(o *SceneOptions, _ *rally) { o.Cast = []Actor{{Kind: "horse"}, {}} },
+		"choose sign, line, area":       func(o *SceneOptions, _ *rally) { o.Cast = []Actor{{Kind: "horse"}, {}} },
 		"make the control first":        func(o *SceneOptions, _ *rally) { o.Cast = []Actor{{Control: "absent"}, {}} },
 		"needs two different ends":      func(o *SceneOptions, _ *rally) { o.Cast = []Actor{{Track: [2]float64{10, 90}}, {}} },
 		"leave it out for a plain":      func(o *SceneOptions, _ *rally) { o.Backdrop = "desert" },
