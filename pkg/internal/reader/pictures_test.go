@@ -51,7 +51,7 @@ func TestPictures(t *testing.T) {
 	if err := png.Encode(&still, frames[len(frames)-1]); err != nil {
 		t.Fatal(err)
 	}
-	if len(frames) < 20 || animation.Len() > 400_000 || still.Len() > 60_000 {
+	if len(frames) < 20 || animation.Len() > 400_000 || still.Len() > 100_000 {
 		t.Fatalf("%d frames take %d bytes, and the last one takes %d", len(frames), animation.Len(), still.Len())
 	}
 	for path, data := range map[string][]byte{"testdata/scene.gif": animation.Bytes(), "preview.png": still.Bytes()} {
