@@ -152,6 +152,9 @@ func (w *Workshop) run(ctx context.Context, limit, tool time.Duration, dir, resu
 	ctx, cancel := context.WithTimeoutCause(ctx, limit, errBuildTime)
 	defer cancel()
 	self, err := os.Executable()
+	if err == nil {
+		self, err = quoteProgram(self, dir, scratch)
+	}
 	if err != nil {
 		return "", fmt.Errorf("a build needs a process of its own: %w", err)
 	}
@@ -160,7 +163,7 @@ func (w *Workshop) run(ctx context.Context, limit, tool time.Duration, dir, resu
 	c.Dir = dir
 	c.Env = []string{
 		"GOOS=wasip1", "GOARCH=wasm", "CGO_ENABLED=0", "GOFLAGS=", "GOENV=off", "GOPROXY=off", "GOSUMDB=off", "GOVCS=*:off",
-		"GOTOOLCHAIN=local", "GOWORK=off", "GOCACHE=" + filepath.Join(scratch, "cache"), "GOCACHEPROG=" + fmt.Sprintf("%q %s cache", self, HelperVerb), helperMark + "=1", warmMark + "=" + w.warm(), newMark + "=" + results, "GOMODCACHE=" + w.mods, "GOTMPDIR=" + scratch, "TMPDIR=" + scratch,
+		"GOTOOLCHAIN=local", "GOWORK=off", "GOCACHE=" + filepath.Join(scratch, "cache"), "GOCACHEPROG=" + fmt.Sprintf("%s %s cache", self, HelperVerb), helperMark + "=1", warmMark + "=" + w.warm(), newMark + "=" + results, "GOMODCACHE=" + w.mods, "GOTMPDIR=" + scratch, "TMPDIR=" + scratch,
 		"HOME=" + scratch, "PATH=/nowhere", "GOEXPERIMENT=" + guestExperiments[w.release],
 	}
 	output := &capped{}
@@ -178,6 +181,19 @@ func (w *Workshop) run(ctx context.Context, limit, tool time.Duration, dir, resu
 		err = errBuildTime
 	}
 	return string(output.kept), err
+}
+
+// quoteProgram returns a program's path as one word for a go command that runs in dir. Go
+// knows no escapes there, so a path with double quotes is replaced by a link in scratch.
+func quoteProgram(path, dir, scratch string) (string, error) {
+	if !strings.Contains(path, `"`) {
+		return `"` + path + `"`, nil
+	}
+	link := filepath.Join(scratch, "program")
+	if err := os.Symlink(path, link); err != nil {
+		return "", err
+	}
+	return filepath.Rel(dir, link)
 }
 
 var errBuildTime = errors.New("the build took too long")
