@@ -67,11 +67,12 @@ func (h Home) stamps() string { return filepath.Join(h.Dir(), "stamps") }
 func (h Home) state() string  { return filepath.Join(h.Dir(), "jupyter") }
 func (h Home) log() string    { return filepath.Join(h.Dir(), "setup.log") }
 
-// listable returns a name for a path below Dir that can be part of a list such as PATH.
-// If the path has a colon, the name leads through a link in the user's cache folder.
+// listable returns a name for a path below Dir that is safe in PATH, where a colon would
+// split it, and as Python's prefix, where Jupyter would read brackets as a pattern and find
+// no extensions. If necessary, the name leads through a link in the user's cache folder.
 func (h Home) listable(path string) string {
 	cache, err := os.UserCacheDir()
-	if err != nil || !strings.ContainsRune(path, os.PathListSeparator) {
+	if err != nil || !strings.ContainsAny(h.Root, ":[") {
 		return path
 	}
 	link := filepath.Join(cache, "faultline", "links", fingerprint(h.Root)[:16], filepath.Base(h.Dir()))

@@ -104,6 +104,14 @@ func TestAnyFolderName(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
+		packages := filepath.Join(h.Venv(), "lib", "python3.11", "site-packages")
+		write(t, filepath.Join(packages, "a.py"), "", 0o644)
+		if err := h.writeSettings(); err != nil || !exists(filepath.Join(packages, "faultline.pth")) {
+			t.Errorf("in %s, the settings are incomplete (%v)", name, err)
+		}
+		if python := h.labCommand(t.Context(), LabOptions{}, 0).Path; strings.ContainsAny(python, ":[") {
+			t.Errorf("JupyterLab would find no extensions beside %s", python)
+		}
 		for _, dir := range []string{h.Root, filepath.Dir(mod)} {
 			got, err := h.run(t.Context(), command{dir: dir, only: env, env: []string{"FAULTLINE_MODFILE=" + mod}, argv: []string{"sh", "-c", "go list -m"}})
 			if got != "notebook\n" {

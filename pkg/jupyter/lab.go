@@ -115,10 +115,13 @@ func (h Home) labCommand(ctx context.Context, opt LabOptions, port int) *exec.Cm
 		"--ServerApp.log_level=ERROR", "--LabApp.log_level=ERROR",
 		"--ServerApp.quit_button=True", "--ServerApp.terminado_settings=" + terminalSettings(),
 	}
+	if data := h.listable(h.Data()); data != h.Data() { // JupyterLab would resolve the link
+		argv = append(argv, "--LabApp.app_dir="+filepath.Join(data, "lab"))
+	}
 	if os.Geteuid() == 0 {
 		argv = append(argv, "--allow-root")
 	}
-	cmd := exec.CommandContext(ctx, h.Python(), append(argv, opt.Flags...)...)
+	cmd := exec.CommandContext(ctx, h.listable(h.Python()), append(argv, opt.Flags...)...)
 	cmd.Dir = opt.Dir
 	cmd.Env = append(h.jupyterEnv(), "JUPYTER_TOKEN="+opt.Token, "PATH="+h.labPath(), setupVariable+"="+h.setupFile())
 	if opt.Instructor {

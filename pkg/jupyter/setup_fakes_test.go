@@ -48,7 +48,7 @@ func smallClone(t *testing.T) Home {
 	if err != nil {
 		t.Fatal(err)
 	}
-	h := Home{Root: filepath.Join(t.TempDir(), `Zoë's "course" #1 [$x] 50%`)}
+	h := Home{Root: filepath.Join(t.TempDir(), `Zoë's "course" #1 $x 50%`)}
 	for _, name := range []string{"go.mod", "go.sum"} {
 		content, err := os.ReadFile(filepath.Join(real.Root, name))
 		if err != nil {

@@ -87,9 +87,6 @@ func TestSecondSetupDoesNothing(t *testing.T) {
 	if strings.Contains(first.String(), "warning") {
 		t.Errorf("the first set-up warns:\n%s", &first)
 	}
-	if !exists(filepath.Join(h.Venv(), "lib", "python3.11", "site-packages", "faultline.pth")) {
-		t.Errorf("the settings are incomplete in %s", h.Venv())
-	}
 	nowhere := refusing(t)
 	for _, name := range []string{"GOPROXY", "HTTP_PROXY", "HTTPS_PROXY", "PIP_INDEX_URL"} {
 		t.Setenv(name, nowhere)
