@@ -46,7 +46,10 @@ func TestPipCannotBeRedirected(t *testing.T) {
 		t.Fatal(err)
 	}
 	writeWheel(t, filepath.Join(wheels, "jupyterlab-0-py3-none-any.whl"))
-	write(t, filepath.Join(h.Venv(), "pip.conf"), fmt.Sprintf("[global]\ntarget = %[1]s\n[install]\nprefix = %[1]s\nroot = %[1]s\nuser = yes\n", elsewhere), 0o644)
+	write(t, filepath.Join(h.Venv(), "pip.conf"), fmt.Sprintf("[global]\ntarget = %[1]s\nuser = yes\nquiet = 1\n[install]\nprefix = %[1]s\nroot = %[1]s\n", elsewhere), 0o644)
+	if settings, err := h.pipSettings(t.Context(), h.Python()); !strings.Contains(settings, "install.prefix=") {
+		t.Errorf("pip hides settings that uv must get (%v):\n%s", err, settings)
+	}
 	if err := h.pip(t.Context(), h.Python(), "", "--no-index", "--find-links", wheels, "jupyterlab"); err != nil {
 		t.Fatal(err, outputOf(err))
 	}

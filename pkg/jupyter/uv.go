@@ -49,7 +49,8 @@ func (h Home) installWithUV(ctx context.Context, py python, what []string) error
 // index's address may contain a password.
 func (h Home) pipSettings(ctx context.Context, interpreter string) (string, error) {
 	cmd := exec.CommandContext(ctx, interpreter, "-m", "pip", "config", "list")
-	cmd.Dir, cmd.Env = h.Root, append(h.pipEnv(), "PIP_QUIET=0", "PIP_VERBOSE=0")
+	// These settings also apply to this command, where "user" would hide all files but the user's.
+	cmd.Dir, cmd.Env = h.Root, append(h.pipEnv(), "PIP_USER=0", "PIP_QUIET=0", "PIP_VERBOSE=0")
 	list, err := cmd.Output()
 	return string(list), err
 }
