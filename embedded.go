@@ -1363,6 +1363,7 @@ import "embed"
 //go:embed pkg/sim/world.go
 //go:embed pkg/sim/ziggurat.go
 //go:embed pkg/site/about.md
+//go:embed pkg/site/archive.go
 //go:embed pkg/site/course.go
 //go:embed pkg/site/edition.go
 //go:embed pkg/site/first.go
@@ -1378,6 +1379,7 @@ import "embed"
 //go:embed pkg/site/packages.go
 //go:embed pkg/site/scripts.go
 //go:embed pkg/site/site.go
+//go:embed pkg/site/tools.go
 //go:embed pkg/site/verdict.go
 //go:embed pkg/validate/code.go
 //go:embed pkg/validate/equal.go
@@ -1504,6 +1506,7 @@ import "embed"
 //go:embed pkg/web/src/hosts/site/archive.js
 //go:embed pkg/web/src/hosts/site/bar.js
 //go:embed pkg/web/src/hosts/site/buttons.js
+//go:embed pkg/web/src/hosts/site/columns.js
 //go:embed pkg/web/src/hosts/site/course.js
 //go:embed pkg/web/src/hosts/site/documents.js
 //go:embed pkg/web/src/hosts/site/downloads.js
@@ -1511,8 +1514,10 @@ import "embed"
 //go:embed pkg/web/src/hosts/site/kernel.js
 //go:embed pkg/web/src/hosts/site/kernels.js
 //go:embed pkg/web/src/hosts/site/links.js
+//go:embed pkg/web/src/hosts/site/narrow.js
 //go:embed pkg/web/src/hosts/site/notices.js
 //go:embed pkg/web/src/hosts/site/offline.js
+//go:embed pkg/web/src/hosts/site/offlinestatus.js
 //go:embed pkg/web/src/hosts/site/plugin.js
 //go:embed pkg/web/src/hosts/site/progress.js
 //go:embed pkg/web/src/hosts/site/root.js

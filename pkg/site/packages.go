@@ -60,12 +60,19 @@ func (b *builder) goCommand(ctx context.Context, args ...string) (string, error)
 }
 
 func (b *builder) programs(ctx context.Context) error {
-	built := filepath.Join(b.home.Dir(), "site") + string(filepath.Separator) // kept: Go links only what has changed
-	if _, err := b.goCommand(ctx, "build", "-ldflags=-s -w", "-o", built, "cmd/compile", "cmd/link", "./pkg/site/kernel/wasm"); err != nil {
+	built := filepath.Join(b.home.Dir(), "site") // kept: Go links only what has changed
+	goroot, err := b.goCommand(ctx, "env", "GOROOT")
+	if err != nil {
+		return err
+	}
+	if err := buildTools(ctx, goroot, built); err != nil {
+		return err
+	}
+	if _, err := b.goCommand(ctx, "build", "-ldflags=-s -w", "-o", filepath.Join(built, "wasm"), "./pkg/site/kernel/wasm"); err != nil {
 		return err
 	}
 	for _, name := range []string{"compile", "link", "wasm"} {
-		module, err := os.ReadFile(built + name)
+		module, err := os.ReadFile(filepath.Join(built, name))
 		if err == nil && name != "wasm" {
 			module, err = importMemory(module)
 		}
@@ -122,7 +129,7 @@ func (b *builder) packages(ctx context.Context) error {
 func (b *builder) add(listed listedPackage) (err error) {
 	p := kernel.Package{Imports: listed.Imports}
 	if listed.Export != "" {
-		if p.Archive, err = b.storeFile(listed.Export); err != nil {
+		if p.Export, p.Archive, err = b.storeArchive(listed.Export); err != nil {
 			return err
 		}
 	}
@@ -135,6 +142,25 @@ func (b *builder) add(listed listedPackage) (err error) {
 	defer b.mutex.Unlock()
 	b.index.Compiled[listed.ImportPath] = p
 	return nil
+}
+
+func (b *builder) storeArchive(path string) (exportName, objectsName string, err error) {
+	archive, err := os.ReadFile(path)
+	if err != nil {
+		return "", "", err
+	}
+	export, objects, err := splitArchive(archive)
+	if err != nil {
+		return "", "", err
+	}
+	if objects, err = byColumns(objects, tablesOf(objects)); err != nil {
+		return "", "", err
+	}
+	if exportName, err = b.store(export); err != nil {
+		return "", "", err
+	}
+	objectsName, err = b.store(objects)
+	return exportName, objectsName, err
 }
 
 func (b *builder) storeSources(p listedPackage) (string, error) {

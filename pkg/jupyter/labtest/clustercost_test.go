@@ -15,7 +15,7 @@ func TestClusterCost(t *testing.T) {
 		target := 100 * time.Millisecond
 		if !strings.HasSuffix(t.Name(), "/lab") {
 			target = 300 * time.Millisecond
-			lab.barSays("works offline")
+			lab.goIsWarm()
 		}
 		c := open("%%\ngame.Cluster(\"raft\")").runCluster(0)
 		c.seek(450 * time.Millisecond)

@@ -54,9 +54,9 @@ func TestFirefoxSavesAndLoads(t *testing.T) {
 		f.fileMenu("faultline-load-work")
 		f.send(`document.querySelector(".faultline-chooser")`, path)
 		f.await(`document.querySelector(".faultline-notices").textContent.includes("Loaded 1 file")`)
-		if problem := f.await(storeOffline); problem != "" {
-			t.Error(problem)
-		}
+		f.fileMenu("faultline-offline")
+		f.click(downloadButton)
+		f.await(offlineItem + `.textContent === "Works offline"`)
 		got := f.await(script(fmt.Sprintf(`panel.content.model.cells.get(0).sharedModel.getSource() + localStorage.getItem(%q)`, clockProgress)))
 		if got != written+progress {
 			t.Errorf("the page has %s, want %s", got, written+progress)

@@ -117,7 +117,9 @@ func TestSiteChartLibraries(t *testing.T) {
 	inSample(t, 5)
 	lab, server := visit(t)
 	page := lab.follow(startHere)
-	lab.barSays("works offline")
+	if problem := lab.storeOffline(); problem != "" {
+		t.Fatal(problem)
+	}
 	server.Close()
 	const cell = 0
 	awaited[bool](lab, "add a cell", script(`Promise.resolve((panel.content.model.sharedModel.insertCell(0, {cell_type: "code", source: ""}), true))`))

@@ -19,7 +19,7 @@ func TestLiveCost(t *testing.T) {
 		inLab, target := strings.HasSuffix(t.Name(), "/lab"), 100*time.Millisecond
 		if !inLab {
 			target = 300 * time.Millisecond
-			lab.barSays("works offline")
+			lab.goIsWarm()
 		}
 		page := open(pingers, lossCell)
 		page.Run(0)

@@ -127,16 +127,25 @@ func (l *Lab) inFront(path string) {
 		!document.querySelector("#jupyterlab-splash, #jupyterlite-loading-indicator")?.checkVisibility()`, path))
 }
 
-// storeOffline calls the page's own function for the offline copy. It is a promise for the
-// reason why that has failed, or for "".
-const storeOffline = `import(JSON.parse(document.getElementById("jupyter-config-data").textContent).faultlineSiteUrl)
-	.then((site) => site.keepOffline()).then(() => "", (error) => error.message)`
+const (
+	offlineItem    = `document.querySelector(".faultline-offline")`
+	downloadButton = `[...document.querySelectorAll(".faultline-notices button")].find(b => b.textContent.startsWith("Download "))`
+)
 
-// storeOffline makes the offline copy, which the page itself begins only once Go is ready.
-// It returns the reason if that fails.
+// offlineSays waits until the status bar's item for the offline copy holds a text.
+func (l *Lab) offlineSays(text string) {
+	l.t.Helper()
+	l.until(5*time.Minute, "read "+text, fmt.Sprintf(`%s?.innerText.includes(%q)`, offlineItem, text))
+}
+
+// storeOffline asks for the offline copy, as a student does. It returns the page's reason if that fails.
 func (l *Lab) storeOffline() string {
 	l.t.Helper()
-	return awaited[string](l, "store the site", storeOffline)
+	l.fileMenu("faultline-offline")
+	l.click("Download", downloadButton)
+	const problem = `document.querySelector(".faultline-notices").innerText.match(/The offline copy is not complete.*/)?.[0]`
+	l.until(5*time.Minute, "see the site stored", fmt.Sprintf(`%s.innerText === "Works offline" || %s`, offlineItem, problem))
+	return within(l, time.Minute, "read the notices", chromedp.Evaluate[string](problem+` ?? ""`))
 }
 
 // notice waits for a notice with a text.

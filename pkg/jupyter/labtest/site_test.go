@@ -42,7 +42,9 @@ func TestSiteAsAStudent(t *testing.T) {
 	page := lab.showing(startHere)
 	page.givesWhatIsCommitted()
 	page.Screenshot("site-first")
-	lab.barSays("works offline")
+	if problem := lab.storeOffline(); problem != "" {
+		t.Fatal(problem)
+	}
 	if strangers := page.Strangers(); len(strangers) > 0 {
 		t.Errorf("the page has asked for %v", strangers)
 	}
@@ -231,7 +233,7 @@ func TestSiteBuildsAhead(t *testing.T) {
 	inSample(t, 6)
 	lab, _ := visit(t)
 	page := lab.follow(startHere)
-	lab.barSays("works offline")
+	lab.goIsWarm()
 	page.Choose(1)
 	page.Command("notebook:change-cell-to-code")
 	awaited[bool](lab, "watch the requests to the kernel's worker", `(post => {

@@ -13,8 +13,8 @@ import (
 )
 
 // TestSiteCellCost prints what the cells of the first notebook take on a first
-// visit. The first cell is run as soon as it can be; the others when the site is
-// stored, and two seconds apart, as for a student who reads. Each is then changed
+// visit. The first cell is run as soon as it can be; the others when the compiler
+// is warm, and two seconds apart, as for a student who reads. Each is then changed
 // and run at once, so that nothing is built ahead.
 func TestSiteCellCost(t *testing.T) {
 	lab, _ := visit(t)
@@ -41,7 +41,7 @@ func TestSiteCellCost(t *testing.T) {
 		time.Sleep(pause)
 		took := run("")
 		if strings.Contains(cell.Source, "%%") {
-			lab.barSays("works offline")
+			lab.goIsWarm()
 			pause = 2 * time.Second
 			time.Sleep(pause)
 			change := func() float64 {

@@ -81,7 +81,7 @@ func TestSiteUpdateIsAnnounced(t *testing.T) {
 	page.Screenshot("update-corrected")
 	lab.expectStored(clockExercise, "# Corrected: ", "my last keystroke")
 
-	lab.storeOffline()
+	lab.offlineSays("Works offline")
 	lab.until(time.Minute, "see only one version of the site kept", `caches.keys().then(all => all.length === 1)`)
 }
 
@@ -150,7 +150,7 @@ func TestSiteRecoversFromFailedDownloads(t *testing.T) {
 
 	site.setIntercept(nil)
 	page.StartCell(cell)
-	lab.barSays("works offline")
+	lab.barSays("Go is ready")
 	page.cellSays(cell, "42")
 
 	page.Type(cell, "%%\nfor {\n\tfmt.Println(strings.Repeat(\"again \", 20))\n\ttime.Sleep(time.Millisecond)\n}")

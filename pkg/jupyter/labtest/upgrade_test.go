@@ -44,7 +44,7 @@ func TestUpgradeFromReleasedSite(t *testing.T) {
 		lab.solveAndTakeNotes(lab.guessAndAnswer())
 		files += 2
 	}
-	lab.barSays("works offline")
+	lab.barSays("works offline") // the released sites store the copy unasked
 	before := lab.storedFiles()
 
 	site.mutex.Lock()
@@ -91,7 +91,7 @@ func TestUpgradeFromReleasedSite(t *testing.T) {
 	if work := string(readFile(t, lab.saveAllWork())); !strings.Contains(work, "My note on the lesson") || !strings.Contains(work, "größe") {
 		t.Error("Save All My Work lacks what the old site stored")
 	}
-	lab.barSays("works offline")
+	lab.offlineSays("Works offline")
 	lab.until(time.Minute, "see the old offline copy removed", `caches.keys().then(all => all.length === 1)`)
 	if !isFirstRelease {
 		lab.findGuessesAndAnswers()

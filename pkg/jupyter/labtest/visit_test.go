@@ -189,6 +189,12 @@ func (l *Lab) barSays(text string) {
 	l.until(5*time.Minute, "read "+text, fmt.Sprintf(`document.querySelector(".faultline-bar")?.innerText.includes(%q)`, text))
 }
 
+// goIsWarm waits until a site has loaded Go and warmed it up.
+func (l *Lab) goIsWarm() {
+	l.t.Helper()
+	l.until(5*time.Minute, "see Go warmed up", `performance.getEntriesByName("faultline-warm").length > 0`)
+}
+
 func committed(t testing.TB, path string) *notebook.Notebook {
 	t.Helper()
 	n, err := notebook.Read(filepath.Join(root, path))

@@ -133,11 +133,11 @@ func TestAnExpectedProgramIsTheOneThatRuns(t *testing.T) {
 
 func TestTheLinkerGetsOnlyWhatIsNeeded(t *testing.T) {
 	index := Index{Compiled: map[string]Package{
-		"runtime": {Archive: "r"}, "os": {Archive: "o"}, "regexp": {Archive: "x"}, "unsafe": {},
-		"fmt": {Archive: "f", Imports: []string{"os", "unsafe"}},
+		"runtime": {Archive: "r"}, "os": {Archive: "o", Export: "p"}, "regexp": {Archive: "x"}, "unsafe": {},
+		"fmt": {Archive: "f", Export: "e", Imports: []string{"os", "unsafe"}},
 	}}
 	compiler, linker, err := index.Needs([]byte(`package main; import ("fmt"; "unsafe")`))
-	if err != nil || !maps.Equal(compiler, map[string]string{"fmt": "f"}) || !maps.Equal(linker, map[string]string{"fmt": "f", "os": "o", "runtime": "r"}) {
+	if err != nil || !maps.Equal(compiler, map[string]string{"fmt": "e"}) || !maps.Equal(linker, map[string]string{"fmt": "f", "os": "o", "runtime": "r"}) {
 		t.Errorf("the compiler gets %v, the linker %v (%v)", compiler, linker, err)
 	}
 }

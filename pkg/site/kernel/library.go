@@ -2,6 +2,7 @@ package kernel
 
 import (
 	"bytes"
+	"cmp"
 	"encoding/json"
 	"errors"
 	"go/ast"
@@ -28,10 +29,13 @@ type Index struct {
 
 // Package is one package of a site.
 type Package struct {
-	Archive string `json:",omitempty"` // as the compiler wrote it
+	Archive string `json:",omitempty"` // for the linker
+	Export  string `json:",omitempty"` // for the compiler and the type checker; if it is empty, they read Archive
 	Sources string `json:",omitempty"` // for Shift-Tab: a JSON object of texts by file name
 	Imports []string
 }
+
+func (p Package) exportFile() string { return cmp.Or(p.Export, p.Archive) }
 
 // Library is the program.Packages of a site. It loads a file when it is needed.
 type Library struct {
@@ -46,7 +50,7 @@ type Library struct {
 func NewLibrary(index Index, load func(file string) ([]byte, error), sources string) *Library {
 	l := &Library{Index: index, load: load, sources: sources, files: token.NewFileSet()}
 	l.importer = importer.ForCompiler(l.files, "gc", func(path string) (io.ReadCloser, error) {
-		file := index.Compiled[path].Archive
+		file := index.Compiled[path].exportFile()
 		if file == "" {
 			return nil, errors.New("this web page does not have the package: check its path, or " + inTheLab)
 		}
@@ -127,7 +131,7 @@ func (x Index) Needs(source []byte) (compiler, linker map[string]string, err err
 	for _, spec := range file.Imports {
 		path, _ := strconv.Unquote(spec.Path.Value) // the parser has accepted it
 		if link(path); linker[path] != "" {
-			compiler[path] = linker[path]
+			compiler[path] = x.Compiled[path].exportFile()
 		}
 	}
 	return compiler, linker, nil

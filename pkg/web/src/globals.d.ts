@@ -45,6 +45,7 @@ interface ServiceWorkerScope {
     listener: (event: {
       request: Request;
       data: unknown;
+      ports: MessagePort[];
       waitUntil(work: Promise<void>): void;
       respondWith(response: Promise<Response>): void;
     }) => void,

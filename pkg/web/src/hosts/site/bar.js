@@ -2,7 +2,6 @@
 // bar how far that is.
 
 import { html } from "../../dom.js";
-import { keepOffline, offlineNews } from "./offline.js";
 import { executeOnce, idle, news } from "./session.js";
 
 // A cell that needs what most cells need. To build it downloads those packages,
@@ -99,15 +98,7 @@ export const prepare = async (shown, warm) => {
   }
   ready = true;
   say("Go is ready");
-  for (const more of ["", "\nexperiment.All()", ""]) await warmUp(usualCell + more); // each is quicker than the last
+  for (let i = 0; i < 2; i++) await warmUp(`${usualCell}\n_ = ${i}`); // each is quicker than the last
+  performance.mark("faultline-warm");
   warm();
-  if (!isSecureContext) return say("Go is ready; offline use needs an https address");
-  say("Go is ready; storing the course for offline use");
-  say(
-    await keepOffline().then(
-      () => "Go is ready, and works offline",
-      (error) => `Go is ready, but not offline: ${error.message}`,
-    ),
-  );
-  offlineNews.addEventListener("removed", () => say("Go is ready, but not offline: the browser's storage is full"));
 };

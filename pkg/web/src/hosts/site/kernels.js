@@ -3,6 +3,7 @@
 
 import "go:wasm_exec.js";
 import { spawn } from "../../wasm/spawn.js";
+import { byRows } from "./columns.js";
 import { root } from "./root.js";
 import { runTool } from "./tools.js";
 
@@ -26,13 +27,14 @@ const loading = { done: 0, total: 0 };
 
 /**
  * Downloads a file and decompresses it, and tells the page how far all downloads are.
+ * The file is named by its content, so a cached copy of any age will do.
  * @template T
  * @param {string} name
  * @param {(response: Response) => Promise<T>} read
  * @param {RequestCache} cache
  * @returns {Promise<T>}
  */
-const download = async (name, read, cache = "default") => {
+const download = async (name, read, cache = "force-cache") => {
   let left = (await index).Sizes[name];
   if (loading.done === loading.total) loading.done = loading.total = 0;
   loading.total += left;
@@ -75,19 +77,22 @@ const remembered = (make) => {
   };
 };
 
-const load = remembered((name) => download(name, async (response) => new Uint8Array(await response.arrayBuffer())));
+const bytesOf = async (/** @type {Response} */ response) => new Uint8Array(await response.arrayBuffer());
+const load = remembered((name) => download(name, bytesOf));
+const loadObjects = remembered((name) => download(name, (response) => bytesOf(response).then(byRows)));
 const moduleOf = remembered(async (name) => download((await index).Programs[name], WebAssembly.compileStreaming));
 
 /**
  * The files from which the compiler or the linker reads packages.
  * @param {Record<string, string>} archives by import path
+ * @param {(name: string) => Promise<Bytes>} read
  */
-const packages = async (archives) => {
+const packages = async (archives, read) => {
   const config = Object.entries(archives)
     .map(([path, name]) => `packagefile ${path}=/${name}.a\n`)
     .join("");
   const files = new Map([["/importcfg", encoder.encode(config)]]);
-  await Promise.all(Object.values(archives).map(async (name) => files.set(`/${name}.a`, await load(name))));
+  await Promise.all(Object.values(archives).map(async (name) => files.set(`/${name}.a`, await read(name))));
   return files;
 };
 
@@ -109,14 +114,15 @@ const tool = async (name, args, files, signal) =>
 /** @type {(order: Order, signal: AbortSignal) => Promise<WebAssembly.Module>} */
 const build = async ({ cell, source, compiler, linker }, signal) => {
   if (cell === (await index).First) return moduleOf("first"); // see pkg/site/first.go
+  moduleOf("compile"); // the largest file starts first
   const compile = async () =>
     tool(
       "compile",
       ["-p=main", "-complete", "-pack", "/main.go"],
-      (await packages(compiler)).set("/main.go", encoder.encode(source)),
+      (await packages(compiler, load)).set("/main.go", encoder.encode(source)),
       signal,
     );
-  const [object, linked] = await Promise.all([compile(), packages(linker), moduleOf("link")]);
+  const [object, linked] = await Promise.all([compile(), packages(linker, loadObjects), moduleOf("link")]);
   return WebAssembly.compile(await tool("link", ["-s", "-w", "/main.a"], linked.set("/main.a", object), signal));
 };
 
@@ -175,7 +181,6 @@ const run = async (order, write, signal) => {
 const kernels = new Promise((resolve) => {
   const start = async () => {
     const module = moduleOf("wasm");
-    moduleOf("first");
     /** @type {any} Go adds its functions */
     const host = { index: await index, load, run, ready: () => resolve(host) };
     Object.assign(globalThis, { host });
@@ -188,7 +193,8 @@ const kernels = new Promise((resolve) => {
   start().catch(reportError);
 });
 
-addEventListener("message", async ({ data: { kernel, request, ticket, forGood } }) => {
+addEventListener("message", async ({ data: { kernel, request, ticket, forGood, preload } }) => {
+  if (preload) return void moduleOf(preload);
   const { handle, interrupt } = await kernels;
   if (request) handle(kernel, request, (type, content) => postMessage({ ticket, type, content }));
   else interrupt(kernel, forGood);

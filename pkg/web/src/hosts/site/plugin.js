@@ -15,16 +15,17 @@ import { courseOf } from "./buttons.js";
 import { offerCorrections } from "./editions.js";
 import { Kernel } from "./kernel.js";
 import { openLinked, takeLinks } from "./links.js";
+import { fitNarrowScreens } from "./narrow.js";
 import { warnAfterStop } from "./notices.js";
+import { offerOffline, offlineStatus } from "./offlinestatus.js";
+import { preloadFirst } from "./session.js";
 import { Store } from "./store.js";
 import { watchOtherTabs } from "./tabs.js";
 import { announceUpdates } from "./updates.js";
 import { placeUploads } from "./uploads.js";
 import { addWorkCommands } from "./workmenu.js";
 
-export { keepOffline } from "./offline.js"; // for tests, which need not wait until Go is ready
-
-/** @import { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application" */
+/** @import { JupyterFrontEnd, JupyterFrontEndPlugin, LabShell } from "@jupyterlab/application" */
 /** @import { BrowserStorageDrive } from "@jupyterlite/services" */
 
 /** @type {Store | undefined} the student's files, once the plugin has started */
@@ -73,6 +74,9 @@ export const sitePlugin = async () => {
       watchOtherTabs(store);
       offerCorrections(store, menu, palette);
       announceUpdates(() => store.saveOpen());
+      offerOffline(app, menu, palette);
+      fitNarrowScreens(/** @type {LabShell} */ (app.shell));
+      if (!linked.some((path) => path.startsWith("exercises/"))) preloadFirst();
       prepare(app.restored, () => buildAhead(app.shell, kernelOf));
       specs.register({ spec, create: async (options) => new Kernel(options) });
       // JupyterLite drops the cells that wait, but tells no kernel of an interrupt.
@@ -94,6 +98,11 @@ export const sitePlugin = async () => {
         align: "left",
         rank: 99,
         priority: 101,
+      });
+      statusBar.registerStatusItem("faultline-offline", {
+        item: new Widget({ node: offlineStatus }),
+        align: "left",
+        rank: 101,
       });
       app.restored.then(() => openLinked(store, linked)); // restoring the layout would hide a notebook that was opened earlier
     },

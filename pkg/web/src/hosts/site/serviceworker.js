@@ -1,6 +1,7 @@
-// The service worker. It keeps one whole, verified version of the site, so that the
-// page opens without a network. A newer version takes over when the page asks for it
-// (updates.js), or when all tabs are closed.
+// The service worker, which is installed when the student asks for the offline copy.
+// It keeps one whole, verified version of the site, so that the page opens without a
+// network. A newer version takes over when the page asks for it (updates.js), or
+// when all tabs are closed.
 // pkg/internal/offline writes the manifest above this text.
 
 const worker = /** @type {ServiceWorkerScope} */ (/** @type {unknown} */ (globalThis));
@@ -59,20 +60,26 @@ const storeAll = async () => {
   await cache.put(manifest, Response.json(site));
 };
 
-const install = async () => {
+/** Stores the site. Returns the reason if that fails, and "" otherwise. */
+const tryToStore = async () => {
   try {
     await storeAll();
+    return "";
   } catch (error) {
-    const full = error instanceof Error && error.name === "QuotaExceededError";
-    if (full) await caches.delete(name);
-    const problem = full
-      ? "the browser's storage is too small"
-      : error instanceof TypeError
-        ? "the network failed"
-        : /** @type {Error} */ (error).message;
+    if (error instanceof Error && error.name === "QuotaExceededError") {
+      await caches.delete(name);
+      return "the browser's storage is too small";
+    }
+    return error instanceof TypeError ? "the network failed" : /** @type {Error} */ (error).message;
+  }
+};
+
+const install = async () => {
+  const problem = await tryToStore();
+  if (problem) {
     for (const page of await worker.clients.matchAll({ includeUncontrolled: true }))
       page.postMessage({ scope, problem });
-    throw error;
+    throw new Error(problem);
   }
   // The pages of a site without a manifest cannot ask for a new version, so it takes over unasked.
   const manifests = await Promise.all(
@@ -107,9 +114,10 @@ const answer = async (request) => {
 
 worker.addEventListener("install", (event) => event.waitUntil(install()));
 worker.addEventListener("activate", (event) => event.waitUntil(worker.clients.claim()));
-worker.addEventListener("message", (event) =>
-  event.waitUntil(event.data === "take over" ? worker.skipWaiting() : tidy()),
-);
+worker.addEventListener("message", (event) => {
+  if (event.data === "store") event.waitUntil(tryToStore().then((problem) => event.ports[0].postMessage(problem)));
+  else event.waitUntil(event.data === "take over" ? worker.skipWaiting() : tidy());
+});
 worker.addEventListener("fetch", (event) => {
   if (event.request.method === "GET") event.respondWith(answer(event.request));
 });

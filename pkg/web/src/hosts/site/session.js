@@ -32,6 +32,9 @@ const host = () => {
   return worker;
 };
 
+/** Downloads the first program of the course (pkg/site/first.go), which then need not wait behind the compiler. */
+export const preloadFirst = () => host().postMessage({ preload: "first" });
+
 /** Resolves when no request is under way. */
 export const idle = async () => {
   while (open.size > 0) await new Promise((resolve) => setTimeout(resolve, 500));
