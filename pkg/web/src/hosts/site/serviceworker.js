@@ -70,7 +70,8 @@ const tryToStore = async () => {
       await caches.delete(name);
       return "the browser's storage is too small";
     }
-    return error instanceof TypeError ? "the network failed" : /** @type {Error} */ (error).message;
+    if (error instanceof TypeError) return "the network failed";
+    return /** @type {Error} */ (error).message || "the browser gave no reason"; // "" would mean success
   }
 };
 
