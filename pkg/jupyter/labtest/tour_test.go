@@ -75,6 +75,7 @@ func (p *Page) playTheTour() {
 	lab.click("the distance", inCell(cell, ".fs-actor[role=slider]"))
 	lab.click("the control's offer to run", inCell(cell, ".faultline-scene .faultline-message button"))
 	lab.until(2*time.Minute, "still see the stage", inCell(cell, `[role=slider][aria-valuenow="3"]`)+" && "+script(fmt.Sprintf(`panel.content.widgets[%d].model.executionCount === 3`, cell)))
+	lab.until(time.Minute, "see the handle at rest in its new place", inCell(cell, `[role=slider][data-actor="by satellite"]`)+".getAnimations().length === 0")
 	lab.hands().Drag(inCell(cell, ".fs-actor[role=slider]"), 0.5, -12, 12)
 	lab.until(time.Minute, "reach the first goal", inCell(cell, "li:first-child[data-reached]"))
 
