@@ -11,9 +11,9 @@ import (
 type Actor struct {
 	Name string `json:"name,omitempty"`
 	// Kind is "" for a computer, "sign" for a text, "line", a shape or a drawing.
-	// The shapes are area (a rectangle), page, water, island, hill, bridge and heap. The drawings are person,
-	// general, miner, phone, bank, clock, castle, tent, house, lighthouse, skyscraper, mountain, sun, moon,
-	// cloud, bolt, shark, scissors, dice, curtain, link, seal, flag, coin, block, cup and bike.
+	// The shapes are area (a rectangle), page, letter, stall, water, island, hill, bridge and heap. The drawings are
+	// person, general, miner, phone, bank, clock, castle, gate, tent, house, lighthouse, skyscraper, mountain, sun, moon,
+	// cloud, bolt, shark, scissors, dice, curtain, link, seal, flag, coin, block, cup, bin and bike.
 	Kind string `json:"kind,omitempty"`
 	// X and Y are its centre, in percent of the stage from the top left. For a shape, or a curtain that has a W,
 	// they are the top left corner, and W and H are the size. A line goes from there to X+W and Y+H.
@@ -50,9 +50,9 @@ type Actor struct {
 }
 
 var (
-	shapes = strings.Fields("area page water island hill bridge heap")
-	kinds  = slices.Concat([]string{"sign", "line"}, shapes, strings.Fields(`person general miner phone bank clock castle tent house
-		lighthouse skyscraper mountain sun moon cloud bolt shark scissors dice curtain link seal flag coin block cup bike`))
+	shapes = strings.Fields("area page letter stall water island hill bridge heap")
+	kinds  = slices.Concat([]string{"sign", "line"}, shapes, strings.Fields(`person general miner phone bank clock castle gate tent house
+		lighthouse skyscraper mountain sun moon cloud bolt shark scissors dice curtain link seal flag coin block cup bin bike`))
 )
 
 // arrange checks the actors, and returns a copy in which each one with a Track stands at its control's option.

@@ -41,6 +41,7 @@ type SceneOptions struct {
 	// Label returns the text on a message, or "" if the message is not to be drawn. The default is fmt.Sprint.
 	Label func(message any) string
 	// Messages is how messages are drawn: "" as envelopes, or as a "coin", a "block" or a "runner".
+	// Envelopes have wings in the country, and blocks travel by boat at sea.
 	Messages string
 	// Backdrop is the scenery behind the actors: "" for none, or town, country, sea, sky, mine or theatre.
 	Backdrop string
@@ -218,6 +219,8 @@ func (o SceneOptions) cast(c sim.Config) []Actor {
 	return cast
 }
 
+var backdrops = []string{"town", "country", "sea", "sky", "mine", "theatre"}
+
 func (o SceneOptions) check(processes int) error {
 	switch {
 	case (o.Chart == nil || o.Question != "" || o.Answers != nil) && (o.Question == "" || len(o.Answers) < 2 || len(o.Answers) > 4):
@@ -226,7 +229,7 @@ func (o SceneOptions) check(processes int) error {
 		return errors.New("it needs the function End, which finds the right answer in the finished run")
 	case !slices.Contains([]string{"", "coin", "block", "runner"}, o.Messages):
 		return fmt.Errorf("the option Messages is %q: leave it out for envelopes, or choose coin, block or runner", o.Messages)
-	case !slices.Contains([]string{"", "town", "country", "sea", "sky", "mine", "theatre"}, o.Backdrop):
+	case !slices.Contains(backdrops, o.Backdrop) && o.Backdrop != "":
 		return fmt.Errorf("the option Backdrop is %q: leave it out for a plain stage, or choose town, country, sea, sky, mine or theatre", o.Backdrop)
 	case len(o.Cast) > 0 && len(o.Cast) < processes:
 		return fmt.Errorf("the Cast has %d actors for %d processes: give one for each, or none", len(o.Cast), processes)

@@ -132,6 +132,18 @@ func TestEveryKindOfActorHasADrawing(t *testing.T) {
 	}
 }
 
+func TestEveryBackdropHasADrawing(t *testing.T) {
+	script, err := os.ReadFile("../web/src/components/scene/backdrops.js")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range backdrops {
+		if !strings.Contains(string(script), "\n  "+name+": ") {
+			t.Errorf("backdrops.js has no %s", name)
+		}
+	}
+}
+
 func TestAGuessIsPlacedOnItsAxis(t *testing.T) {
 	series := []chart.Series{{X: []float64{0, 5, 20}, Y: []float64{1, 10, 1e9}}}
 	for _, c := range []struct {

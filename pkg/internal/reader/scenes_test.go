@@ -29,10 +29,10 @@ var solutions = map[string][]string{
 	"cap":               {"a node=asks the other first", "Chase", "a node=obeys East"},
 	"bitcoin-partition": {"miners on Bob's side=7", "miners on Bob's side=3; the repair=when you say; Wait; Wait; Wait; Wait; Wait; Repair"},
 	"two-generals":      {"messages in the plan=2", "catch attack at dawn", "the enemy"},
-	"quorums":           {"tell Bo", "loyal generals; votes for a decision=3", "traitors; loyal generals; loyal generals; votes for a decision=5"},
+	"quorums":           {"tell Bo", "loyal generals=3; votes for a decision=3", "traitors=2; loyal generals=5; votes for a decision=5"},
 	"raft":              {"Crash Ed", "Crash Ada", "Restart Ed"},
 	"consensus-latency": {"distance=0", "distance=4"},
-	"crashes":           {"Restart PBFT node 5", "Crash Nakamoto node 1; Crash Nakamoto node 2; Crash Nakamoto node 3"},
+	"crashes":           {"Restart PBFT node 3", "Crash Nakamoto node 4; Crash Nakamoto node 5; Crash Nakamoto node 6"},
 	"primary-backup":    {"customers before the crash=7", "the primary says “paid”=after the backup"},
 	"state-machine":     {"swap 0 2", "swap 2 1", "replica 2"},
 	"timing-models":     {"the delay=7", "the network; Widen; Widen; Widen; Leave"},
@@ -268,7 +268,7 @@ func TestQuickMovesInAScene(t *testing.T) {
 	p.bet(true)
 	p.finish()
 	var clicks []string
-	for _, node := range []string{"1", "2", "2", "3"} {
+	for _, node := range []string{"4", "5", "5", "6"} {
 		clicks = append(clicks, p.button("Crash Nakamoto node "+node)+".click()") // scripted: an answer could arrive between real clicks, and hide the race
 	}
 	p.Do("(" + strings.Join(clicks, ", ") + ")")
@@ -296,7 +296,7 @@ func TestTheGoalsOfAScene(t *testing.T) {
 	p = v.sceneIn(area(v.cell("quorums").index))
 	p.bet(true)
 	p.finish()
-	p.move("loyal generals")
+	p.move("loyal generals=3")
 	p.want("the bet's verdict on another run", `.querySelector(".fs-verdict").textContent`, "")
 }
 

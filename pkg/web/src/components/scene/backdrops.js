@@ -23,6 +23,9 @@ const ground = () => path("M0 96h760v274H0z", "fs-land");
 /** @type {(i: number) => number} The height of a roof. */
 const roof = (i) => 44 + ((i * 17) % 31);
 
+/** @type {(i: number) => string} */
+const house = (i) => `M${i * 56 - 8} 96V${roof(i) + 6}${i % 3 ? "h46" : "l23-14 23 14"}V96z`;
+
 /** @type {Record<string, () => SVGElement[]>} by the names that pkg/nb/scene.go lists */
 const backdrops = {
   town: () => [
@@ -31,9 +34,11 @@ const backdrops = {
       repeat(20, (i) => `M${i * 39} 96V${roof(i + 3) - 14}h30V96z`),
       "fs-far",
     ),
-    path(
-      repeat(14, (i) => `M${i * 56 - 8} 96V${roof(i) + 6}${i % 3 ? "h46" : "l23-14 23 14"}V96z`),
-      "fs-near",
+    ...["fs-brick", "fs-near", "fs-plaster", "fs-near"].map((style, first) =>
+      path(
+        repeat(14, (i) => (i % 4 === first ? house(i) : "")),
+        style,
+      ),
     ),
     path(
       repeat(14, (i) => repeat(3, (k) => `M${i * 56 + k * 12} ${roof(i) + 12}h6v7h-6z`)),
@@ -52,6 +57,7 @@ const backdrops = {
     ),
     ground(),
     path(scatter(30, 115, "l-3-6m6 6v-8m3 8l3-6"), "fs-texture"),
+    path(scatter(19, 131, "m23 0a2.5 2.5 0 1 0 .1 0zm7 4a2 2 0 1 0 .1 0z"), "fs-light"),
   ],
   sea: () => [
     clouds([150, 30], [560, 34]),

@@ -41,6 +41,7 @@ const person = ({ face, colour, mood }) => [
   disc(0, -8, 13, "fs-skin"),
   path(hair[colour] ?? hair[""], "fs-filled"),
   moved("translate(0 -7) scale(.72)", face),
+  path("M-9-4h1M8-4h1", "fs-cheeks"),
   ...(mood === "sad" ? [path("M7-5q4 6 0 6t0-6z", "fs-tear")] : []),
 ];
 
@@ -96,6 +97,10 @@ export const drawings = {
     path("M-6 24v-3a6 6 0 0 1 12 0v3zM-23-7v6M23-7v6", "fs-solid"),
     moved("translate(0 2)", face),
   ],
+  gate: () => [
+    path("M-25 25v-50h8v4h7v-4h20v4h7v-4h8v50h-7V-6q0-10-10-10H-8q-10 0-10 10v31z", "fs-stone"),
+    path("M-25-4h7M18-4h7M-25 10h7M18 10h7"),
+  ],
   tent: () => [
     path("M-28 24L0-20l28 44z", "fs-filled"),
     path("M-9 24L0 2l9 22z", "fs-solid"),
@@ -140,6 +145,12 @@ export const drawings = {
     path("M-18-11h32v16q0 19-16 19T-18 5z", "fs-case"),
     path("M-18-11h32v6h-32z", "fs-filled"),
     path("M-8-15q-3-4 0-9M3-15q-3-4 0-9"),
+  ],
+  bin: () => [
+    path("M-13-14l2-9 10 2 2-4 11 3-1 8z", "fs-case"),
+    path("M-18-14h36l-4 38h-28z", "fs-steel"),
+    path("M-8-8l1 26M0-8v26M8-8l-1 26"),
+    box(-21, -17, 42, 5, 2, "fs-steel"),
   ],
   sun: () => [
     path("M0-24v6M0 18v6M-24 0h6M18 0h6M-17-17l4 4M13 13l4 4M17-17l-4 4M-13 13l-4 4", "fs-rays"),
@@ -187,9 +198,17 @@ export const drawings = {
 
 /** @type {Record<string, () => SVGElement[]>} A message fills a rectangle of 28 by 22. */
 export const carriers = {
-  "": () => [box(-13, -10, 26, 20, 3, "fs-filled"), path("M-9-6l9 8 9-8", "fs-flap")],
+  "": () => [
+    path("M-12 0q-14-1-16-17 11 0 16 9zM12 0q14-1 16-17-11 0-16 9z", "fs-case fs-wings"),
+    box(-13, -10, 26, 20, 3, "fs-filled"),
+    path("M-9-6l9 8 9-8", "fs-flap"),
+  ],
   coin: () => [disc(0, 0, 13, "fs-filled"), disc(0, 0, 8, "fs-gold")],
-  block: () => [box(-12, -12, 24, 24, 4, "fs-filled"), path("M-6-5H6M-6 0H6M-6 5H2", "fs-flap")],
+  block: () => [
+    box(-12, -12, 24, 24, 4, "fs-filled"),
+    path("M-6-5H6M-6 0H6M-6 5H2", "fs-flap"),
+    path("M-23 7h46l-8 11h-30zM14 7v-27l13 22H14", "fs-case fs-boat"),
+  ],
   runner: () => [
     path("M1-12L-2 0l7 4-1 7M-2 0l-4 7h-6M0-9l-7 1-2 4M0-9l6 3 4-4", "fs-handle"),
     disc(3, -18, 5, "fs-case"),

@@ -20,6 +20,14 @@ const outline = (d, style) =>
     path(d, style),
   );
 
+const palm = () =>
+  svg(
+    "svg",
+    { viewBox: "0 0 40 44", class: "fs-palm", "aria-hidden": "true" },
+    path("M15 44q5-14 3-30h4q3 16-1 30z", "fs-trunk"),
+    path("M20 15Q8 9 0 21 1 6 16 10 10 4 5 4q11-6 16 5Q25-2 36 3q-7 1-11 7 14-3 15 11-8-11-20-6z", "fs-leaves"),
+  );
+
 /** @type {(actor: Actor) => HTMLElement[]} */
 const texts = ({ name = "", says = "" }) => [
   html("span", { class: "fs-area-name" }, name),
@@ -73,12 +81,15 @@ const heap = ({ says, blocks = 0 }) => {
 const shapes = {
   area,
   page: texts,
+  letter: (actor) => [outline("M0 0l50 26 50-26z", "fs-seam"), ...texts(actor)],
+  stall: ({ name = "" }) => [html("span", { class: "fs-awning" }, html("span", {}, name))],
   water: () => [],
   island: (actor) => [
     outline(
       "M3 22Q4 4 24 4q12-5 26-1t28 0q20 0 19 22 4 14 1 28t-1 26q0 19-22 18-13 3-27 0t-26 0Q1 97 3 76-1 62 2 49T3 22z",
       "fs-shore",
     ),
+    palm(),
     ...texts(actor),
   ],
   hill: () => [outline("M0 100C16 90 16 0 50 0s34 90 50 100z", "fs-ground")],

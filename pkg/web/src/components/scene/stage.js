@@ -260,7 +260,10 @@ export class Stage {
     );
     const { clientWidth = 0, clientHeight = 0 } = shown.length > 1 ? this.#floor : {};
     /** @type {Box[]} */ const labels = [];
-    set(this.#messages, { "data-many": shown.length > mostLabels });
+    // Between two processes in the country, there is room for large envelopes that fly at different heights.
+    const isRoomy = !kind && run.processes.length === 2 && this.element.dataset.backdrop === "country",
+      isShort = (/** @type {Flight} */ f) => run.texts[f.text].length <= (isRoomy ? 5 : 2);
+    set(this.#messages, { "data-many": shown.length > mostLabels, "data-roomy": isRoomy });
     list(
       this.#messages,
       shown,
@@ -274,8 +277,8 @@ export class Stage {
             "data-leftward": this.#cast[f.from].x > this.#cast[f.to].x,
             "data-colour": palette.of(run.texts[f.text]),
             // Messages keep to their side of a link, and a very short label is written on the envelope.
-            "data-lane": run.texts[f.text].length <= 2 ? f.n % 3 : this.#cast[f.from].x < this.#cast[f.to].x ? 0 : 2,
-            "data-short": run.texts[f.text].length <= 2,
+            "data-lane": isShort(f) ? f.n % 3 : this.#cast[f.from].x < this.#cast[f.to].x ? 0 : 2,
+            "data-short": isShort(f),
           },
           carrier(kind),
           html("span", {}, run.texts[f.text]),
