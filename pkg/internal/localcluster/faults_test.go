@@ -16,6 +16,7 @@ import (
 	"sync"
 	"syscall"
 	"testing"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
@@ -52,12 +53,20 @@ func operate(t *testing.T, s Settings) operator {
 // ask types a command, and returns the next line that matches a pattern.
 func (o operator) ask(command, pattern string) []string {
 	fmt.Fprintln(o.in, command)
-	for line := range o.lines {
-		if m := regexp.MustCompile(pattern).FindStringSubmatch(line); m != nil {
-			return m
+	var others []string
+	for limit, open := time.After(time.Minute), true; open; {
+		var line string
+		select {
+		case line, open = <-o.lines:
+			if m := regexp.MustCompile(pattern).FindStringSubmatch(line); m != nil {
+				return m
+			}
+			others = append(others, line)
+		case <-limit:
+			open = false
 		}
 	}
-	o.t.Errorf("%s: nothing matches %s", command, pattern)
+	o.t.Errorf("%s: nothing matches %s in:\n%s", command, pattern, strings.Join(others, "\n"))
 	return make([]string, 2)
 }
 
@@ -112,6 +121,11 @@ func TestAPausedProcessDoesNotFreezeTheConsole(t *testing.T) {
 	pid, err := strconv.Atoi(string(data))
 	if err != nil || syscall.Kill(pid, syscall.SIGSTOP) != nil {
 		t.Fatalf("n0 cannot be paused: %v", err)
+	}
+	// The signal takes effect later on a busy machine, and until then n0 would obey.
+	var status syscall.WaitStatus
+	if _, err := syscall.Wait4(pid, &status, syscall.WUNTRACED, nil); err != nil || !status.Stopped() {
+		t.Fatalf("n0 has not stopped: %v, status %#x", err, status)
 	}
 	o.ask("partition 0", "n0 problem: it does not respond")
 	o.ask("status", `n0 .*\(does not respond\)`)
