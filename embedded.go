@@ -877,6 +877,7 @@ import "embed"
 //go:embed pkg/internal/hands/hands.go
 //go:embed pkg/internal/hands/keyboard.go
 //go:embed pkg/internal/hands/pointer.go
+//go:embed pkg/internal/labcommand/labcommand.go
 //go:embed pkg/internal/layout/layout.go
 //go:embed pkg/internal/layout/table.go
 //go:embed pkg/internal/lines/calls.go
@@ -1045,11 +1046,13 @@ import "embed"
 //go:embed pkg/jupyter/settings.go
 //go:embed pkg/jupyter/setup.go
 //go:embed pkg/jupyter/sources.go
+//go:embed pkg/jupyter/standin.go
 //go:embed pkg/jupyter/step.go
 //go:embed pkg/jupyter/toolchain.go
 //go:embed pkg/jupyter/trust.go
 //go:embed pkg/jupyter/uv.go
 //go:embed pkg/jupyter/warm.go
+//go:embed pkg/lab/main.go
 //go:embed pkg/lesson/answered.go
 //go:embed pkg/lesson/bitcoin/bitcoin.go
 //go:embed pkg/lesson/bitcoin/read.go

@@ -167,7 +167,7 @@ func (o office) commit(student, notebook, when string) {
 }
 
 func (o office) checkHandout() {
-	o.has(o.read(o.path("handout/README.md")), bundle.Running(clone).Name, "go run . lab", "What to hand in",
+	o.has(o.read(o.path("handout/README.md")), bundle.Running(clone).Name, "go run ./pkg/lab", "What to hand in",
 		"(exercises/04b-lamport-clock.ipynb) | 50 | Tuesday, 3 November 2026, 23:59 EST |", "loses 10%")
 	if found, _ := filepath.Glob(o.path("handout/exercises/*.ipynb")); len(found) != 2 {
 		o.Errorf("the class gets %q", found)

@@ -4,22 +4,42 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
+	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
 	"slices"
 	"sync"
 
 	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
+	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 // setupVariable gives JupyterLab and its kernels the path of a file with the [setupState].
 // The file exists only while steps are pending, or after one has failed.
 const setupVariable = "FAULTLINE_SETUP"
 
-// setupState is read by server/faultline_page.py for the page, and by gonb/setup.go.txt.
+// setupState is read by server/faultline_page.py for the page, by gonb/setup.go.txt, and by [standIn].
 type setupState struct {
 	Pending map[string]string `json:"pending,omitempty"` // descriptions of steps, by name
 	Problem string            `json:"problem,omitempty"`
+	Lessons []lesson          `json:"lessons,omitempty"` // for the home page, until our program can list the course
+}
+
+type lesson struct {
+	Path  string `json:"path"`
+	Title string `json:"title"`
+}
+
+// lessons leaves out a notebook that cannot be read. The command list reports that later.
+func (h Home) lessons() (all []lesson) {
+	names, _ := fs.Glob(os.DirFS(h.Notebooks()), "*.ipynb") // the pattern is valid
+	for _, name := range names {
+		if n, err := notebook.Read(filepath.Join(h.Notebooks(), name)); err == nil {
+			all = append(all, lesson{path.Join(filepath.Base(h.Notebooks()), name), n.Title()})
+		}
+	}
+	return all
 }
 
 // publish replaces the file. If that fails, as on a full disk, it removes the
@@ -41,6 +61,7 @@ func (h Home) startSetup(ctx context.Context, report *reporter, instructor bool)
 	ctx, cancel := context.WithCancel(ctx)
 	usable, ended := make(chan struct{}), make(chan struct{})
 	open := sync.OnceFunc(func() { close(usable) })
+	lessons := sync.OnceValue(h.lessons)
 	var failure error
 	go func() {
 		defer close(ended)
@@ -52,6 +73,9 @@ func (h Home) startSetup(ctx context.Context, report *reporter, instructor bool)
 			state := setupState{Pending: map[string]string{}, Problem: report.warned()}
 			for _, s := range unfinished {
 				state.Pending[s.name] = s.says
+			}
+			if state.Pending[programStep] != "" {
+				state.Lessons = lessons()
 			}
 			state.publish(h.setupFile())
 			opened = true

@@ -50,6 +50,11 @@ func (h Home) setUp(ctx context.Context, report *reporter, instructor bool, obse
 	if err != nil {
 		return err
 	}
+	if observe != nil && h.buildsProgramLate() {
+		if err := writeScript(h.Faultline(), standIn); err != nil {
+			return h.writable(err)
+		}
+	}
 	start := time.Now()
 	ran, err := h.perform(ctx, report, observe, h.labSteps(m, instructor), h.toolSteps(m))
 	if err == nil && ran {
@@ -197,30 +202,42 @@ const instructorStep = "instructor"
 // toolSteps build the programs, and what they import: the first cell and the
 // first grade are then as fast as the next.
 func (h Home) toolSteps(m machine) []step {
-	bin := func(name string) string { return filepath.Join(h.Bin(), name) }
-	return []step{
-		{
-			name: "gonb", says: "gonb, the Go kernel",
-			key:   always("2", m.goVersion, m.sources),
-			makes: []string{bin("gonb")},
-			do:    func(ctx context.Context) error { return h.buildKernel(ctx, m.goCmd) },
-		}, {
-			name: "faultline", says: "faultline itself",
-			key:   always("1", m.goVersion, m.sources),
-			makes: []string{h.Faultline()},
-			do:    func(ctx context.Context) error { return h.build(ctx, m.goCmd, h.Root, ".", "faultline") },
-			// Someone who is changing our sources keeps the last one that built.
-			optional: exists(h.Faultline()), missing: "the previous build stays in use",
-		}, {
-			name: "cells", says: "packages for cells, compiled once",
-			key:      always("2", m.goVersion, m.sources),
-			do:       func(ctx context.Context) error { return h.warm(ctx, m.goCmd) },
-			optional: true, missing: "the first cells will be slow", background: true,
-		}, {
-			name: "sandbox", says: "packages for grading, compiled once",
-			key:      always("2", m.goVersion, m.sources),
-			do:       h.warmSandbox,
-			optional: true, missing: "the first grade will be slow", background: true,
-		},
+	kernel := step{
+		name: "gonb", says: "gonb, the Go kernel",
+		key:   always("2", m.goVersion, m.sources),
+		makes: []string{filepath.Join(h.Bin(), "gonb")},
+		do:    func(ctx context.Context) error { return h.buildKernel(ctx, m.goCmd) },
 	}
+	program := step{
+		name: programStep, says: "faultline itself",
+		key:   always("1", m.goVersion, m.sources),
+		makes: []string{h.Faultline()},
+		check: func(context.Context) error {
+			if !h.isBuilt() {
+				return fmt.Errorf("%s is only a stand-in", h.Faultline())
+			}
+			return nil
+		},
+		do: func(ctx context.Context) error { return h.build(ctx, m.goCmd, h.Root, ".", "faultline") },
+		// Someone who is changing our sources keeps the last one that built.
+		optional: h.isBuilt(), missing: "the previous build stays in use",
+	}
+	cells := step{
+		name: "cells", says: "packages for cells, compiled once",
+		key:      always("2", m.goVersion, m.sources),
+		do:       func(ctx context.Context) error { return h.warm(ctx, m.goCmd) },
+		optional: true, missing: "the first cells will be slow", background: true,
+	}
+	sandbox := step{
+		name: "sandbox", says: "packages for grading, compiled once",
+		key:      always("2", m.goVersion, m.sources),
+		do:       h.warmSandbox,
+		optional: true, missing: "the first grade will be slow", background: true,
+	}
+	if program.background = h.buildsProgramLate(); program.background {
+		return []step{kernel, cells, program, sandbox}
+	}
+	return []step{kernel, program, cells, sandbox}
 }
+
+const programStep = "faultline"

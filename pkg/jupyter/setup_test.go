@@ -7,6 +7,7 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"os/exec"
 	"path/filepath"
 	"strings"
 	"sync"
@@ -229,6 +230,56 @@ func TestSetupHeedsNoSettingsOfTheCallersPython(t *testing.T) {
 	if want := " " + h.Venv() + " http://index -m pip install -c"; asked(t, log, want) != 1 {
 		said, _ := os.ReadFile(log)
 		t.Errorf("no call is %q:\n%s", want, said)
+	}
+}
+
+// On a first start, the lab opens before our program is built. Until then, the state lists the
+// lessons, a kernel starts, and other commands wait. The stand-in never counts as a build.
+func TestLabOpensBeforeTheProgramIsBuilt(t *testing.T) {
+	path := os.Getenv("PATH")
+	onlyThese(t, map[string]string{"python3": fakePython})
+	h, gate := smallClone(t), filepath.Join(t.TempDir(), "gate")
+	t.Setenv("FAKE_GATE", gate)
+	write(t, filepath.Join(h.Notebooks(), "01-a.ipynb"), `{"nbformat": 4, "nbformat_minor": 5, "metadata": {}, "cells": [{"id": "a", "cell_type": "markdown", "metadata": {}, "source": "# First"}]}`, 0o644)
+	write(t, filepath.Join(h.Notebooks(), "02-broken.ipynb"), `{`, 0o644)
+	start := func() (stop func()) {
+		stop, err := h.startSetup(t.Context(), h.newReporter(io.Discard), false)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return stop
+	}
+	run := func(args ...string) string {
+		cmd := exec.CommandContext(t.Context(), h.Faultline(), args...)
+		cmd.Env = append(os.Environ(), "PATH="+path, setupVariable+"="+h.setupFile())
+		said, _ := cmd.CombinedOutput()
+		return string(said)
+	}
+
+	stop := start()
+	if state, _ := os.ReadFile(h.setupFile()); !strings.Contains(string(state), `"lessons":[{"path":"notebooks/01-a.ipynb","title":"First"}]`) {
+		t.Errorf("the state is %s", state)
+	}
+	write(t, filepath.Join(h.Bin(), "gonb"), "#!/bin/sh\necho \"$@\"\n", 0o755)
+	if said := run("kernel", "run", "a b.json"); said != "guard a b.json\n" {
+		t.Errorf("the kernel's start says %q", said)
+	}
+	stop()
+	if said := run("version"); h.isBuilt() || !strings.Contains(said, "continues the set-up") {
+		t.Errorf("after an interrupted set-up, a command says %q", said)
+	}
+
+	defer start()()
+	answer := make(chan string, 1)
+	go func() { answer <- run("version") }() // the fake build is a go command
+	select {
+	case said := <-answer:
+		t.Fatalf("the command has not waited, and says %q", said)
+	case <-time.After(200 * time.Millisecond):
+	}
+	write(t, gate, "", 0o644)
+	if said := <-answer; !strings.HasPrefix(said, "go version") || !h.isBuilt() {
+		t.Errorf("after the build, the command says %q", said)
 	}
 }
 

@@ -69,6 +69,7 @@ var table = []Package{
 	{"pkg/consensus/converse", 3, Authors, LabOnly, "Runs protocol tests that are written as scripts."},
 
 	{".", 10, Tooling, Nowhere, "Embeds the sources and calls pkg/cli."},
+	{"pkg/lab", 5, Tooling, Nowhere, "Opens the lab without waiting for the whole program to compile."},
 	{"pkg/cli", 9, Tooling, Nowhere, "Implements the commands, one file each."},
 	{"pkg/course", 8, Tooling, LabOnly, "Lists the exercises."},
 	{"pkg/validate", 8, Tooling, LabOnly, "Tests an exercise's checks on right and wrong solutions."},
@@ -114,6 +115,7 @@ var table = []Package{
 	{"pkg/internal/extension", 0, Tooling, LabOnly, "Holds the experiments, protocols and mutants of a user's program."},
 	{"pkg/internal/gradebook", 8, Tooling, Nowhere, "Turns verdicts into the grades of a class."},
 	{"pkg/internal/hands", 1, Tooling, LabOnly, "Sends real key and pointer events in browser tests."},
+	{"pkg/internal/labcommand", 4, Tooling, Nowhere, "Defines the command lab."},
 	{"pkg/internal/layout", 0, Tooling, Nowhere, "Holds this table."},
 	{"pkg/internal/lines", 0, Tooling, LabOnly, "Connects a run with the lines of the notebook."},
 	{"pkg/internal/lines/instrument", 0, Tooling, LabOnly, "Inserts probes into a notebook's program."},

@@ -22,12 +22,11 @@ import (
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
-// TestFirstVisitCost times `go run . lab` from empty caches, for the last commit and for d25d40fa.
-// The bounds are the ratios in docs/performance.md, which do not yet reach the goals there.
+// TestFirstVisitCost times the README's first command from empty caches, for the last commit and for d25d40fa.
 func TestFirstVisitCost(t *testing.T) {
 	measure := func() (home, cell float64) {
-		oldHome, oldCell := firstVisit(t, "d25d40fa")
-		newHome, newCell := firstVisit(t, "HEAD")
+		oldHome, oldCell := firstVisit(t, "d25d40fa", ".", "lab")
+		newHome, newCell := firstVisit(t, "HEAD", "./pkg/lab")
 		ratio := func(what string, now, old elapsed) float64 {
 			t.Logf("%s: %.2f of the time, %.2f of the processor time", what, now.wall/old.wall, now.processor/old.processor)
 			return now.wall / old.wall
@@ -35,8 +34,8 @@ func TestFirstVisitCost(t *testing.T) {
 		return ratio("the home page", newHome, oldHome), ratio("the first picture", newCell, oldCell)
 	}
 	home, cell := measure()
-	bench.AtMost(t, "the time until the home page, relative to d25d40fa", home, 0.8, func() float64 { home, cell = measure(); return home })
-	bench.AtMost(t, "the time until the first picture, relative to d25d40fa", cell, 0.9, func() float64 { _, cell = measure(); return cell })
+	bench.AtMost(t, "the time until the home page, relative to d25d40fa", home, 0.6, func() float64 { home, cell = measure(); return home })
+	bench.AtMost(t, "the time until the first picture, relative to d25d40fa", cell, 0.8, func() float64 { _, cell = measure(); return cell })
 }
 
 // elapsed is in seconds since the command was typed. The browser's processor time is not included.
@@ -45,7 +44,7 @@ type elapsed struct{ wall, processor float64 }
 var labAddress = regexp.MustCompile(`JupyterLab is at (\S+)`)
 
 // firstVisit opens the home page, and then runs the first lesson up to its first picture.
-func firstVisit(t *testing.T, commit string) (home, picture elapsed) {
+func firstVisit(t *testing.T, commit string, program ...string) (home, picture elapsed) {
 	h, err := jupyter.FindHere()
 	if err != nil {
 		t.Fatal(err)
@@ -61,7 +60,7 @@ func firstVisit(t *testing.T, commit string) (home, picture elapsed) {
 	lab := &Lab{t: t}
 	lab.startBrowser()
 
-	cmd := exec.Command("go", "run", ".", "lab", "--no-browser", "--port", strconv.Itoa(port), "--", "--expose-app-in-browser")
+	cmd := exec.Command("go", slices.Concat([]string{"run"}, program, []string{"--no-browser", "--port", strconv.Itoa(port), "--", "--expose-app-in-browser"})...)
 	cmd.Dir, cmd.Env = clone, append(os.Environ(), "GOFLAGS=-modcacherw")
 	for _, name := range []string{"GOCACHE", "GOMODCACHE", "PIP_CACHE_DIR", "XDG_CACHE_HOME"} {
 		cmd.Env = append(cmd.Env, name+"="+filepath.Join(caches, name))
@@ -106,7 +105,7 @@ func firstVisit(t *testing.T, commit string) (home, picture elapsed) {
 
 	const patience = 15 * time.Minute
 	within(lab, patience, "open the lab", chromedp.Navigate(lab.address))
-	lab.until(patience, "see the course", `document.querySelector(".faultline-home-page").innerText.includes("exercises finished")`)
+	lab.until(patience, "see the course", `document.querySelector(".faultline-home-page").innerText.includes("10 · ")`)
 	home = reach("the home page is open")
 	lab.choose("Start the course")
 	lab.until(patience, "see the lesson", script(`panel.sessionContext.session?.kernel?.connectionStatus === "connected"`))

@@ -10,24 +10,56 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/fetch"
+	"github.com/chromedp/chromedp"
+
 	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
-// While set-up runs beside the lab, the page lists its steps, and a cell and a verdict wait for theirs.
-func TestWaitingForSetup(t *testing.T) {
-	lab := Start(t, "go.mod", exercise)
+// Until set-up has built the program that lists the course, the home page has the lessons alone.
+func TestHomeBeforeTheProgramIsBuilt(t *testing.T) {
+	lab := Start(t, "go.mod", startHere)
+	publish := setupState(t)
+	publish(`{"pending": {"faultline": "faultline itself"}, "lessons": [{"path": "` + startHere + `", "title": "An early title"}]}`)
+	// The real program answers at once, so its answer is held back as the stand-in would do.
+	if _, err := chromedp.Call(lab.browser, fetch.Enable, fetch.EnableParams{Patterns: []*fetch.RequestPattern{{URLPattern: "*/faultline/run*"}}}); err != nil {
+		t.Fatal(err)
+	}
+	within(lab, time.Minute, "open the lab", chromedp.Navigate(lab.address+"&reset"))
+	says := func(text string) {
+		lab.until(time.Minute, "read "+text, fmt.Sprintf(`document.querySelector(".faultline-home-page")?.innerText.includes(%q)`, text))
+	}
+	says("An early title")
+	says("The exercises will be listed here")
+	says("Start the course")
+	lab.snapshot("home-early")
+	publish(`{}`)
+	if _, err := chromedp.Call(lab.browser, fetch.Disable, struct{}{}); err != nil {
+		t.Fatal(err)
+	}
+	says("exercises finished")
+}
+
+// setupState returns a function that replaces the state of the lab's set-up, until the test ends.
+func setupState(t *testing.T) (publish func(state string)) {
 	h, err := jupyter.FindHere()
 	if err != nil {
 		t.Fatal(err)
 	}
 	file := filepath.Join(h.Dir(), "jupyter", fmt.Sprintf("setup-%d.json", os.Getpid()))
-	defer os.Remove(file)
-	publish := func(state string) {
+	t.Cleanup(func() { os.Remove(file) })
+	return func(state string) {
 		if err := atomicfile.Write(file, []byte(state), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	}
+}
+
+// While set-up runs beside the lab, the page lists its steps, and a cell and a verdict wait for theirs.
+func TestWaitingForSetup(t *testing.T) {
+	lab := Start(t, "go.mod", exercise)
+	publish := setupState(t)
 	stripSays := func(text string) {
 		lab.until(20*time.Second, "read "+text, fmt.Sprintf(`document.getElementById("faultline-setup")?.innerText.includes(%q)`, text))
 	}

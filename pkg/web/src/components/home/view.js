@@ -173,12 +173,17 @@ export class Home {
     this.#bottom,
   );
 
-  /** @param {Inventory} inventory @param {string[]} visited @param {Open} open */
-  show(inventory, visited, open) {
+  /**
+   * @param {Inventory} inventory @param {string[]} visited @param {Open} open
+   * @param {boolean} [isPartial] whether the exercises are still unknown
+   */
+  show(inventory, visited, open, isPartial) {
     this.#top.replaceChildren(resume(inventory, visited, open), paths(inventory, open));
     this.#bottom.replaceChildren(
       html("h2", {}, "Your progress"),
-      meter(inventory),
+      isPartial
+        ? html("p", {}, "The exercises will be listed here as soon as set-up has built faultline.")
+        : meter(inventory),
       ...outline(inventory, visited, open),
     );
   }

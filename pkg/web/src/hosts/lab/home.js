@@ -7,6 +7,7 @@ import { NotebookPanel } from "@jupyterlab/notebook";
 import { Widget } from "@lumino/widgets";
 import { Visits } from "../../components/home/progress.js";
 import { Home } from "../../components/home/view.js";
+import { earlyLessons } from "./setup.js";
 
 /** @import { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application" */
 /** @import { Course } from "../../host.js" */
@@ -56,8 +57,12 @@ export const homePlugin = (courseOf, opensAtStart) => {
 
       /** @override */
       onAfterShow() {
-        course
-          .list()
+        earlyLessons()
+          .then(
+            (notebooks) =>
+              notebooks && this.home.show({ notebooks, exercises: [], next: "" }, visits.paths, open, true),
+          )
+          .then(() => course.list())
           .then((inventory) => this.home.show(inventory, visits.paths, open))
           .catch((error) => this.home.fail(error));
       }

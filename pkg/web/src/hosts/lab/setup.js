@@ -5,7 +5,8 @@ import { Widget } from "@lumino/widgets";
 import { button, html } from "../../dom.js";
 
 /** @import { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application" */
-/** @typedef {{pending?: Record<string, string>, problem?: string}} State see pkg/jupyter/background.go */
+/** @import { Lesson } from "../../host.js" */
+/** @typedef {{pending?: Record<string, string>, problem?: string, lessons?: Lesson[]}} State see pkg/jupyter/background.go */
 
 /** @type {Promise<State>} The web version has no set-up, so this stays empty there. */
 let state = Promise.resolve({});
@@ -14,6 +15,9 @@ const pause = () => new Promise((resolve) => setTimeout(resolve, 500));
 
 /** @type {(step: string) => Promise<boolean>} */
 export const isPending = async (step) => step in ((await state).pending ?? {});
+
+/** @type {() => Promise<Lesson[] | undefined>} Returns the lessons for as long as the command that lists them is being built. */
+export const earlyLessons = async () => (await state).lessons;
 
 /** @type {(step: string) => Promise<void>} Resolves when a step has ended, whether or not it has succeeded. */
 export const ended = async (step) => {
