@@ -112,6 +112,22 @@ func (h Hands) Front() {
 	h.Until(patience, "switch to the tab", "document.hasFocus()")
 }
 
+// AgreeToLeave answers yes whenever the tab asks whether to leave a page with unsaved changes.
+// An unanswered question blocks the navigation for ever.
+func (h Hands) AgreeToLeave() {
+	h.t.Helper()
+	err := chromedp.Listen(h.tab, func(event any) {
+		if e, ok := event.(*page.EventJavascriptDialogOpening); ok && e.Type == page.DialogTypeBeforeunload {
+			go func() { // a listener must not wait for the browser
+				_, _ = chromedp.Call(h.tab, page.HandleJavaScriptDialog, page.HandleJavaScriptDialogParams{Accept: true}) // the navigation reports a failure
+			}()
+		}
+	})
+	if err != nil {
+		h.t.Fatal(err)
+	}
+}
+
 // Screenshot keeps a picture of the window, if FAULTLINE_SCREENSHOTS names a folder.
 func (h Hands) Screenshot(name string) {
 	if os.Getenv("FAULTLINE_SCREENSHOTS") == "" {

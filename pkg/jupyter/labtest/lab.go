@@ -61,6 +61,7 @@ func (l *Lab) newTab() *Lab {
 	if err := chromedp.Do(tab.browser); err != nil {
 		l.t.Fatal(err)
 	}
+	tab.hands().AgreeToLeave() // a kernel that starts late changes a notebook that was just saved
 	tab.hands().Front()
 	return &tab
 }
@@ -100,6 +101,7 @@ func (l *Lab) startBrowser() {
 	}
 	l.browser = browser
 	l.t.Cleanup(stop)
+	l.hands().AgreeToLeave()
 	l.hands().Front()
 }
 
