@@ -15,10 +15,12 @@ import (
 	"testing"
 	"time"
 
+	"github.com/chromedp/cdproto/heapprofiler"
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
 
 	"github.com/faultline-go/faultline/pkg/course"
+	"github.com/faultline-go/faultline/pkg/internal/hands"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	_ "github.com/faultline-go/faultline/pkg/internal/updateflag"
@@ -267,13 +269,20 @@ func TestSiteBuildsAhead(t *testing.T) {
 func TestSiteRunsAllNotebooks(t *testing.T) {
 	t.Parallel()
 	lab, _ := visit(t)
-	lab.follow(exercise)
+	evaluate[bool](lab.follow(exercise), `(window.firstCell = new WeakRef(panel.content.widgets[0]), true)`)
 	paths, err := fs.Glob(os.DirFS(root), "notebooks/*.ipynb")
 	if err != nil || len(paths) == 0 {
 		t.Fatal("there are no notebooks", err)
 	}
 	for _, path := range sample.One(t, paths) {
 		t.Run(filepath.Base(path), func(t *testing.T) { lab.In(t).turnTo(path).givesWhatIsCommitted() })
+	}
+	// If closed notebooks stayed in memory, a long visit would exceed its limit.
+	if !hands.Poll(10*time.Second, func() bool {
+		_, err := chromedp.Call(lab.browser, heapprofiler.CollectGarbage, struct{}{})
+		return err == nil && within(lab, time.Minute, "look for the first notebook", chromedp.Evaluate[bool](`!firstCell.deref()`))
+	}) {
+		t.Error("the cells of a closed notebook are still in memory")
 	}
 }
 
