@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strings"
 	"testing"
 	"time"
 
@@ -16,6 +17,27 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
+
+// A scene stays in view, and in the file, while its program waits for set-up. Then the move is made.
+func TestASceneWaitsForSetup(t *testing.T) {
+	lab := Start(t, tourPath)
+	publish := setupState(t)
+	publish(`{"pending": {"cells": "packages for cells"}}`)
+	page := lab.Open(tourPath)
+	cell := page.toScene("fork-2013")
+	lab.click("the way past the bet", inScene(cell, "Just show me"))
+	lab.click("the way to the end", inScene(cell, "Skip to the end"))
+	lab.click("a move", inScene(cell, "Mine on the new"))
+	offer := inCell(cell, ".faultline-scene .faultline-message button")
+	lab.until(time.Minute, "see the offer without scrolling", offer+`.getBoundingClientRect().bottom <= document.querySelector(".jp-WindowedPanel-outer").getBoundingClientRect().bottom`)
+	lab.click("the offer to run", offer)
+	page.Save()
+	if saved := string(lab.saved(tourPath)); strings.Contains(saved, "will run as soon as") || !evaluate[bool](page, "Boolean("+inCell(cell, ".fs-stage")+")") {
+		t.Error("the scene has been replaced while it waits")
+	}
+	publish(`{}`)
+	lab.until(2*time.Minute, "reach the move's goal", inCell(cell, "[data-reached]"))
+}
 
 // Until set-up has built the program that lists the course, the home page has the lessons alone.
 func TestHomeBeforeTheProgramIsBuilt(t *testing.T) {

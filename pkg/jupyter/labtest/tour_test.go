@@ -64,7 +64,7 @@ func (p *Page) playTheTour() {
 	lab.click("the leader", inScene(cell, "Crash Ed"))
 	lab.click("the scene's offer to run", inCell(cell, ".faultline-scene .faultline-message button"))
 	lab.until(2*time.Minute, "see the cell run", script(fmt.Sprintf(`panel.content.widgets[%d].model.executionCount === 2`, cell)))
-	lab.click("the leader", inScene(cell, "Crash Ed"))
+	lab.until(time.Minute, "see the refused move made", inScene(cell, "Restart Ed"))
 	lab.click("the way to the end", inScene(cell, "Skip to the end"))
 	lab.until(time.Minute, "reach the goal", inCell(cell, "[data-reached]"))
 	p.Screenshot("tour-raft")
@@ -85,8 +85,10 @@ func (p *Page) playTheTour() {
 	lab.click("a move", inScene(cell, "Repair"))
 	lab.click("the scene's offer to run", inCell(cell, ".faultline-scene .faultline-message button"))
 	lab.until(2*time.Minute, "see the cell run", script(fmt.Sprintf(`panel.content.widgets[%d].model.executionCount === 4 && panel.content.widgets[%[1]d].model.executionState === "idle"`, cell)))
-	for _, outcome := range []string{"in block 3", "in block 4", "accepts your forgery"} {
-		lab.click("a move", inScene(cell, "Repair"))
+	for i, outcome := range []string{"in block 3", "in block 4", "accepts your forgery"} {
+		if i > 0 { // the first move is made without another click
+			lab.click("a move", inScene(cell, "Repair"))
+		}
 		lab.until(time.Minute, "read "+outcome, inCell(cell, ".fs-caption")+fmt.Sprintf(".textContent.includes(%q)", outcome))
 	}
 

@@ -21,6 +21,8 @@ export class LiveCell {
   chosen = new Map();
   /** Whether the reader has moved a control since the cell was executed. */
   isMoved = false;
+  /** @type {import("../scene/types.js").Move | undefined} a move that the scene of the current execution should make */
+  move;
   /** @type {Map<string, Latest>} by a viewer's view and key; "" is for the controls */
   #queues = new Map();
   /** @type {Map<string, NonNullable<Program["memory"]>>} by a viewer's key */
@@ -51,10 +53,17 @@ export class LiveCell {
     return this.#cell.offer();
   }
 
-  /** Runs what is needed, and then restores the controls to where they are now. */
-  async activate() {
+  /**
+   * Runs what is needed, and then restores the controls to where they are now.
+   * @param {LiveCell["move"]} [move] has been refused, because the cell had not been run
+   */
+  async activate(move) {
     const values = this.#values();
-    await this.#cell.run();
+    this.move = move;
+    await this.#cell.run().catch((error) => {
+      this.move = undefined;
+      throw error;
+    });
     const initial = this.#values();
     for (const [label, option] of Object.entries(values)) {
       if (initial[label] !== option) this.chosen.set(label, option);

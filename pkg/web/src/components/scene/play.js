@@ -120,6 +120,12 @@ export class Play {
     );
   }
 
+  /** Makes a move that an earlier scene of this cell could not make. @param {import("./types.js").Move} move */
+  makeAgain({ intent, x }) {
+    this.player.seek(x);
+    this.#enqueue(intent);
+  }
+
   /** Makes a move after the earlier ones. @param {Intent} intent */
   async #enqueue(intent) {
     const pending = this.#pending,
@@ -142,17 +148,20 @@ export class Play {
     this.#scene.isChanged = true;
     this.#closeDetails();
     player.play(false);
-    await this.#scene.attempt(async (program) => {
-      // The session would keep only the message of an error, so the scene gets the error itself.
-      let failure;
-      session.host = {
-        ...program,
-        ask: (question) =>
-          program.ask({ ...question, want: "scene" }).catch((error) => Promise.reject((failure = error))),
-      };
-      await session.move(intent);
-      if (session.error) throw failure ?? new Error(session.error);
-    });
+    await this.#scene.attempt(
+      async (program) => {
+        // The session would keep only the message of an error, so the scene gets the error itself.
+        let failure;
+        session.host = {
+          ...program,
+          ask: (question) =>
+            program.ask({ ...question, want: "scene" }).catch((error) => Promise.reject((failure = error))),
+        };
+        await session.move(intent);
+        if (session.error) throw failure ?? new Error(session.error);
+      },
+      { intent, x: player.x },
+    );
     this.#moving = false;
     if (session !== this.session) return; // a control has moved meanwhile
     this.story = new Story(player.run);

@@ -13,7 +13,9 @@ import { Stage } from "./stage.js";
 
 /** @import { Program } from "../cluster/types.js" */
 /** @import { LiveCell } from "../controls/live.js" */
-/** @import { Outcome, Progress, SceneData } from "./types.js" */
+/** @import { Move, Outcome, Progress, SceneData } from "./types.js" */
+
+const notRunYet = "This is a recording. To change it, its program must run first. ";
 
 let scenes = 0;
 
@@ -99,6 +101,8 @@ export class Scene {
     this.#showChart();
     this.play?.draw();
     this.refresh();
+    if (cell?.move && this.isPlayable) this.play?.makeAgain(cell.move);
+    if (cell) cell.move = undefined;
   }
 
   /** Whether the reader has bet or skipped, and so may see and change the run. */
@@ -244,8 +248,9 @@ export class Scene {
   /**
    * Does something that needs the cell's program, and says what has gone wrong.
    * @param {(program: Program) => Promise<unknown>} work
+   * @param {Move} [move] is made again after the cell has been run, if that was the obstacle
    */
-  async attempt(work) {
+  async attempt(work, move) {
     const cell = this.#cell;
     if (!cell) return;
     try {
@@ -254,12 +259,13 @@ export class Scene {
     } catch (error) {
       if (isAborted(error)) return;
       const run = button(cell.offer(), () => {
-        this.#message.replaceChildren("Running…");
-        this.attempt(() => cell.activate());
+        this.#message.replaceChildren("Running… The first time, this can take a minute.");
+        this.attempt(() => cell.activate(move));
       });
       this.#message.replaceChildren(
-        ...(error instanceof NotRun ? [`${error.message} `, run] : [html("pre", {}, messageOf(error))]),
+        ...(error instanceof NotRun ? [notRunYet, run] : [html("pre", {}, messageOf(error))]),
       );
+      this.#message.scrollIntoView({ block: "nearest" });
     }
   }
 

@@ -82,3 +82,6 @@ export type Progress = {
   goals: string[];
   onStage?: boolean;
 };
+
+/** Move is what the reader has done, and the position of the run that was shown then. */
+export type Move = { intent: import("../cluster/types.js").Intent; x: number };

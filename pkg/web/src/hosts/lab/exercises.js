@@ -103,15 +103,22 @@ export const exercisesPlugin = (courseOf, counts) => {
       });
     };
 
+    /** @type {typeof panel.fill} */
+    const fill = async (meanwhile, make) =>
+      panel.fill(
+        (await isPending("faultline")) ? "This will follow as soon as set-up has built faultline." : meanwhile,
+        make,
+      );
+
     /** @param {(signal: AbortSignal) => Promise<Hints>} ask */
-    const hints = (ask) => panel.fill("One moment.", async (signal) => views.hints(await ask(signal)));
+    const hints = (ask) => fill("One moment.", async (signal) => views.hints(await ask(signal)));
 
     /** @param {NotebookPanel} notebook */
     const openPanel = (notebook) => panel.open(notebook.node, () => notebook.activate());
 
     /** @param {NotebookPanel} notebook beside which another one opens */
     const exercises = (notebook) =>
-      panel.fill("One moment.", async (signal) =>
+      fill("One moment.", async (signal) =>
         views.exercises(await course.list(signal), openBeside(notebook), (name) =>
           hints((signal) => course.hintsGiven(name, signal)),
         ),
@@ -126,7 +133,7 @@ export const exercisesPlugin = (courseOf, counts) => {
       });
       if (!answer.button.accept) return;
       openPanel(notebook);
-      await panel.fill("One moment.", async () => {
+      await fill("One moment.", async () => {
         await save(notebook);
         const before = notebook.context.model.toJSON();
         const said = await course.reset(pathOf(notebook));

@@ -7,6 +7,7 @@ import { LiveCell } from "../../components/controls/live.js";
 import { NotRun, replaced } from "../../errors.js";
 import { outputsOf } from "./cells.js";
 import { ask, isOurs } from "./request.js";
+import { ended } from "./setup.js";
 
 /** @import { NotebookPanel } from "@jupyterlab/notebook" */
 /** @import { ICellModel, ICodeCellModel } from "@jupyterlab/cells" */
@@ -225,6 +226,7 @@ class LiveNotebook extends EventTarget {
    */
   async run(cell) {
     const { sessionContext } = this.#context;
+    await ended("cells"); // the kernel would wait too, but with the cell's outputs cleared
     await sessionContext.ready;
     const content = this.panels.find(({ isDisposed }) => !isDisposed)?.content,
       wanted = [...this.missing(cell), cell];
