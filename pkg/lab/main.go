@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"os"
 	"os/signal"
+	"strings"
 	"syscall"
 
 	"github.com/spf13/cobra"
@@ -19,9 +20,12 @@ import (
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
+const name = "go run ./pkg/lab"
+
 func main() {
 	cmd := labcommand.New(func(*cobra.Command) (jupyter.Home, error) { return jupyter.FindHere() })
-	cmd.Annotations = map[string]string{cobra.CommandDisplayNameAnnotation: "go run ./pkg/lab"}
+	cmd.Annotations = map[string]string{cobra.CommandDisplayNameAnnotation: name}
+	cmd.Example = strings.ReplaceAll(cmd.Example, "go run . lab", name)
 	cmd.SilenceUsage, cmd.SilenceErrors = true, true
 	cmd.CompletionOptions.DisableDefaultCmd = true
 	cmd.SetOut(terminal.Filter(os.Stdout))

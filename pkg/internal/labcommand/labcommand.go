@@ -23,7 +23,7 @@ func New(find func(*cobra.Command) (jupyter.Home, error)) *cobra.Command {
   go run . lab -- --ServerApp.base_url=/course/ --ServerApp.allow_remote_access=True`,
 		Args: func(cmd *cobra.Command, args []string) error {
 			if before := cmd.ArgsLenAtDash(); before > 0 || before < 0 && len(args) > 0 {
-				return fmt.Errorf("lab does not know what to do with %q: put JupyterLab's own options after --", args[0])
+				return fmt.Errorf("lab does not know what to do with %q: put JupyterLab's own options after --, or see `go run . help` for the other commands", args[0])
 			}
 			opt.Flags = args
 			return nil
