@@ -23,9 +23,13 @@ var slips = []slip{
 	{"no Sync", "04b-lamport-clock", "env.Disk().Sync()", "", "restart", ""},
 	{"a Want for an unknown block is answered", "13a-longest-chain", "b, known := m.blocks[v.ID]; known", "b := m.blocks[v.ID]; true", "loss", "has never had such a block"},
 	{"at most 8 payments in a block", "13a-longest-chain", "return payments", "return payments[:min(8, len(payments))]", "payments", ""},
+	// Only forks has very deep reorganisations, but the random branches of loss also reach a depth of 20.
 	{"no reorganisation deeper than 20", "13a-longest-chain", "if m.height(b.ID) > m.height(m.end) {",
 		"mine, fork := map[int]bool{0: true}, b.ID\nfor id := m.end; id != 0; id = m.blocks[id].Parent { mine[id] = true }\n" +
-			"for !mine[fork] { fork = m.blocks[fork].Parent }\nif m.height(b.ID) > m.height(m.end) && m.height(m.end)-m.height(fork) <= 20 {", "loss", "shorter chain"},
+			"for !mine[fork] { fork = m.blocks[fork].Parent }\nif m.height(b.ID) > m.height(m.end) && m.height(m.end)-m.height(fork) <= 20 {", "forks loss", "shorter chain"},
+	{"no reorganisation deeper than 100", "13a-longest-chain", "if m.height(b.ID) > m.height(m.end) {",
+		"mine, fork := map[int]bool{0: true}, b.ID\nfor id := m.end; id != 0; id = m.blocks[id].Parent { mine[id] = true }\n" +
+			"for !mine[fork] { fork = m.blocks[fork].Parent }\nif m.height(b.ID) > m.height(m.end) && m.height(m.end)-m.height(fork) <= 100 {", "forks", "shorter chain"},
 	{"a command that was seen before is skipped", "10b-raft-log", "s.Applied++",
 		"s.Applied++\nif slices.ContainsFunc(s.Log[:s.Applied-1], func(e Entry) bool { return e.Command == s.Log[s.Applied-1].Command }) { continue }", "apply commit old-terms", ""},
 	{"a write of the same value is skipped", "06a-cap-register", "if o.Write {", "if o.Write && o.Value != o.Found.Value {", "cp-loss", "A write must store"},
