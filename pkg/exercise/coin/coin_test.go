@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"encoding/binary"
 	"fmt"
+	"math"
 	"os"
 	"strings"
 	"testing"
@@ -42,7 +43,7 @@ func TestTheManualsExample(t *testing.T) {
 func TestMessagesAreEncodedAsTheManualSays(t *testing.T) {
 	type length int
 	p, payment := coin.Payment{From: "a", To: "b", Amount: 300, Fee: -1, Sequence: 2, Signature: "s"}, []any{"a", "b", 300, -1, 2, "s"}
-	h, header := coin.Header{Previous: "p", Root: "r", Difficulty: 3, Nonce: 1 << 40}, []any{"p", "r", 3, 1 << 40}
+	h, header := coin.Header{Previous: "p", Root: "r", Difficulty: 3, Nonce: math.MaxInt}, []any{"p", "r", 3, math.MaxInt}
 	var encode func(data []byte, fields ...any) []byte
 	encode = func(data []byte, fields ...any) []byte {
 		for _, field := range fields {

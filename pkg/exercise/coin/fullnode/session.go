@@ -215,7 +215,7 @@ func (s *session) serves(b coin.Block, symptom, which string) {
 
 // mines orders a block, which must hold the payments. The rest must stay in the pool.
 func (s *session) mines(payments, rest []coin.Payment, symptom, event string) {
-	order := coin.Mine{Miner: []coin.Address{coin.Ben, coin.Eve}[s.Rand.IntN(2)], Difficulty: s.between(4, 6), First: s.between(1<<30, 1<<31), Attempts: 1 << 20}
+	order := coin.Mine{Miner: []coin.Address{coin.Ben, coin.Eve}[s.Rand.IntN(2)], Difficulty: s.between(4, 6), First: s.between(script.Pow2(30), script.Pow2(31)), Attempts: 1 << 20}
 	sent := s.sends(sim.Outside, order)
 	defer func(before script.Chain) {
 		if s.Failed() {

@@ -2,6 +2,7 @@ package launch
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 	"time"
@@ -113,7 +114,7 @@ func (m *miner) Receive(env sim.Env, from sim.ID, message any) {
 func (m *miner) mine(env sim.Env, attempts int) (found bool) {
 	v := m.host.view()
 	before := len(v.chain)
-	m.Node.Receive(env, sim.Outside, coin.Mine{Miner: addressOf(minerName(env.ID())), Difficulty: m.host.difficulty, First: env.Rand().IntN(1 << 40), Attempts: attempts})
+	m.Node.Receive(env, sim.Outside, coin.Mine{Miner: addressOf(minerName(env.ID())), Difficulty: m.host.difficulty, First: env.Rand().IntN(min(1<<40, math.MaxInt/2)), Attempts: attempts})
 	if m.look(env); len(v.chain) > before {
 		env.Output(Mined{v.chain[len(v.chain)-1], len(v.chain)})
 	}

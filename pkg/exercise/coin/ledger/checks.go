@@ -29,7 +29,7 @@ func (s *session) accounts() coin.State {
 		coin.Eve: {Sequence: 3},
 	}
 	if s.large {
-		state[coin.Ann] = coin.Account{Balance: 1<<60 + s.IntN(1000), Sequence: 1<<55 + s.IntN(1000)}
+		state[coin.Ann] = coin.Account{Balance: script.Pow2(60) + s.IntN(1000), Sequence: script.Pow2(55) + s.IntN(1000)}
 		for i := range 300 {
 			state[coin.Address(fmt.Sprint(i))] = coin.Account{Balance: i}
 		}
@@ -69,7 +69,7 @@ func payments(s *session) {
 	s.pays(state, ann(coin.Ann, 7, fee), "self", "a payment from Ann to herself")
 
 	s.refuses(pay(after, first), "replay", "a payment that had already been applied")
-	for _, skip := range []int{1, 1 << 8, 1 << 32} {
+	for _, skip := range []int{1, 1 << 8, script.Pow2(32)} {
 		s.refuses(pay(state, script.Pay("Ann", coin.Ben, 1, 0, next+skip)), "gap", "a payment that skips a sequence number")
 	}
 	s.refuses(pay(state, ann(coin.Ben, balance+1, 0)), "overdraft", "a payment of more than the balance")
@@ -90,7 +90,7 @@ func payments(s *session) {
 			s.refuses(pay(state, ann(to, negative, fee)), "negative", "a payment of a negative amount")
 			s.refuses(pay(state, ann(to, 5, negative)), "negative", "a payment with a negative fee")
 		}
-		for _, huge := range [][2]int{{math.MaxInt, fee}, {fee, math.MaxInt}, {math.MaxInt, math.MaxInt}, {1 << 62, 1 << 62}} {
+		for _, huge := range [][2]int{{math.MaxInt, fee}, {fee, math.MaxInt}, {math.MaxInt, math.MaxInt}, {script.Pow2(62), script.Pow2(62)}} {
 			s.refuses(pay(state, ann(to, huge[0], huge[1])), "overflow", "a payment whose amount and fee overflow an int when they are added")
 		}
 	}
@@ -241,7 +241,7 @@ const mostAttempts = 70_000
 
 // longSearch returns a block whose nonce follows at least mostAttempts that fail.
 var longSearch = sync.OnceValue(func() coin.Block {
-	b := script.Rooted(coin.Block{Header: coin.Header{Previous: coin.Genesis, Difficulty: 16, Nonce: 1 << 49}, Miner: coin.Ben, Reward: coin.Subsidy})
+	b := script.Rooted(coin.Block{Header: coin.Header{Previous: coin.Genesis, Difficulty: 16, Nonce: script.Pow2(49)}, Miner: coin.Ben, Reward: coin.Subsidy})
 	for {
 		found := script.Search(b, b.Difficulty, 64)
 		if found.Nonce-b.Nonce >= mostAttempts {
@@ -297,7 +297,7 @@ func blocks(s *session) {
 		extends(block(coin.Ann, script.Series("Ben", 1, coin.MaxPayments)...), "full", "a full block")
 		extends(longSearch(), "hard", "a block of high difficulty")
 	}
-	for _, nonce := range []int{0, -1 << 40, 1 << 62} {
+	for _, nonce := range []int{0, -script.Pow2(40), script.Pow2(62)} {
 		b := chain.Draft(s.Rand, coin.MinDifficulty)
 		b.Nonce = nonce
 		extends(script.Seal(b), "any nonce", "a block whose nonce is small, negative or huge")
@@ -307,10 +307,10 @@ func blocks(s *session) {
 		after, _ := coin.StandIn{}.Apply(spent, b)
 		s.accepts(Call{Method: "Apply", State: spent, Block: b}, after, "empty account", "a block whose miner has spent all coins")
 	}
-	rich, huge := coin.State{coin.Ann: {Balance: 1 << 61}, coin.Ben: {Balance: 1 << 55, Sequence: 1 << 33}}, block(coin.Ben, hugePayments(s)...)
+	rich, huge := coin.State{coin.Ann: {Balance: script.Pow2(61)}, coin.Ben: {Balance: script.Pow2(55), Sequence: script.Pow2(33)}}, block(coin.Ben, hugePayments(s)...)
 	richer, _ := coin.StandIn{}.Apply(rich, huge)
 	s.accepts(Call{Method: "Apply", State: rich, Block: huge}, richer, "huge", "a block with very large amounts and fees")
-	for _, extra := range []int{1, 1 << 32} {
+	for _, extra := range []int{1, script.Pow2(32)} {
 		greedy := huge
 		greedy.Reward += extra
 		s.refuses(Call{Method: "Apply", State: rich, Block: script.Seal(greedy)}, "reward", "a block with very large fees and a reward that is too high")
@@ -331,5 +331,5 @@ func blocks(s *session) {
 
 // hugePayments returns two payments of Ann whose numbers do not fit into 32 bits, or exactly into a float64.
 func hugePayments(s *session) []coin.Payment {
-	return []coin.Payment{script.Pay("Ann", coin.Shop, 1<<59+1, 1<<58+s.IntN(99)*2+1, 0), script.Pay("Ann", coin.Ben, 1<<33, 1<<32, 1)}
+	return []coin.Payment{script.Pay("Ann", coin.Shop, script.Pow2(59)+1, script.Pow2(58)+s.IntN(99)*2+1, 0), script.Pay("Ann", coin.Ben, script.Pow2(33), script.Pow2(32), 1)}
 }

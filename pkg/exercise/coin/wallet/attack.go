@@ -41,7 +41,7 @@ func (h *heist) restart() {
 }
 
 func (h *heist) mine(difficulty int) {
-	order := coin.Mine{Miner: []coin.Address{coin.Eve, coin.Ben}[h.Rand.IntN(2)], Difficulty: difficulty, First: script.Between(h.Rand, 1<<30, 1<<31), Attempts: 1 << 20}
+	order := coin.Mine{Miner: []coin.Address{coin.Eve, coin.Ben}[h.Rand.IntN(2)], Difficulty: difficulty, First: script.Between(h.Rand, script.Pow2(30), script.Pow2(31)), Attempts: 1 << 20}
 	h.orders, h.lead = append(h.orders, order), h.lead+1<<difficulty
 	h.step(sim.Outside, order, "a Mine message")
 }

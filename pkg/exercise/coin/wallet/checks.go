@@ -71,7 +71,7 @@ func lies(s *session) {
 			{"minimum", "a difficulty below the minimum", func(b coin.Block) coin.Block { b.Difficulty = coin.MinDifficulty - 1; return script.Seal(b) }},
 			{"minimum", "a negative difficulty", func(b coin.Block) coin.Block { b.Difficulty = -1; return b }},
 			{"work", "a huge difficulty", func(b coin.Block) coin.Block { b.Difficulty = 60 + s.Rand.IntN(9); return b }},
-			{"work", "a huge difficulty", func(b coin.Block) coin.Block { b.Difficulty += 1 << 32; return script.Search(b, 5, 64) }},
+			{"work", "a huge difficulty", func(b coin.Block) coin.Block { b.Difficulty += script.Pow2(32); return script.Search(b, 5, 64) }},
 		} {
 			var fake script.Chain
 			for i := range 3 {

@@ -2,6 +2,7 @@ package wallet
 
 import (
 	"fmt"
+	"math"
 	"sync"
 	"time"
 
@@ -44,7 +45,7 @@ func Race(node, attacker sim.Node, share float64, confirmations int, seed uint64
 		stage.Run(time.Microsecond)
 	}
 	mine := func(id sim.ID) {
-		tell(id, coin.Mine{Miner: []coin.Address{coin.Ben, coin.Eve}[id], Difficulty: coin.MinDifficulty, First: r.IntN(1 << 40), Attempts: 1 << 20})
+		tell(id, coin.Mine{Miner: []coin.Address{coin.Ben, coin.Eve}[id], Difficulty: coin.MinDifficulty, First: r.IntN(min(1<<40, math.MaxInt/2)), Attempts: 1 << 20})
 	}
 	paid := func() bool {
 		tell(honest, coin.Ask{})

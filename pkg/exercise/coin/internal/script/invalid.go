@@ -33,7 +33,7 @@ func (c Chain) Invalid(r *sim.Rand) (list []Invalid) {
 	first, second, ben := ann(3, 0), ann(4, 1), Pay("Ben", coin.Ann, 10, 1, s[coin.Ben].Sequence)
 
 	add(Search(Rooted(draft(first)), difficulty-1, difficulty-1), "work", "whose hash has one zero bit fewer than its difficulty")
-	for _, stated := range []int{coin.MinDifficulty - 1, 0, -1, -253, 64 + r.IntN(4), 1<<8 + 3, 1<<32 + 3, math.MinInt, math.MaxInt} {
+	for _, stated := range []int{coin.MinDifficulty - 1, 0, -1, -253, 64 + r.IntN(4), 1<<8 + 3, Pow2(32) + 3, math.MinInt, math.MaxInt} {
 		b := draft()
 		b.Difficulty = stated
 		add(Search(Rooted(b), coin.MinDifficulty, 20), "difficulty", fmt.Sprintf("that states the difficulty %d", stated))

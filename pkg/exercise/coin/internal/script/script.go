@@ -7,6 +7,7 @@ import (
 	"encoding/hex"
 	"fmt"
 	"maps"
+	"math/bits"
 	"slices"
 	"strings"
 
@@ -23,6 +24,15 @@ const Hardest = 12
 
 // Between returns a random number from least to most.
 func Between(r *sim.Rand, least, most int) int { return least + r.IntN(most-least+1) }
+
+// Pow2 returns 2 to the power of n, for n from 30 to 62. Where an int has only 32 bits, it
+// returns a power that is as far below the limit, but at least 2 to the 16th.
+func Pow2(n int) int {
+	if bits.UintSize == 32 {
+		n = max(n-32, 16)
+	}
+	return 1 << n
+}
 
 // Address returns the address of the person with this name.
 func Address(name string) coin.Address { return coin.AddressOf(coin.Key(name)) }
