@@ -224,14 +224,17 @@ func TestRandomProtocols(t *testing.T) {
 		biased := seed%3 == 0
 		m := model{fmt.Sprint("seed ", seed), 3, func(sim.ID) sim.Node { return &automaton{seed: uint64(seed), biased: biased} }, sim.Group{1, 2}, spaces[seed%len(spaces)]}
 		var full map[string]bool
+		want := explore.Holds
 		for way := range ways {
 			seen, v, err := m.visible(t.Context(), way)
 			if way == 0 {
-				full = seen
+				if full = seen; v.Outcome == explore.Vacuous { // no run ends, and every reduction must say so too
+					want = explore.Vacuous
+				}
 			}
 			if biased && err != nil && strings.Contains(err.Error(), "not symmetric") {
 				refused, m.group = refused+1, nil
-			} else if err != nil || v.Outcome != explore.Holds || !maps.Equal(seen, full) {
+			} else if err != nil || v.Outcome != want || !maps.Equal(seen, full) {
 				t.Fatalf("%s, way %d: %v, %v; the properties saw %d of %d", m.name, way, v, err, len(seen), len(full))
 			} else if biased && strings.Contains(v.String(), "without symmetry") {
 				m.group = nil // the declaration was never checked, and the next search may refuse it
