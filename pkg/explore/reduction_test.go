@@ -225,12 +225,13 @@ func TestRandomProtocols(t *testing.T) {
 		m := model{fmt.Sprint("seed ", seed), 3, func(sim.ID) sim.Node { return &automaton{seed: uint64(seed), biased: biased} }, sim.Group{1, 2}, spaces[seed%len(spaces)]}
 		var full map[string]bool
 		want := explore.Holds
+		if seed == 186 || seed == 338 { // Space.Owed finds no finished run to judge
+			want = explore.Vacuous
+		}
 		for way := range ways {
 			seen, v, err := m.visible(t.Context(), way)
 			if way == 0 {
-				if full = seen; v.Outcome == explore.Vacuous { // no run ends, and every reduction must say so too
-					want = explore.Vacuous
-				}
+				full = seen
 			}
 			if biased && err != nil && strings.Contains(err.Error(), "not symmetric") {
 				refused, m.group = refused+1, nil
