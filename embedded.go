@@ -1053,6 +1053,7 @@ import "embed"
 //go:embed pkg/jupyter/uv.go
 //go:embed pkg/jupyter/warm.go
 //go:embed pkg/lab/main.go
+//go:embed pkg/lab/main_windows.go
 //go:embed pkg/lesson/answered.go
 //go:embed pkg/lesson/bitcoin/bitcoin.go
 //go:embed pkg/lesson/bitcoin/read.go
