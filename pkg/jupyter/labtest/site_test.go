@@ -269,7 +269,11 @@ func TestSiteBuildsAhead(t *testing.T) {
 func TestSiteRunsAllNotebooks(t *testing.T) {
 	t.Parallel()
 	lab, _ := visit(t)
-	evaluate[bool](lab.follow(exercise), `(window.firstCell = new WeakRef(panel.content.widgets[0]), true)`)
+	const watch = `(window.firstCells ??= []).push(new WeakRef(panel.content.widgets[0]))`
+	evaluate[int](lab.follow(exercise), watch)
+	for _, path := range []string{startHere, exercise} {
+		evaluate[int](lab.turnTo(path), watch)
+	}
 	paths, err := fs.Glob(os.DirFS(root), "notebooks/*.ipynb")
 	if err != nil || len(paths) == 0 {
 		t.Fatal("there are no notebooks", err)
@@ -277,12 +281,17 @@ func TestSiteRunsAllNotebooks(t *testing.T) {
 	for _, path := range sample.One(t, paths) {
 		t.Run(filepath.Base(path), func(t *testing.T) { lab.In(t).turnTo(path).givesWhatIsCommitted() })
 	}
-	// If closed notebooks stayed in memory, a long visit would exceed its limit.
-	if !hands.Poll(10*time.Second, func() bool {
-		_, err := chromedp.Call(lab.browser, heapprofiler.CollectGarbage, struct{}{})
-		return err == nil && within(lab, time.Minute, "look for the first notebook", chromedp.Evaluate[bool](`!firstCell.deref()`))
+	// If closed notebooks piled up in memory, a long visit would exceed its limit.
+	// One may remain, because a browser does not promise to collect a particular object.
+	var kept int
+	if !hands.Poll(time.Minute, func() bool {
+		if _, err := chromedp.Call(lab.browser, heapprofiler.CollectGarbage, struct{}{}); err != nil {
+			t.Fatal(err)
+		}
+		kept = within(lab, time.Minute, "count the closed notebooks", chromedp.Evaluate[int](`firstCells.filter(cell => cell.deref()).length`))
+		return kept <= 1
 	}) {
-		t.Error("the cells of a closed notebook are still in memory")
+		t.Errorf("%d of 3 closed notebooks are still in memory", kept)
 	}
 }
 
