@@ -230,7 +230,7 @@ func (o SceneOptions) check(processes int) error {
 	case !slices.Contains([]string{"", "coin", "block", "runner"}, o.Messages):
 		return fmt.Errorf("the option Messages is %q: leave it out for envelopes, or choose coin, block or runner", o.Messages)
 	case !slices.Contains(backdrops, o.Backdrop) && o.Backdrop != "":
-		return fmt.Errorf("the option Backdrop is %q: leave it out for a plain stage, or choose town, country, sea, sky, mine or theatre", o.Backdrop)
+		return fmt.Errorf("the option Backdrop is %q: leave it out for a plain stage, or choose one of %s", o.Backdrop, strings.Join(backdrops, ", "))
 	case len(o.Cast) > 0 && len(o.Cast) < processes:
 		return fmt.Errorf("the Cast has %d actors for %d processes: give one for each, or none", len(o.Cast), processes)
 	case slices.ContainsFunc(o.Crash, func(id sim.ID) bool { return id < 0 || int(id) >= processes }):
