@@ -32,12 +32,12 @@ func newDoctor() *cobra.Command {
 			if err != nil {
 				return err
 			}
-			out, missing := cmd.OutOrStdout(), 0
+			out, missing, exception := cmd.OutOrStdout(), 0, ""
 			show := func(f jupyter.Finding) {
 				mark := "ok     "
 				switch {
 				case !f.OK && f.Optional:
-					mark = "without"
+					mark, exception = "without", `, apart from the optional parts marked "without"`
 				case !f.OK:
 					mark = "MISSING"
 					missing++
@@ -66,7 +66,7 @@ func newDoctor() *cobra.Command {
 			if missing > 0 {
 				return ErrFailed
 			}
-			fmt.Fprintln(out, asTyped("Everything is in place: `go run . lab` opens the notebooks."))
+			fmt.Fprintln(out, asTyped("Everything is in place"+exception+": `go run . lab` opens the notebooks."))
 			return nil
 		},
 	}
