@@ -84,7 +84,9 @@ func (h Home) startSetup(ctx context.Context, report *reporter, instructor bool)
 		if !opened {
 			failure = err
 			open()
-		} else if err != nil && ctx.Err() == nil {
+		} else if err != nil && ctx.Err() != nil {
+			report.say("Set-up was not finished. The next start continues it.")
+		} else if err != nil {
 			report.say("Set-up has failed: %v", err)
 			setupState{Problem: err.Error()}.publish(h.setupFile())
 		}

@@ -283,6 +283,20 @@ func TestLabOpensBeforeTheProgramIsBuilt(t *testing.T) {
 	}
 }
 
+func TestStoppingTheLabDuringSetupSaysThatItWillContinue(t *testing.T) {
+	onlyThese(t, map[string]string{"python3": fakePython})
+	h := smallClone(t)
+	t.Setenv("FAKE_GATE", filepath.Join(t.TempDir(), "gate"))
+	var out strings.Builder
+	stop, err := h.startSetup(t.Context(), h.newReporter(&out), false)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if stop(); !strings.Contains(out.String(), "The next start continues it.") || exists(h.stamp("cells")) {
+		t.Errorf("the interrupted step counts as done: %v; set-up says:\n%s", exists(h.stamp("cells")), &out)
+	}
+}
+
 // The lab opens while the packages for cells are compiled, and without the instructors' packages.
 // A step that fails afterwards is reported, and the next start does it again.
 func TestLabDoesNotWaitForBackgroundSteps(t *testing.T) {
