@@ -9,13 +9,10 @@
 package cli
 
 import (
-	"context"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
-	"os"
-	"os/signal"
 	"strings"
 	"syscall"
 
@@ -23,7 +20,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/bundle"
-	"github.com/faultline-go/faultline/pkg/internal/terminal"
+	"github.com/faultline-go/faultline/pkg/internal/command"
 )
 
 // ErrFailed is returned by a verb whose work was done and whose answer is
@@ -68,13 +65,7 @@ func Main(args []string, stdout, stderr io.Writer) int {
 }
 
 func execute(root *cobra.Command, args []string, stdout, stderr io.Writer) int {
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	defer stop()
-	root.SetArgs(args)
-	stdout, stderr = terminal.Filter(stdout), terminal.Filter(stderr)
-	root.SetOut(stdout)
-	root.SetErr(stderr)
-	return exitCode(root.ExecuteContext(ctx), stderr)
+	return exitCode(command.Execute(root, args, stdout, stderr), stderr)
 }
 
 // MainWithSources is [Main] for a program that carries Faultline's sources, laid out as
@@ -92,11 +83,9 @@ func newRoot() *cobra.Command {
 
 func rootWith(verbs []func() *cobra.Command) *cobra.Command {
 	root := &cobra.Command{
-		Use:           "faultline",
-		Short:         "A laboratory for distributed systems, with Jupyter notebooks in Go",
-		Annotations:   map[string]string{cobra.CommandDisplayNameAnnotation: exercise.Program()},
-		SilenceUsage:  true,
-		SilenceErrors: true,
+		Use:         "faultline",
+		Short:       "A laboratory for distributed systems, with Jupyter notebooks in Go",
+		Annotations: map[string]string{cobra.CommandDisplayNameAnnotation: exercise.Program()},
 	}
 	for _, verb := range verbs {
 		cmd := verb()
@@ -119,7 +108,6 @@ func exitCode(err error, stderr io.Writer) int {
 		if errors.Is(err, syscall.ENOSPC) {
 			err = fmt.Errorf("%w: free some space there and run this again", err)
 		}
-		fmt.Fprintf(stderr, "faultline: %s\n", asTyped(err.Error()))
-		return 2
+		return command.Fail(stderr, asTyped(err.Error()))
 	}
 }

@@ -14,11 +14,8 @@ import (
 func typing(input string, args ...string) (code int, stdout, stderr string) {
 	var out, errs bytes.Buffer
 	root := newRoot()
-	root.SetArgs(args)
 	root.SetIn(strings.NewReader(input))
-	root.SetOut(&out)
-	root.SetErr(&errs)
-	code = exitCode(root.Execute(), &errs)
+	code = execute(root, args, &out, &errs)
 	return code, out.String(), errs.String()
 }
 

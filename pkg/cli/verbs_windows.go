@@ -1,9 +1,9 @@
 package cli
 
 import (
-	"fmt"
-
 	"github.com/spf13/cobra"
+
+	"github.com/faultline-go/faultline/pkg/internal/command"
 )
 
 // The kernel, the launcher of JupyterLab and the sandbox rely on process groups,
@@ -30,11 +30,9 @@ var (
 	newWatch         = notOnWindows("watch")
 )
 
-const insteadOfWindows = "use WSL 2, with Faultline's folder in the Linux home directory, or Docker"
-
 func notOnWindows(verb string) func() *cobra.Command {
 	return func() *cobra.Command {
-		why := fmt.Errorf("%s does not run on Windows itself: %s", verb, insteadOfWindows)
+		why := command.NotOnWindows(verb)
 		return &cobra.Command{
 			Use: verb, Long: why.Error(), Hidden: true, DisableFlagParsing: true,
 			RunE: func(*cobra.Command, []string) error { return why },

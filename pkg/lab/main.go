@@ -6,17 +6,13 @@
 package main
 
 import (
-	"context"
-	"fmt"
 	"os"
-	"os/signal"
 	"strings"
-	"syscall"
 
 	"github.com/spf13/cobra"
 
+	"github.com/faultline-go/faultline/pkg/internal/command"
 	"github.com/faultline-go/faultline/pkg/internal/labcommand"
-	"github.com/faultline-go/faultline/pkg/internal/terminal"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
@@ -26,13 +22,8 @@ func main() {
 	cmd := labcommand.New(func(*cobra.Command) (jupyter.Home, error) { return jupyter.FindHere() })
 	cmd.Annotations = map[string]string{cobra.CommandDisplayNameAnnotation: name}
 	cmd.Example = strings.ReplaceAll(cmd.Example, "go run . lab", name)
-	cmd.SilenceUsage, cmd.SilenceErrors = true, true
 	cmd.CompletionOptions.DisableDefaultCmd = true
-	cmd.SetOut(terminal.Filter(os.Stdout))
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
-	err := cmd.ExecuteContext(ctx)
-	if stop(); err != nil {
-		fmt.Fprintf(terminal.Filter(os.Stderr), "faultline: %v\n", err)
-		os.Exit(2)
+	if err := command.Execute(cmd, os.Args[1:], os.Stdout, os.Stderr); err != nil {
+		os.Exit(command.Fail(os.Stderr, err.Error()))
 	}
 }

@@ -1,11 +1,9 @@
 package main
 
 import (
-	"fmt"
 	"os"
+
+	"github.com/faultline-go/faultline/pkg/internal/command"
 )
 
-func main() {
-	fmt.Fprintln(os.Stderr, "faultline: the lab does not run on Windows itself: use WSL 2, with Faultline's folder in the Linux home directory, or Docker")
-	os.Exit(2)
-}
+func main() { os.Exit(command.Fail(os.Stderr, command.NotOnWindows("lab").Error())) }

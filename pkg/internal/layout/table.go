@@ -115,6 +115,7 @@ var table = []Package{
 	{"pkg/internal/extension", 0, Tooling, LabOnly, "Holds the experiments, protocols and mutants of a user's program."},
 	{"pkg/internal/gradebook", 8, Tooling, Nowhere, "Turns verdicts into the grades of a class."},
 	{"pkg/internal/hands", 1, Tooling, LabOnly, "Sends real key and pointer events in browser tests."},
+	{"pkg/internal/command", 1, Tooling, Nowhere, "Runs a command line and reports its errors."},
 	{"pkg/internal/labcommand", 4, Tooling, Nowhere, "Defines the command lab."},
 	{"pkg/internal/layout", 0, Tooling, Nowhere, "Holds this table."},
 	{"pkg/internal/lines", 0, Tooling, LabOnly, "Connects a run with the lines of the notebook."},

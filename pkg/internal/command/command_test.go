@@ -1,0 +1,36 @@
+package command
+
+import (
+	"fmt"
+	"io"
+	"testing"
+
+	"github.com/spf13/cobra"
+
+	_ "github.com/faultline-go/faultline/pkg/internal/updateflag"
+)
+
+func TestAWrongValueOfAFlagIsExplained(t *testing.T) {
+	for argument, want := range map[string]string{
+		"--port=abc":                  `--port is "abc", but must be a whole number`,
+		"--port=99999999999999999999": `--port is "99999999999999999999", but must be a number with fewer digits`,
+		"--seed=-1":                   `--seed is "-1", but must be a whole number that is not negative`,
+		"--loss=0,5":                  `--loss is "0,5", but must be a number, such as 0.5`,
+		"--json=yes":                  `--json is "yes", but must be true or false`,
+		"--timeout=30":                `--timeout is "30", but must be a duration with a unit, such as 90s or 5m`,
+		"--prot=1":                    "unknown flag: --prot",
+		"--port=8080":                 "<nil>",
+	} {
+		root, verb := &cobra.Command{Use: "faultline"}, &cobra.Command{Use: "verb", Run: func(*cobra.Command, []string) {}}
+		root.AddCommand(verb)
+		flags := verb.Flags()
+		flags.Int("port", 0, "")
+		flags.Uint64("seed", 0, "")
+		flags.Float64("loss", 0, "")
+		flags.Bool("json", false, "")
+		flags.Duration("timeout", 0, "")
+		if got := fmt.Sprint(Execute(root, []string{"verb", argument}, io.Discard, io.Discard)); got != want {
+			t.Errorf("%s: got %s, want %s", argument, got, want)
+		}
+	}
+}
