@@ -91,7 +91,7 @@ type attempt struct {
 
 // judge reports whether the check ended; it has failed if it did not.
 func (a *attempt) judge(c Check, s Submission, o Options, patience time.Duration) (result check.Result, ended bool) {
-	run := c.Run
+	run, variables := c.Run, variables // a check that hangs may wake up after the next Isolate
 	s.Nodes = a.watch(variables.nodes(Native(a.limited(s.Nodes))))
 	c.Run = func(s Submission, seed uint64, record bool) Outcome {
 		defer a.runs.Add(1)
