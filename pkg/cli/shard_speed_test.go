@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strings"
 	"sync"
 	"testing"
@@ -55,14 +56,23 @@ func TestShardSpeed(t *testing.T) {
 	}
 	judge("sweep", func(o office) float64 {
 		const sweep = "run retransmit --sweep loss=0:0.6:0.1 --runs 6000 --each --json --out "
-		speedup := o.speedup(
-			o.onCores(sweep+"@/one"),
-			o.onCores(sweep+"@/1.jsonl --shard 1/2", sweep+"@/2.jsonl --shard 2/2"),
-			o.onCores("run --from @ --each --json --out @/merged"))
+		// Two cores of a shared host often do less than twice the work of one. Sweeps share
+		// nothing but the machine, so two whole sweeps side by side show what it gives.
+		var one, both, two, merge []time.Duration
+		for range 3 {
+			o.dir = t.TempDir()
+			one = append(one, o.onCores(sweep+"@/one"))
+			both = append(both, o.onCores(sweep+"@/left", sweep+"@/right"))
+			two = append(two, o.onCores(sweep+"@/1.jsonl --shard 1/2", sweep+"@/2.jsonl --shard 2/2"))
+			merge = append(merge, o.onCores("run --from @ --each --json --out @/merged"))
+		}
+		speedup := o.speedup(slices.Min(one), slices.Min(two), slices.Min(merge))
+		machine := min(2, 2*float64(slices.Min(one))/float64(slices.Min(both)))
+		o.Logf("the machine's two cores give %.2f", machine)
 		if o.runs("one") != o.runs("merged") {
 			o.Error("the merged runs differ")
 		}
-		return speedup
+		return speedup * 2 / machine
 	})
 	judge("class", func(o office) float64 {
 		right := o.read(filepath.Join(clone, "solutions/04b-lamport-clock.ipynb"))
