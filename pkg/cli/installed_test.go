@@ -131,6 +131,9 @@ func TestInstalled(t *testing.T) {
 			offline.run(folder, faultline, "exec", "notebooks/00-start-here.ipynb")
 			offline.solves(folder, faultline, commit)
 			offline.expect("Everything is in place", folder, faultline, "doctor")
+			noGit := u.folder("no git")
+			u.must(os.WriteFile(filepath.Join(noGit, "git"), []byte("#!/bin/sh\nexit 127\n"), 0o755))
+			offline.with("PATH="+noGit+":"+u.run(folder, "printenv", "PATH")).expect(`in place, apart from the optional parts marked "without"`, folder, faultline, "doctor")
 			offline.expect("nothing left to happen at ", folder, "go", "run", "./first")
 			if strings.Contains(offline.run(u.folder("second"), faultline, "lab", "--setup-only"), "Setting up") {
 				t.Error("a second folder is set up again")
