@@ -72,6 +72,10 @@ func Lab(ctx context.Context, h Home, opt LabOptions, out io.Writer) error {
 	defer stop()
 	report := h.newReporter(out)
 	if opt.SetUp {
+		// A wrong address is refused before the wait. The port is chosen after it, when it is needed.
+		if _, err := choosePort(opt.IP, opt.Port); err != nil {
+			return err
+		}
 		stopSetup, err := h.startSetup(ctx, report, opt.Instructor)
 		if err != nil {
 			return err

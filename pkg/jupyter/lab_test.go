@@ -32,6 +32,19 @@ func TestTakenPort(t *testing.T) {
 	}
 }
 
+func TestAWrongPortIsRefusedBeforeSetUp(t *testing.T) {
+	l := listen(t)
+	defer l.Close()
+	for port, want := range map[int]string{99999: "1 to 65535", l.Addr().(*net.TCPAddr).Port: "is taken"} {
+		var said strings.Builder
+		err := Lab(t.Context(), Home{Root: t.TempDir()}, LabOptions{SetUp: true, Port: port}, &said)
+		oneSentence(t, err, want)
+		if said.Len() > 0 {
+			t.Errorf("set-up has begun for port %d: %s", port, &said)
+		}
+	}
+}
+
 func listen(t *testing.T) net.Listener {
 	t.Helper()
 	l, err := net.Listen("tcp", "127.0.0.1:0")
