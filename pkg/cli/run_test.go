@@ -37,6 +37,7 @@ func TestRunMisuseIsOneSentence(t *testing.T) {
 		"run retransmit --set los=.3":                                              "did you mean loss?",
 		"run retransmit --set loss=1.2":                                            "loss is a number from 0 to 0.95, not 1.2",
 		"run retransmit --set loss=NaN":                                            "not NaN",
+		"run retransmit --set loss=0,3":                                            "write one number without commas",
 		"run retransmit --set loss":                                                "write name=value",
 		"run retransmit --set loss=.1 --set loss=.2":                               "loss is set twice",
 		"run retransmit --set loss=.1 --sweep loss=.1,.2":                          "loss is given twice",

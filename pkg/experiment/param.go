@@ -74,6 +74,9 @@ func (p Param) Parse(text string) (Value, error) {
 			x = float64(d) / float64(unit)
 		}
 	}
+	if err != nil && strings.Contains(text, ",") {
+		return Value{}, fmt.Errorf("%s is %s, not %q: write one number without commas, such as 1000 or 0.3", p.Name, p.Range(), text)
+	}
 	if err != nil {
 		return Value{}, fmt.Errorf("%s is %s, not %q", p.Name, p.Range(), text)
 	}
