@@ -850,6 +850,7 @@ import "embed"
 //go:embed pkg/internal/cluster/words.go
 //go:embed pkg/internal/clusterpage/page.go
 //go:embed pkg/internal/command/command.go
+//go:embed pkg/internal/command/flags.go
 //go:embed pkg/internal/convert/convert.go
 //go:embed pkg/internal/coursefile/coursefile.go
 //go:embed pkg/internal/coursefile/nodes.go

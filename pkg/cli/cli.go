@@ -10,11 +10,9 @@ package cli
 
 import (
 	"errors"
-	"fmt"
 	"io"
 	"io/fs"
 	"strings"
-	"syscall"
 
 	"github.com/spf13/cobra"
 
@@ -105,9 +103,6 @@ func exitCode(err error, stderr io.Writer) int {
 	case errors.Is(err, ErrFailed):
 		return 1
 	default:
-		if errors.Is(err, syscall.ENOSPC) {
-			err = fmt.Errorf("%w: free some space there and run this again", err)
-		}
 		return command.Fail(stderr, asTyped(err.Error()))
 	}
 }

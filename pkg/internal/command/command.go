@@ -8,12 +8,9 @@ import (
 	"io"
 	"os"
 	"os/signal"
-	"strconv"
-	"strings"
 	"syscall"
 
 	"github.com/spf13/cobra"
-	"github.com/spf13/pflag"
 
 	"github.com/faultline-go/faultline/pkg/internal/terminal"
 )
@@ -27,8 +24,12 @@ func Execute(root *cobra.Command, args []string, stdout, stderr io.Writer) error
 	root.SetArgs(args)
 	root.SetOut(terminal.Filter(stdout))
 	root.SetErr(terminal.Filter(stderr))
-	root.SetFlagErrorFunc(func(_ *cobra.Command, err error) error { return explainValue(err) })
-	return root.ExecuteContext(ctx)
+	root.SetFlagErrorFunc(explainFlag)
+	err := root.ExecuteContext(ctx)
+	if errors.Is(err, syscall.ENOSPC) {
+		return fmt.Errorf("%w: free some space there and run this again", err)
+	}
+	return err
 }
 
 // Fail prints an error, and returns the exit code for it.
@@ -40,30 +41,4 @@ func Fail(stderr io.Writer, problem string) int {
 // NotOnWindows returns the error of a command that does not exist on Windows.
 func NotOnWindows(name string) error {
 	return fmt.Errorf("%s does not run on Windows itself: use WSL 2, with Faultline's folder in the Linux home directory, or Docker", name)
-}
-
-// explainValue replaces Go's message about a flag's value with one that says what the flag takes.
-func explainValue(err error) error {
-	invalid, ok := errors.AsType[*pflag.InvalidValueError](err)
-	if !ok {
-		return err
-	}
-	var want string
-	switch kind := invalid.GetFlag().Value.Type(); {
-	case kind == "duration":
-		want = "a duration with a unit, such as 90s or 5m"
-	case errors.Is(err, strconv.ErrRange):
-		want = "a number with fewer digits"
-	case !errors.Is(err, strconv.ErrSyntax):
-		return err
-	case kind == "bool":
-		want = "true or false"
-	case strings.HasPrefix(kind, "uint"):
-		want = "a whole number that is not negative"
-	case strings.HasPrefix(kind, "int"):
-		want = "a whole number"
-	default:
-		want = "a number, such as 0.5"
-	}
-	return fmt.Errorf("--%s is %q, but must be %s", invalid.GetFlag().Name, invalid.GetValue(), want)
 }

@@ -1,0 +1,68 @@
+package command
+
+import (
+	"errors"
+	"fmt"
+	"strconv"
+	"strings"
+
+	"github.com/spf13/cobra"
+	"github.com/spf13/pflag"
+
+	"github.com/faultline-go/faultline/pkg/internal/spelling"
+)
+
+// explainFlag adds the remedy to an error from parsing a command's flags.
+func explainFlag(cmd *cobra.Command, err error) error {
+	if unknown, ok := errors.AsType[*pflag.NotExistError](err); ok {
+		return explainName(cmd, unknown)
+	}
+	if invalid, ok := errors.AsType[*pflag.InvalidValueError](err); ok {
+		return explainValue(invalid)
+	}
+	return err
+}
+
+// explainName suggests the flag with the closest spelling, or else the command's help.
+func explainName(cmd *cobra.Command, err *pflag.NotExistError) error {
+	typed := err.GetSpecifiedName()
+	if letters := err.GetSpecifiedShortnames(); letters != "" { // a name after a single dash
+		typed, _, _ = strings.Cut(letters, "=")
+	}
+	meant, least := "", 1+min(2, len(typed)/3)
+	cmd.Flags().VisitAll(func(f *pflag.Flag) {
+		if d := spelling.Distance(typed, f.Name); d < least && !f.Hidden {
+			meant, least = f.Name, d
+		}
+	})
+	if meant != "" {
+		return fmt.Errorf("%w (did you mean --%s?)", err, meant)
+	}
+	return fmt.Errorf("%w (--help lists the flags)", err)
+}
+
+// explainValue replaces Go's message about a flag's value with one that says what the flag takes.
+func explainValue(err *pflag.InvalidValueError) error {
+	// Flags from the standard package flag have errors of their own, which it does not export.
+	is := func(target error, standard string) bool {
+		return errors.Is(err, target) || err.Unwrap().Error() == standard
+	}
+	var want string
+	switch kind := err.GetFlag().Value.Type(); {
+	case kind == "duration":
+		want = "a duration with a unit, such as 90s or 5m"
+	case is(strconv.ErrRange, "value out of range"):
+		want = "a number with fewer digits"
+	case !is(strconv.ErrSyntax, "parse error"):
+		return err
+	case kind == "bool":
+		want = "true or false"
+	case strings.HasPrefix(kind, "uint"):
+		want = "a whole number that is not negative"
+	case strings.HasPrefix(kind, "int"):
+		want = "a whole number"
+	default:
+		want = "a number, such as 0.5"
+	}
+	return fmt.Errorf("--%s is %q, but must be %s", err.GetFlag().Name, err.GetValue(), want)
+}
