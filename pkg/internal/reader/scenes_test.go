@@ -5,6 +5,7 @@ package reader
 import (
 	"fmt"
 	"os"
+	"slices"
 	"strconv"
 	"strings"
 	"testing"
@@ -209,6 +210,31 @@ func TestEveryGoalOfTheTour(t *testing.T) {
 	for _, dark := range []bool{true, false} {
 		v.Dark(dark)
 		v.checkAccessibility("main")
+	}
+}
+
+func TestDrawingsKeepTheirColoursInTheDark(t *testing.T) {
+	v := newVisitor(t, ours)
+	v.Resize(1366, 768)
+	v.Visit(v.address + tourPage)
+	const colours = `[...%s.querySelectorAll(".fs-drawing :not(.fs-timer)")]
+		.map(part => getComputedStyle(part)).map(style => style.fill + " " + style.stroke)`
+	v.Do(`document.head.insertAdjacentHTML("beforeend", "<style>* { transition: none !important }</style>")`)
+	faces := 0
+	for _, c := range v.cells {
+		p := v.sceneIn(area(c.index))
+		v.Dark(false)
+		light := webtest.Value[[]string](v.Browser, fmt.Sprintf(colours, p.scene))
+		v.Dark(true)
+		dark := webtest.Value[[]string](v.Browser, fmt.Sprintf(colours, p.scene))
+		p.screenshot("dark-" + c.ID)
+		if !slices.Equal(light, dark) {
+			t.Errorf("%s: the drawings have the colours\n%v\nin the dark theme, and otherwise\n%v", c.ID, dark, light)
+		}
+		faces += webtest.Value[int](v.Browser, p.scene+`.querySelectorAll(".fs-drawing .fs-skin").length`)
+	}
+	if faces == 0 {
+		t.Error("no scene shows a person")
 	}
 }
 

@@ -49,7 +49,7 @@ export const figure = ({ kind = "", mood = "", coins = 0, hand = 0 }, colour, cr
     hasHeadwear = !crashed && ["leader", "lying"].includes(mood);
   return svg(
     "svg",
-    { viewBox: "-25 -25 50 50", preserveAspectRatio: "none", class: "fs-figure", "aria-hidden": "true" },
+    { viewBox: "-25 -25 50 50", preserveAspectRatio: "none", class: "fs-figure fs-drawing", "aria-hidden": "true" },
     svg("circle", { class: "fs-timer", r: 33, pathLength: 100, transform: "rotate(-90)" }),
     ...drawings[Object.hasOwn(drawings, kind) ? kind : ""]({ face, colour, mood, hand, hasHeadwear }),
     ...(crashed ? [smoke()] : headwear(mood, -20)),
@@ -62,7 +62,7 @@ export const figure = ({ kind = "", mood = "", coins = 0, hand = 0 }, colour, cr
 export const carrier = (kind) =>
   svg(
     "svg",
-    { viewBox: "-14 -11 28 22", "aria-hidden": "true" },
+    { viewBox: "-14 -11 28 22", class: "fs-drawing", "aria-hidden": "true" },
     ...carriers[Object.hasOwn(carriers, kind) ? kind : ""](),
   );
 
