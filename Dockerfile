@@ -41,6 +41,6 @@ RUN umask 0 && go run . lab --setup-only \
 
 WORKDIR /home/student/work
 RUN umask 0 && faultline lab --setup-only
-COPY pkg/internal/notices/NOTICES.txt /usr/share/doc/faultline/
+COPY pkg/internal/publish/notices/NOTICES.txt /usr/share/doc/faultline/
 EXPOSE 8888
 CMD ["faultline", "lab", "--no-browser", "--ip", "0.0.0.0", "--port", "8888"]

@@ -6,7 +6,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/chart/draw"
-	hues "github.com/faultline-go/faultline/pkg/internal/palette"
+	hues "github.com/faultline-go/faultline/pkg/internal/viewer/palette"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/chart/draw"
-	hues "github.com/faultline-go/faultline/pkg/internal/palette"
+	hues "github.com/faultline-go/faultline/pkg/internal/viewer/palette"
 )
 
 // Service is one system in a [CAPPlane]. It describes how the system answers without a

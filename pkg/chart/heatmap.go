@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/chart/draw"
-	hues "github.com/faultline-go/faultline/pkg/internal/palette"
+	hues "github.com/faultline-go/faultline/pkg/internal/viewer/palette"
 )
 
 // Matrix is a table of values, one for each row and column.

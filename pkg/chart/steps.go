@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/chart/draw"
-	"github.com/faultline-go/faultline/pkg/internal/cluster"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

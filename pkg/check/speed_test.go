@@ -18,7 +18,7 @@ import (
 	"github.com/anishathalye/porcupine"
 
 	"github.com/faultline-go/faultline/pkg/check"
-	"github.com/faultline-go/faultline/pkg/internal/bench"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -11,7 +11,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/catalog"
-	"github.com/faultline-go/faultline/pkg/internal/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
 )
 
 // addedExercises returns the numbers of the exercises that an earlier release did not have. A

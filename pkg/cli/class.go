@@ -17,9 +17,9 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
-	"github.com/faultline-go/faultline/pkg/internal/coursefile"
-	"github.com/faultline-go/faultline/pkg/internal/gradebook"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 

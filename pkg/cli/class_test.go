@@ -17,9 +17,9 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/feedback"
-	"github.com/faultline-go/faultline/pkg/internal/bundle"
-	"github.com/faultline-go/faultline/pkg/internal/coursefile"
-	"github.com/faultline-go/faultline/pkg/internal/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -140,7 +140,7 @@ func TestRightVersionsAreCompared(t *testing.T) {
 // TestGradingLibrariesStayOutOfCells allows them only in packages for grading a class.
 func TestGradingLibrariesStayOutOfCells(t *testing.T) {
 	sample.Long(t)
-	allowed := []string{"pkg/internal/table", "pkg/internal/coursefile", "pkg/internal/gradebook", "pkg/grade/class", "pkg/grade/feedback", "pkg/cli"}
+	allowed := []string{"pkg/internal/classroom/table", "pkg/internal/classroom/coursefile", "pkg/internal/classroom/gradebook", "pkg/grade/class", "pkg/grade/feedback", "pkg/cli"}
 	for importer, imports := range importsOf(t) {
 		for _, path := range imports {
 			restricted := strings.Contains(path, "yaml") || strings.Contains(path, "excelize") || slices.Contains(allowed[:3], within(path))

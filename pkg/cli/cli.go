@@ -17,8 +17,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/command"
+	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 )
 
 // ErrFailed is returned by a verb whose work was done and whose answer is

@@ -8,7 +8,7 @@ import (
 	"path/filepath"
 
 	"github.com/faultline-go/faultline/pkg/exercise/release"
-	"github.com/faultline-go/faultline/pkg/internal/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 

@@ -18,9 +18,9 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/consensus"
-	"github.com/faultline-go/faultline/pkg/internal/localcluster"
+	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
+	"github.com/faultline-go/faultline/pkg/internal/network/localcluster"
 	"github.com/faultline-go/faultline/pkg/internal/protocols"
-	"github.com/faultline-go/faultline/pkg/internal/terminal"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -16,8 +16,8 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
-	"github.com/faultline-go/faultline/pkg/internal/bundle"
-	"github.com/faultline-go/faultline/pkg/internal/notices"
+	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/publish/notices"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
@@ -55,7 +55,7 @@ func TestEmbeddedSources(t *testing.T) {
 	for name, file := range embedded {
 		size += len(file.Data)
 		if teachersOnly.MatchString(name) || strings.HasSuffix(name, ".ipynb") && solutionMark.Match(file.Data) {
-			t.Errorf("%s is embedded, but it may give away solutions: exclude it in pkg/internal/bundle/list.go", name)
+			t.Errorf("%s is embedded, but it may give away solutions: exclude it in pkg/internal/publish/bundle/list.go", name)
 		}
 	}
 	// Only package main embeds them, so their size decides what they add to a build.

@@ -10,7 +10,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/faultline-go/faultline/pkg/internal/terminal"
+	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )

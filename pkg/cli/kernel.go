@@ -11,7 +11,7 @@ import (
 
 	"github.com/spf13/cobra"
 
-	"github.com/faultline-go/faultline/pkg/internal/vscode"
+	"github.com/faultline-go/faultline/pkg/internal/publish/vscode"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 

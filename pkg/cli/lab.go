@@ -5,7 +5,7 @@ package cli
 import (
 	"github.com/spf13/cobra"
 
-	"github.com/faultline-go/faultline/pkg/internal/labcommand"
+	"github.com/faultline-go/faultline/pkg/internal/command/labcommand"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 

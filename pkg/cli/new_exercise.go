@@ -8,7 +8,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/exercise/begin"
-	"github.com/faultline-go/faultline/pkg/internal/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 )
 
 func newNewExercise() *cobra.Command {

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/bench"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
 )
 
 var newerGo = flag.String("newer-go", "", "the `toolchain` to compare with the one in PATH, such as go1.27.3")

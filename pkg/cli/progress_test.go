@@ -14,8 +14,8 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/internal/live"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )

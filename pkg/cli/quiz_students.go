@@ -19,11 +19,11 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/grade/class"
-	"github.com/faultline-go/faultline/pkg/internal/coursefile"
-	"github.com/faultline-go/faultline/pkg/internal/gradebook"
-	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/grading"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/parallel"
-	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 

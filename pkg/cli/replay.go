@@ -11,8 +11,8 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/game"
-	"github.com/faultline-go/faultline/pkg/internal/cluster"
-	"github.com/faultline-go/faultline/pkg/internal/terminal"
+	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -14,7 +14,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/bench"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
 )
 
 // onCores runs command i as a process that is confined to core i, and returns how long

@@ -13,7 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
-	"github.com/faultline-go/faultline/pkg/internal/reader"
+	"github.com/faultline-go/faultline/pkg/internal/publish/reader"
 )
 
 func newSlides() *cobra.Command {

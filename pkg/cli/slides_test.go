@@ -8,7 +8,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/reader"
+	"github.com/faultline-go/faultline/pkg/internal/publish/reader"
 )
 
 func TestSlidesReplaceOnlySlides(t *testing.T) {

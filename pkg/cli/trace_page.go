@@ -5,8 +5,8 @@ import (
 	"io"
 
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
-	"github.com/faultline-go/faultline/pkg/internal/cluster"
-	"github.com/faultline-go/faultline/pkg/internal/clusterpage"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/clusterpage"
 	"github.com/faultline-go/faultline/pkg/sim"
 	"github.com/faultline-go/faultline/pkg/zoo"
 )

@@ -10,7 +10,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/bench"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

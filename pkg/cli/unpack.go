@@ -14,7 +14,7 @@ import (
 	"github.com/gofrs/flock"
 
 	"github.com/faultline-go/faultline/pkg/exercise/release"
-	"github.com/faultline-go/faultline/pkg/internal/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 )
 
 // install unpacks the program's own sources into root, unless they are there already.

@@ -7,7 +7,7 @@ import (
 	runtimedebug "runtime/debug"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/lines"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 )
 
 // panicIn is a panic that was passed on, with the function and the calls that it came from.

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/faultline-go/faultline/pkg/internal/cluster/prints"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/prints"
 )
 
 const (

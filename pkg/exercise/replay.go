@@ -7,9 +7,9 @@ import (
 	"unicode"
 
 	"github.com/faultline-go/faultline/pkg/check"
-	"github.com/faultline-go/faultline/pkg/internal/cluster"
-	"github.com/faultline-go/faultline/pkg/internal/cluster/fields"
-	"github.com/faultline-go/faultline/pkg/internal/lines"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/fields"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

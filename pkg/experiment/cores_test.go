@@ -9,7 +9,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/bench"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
 )
 
 // TestCores says how much faster an experiment is on two cores than on one,

@@ -9,7 +9,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/spelling"
+	"github.com/faultline-go/faultline/pkg/internal/command/spelling"
 )
 
 // Kind is the type of a parameter.

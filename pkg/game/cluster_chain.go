@@ -7,7 +7,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/consensus/nakamoto"
-	"github.com/faultline-go/faultline/pkg/internal/cluster"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

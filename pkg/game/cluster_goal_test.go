@@ -6,8 +6,8 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/cluster"
-	"github.com/faultline-go/faultline/pkg/internal/cluster/move"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/move"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

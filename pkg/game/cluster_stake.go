@@ -6,7 +6,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/chart"
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/consensus/casper"
-	"github.com/faultline-go/faultline/pkg/internal/cluster"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/lesson/stake"
 	"github.com/faultline-go/faultline/pkg/sim"
 )

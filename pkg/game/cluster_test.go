@@ -10,9 +10,9 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/cluster"
-	"github.com/faultline-go/faultline/pkg/internal/cluster/move"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/move"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

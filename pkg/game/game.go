@@ -16,7 +16,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/director"
-	"github.com/faultline-go/faultline/pkg/internal/cluster/move"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/move"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

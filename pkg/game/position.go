@@ -5,7 +5,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/consensus"
-	"github.com/faultline-go/faultline/pkg/internal/cluster/move"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/move"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

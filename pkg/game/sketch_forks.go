@@ -7,7 +7,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/consensus/nakamoto"
-	"github.com/faultline-go/faultline/pkg/internal/palette"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/palette"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

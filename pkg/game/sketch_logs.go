@@ -8,7 +8,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/paxos"
 	"github.com/faultline-go/faultline/pkg/consensus/raft"
-	"github.com/faultline-go/faultline/pkg/internal/palette"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/palette"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/cockroachdb/datadriven"
 
-	_ "github.com/faultline-go/faultline/pkg/internal/updateflag"
+	_ "github.com/faultline-go/faultline/pkg/internal/testkit/updateflag"
 )
 
 // TestGames plays the games in testdata. "play NAME" begins one, "moves" makes

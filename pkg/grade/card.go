@@ -6,8 +6,8 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/live"
-	"github.com/faultline-go/faultline/pkg/internal/terminal"
+	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 )
 
 const cardWidth = 96

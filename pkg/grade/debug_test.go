@@ -8,8 +8,8 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise/finality"
-	"github.com/faultline-go/faultline/pkg/internal/cluster"
-	"github.com/faultline-go/faultline/pkg/internal/live"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 

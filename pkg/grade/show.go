@@ -4,7 +4,7 @@ import (
 	"cmp"
 
 	"github.com/faultline-go/faultline/pkg/check"
-	"github.com/faultline-go/faultline/pkg/internal/live"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/nb"
 )
 

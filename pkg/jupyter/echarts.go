@@ -5,7 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/faultline-go/faultline/pkg/internal/frontend"
+	"github.com/faultline-go/faultline/pkg/internal/publish/frontend"
 )
 
 // echartsPins is the file, below the root, that pins the ECharts library.

@@ -12,7 +12,7 @@ import (
 	"runtime/debug"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 )
 
 // Released is a version of this module as Go has downloaded it.

@@ -5,7 +5,7 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/faultline-go/faultline/pkg/internal/frontend"
+	"github.com/faultline-go/faultline/pkg/internal/publish/frontend"
 )
 
 // ChartMIME marks an output with an SVG that our renderer is to show. Its

@@ -12,8 +12,8 @@ import (
 	"slices"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/live"
-	"github.com/faultline-go/faultline/pkg/internal/repeat"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/repeat"
 	"github.com/faultline-go/faultline/pkg/jupyter/limit"
 	"github.com/faultline-go/faultline/pkg/program"
 )

@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/frontend"
+	"github.com/faultline-go/faultline/pkg/internal/publish/frontend"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 

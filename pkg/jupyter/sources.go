@@ -9,7 +9,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/frontend"
+	"github.com/faultline-go/faultline/pkg/internal/publish/frontend"
 )
 
 // sourceKey fingerprints the module's sources: what our program and the

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/frontend"
+	"github.com/faultline-go/faultline/pkg/internal/publish/frontend"
 )
 
 // stepKeys returns the key of each step of set-up, by its name.

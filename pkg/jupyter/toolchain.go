@@ -6,7 +6,7 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/chartlibs"
+	"github.com/faultline-go/faultline/pkg/internal/publish/chartlibs"
 	"github.com/faultline-go/faultline/pkg/program/toolchain"
 )
 

@@ -12,7 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/internal/command"
-	"github.com/faultline-go/faultline/pkg/internal/labcommand"
+	"github.com/faultline-go/faultline/pkg/internal/command/labcommand"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 

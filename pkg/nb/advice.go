@@ -7,7 +7,7 @@ import (
 
 	"github.com/janpfeifer/gonb/gonbui/protocol"
 
-	"github.com/faultline-go/faultline/pkg/internal/live"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 )
 
 // advised returns a live output whose static forms say what a front end without our renderers

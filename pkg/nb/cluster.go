@@ -9,9 +9,9 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/chart"
 	"github.com/faultline-go/faultline/pkg/check"
-	"github.com/faultline-go/faultline/pkg/internal/cluster"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
-	"github.com/faultline-go/faultline/pkg/internal/palette"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/palette"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

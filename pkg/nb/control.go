@@ -7,7 +7,7 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/faultline-go/faultline/pkg/internal/live"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 )
 
 // Slider shows a slider from one value to another, and returns its position. The

@@ -8,7 +8,7 @@ import (
 	"strconv"
 
 	"github.com/faultline-go/faultline/pkg/chart"
-	"github.com/faultline-go/faultline/pkg/internal/live"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 )
 
 // GuessOptions says what [Guess] asks. Question and the range of Y are required.

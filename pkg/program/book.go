@@ -8,7 +8,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/lines/instrument"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines/instrument"
 )
 
 // Packages is what a notebook's program may import.

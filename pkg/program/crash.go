@@ -7,8 +7,8 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/lines"
-	"github.com/faultline-go/faultline/pkg/internal/lines/instrument"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines/instrument"
 )
 
 // Crash is how Go's runtime ended a program: by a panic, or since it could not

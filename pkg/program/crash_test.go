@@ -10,8 +10,8 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/lines/instrument"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines/instrument"
 )
 
 var crashing = []struct{ body, message, printed, frames string }{

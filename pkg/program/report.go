@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/lines"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"unicode/utf8"
 )
 

@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/spelling"
+	"github.com/faultline-go/faultline/pkg/internal/command/spelling"
 )
 
 var unknown = regexp.MustCompile(`^undefined: (?:\w+\.)?(\w+)$|has no field or method (\w+)\)$`)

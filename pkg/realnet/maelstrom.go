@@ -14,7 +14,7 @@ import (
 	"sync"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/realnode"
+	"github.com/faultline-go/faultline/pkg/internal/network/realnode"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

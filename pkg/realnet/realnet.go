@@ -17,8 +17,8 @@ import (
 	"os/signal"
 	"syscall"
 
-	"github.com/faultline-go/faultline/pkg/internal/localcluster"
-	"github.com/faultline-go/faultline/pkg/internal/terminal"
+	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
+	"github.com/faultline-go/faultline/pkg/internal/network/localcluster"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

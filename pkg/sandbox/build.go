@@ -13,7 +13,7 @@ import (
 	"syscall"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/lines/instrument"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines/instrument"
 	"github.com/faultline-go/faultline/pkg/program"
 )
 

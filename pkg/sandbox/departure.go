@@ -9,7 +9,7 @@ import (
 
 	"github.com/tetratelabs/wazero/sys"
 
-	"github.com/faultline-go/faultline/pkg/internal/lines"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/program"
 	"github.com/faultline-go/faultline/pkg/sandbox/guest"
 )

@@ -6,7 +6,7 @@ import (
 	"os/exec"
 	"regexp"
 
-	"github.com/faultline-go/faultline/pkg/internal/wasmfile"
+	"github.com/faultline-go/faultline/pkg/internal/publish/wasmfile"
 )
 
 // guestExperiments is the GOEXPERIMENT with which a release of Go builds submissions.

@@ -4,7 +4,7 @@ import (
 	"context"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/lines"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/sandbox/guest"
 )
 

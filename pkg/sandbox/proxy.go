@@ -6,7 +6,7 @@ import (
 	"fmt"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/lines"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/sandbox/guest"
 	"github.com/faultline-go/faultline/pkg/sim"
 )

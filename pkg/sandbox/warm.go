@@ -15,7 +15,7 @@ import (
 
 	"github.com/gofrs/flock"
 
-	"github.com/faultline-go/faultline/pkg/internal/lines/instrument"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines/instrument"
 )
 
 // goRoot is where the Go that built this program is, if it says so.

@@ -1,6 +1,6 @@
 package sim
 
-import "github.com/faultline-go/faultline/pkg/internal/lines"
+import "github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 
 // A world with a log tells the debugger which line caused each event. It takes the general
 // path for every event, which gives the same run as the fast one.

@@ -9,7 +9,7 @@ import (
 	"slices"
 	"sync"
 
-	"github.com/faultline-go/faultline/pkg/internal/signing"
+	"github.com/faultline-go/faultline/pkg/internal/network/signing"
 )
 
 // plan encodes and decodes the values of one type.

@@ -5,7 +5,7 @@ import (
 	"slices"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/lines"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 )
 
 // process is one node's place in the world, and the Env that the node sees.

@@ -4,7 +4,7 @@ import (
 	"encoding/binary"
 	"fmt"
 
-	"github.com/faultline-go/faultline/pkg/internal/signing"
+	"github.com/faultline-go/faultline/pkg/internal/network/signing"
 )
 
 // Signature is an idealised digital signature. It cannot be forged: only Env.Sign can

@@ -13,7 +13,7 @@ import (
 	"testing"
 	"text/tabwriter"
 
-	"github.com/faultline-go/faultline/pkg/internal/bench"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
 )
 
 var (

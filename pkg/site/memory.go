@@ -5,7 +5,7 @@ import (
 	"errors"
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/internal/wasmfile"
+	"github.com/faultline-go/faultline/pkg/internal/publish/wasmfile"
 )
 
 // importMemory makes a WebAssembly module that Go has linked import its memory,

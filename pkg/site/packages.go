@@ -11,10 +11,10 @@ import (
 	"strings"
 	"sync"
 
-	"github.com/faultline-go/faultline/pkg/internal/chartlibs"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/parallel"
-	"github.com/faultline-go/faultline/pkg/internal/prebuilt"
+	"github.com/faultline-go/faultline/pkg/internal/publish/chartlibs"
+	"github.com/faultline-go/faultline/pkg/internal/publish/prebuilt"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/program/toolchain"
 	"github.com/faultline-go/faultline/pkg/sandbox"

@@ -7,8 +7,8 @@ import (
 	"os"
 	"path/filepath"
 
-	"github.com/faultline-go/faultline/pkg/internal/frontend"
-	"github.com/faultline-go/faultline/pkg/internal/prebuilt"
+	"github.com/faultline-go/faultline/pkg/internal/publish/frontend"
+	"github.com/faultline-go/faultline/pkg/internal/publish/prebuilt"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 

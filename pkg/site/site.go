@@ -20,9 +20,9 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise/release"
-	"github.com/faultline-go/faultline/pkg/internal/bundle"
-	"github.com/faultline-go/faultline/pkg/internal/offline"
-	"github.com/faultline-go/faultline/pkg/internal/reader"
+	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/publish/offline"
+	"github.com/faultline-go/faultline/pkg/internal/publish/reader"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 

@@ -7,7 +7,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/consensus/converse"
 	"github.com/faultline-go/faultline/pkg/consensus/flood"
-	_ "github.com/faultline-go/faultline/pkg/internal/updateflag"
+	_ "github.com/faultline-go/faultline/pkg/internal/testkit/updateflag"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -10,7 +10,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/consensus/benor"
 	"github.com/faultline-go/faultline/pkg/consensus/flp"
-	_ "github.com/faultline-go/faultline/pkg/internal/updateflag"
+	_ "github.com/faultline-go/faultline/pkg/internal/testkit/updateflag"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

@@ -5,7 +5,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/converse"
-	_ "github.com/faultline-go/faultline/pkg/internal/updateflag"
+	_ "github.com/faultline-go/faultline/pkg/internal/testkit/updateflag"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

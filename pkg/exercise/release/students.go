@@ -11,15 +11,15 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/bundle"
-	"github.com/faultline-go/faultline/pkg/internal/live"
+	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 // handedOut is what of a clone students get; within it, bundle.IsPublic decides.
 var handedOut = []string{
 	".devcontainer", ".dockerignore", ".gitignore", "Dockerfile", "LICENSE", "README.md", bundle.ListFile, "go.mod", "go.sum", "main.go", "requirements.txt",
-	"notebooks", "pkg", "pkg/internal/reader/testdata/scene.gif",
+	"notebooks", "pkg", "pkg/internal/publish/reader/testdata/scene.gif",
 }
 
 // teachersPart is what students do not get of the README: the links to docs/,

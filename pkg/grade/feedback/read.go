@@ -11,7 +11,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/table"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
 )
 
 // columnNames lists the folded names of each column of the table, the preferred ones first.

@@ -5,7 +5,7 @@ import (
 	"os"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 )
 
 // This test does not import package main, so it can repair a list that does not compile.

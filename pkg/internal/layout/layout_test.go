@@ -83,7 +83,7 @@ func TestImportsGoToLowerLayers(t *testing.T) {
 			together := func(folder string) bool {
 				return strings.HasPrefix(path, folder) && strings.HasPrefix(imported.Path, folder)
 			}
-			if !known || !ours || path == "pkg/internal/cluster" && together(path) || together("pkg/exercise/coin") {
+			if !known || !ours || path == "pkg/internal/viewer/cluster" && together(path) || together("pkg/exercise/coin") {
 				continue // the parts of the cluster share its layer, and so do those of the project
 			}
 			if imported.Layer >= importer.Layer {
@@ -158,8 +158,8 @@ func TestGoldenFilesHaveOneFlag(t *testing.T) {
 	for path, p := range packages(t) {
 		imports := slices.Concat(p.TestImports, p.XTestImports)
 		if slices.ContainsFunc(imports, func(imp string) bool { return slices.Contains(datadriven, imp) }) &&
-			!slices.Contains(imports, module+"/pkg/internal/updateflag") {
-			t.Errorf("the tests of %s use datadriven: import pkg/internal/updateflag, so that -update works", path)
+			!slices.Contains(imports, module+"/pkg/internal/testkit/updateflag") {
+			t.Errorf("the tests of %s use datadriven: import pkg/internal/testkit/updateflag, so that -update works", path)
 		}
 		names, _ := filepath.Glob(filepath.Join(p.Dir, "*_test.go"))
 		for _, name := range names {

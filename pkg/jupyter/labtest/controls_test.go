@@ -11,7 +11,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"github.com/faultline-go/faultline/pkg/internal/axe"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/axe"
 )
 
 // always is the sample of a test whose part in the web version is never left out.

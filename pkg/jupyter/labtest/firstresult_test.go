@@ -8,7 +8,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/bench"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
 )
 
 // TestSiteFirstResultCost times a first visit at 10 Mbit/s, from the link to an exercise until the

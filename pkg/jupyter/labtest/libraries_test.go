@@ -12,7 +12,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"github.com/faultline-go/faultline/pkg/internal/hands"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 

@@ -16,7 +16,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/hands"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
 )
 
 // firefoxPreferences keep Firefox off the network, make it download without asking, and

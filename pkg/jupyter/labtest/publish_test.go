@@ -16,7 +16,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"github.com/faultline-go/faultline/pkg/internal/offline"
+	"github.com/faultline-go/faultline/pkg/internal/publish/offline"
 )
 
 const (

@@ -19,7 +19,7 @@ import (
 	"github.com/chromedp/cdproto/storage"
 	"github.com/chromedp/chromedp"
 
-	"github.com/faultline-go/faultline/pkg/internal/hands"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 

@@ -20,10 +20,10 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/faultline-go/faultline/pkg/course"
-	"github.com/faultline-go/faultline/pkg/internal/hands"
-	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
-	_ "github.com/faultline-go/faultline/pkg/internal/updateflag"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
+	_ "github.com/faultline-go/faultline/pkg/internal/testkit/updateflag"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/jupyter/notebooktest"
 	"github.com/faultline-go/faultline/pkg/jupyter/sessiontest"

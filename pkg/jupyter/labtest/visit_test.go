@@ -23,7 +23,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/cli"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
-	_ "github.com/faultline-go/faultline/pkg/internal/updateflag"
+	_ "github.com/faultline-go/faultline/pkg/internal/testkit/updateflag"
 	"github.com/faultline-go/faultline/pkg/jupyter/sessiontest"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )

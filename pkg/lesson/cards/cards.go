@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/chart"
-	"github.com/faultline-go/faultline/pkg/internal/live"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/nb"
 )
 

@@ -21,7 +21,7 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 	_ "gonum.org/v1/plot/vg/vgimg"
 
-	"github.com/faultline-go/faultline/pkg/internal/hands"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
 	"github.com/faultline-go/faultline/pkg/web"
 	"github.com/faultline-go/faultline/pkg/web/webtest"
 )

@@ -6,7 +6,7 @@
 // internal only because the generated programs lie outside pkg.
 package lineprobe
 
-import "github.com/faultline-go/faultline/pkg/internal/lines"
+import "github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 
 // Source registers the program's text as it was without probes.
 func Source(text string) { lines.Source = text }

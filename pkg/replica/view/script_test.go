@@ -10,7 +10,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/converse"
-	_ "github.com/faultline-go/faultline/pkg/internal/updateflag"
+	_ "github.com/faultline-go/faultline/pkg/internal/testkit/updateflag"
 	"github.com/faultline-go/faultline/pkg/replica/chain"
 	"github.com/faultline-go/faultline/pkg/replica/primarybackup"
 	"github.com/faultline-go/faultline/pkg/replica/view"

@@ -3,8 +3,8 @@ package guest
 import (
 	"reflect"
 
-	"github.com/faultline-go/faultline/pkg/internal/cluster/fields"
-	"github.com/faultline-go/faultline/pkg/internal/lines"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/fields"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 

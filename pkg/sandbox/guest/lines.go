@@ -3,7 +3,7 @@ package guest
 import (
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/internal/lines"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 )
 
 // reportLines is lines.GuestFunction. A place is two numbers.

@@ -10,7 +10,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/repeat"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/repeat"
 	"github.com/faultline-go/faultline/pkg/jupyter/limit"
 	"github.com/faultline-go/faultline/pkg/program"
 )

@@ -11,7 +11,7 @@ import (
 	"encoding/json"
 	"unicode/utf8"
 
-	"github.com/faultline-go/faultline/pkg/internal/repeat"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/repeat"
 	"github.com/faultline-go/faultline/pkg/program"
 )
 

@@ -8,8 +8,8 @@ import (
 	"maps"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/live"
-	"github.com/faultline-go/faultline/pkg/internal/repeat"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/repeat"
 	"github.com/faultline-go/faultline/pkg/program"
 )
 

@@ -12,7 +12,7 @@ export type Bundle = Record<string, unknown>;
 /** One output of a cell, in the form of a notebook file. Printed text has `text` instead of `data`. */
 export type Output = { data?: Bundle; text?: string };
 
-/** The Input of pkg/internal/live: the values of the controls and, from a viewer, its key and question. */
+/** The Input of pkg/internal/viewer/live: the values of the controls and, from a viewer, its key and question. */
 export type Input = {
   values: Record<string, string>;
   positions: Record<string, { index: number; of: number }>;
@@ -110,5 +110,5 @@ export type Hints = {
   step?: { check: string; hint: string; new: boolean };
 };
 
-/** The data beside a card, which pkg/internal/live defines. It has no checks if none could run. */
+/** The data beside a card, which pkg/internal/viewer/live defines. It has no checks if none could run. */
 export type Verdict = { checks: { name: string; points: number; passed: boolean }[] };

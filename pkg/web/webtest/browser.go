@@ -22,7 +22,7 @@ import (
 	"github.com/chromedp/cdproto/runtime"
 	"github.com/chromedp/chromedp"
 
-	"github.com/faultline-go/faultline/pkg/internal/hands"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
 )
 
 // picture is the one of a page.

@@ -25,7 +25,7 @@ func TestBrowserTestsUseHands(t *testing.T) {
 	packages, checked := os.DirFS("../.."), 0
 	err := fs.WalkDir(packages, ".", func(name string, _ fs.DirEntry, err error) error {
 		isScript := path.Dir(name) == "jupyter/labtest/testdata"
-		if err != nil || !isScript && path.Ext(name) != ".go" || path.Dir(name) == "internal/hands" || name == "web/webtest/guard_test.go" {
+		if err != nil || !isScript && path.Ext(name) != ".go" || path.Dir(name) == "internal/testkit/hands" || name == "web/webtest/guard_test.go" {
 			return err
 		}
 		source, err := fs.ReadFile(packages, name)

@@ -1,5 +1,5 @@
 // The types of the cluster viewer, for the type checker and for readers; no page loads
-// this file. pkg/internal/cluster/recording.go defines the data and explains its fields.
+// this file. pkg/internal/viewer/cluster/recording.go defines the data and explains its fields.
 
 export type Link = [number, number];
 export type Process = { name: string; client?: boolean; scripted?: boolean; x: number; y: number; side: string };
@@ -93,7 +93,7 @@ export type MoveMessage = {
   sent: number;
   delays: number[];
 };
-/** Intent is a move without its moment. pkg/internal/cluster/move explains the fields. */
+/** Intent is a move without its moment. pkg/internal/viewer/cluster/move explains the fields. */
 export type Intent = {
   kind: string;
   process?: number;

@@ -1,4 +1,4 @@
-// The cluster viewer. It plays a recording that Go has made (pkg/internal/cluster) and
+// The cluster viewer. It plays a recording that Go has made (pkg/internal/viewer/cluster) and
 // sends the reader's moves back. A recording may come from a notebook that nobody
 // trusts, so its values are only ever shown as text.
 

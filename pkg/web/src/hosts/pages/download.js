@@ -1,4 +1,4 @@
-// Downloads the files that pkg/internal/reader has compressed.
+// Downloads the files that pkg/internal/publish/reader has compressed.
 
 /**
  * Returns the decompressed content of a file. It can be read while the file is still arriving.

@@ -1,4 +1,4 @@
-// Runs the programs that pkg/internal/prebuilt has built. A cell is named by the element that holds its outputs.
+// Runs the programs that pkg/internal/publish/prebuilt has built. A cell is named by the element that holds its outputs.
 
 import { html } from "../../dom.js";
 import { replaced } from "../../errors.js";
@@ -10,7 +10,7 @@ const memory = 384 << 20; // bytes
 const timeLimit = 60_000; // milliseconds
 
 /**
- * Separates the records of pkg/internal/live from the text that was printed between them.
+ * Separates the records of pkg/internal/viewer/live from the text that was printed between them.
  * @type {(stdout: string, marker: string) => Reply}
  */
 const readRecords = (stdout, marker) => {

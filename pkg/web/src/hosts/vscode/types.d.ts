@@ -16,7 +16,7 @@ export type CellState = {
   missing: number;
 };
 
-/** The kernel's reply to a repeat, which pkg/internal/repeat defines. */
+/** The kernel's reply to a repeat, which pkg/internal/viewer/repeat defines. */
 export type KernelReply = Reply & { status: "ok" | "error" | "aborted" | "missing"; evalue?: string };
 
 /** What a notebook's page can ask of the extension host. */

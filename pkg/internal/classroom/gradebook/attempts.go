@@ -1,0 +1,155 @@
+package gradebook
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/grading"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/quiz"
+)
+
+// The values of grade.Report.Clock.
+const (
+	byFile = "file"
+	byGit  = "git"
+	byList = "class list"
+	moodle = "Moodle"
+	canvas = "Canvas"
+)
+
+// read turns a verdict into an attempt.
+func (b *Book) read(r grade.Report, otherAssignment bool) work {
+	// The collector begins its description of a folder without any work with this word.
+	empty := strings.HasPrefix(r.Error, "nothing ")
+	w := work{Attempt: grading.Attempt{Name: r.Submission, Exercise: r.Exercise, Empty: empty, OtherAssignment: otherAssignment, Score: float64(r.Score)}}
+	if r.Exercise == "" && len(b.kept) == 1 {
+		if r.Exercise, r.MaxScore = b.kept[0], b.most(b.kept[0]); empty {
+			w.Exercise = r.Exercise
+		}
+	}
+	w.report, w.Resit = r, r.Quiz != nil && r.Quiz.Student != nil && r.Quiz.Student.Resit
+	if w.isQuiz() && r.Quiz == nil { // only its name can tell whether an unreadable file is a resit
+		w.Resit = strings.Contains(path.Base(r.Submission), quiz.Graded.Name+"-resit")
+	}
+	switch reason := strings.TrimRight(strings.TrimLeft(strings.TrimPrefix(r.Error, r.Submission), ": "), "."); {
+	case r.Broken:
+		w.Problem = reason + "; grade again"
+	case !r.Judged():
+		w.Problem = reason + "; ask the student for the file again, or remove it"
+	case strings.Contains(r.Note, "grade this again"):
+		b.warn("%s: a limit of time or memory ended a check; if the machine was busy, grade again", r.Submission)
+	}
+	entries := b.readWorksheet(&w)
+	b.readOwner(&w, entries)
+	w.When = b.when(&w, entries)
+	return w
+}
+
+// readOwner sets the student or the team.
+func (b *Book) readOwner(w *work, entries []class.Entry) {
+	s, exercise := w.report.From, w.report.Exercise
+	folder := s.Origin.Student
+	if s.Origin.System != "" {
+		folder = platformNumber.ReplaceAllString(folder, "")
+	}
+	isFolder := func(t team) bool {
+		return sameName(t.Name.Text, folder) && (t.Exercises.Covers(exercise) || exercise == "")
+	}
+	switch i := slices.IndexFunc(b.teams, isFolder); {
+	case len(entries) > 0 && entries[0].Group != "":
+		w.Team, w.group = entries[0].Group, true
+	case i >= 0:
+		w.Team, w.group = b.teams[i].Name.Text, s.Origin.System == moodle
+	default:
+		who := person{Student: s.Who, listed: s.Who.ID != ""}
+		if who.ID = cmp.Or(who.ID, s.Student); len(entries) > 0 {
+			if p := b.participant(entries[0], w.sheet); p.listed || !who.listed {
+				who = p
+			}
+		}
+		who.Student = b.canonical(who.Student)
+		b.people.add(who)
+		w.Student, w.Stranger = who.ID, b.isStranger(who, folder) && !w.report.Untouched
+	}
+	b.folders[[2]string{s.Origin.Student, exercise}] = cmp.Or(w.Student, w.Team)
+}
+
+// isStranger reports whether a folder may be that of a listed student under another name.
+// It is not if the roster shows that it belongs to another part of the class.
+func (b *Book) isStranger(who person, folder string) bool {
+	if who.listed || b.Class.List == nil {
+		return false
+	}
+	s, enrolled := b.Roster.Named(folder)
+	_, here := b.Class.List.Same(s, b.Roster)
+	return !enrolled || here
+}
+
+// when returns the evidence about the time, and records it in the report.
+func (b *Book) when(w *work, entries []class.Entry) grading.When {
+	r := &w.report
+	var last time.Time
+	for _, e := range entries {
+		if e.Unreadable != "" && b.dated(r.Exercise) {
+			r.HandedIn = time.Time{}
+			return grading.When{Doubt: fmt.Sprintf("the date %q in the worksheet cannot be read (download it in English or German, and do not save it with a spreadsheet)", e.Unreadable)}
+		}
+		if e.Student.HandedIn.After(last) {
+			last = e.Student.HandedIn
+		}
+	}
+	switch {
+	case !last.IsZero() && r.From.Revision == "":
+		r.HandedIn, r.Clock = last, byList
+	case r.Clock == byGit && !r.HandedIn.IsZero():
+		return b.committed(*r)
+	case r.Clock == byFile && !b.Class.Late.FileTimes && b.dated(r.Exercise):
+		r.HandedIn, r.Clock = time.Time{}, ""
+		return grading.When{Doubt: "only the time of the file is known, and copying changes it (--file-times makes it count)"}
+	case r.Clock == byFile:
+		return grading.When{Evidence: grading.Exact, At: r.HandedIn, Source: "the time of the file"}
+	case r.Clock == canvas && r.From.Origin.Late:
+		return grading.When{Evidence: grading.MarkedLate, Source: canvas}
+	case r.Clock == canvas:
+		return grading.When{Evidence: grading.MarkedPunctual, Source: canvas}
+	case r.Clock == moodle && w.Resit && w.OtherAssignment:
+		return grading.When{Doubt: "the worksheet has no time for a resit in another assignment (check in Moodle that it arrived by its date)"}
+	case r.Clock == moodle:
+		return grading.When{Doubt: "Moodle has the time only in the assignment's grading worksheet (name it in the course file, or give it as --roster)"}
+	case r.HandedIn.IsZero():
+		return grading.When{Doubt: "nothing shows the time of submission"}
+	}
+	source := r.Clock
+	if source == byList {
+		source = "the " + byList
+	}
+	return grading.When{Evidence: grading.Exact, At: r.HandedIn, Source: "according to " + source}
+}
+
+// warnOfUnknownTimes names the students whose work counts as punctual without any evidence.
+func (b *Book) warnOfUnknownTimes() {
+	var doubts []string
+	names := map[string][]string{}
+	for _, w := range b.work {
+		if doubt := w.When.Doubt; w.When.Evidence == grading.NoEvidence && b.dated(w.Exercise) && w.Problem == "" && !w.Empty && (!w.OtherAssignment || w.Resit) {
+			if names[doubt] == nil {
+				doubts = append(doubts, doubt)
+			}
+			if who := cmp.Or(w.Team, b.people.byID[w.Student].String()); !slices.Contains(names[doubt], who) {
+				names[doubt] = append(names[doubt], who)
+			}
+		}
+	}
+	for _, doubt := range doubts {
+		b.warn("no late days are counted for %s, because %s: %s", grading.Count(len(names[doubt]), "student"), doubt, strings.Join(names[doubt], ", "))
+	}
+}
+
+// isQuiz reports whether work is for the graded quiz.
+func (w work) isQuiz() bool { return w.report.Exercise == quiz.Graded.Name }

@@ -1,0 +1,143 @@
+// Package gradebook connects a class's files to the rules in package grading. It reads each
+// verdict as an attempt, states the course file and the worksheets as rules, and writes the
+// resulting grades back into reports, which tables and pages display. It decides no grade
+// itself. Whenever the evidence is weak, it records a warning or returns an error.
+//
+// Call [New], then [Book.Revisions] before grading, and [Book.Read] and [Book.Reports] after it.
+package gradebook
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/grading"
+)
+
+// Options describe a class and what is wanted of its grades.
+type Options struct {
+	// Class has the list for this run, which need not be the course's roster.
+	Class  grade.Class
+	Course coursefile.Course
+	// Roster is the list that the course file names, or nil.
+	Roster *class.List
+	// Worksheets are the grading worksheets that the course file names, by exercise.
+	Worksheets map[string]*class.List
+	// Asked are the exercises that the instructor has named for this run.
+	Asked []string
+	// WholeClass asks for a result for everybody, in the exercises that were assigned.
+	WholeClass bool
+	// Table reports that the points will be written into the class list.
+	Table bool
+	// Now decides which exercises have closed.
+	Now time.Time
+}
+
+// Book is the state of one run.
+type Book struct {
+	Options
+	// Warnings are what the instructor must be told.
+	Warnings []string
+
+	teams      []team
+	extensions []extension
+	resits     []resit
+	renamed    Renamed
+	people     people
+	unmasked   map[string]string            // the ID on the list of each anonymous participant who has handed in a quiz
+	revisions  map[[2]string]class.Revision // by the submission's path and revision
+	folders    map[[2]string]string         // a student's ID or a group's name, by the name in the path and the exercise
+
+	assignment []string // the exercises that the run's list describes, if it is a worksheet
+	kept       []string // the exercises in which the class gets a result
+	work       []work
+	rules      grading.Rules
+}
+
+// work is a verdict, with what was read from it.
+type work struct {
+	grading.Attempt
+	report grade.Report
+	sheet  *class.List // the worksheet that describes it, or nil
+	group  bool        // Moodle has one folder for all members of its team
+}
+
+// New looks up the students that the course file names. The error names the line of
+// one who is not on the roster.
+func New(o Options) (*Book, error) {
+	b := &Book{Options: o, people: people{byID: map[string]person{}}, revisions: map[[2]string]class.Revision{}, folders: map[[2]string]string{}, unmasked: map[string]string{}}
+	if o.Class.List != nil {
+		for _, s := range o.Class.List.Students {
+			b.people.add(person{Student: s, listed: true})
+		}
+	}
+	return b, b.readCourse()
+}
+
+func (b *Book) warn(format string, args ...any) {
+	if text := fmt.Sprintf(format, args...); !slices.Contains(b.Warnings, text) {
+		b.Warnings = append(b.Warnings, text)
+	}
+}
+
+// Read turns verdicts into attempts, and finds out which exercises are graded.
+func (b *Book) Read(reports []grade.Report) (err error) {
+	if b.assignment, err = b.assignmentOf(reports); err != nil {
+		return err
+	}
+	b.kept = b.assigned(reports, b.assignment)
+	if b.WholeClass || len(b.Asked) > 1 {
+		reports = b.keepOnly(b.kept, reports)
+	}
+	elsewhere := b.fromOtherAssignments(reports)
+	for i, r := range reports {
+		b.work = append(b.work, b.read(r, elsewhere[i]))
+	}
+	b.doubtSharedTimes()
+	b.checkQuizzes()
+	b.addUndownloaded()
+	b.rules = b.stateRules()
+	b.warnOfUnusedNames()
+	b.warnOfUnknownTimes()
+	for _, e := range b.Course.Exercises {
+		if e.Worksheet.Text != "" && b.sheetOf(e.Name) == nil && slices.Contains(b.kept, e.Name) {
+			b.warn("%v", b.Course.Errorf(e.Worksheet.Line, "there is no file %s, so its times, extensions and groups are not used", e.Worksheet.Text))
+		}
+	}
+	return nil
+}
+
+// Student returns the name under which the reports know a student or a team, given any
+// name that a list or a folder has for them.
+func (b *Book) Student(name, exercise string) (string, bool) {
+	if id, ok := b.folders[[2]string{name, exercise}]; ok {
+		return id, true
+	}
+	for _, list := range []*class.List{b.Class.List, b.Worksheets[exercise], b.Roster} {
+		if s, ok := list.Named(name); ok {
+			s, ok = b.onList(s, list)
+			return b.canonical(s).ID, ok
+		}
+	}
+	for _, t := range b.teams {
+		if sameName(t.Name.Text, name) {
+			return t.Name.Text, true
+		}
+	}
+	return "", false
+}
+
+// Ambiguous reports whether a name fits both a student and one of Moodle's groups.
+func (b *Book) Ambiguous(name, exercise string) bool {
+	sheet := b.sheetOf(exercise)
+	if !slices.ContainsFunc(sheet.Worksheet(), func(e class.Entry) bool { return e.Group == name }) {
+		return false
+	}
+	return slices.ContainsFunc([]*class.List{b.Class.List, sheet, b.Roster}, func(l *class.List) bool {
+		_, ok := l.Named(name)
+		return ok
+	})
+}

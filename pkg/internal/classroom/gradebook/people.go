@@ -1,0 +1,125 @@
+package gradebook
+
+import (
+	"cmp"
+	"regexp"
+	"slices"
+
+	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
+)
+
+// person is somebody who may get a grade.
+type person struct {
+	class.Student
+	listed bool // on this run's list
+	// author is the student for whom the quiz of an anonymous participant was written.
+	author *quiz.Student
+}
+
+// people are the persons of a run, in the order in which they became known.
+type people struct {
+	ids  []string
+	byID map[string]person
+}
+
+func (p *people) add(who person) {
+	if _, known := p.byID[who.ID]; !known {
+		p.ids, p.byID[who.ID] = append(p.ids, who.ID), who
+	}
+}
+
+// name is a student whom the course file names.
+type name struct {
+	coursefile.Value
+	// here is the student on this run's list. Its ID is empty if the list, which may cover
+	// only a part of the class, has no such student.
+	here     class.Student
+	onRoster class.Student // zero without a roster
+}
+
+// lookUp finds a student whom the course file names.
+func (b *Book) lookUp(written coursefile.Value) (name, error) {
+	n, ok := name{Value: written}, false
+	if n.onRoster, ok = b.Roster.Named(n.Text); ok {
+		if same, ok := b.onList(n.onRoster, b.Roster); ok {
+			n.here = same
+			return n, nil
+		}
+	} else if b.Roster != nil {
+		return n, b.Course.Errorf(n.Line, "%q is not on the roster, or fits several students: use an e-mail address or ID from %s", n.Text, b.Course.Roster.Text)
+	}
+	if b.Class.List == nil {
+		n.here = class.Student{ID: n.Text}
+	} else {
+		n.here, _ = b.Class.List.Named(n.Text)
+	}
+	return n, nil
+}
+
+// idsOf returns the IDs of the persons whom a name fits.
+func (b *Book) idsOf(n name) (ids []string) {
+	if b.Class.List != nil && n.here.ID != "" {
+		return []string{n.here.ID}
+	}
+	for _, id := range b.people.ids {
+		p := b.people.byID[id]
+		if b.is(p.Student, n.here) || p.author != nil && (isCalled(*p.author, n.Text) || b.renamed.Wrote(b.Roster, n.onRoster, *p.author)) {
+			ids = append(ids, id)
+		}
+	}
+	return ids
+}
+
+// onList returns the student of this run's list who is s on another list. Without a
+// list for the run, the student gets an ID that is the same in every assignment.
+func (b *Book) onList(s class.Student, from *class.List) (class.Student, bool) {
+	if b.Class.List != nil {
+		return b.Class.List.Same(s, from)
+	}
+	if _, unique := from.Named(s.String()); unique || s.Email != "" {
+		s.ID = cmp.Or(s.Email, s.String())
+	}
+	return s, true
+}
+
+// canonical gives a member of a team the ID that the course file uses. Without a list,
+// the folder and the file may spell it differently.
+func (b *Book) canonical(who class.Student) class.Student {
+	if b.Class.List != nil {
+		return who
+	}
+	for _, t := range b.teams {
+		if i := slices.IndexFunc(t.members, func(m name) bool { return b.is(who, m.here) }); i >= 0 {
+			who.ID = t.members[i].here.ID
+			break
+		}
+	}
+	return who
+}
+
+// is reports whether a submission's owner is a student whom the course file names.
+// Without a list, the file's text is compared with whatever is known of the owner.
+func (b *Book) is(owner, named class.Student) bool {
+	if b.Class.List != nil {
+		return owner.ID != "" && owner.ID == named.ID
+	}
+	return sameName(owner.ID, named.ID) || sameName(owner.String(), named.ID) || sameName(owner.Email, named.ID)
+}
+
+// sameName ignores case, accents and spaces. Punctuation between digits counts, so
+// that team 1.1 is not team 11.
+func sameName(a, b string) bool {
+	key := func(s string) string { return table.Fold(betweenDigits.ReplaceAllString(s, "$1#$2")) }
+	return a != "" && key(a) == key(b)
+}
+
+var (
+	betweenDigits = regexp.MustCompile(`(\d)\W+(\d)`)
+	// platformNumber is what Moodle and Canvas append to a name.
+	platformNumber = regexp.MustCompile(`_\d+$`)
+	// anonymous matches how Moodle names a student, and a student's folder, in anonymous marking.
+	anonymous = regexp.MustCompile(`^(Participant|Teilnehmer\S*?)[ _]?\d+$`)
+)

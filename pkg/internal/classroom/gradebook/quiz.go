@@ -1,0 +1,238 @@
+package gradebook
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"unicode"
+
+	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/quiz"
+	"github.com/faultline-go/faultline/pkg/sandbox"
+)
+
+// Renamed lists the students whose quiz was written for another ID, name or address.
+type Renamed []rename
+
+type rename struct {
+	who    name
+	former string
+}
+
+// Wrote reports whether a quiz was written for a student of a list, possibly under a former
+// name. A rename never gives a student the quiz of somebody who is still on the list.
+func (renamed Renamed) Wrote(list *class.List, who class.Student, author quiz.Student) bool {
+	return isWrittenFor(author, list, who) || who.ID != "" && slices.ContainsFunc(renamed, func(r rename) bool {
+		return (who.ID == r.who.here.ID || who == r.who.onRoster) && isCalled(author, r.former) && !isListed(author, list)
+	})
+}
+
+// isWrittenFor reports whether the author of a quiz is a student of a list. That list may number
+// its students differently from the one with which the quiz was written.
+func isWrittenFor(author quiz.Student, list *class.List, who class.Student) bool {
+	_, unique := list.Named(author.Name)
+	switch {
+	case who.ID == "":
+		return false
+	case who.Email != "" && strings.EqualFold(who.Email, author.Email):
+		return true
+	case who.ID == author.ID && (who.First+who.Last == "" || author.Name == "" || sameName(who.String(), author.Name)):
+		return true
+	}
+	return unique && (who.Email == "" || author.Email == "") && sameName(who.String(), author.Name)
+}
+
+// isListed reports whether the author of a quiz is on a list, which may be nil.
+func isListed(author quiz.Student, list *class.List) bool {
+	return list != nil && slices.ContainsFunc(list.Students, func(s class.Student) bool { return isWrittenFor(author, list, s) })
+}
+
+// readRename refuses a line that would let one quiz count for two students.
+func (b *Book) readRename(written coursefile.Rename) error {
+	who, err := b.lookUp(written.Student)
+	if err != nil {
+		return err
+	}
+	former := written.Former
+	if other, ok := b.classmate(who, former.Text); ok {
+		return b.Course.Errorf(former.Line, "%q is %s, who is still in the class, so that quiz cannot count for %s: remove this entry", former.Text, other, who.Text)
+	}
+	for _, r := range b.renamed {
+		if sameName(r.former, former.Text) && r.who.here.ID != who.here.ID {
+			return b.Course.Errorf(former.Line, "%q is also the former name of %s (line %d): remove one", former.Text, r.who.Text, r.who.Line)
+		}
+	}
+	b.renamed = append(b.renamed, rename{who, former.Text})
+	return nil
+}
+
+// classmate returns the student whom a text names, unless that is who.
+func (b *Book) classmate(who name, text string) (class.Student, bool) {
+	list, self := b.Roster, who.onRoster
+	if list == nil {
+		list, self = b.Class.List, who.here
+	}
+	other, ok := list.Named(text)
+	return other, ok && self.ID != "" && other.ID != self.ID
+}
+
+func isCalled(s quiz.Student, text string) bool {
+	return sameName(s.ID, text) || sameName(s.Name, text) || sameName(s.Email, text)
+}
+
+// Wrote reports whether a quiz was written for a student of this run's list.
+func (b *Book) Wrote(who class.Student, author quiz.Student) bool {
+	return b.renamed.Wrote(b.Class.List, who, author)
+}
+
+// MayResit reports whether the course file sets a resit for a student of this run's list.
+func (b *Book) MayResit(who class.Student) bool {
+	return slices.ContainsFunc(b.resits, func(x resit) bool { return x.who.here.ID == who.ID })
+}
+
+// HowToAccept returns the advice for a quiz that was written for somebody else. It returns
+// "" if that is another student of the class.
+func (b *Book) HowToAccept(who class.Student, author quiz.Student) string {
+	if isListed(author, b.Class.List) || isListed(author, b.Roster) {
+		return ""
+	}
+	now := cmp.Or(who.Email, who.ID)
+	n, _ := b.lookUp(coursefile.Value{Text: now}) // a student who is not on the roster is reported when the line is used
+	for _, former := range []string{author.Email, author.ID, author.Name} {
+		if _, taken := b.classmate(n, former); former != "" && !taken {
+			return fmt.Sprintf("if that is the same person, add this to the course file: renamed: {%q: %q}", now, former)
+		}
+	}
+	return ""
+}
+
+// checkQuizzes makes sure that a graded quiz counts only for the student for whom it was written.
+func (b *Book) checkQuizzes() {
+	handedIn := map[quiz.Student][]string{} // the folders that have each student's quiz
+	for _, w := range b.work {
+		if r := w.report; r.Quiz != nil && r.Quiz.Student != nil && !slices.Contains(handedIn[*r.Quiz.Student], r.From.Origin.Student) {
+			handedIn[*r.Quiz.Student] = append(handedIn[*r.Quiz.Student], r.From.Origin.Student)
+		}
+	}
+	for i := range b.work {
+		w := &b.work[i]
+		if result := w.report.Quiz; result != nil {
+			b.checkAnswers(w)
+			if result.Student != nil {
+				b.checkAuthor(w, *result.Student, handedIn[*result.Student])
+			}
+		}
+	}
+}
+
+func (b *Book) checkAnswers(w *work) {
+	r := w.report
+	if numbers := r.Quiz.Unjudged(); numbers != "" && b.WholeClass {
+		b.warn("%s: the answers to these questions could not be judged, and earn no points: %s", r.Submission, numbers)
+	}
+	switch unanswered := slices.ContainsFunc(r.Quiz.Answers, func(a quiz.Answer) bool { return a.Given == "" }); {
+	case !r.Quiz.Stray || !unanswered || !b.WholeClass:
+	case r.Untouched:
+		w.Problem = "it has text outside the answer cells, and none in them; move the answers into the answer cells"
+	default:
+		b.warn("%s has text outside the answer cells, which earns no points: check whether it has the missing answers", r.Submission)
+	}
+}
+
+func (b *Book) checkAuthor(w *work, author quiz.Student, folders []string) {
+	r, who := &w.report, b.people.byID[w.Student]
+	folder, resit := r.From.Origin.Student, false
+	named, problem := fmt.Sprintf("it was written for %s, but handed in as %s", describe(author), cmp.Or(w.Team, describe(quiz.Student{ID: who.ID, Name: strings.TrimSpace(who.First + " " + who.Last), Email: who.Email}))), ""
+	switch {
+	case w.Team != "":
+		members := b.stateRules().Index().Owners(w.Attempt, r.Exercise)
+		if i := slices.IndexFunc(members, func(id string) bool { return b.isAuthor(b.people.byID[id], author) }); i >= 0 {
+			// The team must not get the page of one member.
+			w.Student, w.Team, r.From.Origin.System = members[i], "", ""
+			return
+		}
+		problem = "that student is not a member"
+	case b.isAuthor(who, author), r.From.Origin.System == moodle && isParticipant(author, folder):
+		return
+	case r.From.Origin.System == moodle && anonymous.MatchString(folder) && !anonymous.MatchString(author.ID):
+		if len(folders) == 1 {
+			b.unmask(w, author)
+			return
+		}
+		problem = fmt.Sprintf("the same quiz is in the folders %s; reveal the identities in Moodle, and download again", strings.Join(folders, " and "))
+	case b.Class.List == nil: // a path alone does not prove that it is somebody else
+		b.warn("%s: This quiz was written for %s, whom its path does not name. Check who handed it in, or grade with a roster.", r.Submission, sandbox.Shown(author.String()))
+		r.Note = strings.TrimSpace(r.Note + " The path of this quiz does not name the student for whom it was written.")
+		return
+	case !who.listed:
+		problem = "rename the folder after its student, or remove it"
+		owner, listed := b.writtenFor(author)
+		byName, _ := b.Class.List.Named(platformNumber.ReplaceAllString(folder, ""))
+		switch {
+		case listed && r.From.Origin.System == moodle && byName.ID == owner.ID: // each assignment has new participant numbers
+			b.folders[[2]string{folder, r.Exercise}] = owner.ID
+			w.Student, w.Stranger, w.sheet = owner.ID, false, nil
+			return
+		case listed && w.Stranger:
+			// It can only count for its author, whose page must not go into this folder.
+			w.Student, w.Stranger, w.sheet, r.From.Origin.System = owner.ID, false, nil, ""
+			resit = w.Resit
+		}
+	default:
+		problem = cmp.Or(b.HowToAccept(who.Student, author), "both are in the class, so find out why, and give points by hand or set a resit")
+	}
+	w.Problem, w.Resit = sandbox.Shown(named+"; "+problem), resit
+	// Students see the report's error and note, so only the instructor's messages have the names.
+	b.warn("%s: %s", r.Submission, sandbox.Shown(named))
+	r.Error = "The quiz was not graded: it was handed in under another name than the one for which it was written."
+	r.Score, r.Checks, r.Quiz, r.Note, r.Untouched = 0, nil, nil, "", false
+}
+
+// isParticipant reports whether a quiz was written for the anonymous participant whose number
+// a folder has. Moodle keeps that number when it reveals the identities.
+func isParticipant(author quiz.Student, folder string) bool {
+	suffix := platformNumber.FindString(folder)
+	return suffix != "" && anonymous.MatchString(author.ID) && strings.TrimLeftFunc(author.ID, func(r rune) bool { return !unicode.IsDigit(r) }) == suffix[1:]
+}
+
+// unmask takes the author of a quiz as the anonymous participant who has handed it in.
+func (b *Book) unmask(w *work, author quiz.Student) {
+	b.warn("marking is anonymous, so each quiz counts for the participant who handed it in, unless two have handed in the same one")
+	who := b.people.byID[w.Student]
+	who.author = &author
+	b.people.byID[w.Student] = who
+	if b.Class.List != nil && !who.listed {
+		if owner, ok := b.writtenFor(author); ok {
+			b.unmasked[w.Student] = owner.ID
+			w.Student, w.Stranger = owner.ID, false
+		}
+	}
+}
+
+// writtenFor returns the student of this run's list who is the author of a quiz.
+func (b *Book) writtenFor(author quiz.Student) (class.Student, bool) {
+	for _, s := range b.Class.List.Students {
+		if b.Wrote(s, author) {
+			return s, true
+		}
+	}
+	return class.Student{}, false
+}
+
+func (b *Book) isAuthor(who person, author quiz.Student) bool {
+	if b.Class.List != nil {
+		return who.listed && b.Wrote(who.Student, author)
+	}
+	isNamed := func(id string) bool {
+		return isCalled(author, id) || isCalled(author, platformNumber.ReplaceAllString(id, ""))
+	}
+	return isNamed(who.ID) || !slices.ContainsFunc(b.people.ids, isNamed) &&
+		slices.ContainsFunc(b.renamed, func(r rename) bool { return b.is(who.Student, r.who.here) && isCalled(author, r.former) })
+}
+
+// describe returns everything that identifies a student, so that a reader sees what differs.
+func describe(s quiz.Student) string {
+	return strings.Join(slices.Compact(slices.DeleteFunc([]string{s.Name, s.ID, s.Email}, func(part string) bool { return part == "" })), ", ")
+}

@@ -1,0 +1,153 @@
+package gradebook
+
+import (
+	"cmp"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/grading"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/convert"
+)
+
+// Reports returns the grades, as a report for each attempt and each of its owners. For a
+// whole class, there is also one for each assigned exercise that a student has not handed in.
+func (b *Book) Reports(marks []grading.Mark) []grade.Report {
+	rules := b.rules
+	rules.Marks = marks
+	attempts := convert.All(b.work, func(w work) grading.Attempt { return w.Attempt })
+	byAttempt, missing := make([][]grade.Report, len(attempts)), []grade.Report(nil)
+	for _, g := range grading.Grades(rules, attempts) {
+		if strings.HasPrefix(g.Student, absent) {
+			continue
+		}
+		for _, result := range g.Results {
+			i := result.Attempt
+			if s := g.Suspect; i < 0 && s >= 0 && !attempts[s].Stranger && b.work[s].report.Exercise == g.Exercise {
+				i = s // with only one exercise, the file that cannot be identified stands in its row
+			}
+			if i >= 0 {
+				byAttempt[i] = append(byAttempt[i], b.show(b.work[i], g, result))
+			} else if b.Class.List != nil || !g.Pending {
+				nothing := grade.Report{Exercise: g.Exercise, MaxScore: b.most(g.Exercise), Error: "nothing was handed in"}
+				missing = append(missing, b.show(work{report: nothing}, g, result))
+			}
+		}
+	}
+	for i, w := range b.work {
+		if byAttempt[i] == nil { // it is for no known exercise, or for a team of which nobody is on the list
+			byAttempt[i] = append(byAttempt[i], b.ownedBy(w, cmp.Or(w.Student, b.firstMember(w), w.report.Student)))
+		}
+	}
+	return b.withholdKey(bestRevisions(slices.Concat(append(byAttempt, missing)...)))
+}
+
+func (b *Book) firstMember(w work) string {
+	for _, t := range b.rules.Teams {
+		if i := slices.IndexFunc(t.Members, func(id string) bool { return !strings.HasPrefix(id, absent) }); t.Name == w.Team && i >= 0 {
+			return t.Members[i]
+		}
+	}
+	return ""
+}
+
+// ForFolders is Reports for the pages that go back into Moodle. All members of a group see
+// the page in its folder, so its reports leave out what was given to one of them.
+func (b *Book) ForFolders(marks []grading.Mark) []grade.Report {
+	forStudent := func(m grading.Mark) bool { _, ok := b.people.byID[m.Name]; return ok }
+	groups := map[string]bool{}
+	for _, w := range b.work {
+		groups[w.Name] = w.group && w.Team != ""
+	}
+	own := slices.DeleteFunc(b.Reports(marks), func(r grade.Report) bool { return groups[r.Submission] })
+	shared := slices.DeleteFunc(b.Reports(slices.DeleteFunc(slices.Clone(marks), forStudent)), func(r grade.Report) bool { return !groups[r.Submission] })
+	return append(own, shared...)
+}
+
+// ownedBy returns the report on some work as that of one student.
+func (b *Book) ownedBy(w work, id string) grade.Report {
+	r, who := w.report, b.people.byID[id]
+	if id != w.Student && !w.group {
+		r.From.Origin.Student = b.FolderOf(who.Student, w.sheet)
+	}
+	if r.Student, r.From.Student, r.From.Who = id, id, who.Student; !who.listed && b.Class.List != nil {
+		r.From.Who = class.Student{}
+	}
+	return r
+}
+
+// show returns the report that displays a result.
+func (b *Book) show(w work, g grading.Grade, result grading.Result) grade.Report {
+	r := b.ownedBy(w, g.Student)
+	note := func(text string) { r.Note = strings.TrimSpace(r.Note + " " + text) }
+	if r.Team, r.Due = g.Team, g.Due; g.Team != "" && r.Submission != "" {
+		note("Handed in by the team " + g.Team + ".")
+	}
+	// An attempt that cannot change the grade is unknown only by itself.
+	if r.Unknown = cmp.Or(g.Unknown, result.Unknown); r.Unknown != "" {
+		return r
+	}
+	if r.Penalty = result.Penalty; r.Penalty > 0 {
+		r.Lateness = result.Lateness
+	} else {
+		note(result.Lateness)
+	}
+	switch {
+	case result.ByHand != "":
+		r.Penalty = min(r.Penalty, float64(r.Score))
+		hundredths := math.Round(100 * (result.Points.Least + r.Penalty))
+		r.Score, r.Fraction, r.ByHand = int(hundredths)/100, math.Mod(hundredths, 100)/100, true
+		if r.Fraction != 0 {
+			result.ByHand += " The exact score is " + grading.Number(hundredths/100) + "."
+		}
+		r.Note = strings.TrimSpace(result.ByHand + " " + r.Note)
+	case !r.Judged() && !g.Pending && !r.Broken: // it has 0 points, whatever it contains
+		r.Checks = b.failedChecks(r)
+	}
+	return r
+}
+
+func (b *Book) failedChecks(r grade.Report) (checks []grade.Check) {
+	for _, e := range b.Class.Exercises {
+		for _, c := range e.Checks {
+			if e.Name == r.Exercise {
+				checks = append(checks, grade.Check{Name: c.Name, Points: c.Points, Message: "Not judged: " + r.Error})
+			}
+		}
+	}
+	return checks
+}
+
+// withholdKey removes the answers and explanations from the reports on a graded quiz that
+// has not closed for everybody.
+func (b *Book) withholdKey(reports []grade.Report) []grade.Report {
+	i := slices.IndexFunc(b.rules.Exercises, func(e grading.Exercise) bool { return e.Name == quiz.Graded.Name })
+	for j := range reports {
+		r := &reports[j]
+		if r.Exercise != quiz.Graded.Name || r.Quiz == nil {
+			continue
+		}
+		e := b.rules.Exercises[i]
+		switch closes := b.rules.ClosesForEverybody(e); {
+		case !b.rules.WithholdsKey(e):
+			if closes.IsZero() {
+				b.warn("00b has no dates, so its pages and hints show the key: hand them out only when you accept no more answers, or set closes for it in the course file")
+			}
+			continue
+		case closes.IsZero():
+			b.warn("the key of 00b is withheld, because the quiz never closes: set closes for it in the course file")
+		case e.UnknownExtensions != "":
+			b.warn("the key of 00b is withheld, because the quiz may still be open for somebody: %s", e.UnknownExtensions)
+		default:
+			b.warn("the key of 00b is withheld until the quiz has closed for everybody: grade again after %s", grading.Minute(closes))
+		}
+		r.Quiz, r.Checks = nil, slices.Clone(r.Checks)
+		for k := range r.Checks {
+			r.Checks[k].Hint = ""
+		}
+	}
+	return reports
+}

@@ -1,0 +1,309 @@
+package gradebook
+
+import (
+	"bytes"
+	"encoding/csv"
+	"encoding/json"
+	"fmt"
+	"maps"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strconv"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/grade/feedback"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/grading"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+var (
+	students  = []string{"ann", "ben", "cem", "dora", "emil"}
+	assigned  = []string{"04b", "04c", theQuiz}
+	platforms = []string{"blackboard", "moodle", "canvas", "git", "files", "file times"}
+)
+
+func oneOf[T any](r *sim.Rand, list ...T) T { return list[r.IntN(len(list))] }
+
+func invent(r *sim.Rand, platform string) story {
+	s := story{platform: platform, percent: oneOf(r, 0, 10, 25), today: oneOf(r, 11, 14, 20), closes: map[string]int{}, resits: map[string]int{},
+		team: oneOf(r, nil, students[:2], students[1:4]), teamFor: oneOf(r, "", "04b")}
+	names := students
+	if s.team != nil {
+		names = append([]string{"red"}, students...)
+	}
+	for range r.IntN(4) {
+		x := granted{oneOf(r, names...), oneOf(r, "", "04b", theQuiz), oneOf(r, 2, 5)}
+		if x.who == "red" && x.exercise == theQuiz {
+			x.exercise = ""
+		}
+		s.extensions = append(s.extensions, x)
+	}
+	for _, e := range assigned {
+		s.closes[e] = oneOf(r, deadline, 13, never)
+		for _, who := range students {
+			for day, most := 7, map[string]int{"blackboard": 3, "git": 3}[platform]; ; most-- {
+				if day += 1 + r.IntN(6); day > s.today || r.IntN(6) == 0 {
+					break
+				}
+				if s.handedIn = append(s.handedIn, handIn{who, e, day, oneOf(r, damaged, untouched, 20, 50, 80, 80, 100, 100), false}); most <= 1 {
+					break
+				}
+			}
+		}
+		for _, who := range names {
+			if r.IntN(8) == 0 && (who != "red" || len(s.partners(s.team[0], e)) > 1) {
+				s.marks = append(s.marks, oneOf(r, byHand{who, e, 70, false}, byHand{who, e, 5, true}, byHand{who, e, -30, true}))
+			}
+		}
+	}
+	if who := oneOf(r, students...); platform == "blackboard" && r.IntN(2) == 0 {
+		s.resits[who] = 17
+		if day := oneOf(r, 14, 16, 19); day <= s.today {
+			s.handedIn = append(s.handedIn, handIn{who, theQuiz, day, 90, true})
+		}
+	}
+	return s
+}
+
+func nameOf(who string) string { return strings.ToUpper(who[:1]) + who[1:] + " Doe" }
+func numberOf(who string) int  { return 101 + slices.Index(students, who) }
+func idOf(who string) string   { return fmt.Sprint(numberOf(who)) }
+func fullName(e string) string { return exercises[slices.Index(assigned, e)].Name }
+func noon(day int) time.Time   { return time.Date(2026, 11, day, 12, 0, 0, 0, time.Local) }
+
+// stage writes the story as the files that an instructor has.
+func (t *term) stage(s story) {
+	t.now, t.asked = noon(s.today), []string{fullName("04b"), fullName("04c"), fullName(theQuiz)}
+	t.writeCourse(s)
+	roster, row := "id,name,email\n", "%d,%s,%s@example.org\n"
+	if s.platform == "canvas" {
+		roster, row = "Student,ID,SIS Login ID,Lab 04b (1),Lab 04c (2),Quiz 00b (3)\nPoints Possible,,,100,100,100\n", "%[2]s,%[1]d,%[3]s,,,\n"
+	}
+	for _, who := range students {
+		roster += fmt.Sprintf(row, numberOf(who), nameOf(who), who)
+	}
+	t.write("roster.csv", roster)
+	t.write("in/.keep", "")
+	for _, h := range slices.SortedStableFunc(slices.Values(s.handedIn), func(a, b handIn) int { return a.day - b.day }) {
+		t.handIn(s.platform, h)
+	}
+	for week, e := range assigned {
+		sheet := "Identifier,Full name,Email address,Grade,Maximum grade,Last modified (submission)\n"
+		for _, who := range students {
+			when := "-"
+			if i := slices.IndexFunc(s.handedIn, func(h handIn) bool { return h.who == who && h.exercise == e }); i >= 0 {
+				when = noon(s.handedIn[i].day).Format("Monday, 2 January 2006, 3:04 PM")
+			}
+			sheet += fmt.Sprintf("Participant %d,%s,%s@example.org,,100.00,%q\n", 1000*(week+1)+numberOf(who), nameOf(who), who, when)
+		}
+		t.write(e+".csv", sheet)
+	}
+}
+
+func (t *term) writeCourse(s story) {
+	t.course = fmt.Sprintf("roster: roster.csv\nlate: {percent_per_day: %d, file_times: %v}\nexercises:\n", s.percent, s.platform == "file times")
+	for _, e := range assigned {
+		t.course += fmt.Sprintf("  %s:\n    deadline: 2026-11-%d\n", e, deadline)
+		if s.closes[e] != never {
+			t.course += fmt.Sprintf("    closes: 2026-11-%d\n", s.closes[e])
+		}
+		if s.platform == "moodle" {
+			t.course += "    worksheet: " + e + ".csv\n"
+		}
+	}
+	spelled := func(who string) string {
+		if who == "red" {
+			return who
+		}
+		return nameOf(who)
+	}
+	if s.team != nil {
+		t.course += "teams:\n  red:\n    exercises: " + s.teamFor + "\n    members:\n"
+		for _, who := range s.team {
+			t.course += "      - " + nameOf(who) + "\n"
+		}
+	}
+	t.course += "extensions:\n"
+	for _, x := range s.extensions {
+		t.course += fmt.Sprintf("  - student: %s\n    days: %d\n    exercise: %s\n", spelled(x.who), x.days, x.exercise)
+	}
+	for _, who := range slices.Sorted(maps.Keys(s.resits)) {
+		t.course += fmt.Sprintf("resits: [{student: %s, until: 2026-11-%d}]\n", nameOf(who), s.resits[who])
+	}
+}
+
+func (t *term) handIn(platform string, h handIn) {
+	v, file, week := verdict{Score: h.score}, fullName(h.exercise)+".ipynb", slices.Index(assigned, h.exercise)+1
+	if h.exercise == theQuiz {
+		v.Author = &quiz.Student{ID: idOf(h.who), Name: nameOf(h.who), Resit: h.resit}
+	}
+	text := madeUp(v)
+	if h.score == damaged {
+		text = text[:20]
+	}
+	// Git must see a change on each day, and must not take one exercise for a copy of another.
+	text += strings.Repeat(strings.Repeat(" ", 10+week)+"\n", 50+h.day)
+	path := idOf(h.who) + "/" + file
+	switch marker := map[bool]string{true: "LATE_"}[h.day > deadline]; platform {
+	case "blackboard":
+		path = fmt.Sprintf("Week_%s_attempt_2026-11-%02d-12-00-%02d_%s", h.who, h.day, map[bool]int{true: 1}[h.resit], file)
+	case "moodle":
+		path = fmt.Sprintf("week%d/%s_%d_assignsubmission_file/%s", week, nameOf(h.who), 1000*week+numberOf(h.who), file)
+	case "canvas":
+		path = fmt.Sprintf("week%d/doe%s_%s%d_%d_%s", week, h.who, marker, numberOf(h.who), 1000*week+numberOf(h.who), file)
+	}
+	t.write("in/"+path, text)
+	t.must(os.Chtimes(filepath.Join(t.dir, "in", path), time.Time{}, noon(h.day)))
+	if platform == "git" {
+		t.commit(idOf(h.who), noon(h.day).Format(time.DateOnly))
+	}
+}
+
+// cell returns a student's cell in the column whose title contains a text.
+func cell(table [][]string, who, title string) string {
+	row := slices.IndexFunc(table, func(row []string) bool { return slices.Contains(row, nameOf(who)) })
+	return table[row][slices.IndexFunc(table[0], func(t string) bool { return strings.Contains(t, title) })]
+}
+
+var pointsLine = regexp.MustCompile(`no grade yet|(\d+) of 100 points|all (100) points`)
+
+// pointsOn returns the points that a student's page gives first for an exercise.
+func pointsOn(page, exercise string) string {
+	for _, section := range strings.Split(page, "<section>")[1:] {
+		if m := pointsLine.FindStringSubmatch(section); m != nil && regexp.MustCompile(`\b`+exercise+`\b`).MatchString(section) {
+			return m[1] + m[2]
+		}
+	}
+	return ""
+}
+
+func written(grade string) string {
+	if grade == unknown || grade == pending {
+		return ""
+	}
+	return grade
+}
+
+// TestWholeTerms compares every output for invented terms with the rules in model_test.go.
+func TestWholeTerms(t *testing.T) {
+	first, seen := sample.Seed(t), map[string]bool{}
+	for i := range sample.Size(960) {
+		seed, platform := first+uint64(i), platforms[i%len(platforms)]
+		if platform == "git" && i%(4*len(platforms)) >= len(platforms) { // every commit starts processes
+			platform = "blackboard"
+		}
+		s := invent(sim.NewRand(seed), platform)
+		if !t.Run(fmt.Sprint(platform, " ", seed), func(t *testing.T) { newTerm(t).compare(s) }) {
+			t.Fatalf("%+v", s)
+		}
+		for _, who := range students {
+			seen[s.grade(who, "04b")], seen[fmt.Sprint(s.showsKey(students))] = true, true
+		}
+	}
+	for _, outcome := range []string{unknown, pending, "0", "100", "true", "false"} {
+		if !seen[outcome] {
+			t.Errorf("no term has the outcome %s", outcome)
+		}
+	}
+}
+
+func (t *term) compare(s story) {
+	t.stage(s)
+	t.mark(s, idOf)
+	table, said, err := t.run()
+	t.must(err)
+	t.Log(said)
+	same := func(output, who, exercise, got, want string) {
+		t.Helper()
+		if got != want {
+			t.Errorf("%s of %s in %s is %q, not %q", output, who, exercise, got, want)
+		}
+	}
+	var rows, data bytes.Buffer
+	t.must(grade.WriteCSV(&rows, t.reports))
+	t.must(grade.WriteJSON(&data, t.reports))
+	lines, err := csv.NewReader(&rows).ReadAll()
+	t.must(err)
+	pages, err := feedback.Class{Exercises: exercises, Reports: t.reports}.Pages()
+	t.must(err)
+	_, unsettled, _ := strings.Cut(said, "unknown, and so is any sum")
+	unsettled, untouchedList, _ := strings.Cut(unsettled, "seems untouched")
+	if unsettled == "" {
+		_, untouchedList, _ = strings.Cut(said, "seems untouched")
+	}
+	for _, who := range students {
+		same("the total", who, "all", cell(table, who, "Final Points"), written(s.total(who, assigned...)))
+		page := string(pages[slices.IndexFunc(pages, func(f feedback.File) bool { return strings.Contains(f.Path, strings.Fields(nameOf(who))[0]) })].Data)
+		for _, e := range assigned {
+			want, listed := s.grade(who, e), fmt.Sprintf("%s (%s): ", nameOf(who), fullName(e))
+			same("the cell", who, e, cell(table, who, e), written(want))
+			line := lines[slices.IndexFunc(lines, func(l []string) bool { return l[0] == fullName(e) && l[3] == idOf(who) })]
+			same("the score in --csv", who, e, line[9], written(want))
+			same("the listing as unknown", who, e, fmt.Sprint(strings.Contains(unsettled, listed)), fmt.Sprint(want == unknown))
+			same("the page", who, e, pointsOn(page, e), written(want))
+			if s.onlyUntouched(who, e) {
+				same("the listing as untouched", who, e, fmt.Sprint(strings.Contains(untouchedList, listed)), "true")
+			}
+		}
+	}
+	hasKey := strings.Contains(data.String(), theKey) || slices.ContainsFunc(pages, func(f feedback.File) bool {
+		return strings.HasPrefix(f.Path, feedback.Students) && bytes.Contains(f.Data, []byte(theKey))
+	})
+	readable := slices.ContainsFunc(t.reports, func(r grade.Report) bool { return r.Exercise == fullName(theQuiz) && r.Error == "" })
+	same("the key", "anybody", theQuiz, fmt.Sprint(hasKey), fmt.Sprint(readable && s.showsKey(students)))
+	if !json.Valid(data.Bytes()) {
+		t.Error("the JSON is invalid")
+	}
+	if s.platform == "moodle" {
+		t.compareUploads(s, same)
+	}
+}
+
+// compareUploads fills the worksheet of each assignment.
+func (t *term) compareUploads(s story, same func(output, who, exercise, got, want string)) {
+	for week, e := range assigned {
+		sheet, err := os.ReadFile(filepath.Join(t.dir, e+".csv"))
+		t.must(err)
+		t.list, t.asked = string(sheet), []string{fullName(e)}
+		t.mark(s, func(who string) string { return fmt.Sprint("Participant ", 1000*(week+1)+numberOf(who)) })
+		table, _, err := t.run()
+		t.must(err)
+		for _, who := range students {
+			want := written(s.grade(who, e))
+			if points, _ := strconv.Atoi(want); points > 100 {
+				want = "100" // Moodle ignores a grade above the maximum
+			}
+			same("Moodle's grade", who, e, cell(table, who, "Grade"), want)
+		}
+	}
+}
+
+func (t *term) mark(s story, id func(who string) string) {
+	t.marks = nil
+	for _, m := range s.marks {
+		if m.who != "red" {
+			m.who = id(m.who)
+		}
+		t.marks = append(t.marks, grading.Mark{Name: m.who, Exercise: fullName(m.exercise), Points: float64(m.points), Relative: m.relative})
+	}
+}
+
+// onlyUntouched reports whether all of a student's work is untouched, and nothing was given by hand.
+func (s story) onlyUntouched(who, exercise string) bool {
+	partners, found := s.partners(who, exercise), false
+	for _, h := range s.handedIn {
+		if h.exercise == exercise && slices.Contains(partners, h.who) {
+			if found = true; h.score != untouched {
+				return false
+			}
+		}
+	}
+	return found && !slices.ContainsFunc(s.marks, func(m byHand) bool { return m.exercise == exercise && slices.Contains(partners, m.who) })
+}

@@ -1,0 +1,176 @@
+package gradebook
+
+import (
+	"cmp"
+	"fmt"
+	"path"
+	"slices"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/grading"
+)
+
+// sheetOf returns Moodle's grading worksheet for an exercise, or nil.
+func (b *Book) sheetOf(exercise string) *class.List {
+	if b.Class.List.Worksheet() != nil && (exercise == "" || slices.Contains(b.assignment, exercise)) {
+		return b.Class.List
+	}
+	return b.Worksheets[exercise]
+}
+
+// readWorksheet returns the worksheet's rows for a submission: one, all of a group, or none.
+// The worksheet has no time for a folder from another assignment.
+func (b *Book) readWorksheet(w *work) []class.Entry {
+	s := w.report.From
+	if w.sheet = b.sheetOf(w.report.Exercise); w.sheet == nil {
+		return nil
+	}
+	entries := b.entriesOf(s, w.sheet)
+	switch {
+	case s.Origin.System != moodle:
+	case entries == nil:
+		// Participant numbers belong to one assignment, so another worksheet may have the folder.
+		w.OtherAssignment = true
+		for _, e := range b.Class.Exercises {
+			if other := b.sheetOf(e.Name); other != nil && other != w.sheet {
+				if found := other.Submitters(s.Origin.Student); len(found) == 1 && found[0].Group == "" {
+					w.sheet, entries = other, found
+					break
+				}
+			}
+		}
+		if entries == nil && s.Who.ID != "" {
+			b.warn("%q matches %s by name only, so the worksheet's time is not used for it: check that the worksheet and the download are from the same assignment", s.Origin.Student, s.Who)
+		}
+	case entries[0].Group == "":
+		w.OtherAssignment = false
+	case w.OtherAssignment: // a group has the same folder in every assignment
+		return []class.Entry{{Group: entries[0].Group}}
+	}
+	for _, e := range entries {
+		if e.Draft {
+			b.warn("the work of %s is graded, although Moodle lists it as a draft that was not submitted", e.Student)
+		}
+		if !b.participant(e, w.sheet).listed && b.Class.List != nil && s.Who.ID == "" && !w.isQuiz() {
+			b.warn("%s is in the worksheet but not on the roster, and gets no row in a table", e.Student)
+		}
+	}
+	return entries
+}
+
+// doubtSharedTimes handles a submission with files that are due at different times. Moodle
+// records only its last change, so the work that was due first may have arrived earlier.
+func (b *Book) doubtSharedTimes() {
+	files := map[[2]string][]*work{} // by student and team
+	for i := range b.work {
+		if w := &b.work[i]; w.sheet != nil && w.report.Clock == byList && w.When.Evidence == grading.Exact && !w.Empty {
+			key := [2]string{w.Student, w.Team}
+			files[key] = append(files[key], w)
+		}
+	}
+	for _, together := range files {
+		for _, w := range together {
+			if i := slices.IndexFunc(together, func(other *work) bool {
+				return other.When.At.Equal(w.When.At) && b.isDueLater(*other, *w) && sameAssignment(other.sheet, w.sheet)
+			}); i >= 0 {
+				w.When.Evidence = grading.Between
+				w.When.Doubt = fmt.Sprintf("its time is not known, because Moodle records only the last change of a submission (%s), and this one also has %s, which was due later; look up the time in Moodle's logs or in an earlier worksheet, and give points by hand",
+					grading.Minute(w.When.At), path.Base(together[i].Name))
+			}
+		}
+	}
+}
+
+// isDueLater reports whether a student had a reason to add some work after handing in the first.
+func (b *Book) isDueLater(added, first work) bool {
+	if added.Resit || first.Resit {
+		return !first.Resit
+	}
+	due := func(w work) time.Time { return cmp.Or(b.Class.Late.Deadline(w.Exercise), b.closes(w.Exercise)) }
+	return !added.report.Untouched && due(added).After(due(first))
+}
+
+// participant returns the person in a row of a worksheet.
+func (b *Book) participant(e class.Entry, sheet *class.List) person {
+	who, ok := b.onList(e.Student, sheet)
+	if !ok {
+		who = e.Student
+		who.ID = e.Folder // the row's own ID may be that of somebody on the list
+		if id, known := b.unmasked[who.ID]; known {
+			return b.people.byID[id]
+		}
+	}
+	p := person{Student: b.canonical(who), listed: ok && b.Class.List != nil}
+	if e.Group != "" {
+		b.people.add(p)
+	}
+	return p
+}
+
+func (b *Book) entriesOf(s grade.Submission, sheet *class.List) []class.Entry {
+	entries := sheet.Submitters(s.Origin.Student)
+	if entries == nil && s.Origin.System != moodle { // a folder that was renamed, or work that came by e-mail
+		entries = b.entryOf(s.Who, sheet)
+	}
+	if len(entries) == 1 && entries[0].Group != "" {
+		group := entries[0].Group
+		return slices.DeleteFunc(slices.Clone(sheet.Worksheet()), func(e class.Entry) bool { return e.Group != group })
+	}
+	return entries
+}
+
+// entryOf returns the worksheet's row for a student of this run's list, if it has one.
+func (b *Book) entryOf(who class.Student, sheet *class.List) []class.Entry {
+	if sheet == nil || who.ID == "" {
+		return nil
+	}
+	same, ok := sheet.Named(who.ID)
+	if b.Class.List != nil {
+		same, ok = sheet.Same(who, b.Class.List)
+	}
+	i := slices.IndexFunc(sheet.Worksheet(), func(e class.Entry) bool { return ok && e.Student.ID == same.ID })
+	if i < 0 {
+		return nil
+	}
+	return sheet.Worksheet()[i : i+1]
+}
+
+// FolderOf returns Moodle's name for a student's files, or "" if it is unknown.
+func (b *Book) FolderOf(who class.Student, sheet *class.List) string {
+	if entries := b.entryOf(who, sheet); entries != nil {
+		return entries[0].Folder
+	}
+	return ""
+}
+
+// addUndownloaded adds an attempt for each submission that a worksheet lists and the folder
+// lacks, as when the download is older than the worksheet.
+func (b *Book) addUndownloaded() {
+	if !b.WholeClass {
+		return
+	}
+	type folder struct {
+		sheet *class.List
+		owner string
+	}
+	found := map[folder]bool{}
+	for _, w := range b.work {
+		found[folder{w.sheet, w.Student + w.Team}], found[folder{w.sheet, b.folders[[2]string{w.report.From.Origin.Student, w.report.Exercise}]}] = true, true
+	}
+	for _, exercise := range b.kept {
+		sheet := b.sheetOf(exercise)
+		for _, e := range sheet.Worksheet() {
+			who := b.participant(e, sheet)
+			if e.Student.HandedIn.IsZero() || e.Draft || found[folder{sheet, who.ID}] || e.Group != "" && found[folder{sheet, e.Group}] || !who.listed && b.Class.List != nil {
+				continue
+			}
+			b.people.add(who)
+			w := work{report: grade.Report{Exercise: exercise, MaxScore: b.most(exercise), HandedIn: e.Student.HandedIn, Clock: byList, Error: "the download has no file"}}
+			w.Attempt = grading.Attempt{Name: "the worksheet", Student: who.ID, Exercise: exercise, When: grading.When{Evidence: grading.Exact, At: e.Student.HandedIn, Source: "according to the class list"},
+				Problem: fmt.Sprintf("it lists a submission on %s, but no file was found; download the submissions again", grading.Minute(e.Student.HandedIn))}
+			b.work = append(b.work, w)
+		}
+	}
+}

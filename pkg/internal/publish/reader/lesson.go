@@ -1,0 +1,248 @@
+package reader
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"html"
+	"html/template"
+	"net/url"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/publish/prebuilt"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
+	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+// lesson is a notebook with its saved outputs.
+type lesson struct {
+	Title, Page string // Page is an address relative to the other lessons' pages
+	Description string // from the outline, or else the question that the lesson opens with, if any
+
+	path     string // in the lab
+	part     int    // of the outline
+	notebook *notebook.Notebook
+	programs []program // for its live cells; only the tour has them
+	echarts  string    // the folder of the ECharts library, relative to its page, or ""
+	sections []section // its text, once its page is written
+}
+
+// program is a compressed WebAssembly program that runs some cells of a lesson.
+type program struct {
+	cells   []int
+	packed  []byte
+	address string
+}
+
+func readLessons(h jupyter.Home) (lessons []*lesson, err error) {
+	entries, err := os.ReadDir(h.Notebooks())
+	if err != nil {
+		return nil, err
+	}
+	for _, entry := range entries {
+		if name := entry.Name(); filepath.Ext(name) == ".ipynb" && !strings.HasPrefix(name, ".") {
+			l, err := readLesson(h, "notebooks/"+name)
+			if err != nil {
+				return nil, err
+			}
+			lessons = append(lessons, l)
+		}
+	}
+	return lessons, nil
+}
+
+var questionPattern = regexp.MustCompile(`<strong>(?:The question[^:<]*: )?([^<]*\?)</strong>`)
+
+func readLesson(h jupyter.Home, path string) (*lesson, error) {
+	n, err := notebook.Read(filepath.Join(h.Course(), filepath.FromSlash(path)))
+	if err != nil {
+		return nil, err
+	}
+	name := strings.TrimSuffix(filepath.Base(path), ".ipynb")
+	l := &lesson{Title: titleOf(n, name), Page: url.PathEscape(name) + ".html", path: path, notebook: n}
+	l.part, l.Description = placeOf(name)
+	for _, cell := range n.Cells[:min(len(n.Cells), 2)] {
+		if match := questionPattern.FindStringSubmatch(unlinked().render(cell, "")); match != nil && l.Description == "" {
+			question := []rune(textOf(match[1]))
+			l.Description = strings.ToUpper(string(question[:1])) + string(question[1:])
+		}
+	}
+	return l, nil
+}
+
+func unlinked() *prose { return &prose{link: func(string) string { return "" }} }
+
+// titleOf returns a notebook's first heading, or the fallback if it has none.
+func titleOf(n *notebook.Notebook, fallback string) string {
+	text := unlinked()
+	for _, cell := range n.Cells {
+		if cell.Type == notebook.Markdown {
+			if text.render(cell, ""); len(text.headings) > 0 {
+				return text.headings[0].Text
+			}
+		}
+	}
+	return fallback
+}
+
+func (l *lesson) buildPrograms(ctx context.Context, h jupyter.Home) error {
+	built, err := prebuilt.Build(ctx, h, l.notebook)
+	if err != nil {
+		return fmt.Errorf("%s: %w", l.path, err)
+	}
+	for _, p := range built {
+		l.programs = append(l.programs, program{cells: p.Cells, packed: pack(p.Module)})
+	}
+	return nil
+}
+
+func (w *writer) writeTourPrograms(ctx context.Context) error {
+	tour := w.lesson(tourPath)
+	if tour == nil {
+		return nil
+	}
+	err := tour.buildPrograms(ctx, w.Home)
+	for i := 0; i < len(tour.programs) && err == nil; i++ {
+		tour.programs[i].address, err = w.writePacked(tour.programs[i].packed)
+	}
+	return err
+}
+
+// programAddresses returns the addresses of the programs, which cells name by index.
+func (l *lesson) programAddresses() []string {
+	addresses := []string{}
+	for _, p := range l.programs {
+		addresses = append(addresses, p.address)
+	}
+	return addresses
+}
+
+// outputs returns the element that holds the outputs of the cell with this index.
+func (l *lesson) outputs(index int) string {
+	attributes := ""
+	if i := slices.IndexFunc(l.programs, func(p program) bool { return slices.Contains(p.cells, index) }); i >= 0 {
+		attributes = fmt.Sprintf(` data-cell="%d" data-program="%d"`, index, i)
+	}
+	return fmt.Sprintf(`<div class="faultline-outputs"%s>%s</div>`, attributes, renderOutputs(l.notebook.Cells[index], l.echarts))
+}
+
+// isAnswer reports whether a cell's outputs would give away the answer to a prediction.
+func (l *lesson) isAnswer(cell *notebook.Cell) bool {
+	return cell.OutputsFolded() || slices.Contains(l.notebook.Answers(), cell)
+}
+
+// body returns all cells as HTML. Each of the questions follows the part that teaches it.
+func (l *lesson) body(text *prose, questions []question) string {
+	var b strings.Builder
+	start := 0 // of the current part
+	for i, cell := range l.notebook.Cells {
+		if cell.Type == notebook.Markdown && strings.HasPrefix(cell.Source, "## ") {
+			b.WriteString(questionsOn(l.notebook.Cells[start:i], questions))
+			start = i
+		}
+		switch {
+		case cell.Type == notebook.Markdown:
+			guess := fmt.Sprintf(`<label class="faultline-guess">Your guess <input type="text" name="%s" maxlength="500" autocomplete="off" `+
+				`placeholder="Type it and press Enter"></label>`, html.EscapeString(cell.ID))
+			rendered := text.render(cell, guess)
+			l.addSections(rendered)
+			fmt.Fprintf(&b, "<div class=\"text\" id=\"%s\">%s</div>\n", html.EscapeString(cellAnchor(cmp.Or(cell.ID, fmt.Sprint(i)))), rendered)
+		case cell.Type == notebook.Code && strings.TrimSpace(cell.Source) != "":
+			if isScene(cell) { // the code would stand between the text and its picture
+				b.WriteString(l.outputs(i) + l.sourceOf(i))
+				continue
+			}
+			b.WriteString(l.sourceOf(i))
+			if len(cell.Outputs) > 0 && l.isAnswer(cell) {
+				fmt.Fprintf(&b, "<details class=\"result\"><summary>Show the result</summary>%s</details>\n", l.outputs(i))
+			} else if len(cell.Outputs) > 0 {
+				b.WriteString(l.outputs(i) + "\n")
+			}
+		}
+	}
+	return b.String() + questionsOn(l.notebook.Cells[start:], questions)
+}
+
+func isScene(cell *notebook.Cell) bool {
+	return slices.ContainsFunc(cell.Outputs, func(o *notebook.Output) bool { return o.Data[live.SceneMIME] != nil })
+}
+
+func isFolded(cell *notebook.Cell) bool {
+	settings, _ := cell.Metadata["jupyter"].(map[string]any)
+	return settings["source_hidden"] == true
+}
+
+// codeFile returns the file that has a cell's code, or "" if the page has it. The folded code of
+// the tour's scenes would add a quarter to the first download, and few readers open it.
+func (l *lesson) codeFile(i int) string {
+	if cell := l.notebook.Cells[i]; l.path != tourPath || !isFolded(cell) || !isScene(cell) {
+		return ""
+	}
+	return fmt.Sprintf("code/%d.txt", i)
+}
+
+func (l *lesson) sourceOf(i int) string {
+	cell := l.notebook.Cells[i]
+	code := `<pre class="code" tabindex="0"><code>` + highlight(cell.Source) + "</code></pre>"
+	if file := l.codeFile(i); file != "" {
+		code = `<a class="code-file" href="` + file + `">Open the code</a>`
+	}
+	if isFolded(cell) {
+		return `<details class="source"><summary>Go code</summary>` + code + "</details>\n"
+	}
+	return code + "\n"
+}
+
+func (w *writer) writeLessons() error {
+	for i, l := range w.lessons {
+		text := &prose{link: w.link}
+		var questions []question
+		if l.path == tourPath {
+			questions = w.questions
+		}
+		data := map[string]any{
+			"Title": l.Title, "Description": l.Description, "Body": template.HTML(l.body(text, questions)), "Contents": contents(text.headings, l.path == glossaryPath),
+			"Lab": "../" + labAddress(l.path), "Programs": l.programAddresses(), "IsTour": l.path == tourPath, "IsGlossary": l.path == glossaryPath,
+		}
+		if i > 0 {
+			data["Previous"] = w.lessons[i-1]
+		}
+		if i+1 < len(w.lessons) {
+			data["Next"] = w.lessons[i+1]
+		}
+		for k, cell := range l.notebook.Cells {
+			if file := l.codeFile(k); file != "" {
+				// The mark at the start tells a browser the encoding, which servers often do not.
+				if err := w.write(folder+"/"+file, []byte("\uFEFF"+cell.Source)); err != nil {
+					return err
+				}
+			}
+		}
+		name := strings.TrimSuffix(filepath.Base(l.path), ".ipynb") + ".html"
+		if err := w.writePage(folder+"/"+name, "lesson.html", data); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// contents returns the headings of the second level or, for a glossary, one entry for each initial letter.
+func contents(headings []heading, byLetter bool) (entries []heading) {
+	for _, h := range headings {
+		if h.Level != 2 || h.Text == "" {
+			continue
+		}
+		if byLetter {
+			h.Text = strings.ToUpper(string([]rune(h.Text)[:1]))
+		}
+		if !byLetter || !slices.ContainsFunc(entries, func(e heading) bool { return e.Text == h.Text }) {
+			entries = append(entries, h)
+		}
+	}
+	return entries
+}
