@@ -10,7 +10,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
 )
 
@@ -19,7 +18,7 @@ import (
 // totals. The commands say so until the instructor names the exercises.
 func addedExercises() (numbers []string) {
 	for _, e := range course.Exercises {
-		if catalog.Of(e.Name).Added != "" {
+		if e.Added != "" {
 			number, _, _ := strings.Cut(e.Name, "-")
 			numbers = append(numbers, number)
 		}

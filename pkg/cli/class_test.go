@@ -118,7 +118,7 @@ func TestCommandsThatNeedAClone(t *testing.T) {
 // TestRightVersionsAreCompared hands in a published version that differs from the solution.
 func TestRightVersionsAreCompared(t *testing.T) {
 	o := office{t, t.TempDir()}
-	_, program, _ := strings.Cut(o.read(filepath.Join(clone, "pkg/exercise/lamportclock/versions/right-from-the-text.txt")), "--- program\n")
+	_, program, _ := strings.Cut(o.read(filepath.Join(clone, "pkg/exercise/lamportclock/_versions/right-from-the-text.txt")), "--- program\n")
 	n := &notebook.Notebook{FormatMinor: 4, Metadata: map[string]any{}, Cells: []*notebook.Cell{{Type: notebook.Code, Source: strings.ReplaceAll(program, "tick", "step")}}}
 	if err := n.Write(o.path("04b.ipynb")); err != nil {
 		t.Fatal(err)

@@ -8,6 +8,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/course"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 )
 
 // changedClone is a folder that passes for a clone, with the real solutions
@@ -17,7 +18,7 @@ func changedClone(t *testing.T, change string) string {
 	dir := t.TempDir()
 	names := []string{"go.mod"}
 	for _, e := range course.Exercises {
-		names = append(names, "solutions/"+e.Name+".ipynb", "exercises/"+e.Name+".ipynb", originalsDir+"/"+e.Name+".ipynb")
+		names = append(names, "solutions/"+e.Name+".ipynb", "exercises/"+e.Name+".ipynb", layout.Blank+"/"+e.Name+".ipynb")
 	}
 	for _, name := range names {
 		data, err := os.ReadFile(filepath.Join(clone, name))

@@ -18,7 +18,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -40,7 +39,7 @@ func clusterOfExercise(cmd *cobra.Command, args []string, role string, protocolN
 		}
 	}
 	nodes, _ := cmd.Flags().GetInt("nodes") // newCluster has defined it
-	if nodes = cmp.Or(nodes, max(catalog.Of(works[0].Name).Cluster.Servers, len(works))); nodes < len(works) && len(works) > 1 {
+	if nodes = cmp.Or(nodes, max(works[0].Cluster.Servers, len(works))); nodes < len(works) && len(works) > 1 {
 		return fmt.Errorf("--nodes %d is too low for %d notebooks: raise --nodes, or leave it out", nodes, len(works))
 	}
 	temp, err := os.MkdirTemp("", "faultline-node-")
@@ -76,7 +75,7 @@ func clusterOfExercise(cmd *cobra.Command, args []string, role string, protocolN
 
 // clusterProgram returns the files of a program that runs the notebook's node.
 func clusterProgram(w work, role string, nodes int) ([][]byte, error) {
-	shape, e := catalog.Of(w.Name).Cluster, *w.Exercise
+	shape, e := w.Cluster, *w.Exercise
 	if shape.ServerRole != "" {
 		e.Roles = []string{shape.ServerRole, shape.ClientRole}
 	}
@@ -102,7 +101,7 @@ func clusterProgram(w work, role string, nodes int) ([][]byte, error) {
 	return [][]byte{code, main}, nil
 }
 
-func serverRole(e *exercise.Exercise, shape catalog.Cluster, chosen string) (string, error) {
+func serverRole(e *exercise.Exercise, shape exercise.Cluster, chosen string) (string, error) {
 	roles := slices.DeleteFunc(slices.Clone(e.Roles), func(r string) bool { return r == shape.ClientRole })
 	i := slices.IndexFunc(roles, func(r string) bool { return chosen == "" || strings.EqualFold(r, chosen) })
 	switch {

@@ -47,11 +47,11 @@ func nodeNotebook(t *testing.T, v version.Version) (path string) {
 // Three different right nodes run beside one that doubles its reward and has the most work.
 func TestMixedBlockchain(t *testing.T) {
 	sample.Long(t)
-	versions, err := version.Read("../exercise/coin/fullnode/versions")
+	versions, err := version.Read("../exercise/coin/fullnode/_versions")
 	if err != nil {
 		t.Fatal(err)
 	}
-	independent, err := os.ReadFile("testdata/independent-node.txt")
+	independent, err := os.ReadFile("../exercise/coin/_versions/independent-node.txt")
 	if err != nil {
 		t.Fatal(err)
 	}

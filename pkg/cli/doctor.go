@@ -18,6 +18,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/program"
 )
@@ -129,12 +130,12 @@ func tryGrading(ctx context.Context, h jupyter.Home) error {
 		return err
 	}
 	// A class may have been given only some of the exercises.
-	paths, _ := fs.Glob(os.DirFS(h.Root), originalsDir+"/*.ipynb")
+	paths, _ := fs.Glob(os.DirFS(h.Root), layout.BlankIn(h.Root)+"/*.ipynb")
 	if len(paths) > 1 && strings.Contains(paths[0], quiz.Practice.Name) {
 		paths = paths[1:] // the quiz would not try the sandbox
 	}
 	if len(paths) == 0 {
-		return fmt.Errorf("%s has no exercises", filepath.Join(h.Root, originalsDir))
+		return fmt.Errorf("%s has no exercises", filepath.Join(h.Root, layout.BlankIn(h.Root)))
 	}
 	reports, err := grader.Grade(ctx, []grade.Submission{{Path: filepath.Join(h.Root, paths[0])}})
 	if err == nil && reports[0].Error != "" {

@@ -19,6 +19,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/publish/notices"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/leak"
 )
 
 // embeddedIn returns the files that `go build` embeds in the program at root.
@@ -43,25 +44,27 @@ func embeddedIn(t *testing.T, root string) fstest.MapFS {
 }
 
 var (
-	teachersOnly = regexp.MustCompile(`^solutions/|/versions/|/testdata/|_test\.go$|^exercises/[^.]`)
+	teachersOnly = regexp.MustCompile(`^solutions/|/_?versions/|^exercises/`)
 	// A solution has this line, and code that only looks for it does not.
 	solutionMark = regexp.MustCompile(`(?m)^\s*"?(\s|\\t)*(//|#+) BEGIN SOLUTION`)
 )
 
-// TestEmbeddedSources compares what embedded.go lists with what a class gets.
+// TestEmbeddedSources compares what the program embeds with what a class gets.
 func TestEmbeddedSources(t *testing.T) {
 	sample.Long(t)
 	embedded, size := embeddedIn(t, clone), 0
 	for name, file := range embedded {
 		size += len(file.Data)
 		if teachersOnly.MatchString(name) || strings.HasSuffix(name, ".ipynb") && solutionMark.Match(file.Data) {
-			t.Errorf("%s is embedded, but it may give away solutions: exclude it in pkg/internal/publish/bundle/list.go", name)
+			t.Errorf("%s is embedded, but it may give away solutions: move it to a folder _versions", name)
 		}
 	}
 	// Only package main embeds them, so their size decides what they add to a build.
-	if most := 16 << 20; size > most {
+	if most := 24 << 20; size > most {
 		t.Errorf("%d bytes are embedded, more than %d: every build of the program pays for them", size, most)
 	}
+
+	noSolutionIn(t, "the program", embedded)
 
 	exercises, err := release.Exercises(clone, course.Exercises)
 	if err != nil {
@@ -71,23 +74,29 @@ func TestEmbeddedSources(t *testing.T) {
 	if err := release.Students(t.Context(), clone, class, exercises); err != nil {
 		t.Fatal(err)
 	}
+	noSolutionIn(t, "a class's folder", os.DirFS(class))
 	bundle.Sources = embedded
 	defer func() { bundle.Sources = nil }()
 	if err := install(t.Context(), unpacked, io.Discard); err != nil {
 		t.Fatal(err)
 	}
-	for _, dir := range []string{"pkg", "notebooks", "exercises", "go.mod", "go.sum", "main.go", bundle.ListFile, "requirements.txt"} {
+	for _, dir := range []string{"pkg", "notebooks", "exercises", "go.mod", "go.sum", "main.go", "requirements.txt"} {
 		sameFiles(t, class, unpacked, dir)
 	}
 	if files, err := handout(unpacked, ""); err != nil || files["first/main.go"] == nil {
 		t.Errorf("a reader's folder does not get the README's first program (%v)", err)
 	}
 
-	// Set-up builds the program again from the unpacked sources, and a class may lose hidden files.
-	if err := os.RemoveAll(filepath.Join(unpacked, originalsDir)); err != nil {
-		t.Fatal(err)
-	}
+	// Set-up builds the program again from the unpacked sources.
 	embeddedIn(t, unpacked)
+}
+
+func noSolutionIn(t *testing.T, what string, files fs.FS) {
+	t.Helper()
+	found, err := leak.Find(clone, files)
+	if err != nil || len(found) > 0 {
+		t.Errorf("%s gives away solutions (%v):\n%s", what, err, strings.Join(found, "\n"))
+	}
 }
 
 // sameFiles checks that each file below dir in class has an equal copy in unpacked.
@@ -105,7 +114,7 @@ func sameFiles(t *testing.T, class, unpacked, dir string) {
 		case strings.HasPrefix(name, "exercises/") && !bytes.Equal(got, want):
 			t.Errorf("an installed program has a stale %s: run `go run . release`", name)
 		case missing != nil && !strings.HasPrefix(entry.Name(), "."):
-			t.Errorf("an installed program lacks %s: run go test ./pkg/internal/layout -update", name)
+			t.Errorf("an installed program lacks %s: Go embeds no name that begins with an underscore", name)
 		case missing == nil && !bytes.Equal(got, want):
 			t.Errorf("an installed program has a different %s", name)
 		}

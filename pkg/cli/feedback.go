@@ -22,6 +22,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade/similar"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -146,7 +147,7 @@ func publishedCode(root string, e *exercise.Exercise) ([]similar.Work, error) {
 	if err != nil {
 		return nil, fmt.Errorf("%s: %w", path, err)
 	}
-	versions, err := version.Read(filepath.Join(root, filepath.FromSlash(strings.TrimPrefix(e.Package, jupyter.Module)), "versions"))
+	versions, err := version.Read(filepath.Join(root, filepath.FromSlash(strings.TrimPrefix(e.Package, jupyter.Module)), layout.Versions))
 	if err != nil {
 		return nil, err
 	}

@@ -162,7 +162,7 @@ func (u user) findsNoSolutions(folder string) {
 				return err
 			}
 			data, err := os.ReadFile(filepath.Join(dir, name))
-			if strings.Contains(name, "/versions/") || strings.HasSuffix(name, ".ipynb") && solutionMark.Match(data) {
+			if strings.Contains(name, "versions/") || strings.HasSuffix(name, ".ipynb") && solutionMark.Match(data) {
 				u.Errorf("%s in %s gives away a solution", name, dir)
 			}
 			return err

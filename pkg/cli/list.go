@@ -18,7 +18,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/experiment"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -119,7 +118,7 @@ func takeInventory(h jupyter.Home) (inventory, error) {
 		found.Next = e.Name
 	}
 	for _, e := range convert.All(course.Exercises, reached.worth) {
-		listed := listedExercise{Name: e.Name, Title: e.Title, Lesson: catalog.Of(e.Name).Lesson, Points: e.Max(), Best: reached[e.Name].Best, Hints: reached[e.Name].Hints}
+		listed := listedExercise{Name: e.Name, Title: e.Title, Lesson: e.Lesson, Points: e.Max(), Best: reached[e.Name].Best, Hints: reached[e.Name].Hints}
 		path := filepath.Join(release.ExerciseDir, e.Name+release.NotebookFile)
 		if _, err := os.Stat(filepath.Join(h.Course(), path)); err == nil {
 			listed.Path = path

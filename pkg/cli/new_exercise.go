@@ -8,7 +8,6 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/exercise/begin"
-	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 )
 
 func newNewExercise() *cobra.Command {
@@ -36,11 +35,6 @@ students get, and validate says what is missing until the exercise is finished.`
 			paths, err := begin.New(h.Root, plan)
 			if err != nil {
 				return err
-			}
-			if changed, err := bundle.UpdateList(h.Root); err != nil {
-				return err
-			} else if changed {
-				paths = append(paths, bundle.ListFile)
 			}
 			for _, path := range paths {
 				fmt.Fprintln(cmd.OutOrStdout(), path)

@@ -6,22 +6,24 @@ import (
 	"bytes"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
+	"path"
 	"path/filepath"
+	"strings"
 
+	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/jupyter"
 )
-
-// originalsDir holds the exercises as their solutions generate them. The program embeds
-// these copies, because the notebooks in exercises/ may have been solved in place.
-const originalsDir = release.ExerciseDir + "/.original"
 
 // staleOriginals returns the copies in the clone at root that do not match the generated
 // exercises, by path, with their right content. The content is nil for a copy of an
 // exercise that no longer exists.
 func staleOriginals(root string, exercises []release.File) (map[string][]byte, error) {
-	dir := filepath.Join(root, originalsDir)
+	dir := filepath.Join(root, layout.BlankIn(root))
 	entries, err := os.ReadDir(dir)
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return nil, err
@@ -52,8 +54,19 @@ func updateOriginals(stale map[string][]byte) error {
 			err = writeNotebook(path, data)
 		}
 		if err != nil {
-			return fmt.Errorf("%s cannot be updated: %w", originalsDir, err)
+			return fmt.Errorf("%s cannot be updated: %w", path, err)
 		}
 	}
 	return nil
+}
+
+// noteOldVersions names the exercises that keep their versions in a folder that Go embeds.
+func noteOldVersions(w io.Writer, root string) {
+	for _, e := range course.Exercises {
+		dir := path.Join(strings.TrimPrefix(e.Package, jupyter.Module+"/"), layout.OldVersions)
+		if entries, _ := os.ReadDir(filepath.Join(root, dir)); len(entries) > 0 {
+			fmt.Fprintf(w, "note: move the files in %s to %s beside it. They still work, and no class gets them, "+
+				"but a program that is built from this clone would contain them.\n", dir, layout.Versions)
+		}
+	}
 }

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/jupyter"
@@ -183,7 +184,7 @@ func TestResetKeepsABackup(t *testing.T) {
 		t.Fatal(err)
 	}
 	said(t, 0, "reset", name) // from the unsolved copy
-	if err := os.RemoveAll(originalsDir); err != nil {
+	if err := os.RemoveAll(layout.Blank); err != nil {
 		t.Fatal(err)
 	}
 	if s := said(t, 2, "reset", name); !strings.Contains(s, "ask your instructor") {

@@ -14,6 +14,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -118,7 +119,7 @@ func TestThePracticeQuizIsAnExercise(t *testing.T) {
 	card, _ := o.run(0, "grade "+clone+"/solutions/00a-quiz.ipynb --secret any --gradescope @/results.json")
 	o.has(card, "100 of 100 points")
 	o.has(o.read(o.path("results.json")), `"score": 100`, `"name": "25-eventual"`)
-	card, _ = o.run(1, "grade "+clone+"/"+originalsDir+"/00a-quiz.ipynb")
+	card, _ = o.run(1, "grade "+clone+"/"+layout.Blank+"/00a-quiz.ipynb")
 	o.has(card, "0 of 100 points", "No question has been answered")
 }
 

@@ -22,7 +22,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/quiz"
-	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -130,17 +130,15 @@ func (f releaseFlags) write(cmd *cobra.Command, h jupyter.Home, here progress) e
 		if err := compareExercises(cmd, h, files, here); err != nil || len(stale) == 0 {
 			return err
 		}
-		fmt.Fprintf(cmd.ErrOrStderr(), "%s does not match the solutions: run release to regenerate it\n", originalsDir)
+		fmt.Fprintf(cmd.ErrOrStderr(), "%s does not match the solutions: run release to regenerate it\n", layout.BlankIn(h.Root))
 		return ErrFailed
 	case f.nbgrader != "":
 		return f.writeAssignments(cmd, h, points)
 	case f.students != "":
 		return f.handOut(cmd, h, here, files)
 	}
-	if _, missing := os.Stat(filepath.Join(h.Root, bundle.ListFile)); missing == nil {
-		_, err = bundle.UpdateList(h.Root) // an exercise's package may have gained files
-	}
-	return errors.Join(err, writeExercises(cmd, h, files), updateOriginals(stale))
+	noteOldVersions(cmd.ErrOrStderr(), h.Root)
+	return errors.Join(writeExercises(cmd, h, files), updateOriginals(stale))
 }
 
 func (f releaseFlags) writeAssignments(cmd *cobra.Command, h jupyter.Home, points release.Points) error {

@@ -187,7 +187,7 @@ func (o office) keepsSecret(files fs.FS) {
 			return err
 		}
 		data, _ := fs.ReadFile(files, path)
-		if entry.Name() == "solutions" || entry.Name() == "versions" || bytes.Contains(data, []byte(termSecret)) || bytes.Contains(data, []byte("cem@example.org")) {
+		if entry.Name() == "solutions" || strings.HasSuffix(entry.Name(), "versions") || bytes.Contains(data, []byte(termSecret)) || bytes.Contains(data, []byte("cem@example.org")) {
 			o.Errorf("students get %s", path)
 		}
 		return nil

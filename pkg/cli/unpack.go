@@ -14,6 +14,7 @@ import (
 	"github.com/gofrs/flock"
 
 	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 )
 
@@ -55,7 +56,7 @@ func unpack(ctx context.Context, root string) error {
 	if err := bundle.Extract(raw); err != nil {
 		return fmt.Errorf("the sources cannot be unpacked: %w", err)
 	}
-	names, err := fs.Glob(bundle.Sources, originalsDir+"/*"+release.NotebookFile)
+	names, err := fs.Glob(bundle.Sources, layout.Blank+"/*"+release.NotebookFile)
 	if err != nil {
 		return err
 	}

@@ -6,17 +6,14 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 )
 
-func TestEntriesNameALessonAndARole(t *testing.T) {
+func TestExercisesNameALessonAndARole(t *testing.T) {
 	for _, e := range Exercises {
-		entry := catalog.Of(e.Name)
-		if lessons, _ := filepath.Glob("../../notebooks/" + entry.Lesson + "-*.ipynb"); len(lessons) == 0 && entry.Lesson != catalog.Project {
-			t.Errorf("%s belongs to the notebook %s, which does not exist: set Lesson in its catalog.Entry", e.Name, entry.Lesson)
+		if lessons, _ := filepath.Glob("../../notebooks/" + e.Lesson + "-*.ipynb"); len(lessons) == 0 && e.Lesson != "project" {
+			t.Errorf("%s belongs to the notebook %s, which does not exist: set Lesson in its Exercise", e.Name, e.Lesson)
 		}
-		if role := entry.Cluster.ClientRole; role != "" && !slices.Contains(e.Roles, role) {
+		if role := e.Cluster.ClientRole; role != "" && !slices.Contains(e.Roles, role) {
 			t.Errorf("the ClientRole of %s is %q, but its roles are %q", e.Name, role, e.Roles)
 		}
 	}
@@ -33,8 +30,8 @@ func TestTheManualListsEveryExercise(t *testing.T) {
 		if !strings.Contains(string(page), link) {
 			t.Errorf("add this row to the exercises in docs/course.md, and run go test ./pkg/jupyter/notebooktest -run CourseMinutes -update:\n| [%s %s%s THE TASK | 0 |", number, e.Title, link)
 		}
-		lesson := catalog.Of(e.Name).Lesson
-		if words := number + " belongs to " + lesson; lesson != number[:2] && lesson != catalog.Project && !strings.Contains(string(page), words) {
+		lesson := e.Lesson
+		if words := number + " belongs to " + lesson; lesson != number[:2] && lesson != "project" && !strings.Contains(string(page), words) {
 			t.Errorf("add %q to the sentence above the exercises in docs/course.md", words)
 		}
 	}

@@ -5,7 +5,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/program"
 )
@@ -24,7 +23,7 @@ func TestNodeExercisesEndWithACluster(t *testing.T) {
 		last := cells[len(cells)-1].Source
 		wanted := []string{"nb.Cluster(", "exercise.Live(", "Goal:", "Caption:"}
 		roles := e.Roles
-		if shape := catalog.Of(e.Name).Cluster; shape.ServerRole != "" {
+		if shape := e.Cluster; shape.ServerRole != "" {
 			roles = []string{shape.ServerRole, shape.ClientRole}
 		}
 		for _, role := range roles {

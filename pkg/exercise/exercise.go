@@ -39,6 +39,14 @@ type Exercise struct {
 	// CheckHints maps the name of a check to the first hint for a student who is stuck
 	// at that check. It comes before the next of the general Hints.
 	CheckHints map[string]string
+	// Lesson is the number of the notebook that the exercise belongs to, such as "13.2", or
+	// "project" if it ends the course. The default is the two digits that begin its name.
+	Lesson string
+	// Added is the first release that has the exercise, or "next" if none has it yet. It is
+	// empty for the exercises of the first release, and for an instructor's own.
+	Added string
+	// Cluster is what the command cluster starts.
+	Cluster Cluster
 }
 
 // Check is one thing that must hold, and what it is worth.

@@ -103,7 +103,7 @@ func changed(t testing.TB, name string) string {
 		t.Fatal(err)
 	}
 	code := version.Plain(source.Code)
-	versions, err := version.Read("../exercise/exactlyonce/versions")
+	versions, err := version.Read("../exercise/exactlyonce/_versions")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -7,9 +7,8 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/frontend"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 )
 
 // sourceKey fingerprints the module's sources: what our program and the
@@ -17,33 +16,24 @@ import (
 // does the front end, which set-up bundles from its files.
 func (h Home) sourceKey() (string, error) {
 	sum := sha256.New()
-	add := func(path string) error {
-		content, err := os.ReadFile(path)
+	add := func(name string) error {
+		content, err := os.ReadFile(filepath.Join(h.Root, name))
 		if err != nil {
 			return err
 		}
-		name, err := filepath.Rel(h.Root, path)
-		if err != nil {
-			return err
-		}
-		fmt.Fprintf(sum, "%s %x\n", filepath.ToSlash(name), sha256.Sum256(content))
+		fmt.Fprintf(sum, "%s %x\n", name, sha256.Sum256(content))
 		return nil
 	}
 	for _, name := range []string{"go.mod", "go.sum", "main.go"} {
-		if err := add(filepath.Join(h.Root, name)); err != nil {
+		if err := add(name); err != nil {
 			return "", fmt.Errorf("the clone is not complete (%v): restore the file with git and run this again", err)
 		}
 	}
-	err := filepath.WalkDir(filepath.Join(h.Root, "pkg"), func(path string, entry fs.DirEntry, err error) error {
-		switch {
-		case err != nil:
-			return err
-		case entry.IsDir() && (entry.Name() == "testdata" || entry.Name() == "node_modules" || path == filepath.Join(h.Root, frontend.Dir)):
-			return filepath.SkipDir
-		case entry.IsDir() || !entry.Type().IsRegular() || strings.HasSuffix(path, "_test.go"):
+	err := layout.Walk(os.DirFS(h.Root), "pkg", func(name string, _ fs.DirEntry) error {
+		if !layout.IsCode(name) {
 			return nil
 		}
-		return add(path)
+		return add(name)
 	})
 	if err != nil {
 		return "", fmt.Errorf("the sources of the clone cannot be read: %w", err)

@@ -15,6 +15,7 @@ import (
 
 	"github.com/gofrs/flock"
 
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines/instrument"
 )
 
@@ -71,20 +72,19 @@ func (w *Workshop) stamp(packages []string) string {
 func (w *Workshop) Sources(packages ...string) string {
 	sum := sha256.New()
 	fmt.Fprintln(sum, w.goCmd, packages, Imports)
-	note := func(path string, e fs.DirEntry, err error) error {
-		if err == nil && e.Name() == "node_modules" {
-			return fs.SkipDir
-		} else if err != nil || e.IsDir() {
-			return nil // what is missing shows in the sum
-		}
-		if info, err := e.Info(); err == nil && !strings.HasSuffix(path, "_test.go") {
+	note := func(path string) {
+		if info, err := os.Lstat(path); err == nil { // what is missing shows in the sum
 			fmt.Fprintln(sum, path, info.Size(), info.ModTime().UnixNano())
 		}
+	}
+	note(filepath.Join(w.root, "go.mod"))
+	note(filepath.Join(w.root, "go.sum"))
+	_ = layout.Walk(os.DirFS(w.root), "pkg", func(name string, _ fs.DirEntry) error {
+		if layout.IsCode(name) {
+			note(filepath.Join(w.root, name))
+		}
 		return nil
-	}
-	for _, name := range []string{"go.mod", "go.sum", "pkg"} {
-		_ = filepath.WalkDir(filepath.Join(w.root, name), note)
-	}
-	_ = filepath.WalkDir(w.goCmd, note)
+	})
+	note(w.goCmd)
 	return hex.EncodeToString(sum.Sum(nil))
 }

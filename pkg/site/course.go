@@ -9,7 +9,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -85,7 +84,7 @@ func writeCourse(h jupyter.Home, dir string, class Class) ([]listedExercise, err
 		}
 		path := release.ExerciseDir + "/" + e.Name + release.NotebookFile
 		points := cmp.Or(class.Points[e.Name], e.Max())
-		listed = append(listed, listedExercise{e.Name, e.Title, path, catalog.Of(e.Name).Lesson, points, append([]string{}, e.Hints...), verdictCell(e, points), e.CheckHints})
+		listed = append(listed, listedExercise{e.Name, e.Title, path, e.Lesson, points, append([]string{}, e.Hints...), verdictCell(e, points), e.CheckHints})
 		if err := writeNotebook(filepath.Join(dir, path), data); err != nil {
 			return nil, err
 		}

@@ -7,6 +7,7 @@ import (
 	"go/ast"
 	"go/types"
 	"io"
+	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -18,6 +19,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/exercise/version"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/mutation"
 	"github.com/faultline-go/faultline/pkg/internal/parallel"
 	cells "github.com/faultline-go/faultline/pkg/program"
@@ -56,6 +58,10 @@ func FindHoles(ctx context.Context, root string, e *exercise.Exercise, done func
 	t := &trial{exercise: e, root: root}
 	found := Holes{Exercise: e.Name}
 	path := filepath.Join(t.versions(), Equal)
+	old := filepath.Join(t.versions(), "..", layout.OldVersions, Equal)
+	if _, err := os.Stat(old); err == nil {
+		path = old
+	}
 	reasons, err := readEqual(path)
 	if err == nil {
 		found.Path, err = filepath.Rel(root, path)

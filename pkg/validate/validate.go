@@ -17,6 +17,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/exercise/version"
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )
@@ -127,7 +128,7 @@ func Exercise(ctx context.Context, root string, g *grade.Grader, e *exercise.Exe
 // versions is the folder of the exercise's versions.
 func (t *trial) versions() string {
 	inside := strings.TrimPrefix(t.exercise.Package, "github.com/faultline-go/faultline/")
-	return filepath.Join(t.root, filepath.FromSlash(inside), "versions")
+	return filepath.Join(t.root, filepath.FromSlash(inside), layout.Versions)
 }
 
 // extract takes the submission out of the exercise's notebook in a folder.

@@ -19,6 +19,8 @@ import (
 	"text/template"
 	"unicode"
 	"unicode/utf8"
+
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 )
 
 //go:embed template
@@ -116,8 +118,8 @@ func (f filled) files() ([]file, error) {
 	for _, t := range []struct{ template, path string }{
 		{kind + ".go", filepath.Join(dir, f.Package+".go")},
 		{"test.go", filepath.Join(dir, f.Package+"_test.go")},
-		{"right.txt", filepath.Join(dir, "versions", "adds.txt")},
-		{"wrong.txt", filepath.Join(dir, "versions", "echo.txt")},
+		{"right.txt", filepath.Join(dir, layout.Versions, "adds.txt")},
+		{"wrong.txt", filepath.Join(dir, layout.Versions, "echo.txt")},
 	} {
 		data, err := f.execute(t.template)
 		if err == nil && strings.HasSuffix(t.path, ".go") {

@@ -54,7 +54,7 @@ func TestNew(t *testing.T) {
 				}
 			}
 		}
-		list, err := version.Read(filepath.Join(root, filepath.Dir(paths[0]), "versions"))
+		list, err := version.Read(filepath.Join(root, filepath.Dir(paths[0]), "_versions"))
 		if err != nil || len(list) != 2 {
 			t.Error(list, err)
 		}

@@ -17,7 +17,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -63,9 +62,8 @@ var mistakes []byte
 
 // Exercise describes the exercise: its roles, checks and hints.
 var Exercise = &exercise.Exercise{
-	Name: catalog.Declare("08a-byzantine-generals", catalog.Entry{
-		Cluster: catalog.Cluster{Servers: 4, Partner: clusterPartner},
-	}),
+	Name:      "08a-byzantine-generals",
+	Cluster:   exercise.Cluster{Servers: 4, Partner: clusterPartner},
 	Title:     "Byzantine generals",
 	Package:   "github.com/faultline-go/faultline/pkg/exercise/byzantine",
 	Roles:     []string{"Lieutenant", "Scribe"},

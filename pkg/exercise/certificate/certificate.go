@@ -14,7 +14,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -118,9 +117,8 @@ var mistakes []byte
 
 // Exercise is the exercise as data.
 var Exercise = &exercise.Exercise{
-	Name: catalog.Declare("11a-pbft", catalog.Entry{
-		Cluster: catalog.Cluster{Servers: 4},
-	}),
+	Name:    "11a-pbft",
+	Cluster: exercise.Cluster{Servers: 4},
 	Title:   "Agreeing with a liar",
 	Package: "github.com/faultline-go/faultline/pkg/exercise/certificate",
 	Roles:   []string{"Replica"},

@@ -17,7 +17,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -65,9 +64,8 @@ var mistakes []byte
 
 // Exercise describes the exercise: its roles, checks and hints.
 var Exercise = &exercise.Exercise{
-	Name: catalog.Declare("04a-clock-sync", catalog.Entry{
-		Cluster: catalog.Cluster{Servers: 3, Partner: clusterPartner},
-	}),
+	Name:       "04a-clock-sync",
+	Cluster:    exercise.Cluster{Servers: 3, Partner: clusterPartner},
 	Title:      "Setting a clock right",
 	Package:    "github.com/faultline-go/faultline/pkg/exercise/clocksync",
 	Roles:      []string{"Keeper"},

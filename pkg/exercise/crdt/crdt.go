@@ -14,7 +14,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -87,9 +86,8 @@ var mistakes []byte
 
 // Exercise is the exercise as data.
 var Exercise = &exercise.Exercise{
-	Name: catalog.Declare("17b-crdt", catalog.Entry{
-		Cluster: catalog.Cluster{Servers: 3},
-	}),
+	Name:       "17b-crdt",
+	Cluster:    exercise.Cluster{Servers: 3},
 	Title:      "Lists that agree",
 	Package:    "github.com/faultline-go/faultline/pkg/exercise/crdt",
 	Roles:      []string{"Replica"},

@@ -12,7 +12,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -62,9 +61,8 @@ var mistakes []byte
 
 // Exercise is the exercise as data.
 var Exercise = &exercise.Exercise{
-	Name: catalog.Declare("15a-primary-backup", catalog.Entry{
-		Cluster: catalog.Cluster{Servers: 3, Clients: 1, Partner: clusterPartner},
-	}),
+	Name:       "15a-primary-backup",
+	Cluster:    exercise.Cluster{Servers: 3, Clients: 1, Partner: clusterPartner},
 	Title:      "A primary and its backups",
 	Package:    "github.com/faultline-go/faultline/pkg/exercise/failover",
 	Roles:      []string{"Server"},

@@ -14,7 +14,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/broadcast"
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -46,9 +45,8 @@ var mistakes []byte
 
 // Exercise describes the exercise: its roles, checks and hints.
 var Exercise = &exercise.Exercise{
-	Name: catalog.Declare("05a-failure-classes", catalog.Entry{
-		Cluster: catalog.Cluster{Servers: 4},
-	}),
+	Name:       "05a-failure-classes",
+	Cluster:    exercise.Cluster{Servers: 4},
 	Title:      "Failure classes",
 	Package:    "github.com/faultline-go/faultline/pkg/exercise/failureclasses",
 	Roles:      []string{"Relay", "Bracha"},

@@ -14,7 +14,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -105,10 +104,9 @@ var mistakes []byte
 
 // Exercise is the exercise as data.
 var Exercise = &exercise.Exercise{
-	Name: catalog.Declare("13e-finality", catalog.Entry{
-		Lesson: "13.3",
-		Added:  "d25d40fa",
-	}),
+	Name:    "13e-finality",
+	Lesson:  "13.3",
+	Added:   "d25d40fa",
 	Title:   "Finality and slashing",
 	Package: "github.com/faultline-go/faultline/pkg/exercise/finality",
 	Roles:   []string{"Validator"},

@@ -17,7 +17,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -64,9 +63,8 @@ var mistakes []byte
 
 // Exercise describes the exercise: its roles, checks and hints.
 var Exercise = &exercise.Exercise{
-	Name: catalog.Declare("07a-two-generals", catalog.Entry{
-		Cluster: catalog.Cluster{Servers: 2},
-	}),
+	Name:      "07a-two-generals",
+	Cluster:   exercise.Cluster{Servers: 2},
 	Title:     "Two generals",
 	Package:   "github.com/faultline-go/faultline/pkg/exercise/generals",
 	Roles:     []string{"General"},

@@ -14,7 +14,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -46,9 +45,8 @@ var mistakes []byte
 
 // Exercise describes the exercise: its roles, checks and hints.
 var Exercise = &exercise.Exercise{
-	Name: catalog.Declare("04b-lamport-clock", catalog.Entry{
-		Cluster: catalog.Cluster{Servers: 4},
-	}),
+	Name:      "04b-lamport-clock",
+	Cluster:   exercise.Cluster{Servers: 4},
 	Title:     "Lamport's clock",
 	Package:   "github.com/faultline-go/faultline/pkg/exercise/lamportclock",
 	Roles:     []string{"Process"},

@@ -15,7 +15,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -110,11 +109,10 @@ var mistakes []byte
 
 // Exercise is the exercise as data.
 var Exercise = &exercise.Exercise{
-	Name: catalog.Declare("13d-light-client", catalog.Entry{
-		Lesson:  "13.2",
-		Added:   "d25d40fa",
-		Cluster: catalog.Cluster{Servers: 3, Partner: clusterPartner, Messages: []any{MineEasy}},
-	}),
+	Name:       "13d-light-client",
+	Lesson:     "13.2",
+	Added:      "d25d40fa",
+	Cluster:    exercise.Cluster{Servers: 3, Partner: clusterPartner, Messages: []any{MineEasy}},
 	Title:      "A light client",
 	Package:    "github.com/faultline-go/faultline/pkg/exercise/lightclient",
 	Roles:      []string{"Client"},

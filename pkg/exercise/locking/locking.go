@@ -15,7 +15,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -114,9 +113,8 @@ var mistakes []byte
 
 // Exercise is the exercise as data.
 var Exercise = &exercise.Exercise{
-	Name: catalog.Declare("12a-tendermint-lock", catalog.Entry{
-		Cluster: catalog.Cluster{Servers: 4},
-	}),
+	Name:       "12a-tendermint-lock",
+	Cluster:    exercise.Cluster{Servers: 4},
 	Title:      "The lock",
 	Package:    "github.com/faultline-go/faultline/pkg/exercise/locking",
 	Roles:      []string{"Validator"},

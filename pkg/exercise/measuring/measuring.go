@@ -11,7 +11,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 )
 
 //go:embed mistakes.json
@@ -19,7 +18,8 @@ var mistakes []byte
 
 // Exercise describes the exercise: its functions, checks and hints.
 var Exercise = &exercise.Exercise{
-	Name:    catalog.Declare("14a-measuring", catalog.Entry{Added: "next"}),
+	Name:    "14a-measuring",
+	Added:   "7caf8003",
 	Title:   "Measure it yourself",
 	Package: "github.com/faultline-go/faultline/pkg/exercise/measuring",
 	Functions: []exercise.Function{

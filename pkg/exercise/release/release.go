@@ -19,6 +19,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -108,12 +109,12 @@ func handedOutAs(root string, e *exercise.Exercise) ([]byte, error) {
 
 // Original is the exercise notebook as it is handed out: generated from the
 // solution in the teachers' repository, or the copy that [Students] has put
-// beside a class's exercises.
+// into a class's folder.
 func Original(root string, e *exercise.Exercise) ([]byte, error) {
 	if _, err := os.Stat(filepath.Join(root, Solutions)); err == nil {
 		return handedOutAs(root, e)
 	}
-	data, err := os.ReadFile(filepath.Join(root, ExerciseDir, originals, e.Name+NotebookFile))
+	data, err := os.ReadFile(filepath.Join(root, layout.BlankIn(root), e.Name+NotebookFile))
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("there is no copy of %s in this course: ask your instructor for it", e.Name)
 	}
@@ -122,9 +123,6 @@ func Original(root string, e *exercise.Exercise) ([]byte, error) {
 	}
 	return data, nil
 }
-
-// originals is the folder, below the exercises, of copies that stay as they are.
-const originals = ".original"
 
 // strays refuses a solution notebook that no exercise stands for: it would be
 // left out in silence.

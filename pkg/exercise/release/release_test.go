@@ -154,7 +154,7 @@ func TestStudents(t *testing.T) {
 	}
 	filepath.WalkDir(dir, func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() {
-			if entry.Name() == "versions" || entry.Name() == Solutions {
+			if strings.HasSuffix(entry.Name(), "versions") || entry.Name() == Solutions {
 				t.Errorf("students are given %s", path)
 			}
 			return err

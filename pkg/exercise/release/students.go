@@ -11,14 +11,15 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
-// handedOut is what of a clone students get; within it, bundle.IsPublic decides.
+// handedOut is what of a clone students get; within it, layout.Walk decides.
 var handedOut = []string{
-	".devcontainer", ".dockerignore", ".gitignore", "Dockerfile", "LICENSE", "README.md", bundle.ListFile, "go.mod", "go.sum", "main.go", "requirements.txt",
+	".devcontainer", ".dockerignore", ".gitignore", "Dockerfile", "LICENSE", "README.md", "go.mod", "go.sum", "main.go", "requirements.txt",
 	"notebooks", "pkg", "pkg/internal/publish/reader/testdata/scene.gif",
 }
 
@@ -97,8 +98,7 @@ func handOut(ctx context.Context, root, dir string, exercises []File) error {
 		return err
 	}
 	for _, f := range exercises {
-		copy := filepath.Join(filepath.Dir(f.Path), originals, filepath.Base(f.Path))
-		for _, path := range []string{f.Path, copy} {
+		for _, path := range []string{f.Path, filepath.Join(layout.Blank, filepath.Base(f.Path))} {
 			if err := write(filepath.Join(dir, path), f.Data, 0o644); err != nil {
 				return err
 			}
@@ -113,23 +113,14 @@ func copyTree(ctx context.Context, root, dir, name string) error {
 	if _, err := os.Lstat(filepath.Join(root, name)); errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
-	return filepath.WalkDir(filepath.Join(root, name), func(path string, entry fs.DirEntry, err error) error {
-		if err == nil {
-			err = ctx.Err()
-		}
-		if err != nil {
+	return layout.Walk(os.DirFS(root), name, func(within string, entry fs.DirEntry) error {
+		if err := ctx.Err(); err != nil {
 			return err
 		}
-		if !bundle.IsPublic(entry) {
-			if entry.IsDir() {
-				return fs.SkipDir
-			}
-			return nil
+		if strings.HasPrefix(within, layout.Blank+"/") {
+			return nil // a class gets only the copies of its own exercises
 		}
-		within, err := filepath.Rel(root, path)
-		if err != nil || entry.IsDir() {
-			return err
-		}
+		path := filepath.Join(root, within)
 		info, err := entry.Info()
 		if err != nil {
 			return err

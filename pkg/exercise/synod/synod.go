@@ -12,7 +12,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -74,9 +73,8 @@ var mistakes []byte
 
 // Exercise describes the exercise: its roles, checks and hints.
 var Exercise = &exercise.Exercise{
-	Name: catalog.Declare("09a-paxos", catalog.Entry{
-		Cluster: catalog.Cluster{Servers: 5, Clients: 2, ClientRole: "Proposer"},
-	}),
+	Name:       "09a-paxos",
+	Cluster:    exercise.Cluster{Servers: 5, Clients: 2, ClientRole: "Proposer"},
 	Title:      "Paxos",
 	Package:    "github.com/faultline-go/faultline/pkg/exercise/synod",
 	Roles:      []string{"Acceptor", "Proposer"},

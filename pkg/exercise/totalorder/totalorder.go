@@ -11,7 +11,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -40,10 +39,9 @@ var mistakes []byte
 
 // Exercise is the exercise as data.
 var Exercise = &exercise.Exercise{
-	Name: catalog.Declare("17a-total-order", catalog.Entry{
-		Lesson:  "17.2",
-		Cluster: catalog.Cluster{Servers: 4},
-	}),
+	Name:       "17a-total-order",
+	Lesson:     "17.2",
+	Cluster:    exercise.Cluster{Servers: 4},
 	Title:      "One order for all",
 	Package:    "github.com/faultline-go/faultline/pkg/exercise/totalorder",
 	Roles:      []string{"Process"},

@@ -15,7 +15,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -65,9 +64,8 @@ var mistakes []byte
 
 // Exercise describes the exercise: its roles, checks and hints.
 var Exercise = &exercise.Exercise{
-	Name: catalog.Declare("04c-vector-clock", catalog.Entry{
-		Cluster: catalog.Cluster{Servers: 4},
-	}),
+	Name:       "04c-vector-clock",
+	Cluster:    exercise.Cluster{Servers: 4},
 	Title:      "Vector clocks",
 	Package:    "github.com/faultline-go/faultline/pkg/exercise/vectorclock",
 	Roles:      []string{"Process"},

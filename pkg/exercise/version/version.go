@@ -9,8 +9,9 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"slices"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 )
 
 // Version is a submission that an exercise's checks are tried on: a right one,
@@ -66,15 +67,25 @@ type Edit struct{ Old, New string }
 func (v Version) Wrong() bool { return v.Hint != "" }
 
 // Read reads an exercise's versions, in the order of their names.
+// An exercise's folder _versions and its older name, versions, count as one folder.
 func Read(dir string) ([]Version, error) {
-	paths, err := fs.Glob(os.DirFS(dir), "*.txt")
-	if err != nil {
-		return nil, err
+	dirs := []string{dir}
+	if name := filepath.Base(dir); name == layout.Versions || name == layout.OldVersions {
+		parent := filepath.Dir(dir)
+		dirs = []string{filepath.Join(parent, layout.Versions), filepath.Join(parent, layout.OldVersions)}
 	}
-	slices.Sort(paths)
+	var paths []string
+	for _, dir := range dirs {
+		names, err := fs.Glob(os.DirFS(dir), "*.txt")
+		if err != nil {
+			return nil, err
+		}
+		for _, name := range names {
+			paths = append(paths, filepath.Join(dir, name))
+		}
+	}
 	var list []Version
-	for _, name := range paths {
-		path := filepath.Join(dir, name)
+	for _, path := range paths {
 		data, err := os.ReadFile(path)
 		if err != nil {
 			return nil, err

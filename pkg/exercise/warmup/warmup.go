@@ -10,7 +10,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -36,10 +35,9 @@ var mistakes []byte
 
 // Exercise describes the exercise: its roles, checks and hints.
 var Exercise = &exercise.Exercise{
-	Name: catalog.Declare("00c-warm-up", catalog.Entry{
-		Added:   "next",
-		Cluster: catalog.Cluster{Servers: 1, Clients: 1, ClientRole: "Client"},
-	}),
+	Name:       "00c-warm-up",
+	Added:      "7caf8003",
+	Cluster:    exercise.Cluster{Servers: 1, Clients: 1, ClientRole: "Client"},
 	Title:      "Warm-up: ping and pong",
 	Package:    "github.com/faultline-go/faultline/pkg/exercise/warmup",
 	Roles:      []string{"Server", "Client"},

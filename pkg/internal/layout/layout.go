@@ -1,6 +1,6 @@
 // Package layout holds the table of this module's packages. The table decides which
 // packages cells may import. Its tests check the imports and docs/architecture.md
-// against it.
+// against it. The package also says which files of a clone are its sources.
 package layout
 
 import "strings"

@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-var update = flag.Bool("update", false, "regenerate embedded.go and the map in docs/architecture.md")
+var update = flag.Bool("update", false, "regenerate the maps in docs/architecture.md and pkg/README.md")
 
 const root = "../../../"
 

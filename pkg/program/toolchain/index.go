@@ -17,6 +17,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 )
 
 // direct says whether programs are linked here as the go command does. Elsewhere
@@ -90,24 +91,22 @@ func (t *Toolchain) now() string {
 	add(t.options.Go, info, err)
 	mod, _ := os.ReadFile(cmp.Or(t.options.Modfile, filepath.Join(t.options.Root, "go.mod")))
 	sum.Write(mod)
-	visit := func(path string, d fs.DirEntry, err error) error {
-		switch {
-		case err != nil || strings.HasSuffix(path, "_test.go"):
-		case d.IsDir() && (d.Name() == "testdata" || d.Name() == "node_modules" || strings.HasPrefix(d.Name(), ".")):
-			return fs.SkipDir
-		case strings.HasSuffix(path, ".go"):
-			info, err := d.Info()
-			add(path, info, err)
-		}
-		return nil
+	addSources := func(dir, within string) {
+		_ = layout.Walk(os.DirFS(dir), within, func(name string, entry fs.DirEntry) error {
+			if strings.HasSuffix(name, ".go") {
+				info, err := entry.Info()
+				add(filepath.Join(dir, name), info, err)
+			}
+			return nil
+		})
 	}
-	_ = filepath.WalkDir(filepath.Join(t.options.Root, "pkg"), visit)
+	addSources(t.options.Root, "pkg")
 	for _, m := range localReplacement.FindAllStringSubmatch(string(mod), -1) {
 		dir := m[1] + m[2]
 		if !filepath.IsAbs(dir) {
 			dir = filepath.Join(t.options.Root, dir)
 		}
-		_ = filepath.WalkDir(dir+string(filepath.Separator), visit) // The separator follows a symbolic link.
+		addSources(dir, ".")
 	}
 	return hex.EncodeToString(sum.Sum(nil))
 }

@@ -10,7 +10,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/coin/launch"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -19,11 +18,10 @@ var mistakes []byte
 
 // Exercise is the exercise as data.
 var Exercise = &exercise.Exercise{
-	Name: catalog.Declare("20b-full-node", catalog.Entry{
-		Lesson:  catalog.Project,
-		Added:   "next",
-		Cluster: catalog.Cluster{Servers: 3, Host: launch.Real, Messages: []any{launch.HashRate(0), launch.MineNow{}}},
-	}),
+	Name:       "20b-full-node",
+	Lesson:     "project",
+	Added:      "7caf8003",
+	Cluster:    exercise.Cluster{Servers: 3, Host: launch.Real, Messages: []any{launch.HashRate(0), launch.MineNow{}}},
 	Title:      "The node",
 	Package:    "github.com/faultline-go/faultline/pkg/exercise/coin/fullnode",
 	Roles:      []string{"Node"},

@@ -6,13 +6,13 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
+	"github.com/faultline-go/faultline/pkg/internal/network/verbs"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 // Commands adds pay and balance to the console of a real cluster.
-func (*miner) Commands() catalog.Commands {
-	return catalog.Commands{
+func (*miner) Commands() verbs.Commands {
+	return verbs.Commands{
 		Help: `  pay Ann shop 10     pay, with a fee of 1; the names are Ann, Ben, Eve, shop, and miners such as n0
   pay Eve Ben 5 at 2  give the payment to n2 instead of n0
   balance             show each node's balances, or only some, as in: balance Ann shop

@@ -13,7 +13,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 )
 
 // Call names one method of a ledger, and holds its arguments.
@@ -62,7 +61,9 @@ var mistakes []byte
 
 // Exercise is the exercise as data.
 var Exercise = &exercise.Exercise{
-	Name:       catalog.Declare("20a-ledger", catalog.Entry{Lesson: catalog.Project, Added: "next"}),
+	Name:       "20a-ledger",
+	Lesson:     "project",
+	Added:      "7caf8003",
 	Title:      "The ledger",
 	Package:    "github.com/faultline-go/faultline/pkg/exercise/coin/ledger",
 	Functions:  []exercise.Function{exercise.Declare[Call, Reply]("Serve")},

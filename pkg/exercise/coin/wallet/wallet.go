@@ -13,7 +13,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
 	"github.com/faultline-go/faultline/pkg/exercise/coin/launch"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -47,14 +46,13 @@ var repertoire = play.Repertoire{
 
 // Exercise is the exercise as data.
 var Exercise = &exercise.Exercise{
-	Name: catalog.Declare("20c-wallet", catalog.Entry{
-		Lesson: catalog.Project,
-		Added:  "next",
-		Cluster: catalog.Cluster{
-			Servers: 3, ServerRole: "Node", Clients: 2, ClientRole: "Wallet",
-			Host: launch.Real, Messages: []any{launch.HashRate(0), launch.MineNow{}},
-		},
-	}),
+	Name:   "20c-wallet",
+	Lesson: "project",
+	Added:  "7caf8003",
+	Cluster: exercise.Cluster{
+		Servers: 3, ServerRole: "Node", Clients: 2, ClientRole: "Wallet",
+		Host: launch.Real, Messages: []any{launch.HashRate(0), launch.MineNow{}},
+	},
 	Title:      "The wallet and the attack",
 	Package:    "github.com/faultline-go/faultline/pkg/exercise/coin/wallet",
 	Roles:      []string{"Wallet", "Attacker"},

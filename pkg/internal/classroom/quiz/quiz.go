@@ -17,7 +17,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/chart"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/secret"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -26,7 +25,7 @@ import (
 // They are separate because the practice quiz contains its answers, so it must never be
 // accepted in place of a graded one.
 var (
-	Practice = newExercise(catalog.Declare("00a-quiz", catalog.Entry{Added: "d25d40fa"}), "Quiz: the tour in 25 questions")
+	Practice = newExercise("00a-quiz", "Quiz: the tour in 25 questions")
 	Graded   = newExercise("00b-graded-quiz", "Graded quiz")
 )
 
@@ -38,7 +37,7 @@ func Is(e *exercise.Exercise) bool {
 const pointsPerQuestion = 4
 
 func newExercise(name, title string) *exercise.Exercise {
-	e := &exercise.Exercise{Name: name, Title: title, Hints: []string{
+	e := &exercise.Exercise{Name: name, Title: title, Added: "d25d40fa", Hints: []string{
 		"The questions follow the tour. Keep it open in another tab, and read the section on the question's topic again.",
 		"A question does not state the rule that it tests. Find the rule in the tour first, and then work through the numbers on paper.",
 		"Judge each statement separately, and ask what the node itself can know. It sees only its own clock and the messages that have reached it.",

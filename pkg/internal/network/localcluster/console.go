@@ -15,8 +15,8 @@ import (
 	"unicode"
 
 	"github.com/faultline-go/faultline/pkg/consensus"
-	"github.com/faultline-go/faultline/pkg/internal/catalog"
 	"github.com/faultline-go/faultline/pkg/internal/network/realnode"
+	"github.com/faultline-go/faultline/pkg/internal/network/verbs"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -42,7 +42,7 @@ type console struct {
 	messages []any
 	store    bool // the nodes are consensus.Servers
 	op       uint64
-	extra    catalog.Commands // what the nodes add
+	extra    verbs.Commands // what the nodes add
 
 	mu       sync.Mutex
 	out      io.Writer
@@ -69,7 +69,7 @@ func Console(ctx context.Context, s Settings, newNode func(sim.ID) sim.Node, mes
 	}
 	defer c.Close()
 	defer c.mute()
-	if node, ok := newNode(0).(interface{ Commands() catalog.Commands }); ok {
+	if node, ok := newNode(0).(interface{ Commands() verbs.Commands }); ok {
 		c.extra = node.Commands()
 	}
 	ids := c.All()

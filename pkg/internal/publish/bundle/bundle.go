@@ -10,23 +10,21 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"strings"
 	"sync"
+
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 )
 
 // Sources are the files that package main embeds, laid out as in a clone. It is nil
 // in other programs, such as tests.
 var Sources fs.FS
 
-// each calls f with the path and the content of each file of Sources, in lexical order.
+// each calls f with the path and the content of each source file in Sources, in lexical order.
 func each(f func(name string, content []byte) error) error {
 	if Sources == nil {
 		return nil
 	}
-	return fs.WalkDir(Sources, ".", func(name string, entry fs.DirEntry, err error) error {
-		if err != nil || entry.IsDir() {
-			return err
-		}
+	return layout.Walk(Sources, ".", func(name string, _ fs.DirEntry) error {
 		content, err := fs.ReadFile(Sources, name)
 		if err != nil {
 			return err
@@ -74,11 +72,8 @@ var code = sync.OnceValues(func() (string, error) {
 	return hex.EncodeToString(sum.Sum(nil)[:6]), err
 })
 
-// isCode reports whether a file can change what the program does. The front end's sources
-// cannot, because they are read from disk.
-func isCode(name string) bool {
-	return strings.HasPrefix(name, "pkg/") && !strings.HasPrefix(name, "pkg/web/src/") || name == "go.mod"
-}
+// isCode reports whether a file can change what the program does.
+func isCode(name string) bool { return layout.IsCode(name) || name == "go.mod" }
 
 // Extract writes Sources into dir, stamped with the version of the running program.
 func Extract(dir string) error {

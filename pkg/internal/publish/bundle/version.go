@@ -133,7 +133,7 @@ func OfTree(root string) Version {
 	}
 	name := cmp.Or(git("describe", "--tags", "--exact-match", "--match", "v[0-9]*"),
 		fmt.Sprintf("v0.0.0-%s-%.12s", time.Unix(at, 0).UTC().Format("20060102150405"), commit))
-	if git("status", "--porcelain", "--", "go.mod", "main.go", ListFile, "pkg") != "" {
+	if git("status", "--porcelain", "--", "go.mod", "main.go", "pkg") != "" {
 		name += "+dirty"
 	}
 	return Version{Name: name, Commit: commit}

@@ -1,0 +1,37 @@
+package leak
+
+import (
+	"os"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+const root = "../../../.."
+
+func TestACopyOfASolutionIsFound(t *testing.T) {
+	solution, err := os.ReadFile(root + "/solutions/09a-paxos.ipynb")
+	if err != nil {
+		t.Fatal(err)
+	}
+	n, err := notebook.Parse(solution)
+	if err != nil {
+		t.Fatal(err)
+	}
+	code := ""
+	for _, cell := range n.CodeCells() {
+		code += strings.ReplaceAll(cell.Source, "\t", "  ") + "\n"
+	}
+	blank, err := os.ReadFile(root + "/pkg/course/blank/09a-paxos.ipynb")
+	if err != nil {
+		t.Fatal(err)
+	}
+	found, err := Find(root, fstest.MapFS{
+		"a_test.go": {Data: []byte(code)}, "b.ipynb": {Data: solution}, "blank.ipynb": {Data: blank},
+	})
+	if err != nil || len(found) != 2 || !strings.HasPrefix(found[0], "a_test.go has") || !strings.HasPrefix(found[1], "b.ipynb has") {
+		t.Errorf("Find returns %q and %v, want the two copies", found, err)
+	}
+}
