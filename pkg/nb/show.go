@@ -1,6 +1,7 @@
 // Package nb shows things in a notebook's cell: pictures with [Show], rows
 // with [Table], a run's events with [Trace], a verdict with [Card]. [Slider],
-// [Choice] and [Text] let the reader change a value without editing the cell.
+// [Choice] and [Text] let the reader change a value without editing the cell, and
+// [Bet] asks for a prediction before the result is shown.
 //
 // Outputs appear in the order of the calls, also relative to what the cell
 // prints, and none is lost when the program ends. Outside a notebook each
@@ -43,6 +44,11 @@ func send(o Output) {
 	if InNotebook() {
 		o = advised(o)
 	}
+	sendAsItIs(o)
+}
+
+// sendAsItIs is send for an output that needs no advice.
+func sendAsItIs(o Output) {
 	switch {
 	case live.Repeating():
 		live.Display(o)

@@ -6,6 +6,7 @@ import { isAborted, messageOf, NotRun } from "../../errors.js";
 import { controlType } from "../../outputs.js";
 import { buttons, list } from "../cluster/widgets.js";
 import { ControlView } from "../controls/control.js";
+import { Bet } from "./bet.js";
 import { Palette } from "./cast.js";
 import { GuessChart } from "./chart.js";
 import { Play } from "./play.js";
@@ -13,7 +14,7 @@ import { Stage } from "./stage.js";
 
 /** @import { Program } from "../cluster/types.js" */
 /** @import { LiveCell } from "../controls/live.js" */
-/** @import { Move, Outcome, Progress, SceneData } from "./types.js" */
+/** @import { BetData, Move, Outcome, Progress, SceneData } from "./types.js" */
 
 const notRunYet = "This is a recording. To change it, its program must run first. ";
 
@@ -29,6 +30,8 @@ export class Scene {
   #badge = html("span", { class: "fs-badge", role: "status" });
   #explanation = html("p", { class: "fs-why" }, this.#badge, this.#verdict, " ", this.#why);
   #recap = html("p");
+  #again = html("div", { class: "fs-tools" });
+  /** @type {string[]} the goals that were reached before the bet was taken back */ #earlierGoals = [];
   /** Whether the reader has changed the run, so that the bet is no longer about what is shown. */
   isChanged = false;
   #controls = html("div", { class: "fs-controls" });
@@ -54,7 +57,8 @@ export class Scene {
     this.palette = new Palette(data.colors);
     this.isChanged = Boolean(cell?.isMoved); // a host makes the scene again if a control has added another
     const kept = /** @type {Progress | undefined} */ (cell?.progress.get(data.question));
-    if (Array.isArray(kept?.goals)) [this.#progress, this.#judged] = [kept, true];
+    if (Array.isArray(kept?.goals) && kept.isWithdrawn) this.#earlierGoals = kept.goals;
+    else if (Array.isArray(kept?.goals)) [this.#progress, this.#judged] = [kept, true];
     if (data.recording) this.play = new Play(this, data.recording);
     else if (data.chart?.cast)
       this.#still = new Stage({
@@ -82,7 +86,7 @@ export class Scene {
       html(
         "div",
         { class: "fs-footer" },
-        html("details", {}, html("summary", {}, "The question"), this.#recap),
+        html("details", {}, html("summary", {}, "The question"), this.#recap, this.#again),
         tools,
         this.#turn,
       ),
@@ -170,12 +174,21 @@ export class Scene {
 
   /** @param {Partial<Progress>} bet has no guess if the reader skips it */
   #bet(bet) {
-    this.#progress = { right: this.#answer, won: bet.guess === this.#answer, goals: [], ...bet };
+    this.#progress = { right: this.#answer, won: bet.guess === this.#answer, goals: this.#earlierGoals, ...bet };
     this.#save();
     if (this.element.matches(":focus-within")) this.element.focus({ preventScroll: true }); // the button is about to be disabled
     if (this.data.recording) this.play?.start(this.data.recording);
     this.#showChart();
     this.refresh();
+  }
+
+  /** Takes the bet back, and replaces the scene with one that has not been played. */
+  #betAgain() {
+    const place = this.element.parentElement;
+    if (!place) return;
+    this.#cell?.progress.set(this.data.question, { ...this.#progress, isWithdrawn: true });
+    this.element.remove();
+    showScene(place, this.data, this.#cell).element.focus({ preventScroll: true });
   }
 
   #save() {
@@ -368,6 +381,9 @@ export class Scene {
         this.#isCharting === this.#betsOnChart;
     setText(this.#verdict, isShown ? bet : "");
     set(this.#verdict, { "data-won": won });
+    // After a control has moved, the question may no longer describe the run.
+    const isOriginal = this.#judged && !this.#cell?.isMoved;
+    buttons(this.#again, isOriginal ? [{ label: "Bet again", act: () => this.#betAgain() }] : []);
     const mine = guess === undefined ? "" : ` Your bet: ${guess}.`;
     setText(this.#recap, this.#judged ? `${this.data.title ?? ""} ${this.data.question} Answer: ${right}.${mine}` : "");
   }
@@ -405,21 +421,23 @@ export class Scene {
   }
 }
 
-/** @type {WeakMap<Element, Scene>} */
+/** @type {WeakMap<Element, Scene | Bet>} */
 const shown = new WeakMap();
 
 /**
- * Shows a scene in place. If the place has that scene already, a control has moved, and the new run is played.
- * @type {(place: Element, data: SceneData, cell: LiveCell | undefined) => Scene}
+ * Shows a scene or a bet in place. If the place has it already, a control has moved, and it follows the new run.
+ * @type {(place: Element, data: SceneData | BetData, cell: LiveCell | undefined) => Scene | Bet}
  */
 export const showScene = (place, data, cell) => {
-  let scene = shown.get(place);
-  if (scene?.data.question === data.question && place.contains(scene.element)) {
-    scene.show(data);
-    return scene;
+  const old = shown.get(place);
+  const isSame = old?.data.question === data.question && "bet" in old.data === "bet" in data;
+  if (isSame && place.contains(old.element)) {
+    old.show(/** @type {SceneData & BetData} */ (data));
+    return old;
   }
-  scene?.dispose();
-  shown.set(place, (scene = new Scene(data, cell)));
-  place.replaceChildren(scene.element);
-  return scene;
+  old?.dispose();
+  const made = "bet" in data ? new Bet(data, cell) : new Scene(data, cell);
+  shown.set(place, made);
+  place.replaceChildren(made.element);
+  return made;
 };

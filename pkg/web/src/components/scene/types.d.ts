@@ -57,6 +57,13 @@ export type Chart = {
   outcome: Outcome;
 };
 
+/** A bet without a stage. pkg/nb/bet.go explains the fields. */
+export type BetData = {
+  question: string;
+  answers: string[];
+  bet: { right: string; exact: string; closest?: boolean };
+};
+
 export type SceneData = {
   key?: string;
   title?: string;
@@ -81,6 +88,8 @@ export type Progress = {
   won: boolean;
   goals: string[];
   onStage?: boolean;
+  /** The reader has taken the bet back, to place it again. The goals stay reached. */
+  isWithdrawn?: boolean;
 };
 
 /** Move is what the reader has done, and the position of the run that was shown then. */

@@ -70,7 +70,7 @@ const fetchLatest = async (store, context) => {
   await store.put({ ...mine, content: merge(mine.content, latest), last_modified: new Date().toISOString() });
   const kept = latest.metadata.faultline?.quiz
     ? "your answers to the questions that have not changed"
-    : "your answers, your guesses and the cells that you added";
+    : "your answers, the cells that you added, and your guesses and bets on the questions that remain";
   store.tellOfBackup(`${baseName(mine.path)} is up to date, and still has ${kept}. Your previous copy`, backup);
 };
 
