@@ -12,10 +12,10 @@ import (
 // sources is what the program needs to work without a clone, since cells and submissions
 // are compiled against our packages. Go leaves out folders whose names begin with an
 // underscore, so whatever gives away a solution belongs in an exercise's _versions.
-// The pattern for the lessons leaves out Jupyter's copies, such as 10-raft-Copy1.ipynb.
+// The patterns for the lessons leave out Jupyter's copies, such as 10-raft-Copy1.ipynb.
 //
 //go:embed LICENSE README.md go.mod go.sum main.go requirements.txt pkg
-//go:embed notebooks/[0-9][0-9][.\-]*[a-z].ipynb
+//go:embed notebooks/[0-9][0-9][.\-]*[a-z].ipynb notebooks/further/[0-9][0-9][.\-]*[a-z].ipynb
 var sources embed.FS
 
 func main() {

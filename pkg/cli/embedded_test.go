@@ -125,7 +125,7 @@ func sameFiles(t *testing.T, class, unpacked, dir string) {
 	}
 }
 
-var courseNotebook = regexp.MustCompile(`^notebooks/\d[a-z\d.-]*\.ipynb$`)
+var courseNotebook = regexp.MustCompile(`^notebooks/(further/)?\d[a-z\d.-]*\.ipynb$`)
 
 func TestLicences(t *testing.T) {
 	code, out, errs := call("licences")

@@ -4,14 +4,13 @@ import (
 	"context"
 	"encoding/json"
 	"fmt"
-	"io/fs"
 	"os"
-	"path"
 	"path/filepath"
 	"slices"
 	"sync"
 
 	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -33,10 +32,9 @@ type lesson struct {
 
 // lessons leaves out a notebook that cannot be read. The command list reports that later.
 func (h Home) lessons() (all []lesson) {
-	names, _ := fs.Glob(os.DirFS(h.Notebooks()), "*.ipynb") // the pattern is valid
-	for _, name := range names {
-		if n, err := notebook.Read(filepath.Join(h.Notebooks(), name)); err == nil {
-			all = append(all, lesson{path.Join(filepath.Base(h.Notebooks()), name), n.Title()})
+	for _, name := range layout.Lessons(os.DirFS(h.Course())) {
+		if n, err := notebook.Read(filepath.Join(h.Course(), name)); err == nil {
+			all = append(all, lesson{name, n.Title()})
 		}
 	}
 	return all

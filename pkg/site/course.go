@@ -3,12 +3,12 @@ package site
 import (
 	"cmp"
 	_ "embed"
-	"io/fs"
 	"os"
 	"path/filepath"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -47,12 +47,8 @@ type listedNotebook struct {
 
 // listNotebooks returns the lessons that writeCourse has written into dir, in the order of their names.
 func listNotebooks(dir string) ([]listedNotebook, error) {
-	paths, err := fs.Glob(os.DirFS(dir), "notebooks/*.ipynb")
-	if err != nil {
-		return nil, err
-	}
 	listed := []listedNotebook{}
-	for _, path := range paths {
+	for _, path := range layout.Lessons(os.DirFS(dir)) {
 		n, err := notebook.Read(filepath.Join(dir, path))
 		if err != nil {
 			return nil, err
@@ -64,7 +60,7 @@ func listNotebooks(dir string) ([]listedNotebook, error) {
 
 // writeCourse writes what students find in the page, as a class is given it.
 func writeCourse(h jupyter.Home, dir string, class Class) ([]listedExercise, error) {
-	files, err := release.Notebooks(h.Course(), "notebooks")
+	files, err := release.Notebooks(h.Course(), "notebooks", layout.Further)
 	if err != nil {
 		return nil, err
 	}

@@ -46,6 +46,7 @@ var mistakes []byte
 // Exercise describes the exercise: its roles, checks and hints.
 var Exercise = &exercise.Exercise{
 	Name:      "04b-lamport-clock",
+	Lesson:    "04.2",
 	Cluster:   exercise.Cluster{Servers: 4},
 	Title:     "Lamport's clock",
 	Package:   "github.com/faultline-go/faultline/pkg/exercise/lamportclock",

@@ -143,21 +143,32 @@ func copyTree(ctx context.Context, root, dir, name string) error {
 
 // Unanswered is a notebook as its readers get it: without outputs, since these
 // answer what the text asks them to predict. A scene and its controls stay, because
-// a scene hides its outcome until the reader has bet. The author's own bets are removed.
+// a scene hides its outcome until the reader has bet. So does a bet, with the outputs that it
+// hides. The author's own bets are removed.
 func Unanswered(data []byte) ([]byte, error) {
 	n, err := notebook.Parse(data)
 	if err != nil {
 		return nil, err
 	}
 	for _, cell := range n.CodeCells() {
-		hasScene := slices.ContainsFunc(cell.Outputs, func(o *notebook.Output) bool { return o.Data[live.SceneMIME] != nil })
-		cell.Outputs = slices.DeleteFunc(cell.Outputs, func(o *notebook.Output) bool {
-			return !hasScene || o.Data[live.SceneMIME] == nil && o.Data[live.ControlMIME] == nil
-		})
+		cell.Outputs = unanswered(cell.Outputs)
 		cell.ExecutionCount = 0
 		delete(cell.Metadata, "faultline_scenes")
 	}
 	return n.Bytes()
+}
+
+func unanswered(outputs []*notebook.Output) (kept []*notebook.Output) {
+	hasScene := slices.ContainsFunc(outputs, func(o *notebook.Output) bool { return o.Data[live.SceneMIME] != nil })
+	isHidden := false
+	for _, o := range outputs {
+		isLive := o.Data[live.SceneMIME] != nil || o.Data[live.ControlMIME] != nil
+		if hasScene && isLive || isHidden {
+			kept = append(kept, o)
+		}
+		isHidden = isHidden || live.IsBet(o.String(live.SceneMIME))
+	}
+	return kept
 }
 
 func write(path string, data []byte, mode fs.FileMode) error {

@@ -65,6 +65,7 @@ var mistakes []byte
 // Exercise describes the exercise: its roles, checks and hints.
 var Exercise = &exercise.Exercise{
 	Name:       "04c-vector-clock",
+	Lesson:     "04.2",
 	Cluster:    exercise.Cluster{Servers: 4},
 	Title:      "Vector clocks",
 	Package:    "github.com/faultline-go/faultline/pkg/exercise/vectorclock",

@@ -13,6 +13,8 @@ const (
 	// Blank is the folder of the exercises as their solutions generate them. The program
 	// embeds these copies, because the notebooks in exercises/ may have been solved in place.
 	Blank = "pkg/course/blank"
+	// Further is the folder of the notebooks for further reading.
+	Further = "notebooks/further"
 	// Versions is the folder, in an exercise's package, of everything that gives away its
 	// solution. Go embeds no folder whose name begins with an underscore.
 	Versions = "_versions"
@@ -31,6 +33,14 @@ func BlankIn(root string) string {
 		return old
 	}
 	return Blank
+}
+
+// Lessons returns the paths of a course's notebooks in the order of their names, followed by
+// those for further reading. It does not include the exercises.
+func Lessons(course fs.FS) []string {
+	lessons, _ := fs.Glob(course, "notebooks/[^.]*.ipynb") // the patterns are valid
+	further, _ := fs.Glob(course, Further+"/[^.]*.ipynb")
+	return append(lessons, further...)
 }
 
 var (

@@ -13,6 +13,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/publish/prebuilt"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/jupyter"
@@ -40,18 +41,15 @@ type program struct {
 }
 
 func readLessons(h jupyter.Home) (lessons []*lesson, err error) {
-	entries, err := os.ReadDir(h.Notebooks())
-	if err != nil {
+	if _, err := os.ReadDir(h.Notebooks()); err != nil {
 		return nil, err
 	}
-	for _, entry := range entries {
-		if name := entry.Name(); filepath.Ext(name) == ".ipynb" && !strings.HasPrefix(name, ".") {
-			l, err := readLesson(h, "notebooks/"+name)
-			if err != nil {
-				return nil, err
-			}
-			lessons = append(lessons, l)
+	for _, path := range layout.Lessons(os.DirFS(h.Course())) {
+		l, err := readLesson(h, path)
+		if err != nil {
+			return nil, err
 		}
+		lessons = append(lessons, l)
 	}
 	return lessons, nil
 }
@@ -63,7 +61,7 @@ func readLesson(h jupyter.Home, path string) (*lesson, error) {
 	if err != nil {
 		return nil, err
 	}
-	name := strings.TrimSuffix(filepath.Base(path), ".ipynb")
+	name := pageName(path)
 	l := &lesson{Title: titleOf(n, name), Page: url.PathEscape(name) + ".html", path: path, notebook: n}
 	l.part, l.Description = placeOf(name)
 	for _, cell := range n.Cells[:min(len(n.Cells), 2)] {
@@ -74,6 +72,13 @@ func readLesson(h jupyter.Home, path string) (*lesson, error) {
 	}
 	return l, nil
 }
+
+// pageName returns the name of a lesson's page, without its ending. All pages are in one folder.
+func pageName(path string) string {
+	return strings.ReplaceAll(strings.TrimSuffix(strings.TrimPrefix(path, "notebooks/"), ".ipynb"), "/", "-")
+}
+
+func (l *lesson) isFurther() bool { return strings.HasPrefix(l.path, layout.Further+"/") }
 
 func unlinked() *prose { return &prose{link: func(string) string { return "" }} }
 
@@ -169,7 +174,9 @@ func (l *lesson) body(text *prose, questions []question) string {
 }
 
 func isScene(cell *notebook.Cell) bool {
-	return slices.ContainsFunc(cell.Outputs, func(o *notebook.Output) bool { return o.Data[live.SceneMIME] != nil })
+	return slices.ContainsFunc(cell.Outputs, func(o *notebook.Output) bool {
+		return o.Data[live.SceneMIME] != nil && !live.IsBet(o.String(live.SceneMIME))
+	})
 }
 
 func isFolded(cell *notebook.Cell) bool {
@@ -200,7 +207,7 @@ func (l *lesson) sourceOf(i int) string {
 
 func (w *writer) writeLessons() error {
 	for i, l := range w.lessons {
-		text := &prose{link: w.link}
+		text := &prose{link: w.link, isFurther: l.isFurther()}
 		var questions []question
 		if l.path == tourPath {
 			questions = w.questions
@@ -209,10 +216,10 @@ func (w *writer) writeLessons() error {
 			"Title": l.Title, "Description": l.Description, "Body": template.HTML(l.body(text, questions)), "Contents": contents(text.headings, l.path == glossaryPath),
 			"Lab": "../" + labAddress(l.path), "Programs": l.programAddresses(), "IsTour": l.path == tourPath, "IsGlossary": l.path == glossaryPath,
 		}
-		if i > 0 {
+		if i > 0 && w.lessons[i-1].isFurther() == l.isFurther() {
 			data["Previous"] = w.lessons[i-1]
 		}
-		if i+1 < len(w.lessons) {
+		if i+1 < len(w.lessons) && w.lessons[i+1].isFurther() == l.isFurther() {
 			data["Next"] = w.lessons[i+1]
 		}
 		for k, cell := range l.notebook.Cells {
@@ -223,8 +230,7 @@ func (w *writer) writeLessons() error {
 				}
 			}
 		}
-		name := strings.TrimSuffix(filepath.Base(l.path), ".ipynb") + ".html"
-		if err := w.writePage(folder+"/"+name, "lesson.html", data); err != nil {
+		if err := w.writePage(folder+"/"+pageName(l.path)+".html", "lesson.html", data); err != nil {
 			return err
 		}
 	}

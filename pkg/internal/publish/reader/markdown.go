@@ -15,6 +15,7 @@ import (
 	goldmarkhtml "github.com/yuin/goldmark/renderer/html"
 	"github.com/yuin/goldmark/text"
 
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -38,9 +39,11 @@ type heading struct {
 // prose renders the text cells of one notebook.
 type prose struct {
 	// link returns the address of a file of the course, or "" if there is none.
-	link     func(path string) string
-	headings []heading
-	ids      map[string]int
+	link func(path string) string
+	// isFurther says that the notebook is in the folder for further reading, where its links start.
+	isFurther bool
+	headings  []heading
+	ids       map[string]int
 }
 
 // render returns a text cell as HTML. It puts afterPrediction below the cell's last prediction.
@@ -101,7 +104,11 @@ func (p *prose) resolve(match []string) string {
 	if err != nil || target.Scheme != "" || target.Host != "" || target.Path == "" {
 		return match[0]
 	}
-	address := p.link(path.Join("notebooks", target.Path))
+	from := "notebooks"
+	if p.isFurther {
+		from = layout.Further
+	}
+	address := p.link(path.Join(from, target.Path))
 	if address == "" {
 		return match[1]
 	}

@@ -13,13 +13,14 @@ var outline = []struct {
 	lessons [][2]string
 }{
 	{"What is a distributed system?", [][2]string{
-		{"00-start-here", "Learn to read the diagrams, to run a cell, and enough Go for the course."},
+		{"00-start-here", "Run your first node, and learn to read the diagrams, in ten minutes."},
 		{"01-what-is-a-distributed-system", "See how many computers look like one, until one of them fails."},
 	}},
 	{"Four challenges", [][2]string{
 		{"02-partial-failures", "A silent computer may be dead, slow or cut off. Choose a timeout, and count its mistakes."},
 		{"03-unreliable-networks", "Messages get lost, delayed and duplicated. Find out what a missing answer proves."},
-		{"04-no-global-clock", "Watch clocks drift apart, and put events in order without them."},
+		{"04-no-global-clock", "Watch clocks drift apart, and find out how well they can be synchronised."},
+		{"04.2-logical-clocks", "Put events in order without knowing the time."},
 		{"05-byzantine-failures", "Compare computers that crash, that drop messages and that lie."},
 	}},
 	{"The CAP theorem", [][2]string{
@@ -31,7 +32,7 @@ var outline = []struct {
 		{"09-paxos", "Let competing servers agree on one value, although some of them crash."},
 		{"10-raft", "Elect a leader, copy its log, and crash it."},
 		{"11-pbft", "Keep four servers in agreement when one of them lies, even if it is the leader."},
-		{"12-tendermint", "Let validators take turns to propose blocks that are final at once."},
+		{"12-tendermint", "Let validators take turns to propose blocks that are final immediately."},
 		{"13-nakamoto", "Mine blocks as Bitcoin does, and find out how many confirmations are enough."},
 		{"13.2-inside-a-block", "Try to forge a block, and check real Bitcoin data with hashes and Merkle proofs."},
 		{"13.3-stake-and-finality", "Replace mining with deposits, and punish validators that vote twice."},
@@ -52,8 +53,10 @@ var outline = []struct {
 	}},
 	{"Reference", [][2]string{
 		{"19-can-you-trust-this", "See how the simulator is tested against published results and known bugs."},
+		{"89-three-charts", "Measure clock drift, message loss and consensus latency, and draw them with go-echarts and gonum/plot."},
 		{"90-gallery", "Find each kind of chart, with the few lines of Go that draw it."},
 		{"91-glossary", "Look up the terms of the course, each in a sentence or two."},
+		{"92-go-primer", "Look up the Go that the course uses, and what a node can do."},
 	}},
 }
 
@@ -73,8 +76,12 @@ func placeOf(name string) (index int, description string) {
 // parts groups all lessons but the tour, which the root page offers separately.
 func (w *writer) parts() (parts []part) {
 	all := make([]part, len(outline)+1)
+	further := part{Title: "Further reading"}
 	for _, l := range w.lessons {
-		if l.path != tourPath {
+		switch {
+		case l.isFurther():
+			further.Lessons = append(further.Lessons, entry{Title: l.Title, Address: w.address(l.path)})
+		case l.path != tourPath:
 			all[l.part].Lessons = append(all[l.part].Lessons, entry{l.Title, l.Description, w.address(l.path)})
 		}
 	}
@@ -85,6 +92,9 @@ func (w *writer) parts() (parts []part) {
 		if len(p.Lessons) > 0 {
 			parts = append(parts, p)
 		}
+	}
+	if len(further.Lessons) > 0 {
+		parts = append(parts, further)
 	}
 	return parts
 }

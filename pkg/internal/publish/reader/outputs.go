@@ -49,7 +49,11 @@ func renderOutput(o *notebook.Output) (attributes, content string) {
 	case has(live.SceneMIME):
 		// The scene is not an attribute, because escaping its quotation marks would double its size.
 		data := strings.ReplaceAll(o.String(live.SceneMIME), "<", `\u003c`)
-		return "", `<div class="faultline-scene"><p class="fs-panel">` + html.EscapeString(description) + `</p></div><script type="application/json">` + data + "</script>"
+		frame := `<div class="faultline-scene"><p class="fs-panel">`
+		if live.IsBet(data) {
+			frame = `<div class="faultline-bet"><p>`
+		}
+		return "", frame + html.EscapeString(description) + `</p></div><script type="application/json">` + data + "</script>"
 	case has(live.ClusterMIME):
 		return liveAttributes(o, live.ClusterMIME), `<div class="faultline-cluster fc-still">` + picture(svg) + "</div>"
 	case (has(jupyter.ChartMIME) || isECharts(o)) && svg != "":

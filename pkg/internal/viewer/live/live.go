@@ -18,6 +18,12 @@ const (
 	SceneMIME   = "application/vnd.faultline.scene+json"
 )
 
+// IsBet reports whether the data of an output of the type SceneMIME is a bet without a stage.
+func IsBet(scene string) bool {
+	var data struct{ Bet json.RawMessage }
+	return json.Unmarshal([]byte(scene), &data) == nil && data.Bet != nil
+}
+
 // EChartsMIME is the media type of a go-echarts chart.
 const EChartsMIME = "application/vnd.faultline.echarts+json"
 

@@ -1,0 +1,34 @@
+package notebooktest
+
+import (
+	"context"
+	"errors"
+	"os/exec"
+	"path/filepath"
+	"testing"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
+	"github.com/faultline-go/faultline/pkg/program/toolchain"
+)
+
+var errHangs = errors.New("the cell is still running after two minutes")
+
+// runProgram builds and runs a cell's program, and returns everything that it shows.
+func runProgram(t *testing.T, tools *toolchain.Toolchain, file string) (shown string, err error) {
+	t.Helper()
+	dir := t.TempDir()
+	path := filepath.Join(dir, "cell")
+	if _, err := tools.Build(t.Context(), dir, []byte(file), path); err != nil {
+		t.Fatal(err)
+	}
+	ctx, cancel := context.WithTimeout(t.Context(), 2*time.Minute)
+	defer cancel()
+	cmd := exec.CommandContext(ctx, path)
+	cmd.Dir, cmd.Env = dir, []string{live.Variable + `={"marker": "@"}`}
+	out, err := cmd.CombinedOutput()
+	if ctx.Err() != nil {
+		err = errHangs
+	}
+	return string(out), err
+}
