@@ -12,6 +12,7 @@ import (
 )
 
 func TestLinKVReplies(t *testing.T) {
+	t.Parallel()
 	r := newRouter(t, "lin-kv")
 	for _, line := range []string{"", "not JSON", "[]", `{"src":"c1","body":null}`, `{"src":"n2","body":{"type":"int","to":0,"data":""}}`, strings.Repeat("x", 9<<20)} {
 		r.inputs["n1"] <- line
@@ -30,6 +31,7 @@ func TestLinKVReplies(t *testing.T) {
 }
 
 func TestLinKVCopesWithLatency(t *testing.T) {
+	t.Parallel()
 	r := newSlowRouter(t, "lin-kv", 200*time.Millisecond)
 	for i, name := range names { // two of these are followers
 		r.eventually(name, body{"type": "write", "key": 1, "value": i}, "write_ok")
@@ -97,6 +99,7 @@ func (c *client) until(prefix string, n int) {
 }
 
 func TestLinKVIsLinearizableUnderPartitions(t *testing.T) {
+	t.Parallel()
 	r, began := newRouter(t, "lin-kv"), time.Now()
 	clients := []*client{{router: r, id: 0, began: began}, {router: r, id: 1, began: began}, {router: r, id: 2, began: began}}
 	for _, isolated := range []string{"", "n1", "n2", "n3", ""} { // one of them is the leader
@@ -122,6 +125,7 @@ func TestLinKVIsLinearizableUnderPartitions(t *testing.T) {
 }
 
 func TestBroadcastFollowsTheTopologyAndOutlastsAPartition(t *testing.T) {
+	t.Parallel()
 	r := newRouter(t, "broadcast")
 	r.want("n1", body{"type": "topology", "topology": body{"n1": []string{"n7"}}}, "error 12")
 	for _, name := range names {

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/sample"
@@ -13,7 +14,9 @@ import (
 
 // nasty are charts at the ends of what is allowed: long texts, many series and
 // bars, extreme numbers, and as many points as a long run has.
-func nasty() map[string]*Picture {
+var nasty = sync.OnceValue(newNasty)
+
+func newNasty() map[string]*Picture {
 	const n = 100_000
 	x := make([]float64, n)
 	for i := range x {

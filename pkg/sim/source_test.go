@@ -45,17 +45,34 @@ func parsePackage(t *testing.T) (*token.FileSet, []*ast.File) {
 	return files, list
 }
 
+// checkedSource is shared by the tests, because checking it also reads all of its imports.
+var checkedSource struct {
+	files *token.FileSet
+	list  []*ast.File
+	info  *types.Info
+}
+
+// checkedPackage returns the package's files and their types.
+func checkedPackage(t *testing.T) (*token.FileSet, []*ast.File, *types.Info) {
+	t.Helper()
+	sample.Long(t)
+	if checkedSource.info == nil {
+		files, list := parsePackage(t)
+		info := &types.Info{Types: map[ast.Expr]types.TypeAndValue{}}
+		config := types.Config{Importer: importer.ForCompiler(files, "source", nil)}
+		if _, err := config.Check("sim", files, list, info); err != nil {
+			t.Fatal(err)
+		}
+		checkedSource.files, checkedSource.list, checkedSource.info = files, list, info
+	}
+	return checkedSource.files, checkedSource.list, checkedSource.info
+}
+
 // The package has nothing that differs between two runs: no wall clock, no
 // goroutine, no global random source, no range over a map, and no function of
 // math whose last bit depends on the machine.
 func TestSourceIsDeterministic(t *testing.T) {
-	sample.Long(t)
-	files, list := parsePackage(t)
-	info := types.Info{Types: map[ast.Expr]types.TypeAndValue{}}
-	config := types.Config{Importer: importer.ForCompiler(files, "source", nil)}
-	if _, err := config.Check("sim", files, list, &info); err != nil {
-		t.Fatal(err)
-	}
+	files, list, info := checkedPackage(t)
 	for _, f := range list {
 		for _, imported := range f.Imports {
 			if path := strings.Trim(imported.Path.Value, `"`); strings.Contains(path, "rand") || path == "os" || path == "net" || path == "unsafe" {
@@ -97,13 +114,7 @@ func TestSourceIsDeterministic(t *testing.T) {
 // A product that is added to something must be converted first: the compiler
 // of some machines would fuse the two and round once instead of twice.
 func TestSourceForbidsFusedMultiplyAdd(t *testing.T) {
-	sample.Long(t)
-	files, list := parsePackage(t)
-	info := types.Info{Types: map[ast.Expr]types.TypeAndValue{}}
-	config := types.Config{Importer: importer.ForCompiler(files, "source", nil)}
-	if _, err := config.Check("sim", files, list, &info); err != nil {
-		t.Fatal(err)
-	}
+	files, list, info := checkedPackage(t)
 	isFloat := func(e ast.Expr) bool {
 		basic, ok := info.Types[e].Type.Underlying().(*types.Basic)
 		return ok && basic.Info()&types.IsFloat != 0 && info.Types[e].Value == nil
