@@ -46,7 +46,7 @@ func nodeNotebook(t *testing.T, v version.Version) (path string) {
 
 // Three different right nodes run beside one that doubles its reward and has the most work.
 func TestMixedBlockchain(t *testing.T) {
-	sample.Long(t)
+	sample.EndToEnd(t)
 	versions, err := version.Read("../exercise/coin/fullnode/_versions")
 	if err != nil {
 		t.Fatal(err)

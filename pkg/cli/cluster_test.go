@@ -92,7 +92,7 @@ func TestClusterSaysWhatItCannotRun(t *testing.T) {
 
 // The nodes inherit the console's standard error, so that pipe ends only when all have exited.
 func TestClusterLeavesNoProcessBehind(t *testing.T) {
-	sample.Long(t)
+	sample.EndToEnd(t)
 	program := filepath.Join(t.TempDir(), "network")
 	if out, err := exec.Command("go", "build", "-o", program, "../../examples/network").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)

@@ -34,6 +34,7 @@ func execNotebook(t *testing.T, source string, flags ...string) (code int, said 
 }
 
 func TestExec(t *testing.T) {
+	sample.EndToEnd(t)
 	code, said, after := execNotebook(t, "%%\nfmt.Println(\"hello\")")
 	if code != 0 || !strings.HasPrefix(said, "ok ") || len(after.Cells[0].Outputs) != 0 {
 		t.Errorf("exit %d, %q; want 0, ok, and the file as it was", code, said)

@@ -47,6 +47,7 @@ func buildOwnProgram(t *testing.T) string {
 }
 
 func TestOwnProgram(t *testing.T) {
+	sample.EndToEnd(t)
 	dir := buildOwnProgram(t)
 	mine := func(line, input, want string) string {
 		t.Helper()

@@ -8,10 +8,13 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // TestFeedback writes pages, then gives points by hand and writes them again.
 func TestFeedback(t *testing.T) {
+	sample.EndToEnd(t)
 	dir := filepath.Join(t.TempDir(), "new", "pages")
 	args := []string{"grade", submission(t, "right", false), submission(t, "nosync", true), "--feedback", dir, "--csv"}
 	run := func(code int, stdout, stderr string) {

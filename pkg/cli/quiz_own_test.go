@@ -11,7 +11,7 @@ import (
 )
 
 func TestQuestionsOnOwnCodeAndTheirMarks(t *testing.T) {
-	sample.Long(t)
+	sample.EndToEnd(t)
 	o := office{t, t.TempDir()}
 	o.write("class.csv", "id,name,email\n17,Anna Berg,anna@example.org\n18,Ben Cole,ben@example.org\n")
 	// A timer's name is the only text of a student's that gets into a picture.

@@ -125,7 +125,7 @@ func TestThePracticeQuizIsAnExercise(t *testing.T) {
 
 // An instructor who upgrades in mid-term is told when a new exercise enters the grades.
 func TestAnAddedExerciseDoesNotCountSilently(t *testing.T) {
-	sample.Long(t)
+	sample.EndToEnd(t)
 	const note = "exercises that earlier versions of Faultline did not have: 00a."
 	o := office{t, t.TempDir()}
 	for _, student := range []string{"anna", "ben"} {

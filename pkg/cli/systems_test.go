@@ -14,7 +14,7 @@ import (
 // finds undefined names and overflowing constants as a build does, in a tenth
 // of the time.
 func TestOtherSystems(t *testing.T) {
-	sample.Long(t)
+	sample.EndToEnd(t)
 	for _, system := range [][2]string{{"windows", "amd64"}, {"darwin", "arm64"}, {"linux", "386"}} {
 		t.Run(system[0]+"/"+system[1], func(t *testing.T) {
 			if system[0] != "windows" { // Windows has its own list of verbs, which is easy to forget

@@ -13,6 +13,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/nb"
 )
 
@@ -77,6 +78,7 @@ func TestCopiesOfExercises(t *testing.T) {
 // TestVerdictForAPage grades as the button does: the card and the drawing are
 // lines of JSON, and nothing else is on stdout.
 func TestVerdictForAPage(t *testing.T) {
+	sample.EndToEnd(t)
 	cmd := exec.Command(os.Args[0], "grade", "--", submission(t, "nosync", true))
 	cmd.Env = append(os.Environ(), nb.PageEnv+"=1", asCommand+"=1")
 	var stderr bytes.Buffer

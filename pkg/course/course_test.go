@@ -45,7 +45,7 @@ func withCode() []*exercise.Exercise { return slices.DeleteFunc(slices.Clone(Exe
 // TestExercisesAreFinished tries exercises on their right and wrong versions, natively
 // and with the public seeds.
 func TestExercisesAreFinished(t *testing.T) {
-	sample.Long(t)
+	sample.EndToEnd(t)
 	root := "../.."
 	g, err := grade.Open(t.Context(), root, Exercises)
 	if err != nil {

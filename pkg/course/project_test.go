@@ -55,7 +55,7 @@ func TestThePartsCarryTheSameCode(t *testing.T) {
 
 // The ungraded cells of 20c keep their promises, with a real ledger and with the stand-in.
 func TestTheProjectRunsTogether(t *testing.T) {
-	sample.Long(t)
+	sample.EndToEnd(t)
 	everything := *wallet.Exercise
 	everything.Roles = []string{"Node", "Wallet", "Attacker"}
 	source, err := grade.Extract(readNotebook(t, "solutions", everything.Name), &everything)

@@ -29,6 +29,7 @@ func in(code string) string {
 // TestSubmissions grades notebooks that try to get what they have not earned,
 // and some that only look so.
 func TestSubmissions(t *testing.T) {
+	sample.EndToEnd(t)
 	reference := changed(t, "")
 	deposits := "type Deposit = exactlyonce.Deposit\n"
 	tests := []struct {
@@ -145,6 +146,7 @@ func TestFiles(t *testing.T) {
 // TestSurroundings puts beside the submission what must not lead the build
 // astray.
 func TestSurroundings(t *testing.T) {
+	sample.EndToEnd(t)
 	s := submit(t, solutionCell(changed(t, "")))
 	dir := filepath.Dir(s.Path)
 	for name, text := range map[string]string{

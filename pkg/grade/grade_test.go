@@ -123,6 +123,7 @@ func changed(t testing.TB, name string) string {
 
 // TestTwiceTheSame grades a failing submission twice.
 func TestTwiceTheSame(t *testing.T) {
+	sample.EndToEnd(t)
 	s := submit(t, solutionCell(changed(t, "nosync")))
 	var texts [2]string
 	for i := range texts {
@@ -156,6 +157,7 @@ func TestCourse(t *testing.T) {
 
 // TestReplay replays a failing seed: the same words, and the run's end.
 func TestReplay(t *testing.T) {
+	sample.EndToEnd(t)
 	s := submit(t, solutionCell(changed(t, "nosync")))
 	for _, first := range graded(t, s).Checks {
 		if first.Passed {
@@ -177,6 +179,7 @@ func TestReplay(t *testing.T) {
 
 // TestInterrupt stops a grading that would take long.
 func TestInterrupt(t *testing.T) {
+	sample.EndToEnd(t)
 	s := submit(t, solutionCell(in("for {}")))
 	g := grader(t)
 	g.EventTime = time.Hour

@@ -7,11 +7,13 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise/exactlyonce"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )
 
 // TestRememberedVerdict grades a submission again with no time to judge it.
 func TestRememberedVerdict(t *testing.T) {
+	sample.EndToEnd(t)
 	s := submit(t, solutionCell(changed(t, "nosync")))
 	g := grader(t)
 	g.Remember = true

@@ -8,10 +8,12 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // A student sees the seed of a failed check, and can test guesses of the secret against it.
 func TestASeedCostsTheWholeStretching(t *testing.T) {
+	sample.EndToEnd(t)
 	g := *grader(t)
 	g.Secret = "four quite random words"
 	reports, err := g.Grade(t.Context(), []Submission{submit(t, solutionCell(stub))})

@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise/exactlyonce"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )
@@ -13,6 +14,7 @@ import (
 // starting with ! is kept. A verdict is remembered for the program without that
 // line, which a reader that took it for a command would produce; it must not be reused.
 func TestWrappedConditionIsGradedAsWritten(t *testing.T) {
+	sample.EndToEnd(t)
 	const line = "\t\t!ready &&"
 	cell := changed(t, "") + "\nfunc init() {\n\tif ready := true; ready &&\n" + line + "\n\t\tready {\n\t\tpanic(1)\n\t}\n}\n"
 	e, g := exactlyonce.Exercise, grader(t)

@@ -5,11 +5,14 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // GoNB as it comes sleeps twelve seconds when asked for a completion early,
 // and the next cell waits behind it.
 func TestEarlyCompletion(t *testing.T) {
+	sample.EndToEnd(t)
 	s := newSession(t, readyHome(t))
 	tab := s.ask("complete", "%%\nfmt.Pri")
 	cell := s.ask("execute", "%%\nfmt.Println(6 * 7)")

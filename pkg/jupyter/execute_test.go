@@ -30,6 +30,7 @@ func newNotebook(t *testing.T, sources ...string) string {
 }
 
 func TestFailingCellsFail(t *testing.T) {
+	sample.EndToEnd(t)
 	h := readyHome(t)
 	for name, c := range map[string]struct{ cell, reason string }{
 		"panic":         {"%%\nfmt.Println(\"before\")\npanic(\"boo\")", "panic: boo"},
@@ -140,6 +141,7 @@ func TestExecutingAgainGivesTheSameBytes(t *testing.T) {
 
 // An interrupt ends the kernel and all that its cell has started.
 func TestInterruptLeavesNothingRunning(t *testing.T) {
+	sample.EndToEnd(t)
 	h := readyHome(t)
 	pidFile := filepath.Join(t.TempDir(), "pid")
 	path := newNotebook(t, "%%\nos.WriteFile("+quote(pidFile)+", []byte(strconv.Itoa(os.Getpid())), 0o644)\nselect {}\n")

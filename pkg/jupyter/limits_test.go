@@ -4,10 +4,13 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // A cell that runs without end is ended, and the kernel goes on.
 func TestACellHasATimeLimit(t *testing.T) {
+	sample.EndToEnd(t)
 	t.Setenv("FAULTLINE_CELL_TIME", "1s")
 	s := newSession(t, readyHome(t))
 	a := s.ask("execute", "%%\nfor {\n}")

@@ -7,11 +7,14 @@ import (
 	"syscall"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // Killed without a chance to clean up, the runner takes its kernel and the
 // cell's program with it all the same.
 func TestKilledRunnerLeavesNothingRunning(t *testing.T) {
+	sample.EndToEnd(t)
 	if path := os.Getenv("FAULTLINE_TEST_EXECUTE"); path != "" { // the child
 		h, err := FindHere()
 		if err != nil {

@@ -74,6 +74,7 @@ var attacks = []struct {
 }
 
 func TestAttacks(t *testing.T) {
+	sample.EndToEnd(t)
 	w := workshop(t)
 	for _, a := range sample.Of(t, attacks) {
 		t.Run(a.name, func(t *testing.T) {
@@ -127,6 +128,7 @@ var bans = []struct {
 }
 
 func TestBans(t *testing.T) {
+	sample.EndToEnd(t)
 	w := workshop(t)
 	for _, b := range sample.Of(t, bans) {
 		t.Run(b.name, func(t *testing.T) {
@@ -145,6 +147,7 @@ func TestBans(t *testing.T) {
 
 // TestTooLargeToLoad is a program whose variables alone are over the limit.
 func TestTooLargeToLoad(t *testing.T) {
+	sample.EndToEnd(t)
 	w := workshop(t)
 	code := edited(t, []string{helpers, "var large [200 << 20]byte\nfunc init() { large[len(large)-1] = 1 }\n" + helpers})
 	wasm, err := w.Build(t.Context(), Source{Code: []byte(code), Roles: tally.Roles})

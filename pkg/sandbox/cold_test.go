@@ -186,6 +186,7 @@ func TestSignaturesNeedNoColdFunction(t *testing.T) {
 
 // TestColdFunctionIsCalled: a right submission that needs one earns everything.
 func TestColdFunctionIsCalled(t *testing.T) {
+	sample.EndToEnd(t)
 	w := workshop(t)
 	cold := coldNames(moduleBy(w.release))
 	if len(cold) == 0 {

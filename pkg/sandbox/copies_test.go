@@ -5,6 +5,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -41,6 +42,7 @@ func (*Smuggler) Timer(sim.Env, string)        {}
 
 // TestBootsAreAlike holds what instances share to nothing.
 func TestBootsAreAlike(t *testing.T) {
+	sample.EndToEnd(t)
 	wasm, err := workshop(t).Build(t.Context(), Source{Code: []byte(smuggler), Roles: []string{"Smuggler"}})
 	if err != nil {
 		t.Fatal(err)

@@ -80,6 +80,7 @@ func TestJudge(t *testing.T) {
 
 // TestTotalTime stops a submission whose time is over, whatever it is doing.
 func TestTotalTime(t *testing.T) {
+	sample.EndToEnd(t)
 	w := workshop(t)
 	wasm, err := w.Build(t.Context(), Source{Code: []byte(edited(t, []string{receive, "for {}\n" + receive})), Roles: tally.Roles})
 	if err != nil {

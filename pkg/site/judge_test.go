@@ -127,6 +127,7 @@ func (v variant) notebook(t *testing.T) *notebook.Notebook {
 // TestOneJudge gives the same notebook to the grader, to the page's Verdict, and to
 // the first check cell, in a kernel in which no other cell has run.
 func TestOneJudge(t *testing.T) {
+	sample.EndToEnd(t)
 	root, _ := filepath.Abs("../..")
 	grader, tools := judges(t, root)
 	for _, v := range slices.Concat(variants[:2], sample.Of(t, variants[2:])) {

@@ -1,9 +1,11 @@
 // Package sample decides how much the tests try. `go test -short` skips the tests
-// that call Long. A plain `go test` tries one in eight of the cases that take long,
-// and the commit decides which. With FAULTLINE_FULL, the tests try everything.
+// that call Long. A plain `go test` skips those that call EndToEnd, and tries one in
+// eight of the cases that take long; the commit decides which. With FAULTLINE_FULL,
+// the tests try everything.
 package sample
 
 import (
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -86,6 +88,17 @@ func Whole(t testing.TB) {
 	if !All() {
 		leaveOut(t, "the whole test")
 		t.Skip("it takes long: set FAULTLINE_FULL=1 to run it")
+	}
+}
+
+// EndToEnd skips a test unless the flag -run selects it or every case is tried. It is for
+// a test that takes seconds because it drives the sandbox, a kernel or real processes.
+// .ci/run passes `-run .`, which selects all of them.
+func EndToEnd(t testing.TB) {
+	t.Helper()
+	Long(t)
+	if !All() && flag.Lookup("test.run").Value.String() == "" {
+		t.Skip("it is an end-to-end test: select it with -run, or all of them with `-run .`")
 	}
 }
 

@@ -2,6 +2,7 @@ package sample
 
 import (
 	"os"
+	"os/exec"
 	"path/filepath"
 	"slices"
 	"strconv"
@@ -70,6 +71,30 @@ func TestWhatIsLeftOutIsRecorded(t *testing.T) {
 		"sample 1, sample, TestWhatIsLeftOutIsRecorded: first\n"
 	if got, err := os.ReadFile(path); err != nil || string(got) != want {
 		t.Errorf("recorded %q, %v", got, err)
+	}
+}
+
+// TestEndToEndNeedsToBeSelected starts this test program again, in which it is an end-to-end test.
+func TestEndToEndNeedsToBeSelected(t *testing.T) {
+	const child = "SAMPLE_TEST_CHILD"
+	if os.Getenv(child) != "" {
+		EndToEnd(t)
+		return
+	}
+	isolate(t)
+	for _, c := range []struct{ flags, full, want string }{
+		{"", "", "SKIP"},
+		{"-test.run=.", "", "PASS"},
+		{"-test.run=EndToEnd", "", "PASS"},
+		{"", "1", "PASS"},
+		{"-test.run=. -test.short", "", "SKIP"},
+	} {
+		cmd := exec.Command(os.Args[0], strings.Fields("-test.v "+c.flags)...)
+		cmd.Env = append(os.Environ(), child+"=1", "FAULTLINE_FULL="+c.full)
+		out, err := cmd.CombinedOutput()
+		if err != nil || !strings.Contains(string(out), "--- "+c.want+": "+t.Name()) {
+			t.Errorf("%+v: %v\n%s", c, err, out)
+		}
 	}
 }
 

@@ -9,6 +9,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -61,6 +62,7 @@ func runEdited(t *testing.T, name string, ids, edits []string) string {
 
 // A headline chart's texts follow from the data that are drawn, whatever the reader changes.
 func TestHeadlinesFollowAReadersEdits(t *testing.T) {
+	sample.EndToEnd(t)
 	const loss, drift, latency = "03-unreliable-networks", "04-no-global-clock", "14-consensus-compared"
 	for _, c := range []struct {
 		name, notebook       string

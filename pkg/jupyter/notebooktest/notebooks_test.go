@@ -34,7 +34,7 @@ func paths(t *testing.T) []string {
 // Every notebook, executed in a fresh kernel, gives what is committed, and its controls
 // work at both ends of their ranges.
 func TestNotebooksGiveTheirCommittedOutputs(t *testing.T) {
-	sample.Long(t)
+	sample.EndToEnd(t)
 	h := home(t)
 	if err := jupyter.Setup(t.Context(), h, os.Stderr); err != nil {
 		t.Fatal(err)

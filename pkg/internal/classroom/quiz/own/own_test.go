@@ -68,6 +68,7 @@ func ask(t *testing.T, e *exercise.Exercise, student string, code []byte) Sheet 
 }
 
 func TestEverySolutionYieldsQuestions(t *testing.T) {
+	sample.EndToEnd(t)
 	withNodes := slices.DeleteFunc(slices.Clone(course.Exercises), func(e *exercise.Exercise) bool { return len(e.Roles) == 0 })
 	for _, e := range sample.One(t, withNodes) {
 		t.Run(e.Name, func(t *testing.T) {
