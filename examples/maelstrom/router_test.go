@@ -56,7 +56,6 @@ type router struct {
 }
 
 func newRouter(t *testing.T, workload string) *router {
-	t.Setenv("LATENCY", "1ms")
 	return newSlowRouter(t, workload, 0)
 }
 
@@ -79,6 +78,9 @@ func newSlowRouter(t *testing.T, workload string, latency time.Duration) *router
 func (r *router) start(name string) {
 	cmd := exec.Command(os.Args[0], r.workload)
 	cmd.Env = append(os.Environ(), "TEST_NODE=1")
+	if r.latency == 0 {
+		cmd.Env = append(cmd.Env, "LATENCY=1ms")
+	}
 	stdin, _ := cmd.StdinPipe()
 	stdout, _ := cmd.StdoutPipe()
 	if err := cmd.Start(); err != nil {
