@@ -215,16 +215,7 @@ func (e *Experiment) fallback(p Param, earlier []Value) Value {
 // suggest is " (did you mean X?)" if one of the names is close to what was
 // written, else nothing.
 func suggest(written string, names []string) string {
-	best, least := "", max(2, len(written)/3)+1
-	for _, name := range names {
-		d := spelling.Distance(strings.ToLower(written), name)
-		if len(written) > 1 && strings.HasPrefix(name, strings.ToLower(written)) {
-			d = 1
-		}
-		if d < least && d < len(name) {
-			best, least = name, d
-		}
-	}
+	best := spelling.Closest(written, names)
 	if best == "" {
 		return ""
 	}

@@ -29,13 +29,13 @@ func explainName(cmd *cobra.Command, err *pflag.NotExistError) error {
 	if letters := err.GetSpecifiedShortnames(); letters != "" { // a name after a single dash
 		typed, _, _ = strings.Cut(letters, "=")
 	}
-	meant, least := "", 1+min(2, len(typed)/3)
+	var names []string
 	cmd.Flags().VisitAll(func(f *pflag.Flag) {
-		if d := spelling.Distance(typed, f.Name); d < least && !f.Hidden {
-			meant, least = f.Name, d
+		if !f.Hidden {
+			names = append(names, f.Name)
 		}
 	})
-	if meant != "" {
+	if meant := spelling.Closest(typed, names); meant != "" {
 		return fmt.Errorf("%w (did you mean --%s?)", err, meant)
 	}
 	return fmt.Errorf("%w (--help lists the flags)", err)

@@ -12,3 +12,15 @@ func TestDistance(t *testing.T) {
 		}
 	}
 }
+
+func TestClosest(t *testing.T) {
+	names := []string{"n", "out", "seed", "seeds", "replication"}
+	for typed, want := range map[string]string{
+		"sede": "seed", "SEEDS": "seeds", "repl": "replication", "N": "n", "replicashun": "replication",
+		"t": "", "k": "", "colour": "", "": "",
+	} {
+		if got := Closest(typed, names); got != want {
+			t.Errorf("%q is taken for %q, want %q", typed, got, want)
+		}
+	}
+}
