@@ -111,7 +111,7 @@ func (c Class) students() []student {
 		}
 		short := withoutFolders(paths[r.Student])
 		r.Error, r.Note = short.Replace(strings.TrimLeft(strings.TrimPrefix(r.Error, r.Submission), ": ")), short.Replace(r.Note)
-		list[i].Works = append(list[i].Works, work{r, c.title(r), c.Marks.of(r).Comment})
+		list[i].Works = append(list[i].Works, work{r, c.title(r), c.Marks.comment(r)})
 	}
 	nameFiles(list)
 	slices.SortStableFunc(list, func(a, b student) int { return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })

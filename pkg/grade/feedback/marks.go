@@ -3,11 +3,13 @@ package feedback
 import (
 	"encoding/csv"
 	"fmt"
+	"math"
 	"slices"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/grading"
 )
 
 // Marks are what an instructor gives by hand, in the table MarksFile.
@@ -52,28 +54,25 @@ func (m Marks) lines(r grade.Report) (found []int) {
 	return found
 }
 
-// of merges the lines for a report. The result is the zero Mark if there are none.
-func (m Marks) of(r grade.Report) (merged Mark) {
+// comment joins the comments for a report, beginning with the team's.
+func (m Marks) comment(r grade.Report) (text string) {
 	for _, i := range m.lines(r) {
-		switch next := m[i]; {
-		case merged.isEmpty():
-			merged = next
-			continue
-		case next.Points == nil:
-		case merged.Points == nil:
-			merged.Points, merged.Fraction, merged.Relative = next.Points, next.Fraction, next.Relative
-		case merged.Relative: // a member's adjustment applies on top of the team's points
-			whole, fraction := split(merged.value() + next.value())
-			merged.Points, merged.Fraction, merged.Relative = &whole, fraction, next.Relative
-		}
-		merged.Comment = strings.TrimSpace(m[i].Comment + "\n" + merged.Comment)
+		text = strings.TrimSpace(m[i].Comment + "\n" + text)
 	}
-	return merged
+	return text
+}
+
+// points returns the lines that give a report points, beginning with the team's.
+func (m Marks) points(r grade.Report) (marks []grading.Mark) {
+	for _, i := range slices.Backward(m.lines(r)) {
+		if line := m[i]; line.Points != nil {
+			marks = append(marks, grading.Mark{Points: float64(*line.Points) + line.Fraction, Relative: line.Relative})
+		}
+	}
+	return marks
 }
 
 func (m Mark) isEmpty() bool { return m.Points == nil && m.Comment == "" }
-
-func (m Mark) value() float64 { return float64(*m.Points) + m.Fraction }
 
 // Apply puts points given by hand in place of those of the checks, and of what was taken
 // off for being late. Relative points are added to the result after the late penalty.
@@ -81,24 +80,20 @@ func (m Mark) value() float64 { return float64(*m.Points) + m.Fraction }
 func (m Marks) Apply(reports []grade.Report) []grade.Report {
 	for i := range reports {
 		r := &reports[i]
-		mark := m.of(*r)
-		if mark.Points == nil || mark.Relative && (r.Broken || r.Unknown != "") {
+		points := grading.Range{Least: r.Points(), Most: r.Points()}
+		if r.Broken || r.Unknown != "" {
+			points.Most = math.Inf(1)
+		}
+		result := grading.Result{Points: points, Penalty: r.Penalty, Lateness: r.Lateness}
+		result.GiveByHand(m.points(*r), r.Judged())
+		if result.ByHand == "" || !result.Points.Known() {
 			continue
 		}
-		points, note := max(0, mark.value()), "Given by hand."
-		switch {
-		case mark.Relative:
-			r.Penalty = min(r.Penalty, float64(r.Score))
-			change := max(mark.value(), -r.Points())
-			points, note = float64(r.Score)+change, fmt.Sprintf("Adjusted by hand from %s by %+g.", class.Number(r.Points()), mark.value())
-		case r.Judged():
-			note = fmt.Sprintf("Given by hand; the checks gave %s.", class.Number(r.Points()))
-			fallthrough
-		default:
-			r.Penalty, r.Lateness = 0, ""
-		}
-		if r.Score, r.Fraction = split(points); r.Fraction != 0 {
-			note += fmt.Sprintf(" The exact score is %s.", class.Number(points))
+		r.Penalty, r.Lateness = min(result.Penalty, float64(r.Score)), result.Lateness
+		score, note := result.Points.Least+r.Penalty, result.ByHand
+		r.Score, r.Fraction = split(score)
+		if r.Fraction != 0 {
+			note += fmt.Sprintf(" The exact score is %s.", class.Number(score))
 		}
 		r.ByHand, r.Unknown, r.Note = true, "", strings.TrimSpace(note+" "+r.Note)
 	}
@@ -121,7 +116,7 @@ func (c Class) missing(named bool) string {
 	var out strings.Builder
 	w := csv.NewWriter(&out)
 	for _, r := range grade.Best(c.Reports) {
-		if r.Exercise == "" || c.Marks.of(r).Line != 0 {
+		if r.Exercise == "" || len(c.Marks.lines(r)) > 0 {
 			continue
 		}
 		row := []string{class.Plain(r.Student), r.Exercise, "", ""}

@@ -8,6 +8,7 @@ package grading
 
 import (
 	"fmt"
+	"math"
 	"slices"
 	"time"
 )
@@ -183,23 +184,37 @@ func suspicion(a Attempt) string {
 
 // byHand applies the team's line and then the student's.
 func (c Course) byHand(r *Result, g Grade, missing bool) {
-	var change Mark
+	var marks []Mark
 	for _, name := range []string{g.Team, g.Student} {
-		if m, ok := c.marks[[2]string{name, g.Exercise}]; ok && m.Relative && change.Name != "" {
+		if m, ok := c.marks[[2]string{name, g.Exercise}]; ok && name != "" {
+			marks = append(marks, m)
+		}
+	}
+	r.GiveByHand(marks, r.Points.Known() && !missing)
+}
+
+// GiveByHand applies lines of points by hand, of which the most specific comes last. A line
+// replaces the result and its late penalty, unless it is relative: then it is added to what
+// would count without it. Judged says whether the result's points come from the checks.
+func (r *Result) GiveByHand(marks []Mark, judged bool) {
+	if len(marks) == 0 {
+		return
+	}
+	change := marks[0]
+	for _, m := range marks[1:] {
+		if m.Relative {
 			change.Points += m.Points
-		} else if ok {
+		} else {
 			change = m
 		}
 	}
 	before := r.Points
 	switch {
-	case change.Name == "":
-		return
 	case change.Relative:
 		r.Points = Range{max(0, before.Least+change.Points), max(0, before.Most+change.Points)}
-		r.ByHand = fmt.Sprintf("Adjusted by hand from %s by %+g.", Number(before.Least), change.Points)
+		r.ByHand = fmt.Sprintf("Adjusted by hand from %s by %+g.", Number(before.Least), math.Round(100*change.Points)/100)
 		return
-	case before.Known() && !missing:
+	case judged:
 		r.ByHand = fmt.Sprintf("Given by hand; the checks gave %s.", Number(before.Least))
 	default:
 		r.ByHand = "Given by hand."
