@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -155,7 +156,7 @@ func (c *conversation) ap() {
 }
 
 // large reports whether the conversation goes on with the large cases, as one in twelve does.
-func (c *conversation) large() bool { return c.Config.Seed%12 == 0 && !c.Failed() }
+func (c *conversation) large() bool { return largecase.In(c.Config.Seed, 12) && !c.Failed() }
 
 // highNumbers stores versions whose numbers lie on either side of 2³². The function read
 // returns the value of the server's copy.

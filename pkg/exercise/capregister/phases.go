@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -65,9 +66,8 @@ func (c *conversation) cp() {
 
 // backlog begins many reads at the same time, and completes the first and the last.
 func (c *conversation) backlog() {
-	const many = 260
 	first := c.op + 1
-	for range many {
+	for range largecase.Size {
 		c.Request(c.Me, Get{c.next()})
 	}
 	c.Run(10 * ms)
@@ -77,7 +77,7 @@ func (c *conversation) backlog() {
 			c.Run(10 * ms)
 		}
 		if !slices.ContainsFunc(c.Said(), func(e sim.Event) bool { return e.Value == Reply{op, c.held.Value} }) {
-			c.Fail(c.Now(), "backlog", "server %d has %d reads in progress. All its peers have answered both phases of operation %d, but it has not replied with %d.", c.Me, many, op, c.held.Value)
+			c.Fail(c.Now(), "backlog", "server %d has %d reads in progress. All its peers have answered both phases of operation %d, but it has not replied with %d.", c.Me, largecase.Size, op, c.held.Value)
 		}
 	}
 }

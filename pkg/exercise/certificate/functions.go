@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -18,9 +19,6 @@ var functions = []exercise.Check{
 func failure(kind, format string, args ...any) exercise.Outcome {
 	return exercise.Outcome{Symptom: kind, Message: fmt.Sprintf(format, args...)}
 }
-
-// many is the number of votes or view changes with which a Byzantine replica pads a large case.
-const many = 260
 
 // groupSizes returns every number of replicas from 4 to 40, and a large one.
 func groupSizes() (sizes []int) {
@@ -93,11 +91,11 @@ func judgeProof(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 			return failure(flaw, "Proves accepts %+v, although it has %s.", c, flaw)
 		}
 	}
-	if seed%20 == 0 {
+	if largecase.In(seed, 20) {
 		c := Certificate{view, value, votes([]sim.ID{0, 1, 2}, view, value)}
-		c.Votes = slices.Insert(c.Votes, 1, slices.Repeat([]Vote{{3, view, "grey"}}, many)...)
+		c.Votes = slices.Insert(c.Votes, 1, slices.Repeat([]Vote{{3, view, "grey"}}, largecase.Size)...)
 		if !exercise.Call[bool](s, "Proves", c) {
-			return failure("many votes", "Proves rejects a valid certificate in which %d votes for another value follow the first of the three that count.", many)
+			return failure("many votes", "Proves rejects a valid certificate in which %d votes for another value follow the first of the three that count.", largecase.Size)
 		}
 	}
 	return exercise.Outcome{Passed: true}
@@ -129,13 +127,13 @@ func judgeChoice(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 		list = append(list, situation{"a certificate has " + flaw, []Change{ask(0, view, proven(r.Uint64N(view-1), "red")), ask(1, view, newCertificate(r, view-1, "blue", flaw)), third}, Choice{true, "red"}})
 	}
 	list = append(list, situation{"the earliest and the latest certificate are for the same value", []Change{ask(0, view, proven(0, "red")), ask(1, view, proven(1, "blue")), ask(2, view, proven(2, "red"))}, Choice{true, "red"}})
-	if seed%20 == 0 {
+	if largecase.In(seed, 20) {
 		const high = 1 << 32
 		asked := Asked{high + 2, []Change{ask(0, high+2, proven(high-1, "red")), ask(1, high+2, proven(high, "blue")), ask(2, high+2, none)}}
-		asked.Changes = slices.Insert(asked.Changes, 1, slices.Repeat([]Change{ask(3, view, none)}, many)...)
+		asked.Changes = slices.Insert(asked.Changes, 1, slices.Repeat([]Change{ask(3, view, none)}, largecase.Size)...)
 		if got, right := exercise.Call[Choice](s, "Choose", asked), (Choice{true, "blue"}); got != right {
 			return failure("many changes", "Choose returned %+v instead of %+v. Three replicas ask for view %d, with certificates for red in view %d and for blue in the next view. The list also has %d changes for view %d.",
-				got, right, asked.View, uint64(high-1), many, view)
+				got, right, asked.View, uint64(high-1), largecase.Size, view)
 		}
 	}
 	for _, q := range slices.Repeat(list, 3) { // each time in another order

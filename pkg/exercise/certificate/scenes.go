@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -84,7 +85,7 @@ func agree(s *play.Stage) *play.Problem {
 		d.Tell(PrePrepare{"red"}, 0)
 		d.Reacts("a proposal that arrived after its decision", Prepare{0, "red"})
 	}
-	if s.Config.Seed%12 == 0 && !s.Failed() {
+	if largecase.In(s.Config.Seed, 12) && !s.Failed() {
 		if flood(newDialogue(s, d.Me), a, b); s.Problem != nil {
 			s.Problem.Kind = "flood"
 		}
@@ -98,15 +99,15 @@ func flood(d *play.Dialogue, honest, byzantine sim.ID) {
 	d.Reacts("the leader's first proposal", Prepare{0, "red"})
 	d.Ignores("two Prepares", Prepare{0, "red"}, 0)
 	d.Ignores("one Commit", Commit{0, "red"}, 0)
-	for i := range many {
+	for i := range largecase.Size {
 		d.Tell(Prepare{0, fmt.Sprint("grey ", i)}, byzantine)
 		d.Tell(Commit{0, fmt.Sprint("grey ", i)}, byzantine)
 	}
 	d.Reacts("many votes of one replica for other values")
 	d.Tell(Prepare{0, "red"}, honest)
-	d.Reacts(fmt.Sprintf("three Prepares, with %d for other values before the third", many), Commit{0, "red"})
+	d.Reacts(fmt.Sprintf("three Prepares, with %d for other values before the third", largecase.Size), Commit{0, "red"})
 	d.Tell(Commit{0, "red"}, honest)
-	d.Reacts(fmt.Sprintf("three Commits, with %d for other values among them", many), Decided{"red"})
+	d.Reacts(fmt.Sprintf("three Commits, with %d for other values among them", largecase.Size), Decided{"red"})
 }
 
 // leave lets view 0 time out after a value was prepared there, or nearly prepared.

@@ -3,6 +3,7 @@ package clocksync
 import (
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -80,7 +81,7 @@ func judgeClocks(s *play.Stage, link sim.Link, length time.Duration) *play.Probl
 
 // staysClose lasts longer in one run of twenty, to find a keeper that stops asking.
 func staysClose(s *play.Stage) *play.Problem {
-	if s.Config.Seed%20 == 0 {
+	if largecase.In(s.Config.Seed, 20) {
 		s.Config.Budget.Events *= 5
 		return judgeClocks(s, calm, 5*time.Minute)
 	}

@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -124,7 +125,7 @@ func alone(s *play.Stage) *play.Problem {
 		s.Run(ms / 2)
 		judge(s, 1, changes)
 	}
-	if s.Config.Seed%20 == 0 && !s.Failed() {
+	if largecase.In(s.Config.Seed, 20) && !s.Failed() {
 		manyAdditions(s, changes)
 	}
 	return s.Problem
@@ -134,14 +135,14 @@ func alone(s *play.Stage) *play.Problem {
 // which must affect no other element.
 func manyAdditions(s *play.Stage, changes []change) {
 	changes = append(changes, request(s, 0, "oil", true))
-	for range many {
+	for range largecase.Size {
 		request(s, 0, "rice", true)
 	}
 	s.Run(ms)
 	changes = append(changes, request(s, 0, "rice", false), request(s, 0, "nuts", true))
 	s.Run(ms)
 	if p := judge(s, 1, changes); p != nil {
-		p.Kind, p.Message = "many additions", fmt.Sprintf("after %d additions of rice and its removal, %s", many, p.Message)
+		p.Kind, p.Message = "many additions", fmt.Sprintf("after %d additions of rice and its removal, %s", largecase.Size, p.Message)
 	}
 }
 

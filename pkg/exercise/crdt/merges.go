@@ -5,6 +5,7 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -32,10 +33,10 @@ func judgeLists(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 			return exercise.Outcome{Symptom: symptom, Message: fmt.Sprintf("MergeLists(%+v) returned %+v: %s.", in, got, what)}
 		}
 	}
-	if seed%20 == 0 {
+	if largecase.In(seed, 20) {
 		in := longLists()
 		if symptom, what := mergeFlaw(in, exercise.Call[List](s, "MergeLists", in)); symptom != "" {
-			return exercise.Outcome{Symptom: "long lists", Message: fmt.Sprintf("MergeLists was given two lists with %d additions each. In its result, %s.", many, what)}
+			return exercise.Outcome{Symptom: "long lists", Message: fmt.Sprintf("MergeLists was given two lists with %d additions each. In its result, %s.", largecase.Size, what)}
 		}
 	}
 	return exercise.Outcome{Passed: true}
@@ -72,17 +73,14 @@ func count(list []Tagged, t Tagged) (n int) {
 	return n
 }
 
-// many is the number of additions in a large case.
-const many = 260
-
 // longLists returns two lists with many additions each, nearly all of them shared. One has
 // removed all of its additions.
 func longLists() Lists {
 	var added []Tagged
-	for n := range uint64(many + 2) {
+	for n := range uint64(largecase.Size + 2) {
 		added = append(added, Tagged{"tea", Tag{0, 1 + n}})
 	}
-	return Lists{A: List{Added: added[2:]}, B: List{Added: added[:many], Removed: added[:many]}}
+	return Lists{A: List{Added: added[2:]}, B: List{Added: added[:largecase.Size], Removed: added[:largecase.Size]}}
 }
 
 // newLists returns two lists that each know some of n additions (15 at most), each in

@@ -3,6 +3,7 @@ package failover
 import (
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -96,13 +97,10 @@ func outage(p *script) {
 	}
 }
 
-// many is the number of requests in a large case.
-const many = 260
-
 // large performs a script for one seed in twelve, and gives all its problems one symptom.
 func large(symptom string, write func(*script)) func(*play.Stage) *play.Problem {
 	return func(s *play.Stage) *play.Problem {
-		if s.Config.Seed%12 == 0 && scripted(write)(s) != nil {
+		if largecase.In(s.Config.Seed, 12) && scripted(write)(s) != nil {
 			s.Problem.Kind = symptom
 		}
 		return s.Problem
@@ -113,7 +111,7 @@ func large(symptom string, write func(*script)) func(*play.Stage) *play.Problem 
 func backlog(p *script) {
 	p.view(10*ms, 2, 0, 1)
 	p.AddFaults(sim.OneWay(10*ms, sim.Group{0}, sim.Group{1}), sim.Heal(60*ms))
-	for i := range time.Duration(many) {
+	for i := range time.Duration(largecase.Size) {
 		p.query(20*ms+i*ms/10, 0, 2*soon)
 	}
 }
@@ -123,7 +121,7 @@ func backlog(p *script) {
 func longLog(p *script) {
 	p.view(10*ms, 2, 0)
 	first := p.update(20*ms, 0, never)
-	for i := range time.Duration(many) {
+	for i := range time.Duration(largecase.Size) {
 		p.update(21*ms+i*ms, 0, never)
 	}
 	p.view(400*ms, 3, 0, 1)

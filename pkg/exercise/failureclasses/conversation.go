@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -85,20 +86,17 @@ func (c conversation) relay() {
 			c.Tell(word, c.Others[1])
 			c.listen(due)
 			times := len(c.told[Delivered(word)])
-			c.require(times == 1, "many broadcasts", "has delivered %s %d times instead of once. It last arrived after about %d later broadcasts.", sim.Show(word), times, many)
+			c.require(times == 1, "many broadcasts", "has delivered %s %d times instead of once. It last arrived after about %d later broadcasts.", sim.Show(word), times, largecase.Size)
 		}
 	}
 }
 
-// many is the number of broadcasts in a large case.
-const many = 260
-
 // large reports whether the conversation goes on with a large case, as one in twenty does.
-func (c conversation) large() bool { return c.Config.Seed%20 == 0 && !c.Failed() }
+func (c conversation) large() bool { return largecase.In(c.Config.Seed, 20) && !c.Failed() }
 
 // flood has the origin of a broadcast send the many broadcasts that follow it.
 func (c conversation) flood(word Data) {
-	for range many {
+	for range largecase.Size {
 		word.Number++
 		c.Tell(word, word.Origin)
 	}
@@ -116,8 +114,8 @@ func (c conversation) replay(word Data) {
 	c.Tell(Ready(word), c.Others...)
 	c.listen(due)
 	times := len(c.told[Delivered(word)])
-	c.require(times == 1, "many instances", "has delivered %s %d times instead of once. Its Ready messages arrived again after %d later broadcasts.", sim.Show(word), times, many)
-	c.require(len(c.told[Echo(word)]) == 0 || len(c.told[Echo(other)]) == 0, "many instances", "has echoed both %s and, after %d later broadcasts, %s.", sim.Show(word), many, sim.Show(other))
+	c.require(times == 1, "many instances", "has delivered %s %d times instead of once. Its Ready messages arrived again after %d later broadcasts.", sim.Show(word), times, largecase.Size)
+	c.require(len(c.told[Echo(word)]) == 0 || len(c.told[Echo(other)]) == 0, "many instances", "has echoed both %s and, after %d later broadcasts, %s.", sim.Show(word), largecase.Size, sim.Show(other))
 }
 
 // bracha mixes two broadcasts of a traitor. Traitors repeat and change their votes.

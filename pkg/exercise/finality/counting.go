@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -21,9 +22,6 @@ var finaliseCheck = exercise.Check{
 	Name: "finalise", Points: 20, Runs: 8, Run: judgeProgress,
 	Expect: "A supermajority from a justified source justifies its target, and finalises the source if the target is in the very next epoch.",
 }
-
-// many is the number of validators, epochs or votes in a large case.
-const many = 260
 
 func red(epoch int) Checkpoint {
 	if epoch == 0 {
@@ -105,9 +103,9 @@ func judgeSupermajority(s exercise.Submission, seed uint64, _ bool) exercise.Out
 		{"some votes name another block", false, short, votesOf(short.rest, blue(epoch), target)},
 		{"the voters have also cast other votes", true, exact, votesOf(exact.voters, source, blue(target.Epoch))},
 	}
-	if seed%8 == 0 {
+	if largecase.In(seed, 8) {
 		const about = "there are many validators, and each counts once"
-		enough, lacking := newElectorate(r, many, 200*third, 20, 100*third), newElectorate(r, many, 200*third-1, 20, 100*third)
+		enough, lacking := newElectorate(r, largecase.Size, 200*third, 20, 100*third), newElectorate(r, largecase.Size, 200*third-1, 20, 100*third)
 		cases = append(cases, tallyCase{about, true, enough, nil}, tallyCase{about, false, lacking, votesOf(lacking.voters, source, target)})
 	}
 	for _, c := range cases {
@@ -191,12 +189,12 @@ func progressCases(r *sim.Rand) []progressCase {
 // largeProgressCases returns cases with high epochs, many epochs and many validators.
 func largeProgressCases() []progressCase {
 	const high, distant = 1 << 30, "a justified checkpoint remains a source, however old it is"
-	epochs := make([]int, many+1)
+	epochs := make([]int, largecase.Size+1)
 	for i := range epochs {
 		epochs[i] = i
 	}
 	return []progressCase{
-		{about: distant, want: Status{blue(high), red(many - 1)}, full: append(path(epochs...), link{red(1), blue(high)}), voters: 1},
+		{about: distant, want: Status{blue(high), red(largecase.Size - 1)}, full: append(path(epochs...), link{red(1), blue(high)}), voters: 1},
 		{about: "there are many validators, and each counts once", want: Status{Justified: red(1)}, full: path(0, 1), most: path(1, 2), voters: 70},
 	}
 }
@@ -204,7 +202,7 @@ func largeProgressCases() []progressCase {
 func judgeProgress(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 	r := sim.NewRand(seed)
 	cases := progressCases(r)
-	if seed%8 == 0 {
+	if largecase.In(seed, 8) {
 		cases = append(cases, largeProgressCases()...)
 	}
 	for _, c := range cases {

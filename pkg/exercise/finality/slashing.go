@@ -8,6 +8,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/casper"
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -124,7 +125,7 @@ func convicts(s *play.Stage) *play.Problem {
 		return slices.Concat(votesOf(ids, red(1), red(2)), votesOf(ids, red(2), red(3)), votesOf(ids[:2], red(1), blue(2)))
 	})
 	show(s, "many votes", func(ids []sim.ID) []Vote { return history(s.Rand, ids, 4+int(s.Config.Seed%4)*4) })
-	if s.Config.Seed%12 == 0 {
+	if largecase.In(s.Config.Seed, 12) {
 		show(s, "many votes", distantOffence)
 	}
 	return s.Problem
@@ -132,7 +133,7 @@ func convicts(s *play.Stage) *play.Problem {
 
 // distantOffence returns a double vote whose halves are separated by many votes of the same validator.
 func distantOffence(ids []sim.ID) (votes []Vote) {
-	for epoch := range many {
+	for epoch := range largecase.Size {
 		votes = append(votes, Vote{ids[0], red(epoch), red(epoch + 1)})
 	}
 	return append(votes, Vote{ids[0], red(0), blue(1)})

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -205,7 +206,7 @@ func castsVotes(s *play.Stage) *play.Problem {
 		c.advance(1, 2)
 	})
 	playScene(s, "random", s.Rand.IntN(Validators), func(c *scene) { c.improvise(false) })
-	if s.Config.Seed%12 == 0 {
+	if largecase.In(s.Config.Seed, 12) {
 		playScene(s, "random", small, func(c *scene) {
 			for epoch := range 40 {
 				c.offer(red(epoch + 1))
@@ -251,16 +252,16 @@ func survivesCrashes(s *play.Stage) *play.Problem {
 		}
 	})
 	playScene(s, "random", me, func(c *scene) { c.improvise(true) })
-	if s.Config.Seed%12 == 0 {
+	if largecase.In(s.Config.Seed, 12) {
 		playScene(s, "after many votes", me, func(c *scene) {
-			for epoch := range many {
+			for epoch := range largecase.Size {
 				// Each crash also erases the received votes, which a validator counts for every offer.
-				if c.offer(red(epoch + 1)); (epoch+1)%(many/10) == 0 {
+				if c.offer(red(epoch + 1)); (epoch+1)%(largecase.Size/10) == 0 {
 					c.reboot()
 					c.behind = false // nothing has been justified
 				}
 			}
-			c.offer(blue(1), blue(many/2), blue(many), red(many+1))
+			c.offer(blue(1), blue(largecase.Size/2), blue(largecase.Size), red(largecase.Size+1))
 		})
 	}
 	if s.Config.Seed%12 == 1 && !s.Failed() {

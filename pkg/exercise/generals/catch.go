@@ -5,6 +5,7 @@ import (
 	"math/bits"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -64,7 +65,7 @@ func judgePlans(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 			return o
 		}
 	}
-	if seed%16 == 0 {
+	if largecase.In(seed, 16) {
 		const messages = 300
 		for _, needed := range []int{2, messages/2 - 2} { // only a messenger near the start, or near the end, is suitable
 			if o := judgeCatch(s, thresholdPlan(messages, needed, needed)); !o.Passed {

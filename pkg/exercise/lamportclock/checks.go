@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -70,7 +71,7 @@ func crossing(s *play.Stage) *play.Problem {
 // traffic has all processes work and write at random. In one run of twenty, one of
 // them begins far ahead of the others.
 func traffic(s *play.Stage, end time.Duration) *play.Problem {
-	if s.Config.Seed%20 == 0 {
+	if largecase.In(s.Config.Seed, 20) {
 		busy := anyProcess(s)
 		for range 300 {
 			s.RequestAt(ms, busy, Work{})

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -37,7 +38,7 @@ func follow(s *session) {
 		s.adopts(s.grow(rival, 1), "reorganisation", "another branch with one block more than its own")
 	}
 	if s.large() {
-		s.adopts(s.grow(s.best, many), "long extension", "a long extension of its chain")
+		s.adopts(s.grow(s.best, largecase.Size), "long extension", "a long extension of its chain")
 		s.adopts(s.grow(nil, len(s.best)+1), "deep reorganisation", "a longer branch that shares only the genesis block with its own")
 	}
 }
@@ -154,7 +155,7 @@ func headers(s *session) {
 	s.ignores(s.grow(honest, len(honest))[len(s.best):], "link to genesis", "new headers without their ancestors")
 	s.adopts(honest, "after an invalid chain", "a valid extension of its chain, after an edited copy of it")
 	if s.large() {
-		s.ignores(s.grow(s.unmined(s.best), many), "long chain", fmt.Sprintf("a chain in which %d valid headers follow one without enough work", many))
-		s.ignores(s.unmined(s.grow(s.best, many)), "long chain", fmt.Sprintf("a chain in which a header without enough work follows %d new valid ones", many))
+		s.ignores(s.grow(s.unmined(s.best), largecase.Size), "long chain", fmt.Sprintf("a chain in which %d valid headers follow one without enough work", largecase.Size))
+		s.ignores(s.unmined(s.grow(s.best, largecase.Size)), "long chain", fmt.Sprintf("a chain in which a header without enough work follows %d new valid ones", largecase.Size))
 	}
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -143,7 +144,7 @@ func flood(s *session) {
 	at := len(s.best) - 1
 	valid := []Proof{s.best[at].proof(0), s.best[at].proof(1)}
 	var fakes []Proof
-	for i, p := range s.fresh(4 * many) {
+	for i, p := range s.fresh(4 * largecase.Size) {
 		fake := valid[i%2]
 		fake.Path = []Step{{Sibling: p.Hash()}}
 		fakes = append(fakes, fake)
@@ -223,7 +224,7 @@ func deepBranches(s *session) {
 		return
 	}
 	fork := len(s.best)
-	long := s.grow(s.best, many)
+	long := s.grow(s.best, largecase.Size)
 	s.follows(long)
 	var proofs []Proof
 	for _, b := range long[fork:] {
@@ -231,13 +232,13 @@ func deepBranches(s *session) {
 	}
 	s.proves(proofs...)
 	confirmed := func(situation string) {
-		for _, i := range []int{0, many / 2, many - 1} {
+		for _, i := range []int{0, largecase.Size / 2, largecase.Size - 1} {
 			s.confirms(proofs[i].Payment, fork+i, "deep", situation)
 		}
 	}
-	confirmed(fmt.Sprintf(", among %d proved payments", many))
-	s.follows(s.grow(long[:fork], many+1))
-	s.answers(proofs[0].Payment, 0, "deep", fmt.Sprintf("that had %d confirmations before a reorganisation removed its block", many))
+	confirmed(fmt.Sprintf(", among %d proved payments", largecase.Size))
+	s.follows(s.grow(long[:fork], largecase.Size+1))
+	s.answers(proofs[0].Payment, 0, "deep", fmt.Sprintf("that had %d confirmations before a reorganisation removed its block", largecase.Size))
 	s.follows(s.grow(long, 2))
 	confirmed(", which it had left and has now returned to")
 	if s.Problem != nil {

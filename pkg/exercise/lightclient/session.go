@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -23,11 +24,8 @@ func scripted(script func(*session)) func(*play.Stage) *play.Problem {
 	}
 }
 
-// many is the number of blocks or payments in a large case.
-const many = 260
-
 // large reports whether this run includes the large cases, as one run of each check does.
-func (s *session) large() bool { return s.Config.Seed%12 == 0 }
+func (s *session) large() bool { return largecase.In(s.Config.Seed, 12) }
 
 // between returns a random number from least to most.
 func (s *session) between(least, most int) int { return least + s.Rand.IntN(most-least+1) }

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -159,13 +160,9 @@ func decides(s *play.Stage) *play.Problem {
 	return s.Problem
 }
 
-// many is the number of votes or rounds in a large case. It is a multiple of Validators,
-// so that the same validator is the proposer after so many rounds.
-const many = 260
-
 // large plays a scene with many votes as a new run, for one seed in twelve.
 func large(s *play.Stage, perform func(*scene)) {
-	if s.Config.Seed%12 != 0 || s.Failed() {
+	if !largecase.In(s.Config.Seed, 12) || s.Failed() {
 		return
 	}
 	if perform(newScene(s)); s.Problem != nil {
@@ -179,12 +176,12 @@ func (c *scene) manyPrevotes() {
 	c.offer(Propose{Round: round, Value: "pink"})
 	c.Reacts("a new value", Prevote{round, "pink"})
 	c.Ignores("prevotes from two validators", Prevote{round, "pink"}, c.Others[1])
-	for i := range many {
+	for i := range largecase.Size {
 		c.Tell(Prevote{round, fmt.Sprint("grey ", i)}, c.Others[0])
 	}
 	c.Reacts("many prevotes of one validator for other values")
 	c.Tell(Prevote{round, "pink"}, c.Others[2])
-	c.Reacts(fmt.Sprintf("prevotes from three validators, with %d for other values before the third", many), Precommit{round, "pink"})
+	c.Reacts(fmt.Sprintf("prevotes from three validators, with %d for other values before the third", largecase.Size), Precommit{round, "pink"})
 }
 
 // manyPrecommits lets many rounds pass, and many other precommits arrive, before the one
@@ -192,14 +189,14 @@ func (c *scene) manyPrevotes() {
 func (c *scene) manyPrecommits() {
 	round := c.first
 	c.Ignores("precommits from two validators", Precommit{round, "pink"}, c.Others[1:]...)
-	c.begin(round + many)
+	c.begin(round + largecase.Size)
 	c.Said()
-	for i := range many {
+	for i := range largecase.Size {
 		c.Tell(Precommit{round + 1 + i, "grey"}, c.Others[0])
 	}
 	c.Reacts("many precommits of one validator for later rounds")
 	c.Tell(Precommit{round, "pink"}, c.Others[0])
-	c.Reacts(fmt.Sprintf("precommits from three validators, the third of which arrived %d rounds and %[1]d other precommits later", many), Decided{"pink"})
+	c.Reacts(fmt.Sprintf("precommits from three validators, the third of which arrived %d rounds and %[1]d other precommits later", largecase.Size), Decided{"pink"})
 }
 
 // proposes locks the validator after its first turn to propose or, with every other

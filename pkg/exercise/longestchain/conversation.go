@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -264,7 +265,6 @@ func includes(sent []any, message any) bool {
 }
 
 const (
-	many = 260 // the number of blocks or payments in a large case
 	// manyWaiting is smaller, because a miner that asks all neighbours again for every
 	// waiting block must stay below the limit on actions in one event.
 	manyWaiting = 70
@@ -284,7 +284,7 @@ func (c *conversation) reorganisations() {
 	switch {
 	case c.payments > 0:
 		scene("old payment", func() {
-			c.deliver(c.grow(c.end, c.height()+many))
+			c.deliver(c.grow(c.end, c.height()+largecase.Size))
 			c.find()
 		})
 		scene("many payments", c.manyPayments)
@@ -295,7 +295,7 @@ func (c *conversation) reorganisations() {
 			c.deliver(ids)
 		})
 	default:
-		scene("deep", func() { c.thereAndBack(many) })
+		scene("deep", func() { c.thereAndBack(largecase.Size) })
 	}
 }
 
@@ -320,7 +320,7 @@ func (c *conversation) thereAndBack(depth int) {
 // manyPayments has the miner put many payments into one block, and again after a
 // reorganisation has removed that block.
 func (c *conversation) manyPayments() {
-	for n := range many {
+	for n := range largecase.Size {
 		c.due = append(c.due, 20_000+n)
 		c.Request(1, Pay{20_000 + n})
 	}

@@ -9,6 +9,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/consensus/nakamoto"
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -49,7 +50,7 @@ func newHeard(r *sim.Rand) Heard {
 	}
 	r.Shuffle(len(h.Answers), func(i, j int) { h.Answers[i], h.Answers[j] = h.Answers[j], h.Answers[i] })
 	if large(r) {
-		const liars = 260
+		const liars = largecase.Size
 		return Heard{Liars: liars, Answers: append(slices.Repeat([]int{7}, liars), slices.Repeat([]int{9}, liars+1)...)}
 	}
 	return h

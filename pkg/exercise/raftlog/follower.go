@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -109,12 +110,9 @@ func apply(s *play.Stage) *play.Problem {
 	return s.Problem
 }
 
-// many is the number of entries in a large case.
-const many = 260
-
 // large plays a scene with a long log as a new run, for one seed in twelve.
 func large(s *play.Stage, scene func(*play.Stage)) {
-	if s.Config.Seed%12 != 0 || s.Failed() {
+	if !largecase.In(s.Config.Seed, 12) || s.Failed() {
 		return
 	}
 	if scene(s); s.Problem != nil {
@@ -124,7 +122,7 @@ func large(s *play.Stage, scene func(*play.Stage)) {
 
 // longLog returns many entries of one term, with consecutive commands.
 func longLog(first int, term uint64) []Entry {
-	return entries(first, slices.Repeat([]uint64{term}, many)...)
+	return entries(first, slices.Repeat([]uint64{term}, largecase.Size)...)
 }
 
 // longFollower has a new leader replace all but the first of n0's many entries, and then
@@ -133,9 +131,9 @@ func longFollower(s *play.Stage) {
 	p, t := startFollower(s)
 	old, replacement := longLog(1000, t), longLog(2000, t+1)
 	s.Ask(p[0], AppendEntries{t, 0, 0, old, 0})
-	s.Expect(p[0], AppendEntries{t, many, t, nil, 0}, Appended{t, true, many}, "", fmt.Sprintf("it has received %d entries in one message", many))
+	s.Expect(p[0], AppendEntries{t, largecase.Size, t, nil, 0}, Appended{t, true, largecase.Size}, "", fmt.Sprintf("it has received %d entries in one message", largecase.Size))
 	s.Ask(p[1], AppendEntries{t + 1, 1, t, replacement, 0})
-	s.Expect(p[1], AppendEntries{t + 1, many + 1, t + 1, nil, many + 1}, Appended{t + 1, true, many + 1}, "", fmt.Sprintf("the new leader has sent it %d entries to follow entry 1", many))
+	s.Expect(p[1], AppendEntries{t + 1, largecase.Size + 1, t + 1, nil, largecase.Size + 1}, Appended{t + 1, true, largecase.Size + 1}, "", fmt.Sprintf("the new leader has sent it %d entries to follow entry 1", largecase.Size))
 	expectAllApplied(s, slices.Concat(old[:1], replacement))
 }
 

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -240,7 +241,7 @@ func oldTerms(s *play.Stage) *play.Problem {
 
 // longLeader has n0 commit many entries of an earlier term together with one of its own.
 func longLeader(s *play.Stage) {
-	c := startLeader(s, longLog(1000, 1), 0, many, many, many, many)
+	c := startLeader(s, longLog(1000, 1), 0, largecase.Size, largecase.Size, largecase.Size, largecase.Size)
 	c.propose(50)
 	s.Run(200 * ms)
 	expectAllApplied(s, c.log)

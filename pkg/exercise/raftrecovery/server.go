@@ -3,6 +3,7 @@ package raftrecovery
 import (
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -53,7 +54,7 @@ func promise(s *play.Stage) *play.Problem {
 		h.replicate(len(h.log))
 	}
 	h.elect(h.log[:3])
-	if h.improvise(false); s.Config.Seed%12 == 0 && !s.Failed() {
+	if h.improvise(false); largecase.In(s.Config.Seed, 12) && !s.Failed() {
 		longLog(s)
 	}
 	return s.Problem
@@ -63,7 +64,7 @@ func promise(s *play.Stage) *play.Problem {
 func longLog(s *play.Stage) {
 	h := startFollower(s)
 	h.scene = "long log"
-	h.pay(260)
+	h.pay(largecase.Size)
 	h.replicate(len(h.log))
 	h.reboot()
 	h.replicate(len(h.log))

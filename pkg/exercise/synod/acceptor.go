@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -38,7 +39,7 @@ var repertoire = play.Repertoire{
 // script again with numbers that do not fit into 32 bits.
 func alsoHigh(script func(s *play.Stage, base uint64) *play.Problem) func(*play.Stage) *play.Problem {
 	return func(s *play.Stage) *play.Problem {
-		if script(s, 0); s.Config.Seed%12 == 0 && !s.Failed() && script(s, 1<<40) != nil {
+		if script(s, 0); largecase.In(s.Config.Seed, 12) && !s.Failed() && script(s, 1<<40) != nil {
 			s.Problem.Kind = "high numbers"
 		}
 		return s.Problem

@@ -3,6 +3,7 @@ package synod
 import (
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -124,7 +125,7 @@ func patience(s *play.Stage) *play.Problem {
 		s.Fail(s.Now(), "gave up", "a proposer has made only %d attempts in 6 seconds without an answer; with at most 1000 ms between attempts there would be at least 6.", n)
 		return s.Problem
 	}
-	if s.Config.Seed%12 == 0 { // a wait that grows slowly needs time to pass the limit
+	if largecase.In(s.Config.Seed, 12) { // a wait that grows slowly needs time to pass the limit
 		s.Run(30 * time.Second)
 	}
 	for _, list := range [][]prepared{prepares(s, ann), prepares(s, ben)} {

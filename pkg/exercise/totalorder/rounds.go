@@ -3,6 +3,7 @@ package totalorder
 import (
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -17,7 +18,7 @@ func goOn(s *play.Stage, fifo bool) *play.Problem {
 		if p := holdBack(s, fifo, 24, "stuck"); p != nil || fifo {
 			return p
 		}
-		return holdBack(s, fifo, 260, "many texts")
+		return holdBack(s, fifo, largecase.Size, "many texts")
 	case 11:
 		return clockJumps(s)
 	case 0:

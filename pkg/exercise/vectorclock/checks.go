@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -15,8 +16,6 @@ import (
 const (
 	ms     = time.Millisecond
 	length = 300 * ms // how long requests keep coming; a letter takes less
-
-	manyEvents = 260 // of one process, in the large case
 )
 
 //go:embed answers.json
@@ -134,9 +133,9 @@ func (v Vector) covers(w Vector) bool {
 // Stamped for every event, and calls symptom for every pair of events. The format
 // takes both events and their vectors.
 func judged(s *play.Stage, format string, symptom func(a, b *exercise.Handled, v, w Vector) string) *play.Problem {
-	if s.Config.Seed%20 == 0 { // one process begins far ahead of the others
+	if largecase.In(s.Config.Seed, 20) { // one process begins far ahead of the others
 		busy := sim.ID(s.Rand.IntN(Processes))
-		for range manyEvents {
+		for range largecase.Size {
 			s.RequestAt(ms, busy, Work{})
 		}
 	}
@@ -171,7 +170,7 @@ func judged(s *play.Stage, format string, symptom func(a, b *exercise.Handled, v
 		vectors = append(vectors, stamped.Vector)
 		for j, a := range slices.Backward(events[:i]) {
 			if found := symptom(a, b, vectors[j], vectors[i]); found != "" {
-				if i > manyEvents/2 { // no ordinary run has so many
+				if i > largecase.Size/2 { // no ordinary run has so many
 					found = "many events"
 				}
 				return play.Wrong(b.At, found, format, name(a), name(b), vectors[j], vectors[i])

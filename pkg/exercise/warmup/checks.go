@@ -3,6 +3,7 @@ package warmup
 import (
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -79,7 +80,7 @@ func expectPong(s *play.Stage, from sim.ID, number int, silence string) {
 // that takes more than a minute.
 func retry(s *play.Stage) *play.Problem {
 	openForClient(s)
-	if s.Config.Seed%20 == 0 {
+	if largecase.In(s.Config.Seed, 20) {
 		s.Run(time.Minute)
 	}
 	s.Run(s.Between(3*time.Second, 12*time.Second))

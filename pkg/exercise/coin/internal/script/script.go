@@ -12,12 +12,13 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 // Large reports whether the run with this seed includes the large cases. Among any four
 // consecutive seeds, one does.
-func Large(seed uint64) bool { return seed%4 == 0 }
+func Large(seed uint64) bool { return largecase.In(seed, 4) }
 
 // Hardest is the highest difficulty in the checks of 20b and 20c. The notebooks state it.
 const Hardest = 12
