@@ -19,8 +19,8 @@ import (
 
 // handedOut is what of a clone students get; within it, layout.Walk decides.
 var handedOut = []string{
-	".devcontainer", ".dockerignore", ".gitignore", "Dockerfile", "LICENSE", "README.md", "go.mod", "go.sum", "main.go", "requirements.txt",
-	"notebooks", "pkg", "pkg/internal/publish/reader/testdata/scene.gif",
+	".devcontainer", ".dockerignore", ".gitattributes", ".gitignore", "Dockerfile", "LICENSE", "README.md",
+	"go.mod", "go.sum", "main.go", "requirements.txt", "notebooks", "pkg", "pkg/internal/publish/reader/testdata/scene.gif",
 }
 
 // teachersPart is what students do not get of the README: the links to docs/,
