@@ -10,10 +10,14 @@ import (
 // The commands read these fields directly, so their defaults are filled in here.
 func init() {
 	for _, e := range Exercises {
-		if entry, ok := catalog.Of(e.Name); ok {
-			e.Lesson, e.Added, e.Cluster = entry.Lesson, entry.Added, exercise.Cluster(entry.Cluster)
-		}
-		e.Lesson = cmp.Or(e.Lesson, e.Name[:min(2, len(e.Name))])
-		e.Cluster.Servers = cmp.Or(e.Cluster.Servers, 5)
+		complete(e)
 	}
+}
+
+func complete(e *exercise.Exercise) {
+	if entry, ok := catalog.Of(e.Name); ok {
+		e.Lesson, e.Added, e.Cluster = entry.Lesson, entry.Added, exercise.Cluster(entry.Cluster)
+	}
+	e.Lesson = cmp.Or(e.Lesson, e.Name[:min(2, len(e.Name))])
+	e.Cluster.Servers = cmp.Or(e.Cluster.Servers, 5)
 }
