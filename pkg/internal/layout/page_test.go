@@ -11,7 +11,7 @@ import (
 	"testing"
 )
 
-var update = flag.Bool("update", false, "regenerate the maps in docs/architecture.md and pkg/README.md")
+var update = flag.Bool("update", false, "regenerate the map in docs/architecture.md")
 
 const root = "../../../"
 
@@ -58,6 +58,25 @@ func packageMap() string {
 		fmt.Fprintf(&b, "| %d |%s |%s |%s |\n", layer, cells[0], cells[1], cells[2])
 	}
 	return b.String()
+}
+
+// TestTheReadmeOfPkgNamesEveryFolder requires the top-level folders, and the groups in pkg/internal.
+func TestTheReadmeOfPkgNamesEveryFolder(t *testing.T) {
+	readme, missing := read(t, root+"pkg/README.md"), map[string]bool{}
+	for _, p := range table {
+		parts := strings.Split(p.Path, "/")
+		if parts[0] != "pkg" {
+			continue
+		}
+		folder := parts[1]
+		if folder == "internal" && len(parts) > 3 {
+			folder += "/" + parts[2]
+		}
+		if !strings.Contains(readme, "`"+folder+"`") && !missing[folder] {
+			missing[folder] = true
+			t.Errorf("pkg/README.md does not mention `%s`", folder)
+		}
+	}
 }
 
 // TestPagesNameWhatExists checks the tests and paths that the maintainers' pages refer to.
