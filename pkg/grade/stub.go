@@ -2,8 +2,10 @@ package grade
 
 import (
 	"errors"
+	"slices"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/program"
 	"github.com/faultline-go/faultline/pkg/sandbox"
@@ -21,10 +23,7 @@ func withStubs(n *notebook.Notebook, e *exercise.Exercise, judge func([]cell) (R
 	for {
 		r, err := judge(parsed(stubs.Cells))
 		if err == nil {
-			for _, note := range stubs.Notes {
-				r.note(sandbox.Shown(note))
-			}
-			return r
+			return r.withNotes(append(replaced(n, stubs.Cells, e), stubs.Notes...))
 		}
 		refused := (*sandbox.Refused)(nil)
 		if !errors.As(err, &refused) {
@@ -34,7 +33,28 @@ func withStubs(n *notebook.Notebook, e *exercise.Exercise, judge func([]cell) (R
 			first = explained(err, n)
 		}
 		if !stubs.Replace(refused.Cell, refused.Line, refused.Complaint) && !stubs.Screen(e.Package) {
-			return notJudged(e, first)
+			return notJudged(e, first).withNotes(replaced(n, gradedCells(n), e))
 		}
 	}
+}
+
+func (r Report) withNotes(notes []string) Report {
+	for _, note := range notes {
+		r.note(sandbox.Shown(note))
+	}
+	return r
+}
+
+// replaced returns the notes about cells that replace an answer. If the numbers beside the
+// notebook's cells do not tell them apart, the notes count the cells from the top.
+func replaced(n *notebook.Notebook, cells []program.GradedCell, e *exercise.Exercise) []string {
+	code := n.CodeCells()
+	isShown := func(c *notebook.Cell, number int) bool { return c.ExecutionCount == number }
+	if !slices.EqualFunc(code, numbersOf(code), isShown) {
+		cells = slices.Clone(cells)
+		for i := range cells {
+			cells[i].Number += lines.Unnumbered
+		}
+	}
+	return program.Replaced(cells, e.Package, asked(e)...)
 }

@@ -136,12 +136,14 @@ func (b *Book) runCheck(n *Notebook, r Run) (out Outcome, isCheck bool) {
 	if exercise == "" {
 		return out, false
 	}
-	if out = b.runGraded(n, cells, r); len(out.Problems) == 0 {
+	out = b.runGraded(n, cells, r)
+	out.Notes = append(Replaced(cells, exercise, names...), out.Notes...)
+	if len(out.Problems) == 0 {
 		return out, true
 	}
 	if stubs := NewStubs(cells); stubs.compile(b.Packages, exercise, names) && len(stubs.Notes) > 0 {
 		if rest := b.runGraded(n, stubs.Cells, r); len(rest.Problems) == 0 {
-			rest.Notes = append(stubs.Notes, rest.Notes...)
+			rest.Notes = slices.Concat(Replaced(stubs.Cells, exercise, names...), stubs.Notes, rest.Notes)
 			return rest, true
 		}
 	}
