@@ -11,7 +11,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"strings"
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
@@ -65,16 +64,12 @@ func furnish(h jupyter.Home, out io.Writer) (jupyter.Home, error) {
 			}
 		}
 	}
-	folder := release.Folder{Dir: h.Folder, Record: filepath.Join(".faultline", jupyter.CourseFile), Version: filepath.Base(h.Root)}
-	kept, err := folder.Furnish(files)
-	if err != nil {
+	folder := release.Folder{Dir: h.Folder, Record: filepath.Join(".faultline", jupyter.CourseFile), Version: filepath.Base(h.Root), Log: out}
+	if _, err := folder.Furnish(files); err != nil {
 		return h, err
 	}
 	if fresh {
 		fmt.Fprintf(out, "The course is in %s: start with notebooks/00-start-here.ipynb\n", h.Folder)
-	}
-	if len(kept) > 0 {
-		fmt.Fprintf(out, "Not updated, because you have changed them: %s\n", strings.Join(kept, ", "))
 	}
 	return h, nil
 }

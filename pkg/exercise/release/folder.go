@@ -1,11 +1,10 @@
 package release
 
 import (
-	"crypto/sha256"
-	"encoding/hex"
 	"encoding/json"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"maps"
 	"os"
@@ -14,8 +13,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/update"
 )
 
 // Folder is a reader's own folder with the course: notebooks, exercises, and a
@@ -28,6 +26,8 @@ type Folder struct {
 	// Only names the exercises that belong into the folder. Empty: those that it
 	// was begun with, or all.
 	Only []string
+	// Log is told what has happened to the files that the reader has changed. It may be nil.
+	Log io.Writer
 }
 
 // record is what was handed out, so that a newer version can tell what the
@@ -46,7 +46,8 @@ func (r record) has(name string) bool {
 
 // Furnish puts files into the folder, by their paths in it. What is there from an earlier
 // version is replaced, unless the reader has changed it; these paths are
-// returned, and no file is lost.
+// returned, and no file is lost. A lesson with a newer version is replaced in any case,
+// after the reader's work in it has been moved to the new version or to a copy.
 func (f Folder) Furnish(files map[string][]byte) (kept []string, err error) {
 	was, err := f.read()
 	if err != nil {
@@ -56,35 +57,26 @@ func (f Folder) Furnish(files map[string][]byte) (kept []string, err error) {
 	if len(now.Only) == 0 {
 		now.Only = was.Only
 	}
-	for _, name := range slices.Sorted(maps.Keys(files)) {
-		if !now.has(name) {
-			continue
-		}
-		fresh := fingerprint(name, files[name])
-		now.Files[name] = fresh
-		path := filepath.Join(f.Dir, filepath.FromSlash(name))
-		old, err := os.ReadFile(path)
-		switch {
-		case errors.Is(err, fs.ErrNotExist):
-		case err != nil:
-			return nil, fmt.Errorf("%s cannot be read: %w", path, err)
-		case fingerprint(name, old) == fresh:
-			continue
-		case fingerprint(name, old) != was.Files[name]:
-			// It stays the reader's own until it is what was handed out again.
-			now.Files[name] = was.Files[name]
-			kept = append(kept, name)
-			continue
-		}
-		if err := writeWhole(path, files[name]); err != nil {
-			return nil, err
-		}
+	files = maps.Clone(files)
+	maps.DeleteFunc(files, func(name string, _ []byte) bool { return !now.has(name) })
+	result, err := update.Folder(f.Dir, was.Files, files)
+	if f.Log != nil {
+		result.Print(f.Log)
+	}
+	if err != nil {
+		return nil, err
+	}
+	for name, content := range files {
+		now.Files[name] = update.Fingerprint(name, content)
+	}
+	for _, name := range result.Kept {
+		now.Files[name] = was.Files[name] // It stays the reader's own until it is what was handed out again.
 	}
 	data, err := json.MarshalIndent(now, "", "  ")
 	if err != nil {
 		return nil, err
 	}
-	return kept, writeWhole(filepath.Join(f.Dir, f.Record), append(data, '\n'))
+	return result.Kept, update.Write(filepath.Join(f.Dir, f.Record), append(data, '\n'))
 }
 
 func (f Folder) read() (record, error) {
@@ -101,30 +93,4 @@ func (f Folder) read() (record, error) {
 		return was, fmt.Errorf("%s cannot be read (%w): remove it, and every file that differs counts as yours", path, err)
 	}
 	return was, nil
-}
-
-// fingerprint is that of a file's content. Of a notebook only the cells' texts
-// count: running a cell changes nothing that is the reader's own.
-func fingerprint(name string, content []byte) string {
-	sum := sha256.New()
-	n, err := notebook.Parse(content)
-	if strings.HasSuffix(name, NotebookFile) && err == nil {
-		for _, c := range n.Cells {
-			fmt.Fprintf(sum, "%s %d\n%s\n", c.Type, len(c.Source), c.Source)
-		}
-	} else {
-		sum.Write(content)
-	}
-	return hex.EncodeToString(sum.Sum(nil))
-}
-
-// writeWhole writes a file so that it is there as a whole or not at all.
-func writeWhole(path string, content []byte) error {
-	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
-		return fmt.Errorf("%s cannot be made: %w", filepath.Dir(path), err)
-	}
-	if err := atomicfile.Write(path, content, 0o644); err != nil {
-		return fmt.Errorf("%s cannot be written: %w", path, err)
-	}
-	return nil
 }

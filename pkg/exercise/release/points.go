@@ -12,6 +12,7 @@ import (
 	"regexp"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/update"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -49,7 +50,7 @@ func (p Points) Write(dir string) error {
 	if err != nil {
 		return err
 	}
-	return writeWhole(filepath.Join(dir, pointsFile), append(data, '\n'))
+	return update.Write(filepath.Join(dir, pointsFile), append(data, '\n'))
 }
 
 // card matches the call that ends a check cell. The report is its first group if the
@@ -115,7 +116,7 @@ func Nbgrader(root, course string, exercises []*exercise.Exercise, p Points) err
 			data, err = p.Apply(e, data)
 		}
 		if err == nil {
-			err = writeWhole(filepath.Join(source, e.Name, e.Name+NotebookFile), data)
+			err = update.Write(filepath.Join(source, e.Name, e.Name+NotebookFile), data)
 		}
 		if err != nil {
 			return err

@@ -12,7 +12,10 @@ import (
 const (
 	// Blank is the folder of the exercises as their solutions generate them. The program
 	// embeds these copies, because the notebooks in exercises/ may have been solved in place.
+	// In a class's folder it also holds a copy of Lessons, from which reset restores a lesson.
 	Blank = "pkg/course/blank"
+	// Lessons is the folder of the lessons.
+	Lessons = "notebooks"
 	// Versions is the folder, in an exercise's package, of everything that gives away its
 	// solution. Go embeds no folder whose name begins with an underscore.
 	Versions = "_versions"

@@ -119,6 +119,8 @@ var table = []Package{
 	{"pkg/internal/testkit/leak", 2, Tooling, Nowhere, "Finds the code of solutions in files that are given out."},
 	{"pkg/internal/testkit/hands", 1, Tooling, LabOnly, "Sends real key and pointer events in browser tests."},
 	{"pkg/internal/command", 1, Tooling, Nowhere, "Runs a command line and reports its errors."},
+	{"pkg/internal/command/upgrade", 3, Tooling, Nowhere, "Upgrades a clone and keeps the reader's work."},
+	{"pkg/internal/classroom/update", 2, Tooling, LabOnly, "Brings a reader's notebooks up to date."},
 	{"pkg/internal/command/labcommand", 4, Tooling, Nowhere, "Defines the command lab."},
 	{"pkg/internal/layout", 0, Tooling, Nowhere, "Holds this table, and says which files of a clone are its sources."},
 	{"pkg/internal/viewer/lines", 0, Tooling, LabOnly, "Connects a run with the lines of the notebook."},

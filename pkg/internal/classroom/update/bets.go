@@ -1,0 +1,112 @@
+package update
+
+import (
+	"encoding/json"
+	"slices"
+
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+// The front end stores these in the metadata of cells.
+const (
+	guessKey = "faultline_guess"  // the text that was typed below a prediction
+	betsKey  = "faultline_scenes" // a bet and the goals reached, by the scene's question
+)
+
+// sceneMIME is live.SceneMIME. That package would bring in the simulator.
+const sceneMIME = "application/vnd.faultline.scene+json"
+
+// withBets returns the fresh version of a file with those of the reader's bets and guesses
+// that have a place in it, and reports whether all of them have.
+func withBets(name string, mine, fresh []byte) (merged []byte, allFit bool) {
+	old, latest := parse(name, mine), parse(name, fresh)
+	if old == nil {
+		return fresh, true
+	}
+	if latest == nil {
+		latest = &notebook.Notebook{}
+	}
+	placed, all := 0, 0
+	count := func(fits bool) {
+		all++
+		if fits {
+			placed++
+		}
+	}
+	for _, from := range old.Cells {
+		if guess, _ := from.Metadata[guessKey].(string); guess != "" {
+			count(placeGuess(latest, from, guess))
+		}
+		bets, _ := from.Metadata[betsKey].(map[string]any)
+		for question, bet := range bets {
+			count(placeBet(latest, from, question, bet))
+		}
+	}
+	if placed == 0 {
+		return fresh, all == 0
+	}
+	merged, err := latest.Bytes()
+	if err != nil {
+		return fresh, false
+	}
+	return merged, placed == all
+}
+
+// placeGuess puts a guess below the same text as before, if that is still there.
+func placeGuess(latest *notebook.Notebook, from *notebook.Cell, guess string) bool {
+	for _, to := range latest.Cells {
+		if to.Type == from.Type && to.Source == from.Source && to.Metadata[guessKey] == nil {
+			setMetadata(to, guessKey, guess)
+			return true
+		}
+	}
+	return false
+}
+
+// placeBet puts a bet into the cell that offers the same bet, if there is one.
+func placeBet(latest *notebook.Notebook, from *notebook.Cell, question string, bet any) bool {
+	before, isKnown := sceneOf(from, question)
+	for _, to := range latest.CodeCells() {
+		now, asks := sceneOf(to, question)
+		bets, _ := to.Metadata[betsKey].(map[string]any)
+		isSame := to.Source == from.Source // all that is left to compare if the reader has cleared the outputs
+		if isKnown {
+			// A bet without answers to choose from is a point on a chart, which depends on the code.
+			isSame = now.Title == before.Title && slices.Equal(now.Answers, before.Answers) && (isSame || len(now.Answers) > 0)
+		}
+		if !asks || !isSame || bets[question] != nil {
+			continue
+		}
+		if bets == nil {
+			bets = map[string]any{}
+		}
+		bets[question] = bet
+		setMetadata(to, betsKey, bets)
+		return true
+	}
+	return false
+}
+
+// scene is what a reader knows of a scene when placing a bet.
+type scene struct {
+	Title, Question string
+	Answers         []string
+}
+
+// sceneOf returns the scene among a cell's outputs that asks a question.
+func sceneOf(c *notebook.Cell, question string) (scene, bool) {
+	for _, output := range c.Outputs {
+		var s scene
+		if json.Unmarshal([]byte(output.String(sceneMIME)), &s) == nil && s.Question == question {
+			return s, true
+		}
+	}
+	return scene{}, false
+}
+
+func setMetadata(c *notebook.Cell, key string, value any) {
+	if c.Metadata == nil {
+		c.Metadata = map[string]any{}
+	}
+	c.Metadata[key] = value
+}

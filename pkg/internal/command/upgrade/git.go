@@ -1,0 +1,102 @@
+package main
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+)
+
+// git runs commands in a clone. After one has failed, it keeps the error and runs no more.
+type git struct {
+	dir string
+	env []string
+	err error
+}
+
+func (g *git) runWith(input string, args ...string) string {
+	if g.err != nil {
+		return ""
+	}
+	var stderr bytes.Buffer
+	cmd := exec.Command("git", args...)
+	cmd.Dir, cmd.Env = g.dir, append(os.Environ(), g.env...)
+	cmd.Stdin, cmd.Stderr = strings.NewReader(input), &stderr
+	out, err := cmd.Output()
+	if err != nil {
+		g.err = fmt.Errorf("git %s failed (%w): %s", args[0], err, strings.TrimSpace(stderr.String()))
+	}
+	return string(out)
+}
+
+func (g *git) run(args ...string) string { return g.runWith("", args...) }
+
+func (g *git) line(args ...string) string { return strings.TrimSpace(g.run(args...)) }
+
+// succeeds runs a command whose failure is an answer and not an error.
+func (g *git) succeeds(args ...string) bool {
+	trial := *g
+	trial.run(args...)
+	return trial.err == nil
+}
+
+func splitNames(out string) []string {
+	return strings.FieldsFunc(out, func(r rune) bool { return r == 0 })
+}
+
+// changed returns the paths that git diff names for these arguments.
+func (g *git) changed(args ...string) []string {
+	return splitNames(g.run(append(append([]string{"diff", "--name-only", "--no-renames", "-z"}, args...), "--")...))
+}
+
+// entry is a file in a commit. The zero value stands for no file.
+type entry struct{ mode, object string }
+
+// tree holds files by their paths.
+type tree map[string]entry
+
+func (g *git) tree(commit string) tree {
+	files := tree{}
+	for _, line := range splitNames(g.run("ls-tree", "-r", "-z", commit)) {
+		about, name, _ := strings.Cut(line, "\t")
+		fields := strings.Fields(about) // the mode, the type and the object
+		files[name] = entry{fields[0], fields[2]}
+	}
+	return files
+}
+
+func (g *git) content(e entry) []byte { return []byte(g.run("cat-file", "blob", e.object)) }
+
+// stage sets entries of the index, and leaves the files alone.
+func (g *git) stage(files tree) {
+	var present, absent strings.Builder
+	for name, e := range files {
+		if e == (entry{}) {
+			fmt.Fprintf(&absent, "%s\x00", name)
+		} else {
+			fmt.Fprintf(&present, "%s %s\t%s\x00", e.mode, e.object, name)
+		}
+	}
+	g.runWith(absent.String(), "update-index", "--force-remove", "-z", "--stdin")
+	g.runWith(present.String(), "update-index", "-z", "--index-info")
+}
+
+// writeTree stores a tree and returns its name. It uses an index of its own.
+func (g *git) writeTree(files tree) string {
+	if g.err != nil {
+		return ""
+	}
+	dir, err := os.MkdirTemp("", "faultline-upgrade-")
+	if err != nil {
+		g.err = err
+		return ""
+	}
+	defer os.RemoveAll(dir)
+	scratch := git{dir: g.dir, env: []string{"GIT_INDEX_FILE=" + filepath.Join(dir, "index")}}
+	scratch.stage(files)
+	name := scratch.line("write-tree")
+	g.err = scratch.err
+	return name
+}

@@ -1,0 +1,193 @@
+// Command upgrade moves the clone in the working directory to a newer commit, and keeps the
+// reader's work. The script upgrade.sh builds it from that commit and runs it.
+//
+// Git cannot merge notebooks. So package update handles the notebooks that both the reader
+// and the course have changed, and git handles all other files.
+package main
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/classroom/update"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
+)
+
+func main() {
+	if len(os.Args) != 2 {
+		fmt.Fprintln(os.Stderr, "upgrade needs one commit: see docs/upgrading-students.md")
+		os.Exit(2)
+	}
+	if err := upgrade(".", os.Args[1], os.Stdout); err != nil {
+		fmt.Fprintln(os.Stderr, "upgrade:", err)
+		os.Exit(2)
+	}
+}
+
+// upgrade changes nothing until it knows that git will accept the result. The branch moves
+// last, so an upgrade that was interrupted can be repeated.
+func upgrade(dir, target string, out io.Writer) error {
+	g := &git{dir: dir}
+	if g.run("ls-files", "--unmerged") != "" || g.succeeds("rev-parse", "--verify", "MERGE_HEAD") {
+		return errors.New("nothing was changed, because a merge is unfinished: run `git merge --abort`, or resolve it and commit, and then upgrade again")
+	}
+	head, base := g.line("rev-parse", "HEAD"), g.line("merge-base", "HEAD", target)
+	if target = g.line("rev-parse", target+"^{commit}"); g.err != nil {
+		return g.err
+	}
+	if base == target {
+		fmt.Fprintln(out, "This clone is already up to date.")
+		return nil
+	}
+	p, err := prepare(g, base, head, target)
+	if err != nil {
+		return fmt.Errorf("nothing was changed: %w", err)
+	}
+	backup, err := p.backUp()
+	if err != nil {
+		return fmt.Errorf("nothing was changed: %w", err)
+	}
+	result, err := update.Folder(dir, p.was, p.fresh)
+	result.Print(out)
+	if err == nil {
+		err = p.moveBranch()
+	}
+	if err != nil {
+		return fmt.Errorf("%w; your work is safe, so fix that and upgrade again", err)
+	}
+	if backup != "" {
+		fmt.Fprintf(out, "The notebooks as you had left them, with their outputs, are also in %s.\n", backup)
+	}
+	fmt.Fprintf(out, "Upgraded to %.8s. Start the lab with: go run ./pkg/lab\n", target)
+	return nil
+}
+
+// plan is an upgrade that git has agreed to.
+type plan struct {
+	git        *git
+	head, next string // the commits before and after
+	rest       string // the tree of next, with the contested notebooks as in head
+
+	contested []string          // the notebooks that both sides have changed
+	was       map[string]string // their fingerprints in the last common commit
+	fresh     map[string][]byte // their new versions
+}
+
+func prepare(g *git, base, head, target string) (*plan, error) {
+	p := &plan{git: g, head: head, next: target, was: map[string]string{}, fresh: map[string][]byte{}}
+	g.succeeds("update-index", "-q", "--refresh") // it fails if a file has changed
+	before, ours, theirs := g.tree(base), g.tree(head), g.tree(target)
+	staged, unstaged := g.changed("--cached"), g.changed()
+	for _, name := range g.changed(base, target) {
+		_, err := os.Lstat(filepath.Join(g.dir, name))
+		exists, isNew := err == nil, before[name] == entry{}
+		isTouched := ours[name] != before[name] || slices.Contains(staged, name) || slices.Contains(unstaged, name) || isNew && exists
+		if !isCourseNotebook(name) || !isTouched {
+			continue
+		}
+		if slices.Contains(staged, name) && slices.Contains(unstaged, name) {
+			return nil, fmt.Errorf("%s has changed again since `git add`: commit it or add it again, and then upgrade again", name)
+		}
+		p.contested = append(p.contested, name)
+		if !exists && !isLesson(name) {
+			continue // an exercise that has been renamed does not get a blank twin
+		}
+		if !isNew {
+			p.was[name] = update.Fingerprint(name, g.content(before[name]))
+		}
+		if theirs[name] != (entry{}) {
+			p.fresh[name] = g.content(theirs[name])
+		}
+	}
+	if head != base {
+		merged, err := p.merge(before, ours, theirs)
+		if err != nil {
+			return nil, err
+		}
+		p.next = g.line("commit-tree", "-p", head, "-p", target, "-m", fmt.Sprintf("Upgrade Faultline to %.8s", target), g.writeTree(merged))
+	}
+	rest := g.tree(p.next)
+	for _, name := range p.contested {
+		rest[name] = ours[name]
+	}
+	if p.rest = g.writeTree(rest); g.err != nil {
+		return nil, g.err
+	}
+	if g.run("read-tree", "--dry-run", "-m", "-u", head, p.rest); g.err != nil {
+		return nil, fmt.Errorf("%w\nYou have changed a file that is not a notebook of the course, and so has the course. Move your version elsewhere, undo the change with `git restore FILE`, and upgrade again", g.err)
+	}
+	return p, nil
+}
+
+func isLesson(name string) bool { return strings.HasPrefix(name, layout.Lessons+"/") }
+
+func isCourseNotebook(name string) bool {
+	return strings.HasSuffix(name, ".ipynb") && (isLesson(name) || strings.HasPrefix(name, "exercises/"))
+}
+
+// merge returns the files of a merge with the reader's own commits. A committed answer
+// stays committed, and a lesson is the course's.
+func (p *plan) merge(before, ours, theirs tree) (tree, error) {
+	merged := tree{}
+	for _, side := range []tree{ours, theirs} {
+		for name := range side {
+			mine, latest := ours[name], theirs[name]
+			switch {
+			case mine == before[name]:
+				merged[name] = latest
+			case latest == before[name] || latest == mine:
+				merged[name] = mine
+			case !isCourseNotebook(name):
+				return nil, fmt.Errorf("both your commits and the course have changed %s: use `git merge` instead", name)
+			case isLesson(name) || p.hasOnlyBeenRun(name, mine):
+				merged[name] = latest
+			default:
+				merged[name] = mine
+			}
+		}
+	}
+	return merged, nil
+}
+
+func (p *plan) hasOnlyBeenRun(name string, mine entry) bool {
+	return mine != entry{} && update.Fingerprint(name, p.git.content(mine)) == p.was[name]
+}
+
+// backUp copies the contested notebooks into a new folder, and returns its path, or "" if there are none.
+func (p *plan) backUp() (folder string, err error) {
+	to := filepath.Join(".faultline", "backup", time.Now().Format("upgrade-20060102-150405.000"))
+	for _, name := range p.contested {
+		data, err := os.ReadFile(filepath.Join(p.git.dir, name))
+		if errors.Is(err, fs.ErrNotExist) {
+			continue
+		}
+		if err == nil {
+			err = update.Write(filepath.Join(p.git.dir, to, name), data)
+		}
+		if err != nil {
+			return "", err
+		}
+		folder = to
+	}
+	return folder, nil
+}
+
+// moveBranch updates all other files, the index and the branch. It does not touch the contested notebooks.
+func (p *plan) moveBranch() error {
+	g := p.git
+	next, contested := g.tree(p.next), tree{}
+	for _, name := range p.contested {
+		contested[name] = next[name]
+	}
+	g.run("read-tree", "-m", "-u", p.head, p.rest)
+	g.stage(contested)
+	g.run("update-ref", "-m", "upgrade", "HEAD", p.next, p.head)
+	return g.err
+}

@@ -1,0 +1,178 @@
+package main
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/classroom/update"
+)
+
+func TestMain(m *testing.M) {
+	for name, value := range map[string]string{
+		"GIT_CONFIG_GLOBAL": os.DevNull, "GIT_AUTHOR_NAME": "A", "GIT_AUTHOR_EMAIL": "a@example.org",
+		"GIT_COMMITTER_NAME": "A", "GIT_COMMITTER_EMAIL": "a@example.org",
+	} {
+		os.Setenv(name, value)
+	}
+	os.Exit(m.Run())
+}
+
+// repository is a clone in a test.
+type repository struct {
+	t   *testing.T
+	dir string
+}
+
+func (r repository) git(args ...string) string {
+	r.t.Helper()
+	g := git{dir: r.dir}
+	out := g.line(args...)
+	if g.err != nil {
+		r.t.Fatal(g.err)
+	}
+	return out
+}
+
+// put writes files. It removes those whose content is "".
+func (r repository) put(files map[string]string) {
+	r.t.Helper()
+	for name, content := range files {
+		path := filepath.Join(r.dir, name)
+		err := update.Write(path, []byte(content))
+		if err == nil && content == "" {
+			err = os.Remove(path)
+		}
+		if err != nil {
+			r.t.Fatal(err)
+		}
+	}
+}
+
+func (r repository) commit() {
+	r.git("add", "-A")
+	r.git("commit", "-qm", "work")
+}
+
+func (r repository) read(name string) string {
+	data, _ := os.ReadFile(filepath.Join(r.dir, name))
+	return string(data)
+}
+
+func (r repository) expect(files map[string]string) {
+	r.t.Helper()
+	for name, want := range files {
+		if got := r.read(name); got != want {
+			r.t.Errorf("%s is %q, want %q", name, got, want)
+		}
+	}
+}
+
+func cell(source string, count int) string {
+	const form = `{"nbformat": 4, "nbformat_minor": 5, "metadata": {}, "cells": [{"cell_type": "code", "metadata": {}, "source": %q, "outputs": [], "execution_count": %d}]}`
+	return fmt.Sprintf(form, source, count)
+}
+
+var old, fresh, run, edited = cell("old", 1), cell("new", 1), cell("old", 7), cell("mine", 7)
+
+// behind returns a repository whose branch "course" is one commit ahead.
+func behind(t *testing.T) repository {
+	r := repository{t, t.TempDir()}
+	r.git("init", "-q", "-b", "course")
+	before := map[string]string{".gitignore": "/.faultline/\n", "pkg/a.go": "old", "README.md": "old", "notebooks/same.ipynb": old}
+	after := map[string]string{"pkg/a.go": "new", "notebooks/further/new.ipynb": fresh, "notebooks/clash.ipynb": fresh}
+	for _, name := range []string{"notebooks/read", "notebooks/run", "notebooks/edited é", "notebooks/deleted", "exercises/run", "exercises/solved", "exercises/renamed"} {
+		before[name+".ipynb"], after[name+".ipynb"] = old, fresh
+	}
+	for _, name := range []string{"notebooks/gone-run", "notebooks/gone-edited", "exercises/gone"} {
+		before[name+".ipynb"], after[name+".ipynb"] = old, ""
+	}
+	r.put(before)
+	r.commit()
+	r.git("branch", "mine")
+	r.put(after)
+	r.commit()
+	r.git("checkout", "-q", "mine")
+	return r
+}
+
+func TestUpgradeKeepsTheReadersWork(t *testing.T) {
+	for name, keep := range map[string]func(repository){
+		"saved":     func(repository) {},
+		"added":     func(r repository) { r.git("add", "-A") },
+		"committed": repository.commit,
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := behind(t)
+			r.put(map[string]string{
+				"README.md": "mine", "notebooks/same.ipynb": edited, "notebooks/own.ipynb": edited, "notebooks/clash.ipynb": edited,
+				"notebooks/run.ipynb": run, "notebooks/edited é.ipynb": edited, "notebooks/deleted.ipynb": "",
+				"notebooks/gone-run.ipynb": run, "notebooks/gone-edited.ipynb": edited, "exercises/gone.ipynb": edited,
+				"exercises/run.ipynb": run, "exercises/solved.ipynb": edited, "exercises/renamed.ipynb": "", "exercises/done.ipynb": edited,
+			})
+			keep(r)
+			for _, want := range []string{"my-lessons/edited é.ipynb", "already up to date"} {
+				var out strings.Builder
+				if err := upgrade(r.dir, "course", &out); err != nil || !strings.Contains(out.String(), want) {
+					t.Fatalf("%v: %s", err, &out)
+				}
+			}
+			r.expect(map[string]string{
+				"pkg/a.go": "new", "README.md": "mine", "notebooks/same.ipynb": edited, "notebooks/own.ipynb": edited,
+				"notebooks/read.ipynb": fresh, "notebooks/further/new.ipynb": fresh, "notebooks/deleted.ipynb": fresh,
+				"notebooks/run.ipynb": fresh, "my-lessons/run.ipynb": "",
+				"notebooks/edited é.ipynb": fresh, "my-lessons/edited é.ipynb": edited,
+				"notebooks/clash.ipynb": fresh, "my-lessons/clash.ipynb": edited,
+				"notebooks/gone-run.ipynb": "", "my-lessons/gone-run.ipynb": "",
+				"notebooks/gone-edited.ipynb": "", "my-lessons/gone-edited.ipynb": edited,
+				"exercises/run.ipynb": fresh, "exercises/solved.ipynb": edited, "exercises/gone.ipynb": edited,
+				"exercises/renamed.ipynb": "", "exercises/done.ipynb": edited,
+			})
+			if backups, _ := filepath.Glob(filepath.Join(r.dir, ".faultline/backup/*/notebooks/run.ipynb")); len(backups) != 1 {
+				t.Errorf("the backups of a lesson that was run are %q", backups)
+			}
+			r.git("merge-base", "--is-ancestor", "course", "HEAD")
+			if status := r.git("status", "--porcelain", "pkg", "notebooks/run.ipynb", "notebooks/clash.ipynb", "notebooks/gone-run.ipynb", "exercises/run.ipynb"); status != "" {
+				t.Errorf("git reports changes:\n%s", status)
+			}
+			if name != "committed" {
+				return
+			}
+			if status := r.git("status", "--porcelain"); status != "?? my-lessons/" || r.git("show", "HEAD:exercises/solved.ipynb") != edited {
+				t.Errorf("committed answers must stay committed; the status is:\n%s", status)
+			}
+		})
+	}
+}
+
+func TestRefusedUpgradeChangesNothing(t *testing.T) {
+	for want, obstruct := range map[string]func(repository){
+		"git restore": func(r repository) { r.put(map[string]string{"pkg/a.go": "mine"}) },
+		"use `git merge`": func(r repository) {
+			r.put(map[string]string{"pkg/a.go": "mine"})
+			r.commit()
+		},
+		"git merge --abort": func(r repository) {
+			r.commit()
+			(&git{dir: r.dir}).run("merge", "course")
+		},
+		"since `git add`": func(r repository) {
+			r.git("add", "-A")
+			r.put(map[string]string{"notebooks/run.ipynb": run})
+		},
+	} {
+		r := behind(t)
+		r.put(map[string]string{"notebooks/run.ipynb": edited})
+		obstruct(r)
+		state := func() string {
+			return r.git("rev-parse", "HEAD") + r.git("status", "--porcelain", "--ignored") + r.git("diff", "HEAD")
+		}
+		before := state()
+		if err := upgrade(r.dir, "course", io.Discard); err == nil || !strings.Contains(err.Error(), want) || state() != before {
+			t.Errorf("want an error with %q and no change, got %v", want, err)
+		}
+	}
+}
