@@ -20,7 +20,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/experiment"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
 	"github.com/faultline-go/faultline/pkg/jupyter"
-	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 // inventory is what list prints.
@@ -30,6 +29,8 @@ type inventory struct {
 	Experiments []listedExperiment `json:"experiments"`
 	// Next is the exercise to work on next; "" if none has points left.
 	Next string `json:"next"`
+	// Unreadable are the notebooks that were skipped.
+	Unreadable []unreadableNotebook `json:"unreadable,omitempty"`
 
 	addable string // the first exercise that is missing and that reset can add
 }
@@ -96,13 +97,12 @@ func takeInventory(h jupyter.Home) (inventory, error) {
 	}
 	slices.Sort(paths)
 	for _, path := range paths {
-		n, err := notebook.Read(filepath.Join(h.Notebooks(), path))
-		if err != nil {
-			return found, err
-		}
 		name := filepath.Join(filepath.Base(h.Notebooks()), path)
-		found.Notebooks = append(found.Notebooks, listedNotebook{name, n.Title()})
+		if n := found.read(h, name); n != nil {
+			found.Notebooks = append(found.Notebooks, listedNotebook{name, n.Title()})
+		}
 	}
+	works := found.readableWork(h)
 	reached, err := readProgress(h)
 	if err != nil {
 		return found, err
@@ -114,15 +114,14 @@ func takeInventory(h jupyter.Home) (inventory, error) {
 	if err != nil {
 		return found, err
 	}
-	if e := reached.next(h); e != nil {
+	if e := reached.nextAmong(h, works); e != nil {
 		found.Next = e.Name
 	}
 	for _, e := range convert.All(course.Exercises, reached.worth) {
 		listed := listedExercise{Name: e.Name, Title: e.Title, Lesson: e.Lesson, Points: e.Max(), Best: reached[e.Name].Best, Hints: reached[e.Name].Hints}
-		path := filepath.Join(release.ExerciseDir, e.Name+release.NotebookFile)
-		if _, err := os.Stat(filepath.Join(h.Course(), path)); err == nil {
-			listed.Path = path
-		} else if found.addable == "" {
+		if path, ok := works[e.Name]; ok {
+			listed.Path, _ = filepath.Rel(h.Course(), path) // it lies in the course
+		} else if found.addable == "" && !found.isUnreadable(e.Name) {
 			if _, err := release.Original(h.Root, e); err == nil {
 				found.addable, _, _ = strings.Cut(e.Name, "-")
 			}
@@ -159,7 +158,9 @@ func (i inventory) print(to io.Writer) error {
 	for _, e := range i.Exercises {
 		if e.Path == "" {
 			number, _, _ := strings.Cut(e.Name, "-")
-			others = append(others, number)
+			if !i.isUnreadable(e.Name) {
+				others = append(others, number)
+			}
 			continue
 		}
 		fmt.Fprintf(w, "  %s\t%s: %d of %d points in %d checks\t%s\n", e.Path, e.Title, e.Best, e.Points, len(e.Checks), i.sign(e))
@@ -171,6 +172,7 @@ func (i inventory) print(to io.Writer) error {
 		}
 		fmt.Fprintln(w)
 	}
+	i.printUnreadable(w)
 	fmt.Fprintf(w, "\nExperiments (%[1]s run describes them; %[1]s run NAME --help says what one measures)\n", exercise.Program())
 	for row := range slices.Chunk(i.Experiments, 4) {
 		for _, e := range row {

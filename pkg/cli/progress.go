@@ -122,12 +122,12 @@ func keepScores(h jupyter.Home, reports []grade.Report) error {
 	if err != nil {
 		return err
 	}
-	changed := false
+	changed, own := false, workPaths(h)
 	for _, r := range reports {
 		if e, err := exercise.Find(course.Exercises, r.Exercise); err == nil && r.MaxScore > 0 {
 			r.Score = r.Score * p.worth(e).Max() / r.MaxScore // a course file may count with other points
 		}
-		if r.Exercise == "" || r.Score <= p[r.Exercise].Best || !isOwn(h, r) {
+		if r.Exercise == "" || r.Score <= p[r.Exercise].Best || !isOwn(h, own, r) {
 			continue
 		}
 		s := p[r.Exercise]
@@ -143,7 +143,7 @@ func keepScores(h jupyter.Home, reports []grade.Report) error {
 // isOwn says whether a submission is by the one who works in this folder: it is
 // the exercise's own notebook, or a copy in the folder whose button was pressed.
 // The teachers' solutions are not.
-func isOwn(h jupyter.Home, r grade.Report) bool {
+func isOwn(h jupyter.Home, own map[string]string, r grade.Report) bool {
 	path, err := filepath.Abs(r.Submission)
 	if err != nil {
 		return false
@@ -151,7 +151,7 @@ func isOwn(h jupyter.Home, r grade.Report) bool {
 	if real, err := filepath.EvalSymlinks(path); err == nil {
 		path = real
 	}
-	if path == notebookOf(h, r.Exercise) {
+	if path == notebookOf(h, r.Exercise) || path == own[r.Exercise] {
 		return true
 	}
 	inside, err := filepath.Rel(h.Course(), path)
@@ -166,15 +166,18 @@ func notebookOf(h jupyter.Home, name string) string {
 // next is the exercise that one is at: of those in the folder that have points
 // left the one whose notebook was changed last, else the first. A quiz that has
 // not been begun comes last. Nil: none has points left.
-func (p progress) next(h jupyter.Home) *exercise.Exercise {
+func (p progress) next(h jupyter.Home) *exercise.Exercise { return p.nextAmong(h, workPaths(h)) }
+
+// nextAmong is next for the exercises that have these notebooks.
+func (p progress) nextAmong(h jupyter.Home, paths map[string]string) *exercise.Exercise {
 	var states []exerciseState
 	for _, e := range course.Exercises {
-		info, err := os.Stat(notebookOf(h, e.Name))
+		info, err := os.Stat(paths[e.Name])
 		if err != nil {
 			continue
 		}
 		s := exerciseState{Exercise: e, done: p[e.Name].Best >= p.worth(e).Max()}
-		if !s.done && p.begun(h, e) {
+		if !s.done && p.begun(h, work{e, paths[e.Name]}) {
 			s.edited = info.ModTime()
 		}
 		states = append(states, s)
@@ -206,13 +209,13 @@ func nextExercise(states []exerciseState) *exercise.Exercise {
 }
 
 // begun says whether the exercise's notebook is other than it was handed out.
-func (p progress) begun(h jupyter.Home, e *exercise.Exercise) bool {
-	is, err := os.ReadFile(notebookOf(h, e.Name))
+func (p progress) begun(h jupyter.Home, w work) bool {
+	is, err := os.ReadFile(w.path)
 	if err != nil {
 		return false
 	}
-	was, err := release.Original(h.Root, e)
-	return err == nil && !p.sameButForPoints(e, is, was)
+	was, err := release.Original(h.Root, w.Exercise)
+	return err == nil && !p.sameButForPoints(w.Exercise, is, was)
 }
 
 // sameButForPoints compares two notebooks of an exercise.

@@ -230,8 +230,14 @@ func writeExercises(cmd *cobra.Command, h jupyter.Home, files []release.File) er
 }
 
 func keepCopy(h jupyter.Home, path string, data []byte) (note string, err error) {
-	name := strings.TrimSuffix(filepath.Base(path), release.NotebookFile) + time.Now().Format("-20060102-150405") + release.NotebookFile
-	to := filepath.Join(".faultline", "backup", name)
+	name := strings.TrimSuffix(filepath.Base(path), release.NotebookFile) + time.Now().Format("-20060102-150405")
+	to := filepath.Join(".faultline", "backup", name+release.NotebookFile)
+	for n := 2; ; n++ { // another backup may have been made in the same second
+		if _, err := os.Lstat(filepath.Join(h.Course(), to)); err != nil {
+			break
+		}
+		to = filepath.Join(".faultline", "backup", fmt.Sprintf("%s-%d%s", name, n, release.NotebookFile))
+	}
 	if err := os.MkdirAll(filepath.Join(h.Own(), "backup"), 0o755); err != nil {
 		return "", err
 	}

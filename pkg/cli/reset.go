@@ -9,23 +9,28 @@ import (
 	"io"
 	"io/fs"
 	"os"
+	"path/filepath"
 
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/course"
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
 func newReset() *cobra.Command {
 	return &cobra.Command{
 		Use:   "reset NAME",
-		Short: "Start an exercise over, keeping a backup of your work",
-		Long: `Reset restores the notebook of an exercise to its original state, and keeps a
-backup of your work. Give the exercise's name, or the path of a copy.`,
-		Example: `  go run . reset 03a-exactly-once`,
+		Short: "Start an exercise or a lesson over, keeping a backup of your work",
+		Long: `Reset restores an exercise or a lesson to its original state, even if its notebook
+is missing or cannot be read. It keeps a backup of your work in .faultline/backup.
+Give the name of an exercise or a lesson, its path, or the path of an exercise's copy.`,
+		Example: `  go run . reset 03a-exactly-once
+  go run . reset 06-cap`,
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 {
-				return fmt.Errorf("reset needs the name of one exercise, such as %s", course.Exercises[0].Name)
+				return fmt.Errorf("reset needs the name of one exercise or lesson, such as %s", course.Exercises[0].Name)
 			}
 			return nil
 		},
@@ -34,13 +39,47 @@ backup of your work. Give the exercise's name, or the path of a copy.`,
 			if err != nil {
 				return err
 			}
-			w, err := meant(h, args[0])
-			if err != nil {
-				return err
-			}
-			return w.reset(cmd.OutOrStdout(), h)
+			return reset(cmd.OutOrStdout(), h, args[0])
 		},
 	}
+}
+
+func reset(out io.Writer, h jupyter.Home, arg string) error {
+	// An exercise's name means its own path, so that a renamed notebook is left alone.
+	// That path also tells which exercise a damaged file is.
+	if e := exerciseAt(h, inCourse(h, arg)); e != nil {
+		return work{e, notebookOf(h, e.Name)}.reset(out, h)
+	}
+	w, err := meant(h, arg)
+	if err == nil {
+		if w.path != arg {
+			w.path = notebookOf(h, w.Name)
+		}
+		return w.reset(out, h)
+	}
+	for _, name := range lessonNames(h, arg) {
+		path := filepath.Join(h.Course(), name)
+		if fresh := originalLesson(h, name); fresh != nil {
+			return restore(out, h, name, path, fresh)
+		}
+		if _, err := os.Stat(path); err == nil {
+			return noOriginal(name)
+		}
+	}
+	if _, missing := os.Stat(arg); missing != nil && filepath.Ext(arg) != release.NotebookFile {
+		return fmt.Errorf("%w; for a lesson, give its whole name, such as 06-cap", err)
+	}
+	return err
+}
+
+// exerciseAt returns the exercise whose own notebook has this path within the course, or nil.
+func exerciseAt(h jupyter.Home, name string) *exercise.Exercise {
+	for _, e := range course.Exercises {
+		if filepath.Join(h.Course(), name) == notebookOf(h, e.Name) {
+			return e
+		}
+	}
+	return nil
 }
 
 func (w work) reset(out io.Writer, h jupyter.Home) error {
@@ -51,22 +90,27 @@ func (w work) reset(out io.Writer, h jupyter.Home) error {
 	if err != nil {
 		return err
 	}
-	old, err := os.ReadFile(w.path)
+	return restore(out, h, w.Name, w.path, fresh)
+}
+
+// restore puts a fresh notebook at path, after making a backup of what is there.
+func restore(out io.Writer, h jupyter.Home, name, path string, fresh []byte) error {
+	old, err := os.ReadFile(path)
 	kept := ""
 	switch {
 	case err == nil && bytes.Equal(old, fresh):
-		fmt.Fprintf(out, "%s is already in its original state\n", w.Name)
+		fmt.Fprintf(out, "%s is already in its original state\n", name)
 		return nil
 	case err == nil:
-		if kept, err = keepCopy(h, w.path, old); err != nil {
+		if kept, err = keepCopy(h, path, old); err != nil {
 			return err
 		}
 	case !errors.Is(err, fs.ErrNotExist):
 		return err
 	}
-	if err := writeNotebook(w.path, fresh); err != nil {
+	if err := writeNotebook(path, fresh); err != nil {
 		return err
 	}
-	fmt.Fprintf(out, "%s was reset%s\n", w.Name, kept)
+	fmt.Fprintf(out, "%s was reset%s\n", name, kept)
 	return nil
 }

@@ -38,7 +38,7 @@ func chosen(args []string) (h jupyter.Home, p progress, w work, err error) {
 		return h, p, w, err
 	}
 	if e := p.next(h); e != nil {
-		return h, p, work{e, notebookOf(h, e.Name)}, nil
+		return h, p, workOn(h, e), nil
 	}
 	return h, p, w, fmt.Errorf("you have full marks in every exercise here: name the one you mean, such as %s", course.Exercises[0].Name)
 }
@@ -58,7 +58,7 @@ func meant(h jupyter.Home, arg string) (work, error) {
 	if err != nil {
 		return work{}, err
 	}
-	return work{e, notebookOf(h, e.Name)}, nil
+	return workOn(h, e), nil
 }
 
 // submissions are the paths to grade: an argument that is no path may be the
@@ -82,7 +82,7 @@ func submissions(args []string) ([]string, error) {
 		if err != nil {
 			return nil, err
 		}
-		paths[i] = fromHere(notebookOf(h, e.Name))
+		paths[i] = fromHere(workOn(h, e).path)
 	}
 	return paths, nil
 }

@@ -136,6 +136,11 @@ func copyTree(ctx context.Context, root, dir, name string) error {
 			if data, err = Unanswered(data); err != nil {
 				return fmt.Errorf("%s: %w", path, err)
 			}
+			if strings.HasPrefix(within, layout.Lessons+"/") {
+				if err := write(filepath.Join(dir, layout.Blank, within), data, 0o644); err != nil {
+					return err
+				}
+			}
 		}
 		return write(filepath.Join(dir, within), data, info.Mode().Perm())
 	})

@@ -87,14 +87,16 @@ export interface Course {
 }
 
 /** The output of `faultline list --json`. */
-export type Inventory = { notebooks: Lesson[]; exercises: Exercise[]; next: string };
+export type Inventory = { notebooks: Lesson[]; exercises: Exercise[]; next: string; unreadable?: Unreadable[] };
+/** A notebook that was skipped. The problem is part of a sentence, and the remedy is a whole one. */
+export type Unreadable = { path: string; problem: string; remedy: string };
 export type Lesson = { path: string; title: string };
 export type Exercise = {
   name: string;
   title: string;
   /** The number of its lesson, such as "13.2". */
   lesson: string;
-  /** The path is "" if the notebook is missing. */
+  /** The path is "" if the notebook is missing or unreadable. */
   path: string;
   points: number;
   best: number;

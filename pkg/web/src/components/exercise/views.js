@@ -48,7 +48,7 @@ export const exercises = (inventory, open, hintsAgain) => {
       .append(
         exercise.path
           ? link(label, () => open(exercise.path))
-          : `${label} (missing: “faultline reset ${exercise.name}” in a terminal brings it back)`,
+          : `${label} (missing or unreadable: “faultline reset ${exercise.name}” in a terminal brings it back)`,
       );
     row.insertCell().textContent = `${exercise.best} of ${exercise.points}${isDone(exercise) ? " ✓" : ""}`;
     if (exercise.name === next) {
@@ -57,5 +57,11 @@ export const exercises = (inventory, open, hintsAgain) => {
     }
     row.insertCell().append(exercise.hints > 0 ? link(`${exercise.hints} given`, () => hintsAgain(exercise.name)) : "");
   }
-  return [html("h2", {}, "Exercises"), html("p", {}, summary(inventory)), table];
+  return [html("h2", {}, "Exercises"), html("p", {}, summary(inventory)), ...unreadable(inventory), table];
 };
+
+/** @type {(inventory: import("../../host.js").Inventory) => HTMLElement[]} Flags the notebooks that had to be skipped. */
+export const unreadable = (inventory) =>
+  (inventory.unreadable ?? []).map(({ path, problem, remedy }) =>
+    html("p", { class: "faultline-problem" }, `${path} was skipped: ${problem}. ${remedy}`),
+  );

@@ -23,6 +23,9 @@ export const isReference = ({ path }) => /\/(19-can-you-trust-this|90-gallery|91
 /** @type {(inventory: Inventory) => Exercise[]} Returns the exercises that the student has been given. */
 export const assigned = ({ exercises }) => exercises.filter(({ path }) => path);
 
+/** @type {(inventory: Inventory) => Exercise[]} Also returns those that have earned points, wherever their notebooks are now. */
+export const counted = ({ exercises }) => exercises.filter(({ path, best }) => path || best > 0);
+
 /**
  * Returns the lesson that an exercise belongs to. Two lessons have the number 00: the quiz
  * belongs to the tour, which comes first, and the warm-up belongs to "Start here".
@@ -35,7 +38,7 @@ export const lessonOf = ({ notebooks }, exercise) => {
 
 /** @type {(inventory: Inventory) => string} */
 export const summary = (inventory) => {
-  const all = assigned(inventory),
+  const all = counted(inventory),
     sum = (/** @type {"best" | "points"} */ field) => all.reduce((total, e) => total + e[field], 0);
   return `Whole course: ${all.filter(isDone).length} of ${all.length} exercises finished; ${sum("best")} of ${sum("points")} points.`;
 };

@@ -34,3 +34,8 @@ test("the quiz belongs to the tour, and the warm-up to Start here", () => {
   assert.equal(lessonOf({ notebooks }, exercise("00a-quiz", "00", 0)), notebooks[0]);
   assert.equal(lessonOf({ notebooks }, exercise("00c-warm-up", "00", 0)), notebooks[1]);
 });
+
+test("points count even if the exercise's notebook has been moved away", () => {
+  const exercises = [exercise("00c-warm-up", "00", 100, ""), exercise("03a-once", "03", 0)];
+  assert.equal(summary({ exercises }), "Whole course: 1 of 2 exercises finished; 100 of 200 points.");
+});

@@ -2,9 +2,10 @@
 
 import { button, html } from "../../dom.js";
 import { messageOf } from "../../errors.js";
-import { link } from "../exercise/views.js";
+import { link, unreadable } from "../exercise/views.js";
 import {
   assigned,
+  counted,
   following,
   isDone,
   isProject,
@@ -35,7 +36,7 @@ const meter = (inventory) =>
     html(
       "div",
       { class: "faultline-segments" },
-      ...assigned(inventory).map((exercise) => {
+      ...counted(inventory).map((exercise) => {
         const segment = html("span", { title: labelOf(exercise) });
         segment.style.setProperty("--filled", `${(100 * exercise.best) / exercise.points}%`);
         return segment;
@@ -178,7 +179,7 @@ export class Home {
    * @param {boolean} [isPartial] whether the exercises are still unknown
    */
   show(inventory, visited, open, isPartial) {
-    this.#top.replaceChildren(resume(inventory, visited, open), paths(inventory, open));
+    this.#top.replaceChildren(...unreadable(inventory), resume(inventory, visited, open), paths(inventory, open));
     this.#bottom.replaceChildren(
       html("h2", {}, "Your progress"),
       isPartial
@@ -230,5 +231,6 @@ export const achievement = (inventory, name, open) => {
         html("div", { class: "faultline-steps" }, ...steps),
       ),
     ),
+    ...unreadable(inventory),
   ];
 };

@@ -4,11 +4,13 @@
 import { Dialog, ICommandPalette, showDialog } from "@jupyterlab/apputils";
 import { IRenderMimeRegistry } from "@jupyterlab/rendermime";
 import { Widget } from "@lumino/widgets";
+import { gradeAsShown, isStoredAsShown, outdatedNote } from "../../components/exercise/judged.js";
 import { Panel } from "../../components/exercise/panel.js";
 import { allPassed } from "../../components/exercise/verdict.js";
 import * as views from "../../components/exercise/views.js";
 import { achievement } from "../../components/home/view.js";
 import { button, html } from "../../dom.js";
+import { messageOf } from "../../errors.js";
 import { Attention } from "./attention.js";
 import { sendCells } from "./cells.js";
 import { homeCommand } from "./home.js";
@@ -65,9 +67,27 @@ export const exercisesPlugin = (courseOf, counts) => {
     /** @param {NotebookPanel} notebook */
     const pathOf = (notebook) => app.serviceManager.contents.localPath(notebook.context.path);
 
-    /** @param {NotebookPanel} notebook */
+    /** @type {(notebook: NotebookPanel) => import("../../components/exercise/judged.js").Copies} */
+    const copiesOf = ({ context }) => ({
+      shown: () => context.model.sharedModel.cells.map((cell) => cell.toJSON()),
+      stored: async () =>
+        (await app.serviceManager.contents.get(context.path, { content: true, type: "notebook", format: "json" }))
+          .content.cells,
+    });
+
+    /**
+     * Saves the page unless the file has it already. If something else has changed
+     * the file, JupyterLab then asks the student which version to keep.
+     * @param {NotebookPanel} notebook
+     */
     const save = async (notebook) => {
-      if (notebook.context.model.dirty) await notebook.context.save();
+      if (!notebook.context.model.dirty && (await isStoredAsShown(copiesOf(notebook)))) return;
+      await notebook.context.save().catch((error) => {
+        if (error?.name !== "ModalCancelError") throw error;
+        throw new Error(
+          "Nothing was done, because the saved file differs from this page. Try again, and choose which version to keep.",
+        );
+      });
     };
 
     /** @param {NotebookPanel} notebook */
@@ -88,18 +108,18 @@ export const exercisesPlugin = (courseOf, counts) => {
       await panel.fill(meanwhile, async (signal) => {
         await ended("sandbox");
         await save(notebook);
-        const outputs = await course.grade(pathOf(notebook), signal);
+        const { outputs, isOutdated } = await gradeAsShown(copiesOf(notebook), () =>
+          course.grade(pathOf(notebook), signal),
+        );
         const shown = await Promise.all(outputs.map((data) => render(rendermime, data)));
         notebooks.get(notebook)?.noteVerdict(outputs);
+        if (isOutdated) return [html("p", { class: "faultline-problem" }, outdatedNote), ...shown];
         if (!allPassed(outputs)) return shown;
-        return [
-          ...achievement(
-            await course.list(signal),
-            notebook.context.model.getMetadata("faultline").exercise,
-            openBeside(notebook),
-          ),
-          ...shown,
-        ];
+        const name = notebook.context.model.getMetadata("faultline").exercise;
+        return course.list(signal).then(
+          (inventory) => [...achievement(inventory, name, openBeside(notebook)), ...shown],
+          (error) => [...shown, html("p", {}, `The course cannot be listed: ${messageOf(error)}`)],
+        );
       });
     };
 

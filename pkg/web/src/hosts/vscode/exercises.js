@@ -1,6 +1,7 @@
 // The commands Verdict and Hint, which are also buttons above an exercise.
 
-import { commands, window, workspace } from "vscode";
+import { commands, NotebookCellKind, window, workspace } from "vscode";
+import { gradeAsShown, outdatedNote } from "../../components/exercise/judged.js";
 import { checkToHint } from "../../components/exercise/verdict.js";
 import { bundlesOf, metadataOf } from "./cells.js";
 import { course } from "./course.js";
@@ -11,6 +12,23 @@ import { Panel } from "./panel.js";
 
 /** @param {NotebookDocument | undefined} notebook */
 const isExercise = (notebook) => Boolean(notebook && metadataOf(notebook).faultline?.exercise);
+
+/**
+ * VS Code keeps the cells' metadata in a form of its own, so only their kinds and texts are compared.
+ * @type {(notebook: NotebookDocument) => import("../../components/exercise/judged.js").Copies}
+ */
+const copiesOf = (notebook) => ({
+  shown: () =>
+    notebook.getCells().map(({ kind, document }) => ({
+      cell_type: kind === NotebookCellKind.Code && document.languageId !== "raw" ? "code" : "text",
+      source: document.getText(),
+    })),
+  stored: async () => {
+    /** @type {{cells: import("../../components/exercise/judged.js").StoredCell[]}} */
+    const { cells } = JSON.parse(new TextDecoder().decode(await workspace.fs.readFile(notebook.uri)));
+    return cells.map(({ cell_type, source }) => ({ cell_type: cell_type === "code" ? "code" : "text", source }));
+  },
+});
 
 /** @param {Uri} extension is the folder of the extension */
 export const addExerciseCommands = (extension) => {
@@ -47,7 +65,10 @@ export const addExerciseCommands = (extension) => {
   const verdict = ({ notebook }) =>
     panel.fill(notebook, "Verdict", "Your work is being checked. This usually takes a few seconds.", async (signal) => {
       if (notebook.isDirty && !(await notebook.save())) throw new Error("The notebook could not be saved.");
-      const outputs = await course.grade(notebook.uri.fsPath, signal);
+      const { outputs, isOutdated } = await gradeAsShown(copiesOf(notebook), () =>
+        course.grade(notebook.uri.fsPath, signal),
+      );
+      if (isOutdated) outputs.unshift({ "text/plain": outdatedNote });
       verdicts.set(notebook, { at: ++clock, outputs });
       return { outputs };
     });

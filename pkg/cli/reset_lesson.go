@@ -1,0 +1,85 @@
+//go:build !windows
+
+package cli
+
+import (
+	"fmt"
+	"os"
+	"os/exec"
+	"path"
+	"path/filepath"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+// lessonNames returns the paths within the course that an argument may mean as a lesson. The
+// argument is a path, or a file's name with or without its ending.
+func lessonNames(h jupyter.Home, arg string) (names []string) {
+	file := strings.TrimSuffix(arg, release.NotebookFile) + release.NotebookFile
+	candidates := []string{inCourse(h, file)}
+	if _, err := os.Stat(arg); err != nil { // a file that exists means only itself
+		candidates = append(candidates, path.Clean(file), path.Join(layout.Lessons, file), path.Join(layout.Lessons, "further", file))
+	}
+	for _, name := range candidates {
+		if strings.HasPrefix(name, layout.Lessons+"/") {
+			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// inCourse returns the path of a file from the top of the course, with slashes.
+func inCourse(h jupyter.Home, file string) string {
+	dir, err := filepath.Abs(filepath.Dir(file))
+	if err != nil {
+		return ""
+	}
+	if real, err := filepath.EvalSymlinks(dir); err == nil {
+		dir = real
+	}
+	name, _ := filepath.Rel(h.Course(), filepath.Join(dir, filepath.Base(file))) // both are absolute
+	return filepath.ToSlash(name)
+}
+
+// originalLesson returns the lesson at a path within the course as its reader first got it.
+// It returns nil if the course has no such lesson, or no readable copy of it.
+func originalLesson(h jupyter.Home, name string) []byte {
+	if data, err := os.ReadFile(filepath.Join(h.Root, layout.Blank, name)); err == nil && isNotebook(data) {
+		return data
+	}
+	for _, commit := range originalCommits(h.Root) {
+		data, err := exec.Command("git", "-C", h.Root, "cat-file", "blob", commit+":./"+name).Output()
+		if err == nil && isNotebook(data) {
+			return data
+		}
+	}
+	return nil
+}
+
+// originalCommits returns the commits in which to look for a clone's lesson, the best first.
+// During a merge, the packages are already those of the other side. Otherwise, a reader's own
+// commits are passed over, unless they have changed the packages that the lessons use.
+func originalCommits(root string) []string {
+	commits := []string{"MERGE_HEAD"}
+	if out, err := exec.Command("git", "-C", root, "merge-base", "HEAD", "@{upstream}").Output(); err == nil {
+		base := strings.TrimSpace(string(out))
+		if exec.Command("git", "-C", root, "diff", "--quiet", base, "HEAD", "--", "pkg").Run() == nil {
+			commits = append(commits, base)
+		}
+	}
+	return append(commits, "HEAD")
+}
+
+func isNotebook(data []byte) bool {
+	_, err := notebook.Parse(data)
+	return err == nil
+}
+
+// noOriginal is the error for a notebook among the lessons that cannot be restored.
+func noOriginal(name string) error {
+	return fmt.Errorf("%s cannot be restored, because this folder has no original of it: if it is one of the course's lessons, copy it from a new download", name)
+}
