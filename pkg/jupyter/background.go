@@ -32,7 +32,7 @@ type lesson struct {
 
 // lessons leaves out a notebook that cannot be read. The command list reports that later.
 func (h Home) lessons() (all []lesson) {
-	for _, name := range layout.Lessons(os.DirFS(h.Course())) {
+	for _, name := range layout.LessonsIn(os.DirFS(h.Course())) {
 		if n, err := notebook.Read(filepath.Join(h.Course(), name)); err == nil {
 			all = append(all, lesson{name, n.Title()})
 		}

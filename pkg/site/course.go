@@ -48,7 +48,7 @@ type listedNotebook struct {
 // listNotebooks returns the lessons that writeCourse has written into dir, in the order of their names.
 func listNotebooks(dir string) ([]listedNotebook, error) {
 	listed := []listedNotebook{}
-	for _, path := range layout.Lessons(os.DirFS(dir)) {
+	for _, path := range layout.LessonsIn(os.DirFS(dir)) {
 		n, err := notebook.Read(filepath.Join(dir, path))
 		if err != nil {
 			return nil, err

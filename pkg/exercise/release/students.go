@@ -19,8 +19,8 @@ import (
 
 // handedOut is what of a clone students get; within it, layout.Walk decides.
 var handedOut = []string{
-	".devcontainer", ".dockerignore", ".gitignore", "Dockerfile", "LICENSE", "README.md", "go.mod", "go.sum", "main.go", "requirements.txt",
-	"notebooks", "pkg", "pkg/internal/publish/reader/testdata/scene.gif",
+	".devcontainer", ".dockerignore", ".gitattributes", ".gitignore", "Dockerfile", "LICENSE", "README.md",
+	"go.mod", "go.sum", "main.go", "requirements.txt", "notebooks", "pkg", "pkg/internal/publish/reader/testdata/scene.gif",
 }
 
 // teachersPart is what students do not get of the README: the links to docs/,
@@ -135,6 +135,11 @@ func copyTree(ctx context.Context, root, dir, name string) error {
 		case strings.HasSuffix(within, NotebookFile):
 			if data, err = Unanswered(data); err != nil {
 				return fmt.Errorf("%s: %w", path, err)
+			}
+			if strings.HasPrefix(within, layout.Lessons+"/") {
+				if err := write(filepath.Join(dir, layout.Blank, within), data, 0o644); err != nil {
+					return err
+				}
 			}
 		}
 		return write(filepath.Join(dir, within), data, info.Mode().Perm())

@@ -12,9 +12,11 @@ import (
 const (
 	// Blank is the folder of the exercises as their solutions generate them. The program
 	// embeds these copies, because the notebooks in exercises/ may have been solved in place.
+	// In a class's folder it also holds a copy of Lessons, from which reset restores a lesson.
 	Blank = "pkg/course/blank"
-	// Further is the folder of the notebooks for further reading.
-	Further = "notebooks/further"
+	// Lessons is the folder of the lessons, and Further that of the further reading.
+	Lessons = "notebooks"
+	Further = Lessons + "/further"
 	// Versions is the folder, in an exercise's package, of everything that gives away its
 	// solution. Go embeds no folder whose name begins with an underscore.
 	Versions = "_versions"
@@ -35,10 +37,10 @@ func BlankIn(root string) string {
 	return Blank
 }
 
-// Lessons returns the paths of a course's notebooks in the order of their names, followed by
+// LessonsIn returns the paths of a course's notebooks in the order of their names, followed by
 // those for further reading. It does not include the exercises.
-func Lessons(course fs.FS) []string {
-	lessons, _ := fs.Glob(course, "notebooks/[^.]*.ipynb") // the patterns are valid
+func LessonsIn(course fs.FS) []string {
+	lessons, _ := fs.Glob(course, Lessons+"/[^.]*.ipynb") // the patterns are valid
 	further, _ := fs.Glob(course, Further+"/[^.]*.ipynb")
 	return append(lessons, further...)
 }

@@ -44,7 +44,7 @@ func readLessons(h jupyter.Home) (lessons []*lesson, err error) {
 	if _, err := os.ReadDir(h.Notebooks()); err != nil {
 		return nil, err
 	}
-	for _, path := range layout.Lessons(os.DirFS(h.Course())) {
+	for _, path := range layout.LessonsIn(os.DirFS(h.Course())) {
 		l, err := readLesson(h, path)
 		if err != nil {
 			return nil, err
