@@ -14,6 +14,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
@@ -78,7 +79,7 @@ func furnish(h jupyter.Home, out io.Writer) (jupyter.Home, error) {
 // exercises of the clone at root, and a module that requires the version that
 // this program was installed from. If that is "", the module uses the packages at root.
 func handout(root, version string) (map[string][]byte, error) {
-	files, err := release.Notebooks(root, "notebooks", release.ExerciseDir)
+	files, err := release.Notebooks(root, layout.Lessons, layout.Further, release.ExerciseDir)
 	if err != nil {
 		return nil, err
 	}

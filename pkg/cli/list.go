@@ -5,7 +5,6 @@ package cli
 import (
 	"fmt"
 	"io"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -19,6 +18,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/experiment"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
@@ -91,13 +91,7 @@ func newList() *cobra.Command {
 
 func takeInventory(h jupyter.Home) (inventory, error) {
 	found := inventory{Notebooks: []listedNotebook{}}
-	paths, err := fs.Glob(os.DirFS(h.Notebooks()), "*.ipynb")
-	if err != nil {
-		return found, err
-	}
-	slices.Sort(paths)
-	for _, path := range paths {
-		name := filepath.Join(filepath.Base(h.Notebooks()), path)
+	for _, name := range layout.LessonsIn(os.DirFS(h.Course())) {
 		if n := found.read(h, name); n != nil {
 			found.Notebooks = append(found.Notebooks, listedNotebook{name, n.Title()})
 		}

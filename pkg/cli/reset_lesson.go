@@ -22,7 +22,7 @@ func lessonNames(h jupyter.Home, arg string) (names []string) {
 	file := strings.TrimSuffix(arg, release.NotebookFile) + release.NotebookFile
 	candidates := []string{inCourse(h, file)}
 	if _, err := os.Stat(arg); err != nil { // a file that exists means only itself
-		candidates = append(candidates, path.Clean(file), path.Join(layout.Lessons, file), path.Join(layout.Lessons, "further", file))
+		candidates = append(candidates, path.Clean(file), path.Join(layout.Lessons, file), path.Join(layout.Further, file))
 	}
 	for _, name := range candidates {
 		if strings.HasPrefix(name, layout.Lessons+"/") {

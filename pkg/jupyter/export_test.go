@@ -22,6 +22,9 @@ func TestExports(t *testing.T) {
 		t.Fatal(err)
 	}
 	n.Metadata["language_info"] = map[string]any{"name": "go", "pygments_lexer": ""}
+	guessed := &notebook.Cell{ID: "guessed", Type: notebook.Code, Source: "%%\nfmt.Print(1)", Outputs: []*notebook.Output{{Type: notebook.Stream, Name: "stdout", Text: "1"}}}
+	guessed.FoldOutputs()
+	n.Cells = append(n.Cells, &notebook.Cell{ID: "guess", Type: notebook.Markdown, Source: notebook.Predict + " what is printed?"}, guessed)
 	dir := t.TempDir()
 	if err := n.Write(filepath.Join(dir, "copy.ipynb")); err != nil {
 		t.Fatal(err)

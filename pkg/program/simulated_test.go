@@ -155,7 +155,7 @@ func TestCells(t *testing.T) {
 // TestOurOwn finds nothing in what the course hands out.
 func TestOurOwn(t *testing.T) {
 	sample.Long(t)
-	for _, folder := range []string{"solutions", "notebooks", "exercises"} {
+	for _, folder := range []string{"solutions", "notebooks", "notebooks/further", "exercises"} {
 		paths, err := filepath.Glob(filepath.Join("../..", folder, "*.ipynb"))
 		if err != nil || len(paths) < 20 {
 			t.Fatalf("%d notebooks in %s, %v", len(paths), folder, err)

@@ -207,11 +207,26 @@ func TestStudentsInterrupted(t *testing.T) {
 	}
 }
 
-// givesAway reports whether a cell has outputs other than a scene and its controls.
+// givesAway reports whether a cell has outputs other than a scene and its controls, that no bet hides.
 func givesAway(c *notebook.Cell) bool {
-	return slices.ContainsFunc(c.Outputs, func(o *notebook.Output) bool {
-		return o.Data[live.SceneMIME] == nil && o.Data[live.ControlMIME] == nil
-	})
+	for _, o := range c.Outputs {
+		if live.IsBet(o.String(live.SceneMIME)) {
+			break
+		}
+		if o.Data[live.SceneMIME] == nil && o.Data[live.ControlMIME] == nil {
+			return true
+		}
+	}
+	return false
+}
+
+func TestStudentsGetABetWithTheResultThatItHides(t *testing.T) {
+	printed := func(text string) *notebook.Output { return &notebook.Output{Type: notebook.Stream, Text: text} }
+	bet := &notebook.Output{Type: notebook.DisplayData, Data: map[string]any{live.SceneMIME: `{"bet": {}}`}}
+	after := printed("after")
+	if kept := unanswered([]*notebook.Output{printed("before"), bet, after}); !slices.Equal(kept, []*notebook.Output{bet, after}) {
+		t.Errorf("the outputs %v are kept", kept)
+	}
 }
 
 func TestStudentsGetTheScenesWithoutTheAuthorsBets(t *testing.T) {

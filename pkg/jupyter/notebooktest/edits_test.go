@@ -91,13 +91,11 @@ var unexplained = regexp.MustCompile(`.{0,200}(runtime error|fatal error|interfa
 
 // A reader who changes a count, a duration, a loss rate or a group gets a result, or an error that names the cause.
 func TestEditsGiveAResultOrACause(t *testing.T) {
+	sample.EndToEnd(t)
 	tools := packages(t)
 	for _, path := range sample.One(t, lessons(t)) {
 		t.Run(filepath.Base(path), func(t *testing.T) {
-			n, err := notebook.Read(path)
-			if err != nil {
-				t.Fatal(err)
-			}
+			n := read(t, path)
 			original, kinds := programs(t, tools, codeOf(t, path)), possibleEdits(n.CodeCells())
 			if len(kinds) == 0 {
 				t.Fatal("the lesson has nothing to change")

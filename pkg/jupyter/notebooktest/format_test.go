@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 	"unicode"
+	"unicode/utf8"
 
 	"github.com/faultline-go/faultline/pkg/program"
 )
@@ -15,7 +16,7 @@ func TestFormattingACellTwiceChangesNothing(t *testing.T) {
 	letters := func(text string) []rune {
 		return slices.Sorted(slices.Values([]rune(strings.Join(strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }), ""))))
 	}
-	for _, folder := range []string{"notebooks", "solutions", "exercises"} {
+	for _, folder := range []string{"notebooks", "notebooks/further", "solutions", "exercises"} {
 		found, err := filepath.Glob(filepath.Join(home(t).Root, folder, "*.ipynb"))
 		if err != nil || len(found) == 0 {
 			t.Fatalf("there are no notebooks in %s (%v)", folder, err)
@@ -26,6 +27,27 @@ func TestFormattingACellTwiceChangesNothing(t *testing.T) {
 				twice, _ := program.Format(once)
 				if err != nil || twice != once || !slices.Equal(letters(once), letters(source)) {
 					t.Errorf("%s, code cell %d (%v):\n%s\nand then\n%s", path, i+1, err, once, twice)
+				}
+			}
+		}
+	}
+}
+
+// widest is how many columns fit into the lab's editor on a laptop, with the file browser open.
+const widest = 90
+
+func TestLessonsAreFormattedAndFitTheEditor(t *testing.T) {
+	for _, path := range paths(t) {
+		if nameOf(path) == "00-blockchain-tour.ipynb" {
+			continue // its cells also hold the staging of its scenes
+		}
+		for i, source := range codeOf(t, path) {
+			if formatted, err := program.Format(source); err != nil || formatted != source {
+				t.Errorf("%s, code cell %d is not formatted (%v): use Format Cell", nameOf(path), i+1, err)
+			}
+			for line := range strings.SplitSeq(strings.ReplaceAll(source, "\t", "    "), "\n") {
+				if utf8.RuneCountInString(line) > widest {
+					t.Errorf("%s, code cell %d has a line of more than %d columns: %s", nameOf(path), i+1, widest, line)
 				}
 			}
 		}

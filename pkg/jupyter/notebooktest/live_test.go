@@ -1,39 +1,68 @@
 package notebooktest
 
 import (
-	"path/filepath"
 	"regexp"
-	"strings"
+	"slices"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 var (
-	curious         = regexp.MustCompile(`(?m)^#+ .*For the curious`)
 	terminalCommand = regexp.MustCompile(`faultline (run|zoo|papers|play|trace|replay)\b|go run \.|go doc `)
+	stringKeys      = regexp.MustCompile(`experiment\.(Set|Run|Sweep)\b`)
 )
 
-// Each lesson has a bet and something to try on its main line, and the web version has no terminal.
-func TestLessonsAreLive(t *testing.T) {
+// The web version has no terminal.
+func TestNoNotebookNeedsATerminal(t *testing.T) {
 	for _, path := range paths(t) {
-		n, err := notebook.Read(path)
-		if err != nil {
-			t.Fatal(err)
-		}
-		name := filepath.Base(path)
-		mainLine, bet, goal := true, false, false
-		for i, cell := range n.Cells {
+		for i, cell := range read(t, path).Cells {
 			if command := terminalCommand.FindString(cell.Source); command != "" {
-				t.Errorf("%s, cell %d needs a terminal for %q", name, i, command)
+				t.Errorf("%s, cell %d needs a terminal for %q", nameOf(path), i, command)
 			}
-			if mainLine = mainLine && !curious.MatchString(cell.Source); !mainLine {
-				continue
-			}
-			bet, goal = bet || sceneOf(cell) != "", goal || strings.Contains(sceneOf(cell), `"goals":`)
-		}
-		if name < "19" && name != "00-start-here.ipynb" && !(bet && goal) {
-			t.Errorf("the main line of %s needs a scene or a guess, with a goal", name)
 		}
 	}
+}
+
+// Each lesson has a bet and something to try, and its parameters are Go values.
+func TestLessonsAreLive(t *testing.T) {
+	for _, path := range lessons(t) {
+		hasBet, isLive := false, false
+		for _, cell := range read(t, path).CodeCells() {
+			hasBet = hasBet || sceneOf(cell) != ""
+			isLive = isLive || slices.ContainsFunc(cell.Outputs, func(o *notebook.Output) bool {
+				return o.Data[live.ControlMIME] != nil || o.Data[live.ClusterMIME] != nil
+			})
+			if call := stringKeys.FindString(cell.Source); call != "" {
+				t.Errorf("%s, cell %s uses %s, whose parameters are strings", nameOf(path), cell.ID, call)
+			}
+		}
+		if !hasBet || !isLive {
+			t.Errorf("%s needs a bet, and a control or a cluster", nameOf(path))
+		}
+	}
+}
+
+// A bet hides only the outputs that follow it.
+func TestNoResultStandsAboveItsBet(t *testing.T) {
+	for _, path := range paths(t) {
+		for _, cell := range read(t, path).CodeCells() {
+			results := slices.DeleteFunc(cell.Outputs, func(o *notebook.Output) bool { return o.Data[live.ControlMIME] != nil })
+			for i, o := range results {
+				if i > 0 && live.IsBet(o.String(live.SceneMIME)) {
+					t.Errorf("%s, cell %s shows something before its bet", nameOf(path), cell.ID)
+				}
+			}
+		}
+	}
+}
+
+func read(t *testing.T, path string) *notebook.Notebook {
+	t.Helper()
+	n, err := notebook.Read(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return n
 }

@@ -25,7 +25,7 @@ var (
 	solution = regexp.MustCompile(`(?s)BEGIN SOLUTION\n(.*?)[^\n]*END SOLUTION`) // not the code from an earlier exercise
 )
 
-// effort is what the main line of a notebook asks of its reader.
+// effort is what a notebook asks of its reader.
 type effort struct{ words, runs, predictions, goals, solutionLines int }
 
 // minutes returns the estimate that docs/course.md describes.
@@ -33,13 +33,9 @@ func (e effort) minutes() float64 {
 	return float64(e.words)/120 + float64(e.runs+e.predictions+e.solutionLines) + float64(e.goals)/2
 }
 
-// effortOf counts everything above the heading "For the curious".
 func effortOf(n *notebook.Notebook) (e effort) {
 	for _, cell := range n.Cells {
 		if cell.Type == notebook.Markdown {
-			if curious.MatchString(cell.Source) {
-				break
-			}
 			e.words += len(strings.Fields(cell.Source))
 			e.predictions += strings.Count(cell.Source, notebook.Predict)
 			continue
@@ -47,10 +43,13 @@ func effortOf(n *notebook.Notebook) (e effort) {
 		if runs.MatchString(cell.Source) {
 			e.runs++
 		}
-		if _, goals, isScene := strings.Cut(sceneOf(cell), `"goals":`); isScene {
+		if sceneOf(cell) != "" {
+			e.predictions++
+		}
+		if _, goals, found := strings.Cut(sceneOf(cell), `"goals":`); found {
 			var list []any
 			_ = json.NewDecoder(strings.NewReader(goals)).Decode(&list) // it stops at the end of the list
-			e.predictions, e.goals = e.predictions+1, e.goals+len(list)
+			e.goals += len(list)
 		}
 		for _, region := range solution.FindAllStringSubmatch(cell.Source, -1) {
 			for line := range strings.Lines(region[1]) {
@@ -63,13 +62,11 @@ func effortOf(n *notebook.Notebook) (e effort) {
 	return e
 }
 
-func TestEffortCountsTheMainLine(t *testing.T) {
+func TestEffortCountsWordsRunsAndSolutions(t *testing.T) {
 	n := &notebook.Notebook{Cells: []*notebook.Cell{
 		{Type: notebook.Markdown, Source: "**Predict:** who wins?"},
 		{Type: notebook.Code, Source: "func f() {\n\t// BEGIN SOLUTION\n\t// why\n\tif a {\n\t\tb()\n\t}\n\n\t// END SOLUTION\n}"},
 		{Type: notebook.Code, Source: "// label\n%%\nf()"},
-		{Type: notebook.Markdown, Source: "## For the curious\n\n**Predict:** again"},
-		{Type: notebook.Code, Source: "%%\nf()"},
 	}}
 	if got, want := effortOf(n), (effort{words: 3, runs: 1, predictions: 1, solutionLines: 2}); got != want {
 		t.Errorf("the effort is %+v, want %+v", got, want)

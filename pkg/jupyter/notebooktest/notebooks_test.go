@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -24,11 +25,21 @@ func home(t *testing.T) jupyter.Home {
 // paths are the notebooks that are committed with their outputs.
 func paths(t *testing.T) []string {
 	t.Helper()
-	found, err := filepath.Glob(filepath.Join(home(t).Notebooks(), "[0-9][0-9]*-*.ipynb"))
-	if err != nil || len(found) == 0 {
-		t.Fatalf("there are no notebooks (%v)", err)
+	var found []string
+	for _, name := range layout.LessonsIn(os.DirFS(home(t).Course())) {
+		if ours, _ := filepath.Match("[0-9][0-9]*-*.ipynb", filepath.Base(name)); ours {
+			found = append(found, filepath.Join(home(t).Course(), name))
+		}
+	}
+	if len(found) == 0 {
+		t.Fatal("there are no notebooks")
 	}
 	return found
+}
+
+// nameOf returns a notebook's path from the folder of the lessons.
+func nameOf(path string) string {
+	return path[strings.LastIndex(path, "/notebooks/")+len("/notebooks/"):]
 }
 
 // Every notebook, executed in a fresh kernel, gives what is committed, and its controls
@@ -40,7 +51,7 @@ func TestNotebooksGiveTheirCommittedOutputs(t *testing.T) {
 		t.Fatal(err)
 	}
 	for _, path := range sample.One(t, paths(t)) { // TestNamedNumbersCanBeChanged compiles the cells of the others
-		t.Run(filepath.Base(path), func(t *testing.T) {
+		t.Run(nameOf(path), func(t *testing.T) {
 			t.Parallel()
 			committed, err := notebook.Read(path)
 			if err != nil {
@@ -56,7 +67,7 @@ func TestNotebooksGiveTheirCommittedOutputs(t *testing.T) {
 				}
 			}
 			if t.Failed() {
-				t.Logf("if the change is meant: go run . exec --write notebooks/%s", filepath.Base(path))
+				t.Logf("if the change is meant: go run . exec --write notebooks/%s", nameOf(path))
 			}
 		})
 	}
@@ -66,10 +77,10 @@ func TestNotebooksGiveTheirCommittedOutputs(t *testing.T) {
 func TestNotebooksAreFitToCommit(t *testing.T) {
 	for _, path := range paths(t) {
 		most := 300 << 10
-		switch filepath.Base(path) {
+		switch nameOf(path) {
 		case "00-blockchain-tour.ipynb": // it holds the runs of all of its scenes
 			most = 570 << 10
-		case "03-unreliable-networks.ipynb", "04-no-global-clock.ipynb", "90-gallery.ipynb": // they hold charts of both libraries
+		case "89-three-charts.ipynb", "90-gallery.ipynb": // they hold charts of both libraries
 			most = 410 << 10
 		}
 		n, err := notebook.Read(path)
@@ -81,11 +92,11 @@ func TestNotebooksAreFitToCommit(t *testing.T) {
 			t.Fatal(err)
 		}
 		if len(data) > most {
-			t.Errorf("%s has %d KB, more than %d", filepath.Base(path), len(data)>>10, most>>10)
+			t.Errorf("%s has %d KB, more than %d", nameOf(path), len(data)>>10, most>>10)
 		}
 		for _, bad := range []string{"/home/", "/Users/", "/root/", "gonb_0"} {
 			if strings.Contains(string(data), bad) {
-				t.Errorf("%s contains %q", filepath.Base(path), bad)
+				t.Errorf("%s contains %q", nameOf(path), bad)
 			}
 		}
 	}

@@ -12,6 +12,7 @@ import (
 // Each file in testdata/properties is a last cell for the lesson of its name. It runs the
 // lesson's node over many seeds, and panics if a property is violated.
 func TestLessonNodesHaveTheirProperties(t *testing.T) {
+	sample.EndToEnd(t)
 	tools := packages(t)
 	files, err := filepath.Glob("testdata/properties/*.txt")
 	if err != nil || len(files) == 0 {

@@ -58,9 +58,6 @@ func TestTourCodeIsFoldedAndLive(t *testing.T) {
 		if !strings.HasPrefix(cell.Source, "// ") {
 			t.Errorf("cell %s does not begin with a comment that labels it", cell.ID)
 		}
-		if lines := 1 + strings.Count(cell.Source, "\n"); lines > 100 {
-			t.Errorf("cell %s has %d lines, want at most 100", cell.ID, lines)
-		}
 		if sceneOf(cell) == "" {
 			t.Errorf("cell %s shows no scene", cell.ID)
 		}

@@ -10,7 +10,7 @@ import (
 // A warning under one of our own cells would teach students to ignore warnings.
 func TestNoCellGetsAWarning(t *testing.T) {
 	compiled := packages(t)
-	for _, folder := range []string{"notebooks", "solutions", "exercises"} {
+	for _, folder := range []string{"notebooks", "notebooks/further", "solutions", "exercises"} {
 		found, err := filepath.Glob(filepath.Join(home(t).Root, folder, "*.ipynb"))
 		if err != nil || len(found) == 0 {
 			t.Fatalf("there are no notebooks in %s (%v)", folder, err)

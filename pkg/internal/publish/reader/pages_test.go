@@ -110,9 +110,9 @@ func (v *visitor) checkWidth() {
 
 func TestPagesAreNarrowAndAccessible(t *testing.T) {
 	v := newVisitor(t, ours)
-	pages := []string{"index.html", tourPage}
+	pages := []string{"index.html", tourPage, "read/12-tendermint.html"}
 	if sample.All() {
-		pages, _ = fs.Glob(os.DirFS(v.dir), "read/[0-9]*.html") // the pattern is valid
+		pages, _ = fs.Glob(os.DirFS(v.dir), "read/[0-9f]*.html") // the pattern is valid
 		pages = append(pages, "index.html", "read/search.html")
 	}
 	for i, page := range pages {
@@ -128,6 +128,45 @@ func TestPagesAreNarrowAndAccessible(t *testing.T) {
 		v.Screenshot("wide-" + name)
 		v.checkAccessibility("html")
 	}
+}
+
+func TestABetHidesItsResultUntilItIsPlaced(t *testing.T) {
+	v := newVisitor(t, ours)
+	v.Resize(390, 844)
+	bet := find(".faultline-bet")
+	shown := bet + `.closest(".faultline-output").nextElementSibling.checkVisibility()`
+	press := func(name string) {
+		v.Click(fmt.Sprintf(`[...%s.querySelectorAll("button")].find(b => b.textContent === %q)`, bet, name))
+	}
+	v.Visit(v.address + "read/12-tendermint.html")
+	v.Until(patience, "see the answers, but no result", find(".faultline-bet button")+" && !"+shown)
+	press("8")
+	v.Until(patience, "lose, and see the result", bet+`.dataset.won === "false" && `+shown)
+	v.Screenshot("phone-bet")
+	v.checkAccessibility(".faultline-bet")
+	v.Visit(v.address + "read/12-tendermint.html")
+	v.Until(patience, "find the bet again", bet+`.innerText.includes("You bet “8”") && `+shown)
+	press("Bet again")
+	v.Visit(v.address + "read/12-tendermint.html")
+	v.Until(patience, "find the bet open again", find(".faultline-bet button")+" && !"+shown)
+	press("36")
+	v.Until(patience, "win", bet+`.dataset.won === "true" && `+shown)
+}
+
+func TestASceneCanBeBetOnAgain(t *testing.T) {
+	v := newVisitor(t, ours)
+	v.Visit(v.address + tourPage)
+	p := v.sceneIn(area(v.cells[0].index))
+	p.bet(false)
+	p.finish()
+	p.move("Mine on the new")
+	p.Click(p.scene + `.querySelector(".fs-footer summary")`)
+	p.Click(p.button("Bet again"))
+	p.want("the bet is open again", ".dataset.phase", "bet")
+	p.bet(true)
+	p.finish()
+	p.want("the second bet counts", ".dataset.won", "true")
+	p.want("the goal stays reached", `.querySelectorAll(".fs-goals [data-reached]").length`, "1")
 }
 
 func TestFromTheRootPageToALesson(t *testing.T) {

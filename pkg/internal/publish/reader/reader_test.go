@@ -42,7 +42,7 @@ func readFile(t testing.TB, elements ...string) string {
 func writeCourse(t *testing.T, site Site, notebooks map[string]*notebook.Notebook) string {
 	t.Helper()
 	site.Home = jupyter.Home{Root: clone(t).Root, Folder: t.TempDir()}
-	if err := os.Mkdir(site.Home.Notebooks(), 0o755); err != nil {
+	if err := os.MkdirAll(filepath.Join(site.Home.Notebooks(), "further"), 0o755); err != nil {
 		t.Fatal(err)
 	}
 	for name, n := range notebooks {
@@ -98,6 +98,20 @@ func TestALessonsPage(t *testing.T) {
 		`<summary>Show the result</summary><div class="faultline-outputs"><div class="faultline-output"><pre tabindex="0">&lt;b&gt;1</pre>`,
 		`href="../lab/index.html?path=notebooks/01-a.ipynb">Open in the lab`, `rel="next" href="02%20b.html"`)
 	wantAll(t, readFile(t, dir, "read/02 b.html"), `rel="prev" href="01-a.html"`)
+}
+
+func TestFurtherReadingHasPagesOfItsOwn(t *testing.T) {
+	dir := writeCourse(t, Site{Lab: fstest.MapFS{}}, map[string]*notebook.Notebook{
+		"01-a.ipynb":         {Cells: []*notebook.Cell{textCell("# Lesson\n[more](further/01-a.ipynb)")}},
+		"further/01-a.ipynb": {Cells: []*notebook.Cell{textCell("# More\n[back](../01-a.ipynb)")}},
+	})
+	lesson := readFile(t, dir, "read/01-a.html")
+	wantAll(t, lesson, `<a href="further-01-a.html">more`)
+	if strings.Contains(lesson, `rel="next"`) {
+		t.Error("the further reading follows the last lesson as if it were the next one")
+	}
+	wantAll(t, readFile(t, dir, "read/further-01-a.html"), `<a href="01-a.html">back`, "path=notebooks/further/01-a.ipynb")
+	wantAll(t, readFile(t, dir, "index.html"), ">Further reading</h3>", `<a href="read/further-01-a.html">More`)
 }
 
 func TestWithoutPagesTheRootLeadsToTheLab(t *testing.T) {

@@ -18,7 +18,10 @@ export const isQuiz = ({ name }) => /^00[ab]-/.test(name);
 export const isProject = ({ lesson }) => lesson === "project";
 
 /** @type {(lesson: Lesson) => boolean} These notebooks are for looking things up, and are not steps of the course. */
-export const isReference = ({ path }) => /\/(19-can-you-trust-this|90-gallery|91-glossary)\.ipynb$/.test(path);
+export const isReference = ({ path }) => /\/(19-can-you-trust-this|89-three-charts|90-gallery|91-glossary|92-go-primer)\.ipynb$/.test(path);
+
+/** @type {(lesson: Lesson) => boolean} Further reading goes beyond the lesson of the same number. */
+export const isFurther = ({ path }) => path.startsWith("notebooks/further/");
 
 /** @type {(inventory: Inventory) => Exercise[]} Returns the exercises that the student has been given. */
 export const assigned = ({ exercises }) => exercises.filter(({ path }) => path);
@@ -32,7 +35,7 @@ export const counted = ({ exercises }) => exercises.filter(({ path, best }) => p
  * @type {(inventory: Inventory, exercise: Exercise) => Lesson | undefined}
  */
 export const lessonOf = ({ notebooks }, exercise) => {
-  const lessons = notebooks.filter(({ path }) => numberOf(path) === exercise.lesson);
+  const lessons = notebooks.filter((lesson) => !isFurther(lesson) && numberOf(lesson.path) === exercise.lesson);
   return lessons.at(exercise.lesson === "00" && !isQuiz(exercise) ? -1 : 0);
 };
 

@@ -39,3 +39,8 @@ test("points count even if the exercise's notebook has been moved away", () => {
   const exercises = [exercise("00c-warm-up", "00", 100, ""), exercise("03a-once", "03", 0)];
   assert.equal(summary({ exercises }), "Whole course: 1 of 2 exercises finished; 100 of 200 points.");
 });
+
+test("no exercise belongs to further reading", () => {
+  const notebooks = [{ path: "notebooks/00-start-here.ipynb" }, { path: "notebooks/further/00-more.ipynb" }];
+  assert.equal(lessonOf({ notebooks }, exercise("00c-warm-up", "00", 0)), notebooks[0]);
+});

@@ -8,6 +8,7 @@ import {
   counted,
   following,
   isDone,
+  isFurther,
   isProject,
   isQuiz,
   isReference,
@@ -58,7 +59,7 @@ const paths = (inventory, open) => {
     ],
     [
       "The full course",
-      "Go from lost messages to Raft, Bitcoin and a blockchain of your own. The first lesson teaches the Go that you need.",
+      "Go from lost messages to Raft, Bitcoin and a blockchain of your own. It begins with a ten-minute introduction.",
       "Start the course",
       has(start),
     ],
@@ -120,19 +121,20 @@ const outline = (inventory, visited, open) => {
       chips((e) => lessonOf(inventory, e) === lesson),
     );
   const others = chips((e) => !lessonOf(inventory, e) && !isProject(e)),
-    project = chips(isProject),
-    reference = inventory.notebooks.filter(isReference);
+    project = chips(isProject);
+  /** @type {(title: string, lessons: Lesson[]) => HTMLElement[]} */
+  const section = (title, lessons) =>
+    lessons.length > 0 ? [html("h2", {}, title), html("ul", { class: "faultline-outline" }, ...lessons.map(lessonRow))] : [];
   return [
     html(
       "ul",
       { class: "faultline-outline" },
-      ...inventory.notebooks.filter((lesson) => !isReference(lesson)).map(lessonRow),
+      ...inventory.notebooks.filter((lesson) => !isReference(lesson) && !isFurther(lesson)).map(lessonRow),
       others.length > 0 ? row(["Other exercises"], others) : "",
       project.length > 0 ? row([html("strong", {}, "The project: build your own blockchain")], project) : "",
     ),
-    ...(reference.length > 0
-      ? [html("h2", {}, "Reference"), html("ul", { class: "faultline-outline" }, ...reference.map(lessonRow))]
-      : []),
+    ...section("Reference", inventory.notebooks.filter(isReference)),
+    ...section("Further reading", inventory.notebooks.filter(isFurther)),
   ];
 };
 

@@ -1,0 +1,43 @@
+package nb
+
+import (
+	"math"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+)
+
+func TestABetIsJudgedFromItsAnswer(t *testing.T) {
+	const ms = time.Millisecond
+	expect := func(right, exact string, answers ...string) func(betData, error) {
+		return func(b betData, err error) {
+			t.Helper()
+			if err != nil || b.Bet.Right != right || b.Bet.Exact != exact || !slices.Equal(b.Answers, answers) {
+				t.Errorf("got %+v (%v), want %s, exactly %s, of %q", b, err, right, exact, answers)
+			}
+		}
+	}
+	expect("No", "No", "Yes", "No")(newBet("?", false, nil))
+	expect("S2", "S2", "S1", "S2")(newBet("?", "S2", []string{"S1", "S2"}))
+	expect("S7", "S7", "S1", "S2", "S7")(newBet("?", "S7", []string{"S1", "S2"}))
+	expect("100", "70", "10", "100")(newBet("?", 70, []int{10, 100}))
+	expect("1", "2", "1", "5")(newBet("?", uint64(2), []uint64{1, 5}))
+	expect("0.5", "0.333", "0.1", "0.5")(newBet("?", 1.0/3, []float64{0.1, 0.5}))
+	expect("30ms", "31.4ms", "30ms", "1m")(newBet("?", 31415926*time.Nanosecond, []time.Duration{30 * ms, time.Minute}))
+}
+
+func TestABetThatCannotBeJudgedIsRefused(t *testing.T) {
+	expect := func(want string) func(betData, error) {
+		return func(_ betData, err error) {
+			t.Helper()
+			if err == nil || !strings.Contains(err.Error(), want) {
+				t.Errorf("the error is %v, want %q", err, want)
+			}
+		}
+	}
+	expect("needs a question")(newBet("", true, nil))
+	expect("at least two options")(newBet("?", 1, []int{1}))
+	expect("all differ")(newBet("?", "a", []string{"a", "b", "a"}))
+	expect("measured nothing")(newBet("?", math.NaN(), []float64{1, 2}))
+}
