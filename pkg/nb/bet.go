@@ -48,8 +48,6 @@ type betData struct {
 		// Right is the winning one of the Answers. Exact differs from it if it is only the closest.
 		Right string `json:"right"`
 		Exact string `json:"exact"`
-		// Closest is true if the answers are numbers.
-		Closest bool `json:"closest,omitempty"`
 	} `json:"bet"`
 	Question string   `json:"question"`
 	Answers  []string `json:"answers"`
@@ -84,7 +82,6 @@ func newBet[T comparable](question string, answer T, options []T) (b betData, er
 			least, b.Bet.Right = distance, b.Answers[i]
 		}
 	}
-	b.Bet.Closest = true
 	return b, nil
 }
 

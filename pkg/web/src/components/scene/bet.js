@@ -48,7 +48,7 @@ export class Bet {
       ? { label: "Bet again", act: () => this.#withdraw() }
       : { label: "Just show me", act: () => this.#place(undefined) };
     buttons(this.#answers, [...answers, { ...other, key: "other", tone: "quiet" }]);
-    setText(this.#question, data.question + (data.bet.closest ? " Choose the closest." : ""));
+    setText(this.#question, data.question + (data.bet.exact === data.bet.right ? "" : " Choose the closest."));
     setText(this.#verdict, this.#judge());
     const isJudged = guess !== undefined && this.#progress?.right === data.bet.right;
     set(this.element, {

@@ -61,7 +61,7 @@ export type Chart = {
 export type BetData = {
   question: string;
   answers: string[];
-  bet: { right: string; exact: string; closest?: boolean };
+  bet: { right: string; exact: string };
 };
 
 export type SceneData = {
