@@ -205,23 +205,28 @@ func TestCharts(t *testing.T) {
 }
 
 // sound checks the forms of a picture that could be drawn.
-func sound(t interface{ Fatalf(string, ...any) }, p *Picture) {
+// It returns the SVG and the option that it has checked.
+func sound(t interface{ Fatalf(string, ...any) }, p *Picture) (svg, option string) {
 	data, err := p.SVG()
 	if err != nil {
-		return
+		return "", ""
 	}
 	if err := wellFormed(string(data)); err != nil {
 		t.Fatalf("%v", err)
 	}
 	// What a reader wrote may contain anything; coordinates may not.
-	body := regexp.MustCompile(`(?s)<title>.*</desc>|<text[^>]*>[^<]*</text>`).ReplaceAllString(string(data), "")
+	body := readersText.ReplaceAllString(string(data), "")
 	if strings.Contains(body, "NaN") || strings.Contains(body, "Inf") || len(data) > 64_000 {
 		t.Fatalf("an SVG of %d bytes, perhaps with NaN in it", len(data))
 	}
-	if text, err := p.Option(); !errors.Is(err, ErrNoOption) && (err != nil || !json.Valid([]byte(text))) {
-		t.Fatalf("option %q: %v", text, err)
+	option, err = p.Option()
+	if !errors.Is(err, ErrNoOption) && (err != nil || !json.Valid([]byte(option))) {
+		t.Fatalf("option %q: %v", option, err)
 	}
+	return string(data), option
 }
+
+var readersText = regexp.MustCompile(`(?s)<title>.*</desc>|<text[^>]*>[^<]*</text>`)
 
 // TestCount: every value in the range is counted once.
 func TestCount(t *testing.T) {

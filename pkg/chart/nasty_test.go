@@ -66,11 +66,10 @@ func TestNasty(t *testing.T) {
 			if err := p.Err(); err != nil {
 				t.Fatal(err)
 			}
-			sound(t, p)
-			if before, again := mustSVG(t, p), mustSVG(t, p); before != again {
+			svg, first := sound(t, p)
+			if mustSVG(t, p) != svg {
 				t.Error("the same data gives another SVG")
 			}
-			first, _ := p.Option()
 			if second, _ := p.Option(); first != second || len(first) > 200_000 {
 				t.Errorf("the same data gives another option, or one of %d bytes", len(first))
 			}

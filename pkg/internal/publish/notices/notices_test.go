@@ -74,15 +74,16 @@ type page []section
 type section struct {
 	owners []string
 	text   string
+	words  []string // of the text
 }
 
 func (p *page) add(owner, text string) {
 	text = strings.NewReplacer("\r", "", "\f", "", "\ufeff", "").Replace(strings.ToValidUTF8(text, "?"))
 	text = strings.Trim(regexp.MustCompile(`(?m)[ \t]+$`).ReplaceAllString(text, ""), "\n")
 	words := strings.Fields(text)
-	i := slices.IndexFunc(*p, func(s section) bool { return slices.Equal(strings.Fields(s.text), words) })
+	i := slices.IndexFunc(*p, func(s section) bool { return slices.Equal(s.words, words) })
 	if i < 0 {
-		i, *p = len(*p), append(*p, section{text: text})
+		i, *p = len(*p), append(*p, section{text: text, words: words})
 	}
 	(*p)[i].owners = append((*p)[i].owners, owner)
 }
