@@ -37,6 +37,7 @@ func submission(t *testing.T, name string, wrong bool) string {
 }
 
 func TestGrade(t *testing.T) {
+	sample.EndToEnd(t)
 	right, wrong := submission(t, "right", false), submission(t, "nosync", true)
 	results := filepath.Join(t.TempDir(), "results.json")
 	tests := []struct {

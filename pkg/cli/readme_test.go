@@ -69,7 +69,7 @@ func TestReadmeFigures(t *testing.T) {
 // TestDocsShowWhatExamplesPrint runs every program in examples/. Some page must show its
 // command and its output in a console block.
 func TestDocsShowWhatExamplesPrint(t *testing.T) {
-	sample.Long(t)
+	sample.EndToEnd(t)
 	for _, source := range matchingFiles(t, "../../examples/*/main.go") {
 		// Reading the source also keeps go test from reusing a result after the example has changed.
 		if text := readText(t, source); strings.Contains(text, `/pkg/realnet"`) || strings.Contains(text, `/pkg/cli"`) {

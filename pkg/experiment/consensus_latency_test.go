@@ -139,7 +139,7 @@ func TestFaultyServers(t *testing.T) {
 // TestDowntime expects those who can agree on another leader to go on after
 // about an election timeout, and the others never to.
 func TestDowntime(t *testing.T) {
-	sample.Long(t)
+	sample.EndToEnd(t)
 	for algorithm, dies := range map[string]float64{"raft": 0, "paxos": 0, "by-consensus": 0, "sequencer": 1, "token": 1, "lamport": 1} {
 		r := latencies(t, 10, experiment.Set{"algorithm": algorithm, "crash": "leader", "operations": 20, "clients": 5, "limit": 4})
 		near(t, algorithm, r.Mean("dead"), dies, 0)

@@ -90,7 +90,7 @@ func (x *race) run(up int) float64 {
 // TestRaftElectionsTakeAsLongAsInAnotherSimulator compares the whole
 // distribution of raft-wan with one that shares no code with it.
 func TestRaftElectionsTakeAsLongAsInAnotherSimulator(t *testing.T) {
-	sample.Long(t)
+	sample.EndToEnd(t)
 	const runs = 20_000
 	for failed := range 2 {
 		result, err := experiment.Run("raft-election", experiment.Set{"start": "fresh", "failed": failed, "log_lengths": "equal",

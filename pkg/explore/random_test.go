@@ -227,7 +227,7 @@ func hash(a, b uint64) uint64 { return sim.NewRand(a<<20 | b).Uint64() }
 // after any event, with every kind of fault, link, observation and reduction. Otherwise
 // "holds" would prove nothing.
 func TestWorldsStayWithinTheSearch(t *testing.T) {
-	sample.Long(t)
+	sample.EndToEnd(t)
 	searched, cut := 0, 0
 	for seed := range uint64(sample.Size(800)) {
 		x := newExperiment(seed)

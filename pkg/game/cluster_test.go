@@ -17,7 +17,7 @@ import (
 )
 
 func TestEveryGameOpensInACluster(t *testing.T) {
-	sample.Long(t)
+	sample.EndToEnd(t)
 	for _, name := range append(Names(), "nakamoto") {
 		spec, err := clusterSpec(name)
 		if err != nil {

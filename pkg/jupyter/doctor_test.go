@@ -5,6 +5,8 @@ import (
 	"os"
 	"path/filepath"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 func finding(t *testing.T, findings []Finding, name string) Finding {
@@ -38,6 +40,7 @@ func TestDoctorOnABareClone(t *testing.T) {
 }
 
 func TestDoctorAfterSetup(t *testing.T) {
+	sample.EndToEnd(t)
 	onlyThese(t, map[string]string{"python3": fakePython})
 	h := smallClone(t)
 	if err := Setup(t.Context(), h, &bytes.Buffer{}); err != nil {

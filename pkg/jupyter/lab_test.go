@@ -57,6 +57,7 @@ func listen(t *testing.T) net.Listener {
 // JupyterLab starts, serves the clone to who has the token, knows the kernel,
 // and ends when told to.
 func TestLabStartsAndEnds(t *testing.T) {
+	sample.EndToEnd(t)
 	lab := startLab(t, LabOptions{Token: "sesame"})
 	address := lab.address
 	var specs struct{ Kernelspecs map[string]any }

@@ -3,10 +3,12 @@ package jupyter
 import (
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/jupyter/sessiontest"
 )
 
 func TestSessions(t *testing.T) {
+	sample.EndToEnd(t)
 	h := readyHome(t)
 	sessiontest.Run(t, "testdata/sessions/*.txt", sessiontest.Lab, func(t *testing.T) sessiontest.Kernel {
 		t.Parallel()

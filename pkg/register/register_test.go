@@ -151,7 +151,7 @@ func violations(t *testing.T, c sim.Config, server func() sim.Node, plan registe
 // TestWhatLinearizabilityNeeds takes away one thing after the other, each of
 // which then some seed shows to be needed.
 func TestWhatLinearizabilityNeeds(t *testing.T) {
-	sample.Long(t)
+	sample.EndToEnd(t)
 	c := sim.Config{Nodes: 5, Link: sim.Link{Latency: sim.Pareto(2*ms, 0.7)}}
 	plan := register.Plan{Writes: 0.2, Operations: 20, Arrivals: sim.Exponential(60 * ms)}
 	crash := c

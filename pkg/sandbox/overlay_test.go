@@ -3,11 +3,14 @@ package sandbox
 import (
 	"bytes"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // TestGuestsHaveNoJudge looks for names and sentences in compiled submissions. The
 // package of 10c imports that of 10a.
 func TestGuestsHaveNoJudge(t *testing.T) {
+	sample.EndToEnd(t)
 	const path = exercisePackages + "raftrecovery"
 	w := workshop(t)
 	if err := w.Warm(t.Context(), path); err != nil {

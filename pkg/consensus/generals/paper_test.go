@@ -165,7 +165,7 @@ func inWeather(t *testing.T, b Battle, seed uint64) Outcome {
 
 // TestStorms makes up treasons by chance where there are too many to try all.
 func TestStorms(t *testing.T) {
-	sample.Long(t)
+	sample.EndToEnd(t)
 	const seeds = 10_000
 	for _, c := range []struct {
 		p    Protocol

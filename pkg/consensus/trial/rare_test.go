@@ -194,7 +194,7 @@ func TestDisklessBugsAreReal(t *testing.T) {
 
 // TestRareShapesAreFound uses the protocol that the tactics were tuned on.
 func TestRareShapesAreFound(t *testing.T) {
-	sample.Long(t)
+	sample.EndToEnd(t)
 	for _, c := range sample.Of(t, shapes[:2]) {
 		found, err := trial.Search(t.Context(), explore.Options{First: 1e6, Runs: 5000, Aim: true}, c.service)
 		if err != nil || len(found.Failures) == 0 {

@@ -91,15 +91,21 @@ func Whole(t testing.TB) {
 	}
 }
 
-// EndToEnd skips a test unless the flag -run selects it or every case is tried. It is for
-// a test that takes seconds because it drives the sandbox, a kernel or real processes.
-// .ci/run passes `-run .`, which selects all of them.
+// EndToEnd skips a test unless the flag -run selects it, -update is to rewrite its files,
+// or every case is tried. It is for a test that takes seconds because it drives the sandbox,
+// a kernel, real processes or a whole search. .ci/run passes `-run .`, which selects them all.
 func EndToEnd(t testing.TB) {
 	t.Helper()
 	Long(t)
-	if !All() && flag.Lookup("test.run").Value.String() == "" {
+	if !All() && !changed("test.run") && !changed("update") {
 		t.Skip("it is an end-to-end test: select it with -run, or all of them with `-run .`")
 	}
+}
+
+// changed reports whether the test program has this flag, and was given a value other than its default.
+func changed(name string) bool {
+	f := flag.Lookup(name)
+	return f != nil && f.Value.String() != f.DefValue
 }
 
 // Long skips a test under -short. Call it before starting a kernel, the Go

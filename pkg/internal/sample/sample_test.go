@@ -1,6 +1,7 @@
 package sample
 
 import (
+	"flag"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -74,6 +75,8 @@ func TestWhatIsLeftOutIsRecorded(t *testing.T) {
 	}
 }
 
+var _ = flag.Bool("update", false, "is only looked at by the test of EndToEnd")
+
 // TestEndToEndNeedsToBeSelected starts this test program again, in which it is an end-to-end test.
 func TestEndToEndNeedsToBeSelected(t *testing.T) {
 	const child = "SAMPLE_TEST_CHILD"
@@ -86,6 +89,7 @@ func TestEndToEndNeedsToBeSelected(t *testing.T) {
 		{"", "", "SKIP"},
 		{"-test.run=.", "", "PASS"},
 		{"-test.run=EndToEnd", "", "PASS"},
+		{"-update", "", "PASS"},
 		{"", "1", "PASS"},
 		{"-test.run=. -test.short", "", "SKIP"},
 	} {

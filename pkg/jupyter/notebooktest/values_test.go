@@ -9,12 +9,15 @@ import (
 	"path/filepath"
 	"slices"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // Readers are invited to change the numbers that a cell gives names to, such as
 // loss := 0.1, and they write what comes to mind first. Whether the simulator
 // has a use for a million nodes is not asked here, only that the cell compiles.
 func TestNamedNumbersCanBeChanged(t *testing.T) {
+	sample.EndToEnd(t)
 	compiled := packages(t)
 	solutions, err := filepath.Glob(filepath.Join(home(t).Root, "solutions", "*.ipynb"))
 	if err != nil || len(solutions) == 0 {
