@@ -27,6 +27,7 @@ from nbclient.exceptions import CellTimeoutError, DeadKernelError
 from traitlets.config import Config
 
 CONTROL = "application/vnd.faultline.control+json"
+OUT_OF_DATE = "faultline_out_of_date"  # the lab's mark on a cell whose outputs are older than its code
 
 channel = os.fdopen(3, "w", encoding="utf-8")
 
@@ -43,7 +44,7 @@ def failure(cell: nbformat.NotebookNode) -> str:
     return ""
 
 
-async def try_controls(client: NotebookClient, cell: nbformat.NotebookNode, seconds: int) -> str:
+async def try_controls(client: NotebookClient, cell: nbformat.NotebookNode, cell_id: str, seconds: int) -> str:
     """Repeats the cell that has just run with its controls at their extremes, and returns the first failure."""
     shown = [output.get("data", {}) for output in cell.outputs]
     controls = [json.loads(data[CONTROL]) for data in shown if CONTROL in data]
@@ -56,7 +57,7 @@ async def try_controls(client: NotebookClient, cell: nbformat.NotebookNode, seco
     kernel = client.kc
     assert isinstance(kernel, AsyncKernelClient)  # for the type checker: it is
     for values in ends:
-        kernel.shell_channel.send(kernel.session.msg("faultline_repeat_request", {"cell": "", "values": values}))
+        kernel.shell_channel.send(kernel.session.msg("faultline_repeat_request", {"cell": cell_id, "values": values}))
         try:
             reply = (await kernel.get_shell_msg(timeout=seconds))["content"]
         except queue.Empty:
@@ -65,6 +66,23 @@ async def try_controls(client: NotebookClient, cell: nbformat.NotebookNode, seco
             why = re.sub(r"\x1b\[[\d;]*m", "", reply.get("evalue", reply["status"]))
             return f"with {', '.join(f'{label} at {option}' for label, option in values.items())}: {why}"
     return ""
+
+
+def send_text(client: NotebookClient, index: int) -> None:
+    """Makes the request to run a cell carry the notebook's text, as the lab's requests do."""
+    cells = [
+        {
+            "id": str(i),
+            "cell_type": cell.cell_type,
+            "source": cell.source if cell.cell_type == "code" or "nbgrader" in cell.metadata else "",
+            "execution_count": "*",
+            "metadata": {"nbgrader": cell.metadata.get("nbgrader")},
+        }
+        for i, cell in enumerate(client.nb.cells)
+    ]
+    text = {"cells": cells, "metadata": {"faultline": client.nb.metadata.get("faultline")}}
+    assert client.kc  # for the type checker: it is there
+    client.kc.session.metadata = {"cellId": str(index), "faultlineNotebook": text}
 
 
 async def run(path: str, kernel: str, seconds: int, sockets: str, controls: bool) -> None:
@@ -88,13 +106,15 @@ async def run(path: str, kernel: str, seconds: int, sockets: str, controls: bool
             if cell.cell_type != "code" or not cell.source.strip():
                 continue
             report(begin=index, of=len(notebook.cells))
+            send_text(client, index)
+            cell.metadata.pop(OUT_OF_DATE, None)
             reason = ""
             try:
                 await client.async_execute_cell(cell, index)
                 if "raises-exception" not in cell.metadata.get("tags", []):
                     reason = failure(cell)
                 if controls and not reason:
-                    reason = await try_controls(client, cell, seconds)
+                    reason = await try_controls(client, cell, str(index), seconds)
             except CellTimeoutError:
                 await manager.shutdown_kernel(now=True)
                 reason = f"still running after {seconds} seconds, the limit for a cell"

@@ -14,6 +14,9 @@ func (s *state) why(u *Unit) string {
 	u = s.cause(u)
 	subject := fmt.Sprintf("`%s`, from cell [%d],", u.title(), u.Cell.Number)
 	p, _ := u.err.(Problem)
+	if s.isLost(u) {
+		return fmt.Sprintf("%s does not fit the new `%s` of cell [%d] (%s): write the method again for that type", subject, u.Receiver, u.heir.Cell.Number, short(u.err))
+	}
 	if name := missingName(p.Message); name != "" && s.complete {
 		return fmt.Sprintf("%s uses `%s` in line %d, but no cell declares it: declare it, or check how it is spelt in both places", subject, name, p.Line)
 	} else if name != "" {
@@ -21,6 +24,9 @@ func (s *state) why(u *Unit) string {
 	}
 	if callee := s.callee(u, p.Message); callee != nil {
 		return fmt.Sprintf("%s calls `%s`, from cell [%d], and the two do not match (%s): change the declaration or the call", subject, callee.title(), callee.Cell.Number, short(u.err))
+	}
+	if s.complete {
+		return fmt.Sprintf("%s does not compile (%s): fix that cell", subject, short(u.err))
 	}
 	return fmt.Sprintf("%s does not compile (%s): fix that cell and run it again", subject, short(u.err))
 }

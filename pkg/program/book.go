@@ -24,34 +24,38 @@ type Packages interface {
 	Source(types.Object) (file string, line int)
 }
 
-// Book is a notebook whose cells are run in any order. Its declarations are
-// those of the cells as they were run last: running a cell again replaces what
-// that cell declared before. What then no longer fits, in other cells, is set
-// aside until it fits again.
+// Book makes the programs of one kernel's cells. If a [Run] brings the notebook's text, the
+// cell is built from that text (view.go). Otherwise it is built from the history of runs,
+// as in GoNB (history.go).
 //
-// The zero value with its Packages set is an empty notebook.
+// The zero value with its Packages set is a kernel that has run nothing.
 type Book struct {
 	Packages Packages
 
-	pages        []page            // in the order in which they were run last
-	fitted       map[string]bool   // the units that compiled in the last successful run
-	past         map[string]int    // the last cell that declared a name
+	pages        []page            // a later one replaces the declarations of an earlier one
 	packageNames map[string]string // by import path, where the path does not tell
 	failedImport string            // advice about an import of the current cell that failed
-	warned       map[string]bool   // what was said of simulated processes
 
-	// Both are set only while runIn runs a cell.
-	complete bool // the pages are the notebook's present text, so no cell is waiting to be run
-	ignored  bool // the grader ignores the current cell
+	// A book that is a history remembers these for its messages.
+	fitted map[string]bool // the units that compiled in the last successful run
+	past   map[string]int  // the last cell that declared a name
+	warned map[string]bool // what was said of simulated processes
+
+	// These are set in a book that is made from a notebook's text, for one run.
+	complete bool   // no cell is waiting to be run
+	ignored  bool   // the grader ignores the current cell
+	isView   bool   // the pages are the cells down to the current one, and not a submission
+	below    []page // the other cells of a view
 }
 
-// page is a cell as it was run last.
+// page is a cell's text.
 type page struct {
 	id      string
 	number  int
 	place   int // orders the cells as the notebook does
 	source  string
 	without map[string]bool // declarations that were given up, by their keys
+	unasked bool            // the reader has not run this text, or it has failed
 }
 
 // Run is one run of a cell.
@@ -66,10 +70,11 @@ type Run struct {
 	// Notebook is the notebook that the cell is in, if the front end has sent it.
 	// The cell then sees other cells as they stand, not as they were run last.
 	Notebook *Notebook
-	// Order lists the IDs of the notebook's cells from the top, one on each line, if the front end has
-	// sent them. Otherwise a cell's place is where it was first run.
+	// Deprecated: Order is ignored. Notebook gives the order of the cells.
 	Order string
 }
+
+func (r Run) page() page { return page{id: r.ID, number: r.Number, source: r.Source} }
 
 // Outcome is what is to be done for a run.
 type Outcome struct {
@@ -79,11 +84,6 @@ type Outcome struct {
 	Notes []string
 	// File is the program to build and run; nil if there is nothing to run.
 	File []byte
-}
-
-// Delete forgets cells that are no longer in the notebook.
-func (b *Book) Delete(ids ...string) {
-	b.pages = slices.DeleteFunc(b.pages, func(p page) bool { return p.id != "" && slices.Contains(ids, p.id) })
 }
 
 // Clone returns a notebook that can be changed without changing this one.
@@ -96,27 +96,32 @@ func (b *Book) Clone() *Book {
 	return &c
 }
 
-// Reset forgets all cells.
-func (b *Book) Reset() { b.pages, b.fitted = nil, nil }
-
-// Run takes a cell into the notebook as it is now, and makes the program that
-// runs it.
+// Run makes the program that runs a cell.
 func (b *Book) Run(r Run) Outcome {
 	if r.Notebook != nil {
 		return b.runIn(r)
 	}
+	b.add(r.page())
+	return b.runLast(r)
+}
+
+// runLast makes the program for the last page, which is the cell of r.
+func (b *Book) runLast(r Run) Outcome {
 	b.learnPackageNames(r.Source)
-	b.add(page{id: r.ID, number: r.Number, source: r.Source})
-	b.arrange(strings.FieldsFunc(r.Order, func(c rune) bool { return c == '\n' }))
 	s := b.read()
-	current := s.cells[len(s.cells)-1]
-	if problems := current.Syntax(); len(problems) > 0 {
+	if problems := s.current().Syntax(); len(problems) > 0 {
 		return Outcome{Problems: problems}
 	}
-	main := current.Main
-	exercise, checked := checkedBy(current, s.imports, b.Packages)
+	exercise, checked := checkedBy(s.current(), s.imports, b.Packages)
 	s.exercise = exercise
-	s.fit(b.Packages, current)
+	if b.isView {
+		s = b.gather(s, r.Test)
+	} else {
+		s.bind(b.Packages)
+		s.check(b.Packages, s.checked())
+	}
+	s.fit(b.Packages)
+	current, main := s.current(), s.current().Main
 	if problems := s.problems(current); len(problems) > 0 {
 		b.remember(r, problems)
 		return Outcome{Problems: problems}
@@ -127,7 +132,7 @@ func (b *Book) Run(r Run) Outcome {
 		}
 	}
 	b.note(s.units)
-	out := Outcome{Notes: slices.Concat(b.setAside(s), b.warn(s, current), s.lint(current))}
+	out := Outcome{Notes: slices.Concat(b.setAside(s), s.inheritance(), b.warn(s, current), s.lint(current))}
 	var names []string
 	if r.Test {
 		names = testsOf(s.units)
@@ -154,50 +159,6 @@ var (
 	hasHandler = regexp.MustCompile(`\bsim\.Env\b`)
 )
 
-// add makes a page the last one that was run. It takes the place of its cell's
-// earlier page, or else comes below all others.
-func (b *Book) add(p page) {
-	for _, other := range b.pages {
-		if p.id != "" && other.id == p.id {
-			p.place = other.place
-			break
-		}
-		p.place = max(p.place, other.place+1)
-	}
-	b.Delete(p.id)
-	b.pages = append(b.pages, p)
-}
-
-// arrange puts the cells with these IDs into this order, below any others.
-func (b *Book) arrange(ids []string) {
-	if len(ids) == 0 {
-		return
-	}
-	first := 0
-	for _, p := range b.pages {
-		if !slices.Contains(ids, p.id) {
-			first = max(first, p.place+1)
-		}
-	}
-	for i, p := range b.pages {
-		if at := slices.Index(ids, p.id); at >= 0 {
-			b.pages[i].place = first + at
-		}
-	}
-}
-
-// note keeps in mind which cells have declared what.
-func (b *Book) note(units []*Unit) {
-	if b.past == nil {
-		b.past = map[string]int{}
-	}
-	for _, u := range units {
-		for _, name := range u.Names {
-			b.past[name] = u.Cell.Number
-		}
-	}
-}
-
 // remember says of an unknown name where it may have gone.
 func (b *Book) remember(r Run, problems []Problem) {
 	for i, p := range problems {
@@ -213,59 +174,41 @@ func (b *Book) remember(r Run, problems []Problem) {
 			problems[i].Cure = b.endedWithCell(name[1])
 		} else if meant := b.misspelt(r, p); meant != "" {
 			problems[i].Cure = "did you mean `" + meant + "`?"
+		} else if name != nil && b.complete {
+			problems[i].Cure = fmt.Sprintf("no cell declares `%s`: declare it, or check how it is spelt", name[1])
 		} else if name != nil {
 			problems[i].Cure = fmt.Sprintf("if another cell declares `%s`, run that cell first", name[1])
 		}
 	}
 }
 
-// setAside names the declarations that compiled before this run and no longer do.
-// Those that never compiled have had their errors shown already.
-func (b *Book) setAside(s *state) []string {
-	if b.complete { // running a cell again would change nothing
-		return nil
-	}
-	var cells []*Cell
-	fresh := map[*Cell][]string{}
-	key := func(u *Unit) string { return fmt.Sprintf("%s %d %s", u.Cell.id, u.Cell.Number, u.title()) }
-	for _, u := range s.broken {
-		if !b.fitted[key(u)] || u.Cell.Err != nil {
-			continue
-		}
-		if fresh[u.Cell] == nil {
-			cells = append(cells, u.Cell)
-		}
-		fresh[u.Cell] = append(fresh[u.Cell], "`"+u.title()+"`")
-	}
-	b.fitted = map[string]bool{}
-	for _, u := range s.units {
-		b.fitted[key(u)] = true
-	}
+// warn says what means nothing in a simulated process. It leaves out what was said of other
+// cells before: in a history by earlier runs, and in a view by the cells above.
+func (b *Book) warn(s *state, current *Cell) []string {
 	var notes []string
-	for _, c := range cells {
-		verb := "fits"
-		if len(fresh[c]) > 1 {
-			verb = "fit"
+	warnings := Unsimulated(slices.Concat(s.unneeded, s.units), s.imports)
+	said := b.warned
+	if b.isView && slices.ContainsFunc(warnings, func(w Warning) bool { return w.Unit.Cell != current }) {
+		above := (&Book{pages: b.pages[:len(b.pages)-1], packageNames: b.packageNames}).read()
+		bind(above.units, above.imports, libraryOf(b.Packages, ""))
+		said = map[string]bool{}
+		for _, w := range Unsimulated(above.units, above.imports) {
+			said[w.problem().Error()] = true
 		}
-		notes = append(notes, fmt.Sprintf("%s, from cell [%d], no longer %s the other cells: run that cell again.", and(fresh[c]), c.Number, verb))
+	}
+	b.warned = map[string]bool{}
+	for _, w := range warnings {
+		p := w.problem()
+		b.warned[p.Error()] = true
+		if !said[p.Error()] || w.Unit.Cell == current {
+			notes = append(notes, upper(p.Said(current.Number)))
+		}
 	}
 	return notes
 }
 
-// warn says what means nothing in a simulated process, where that is new.
-func (b *Book) warn(s *state, current *Cell) []string {
-	var notes []string
-	warned := map[string]bool{}
-	for _, w := range Unsimulated(s.units, s.imports) {
-		p := Problem{Cell: w.Unit.Cell.Number, Line: w.Line, Message: w.Text}
-		key := p.Error()
-		warned[key] = true
-		if !b.warned[key] || w.Unit.Cell == current {
-			notes = append(notes, upper(p.Said(current.Number)))
-		}
-	}
-	b.warned = warned
-	return notes
+func (w Warning) problem() Problem {
+	return Problem{Cell: w.Unit.Cell.Number, Line: w.Line, Message: w.Text}
 }
 
 func and(list []string) string {
@@ -284,23 +227,4 @@ func (u *Unit) title() string {
 		return strings.Join(u.Names, ", ")
 	}
 	return "init"
-}
-
-var declares = regexp.MustCompile(`(?m)^(?:func\s+(?:\(\s*(?:\w+\s+)?\*?(\w+)[^)\n]*\)\s*)?|type\s+|var\s+|const\s+)(\w+)`)
-
-// stubs are the declarations of a cell that does not parse, as far as their
-// first lines tell.
-func stubs(c *Cell) []*Unit {
-	var units []*Unit
-	for _, m := range declares.FindAllStringSubmatch(c.parts.declarations(), -1) {
-		u := &Unit{Cell: c, Names: []string{m[2]}, key: m[2], err: c.Err}
-		if m[1] != "" {
-			u.Names, u.Receiver, u.key = nil, m[1], m[1]+"."+m[2]
-		}
-		if problems := c.Syntax(); len(problems) > 0 {
-			u.err = problems[0]
-		}
-		units = append(units, u)
-	}
-	return units
 }

@@ -8,8 +8,8 @@
 // typecheck.go). The declarations that are needed are then bundled into one file,
 // in which the compiler names cells and their lines (text.go).
 //
-// A [Book] is a notebook whose cells are run in any order, as a kernel sees
-// it; it says in plain words what does not fit.
+// A [Book] makes a kernel's programs from the notebook's present text (view.go),
+// and says in plain words what does not fit.
 //
 // This package is part of Faultline's tooling and is not meant to be imported.
 package program
@@ -38,12 +38,13 @@ type Cell struct {
 	// often it is a scanner.ErrorList.
 	Err error
 
-	id    string // see Run
-	place int    // cells with a lower one are above it in the notebook
-	lines []string
-	parts Parts
-	text  string // that was parsed last
-	files *token.FileSet
+	id      string // see Run
+	unasked bool   // see page
+	place   int    // cells with a lower one are above it in the notebook
+	lines   []string
+	parts   Parts
+	text    string // that was parsed last
+	files   *token.FileSet
 }
 
 // opening makes a file of a cell; it is a line of its own, so that a comment

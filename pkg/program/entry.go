@@ -112,7 +112,7 @@ func testsOf(units []*Unit) (names []string) {
 func (s *state) untestable(current *Cell) []Problem {
 	needed := Needed(s.units, testsOf(s.units)...)
 	for _, u := range s.broken {
-		if u.isTest() || slices.ContainsFunc(needed, func(t *Unit) bool { return slices.Contains(t.Names, u.owner) }) {
+		if u.isTest() || !s.isLost(u) && slices.ContainsFunc(needed, func(t *Unit) bool { return slices.Contains(t.Names, u.owner) }) {
 			return []Problem{{Cell: current.Number, Message: s.why(u)}}
 		}
 	}

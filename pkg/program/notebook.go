@@ -11,10 +11,12 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 )
 
-// Notebook is an exercise's notebook as the student sees it, whether or not its
-// cells have been run. Our JupyterLab extension sends it with each cell that is run.
+// Notebook is a notebook as the reader sees it, whether or not its cells have been run.
+// Our front ends send it with each cell that is run.
 type Notebook struct {
 	Cells []NotebookCell
+	// Ungraded says that the notebook is no exercise, so its checks see what any cell sees.
+	Ungraded bool
 }
 
 // NotebookCell is a cell with its nbgrader metadata.
@@ -26,16 +28,22 @@ type NotebookCell struct {
 	GradeID  string
 	Solution bool // the student writes in it
 	Grade    bool // running it earns points
+
+	queued bool // the front end does not know its number yet, but the kernel may
 }
 
-// NotebookOf reads the decoded entry "faultlineNotebook" of an execute request: a
-// list of cells as a notebook file has them. It returns nil if there is none.
+// NotebookOf reads the decoded entry "faultlineNotebook" of a request: a notebook in the form
+// of its file, or only the list of an exercise's cells. The execution count "*" stands for the
+// one that the kernel has given to the cell. NotebookOf returns nil if there is no notebook.
 func NotebookOf(entry any) *Notebook {
+	n := &Notebook{}
 	cells, ok := entry.([]any)
 	if !ok {
-		return nil
+		if cells = member[[]any](entry, "cells"); cells == nil {
+			return nil
+		}
+		n.Ungraded = member[string](member[any](member[any](entry, "metadata"), "faultline"), "exercise") == ""
 	}
-	n := &Notebook{}
 	for i, cell := range cells {
 		grading := member[any](member[any](cell, "metadata"), "nbgrader")
 		source := member[string](cell, "source")
@@ -46,6 +54,7 @@ func NotebookOf(entry any) *Notebook {
 			ID: cmp.Or(member[string](cell, "id"), fmt.Sprint("#", i)), Source: source,
 			Text: member[string](cell, "cell_type") != "code", Number: int(member[float64](cell, "execution_count")),
 			GradeID: member[string](grading, "grade_id"), Solution: member[bool](grading, "solution"), Grade: member[bool](grading, "grade"),
+			queued: member[string](cell, "execution_count") == "*",
 		})
 	}
 	return n
@@ -99,20 +108,16 @@ func (n *Notebook) Graded() []GradedCell {
 	return cells
 }
 
-// runIn runs a cell of r.Notebook. A check sees the cells that the grader would
-// take; any other cell sees the cells above it as they stand.
+// runIn runs a cell of r.Notebook. An exercise's check sees the cells that the grader
+// would take, and any other cell sees its view.
 func (b *Book) runIn(r Run) Outcome {
-	n := numbered(r)
-	r.Notebook, r.Order = nil, ""
-	out, isCheck := b.runCheck(n, r)
+	out, isCheck := b.runCheck(b.numbered(r), r)
 	if !isCheck {
-		b.takeAbove(n, r.ID)
-		for _, c := range n.Cells {
-			r.Order += c.ID + "\n"
-		}
-		b.complete = true
-		out = b.Run(r)
-		b.complete = false
+		b.add(r.page())
+		v := b.View(r)
+		v.take(r.page())
+		out = v.runLast(r)
+		b.packageNames = v.packageNames
 	}
 	for i, note := range out.Notes {
 		out.Notes[i] = nameCells(note)
@@ -120,10 +125,10 @@ func (b *Book) runIn(r Run) Outcome {
 	return out
 }
 
-// runCheck runs a cell in a copy of the book that holds exactly the submission, with
+// runCheck runs a cell in a book that holds exactly the submission, with
 // stubs for the answers that do not compile. It does nothing if the cell is not a check.
 func (b *Book) runCheck(n *Notebook, r Run) (out Outcome, isCheck bool) {
-	if !mayCheck.MatchString(r.Source) {
+	if r.Notebook.Ungraded || !mayCheck.MatchString(r.Source) {
 		return out, false
 	}
 	cells := slices.DeleteFunc(n.Graded(), func(c GradedCell) bool { return c.ID == r.ID })
@@ -152,8 +157,7 @@ func (b *Book) runCheck(n *Notebook, r Run) (out Outcome, isCheck bool) {
 
 // runGraded runs a check cell with these cells as the submission.
 func (b *Book) runGraded(n *Notebook, cells []GradedCell, r Run) Outcome {
-	graded := b.Clone()
-	graded.pages, graded.complete = nil, true
+	graded := &Book{Packages: b.Packages, packageNames: b.packageNames, complete: true}
 	graded.ignored = r.ID == "" || slices.ContainsFunc(n.Cells, func(c NotebookCell) bool { return c.ID == r.ID && c.isCheck() })
 	var notes []string
 	var unparsed []Problem
@@ -171,40 +175,10 @@ func (b *Book) runGraded(n *Notebook, cells []GradedCell, r Run) Outcome {
 	if len(unparsed) > 0 {
 		return Outcome{Problems: unparsed}
 	}
-	out := graded.Run(r)
-	b.warned = graded.warned
+	graded.add(r.page())
+	out := graded.runLast(r)
 	out.Notes = append(notes, out.Notes...)
 	return out
-}
-
-// takeAbove replaces what the book holds of the cells above one by their present
-// text, in the order of the notebook.
-func (b *Book) takeAbove(n *Notebook, id string) {
-	end := slices.IndexFunc(n.Cells, func(c NotebookCell) bool { return c.ID == id })
-	if end < 0 {
-		return
-	}
-	var above []page
-	for _, c := range (&Notebook{n.Cells[:end]}).Graded() {
-		p, ran := b.ran(c.NotebookCell)
-		if !ran {
-			b.learnPackageNames(c.Source)
-			p = page{id: c.ID, number: c.Number, source: c.Source}
-		}
-		p.number = c.Number
-		above = append(above, p)
-		b.Delete(c.ID)
-	}
-	b.pages = append(above, b.pages...)
-}
-
-// ran returns the book's page for a cell, if it has the cell's present text.
-func (b *Book) ran(c NotebookCell) (page, bool) {
-	i := slices.IndexFunc(b.pages, func(p page) bool { return p.id == c.ID && p.source == c.Source })
-	if i < 0 {
-		return page{}, false
-	}
-	return b.pages[i], true
 }
 
 // unnumbered is added to the position of a cell that its number does not identify:
@@ -212,11 +186,14 @@ func (b *Book) ran(c NotebookCell) (page, bool) {
 const unnumbered = lines.Unnumbered
 
 // numbered returns r.Notebook with a distinct number for each code cell.
-func numbered(r Run) *Notebook {
+func (b *Book) numbered(r Run) *Notebook {
 	cells, uses := slices.Clone(r.Notebook.Cells), map[int]int{r.Number: 1}
-	for _, c := range cells {
+	for i, c := range cells {
+		if at := slices.IndexFunc(b.pages, func(p page) bool { return c.queued && p.id == c.ID }); at >= 0 {
+			cells[i].Number = b.pages[at].number
+		}
 		if c.ID != r.ID {
-			uses[c.Number]++
+			uses[cells[i].Number]++
 		}
 	}
 	position := 0
@@ -228,7 +205,7 @@ func numbered(r Run) *Notebook {
 			cells[i].Number = unnumbered + position
 		}
 	}
-	return &Notebook{cells}
+	return &Notebook{Cells: cells, Ungraded: r.Notebook.Ungraded}
 }
 
 var cellNumber = regexp.MustCompile(`([Cc])ell \[(\d{7})\]`)

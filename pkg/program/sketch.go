@@ -26,7 +26,9 @@ func (b *Book) sketch(id, source string, cursor int) sketch {
 	if parts.isCommand(line) {
 		return sketch{text: opening, at: len(opening)}
 	}
-	known := Book{Packages: b.Packages, pages: slices.Clone(b.pages)}
+	known := Book{Packages: b.Packages, pages: slices.Clone(b.below)}
+	slices.Reverse(known.pages) // so that the nearest declaration below counts, unless there is one above
+	known.pages = append(known.pages, b.pages...)
 	if id != "" {
 		known.Delete(id)
 	}

@@ -4,16 +4,21 @@ import (
 	"cmp"
 	"fmt"
 	"go/token"
+	"go/types"
 	"regexp"
 	"slices"
 )
 
 // state is all cells of a notebook, taken apart.
 type state struct {
-	cells   []*Cell // in the order in which they were run
+	cells   []*Cell // as the book's pages; the last one is being run
 	units   []*Unit // that are neither dropped nor set aside, in the order of the notebook
 	broken  []*Unit // set aside
 	imports []Import
+
+	redeclared map[string]bool // the names that several cells declare
+	unneeded   []*Unit         // in a view, the declarations above that take no part
+	preparing  []*Unit         // in a view, the initialisations that change a variable which the cell needs
 
 	// The last check has found these.
 	found         map[*Unit][]Problem
@@ -33,6 +38,7 @@ func (b *Book) read() *state {
 		s.units = append(s.units, c.Units...)
 		s.imports = append(s.imports, c.Imports...)
 	}
+	s.noteRedeclarations()
 	Latest(s.units)
 	s.units = slices.DeleteFunc(s.units, func(u *Unit) bool { return u.Dropped })
 	slices.SortStableFunc(s.units, func(a, b *Unit) int { return cmp.Compare(a.Cell.place, b.Cell.place) })
@@ -55,24 +61,30 @@ func (s *state) put(aside func(*Unit) bool) (some bool) {
 	return some
 }
 
-// fit sets aside what does not fit in other cells than the current one.
-func (s *state) fit(packages Packages, current *Cell) {
-	var main []*Unit
-	if current.Main != nil {
-		main = append(main, current.Main)
+func (s *state) current() *Cell { return s.cells[len(s.cells)-1] }
+
+// checked returns the units that the type checker gets.
+func (s *state) checked() []*Unit {
+	if main := s.current().Main; main != nil {
+		return append(slices.Clip(s.units), main)
 	}
-	bind(slices.Concat(s.units, s.broken, main), s.imports, libraryOf(packages, s.exercise))
-	for {
-		s.check(packages, slices.Concat(s.units, main))
-		if !s.put(func(u *Unit) bool {
-			if u.Cell == current || len(s.found[u]) == 0 {
-				return false
-			}
-			u.err = s.found[u][0]
-			return true
-		}) {
-			return
+	return s.units
+}
+
+func (s *state) bind(packages Packages) {
+	bind(slices.Concat(s.checked(), s.broken), s.imports, libraryOf(packages, s.exercise))
+}
+
+// fit sets aside what the last check has found not to fit, in other cells than the current one.
+func (s *state) fit(packages Packages) {
+	for s.put(func(u *Unit) bool {
+		if u.Cell == s.current() || len(s.found[u]) == 0 {
+			return false
 		}
+		u.err = s.found[u][0]
+		return true
+	}) {
+		s.check(packages, s.checked())
 	}
 }
 
@@ -89,7 +101,7 @@ func (s *state) problems(current *Cell) []Problem {
 		}
 	}
 	var names []string
-	for _, u := range s.units {
+	for _, u := range slices.Concat(s.unneeded, s.units) {
 		if u.Cell != current {
 			names = append(names, u.Names...)
 		}
@@ -110,13 +122,36 @@ func (s *state) problems(current *Cell) []Problem {
 	if len(list) > 0 || current.Main == nil {
 		return list
 	}
-	reached := scopeOf(graphOf(s.units).reach([]*Unit{current.Main}))
+	reached := graphOf(s.units).reach([]*Unit{current.Main})
+	declared := scopeOf(reached)
 	for _, u := range s.broken {
-		if reached[u.owner] != nil {
+		if declared[u.owner] != nil && !s.isLost(u) || s.complete && hidesPredeclared(u, reached) || s.isMissed(u) {
 			return []Problem{{Cell: current.Number, Message: s.why(u)}}
 		}
 	}
 	return nil
+}
+
+// hidesPredeclared reports whether u declares a name of Go's own, such as max, that the users
+// mention. Without u they still compile, but mean something else.
+func hidesPredeclared(u *Unit, users []*Unit) bool {
+	return slices.ContainsFunc(u.Names, func(name string) bool {
+		return types.Universe.Lookup(name) != nil && slices.ContainsFunc(users, func(user *Unit) bool {
+			return slices.ContainsFunc(user.mentions, func(m mention) bool { return m.name == name })
+		})
+	})
+}
+
+// isMissed reports whether a unit that is set aside should have set up a variable for the current
+// cell. That is not so if it was written for something that has since been declared again.
+func (s *state) isMissed(u *Unit) bool {
+	if !slices.Contains(s.preparing, u) {
+		return false
+	}
+	used := graphOf(slices.Concat(s.units, s.broken)).reach([]*Unit{u})
+	return !slices.ContainsFunc(used, func(other *Unit) bool {
+		return s.redeclared[other.key] || slices.ContainsFunc(other.Names, func(name string) bool { return s.redeclared[name] })
+	})
 }
 
 var (

@@ -26,6 +26,7 @@ type Unit struct {
 	always  bool   // an initialisation: it runs even if nothing refers to it
 	renames []rename
 	err     error // why it does not compile
+	heir    *Unit // of a method: the later declaration of its type that has taken it over
 
 	alias      string   // the type that an alias stands for
 	definition ast.Expr // of a type

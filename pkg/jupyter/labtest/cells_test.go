@@ -42,7 +42,6 @@ func checkEdited(t *testing.T, lab *Lab) {
 	expect("at first", 2, "{count:1}")
 
 	page.Type(0, "type Clerk struct{ total int }")
-	expect("a renamed field", 0, "`Clerk.Add`, from cell [2], no longer fits")
 	expect("a renamed field", 2, "uses `Clerk.count` in line 1")
 	page.Type(1, "func (c *Clerk) Add() { c.total++ }")
 	page.Run(1)
@@ -74,8 +73,7 @@ func checkEdited(t *testing.T, lab *Lab) {
 	page.Run(1)
 	expect("a moved cell", 3, "{total:8}")
 
-	// A copy is a cell of its own: what is run last counts, and the original
-	// counts again when the copy is deleted and it is run.
+	// The nearer of two copies counts, and the original counts again when the copy is deleted.
 	page.Choose(1)
 	page.Command("notebook:copy-cell")
 	page.Command("notebook:paste-cell-below")

@@ -11,8 +11,8 @@ import (
 
 const inTheLab = "install Faultline and open this notebook with `faultline lab`"
 
-// commands carries out the commands of a cell, with GoNB's messages.
-func (e *execution) commands(parts program.Parts) error {
+// commands carries out the commands of a cell, with GoNB's messages. The view is what the cell sees.
+func (e *execution) commands(parts program.Parts, view *program.Book) error {
 	if parts.Script != nil {
 		return needsTheLab(program.Command{Text: parts.Script[0]})
 	}
@@ -32,13 +32,14 @@ func (e *execution) commands(parts program.Parts) error {
 			e.env[name] = value
 			fmt.Fprintf(stdout, "Set: %s=%q\n", name, value)
 		case "%ls", "%list":
-			for _, d := range e.book.Declared() {
+			for _, d := range view.Declared() {
 				fmt.Fprintln(stdout, d.Kind, d.Key)
 			}
 		case "%rm", "%remove":
-			e.remove(args)
+			e.remove(args, view)
 		case "%reset":
 			e.book.Reset()
+			view.Reset()
 			fmt.Fprintln(stdout, "* State reset: all memorized declarations discarded.")
 		case "!faultline":
 			return errors.New("`!faultline` does not work in a web page: press Verdict or Hint above the notebook, or " + inTheLab)
@@ -53,8 +54,8 @@ func needsTheLab(c program.Command) error {
 	return fmt.Errorf("`%s` does not work in a web page, which has no shell and knows only %%%%, %%args, %%env, %%exec, %%ls, %%rm and %%reset: %s", c.Name(), inTheLab)
 }
 
-func (e *execution) remove(keys []string) {
-	declared := e.book.Declared()
+func (e *execution) remove(keys []string, view *program.Book) {
+	declared := view.Declared()
 	for _, key := range keys {
 		if i := slices.IndexFunc(declared, func(d program.Declared) bool { return d.Key == key }); i >= 0 {
 			fmt.Fprintf(e.out.Stream("stdout"), ". removed %s %s\n", declared[i].Kind, key)
@@ -62,5 +63,5 @@ func (e *execution) remove(keys []string) {
 			fmt.Fprintf(e.out.Stream("stderr"), ". key %q not found in any definition, not removed\n", key)
 		}
 	}
-	e.book.Forget(func(key string) bool { return slices.Contains(keys, key) })
+	view.Forget(func(key string) bool { return slices.Contains(keys, key) })
 }

@@ -59,6 +59,7 @@ func (k *Kernel) execute(ctx context.Context, r Request, publish Publish) Conten
 	if err == nil {
 		return Content{"status": "ok", "execution_count": k.count, "user_expressions": Content{}, "payload": []any{}}
 	}
+	k.book.Failed(r.Code)
 	if errors.Is(err, context.Canceled) {
 		err = program.ErrInterrupted
 	}
@@ -75,8 +76,9 @@ func (e *execution) run(ctx context.Context, r Request) error {
 	for _, cell := range r.Given {
 		e.book.Run(cell) // what is wrong with it is said if the code needs it
 	}
+	run := program.Run{ID: r.Cell, Number: e.count, Source: r.Code, Notebook: program.NotebookOf(r.Notebook)}
 	parts := program.Split(r.Code)
-	if err := e.commands(parts); err != nil {
+	if err := e.commands(parts, e.book.View(run)); err != nil {
 		return err
 	}
 	e.args = parts.Args
@@ -84,7 +86,7 @@ func (e *execution) run(ctx context.Context, r Request) error {
 		e.book.Delete(r.Cell)
 		return nil
 	}
-	todo := e.book.Run(program.Run{ID: r.Cell, Number: e.count, Source: r.Code, Notebook: program.NotebookOf(r.Notebook), Order: strings.Join(r.Order, "\n")})
+	todo := e.book.Run(run)
 	for _, note := range todo.Notes {
 		fmt.Fprintln(e.out.Stream("stderr"), note)
 	}

@@ -45,9 +45,9 @@ type Request struct {
 	// Given are cells whose declarations count, although they are not run. For our
 	// own type "expect", they are the cells that will probably run next.
 	Given []program.Run `json:"given"`
-	// Notebook has the cells of an exercise as they stand; see program.NotebookOf.
+	// Notebook has the cells as they stand; see program.NotebookOf.
 	Notebook any `json:"faultlineNotebook"`
-	// Order lists the IDs of all cells from the top.
+	// Deprecated: Order is ignored. Notebook gives the order of the cells.
 	Order []string `json:"faultlineOrder"`
 	// Verdict says that the request comes from the button Verdict. What the program
 	// prints is then discarded, so that the streams hold only notes for the student.
@@ -77,18 +77,19 @@ func (k *Kernel) Handle(ctx context.Context, r Request, publish Publish) Content
 		}
 		return Content{"status": "ok", "code": code}
 	case "expect":
-		k.expect(ctx, r.Given)
+		k.expect(ctx, r.Given, program.NotebookOf(r.Notebook))
 		return Content{"status": "ok"}
 	}
 	runes := []rune(r.Code)
 	at := min(len(string(runes[:min(max(r.Cursor, 0), len(runes))])), len(r.Code))
+	view := k.book.View(program.Run{ID: r.Cell, Notebook: program.NotebookOf(r.Notebook)})
 	if r.Type == "complete_request" {
-		names, from := k.book.Complete(r.Cell, r.Code, at)
+		names, from := view.Complete(r.Cell, r.Code, at)
 		return Content{"status": "ok", "matches": append([]string{}, names...), "metadata": Content{},
 			"cursor_start": utf8.RuneCountInString(r.Code[:from]), "cursor_end": r.Cursor}
 	}
 	data := Content{}
-	if text := k.book.Explain(r.Cell, r.Code, at); text != "" {
+	if text := view.Explain(r.Cell, r.Code, at); text != "" {
 		data["text/markdown"] = text
 	}
 	return Content{"status": "ok", "found": len(data) > 0, "data": data, "metadata": Content{}}
@@ -96,10 +97,10 @@ func (k *Kernel) Handle(ctx context.Context, r Request, publish Publish) Content
 
 // expect tells the machine of the first program that the cells would run. The
 // notebook stays as it is, so a wrong guess costs only time.
-func (k *Kernel) expect(ctx context.Context, cells []program.Run) {
+func (k *Kernel) expect(ctx context.Context, cells []program.Run, n *program.Notebook) {
 	book := k.book.Clone()
 	for i, cell := range cells {
-		cell.Number = k.count + 1 + i
+		cell.Number, cell.Notebook = k.count+1+i, n
 		if source := book.Run(cell).File; source != nil {
 			_, _ = k.machine(ctx, Process{Source: source, Ahead: true}) // a failure is told when the cell is run
 			return

@@ -1,6 +1,5 @@
-// Shows the kernel what the student sees. Each request to run a cell carries the order of the
-// cells. In an exercise, it carries the cells themselves, so that a check does not depend
-// on which of them have been run (pkg/program/notebook.go).
+// Shows the kernel what the reader sees. Each request about a cell carries the notebook's present
+// text, from which the kernel builds that cell (pkg/program/view.go).
 
 import { isCodeCellModel } from "@jupyterlab/cells";
 
@@ -10,47 +9,46 @@ import { isCodeCellModel } from "@jupyterlab/cells";
 export const outputsOf = ({ outputs }) => Array.from({ length: outputs.length }, (_, i) => outputs.get(i));
 
 /**
- * The cells in the form of a notebook file, without their outputs.
+ * Returns the notebook in the form of its file, without outputs and prose.
  * @param {NotebookPanel} notebook
+ * @param {string[]} [coming] are the ids of cells that will have been run by the time the kernel reads this
  */
-const cellsOf = (notebook) =>
-  [...notebook.context.model.cells].map((cell) => {
+export const textOf = ({ context: { model } }, coming = []) => ({
+  cells: [...model.cells].map((cell) => {
     const nbgrader = cell.getMetadata("nbgrader");
-    const source = cell.type === "code" || nbgrader ? cell.sharedModel.getSource() : "";
+    const isQueued = isCodeCellModel(cell) && (cell.executionState === "running" || coming.includes(cell.id));
     return {
       id: cell.id,
       cell_type: cell.type,
-      source,
-      execution_count: isCodeCellModel(cell) ? cell.executionCount : null,
+      source: cell.type === "code" || nbgrader ? cell.sharedModel.getSource() : "",
+      execution_count: isQueued ? "*" : isCodeCellModel(cell) ? cell.executionCount : null,
       metadata: { nbgrader },
     };
-  });
+  }),
+  metadata: { faultline: { exercise: model.getMetadata("faultline")?.exercise } },
+});
 
 /** @param {NotebookPanel} notebook */
 export const sendCells = (notebook) => {
   const wrapped = new WeakSet();
+  /** @type {<T>(content: T) => T} A request for help has no metadata, so its content carries the text. */
+  const withText = (content) =>
+    notebook.isDisposed || !notebook.content.node.contains(document.activeElement)
+      ? content
+      : { ...content, cellId: notebook.content.activeCell?.model.id, faultlineNotebook: textOf(notebook) };
   const wrap = () => {
     const kernel = notebook.sessionContext.session?.kernel;
     if (!kernel || wrapped.has(kernel)) return;
     wrapped.add(kernel);
-    const request = kernel.requestExecute.bind(kernel);
+    const execute = kernel.requestExecute.bind(kernel),
+      complete = kernel.requestComplete.bind(kernel),
+      inspect = kernel.requestInspect.bind(kernel);
     kernel.requestExecute = (content, dispose, metadata) => {
-      if (!metadata?.cellId || notebook.isDisposed) return request(content, dispose, metadata);
-      const { model } = notebook.context;
-      return request(content, dispose, {
-        ...metadata,
-        // JupyterLab never runs an empty cell or a text, so the kernel would keep what such a cell used to declare.
-        deletedCells: [
-          ...[metadata.deletedCells ?? []].flat(),
-          ...[...model.cells]
-            .filter((cell) => !isCodeCellModel(cell) || !cell.sharedModel.getSource().trim())
-            .map(({ id }) => id),
-        ],
-        ...(model.getMetadata("faultline")?.exercise
-          ? { faultlineNotebook: cellsOf(notebook) }
-          : { faultlineOrder: [...model.cells].filter(isCodeCellModel).map(({ id }) => id) }),
-      });
+      const isOwn = !notebook.isDisposed && notebook.content.widgets.some(({ model }) => model.id === metadata?.cellId);
+      return execute(content, dispose, isOwn ? { ...metadata, faultlineNotebook: textOf(notebook) } : metadata);
     };
+    kernel.requestComplete = (content) => complete(withText(content));
+    kernel.requestInspect = (content) => inspect(withText(content));
   };
   notebook.sessionContext.kernelChanged.connect(wrap);
   wrap();

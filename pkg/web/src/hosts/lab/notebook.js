@@ -111,12 +111,7 @@ const adapt = (notebook, cell, areas) => {
     },
     repeat: (input) => notebook.repeat(cell, input),
     hasRun: () => notebook.hasRun(cell),
-    offer: () => {
-      const count = notebook.missing(cell).length;
-      return count === 0
-        ? "Run this cell"
-        : `Run this cell and the ${count === 1 ? "cell" : `${count} cells`} above with its declarations`;
-    },
+    offer: () => "Run this cell",
     run: () => notebook.run(cell),
     settled: () => notebook.settled(cell),
     onExecute: (listener) =>
@@ -202,38 +197,16 @@ class LiveNotebook extends EventTarget {
     }
   }
 
-  /**
-   * Returns the cells above this one that declare something and have not been run. A
-   * notebook's metadata can say that each of its cells is a complete program.
-   * @param {ICodeCellModel} cell
-   */
-  missing(cell) {
-    if (this.#context.model.getMetadata("faultline_standalone_cells") === true) return [];
-    const all = [...this.#context.model.cells];
-    return all
-      .slice(0, all.indexOf(cell))
-      .filter(
-        (above) =>
-          isCodeCellModel(above) &&
-          !this.hasRun(above) &&
-          /^(func|type|var|const|import)\b/m.test(above.sharedModel.getSource().split(/^%%/m)[0]),
-      );
-  }
-
-  /**
-   * Runs the cell after the declarations that it may need.
-   * @param {ICodeCellModel} cell
-   */
+  /** @param {ICodeCellModel} cell */
   async run(cell) {
     const { sessionContext } = this.#context;
     await ended("cells"); // the kernel would wait too, but with the cell's outputs cleared
     await sessionContext.ready;
-    const content = this.panels.find(({ isDisposed }) => !isDisposed)?.content,
-      wanted = [...this.missing(cell), cell];
+    const content = this.panels.find(({ isDisposed }) => !isDisposed)?.content;
     if (!content) throw new Error("The notebook has been closed.");
-    const widgets = content.widgets.filter(({ model }) => wanted.includes(model));
+    const widgets = content.widgets.filter(({ model }) => model === cell);
     if (!(await NotebookActions.runCells(content, widgets, sessionContext))) {
-      throw new Error("A cell has failed: read its message above, fix it, and try again.");
+      throw new Error("The cell has failed: read its message, fix it, and try again.");
     }
   }
 

@@ -1,6 +1,7 @@
 // Has the next program built while the student reads the text above it.
 
 import { NotebookPanel } from "@jupyterlab/notebook";
+import { textOf } from "../lab/cells.js";
 
 const pause = 200; // milliseconds on one cell, so that passing over cells builds nothing
 const reach = 8; // so many code cells are searched for a program
@@ -16,14 +17,18 @@ export const buildAhead = (shell, kernelOf) => {
     return widget instanceof NotebookPanel ? widget : undefined;
   };
   const build = async () => {
-    const id = panel()?.sessionContext?.session?.kernel?.id,
-      notebook = panel()?.content;
+    const current = panel(),
+      id = current?.sessionContext?.session?.kernel?.id,
+      notebook = current?.content;
     if (!id || !notebook?.model?.cells) return;
     const cells = [...notebook.model.cells]
       .slice(notebook.activeCellIndex)
       .filter((cell) => cell.type === "code")
       .slice(0, reach);
-    (await kernelOf(id))?.expect(cells.map((cell) => ({ id: cell.id, source: cell.sharedModel.getSource() })));
+    const given = cells.map((cell) => ({ id: cell.id, source: cell.sharedModel.getSource() })),
+      coming = given.map(({ id }) => id),
+      text = textOf(current, coming);
+    (await kernelOf(id))?.expect(given, text);
   };
   const moved = () => {
     clearTimeout(timer);

@@ -53,10 +53,14 @@ export class Kernel extends ObservableDisposableDelegate {
     this.#send(header, header.msg_type.replace(/request$/, "reply"), content, "shell");
   }
 
-  /** @param {{id: string, source: string}[]} given the cells that will probably run next */
-  expect(given) {
+  /**
+   * @param {{id: string, source: string}[]} given the cells that will probably run next
+   * @param {Content} faultlineNotebook the notebook that they are in
+   */
+  expect(given, faultlineNotebook) {
     const last = (this.#queue = this.#queue.then(async () => {
-      if (last === this.#queue && !this.isDisposed) await this.session.ask({ msg_type: "expect", given }, () => {});
+      if (last === this.#queue && !this.isDisposed) 
+        await this.session.ask({ msg_type: "expect", given, faultlineNotebook }, () => {});
     }));
   }
 

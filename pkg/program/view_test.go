@@ -1,0 +1,124 @@
+package program
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+)
+
+// runAt runs one cell of a notebook, and returns its notes, followed by its error or its program.
+func runAt(b *Book, n *Notebook, at int) string {
+	n.Cells[at].Number = at + 1
+	out := b.Run(Run{ID: n.Cells[at].ID, Number: at + 1, Source: n.Cells[at].Source, Notebook: n, Test: strings.HasPrefix(n.Cells[at].Source, "%test")})
+	notes := strings.Join(out.Notes, "\n")
+	if len(out.Problems) > 0 {
+		return notes + "refused: " + AsFailure(Refused(at+1, out.Problems)).Text
+	}
+	return notes + string(out.File)
+}
+
+// A case's cells are separated by ---. The one that begins with > is run, after those that begin with +.
+func TestWhatACellSees(t *testing.T) {
+	const (
+		counter    = "type Counter struct{ n int }\nfunc (c *Counter) Inc() { c.n++ }"
+		newCounter = "type Counter struct{ total int }\nfunc (c *Counter) Add(k int) { c.total += k }"
+		point      = "type Point struct{ X, Y int }\nfunc (p Point) String() string { return `old point` }"
+		noisy      = "func noise() int { println(`noise`); return 1 }\nvar x = noise()\nfunc init() { println(`hello`) }"
+	)
+	for _, c := range []struct{ name, cells, has, lacks string }{
+		{"the nearest above", "const f = 101---const f = 102--->%%\nprintln(f)---+const f = 103", "102", "101|103"},
+		{"the nearest below", ">%%\nprintln(f)---const f = 101---+const f = 102", "101", "102"},
+		{"a helper gets the new version", "func f() int { return 101 }\nfunc g() int { return f() }---func f() int { return 102 }--->%%\nprintln(g())", "102", "101"},
+		{"a helper below gets the one above", "const f = 101--->%%\nprintln(g())---const f = 102\nfunc g() int { return f }", "101", "102"},
+		{"a group below", "const a = 101--->%%\nprintln(a, b)---const (\na = iota\nb\n)", "101|_ = iota", ""},
+		{"an array's length below", ">%%\nprintln(len([n]int{}))---const n = 101", "101", ""},
+		{"Go's own name", ">%%\nprintln(max(1, 2), f)---func max(a, b int) int { return 101 }\nconst f = 102", "102", "101"},
+		{"Go's own name does not fit", ">%%\nprintln(max)---const max = 101", "101", ""},
+		{"a method below is not needed", "type T int--->%%\nprintln(T(f))---func (T) String() string { return `` }\nconst f = 102", "102", "String"},
+		{"a method below is called", "type T int--->%%\nT(1).M()---func (T) M() { println(101) }---func (T) M() { println(102) }", "101", "102"},
+		{"an interface needs methods below", "type T int\ntype U struct{ *T }--->%%\nvar _ interface{ A(); B() } = U{}---func (T) A() {}---func (U) B() {}", "A() {}|B() {}", ""},
+		{"a type below has its methods", ">%%\nprintln(T(1))---type T int---func (T) A() {}---type T string\nfunc (T) B() {}", "T int|A()", "B()"},
+		{"%rm above", "const f = 101---%rm f--->%%\nprintln(f)", "refused|no cell declares `f`", ""},
+		{"%rm below", "const f = 101--->%%\nprintln(f)---+%rm f", "101", ""},
+		{"%reset above", "+func init() { println(101) }---%reset\nconst f = 102--->%%\nprintln(f)", "102", "101"},
+
+		{"a type loses a method", counter + "--->" + newCounter + "\n%%\nc := Counter{}\nc.Add(2)", "loses what no longer fits: the method `Inc` from code cell 1|c.Add(2)", "c.n++"},
+		{"a lost method is called", counter + "---" + newCounter + "--->%%\nnew(Counter).Inc()", "refused|does not fit the new `Counter` of code cell 2", ""},
+		{"the old type above", counter + "--->%%\nnew(Counter).Inc()---+" + newCounter, "c.n++", "total"},
+		{"a type keeps a method", "+" + point + "--->type Point struct{ X, Y, Z int }\n%%\nprintln(Point{1, 2, 3}.X)", "It keeps the method `String` from cell [1].|old point", "loses"},
+		{"a new method is broken", counter + "---" + newCounter + "---func (c Counter) String() string { return 1 }--->%%\n_ = Counter{}", "refused|`Counter.String`, from code cell 3", ""},
+
+		{"an initialiser that was not run", noisy + "--->%%\nprintln()", "main", "noise|hello"},
+		{"an initialiser that was run", "+" + noisy + "--->%%\nprintln()", "noise|hello", ""},
+		{"an initialiser below that was run", ">%%\nprintln(f)---+" + noisy + "---const f = 1", "main", "noise|hello"},
+		{"a cell that is needed", noisy + "--->%%\nprintln(x)", "noise|hello", ""},
+		{"an init sets up a variable", "var m = map[int]int{}---func fill(m map[int]int) { m[1] = 101 }\nfunc init() { fill(m) }--->%%\nprintln(m[1])", "101", ""},
+		{"an init below sets up a variable below", ">%%\nprintln(n)---var n int---func init() { n = 101 }", "101", ""},
+		{"an initialiser only reads a number", "var n = 3---func f(int) int { return 101 }\nvar x = f(n)--->%%\nprintln(n)", "main", "101"},
+		{"an import that was not run", "import _ \"example.org/driver\"--->%%\nprintln()", "main", "driver"},
+
+		{"broken cells are not needed", "func f() {---var t = []int{}---var r = len(t) + typo(t)\nfunc init() { typo() }--->%%\nprintln(t)---type {", "main", ""},
+		{"a broken cell hides an older one", "const f = 1---const (\n\tf = 2 +\n)--->%%\nprintln(f)", "refused|`f`, from code cell 2 from the top, does not compile (line 3", ""},
+		{"a broken cell below", ">%%\nf()---func f() {\nx := 1\n}", "refused|`f`, from code cell 2 from the top, does not compile (line 2", ""},
+		{"a broken max", "func max(a, b int) int { return c }--->%%\nprintln(max(1, 2))", "refused|`max`, from code cell 1", ""},
+		{"a broken init", "var n int---func init() { n = typo }--->%%\nprintln(n)", "refused|`init`, from code cell 2", ""},
+		{"an init that does not parse", "var n int---func init() { n = 1--->%%\nprintln(n)", "refused|`init`, from code cell 2", ""},
+		{"an init for an older function", "+var n int\nfunc f() int { return 1 }\nfunc init() { n = f() }---+func f(int) {}--->%%\nprintln(n)", "main", ""},
+		{"a broken test is not selected", "func TestA() { typo() }--->%test\nfunc TestB() {}", "TestB", "TestA"},
+		{"a broken test is selected", "func TestA() { typo() }--->%test -test.v\nfunc TestB() {}", "refused|TestA", ""},
+	} {
+		sources := strings.Split(c.cells, "---")
+		n, b, last := notebookWith(sources...), &Book{Packages: noImports{}}, 0
+		for i, source := range sources {
+			n.Cells[i].Source = strings.TrimLeft(source, "+>")
+		}
+		for i, source := range sources {
+			if source[0] == '+' {
+				runAt(b, n, i)
+			} else if source[0] == '>' {
+				last = i
+			}
+		}
+		got := runAt(b, n, last)
+		for part := range strings.SplitSeq(c.has, "|") {
+			if !strings.Contains(got, part) || strings.Contains(got, "refused") != strings.Contains(c.has, "refused") {
+				t.Errorf("%s: want %q in\n%s", c.name, part, got)
+			}
+		}
+		for part := range strings.SplitSeq(c.lacks, "|") {
+			if part != "" && strings.Contains(got, part) {
+				t.Errorf("%s: want no %q in\n%s", c.name, part, got)
+			}
+		}
+	}
+}
+
+func TestAnInitialiserThatFailedStopsNoOtherCell(t *testing.T) {
+	b, n := &Book{Packages: noImports{}}, notebookWith("func init() { panic(101) }", "%%\nprintln()")
+	runAt(b, n, 0)
+	b.Failed(n.Cells[0].Source)
+	if got := runAt(b, n, 1); strings.Contains(got, "101") {
+		t.Error(got)
+	}
+}
+
+// Run All sends all its requests before any cell has a number.
+func TestAQueuedCellHasTheKernelsNumber(t *testing.T) {
+	cell := func(id, source string) any {
+		return map[string]any{"id": id, "cell_type": "code", "source": source, "execution_count": "*"}
+	}
+	n := NotebookOf(map[string]any{"cells": []any{cell("a", "func f() {}"), cell("b", "%%\nf()")}})
+	b := &Book{Packages: noImports{}}
+	b.Run(Run{ID: "a", Number: 7, Source: "func f() {}", Notebook: n})
+	if file := b.Run(Run{ID: "b", Number: 8, Source: "%%\nf()", Notebook: n}).File; !strings.Contains(string(file), "cell-7:1") {
+		t.Errorf("%s", file)
+	}
+}
+
+func TestCompletionKnowsCellsThatHaveNotRun(t *testing.T) {
+	n := notebookWith("const quorumAbove = 1", "", "const quorumBelow = 1")
+	view := (&Book{Packages: noImports{}}).View(Run{ID: "1", Notebook: n})
+	if names, _ := view.Complete("1", "%%\nquor", 7); fmt.Sprint(names) != "[quorumAbove quorumBelow]" {
+		t.Error(names)
+	}
+}
