@@ -7,6 +7,7 @@ import (
 	"go/types"
 	"regexp"
 	"slices"
+	"strings"
 )
 
 // state is all cells of a notebook, taken apart.
@@ -115,6 +116,9 @@ func (s *state) problems(current *Cell) []Problem {
 		} else {
 			p = current.explain(p, names...)
 			p.Cure = cmp.Or(s.outOfScope(m.shown), p.Cure)
+		}
+		if s.complete { // running another cell would change nothing
+			p.Cure = strings.Replace(p.Cure, ", or run the cell that has it", "", 1)
 		}
 		p.related = m.related()
 		list = append(list, p)

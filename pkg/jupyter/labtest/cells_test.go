@@ -17,6 +17,9 @@ const startHere = "notebooks/00-start-here.ipynb"
 func TestCells(t *testing.T) {
 	lab := Start(t, startHere)
 	t.Run("edited", func(t *testing.T) { checkEdited(t, lab.In(t)) })
+	t.Run("hidden", func(t *testing.T) { checkNoHiddenState(t, lab.In(t)) })
+	t.Run("outdated", func(t *testing.T) { checkOutdated(t, lab.In(t)) })
+	t.Run("random", func(t *testing.T) { checkRandomEdits(t, lab.In(t)) })
 	t.Run("panic", func(t *testing.T) { checkRunAll(t, lab.In(t)) })
 	t.Run("endless", func(t *testing.T) { checkEndless(t, lab.In(t)) })
 	t.Run("unchanged", func(t *testing.T) { checkUnchanged(t, lab.In(t)) })

@@ -126,10 +126,34 @@ func TestLiveOutputs(t *testing.T) {
 	e.playAScene()
 }
 
+// The kernel sees cells that have not been run, and forgets one that is deleted.
+func TestCellsSeeTheText(t *testing.T) {
+	e := startEditor(t, true, true)
+	n := e.executed("const side = 3", "const side = 4", "%%\nfmt.Println(\"the side is\", side)")
+	e.open("text.ipynb", n)
+	e.see(".output", "the side is 4")
+	e.seeNo(".cell-status-item", "Out of date")
+	e.click(".view-line", "= 4")
+	e.Press("End")
+	e.Type("5")
+	e.see(".cell-status-item", "Out of date")
+	e.Screenshot("out-of-date")
+	e.click(".view-line", "Println")
+	e.command("Notebook: Execute Cell")
+	e.see(".output", "the side is 45")
+	e.seeNo(".cell-status-item", "Out of date")
+	e.click(".notebook-toolbar-container .action-item", "Run All")
+	e.click(".view-line", "= 45")
+	e.command("Notebook: Delete Cell")
+	e.see(".cell-status-item", "Out of date")
+	e.click(".notebook-toolbar-container .action-item", "Run All")
+	e.see(".output", "the side is 3")
+}
+
 func (e *editor) moveASlider() {
 	e.open("slider.ipynb", e.executed(declaration, sliderCell))
 	e.click(slider, "")
-	e.click(".faultline-message button", "Run this cell and the cell above")
+	e.click(".faultline-message button", "Run this cell")
 	e.see(".faultline-output pre", "the area is 25")
 	e.see(".faultline-output td", "555")
 	e.see(".faultline-picture", "Up to 5")
@@ -150,7 +174,7 @@ func (e *editor) moveASlider() {
 	e.see(".faultline-picture", "Up to 3")
 	e.command("Jupyter: Restart Kernel")
 	e.click(slider, "")
-	e.click(".faultline-message button", "Run this cell and the cell above")
+	e.click(".faultline-message button", "Run this cell")
 	e.see(".faultline-picture", "Up to 5")
 }
 

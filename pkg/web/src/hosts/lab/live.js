@@ -1,7 +1,9 @@
 // Makes notebooks interactive: controls, clusters, guesses, and results that stay in view.
 
+import { leadToCulprits } from "./culprit.js";
 import { addGuesses } from "./guess.js";
 import { watchNotebook } from "./notebook.js";
+import { markOutdated } from "./outdated.js";
 import { keepResultsInView } from "./scroll.js";
 
 /**
@@ -35,6 +37,8 @@ export const livePlugin = {
       createNew: (/** @type {import("@jupyterlab/notebook").NotebookPanel} */ panel) => {
         watchNotebook(panel);
         addGuesses(panel);
+        markOutdated(panel);
+        leadToCulprits(panel);
       },
     });
   },

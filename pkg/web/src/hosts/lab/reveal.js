@@ -23,7 +23,7 @@ export const reveal = (viewer, place) => {
 };
 
 /** @type {(notebook: Notebook, cell: CodeCell, line: number) => Promise<void>} */
-const select = async (notebook, cell, line) => {
+export const select = async (notebook, cell, line) => {
   notebook.deselectAll();
   notebook.activeCellIndex = notebook.widgets.indexOf(cell);
   cell.inputHidden = false;

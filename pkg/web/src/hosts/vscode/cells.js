@@ -9,6 +9,9 @@ export const decode = ({ data }) => new TextDecoder().decode(data);
 /** @type {(owner: NotebookCell | NotebookDocument) => Content} Returns the metadata that the file has. */
 export const metadataOf = (owner) => owner.metadata.metadata ?? {};
 
+/** @param {NotebookDocument} notebook */
+export const isGo = (notebook) => notebook.getCells().some(({ document }) => document.languageId === "go");
+
 /** @param {Uint8Array} bytes */
 const base64 = (bytes) => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));
 

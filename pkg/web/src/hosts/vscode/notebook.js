@@ -1,6 +1,6 @@
 // Serves the renderer, which sees only single outputs: it tells it about their cells, and runs these.
 
-import { commands, NotebookCellKind, NotebookEdit, notebooks, workspace, WorkspaceEdit } from "vscode";
+import { commands, NotebookEdit, notebooks, workspace, WorkspaceEdit } from "vscode";
 import { messageOf } from "../../errors.js";
 import { idOf, metadataOf, outputsOf } from "./cells.js";
 import { jupyter, repeat } from "./kernel.js";
@@ -16,46 +16,27 @@ const given = new WeakSet();
 /** @type {WeakSet<NotebookCell>} the cells that a page has asked for */
 const watched = new WeakSet();
 
-/**
- * Returns the cells above this one that declare something and have not been run.
- * @param {NotebookCell} cell
- */
-const missing = ({ notebook, index }) =>
-  metadataOf(notebook).faultline_standalone_cells === true
-    ? []
-    : notebook
-        .getCells()
-        .slice(0, index)
-        .filter((above) => above.kind === NotebookCellKind.Code && !given.has(above))
-        .filter(({ document }) => /^(func|type|var|const|import)\b/m.test(document.getText().split(/^%%/m)[0]));
-
 /** @type {(cell: NotebookCell) => CellState} */
 const stateOf = (cell) => ({
   uri: cell.document.uri.toString(),
   outputs: outputsOf(cell),
   progress: { ...metadataOf(cell)[progressKey] },
   hasRun: given.has(cell),
-  missing: missing(cell).length,
 });
 
 /** @param {NotebookCell} cell */
 const run = async (cell) => {
   await jupyter();
-  const cells = [...missing(cell), cell],
-    before = cells.map(({ executionSummary }) => executionSummary?.timing?.endTime);
-  const hasEnded = (/** @type {number} */ i) =>
-    ![undefined, before[i]].includes(cells[i].executionSummary?.timing?.endTime);
-  const hasFailed = () => cells.some((cell, i) => hasEnded(i) && !cell.executionSummary?.success);
+  const before = cell.executionSummary?.timing?.endTime;
+  const hasEnded = () => ![undefined, before].includes(cell.executionSummary?.timing?.endTime);
   await commands.executeCommand("notebook.cell.execute", {
-    ranges: cells.map(({ index }) => ({ start: index, end: index + 1 })),
+    ranges: [{ start: cell.index, end: cell.index + 1 }],
     document: cell.notebook.uri,
   });
   // The result of an execution arrives shortly after the command has returned.
-  for (let tries = 0; tries < 40 && !hasEnded(cells.length - 1) && !hasFailed(); tries++)
-    await new Promise((resolve) => setTimeout(resolve, 50));
-  if (hasFailed()) throw new Error("A cell has failed: read its message, fix it, and try again.");
-  if (!hasEnded(cells.length - 1))
-    throw new Error("The cell has not run. Choose the kernel “Go (gonb)” at the top right, and try again.");
+  for (let tries = 0; tries < 40 && !hasEnded(); tries++) await new Promise((resolve) => setTimeout(resolve, 50));
+  if (!hasEnded()) throw new Error("The cell has not run. Choose the kernel “Go (gonb)” at the top right, and try again.");
+  if (!cell.executionSummary?.success) throw new Error("The cell has failed: read its message, fix it, and try again.");
 };
 
 /** @type {(notebook: NotebookDocument, publish: (cell: NotebookCell) => void) => Services} */
@@ -75,7 +56,7 @@ const servicesOf = (notebook, publish) => {
     repeat: async (uri, input) => {
       const reply = await repeat(cellAt(uri), input);
       if (reply.status === "missing" && given.has(cellAt(uri))) {
-        // The kernel has probably restarted, and so lost all declarations.
+        // The kernel has probably restarted, and so lost all programs.
         notebook.getCells().forEach((cell) => given.delete(cell));
         notebook.getCells().forEach(publish);
       }

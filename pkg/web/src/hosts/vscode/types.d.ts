@@ -12,8 +12,6 @@ export type CellState = {
   /** The reader's bets and goals, by the question of their scene. */
   progress: Record<string, unknown>;
   hasRun: boolean;
-  /** The number of cells above that would have to run first. */
-  missing: number;
 };
 
 /** The kernel's reply to a repeat, which pkg/internal/viewer/repeat defines. */
@@ -24,7 +22,6 @@ export interface Services {
   /** Returns the cell that has this output, and from now on sends its state whenever that changes. */
   cellOf(output: string): CellState | undefined;
   repeat(cell: string, input: Input): Promise<KernelReply>;
-  /** Runs the cell after the declarations that it may need. */
   run(cell: string): Promise<CellState>;
   reveal(place: Place): Promise<void>;
   keepProgress(cell: string, progress: CellState["progress"]): Promise<void>;

@@ -96,10 +96,7 @@ export class NotebookCell {
   }
 
   offer() {
-    const count = this.#state.missing;
-    return count === 0
-      ? "Run this cell"
-      : `Run this cell and the ${count === 1 ? "cell" : `${count} cells`} above with its declarations`;
+    return "Run this cell";
   }
 
   async run() {
