@@ -88,6 +88,33 @@ func TestCellsThatComplainAndGoOnPass(t *testing.T) {
 	}
 }
 
+func TestCellsAreBuiltFromTheText(t *testing.T) {
+	h := readyHome(t)
+	n, err := Execute(t.Context(), h, newNotebook(t,
+		"type Counter struct{ n int }\n\nfunc (c *Counter) Inc() { c.n++ }",
+		"type Counter struct{ total int }\n\nfunc (c *Counter) Add(k int) { c.total += k }\n\n%%\nc := Counter{}\nc.Add(two)\nfmt.Println(c)",
+		"type Point struct{ X, Y int }\n\nfunc (p Point) String() string { return \"old point\" }",
+		"type Point struct{ X, Y, Z int }\n\n%%\nfmt.Println(Point{1, 2, 3})",
+		"!echo asked\nconst two = 2",
+	), ExecOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, want := range []string{
+		"", "`Counter` is declared again. It loses what no longer fits: the method `Inc` from cell [1].\n{2}\n",
+		"", "`Point` is declared again. It keeps the method `String` from cell [3].\nold point\n",
+		"asked\n",
+	} {
+		streams := map[string]string{}
+		for _, o := range n.Cells[i].Outputs {
+			streams[o.Name] += o.Text
+		}
+		if got := streams["stderr"] + streams["stdout"]; got != want {
+			t.Errorf("cell %d shows %q, want %q", i+1, got, want)
+		}
+	}
+}
+
 func TestExpectedFailurePasses(t *testing.T) {
 	path := newNotebook(t, "%%\npanic(\"shown to the reader\")", "%%\nfmt.Println(\"after\")")
 	n, err := notebook.Read(path)

@@ -57,7 +57,7 @@ type Bytes = Uint8Array<ArrayBuffer>;
 /** The content of one of Jupyter's messages. */
 type Content = Record<string, any>;
 
-/** The one function of Node that the extension for VS Code calls. */
+/** The parts of Node that the extension for VS Code uses. */
 declare module "node:child_process" {
   export function execFile(
     file: string,
@@ -68,6 +68,22 @@ declare module "node:child_process" {
 }
 declare module "node:process" {
   export const env: Record<string, string | undefined>;
+  export const pid: number;
+}
+declare module "node:crypto" {
+  export function createHash(algorithm: string): { update(text: string): { digest(encoding: "hex"): string } };
+}
+declare module "node:fs" {
+  export function mkdirSync(path: string, options: { recursive: boolean; mode: number }): void;
+  export function renameSync(from: string, to: string): void;
+  export function rmSync(path: string, options: { force: boolean }): void;
+  export function writeFileSync(path: string, text: string, options: { mode: number }): void;
+}
+declare module "node:os" {
+  export function homedir(): string;
+}
+declare module "node:path" {
+  export function join(...parts: string[]): string;
 }
 
 /** VS Code defines this function in a web view. */

@@ -8,7 +8,8 @@
  * @property {string[]} tokens without comments and spaces
  */
 
-const token = /^[ \t]*(?:\/\/gonb:)?[!%].*|\/\/.*|\/\*[^]*?\*\/|`[^`]*`|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|[\p{L}\p{N}_]+|\n|\S/gmu;
+const token =
+  /^[ \t]*(?:\/\/gonb:)?[!%].*|\/\/.*|\/\*[^]*?\*\/|`[^`]*`|"(?:\\.|[^"\\\n])*"|'(?:\\.|[^'\\\n])*'|[\p{L}\p{N}_]+|\n|\S/gmu;
 const keywords = ["func", "type", "var", "const", "import"];
 
 /** @type {(text: string) => number} */

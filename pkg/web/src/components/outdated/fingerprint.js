@@ -69,7 +69,7 @@ export const fingerprint = (cells, id, hasFailed) => {
       owner = scope.get(type);
     return names.has(type) && !!owner && (!isBelow.has(method) || isBelow.has(owner) || hasFailed || words.has(name));
   };
-  for (let size = 0; size < needed.size; ) {
+  for (let size = 0; size < needed.size;) {
     size = needed.size;
     for (const declaration of needed) {
       for (const word of declaration.tokens) words.add(word);

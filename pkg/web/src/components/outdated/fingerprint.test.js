@@ -5,7 +5,9 @@ import { Origins } from "./origins.js";
 
 /** The cells are separated by ---, and the one that begins with > has the id "run". */
 const cellsOf = (text) =>
-  text.split("---").map((source, i) => ({ id: source[0] === ">" ? "run" : String(i), source: source.replace(/^>/, "") }));
+  text
+    .split("---")
+    .map((source, i) => ({ id: source[0] === ">" ? "run" : String(i), source: source.replace(/^>/, "") }));
 
 // Each case is a notebook in which «old|new» stands for an edit.
 const changes = [

@@ -39,7 +39,9 @@ export class Origins {
     origin =
       saved?.count === count
         ? { of: () => String(saved.code), count }
-        : [...this.#known].findLast(([other, o]) => count && o.count === count && !cells.some((c) => c.id === other))?.[1];
+        : [...this.#known].findLast(
+            ([other, o]) => count && o.count === count && !cells.some((c) => c.id === other),
+          )?.[1];
     origin ??= originOf(cells, id, count);
     this.#known.set(id, origin);
     return origin;

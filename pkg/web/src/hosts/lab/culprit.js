@@ -18,12 +18,15 @@ export const leadToCulprits = (panel) => {
   /** @type {(text: string, cells: CodeCell[], failed: CodeCell) => HTMLElement | undefined} */
   const linkFor = (text, cells, failed) => {
     const [, count, position, line = "1"] = place.exec(text) ?? [];
-    const culprit = count ? cells.find(({ model }) => model.executionCount === Number(count)) : cells[Number(position) - 1];
+    const culprit = count
+      ? cells.find(({ model }) => model.executionCount === Number(count))
+      : cells[Number(position) - 1];
     if (!culprit || culprit === failed) return undefined;
     const { id } = culprit.model; // a cell that is moved gets a new widget
     const go = () => {
       const cell = notebook.widgets.find(({ model }) => model.id === id);
-      if (cell instanceof CodeCell) select(notebook, cell, Math.min(Number(line), cell.model.sharedModel.getSource().split("\n").length) - 1);
+      if (cell instanceof CodeCell)
+        select(notebook, cell, Math.min(Number(line), cell.model.sharedModel.getSource().split("\n").length) - 1);
     };
     const name = count ? `cell [${count}]` : `code cell ${position}`;
     return html("div", { class: "faultline-culprit" }, button(`Go to ${name}, line ${line}`, go));

@@ -59,7 +59,7 @@ export class Kernel extends ObservableDisposableDelegate {
    */
   expect(given, faultlineNotebook) {
     const last = (this.#queue = this.#queue.then(async () => {
-      if (last === this.#queue && !this.isDisposed) 
+      if (last === this.#queue && !this.isDisposed)
         await this.session.ask({ msg_type: "expect", given, faultlineNotebook }, () => {});
     }));
   }

@@ -35,7 +35,8 @@ const run = async (cell) => {
   });
   // The result of an execution arrives shortly after the command has returned.
   for (let tries = 0; tries < 40 && !hasEnded(); tries++) await new Promise((resolve) => setTimeout(resolve, 50));
-  if (!hasEnded()) throw new Error("The cell has not run. Choose the kernel “Go (gonb)” at the top right, and try again.");
+  if (!hasEnded())
+    throw new Error("The cell has not run. Choose the kernel “Go (gonb)” at the top right, and try again.");
   if (!cell.executionSummary?.success) throw new Error("The cell has failed: read its message, fix it, and try again.");
 };
 

@@ -44,7 +44,8 @@ export const markOutdated = () => {
   /** @param {NotebookCell} cell */
   const provideCellStatusBarItems = (cell) => {
     const { notebook, outputs } = cell;
-    if (outputs.length === 0 || !isGo(notebook) || !originsOf(notebook).mark(codeOf(notebook), stateOf(cell))) return [];
+    if (outputs.length === 0 || !isGo(notebook) || !originsOf(notebook).mark(codeOf(notebook), stateOf(cell)))
+      return [];
     return [{ text: "$(warning) Out of date", tooltip: advice, alignment: NotebookCellStatusBarAlignment.Left }];
   };
 
