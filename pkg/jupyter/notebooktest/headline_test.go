@@ -66,16 +66,16 @@ func TestHeadlinesFollowAReadersEdits(t *testing.T) {
 		name, notebook       string
 		edits, want, notWant []string
 	}{
-		{"fewer letters, more retries and total loss", loss,
-			[]string{"Operations: 2000", "Operations: 500", "curves(1+retries,", "curves(4+retries,", "Range(0, 70, 10)", "Range(0, 100, 10)"},
-			[]string{"a retry limit of 5 delivers 9", "500 letters", "Hollow markers"}, []string{"retry limit 2"}},
+		{"fewer deposits, more retries and total loss", loss,
+			[]string{"deposits := 2000", "deposits := 500", "retries: retries}", "retries: 3 + retries}", "Range(0, 70, 10)", "Range(0, 100, 10)"},
+			[]string{"a retry limit of 5 delivers 9", "500 deposits", "Hollow markers"}, []string{"retry limit 2"}},
 		{"high loss", loss, []string{"Range(0, 70, 10)", "Range(0, 90, 10)"},
 			[]string{"a retry limit of 2 delivers 8"}, []string{"Hollow markers"}},
-		{"half a day", drift, []string{"Range(0, 48,", "Range(0, 12,"},
+		{"half a day", drift, []string{"48*time.Hour", "12*time.Hour"},
 			[]string{"drift 4.3 s apart in 12 h", "2.2 seconds in 12 h"}, []string{"per day", "stay within"}},
-		{"hourly for a week", drift, []string{"Range(0, 48, 1.0/60)", "Range(0, 168, 1)"},
+		{"a week", drift, []string{"48*time.Hour", "168*time.Hour"},
 			[]string{"4.3 seconds per day", "stay within 2.2 s"}, []string{"second day"}},
-		{"synchronised from the start", drift, []string{"24*time.Hour+45*time.Second", "0"},
+		{"synchronised from the start", drift, []string{"first: 24 * time.Hour", "first: 0"},
 			[]string{"Synchronised, the clocks stay within 2.2 s"}, []string{"Left alone", "per day"}},
 		{"rows that differ in servers", latency,
 			[]string{"_, algorithm := range algorithms {", "_, setup.servers = range []int{3, 7} {", "latencies(algorithm, setup)", `latencies("PBFT", setup)`},
