@@ -106,6 +106,10 @@ func (f *runFlags) run(cmd *cobra.Command, e *experiment.Experiment) error {
 	}
 	bar := newBar(cmd.ErrOrStderr(), e.Name)
 	job.Progress = bar.show
+	job.Warn = func(text string) {
+		bar.clear()
+		fmt.Fprintln(cmd.ErrOrStderr(), text)
+	}
 	if f.shard.given && f.out == "" {
 		return f.printShard(cmd, job, bar)
 	}

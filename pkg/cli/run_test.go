@@ -222,3 +222,10 @@ func TestPapersFailsOnAnOffRow(t *testing.T) {
 		}
 	}
 }
+
+func TestRunWarnsOfAnUnusedParameter(t *testing.T) {
+	code, stdout, stderr := call("run", "consensus-latency", "--runs", "1", "--set", "operations=2", "--set", "mean=50", "--json")
+	if code != 0 || !json.Valid([]byte(stdout)) || !strings.Contains(stderr, "mean has no effect") || !strings.Contains(stderr, "law=constant") {
+		t.Errorf("exit code %d, output %q, error output %q", code, stdout, stderr)
+	}
+}

@@ -25,12 +25,8 @@ type batched struct {
 
 const batchTimer = "batch"
 
-// batches adds batching to the log that newLog makes. A size of 1 leaves the log
-// as it is.
+// batches adds batching to the log that newLog makes.
 func batches(size int, wait time.Duration, newLog func(consensus.ReadApplication) consensus.Log) func(consensus.ReadApplication) consensus.Log {
-	if size == 1 {
-		return newLog
-	}
 	return func(app consensus.ReadApplication) consensus.Log {
 		b := &batched{app: app, size: size, wait: wait}
 		b.Log = newLog(unpacking{app, b})

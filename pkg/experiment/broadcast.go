@@ -44,9 +44,9 @@ type betrayal struct {
 
 func betrayalOf(t *Trial, r *sim.Rand) (b betrayal) {
 	n := t.Int("nodes")
-	bad := min(t.Int("faulty"), n-1)
-	if t.Choice("failure") == "none" {
-		bad = 0
+	bad := 0
+	if t.Choice("failure") != "none" {
+		bad = min(t.Int("faulty"), n-1)
 	}
 	for id := range sim.ID(n) {
 		if int(id) < bad {
@@ -108,16 +108,17 @@ func performBroadcast(t *Trial) error {
 }
 
 func protocolOf(t *Trial) sim.Node {
-	f := t.Int("tolerate")
-	if f < 0 {
-		f = (t.Int("nodes") - 1) / 3
-	}
 	switch t.Choice("protocol") {
 	case "best-effort":
 		return &broadcast.BestEffort{}
 	case "eager":
 		return &broadcast.Eager{}
-	case "consistent":
+	}
+	f := t.Int("tolerate")
+	if f < 0 {
+		f = (t.Int("nodes") - 1) / 3
+	}
+	if t.Choice("protocol") == "consistent" {
 		return &broadcast.Consistent{F: f}
 	}
 	return &broadcast.Bracha{F: f}

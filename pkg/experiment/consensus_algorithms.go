@@ -20,9 +20,14 @@ type setting struct {
 
 // newLog returns the protocol's log, configured by the parameters of consensus-latency.
 func (s setting) newLog(p protocols.Protocol, app consensus.ReadApplication) consensus.Log {
-	return p.NewLog(protocols.Settings{
-		Timeout: s.timeout, Batch: s.trial.Int("batch"), Linger: s.trial.Time("linger"), Pipelined: true, Miner: s.miner(1),
-	}, app)
+	settings := protocols.Settings{Timeout: s.timeout, Pipelined: true}
+	if p.Batches {
+		settings.Batch, settings.Linger = s.trial.Int("batch"), s.trial.Time("linger")
+	}
+	if p.Family == protocols.ProofOfWork {
+		settings.Miner = s.miner(1)
+	}
+	return p.NewLog(settings, app)
 }
 
 // chainParams are nakamoto's. A block takes 60 delays by default. Bitcoin's took

@@ -46,8 +46,13 @@ var consensusLatency = &Experiment{
 	Perform: performConsensusLatency,
 }
 
-func performConsensusLatency(t *Trial) error {
-	l := &latencyRun{Trial: t, algorithm: protocols.Find(t.Choice("algorithm")), nodes: t.Int("nodes"), faulty: t.Int("faulty"), begun: map[operation]time.Duration{}, committed: map[operation]time.Duration{}, log: map[uint64]operation{}}
+func performConsensusLatency(t *Trial) error { return newLatencyRun(t, delayOf(t)).measure() }
+
+func newLatencyRun(t *Trial, delay sim.Law) *latencyRun {
+	return &latencyRun{Trial: t, delay: delay, algorithm: protocols.Find(t.Choice("algorithm")), nodes: t.Int("nodes"), faulty: t.Int("faulty"), begun: map[operation]time.Duration{}, committed: map[operation]time.Duration{}, log: map[uint64]operation{}}
+}
+
+func (l *latencyRun) measure() error {
 	if l.faulty >= l.nodes {
 		return fmt.Errorf("all %d servers are faulty: set faulty to less than nodes", l.nodes)
 	}
@@ -68,8 +73,14 @@ type latencyRun struct {
 	*Trial
 	algorithm     protocols.Protocol
 	nodes, faulty int
+	delay         sim.Law
+	names         []string // nil for the simulator's own
 	world         *sim.World
 	sent          uint64 // by servers to servers
+
+	began      time.Duration // when the measurement began
+	sentBefore uint64        // until then
+	latencies  []time.Duration
 
 	read      int // outputs
 	last      time.Duration
@@ -91,7 +102,7 @@ type latencyRun struct {
 
 func (l *latencyRun) build() {
 	clients := l.Int("clients")
-	c := sim.Config{Nodes: l.nodes, Clients: clients, Link: sim.Link{Latency: delayOf(l.Trial), Loss: l.Number("loss")}, Budget: sim.Budget{Events: 100_000_000}}
+	c := sim.Config{Nodes: l.nodes, Clients: clients, Names: l.names, Link: sim.Link{Latency: l.delay, Loss: l.Number("loss")}, Budget: sim.Budget{Events: 100_000_000}}
 	near := sim.Link{Latency: sim.Constant(l.Time("client_delay"))}
 	for id := l.nodes; id < l.nodes+clients; id++ {
 		c.Links = append(c.Links, sim.LinkRule{From: sim.ID(id), To: sim.Any, Link: near}, sim.LinkRule{From: sim.Any, To: sim.ID(id), Link: near})
@@ -135,7 +146,7 @@ func (l *latencyRun) newProcess(id sim.ID) sim.Node {
 
 func (l *latencyRun) server(s setting) sim.Node {
 	newLog := func(app consensus.ReadApplication) consensus.Log { return s.newLog(l.algorithm, app) }
-	if !l.algorithm.Batches {
+	if !l.algorithm.Batches && l.Int("batch") > 1 {
 		newLog = batches(l.Int("batch"), l.Time("linger"), newLog)
 	}
 	return metered{consensus.NewServer(&consensus.Store{}, false, newLog), l.Time("service"), l.nodes, &l.sent}
@@ -157,7 +168,8 @@ func (l *latencyRun) twoFaced(s setting) sim.Node {
 // leader if asked to.
 func (l *latencyRun) run() {
 	stalled := l.until(func() bool { return l.greeted == l.Int("clients") })
-	began, sent, want := l.world.Now(), l.sent, l.Int("operations")
+	want := l.Int("operations")
+	l.began, l.sentBefore, l.latencies = l.world.Now(), l.sent, nil
 	l.answers, l.latency, l.commit, l.honest = 0, 0, 0, 0
 	if !stalled {
 		stalled = l.until(func() bool { return l.answers >= want })
@@ -166,8 +178,8 @@ func (l *latencyRun) run() {
 	if n := float64(l.answers); !stalled {
 		l.Measure("commit", ms(l.commit)/float64(l.honest))
 		l.Measure("latency", ms(l.latency)/n)
-		l.Measure("messages", float64(l.sent-sent)/n)
-		l.Measure("throughput", n/(l.world.Now()-began).Seconds())
+		l.Measure("messages", float64(l.sent-l.sentBefore)/n)
+		l.Measure("throughput", n/(l.world.Now()-l.began).Seconds())
 	}
 	if l.Choice("crash") == "leader" && !stalled {
 		l.crash()
@@ -246,6 +258,7 @@ func (l *latencyRun) note(out sim.Out) {
 		l.last = out.At
 		l.answers++
 		l.latency += out.At - l.begun[o]
+		l.latencies = append(l.latencies, out.At-l.begun[o])
 		if at, known := l.committed[o]; known { // else a liar has answered
 			l.commit += at - l.begun[o] - l.Time("client_delay")
 			l.honest++

@@ -25,7 +25,7 @@ var delayParams = []Param{
 
 // delayOf is the law that the trial's delayParams choose.
 func delayOf(t *Trial) sim.Law {
-	least, mean := t.Time("least"), t.Time("mean")
+	least := t.Time("least")
 	law := sim.Constant(least)
 	switch t.Choice("law") {
 	case "uniform":
@@ -34,11 +34,11 @@ func delayOf(t *Trial) sim.Law {
 		}
 		law = sim.Uniform(least, t.Time("most"))
 	case "normal":
-		law = sim.Normal(mean, t.Time("deviation")).Plus(least)
+		law = sim.Normal(t.Time("mean"), t.Time("deviation")).Plus(least)
 	case "lognormal":
-		law = sim.Lognormal(mean, t.Number("shape")).Plus(least)
+		law = sim.Lognormal(t.Time("mean"), t.Number("shape")).Plus(least)
 	case "exponential":
-		law = sim.Exponential(mean).Plus(least)
+		law = sim.Exponential(t.Time("mean")).Plus(least)
 	case "pareto":
 		law = sim.Pareto(least, t.Number("shape"))
 	}

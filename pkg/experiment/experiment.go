@@ -10,6 +10,10 @@
 //	fmt.Println(r)               // a table of every metric
 //	fmt.Println(r.Mean("sends")) // 2.04…
 //
+// A parameter that is set but that no run reads, such as the mean of a constant delay, gets
+// a warning on standard error. [Consensus] compares the consensus protocols with Go values
+// instead of named parameters.
+//
 // Run i of a job uses the job's seed plus i, and results are merged in the order of their
 // seeds. A job's results are therefore the same on any number of cores, and runs from
 // several machines can be combined by concatenation (see [Merge]). [Job.Record] writes runs
@@ -39,7 +43,8 @@ type Experiment struct {
 	// Runs is the default number of runs.
 	Runs int
 	// Perform makes one run: it reads the parameters from the trial and records its
-	// measurements there. An error stops the whole job; see also Must.
+	// measurements there. An error stops the whole job; see also Must. It should read a
+	// parameter only where it uses it, so that setting an unused one gets a warning.
 	Perform func(*Trial) error
 }
 

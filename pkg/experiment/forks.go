@@ -78,7 +78,7 @@ func forksMiner(t *Trial, id sim.ID) nakamoto.Config {
 
 // forksWorld is the network.
 func forksWorld(t *Trial) sim.Config {
-	nodes, degree := t.Int("nodes"), t.Int("neighbours")
+	nodes := t.Int("nodes")
 	c := sim.Config{Nodes: nodes, Budget: sim.Budget{Events: 1 << 40}, Link: sim.Link{Latency: delayOf(t), Bandwidth: int64(1000 * t.Number("bandwidth"))}}
 	switch topology := t.Choice("topology"); {
 	case t.Int("miners") > nodes:
@@ -86,13 +86,13 @@ func forksWorld(t *Trial) sim.Config {
 	case topology == "uniform": // blocks go to a mirror, which takes no time, and come back after the delay
 		c.Nodes = 2
 		c.Links = []sim.LinkRule{{From: 0, To: 1}}
-	case topology == "complete" || degree >= nodes-1:
+	case topology == "complete" || t.Int("neighbours") >= nodes-1:
 	case topology == "ring":
-		c.Graph = sim.Graph{Kind: sim.Ring, Size: max(degree/2, 1)}
+		c.Graph = sim.Graph{Kind: sim.Ring, Size: max(t.Int("neighbours")/2, 1)}
 	case topology == "small-world":
-		c.Graph = sim.Graph{Kind: sim.SmallWorld, Size: degree &^ 1, Chance: .1}
+		c.Graph = sim.Graph{Kind: sim.SmallWorld, Size: t.Int("neighbours") &^ 1, Chance: .1}
 	default:
-		c.Graph = sim.Graph{Kind: sim.RandomRegular, Size: degree}
+		c.Graph = sim.Graph{Kind: sim.RandomRegular, Size: t.Int("neighbours")}
 	}
 	return c
 }

@@ -55,19 +55,27 @@ func performGossip(t *Trial) error {
 }
 
 func ruleOf(t *Trial) gossip.Rule {
-	return gossip.Rule{
+	rule := gossip.Rule{
 		Style:  map[string]gossip.Style{"push": gossip.Push, "pull": gossip.Pull, "push-pull": gossip.PushPull}[t.Choice("style")],
 		Blind:  t.Choice("feedback") == "blind",
 		Forget: map[string]gossip.Forget{"coin": gossip.Coin, "counter": gossip.Counter, "never": gossip.Never}[t.Choice("forget")],
-		K:      t.Int("k"), Fanout: t.Int("fanout"),
+		K:      1, Fanout: t.Int("fanout"),
 	}
+	if rule.Forget != gossip.Never {
+		rule.K = t.Int("k")
+	}
+	return rule
 }
 
 func graphOf(t *Trial) sim.Graph {
-	n, degree := t.Int("n"), t.Int("degree")
-	kind := t.Choice("graph")
-	if kind != "complete" && kind != "grid" && (degree%2 == 1 || degree >= n) {
-		must(fmt.Errorf("degree is %d with %d sites: make it an even number below n", degree, n))
+	n, kind, degree, rewire := t.Int("n"), t.Choice("graph"), 0, 0.0
+	if kind != "complete" && kind != "grid" {
+		if degree = t.Int("degree"); degree%2 == 1 || degree >= n {
+			must(fmt.Errorf("degree is %d with %d sites: make it an even number below n", degree, n))
+		}
+	}
+	if kind == "small-world" {
+		rewire = t.Number("rewire")
 	}
 	columns := 1
 	for (columns+1)*(columns+1) <= n {
@@ -77,7 +85,7 @@ func graphOf(t *Trial) sim.Graph {
 		"ring":           {Kind: sim.Ring, Size: degree / 2},
 		"grid":           {Kind: sim.Grid, Size: columns},
 		"random-regular": {Kind: sim.RandomRegular, Size: degree},
-		"small-world":    {Kind: sim.SmallWorld, Size: degree, Chance: t.Number("rewire")},
+		"small-world":    {Kind: sim.SmallWorld, Size: degree, Chance: rewire},
 	}[kind]
 }
 

@@ -28,6 +28,11 @@ type Job struct {
 	// total: after each run, or about once a millisecond if runs are shorter than
 	// that. Calls do not overlap.
 	Progress func(done, total int)
+	// Warn is told, after the last run, of each parameter that is set or swept but that no
+	// run has read. If it is nil, these warnings go to standard error.
+	Warn func(text string)
+
+	used usage
 }
 
 // mostValues bounds the measurements that one job keeps in memory: 800 MB.
@@ -49,10 +54,12 @@ func (j Job) Do(ctx context.Context) (Results, error) {
 	if j.Runs == 0 {
 		j.Runs = j.Experiment.Runs
 	}
+	j.used = make(usage, len(j.Experiment.Params))
 	rows, err := j.perform(ctx, points)
 	if err != nil {
 		return nil, err
 	}
+	j.warnOfUnused(points[0])
 	return j.results(points, rows), nil
 }
 
@@ -150,7 +157,9 @@ func (j Job) perform(ctx context.Context, points [][]Value) ([][]float64, error)
 
 // run makes run number i of the whole job, and writes what it measured to row.
 func (j Job) run(points [][]Value, i int, row []float64) error {
-	return newTrial(j.Experiment, points[i/j.Runs], j.seedOf(i), row).perform()
+	t := newTrial(j.Experiment, points[i/j.Runs], j.seedOf(i), row)
+	t.used = j.used
+	return t.perform()
 }
 
 func (j Job) seedOf(run int) uint64 { return j.Seed + uint64(run%j.Runs) }

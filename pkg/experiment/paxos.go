@@ -47,9 +47,9 @@ var paxosSteps = &Experiment{
 }
 
 func performPaxos(t *Trial) error {
-	n, commands := t.Int("nodes"), t.Int("commands")
-	if t.Choice("protocol") == "paxos" {
-		commands = 1
+	n, commands := t.Int("nodes"), 1
+	if t.Choice("protocol") != "paxos" {
+		commands = t.Int("commands")
 	}
 	w := Must(t.World(sim.Config{
 		Nodes: n, Clients: 1, Link: sim.Link{Latency: lawOf(t)}, Record: sim.Everything,

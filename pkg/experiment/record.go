@@ -224,6 +224,7 @@ func (r *recorder) line(run int, row []float64) []byte {
 // perform makes the missing runs, and appends each with a single write.
 func (r *recorder) perform(ctx context.Context) error {
 	j, runs := r.job, r.missing()
+	j.used = make(usage, len(j.Experiment.Params))
 	defer runtime.KeepAlive(newBallast())
 	done, err := parallel.Each(ctx, j.Workers, len(runs), j.Progress, func(i int) error {
 		row := make([]float64, len(j.Experiment.Metrics))
@@ -246,7 +247,20 @@ func (r *recorder) perform(ctx context.Context) error {
 	if err == nil && done < len(runs) {
 		err = fmt.Errorf("stopped with %d runs to go: %w", len(runs)-done, context.Cause(ctx))
 	}
+	if err == nil && r.coversEveryPoint(runs) {
+		j.warnOfUnused(r.plan.points[0])
+	}
 	return err
+}
+
+// coversEveryPoint reports whether the runs include one of each point. If not, a parameter
+// that they do not read may still matter to the others.
+func (r *recorder) coversEveryPoint(runs []int) bool {
+	covered := make([]bool, len(r.plan.points))
+	for _, run := range runs {
+		covered[run/r.job.Runs] = true
+	}
+	return !slices.Contains(covered, false)
 }
 
 // rewrite atomically replaces the file with the runs made so far, in order.

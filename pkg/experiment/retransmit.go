@@ -123,10 +123,11 @@ func measureRetransmit(t *Trial, w *sim.World, operations int) {
 // serverCrashes spreads the run's crashes at random over the time that it is
 // expected to take without them, one in each equal part.
 func serverCrashes(t *Trial) []sim.Fault {
-	crashes, down := t.Int("crashes"), t.Time("down")
+	crashes := t.Int("crashes")
 	if crashes == 0 {
 		return nil
 	}
+	down := t.Time("down")
 	success := (1 - t.Number("loss")) * (1 - t.Number("ack_loss"))
 	each := float64(2*t.Time("delay")+t.Time("sync")) + (1/success-1)*float64(t.Time("timeout"))
 	part := max(time.Duration(each*t.Number("operations"))/time.Duration(crashes), 2*down)

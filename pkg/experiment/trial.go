@@ -19,6 +19,7 @@ type Trial struct {
 
 	experiment *Experiment
 	values     []Value
+	used       usage // nil if nobody asks which parameters are read
 	measured   []float64
 	record     sim.Recording
 	world      *sim.World
@@ -37,6 +38,7 @@ func (t *Trial) value(name string) (Param, Value) {
 	if err != nil {
 		panic(err)
 	}
+	t.used.mark(i)
 	return t.experiment.Params[i], t.values[i]
 }
 
@@ -174,6 +176,7 @@ func lastWorld(name string, set Set, seed uint64, traced bool) (*sim.World, erro
 		return nil, err
 	}
 	t := newTrial(e, values, seed, make([]float64, len(e.Metrics)))
+	t.used = make(usage, len(e.Params))
 	if traced {
 		t.record = sim.Everything
 	}
@@ -183,5 +186,6 @@ func lastWorld(name string, set Set, seed uint64, traced bool) (*sim.World, erro
 	if t.world == nil {
 		return nil, fmt.Errorf("%s has no trace: it only calculates, and does not simulate any processes", e.Name)
 	}
+	Job{Experiment: e, Set: set, used: t.used}.warnOfUnused(values)
 	return t.world, nil
 }

@@ -46,7 +46,8 @@ func (j Job) delegate(ctx context.Context, points [][]Value, rows [][]float64) b
 	step := min(page.Get("count").Int(), len(rows)-done)
 	results := make(chan bool, step)
 	for first := done; first < done+step; first++ {
-		go func() { results <- share{j.Experiment.Name, points, j.Seed, j.Runs, first, step}.order(page, rows) }()
+		s := share{j.Experiment.Name, points, j.Seed, j.Runs, first, step}
+		go func() { results <- s.order(page, rows, j.used) }()
 	}
 	complete := true
 	for range step {
@@ -57,7 +58,7 @@ func (j Job) delegate(ctx context.Context, points [][]Value, rows [][]float64) b
 
 // order asks a copy to make the runs of the share, and reports whether their
 // rows were filled.
-func (s share) order(page js.Value, rows [][]float64) bool {
+func (s share) order(page js.Value, rows [][]float64, used usage) bool {
 	text, err := json.Marshal(s)
 	if err != nil {
 		return false
@@ -72,11 +73,19 @@ func (s share) order(page js.Value, rows [][]float64) bool {
 		read, err = binary.Decode(data, binary.LittleEndian, rows[i])
 		data = data[read:]
 	}
-	return err == nil
+	if err != nil || len(data) != len(used) {
+		return false
+	}
+	for param, read := range data {
+		if read != 0 {
+			used.mark(param)
+		}
+	}
+	return true
 }
 
 // A copy prints its measurements as raw bits, because a measurement can be NaN,
-// which JSON cannot represent.
+// which JSON cannot represent. A byte for each parameter then says whether it was read.
 func init() {
 	text := js.Global().Get("faultlineShare")
 	if !text.Truthy() {
@@ -85,11 +94,15 @@ func init() {
 	var s share
 	Must(0, json.Unmarshal([]byte(text.String()), &s))
 	j := Job{Experiment: Must(Find(s.Experiment)), Seed: s.Seed, Runs: s.Runs}
+	j.used = make(usage, len(j.Experiment.Params))
 	var data []byte
 	for i := s.First; i < len(s.Points)*s.Runs; i += s.Step {
 		row := make([]float64, len(j.Experiment.Metrics))
 		Must(0, j.run(s.Points, i, row))
 		data = Must(binary.Append(data, binary.LittleEndian, row))
+	}
+	for i := range j.used {
+		data = Must(binary.Append(data, binary.LittleEndian, j.used[i].Load()))
 	}
 	Must(os.Stdout.WriteString(base64.StdEncoding.EncodeToString(data)))
 	os.Exit(0)

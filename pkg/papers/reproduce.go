@@ -95,7 +95,8 @@ func (s *Setup) size(full bool) int {
 
 func (s *Setup) job(o Options) (experiment.Job, error) {
 	e, err := o.Find(s.Experiment)
-	return experiment.Job{Experiment: e, Set: s.Set, Axes: s.Axes, Runs: s.runs(o.Full), Seed: seed}, err
+	quiet := func(string) {} // the parameters are the paper's, and the reader cannot change them
+	return experiment.Job{Experiment: e, Set: s.Set, Axes: s.Axes, Runs: s.runs(o.Full), Seed: seed, Warn: quiet}, err
 }
 
 func judge(row *Row, f *Figure, ours Estimate) Outcome {
