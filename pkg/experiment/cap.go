@@ -64,8 +64,8 @@ func performCap(t *Trial) error {
 	if run.split >= run.nodes {
 		return fmt.Errorf("split is %d of %d nodes: make it smaller, so that the other side has at least one server", run.split, run.nodes)
 	}
-	if run.pair && (t.Int("writer") >= run.nodes || t.Int("reader") >= run.nodes) {
-		return fmt.Errorf("writer is %d and reader is %d: choose servers from 0 to %d", t.Int("writer"), t.Int("reader"), run.nodes-1)
+	if writer, reader := int(t.peek("writer")), int(t.peek("reader")); writer >= run.nodes || reader >= run.nodes {
+		return fmt.Errorf("writer is %d and reader is %d: choose servers from 0 to %d", writer, reader, run.nodes-1)
 	}
 	for i := range t.Int("keys") {
 		run.keys = append(run.keys, fmt.Sprintf("x%d", i))

@@ -42,6 +42,9 @@ func (t *Trial) value(name string) (Param, Value) {
 	return t.experiment.Params[i], t.values[i]
 }
 
+// peek returns a number in order to validate it, which does not count as using it.
+func (t *Trial) peek(name string) float64 { return t.values[Must(t.experiment.param(name))].Number }
+
 // Number returns the value of a parameter of the kind Number.
 func (t *Trial) Number(name string) float64 {
 	_, v := t.value(name)

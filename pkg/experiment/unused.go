@@ -50,9 +50,14 @@ func (j Job) warnOfUnused(values []Value) {
 		setting = strings.Join(choices, ", ")
 	}
 	for i, p := range e.Params {
-		if given(p) && !j.used[i].Load() {
-			warn(fmt.Sprintf("warning: %s has no effect in %s with %s\n  %[1]s: %[4]s", p.Name, e.Name, setting, p.About))
+		if !given(p) || j.used[i].Load() {
+			continue
 		}
+		text := fmt.Sprintf("warning: %s has no effect in %s with %s", p.Name, e.Name, setting)
+		if p.About != "" {
+			text += fmt.Sprintf("\n  %s: %s", p.Name, p.About)
+		}
+		warn(text)
 	}
 }
 

@@ -33,6 +33,7 @@ func TestUnusedParametersGetAWarning(t *testing.T) {
 		{"consensus-latency", set{"operations": 2}, []experiment.Axis{{Param: "most", Values: []any{10, 20}}}, []string{"most"}},
 		{"gossip", set{"n": 20, "forget": "never", "k": 3, "degree": 6, "loss": 0.1}, nil, []string{"k", "degree", "loss"}},
 		{"broadcast", set{"faulty": 2, "tolerate": 1}, nil, []string{"faulty", "tolerate"}},
+		{"cap", set{"duration": 1, "writer": 1}, nil, []string{"writer"}},
 		{"paxos", set{"protocol": "paxos", "commands": 3}, nil, []string{"commands"}},
 		{"retransmit", set{"loss": 0.3, "down": 5}, nil, []string{"down"}},
 	} {

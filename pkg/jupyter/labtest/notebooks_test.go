@@ -29,6 +29,7 @@ func TestCommittedChartsAreDrawn(t *testing.T) {
 func TestStartHereRunsFromTheMenu(t *testing.T) {
 	const path = "notebooks/00-start-here.ipynb"
 	page := Start(t, path).Open(path)
+	page.Choose(evaluate[int](page, `panel.content.widgets.findIndex(cell => cell.model.id === "first-loss")`))
 	page.lab.until(20*time.Second, "see no markup in place of a folded picture", `(() => {
 		const text = document.querySelector(".jp-OutputPlaceholder .jp-PlaceholderText");
 		return text && getComputedStyle(text).fontSize === "0px" && getComputedStyle(text, "::after").content.includes("Click to see");

@@ -69,7 +69,7 @@ func TestNotebooksAreFitToCommit(t *testing.T) {
 		switch filepath.Base(path) {
 		case "00-blockchain-tour.ipynb": // it holds the runs of all of its scenes
 			most = 570 << 10
-		case "03-unreliable-networks.ipynb", "04-no-global-clock.ipynb", "90-gallery.ipynb": // they hold charts of both libraries
+		case "89-three-charts.ipynb", "90-gallery.ipynb": // they hold charts of both libraries
 			most = 410 << 10
 		}
 		n, err := notebook.Read(path)

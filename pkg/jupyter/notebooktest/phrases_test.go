@@ -15,7 +15,7 @@ import (
 // The Go in the table "From Python to Go" compiles, line after line, in a
 // function that gets what a process gets. What a line declares need not be used.
 func TestPhrasesCompile(t *testing.T) {
-	path := filepath.Join(home(t).Notebooks(), "00-start-here.ipynb")
+	path := filepath.Join(home(t).Notebooks(), "92-go-primer.ipynb")
 	book := program.Book{Packages: packages(t)}
 	for _, source := range codeOf(t, path) {
 		book.Run(program.Run{Source: source})

@@ -15,20 +15,19 @@ func TestEChartsOnThePages(t *testing.T) {
 	v := newVisitor(t, ours)
 	output := find("[data-echarts]")
 	chart := "echarts.getInstanceByDom(" + find(".faultline-echarts > div") + ")"
-	for _, name := range []string{"03-unreliable-networks", "04-no-global-clock", "14-consensus-compared"} {
-		v.Visit(v.address + "read/" + name + ".html")
-		v.Until(patience, "see the still picture", output+`.querySelector("svg")`)
-		if webtest.Value[bool](v.Browser, `"echarts" in window`) {
-			t.Errorf("%s has loaded ECharts before it is needed", name)
-		}
-		v.Do(output + `.scrollIntoView({ block: "center", behavior: "instant" })`)
-		v.Until(patience, "see the chart in its place", output+`.querySelector("canvas") && !`+output+`.querySelector("svg")`)
-		v.Do(chart + `.on("showTip", () => { window.tipShown = true })`)
-		v.Hover(find(".faultline-echarts canvas"))
-		v.Until(patience, "see a tooltip", "window.tipShown")
-		v.Until(patience, "see the lines drawn", chart+".getZr().animation.isFinished()")
-		v.Screenshot(fmt.Sprint("echarts-", name))
+	const name = "89-three-charts"
+	v.Visit(v.address + "read/" + name + ".html")
+	v.Until(patience, "see the still picture", output+`.querySelector("svg")`)
+	if webtest.Value[bool](v.Browser, `"echarts" in window`) {
+		t.Errorf("%s has loaded ECharts before it is needed", name)
 	}
+	v.Do(output + `.scrollIntoView({ block: "center", behavior: "instant" })`)
+	v.Until(patience, "see the chart in its place", output+`.querySelector("canvas") && !`+output+`.querySelector("svg")`)
+	v.Do(chart + `.on("showTip", () => { window.tipShown = true })`)
+	v.Hover(find(".faultline-echarts canvas"))
+	v.Until(patience, "see a tooltip", "window.tipShown")
+	v.Until(patience, "see the lines drawn", chart+".getZr().animation.isFinished()")
+	v.Screenshot(fmt.Sprint("echarts-", name))
 	v.checkAccessibility("[data-echarts]")
 	v.Resize(390, 844)
 	v.Until(patience, "see the whole chart on a phone", chart+".getWidth() <= 390")

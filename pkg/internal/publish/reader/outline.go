@@ -13,7 +13,7 @@ var outline = []struct {
 	lessons [][2]string
 }{
 	{"What is a distributed system?", [][2]string{
-		{"00-start-here", "Learn to read the diagrams, to run a cell, and enough Go for the course."},
+		{"00-start-here", "Learn to run a cell, read a diagram and place a bet, in ten minutes."},
 		{"01-what-is-a-distributed-system", "See how many computers look like one, until one of them fails."},
 	}},
 	{"Four challenges", [][2]string{
@@ -35,7 +35,7 @@ var outline = []struct {
 		{"13-nakamoto", "Mine blocks as Bitcoin does, and find out how many confirmations are enough."},
 		{"13.2-inside-a-block", "Try to forge a block, and check real Bitcoin data with hashes and Merkle proofs."},
 		{"13.3-stake-and-finality", "Replace mining with deposits, and punish validators that vote twice."},
-		{"14-consensus-compared", "Measure the speed and the cost of six consensus algorithms on one network."},
+		{"14-consensus-compared", "Measure the speed and the cost of seven consensus algorithms on one network."},
 	}},
 	{"Replication", [][2]string{
 		{"15-replication", "Keep copies of data on several servers without losing a confirmed write."},
@@ -52,8 +52,10 @@ var outline = []struct {
 	}},
 	{"Reference", [][2]string{
 		{"19-can-you-trust-this", "See how the simulator is tested against published results and known bugs."},
+		{"89-three-charts", "Measure clock drift, message loss and consensus latency, and draw them with go-echarts and gonum/plot."},
 		{"90-gallery", "Find each kind of chart, with the few lines of Go that draw it."},
 		{"91-glossary", "Look up the terms of the course, each in a sentence or two."},
+		{"92-go-primer", "Look up the Go that the lessons and exercises use, and what a process can do."},
 	}},
 }
 
