@@ -19,6 +19,7 @@ type Trial struct {
 
 	experiment *Experiment
 	values     []Value
+	used       usage // nil if nobody asks which parameters are read
 	measured   []float64
 	record     sim.Recording
 	world      *sim.World
@@ -37,8 +38,12 @@ func (t *Trial) value(name string) (Param, Value) {
 	if err != nil {
 		panic(err)
 	}
+	t.used.mark(i)
 	return t.experiment.Params[i], t.values[i]
 }
+
+// peek returns a number in order to validate it, which does not count as using it.
+func (t *Trial) peek(name string) float64 { return t.values[Must(t.experiment.param(name))].Number }
 
 // Number returns the value of a parameter of the kind Number.
 func (t *Trial) Number(name string) float64 {
@@ -174,6 +179,7 @@ func lastWorld(name string, set Set, seed uint64, traced bool) (*sim.World, erro
 		return nil, err
 	}
 	t := newTrial(e, values, seed, make([]float64, len(e.Metrics)))
+	t.used = make(usage, len(e.Params))
 	if traced {
 		t.record = sim.Everything
 	}
@@ -183,5 +189,6 @@ func lastWorld(name string, set Set, seed uint64, traced bool) (*sim.World, erro
 	if t.world == nil {
 		return nil, fmt.Errorf("%s has no trace: it only calculates, and does not simulate any processes", e.Name)
 	}
+	Job{Experiment: e, Set: set, used: t.used}.warnOfUnused(values)
 	return t.world, nil
 }
