@@ -1,8 +1,6 @@
 package notebooktest
 
 import (
-	"context"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -10,54 +8,32 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/sample"
-	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
-// headlineCells lists, for each notebook, the cells that its headline chart needs.
-var headlineCells = map[string][]string{
-	"03-unreliable-networks": {"inbox-code", "deliver-code", "sender-name", "curves-code", "message-loss-look", "message-loss"},
-	"04-no-global-clock":     {"quartz-code", "clock-error-code", "clock-drift-look", "clock-drift"},
-	"14-consensus-compared":  {"setup-code", "latencies-code", "consensus-latency-look", "consensus-latency"},
+// headlineCells has the ID of the cell that draws each notebook's headline chart.
+var headlineCells = map[string]string{
+	"03-unreliable-networks": "message-loss",
+	"04-no-global-clock":     "clock-drift",
+	"14-consensus-compared":  "consensus-latency",
 }
 
-// runEdited runs the last of the named cells after the others, and returns what it shows.
-// The edits are pairs of a text, which must occur exactly once, and its replacement.
-func runEdited(t *testing.T, name string, ids, edits []string) string {
+// runEdited runs a source after the cells above it, and returns what it shows. The edits
+// are pairs of a text, which must occur exactly once in the source, and its replacement.
+func runEdited(t *testing.T, above []string, source string, edits []string) string {
 	t.Helper()
 	tools := packages(t)
-	n, err := notebook.Read("../../../notebooks/" + name + ".ipynb")
-	if err != nil {
-		t.Fatal(err)
-	}
-	var cells []string
-	for _, cell := range n.CodeCells() {
-		if slices.Contains(ids, cell.ID) {
-			cells = append(cells, cell.Source)
-		}
-	}
 	for edit := range slices.Chunk(edits, 2) {
-		if strings.Count(strings.Join(cells, "\n"), edit[0]) != 1 {
-			t.Fatalf("the cells do not contain %q exactly once", edit[0])
+		if strings.Count(source, edit[0]) != 1 {
+			t.Fatalf("the cell does not contain %q exactly once", edit[0])
 		}
-		for i := range cells {
-			cells[i] = strings.Replace(cells[i], edit[0], edit[1], 1)
-		}
+		source = strings.Replace(source, edit[0], edit[1], 1)
 	}
-	dir := t.TempDir()
-	path := filepath.Join(dir, "cell")
-	if _, err := tools.Build(t.Context(), dir, []byte(programs(t, tools, cells)[len(cells)-1]), path); err != nil {
-		t.Fatal(err)
-	}
-	ctx, cancel := context.WithTimeout(t.Context(), time.Minute)
-	defer cancel()
-	cmd := exec.CommandContext(ctx, path)
-	cmd.Dir, cmd.Env = dir, []string{live.Variable + `={"marker": "@"}`}
-	out, err := cmd.CombinedOutput()
+	shown, err := runProgram(t, tools, programs(t, tools, append(slices.Clone(above), source))[len(above)])
 	if err != nil {
-		t.Fatalf("%v: %.500s", err, out)
+		t.Fatalf("%v: %.500s", err, shown)
 	}
-	return string(out)
+	return shown
 }
 
 // A headline chart's texts follow from the data that are drawn, whatever the reader changes.
@@ -80,14 +56,19 @@ func TestHeadlinesFollowAReadersEdits(t *testing.T) {
 		{"synchronised from the start", drift, []string{"first: 24 * time.Hour", "first: 0"},
 			[]string{"Synchronised, the clocks stay within 2.2 s"}, []string{"Left alone", "per day"}},
 		{"rows that differ in servers", latency,
-			[]string{"_, algorithm := range algorithms {", "_, setup.servers = range []int{3, 7} {", "latencies(algorithm, setup)", `latencies("PBFT", setup)`},
+			[]string{"_, algorithm := range algorithms {", "_, servers = range []int{3, 7} {", "ledger(algorithm,", "ledger(experiment.PBFT,"},
 			[]string{"Consensus latency: 20 ms per message", "PBFT, 3 servers", "PBFT, 7 servers", "any fault: PBFT with 3 servers."}, nil},
 		{"a run that stalls", latency,
-			[]string{`float64(nb.Slider("message loss (%)", 0, 20, 0))`, "50", "range algorithms {", `range []string{"Raft", "Casper"} {`},
+			[]string{"float64(loss) / 100", "float64(loss+50) / 100", "range algorithms {", "range []experiment.Algorithm{experiment.Raft, experiment.Casper} {"},
 			[]string{"50 % loss", "120 of 120 not finished"}, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
-			shown := runEdited(t, c.notebook, headlineCells[c.notebook], c.edits)
+			path := filepath.Join(home(t).Notebooks(), c.notebook+".ipynb")
+			i := slices.IndexFunc(read(t, path).CodeCells(), func(cell *notebook.Cell) bool {
+				return cell.ID == headlineCells[c.notebook]
+			})
+			cells := codeOf(t, path)
+			shown := runEdited(t, cells[:i], cells[i], c.edits)
 			for _, text := range c.want {
 				if !strings.Contains(shown, text) {
 					t.Errorf("the chart does not say %q", text)

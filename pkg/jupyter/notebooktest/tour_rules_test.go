@@ -59,7 +59,7 @@ func TestOtherRulesGiveOtherAnswers(t *testing.T) {
 	for _, cell := range sample.Of(t, tour(t).CodeCells()) {
 		t.Run(cell.ID, func(t *testing.T) {
 			rule := otherRules[cell.ID]
-			out := runEdited(t, "00-blockchain-tour", []string{cell.ID}, rule[:])
+			out := runEdited(t, nil, cell.Source, rule[:])
 			var shown map[string]string
 			if _, last, _ := strings.Cut(out, `@D{"`+live.SceneMIME); json.Unmarshal([]byte(`{"`+live.SceneMIME+last), &shown) != nil {
 				t.Fatalf("the cell shows no scene: %.500s", out)
