@@ -10,6 +10,8 @@ import (
 // Answered is how many operations of its clients a run has answered, over time
 // in seconds: a line of steps, flat while nothing is answered. Pause is the
 // longest time between two answers, in milliseconds.
+//
+// Deprecated: Count the answers in sim.Operations(w.Outputs()).
 func Answered(name string, w *sim.World) (s chart.Series, pause float64) {
 	s = chart.Series{Name: name, Steps: true}
 	for _, o := range sim.Operations(w.Outputs()) {

@@ -2,6 +2,8 @@
 // shows the idea that is taught and not its plumbing. Start with [Run] for one
 // run, [Watch] to follow it over time, [Values] to repeat it over seeds, [Spread] and
 // [Share] to vary a parameter as well, and [Curve] for the theory beside them.
+// In a node that votes, [SendAll] sends a message to everybody, including the sender,
+// and a [Tally] counts the votes.
 //
 // Runs have the seeds 1, 2, 3 …, so that every number in a notebook can be
 // reproduced.

@@ -127,6 +127,8 @@ func (s Scene) Evidence(w *sim.World) []consensus.Evidence {
 
 // Label names a message in a picture: PP for a pre-prepare, P for a prepare, C
 // for a commit, VC for a view change, NV for a new view.
+//
+// Deprecated: Notebook 11 labels the messages of its own replica.
 func Label(value any) string {
 	switch m := value.(type) {
 	case Ask:

@@ -12,6 +12,8 @@ const ms = time.Millisecond
 // Witness is a scene in which R3 alone sees a quorum prepare red, and is then cut
 // off. R0, the primary, is a liar and conceals red when R1 takes over, to which
 // clients have meanwhile sent blue.
+//
+// Deprecated: Notebook 11 shows the need for commits with a replica of its own.
 func Witness() Scene {
 	return Scene{
 		Asks:  []Ask{{What: "red"}, {At: 30 * ms, What: "blue"}},
@@ -25,6 +27,8 @@ func Witness() Scene {
 
 // Handover is a scene in which R0, the primary, is the only one to execute red,
 // and crashes. Then clients ask for blue.
+//
+// Deprecated: Notebook 11 shows a view change with a replica of its own.
 func Handover() Scene {
 	return Scene{
 		Asks: []Ask{{What: "red"}, {At: 36 * ms, What: "blue"}},

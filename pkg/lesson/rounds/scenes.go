@@ -32,6 +32,8 @@ func Witness() Scene {
 // nobody hears it. In round 1 the others find a quorum for blue; V1 decides it,
 // with the help of the liar, and crashes. In round 2 V2 proposes red, with the
 // prevotes of round 0, and the liar helps.
+//
+// Deprecated: Notebook 12 shows when a lock is released with a validator of its own.
 func OldNews() Scene {
 	others, left := sim.Group{0, 1}, sim.Group{0, 2}
 	return Scene{

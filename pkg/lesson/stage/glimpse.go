@@ -12,6 +12,8 @@ import (
 // the operation that a verdict names: all operations on its key that began before
 // it ended, but for those answered more than the given time before it began. The
 // verdict that is returned names the operation's place in this selection.
+//
+// Deprecated: Pass the operations to chart.History.
 func Glimpse(outputs []sim.Out, v check.Verdict, before time.Duration) ([]sim.Operation, check.Verdict) {
 	all := sim.Operations(outputs)
 	if v.Offending < 0 || v.Offending >= len(all) {

@@ -19,6 +19,8 @@ import (
 // Tree draws all blocks that the validators know, each named after its slot. It marks
 // checkpoints and payments, and says who follows which branch if they disagree. The blocks
 // of the attackers, if any are given, get a colour of their own.
+//
+// Deprecated: Use [chart.ForkTree].
 func Tree(title string, w *sim.World, attackers ...sim.ID) *chart.Picture {
 	f := forks(validators(w), attackers)
 	f.Last = 40

@@ -82,6 +82,8 @@ func Conflict(w *sim.World) error {
 
 // Evidence returns the first evidence that an honest validator has found against each
 // culprit, in the order of the culprits.
+//
+// Deprecated: Notebook 13.3 compares the votes of its own validators.
 func Evidence(w *sim.World) (found []consensus.Evidence) {
 	for _, out := range w.Outputs() {
 		e, ok := out.Value.(consensus.Evidence)
@@ -95,6 +97,8 @@ func Evidence(w *sim.World) (found []consensus.Evidence) {
 }
 
 // ShowViews shows a table of the validators' chains. Validators that agree share a row.
+//
+// Deprecated: Notebook 13.3 draws the chains of its own validators.
 func ShowViews(w *sim.World) {
 	nb.Table([]string{"validators", "height", "justified epoch", "finalised epoch", "most blocks reverted"}, views(w)...)
 }

@@ -67,6 +67,8 @@ func paysAnn(v *casper.Replica, b casper.Branch) bool {
 }
 
 // Includes reports whether a branch that the validator knows passes through a block.
+//
+// Deprecated: No notebook uses it.
 func Includes(v *casper.Replica, b casper.Branch, block consensus.Digest) bool {
 	return anyBlock(v, b, func(ancestor casper.Block) bool { return ancestor.ID == block })
 }
