@@ -140,7 +140,7 @@ func Run(name string, seed uint64, validator sim.Node) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(validator))
 }
 
-// Label names a message in a picture as notebook 12 does: red? is a proposal, and
+// Label names a message in a picture: red? is a proposal, and
 // red? (1) one with the votes of round 1; PV and PC are a prevote and a precommit.
 func Label(value any) string {
 	switch m := value.(type) {

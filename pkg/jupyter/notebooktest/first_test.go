@@ -2,7 +2,6 @@ package notebooktest
 
 import (
 	"fmt"
-	"path/filepath"
 	"strings"
 	"testing"
 
@@ -15,11 +14,7 @@ import (
 // first lacks only what the unused initialisers of other cells would bring.
 func TestAnyCellCanBeRunFirst(t *testing.T) {
 	compiled := packages(t)
-	found, err := filepath.Glob(filepath.Join(home(t).Notebooks(), "*.ipynb"))
-	if err != nil || len(found) == 0 {
-		t.Fatalf("there are no notebooks (%v)", err)
-	}
-	for _, path := range sample.One(t, found) {
+	for _, path := range sample.One(t, paths(t)) {
 		n := &program.Notebook{Ungraded: true}
 		for i, source := range codeOf(t, path) {
 			n.Cells = append(n.Cells, program.NotebookCell{ID: fmt.Sprint(i), Number: i + 1, Source: source})
