@@ -31,6 +31,7 @@ func Program(source []byte) []byte {
 	e := editor{file: files.File(file.Pos())}
 	for _, d := range file.Decls {
 		if f, ok := d.(*ast.FuncDecl); !ok || f.Recv != nil || f.Name.Name != "main" && f.Name.Name != "init" {
+			e.targets = targetsIn(d)
 			for n := range ast.Preorder(d) {
 				e.visit(n)
 			}
@@ -58,20 +59,24 @@ func Original(file []byte) []byte {
 type insertion struct {
 	offset int
 	text   string
+	rank   int // 1 for the end of a loop's body, which follows all else at its offset
 }
 
 type editor struct {
 	file       *token.File
 	insertions []insertion
+	targets    map[*ast.BranchStmt]ast.Stmt // of the present declaration
 }
 
 func (e *editor) insert(at token.Pos, text string) {
-	e.insertions = append(e.insertions, insertion{e.file.Offset(at), text})
+	e.insertions = append(e.insertions, insertion{offset: e.file.Offset(at), text: text})
 }
 
 // apply keeps the order of insertions at one offset, in which outer nodes come first.
 func (e *editor) apply(source []byte) (out []byte) {
-	slices.SortStableFunc(e.insertions, func(a, b insertion) int { return cmp.Compare(a.offset, b.offset) })
+	slices.SortStableFunc(e.insertions, func(a, b insertion) int {
+		return cmp.Or(cmp.Compare(a.offset, b.offset), cmp.Compare(a.rank, b.rank))
+	})
 	done := 0
 	for _, i := range e.insertions {
 		out, done = append(append(out, source[done:i.offset]...), i.text...), i.offset
@@ -110,6 +115,15 @@ func (e *editor) visit(n ast.Node) {
 	case *ast.CommClause:
 		e.probe(n.Colon+1, n.Pos())
 		e.statements(n.Body)
+	case *ast.DeferStmt: // deferred after the statement's call, the probe runs just before it
+		if place := e.place(n.Pos()); place != "" {
+			e.insert(n.End(), fmt.Sprintf("; defer %s.Line(%s)", alias, place))
+		}
+	case *ast.ForStmt:
+		if place := e.place(n.Pos()); place != "" && repeatsHeader(n) {
+			probe := fmt.Sprintf(";%s.Line(%s)", alias, place)
+			e.insertions = append(e.insertions, insertion{e.file.Offset(n.Body.Rbrace), probe, 1})
+		}
 	case *ast.IfStmt:
 		switch other := n.Else.(type) {
 		case *ast.BlockStmt:
@@ -133,7 +147,31 @@ func (e *editor) statements(list []ast.Stmt) {
 		switch s.(type) {
 		case *ast.CaseClause, *ast.CommClause, *ast.EmptyStmt:
 		default:
-			e.probe(s.Pos(), s.Pos())
+			e.arrive(s)
 		}
 	}
+}
+
+// arrive inserts the probe of a statement. If it is a label or a jump, the probes of the
+// statements that it leads to follow. They cannot stand at the target, because a jump would
+// skip a probe before a label, and one after it would part the label from its loop.
+func (e *editor) arrive(first ast.Stmt) {
+	var passed []ast.Stmt
+	for s := first; s != nil && !slices.Contains(passed, s); s = e.next(s) {
+		e.probe(first.Pos(), s.Pos())
+		passed = append(passed, s)
+	}
+}
+
+// next returns the statement to which a label or a jump leads, or nil.
+func (e *editor) next(s ast.Stmt) ast.Stmt {
+	switch s := s.(type) {
+	case *ast.LabeledStmt:
+		if _, empty := s.Stmt.(*ast.EmptyStmt); !empty {
+			return s.Stmt
+		}
+	case *ast.BranchStmt:
+		return e.targets[s]
+	}
+	return nil
 }

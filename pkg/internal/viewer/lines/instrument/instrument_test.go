@@ -64,7 +64,59 @@ var twice = func(f func()) { for range 2 {f()};}
 //line cell-5:3
 func empty() {}
 
+//line cell-7:1
+func jumps(n int) {
+	defer at(2)
+	defer func() { at(3) }()
+	if n == 0 {
+		goto reply
+	}
+	n = 5
+reply:
+	at(9)
+	for i := 0; i < 3 && at(10); i, _ = i+1, at(10) {
+		if i == 1 {
+			continue
+		}
+		at(14)
+	}
+again:
+	for ; at(17) && n < 2; n++ {
+		for range 2 {
+			func() { again: for range 1 { continue again } }()
+			continue again
+		}
+	}
+	if n++; n < 4 {
+		goto again
+	}
+	for i := 0; at(26) && i < 2; i++ {
+		if i == 0 { at(27) } else if at(27) {}}
+	for i := 0; at(28) && i < 2; i++ {
+		goto skip
+	skip:
+		continue
+	}
+	for i := 0; at(33) && i < 2; i++ {
+		defer at(34)}
+	goto last
+last:
+	defer at(37)
+	at(38)
+}
+
 //line other:1
+var calls, wrong = 0, []string{}
+
+// at notes a call whose line is not the current one.
+func at(line int) bool {
+	calls++
+	if now := lines.Current.Here().Line; now != line {
+		wrong = append(wrong, fmt.Sprint(now, " for ", line))
+	}
+	return true
+}
+
 func here() string { return fmt.Sprint("<", lines.Current.Here().Line, ">") }
 
 //line cell-6:1
@@ -76,6 +128,8 @@ func main() {
 	for _, p := range lines.Current.Ran() {
 		fmt.Print(p.Cell, ":", p.Line, " ")
 	}
+	jumps(0)
+	fmt.Print("\n", calls, "\n", wrong, "\n", lines.Current.Ran())
 }
 `
 
@@ -106,8 +160,14 @@ func TestProbesReportLinesAndChangeNothing(t *testing.T) {
 	if want := "0<18> 0"; probed[1] != want {
 		t.Errorf("the current lines are %q, want %q", probed[1], want)
 	}
-	if want := "4:5 4:6 4:7 4:9 4:10 4:11 4:14 4:15 4:16 4:18 3:1 3:2 3:3 4:23 4:25 4:27 "; probed[2] != want {
+	if want := "4:5 4:6 4:7 4:8 4:9 4:10 4:11 4:14 4:15 4:16 4:18 3:1 3:2 3:3 4:23 4:24 4:25 4:27 "; probed[2] != want {
 		t.Errorf("these lines ran: %q, want %q", probed[2], want)
+	}
+	if probed[3] != plain[3] || probed[4] != "[]" {
+		t.Errorf("after jumps, %s calls instead of %s were made, and these had a wrong line: %s", probed[3], plain[3], probed[4])
+	}
+	if ran := probed[5]; !strings.Contains(ran, "cell [7], line 9 ") || strings.Contains(ran, "cell [7], line 7 ") {
+		t.Errorf("the line after the label has run, and the one before it has not, but the lines are %s", ran)
 	}
 }
 
