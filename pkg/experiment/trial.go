@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -129,17 +130,24 @@ func (t *Trial) perform() (err error) {
 		switch r := recover().(type) {
 		case nil:
 		case runtime.Error:
-			err = fmt.Errorf("panic: %w", r)
+			err = fmt.Errorf("panic: %w%s", r, lines.PanicPlace())
 		case error:
 			err = r
 		default:
-			err = fmt.Errorf("panic: %v", r)
+			err = fmt.Errorf("panic: %v%s", r, lines.PanicPlace())
 		}
 		if err != nil {
 			err = fmt.Errorf("%s, seed %d: %w", t.experiment.Name, t.Seed, err)
 		}
 	}()
-	return t.experiment.Perform(t)
+	if err := t.experiment.Perform(t); err != nil || t.world == nil {
+		return err
+	}
+	// Perform may have overlooked that a node has panicked. This takes no further step.
+	if stop := t.world.RunUntil(func(*sim.World) bool { return true }); stop.Why == sim.Failed {
+		return stop.Err
+	}
+	return nil
 }
 
 // Trace makes one run of the experiment and returns everything that happened in

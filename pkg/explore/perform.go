@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -149,7 +150,8 @@ func (m *machine) call(l *local, node sim.Node, e *env, c *cause) (broken, err e
 		case misuse:
 			broken = fmt.Errorf("%s, in %s, %s", m.name(e.id), m.describe(l, c), string(r))
 		default:
-			broken = fmt.Errorf("%s panicked in %s: %v", m.name(e.id), m.describe(l, c), r)
+			stack := lines.PanicStack("explore.(*machine).call", "explore.(*env).next")
+			broken = fmt.Errorf("%s panicked in %s: %v%s", m.name(e.id), m.describe(l, c), r, stack)
 		}
 	}()
 	switch c.kind {

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/internal/convert"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 )
 
 // finding is a state in which something is wrong.
@@ -106,7 +107,7 @@ func (s *breadth) judge(p property, row []uint32, state uint64) (f *finding) {
 			if slices.ContainsFunc(row[:n], func(l uint32) bool { return s.locals[l].node == nil }) {
 				advice = "State.Node is nil for a crashed process, so ask State.Up first"
 			}
-			f = &finding{state: state, err: fmt.Errorf("a property of Space panicked (%v): %s", r, advice), panic: true}
+			f = &finding{state: state, err: fmt.Errorf("a property of Space panicked (%v)%s: %s", r, lines.PanicPlace(), advice), panic: true}
 		}
 	}()
 	var messages [][]uint32

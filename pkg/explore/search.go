@@ -1,6 +1,7 @@
 package explore
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -138,7 +139,7 @@ func Search(ctx context.Context, o Options, s System) (Findings, error) {
 		} else {
 			w.Watch(func(e sim.Event) []sim.Fault { run.note(&e); return nil }, counted[:]...)
 		}
-		if err := try(func(uint64) error { return s.Run(w) }, seed); err != nil {
+		if err := try(func(uint64) error { return cmp.Or(s.Run(w), failureOf(w)) }, seed); err != nil {
 			f.add(&s, w, Failure{seed, err})
 		}
 		run.end(w.Now())
@@ -148,6 +149,14 @@ func Search(ctx context.Context, o Options, s System) (Findings, error) {
 	}
 	f.Reached = all.total()
 	return f, ctx.Err()
+}
+
+// failureOf returns a node's panic or misuse, which System.Run may have overlooked. It takes no step.
+func failureOf(w *sim.World) error {
+	if stop := w.RunUntil(func(*sim.World) bool { return true }); stop.Why == sim.Failed {
+		return stop.Err
+	}
+	return nil
 }
 
 func (s System) validate(o Options) error {

@@ -4,7 +4,6 @@ import (
 	"bytes"
 	"io"
 	"regexp"
-	"strconv"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
@@ -108,7 +107,6 @@ func (w *CrashWriter) Close() *Crash {
 }
 
 var (
-	place    = regexp.MustCompile(`^\t.*\b` + CellPrefix + `(\d+):(\d+)`)
 	function = regexp.MustCompile(`^main\.(?:\(\*?(\w+)(?:\[\.\.\.\])?\)\.)?([\w.]+?)(?:\.func\d+[\d.]*|-fm)*(?:\[\.\.\.\])?\(`)
 	address  = regexp.MustCompile(`^\(0x[0-9a-f]+, 0x[0-9a-f]+\)$|^\(.+\) 0x[0-9a-f]+$`)
 )
@@ -125,23 +123,29 @@ func readCrash(text string) *Crash {
 	if OutOfMemory(head) || OutOfMemory(stack) {
 		c.Message = "The cell has exceeded its memory limit: does something keep growing?"
 	}
-	lines := strings.Split(stack, "\n")
-	for i := 1; i < len(lines); i++ {
-		at := place.FindStringSubmatch(lines[i])
-		if at == nil {
-			continue
-		}
-		cell, _ := strconv.Atoi(at[1])
-		line, _ := strconv.Atoi(at[2])
-		f := Frame{Cell: cell, Line: line}
-		if m := function.FindStringSubmatch(lines[i-1]); m != nil {
-			f.Function = strings.TrimPrefix(m[1]+"."+m[2], ".")
-		}
-		if last := len(c.Frames) - 1; last < 0 || c.Frames[last] != f { // a recursion is said once
-			c.Frames = append(c.Frames, f)
-		}
-	}
+	// A simulator has caught a node's panic, and its error has been thrown again. The
+	// node's calls are then in the message, of which a further panic may have a copy.
+	message, _, _ := strings.Cut(head, "\n\tpanic: ")
+	c.addFrames(message)
+	c.addFrames(stack)
 	return c
+}
+
+// addFrames adds the calls in cells of a stack that has each function above its position.
+func (c *Crash) addFrames(stack string) {
+	previous := ""
+	for line := range strings.Lines(stack) {
+		if at, ok := lines.InStack(line); ok {
+			f := Frame{Cell: at.Cell, Line: at.Line}
+			if m := function.FindStringSubmatch(strings.TrimPrefix(previous, "in ") + "("); m != nil {
+				f.Function = strings.TrimPrefix(m[1]+"."+m[2], ".")
+			}
+			if last := len(c.Frames) - 1; last < 0 || c.Frames[last] != f { // a recursion is said once
+				c.Frames = append(c.Frames, f)
+			}
+		}
+		previous = strings.TrimSpace(line)
+	}
 }
 
 // reason is the first line that says why, in words where Go has an address.

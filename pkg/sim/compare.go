@@ -34,11 +34,16 @@ func (d *NotDeterministic) Error() string {
 // *NotDeterministic.
 //
 // The function run must drive each world to its end, and check for itself whether the run
-// succeeded. If it is nil, each world runs until no events are left. Make the runs long
-// enough: a node that ranges over a small map may use the same order twice by chance.
+// succeeded. If it is nil, each world runs until no events are left, and a node's panic
+// or misuse is returned as the error. Make the runs long enough: a node that ranges over a
+// small map may use the same order twice by chance.
 func Deterministic(c Config, newNode func(ID) Node, run func(*World)) error {
+	var failure error
 	if run == nil {
-		run = func(w *World) { w.RunUntil(nil) }
+		run = func(w *World) {
+			w.RunUntil(nil)
+			failure = w.failure
+		}
 	}
 	var runs []*diary
 	for len(runs) < witnesses {
@@ -47,7 +52,7 @@ func Deterministic(c Config, newNode func(ID) Node, run func(*World)) error {
 			return err
 		}
 		if runs = append(runs, d); len(runs) == 2 && !differ(runs[0], runs[1]) {
-			return nil
+			return failure
 		}
 	}
 	return compare(runs)

@@ -2,8 +2,8 @@ package sim
 
 import (
 	"fmt"
-	"runtime"
-	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 )
 
 // panicked makes a node's panic the failure: who, where and when in the first
@@ -11,7 +11,8 @@ import (
 func (w *World) panicked(p *process, where string, reason any) {
 	if w.failure == nil {
 		w.fail("%s panicked in %s: %v", w.name(p.id), where, reason)
-		w.failure = fmt.Errorf("%w%s", w.failure, nodeStack())
+		stack := lines.PanicStack("sim.(*World).handle", "sim.(*World).fire", "sim.(*World).fresh", "sim.(*World).receive")
+		w.failure = fmt.Errorf("%w%s", w.failure, stack)
 	}
 }
 
@@ -24,25 +25,6 @@ func (w *World) fresh(p *process) (node Node) {
 		}
 	}()
 	return w.newNode(p.id)
-}
-
-// nodeStack is the node's part of a panicking stack: without addresses, which
-// differ from run to run, and without the callers in this package.
-func nodeStack() string {
-	var text strings.Builder
-	callers := make([]uintptr, 64)
-	frames := runtime.CallersFrames(callers[:runtime.Callers(3, callers)])
-	for more := true; more; {
-		var f runtime.Frame
-		f, more = frames.Next()
-		if strings.HasSuffix(f.Function, "sim.(*World).handle") || strings.HasSuffix(f.Function, "sim.(*World).fire") || strings.HasSuffix(f.Function, "sim.(*World).fresh") || strings.HasSuffix(f.Function, "sim.(*World).receive") {
-			break
-		}
-		if !strings.HasPrefix(f.Function, "runtime.") && !strings.Contains(f.Function, "sim.(*World).rescue") && !strings.Contains(f.Function, "sim.(*World).fresh.") {
-			fmt.Fprintf(&text, "\n\tin %s\n\t   %s:%d", f.Function, f.File, f.Line)
-		}
-	}
-	return text.String()
 }
 
 func (w *World) describe(p *process, s *slot) string {

@@ -9,6 +9,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/fields"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/move"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -91,7 +92,7 @@ func (r *recorder) readFields(id sim.ID) {
 func guard(f func()) (err error) {
 	defer func() {
 		if reason := recover(); reason != nil {
-			err = fmt.Errorf("panicked: %v", reason)
+			err = fmt.Errorf("panicked: %v%s", reason, lines.PanicPlace())
 			if strings.Contains(err.Error(), "is nil, not") {
 				err = fmt.Errorf("%w. A crashed process has no node, so ask w.Up(id) first", err)
 			}

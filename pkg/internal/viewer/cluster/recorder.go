@@ -271,6 +271,9 @@ func (r *recorder) fail(err error) {
 func failingLine(stack string) string {
 	for call := range strings.SplitSeq(stack, "\tin ") {
 		function, position, _ := strings.Cut(strings.TrimSpace(call), "\n")
+		if p, ok := lines.InStack(position); ok {
+			return p.String()
+		}
 		colon := strings.LastIndexByte(position, ':')
 		if colon >= 0 && !strings.Contains(function, "/pkg/sim.") {
 			return strings.TrimSpace(position[strings.LastIndexAny(position, `/\`)+1:colon]) + ", line " + position[colon+1:]

@@ -18,7 +18,7 @@ type Call struct {
 func Calls(stack string) (calls []Call) {
 	previous := ""
 	for line := range strings.Lines(stack) {
-		if p, ok := placeIn(line); ok && strings.HasPrefix(line, "\t") {
+		if p, ok := InStack(line); ok {
 			if c := (Call{p, functionIn(previous)}); c.Function != "main" && !slices.Contains(calls, c) {
 				calls = append(calls, c)
 			}
