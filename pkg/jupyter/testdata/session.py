@@ -98,6 +98,21 @@ def execute(
     return {**result, "outputs": prompts + result["outputs"]}
 
 
+def interrupt(client: Client, code: str) -> dict[str, Any]:
+    """Runs a cell, and presses Stop as soon as it has printed the word "go"."""
+    request, printed = send(client, code, "", []), ""
+    while "go" not in printed.split():
+        message = client.get_iopub_msg(timeout=120)
+        if message["parent_header"].get("msg_id") != request:
+            continue
+        printed += shown(message)
+        if message["content"].get("execution_state") == "idle":
+            return {"status": "not interrupted", "text": printed}
+    exchange(client, "control interrupt_request {}")
+    result = gather(client, request)
+    return {**result, "text": printed + result["text"]}
+
+
 def exchange(client: Client, code: str) -> dict[str, Any]:
     """Sends "CHANNEL TYPE JSON", and returns the content of the reply on that channel as text."""
     name, kind, content = code.split(" ", 2)
