@@ -4,6 +4,9 @@ import (
 	"errors"
 	"fmt"
 	"go/format"
+	"go/scanner"
+	"go/token"
+	"iter"
 	"regexp"
 	"slices"
 	"strings"
@@ -96,7 +99,7 @@ func (c *Cell) formatLines(from, to int, nested []Command) ([]string, error) {
 func gofmt(code string, statements bool) (string, error) {
 	first := "package faultlineCell\n\n"
 	if statements {
-		first = "faultlineCell()\n\n"
+		first, code = "faultlineCell()\n\n", indent(code)
 	}
 	formatted, err := format.Source([]byte(first + code + "\n"))
 	if err != nil && !statements { // The cell may have a package clause of its own.
@@ -104,4 +107,38 @@ func gofmt(code string, statements bool) (string, error) {
 		formatted, err = format.Source([]byte(code + "\n"))
 	}
 	return strings.TrimSpace(strings.Replace(string(formatted), first, "", 1)), err
+}
+
+// indent puts a tab before each line that does not continue a raw string. Without it, gofmt
+// would take a comment at the left margin for documentation, and rewrite its text.
+func indent(code string) string {
+	var indented strings.Builder
+	done := 0
+	copyTo := func(end int) {
+		indented.WriteString(strings.ReplaceAll(code[done:end], "\n", "\n\t"))
+		done = end
+	}
+	for at, text := range tokensOf(code, token.STRING) {
+		if text[0] == '`' {
+			copyTo(at)
+			done = min(at+len(text), len(code))
+			indented.WriteString(code[at:done])
+		}
+	}
+	copyTo(len(code))
+	return "\t" + indented.String()
+}
+
+// tokensOf yields the offset and the text of each token of one kind, ignoring syntax errors.
+func tokensOf(code string, kind token.Token) iter.Seq2[int, string] {
+	return func(yield func(int, string) bool) {
+		var s scanner.Scanner
+		file := token.NewFileSet().AddFile("", -1, len(code))
+		s.Init(file, []byte(code), nil, scanner.ScanComments)
+		for at, found, text := s.Scan(); found != token.EOF; at, found, text = s.Scan() {
+			if found == kind && !yield(file.Offset(at), text) {
+				return
+			}
+		}
+	}
 }

@@ -22,6 +22,8 @@ func TestFormat(t *testing.T) {
 		{"statements without %%", "\nx:=1\nprintln(x)", "x := 1\nprintln(x)"},
 		{"a pasted file", "\ufeffpackage main\r\nfunc main(){\r\nprintln( )\r\n}\r\n", "package main\n\nfunc main() {\n\tprintln()\n}"},
 		{"comments alone", "  // one\n%%\n  // two", "// one\n%%\n// two"},
+		{"comments among statements", "%%\n/* note\n   more */\nx:=1\n// name := ``\n//\n//  it''s\n//\nfmt.Println(x)\n/*\n\ta\n\n\t\tb\n*/\nx++",
+			"%%\n/* note\n   more */\nx := 1\n// name := ``\n//\n//  it''s\n//\nfmt.Println(x)\n/*\n\ta\n\n\t\tb\n*/\nx++"},
 		{"a script", "%%bash\nx=1  \n", "%%bash\nx=1  \n"},
 		{"nothing", " \n", ""},
 	} {
