@@ -172,8 +172,8 @@ func (b *Book) remember(r Run, problems []Problem) {
 			problems[i].Cure = b.failedImport
 		} else if name != nil && b.endedWithCell(name[1]) != "" {
 			problems[i].Cure = b.endedWithCell(name[1])
-		} else if meant := b.misspelt(r, p); meant != "" {
-			problems[i].Cure = "did you mean `" + meant + "`?"
+		} else if cure := b.spellingCure(r, p); cure != "" {
+			problems[i].Cure = cure
 		} else if name != nil && b.complete {
 			problems[i].Cure = fmt.Sprintf("no cell declares `%s`: declare it, or check how it is spelt", name[1])
 		} else if name != nil {

@@ -1,6 +1,7 @@
 package program
 
 import (
+	"fmt"
 	"go/token"
 	"go/types"
 	"regexp"
@@ -11,6 +12,30 @@ import (
 )
 
 var unknown = regexp.MustCompile(`^undefined: (?:\w+\.)?(\w+)$|has no field or method (\w+)\)$`)
+
+// spellingCure returns the fix for a name that is misspelt, or that is a package's and stands alone.
+func (b *Book) spellingCure(r Run, p Problem) string {
+	var parts []string
+	name, undefined := strings.CutPrefix(p.Message, "undefined: ")
+	if undefined && token.IsIdentifier(name) && slices.Contains(b.Packages.Names(), name) && standsAlone(name, p) {
+		parts = append(parts, fmt.Sprintf("`%s` is a package: type `%[1]s.` and press Tab to see its names", name))
+	}
+	// Another package's name would not fit there either.
+	meant := b.misspelt(r, p)
+	if meant != "" && (parts == nil || !slices.Contains(b.Packages.Names(), meant)) {
+		parts = append(parts, "did you mean `"+meant+"`?")
+	}
+	return strings.Join(parts, "; or ")
+}
+
+// standsAlone reports whether a problem points to a name that no dot follows.
+func standsAlone(name string, p Problem) bool {
+	if p.Column < 1 || p.Column > len(p.Source) {
+		return false
+	}
+	rest, found := strings.CutPrefix(p.Source[p.Column-1:], name)
+	return found && !strings.HasPrefix(rest, ".")
+}
 
 // misspelt finds, for a name that Go does not know, the one that was meant: it
 // fits in that place, and differs by a slip of the hand.
@@ -40,6 +65,9 @@ func (b *Book) misspelt(r Run, p Problem) string {
 	selector := submatch(`^\.([A-Z]\w*)`, r.Source[at+len(name):])
 	best, least := "", 2*(2+len(name)/6)
 	for _, known := range b.fitting(r.ID, r.Source, at, at+len(name)) {
+		if known == name {
+			continue
+		}
 		slips := 2 * spelling.Distance(name, known)
 		if known[0] != name[0] { // seldom mistyped
 			slips++
