@@ -58,6 +58,16 @@ var warned = []struct{ cells, want string }{
 	{"var pause = 1/2*time.Second", "write `time.Second*1/2`"},
 	{"func f(lost, sent int) float64 { return float64(lost/sent) }", "write `float64(lost) / float64(sent)`"},
 
+	{"func f(n int) int { return 2 ^ n }", "Line 1: `2 ^ n` is an exclusive or, not a power: write `1<<n`."},
+	{"func f(n int) int { return 100*2^(n-1) + 1 }", "write `(1<<(n-1))`"},
+	{"func f(n int) int { return n^2 }", "write `n*n`"},
+	{"func f(n int) int { return 10^n }", "write `math.Pow(10, float64(n))`"},
+	{"const cube = 5^3", "write `math.Pow(5, 3)`"},
+
+	{"%%\nrand.Seed(42)\nfmt.Println(rand.Intn(1000000))", "Line 2: `rand.Seed` does nothing"},
+	{"//go:debug randseednop=0\n%%\nprintln()", "Line 1: `//go:debug` has no effect in a cell: write `%env GODEBUG randseednop=0` instead."},
+	{"\n//go:debug panicnil=1", "Line 2: `//go:debug` has no effect"},
+
 	{"func has(votes []sim.ID, from sim.ID) bool {\n\tfor id := range votes {\n\t\tif sim.ID(id) == from { return true }\n\t}\n\treturn false\n}",
 		"Line 2: `id` takes the indices 0, 1, 2, …, not the elements: write `for _, id := range votes` for the elements, or `range len(votes)` if you mean the indices."},
 	{"func f(xs []int, seen map[int]bool) { for x := range xs { seen[x] = true } }", "`x` takes the indices"},
@@ -113,6 +123,8 @@ func TestLikelyMistakesGetOneWarning(t *testing.T) {
 }
 
 var notWarned = []string{
+	"func f(a, b int) int { return a ^ b + (a ^ 1) + (0b10 ^ b) + (a ^ 0x2) + (2 ^ 0xff) + (a<<2 ^ b) + ^2 }",
+	"%%\nr := rand.New(rand.NewSource(1))\nr.Seed(42)\nprintln(`\n//go:debug panicnil=1`)",
 	client + "func (c Client) with(n int) Client { c.Last = n; return c }",
 	client + "func (c Client) boxed() any { c.Last++; return &c }",
 	client + "func (c Client) shared() { c.seen[1] = true; c.Waiting[0] = 1; c.next.Last++; c.next.bump(); c.mark(); c.look() }",
