@@ -116,7 +116,7 @@ func TestWhatIsDeterministicIsNotNamed(t *testing.T) {
 	if err := Deterministic(richConfig(1), richNode, func(w *World) { w.Run(time.Second) }); err != nil {
 		t.Error(err)
 	}
-	newNode := at(0, teller, func(n Node) Node { return Replay(Twins(n, teller(0), Group{1}, Group{2}), 0.5) })
+	newNode := at(0, teller, func(n Node) Node { return Twins(Replay(n, 0.5), Replay(teller(0), 0.5), Group{1}, Group{2}) })
 	if err := Deterministic(Config{Nodes: 3, Budget: Budget{Events: 500}}, newNode, nil); err != nil {
 		t.Error(err)
 	}
