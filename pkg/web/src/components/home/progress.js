@@ -18,7 +18,8 @@ export const isQuiz = ({ name }) => /^00[ab]-/.test(name);
 export const isProject = ({ lesson }) => lesson === "project";
 
 /** @type {(lesson: Lesson) => boolean} These notebooks are for looking things up, and are not steps of the course. */
-export const isReference = ({ path }) => /\/(19-can-you-trust-this|89-three-charts|90-gallery|91-glossary|92-go-primer)\.ipynb$/.test(path);
+export const isReference = ({ path }) =>
+  /\/(19-can-you-trust-this|89-three-charts|90-gallery|91-glossary|92-go-primer)\.ipynb$/.test(path);
 
 /** @type {(lesson: Lesson) => boolean} Further reading goes beyond the lesson of the same number. */
 export const isFurther = ({ path }) => path.startsWith("notebooks/further/");

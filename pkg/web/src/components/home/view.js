@@ -124,7 +124,9 @@ const outline = (inventory, visited, open) => {
     project = chips(isProject);
   /** @type {(title: string, lessons: Lesson[]) => HTMLElement[]} */
   const section = (title, lessons) =>
-    lessons.length > 0 ? [html("h2", {}, title), html("ul", { class: "faultline-outline" }, ...lessons.map(lessonRow))] : [];
+    lessons.length > 0
+      ? [html("h2", {}, title), html("ul", { class: "faultline-outline" }, ...lessons.map(lessonRow))]
+      : [];
   return [
     html(
       "ul",

@@ -65,7 +65,9 @@ export class Bet {
       answer = bet.exact === bet.right ? `“${bet.right}”` : `${bet.exact}, which is closest to ${bet.right}`;
     if (guess === undefined) return `The answer is ${answer}.`;
     if (right !== bet.right) return `The run has changed since you bet. The answer is now ${answer}.`;
-    return guess === right ? `You called it! The answer is ${answer}.` : `You bet “${guess}”, but the answer is ${answer}.`;
+    return guess === right
+      ? `You called it! The answer is ${answer}.`
+      : `You bet “${guess}”, but the answer is ${answer}.`;
   }
 
   /** @param {string | undefined} guess is undefined if the reader skips the bet */
