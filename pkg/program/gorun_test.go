@@ -173,23 +173,24 @@ func cutIntoCells(t *testing.T, random *rand.Rand, files []string) (cells []stri
 }
 
 // runAndRerun runs all cells, some of them again, and then the last one. A front end that sends the
-// notebook's order may run them in any order from the start. It returns the output and the program.
+// notebook's text may run them in any order from the start. It returns the output and the program.
 func runAndRerun(t *testing.T, random *rand.Rand, cells []string) (printed, source string) {
 	var sequence []int
-	var order []string
+	var text *program.Notebook
 	for i := range cells {
 		sequence = append(sequence, i)
 	}
 	if random.IntN(2) == 0 {
-		for i := range cells {
-			order = append(order, fmt.Sprint(i))
+		text = &program.Notebook{Ungraded: true}
+		for i, source := range cells {
+			text.Cells = append(text.Cells, program.NotebookCell{ID: fmt.Sprint(i), Number: i + 1, Source: source})
 		}
 		sequence = random.Perm(len(cells))
 	}
 	book := program.Book{Packages: opened}
 	var out program.Outcome
 	for number, i := range slices.Concat(sequence, random.Perm(len(cells))[:len(cells)/2], []int{len(cells) - 1}) {
-		out = book.Run(program.Run{ID: fmt.Sprint(i), Number: number + 1, Source: cells[i], Order: strings.Join(order, "\n")})
+		out = book.Run(program.Run{ID: fmt.Sprint(i), Number: number + 1, Source: cells[i], Notebook: text})
 	}
 	if len(out.Problems) > 0 {
 		return program.Report(0, out.Problems), ""

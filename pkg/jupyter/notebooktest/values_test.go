@@ -1,6 +1,7 @@
 package notebooktest
 
 import (
+	"regexp"
 	"fmt"
 	"go/ast"
 	"go/constant"
@@ -54,6 +55,10 @@ type number struct {
 	expr ast.Expr
 }
 
+// wrongValue matches the compiler's objections to a constant's value, such as 0 validators.
+// They name their cause, unlike an error about a type that the reader has never written.
+var wrongValue = regexp.MustCompile(`division by zero|duplicate (case|key|index)`)
+
 // change puts other numbers in its place. All that refers to the name must keep
 // its type, too: %g prints a loss of 0 only if that is no int.
 func (c *checked) change(n number, from types.Importer) error {
@@ -61,6 +66,9 @@ func (c *checked) change(n number, from types.Importer) error {
 	before, old, after := c.text[:at(n.expr.Pos())], c.text[at(n.expr.Pos()):at(n.expr.End())], c.text[at(n.expr.End()):]
 	for _, other := range []string{"0", "1", "1000000"} {
 		now, err := check(before+other+after, from)
+		if err != nil && wrongValue.MatchString(err.Error()) {
+			continue
+		}
 		if err == nil && !slices.Equal(c.typesOf(n.name), now.typesOf(n.name)) {
 			err = fmt.Errorf("where it is used, its type was %s and is %s", c.typesOf(n.name), now.typesOf(n.name))
 		}

@@ -166,7 +166,7 @@ func TestTheCoursesPages(t *testing.T) {
 	for _, l := range lessons {
 		page := readFile(t, w.dir, folder, l.Page)
 		text := textOf(page)
-		if l.part == len(outline) && l.path != tourPath {
+		if l.part == len(outline) && l.path != tourPath && !l.isFurther() {
 			t.Errorf("the outline lacks %s", l.path)
 		}
 		for _, file := range regexp.MustCompile(`class="code-file" href="([^"]*)"`).FindAllStringSubmatch(page, -1) {
