@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 	"strings"
+	"sync"
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/sample"
@@ -13,7 +14,9 @@ import (
 
 // nasty are charts at the ends of what is allowed: long texts, many series and
 // bars, extreme numbers, and as many points as a long run has.
-func nasty() map[string]*Picture {
+var nasty = sync.OnceValue(newNasty)
+
+func newNasty() map[string]*Picture {
 	const n = 100_000
 	x := make([]float64, n)
 	for i := range x {
@@ -63,11 +66,10 @@ func TestNasty(t *testing.T) {
 			if err := p.Err(); err != nil {
 				t.Fatal(err)
 			}
-			sound(t, p)
-			if before, again := mustSVG(t, p), mustSVG(t, p); before != again {
+			svg, first := sound(t, p)
+			if mustSVG(t, p) != svg {
 				t.Error("the same data gives another SVG")
 			}
-			first, _ := p.Option()
 			if second, _ := p.Option(); first != second || len(first) > 200_000 {
 				t.Errorf("the same data gives another option, or one of %d bytes", len(first))
 			}

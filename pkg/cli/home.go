@@ -11,10 +11,10 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"strings"
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
@@ -65,16 +65,12 @@ func furnish(h jupyter.Home, out io.Writer) (jupyter.Home, error) {
 			}
 		}
 	}
-	folder := release.Folder{Dir: h.Folder, Record: filepath.Join(".faultline", jupyter.CourseFile), Version: filepath.Base(h.Root)}
-	kept, err := folder.Furnish(files)
-	if err != nil {
+	folder := release.Folder{Dir: h.Folder, Record: filepath.Join(".faultline", jupyter.CourseFile), Version: filepath.Base(h.Root), Log: out}
+	if _, err := folder.Furnish(files); err != nil {
 		return h, err
 	}
 	if fresh {
 		fmt.Fprintf(out, "The course is in %s: start with notebooks/00-start-here.ipynb\n", h.Folder)
-	}
-	if len(kept) > 0 {
-		fmt.Fprintf(out, "Not updated, because you have changed them: %s\n", strings.Join(kept, ", "))
 	}
 	return h, nil
 }
@@ -83,7 +79,7 @@ func furnish(h jupyter.Home, out io.Writer) (jupyter.Home, error) {
 // exercises of the clone at root, and a module that requires the version that
 // this program was installed from. If that is "", the module uses the packages at root.
 func handout(root, version string) (map[string][]byte, error) {
-	files, err := release.Notebooks(root, "notebooks", release.ExerciseDir)
+	files, err := release.Notebooks(root, layout.Lessons, layout.Further, release.ExerciseDir)
 	if err != nil {
 		return nil, err
 	}

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -19,6 +20,7 @@ type Trial struct {
 
 	experiment *Experiment
 	values     []Value
+	used       usage // nil if nobody asks which parameters are read
 	measured   []float64
 	record     sim.Recording
 	world      *sim.World
@@ -37,8 +39,12 @@ func (t *Trial) value(name string) (Param, Value) {
 	if err != nil {
 		panic(err)
 	}
+	t.used.mark(i)
 	return t.experiment.Params[i], t.values[i]
 }
+
+// peek returns a number in order to validate it, which does not count as using it.
+func (t *Trial) peek(name string) float64 { return t.values[Must(t.experiment.param(name))].Number }
 
 // Number returns the value of a parameter of the kind Number.
 func (t *Trial) Number(name string) float64 {
@@ -129,17 +135,24 @@ func (t *Trial) perform() (err error) {
 		switch r := recover().(type) {
 		case nil:
 		case runtime.Error:
-			err = fmt.Errorf("panic: %w", r)
+			err = fmt.Errorf("panic: %w%s", r, lines.PanicPlace())
 		case error:
 			err = r
 		default:
-			err = fmt.Errorf("panic: %v", r)
+			err = fmt.Errorf("panic: %v%s", r, lines.PanicPlace())
 		}
 		if err != nil {
 			err = fmt.Errorf("%s, seed %d: %w", t.experiment.Name, t.Seed, err)
 		}
 	}()
-	return t.experiment.Perform(t)
+	if err := t.experiment.Perform(t); err != nil || t.world == nil {
+		return err
+	}
+	// Perform may have overlooked that a node has panicked. This takes no further step.
+	if stop := t.world.RunUntil(func(*sim.World) bool { return true }); stop.Why == sim.Failed {
+		return stop.Err
+	}
+	return nil
 }
 
 // Trace makes one run of the experiment and returns everything that happened in
@@ -174,6 +187,7 @@ func lastWorld(name string, set Set, seed uint64, traced bool) (*sim.World, erro
 		return nil, err
 	}
 	t := newTrial(e, values, seed, make([]float64, len(e.Metrics)))
+	t.used = make(usage, len(e.Params))
 	if traced {
 		t.record = sim.Everything
 	}
@@ -183,5 +197,6 @@ func lastWorld(name string, set Set, seed uint64, traced bool) (*sim.World, erro
 	if t.world == nil {
 		return nil, fmt.Errorf("%s has no trace: it only calculates, and does not simulate any processes", e.Name)
 	}
+	Job{Experiment: e, Set: set, used: t.used}.warnOfUnused(values)
 	return t.world, nil
 }

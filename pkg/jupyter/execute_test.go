@@ -30,6 +30,7 @@ func newNotebook(t *testing.T, sources ...string) string {
 }
 
 func TestFailingCellsFail(t *testing.T) {
+	sample.EndToEnd(t)
 	h := readyHome(t)
 	for name, c := range map[string]struct{ cell, reason string }{
 		"panic":         {"%%\nfmt.Println(\"before\")\npanic(\"boo\")", "panic: boo"},
@@ -87,6 +88,33 @@ func TestCellsThatComplainAndGoOnPass(t *testing.T) {
 	}
 }
 
+func TestCellsAreBuiltFromTheText(t *testing.T) {
+	h := readyHome(t)
+	n, err := Execute(t.Context(), h, newNotebook(t,
+		"type Counter struct{ n int }\n\nfunc (c *Counter) Inc() { c.n++ }",
+		"type Counter struct{ total int }\n\nfunc (c *Counter) Add(k int) { c.total += k }\n\n%%\nc := Counter{}\nc.Add(two)\nfmt.Println(c)",
+		"type Point struct{ X, Y int }\n\nfunc (p Point) String() string { return \"old point\" }",
+		"type Point struct{ X, Y, Z int }\n\n%%\nfmt.Println(Point{1, 2, 3})",
+		"!echo asked\nconst two = 2",
+	), ExecOptions{})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for i, want := range []string{
+		"", "`Counter` is declared again. It loses what no longer fits: the method `Inc` from cell [1].\n{2}\n",
+		"", "`Point` is declared again. It keeps the method `String` from cell [3].\nold point\n",
+		"asked\n",
+	} {
+		streams := map[string]string{}
+		for _, o := range n.Cells[i].Outputs {
+			streams[o.Name] += o.Text
+		}
+		if got := streams["stderr"] + streams["stdout"]; got != want {
+			t.Errorf("cell %d shows %q, want %q", i+1, got, want)
+		}
+	}
+}
+
 func TestExpectedFailurePasses(t *testing.T) {
 	path := newNotebook(t, "%%\npanic(\"shown to the reader\")", "%%\nfmt.Println(\"after\")")
 	n, err := notebook.Read(path)
@@ -140,6 +168,7 @@ func TestExecutingAgainGivesTheSameBytes(t *testing.T) {
 
 // An interrupt ends the kernel and all that its cell has started.
 func TestInterruptLeavesNothingRunning(t *testing.T) {
+	sample.EndToEnd(t)
 	h := readyHome(t)
 	pidFile := filepath.Join(t.TempDir(), "pid")
 	path := newNotebook(t, "%%\nos.WriteFile("+quote(pidFile)+", []byte(strconv.Itoa(os.Getpid())), 0o644)\nselect {}\n")

@@ -1,9 +1,11 @@
 // Package sample decides how much the tests try. `go test -short` skips the tests
-// that call Long. A plain `go test` tries one in eight of the cases that take long,
-// and the commit decides which. With FAULTLINE_FULL, the tests try everything.
+// that call Long. A plain `go test` skips those that call EndToEnd, and tries one in
+// eight of the cases that take long; the commit decides which. With FAULTLINE_FULL,
+// the tests try everything.
 package sample
 
 import (
+	"flag"
 	"fmt"
 	"os"
 	"os/exec"
@@ -87,6 +89,23 @@ func Whole(t testing.TB) {
 		leaveOut(t, "the whole test")
 		t.Skip("it takes long: set FAULTLINE_FULL=1 to run it")
 	}
+}
+
+// EndToEnd skips a test unless the flag -run selects it, -update is to rewrite its files,
+// or every case is tried. It is for a test that takes seconds because it drives the sandbox,
+// a kernel, real processes or a whole search. .ci/run passes `-run .`, which selects them all.
+func EndToEnd(t testing.TB) {
+	t.Helper()
+	Long(t)
+	if !All() && !changed("test.run") && !changed("update") {
+		t.Skip("it is an end-to-end test: select it with -run, or all of them with `-run .`")
+	}
+}
+
+// changed reports whether the test program has this flag, and was given a value other than its default.
+func changed(name string) bool {
+	f := flag.Lookup(name)
+	return f != nil && f.Value.String() != f.DefValue
 }
 
 // Long skips a test under -short. Call it before starting a kernel, the Go

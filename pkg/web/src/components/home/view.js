@@ -2,11 +2,13 @@
 
 import { button, html } from "../../dom.js";
 import { messageOf } from "../../errors.js";
-import { link } from "../exercise/views.js";
+import { link, unreadable } from "../exercise/views.js";
 import {
   assigned,
+  counted,
   following,
   isDone,
+  isFurther,
   isProject,
   isQuiz,
   isReference,
@@ -35,7 +37,7 @@ const meter = (inventory) =>
     html(
       "div",
       { class: "faultline-segments" },
-      ...assigned(inventory).map((exercise) => {
+      ...counted(inventory).map((exercise) => {
         const segment = html("span", { title: labelOf(exercise) });
         segment.style.setProperty("--filled", `${(100 * exercise.best) / exercise.points}%`);
         return segment;
@@ -57,7 +59,7 @@ const paths = (inventory, open) => {
     ],
     [
       "The full course",
-      "Go from lost messages to Raft, Bitcoin and a blockchain of your own. The first lesson teaches the Go that you need.",
+      "Go from lost messages to Raft, Bitcoin and a blockchain of your own. It begins with a ten-minute introduction.",
       "Start the course",
       has(start),
     ],
@@ -119,19 +121,22 @@ const outline = (inventory, visited, open) => {
       chips((e) => lessonOf(inventory, e) === lesson),
     );
   const others = chips((e) => !lessonOf(inventory, e) && !isProject(e)),
-    project = chips(isProject),
-    reference = inventory.notebooks.filter(isReference);
+    project = chips(isProject);
+  /** @type {(title: string, lessons: Lesson[]) => HTMLElement[]} */
+  const section = (title, lessons) =>
+    lessons.length > 0
+      ? [html("h2", {}, title), html("ul", { class: "faultline-outline" }, ...lessons.map(lessonRow))]
+      : [];
   return [
     html(
       "ul",
       { class: "faultline-outline" },
-      ...inventory.notebooks.filter((lesson) => !isReference(lesson)).map(lessonRow),
+      ...inventory.notebooks.filter((lesson) => !isReference(lesson) && !isFurther(lesson)).map(lessonRow),
       others.length > 0 ? row(["Other exercises"], others) : "",
       project.length > 0 ? row([html("strong", {}, "The project: build your own blockchain")], project) : "",
     ),
-    ...(reference.length > 0
-      ? [html("h2", {}, "Reference"), html("ul", { class: "faultline-outline" }, ...reference.map(lessonRow))]
-      : []),
+    ...section("Reference", inventory.notebooks.filter(isReference)),
+    ...section("Further reading", inventory.notebooks.filter(isFurther)),
   ];
 };
 
@@ -178,7 +183,7 @@ export class Home {
    * @param {boolean} [isPartial] whether the exercises are still unknown
    */
   show(inventory, visited, open, isPartial) {
-    this.#top.replaceChildren(resume(inventory, visited, open), paths(inventory, open));
+    this.#top.replaceChildren(...unreadable(inventory), resume(inventory, visited, open), paths(inventory, open));
     this.#bottom.replaceChildren(
       html("h2", {}, "Your progress"),
       isPartial
@@ -230,5 +235,6 @@ export const achievement = (inventory, name, open) => {
         html("div", { class: "faultline-steps" }, ...steps),
       ),
     ),
+    ...unreadable(inventory),
   ];
 };
