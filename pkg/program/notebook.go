@@ -135,7 +135,9 @@ func (b *Book) runCheck(n *Notebook, r Run) (out Outcome, isCheck bool) {
 	current := Read(r.Number, r.Source)
 	var imports []Import
 	for _, c := range cells {
-		imports = append(imports, Read(c.Number, c.Source).Imports...)
+		if strings.Contains(c.Source, "import") {
+			imports = append(imports, Read(c.Number, c.Source).Imports...)
+		}
 	}
 	exercise, names := checkedBy(current, append(imports, current.Imports...), b.Packages)
 	if exercise == "" {
