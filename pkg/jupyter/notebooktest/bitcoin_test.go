@@ -60,7 +60,7 @@ func TestNotebookRulesOnBitcoinData(t *testing.T) {
 		t.Fatal(err)
 	}
 	source := `package main
-import ("crypto/sha256"; "errors"; "fmt"; "os"; "slices"; "strings"; "github.com/faultline-go/faultline/pkg/lesson"; "github.com/faultline-go/faultline/pkg/lesson/bitcoin")
+import ("crypto/sha256"; "errors"; "fmt"; "os"; "slices"; "strings"; "github.com/faultline-go/faultline/pkg/lesson/bitcoin")
 `
 	for _, cell := range n.Cells {
 		if slices.Contains([]string{"hash", "rules", "merkle", "climb-code", "origin-code", "check-file-code"}, cell.ID) {
