@@ -50,7 +50,7 @@ export class Bet {
     buttons(this.#answers, [...answers, { ...other, key: "other", tone: "quiet" }]);
     setText(this.#question, data.question + (data.bet.exact === data.bet.right ? "" : " Choose the closest."));
     setText(this.#verdict, this.#judge());
-    const isJudged = guess !== undefined && this.#progress?.right === data.bet.right;
+    const isJudged = guess !== undefined && this.#progress?.exact === data.bet.exact;
     set(this.element, {
       "aria-label": data.question,
       "data-placed": isPlaced,
@@ -60,11 +60,11 @@ export class Bet {
 
   #judge() {
     if (!this.#progress) return "";
-    const { guess, right } = this.#progress,
+    const { guess, right, exact } = this.#progress,
       { bet } = this.data,
       answer = bet.exact === bet.right ? `“${bet.right}”` : `${bet.exact}, which is closest to ${bet.right}`;
     if (guess === undefined) return `The answer is ${answer}.`;
-    if (right !== bet.right) return `The run has changed since you bet. The answer is now ${answer}.`;
+    if (exact !== bet.exact) return `The run has changed since you bet. The answer is now ${answer}.`;
     return guess === right
       ? `You called it! The answer is ${answer}.`
       : `You bet “${guess}”, but the answer is ${answer}.`;
@@ -72,8 +72,8 @@ export class Bet {
 
   /** @param {string | undefined} guess is undefined if the reader skips the bet */
   #place(guess) {
-    const { right } = this.data.bet;
-    this.#progress = { guess, right, won: guess === right, goals: [] };
+    const { right, exact } = this.data.bet;
+    this.#progress = { guess, right, exact, won: guess === right, goals: [] };
     this.#cell?.progress.set(this.data.question, this.#progress);
     if (this.element.matches(":focus-within")) this.element.focus({ preventScroll: true }); // the button is about to be disabled
     this.show(this.data);

@@ -85,6 +85,8 @@ export type Progress = {
   guess?: string;
   position?: number;
   right: string;
+  /** For a bet without a stage, the exact answer in the run that it was placed on. */
+  exact?: string;
   won: boolean;
   goals: string[];
   onStage?: boolean;
