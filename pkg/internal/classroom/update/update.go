@@ -49,6 +49,9 @@ func (r Result) Print(w io.Writer) {
 	for _, name := range slices.Sorted(maps.Keys(r.Copied)) {
 		fmt.Fprintf(w, "  %s\n", r.Copied[name])
 	}
+	if len(r.Copied) > 0 {
+		fmt.Fprintf(w, "They are exact copies, so their links to other lessons do not work there. Follow those from the lessons in %s.\n", layout.Lessons)
+	}
 }
 
 // Folder puts the fresh files into dir, by their paths in it. Was has the [Fingerprint] of

@@ -54,6 +54,8 @@ func (g *git) changed(args ...string) []string {
 // entry is a file in a commit. The zero value stands for no file.
 type entry struct{ mode, object string }
 
+func (e entry) isRegular() bool { return strings.HasPrefix(e.mode, "100") }
+
 // tree holds files by their paths.
 type tree map[string]entry
 
@@ -83,8 +85,9 @@ func (g *git) stage(files tree) {
 	g.runWith(present.String(), "update-index", "-z", "--index-info")
 }
 
-// writeTree stores a tree and returns its name. It uses an index of its own.
-func (g *git) writeTree(files tree) string {
+// writeTree stores a tree and returns its name. It takes the files that are named in
+// saved from the working directory instead, and uses an index of its own.
+func (g *git) writeTree(files tree, saved ...string) string {
 	if g.err != nil {
 		return ""
 	}
@@ -96,6 +99,9 @@ func (g *git) writeTree(files tree) string {
 	defer os.RemoveAll(dir)
 	scratch := git{dir: g.dir, env: []string{"GIT_INDEX_FILE=" + filepath.Join(dir, "index")}}
 	scratch.stage(files)
+	if len(saved) > 0 {
+		scratch.runWith(strings.Join(saved, "\x00")+"\x00", "update-index", "--add", "-z", "--stdin")
+	}
 	name := scratch.line("write-tree")
 	g.err = scratch.err
 	return name

@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -62,8 +63,16 @@ func upgrade(dir, target string, out io.Writer) error {
 	if err != nil {
 		return fmt.Errorf("%w; your work is safe, so fix that and upgrade again", err)
 	}
+	for _, name := range slices.Sorted(maps.Keys(p.merged)) {
+		if p.merged[name] != (entry{}) {
+			fmt.Fprintf(out, "Your uncommitted changes to %s were merged with the new version.\n", name)
+		}
+	}
+	if p.hasAddedExercise {
+		fmt.Fprintln(out, "If you have written an exercise, generate its notebooks again with: go run . release")
+	}
 	if backup != "" {
-		fmt.Fprintf(out, "The notebooks as you had left them, with their outputs, are also in %s.\n", backup)
+		fmt.Fprintf(out, "The files as you had left them, including the notebooks' outputs, are also in %s.\n", backup)
 	}
 	fmt.Fprintf(out, "Upgraded to %.8s. Start the lab with: go run ./pkg/lab\n", target)
 	return nil
@@ -73,7 +82,11 @@ func upgrade(dir, target string, out io.Writer) error {
 type plan struct {
 	git        *git
 	head, next string // the commits before and after
-	rest       string // the tree of next, with the contested notebooks as in head
+	target     string // the course's commit
+	rest       string // the tree of next, with the contested and the merged files as in head
+
+	merged           tree // the new contents of other files that have uncommitted changes
+	hasAddedExercise bool // whether the reader has changed the list of exercises
 
 	contested []string          // the notebooks that both sides have changed
 	was       map[string]string // their fingerprints in the last common commit
@@ -81,10 +94,11 @@ type plan struct {
 }
 
 func prepare(g *git, base, head, target string) (*plan, error) {
-	p := &plan{git: g, head: head, next: target, was: map[string]string{}, fresh: map[string][]byte{}}
+	p := &plan{git: g, head: head, next: target, target: target, merged: tree{}, was: map[string]string{}, fresh: map[string][]byte{}}
 	g.succeeds("update-index", "-q", "--refresh") // it fails if a file has changed
 	before, ours, theirs := g.tree(base), g.tree(head), g.tree(target)
 	staged, unstaged := g.changed("--cached"), g.changed()
+	p.hasAddedExercise = slices.Contains(g.changed(base), "pkg/course/course.go")
 	for _, name := range g.changed(base, target) {
 		_, err := os.Lstat(filepath.Join(g.dir, name))
 		exists, isNew := err == nil, before[name] == entry{}
@@ -93,7 +107,7 @@ func prepare(g *git, base, head, target string) (*plan, error) {
 			continue
 		}
 		if slices.Contains(staged, name) && slices.Contains(unstaged, name) {
-			return nil, fmt.Errorf("%s has changed again since `git add`: commit it or add it again, and then upgrade again", name)
+			return nil, changedSinceAdd(name)
 		}
 		p.contested = append(p.contested, name)
 		if !exists && !isLesson(name) {
@@ -114,16 +128,28 @@ func prepare(g *git, base, head, target string) (*plan, error) {
 		p.next = g.line("commit-tree", "-p", head, "-p", target, "-m", fmt.Sprintf("Upgrade Faultline to %.8s", target), g.writeTree(merged))
 	}
 	rest := g.tree(p.next)
-	for _, name := range p.contested {
+	if err := p.mergeUncommitted(ours, rest, staged, unstaged); err != nil {
+		return nil, err
+	}
+	for _, name := range p.handled() {
 		rest[name] = ours[name]
 	}
 	if p.rest = g.writeTree(rest); g.err != nil {
 		return nil, g.err
 	}
 	if g.run("read-tree", "--dry-run", "-m", "-u", head, p.rest); g.err != nil {
-		return nil, fmt.Errorf("%w\nYou have changed a file that is not a notebook of the course, and so has the course. Move your version elsewhere, undo the change with `git restore FILE`, and upgrade again", g.err)
+		return nil, fmt.Errorf("%w\nA file of yours is in the way. %s", g.err, p.setAside())
 	}
 	return p, nil
+}
+
+func changedSinceAdd(name string) error {
+	return fmt.Errorf("%s has changed again since `git add`: commit it or add it again, and then upgrade again", name)
+}
+
+// handled returns the files that the upgrade writes itself, because git would refuse to.
+func (p *plan) handled() []string {
+	return slices.AppendSeq(slices.Clone(p.contested), maps.Keys(p.merged))
 }
 
 func isLesson(name string) bool { return strings.HasPrefix(name, layout.Lessons+"/") }
@@ -136,8 +162,12 @@ func isCourseNotebook(name string) bool {
 // stays committed, and a lesson is the course's.
 func (p *plan) merge(before, ours, theirs tree) (tree, error) {
 	merged := tree{}
+	var conflicts []string
 	for _, side := range []tree{ours, theirs} {
 		for name := range side {
+			if _, isDone := merged[name]; isDone {
+				continue
+			}
 			mine, latest := ours[name], theirs[name]
 			switch {
 			case mine == before[name]:
@@ -145,7 +175,10 @@ func (p *plan) merge(before, ours, theirs tree) (tree, error) {
 			case latest == before[name] || latest == mine:
 				merged[name] = mine
 			case !isCourseNotebook(name):
-				return nil, fmt.Errorf("both your commits and the course have changed %s: use `git merge` instead", name)
+				var fits bool
+				if merged[name], fits = p.git.mergeFile(name, before[name], mine, latest); !fits {
+					conflicts = append(conflicts, name)
+				}
 			case isLesson(name) || p.hasOnlyBeenRun(name, mine):
 				merged[name] = latest
 			default:
@@ -153,17 +186,21 @@ func (p *plan) merge(before, ours, theirs tree) (tree, error) {
 			}
 		}
 	}
-	return merged, nil
+	if p.git.err != nil || len(conflicts) == 0 {
+		return merged, p.git.err
+	}
+	slices.Sort(conflicts)
+	return nil, fmt.Errorf("your commits conflict with the course's in %s. Commit any other work, and %s", strings.Join(conflicts, ", "), p.mergeByHand())
 }
 
 func (p *plan) hasOnlyBeenRun(name string, mine entry) bool {
 	return mine != entry{} && update.Fingerprint(name, p.git.content(mine)) == p.was[name]
 }
 
-// backUp copies the contested notebooks into a new folder, and returns its path, or "" if there are none.
+// backUp copies the handled files into a new folder, and returns its path, or "" if there are none.
 func (p *plan) backUp() (folder string, err error) {
 	to := filepath.Join(".faultline", "backup", time.Now().Format("upgrade-20060102-150405.000"))
-	for _, name := range p.contested {
+	for _, name := range p.handled() {
 		data, err := os.ReadFile(filepath.Join(p.git.dir, name))
 		if errors.Is(err, fs.ErrNotExist) {
 			continue
@@ -182,12 +219,13 @@ func (p *plan) backUp() (folder string, err error) {
 // moveBranch updates all other files, the index and the branch. It does not touch the contested notebooks.
 func (p *plan) moveBranch() error {
 	g := p.git
-	next, contested := g.tree(p.next), tree{}
-	for _, name := range p.contested {
-		contested[name] = next[name]
+	next, handled := g.tree(p.next), tree{}
+	for _, name := range p.handled() {
+		handled[name] = next[name]
 	}
 	g.run("read-tree", "-m", "-u", p.head, p.rest)
-	g.stage(contested)
+	p.writeMerged()
+	g.stage(handled)
 	g.run("update-ref", "-m", "upgrade", "HEAD", p.next, p.head)
 	return g.err
 }

@@ -78,12 +78,18 @@ func cell(source string, count int) string {
 
 var old, fresh, run, edited = cell("old", 1), cell("new", 1), cell("old", 7), cell("mine", 7)
 
+const list = "pkg/course/course.go"
+
 // behind returns a repository whose branch "course" is one commit ahead.
 func behind(t *testing.T) repository {
 	r := repository{t, t.TempDir()}
 	r.git("init", "-q", "-b", "course")
 	before := map[string]string{".gitignore": "/.faultline/\n", "pkg/a.go": "old", "README.md": "old", "notebooks/same.ipynb": old}
 	after := map[string]string{"pkg/a.go": "new", "notebooks/further/new.ipynb": fresh, "notebooks/clash.ipynb": fresh}
+	before[list], after[list] = "old\n1\n2\n3\n", "new\n1\n2\n3\n"
+	before[generatedList], after[generatedList] = "old", ""
+	before["pkg/gone.go"], after["pkg/gone.go"] = "old", ""
+	after["pkg/new.go"] = "new"
 	for _, name := range []string{"notebooks/read", "notebooks/run", "notebooks/edited é", "notebooks/deleted", "exercises/run", "exercises/solved", "exercises/renamed"} {
 		before[name+".ipynb"], after[name+".ipynb"] = old, fresh
 	}
@@ -119,6 +125,9 @@ func TestUpgradeKeepsTheReadersWork(t *testing.T) {
 				if err := upgrade(r.dir, "course", &out); err != nil || !strings.Contains(out.String(), want) {
 					t.Fatalf("%v: %s", err, &out)
 				}
+				if strings.Contains(out.String(), "my-lessons/") != strings.Contains(out.String(), "links to other lessons") {
+					t.Errorf("copies need the note on their links: %s", &out)
+				}
 			}
 			r.expect(map[string]string{
 				"pkg/a.go": "new", "README.md": "mine", "notebooks/same.ipynb": edited, "notebooks/own.ipynb": edited,
@@ -148,10 +157,59 @@ func TestUpgradeKeepsTheReadersWork(t *testing.T) {
 	}
 }
 
+func TestUpgradeKeepsANewExercise(t *testing.T) {
+	for name, keep := range map[string]func(repository){
+		"saved":     func(repository) {},
+		"added":     func(r repository) { r.git("add", "-A") },
+		"committed": repository.commit,
+		"partly committed": func(r repository) {
+			r.put(map[string]string{list: "old\n1\n2\n3\ndraft\n"})
+			r.commit()
+			r.put(map[string]string{list: "old\n1\n2\n3\nmine\n", generatedList: "again"})
+		},
+	} {
+		t.Run(name, func(t *testing.T) {
+			r := behind(t)
+			r.put(map[string]string{list: "old\n1\n2\n3\nmine\n", generatedList: "mine", "pkg/skew/skew.go": "mine"})
+			keep(r)
+			var out strings.Builder
+			if err := upgrade(r.dir, "course", &out); err != nil || !strings.Contains(out.String(), "go run . release") {
+				t.Fatalf("%v: %s", err, &out)
+			}
+			r.expect(map[string]string{list: "new\n1\n2\n3\nmine\n", generatedList: "", "pkg/skew/skew.go": "mine", "pkg/a.go": "new"})
+			r.git("merge-base", "--is-ancestor", "course", "HEAD")
+			want := "M " + list
+			if name == "committed" {
+				want = ""
+			}
+			if status := r.git("status", "--porcelain", "--", ":!pkg/skew"); status != want {
+				t.Errorf("the status is %q, want %q", status, want)
+			}
+		})
+	}
+}
+
+func TestAdviceAfterAConflictWorks(t *testing.T) {
+	r := behind(t)
+	r.put(map[string]string{"pkg/a.go": "mine", "pkg/new.go": "mine"})
+	r.git("add", "-A")
+	if err := upgrade(r.dir, "course", io.Discard); err == nil || !strings.Contains(err.Error(), "out of the clone, run `git reset`") {
+		t.Fatal(err)
+	}
+	r.put(map[string]string{"pkg/a.go": "", "pkg/new.go": ""})
+	r.git("reset")
+	if err := upgrade(r.dir, "course", io.Discard); err != nil {
+		t.Fatal(err)
+	}
+	r.expect(map[string]string{"pkg/a.go": "new", "pkg/new.go": "new"})
+}
+
 func TestRefusedUpgradeChangesNothing(t *testing.T) {
 	for want, obstruct := range map[string]func(repository){
-		"git restore": func(r repository) { r.put(map[string]string{"pkg/a.go": "mine"}) },
-		"use `git merge`": func(r repository) {
+		"A file of yours is in the way":        func(r repository) { r.put(map[string]string{"pkg/new.go": "mine"}) },
+		"your changes to pkg/gone.go conflict": func(r repository) { r.put(map[string]string{"pkg/gone.go": "mine"}) },
+		"your changes to pkg/a.go conflict":    func(r repository) { r.put(map[string]string{"pkg/a.go": "mine"}) },
+		"conflict with the course's in pkg/a.go. ": func(r repository) {
 			r.put(map[string]string{"pkg/a.go": "mine"})
 			r.commit()
 		},
