@@ -10,12 +10,14 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/internal/command/spelling"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
@@ -25,7 +27,8 @@ func newReset() *cobra.Command {
 		Short: "Start an exercise or a lesson over, keeping a backup of your work",
 		Long: `Reset restores an exercise or a lesson to its original state, even if its notebook
 is missing or cannot be read. It keeps a backup of your work in .faultline/backup.
-Give the name of an exercise or a lesson, its path, or the path of an exercise's copy.`,
+Give the name or number of an exercise or a lesson, its path, or the path of an
+exercise's copy.`,
 		Example: `  go run . reset 03a-exactly-once
   go run . reset 06-cap`,
 		Args: func(_ *cobra.Command, args []string) error {
@@ -57,7 +60,18 @@ func reset(out io.Writer, h jupyter.Home, arg string) error {
 		}
 		return w.reset(out, h)
 	}
-	for _, name := range lessonNames(h, arg) {
+	names := lessonNames(h, arg)
+	_, missing := os.Stat(arg)
+	if missing != nil {
+		numbered := lessonsNumbered(h, arg)
+		if len(numbered) > 1 {
+			return fmt.Errorf("several lessons have the number %s: choose from %s", arg, strings.Join(numbered, ", "))
+		}
+		for _, name := range numbered {
+			names = append(names, lessonNames(h, name+release.NotebookFile)...)
+		}
+	}
+	for _, name := range names {
 		path := filepath.Join(h.Course(), name)
 		if fresh := originalLesson(h, name); fresh != nil {
 			return restore(out, h, name, path, fresh)
@@ -66,10 +80,25 @@ func reset(out io.Writer, h jupyter.Home, arg string) error {
 			return noOriginal(name)
 		}
 	}
-	if _, missing := os.Stat(arg); missing != nil && filepath.Ext(arg) != release.NotebookFile {
-		return fmt.Errorf("%w; for a lesson, give its whole name, such as 06-cap", err)
+	if missing == nil {
+		return err
 	}
-	return err
+	return unknownNotebook(h, arg, err)
+}
+
+// unknownNotebook suggests the lesson or exercise that arg may be a misspelling of.
+func unknownNotebook(h jupyter.Home, arg string, cause error) error {
+	names := knownLessons(h)
+	for _, e := range course.Exercises {
+		names = append(names, e.Name)
+	}
+	if closest := spelling.Closest(shortLessonName(arg), names); closest != "" {
+		return fmt.Errorf("no lesson or exercise is called %q: did you mean %s?", arg, closest)
+	}
+	if filepath.Ext(arg) == release.NotebookFile {
+		return cause
+	}
+	return fmt.Errorf("no lesson or exercise is called %q: the command `list` shows their names", arg)
 }
 
 // exerciseAt returns the exercise whose own notebook has this path within the course, or nil.

@@ -8,6 +8,7 @@ import (
 	"os/exec"
 	"path"
 	"path/filepath"
+	"slices"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise/release"
@@ -27,6 +28,55 @@ func lessonNames(h jupyter.Home, arg string) (names []string) {
 	for _, name := range candidates {
 		if strings.HasPrefix(name, layout.Lessons+"/") {
 			names = append(names, name)
+		}
+	}
+	return names
+}
+
+// shortLessonName turns a lesson's path within the course into a name such as 06-cap or further/06-cap.
+func shortLessonName(name string) string {
+	return strings.TrimSuffix(strings.TrimPrefix(name, layout.Lessons+"/"), release.NotebookFile)
+}
+
+// knownLessons returns the short names of the lessons, including those that the reader has
+// deleted. It lists the originals, so that the reader's own notebooks do not count.
+func knownLessons(h jupyter.Home) (names []string) {
+	paths := layout.LessonsIn(os.DirFS(filepath.Join(h.Root, layout.Blank)))
+	for _, commit := range originalCommits(h.Root) {
+		if len(paths) > 0 {
+			break
+		}
+		out, _ := exec.Command("git", "-C", h.Root, "ls-tree", "-r", "-z", "--name-only", commit, "--", layout.Lessons).Output()
+		paths = strings.FieldsFunc(string(out), func(r rune) bool { return r == 0 })
+	}
+	if len(paths) == 0 {
+		paths = layout.LessonsIn(os.DirFS(h.Course()))
+	}
+	for _, name := range paths {
+		if path.Ext(name) == release.NotebookFile {
+			names = append(names, shortLessonName(name))
+		}
+	}
+	slices.Sort(names)
+	return names
+}
+
+// lessonsNumbered returns the short names of the lessons with a number such as 7, 07 or
+// further/07. As with names, a number means further reading only if no lesson has it.
+func lessonsNumbered(h jupyter.Home, number string) (names []string) {
+	folder, number := path.Split(number)
+	if number == "" || strings.Trim(number, "0123456789.") != "" {
+		return nil
+	}
+	known := knownLessons(h)
+	for _, folder := range []string{folder, folder + path.Base(layout.Further) + "/"} {
+		for _, name := range known {
+			if strings.HasPrefix(name, folder+number+"-") || strings.HasPrefix(name, folder+"0"+number+"-") {
+				names = append(names, name)
+			}
+		}
+		if len(names) > 0 {
+			break
 		}
 	}
 	return names

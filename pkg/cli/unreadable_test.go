@@ -141,6 +141,9 @@ func TestResetRestoresALesson(t *testing.T) {
 			for _, lesson := range smallLessons {
 				putFile(t, lesson, smallLesson)
 			}
+			for _, name := range []string{"00-start", "00-tour", "further/06-cap"} {
+				putFile(t, "notebooks/"+name+".ipynb", smallLesson)
+			}
 			h := prepare(t)
 			for _, lesson := range smallLessons {
 				for _, arg := range []string{lesson, strings.TrimSuffix(filepath.Base(lesson), ".ipynb")} {
@@ -161,8 +164,21 @@ func TestResetRestoresALesson(t *testing.T) {
 			if backups, _ := filepath.Glob(".faultline/backup/*"); len(backups) != 4 {
 				t.Errorf("the backups are %q", backups)
 			}
-			if err := reset(new(strings.Builder), h, "06"); err == nil || !strings.Contains(err.Error(), "whole name") {
-				t.Errorf("a number alone gives %v", err)
+			for number, lesson := range map[string]string{"06": smallLessons[0], "6": smallLessons[0], "13.2": smallLessons[1], "further/13.2": smallLessons[1]} {
+				if err := os.Remove(lesson); err != nil {
+					t.Fatal(err)
+				}
+				if err := reset(new(strings.Builder), h, number); err != nil || readText(t, lesson) != smallLesson {
+					t.Fatalf("reset %s: %v", number, err)
+				}
+			}
+			for arg, want := range map[string]string{
+				"00": "choose from 00-start, 00-tour", "06-cpa": "did you mean 06-cap?", "notebooks/06-cpa.ipynb": "did you mean 06-cap?",
+				"03a-exactly-ocne": "did you mean 03a-exactly-once?", "nonsense": "no lesson or exercise is called",
+			} {
+				if err := reset(new(strings.Builder), h, arg); err == nil || !strings.Contains(err.Error(), want) {
+					t.Errorf("reset %s gives %v, want %q", arg, err, want)
+				}
 			}
 		})
 	}
