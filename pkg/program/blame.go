@@ -17,13 +17,18 @@ func (s *state) why(u *Unit) string {
 	if s.isLost(u) {
 		return fmt.Sprintf("%s does not fit the new `%s` of cell [%d] (%s): write the method again for that type", subject, u.Receiver, u.heir.Cell.Number, short(u.err))
 	}
-	if name := missingName(p.Message); name != "" && s.complete {
+	if name := missingName(p.Message); name != "" && s.unparsedCure(name) != "" {
+		return fmt.Sprintf("%s uses `%s` in line %d, which no cell declares, but %s", subject, name, p.Line, s.unparsedCure(name))
+	} else if name != "" && s.complete {
 		return fmt.Sprintf("%s uses `%s` in line %d, but no cell declares it: declare it, or check how it is spelt in both places", subject, name, p.Line)
 	} else if name != "" {
 		return fmt.Sprintf("%s uses `%s` in line %d, but no cell that has run declares it: run the cell that does (Run → Run All Above Selected Cell), or correct that line", subject, name, p.Line)
 	}
 	if callee := s.callee(u, p.Message); callee != nil {
 		return fmt.Sprintf("%s calls `%s`, from cell [%d], and the two do not match (%s): change the declaration or the call", subject, callee.title(), callee.Cell.Number, short(u.err))
+	}
+	if u.Cell.Err != nil { // the syntax error may be in any of the cell's declarations
+		subject = fmt.Sprintf("`%s` is declared in cell [%d], which", u.title(), u.Cell.Number)
 	}
 	if s.complete {
 		return fmt.Sprintf("%s does not compile (%s): fix that cell", subject, short(u.err))

@@ -116,6 +116,7 @@ func (b *Book) runLast(r Run) Outcome {
 	s.exercise = exercise
 	if b.isView {
 		s = b.gather(s, r.Test)
+		s.unparsed = b.unparsed(s)
 	} else {
 		s.bind(b.Packages)
 		s.check(b.Packages, s.checked())
@@ -123,7 +124,7 @@ func (b *Book) runLast(r Run) Outcome {
 	s.fit(b.Packages)
 	current, main := s.current(), s.current().Main
 	if problems := s.problems(current); len(problems) > 0 {
-		b.remember(r, problems)
+		b.remember(s, r, problems)
 		return Outcome{Problems: problems}
 	}
 	if r.Test {
@@ -132,7 +133,7 @@ func (b *Book) runLast(r Run) Outcome {
 		}
 	}
 	b.note(s.units)
-	out := Outcome{Notes: slices.Concat(b.setAside(s), s.inheritance(), b.warn(s, current), s.lint(current))}
+	out := Outcome{Notes: slices.Concat(b.setAside(s), s.passedOver(), s.inheritance(), b.warn(s, current), s.lint(current))}
 	var names []string
 	if r.Test {
 		names = testsOf(s.units)
@@ -160,7 +161,7 @@ var (
 )
 
 // remember says of an unknown name where it may have gone.
-func (b *Book) remember(r Run, problems []Problem) {
+func (b *Book) remember(s *state, r Run, problems []Problem) {
 	for i, p := range problems {
 		if p.Cure != "" {
 			continue
@@ -172,6 +173,8 @@ func (b *Book) remember(r Run, problems []Problem) {
 			problems[i].Cure = b.failedImport
 		} else if name != nil && b.endedWithCell(name[1]) != "" {
 			problems[i].Cure = b.endedWithCell(name[1])
+		} else if name != nil && s.unparsedCure(name[1]) != "" {
+			problems[i].Cure = fmt.Sprintf("no cell declares `%s`, but %s", name[1], s.unparsedCure(name[1]))
 		} else if cure := b.spellingCure(r, p); cure != "" {
 			problems[i].Cure = cure
 		} else if name != nil && b.complete {

@@ -46,7 +46,7 @@ func TestCorrectCellIsNotBlamed(t *testing.T) {
 	const kind, caller, use = "type T struct{}", "func (t T) Do() { help(1) }", "%%\nprintln(T{} == T{})"
 	for helper, want := range map[string]string{
 		"func help(int) { x := 1 }": "`help`, from code cell 3 from the top, does not compile",
-		"func help(int) {":          "`help`, from code cell 3 from the top, does not compile",
+		"func help(int) {":          "`help` is declared in code cell 3 from the top, which does not compile",
 		"func hlep(int) {}":         "uses `help` in line 1, but no cell declares it",
 		"func help() {}":            "calls `help`, from code cell 3 from the top, and the two do not match",
 	} {

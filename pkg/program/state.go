@@ -20,6 +20,7 @@ type state struct {
 	redeclared map[string]bool // the names that several cells declare
 	unneeded   []*Unit         // in a view, the declarations above that take no part
 	preparing  []*Unit         // in a view, the initialisations that change a variable which the cell needs
+	unparsed   []*Cell         // in a view, the other cells that do not parse, the nearest first
 
 	// The last check has found these.
 	found         map[*Unit][]Problem
@@ -41,6 +42,9 @@ func (b *Book) read() *state {
 	}
 	s.noteRedeclarations()
 	Latest(s.units)
+	if b.isView {
+		dropRepeated(s.units)
+	}
 	s.units = slices.DeleteFunc(s.units, func(u *Unit) bool { return u.Dropped })
 	slices.SortStableFunc(s.units, func(a, b *Unit) int { return cmp.Compare(a.Cell.place, b.Cell.place) })
 	slices.SortStableFunc(s.imports, func(a, b Import) int { return cmp.Compare(a.Cell.place, b.Cell.place) })
@@ -79,11 +83,11 @@ func (s *state) bind(packages Packages) {
 // fit sets aside what the last check has found not to fit, in other cells than the current one.
 func (s *state) fit(packages Packages) {
 	for s.put(func(u *Unit) bool {
-		if u.Cell == s.current() || len(s.found[u]) == 0 {
+		if u.Cell == s.current() || len(s.found) == 0 {
 			return false
 		}
-		u.err = s.found[u][0]
-		return true
+		u.err = s.faultOf(u)
+		return u.err != nil
 	}) {
 		s.check(packages, s.checked())
 	}

@@ -1,6 +1,9 @@
 package program
 
 import (
+	"fmt"
+	"go/scanner"
+	"go/token"
 	"regexp"
 	"slices"
 	"strings"
@@ -47,4 +50,72 @@ func stubs(c *Cell) []*Unit {
 		}
 	}
 	return units
+}
+
+// unparsed returns the other cells of a view whose declarations do not parse, in the order in which
+// names are looked up. The cells below are read only if s misses something or has taken something from them.
+func (b *Book) unparsed(s *state) []*Cell {
+	cells := slices.Clone(s.cells[:len(s.cells)-1])
+	slices.Reverse(cells)
+	if len(s.found) > 0 || slices.ContainsFunc(s.units, s.isBelow) {
+		for _, p := range b.below {
+			cells = append(cells, b.cell(p))
+		}
+	}
+	return slices.DeleteFunc(cells, func(c *Cell) bool { return c.Err == nil })
+}
+
+// words returns the identifiers in a cell's declarations, without selectors. It needs no valid syntax.
+func (c *Cell) words() map[string]bool {
+	text, words := []byte(c.parts.declarations()), map[string]bool{}
+	var s scanner.Scanner
+	s.Init(token.NewFileSet().AddFile("", -1, len(text)), text, nil, 0)
+	for previous := token.ILLEGAL; previous != token.EOF; {
+		_, kind, word := s.Scan()
+		if kind == token.IDENT && previous != token.PERIOD {
+			words[word] = true
+		}
+		previous = kind
+	}
+	return words
+}
+
+// unparsedCure points to the nearest cell that does not parse and may be meant to declare a
+// name, or a method such as "Clerk.Add". It returns "" if there is none.
+func (s *state) unparsedCure(name string) string {
+	for _, c := range s.unparsed {
+		words := c.words()
+		if !slices.ContainsFunc(strings.Split(name, "."), func(part string) bool { return !words[part] }) {
+			return fmt.Sprintf("cell [%d] mentions it and does not parse (%s): fix that cell", c.Number, short(c.Syntax()[0]))
+		}
+	}
+	return ""
+}
+
+// passedOver returns a note for each cell that does not parse and may be meant to replace a declaration
+// that the current cell uses, because it mentions the name and is nearer than that declaration.
+func (s *state) passedOver() (notes []string) {
+	if len(s.unparsed) == 0 {
+		return nil
+	}
+	current := s.current()
+	own := slices.DeleteFunc(slices.Clone(s.checked()), func(u *Unit) bool { return u.Cell != current })
+	used := setOf(graphOf(s.checked()).reach(own))
+	for _, c := range s.unparsed {
+		words := c.words()
+		var names []string
+		for _, u := range s.units {
+			isNearer := u.Cell.place < c.place && c.place < current.place || s.isBelow(u) && c.place < u.Cell.place
+			for _, name := range u.Names {
+				if used[u] && isNearer && words[name] {
+					names = append(names, fmt.Sprintf("`%s` from cell [%d]", name, u.Cell.Number))
+				}
+			}
+		}
+		if len(names) > 0 {
+			notes = append(notes, fmt.Sprintf("Cell [%d] is left out, because it does not parse (%s). This cell uses %s, which that cell may be meant to replace.",
+				c.Number, short(c.Syntax()[0]), and(names)))
+		}
+	}
+	return notes
 }

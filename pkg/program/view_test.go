@@ -24,6 +24,9 @@ func TestWhatACellSees(t *testing.T) {
 		newCounter = "type Counter struct{ total int }\nfunc (c *Counter) Add(k int) { c.total += k }"
 		point      = "type Point struct{ X, Y int }\nfunc (p Point) String() string { return `old point` }"
 		noisy      = "func noise() int { println(`noise`); return 1 }\nvar x = noise()\nfunc init() { println(`hello`) }"
+		good       = "func k() int { return 101 }"
+		twice      = good + "\nfunc k() int { return 102 }"
+		typo       = "fun k() int { return 102 }"
 	)
 	for _, c := range []struct{ name, cells, has, lacks string }{
 		{"the nearest above", "const f = 101---const f = 102--->%%\nprintln(f)---+const f = 103", "102", "101|103"},
@@ -58,14 +61,35 @@ func TestWhatACellSees(t *testing.T) {
 		{"an import that was not run", "import _ \"example.org/driver\"--->%%\nprintln()", "main", "driver"},
 
 		{"broken cells are not needed", "func f() {---var t = []int{}---var r = len(t) + typo(t)\nfunc init() { typo() }--->%%\nprintln(t)---type {", "main", ""},
-		{"a broken cell hides an older one", "const f = 1---const (\n\tf = 2 +\n)--->%%\nprintln(f)", "refused|`f`, from code cell 2 from the top, does not compile (line 3", ""},
+		{"a broken cell hides an older one", "const f = 1---const (\n\tf = 2 +\n)--->%%\nprintln(f)", "refused|`f` is declared in code cell 2 from the top, which does not compile (line 3", ""},
 		{"a broken cell below", ">%%\nf()---func f() {\nx := 1\n}", "refused|`f`, from code cell 2 from the top, does not compile (line 2", ""},
 		{"a broken max", "func max(a, b int) int { return c }--->%%\nprintln(max(1, 2))", "refused|`max`, from code cell 1", ""},
 		{"a broken init", "var n int---func init() { n = typo }--->%%\nprintln(n)", "refused|`init`, from code cell 2", ""},
-		{"an init that does not parse", "var n int---func init() { n = 1--->%%\nprintln(n)", "refused|`init`, from code cell 2", ""},
+		{"an init that does not parse", "var n int---func init() { n = 1--->%%\nprintln(n)", "refused|`init` is declared in code cell 2", ""},
 		{"an init for an older function", "+var n int\nfunc f() int { return 1 }\nfunc init() { n = f() }---+func f(int) {}--->%%\nprintln(n)", "main", ""},
 		{"a broken test is not selected", "func TestA() { typo() }--->%test\nfunc TestB() {}", "TestB", "TestA"},
 		{"a broken test is selected", "func TestA() { typo() }--->%test -test.v\nfunc TestB() {}", "refused|TestA", ""},
+		{"a syntax error in another function", "func k() {}\nfunc other() { ( }--->%%\nk()", "refused|`k` is declared in code cell 1 from the top, which does not compile (line 2", ""},
+
+		{"a function is declared twice", "+" + twice + "--->%%\nprintln(k())", "refused|`k`, from cell [1], does not compile (line 2: k redeclared", ""},
+		{"twice below", ">%%\nprintln(k())---" + twice, "refused|`k`, from code cell 2", ""},
+		{"twice, for a helper", twice + "---func g() int { return k() }--->%%\nprintln(g())", "refused|`k`, from code cell 1", ""},
+		{"a variable is declared twice", "var a, k = 1, 2\nconst k = 3--->%%\nprintln(k)", "refused|from code cell 1|line 2", ""},
+		{"a method is declared twice", "type T int---func (T) M() {}\nfunc (T) M() {}--->%%\nT(1).M()", "refused|`T.M`, from code cell 2", ""},
+		{"twice, but not needed", twice + "\nconst f = 103--->%%\nprintln(f)", "103", ""},
+		{"twice, and then replaced", twice + "---func k() int { return 103 }--->%%\nprintln(k())", "103", "101|102"},
+		{"a method twice, and then replaced", "type T int\nfunc (T) M() { _ = 101 }\nfunc (T) M() {}---func (T) M() { _ = 103 }--->%%\nT(1).M()", "103", "101"},
+
+		{"the only version has a typo", typo + "--->%%\nprintln(k())", "refused|no cell declares `k`, but code cell 1 from the top mentions it and does not parse (line 1", ""},
+		{"the typo is below", ">%%\nprintln(k())---" + typo, "refused|code cell 2 from the top mentions it", ""},
+		{"a helper needs the typo", typo + "---func g() int { return k() }--->%%\nprintln(g())", "refused|code cell 1 from the top mentions it", ""},
+		{"a method has a typo", "type T int---fun (T) M() {}---func g() { T(1).M() }--->%%\ng()", "refused|code cell 2 from the top mentions it", ""},
+		{"only a comment mentions the name", "fun g() {} // k--->%%\nprintln(k())", "refused|no cell declares `k`:", "parse"},
+		{"a newer version has a typo", good + "---" + typo + "--->%%\nprintln(k())", "101|Code cell 2 from the top is left out|`k` from code cell 1", ""},
+		{"a helper gets the older version", good + "\nfunc g() int { return k() }---" + typo + "--->%%\nprintln(g())", "101|is left out", ""},
+		{"a nearer version below has a typo", ">%%\nprintln(k())---" + typo + "---" + good, "101|Code cell 2 from the top is left out", ""},
+		{"an older version has a typo", typo + "---" + good + "--->%%\nprintln(k())---" + typo, "101", "left out"},
+		{"the typo is not needed", good + "---" + typo + "--->%%\nprintln()", "main", "left out"},
 	} {
 		sources := strings.Split(c.cells, "---")
 		n, b, last := notebookWith(sources...), &Book{Packages: noImports{}}, 0

@@ -156,3 +156,26 @@ func TestAnyHistoryGivesTheResultOfAFreshKernel(t *testing.T) {
 		t.Errorf("only %d cells ran and %d were refused", programs, refusals)
 	}
 }
+
+func TestACellThatPanickedStopsNoOtherCell(t *testing.T) {
+	k := New(noPackages{}, func(_ context.Context, p Process) (int, error) {
+		if strings.Contains(string(p.Source), "explode") {
+			fmt.Fprint(p.Stderr, "panic: boom\n\ngoroutine 1 [running]:\n")
+			return 2, nil
+		}
+		_, err := fmt.Fprint(p.Stdout, "fine")
+		return 0, err
+	})
+	cells := []screenCell{
+		{ID: "a", Type: "code", Source: "var boom = explode()\nfunc explode() int { panic(\"boom\") }"},
+		{ID: "b", Type: "code", Source: "%%\nprintln()"},
+	}
+	for _, step := range []struct {
+		at   int
+		want string
+	}{{1, "fine"}, {0, "panic: boom"}, {1, "fine"}} {
+		if got := runOnScreen(t, k, cells, step.at, nil); !strings.Contains(got, step.want) {
+			t.Errorf("cell %d shows %q, want %q", step.at, got, step.want)
+		}
+	}
+}
