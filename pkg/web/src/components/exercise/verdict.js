@@ -35,6 +35,10 @@ export const checkToHint = (runs, selected) => {
   return latestFirst(selected ? [...runs, selected] : runs).find(fails)?.name ?? "";
 };
 
+/** @type {(data: Bundle) => string} Returns the text of an output that is only a note about the card, or "". */
+export const noteIn = (data) =>
+  Object.keys(data).length === 1 ? [data["text/plain"] ?? ""].flat().join("").trim() : "";
+
 /** @type {(outputs: Bundle[]) => boolean} Reports whether checks have run, and all have passed. */
 export const allPassed = (outputs) => {
   const checks = checksIn(outputs);

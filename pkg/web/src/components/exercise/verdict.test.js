@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { verdictType } from "../../outputs.js";
-import { allPassed, checksIn, checkToHint, shareOf } from "./verdict.js";
+import { allPassed, checksIn, checkToHint, noteIn, shareOf } from "./verdict.js";
 
 const card = (...checks) => ({ [verdictType]: JSON.stringify({ checks }) });
 const calm = { name: "calm", points: 30, passed: true },
@@ -37,4 +37,10 @@ test("a hint follows what was run or selected last", () => {
   assert.equal(checkToHint([at(1, match), at(3, repair)], at(2, match)), "repair");
   assert.equal(checkToHint([at(1, repair), at(2, calm)], at(3, calm)), "repair");
   assert.equal(checkToHint([at(1, match), at(2, { ...match, passed: true })], at(3, match)), "");
+});
+
+test("only an output that is plain text and nothing else is a note", () => {
+  assert.equal(noteIn({ "text/plain": "`T` in cell [2] is not checked.\n" }), "`T` in cell [2] is not checked.");
+  assert.equal(noteIn({ "text/plain": "a diagram", "image/svg+xml": "<svg/>" }), "");
+  assert.equal(noteIn(card(calm)), "");
 });

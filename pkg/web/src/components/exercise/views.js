@@ -9,6 +9,17 @@ import { isDone, labelOf, summary } from "../home/progress.js";
 export const link = (text, act) => button(text, act, { class: "faultline-link" });
 
 /**
+ * Shows a note that must not be missed. What stands between backticks is set as code.
+ * @param {string} text
+ */
+export const warning = (text) =>
+  html(
+    "p",
+    { class: "faultline-warning" },
+    ...text.split(/`([^`\n]+)`/).map((part, i) => (i % 2 ? html("code", {}, part) : part)),
+  );
+
+/**
  * Shows the hint for the failing check and the general hints given so far, and marks the new one.
  * @param {Hints} given
  */

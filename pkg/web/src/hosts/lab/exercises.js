@@ -4,9 +4,9 @@
 import { Dialog, ICommandPalette, showDialog } from "@jupyterlab/apputils";
 import { IRenderMimeRegistry } from "@jupyterlab/rendermime";
 import { Widget } from "@lumino/widgets";
-import { gradeAsShown, isStoredAsShown, outdatedNote } from "../../components/exercise/judged.js";
+import { gradeAsShown, isStoredAsShown, judgedText, outdatedNote } from "../../components/exercise/judged.js";
 import { Panel } from "../../components/exercise/panel.js";
-import { allPassed } from "../../components/exercise/verdict.js";
+import { allPassed, noteIn } from "../../components/exercise/verdict.js";
 import * as views from "../../components/exercise/views.js";
 import { achievement } from "../../components/home/view.js";
 import { button, html } from "../../dom.js";
@@ -21,14 +21,33 @@ import { ended, isPending } from "./setup.js";
 /** @import { IRenderMime } from "@jupyterlab/rendermime-interfaces" */
 /** @import { Bundle, Course, Hints } from "../../host.js" */
 
-/** @type {(rendermime: IRenderMimeRegistry, data: Bundle) => Promise<Widget>} */
+/** @type {(rendermime: IRenderMimeRegistry, data: Bundle) => Promise<Widget | HTMLElement>} */
 const render = async (rendermime, data) => {
+  if (noteIn(data)) return views.warning(noteIn(data));
   const model = rendermime.createModel({ data: /** @type {IRenderMime.IMimeModel["data"]} */ (data), trusted: true });
   const type = rendermime.preferredMimeType(model.data, "any");
   if (!type) throw new Error("JupyterLab cannot show this verdict");
   const renderer = rendermime.createRenderer(type);
   await renderer.renderModel(model);
   return renderer;
+};
+
+/**
+ * Returns a warning for the panel that is visible whenever a verdict is out of date.
+ * @param {NotebookPanel} notebook
+ * @param {() => boolean} hasChanged is asked again after each change of the notebook
+ */
+const outdatedMark = ({ context: { model } }, hasChanged) => {
+  const node = views.warning(outdatedNote);
+  node.classList.add("faultline-old-verdict");
+  node.hidden = !hasChanged();
+  let timer = 0;
+  const refreshSoon = () => {
+    clearTimeout(timer);
+    timer = window.setTimeout(() => model.isDisposed || (node.hidden = !hasChanged()), 250);
+  };
+  model.contentChanged.connect(refreshSoon);
+  return { node, dispose: () => void model.contentChanged.disconnect(refreshSoon) };
 };
 
 /**
@@ -108,17 +127,17 @@ export const exercisesPlugin = (courseOf, counts) => {
       await panel.fill(meanwhile, async (signal) => {
         await ended("sandbox");
         await save(notebook);
-        const { outputs, isOutdated } = await gradeAsShown(copiesOf(notebook), () =>
-          course.grade(pathOf(notebook), signal),
-        );
+        const copies = copiesOf(notebook),
+          judged = judgedText(copies.shown());
+        const { outputs, isOutdated } = await gradeAsShown(copies, () => course.grade(pathOf(notebook), signal));
         const shown = await Promise.all(outputs.map((data) => render(rendermime, data)));
         notebooks.get(notebook)?.noteVerdict(outputs);
-        if (isOutdated) return [html("p", { class: "faultline-problem" }, outdatedNote), ...shown];
-        if (!allPassed(outputs)) return shown;
+        const mark = outdatedMark(notebook, () => judged !== judgedText(copies.shown()));
+        if (isOutdated || !allPassed(outputs)) return [mark, ...shown];
         const name = notebook.context.model.getMetadata("faultline").exercise;
         return course.list(signal).then(
-          (inventory) => [...achievement(inventory, name, openBeside(notebook)), ...shown],
-          (error) => [...shown, html("p", {}, `The course cannot be listed: ${messageOf(error)}`)],
+          (inventory) => [mark, ...achievement(inventory, name, openBeside(notebook)), ...shown],
+          (error) => [mark, ...shown, html("p", {}, `The course cannot be listed: ${messageOf(error)}`)],
         );
       });
     };
