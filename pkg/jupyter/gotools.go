@@ -2,7 +2,6 @@ package jupyter
 
 import (
 	"context"
-	"embed"
 	"errors"
 	"fmt"
 	"maps"
@@ -15,11 +14,9 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
 )
 
-// gonbMain is the kernel's program, each file with .txt at its end: here it
+// gonbMain is the folder of the kernel's program, each file with .txt at its end: here it
 // could not import what is internal to GoNB.
-//
-//go:embed gonb
-var gonbMain embed.FS
+const gonbMain = "pkg/jupyter/gonb"
 
 // findGo looks for the go command: in PATH, or where set-up was told it is,
 // since a front end started from a desktop may have a bare PATH.
@@ -90,7 +87,8 @@ func (h Home) buildKernel(ctx context.Context, goCmd string) error {
 	if err != nil {
 		return err
 	}
-	if err := os.MkdirAll(dir, 0o755); err != nil {
+	// A file of an earlier version would be compiled too.
+	if err := errors.Join(os.RemoveAll(dir), os.MkdirAll(dir, 0o755)); err != nil {
 		return h.writable(err)
 	}
 	files := map[string]string{
@@ -98,9 +96,9 @@ func (h Home) buildKernel(ctx context.Context, goCmd string) error {
 			fmt.Sprintf("\nrequire %s v0.0.0\n\nreplace %s => ../..\n", Module, Module),
 		"go.sum": string(goSum),
 	}
-	sources, err := gonbSources()
+	sources, err := h.gonbSources()
 	if err != nil {
-		return err
+		return fmt.Errorf("the clone is not complete (%v): restore the file with git and run this again", err)
 	}
 	maps.Copy(files, sources)
 	for name, content := range files {
@@ -111,15 +109,19 @@ func (h Home) buildKernel(ctx context.Context, goCmd string) error {
 	return h.build(ctx, goCmd, dir, ".", "gonb")
 }
 
-// gonbSources are the files of the kernel's program, by name.
-func gonbSources() (map[string]string, error) {
-	entries, err := gonbMain.ReadDir("gonb")
+// gonbSources are the files of the kernel's program, by name. They are read from the clone,
+// because the program that runs set-up may have been built before the clone was updated.
+func (h Home) gonbSources() (map[string]string, error) {
+	entries, err := os.ReadDir(filepath.Join(h.Root, gonbMain))
 	if err != nil {
 		return nil, err
 	}
 	files := map[string]string{}
 	for _, entry := range entries {
-		content, err := gonbMain.ReadFile("gonb/" + entry.Name())
+		if !strings.HasSuffix(entry.Name(), ".go.txt") || strings.HasPrefix(entry.Name(), ".") {
+			continue // an editor's file
+		}
+		content, err := os.ReadFile(filepath.Join(h.Root, gonbMain, entry.Name()))
 		if err != nil {
 			return nil, err
 		}

@@ -204,7 +204,7 @@ const instructorStep = "instructor"
 func (h Home) toolSteps(m machine) []step {
 	kernel := step{
 		name: "gonb", says: "gonb, the Go kernel",
-		key:   always("2", m.goVersion, m.sources),
+		key:   always("3", m.goVersion, m.sources),
 		makes: []string{filepath.Join(h.Bin(), "gonb")},
 		do:    func(ctx context.Context) error { return h.buildKernel(ctx, m.goCmd) },
 	}

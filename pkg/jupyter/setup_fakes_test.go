@@ -61,6 +61,7 @@ func smallClone(t *testing.T) Home {
 	}
 	write(t, filepath.Join(h.Root, "requirements.txt"), "jupyterlab==0\n", 0o644)
 	write(t, filepath.Join(h.Root, echartsPins), "{}", 0o644)
+	write(t, filepath.Join(h.Root, gonbMain, "main.go.txt"), "package main\n\nfunc main() {}\n", 0o644)
 	write(t, filepath.Join(h.Root, "main.go"), "package main\n\nfunc main() {}\n", 0o644)
 	write(t, filepath.Join(h.Root, "pkg", "sim", "sim.go"), "package sim\n\nconst Outside = -1\n", 0o644)
 	return h

@@ -1,6 +1,7 @@
 package jupyter
 
 import (
+	"os"
 	"path/filepath"
 	"slices"
 	"testing"
@@ -47,5 +48,22 @@ func TestEditingTheFrontEndBuildsNoGo(t *testing.T) {
 		if slices.Sort(repeated); !slices.Equal(repeated, edit.repeated) {
 			t.Errorf("after a change to %s, set-up repeats %q, want %q", edit.path, repeated, edit.repeated)
 		}
+	}
+}
+
+// After an update of the clone, set-up may be run by the program that was built before it.
+func TestTheKernelIsBuiltFromTheClonesPresentFiles(t *testing.T) {
+	const updated = "package main // updated\n"
+	h := smallClone(t)
+	built := filepath.Join(h.Dir(), "gonb")
+	write(t, filepath.Join(h.Root, gonbMain, "main.go.txt"), updated, 0o644)
+	write(t, filepath.Join(built, "removed.go"), "package main\n", 0o644)
+	goCmd := filepath.Join(h.Bin(), "go")
+	write(t, goCmd, "#!/bin/sh\ncat *.go > ../bin/gonb.new\n", 0o755)
+	if err := h.buildKernel(t.Context(), goCmd); err != nil {
+		t.Fatal(err)
+	}
+	if got, err := os.ReadFile(filepath.Join(h.Bin(), "gonb")); string(got) != updated {
+		t.Errorf("the kernel is built from %.200q (%v), want %q", got, err, updated)
 	}
 }
