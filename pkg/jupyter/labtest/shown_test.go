@@ -49,7 +49,7 @@ func TestVerdictJudgesThePage(t *testing.T) {
 	within(lab, 10*time.Second, "add an old attempt", chromedp.Evaluate[bool](script(
 		fmt.Sprintf(`Boolean(panel.content.model.sharedModel.addCell({cell_type: "code", source: %q}))`, old))))
 	page.Press("Verdict")
-	page.Says(2*time.Minute, "`Server.Receive` in code cell")
+	page.Says(2*time.Minute, "Server.Receive in code cell")
 	page.Screenshot("verdict-replaced")
 	page.press("Escape")
 	page.expect("a check above the old attempt", page.find("nb.Card("), "from the top declares it again")
