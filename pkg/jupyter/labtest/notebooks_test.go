@@ -25,7 +25,7 @@ func TestCommittedChartsAreDrawn(t *testing.T) {
 }
 
 // A reader opens the first notebook, where results that answer a prediction are
-// folded, runs it from the menu and sees its pictures.
+// folded, runs it from the menu, places a bet and sees its pictures.
 func TestStartHereRunsFromTheMenu(t *testing.T) {
 	const path = "notebooks/00-start-here.ipynb"
 	page := Start(t, path).Open(path)
@@ -37,6 +37,12 @@ func TestStartHereRunsFromTheMenu(t *testing.T) {
 	page.RunAll(4 * time.Minute)
 	page.Screenshot("00-after-run")
 	checkCells(t, page.Cells())
+
+	cell := page.toScene("distribution")
+	hidden := "!" + inCell(cell, ".faultline-chart") + ".checkVisibility()"
+	page.lab.until(20*time.Second, "see a bet without its result", inCell(cell, ".faultline-bet button")+" && "+hidden)
+	page.lab.click("the first answer", inCell(cell, ".faultline-bet button"))
+	page.lab.until(20*time.Second, "lose the bet", inCell(cell, `[data-won="false"]`))
 	checkPictures(t, page, 1)
 }
 

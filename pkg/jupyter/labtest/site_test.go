@@ -6,7 +6,6 @@ import (
 	"bytes"
 	"encoding/base64"
 	"fmt"
-	"io/fs"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -19,6 +18,7 @@ import (
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
 
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
@@ -274,9 +274,9 @@ func TestSiteRunsAllNotebooks(t *testing.T) {
 	for _, path := range []string{startHere, exercise} {
 		evaluate[int](lab.turnTo(path), watch)
 	}
-	paths, err := fs.Glob(os.DirFS(root), "notebooks/*.ipynb")
-	if err != nil || len(paths) == 0 {
-		t.Fatal("there are no notebooks", err)
+	paths := layout.LessonsIn(os.DirFS(root))
+	if len(paths) == 0 {
+		t.Fatal("there are no notebooks")
 	}
 	for _, path := range sample.One(t, paths) {
 		t.Run(filepath.Base(path), func(t *testing.T) { lab.In(t).turnTo(path).givesWhatIsCommitted() })
