@@ -13,8 +13,8 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/exercise/release"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/quiz"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/quiz/exam"
+	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/quiz/exam"
 )
 
 // quizFlags are the flags of quiz.

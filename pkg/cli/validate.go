@@ -35,7 +35,7 @@ the right versions, and lists the changes that still earn full marks.`,
 			if err != nil {
 				return err
 			}
-			if list, err = withoutQuiz(list, "has no code to validate: go test ./pkg/internal/classroom/quiz tests its questions"); err != nil {
+			if list, err = withoutQuiz(list, "has no code to validate: go test ./pkg/internal/quiz tests its questions"); err != nil {
 				return err
 			}
 			if holes {

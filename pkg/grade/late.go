@@ -5,7 +5,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/grade/class"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/grading"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
 // The values of Report.Clock that are not the name of a platform.

@@ -7,14 +7,14 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 // d25d40fa wrote the notebooks, whose pictures have been removed, and graded them.
 func TestQuizzesOfAnEarlierReleaseKeepTheirGrades(t *testing.T) {
 	for _, e := range []*exercise.Exercise{quiz.Practice, quiz.Graded} {
-		path := "../internal/classroom/quiz/testdata/d25d40fa/" + e.Name
+		path := "../internal/quiz/testdata/d25d40fa/" + e.Name
 		n, err := notebook.Read(path + ".ipynb.json")
 		if err != nil {
 			t.Fatal(err)

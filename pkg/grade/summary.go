@@ -7,7 +7,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/grading"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
 // WriteSummary says of a class what a table of points does not show at a glance:

@@ -9,8 +9,8 @@ import (
 	"slices"
 	"strconv"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/grading"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
 // Column is an exercise in a table with a row for each student.

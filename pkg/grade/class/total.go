@@ -7,8 +7,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/grading"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
 // total is a column that Canvas, when it imports the table, knows as no assignment.

@@ -5,8 +5,8 @@ import (
 	"html/template"
 
 	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/quiz"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/quiz/exam"
+	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/quiz/exam"
 	"github.com/faultline-go/faultline/pkg/web"
 )
 

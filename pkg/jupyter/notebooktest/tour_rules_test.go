@@ -27,7 +27,7 @@ var otherRules = map[string][2]string{
 	"two-generals":      {`g.latest >= g.planned-1`, `g.latest >= 1`},
 	"quorums":           {`len(g.votes[plan]) >= g.quorum`, `len(g.votes[plan]) > g.quorum`},
 	"raft":              {`ElectionMin: 320 * ms, ElectionMax: 700 * ms`, `ElectionMin: time.Minute, ElectionMax: time.Hour`},
-	"consensus-latency": {`"interval": 600_000`, `"interval": 6_000`},
+	"consensus-latency": {`3_600_000, 600_000`, `3_600_000, 6_000`},
 	"crashes":           {`pbft.New(pbft.Config{Timeout: 200 * ms}, l)`, `paxos.New(paxos.Config{Timeout: 20 * ms, Heartbeat: 10 * ms}, l)`},
 	"primary-backup":    {`4300*time.Millisecond`, `6300*time.Millisecond`},
 	"state-machine":     {`t.Amount <= a.balance && `, ``},

@@ -6,7 +6,7 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/grading"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
 func TestANameMustNotFitATeamAndAStudent(test *testing.T) {

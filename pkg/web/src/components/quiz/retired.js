@@ -1,5 +1,5 @@
 // The key of the practice quiz of release d25d40fa, whose questions are retired. It is kept
-// only to grade answers that browsers still store. See pkg/internal/classroom/quiz/retired.go.
+// only to grade answers that browsers still store. See pkg/internal/quiz/retired.go.
 
 /** @import { Field } from "./answer.js" */
 

@@ -8,7 +8,7 @@ import { questionsOf } from "./verdict.js";
 const load = (path) => JSON.parse(readFileSync(new URL(`../../../../../${path}`, import.meta.url), "utf8"));
 
 test("a practice quiz of d25d40fa is graded as that release graded it", () => {
-  const old = "pkg/internal/classroom/quiz/testdata/d25d40fa/00a-quiz",
+  const old = "pkg/internal/quiz/testdata/d25d40fa/00a-quiz",
     mine = load(`${old}.ipynb.json`),
     published = load("exercises/00a-quiz.ipynb");
   const passed = questionsOf(mine, published).map((field) => {

@@ -9,7 +9,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/grade/class"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/quiz/exam"
+	"github.com/faultline-go/faultline/pkg/internal/quiz/exam"
 )
 
 // Paper is a sheet and whose it is.

@@ -8,7 +8,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/quiz/own/witness"
+	"github.com/faultline-go/faultline/pkg/internal/quiz/own/witness"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 	"github.com/faultline-go/faultline/pkg/sim"

@@ -7,7 +7,7 @@ import (
 	"strconv"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/quiz/own/witness"
+	"github.com/faultline-go/faultline/pkg/internal/quiz/own/witness"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )
 

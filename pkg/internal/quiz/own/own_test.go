@@ -33,7 +33,7 @@ func TestMain(m *testing.M) {
 	}
 }
 
-const root = "../../../../.."
+const root = "../../../.."
 
 // codeIn returns the code of an exercise's notebook in a folder of the repository.
 func codeIn(t *testing.T, folder string, e *exercise.Exercise) []byte {
