@@ -101,3 +101,14 @@ func TestNotebooksAreFitToCommit(t *testing.T) {
 		}
 	}
 }
+
+// In the web version, a notebook does not open after another one with the same file name has been used.
+func TestNoTwoNotebooksShareAFileName(t *testing.T) {
+	seen := map[string]string{}
+	for _, path := range append(paths(t), exercises(t)...) {
+		if other, found := seen[filepath.Base(path)]; found {
+			t.Errorf("%s has the same name as %s", path, other)
+		}
+		seen[filepath.Base(path)] = path
+	}
+}
