@@ -4,6 +4,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"slices"
+	"strconv"
 	"strings"
 	"sync"
 
@@ -62,6 +63,21 @@ func Text(label, initial string) string {
 	return c.Options[0]
 }
 
+// Die shows a die, and returns a seed: the initial one at first, and a fresh random one after
+// each roll. A roll runs the cell again, as with [Slider]. In a [Scene], a click on an actor
+// whose Control is the label rolls it.
+//
+//	seed := nb.Die("the dice", 7)
+func Die(label string, initial uint64) uint64 {
+	c := resolve(control{Kind: "text", Label: label, Options: []string{fmt.Sprint(initial)}, Die: true}, nil)
+	seed, err := strconv.ParseUint(c.Options[0], 10, 64)
+	if err != nil {
+		fail(fmt.Errorf("nb.Die(%q, …): %q is not a seed: roll the die again", label, c.Options[0]))
+		return initial
+	}
+	return seed
+}
+
 // control is what the front end gets. Go formats the options, so the front end
 // treats sliders of every type and choices alike, as lists of texts. The only option
 // of a text control is its current text.
@@ -72,6 +88,7 @@ type control struct {
 	Chosen  int      `json:"chosen"`
 
 	Multiline bool `json:"multiline,omitempty"`
+	Die       bool `json:"die,omitempty"` // the text is a seed, which the front end draws
 }
 
 var (
@@ -132,6 +149,9 @@ func (c control) find(option string, nearest func(string) (int, bool)) int {
 }
 
 func (c control) text() string {
+	if c.Die {
+		return fmt.Sprintf("%s: seed %s", c.Label, c.Options[0])
+	}
 	if c.Kind == "text" {
 		return fmt.Sprintf("%s: %q", c.Label, c.Options[0])
 	}

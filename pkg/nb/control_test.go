@@ -81,6 +81,14 @@ func TestTextWithoutAFrontEnd(t *testing.T) {
 	}
 }
 
+func TestADieWithoutAFrontEnd(t *testing.T) {
+	var seed uint64
+	text, code := shownBy(t, func() { seed = Die("the dice", 7) })
+	if want := "the dice: seed 7\n"; text != want || code != 0 || seed != 7 {
+		t.Errorf("the die gives %d, and the cell prints %q and exits with %d, want %q", seed, text, code, want)
+	}
+}
+
 func TestMistakenControlsEndTheCell(t *testing.T) {
 	for name, cell := range map[string]func(){
 		"the initial value first": func() { Slider("loss", 0.1, 0, 0.6) },

@@ -2,6 +2,8 @@ package update
 
 import (
 	"encoding/json"
+	"fmt"
+	"maps"
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -17,7 +19,8 @@ const (
 const sceneMIME = "application/vnd.faultline.scene+json"
 
 // withBets returns the fresh version of a file with those of the reader's bets and guesses
-// that have a place in it, and reports whether all of them have.
+// that have a place in it, and reports whether all of them have. The other bets go to the
+// last cell if that is a text, below which the lab lists them.
 func withBets(name string, mine, fresh []byte) (merged []byte, allFit bool) {
 	old, latest := parse(name, mine), parse(name, fresh)
 	if old == nil {
@@ -26,7 +29,7 @@ func withBets(name string, mine, fresh []byte) (merged []byte, allFit bool) {
 	if latest == nil {
 		latest = &notebook.Notebook{}
 	}
-	placed, all := 0, 0
+	placed, all, listed := 0, 0, false
 	count := func(fits bool) {
 		all++
 		if fits {
@@ -38,11 +41,19 @@ func withBets(name string, mine, fresh []byte) (merged []byte, allFit bool) {
 			count(placeGuess(latest, from, guess))
 		}
 		bets, _ := from.Metadata[betsKey].(map[string]any)
-		for question, bet := range bets {
-			count(placeBet(latest, from, question, bet))
+		for _, question := range slices.Sorted(maps.Keys(bets)) {
+			if bets[question] == nil { // the front end has moved it to another key
+				continue
+			}
+			fits := placeBet(latest, from, question, bets[question])
+			if !fits && listBet(latest, question, bets[question]) {
+				listed = true
+				fits = from.Type == notebook.Markdown // it was only listed before, so nothing is lost
+			}
+			count(fits)
 		}
 	}
-	if placed == 0 {
+	if placed == 0 && !listed {
 		return fresh, all == 0
 	}
 	merged, err := latest.Bytes()
@@ -85,6 +96,26 @@ func placeBet(latest *notebook.Notebook, from *notebook.Cell, question string, b
 		return true
 	}
 	return false
+}
+
+// listBet puts a bet on a question that is no longer asked into the last cell, and reports
+// whether that is a text. If the question is there already, it gets a number.
+func listBet(latest *notebook.Notebook, question string, bet any) bool {
+	if len(latest.Cells) == 0 || latest.Cells[len(latest.Cells)-1].Type != notebook.Markdown {
+		return false
+	}
+	last := latest.Cells[len(latest.Cells)-1]
+	bets, _ := last.Metadata[betsKey].(map[string]any)
+	if bets == nil {
+		bets = map[string]any{}
+	}
+	key := question
+	for n := 2; bets[key] != nil; n++ {
+		key = fmt.Sprintf("%s (%d)", question, n)
+	}
+	bets[key] = bet
+	setMetadata(last, betsKey, bets)
+	return true
 }
 
 // scene is what a reader knows of a scene when placing a bet.

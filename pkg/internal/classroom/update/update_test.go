@@ -1,9 +1,12 @@
 package update
 
 import (
+	"bytes"
 	"encoding/json"
+	"maps"
 	"os"
 	"path/filepath"
+	"reflect"
 	"slices"
 	"strings"
 	"testing"
@@ -131,5 +134,40 @@ func TestEditedLessonStaysIfTheCourseHasNothingNew(t *testing.T) {
 	result, err := Folder(dir, map[string]string{name: Fingerprint(name, original)}, map[string][]byte{name: original})
 	if got, _ := os.ReadFile(filepath.Join(dir, name)); err != nil || len(result.Copied) > 0 || string(got) != string(mine) {
 		t.Errorf("%+v, %v: %s", result, err, got)
+	}
+}
+
+// The test data has the scenes of the tour of 7caf8003 without their code and runs, each with a bet.
+func TestEveryBetOnAnEarlierTourStaysInTheTour(t *testing.T) {
+	const name = "notebooks/00-blockchain-tour.ipynb"
+	read := func(path string) []byte {
+		data, err := os.ReadFile(path)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return data
+	}
+	betsIn := func(data []byte) map[string]any {
+		all := map[string]any{}
+		for _, c := range parse(name, data).Cells {
+			bets, _ := c.Metadata[betsKey].(map[string]any)
+			maps.Copy(all, bets)
+		}
+		return all
+	}
+	dir, mine, fresh := t.TempDir(), read("testdata/tour-7caf8003.json"), read("../../../../"+name)
+	if err := Write(filepath.Join(dir, name), mine); err != nil {
+		t.Fatal(err)
+	}
+	was := mine
+	for i, version := range [][]byte{fresh, bytes.Replace(fresh, []byte("Bob"), []byte("Robert"), 1)} {
+		result, err := Folder(dir, map[string]string{name: Fingerprint(name, was)}, map[string][]byte{name: version})
+		if err != nil || i > 0 && len(result.Copied) > 0 {
+			t.Fatalf("update %d: %+v, %v", i+1, result, err)
+		}
+		if got, want := betsIn(read(filepath.Join(dir, name))), betsIn(mine); len(want) != 27 || !reflect.DeepEqual(got, want) {
+			t.Errorf("after update %d, the bets are %v, want %v", i+1, got, want)
+		}
+		was = version
 	}
 }

@@ -1,4 +1,4 @@
-// The view of nb.Slider, nb.Choice and nb.Text. Labels and options are always text.
+// The view of nb.Slider, nb.Choice, nb.Text and nb.Die. Labels and options are always text.
 
 import { button, html } from "../../dom.js";
 import { isAborted, NotRun } from "../../errors.js";
@@ -60,6 +60,18 @@ const menu = ({ label, options }, choose) => {
   };
 };
 
+/** Returns the value of a die that has been rolled. */
+export const freshSeed = () => String(crypto.getRandomValues(new Uint32Array(1))[0]);
+
+/** @type {(label: string, choose: (seed: string) => void) => {nodes: HTMLElement[], set: (seed: string) => void}} */
+const die = (label, choose) => {
+  const value = html("span", { class: "faultline-value" });
+  return {
+    nodes: [button("Roll", () => choose(freshSeed()), { "aria-label": `Roll ${label}` }), value],
+    set: (seed) => value.replaceChildren(`seed ${seed}`),
+  };
+};
+
 /** Resolves when the pointer is lifted, wherever that happens. */
 const released = () =>
   new Promise((resolve) => {
@@ -115,7 +127,7 @@ export class ControlView {
   /** @param {Control} control */
   #show(control) {
     const { kind, label, options, chosen, multiline } = control,
-      definition = JSON.stringify([kind, label, kind === "text" ? multiline : options]);
+      definition = JSON.stringify([kind, label, control.die, kind === "text" ? multiline : options]);
     if (definition !== this.#definition) {
       // otherwise the element stays, because it may be being dragged or typed in
       this.#definition = definition;
@@ -137,6 +149,7 @@ export class ControlView {
   /** @type {(control: Control) => {nodes: HTMLElement[], set: (option: string) => void}} */
   #makeInput(control) {
     const { kind, label, options } = control;
+    if (control.die) return die(label, (seed) => this.#choose(label, seed));
     if (kind === "text")
       return textControl(
         control,

@@ -3,11 +3,12 @@
 
 import { isAborted } from "../../errors.js";
 import { controlType, parse } from "../../outputs.js";
+import { withSceneInPlace } from "./arrange.js";
 import { Latest } from "./latest.js";
 
 /** @import { Bundle, Cell, Input, Output } from "../../host.js" */
 /** @import { Program } from "../cluster/types.js" */
-/** @typedef {{kind: string, label: string, options: string[], chosen: number, multiline?: boolean}} Control */
+/** @typedef {{kind: string, label: string, options: string[], chosen: number, multiline?: boolean, die?: boolean}} Control */
 
 /**
  * Returns the controls among a cell's outputs, each with the index of its output.
@@ -104,10 +105,11 @@ export class LiveCell {
       this.#showState("computing");
       try {
         const { outputs = [] } = await this.#cell.repeat(this.#input(values));
-        if (this.#displacesDrag(outputs)) await this.#drag?.released;
+        const arranged = withSceneInPlace(this.#cell.outputs(), outputs);
+        if (!arranged && this.#displacesDrag(outputs)) await this.#drag?.released;
         if (run < this.#shownRun) return;
         this.#shownRun = run;
-        this.#replace(outputs, values);
+        this.#replace(arranged ?? outputs, values);
         if (run === this.#runs) this.#showState("");
         performance.measure("faultline-repeat", { start: started });
         performance.clearMeasures("faultline-repeat"); // an observer has seen it

@@ -4,6 +4,7 @@
 
 import { html, set, setText } from "../../dom.js";
 import { buttons } from "../cluster/widgets.js";
+import { orderFor, thisReader } from "./answers.js";
 
 /** @import { LiveCell } from "../controls/live.js" */
 /** @import { BetData, Progress } from "./types.js" */
@@ -37,7 +38,7 @@ export class Bet {
     this.data = data;
     const { guess } = this.#progress ?? {},
       isPlaced = Boolean(this.#progress);
-    const answers = data.answers.map((label) => ({
+    const answers = orderFor(thisReader(), data.question, data.answers).map((label) => ({
       label,
       key: `answer ${label}`,
       tone: !isPlaced ? undefined : label === guess ? "accent" : "past",

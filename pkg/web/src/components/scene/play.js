@@ -114,7 +114,7 @@ export class Play {
     const { requests = [] } = this.#scene.data,
       offered = this.story.requests.at(this.player.frame);
     return requests.flatMap(({ label, on }, request) =>
-      offered?.includes(label) === false || !this.#scene.isJudged
+      offered?.includes(label) === false
         ? []
         : (this.#action(label, () => ({ kind: "request", request, process: on[0] })) ?? []),
     );
@@ -243,7 +243,7 @@ export class Play {
       this.#drawn = state;
       const { isJudged } = this.#scene;
       this.#scene.refresh();
-      if (this.#scene.isJudged !== isJudged) this.#stage.drawFrame(story, palette, player.frame); // with its requests
+      if (this.#scene.isJudged !== isJudged) this.#stage.drawFrame(story, palette, player.frame); // with its moves
       this.#drawButtons();
     }
     player.stale = false;

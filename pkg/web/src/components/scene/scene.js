@@ -5,10 +5,12 @@ import { button, html, set, setText } from "../../dom.js";
 import { isAborted, messageOf, NotRun } from "../../errors.js";
 import { controlType } from "../../outputs.js";
 import { buttons, list } from "../cluster/widgets.js";
-import { ControlView } from "../controls/control.js";
+import { ControlView, freshSeed } from "../controls/control.js";
+import { orderFor, thisReader } from "./answers.js";
 import { Bet } from "./bet.js";
 import { Palette } from "./cast.js";
 import { GuessChart } from "./chart.js";
+import { keepBet } from "./earlier.js";
 import { Play } from "./play.js";
 import { Stage } from "./stage.js";
 
@@ -37,9 +39,12 @@ export class Scene {
   #controls = html("div", { class: "fs-controls" });
   #goals = html("ul", { class: "fs-goals", "aria-label": "Goals" });
   /** @type {string | undefined} the goal that the reader has picked, instead of the first open one */ #picked;
+  #nextGoal = html("div", { class: "fs-answers fs-next" });
   #message = html("div", { class: "faultline-message", role: "status" });
   /** @type {Progress | undefined} undefined until the reader bets or skips */ #progress;
   /** Whether the bet's verdict may be shown, which is after the run has first ended. */ #judged = false;
+  /** Whether the reader has seen all that the scene shows by itself: the run's end, also after a guess on a chart. */
+  #isPlayed = false;
   /** @type {Play | undefined} */ play;
   /** @type {GuessChart | undefined} */ #chart;
   /** @type {Stage | undefined} the illustration of a chart that has no run */ #still;
@@ -56,7 +61,7 @@ export class Scene {
     this.#cell = cell;
     this.palette = new Palette(data.colors);
     this.isChanged = Boolean(cell?.isMoved); // a host makes the scene again if a control has added another
-    const kept = /** @type {Progress | undefined} */ (cell?.progress.get(data.question));
+    const kept = this.#keptProgress();
     if (Array.isArray(kept?.goals) && kept.isWithdrawn) this.#earlierGoals = kept.goals;
     else if (Array.isArray(kept?.goals)) [this.#progress, this.#judged] = [kept, true];
     if (data.recording) this.play = new Play(this, data.recording);
@@ -69,6 +74,7 @@ export class Scene {
       });
     if (data.chart) this.#chart = new GuessChart(data.chart, Boolean(data.recording), () => this.refresh());
     this.#isCharting = this.#betsOnChart && !(this.#stage && this.#progress?.onStage);
+    this.#isPlayed = this.#progress?.onStage !== undefined;
     const figure = this.#isCharting ? this.#chart : this.#stage;
     if (!figure) throw new Error("it has neither a run nor a chart");
     const { requests = "", tools = "", details = "" } = this.play ?? {};
@@ -81,6 +87,7 @@ export class Scene {
       requests,
       this.#explanation,
       this.#goals,
+      this.#nextGoal,
       this.#controls,
       this.#message,
       html(
@@ -109,19 +116,30 @@ export class Scene {
     if (cell) cell.move = undefined;
   }
 
-  /** Whether the reader has bet or skipped, and so may see and change the run. */
+  /** Returns what is stored for the question. A bet on an answer that is no longer offered is set aside. */
+  #keptProgress() {
+    const { question, answers } = this.data,
+      cell = this.#cell,
+      kept = /** @type {Progress | undefined} */ (cell?.progress.get(question));
+    if (!cell || cell.isMoved || kept?.guess === undefined || !answers || answers.includes(kept.guess)) return kept;
+    keepBet(cell.progress, question, kept);
+    cell.progress.set(question, null);
+    return undefined;
+  }
+
+  /** Whether the reader has bet or skipped, and so may see the run. */
   get isOpen() {
     return Boolean(this.#progress);
   }
 
-  /** Whether the bet has been judged. Until then, no request may change the run that it is about. */
+  /** Whether the bet has been judged. */
   get isJudged() {
     return this.#judged;
   }
 
-  /** Whether the reader may make moves. */
+  /** Whether the reader may make moves and move controls. Nothing may change a run before its bet is judged. */
   get isPlayable() {
-    return this.isOpen && Boolean(this.#cell?.hasProgram);
+    return this.#judged && Boolean(this.#cell?.hasProgram);
   }
 
   get #stage() {
@@ -151,7 +169,7 @@ export class Scene {
     this.#picture.children[0].replaceWith(figure.element);
     if (this.#progress) this.#progress = { ...this.#progress, onStage: !this.#isCharting };
     this.#save();
-    this.#badge.replaceChildren();
+    this.#clearBadge();
     if (this.#isCharting) this.play?.finish();
     else if (this.data.recording && !this.isChanged && this.#betsOnChart) this.play?.start(this.data.recording);
     this.refresh();
@@ -162,7 +180,8 @@ export class Scene {
     this.data = data;
     this.palette = new Palette(data.colors);
     this.isChanged = true;
-    this.#badge.replaceChildren();
+    this.#judged = true; // the run that a bet was about is gone
+    this.#clearBadge();
     this.#message.replaceChildren();
     this.#showControls();
     if (!this.isOpen)
@@ -175,6 +194,7 @@ export class Scene {
   /** @param {Partial<Progress>} bet has no guess if the reader skips it */
   #bet(bet) {
     this.#progress = { right: this.#answer, won: bet.guess === this.#answer, goals: this.#earlierGoals, ...bet };
+    this.#judged ||= this.#isCharting; // a guess on a chart is judged immediately
     this.#save();
     if (this.element.matches(":focus-within")) this.element.focus({ preventScroll: true }); // the button is about to be disabled
     if (this.data.recording) this.play?.start(this.data.recording);
@@ -235,6 +255,8 @@ export class Scene {
     const slider = this.sliderFor(label);
     if (!slider) return undefined;
     const { options, chosen, choose } = slider;
+    if (this.data.controls?.some((c) => c.label === label && c.die))
+      return { label: `Roll ${label}`, act: () => choose(freshSeed()) };
     return {
       label: option ? `${label}: ${option}` : `${label}: ${options[chosen()]}. Change it`,
       act: () => choose(option ?? options[(chosen() + 1) % options.length]),
@@ -295,11 +317,12 @@ export class Scene {
     if (progress && reached.length > 0) {
       this.#progress = { ...progress, goals: [...progress.goals, ...reached.map(({ text }) => text)] };
       this.#badge.replaceChildren(html("span", {}, "★ Goal reached"));
-      this.#picked = undefined;
+      this.#picked = reached[0].text; // the badge stands above the goal that it is about
       this.#save();
     }
-    if (!ended) this.#badge.replaceChildren();
+    if (!ended) this.#clearBadge();
     this.#judged ||= ended;
+    this.#isPlayed ||= ended && !(this.#isCharting && this.play);
     set(this.element, { "data-cheering": this.#badge.hasChildNodes() });
     // The caption judges the system, whatever the reader has aimed for. The badge judges the reader.
     const mark = outcome.good ? "✓ " : "⚠\uFE0E ";
@@ -324,7 +347,7 @@ export class Scene {
     this.#showGoals();
     const turn = this.#isCharting
       ? { label: this.#betsOnChart ? "Now try it yourself ›" : "‹ Back to the scene", tone: "accent" }
-      : { label: this.#betsOnChart ? "‹ The chart" : "See the chart ›", tone: "quiet" };
+      : { label: this.#betsOnChart ? "‹ The chart" : "See the chart ›", tone: this.#betsOnChart ? "quiet" : "accent" };
     buttons(
       this.#turn,
       this.#chart && this.#stage && this.#judged ? [{ ...turn, key: "turn", act: () => this.#turnOver() }] : [],
@@ -333,10 +356,25 @@ export class Scene {
       "data-charting": this.#isCharting && Boolean(this.#stage),
       "data-phase": ended ? "ended" : progress ? "playing" : "bet",
       "data-judged": this.#judged,
+      "data-played": this.#isPlayed,
       "data-won": this.#judged && progress?.guess !== undefined && String(progress.won),
     };
     set(this.element, summary);
+    set(this.#controls, { inert: !this.#judged });
     this.element.dispatchEvent(new Event("faultline-progress", { bubbles: true }));
+  }
+
+  /** Removes the badge, and turns from the goal that it was about to the first open one. */
+  #clearBadge() {
+    if (this.#badge.hasChildNodes()) this.#picked = undefined;
+    this.#badge.replaceChildren();
+  }
+
+  /** @param {string | undefined} goal is undefined for the first open one */
+  #pick(goal) {
+    this.#clearBadge();
+    this.#picked = goal;
+    this.refresh();
   }
 
   /** @type {(element: Element, text: string, coloured: boolean) => void} */
@@ -348,7 +386,7 @@ export class Scene {
     const chart = this.#betsOnChart ? this.#chart : undefined,
       guess = this.#progress?.guess,
       disabled = this.isOpen;
-    const answers = (this.data.answers ?? []).map((label) => ({
+    const answers = orderFor(thisReader(), this.data.question, this.data.answers ?? []).map((label) => ({
       label,
       tone: !disabled ? undefined : label === guess ? "accent" : "past",
       disabled,
@@ -393,16 +431,15 @@ export class Scene {
     const goals = (this.#outcome.goals ?? []).map(({ text }) => text),
       isReached = (/** @type {string} */ text) => Boolean(this.#progress?.goals.includes(text)),
       current = goals.find((text) => text === this.#picked) ?? goals.find((text) => !isReached(text));
+    const isCheering = this.#badge.hasChildNodes() && !goals.every(isReached);
     set(this.#goals, { "data-complete": current === undefined });
+    buttons(this.#nextGoal, isCheering ? [{ label: "Next goal ›", act: () => this.#pick(undefined) }] : []);
     list(
       this.#goals,
       goals,
       String,
       (text) => {
-        const tick = button("", () => {
-          this.#picked = text;
-          this.#showGoals();
-        });
+        const tick = button("", () => this.#pick(text));
         tick.className = "fs-tick";
         return html("li", {}, tick, html("span", {}, ...this.palette.paint(text)));
       },

@@ -1,6 +1,7 @@
 // Makes notebooks interactive: controls, clusters, guesses, and results that stay in view.
 
 import { leadToCulprits } from "./culprit.js";
+import { showEarlierBets } from "./earlier.js";
 import { addGuesses } from "./guess.js";
 import { watchNotebook } from "./notebook.js";
 import { markOutdated } from "./outdated.js";
@@ -37,6 +38,7 @@ export const livePlugin = {
       createNew: (/** @type {import("@jupyterlab/notebook").NotebookPanel} */ panel) => {
         watchNotebook(panel);
         addGuesses(panel);
+        showEarlierBets(panel);
         markOutdated(panel);
         leadToCulprits(panel);
       },

@@ -3,7 +3,8 @@
 
 import { html } from "../../dom.js";
 import { PageCell } from "./cell.js";
-import { keptProgress, showProgress } from "./progress.js";
+import { keptProgress, showEarlierBets, showProgress, storedUnder } from "./progress.js";
+import { followStory } from "./story.js";
 
 /** @type {(selector: string, parent?: ParentNode) => any[]} */
 const all = (selector, parent = document) => [...parent.querySelectorAll(selector)];
@@ -20,6 +21,9 @@ const offerLab = (area) => {
   const link = html("a", { href: all("#lab")[0].href }, "Open this lesson in the lab");
   area.after(html("p", { class: "note" }, "This is a saved result. ", link, " to experiment with it."));
 };
+
+/** The data of this page's scenes and bets, which replace these elements. */
+const scripts = all(".faultline-output > script");
 
 /** Lets the browser draw the first output before it makes the others, which together take long. */
 const showOutputs = async () => {
@@ -85,6 +89,16 @@ const showEarlierGuess = (text) => {
   keepGuess(field);
 };
 
+/** Lists, at the end of the page, the guesses that were typed below texts that it no longer has. */
+const showLostGuesses = () => {
+  const items = storedUnder(guessKey(""))
+    .filter(([cell]) => !document.getElementById(`cell-${cell}`))
+    .map(([cell, guess]) => html("li", {}, html("i", {}, cell), ` You guessed “${guess}”.`));
+  if (items.length === 0) return;
+  const summary = html("summary", {}, `Your guesses below texts that have been removed (${items.length})`);
+  all(".neighbours")[0]?.before(html("div", { class: "text" }, html("details", {}, summary, html("ul", {}, ...items))));
+};
+
 /** Opens the table of contents where it has a column of its own, and marks the section that is being read. */
 const followContents = () => {
   const [contents] = all(".contents"),
@@ -129,7 +143,13 @@ const watchCode = (link) =>
   });
 
 followContents();
-showOutputs().then(() => showProgress(all(".contents a")));
+const shown = showOutputs();
+if (document.querySelector(".lesson.tour")) followStory(shown);
+shown.then(() => {
+  showProgress(all(".contents a"));
+  showEarlierBets(scripts.map((data) => JSON.parse(data.textContent).question));
+  showLostGuesses();
+});
 all(".code-file").forEach(watchCode);
 all("[data-echarts]").forEach(watchChart);
 all(".faultline-guess input").forEach(keepGuess);

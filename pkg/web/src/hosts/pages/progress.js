@@ -1,6 +1,7 @@
 // Keeps a page's bets and goals in the browser, and shows how far the reader has come.
 
-import { html, setText } from "../../dom.js";
+import { listEarlierBets } from "../../components/scene/earlier.js";
+import { html, set, setText } from "../../dom.js";
 
 /** @import { Cell } from "../../host.js" */
 
@@ -28,6 +29,33 @@ export const keptProgress = {
   },
 };
 
+/**
+ * Returns what the browser has stored under keys that begin with a prefix, by the rest of the key.
+ * @type {(prefix: string) => [string, string][]}
+ */
+export const storedUnder = (prefix) => {
+  try {
+    return Object.keys(localStorage)
+      .filter((key) => key.startsWith(prefix))
+      .sort()
+      .map((key) => [key.slice(prefix.length), localStorage.getItem(key) ?? ""]);
+  } catch {
+    return []; // storage is turned off
+  }
+};
+
+/**
+ * Lists, at the end of the page, the stored bets on other questions than these.
+ * @param {string[]} asked
+ */
+export const showEarlierBets = (asked) => {
+  const questions = storedUnder(keyOf(""))
+      .map(([question]) => question)
+      .filter((question) => !asked.includes(question)),
+    list = listEarlierBets(questions.map((question) => [question, keptProgress.get(question)]));
+  if (list) document.querySelector(".neighbours")?.before(html("div", { class: "text" }, list));
+};
+
 /** @type {(selector: string) => number} */
 const count = (selector) => document.querySelectorAll(selector).length;
 
@@ -41,20 +69,20 @@ const markContents = (links, scenes) => {
   links.forEach((link, i) => {
     const own = scenes.filter((scene) => partOf(scene) === i),
       played = own.filter((scene) => scene.matches("[data-judged]")).length;
-    if (played > 0) link.dataset.progress = played === own.length ? "✓" : `${played}/${own.length}`;
+    set(link, { "data-progress": played > 0 && (played === own.length ? "✓" : `${played}/${own.length}`) });
   });
 };
 
 /**
- * Marks the parts in the table of contents, and puts the reader's score below the last heading.
+ * Marks the parts in the table of contents, and puts the reader's score at the end of the page.
  * @param {HTMLAnchorElement[]} links those of the table of contents
  */
 export const showProgress = (links) => {
-  const scenes = [...document.querySelectorAll(".faultline-scene")],
-    score = html("p", { class: "score" });
-  if (scenes.length < 2) return;
-  [...document.querySelectorAll("main h2")].at(-1)?.after(score);
+  const score = html("p", { class: "score text" });
+  if (count(".faultline-scene") < 2) return;
+  document.querySelector(".neighbours")?.before(score);
   const update = () => {
+    const scenes = [...document.querySelectorAll(".faultline-scene")]; // Bet again replaces a scene
     markContents(links, scenes);
     const played = count(".faultline-scene[data-judged]"),
       bets = count(".faultline-scene[data-won]");

@@ -2,6 +2,7 @@
 // corrections. This file detects that (see pkg/site/edition.go) and fetches the corrected one.
 
 import { NotebookPanel } from "@jupyterlab/notebook";
+import { withBets } from "./bets.js";
 import { isPublished, published } from "./course.js";
 import { baseName, sourceOf } from "./documents.js";
 import { attempt, dismiss, notify } from "./notices.js";
@@ -36,20 +37,19 @@ const isOutdated = (mine, latest) => {
 };
 
 /**
- * Returns the latest notebook with the student's answers, guesses and added cells in it.
+ * Returns the latest notebook with the student's answers, bets, guesses and added cells in it.
  * @type {(mine: Content, latest: Content) => Content}
  */
 const merge = (mine, latest) => {
   /** @type {Content[]} */
-  const cells = [...latest.cells];
+  const cells = withBets(mine.cells, latest.cells);
   let next = 0; // where an added cell goes: after the cell that preceded it
   for (const cell of mine.cells) {
     const at = cells.findIndex(({ id }) => id === cell.id);
     if (at >= 0) {
       if (isAnswer(cells[at]) || isSameQuestion(cell, cells[at])) cells[at] = { ...cells[at], source: cell.source };
-      for (const key of ["faultline_guess", "faultline_scenes"])
-        if (cell.metadata?.[key])
-          cells[at] = { ...cells[at], metadata: { ...cells[at].metadata, [key]: cell.metadata[key] } };
+      const guess = cell.metadata?.faultline_guess;
+      if (guess) cells[at] = { ...cells[at], metadata: { ...cells[at].metadata, faultline_guess: guess } };
       next = at + 1;
     } else if (isAdded(cell) || isAnswer(cell)) {
       cells.splice(next++, 0, { ...cell, metadata: {} });
@@ -70,7 +70,7 @@ const fetchLatest = async (store, context) => {
   await store.put({ ...mine, content: merge(mine.content, latest), last_modified: new Date().toISOString() });
   const kept = latest.metadata.faultline?.quiz
     ? "your answers to the questions that have not changed"
-    : "your answers, the cells that you added, and your guesses and bets on the questions that remain";
+    : "your answers, the cells that you added, your bets, and your guesses below the texts that remain";
   store.tellOfBackup(`${baseName(mine.path)} is up to date, and still has ${kept}. Your previous copy`, backup);
 };
 

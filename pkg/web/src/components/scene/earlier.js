@@ -1,0 +1,41 @@
+// Bets on questions that a lesson no longer asks. Their values are only ever shown as text.
+
+import { html } from "../../dom.js";
+
+/** @import { Progress } from "./types.js" */
+
+/**
+ * Adds a bet to others. If its question is taken, it gets a number, so that no bet replaces another.
+ * @type {(bets: Pick<Map<string, unknown>, "get"> & {set(question: string, bet: unknown): unknown}, question: string, bet: unknown) => void}
+ */
+export const keepBet = (bets, question, bet) => {
+  let key = question;
+  for (let n = 2; bets.get(key); n++) key = `${question} (${n})`;
+  bets.set(key, bet);
+};
+
+/** @param {Partial<Progress>} bet */
+const describe = ({ guess, right, won, goals, isWithdrawn }) => {
+  const reached = Array.isArray(goals) ? goals.length : 0;
+  return [
+    guess === undefined ? "You skipped the bet." : `You bet “${guess}”, and ${won ? "won" : "lost"}.`,
+    isWithdrawn ? "You took the bet back." : "",
+    right === undefined ? "" : `The answer was “${right}”.`,
+    reached > 0 ? `You reached ${reached} ${reached === 1 ? "goal" : "goals"}.` : "",
+  ]
+    .filter(Boolean)
+    .join(" ");
+};
+
+/**
+ * Returns a fold that lists bets, or undefined if there are none.
+ * @param {[question: string, bet: unknown][]} bets
+ */
+export const listEarlierBets = (bets) => {
+  const items = bets
+    .filter(([, bet]) => bet && typeof bet === "object")
+    .map(([question, bet]) => html("li", {}, html("i", {}, question), " ", describe(Object(bet))));
+  if (items.length === 0) return undefined;
+  const summary = html("summary", {}, `Your bets on questions that are no longer asked (${items.length})`);
+  return html("details", { class: "faultline-earlier-bets" }, summary, html("ul", {}, ...items));
+};
