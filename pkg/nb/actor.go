@@ -13,15 +13,34 @@ type Actor struct {
 	// Kind is "" for a computer, "sign" for a text, "line", a shape or a drawing.
 	// The shapes are area (a rectangle), page, letter, stall, water, island, hill, bridge and heap. The drawings are
 	// person, general, miner, phone, bank, clock, castle, gate, tent, house, lighthouse, skyscraper, mountain, sun, moon,
-	// cloud, bolt, shark, scissors, dice, curtain, link, seal, flag, coin, block, cup, bin and bike.
+	// cloud, bolt, shark, scissors, dice, curtain, link, seal, flag, coin, block, cup, bin, bike and shop.
 	Kind string `json:"kind,omitempty"`
-	// X and Y are its centre, in percent of the stage from the top left. For a shape, or a curtain that has a W,
-	// they are the top left corner, and W and H are the size. A line goes from there to X+W and Y+H.
-	// A drawing that has an H is that high.
-	X float64 `json:"x"`
-	Y float64 `json:"y"`
+	// Key is what other actors call it, and keeps its identity between moments. The default is its Name.
+	Key string `json:"key,omitempty"`
+	// Row places it in a row, counted from 1 at the top. The actors of a row are spread evenly from left to
+	// right, in the order of the cast or by Column. Actors with the same Column stand below each other.
+	// On a narrow stage, a row wraps.
+	Row    int `json:"-"`
+	Column int `json:"-"`
+	// In is the Key of a shape or a curtain that holds it. Its Row then counts inside that shape, and may
+	// be left out for the first row. A shape is as large as what it holds.
+	In string `json:"-"`
+	// Beside is the Key of the actor next to which it stands: the first on the right, the second on the left,
+	// and so on. It takes precedence over Row and In.
+	Beside string `json:"-"`
+	// From and To are the Keys of the actors that a line joins.
+	From string `json:"from,omitempty"`
+	To   string `json:"to,omitempty"`
+	// X and Y are the exception, for a picture that rows cannot express: nothing keeps actors that are placed
+	// by hand from covering each other. They are its centre, in percent of the stage from the top left.
+	// For a shape, or a curtain that has a W, they are the top left corner, and W and H are the size.
+	// A line goes from there to X+W and Y+H. A drawing that has an H is that high.
+	X float64 `json:"x,omitempty"`
+	Y float64 `json:"y,omitempty"`
 	W float64 `json:"w,omitempty"`
 	H float64 `json:"h,omitempty"`
+	// Highlight draws attention to it, without changing its colour.
+	Highlight bool `json:"highlight,omitempty"`
 	// Small draws it at half the size, or makes a line dashed.
 	Small bool `json:"small,omitempty"`
 	// By gives it the colour of this word, instead of one in its texts.
@@ -44,7 +63,9 @@ type Actor struct {
 	// Control is the label of a control of the cell, which a click on the actor moves to its
 	// next option, or of one of the scene's Requests, which a click sends.
 	Control string `json:"control,omitempty"`
-	// Track, if it is not zero, lets the reader drag the actor sideways to move its Control.
+	// Drag lets the reader drag the actor along its row to move its Control.
+	Drag bool `json:"-"`
+	// Track, if it is not zero, does the same for an actor that is placed by hand.
 	// It holds the X of the control's first and last options, and replaces the actor's own X.
 	Track [2]float64 `json:"track,omitzero"`
 }
@@ -52,7 +73,7 @@ type Actor struct {
 var (
 	shapes = strings.Fields("area page letter stall water island hill bridge heap")
 	kinds  = slices.Concat([]string{"sign", "line"}, shapes, strings.Fields(`person general miner phone bank clock castle gate tent house
-		lighthouse skyscraper mountain sun moon cloud bolt shark scissors dice curtain link seal flag coin block cup bin bike`))
+		lighthouse skyscraper mountain sun moon cloud bolt shark scissors dice curtain link seal flag coin block cup bin bike shop`))
 )
 
 // arrange checks the actors, and returns a copy in which each one with a Track stands at its control's option.
@@ -70,7 +91,7 @@ func arrange(cast []Actor, requests []Request) ([]Actor, error) {
 		case k < 0 || len(controls[k].Options) < 2 || a.Track[0] == a.Track[1]:
 			return nil, fmt.Errorf("actor %d has a Track, which needs two different ends and the Control of a slider or a choice", i)
 		default:
-			share := float64(controls[k].Chosen) / float64(len(controls[k].Options)-1)
+			share, _ := shareOf(a.Control)
 			cast[i].X = math.Round(10*(a.Track[0]+float64(share*(a.Track[1]-a.Track[0])))) / 10
 		}
 	}

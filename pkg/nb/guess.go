@@ -46,18 +46,19 @@ func Guess(o GuessOptions, series ...chart.Series) {
 
 // guessChart has all positions as shares of their axes, so that the front end only has to scale them.
 type guessChart struct {
-	XLabel  string      `json:"xLabel"`
-	YLabel  string      `json:"yLabel"`
-	XTicks  []tick      `json:"xTicks"`
-	YTicks  []tick      `json:"yTicks"`
-	Marks   []tick      `json:"marks,omitempty"`
-	Stops   []tick      `json:"stops"` // the possible guesses
-	Bars    []tick      `json:"bars,omitempty"`
-	Lines   []guessLine `json:"lines,omitempty"`
-	At      float64     `json:"at"`
-	Truth   tick        `json:"truth"`
-	Cast    []Actor     `json:"cast,omitempty"`
-	Outcome Outcome     `json:"outcome"`
+	XLabel  string        `json:"xLabel"`
+	YLabel  string        `json:"yLabel"`
+	XTicks  []tick        `json:"xTicks"`
+	YTicks  []tick        `json:"yTicks"`
+	Marks   []tick        `json:"marks,omitempty"`
+	Stops   []tick        `json:"stops"` // the possible guesses
+	Bars    []tick        `json:"bars,omitempty"`
+	Lines   []guessLine   `json:"lines,omitempty"`
+	At      float64       `json:"at"`
+	Truth   tick          `json:"truth"`
+	Cast    []Actor       `json:"cast,omitempty"`
+	Layouts []stageLayout `json:"layouts,omitempty"`
+	Outcome Outcome       `json:"outcome"`
 }
 
 type tick struct {
@@ -111,6 +112,9 @@ func (o GuessOptions) chart(series []chart.Series) (*guessChart, error) {
 	c := &guessChart{XLabel: o.X.Label, YLabel: o.Y.Label, At: across(o.At), Truth: truth, YTicks: o.yTicks(), Stops: o.stops(),
 		Outcome: Outcome{Answer: truth.Text, Text: o.Text, Why: o.Why, Goals: o.Goals}}
 	c.Cast = cast
+	if c.Layouts, err = layOut([]moment{{cast: cast}}); err != nil {
+		return nil, err
+	}
 	for _, mark := range o.X.Marks {
 		c.Marks = append(c.Marks, tick{across(mark.At), mark.Label})
 	}

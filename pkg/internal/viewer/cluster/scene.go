@@ -20,6 +20,8 @@ type Script struct {
 	View func(w *sim.World, note string) Moment
 	// End judges the finished run.
 	End func(w *sim.World) (any, error)
+	// Layout, if not nil, places the actors of the finished run.
+	Layout func(beats []Beat) (any, error)
 	// Timer is the name of the only timer that is shown.
 	Timer string
 }
@@ -39,6 +41,7 @@ type Moment struct {
 type Scene struct {
 	Beats   []Beat `json:"beats"`
 	Outcome any    `json:"outcome"`
+	Layouts any    `json:"layouts,omitempty"`
 	// Waits means that the run has ended only until the reader's next move.
 	Waits bool `json:"waits,omitempty"`
 }
@@ -179,6 +182,11 @@ func (r *recorder) scene() (*Recording, error) {
 	}
 	for i, beat := range s.Beats {
 		s.Beats[i].Frame = index[beat.Frame]
+	}
+	if layout := r.spec.Script.Layout; layout != nil {
+		if s.Layouts, err = layout(s.Beats); err != nil {
+			return nil, err
+		}
 	}
 	return small, nil
 }

@@ -189,6 +189,14 @@ export const drawings = {
   ],
   flag: () => [path("M0 25V-23", "fs-handle"), path("M0-23l24 9-24 9z", "fs-filled")],
   coin: () => [disc(0, 0, 18, "fs-gold"), disc(0, 0, 10, "fs-gold")],
+  shop: () => [
+    box(-31, -12, 62, 36, 1, "fs-case"),
+    box(-26, -2, 35, 22, 2, "fs-screen"),
+    box(14, -2, 12, 26, 1, "fs-gold"),
+    moved("translate(-8.5 7) scale(.52)", ...drawings.bike(/** @type {Look} */ ({}))),
+    path("M-29-24h58l6 14a7 5 0 0 1-14 0 7 5 0 0 1-14 0 7 5 0 0 1-14 0 7 5 0 0 1-14 0 7 5 0 0 1-14 0z", "fs-filled"),
+    path("M-17.4-24h11.6L-7-10a7 5 0 0 1-14 0zM5.8-24h11.6L21-10a7 5 0 0 1-14 0z", "fs-case"),
+  ],
   bike: () => [
     disc(-16, 11, 11, "fs-case"),
     disc(16, 11, 11, "fs-case"),

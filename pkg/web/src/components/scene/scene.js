@@ -218,7 +218,7 @@ export class Scene {
   #showChart() {
     const { chart } = this.data,
       { position, guess = "", right } = this.#progress ?? {};
-    if (chart?.cast) this.#still?.drawStill(chart.cast, this.palette);
+    if (chart?.cast) this.#still?.drawStill(chart.cast, chart.layouts, this.palette);
     if (chart && this.isOpen)
       this.#chart?.reveal(
         chart,

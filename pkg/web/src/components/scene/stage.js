@@ -9,6 +9,7 @@ import { backdrop } from "./backdrops.js";
 import { carrier, figure } from "./cast.js";
 import { Chains } from "./chains.js";
 import { offerTrack } from "./drag.js";
+import { identities, isInside, joinLines, layoutFor, placeCast } from "./places.js";
 import { hasSize, shapeParts } from "./shapes.js";
 import { offer, refill } from "./touch.js";
 
@@ -16,7 +17,7 @@ import { offer, refill } from "./touch.js";
 /** @import { Palette } from "./cast.js" */
 /** @import { Story } from "./story.js" */
 /** @import { Touch } from "./touch.js" */
-/** @import { Actor } from "./types.js" */
+/** @import { Actor, Layout, Placed, Script } from "./types.js" */
 
 const lingers = 0.6; // how long a lost message stays in view, on the run's axis
 const mostKept = 3; // so few lost messages stay in view for good
@@ -46,7 +47,8 @@ export class Stage {
   #messages = html("div");
   #floor = html("div", { class: "fs-floor" }, this.#links, this.#tracks, this.#actors, this.#messages);
   element = html("div", { class: "fs-stage" }, this.#floor);
-  /** @type {Actor[]} */ #cast = [];
+  /** @type {Placed[]} */ #cast = [];
+  #width = Infinity; // until the stage is in the page
   #chains;
   #touch;
 
@@ -58,6 +60,12 @@ export class Stage {
     this.#touch = touch;
     this.#chains = new Chains(touch);
     this.element.append(this.#chains.element);
+    // A new layout changes the floor's height, so the observer watches an element that has only its width.
+    new ResizeObserver(([{ contentRect }]) => {
+      if (contentRect.width === 0) return;
+      this.#width = contentRect.width;
+      requestAnimationFrame(() => this.#redraw());
+    }).observe(this.#tracks);
   }
 
   /** @param {string} name one of those that SceneOptions.Backdrop lists */
@@ -69,12 +77,16 @@ export class Stage {
 
   /**
    * Draws a picture that belongs to no run.
-   * @type {(cast: Actor[], palette: Palette) => void}
+   * @type {(cast: Actor[], layouts: Layout[] | undefined, palette: Palette) => void}
    */
-  drawStill(cast, palette) {
-    this.#redraw = () => this.drawStill(cast, palette);
-    this.#drawCast(cast, () => false, palette);
-    this.#fit(cast.map((actor) => [actor]));
+  drawStill(cast, layouts, palette) {
+    const layout = layoutFor(layouts, this.#width);
+    this.#redraw = () => this.drawStill(cast, layouts, palette);
+    this.#fit(
+      cast.map((actor) => [actor]),
+      layout,
+    );
+    this.#drawCast(placeCast(cast, layout, 0), 0, () => false, palette);
   }
 
   /**
@@ -84,34 +96,53 @@ export class Stage {
   drawFrame(story, palette, frame) {
     const { run, chains } = story;
     this.#redraw = () => this.drawFrame(story, palette, frame);
-    this.#drawCast(story.castAt(frame), (id) => id < run.processes.length && run.life(id, frame) === "down", palette);
-    this.#fit(story.cast.map(({ values }) => values));
+    const layout = layoutFor(/** @type {Script} */ (run.recording.scene).layouts, this.#width);
+    this.#fit(
+      story.cast.map(({ values }) => values),
+      layout,
+    );
+    this.#drawCast(
+      placeCast(story.castAt(frame), layout, frame),
+      run.processes.length,
+      (id) => id < run.processes.length && run.life(id, frame) === "down",
+      palette,
+    );
     this.#drawLinks(story, frame);
     this.#chains.draw(chains.at(frame) ?? chains.values[0] ?? [], chains.values, palette);
   }
 
-  /** A stage on which everybody always stands in one row is lower. @param {Actor[][]} actors the states of each */
-  #fit(actors) {
+  /**
+   * Sizes the stage. Without a layout, one on which everybody always stands in one row is lower.
+   * @param {Actor[][]} actors the states of each
+   * @param {Layout | undefined} layout
+   */
+  #fit(actors, layout) {
+    set(this.#floor, { "data-arranged": Boolean(layout), "data-flat": false, "data-crowded": false });
+    this.#floor.style.cssText = layout
+      ? `height: ${Number(layout.height)}px; --fs-font: ${Number(layout.font)}px;
+         --fs-figure: min(${Number(layout.figure)}px, ${(100 * layout.figure) / layout.width}cqw)`
+      : "";
+    if (layout) return;
     const heights = actors
       .flat()
       .filter(({ kind }) => kind !== "sign")
-      .map((actor) => actor.y + (hasSize(actor) ? (actor.h ?? 0) / 2 : 0));
+      .map((actor) => (actor.y ?? 0) + (hasSize(actor) ? (actor.h ?? 0) / 2 : 0));
     set(this.#floor, {
       "data-flat": Math.max(...heights) - Math.min(...heights) < 20,
       "data-crowded": actors.filter((states) => states.some(({ kind, small }) => !kind && !small)).length > 8,
     });
   }
 
-  /** @type {(cast: Actor[], isCrashed: (id: number) => boolean, palette: Palette) => void} */
-  #drawCast(cast, isCrashed, palette) {
+  /** @type {(cast: Placed[], processes: number, isCrashed: (id: number) => boolean, palette: Palette) => void} */
+  #drawCast(cast, processes, isCrashed, palette) {
     const held = this.#held;
-    this.#cast = cast = cast.map((actor, id) => (id === held?.id ? { ...actor, x: held.x } : actor));
+    this.#cast = cast = joinLines(cast.map((actor, id) => (id === held?.id ? { ...actor, x: held.x } : actor)));
+    const keys = identities(cast, processes);
     this.#drawTracks();
     list(
       this.#actors,
       [...cast.keys()],
-      // A line has no place of its own, so an actor that replaces one must not slide in from there.
-      (id) => `${id} ${cast[id].kind === "line"}`,
+      (id) => keys[id],
       () => html("div", { class: "fs-actor" }),
       (element, id) => {
         const actor = cast[id],
@@ -121,14 +152,18 @@ export class Stage {
           : actor.kind === "person"
             ? palette.of(actor.name, actor.says)
             : palette.of(actor.says, actor.name);
-        const { x, y, w, h, track, ...look } = actor,
+        const { x, y, w, h, track, room, ...look } = actor,
           ends = actor.kind === "line" && [x, y, w, h],
           isSized = hasSize(actor),
           isScaled = !isSized && !ends && Boolean(h);
         place(element, ends ? 0 : x, ends ? 0 : y);
         element.style.width = isSized ? `${clamp(w ?? 0, 0, 100)}%` : "";
         element.style.height = isSized || isScaled ? `${clamp(h ?? 0, 0, 100)}%` : "";
+        element.style.setProperty("--fs-room", room ? `${room.toFixed(1)}cqw` : "");
         set(element, {
+          "data-holds":
+            room === 0 && cast.some((other) => other !== actor && other.kind !== "line" && isInside(other, actor)),
+          "data-highlight": actor.highlight,
           "data-actor": actor.name,
           "data-kind": actor.kind,
           "data-colour": colour,
@@ -165,7 +200,7 @@ export class Stage {
     );
   }
 
-  /** @type {(actor: Actor, palette: Palette, colour: string, crashed: boolean) => Element[]} */
+  /** @type {(actor: Placed, palette: Palette, colour: string, crashed: boolean) => Element[]} */
   #partsOf(actor, palette, colour, crashed) {
     const { name = "", says, kind, votes = 0, needs = 0 } = actor;
     const dots = Array.from({ length: clamp(needs, 0, 9) }, (_, i) => html("i", { "data-filled": i < votes }));

@@ -6,8 +6,12 @@ import type { Control } from "../controls/live.js";
 export type Actor = {
   name?: string;
   kind?: string;
-  x: number;
-  y: number;
+  key?: string;
+  from?: string;
+  to?: string;
+  highlight?: boolean;
+  x?: number;
+  y?: number;
   w?: number;
   h?: number;
   small?: boolean;
@@ -21,6 +25,16 @@ export type Actor = {
   votes?: number;
   needs?: number;
   control?: string;
+};
+/** An actor with its coordinates. One that the layout has placed has room for its labels, in percent of the width. */
+export type Placed = Actor & { x: number; y: number; room?: number };
+/** pkg/nb/layout.go explains the fields. */
+export type Layout = {
+  width: number;
+  height: number;
+  figure: number;
+  font: number;
+  steps: { f: number; places: Record<string, number[]> }[];
 };
 export type Block = { text?: string; by?: string; state?: string; control?: string; option?: string };
 export type Chain = { name: string; blocks: Block[]; after?: number; unlinked?: boolean; control?: string };
@@ -39,7 +53,7 @@ export type Beat = {
   chains?: Chain[];
   requests?: string[];
 };
-export type Script = { beats: Beat[]; outcome: Outcome; waits?: boolean };
+export type Script = { beats: Beat[]; outcome: Outcome; layouts?: Layout[]; waits?: boolean };
 
 export type Tick = { at: number; text: string };
 export type Chart = {
@@ -54,6 +68,7 @@ export type Chart = {
   at: number;
   truth: Tick;
   cast?: Actor[];
+  layouts?: Layout[];
   outcome: Outcome;
 };
 
