@@ -53,6 +53,7 @@ var table = []Package{
 	{"pkg/lesson/rounds", 5, Course, LabAndWeb, "Scripts scenarios with Tendermint."},
 	{"pkg/lesson/cards", 5, Course, LabAndWeb, "Draws rows of labelled boxes, such as blocks and votes."},
 	{"pkg/lesson/stake", 5, Course, LabAndWeb, "Shows runs of Casper FFG."},
+	{"pkg/lesson/tour", 6, Course, LabAndWeb, "Stages the scenes of the tour."},
 	{"pkg/exercise/*", 6, Course, LabAndWeb, "Holds the task, checks and hints of one exercise."},
 	{"pkg/exercise/raftelection", 5, Course, LabAndWeb, "Holds the exercise on Raft's elections, which the other Raft exercises build on."},
 	{"pkg/exercise/raftrecovery", 7, Course, LabAndWeb, "Holds the exercise on Raft's recovery, which builds on the other Raft exercises."},
