@@ -4,6 +4,7 @@ package cli
 
 import (
 	"cmp"
+	"context"
 	"errors"
 	"flag"
 	"fmt"
@@ -132,7 +133,9 @@ func buildNode(cmd *cobra.Command, dir, program string, targets ...string) error
 // runCluster runs the first program with the user's flags. It gives the others to its processes.
 // The protocol is the name of the exercise, or empty.
 func runCluster(cmd *cobra.Command, protocol string, programs ...string) error {
-	run := exec.CommandContext(cmd.Context(), programs[0])
+	ctx, interrupt := context.WithCancel(cmd.Context())
+	defer interrupt()
+	run := exec.CommandContext(ctx, programs[0])
 	if run.Env = append(os.Environ(), localcluster.ProtocolVariable+"="+protocol); terminal.Is(cmd.InOrStdin()) {
 		run.Env = append(run.Env, localcluster.TerminalVariable+"=1")
 	}
@@ -145,6 +148,14 @@ func runCluster(cmd *cobra.Command, protocol string, programs ...string) error {
 		}
 	})
 	run.Stdout, run.Stderr = cmd.OutOrStdout(), cmd.ErrOrStderr()
+	in := cmd.InOrStdin()
+	if editor := terminal.Edit(in, run.Stdout, interrupt); editor != nil {
+		defer editor.Close()
+		in, run.Stdout = editor, editor.Writer()
+		if terminal.Is(run.Stderr) {
+			run.Stderr = editor.Writer()
+		}
+	}
 	run.Cancel, run.WaitDelay = func() error { return run.Process.Signal(os.Interrupt) }, 10*time.Second
 	// With a pipe as its input, the program ends even if this process is killed.
 	stdin, err := run.StdinPipe()
@@ -152,11 +163,11 @@ func runCluster(cmd *cobra.Command, protocol string, programs ...string) error {
 		return err
 	}
 	go func() {
-		io.Copy(stdin, cmd.InOrStdin())
+		io.Copy(stdin, in)
 		stdin.Close()
 	}()
 	switch err := run.Run(); {
-	case err == nil || cmd.Context().Err() != nil:
+	case err == nil || ctx.Err() != nil:
 		return nil
 	case run.ProcessState.ExitCode() == 1: // the program has said what failed
 		return ErrFailed

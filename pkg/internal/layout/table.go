@@ -119,6 +119,7 @@ var table = []Package{
 	{"pkg/internal/classroom/gradebook", 8, Tooling, Nowhere, "Turns verdicts into the grades of a class."},
 	{"pkg/internal/testkit/leak", 2, Tooling, Nowhere, "Finds the code of solutions in files that are given out."},
 	{"pkg/internal/testkit/hands", 1, Tooling, LabOnly, "Sends real key and pointer events in browser tests."},
+	{"pkg/internal/testkit/pty", 0, Tooling, Nowhere, "Gives a test a pseudo-terminal."},
 	{"pkg/internal/command", 1, Tooling, Nowhere, "Runs a command line and reports its errors."},
 	{"pkg/internal/command/upgrade", 3, Tooling, Nowhere, "Upgrades a clone and keeps the reader's work."},
 	{"pkg/internal/classroom/update", 2, Tooling, LabOnly, "Brings a reader's notebooks up to date."},

@@ -10,7 +10,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Commands adds pay and balance to the console of a real cluster.
+// Commands adds pay, balance and chain to the console of a real cluster.
 func (*miner) Commands() verbs.Commands {
 	return verbs.Commands{
 		Help: `  pay Ann shop 10     pay, with a fee of 1; the names are Ann, Ben, Eve, shop, and miners such as n0
@@ -22,18 +22,35 @@ If there are wallets, Ann's is the first process after the miners, and the shop'
 A wallet reports a payment until it has three confirmations, and again if it loses them.
 This chain is a toy. Anybody can compute its keys, so it must never hold anything of value.
 `,
-		Down: `, or end a payment with "at" and the number of another miner`,
+		Welcome: `  pay Eve shop 10     pay; the names are Ann, Ben, Eve and shop
+  chain               show the latest blocks, and any fork
+  balance             show who has how many coins
+This chain is a toy, and must never hold anything of value.
+`,
+		More: `  chain, chain 30     show the latest blocks, and which miners have them
+`,
+		Clients: []string{"Ann", "shop"},
+		Down:    `, or end a payment with "at" and the number of another miner`,
 		Parse: func(verb string, args []string, servers, clients int) ([]sim.Request, error) {
 			switch verb {
 			case "pay":
 				return parsePay(args, servers, clients > 0)
 			case "balance", "balances":
 				return parseBalance(args, servers)
+			case "chain":
+				return parseChain(args, servers)
 			}
 			return nil, nil
 		},
-		IsReply: func(output any) bool { _, ok := output.(reply); return ok },
+		IsReply: func(output any) bool { return is[reply](output) || is[listing](output) },
+		IsPart:  is[listing],
+		Merge:   showChains,
 	}
+}
+
+func is[T any](value any) bool {
+	_, ok := value.(T)
+	return ok
 }
 
 func parsePay(args []string, servers int, hasWallet bool) (_ []sim.Request, err error) {

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/coin"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -24,6 +25,9 @@ func TestCommands(t *testing.T) {
 		"pay Eve Ben 99999999999999999999": "too large",
 		"pay Ann 10 shop":                  "the amount comes after the receiver",
 		"pay Eve Ben 5 at 3":               "from 0 to 2",
+		"chain 30":                         "0 {30}1 {30}2 {30}",
+		"chain 0":                          "as in: chain 30",
+		"chain shop":                       "as in: chain 30",
 		"pay Eve 5":                        "as in: pay Ann shop 10",
 	} {
 		words := strings.Fields(line)
@@ -35,6 +39,36 @@ func TestCommands(t *testing.T) {
 		if err == nil && got != want || err != nil && !strings.Contains(err.Error(), want) {
 			t.Errorf("%s: the result is %q (%v), want %q", line, got, err, want)
 		}
+	}
+}
+
+func TestChainsAreMerged(t *testing.T) {
+	block := func(height int, miner string, payments ...coin.Payment) Mined {
+		header := coin.Header{Root: coin.Hash(miner), Nonce: height}
+		return Mined{coin.Block{Header: header, Miner: addressOf(miner), Payments: payments}, height}
+	}
+	purchase := coin.Payment{From: coin.Eve, To: coin.Shop, Amount: 90}
+	cutOff, shared, left, right := block(1, "n0"), block(2, "n1"), block(3, "n0"), block(3, "n2", purchase)
+	got := showChains([]any{
+		listing{0, []Mined{shared, left}}, listing{1, []Mined{cutOff, shared}}, listing{2, []Mined{shared, right}}, reply{},
+	})
+	want := fmt.Sprintf(`  block  hash              miner  payments
+In the chain of n0, n1, n2:
+      2  %s  n1
+In the chain of n0 only:
+      3  %s  n0
+In the chain of n2 only:
+      3  %s  n2     Eve pays shop 90
+n0 has 3 blocks, n1 has 2 blocks, n2 has 3 blocks.
+`, shared.Block.Hash(), left.Block.Hash(), right.Block.Hash())
+	if got != want {
+		t.Errorf("the table is\n%s\nwant\n%s", got, want)
+	}
+	if got := showChains([]any{listing{By: 1}}); got != "n1 has 0 blocks.\n" {
+		t.Errorf("an empty chain gives %q", got)
+	}
+	if got := showChains([]any{reply{"a balance"}}); got != "" {
+		t.Errorf("the replies to another command give %q", got)
 	}
 }
 

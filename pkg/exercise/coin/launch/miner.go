@@ -105,6 +105,8 @@ func (m *miner) Receive(env sim.Env, from sim.ID, message any) {
 		env.Output(m.pay(env, order))
 	case balance:
 		env.Output(m.balances(order.Names))
+	case listChain:
+		env.Output(m.list(env, order.Blocks))
 	default:
 		m.Node.Receive(env, from, message)
 		m.look(env)

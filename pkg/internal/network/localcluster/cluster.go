@@ -27,6 +27,7 @@ type Cluster struct {
 	identity
 	ctx       context.Context
 	temporary bool
+	stderr    io.Writer // receives what the nodes print
 	report    func(realnode.Event)
 	processes []*process // by ID; nil if it has not been started here
 	addresses []string
@@ -100,7 +101,7 @@ func Open(ctx context.Context, s Settings, report func(realnode.Event)) (c *Clus
 		return nil, err
 	}
 	n := s.Nodes + s.Clients
-	c = &Cluster{Settings: s, ctx: ctx, report: report, client: sim.Outside, processes: make([]*process, n), addresses: make([]string, n), groups: make([]int, n)}
+	c = &Cluster{Settings: s, ctx: ctx, stderr: os.Stderr, report: report, client: sim.Outside, processes: make([]*process, n), addresses: make([]string, n), groups: make([]int, n)}
 	copy(c.addresses, s.addresses())
 	if c.temporary = s.Dir == ""; c.temporary {
 		if c.Dir, err = os.MkdirTemp("", "faultline-cluster-"); err != nil {
@@ -174,7 +175,7 @@ func (c *Cluster) spawn(id sim.ID) error {
 		program = programs[int(id)%len(programs)]
 	}
 	cmd := exec.CommandContext(c.ctx, program, os.Args[1:]...)
-	cmd.Env, cmd.Stderr = append(os.Environ(), childVariable+"=1"), os.Stderr
+	cmd.Env, cmd.Stderr = append(os.Environ(), childVariable+"=1"), c.stderr
 	stdin, err := cmd.StdinPipe()
 	if err != nil {
 		return err
@@ -231,7 +232,7 @@ func (c *Cluster) readReports(stdout io.Reader, answers chan<- string) {
 		case err == nil && r.Address != "":
 			answers <- r.Address
 		case len(line) > 1:
-			os.Stderr.Write(line)
+			c.stderr.Write(line)
 		}
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"errors"
 	"fmt"
 	"io"
+	"os"
 	"slices"
 	"strconv"
 	"strings"
@@ -15,6 +16,7 @@ import (
 	"unicode"
 
 	"github.com/faultline-go/faultline/pkg/consensus"
+	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
 	"github.com/faultline-go/faultline/pkg/internal/network/realnode"
 	"github.com/faultline-go/faultline/pkg/internal/network/verbs"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -58,6 +60,16 @@ type console struct {
 func Console(ctx context.Context, s Settings, newNode func(sim.ID) sim.Node, messages []any, in io.Reader, out io.Writer) (err error) {
 	sim.Messages(messages...)
 	ServeIfChild(newNode)
+	ctx, interrupt := context.WithCancel(ctx)
+	defer interrupt()
+	var stderr io.Writer = os.Stderr
+	if editor := terminal.Edit(in, out, interrupt); editor != nil {
+		defer editor.Close()
+		in, out = editor, editor.Writer()
+		if terminal.Is(stderr) {
+			stderr = editor.Writer()
+		}
+	}
 	c := &console{messages: messages, out: out, began: time.Now(), statuses: map[sim.ID]string{}, changed: make(chan struct{}, 1)}
 	server, isServer := newNode(0).(*consensus.Server)
 	if c.store = isServer; isServer && s.Protocol == "" {
@@ -67,6 +79,7 @@ func Console(ctx context.Context, s Settings, newNode func(sim.ID) sim.Node, mes
 	if c.Cluster, err = Open(ctx, s, c.show); err != nil {
 		return err
 	}
+	c.stderr = stderr
 	defer c.Close()
 	defer c.mute()
 	if node, ok := newNode(0).(interface{ Commands() verbs.Commands }); ok {
@@ -81,7 +94,7 @@ func Console(ctx context.Context, s Settings, newNode func(sim.ID) sim.Node, mes
 			c.client = sim.ID(len(c.processes)) + ids[0]
 		}
 	}
-	c.printf("Starting %d processes, with their disks in %s.\n%s", len(ids), c.Dir, c.help())
+	c.printf("Starting %d processes, with their disks in %s.\n%s", len(ids), c.Dir, c.welcome())
 	if err := c.Start(ids...); err != nil && ctx.Err() == nil {
 		return err
 	}
@@ -147,12 +160,30 @@ func firstWord(line string) (word, rest string) {
 	return line[:end], strings.TrimSpace(line[end:])
 }
 
+// welcome returns the opening help. It is short for a person, who can ask for the rest.
+func (c *console) welcome() string {
+	if c.Script {
+		return c.help()
+	}
+	text := c.extra.Welcome
+	if c.store {
+		text += storeCommands
+	}
+	return text + "Type status to list the processes, help for all commands, or quit.\n"
+}
+
 func (c *console) help() string {
 	text := "Commands:\n" + commands
 	if c.store {
 		text += storeCommands
 	}
+	if !c.Script {
+		text += c.extra.More
+	}
 	text += c.extra.Help
+	if names := c.names(); !c.Script && len(names) > 0 {
+		text += fmt.Sprintf("A process may be given by its name (%s), as in: partition n0,%s\n", strings.Join(names, ", "), names[len(names)-1])
+	}
 	for i, m := range c.messages {
 		if i == 0 {
 			text += "Types for send:\n"
@@ -199,7 +230,12 @@ func (c *console) execute(verb, rest string) error {
 	return nil
 }
 
-// parseIDs reads a list such as "0,2", "n0 n2" or "all".
+// names returns the names of those clients that have one, in the order of their IDs.
+func (c *console) names() []string {
+	return c.extra.Clients[:min(len(c.extra.Clients), c.Clients)]
+}
+
+// parseIDs reads a list such as "0,2", "n0 n2", "n2,shop" or "all".
 func (c *console) parseIDs(text string) (ids []sim.ID, err error) {
 	if text = strings.ToLower(text); text == "all" {
 		if c.Only == "" || strings.EqualFold(c.Only, "all") {
@@ -208,7 +244,10 @@ func (c *console) parseIDs(text string) (ids []sim.ID, err error) {
 		text = c.Only
 	}
 	for _, word := range strings.Fields(strings.ReplaceAll(text, ",", " ")) {
-		id, err := strconv.Atoi(strings.TrimPrefix(word, "n"))
+		id, err := strconv.Atoi(strings.TrimPrefix(strings.ToLower(word), "n"))
+		if i := slices.IndexFunc(c.names(), func(name string) bool { return strings.EqualFold(name, word) }); i >= 0 {
+			id, err = c.Nodes+i, nil
+		}
 		if err != nil || id < 0 || id >= len(c.processes) {
 			return nil, fmt.Errorf("%q is not a process: give a number from 0 to %d, or all; type status to see them", word, len(c.processes)-1)
 		}
@@ -332,7 +371,7 @@ func (c *console) show(e realnode.Event) {
 		delete(c.statuses, e.Node)
 	}
 	c.recent = append(c.recent[max(0, len(c.recent)-remembered):], e)
-	if c.ctx.Err() == nil {
+	if isPart := c.extra.IsPart != nil && c.extra.IsPart(e.Value); !isPart && c.ctx.Err() == nil {
 		fmt.Fprintf(c.out, "%8.3fs %s\n", time.Since(c.began).Seconds(), describe(e))
 	}
 	select {

@@ -3,6 +3,7 @@ package localcluster
 import (
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/network/realnode"
@@ -22,6 +23,7 @@ func (c *console) runExtra(verb string, args []string) (err error) {
 	if len(requests) == 0 {
 		return fmt.Errorf("there is no command %q: type help for a list", verb)
 	}
+	var replies []any
 	for _, r := range requests {
 		if failed := c.Request(r.To, r.Message); failed != nil && len(requests) > 1 {
 			c.printf("%v here.\n", failed)
@@ -29,9 +31,18 @@ func (c *console) runExtra(verb string, args []string) (err error) {
 			return fmt.Errorf("this command needs a process that is down (%w): type restart %d%s", failed, r.To, c.extra.Down)
 		} else if failed != nil {
 			return fmt.Errorf("this command needs a process that is down (%w): type restart %d", failed, r.To)
-		} else if _, ok := c.await(timeout, func(e realnode.Event) bool { return e.Node == r.To && c.extra.IsReply(e.Value) }); !ok {
+		} else if reply, ok := c.await(timeout, func(e realnode.Event) bool { return e.Node == r.To && c.extra.IsReply(e.Value) }); !ok {
 			err = errors.Join(err, fmt.Errorf("%s did not reply within %v", realnode.Name(r.To), timeout))
+		} else {
+			replies = append(replies, reply.Value)
 		}
+	}
+	if c.extra.Merge != nil {
+		var text strings.Builder
+		for line := range strings.Lines(c.extra.Merge(replies)) {
+			fmt.Fprintln(&text, printable(strings.TrimSuffix(line, "\n")))
+		}
+		c.printf("%s", &text)
 	}
 	return err
 }
