@@ -55,14 +55,13 @@ func TestTheLaunchInATerminal(t *testing.T) {
 	}
 	screen := p.Screen()
 	if strings.Contains(screen, "error:") || regexp.MustCompile(`(?m)^>.*\ds n\d`).MatchString(screen) {
-		t.Error("a command has failed, or output has landed in one")
+		t.Errorf("a command has failed, or output has landed in one:\n%s", screen)
 	}
-	t.Log(screen)
 }
 
 // A script gets the whole help, and neither a prompt nor escape sequences.
 func TestTheLaunchInAScript(t *testing.T) {
-	sample.Whole(t)
+	sample.EndToEnd(t)
 	out := clusterSession(t, "send 0 MineNow{}\nwait n0 output: mined\npartition n2,shop\nchain\n", "../../solutions/20c-wallet.ipynb")
 	for _, want := range []string{"Commands:\n", "Types for send:\n", "shop's wallet in group 1\n", "In the chain of n0"} {
 		if !strings.Contains(out, want) {
