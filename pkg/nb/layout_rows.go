@@ -92,9 +92,9 @@ func (p *planner) holds(s *spot) bool { return p.columns[s.id] != nil }
 // padding is the room between the edge of a holder and its rows.
 func (p *planner) padding(s *spot, width int) (side, top, bottom int) {
 	if s.index < 0 {
-		return p.Width / 80, 12, 10
+		return p.Width / 80, 26, 12 // the top leaves room for the horizon
 	}
-	side, top, bottom = p.Font-2, 10, 10
+	side, top, bottom = p.Font-2, 14, 14
 	for _, a := range p.looks[s.id] {
 		if a.Name != "" {
 			top = max(top, 10+p.lineHeight())
@@ -102,7 +102,7 @@ func (p *planner) padding(s *spot, width int) (side, top, bottom int) {
 		if a.Kind == "stall" {
 			top = 42
 		}
-		bottom = max(bottom, 10+p.textHeight(a.Says, width-3*gap-textMargin))
+		bottom = max(bottom, 14+p.textHeight(a.Says, width-3*gap-textMargin))
 	}
 	return side, top, bottom
 }
@@ -275,6 +275,9 @@ func (p *planner) ownWidth(c cell) int {
 		return width
 	case p.holds(c.spot) && width > want:
 		return min(want+(width-want)*2/3, 2*want)
+	}
+	if !c.isShape() && !p.holds(c.spot) {
+		want += 2 * gap // in case the reader's font is wider
 	}
 	return min(width, want)
 }

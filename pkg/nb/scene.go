@@ -146,9 +146,11 @@ func Scene(c sim.Config, newNode func(sim.ID) sim.Node, o SceneOptions) {
 	case err != nil:
 		fail(fmt.Errorf("nb.Scene: %w", err))
 	case data.Chart != nil && o.Answers == nil:
-		data.show("", data.Chart.still(), data.Chart.Outcome)
+		situation, result := data.stills()
+		data.show(situation, data.Chart.still()+result, data.Chart.Outcome)
 	case data.Recording != nil:
-		data.show(still(o.Title, o.cast(c)), "", data.Recording.Scene.Outcome.(Outcome))
+		situation, result := data.stills()
+		data.show(situation, result, data.Recording.Scene.Outcome.(Outcome))
 	}
 }
 

@@ -61,9 +61,12 @@ const backdrops = {
   ],
   sea: () => [
     clouds([150, 30], [560, 34]),
-    path("M0 52h760v318H0z", "fs-land"),
+    path("M0 52h760v3000H0z", "fs-land"),
     path("M282 52l-4-5h26l-4 5zM290 45V27l-10 18zM293 45V31l8 14z", "fs-dark"),
-    path(scatter(44, 66, "q6 6 12 0 6 6 12 0"), "fs-texture"),
+    // The sea goes on below, because a stage with rows may be taller.
+    ...[0, 300, 600].map((down) =>
+      svg("g", { transform: `translate(0 ${down})` }, path(scatter(44, 66, "q6 6 12 0 6 6 12 0"), "fs-texture")),
+    ),
   ],
   sky: () => [
     clouds([40, 120], [250, 70], [470, 150], [660, 84]),

@@ -1,7 +1,7 @@
 // The faces, moods and coins of a scene's actors, and the colours of its words.
 
 import { html, svg } from "../../dom.js";
-import { carriers, drawings, path } from "./drawings.js";
+import { carriers, character, drawings, path } from "./drawings.js";
 
 /** @import { Actor } from "./types.js" */
 
@@ -40,18 +40,38 @@ const money = (coins) =>
         svg("rect", { x: 24 + (i % 2), y: 19 - 4.5 * i, width: 15, height: 4.5, rx: 2, class: "fs-gold" }),
       );
 
+const characters = ["Alice", "Bob", "Carol", "Dave"];
+
+/** @type {(actor: Actor) => boolean} A thing that only bears such a name, like a clock, stays a thing. */
+const isCharacter = ({ name = "", kind = "" }) =>
+  characters.includes(name) && ["", "person", "general", "miner", "phone", "bank"].includes(kind);
+
+/** @type {(actor: Actor) => string | undefined} The four characters are people, whatever they work as. */
+export const kindOf = (actor) => (isCharacter(actor) && actor.kind !== "general" ? "person" : actor.kind);
+
+/**
+ * A character's colour follows from its name alone, and no person takes that of somebody it speaks of.
+ * @type {(actor: Actor, palette: Palette) => string}
+ */
+export const colourOf = (actor, palette) => {
+  if (isCharacter(actor)) return palette.of(actor.name);
+  if (actor.by) return palette.of(actor.by);
+  return actor.kind === "person" ? palette.of(actor.name) : palette.of(actor.says, actor.name);
+};
+
 /**
  * Draws an actor that is neither a sign nor an area.
- * @type {(actor: Actor, colour: string, crashed: boolean) => SVGElement}
+ * @type {(actor: Actor, crashed: boolean) => SVGElement}
  */
-export const figure = ({ kind = "", mood = "", coins = 0, hand = 0 }, colour, crashed) => {
-  const face = path(faces[crashed ? "crashed" : Object.hasOwn(faces, mood) ? mood : ""], "fs-face"),
-    hasHeadwear = !crashed && ["leader", "lying"].includes(mood);
+export const figure = (actor, crashed) => {
+  const { name = "", kind = "", mood = "", coins = 0, hand = 0 } = actor,
+    face = path(faces[crashed ? "crashed" : Object.hasOwn(faces, mood) ? mood : ""], "fs-face"),
+    look = { face, name, mood, hand, hasHeadwear: !crashed && ["leader", "lying"].includes(mood) };
   return svg(
     "svg",
     { viewBox: "-25 -25 50 50", preserveAspectRatio: "none", class: "fs-figure fs-drawing", "aria-hidden": "true" },
     svg("circle", { class: "fs-timer", r: 33, pathLength: 100, transform: "rotate(-90)" }),
-    ...drawings[Object.hasOwn(drawings, kind) ? kind : ""]({ face, colour, mood, hand, hasHeadwear }),
+    ...(isCharacter(actor) ? character(kind, look) : drawings[Object.hasOwn(drawings, kind) ? kind : ""](look)),
     ...(crashed ? [smoke()] : headwear(mood, -20)),
     ...(kind === "coin" && mood === "sad" ? [path("M-16-16l32 32m0-32l-32 32", "fs-cross")] : []),
     ...money(coins),

@@ -12,14 +12,56 @@ import { offer, refill } from "./touch.js";
 
 const fewestColumns = 3;
 const mostBlocks = 12;
-const mostLines = 6;
+const mostLines = 8;
 
 /** @param {Chain[]} chains */
 const widthOf = (chains) => Math.max(1, ...chains.map(({ blocks, after = 0 }) => blocks.length + after));
 
+/** @type {CanvasRenderingContext2D | null | undefined} */ let pen;
+
+/**
+ * Returns as many columns as leave every word whole, and the lines that the longest text then has.
+ * Blocks that the reader can touch are not left out for lack of room. The sizes are those in scene.css.
+ * @type {(chains: Chain[], width: number, element: Element) => {columns: number, lines: number}}
+ */
+const gridFor = (chains, width, element) => {
+  const blocks = chains.flatMap((chain) => chain.blocks),
+    texts = [...new Set(blocks.map(({ text = "" }) => text))],
+    isNarrow = width < 480;
+  let columns = clamp(widthOf(chains), fewestColumns, mostBlocks);
+  if (texts.length === 0) return { columns, lines: 1 };
+  const family = (element.isConnected && getComputedStyle(element).fontFamily) || "system-ui",
+    context = (pen ??= document.createElement("canvas").getContext("2d"));
+  const measure = (/** @type {string} */ text) => {
+    if (context) context.font = `${isNarrow && columns > 7 ? 400 : 600} ${isNarrow ? 12 : 14}px ${family}`;
+    return context?.measureText(text).width ?? 0;
+  };
+  const room = () => {
+    const link = (columns > 7 ? 6 : 14) / (isNarrow ? 2 : 1),
+      borders = isNarrow && columns > 7 ? 2 : 4;
+    return Math.min((width - (isNarrow ? 20 : 36) + link) / columns - link, 128) - borders;
+  };
+  const words = texts.flatMap((text) => text.split(/\s/)),
+    mayLeaveOut = ![...chains, ...blocks].some(({ control }) => control);
+  while (mayLeaveOut && columns > fewestColumns && words.some((word) => measure(word) > room())) columns--;
+  const linesOf = (/** @type {string} */ paragraph) => {
+    let lines = 0,
+      line = "";
+    for (const word of paragraph.split(" ")) {
+      const fits = line && measure(`${line} ${word}`) <= room();
+      if (!fits) lines += Math.ceil(measure(word) / room()) || 1;
+      line = fits ? `${line} ${word}` : word;
+    }
+    return lines;
+  };
+  const lines = texts.map((text) => text.split("\n").reduce((sum, paragraph) => sum + linesOf(paragraph), 0));
+  return { columns, lines: clamp(Math.max(...lines), 1, mostLines) };
+};
+
 export class Chains {
   element = html("div", { class: "fs-chains" });
   #touch;
+  /** @type {{states: Chain[][], width: number, columns: number, lines: number} | undefined} */ #grid;
 
   /** @param {Touch} touch */
   constructor(touch) {
@@ -28,13 +70,14 @@ export class Chains {
 
   /**
    * It leaves room for every state of the run, so that nothing moves when a block is added.
-   * @type {(chains: Chain[], states: Chain[][], palette: Palette) => void}
+   * @type {(chains: Chain[], states: Chain[][], palette: Palette, width: number) => void}
    */
-  draw(chains, states, palette) {
-    const all = states.flat(),
-      lines = Math.max(1, ...all.flatMap(({ blocks }) => blocks.map(({ text = "" }) => text.split("\n").length))),
-      columns = clamp(widthOf(all), fewestColumns, mostBlocks);
-    this.element.style.cssText = `--lines: ${Math.min(lines, mostLines)}; --blocks: ${columns}`;
+  draw(chains, states, palette, width) {
+    if (states !== this.#grid?.states || width !== this.#grid.width)
+      this.#grid = { states, width, ...gridFor(states.flat(), width, this.element) };
+    const { columns, lines } = this.#grid;
+    this.element.style.cssText = `--lines: ${lines}; --blocks: ${columns}`;
+    if (!this.element.isConnected) this.#grid = undefined; // its font is not known yet
     set(this.element, { "data-many": columns > 7 });
     list(
       this.element,
@@ -49,15 +92,23 @@ export class Chains {
         ),
       (row, i) => {
         row.style.setProperty("--row", String(i));
-        this.#drawRow(row, chains[i], Math.max(0, widthOf(chains) - mostBlocks), palette);
+        this.#drawRow(row, chains[i], Math.max(0, widthOf(chains) - columns), columns, palette);
       },
     );
+    this.#keepNamesInside();
   }
 
-  /** @type {(row: HTMLElement, chain: Chain, hiddenColumns: number, palette: Palette) => void} */
-  #drawRow(row, { name, blocks, after = 0, unlinked, control: order }, hiddenColumns, palette) {
+  /** The name of a branch begins above its first block, unless it would then leave the stage. */
+  #keepNamesInside() {
+    const names = /** @type {HTMLElement[]} */ ([...this.element.querySelectorAll(".fs-chain-name")]),
+      excess = names.map((name) => name.offsetLeft + name.offsetWidth + 10 - this.element.offsetWidth);
+    names.forEach((name, i) => (name.style.translate = excess[i] > 0 ? `${-excess[i]}px` : ""));
+  }
+
+  /** @type {(row: HTMLElement, chain: Chain, hiddenColumns: number, columns: number, palette: Palette) => void} */
+  #drawRow(row, { name, blocks, after = 0, unlinked, control: order }, hiddenColumns, columns, palette) {
     const hidden = clamp(hiddenColumns - after, 0, Math.max(blocks.length - 1, 0)),
-      column = clamp(after - hiddenColumns, 0, mostBlocks - 1);
+      column = clamp(after - hiddenColumns, 0, columns - 1);
     set(row, { "data-branch": column > 0, "data-unlinked": unlinked });
     row.style.setProperty("--column", String(column + 1));
     refill(row.children[0], [name, hidden], () => palette.paint(hidden > 0 ? `${name} (${hidden} left out)` : name));

@@ -15,14 +15,27 @@ const box = (x, y, width, height, rx, style) => svg("rect", { x, y, width, heigh
 /** @type {(transform: string, ...parts: SVGElement[]) => SVGElement} */
 const moved = (transform, ...parts) => svg("g", { transform }, ...parts);
 
-/** @type {Record<string, string>} a second cue beside the colour */
-const hair = {
-  ochre: "M-13-9a13 13 0 0 1 26 0l3 13-6-2-1-13q-9 2-17-2l-2 15-6 2z",
-  magenta: "M-13-9a13 13 0 0 1 26 0q-10-1-13-7-3 6-13 7zM9-21a5 5 0 1 1 5 5z",
-  "": "M-13-9a13 13 0 0 1 26 0q-13-8-26 0z",
+const shortHair = "M-13-9a13 13 0 0 1 26 0q-13-8-26 0z";
+
+/** @type {Record<string, () => SVGElement[]>} what tells the characters apart, besides their colours */
+const features = {
+  Alice: () => [path("M-13-9a13 13 0 0 1 26 0l3 13-6-2-1-13q-9 2-17-2l-2 15-6 2z", "fs-filled")],
+  Bob: () => [path("M-13-12a13 11.5 0 0 1 26 0l8 1q0 2-4 2z", "fs-filled")],
+  Carol: () => [path("M-13-9a13 13 0 0 1 26 0q-10-1-13-7-3 6-13 7zM9-21a5 5 0 1 1 5 5z", "fs-filled")],
+  Dave: () => [
+    path("M-13-9a5 5 0 0 1 1-9 6 6 0 0 1 8-4 6 6 0 0 1 8 0 6 6 0 0 1 8 4 5 5 0 0 1 1 9l-3-6h-20z", "fs-filled"),
+    disc(-4.6, -7.7, 4, "fs-line fs-thin"),
+    disc(4.6, -7.7, 4, "fs-line fs-thin"),
+  ],
 };
 
-/** @typedef {{face: SVGElement, colour: string, mood: string, hand: number, hasHeadwear: boolean}} Look */
+/** @type {(name: string) => SVGElement[]} Other people have grey hair, so that nobody mistakes them for a character. */
+const hair = (name) => (Object.hasOwn(features, name) ? features[name]() : [path(shortHair, "fs-steel")]);
+
+const pick = () =>
+  svg("g", { class: "fs-pick" }, path("M-22 12l-8-26", "fs-handle"), path("M-41-6q6-14 22-11-13 2-22 11z", "fs-steel"));
+
+/** @typedef {{face: SVGElement, name: string, mood: string, hand: number, hasHeadwear: boolean}} Look */
 
 /** @type {(look: Look) => SVGElement[]} */
 const computer = ({ face }) => [
@@ -33,13 +46,13 @@ const computer = ({ face }) => [
 ];
 
 /** @type {(look: Look) => SVGElement[]} */
-const person = ({ face, colour, mood }) => [
+const person = ({ face, name, mood }) => [
   ...(mood === "happy"
     ? [path("M-11 13l-10-11M11 13l10-11", "fs-handle"), disc(-22, 0, 3, "fs-skin"), disc(22, 0, 3, "fs-skin")]
     : []),
   path("M-16 24q0-19 16-19t16 19z", "fs-filled"),
   disc(0, -8, 13, "fs-skin"),
-  path(hair[colour] ?? hair[""], "fs-filled"),
+  ...hair(name),
   moved("translate(0 -7) scale(.72)", face),
   path("M-9-4h1M8-4h1", "fs-cheeks"),
   ...(mood === "sad" ? [path("M7-5q4 6 0 6t0-6z", "fs-tear")] : []),
@@ -59,12 +72,7 @@ export const drawings = {
       : [path("M-19-14q10-16 19-16t19 16q-19-5-38 0z", "fs-solid"), disc(0, -22, 3, "fs-gold")]),
   ],
   miner: (look) => [
-    svg(
-      "g",
-      { class: "fs-pick" },
-      path("M-22 12l-8-26", "fs-handle"),
-      path("M-41-6q6-14 22-11-13 2-22 11z", "fs-steel"),
-    ),
+    pick(),
     ...computer(look),
     ...(look.hasHeadwear ? [] : [path("M-21-16q3-11 21-11t21 11z", "fs-gold"), disc(0, -21.5, 3, "fs-case")]),
   ],
@@ -191,7 +199,7 @@ export const drawings = {
   coin: () => [disc(0, 0, 18, "fs-gold"), disc(0, 0, 10, "fs-gold")],
   shop: () => [
     box(-31, -12, 62, 36, 1, "fs-case"),
-    box(-26, -2, 35, 22, 2, "fs-screen"),
+    box(-26, -2, 35, 22, 2, "fs-case"),
     box(14, -2, 12, 26, 1, "fs-gold"),
     moved("translate(-8.5 7) scale(.52)", ...drawings.bike(/** @type {Look} */ ({}))),
     path("M-29-24h58l6 14a7 5 0 0 1-14 0 7 5 0 0 1-14 0 7 5 0 0 1-14 0 7 5 0 0 1-14 0 7 5 0 0 1-14 0z", "fs-filled"),
@@ -202,6 +210,14 @@ export const drawings = {
     disc(16, 11, 11, "fs-case"),
     path("M-16 11l9-16h17L-1 11zM-1 11l-8-21m-4 0h8M16 11L8-12h7", "fs-frame"),
   ],
+};
+
+/** @type {(kind: string, look: Look) => SVGElement[]} Draws one of the four characters with the tool of its kind. */
+export const character = (kind, look) => {
+  if (kind === "general") return drawings.general(look);
+  if (kind === "miner") return [pick(), ...person(look)];
+  if (kind !== "phone" && kind !== "bank") return person(look);
+  return [...person(look), moved("translate(-17 14) scale(.42)", ...drawings[kind]({ ...look, face: path("") }))];
 };
 
 /** @type {Record<string, () => SVGElement[]>} A message fills a rectangle of 28 by 22. */

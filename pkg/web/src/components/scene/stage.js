@@ -6,9 +6,10 @@ import { flightKey, inFlight } from "../cluster/run.js";
 import { clamp } from "../cluster/units.js";
 import { list } from "../cluster/widgets.js";
 import { backdrop } from "./backdrops.js";
-import { carrier, figure } from "./cast.js";
+import { carrier, colourOf, figure, kindOf } from "./cast.js";
 import { Chains } from "./chains.js";
 import { offerTrack } from "./drag.js";
+import { Labels } from "./labels.js";
 import { identities, isInside, joinLines, layoutFor, placeCast } from "./places.js";
 import { hasSize, shapeParts } from "./shapes.js";
 import { offer, refill } from "./touch.js";
@@ -22,18 +23,12 @@ import { offer, refill } from "./touch.js";
 const lingers = 0.6; // how long a lost message stays in view, on the run's axis
 const mostKept = 3; // so few lost messages stay in view for good
 const mostLabels = 5;
-const label = { perLetter: 8, height: 18, offset: 34 }; // the size of a message's label, and its distance from the link, in pixels
 
 /** @type {(element: HTMLElement, x: number, y: number) => void} */
 const place = (element, x, y) => {
   element.style.left = `${clamp(x, 0, 100).toFixed(2)}%`;
   element.style.top = `${clamp(y, 0, 100).toFixed(2)}%`;
 };
-
-/** @typedef {{x: number, y: number, width: number}} Box the centre and the width of a label */
-
-/** @type {(a: Box, b: Box) => boolean} */
-const overlap = (a, b) => Math.abs(a.x - b.x) < (a.width + b.width) / 2 && Math.abs(a.y - b.y) < label.height;
 
 export class Stage {
   #links = svg("svg", {
@@ -48,12 +43,16 @@ export class Stage {
   #floor = html("div", { class: "fs-floor" }, this.#links, this.#tracks, this.#actors, this.#messages);
   element = html("div", { class: "fs-stage" }, this.#floor);
   /** @type {Placed[]} */ #cast = [];
-  #width = Infinity; // until the stage is in the page
+  #width = Math.min(innerWidth - 34, 758); // a guess, until the stage is in the page
+  /** @type {Layout | undefined} */ #layout;
+  #labels = new Labels(this.#floor);
+  #following = 0;
   #chains;
   #touch;
 
   /** @type {{id: number, x: number} | undefined} the actor that the reader is dragging */ #held;
   #redraw = () => {};
+  #redrawMessages = () => {};
 
   /** @param {Touch} touch */
   constructor(touch) {
@@ -62,10 +61,32 @@ export class Stage {
     this.element.append(this.#chains.element);
     // A new layout changes the floor's height, so the observer watches an element that has only its width.
     new ResizeObserver(([{ contentRect }]) => {
-      if (contentRect.width === 0) return;
-      this.#width = contentRect.width;
-      requestAnimationFrame(() => this.#redraw());
+      if (contentRect.width > 0) requestAnimationFrame(() => this.#resize(contentRect.width));
     }).observe(this.#tracks);
+    this.#actors.addEventListener("transitionrun", () => this.#followActors());
+  }
+
+  /** @param {number} width */
+  #resize(width) {
+    this.#width = width;
+    this.#redraw();
+    for (const slide of this.#slides()) slide.finish();
+    this.#labels.placeActors();
+    this.#redrawMessages();
+  }
+
+  #slides() {
+    return this.#actors.getAnimations({ subtree: true }).filter((animation) => animation instanceof CSSTransition);
+  }
+
+  /** Places the labels in each frame, for as long as actors slide to new places. */
+  #followActors() {
+    this.#following ||= requestAnimationFrame(() => {
+      this.#following = 0;
+      this.#labels.placeActors();
+      this.#labels.placeMessages();
+      if (this.#slides().length > 0) this.#followActors();
+    });
   }
 
   /** @param {string} name one of those that SceneOptions.Backdrop lists */
@@ -87,6 +108,7 @@ export class Stage {
       layout,
     );
     this.#drawCast(placeCast(cast, layout, 0), 0, () => false, palette);
+    this.#labels.placeActors();
   }
 
   /**
@@ -108,7 +130,8 @@ export class Stage {
       palette,
     );
     this.#drawLinks(story, frame);
-    this.#chains.draw(chains.at(frame) ?? chains.values[0] ?? [], chains.values, palette);
+    this.#chains.draw(chains.at(frame) ?? chains.values[0] ?? [], chains.values, palette, this.#width);
+    this.#labels.placeActors();
   }
 
   /**
@@ -117,6 +140,7 @@ export class Stage {
    * @param {Layout | undefined} layout
    */
   #fit(actors, layout) {
+    this.#layout = layout;
     set(this.#floor, { "data-arranged": Boolean(layout), "data-flat": false, "data-crowded": false });
     this.#floor.style.cssText = layout
       ? `height: ${Number(layout.height)}px; --fs-font: ${Number(layout.font)}px;
@@ -147,11 +171,7 @@ export class Stage {
       (element, id) => {
         const actor = cast[id],
           crashed = isCrashed(id);
-        const colour = actor.by
-          ? palette.of(actor.by)
-          : actor.kind === "person"
-            ? palette.of(actor.name, actor.says)
-            : palette.of(actor.says, actor.name);
+        const colour = colourOf(actor, palette);
         const { x, y, w, h, track, room, ...look } = actor,
           ends = actor.kind === "line" && [x, y, w, h],
           isSized = hasSize(actor),
@@ -165,7 +185,7 @@ export class Stage {
             room === 0 && cast.some((other) => other !== actor && other.kind !== "line" && isInside(other, actor)),
           "data-highlight": actor.highlight,
           "data-actor": actor.name,
-          "data-kind": actor.kind,
+          "data-kind": kindOf(actor),
           "data-colour": colour,
           "data-mood": actor.mood,
           "data-small": actor.small,
@@ -219,16 +239,15 @@ export class Stage {
               "span",
               {
                 class: "fs-says",
-                "data-colour": palette.of(says),
+                "data-colour": palette.of(says) || (kindOf(actor) === "person" ? colour : ""),
                 "data-high":
                   ["leader", "lying"].includes(actor.mood ?? "") || ["miner", "general"].includes(kind ?? ""),
-                "data-edge": actor.x < 13 ? "left" : actor.x > 87 && "right",
               },
               says,
             ),
           ]
         : []),
-      figure(actor, colour, crashed),
+      figure(actor, crashed),
       html("span", { class: "fs-name" }, name, ...(crashed ? [] : [html("span", { class: "fs-votes" }, ...dots)])),
     ];
   }
@@ -270,19 +289,27 @@ export class Stage {
    */
   drawTimers({ run }, frame, time) {
     const timers = run.pending(frame);
+    let hasMovedNames = false; // a name stands below the ring
     [...this.#actors.children].forEach((actor, id) => {
       const timer = timers.find(({ p }) => p === id),
         left = timer ? clamp((timer.due - time) / (timer.due - timer.set || 1), 0, 1) : 0,
         ring = actor.querySelector(".fs-timer");
-      if (ring) set(ring, { "stroke-dasharray": `${(100 * left).toFixed(1)} 100`, "data-running": left > 0 });
+      if (!ring) return;
+      hasMovedNames ||= ring.hasAttribute("data-running") !== left > 0;
+      set(ring, { "stroke-dasharray": `${(100 * left).toFixed(1)} 100`, "data-running": left > 0 });
     });
+    if (!hasMovedNames) return;
+    this.#labels.placeActors();
+    this.#labels.placeMessages();
   }
 
   /**
    * Draws the messages at a position on the axis. Infinity is the finished run, and -Infinity the situation before it.
    * @type {(story: Story, palette: Palette, frame: number, x: number, kind: string) => void}
    */
-  drawMessages({ run }, palette, frame, x, kind) {
+  drawMessages(story, palette, frame, x, kind) {
+    const { run } = story;
+    this.#redrawMessages = () => this.drawMessages(story, palette, frame, x, kind);
     const isLost = (/** @type {Flight} */ f) => Boolean(f.fate) && x >= f.x1,
       kept = run.flights.filter(({ fate }) => fate === "lost" || fate === "dropped");
     const shown = run.flights.filter(
@@ -293,8 +320,6 @@ export class Stage {
           ? (kept.length <= mostKept && kept.includes(f)) || x < f.x1 + lingers
           : x < Infinity && inFlight(f, frame)),
     );
-    const { clientWidth = 0, clientHeight = 0 } = shown.length > 1 ? this.#floor : {};
-    /** @type {Box[]} */ const labels = [];
     // Between two processes in the country, there is room for large envelopes that fly at different heights.
     const isRoomy = !kind && run.processes.length === 2 && this.element.dataset.backdrop === "country",
       isShort = (/** @type {Flight} */ f) => run.texts[f.text].length <= (isRoomy ? 5 : 2);
@@ -322,26 +347,26 @@ export class Stage {
         const from = this.#cast[f.from],
           to = this.#cast[f.to],
           reach = f.fate === "cut" ? 0.45 : f.reach;
-        const gap = Math.min(11 / (Math.hypot(to.x - from.x, (to.y - from.y) * 0.6) || 1), 0.4),
+        const gap = this.#gap(from, to),
           part = gap + clamp((x - f.x0) / (f.x1 - f.x0 || 1), 0, 1) * reach * (1 - 2 * gap);
         const left = from.x + part * (to.x - from.x),
           top = from.y + part * (to.y - from.y);
         place(element, left, top);
-        // A label that would cover an earlier one is hidden until there is room for it.
-        const isAbove = element.dataset.lane === "0" && kind !== "runner",
-          box = {
-            x: (left * clientWidth) / 100,
-            y: (top * clientHeight) / 100 + (isAbove ? -label.offset : label.offset),
-            width: run.texts[f.text].length * label.perLetter,
-          },
-          isCovered = labels.some((other) => overlap(box, other));
-        if (!isCovered) labels.push(box);
         const action = f.fate && isLost(f) ? undefined : this.#touch.flight(f);
-        set(element, { "data-lost": isLost(f), "data-covered": isCovered });
+        set(element, { "data-lost": isLost(f) });
         offer(element, action);
         element.onclick = null; // by the time of a click, the message has moved on
         element.onpointerdown = action?.act ?? null;
       },
     );
+    this.#labels.placeMessages();
+  }
+
+  /** Returns the share of a link at each end that its actors cover. @type {(from: Placed, to: Placed) => number} */
+  #gap(from, to) {
+    const [dx, dy] = [to.x - from.x, to.y - from.y];
+    if (!this.#layout) return Math.min(11 / (Math.hypot(dx, dy * 0.6) || 1), 0.4);
+    const { figure, height } = this.#layout;
+    return Math.min((100 * (figure / 2 + 16)) / (Math.hypot(dx * this.#width, dy * height) || 1), 0.4);
   }
 }
