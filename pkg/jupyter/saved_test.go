@@ -1,0 +1,46 @@
+package jupyter
+
+import (
+	"os"
+	"path/filepath"
+	"strings"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+// nbgrader sends only the cell that it runs, and fails a check that writes to stderr.
+// The first check of this exercise needs Before, which stands under the last step.
+func TestAnExerciseRunsFromTheTopWithoutItsText(t *testing.T) {
+	sample.EndToEnd(t)
+	h, dir := readyHome(t), t.TempDir()
+	n, err := notebook.Read(filepath.Join("..", "..", "solutions", "04b-lamport-clock.ipynb"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range n.CodeCells() { // this gets a warning
+		c.Source = strings.Replace(c.Source, "p.Time++", "p.Time++\n_ = 2 ^ p.Time", 1)
+	}
+	if err := n.Write(filepath.Join(dir, "handed in.ipynb")); err != nil {
+		t.Fatal(err)
+	}
+	if err := os.WriteFile(filepath.Join(dir, "damaged.ipynb"), []byte(`{"exercise"`), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	s := startSession(t, h, KernelName, dir)
+	for _, c := range n.CodeCells() {
+		answer := s.ask("execute", c.Source)
+		shown := strings.Join(answer.Outputs, "\n")
+		if answer.Status != "ok" || strings.Contains(shown, "stderr:") {
+			t.Fatalf("cell %s shows %s", c.ID, shown)
+		}
+		if strings.Contains(c.Source, `"alone"`) {
+			if !strings.Contains(shown, "this step passed") {
+				t.Errorf("the check shows %s", shown)
+			}
+			return
+		}
+	}
+	t.Fatal("the exercise has no check alone")
+}
