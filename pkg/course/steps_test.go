@@ -1,0 +1,96 @@
+package course
+
+import (
+	"fmt"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+var (
+	function = regexp.MustCompile(`(?ms)^func (?:\(.*?\) )?(\w+)(?:[^\n]*\}$|.*?^\})`)
+	heading  = regexp.MustCompile(`(?m)^## .*`)
+	// postponing matches a text that introduces a function of a later step.
+	postponing = regexp.MustCompile("(?i)run (the|these|this|all|them)[^.]* unchanged|leav(e|ing) `\\w+`[^.]* (for|until) step|will (write|complete)[^.]* (in steps? \\d|later)")
+	writing    = regexp.MustCompile("\\b(?:[Ww]rite|[Cc]omplete) `(\\w+)`")
+)
+
+// section is the part of a notebook from one second-level heading to the next.
+type section struct {
+	heading, text string
+	stubs         []string // the functions that the student writes in it
+	unchecked     bool     // no check stands below its last stub
+}
+
+func sectionsOf(n *notebook.Notebook) []*section {
+	list := []*section{{heading: "the introduction"}}
+	for _, c := range n.Cells {
+		if h := heading.FindString(c.Source); h != "" && c.Type == notebook.Markdown {
+			list = append(list, &section{heading: h})
+		}
+		s := list[len(list)-1]
+		switch g, _ := c.Grading(); {
+		case c.Type == notebook.Markdown:
+			s.text += c.Source + "\n"
+		case g != nil && g.Grade:
+			s.unchecked = false
+		default:
+			for _, f := range function.FindAllStringSubmatch(c.Source, -1) {
+				if strings.Contains(f[0], "BEGIN SOLUTION\n") {
+					s.stubs, s.unchecked = append(s.stubs, f[1]), true
+				}
+			}
+		}
+	}
+	return list
+}
+
+// misplaced describes each function that does not stand between its step's text and a check.
+func misplaced(n *notebook.Notebook) (problems []string) {
+	sections := sectionsOf(n)
+	for i, s := range sections {
+		say := func(format string, args ...any) {
+			problems = append(problems, s.heading+": "+fmt.Sprintf(format, args...))
+		}
+		if len(s.stubs) > 0 && !strings.HasPrefix(s.heading, "## Step") {
+			say("it is not a step, but has the stubs %v", s.stubs)
+		}
+		if s.unchecked {
+			say("no check follows its last stub")
+		}
+		for _, name := range s.stubs {
+			if !strings.Contains(s.text, "`"+name+"`") {
+				say("its text does not name `%s`", name)
+			}
+		}
+		if phrase := postponing.FindString(s.text); phrase != "" {
+			say("it postpones a function: %q", phrase)
+		}
+		for _, asked := range writing.FindAllStringSubmatch(s.text, -1) {
+			has := func(s *section) bool { return slices.Contains(s.stubs, asked[1]) }
+			if strings.HasPrefix(s.heading, "## Step") && !has(s) && slices.ContainsFunc(sections[:i], has) {
+				say("it asks for `%s`, whose stub is further up", asked[1])
+			}
+		}
+	}
+	return problems
+}
+
+func TestEachFunctionStandsUnderItsStep(t *testing.T) {
+	for _, e := range withCode() {
+		n, err := notebook.Read(filepath.Join("..", "..", "solutions", e.Name+".ipynb"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if !slices.ContainsFunc(sectionsOf(n), func(s *section) bool { return len(s.stubs) > 0 }) {
+			t.Errorf("%s has no stub", e.Name)
+		}
+		for _, problem := range misplaced(n) {
+			t.Errorf("%s, %s", e.Name, problem)
+		}
+	}
+}
