@@ -7,7 +7,6 @@ import (
 	"html"
 	"os"
 	"strings"
-	"time"
 
 	"github.com/janpfeifer/gonb/gonbui/protocol"
 
@@ -18,7 +17,7 @@ import (
 )
 
 // Card shows the verdict on an exercise, with the points for each check. For the first
-// failed check, it shows what happened, a hint, and the end of what the code printed.
+// failed check, it shows what happened, any hint or folded guess, and the end of what the code printed.
 // Below the card, the debugger opens at the moment of that failure. A front end without
 // the debugger shows a diagram of the events that led to it.
 //
@@ -124,10 +123,10 @@ func caption(f check.Result) string {
 
 // again says how to see the failing run again; quote sets off the command.
 func (v Verdict) again(f check.Result, quote func(string) string) string {
-	if v.Replay == "" {
+	if v.Replay == "" || f.Seed == 0 || live.OfFunctions(f.Happened, f.Message) {
 		return ""
 	}
-	return " To replay it, run this in a terminal: " + quote(fmt.Sprintf("%s --seed %d", v.Replay, f.Seed))
+	return "To replay the failing run, run this in a terminal: " + quote(fmt.Sprintf("%s --seed %d", v.Replay, f.Seed))
 }
 
 func asCode(text string) string { return "<code>" + html.EscapeString(text) + "</code>" }
@@ -178,8 +177,8 @@ func (v Verdict) text() string {
 		if f.Hint != "" {
 			lines = append(lines, "Hint: "+oneLine(f.Hint))
 		}
-		if f.Seed != 0 && !live.OfFunctions(f.Happened, f.Message) {
-			lines = append(lines, fmt.Sprintf("Seed %d fails at %v.%s", f.Seed, f.At.Round(time.Microsecond), v.again(*f, strings.TrimSpace)))
+		if again := v.again(*f, strings.TrimSpace); again != "" {
+			lines = append(lines, again)
 		}
 	}
 	if title, printed := v.printed(); printed != "" {
@@ -222,12 +221,16 @@ func (v Verdict) HTML() string {
 	}
 	b.WriteString("</tbody></table>")
 	if f := firstFailed(v.Report); f != nil {
-		if f.Hint != "" {
-			fmt.Fprintf(&b, `<p style="margin:6px 0"><b>Hint.</b> %s</p>`, html.EscapeString(f.Hint))
+		hint, guess, guessed := strings.Cut(f.Hint, live.Guess)
+		if hint != "" {
+			fmt.Fprintf(&b, `<p style="margin:6px 0"><b>Hint.</b> %s</p>`, html.EscapeString(hint))
 		}
-		if f.Seed != 0 && !live.OfFunctions(f.Happened, f.Message) {
-			fmt.Fprintf(&b, `<p style="margin:6px 0">Seed %d fails at %v of virtual time.%s%s</p>`,
-				f.Seed, f.At.Round(time.Microsecond), v.again(*f, asCode), pointer(*f))
+		if guessed {
+			fmt.Fprintf(&b, `<details class="faultline-likely" style="margin:6px 0"><summary style="cursor:pointer">%s</summary>%s</details>`,
+				guessTitle, html.EscapeString(guess))
+		}
+		if again := v.again(*f, asCode); again != "" {
+			fmt.Fprintf(&b, `<p style="margin:6px 0">%s</p>`, again)
 		}
 	}
 	if title, printed := v.printed(); printed != "" {
@@ -238,13 +241,9 @@ func (v Verdict) HTML() string {
 	return b.String()
 }
 
-// pointer points to the debugger, which a long card may push out of view.
-func pointer(f check.Result) string {
-	if f.Recording == "" {
-		return ""
-	}
-	return " The run at that moment is shown below."
-}
+// guessTitle is all that a card shows of a guess until it is unfolded. A guess names the
+// mistake, whereas the hints only lead towards it.
+const guessTitle = "A guess at your mistake (it gives away more than Hint does)"
 
 // resultHTML takes its colours from the theme of our JupyterLab. No single colour can
 // be read on both light and dark pages, so elsewhere it uses the colour of the text.

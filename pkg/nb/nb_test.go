@@ -16,6 +16,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/chart"
 	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -180,6 +181,23 @@ func TestFailure(t *testing.T) {
 	}
 }
 
+func TestACardStatesAFailureOnceAndFoldsAGuess(t *testing.T) {
+	failed := check.Result{Name: "loss", Points: 3, Seed: 17, At: 40 * time.Millisecond, Recording: "{}",
+		Hint: "Client has no Receive. " + live.Guess + "Set a <timer>."}
+	failed.Fail("A deposit is missing.", "Every deposit is made.")
+	v := Verdict{Report: check.Report{Exercise: "x", Results: []check.Result{failed}}, Replay: "grade x"}
+	for _, once := range []string{"A deposit is missing.", "40ms", "Seed 17", "grade x --seed 17"} {
+		if strings.Count(v.HTML(), once) != 1 || strings.Count(v.text(), once) != 1 {
+			t.Errorf("%q must occur once in\n%s\nand in\n%s", once, v.HTML(), v.text())
+		}
+	}
+	shown, folded, _ := strings.Cut(v.HTML(), "</summary>")
+	if !strings.Contains(shown, "Client has no Receive.") || strings.Contains(shown, "timer") || !strings.HasPrefix(folded, "Set a &lt;timer&gt;.</details>") {
+		t.Errorf("the guess is not folded: %s", v.HTML())
+	}
+	wellFormed(t, v.HTML())
+}
+
 func TestCard(t *testing.T) {
 	var out string
 	var code int
@@ -188,7 +206,6 @@ func TestCard(t *testing.T) {
 	}
 	for _, want := range []string{
 		"03a-exactly-once: 2 of 10 points", "✓ perfect", "✗ loss", "0/3", "Hint: Who sends again",
-		"Seed 17 fails at 40ms",
 		"Check loss fails in the run with seed 17. Space-time diagram of 2 processes", "At 40ms: ann's deposit took no effect.",
 	} {
 		if !strings.Contains(out, want) {

@@ -74,6 +74,13 @@ func (p *Page) judgesWhatIsSeen() {
 	p.edit(send, "env.Send(exactlyonce.Bank)")
 	p.expect("a cell that does not compile", check, "`Client.transmit`, from cell [3], does not compile")
 	p.Screenshot("check-names-the-cell")
+
+	p.expect("the broken cell itself", transmit, "not enough arguments")
+	p.edit("env.Send(exactlyonce.Bank)", send)
+	p.expect("the cell corrected and not run", check, passes)
+	if old := p.Shown(transmit); old != "" {
+		p.lab.t.Errorf("an old error stays above the card: %q", old)
+	}
 }
 
 // The page's Verdict gives what TestOneJudge has the grader give, and code that does

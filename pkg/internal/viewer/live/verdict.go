@@ -23,3 +23,6 @@ type Check struct {
 func OfFunctions(happened, message string) bool {
 	return happened != "" && strings.HasPrefix(message, happened+" Expected:")
 }
+
+// Guess begins the part of a hint that was inferred from how a check failed.
+const Guess = "A guess from the symptoms: "

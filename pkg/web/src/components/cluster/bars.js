@@ -48,7 +48,7 @@ export class Header {
     if (!player.stale) return;
     setText(this.title, title);
     const reasons =
-      failure && (frame >= failure.frame || !run.recording.controls) ? [failure.text.replaceAll("`", "")] : [];
+      failure?.text && (frame >= failure.frame || !run.recording.controls) ? [failure.text.replaceAll("`", "")] : [];
     /** @type {Choice[]} */
     let chips = [...run.verdicts].map(([name, history]) => {
       const { outcome, reason } = history.at(frame) ?? history.values[0];
@@ -85,7 +85,7 @@ export class Header {
     if (failure)
       chips.push({
         key: "",
-        label: `✗ fails at ${run.clock(failure.at)}`,
+        label: failure.text ? `✗ fails at ${run.clock(failure.at)}` : "✗ the failure",
         tone: "violated",
         disabled: false,
         title: "Go to the failure",
@@ -109,7 +109,7 @@ export class Header {
       "data-expanded": this.expanded,
       "data-reached": won,
       "data-alert": reasons.length > 0,
-      "data-reserved": run.verdicts.size > 0 || Boolean(failure),
+      "data-reserved": run.verdicts.size > 0 || Boolean(failure?.text),
     });
     const shown = reasons.length > 0 ? this.alert : this.goal;
     if (this.measured !== `${this.expanded}${won}${shown.textContent}` && shown.clientWidth > 0) {
@@ -306,7 +306,7 @@ export class Narration {
       error = this.session.error || this.player.notice;
     if (!stale) return;
     const { more, notes = [], failure } = run.recording,
-      hidden = failure ? notes.map((note) => ` ${note}`).join("") : ""; // the header shows a failure in place of the notes
+      hidden = failure?.text ? notes.map((note) => ` ${note}`).join("") : ""; // the header shows a failure in place of the notes
     const ended =
       !this.player.atEnd || playing
         ? ""

@@ -1,6 +1,8 @@
 // Marks the outputs and errors whose code has changed since they were made.
 
 import { isCodeCellModel } from "@jupyterlab/cells";
+import { NotebookActions } from "@jupyterlab/notebook";
+import { checksIn } from "../../components/exercise/verdict.js";
 import { advice, markKey, Origins } from "../../components/outdated/origins.js";
 import { outputsOf } from "./cells.js";
 
@@ -43,6 +45,20 @@ export const markOutdated = (panel) => {
       if (!mark && saved) cell.deleteMetadata(markKey);
     }
   };
+
+  // A check has compiled the present text, so the errors of an earlier text would contradict its card.
+  const clearOldErrors = () => {
+    refresh();
+    for (const cell of [...model.cells].filter(isCodeCellModel)) {
+      const onlyDeclares = !/^\s*[%!]/m.test(cell.sharedModel.getSource());
+      if (onlyDeclares && cell.getMetadata(markKey) && outputsOf(cell).some(({ type }) => type === "error"))
+        cell.outputs.clear();
+    }
+  };
+  NotebookActions.executed.connect((_, { notebook, cell }) => {
+    if (notebook !== content || !isCodeCellModel(cell.model)) return;
+    if (checksIn(outputsOf(cell.model).map(({ data }) => data)).length > 0) clearOldErrors();
+  }, panel);
 
   let timer = 0;
   const refreshSoon = () => {
