@@ -26,6 +26,8 @@ type section struct {
 	unchecked     bool     // no check stands below its last stub
 }
 
+func (s *section) isStep() bool { return strings.HasPrefix(s.heading, "## Step") }
+
 func sectionsOf(n *notebook.Notebook) []*section {
 	list := []*section{{heading: "the introduction"}}
 	for _, c := range n.Cells {
@@ -52,11 +54,14 @@ func sectionsOf(n *notebook.Notebook) []*section {
 // misplaced describes each function that does not stand between its step's text and a check.
 func misplaced(n *notebook.Notebook) (problems []string) {
 	sections := sectionsOf(n)
+	for len(sections) > 1 && !sections[len(sections)-1].isStep() { // what follows the steps is not graded
+		sections = sections[:len(sections)-1]
+	}
 	for i, s := range sections {
 		say := func(format string, args ...any) {
 			problems = append(problems, s.heading+": "+fmt.Sprintf(format, args...))
 		}
-		if len(s.stubs) > 0 && !strings.HasPrefix(s.heading, "## Step") {
+		if len(s.stubs) > 0 && !s.isStep() {
 			say("it is not a step, but has the stubs %v", s.stubs)
 		}
 		if s.unchecked {
@@ -72,7 +77,7 @@ func misplaced(n *notebook.Notebook) (problems []string) {
 		}
 		for _, asked := range writing.FindAllStringSubmatch(s.text, -1) {
 			has := func(s *section) bool { return slices.Contains(s.stubs, asked[1]) }
-			if strings.HasPrefix(s.heading, "## Step") && !has(s) && slices.ContainsFunc(sections[:i], has) {
+			if !has(s) && slices.ContainsFunc(sections[:i], has) {
 				say("it asks for `%s`, whose stub is further up", asked[1])
 			}
 		}

@@ -58,7 +58,7 @@ var variants = []variant{
 		"func (p *Process) tick", "var counter uint64\n\nfunc (p *Process) tick",
 		"p.Time++\n\tenv.Disk().Put(\"time\", p.Time)\n\tenv.Disk().Sync()", "counter++\n\tp.Time = counter",
 		"\t\tp.Time = max(p.Time, m.Time)\n", ""}},
-	{name: "an unused variable in the last step", points: 80, says: "`Before`, from code cell 4 from the top, does not compile, so it was replaced by its stub",
+	{name: "an unused variable in the last step", points: 80, says: "`Before`, from code cell 10 from the top, does not compile, so it was replaced by its stub",
 		replace: []string{"a, b := pair.A, pair.B", "a, b, unused := pair.A, pair.B, 1"}},
 	{name: "two answers do not compile", points: 60, says: "`Process.Start`, from code cell",
 		replace: []string{"return a.Time < b.Time", "return a.Time", inStart, inStart + " if {"}},
