@@ -26,8 +26,15 @@ var scenes = []scene{
 	// Chapter 2: Copies
 
 	// Chapter 3: Alice runs a computer
+	{"who-lies", playWhoLies},
+	{"two-thirds", playTwoThirds},
+	{"timeouts", playTimeouts},
 
 	// Chapter 4: Anybody may join
+	{"proof-of-work", playProofOfWork},
+	{"longest-chain", playLongestChain},
+	{"confirmations", playConfirmations},
+	{"latency", playLatency},
 
 	// Chapter 5: Your chain
 }

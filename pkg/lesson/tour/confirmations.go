@@ -1,0 +1,162 @@
+package tour
+
+import (
+	"fmt"
+	"sync"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/nb"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+const (
+	shareControl = "Alice's tenths of the hash rate"
+	moreRaces    = 1000
+	raceLimit    = 48 * time.Hour
+)
+
+var raceAnswers = []string{"Fewer than 5", "5 to 50", "More than 50"}
+
+// secretRace is one attempt on Bob's shop, and the count of Alice's wins in many more.
+type secretRace struct {
+	percent int
+	wins    func() int
+}
+
+func playConfirmations(newNode func(sim.ID) sim.Node) {
+	r := secretRace{percent: 10 * nb.Slider(shareControl, 1, 6, 1)}
+	seed := nb.Die(dieControl, 613)
+	nodes := raceNodes(newNode, r.percent)
+	r.wins = sync.OnceValue(func() int { return countThefts(nodes, seed) })
+	nb.Scene(raceConfig(seed), nodes, nb.SceneOptions{
+		Title: "Alice pays Bob, and secretly mines a chain in which she pays herself instead.",
+		Question: "Alice has a tenth of the hash rate, and Bob waits for six confirmations. " +
+			"If she tries this 1,000 times, how often does she get her coin back?",
+		Answers:  raceAnswers,
+		Cast:     r.cast(),
+		Backdrop: sea,
+		Messages: "block",
+		Duration: raceLimit,
+		Label: func(message any) string {
+			if chain, ok := message.(Chain); ok {
+				return counted(len(chain), "block")
+			}
+			return ""
+		},
+		View: r.view,
+		End:  r.judge,
+	})
+}
+
+// countThefts runs further races off stage, with seeds that follow from the given one.
+func countThefts(nodes func(sim.ID) sim.Node, seed uint64) (thefts int) {
+	seeds := sim.NewRand(seed)
+	for range moreRaces {
+		if isRobbed, _ := raceResult(rehearse(raceConfig(seeds.Uint64()), nodes, raceLimit, never)); isRobbed {
+			thefts++
+		}
+	}
+	return thefts
+}
+
+func (r secretRace) cast() []nb.Actor {
+	cast := []nb.Actor{
+		computer(raceTill, west, 1),
+		{Kind: "miner", Name: fmt.Sprintf("honest miners: %d%%", 100-r.percent), In: east},
+		{
+			Kind: "miner", Key: "secret", Name: fmt.Sprintf("Alice's miners: %d%%", r.percent),
+			Mood: "lying", Row: 2, Control: shareControl, Drag: true,
+		},
+		person(alice, "", 2), island(west, 1), island(east, 1), person(bob, west, 1), dieIn(east, 1),
+	}
+	return append(cast, shop(bob)...)
+}
+
+func (r secretRace) view(w *sim.World, v *nb.View) {
+	public, secret := chainOf(w, racePublic), chainOf(w, raceSecret)
+	isRobbed, isOver := raceResult(w)
+	v.Chains = []nb.Chain{
+		{Name: "The public chain", Blocks: public.drawn(isRobbed)},
+		{Name: "Alice's secret chain", Blocks: secret.drawn(isOver && !isRobbed)},
+	}
+	if len(public) > 0 && !isRobbed {
+		actor(v, bob).Coins = 1
+		v.Cast[raceTill].Says = counted(len(public), "confirmation")
+	}
+	if len(public)+len(secret) > 0 {
+		v.Caption = "The race is on. Bob counts confirmations."
+	}
+	if _, isSold := latestOutput[Accepted](w, raceTill); isSold {
+		handOver(v, bob, alice)
+		actor(v, bob).Mood = "happy"
+		v.Caption = "Bob hands over the bike. Now Alice needs the longer chain."
+	}
+	if !isOver {
+		return
+	}
+	v.Caption = "Alice gives up."
+	if isRobbed {
+		v.Caption = "Alice publishes her chain, and everybody switches to it."
+		actor(v, bob).Mood = "sad"
+		actor(v, alice).Coins = 1
+	}
+	tally := fmt.Sprintf("In %s more races, Alice wins %s.", withCommas(moreRaces), withCommas(r.wins()))
+	v.Cast = append(v.Cast, nb.Actor{Kind: "sign", Key: "tally", Says: tally, Row: 3, Highlight: true})
+}
+
+// confirmationsAtSale returns the length of the public chain when the till accepted, or 0.
+func confirmationsAtSale(w *sim.World) int {
+	length := 0
+	for _, out := range w.Outputs() {
+		if chain, ok := out.Value.(Chain); ok && out.Node == racePublic {
+			length = len(chain)
+		} else if _, ok := out.Value.(Accepted); ok {
+			return length
+		}
+	}
+	return 0
+}
+
+func (r secretRace) judge(w *sim.World) nb.Outcome {
+	isRobbed, _ := raceResult(w)
+	waited, wins := confirmationsAtSale(w), r.wins()
+	o := nb.Outcome{Answer: raceAnswers[0], Good: !isRobbed}
+	if wins > 50 {
+		o.Answer = raceAnswers[2]
+	} else if wins >= 5 {
+		o.Answer = raceAnswers[1]
+	}
+	_, isSold := latestOutput[Accepted](w, raceTill)
+	switch {
+	case !isSold:
+		o.Good = false
+		o.Text = fmt.Sprintf("After %d blocks, Bob has still not sold the bike.", longestRace)
+	case isRobbed:
+		o.Text = "Alice has the bike, and her coin back."
+	default:
+		o.Text = fmt.Sprintf("Bob keeps the coin, and Alice has mined %s for nothing.",
+			counted(len(chainOf(w, raceSecret)), "block"))
+	}
+	switch {
+	case r.percent >= 50:
+		o.Why = "With half of the hash rate or more, she keeps pace, and waiting no longer helps Bob."
+	case isRobbed:
+		o.Why = "A minority can be lucky for a while. Each further confirmation takes more luck."
+	case r.percent > 100/3:
+		o.Why = "A third is no limit here. Below one half, she falls behind on average."
+	default:
+		o.Why = "She falls further behind while Bob waits, and each failed try costs her the coin."
+	}
+	o.Goals = []nb.Goal{
+		{
+			Text:    "Drag her miner to 40%, more than a third. Can Bob still win most races?",
+			Reached: isSold && r.percent == 40 && 2*wins < moreRaces,
+		},
+		{Text: "Roll the die until she robs him with less than half.", Reached: isRobbed && r.percent < 50},
+		{
+			Text:    "Make her win most races, although Bob waits for eight confirmations.",
+			Reached: waited >= 8 && 2*wins > moreRaces,
+		},
+	}
+	return o
+}

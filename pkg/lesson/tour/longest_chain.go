@@ -1,0 +1,187 @@
+package tour
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/nb"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+const (
+	repairControl = "minutes until the repair"
+	chainSeed     = 988
+	// Tokyo always mines on Bob's island, and Lagos on Dave's. The reader moves the others.
+	bobsMiner, davesMiner sim.ID = 0, 4
+)
+
+var forkAnswers = []string{"The payment to Bob", "The payment to Dave", "Both payments"}
+
+// brokenCable is a partition between the miners of the two islands.
+type brokenCable struct {
+	west, east sim.Group
+	repair     time.Duration
+}
+
+// branch is what one shop's computer has built.
+type branch struct {
+	keeper string
+	chain  Chain
+	// isDropped means that the computer has given the branch up for another.
+	isDropped bool
+}
+
+func playLongestChain(newNode func(sim.ID) sim.Node) {
+	b := brokenCable{west: sim.Group{bobsMiner}}
+	for id := bobsMiner + 1; id < davesMiner; id++ {
+		sides := []string{east, west}
+		if id == bobsMiner+1 {
+			sides = []string{west, east}
+		}
+		if nb.Choice(cities[id], sides...) == west {
+			b.west = append(b.west, id)
+		} else {
+			b.east = append(b.east, id)
+		}
+	}
+	b.east = append(b.east, davesMiner)
+	b.repair = time.Duration(nb.Slider(repairControl, 5, 100, 50)) * time.Minute
+	c := b.config()
+	nb.Scene(c, newNode, nb.SceneOptions{
+		Title: "The cable is broken, and Alice pays both shops with one coin.",
+		Question: "Two miners work on Bob's island, and three on Dave's. " +
+			"After 50 minutes, the cable is repaired. Which payment stays in the ledger?",
+		Answers:  forkAnswers,
+		Cast:     b.cast(),
+		Backdrop: sea,
+		Messages: "block",
+		Duration: rehearse(c, newNode, b.repair+2*time.Hour, b.isSettled).Now() + time.Second,
+		Label:    func(any) string { return " " },
+		View:     b.view,
+		End:      b.judge,
+	})
+}
+
+func (b brokenCable) config() sim.Config {
+	c := sim.Config{
+		Nodes:  int(davesMiner) + 1,
+		Seed:   chainSeed,
+		Link:   sim.Link{Latency: sim.Constant(10 * time.Second)},
+		Faults: []sim.Fault{sim.Partition(0, b.west, b.east), sim.Heal(b.repair)},
+	}
+	for id := range sim.ID(c.Nodes) {
+		payment := Payment{From: alice, To: dave}
+		if slices.Contains(b.west, id) {
+			payment.To = bob
+		}
+		c.Requests = append(c.Requests, sim.Request{When: sim.When{At: 1}, To: id, Message: payment})
+	}
+	return c
+}
+
+func (b brokenCable) isSettled(w *sim.World) bool {
+	chain := chainOf(w, bobsMiner)
+	return w.Now() >= b.repair && len(chain) > 0 && slices.Equal(chain, chainOf(w, davesMiner))
+}
+
+func (b brokenCable) cast() []nb.Actor {
+	var cast []nb.Actor
+	for id := range davesMiner + 1 {
+		miner := computer(id, east, 1)
+		if slices.Contains(b.west, id) {
+			miner.In = west
+		}
+		if id != bobsMiner && id != davesMiner {
+			miner.Control = cities[id]
+		}
+		cast = append(cast, miner)
+	}
+	clock := nb.Actor{Kind: "clock", Small: true, Row: 1, Control: repairControl, Drag: true}
+	clock.Key, clock.Name = "clock", fmt.Sprintf("repair after %g min", b.repair.Minutes())
+	cast = append(cast, person(alice, "", 1), clock, island(west, 2), island(east, 2))
+	cast = append(cast, person(bob, west, 2), person(dave, east, 2))
+	return slices.Concat(cast, shop(bob), shop(dave))
+}
+
+// branchOf follows a computer's chain until the repair, and afterwards as long as it only grows.
+func (b brokenCable) branchOf(w *sim.World, keeper string, id sim.ID) branch {
+	own := branch{keeper: keeper}
+	for _, out := range w.Outputs() {
+		if chain, ok := out.Value.(Chain); ok && out.Node == id {
+			own.isDropped = out.At >= b.repair && !chain.extends(own.chain)
+			if !own.isDropped {
+				own.chain = chain
+			}
+		}
+	}
+	return own
+}
+
+func (b brokenCable) branches(w *sim.World) []branch {
+	return []branch{b.branchOf(w, bob, bobsMiner), b.branchOf(w, dave, davesMiner)}
+}
+
+func (b branch) hasSold() bool { return b.chain.pays(b.keeper) }
+
+func (b brokenCable) view(w *sim.World, v *nb.View) {
+	if w.Now() > 0 {
+		v.Caption = "Each island mines its own chain."
+	}
+	for _, own := range b.branches(w) {
+		v.Chains = append(v.Chains, nb.Chain{
+			Name: "On " + own.keeper + "'s island", Blocks: own.chain.drawn(own.isDropped),
+		})
+		if !own.hasSold() {
+			continue
+		}
+		handOver(v, own.keeper, alice)
+		keeper := actor(v, own.keeper)
+		keeper.Mood, keeper.Coins = "happy", 1
+		if own.isDropped {
+			keeper.Mood, keeper.Coins = "sad", 0
+		}
+		v.Caption = "A shop that sees its payment in a block hands over a bike."
+	}
+	if w.Now() >= b.repair {
+		v.Caption = "The cable works again. With the next block, the islands compare chains."
+	}
+}
+
+func (b brokenCable) judge(w *sim.World) nb.Outcome {
+	paysBob, paysDave := chainOf(w, bobsMiner).pays(bob), chainOf(w, davesMiner).pays(dave)
+	var loser branch
+	for _, own := range b.branches(w) {
+		if own.hasSold() && own.isDropped {
+			loser = own
+		}
+	}
+	o := nb.Outcome{Answer: forkAnswers[1]}
+	if paysBob {
+		o.Answer = forkAnswers[0]
+	}
+	switch {
+	case paysBob && paysDave:
+		o.Answer = forkAnswers[2]
+		o.Text = "The islands still have different ledgers."
+		o.Why = "Neither has given up its chain, so the coin is spent twice."
+	case loser.isDropped:
+		o.Text = fmt.Sprintf("%s's payment has vanished, and so has his bike.", loser.keeper)
+		o.Why = fmt.Sprintf("The other chain won, so his island threw away %s. One shop had to lose.",
+			counted(len(loser.chain), "block"))
+	case !paysBob && !paysDave:
+		o.Good = true
+		o.Text = "Neither shop has seen its payment in a block."
+		o.Why = "Without a block, nobody hands over a bike."
+	default:
+		o.Good = true
+		o.Text = "Alice gets one bike, and has paid for it."
+		o.Why = "The news crossed the sea before both islands had found a block."
+	}
+	o.Goals = []nb.Goal{
+		{Text: "Click miners to ship them across, until Bob's payment wins.", Reached: loser.keeper == dave},
+		{Text: "Drag the clock, so that neither shop loses a bike.", Reached: o.Good},
+		{Text: "Now wipe out a payment that is four blocks deep.", Reached: len(loser.chain) >= 4},
+	}
+	return o
+}

@@ -1,0 +1,73 @@
+package tour
+
+import (
+	"math"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/consensus/nakamoto"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+func TestMachinesWinBlocksAndNamesDoNot(t *testing.T) {
+	checkSettings(t, proofOfWorkCell, "About 2",
+		setting{nil, "2 of 8 blocks", nil},
+		setting{controls{namesControl: "1000000"}, "2 of 8 blocks", []int{1}},
+		setting{controls{machinesControl: "4"}, "5 of 8 blocks", []int{2}},
+	)
+}
+
+func TestEveryFieldOfABlockChangesItsHash(t *testing.T) {
+	seen := map[string]bool{}
+	for _, b := range []Block{
+		{}, {Previous: "0"}, {Miner: 1}, {Nonce: 1}, {Payment: Payment{To: bob}}, {Payment: Payment{Coin: 1}},
+	} {
+		if seen[b.Hash()] {
+			t.Errorf("%#v has the hash of another block", b)
+		}
+		seen[b.Hash()] = true
+	}
+}
+
+func TestAPartitionRevertsAPayment(t *testing.T) {
+	checkSettings(t, longestChainCell, "The payment to Dave",
+		setting{nil, "Bob's payment has vanished", nil},
+		setting{controls{"Berlin": west}, "Dave's payment has vanished", []int{1}},
+		setting{controls{repairControl: "5"}, "has paid for it", []int{2}},
+		setting{controls{repairControl: "100"}, "Bob's payment has vanished", []int{3}},
+	)
+}
+
+func TestConfirmationsProtectBobFromAMinority(t *testing.T) {
+	const wait = "confirmations that Bob waits for"
+	checkSettings(t, confirmationsCell, "Fewer than 5",
+		setting{controls{shareControl: "4"}, "Bob keeps the coin", []int{1}},
+		setting{controls{shareControl: "3", wait: "1"}, "her coin back", []int{2}},
+		setting{controls{shareControl: "6", wait: "8"}, "her coin back", []int{3}},
+	)
+}
+
+// The formula is for an attacker who never gives up, which gains a weak one next to nothing.
+func TestTheftsAreAsFrequentAsTheFormulaSays(t *testing.T) {
+	for _, wait := range []int{1, 3} {
+		nodes := raceNodes(func(sim.ID) sim.Node { return &Till{wait: wait} }, 20)
+		got := float64(countThefts(nodes, 1))
+		want := moreRaces * nakamoto.DoubleSpend(0.2, wait, nakamoto.Ahead)
+		if math.Abs(got-want) > 3*math.Sqrt(want) {
+			t.Errorf("against %d confirmations, Alice wins %v races, want about %.0f", wait, got, want)
+		}
+	}
+}
+
+func TestVotingTakesTwoOrThreeMessages(t *testing.T) {
+	checkSettings(t, latencyCell, "",
+		setting{controls{tillControl: "Paxos"}, "is 0.1 s", []int{1}},
+		setting{controls{tillControl: "Raft"}, "is 0.1 s", []int{1}},
+		setting{controls{tillControl: "PBFT"}, "is 0.15 s", []int{1, 2}},
+		setting{controls{tillControl: "Tendermint"}, "is 0.15 s", []int{1, 2}},
+		setting{controls{tillControl: "Raft", distanceControl: "3"}, "is 2.6 s", []int{3}},
+		setting{controls{distanceControl: "0"}, " min", nil},
+	)
+	if guess := latencyCell.play(t, nil).Guess; guess != "0.15 s" {
+		t.Errorf("the right guess is %s, want 0.15 s", guess)
+	}
+}

@@ -1,0 +1,186 @@
+package tour
+
+import (
+	"fmt"
+	"maps"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/nb"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+const (
+	namesControl    = "Alice's names"
+	machinesControl = "Alice's machines"
+	dieControl      = "the die"
+	honestMiners    = 3
+	lotteryBlocks   = 8
+	mostNames       = 1_000_000
+	// firstAlias is the ID of Alice's first invented name. No process has such an ID.
+	firstAlias sim.ID = 1000
+)
+
+var lotteryAnswers = []string{"About 2", "About 5", "All 8"}
+
+// lottery is a contest between the honest miners and Alice's machines, which have the last IDs.
+type lottery struct{ names, machines int }
+
+func playProofOfWork(newNode func(sim.ID) sim.Node) {
+	l := lottery{
+		names:    nb.Choice(namesControl, 100, mostNames),
+		machines: nb.Choice(machinesControl, 1, 2, 3, 4),
+	}
+	c := sim.Config{Nodes: honestMiners + l.machines, Seed: nb.Die(dieControl, 99)}
+	c.Link.Latency = sim.Constant(time.Nanosecond)
+	for id := range sim.ID(c.Nodes) { // no two machines finish a try at the same instant
+		c.Clocks = append(c.Clocks, sim.ClockRule{Node: id, Clock: sim.Drift(sim.Rate(id) * sim.PPM)})
+	}
+	nodes := func(id sim.ID) sim.Node {
+		if id < honestMiners {
+			return newNode(id)
+		}
+		return throughEnv{newNode(id), l.disguise}
+	}
+	isOver := func(w *sim.World) bool { return len(minedBlocks(w)) >= lotteryBlocks }
+	nb.Scene(c, nodes, nb.SceneOptions{
+		Title: "A block counts only if its hash begins with 0. Each machine tries once per second.",
+		Question: "Alice has 100 of the 103 names, and one of the four machines. " +
+			"How many of the next 8 blocks will be hers?",
+		Answers:  lotteryAnswers,
+		Cast:     l.cast(),
+		Backdrop: sea,
+		Duration: rehearse(c, nodes, 2*time.Minute, isOver).Now() + 1,
+		Label:    func(any) string { return "" },
+		View:     l.view,
+		End:      l.judge,
+	})
+}
+
+// aliasEnv lets a node act under an invented name.
+type aliasEnv struct {
+	sim.Env
+	alias sim.ID
+}
+
+func (e aliasEnv) ID() sim.ID { return e.alias }
+
+func (e aliasEnv) Send(to sim.ID, message any) {
+	if to == e.alias {
+		to = e.Env.ID()
+	}
+	e.Env.Send(to, message)
+}
+
+// disguise gives Alice's machine another of her names for every event.
+func (l lottery) disguise(env sim.Env) sim.Env {
+	return aliasEnv{env, firstAlias + sim.ID(env.Rand().IntN(l.names))}
+}
+
+// minedBlocks returns the blocks that Tokyo has output, which are those that count.
+func minedBlocks(w *sim.World) (chain Chain) {
+	for _, out := range w.Outputs() {
+		if block, ok := out.Value.(Block); ok && out.Node == 0 {
+			chain = append(chain, block)
+		}
+	}
+	return chain
+}
+
+func (l lottery) cast() []nb.Actor {
+	var cast []nb.Actor
+	for id := range sim.ID(honestMiners + l.machines) {
+		machine := computer(id, west, 1)
+		if id >= honestMiners {
+			machine.In, machine.Mood, machine.Control = east, "lying", machinesControl
+		}
+		cast = append(cast, machine)
+	}
+	cast = append(cast, island(west, 1), island(east, 1), person(bob, west, 2))
+	cast = append(cast, shop(bob)...)
+	for _, number := range []string{"1", "2", "…", withCommas(l.names)} {
+		alias := person(alice+" "+number, east, 2)
+		alias.Small, alias.Control = true, namesControl
+		cast = append(cast, alias)
+	}
+	return append(cast, dieIn(west, 2))
+}
+
+func dieIn(in string, row int) nb.Actor {
+	return nb.Actor{Kind: "dice", Name: "new luck", Small: true, In: in, Row: row, Control: dieControl}
+}
+
+// withCommas writes a number such as 1,000.
+func withCommas(n int) string {
+	if n < 1000 {
+		return fmt.Sprint(n)
+	}
+	return fmt.Sprintf("%s,%03d", withCommas(n/1000), n%1000)
+}
+
+// shownTries returns each machine's status. The search for the first block is shown try by
+// try. After that, the picture keeps the tries of the moment in which a block was found.
+func shownTries(w *sim.World) map[sim.ID]string {
+	latest := map[sim.ID]string{}
+	shown := latest
+	for _, e := range w.EventsFrom(0) {
+		if _, isBlock := e.Value.(Block); isBlock && e.Kind == sim.EventOutput && e.Node == 0 {
+			shown = maps.Clone(latest)
+		} else if e.Kind == sim.EventStatus {
+			latest[e.Node] = e.Text
+		}
+	}
+	return shown
+}
+
+func (l lottery) view(w *sim.World, v *nb.View) {
+	chain, tries := minedBlocks(w), shownTries(w)
+	row := nb.Chain{Name: "The chain, with each block's hash"}
+	if len(tries) > 0 {
+		v.Caption = "Each machine changes a number in its block, and looks at the new hash."
+	}
+	winner := sim.Outside
+	for _, b := range chain {
+		block := nb.Block{Text: b.Hash()[:3]}
+		finder := "Somebody"
+		if winner = b.Miner; b.Miner >= firstAlias {
+			block.By = alice
+			finder = alice + " " + withCommas(int(b.Miner-firstAlias)+1)
+		} else if b.Miner >= 0 && b.Miner < honestMiners {
+			finder = cities[b.Miner]
+		}
+		row.Blocks = append(row.Blocks, block)
+		v.Caption = fmt.Sprintf("%s is lucky: the hash is %s…", finder, block.Text)
+	}
+	for id := range sim.ID(honestMiners + l.machines) {
+		v.Cast[id].Says = tries[id]
+		v.Cast[id].Highlight = winner != sim.Outside && tries[id] == chain[len(chain)-1].Hash()[:3]
+	}
+	v.Chains = []nb.Chain{row}
+}
+
+func (l lottery) judge(w *sim.World) nb.Outcome {
+	chain, hers := minedBlocks(w), 0
+	for _, block := range chain {
+		if block.Miner >= firstAlias {
+			hers++
+		}
+	}
+	o := nb.Outcome{
+		Answer: lotteryAnswers[0],
+		Good:   2*hers <= len(chain),
+		Text: fmt.Sprintf("With %s names, Alice has mined %d of %s.",
+			withCommas(l.names), hers, counted(len(chain), "block")),
+		Why: fmt.Sprintf("A name cannot compute a hash. She makes %d of every %d tries, and luck does the rest.",
+			l.machines, honestMiners+l.machines),
+	}
+	if hers > 6 {
+		o.Answer = lotteryAnswers[2]
+	} else if hers > 3 {
+		o.Answer = lotteryAnswers[1]
+	}
+	o.Goals = []nb.Goal{
+		{Text: "Click one of her names to invent a million. Does it help?", Reached: l.names == mostNames},
+		{Text: "Click her machine to buy more, until most blocks are hers.", Reached: !o.Good && l.machines > 1},
+	}
+	return o
+}

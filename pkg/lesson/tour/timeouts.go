@@ -1,0 +1,203 @@
+package tour
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/nb"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+const (
+	delayControl    = "seconds that a round needs"
+	watchingControl = "Alice's delay"
+	growthControl   = "the timeout" // the cell makes this one
+	roundTimer      = "round"
+	longestNeed     = 11 // seconds
+	// stormLength leaves time for six rounds, if the timeouts are 2 s, 4 s, and so on.
+	stormLength = 42*time.Second + time.Second/2
+)
+
+var (
+	validators     = sim.Group{0, 1, 2, 3}
+	timeoutAnswers = []string{"It is never accepted", "It is accepted late", "It is accepted on time"}
+)
+
+// storm is Alice's hold on the network. A round needs two messages, a proposal and a vote.
+type storm struct {
+	need time.Duration
+	// isWatching means that she makes every round need one second more than its timeout.
+	isWatching bool
+}
+
+// round is an attempt to decide, as Tokyo's timer shows it.
+type round struct{ start, timeout time.Duration }
+
+func playTimeouts(newNode func(sim.ID) sim.Node) {
+	s := storm{
+		need:       time.Duration(nb.Slider(delayControl, 1, longestNeed, 5)) * time.Second,
+		isWatching: nb.Choice(watchingControl, "is steady", "follows the timeout") != "is steady",
+	}
+	c := stormConfig(s.need)
+	if s.isWatching {
+		for _, r := range failedRounds(newNode) {
+			link := linkFor(s.needIn(r))
+			c.Faults = append(c.Faults, sim.SetLink(r.start-1, validators, validators, link))
+		}
+	}
+	isOver := func(w *sim.World) bool { return acceptances(w) == len(validators) }
+	var rounds []round
+	nb.Scene(c, newNode, nb.SceneOptions{
+		Title: "Carol pays for a bike, and Alice slows down every message.",
+		Question: "A round now needs 5 seconds, but the computers do not know that. They wait 2 " +
+			"seconds, and 2 more in each new round. What happens to Carol's payment?",
+		Answers:  timeoutAnswers,
+		Cast:     s.cast(),
+		Backdrop: sea,
+		Timer:    roundTimer,
+		Duration: rehearse(c, newNode, stormLength, isOver).Now() + time.Millisecond,
+		Label:    typeLabel,
+		View: func(w *sim.World, v *nb.View) {
+			rounds = noteRound(w, rounds)
+			s.view(w, v, rounds)
+		},
+		End: func(w *sim.World) nb.Outcome { return s.judge(w, rounds) },
+	})
+}
+
+func linkFor(need time.Duration) sim.Link { return sim.Link{Latency: sim.Constant(need / 2)} }
+
+func stormConfig(need time.Duration) sim.Config {
+	c := sim.Config{Nodes: len(validators), Link: linkFor(need)}
+	for _, id := range validators {
+		c.Requests = append(c.Requests, sim.Request{
+			When: sim.When{At: time.Second}, To: id, Message: Payment{From: carol, To: bob},
+		})
+	}
+	return c
+}
+
+// noteRound adds a round to the list if Tokyo has just set its timer anew.
+func noteRound(w *sim.World, rounds []round) []round {
+	for _, timer := range w.Timers(0) {
+		isKnown := slices.ContainsFunc(rounds, func(r round) bool { return r.start+r.timeout == timer.Due })
+		if timer.Name == roundTimer && !isKnown {
+			rounds = append(rounds, round{w.Now(), timer.Due - w.Now()})
+		}
+	}
+	return rounds
+}
+
+// failedRounds returns the rounds that the nodes go through while no message arrives.
+func failedRounds(newNode func(sim.ID) sim.Node) (rounds []round) {
+	rehearse(stormConfig(time.Hour), newNode, stormLength, func(w *sim.World) bool {
+		rounds = noteRound(w, rounds)
+		return false
+	})
+	return rounds
+}
+
+func (s storm) needIn(r round) time.Duration {
+	if s.isWatching {
+		return r.timeout + time.Second
+	}
+	return s.need
+}
+
+// acceptances counts the computers that have accepted a payment.
+func acceptances(w *sim.World) (n int) {
+	for _, id := range validators {
+		n += min(len(ledgerOf(w, id)), 1)
+	}
+	return n
+}
+
+func (s storm) cast() []nb.Actor {
+	delayer := person(alice, "", 1)
+	delayer.Control = watchingControl
+	cloud := nb.Actor{Kind: "cloud", Name: "delay", Row: 1, Control: delayControl, Drag: true}
+	if s.isWatching {
+		delayer.Says = "I watch the clock"
+		cloud.Mood = "lying"
+	}
+	cast := []nb.Actor{
+		computer(0, west, 1), computer(1, west, 1), computer(2, east, 1), computer(3, east, 1),
+		delayer, cloud, island(west, 2), island(east, 2), person(bob, west, 2),
+		person(carol, east, 2), {Kind: "clock", Name: "timeout", In: east, Row: 2},
+	}
+	return append(cast, shop(bob)...)
+}
+
+// secondsRow draws a time as a row with a block for each second.
+func secondsRow(name string, d time.Duration, by, state string) nb.Chain {
+	const longest = 12
+	row := nb.Chain{Name: fmt.Sprintf("%s %g s", name, d.Seconds()), Unlinked: true}
+	for range min(max(d/time.Second, 1), longest) {
+		row.Blocks = append(row.Blocks, nb.Block{By: by, State: state})
+	}
+	return row
+}
+
+func (s storm) view(w *sim.World, v *nb.View, rounds []round) {
+	actor(v, "timeout").Control = growthControl
+	if len(rounds) == 0 {
+		v.Chains = []nb.Chain{secondsRow("A round needs", s.need, alice, ""), {Name: "They wait"}}
+		return
+	}
+	now := rounds[len(rounds)-1]
+	actor(v, "timeout").Hand = now.timeout.Seconds()
+	v.Chains = []nb.Chain{
+		secondsRow("A round needs", s.needIn(now), alice, ""),
+		secondsRow(fmt.Sprintf("In round %d, they wait", len(rounds)), now.timeout, bob, ""),
+	}
+	v.Caption = "Round 1: a leader proposes Carol's payment."
+	if len(rounds) > 1 {
+		v.Caption = fmt.Sprintf("Time is up! Round %d begins, with the next leader.", len(rounds))
+		actor(v, carol).Mood = "slow"
+	}
+	for _, id := range validators {
+		if len(ledgerOf(w, id)) > 0 {
+			v.Cast[id].Mood = "happy"
+		}
+	}
+	if len(ledgerOf(w, 0)) > 0 {
+		handOver(v, bob, carol)
+		actor(v, carol).Mood = "happy"
+	}
+}
+
+func (s storm) judge(w *sim.World, rounds []round) nb.Outcome {
+	isSold := len(ledgerOf(w, 0)) > 0
+	grows := len(rounds) > 1 && rounds[len(rounds)-1].timeout > rounds[0].timeout
+	o := nb.Outcome{Answer: timeoutAnswers[0], Good: isSold}
+	o.Text = fmt.Sprintf("After %s, Carol is still waiting.", counted(len(rounds), "round"))
+	switch {
+	case isSold && len(rounds) <= 1:
+		o.Answer = timeoutAnswers[2]
+		o.Text = "Carol gets her bike in the first round."
+		o.Why = "The votes arrive before the time is up."
+	case isSold:
+		o.Answer = timeoutAnswers[1]
+		o.Text = fmt.Sprintf("Carol gets her bike in round %d.", len(rounds))
+		o.Why = "They need not know the delay. A timeout that keeps growing overtakes any steady one."
+	case grows && s.isWatching:
+		o.Why = "A delay without any limit can stay ahead forever. But nobody has decided wrongly."
+	case grows:
+		o.Why = "The timeout grows, but no round has succeeded yet."
+	default:
+		o.Why = "The timeout never grows, so every round fails in the same way."
+	}
+	o.Goals = []nb.Goal{
+		{
+			Text:    "Drag the cloud all the way. Can a steady delay stop the sale?",
+			Reached: isSold && s.need == longestNeed*time.Second,
+		},
+		{Text: "Click the clock to fix the timeout, and keep Carol waiting.", Reached: !isSold && !grows},
+		{
+			Text:    "Let the timeout grow again. Then click Alice, and stop the sale anyway.",
+			Reached: !isSold && grows && s.isWatching,
+		},
+	}
+	return o
+}
