@@ -22,8 +22,16 @@ type scene struct {
 // scenes lists the scenes in the order of the story.
 var scenes = []scene{
 	// Chapter 1: One coin
+	{"double-spend", playDoubleSpend},
+	{"timestamps", playTimestamps},
+	{"one-computer", playOneComputer},
+	{"retries", playRetries},
+	{"two-generals", playTwoGenerals},
 
 	// Chapter 2: Copies
+	{"backup", playBackup},
+	{"raft", playRaft},
+	{"cap", playCAP},
 
 	// Chapter 3: Alice runs a computer
 	{"who-lies", playWhoLies},
