@@ -11,21 +11,24 @@ import (
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
-// d25d40fa wrote the notebooks, whose pictures have been removed, and graded them.
+// The releases wrote the notebooks, whose pictures have been removed, and graded them.
 func TestQuizzesOfAnEarlierReleaseKeepTheirGrades(t *testing.T) {
-	for _, e := range []*exercise.Exercise{quiz.Practice, quiz.Graded} {
-		path := "../internal/quiz/testdata/d25d40fa/" + e.Name
+	for name, e := range map[string]*exercise.Exercise{
+		"d25d40fa/00a-quiz": quiz.Practice, "d25d40fa/00b-graded-quiz": quiz.Graded,
+		"7caf8003/00a-quiz": quiz.Practice, "7caf8003/00b-graded-quiz": quiz.Graded,
+	} {
+		path := "../internal/quiz/testdata/" + name
 		n, err := notebook.Read(path + ".ipynb.json")
 		if err != nil {
 			t.Fatal(err)
 		}
 		var want []Check
 		if data, err := os.ReadFile(path + ".checks.json"); err != nil || json.Unmarshal(data, &want) != nil {
-			t.Fatalf("the checks of %s cannot be read: %v", e.Name, err)
+			t.Fatalf("the checks of %s cannot be read: %v", name, err)
 		}
 		r := (&Grader{Secret: "four quite random words"}).judgeQuiz(n, e)
 		if !reflect.DeepEqual(r.Checks, want) || r.Quiz.Stray {
-			t.Errorf("%s is graded as %+v, want %+v", e.Name, r, want)
+			t.Errorf("%s is graded as %+v, want %+v", name, r, want)
 		}
 	}
 }

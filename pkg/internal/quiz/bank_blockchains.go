@@ -1,136 +1,192 @@
 package quiz
 
-// The concept questions on parts 5 to 8 of the tour. Each statement is given in its true
-// wording and then in its false one.
+// The concept questions on chapters 3 to 5 of the tour.
 
-var replicationBank = []concept{{
-	"A primary confirms each payment immediately, and copies it to its backup a moment later. Then the backup stops hearing from it and takes over.",
-	claim{"A confirmed payment may be missing.", "The backup must have each confirmed payment."},
-	claim{"There may now be two primaries.", "There can now be just one primary."},
-	"The last payments may not have been copied yet. The old primary may also be merely slow, which gives two primaries: split brain.",
-}, {
-	"A system uses state machine replication.",
-	claim{"The replicas are sent commands, and compute the balances.", "The replicas are sent balances, which one node has computed."},
-	claim{"A replica that runs at half the speed reaches the same states.", "A replica that runs at half the speed reaches different states."},
-	"Each replica works out the result from the same log. A deterministic program gives the same states however fast it runs.",
-}, {
-	"A blockchain is viewed as state machine replication.",
-	claim{"The chain is the log, and the balances are the state.", "The chain is the state, and the balances are the log."},
-	claim{"A fee that depends on each node's own clock would break it.", "A fee that depends on the sender's balance would break it."},
-	"The chain is the log of commands, and the balances are the state. All nodes have the same balances, but their clocks differ, so reading a clock is not deterministic.",
-}, {
-	"Two strangers keep a ledger with primary-backup replication.",
-	claim{"The backup would copy a false entry from the primary.", "The backup would reject a false entry from the primary."},
-	claim{"Split brain can arise when the primary is slow.", "Split brain can arise when the backup has crashed."},
-	"The backup copies whatever it is told. It cannot tell a slow primary from a crashed one, so it may take over while the primary is still running.",
-}}
+var faultsBank = bank{
+	question: "Which kind of fault does Lagos have?",
+	cases: [4]option{
+		{"A crash", situation{
+			"Lagos follows the protocol until noon, and from then on does nothing at all.",
+			"A computer that stops for good has crashed. This is the easiest kind of fault to tolerate.",
+		}},
+		{"An omission", situation{
+			"Lagos keeps running, and all that it says is true, but every third vote never leaves it.",
+			"A running computer that fails to send or receive some messages has an omission fault.",
+		}},
+		{"A Byzantine fault", situation{
+			"A bug makes Lagos report balances that nobody ever had. Its owner is honest.",
+			"Wrong messages are a Byzantine fault, whether malice or a bug causes them.",
+		}},
+		{"No fault of its own", situation{
+			"Lagos sends each vote correctly and promptly. A ship's anchor cuts the cable, and Tokyo hears none of them.",
+			"The network has failed, not Lagos. From the silence alone, Tokyo could not tell this from a crash.",
+		}},
+	},
+	practice: situation{
+		"Lagos tells Tokyo that it votes for Bob's payment, and tells Berlin that it votes for Carol's.",
+		"Telling different computers different things is a Byzantine fault. A computer that crashes or omits messages never says anything false.",
+	},
+	practiceRight: 2,
+}
 
-var orderBank = []concept{{
-	"Four honest nodes receive payments through atomic broadcast. Ada accepts payment X and then payment Y.",
-	claim{"Bo may accept X a minute later than Ada.", "Bo has to accept X at the same moment as Ada."},
-	claim{"Y may have been sent before X.", "X must have been sent before Y."},
-	"Atomic broadcast promises the same messages in the same order. It does not promise the same moment, or the order in which different people sent them.",
-}, {
-	"A network delivers every payment to every node, but in any order. Each node rejects a payment that would overdraw an account.",
-	claim{"This falls short of atomic broadcast.", "This amounts to atomic broadcast."},
-	claim{"The nodes can end up with different balances.", "The nodes can count on having the same balances."},
-	"Atomic broadcast also needs a common order. Without one, the nodes may reject different payments, so their balances diverge.",
-}, {
-	"An engineer wants to build atomic broadcast.",
-	claim{"The task is as hard as consensus.", "The task is easier than consensus."},
-	claim{"Retrying until each node has each message solves a part of it.", "Retrying until each node has each message solves the whole of it."},
-	"Retries deliver every message, but in no common order. Agreeing on the first message, then on the second and so on, is consensus.",
-}, {
-	"Ada and Bo are honest nodes that use atomic broadcast. A sender crashes while sending a payment, and Ada accepts that payment.",
-	claim{"Bo will also accept the payment.", "Bo may miss the payment for good."},
-	claim{"If they run programs with different rules, their ledgers can still differ.", "If they run programs with different rules, the broadcast can keep their ledgers equal."},
-	"If one honest node accepts a message, all do. The broadcast provides only the order, and the replicas must also apply the same rules.",
-}}
+var algorithmsBank = bank{
+	question: "Which of these is the fastest that meets the need?",
+	cases: [4]option{
+		{"Paxos or Raft", situation{
+			"Bob owns five computers and trusts them all. Any two of them may crash.",
+			"A majority of five survives two crashes. Nobody lies, so the extra votes of PBFT are not needed.",
+		}},
+		{"PBFT or Tendermint", situation{
+			"Seven known shops run one computer each. Up to two of them may send false votes.",
+			"Seven is 3f + 1 for two liars. Paxos and Raft believe whatever they are told, and mining is far slower.",
+		}},
+		{"Nakamoto consensus", situation{
+			"Anybody may join under any name, and most of the computing power is honest.",
+			"Votes by name fail when names are free. Proof of work counts computing power instead.",
+		}},
+		{"No protocol will do", situation{
+			"Four known shops run one computer each. Two of them may lie, they have most of the computing power, and messages may take any time.",
+			"Two liars would need seven voters, and mining needs an honest majority of the hash rate.",
+		}},
+	},
+	practice: situation{
+		"Ten known companies share a ledger. Two of them might cheat, and a confirmed payment must be final.",
+		"Voting with more than two thirds tolerates fewer than a third of liars, and its decisions are final. Paxos and Raft tolerate only crashes.",
+	},
+	practiceRight: 1,
+}
 
-var timingBank = []concept{{
-	"The FLP theorem is a result about consensus.",
-	claim{"It applies even if no node lies.", "It applies once some node lies."},
-	claim{"It says that a decision can be postponed forever.", "It says that a wrong decision is eventually made."},
-	"In an asynchronous system, one possible crash is enough. An algorithm can stay safe, but some sequence of delays keeps it from deciding.",
-}, {
-	"A network is partially synchronous.",
-	claim{"The nodes do not know when its delays will become bounded.", "The nodes know when its delays will become bounded."},
-	claim{"Before that moment, Tendermint may lose liveness.", "Before that moment, Tendermint may lose safety."},
-	"The global stabilisation time is unknown to the nodes. Until then Tendermint may pause, but it stays safe whatever the delays.",
-}, {
-	"Somebody proposes that Bitcoin should find a block every second, on the same network.",
-	claim{"Payments with six confirmations would be reversed more often.", "Payments with six confirmations would be as safe as before."},
-	claim{"Bitcoin's guarantees assume synchrony.", "Bitcoin's guarantees assume partial synchrony."},
-	"Bitcoin needs synchrony: blocks must spread much faster than they are found. The long interval is its safety margin.",
-}, {
-	"A network is asynchronous.",
-	claim{"Each message arrives eventually.", "A message may be lost for good."},
-	claim{"Raft keeps its safety on this network.", "Raft keeps its liveness on this network."},
-	"In the asynchronous model, messages arrive, but with no bound on the delay. Raft stays safe, and by the FLP theorem it cannot also guarantee liveness.",
-}}
+var latencyBank = bank{
+	question: "Bob has a till that uses Raft, and one that waits for confirmations of mined blocks. At which does the wait become at least half as long again?",
+	cases: [4]option{
+		{"Only at the Raft till", situation{
+			"A cable is replaced by a satellite, so each message takes 600 ms instead of 60 ms. Blocks still take ten minutes.",
+			"Voting takes a few message delays, and so becomes ten times slower. The wait for blocks hardly changes.",
+		}},
+		{"Only at the mining till", situation{
+			"Half of the world's miners switch off, and a block takes as much work as before.",
+			"Half the hash rate needs twice as long for each block. Raft does not depend on miners.",
+		}},
+		{"At both tills", situation{
+			"Each message takes 200 ms instead of 50 ms, and Bob now wants six confirmations instead of three.",
+			"Raft's few messages take four times as long, and twice as many blocks take twice as long.",
+		}},
+		{"At neither till", situation{
+			"Bob's computers get disks with twice as much room, and he doubles his prices. His rules stay the same.",
+			"Voting waits for messages, and mining for blocks. Neither depends on the amount that is paid.",
+		}},
+	},
+	practice: situation{
+		"The computers move from one room to five continents. A message now takes 100 ms instead of 1 ms. Blocks still take ten minutes.",
+		"Raft waits for a few messages, so its latency follows the network's. Beside ten minutes for each block, 100 ms is nothing.",
+	},
+	practiceRight: 0,
+}
 
-var databaseBank = []concept{{
-	"A bank compares its replicated database with a public blockchain.",
-	claim{"The database can also survive the crash of a node.", "Surviving the crash of a node takes a blockchain."},
-	claim{"The blockchain faces the same choice in a partition.", "The blockchain avoids the database's choice in a partition."},
-	"Replicated databases survive crashes, and no system escapes the CAP theorem. A blockchain adds that nobody has to trust an operator.",
-}, {
-	"Five rival banks each run one node of a database that uses Raft.",
-	claim{"One dishonest bank can corrupt the ledger.", "The ledger can withstand two dishonest banks."},
-	claim{"The followers take the leader's entries on trust.", "The followers compare the leader's entries with each other."},
-	"Raft's followers believe whatever the leader says, so it withstands not even one attacker.",
-}, {
-	"A company owns all of its nodes, and its customers trust it. It considers moving its database to a blockchain.",
-	claim{"The move would make payments slower.", "The move would make payments faster."},
-	claim{"Its present database can already put payments in one order.", "It needs the blockchain to put payments in one order."},
-	"A database with an algorithm like Raft already orders payments, and is faster and cheaper. A blockchain helps when the operator is not trusted.",
-}, {
-	"An operator adds ten more replicas to its own Raft database.",
-	claim{"The operator can rewrite the ledger as before.", "The new replicas can stop the operator from rewriting the ledger."},
-	claim{"The database now tolerates more crashed nodes.", "The database now tolerates more lying nodes."},
-	"More replicas tolerate more crashes. They do not protect against a lying node, or against an operator who controls them all.",
-}}
+var timingBank = bank{
+	question: "Which timing model describes this network best?",
+	cases: [4]option{
+		{"Synchronous", situation{
+			"Each message arrives within two seconds, from the first day on, and all computers know that.",
+			"With a known bound on delays, a timeout can prove that a computer has failed.",
+		}},
+		{"Asynchronous", situation{
+			"Each message arrives, but Alice may hold any of them for as long as she likes, and she never gives up.",
+			"There is no bound on delays. By the FLP theorem, no deterministic protocol can then promise to decide if one computer may crash.",
+		}},
+		{"Partially synchronous", situation{
+			"A storm causes delays of any length. It will pass, though nobody can say when, and messages then take 100 ms at most.",
+			"The bound holds from an unknown moment on. PBFT and Tendermint stay safe before it, and decide after it.",
+		}},
+		{"None: all three deliver messages", situation{
+			"The only cable is cut for good, and nothing that is sent ever arrives.",
+			"The three models differ in how long a message may take. In all of them, it eventually arrives.",
+		}},
+	},
+	practice: situation{
+		"Alice can delay messages as she likes, but she will give up some day, and nobody knows when. From then on, each takes under a second.",
+		"Delays are bounded only after some unknown moment. Timeouts that keep growing are then eventually long enough.",
+	},
+	practiceRight: 2,
+}
 
-var thirdBank = []concept{{
-	"Attackers have 40% of the votes in a Tendermint blockchain, and can delay messages.",
-	claim{"They can make honest nodes confirm conflicting blocks.", "They can halt the chain, but not make it fork."},
-	claim{"An honest user's coins stay out of their reach.", "They can spend an honest user's coins."},
-	"By voting both ways, they can give two groups of honest validators a quorum each. They still cannot forge a signature.",
-}, {
-	"An attacker runs 70% of Bitcoin's nodes, and has 5% of the hash rate.",
-	claim{"Its chance of replacing six blocks is small.", "Its chance of replacing six blocks is large."},
-	claim{"Doubling its number of nodes would leave that chance as it is.", "Doubling its number of nodes would raise that chance."},
-	"Anybody can invent identities, so Bitcoin counts work instead of nodes. With 5% of the hash rate, a secret branch rarely catches up.",
-}, {
-	"A miner has 60% of Bitcoin's hash rate for a month.",
-	claim{"It can reverse its own payments that have six confirmations.", "Sellers can rely on its payments after six confirmations."},
-	claim{"It can keep Bob's payments out of the chain.", "It can put payments from Bob's account into the chain."},
-	"Its branch eventually overtakes any other, so it can reverse its own payments and block those of others. Honest nodes reject a payment that Bob has not signed.",
-}, {
-	"Attackers control 40% of the hash rate of one blockchain, and 40% of the validators of another, which uses PBFT. The network is fast.",
-	claim{"On the first chain, more confirmations reduce a seller's risk.", "On the first chain, more confirmations leave a seller's risk unchanged."},
-	claim{"On the second chain, they can stop progress by staying silent.", "On the second chain, the honest 60% can carry on without them."},
-	"Nakamoto consensus withstands less than half of the hash rate, given enough confirmations. PBFT withstands fewer than a third, so 60% is not a quorum.",
-}}
+var databaseBank = bank{
+	question: "What is the simplest design that does the job?",
+	cases: [4]option{
+		{"One database on one computer", situation{
+			"All customers trust Bob. His shop may close for a day if something breaks.",
+			"With a trusted operator and no need to survive a crash, one computer gives one order of payments.",
+		}},
+		{"A database replicated with Raft", situation{
+			"All customers trust a bank, which has to stay open when one of its computers burns down.",
+			"Surviving crashes takes copies and a majority. It does not take a blockchain.",
+		}},
+		{"A chain with known voters", situation{
+			"Twelve named banks settle payments among themselves, and suspect that up to three might falsify entries.",
+			"Raft would believe a lying leader. Twelve known voters tolerate three liars.",
+		}},
+		{"A chain that anybody may mine", situation{
+			"Strangers want a currency that has no operator and no list of members.",
+			"Without a list of members, Alice could vote under any number of names, so work has to count instead.",
+		}},
+	},
+	practice: situation{
+		"Four rival shops know each other and want one ledger. None trusts another to run it, and one may cheat.",
+		"A database has an operator whom everybody must trust. Known members who may lie can vote, and need no mining.",
+	},
+	practiceRight: 2,
+}
 
-var eventualBank = []concept{{
-	"A partition divides both a Bitcoin network and a Tendermint network into equal halves.",
-	claim{"Both halves of Tendermint stop adding blocks.", "One half of Tendermint keeps adding blocks."},
-	claim{"Of the two, Bitcoin is the eventually consistent one.", "Of the two, Tendermint is the eventually consistent one."},
-	"Neither half of Tendermint has a quorum, so it stops rather than fork. Bitcoin's copies diverge and later converge.",
-}, {
-	"A system is eventually consistent.",
-	claim{"It leaves open how long its replicas may disagree.", "It sets a time limit on how long its replicas may disagree."},
-	claim{"A change that a user has seen may be discarded later.", "A user who has seen a change can rely on its being kept."},
-	"The replicas converge once messages get through, with no deadline. To converge, a ledger may have to discard one of two conflicting changes.",
-}, {
-	"A café waits for one confirmation in Bitcoin, and a car dealer for six.",
-	claim{"The dealer's payment could still be reversed.", "The dealer can rule out a reversal."},
-	claim{"The number six is the dealer's own choice.", "The number six is set by Bitcoin's rules."},
-	"A Bitcoin payment is never final. Each seller weighs the remaining risk against the cost of waiting.",
-}, {
-	"An honest customer's Bitcoin payment is in a block that is discarded in a reorganisation.",
-	claim{"The payment becomes unconfirmed again.", "The payment keeps the confirmations that it had."},
-	claim{"The same payment can be included in a later block.", "The customer has to sign a new payment for a later block."},
-	"Payments in discarded blocks become unconfirmed. They are still valid unless their coins were spent on the winning chain, so miners usually include them again.",
-}}
+var thirdBank = bank{
+	question: "What is the worst that Alice can do?",
+	cases: [4]option{
+		{"Cause no harm at all", situation{
+			"Alice runs two of the ten computers of a PBFT ledger, and the network is fast.",
+			"The eight honest computers are more than two thirds by themselves, and any two quorums share an honest one.",
+		}},
+		{"Stop payments, but not split the ledger", situation{
+			"Alice can switch off four of the ten computers of a PBFT ledger, but cannot make any of them lie.",
+			"Six computers are not more than two thirds, so nothing is confirmed. Two conflicting quorums would need computers that vote twice.",
+		}},
+		{"Have two conflicting payments declared final", situation{
+			"Alice runs three of the seven computers of a PBFT ledger, and can delay messages.",
+			"A quorum is five. Her three votes and two honest ones make a quorum for each of two payments.",
+		}},
+		{"Replace blocks that were never final", situation{
+			"Alice has 60% of the hash rate of a mined chain for a month.",
+			"Her chain grows faster, and eventually overtakes the honest one. The limit there is half of the hash rate, not a third of the computers.",
+		}},
+	},
+	practice: situation{
+		"Alice runs four of the ten computers of a Tendermint chain, and can delay messages.",
+		"With more than a third, she can vote both ways, and give two groups of three honest computers seven votes each.",
+	},
+	practiceRight: 2,
+}
+
+var eventualBank = bank{
+	question: "What becomes of the payment to Bob?",
+	cases: [4]option{
+		{"It stays in its block", situation{
+			"During a partition of a mined chain, Alice pays Bob on the side that finds nine blocks, and pays Carol the same coin on the side that finds four. Then the cable is repaired.",
+			"Bob's side has the longer chain, so the other side adopts it, and Carol's payment is discarded.",
+		}},
+		{"It is undone for good", situation{
+			"Bob sees two confirmations. Alice then publishes a secret chain that is longer, and in which she has paid that coin to herself.",
+			"The longest chain wins, and the coin is already spent in it. More confirmations would have made this less likely.",
+		}},
+		{"It is undone, but can be mined again", situation{
+			"Carol pays Bob, and spends that coin nowhere else. The payment is only in a block that loses against a longer chain.",
+			"The payment loses its confirmations. It is still valid, so a miner can put it into a later block.",
+		}},
+		{"It is not confirmed until the repair", situation{
+			"A partition cuts a Tendermint chain into two equal halves. Carol then pays Bob.",
+			"Neither half has more than two thirds of the votes, so the chain waits. Not every blockchain is eventually consistent.",
+		}},
+	},
+	practice: situation{
+		"During a partition of a mined chain, Alice pays Bob on the side that finds three blocks, and pays Carol the same coin on the side that finds eight. Then the cable is repaired.",
+		"All computers adopt the longer chain, in which Carol has the coin. The copies converge, but only by discarding Bob's payment.",
+	},
+	practiceRight: 1,
+}

@@ -1,44 +1,47 @@
 package quiz
 
 import (
-	"fmt"
 	"slices"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// concept is a situation with two statements about it. Each statement is shown in its true
-// or its false wording at random, so the options are always the same and equally likely.
-type concept struct {
-	situation     string
-	first, second claim
-	// explanation must fit both wordings of each statement.
-	explanation string
+// bank holds the concept questions on a topic. They share the question and the options, and
+// differ in the situation. Each option is right in one situation of the graded quizzes, so
+// the wording of an option says nothing about whether it is right.
+type bank struct {
+	question string
+	cases    [4]option
+	// practice is the situation of the practice quiz, and practiceRight the index of its case.
+	practice      situation
+	practiceRight int
 }
 
-// claim is a statement in its true wording and in its false one.
-type claim [2]string
+// option is an answer, and the situation in which it is right.
+type option struct {
+	text string
+	situation
+}
 
-// verdicts are the options of a concept question.
-var verdicts = []string{"1 is true, and 2 is true", "1 is true, and 2 is false", "1 is false, and 2 is true", "1 is false, and 2 is false"}
+type situation struct{ story, explanation string }
 
 // drawFunc draws a question. It does not repeat the concept question whose text is asked.
 type drawFunc func(r *sim.Rand, practice bool, asked string) Question
 
-// fromBank draws the bank's first question for the practice quiz, and otherwise one of the others.
-func fromBank(bank []concept) drawFunc {
-	return func(r *sim.Rand, practice bool, asked string) Question {
-		c := bank[0]
-		if !practice {
-			c = pick(r, slices.DeleteFunc(slices.Clone(bank[1:]), func(c concept) bool { return strings.HasPrefix(asked, c.situation) })...)
-		}
-		right := r.IntN(len(verdicts))
-		return Question{
-			Text:    fmt.Sprintf("%s Which of these statements are true?\n\nStatement 1: %s\n\nStatement 2: %s", c.situation, c.first[right/2], c.second[right%2]),
-			Options: verdicts, Right: right, Explanation: c.explanation,
-		}
+func (b bank) draw(r *sim.Rand, practice bool, asked string) Question {
+	right, told := b.practiceRight, b.practice
+	if !practice {
+		isAsked := func(i int) bool { return strings.HasPrefix(asked, b.cases[i].story) }
+		right = pick(r, slices.DeleteFunc([]int{0, 1, 2, 3}, isAsked)...)
+		told = b.cases[right].situation
 	}
+	order := r.Perm(len(b.cases))
+	q := Question{Text: told.story + "\n\n" + b.question, Right: slices.Index(order, right), Explanation: told.explanation}
+	for _, i := range order {
+		q.Options = append(q.Options, b.cases[i].text)
+	}
+	return q
 }
 
 // generated calls a generator until it accepts its draw. A generator returns false if the

@@ -2,6 +2,7 @@ package quiz
 
 import (
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -58,7 +59,17 @@ func secondsApart(r *sim.Rand, fast, slow, hours int) float64 {
 	return float64((world.ClockOf(0)-world.ClockOf(1)).Round(10*ms)/ms) / 1000
 }
 
-// misleadingTimestamps asks by how much two drifting clocks can misorder payments.
+// timestampsOf asks by how much the drifting clocks of two nodes can misorder payments. The
+// text has the placeholders Ada and Bo, which a retired question shows as they are.
+func timestampsOf(fast, slow string) drawFunc {
+	rename := strings.NewReplacer("Ada", fast, "Bo", slow, "than hers", "than that").Replace
+	return generated(func(r *sim.Rand) (Question, bool) {
+		q, ok := misleadingTimestamps(r)
+		q.Text, q.Explanation = rename(q.Text), rename(q.Explanation)
+		return q, ok
+	})
+}
+
 func misleadingTimestamps(r *sim.Rand) (Question, bool) {
 	fast, slow, hours := between(r, 2, 10)*5, between(r, 2, 10)*5, pick(r, 10, 12, 20, 24, 36, 48)
 	apart := secondsApart(r, fast, slow, hours)

@@ -79,3 +79,17 @@ func expectedWait(r *sim.Rand) (Question, bool) {
 			left, interval*100/left, more, minutes),
 	}, true
 }
+
+// blocksOfManyNames asks how many blocks a miner with many names finds.
+func blocksOfManyNames(r *sim.Rand) (Question, bool) {
+	names, each, others, blocks := between(r, 2, 9)*10, between(r, 1, 6), between(r, 3, 9), between(r, 2, 9)*100
+	rate := between(r, 2, 30) * 10
+	hers, all := names*each, names*each+others*rate
+	return Question{
+		Text: fmt.Sprintf("Alice mines under %d names, each of which tries %d thousand hashes per second. There are %d other miners, and each of them tries %d thousand.\n\n"+
+			"How many of the next %d blocks can Alice expect to find?", names, each, others, rate, blocks),
+		Value: float64(blocks * hers / all), Units: counted("block"),
+		Explanation: fmt.Sprintf("Proof of work counts hashes, not names. Alice tries %d thousand of all %d thousand hashes, so she can expect that share of the %d blocks, which is %d.",
+			hers, all, blocks, blocks*hers/all),
+	}, blocks*hers%all == 0 && 2*hers < all
+}

@@ -14,7 +14,6 @@ import (
 var (
 	token    = regexp.MustCompile(`\w+`)
 	absolute = regexp.MustCompile(`(?i)\b(always|never|all|every|only|no|nothing|exactly|any|cannot|guaranteed)\b`)
-	hedge    = regexp.MustCompile(`(?i)\b(may|can|could|some)\b`)
 )
 
 // shared counts the words of a that are also in b.
@@ -47,13 +46,6 @@ var preferences = map[string]func(q Question, i int) float64{
 	},
 }
 
-// beliefs judge the statement of a concept question without understanding it.
-var beliefs = map[string]func(statement string) bool{
-	"absolute statements are false": func(s string) bool { return !absolute.MatchString(s) },
-	"hedged statements are true":    hedge.MatchString,
-	"long statements are true":      func(s string) bool { return len(s) > 65 },
-}
-
 // guesses returns each strategy's probability of answering a question correctly.
 func guesses(q Question) map[string]float64 {
 	hits := map[string]float64{}
@@ -79,17 +71,12 @@ func guesses(q Question) map[string]float64 {
 			hits[name] = 1 / float64(len(slices.DeleteFunc(scores, func(s float64) bool { return s < best })))
 		}
 	}
-	for name, believe := range beliefs {
-		if p := Paragraphs(q.Text); slices.Equal(q.Options, verdicts) && q.Options[q.Right] == fmt.Sprintf("1 is %v, and 2 is %v", believe(p[1]), believe(p[2])) {
-			hits[name] = 1
-		}
-	}
 	return hits
 }
 
 // guessable lists the strategies that beat one in four by more than three standard errors,
-// in a topic or overall. A topic has only six graded statements, so a belief about
-// statements is allowed one in two there.
+// in a topic or overall. A topic has only four situations, so the one strategy that reads
+// the situation is allowed one in two there.
 func guessable(t *testing.T, topics []topic, variants int) (found []string) {
 	const chance = 0.25
 	beats := func(rate, limit float64, n int) bool { return rate > limit+3*math.Sqrt(limit*(1-limit)/float64(n)) }
@@ -108,7 +95,7 @@ func guessable(t *testing.T, topics []topic, variants int) (found []string) {
 			}
 		}
 		for name, rate := range rates {
-			if beliefs[name] == nil && beats(rate, chance, variants) || beats(rate, 0.5, variants) {
+			if name != "like the question" && beats(rate, chance, variants) || beats(rate, 0.5, variants) {
 				found = append(found, fmt.Sprintf("%s: %s (%.0f%%)", topic.id, name, 100*rate))
 			}
 		}

@@ -110,15 +110,12 @@ func Mark(n *notebook.Notebook, e *exercise.Exercise, secret string) (Result, er
 // quiz returns the quiz that a notebook was written from, with the current or the retired questions.
 func (h header) quiz(n *notebook.Notebook, answers map[string][]written, e *exercise.Exercise, secret string) (Quiz, error) {
 	if e.Name == Practice.Name && h.Quiz.Student == nil {
-		if isRetiredPractice(h.Quiz.Version, answers) {
-			return retiredPractice(), nil
-		}
-		return PracticeQuiz(), nil
+		return practiceOf(h.Quiz.Version, answers), nil
 	}
 	if err := h.verify(secret, n); err != nil {
 		return Quiz{}, err
 	}
-	for _, write := range []func(string, Student) Quiz{GradedQuiz, retiredGraded} {
+	for _, write := range []func(string, Student) Quiz{GradedQuiz, statementsGraded, retiredGraded} {
 		if z := write(secret, *h.Quiz.Student); z.version() == h.Quiz.Version {
 			return z, nil
 		}

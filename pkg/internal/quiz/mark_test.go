@@ -24,7 +24,7 @@ func metadataOf(n *notebook.Notebook, question string) map[string]any {
 	return cellOf(n, question+answerSuffix).Metadata[cellKey].(map[string]any)
 }
 
-func situation(q Question) string { return Paragraphs(q.Text)[0] }
+func storyOf(q Question) string { return Paragraphs(q.Text)[0] }
 
 func correct(r Result) int {
 	return len(slices.DeleteFunc(slices.Clone(r.Answers), func(a Answer) bool { return !a.Correct }))
@@ -75,7 +75,7 @@ func TestGradedQuiz(t *testing.T) {
 	hidden := []string{words, `"key"`, "seed", "<Berg>*** ", fmt.Sprintf("%x", studentKey(words, anna)[:4])}
 	for i, q := range z.Questions {
 		hidden = append(hidden, q.Explanation[:40], fmt.Sprint(binary.BigEndian.Uint64(secret.Derive(studentKey(words, anna), "question "+q.ID))))
-		if q.Options != nil && situation(q) == situation(PracticeQuiz().Questions[i]) {
+		if q.Options != nil && storyOf(q) == storyOf(PracticeQuiz().Questions[i]) {
 			t.Errorf("%s is the question of the practice quiz", q.ID)
 		}
 	}
@@ -149,7 +149,7 @@ func TestResit(t *testing.T) {
 	again.Resit = true
 	first, resit := GradedQuiz(words, anna), GradedQuiz(words, again)
 	for i, q := range resit.Questions {
-		if q.Options != nil && situation(q) == situation(first.Questions[i]) {
+		if q.Options != nil && storyOf(q) == storyOf(first.Questions[i]) {
 			t.Errorf("the resit repeats the question on %s", q.ID)
 		}
 	}

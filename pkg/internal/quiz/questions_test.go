@@ -24,7 +24,6 @@ var solvers = map[string]func(q Question, n, d []float64) float64{
 	"timeouts":  func(_ Question, n, _ []float64) float64 { return 2*n[1] + n[2] },
 	"drift":     func(_ Question, n, _ []float64) float64 { return math.Round((n[0]+n[1])*n[3]/1e5) / 10 },
 	"majority":  func(_ Question, n, _ []float64) float64 { return n[0] - n[1] - n[2] - math.Floor(n[0]/2) - 1 },
-	"latency":   func(_ Question, n, _ []float64) float64 { return n[1] * n[2] * (n[2] - 1) / (n[0] * (n[0] - 1)) },
 	"partition": func(_ Question, n, _ []float64) float64 { return n[0] + max(n[2], n[3]) + 1 },
 	"risk":      func(_ Question, n, _ []float64) float64 { return (n[1] - n[0]) * 1000 / (100 - n[2]) },
 	"retries": func(_ Question, n, _ []float64) float64 {
@@ -47,20 +46,12 @@ var solvers = map[string]func(q Question, n, d []float64) float64{
 		}
 		return later
 	},
-	"stake": func(_ Question, n, _ []float64) float64 {
-		stakes, total := slices.Sorted(slices.Values(n[:len(n)-1])), n[len(n)-1]
-		for absent := stakes[0]; 3*absent < total; absent += stakes[0] {
-			stakes = stakes[1:]
+	"work": func(_ Question, n, _ []float64) float64 { return n[4] * n[0] * n[1] / (n[0]*n[1] + n[2]*n[3]) },
+	"quorum": func(_ Question, n, _ []float64) (silenced float64) {
+		for 3*(n[0]-n[1]-silenced) > 2*n[0] {
+			silenced++
 		}
-		return float64(len(stakes))
-	},
-	"slashing": func(q Question, _, _ []float64) (sum float64) {
-		for line := range strings.SplitSeq(Paragraphs(q.Text)[1], ".") {
-			if strings.Contains(line, "X") && strings.Contains(line, "Y") {
-				sum += numbersIn(line)[0]
-			}
-		}
-		return sum
+		return silenced
 	},
 	"forks": func(_ Question, _, d []float64) float64 {
 		parent, height, tip := map[float64]float64{}, map[float64]int{}, 0.0

@@ -62,31 +62,31 @@ type topic struct {
 
 // topics keep their positions between releases, because those are part of the checks' names.
 var topics = []topic{
-	{"definition", "Distributed systems", fromBank(definitionBank)},
-	{"silence", "Partial failures", fromBank(silenceBank)},
+	{"definition", "Distributed systems", definitionBank.draw},
+	{"silence", "Partial failures", silenceBank.draw},
 	{"timeouts", "Timeouts", generated(provenCrash)},
-	{"loss", "Message loss", fromBank(lossBank)},
+	{"loss", "Message loss", lossBank.draw},
 	{"retries", "Idempotency", generated(idempotentPayments)},
-	{"drift", "Clock drift", generated(misleadingTimestamps)},
+	{"drift", "Clock drift", timestampsOf("Tokyo", "Berlin")},
 	{"links", "Hash links", generated(hashLinks)},
-	{"stake", "Proof of stake", generated(smallestQuorum)},
-	{"faults", "Kinds of failure", fromBank(faultsBank)},
-	{"cap", "The CAP theorem", fromBank(capBank)},
-	{"slashing", "Slashing", generated(slashedStake)},
+	{"work", "Proof of work", generated(blocksOfManyNames)},
+	{"faults", "Kinds of failure", faultsBank.draw},
+	{"cap", "The CAP theorem", capBank.draw},
+	{"quorum", "More than two thirds", generated(computersToStall)},
 	{"majority", "Crashes in Raft", generated(spareCrashes)},
-	{"generals", "The Two Generals", fromBank(generalsBank)},
+	{"generals", "The Two Generals", generalsBank.draw},
 	{"byzantine", "The Byzantine Generals", generated(traitorsTolerated)},
-	{"algorithms", "Consensus algorithms", fromBank(algorithmsBank)},
-	{"latency", "The cost of voting", generated(costOfVoting)},
-	{"replication", "Replication", fromBank(replicationBank)},
-	{"order", "Atomic broadcast", fromBank(orderBank)},
-	{"timing", "Timing models", fromBank(timingBank)},
-	{"database", "Databases and blockchains", fromBank(databaseBank)},
-	{"third", "Too many malicious nodes", fromBank(thirdBank)},
+	{"algorithms", "Consensus algorithms", algorithmsBank.draw},
+	{"latency", "Waiting at the till", latencyBank.draw},
+	{"replication", "Replication", replicationBank.draw},
+	{"order", "Atomic broadcast", orderBank.draw},
+	{"timing", "Timing models", timingBank.draw},
+	{"database", "Choosing a ledger", databaseBank.draw},
+	{"third", "Too many malicious nodes", thirdBank.draw},
 	{"forks", "Confirmations", generated(confirmationsInForks)},
 	{"partition", "Bitcoin in a partition", generated(blocksAfterPartition)},
 	{"risk", "How long to wait", generated(expectedWait)},
-	{"eventual", "Eventual consistency", fromBank(eventualBank)},
+	{"eventual", "Eventual consistency", eventualBank.draw},
 }
 
 // Question is one question with its answer. All texts are plain text, in which a blank
@@ -165,14 +165,17 @@ func (z Quiz) version() string {
 }
 
 // PracticeQuiz returns the quiz that is the same for everybody. Callers must not change it.
-var PracticeQuiz = sync.OnceValue(func() Quiz { return derive(topics, []byte("practice"), true, Quiz{}) })
+// Its key is not that of the retired ones, so that any one answer cell identifies its quiz.
+var PracticeQuiz = sync.OnceValue(func() Quiz { return derive(topics, []byte("practice on the story"), true, Quiz{}) })
 
 // GradedQuiz returns the quiz of a student. The same secret and student always give the
 // same quiz, as long as the questions have not changed.
-func GradedQuiz(secret string, s Student) Quiz {
+func GradedQuiz(secret string, s Student) Quiz { return graded(topics, secret, s) }
+
+func graded(topics []topic, secret string, s Student) Quiz {
 	var first Quiz
 	if s.Resit {
-		first = GradedQuiz(secret, Student{ID: s.ID, Name: s.Name, Email: s.Email})
+		first = graded(topics, secret, Student{ID: s.ID, Name: s.Name, Email: s.Email})
 	}
 	key := studentKey(secret, s)
 	z := derive(topics, key, false, first)

@@ -38,7 +38,39 @@ var retiredTopics = []topic{
 	{"eventual", "Eventual consistency", fromRetiredBank(retiredEventual)},
 }
 
-var retiredPractice = sync.OnceValue(func() Quiz { return derive(retiredTopics, []byte("practice"), true, Quiz{}) })
+// statementTopics are the questions of release 7caf8003, which are retired in the same way.
+// The generators that they share with the current topics must also stay as they are.
+var statementTopics = []topic{
+	{"definition", "Distributed systems", fromStatements(definitionStatements)},
+	{"silence", "Partial failures", fromStatements(silenceStatements)},
+	{"timeouts", "Timeouts", generated(provenCrash)},
+	{"loss", "Message loss", fromStatements(lossStatements)},
+	{"retries", "Idempotency", generated(idempotentPayments)},
+	{"drift", "Clock drift", generated(misleadingTimestamps)},
+	{"links", "Hash links", generated(hashLinks)},
+	{"stake", "Proof of stake", generated(smallestQuorum)},
+	{"faults", "Kinds of failure", fromStatements(faultsStatements)},
+	{"cap", "The CAP theorem", fromStatements(capStatements)},
+	{"slashing", "Slashing", generated(slashedStake)},
+	{"majority", "Crashes in Raft", generated(spareCrashes)},
+	{"generals", "The Two Generals", fromStatements(generalsStatements)},
+	{"byzantine", "The Byzantine Generals", generated(traitorsTolerated)},
+	{"algorithms", "Consensus algorithms", fromStatements(algorithmsStatements)},
+	{"latency", "The cost of voting", generated(costOfVoting)},
+	{"replication", "Replication", fromStatements(replicationStatements)},
+	{"order", "Atomic broadcast", fromStatements(orderStatements)},
+	{"timing", "Timing models", fromStatements(timingStatements)},
+	{"database", "Databases and blockchains", fromStatements(databaseStatements)},
+	{"third", "Too many malicious nodes", fromStatements(thirdStatements)},
+	{"forks", "Confirmations", generated(confirmationsInForks)},
+	{"partition", "Bitcoin in a partition", generated(blocksAfterPartition)},
+	{"risk", "How long to wait", generated(expectedWait)},
+	{"eventual", "Eventual consistency", fromStatements(eventualStatements)},
+}
+
+var retiredPractices = sync.OnceValue(func() []Quiz {
+	return []Quiz{derive(retiredTopics, []byte("practice"), true, Quiz{}), derive(statementTopics, []byte("practice"), true, Quiz{})}
+})
 
 func retiredGraded(secret string, s Student) Quiz {
 	z := derive(retiredTopics, studentKey(secret, s), false, Quiz{})
@@ -46,15 +78,26 @@ func retiredGraded(secret string, s Student) Quiz {
 	return z
 }
 
-// isRetiredPractice reports whether a practice notebook has the retired questions. Its
-// answer cells decide if a tool has removed the notebook's version.
-func isRetiredPractice(version string, answers map[string][]written) bool {
+func statementsGraded(secret string, s Student) Quiz { return graded(statementTopics, secret, s) }
+
+// practiceOf returns the practice quiz that a notebook has the questions of. Its answer
+// cells decide if a tool has removed the notebook's version.
+func practiceOf(version string, answers map[string][]written) Quiz {
 	if version == PracticeQuiz().version() {
-		return false
+		return PracticeQuiz()
 	}
-	return version == retiredPractice().version() || slices.ContainsFunc(retiredPractice().Questions, func(q Question) bool {
-		return slices.ContainsFunc(answers[q.ID], func(w written) bool { return w.Version == q.version() })
-	})
+	retired := retiredPractices()
+	if i := slices.IndexFunc(retired, func(z Quiz) bool { return z.version() == version }); i >= 0 {
+		return retired[i]
+	}
+	for _, z := range retired {
+		for _, q := range z.Questions {
+			if slices.ContainsFunc(answers[q.ID], func(w written) bool { return w.Version == q.version() }) {
+				return z
+			}
+		}
+	}
+	return PracticeQuiz()
 }
 
 // retiredConcept is a question with one right option and three wrong ones.

@@ -25,3 +25,31 @@ func TestRetiredQuestionsAreAsReleased(t *testing.T) {
 		t.Errorf("the quizzes of %d students have the hash %s instead of %s, so those of d25d40fa can no longer be graded", students, got, want)
 	}
 }
+
+// The hashes come from the same loop in 7caf8003.
+func TestQuestionsOnStatementsAreAsReleased(t *testing.T) {
+	students, want := 10, "cea1a72ea68162ff"
+	if sample.All() {
+		students, want = 200, "6683f1afe9f5c14e"
+	}
+	sum := sha256.New()
+	for i := range students {
+		for _, q := range statementsGraded(words, Student{ID: fmt.Sprint(i), Resit: i%5 == 4}).Questions {
+			fmt.Fprintln(sum, q.ID, q.Title, q.Text, q.Description, q.Options, q.Units, q.Solution(), q.Tolerance, q.Explanation)
+		}
+	}
+	if got := fmt.Sprintf("%.8x", sum.Sum(nil)); got != want {
+		t.Errorf("the quizzes of %d students have the hash %s instead of %s, so those of 7caf8003 can no longer be graded", students, got, want)
+	}
+}
+
+func TestAnyAnswerCellIdentifiesItsPracticeQuiz(t *testing.T) {
+	for _, z := range append([]Quiz{PracticeQuiz()}, retiredPractices()...) {
+		for _, q := range z.Questions {
+			answers := map[string][]written{q.ID: {{field: field{Version: q.version()}}}}
+			if practiceOf("", answers).version() != z.version() {
+				t.Errorf("two practice quizzes have the same question on %s", q.ID)
+			}
+		}
+	}
+}

@@ -24,7 +24,7 @@ var taughtBy = map[string]string{
 	"generals": "generals-ask", "byzantine": "quorums-ask", "majority": "raft-ask", "algorithms": "table", "latency": "speed-simplified",
 	"replication": "smr-ask",
 	"timeouts":    "part-6", "timing": "flp",
-	"retries": "idempotency-ask", "order": "broadcast", "stake": "finality-simplified", "slashing": "finality-simplified",
+	"retries": "idempotency-ask", "order": "broadcast", "work": "lottery", "quorum": "quorums-ask",
 	"database": "part-8", "third": "third-ask", "risk": "money-ask", "eventual": "money-ask",
 }
 

@@ -4,7 +4,7 @@
 import { html } from "../../dom.js";
 import { verdictType } from "../../outputs.js";
 import { answerIn, blankAnswer, checkedKey, fieldKey, isRight, read } from "./answer.js";
-import { retiredFields } from "./retired.js";
+import { retiredQuizzes } from "./retired.js";
 
 /** @import { Bundle, Verdict } from "../../host.js" */
 /** @typedef {import("./answer.js").Field} Field */
@@ -40,8 +40,9 @@ const mark = (field, cells) => {
  */
 export const questionsOf = (mine, published) => {
   const own = new Map(answersIn(mine).map(({ field }) => [field.version, field]));
-  return retiredFields.some(({ version }) => own.has(version))
-    ? retiredFields.map((field) => ({ ...own.get(field.version), ...field }))
+  const retired = retiredQuizzes.find((fields) => fields.some(({ version }) => own.has(version)));
+  return retired
+    ? retired.map((field) => ({ ...own.get(field.version), ...field }))
     : answersIn(published).map(({ field }) => field);
 };
 

@@ -3,7 +3,7 @@
 
 import { answerIn, blankAnswer, checkedKey, fieldKey, isRight, read } from "../../components/quiz/answer.js";
 import { formOf } from "../../components/quiz/form.js";
-import { retiredFields } from "../../components/quiz/retired.js";
+import { retiredQuizzes } from "../../components/quiz/retired.js";
 import { html } from "../../dom.js";
 import { messageOf } from "../../errors.js";
 import { download } from "./download.js";
@@ -118,11 +118,12 @@ const save = (notebook) => {
 };
 
 /**
- * Offers the stored answers to the retired questions, as a notebook that has only answer cells.
+ * Offers the stored answers to a retired quiz, as a notebook that has only answer cells.
  * @param {HTMLElement} result
+ * @param {Field[]} retired
  */
-const offerRetiredAnswers = (result) => {
-  const answered = retiredFields.filter((field) => answerIn(load(field).text));
+const offerRetiredAnswers = (result, retired) => {
+  const answered = retired.filter((field) => answerIn(load(field).text));
   if (answered.length === 0) return;
   const cells = answered.map((field) => ({
     cell_type: "markdown",
@@ -166,7 +167,7 @@ export const startQuiz = (result) => {
   for (const type of ["input", "change", "submit"]) addEventListener(type, showScore);
   onChangeElsewhere(showScore);
   showScore();
-  offerRetiredAnswers(result);
+  for (const retired of retiredQuizzes) offerRetiredAnswers(result, retired);
   document.getElementById(location.hash.slice(1))?.scrollIntoView(); // the forms have moved it
   result.querySelector("button")?.addEventListener("click", () =>
     downloadAnswers(result.dataset.notebook ?? "").then(
