@@ -87,6 +87,25 @@ func work(s *session) {
 			s.adopts(s.spend(trunk, units, 2, false), "extension", "an extension of its chain")
 		}
 	}
+	nearTheTip(s)
+}
+
+// nearTheTip offers branches that leave the client's chain one to three blocks before its tip.
+// Each is one block shorter, equally long or one block longer, and wins by its last block.
+func nearTheTip(s *session) {
+	for depth := 1; depth <= 3; depth++ {
+		for length := max(depth-1, 1); length <= depth+1; length++ {
+			fork := s.best
+			s.adopts(s.grow(fork, depth), "extension", "an extension of its chain")
+			rival := s.grow(fork, length-1)
+			header := rival.next(MinDifficulty+2, s.fresh(1)...)
+			event := fmt.Sprintf("a branch with more work, which replaces the last %d of its blocks with %d others", depth, length)
+			if depth == 1 && length == 1 {
+				event = "a chain in which a header with more work replaces its tip"
+			}
+			s.adopts(rival.with(mine(header, header.Difficulty, header.Difficulty)), "near the tip", event)
+		}
+	}
 }
 
 // flaw is one way in which a header can be invalid.

@@ -20,7 +20,7 @@ var repertoire = play.Repertoire{
 		{Name: "mine", Points: 10, Play: scripted(mine), Expect: "The node mines the first payments of its pool on its tip, and treats the block like any other."},
 		{Name: "reorganise", Points: 15, Play: scripted(reorganise), Expect: "After a reorganisation, the accounts are those of the new chain, and abandoned payments that are still valid are back in the pool."},
 		{Name: "parents", Points: 10, Play: scripted(parents), Expect: "The node holds a block whose parent is missing, asks for the oldest missing ancestor, and answers such requests."},
-		{Name: "restart", Points: 10, Play: scripted(restart), Expect: "After a crash, the node has all its blocks and the same tip."},
+		{Name: "restart", Points: 10, Play: scripted(restart), Expect: "The node saves only blocks that it has connected. After a crash, it has all of them, and the same tip."},
 		{Name: "dishonest", Points: 10, Play: scripted(dishonest), Expect: "Nothing invalid is accepted or relayed, and it keeps nothing valid out."},
 		{Name: "serve", Points: 10, Play: scripted(serve), Expect: "The node announces its tip and its pool every second, and answers a Watch with its headers and proofs."},
 		{Name: "network", Points: 10, Play: together, Expect: "The node follows all steps in any order, and several nodes agree after a partition, crashes and a double spend."},
@@ -264,6 +264,24 @@ func restart(s *session) {
 	if s.Large() {
 		s.lengthen(deepest)
 		s.reboots("long", fmt.Sprintf("a restart with a chain of %d blocks", deepest))
+	}
+	s.savesOnlyValid()
+}
+
+// savesOnlyValid sends blocks that the node must not save, because any peer could fill its disk with them.
+func (s *session) savesOnlyValid() {
+	writes := func(b coin.Block) int { return len(script.Only(sim.EventWrite, s.Reaction(s.Peer(), b))) }
+	const reason = "A peer could fill the disk with such blocks."
+	next := s.chain.Grow(s.Rand, 3)[len(s.chain):]
+	if writes(tampered(next[0])) > 0 {
+		s.Fail(s.Now(), "saves invalid", "the node wrote to its disk when it received an invalid block. "+reason)
+	}
+	usual := writes(next[0])
+	if writes(tampered(next[2])) > 0 {
+		s.Fail(s.Now(), "saves held", "the node wrote to its disk when it received a block that it cannot validate yet, because the parent is missing. "+reason)
+	}
+	if n := writes(next[1]); n > usual {
+		s.Fail(s.Now(), "saves invalid", "the node wrote to its disk %d times instead of %d when it connected a block whose held child is invalid. "+reason, n, usual)
 	}
 }
 

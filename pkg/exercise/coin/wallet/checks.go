@@ -181,6 +181,9 @@ func reorganise(s *session) {
 	s.tells(report, chain, "forged", "a report with a false proof for one of its payments", third)
 	s.retries("retry unproved", "in which one of its payments has no proof, although a later one has")
 	s.follows(chain, "honest", "a report with the missing proof")
+	s.follows(s.add(chain, s.income(3)), "honest", "a report with a further payment")
+	chain = chain.Add(s.Rand, coin.MinDifficulty+1)
+	s.follows(chain, "same height", "a report in which a block with more work replaces its tip")
 	s.wander(chain, false)
 }
 
