@@ -26,7 +26,7 @@ func (c Check) Replay(s Submission, r *check.Result) {
 	if r.Passed || r.Seed == 0 {
 		return
 	}
-	var survey replay
+	survey := replay{explains: true}
 	printed := capturePrints()
 	outcome := survey.run(c, s, r.Seed)
 	r.Printed, _ = printed()
@@ -39,6 +39,9 @@ func (c Check) Replay(s Submission, r *check.Result) {
 	}
 	if failed := survey.find(r.Trace); failed >= 0 && !outcome.Passed && outcome.At == r.At {
 		spec.Failure.Process = survey.blame(failed, r)
+		if survey.cause != nil && survey.trials[failed].culprit == nil {
+			spec.Cause, spec.Failure.Process = survey.cause, survey.cause.Process
+		}
 		for _, spec.MaxEvents = range keptEvents {
 			if data := survey.record(c, s, r.Seed, failed, spec); data == "" {
 				break
@@ -55,10 +58,6 @@ func (c Check) Replay(s Submission, r *check.Result) {
 	}
 }
 
-// replayRole is the entry of Nodes through which NewTrial finds a replay. A check
-// passes the Nodes on, and no role can have this name.
-const replayRole = "(replay)"
-
 // replay is one repetition of a run, which may consist of several trials.
 type replay struct {
 	Idle
@@ -66,10 +65,20 @@ type replay struct {
 	nodes   []map[sim.ID]sim.Node // for each trial, the submission's node at each process
 	logs    []*lines.Log          // of each trial
 	onTrial func(*Trial)
+
+	explains bool           // it asks the check for the cause of its failure
+	cause    *cluster.Cause // nil unless the check has given one
+}
+
+// Explain keeps the first cause that the check gives to cluster.Explain.
+func (p *replay) Explain(cause func() cluster.Cause) {
+	if p.explains && p.cause == nil {
+		p.cause = new(cause())
+	}
 }
 
 func (p *replay) run(c Check, s Submission, seed uint64) Outcome {
-	nodes := Nodes{replayRole: func() sim.Node { return p }}
+	nodes := Nodes{cluster.ReplayRole: func() sim.Node { return p }}
 	for role, fresh := range s.Nodes {
 		nodes[role] = func() sim.Node {
 			if node := fresh(); node != nil {

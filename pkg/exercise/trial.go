@@ -51,7 +51,7 @@ func NewTrial(c sim.Config, nodes Nodes, role func(sim.ID) string) *Trial {
 		panic(fmt.Sprintf("exercise: a world of its own: %v", err))
 	}
 	t.World = world
-	if find := nodes[replayRole]; find != nil {
+	if find := nodes[cluster.ReplayRole]; find != nil {
 		find().(*replay).join(t)
 	}
 	return t

@@ -98,6 +98,7 @@ func (s *session) expect(want any, symptom, event string) {
 			symptom += ": silent"
 		}
 	}
+	s.explain(want)
 	s.Fail(s.Now(), symptom, "the client received %s. It should %s, but it %s.", event, should, did)
 }
 

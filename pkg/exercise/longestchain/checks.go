@@ -118,6 +118,7 @@ func (t task) judgeChains(s *play.Stage) *play.Problem {
 		}
 		end, next := ends[out.Node], placed{b, parent.height + 1}
 		if next.height <= end.height {
+			explain(s, out.Node, end.ID, next.ID)
 			return play.Wrong(out.At, "not longer", "miner %d switches from a chain of %d blocks (tip %d) to a chain of %d blocks (tip %d).",
 				out.Node, end.height, end.ID, next.height, b.ID)
 		}
@@ -138,9 +139,11 @@ func (t task) judgeEnds(s *play.Stage, found int, blocks map[int]placed, ends [m
 			next = blocks[next.Parent]
 		}
 		if at, ok := complete(s, sim.ID(id), next, blocks); ok {
+			explain(s, sim.ID(id), next.ID, end.ID)
 			return play.Wrong(at, "behind", "miner %d has block %d and all its ancestors, but does not switch to that chain of %d blocks. Its own chain has only %d blocks (tip %d).",
 				id, next.ID, next.height, end.height, end.ID)
 		}
+		explain(s, sim.ID(id), longest.ID, end.ID)
 		return play.Wrong(last, "behind", "the longest chain has %d blocks (tip %d), but miner %d is still on a chain of %d blocks (tip %d).",
 			longest.height, longest.ID, id, end.height, end.ID)
 	}

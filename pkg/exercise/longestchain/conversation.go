@@ -218,7 +218,8 @@ func (c *conversation) judgeStep(id int, from sim.ID) (sent [miners][]any) {
 		case c.gap(b.ID) != 0 && (cause.Value != Want{b.ID}):
 			c.Fail(e.At, "early", "miner 1 forwards or outputs block %d, but does not have its ancestor %d yet.", b.ID, c.gap(b.ID))
 		case e.Kind == sim.EventOutput:
-			if len(c.chains[b.ID]) <= len(c.chains[c.end]) {
+			if len(c.chains[b.ID]) <= len(c.chains[c.end]) && !c.Failed() {
+				explain(c.Stage, 1, c.end, b.ID)
 				c.Fail(e.At, "not longer", "miner 1 switches its tip from block %d to block %d, although the new chain is not longer.", c.end, b.ID)
 			}
 			c.end, c.due = b.ID, append(c.unpaid(b.ID), c.paid(b.ID)...)
@@ -233,7 +234,8 @@ func (c *conversation) judgeStep(id int, from sim.ID) (sent [miners][]any) {
 			c.unplaced = append(c.unplaced, id)
 			continue
 		}
-		if len(c.chains[id]) > len(c.chains[c.end]) {
+		if len(c.chains[id]) > len(c.chains[c.end]) && !c.Failed() {
+			explain(c.Stage, 1, id, c.end)
 			c.Fail(c.at, "behind", "miner 1 has block %d and all its ancestors, but stays on the shorter chain that ends with block %d.", id, c.end)
 		}
 		for _, to := range neighbours {

@@ -68,6 +68,7 @@ func network(s *play.Stage) {
 		paid = append(paid, block.Payments...)
 	}
 	for id := range sim.ID(honest) {
+		failed := s.Failed()
 		answer := ask(script.Talk{Dialogue: &play.Dialogue{Stage: s, Me: id}})
 		switch wrong := script.Difference(answer.State, best.State()); {
 		case !found:
@@ -78,6 +79,9 @@ func network(s *play.Stage) {
 			s.Fail(s.Now(), "state", "the tip of n%d is right, but %s.", id, wrong)
 		case len(answer.Pool) > 0:
 			s.Fail(s.Now(), "pool", "the pool of n%d still has %s, although a block was mined long after the partition had healed.", id, script.List(answer.Pool))
+		}
+		if !failed && s.Problem != nil {
+			explain(s, id, best, s.Problem.Kind)
 		}
 	}
 	if want := append(ann, refund); len(paid) != len(want) || slices.ContainsFunc(want, func(p coin.Payment) bool { return !slices.Contains(paid, p) }) {

@@ -149,7 +149,7 @@ func (w *walk) deliver(c script.Chain) {
 
 	const event = "a valid block whose parent it has connected"
 	from, old := w.Peer(), w.chain
-	sent, answer := w.sends(from, c.Last()), ask(w.Talk)
+	sent, answer := w.sends(from, c.Last()), w.ask()
 	var allowed []any
 	for _, c := range fresh {
 		allowed = append(allowed, c.Last())

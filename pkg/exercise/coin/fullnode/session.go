@@ -3,6 +3,7 @@ package fullnode
 import (
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
 	"github.com/faultline-go/faultline/pkg/exercise/coin/internal/script"
@@ -17,6 +18,8 @@ type session struct {
 	chain   script.Chain   // what the node must be following
 	pool    []coin.Payment // what must be in its pool
 	durable bool           // it must sync whatever it writes
+
+	answered time.Duration // when it last answered an Ask
 }
 
 func scripted(run func(*session)) func(*play.Stage) *play.Problem {
@@ -60,9 +63,15 @@ func ask(t script.Talk) (answer coin.Answer) {
 	return answer
 }
 
+func (s *session) ask() coin.Answer {
+	answer := ask(s.Talk)
+	s.answered = s.Now()
+	return answer
+}
+
 // believes compares the node's tip, accounts and pool with the session's.
 func (s *session) believes(symptom, event string) {
-	answer := ask(s.Talk)
+	answer := s.ask()
 	if s.onChain(answer, symptom, event); !slices.Equal(answer.Pool, s.pool) {
 		s.Fail(s.Now(), symptom+": pool", "after %s, the node's pool should be %s, but %s.", event, script.List(s.pool), script.Mismatch(answer.Pool, s.pool))
 	}
@@ -245,7 +254,7 @@ func (s *session) mines(payments, rest []coin.Payment, symptom, event string) {
 // reboots crashes and restarts the node, which must come back with its chain. It may have lost its pool.
 func (s *session) reboots(symptom, event string) {
 	s.Reboot(s.Me)
-	answer := ask(s.Talk)
+	answer := s.ask()
 	s.onChain(answer, symptom, event)
 	s.pool = answer.Pool
 }

@@ -7,6 +7,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
 	"github.com/faultline-go/faultline/pkg/exercise/coin/internal/script"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -18,6 +19,7 @@ type session struct {
 	address coin.Address
 	paid    []coin.Payment   // what the wallet has been told to pay
 	counts  []coin.Confirmed // what it must have reported last, without zeros
+	tip     coin.Hash        // of the chain that it had to follow last
 }
 
 func withWallet(run func(*session)) func(*play.Stage) *play.Problem {
@@ -90,6 +92,9 @@ func (s *session) tells(r coin.Report, c script.Chain, symptom, event string, un
 		}
 	}
 	s.counts = counts
+	if s.Failed() {
+		return
+	}
 	for _, e := range script.Only(sim.EventOutput, s.Reaction(s.Peer(), r)) {
 		got, ok := e.Value.(coin.Confirmed)
 		switch i, right := slices.Index(due, got), countOf(counts, got.Payment); {
@@ -106,6 +111,26 @@ func (s *session) tells(r coin.Report, c script.Chain, symptom, event string, un
 	if len(due) > 0 {
 		s.Fail(s.Now(), symptom+": silent", "after %s, the wallet should output the count %d for [%v], but it did not.", event, due[0].Confirmations, due[0].Payment)
 	}
+	s.explain(r, c)
+	s.tip = c.Tip()
+}
+
+// explain gives the debugger the fork tree, if the report has made the check fail. A wallet
+// does not output its tip, so the tree shows the report's chain beside the expected one.
+func (s *session) explain(r coin.Report, expected script.Chain) {
+	if s.Problem == nil {
+		return
+	}
+	cluster.Explain(s.Nodes, func() cluster.Cause {
+		tips := []cluster.Tip{{ID: string(expected.Tip()), Mark: cluster.Expected}}
+		if n := len(r.Headers); n > 0 {
+			tips = append(tips, cluster.Tip{ID: string(r.Headers[n-1].Hash()), Mark: "reported"})
+		}
+		if s.tip != "" && s.tip != expected.Tip() {
+			tips = append(tips, cluster.Tip{ID: string(s.tip), Mark: "previous"})
+		}
+		return cluster.Cause{Process: s.Me, Blocks: script.Blocks(expected, s.Events()), Tips: tips}
+	})
 }
 
 func countOf(counts []coin.Confirmed, p coin.Payment) int {

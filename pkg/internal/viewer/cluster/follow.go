@@ -111,6 +111,9 @@ func (f *Follower) Finish(scripted func(sim.ID) bool) *Recording {
 	faults := f.world.Trace().Faults
 	f.finish(faults[:seenFaults(faults, len(f.network))], 0)
 	f.markCalls()
+	if f.spec.Cause != nil {
+		f.openAtCause(f.spec.Cause)
+	}
 	return f.Recording
 }
 

@@ -56,6 +56,8 @@ type Spec struct {
 
 	// Failure is marked, and the viewer opens there.
 	Failure *Failure
+	// Cause, if not nil, lets a Follower open the viewer on the cause of the Failure instead.
+	Cause *Cause
 	// MaxEvents is how many events Record and FromTrace keep, the latest. Zero: 1500.
 	MaxEvents int
 	// Prints captures what the nodes print. It redirects os.Stdout during the run.
@@ -87,6 +89,10 @@ type Failure struct {
 	Frame   int           `json:"frame"` // set by the recorder
 	// Calls is the chain of calls that led to a panic, innermost first. The recorder sets it.
 	Calls []Line `json:"calls,omitempty"`
+	// Cause is the earlier frame that has left the wrong value in Field, if the check knows one.
+	Cause *int   `json:"cause,omitempty"`
+	Field string `json:"field,omitempty"`
+	Forks []Fork `json:"forks,omitempty"`
 }
 
 // Verdict is the state of one property. Its outcome is "holds", "violated" or "unknown".

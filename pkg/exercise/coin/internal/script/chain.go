@@ -49,10 +49,13 @@ func (c Chain) Headers() (headers []coin.Header) {
 // With returns the chain with one more block.
 func (c Chain) With(b coin.Block) Chain { return append(slices.Clip(c), b) }
 
+// miners are the addresses to which the checks' blocks pay their rewards.
+var miners = []coin.Address{"01", "02", "03"}
+
 // Draft returns a block for the chain that still lacks its root and its work. Its first
 // nonce is random, so that blocks with the same parent and contents differ.
 func (c Chain) Draft(r *sim.Rand, difficulty int, payments ...coin.Payment) coin.Block {
-	b := coin.Block{Miner: coin.Address([]string{"01", "02", "03"}[r.IntN(3)]), Reward: coin.Subsidy, Payments: slices.Clone(payments)}
+	b := coin.Block{Miner: miners[r.IntN(len(miners))], Reward: coin.Subsidy, Payments: slices.Clone(payments)}
 	b.Header = coin.Header{Previous: c.Tip(), Difficulty: difficulty, Nonce: r.IntN(1 << 30)}
 	for _, p := range payments {
 		b.Reward += p.Fee

@@ -60,9 +60,14 @@ func Difference(got, want coin.State) string {
 	addresses := slices.Concat(slices.Collect(maps.Keys(got)), slices.Collect(maps.Keys(want)))
 	slices.Sort(addresses)
 	for _, a := range addresses {
-		if got[a] != want[a] {
-			return fmt.Sprintf("the account of %v is %+v instead of %+v", a, got[a], want[a])
+		if got[a] == want[a] {
+			continue
 		}
+		owner := a.String()
+		if slices.Contains(miners, a) {
+			owner = "the miner " + owner
+		}
+		return fmt.Sprintf("the account of %s is %+v instead of %+v", owner, got[a], want[a])
 	}
 	return ""
 }

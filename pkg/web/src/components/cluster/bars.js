@@ -82,6 +82,18 @@ export class Header {
         act: () => player.select({ process: waiting[0] }),
       });
     if (failure) chips.push(...this.losses(failure.frame));
+    if (failure?.cause !== undefined)
+      chips.push({
+        key: " cause",
+        label: `likely cause at ${run.clock(run.frames[failure.cause].t)}`,
+        tone: "doomed",
+        title: "Go to the last event before the check read the node's state",
+        act: () => {
+          player.select(undefined);
+          player.goTo(failure.cause ?? 0);
+          player.inspected = failure.process;
+        },
+      });
     if (failure)
       chips.push({
         key: "",

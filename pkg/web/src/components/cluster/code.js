@@ -22,6 +22,19 @@ const latestHandler = (run, id, frame) => {
   return first < 0 ? [] : own.slice(first);
 };
 
+/**
+ * Returns the last line of a path that assigns a field, or else the last that mentions it, or else the last of all.
+ * @type {(run: Run, path: number[], field?: string) => number | undefined}
+ */
+const lineOf = (run, path, field = "") => {
+  const uses = field ? path.filter((line) => run.lines[line]?.text.includes(`.${field}`)) : [];
+  const assigns = (/** @type {number} */ line) => {
+    const [left, right] = run.lines[line].text.split(" = ");
+    return right !== undefined && left.includes(`.${field}`);
+  };
+  return uses.findLast(assigns) ?? uses.at(-1) ?? path.at(-1);
+};
+
 /** @implements {Part} */
 export class Code {
   summary = html("summary");
@@ -81,13 +94,13 @@ export class Code {
     return remarks;
   }
 
-  /** Lists each function that ran, and scrolls to a panic or else to the line that was reached last. @param {number[]} path @param {ReturnType<Code["remarks"]>} remarks */
+  /** Lists each function that ran, and scrolls to a panic, to the wrong field, or to the line that was reached last. @param {number[]} path @param {ReturnType<Code["remarks"]>} remarks */
   list(path, remarks) {
     const { player } = this,
       { lines, recording } = player.run,
       ran = new Set(path),
       panics = recording.failure?.calls?.[0] ?? 0;
-    const target = remarks.get(panics)?.some(({ kind }) => kind === "panic") ? panics : path.at(-1);
+    const target = remarks.get(panics)?.some(({ kind }) => kind === "panic") ? panics : lineOf(player.run, path, recording.failure?.field);
     /** @type {HTMLElement | undefined} */
     let focus;
     /** @param {number} line */

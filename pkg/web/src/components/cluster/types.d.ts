@@ -57,6 +57,25 @@ export type Controls = {
   delay: number;
   hold?: boolean;
 };
+export type Fork = {
+  name: string;
+  parent: number;
+  row: number;
+  work: number;
+  total: number;
+  folded?: boolean;
+  marks?: string[];
+};
+export type Failure = {
+  at: number;
+  process: number;
+  text: string;
+  frame: number;
+  calls?: number[];
+  cause?: number;
+  field?: string;
+  forks?: Fork[];
+};
 export type Recording = {
   version: number;
   title?: string;
@@ -79,7 +98,7 @@ export type Recording = {
   more?: boolean;
   gst?: number;
   traced?: boolean;
-  failure?: { at: number; process: number; text: string; frame: number; calls?: number[] };
+  failure?: Failure;
   code?: Code;
   reached?: number;
   scene?: unknown;

@@ -9,6 +9,7 @@ import { Again } from "./again.js";
 import { Header, Narration, Transport } from "./bars.js";
 import { Code } from "./code.js";
 import { Diagram } from "./diagram.js";
+import { forkTree } from "./forks.js";
 import { Player, reducedMotion } from "./player.js";
 import { Run } from "./run.js";
 import { Session, ask } from "./session.js";
@@ -46,6 +47,7 @@ class Viewer {
       "div",
       { class: "faultline-cluster", role: "group", "aria-label": recording.title || "Cluster", tabindex: -1 },
       header.element,
+      ...(recording.failure?.forks ? [forkTree(recording.failure.forks)] : []),
       again.element,
       this.transport.element,
       actions.element,
