@@ -100,7 +100,9 @@ export class Code {
       { lines, recording } = player.run,
       ran = new Set(path),
       panics = recording.failure?.calls?.[0] ?? 0;
-    const target = remarks.get(panics)?.some(({ kind }) => kind === "panic") ? panics : lineOf(player.run, path, recording.failure?.field);
+    const target = remarks.get(panics)?.some(({ kind }) => kind === "panic")
+      ? panics
+      : lineOf(player.run, path, recording.failure?.field);
     /** @type {HTMLElement | undefined} */
     let focus;
     /** @param {number} line */

@@ -61,7 +61,11 @@ export const forkTree = (forks) => {
   return html(
     "div",
     { class: "fc-forks", tabindex: 0, role: "group", "aria-label": "Fork tree" },
-    html("p", { class: "fc-hint" }, "The chains when the check failed. Each block adds its work to that of its branch."),
+    html(
+      "p",
+      { class: "fc-hint" },
+      "The chains when the check failed. Each block adds its work to that of its branch.",
+    ),
     tree,
   );
 };

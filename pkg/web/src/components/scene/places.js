@@ -19,7 +19,13 @@ const placed = (actor, place, layout) => {
     down = (/** @type {number} */ pixels) => (100 * pixels) / layout.height;
   if (height)
     return { ...actor, x: across(x - width / 2), y: down(y - height / 2), w: across(width), h: down(height), room: 0 };
-  return { ...actor, x: across(x), y: down(y), room: across(width), track: to ? [across(from), across(to)] : undefined };
+  return {
+    ...actor,
+    x: across(x),
+    y: down(y),
+    room: across(width),
+    track: to ? [across(from), across(to)] : undefined,
+  };
 };
 
 /** @type {(actor: Placed) => [number, number]} */
@@ -35,7 +41,9 @@ export const placeCast = (cast, layout, frame) => {
 /** @type {(cast: Placed[]) => Placed[]} Stretches each line between the actors that it joins. */
 export const joinLines = (cast) =>
   cast.map((actor) => {
-    const [from, to] = [actor.from, actor.to].map((key) => key && cast.find((other) => (other.key || other.name) === key));
+    const [from, to] = [actor.from, actor.to].map(
+      (key) => key && cast.find((other) => (other.key || other.name) === key),
+    );
     if (!from || !to) return actor;
     const [x, y] = centreOf(from),
       [endX, endY] = centreOf(to);
