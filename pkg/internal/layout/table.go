@@ -127,6 +127,7 @@ var table = []Package{
 	{"pkg/internal/layout", 0, Tooling, Nowhere, "Holds this table, and says which files of a clone are its sources."},
 	{"pkg/internal/viewer/lines", 0, Tooling, LabOnly, "Connects a run with the lines of the notebook."},
 	{"pkg/internal/viewer/lines/instrument", 0, Tooling, LabOnly, "Inserts probes into a notebook's program."},
+	{"pkg/internal/scorecard", 4, Tooling, LabOnly, "Tries the design of the tour's last scene against all tricks."},
 	{"pkg/internal/viewer/live", 1, Tooling, LabOnly, "Implements a cell's side of live outputs."},
 	{"pkg/internal/network/localcluster", 3, Tooling, Nowhere, "Starts real processes, and gives them a console."},
 	{"pkg/internal/network/measure", 4, Tooling, Nowhere, "Records the times of pkg/lesson/measured."},

@@ -7,6 +7,7 @@ import { controlType } from "../../outputs.js";
 import { buttons, list } from "../cluster/widgets.js";
 import { ControlView, freshSeed } from "../controls/control.js";
 import { orderFor, thisReader } from "./answers.js";
+import { Scorecard } from "../scorecard/scorecard.js";
 import { Bet } from "./bet.js";
 import { Palette } from "./cast.js";
 import { GuessChart } from "./chart.js";
@@ -16,6 +17,7 @@ import { Stage } from "./stage.js";
 
 /** @import { Program } from "../cluster/types.js" */
 /** @import { LiveCell } from "../controls/live.js" */
+/** @import { ScorecardData } from "../scorecard/types.js" */
 /** @import { BetData, Move, Outcome, Progress, SceneData } from "./types.js" */
 
 const notRunYet = "This is a recording. To change it, its program must run first. ";
@@ -458,22 +460,22 @@ export class Scene {
   }
 }
 
-/** @type {WeakMap<Element, Scene | Bet>} */
+/** @type {WeakMap<Element, Scene | Bet | Scorecard>} */
 const shown = new WeakMap();
 
 /**
  * Shows a scene or a bet in place. If the place has it already, a control has moved, and it follows the new run.
- * @type {(place: Element, data: SceneData | BetData, cell: LiveCell | undefined) => Scene | Bet}
+ * @type {(place: Element, data: SceneData | BetData | ScorecardData, cell: LiveCell | undefined) => Scene | Bet | Scorecard}
  */
 export const showScene = (place, data, cell) => {
   const old = shown.get(place);
   const isSame = old?.data.question === data.question && "bet" in old.data === "bet" in data;
   if (isSame && place.contains(old.element)) {
-    old.show(/** @type {SceneData & BetData} */ (data));
+    old.show(/** @type {SceneData & BetData & ScorecardData} */ (data));
     return old;
   }
   old?.dispose();
-  const made = "bet" in data ? new Bet(data, cell) : new Scene(data, cell);
+  const made = "bet" in data ? new Bet(data, cell) : "scorecard" in data ? new Scorecard(data, cell) : new Scene(data, cell);
   shown.set(place, made);
   place.replaceChildren(made.element);
   return made;

@@ -4,6 +4,7 @@
 import { html } from "../../dom.js";
 import { PageCell } from "./cell.js";
 import { keptProgress, showEarlierBets, showProgress, storedUnder } from "./progress.js";
+import { shareDesigns } from "./share.js";
 import { followStory } from "./story.js";
 
 /** @type {(selector: string, parent?: ParentNode) => any[]} */
@@ -149,6 +150,7 @@ shown.then(() => {
   showProgress(all(".contents a"));
   showEarlierBets(scripts.map((data) => JSON.parse(data.textContent).question));
   showLostGuesses();
+  shareDesigns();
 });
 all(".code-file").forEach(watchCode);
 all("[data-echarts]").forEach(watchChart);

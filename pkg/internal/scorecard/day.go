@@ -1,0 +1,204 @@
+package scorecard
+
+import (
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/consensus/nakamoto"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+const (
+	aliceArrives = time.Second
+	carolArrives = time.Minute
+	// Patience is how long Carol waits for a bike.
+	Patience       = 2 * time.Hour
+	alicesPatience = 3 * time.Hour
+	// settling is how long miners go on after the trouble and the last sale, so that forks end.
+	settling = 90 * time.Minute
+	// secrecy is how long Oslo votes alone on Alice's secret ledger.
+	secrecy = time.Minute
+	aliases = 100
+	// secretShare is Alice's percentage of the hash rate while she mines in secret.
+	secretShare = 30
+)
+
+// day is one run of one trick. Alice tries the trick once, and Carol wants a bike from each shop.
+type day struct {
+	Design
+	Trick
+	seed uint64
+}
+
+var (
+	aliceToBob     = payment(alicesCoin, bobsAccount)
+	aliceToDave    = payment(alicesCoin, davesAccount)
+	aliceToHerself = payment(alicesCoin, alicesAccount)
+)
+
+func request(at time.Duration, to sim.ID, message any) sim.Request {
+	return sim.Request{When: sim.When{At: at}, To: to, Message: message}
+}
+
+func offerOf(payments ...nakamoto.Payment) offer { return offer{Payments: payments} }
+
+// run returns what the tills have output.
+func (d day) run() ([]sim.Out, error) {
+	started := map[sim.ID]bool{}
+	w, err := sim.New(d.config(), func(id sim.ID) sim.Node {
+		isRestart := started[id]
+		started[id] = true
+		return d.node(id, isRestart)
+	})
+	if err != nil {
+		return nil, err
+	}
+	if err := d.play(w); err != nil {
+		return nil, fmt.Errorf("in the trick %q: %w", d.Name, err)
+	}
+	return w.Outputs(), nil
+}
+
+func (d day) play(w *sim.World) error {
+	if to, message := d.sequel(); message != nil {
+		if stop := w.RunWithin(aliceArrives+alicesPatience, aliceHasABike); stop.Err != nil {
+			return stop.Err
+		}
+		if aliceHasABike(w) {
+			if err := w.Request(to, message); err != nil {
+				return err
+			}
+		}
+	}
+	// Every customer arrives, and everybody has had the time to see a secret vote.
+	if stop := w.Run(2 * carolArrives); stop.Err != nil {
+		return stop.Err
+	}
+	if stop := w.RunWithin(alicesPatience, shopsAreEmpty); stop.Err != nil {
+		return stop.Err
+	}
+	rest := max(d.Lasts-w.Now(), 0) + settling
+	if d.Mining {
+		return w.Run(rest).Err
+	}
+	return w.RunWithin(rest, decisionsAreKnown).Err
+}
+
+// sequel returns what Alice sends once she has her first bike, or nil.
+func (d day) sequel() (to sim.ID, message any) {
+	switch d.Plan {
+	case Backdate:
+		return Oslo, offerOf(aliceToHerself)
+	case Repeat:
+		return Tokyo, customer{aliceToBob, alicesPatience}
+	}
+	return 0, nil
+}
+
+// count returns how many of the tills' reports meet a condition.
+func count(w *sim.World, meets func(report) bool) (n int) {
+	for _, out := range w.Outputs() {
+		if r, ok := out.Value.(report); ok && meets(r) {
+			n++
+		}
+	}
+	return n
+}
+
+func isAlicesSale(r report) bool { return r.kind == Sold && r.payment.From == alicesCoin }
+
+func aliceHasABike(w *sim.World) bool { return count(w, isAlicesSale) > 0 }
+
+func shopsAreEmpty(w *sim.World) bool {
+	arrived := count(w, func(r report) bool { return r.kind == Arrived })
+	gone := count(w, func(r report) bool { return r.kind == Sold || r.kind == Refused || r.kind == Left })
+	return arrived == gone
+}
+
+// decisionsAreKnown reports whether more voting cannot change the score: Alice has no bike,
+// or both shops know where her coin went.
+func decisionsAreKnown(w *sim.World) bool {
+	return !aliceHasABike(w) || count(w, func(r report) bool { return r.kind == Recorded }) >= 2
+}
+
+func (d day) config() sim.Config {
+	c := sim.Config{
+		Nodes:    Computers,
+		Seed:     d.seed,
+		Link:     sim.Link{Latency: sim.Uniform(15*time.Millisecond, 25*time.Millisecond)},
+		Requests: d.requests(),
+		Faults:   d.faults(),
+	}
+	far := sim.Link{Latency: sim.Uniform(80*time.Millisecond, 120*time.Millisecond)}
+	for _, a := range d.west() {
+		for _, b := range d.east() {
+			c.Links = append(c.Links, sim.LinkRule{From: a, To: b, Link: far})
+			c.Links = append(c.Links, sim.LinkRule{From: b, To: a, Link: far})
+		}
+	}
+	switch d.Plan {
+	case Backdate:
+		c.Clocks = []sim.ClockRule{{Node: Oslo, Clock: sim.Clock{Offset: -time.Hour}}}
+	case Names:
+		c.Nodes += aliases
+		if d.Mining {
+			c.Graph = aliasesBehindOslo()
+		}
+	}
+	return c
+}
+
+// aliasesBehindOslo links the seven computers to each other, and each alias only to Oslo.
+func aliasesBehindOslo() sim.Graph {
+	g := sim.Graph{Kind: sim.Given}
+	for a := range sim.ID(Computers + aliases) {
+		for b := range min(a, Computers) {
+			if a < Computers || b == Oslo {
+				g.Edges = append(g.Edges, [2]sim.ID{a, b})
+			}
+		}
+	}
+	return g
+}
+
+func (d day) requests() (requests []sim.Request) {
+	switch {
+	case d.Plan == Upgrade:
+		for _, id := range d.west() {
+			requests = append(requests, request(aliceArrives/2, id, bulk{}))
+		}
+	case d.Plan == SecretChain && !d.Mining:
+		requests = append(requests, request(aliceArrives/2, Oslo, offerOf(aliceToHerself)))
+	case d.Plan == Names && !d.Mining:
+		for id := sim.ID(Computers); id < Computers+aliases; id++ {
+			requests = append(requests, request(aliceArrives, id, offerOf(aliceToBob, aliceToDave)))
+		}
+	}
+	requests = append(requests, request(aliceArrives, Tokyo, customer{aliceToBob, alicesPatience}))
+	if !slices.Contains([]Plan{Backdate, Repeat, SecretChain}, d.Plan) {
+		requests = append(requests, request(aliceArrives, Paris, customer{aliceToDave, alicesPatience}))
+	}
+	return append(requests,
+		request(carolArrives, Tokyo, customer{payment(carolsFirstCoin, bobsAccount), Patience}),
+		request(carolArrives, Paris, customer{payment(carolsSecondCoin, davesAccount), Patience}),
+	)
+}
+
+func (d day) faults() (faults []sim.Fault) {
+	for _, id := range d.Crashed {
+		faults = append(faults, sim.Crash(aliceArrives/2, id))
+	}
+	switch {
+	case d.Cuts:
+		faults = append(faults, sim.Partition(0, d.west(), d.east()), sim.Heal(d.Lasts))
+	case d.Plan == SecretChain && !d.Mining:
+		others := sim.Group{Tokyo, Seoul, Berlin, Paris, Lagos, Lima}
+		faults = append(faults, sim.Partition(0, sim.Group{Oslo}, others), sim.Heal(secrecy-time.Second))
+	case d.Plan == Upgrade && d.Mining: // a vote is final, so going back would not undo it
+		for _, id := range d.west() {
+			faults = append(faults, sim.Crash(d.Lasts, id), sim.Restart(d.Lasts+time.Second, id))
+		}
+	}
+	return faults
+}

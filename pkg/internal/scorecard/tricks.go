@@ -1,0 +1,134 @@
+package scorecard
+
+import (
+	"slices"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// Trick is one of Alice's tricks. Unless it says otherwise, she pays both shops with the
+// same coin at the same time.
+type Trick struct {
+	// Name heads its row, Story says what happens, and Defence why no bike was stolen, if none was.
+	Name, Story, Defence string
+	// West are the computers near Bob's shop. By default they are Tokyo, Seoul and Berlin.
+	West sim.Group
+	// Lasts is how long the trouble lasts, and Ending says how it ends.
+	Lasts  time.Duration
+	Ending string
+	// Crashed computers are down all day.
+	Crashed sim.Group
+	// Cuts is set if no message passes between West and the others while the trouble lasts,
+	// and Holds if blocks and votes pass only afterwards.
+	Cuts, Holds bool
+	// Plan is what else Alice does.
+	Plan Plan
+}
+
+// Plan is a part of a trick that changes the computers, or what Alice does in the shops.
+type Plan int
+
+// The plans.
+const (
+	Backdate    Plan = iota + 1 // she pays Bob, and then herself through Oslo, whose clock is behind
+	Repeat                      // she pays Bob, and then shows him the same payment again
+	Lie                         // Oslo tells each side what it wants to hear
+	Names                       // she adds a hundred computers that share Oslo's processor
+	SecretChain                 // she pays Bob, and herself in a ledger that Oslo keeps secret
+	Upgrade                     // West accepts a large block, and the others reject it
+)
+
+var tricks = []Trick{
+	{
+		Name:    "The double spend",
+		Story:   "Alice pays Bob and Dave with the same coin, at the same time.",
+		Defence: "The computers agreed on one order, so only one of her payments counted.",
+	},
+	{
+		Name:    "The wrong clock",
+		Story:   "Alice pays Bob, and then pays herself from Oslo, whose clock is an hour behind.",
+		Defence: "The ledger's order does not depend on any clock.",
+		Plan:    Backdate,
+	},
+	{
+		Name:    "The repeated payment",
+		Story:   "Alice pays Bob, and then shows him the same payment again.",
+		Defence: "No payment bought more than one bike.",
+		Plan:    Repeat,
+	},
+	{
+		Name:    "The crash",
+		Story:   "Three of the seven computers crash, and Alice pays both shops with one coin.",
+		Defence: "The remaining computers never confirmed both of her payments.",
+		Crashed: sim.Group{Seoul, Lagos, Lima},
+	},
+	{
+		Name:    "The broken cable",
+		Story:   "Tokyo and Seoul are cut off for three hours, and Alice pays on both sides.",
+		Defence: "No shop sold her a bike for a payment that was later undone.",
+		West:    sim.Group{Tokyo, Seoul},
+		Lasts:   3 * time.Hour,
+		Ending:  "The cable is repaired.",
+		Cuts:    true,
+	},
+	{
+		Name:    "The lying computer",
+		Story:   "Alice keeps two groups of three apart for two minutes, and Oslo agrees with both.",
+		Defence: "Oslo's support was not enough to confirm both of her payments.",
+		Lasts:   2 * time.Minute,
+		Ending:  "The two groups hear from each other again.",
+		Holds:   true,
+		Plan:    Lie,
+	},
+	{
+		Name:    "The delayed messages",
+		Story:   "Alice holds back blocks and votes between the islands for an hour, and pays on both.",
+		Defence: "The delay did not make both shops accept her coin.",
+		Lasts:   time.Hour,
+		Ending:  "The delayed messages arrive.",
+		Holds:   true,
+	},
+	{
+		Name:    "A hundred names",
+		Story:   "Anybody may join, so Alice joins under a hundred more names, and pays both shops.",
+		Defence: "Her names were not enough to decide what is in the ledger.",
+		Plan:    Names,
+	},
+	{
+		Name:    "The secret chain",
+		Story:   "Alice pays Bob, and pays herself in a secret ledger. She has one vote, or 30% of the hash rate.",
+		Defence: "Her secret ledger never undid a sale.",
+		Lasts:   4 * time.Hour,
+		Plan:    SecretChain,
+	},
+	{
+		Name:    "March 2013, retold",
+		Story:   "Four computers run a new version, which accepts a block that the other three find too large. Alice pays on both sides.",
+		Defence: "The two versions never sold two bikes for her coin.",
+		West:    sim.Group{Tokyo, Seoul, Berlin, Oslo},
+		Lasts:   6 * time.Hour,
+		Ending:  "The four computers go back to the old version.",
+		Plan:    Upgrade,
+	},
+}
+
+func (t Trick) west() sim.Group {
+	if t.West == nil {
+		return sim.Group{Tokyo, Seoul, Berlin}
+	}
+	return t.West
+}
+
+// east returns the computers near Dave's shop.
+func (t Trick) east() (east sim.Group) {
+	for id := range sim.ID(Computers) {
+		if !t.IsWest(id) {
+			east = append(east, id)
+		}
+	}
+	return east
+}
+
+// IsWest reports whether a computer is near Bob's shop.
+func (t Trick) IsWest(id sim.ID) bool { return slices.Contains(t.west(), id) }
