@@ -475,7 +475,8 @@ export const showScene = (place, data, cell) => {
     return old;
   }
   old?.dispose();
-  const made = "bet" in data ? new Bet(data, cell) : "scorecard" in data ? new Scorecard(data, cell) : new Scene(data, cell);
+  const made =
+    "bet" in data ? new Bet(data, cell) : "scorecard" in data ? new Scorecard(data, cell) : new Scene(data, cell);
   shown.set(place, made);
   place.replaceChildren(made.element);
   return made;

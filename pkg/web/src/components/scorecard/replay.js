@@ -53,7 +53,11 @@ export class Replay {
       { label: "‹ Back", act: () => this.#show(Math.max(index - 1, 0), false) },
       isLast
         ? { key: "main", label: "↻ Play again", act: () => this.#show(0, !reducedMotion()) }
-        : { key: "main", label: isPlaying ? "Pause" : "Next", act: () => this.#show(isPlaying ? index : index + 1, false) },
+        : {
+            key: "main",
+            label: isPlaying ? "Pause" : "Next",
+            act: () => this.#show(isPlaying ? index : index + 1, false),
+          },
       ...(isLast ? [] : [{ label: "Skip to the end", act: () => this.#show(moments.length - 1, false) }]),
     ]);
     clearTimeout(this.#timer);

@@ -51,12 +51,22 @@ export class Scorecard {
     this.data = data;
     this.#cell = cell;
     const titles = ["Trick", ...columns.map(({ title }) => title)];
-    this.#table.append(html("thead", {}, html("tr", {}, ...titles.map((title) => html("th", { scope: "col" }, title)))));
+    this.#table.append(
+      html("thead", {}, html("tr", {}, ...titles.map((title) => html("th", { scope: "col" }, title)))),
+    );
     this.element = html(
       "div",
       { class: "faultline-scene fs-scorecard", role: "group", "aria-label": data.question, tabindex: -1 },
-      html("div", { class: "fs-panel fs-design" }, this.#controls, this.#totals, this.#resembles, this.tools),
-      html("div", { class: "fs-panel" }, this.#goals, this.#table, this.#note),
+      html(
+        "div",
+        { class: "fs-panel fs-design" },
+        this.#controls,
+        this.#totals,
+        this.#resembles,
+        this.#goals,
+        this.tools,
+      ),
+      html("div", { class: "fs-panel fs-tricks" }, this.#table, this.#note),
     );
     Object.assign(this.element, { scorecard: this }); // for hosts and tests
     this.#draw(Boolean(cell?.isMoved));
@@ -143,7 +153,8 @@ export class Scorecard {
         tick = html("i", { class: "fs-tick", role: "img", "aria-label": label }, isReached ? "✓" : String(i + 1));
       return html("li", { "data-reached": isReached }, tick, html("div", {}, text));
     });
-    if (this.#goals.textContent !== items.map((item) => item.textContent).join("")) this.#goals.replaceChildren(...items);
+    if (this.#goals.textContent !== items.map((item) => item.textContent).join(""))
+      this.#goals.replaceChildren(...items);
   }
 
   /** @param {Row} row */
