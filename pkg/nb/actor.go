@@ -68,6 +68,8 @@ type Actor struct {
 	// Track, if it is not zero, does the same for an actor that is placed by hand.
 	// It holds the X of the control's first and last options, and replaces the actor's own X.
 	Track [2]float64 `json:"track,omitzero"`
+
+	hasRing bool // the layout leaves room for the ring of a timer
 }
 
 var (

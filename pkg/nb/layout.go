@@ -35,7 +35,7 @@ type place []int
 var stageSizes = []stageLayout{
 	{Width: 740, Figure: 60, Font: 14},
 	{Width: 520, Figure: 50, Font: 13},
-	{Width: 340, Figure: 42, Font: 12},
+	{Width: 340, Figure: 40, Font: 12},
 }
 
 // moment is the cast from a frame on.
@@ -63,13 +63,21 @@ func momentsOf(beats []cluster.Beat) []moment {
 	return moments
 }
 
-// layOutRun is layOut for a recording, which leaves out a nil.
-func layOutRun(beats []cluster.Beat) (any, error) {
-	layouts, err := layOut(momentsOf(beats))
-	if layouts == nil {
-		return nil, err
+// layOutRun is layOut for a recording, which leaves out a nil. The first actors are the processes.
+func layOutRun(processes int, haveRings bool) func([]cluster.Beat) (any, error) {
+	return func(beats []cluster.Beat) (any, error) {
+		moments := momentsOf(beats)
+		for _, m := range moments {
+			for i := range min(processes, len(m.cast)) {
+				m.cast[i].hasRing = haveRings
+			}
+		}
+		layouts, err := layOut(moments)
+		if layouts == nil {
+			return nil, err
+		}
+		return layouts, nil
 	}
-	return layouts, nil
 }
 
 // layOut returns a layout for each size of stage, or none if all actors are placed by hand.

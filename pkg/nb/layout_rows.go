@@ -92,9 +92,9 @@ func (p *planner) holds(s *spot) bool { return p.columns[s.id] != nil }
 // padding is the room between the edge of a holder and its rows.
 func (p *planner) padding(s *spot, width int) (side, top, bottom int) {
 	if s.index < 0 {
-		return p.Width / 80, 26, 12 // the top leaves room for the horizon
+		return p.Width / 80, p.Figure / 2, 12 // the top leaves room for the horizon
 	}
-	side, top, bottom = p.Font-2, 14, 14
+	side, top, bottom = p.Font-2, p.Font-2, p.Font-2
 	for _, a := range p.looks[s.id] {
 		if a.Name != "" {
 			top = max(top, 10+p.lineHeight())
@@ -102,7 +102,7 @@ func (p *planner) padding(s *spot, width int) (side, top, bottom int) {
 		if a.Kind == "stall" {
 			top = 42
 		}
-		bottom = max(bottom, 14+p.textHeight(a.Says, width-3*gap-textMargin))
+		bottom = max(bottom, p.Font-2+p.textHeight(a.Says, width-3*gap-textMargin))
 	}
 	return side, top, bottom
 }
@@ -317,7 +317,7 @@ func (p *planner) measureRows(holder *spot, width int) int {
 // leading is the room between two lines. On the stage itself, messages travel through it.
 func (p *planner) leading(holder *spot) int {
 	if holder.index < 0 {
-		return 20
+		return p.Figure / 3
 	}
 	return gap
 }

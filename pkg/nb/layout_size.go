@@ -89,10 +89,10 @@ func (s stageLayout) figureSize(a Actor) int {
 	return s.Figure
 }
 
-// bodyWidth is the width of a drawing with its coins, its flag or its pick.
+// bodyWidth is the width of a drawing with its coins, its ring, its flag or its pick.
 func (s stageLayout) bodyWidth(a Actor) int {
-	if a.Coins > 0 || slices.Contains([]string{"general", "miner", "shop", "link", "mountain"}, a.Kind) {
-		return s.figureSize(a) * 3 / 2
+	if a.Coins > 0 || a.hasRing || slices.Contains([]string{"general", "miner", "shop", "link", "mountain"}, a.Kind) {
+		return s.figureSize(a) * 7 / 5
 	}
 	return s.figureSize(a)
 }
@@ -146,6 +146,9 @@ func (s stageLayout) extentOf(a Actor, width int) extent {
 		e.above += s.textHeight(a.Says, width-textMargin) + 6
 	}
 	e.above += headroom(a)
+	if a.hasRing {
+		e = extent{max(e.above, s.figureSize(a)*7/10), e.below + s.figureSize(a)/5}
+	}
 	e.below += s.textHeight(a.Name, width) + dots + 2
 	return e
 }

@@ -198,7 +198,7 @@ func (o SceneOptions) spec(c sim.Config, newNode func(sim.ID) sim.Node) (cluster
 		}
 	}
 	spec, err := clusterSpec(c, newNode, []ClusterOptions{{Title: o.Title, Duration: o.Duration, Requests: o.Requests, Paused: true, Label: o.Label}})
-	spec.Script = &cluster.Script{View: o.view(cast, processes), End: o.end, Layout: layOutRun, Timer: o.Timer}
+	spec.Script = &cluster.Script{View: o.view(cast, processes), End: o.end, Layout: layOutRun(processes, o.Timer != ""), Timer: o.Timer}
 	if o.Label == nil {
 		spec.Label = func(message any) string { return fmt.Sprint(message) }
 	}

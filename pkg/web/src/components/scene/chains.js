@@ -31,7 +31,7 @@ const gridFor = (chains, width, element) => {
   let columns = clamp(widthOf(chains), fewestColumns, mostBlocks);
   if (texts.length === 0) return { columns, lines: 1 };
   const family = (element.isConnected && getComputedStyle(element).fontFamily) || "system-ui",
-    context = (pen ??= document.createElement("canvas").getContext("2d"));
+    context = (pen ??= html("canvas").getContext("2d"));
   const measure = (/** @type {string} */ text) => {
     if (context) context.font = `${isNarrow && columns > 7 ? 400 : 600} ${isNarrow ? 12 : 14}px ${family}`;
     return context?.measureText(text).width ?? 0;

@@ -8,6 +8,7 @@ import { list } from "../cluster/widgets.js";
 import { backdrop } from "./backdrops.js";
 import { carrier, colourOf, figure, kindOf } from "./cast.js";
 import { Chains } from "./chains.js";
+import { crackBetween, zigzag } from "./crack.js";
 import { offerTrack } from "./drag.js";
 import { Labels } from "./labels.js";
 import { identities, isInside, joinLines, layoutFor, placeCast } from "./places.js";
@@ -81,7 +82,8 @@ export class Stage {
 
   /** Places the labels in each frame, for as long as actors slide to new places. */
   #followActors() {
-    this.#following ||= requestAnimationFrame(() => {
+    if (this.#following) return;
+    this.#following = requestAnimationFrame(() => {
       this.#following = 0;
       this.#labels.placeActors();
       this.#labels.placeMessages();
@@ -268,19 +270,29 @@ export class Stage {
     // Among a few processes, a missing link would give away that no message uses it.
     for (let id = 1; id < run.processes.length && run.processes.length <= 3; id++) whole.add(lineOf([id - 1, id]));
     for (const line of broken) whole.delete(line);
+    const crack = cuts.length > 0 ? this.#crack(cuts, broken.size === 1 && whole.size > 1) : "";
     const shapes = [
       ["fs-wire", [...whole].join("")],
-      ["fs-wire fs-broken", broken.size <= 2 ? [...broken].join("") : ""],
+      ["fs-wire fs-broken", broken.size <= 2 || !crack ? [...broken].join("") : ""],
+      ...(crack ? ["fs-crack", "fs-crack fs-gap"].map((style) => [style, crack]) : []),
     ];
-    if (cuts.length > 0) {
-      const middles = cuts.map(([a, b]) => [(cast[a].x + cast[b].x) / 2, (cast[a].y + cast[b].y) / 2]),
-        [x, y] = [0, 1].map((i) => middles.reduce((sum, middle) => sum + middle[i], 0) / middles.length);
-      const [top, bottom] = broken.size === 1 && whole.size > 1 ? [y - 11, y + 11] : [-2, 102];
-      const d = `M${Array.from({ length: 7 }, (_, i) => `${x + (i % 2 ? 1.6 : -1.6)} ${top + ((bottom - top) * i) / 6}`).join("L")}`;
-      shapes.push(["fs-crack", d], ["fs-crack fs-gap", d]);
-    }
     set(this.#links, { "data-many": whole.size > 8 });
     list(this.#links, shapes, String, ([style, d]) => svg("path", { class: style, d }));
+  }
+
+  /** Returns the path of a crack, which is empty if it would run through an actor. @type {(cuts: number[][], isShort: boolean) => string} */
+  #crack(cuts, isShort) {
+    const cast = this.#cast,
+      layout = this.#layout,
+      middles = cuts.map(([a, b]) => [(cast[a].x + cast[b].x) / 2, (cast[a].y + cast[b].y) / 2]),
+      middle = [0, 1].map((i) => middles.reduce((sum, point) => sum + point[i], 0) / middles.length);
+    /** @type {import("./crack.js").Crack | undefined} */
+    const crack = layout
+      ? crackBetween(cast, cuts, [(100 * layout.figure) / this.#width, (100 * layout.figure) / layout.height])
+      : { axis: 0, at: middle[0] };
+    if (!crack) return "";
+    const [from, to] = isShort ? [middle[1 - crack.axis] - 11, middle[1 - crack.axis] + 11] : [-2, 102];
+    return zigzag(crack, from, to, layout && 1);
   }
 
   /**

@@ -1,0 +1,47 @@
+// Finds the line along which a stage with rows cracks when links are cut. All sizes are in percent of the stage.
+
+/** @import { Placed } from "./types.js" */
+
+/** @typedef {{axis: 0 | 1, at: number}} Crack it crosses this axis, x or y, at this place */
+
+/**
+ * Returns a straight line that crosses every cut link and touches no actor, if there is one.
+ * It lies in the widest gap. A shape that holds both ends of a link cracks with it.
+ * @param {Placed[]} cast
+ * @param {number[][]} cuts the two actors of each
+ * @param {[number, number]} figure the width and the height of a drawing
+ * @returns {Crack | undefined}
+ */
+export const crackBetween = (cast, cuts, figure) => {
+  for (const axis of /** @type {const} */ ([0, 1])) {
+    const along = (/** @type {Placed} */ { x, y }) => (axis ? y : x),
+      links = cuts.map((ends) => ends.map((id) => along(cast[id]))),
+      from = Math.max(...links.map((ends) => Math.min(...ends))),
+      to = Math.min(...links.map((ends) => Math.max(...ends)));
+    const covered = cast
+      .filter(({ kind }) => kind !== "line" && kind !== "sign")
+      .map((actor) => {
+        const at = along(actor),
+          size = axis ? actor.h : actor.w;
+        return size ? [at, at + size] : [at - figure[axis] / 2, at + figure[axis] / 2];
+      })
+      .filter(([start, end]) => start > from || end < to)
+      .sort(([a], [b]) => a - b);
+    let reached = from,
+      widest = 0,
+      at = 0;
+    for (const [start, end] of covered) {
+      const gap = Math.min(start, to) - reached;
+      if (gap > widest) [widest, at] = [gap, reached + gap / 2];
+      reached = Math.max(reached, end);
+    }
+    if (widest > 0) return { axis, at };
+  }
+  return undefined;
+};
+
+/** @type {(crack: Crack, from: number, to: number, swing?: number) => string} Returns the path of a part of a crack. */
+export const zigzag = ({ axis, at }, from, to, swing = 1.6) => {
+  const corners = Array.from({ length: 7 }, (_, i) => [at + (i % 2 ? swing : -swing), from + ((to - from) * i) / 6]);
+  return `M${corners.map((corner) => (axis ? corner.toReversed() : corner).join(" ")).join("L")}`;
+};
