@@ -26,8 +26,8 @@ type Actor struct {
 	// be left out for the first row. A shape is as large as what it holds.
 	In string `json:"-"`
 	// Beside is the Key of the actor next to which it stands: the first on the right, the second on the left,
-	// and so on. It takes precedence over Row and In.
-	Beside string `json:"-"`
+	// and so on. It takes precedence over Row and In. A prop without a Name is drawn somewhat smaller.
+	Beside string `json:"beside,omitempty"`
 	// From and To are the Keys of the actors that a line joins.
 	From string `json:"from,omitempty"`
 	To   string `json:"to,omitempty"`

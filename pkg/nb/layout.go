@@ -16,8 +16,9 @@ import (
 type stageLayout struct {
 	Width  int `json:"width"`
 	Height int `json:"height"`
-	// Figure is the size of a drawing, and Font that of a label.
+	// Figure is the size of a drawing, Prop that of one without a name beside another, and Font that of a label.
 	Figure int          `json:"figure"`
+	Prop   int          `json:"prop"`
 	Font   int          `json:"font"`
 	Steps  []layoutStep `json:"steps"`
 }
@@ -33,9 +34,9 @@ type layoutStep struct {
 type place []int
 
 var stageSizes = []stageLayout{
-	{Width: 740, Figure: 60, Font: 14},
-	{Width: 520, Figure: 50, Font: 13},
-	{Width: 340, Figure: 40, Font: 12},
+	{Width: 740, Figure: 60, Prop: 52, Font: 14},
+	{Width: 520, Figure: 50, Prop: 42, Font: 13},
+	{Width: 340, Figure: 40, Prop: 30, Font: 12},
 }
 
 // moment is the cast from a frame on.

@@ -16,13 +16,14 @@ type planner struct {
 	overhangs map[string][2]int           // of an actor's props, to the left and to the right
 	columns   map[string]map[int]span     // of a shape, by Column
 	lines     map[string]map[int][]extent // of a shape, by Row; a row that wraps has several lines
+	sides     map[[2]string]int           // of a prop beside an actor, by their identities: 0 is left, and 1 is right
 	grown     bool
 	placed    map[int]place
 }
 
 func newPlanner(size stageLayout, looks map[string][]Actor) *planner {
 	return &planner{stageLayout: size, looks: looks, spans: map[string]span{}, overhangs: map[string][2]int{},
-		columns: map[string]map[int]span{}, lines: map[string]map[int][]extent{}}
+		sides: map[[2]string]int{}, columns: map[string]map[int]span{}, lines: map[string]map[int][]extent{}}
 }
 
 // reserve finds the room for all moments, and returns the height of the stage. One moment
@@ -94,7 +95,7 @@ func (p *planner) padding(s *spot, width int) (side, top, bottom int) {
 	if s.index < 0 {
 		return p.Width / 80, p.Figure / 2, 12 // the top leaves room for the horizon
 	}
-	side, top, bottom = p.Font-2, p.Font-2, p.Font-2
+	side, top, bottom = p.Width/60, p.Font-2, p.Font-2
 	for _, a := range p.looks[s.id] {
 		if a.Name != "" {
 			top = max(top, 10+p.lineHeight())
@@ -136,18 +137,36 @@ func (p *planner) measureWidth(s *spot) span {
 	}
 	keep(p, p.spans, s.id, own)
 	var reach [2]int
-	for i, prop := range s.props {
+	for _, prop := range s.props {
 		p.measureWidth(prop)
-		reach[1-i%2] += p.propWidth(prop)
+		reach[p.sideOf(s, prop)] += p.propWidth(prop)
 	}
 	overhang := p.overhangs[s.id]
 	for i := range reach {
 		if reach[i] > 0 {
-			overhang[i] = max(overhang[i], reach[i]+p.elbowRoom(s, own[least])-own[least]/2+gap/2)
+			overhang[i] = max(overhang[i], reach[i]+p.elbowRoom(s, own[least])-own[least]/2+2)
 		}
 	}
 	keep(p, p.overhangs, s.id, overhang)
 	return p.withProps(s)
+}
+
+// sideOf gives a new prop the emptier side. It keeps that side when other props come and go.
+func (p *planner) sideOf(host, prop *spot) int {
+	key := [2]string{host.id, prop.id}
+	if _, ok := p.sides[key]; !ok {
+		var counts [2]int
+		for _, other := range host.props {
+			if side, ok := p.sides[[2]string{host.id, other.id}]; ok {
+				counts[side]++
+			}
+		}
+		p.sides[key] = 1
+		if counts[0] < counts[1] {
+			p.sides[key] = 0
+		}
+	}
+	return p.sides[key]
 }
 
 func (p *planner) withProps(s *spot) span {
@@ -274,7 +293,7 @@ func (p *planner) ownWidth(c cell) int {
 	case c.Drag || c.Kind == "water" || c.Kind == "bridge":
 		return width
 	case p.holds(c.spot) && width > want:
-		return min(want+(width-want)*2/3, 2*want)
+		return want + min((width-want)/2, 2*p.Figure)
 	}
 	if !c.isShape() && !p.holds(c.spot) {
 		want += 2 * gap // in case the reader's font is wider
@@ -385,10 +404,10 @@ func (p *planner) placeCell(c cell, top int, line extent) {
 		p.placeActor(c.spot, x, y, width, p.measureHeight(c.spot, width).height())
 	}
 	reach := [2]int{p.elbowRoom(c.spot, width), p.elbowRoom(c.spot, width)}
-	for i, prop := range c.props {
-		side, w := 1-i%2, p.propWidth(prop)
+	for _, prop := range c.props {
+		side, w := p.sideOf(c.spot, prop), p.propWidth(prop)
 		drop := 0
-		if prop.Small && prop.Kind != "sign" && !prop.isShape() && !c.Small {
+		if prop.Kind != "sign" && !prop.isShape() && !c.Small {
 			drop = min((p.Figure-p.figureSize(prop.Actor))/2, line.below-p.measureHeight(prop, w).below)
 		}
 		p.placeActor(prop, x+(2*side-1)*(reach[side]+w/2), y+drop, w, p.measureHeight(prop, w).height())

@@ -86,6 +86,9 @@ func (s stageLayout) figureSize(a Actor) int {
 	if a.Small {
 		return s.Figure * 6 / 10
 	}
+	if a.Beside != "" && a.Name == "" {
+		return s.Prop
+	}
 	return s.Figure
 }
 

@@ -51,6 +51,19 @@ func TestRowsColumnsAndProps(t *testing.T) {
 	}
 }
 
+func TestAPropKeepsItsSide(t *testing.T) {
+	cast := []Actor{{Name: "Bob", Row: 1}, {Name: "Alice", Row: 1}, {Kind: "bike", Beside: "Bob"}, {Kind: "shop", Beside: "Bob"}}
+	later := slices.Clone(cast)
+	later[2].Beside = "Alice"
+	layouts, err := layOut([]moment{{0, cast}, {1, later}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	if moved := layouts[0].Steps[1].Places; len(moved) != 1 || moved[2] == nil {
+		t.Errorf("these actors move: %v, want only the bike", moved)
+	}
+}
+
 func randomCast(r *rand.Rand) []Actor {
 	var cast []Actor
 	holders := []string{""}

@@ -1,31 +1,36 @@
 // Finds the line along which a stage with rows cracks when links are cut. All sizes are in percent of the stage.
 
+import { isInside } from "./places.js";
+
 /** @import { Placed } from "./types.js" */
 
 /** @typedef {{axis: 0 | 1, at: number}} Crack it crosses this axis, x or y, at this place */
 
 /**
  * Returns a straight line that crosses every cut link and touches no actor, if there is one.
- * It lies in the widest gap. A shape that holds both ends of a link cracks with it.
+ * It lies in the widest gap. A shape that holds both ends of the links, or none, cracks with them.
  * @param {Placed[]} cast
  * @param {number[][]} cuts the two actors of each
  * @param {[number, number]} figure the width and the height of a drawing
  * @returns {Crack | undefined}
  */
 export const crackBetween = (cast, cuts, figure) => {
+  const solid = cast.filter(
+    (actor) =>
+      !["line", "sign"].includes(actor.kind ?? "") && (!actor.w || cuts.flat().some((id) => isInside(cast[id], actor))),
+  );
   for (const axis of /** @type {const} */ ([0, 1])) {
     const along = (/** @type {Placed} */ { x, y }) => (axis ? y : x),
       links = cuts.map((ends) => ends.map((id) => along(cast[id]))),
       from = Math.max(...links.map((ends) => Math.min(...ends))),
       to = Math.min(...links.map((ends) => Math.max(...ends)));
-    const covered = cast
-      .filter(({ kind }) => kind !== "line" && kind !== "sign")
-      .map((actor) => {
+    const covered = solid
+      .flatMap((actor) => {
         const at = along(actor),
           size = axis ? actor.h : actor.w;
-        return size ? [at, at + size] : [at - figure[axis] / 2, at + figure[axis] / 2];
+        if (!size) return [[at - figure[axis] / 2, at + figure[axis] / 2]];
+        return at <= from && at + size >= to ? [] : [[at, at + size]];
       })
-      .filter(([start, end]) => start > from || end < to)
       .sort(([a], [b]) => a - b);
     let reached = from,
       widest = 0,

@@ -85,9 +85,9 @@ export class Labels {
     );
     const figures = [...this.#floor.querySelectorAll(drawings)].map((figure) => {
       const box = measure(figure);
-      return { actor: figure.closest(".fs-actor"), core: grown(box, -0.2 * box.width) };
+      return { actor: figure.closest(".fs-actor"), box, core: grown(box, -0.2 * box.width) };
     });
-    this.#drawings = figures.map(({ core }) => core);
+    this.#drawings = figures.map(({ box }) => box);
     this.#taken = [];
     for (const { label, home } of labels) {
       const [dx, dy] = this.#shifts.get(label) ?? [0, 0],

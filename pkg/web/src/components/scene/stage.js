@@ -146,7 +146,8 @@ export class Stage {
     set(this.#floor, { "data-arranged": Boolean(layout), "data-flat": false, "data-crowded": false });
     this.#floor.style.cssText = layout
       ? `height: ${Number(layout.height)}px; --fs-font: ${Number(layout.font)}px;
-         --fs-figure: min(${Number(layout.figure)}px, ${(100 * layout.figure) / layout.width}cqw)`
+         --fs-figure: min(${Number(layout.figure)}px, ${(100 * layout.figure) / layout.width}cqw);
+         --fs-prop: ${layout.prop / layout.figure}`
       : "";
     if (layout) return;
     const heights = actors
@@ -185,6 +186,7 @@ export class Stage {
         set(element, {
           "data-holds":
             room === 0 && cast.some((other) => other !== actor && other.kind !== "line" && isInside(other, actor)),
+          "data-prop": Boolean(actor.beside) && !actor.name,
           "data-highlight": actor.highlight,
           "data-actor": actor.name,
           "data-kind": kindOf(actor),

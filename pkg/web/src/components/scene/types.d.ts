@@ -7,6 +7,7 @@ export type Actor = {
   name?: string;
   kind?: string;
   key?: string;
+  beside?: string;
   from?: string;
   to?: string;
   highlight?: boolean;
@@ -33,6 +34,7 @@ export type Layout = {
   width: number;
   height: number;
   figure: number;
+  prop: number;
   font: number;
   steps: { f: number; places: Record<string, number[]> }[];
 };
