@@ -147,7 +147,9 @@ func Scene(c sim.Config, newNode func(sim.ID) sim.Node, o SceneOptions) {
 		fail(fmt.Errorf("nb.Scene: %w", err))
 	case data.Chart != nil && o.Answers == nil:
 		situation, result := data.stills()
-		data.show(situation, data.Chart.still()+result, data.Chart.Outcome)
+		run, guess := data.Recording.Scene.Outcome.(Outcome), data.Chart.Outcome
+		guess.Why += " " + run.Text
+		data.show(situation, data.Chart.still()+result, guess)
 	case data.Recording != nil:
 		situation, result := data.stills()
 		data.show(situation, result, data.Recording.Scene.Outcome.(Outcome))

@@ -25,6 +25,9 @@ const (
 
 var stillColours = map[string]string{"ochre": "#950", "blue": "#06b", "magenta": "#a28", "purple": "#64c"}
 
+// stillPaints has a brighter shade of each colour, for drawings.
+var stillPaints = map[string]string{"#950": "#ea4", "#06b": "#6ae", "#a28": "#e7b", "#64c": "#a9e"}
+
 // canvas is a still picture while it is drawn. Its texts lie above everything else.
 type canvas struct {
 	stageLayout
@@ -244,22 +247,27 @@ func (c *canvas) drawLinks(r *cluster.Recording, frame int, cast []Actor, places
 		paths[isCut[path]] += path
 	}
 	if paths[false] != "" {
-		fmt.Fprintf(&c.shapes, "<path d='%s' stroke='#abb'/>", paths[false])
+		fmt.Fprintf(&c.shapes, "<path d='%s' stroke='#9aa'/>", paths[false])
 	}
 	if paths[true] != "" {
-		fmt.Fprintf(&c.shapes, "<path d='%s' stroke='#abb' stroke-dasharray='3 7'/>", paths[true])
+		fmt.Fprintf(&c.shapes, "<path d='%s' stroke='#556' stroke-dasharray='3 7'/>", paths[true])
 	}
 }
 
 // stillFigures has the outlines of the common drawings, in a square from -25 to 25. Others are written out.
 var stillFigures = map[string]string{
-	"":       "M-22-19h44v40h-44zM-7-7v5M7-7v5",
+	"":       "M-22-19h44v40h-44zM-7-8v5M7-8v5M-6 8H6",
 	"person": "M-16 24q0-19 16-19t16 19zM0 5a13 13 0 1 1 1 0",
 	"shop":   "M-30-8l5-16h50l5 16zM-26-8v32h52V-8M8 24V2h12v22",
 	"bike":   "M-16 22a11 11 0 1 1 1 0M16 22a11 11 0 1 1 1 0M-16 11l9-16h17L0 11zM16 11 8-12",
 	"coin":   "M0 18a18 18 0 1 1 1 0M0 9a9 9 0 1 1 1 0",
 	"clock":  "M0 22a22 22 0 1 1 1 0M0-16V0L9 6 0 0",
 	"block":  "M-20-20h40v40h-40z",
+	"cloud":  "M-17 12a10 10 0 0 1-1-20 14 14 0 0 1 26-6 13 13 0 0 1 10 26z",
+	"shark":  "M-28 2q10-14 26-13l8-11 3 12L22-1l9-10v26l-9-8Q2 20-28 2z",
+	"bolt":   "M8-24-14 4H-2l-5 20L15-6H3z",
+	"sun":    "M0 13a13 13 0 1 1 1 0M0-24v6M0 18v6M-24 0h6M18 0h6",
+	"seal":   "M-8 8l-6 16h28L8 8zM0 13a16 16 0 1 1 1 0",
 	"dice":   "M-17-17h34v34h-34zM-10-8h4M-2 0h4M6 8h4",
 }
 
@@ -276,7 +284,7 @@ func (c *canvas) drawActor(a Actor, at place) {
 	if isCharacter := slices.Contains([]string{"Alice", "Bob", "Carol", "Dave"}, a.Name); isCharacter && kind == "" || kind == "person" || kind == "general" {
 		kind, colour = "person", c.colourOf(a.Name, a.By)
 	}
-	if kind == "coin" {
+	if kind == "coin" || kind == "sun" || kind == "bolt" {
 		colour = "#fc3"
 	}
 	x, y = c.inside(x, y, size, size)
@@ -284,23 +292,33 @@ func (c *canvas) drawActor(a Actor, at place) {
 		switch {
 		case a.Mood == "leader":
 			outline += "M-9-21l-2-10 11 5 11-5-2 10z"
+		case a.Mood == "lying":
+			outline += "M-15-17l-2-13 10 9zM15-17l2-13-10 9z"
 		case a.Mood == "crashed" || a.Mood == "sad" && kind == "coin":
 			outline += "M-22-22l44 44m0-44-44 44"
 		}
-		for i := range min(a.Coins, 3) {
-			outline += fmt.Sprintf("M28 %da7 7 0 1 1 1 0", 24-15*i)
-		}
 		style := ""
 		if colour != "" {
-			style = " fill='" + colour + "'"
+			style = " fill='" + cmp.Or(stillPaints[colour], colour) + "'"
 		}
 		fmt.Fprintf(&c.shapes, "<path transform='matrix(%.2g 0 0 %.2[1]g %d %d)' d='%s'%s/>", float64(size)/50, x, y, outline, style)
+		c.drawCoins(x+size/2+4, y+size/2-8, a.Coins)
 	} else if a.Name == "" && a.H == 0 {
 		c.write(x, y, stillGrey, "("+kind+")")
 	}
 	name, speech := c.wrap(a.Name, room), c.wrap(a.Says, room-textMargin)
 	c.write(x, y+(size+len(name)*c.lineHeight())/2, "", name...)
 	c.bubble(x, y-(size+len(speech)*c.lineHeight())/2-headroom(a)-2, c.colourOf(a.Says), speech)
+}
+
+// drawCoins draws a coin, with their number if there are several.
+func (c *canvas) drawCoins(x, y, coins int) {
+	if coins > 0 {
+		fmt.Fprintf(&c.shapes, "<circle cx='%d' cy='%d' r='10' fill='#fc3'/>", x, y)
+	}
+	if coins > 1 {
+		c.write(x, y, "", fmt.Sprint(coins))
+	}
 }
 
 // drawChains makes the picture taller by a row for each chain, with its latest blocks.
@@ -315,6 +333,9 @@ func (c *canvas) drawChains(chains []Chain) {
 	shown := min(columns, 12, (c.Width-2*gap)/width)
 	left := (c.Width - shown*width + width) / 2
 	for _, chain := range chains {
+		if len(chain.Blocks) == 0 {
+			continue
+		}
 		hidden := max(min(columns-shown-chain.After, len(chain.Blocks)-1), 0)
 		first := min(max(chain.After-columns+shown, 0), shown-1)
 		name, top, height := chain.Name, c.Height+c.lineHeight()+4, 0

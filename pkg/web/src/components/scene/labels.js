@@ -115,7 +115,8 @@ export class Labels {
         margin = label.hasAttribute("data-covered") ? clearance : 0,
         sides = (isWrittenOn ? [home] : sidesOf(home, message)).map((box) => keptInside(box, frame)),
         order = [this.#sides.get(label) ?? 0, ...sides.keys()],
-        obstacles = isWrittenOn ? taken : [...taken, ...this.#drawings],
+        others = labels.filter((other) => other.label !== label).map((other) => grown(other.message, -14)),
+        obstacles = isWrittenOn ? taken : [...taken, ...this.#drawings, ...others],
         side = order.find((i) => isFree(grown(sides[i], margin), obstacles));
       this.#move(label, home, side === undefined ? undefined : sides[side]);
       if (side === undefined) continue;

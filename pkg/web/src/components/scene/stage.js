@@ -291,10 +291,10 @@ export class Stage {
     /** @type {import("./crack.js").Crack | undefined} */
     const crack = layout
       ? crackBetween(cast, cuts, [(100 * layout.figure) / this.#width, (100 * layout.figure) / layout.height])
-      : { axis: 0, at: middle[0] };
+      : { axis: 0, at: middle[0], from: -2, to: 102 };
     if (!crack) return "";
-    const [from, to] = isShort ? [middle[1 - crack.axis] - 11, middle[1 - crack.axis] + 11] : [-2, 102];
-    return zigzag(crack, from, to, layout && 1);
+    const centre = middle[1 - crack.axis];
+    return zigzag(isShort ? { ...crack, from: centre - 11, to: centre + 11 } : crack, layout && 1);
   }
 
   /**
