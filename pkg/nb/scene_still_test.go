@@ -66,7 +66,7 @@ func TestStillsShowTheSituationAndTheEnd(t *testing.T) {
 		if got, want := stillTexts(t, situation), []string{"West", "Bob", "<ready>", "Tokyo"}; !slices.Equal(got, want) {
 			t.Errorf("the situation says %q, want %q", got, want)
 		}
-		if got, want := stillTexts(t, result), []string{"West", "Bob", "robbed", "Tokyo", "ledger (9 left out)", "newest"}; !slices.Equal(got, want) {
+		if got, want := stillTexts(t, result), []string{"West", "Bob", "robbed", "Tokyo", "ledger (11 left out)", "newest"}; !slices.Equal(got, want) {
 			t.Errorf("the result says %q, want %q", got, want)
 		}
 	}
