@@ -38,7 +38,7 @@ func anchorOf(a Actor, cast []Actor) (int, error) {
 		return -1, err
 	case !cast[anchor].isArranged():
 		return -1, fmt.Errorf("has %s %q, which is not in a row: give that actor a Row", field, key)
-	case field == "In" && !slices.Contains(shapes, cast[anchor].Kind) && cast[anchor].Kind != "curtain":
+	case field == "In" && !cast[anchor].isShape() && cast[anchor].Kind != "curtain":
 		return -1, fmt.Errorf("has In %q, which is not a shape: use Beside, or give that actor a Kind such as island or area", key)
 	}
 	return anchor, nil

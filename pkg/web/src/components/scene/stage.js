@@ -1,5 +1,5 @@
 // A scene's stage: actors, links, messages and chains of blocks. Everything is placed in
-// percent and keeps its size, so the stage fits any width without shrinking its texts.
+// percent, by places.js, and keeps its size. Then labels.js moves the texts that are in each other's way.
 
 import { html, set, svg } from "../../dom.js";
 import { flightKey, inFlight } from "../cluster/run.js";
@@ -336,7 +336,8 @@ export class Stage {
     );
     // Between two processes in the country, there is room for large envelopes that fly at different heights.
     const isRoomy = !kind && run.processes.length === 2 && this.element.dataset.backdrop === "country",
-      isShort = (/** @type {Flight} */ f) => run.texts[f.text].length <= (isRoomy ? 5 : 2);
+      isShort = (/** @type {Flight} */ f) =>
+        run.texts[f.text].trim() !== "" && run.texts[f.text].length <= (isRoomy ? 5 : 2);
     set(this.#messages, { "data-many": shown.length > mostLabels, "data-roomy": isRoomy });
     list(
       this.#messages,
@@ -355,7 +356,7 @@ export class Stage {
             "data-short": isShort(f),
           },
           carrier(kind),
-          html("span", {}, run.texts[f.text]),
+          html("span", {}, run.texts[f.text].trim()),
         ),
       (element, f) => {
         const from = this.#cast[f.from],
