@@ -9,6 +9,7 @@ import (
 	"go/parser"
 	"go/token"
 	"go/types"
+	"io"
 	"os"
 	"path/filepath"
 	"slices"
@@ -17,9 +18,11 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/sandbox"
 )
 
 const realnetPackage = jupyter.Module + "/pkg/realnet"
@@ -49,7 +52,7 @@ func clusterOfExercise(cmd *cobra.Command, args []string, role string, protocolN
 	defer os.RemoveAll(temp)
 	programs := make([]string, len(works))
 	for i, w := range works {
-		files, err := clusterProgram(w, role, nodes)
+		files, err := clusterProgram(w, role, nodes, cmd.ErrOrStderr())
 		if err != nil {
 			return err
 		}
@@ -74,7 +77,7 @@ func clusterOfExercise(cmd *cobra.Command, args []string, role string, protocolN
 }
 
 // clusterProgram returns the files of a program that runs the notebook's node.
-func clusterProgram(w work, role string, nodes int) ([][]byte, error) {
+func clusterProgram(w work, role string, nodes int, stderr io.Writer) ([][]byte, error) {
 	shape, e := w.Cluster, *w.Exercise
 	if shape.ServerRole != "" {
 		e.Roles = []string{shape.ServerRole, shape.ClientRole}
@@ -86,6 +89,12 @@ func clusterProgram(w work, role string, nodes int) ([][]byte, error) {
 	n, err := notebook.Read(w.path)
 	if err != nil {
 		return nil, err
+	}
+	if filepath.Base(w.path) == w.Name+release.NotebookFile { // a classmate's notebook in this folder keeps its own ledger
+		refreshCopies(n, filepath.Dir(w.path))
+	}
+	for _, note := range partNotes(n) {
+		fmt.Fprintf(stderr, "%s: %s\n", fromHere(w.path), sandbox.Shown(note))
 	}
 	source, err := grade.Extract(n, &e)
 	if err != nil {

@@ -29,11 +29,13 @@ func nodeNotebook(t *testing.T, v version.Version) (path string) {
 	if err != nil {
 		t.Fatal(err)
 	}
+	refreshCopies(n, "../../solutions")
 	source, err := grade.Extract(n, fullnode.Exercise)
 	if err != nil {
 		t.Fatal(err)
 	}
 	n.Cells = n.CodeCells()[:1]
+	clear(n.Cells[0].Metadata)
 	if n.Cells[0].Source, err = v.Apply(version.Plain(source.Code)); err != nil {
 		t.Fatal(err)
 	}

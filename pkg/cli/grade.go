@@ -168,6 +168,11 @@ func (f gradeFlags) report(cmd *cobra.Command, paths []string) ([]grade.Report, 
 	if err != nil {
 		return nil, err
 	}
+	if !f.forClass() {
+		if err := saveCopies(h, paths, stderr); err != nil {
+			return nil, err
+		}
+	}
 	checked, err := f.check(cmd, h, book, paths)
 	if err != nil {
 		return nil, err

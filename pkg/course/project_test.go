@@ -5,10 +5,7 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/exercise/coin/fullnode"
-	"github.com/faultline-go/faultline/pkg/exercise/coin/ledger"
 	"github.com/faultline-go/faultline/pkg/exercise/coin/wallet"
-	"github.com/faultline-go/faultline/pkg/exercise/version"
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -23,49 +20,19 @@ func readNotebook(t *testing.T, folder, name string) *notebook.Notebook {
 	return n
 }
 
-func codeOf(n *notebook.Notebook) (code string) {
-	for _, c := range n.CodeCells() {
-		code += version.Plain([]byte(c.Source))
-	}
-	return code
-}
-
-// A later part's solution has the earlier parts' cells unchanged, and its exercise has none of them.
-func TestThePartsCarryTheSameCode(t *testing.T) {
-	parts := []string{ledger.Exercise.Name, fullnode.Exercise.Name, wallet.Exercise.Name}
-	for i, earlier := range parts[:2] {
-		for _, later := range parts[i+1:] {
-			solution, handout := codeOf(readNotebook(t, "solutions", later)), codeOf(readNotebook(t, "exercises", later))
-			carried := 0
-			for _, c := range readNotebook(t, "solutions", earlier).CodeCells() {
-				if !strings.Contains(c.Source, "BEGIN SOLUTION\n") {
-					continue
-				}
-				code := version.Plain([]byte(c.Source))
-				if carried++; !strings.Contains(solution, code) || strings.Contains(handout, code[:80]) {
-					t.Errorf("the cell %s of %s must be in the solution of %s, and not in its exercise", c.ID, earlier, later)
-				}
-			}
-			if carried == 0 {
-				t.Errorf("%s has no cell to carry", earlier)
-			}
-		}
-	}
-}
-
 // The ungraded cells of 20c keep their promises, with a real ledger and with the stand-in.
 func TestTheProjectRunsTogether(t *testing.T) {
 	sample.EndToEnd(t)
 	everything := *wallet.Exercise
 	everything.Roles = []string{"Node", "Wallet", "Attacker"}
-	source, err := grade.Extract(readNotebook(t, "solutions", everything.Name), &everything)
+	source, err := grade.Extract(solvedProject(t).later(t, everything.Name), &everything)
 	if err != nil {
 		t.Fatal(err)
 	}
 	dir := filepath.Join(rootOf(t), "pkg/course/together")
 	for ledger, code := range map[string]string{
 		"real":     string(source.Code),
-		"stand-in": strings.ReplaceAll(string(source.Code), "func (l Ledger)", "func (l unused)") + "\ntype unused struct{}\n",
+		"stand-in": strings.Replace(strings.ReplaceAll(string(source.Code), "func (l Ledger)", "func (l unused)"), "type Ledger struct{}", "type Ledger = coin.StandIn\ntype unused struct{}", 1),
 	} {
 		if out := runOverlay(t, "./pkg/course/together", map[string]string{dir + "/solution.go": code, dir + "/main.go": together}); string(out) != "done\n" {
 			t.Errorf("with the %s ledger: %s", ledger, out)

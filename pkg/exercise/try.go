@@ -52,6 +52,9 @@ func (e *Exercise) try(s Submission, o Options, patience time.Duration) check.Re
 		variables.use(nil)
 	}
 	e.Explain(report.Results)
+	if !hung {
+		retryFailed(e.selected(o), report.Results, s, o, patience)
+	}
 	for i, a := range attempts {
 		if r, role := &report.Results[i], a.deaf.Load(); !r.Passed && role != nil {
 			r.Hint = strings.TrimSpace(*role + " ignores every message, because it has no method Receive. If a cell declares that method, run that cell. " + r.Hint)

@@ -4,6 +4,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/carry"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/program"
 )
@@ -24,6 +25,7 @@ func gradedCells(n *notebook.Notebook) []program.GradedCell {
 	for _, c := range n.Cells {
 		g := gradingOf(c)
 		next := program.NotebookCell{Source: c.Source, Text: c.Type != notebook.Code, GradeID: g.GradeID, Solution: g.Solution, Grade: g.Grade}
+		next.Carried = carry.In(c.Metadata)
 		if !next.Text {
 			next.Number, numbers = numbers[0], numbers[1:]
 		}

@@ -1,6 +1,7 @@
 package grade
 
 import (
+	"cmp"
 	"errors"
 	"slices"
 
@@ -23,17 +24,17 @@ func withStubs(n *notebook.Notebook, e *exercise.Exercise, judge func([]cell) (R
 	for {
 		r, err := judge(parsed(stubs.Cells))
 		if err == nil {
-			return r.withNotes(append(replaced(n, stubs.Cells, e), stubs.Notes...))
+			return r.retried(stubs.Cells, judge).withNotes(append(replaced(n, stubs.Cells, e), stubs.Notes...))
 		}
 		refused := (*sandbox.Refused)(nil)
 		if !errors.As(err, &refused) {
 			return notJudged(e, err)
 		}
-		if first == nil {
+		if first == nil && lines.PartOf(refused.Cell) == "" {
 			first = explained(err, n)
 		}
 		if !stubs.Replace(refused.Cell, refused.Line, refused.Complaint) && !stubs.Screen(e.Package) {
-			return notJudged(e, first).withNotes(replaced(n, gradedCells(n), e))
+			return notJudged(e, cmp.Or(first, err)).withNotes(replaced(n, gradedCells(n), e))
 		}
 	}
 }
@@ -52,8 +53,10 @@ func replaced(n *notebook.Notebook, cells []program.GradedCell, e *exercise.Exer
 	isShown := func(c *notebook.Cell, number int) bool { return c.ExecutionCount == number }
 	if !slices.EqualFunc(code, numbersOf(code), isShown) {
 		cells = slices.Clone(cells)
-		for i := range cells {
-			cells[i].Number += lines.Unnumbered
+		for i, c := range cells {
+			if lines.PartOf(c.Number) == "" {
+				cells[i].Number += lines.Unnumbered
+			}
 		}
 	}
 	return program.Replaced(cells, e.Package, asked(e)...)

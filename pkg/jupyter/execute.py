@@ -28,6 +28,7 @@ from traitlets.config import Config
 
 CONTROL = "application/vnd.faultline.control+json"
 OUT_OF_DATE = "faultline_out_of_date"  # the lab's mark on a cell whose outputs are older than its code
+CARRIED = "faultline_carried"  # a cell's copy of an earlier part of the project
 
 channel = os.fdopen(3, "w", encoding="utf-8")
 
@@ -68,7 +69,7 @@ async def try_controls(client: NotebookClient, cell: nbformat.NotebookNode, cell
     return ""
 
 
-def send_text(client: NotebookClient, index: int) -> None:
+def send_text(client: NotebookClient, index: int, folder: str) -> None:
     """Makes the request to run a cell carry the notebook's text, as the lab's requests do."""
     cells = [
         {
@@ -76,17 +77,18 @@ def send_text(client: NotebookClient, index: int) -> None:
             "cell_type": cell.cell_type,
             "source": cell.source if cell.cell_type == "code" or "nbgrader" in cell.metadata else "",
             "execution_count": "*",
-            "metadata": {"nbgrader": cell.metadata.get("nbgrader")},
+            "metadata": {key: cell.metadata.get(key) for key in ("nbgrader", CARRIED)},
         }
         for i, cell in enumerate(client.nb.cells)
     ]
-    text = {"cells": cells, "metadata": {"faultline": client.nb.metadata.get("faultline")}}
+    text = {"cells": cells, "metadata": {"faultline": client.nb.metadata.get("faultline")}, "folder": folder}
     assert client.kc  # for the type checker: it is there
     client.kc.session.metadata = {"cellId": str(index), "faultlineNotebook": text}
 
 
 async def run(path: str, kernel: str, seconds: int, sockets: str, controls: bool) -> None:
     notebook = nbformat.read(path, as_version=4)
+    folder = os.path.dirname(os.path.abspath(path))
     client = NotebookClient(
         notebook,
         kernel_name=kernel,
@@ -96,7 +98,7 @@ async def run(path: str, kernel: str, seconds: int, sockets: str, controls: bool
         record_timing=False,
         # Ports are picked before the kernel opens them: another program may be quicker.
         config=Config(KernelManager={"transport": "ipc", "ip": os.path.join(sockets, "kernel")}),
-        resources={"metadata": {"path": os.path.dirname(os.path.abspath(path))}},
+        resources={"metadata": {"path": folder}},
     )
     async with client.async_setup_kernel():
         manager, task = client.km, asyncio.current_task()
@@ -106,7 +108,7 @@ async def run(path: str, kernel: str, seconds: int, sockets: str, controls: bool
             if cell.cell_type != "code" or not cell.source.strip():
                 continue
             report(begin=index, of=len(notebook.cells))
-            send_text(client, index)
+            send_text(client, index, folder)
             cell.metadata.pop(OUT_OF_DATE, None)
             reason = ""
             try:

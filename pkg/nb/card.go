@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"html"
 	"os"
+	"regexp"
 	"strings"
 
 	"github.com/janpfeifer/gonb/gonbui/protocol"
@@ -68,8 +69,11 @@ func (v Verdict) card() Output {
 		}
 	}
 	encoded, _ := json.Marshal(data) // its fields cannot fail
-	return Output{protocol.MIMETextHTML: v.HTML(), protocol.MIMETextPlain: v.text(), live.VerdictMIME: string(encoded)}
+	return Output{protocol.MIMETextHTML: earlierPart.ReplaceAllString(v.HTML(), `$1<a href="$2">$2</a>`), protocol.MIMETextPlain: v.text(), live.VerdictMIME: string(encoded)}
 }
+
+// earlierPart finds the notebook to which a hint of the project leads. In a notebook, its name becomes a link.
+var earlierPart = regexp.MustCompile(`(Open |checks of )(20a-ledger\.ipynb)`)
 
 // Failure returns the output that Card shows for a failed check, or nil if nothing was
 // recorded. It is for a program that runs the checks on behalf of another.

@@ -36,6 +36,8 @@ type Book struct {
 	packageNames map[string]string // by import path, where the path does not tell
 	failedImport string            // advice about an import of the current cell that failed
 
+	complained map[string]Problem // the first type error of each earlier part of the project, by its code
+
 	// A book that is a history remembers these for its messages.
 	fitted map[string]bool // the units that compiled in the last successful run
 	past   map[string]int  // the last cell that declared a name
@@ -89,6 +91,7 @@ type Outcome struct {
 // Clone returns a notebook that can be changed without changing this one.
 func (b *Book) Clone() *Book {
 	c := *b // fitted and warned are replaced, never changed
+	c.complained = maps.Clone(b.complained)
 	c.pages, c.past = slices.Clone(b.pages), maps.Clone(b.past)
 	for i, p := range c.pages {
 		c.pages[i].without = maps.Clone(p.without)

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/carry"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 )
 
@@ -17,6 +18,8 @@ type Notebook struct {
 	Cells []NotebookCell
 	// Ungraded says that the notebook is no exercise, so its checks see what any cell sees.
 	Ungraded bool
+
+	hasParts bool // the cells include those of the project's earlier parts (carry.go)
 }
 
 // NotebookCell is a cell with its nbgrader metadata.
@@ -28,13 +31,20 @@ type NotebookCell struct {
 	GradeID  string
 	Solution bool // the student writes in it
 	Grade    bool // running it earns points
+	// Carried is the code of an earlier part of the project, if the cell's metadata holds a copy.
+	Carried *carry.Copy
 
-	queued bool // the front end does not know its number yet, but the kernel may
+	queued bool   // the front end does not know its number yet, but the kernel may
+	from   *part  // the earlier part that the cell is taken from
+	note   string // says that Carried is not used, or may be old
 }
 
 // NotebookOf reads the decoded entry "faultlineNotebook" of a request: a notebook in the form
 // of its file, or only the list of an exercise's cells. The execution count "*" stands for the
 // one that the kernel has given to the cell. NotebookOf returns nil if there is no notebook.
+//
+// A front end that does not keep the copies of the project's earlier parts up to date gives
+// the notebook's "folder", from which NotebookOf reads them.
 func NotebookOf(entry any) *Notebook {
 	n := &Notebook{}
 	cells, ok := entry.([]any)
@@ -50,11 +60,15 @@ func NotebookOf(entry any) *Notebook {
 		for _, line := range member[[]any](cell, "source") {
 			source += fmt.Sprint(line)
 		}
+		copied := carry.In(member[map[string]any](cell, "metadata"))
+		if folder := member[string](entry, "folder"); copied != nil && folder != "" {
+			copied.Refresh(folder)
+		}
 		n.Cells = append(n.Cells, NotebookCell{
 			ID: cmp.Or(member[string](cell, "id"), fmt.Sprint("#", i)), Source: source,
 			Text: member[string](cell, "cell_type") != "code", Number: int(member[float64](cell, "execution_count")),
 			GradeID: member[string](grading, "grade_id"), Solution: member[bool](grading, "solution"), Grade: member[bool](grading, "grade"),
-			queued: member[string](cell, "execution_count") == "*",
+			Carried: copied, queued: member[string](cell, "execution_count") == "*",
 		})
 	}
 	return n
@@ -81,8 +95,10 @@ type GradedCell struct {
 // Graded returns the cells that make up the submission; a later declaration
 // replaces an earlier one. Check cells are not part of it. Two slips are forgiven:
 // a solution cell that has become text counts unless a code cell declares the same,
-// and an unsolved copy of a solved cell is emptied.
+// and an unsolved copy of a solved cell is emptied. The project's earlier parts come from
+// the copies in the notebook.
 func (n *Notebook) Graded() []GradedCell {
+	n = n.withParts(nil)
 	var cells []GradedCell
 	solved := map[string]bool{}
 	for _, c := range n.Cells {
@@ -102,7 +118,7 @@ func (n *Notebook) Graded() []GradedCell {
 			c.Source = ""
 			cells = append(cells, GradedCell{c, fmt.Sprintf("Cell %q appears twice; the unsolved copy is ignored.", c.GradeID)})
 		default:
-			cells = append(cells, GradedCell{c, ""})
+			cells = append(cells, GradedCell{c, c.note})
 		}
 	}
 	return cells
@@ -111,7 +127,13 @@ func (n *Notebook) Graded() []GradedCell {
 // runIn runs a cell of r.Notebook. An exercise's check sees the cells that the grader
 // would take, and any other cell sees its view.
 func (b *Book) runIn(r Run) Outcome {
-	out, isCheck := b.runCheck(b.numbered(r), r)
+	r.Notebook = b.numbered(r).withParts(b.complaint)
+	for _, c := range r.Notebook.Cells {
+		if c.ID == r.ID && c.Carried != nil {
+			r.Source = c.Source // without a stand-in that has been replaced
+		}
+	}
+	out, isCheck := b.runCheck(r.Notebook, r)
 	if !isCheck {
 		b.add(r.page())
 		v := b.View(r)
@@ -119,6 +141,7 @@ func (b *Book) runIn(r Run) Outcome {
 		out = v.runLast(r)
 		b.packageNames = v.packageNames
 	}
+	out.Notes = append(r.Notebook.partNotes(r.ID, out.File), out.Notes...)
 	for i, note := range out.Notes {
 		out.Notes[i] = nameCells(note)
 	}
@@ -180,6 +203,9 @@ func (b *Book) runGraded(n *Notebook, cells []GradedCell, r Run) Outcome {
 	graded.add(r.page())
 	out := graded.runLast(r)
 	out.Notes = append(notes, out.Notes...)
+	if _, hint := WithStandIn(cells); hint != "" && out.File != nil {
+		out.File = retrying(out.File, hint)
+	}
 	return out
 }
 
@@ -189,6 +215,9 @@ const unnumbered = lines.Unnumbered
 
 // numbered returns r.Notebook with a distinct number for each code cell.
 func (b *Book) numbered(r Run) *Notebook {
+	if r.Notebook.hasParts { // it has been numbered before they were added
+		return r.Notebook
+	}
 	cells, uses := slices.Clone(r.Notebook.Cells), map[int]int{r.Number: 1}
 	for i, c := range cells {
 		if at := slices.IndexFunc(b.pages, func(p page) bool { return c.queued && p.id == c.ID }); at >= 0 {
@@ -212,11 +241,11 @@ func (b *Book) numbered(r Run) *Notebook {
 
 var cellNumber = regexp.MustCompile(`([Cc])ell \[(\d{7})\]`)
 
-// nameCells rewrites a message so that it names unnumbered cells by their position.
+// nameCells rewrites a message so that it names unnumbered cells, and those of earlier parts, by their position.
 func nameCells(message string) string {
 	return cellNumber.ReplaceAllStringFunc(message, func(name string) string {
 		m := cellNumber.FindStringSubmatch(name)
 		number, _ := strconv.Atoi(m[2]) // the pattern admits only digits
-		return fmt.Sprintf("%sode cell %d from the top", m[1], number-unnumbered)
+		return m[1] + lines.CellName(number)[1:]
 	})
 }

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 )
 
 // mostReplaced limits both the pairs of cells that Replaced names, and the declarations of each pair.
@@ -94,11 +96,8 @@ func replacement(earlier, later GradedCell, names []string) string {
 
 // name says how the student finds the cell on the page.
 func (c GradedCell) name() string {
-	switch {
-	case c.Text:
+	if c.Text {
 		return fmt.Sprintf("the text cell %q", c.GradeID)
-	case c.Number > unnumbered:
-		return fmt.Sprintf("code cell %d from the top", c.Number-unnumbered)
 	}
-	return fmt.Sprintf("cell [%d]", c.Number)
+	return lines.CellName(c.Number)
 }

@@ -69,6 +69,10 @@ func (s *Stubs) Replace(cell, line int, complaint string) bool {
 	if cell == 0 || i < 0 || len(s.Notes) >= maxStubs {
 		return false
 	}
+	if c := s.Cells[i]; c.from != nil {
+		s.replacePart(c.from, Read(cell, c.Source).GradedProblem(line, complaint))
+		return true
+	}
 	if u, name := hiding(s.Cells, i, line); u != nil {
 		last, _ := u.at(u.text)
 		s.Cells[s.index(u.Cell.Number)].write(u.Line-1, last, "")

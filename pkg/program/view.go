@@ -20,7 +20,7 @@ func (b *Book) View(r Run) *Book {
 		asked[p.source] = !p.unasked
 	}
 	v := &Book{Packages: b.Packages, packageNames: b.packageNames, complete: true, isView: true}
-	cells := b.numbered(r).Cells
+	cells := b.numbered(r).withParts(nil).Cells
 	at := slices.IndexFunc(cells, func(c NotebookCell) bool { return c.ID == r.ID })
 	for i, c := range cells {
 		switch {

@@ -1,7 +1,10 @@
 package validate
 
 import (
+	"regexp"
+
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/carry"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )
@@ -10,4 +13,20 @@ import (
 func (t *trial) source(code string) (sandbox.Source, error) {
 	n := &notebook.Notebook{Cells: []*notebook.Cell{{Type: notebook.Code, ID: "version", Source: code}}}
 	return grade.Extract(n, t.exercise)
+}
+
+var solutionMarker = regexp.MustCompile(`(BEGIN|END) SOLUTION`)
+
+// carryParts gives a solution the code of the project's earlier parts, from the solutions in a folder.
+// Their markers are removed, because the checks of those parts are responsible for that code.
+func carryParts(n *notebook.Notebook, folder string) {
+	for _, c := range n.Cells {
+		if copied := carry.In(c.Metadata); copied != nil {
+			copied.Refresh(folder)
+			for i, source := range copied.Cells {
+				copied.Cells[i] = solutionMarker.ReplaceAllString(source, "")
+			}
+			copied.Store(c.Metadata)
+		}
+	}
 }

@@ -138,6 +138,9 @@ func (t *trial) extract(folder string) (sandbox.Source, error) {
 	if err != nil {
 		return sandbox.Source{}, err
 	}
+	if folder == release.Solutions {
+		carryParts(n, filepath.Dir(path))
+	}
 	source, err := grade.Extract(n, t.exercise)
 	if err != nil {
 		return source, fmt.Errorf("%s: %w", path, err)

@@ -11,9 +11,11 @@ import (
 // A student measures the attack, launches the chain, and undoes a confirmed payment with the mouse.
 func TestProjectLaunch(t *testing.T) {
 	sources, declarations := map[string]string{}, []string{}
-	for _, c := range committed(t, "solutions/20c-wallet.ipynb").CodeCells() {
-		if sources[c.ID] = c.Source; !strings.HasPrefix(c.Source, "%%") && c.ID != "no-node" {
-			declarations = append(declarations, c.Source)
+	for _, part := range []string{"20a-ledger", "20b-full-node", "20c-wallet"} {
+		for _, c := range committed(t, "solutions/"+part+".ipynb").CodeCells() {
+			if sources[c.ID] = c.Source; !strings.HasPrefix(c.Source, "%%") && !strings.HasPrefix(c.ID, "your-") {
+				declarations = append(declarations, c.Source)
+			}
 		}
 	}
 	bothKernels(t, 3, func(t *testing.T, lab *Lab, open func(...string) *Page) {

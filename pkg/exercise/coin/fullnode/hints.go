@@ -1,7 +1,7 @@
 package fullnode
 
 var hints = []string{
-	"A mistake in your ledger also makes checks fail here. Unless 20a earns all its points, remove what you have pasted, so that you get the stand-in.",
+	"A mistake in your ledger also makes checks fail here. Unless 20a earns all its points, give the field ledger of Node the type coin.StandIn.",
 	"Keep n.pending equal to the tip's state after all payments in the pool. A new payment is tested against n.pending, and refill computes both again from the tip's state.",
 	"Every entry in n.blocks has its own State, so a reorganisation undoes nothing: it only changes n.tip. Always apply a block to the state of its parent.",
 	"To find the abandoned blocks, compare n.chain(old) with n.chain(n.tip) from the start. Everything in the old chain after the first difference is abandoned.",

@@ -80,7 +80,7 @@ func TestUnfinishedCodeIsExplained(t *testing.T) {
 		t.Fatal(err)
 	}
 	w.Run(time.Second)
-	for id, want := range []string{"paste your node from 20b", "finish steps 2 and 3 of 20b", "finish step 1 of 20c"} {
+	for id, want := range []string{"finish 20b", "finish steps 2 and 3 of 20b", "finish step 1 of 20c"} {
 		if got := exercise.Latest[reply](w, sim.ID(id)).Text; !strings.Contains(got, want) {
 			t.Errorf("n%d replied %q, want %q", id, got, want)
 		}

@@ -42,7 +42,7 @@ func Caption(w *sim.World, id sim.ID) string {
 	case v == nil:
 		return ""
 	case !v.answered:
-		return "paste your node"
+		return "finish 20b first"
 	case v.barren:
 		return "cannot mine yet: see step 3"
 	default:

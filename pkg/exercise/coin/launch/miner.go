@@ -44,7 +44,7 @@ type view struct {
 
 const (
 	miningTimer = "try nonces"
-	noAnswer    = "this node does nothing: paste your node from 20b into the notebook, and run or save it"
+	noAnswer    = "this node does nothing: finish 20b, and save it"
 )
 
 func (m *miner) Start(env sim.Env) {

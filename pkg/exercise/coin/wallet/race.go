@@ -65,7 +65,7 @@ func Race(node, attacker sim.Node, share float64, confirmations int, seed uint64
 		mine(honest)
 		if public++; public == confirmations {
 			if !paid() {
-				panic("wallet.Race: the shop was never paid: either the Node does not mine payments, so paste your node from 20b and run its cell, or the Attacker published too early")
+				panic("wallet.Race: the shop was never paid: either the Node does not mine payments, so finish 20b, or the Attacker published too early")
 			}
 			tell(thief, Delivered{})
 		}

@@ -14,16 +14,42 @@ import (
 // Unnumbered is added to the position of a cell that its execution count does not identify.
 const Unnumbered = 1_000_000
 
+// The cells that a later part of the project takes from an earlier one have numbers from carried on.
+const (
+	carried = 2 * Unnumbered
+	// MostCarried is how many code cells of one part have a number.
+	MostCarried = 9_999
+)
+
+// CarriedCell returns the number of the code cell at a position, from 1, of a part such as "20a".
+func CarriedCell(part string, position int) int {
+	return carried + int(part[len(part)-1]-'a')*(MostCarried+1) + position
+}
+
+// PartOf returns the part of the project that a cell is taken from, or "" if it is the notebook's own.
+func PartOf(cell int) string {
+	if cell < carried {
+		return ""
+	}
+	return fmt.Sprintf("20%c", 'a'+(cell-carried)/(MostCarried+1))
+}
+
+// CellName names a cell as a reader finds it.
+func CellName(cell int) string {
+	switch {
+	case cell >= carried:
+		return fmt.Sprintf("code cell %d of %s", cell%(MostCarried+1), PartOf(cell))
+	case cell > Unnumbered:
+		return fmt.Sprintf("code cell %d from the top", cell-Unnumbered)
+	}
+	return fmt.Sprintf("cell [%d]", cell)
+}
+
 // Place is a line of a cell. The zero Place is outside the notebook.
 type Place struct{ Cell, Line int }
 
 // String names the place as a reader finds it.
-func (p Place) String() string {
-	if p.Cell > Unnumbered {
-		return fmt.Sprintf("code cell %d from the top, line %d", p.Cell-Unnumbered, p.Line)
-	}
-	return fmt.Sprintf("cell [%d], line %d", p.Cell, p.Line)
-}
+func (p Place) String() string { return fmt.Sprintf("%s, line %d", CellName(p.Cell), p.Line) }
 
 // Source is this program's text before it got its probes. It is empty if it has none.
 var Source string

@@ -73,7 +73,10 @@ func (l Listing) Text(p Place) string {
 
 // mention reads a Place at the start of a text that follows an opening parenthesis.
 func mention(text string) (p Place, rest string, ok bool) {
-	if _, err := fmt.Sscanf(text, "code cell %d from the top, line %d", &p.Cell, &p.Line); err == nil {
+	var part rune
+	if _, err := fmt.Sscanf(text, "code cell %d of 20%c, line %d", &p.Cell, &part, &p.Line); err == nil {
+		p.Cell = CarriedCell(string(part), p.Cell)
+	} else if _, err := fmt.Sscanf(text, "code cell %d from the top, line %d", &p.Cell, &p.Line); err == nil {
 		p.Cell += Unnumbered
 	} else if _, err := fmt.Sscanf(text, "cell [%d], line %d", &p.Cell, &p.Line); err != nil {
 		return p, "", false

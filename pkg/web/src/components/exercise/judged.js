@@ -1,11 +1,14 @@
 // The grader reads a file, whereas the student looks at a page. This file tells whether the two agree.
 
+import { carriedKey, copyIn } from "./carried.js";
+
 /** @typedef {{cell_type: string, source: string | string[], metadata?: Record<string, unknown>}} StoredCell */
 
 /** @param {StoredCell} cell */
 const judgedPart = ({ cell_type, source, metadata }) => {
   const { grade_id, solution, grade } = /** @type {Record<string, unknown>} */ (metadata?.nbgrader ?? {});
-  return [cell_type, [source].flat().join("").replaceAll("\r\n", "\n"), grade_id, solution, grade];
+  const carried = copyIn(metadata?.[carriedKey])?.cells;
+  return [cell_type, [source].flat().join("").replaceAll("\r\n", "\n"), grade_id, solution, grade, carried];
 };
 
 /**

@@ -2,6 +2,8 @@
 // text, from which the kernel builds that cell (pkg/program/view.go).
 
 import { isCodeCellModel } from "@jupyterlab/cells";
+import { carriedKey } from "../../components/exercise/carried.js";
+import { updateCopies } from "./carry.js";
 
 /** @typedef {import("@jupyterlab/notebook").NotebookPanel} NotebookPanel */
 
@@ -22,7 +24,7 @@ export const textOf = ({ context: { model } }, coming = []) => ({
       cell_type: cell.type,
       source: cell.type === "code" || nbgrader ? cell.sharedModel.getSource() : "",
       execution_count: isQueued ? "*" : isCodeCellModel(cell) ? cell.executionCount : null,
-      metadata: { nbgrader },
+      metadata: { nbgrader, [carriedKey]: cell.getMetadata(carriedKey) },
     };
   }),
   metadata: { faultline: { exercise: model.getMetadata("faultline")?.exercise } },
@@ -45,6 +47,7 @@ export const sendCells = (notebook) => {
       inspect = kernel.requestInspect.bind(kernel);
     kernel.requestExecute = (content, dispose, metadata) => {
       const isOwn = !notebook.isDisposed && notebook.content.widgets.some(({ model }) => model.id === metadata?.cellId);
+      if (isOwn) updateCopies(notebook);
       return execute(content, dispose, isOwn ? { ...metadata, faultlineNotebook: textOf(notebook) } : metadata);
     };
     kernel.requestComplete = (content) => complete(withText(content));

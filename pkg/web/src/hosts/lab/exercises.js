@@ -2,7 +2,6 @@
 // Hint, Start over, Exercises, Home. Other notebooks have the last two.
 
 import { Dialog, ICommandPalette, showDialog } from "@jupyterlab/apputils";
-import { IRenderMimeRegistry } from "@jupyterlab/rendermime";
 import { Widget } from "@lumino/widgets";
 import { gradeAsShown, isStoredAsShown, judgedText, outdatedNote } from "../../components/exercise/judged.js";
 import { Panel } from "../../components/exercise/panel.js";
@@ -12,12 +11,14 @@ import { achievement } from "../../components/home/view.js";
 import { button, html } from "../../dom.js";
 import { messageOf } from "../../errors.js";
 import { Attention } from "./attention.js";
+import { carryParts, openParts, readParts } from "./carry.js";
 import { sendCells } from "./cells.js";
 import { homeCommand } from "./home.js";
 import { ended, isPending } from "./setup.js";
 
 /** @import { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application" */
 /** @import { NotebookPanel } from "@jupyterlab/notebook" */
+/** @import { IRenderMimeRegistry } from "@jupyterlab/rendermime" */
 /** @import { IRenderMime } from "@jupyterlab/rendermime-interfaces" */
 /** @import { Bundle, Course, Hints } from "../../host.js" */
 
@@ -78,8 +79,8 @@ const toolbarFilled = async (notebook) => {
  * @returns {JupyterFrontEndPlugin<void>}
  */
 export const exercisesPlugin = (courseOf, counts) => {
-  /** @type {(app: JupyterFrontEnd, rendermime: IRenderMimeRegistry, palette: ICommandPalette | null) => void} */
-  const activate = (app, rendermime, palette) => {
+  /** @type {(app: JupyterFrontEnd, palette: ICommandPalette | null) => void} */
+  const activate = (app, palette) => {
     const course = courseOf(app);
     const panel = new Panel();
 
@@ -126,11 +127,13 @@ export const exercisesPlugin = (courseOf, counts) => {
         : "Your work is being checked. This usually takes a few seconds.";
       await panel.fill(meanwhile, async (signal) => {
         await ended("sandbox");
+        for (const part of openParts(notebook)) await save(part); // the command reads their files
+        await readParts(app, notebook);
         await save(notebook);
         const copies = copiesOf(notebook),
           judged = judgedText(copies.shown());
         const { outputs, isOutdated } = await gradeAsShown(copies, () => course.grade(pathOf(notebook), signal));
-        const shown = await Promise.all(outputs.map((data) => render(rendermime, data)));
+        const shown = await Promise.all(outputs.map((data) => render(notebook.content.rendermime, data)));
         notebooks.get(notebook)?.noteVerdict(outputs);
         const mark = outdatedMark(notebook, () => judged !== judgedText(copies.shown()));
         if (isOutdated || !allPassed(outputs)) return [mark, ...shown];
@@ -263,6 +266,7 @@ export const exercisesPlugin = (courseOf, counts) => {
       createNew: (/** @type {NotebookPanel} */ notebook) => {
         notebooks.set(notebook, new Attention(notebook));
         queueSaves(notebook.context);
+        carryParts(app, notebook);
         sendCells(notebook);
         notebook.context.ready
           .then(() => toolbarFilled(notebook))
@@ -275,7 +279,6 @@ export const exercisesPlugin = (courseOf, counts) => {
     id: "faultline-charts:exercises",
     description: "Gives exercises their buttons: Verdict, Hint, Start over, Exercises.",
     autoStart: true,
-    requires: [IRenderMimeRegistry],
     optional: [ICommandPalette],
     activate,
   };

@@ -3,6 +3,7 @@
 import { isCodeCellModel } from "@jupyterlab/cells";
 import { NotebookActions } from "@jupyterlab/notebook";
 import { checksIn } from "../../components/exercise/verdict.js";
+import { carriedKey, copyIn } from "../../components/exercise/carried.js";
 import { advice, markKey, Origins } from "../../components/outdated/origins.js";
 import { outputsOf } from "./cells.js";
 
@@ -22,11 +23,14 @@ export const markOutdated = (panel) => {
   panel.node.style.setProperty("--faultline-out-of-date", JSON.stringify(`Out of date. ${advice}`));
 
   const code = () =>
-    [...model.cells].filter(isCodeCellModel).map((cell) => ({
-      id: cell.id,
-      source: cell.sharedModel.getSource(),
-      isCheck: Boolean(cell.getMetadata("nbgrader")?.grade && !cell.getMetadata("nbgrader").solution),
-    }));
+    [...model.cells].filter(isCodeCellModel).flatMap((cell) => [
+      {
+        id: cell.id,
+        source: cell.sharedModel.getSource(),
+        isCheck: Boolean(cell.getMetadata("nbgrader")?.grade && !cell.getMetadata("nbgrader").solution),
+      },
+      ...(copyIn(cell.getMetadata(carriedKey))?.cells ?? []).map((source, i) => ({ id: `${cell.id} ${i}`, source })),
+    ]);
 
   const refresh = () => {
     if (panel.isDisposed || !context.isReady || model.defaultKernelLanguage !== "go") return;

@@ -3,6 +3,7 @@
 
 import { NotebookPanel } from "@jupyterlab/notebook";
 import { withBets } from "./bets.js";
+import { withoutRepeatedStubs } from "../../components/exercise/stubs.js";
 import { isPublished, published } from "./course.js";
 import { baseName, sourceOf } from "./documents.js";
 import { attempt, dismiss, notify } from "./notices.js";
@@ -55,7 +56,7 @@ const merge = (mine, latest) => {
       cells.splice(next++, 0, { ...cell, metadata: {} });
     }
   }
-  return { ...latest, cells };
+  return { ...latest, cells: withoutRepeatedStubs(cells, mine.cells) };
 };
 
 /** @type {(store: Store, context: Context) => Promise<void>} */

@@ -5,9 +5,10 @@
 import { createHash } from "node:crypto";
 import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
-import { join } from "node:path";
+import { dirname, join } from "node:path";
 import { pid } from "node:process";
 import { NotebookCellKind, window, workspace } from "vscode";
+import { carriedKey } from "../../components/exercise/carried.js";
 import { messageOf } from "../../errors.js";
 import { isGo, metadataOf } from "./cells.js";
 
@@ -18,17 +19,18 @@ const folder = join(homedir(), ".cache", "faultline", "open");
 /** @param {NotebookDocument} notebook */
 const textOf = (notebook) => ({
   cells: notebook.getCells().map((cell) => {
-    const { nbgrader } = metadataOf(cell),
+    const { nbgrader, [carriedKey]: carried } = metadataOf(cell),
       isCode = cell.kind === NotebookCellKind.Code;
     return {
       id: cell.document.uri.toString(),
       cell_type: isCode ? "code" : "markdown",
       source: isCode || nbgrader ? cell.document.getText() : "",
       execution_count: "*",
-      metadata: { nbgrader },
+      metadata: { nbgrader, [carriedKey]: carried },
     };
   }),
   metadata: { faultline: { exercise: metadataOf(notebook).faultline?.exercise } },
+  folder: notebook.isUntitled ? undefined : dirname(notebook.uri.fsPath), // has the project's earlier parts
 });
 
 export const shareText = () => {

@@ -1,0 +1,80 @@
+//go:build !windows
+
+package cli
+
+import (
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/faultline-go/faultline/pkg/course"
+	"github.com/faultline-go/faultline/pkg/internal/carry"
+	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/program"
+)
+
+// refreshCopies brings a notebook's copies of the project's earlier parts up to date with the
+// notebooks in a folder. It reports whether any has changed.
+func refreshCopies(n *notebook.Notebook, folder string) (changed bool) {
+	for _, c := range n.Cells {
+		changed = carry.Refresh(c.Metadata, folder) || changed
+	}
+	return changed
+}
+
+// saveCopies refreshes the copies in those of the course's own exercises that the paths name, or whose
+// folder they name. Any other notebook may be somebody else's, and is graded as it was handed in.
+func saveCopies(h jupyter.Home, paths []string, stderr io.Writer) error {
+	for _, e := range course.Exercises {
+		own := workOn(h, e).path
+		if !slices.ContainsFunc(paths, func(path string) bool { return isSameFile(path, own) || isSameFile(path, filepath.Dir(own)) }) {
+			continue
+		}
+		n, err := notebook.Read(own)
+		if err != nil || !refreshCopies(n, filepath.Dir(own)) { // grading says what is wrong with the file
+			continue
+		}
+		if err := n.Write(own); err != nil {
+			return fmt.Errorf("your code from the earlier parts cannot be copied into %s: %w", fromHere(own), err)
+		}
+		fmt.Fprintf(stderr, "Updated the copy of the earlier parts in %s.\n", fromHere(own))
+	}
+	return nil
+}
+
+func isSameFile(a, b string) bool {
+	first, errA := os.Stat(a)
+	second, errB := os.Stat(b)
+	return errA == nil && errB == nil && os.SameFile(first, second)
+}
+
+// earlierParts returns the paths of the notebooks whose code the one at a path uses.
+func earlierParts(path string) (paths []string) {
+	n, err := notebook.Read(path)
+	if err != nil {
+		return nil
+	}
+	for _, c := range n.Cells {
+		if copied := carry.In(c.Metadata); copied != nil {
+			paths = append(paths, filepath.Join(filepath.Dir(path), copied.From))
+		}
+	}
+	return paths
+}
+
+// partNotes returns the sentences that say which earlier parts a notebook does not use, and why.
+func partNotes(n *notebook.Notebook) (notes []string) {
+	var code program.Notebook
+	for _, c := range n.CodeCells() {
+		code.Cells = append(code.Cells, program.NotebookCell{Source: c.Source, Carried: carry.In(c.Metadata)})
+	}
+	for _, c := range code.Graded() {
+		if c.Note != "" {
+			notes = append(notes, c.Note)
+		}
+	}
+	return notes
+}
