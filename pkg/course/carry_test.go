@@ -154,7 +154,12 @@ func TestWhatALaterPartUses(t *testing.T) {
 		{
 			name:  "a ledger that is pasted anyway",
 			edits: []edit{{partC, standIn, standIn + "\nfunc (Ledger) Root([]coin.Hash) coin.Hash { return `pasted` }"}},
-			note:  "does not use 20a-ledger.ipynb", has: "`pasted`", lacks: ledger,
+			note:  "does not use 20a-ledger.ipynb", has: "`pasted`|" + node, lacks: ledger,
+		},
+		{
+			name:  "a ledger that is pasted with its type",
+			edits: []edit{{partC, "// Watched", standIn + "\nfunc (Ledger) Root([]coin.Hash) coin.Hash { return `pasted` }\n// Watched"}},
+			note:  "does not use 20a-ledger.ipynb", has: "`pasted`|" + node, lacks: ledger,
 		},
 	} {
 		t.Run(c.name, func(t *testing.T) {

@@ -13,7 +13,7 @@ import (
 
 // A later part of the project has one cell for each earlier part. Its text declares a stand-in, and
 // its metadata holds a copy of the earlier notebook's code. This file replaces the stand-in with what
-// is needed of that copy. The grader and both kernels use it, and it reads no other notebook.
+// is needed of that copy. The grader and both kernels use it. It reads no file.
 
 const coinPackage = exercisePackage + "/coin"
 
@@ -151,7 +151,7 @@ func (p *part) needed(copied *carry.Copy) (cells []NotebookCell, why string) {
 	case len(copied.Cells) == 0 && copied.Missing:
 		return nil, "cannot be read in this folder"
 	case len(copied.Cells) == 0:
-		return nil, "is not finished, or has not been copied into it yet"
+		return nil, "is not finished, or its code has not been copied here yet"
 	}
 	read := []*Cell{Read(0, ledgerPart.standIn)} // so that the node keeps the methods that it adds to the ledger
 	for i, source := range copied.Cells[:min(len(copied.Cells), lines.MostCarried)] {
@@ -248,8 +248,13 @@ func (n *Notebook) fault(p *part, complain complaints) string {
 	}
 	var cells []*Cell
 	for _, c := range n.Cells {
-		if c.from != nil || ledgerPart.isCarriedBy(c) {
-			cells = append(cells, Read(c.Number, c.Source))
+		if c.from == nil && (c.Text || !strings.Contains(c.Source, ledgerPart.name)) {
+			continue
+		}
+		// The node needs a ledger, which may also be the stand-in or one that is pasted.
+		read := Read(c.Number, c.Source)
+		if c.from != nil || slices.ContainsFunc(read.Units, ledgerPart.isType) || slices.ContainsFunc(read.Units, ledgerPart.isMethod) {
+			cells = append(cells, read)
 		}
 	}
 	units, imports := Answer(cells, coinPackage, p.name)

@@ -5,6 +5,8 @@ import (
 	"fmt"
 	"go/scanner"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 )
 
 // Problem is a complaint about a cell, at a line of it.
@@ -29,7 +31,12 @@ func (p Problem) Error() string {
 
 // Place names a line of a cell as a reader finds it: by the number that stands
 // beside the cell once it has run.
-func Place(cell, line int) string { return fmt.Sprintf("cell [%d], line %d", cell, line) }
+func Place(cell, line int) string {
+	if lines.PartOf(cell) != "" {
+		return lines.Place{Cell: cell, Line: line}.String()
+	}
+	return fmt.Sprintf("cell [%d], line %d", cell, line)
+}
 
 // problem makes one of what Go says about a place in the cell.
 func (c *Cell) problem(line, column int, message string) Problem {

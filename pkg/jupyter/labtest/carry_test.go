@@ -15,7 +15,7 @@ func TestAMistakeOfAnEarlierPart(t *testing.T) {
 		ledger, wallet = "exercises/20a-ledger.ipynb", "exercises/20c-wallet.ipynb"
 		right, wrong   = "Previous: job.Previous", "Previous: coin.Genesis"
 		leads, passes  = "the mistake is probably in the ledger", "this step passed"
-		link           = `a[href*="20a-ledger.ipynb"]`
+		link           = `[...document.querySelectorAll(".faultline-panel a")].find(a => a.textContent === "20a-ledger.ipynb")`
 		opened         = `[...jupyterapp.shell.widgets("main")].find(w => w.context?.isReady && w.context.path === "` + ledger + `")`
 	)
 	test := func(t *testing.T, lab *Lab, page *Page) {
@@ -34,7 +34,7 @@ func TestAMistakeOfAnEarlierPart(t *testing.T) {
 		page.Screenshot("carry-leads")
 		page.Press("Verdict")
 		page.Says(5*time.Minute, leads)
-		lab.click("the link on the card", `document.querySelector('.faultline-panel `+link+`')`)
+		lab.click("the link on the card", link)
 		lab.until(time.Minute, "see 20a", opened+" === jupyterapp.shell.currentWidget")
 
 		awaited[bool](lab, "fix 20a without saving it", fmt.Sprintf(`(async () => {
@@ -48,8 +48,6 @@ func TestAMistakeOfAnEarlierPart(t *testing.T) {
 			t.Errorf("the check passes only with the stand-in: %s", shown)
 		}
 		page.expect("the cell of the ledger", page.find("type Ledger"), "")
-		page.Choose(1)
-		page.Screenshot("carry-top")
 		page.Press("Verdict")
 		page.Says(5*time.Minute, "all 100 points")
 		if saved := string(lab.saved(wallet)); !strings.Contains(saved, "coin.Header{"+right) {

@@ -94,7 +94,10 @@ export class Player {
   goToLine(line) {
     this.play(false);
     if (document.fullscreenElement) document.exitFullscreen();
-    if (this.reveal?.(this.run.lines[line]) === false)
+    const place = this.run.lines[line],
+      firstCarried = 2_000_000; // see lines.CarriedCell
+    if (place.cell >= firstCarried) this.notice = "That function is in an earlier part of the project. Edit it there.";
+    else if (this.reveal?.(place) === false)
       this.notice = "That function is no longer in the notebook as it was in this run. Run the cell again.";
   }
 
