@@ -62,14 +62,15 @@ func countThefts(nodes func(sim.ID) sim.Node, seed uint64) (thefts int) {
 func (r secretRace) cast() []nb.Actor {
 	cast := []nb.Actor{
 		computer(raceTill, west, 1),
-		{Kind: "miner", Name: fmt.Sprintf("honest miners: %d%%", 100-r.percent), In: east},
+		{Kind: "miner", Name: fmt.Sprintf("honest: %d%%", 100-r.percent), In: east},
 		{
-			Kind: "miner", Key: "secret", Name: fmt.Sprintf("Alice's miners: %d%%", r.percent),
-			Mood: "lying", Row: 2, Control: shareControl, Drag: true,
+			Kind: "miner", Key: "secret", Name: fmt.Sprintf("Alice's: %d%%", r.percent),
+			Mood: "lying", In: middle, Column: 2, Control: shareControl, Drag: true,
 		},
-		person(alice, "", 2), island(west, 1), island(east, 1), person(bob, west, 1), dieIn(east, 1),
+		{Kind: "person", Name: alice, In: middle, Column: 1},
+		island(west, 1), island(east, 1), island(middle, 2), dieIn(east, 2),
 	}
-	return append(cast, shop(bob)...)
+	return append(cast, shopRow(bob, west, 2)...)
 }
 
 func (r secretRace) view(w *sim.World, v *nb.View) {
@@ -94,14 +95,12 @@ func (r secretRace) view(w *sim.World, v *nb.View) {
 	if !isOver {
 		return
 	}
-	v.Caption = "Alice gives up."
+	v.Caption = "Alice gives up, and her secret blocks earn nothing."
 	if isRobbed {
 		v.Caption = "Alice publishes her chain, and everybody switches to it."
 		actor(v, bob).Mood = "sad"
 		actor(v, alice).Coins = 1
 	}
-	tally := fmt.Sprintf("In %s more races, Alice wins %s.", withCommas(moreRaces), withCommas(r.wins()))
-	v.Cast = append(v.Cast, nb.Actor{Kind: "sign", Key: "tally", Says: tally, Row: 3, Highlight: true})
 }
 
 // confirmationsAtSale returns the length of the public chain when the till accepted, or 0.
@@ -126,16 +125,16 @@ func (r secretRace) judge(w *sim.World) nb.Outcome {
 	} else if wins >= 5 {
 		o.Answer = raceAnswers[1]
 	}
+	tally := fmt.Sprintf("In %s more races, Alice wins %s.", withCommas(moreRaces), withCommas(wins))
 	_, isSold := latestOutput[Accepted](w, raceTill)
 	switch {
 	case !isSold:
 		o.Good = false
 		o.Text = fmt.Sprintf("After %d blocks, Bob has still not sold the bike.", longestRace)
 	case isRobbed:
-		o.Text = "Alice has the bike, and her coin back."
+		o.Text = "Alice has the bike, and her coin back. " + tally
 	default:
-		o.Text = fmt.Sprintf("Bob keeps the coin, and Alice has mined %s for nothing.",
-			counted(len(chainOf(w, raceSecret)), "block"))
+		o.Text = "Bob keeps the coin. " + tally
 	}
 	switch {
 	case r.percent >= 50:
@@ -145,7 +144,7 @@ func (r secretRace) judge(w *sim.World) nb.Outcome {
 	case r.percent > 100/3:
 		o.Why = "A third is no limit here. Below one half, she falls behind on average."
 	default:
-		o.Why = "She falls further behind while Bob waits, and each failed try costs her the coin."
+		o.Why = "She falls further behind while Bob waits, and every lost race wastes her work."
 	}
 	o.Goals = []nb.Goal{
 		{

@@ -61,8 +61,8 @@ func playLatency(newNode func(sim.ID) sim.Node) {
 		Backdrop: sea,
 		Duration: l.rehearse(seed).Now() + 1,
 		Label: func(message any) string {
-			if shown == nil || l.waiting(shown) == 0 {
-				return "" // elections and heartbeats would hide the messages that a payment takes
+			if shown == nil || l.waiting(shown) == 0 || l.till == "Nakamoto" {
+				return "" // only the messages that a customer waits for are drawn
 			}
 			return " "
 		},
@@ -157,8 +157,8 @@ func (l checkoutLine) chart() (nb.GuessOptions, []chart.Series) {
 	}
 	textOf := func(name string) string { return waitText(waits.Y[slices.Index(tillNames, name)]) }
 	return nb.GuessOptions{
-		Question: "The table calls both Nakamoto and PBFT “slow”. Six blocks take about an hour. " +
-			"If a message takes 0.05 seconds, how long does a customer wait with PBFT?",
+		Question: "The table calls Tendermint “medium”, and both Nakamoto and PBFT “slow”. " +
+			"How long does a customer wait with PBFT?",
 		At:     float64(slices.Index(tillNames, "PBFT")),
 		Names:  tillNames,
 		Format: waitText,
@@ -166,27 +166,28 @@ func (l checkoutLine) chart() (nb.GuessOptions, []chart.Series) {
 			Label: fmt.Sprintf("a customer's wait (median of %d runs)", latencyRuns),
 			Log:   true, Min: 0.001, Max: longestWait.Seconds(),
 			Marks: []chart.Mark{
-				{At: 0.01, Label: "0.01 s"}, {At: 1, Label: "1 second"},
-				{At: 60, Label: "1 minute"}, {At: 3600, Label: "1 hour"},
+				{At: 0.01, Label: "0.01 s"}, {At: 1, Label: "1 s"},
+				{At: 60, Label: "1 min"}, {At: 3600, Label: "1 hour"},
 			},
 		},
 		Text: fmt.Sprintf("PBFT takes %s, and Nakamoto takes %s.", textOf("PBFT"), textOf("Nakamoto")),
-		Why:  "Voting waits for a few messages. Mining waits for luck, once for each confirmation.",
+		Why: "Voting waits for a few messages of " + waitText(distances[l.distance].delay.Seconds()) +
+			" each. Mining waits for luck, once for each confirmation.",
 	}, []chart.Series{waits}
 }
 
 func (l checkoutLine) cast() []nb.Actor {
 	place := distances[l.distance]
 	cast := []nb.Actor{
-		computer(0, east, 1), computer(1, east, 1), computer(2, east, 2), computer(3, east, 2),
-		island(west, 1), island(east, 1), person(bob, west, 1),
-		{Kind: "sign", Key: "till", Says: "Till: " + l.till, In: west, Row: 1, Control: tillControl},
+		computer(0, east, 2), computer(1, east, 2), computer(2, east, 3), computer(3, east, 3),
+		island(west, 1), island(east, 1),
+		{Kind: "sign", Key: "till", Says: "Till: " + l.till, In: east, Row: 1, Control: tillControl},
 		{
 			Kind: "cloud", Key: "distance", Small: true, Row: 2, Control: distanceControl, Drag: true,
 			Name: fmt.Sprintf("%s: %s", place.name, waitText(place.delay.Seconds())),
 		},
 	}
-	return append(cast, shop(bob)...)
+	return append(cast, shopRow(bob, west, 1)...)
 }
 
 func (l checkoutLine) view(w *sim.World, v *nb.View) {
@@ -196,7 +197,7 @@ func (l checkoutLine) view(w *sim.World, v *nb.View) {
 			break
 		}
 		shopper := nb.Actor{Kind: "person", Key: fmt.Sprint("customer ", customer), In: west, Row: 2}
-		shopper.Column, shopper.Mood, shopper.Says = customer+1, "slow", "…"
+		shopper.Mood, shopper.Says = "slow", "…"
 		if isServed {
 			shopper.Mood = "happy"
 		}

@@ -71,7 +71,7 @@ func TestAQuorumWithstandsFewerThanAThird(t *testing.T) {
 }
 
 func TestAGrowingTimeoutBeatsOnlyASteadyDelay(t *testing.T) {
-	checkSettings(t, timeoutsCell, "It is accepted late",
+	checkSettings(t, timeoutsCell, "All four accept it",
 		setting{controls{delayControl: "1"}, "first round", nil},
 		setting{controls{delayControl: "11"}, "round 6", []int{1}},
 		setting{controls{growthControl: "is fixed"}, "still waiting", []int{2}},

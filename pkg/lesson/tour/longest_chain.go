@@ -100,8 +100,7 @@ func (b brokenCable) cast() []nb.Actor {
 	clock := nb.Actor{Kind: "clock", Small: true, Row: 1, Control: repairControl, Drag: true}
 	clock.Key, clock.Name = "clock", fmt.Sprintf("repair after %g min", b.repair.Minutes())
 	cast = append(cast, person(alice, "", 1), clock, island(west, 2), island(east, 2))
-	cast = append(cast, person(bob, west, 2), person(dave, east, 2))
-	return slices.Concat(cast, shop(bob), shop(dave))
+	return slices.Concat(cast, shopRow(bob, west, 2), shopRow(dave, east, 2))
 }
 
 // branchOf follows a computer's chain until the repair, and afterwards as long as it only grows.
@@ -179,7 +178,7 @@ func (b brokenCable) judge(w *sim.World) nb.Outcome {
 		o.Why = "The news crossed the sea before both islands had found a block."
 	}
 	o.Goals = []nb.Goal{
-		{Text: "Click miners to ship them across, until Bob's payment wins.", Reached: loser.keeper == dave},
+		{Text: "Click a computer to ship it across, so that Bob's payment wins.", Reached: loser.keeper == dave},
 		{Text: "Drag the clock, so that neither shop loses a bike.", Reached: o.Good},
 		{Text: "Now wipe out a payment that is four blocks deep.", Reached: len(loser.chain) >= 4},
 	}

@@ -12,7 +12,6 @@ import (
 const (
 	namesControl    = "Alice's names"
 	machinesControl = "Alice's machines"
-	dieControl      = "the die"
 	honestMiners    = 3
 	lotteryBlocks   = 8
 	mostNames       = 1_000_000
@@ -30,7 +29,7 @@ func playProofOfWork(newNode func(sim.ID) sim.Node) {
 		names:    nb.Choice(namesControl, 100, mostNames),
 		machines: nb.Choice(machinesControl, 1, 2, 3, 4),
 	}
-	c := sim.Config{Nodes: honestMiners + l.machines, Seed: nb.Die(dieControl, 99)}
+	c := sim.Config{Nodes: honestMiners + l.machines, Seed: nb.Die(dieControl, 263)}
 	c.Link.Latency = sim.Constant(time.Nanosecond)
 	for id := range sim.ID(c.Nodes) { // no two machines finish a try at the same instant
 		c.Clocks = append(c.Clocks, sim.ClockRule{Node: id, Clock: sim.Drift(sim.Rate(id) * sim.PPM)})
@@ -43,7 +42,7 @@ func playProofOfWork(newNode func(sim.ID) sim.Node) {
 	}
 	isOver := func(w *sim.World) bool { return len(minedBlocks(w)) >= lotteryBlocks }
 	nb.Scene(c, nodes, nb.SceneOptions{
-		Title: "A block counts only if its hash begins with 0. Each machine tries once per second.",
+		Title: "A block counts only if its hash begins with 0. One try in 16 does.",
 		Question: "Alice has 100 of the 103 names, and one of the four machines. " +
 			"How many of the next 8 blocks will be hers?",
 		Answers:  lotteryAnswers,
@@ -95,18 +94,14 @@ func (l lottery) cast() []nb.Actor {
 		}
 		cast = append(cast, machine)
 	}
-	cast = append(cast, island(west, 1), island(east, 1), person(bob, west, 2))
-	cast = append(cast, shop(bob)...)
-	for _, number := range []string{"1", "2", "…", withCommas(l.names)} {
+	cast = append(cast, island(west, 1), island(east, 1), person(alice, east, 1))
+	cast = append(cast, shopRow(bob, west, 2)...)
+	for _, number := range []string{"1", "2", withCommas(l.names)} {
 		alias := person(alice+" "+number, east, 2)
 		alias.Small, alias.Control = true, namesControl
 		cast = append(cast, alias)
 	}
 	return append(cast, dieIn(west, 2))
-}
-
-func dieIn(in string, row int) nb.Actor {
-	return nb.Actor{Kind: "dice", Name: "new luck", Small: true, In: in, Row: row, Control: dieControl}
 }
 
 // withCommas writes a number such as 1,000.

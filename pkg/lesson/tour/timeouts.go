@@ -21,7 +21,7 @@ const (
 
 var (
 	validators     = sim.Group{0, 1, 2, 3}
-	timeoutAnswers = []string{"It is never accepted", "It is accepted late", "It is accepted on time"}
+	timeoutAnswers = []string{"No computer accepts it", "Only some accept it", "All four accept it"}
 )
 
 // storm is Alice's hold on the network. A round needs two messages, a proposal and a vote.
@@ -50,8 +50,8 @@ func playTimeouts(newNode func(sim.ID) sim.Node) {
 	var rounds []round
 	nb.Scene(c, newNode, nb.SceneOptions{
 		Title: "Carol pays for a bike, and Alice slows down every message.",
-		Question: "A round now needs 5 seconds, but the computers do not know that. They wait 2 " +
-			"seconds, and 2 more in each new round. What happens to Carol's payment?",
+		Question: "The computers cannot know how slow the network is. Their first timeout is too " +
+			"short, and they lengthen it after each failure. What happens to Carol's payment?",
 		Answers:  timeoutAnswers,
 		Cast:     s.cast(),
 		Backdrop: sea,
@@ -114,47 +114,60 @@ func acceptances(w *sim.World) (n int) {
 }
 
 func (s storm) cast() []nb.Actor {
-	delayer := person(alice, "", 1)
+	delayer := person(alice, middle, 1)
 	delayer.Control = watchingControl
-	cloud := nb.Actor{Kind: "cloud", Name: "delay", Row: 1, Control: delayControl, Drag: true}
+	cloud := nb.Actor{Kind: "cloud", Name: "delay", In: middle, Control: delayControl, Drag: true}
 	if s.isWatching {
 		delayer.Says = "I watch the clock"
 		cloud.Mood = "lying"
 	}
 	cast := []nb.Actor{
-		computer(0, west, 1), computer(1, west, 1), computer(2, east, 1), computer(3, east, 1),
-		delayer, cloud, island(west, 2), island(east, 2), person(bob, west, 2),
-		person(carol, east, 2), {Kind: "clock", Name: "timeout", In: east, Row: 2},
+		computer(0, east, 1), computer(1, east, 1), computer(2, east, 2), computer(3, east, 2),
+		delayer, cloud, island(middle, 1), island(west, 2), island(east, 2),
+		person(carol, west, 2), {Kind: "clock", Name: "timeout", In: west, Row: 2},
 	}
-	return append(cast, shop(bob)...)
+	return append(cast, shopRow(bob, west, 1)...)
 }
 
 // secondsRow draws a time as a row with a block for each second.
-func secondsRow(name string, d time.Duration, by, state string) nb.Chain {
+func secondsRow(name string, d time.Duration, by string) nb.Chain {
 	const longest = 12
 	row := nb.Chain{Name: fmt.Sprintf("%s %g s", name, d.Seconds()), Unlinked: true}
 	for range min(max(d/time.Second, 1), longest) {
-		row.Blocks = append(row.Blocks, nb.Block{By: by, State: state})
+		row.Blocks = append(row.Blocks, nb.Block{By: by})
 	}
 	return row
+}
+
+// firstSender returns the computer that has opened a round, which is its leader.
+func firstSender(w *sim.World, start time.Duration) (sim.ID, bool) {
+	for _, e := range w.EventsFrom(0) {
+		if e.Kind == sim.EventSend && e.At >= start && e.Node != sim.Outside {
+			return e.Node, true
+		}
+	}
+	return 0, false
 }
 
 func (s storm) view(w *sim.World, v *nb.View, rounds []round) {
 	actor(v, "timeout").Control = growthControl
 	if len(rounds) == 0 {
-		v.Chains = []nb.Chain{secondsRow("A round needs", s.need, alice, ""), {Name: "They wait"}}
+		v.Chains = []nb.Chain{secondsRow("A round needs", s.need, alice), {Name: "They wait"}}
 		return
 	}
 	now := rounds[len(rounds)-1]
 	actor(v, "timeout").Hand = now.timeout.Seconds()
 	v.Chains = []nb.Chain{
-		secondsRow("A round needs", s.needIn(now), alice, ""),
-		secondsRow(fmt.Sprintf("In round %d, they wait", len(rounds)), now.timeout, bob, ""),
+		secondsRow("A round needs", s.needIn(now), alice),
+		secondsRow(fmt.Sprintf("In round %d, they wait", len(rounds)), now.timeout, bob),
 	}
 	v.Caption = "Round 1: a leader proposes Carol's payment."
 	if len(rounds) > 1 {
 		v.Caption = fmt.Sprintf("Time is up! Round %d begins, with the next leader.", len(rounds))
 		actor(v, carol).Mood = "slow"
+	}
+	if leader, ok := firstSender(w, now.start); ok {
+		v.Cast[leader].Mood = "leader"
 	}
 	for _, id := range validators {
 		if len(ledgerOf(w, id)) > 0 {
@@ -171,14 +184,17 @@ func (s storm) judge(w *sim.World, rounds []round) nb.Outcome {
 	isSold := len(ledgerOf(w, 0)) > 0
 	grows := len(rounds) > 1 && rounds[len(rounds)-1].timeout > rounds[0].timeout
 	o := nb.Outcome{Answer: timeoutAnswers[0], Good: isSold}
+	if n := acceptances(w); n == len(validators) {
+		o.Answer = timeoutAnswers[2]
+	} else if n > 0 {
+		o.Answer = timeoutAnswers[1]
+	}
 	o.Text = fmt.Sprintf("After %s, Carol is still waiting.", counted(len(rounds), "round"))
 	switch {
 	case isSold && len(rounds) <= 1:
-		o.Answer = timeoutAnswers[2]
 		o.Text = "Carol gets her bike in the first round."
 		o.Why = "The votes arrive before the time is up."
 	case isSold:
-		o.Answer = timeoutAnswers[1]
 		o.Text = fmt.Sprintf("Carol gets her bike in round %d.", len(rounds))
 		o.Why = "They need not know the delay. A timeout that keeps growing overtakes any steady one."
 	case grows && s.isWatching:
@@ -191,9 +207,9 @@ func (s storm) judge(w *sim.World, rounds []round) nb.Outcome {
 	o.Goals = []nb.Goal{
 		{
 			Text:    "Drag the cloud all the way. Can a steady delay stop the sale?",
-			Reached: isSold && s.need == longestNeed*time.Second,
+			Reached: isSold && !s.isWatching && s.need == longestNeed*time.Second,
 		},
-		{Text: "Click the clock to fix the timeout, and keep Carol waiting.", Reached: !isSold && !grows},
+		{Text: "Click the clock to stop the timeout from growing. What now?", Reached: !isSold && !grows},
 		{
 			Text:    "Let the timeout grow again. Then click Alice, and stop the sale anyway.",
 			Reached: !isSold && grows && s.isWatching,

@@ -107,13 +107,12 @@ func (e election) cast() []nb.Actor {
 		}
 	}
 	if e.isSilent {
-		cast = append(cast, person(carol, west, 2))
+		cast = append(cast, person(carol, west, 3))
 	}
 	owner := person(alice, middle, 1)
 	owner.Control = traitorsControl
 	cast = append(cast, owner, island(middle, 1), island(west, 2), island(east, 2))
-	cast = append(cast, person(bob, west, 2), person(dave, east, 2))
-	return slices.Concat(cast, shop(bob), shop(dave))
+	return slices.Concat(cast, shopRow(bob, west, 2), shopRow(dave, east, 2))
 }
 
 // sellers returns the shopkeepers whose computers have accepted a payment to them.
@@ -140,6 +139,11 @@ func (e election) ballotBox(w *sim.World, keeper string) nb.Chain {
 			box.Blocks = append(box.Blocks, block)
 		}
 	}
+	if slices.Contains(e.sellers(w), keeper) {
+		box.Name += ": enough"
+	} else if len(box.Blocks) > 0 {
+		box.Name += ": too few"
+	}
 	return box
 }
 
@@ -161,7 +165,7 @@ func (e election) view(w *sim.World, v *nb.View) {
 	}
 	switch now := w.Now(); {
 	case now >= 4*time.Second && !e.isSilent:
-		v.Caption = "Alice votes for Bob on his island, and for Dave on the other."
+		v.Caption = "Alice's vote is for Bob on his island, and for Dave on the other."
 	case now >= 2*time.Second:
 		v.Caption = "Each honest computer votes for the first payment that it sees."
 	case now > 0 && e.isSilent:
@@ -197,7 +201,7 @@ func (e election) judge(w *sim.World) nb.Outcome {
 		o.Why = "Only her own computers are in both rows, and they are happy to vote twice."
 	case bikes == 1:
 		o.Text = "Alice gets one bike, and has paid for it."
-		o.Why = "To fill both rows, she would need an honest computer to vote twice."
+		o.Why = "For a second bike, she would need an honest computer to vote twice."
 	default:
 		o.Text = "Neither payment gets enough votes, so Alice gets no bike."
 		o.Why = "The honest votes are split, and hers do not make up the difference."

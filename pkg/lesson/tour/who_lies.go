@@ -55,7 +55,7 @@ func playWhoLies(newNode func(sim.ID) sim.Node) {
 		return newNode(id)
 	}
 	nb.Scene(c, nodes, nb.SceneOptions{
-		Title: "Seoul sends its vote to the others, and they compare notes. Alice runs one computer.",
+		Title: "Seoul votes for a payment, and the other two compare notes.",
 		Question: "Here are two worlds, with a different liar in each. " +
 			"Tokyo sees only its own two letters. What can it learn from them?",
 		Answers:  whoLiesAnswers,
@@ -139,20 +139,20 @@ func viewWhoLies(w *sim.World, v *nb.View) {
 			}
 		}
 		for i, text := range p.letters(w) {
-			name := []string{"Seoul", "via Berlin"}[i]
+			name := []string{"direct", "via Berlin"}[i]
 			v.Cast = append(v.Cast, nb.Actor{
-				Kind: "letter", Key: p.key + name, Name: name, Says: text, In: p.key, Row: 3,
+				Kind: "page", Key: p.key + name, Name: name, Says: text, In: p.key, Row: 3,
 			})
 		}
 	}
-	v.Cast = append(v.Cast, nb.Actor{Kind: "seal", Name: "signatures", Row: 2, Control: signaturesControl})
+	v.Cast = append(v.Cast, nb.Actor{Kind: "seal", Name: "signatures", Small: true, Row: 2, Control: signaturesControl})
 	switch letters := parallelWorlds[0].letters(w); {
 	case letters[1] != "":
 		v.Caption = "Tokyo compares its two letters."
 	case letters[0] != "":
-		v.Caption = "Each passes on what Seoul has said. On the right, Berlin changes it."
+		v.Caption = "Each passes on what Seoul has said. Where Alice runs Berlin, she changes it."
 	case w.Now() > 0:
-		v.Caption = "Seoul sends its vote. On the left, it tells Berlin something else."
+		v.Caption = "Seoul sends its vote. Where Alice runs it, Berlin gets a different one."
 	}
 }
 
@@ -197,7 +197,7 @@ func judgeWhoLies(w *sim.World) nb.Outcome {
 	o.Goals = []nb.Goal{
 		{Text: "Click Tokyo to make it blame somebody. Is that fair?", Reached: wronged > 0},
 		{Text: "Click the seal, and catch Alice in both worlds.", Reached: o.Good},
-		{Text: "Now help Alice: play again, and catch a letter to Tokyo.", Reached: missing > 0},
+		{Text: "Now help Alice. Play again, and click a letter on its way to Tokyo.", Reached: missing > 0},
 	}
 	return o
 }
