@@ -248,7 +248,7 @@ func (l checkoutLine) judge(w *sim.World) nb.Outcome {
 	isQuick := o.Good && longest < time.Second
 	o.Goals = []nb.Goal{
 		{Text: "Click the till, and serve everybody within a second.", Reached: isQuick},
-		{Text: "Find a till that is that quick, and that Alice cannot lie to.", Reached: isQuick && survivesLies},
+		{Text: "Find a till that is that quick, and that withstands a liar.", Reached: isQuick && survivesLies},
 		{Text: "Drag the cloud, until even a vote takes over a second.", Reached: o.Good && !isQuick},
 	}
 	return o

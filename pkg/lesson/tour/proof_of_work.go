@@ -29,7 +29,7 @@ func playProofOfWork(newNode func(sim.ID) sim.Node) {
 		names:    nb.Choice(namesControl, 100, mostNames),
 		machines: nb.Choice(machinesControl, 1, 2, 3, 4),
 	}
-	c := sim.Config{Nodes: honestMiners + l.machines, Seed: nb.Die(dieControl, 263)}
+	c := sim.Config{Nodes: honestMiners + l.machines, Seed: nb.Die(dieControl, 227)}
 	c.Link.Latency = sim.Constant(time.Nanosecond)
 	for id := range sim.ID(c.Nodes) { // no two machines finish a try at the same instant
 		c.Clocks = append(c.Clocks, sim.ClockRule{Node: id, Clock: sim.Drift(sim.Rate(id) * sim.PPM)})
@@ -101,7 +101,7 @@ func (l lottery) cast() []nb.Actor {
 		alias.Small, alias.Control = true, namesControl
 		cast = append(cast, alias)
 	}
-	return append(cast, dieIn(west, 2))
+	return append(cast, dieIn(east, 2))
 }
 
 // withCommas writes a number such as 1,000.
@@ -133,22 +133,23 @@ func (l lottery) view(w *sim.World, v *nb.View) {
 	if len(tries) > 0 {
 		v.Caption = "Each machine changes a number in its block, and looks at the new hash."
 	}
-	winner := sim.Outside
+	winningTry := ""
 	for _, b := range chain {
-		block := nb.Block{Text: b.Hash()[:3]}
+		winningTry = b.Hash()[:3]
+		block := nb.Block{Text: winningTry}
 		finder := "Somebody"
-		if winner = b.Miner; b.Miner >= firstAlias {
-			block.By = alice
+		if b.Miner >= firstAlias {
+			block.Text += "\n" + alice
 			finder = alice + " " + withCommas(int(b.Miner-firstAlias)+1)
 		} else if b.Miner >= 0 && b.Miner < honestMiners {
 			finder = cities[b.Miner]
 		}
 		row.Blocks = append(row.Blocks, block)
-		v.Caption = fmt.Sprintf("%s is lucky: the hash is %s…", finder, block.Text)
+		v.Caption = fmt.Sprintf("%s is lucky: the hash is %s…", finder, winningTry)
 	}
 	for id := range sim.ID(honestMiners + l.machines) {
 		v.Cast[id].Says = tries[id]
-		v.Cast[id].Highlight = winner != sim.Outside && tries[id] == chain[len(chain)-1].Hash()[:3]
+		v.Cast[id].Highlight = winningTry != "" && tries[id] == winningTry
 	}
 	v.Chains = []nb.Chain{row}
 }
@@ -165,8 +166,8 @@ func (l lottery) judge(w *sim.World) nb.Outcome {
 		Good:   2*hers <= len(chain),
 		Text: fmt.Sprintf("With %s names, Alice has mined %d of %s.",
 			withCommas(l.names), hers, counted(len(chain), "block")),
-		Why: fmt.Sprintf("A name cannot compute a hash. She makes %d of every %d tries, and luck does the rest.",
-			l.machines, honestMiners+l.machines),
+		Why: "A name cannot compute a hash. " + fmt.Sprintf(
+			"She makes %d of every %d tries, and luck does the rest.", l.machines, honestMiners+l.machines),
 	}
 	if hers > 6 {
 		o.Answer = lotteryAnswers[2]
@@ -175,7 +176,7 @@ func (l lottery) judge(w *sim.World) nb.Outcome {
 	}
 	o.Goals = []nb.Goal{
 		{Text: "Click one of her names to invent a million. Does it help?", Reached: l.names == mostNames},
-		{Text: "Click her machine to buy more, until most blocks are hers.", Reached: !o.Good && l.machines > 1},
+		{Text: "Click her machine to buy more, until she mines most blocks.", Reached: !o.Good && l.machines > 1},
 	}
 	return o
 }

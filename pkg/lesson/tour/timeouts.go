@@ -21,7 +21,9 @@ const (
 
 var (
 	validators     = sim.Group{0, 1, 2, 3}
-	timeoutAnswers = []string{"No computer accepts it", "Only some accept it", "All four accept it"}
+	timeoutAnswers = []string{
+		"No computer accepts it", "Only some accept it", "All four accept it",
+	}
 )
 
 // storm is Alice's hold on the network. A round needs two messages, a proposal and a vote.
@@ -81,8 +83,8 @@ func stormConfig(need time.Duration) sim.Config {
 // noteRound adds a round to the list if Tokyo has just set its timer anew.
 func noteRound(w *sim.World, rounds []round) []round {
 	for _, timer := range w.Timers(0) {
-		isKnown := slices.ContainsFunc(rounds, func(r round) bool { return r.start+r.timeout == timer.Due })
-		if timer.Name == roundTimer && !isKnown {
+		endsThen := func(r round) bool { return r.start+r.timeout == timer.Due }
+		if timer.Name == roundTimer && !slices.ContainsFunc(rounds, endsThen) {
 			rounds = append(rounds, round{w.Now(), timer.Due - w.Now()})
 		}
 	}
@@ -114,19 +116,18 @@ func acceptances(w *sim.World) (n int) {
 }
 
 func (s storm) cast() []nb.Actor {
-	delayer := person(alice, middle, 1)
+	delayer := person(alice, "", 1)
 	delayer.Control = watchingControl
-	cloud := nb.Actor{Kind: "cloud", Name: "delay", In: middle, Control: delayControl, Drag: true}
+	cloud := nb.Actor{Kind: "cloud", Name: "delay", Row: 1, Control: delayControl, Drag: true}
 	if s.isWatching {
 		delayer.Says = "I watch the clock"
 		cloud.Mood = "lying"
 	}
 	cast := []nb.Actor{
-		computer(0, east, 1), computer(1, east, 1), computer(2, east, 2), computer(3, east, 2),
-		delayer, cloud, island(middle, 1), island(west, 2), island(east, 2),
-		person(carol, west, 2), {Kind: "clock", Name: "timeout", In: west, Row: 2},
+		computer(0, west, 1), computer(1, west, 1), computer(2, west, 1), computer(3, west, 1),
+		delayer, cloud, island(west, 2), {Kind: "clock", Name: "timeout", Row: 1},
 	}
-	return append(cast, shopRow(bob, west, 1)...)
+	return append(append(cast, shopRow(bob, west, 2)...), person(carol, west, 2))
 }
 
 // secondsRow draws a time as a row with a block for each second.
