@@ -9,7 +9,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Block is a page of the ledger. In the tour, it holds one payment at most.
+// Block is one entry of a [Chain]. In the tour, it holds one payment at most.
 type Block struct {
 	// Previous is the hash of the block on which this one builds.
 	Previous string

@@ -11,6 +11,7 @@ import (
 
 const (
 	shareControl = "Alice's tenths of the hash rate"
+	earlyLead    = 613 // a seed with which Alice finds the first block
 	moreRaces    = 1000
 	raceLimit    = 48 * time.Hour
 )
@@ -25,7 +26,7 @@ type secretRace struct {
 
 func playConfirmations(newNode func(sim.ID) sim.Node) {
 	r := secretRace{percent: 10 * nb.Slider(shareControl, 1, 6, 1)}
-	seed := nb.Die(dieControl, 613)
+	seed := nb.Die(dieControl, earlyLead)
 	nodes := raceNodes(newNode, r.percent)
 	r.wins = sync.OnceValue(func() int { return countThefts(nodes, seed) })
 	nb.Scene(raceConfig(seed), nodes, nb.SceneOptions{
@@ -35,16 +36,10 @@ func playConfirmations(newNode func(sim.ID) sim.Node) {
 		Answers:  raceAnswers,
 		Cast:     r.cast(),
 		Backdrop: sea,
-		Messages: "block",
 		Duration: raceLimit,
-		Label: func(message any) string {
-			if chain, ok := message.(Chain); ok {
-				return counted(len(chain), "block")
-			}
-			return ""
-		},
-		View: r.view,
-		End:  r.judge,
+		Label:    func(any) string { return "" },
+		View:     r.view,
+		End:      r.judge,
 	})
 }
 
@@ -52,7 +47,8 @@ func playConfirmations(newNode func(sim.ID) sim.Node) {
 func countThefts(nodes func(sim.ID) sim.Node, seed uint64) (thefts int) {
 	seeds := sim.NewRand(seed)
 	for range moreRaces {
-		if isRobbed, _ := raceResult(rehearse(raceConfig(seeds.Uint64()), nodes, raceLimit, never)); isRobbed {
+		w := rehearse(raceConfig(seeds.Uint64()), nodes, raceLimit, never)
+		if isRobbed, _ := raceResult(w); isRobbed {
 			thefts++
 		}
 	}
@@ -125,7 +121,8 @@ func (r secretRace) judge(w *sim.World) nb.Outcome {
 	} else if wins >= 5 {
 		o.Answer = raceAnswers[1]
 	}
-	tally := fmt.Sprintf("In %s more races, Alice wins %s.", withCommas(moreRaces), withCommas(wins))
+	tally := fmt.Sprintf("In %s more races, Alice wins %s.",
+		withCommas(moreRaces), withCommas(wins))
 	_, isSold := latestOutput[Accepted](w, raceTill)
 	switch {
 	case !isSold:
@@ -138,7 +135,7 @@ func (r secretRace) judge(w *sim.World) nb.Outcome {
 	}
 	switch {
 	case r.percent >= 50:
-		o.Why = "With half of the hash rate or more, she keeps pace, and waiting no longer helps Bob."
+		o.Why = "With half of the hash rate or more, she keeps pace however long Bob waits."
 	case isRobbed:
 		o.Why = "A minority can be lucky for a while. Each further confirmation takes more luck."
 	case r.percent > 100/3:
@@ -151,7 +148,10 @@ func (r secretRace) judge(w *sim.World) nb.Outcome {
 			Text:    "Drag her miner to 40%, more than a third. Can Bob still win most races?",
 			Reached: isSold && r.percent == 40 && 2*wins < moreRaces,
 		},
-		{Text: "Roll the die until she robs him with less than half.", Reached: isRobbed && r.percent < 50},
+		{
+			Text:    "Roll the die until she robs him with less than half.",
+			Reached: isRobbed && r.percent < 50,
+		},
 		{
 			Text:    "Make her win most races, although Bob waits for eight confirmations.",
 			Reached: waited >= 8 && 2*wins > moreRaces,

@@ -18,8 +18,8 @@ const (
 	tillComputers   = 4
 	lineLength      = 4
 	latencyRuns     = 15
-	// The shop opens after the protocols have had time to elect their leaders.
-	openingTime     = time.Minute
+	typicalWait     = 10 // a seed with which six blocks take about an hour
+	electionLimit   = 45 * time.Second
 	betweenArrivals = 2 * time.Second
 	longestWait     = 5 * time.Hour
 )
@@ -42,6 +42,8 @@ type checkoutLine struct {
 	till      string
 	distance  int
 	customers int
+	seed      uint64
+	opening   time.Duration
 	newNode   func(sim.ID) sim.Node
 }
 
@@ -51,15 +53,14 @@ func playLatency(newNode func(sim.ID) sim.Node) {
 		distance:  nb.Slider(distanceControl, 0, len(distances)-1, 1),
 		customers: lineLength,
 		newNode:   newNode,
-	}
-	const seed = 1
+	}.opened(typicalWait)
 	var shown *sim.World
-	nb.Scene(l.config(seed), l.node, nb.SceneOptions{
-		Title:    "Four customers pay, two seconds apart.",
+	nb.Scene(l.config(), l.node, nb.SceneOptions{
+		Title:    "Four customers come to the shop, whose till runs " + l.till + ".",
 		Chart:    l.chart,
 		Cast:     l.cast(),
 		Backdrop: sea,
-		Duration: l.rehearse(seed).Now() + 1,
+		Duration: l.rehearse().Now() + 1,
 		Label: func(message any) string {
 			if shown == nil || l.waiting(shown) == 0 || l.till == "Nakamoto" {
 				return "" // only the messages that a customer waits for are drawn
@@ -78,43 +79,64 @@ func (l checkoutLine) node(id sim.ID) sim.Node {
 	return l.newNode(id + sim.ID(tillComputers*slices.Index(tillNames, l.till)))
 }
 
-func arrivalOf(customer int) time.Duration {
-	return openingTime + time.Duration(customer)*betweenArrivals
+// opened returns the line for a seed. If the algorithm elects a leader, the shop opens after that.
+func (l checkoutLine) opened(seed uint64) checkoutLine {
+	l.seed, l.opening = seed, time.Second
+	empty := l
+	empty.customers = 0
+	if w := rehearse(empty.config(), l.node, electionLimit, hasLeader); hasLeader(w) {
+		l.opening = w.Now() + 4*distances[l.distance].delay
+	}
+	return l
 }
 
-func (l checkoutLine) config(seed uint64) sim.Config {
+func hasLeader(w *sim.World) bool {
+	for id := range sim.ID(tillComputers) {
+		if isLeader(w.Status(id)) {
+			return true
+		}
+	}
+	return false
+}
+
+func isLeader(status string) bool { return status == "leader" || status == "primary" }
+
+func (l checkoutLine) arrivalOf(customer int) time.Duration {
+	return l.opening + time.Duration(customer)*betweenArrivals
+}
+
+func (l checkoutLine) config() sim.Config {
 	link := sim.Link{Latency: sim.Constant(distances[l.distance].delay)}
-	c := sim.Config{Nodes: tillComputers, Seed: seed, Link: link}
+	c := sim.Config{Nodes: tillComputers, Seed: l.seed, Link: link}
 	for customer := range l.customers {
 		payment := Payment{From: "a customer", To: bob, Coin: customer, Number: customer}
 		for id := range sim.ID(tillComputers) {
-			when := sim.When{At: arrivalOf(customer)}
-			c.Requests = append(c.Requests, sim.Request{When: when, To: id, Message: payment})
+			c.Requests = append(c.Requests, arrival(l.arrivalOf(customer), id, payment))
 		}
 	}
 	return c
 }
 
-func (l checkoutLine) rehearse(seed uint64) *sim.World {
-	return rehearse(l.config(seed), l.node, longestWait, func(w *sim.World) bool {
-		return w.Now() >= arrivalOf(l.customers-1) && l.waiting(w) == 0
+func (l checkoutLine) rehearse() *sim.World {
+	return rehearse(l.config(), l.node, longestWait, func(w *sim.World) bool {
+		return w.Now() >= l.arrivalOf(l.customers-1) && l.waiting(w) == 0
 	})
 }
 
 // waitOf returns how long a customer has waited for the first computer to accept the payment.
-func waitOf(w *sim.World, customer int) (wait time.Duration, isServed bool) {
+func (l checkoutLine) waitOf(w *sim.World, customer int) (wait time.Duration, isServed bool) {
 	for _, out := range w.Outputs() {
 		if accepted, ok := out.Value.(Accepted); ok && accepted.Payment.Number == customer {
-			return out.At - arrivalOf(customer), true
+			return out.At - l.arrivalOf(customer), true
 		}
 	}
-	return w.Now() - arrivalOf(customer), false
+	return w.Now() - l.arrivalOf(customer), false
 }
 
 // waiting counts the customers who have arrived and have not been served.
 func (l checkoutLine) waiting(w *sim.World) (n int) {
 	for customer := range l.customers {
-		if wait, isServed := waitOf(w, customer); wait >= 0 && !isServed {
+		if wait, isServed := l.waitOf(w, customer); wait >= 0 && !isServed {
 			n++
 		}
 	}
@@ -126,7 +148,8 @@ func (l checkoutLine) medianWait() float64 {
 	l.customers = 1
 	var seconds []float64
 	for seed := range uint64(latencyRuns) {
-		wait, isServed := waitOf(l.rehearse(seed+1), 0)
+		line := l.opened(seed + 1)
+		wait, isServed := line.waitOf(line.rehearse(), 0)
 		if !isServed {
 			wait = longestWait
 		}
@@ -156,6 +179,7 @@ func (l checkoutLine) chart() (nb.GuessOptions, []chart.Series) {
 		waits.Add(float64(i), l.medianWait())
 	}
 	textOf := func(name string) string { return waitText(waits.Y[slices.Index(tillNames, name)]) }
+	delay := waitText(distances[l.distance].delay.Seconds())
 	return nb.GuessOptions{
 		Question: "The table calls Tendermint “medium”, and both Nakamoto and PBFT “slow”. " +
 			"How long does a customer wait with PBFT?",
@@ -170,8 +194,9 @@ func (l checkoutLine) chart() (nb.GuessOptions, []chart.Series) {
 				{At: 60, Label: "1 min"}, {At: 3600, Label: "1 hour"},
 			},
 		},
-		Text: fmt.Sprintf("PBFT takes %s, and Nakamoto takes %s.", textOf("PBFT"), textOf("Nakamoto")),
-		Why: "Voting waits for a few messages of " + waitText(distances[l.distance].delay.Seconds()) +
+		Text: fmt.Sprintf("PBFT takes %s, and Nakamoto takes %s.",
+			textOf("PBFT"), textOf("Nakamoto")),
+		Why: "Voting waits for a few messages of " + delay +
 			" each. Mining waits for luck, once for each confirmation.",
 	}, []chart.Series{waits}
 }
@@ -179,11 +204,12 @@ func (l checkoutLine) chart() (nb.GuessOptions, []chart.Series) {
 func (l checkoutLine) cast() []nb.Actor {
 	place := distances[l.distance]
 	cast := []nb.Actor{
-		computer(0, east, 2), computer(1, east, 2), computer(2, east, 3), computer(3, east, 3),
-		island(west, 1), island(east, 1),
-		{Kind: "sign", Key: "till", Says: "Till: " + l.till, In: east, Row: 1, Control: tillControl},
+		computer(0, east, 1), computer(1, east, 1), computer(2, east, 1), computer(3, east, 1),
+		island(west, 1), island(east, 2),
+		{Kind: "sign", Key: "till", Says: "Till: " + l.till, Row: 3, Control: tillControl},
 		{
-			Kind: "cloud", Key: "distance", Small: true, Row: 2, Control: distanceControl, Drag: true,
+			Kind: "cloud", Key: "distance", Small: true, Row: 3,
+			Control: distanceControl, Drag: true,
 			Name: fmt.Sprintf("%s: %s", place.name, waitText(place.delay.Seconds())),
 		},
 	}
@@ -192,13 +218,12 @@ func (l checkoutLine) cast() []nb.Actor {
 
 func (l checkoutLine) view(w *sim.World, v *nb.View) {
 	for customer := range l.customers {
-		wait, isServed := waitOf(w, customer)
-		if wait < 0 {
-			break
-		}
-		shopper := nb.Actor{Kind: "person", Key: fmt.Sprint("customer ", customer), In: west, Row: 2}
+		wait, isServed := l.waitOf(w, customer)
+		shopper := nb.Actor{Kind: "person", Key: fmt.Sprint("customer ", customer), In: west}
 		shopper.Mood, shopper.Says = "slow", "…"
-		if isServed {
+		if wait < 0 {
+			shopper.Mood, shopper.Says = "", ""
+		} else if isServed {
 			shopper.Mood = "happy"
 		}
 		if isServed || wait >= 90*time.Second {
@@ -206,12 +231,18 @@ func (l checkoutLine) view(w *sim.World, v *nb.View) {
 		}
 		v.Cast = append(v.Cast, shopper)
 	}
-	if w.Now() >= openingTime {
-		v.Caption = "Each customer waits until the computers have accepted the payment."
+	for id := range tillComputers {
+		if isLeader(v.Cast[id].Says) {
+			v.Cast[id].Mood = "leader"
+		}
+		v.Cast[id].Says = ""
+	}
+	if l.waiting(w) > 0 {
+		v.Caption = "They pay two seconds apart, and wait for the computers to accept."
 	}
 	mined := nb.Chain{Name: "Blocks found since the shop opened"}
 	for _, out := range w.Outputs() {
-		if _, ok := out.Value.(nakamoto.Found); ok && out.At >= openingTime {
+		if _, ok := out.Value.(nakamoto.Found); ok && out.At >= l.opening {
 			mined.Blocks = append(mined.Blocks, nb.Block{Text: fmt.Sprint(len(mined.Blocks) + 1)})
 		}
 	}
@@ -224,7 +255,7 @@ func (l checkoutLine) judge(w *sim.World) nb.Outcome {
 	var longest time.Duration
 	unserved := 0
 	for customer := range l.customers {
-		wait, isServed := waitOf(w, customer)
+		wait, isServed := l.waitOf(w, customer)
 		longest = max(longest, wait)
 		if !isServed {
 			unserved++
@@ -233,7 +264,8 @@ func (l checkoutLine) judge(w *sim.World) nb.Outcome {
 	o := nb.Outcome{Good: unserved == 0 && longest < time.Minute}
 	o.Text = fmt.Sprintf("With %s, the longest wait is %s.", l.till, waitText(longest.Seconds()))
 	if unserved > 0 {
-		o.Text = fmt.Sprintf("With %s, %d of %d customers are not served.", l.till, unserved, l.customers)
+		o.Text = fmt.Sprintf("With %s, %d of %d customers are not served.",
+			l.till, unserved, l.customers)
 	}
 	survivesLies := false
 	switch l.till {
@@ -243,13 +275,19 @@ func (l checkoutLine) judge(w *sim.World) nb.Outcome {
 		o.Why = "The leader sends the payment out, and hears back. But everybody has to trust it."
 	default:
 		survivesLies = true
-		o.Why = "Guarding against a liar takes a second round of votes: three messages in a row, not two."
+		o.Why = "Guarding against liars takes more votes: three messages in a row, not two."
 	}
 	isQuick := o.Good && longest < time.Second
 	o.Goals = []nb.Goal{
 		{Text: "Click the till, and serve everybody within a second.", Reached: isQuick},
-		{Text: "Find a till that is that quick, and that withstands a liar.", Reached: isQuick && survivesLies},
-		{Text: "Drag the cloud, until even a vote takes over a second.", Reached: o.Good && !isQuick},
+		{
+			Text:    "Find a till that is that quick, and that withstands a liar.",
+			Reached: isQuick && survivesLies,
+		},
+		{
+			Text:    "Drag the cloud, until even a vote takes over a second.",
+			Reached: o.Good && !isQuick,
+		},
 	}
 	return o
 }

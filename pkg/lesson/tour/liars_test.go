@@ -23,7 +23,8 @@ func checkSettings(t *testing.T, c cell, answer string, settings ...setting) {
 	t.Helper()
 	first := c.play(t, nil)
 	if first.Answer != answer || first.reached() != nil {
-		t.Errorf("the default run has the answer %q and reaches %v: %s", first.Answer, first.reached(), first.Text)
+		t.Errorf("the default run has the answer %q and reaches %v: %s",
+			first.Answer, first.reached(), first.Text)
 	}
 	for _, s := range settings {
 		p := c.play(t, s.values)
@@ -66,7 +67,8 @@ func TestAQuorumWithstandsFewerThanAThird(t *testing.T) {
 		setting{controls{trickControl: staysSilent, rule: "all"}, "never", []int{2}},
 		setting{controls{traitorsControl: "2", "computers": "6"}, "no bike", nil},
 		setting{controls{traitorsControl: "2", "computers": "7"}, "one bike", []int{3}},
-		setting{controls{traitorsControl: "2", "computers": "7", rule: "over half"}, "two bikes", []int{1}},
+		setting{controls{traitorsControl: "2", "computers": "7", rule: "over half"},
+			"two bikes", []int{1}},
 	)
 }
 
@@ -91,7 +93,8 @@ func (nonsense) Start(env sim.Env) {
 }
 
 var editedScenes = []string{
-	"who-lies", "two-thirds", "timeouts", "proof-of-work", "longest-chain", "confirmations", "latency",
+	"who-lies", "two-thirds", "timeouts",
+	"proof-of-work", "longest-chain", "confirmations", "latency",
 }
 
 var editedCell = newCell(func() {

@@ -11,7 +11,7 @@ import (
 
 const (
 	repairControl = "minutes until the repair"
-	chainSeed     = 988
+	chainSeed     = 988 // with this seed, both islands find a block before the repair
 	// Tokyo always mines on Bob's island, and Lagos on Dave's. The reader moves the others.
 	bobsMiner, davesMiner sim.ID = 0, 4
 )
@@ -75,7 +75,7 @@ func (b brokenCable) config() sim.Config {
 		if slices.Contains(b.west, id) {
 			payment.To = bob
 		}
-		c.Requests = append(c.Requests, sim.Request{When: sim.When{At: 1}, To: id, Message: payment})
+		c.Requests = append(c.Requests, arrival(1, id, payment))
 	}
 	return c
 }
@@ -178,7 +178,10 @@ func (b brokenCable) judge(w *sim.World) nb.Outcome {
 		o.Why = "The news crossed the sea before both islands had found a block."
 	}
 	o.Goals = []nb.Goal{
-		{Text: "Click a computer to ship it across, so that Bob's payment wins.", Reached: loser.keeper == dave},
+		{
+			Text:    "Click a computer to ship it across, so that Bob's payment wins.",
+			Reached: loser.keeper == dave,
+		},
 		{Text: "Drag the clock, so that neither shop loses a bike.", Reached: o.Good},
 		{Text: "Now wipe out a payment that is four blocks deep.", Reached: len(loser.chain) >= 4},
 	}

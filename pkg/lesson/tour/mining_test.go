@@ -19,7 +19,8 @@ func TestMachinesWinBlocksAndNamesDoNot(t *testing.T) {
 func TestEveryFieldOfABlockChangesItsHash(t *testing.T) {
 	seen := map[string]bool{}
 	for _, b := range []Block{
-		{}, {Previous: "0"}, {Miner: 1}, {Nonce: 1}, {Payment: Payment{To: bob}}, {Payment: Payment{Coin: 1}},
+		{}, {Previous: "0"}, {Miner: 1}, {Nonce: 1},
+		{Payment: Payment{To: bob}}, {Payment: Payment{Coin: 1}},
 	} {
 		if seen[b.Hash()] {
 			t.Errorf("%#v has the hash of another block", b)
@@ -53,7 +54,8 @@ func TestTheftsAreAsFrequentAsTheFormulaSays(t *testing.T) {
 		got := float64(countThefts(nodes, 1))
 		want := moreRaces * nakamoto.DoubleSpend(0.2, wait, nakamoto.Ahead)
 		if math.Abs(got-want) > 3*math.Sqrt(want) {
-			t.Errorf("against %d confirmations, Alice wins %v races, want about %.0f", wait, got, want)
+			t.Errorf("against %d confirmations, Alice wins %v races, want about %.0f",
+				wait, got, want)
 		}
 	}
 }
@@ -65,7 +67,8 @@ func TestVotingTakesTwoOrThreeMessages(t *testing.T) {
 		setting{controls{tillControl: "PBFT"}, "is 0.15 s", []int{1, 2}},
 		setting{controls{tillControl: "Tendermint"}, "is 0.15 s", []int{1, 2}},
 		setting{controls{tillControl: "Raft", distanceControl: "3"}, "is 2.6 s", []int{3}},
-		setting{controls{distanceControl: "0"}, " min", nil},
+		setting{nil, "is 61 min", nil},
+		setting{controls{distanceControl: "0"}, "is 61 min", nil},
 	)
 	if guess := latencyCell.play(t, nil).Guess; guess != "0.15 s" {
 		t.Errorf("the right guess is %s, want 0.15 s", guess)

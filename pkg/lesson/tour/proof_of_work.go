@@ -14,6 +14,7 @@ const (
 	machinesControl = "Alice's machines"
 	honestMiners    = 3
 	lotteryBlocks   = 8
+	typicalLottery  = 227 // a seed with which Alice gets the share that she can expect
 	mostNames       = 1_000_000
 	// firstAlias is the ID of Alice's first invented name. No process has such an ID.
 	firstAlias sim.ID = 1000
@@ -29,10 +30,11 @@ func playProofOfWork(newNode func(sim.ID) sim.Node) {
 		names:    nb.Choice(namesControl, 100, mostNames),
 		machines: nb.Choice(machinesControl, 1, 2, 3, 4),
 	}
-	c := sim.Config{Nodes: honestMiners + l.machines, Seed: nb.Die(dieControl, 227)}
+	c := sim.Config{Nodes: honestMiners + l.machines, Seed: nb.Die(dieControl, typicalLottery)}
 	c.Link.Latency = sim.Constant(time.Nanosecond)
 	for id := range sim.ID(c.Nodes) { // no two machines finish a try at the same instant
-		c.Clocks = append(c.Clocks, sim.ClockRule{Node: id, Clock: sim.Drift(sim.Rate(id) * sim.PPM)})
+		drift := sim.Drift(sim.Rate(id) * sim.PPM)
+		c.Clocks = append(c.Clocks, sim.ClockRule{Node: id, Clock: drift})
 	}
 	nodes := func(id sim.ID) sim.Node {
 		if id < honestMiners {
@@ -167,7 +169,8 @@ func (l lottery) judge(w *sim.World) nb.Outcome {
 		Text: fmt.Sprintf("With %s names, Alice has mined %d of %s.",
 			withCommas(l.names), hers, counted(len(chain), "block")),
 		Why: "A name cannot compute a hash. " + fmt.Sprintf(
-			"She makes %d of every %d tries, and luck does the rest.", l.machines, honestMiners+l.machines),
+			"She makes %d of every %d tries, and luck does the rest.",
+			l.machines, honestMiners+l.machines),
 	}
 	if hers > 6 {
 		o.Answer = lotteryAnswers[2]
@@ -175,8 +178,14 @@ func (l lottery) judge(w *sim.World) nb.Outcome {
 		o.Answer = lotteryAnswers[1]
 	}
 	o.Goals = []nb.Goal{
-		{Text: "Click one of her names to invent a million. Does it help?", Reached: l.names == mostNames},
-		{Text: "Click her machine to buy more, until she mines most blocks.", Reached: !o.Good && l.machines > 1},
+		{
+			Text:    "Click one of her names to invent a million. Does it help?",
+			Reached: l.names == mostNames,
+		},
+		{
+			Text:    "Click her machine to buy more, until she mines most blocks.",
+			Reached: !o.Good && l.machines > 1,
+		},
 	}
 	return o
 }

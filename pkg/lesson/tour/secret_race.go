@@ -113,16 +113,18 @@ func raceNodes(newTill func(sim.ID) sim.Node, percent int) func(sim.ID) sim.Node
 	return func(id sim.ID) sim.Node {
 		switch id {
 		case racePublic:
-			return &publicMiners{racer{percent: 100 - percent, payment: Payment{From: alice, To: bob}}}
+			payment := Payment{From: alice, To: bob}
+			return &publicMiners{racer{percent: 100 - percent, payment: payment}}
 		case raceSecret:
-			return &secretMiner{racer: racer{percent: percent, payment: Payment{From: alice, To: alice}}}
+			payment := Payment{From: alice, To: alice}
+			return &secretMiner{racer: racer{percent: percent, payment: payment}}
 		}
 		return throughEnv{newTill(id), func(env sim.Env) sim.Env { return shopEnv{env} }}
 	}
 }
 
 func raceConfig(seed uint64) sim.Config {
-	return sim.Config{Nodes: 3, Seed: seed, Link: sim.Link{Latency: sim.Constant(time.Millisecond)}}
+	return sim.Config{Nodes: 3, Seed: seed, Link: linkOf(1)}
 }
 
 // raceResult reports whether Alice has won, and whether she has stopped at all.

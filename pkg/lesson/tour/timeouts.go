@@ -17,6 +17,8 @@ const (
 	longestNeed     = 11 // seconds
 	// stormLength leaves time for six rounds, if the timeouts are 2 s, 4 s, and so on.
 	stormLength = 42*time.Second + time.Second/2
+	// chaseLength leaves time for five, after which the delay would outgrow its row of blocks.
+	chaseLength = 30*time.Second + time.Second/2
 )
 
 var (
@@ -41,11 +43,13 @@ func playTimeouts(newNode func(sim.ID) sim.Node) {
 		need:       time.Duration(nb.Slider(delayControl, 1, longestNeed, 5)) * time.Second,
 		isWatching: nb.Choice(watchingControl, "is steady", "follows the timeout") != "is steady",
 	}
-	c := stormConfig(s.need)
+	c, limit := stormConfig(s.need), stormLength
 	if s.isWatching {
+		limit = chaseLength
 		for _, r := range failedRounds(newNode) {
 			link := linkFor(s.needIn(r))
-			c.Faults = append(c.Faults, sim.SetLink(r.start-1, validators, validators, link))
+			justBefore := max(r.start-1, 0)
+			c.Faults = append(c.Faults, sim.SetLink(justBefore, validators, validators, link))
 		}
 	}
 	isOver := func(w *sim.World) bool { return acceptances(w) == len(validators) }
@@ -58,7 +62,7 @@ func playTimeouts(newNode func(sim.ID) sim.Node) {
 		Cast:     s.cast(),
 		Backdrop: sea,
 		Timer:    roundTimer,
-		Duration: rehearse(c, newNode, stormLength, isOver).Now() + time.Millisecond,
+		Duration: rehearse(c, newNode, limit, isOver).Now() + time.Millisecond,
 		Label:    typeLabel,
 		View: func(w *sim.World, v *nb.View) {
 			rounds = noteRound(w, rounds)
@@ -73,9 +77,7 @@ func linkFor(need time.Duration) sim.Link { return sim.Link{Latency: sim.Constan
 func stormConfig(need time.Duration) sim.Config {
 	c := sim.Config{Nodes: len(validators), Link: linkFor(need)}
 	for _, id := range validators {
-		c.Requests = append(c.Requests, sim.Request{
-			When: sim.When{At: time.Second}, To: id, Message: Payment{From: carol, To: bob},
-		})
+		c.Requests = append(c.Requests, arrival(time.Second, id, Payment{From: carol, To: bob}))
 	}
 	return c
 }
@@ -93,7 +95,7 @@ func noteRound(w *sim.World, rounds []round) []round {
 
 // failedRounds returns the rounds that the nodes go through while no message arrives.
 func failedRounds(newNode func(sim.ID) sim.Node) (rounds []round) {
-	rehearse(stormConfig(time.Hour), newNode, stormLength, func(w *sim.World) bool {
+	rehearse(stormConfig(time.Hour), newNode, chaseLength, func(w *sim.World) bool {
 		rounds = noteRound(w, rounds)
 		return false
 	})
@@ -125,9 +127,10 @@ func (s storm) cast() []nb.Actor {
 	}
 	cast := []nb.Actor{
 		computer(0, west, 1), computer(1, west, 1), computer(2, west, 1), computer(3, west, 1),
-		delayer, cloud, island(west, 2), {Kind: "clock", Name: "timeout", Row: 1},
+		delayer, cloud, island(west, 2),
 	}
-	return append(append(cast, shopRow(bob, west, 2)...), person(carol, west, 2))
+	clock := nb.Actor{Kind: "clock", Name: "timeout", Small: true, In: west, Row: 2}
+	return slices.Concat(cast, shopRow(bob, west, 2), []nb.Actor{person(carol, west, 2), clock})
 }
 
 // secondsRow draws a time as a row with a block for each second.
@@ -197,7 +200,7 @@ func (s storm) judge(w *sim.World, rounds []round) nb.Outcome {
 		o.Why = "The votes arrive before the time is up."
 	case isSold:
 		o.Text = fmt.Sprintf("Carol gets her bike in round %d.", len(rounds))
-		o.Why = "They need not know the delay. A timeout that keeps growing overtakes any steady one."
+		o.Why = "A timeout that keeps growing overtakes any steady delay, however long."
 	case grows && s.isWatching:
 		o.Why = "A delay without any limit can stay ahead forever. But nobody has decided wrongly."
 	case grows:
@@ -210,7 +213,10 @@ func (s storm) judge(w *sim.World, rounds []round) nb.Outcome {
 			Text:    "Drag the cloud all the way. Can a steady delay stop the sale?",
 			Reached: isSold && !s.isWatching && s.need == longestNeed*time.Second,
 		},
-		{Text: "Click the clock to stop the timeout from growing. What now?", Reached: !isSold && !grows},
+		{
+			Text:    "Click the clock to stop the timeout from growing. What now?",
+			Reached: !isSold && !grows,
+		},
 		{
 			Text:    "Let the timeout grow again. Then click Alice, and stop the sale anyway.",
 			Reached: !isSold && grows && s.isWatching,

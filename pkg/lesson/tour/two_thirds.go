@@ -70,7 +70,7 @@ func (e election) paymentAt(id sim.ID) Payment {
 }
 
 func (e election) config() sim.Config {
-	return sim.Config{Nodes: e.computers, Clients: 1, Link: sim.Link{Latency: sim.Constant(time.Second)}}
+	return sim.Config{Nodes: e.computers, Clients: 1, Link: linkOf(1000)}
 }
 
 func (e election) node(id sim.ID) sim.Node {
@@ -207,17 +207,17 @@ func (e election) judge(w *sim.World) nb.Outcome {
 		o.Why = "The honest votes are split, and hers do not make up the difference."
 	}
 	if isSound && e.traitors > 1 {
-		o.Why = fmt.Sprintf("Against her %d of %d computers, this rule survives both lies and silence.",
+		o.Why = fmt.Sprintf("With %d of %d computers, she can neither rob nor stop the shop.",
 			e.traitors, e.computers)
 	}
 	o.Goals = []nb.Goal{
 		{Text: "Click Alice to give her another computer, and rob the shops.", Reached: bikes == 2},
 		{
-			Text:    "Would more votes be safer? Demand them all, and click her computer to silence it.",
+			Text:    "Is it safer to demand all votes? Do so, and click her computer to mute it.",
 			Reached: e.isSilent && bikes == 0,
 		},
 		{
-			Text:    "Leave her two computers. Add honest ones until neither trick works.",
+			Text:    "Leave her two computers. Find a number and a rule that beat both tricks.",
 			Reached: isSound && e.traitors > 1,
 		},
 	}

@@ -34,16 +34,15 @@ func playWhoLies(newNode func(sim.ID) sim.Node) {
 	c := sim.Config{
 		Nodes: 6,
 		Graph: sim.Graph{Kind: sim.Given},
-		Link:  sim.Link{Latency: sim.Constant(time.Second)},
+		Link:  linkOf(1000),
 	}
 	var computers, scenery []nb.Actor
 	for _, p := range parallelWorlds {
 		c.Graph.Edges = append(c.Graph.Edges,
 			[2]sim.ID{p.tokyo, p.seoul}, [2]sim.ID{p.tokyo, p.berlin}, [2]sim.ID{p.seoul, p.berlin})
-		c.Requests = append(c.Requests, sim.Request{
-			When: sim.When{At: time.Second}, To: p.seoul, Message: Payment{From: alice, To: bob},
-		})
-		computers = append(computers, p.computer(p.tokyo, 2), p.computer(p.seoul, 1), p.computer(p.berlin, 1))
+		c.Requests = append(c.Requests, arrival(time.Second, p.seoul, Payment{From: alice, To: bob}))
+		computers = append(computers,
+			p.computer(p.tokyo, 2), p.computer(p.seoul, 1), p.computer(p.berlin, 1))
 		land := island(p.key, 1)
 		land.Name = "If Alice runs " + p.name(p.liar)
 		scenery = append(scenery, land)
@@ -139,20 +138,22 @@ func viewWhoLies(w *sim.World, v *nb.View) {
 			}
 		}
 		for i, text := range p.letters(w) {
-			name := []string{"direct", "via Berlin"}[i]
+			name := []string{"from Seoul", "via Berlin"}[i]
 			v.Cast = append(v.Cast, nb.Actor{
 				Kind: "page", Key: p.key + name, Name: name, Says: text, In: p.key, Row: 3,
 			})
 		}
 	}
-	v.Cast = append(v.Cast, nb.Actor{Kind: "seal", Name: "signatures", Small: true, Row: 2, Control: signaturesControl})
+	v.Cast = append(v.Cast, nb.Actor{
+		Kind: "seal", Name: "signatures", Small: true, Row: 2, Control: signaturesControl,
+	})
 	switch letters := parallelWorlds[0].letters(w); {
 	case letters[1] != "":
 		v.Caption = "Tokyo compares its two letters."
 	case letters[0] != "":
-		v.Caption = "Each passes on what Seoul has said. Where Alice runs Berlin, she changes it."
+		v.Caption = "The others pass the vote on. In the second world, Alice changes it."
 	case w.Now() > 0:
-		v.Caption = "Seoul sends its vote. Where Alice runs it, Berlin gets a different one."
+		v.Caption = "Seoul votes. In the first world, Alice sends two different votes."
 	}
 }
 
@@ -197,7 +198,10 @@ func judgeWhoLies(w *sim.World) nb.Outcome {
 	o.Goals = []nb.Goal{
 		{Text: "Click Tokyo to make it blame somebody. Is that fair?", Reached: wronged > 0},
 		{Text: "Click the seal, and catch Alice in both worlds.", Reached: o.Good},
-		{Text: "Now help Alice. Play again, and click a letter on its way to Tokyo.", Reached: missing > 0},
+		{
+			Text:    "Now help Alice. Play again, and click a letter on its way to Tokyo.",
+			Reached: missing > 0,
+		},
 	}
 	return o
 }
