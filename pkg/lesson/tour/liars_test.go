@@ -29,7 +29,8 @@ func checkSettings(t *testing.T, c cell, answer string, settings ...setting) {
 	for _, s := range settings {
 		p := c.play(t, s.values)
 		if !strings.Contains(p.Text, s.text) || !slices.Equal(p.reached(), s.goals) {
-			t.Errorf("%v: %q reaches %v, want %q and %v", s.values, p.Text, p.reached(), s.text, s.goals)
+			t.Errorf("%v: %q reaches %v, want %q and %v",
+				s.values, p.Text, p.reached(), s.text, s.goals)
 		}
 	}
 }

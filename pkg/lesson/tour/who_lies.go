@@ -40,7 +40,8 @@ func playWhoLies(newNode func(sim.ID) sim.Node) {
 	for _, p := range parallelWorlds {
 		c.Graph.Edges = append(c.Graph.Edges,
 			[2]sim.ID{p.tokyo, p.seoul}, [2]sim.ID{p.tokyo, p.berlin}, [2]sim.ID{p.seoul, p.berlin})
-		c.Requests = append(c.Requests, arrival(time.Second, p.seoul, Payment{From: alice, To: bob}))
+		payment := Payment{From: alice, To: bob}
+		c.Requests = append(c.Requests, arrival(time.Second, p.seoul, payment))
 		computers = append(computers,
 			p.computer(p.tokyo, 2), p.computer(p.seoul, 1), p.computer(p.berlin, 1))
 		land := island(p.key, 1)
