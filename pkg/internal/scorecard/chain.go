@@ -66,8 +66,26 @@ func (c *votedChain) Propose(env sim.Env, command any) bool {
 			return false
 		}
 	}
-	return c.Replica.Propose(env, command)
+	return c.Replica.Propose(withoutDisk{env}, command)
 }
+
+func (c *votedChain) Timer(env sim.Env, name string) { c.Replica.Timer(withoutDisk{env}, name) }
+
+func (c *votedChain) Receive(env sim.Env, from sim.ID, message any) {
+	c.Replica.Receive(withoutDisk{env}, from, message)
+}
+
+// withoutDisk discards a validator's writes. No trick restarts one, so they would never be
+// read, and encoding them would keep the reader waiting.
+type withoutDisk struct{ sim.Env }
+
+func (e withoutDisk) Disk() sim.Disk { return discardedWrites{e.Env.Disk()} }
+
+type discardedWrites struct{ sim.Disk }
+
+func (discardedWrites) Put(string, any)    {}
+func (discardedWrites) Append(string, any) {}
+func (discardedWrites) Sync()              {}
 
 func (c *votedChain) Deliver(_ sim.Env, e consensus.Entry) {
 	if p, ok := e.Command.(nakamoto.Payment); ok {

@@ -62,7 +62,7 @@ func (d day) run() ([]sim.Out, error) {
 
 func (d day) play(w *sim.World) error {
 	if to, message := d.sequel(); message != nil {
-		if stop := w.RunWithin(aliceArrives+alicesPatience, aliceHasABike); stop.Err != nil {
+		if stop := w.RunWithin(aliceArrives+alicesPatience, onOutput(aliceHasABike)); stop.Err != nil {
 			return stop.Err
 		}
 		if aliceHasABike(w) {
@@ -75,14 +75,14 @@ func (d day) play(w *sim.World) error {
 	if stop := w.Run(2 * carolArrives); stop.Err != nil {
 		return stop.Err
 	}
-	if stop := w.RunWithin(alicesPatience, shopsAreEmpty); stop.Err != nil {
+	if stop := w.RunWithin(alicesPatience, onOutput(shopsAreEmpty)); stop.Err != nil {
 		return stop.Err
 	}
 	rest := max(d.Lasts-w.Now(), 0) + settling
 	if d.Mining {
 		return w.Run(rest).Err
 	}
-	return w.RunWithin(rest, decisionsAreKnown).Err
+	return w.RunWithin(rest, onOutput(decisionsAreKnown)).Err
 }
 
 // sequel returns what Alice sends once she has her first bike, or nil.
@@ -94,6 +94,16 @@ func (d day) sequel() (to sim.ID, message any) {
 		return Tokyo, customer{aliceToBob, alicesPatience}
 	}
 	return 0, nil
+}
+
+// onOutput checks a condition only when there are new outputs, instead of after every event.
+func onOutput(isMet func(*sim.World) bool) func(*sim.World) bool {
+	seen := -1
+	return func(w *sim.World) bool {
+		before := seen
+		seen = len(w.Outputs())
+		return seen != before && isMet(w)
+	}
 }
 
 // count returns how many of the tills' reports meet a condition.

@@ -173,7 +173,11 @@ func TestMiningTradesTimeForRisk(t *testing.T) {
 				// Without a long separation or a secret chain, one block settles the matter.
 				isCalm := row.Lasts < blockInterval
 				paysOnce := row.Plan == Backdate || row.Plan == Repeat
-				if isCalm && (wait > 0 || paysOnce) && row.Stolen > 0 || isCalm && wait == 0 && !paysOnce && row.Stolen != Days {
+				want := 0
+				if wait == 0 && !paysOnce {
+					want = Days
+				}
+				if isCalm && row.Stolen != want {
 					t.Errorf("%+v, %s: %d stolen", c, row.Name, row.Stolen)
 				}
 				if row.Cuts && (row.Stolen > 0) != keepSelling {

@@ -120,8 +120,8 @@ func showCard(card scorecard.Card) shownCard {
 		Resembles: card.Resembles,
 		Note: fmt.Sprintf("Each trick is simulated on %d days. Every day Alice tries it once, and "+
 			"Carol wants a bike from each shop. She leaves after %s. The typical wait is the "+
-			"median over the bikes that she gets. Mining is a lottery, so a rare theft may be "+
-			"missing from so few days.", scorecard.Days, roughly(scorecard.Patience)),
+			"median over the bikes that she gets. Mining is a lottery, so other days would give "+
+			"somewhat different numbers.", scorecard.Days, roughly(scorecard.Patience)),
 	}
 	for _, row := range card.Rows {
 		tally := showTally(row.Tally, scorecard.Days)

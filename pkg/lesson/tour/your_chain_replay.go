@@ -51,7 +51,7 @@ func replayDay(d scorecard.Design, row scorecard.Row) (replay dayReplay, err err
 		casts = append(casts, slices.Clone(v.Cast))
 		replay.Moments = append(replay.Moments, dayMoment{time, caption, casts[len(casts)-1]})
 	}
-	add(fmt.Sprintf("Day %d of %d:", day.Number, scorecard.Days), row.Story)
+	add(fmt.Sprintf("Day %d, the worst of %d:", day.Number, scorecard.Days), row.Story)
 	// Only miners go back to the old version.
 	isTroubled := row.Ending != "" && (d.Mining || row.Plan != scorecard.Upgrade)
 	for _, e := range day.Events {
@@ -65,9 +65,9 @@ func replayDay(d scorecard.Design, row scorecard.Row) (replay dayReplay, err err
 	if day.Stolen > 0 {
 		actor(v, alice).Mood = "happy"
 	}
-	add("In the end:", fmt.Sprintf("Alice has stolen %s, and Carol has been turned away %s.",
+	add("In the end:", fmt.Sprintf("Alice has stolen %s, and Carol has bought %s.",
 		[]string{"no bike", "one bike", "two bikes"}[day.Stolen],
-		[]string{"by neither shop", "by one shop", "by both shops"}[day.TurnedAway]))
+		[]string{"both of hers", "only one of her two", "none"}[day.TurnedAway]))
 	replay.Layouts, err = live.Staging.LayOut(casts)
 	return replay, err
 }
@@ -76,27 +76,31 @@ func after(d time.Duration) string { return "After " + roughly(d) + ":" }
 
 const (
 	cableKey   = "cable"
-	oldVersion = "old version"
-	newVersion = "new version"
+	oldVersion = "old"
+	newVersion = "new"
 )
 
 func castOfTrick(t scorecard.Trick) []nb.Actor {
-	cast := []nb.Actor{
-		island(west, 1), island(east, 1), island(middle, 2),
+	cast := []nb.Actor{island(west, 1)}
+	if t.Cuts || t.Holds {
+		cast = append(cast, nb.Actor{Kind: "link", Key: cableKey, Row: 1, Small: true, Mood: "sad"})
+	}
+	cast = append(cast,
+		island(east, 1), island(middle, 2),
 		person(bob, west, 1), person(dave, east, 1),
 		person(alice, middle, 1), person(carol, middle, 1),
-		{Kind: "shop", Key: "Bob's shop", Beside: bob, By: bob},
-		{Kind: "shop", Key: "Dave's shop", Beside: dave, By: dave},
-	}
+		nb.Actor{Kind: "shop", Key: "Bob's shop", Beside: bob, By: bob},
+		nb.Actor{Kind: "shop", Key: "Dave's shop", Beside: dave, By: dave},
+	)
 	for id := range sim.ID(scorecard.Computers) {
 		cast = append(cast, computerInTrick(id, t))
 	}
-	isBroken := t.Cuts || t.Holds
-	return append(cast, nb.Actor{Kind: "line", Key: cableKey, From: west, To: east, Small: isBroken})
+	return cast
 }
 
 func computerInTrick(id sim.ID, t scorecard.Trick) nb.Actor {
 	c := computer(id, east, 2)
+	c.Small = true
 	if t.IsWest(id) {
 		c.In = west
 	}
@@ -110,7 +114,7 @@ func computerInTrick(id sim.ID, t scorecard.Trick) nb.Actor {
 	case id == scorecard.Oslo:
 		c.Says = map[scorecard.Plan]string{
 			scorecard.Backdate:    "1 h behind",
-			scorecard.Lie:         "two faces",
+			scorecard.Lie:         "lies",
 			scorecard.Names:       "+100 names",
 			scorecard.SecretChain: "in secret",
 		}[t.Plan]
@@ -122,9 +126,11 @@ func computerInTrick(id sim.ID, t scorecard.Trick) nb.Actor {
 }
 
 func endTrouble(v *nb.View) {
-	actor(v, cableKey).Small = false
 	for i, a := range v.Cast {
-		if a.Says == newVersion {
+		switch {
+		case a.Key == cableKey:
+			v.Cast[i].Mood = ""
+		case a.Says == newVersion:
 			v.Cast[i].Says = oldVersion
 		}
 	}

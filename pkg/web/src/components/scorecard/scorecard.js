@@ -12,11 +12,11 @@ import { Replay } from "./replay.js";
 /** @import { LiveCell } from "../controls/live.js" */
 /** @import { Design, Figure, ReplayData, Row, ScorecardData, Tally } from "./types.js" */
 
-/** @type {{key: keyof Tally, title: string}[]} */
+/** @type {{key: keyof Tally, title: string, short: string}[]} */
 const columns = [
-  { key: "stolen", title: "Bikes stolen" },
-  { key: "turnedAway", title: "Customers turned away" },
-  { key: "wait", title: "Typical wait" },
+  { key: "stolen", title: "Bikes stolen", short: "Bikes stolen" },
+  { key: "turnedAway", title: "Customers turned away", short: "Turned away" },
+  { key: "wait", title: "Typical wait", short: "Typical wait" },
 ];
 
 let cards = 0;
@@ -50,7 +50,7 @@ export class Scorecard {
   constructor(data, cell) {
     this.data = data;
     this.#cell = cell;
-    const titles = ["Trick", ...columns.map(({ title }) => title)];
+    const titles = ["Trick", ...columns.map(({ short }) => short)];
     this.#table.append(
       html("thead", {}, html("tr", {}, ...titles.map((title) => html("th", { scope: "col" }, title)))),
     );
