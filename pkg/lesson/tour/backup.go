@@ -41,18 +41,18 @@ func playBackup(newNode func(sim.ID) sim.Node) {
 		c.Faults = []sim.Fault{sim.Partition(s.storm, sim.Group{tokyoID}, sim.Group{seoulID})}
 	}
 	cast := []nb.Actor{
-		computer(tokyoID, "north", 1), computer(seoulID, east, 1), person(bob, west, 1),
+		computer(tokyoID, north, 1), computer(seoulID, east, 1), person(bob, west, 1),
 		person(carol, west, 1), person(alice, west, 1),
-		island("north", 2), island(east, 2), island(west, 3),
+		island(north, 2), island(east, 2), island(west, 3),
 		{Kind: "cloud", Key: "storm", Row: 1, Drag: true, Control: stormLabel},
 	}
 	newBob := func() sim.Node { return &clerk{} }
 	nb.Scene(c, withPeople(2, newNode, newBob), nb.SceneOptions{
 		Title: "Tokyo answers at once, and copies its ledger to Seoul every second.",
-		Question: "Carol and then Alice buy a bike. A moment later, lightning hits Tokyo, and " +
-			"Seoul takes over as planned. Whose payment is in Seoul's ledger?",
+		Question: "Carol buys a bike at 0.3 s, and Alice at 1.3 s. Lightning hits Tokyo at " +
+			"1.8 s, and Seoul takes over. Whose payment is in Seoul's ledger?",
 		Answers:  backupAnswers.all(),
-		Cast:     append(cast, shop(bob)...),
+		Cast:     append(cast, shopFront(bob, west, 1)...),
 		Backdrop: sea,
 		Label:    backupLabel,
 		Duration: 3900 * ms,
@@ -82,7 +82,7 @@ func uncopied(w *sim.World, payments []Payment) []Payment {
 func isPrimary(w *sim.World, id sim.ID) bool { return w.Up(id) && w.Status(id) == "primary" }
 
 func (s backupScene) view(w *sim.World, v *nb.View) {
-	actor(v, "storm").Name = fmt.Sprintf("at %.2g s", s.storm.Seconds())
+	actor(v, "storm").Name = fmt.Sprintf("at %.3g s", s.storm.Seconds())
 	var lost []Payment
 	if isPrimary(w, seoulID) {
 		lost = uncopied(w, backupSales(w))
@@ -106,6 +106,9 @@ func (s backupScene) view(w *sim.World, v *nb.View) {
 		actor(v, bob).Mood = "sad"
 	}
 	deliverBikes(v, backupSales(w))
+	if !w.Up(tokyoID) {
+		v.Cast = append(v.Cast, nb.Actor{Kind: "bolt", Key: "bolt", Beside: cities[tokyoID]})
+	}
 	narrate(w, v, backupCaption)
 }
 
@@ -113,6 +116,8 @@ func backupCaption(e sim.Event) string {
 	accepted, isAccepted := e.Value.(Accepted)
 	payment, isPayment := e.Value.(Payment)
 	switch {
+	case e.Kind == sim.EventCrash:
+		return "Lightning hits Tokyo."
 	case isPayment && e.Kind == sim.EventDeliver && e.Peer == sim.Outside:
 		return payment.String() + "."
 	case isAccepted && e.Kind == sim.EventOutput && e.Node == backupBobID:
@@ -129,7 +134,8 @@ func (s backupScene) end(w *sim.World) nb.Outcome {
 	copied, sold := ledgerOf(w, seoulID), len(backupSales(w))
 	lost, behind := uncopied(w, backupSales(w)), len(uncopied(w, ledgerOf(w, tokyoID)))
 	twoPrimaries := isPrimary(w, tokyoID) && isPrimary(w, seoulID)
-	hasCarols, hasAlices := slices.Contains(copied, carolsOrder), slices.Contains(copied, alicePaysBob)
+	hasCarols := slices.Contains(copied, carolsOrder)
+	hasAlices := slices.Contains(copied, alicePaysBob)
 	o := nb.Outcome{
 		Answer: backupAnswers.of(hasCarols, hasAlices),
 		Good:   len(lost) == 0 && !twoPrimaries,

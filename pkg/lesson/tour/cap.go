@@ -15,6 +15,7 @@ import (
 const (
 	capComputers        = 3
 	capCarolID   sim.ID = capComputers + 1
+	biteAt              = 20 * time.Millisecond
 	carolBuys           = "Let Carol buy a bike"
 )
 
@@ -30,11 +31,11 @@ func playCAP(newNode func(sim.ID) sim.Node) {
 	const ms = time.Millisecond
 	s := capScene{partitioned: nb.Choice(sharkLabel, "bites the cable", "sleeps") != "sleeps"}
 	c := sim.Config{Nodes: capComputers, Clients: 2, Link: linkOf(100)}
-	c.Links = append(bothWays(seoulID, tokyoID, linkOf(180)), bothWays(seoulID, berlinID, linkOf(180))...)
-	shark := nb.Actor{Kind: "shark", Key: "shark", Row: 3, Control: sharkLabel, Says: "zzz"}
+	far := linkOf(180)
+	c.Links = append(bothWays(seoulID, tokyoID, far), bothWays(seoulID, berlinID, far)...)
 	if s.partitioned {
-		shark.Says = ""
-		c.Faults = []sim.Fault{sim.Partition(20*ms, sim.Group{tokyoID, berlinID}, sim.Group{seoulID})}
+		bobsSide := sim.Group{tokyoID, berlinID}
+		c.Faults = []sim.Fault{sim.Partition(biteAt, bobsSide, sim.Group{seoulID})}
 	}
 	newAlice := func() sim.Node {
 		return lesson.Sender{
@@ -43,18 +44,12 @@ func playCAP(newNode func(sim.ID) sim.Node) {
 		}
 	}
 	newCarol := func() sim.Node { return honestCustomer{} }
-	berlin := computer(berlinID, west, 1)
-	berlin.Column = 1
-	cast := []nb.Actor{
-		computer(tokyoID, west, 1), computer(seoulID, east, 1), berlin,
-		person(alice, middle, 1), person(carol, middle, 1), island(middle, 1), shark,
-	}
 	nb.Scene(c, withPeople(capComputers, newNode, newAlice, newCarol), nb.SceneOptions{
 		Title: "A sale needs the votes of two of the three computers.",
 		Question: "The shark bites through the cable between the islands, and Alice pays both " +
 			"shops with one coin. Which shop gives her a bike?",
 		Answers:  capAnswers.all(),
-		Cast:     append(cast, twoShops(2)...),
+		Cast:     s.cast(),
 		Backdrop: sea,
 		Label:    capLabel,
 		Timer:    "give up",
@@ -63,6 +58,21 @@ func playCAP(newNode func(sim.ID) sim.Node) {
 		View:     s.view,
 		End:      s.end,
 	})
+}
+
+func (s capScene) cast() []nb.Actor {
+	berlin := computer(berlinID, west, 1)
+	berlin.Column = 1
+	shark := nb.Actor{Kind: "shark", Key: "shark", Row: 2, Column: 2, Control: sharkLabel}
+	if !s.partitioned {
+		shark.Says = "zzz"
+	}
+	return append([]nb.Actor{
+		computer(tokyoID, west, 1), computer(seoulID, east, 1), berlin,
+		person(alice, middle, 1), person(carol, middle, 1), island(middle, 1), shark,
+		{Kind: "line", From: cities[berlinID], To: cities[tokyoID]},
+		{Kind: "line", Key: "cable", From: cities[tokyoID], To: cities[seoulID]},
+	}, twoShops(2)...)
 }
 
 // honestCustomer is Carol, who pays at Dave's shop when she is told to.
@@ -111,13 +121,17 @@ func (s capScene) view(w *sim.World, v *nb.View) {
 		case hasOutput(w, id, Accepted{p}):
 			actor(v, p.To).Mood = "happy"
 		case hasOutput(w, id, Refused{p}):
-			actor(v, p.To).Says = "Sorry, " + p.From
+			actor(v, p.To).Says = "No bike!"
 			if p.From == carol {
 				actor(v, carol).Mood = "sad"
 			}
 		default:
 			isServing = true
 		}
+	}
+	if s.partitioned && w.Now() >= biteAt {
+		actor(v, "cable").Small = true
+		actor(v, "shark").Says = "Snap!"
 	}
 	actor(v, carol).Control = carolBuys
 	if hasCarolPaid || isServing {

@@ -21,6 +21,7 @@ var cities = []string{"Tokyo", "Seoul", "Berlin", "Paris", "Lagos", "Lima", "Osl
 
 // The keys of the islands. Bob's shop is in the west, and Dave's is in the east.
 const (
+	north  = "north"
 	west   = "west"
 	middle = "middle"
 	east   = "east"
@@ -49,6 +50,15 @@ func shop(keeper string) []nb.Actor {
 	return []nb.Actor{
 		{Kind: "bike", Key: bikeOf(keeper), Beside: keeper},
 		{Kind: "shop", Key: keeper + "'s shop", Beside: keeper, By: keeper},
+	}
+}
+
+// shopFront returns a shop at the left of its keeper's row, and the bike beside the keeper. The
+// row can wrap, so that two islands fit side by side on a phone.
+func shopFront(keeper, in string, row int) []nb.Actor {
+	return []nb.Actor{
+		{Kind: "shop", Key: keeper + "'s shop", By: keeper, In: in, Row: row, Column: 1},
+		{Kind: "bike", Key: bikeOf(keeper), Beside: keeper},
 	}
 }
 

@@ -13,7 +13,7 @@ import (
 // In this scene, Alice pays both shops with one coin, faster than their computers can tell
 // each other. Then the reader takes her place.
 
-var doubleSpendAnswers = whichOfTwo{"Only Bob", "Only Dave", "Both of them", "Nobody"}
+var doubleSpendAnswers = whichOfTwo{"Only Bob", "Only Dave", "Both do", "Neither does"}
 
 // computerOfShop holds the computer that each shopkeeper believes.
 var computerOfShop = map[string]sim.ID{bob: tokyoID, dave: seoulID}
@@ -34,7 +34,7 @@ func playDoubleSpend(newNode func(sim.ID) sim.Node) {
 	nb.Scene(c, withPeople(2, newNode, newAlice), nb.SceneOptions{
 		Title: "Alice has one coin, and promises it to both shops.",
 		Question: "Each computer believes the first payment that it hears of. " +
-			"Alice pays Bob first. Who gets the coin?",
+			"Alice pays Bob first. Who hands over a bike?",
 		Answers:  doubleSpendAnswers.all(),
 		Cast:     append(cast, twoShops(2)...),
 		Backdrop: sea,
@@ -108,9 +108,12 @@ func viewDoubleSpend(w *sim.World, v *nb.View) {
 			actor(v, p.To).Says = "No bike!"
 		}
 	}
-	for _, p := range sales {
-		actor(v, p.To).Coins = 1
-		actor(v, p.To).Mood = "happy"
+	for i, p := range sales {
+		keeper := actor(v, p.To)
+		keeper.Coins, keeper.Mood = 1, "happy"
+		if len(sales) == 2 && hasOutput(w, computerOfShop[p.To], Refused{sales[1-i]}) {
+			keeper.Mood = "sad" // he has learnt of the other sale
+		}
 	}
 	if len(sales) == 2 {
 		actor(v, alice).Mood = "lying"

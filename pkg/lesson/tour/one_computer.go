@@ -49,9 +49,9 @@ func playOneComputer(newNode func(sim.ID) sim.Node) {
 		}
 	}
 	cast := []nb.Actor{
-		computer(tokyoID, "north", 1), person(bob, west, 1), person(dave, east, 1),
+		computer(tokyoID, north, 1), person(bob, west, 1), person(dave, east, 1),
 		person(alice, middle, 1),
-		island("north", 1), island(west, 2), island(east, 2), island(middle, 3),
+		island(north, 1), island(west, 2), island(east, 2), island(middle, 3),
 	}
 	cast[tokyoID].Control = "Tokyo"
 	nb.Scene(c, withPeople(1, newNode, newClerk, newClerk, newAlice), nb.SceneOptions{
@@ -59,7 +59,7 @@ func playOneComputer(newNode func(sim.ID) sim.Node) {
 		Question: "Alice sends her one coin to both shops at the very same moment. " +
 			"How many bikes does she get?",
 		Answers:  bikeCounts,
-		Cast:     slices.Concat(cast, shop(bob), shop(dave)),
+		Cast:     slices.Concat(cast, shopFront(bob, west, 1), shopFront(dave, east, 1)),
 		Backdrop: sea,
 		Label:    paymentLabel,
 		Timer:    "patience",

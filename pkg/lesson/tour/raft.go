@@ -28,20 +28,12 @@ func playRaft(newNode func(sim.ID) sim.Node) {
 	if leader, ok := raftLeader(lesson.Run(c, lightningAt, nodes)); ok {
 		c.Faults = []sim.Fault{sim.Crash(lightningAt, leader)}
 	}
-	cast := []nb.Actor{}
-	for id, at := range [raftComputers][2]int{{1, 2}, {2, 1}, {2, 3}, {3, 1}, {3, 3}} {
-		node := computer(sim.ID(id), "north", at[0])
-		node.Column = at[1]
-		cast = append(cast, node)
-	}
-	cast = append(cast, person(bob, west, 1), person(carol, west, 2), island(west, 1),
-		island("north", 1), nb.Actor{Kind: "sign", Key: "count", Row: 2})
 	nb.Scene(c, nodes, nb.SceneOptions{
-		Title: "Five nodes record Bob's sales. Each ring is a node's patience.",
+		Title: "Five nodes each record a coin for every sale. A ring is a node's patience.",
 		Question: "One node will lead. Then lightning hits it, and nobody is there to appoint " +
 			"another. What happens to the payments?",
 		Answers:  []string{"They stop for good", "They pause", "They flow on"},
-		Cast:     append(cast, shop(bob)...),
+		Cast:     raftCast(),
 		Backdrop: sea,
 		Label:    raftLabel,
 		Timer:    "election",
@@ -50,6 +42,17 @@ func playRaft(newNode func(sim.ID) sim.Node) {
 		View:     viewRaft,
 		End:      endRaft,
 	})
+}
+
+// raftCast puts the computers in a ring, above Bob's island.
+func raftCast() []nb.Actor {
+	cast := []nb.Actor{
+		computer(0, north, 1), computer(1, north, 2), computer(2, north, 2),
+		computer(3, north, 3), computer(4, north, 3), person(bob, west, 1), person(carol, west, 1),
+		island(north, 1), island(west, 2),
+		{Kind: "sign", Key: "count", In: north, Row: 2, Column: 2, Small: true},
+	}
+	return append(cast, shopFront(bob, west, 1)...)
 }
 
 // busyShop is Bob with a new customer in every period. He does not know who leads, so he
@@ -166,13 +169,11 @@ func viewRaft(w *sim.World, v *nb.View) {
 	for id := range sim.ID(raftComputers) {
 		node := actor(v, cities[id])
 		node.Says = ""
-		node.Coins = len(distinctPayments(ledgerOf(w, id)))
-		if w.Status(id) == raft.Candidate.String() {
-			node.Says = "Elect me!"
-		}
+		node.Coins = paymentsStored(w, id)
+		node.Highlight = w.Up(id) && w.Status(id) == raft.Candidate.String()
 	}
 	count := actor(v, "count")
-	count.Says = fmt.Sprintf("%d running, %d needed", t.running, raftMajority)
+	count.Says = fmt.Sprintf("%d running,\n%d needed", t.running, raftMajority)
 	actor(v, bob).Says = fmt.Sprint(t.sold, " sold")
 	actor(v, carol).Says = fmt.Sprint(t.waiting, " waiting")
 	if t.waiting > 1 {
@@ -191,6 +192,7 @@ func viewRaft(w *sim.World, v *nb.View) {
 	default:
 		v.Caption = "Nobody leads. Customers wait until a node loses patience."
 	}
+	// A line, even an empty one, keeps the stage from drawing all links between the nodes.
 	line := nb.Actor{Kind: "line", Key: "line", From: bob, To: bob, By: bob}
 	if hasLeader {
 		actor(v, cities[leader]).Mood = "leader"
@@ -202,15 +204,21 @@ func viewRaft(w *sim.World, v *nb.View) {
 	v.Waits = t.changes > 1 && (isStuck || t.recovered && t.waiting == 0)
 }
 
-// distinctPayments leaves out repeats, such as those of a node that replays its log.
-func distinctPayments(payments []Payment) []Payment {
-	var distinct []Payment
-	for _, p := range payments {
-		if !slices.Contains(distinct, p) {
-			distinct = append(distinct, p)
+// paymentsStored counts the payments that a node has sent as the leader, or has got from one.
+func paymentsStored(w *sim.World, id sim.ID) int {
+	stored := map[Payment]bool{}
+	for _, e := range w.EventsFrom(0) {
+		m, ok := e.Value.(raft.AppendEntries)
+		if !ok || e.Node != id || e.Kind != sim.EventSend && e.Kind != sim.EventDeliver {
+			continue
+		}
+		for _, entry := range m.Entries {
+			if payment, ok := entry.Command.(Payment); ok {
+				stored[payment] = true
+			}
 		}
 	}
-	return distinct
+	return len(stored)
 }
 
 func endRaft(w *sim.World) nb.Outcome {

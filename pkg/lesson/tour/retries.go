@@ -21,12 +21,12 @@ const (
 	carolsBikes = 2
 )
 
-// bobAndTokyo returns the cast of those scenes. A customer stands below Bob.
-func bobAndTokyo(customer string) []nb.Actor {
+// bobAndTokyo returns the cast of those scenes. A danger lies between their islands.
+func bobAndTokyo(customer string, danger nb.Actor) []nb.Actor {
 	return append([]nb.Actor{
-		computer(tokyoID, "north", 1), person(bob, west, 1), person(customer, west, 2),
-		island(west, 2), island("north", 2),
-	}, shop(bob)...)
+		computer(tokyoID, north, 1), person(bob, west, 1), person(customer, middle, 1),
+		island(west, 1), danger, island(north, 1), island(middle, 2),
+	}, shopFront(bob, west, 1)...)
 }
 
 func playRetries(newNode func(sim.ID) sim.Node) {
@@ -41,7 +41,7 @@ func playRetries(newNode func(sim.ID) sim.Node) {
 	nb.Scene(c, newNode, nb.SceneOptions{
 		Title:    "Carol buys two bikes. We let the storm take Tokyo's first answer.",
 		Chart:    func() (nb.GuessOptions, []chart.Series) { return lossChart(newNode) },
-		Cast:     append(bobAndTokyo(carol), storm),
+		Cast:     bobAndTokyo(carol, storm),
 		Backdrop: sea,
 		Label:    retryLabel,
 		Timer:    "retry",

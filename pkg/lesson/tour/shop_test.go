@@ -26,7 +26,7 @@ func TestTheBetsOfTheFirstChapters(t *testing.T) {
 		answer, text string
 		good         bool
 	}{
-		{doubleSpendCell, "Both of them", "two bikes for one coin", false},
+		{doubleSpendCell, "Both do", "two bikes for one coin", false},
 		{timestampsCell, "8.6 s", "two bikes for one coin", false},
 		{oneComputerCell, "One", "one bike", true},
 		{retriesCell, "201", "3 coins for 2 bikes", false}, // 200 in theory

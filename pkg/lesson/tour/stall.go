@@ -19,8 +19,8 @@ const (
 )
 
 // linkOf returns a reliable link with a constant latency.
-func linkOf(milliseconds time.Duration) sim.Link {
-	return sim.Link{Latency: sim.Constant(milliseconds * time.Millisecond)}
+func linkOf(milliseconds int) sim.Link {
+	return sim.Link{Latency: sim.Constant(time.Duration(milliseconds) * time.Millisecond)}
 }
 
 // bothWays returns the rules that give two processes a link of their own.
@@ -39,7 +39,7 @@ func twoShops(row int) []nb.Actor {
 	return slices.Concat(
 		[]nb.Actor{island(west, row), island(east, row)},
 		[]nb.Actor{person(bob, west, 2), person(dave, east, 2)},
-		shop(bob), shop(dave),
+		shopFront(bob, west, 2), shopFront(dave, east, 2),
 	)
 }
 

@@ -40,10 +40,10 @@ func playTwoGenerals(newNode func(sim.ID) sim.Node) {
 	}
 	nb.Scene(c, newNode, nb.SceneOptions{
 		Title: "Bob must hand over the bike if, and only if, Tokyo moves Alice's coin.",
-		Question: "Each acts once he has every message that the plan promises him. The plan " +
-			"has three messages, and the shark eats the last. Who acts?",
+		Question: "The plan has three messages, and the shark eats the last one. " +
+			"Who goes ahead with the sale?",
 		Answers:  twoGeneralsAnswers.all(),
-		Cast:     append(bobAndTokyo(alice), shark),
+		Cast:     bobAndTokyo(alice, shark),
 		Backdrop: sea,
 		Duration: duration,
 		Catch:    true,
@@ -71,9 +71,8 @@ func hasActed(w *sim.World, id sim.ID) bool { return len(ledgerOf(w, id)) > 0 }
 
 func (s generalsScene) view(w *sim.World, v *nb.View) {
 	for id, name := range []string{tokyoID: cities[tokyoID], cashierID: bob} {
-		general := actor(v, name)
-		general.Needs, general.Votes = s.mail(w, sim.ID(id))
-		general.Says = fmt.Sprintf("got %d of %d", general.Votes, general.Needs)
+		promised, received := s.mail(w, sim.ID(id))
+		actor(v, name).Says = fmt.Sprintf("got %d of %d", received, promised)
 	}
 	if hasActed(w, tokyoID) {
 		actor(v, bob).Coins = 1
@@ -82,6 +81,9 @@ func (s generalsScene) view(w *sim.World, v *nb.View) {
 	}
 	if hasActed(w, cashierID) {
 		handOver(v, bob, alice)
+		if !hasActed(w, tokyoID) && len(w.InFlight()) == 0 {
+			actor(v, alice).Mood = "lying"
+		}
 	}
 	narrate(w, v, generalsCaption)
 }
@@ -111,7 +113,7 @@ func (s generalsScene) end(w *sim.World) nb.Outcome {
 			{Text: "Add a message to the plan. Who loses now?", Reached: coin && !bike},
 			{Text: "Will six messages be enough?", Reached: len(s.plan) >= 6 && bike != coin},
 			{
-				Text:    "Click the shark to sleep. Catch a message yourself, so that nobody loses.",
+				Text:    "Click the shark. Then catch a message yourself, so that nobody loses.",
 				Reached: !s.hungry && len(s.plan) > 0 && !bike && !coin,
 			},
 		},
