@@ -49,10 +49,10 @@ func playBackup(newNode func(sim.ID) sim.Node) {
 	newBob := func() sim.Node { return &clerk{} }
 	nb.Scene(c, withPeople(2, newNode, newBob), nb.SceneOptions{
 		Title: "Tokyo answers at once, and copies its ledger to Seoul every second.",
-		Question: "Carol buys a bike at 0.3 s, and Alice at 1.3 s. Lightning hits Tokyo at " +
-			"1.8 s, and Seoul takes over. Whose payment is in Seoul's ledger?",
+		Question: "Carol buys a bike after 0.3 seconds, and Alice after 1.3. After 1.8, " +
+			"lightning hits Tokyo, and Seoul takes over. Whose payment is in Seoul's ledger?",
 		Answers:  backupAnswers.all(),
-		Cast:     append(cast, shopFront(bob, west, 1)...),
+		Cast:     append(cast, shop(bob)...),
 		Backdrop: sea,
 		Label:    backupLabel,
 		Duration: 3900 * ms,

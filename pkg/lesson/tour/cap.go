@@ -54,9 +54,11 @@ func playCAP(newNode func(sim.ID) sim.Node) {
 		Label:    capLabel,
 		Timer:    "give up",
 		Duration: 3 * time.Second,
-		Requests: []nb.Request{{Label: carolBuys, To: sim.Group{capCarolID}, Message: carolPaysDave}},
-		View:     s.view,
-		End:      s.end,
+		Requests: []nb.Request{
+			{Label: carolBuys, To: sim.Group{capCarolID}, Message: carolPaysDave},
+		},
+		View: s.view,
+		End:  s.end,
 	})
 }
 
@@ -67,12 +69,19 @@ func (s capScene) cast() []nb.Actor {
 	if !s.partitioned {
 		shark.Says = "zzz"
 	}
+	shops := twoShops(2)
+	for i, a := range shops {
+		if a.Kind == "shop" { // in a row, it can wrap, which leaves room for the shark on a phone
+			shops[i].Beside, shops[i].Row, shops[i].Column = "", 2, 1
+			shops[i].In = map[string]string{bob: west, dave: east}[a.Beside]
+		}
+	}
 	return append([]nb.Actor{
 		computer(tokyoID, west, 1), computer(seoulID, east, 1), berlin,
 		person(alice, middle, 1), person(carol, middle, 1), island(middle, 1), shark,
 		{Kind: "line", From: cities[berlinID], To: cities[tokyoID]},
 		{Kind: "line", Key: "cable", From: cities[tokyoID], To: cities[seoulID]},
-	}, twoShops(2)...)
+	}, shops...)
 }
 
 // honestCustomer is Carol, who pays at Dave's shop when she is told to.
@@ -152,7 +161,7 @@ func capCaption(e sim.Event) string {
 		}
 	case Accepted:
 		if p := value.Payment; e.Kind == sim.EventOutput {
-			return fmt.Sprintf("%s accepts, and %s gets a bike from %s.", cities[e.Node], p.From, p.To)
+			return fmt.Sprintf("%s accepts, and %s gets a bike.", cities[e.Node], p.From)
 		}
 	case Refused:
 		if e.Kind == sim.EventOutput {
@@ -173,7 +182,7 @@ func (s capScene) end(w *sim.World) nb.Outcome {
 		Good:   oneBike && !turnedAway,
 		Goals: []nb.Goal{
 			{Text: "Click Carol, who is honest. What does the rule cost her?", Reached: turnedAway},
-			{Text: "Let Seoul keep selling. What does that cost Bob?", Reached: fromBob && fromDave},
+			{Text: "Let Seoul keep selling. What does it cost Bob?", Reached: fromBob && fromDave},
 			{
 				Text:    "Stop Alice and serve Carol in one run. You may touch the shark.",
 				Reached: oneBike && served,

@@ -53,15 +53,6 @@ func shop(keeper string) []nb.Actor {
 	}
 }
 
-// shopFront returns a shop at the left of its keeper's row, and the bike beside the keeper. The
-// row can wrap, so that two islands fit side by side on a phone.
-func shopFront(keeper, in string, row int) []nb.Actor {
-	return []nb.Actor{
-		{Kind: "shop", Key: keeper + "'s shop", By: keeper, In: in, Row: row, Column: 1},
-		{Kind: "bike", Key: bikeOf(keeper), Beside: keeper},
-	}
-}
-
 func bikeOf(keeper string) string { return keeper + "'s bike" }
 
 // handOver moves a shopkeeper's bike to a customer.

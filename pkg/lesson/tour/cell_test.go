@@ -68,7 +68,8 @@ func catch(f cluster.Flight) readerMove {
 		Name: sim.MessageName{From: f.From, To: f.To, N: f.N},
 		Copy: 1, Sent: f.Sent, Delays: []time.Duration{f.Due - f.Sent},
 	}
-	return readerMove{Move: move.Move{Kind: move.Drop, At: f.Sent + 1, Messages: []move.Message{message}}}
+	drop := move.Move{Kind: move.Drop, At: f.Sent + 1, Messages: []move.Message{message}}
+	return readerMove{Move: drop}
 }
 
 // played is what the reader has seen of a run.
@@ -116,7 +117,8 @@ func (c cell) play(t *testing.T, values controls, moves ...readerMove) played {
 	p := played{Question: shown.Question, Answers: shown.Answers, Run: shown.Recording}
 	p.Guess, p.Size = shown.Chart.Outcome.Answer, len(scene)
 	if len(moves) > 0 {
-		question := encode(t, cluster.Question{Want: "scene", Moves: resolve(t, moves, shown.Requests)})
+		resolved := resolve(t, moves, shown.Requests)
+		question := encode(t, cluster.Question{Want: "scene", Moves: resolved})
 		input := live.Input{Values: values, Key: shown.Key, Question: []byte(question)}
 		var answer cluster.Answer
 		decode(t, strings.Join(c.records(t, input), ""), &answer)

@@ -53,13 +53,21 @@ func playOneComputer(newNode func(sim.ID) sim.Node) {
 		person(alice, middle, 1),
 		island(north, 1), island(west, 2), island(east, 2), island(middle, 3),
 	}
+	for _, keeper := range []string{bob, dave} {
+		cable := nb.Actor{Kind: "line", From: keeper, To: cities[tokyoID]}
+		cable.Small = state == tokyoCutOff
+		cast = append(cast, cable)
+	}
+	if state == tokyoCutOff {
+		cast = append(cast, nb.Actor{Kind: "scissors", Beside: cities[tokyoID]})
+	}
 	cast[tokyoID].Control = "Tokyo"
 	nb.Scene(c, withPeople(1, newNode, newClerk, newClerk, newAlice), nb.SceneOptions{
 		Title: "Both shops now ask Tokyo before they hand over a bike.",
 		Question: "Alice sends her one coin to both shops at the very same moment. " +
 			"How many bikes does she get?",
 		Answers:  bikeCounts,
-		Cast:     slices.Concat(cast, shopFront(bob, west, 1), shopFront(dave, east, 1)),
+		Cast:     slices.Concat(cast, shop(bob), shop(dave)),
 		Backdrop: sea,
 		Label:    paymentLabel,
 		Timer:    "patience",
@@ -83,7 +91,8 @@ func (s tokyoState) faults() []sim.Fault {
 }
 
 func oneComputerSales(w *sim.World) []Payment {
-	return append(acceptedBy(w, askingBob, alicePaysBob), acceptedBy(w, askingDave, alicePaysDave)...)
+	return append(acceptedBy(w, askingBob, alicePaysBob),
+		acceptedBy(w, askingDave, alicePaysDave)...)
 }
 
 func (s tokyoState) view(w *sim.World, v *nb.View) {
@@ -96,8 +105,8 @@ func (s tokyoState) view(w *sim.World, v *nb.View) {
 	} else {
 		actor(v, alice).Coins = 1
 	}
-	for id, p := range map[sim.ID]Payment{askingBob: alicePaysBob, askingDave: alicePaysDave} {
-		keeper := actor(v, p.To)
+	for i, p := range []Payment{alicePaysBob, alicePaysDave} {
+		id, keeper := askingBob+sim.ID(i), actor(v, p.To)
 		switch {
 		case hasOutput(w, id, Accepted{p}):
 			keeper.Coins, keeper.Mood = 1, "happy"
@@ -167,9 +176,9 @@ func (s tokyoState) explainSilence(coinMoved bool) string {
 	case s == tokyoCrashed:
 		return "You can see the smoke, but Bob cannot. One broken computer has closed both shops."
 	case s == tokyoCutOff:
-		return "Tokyo is healthy, but to Bob this is the same silence for the third time."
+		return "Tokyo is healthy, but Bob hears the same silence as after a crash."
 	case coinMoved:
-		return "To Bob, this looks like a crash. Yet Tokyo did move the coin, after he had given up."
+		return "To Bob, this looks like a crash. Yet Tokyo did move the coin, after he gave up."
 	}
 	return "Tokyo has not answered in time."
 }

@@ -52,7 +52,7 @@ func raftCast() []nb.Actor {
 		island(north, 1), island(west, 2),
 		{Kind: "sign", Key: "count", In: north, Row: 2, Column: 2, Small: true},
 	}
-	return append(cast, shopFront(bob, west, 1)...)
+	return append(cast, shop(bob)...)
 }
 
 // busyShop is Bob with a new customer in every period. He does not know who leads, so he
@@ -239,7 +239,7 @@ func endRaft(w *sim.World) nb.Outcome {
 	switch {
 	case t.running < raftMajority:
 		o.Answer = "They stop for good"
-		o.Text = fmt.Sprintf("With %d of %d running, the line only grows.", t.running, raftComputers)
+		o.Text = fmt.Sprintf("With %d of %d running, sales stop.", t.running, raftComputers)
 		o.Why = "Raft would rather stop than guess. Bob keeps every coin that was confirmed."
 	case !t.recovered:
 		o.Answer = "They stop for good"

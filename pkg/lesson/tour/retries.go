@@ -26,7 +26,7 @@ func bobAndTokyo(customer string, danger nb.Actor) []nb.Actor {
 	return append([]nb.Actor{
 		computer(tokyoID, north, 1), person(bob, west, 1), person(customer, middle, 1),
 		island(west, 1), danger, island(north, 1), island(middle, 2),
-	}, shopFront(bob, west, 1)...)
+	}, shop(bob)...)
 }
 
 func playRetries(newNode func(sim.ID) sim.Node) {
@@ -66,7 +66,7 @@ func lossChart(newNode func(sim.ID) sim.Node) (nb.GuessOptions, []chart.Series) 
 		X:      chart.Axis{Label: "messages lost, in percent"},
 		Y:      chart.Axis{Label: "coins paid for 100 bikes", Max: 300},
 		Format: func(y float64) string { return fmt.Sprintf("%.0f", y) },
-		Text:   fmt.Sprintf("They pay %.0f coins for 100 bikes.", paid),
+		Text:   fmt.Sprintf("On average, they pay %.0f coins for 100 bikes.", paid),
 	}
 	switch {
 	case paid > 100:
@@ -163,10 +163,13 @@ func endRetries(w *sim.World) nb.Outcome {
 		Good: fair,
 		Text: fmt.Sprintf("Carol pays %s for %s.", counted(paid, "coin"), counted(bikes, "bike")),
 		Goals: []nb.Goal{
-			{Text: "Let Tokyo ignore lookalikes. Who loses now?", Reached: paid < bikes},
+			{
+				Text:    "Let Tokyo ignore payments that look like an earlier one. Who loses now?",
+				Reached: paid < bikes,
+			},
 			{Text: "Find the rule under which Carol pays the right price.", Reached: fair},
 			{
-				Text:    "Play that rule again, and click a message to catch it. Does the rule hold?",
+				Text:    "Play again, and click a message to catch it. Does that rule hold?",
 				Reached: fair && caught,
 			},
 		},

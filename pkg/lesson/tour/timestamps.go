@@ -124,8 +124,8 @@ func stampedPayments(w *sim.World) []stampedPayment {
 			next.Payment = verdict.Payment
 		}
 		id, isShop := computerOfShop[next.To]
-		isKnown := slices.ContainsFunc(stamped, func(p stampedPayment) bool { return p.To == next.To })
-		if isShop && id == out.Node && !isKnown {
+		isSame := func(p stampedPayment) bool { return p.To == next.To }
+		if isShop && id == out.Node && !slices.ContainsFunc(stamped, isSame) {
 			stamped = append(stamped, next)
 		}
 	}
@@ -178,13 +178,13 @@ func twoOrders(stamped []stampedPayment) []nb.Chain {
 		for _, p := range slices.SortedStableFunc(slices.Values(stamped), byTime) {
 			shown := time.Time{}.Add(12*time.Hour + timeOf(p) - stamped[0].at)
 			text := shown.Round(100 * time.Millisecond).Format("15:04:05.0")
-			row.Blocks = append(row.Blocks, nb.Block{Text: "pay " + p.To + "\n" + text})
+			row.Blocks = append(row.Blocks, nb.Block{Text: p.To + " " + text})
 		}
 		return row
 	}
 	return []nb.Chain{
-		rowBy("true order", func(p stampedPayment) time.Duration { return p.at }),
-		rowBy("by timestamp", func(p stampedPayment) time.Duration { return p.Time }),
+		rowBy("when Alice really paid", func(p stampedPayment) time.Duration { return p.at }),
+		rowBy("by the timestamps", func(p stampedPayment) time.Duration { return p.Time }),
 	}
 }
 
@@ -215,7 +215,7 @@ func (s timestampScene) end(w *sim.World) nb.Outcome {
 		Goals: []nb.Goal{
 			{Text: "Drag the sun back, until Alice's trick fails.", Reached: bikes == 1},
 			{
-				Text:    "Leave the sun there, and rob Bob all the same. Which clock can you touch?",
+				Text:    "Leave the sun there, and rob Bob all the same. Try a clock.",
 				Reached: bikes == 2 && s.tampered && drift < alicesPause,
 			},
 		},
@@ -230,6 +230,9 @@ func (s timestampScene) end(w *sim.World) nb.Outcome {
 	case s.tampered:
 		o.Text = "Alice has two bikes for one coin again."
 		o.Why = "Setting the clocks often limits their drift, but does not stop a cheat."
+	case drift < alicesPause:
+		o.Text = "Alice has two bikes for one coin again."
+		o.Why = "The timestamps are in the right order, but both shops have accepted the coin."
 	default:
 		o.Text = "Alice has two bikes for one coin again."
 		o.Why = fmt.Sprintf("The clocks are %.1f s apart, and her payments only %.0f s. "+

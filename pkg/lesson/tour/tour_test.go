@@ -50,7 +50,8 @@ func TestALedgerFollowsTheOutputs(t *testing.T) {
 	if got := ledgerCell.play(t, controls{"shop": dave}, accept).Text; got != "[Alice pays Dave]" {
 		t.Errorf("after accepting a payment, the ledger is %s", got)
 	}
-	if got := ledgerCell.play(t, nil, accept, requestAt(2*time.Second, "refuse")).Text; got != "[]" {
+	refuse := requestAt(2*time.Second, "refuse")
+	if got := ledgerCell.play(t, nil, accept, refuse).Text; got != "[]" {
 		t.Errorf("after taking the payment back, the ledger is %s", got)
 	}
 }

@@ -39,7 +39,7 @@ func twoShops(row int) []nb.Actor {
 	return slices.Concat(
 		[]nb.Actor{island(west, row), island(east, row)},
 		[]nb.Actor{person(bob, west, 2), person(dave, east, 2)},
-		shopFront(bob, west, 2), shopFront(dave, east, 2),
+		shop(bob), shop(dave),
 	)
 }
 
