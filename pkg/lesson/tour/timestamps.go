@@ -178,7 +178,7 @@ func twoOrders(stamped []stampedPayment) []nb.Chain {
 		for _, p := range slices.SortedStableFunc(slices.Values(stamped), byTime) {
 			shown := time.Time{}.Add(12*time.Hour + timeOf(p) - stamped[0].at)
 			text := shown.Round(100 * time.Millisecond).Format("15:04:05.0")
-			row.Blocks = append(row.Blocks, nb.Block{Text: p.To + " " + text})
+			row.Blocks = append(row.Blocks, nb.Block{Text: "pay " + p.To + "\n" + text})
 		}
 		return row
 	}
