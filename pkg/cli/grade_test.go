@@ -111,7 +111,7 @@ func TestGradeJSON(t *testing.T) {
 		t.Errorf("%+v", r)
 	}
 	for _, c := range r.Checks {
-		if c.Name == "" || c.Points == 0 || c.Message == "" || c.Passed != (c.Seed == 0) || c.Passed != (c.Hint == "") {
+		if c.Name == "" || c.Points == 0 || c.Message == "" || c.Passed != (c.Seed == 0) || (c.Name == "bank-crash") == (c.Hint == "") { // only the first failure gets a guess
 			t.Errorf("%+v", c)
 		}
 	}

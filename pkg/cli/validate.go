@@ -23,7 +23,8 @@ func newValidate() *cobra.Command {
 		Long: `Validate tries an exercise's checks on right and wrong versions of its solution:
 the solution and three other right versions must earn full marks, the stub and
 doing nothing must earn nothing, and each of five or more wrong versions must
-get its own hint. The symptoms of each mistake are written to mistakes.json.
+fail a check. The symptoms of each mistake are written to mistakes.json, and so
+is its failure if that is specific enough for a guess.
 
 With --holes it looks for gaps in the checks: it changes single statements of
 the right versions, and lists the changes that still earn full marks.`,

@@ -25,6 +25,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/synod"
 	"github.com/faultline-go/faultline/pkg/exercise/totalorder"
 	"github.com/faultline-go/faultline/pkg/exercise/vectorclock"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -61,7 +62,7 @@ func TestTrivialAnswersEarnNothing(t *testing.T) {
 	}))
 }
 
-func TestIdleNodesGetAHintForEveryCheck(t *testing.T) {
+func TestIdleNodesAreToldWhatHappened(t *testing.T) {
 	for name, report := range map[string]check.Report{
 		"certificate": certificate.Check(new(exercise.Idle), certificate.Functions{
 			Quorum: func(certificate.Group) int { return 0 },
@@ -77,17 +78,17 @@ func TestIdleNodesGetAHintForEveryCheck(t *testing.T) {
 	} {
 		wantNoPoints(t, name, report)
 		for _, r := range report.Results {
-			if r.Hint == "" {
-				t.Errorf("%s, %s: there is no hint for %q", name, r.Name, r.Symptom)
+			if r.Happened == "" {
+				t.Errorf("%s, %s: nothing describes the symptom %q", name, r.Name, r.Symptom)
 			}
 		}
 	}
 }
 
-func TestIdleNodesAreToldWhatToDo(t *testing.T) {
+func TestIdleNodesGetNoWrongGuess(t *testing.T) {
 	want := func(name string, r check.Result, hinted bool, hint string) {
 		t.Helper()
-		if r.Passed || hinted && !strings.Contains(r.Hint, hint) {
+		if r.Passed || hinted && strings.Contains(r.Hint, live.Guess) && !strings.Contains(r.Hint, hint) {
 			t.Errorf("%s, %s: passed is %v, and the hint is %q", name, r.Name, r.Passed, r.Hint)
 		}
 	}

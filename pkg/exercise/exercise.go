@@ -32,7 +32,7 @@ type Exercise struct {
 	Functions []Function
 	// Checks are judged in this order; their names differ.
 	Checks []Check
-	// Mistakes are known ones: a failure that resembles one gets its hint.
+	// Mistakes are known ones: a failure that is specific to one gets its hint.
 	Mistakes []Mistake
 	// Hints help whoever asks for help, one step at a time.
 	Hints []string

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/check"
+	card "github.com/faultline-go/faultline/pkg/internal/viewer/live"
 )
 
 // halve expects a function to halve a number.
@@ -57,22 +58,29 @@ func TestFunctionThatNeverReturns(t *testing.T) {
 func TestExplain(t *testing.T) {
 	e := &Exercise{Mistakes: []Mistake{
 		{Name: "a", Hint: "first", Shows: map[string]string{"x": "late"}},
-		{Name: "b", Hint: "second", Shows: map[string]string{"x": "late", "y": "lost"}},
-		{Name: "c", Hint: "third", Shows: map[string]string{"y": "twice"}},
+		{Name: "b", Hint: "second", Shows: map[string]string{"x": "late", "y": "lost"}, Specific: map[string]string{"x": "Ann is late."}},
+		{Name: "c", Hint: "third", Shows: map[string]string{"y": "twice"}, Specific: map[string]string{"y": "Ben pays twice."}},
 	}}
-	x, y := check.Result{Name: "x"}, check.Result{Name: "y"}
-	pass := func(r check.Result) check.Result { r.Passed = true; return r }
-	shows := func(r check.Result, symptom string) check.Result { r.Symptom = symptom; return r }
-	for want, results := range map[string][]check.Result{
-		"?first|":         {shows(x, "late"), pass(y)},
-		"?first|?third":   {shows(x, "late"), shows(y, "twice")},
-		"|":               {shows(x, "early"), y},
-		"|?second":        {pass(x), shows(y, "lost")},
-		"?second|?second": {shows(x, "early"), shows(y, "lost")}, // y tells which it is
+	pass := func(name string) check.Result { return check.Result{Name: name, Passed: true} }
+	ann := check.Result{Name: "x", Symptom: "late", Happened: "Ann is late."}
+	cleo := check.Result{Name: "x", Symptom: "late", Happened: "Cleo is late."}
+	ben := check.Result{Name: "y", Symptom: "twice", Happened: "Ben pays twice."}
+	for name, c := range map[string]struct {
+		results []check.Result
+		want    string
+	}{
+		"one check alone":              {[]check.Result{ann}, "?second|"},
+		"only the symptom is the same": {[]check.Result{cleo}, "|"},
+		"after a passed check":         {[]check.Result{pass("x"), ben}, "|?third|"},
+		"a later failure":              {[]check.Result{ann, ben}, "?second||"},
 	} {
-		e.Explain(results)
-		if got := strings.ReplaceAll(results[0].Hint+"|"+results[1].Hint, guess, "?"); got != want {
-			t.Errorf("%+v: %s, want %s", results, got, want)
+		e.Explain(c.results)
+		got := ""
+		for _, r := range c.results {
+			got += strings.Replace(r.Hint, card.Guess, "?", 1) + "|"
+		}
+		if got != c.want {
+			t.Errorf("%s: %s, want %s", name, got, c.want)
 		}
 	}
 	for message, want := range map[string]string{

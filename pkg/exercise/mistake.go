@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/check"
+	card "github.com/faultline-go/faultline/pkg/internal/viewer/live"
 )
 
 // Mistake is one that people really make, and how it shows.
@@ -19,6 +20,9 @@ type Mistake struct {
 	// Shows says, by the name of the check, the symptom that the mistake
 	// causes there. A check that is not listed passes.
 	Shows map[string]string `json:"shows"`
+	// Specific holds what happens in the first check that the mistake fails, by the name of
+	// that check, if validate has found no other cause for it. Only such a mistake is guessed.
+	Specific map[string]string `json:"specific,omitempty"`
 }
 
 // Known are the mistakes in an exercise's mistakes.json, which validate writes
@@ -31,19 +35,19 @@ func Known(table []byte) []Mistake {
 	return list
 }
 
-// guess begins a hint that was inferred from how the checks failed. Another mistake
-// may have the same symptoms.
-const guess = "A guess from the symptoms: "
-
-// Explain gives each failed result that has no hint yet the hint of the
-// mistake that the results resemble most: of those that show as the same
-// symptom in that check, the one that agrees with most of the results; the
-// first in the exercise's list if several do. That hint is worded as a guess. A panic
-// without one gets a hint on what Go says.
+// Explain adds hints to the failed results that have none. The first failure gets the hint of
+// a known mistake if it is [Mistake.Specific] to that mistake; the hint is worded as a guess.
+// Later failures may be consequences of the first, and get no guess. A panic gets a hint on
+// what Go says.
 func (e *Exercise) Explain(results []check.Result) {
+	first := slices.IndexFunc(results, func(r check.Result) bool { return !r.Passed })
 	for i := range results {
-		if r := &results[i]; !r.Passed && r.Hint == "" {
-			r.Hint = cmp.Or(e.resembled(*r, results), panicHint(cmp.Or(r.Happened, r.Message)))
+		r := &results[i]
+		if i == first && r.Hint == "" {
+			r.Hint = e.resembled(*r)
+		}
+		if !r.Passed && r.Hint == "" {
+			r.Hint = panicHint(cmp.Or(r.Happened, r.Message))
 		}
 	}
 }
@@ -55,42 +59,18 @@ func (e *Exercise) Explains(hint string) bool {
 			return true
 		}
 	}
-	return slices.ContainsFunc(e.Mistakes, func(m Mistake) bool { return m.Hint == strings.TrimPrefix(hint, guess) })
+	return slices.ContainsFunc(e.Mistakes, func(m Mistake) bool { return m.Hint == strings.TrimPrefix(hint, card.Guess) })
 }
 
-// resembled is the hint of the mistake that fits the results best: one that
-// shows in the failed check as the same symptom or, if there is none, as another
-// one, and as the same elsewhere.
-func (e *Exercise) resembled(failed check.Result, results []check.Result) (hint string) {
-	if failed.Symptom == "" {
-		return ""
-	}
-	most := 0
+// resembled returns the hint of a mistake that fails in exactly the same way, or "".
+func (e *Exercise) resembled(failed check.Result) string {
 	for _, m := range e.Mistakes {
-		here, same, agree := m.Shows[failed.Name], 0, 0
-		if here == "" {
-			continue
-		}
-		for _, r := range results {
-			symptom, shows := m.Shows[r.Name]
-			if shows != r.Passed && symptom == r.Symptom {
-				agree++
-				if shows {
-					same++
-				}
-			}
-		}
-		if same == 0 {
-			continue
-		}
-		if here == failed.Symptom {
-			agree += len(results)
-		}
-		if agree > most {
-			most, hint = agree, guess+m.Hint
+		happens, specific := m.Specific[failed.Name]
+		if specific && happens == failed.Happened && m.Shows[failed.Name] == failed.Symptom {
+			return card.Guess + m.Hint
 		}
 	}
-	return hint
+	return ""
 }
 
 // panicHints are for what Go says when a node panics.

@@ -73,7 +73,7 @@ func FindHoles(ctx context.Context, root string, e *exercise.Exercise, done func
 	if err != nil {
 		return found, err
 	}
-	rights, err := changed(ctx, root, entries)
+	rights, err := changed(ctx, root, entries, false)
 	if err != nil {
 		return found, err
 	}
@@ -138,13 +138,14 @@ func (t *trial) rights() ([]*entry, error) {
 
 // changed puts all changes into the entries' code. In the solution, what students
 // get is left as it is; in a version, the functions that are the solution's.
-func changed(ctx context.Context, root string, entries []*entry) ([]*mutation.Program, error) {
+func changed(ctx context.Context, root string, entries []*entry, slips bool) ([]*mutation.Program, error) {
 	rights := make([]*mutation.Program, len(entries))
 	for i, e := range entries {
 		var err error
 		if rights[i], err = mutation.Read(e.source.Code); err != nil {
 			return nil, fmt.Errorf("%s: %w", e.version.Name, err)
 		}
+		rights[i].Slips = slips
 	}
 	imports, err := imported(ctx, root, rights)
 	if err != nil {

@@ -16,6 +16,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )
 
@@ -26,9 +27,8 @@ const (
 )
 
 // observed are the mistakes of the wrong versions with the symptoms that they
-// showed. One that shows in few checks comes first: who runs a single check has
-// mostly passed the others.
-func observed(entries []*entry, judged []trials) []exercise.Mistake {
+// showed. One that shows in few checks comes first.
+func observed(entries []*entry, judged []trials, specific map[string]failure) []exercise.Mistake {
 	list := []exercise.Mistake{}
 	for i, e := range entries {
 		if e.zero || e.right() || len(judged[i].rounds) == 0 {
@@ -39,6 +39,9 @@ func observed(entries []*entry, judged []trials) []exercise.Mistake {
 			if !v.Passed {
 				m.Shows[v.Name] = v.Symptom
 			}
+		}
+		if f, ok := specific[m.Name]; ok {
+			m.Specific = map[string]string{f.check: f.happened}
 		}
 		list = append(list, m)
 	}
@@ -160,29 +163,26 @@ func (t *trial) explained(verdicts []sandbox.Verdict, known *exercise.Exercise) 
 	return results
 }
 
-// hints says where a wrong version is given another mistake's hint. With other
-// seeds than the public ones, some checks may. A run that has a hint of its own,
-// such as on an endless loop, gives that.
+// hints says where a wrong version does not fail, or is given another mistake's hint. With
+// the public seeds, a mistake whose failure is specific must get its own.
 func (e *entry) hints(results []check.Result, known *exercise.Exercise, public bool, say func(string, ...any)) {
-	var others []string
-	own := 0
+	first := slices.IndexFunc(results, func(r check.Result) bool { return !r.Passed })
+	if first < 0 {
+		say("it must fail a check, but does not.")
+		return
+	}
 	for _, r := range results {
-		switch {
-		case r.Passed:
-		case r.Hint == e.version.Hint, strings.HasSuffix(r.Hint, ": "+e.version.Hint): // worded as a guess
-			own++
-		case known.Explains(r.Hint) || r.Hint == "":
-			others = append(others, fmt.Sprintf("%s (symptom %q) gives the hint %q", r.Name, r.Symptom, r.Hint))
-		}
 		if !r.Passed && (r.Seed == 0 || r.Expected == "") {
 			say("%s fails without a seed, or without what was expected: %s", r.Name, r.Message)
 		}
 	}
-	switch {
-	case own == 0 && len(others) == 0:
-		say("it must fail a check and get its own hint, but does not.")
-	case public && len(others) > 0, own < len(others):
-		say("%s. Give both mistakes one hint, or tell their symptoms apart.", strings.Join(others, "; "))
+	r := results[first]
+	isSpecific := func(m exercise.Mistake) bool { return m.Name == e.version.Name && len(m.Specific) > 0 }
+	switch guess, guessed := strings.CutPrefix(r.Hint, live.Guess); {
+	case guessed && guess != e.version.Hint:
+		say("%s gives the hint of another mistake: %q. Give both one hint, or let the check's message tell them apart.", r.Name, guess)
+	case public && r.Hint == "" && slices.ContainsFunc(known.Mistakes, isSpecific):
+		say("%s must give its own hint, but gives none.", r.Name)
 	}
 }
 

@@ -1,7 +1,7 @@
 // Package validate proves an exercise finished, or says what is missing: its
 // solution and at least three other right versions earn everything, its stub
 // and a submission that does nothing earn nothing, and at least five wrong
-// versions fail the checks that they must, each with the hint that names its
+// versions fail a check, and none gets the hint of another
 // mistake. Start with [Exercise].
 //
 // This package is part of Faultline's tooling and is not meant to be imported.
@@ -113,8 +113,12 @@ func Exercise(ctx context.Context, root string, g *grade.Grader, e *exercise.Exe
 	if err != nil {
 		return report, err
 	}
+	specific, err := t.specifics(ctx, entries, judged)
+	if err != nil {
+		return report, err
+	}
 	known := *e
-	known.Mistakes = observed(entries, judged)
+	known.Mistakes = observed(entries, judged, specific)
 	problem, err := t.record(known.Mistakes)
 	if problem != "" {
 		report.Missing = append(report.Missing, problem)

@@ -12,11 +12,11 @@ import (
 func ExampleCheck() {
 	report := exactlyonce.Check(new(hopefulClient), new(solvedServer), "perfect", "loss")
 	for _, result := range report.Results {
-		fmt.Printf("%s: %v. %.50s\n", result.Name, result.Passed, result.Hint+"-")
+		fmt.Printf("%s: %v %q\n", result.Name, result.Passed, result.Symptom)
 	}
 	// Output:
-	// perfect: true. -
-	// loss: false. A guess from the symptoms: A message was lost, and
+	// perfect: true ""
+	// loss: false "abandoned"
 }
 
 // hopefulClient sends every request once.

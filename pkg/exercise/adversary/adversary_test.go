@@ -13,7 +13,7 @@ import (
 func TestTheOldestFirstDecides(t *testing.T) {
 	report := Check(func(Flood) []Crash { return nil }, func(View) int { return 0 })
 	for _, r := range report.Results {
-		if r.Passed || r.Hint == "" {
+		if r.Passed || r.Happened == "" {
 			t.Errorf("%+v", r)
 		}
 	}

@@ -46,7 +46,7 @@ type idle struct{ Idle }
 func TestNothingEarnsNothing(t *testing.T) {
 	report := Check(new(idle), new(idle), func(Plan) Treason { return Treason{} })
 	for _, r := range report.Results {
-		if r.Passed || r.Hint == "" {
+		if r.Passed || r.Happened == "" {
 			t.Errorf("%+v", r)
 		}
 	}

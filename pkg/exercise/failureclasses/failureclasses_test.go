@@ -23,11 +23,11 @@ func trusting(log failureclasses.Log) []failureclasses.Class {
 func ExampleCheck() {
 	report := failureclasses.Check(trusting, new(Relay), new(Bracha), "crashed", "calm")
 	for _, result := range report.Results {
-		fmt.Printf("%s: %v. %.60s\n", result.Name, result.Passed, result.Hint+"-")
+		fmt.Printf("%s: %v\n", result.Name, result.Passed)
 	}
 	// Output:
-	// crashed: false. A guess from the symptoms: This process left out messages th
-	// calm: true. -
+	// crashed: false
+	// calm: true
 }
 
 func TestMisuseIsNamed(t *testing.T) {

@@ -38,7 +38,7 @@ type idle struct{ Idle }
 func TestNothingEarnsNothing(t *testing.T) {
 	report := Check(new(idle), func(Plan) int { return 0 })
 	for _, r := range report.Results {
-		if r.Passed || r.Hint == "" {
+		if r.Passed || r.Happened == "" {
 			t.Errorf("%+v", r)
 		}
 	}

@@ -43,6 +43,8 @@ type Program struct {
 	Lacks map[string]string
 	// Strict makes an unused variable an error, as it is for the compiler.
 	Strict bool
+	// Slips adds two kinds of change: a misspelt string, and break in place of continue.
+	Slips bool
 
 	imports types.Importer
 }
@@ -212,6 +214,9 @@ func (r *Program) statement(c inspector.Cursor) {
 	case *ast.BranchStmt:
 		if s.Tok == token.FALLTHROUGH {
 			return
+		}
+		if r.Slips && s.Tok == token.CONTINUE {
+			r.add(s, "break")
 		}
 	default:
 		return

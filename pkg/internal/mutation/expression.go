@@ -23,6 +23,10 @@ func (r *Program) expression(f *ast.FuncDecl, c inspector.Cursor) {
 		r.condition(c, e, value)
 	}
 	switch n := e.(type) {
+	case *ast.BasicLit:
+		if r.Slips && n.Kind == token.STRING {
+			r.add(n, `"misspelt"`)
+		}
 	case *ast.BinaryExpr:
 		r.binary(n)
 	case *ast.CallExpr:

@@ -24,7 +24,7 @@ func (r *Program) Switches(is string, first int) (wraps []Wrap) {
 	for i, c := range r.Changes {
 		w := Wrap{Span: Span{c.Start, c.End}}
 		if c.Kind == "" {
-			w.Before, w.After = fmt.Sprintf("if %s(%d) {} else {", is, first+i), "}"
+			w.Before, w.After = fmt.Sprintf("if %s(%d) {%s} else {", is, first+i, c.With), "}"
 			wraps = append(wraps, w)
 			continue
 		}

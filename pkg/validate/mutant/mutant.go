@@ -52,6 +52,8 @@ type Verdict struct {
 	Passed  bool
 	Reached map[string]map[int]bool
 	Most    int
+	// Check is the one that failed. Symptom and Happened are those of its result.
+	Check, Symptom, Happened string
 }
 
 // Judge judges a version up to the first run that fails. The first run of every
@@ -74,6 +76,7 @@ func Judge(e *exercise.Exercise, s exercise.Submission, checks []string) Verdict
 			}
 			for reached = v.Reached[c.Name]; seed <= last; seed++ {
 				if count = 0; !passes(c, s, uint64(seed)) {
+					v.describe(c, s, uint64(seed))
 					return v
 				}
 				v.Most = max(v.Most, count)
@@ -88,4 +91,12 @@ func Judge(e *exercise.Exercise, s exercise.Submission, checks []string) Verdict
 func passes(c exercise.Check, s exercise.Submission, seed uint64) (ok bool) {
 	defer func() { _ = recover() }() // ok stays false
 	return c.Run(s, seed, false).Passed
+}
+
+// describe notes how a run fails, in the words that a student would see.
+func (v *Verdict) describe(c exercise.Check, s exercise.Submission, seed uint64) {
+	defer func() { _ = recover() }() // a panic has no symptom
+	v.Check, count = c.Name, 0
+	r := c.Judge(s, exercise.Options{First: seed, Runs: 1})
+	v.Symptom, v.Happened = r.Symptom, r.Happened
 }

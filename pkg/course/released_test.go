@@ -1,0 +1,43 @@
+package course
+
+import (
+	"os"
+	"os/exec"
+	"path/filepath"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+)
+
+// The notebooks of this release have their functions in other cells, and in another order.
+func TestReleasedNotebooksEarnEveryPoint(t *testing.T) {
+	sample.EndToEnd(t)
+	const release = "7caf8003"
+	if exec.Command("git", "cat-file", "-e", release+"^{commit}").Run() != nil {
+		t.Skip("this copy does not have the history")
+	}
+	g, err := grade.Open(t.Context(), "../..", Exercises)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, e := range sample.One(t, withCode()) {
+		t.Run(e.Name, func(t *testing.T) {
+			solved, err := exec.Command("git", "show", release+":solutions/"+e.Name+".ipynb").Output()
+			if err != nil {
+				t.Skip("the release does not have this exercise")
+			}
+			path := filepath.Join(t.TempDir(), e.Name+".ipynb")
+			if err := os.WriteFile(path, solved, 0o644); err != nil {
+				t.Fatal(err)
+			}
+			reports, err := g.Grade(t.Context(), []grade.Submission{{Name: path, Path: path}})
+			if err != nil {
+				t.Fatal(err)
+			}
+			if v := reports[0].Verdict(); v.Score() != e.Max() {
+				t.Errorf("it earns %d points: %s %+v", v.Score(), v.Problem, v.Results)
+			}
+		})
+	}
+}
