@@ -38,7 +38,7 @@ func TestFeedback(t *testing.T) {
 		return string(data)
 	}
 	run(1, ",nosync,,,,75,0,75,100,", "feedback: ")
-	read("students/nosync.html", "75 of 100 points", "<b>Hint.</b>", "<svg ")
+	read("students/nosync.html", "75 of 100 points", "Sync the disk before you send the reply.", "<svg ")
 	read("class.html", `<a href="students/right.html">right</a>`, "Similar submissions")
 
 	table := filepath.Join(dir, "by-hand.csv")
