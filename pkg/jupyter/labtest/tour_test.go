@@ -34,7 +34,7 @@ func TestTourNeedsNoCode(t *testing.T) {
 	page.playTheTour()
 	page.Save()
 	saved := string(lab.saved(tourPath))
-	for _, want := range []string{`"faultline_scenes"`, `"guess": "Exactly four"`, `"Prevent the double spend while the cable is cut."`} {
+	for _, want := range []string{`"faultline_scenes"`, `"guess": "Both shops"`, `What does the rule cost her?`} {
 		if !strings.Contains(saved, want) {
 			t.Errorf("the saved notebook lacks %s", want)
 		}
@@ -49,51 +49,45 @@ func TestSiteTourNeedsNoCode(t *testing.T) {
 
 func (p *Page) playTheTour() {
 	lab, t := p.lab, p.lab.t
+	lab.click("the link to a chapter", inCell(0, `a[href$="Copies"]`))
+	lab.until(time.Minute, "see that chapter", script(`(node => node.checkVisibility() && (box => box.top > 0 && box.top < innerHeight)(node.getBoundingClientRect()))(
+		panel.content.widgets.find(c => c.model.id === "chapter-2").node.querySelector("h2") ?? document.head)`))
+
 	cell := p.toScene("cap")
-	lab.click("a wrong answer", inScene(cell, "Exactly four"))
+	lab.click("a wrong answer", inScene(cell, "Both shops"))
 	lab.click("the way to the end", inScene(cell, "Skip to the end"))
 	lab.until(time.Minute, "lose the bet", inCell(cell, `[data-won="false"]`))
-	lab.click("the other rule", inScene(cell, "asks the other first"))
-	lab.click("the control's offer to run", inCell(cell, ".faultline-scene .faultline-message button"))
+	lab.click("Carol", inScene(cell, "Let Carol buy"))
+	lab.click("the scene's offer to run", inCell(cell, ".faultline-scene .faultline-message button"))
 	lab.until(2*time.Minute, "reach the goal", inCell(cell, "[data-reached]"))
 	p.Screenshot("tour-cap")
 
 	cell = p.toScene("raft")
 	lab.click("the way past the bet", inScene(cell, "Just show me"))
 	lab.click("the way to the end", inScene(cell, "Skip to the end"))
-	lab.click("the leader", inScene(cell, "Crash Ed"))
+	lab.click("the leader", inScene(cell, "Crash Berlin"))
 	lab.click("the scene's offer to run", inCell(cell, ".faultline-scene .faultline-message button"))
 	lab.until(2*time.Minute, "see the cell run", script(fmt.Sprintf(`panel.content.widgets[%d].model.executionCount === 2`, cell)))
-	lab.until(time.Minute, "see the refused move made", inScene(cell, "Restart Ed"))
+	lab.until(time.Minute, "see the refused move made", inScene(cell, "Restart Berlin"))
 	lab.click("the way to the end", inScene(cell, "Skip to the end"))
 	lab.until(time.Minute, "reach the goal", inCell(cell, "[data-reached]"))
 	p.Screenshot("tour-raft")
 
 	// One drag passes through several options, and each of them replaces the cell's outputs.
-	cell = p.toScene("consensus-latency")
+	cell = p.toScene("timeouts")
+	handle := inCell(cell, ".fs-actor[role=slider]")
 	lab.click("the way past the bet", inScene(cell, "Just show me"))
-	lab.click("the distance", inCell(cell, ".fs-actor[role=slider]"))
+	lab.click("the way to the end", inScene(cell, "Skip to the end"))
+	next := evaluate[int](p, "Number("+handle+".ariaValueNow) + 1")
+	lab.click("the cloud", handle)
 	lab.click("the control's offer to run", inCell(cell, ".faultline-scene .faultline-message button"))
-	lab.until(2*time.Minute, "still see the stage", inCell(cell, `[role=slider][aria-valuenow="3"]`)+" && "+script(fmt.Sprintf(`panel.content.widgets[%d].model.executionCount === 3`, cell)))
-	lab.until(time.Minute, "see the handle at rest in its new place", inCell(cell, `[role=slider][data-actor="by satellite"]`)+".getAnimations().length === 0")
-	lab.hands().Drag(inCell(cell, ".fs-actor[role=slider]"), 0.5, -12, 12)
+	lab.until(2*time.Minute, "still see the stage", inCell(cell, fmt.Sprintf(`[role=slider][aria-valuenow="%d"]`, next))+" && "+script(fmt.Sprintf(`panel.content.widgets[%d].model.executionCount === 3`, cell)))
+	lab.until(time.Minute, "see the run end", inCell(cell, `[data-phase="ended"]`)+" && "+handle+".getAnimations().length === 0")
+	lab.hands().Drag(handle, 0.5, 7, 12)
 	lab.until(time.Minute, "reach the first goal", inCell(cell, "li:first-child[data-reached]"))
 
-	// In a game of turns, each move continues the run.
-	cell = p.toScene("hash-links")
-	lab.click("the way past the bet", inScene(cell, "Just show me"))
-	lab.click("a move", inScene(cell, "Repair"))
-	lab.click("the scene's offer to run", inCell(cell, ".faultline-scene .faultline-message button"))
-	lab.until(2*time.Minute, "see the cell run", script(fmt.Sprintf(`panel.content.widgets[%d].model.executionCount === 4 && panel.content.widgets[%[1]d].model.executionState === "idle"`, cell)))
-	for i, outcome := range []string{"in block 3", "in block 4", "accepts your forgery"} {
-		if i > 0 { // the first move is made without another click
-			lab.click("a move", inScene(cell, "Repair"))
-		}
-		lab.until(time.Minute, "read "+outcome, inCell(cell, ".fs-caption")+fmt.Sprintf(".textContent.includes(%q)", outcome))
-	}
-
-	if runs := p.Cells()[cell].Count; runs != 4 {
-		t.Errorf("the kernel has run %d cells, want only these four", runs)
+	if runs := p.Cells()[cell].Count; runs != 3 {
+		t.Errorf("the kernel has run %d cells, want only these three", runs)
 	}
 	if open := evaluate[int](p, `panel.content.widgets.filter(c => c.model.type === "code" && !c.inputHidden).length`); open != 0 {
 		t.Errorf("the code of %d cells is unfolded", open)

@@ -38,9 +38,6 @@ const widest = 90
 
 func TestLessonsAreFormattedAndFitTheEditor(t *testing.T) {
 	for _, path := range paths(t) {
-		if nameOf(path) == "00-blockchain-tour.ipynb" {
-			continue // its cells also hold the staging of its scenes
-		}
 		for i, source := range codeOf(t, path) {
 			if formatted, err := program.Format(source); err != nil || formatted != source {
 				t.Errorf("%s, code cell %d is not formatted (%v): use Format Cell", nameOf(path), i+1, err)

@@ -2,6 +2,8 @@ package notebooktest
 
 import (
 	"encoding/json"
+	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -10,51 +12,91 @@ import (
 	"github.com/faultline-go/faultline/pkg/nb"
 )
 
-// otherRules has, for each scene of the tour, a piece of its protocol or its network, and a replacement.
+// otherRules has, for each scene of the tour, a piece of its rule, and a replacement.
 var otherRules = map[string][2]string{
-	"fork-2013":         {`if v.old && slices.Contains(m, "large")`, `if false`},
-	"double-spend":      {`if b.owner != "" {`, `if b.owner == "Bob" {`},
-	"hash-links":        {`link != hash {`, `link == "" && hash == "" {`},
-	"proof-of-work":     {`if !strings.HasPrefix(d.hash, d.zeros) {`, `if false {`},
-	"mining":            {`if env.Now() <= 70*time.Minute {`, `if env.Now() <= 70*time.Minute && env.ID() == 0 {`},
-	"silence":           {`a.heard[from] = !a.over`, `a.heard[from] = true`},
-	"network":           {`m.got = append(m.got, word.(string))`, `m.got = slices.Sorted(slices.Values(append(m.got, word.(string))))`},
-	"message-loss":      {`f.coins++`, `f.coins = 1`},
-	"clock-drift":       {`sim.Drift(-ppm *`, `sim.Drift(ppm *`},
-	"byzantine":         {`lesson.If(m.lies, lie, letter)`, `lesson.If(false, lie, letter)`},
-	"cap":               {`coin >= 0 && o.asks;`, `coin >= 0;`},
-	"bitcoin-partition": {`Power: uint64(power)`, `Power: uint64(100 - power)`},
-	"two-generals":      {`g.latest >= g.planned-1`, `g.latest >= 1`},
-	"quorums":           {`len(g.votes[plan]) >= g.quorum`, `len(g.votes[plan]) > g.quorum`},
-	"raft":              {`ElectionMin: 320 * ms, ElectionMax: 700 * ms`, `ElectionMin: time.Minute, ElectionMax: time.Hour`},
-	"consensus-latency": {`3_600_000, 600_000`, `3_600_000, 6_000`},
-	"crashes":           {`pbft.New(pbft.Config{Timeout: 200 * ms}, l)`, `paxos.New(paxos.Config{Timeout: 20 * ms, Heartbeat: 10 * ms}, l)`},
-	"primary-backup":    {`4300*time.Millisecond`, `6300*time.Millisecond`},
-	"state-machine":     {`t.Amount <= a.balance && `, ``},
-	"timing-models":     {`Increase: second`, `Increase: 1`},
-	"needs-synchrony":   {`if len(chain) > len(p.chain) {`, `if len(chain) > len(p.chain) && len(p.chain) < 6 {`},
-	"idempotency":       {`t.ignores != "nothing" &&`, `false &&`},
-	"finality":          {`sim.Partition(0, sides[0]`, `sim.Partition(time.Hour, sides[0]`},
-	"database":          {`message.(string), c.decision == nil`, `message.(string), c.decision == nil && len(c.answers) >= 2`},
-	"a-third":           {`cmp.Or(v.saw, seller)`, `cmp.Or(v.saw, "Bob")`},
-	"race":              {`true, r.rival > r.blocks;`, `true, r.rival > r.blocks && r.blocks < r.wait;`},
-	"confirmations":     {`Bool(r.share)`, `Bool(r.share / 100)`},
+	"double-spend":  {`if b.spent[payment.Coin] {`, `if b.spent[payment.Coin] || payment.To != "Bob" {`},
+	"timestamps":    {`rival.Time <= payment.Time`, `rival.Time <= payment.Time+5*time.Second`},
+	"one-computer":  {`b.spent[payment.Coin] = true`, `b.spent[payment.Coin] = false`},
+	"retries":       {`ignoresRepeats: rule != "nothing"`, `ignoresRepeats: true`},
+	"two-generals":  {`m.Number+2 > g.plan`, `m.Number+3 > g.plan`},
+	"backup":        {`if !p.waits {`, `if p.waits {`},
+	"raft":          {`patience = 330 * time.Millisecond`, `patience = 3300 * time.Millisecond`},
+	"cap":           {`const majority = 2`, `const majority = 1`},
+	"who-lies":      {`m.Payment != w.heard.Payment`, `m.Payment == w.heard.Payment`},
+	"two-thirds":    {`3*votes > 2*computers`, `votes > 0`},
+	"timeouts":      {`v.timeout += v.growth`, `v.timeout += 0`},
+	"proof-of-work": {`block.Hash(), "0")`, `block.Hash(), "00")`},
+	"longest-chain": {`len(news) > len(m.chain)`, `len(news) > len(m.chain) && len(m.chain) == 0`},
+	"confirmations": {`confirmations >= t.wait`, `confirmations >= 1`},
+	"latency":       {`Depth: 6`, `Depth: 1`},
+	"your-chain":    {`return confirmations >= wait`, `return confirmations >= wait-1`},
 }
 
-// rightAnswer returns the answer that wins a scene's bet.
-func rightAnswer(t *testing.T, scene string) string {
+// troubles has, for each scene with answers, those that mean trouble for Bob.
+var troubles = map[string][]string{
+	"double-spend":  {"Both do", "Neither does"},
+	"one-computer":  {"Two", "None"},
+	"two-generals":  {"Only Bob", "Only Tokyo"},
+	"backup":        {"Only Carol's", "Only Alice's", "Neither one"},
+	"raft":          {"They stop for good"},
+	"cap":           {"Both shops", "Neither shop"},
+	"who-lies":      {"That all is well", "That somebody lies"},
+	"two-thirds":    {"Two"},
+	"timeouts":      {"No computer accepts it", "Only some accept it"},
+	"proof-of-work": {"About 5", "All 8"},
+	"longest-chain": {"The payment to Bob", "The payment to Dave", "Both payments"},
+	"confirmations": {"5 to 50", "More than 50"},
+}
+
+// shownScene is what the tests read of a scene.
+type shownScene struct {
+	Answers   []string
+	Recording struct{ Scene struct{ Outcome nb.Outcome } }
+	Chart     *struct{ Outcome nb.Outcome }
+	Scorecard struct{ Total any }
+}
+
+func parseScene(t *testing.T, data string) (s shownScene) {
 	t.Helper()
-	var data struct {
-		Recording struct{ Scene struct{ Outcome nb.Outcome } }
-		Chart     struct{ Outcome nb.Outcome }
-	}
-	if err := json.Unmarshal([]byte(scene), &data); err != nil {
+	if err := json.Unmarshal([]byte(data), &s); err != nil {
 		t.Fatal(err)
 	}
-	return data.Recording.Scene.Outcome.Answer + data.Chart.Outcome.Answer
+	return s
 }
 
-// No scene is scripted: with another rule, another answer wins its bet.
+// result returns how the run ends or, for the finale, the scorecard's total.
+func (s shownScene) result() string {
+	if s.Scorecard.Total != nil {
+		return fmt.Sprint(s.Scorecard.Total)
+	}
+	return s.Recording.Scene.Outcome.Answer + ": " + s.Recording.Scene.Outcome.Text
+}
+
+// The reader always picks one of the answers that mean trouble. answers.test.js tries the answers' positions.
+func TestExpectingTroubleDoesNotBeatChance(t *testing.T) {
+	var chance, gloom, hope float64
+	for _, cell := range tour(t).CodeCells() {
+		s, bad := parseScene(t, sceneOf(cell)), troubles[cell.ID]
+		if s.Answers == nil {
+			continue
+		}
+		if len(bad) == 0 || slices.ContainsFunc(bad, func(answer string) bool { return !slices.Contains(s.Answers, answer) }) {
+			t.Fatalf("%s has the answers %q, but the test takes %q for trouble", cell.ID, s.Answers, bad)
+		}
+		chance += 1 / float64(len(s.Answers))
+		if slices.Contains(bad, s.Recording.Scene.Outcome.Answer) {
+			gloom += 1 / float64(len(bad))
+		} else {
+			hope += 1 / float64(len(s.Answers)-len(bad))
+		}
+	}
+	t.Logf("chance wins %.1f bets, expecting trouble %.1f, and expecting none %.1f", chance, gloom, hope)
+	if gloom > chance {
+		t.Error("expecting trouble beats chance")
+	}
+}
+
+// No scene is scripted: with another rule, it has another result.
 func TestOtherRulesGiveOtherAnswers(t *testing.T) {
 	for _, cell := range sample.Of(t, tour(t).CodeCells()) {
 		t.Run(cell.ID, func(t *testing.T) {
@@ -64,8 +106,8 @@ func TestOtherRulesGiveOtherAnswers(t *testing.T) {
 			if _, last, _ := strings.Cut(out, `@D{"`+live.SceneMIME); json.Unmarshal([]byte(`{"`+live.SceneMIME+last), &shown) != nil {
 				t.Fatalf("the cell shows no scene: %.500s", out)
 			}
-			if answer := rightAnswer(t, shown[live.SceneMIME]); answer == rightAnswer(t, sceneOf(cell)) {
-				t.Errorf("with %q, the answer is still %q", rule[1], answer)
+			if result := parseScene(t, shown[live.SceneMIME]).result(); result == parseScene(t, sceneOf(cell)).result() {
+				t.Errorf("with %q, the result is still %q", rule[1], result)
 			}
 		})
 	}

@@ -4,6 +4,7 @@ import (
 	"go/parser"
 	"go/token"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 	"testing"
@@ -22,9 +23,16 @@ func tour(t *testing.T) *notebook.Notebook {
 	return n
 }
 
-func TestTourTakesTwoHours(t *testing.T) {
-	if e := effortOf(tour(t)); e.minutes() < 110 || e.minutes() > 120 {
-		t.Errorf("the tour takes %.1f minutes (%+v), want 110 to 120", e.minutes(), e)
+func TestTourTakesAboutAnHour(t *testing.T) {
+	n := tour(t)
+	for _, cell := range n.Cells {
+		cell.Source = folded.ReplaceAllString(cell.Source, "") // the story can be followed without the folds
+	}
+	e := effortOf(n)
+	withGoals := e.minutes()
+	e.goals = 0
+	if e.minutes() < 45 || e.minutes() > 60 || withGoals > 80 {
+		t.Errorf("the tour takes %.1f minutes (%+v), and %.1f with every goal; want 45 to 60, and at most 80", e.minutes(), e, withGoals)
 	}
 }
 
@@ -89,8 +97,8 @@ func TestTourIsMostlyScenes(t *testing.T) {
 			t.Errorf("at cell %s, %d words have had no picture", cell.ID, stretch)
 		}
 	}
-	if all > 4000 || moving < 18 {
-		t.Errorf("the tour has %d words outside folds and %d scenes that move, want at most 4000 and at least 18", all, moving)
+	if all > 3000 || moving < 14 {
+		t.Errorf("the tour has %d words outside folds and %d scenes that move, want at most 3000 and at least 14", all, moving)
 	}
 }
 
@@ -103,7 +111,7 @@ func TestTourHasSlideTypes(t *testing.T) {
 	}
 }
 
-func TestTourPartsAreComplete(t *testing.T) {
+func TestTourChaptersAreComplete(t *testing.T) {
 	var text strings.Builder
 	for _, cell := range tour(t).Cells {
 		if cell.Type == notebook.Markdown {
@@ -121,11 +129,48 @@ func TestTourPartsAreComplete(t *testing.T) {
 		parts++
 		for _, want := range []string{`"question":`, `"goals":`, "**Takeaway:**", "](https://", ".ipynb)"} {
 			if !strings.Contains(part, want) {
-				t.Errorf("part %q has no %s", title, want)
+				t.Errorf("chapter %q has no %s", title, want)
 			}
 		}
 	}
-	if parts != 8 {
-		t.Errorf("the tour has %d parts, want 8", parts)
+	if parts != 5 {
+		t.Errorf("the tour has %d chapters, want 5", parts)
+	}
+}
+
+// The course was commissioned for a module with these topics.
+func TestTourCoversTheModule(t *testing.T) {
+	text := textOf(t, filepath.Join(home(t).Notebooks(), "00-blockchain-tour.ipynb"))
+	text = regexp.MustCompile(`<a id=".*?"></a>|(?m)^Go deeper.*$|\]\([^)]*\)|\*`).ReplaceAllString(text, "") // a link teaches nothing
+	for _, topic := range []string{
+		"distributed system", "internet", "search", "streaming",
+		"partial failure", "slow", "lose|loss|lost", "delay", "duplicate", "reorder|overtake", "partition",
+		"drift", "ppm|parts per million", "crash", "omission", "Byzantine fault",
+		`\bCAP\b`, "consistency", "availab", "partition tolerance", `\bCP\b`, `\bAP\b`, "longest chain",
+		"consensus", "Two Generals", "Byzantine Generals", `3f \+ 1`,
+		`\| Paxos \|`, `\| Raft \|`, `\| PBFT \|`, `\| Nakamoto \|`, `\| Tendermint \|`,
+		"primary.backup", "state machine replication without a fixed leader",
+		`\bsynchronous`, "asynchronous", "FLP", "partially synchronous",
+		"eventual consistency", "idempoten", "atomic broadcast",
+		`traditional database.*\?`, `more than a third.*\?`, `Bitcoin handle a partition\?`, `acceptable for money\?`,
+		// The module simplifies these, and the tour corrects it.
+		"pick any two", `3f \+ 1 does not apply`, "needs a synchronous network", "not every blockchain is eventually consistent", "table needs a correction",
+	} {
+		if !regexp.MustCompile("(?i)" + topic).MatchString(text) {
+			t.Errorf("the tour does not cover %q", topic)
+		}
+	}
+}
+
+// The module asks for three charts. A scene without answers begins with a guess on its chart.
+func TestTourHasThreeChartsToGuessOn(t *testing.T) {
+	var charts []string
+	for _, cell := range tour(t).CodeCells() {
+		if s := parseScene(t, sceneOf(cell)); s.Chart != nil && s.Answers == nil {
+			charts = append(charts, cell.ID)
+		}
+	}
+	if want := []string{"timestamps", "retries", "latency"}; !slices.Equal(charts, want) {
+		t.Errorf("the reader guesses on the charts of %q, want %q", charts, want)
 	}
 }

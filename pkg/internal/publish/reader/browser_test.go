@@ -55,8 +55,8 @@ type course struct {
 // ours is the real course, without JupyterLite, unless FAULTLINE_SITE names a site.
 var ours = sync.OnceValues(func() (course, error) { return build("ours", "", os.Getenv("FAULTLINE_SITE")) })
 
-// folded is a course whose tour has text fields for guesses, folded results, plain controls and a
-// cluster, as an instructor's own tour may.
+// folded is a course whose tour has text fields for guesses, folded results, plain controls, a
+// cluster and a scene with every kind of move, as an instructor's own tour may.
 var folded = sync.OnceValues(func() (course, error) {
 	tour, err := os.ReadFile("testdata/folded.ipynb")
 	if err != nil {
@@ -92,6 +92,9 @@ func build(name, folder, dir string) (c course, err error) {
 		l := liveCell{index: i, ID: cell.ID, source: sources[i]}
 		for _, o := range cell.Outputs {
 			l.controls, l.cluster = l.controls || o.Data[live.ControlMIME] != nil, l.cluster || o.Data[live.ClusterMIME] != nil
+		}
+		if isScene(cell) {
+			l.controls = false // a scene shows them itself
 		}
 		if l.source != nil {
 			c.cells = append(c.cells, l)

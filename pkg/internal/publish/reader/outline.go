@@ -6,7 +6,7 @@ type part struct {
 	Lessons []entry
 }
 
-// outline lists the course's lessons by name, in the parts of the tour. A description has to
+// outline lists the course's lessons by name, in the parts of the module. A description has to
 // make sense to somebody who has read nothing else, because links to the page show it too.
 var outline = []struct {
 	title   string

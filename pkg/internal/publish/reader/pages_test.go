@@ -153,33 +153,17 @@ func TestABetHidesItsResultUntilItIsPlaced(t *testing.T) {
 	v.Until(patience, "win", bet+`.dataset.won === "true" && `+shown)
 }
 
-func TestASceneCanBeBetOnAgain(t *testing.T) {
-	v := newVisitor(t, ours)
-	v.Visit(v.address + tourPage)
-	p := v.sceneIn(area(v.cells[0].index))
-	p.bet(false)
-	p.finish()
-	p.move("Mine on the new")
-	p.Click(p.scene + `.querySelector(".fs-footer summary")`)
-	p.Click(p.button("Bet again"))
-	p.want("the bet is open again", ".dataset.phase", "bet")
-	p.bet(true)
-	p.finish()
-	p.want("the second bet counts", ".dataset.won", "true")
-	p.want("the goal stays reached", `.querySelectorAll(".fs-goals [data-reached]").length`, "1")
-}
-
 func TestFromTheRootPageToALesson(t *testing.T) {
 	v := newVisitor(t, ours)
 	v.Visit(v.address)
 	p := v.sceneIn("#cluster")
-	v.Until(patience, "see a leader", p.scene+`.innerText.includes("Ed leads, and Bob has")`)
+	v.Until(patience, "see the run end without a bet", p.scene+`.dataset.phase === "ended"`)
 	v.Screenshot("root")
 	if bytes := v.downloaded(); bytes > pageBudget {
 		t.Errorf("the root page has downloaded %d bytes", bytes)
 	}
-	p.move("Crash Ed")
-	p.want("another node leads", `.innerText.match(/(Ada|Bo|Cy) leads, and Bob has/)?.length`, "2")
+	p.move(solutions[rootScene][0])
+	p.want("the goals reached", `.querySelectorAll("[data-reached]").length`, "1")
 
 	v.Click(find(`nav a[href$="search.html"]`))
 	for query, want := range map[string]string{"(xyzzy*": "No section", "Vector CLOCKS": "Vector clock"} {

@@ -18,14 +18,14 @@ const quizPage = "quiz.html"
 
 // taughtBy names the text cell of the tour that teaches each question, or that it builds on.
 var taughtBy = map[string]string{
-	"definition": "part-1", "links": "hash-ask", "forks": "mining-ask",
-	"silence": "silence-ask", "loss": "loss-ask", "drift": "clock-ask", "faults": "byzantine-intro",
-	"cap": "cap-ask", "partition": "partition-ask",
-	"generals": "generals-ask", "byzantine": "quorums-ask", "majority": "raft-ask", "algorithms": "table", "latency": "speed-simplified",
-	"replication": "smr-ask",
-	"timeouts":    "part-6", "timing": "flp",
-	"retries": "idempotency-ask", "order": "broadcast", "work": "lottery", "quorum": "quorums-ask",
-	"database": "part-8", "third": "third-ask", "risk": "money-ask", "eventual": "money-ask",
+	"definition": "double-spend-ask", "drift": "timestamps-ask", "silence": "one-computer-ask",
+	"loss": "retries-ask", "retries": "retries-ask", "generals": "two-generals-ask",
+	"replication": "backup-ask", "majority": "raft-ask", "order": "raft-ask", "cap": "cap-ask",
+	"faults": "who-lies-ask", "byzantine": "two-thirds-ask", "quorum": "two-thirds-ask",
+	"timeouts": "timeouts-ask", "timing": "timeouts-ask",
+	"links": "proof-of-work-ask", "work": "proof-of-work-ask", "partition": "longest-chain-ask", "eventual": "longest-chain-ask",
+	"forks": "confirmations-ask", "risk": "confirmations-ask", "latency": "latency-ask", "algorithms": "latency-ask",
+	"database": "your-chain-ask", "third": "your-chain-ask",
 }
 
 // question is a question of the practice quiz.

@@ -35,7 +35,7 @@ func TestTheQuizWithoutTheLab(t *testing.T) {
 	v.Screenshot("quiz-in-the-tour")
 	v.checkWidth()
 	v.Click(find("#question-silence [role=status] a"))
-	v.Until(patience, "arrive at the experiment", `Math.abs(`+find("#cell-silence-ask")+`.getBoundingClientRect().top) < 100`)
+	v.Until(patience, "arrive at the experiment", `Math.abs(`+find("#cell-one-computer-ask")+`.getBoundingClientRect().top) < 100`)
 	choose("silence", rightOption(1))
 	says("#question-silence", "Correct")
 

@@ -154,8 +154,8 @@ func TestTheCoursesPages(t *testing.T) {
 		t.Fatal(err)
 	}
 	tour := readFile(t, w.dir, folder, w.lesson(tourPath).Page)
-	if folds := strings.Count(tour, `<details class="questions"`); folds != 8 || len(w.questions) != len(taughtBy) {
-		t.Errorf("%d of the tour's 8 parts have questions, and the quiz has %d of %d", folds, len(w.questions), len(taughtBy))
+	if folds := strings.Count(tour, `<details class="questions"`); folds != 5 || len(w.questions) != len(taughtBy) {
+		t.Errorf("%d of the tour's 5 chapters have questions, and the quiz has %d of %d", folds, len(w.questions), len(taughtBy))
 	}
 	for _, q := range w.questions {
 		if _, anchor, _ := strings.Cut(q.Lesson, "#"); !strings.Contains(tour, ` id="`+anchor+`"`) || !regexp.MustCompile(`data-questions="[^"]*\b`+q.ID+`\b`).MatchString(tour) {
@@ -212,5 +212,25 @@ func TestCellsAreGroupedIntoSlides(t *testing.T) {
 	}
 	if want := "first +later note | Predict: what? +answer | Title figureTitle introduction"; strings.Join(got, " | ") != want {
 		t.Errorf("the slides are %q, want %q", got, want)
+	}
+}
+
+func TestEveryChapterEndsWithASlideOfItsTakeaway(t *testing.T) {
+	tour, err := readLesson(clone(t), tourPath)
+	if err != nil {
+		t.Fatal(err)
+	}
+	var titles []string
+	rules := 0
+	for _, slide := range tour.slides(unlinked()) {
+		shown, _, _ := strings.Cut(string(slide), `<aside class="notes">`)
+		if strings.Contains(shown, "<strong>Takeaway:</strong>") {
+			titles = append(titles, strings.Fields(textOf(shown))[0])
+			rules += strings.Count(shown, "<li>")
+		}
+	}
+	want := strings.Count(tour.body(unlinked(), nil), "<strong>Bob's rule:</strong>")
+	if got := strings.Join(titles, " "); got != "1 2 3 4 5" || rules != want || want == 0 {
+		t.Errorf("the chapters %s have a takeaway, with %d of %d rules", got, rules, want)
 	}
 }

@@ -75,10 +75,11 @@ var headingLine = regexp.MustCompile(`(?m)^#{1,3} .*$`)
 
 // slides groups the cells by their slide type, which JupyterLab's property inspector
 // edits. Code is left out. Notes belong to the slide before them, except that a heading
-// begins those of the next slide, and gives it a title.
+// begins those of the next slide, and gives it a title. A chapter's takeaway gets a slide with the chapter's rules.
 // paginate.js splits slides that are too long.
 func (l *lesson) slides(text *prose) (slides []template.HTML) {
 	starts, title, notes := true, "", ""
+	var told chapter
 	attachNotes := func() {
 		if notes != "" && len(slides) > 0 {
 			slides[len(slides)-1], notes = slides[len(slides)-1]+template.HTML(`<aside class="notes">`+notes+"</aside>"), ""
@@ -92,8 +93,13 @@ func (l *lesson) slides(text *prose) (slides []template.HTML) {
 		if kind == "fragment" || l.isAnswer(cell) {
 			fragment = " fragment"
 		}
+		told.add(cell)
 		var content string
 		switch {
+		case kind == "slide" && strings.HasPrefix(cell.ID, "takeaway-"):
+			title = ""
+			attachNotes()
+			content, notes = told.summary(text), text.render(cell, "")
 		case kind == "notes" && cell.Type == notebook.Markdown:
 			notes += text.render(cell, "")
 			if heading := headingLine.FindAllString(cell.Source, -1); heading != nil {
@@ -120,6 +126,40 @@ func (l *lesson) slides(text *prose) (slides []template.HTML) {
 	}
 	attachNotes()
 	return slides
+}
+
+// chapter collects what the slide at the end of a chapter shows, as Markdown.
+type chapter struct {
+	heading, takeaway string
+	rules             []string
+}
+
+var (
+	chapterLine = regexp.MustCompile(`(?m)^## .*$`)
+	quotation   = regexp.MustCompile(`(?m)^> \*\*(Bob's rule|Takeaway):\*\* (.*(?:\n>.*)*)`)
+)
+
+// add takes the next cell of the tour into account.
+func (c *chapter) add(cell *notebook.Cell) {
+	if strings.HasPrefix(cell.ID, "chapter-") {
+		*c = chapter{heading: chapterLine.FindString(cell.Source)}
+	}
+	for _, match := range quotation.FindAllStringSubmatch(cell.Source, -1) {
+		if match[1] == "Takeaway" {
+			c.takeaway = match[0]
+		} else {
+			c.rules = append(c.rules, "- "+strings.ReplaceAll(match[2], "\n>", ""))
+		}
+	}
+}
+
+// summary returns the chapter's heading, its takeaway and its rules as HTML.
+func (c *chapter) summary(text *prose) string {
+	source := c.heading + "\n\n" + c.takeaway
+	if c.rules != nil {
+		source += "\n\n**Bob's rules**\n\n" + strings.Join(c.rules, "\n")
+	}
+	return `<div class="cell">` + text.render(&notebook.Cell{Source: source}, "") + "</div>"
 }
 
 // deck executes the template of the slides, with all scripts and styles embedded.

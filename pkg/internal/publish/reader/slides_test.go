@@ -103,6 +103,7 @@ func TestASceneOnASlide(t *testing.T) {
 	v := newVisitor(t, ours)
 	v.openSlides("")
 	for _, long := range webtest.Value[[]string](v.Browser, `[...document.querySelectorAll(".sheet")]
+		.filter(sheet => !sheet.querySelector("h1, blockquote")) // the title and the takeaways have no scene to look at
 		.map(sheet => [...sheet.querySelectorAll("h1, h2, h3, .text, .fs-question")].filter(e => !e.parentElement.closest(".text, .notes")).map(e => e.textContent).join(" "))
 		.filter(text => text.trim().split(/\s+/).length > 40)`) {
 		t.Errorf("a slide has more than 40 words: %s", long)
@@ -118,7 +119,7 @@ func TestASceneOnASlide(t *testing.T) {
 	v.Screenshot("slides-scene")
 	v.checkFit()
 	v.Press("Escape", "s")
-	v.Until(patience, "read the notes", `(text => text.includes("three properties") && text.includes("Simplification 1"))(open("", "faultline-notes").document.body.textContent)`)
+	v.Until(patience, "read the notes", `(text => text.includes("three nodes") && text.includes("CAP theorem"))(open("", "faultline-notes").document.body.textContent)`)
 }
 
 func TestEverySlideFitsWhenItIsLive(t *testing.T) {

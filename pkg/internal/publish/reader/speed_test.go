@@ -22,7 +22,7 @@ func TestPageCost(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for i, cell := range c.cells {
+	for i, cell := range c.bets() {
 		if i > 0 && !sample.All() {
 			break
 		}
@@ -75,9 +75,6 @@ func firstVisit(t *testing.T, cell liveCell) (m visit) {
 		new MutationObserver(changes => changes.some(({ oldValue }) => oldValue) && (window.answered ??= performance.now()))
 			.observe(` + find(area(cell.index)) + `, { subtree: true, attributeOldValue: true, attributeFilter: ["data-faultline-state", "aria-busy"] }))`)
 	first, _, _ := strings.Cut(solutions[cell.ID][0], "; ")
-	if strings.HasPrefix(first, "catch ") {
-		first = solutions[cell.ID][1] // to catch a message, the test would have to play the run again
-	}
 	p.move(first)
 	m.move = milliseconds(v, "answered - touched")
 	return m

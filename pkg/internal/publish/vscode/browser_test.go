@@ -37,8 +37,8 @@ nb.Card(raftlog.Check(new(Server), "match"))`
 )
 
 func (e *editor) scene() *notebook.Notebook {
-	return e.course("notebooks/00-blockchain-tour.ipynb", func(c *notebook.Cell) bool {
-		return strings.Contains(c.Source, `"Alice waits"`)
+	return e.course("pkg/internal/publish/reader/testdata/folded.ipynb", func(c *notebook.Cell) bool {
+		return c.ID == "guests"
 	})
 }
 
@@ -49,7 +49,7 @@ func TestSavedOutputs(t *testing.T) {
 
 	e.open("scene.ipynb", e.scene())
 	e.see(".faultline-scene", "Who gets the coin?")
-	e.seeNo(".view-line", "Pay struct")
+	e.seeNo(".view-line", "nb.Slider(\"guests\"")
 	e.click(".fs-answers button", "Carol")
 	e.see(".fs-verdict", "You bet “Carol”")
 	e.seeNo("div", "This viewer cannot")

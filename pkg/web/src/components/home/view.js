@@ -52,8 +52,8 @@ const paths = (inventory, open) => {
   const next = toProgram.find(({ name }) => name === inventory.next) ?? toProgram[0];
   const offers = [
     [
-      "The two-hour tour",
-      "Learn why a blockchain is hard to build, by moving sliders and crashing servers. You need no programming.",
+      "The one-hour tour",
+      "Defend Bob's shop against Alice's tricks, and then design a blockchain of your own. You need no programming.",
       "Start the tour",
       has(tour),
     ],
