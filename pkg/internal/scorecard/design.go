@@ -110,7 +110,7 @@ func (d Design) resembles() string {
 	case d.Quorum == Computers:
 		return "two-phase commit between databases, which needs every participant's vote."
 	case 3*d.Quorum > 2*Computers:
-		return "Cosmos, which runs Tendermint and weighs votes by stake, so that extra names gain nothing."
+		return "Cosmos, which runs Tendermint. Cosmos weighs votes by stake, however, so extra names gain nothing there."
 	case 2*d.Quorum > Computers:
 		return "a company's Raft cluster, such as etcd, whose members are known and trusted."
 	}

@@ -11,14 +11,16 @@ import (
 )
 
 func cautiousVote(quorum int) scorecard.Design {
-	return scorecard.Design{Quorum: quorum, Sell: func(confirmations int, cutOff, repeated bool) bool {
+	sell := func(confirmations int, cutOff, repeated bool) bool {
 		return confirmations > 0 && !cutOff && !repeated
-	}}
+	}
+	return scorecard.Design{Quorum: quorum, Sell: sell}
 }
 
-var eagerMining = scorecard.Design{Mining: true, Sell: func(confirmations int, _, repeated bool) bool {
-	return confirmations > 0 && !repeated
-}}
+var eagerMining = scorecard.Design{
+	Mining: true,
+	Sell:   func(confirmations int, _, repeated bool) bool { return confirmations > 0 && !repeated },
+}
 
 func scoreOf(t *testing.T, d scorecard.Design) scorecard.Card {
 	t.Helper()
