@@ -1,0 +1,165 @@
+//go:build browser
+
+package reader
+
+import (
+	"fmt"
+	"strings"
+	"testing"
+
+	"github.com/chromedp/cdproto/browser"
+	"github.com/chromedp/chromedp"
+
+	"github.com/faultline-go/faultline/pkg/web/webtest"
+)
+
+// designer uses the tour's last scene.
+type designer struct{ *visitor }
+
+var card = find(".fs-scorecard")
+
+// open loads the tour afresh. A new fragment alone would not do that.
+func (d designer) open(address string) {
+	d.t.Helper()
+	d.Visit(d.address + "lab/index.html")
+	d.Visit(address)
+	d.Until(patience, "see the button that copies a link", d.button("Copy a link"))
+}
+
+func (d designer) button(name string) string {
+	return fmt.Sprintf(`[...document.querySelectorAll(".fs-scorecard button")].find(b => b.textContent.startsWith(%q))`, name)
+}
+
+func (d designer) text(selector string) string {
+	d.t.Helper()
+	return webtest.Value[string](d.Browser, fmt.Sprintf(`%s.querySelector(%q).textContent`, card, selector))
+}
+
+func (d designer) says(selector, want string) {
+	d.t.Helper()
+	d.Until(patience, "read "+want, fmt.Sprintf(`%s.querySelector(%q)?.textContent.includes(%q)`, card, selector, want))
+}
+
+func (d designer) option(label, option string) string {
+	return fmt.Sprintf(`[...%s.querySelectorAll('[aria-label=%q] label')].find(l => l.textContent === %q)`, card, label, option)
+}
+
+func (d designer) choose(label, option string) {
+	d.t.Helper()
+	d.Click(d.option(label, option))
+	d.shows(label, option)
+}
+
+func (d designer) shows(label, option string) {
+	d.t.Helper()
+	d.Until(patience, "see the scorecard for "+option, fmt.Sprintf(`%s.scorecard.design[%q] === %q`, card, label, option))
+}
+
+// wantRow compares the bikes stolen and the customers turned away.
+func (d designer) wantRow(trick, want string) {
+	d.t.Helper()
+	got := webtest.Value[string](d.Browser, `[...`+d.button(trick)+`.closest("tr").cells].slice(1, 3).map(c => c.textContent).join(" ")`)
+	if got != want {
+		d.t.Errorf("%s: got %s, want %s", trick, got, want)
+	}
+}
+
+func TestScorecardFollowsTheDesign(t *testing.T) {
+	for _, look := range []struct {
+		name          string
+		width, height int64
+		dark          bool
+	}{{"wide-light", 1366, 768, false}, {"phone-dark", 390, 844, true}, {"wide-dark", 1366, 768, true}, {"phone-light", 390, 844, false}} {
+		t.Run(look.name, func(t *testing.T) {
+			d := designer{newVisitor(t, ours)}
+			d.Resize(look.width, look.height)
+			d.Dark(look.dark)
+			d.open(d.address + tourPage)
+			d.wantRow("The lying computer", "10 0")
+			d.wantRow("The crash", "0 0")
+			d.says(".fs-resembles", "Raft")
+
+			d.choose("quorum, out of 7", "5")
+			d.wantRow("The lying computer", "0 0")
+			d.wantRow("The crash", "0 20")
+			d.says(".fs-totals", "Bikes stolen 10 was 20")
+			d.says(".fs-goals [data-reached]", "less than a second")
+			d.Do(card + `.scrollIntoView({ behavior: "instant" })`)
+			d.Screenshot("scorecard-" + look.name)
+
+			d.Press("ArrowRight") // the control has kept the focus
+			d.shows("quorum, out of 7", "7")
+			d.says(".fs-goals [data-reached]", "Lose no bike")
+
+			d.choose("the computers", "mine")
+			d.choose("confirmations", "1")
+			d.choose("in a partition", "keep selling")
+			d.wantRow("The broken cable", "10 0")
+			if text := d.text(".fs-controls"); strings.Contains(text, "quorum") {
+				t.Errorf("miners are offered a quorum: %s", text)
+			}
+
+			d.Click(d.button("March 2013"))
+			d.says(".fs-replay .fs-caption", "Day ")
+			d.Click(d.button("Skip to the end"))
+			d.says(".fs-replay .fs-caption", "Alice has stolen one bike")
+			d.Settle()
+			d.Do(card + `.querySelector(".fs-replay").scrollIntoView({ block: "end", behavior: "instant" })`)
+			d.Screenshot("scorecard-replay-" + look.name)
+			d.checkAccessibility(".fs-scorecard")
+			if !webtest.Value[bool](d.Browser, `[...`+card+`.querySelectorAll("th, td, .fs-totals p")].every(e => e.scrollWidth <= e.clientWidth + 1)`) {
+				t.Error("a text is wider than its cell")
+			}
+			d.TabTo(d.button("March 2013"))
+			d.Press("Enter")
+			d.Until(patience, "see the replay close", `!document.querySelector(".fs-replay")`)
+
+			d.Click(d.button("The broken cable"))
+			d.says(".fs-replay .fs-caption", "Bob reaches only 2 of the computers") // it plays by itself
+			d.Screenshot("scorecard-cable-" + look.name)
+		})
+	}
+}
+
+func TestALinkReproducesTheScorecard(t *testing.T) {
+	author := designer{newVisitor(t, ours)}
+	for _, name := range []string{"clipboard-read", "clipboard-write"} {
+		permission := browser.SetPermissionParams{Permission: &browser.PermissionDescriptor{Name: name}, Setting: browser.PermissionSettingGranted}
+		if _, err := chromedp.Call(author.Context(), browser.SetPermission, permission); err != nil {
+			t.Fatal(err)
+		}
+	}
+	author.open(author.address + tourPage)
+	initial := author.text("table")
+	author.choose("the computers", "mine")
+	author.choose("confirmations", "3")
+	author.Click(author.button("Copy a link"))
+	author.says(".fs-share", "Copied")
+	author.Do(`navigator.clipboard.readText().then(text => window.copied = text)`)
+	author.Until(patience, "read the clipboard", "window.copied")
+	link := webtest.Value[string](author.Browser, "copied")
+
+	friend := designer{newVisitor(t, ours)}
+	friend.open(link)
+	friend.says(".fs-share", "This is the design from your link.")
+	if got, want := friend.text("table"), author.text("table"); got != want || got == initial {
+		t.Errorf("the friend sees\n%s\nand the author\n%s", got, want)
+	}
+	friend.Until(patience, "see the card", `(({ top }) => top > -5 && top < innerHeight / 2)(`+card+`.getBoundingClientRect())`)
+
+	for damaged, want := range map[string]string{
+		strings.Replace(link, "confirmations=3", "confirmations=<b>9", 1): "“<b>9” is not a choice for “confirmations”",
+		link[:strings.LastIndex(link, "&")]:                               "no clear choice for “in a partition”",
+	} {
+		friend.open(damaged)
+		friend.says(".fs-share", "This link is damaged")
+		if message := friend.text(".fs-share"); !strings.Contains(message, want) || friend.text("table") != initial {
+			t.Errorf("%s does not give the default design with the message %s: %s", damaged, want, message)
+		}
+	}
+	friend.Screenshot("scorecard-damaged")
+	friend.choose("in a partition", "keep selling")
+	if hash := webtest.Value[string](friend.Browser, "location.hash"); hash != "" {
+		t.Errorf("after a change, the address still has the design %s", hash)
+	}
+}
