@@ -96,7 +96,7 @@ func (b *Book) infer(reports []grade.Report) (names []string, err error) {
 			all, strings.Join(counts, ", "), numbers(candidates, ","))
 	}
 	if b.Table {
-		b.warn("the worksheet's Grade is made up of %s, on which most students have worked (of %d: %s); --exercise chooses others", numbers(names, " and "), all, strings.Join(counts, ", "))
+		b.note("the worksheet's Grade is made up of %s, on which most students have worked (of %d: %s); --exercise chooses others", numbers(names, " and "), all, strings.Join(counts, ", "))
 	}
 	return names, nil
 }
@@ -147,7 +147,7 @@ func (b *Book) keepOnly(exercises []string, reports []grade.Report) (kept []grad
 		}
 	}
 	if untouched != nil {
-		b.warn("untouched notebooks of %s are left out", numbers(untouched, ", "))
+		b.note("untouched notebooks of %s are left out", numbers(untouched, ", "))
 	}
 	return kept
 }

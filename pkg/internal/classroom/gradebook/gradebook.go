@@ -7,7 +7,6 @@
 package gradebook
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -26,6 +25,11 @@ type Options struct {
 	Roster *class.List
 	// Worksheets are the grading worksheets that the course file names, by exercise.
 	Worksheets map[string]*class.List
+	// Sheets are further worksheets, in any order and with any number for one assignment. The
+	// book finds their exercises through the participant numbers in the downloads.
+	Sheets []Sheet
+	// Times are the times that earlier runs have recorded, or that the instructor has entered.
+	Times []Time
 	// Asked are the exercises that the instructor has named for this run.
 	Asked []string
 	// WholeClass asks for a result for everybody, in the exercises that were assigned.
@@ -42,6 +46,7 @@ type Book struct {
 	// Warnings are what the instructor must be told.
 	Warnings []string
 
+	notes      []string // the warnings that need no decision
 	teams      []team
 	extensions []extension
 	resits     []resit
@@ -75,12 +80,6 @@ func New(o Options) (*Book, error) {
 		}
 	}
 	return b, b.readCourse()
-}
-
-func (b *Book) warn(format string, args ...any) {
-	if text := fmt.Sprintf(format, args...); !slices.Contains(b.Warnings, text) {
-		b.Warnings = append(b.Warnings, text)
-	}
 }
 
 // Read turns verdicts into attempts, and finds out which exercises are graded.

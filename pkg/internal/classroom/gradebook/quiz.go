@@ -199,7 +199,7 @@ func isParticipant(author quiz.Student, folder string) bool {
 
 // unmask takes the author of a quiz as the anonymous participant who has handed it in.
 func (b *Book) unmask(w *work, author quiz.Student) {
-	b.warn("marking is anonymous, so each quiz counts for the participant who handed it in, unless two have handed in the same one")
+	b.note("marking is anonymous, so each quiz counts for the participant who handed it in, unless two have handed in the same one")
 	who := b.people.byID[w.Student]
 	who.author = &author
 	b.people.byID[w.Student] = who

@@ -142,7 +142,7 @@ func (b *Book) withholdKey(reports []grade.Report) []grade.Report {
 		case e.UnknownExtensions != "":
 			b.warn("the key of 00b is withheld, because the quiz may still be open for somebody: %s", e.UnknownExtensions)
 		default:
-			b.warn("the key of 00b is withheld until the quiz has closed for everybody: grade again after %s", grading.Minute(closes))
+			b.note("the key of 00b is withheld until the quiz has closed for everybody: grade again after %s", grading.Minute(closes))
 		}
 		r.Quiz, r.Checks = nil, slices.Clone(r.Checks)
 		for k := range r.Checks {

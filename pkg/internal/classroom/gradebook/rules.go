@@ -197,7 +197,7 @@ func (b *Book) addWorksheet(rules *grading.Rules, exercise string) {
 		t.Members = append(t.Members, id)
 	}
 	if n := len(sheet.Worksheet()); 2*postponed > n && slices.Contains(b.kept, exercise) {
-		b.warn("the worksheet gives %d of %d students a later due date for %s than the deadline, and that date counts", postponed, n, number(exercise))
+		b.note("the worksheet gives %d of %d students a later due date for %s than the deadline, and that date counts", postponed, n, number(exercise))
 	}
 }
 

@@ -51,7 +51,7 @@ func (b *Book) readWorksheet(w *work) []class.Entry {
 	}
 	for _, e := range entries {
 		if e.Draft {
-			b.warn("the work of %s is graded, although Moodle lists it as a draft that was not submitted", e.Student)
+			b.note("the work of %s is graded, although Moodle lists it as a draft that was not submitted", e.Student)
 		}
 		if !b.participant(e, w.sheet).listed && b.Class.List != nil && s.Who.ID == "" && !w.isQuiz() {
 			b.warn("%s is in the worksheet but not on the roster, and gets no row in a table", e.Student)
