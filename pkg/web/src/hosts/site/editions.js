@@ -9,6 +9,7 @@ import { baseName, sourceOf } from "./documents.js";
 import { attempt, dismiss, notify } from "./notices.js";
 import { contextIn, inMemory } from "./store.js";
 
+/** @import { Cell } from "../../components/exercise/stubs.js" */
 /** @typedef {import("./store.js").Store} Store */
 /** @typedef {import("./store.js").Context} Context */
 
@@ -56,7 +57,7 @@ const merge = (mine, latest) => {
       cells.splice(next++, 0, { ...cell, metadata: {} });
     }
   }
-  return { ...latest, cells: withoutRepeatedStubs(cells, mine.cells) };
+  return { ...latest, cells: withoutRepeatedStubs(/** @type {Cell[]} */ (cells), mine.cells) };
 };
 
 /** @type {(store: Store, context: Context) => Promise<void>} */

@@ -5,7 +5,7 @@
 import { createHash } from "node:crypto";
 import { mkdirSync, renameSync, rmSync, writeFileSync } from "node:fs";
 import { homedir } from "node:os";
-import { dirname, join } from "node:path";
+import { join } from "node:path";
 import { pid } from "node:process";
 import { NotebookCellKind, window, workspace } from "vscode";
 import { carriedKey } from "../../components/exercise/carried.js";
@@ -30,7 +30,7 @@ const textOf = (notebook) => ({
     };
   }),
   metadata: { faultline: { exercise: metadataOf(notebook).faultline?.exercise } },
-  folder: notebook.isUntitled ? undefined : dirname(notebook.uri.fsPath), // has the project's earlier parts
+  folder: notebook.isUntitled ? undefined : join(notebook.uri.fsPath, ".."), // has the project's earlier parts
 });
 
 export const shareText = () => {
