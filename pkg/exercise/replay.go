@@ -35,7 +35,7 @@ func (c Check) Replay(s Submission, r *check.Result) {
 	}
 	spec := cluster.Spec{
 		Title:   fmt.Sprintf("Check %s, seed %d", r.Name, r.Seed),
-		Failure: &cluster.Failure{At: r.At, Process: sim.Outside}, // the card above has the text
+		Failure: &cluster.Failure{At: r.At, Process: sim.Outside, Text: r.Happened, Stated: true},
 	}
 	if failed := survey.find(r.Trace); failed >= 0 && !outcome.Passed && outcome.At == r.At {
 		spec.Failure.Process = survey.blame(failed, r)

@@ -87,6 +87,8 @@ type Failure struct {
 	Process sim.ID        `json:"process"` // sim.Outside if no single process is to blame
 	Text    string        `json:"text"`
 	Frame   int           `json:"frame"` // set by the recorder
+	// Stated says that a card above the viewer has the text and the time, so they are not repeated.
+	Stated bool `json:"stated,omitempty"`
 	// Calls is the chain of calls that led to a panic, innermost first. The recorder sets it.
 	Calls []Line `json:"calls,omitempty"`
 	// Cause is the earlier frame that has left the wrong value in Field, if the check knows one.

@@ -40,7 +40,7 @@ func (r *Recording) Summary() string {
 	if r.Goal != "" {
 		text += " " + r.Goal
 	}
-	if r.Failure != nil && r.Failure.Text != "" {
+	if r.Failure != nil && !r.Failure.Stated {
 		text += " " + r.Failure.Text
 	}
 	return text

@@ -47,8 +47,9 @@ export class Header {
       { title = "", goal = "", notes = [], failure, reached } = run.recording;
     if (!player.stale) return;
     setText(this.title, title);
+    const unstated = failure && !failure.stated;
     const reasons =
-      failure?.text && (frame >= failure.frame || !run.recording.controls) ? [failure.text.replaceAll("`", "")] : [];
+      unstated && (frame >= failure.frame || !run.recording.controls) ? [failure.text.replaceAll("`", "")] : [];
     /** @type {Choice[]} */
     let chips = [...run.verdicts].map(([name, history]) => {
       const { outcome, reason } = history.at(frame) ?? history.values[0];
@@ -97,7 +98,7 @@ export class Header {
     if (failure)
       chips.push({
         key: "",
-        label: failure.text ? `✗ fails at ${run.clock(failure.at)}` : "✗ the failure",
+        label: unstated ? `✗ fails at ${run.clock(failure.at)}` : "✗ the failure",
         tone: "violated",
         disabled: false,
         title: "Go to the failure",
@@ -121,7 +122,7 @@ export class Header {
       "data-expanded": this.expanded,
       "data-reached": won,
       "data-alert": reasons.length > 0,
-      "data-reserved": run.verdicts.size > 0 || Boolean(failure?.text),
+      "data-reserved": run.verdicts.size > 0 || Boolean(unstated),
     });
     const shown = reasons.length > 0 ? this.alert : this.goal;
     if (this.measured !== `${this.expanded}${won}${shown.textContent}` && shown.clientWidth > 0) {
@@ -318,7 +319,7 @@ export class Narration {
       error = this.session.error || this.player.notice;
     if (!stale) return;
     const { more, notes = [], failure } = run.recording,
-      hidden = failure?.text ? notes.map((note) => ` ${note}`).join("") : ""; // the header shows a failure in place of the notes
+      hidden = failure && !failure.stated ? notes.map((note) => ` ${note}`).join("") : ""; // the header shows a failure in place of the notes
     const ended =
       !this.player.atEnd || playing
         ? ""

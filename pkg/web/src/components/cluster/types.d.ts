@@ -71,6 +71,7 @@ export type Failure = {
   process: number;
   text: string;
   frame: number;
+  stated?: boolean;
   calls?: number[];
   cause?: number;
   field?: string;
