@@ -5,6 +5,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/exercise/coin/wallet"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/program"
 )
@@ -12,7 +13,7 @@ import (
 // The last code cell runs every role in a cluster, and adds nothing to the submission.
 func TestNodeExercisesEndWithACluster(t *testing.T) {
 	for _, e := range Exercises {
-		if len(e.Roles) == 0 {
+		if len(e.Roles) == 0 || e == wallet.Exercise { // the project has its own ending
 			continue
 		}
 		n, err := notebook.Read(filepath.Join("..", "..", "exercises", e.Name+".ipynb"))

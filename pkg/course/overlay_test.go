@@ -24,6 +24,19 @@ func rootOf(t *testing.T) string {
 // returns what it prints. The files are given by their absolute paths.
 func runOverlay(t *testing.T, pkg string, files map[string]string) []byte {
 	t.Helper()
+	var stderr bytes.Buffer
+	run := exec.Command("go", "run", "-overlay", overlayOf(t, files), pkg)
+	run.Dir, run.Stderr = rootOf(t), &stderr
+	out, err := run.Output()
+	if err != nil {
+		t.Fatalf("%v\n%s", err, &stderr)
+	}
+	return out
+}
+
+// overlayOf returns the argument of go's flag -overlay for these files.
+func overlayOf(t *testing.T, files map[string]string) string {
+	t.Helper()
 	dir := t.TempDir()
 	write := func(name string, data []byte) string {
 		path := filepath.Join(dir, name)
@@ -40,12 +53,5 @@ func runOverlay(t *testing.T, pkg string, files map[string]string) []byte {
 	if err != nil {
 		t.Fatal(err)
 	}
-	var stderr bytes.Buffer
-	run := exec.Command("go", "run", "-overlay", write("overlay.json", table), pkg)
-	run.Dir, run.Stderr = rootOf(t), &stderr
-	out, err := run.Output()
-	if err != nil {
-		t.Fatalf("%v\n%s", err, &stderr)
-	}
-	return out
+	return write("overlay.json", table)
 }

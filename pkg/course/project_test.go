@@ -74,7 +74,7 @@ func main() {
 	fmt.Println("done")
 }
 
-// doubleSpend follows the answer below the last cell, with a crash of each kind of process.
+// doubleSpend solves the cluster at the end of the released 20c, with a crash of each kind of process.
 func doubleSpend(seed uint64) {
 	s := director.Open(sim.Config{Nodes: 3, Clients: 2, Seed: seed, Link: sim.Link{Latency: sim.Constant(200 * time.Millisecond)}}, func(id sim.ID) sim.Node {
 		if id >= 3 {
@@ -89,6 +89,9 @@ func doubleSpend(seed uint64) {
 		}
 	}
 	ann, block := launch.Pay{From: "Ann", To: "shop", Amount: 10}, launch.MineNow{}
+	if launch.Paid(s.World) {
+		fmt.Println("seed", seed, "finds the shop paid before any payment")
+	}
 	do(3, ann)
 	s.Crash(3)
 	s.Restart(3)
@@ -106,7 +109,7 @@ func doubleSpend(seed uint64) {
 	}
 	s.Heal()
 	s.Run(10 * time.Second)
-	if !launch.Cheated(s.World) || !launch.Reverted(s.World) || launch.Conserved(s.World) != nil {
+	if !launch.Paid(s.World) || !launch.Cheated(s.World) || !launch.Reverted(s.World) || launch.Conserved(s.World) != nil {
 		fmt.Println("seed", seed, "misses a goal, or breaks the property:", launch.Conserved(s.World))
 	}
 	for id := range sim.ID(3) {

@@ -15,6 +15,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/chart"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/explorer"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -132,6 +133,7 @@ func Scene(c sim.Config, newNode func(sim.ID) sim.Node, o SceneOptions) {
 	}
 	if err == nil {
 		data.Requests = spec.Requests
+		data.collectExplorer(spec.Script)
 		data.Key, data.Recording, err = cluster.ServeScene(spec)
 	}
 	if err == nil && data.Recording != nil && o.Chart != nil {
@@ -171,6 +173,7 @@ type sceneData struct {
 	Requests  []cluster.Request  `json:"requests,omitempty"`
 	Recording *cluster.Recording `json:"recording,omitempty"`
 	Chart     *guessChart        `json:"chart,omitempty"`
+	Explorer  *explorer.Data     `json:"explorer,omitempty"`
 }
 
 // show sends the scene. A viewer without our renderer gets the picture of the situation, and

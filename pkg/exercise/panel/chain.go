@@ -15,6 +15,8 @@ import (
 
 // Payments returns the buttons of 20b and 20c. Those of the miners pay in Eve's name, and
 // mine. Ann pays with the given process, which is her wallet or a miner.
+//
+// Deprecated: package finale shows a double spend.
 func Payments(ann sim.ID) []nb.Request {
 	return []nb.Request{
 		{Label: "Mine a block", Message: launch.MineNow{}},

@@ -3,12 +3,17 @@
 package labtest
 
 import (
+	"fmt"
+	"os"
+	"path/filepath"
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/web/webtest"
 )
 
-// A student measures the attack, launches the chain, and undoes a confirmed payment with the mouse.
+// A student measures the attack, watches the race, saves it, protects the shop, and starts the challenge.
 func TestProjectLaunch(t *testing.T) {
 	sources, declarations := map[string]string{}, []string{}
 	for _, part := range []string{"20a-ledger", "20b-full-node", "20c-wallet"} {
@@ -19,7 +24,7 @@ func TestProjectLaunch(t *testing.T) {
 		}
 	}
 	bothKernels(t, 3, func(t *testing.T, lab *Lab, open func(...string) *Page) {
-		page := open(strings.Join(declarations, "\n\n"), sources["measure"], sources["live-cluster"])
+		page := open(strings.Join(declarations, "\n\n"), sources["measure"], sources["race"], sources["challenge"])
 		page.Run(0)
 		began := time.Now()
 		page.Run(1)
@@ -27,29 +32,76 @@ func TestProjectLaunch(t *testing.T) {
 		page.Chart(1).Until("read the chart's title", `chart.textContent.includes("Double spends with 30")`)
 		page.Screenshot("project-measured")
 
-		c := page.runCluster(2)
-		at := func(now time.Duration, process int, labels ...string) {
-			c.seek(now)
-			c.selectProcess(process)
-			for _, label := range labels {
-				c.press(label)
-			}
-		}
-		c.seek(100 * time.Millisecond)
-		for _, label := range []string{"Network", "n2", "shop", "Cut off from the rest"} {
-			c.press(label)
-		}
-		at(200*time.Millisecond, 2, "Eve pays the shop 90", "Mine a block", "Mine a block")
-		at(400*time.Millisecond, 0, "Eve pays Ben 90", "Mine a block", "Mine a block", "Mine a block", "Mine a block")
-		c.seek(2 * time.Second) // n2 has found a third block by itself
-		c.cellSays(c.cell, "90: 3 conf.")
-		c.Screenshot("project-confirmed")
-		c.press("Network")
-		c.press("Heal all")
-		c.seek(7 * time.Second)
-		c.cellSays(c.cell, "90: 0 conf.")
-		c.cellSays(c.cell, "Goal reached")
-		c.Screenshot("project-undone")
-		c.accessible(".faultline-cluster")
+		page.Run(2)
+		t.Log("with the race, it took", time.Since(began))
+		lab.until(time.Minute, "see the race", inCell(2, ".faultline-scene"))
+		page.Screenshot("project-race-bet")
+		lab.click("a bet", inScene(2, "The shop"))
+		lab.click("the end", inScene(2, "Skip to the end"))
+		page.cellSays(2, "The shop has lost its bike and the 90 coins.")
+		page.cellSays(2, "That is the block's root.")
+		page.Screenshot("project-race-lost")
+		page.accessible(".faultline-scene")
+		lab.click("the name", inCell(2, ".fx-saving input"))
+		lab.hands().Type("Zoe </title><b>")
+		saved := lab.hands().Download(func() { lab.click("Save", inScene(2, "Save")) })
+		page.Screenshot("project-race-saved")
+
+		lab.hands().TabTo(inCell(2, `input[aria-label="confirmations"]`))
+		lab.hands().Press("End")
+		page.cellSays(2, "The shop keeps the 90 coins.")
+		page.cellSays(2, "Goal reached")
+		page.Screenshot("project-race-kept")
+
+		page.Run(3)
+		page.Chart(3).Until("read the score", `chart.textContent.includes("short of the par")`)
+		page.Screenshot("project-challenge")
+		playsFromAFile(t, saved)
 	})
+}
+
+// playsFromAFile opens the saved race in another browser, which fails the test if the page makes any request.
+func playsFromAFile(t *testing.T, path string) {
+	file, err := os.ReadFile(path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	t.Logf("%s has %d kB", filepath.Base(path), len(file)/1000)
+	b := webtest.Start(t)
+	says := func(text string) {
+		t.Helper()
+		b.Until(time.Minute, "read "+text, fmt.Sprintf(`document.body.innerText.includes(%q)`, text))
+	}
+	named := func(name string) string {
+		return fmt.Sprintf(`[...document.querySelectorAll("button, [role=button]")].find(e => (e.title || e.textContent).startsWith(%q))`, name)
+	}
+	b.Resize(900, 1200)
+	b.Open(file)
+	says("Zoe </title><b>’s blockchain")
+	b.Screenshot("saved-bet")
+	b.Click(named("Eve"))
+	says("so Eve gets the bike")
+	b.Screenshot("saved-playing")
+	says("You called it!")
+	says("The shop has lost its bike")
+	b.Screenshot("saved-end")
+	if webtest.Value[bool](b, `Boolean(document.querySelector(".fs-controls input, .fs-goals li, .fx-saving"))`) {
+		t.Error("the page offers something that it cannot do")
+	}
+
+	b.Click(named("Eve's block 1"))
+	says("Eve pays Eve 90")
+	nonce := `document.querySelector("input[aria-label=nonce]")`
+	b.Click(nonce)
+	b.Press("ArrowUp")
+	says("which is too few")
+	b.Press("ArrowDown")
+	says("✓ It begins with") // the browser's hash is that of package coin
+	b.Dark(true)
+	b.Resize(400, 1900)
+	b.Settle()
+	b.Screenshot("saved-phone")
+	if webtest.Value[bool](b, `document.documentElement.scrollWidth > innerWidth`) {
+		t.Error("the page is wider than a phone")
+	}
 }

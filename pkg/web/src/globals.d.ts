@@ -3,7 +3,13 @@
 /** Go's support for WebAssembly, from the Go installation. It defines the class Go. */
 declare module "go:wasm_exec.js" {}
 
-/** The text of a module and its imports as one classic script, for a worker or a frame. */
+/** The text of a style sheet with its imports, for a page that is saved. */
+declare module "style:*" {
+  const text: string;
+  export default text;
+}
+
+/** The text of a module and its imports as one classic script, for a worker, a frame or a saved page. */
 declare module "script:*" {
   const text: string;
   export default text;

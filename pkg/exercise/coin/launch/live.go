@@ -98,7 +98,19 @@ func Conserved(w *sim.World) error {
 	return nil
 }
 
+// Paid is a goal. It is reached when the shop has coins in the chain of every miner.
+func Paid(w *sim.World) bool {
+	for id := range sim.ID(w.Schedule().Nodes) {
+		if v := viewOf(w, id); v == nil || v.State[coin.Shop].Balance <= 0 {
+			return false
+		}
+	}
+	return true
+}
+
 // Reverted is a goal. It is reached when a miner's chain loses a payment to the shop that had at least two confirmations.
+//
+// Deprecated: package finale shows a double spend.
 func Reverted(w *sim.World) bool {
 	return slices.ContainsFunc(w.Outputs(), func(out sim.Out) bool {
 		r, ok := out.Value.(reverted)
@@ -108,6 +120,8 @@ func Reverted(w *sim.World) bool {
 
 // Cheated is a goal. It is reached when a wallet has reported at least two confirmations for a
 // payment to the shop, and later none.
+//
+// Deprecated: package finale shows a double spend.
 func Cheated(w *sim.World) bool {
 	type seen struct {
 		by      sim.ID

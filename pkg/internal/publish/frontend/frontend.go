@@ -102,7 +102,7 @@ func (b Bundler) build(options api.BuildOptions) (Files, error) {
 	options.Bundle, options.Target, options.Charset = true, api.ES2022, api.CharsetASCII
 	options.MinifyWhitespace, options.MinifyIdentifiers, options.MinifySyntax = b.Minify, b.Minify, b.Minify
 	options.TsconfigRaw = "{}" // the settings of the type checker must not change a bundle
-	options.Plugins = append(options.Plugins, b.scriptPlugin(), b.supportPlugin())
+	options.Plugins = append(options.Plugins, b.scriptPlugin(), b.stylePlugin(), b.supportPlugin())
 	result := api.Build(options)
 	if len(result.Errors) > 0 {
 		return nil, describe(result.Errors[0])

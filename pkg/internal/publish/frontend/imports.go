@@ -38,6 +38,14 @@ func (b Bundler) scriptPlugin() api.Plugin {
 	})
 }
 
+// stylePlugin makes "style:./name.css" the text of that style sheet, with all that it imports.
+func (b Bundler) stylePlugin() api.Plugin {
+	return virtual("style", "^style:", api.LoaderText, func(path string) (string, error) {
+		style, err := b.Module(filepath.ToSlash(path))
+		return string(style), err
+	})
+}
+
 // supportPlugin provides "go:wasm_exec.js".
 func (b Bundler) supportPlugin() api.Plugin {
 	return virtual("go", `^go:wasm_exec\.js$`, api.LoaderJS, func(string) (string, error) {

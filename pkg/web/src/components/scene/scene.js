@@ -8,6 +8,7 @@ import { buttons, list } from "../cluster/widgets.js";
 import { ControlView, freshSeed } from "../controls/control.js";
 import { orderFor, thisReader } from "./answers.js";
 import { Scorecard } from "../scorecard/scorecard.js";
+import { Explorer, explorerControl } from "../explorer/explorer.js";
 import { Bet } from "./bet.js";
 import { Palette } from "./cast.js";
 import { GuessChart } from "./chart.js";
@@ -54,6 +55,7 @@ export class Scene {
   #turn = html("div", { class: "fs-answers fs-turn" });
   #picture = html("div", { class: "fs-picture" });
   /** @type {WeakMap<Element, ControlView>} */ #views = new WeakMap();
+  /** @type {Explorer | undefined} */ #explorer;
   #view = String(++scenes);
   #cell;
 
@@ -62,6 +64,7 @@ export class Scene {
     this.data = data;
     this.#cell = cell;
     this.palette = new Palette(data.colors);
+    if (data.explorer) this.#explorer = new Explorer(this);
     this.isChanged = Boolean(cell?.isMoved); // a host makes the scene again if a control has added another
     const kept = this.#keptProgress();
     if (Array.isArray(kept?.goals) && kept.isWithdrawn) this.#earlierGoals = kept.goals;
@@ -106,6 +109,7 @@ export class Scene {
       { class: "faultline-scene", role: "group", "aria-label": data.title || data.question, tabindex: -1 },
       this.#picture,
       panel,
+      this.#explorer?.element ?? "",
       details,
     );
     Object.assign(this.element, { scene: this }); // for tests
@@ -254,6 +258,7 @@ export class Scene {
    * @param {string} [option] by default, the control's next one
    */
   actionFor(label, option) {
+    if (label === explorerControl) return this.#explorer?.actionFor(option);
     const slider = this.sliderFor(label);
     if (!slider) return undefined;
     const { options, chosen, choose } = slider;
@@ -354,6 +359,7 @@ export class Scene {
       this.#turn,
       this.#chart && this.#stage && this.#judged ? [{ ...turn, key: "turn", act: () => this.#turnOver() }] : [],
     );
+    this.#explorer?.refresh(ended);
     const summary = {
       "data-charting": this.#isCharting && Boolean(this.#stage),
       "data-phase": ended ? "ended" : progress ? "playing" : "bet",

@@ -2,6 +2,7 @@
 
 import type { Recording } from "../cluster/types.js";
 import type { Control } from "../controls/live.js";
+import type { ExplorerData } from "../explorer/types.js";
 
 export type Actor = {
   name?: string;
@@ -95,6 +96,7 @@ export type SceneData = {
   requests?: { label: string; on: number[] }[];
   recording?: Recording;
   chart?: Chart;
+  explorer?: ExplorerData;
 };
 
 /** What is kept of a reader's play. A skipped bet has no guess. The position is that of a guess on a chart, and onStage means that the reader has turned from it to the stage. */

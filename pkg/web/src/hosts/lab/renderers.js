@@ -122,6 +122,8 @@ class Scene extends Widget {
   async renderModel({ data }) {
     try {
       const { showScene } = await import("../../components/scene/scene.js"); // by then, this widget is in its cell
+      const { offerSaving } = await import("../../components/explorer/explorer.js");
+      offerSaving(async (...args) => (await import("../standalone/save.js")).savePage(...args));
       if (!this.isDisposed) this.#shown = showScene(this.node, parse(data[sceneType]), cellOf(this));
     } catch (error) {
       this.node.textContent = `${textOf(data["text/plain"])} (The scene cannot be shown: ${messageOf(error)}.)`;

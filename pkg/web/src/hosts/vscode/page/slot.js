@@ -3,6 +3,7 @@
 import { showCluster } from "../../../components/cluster/viewer.js";
 import { ControlView } from "../../../components/controls/control.js";
 import { placeFields } from "../../../components/controls/text.js";
+import { offerSaving } from "../../../components/explorer/explorer.js";
 import { showPicture } from "../../../components/picture/picture.js";
 import { showScene } from "../../../components/scene/scene.js";
 import { html } from "../../../dom.js";
@@ -11,6 +12,9 @@ import { clusterType, controlType, parse, pictureType, sceneType, textOf } from 
 
 /** @import { LiveCell } from "../../../components/controls/live.js" */
 /** @import { Bundle, Output, Reveal } from "../../../host.js" */
+
+offerSaving(async (...args) => (await import("../../standalone/save.js")).savePage(...args));
+
 /**
  * @typedef {object} Surroundings
  * @property {(place: HTMLElement, data: Bundle) => boolean} showOther draws a type that is not ours, and reports whether it could
