@@ -47,7 +47,7 @@ func TestProjectLaunch(t *testing.T) {
 		saved := lab.hands().Download(func() { lab.click("Save", inScene(2, "Save")) })
 		page.Screenshot("project-race-saved")
 
-		lab.hands().TabTo(inCell(2, `input[aria-label="confirmations"]`))
+		lab.click("the slider", inCell(2, `input[aria-label="confirmations"]`))
 		lab.hands().Press("End")
 		page.cellSays(2, "The shop keeps the 90 coins.")
 		page.cellSays(2, "Goal reached")
@@ -80,7 +80,7 @@ func playsFromAFile(t *testing.T, path string) {
 	says("Zoe </title><b>’s blockchain")
 	b.Screenshot("saved-bet")
 	b.Click(named("Eve"))
-	says("so Eve gets the bike")
+	b.Until(time.Minute, "see both branches grow", `document.querySelectorAll(".fs-block").length >= 7`)
 	b.Screenshot("saved-playing")
 	says("You called it!")
 	says("The shop has lost its bike")
