@@ -47,7 +47,7 @@ func TestProjectLaunch(t *testing.T) {
 		saved := lab.hands().Download(func() { lab.click("Save", inScene(2, "Save")) })
 		page.Screenshot("project-race-saved")
 
-		lab.click("the slider", inCell(2, `input[aria-label="confirmations"]`))
+		lab.click("the slider", inCell(2, `.faultline-scene input[aria-label="confirmations"]`))
 		lab.hands().Press("End")
 		page.cellSays(2, "The shop keeps the 90 coins.")
 		page.cellSays(2, "Goal reached")
