@@ -25,6 +25,7 @@ export const offerSaving = (how) => {
 };
 
 export class Explorer {
+  /** @type {HTMLSelectElement} */
   #picker = html("select", { "aria-label": "Block", onchange: () => this.#open(this.#picker.value) });
   #summary = html("span", { class: "fx-summary" });
   #page = html("div", { class: "fx-page" });
