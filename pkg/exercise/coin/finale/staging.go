@@ -164,7 +164,7 @@ func (r *race) outcome(w *sim.World) nb.Outcome {
 	switch {
 	case robbed:
 		o.Text = fmt.Sprintf("The shop has lost its bike and the %d coins. Eve has both.", price)
-		o.Why = fmt.Sprintf("Her branch won with %s, and broke no rule. %s", score, m.otherLosses())
+		o.Why = fmt.Sprintf("Eve's branch won with %s, and broke no rule. %s", score, m.otherLosses())
 	case !m.shop.delivered && len(m.public) < r.confirmations:
 		o.Text = "The shop still has its bike."
 		o.Why = fmt.Sprintf("The race was stopped after %d blocks, before the payment had enough confirmations.", longest)
@@ -198,7 +198,7 @@ func (m moment) whyEveFailed(score string, winnable bool) string {
 	case m.eve.found == 0:
 		return fmt.Sprintf("The race was stopped when the miners had %s, and Eve had none.", count(len(m.public), "block"))
 	}
-	return fmt.Sprintf("The race was stopped when she had %s. Her branch stays secret, so she also loses %d coins in rewards.", score, rewards(m.branch, coin.Eve))
+	return fmt.Sprintf("The race was stopped when Eve had %s. Her branch stays secret, so she also loses %d coins in rewards.", score, rewards(m.branch, coin.Eve))
 }
 
 // otherLosses says what the reorganisation has cost the bystanders.
