@@ -3,11 +3,13 @@
 package cli
 
 import (
+	"context"
 	_ "embed"
 	"errors"
 	"fmt"
 	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -16,52 +18,190 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/sandbox"
 )
 
 //go:embed class_readme.md
 var classReadme string
 
-// handOut writes a class's folder. It contains the packages, so that students do not
-// download Faultline's module, which has the solutions.
-func (f releaseFlags) handOut(cmd *cobra.Command, h jupyter.Home, here progress, files []release.File) error {
-	ctx := cmd.Context()
-	chosen, err := named(f.only, len(f.only) == 0)
-	if err != nil {
-		return err
-	}
-	files = slices.DeleteFunc(files, func(file release.File) bool {
-		return !slices.ContainsFunc(chosen, func(e *exercise.Exercise) bool { return filepath.Base(file.Path) == e.Name+release.NotebookFile })
-	})
-	if err := release.Students(ctx, h.Root, f.students, files); err != nil {
-		if ctx.Err() != nil {
-			return fmt.Errorf("interrupted; %s was not created", f.students)
-		}
-		return err
-	}
-	if points := here.points(); len(points) > 0 {
-		if err := points.Write(f.students); err != nil {
+//go:embed class_update.sh
+var classUpdateScript []byte
+
+// handOut writes or updates the folder of --students.
+func (f releaseFlags) handOut(cmd *cobra.Command, h jupyter.Home, here progress) error {
+	if !handout.Is(f.students) {
+		if err := release.Vacant(h.Root, f.students); err != nil {
 			return err
 		}
 	}
-	readme := filepath.Join(f.students, "README.md")
-	if err := os.Rename(readme, filepath.Join(f.students, "MANUAL.md")); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	result, err := classFolder{root: h.Root, plan: f.plan, only: f.only, points: here}.write(cmd.Context(), f.students)
+	if err != nil {
 		return err
 	}
-	version := bundle.Running(h.Root)
-	if err := writeFile(readme, func(w io.Writer) error { return writeClassReadme(w, version, chosen, here, f.plan) }); err != nil {
-		return err
+	for _, line := range result.Notes {
+		fmt.Fprintln(cmd.ErrOrStderr(), line)
 	}
-	fmt.Fprintf(cmd.OutOrStdout(), "%s is ready for a class: notebooks, exercises, packages and a README, without solutions or tests\n", f.students)
+	switch out := cmd.OutOrStdout(); {
+	case result.Created:
+		fmt.Fprintf(out, "%s is ready for a class: notebooks, exercises, packages and a README, without solutions or tests\n", f.students)
+	case result.Updated:
+		fmt.Fprintf(out, "%s was updated: give it to the class again. Its README tells students how to keep their work.\n", f.students)
+	default:
+		fmt.Fprintf(out, "%s is up to date\n", f.students)
+	}
 	if f.plan.Path != "" && f.plan.Version.Text == "" {
-		fmt.Fprintf(cmd.OutOrStdout(), "To make sure that you grade with the same checks, add this line to %s: version: %s\n", f.plan.Path, version.Name)
+		fmt.Fprintf(cmd.OutOrStdout(), "To make sure that you grade with the same checks, add this line to %s: version: %s\n", f.plan.Path, bundle.Running(h.Root).Name)
 	}
 	return nil
+}
+
+// handOutResult says what has happened to a class's folder.
+type handOutResult struct {
+	Created, Updated bool
+	// LeftOut are the names of the exercises that the class should get, but that are unfinished.
+	LeftOut []string
+	// Notes are sentences on each exercise and file that was left out or not updated.
+	Notes []string
+}
+
+// updateHandOut creates or updates the folder for the class of a course file, from the
+// sources at root. Only the course file decides the exercises and their points.
+func updateHandOut(ctx context.Context, root, dir string, plan coursefile.Course) (handOutResult, error) {
+	points, err := withCoursePoints(progress{}, plan)
+	if err != nil {
+		return handOutResult{}, err
+	}
+	return classFolder{root: root, plan: plan, only: chosenExercises(nil, plan), points: points}.write(ctx, dir)
+}
+
+// classFolder describes what a class gets. The folder contains the packages, so that
+// students do not download Faultline's module, which has the solutions.
+type classFolder struct {
+	root   string
+	plan   coursefile.Course
+	only   []string // empty means all exercises
+	points progress
+}
+
+// write creates the folder at dir, or updates it without overwriting anybody's work.
+func (c classFolder) write(ctx context.Context, dir string) (result handOutResult, err error) {
+	if err := needCurrentProgram(c.root); err != nil {
+		return result, err
+	}
+	scratch, err := os.MkdirTemp("", "faultline-handout-*")
+	if err != nil {
+		return result, err
+	}
+	defer os.RemoveAll(scratch)
+	fresh := filepath.Join(scratch, "class")
+	if result, err = c.build(ctx, fresh); ctx.Err() != nil {
+		return result, fmt.Errorf("interrupted; %s was not written", dir)
+	} else if err != nil {
+		return result, err
+	}
+	if result.Created = !handout.Is(dir); result.Created {
+		return result, release.Fill(fresh, dir, func(temp string) error { return os.CopyFS(temp, os.DirFS(fresh)) })
+	}
+	taken, err := handout.Take(fresh, dir)
+	result.Updated = len(taken.Changed) > 0
+	var changes strings.Builder
+	taken.Print(&changes)
+	for line := range strings.Lines(changes.String()) {
+		result.Notes = append(result.Notes, fmt.Sprintf("%s: %s", dir, strings.TrimSpace(line)))
+	}
+	return result, err
+}
+
+// build writes a complete hand-out into a new folder.
+func (c classFolder) build(ctx context.Context, dir string) (result handOutResult, err error) {
+	chosen, err := named(c.only, len(c.only) == 0)
+	if err != nil {
+		return result, err
+	}
+	var files []release.File
+	var unfinished []*exercise.Exercise
+	for _, e := range course.Exercises {
+		data, reason, err := c.blank(e)
+		switch isChosen := slices.Contains(chosen, e); {
+		case err != nil && isChosen:
+			return result, err
+		case reason != "":
+			if unfinished = append(unfinished, e); isChosen {
+				result.LeftOut = append(result.LeftOut, e.Name)
+				result.Notes = append(result.Notes, fmt.Sprintf("%s is left out of the hand-out, because it is unfinished: %s", e.Name, reason))
+			}
+		case isChosen:
+			files = append(files, release.File{Path: filepath.Join(release.ExerciseDir, e.Name+release.NotebookFile), Data: data})
+		}
+	}
+	if len(files) == 0 {
+		return result, fmt.Errorf("there is no finished exercise to hand out. %s", strings.Join(result.Notes, ". "))
+	}
+	strays := handout.Strays(c.root)
+	for _, name := range slices.Sorted(maps.Keys(strays)) {
+		result.Notes = append(result.Notes, fmt.Sprintf("%s is left out of the hand-out, because %s", sandbox.Shown(name), strays[name]))
+	}
+	if err := release.Students(ctx, c.root, dir, files); err != nil {
+		return result, err
+	}
+	for _, e := range unfinished {
+		if err := handout.Withdraw(dir, jupyter.Module, packageDir(e)); err != nil {
+			return result, err
+		}
+	}
+	chosen = slices.DeleteFunc(slices.Clone(chosen), func(e *exercise.Exercise) bool { return slices.Contains(unfinished, e) })
+	if err := c.addClassFiles(dir, chosen); err != nil {
+		return result, err
+	}
+	return result, handout.Seal(dir)
+}
+
+// blank returns the notebook that students get, with the class's points, or the reason why
+// the exercise is unfinished.
+func (c classFolder) blank(e *exercise.Exercise) (data []byte, unfinished string, err error) {
+	if data, err = release.Original(c.root, e); err != nil {
+		return nil, "", err
+	}
+	n, err := notebook.Parse(data)
+	if err != nil {
+		return nil, "", err
+	}
+	if reason := handout.Unfinished(filepath.Join(c.root, packageDir(e)), n); reason != "" {
+		return nil, reason, nil
+	}
+	data, err = c.points.points().Apply(e, data)
+	return data, "", err
+}
+
+// packageDir returns the folder of an exercise's package, relative to the clone.
+func packageDir(e *exercise.Exercise) string {
+	return strings.TrimPrefix(e.Package, jupyter.Module+"/")
+}
+
+// addClassFiles adds the points, the script for updates and the class's README.
+func (c classFolder) addClassFiles(dir string, chosen []*exercise.Exercise) error {
+	if points := c.points.points(); len(points) > 0 {
+		if err := points.Write(dir); err != nil {
+			return err
+		}
+	}
+	if err := os.WriteFile(filepath.Join(dir, "update.sh"), classUpdateScript, 0o755); err != nil {
+		return err
+	}
+	readme := filepath.Join(dir, "README.md")
+	if err := os.Rename(readme, filepath.Join(dir, "MANUAL.md")); err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return writeFile(readme, func(w io.Writer) error { return writeClassReadme(w, bundle.Running(c.root), chosen, c.points, c.plan) })
 }
 
 // writeClassReadme takes only the exercises, their dates and the late rule from the course

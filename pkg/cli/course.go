@@ -58,7 +58,7 @@ func openCourse(h jupyter.Home, path string, stderr io.Writer) (c coursefile.Cou
 	if c, err = findCourse(h, path); err != nil || c.Path == "" {
 		return c, done, err
 	}
-	if err := checkVersion(bundle.Running(h.Root), c, stderr); err != nil {
+	if err := checkVersionAt(h.Root, c, stderr); err != nil {
 		return c, done, err
 	}
 	if path == "" {
@@ -68,6 +68,26 @@ func openCourse(h jupyter.Home, path string, stderr io.Writer) (c coursefile.Cou
 		time.Local, done = c.Zone, func() { time.Local = local }
 	}
 	return c, done, nil
+}
+
+// checkVersionAt is checkVersion for the clone at root. It also accepts a later commit that
+// only adds exercises.
+func checkVersionAt(root string, c coursefile.Course, stderr io.Writer) error {
+	running := bundle.Running(root)
+	err := checkVersion(running, c, stderr)
+	if err == nil {
+		return nil
+	}
+	added := addedSince(root, c.Version.Text, running)
+	if added == nil {
+		return err
+	}
+	fmt.Fprintf(stderr, "this is the course's version of Faultline with further exercises: %s. To fix their checks too, change line %d of %s to \"version: %s\"\n",
+		strings.Join(added, ", "), c.Version.Line, c.Path, strings.TrimSuffix(running.Name, "+dirty"))
+	if strings.HasSuffix(running.Name, "+dirty") {
+		fmt.Fprintln(stderr, "it also has changes that are not committed")
+	}
+	return nil
 }
 
 // checkVersion refuses to go on with another version than the course's, because its

@@ -83,7 +83,7 @@ func TestEmbeddedSources(t *testing.T) {
 	for _, dir := range []string{"pkg", "notebooks", "exercises", "go.mod", "go.sum", "main.go", "requirements.txt"} {
 		sameFiles(t, class, unpacked, dir)
 	}
-	if files, err := handout(unpacked, ""); err != nil || files["first/main.go"] == nil {
+	if files, err := startingFiles(unpacked, ""); err != nil || files["first/main.go"] == nil {
 		t.Errorf("a reader's folder does not get the README's first program (%v)", err)
 	}
 

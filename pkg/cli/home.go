@@ -54,7 +54,7 @@ func furnish(h jupyter.Home, out io.Writer) (jupyter.Home, error) {
 		}
 		h.Folder = dir
 	}
-	files, err := handout(h.Root, jupyter.Version())
+	files, err := startingFiles(h.Root, jupyter.Version())
 	if err != nil {
 		return h, err
 	}
@@ -75,10 +75,10 @@ func furnish(h jupyter.Home, out io.Writer) (jupyter.Home, error) {
 	return h, nil
 }
 
-// handout is what a reader's folder begins with, by path: the notebooks and
+// startingFiles are what a reader's folder begins with, by path: the notebooks and
 // exercises of the clone at root, and a module that requires the version that
 // this program was installed from. If that is "", the module uses the packages at root.
-func handout(root, version string) (map[string][]byte, error) {
+func startingFiles(root, version string) (map[string][]byte, error) {
 	files, err := release.Notebooks(root, layout.Lessons, layout.Further, release.ExerciseDir)
 	if err != nil {
 		return nil, err

@@ -50,7 +50,7 @@ func newRelease() *cobra.Command {
 		RunE: func(cmd *cobra.Command, _ []string) error { return f.release(cmd) },
 	}
 	cmd.Flags().BoolVar(&f.check, "check", false, "write nothing; fail if an exercise differs from what its solution generates")
-	cmd.Flags().StringVar(&f.students, "students", "", "write the students' copy of the course into this new folder: no solutions, no wrong versions, no tests")
+	cmd.Flags().StringVar(&f.students, "students", "", "write the students' copy of the course into this folder, or update it: no solutions, no wrong versions, no tests")
 	cmd.Flags().StringVar(&f.autograder, "gradescope", "", "write a Gradescope autograder to a `file`, for the one exercise that --only names")
 	cmd.Flags().StringVar(&f.secret, "secret", "", "make Gradescope grade with this `word`: see grade --secret")
 	cmd.Flags().StringSliceVar(&f.only, "only", nil, "the exercises that the class gets, such as 03a,04b,10a (default: those of the course file, or all)")
@@ -135,7 +135,7 @@ func (f releaseFlags) write(cmd *cobra.Command, h jupyter.Home, here progress) e
 	case f.nbgrader != "":
 		return f.writeAssignments(cmd, h, points)
 	case f.students != "":
-		return f.handOut(cmd, h, here, files)
+		return f.handOut(cmd, h, here)
 	}
 	noteOldVersions(cmd.ErrOrStderr(), h.Root)
 	return errors.Join(writeExercises(cmd, h, files), updateOriginals(stale))

@@ -11,6 +11,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
@@ -30,7 +31,7 @@ var teachersPart = regexp.MustCompile(`(?s)<!-- not for students -->.*?<!-- for 
 // Students writes what a class is given into dir, which must not exist or be
 // empty: the notebooks, the generated exercises, the packages and the set-up;
 // no solutions, no right or wrong versions, and no tests, since those know
-// both. It is written as a whole or not at all.
+// both; and no file that is not part of the course. It is written as a whole or not at all.
 func Students(ctx context.Context, root, dir string, exercises []File) error {
 	return Fill(root, dir, func(temp string) error { return handOut(ctx, root, temp, exercises) })
 }
@@ -89,8 +90,9 @@ func Vacant(root, dir string) error {
 }
 
 func handOut(ctx context.Context, root, dir string, exercises []File) error {
+	strays := handout.Strays(root)
 	for _, name := range handedOut {
-		if err := copyTree(ctx, root, dir, name); err != nil {
+		if err := copyTree(ctx, root, dir, name, strays); err != nil {
 			return err
 		}
 	}
@@ -107,9 +109,9 @@ func handOut(ctx context.Context, root, dir string, exercises []File) error {
 	return nil
 }
 
-// copyTree copies a file or folder of the clone; one that is missing is left
-// out.
-func copyTree(ctx context.Context, root, dir, name string) error {
+// copyTree copies a file or folder of the clone, without the strays; one that is
+// missing is left out.
+func copyTree(ctx context.Context, root, dir, name string, strays map[string]string) error {
 	if _, err := os.Lstat(filepath.Join(root, name)); errors.Is(err, fs.ErrNotExist) {
 		return nil
 	}
@@ -119,6 +121,9 @@ func copyTree(ctx context.Context, root, dir, name string) error {
 		}
 		if strings.HasPrefix(within, layout.Blank+"/") {
 			return nil // a class gets only the copies of its own exercises
+		}
+		if strays[within] != "" {
+			return nil
 		}
 		path := filepath.Join(root, within)
 		info, err := entry.Info()

@@ -16,7 +16,7 @@ func comparePairs(x, y Pair) int {
 func links(works []Work, programs []*program) (forest []Pair) {
 	var waiting []int
 	for i, p := range programs {
-		if p.size >= least {
+		if !p.isShort() || p.signature != "" {
 			waiting = append(waiting, i)
 		}
 	}
@@ -36,8 +36,9 @@ func links(works []Work, programs []*program) (forest []Pair) {
 				return share >= alike && comparePairs(pair, best[other]) < 0
 			}
 			// The tests go from the cheapest upper bound to the exact share.
+			isShort := programs[added].isShort() || programs[other].isShort()
 			if improves(1) && works[added].Student != works[other].Student &&
-				improves(bounds.atMost(other)) && improves(share(programs[added], programs[other])) {
+				(isShort || improves(bounds.atMost(other))) && improves(share(programs[added], programs[other])) {
 				best[other] = pair
 			}
 		}

@@ -15,6 +15,9 @@ type program struct {
 	at    []place
 	size  int              // words that fingerprints cover
 	where map[string][]int // fingerprints
+
+	added     []Passage // the runs of lines that were not handed out
+	signature string    // their text, if an equal text cannot be chance
 }
 
 type place struct{ cell, first, last int } // lines, from 1

@@ -89,21 +89,38 @@ func Closest(works, references []Work, handedOut []Cell) (list []Pair) {
 	return list
 }
 
+// Short returns the indexes of the works that add code to what was handed out, but too little
+// to compare. [Find] and [Closest] report such a work only if it is an exact copy that includes
+// a comment, so their silence does not show that it is original.
+func Short(works []Work, handedOut []Cell) (indexes []int) {
+	for i, p := range prepare(works, handedOut) {
+		if p.isShort() && len(p.added) > 0 {
+			indexes = append(indexes, i)
+		}
+	}
+	return indexes
+}
+
 // prepare indexes the works without the code that was handed out.
 func prepare(works []Work, handedOut []Cell) []*program {
 	programs := make([]*program, len(works))
-	given := read(handedOut).fingerprints()
+	given, givenLines := read(handedOut).fingerprints(), linesOf(handedOut)
 	for i, w := range works {
 		programs[i] = read(w.Cells)
 		programs[i].blank(given)
 		programs[i].index()
+		programs[i].findAdded(givenLines)
 	}
 	return programs
 }
 
-// share returns the part of two programs that they have in common, or 0 if one is too short.
+// share returns the part of two programs that they have in common. If one is too short,
+// it returns 1 for an exact copy, and otherwise 0.
 func share(p, q *program) float64 {
-	if min(p.size, q.size) < least {
+	if p.isShort() || q.isShort() {
+		if p.signature != "" && p.signature == q.signature {
+			return 1
+		}
 		return 0
 	}
 	_, there := p.in(q)
@@ -112,6 +129,9 @@ func share(p, q *program) float64 {
 }
 
 func places(p, q *program) []Place {
+	if p.isShort() || q.isShort() {
+		return copiedPlaces(p, q)
+	}
 	found, _ := p.in(q)
 	slices.SortStableFunc(found, func(x, y common) int { return cmp.Compare(y.words, x.words) })
 	list := make([]Place, len(found))

@@ -123,6 +123,8 @@ var table = []Package{
 	{"pkg/internal/testkit/pty", 0, Tooling, Nowhere, "Gives a test a pseudo-terminal."},
 	{"pkg/internal/command", 1, Tooling, Nowhere, "Runs a command line and reports its errors."},
 	{"pkg/internal/command/upgrade", 3, Tooling, Nowhere, "Upgrades a clone and keeps the reader's work."},
+	{"pkg/internal/command/takeupdate", 4, Tooling, Nowhere, "Updates a student's copy of a class's folder."},
+	{"pkg/internal/classroom/handout", 3, Tooling, LabOnly, "Decides what a class gets, and updates its folder."},
 	{"pkg/internal/classroom/update", 2, Tooling, LabOnly, "Brings a reader's notebooks up to date."},
 	{"pkg/internal/command/labcommand", 4, Tooling, Nowhere, "Defines the command lab."},
 	{"pkg/internal/layout", 0, Tooling, Nowhere, "Holds this table, and says which files of a clone are its sources."},
