@@ -139,9 +139,7 @@ func (c *checker) earliest(objects [][]*operation, searches []*linearizer, i, op
 // that begins with one that is not linearizable is not linearizable either.
 func (c *checker) culprit(ops []*operation, failed *linearizer) *operation {
 	from := failed.furthest
-	// Cutting the history there only removes the answers of operations that return later. If
-	// none of these answers ruled out a change of state, a second search would fail in the same way.
-	if from != nil && (failed.rejected == nil || byReturn(failed.rejected, from) <= 0) {
+	if from != nil && c.failsWhenCut(failed) {
 		return from
 	}
 	returned := slices.DeleteFunc(slices.Clone(ops), func(o *operation) bool { return o.Pending || from != nil && byReturn(o, from) < 0 })

@@ -29,7 +29,11 @@ type linearizer struct {
 	// rejected is the last operation to return that would have changed a state, but was not
 	// taken because of its answer; nil if there is none.
 	rejected *operation
-	order    []int // if the outcome is Holds
+	// rejections are such steps of operations that returned after furthest, and trail has the
+	// way to each frame so far; see failsWhenCut.
+	rejections []rejection
+	trail      []link
+	order      []int // if the outcome is Holds
 }
 
 // The plain search is used for up to so many operations, and given up after so many states.
@@ -56,6 +60,7 @@ type frame struct {
 	done  opSet
 	used  uint64 // the bits of the pending operations that have taken effect
 	taken int    // the entry that led here
+	link  int32  // its index in the trail
 
 	first *operation // of those that are left, the first to return: no later one can be next
 	list  int
@@ -97,6 +102,7 @@ func (l *linearizer) begin() {
 		l.link(i)
 	}
 	l.seen.add(opSet{}, 0, l.model.Initial)
+	l.rejections, l.trail = nil, make([]link, 1, n+1)
 	l.push(frame{state: l.model.Initial})
 }
 
@@ -128,6 +134,9 @@ func (l *linearizer) push(f frame) {
 		l.finish()
 	} else if l.furthest == nil || byReturn(f.first, l.furthest) > 0 {
 		l.furthest = f.first
+		if l.rejected != nil && byReturn(l.rejected, l.furthest) <= 0 {
+			l.rejections = l.rejections[:0]
+		}
 	}
 }
 
@@ -179,8 +188,8 @@ func (l *linearizer) descend() bool {
 		e := &l.entries[f.at]
 		state, output := l.model.Apply(f.state, e.Input)
 		if !e.Pending && (e.comparable && output != e.Output || !e.comparable && !same(output, e.Output)) {
-			if (l.rejected == nil || byReturn(e.operation, l.rejected) > 0) && !same(state, f.state) {
-				l.rejected = e.operation
+			if byReturn(e.operation, l.furthest) > 0 && !same(state, f.state) {
+				l.reject(e.operation, rejection{link{f.link, int32(f.at)}, state})
 			}
 			continue
 		}
@@ -192,10 +201,19 @@ func (l *linearizer) descend() bool {
 			f.list = lists
 		}
 		if l.seen.add(next.done, next.used, state) {
+			next.link = int32(len(l.trail))
+			l.trail = append(l.trail, link{f.link, int32(f.at)})
 			l.unlink(next.taken)
 			l.push(next)
 			return true
 		}
 	}
 	return false
+}
+
+func (l *linearizer) reject(o *operation, r rejection) {
+	if l.rejected == nil || byReturn(o, l.rejected) > 0 {
+		l.rejected = o
+	}
+	l.rejections = append(l.rejections, r)
 }

@@ -5,7 +5,6 @@ package check_test
 import (
 	"fmt"
 	"runtime"
-	"slices"
 	"testing"
 	"time"
 
@@ -72,29 +71,26 @@ func (o object) history(r *sim.Rand, overlap int, pending float64, wrong bool) (
 	return history
 }
 
-// TestPorcupineSpeedOnGeneratedHistories measures the typical lead: the median over twelve
-// sets, in each of which every second history has a violation.
+// TestPorcupineSpeedOnGeneratedHistories requires a lead on each of twelve sets, in which every
+// second history has a violation. Our time includes naming the operation that completes it.
 func TestPorcupineSpeedOnGeneratedHistories(t *testing.T) {
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(1))
-	measure := func() float64 {
-		var leads []float64
-		for _, o := range generatedObjects() {
-			for _, set := range []struct {
-				overlap int
-				pending float64
-			}{{2, 0}, {5, 0}, {3, 0.02}} {
-				r := sim.NewRand(1)
-				histories := make([][]sim.Operation, 20)
-				for i := range histories {
-					histories[i] = o.history(r, set.overlap, set.pending, i%2 == 1)
-				}
-				name := fmt.Sprintf("%s, %d overlap, %.0f%% pending", o.name, set.overlap, 100*set.pending)
-				ours, peer := compareWithPorcupine(t, name, o.model, histories)
-				leads = append(leads, peer.Seconds()/ours.Seconds())
+	for _, o := range generatedObjects() {
+		for _, set := range []struct {
+			overlap int
+			pending float64
+		}{{2, 0}, {5, 0}, {3, 0.02}} {
+			r := sim.NewRand(1)
+			histories := make([][]sim.Operation, 20)
+			for i := range histories {
+				histories[i] = o.history(r, set.overlap, set.pending, i%2 == 1)
 			}
+			name := fmt.Sprintf("%s, %d overlap, %.0f%% pending", o.name, set.overlap, 100*set.pending)
+			measure := func() float64 {
+				ours, peer := compareWithPorcupine(t, name, o.model, histories)
+				return peer.Seconds() / ours.Seconds()
+			}
+			bench.Lead(t, name+": the lead over porcupine", measure(), measure)
 		}
-		slices.Sort(leads)
-		return (leads[(len(leads)-1)/2] + leads[len(leads)/2]) / 2
 	}
-	bench.Lead(t, "generated histories: the median lead over porcupine", measure(), measure)
 }
