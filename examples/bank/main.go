@@ -1,16 +1,15 @@
-// Command bank searches all runs of a payment protocol. It finds a shortest run that breaks
-// a careless bank, and shows that no run breaks a careful one. See docs/testing.md.
+// Command bank tests a payment protocol. It finds a short run that breaks a careless bank,
+// and no run that breaks a careful one. See docs/testing.md.
 package main
 
 import (
 	"context"
 	"fmt"
-	"os"
+	"log"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/explore"
-	"github.com/faultline-go/faultline/pkg/export"
 	"github.com/faultline-go/faultline/pkg/sim"
+	"github.com/faultline-go/faultline/pkg/simtest"
 )
 
 type Pay struct{ Number, Amount int }
@@ -44,32 +43,35 @@ func (b *Bank) Receive(env sim.Env, from sim.ID, message any) {
 }
 
 // once returns an error if the payment has been credited more than once.
-func once(s explore.State) error {
+func once(s simtest.State) error {
 	if balance := s.Node(0).(*Bank).balance; balance > 10 {
 		return fmt.Errorf("the balance is %d", balance)
 	}
 	return nil
 }
 
-func main() {
-	config := sim.Config{Nodes: 2, Names: []string{"bank", "payer"}, Record: sim.Everything}
-	for _, careful := range []bool{false, true} {
-		newNode := func(id sim.ID) sim.Node {
+// spec lets the network lose messages, so that the payer retries.
+func spec(careful bool) simtest.Spec {
+	return simtest.Spec{
+		Nodes: 2,
+		Names: []string{"bank", "payer"},
+		New: func(id sim.ID) sim.Node {
 			if id == 0 {
 				return &Bank{careful: careful}
 			}
 			return Payer{}
-		}
-		verdict, err := explore.States(context.Background(), config, newNode,
-			explore.Space{Holds: once, Timers: 5, Losses: 3})
+		},
+		Faults:    simtest.Faults{Loss: 0.5},
+		Invariant: once,
+	}
+}
+
+func main() {
+	for _, careful := range []bool{false, true} {
+		result, err := simtest.Search(context.Background(), spec(careful))
 		if err != nil {
-			panic(err)
+			log.Fatal(err)
 		}
-		fmt.Println(verdict)
-		if verdict.Outcome == explore.Broken {
-			run, _ := sim.New(verdict.Schedule, newNode) // replays the counterexample
-			run.Run(verdict.Schedule.Budget.Time)
-			export.Ladder(os.Stdout, run.Trace(), 20, 60)
-		}
+		fmt.Println(result)
 	}
 }

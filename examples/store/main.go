@@ -1,5 +1,5 @@
-// Command store tests a key-value server in all short runs and in long random ones. A server
-// that answers before it has synced its disk loses a write. See docs/testing.md.
+// Command store tests a key-value server with clients and crashes. A server that answers
+// before it has synced its disk loses a write. See docs/testing.md.
 package main
 
 import (
@@ -7,12 +7,10 @@ import (
 	"fmt"
 	"log"
 	"maps"
-	"time"
 
 	"github.com/faultline-go/faultline/pkg/consensus"
-	"github.com/faultline-go/faultline/pkg/consensus/trial"
-	"github.com/faultline-go/faultline/pkg/explore"
 	"github.com/faultline-go/faultline/pkg/sim"
+	"github.com/faultline-go/faultline/pkg/simtest"
 )
 
 // Session is a client's latest operation and its result, so that a retry is not applied twice.
@@ -73,27 +71,16 @@ func (s *Server) apply(command any) int64 {
 }
 
 func main() {
-	careless := trial.Service{Servers: 1, New: func(sim.ID) sim.Node { return &Server{careful: false} }}
-	verdict, err := trial.SearchAll(context.Background(), careless, time.Minute)
-	if err != nil {
-		log.Fatal(err)
-	}
-	fmt.Println(verdict)
-
 	for _, careful := range []bool{false, true} {
-		service := trial.Service{Servers: 1, New: func(sim.ID) sim.Node { return &Server{careful: careful} }}
-		found, err := trial.Search(context.Background(), explore.Options{Runs: 1000, Aim: true}, service)
+		result, err := simtest.Search(context.Background(), simtest.Spec{
+			Nodes:   1,
+			New:     func(sim.ID) sim.Node { return &Server{careful: careful} },
+			Faults:  simtest.Faults{Crashes: 2, Loss: 0.1, Duplication: 0.1},
+			Clients: &simtest.Clients{},
+		})
 		if err != nil {
 			log.Fatal(err)
 		}
-		if len(found.Failures) == 0 {
-			fmt.Printf("careful=%v: %v\n", careful, found.Result)
-			continue
-		}
-		story, err := trial.Story(service, found.Schedule, "")
-		if err != nil {
-			log.Fatal(err)
-		}
-		fmt.Printf("careful=%v: broken in %d events\n%v\n", careful, story.World.Stats().Events, story.Violated())
+		fmt.Println(result)
 	}
 }

@@ -100,7 +100,7 @@ func TestDocsShowWhatExamplesPrint(t *testing.T) {
 func TestDocsQuoteTheExamples(t *testing.T) {
 	unindent := func(code string) string { return regexp.MustCompile(`(?m)^\t+`).ReplaceAllString(code, "") }
 	var examples []string
-	for _, source := range matchingFiles(t, "../../examples/*/main.go") {
+	for _, source := range matchingFiles(t, "../../examples/*/*.go") {
 		examples = append(examples, unindent(readText(t, source)))
 	}
 	for _, page := range []string{readmePath, "../../docs/simulator.md", "../../docs/testing.md"} {

@@ -1,7 +1,6 @@
 package cli
 
 import (
-	"cmp"
 	"fmt"
 	"io"
 	"os"
@@ -22,7 +21,8 @@ func newReplay() *cobra.Command {
 		Use:   "replay FILE",
 		Short: "Run a saved schedule again: a game, or the run of a mutant",
 		Long: `Replay a run saved by ` + "`save`" + ` in ` + "`go run . play`" + ` or by ` + "`go run . zoo MUTANT --save FILE`" + `,
-or downloaded from a cluster in a notebook.
+downloaded from a cluster in a notebook, or saved by simtest.Check. It also shows a
+trace that your program has written, and lists the faults of a schedule.
 Replay compares checksums to tell whether it is the same run, and says which promises
 are kept. The file is JSON, so you can edit it: remove a fault, say, and replay it.
 
@@ -48,8 +48,18 @@ func (f *traceFlags) replay(cmd *cobra.Command, path string) error {
 	if err != nil {
 		return err
 	}
+	if isTraceFile(path) {
+		return f.read(cmd, path)
+	}
+	return f.replayFile(cmd, path, drawn)
+}
+
+// replayFile replays a saved run or lists a schedule. If drawn is set, it writes the run as trace does.
+func (f *traceFlags) replayFile(cmd *cobra.Command, path string, drawn bool) error {
 	if data, err := os.ReadFile(path); err == nil && cluster.IsSavedRun(data) {
 		return f.replayNotebookRun(cmd, path, data, drawn)
+	} else if isSchedule(data) {
+		return describeSchedule(cmd, path, data)
 	}
 	saved, err := readSaved(path)
 	if err != nil {
@@ -76,24 +86,27 @@ func (f *traceFlags) replay(cmd *cobra.Command, path string) error {
 	return nil
 }
 
-// replayNotebookRun shows a run of nodes that were written in a notebook. This program
+// replayNotebookRun shows a run of nodes that were written in a notebook or a test. This program
 // does not have their code, so it reads the trace that was saved with the schedule.
 func (f *traceFlags) replayNotebookRun(cmd *cobra.Command, path string, data []byte, drawn bool) error {
 	saved, trace, err := cluster.ReadSavedRun(data)
 	if err != nil {
 		return fmt.Errorf("%s: %w", path, err)
 	}
-	report, name := cmd.OutOrStdout(), cmp.Or(saved.Title, "A cluster")
+	report, t := cmd.OutOrStdout(), savedTracing(saved)
 	if drawn {
 		if f.out == "" {
 			report = cmd.ErrOrStderr()
 		}
-		if err := f.show(cmd, &tracing{name: name, about: "A saved run."}, func() (*sim.Trace, error) { return trace, nil }); err != nil {
+		if err := f.show(cmd, t, func() (*sim.Trace, error) { return trace, nil }); err != nil {
 			return err
 		}
 	}
-	fmt.Fprintln(report, folded(fmt.Sprintf("%s: %d events in %s, as they were recorded. The nodes were written in a notebook, so they are not run again here. "+
-		"To run them again, use the Go test from the cluster's Save tab.", name, len(trace.Events), saved.End)))
+	again := "The nodes were written in a notebook, so they are not run again here. To run them again, use the Go test from the cluster's Save tab."
+	if saved.Run == cluster.TestRun {
+		again = "The nodes belong to a Go test, so they are not run again here. To run them again, use go test."
+	}
+	fmt.Fprintln(report, folded(fmt.Sprintf("%s: %d events in %s, as they were recorded. %s", t.name, len(trace.Events), saved.End, again)))
 	for _, v := range saved.Verdicts {
 		fmt.Fprintf(report, "  %s\n", strings.ReplaceAll(folded(strings.TrimSuffix(v.Property+": "+v.Outcome+". "+v.Reason, ". ")), "\n", "\n    "))
 	}
@@ -138,7 +151,7 @@ func readSaved(path string) (game.Saved, error) {
 		return game.Saved{}, fmt.Errorf("cannot read the run: %w", err)
 	}
 	if cluster.IsSavedRun(data) {
-		return game.Saved{}, fmt.Errorf("%s was saved from a cluster in a notebook: look at it with `%s replay %s`", path, exercise.Program(), terminal.Quote(path))
+		return game.Saved{}, fmt.Errorf("%s was saved from a notebook or a test: look at it with `%s replay %s`", path, exercise.Program(), terminal.Quote(path))
 	}
 	saved, err := game.Decode(data)
 	if err != nil {

@@ -38,10 +38,10 @@ type traceFlags struct {
 func newTrace() *cobra.Command {
 	var f traceFlags
 	cmd := &cobra.Command{
-		Use:   "trace EXPERIMENT|FILE.jsonl",
+		Use:   "trace EXPERIMENT|FILE",
 		Short: "Show everything that happened in one run of an experiment: as text, a diagram, or for another viewer",
 		Long: `Run an experiment once and write out what happened; or read a run of your own
-program from a file written by sim.Trace's WriteJSON. The formats:
+program from a trace file, or from a run that a test or a game has saved. The formats:
 
 ` + formatHelp() + `
 A picture shows as many events as stay legible, and says so; an HTML page has the
@@ -69,8 +69,14 @@ at bestchai.bitbucket.io/shiviz; both read the file in your browser.`,
 		},
 		ValidArgs: experimentNames(),
 		RunE: func(cmd *cobra.Command, args []string) error {
-			if strings.HasSuffix(args[0], ".jsonl") {
+			if strings.HasSuffix(args[0], ".jsonl") || isTraceFile(args[0]) {
 				return f.read(cmd, args[0])
+			}
+			if strings.HasSuffix(args[0], ".json") {
+				if err := refuseNewRun(cmd, args[0]); err != nil {
+					return err
+				}
+				return f.replayFile(cmd, args[0], true)
 			}
 			e, err := experiment.Find(args[0])
 			if err != nil {
@@ -121,12 +127,20 @@ func (f *traceFlags) run(cmd *cobra.Command, e *experiment.Experiment) error {
 	return f.show(cmd, tracing, func() (*sim.Trace, error) { return experiment.Trace(e.Name, set, f.seed) })
 }
 
-// read shows a run that is over.
-func (f *traceFlags) read(cmd *cobra.Command, path string) error {
+// refuseNewRun returns an error if a flag for a new run is given with a file.
+func refuseNewRun(cmd *cobra.Command, path string) error {
 	for _, name := range []string{"set", "seed"} {
 		if cmd.Flags().Changed(name) {
 			return fmt.Errorf("--%s is for a new run, but %s holds a finished one: leave it out", name, path)
 		}
+	}
+	return nil
+}
+
+// read shows a run that is over.
+func (f *traceFlags) read(cmd *cobra.Command, path string) error {
+	if err := refuseNewRun(cmd, path); err != nil {
+		return err
 	}
 	if os.Getenv("GOGC") == "" {
 		// The whole trace stays in memory, and by default the heap would grow to twice its size.

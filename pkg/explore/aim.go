@@ -16,6 +16,7 @@ type aimer struct {
 	Tactic
 	novelty bool // a strike also follows each abstract state that no run has reached before
 
+	first    time.Duration     // no strike begins before then
 	strikes  int               // so far
 	struck   time.Duration     // when the last began
 	rest     time.Duration     // none begins before then
@@ -40,7 +41,7 @@ func (a *aimer) see(e sim.Event) (faults []sim.Fault) {
 	if did == OnSend && len(a.Then) > 0 {
 		faults = append(faults, a.followUp(&e)...)
 	}
-	if booting := e.Step <= uint64(len(a.servers)); booting || e.At < max(a.rest, a.heldUntil) {
+	if booting := e.Step <= uint64(len(a.servers)); booting || e.At < max(a.first, a.rest, a.heldUntil) {
 		return faults
 	}
 	if a.novelty && len(a.states) > known || did&a.After != 0 && a.rand.Bool(a.Chance) {

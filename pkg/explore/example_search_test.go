@@ -74,20 +74,22 @@ func ExampleSearch() {
 	w.Run(story.Budget.Time)
 	export.Ladder(os.Stdout, w.Trace(), 30, 70)
 	// Output:
-	// 1 of 42 runs failed, the first with: ann and bob both lead
-	// abstract states: 12, crashes: 55, operations answered: 0 of 0, runs stuck: 0
-	// status leader: entered 43, taken over 2, final 37
-	// status voted: entered 48, taken over 0, final 35
+	// 1 of 2 runs failed, the first with: ann and bob both lead
+	// abstract states: 9, crashes: 4, operations answered: 0 of 0, runs stuck: 0
+	// faults: crashes 4
+	// requested, but in no run: lost messages
+	// status leader: entered 3, taken over 1, final 3
+	// status voted: entered 3, taken over 0, final 2
 	//                   voter              ann               bob
 	//           0s        ▲ starts          │                 │
 	//           0s        │                 ▲ starts          │
 	//           0s        │                 │                 ▲ starts
 	//           1s        │                 ○ ask             │
 	//           1s        │                 │                 ○ ask
-	//      1.0001s        │◀─Ask{}────────────────────────────●
-	//      1.0016s        ●─Grant{}──────────────────────────▶│
-	//      1.0082s        ✗ crashes         │                 │
-	//      1.0101s        ▲ starts          │                 │
-	//      1.0182s        │◀─Ask{}──────────●                 │
-	//      1.0182s        ●─Grant{}────────▶│                 │
+	//      1.0106s        │◀─Ask{}────────────────────────────●
+	//      1.0106s        ✗ crashes         │                 │
+	//      1.0108s        ●─Grant{}──────────────────────────▶│
+	//      1.0134s        ▲ starts          │                 │
+	//      1.0247s        │◀─Ask{}──────────●                 │
+	//      1.0345s        ●─Grant{}────────▶│                 │
 }

@@ -110,16 +110,16 @@ func Example() {
 	//                       store                       client 1
 	//           0s            ▲ starts                      │
 	//           0s            │                             ▲ starts
-	//           0s            │                             ◆ Invoke{1 {1 {x 11}}}
-	//        2.1ms            │◀─Request{1 {x 11}}──────────●
+	//           0s            │                             ◆ Invoke{1 Request{1 Write
+	//        2.1ms            │◀─Request{1 Write{x 11}}─────●
 	//        2.1ms            ▪ x 11                        │
 	//        5.2ms            ●─Answer{1 <nil>}────────────▶│
 	//        5.2ms            │                             ◆ Return{1 <nil>}
 	//         40ms            ✗ crashes                     │
 	//        300ms            ▲ starts                      │
 	//      352.9ms            │                             ○ think
-	//      352.9ms            │                             ◆ Invoke{2 {2 {x}}}
-	//      355.6ms            │◀─Request{2 {x}}─────────────●
+	//      352.9ms            │                             ◆ Invoke{2 Request{2 Read{
+	//      355.6ms            │◀─Request{2 Read{x}}─────────●
 	//      358.6ms            ●─Answer{2 0}────────────────▶│
 	//      358.6ms            │                             ◆ Return{2 0}
 	//      642.4ms            │                             ○ think

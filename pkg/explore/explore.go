@@ -1,42 +1,16 @@
 // Package explore searches for runs that break a protocol, and can prove for small
 // systems that there are none.
 //
-// # Every run of a small system
+// To test a protocol, start with package simtest, which is built on this one. It also shrinks
+// and saves failures, and makes sure that every requested fault has happened.
 //
-// [States] takes the same nodes as a [sim.World]. It tries every order in which their
-// messages can arrive and their timers can fire, with every loss, duplicate, crash and
-// restart that you allow, over links that either reorder messages or are FIFO:
+// [States] tries every order in which the nodes' messages can arrive and their timers can
+// fire, with the losses, duplicates, crashes and restarts that a [Space] allows. Its verdict is
+// a shortest failing run, or the bounds and assumptions under which there is none.
 //
-//	verdict, err := explore.States(ctx, sim.Config{Nodes: 2}, newNode,
-//		explore.Space{Holds: once, Timers: 5, Losses: 3})
-//	fmt.Println(verdict)
+// [Seeds] calls any function with many seeds on all cores.
 //
-// Here once is your own function, which returns an error for a bad state. There are
-// three main verdicts. The property holds in all states. Or it is broken, and you get a
-// shortest failing run as a [sim.Config] to replay, draw and play. Or the search reached
-// a limit, which proves nothing. The verdict also lists the assumptions that the search
-// could not check. The example of States is a complete program. If there are too many
-// states, set Symmetric and Reduce in the [Space].
-//
-// # Many runs of a large one
-//
-// [Search] injects faults right after something has changed, and reports what its runs
-// reached. [Story] turns a failure into a short run that ends at the failure. The example
-// of Search uses both, and package trial uses both for a service with clients.
-//
-// [Seeds] tries many seeds on all cores, and reports those that fail. [Shrink] removes
-// the faults that a failure does not need. The package's example uses both. In the test
-// below, a flag repeats a failure: go test -run TestStore -seed 7. If the same seed
-// does not fail again, use [sim.Deterministic] to find the nondeterministic node.
-//
-//	var seed = flag.Uint64("seed", 1, "the first seed")
-//
-//	func TestStore(t *testing.T) {
-//		result, err := explore.Seeds(t.Context(), explore.Options{First: *seed, Runs: 10_000}, run)
-//		if err != nil || len(result.Failures) > 0 {
-//			t.Fatal(result, err)
-//		}
-//	}
+// [Search], [Story] and [Shrink] are the random search and the shrinking behind package simtest.
 package explore
 
 import (
@@ -44,6 +18,7 @@ import (
 	"context"
 	"fmt"
 	"slices"
+	"strings"
 	"sync"
 
 	"github.com/faultline-go/faultline/pkg/internal/parallel"
@@ -64,7 +39,7 @@ type Options struct {
 	Done func(done, total int)
 }
 
-// Failure is a seed and the error of its run.
+// Failure is a seed and the error of its run. With Options.Aim, only a schedule repeats that run.
 type Failure struct {
 	Seed uint64
 	Err  error
@@ -74,6 +49,8 @@ type Failure struct {
 type Result struct {
 	Runs     int       // how many runs were tried
 	Failures []Failure // in order of seed; at most one, unless Options.All is set
+
+	aimed bool // a run depends on the runs before it, so its seed does not repeat it
 }
 
 // String summarises the result in one sentence.
@@ -81,7 +58,18 @@ func (r Result) String() string {
 	if len(r.Failures) == 0 {
 		return fmt.Sprintf("%d runs, none failed", r.Runs)
 	}
+	if r.aimed {
+		return fmt.Sprintf("%d of %d runs failed, the first with: %s", len(r.Failures), r.Runs, r.describe(r.Failures[0]))
+	}
 	return fmt.Sprintf("%d of %d runs failed, the first with seed %d: %v", len(r.Failures), r.Runs, r.Failures[0].Seed, r.Failures[0].Err)
+}
+
+// describe returns the text of a failure. It leaves out a seed that does not repeat the run.
+func (r Result) describe(f Failure) string {
+	if r.aimed {
+		return strings.Replace(f.Err.Error(), fmt.Sprintf(" (seed %d, ", f.Seed), " (", 1)
+	}
+	return f.Err.Error()
 }
 
 // Seeds calls run with each seed, and treats an error from it as a failure. It reports the

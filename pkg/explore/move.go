@@ -106,7 +106,7 @@ func (s *breadth) movesFrom(b *batch, i int, moves []move) []move {
 
 // mayBeDown reports whether the rules let a process crash while the others are in these states.
 func (s *breadth) mayBeDown(locals []uint32, id sim.ID) bool {
-	if s.rules.ReliableClients && int(id) >= s.config.Nodes {
+	if s.rules.ReliableClients && int(id) >= s.config.Nodes || s.rules.Spares(id) {
 		return false
 	}
 	down := 0

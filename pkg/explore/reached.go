@@ -32,13 +32,18 @@ type Reached struct {
 	Begun, Answered, Stuck int
 	// Crashes is how often a server crashed.
 	Crashes int
+	// Faults counts the "crashes", "pauses", "partitions", "lost messages", "duplicated messages"
+	// and "reordered messages". A kind that was requested has an entry even if it never
+	// happened. Partitions count only in runs in which they have dropped a message.
+	Faults map[string]int
 }
 
-// String returns a line of totals, followed by a line for each status and each type of
-// output.
+// String returns a line of totals, followed by lines for the faults, for each status and for
+// each type of output.
 func (r Reached) String() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "abstract states: %d, crashes: %d, operations answered: %d of %d, runs stuck: %d", r.States, r.Crashes, r.Answered, r.Begun, r.Stuck)
+	b.WriteString(r.describeFaults())
 	for _, s := range slices.Sorted(maps.Keys(r.Statuses)) {
 		fmt.Fprintf(&b, "\nstatus %s: entered %d, taken over %d, final %d", s, r.Statuses[s], r.Takeovers[s], r.Final[s])
 	}
@@ -60,7 +65,7 @@ type coverage struct {
 
 func newCoverage() coverage {
 	return coverage{
-		reached: Reached{Statuses: map[string]int{}, Final: map[string]int{}, Takeovers: map[string]int{}},
+		reached: Reached{Faults: map[string]int{}, Statuses: map[string]int{}, Final: map[string]int{}, Takeovers: map[string]int{}},
 		outputs: map[reflect.Type]int{}, states: map[uint64]bool{}, messages: map[reflect.Type]int{},
 	}
 }

@@ -9,6 +9,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/restrict"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -17,9 +18,11 @@ type System struct {
 	// Config returns the world's configuration for a seed, and New creates its nodes.
 	Config func(seed uint64) sim.Config
 	New    func(sim.ID) sim.Node
-	// Run runs a world to its end, and returns an error if something went wrong.
+	// Run runs a world to its end, and returns an error if something went wrong. The nodes have
+	// already started, as they have in the first state of an exhaustive search. A node's panic
+	// fails the run even if Run ignores it.
 	Run func(*sim.World) error
-	// Crashes, Pauses and Cuts limit how many faults of each kind a search with Options.Aim
+	// Crashes, Pauses and Cuts limit how many faults of each kind a search
 	// adds to a run. The faults affect only servers, and end before Calm. If Config.Link
 	// reorders messages, the search may also Hold messages back, up to Crashes + Cuts times.
 	Crashes, Pauses, Cuts int
@@ -29,7 +32,8 @@ type System struct {
 	Most int
 	// Tactics decide when and where the faults are injected. The runs use them in rotation. If
 	// Tactics is nil, Search uses five that suit most systems, with faults that last up to a
-	// third of Calm. After 200 runs it adds two more for rare failures.
+	// third of Calm. After 200 runs it adds two more for rare failures. It then also delays the
+	// first strike in half of the runs, and gives every third run faults at random times.
 	Tactics []Tactic
 	// Tactic, if not nil, is used instead of Tactics, and returns the tactic for a seed.
 	Tactic func(seed uint64) Tactic
@@ -57,21 +61,23 @@ type Findings struct {
 	// Violations count the failures by property, if the System has Properties. They are in
 	// the order of their first failures.
 	Violations []Violation
+
+	unused string // a line for each setting without an effect
 }
 
 // String returns the result, followed by a summary of what the runs reached. If several
 // properties failed, it includes a line for each.
 func (f Findings) String() string {
 	if len(f.Failures) == 0 {
-		return fmt.Sprintf("%v\n%v", f.Result, f.Reached)
+		return fmt.Sprintf("%v\n%v%s", f.Result, f.Reached, f.unused)
 	}
-	text := fmt.Sprintf("%d of %d runs failed, the first with: %v\n", len(f.Failures), f.Runs, f.Failures[0].Err)
+	text := fmt.Sprintf("%d of %d runs failed, the first with: %v\n", len(f.Failures), f.Runs, f.describe(f.Failures[0]))
 	for _, v := range f.Violations {
 		if len(f.Violations) > 1 && len(f.Failures) > 1 {
-			text += fmt.Sprintf("%s failed in %d of them, first with: %v\n", v.Property, v.Runs, v.First.Err)
+			text += fmt.Sprintf("%s failed in %d of them, first with: %v\n", v.Property, v.Runs, f.describe(v.First))
 		}
 	}
-	return text + f.Reached.String()
+	return text + f.Reached.String() + f.unused
 }
 
 // add notes the failure of a run.
@@ -99,56 +105,117 @@ func (f *Findings) add(s *System, w *sim.World, failure Failure) {
 
 // Search runs a system many times, looks for failures, and records what the runs reach.
 //
-// With Options.Aim, it injects faults right after a server has answered a client, made a
+// Without Options.Aim, it injects the System's faults at random times. With it, it injects
+// them right after a server has answered a client, made a
 // new output, changed its status or sent a message, as System.Tactics specify. After the
 // first few runs, it also injects a fault whenever a run reaches a new abstract state.
 //
 // Search uses one core, and the same Options give the same Findings. It returns an error
 // if it is interrupted, or if the system cannot be run.
+//
+// Deprecated: Use simtest.Check or simtest.Search, which also shrink what fails, and do not
+// pass unless every requested fault has happened.
 func Search(ctx context.Context, o Options, s System) (Findings, error) {
 	if err := s.validate(o); err != nil {
 		return Findings{}, err
 	}
-	later := s.Tactics
-	if len(s.Tactics) == 0 {
-		s.Tactics = usualTactics(s.Calm)
-		later = slices.Concat(s.Tactics, rareTactics(s.Calm))
-	}
-	f, all := Findings{}, newCoverage()
+	f := Findings{Result: Result{aimed: o.Aim}, unused: s.unused(o)}
+	search := &searcher{System: s, aims: o.Aim, rules: restrict.Of(ctx), all: newCoverage()}
 	for f.Runs < o.Runs && ctx.Err() == nil && (o.All || len(f.Failures) == 0) {
 		seed := max(o.First, 1) + uint64(f.Runs)
-		c := s.Config(seed)
-		w, err := sim.New(c, s.New)
+		w, failure, err := search.run(f.Runs, seed)
 		if err != nil {
 			return f, err
 		}
-		run := newObserver(&all, c.Nodes)
-		t := s.Tactics[f.Runs%len(s.Tactics)]
-		if s.Tactic != nil {
-			t = s.Tactic(seed)
-		} else if f.Runs >= commonRuns {
-			t = later[f.Runs%len(later)]
+		if failure != nil {
+			f.add(&s, w, Failure{seed, failure})
 		}
-		if err := t.validate(); err != nil {
-			return f, fmt.Errorf("explore: the Tactic of seed %d %w", seed, err)
-		}
-		if o.Aim && len(t.Strikes) > 0 && s.Crashes+s.Pauses+s.Cuts > 0 {
-			novelty := f.Runs >= len(s.Tactics) // in the first runs, nearly every state is new
-			a := &aimer{observer: run, striker: newStriker(&s, &c, seed), Tactic: t, novelty: novelty, sent: map[kindSent]bool{}}
-			w.Watch(a.see, append(counted[:], sim.EventSend)...)
-		} else {
-			w.Watch(func(e sim.Event) []sim.Fault { run.note(&e); return nil }, counted[:]...)
-		}
-		if err := try(func(uint64) error { return cmp.Or(s.Run(w), failureOf(w)) }, seed); err != nil {
-			f.add(&s, w, Failure{seed, err})
-		}
-		run.end(w.Now())
 		if f.Runs++; o.Done != nil {
 			o.Done(f.Runs, o.Runs)
 		}
 	}
-	f.Reached = all.total()
+	f.Reached = search.all.total()
 	return f, ctx.Err()
+}
+
+// searcher makes the runs of a Search.
+type searcher struct {
+	System
+	aims  bool
+	rules restrict.Rules
+	all   coverage
+}
+
+// tactic returns the tactic of the n-th run, counted from 0, and whether that run has faults at
+// random times instead.
+func (s *searcher) tactic(n int, seed uint64) (t Tactic, plain bool) {
+	switch {
+	case s.Tactic != nil:
+		return s.Tactic(seed), false
+	case !s.aims:
+		return Tactic{}, true
+	case len(s.Tactics) > 0:
+		return s.Tactics[n%len(s.Tactics)], false
+	case n%plainEvery == 0:
+		return Tactic{}, true
+	}
+	tactics := usualTactics(s.Calm)
+	if n >= commonRuns {
+		tactics = append(tactics, rareTactics(s.Calm)...)
+	}
+	return tactics[n%len(tactics)], false
+}
+
+// run makes the n-th run. The error is not nil if the system cannot be run.
+func (s *searcher) run(n int, seed uint64) (w *sim.World, failure, err error) {
+	c := s.Config(seed)
+	t, plain := s.tactic(n, seed)
+	if err := t.validate(); err != nil {
+		return nil, nil, fmt.Errorf("explore: the Tactic of seed %d %w", seed, err)
+	}
+	injects := s.Crashes+s.Pauses+s.Cuts > 0 && c.Nodes > 0
+	if injects && plain {
+		c.Faults = slices.Concat(c.Faults, newStriker(&s.System, &c, seed, s.rules).scatter())
+	}
+	if w, err = sim.New(c, s.New); err != nil {
+		return nil, nil, err
+	}
+	run := newObserver(&s.all, c.Nodes)
+	see, kinds := func(e sim.Event) []sim.Fault { run.note(&e); return nil }, append(counted[:], sim.EventPause)
+	if injects && s.aims && len(t.Strikes) > 0 {
+		a := &aimer{observer: run, striker: newStriker(&s.System, &c, seed, s.rules), Tactic: t, sent: map[kindSent]bool{}}
+		a.novelty = n >= cmp.Or(len(s.Tactics), usualRuns) // in the first runs, nearly every state is new
+		if s.Tactic == nil && len(s.Tactics) == 0 && a.rand.Bool(0.5) {
+			a.first = a.moment()
+		}
+		see, kinds = a.see, append(kinds, sim.EventSend)
+	}
+	pauses := 0
+	w.Watch(func(e sim.Event) []sim.Fault {
+		if e.Kind != sim.EventPause {
+			return see(e)
+		}
+		pauses++
+		return nil
+	}, kinds...)
+	failure = try(func(uint64) error {
+		startAll(w, c.Nodes+c.Clients)
+		return cmp.Or(s.Run(w), failureOf(w))
+	}, seed)
+	run.end(w.Now())
+	s.all.reached.count(&s.System, &c, w, pauses)
+	return w, failure, nil
+}
+
+// startAll lets the processes start. It lets no time pass, so one that is paused stays as it is.
+func startAll(w *sim.World, processes int) {
+	next := sim.ID(0)
+	w.RunWithin(0, func(w *sim.World) bool {
+		for int(next) < processes && w.Started(next) == w.Up(next) {
+			next++
+		}
+		return int(next) == processes
+	})
 }
 
 // failureOf returns a node's panic or misuse, which System.Run may have overlooked. It takes no step.

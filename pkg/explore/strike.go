@@ -3,6 +3,7 @@ package explore
 import (
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/restrict"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -15,6 +16,7 @@ const (
 // striker turns the strikes of one run into faults, within a System's limits.
 type striker struct {
 	rand                  *sim.Rand
+	rules                 restrict.Rules
 	calm                  time.Duration
 	most                  int           // servers down at once; zero: all
 	crashes, pauses, cuts int           // that are left
@@ -30,8 +32,8 @@ type target struct {
 	few, rest         sim.Group // the sides of that partition
 }
 
-func newStriker(s *System, c *sim.Config, seed uint64) *striker {
-	k := &striker{rand: sim.NewRand(hashPair(seed, 1)), calm: s.Calm, most: s.Most, link: c.Link,
+func newStriker(s *System, c *sim.Config, seed uint64, rules restrict.Rules) *striker {
+	k := &striker{rules: rules, rand: sim.NewRand(hashPair(seed, 1)), calm: s.Calm, most: s.Most, link: c.Link,
 		crashes: s.Crashes, pauses: s.Pauses, cuts: s.Cuts, targets: make([]target, c.Nodes)}
 	if asynchronous(*c) && c.Link.Reorder > 0 {
 		k.holds = s.Crashes + s.Cuts
@@ -104,7 +106,7 @@ func (k *striker) crash(faults []sim.Fault, s Strike, id sim.ID, from, to time.D
 			down++
 		}
 	}
-	if k.crashes == 0 || k.targets[id].down >= from || k.most > 0 && down >= k.most {
+	if k.crashes == 0 || k.rules.Spares(id) || k.targets[id].down >= from || k.most > 0 && down >= k.most {
 		return faults
 	}
 	k.crashes, k.targets[id].down = k.crashes-1, to
@@ -114,6 +116,10 @@ func (k *striker) crash(faults []sim.Fault, s Strike, id sim.ID, from, to time.D
 		crash.At = to // for a server that has had no event to crash in
 	} else if k.rand.Bool(0.8) {
 		crash.Kept = new(0) // all that was not synced is lost
+	}
+	if k.rules.Permanent {
+		k.targets[id].down = k.calm
+		return append(faults, crash)
 	}
 	return append(faults, crash, sim.Restart(to, id))
 }

@@ -57,6 +57,9 @@ const (
 	Hold                            // the victim's messages stay in flight
 )
 
+// usualRuns is how many runs a search with the usual tactics makes before it follows new states.
+const usualRuns = 5
+
 // commonRuns is how many runs a search makes before it adds the tactics for rare failures.
 const commonRuns = 200
 

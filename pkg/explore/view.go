@@ -11,7 +11,8 @@ import (
 
 // State is a view of all processes at one moment. *sim.World implements it, so the same
 // property function works for a single run and for an exhaustive search. [InFlight]
-// returns its messages.
+// returns its messages. Unlike a search, a World also shows a node between its restart and its
+// Start; see World.Started. Package simtest hides that difference.
 //
 // In a search, outputs are a millisecond apart, and a property may use their order or
 // compare their times. If it accepts these times, but rejects the same outputs when they are

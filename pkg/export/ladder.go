@@ -7,6 +7,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/show"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -181,7 +182,7 @@ func (l *ladder) value(v any) string {
 		return ""
 	}
 	name := fmt.Sprintf("%T", v)
-	text := fmt.Sprintf("%v", v)
+	text := show.Values(v)
 	switch v := v.(type) {
 	case sim.Opaque:
 		name, text = v.Type, ""

@@ -166,8 +166,12 @@ func (f former) value(path string, form json.RawMessage) (any, error) {
 	return made, nil
 }
 
-// matches reports whether a decoded value agrees with the text that was given, if any.
-func (v written) matches(made any) bool { return !v.shown || Show(made) == v.Text }
+// matches reports whether a decoded value agrees with the text that was given, if any. Older
+// files lack the types within fields of an interface type.
+func (v written) matches(made any) bool {
+	untyped := func(value any) string { return fmt.Sprintf("%+v", value) }
+	return !v.shown || Show(made) == v.Text || showWith(made, untyped) == v.Text
+}
 
 // decode returns the value that Data holds. The file may come from a program in which a
 // user's type had a short name to itself. So if the value does not fit the usual meaning of

@@ -1,5 +1,12 @@
 package sim
 
+import (
+	"cmp"
+	"fmt"
+	"reflect"
+	"strings"
+)
+
 // diskLaw is the law that the node's disk obeys now.
 func (p *process) diskLaw() *DiskLaw {
 	if p.more != nil && p.more.law != nil {
@@ -63,8 +70,26 @@ func (d *nodeDisk) Append(log string, record any) {
 
 func (d *nodeDisk) Keep(log string, from, to int) {
 	if p := (*process)(d); p.mayWrite("Disk.Keep", log) {
-		p.wrote(log, nil, p.beforeWrite().keep(p.cursor, log, from, to))
+		var removed any
+		if p.w.recorder.wants(EventWrite) {
+			first, end := p.rarely().disk.Bounds(log)
+			removed = truncation(first, end, from, to)
+		}
+		p.wrote(log, removed, p.beforeWrite().keep(p.cursor, log, from, to))
 	}
+}
+
+// truncation says what Keep(from, to) removes from a log with the records from first up to end.
+func truncation(first, end, from, to int) Shown {
+	var parts []string
+	for _, span := range [][2]int{{first, min(from, end)}, {to, end}} {
+		if span[1]-span[0] == 1 {
+			parts = append(parts, fmt.Sprint("record ", span[0]))
+		} else if span[1] > span[0] {
+			parts = append(parts, fmt.Sprintf("records %d to %d", span[0], span[1]-1))
+		}
+	}
+	return Shown{Type: "sim.Keep", Text: "removes " + cmp.Or(strings.Join(parts, " and "), "nothing")}
 }
 
 // beforeWrite lets the time pass that a write takes.
@@ -92,5 +117,25 @@ func (p *process) wrote(what string, value any, err error) {
 		return
 	}
 	p.w.note(mark64(slotEffect, p.id), hashString(0, what))
+	if p.w.recorder.wants(EventWrite) {
+		value = snapshot(value)
+	}
 	do(p, writing{what, value})
+}
+
+// snapshot returns a copy of a stored value for the trace, if the node could still change it.
+func snapshot(value any) any {
+	switch value.(type) {
+	case nil, Opaque, Shown:
+		return value
+	}
+	t := reflect.TypeOf(value)
+	if t.Comparable() { // it has no map or slice
+		return value
+	}
+	copied := reflect.New(t)
+	if packed, err := Pack(value); err != nil || packed.Unpack(copied.Interface()) != nil {
+		return value
+	}
+	return copied.Elem().Interface()
 }

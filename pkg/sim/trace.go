@@ -5,6 +5,8 @@ import (
 	"io"
 	"strings"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/show"
 )
 
 // EventKind is the kind of a trace event.
@@ -24,7 +26,7 @@ const (
 	EventOutput                         // Node called Env.Output with Value
 	EventStatus                         // Node's status is Text
 	EventNote                           // Node wrote the note Text
-	EventWrite                          // Node wrote to its disk: Text is the key or log, Value what was written
+	EventWrite                          // Node wrote to its disk: Text is the key or log, Value what was written; for Keep, a Shown that says what it removed
 	EventSync                           // Node's disk is synced
 	EventClock                          // Node's clock was changed; Text says how
 	EventFault                          // the network (Node is Outside), Node's speed or its disk changed; Text says how
@@ -143,8 +145,12 @@ func (t *Trace) Name(id ID) string {
 	}
 }
 
-// Show formats a message or output as Type{fields}, without the package name.
-func Show(v any) string {
+// Show formats a message or output as Type{fields}, without the package name. A struct in a
+// field of an interface type also has its type in front.
+func Show(v any) string { return showWith(v, show.Fields) }
+
+// showWith is Show, with a function that formats the fields.
+func showWith(v any, fields func(any) string) string {
 	if v == nil {
 		return "nothing"
 	}
@@ -155,7 +161,7 @@ func Show(v any) string {
 	if i := strings.LastIndexByte(name, '.'); i >= 0 {
 		name = name[i+1:]
 	}
-	text := fmt.Sprintf("%+v", v)
+	text := fields(v)
 	if strings.HasPrefix(text, "{") {
 		return name + text
 	}

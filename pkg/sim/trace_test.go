@@ -117,3 +117,68 @@ func TestPeersAreTheServersAfterOneself(t *testing.T) {
 		}
 	}
 }
+
+type truncator struct{ from, to int }
+
+func (truncator) Receive(Env, ID, any) {}
+func (truncator) Timer(Env, string)    {}
+func (n truncator) Start(env Env) {
+	for i := range 5 {
+		env.Disk().Append("log", i)
+	}
+	env.Disk().Keep("log", n.from, n.to)
+}
+
+func TestATraceSaysWhatATruncationRemoved(t *testing.T) {
+	for node, want := range map[truncator]string{
+		{0, 2}: "records 2 to 4", {1, 4}: "record 0 and record 4", {0, 5}: "nothing", {9, 9}: "records 0 to 4",
+	} {
+		w, _ := New(Config{Nodes: 1, Record: Everything}, func(ID) Node { return node })
+		w.Run(1)
+		var file strings.Builder
+		if err := w.Trace().WriteJSON(&file); err != nil {
+			t.Fatal(err)
+		}
+		trace, err := ReadTrace(strings.NewReader(file.String()))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if got := trace.Line(trace.Events[len(trace.Events)-1]); !strings.HasSuffix(got, "write log: removes "+want) {
+			t.Errorf("%v gives %q", node, got)
+		}
+	}
+}
+
+type typedOrder struct{ Command any }
+type typedPut struct{ Key string }
+
+func TestATraceNamesTheTypesInInterfaces(t *testing.T) {
+	Messages(typedOrder{}, typedPut{})
+	order := typedOrder{typedPut{"x"}}
+	var file strings.Builder
+	trace := Trace{Names: []string{"n0"}, Servers: 1, Events: []Event{{Step: 1, Kind: EventOutput, Value: order}}}
+	if err := trace.WriteJSON(&file); err != nil || !strings.Contains(file.String(), "typedOrder{Command:typedPut{Key:x}}") {
+		t.Fatal(file.String(), err)
+	}
+	// Earlier releases wrote the text without the inner type.
+	old, err := ReadTrace(strings.NewReader(strings.Replace(file.String(), "Command:typedPut{", "Command:{", 1)))
+	if err != nil || old.Events[0].Value != order {
+		t.Errorf("an older file gives %+v (%v)", old, err)
+	}
+}
+
+type scribbler struct{ truncator }
+
+func (scribbler) Start(env Env) {
+	state := map[string]int{"x": 1}
+	env.Disk().Put("state", state)
+	state["x"] = 2
+}
+
+func TestATraceShowsAWriteAsItWas(t *testing.T) {
+	w, _ := New(Config{Nodes: 1, Record: Everything}, func(ID) Node { return scribbler{} })
+	w.Run(1)
+	if got := w.Trace().Line(w.Trace().Events[1]); !strings.HasSuffix(got, "(map[x:1])") {
+		t.Error(got)
+	}
+}

@@ -259,6 +259,10 @@ func (w *World) Outputs() []Out { return w.outputs }
 // Up reports whether the node is running.
 func (w *World) Up(id ID) bool { return w.processes[id].node != nil }
 
+// Started reports whether the node is running and has had its Start. A node that is Up has not
+// started yet at the beginning of a run, and for one step after a restart.
+func (w *World) Started(id ID) bool { return w.Up(id) && !w.processes[id].is(starting) }
+
 // Node returns the Node of a process, for white-box tests. It returns nil while the
 // process is crashed.
 func (w *World) Node(id ID) Node {

@@ -19,7 +19,8 @@ import (
 type Verdict struct {
 	// Outcome is Broken if a run violates a property or makes a server panic. It is Holds if
 	// no run within any of the Bounds does, and Vacuous if no client gets an answer in those
-	// runs either. It is Stopped if not even the first search was finished.
+	// runs either. It is Stopped if the time was up before any search was finished, or before
+	// every kind of fault in the Weather was part of one.
 	Outcome explore.Outcome
 	// Bounds lists the largest bounds that were searched completely, the widest first. If the
 	// outcome is Broken, it holds only those of the search that found the failure.
@@ -35,8 +36,9 @@ type Verdict struct {
 	// Node makes the servers and clients of that run.
 	Node func(sim.ID) sim.Node
 
-	judged string   // the properties
-	notes  []string // what was not judged, and the assumptions
+	judged  string   // the properties
+	untried []string // the kinds of faults that no finished search has had
+	notes   []string // what was not judged, and the assumptions
 }
 
 const shownBounds = 3
@@ -47,7 +49,10 @@ func (v Verdict) String() string {
 	var text string
 	switch v.Outcome {
 	case explore.Stopped:
-		return "stopped before any bounds were searched completely"
+		if len(v.Bounds) == 0 {
+			return "stopped before any bounds were searched completely"
+		}
+		text = fmt.Sprintf("stopped before it had searched %s; no violation of %s in any run with", strings.Join(v.untried, " or "), v.judged)
 	case explore.Broken:
 		return fmt.Sprintf("broken at event %d, with %v\n%v", v.Events, v.Bounds[0], v.Err)
 	case explore.Vacuous:
@@ -80,6 +85,9 @@ func (v Verdict) String() string {
 //
 // SearchAll returns an error if the service sets Timed or Once, or if explore.States cannot
 // search its nodes.
+//
+// Deprecated: Use simtest.Check or simtest.Search with Spec.Exhaustive, whose result does not
+// depend on the speed of the machine.
 func SearchAll(ctx context.Context, s Service, limit time.Duration) (Verdict, error) {
 	if err := cmp.Or(s.validate(), s.validateSearchAll(limit)); err != nil {
 		return Verdict{}, err
@@ -87,12 +95,12 @@ func SearchAll(ctx context.Context, s Service, limit time.Duration) (Verdict, er
 	s, workload := s.searched()
 	ctx, cancel := context.WithTimeout(ctx, limit)
 	defer cancel()
-	ctx = restrict.With(ctx, restrict.Rules{ReliableClients: true, MostDown: s.Weather.Most, FreeTimer: "think", Repeated: new(any)})
+	ctx = s.confine(ctx)
 
 	v := Verdict{judged: strings.Join(s.safety(), ", "), notes: []string{s.unjudged()}}
 	for plan := newAgenda(s.mostBounds()); len(plan.waiting) > 0 && ctx.Err() == nil; {
 		a := plan.next()
-		found, err := s.searchWithin(ctx, a)
+		found, err := s.searchWithin(ctx, a.Bounds, func(space *explore.Space) { space.States = a.limit })
 		switch {
 		case err != nil:
 			return Verdict{}, fmt.Errorf("trial: %w", err)
@@ -106,7 +114,17 @@ func SearchAll(ctx context.Context, s Service, limit time.Duration) (Verdict, er
 			plan.raise(a, found)
 		}
 	}
+	if v.untried = s.mostBounds().untried(v.Bounds); v.untried != nil && v.Outcome == explore.Holds {
+		v.Outcome = explore.Stopped
+	}
 	return v, nil
+}
+
+// confine returns a context in which explore.States searches only the runs of a trial.
+func (s Service) confine(ctx context.Context) context.Context {
+	rules := restrict.Of(ctx)
+	rules.ReliableClients, rules.MostDown, rules.FreeTimer, rules.Repeated = true, s.Weather.Most, "think", new(any)
+	return restrict.With(ctx, rules)
 }
 
 func (s Service) validateSearchAll(limit time.Duration) error {
@@ -158,7 +176,7 @@ func (s Service) mostBounds() Bounds {
 
 // searchWithin makes one search. It needs no budget for losses: to a safety property, a lost
 // message looks like one that has not arrived yet. That is not so on a FIFO link.
-func (s Service) searchWithin(ctx context.Context, a attempt) (explore.Verdict, error) {
+func (s Service) searchWithin(ctx context.Context, a Bounds, adjust func(*explore.Space)) (explore.Verdict, error) {
 	adjusted := Fair.Config(1, s.nodes(), s.Clients)
 	if s.Adjust != nil {
 		s.Adjust(&adjusted, 1)
@@ -168,12 +186,13 @@ func (s Service) searchWithin(ctx context.Context, a attempt) (explore.Verdict, 
 	space := explore.Space{
 		Holds: s.safe, Sometimes: map[string]func(explore.State) bool{"a client gets an answer": hasAnswer},
 		Timers: cmp.Or(a.Timers, explore.None), Duplicates: a.Duplicates, Crashes: a.Crashes, Restarts: a.Crashes,
-		States: a.limit, Reduce: true, Ignore: []string{clientRequest},
+		Reduce: true, Ignore: []string{clientRequest},
 	}
 	if w := s.Weather; c.Link.FIFO && (w.Loss > 0 || w.Cuts > 0 || w.Flaps > 0) {
 		space.Losses = explore.Any
 	}
 	s.Operations = a.Operations
+	adjust(&space)
 	return explore.States(ctx, c, s.node, space)
 }
 

@@ -44,12 +44,23 @@ func (b Bounds) within(other Bounds) bool {
 	return true
 }
 
+// untried returns the kinds of faults that these bounds allow, but none of the searched ones do.
+func (b Bounds) untried(searched []Bounds) (kinds []string) {
+	if b.Crashes > 0 && !slices.ContainsFunc(searched, func(s Bounds) bool { return s.Crashes > 0 }) {
+		kinds = append(kinds, "crashes")
+	}
+	if b.Duplicates > 0 && !slices.ContainsFunc(searched, func(s Bounds) bool { return s.Duplicates > 0 }) {
+		kinds = append(kinds, "duplicates")
+	}
+	return kinds
+}
+
 // attempt is a search that SearchAll has yet to make.
 type attempt struct {
 	Bounds
 	limit  int  // of its states; it is postponed if it needs more
 	before int  // the states of the search whose bounds it raises
-	early  bool // no client got an answer in that search, and this one allows no more timers
+	early  bool // no client has got an answer yet, and it allows no more timers than that search
 }
 
 // cost ranks an attempt. Each fault doubles it, or else the many small searches with
@@ -65,9 +76,10 @@ func (a attempt) cost() int64 {
 // agenda orders the attempts by their costs, so that one large search cannot take the time
 // of many small ones. It counts states instead of seconds, so the order is always the same.
 type agenda struct {
-	most    Bounds
-	waiting []attempt
-	known   map[Bounds]bool
+	most     Bounds
+	waiting  []attempt
+	known    map[Bounds]bool
+	answered bool // a client has got an answer in some search
 }
 
 const (
@@ -105,6 +117,13 @@ func (g *agenda) postpone(a attempt) {
 // raise schedules the searches in which one bound is higher than in a finished one, unless
 // the previous increase has added no states.
 func (g *agenda) raise(done attempt, found explore.Verdict) {
+	if found.Outcome == explore.Holds {
+		// The smaller searches would otherwise hold back every search with a fault, for as long as they are put off.
+		for i := range g.waiting {
+			g.waiting[i].early = false
+		}
+		g.answered = true
+	}
 	if found.States == done.before {
 		return
 	}
@@ -113,7 +132,7 @@ func (g *agenda) raise(done attempt, found explore.Verdict) {
 		if *b.fields()[i]++; b.within(g.most) && !g.known[b] {
 			g.known[b] = true
 			g.waiting = append(g.waiting, attempt{Bounds: b, limit: min(max(found.States*growth, firstLimit), lastLimit),
-				before: found.States, early: found.Outcome == explore.Vacuous && b.Timers == done.Timers})
+				before: found.States, early: !g.answered && b.Timers == done.Timers})
 		}
 	}
 }

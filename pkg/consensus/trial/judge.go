@@ -138,7 +138,7 @@ func violate(v *check.Verdict, format string, args ...any) {
 	}
 }
 
-// termination: once it is calm, every operation is answered and every server
+// termination: once it is calm, every operation is answered and every server that is up
 // delivers everything that any server has delivered.
 func (j *judge) termination(calm time.Duration, operations []sim.Operation) check.Verdict {
 	v := holding("termination")
@@ -152,7 +152,7 @@ func (j *judge) termination(calm time.Duration, operations []sim.Operation) chec
 		violate(&v, "Only %d of %d operations were started: a client is still waiting.", len(operations), want)
 	}
 	for id := range sim.ID(j.service.Servers) {
-		if last, behind := j.progress(id); behind {
+		if last, behind := j.progress(id); behind && j.world.Up(id) {
 			violate(&v, "Server %d has only delivered up to entry %d, while others have reached entry %d, even %v after the last answer.", id, last, j.highest, settling)
 		}
 	}

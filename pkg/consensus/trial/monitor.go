@@ -24,6 +24,7 @@ type length struct {
 type monitor struct {
 	*judge
 	length
+	invariant func(*sim.World) error // if not nil, it is checked after every event
 
 	checked uint64 // the step of the last full check
 	doubted bool   // some verdict is no pass yet, so the run must be finished
@@ -35,7 +36,7 @@ type monitor struct {
 func (m *monitor) run() error {
 	w := m.world
 	m.advance(Calm)
-	stop := w.RunUntil(func(*sim.World) bool { return m.look() || m.waited(Calm) })
+	stop := w.RunUntil(func(*sim.World) bool { return m.broken() || m.look() || m.waited(Calm) })
 	if stop.Err == nil {
 		stop = m.advance(settling)
 	}
@@ -48,9 +49,22 @@ func (m *monitor) run() error {
 // advance lets that much time pass, unless the run ends first.
 func (m *monitor) advance(d time.Duration) (stop sim.Stop) {
 	for ; d > 0 && stop.Err == nil && !m.look(); d -= stride {
-		stop = m.world.Run(stride)
+		if m.invariant == nil { // a run without a condition is faster
+			stop = m.world.Run(stride)
+		} else {
+			stop = m.world.RunWithin(stride, func(*sim.World) bool { return m.broken() })
+		}
 	}
 	return stop
+}
+
+// broken ends the run if the invariant is violated, and reports whether the run has ended.
+func (m *monitor) broken() bool {
+	if m.invariant != nil && !m.ended {
+		m.failure = m.invariant(m.world)
+		m.ended = m.failure != nil
+	}
+	return m.ended
 }
 
 // look says whether the run can end. It follows the logs entry by entry. The other

@@ -1,5 +1,7 @@
 package trial
 
+//lint:file-ignore SA1019 These functions of package explore are deprecated only for users.
+
 import (
 	"cmp"
 	"context"
@@ -10,6 +12,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/explore"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
+	"github.com/faultline-go/faultline/pkg/internal/restrict"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -62,7 +65,9 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 		variants = s.portfolio(first)
 		later = slices.Concat(variants, rare)
 	}
-	system.Tactics = convert.All(variants, func(v variant) explore.Tactic { return v.Tactic })
+	if o.Aim && s.Weather.strikes() > 0 { // their number decides when the search begins to follow new states
+		system.Tactics = convert.All(variants, func(v variant) explore.Tactic { return v.Tactic })
+	}
 	var v variant // of the present run: explore.Search performs one after the other
 	var current uint64
 	system.Tactic = func(uint64) explore.Tactic { return v.Tactic }
@@ -78,7 +83,7 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 	system.New = s.node
 	whole := map[uint64]bool{} // the failures whose runs were not cut short
 	system.Run = func(w *sim.World) (err error) {
-		m := monitor{judge: newJudge(s, w), length: v.length}
+		m := monitor{judge: newJudge(s, w), length: v.length, invariant: restrict.Of(ctx).Invariant}
 		if o.Aim {
 			err = m.run()
 		} else {

@@ -35,6 +35,8 @@ func ExampleSearch() {
 	// Output:
 	// 1 of 1 runs failed, the first with: linearizability: violated. No order explains client 1's Add{Key:y Amount:1003} (it returned 2006), begun at 789.634ms, answered at 793.198ms.
 	// abstract states: 2, crashes: 2, operations answered: 12 of 12, runs stuck: 0
+	// faults: crashes 2, reordered messages 2
+	// requested, but in no run: pauses, partitions
 	// output consensus.Delivered: 20
 	// 10 events: linearizability: violated. No order explains client 1's Add{Key:y Amount:1003} (it returned 2006), begun at 38.601ms, answered at 42.583ms.
 }

@@ -1,5 +1,5 @@
 // Package trial tests a replicated service with clients and faults, and says whether
-// it kept its guarantees. The same clients, faults and checks serve every protocol:
+// it kept its guarantees. In a Go test, use it through package simtest. The same clients, faults and checks serve every protocol:
 // a [Service] says how to make its servers, [SearchAll] tries all of its small runs, [Search]
 // tries long random ones, and [Story] shortens a run that fails.
 // [Run] performs one seeded run, and its [Report] holds a verdict for each property.
@@ -52,7 +52,7 @@ type Service struct {
 	New func(id sim.ID) sim.Node
 	// Others is the number of additional processes, such as a master, that serve no clients
 	// and deliver nothing. Their IDs follow those of the servers. New also creates them, and
-	// they suffer the same faults.
+	// they suffer the same faults. A client also retries at them, so they should ignore requests.
 	Others int
 	// Clients is the number of clients, and Operations is how many operations each performs.
 	// They default to 3 and 4.
@@ -125,10 +125,11 @@ func (r Report) Violated() *check.Verdict {
 // Err returns nil if all properties hold. Otherwise it describes what is violated or
 // unknown.
 func (r Report) Err() error {
-	if err := unmet(r.Verdicts); err != nil {
-		return fmt.Errorf("seed %d: %w", r.Seed, err)
+	err := unmet(r.Verdicts)
+	if err == nil || r.World != nil && marked(r.World.Schedule()) { // no seed repeats a run of Search or Story
+		return err
 	}
-	return nil
+	return fmt.Errorf("seed %d: %w", r.Seed, err)
 }
 
 const (
@@ -147,6 +148,10 @@ func Recorded(s Service, seed uint64) (Report, error) { return run(s, seed, sim.
 // Replay repeats an earlier run of the service from its World.Schedule. The run is the
 // same even if the Weather has changed since. A schedule from Search or Story that ends at
 // its violation gets no verdict on liveness properties.
+//
+// A schedule repeats a run only with the same code. After a change to the nodes, a pass may
+// only mean that the run has taken another course. For regression tests, use simtest.Check,
+// which compares the replay with a recording.
 func Replay(s Service, c sim.Config) (Report, error) {
 	if s.Once != nil { // the schedule replaces its Config, which may be nil
 		once := *s.Once

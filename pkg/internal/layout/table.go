@@ -4,6 +4,7 @@ package layout
 // go test ./pkg/internal/layout -update.
 var table = []Package{
 	{"pkg/sim", 1, Library, LabAndWeb, "Simulates processes, links, clocks, disks and their faults, in virtual time."},
+	{"pkg/simtest", 5, Library, LabAndWeb, "Tests a protocol under faults with one call, and shrinks and saves what fails."},
 	{"pkg/check", 2, Library, LabAndWeb, "Checks linearizability, weaker consistency models, and the properties of consensus."},
 	{"pkg/explore", 3, Library, LabAndWeb, "Searches for failing runs, at random or exhaustively, and shrinks them."},
 	{"pkg/consensus", 2, Library, LabAndWeb, "Defines the replicated log, and the server and store that run on any log."},
@@ -62,7 +63,7 @@ var table = []Package{
 	{"pkg/exercise/coin/internal/script", 7, Tooling, LabOnly, "Makes the payments and blocks that the project's checks send."},
 	{"pkg/exercise/internal/largecase", 0, Tooling, LabOnly, "Says how large the exercises' large cases are, and which runs play them."},
 	{"pkg/exercise/panel", 8, Course, LabAndWeb, "Holds the buttons and pictures of the clusters at the end of exercises."},
-	{"examples/*", 5, Course, Nowhere, "Is a complete program that the manual shows."},
+	{"examples/*", 6, Course, Nowhere, "Is a complete program that the manual shows."},
 	{"examples/commands", 10, Course, Nowhere, "Adds its own experiment, protocol and mutant to the commands."},
 
 	{"pkg/exercise", 3, Authors, LabAndWeb, "Defines exercises and runs their checks."},
@@ -115,7 +116,7 @@ var table = []Package{
 	{"pkg/internal/viewer/clusterpage", 3, Tooling, LabOnly, "Writes a recording as a standalone HTML page."},
 	{"pkg/internal/convert", 1, Tooling, LabOnly, "Maps one slice to another."},
 	{"pkg/internal/classroom/coursefile", 4, Tooling, Nowhere, "Reads an instructor's course file."},
-	{"pkg/internal/restrict", 0, Tooling, LabOnly, "Confines an exhaustive search to the runs of a trial."},
+	{"pkg/internal/restrict", 2, Tooling, LabOnly, "Confines a search to the runs that a trial or a test allows."},
 	{"pkg/internal/extension", 0, Tooling, LabOnly, "Holds the experiments, protocols and mutants of a user's program."},
 	{"pkg/internal/classroom/gradebook", 8, Tooling, Nowhere, "Turns verdicts into the grades of a class."},
 	{"pkg/internal/testkit/leak", 2, Tooling, Nowhere, "Finds the code of solutions in files that are given out."},
@@ -155,7 +156,7 @@ var table = []Package{
 	{"pkg/internal/saved", 1, Tooling, LabOnly, "Reads text files in any common encoding."},
 	{"pkg/internal/command/terminal", 0, Tooling, Nowhere, "Keeps text from files harmless in a terminal."},
 	{"pkg/internal/shard", 0, Tooling, LabOnly, "Splits work between machines, and checks the parts before a merge."},
-	{"pkg/internal/show", 1, Tooling, LabOnly, "Formats values with the names of their types."},
+	{"pkg/internal/show", 0, Tooling, LabOnly, "Formats values with the names of their types."},
 	{"pkg/internal/grading", 0, Tooling, LabOnly, "Has the rules that turn attempts into grades."},
 	{"pkg/internal/classroom/secret", 0, Tooling, LabOnly, "Stretches an instructor's secret into a key."},
 	{"pkg/internal/network/signing", 0, Tooling, LabOnly, "Lets a sim.Signature carry a real signature."},

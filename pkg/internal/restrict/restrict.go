@@ -1,11 +1,23 @@
-// Package restrict lets package trial confine explore.States to the runs of a trial,
-// without settings that only a trial needs in explore.Space.
+// Package restrict lets packages trial and simtest confine the searches of package explore,
+// without adding settings that only they need to its API.
 package restrict
 
-import "context"
+import (
+	"context"
+	"slices"
+
+	"github.com/faultline-go/faultline/pkg/sim"
+)
 
 // Rules say what may happen in a search. The zero value restricts nothing.
 type Rules struct {
+	Exempt    sim.Group // processes that never crash
+	Permanent bool      // in a random search, a process that has crashed never restarts
+
+	// Invariant, if not nil, is called after every event of a run of trial.Search. Its error ends the run.
+	Invariant func(*sim.World) error
+
+	// The remaining rules apply to explore.States.
 	ReliableClients bool   // clients never crash
 	MostDown        int    // how many processes may be down at the same time; 0: any number
 	FreeTimer       string // a timer of the clients that does not count towards Space.Timers
@@ -15,9 +27,13 @@ type Rules struct {
 	Repeated *any
 }
 
+// Spares reports whether a process is exempt from crashes.
+func (r Rules) Spares(id sim.ID) bool { return slices.Contains(r.Exempt, id) }
+
 type key struct{}
 
-// With returns a context that applies the rules to a search. They do not work with Space.Symmetric.
+// With returns a context that applies the rules to a search. Space.Symmetric must not
+// exchange processes that they treat differently.
 func With(ctx context.Context, r Rules) context.Context { return context.WithValue(ctx, key{}, r) }
 
 // Of returns the rules of a context.
@@ -25,3 +41,15 @@ func Of(ctx context.Context) Rules {
 	r, _ := ctx.Value(key{}).(Rules)
 	return r
 }
+
+// Package trial sets these functions for package simtest. Their types mention packages of
+// higher layers, so callers must assert them.
+var (
+	// TrialNodes is a func(trial.Service, sim.Config) func(sim.ID) sim.Node. It returns the
+	// servers and clients of a schedule.
+	TrialNodes any
+	// TrialStates is a func(context.Context, trial.Service, trial.Bounds, func(*explore.Space))
+	// (explore.Verdict, error). It searches all runs within the bounds, after the last argument
+	// has adjusted the Space.
+	TrialStates any
+)

@@ -16,7 +16,7 @@ func TestNamed(t *testing.T) {
 		request{time.Second, get{"x"}}: "request{After:1s Command:get{Key:x}}",
 		request{Command: 7}:            "request{After:0s Command:7}",
 		request{}:                      "request{After:0s Command:<nil>}",
-		private{get{"x"}}:              "private{command:{Key:x}}",
+		private{get{"x"}}:              "private{command:get{Key:x}}",
 		"text":                         "text",
 		nil:                            "<nil>",
 	} {

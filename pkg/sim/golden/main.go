@@ -10,10 +10,12 @@
 package main
 
 import (
+	"bytes"
 	"fmt"
 	"hash/fnv"
 	"io"
 	"os"
+	"regexp"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -97,11 +99,22 @@ func (s scenario) run(c sim.Config, oppose func() sim.Adversary) (*sim.World, er
 	return world, nil
 }
 
-// hashOf is a hash of all that a trace says.
+// innerType matches the type of a struct in a field of an interface type.
+var innerType = regexp.MustCompile(`(Input|Output):\w+\{`)
+
+// hashOf is a hash of all that a trace says, except for two texts that the traces of the released
+// table do not have: what a Keep has removed, and the types within interfaces.
 func hashOf(trace *sim.Trace) uint64 {
-	h := fnv.New64a()
-	if err := trace.WriteJSON(h); err != nil {
-		panic(err) // a hash takes everything
+	for i, e := range trace.Events {
+		if _, isKeep := e.Value.(sim.Shown); isKeep && e.Kind == sim.EventWrite {
+			trace.Events[i].Value = nil
+		}
 	}
+	var text bytes.Buffer
+	if err := trace.WriteJSON(&text); err != nil {
+		panic(err) // a buffer takes everything
+	}
+	h := fnv.New64a()
+	h.Write(innerType.ReplaceAll(text.Bytes(), []byte("$1:{")))
 	return h.Sum64()
 }

@@ -13,8 +13,11 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// notebookRun is the field Run of a saved run whose nodes were written in a notebook.
-const notebookRun = "notebook"
+// These are the field Run of a saved run whose nodes were written in a notebook, or in a Go test.
+const (
+	notebookRun = "notebook"
+	TestRun     = "simtest"
+)
 
 // SavedRun is the file of such a run. The command line cannot run its nodes, so the
 // file holds what happened as well as the schedule.
@@ -31,7 +34,7 @@ type SavedRun struct {
 // IsSavedRun reports whether a file holds a SavedRun.
 func IsSavedRun(data []byte) bool {
 	var head struct{ Run string }
-	return json.Unmarshal(data, &head) == nil && head.Run == notebookRun
+	return json.Unmarshal(data, &head) == nil && (head.Run == notebookRun || head.Run == TestRun)
 }
 
 // ReadSavedRun reads such a file, and the trace in it.
@@ -65,22 +68,35 @@ func (r *recorder) save() ([]byte, error) {
 	if r.spec.Save != nil {
 		return r.spec.Save(c, r.until)
 	}
-	for _, request := range c.Requests {
+	saved := SavedRun{Run: notebookRun, Title: r.Title, End: r.until.String(), Verdicts: r.verdicts}
+	if r.Failure != nil {
+		saved.Failure = r.Failure.Text
+	}
+	return saved.Encode(c, r.world.Trace())
+}
+
+// Register registers the types of the requests' messages, which a schedule's file needs.
+func Register(requests []sim.Request) error {
+	for _, request := range requests {
 		if err := guard(func() { sim.Messages(request.Message) }); err != nil {
-			return nil, fmt.Errorf("the request %s cannot be saved: registering it %w", r.label(request.Message), err)
+			return fmt.Errorf("the request %s cannot be saved: registering it %w", sim.Show(request.Message), err)
 		}
+	}
+	return nil
+}
+
+// Encode returns the file of a run with this schedule and trace.
+func (saved SavedRun) Encode(c sim.Config, t *sim.Trace) ([]byte, error) {
+	if err := Register(c.Requests); err != nil {
+		return nil, err
 	}
 	schedule, err := sim.EncodeSchedule(c)
 	if err != nil {
 		return nil, err
 	}
 	var trace bytes.Buffer
-	if err := r.world.Trace().WriteJSON(&trace); err != nil {
+	if err := t.WriteJSON(&trace); err != nil {
 		return nil, err
-	}
-	saved := SavedRun{Run: notebookRun, Title: r.Title, End: r.until.String(), Verdicts: r.verdicts}
-	if r.Failure != nil {
-		saved.Failure = r.Failure.Text
 	}
 	head, err := json.MarshalIndent(saved, "", "  ")
 	head, _, _ = bytes.Cut(head, []byte("\n  \"Schedule\""))

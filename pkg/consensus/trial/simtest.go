@@ -1,0 +1,30 @@
+package trial
+
+import (
+	"context"
+
+	"github.com/faultline-go/faultline/pkg/explore"
+	"github.com/faultline-go/faultline/pkg/internal/restrict"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// Package simtest needs two functions that are not part of this package's API.
+func init() {
+	restrict.TrialNodes = nodesOf
+	restrict.TrialStates = states
+}
+
+func nodesOf(s Service, c sim.Config) func(sim.ID) sim.Node {
+	s = s.of(c)
+	return s.node
+}
+
+func states(ctx context.Context, s Service, b Bounds, adjust func(*explore.Space)) (explore.Verdict, error) {
+	if err := s.validate(); err != nil {
+		return explore.Verdict{}, err
+	}
+	s, workload := s.searched()
+	v, err := s.searchWithin(s.confine(ctx), b, adjust)
+	v.Schedule.Workload = s.label(workload, 1)
+	return v, err
+}

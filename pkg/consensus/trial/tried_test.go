@@ -1,0 +1,103 @@
+package trial_test
+
+import (
+	"context"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/consensus"
+	"github.com/faultline-go/faultline/pkg/consensus/trial"
+	"github.com/faultline-go/faultline/pkg/explore"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+type Pulse struct{ N int }
+
+// batcher keeps its data only in memory, and answers from a timer. Its peers only send heartbeats.
+type batcher struct {
+	beats   int
+	store   consensus.Store
+	last    [8]consensus.Reply // of each client
+	waiting []sim.ID
+}
+
+func (s *batcher) Start(env sim.Env) {
+	if env.ID() > 0 {
+		env.SetTimer("beat", 100*time.Millisecond)
+	}
+}
+
+func (s *batcher) Receive(env sim.Env, from sim.ID, message any) {
+	switch m := message.(type) {
+	case Pulse:
+		s.beats = m.N
+	case consensus.Request:
+		if env.ID() > 0 { // clients also retry at Service.Others
+			return
+		}
+		if m.Op > s.last[from].Op {
+			s.last[from] = consensus.Reply{Op: m.Op, Answer: s.store.Apply(m.Command)}
+		}
+		s.waiting = append(s.waiting, from)
+		env.SetTimer("flush", time.Millisecond)
+	}
+}
+
+func (s *batcher) Timer(env sim.Env, name string) {
+	if name == "beat" {
+		s.beats++
+		sim.Broadcast(env, Pulse{s.beats})
+		env.SetTimer("beat", 100*time.Millisecond)
+	}
+	for _, client := range s.waiting {
+		env.Send(client, s.last[client])
+	}
+	s.waiting = nil
+}
+
+func TestSearchAllTriesACrashIfAnswersNeedATimer(t *testing.T) {
+	sample.EndToEnd(t)
+	s := trial.Service{Servers: 1, Others: 2, New: func(sim.ID) sim.Node { return &batcher{} }}
+	s.Command = func(client int, op uint64) any {
+		if op%2 == 1 {
+			return consensus.Put{Key: "x", Value: int64(10*client) + int64(op)}
+		}
+		return consensus.Get{Key: "x"}
+	}
+	if v, err := trial.SearchAll(t.Context(), s, 2*time.Minute); err != nil || v.Outcome != explore.Broken || v.Bounds[0].Crashes != 1 {
+		t.Error(v, err)
+	}
+}
+
+func TestSearchAllDoesNotHoldWithoutACrash(t *testing.T) {
+	ctx, cancel := context.WithCancel(t.Context())
+	defer cancel()
+	s := adding("")
+	command := s.Command
+	s.Command = func(client int, op uint64) any {
+		if op == 2 { // the second search has begun
+			cancel()
+		}
+		return command(client, op)
+	}
+	v, err := trial.SearchAll(ctx, s, time.Minute)
+	if err != nil || v.Outcome != explore.Stopped || !strings.HasPrefix(v.String(), "stopped before it had searched crashes or duplicates; no violation") {
+		t.Error(v, err)
+	}
+}
+
+func TestAReportNamesOnlyASeedThatRepeatsIt(t *testing.T) {
+	s := adding("no sync")
+	found, err := trial.Search(t.Context(), explore.Options{Runs: 1000, Aim: true}, s)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if r, err := trial.Replay(s, found.Schedule); err != nil || r.Err() == nil || strings.Contains(r.Err().Error(), "seed") {
+		t.Error(r.Err(), err)
+	}
+	if r, err := trial.Run(adding("invents"), 7); err != nil || !strings.HasPrefix(r.Err().Error(), "seed 7: ") {
+		t.Error(r.Err(), err)
+	}
+}

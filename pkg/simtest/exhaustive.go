@@ -1,0 +1,131 @@
+package simtest
+
+import (
+	"cmp"
+	"context"
+	"fmt"
+	"strings"
+	"sync/atomic"
+
+	"github.com/faultline-go/faultline/pkg/consensus/trial"
+	"github.com/faultline-go/faultline/pkg/explore"
+	"github.com/faultline-go/faultline/pkg/internal/restrict"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// searchAll searches all runs within the Spec's bounds.
+func (s *Spec) searchAll(ctx context.Context) (Result, error) {
+	conditions := s.conditions()
+	var ended atomic.Bool // Eventually has judged a state
+	adjust := func(space *explore.Space) {
+		s.bound(space)
+		s.addProperties(space, conditions, &ended)
+	}
+	var v explore.Verdict
+	var err error
+	if s.Clients != nil {
+		service := s.service()
+		states := restrict.TrialStates.(func(context.Context, trial.Service, trial.Bounds, func(*explore.Space)) (explore.Verdict, error))
+		v, err = states(ctx, service, trial.Bounds{Clients: service.Clients, Operations: service.Operations}, adjust)
+	} else {
+		var space explore.Space
+		adjust(&space)
+		v, err = explore.States(ctx, sim.Config{Nodes: s.Nodes, Names: s.Names, Requests: s.Requests, Link: sim.Link{FIFO: s.FIFO}}, s.New, space)
+	}
+	if err = cmp.Or(err, ctx.Err()); err != nil {
+		return Result{}, err
+	}
+	if v.Outcome == explore.Broken {
+		return s.counterexample(v)
+	}
+
+	missing := conditions.unmet()
+	switch {
+	case v.Outcome == explore.Stopped:
+		missing = []string{fmt.Sprintf("the search gave up after %d states and covers only runs of up to %d events "+
+			"(lower Bounds.Timers or Faults.Crashes, or raise Bounds.States)", v.States, v.Depth)}
+		return Result{Err: untested(missing), summary: "no violation in the states so far"}, nil
+	case v.Outcome == explore.Vacuous && strings.Contains(v.Err.Error(), "a client gets an answer"):
+		missing = append(missing, "no client gets an answer (raise Bounds.Timers)")
+	case s.Eventually != nil && !ended.Load() && s.Invariant == nil && s.Clients == nil:
+		missing = append(missing, "no run comes to rest, so Eventually was never checked (leave out Spec.Exhaustive)")
+	case v.States == 1:
+		missing = append(missing, "nothing happens after the nodes have started")
+	}
+	v.Outcome = explore.Holds // for its bounds and assumptions
+	return Result{Err: untested(missing), summary: v.String() + s.notCovered(ended.Load())}, nil
+}
+
+// bound sets the limits of the search.
+func (s *Spec) bound(space *explore.Space) {
+	b, f := s.Exhaustive, s.Faults
+	space.Timers, space.States, space.Symmetric = b.Timers, cmp.Or(b.States, 2_000_000), b.Symmetric
+	space.Crashes, space.Restarts, space.Reduce = f.Crashes, f.Crashes, true
+	if f.Permanent {
+		space.Restarts = 0
+	}
+	if f.Duplication > 0 {
+		space.Duplicates = cmp.Or(b.Duplicates, 1)
+	}
+	// To a safety property, a lost message looks like one that is still in flight, except on a FIFO link.
+	if (f.Loss > 0 || f.Partitions > 0) && (s.FIFO || s.Eventually != nil) {
+		space.Losses = explore.Any
+	}
+}
+
+// addProperties adds the Spec's properties to those that a trial has put into the space.
+func (s *Spec) addProperties(space *explore.Space, list conditions, ended *atomic.Bool) {
+	if service := space.Holds; service == nil {
+		space.Holds = s.Invariant
+	} else if s.Invariant != nil {
+		space.Holds = func(state State) error { return cmp.Or(s.Invariant(state), service(state)) }
+	}
+	if space.Sometimes == nil {
+		space.Sometimes = map[string]func(State) bool{}
+	}
+	for _, c := range list {
+		space.Sometimes[c.name] = c.meets
+	}
+	if s.Eventually == nil {
+		return
+	}
+	space.Owed = func(state State) error {
+		if !s.Faults.Permanent && !s.allUp(state) { // a restart is still to come
+			return nil
+		}
+		ended.Store(true)
+		return s.Eventually(state)
+	}
+}
+
+// notCovered returns a line with the settings that an exhaustive search has left out.
+func (s *Spec) notCovered(ended bool) string {
+	var list []string
+	add := func(applies bool, what string) {
+		if applies {
+			list = append(list, what)
+		}
+	}
+	add(s.Clients != nil, "termination")
+	add(s.Eventually != nil && !ended, "Eventually, because no run comes to rest")
+	add(s.Faults.Drift > 0, "Faults.Drift, because clocks stand still")
+	if list == nil {
+		return ""
+	}
+	return "\nnot covered: " + strings.Join(list, "; ")
+}
+
+// counterexample returns the result for a verdict that is Broken. Its run is already a shortest one.
+func (s *Spec) counterexample(v explore.Verdict) (Result, error) {
+	v.Schedule.Names = s.names(v.Schedule)
+	r, err := s.replay(v.Schedule)
+	if err == nil && r.err == nil {
+		err = s.judgeRest(r)
+	}
+	if err != nil {
+		return Result{}, err
+	} else if r.err == nil {
+		return Result{}, fmt.Errorf("%w (the failure was: %v)", errNotRepeated, v.Err)
+	}
+	return r.failed(fmt.Sprintf("a shortest run that fails has %d events, and was found among %d states", r.events(), v.States)), nil
+}

@@ -1,0 +1,92 @@
+package simtest
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+
+	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/consensus/trial"
+	"github.com/faultline-go/faultline/pkg/internal/restrict"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// service returns the trial of a Spec with Clients.
+func (s *Spec) service() trial.Service {
+	c := s.Clients
+	service := trial.Service{
+		Servers: cmp.Or(c.Servers, s.Nodes), New: s.New, Clients: c.Count, Operations: c.Operations,
+		Command: c.Command, Model: c.Model, Faulty: c.Byzantine, Replies: c.Replies, Properties: c.Properties,
+		Weather: s.weather(), Adjust: s.adjust, Timed: s.Timed,
+	}
+	service.Others = s.Nodes - service.Servers
+	if s.Exhaustive != nil {
+		service.Clients, service.Operations = cmp.Or(c.Count, 1), cmp.Or(c.Operations, 2)
+	}
+	if s.Eventually != nil {
+		service.Also = func(w *sim.World) []check.Verdict {
+			v := check.Verdict{Property: check.Termination, Outcome: check.Holds, Offending: -1}
+			if err := s.judge(eventually, s.Eventually, w); err != nil {
+				v.Outcome, v.Reason = check.Violated, err.Error()
+			}
+			return []check.Verdict{v}
+		}
+	}
+	return service
+}
+
+// weather returns the Faults as package trial describes them. It is never the zero Weather,
+// which would mean a storm.
+func (s *Spec) weather() trial.Weather {
+	f := s.Faults
+	w := trial.Weather{
+		Loss: f.Loss, Duplicate: f.Duplication, Reorder: f.Reordering, Drift: f.Drift,
+		Crashes: f.Crashes, Pauses: f.Pauses, Cuts: f.Partitions, Most: cmp.Or(f.MaxDown, s.Nodes),
+	}
+	if f.Permanent {
+		w.Crashes = min(w.Crashes, w.Most)
+	}
+	return w
+}
+
+// adjust applies the settings that a trial.Weather lacks to a world that it has drawn.
+func (s *Spec) adjust(c *sim.Config, _ uint64) {
+	// A slow disk would delay a node's outputs, and properties would see its memory ahead of them.
+	c.Disk, c.Requests = sim.DiskLaw{}, s.Requests
+	c.Faults = slices.DeleteFunc(c.Faults, func(f sim.Fault) bool {
+		return f.Kind == sim.FaultCrash && s.rules().Spares(f.Node) || f.Kind == sim.FaultRestart && s.Faults.Permanent
+	})
+	links := []*sim.Link{&c.Link}
+	for _, f := range c.Faults {
+		if f.Link != nil {
+			links = append(links, f.Link)
+		}
+	}
+	for _, link := range links {
+		if link.FIFO = s.FIFO; s.hasLatency() {
+			link.Latency = s.Latency
+		}
+	}
+}
+
+// nodes returns the function that makes the processes of a schedule.
+func (s *Spec) nodes(c sim.Config) func(sim.ID) sim.Node {
+	if s.Clients == nil {
+		return s.New
+	}
+	return restrict.TrialNodes.(func(trial.Service, sim.Config) func(sim.ID) sim.Node)(s.service(), c)
+}
+
+// names returns the names of a schedule's processes. The verdicts of a trial number both
+// servers and clients by their IDs.
+func (s *Spec) names(c sim.Config) []string {
+	names := slices.Clone(s.Names)
+	for id := len(names); s.Clients != nil && id < c.Nodes+c.Clients; id++ {
+		kind := "server"
+		if id >= c.Nodes {
+			kind = "client"
+		}
+		names = append(names, fmt.Sprint(kind, " ", id))
+	}
+	return names
+}
