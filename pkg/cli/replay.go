@@ -102,11 +102,14 @@ func (f *traceFlags) replayNotebookRun(cmd *cobra.Command, path string, data []b
 			return err
 		}
 	}
-	again := "The nodes were written in a notebook, so they are not run again here. To run them again, use the Go test from the cluster's Save tab."
 	if saved.Run == cluster.TestRun {
-		again = "The nodes belong to a Go test, so they are not run again here. To run them again, use go test."
+		fmt.Fprintln(report, folded(fmt.Sprintf("%s: a failure after %s, as it was recorded. To run its nodes again, use go test.", t.name, saved.End)))
+		fmt.Fprintln(report, folded(t.failure.Text))
+		saved.Verdicts = nil
+	} else {
+		fmt.Fprintln(report, folded(fmt.Sprintf("%s: %d events in %s, as they were recorded. The nodes were written in a notebook, so they are not run again here. "+
+			"To run them again, use the Go test from the cluster's Save tab.", t.name, len(trace.Events), saved.End)))
 	}
-	fmt.Fprintln(report, folded(fmt.Sprintf("%s: %d events in %s, as they were recorded. %s", t.name, len(trace.Events), saved.End, again)))
 	for _, v := range saved.Verdicts {
 		fmt.Fprintf(report, "  %s\n", strings.ReplaceAll(folded(strings.TrimSuffix(v.Property+": "+v.Outcome+". "+v.Reason, ". ")), "\n", "\n    "))
 	}

@@ -3,9 +3,9 @@ package simtest
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"strings"
-	"sync/atomic"
 
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/explore"
@@ -16,10 +16,9 @@ import (
 // searchAll searches all runs within the Spec's bounds.
 func (s *Spec) searchAll(ctx context.Context) (Result, error) {
 	conditions := s.conditions()
-	var ended atomic.Bool // Eventually has judged a state
 	adjust := func(space *explore.Space) {
 		s.bound(space)
-		s.addProperties(space, conditions, &ended)
+		s.addProperties(space, conditions)
 	}
 	var v explore.Verdict
 	var err error
@@ -32,29 +31,49 @@ func (s *Spec) searchAll(ctx context.Context) (Result, error) {
 		adjust(&space)
 		v, err = explore.States(ctx, sim.Config{Nodes: s.Nodes, Names: s.Names, Requests: s.Requests, Link: sim.Link{FIFO: s.FIFO}}, s.New, space)
 	}
-	if err = cmp.Or(err, ctx.Err()); err != nil {
-		return Result{}, err
+	if ctx.Err() != nil {
+		return Result{}, ctx.Err()
+	}
+	if err != nil {
+		return Result{}, errors.New(inOurTerms.Replace(err.Error()))
 	}
 	if v.Outcome == explore.Broken {
 		return s.counterexample(v)
 	}
 
-	missing := conditions.unmet()
+	missing := append(conditions.unmet(), s.unread()...)
 	switch {
 	case v.Outcome == explore.Stopped:
-		missing = []string{fmt.Sprintf("the search gave up after %d states and covers only runs of up to %d events "+
-			"(lower Bounds.Timers or Faults.Crashes, or raise Bounds.States)", v.States, v.Depth)}
+		advice := "lower Bounds.Timers or the faults, or raise Bounds.States"
+		if s.Exhaustive.Timers == 0 {
+			advice = "set Bounds.Timers, for example to 3"
+		}
+		missing = []string{fmt.Sprintf("the search gave up after %d states and covers only runs of up to %d events (%s)", v.States, v.Depth, advice)}
 		return Result{Err: untested(missing), summary: "no violation in the states so far"}, nil
 	case v.Outcome == explore.Vacuous && strings.Contains(v.Err.Error(), "a client gets an answer"):
 		missing = append(missing, "no client gets an answer (raise Bounds.Timers)")
-	case s.Eventually != nil && !ended.Load() && s.Invariant == nil && s.Clients == nil:
-		missing = append(missing, "no run comes to rest, so Eventually was never checked (leave out Spec.Exhaustive)")
 	case v.States == 1:
 		missing = append(missing, "nothing happens after the nodes have started")
 	}
 	v.Outcome = explore.Holds // for its bounds and assumptions
-	return Result{Err: untested(missing), summary: v.String() + s.notCovered(ended.Load())}, nil
+	result := Result{Err: untested(missing), summary: inOurTerms.Replace(v.String()) + s.scope()}
+	if s.Eventually == nil || result.Err != nil {
+		return result, nil
+	}
+	// A node that waits forever usually keeps setting a timer, so its runs never come to rest.
+	random, err := s.searchRandom(ctx)
+	if err != nil || random.run != nil {
+		return random, err
+	}
+	result.summary += "\nfor Eventually in runs that do not come to rest: " + random.summary
+	return result, nil
 }
+
+// inOurTerms translates the messages of explore.States.
+var inOurTerms = strings.NewReplacer(
+	"explore.States: ", "", "a property of Space", "a property of the Spec", "Space.Owed", "Eventually",
+	"Space.Timers", "Bounds.Timers", "Space.Symmetric", "Bounds.Symmetric",
+)
 
 // bound sets the limits of the search.
 func (s *Spec) bound(space *explore.Space) {
@@ -74,7 +93,7 @@ func (s *Spec) bound(space *explore.Space) {
 }
 
 // addProperties adds the Spec's properties to those that a trial has put into the space.
-func (s *Spec) addProperties(space *explore.Space, list conditions, ended *atomic.Bool) {
+func (s *Spec) addProperties(space *explore.Space, list conditions) {
 	if service := space.Holds; service == nil {
 		space.Holds = s.Invariant
 	} else if s.Invariant != nil {
@@ -93,26 +112,20 @@ func (s *Spec) addProperties(space *explore.Space, list conditions, ended *atomi
 		if !s.Faults.Permanent && !s.allUp(state) { // a restart is still to come
 			return nil
 		}
-		ended.Store(true)
 		return s.Eventually(state)
 	}
 }
 
-// notCovered returns a line with the settings that an exhaustive search has left out.
-func (s *Spec) notCovered(ended bool) string {
-	var list []string
-	add := func(applies bool, what string) {
-		if applies {
-			list = append(list, what)
-		}
+// scope returns a line on the clients of an exhaustive search, and one on what it has left out.
+func (s *Spec) scope() (text string) {
+	if s.Clients != nil {
+		service := s.service()
+		text += fmt.Sprintf("\nclients: %d, with %d operations each; their termination is not covered", service.Clients, service.Operations)
 	}
-	add(s.Clients != nil, "termination")
-	add(s.Eventually != nil && !ended, "Eventually, because no run comes to rest")
-	add(s.Faults.Drift > 0, "Faults.Drift, because clocks stand still")
-	if list == nil {
-		return ""
+	if s.Faults.Drift > 0 {
+		text += "\nFaults.Drift is not covered, because clocks stand still"
 	}
-	return "\nnot covered: " + strings.Join(list, "; ")
+	return text
 }
 
 // counterexample returns the result for a verdict that is Broken. Its run is already a shortest one.

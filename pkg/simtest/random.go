@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 	"time"
 
@@ -25,8 +26,8 @@ func (s *Spec) searchRandom(ctx context.Context) (Result, error) {
 		return cmp.Or(s.judge(invariant, s.Invariant, w), s.judge("Sometimes", look, w))
 	}
 	ctx = restrict.With(ctx, rules)
-	options := explore.Options{First: max(s.Seed, 1), Runs: cmp.Or(s.Runs, 1000), Aim: true}
-	options.First += (options.First - 1) * uint64(options.Runs-1) // so that two seeds share no run
+	runs := cmp.Or(s.Runs, 1000)
+	options := explore.Options{First: 1 + s.Seed*uint64(runs), Runs: runs, Aim: true} // two seeds share no run
 
 	var found explore.Findings
 	var err error
@@ -45,7 +46,7 @@ func (s *Spec) searchRandom(ctx context.Context) (Result, error) {
 		return s.explain(found)
 	}
 	summary, missing := s.coverage(found)
-	missing = append(missing, conditions.unmet()...)
+	missing = slices.Concat(missing, conditions.unmet(), s.unread())
 	if s.Clients != nil && found.Reached.Answered == 0 {
 		missing = append(missing, "no client gets an answer")
 	} else if !active {

@@ -71,7 +71,11 @@ func (s *Spec) perform(c sim.Config, record sim.Recording) (*run, error) {
 			verdicts = s.safety(w)
 		}
 		if i := slices.IndexFunc(verdicts, func(v check.Verdict) bool { return !v.Passed() }); i >= 0 {
-			failure = &violation{verdicts[i].Property, errors.New(verdicts[i].String())}
+			text := verdicts[i].String()
+			if verdicts[i].Property == check.Termination && len(r.crashed) > 0 && s.Faults.Permanent {
+				text += fmt.Sprintf(" The nodes %v never restart, because Faults.Permanent is set.", sim.Group(r.crashed))
+			}
+			failure = &violation{verdicts[i].Property, errors.New(text)}
 		}
 	}
 	return r, r.fail(failure)

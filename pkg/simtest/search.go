@@ -75,12 +75,29 @@ func (r *run) describe() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, "%v\n\n", r.err)
 	trace := r.trace()
+	trace.Events = slices.DeleteFunc(trace.Events, r.endsNothing)
+	if c := r.schedule; c.Timing.Stepwise || slices.ContainsFunc(c.Faults, r.firesEarly) {
+		b.WriteString("(timers may fire at any moment in this run, so its times show only the order of events)\n")
+	}
 	if len(trace.Events) > 2*rows { // sends and syncs get no rows
 		trace.Events = slices.DeleteFunc(trace.Events, isNoise)
 		b.WriteString("(timers are left out, and so are messages to nodes that are down or cut off)\n")
 	}
 	_ = export.Ladder(&b, trace, rows, width) // the trace is recorded, and the size is valid
 	return strings.TrimRight(b.String(), "\n")
+}
+
+func (r *run) firesEarly(f sim.Fault) bool {
+	return f.Kind == sim.FaultFire && int(f.Node) < r.schedule.Nodes
+}
+
+// endsNothing reports whether an event only restores links that no partition has cut.
+func (r *run) endsNothing(e sim.Event) bool {
+	if e.Kind != sim.EventFault {
+		return false
+	}
+	cuts := func(f sim.Fault) bool { return f.Kind == sim.FaultPartition || f.Kind == sim.FaultOneWay }
+	return strings.HasPrefix(e.Text, "change link") || e.Text == "heal" && !slices.ContainsFunc(r.schedule.Faults, cuts)
 }
 
 func isNoise(e sim.Event) bool {

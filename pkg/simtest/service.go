@@ -15,13 +15,13 @@ import (
 func (s *Spec) service() trial.Service {
 	c := s.Clients
 	service := trial.Service{
-		Servers: cmp.Or(c.Servers, s.Nodes), New: s.New, Clients: c.Count, Operations: c.Operations,
+		Servers: cmp.Or(c.Servers, s.Nodes), New: s.New, Clients: c.Count, Operations: cmp.Or(c.Operations, 4),
 		Command: c.Command, Model: c.Model, Faulty: c.Byzantine, Replies: c.Replies, Properties: c.Properties,
 		Weather: s.weather(), Adjust: s.adjust, Timed: s.Timed,
 	}
 	service.Others = s.Nodes - service.Servers
 	if s.Exhaustive != nil {
-		service.Clients, service.Operations = cmp.Or(c.Count, 1), cmp.Or(c.Operations, 2)
+		service.Clients = cmp.Or(c.Count, 1)
 	}
 	if s.Eventually != nil {
 		service.Also = func(w *sim.World) []check.Verdict {
@@ -33,6 +33,17 @@ func (s *Spec) service() trial.Service {
 		}
 	}
 	return service
+}
+
+const linearizability = "linearizability"
+
+// unread returns a clause if the default commands are too few to show a lost write.
+func (s *Spec) unread() []string {
+	c := s.Clients
+	if c == nil || c.Command != nil || c.Operations == 0 || c.Operations >= 4 || c.Properties != nil && !slices.Contains(c.Properties, linearizability) {
+		return nil
+	}
+	return []string{"a client reads its own write only in its fourth operation (raise Clients.Operations, or set Clients.Command)"}
 }
 
 // weather returns the Faults as package trial describes them. It is never the zero Weather,

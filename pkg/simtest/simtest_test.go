@@ -69,6 +69,9 @@ func TestAPassSaysWhatWasTried(t *testing.T) {
 	if again := expect(t, spec, ""); again.String() != r.String() {
 		t.Errorf("the same Spec gives %v and %v", r, again)
 	}
+	if spec.Seed = 1; expect(t, spec, "").String() == r.String() {
+		t.Errorf("another seed also gives %v", r)
+	}
 }
 
 func TestAZeroMeansNoFaults(t *testing.T) {
@@ -100,9 +103,19 @@ func TestNoPassIsEmpty(t *testing.T) {
 	mute.Clients, mute.Runs = &simtest.Clients{Properties: []string{"linearizability"}}, 3
 	expectOfBoth(t, mute, simtest.Bounds{Timers: 1}, "no client gets an answer")
 
+	logless := simtest.Spec{Nodes: 2, Runs: 3, New: func(sim.ID) sim.Node { return &echo{} }}
+	logless.Clients = &simtest.Clients{Properties: []string{"agreement"}}
+	expectOfBoth(t, logless, simtest.Bounds{Timers: 1}, "a server outputs a consensus.Delivered")
+
+	// These nodes forget every write, which the default commands show only in a client's fourth operation.
+	logless.Clients = &simtest.Clients{Count: 1}
+	expectOfBoth(t, logless, simtest.Bounds{Timers: 1}, "linearizability: violated")
+	logless.Clients.Operations = 2
+	expectOfBoth(t, logless, simtest.Bounds{Timers: 1}, "only in its fourth operation")
+
 	large := ring(chord.None)
 	large.Exhaustive = &simtest.Bounds{States: 100}
-	expect(t, large, "the search gave up")
+	expect(t, large, "(set Bounds.Timers, for example to 3)")
 }
 
 func TestAPanicFailsTheRun(t *testing.T) {
@@ -251,6 +264,11 @@ func TestEventuallyIsJudgedAfterTheFaults(t *testing.T) {
 	expectOfBoth(t, spec, simtest.Bounds{}, "")
 	spec.Faults.Loss = 0.5
 	expectOfBoth(t, spec, simtest.Bounds{}, "Eventually never holds: nobody leads")
+
+	// These nodes poll forever, so no run of the exhaustive search comes to rest.
+	polls := once(func(env sim.Env) { env.SetTimer("act", 100*time.Millisecond) })
+	polls.Eventually = spec.Eventually
+	expectOfBoth(t, polls, simtest.Bounds{Timers: 3}, "Eventually never holds: nobody leads")
 
 	service := partition(3, kafka.None)
 	service.Eventually = func(simtest.State) error { return errors.New("never") }

@@ -70,7 +70,8 @@ type Spec struct {
 	// a shrunk run may fire a timer early.
 	Timed bool
 
-	// Exhaustive, if not nil, searches all runs within the bounds instead of random ones.
+	// Exhaustive, if not nil, searches all runs within the bounds instead of random ones. It
+	// can judge Eventually only in runs that come to rest, so random runs then check that too.
 	Exhaustive *Bounds
 }
 
@@ -108,7 +109,7 @@ type Clients struct {
 	// other nodes, such as a coordinator, should ignore requests.
 	Servers int
 	// Count is the number of clients, and Operations is the number for each of them. Zero means
-	// 3 and 4, or 1 and 2 in an exhaustive search.
+	// 3 clients, or 1 in an exhaustive search, and 4 operations.
 	Count, Operations int
 	// Command returns a client's command for an operation, counted from 0 and 1, and Model says
 	// what the right answers are. By default the commands are consensus.Put, Get and Add, and the

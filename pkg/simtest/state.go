@@ -7,6 +7,8 @@ import (
 	"strconv"
 	"sync/atomic"
 
+	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -108,9 +110,23 @@ type condition struct {
 
 type conditions []*condition
 
+// conditions returns those of the Spec. A property of logs that it asks for by name adds the
+// condition that there is a log.
 func (s *Spec) conditions() conditions {
-	return convert.All(slices.Sorted(maps.Keys(s.Sometimes)), func(name string) *condition {
+	list := convert.All(slices.Sorted(maps.Keys(s.Sometimes)), func(name string) *condition {
 		return &condition{name: name, holds: s.Sometimes[name]}
+	})
+	ofLogs := func(name string) bool { return name != check.Termination && name != linearizability }
+	if s.Clients != nil && slices.ContainsFunc(s.Clients.Properties, ofLogs) {
+		list = append(list, &condition{name: "a server outputs a consensus.Delivered", holds: hasDelivered})
+	}
+	return list
+}
+
+func hasDelivered(state State) bool {
+	return slices.ContainsFunc(state.Outputs(), func(out sim.Out) bool {
+		_, is := out.Value.(consensus.Delivered)
+		return is
 	})
 }
 

@@ -24,6 +24,8 @@ func (s *Spec) validate() error {
 		return errors.New("the Spec has nothing to check: set Invariant, Eventually or Clients")
 	case s.Names != nil && len(s.Names) != s.Nodes:
 		return fmt.Errorf("Spec.Names has %d names for %d nodes: give one for each, or none", len(s.Names), s.Nodes)
+	case s.FIFO && s.Faults.Reordering > 0:
+		return errors.New("Faults.Reordering has no effect on links that are FIFO: leave out that or Spec.FIFO")
 	case s.Runs < 0 || s.Duration < 0:
 		return errors.New("Spec.Runs or Spec.Duration is negative: use 0 for the default")
 	}

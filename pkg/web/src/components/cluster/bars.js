@@ -87,7 +87,7 @@ export class Header {
       chips.push({
         key: " cause",
         label: `likely cause at ${run.clock(run.frames[failure.cause].t)}`,
-        tone: "doomed",
+        tone: "bad",
         title: "Go to the last event before the check read the node's state",
         act: () => {
           player.select(undefined);
