@@ -27,7 +27,7 @@ func TestNoCellGetsAWarning(t *testing.T) {
 				}
 				out := book.Run(program.Run{ID: cell.ID, Number: i + 1, Source: cell.Source, Notebook: n})
 				if folder == "exercises" { // the project's later parts say that the earlier ones are not finished
-					out.Notes = slices.DeleteFunc(out.Notes, func(note string) bool { return strings.Contains(note, "stand-in") })
+					out.Notes = slices.DeleteFunc(out.Notes, func(note string) bool { return strings.Contains(note, ".ipynb is not finished") })
 				}
 				if len(out.Problems)+len(out.Notes) > 0 {
 					t.Errorf("%s/%s, cell %s: %q %v", folder, filepath.Base(path), cell.ID, out.Notes, out.Problems)
