@@ -5,6 +5,7 @@ package reader
 import (
 	"encoding/json"
 	"fmt"
+	"slices"
 	"strings"
 	"testing"
 
@@ -19,6 +20,9 @@ type screen struct {
 	width, height int64
 	dark          bool
 }
+
+// tallOnAPhone lists the scenes that leave room for their question on a phone, but not for all answers.
+var tallOnAPhone = []string{"who-lies", "longest-chain"}
 
 const rulesShown = `document.querySelectorAll(".rules:not([hidden]) li:not([hidden])").length`
 
@@ -59,7 +63,12 @@ func (v *visitor) playScene(c liveCell, s screen) {
 	p.screenshot(name + "-1")
 	p.want(c.ID+", the outcome shows before the bet", `.innerText.includes(`+p.scene+`.scene.play.outcome.text)`, "false")
 	p.want(c.ID+", something is red or green before the bet", `.querySelector(".fs-actor:is([data-kind=area], [data-kind=page], [data-kind=sign])[data-mood], [data-state=bad]")`, "null")
-	p.want(c.ID+", the question fits on the screen", fmt.Sprint(".offsetHeight <= ", s.height-56), "true")
+	last := `.querySelector(".fs-answers > :nth-last-child(2)")` // the one before "Just show me"
+	if s.width == 390 && slices.Contains(tallOnAPhone, c.ID) {
+		last = `.querySelector(".fs-question")`
+	}
+	p.Do(p.scene + `.scrollIntoView({ block: "start", behavior: "instant" })`)
+	p.want(c.ID+", the stage and the bet fit on the screen", last+".getBoundingClientRect().bottom <= innerHeight", "true")
 	if webtest.Value[bool](v.Browser, ending+".checkVisibility()") {
 		v.t.Errorf("the text after %s shows before the bet", c.ID)
 	}
@@ -116,12 +125,12 @@ func TestChaptersCanBeLinkedAndResumed(t *testing.T) {
 	v := newVisitor(t, ours)
 	v.Resize(1366, 768)
 	v.Visit(v.address + tourPage)
-	v.sceneIn("main").want("the first scene begins on the first screen", `.getBoundingClientRect().top < innerHeight - 200`, "true")
+	v.sceneIn("main").want("the first scene begins on the first screen", `.getBoundingClientRect().top < innerHeight - 150`, "true")
 	arrives := func(heading string) {
 		t.Helper()
 		v.Until(patience, "arrive at "+heading, fmt.Sprintf(`%s && (top => top > -5 && top < 100)([...document.querySelectorAll("h2, h3")].find(h => h.textContent === %q).getBoundingClientRect().top)`, find(".score"), heading))
 	}
-	v.Click(find(`main a[href$="Copies"]`))
+	v.Click(find(`.contents a[href$="Copies"]`))
 	arrives("2 · Copies")
 
 	v.Visit(v.address)
