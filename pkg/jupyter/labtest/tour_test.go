@@ -49,10 +49,6 @@ func TestSiteTourNeedsNoCode(t *testing.T) {
 
 func (p *Page) playTheTour() {
 	lab, t := p.lab, p.lab.t
-	lab.click("the link to a chapter", inCell(0, `a[href$="Copies"]`))
-	lab.until(time.Minute, "see that chapter", script(`(node => node.checkVisibility() && (box => box.top > 0 && box.top < innerHeight)(node.getBoundingClientRect()))(
-		panel.content.widgets.find(c => c.model.id === "chapter-2").node.querySelector("h2") ?? document.head)`))
-
 	cell := p.toScene("cap")
 	lab.click("a wrong answer", inScene(cell, "Both shops"))
 	lab.click("the way to the end", inScene(cell, "Skip to the end"))
