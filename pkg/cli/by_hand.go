@@ -3,10 +3,8 @@
 package cli
 
 import (
-	"encoding/json"
 	"fmt"
 	"io"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -42,9 +40,9 @@ func (f gradeFlags) handPath(plan coursefile.Course) string {
 	return ""
 }
 
-// readByHand reads the points by hand. Without --by-hand, they come from the course
-// file's table, from the folder of --feedback, and from the files that earlier runs have
-// used for these submissions, so that leaving out a flag does not undo an appeal.
+// readByHand reads the points by hand. They come from --by-hand, from the course file's table,
+// from the folder of --feedback, and from the files that earlier runs have used for these
+// submissions, so that no flag undoes an appeal by being given or left out.
 func (f gradeFlags) readByHand(h jupyter.Home, plan coursefile.Course, submissions []string, stderr io.Writer) (files []handFile, err error) {
 	if f.byHand == none || f.seed != 0 {
 		return nil, nil
@@ -55,13 +53,12 @@ func (f gradeFlags) readByHand(h jupyter.Home, plan coursefile.Course, submissio
 		}
 	}
 	add(f.handPath(plan), false)
-	if f.byHand == "" {
-		if f.feedback != "" {
-			add(filepath.Join(f.feedback, feedback.MarksFile), false)
-		}
-		for _, path := range readHandMemory(h).usedFor(submissions) {
-			add(fromHere(path), true)
-		}
+	add(plan.ByHand.Text, false)
+	if f.feedback != "" {
+		add(filepath.Join(f.feedback, feedback.MarksFile), false)
+	}
+	for _, path := range readHandMemory(h).usedFor(submissions) {
+		add(fromHere(path), true)
 	}
 	for i, file := range files {
 		_, err := os.Stat(file.path)
@@ -80,22 +77,24 @@ func (f gradeFlags) readByHand(h jupyter.Home, plan coursefile.Course, submissio
 }
 
 // mergeByHand returns the lines of all files, with each student named as in the reports.
-// If two files have a line for the same work, the first file counts.
+// If two files give points for the same work, the first file counts.
 func mergeByHand(files []handFile, book *gradebook.Book, reports []grade.Report, stderr io.Writer) (merged feedback.Marks, err error) {
 	graded := map[string]bool{}
 	for _, r := range reports {
 		graded[r.Exercise] = true
 	}
 	type place struct {
-		path string
-		line int
+		path  string
+		line  int
+		index int // into merged
 	}
 	given := map[[2]string]place{}
 	for _, file := range files {
 		var used feedback.Marks
 		var ungraded []string
 		for _, m := range file.marks {
-			if !graded[m.Exercise] {
+			expected := m.Points != nil && book.Expect(m.Exercise)
+			if !graded[m.Exercise] && !expected {
 				switch listed := book.Course.Names(); {
 				case !givesSomething(m):
 				case len(listed) > 0 && !slices.Contains(listed, m.Exercise):
@@ -116,9 +115,16 @@ func mergeByHand(files []handFile, book *gradebook.Book, reports []grade.Report,
 			case !givesSomething(m):
 				merged = append(merged, m)
 			case !twice:
-				given[key], used = place{file.path, m.Line}, append(used, m)
+				given[key], used = place{file.path, m.Line, len(merged)}, append(used, m)
+				merged = append(merged, m)
 			case first.path == file.path:
 				return nil, fmt.Errorf("%s: lines %d and %d are both for %s in %s: leave one", file.path, first.line, m.Line, m.Student, m.Exercise)
+			case m.Points == nil || merged[first.index].Points == nil: // a comment hides no points
+				used = append(used, m)
+				if m.Points != nil {
+					given[key] = place{file.path, m.Line, first.index}
+				}
+				merged[first.index] = combine(merged[first.index], m)
 			default:
 				fmt.Fprintf(stderr, "%s, line %d is not used: %s, line %d is for the same work\n", file.path, m.Line, first.path, first.line)
 			}
@@ -137,9 +143,19 @@ func mergeByHand(files []handFile, book *gradebook.Book, reports []grade.Report,
 				fmt.Fprintf(stderr, "%s, line %d is not used: %s\n", file.path, m.Line, whyUnused(m, book.Course))
 			}
 		}
-		merged = append(merged, used...)
 	}
 	return merged, nil
+}
+
+// combine joins two lines for the same work, of which at most one gives points.
+func combine(first, second feedback.Mark) feedback.Mark {
+	if first.Points == nil {
+		first, second = second, first
+	}
+	if second.Comment != first.Comment {
+		first.Comment = strings.TrimSpace(first.Comment + "\n" + second.Comment)
+	}
+	return first
 }
 
 // whyUnused explains why a line fits no report.
@@ -208,57 +224,6 @@ func listByHand(w io.Writer, before, after []grade.Report) {
 		}
 		fmt.Fprintf(w, "a line by hand gives %s %s of %d points in %s instead of %s%s\n", name, class.Number(r.Points()), r.MaxScore, r.Exercise, instead, advice)
 	}
-}
-
-// handMemory lists the files of points by hand that have been used for each path of
-// submissions, the latest first. All paths are absolute.
-type handMemory map[string][]string
-
-func handMemoryFile(h jupyter.Home) string { return filepath.Join(h.Own(), "by-hand.json") }
-
-func readHandMemory(h jupyter.Home) handMemory {
-	var memory handMemory
-	if data, err := os.ReadFile(handMemoryFile(h)); err != nil || json.Unmarshal(data, &memory) != nil || memory == nil {
-		return handMemory{}
-	}
-	return memory
-}
-
-// usedFor returns the files that were used for these paths, for folders in them, or for
-// folders around them.
-func (memory handMemory) usedFor(submissions []string) (files []string) {
-	within := func(outer, inner string) bool {
-		rest, err := filepath.Rel(outer, inner)
-		return err == nil && filepath.IsLocal(rest)
-	}
-	for _, known := range slices.Sorted(maps.Keys(memory)) {
-		if slices.ContainsFunc(submissions, func(path string) bool { return within(known, absolute(path)) || within(absolute(path), known) }) {
-			files = append(files, memory[known]...)
-		}
-	}
-	return files
-}
-
-// rememberByHand records the file that a flag has named for these submissions, and
-// forgets what no longer exists.
-func (f gradeFlags) rememberByHand(h jupyter.Home, plan coursefile.Course, submissions []string) error {
-	if f.byHand == none || f.byHand == "" && (f.feedback == "" || plan.ByHand.Text != "") {
-		return nil
-	}
-	gone := func(path string) bool {
-		_, err := os.Stat(path)
-		return err != nil
-	}
-	memory, file := readHandMemory(h), absolute(f.handPath(plan))
-	maps.DeleteFunc(memory, func(path string, _ []string) bool { return gone(path) })
-	for _, path := range submissions {
-		others := slices.DeleteFunc(memory[absolute(path)], func(other string) bool { return f.byHand != "" || other == file || gone(other) })
-		memory[absolute(path)] = append([]string{file}, others...)
-	}
-	if err := os.MkdirAll(h.Own(), 0o755); err != nil {
-		return err
-	}
-	return writeFile(handMemoryFile(h), func(w io.Writer) error { return writeIndented(w, memory) })
 }
 
 // absolute returns a path without symbolic links, as far as it exists.

@@ -101,7 +101,7 @@ func (f *gradeFlags) declare(cmd *cobra.Command) {
 	flags.StringArrayVar(&f.deadlines, "deadline", nil, "when submissions were due, such as \"2026-11-03 23:59\", or 04b=2026-11-10 for one exercise; may be repeated")
 	flags.Float64Var(&f.latePenalty, "late-penalty", 0, "`percent` of an exercise's points deducted for each day or part of a day after the deadline")
 	flags.BoolVar(&f.fileTimes, "file-times", false, "count a file's modification time as the time of submission where no other is known; copying a file changes it")
-	flags.StringVar(&f.byHand, "by-hand", "", "the `file` with points given by hand, or none (default: the course file's, that of --feedback, and those used for these submissions before)")
+	flags.StringVar(&f.byHand, "by-hand", "", "a `file` with points given by hand, in addition to the course file's, that of --feedback, and those used for these submissions before; none uses no such file")
 	addCourseFlag(cmd, &f.course)
 	flags.StringVar(&f.feedback, "feedback", "", "write a page for each student, and one about the class, into a `folder`")
 	flags.StringVar(&f.secret, "secret", "", "derive different runs and questions from this `word`, so that students cannot prepare for them")
@@ -192,7 +192,8 @@ func (f gradeFlags) report(cmd *cobra.Command, paths []string) ([]grade.Report, 
 			return reports, err
 		}
 	}
-	if err := f.rememberByHand(h, plan, paths); err != nil {
+	f.warnOfOtherTables(stderr, h, files, marks, book, reports)
+	if err := f.rememberByHand(h, plan, files, paths); err != nil {
 		return reports, err
 	}
 	if err := f.write(cmd.OutOrStdout(), book.Class, reports); err != nil {

@@ -74,6 +74,9 @@ func (c Class) Collect(ctx context.Context, paths []string) ([]Submission, error
 			Who: origin.Who, Origin: origin, Repository: found[i].clone}
 		found[i].submission = s
 	}
+	if c.List != nil {
+		found = slices.DeleteFunc(found, isInstructorsTable)
+	}
 	list := handedIn(found)
 	if c.Only != nil {
 		list = Of(c.Only, list, c.Exercises)
@@ -177,6 +180,7 @@ func look(ctx context.Context, path string, several bool) ([]finding, error) {
 	} else {
 		err = inZip(path, add)
 	}
+	found = withoutPages(found, filepath.Clean(path))
 	if !several {
 		found = withoutTeachers(found, filepath.Clean(path))
 	}
@@ -269,6 +273,35 @@ func withoutTeachers(found []finding, root string) []finding {
 	return slices.DeleteFunc(found, func(f finding) bool {
 		return f.Beside && !f.empty && loose(f) && (!flat || strings.EqualFold(filepath.Ext(f.path), ".csv"))
 	})
+}
+
+// withoutPages leaves out the folders into which an earlier run has written its pages. It never
+// leaves out a notebook. If the pages lie in the root, it leaves out only those.
+func withoutPages(found []finding, root string) []finding {
+	var prefixes []string
+	for _, f := range found {
+		if filepath.Base(f.path) != "class.html" {
+			continue
+		}
+		dir := filepath.Dir(f.path)
+		switch info, err := os.Stat(filepath.Join(dir, "students")); {
+		case err != nil || !info.IsDir():
+		case dir == root:
+			prefixes = append(prefixes, f.path, filepath.Join(dir, "moodle-feedback"), filepath.Join(dir, "students")+"/")
+		default:
+			prefixes = append(prefixes, dir+"/")
+		}
+	}
+	return slices.DeleteFunc(found, func(f finding) bool {
+		return f.Beside && slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(f.path, prefix) })
+	})
+}
+
+// isInstructorsTable reports whether a file is a table, such as a worksheet, that lies in no
+// folder of a listed student or of a platform.
+func isInstructorsTable(f finding) bool {
+	isTable := slices.Contains([]string{".csv", ".xlsx"}, strings.ToLower(filepath.Ext(f.path)))
+	return isTable && f.Beside && f.submission.Who.ID == "" && f.submission.Origin.System == ""
 }
 
 // handedIn are the notebooks of each student, and archives that cannot be opened and

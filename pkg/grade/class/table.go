@@ -68,6 +68,11 @@ func readSheet(data []byte) (sheet, error) {
 	if err != nil || t.Header < 0 {
 		return sheet{Table: t}, err
 	}
+	for i, title := range t.Rows[t.Header] {
+		if k := headers[fold(title)]; k == grade || k == most || k == 0 && numbersIn(title) != nil {
+			t.UseNumbers(i)
+		}
+	}
 	return sheet{t, meanings(t.Rows[t.Header])}, nil
 }
 

@@ -112,6 +112,11 @@ func readMarkTable(data []byte) (markTable, error) {
 			return t, fmt.Errorf("line %d: no column is called %s", t.Lines[t.Header], either[0])
 		}
 	}
+	for _, column := range []string{"points", "bonus"} {
+		if t.has(column) {
+			t.UseNumbers(t.columns[column])
+		}
+	}
 	return t, nil
 }
 

@@ -110,6 +110,8 @@ func (c Course) grade(student string, e Exercise, attempts []Attempt, own, doubt
 		g.Pending = !term.closed(c.Now) || e.Individual && !c.Resits[student].IsZero() && DaysLate(c.Resits[student], c.Now) == 0
 		if g.Suspect = c.suspect(student, e, attempts, doubtful); g.Suspect >= 0 {
 			g.Pending, g.Results[0].Points.Most, g.Results[0].Unknown = false, e.Points, suspicion(attempts[g.Suspect])
+		} else if !g.Pending && e.Uncollected {
+			g.Results[0].Points.Most, g.Results[0].Unknown = e.Points, "no file of this exercise was found for anybody; add its download"
 		} else if !g.Pending && e.UnknownExtensions != "" {
 			g.Results[0].Points.Most, g.Results[0].Unknown = e.Points, "nothing was handed in, but the student may have an extension: "+e.UnknownExtensions
 		}
@@ -140,7 +142,7 @@ func (c Course) judge(a Attempt, student string, e Exercise) Result {
 	switch mayResit = mayResit && e.Individual; {
 	case a.Resit && mayResit:
 		a.OtherAssignment = false // a resit may have an assignment of its own
-		charge = Term{Due: until, closes: until, extended: true, points: e.Points}.charge(a)
+		charge = Term{Due: until, closes: until, extended: true, points: e.Points, now: c.Now}.charge(a)
 	case a.Resit:
 		charge.penalty, charge.doubt = Range{0, e.Points}, "it is a resit, but this student is not listed under resits in the course file; add the student there"
 	case mayResit:
@@ -148,6 +150,9 @@ func (c Course) judge(a Attempt, student string, e Exercise) Result {
 		if strict := c.term(student, e, false).charge(a); strict.penalty.Most > charge.penalty.Most {
 			charge.penalty.Most, charge.doubt = strict.penalty.Most, "it answers the first sitting during an extension that may be meant for the resit; if it is not, list the extension in the course file"
 		}
+	}
+	if a.Problem == "" && a.Score == 0 && !charge.penalty.Known() {
+		charge.penalty, charge.reason = Range{}, "" // there is nothing to lose, and no time to report
 	}
 	doubt := charge.doubt
 	if a.Problem != "" {

@@ -26,7 +26,7 @@ func DaysLate(due, at time.Time) int {
 type Term struct {
 	// Due is zero if there is no deadline.
 	Due                   time.Time
-	closes                time.Time
+	closes, now           time.Time
 	extended              bool
 	points, percentPerDay float64
 }
@@ -86,7 +86,7 @@ func (t Term) chargeMarked(platform string) (c charge) {
 	default:
 		c.penalty, c.reason = exactly(t.forDays(1)), platform+" marks it as late but does not say by how much, so it counts as one day late. "+t.rate(1)
 	}
-	if !t.closes.IsZero() {
+	if t.closed(t.now) { // until then, whatever has arrived was in time for the closing
 		c.penalty.Most, c.doubt = t.points, platform+" marks it as late without saying whether the exercise had closed; look up its time there"
 	}
 	return c

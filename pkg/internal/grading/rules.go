@@ -32,6 +32,8 @@ type Exercise struct {
 	// UnknownExtensions is set if a platform may have granted extensions that the rules lack.
 	// It says why they are not known, and what the instructor can do about it.
 	UnknownExtensions string
+	// Uncollected reports that nobody's work was found, so that missing work proves nothing.
+	Uncollected bool
 }
 
 // Team is a set of students who hand in together. No exercises means all of them.
@@ -179,7 +181,7 @@ func (c Course) Term(student, exercise string) Term {
 }
 
 func (c Course) term(student string, e Exercise, withPlatform bool) Term {
-	t := Term{Due: e.due(), points: e.Points, percentPerDay: c.PercentPerDay}
+	t := Term{Due: e.due(), points: e.Points, percentPerDay: c.PercentPerDay, now: c.Now}
 	if t.Due.IsZero() {
 		return t
 	}

@@ -16,14 +16,15 @@ import (
 
 // The values of grade.Report.Clock.
 const (
-	byFile = "file"
-	byGit  = "git"
-	byList = "class list"
-	moodle = "Moodle"
-	canvas = "Canvas"
+	byFile   = "file"
+	byGit    = "git"
+	byList   = "class list"
+	byRecord = "record of times"
+	moodle   = "Moodle"
+	canvas   = "Canvas"
 )
 
-// read turns a verdict into an attempt.
+// read turns a verdict into an attempt without a time.
 func (b *Book) read(r grade.Report, otherAssignment bool) work {
 	// The collector begins its description of a folder without any work with this word.
 	empty := strings.HasPrefix(r.Error, "nothing ")
@@ -45,9 +46,12 @@ func (b *Book) read(r grade.Report, otherAssignment bool) work {
 	case strings.Contains(r.Note, "grade this again"):
 		b.warn("%s: a limit of time or memory ended a check; if the machine was busy, grade again", r.Submission)
 	}
-	entries := b.readWorksheet(&w)
-	b.readOwner(&w, entries)
-	w.When = b.when(&w, entries)
+	if r.Quiz != nil {
+		w.author = r.Quiz.Student
+	}
+	w.rows = b.readWorksheet(&w)
+	b.readOwner(&w, w.rows)
+	w.owner = cmp.Or(w.Student, w.Team)
 	return w
 }
 
@@ -111,7 +115,7 @@ func (b *Book) when(w *work, entries []class.Entry) grading.When {
 		return b.committed(*r)
 	case r.Clock == byFile && !b.Class.Late.FileTimes && b.dated(r.Exercise):
 		r.HandedIn, r.Clock = time.Time{}, ""
-		return grading.When{Doubt: "only the time of the file is known, and copying changes it (--file-times makes it count)"}
+		return grading.When{Doubt: "only the time of the file is known, and copying changes it (" + b.howToDate("--file-times makes it count") + ")"}
 	case r.Clock == byFile:
 		return grading.When{Evidence: grading.Exact, At: r.HandedIn, Source: "the time of the file"}
 	case r.Clock == canvas && r.From.Origin.Late:
@@ -120,6 +124,8 @@ func (b *Book) when(w *work, entries []class.Entry) grading.When {
 		return grading.When{Evidence: grading.MarkedPunctual, Source: canvas}
 	case r.Clock == moodle && w.Resit && w.OtherAssignment:
 		return grading.When{Doubt: "the worksheet has no time for a resit in another assignment (check in Moodle that it arrived by its date)"}
+	case r.Clock == moodle && b.Times != nil:
+		return grading.When{Doubt: "Moodle has the time only in the assignment's grading worksheet (add it to the downloads)"}
 	case r.Clock == moodle:
 		return grading.When{Doubt: "Moodle has the time only in the assignment's grading worksheet (name it in the course file, or give it as --roster)"}
 	case r.HandedIn.IsZero():
@@ -141,7 +147,7 @@ func (b *Book) warnOfUnknownTimes() {
 			if names[doubt] == nil {
 				doubts = append(doubts, doubt)
 			}
-			if who := cmp.Or(w.Team, b.people.byID[w.Student].String()); !slices.Contains(names[doubt], who) {
+			if who := b.nameOf(w); !slices.Contains(names[doubt], who) {
 				names[doubt] = append(names[doubt], who)
 			}
 		}

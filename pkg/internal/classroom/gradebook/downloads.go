@@ -67,12 +67,10 @@ func (b *Book) fromOtherAssignments(reports []grade.Report) []bool {
 }
 
 func (b *Book) isGroup(r grade.Report) bool {
-	sheet := b.sheetOf(r.Exercise)
-	if sheet == nil {
-		return false
-	}
-	entries := sheet.Submitters(r.From.Origin.Student)
-	return len(entries) > 0 && entries[0].Group != ""
+	return slices.ContainsFunc(b.assignments, func(a *assignment) bool {
+		entries := a.sheets[0].List.Submitters(r.From.Origin.Student)
+		return len(entries) > 0 && entries[0].Group != ""
+	})
 }
 
 // isFor reports whether a download is that of an exercise's assignment. Of the downloads,

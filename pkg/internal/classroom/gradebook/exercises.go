@@ -8,6 +8,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/class"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
 // handedIn returns the exercises of the reports that pass a test, in the course's order.
@@ -23,10 +24,8 @@ func (b *Book) handedIn(reports []grade.Report, counts func(grade.Report) bool) 
 // worked returns the exercises of the course on which somebody has worked. If there are
 // none, it returns those that were handed in.
 func (b *Book) worked(reports []grade.Report) []string {
-	listed := b.Course.Names()
-	inCourse := func(r grade.Report) bool { return len(listed) == 0 || slices.Contains(listed, r.Exercise) }
 	for _, counts := range []func(grade.Report) bool{
-		func(r grade.Report) bool { return inCourse(r) && !r.Untouched },
+		func(r grade.Report) bool { return b.inCourse(r.Exercise) && !r.Untouched },
 		func(r grade.Report) bool { return !r.Untouched },
 	} {
 		if names := b.handedIn(reports, counts); names != nil {
@@ -118,7 +117,52 @@ func (b *Book) assigned(reports []grade.Report, assignment []string) []string {
 	case b.Table && assignment != nil:
 		return assignment
 	}
-	return b.worked(reports)
+	names := b.worked(reports)
+	for _, e := range b.Course.Exercises {
+		if grading.DaysLate(b.due(e.Name), b.Now) > 0 && b.mayAdd(e.Name) && !slices.Contains(names, e.Name) {
+			names = append(names, e.Name)
+		}
+	}
+	return names
+}
+
+// mayAdd reports whether an exercise can get a column without any work on it. It cannot if the
+// run is about certain exercises, or if the class list has its points from an earlier run.
+func (b *Book) mayAdd(exercise string) bool {
+	return b.WholeClass && b.Asked == nil && b.assignment == nil && slices.Contains(b.Course.Names(), exercise) && !b.Class.List.HasPoints(exercise)
+}
+
+// Expect announces points by hand for an exercise, which then gets a column if the course file
+// lists it. It reports whether the exercise is graded for the whole class. Call it after [Book.Read].
+func (b *Book) Expect(exercise string) bool {
+	if b.mayAdd(exercise) && !slices.Contains(b.kept, exercise) {
+		b.kept = append(slices.Clip(b.kept), exercise)
+		b.rules = b.stateRules()
+	}
+	b.notes = append(b.notes, uncollected(exercise))
+	return b.WholeClass && slices.Contains(b.kept, exercise)
+}
+
+// isUncollected reports whether an exercise has a column only because the course file lists it,
+// and no worksheet shows who has handed it in.
+func (b *Book) isUncollected(exercise string) bool {
+	return b.mayAdd(exercise) && b.sheetOf(exercise) == nil && !b.hasFile(exercise)
+}
+
+func (b *Book) hasFile(exercise string) bool {
+	return slices.ContainsFunc(b.work, func(w work) bool { return w.Exercise == exercise && w.report.Submission != "" })
+}
+
+func (b *Book) warnOfUncollected() {
+	for _, exercise := range b.kept {
+		if b.mayAdd(exercise) && !b.hasFile(exercise) {
+			b.warn("%s", uncollected(exercise))
+		}
+	}
+}
+
+func uncollected(exercise string) string {
+	return fmt.Sprintf("%s is due, but no file of it was found: add its download, unless it is graded by hand", number(exercise))
 }
 
 // keepOnly removes the reports on other exercises, and says so. A student who has no

@@ -14,6 +14,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade/class"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/quiz"
 )
 
 // Options describe a class and what is wanted of its grades.
@@ -29,6 +30,7 @@ type Options struct {
 	// book finds their exercises through the participant numbers in the downloads.
 	Sheets []Sheet
 	// Times are the times that earlier runs have recorded, or that the instructor has entered.
+	// They are nil if no such record is kept.
 	Times []Time
 	// Asked are the exercises that the instructor has named for this run.
 	Asked []string
@@ -56,6 +58,9 @@ type Book struct {
 	revisions  map[[2]string]class.Revision // by the submission's path and revision
 	folders    map[[2]string]string         // a student's ID or a group's name, by the name in the path and the exercise
 
+	assignments []*assignment
+	linesOf     map[string][]int // the indexes into Times, by student or team
+
 	assignment []string // the exercises that the run's list describes, if it is a worksheet
 	kept       []string // the exercises in which the class gets a result
 	work       []work
@@ -66,8 +71,16 @@ type Book struct {
 type work struct {
 	grading.Attempt
 	report grade.Report
-	sheet  *class.List // the worksheet that describes it, or nil
-	group  bool        // Moodle has one folder for all members of its team
+	sheet  *class.List   // the worksheet that describes it, or nil
+	group  bool          // Moodle has one folder for all members of its team
+	author *quiz.Student // for whom a graded quiz was written
+
+	rows      []class.Entry // its rows in the worksheet
+	owner     string        // the student or team in whose folder it was found
+	hash      string        // see content
+	recorded  bool          // its time comes from Options.Times
+	described time.Time     // the time that a worksheet gives it beyond doubt
+	later     bool          // it stands for a later version that no download has
 }
 
 // New looks up the students that the course file names. The error names the line of
@@ -79,11 +92,13 @@ func New(o Options) (*Book, error) {
 			b.people.add(person{Student: s, listed: true})
 		}
 	}
+	b.groupSheets()
 	return b, b.readCourse()
 }
 
 // Read turns verdicts into attempts, and finds out which exercises are graded.
 func (b *Book) Read(reports []grade.Report) (err error) {
+	b.findWorksheets(reports)
 	if b.assignment, err = b.assignmentOf(reports); err != nil {
 		return err
 	}
@@ -95,12 +110,15 @@ func (b *Book) Read(reports []grade.Report) (err error) {
 	for i, r := range reports {
 		b.work = append(b.work, b.read(r, elsewhere[i]))
 	}
-	b.doubtSharedTimes()
+	b.dateWork()
 	b.checkQuizzes()
 	b.addUndownloaded()
 	b.rules = b.stateRules()
 	b.warnOfUnusedNames()
+	b.warnOfIdleLines()
 	b.warnOfUnknownTimes()
+	b.warnOfLostFiles()
+	b.warnOfUncollected()
 	for _, e := range b.Course.Exercises {
 		if e.Worksheet.Text != "" && b.sheetOf(e.Name) == nil && slices.Contains(b.kept, e.Name) {
 			b.warn("%v", b.Course.Errorf(e.Worksheet.Line, "there is no file %s, so its times, extensions and groups are not used", e.Worksheet.Text))

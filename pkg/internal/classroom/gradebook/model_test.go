@@ -85,7 +85,7 @@ func (s story) days(who string, h handIn) []int {
 		return []int{deadline}
 	case s.platform != "canvas":
 		return []int{h.day}
-	case closes == never:
+	case s.today <= closes:
 		return []int{deadline + 1}
 	}
 	return []int{deadline + 1, closes + 1}

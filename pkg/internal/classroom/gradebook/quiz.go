@@ -180,12 +180,21 @@ func (b *Book) checkAuthor(w *work, author quiz.Student, folders []string) {
 			w.Student, w.Stranger, w.sheet, r.From.Origin.System = owner.ID, false, nil, ""
 			resit = w.Resit
 		}
+	case b.HowToAccept(who.Student, author) == "" && b.MayResit(who.Student) && !author.Resit:
+		w.Empty = true // the resit takes its place
 	default:
-		problem = cmp.Or(b.HowToAccept(who.Student, author), "both are in the class, so find out why, and give points by hand or set a resit")
+		problem = cmp.Or(b.HowToAccept(who.Student, author), "both are in the class, so find out why, and give points by hand")
+		if b.HowToAccept(who.Student, author) == "" && !author.Resit {
+			problem += " or set a resit"
+		}
 	}
 	w.Problem, w.Resit = sandbox.Shown(named+"; "+problem), resit
 	// Students see the report's error and note, so only the instructor's messages have the names.
-	b.warn("%s: %s", r.Submission, sandbox.Shown(named))
+	if w.Empty {
+		b.note("%s: %s; it earns nothing, and the resit counts", r.Submission, sandbox.Shown(named))
+	} else {
+		b.warn("%s: %s", r.Submission, sandbox.Shown(named))
+	}
 	r.Error = "The quiz was not graded: it was handed in under another name than the one for which it was written."
 	r.Score, r.Checks, r.Quiz, r.Note, r.Untouched = 0, nil, nil, "", false
 }

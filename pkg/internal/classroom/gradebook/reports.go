@@ -29,6 +29,9 @@ func (b *Book) Reports(marks []grading.Mark) []grade.Report {
 			if s := g.Suspect; i < 0 && s >= 0 && !attempts[s].Stranger && b.work[s].report.Exercise == g.Exercise {
 				i = s // with only one exercise, the file that cannot be identified stands in its row
 			}
+			if i >= 0 && b.work[i].later && len(g.Results) > 1 {
+				continue // the earlier file's report shows whether it leaves the grade unknown
+			}
 			if i >= 0 {
 				byAttempt[i] = append(byAttempt[i], b.show(b.work[i], g, result))
 			} else if b.Class.List != nil || !g.Pending {
@@ -38,7 +41,7 @@ func (b *Book) Reports(marks []grading.Mark) []grade.Report {
 		}
 	}
 	for i, w := range b.work {
-		if byAttempt[i] == nil { // it is for no known exercise, or for a team of which nobody is on the list
+		if byAttempt[i] == nil && !w.later { // it is for no known exercise, or for a team of which nobody is on the list
 			byAttempt[i] = append(byAttempt[i], b.ownedBy(w, cmp.Or(w.Student, b.firstMember(w), w.report.Student)))
 		}
 	}

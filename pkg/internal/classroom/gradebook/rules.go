@@ -1,6 +1,7 @@
 package gradebook
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -115,7 +116,8 @@ func (b *Book) stateRules() grading.Rules {
 	rules := grading.Rules{PercentPerDay: b.Class.Late.Percent, Resits: map[string]time.Time{}, Now: b.Now}
 	for _, e := range b.Class.Exercises {
 		rules.Exercises = append(rules.Exercises, grading.Exercise{Name: e.Name, Points: float64(e.Max()), Deadline: b.Class.Late.Deadline(e.Name), Closes: b.closes(e.Name),
-			Assigned: b.WholeClass && slices.Contains(b.kept, e.Name), Individual: e.Name == quiz.Graded.Name, UnknownExtensions: b.unknownExtensions(e.Name)})
+			Assigned: b.WholeClass && slices.Contains(b.kept, e.Name), Individual: e.Name == quiz.Graded.Name, UnknownExtensions: b.unknownExtensions(e.Name),
+			Uncollected: b.isUncollected(e.Name)})
 		b.addWorksheet(&rules, e.Name)
 	}
 	for _, t := range b.teams {
@@ -152,13 +154,11 @@ func (b *Book) stateRules() grading.Rules {
 	return rules
 }
 
-func (b *Book) closes(exercise string) time.Time {
-	for _, e := range b.Course.Exercises {
-		if e.Name == exercise {
-			return e.Closes
-		}
-	}
-	return time.Time{}
+func (b *Book) closes(exercise string) time.Time { return b.listed(exercise).Closes }
+
+// due returns an exercise's deadline, or else its closing time.
+func (b *Book) due(exercise string) time.Time {
+	return cmp.Or(b.Class.Late.Deadline(exercise), b.closes(exercise))
 }
 
 // dated reports whether the time of an attempt can matter.
@@ -171,6 +171,9 @@ func (b *Book) dated(exercise string) bool {
 func (b *Book) unknownExtensions(exercise string) string {
 	if b.sheetOf(exercise) != nil || !slices.ContainsFunc(b.work, func(w work) bool { return w.Exercise == exercise && w.report.From.Origin.System == moodle }) {
 		return ""
+	}
+	if b.Times != nil {
+		return "only the grading worksheet shows the extensions that were granted in Moodle; add that of " + number(exercise) + " to the downloads"
 	}
 	return "only the grading worksheet shows the extensions that were granted in Moodle; name it as the worksheet of " + number(exercise) + " in the course file, or give it as --roster"
 }

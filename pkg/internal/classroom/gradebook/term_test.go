@@ -35,6 +35,7 @@ type term struct {
 	asked   []string
 	marks   []grading.Mark
 	now     time.Time
+	times   []Time
 	reports []grade.Report
 	book    *Book
 }
@@ -68,6 +69,7 @@ func (t *term) put(name string, score int) {
 type verdict struct {
 	Score  int
 	Author *quiz.Student
+	Day    int // makes the versions of a file differ
 }
 
 // theKey is the explanation of every made-up quiz.
@@ -106,12 +108,16 @@ func (t *term) options() Options {
 		t.must(err)
 		return list
 	}
-	o := Options{Course: plan, Roster: read(plan.Roster.Text), Worksheets: map[string]*class.List{}, Asked: t.asked, WholeClass: true, Table: true, Now: t.now}
+	o := Options{Course: plan, Roster: read(plan.Roster.Text), Worksheets: map[string]*class.List{}, Asked: t.asked, WholeClass: true, Table: true, Now: t.now, Times: t.times}
 	o.Class = grade.Class{Exercises: exercises, List: o.Roster}
 	o.Class.Late, _ = class.ParseLate(nil, 0, nil)
 	o.Class.Late.Percent, o.Class.Late.FileTimes = plan.Percent, plan.FileTimes
 	for _, e := range plan.Exercises {
 		o.Class.Late.Deadlines[e.Name], o.Worksheets[e.Name] = e.Deadline, read(e.Worksheet.Text)
+	}
+	found, _ := filepath.Glob(filepath.Join(t.dir, "sheets", "*.csv"))
+	for _, path := range found {
+		o.Sheets = append(o.Sheets, Sheet{path, read(path)})
 	}
 	if t.list != "" {
 		t.write("list.csv", t.list)
@@ -145,6 +151,9 @@ func (t *term) run() (table [][]string, said string, err error) {
 	}
 	if err := b.Read(reports); err != nil {
 		return nil, "", err
+	}
+	for _, m := range t.marks {
+		b.Expect(m.Exercise)
 	}
 	t.reports, t.book = b.Reports(t.marks), b
 	var out, summary bytes.Buffer

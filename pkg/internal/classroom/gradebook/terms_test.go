@@ -92,19 +92,28 @@ func (t *term) stage(s story) {
 	t.write("roster.csv", roster)
 	t.write("in/.keep", "")
 	for _, h := range slices.SortedStableFunc(slices.Values(s.handedIn), func(a, b handIn) int { return a.day - b.day }) {
-		t.handIn(s.platform, h)
+		t.handIn(s.platform, "", h)
 	}
-	for week, e := range assigned {
-		sheet := "Identifier,Full name,Email address,Grade,Maximum grade,Last modified (submission)\n"
-		for _, who := range students {
-			when := "-"
-			if i := slices.IndexFunc(s.handedIn, func(h handIn) bool { return h.who == who && h.exercise == e }); i >= 0 {
-				when = noon(s.handedIn[i].day).Format("Monday, 2 January 2006, 3:04 PM")
-			}
-			sheet += fmt.Sprintf("Participant %d,%s,%s@example.org,,100.00,%q\n", 1000*(week+1)+numberOf(who), nameOf(who), who, when)
+	for _, e := range assigned {
+		t.write(e+".csv", worksheetOf(e, s.shownOn(s.today, e)))
+	}
+}
+
+func participantOf(who, exercise string) int {
+	return 1000*(slices.Index(assigned, exercise)+1) + numberOf(who)
+}
+
+// worksheetOf returns the worksheet of an exercise's assignment while Moodle has those files.
+func worksheetOf(exercise string, files []handIn) string {
+	sheet := "Identifier,Full name,Email address,Grade,Maximum grade,Last modified (submission)\n"
+	for _, who := range students {
+		when := "-"
+		if i := slices.IndexFunc(files, func(h handIn) bool { return h.who == who }); i >= 0 {
+			when = noon(files[i].day).Format("Monday, 2 January 2006, 3:04 PM")
 		}
-		t.write(e+".csv", sheet)
+		sheet += fmt.Sprintf("Participant %d,%s,%s@example.org,,100.00,%q\n", participantOf(who, exercise), nameOf(who), who, when)
 	}
+	return sheet
 }
 
 func (t *term) writeCourse(s story) {
@@ -139,8 +148,9 @@ func (t *term) writeCourse(s story) {
 	}
 }
 
-func (t *term) handIn(platform string, h handIn) {
-	v, file, week := verdict{Score: h.score}, fullName(h.exercise)+".ipynb", slices.Index(assigned, h.exercise)+1
+// handIn writes a file, in Moodle into the download with that name, and returns its path.
+func (t *term) handIn(platform, download string, h handIn) string {
+	v, file, week := verdict{Score: h.score, Day: h.day}, fullName(h.exercise)+".ipynb", slices.Index(assigned, h.exercise)+1
 	if h.exercise == theQuiz {
 		v.Author = &quiz.Student{ID: idOf(h.who), Name: nameOf(h.who), Resit: h.resit}
 	}
@@ -155,7 +165,7 @@ func (t *term) handIn(platform string, h handIn) {
 	case "blackboard":
 		path = fmt.Sprintf("Week_%s_attempt_2026-11-%02d-12-00-%02d_%s", h.who, h.day, map[bool]int{true: 1}[h.resit], file)
 	case "moodle":
-		path = fmt.Sprintf("week%d/%s_%d_assignsubmission_file/%s", week, nameOf(h.who), 1000*week+numberOf(h.who), file)
+		path = fmt.Sprintf("week%d%s/%s_%d_assignsubmission_file/%s", week, download, nameOf(h.who), 1000*week+numberOf(h.who), file)
 	case "canvas":
 		path = fmt.Sprintf("week%d/doe%s_%s%d_%d_%s", week, h.who, marker, numberOf(h.who), 1000*week+numberOf(h.who), file)
 	}
@@ -164,6 +174,7 @@ func (t *term) handIn(platform string, h handIn) {
 	if platform == "git" {
 		t.commit(idOf(h.who), noon(h.day).Format(time.DateOnly))
 	}
+	return filepath.Join(t.dir, "in", path)
 }
 
 // cell returns a student's cell in the column whose title contains a text.
@@ -277,13 +288,17 @@ func (t *term) compareUploads(s story, same func(output, who, exercise, got, wan
 		table, _, err := t.run()
 		t.must(err)
 		for _, who := range students {
-			want := written(s.grade(who, e))
-			if points, _ := strconv.Atoi(want); points > 100 {
-				want = "100" // Moodle ignores a grade above the maximum
-			}
-			same("Moodle's grade", who, e, cell(table, who, "Grade"), want)
+			same("Moodle's grade", who, e, cell(table, who, "Grade"), capped(written(s.grade(who, e))))
 		}
 	}
+}
+
+// capped returns a grade for Moodle, which ignores one above the maximum.
+func capped(grade string) string {
+	if points, _ := strconv.Atoi(grade); points > 100 {
+		return "100"
+	}
+	return grade
 }
 
 func (t *term) mark(s story, id func(who string) string) {

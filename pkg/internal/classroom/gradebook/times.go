@@ -1,6 +1,14 @@
 package gradebook
 
-import "time"
+import (
+	"cmp"
+	"crypto/sha256"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/grading"
+)
 
 // Time says when one version of a file was handed in.
 type Time struct {
@@ -18,4 +26,122 @@ type Time struct {
 // Record returns Options.Times with what this run has added: the time of each file that a
 // worksheet has dated beyond doubt, and an empty time for each file that needs one. It
 // keeps every given line in its place, and changes none that has a time. Call it after [Book.Read].
-func (b *Book) Record() []Time { return b.Times }
+func (b *Book) Record() []Time {
+	record := slices.Clone(b.Times)
+	type version struct{ owner, exercise, content string }
+	lines := map[version]int{}
+	for owner, indexes := range b.linesOf {
+		for _, i := range indexes {
+			key := version{owner, record[i].Exercise, record[i].Content}
+			if first, seen := lines[key]; !seen || record[first].At.IsZero() {
+				lines[key] = i
+			}
+		}
+	}
+	for i := range b.work {
+		w := &b.work[i]
+		if !w.isDatable() || w.described.IsZero() && !b.needsTime(*w) {
+			continue
+		}
+		key := version{w.owner, w.Exercise, w.content()}
+		if _, seen := lines[key]; !seen {
+			lines[key] = len(record)
+			record = append(record, Time{Student: w.owner, Exercise: w.Exercise, Content: key.content, File: w.Name})
+		}
+		if line := &record[lines[key]]; line.At.IsZero() {
+			line.At = w.described
+		}
+	}
+	return record
+}
+
+// isDatable reports whether the record can have a line for some work. Git has its own
+// record of earlier revisions.
+func (w work) isDatable() bool {
+	return w.owner != "" && w.Exercise != "" && !w.Empty && w.report.From.Revision == ""
+}
+
+// needsTime reports whether a time from the instructor could change what some work earns.
+func (b *Book) needsTime(w work) bool {
+	settled := w.When.Evidence == grading.Exact || w.When.Evidence == grading.MarkedPunctual && !w.OtherAssignment
+	return !settled && b.dated(w.Exercise) && w.Problem == "" && !w.report.Untouched
+}
+
+// content identifies a version of a notebook. It has only letters, so that no spreadsheet
+// takes it for a number.
+func (w *work) content() string {
+	if w.hash != "" {
+		return w.hash
+	}
+	w.hash = "unreadable"
+	if n, err := w.report.From.Read(); err == nil {
+		sum := sha256.New()
+		for _, c := range n.Cells {
+			fmt.Fprintf(sum, "%q %q\n", c.Type, c.Source)
+		}
+		letters := sum.Sum(nil)[:12]
+		for i := range letters {
+			letters[i] = 'a' + letters[i]%26
+		}
+		w.hash = string(letters)
+	}
+	return w.hash
+}
+
+// indexRecord finds the owner of each line of the record.
+func (b *Book) indexRecord() {
+	b.linesOf = map[string][]int{}
+	for i, line := range b.Times {
+		owner, ok := b.Student(line.Student, line.Exercise)
+		if !ok {
+			owner = line.Student
+		}
+		b.linesOf[owner] = append(b.linesOf[owner], i)
+	}
+}
+
+// recorded returns the earliest time that the record has for some work, or the zero time.
+func (b *Book) recorded(w *work) (at time.Time) {
+	for _, i := range b.linesOf[w.owner] {
+		line := b.Times[i]
+		if w.isDatable() && line.Exercise == w.Exercise && !line.At.IsZero() && (at.IsZero() || line.At.Before(at)) && line.Content == w.content() {
+			at = line.At
+		}
+	}
+	return at
+}
+
+// howToDate returns the advice for a file without a time.
+func (b *Book) howToDate(otherwise string) string {
+	if b.Times != nil {
+		return "enter its time in times.csv"
+	}
+	return otherwise
+}
+
+// warnOfLostFiles reports the dated lines of the record whose file is gone, unless the
+// student has replaced it without any penalty.
+func (b *Book) warnOfLostFiles() {
+	course, files, owners := b.rules.Index(), map[string][]*work{}, make([]string, len(b.Times))
+	for i := range b.work {
+		files[b.work[i].owner] = append(files[b.work[i].owner], &b.work[i])
+	}
+	for owner, indexes := range b.linesOf {
+		for _, i := range indexes {
+			owners[i] = owner
+		}
+	}
+	for i, line := range b.Times {
+		standsFor := func(w *work) bool {
+			if !w.isDatable() || w.Exercise != line.Exercise {
+				return false
+			}
+			students := course.Owners(w.Attempt, w.Exercise)
+			return w.content() == line.Content || w.When.Evidence == grading.Exact && len(students) > 0 && course.Term(students[0], w.Exercise).Penalty(w.When.At) == 0
+		}
+		if !line.At.IsZero() && slices.Contains(b.kept, line.Exercise) && !slices.ContainsFunc(files[owners[i]], standsFor) {
+			b.warn("times.csv lists a file that %s handed in for %s on %s (%s), but it was not found and does not count: put it back, or remove the line",
+				cmp.Or(b.people.byID[owners[i]].String(), line.Student), number(line.Exercise), grading.Minute(line.At), cmp.Or(line.File, line.Content))
+		}
+	}
+}

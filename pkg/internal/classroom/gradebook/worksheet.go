@@ -1,7 +1,6 @@
 package gradebook
 
 import (
-	"cmp"
 	"fmt"
 	"path"
 	"slices"
@@ -33,8 +32,8 @@ func (b *Book) readWorksheet(w *work) []class.Entry {
 	case entries == nil:
 		// Participant numbers belong to one assignment, so another worksheet may have the folder.
 		w.OtherAssignment = true
-		for _, e := range b.Class.Exercises {
-			if other := b.sheetOf(e.Name); other != nil && other != w.sheet {
+		for _, a := range b.assignments {
+			if other := a.sheets[0].List; other != w.sheet {
 				if found := other.Submitters(s.Origin.Student); len(found) == 1 && found[0].Group == "" {
 					w.sheet, entries = other, found
 					break
@@ -65,7 +64,7 @@ func (b *Book) readWorksheet(w *work) []class.Entry {
 func (b *Book) doubtSharedTimes() {
 	files := map[[2]string][]*work{} // by student and team
 	for i := range b.work {
-		if w := &b.work[i]; w.sheet != nil && w.report.Clock == byList && w.When.Evidence == grading.Exact && !w.Empty {
+		if w := &b.work[i]; w.sheet != nil && (w.report.Clock == byList || w.recorded && w.rows != nil) && w.When.Evidence == grading.Exact && !w.Empty {
 			key := [2]string{w.Student, w.Team}
 			files[key] = append(files[key], w)
 		}
@@ -76,8 +75,8 @@ func (b *Book) doubtSharedTimes() {
 				return other.When.At.Equal(w.When.At) && b.isDueLater(*other, *w) && sameAssignment(other.sheet, w.sheet)
 			}); i >= 0 {
 				w.When.Evidence = grading.Between
-				w.When.Doubt = fmt.Sprintf("its time is not known, because Moodle records only the last change of a submission (%s), and this one also has %s, which was due later; look up the time in Moodle's logs or in an earlier worksheet, and give points by hand",
-					grading.Minute(w.When.At), path.Base(together[i].Name))
+				w.When.Doubt = fmt.Sprintf("its time is not known, because Moodle records only the last change of a submission (%s), and this one also has %s, which was due later; look up the time in Moodle's logs or in an earlier worksheet, and %s",
+					grading.Minute(w.When.At), path.Base(together[i].Name), b.howToDate("give points by hand"))
 			}
 		}
 	}
@@ -88,8 +87,7 @@ func (b *Book) isDueLater(added, first work) bool {
 	if added.Resit || first.Resit {
 		return !first.Resit
 	}
-	due := func(w work) time.Time { return cmp.Or(b.Class.Late.Deadline(w.Exercise), b.closes(w.Exercise)) }
-	return !added.report.Untouched && due(added).After(due(first))
+	return !added.report.Untouched && b.due(added.Exercise).After(b.due(first.Exercise))
 }
 
 // participant returns the person in a row of a worksheet.
@@ -167,10 +165,17 @@ func (b *Book) addUndownloaded() {
 				continue
 			}
 			b.people.add(who)
-			w := work{report: grade.Report{Exercise: exercise, MaxScore: b.most(exercise), HandedIn: e.Student.HandedIn, Clock: byList, Error: "the download has no file"}}
-			w.Attempt = grading.Attempt{Name: "the worksheet", Student: who.ID, Exercise: exercise, When: grading.When{Evidence: grading.Exact, At: e.Student.HandedIn, Source: "according to the class list"},
-				Problem: fmt.Sprintf("it lists a submission on %s, but no file was found; download the submissions again", grading.Minute(e.Student.HandedIn))}
+			w := b.undownloaded(exercise, e.Student.HandedIn, fmt.Sprintf("it lists a submission on %s, but no file was found; download the submissions again", grading.Minute(e.Student.HandedIn)))
+			w.Student = who.ID
 			b.work = append(b.work, w)
 		}
+	}
+}
+
+// undownloaded returns an attempt, without its owner, of which only a worksheet tells.
+func (b *Book) undownloaded(exercise string, at time.Time, problem string) work {
+	return work{
+		Attempt: grading.Attempt{Name: "the worksheet", Exercise: exercise, Problem: problem, When: grading.When{Evidence: grading.Exact, At: at, Source: "according to the " + byList}},
+		report:  grade.Report{Exercise: exercise, MaxScore: b.most(exercise), HandedIn: at, Clock: byList, Error: "the download has no file"},
 	}
 }

@@ -28,6 +28,8 @@ type Table struct {
 	Warning string
 
 	known int // the number of known names in the header
+	// numbers has the numbers that a workbook displays differently, by row and column.
+	numbers map[[2]int]string
 }
 
 // maxTitleRows is the number of rows that may precede the header.
@@ -114,4 +116,14 @@ func (t Table) Cell(row, column int) string {
 		return ""
 	}
 	return Text(t.Rows[row][column])
+}
+
+// UseNumbers makes a column of a workbook hold its stored numbers instead of their display,
+// which may round them or show their sign as a colour. Percentages and dates stay as displayed.
+func (t Table) UseNumbers(column int) {
+	for row := range t.Rows {
+		if number, ok := t.numbers[[2]int{row, column}]; ok {
+			t.Rows[row][column] = number
+		}
+	}
 }

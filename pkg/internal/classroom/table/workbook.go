@@ -5,6 +5,7 @@ import (
 	"encoding/xml"
 	"errors"
 	"fmt"
+	"math"
 	"path"
 	"regexp"
 	"slices"
@@ -80,7 +81,7 @@ type workbook struct {
 
 // readSheet returns the cells as a spreadsheet program displays them.
 func (b *workbook) readSheet(name string) (Table, error) {
-	t := Table{Separator: ',', Marked: true} // Excel recognizes UTF-8 in a CSV file by the mark
+	t := Table{Separator: ',', Marked: true, numbers: map[[2]int]string{}} // Excel recognizes UTF-8 in a CSV file by the mark
 	stored, err := b.rows(name, true)
 	if err != nil {
 		return t, err
@@ -90,10 +91,16 @@ func (b *workbook) readSheet(name string) (Table, error) {
 		return t, err
 	}
 	for i, row := range shown {
-		for j := range row[:min(len(row), len(stored[i]))] {
-			if row[j] != stored[i][j] {
-				row[j] = withoutExponent(stored[i][j], row[j])
+		// A format can hide a number, and empty cells at the end of a row are left out.
+		row = append(row, make([]string, max(0, len(stored[i])-len(row)))...)
+		for j := range stored[i] {
+			if row[j] == stored[i][j] {
+				continue
 			}
+			if number, ok := asPoints(stored[i][j], row[j]); ok {
+				t.numbers[[2]int{len(t.Rows), j}] = number
+			}
+			row[j] = withoutExponent(stored[i][j], row[j])
 		}
 		if len(row) > 0 {
 			t.Rows, t.Lines = append(t.Rows, row), append(t.Lines, i+1)
@@ -134,6 +141,20 @@ func withoutExponent(stored, shown string) string {
 		return strconv.FormatFloat(number, 'f', -1, 64)
 	}
 	return shown
+}
+
+// asPoints returns a stored number in hundredths, with the plus sign that its display may have.
+// It reports false for a percentage, a date, a time or a truth value.
+func asPoints(stored, shown string) (string, bool) {
+	number, err := strconv.ParseFloat(stored, 64)
+	if err != nil || strings.ContainsAny(shown, "%:") || shown == "TRUE" || shown == "FALSE" {
+		return "", false
+	}
+	text := strconv.FormatFloat(math.Round(100*number)/100, 'f', -1, 64)
+	if number >= 0 && strings.HasPrefix(strings.TrimSpace(shown), "+") {
+		text = "+" + text
+	}
+	return text, true
 }
 
 // standardizeDates gives all dates one format, because a date is shown differently in each

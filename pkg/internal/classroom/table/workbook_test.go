@@ -112,3 +112,25 @@ func TestAFormulaNeedsAStoredResult(t *testing.T) {
 		}
 	}
 }
+
+func TestPointsAreTheStoredNumbers(t *testing.T) {
+	for _, c := range []struct {
+		value        any
+		format, want string
+	}{
+		{-5, "0.00;[Red]0.00", "-5"},
+		{-5, "0;(0)", "-5"},
+		{17.5, "0", "17.5"},
+		{4.0 / 3, "0.000", "1.33"},
+		{5, "+0;-0", "+5"},
+		{5, ";;;", "5"},
+		{"+5", "@", "+5"},
+		{0.8, "0%", "80%"},
+		{time.Date(2026, 5, 17, 0, 0, 0, 0, time.UTC), "d.m", "2026-05-17 00:00:00"},
+	} {
+		got, err := Read(written(t, formatted(c.value, c.format)), isKnown)
+		if got.UseNumbers(0); err != nil || fmt.Sprint(got.Rows) != "[[id] ["+c.want+"]]" {
+			t.Errorf("%v as %s is read as %q (%v)", c.value, c.format, got.Rows, err)
+		}
+	}
+}

@@ -1,0 +1,118 @@
+//go:build !windows
+
+package cli
+
+import (
+	"encoding/json"
+	"fmt"
+	"io"
+	"maps"
+	"os"
+	"path/filepath"
+	"slices"
+
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/grade/feedback"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/convert"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/jupyter"
+)
+
+// handMemory lists the files of points by hand that have been used for each path of
+// submissions, the latest first. All paths are absolute. The tables of course files
+// are listed under "", because they count only while a course file names them.
+type handMemory map[string][]string
+
+func handMemoryFile(h jupyter.Home) string { return filepath.Join(h.Own(), "by-hand.json") }
+
+func readHandMemory(h jupyter.Home) handMemory {
+	var memory handMemory
+	if data, err := os.ReadFile(handMemoryFile(h)); err != nil || json.Unmarshal(data, &memory) != nil || memory == nil {
+		return handMemory{}
+	}
+	return memory
+}
+
+// usedFor returns the files that were used for these paths, for folders in them, or for
+// folders around them.
+func (memory handMemory) usedFor(submissions []string) (files []string) {
+	within := func(outer, inner string) bool {
+		rest, err := filepath.Rel(outer, inner)
+		return err == nil && filepath.IsLocal(rest)
+	}
+	for _, known := range slices.Sorted(maps.Keys(memory)) {
+		if slices.ContainsFunc(submissions, func(path string) bool { return within(known, absolute(path)) || within(absolute(path), known) }) {
+			files = append(files, memory[known]...)
+		}
+	}
+	return files
+}
+
+// rememberByHand records the files that this run has used. It forgets only the files that no
+// longer exist, because submissions may have moved.
+func (f gradeFlags) rememberByHand(h jupyter.Home, plan coursefile.Course, files []handFile, submissions []string) error {
+	if len(files) == 0 {
+		return nil
+	}
+	memory := readHandMemory(h)
+	for _, file := range slices.Backward(files) {
+		var keys []string
+		switch {
+		case file.remembered:
+		case file.path == plan.ByHand.Text && f.byHand != file.path:
+			keys = []string{""}
+		default:
+			keys = convert.All(submissions, absolute)
+		}
+		for _, key := range keys {
+			path := absolute(file.path)
+			memory[key] = slices.Insert(slices.DeleteFunc(memory[key], func(other string) bool { return other == path }), 0, path)
+		}
+	}
+	for key, paths := range memory {
+		memory[key] = slices.DeleteFunc(paths, func(path string) bool {
+			_, err := os.Stat(path)
+			return err != nil
+		})
+	}
+	maps.DeleteFunc(memory, func(_ string, paths []string) bool { return len(paths) == 0 })
+	if err := os.MkdirAll(h.Own(), 0o755); err != nil {
+		return err
+	}
+	return writeFile(handMemoryFile(h), func(w io.Writer) error { return writeIndented(w, memory) })
+}
+
+// warnOfOtherTables names the remembered files that this run has not read, although they give
+// points for its grades. They are not used, because they may be those of another class.
+func (f gradeFlags) warnOfOtherTables(w io.Writer, h jupyter.Home, files []handFile, used feedback.Marks, book *gradebook.Book, reports []grade.Report) {
+	if !f.forClass() || f.byHand == none || f.seed != 0 {
+		return
+	}
+	graded, given := map[[2]string]bool{}, asRules(used)
+	for _, r := range reports {
+		graded[[2]string{r.Student, r.Exercise}], graded[[2]string{r.Team, r.Exercise}] = true, true
+	}
+	paths := slices.Concat(slices.Collect(maps.Values(readHandMemory(h)))...)
+	slices.Sort(paths)
+	for _, path := range slices.Compact(paths) {
+		if slices.ContainsFunc(files, func(file handFile) bool { return absolute(file.path) == path }) {
+			continue
+		}
+		marks, _ := feedback.ReadMarks(path, gradable) // a run that uses the file reports its mistakes
+		for i := range marks {
+			marks[i].Student, _ = studentOf(marks[i], book)
+		}
+		fitting := 0
+		for _, m := range asRules(marks) {
+			if m.Name != "" && graded[[2]string{m.Name, m.Exercise}] && !slices.Contains(given, m) {
+				fitting++
+			}
+		}
+		if fitting > 0 {
+			fmt.Fprintf(w, "%[1]s is not used, although an earlier run used it and it has points by hand for %[2]s of this run: add --by-hand %[1]s if they should count, or else remove the file\n",
+				fromHere(path), grading.Count(fitting, "grade"))
+		}
+	}
+}

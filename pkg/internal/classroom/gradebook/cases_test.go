@@ -1,0 +1,192 @@
+package gradebook
+
+import (
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/grading"
+)
+
+const afterClosing = "Monday, 9 November 2026, 10:00 AM"
+
+// moodleTerm has the students A, B and C, and an exercise that closed on 8 November.
+func moodleTerm(test *testing.T) *term {
+	t := newTerm(test)
+	t.write("roster.csv", "id,name,email\nA,Student A,A@example.org\nB,Student B,B@example.org\nC,Student C,C@example.org\n")
+	t.course = "roster: roster.csv\nlate: {percent_per_day: 10}\nexercises:\n  04b: {deadline: 2026-11-03, closes: 2026-11-08, worksheet: week1.csv}\n"
+	t.now = noon(30)
+	t.download("week1", 70, 100, 100)
+	t.write("week1.csv", timesOf(onTime, onTime, onTime))
+	return t
+}
+
+// download writes a download of 04b with the scores of A, B and C.
+func (t *term) download(name string, scores ...int) {
+	for i, score := range scores {
+		t.put(name+"/"+inMoodle([]string{"Student A_1", "Student B_2", "Student C_3"}[i], "04b"), score)
+	}
+}
+
+func timesOf(a, b, c string) string {
+	return worksheet([5]string{"1", "A", submitted, a}, [5]string{"2", "B", submitted, b}, [5]string{"3", "C", submitted, c})
+}
+
+func (t *term) remove(name string) { t.must(os.RemoveAll(filepath.Join(t.dir, name))) }
+
+func TestAWorksheetDatesOneOfTwoDownloads(test *testing.T) {
+	t := moodleTerm(test)
+	t.download("week1 (1)", 100, 100, 100)
+	t.expect("04b", "|100|100", "nothing shows which version a worksheet describes")
+	t.write("week1.csv", timesOf(afterClosing, onTime, onTime))
+	t.expect("04b", "|100|100", "keep only the download that belongs to the worksheet")
+}
+
+func TestARecordKeepsTheTimeOfAReplacedFile(test *testing.T) {
+	t := moodleTerm(test)
+	t.times = []Time{}
+	t.expect("04b", "70|100|100")
+	t.times = t.book.Record()
+	t.download("week1 (1)", 100, 100, 100)
+	t.expect("04b", "|100|100", "the worksheet describes another version")
+	t.times = t.book.Record()
+	t.write("week1.csv", timesOf(afterClosing, onTime, onTime))
+	t.expect("04b", "70|100|100")
+	if t.times = t.book.Record(); len(t.times) != 4 || t.times[3].At.Day() != 9 {
+		t.Errorf("the record is %v", t.times)
+	}
+	t.remove("in/week1")
+	t.expect("04b", "0|100|100", "times.csv lists a file that Student A handed in for 04b on 2026-11-02")
+}
+
+func TestADownloadAndAWorksheetOfDifferentDays(test *testing.T) {
+	t := moodleTerm(test)
+	t.times = []Time{}
+	t.write("week1.csv", timesOf(onTime, onTime, "-"))
+	t.expect("04b", "70|100|", "it seems older than the download")
+	t.times = t.book.Record()
+	t.write("week1.csv", timesOf("Tuesday, 3 November 2026, 9:15 PM", late, late))
+	t.expect("04b", "|100|70", "it lists a later submission on 2026-11-03 21:15")
+	t.download("again", 70, 100, 100)
+	t.expect("04b", "70|100|70", "the downloads have no new file")
+}
+
+func TestAMailedFileKeepsItsOwnTime(test *testing.T) {
+	t := moodleTerm(test)
+	t.download("week1", untouched, 100, 90)
+	t.write("week1.csv", timesOf(onTime, onTime, afterClosing))
+	for student, day := range map[string]int{"A": 20, "C": 2} {
+		t.put(student+"/04b", 100)
+		t.must(os.Chtimes(filepath.Join(t.dir, "in", student, "04b.ipynb"), time.Time{}, noon(day)))
+	}
+	t.expect("04b", "|100|", "it did not come through Moodle", "--file-times")
+	t.times = []Time{}
+	t.expect("04b", "|100|", "enter its time in times.csv")
+	t.times = t.book.Record()
+	t.times[slices.IndexFunc(t.times, func(line Time) bool { return line.Student == "C" && line.At.IsZero() })].At = noon(4)
+	t.expect("04b", "|100|90")
+	t.times, t.course = nil, strings.Replace(t.course, "10}", "10, file_times: true}", 1)
+	t.expect("04b", "0|100|100")
+}
+
+func TestARenamedFolderKeepsTheWorksheetsTime(test *testing.T) {
+	t := moodleTerm(test)
+	t.write("week1.csv", timesOf(onTime, onTime, late))
+	t.remove("in/week1/Student C_3_assignsubmission_file")
+	t.put("week1/C/04b", 100)
+	t.expect("04b", "70|100|70")
+}
+
+func TestEveryExerciseThatIsDueHasAColumn(test *testing.T) {
+	t := moodleTerm(test)
+	course := t.course
+	t.course = course + "  04c: {closes: 2026-11-22, worksheet: week2.csv}\n"
+	t.write("week2.csv", worksheet([5]string{"21", "A", submitted, late}, [5]string{"22", "B", submitted, late}, [5]string{"23", "C", "No submission", "-"}))
+	t.expect("04c", "||0", "04c is due, but no file of it was found", "download the submissions again")
+
+	t.course = course + "  00b: {closes: 2026-11-24}\n"
+	t.expect("Final", "||", "no file of this exercise was found for anybody")
+	t.marks = []grading.Mark{{Name: "A", Exercise: firstQuiz, Points: 40}, {Name: "B", Exercise: firstQuiz}}
+	t.expect("Final", "110|100|")
+	t.now = noon(20)
+	t.expect("00b", "40|0|")
+	t.marks = nil
+	t.expect("00b", "")
+
+	t.now, t.list = noon(30), "id,name,email,00b-graded-quiz\nA,Student A,A@example.org,5\n"
+	t.expect("Final", "75")
+}
+
+func TestLinesWithoutAnEffectAreReported(test *testing.T) {
+	t := moodleTerm(test)
+	course := t.course + "  04c: {}\nteams: {red: {members: [A, B], exercises: [04c]}}\n"
+	for line, message := range map[string]string{
+		"extensions: [{student: red, exercise: 04b, days: 3}]": "line 7: the extension has no effect on 04b, because the members of red do that exercise alone",
+		"extensions: [{student: red, days: 3}]":                "line 7: the extension has no effect, because it moves no deadline",
+		"extensions: [{student: A, exercise: 04c, days: 3}]":   "line 7: the extension has no effect on 04c, because that exercise has no deadline",
+		"resits: [{student: A, until: 2026-12-01}]":            "line 7: the resit has no effect",
+		"extensions: [{student: A, days: 3}]":                  "",
+	} {
+		t.course = course + line
+		if _, said, err := t.run(); err != nil || !strings.Contains(said, message) || message == "" && strings.Contains(said, "no effect") {
+			t.Errorf("%s: %v\n%s", line, err, said)
+		}
+	}
+	t.course = "roster: roster.csv\nlate: {percent_per_day: 5}\nexercises: {04b: {worksheet: week1.csv}, 00b: {}}\nteams: {red: [A, B]}\nrenamed: {C: Z}\n"
+	t.write("week1.csv", worksheet([5]string{"1", "A", submitted, onTime, "One"}, [5]string{"2", "B", submitted, onTime, "Two"}, [5]string{"3", "C", submitted, onTime}))
+	t.answer("C/"+firstQuiz, "C", 50)
+	t.expect("04b", "70|100|100", "percent_per_day has no effect", "line 4: the team red is overruled in 04b", "line 5: the rename has no effect")
+}
+
+func TestCanvasCannotBeTooLateBeforeTheClosing(test *testing.T) {
+	t := moodleTerm(test)
+	t.remove("in")
+	t.course, t.list = strings.Replace(t.course, ", worksheet: week1.csv", "", 1), "Student,ID\nPoints Possible,\nAnn Ax,1\nBen Bo,2\n"
+	t.put("axann_1_901_04b", 70)
+	t.put("boben_LATE_2_902_04b", 100)
+	t.now = noon(6)
+	t.expect("04b", "100|70|90")
+	t.now = noon(9)
+	t.expect("04b", "100|70|")
+	t.times = t.book.Record()
+	t.times[0].At = noon(5)
+	t.expect("04b", "100|70|80")
+}
+
+func TestAResitSettlesACopiedQuiz(test *testing.T) {
+	t := quizTerm(test)
+	t.answer("A/"+firstQuiz, "A", 100)
+	t.answer("B/"+firstQuiz, "A", 100)
+	t.expect("00b", "100|0|0", "it earns nothing, and the resit counts")
+	t.answer("B/"+resitQuiz, "B", 60)
+	t.expect("00b", "100|60|0")
+	t.answer("B/"+resitQuiz, "A", 90)
+	t.expect("00b", "100||0", "find out why, and give points by hand\n")
+}
+
+func TestPagesAndTablesAreNobodysWork(test *testing.T) {
+	t := moodleTerm(test)
+	t.remove("in/week1/Student C_3_assignsubmission_file")
+	t.write("week1.csv", timesOf(onTime, onTime, "-"))
+	for _, name := range []string{"pages/class.html", "pages/students/A.html", "pages/by-hand.csv", "tables/week1.csv"} {
+		t.write("in/"+name, "text")
+	}
+	t.expect("04b", "70|100|0")
+}
+
+func TestWorksheetsAreFoundByTheirParticipants(test *testing.T) {
+	t := moodleTerm(test)
+	t.course = "roster: roster.csv\n" + strings.Replace(deadlines, "04c: {deadline: 2026-11-03", "04c: {deadline: 2026-11-10", 1)
+	t.write("sheets/x.csv", timesOf(onTime, late, onTime))
+	t.write("sheets/y.csv", worksheet([5]string{"21", "A", submitted, late}))
+	t.expect("04b", "70|70|100", "y.csv is the worksheet of no exercise")
+	t.put("week2/"+inMoodle("Student A_21", "04c"), 50)
+	t.expect("04c", "50||")
+	found := t.book.Assignments()
+	if len(found) != 2 || filepath.Base(found[1].Path) != "y.csv" || !slices.Equal(found[1].Exercises, []string{exercises[1].Name}) {
+		t.Errorf("the assignments are %v", found)
+	}
+}
