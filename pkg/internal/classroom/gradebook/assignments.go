@@ -48,9 +48,9 @@ func (b *Book) Assignments() (known []Assignment) {
 // the course file names the latest one of that assignment.
 func (b *Book) groupSheets() {
 	sheets := slices.Clone(b.Sheets)
-	for _, e := range b.Class.Exercises {
-		if list := b.Worksheets[e.Name]; list != nil {
-			sheets = append(sheets, Sheet{b.listed(e.Name).Worksheet.Text, list})
+	for _, exercise := range slices.Sorted(maps.Keys(b.Worksheets)) {
+		if list := b.Worksheets[exercise]; list != nil {
+			sheets = append(sheets, Sheet{b.listed(exercise).Worksheet.Text, list})
 		}
 	}
 	if own := b.Class.List; own.Worksheet() != nil && !slices.ContainsFunc(sheets, func(s Sheet) bool { return s.List == own }) {
@@ -119,7 +119,8 @@ func (a *assignment) timesOf(rows []class.Entry) (times []time.Time) {
 	return slices.CompactFunc(times, time.Time.Equal)
 }
 
-// findWorksheets gives a worksheet to the exercises for which the course file names none.
+// findWorksheets gives a worksheet to the exercises for which the course file names none. A
+// group's folder is no evidence, because it has the same name in every assignment.
 func (b *Book) findWorksheets(reports []grade.Report) {
 	if len(b.Sheets) == 0 {
 		return
@@ -130,7 +131,7 @@ func (b *Book) findWorksheets(reports []grade.Report) {
 		workers[a] = map[string]map[string]bool{}
 	}
 	for i, r := range reports {
-		if r.From.Origin.System != moodle || r.Exercise == "" || r.Untouched || elsewhere[i] {
+		if r.From.Origin.System != moodle || r.Exercise == "" || r.Untouched || elsewhere[i] || b.isGroup(r) {
 			continue
 		}
 		for _, a := range b.assignments {
@@ -152,7 +153,11 @@ func (b *Book) findWorksheets(reports []grade.Report) {
 	}
 	for _, a := range b.assignments {
 		if latest := a.sheets[0]; latest.List != b.Class.List && !slices.Contains(slices.Collect(maps.Values(b.Worksheets)), latest.List) {
-			b.warn("%s is the worksheet of no exercise, so its extensions are not used and it gets no grades: add the download of its assignment, or name it as an exercise's worksheet in the course file", latest.Path)
+			advice := "add the download of its assignment, or name it as an exercise's worksheet in the course file"
+			if slices.ContainsFunc(latest.List.Worksheet(), func(e class.Entry) bool { return e.Group != "" }) {
+				advice = "groups' folders do not show their assignment, so name it as an exercise's worksheet in the course file"
+			}
+			b.warn("%s is the worksheet of no exercise, so its extensions are not used and it gets no grades: %s", latest.Path, advice)
 		}
 	}
 }

@@ -190,3 +190,16 @@ func TestWorksheetsAreFoundByTheirParticipants(test *testing.T) {
 		t.Errorf("the assignments are %v", found)
 	}
 }
+
+func TestAGroupsFolderFitsEveryAssignment(test *testing.T) {
+	t := moodleTerm(test)
+	t.remove("in")
+	t.course = "roster: roster.csv\n" + deadlines
+	t.write("sheets/week1.csv", worksheet([5]string{"1", "A", submitted, onTime, "Pair"}, [5]string{"2", "B", submitted, onTime, "Pair"}))
+	t.put("week1/"+inMoodle("Pair_7", "04b"), 80)
+	t.put("week2/"+inMoodle("Pair_7", "04c"), 90)
+	t.expect("04c", "||", "groups' folders do not show their assignment")
+	t.write("sheets/week2.csv", worksheet([5]string{"11", "A", submitted, late, "Pair"}, [5]string{"12", "B", submitted, late, "Pair"}))
+	t.course = strings.NewReplacer("04b: {", "04b: {worksheet: sheets/week1.csv, ", "04c: {", "04c: {worksheet: sheets/week2.csv, ").Replace(t.course)
+	t.expect("Final", "140|140|")
+}

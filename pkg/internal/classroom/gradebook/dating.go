@@ -228,6 +228,9 @@ func (b *Book) laterVersion(s *submission, unused []time.Time, downloads int) (l
 		return nil
 	}
 	problem := fmt.Sprintf("it lists a later submission on %s, but no new file was found; download the submissions again, and keep the earlier download", grading.Minute(last))
+	if b.Times != nil {
+		problem += "; if the file has not changed, repeat its line in times.csv with this time"
+	}
 	for _, exercise := range b.kept {
 		if b.assignmentWith(b.sheetOf(exercise)) == s.assignment && b.dated(exercise) {
 			w := b.undownloaded(exercise, last, problem)
