@@ -167,7 +167,9 @@ func TestUnusedPointsByHandAreExplained(t *testing.T) {
 	o.write("hand.csv", "student,exercise,points\n17,03a,4\nred,00b,10\n17,04b,50\n")
 	_, said := o.run(1, gradeQuizzes)
 	o.has(said, "line 2 is not used: 03a-exactly-once is not among the exercises of the course file",
-		`line 3 is not used: "red" is a team, and the graded quiz is individual`, "the lines for 04b-lamport-clock are not used")
+		`line 3 is not used: "red" is a team, and the graded quiz is individual`, "gives Anna Berg 50 of 100 points in 04b-lamport-clock")
+	_, said = o.run(1, gradeQuizzes+" --exercise 00b")
+	o.has(said, "the lines for 04b-lamport-clock are not used")
 }
 
 func TestStalePagesAreReported(t *testing.T) {

@@ -100,7 +100,6 @@ func (t *term) follow(whole story, visits []visit, careful bool) {
 
 // compareRun grades the class, fills in each worksheet, and grades the class again.
 func (t *term) compareRun(s story, complete bool) {
-	t.list, t.asked = "", nil
 	t.mark(s, idOf)
 	table, said, err := t.run()
 	t.must(err)
@@ -122,10 +121,8 @@ func (t *term) compareRun(s story, complete bool) {
 		}
 	}
 	for _, a := range assignments {
-		sheet, err := os.ReadFile(a.Path)
-		t.must(err)
 		e := number(a.Exercises[0])
-		t.list, t.asked = string(sheet), a.Exercises
+		t.upload, t.asked = a.Path, a.Exercises
 		t.mark(s, func(who string) string { return fmt.Sprint("Participant ", participantOf(who, e)) })
 		upload, _, err := t.run()
 		t.must(err)
@@ -135,7 +132,7 @@ func (t *term) compareRun(s story, complete bool) {
 			}
 		}
 	}
-	t.list, t.asked = "", nil
+	t.upload, t.asked = "", nil
 	t.mark(s, idOf)
 	again, _, err := t.run()
 	t.must(err)

@@ -32,6 +32,7 @@ type term struct {
 	dir     string
 	course  string // the text of the course file
 	list    string // the text of the class list
+	upload  string // the path of the worksheet that serves as the class list instead
 	asked   []string
 	marks   []grading.Mark
 	now     time.Time
@@ -118,6 +119,9 @@ func (t *term) options() Options {
 	found, _ := filepath.Glob(filepath.Join(t.dir, "sheets", "*.csv"))
 	for _, path := range found {
 		o.Sheets = append(o.Sheets, Sheet{path, read(path)})
+		if path == t.upload {
+			o.Class.List = o.Sheets[len(o.Sheets)-1].List
+		}
 	}
 	if t.list != "" {
 		t.write("list.csv", t.list)
