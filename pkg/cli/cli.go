@@ -28,6 +28,7 @@ var ErrFailed = errors.New("a check failed")
 
 // verbs lists every command; a verb's file defines its constructor.
 var verbs = []func() *cobra.Command{
+	newClass,
 	newCluster,
 	newDoctor,
 	newExec,

@@ -53,11 +53,7 @@ func writePages(ctx context.Context, out io.Writer, dir, marksPath string, marks
 	if err != nil {
 		return err
 	}
-	comments := slices.Clone(marks)
-	for i := range comments {
-		comments[i].Points = nil // the reports already have them
-	}
-	archives, err := feedback.MoodleArchives(gradable, book.ForFolders(asRules(marks)), comments)
+	archives, err := moodleArchives(marks, book)
 	if err != nil {
 		return err
 	}
@@ -84,6 +80,15 @@ func writePages(ctx context.Context, out io.Writer, dir, marksPath string, marks
 		fmt.Fprintf(out, "feedback: this run did not write these files, which may show outdated grades or the quiz's key; remove them before you hand out the pages: %s\n", strings.Join(stale, ", "))
 	}
 	return nil
+}
+
+// moodleArchives returns the zips with which Moodle delivers the students' pages.
+func moodleArchives(marks feedback.Marks, book *gradebook.Book) ([]feedback.File, error) {
+	comments := slices.Clone(marks)
+	for i := range comments {
+		comments[i].Points = nil // the reports already have them
+	}
+	return feedback.MoodleArchives(gradable, book.ForFolders(asRules(marks)), comments)
 }
 
 // stalePages returns the students' pages and Moodle's archives in a folder that are not among

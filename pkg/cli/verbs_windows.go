@@ -10,6 +10,7 @@ import (
 // signals and named pipes. Verbs that need them are not built for Windows; in
 // their place, these say what to do.
 var (
+	newClass         = notOnWindows("class")
 	newCluster       = notOnWindows("cluster")
 	newDoctor        = notOnWindows("doctor")
 	newExec          = notOnWindows("exec")

@@ -20,6 +20,7 @@ var classPage = template.Must(template.New("class").Parse(classHTML))
 
 // overview is what the instructor's page shows.
 type overview struct {
+	Run       *Run
 	Students  []student
 	Exercises []section
 	Unknown   []entry
@@ -83,8 +84,8 @@ type likeness struct {
 const mostPlaces = 6
 
 func (c Class) page(students []student) ([]byte, error) {
-	o := overview{Students: students, Unused: c.Unused(), MarksPath: cmp.Or(c.MarksPath, MarksFile)}
-	if c.Marks != nil {
+	o := overview{Run: c.Run, Students: students, Unused: c.Unused(), MarksPath: cmp.Or(c.MarksPath, MarksFile)}
+	if c.Marks != nil && (c.Run == nil || !c.Run.Extended) {
 		o.Missing = c.missing(false)
 	}
 	for _, s := range students {
@@ -106,6 +107,9 @@ func (c Class) page(students []student) ([]byte, error) {
 		if len(all) > 0 {
 			o.Exercises = append(o.Exercises, sectionOf(e, all, c.HandedOut[e.Name], c.Published[e.Name]))
 		}
+	}
+	if c.Run != nil {
+		return written(classPage, c.Run.Title, o)
 	}
 	return written(classPage, "The class", o)
 }

@@ -32,6 +32,17 @@ type Class struct {
 	Published map[string][]similar.Work
 	// MarksPath is where the marks are written. Empty means MarksFile beside the pages.
 	MarksPath string
+	// Run is what the class's page begins with. If it is nil, the page begins with the
+	// unknown grades.
+	Run *Run
+}
+
+// Run is what one run over a class's folder has to tell the instructor.
+type Run struct {
+	Title                     string
+	Decisions, Changes, Notes []string
+	// Extended reports that the table of marks has gained its missing lines.
+	Extended bool
 }
 
 // The files in the folder of all pages. Students' pages have a folder of their
@@ -83,6 +94,21 @@ func (w work) Points() string {
 		return ""
 	}
 	return class.Number(w.Report.Points())
+}
+
+// Total returns the sum of the student's points, or "?" if a part is unknown.
+func (s student) Total() string {
+	sum := 0.0
+	for _, w := range s.Works {
+		switch {
+		case w.Exercise == "":
+		case w.Unknown != "":
+			return "?"
+		case w.Judged():
+			sum += w.Report.Points()
+		}
+	}
+	return class.Number(sum)
 }
 
 // In is the student's work for an exercise, if there is any.

@@ -118,6 +118,7 @@ var table = []Package{
 	{"pkg/internal/classroom/coursefile", 4, Tooling, Nowhere, "Reads an instructor's course file."},
 	{"pkg/internal/restrict", 2, Tooling, LabOnly, "Confines a search to the runs that a trial or a test allows."},
 	{"pkg/internal/extension", 0, Tooling, LabOnly, "Holds the experiments, protocols and mutants of a user's program."},
+	{"pkg/internal/classroom/folder", 9, Tooling, Nowhere, "Reads and writes the folder in which an instructor keeps a class."},
 	{"pkg/internal/classroom/gradebook", 8, Tooling, Nowhere, "Turns verdicts into the grades of a class."},
 	{"pkg/internal/testkit/leak", 2, Tooling, Nowhere, "Finds the code of solutions in files that are given out."},
 	{"pkg/internal/testkit/hands", 1, Tooling, LabOnly, "Sends real key and pointer events in browser tests."},

@@ -1,0 +1,117 @@
+//go:build !windows
+
+package cli
+
+import (
+	"errors"
+	"fmt"
+	"io"
+	"os"
+	"path/filepath"
+	"strings"
+	"time"
+
+	"github.com/spf13/cobra"
+
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
+	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
+	"github.com/faultline-go/faultline/pkg/jupyter"
+)
+
+func newClass() *cobra.Command {
+	var plan string
+	cmd := &cobra.Command{
+		Use:   "class FOLDER",
+		Short: "Set up a class in a folder, and bring its hand-out, grades and pages up to date",
+		Long: `Class keeps a whole class in one folder. For a new folder, it writes a course
+file and a sample class to try. After that, each run grades what the folder has:
+
+  course.yaml   the exercises, dates, extensions and teams
+  roster.csv    your class list
+  in/           downloads, worksheets and single notebooks, under any names
+  by-hand.csv   points and comments that you give yourself
+  times.csv     when each file was handed in
+  out/          the hand-out, quizzes, upload files and pages; start at class.html
+
+The exit code is 0 whatever the grades are. See docs/teaching.md.`,
+		Example: `  go run . class ../autumn
+  go run . class ../autumn/sample
+  go run . class ../spring --plan term`,
+		RunE: func(cmd *cobra.Command, args []string) error {
+			if len(args) != 1 || args[0] == "" {
+				return errors.New("class needs one folder, as in: go run . class ../autumn")
+			}
+			return runClass(cmd, folder.Folder(filepath.Clean(args[0])), plan)
+		},
+	}
+	cmd.Flags().StringVar(&plan, "plan", "four-weeks", "for a new folder, the `name` of a plan in docs/lectures.md: lecture, four-weeks or term")
+	return cmd
+}
+
+func runClass(cmd *cobra.Command, dir folder.Folder, plan string) error {
+	h, err := findHome(cmd.Context(), cmd.ErrOrStderr())
+	if err != nil {
+		return err
+	}
+	path, err := dir.One(coursefile.Names...)
+	if err != nil {
+		return err
+	}
+	inClone, err := liesInClone(h, dir)
+	switch {
+	case err != nil:
+		return err
+	case path != "" && cmd.Flags().Changed("plan"):
+		return fmt.Errorf("--plan is for a new folder: change the exercises in %s instead", path)
+	case path == "":
+		err = createClass(cmd.OutOrStdout(), h, dir, plan)
+	}
+	if err == nil && inClone {
+		err = dir.Hide()
+	}
+	if err != nil || path == "" {
+		return err
+	}
+	return updateClass(cmd, h, dir, path)
+}
+
+// liesInClone refuses a place among Faultline's own files, from where a class's secret and
+// grades could be handed out or published.
+func liesInClone(h jupyter.Home, dir folder.Folder) (bool, error) {
+	path, _ := filepath.Abs(dir.Path()) // findHome has reported a missing working directory
+	inside, err := filepath.Rel(absolute(h.Root), absolute(filepath.Join(absolute(filepath.Dir(path)), filepath.Base(path))))
+	if err != nil || !filepath.IsLocal(inside) {
+		return false, nil
+	}
+	top, _, nested := strings.Cut(inside, "/")
+	outer, _ := folder.Folder(filepath.Join(h.Root, top)).One(coursefile.Names...)
+	if _, err := os.Stat(filepath.Join(h.Root, top)); inside == "." || nested && outer == "" && err == nil && !strings.HasPrefix(top, ".") {
+		return true, fmt.Errorf("%s lies among Faultline's own files: give the class a folder of its own, such as ../autumn", dir)
+	}
+	return true, nil
+}
+
+func createClass(out io.Writer, h jupyter.Home, dir folder.Folder, plan string) error {
+	warmUp, err := exercise.Find(gradable, "00c")
+	if err != nil {
+		return err
+	}
+	start := folder.Start{Plan: plan, Version: bundle.Running(h.Root).Name, Now: time.Now(), Exercises: gradable}
+	if start.WarmUp, err = release.Original(h.Root, warmUp); err != nil {
+		return err
+	}
+	if err := dir.Create(start); err != nil {
+		return err
+	}
+	_, err = fmt.Fprintf(out, `%[2]s is ready for a class that begins today.
+  1. Try the sample class, whose students are invented: %[1]s class %[3]s
+  2. Check the dates and the time zone in %[4]s.
+  3. Save your class list as %[5]s.
+  4. Write the hand-out: %[1]s class %[2]s
+Then put each download into %[6]s, and run that command again.
+`, exercise.Program(), dir, dir.Path(folder.Sample), dir.Path("course.yaml"), dir.Path("roster.csv"), dir.Path(folder.In))
+	return err
+}

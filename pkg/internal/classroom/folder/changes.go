@@ -1,0 +1,146 @@
+package folder
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"slices"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
+)
+
+// result is a grade, with what it rests on.
+type result struct {
+	Student, Name, Exercise string
+	Points                  string // a number, unknown or noGrade
+	Most                    int
+	File, Lateness, Team    string
+	Score                   int
+	Penalty                 float64
+	ByHand                  bool
+}
+
+const (
+	unknown = "unknown"
+	noGrade = "no grade"
+)
+
+func resultsOf(reports []grade.Report) (results []result) {
+	for _, r := range grade.Best(reports) {
+		one := result{Student: r.Student, Name: nameOf(r), Exercise: r.Exercise, Points: noGrade, Most: r.MaxScore,
+			File: r.Submission, Lateness: r.Lateness, Team: r.Team, Score: r.Score, Penalty: r.Penalty, ByHand: r.ByHand}
+		if r.Unknown != "" {
+			one.Points = unknown
+		} else if r.Judged() {
+			one.Points = grading.Number(r.Points())
+		}
+		if r.Exercise != "" {
+			results = append(results, one)
+		}
+	}
+	return results
+}
+
+func nameOf(r grade.Report) string { return cmp.Or(r.From.Who.String(), r.Student) }
+
+// Number returns the number with which an exercise's name begins.
+func Number(exercise string) string {
+	number, _, _ := strings.Cut(exercise, "-")
+	return number
+}
+
+// Changes describes each grade that differs from the last run's. First grades are only counted.
+func (last LastRun) Changes(reports []grade.Report) (changes []string) {
+	before, first := map[[2]string]result{}, map[string]int{}
+	for _, old := range last.Grades {
+		before[[2]string{old.Student, old.Exercise}] = old
+	}
+	describe := func(old result, points, why string) {
+		changes = append(changes, fmt.Sprintf("%s, %s: %s → %s, because %s", old.Name, Number(old.Exercise), old.Points, points, why))
+	}
+	for _, now := range resultsOf(reports) {
+		key := [2]string{now.Student, now.Exercise}
+		old, known := before[key]
+		delete(before, key)
+		switch isFirst := !known || old.Points == noGrade; {
+		case isFirst && now.Points != noGrade && now.Points != unknown:
+			first[now.Exercise]++
+		case !isFirst && old.Points != now.Points:
+			describe(old, now.Points, reason(old, now))
+		}
+	}
+	for _, old := range last.Grades {
+		if _, gone := before[[2]string{old.Student, old.Exercise}]; gone && old.Points != noGrade {
+			describe(old, noGrade, "the student, the exercise or its files are no longer in the folder")
+		}
+	}
+	for _, exercise := range slices.Sorted(maps.Keys(first)) {
+		changes = append(changes, fmt.Sprintf("%s: %s", Number(exercise), grading.Count(first[exercise], "new grade")))
+	}
+	return changes
+}
+
+// reason names what differs between two results.
+func reason(old, now result) string {
+	switch {
+	case now.Points == unknown:
+		return "it now needs a decision"
+	case now.ByHand && !old.ByHand:
+		return "points were given by hand"
+	case old.ByHand && !now.ByHand:
+		return "its points by hand were removed"
+	}
+	var reasons []string
+	add := func(applies bool, text string) {
+		if applies {
+			reasons = append(reasons, text)
+		}
+	}
+	settled, sameWork := old.Points == unknown, old.File == now.File && old.Most == now.Most
+	add(old.Most != now.Most, fmt.Sprintf("the exercise is now worth %d points instead of %d", now.Most, old.Most))
+	add(old.Team != now.Team, "the student's team has changed")
+	add(old.File != now.File && now.File != "", now.File+" now counts")
+	add(old.File != now.File && now.File == "", old.File+" no longer counts")
+	add(!settled && old.Penalty != now.Penalty, fmt.Sprintf("the late penalty is now %s instead of %s", grading.Number(now.Penalty), grading.Number(old.Penalty)))
+	switch {
+	case reasons != nil && (now.ByHand || !sameWork || old.Score == now.Score):
+	case settled:
+		add(true, "the missing evidence is now there")
+	case now.ByHand:
+		add(true, "the points by hand, or the result that they adjust, have changed")
+	case now.File == "":
+		add(true, "the exercise is open again for this student")
+	default:
+		add(true, fmt.Sprintf("the checks now give %d instead of %d (the file, the secret or Faultline's version has changed)", now.Score, old.Score))
+	}
+	return strings.Join(reasons, ", and ")
+}
+
+// Unsettled describes the grades that need a decision. Students who share a cause share a line.
+func Unsettled(reports []grade.Report) (decisions []string) {
+	var causes []string
+	names := map[string][]string{}
+	for _, r := range grade.Best(reports) {
+		var cause string
+		switch {
+		case r.Exercise == "":
+			cause = "no exercise: " + cmp.Or(r.Unknown, r.Error)
+		case r.Unknown != "":
+			cause = Number(r.Exercise) + " is unknown: " + r.Unknown
+		case r.Untouched && !r.ByHand:
+			cause = Number(r.Exercise) + " has 0 points, because the notebook seems untouched: ask whether the work is in another file, or confirm the 0 by hand"
+		default:
+			continue
+		}
+		if names[cause] == nil {
+			causes = append(causes, cause)
+		}
+		names[cause] = append(names[cause], nameOf(r))
+	}
+	for _, cause := range causes {
+		decisions = append(decisions, strings.Join(names[cause], ", ")+": "+cause)
+	}
+	return decisions
+}

@@ -1,0 +1,94 @@
+// Package folder reads and writes the folder in which an instructor keeps a class. It decides
+// no grade. docs/teaching.md describes the folder. Start with [Folder].
+package folder
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
+)
+
+// Folder is the path of a class's folder.
+type Folder string
+
+// These are the names in the folder.
+const (
+	In        = "in"
+	Out       = "out"
+	Sample    = "sample"
+	TimesFile = "times.csv"
+)
+
+// Path returns the path of something in the folder.
+func (f Folder) Path(names ...string) string {
+	return filepath.Join(append([]string{string(f)}, names...)...)
+}
+
+// Short replaces the paths in a message with those relative to the folder.
+func (f Folder) Short(message string) string {
+	prefix := f.Path() + "/"
+	return strings.NewReplacer(" "+prefix, " ", "("+prefix, "(").Replace(strings.TrimPrefix(message, prefix))
+}
+
+// One returns the path of the file that has one of the names, or "" if there is none. It
+// refuses to choose between two.
+func (f Folder) One(names ...string) (path string, err error) {
+	for _, name := range names {
+		if _, err := os.Lstat(f.Path(name)); err != nil {
+			continue
+		}
+		if path != "" {
+			return "", fmt.Errorf("there are both %s and %s: keep one of them", path, f.Path(name))
+		}
+		path = f.Path(name)
+	}
+	return path, nil
+}
+
+// Hide keeps git from tracking the folder, unless it already has rules for git.
+func (f Folder) Hide() error {
+	if _, err := os.Lstat(f.Path(".gitignore")); err == nil {
+		return nil
+	}
+	return write(f.Path(".gitignore"), []byte("# This folder has the class's secret, names and grades.\n*\n"))
+}
+
+// Replace writes a file that the instructor also edits, given the content that it had when
+// it was read. It refuses if the file has been saved since.
+func Replace(path string, old, data []byte) error {
+	now, err := os.ReadFile(path)
+	switch {
+	case err != nil && !errors.Is(err, fs.ErrNotExist):
+		return err
+	case string(now) != string(old):
+		return errors.New("it was saved during this run: run the command again")
+	case string(now) == string(data):
+		return nil
+	}
+	return write(path, data)
+}
+
+// write replaces a file as a whole, and keeps its permissions.
+func write(path string, data []byte) error {
+	path, mode := atomicfile.Target(path), fs.FileMode(0o644)
+	if info, err := os.Stat(path); err == nil {
+		mode = info.Mode().Perm()
+	}
+	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+		return err
+	}
+	file, err := atomicfile.Create(path)
+	if err != nil {
+		return err
+	}
+	if _, err := file.Write(data); err != nil {
+		file.Discard()
+		return err
+	}
+	return file.Commit(mode)
+}

@@ -1,0 +1,91 @@
+package folder
+
+import (
+	"archive/zip"
+	"bytes"
+	"fmt"
+	"strings"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/quiz"
+)
+
+// sampleStudents hand in the practice quiz, whose answers every student has anyway.
+var sampleStudents = []struct {
+	name     string
+	answered int // questions, all of them correctly; 0 means no submission
+	daysLate int
+	damaged  bool
+}{
+	{name: "Ann", answered: 25},
+	{name: "Ben", answered: 20},
+	{name: "Cem", answered: 25, daysLate: 2},
+	{name: "Dora", answered: 25, damaged: true},
+	{name: "Emil"},
+}
+
+// writeSample writes a class whose first exercise has closed, and whose second one is open.
+func (f Folder) writeSample(s Start) error {
+	const age = 13 // days since the class began
+	course, err := s.courseFile("A SAMPLE with invented students, in a folder that you can delete", []string{"00a", "00c"}, s.Now.AddDate(0, 0, -age))
+	if err != nil {
+		return err
+	}
+	roster := "ID,Name,Email\n"
+	sheet := "Identifier,Full name,Email address,Status,Grade,Maximum Grade,Grade can be changed,Last modified (submission)\n"
+	var download bytes.Buffer
+	archive := zip.NewWriter(&download)
+	for i, student := range sampleStudents {
+		name, email, participant := student.name+" Sample", strings.ToLower(student.name)+"@example.org", 101+i
+		status, handedIn := "No submission", "-"
+		if student.answered > 0 {
+			status = "Submitted for grading"
+			handedIn = s.Now.AddDate(0, 0, 7-age+student.daysLate).Format(time.DateOnly) + " 18:00"
+			data, err := answeredQuiz(student.answered)
+			if err != nil {
+				return err
+			}
+			if student.damaged {
+				data = data[:len(data)/2]
+			}
+			entry, err := archive.Create(fmt.Sprintf("%s_%d_assignsubmission_file/%s.ipynb", name, participant, quiz.Practice.Name))
+			if err != nil {
+				return err
+			}
+			if _, err := entry.Write(data); err != nil {
+				return err
+			}
+		}
+		roster += fmt.Sprintf("sample%d,%s,%s\n", i+1, name, email)
+		sheet += fmt.Sprintf("Participant %d,%s,%s,%s,,100,Yes,%s\n", participant, name, email, status, handedIn)
+	}
+	if err := archive.Close(); err != nil {
+		return err
+	}
+	// This server returns the request itself, which earns no points but shows a failing run.
+	wrong := bytes.Replace(s.WarmUp, []byte(`panic(\"not implemented\")`), []byte("env.Send(from, message)"), 1)
+	for name, data := range map[string][]byte{
+		"course.yaml":                     course,
+		"roster.csv":                      []byte(roster),
+		"in/week1-download.zip":           download.Bytes(),
+		"in/week1-worksheet.csv":          []byte(sheet),
+		"in/Ben Sample/00c-warm-up.ipynb": wrong,
+	} {
+		if err := write(f.Path(name), data); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// answeredQuiz returns the practice quiz with the right answers to its first questions.
+func answeredQuiz(answers int) ([]byte, error) {
+	z := quiz.PracticeQuiz()
+	n, err := z.Notebook()
+	if err != nil {
+		return nil, err
+	}
+	z.Questions = z.Questions[:answers]
+	z.Solve(n)
+	return n.Bytes()
+}
