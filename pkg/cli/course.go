@@ -27,6 +27,14 @@ func addCourseFlag(cmd *cobra.Command, path *string) {
 	cmd.Flags().StringVar(path, "course", "", "the course `file`, or none (default: course.yaml in this folder or in the clone, if there is one); other flags override it")
 }
 
+// hideSuperseded leaves flags out of the help, because a class's folder has files for the
+// same purpose. They keep working.
+func hideSuperseded(cmd *cobra.Command, names ...string) {
+	for _, name := range names {
+		cmd.Flags().Lookup(name).Hidden = true
+	}
+}
+
 // findCourse reads the course file at a path. If the path is empty, it looks for one in the
 // working directory and in the course's folder. Without a file it returns the zero Course.
 func findCourse(h jupyter.Home, path string) (coursefile.Course, error) {

@@ -53,15 +53,13 @@ notebook's metadata or the file's name says which exercise it is.
 You can also give an exercise's name. Without a path, grade takes the exercise
 whose notebook you saved last, or else the first that you have not finished.
 
-For a class, the file course.yaml can hold the exercises, points, deadlines,
-extensions, teams and roster: see docs/teaching.md.`,
+To grade a class through a term, use the command class: see docs/teaching.md.`,
 		Example: `  go run . grade
   go run . grade 03a-exactly-once --seed 17
   go run . grade submissions/ --csv > grades.csv
   go run . grade submissions/ --feedback pages
   go run . grade submissions/ --exercise 03a-exactly-once --csv > 03a.csv
   go run . grade submissions/ --roster class.csv --table > points.csv
-  go run . grade submissions/ --deadline "2026-11-03 23:59" --late-penalty 10 --csv > grades.csv
   go run . grade submissions/ --shard 3/8 --out parts/3.json
   go run . grade submissions/ --merge parts --csv > grades.csv`,
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -109,6 +107,7 @@ func (f *gradeFlags) declare(cmd *cobra.Command) {
 	f.splitFlags.declare(cmd, "judge only shard `I/N` of the submissions, and write their verdicts for --merge", "take the verdicts from finished shards")
 	flags.StringVar(&f.out, "out", "", "with --shard: write the verdicts to a `file`")
 	cmd.MarkFlagsMutuallyExclusive("json", "csv", "table", "junit", "classroom")
+	hideSuperseded(cmd, "deadline", "late-penalty", "file-times", "by-hand")
 }
 
 // forClass says whether the flags are those of an instructor grading a class. A

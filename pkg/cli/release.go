@@ -44,7 +44,7 @@ func newRelease() *cobra.Command {
 		Short: "Generate the exercise notebooks from the solutions, or a folder for a class",
 		Example: `  go run . release
   go run . release --students ../class
-  go run . release --students ../class --only 03a,10a --points 03a=20,10a=50
+  go run . release --students ../class --only 03a,10a
   go run . release --gradescope 03a.zip --only 03a --secret WORD`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return f.release(cmd) },
@@ -59,6 +59,7 @@ func newRelease() *cobra.Command {
 	addCourseFlag(cmd, &f.course)
 	cmd.MarkFlagsMutuallyExclusive("check", "students", "gradescope", "nbgrader")
 	cmd.MarkFlagsMutuallyExclusive("check", "points")
+	hideSuperseded(cmd, "points")
 	return cmd
 }
 

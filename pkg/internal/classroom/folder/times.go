@@ -101,7 +101,7 @@ func (t Times) Save(record []gradebook.Time) (err error) {
 	for i, one := range record {
 		at := ""
 		if !one.At.IsZero() {
-			at = one.At.Local().Format(timeLayouts[0])
+			at = strings.TrimSuffix(one.At.Local().Format(time.DateTime), ":00")
 		}
 		switch {
 		case i >= len(t.List):

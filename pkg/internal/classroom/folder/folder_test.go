@@ -1,0 +1,91 @@
+package folder
+
+import (
+	"os"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/quiz"
+)
+
+func folderWith(t *testing.T, files map[string]string) Folder {
+	t.Helper()
+	f := Folder(t.TempDir())
+	for name, text := range files {
+		if err := write(f.Path(name), []byte(text)); err != nil {
+			t.Fatal(err)
+		}
+	}
+	return f
+}
+
+func TestPlansAreThoseOfTheManual(t *testing.T) {
+	page, err := os.ReadFile("../../../../docs/lectures.md")
+	if err != nil {
+		t.Fatal(err)
+	}
+	var weeks []string
+	for _, row := range regexp.MustCompile(`(?m)^\| \d+ \|.*exercises/.*$`).FindAllString(string(page), -1) {
+		var numbers []string
+		for _, m := range regexp.MustCompile(`exercises/(\d\d[a-z])`).FindAllStringSubmatch(row, -1) {
+			numbers = append(numbers, m[1])
+		}
+		weeks = append(weeks, strings.Join(numbers, " "))
+	}
+	if ours := slices.Concat(plans["four-weeks"], plans["term"]); !slices.Equal(ours, weeks) {
+		t.Errorf("the plans have %q, and the manual has %q", ours, weeks)
+	}
+}
+
+func TestCreateRefusesAFolderInUse(t *testing.T) {
+	f := folderWith(t, map[string]string{"by-hand.csv": ""})
+	if err := f.Create(Start{Plan: "term"}); err == nil || !strings.Contains(err.Error(), "by-hand.csv") {
+		t.Errorf("the error is %v", err)
+	}
+}
+
+func TestInboxSortsByContent(t *testing.T) {
+	const sheet = "Identifier,Full name,Grade,Maximum Grade\nParticipant 1,Ann Ax,,100\n"
+	box, err := folderWith(t, map[string]string{
+		"in/no ending":   sheet,
+		"in/week2/a.csv": sheet,
+		"in/week2/Ann Ax_1_assignsubmission_file/forged.csv": sheet,
+		"in/Ann Ax/forged.csv":                               sheet,
+		"in/Ann Ax/03a.ipynb":                                "{}",
+		"in/b.csv":                                           "Student,ID,Lab 03a (7)\n  Points Possible,,20\n\"Ax, Ann\",1,\n",
+		"in/c.csv":                                           "Name,Shoe size\nAnn Ax,38\n",
+	}).Inbox()
+	if err != nil || len(box.Worksheets) != 2 || len(box.Exports) != 1 || len(box.Unused) != 3 || !box.HasWork {
+		t.Errorf("%+v, %v", box, err)
+	}
+}
+
+func TestTimesKeepWhatTheInstructorWrote(t *testing.T) {
+	const header = "Student;why;Exercise;Time;Content\r\n"
+	known := []*exercise.Exercise{quiz.Practice}
+	f := folderWith(t, map[string]string{TimesFile: header + "ann;by e-mail;00a;3.11.2026 18:30;v12\r\nben;;00a;;v34\r\n"})
+	times, err := f.Times(known)
+	at := time.Date(2026, 11, 3, 18, 30, 0, 0, time.Local)
+	if err != nil || len(times.List) != 2 || !times.List[0].At.Equal(at) {
+		t.Fatalf("%+v, %v", times.List, err)
+	}
+	record := append(slices.Clone(times.List), gradebook.Time{Student: "cem", Exercise: "00a", Content: "56"})
+	record[1].At = at
+	err = times.Save(record)
+	got, _ := os.ReadFile(f.Path(TimesFile))
+	if want := header + "ann;by e-mail;00a;3.11.2026 18:30;v12\r\nben;;00a;2026-11-03 18:30;v34\r\ncem;;00a;;v56\r\n"; err != nil || string(got) != want {
+		t.Errorf("the file is %q (%v)", got, err)
+	}
+	if err := times.Save(record); err == nil {
+		t.Error("a file that had changed since it was read was replaced")
+	}
+	_, err = folderWith(t, map[string]string{TimesFile: header + "ann;;00a;11/3/2026 18:30;v12"}).Times(known)
+	if err == nil || !strings.Contains(err.Error(), "line 2") {
+		t.Errorf("an ambiguous date gives %v", err)
+	}
+}
