@@ -74,7 +74,7 @@ func TestTimesKeepWhatTheInstructorWrote(t *testing.T) {
 	if err != nil || len(times.List) != 2 || !times.List[0].At.Equal(at) {
 		t.Fatalf("%+v, %v", times.List, err)
 	}
-	record := append(slices.Clone(times.List), gradebook.Time{Student: "cem", Exercise: "00a", Content: "56"})
+	record := append(slices.Clone(times.List), gradebook.Time{Student: "cem", Exercise: "00a", Content: "v56"})
 	record[1].At = at
 	err = times.Save(record)
 	got, _ := os.ReadFile(f.Path(TimesFile))

@@ -17,11 +17,9 @@ import (
 
 var timeColumns = []string{"student", "exercise", "time", "content", "file"}
 
-// contentMark precedes a hash, so that no spreadsheet takes it for a number.
-const contentMark = "v"
-
 // Times is the table that says when files were handed in. Its times are in [time.Local].
 type Times struct {
+	// List is never nil, which tells the gradebook that times can be entered.
 	List []gradebook.Time
 
 	path  string
@@ -32,7 +30,7 @@ type Times struct {
 
 // Times reads the table. The error names the line of a mistake.
 func (f Folder) Times(exercises []*exercise.Exercise) (t Times, err error) {
-	t.path = f.Path(TimesFile)
+	t.path, t.List = f.Path(TimesFile), []gradebook.Time{}
 	if t.file, err = os.ReadFile(t.path); err != nil && !errors.Is(err, fs.ErrNotExist) {
 		return t, err
 	}
@@ -73,7 +71,7 @@ func (t Times) column(name string) int {
 var timeLayouts = []string{"2006-01-02 15:04", "2006-01-02 15:04:05", "2006-01-02T15:04", "2006-01-02T15:04:05", time.RFC3339, "2.1.2006 15:04", "2.1.2006 15:04:05"}
 
 func readTime(cell func(string) string, exercises []*exercise.Exercise) (gradebook.Time, error) {
-	one := gradebook.Time{Student: cell("student"), Content: strings.TrimPrefix(strings.ToLower(cell("content")), contentMark), File: cell("file")}
+	one := gradebook.Time{Student: cell("student"), Content: strings.ToLower(cell("content")), File: cell("file")}
 	if one.Student == "" || one.Content == "" || cell("exercise") == "" {
 		return one, errors.New("the student, the exercise or the content is missing: remove the line, and fill in the time of the line that the next run adds")
 	}
@@ -106,7 +104,7 @@ func (t Times) Save(record []gradebook.Time) (err error) {
 		switch {
 		case i >= len(t.List):
 			row := make([]string, len(t.table.Rows[t.table.Header]))
-			for j, text := range []string{one.Student, one.Exercise, at, contentMark + one.Content, one.File} {
+			for j, text := range []string{one.Student, one.Exercise, at, one.Content, one.File} {
 				if column := t.column(timeColumns[j]); column >= 0 {
 					row[column] = class.Plain(text)
 				}
