@@ -45,7 +45,6 @@ func TestClassFollowsTheGuide(t *testing.T) {
 	o.has(said, "Needs a decision:\n  - Dora Sample: 00a is unknown", "00a: 4 new grades", "00a: 4 of 5 graded, on average 65.0 of 100")
 	o.has(o.read(o.path("out/grades.csv")), "ann@example.org,100", "ben@example.org,80", "cem@example.org,80", "emil@example.org,0")
 	o.has(o.read(o.path("out/upload/moodle-00a.csv")), "cem@example.org,Submitted for grading,80,", "dora@example.org,Submitted for grading,,")
-	o.has(o.read(o.path("out/handout/README.md")), "00c-warm-up")
 
 	o.replace("by-hand.csv", "Dora Sample,00a-quiz,", "Dora Sample,00a-quiz,70")
 	o.replace("course.yaml", "# extensions:", "extensions: [{student: cem@example.org, days: 1}]")
@@ -69,6 +68,7 @@ func TestClassFollowsTheGuide(t *testing.T) {
 	_, problem := o.run(2, "class @")
 	o.has(problem, "by-hand.csv: line 5", "seventy")
 	o.has(o.read(o.path("out/grades.csv")), "dora@example.org,70")
+	o.has(o.read(o.path("out/handout/README.md")), "00c-warm-up")
 }
 
 func TestClassGivesTheSameGradesInACopy(t *testing.T) {
