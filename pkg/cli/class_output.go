@@ -40,8 +40,22 @@ func (c *classRun) quietly(said io.Writer) *cobra.Command {
 	return cmd
 }
 
+// writeHandout creates or updates the hand-out. A problem with it does not hold up the grades.
 func (c *classRun) writeHandout() error {
-	return nil //HANDOUT
+	ctx, dir := c.cmd.Context(), c.dir.Path(folder.Out, classHandout)
+	result, err := updateHandOut(ctx, c.home.Root, dir, c.plan)
+	if err != nil {
+		c.decide("the hand-out is not up to date: %v", err)
+	}
+	for _, line := range result.Notes {
+		if slices.ContainsFunc(result.LeftOut, func(name string) bool { return strings.HasPrefix(line, name) }) {
+			c.decide("%s", line)
+		} else {
+			c.note("%s", line)
+		}
+	}
+	c.newHandout = err == nil && (result.Created || result.Updated)
+	return ctx.Err()
 }
 
 // writeQuizzes adds the missing quizzes. A problem with them does not hold up the grades.
@@ -203,6 +217,9 @@ func (c *classRun) summarize(w io.Writer) {
 	list("Changed since the last run:", "No grade has changed.", c.told.Changes)
 	if totals := c.totals(); totals != nil {
 		fmt.Fprintf(w, "Totals:\n  %s\n", strings.Join(totals, "\n  "))
+	}
+	if c.newHandout {
+		fmt.Fprintf(w, "There is a new hand-out for the students: %s\n", c.dir.Path(folder.Out, classHandout))
 	}
 	page := c.dir.Path(folder.Out, feedback.ClassPage)
 	if len(c.told.Notes) > 0 {

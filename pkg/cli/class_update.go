@@ -40,8 +40,9 @@ type classRun struct {
 	marks   feedback.Marks
 	reports []grade.Report // with the points by hand
 
-	told  feedback.Run
-	files map[string][]byte // for the folder Out
+	newHandout bool
+	told       feedback.Run
+	files      map[string][]byte // for the folder Out
 }
 
 func updateClass(cmd *cobra.Command, h jupyter.Home, dir folder.Folder, courseFile string) error {

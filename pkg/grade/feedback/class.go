@@ -45,9 +45,10 @@ type section struct {
 	Passed   map[string]int
 	Mistakes []mistake
 	Similar  []group
-	Compared int   // the number of published programs
-	Copies   group // works that resemble one of them
-	IsQuiz   bool  // a quiz has no code to compare
+	Compared int       // the number of published programs
+	Copies   group     // works that resemble one of them
+	Short    []student // those whose work is too short to compare
+	IsQuiz   bool      // a quiz has no code to compare
 }
 
 // mistake is a hint, and who got it.
@@ -118,6 +119,9 @@ func sectionOf(e *exercise.Exercise, all []entry, handedOut []similar.Cell, publ
 	works := worksOf(all)
 	s := section{Exercise: e, Number: number(e), Passed: map[string]int{}, Similar: likenesses(all, works, handedOut),
 		IsQuiz: quiz.Is(e), Compared: len(published), Copies: copiesOf(all, works, published, handedOut)}
+	for _, i := range similar.Short(works, handedOut) {
+		s.Short = append(s.Short, all[i].student)
+	}
 	for _, one := range all {
 		if one.Work.Error != "" {
 			continue

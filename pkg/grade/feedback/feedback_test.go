@@ -156,3 +156,13 @@ func TestMarksSurviveAClassList(t *testing.T) {
 }
 
 const columnLine = "student,exercise,points,comment\n"
+
+func TestShortSubmissionsAreNamed(t *testing.T) {
+	n := &notebook.Notebook{FormatMinor: 4, Metadata: map[string]any{}, Cells: []*notebook.Cell{{Type: notebook.Code, Source: "func f() {\n\tg(1)\n}"}}}
+	anna := judged("anna", "a", "")
+	anna.From.Path = filepath.Join(t.TempDir(), "04b.ipynb")
+	if err := n.Write(anna.From.Path); err != nil {
+		t.Fatal(err)
+	}
+	want(t, pagesOf(t, nil, anna)[ClassPage], `Too short to compare (1):</b> <a href="students/anna.html">`, "No two submissions that are long enough to compare are")
+}
