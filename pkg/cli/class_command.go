@@ -99,7 +99,8 @@ func createClass(out io.Writer, h jupyter.Home, dir folder.Folder, plan string) 
 	if err != nil {
 		return err
 	}
-	start := folder.Start{Plan: plan, Version: bundle.Running(h.Root).Name, Now: time.Now(), Exercises: gradable}
+	version := strings.TrimSuffix(bundle.Running(h.Root).Name, "+dirty")
+	start := folder.Start{Plan: plan, Version: version, Now: time.Now(), Exercises: gradable}
 	if start.WarmUp, err = release.Original(h.Root, warmUp); err != nil {
 		return err
 	}

@@ -75,6 +75,9 @@ func TestClassGivesTheSameGradesInACopy(t *testing.T) {
 	o := sampleClass(t)
 	o.replace("course.yaml", "timezone: ", "timezone: Asia/Tokyo #")
 	o.run(0, "class @")
+	grades := o.read(o.path("out/grades.csv"))
+	o.run(0, "class @") // the pages now name times.csv as the source of the times
+	o.has(o.read(o.path("out/grades.csv")), grades)
 	other := office{t, t.TempDir()}
 	if err := os.Rename(o.path("out"), filepath.Join(filepath.Dir(o.dir), "out")); err != nil {
 		t.Fatal(err)

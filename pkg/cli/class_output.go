@@ -175,7 +175,7 @@ func (c *classRun) gatherMessages() {
 func (c *classRun) publish() error {
 	c.told.Title = "The class in " + filepath.Base(absolute(c.dir.Path()))
 	c.told.Changes = c.dir.LastRun().Changes(c.reports)
-	pages := feedback.Class{Exercises: gradable, Reports: c.reports, Marks: c.marks, MarksPath: c.dir.Short(c.plan.ByHand.Text), Run: &c.told}
+	pages := feedback.Class{Exercises: c.book.Class.Exercises, Reports: c.reports, Marks: c.marks, MarksPath: c.dir.Short(c.plan.ByHand.Text), Run: &c.told}
 	archives, err := moodleArchives(c.marks, c.book)
 	if err != nil {
 		return err
@@ -201,7 +201,7 @@ func (c *classRun) publish() error {
 func (c *classRun) summarize(w io.Writer) {
 	list := func(heading, none string, lines []string) {
 		const most = 5
-		if lines == nil {
+		if len(lines) == 0 {
 			fmt.Fprintln(w, none)
 			return
 		}

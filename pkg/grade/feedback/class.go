@@ -39,16 +39,17 @@ type entry struct {
 // section is an exercise that somebody handed in.
 type section struct {
 	*exercise.Exercise
-	Number   string
-	Judged   int // works that checks looked at
-	Full     int // of them with all points
-	Passed   map[string]int
-	Mistakes []mistake
-	Similar  []group
-	Compared int       // the number of published programs
-	Copies   group     // works that resemble one of them
-	Short    []student // those whose work is too short to compare
-	IsQuiz   bool      // a quiz has no code to compare
+	Number        string
+	Judged        int // works that checks looked at
+	Full          int // of them with all points
+	Passed        map[string]int
+	Mistakes      []mistake
+	Similar       []group
+	Compared      int       // the number of published programs
+	Copies        group     // works that resemble one of them
+	Short         []student // those whose work is too short to compare
+	ShortSolution bool      // a published program is too short to compare
+	IsQuiz        bool      // a quiz has no code to compare
 }
 
 // mistake is a hint, and who got it.
@@ -119,6 +120,7 @@ func sectionOf(e *exercise.Exercise, all []entry, handedOut []similar.Cell, publ
 	works := worksOf(all)
 	s := section{Exercise: e, Number: number(e), Passed: map[string]int{}, Similar: likenesses(all, works, handedOut),
 		IsQuiz: quiz.Is(e), Compared: len(published), Copies: copiesOf(all, works, published, handedOut)}
+	s.ShortSolution = len(similar.Short(published, handedOut)) > 0
 	for _, i := range similar.Short(works, handedOut) {
 		s.Short = append(s.Short, all[i].student)
 	}

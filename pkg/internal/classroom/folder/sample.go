@@ -63,7 +63,7 @@ func (f Folder) writeSample(s Start) error {
 		return err
 	}
 	// This server returns the request itself, which earns no points but shows a failing run.
-	wrong := bytes.Replace(s.WarmUp, []byte(`panic(\"not implemented\")`), []byte("env.Send(from, message)"), 1)
+	wrong := bytes.Replace(s.WarmUp, []byte(`\tpanic(\"not implemented\")`), []byte(`\tenv.Send(from, message)`), 1)
 	for name, data := range map[string][]byte{
 		"course.yaml":                     course,
 		"roster.csv":                      []byte(roster),
