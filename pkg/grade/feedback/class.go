@@ -94,7 +94,7 @@ func (c Class) page(students []student) ([]byte, error) {
 		for _, w := range s.Works {
 			if w.Unknown != "" {
 				o.Unknown = append(o.Unknown, entry{s, w})
-			} else if w.Error != "" {
+			} else if w.Error != "" && (c.Run == nil || w.Submission != "") {
 				o.Problems = append(o.Problems, entry{s, w})
 			}
 		}
