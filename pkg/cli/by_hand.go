@@ -94,9 +94,11 @@ func mergeByHand(files []handFile, book *gradebook.Book, reports []grade.Report,
 		var ungraded []string
 		for _, m := range file.marks {
 			expected := m.Points != nil && book.Expect(m.Exercise)
-			if !graded[m.Exercise] && !expected {
+			if !graded[m.Exercise] && !expected && !book.TakesOwnCode(m.Exercise) {
 				switch listed := book.Course.Names(); {
 				case !givesSomething(m):
+				case grading.IsOwnCode(m.Exercise):
+					fmt.Fprintf(stderr, "%s, line %d is not used: this run has no column %s, because it does not grade that exercise or fills in a worksheet\n", file.path, m.Line, m.Exercise)
 				case len(listed) > 0 && !slices.Contains(listed, m.Exercise):
 					fmt.Fprintf(stderr, "%s, line %d is not used: %s is not among the exercises of the course file\n", file.path, m.Line, m.Exercise)
 				case file.remembered:

@@ -55,18 +55,26 @@ func findCourse(h jupyter.Home, path string) (coursefile.Course, error) {
 	if path == "" || path == none {
 		return coursefile.Course{}, nil
 	}
-	return coursefile.Read(path, gradable)
+	c, err := coursefile.Read(path, gradable)
+	if err != nil { // the file may list an exercise that is newer than this program
+		err = errors.Join(err, needCurrentProgram(h.Root))
+	}
+	return c, err
 }
 
 // openCourse reads the course file for a command that grades or releases, and checks its
 // version. Until done is called, the process runs in the course's time zone, because
 // flags, worksheets and Blackboard's file names all have times without a zone.
 func openCourse(h jupyter.Home, path string, stderr io.Writer) (c coursefile.Course, done func(), err error) {
-	done = func() {}
-	if c, err = findCourse(h, path); err != nil || c.Path == "" {
+	if c, done, err = openCourseOfAnyVersion(h, path, stderr); err != nil || c.Path == "" {
 		return c, done, err
 	}
-	if err := checkVersionAt(h.Root, c, stderr); err != nil {
+	return c, done, checkVersionAt(h.Root, c, stderr)
+}
+
+func openCourseOfAnyVersion(h jupyter.Home, path string, stderr io.Writer) (c coursefile.Course, done func(), err error) {
+	done = func() {}
+	if c, err = findCourse(h, path); err != nil || c.Path == "" {
 		return c, done, err
 	}
 	if path == "" {

@@ -45,7 +45,7 @@ func writePages(ctx context.Context, out io.Writer, dir, marksPath string, marks
 	if err != nil {
 		return err
 	}
-	class := feedback.Class{Exercises: gradable, Reports: book.Reports(asRules(marks)), Marks: marks, MarksPath: marksPath}
+	class := feedback.Class{Exercises: book.Class.Exercises, Reports: book.Reports(asRules(marks)), Marks: marks, MarksPath: marksPath}
 	if err := addKnownCode(&class, root, out); err != nil {
 		return err
 	}

@@ -4,10 +4,13 @@ package cli
 
 import (
 	"fmt"
+	"os"
 
 	"github.com/spf13/cobra"
 
+	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/begin"
+	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
 )
 
 func newNewExercise() *cobra.Command {
@@ -39,11 +42,25 @@ students get, and validate says what is missing until the exercise is finished.`
 			for _, path := range paths {
 				fmt.Fprintln(cmd.OutOrStdout(), path)
 			}
-			fmt.Fprintln(cmd.OutOrStdout(), asTyped("Next: go run . release && go run . validate "+plan.Name))
+			fmt.Fprint(cmd.OutOrStdout(), nextSteps(h.Root, plan.Name, exercise.Program() != "go run ."))
 			return nil
 		},
 	}
 	cmd.Flags().StringVar(&plan.Title, "title", "", "the first heading (default: derived from the name)")
 	cmd.Flags().BoolVar(&plan.Function, "function", false, "have students write a function instead of a node")
 	return cmd
+}
+
+// nextSteps always names go run, because a built program does not contain the new exercise.
+func nextSteps(root, name string, isBuilt bool) string {
+	command := "go run . release && go run . validate " + name
+	if here, _ := os.Getwd(); here != root {
+		command = "cd " + terminal.Quote(root) + " && " + command
+	}
+	text := "Next: " + command + "\n" +
+		"Then replace the task and every TODO, and repeat that command until validate finds nothing missing. See \"Add an exercise\" in docs/contributing.md.\n"
+	if isBuilt {
+		text += "This program does not contain the new exercise. Before you hand it out or grade it, build the program again: " + rebuildCommand(root) + "\n"
+	}
+	return text
 }

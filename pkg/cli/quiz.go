@@ -106,7 +106,7 @@ func (f quizFlags) run(cmd *cobra.Command) error {
 	}
 	switch {
 	case len(f.submissions) > 0:
-		return f.writeOwn(cmd, h.Root, plan)
+		return f.writeOwn(cmd, h, plan)
 	case f.moodle != "":
 		err = writeFile(f.moodle, func(w io.Writer) error { return exam.WriteMoodle(w, f.exported()) })
 		if err == nil {

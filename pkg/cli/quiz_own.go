@@ -22,8 +22,10 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/class"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/parallel"
 	"github.com/faultline-go/faultline/pkg/internal/quiz/own"
+	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )
 
@@ -55,12 +57,12 @@ type examinee struct {
 }
 
 // writeOwn writes a page of questions on each student's own program, a key and a table for the marks.
-func (f quizFlags) writeOwn(cmd *cobra.Command, root string, plan coursefile.Course) error {
+func (f quizFlags) writeOwn(cmd *cobra.Command, h jupyter.Home, plan coursefile.Course) error {
 	ctx, stderr := cmd.Context(), cmd.ErrOrStderr()
-	if err := release.Vacant(root, f.print); err != nil {
+	if err := release.Vacant(h.Root, f.print); err != nil {
 		return err
 	}
-	e, students, err := f.examinees(ctx, stderr, plan)
+	e, err := f.ownExercise(ctx, grade.Class{Exercises: gradable})
 	if err != nil {
 		return err
 	}
@@ -72,8 +74,12 @@ func (f quizFlags) writeOwn(cmd *cobra.Command, root string, plan coursefile.Cou
 		fmt.Fprintln(stderr, "Compiling the grader. This happens once and takes up to a minute.")
 	}
 	// Without the handout, questions may also be about lines that the student was given.
-	handout, _ := codeOf(grade.Submission{Path: filepath.Join(clone, release.ExerciseDir, e.Name+release.NotebookFile)}, e)
-	examiner, err := own.Open(ctx, clone, e, handout, f.secret)
+	given, _ := codeOf(grade.Submission{Path: filepath.Join(clone, release.ExerciseDir, e.Name+release.NotebookFile)}, e)
+	examiner, err := own.Open(ctx, clone, e, given, f.secret)
+	if err != nil {
+		return err
+	}
+	students, err := f.examinees(cmd, h, plan, e)
 	if err != nil {
 		return err
 	}
@@ -92,7 +98,7 @@ func (f quizFlags) writeOwn(cmd *cobra.Command, root string, plan coursefile.Cou
 	})
 	progress.clear()
 	if err = cmp.Or(ctx.Err(), err); err == nil {
-		err = release.Fill(root, f.print, func(dir string) error { return writePapers(dir, papers) })
+		err = release.Fill(h.Root, f.print, func(dir string) error { return writePapers(dir, papers) })
 	}
 	if err != nil {
 		return err
@@ -109,81 +115,52 @@ func codeOf(s grade.Submission, e *exercise.Exercise) ([]byte, error) {
 	return source.Code, err
 }
 
-// examinees returns the exercise, and every student who is on the roster or has handed in.
-func (f quizFlags) examinees(ctx context.Context, stderr io.Writer, plan coursefile.Course) (e *exercise.Exercise, students []examinee, err error) {
-	c, lists := grade.Class{Exercises: gradable}, rosters{}
-	if f.roster != "" {
-		if c.List, err = lists.read(f.roster); err != nil {
-			return nil, nil, err
-		}
-		lists.warn(stderr)
-	}
-	if c.Only, err = f.ownExercise(ctx, c); err != nil {
-		return nil, nil, err
-	}
-	found, err := c.Collect(ctx, f.submissions)
+// examinees returns every student who is on the roster or has handed in, with the attempt
+// that counts in the gradebook.
+func (f quizFlags) examinees(cmd *cobra.Command, h jupyter.Home, plan coursefile.Course, e *exercise.Exercise) (students []examinee, err error) {
+	stderr := cmd.ErrOrStderr()
+	book, err := f.gradeAll(cmd, h, plan, e)
 	if err != nil {
-		return nil, nil, err
+		return nil, err
 	}
-	byID := map[string]examinee{}
-	for _, s := range found {
-		for _, who := range authorsOf(s, c, plan.Teams) {
-			known, twice := byID[who.ID]
-			if !twice || isPreferred(s, known.submission) {
-				byID[who.ID] = examinee{who, s}
-			}
-			if twice {
-				fmt.Fprintf(stderr, "warning: %s has several submissions; the key names the one that is used\n", sandbox.Shown(who.String()))
-			} else if c.List != nil && !slices.ContainsFunc(c.List.Students, func(s class.Student) bool { return s.ID == who.ID }) {
-				fmt.Fprintf(stderr, "warning: %s is not in %s\n", sandbox.Shown(who.String()), f.roster)
-			}
+	for _, warning := range book.Warnings {
+		fmt.Fprintln(stderr, warning)
+	}
+	for _, r := range book.Counted(e.Name) {
+		s := examinee{r.From.Who, r.From}
+		switch s.ID = r.Student; {
+		case r.Submission == "":
+			s.submission = grade.Submission{Problem: "Nothing was handed in under this name."}
+		case r.From.Path == "":
+			s.submission.Problem = r.Error
+		case book.Class.List != nil && r.From.Who.ID == "":
+			fmt.Fprintf(stderr, "warning: %s is not on the class list\n", sandbox.Shown(s.String()))
+		case r.Unknown != "":
+			fmt.Fprintf(stderr, "warning: the grade of %s is still unknown; the questions are on the attempt with the highest score, which the key names\n", sandbox.Shown(s.String()))
 		}
+		students = append(students, s)
 	}
-	if c.List != nil {
-		for _, s := range c.List.Students {
-			if _, ok := byID[s.ID]; !ok {
-				byID[s.ID] = examinee{s, grade.Submission{Problem: "Nothing was handed in under this name."}}
-			}
-		}
-	}
-	for _, id := range slices.Sorted(maps.Keys(byID)) {
-		students = append(students, byID[id])
-	}
-	return c.Only, students, nil
+	slices.SortFunc(students, func(a, b examinee) int { return strings.Compare(a.ID, b.ID) })
+	return students, nil
 }
 
-// authorsOf returns the student who handed in a submission, or all members of that student's team.
-func authorsOf(s grade.Submission, c grade.Class, teams []coursefile.Team) []class.Student {
-	who := s.Who
-	who.ID = cmp.Or(who.ID, s.Student)
-	for _, t := range teams {
-		var members []class.Student
-		ours := s.Who.ID == "" && strings.EqualFold(t.Name.Text, s.Student)
-		for _, name := range t.Members {
-			member := class.Student{ID: name.Text}
-			if c.List != nil {
-				if listed, ok := c.List.Named(name.Text); ok {
-					member = listed
-				}
-			} else if strings.EqualFold(member.ID, who.ID) {
-				member = who
-			}
-			members, ours = append(members, member), ours || member.ID == who.ID
-		}
-		if ours && t.Exercises.Covers(c.Only.Name) {
-			return members
-		}
+// gradeAll grades the submissions as grade does. Verdicts that it has remembered are reused.
+func (f quizFlags) gradeAll(cmd *cobra.Command, h jupyter.Home, plan coursefile.Course, e *exercise.Exercise) (*gradebook.Book, error) {
+	ctx, flags, lists := cmd.Context(), gradeFlags{roster: f.roster, secret: f.secret, exercise: e.Name}, rosters{}
+	book, err := flags.book(cmd, h, plan, lists)
+	if err != nil {
+		return nil, err
 	}
-	return []class.Student{who}
-}
-
-// isPreferred reports whether a submission replaces an earlier one of the list: a notebook
-// replaces other files, and a later time an earlier one.
-func isPreferred(s, earlier grade.Submission) bool {
-	if (s.Problem == "") != (earlier.Problem == "") {
-		return s.Problem == ""
+	lists.warn(cmd.ErrOrStderr())
+	found, err := book.Class.Collect(ctx, f.submissions)
+	if err != nil {
+		return nil, err
 	}
-	return !s.Origin.Time.Before(earlier.Origin.Time)
+	reports, err := flags.judge(ctx, cmd.ErrOrStderr(), book.Class.Exercises, book.Revisions(ctx, found), func(*grade.Grader) {})
+	if err != nil {
+		return nil, err
+	}
+	return book, book.Read(reports)
 }
 
 // ownExercise returns the exercise that --exercise names, or else the only one with a node that was handed in.

@@ -3,10 +3,12 @@
 package cli
 
 import (
+	"io"
 	"path/filepath"
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
@@ -30,9 +32,62 @@ func TestQuestionsOnOwnCodeAndTheirMarks(t *testing.T) {
 	o.lacks(page, "Lines that run")
 	o.has(key, "Lines that run", "No page.", "They do not show who wrote it.")
 
-	o.write("oral/marks.csv", strings.Replace(o.read(o.path("oral/marks.csv")), "02a-failure-detector,,,", "02a-failure-detector,,-7,", 1))
-	table, _ := o.run(1, "grade @/in --roster @/class.csv --table --by-hand @/oral/marks.csv")
+	o.write("oral/marks.csv", strings.Replace(o.read(o.path("oral/marks.csv")), "own02a,,", "own02a,4.5,", 1))
+	table, said := o.run(1, "grade @/in --roster @/class.csv --table --by-hand @/oral/marks.csv --feedback @/pages")
+	o.has(table, "02a-failure-detector,own02a,Final Points\n", "anna@example.org,100,4.5,104.5\n", "ben@example.org,,,\n")
+	o.lacks(said, "not used")
+	o.lacks(said, "(own02a)")
+	page = o.read(o.path("pages/students/17.html"))
+	o.has(page, "Questions on your own code", "4.5 of 6 points")
+
+	// Commit 7caf8003 wrote marks that adjust the exercise's points.
+	o.write("old.csv", "student,name,exercise,points,bonus,comment\n17,Anna Berg,02a-failure-detector,,-7,\n")
+	table, _ = o.run(1, "grade @/in --roster @/class.csv --table --by-hand @/old.csv")
 	o.has(table, "anna@example.org,93\n")
+}
+
+func TestQuestionsAreOnTheAttemptThatCounts(t *testing.T) {
+	sample.EndToEnd(t)
+	const name = "02a-failure-detector.ipynb"
+	const worksheet = `Identifier,Full name,Email address,Status,Group,Grade,Maximum Grade,Grade can be changed,Last modified (submission),Last modified (grade),Feedback comments
+Participant 201,Anna Berg,anna@example.org,Submitted for grading,Group A,,100.00,Yes,"Monday, 16 November 2026, 10:00 AM",-,
+Participant 202,Ben Cole,ben@example.org,Submitted for grading,Group A,,100.00,Yes,"Monday, 16 November 2026, 10:00 AM",-,
+`
+	for kind, c := range map[string]struct{ course, solved, untouched string }{
+		"group": {"exercises:\n  02a: {deadline: 2026-11-17, worksheet: week.csv}\n", "Group A_11_assignsubmission_file", ""},
+		"team":  {"teams: {red: [17, 18]}\n", "17", "18"},
+	} {
+		t.Run(kind, func(t *testing.T) {
+			o := office{t, t.TempDir()}
+			o.write("class.csv", "id,name,email\n17,Anna Berg,anna@example.org\n18,Ben Cole,ben@example.org\n")
+			o.write("week.csv", worksheet)
+			o.write("course.yaml", "roster: class.csv\ntimezone: UTC\n"+c.course)
+			o.write("in/"+c.solved+"/"+name, o.read(filepath.Join(clone, "solutions", name)))
+			if c.untouched != "" {
+				o.write("in/"+c.untouched+"/"+name, o.read(filepath.Join(clone, "pkg/course/blank", name)))
+			}
+			cmd := newQuiz()
+			cmd.SetContext(t.Context())
+			h, err := findHome(t.Context(), io.Discard)
+			if err != nil {
+				t.Fatal(err)
+			}
+			plan, err := findCourse(h, o.path("course.yaml"))
+			if err != nil {
+				t.Fatal(err)
+			}
+			e, _ := exercise.Find(gradable, "02a")
+			students, err := quizFlags{submissions: []string{o.path("in")}, roster: plan.Roster.Text}.examinees(cmd, h, plan, e)
+			if err != nil || len(students) != 2 || students[0].ID != "17" || students[1].ID != "18" {
+				t.Fatalf("got %+v, %v", students, err)
+			}
+			for _, s := range students {
+				if want := o.path("in/" + c.solved + "/" + name); s.submission.Path != want {
+					t.Errorf("%s is asked about %q, want %q", s.ID, s.submission.Path, want)
+				}
+			}
+		})
+	}
 }
 
 func TestQuestionsOnOwnCodeRefuseMisuse(t *testing.T) {

@@ -76,7 +76,14 @@ func (f releaseFlags) release(cmd *cobra.Command) error {
 	if cmd.Flags().Changed("secret") && f.secret == "" {
 		return errEmptySecret
 	}
-	plan, done, err := openCourse(h, f.course, cmd.ErrOrStderr())
+	if err := needCurrentProgram(h.Root); err != nil {
+		return err
+	}
+	open := openCourse
+	if f.students+f.autograder+f.nbgrader == "" { // nothing reaches a class, so its version does not matter
+		open = openCourseOfAnyVersion
+	}
+	plan, done, err := open(h, f.course, cmd.ErrOrStderr())
 	defer done()
 	if err != nil {
 		return err

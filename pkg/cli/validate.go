@@ -12,6 +12,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/validate"
 )
 
@@ -32,6 +33,11 @@ the right versions, and lists the changes that still earn full marks.`,
   go run . validate --holes 03a-exactly-once
   go run . validate --all --full`,
 		RunE: func(cmd *cobra.Command, names []string) error {
+			if h, err := jupyter.FindHere(); err == nil {
+				if err := needCurrentProgram(h.Root); err != nil {
+					return err
+				}
+			}
 			list, err := named(names, all)
 			if err != nil {
 				return err

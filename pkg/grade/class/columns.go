@@ -10,7 +10,7 @@ import (
 )
 
 var (
-	exerciseNumber = regexp.MustCompile(`^\d\d[a-z]$`)
+	exerciseNumber = regexp.MustCompile(`^(own)?\d\d[a-z]$`)
 	notAlphanum    = regexp.MustCompile(`[^0-9a-z]+`)
 	// notPoints matches the totals that Canvas and Blackboard compute, and the columns that Moodle's
 	// gradebook exports beside the points.

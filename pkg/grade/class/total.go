@@ -59,7 +59,7 @@ func (f *filling) entryIn(student, at int) grading.Entry {
 }
 
 // ownTitle matches the title of a column that an earlier run has added.
-var ownTitle = regexp.MustCompile(`^\d\d[a-z]-[a-z0-9-]+$`)
+var ownTitle = regexp.MustCompile(`^(\d\d[a-z]-[a-z0-9-]+|own\d\d[a-z])$`)
 
 // partsOfTotal returns the columns of the table that make up the total, so that no exercise
 // counts twice. The columns of this run come first, and then those with the fewest exercises.

@@ -1,6 +1,7 @@
 package feedback
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -12,6 +13,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
 // columnNames lists the folded names of each column of the table, the preferred ones first.
@@ -177,12 +179,9 @@ func (t markTable) mark(row int, exercises []*exercise.Exercise) (Mark, error) {
 	case name == "":
 		return m, errors.New("the exercise is missing")
 	}
-	e, err := exercise.Find(exercises, strings.ToLower(name))
-	if err != nil {
+	column, err := columnNamed(strings.ToLower(name), exercises)
+	if m.Exercise = column; err != nil || points+bonus == "" {
 		return m, err
-	}
-	if m.Exercise = e.Name; points+bonus == "" {
-		return m, nil
 	}
 	base, signed, err := parsePoints(points)
 	if err != nil {
@@ -195,6 +194,19 @@ func (t markTable) mark(row int, exercises []*exercise.Exercise) (Mark, error) {
 	m.Points = new(int)
 	*m.Points, m.Fraction = split(base + extra)
 	return m, err
+}
+
+// columnNamed returns the full name of an exercise, or of the column for the questions on its code.
+func columnNamed(name string, exercises []*exercise.Exercise) (string, error) {
+	number, isOwnCode := grading.OwnCodeFor(name)
+	e, err := exercise.Find(exercises, cmp.Or(number, name))
+	switch {
+	case err != nil:
+		return "", err
+	case isOwnCode:
+		return name, nil
+	}
+	return e.Name, nil
 }
 
 // parsePoints parses a number, and reports whether it has a sign. An empty text is 0.

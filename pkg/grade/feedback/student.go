@@ -5,6 +5,7 @@ import (
 	"html/template"
 
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/quiz/exam"
 	"github.com/faultline-go/faultline/pkg/web"
@@ -33,6 +34,9 @@ func (w work) Card() template.HTML {
 func (w work) Withheld() bool {
 	return w.Exercise == quiz.Graded.Name && w.Quiz == nil && w.Error == ""
 }
+
+// IsOwnCode reports whether the work is the answers to questions on the student's own code.
+func (w work) IsOwnCode() bool { return grading.IsOwnCode(w.Exercise) }
 
 // Review shows each question of a quiz with the student's answer and the explanation.
 func (w work) Review() (template.HTML, error) {

@@ -43,6 +43,7 @@ type Exercise struct {
 	Points    int       // 0 means the exercise's own points
 	Deadline  time.Time // zero means no deadline
 	Closes    time.Time // no later attempt counts; zero means never
+	OwnCode   int       // the points for the questions on a student's own code; 0 means the default
 	Worksheet Value     // the path of Moodle's grading worksheet
 }
 

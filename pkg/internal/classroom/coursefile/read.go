@@ -170,6 +170,7 @@ func (r *reader) addExercise(name, values *yaml.Node) {
 	r.fields(values, "points: 20", settings{
 		"deadline":  func(n *yaml.Node) { e.Deadline = r.time(n) },
 		"closes":    func(n *yaml.Node) { e.Closes = r.time(n) },
+		"own_code":  func(n *yaml.Node) { e.OwnCode = r.whole(n) },
 		"worksheet": func(n *yaml.Node) { e.Worksheet = r.path(n) },
 		"points": func(n *yaml.Node) {
 			e.Points = r.whole(n)

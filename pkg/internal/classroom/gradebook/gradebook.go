@@ -65,6 +65,7 @@ type Book struct {
 	kept       []string // the exercises in which the class gets a result
 	work       []work
 	rules      grading.Rules
+	ownCode    []grading.Exercise // the columns for questions on own code
 }
 
 // work is a verdict, with what was read from it.
@@ -124,6 +125,7 @@ func (b *Book) Read(reports []grade.Report) (err error) {
 			b.warn("%v", b.Course.Errorf(e.Worksheet.Line, "there is no file %s, so its times, extensions and groups are not used", e.Worksheet.Text))
 		}
 	}
+	b.addOwnCode()
 	return nil
 }
 

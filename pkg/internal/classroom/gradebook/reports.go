@@ -45,7 +45,7 @@ func (b *Book) Reports(marks []grading.Mark) []grade.Report {
 			byAttempt[i] = append(byAttempt[i], b.ownedBy(w, cmp.Or(w.Student, b.firstMember(w), w.report.Student)))
 		}
 	}
-	return b.withholdKey(bestRevisions(slices.Concat(append(byAttempt, missing)...)))
+	return append(b.withholdKey(bestRevisions(slices.Concat(append(byAttempt, missing)...))), b.ownCodeReports(marks)...)
 }
 
 func (b *Book) firstMember(w work) string {

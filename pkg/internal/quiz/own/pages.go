@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 	"github.com/faultline-go/faultline/pkg/internal/quiz/exam"
 )
 
@@ -47,11 +48,12 @@ func WritePage(w io.Writer, p Paper) error { return pages.ExecuteTemplate(w, "ow
 func WriteKey(w io.Writer, papers []Paper) error { return pages.ExecuteTemplate(w, "own key", papers) }
 
 // WriteMarks writes a table of points by hand, with an empty line for each student who has a page.
+// The marks go into a column of their own, so they leave the exercise's points as they are.
 func WriteMarks(w io.Writer, papers []Paper) error {
-	rows := [][]string{{"student", "name", "exercise", "points", "bonus", "comment"}}
+	rows := [][]string{{"student", "exercise", "points", "comment", "name"}}
 	for _, p := range papers {
 		if len(p.Questions) > 0 {
-			rows = append(rows, []string{class.Plain(p.ID), class.Plain(p.Name), p.Exercise, "", "", ""})
+			rows = append(rows, []string{class.Plain(p.ID), grading.OwnCodeOf(p.Exercise), "", "", class.Plain(p.Name)})
 		}
 	}
 	return csv.NewWriter(w).WriteAll(rows)

@@ -1,0 +1,92 @@
+//go:build !windows
+
+package cli
+
+import (
+	"os"
+	"os/exec"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/jupyter"
+)
+
+func TestABuiltProgramSaysHowToGetANewExercise(t *testing.T) {
+	o := office{t, t.TempDir()}
+	o.has(nextSteps(o.dir, "03b-dedup", true), "Next: cd ", "go run . release && go run . validate 03b-dedup\n", " build -o ")
+	o.lacks(nextSteps(o.dir, "03b-dedup", false), " build -o ")
+	if err := needCurrentProgram(clone); err != nil {
+		t.Error(err)
+	}
+	o.write(exerciseList, `import "`+jupyter.Module+`/pkg/exercise/dedup"`)
+	if err := needCurrentProgram(o.dir); err == nil || !strings.Contains(err.Error(), " build -o ") {
+		t.Errorf("got %v", err)
+	}
+}
+
+func TestAPinnedVersionAcceptsOnlyAddedExercises(t *testing.T) {
+	o := office{t, t.TempDir()}
+	git := func(args ...string) string {
+		out, err := exec.Command("git", append([]string{"-C", o.dir, "-c", "user.name=A", "-c", "user.email=a@example.org", "-c", "commit.gpgsign=false"}, args...)...).Output()
+		if err != nil {
+			t.Fatal(args, err)
+		}
+		return strings.TrimSpace(string(out))
+	}
+	commit := func() bundle.Version {
+		git("add", ".")
+		git("commit", "-qm", "change")
+		return bundle.Version{Commit: git("rev-parse", "HEAD")}
+	}
+	git("init", "-q")
+	list := o.read(clone + "/" + exerciseList)
+	o.write(exerciseList, strings.NewReplacer("\t\""+jupyter.Module+"/pkg/exercise/crdt\"\n", "", "\tcrdt.Exercise,\n", "").Replace(list))
+	pinned := commit().Commit
+	git("tag", "v1.0.0")
+	o.write(exerciseList, list)
+	o.write("pkg/exercise/crdt/crdt.go", "package crdt")
+	o.write("pkg/course/blank/17b-crdt.ipynb", "{}")
+	withExercise := commit()
+	o.write("pkg/sim/sim.go", "package sim")
+	withMore := commit()
+	for _, version := range []string{"1.0.0", pinned[:7], "v0.0.0-20260101000000-" + pinned[:12] + "+dirty"} {
+		if got := addedSince(o.dir, version, withExercise); !slices.Equal(got, []string{"17b-crdt"}) {
+			t.Errorf("%s: got %v", version, got)
+		}
+		if got := addedSince(o.dir, version, withMore); got != nil {
+			t.Errorf("%s: a changed simulator is accepted, with %v", version, got)
+		}
+	}
+	if got := addedSince(o.dir, "v9.9.9", withExercise); got != nil {
+		t.Errorf("an unknown version is accepted, with %v", got)
+	}
+}
+
+func TestAHandOutGainsAnExerciseDuringTheTerm(t *testing.T) {
+	sample.EndToEnd(t)
+	o := office{t, t.TempDir()}
+	_, said := o.run(0, "release --students @/class --only 00c --course none")
+	o.lacks(said, "left out")
+	if err := os.CopyFS(o.path("mine"), os.DirFS(o.path("class"))); err != nil {
+		t.Fatal(err)
+	}
+	solved := o.read(clone + "/solutions/00c-warm-up.ipynb")
+	o.write("mine/exercises/00c-warm-up.ipynb", solved)
+	for _, want := range []string{"was updated", "is up to date"} {
+		out, _ := o.run(0, "release --students @/class --only 00c,03a --course none")
+		o.has(out, want)
+	}
+	script := exec.Command("sh", "../class/update.sh")
+	script.Dir = o.path("mine")
+	if out, err := script.CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, out)
+	}
+	o.has(o.read(o.path("mine/README.md")), "03a-exactly-once.ipynb")
+	o.has(o.read(o.path("mine/exercises/03a-exactly-once.ipynb")), "exactlyonce.Check")
+	if o.read(o.path("mine/exercises/00c-warm-up.ipynb")) != solved {
+		t.Error("the update has changed the student's work")
+	}
+}
