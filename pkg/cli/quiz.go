@@ -13,12 +13,15 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/quiz/exam"
 )
 
 // quizFlags are the flags of quiz.
 type quizFlags struct {
+	class *folder.Folder // the class's folder, if it was named in place of submissions
+
 	students, moodle, print string
 	roster, secret, course  string
 	variants                int
@@ -89,6 +92,9 @@ func (f quizFlags) run(cmd *cobra.Command) error {
 	}
 	h, err := findHome(cmd.Context(), stderr)
 	if err != nil {
+		return err
+	}
+	if f, err = f.withClassFolder(); err != nil {
 		return err
 	}
 	plan, done, err := openCourse(h, f.course, stderr)

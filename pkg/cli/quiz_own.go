@@ -22,6 +22,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/class"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/parallel"
 	"github.com/faultline-go/faultline/pkg/internal/quiz/own"
@@ -48,6 +49,23 @@ func (f quizFlags) checkOwn(cmd *cobra.Command) error {
 		return errors.New("questions on submissions are written with --print, and without --variants or --practice")
 	}
 	return nil
+}
+
+// withClassFolder takes the course file and the submissions from a class's folder, if the only
+// argument is one and no flag names other files.
+func (f quizFlags) withClassFolder() (quizFlags, error) {
+	if len(f.submissions) != 1 || f.course+f.roster != "" {
+		return f, nil
+	}
+	dir := folder.Folder(filepath.Clean(f.submissions[0]))
+	if info, err := os.Stat(dir.Path(folder.In)); err != nil || !info.IsDir() {
+		return f, nil
+	}
+	path, err := dir.One(coursefile.Names...)
+	if path != "" {
+		f.class, f.course, f.submissions = &dir, path, []string{dir.Path(folder.In)}
+	}
+	return f, err
 }
 
 // examinee is a student, and the submission that the questions are about.
@@ -124,7 +142,9 @@ func (f quizFlags) examinees(cmd *cobra.Command, h jupyter.Home, plan coursefile
 		return nil, err
 	}
 	for _, warning := range book.Warnings {
-		fmt.Fprintln(stderr, warning)
+		if book.NeedsDecision(warning) {
+			fmt.Fprintln(stderr, warning)
+		}
 	}
 	for _, r := range book.Counted(e.Name) {
 		s := examinee{r.From.Who, r.From}
@@ -144,8 +164,17 @@ func (f quizFlags) examinees(cmd *cobra.Command, h jupyter.Home, plan coursefile
 	return students, nil
 }
 
-// gradeAll grades the submissions as grade does. Verdicts that it has remembered are reused.
+// gradeAll grades the submissions as class or grade does. Verdicts that it has remembered are reused.
 func (f quizFlags) gradeAll(cmd *cobra.Command, h jupyter.Home, plan coursefile.Course, e *exercise.Exercise) (*gradebook.Book, error) {
+	if f.class != nil {
+		c := &classRun{cmd: cmd, home: h, dir: *f.class, plan: plan, lists: rosters{}}
+		for _, step := range []func() error{c.completePlan, c.openBook, c.judge} {
+			if err := step(); err != nil {
+				return nil, err
+			}
+		}
+		return c.book, nil
+	}
 	ctx, flags, lists := cmd.Context(), gradeFlags{roster: f.roster, secret: f.secret, exercise: e.Name}, rosters{}
 	book, err := flags.book(cmd, h, plan, lists)
 	if err != nil {

@@ -37,8 +37,10 @@ func TestQuestionsOnOwnCodeAndTheirMarks(t *testing.T) {
 	o.has(table, "02a-failure-detector,own02a,Final Points\n", "anna@example.org,100,4.5,104.5\n", "ben@example.org,,,\n")
 	o.lacks(said, "not used")
 	o.lacks(said, "(own02a)")
-	page = o.read(o.path("pages/students/17.html"))
+	page = o.read(o.path("pages/students/Anna-Berg.html"))
 	o.has(page, "Questions on your own code", "4.5 of 6 points")
+	o.has(o.read(o.path("pages/class.html")), ">own02a</th>")
+	o.lacks(o.read(o.path("pages/class.html")), "<h2>own02a")
 
 	// Commit 7caf8003 wrote marks that adjust the exercise's points.
 	o.write("old.csv", "student,name,exercise,points,bonus,comment\n17,Anna Berg,02a-failure-detector,,-7,\n")
@@ -55,6 +57,7 @@ Participant 202,Ben Cole,ben@example.org,Submitted for grading,Group A,,100.00,Y
 `
 	for kind, c := range map[string]struct{ course, solved, untouched string }{
 		"group": {"exercises:\n  02a: {deadline: 2026-11-17, worksheet: week.csv}\n", "Group A_11_assignsubmission_file", ""},
+		"class": {"exercises:\n  02a: {deadline: 2026-11-17, own_code: 10, worksheet: week.csv}\n", "Group A_11_assignsubmission_file", ""},
 		"team":  {"teams: {red: [17, 18]}\n", "17", "18"},
 	} {
 		t.Run(kind, func(t *testing.T) {
@@ -77,7 +80,13 @@ Participant 202,Ben Cole,ben@example.org,Submitted for grading,Group A,,100.00,Y
 				t.Fatal(err)
 			}
 			e, _ := exercise.Find(gradable, "02a")
-			students, err := quizFlags{submissions: []string{o.path("in")}, roster: plan.Roster.Text}.examinees(cmd, h, plan, e)
+			f := quizFlags{submissions: []string{o.path("in")}, roster: plan.Roster.Text}
+			if kind == "class" {
+				if f, err = (quizFlags{submissions: []string{o.dir}}).withClassFolder(); err != nil || f.class == nil {
+					t.Fatalf("the class's folder is not recognised: %v", err)
+				}
+			}
+			students, err := f.examinees(cmd, h, plan, e)
 			if err != nil || len(students) != 2 || students[0].ID != "17" || students[1].ID != "18" {
 				t.Fatalf("got %+v, %v", students, err)
 			}
@@ -85,6 +94,13 @@ Participant 202,Ben Cole,ben@example.org,Submitted for grading,Group A,,100.00,Y
 				if want := o.path("in/" + c.solved + "/" + name); s.submission.Path != want {
 					t.Errorf("%s is asked about %q, want %q", s.ID, s.submission.Path, want)
 				}
+			}
+			if kind == "class" {
+				o.write("by-hand.csv", "student,exercise,points,comment\n18,own02a,7,\n")
+				o.run(0, "class @")
+				o.has(o.read(o.path("out/grades.csv")), "own02a", "anna@example.org,100,,100\n", "ben@example.org,100,7,107\n")
+				o.has(o.read(o.path("out/students/Ben-Cole.html")), "7 of 10 points")
+				o.has(o.read(o.path("out/upload/moodle-02a.csv")), "ben@example.org,Submitted for grading,Group A,100,")
 			}
 		})
 	}

@@ -10,6 +10,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/similar"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 )
 
@@ -51,6 +52,9 @@ type section struct {
 	ShortSolution bool      // a published program is too short to compare
 	IsQuiz        bool      // a quiz has no code to compare
 }
+
+// IsOwnCode reports whether the section has only marks on questions, and no submissions.
+func (s section) IsOwnCode() bool { return grading.IsOwnCode(s.Name) }
 
 // mistake is a hint, and who got it.
 type mistake struct {
