@@ -45,7 +45,7 @@ func TestQuestionsOnOwnCodeAndTheirMarks(t *testing.T) {
 	// Commit 7caf8003 wrote marks that adjust the exercise's points.
 	o.write("old.csv", "student,name,exercise,points,bonus,comment\n17,Anna Berg,02a-failure-detector,,-7,\n")
 	table, _ = o.run(1, "grade @/in --roster @/class.csv --table --by-hand @/old.csv")
-	o.has(table, "anna@example.org,93\n")
+	o.has(table, "anna@example.org,93,4.5,97.5\n") // the first table is remembered
 }
 
 func TestQuestionsAreOnTheAttemptThatCounts(t *testing.T) {
