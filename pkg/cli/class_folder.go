@@ -112,11 +112,14 @@ func (c classFolder) write(ctx context.Context, dir string) (result handOutResul
 		return result, release.Fill(fresh, dir, func(temp string) error { return os.CopyFS(temp, os.DirFS(fresh)) })
 	}
 	taken, err := handout.Take(fresh, dir)
+	if err != nil {
+		return result, err
+	}
 	result.Updated = len(taken.Changed) > 0
-	var changes strings.Builder
-	taken.Print(&changes)
-	for line := range strings.Lines(changes.String()) {
-		result.Notes = append(result.Notes, fmt.Sprintf("%s: %s", dir, strings.TrimSpace(line)))
+	altered, err := handout.Altered(dir)
+	if altered != nil {
+		result.Notes = append(result.Notes, fmt.Sprintf("these files were added or changed in %s, and are kept; move them away and run this again before you hand the folder out: %s",
+			dir, sandbox.Shown(strings.Join(altered, ", "))))
 	}
 	return result, err
 }

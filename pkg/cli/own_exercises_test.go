@@ -90,3 +90,13 @@ func TestAHandOutGainsAnExerciseDuringTheTerm(t *testing.T) {
 		t.Error("the update has changed the student's work")
 	}
 }
+
+func TestClassPageNamesWorkThatWasLeftInTheHandOut(t *testing.T) {
+	o := sampleClass(t)
+	o.run(0, "class @")
+	o.lacks(o.read(o.path("out/class.html")), "added or changed")
+	o.write("out/handout/exercises/00c-warm-up.ipynb", o.read(clone+"/solutions/00c-warm-up.ipynb"))
+	o.write("out/handout/roster.csv", "name")
+	o.run(0, "class @")
+	o.has(o.read(o.path("out/class.html")), "exercises/00c-warm-up.ipynb, roster.csv")
+}
