@@ -111,7 +111,7 @@ func (f gradeFlags) warnOfOtherTables(w io.Writer, h jupyter.Home, files []handF
 			}
 		}
 		if fitting > 0 {
-			fmt.Fprintf(w, "%[1]s is not used, although an earlier run used it and it has points by hand for %[2]s of this run: add --by-hand %[1]s if they should count, or else remove the file\n",
+			fmt.Fprintf(w, "%[1]s is not used, although an earlier run used it and it has points by hand for %[2]s of this run: add --by-hand %[1]s if they should count, or else rename the file\n",
 				fromHere(path), grading.Count(fitting, "grade"))
 		}
 	}

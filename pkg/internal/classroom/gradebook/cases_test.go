@@ -42,7 +42,7 @@ func TestAWorksheetDatesOneOfTwoDownloads(test *testing.T) {
 	t.download("week1 (1)", 100, 100, 100)
 	t.expect("04b", "|100|100", "nothing shows which version a worksheet describes")
 	t.write("week1.csv", timesOf(afterClosing, onTime, onTime))
-	t.expect("04b", "|100|100", "keep only the download that belongs to the worksheet")
+	t.expect("04b", "|100|100", "grade each download with its own worksheet")
 }
 
 func TestARecordKeepsTheTimeOfAReplacedFile(test *testing.T) {

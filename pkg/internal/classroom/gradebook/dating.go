@@ -174,7 +174,7 @@ func (b *Book) dateVersions(s *submission) []work {
 	if len(times) >= len(versions) { // each version has a worksheet
 		earliest, latest = times[0], times[len(times)-1]
 	}
-	doubt := "the submission has changed, and nothing shows which version a worksheet describes; " + b.howToDate("keep only the download that belongs to the worksheet")
+	doubt := "the submission has changed, and nothing shows which version a worksheet describes; " + b.howToDate("grade each download with its own worksheet")
 	if len(times) == 0 {
 		doubt = "the worksheet describes another version of this submission; download the worksheet again, or " + b.howToDate("")
 	}

@@ -65,7 +65,7 @@ func (t *term) follow(whole story, visits []visit, careful bool) {
 	seen := whole // the part of the story that is in the downloads
 	seen.handedIn, seen.platform = nil, "found worksheets"
 	t.stage(seen)
-	seen.platform, t.times = "moodle", []Time{}
+	seen.platform, t.asked, t.times = "moodle", nil, []Time{}
 	days := map[string]int{} // by path
 	for _, v := range visits {
 		seen.today, t.now = v.day, noon(v.day)
