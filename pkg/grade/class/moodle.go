@@ -29,6 +29,9 @@ func (l *List) Worksheet() []Entry {
 	return l.worksheet
 }
 
+// HasTimes reports whether the list has a column for the time of submission, which may be empty.
+func (l *List) HasTimes() bool { return l != nil && l.table.columns[handedIn] != nil }
+
 // Submitters returns the rows of a grading worksheet that a folder of Moodle's download
 // belongs to, given the folder's [Origin.Student]. These are the members of a group, or
 // the student with that participant number. The result is nil if the worksheet does not

@@ -29,7 +29,7 @@ func (b *Book) dateWork() {
 	submissions := b.submissions()
 	throughMoodle := map[string]bool{}
 	for _, w := range b.work {
-		throughMoodle[w.Exercise] = throughMoodle[w.Exercise] || w.isFromMoodle() && hasTimes(w.sheet)
+		throughMoodle[w.Exercise] = throughMoodle[w.Exercise] || w.isFromMoodle() && w.sheet.HasTimes()
 	}
 	for i := range b.work {
 		w := &b.work[i]
@@ -41,7 +41,7 @@ func (b *Book) dateWork() {
 		case w.When.Evidence != grading.NoEvidence || !b.dated(w.Exercise) || slices.ContainsFunc(w.rows, isUnreadable):
 		case !w.isFromMoodle() && throughMoodle[w.Exercise]:
 			w.setRange(time.Time{}, b.Now, "it did not come through Moodle, so the worksheet's time is not its own; "+b.howToDate("set the file's time and use --file-times"))
-		case w.isFromMoodle() && w.rows != nil && !w.OtherAssignment && hasTimes(w.sheet):
+		case w.isFromMoodle() && w.rows != nil && !w.OtherAssignment && w.sheet.HasTimes():
 			w.setRange(time.Time{}, b.Now, "the worksheet lists no submission, so it seems older than the download; download the worksheet again")
 		}
 	}
@@ -56,10 +56,6 @@ func (b *Book) dateWork() {
 func (w work) isFromMoodle() bool { return w.report.From.Origin.System == moodle }
 
 func isUnreadable(e class.Entry) bool { return e.Unreadable != "" }
-
-func hasTimes(sheet *class.List) bool {
-	return slices.ContainsFunc(sheet.Worksheet(), func(e class.Entry) bool { return !e.Student.HandedIn.IsZero() })
-}
 
 func (w *work) setRange(earliest, latest time.Time, doubt string) {
 	w.When = grading.When{Evidence: grading.Between, Earliest: earliest, At: latest, Source: "at the latest", Doubt: doubt}

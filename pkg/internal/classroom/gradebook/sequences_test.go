@@ -56,7 +56,7 @@ func TestWholeTermsWithRepeatedDownloads(t *testing.T) {
 		seed, careful := first+uint64(i), i%2 == 0
 		s, visits := inventVisits(sim.NewRand(seed), careful)
 		if !t.Run(fmt.Sprint(seed), func(t *testing.T) { newTerm(t).follow(s, visits, careful) }) {
-			t.Fatalf("%+v\n%+v", s, visits)
+			t.Errorf("%+v\n%+v", s, visits)
 		}
 	}
 }
@@ -66,7 +66,8 @@ func (t *term) follow(whole story, visits []visit, careful bool) {
 	seen.handedIn, seen.platform = nil, "found worksheets"
 	t.stage(seen)
 	seen.platform, t.asked, t.times = "moodle", nil, []Time{}
-	days := map[string]int{} // by path
+	days := map[string]int{}        // by path
+	unrecorded := map[string]bool{} // the exercises whose first files had no worksheet to date them
 	for _, v := range visits {
 		seen.today, t.now = v.day, noon(v.day)
 		if v.dropOld && !v.noWorksheet {
@@ -80,12 +81,13 @@ func (t *term) follow(whole story, visits []visit, careful bool) {
 					seen.handedIn = append(seen.handedIn, h)
 				}
 			}
+			unrecorded[e] = unrecorded[e] || len(files) > 0 && !seen.hasWork(e)
 			if !v.noWorksheet {
 				t.write("sheets/"+e+" "+v.name+".csv", worksheetOf(e, files))
 			}
 		}
 		if !v.idle && len(seen.handedIn) > 0 {
-			t.compareRun(seen, careful)
+			t.compareRun(seen, func(e string) bool { return careful && seen.hasWork(e) && !unrecorded[e] })
 		}
 	}
 	for i, line := range t.times {
@@ -94,28 +96,32 @@ func (t *term) follow(whole story, visits []visit, careful bool) {
 		}
 	}
 	if len(seen.handedIn) > 0 {
-		t.compareRun(seen, true)
+		t.compareRun(seen, seen.hasWork)
 	}
 }
 
+// hasWork reports whether somebody has worked on an exercise. Until then, nothing shows which
+// worksheet is its own.
+func (s story) hasWork(exercise string) bool {
+	return slices.ContainsFunc(s.handedIn, func(h handIn) bool { return h.exercise == exercise && h.score != untouched })
+}
+
 // compareRun grades the class, fills in each worksheet, and grades the class again.
-func (t *term) compareRun(s story, complete bool) {
+func (t *term) compareRun(s story, isKnown func(exercise string) bool) {
 	t.mark(s, idOf)
 	table, said, err := t.run()
 	t.must(err)
 	t.times = t.book.Record()
 	assignments := t.book.Assignments()
 	for _, e := range assigned {
-		// Without any work on an exercise, nothing shows which worksheet is its own.
-		found := slices.ContainsFunc(s.handedIn, func(h handIn) bool { return h.exercise == e && h.score != untouched })
 		if !slices.Contains(table[0], fullName(e)) {
-			if found || s.today > deadline {
+			if s.hasWork(e) || s.today > deadline {
 				t.Errorf("on day %d, %s has no column", s.today, e)
 			}
 			continue
 		}
 		for _, who := range students {
-			if got, want := cell(table, who, e), written(s.grade(who, e)); got != want && (got != "" || complete && found) {
+			if got, want := cell(table, who, e), written(s.grade(who, e)); got != want && (got != "" || isKnown(e)) {
 				t.Errorf("on day %d, %s has %q in %s, not %q\n%s", s.today, who, got, e, want, said)
 			}
 		}
