@@ -49,6 +49,10 @@ func TestSiteTourNeedsNoCode(t *testing.T) {
 
 func (p *Page) playTheTour() {
 	lab, t := p.lab, p.lab.t
+	lab.click("the link to a chapter", inCell(0, `a[href$="chapter-2"]`))
+	lab.until(time.Minute, "see that chapter", script(`(node => node.checkVisibility() && (box => box.top > 0 && box.top < innerHeight)(node.getBoundingClientRect()))(
+		panel.content.widgets.find(c => c.model.id === "chapter-2").node.querySelector("h2") ?? document.head)`))
+
 	cell := p.toScene("cap")
 	lab.click("a wrong answer", inScene(cell, "Both shops"))
 	lab.click("the way to the end", inScene(cell, "Skip to the end"))
@@ -82,8 +86,14 @@ func (p *Page) playTheTour() {
 	lab.hands().Drag(handle, 0.5, 7, 12)
 	lab.until(time.Minute, "reach the first goal", inCell(cell, "li:first-child[data-reached]"))
 
-	if runs := p.Cells()[cell].Count; runs != 3 {
-		t.Errorf("the kernel has run %d cells, want only these three", runs)
+	cell = p.toScene("your-chain")
+	lab.click("mining", fmt.Sprintf(`[...%s.querySelectorAll("label")].find(e => e.textContent === "mine")`, inCell(cell, ".jp-OutputArea")))
+	lab.click("the control's offer to run", inCell(cell, ".faultline-message button"))
+	lab.until(2*time.Minute, "see the scorecard of a mined chain", inCell(cell, ".jp-OutputArea")+`.innerText.includes("confirmations")`)
+	p.Screenshot("tour-finale")
+
+	if runs := p.Cells()[cell].Count; runs != 4 {
+		t.Errorf("the kernel has run %d cells, want only these four", runs)
 	}
 	if open := evaluate[int](p, `panel.content.widgets.filter(c => c.model.type === "code" && !c.inputHidden).length`); open != 0 {
 		t.Errorf("the code of %d cells is unfolded", open)
