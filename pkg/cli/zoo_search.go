@@ -138,6 +138,7 @@ func addReached(a, b explore.Reached) explore.Reached {
 	return explore.Reached{
 		States:   max(a.States, b.States),
 		Statuses: sum(a.Statuses, b.Statuses), Final: sum(a.Final, b.Final), Takeovers: sum(a.Takeovers, b.Takeovers), Outputs: sum(a.Outputs, b.Outputs),
-		Begun: a.Begun + b.Begun, Answered: a.Answered + b.Answered, Stuck: a.Stuck + b.Stuck, Crashes: a.Crashes + b.Crashes,
+		Faults: sum(a.Faults, b.Faults),
+		Begun:  a.Begun + b.Begun, Answered: a.Answered + b.Answered, Stuck: a.Stuck + b.Stuck, Crashes: a.Crashes + b.Crashes,
 	}
 }

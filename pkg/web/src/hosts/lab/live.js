@@ -5,7 +5,7 @@ import { showEarlierBets } from "./earlier.js";
 import { addGuesses } from "./guess.js";
 import { watchNotebook } from "./notebook.js";
 import { markOutdated } from "./outdated.js";
-import { keepResultsInView } from "./scroll.js";
+import { keepLinkTargetsInView, keepResultsInView } from "./scroll.js";
 
 /**
  * Notebook 7 looks for its shortcuts before an output sees a key, unless the element has this attribute.
@@ -33,6 +33,7 @@ export const livePlugin = {
   autoStart: true,
   activate: (app) => {
     keepResultsInView(app);
+    keepLinkTargetsInView();
     window.addEventListener("keydown", leaveArrowsToOutputs, true);
     app.docRegistry.addWidgetExtension("Notebook", {
       createNew: (/** @type {import("@jupyterlab/notebook").NotebookPanel} */ panel) => {

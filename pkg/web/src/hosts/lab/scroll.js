@@ -1,5 +1,5 @@
 // After Shift+Enter, JupyterLab scrolls to the next cell, which often moves the
-// result out of view. This keeps the top of the result in view instead.
+// result out of view. This keeps the top of the result in view instead, and likewise the target of a link.
 
 import { CodeCell } from "@jupyterlab/cells";
 import { NotebookActions } from "@jupyterlab/notebook";
@@ -55,3 +55,23 @@ export const keepResultsInView = (app) => {
     }
   });
 };
+
+/**
+ * Keeps the target of a link within a notebook at the top for a moment. JupyterLab only estimates
+ * the heights of cells that are out of view, so the target moves once the cells above it are drawn.
+ */
+export const keepLinkTargetsInView = () =>
+  addEventListener("click", async ({ target }) => {
+    const link = target instanceof Element ? target.closest('.jp-Notebook a[href^="#"]') : null,
+      id = CSS.escape(link?.getAttribute("href")?.slice(1) ?? ""),
+      anchor = link?.closest(".jp-Notebook")?.querySelector(`[data-jupyter-id="${id}"]`);
+    if (!anchor) return;
+    const following = new AbortController(),
+      { signal } = following;
+    for (const gesture of gestures) addEventListener(gesture, () => following.abort(), { capture: true, signal });
+    setTimeout(() => following.abort(), afterwards);
+    while (!signal.aborted) {
+      anchor.scrollIntoView();
+      await new Promise(requestAnimationFrame);
+    }
+  });
