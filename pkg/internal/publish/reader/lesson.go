@@ -146,7 +146,7 @@ func (l *lesson) body(text *prose, questions []question) string {
 	var b strings.Builder
 	start := 0 // of the current part
 	for i, cell := range l.notebook.Cells {
-		if cell.Type == notebook.Markdown && strings.HasPrefix(cell.Source, "## ") {
+		if cell.Type == notebook.Markdown && (strings.HasPrefix(cell.Source, "## ") || strings.HasPrefix(cell.ID, "chapter-")) {
 			b.WriteString(questionsOn(l.notebook.Cells[start:i], questions))
 			start = i
 		}
