@@ -84,8 +84,15 @@ func TestTimesKeepWhatTheInstructorWrote(t *testing.T) {
 	if err := times.Save(record); err == nil {
 		t.Error("a file that had changed since it was read was replaced")
 	}
-	_, err = folderWith(t, map[string]string{TimesFile: header + "ann;;00a;11/3/2026 18:30;v12"}).Times(known)
-	if err == nil || !strings.Contains(err.Error(), "line 2") {
-		t.Errorf("an ambiguous date gives %v", err)
+	for line, valid := range map[string]bool{
+		"ann;;00a;11/3/2026 18:30;v12":   false,
+		"ann;;00a;2026-11-03 18:30;v12.": false,
+		"ann;;00a;2026/11/03 18:30;v12":  true,
+		"ann;;00a;3 Nov 2026 18:30;v12":  true,
+	} {
+		times, err := folderWith(t, map[string]string{TimesFile: header + line}).Times(known)
+		if valid && (err != nil || !times.List[0].At.Equal(at)) || !valid && (err == nil || !strings.Contains(err.Error(), "line 2")) {
+			t.Errorf("%s gives %+v, %v", line, times.List, err)
+		}
 	}
 }

@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"io/fs"
 	"os"
+	"regexp"
 	"slices"
 	"strings"
 	"time"
@@ -68,12 +69,21 @@ func (t Times) column(name string) int {
 }
 
 // timeLayouts leave out 3/11/2026, which is a different day in different countries.
-var timeLayouts = []string{"2006-01-02 15:04", "2006-01-02 15:04:05", "2006-01-02T15:04", "2006-01-02T15:04:05", time.RFC3339, "2.1.2006 15:04", "2.1.2006 15:04:05"}
+var timeLayouts = []string{
+	"2006-01-02 15:04", "2006-01-02 15:04:05", "2006-01-02T15:04", "2006-01-02T15:04:05", time.RFC3339,
+	"2006/1/2 15:04", "2006/1/2 15:04:05", "2.1.2006 15:04", "2.1.2006 15:04:05", "2 Jan 2006 15:04", "2 January 2006 15:04",
+}
+
+// hash matches the content of a line as a run has written it.
+var hash = regexp.MustCompile(`^[a-z0-9]+$`)
 
 func readTime(cell func(string) string, exercises []*exercise.Exercise) (gradebook.Time, error) {
 	one := gradebook.Time{Student: cell("student"), Content: strings.ToLower(cell("content")), File: cell("file")}
 	if one.Student == "" || one.Content == "" || cell("exercise") == "" {
 		return one, errors.New("the student, the exercise or the content is missing: remove the line, and fill in the time of the line that the next run adds")
+	}
+	if !hash.MatchString(one.Content) {
+		return one, fmt.Errorf("the content is %q, which identifies no file: undo the change to it, or remove the line", cell("content"))
 	}
 	e, err := exercise.Find(exercises, strings.ToLower(cell("exercise")))
 	if err != nil {
