@@ -17,13 +17,13 @@ var definitionBank = bank{
 			"Berlin receives a payment from Tokyo, and notes it as received two seconds before it was stamped as sent.",
 			"No message arrives before it is sent. The two times come from clocks that have drifted apart.",
 		}},
-		{"A member can lie", situation{
-			"Lagos tells Tokyo that Alice has paid Bob, and deliberately tells Berlin that she has paid Carol.",
+		{"A computer can lie", situation{
+			"Lagos tells Tokyo that Alice has paid Bob, and deliberately tells Berlin that she has paid Dave.",
 			"A computer that tells different stories on purpose has a Byzantine fault.",
 		}},
 	},
 	practice: situation{
-		"Alice pays the same coin to Bob and to Carol. Tokyo hears of Bob's payment first and Berlin of Carol's, and each believes the first.",
+		"Alice pays the same coin to Bob and to Dave. Tokyo hears of Bob's payment first and Seoul of Dave's, and each honestly believes the first.",
 		"Both computers are honest and follow the same rule. The payments merely reached them in different orders, so their ledgers differ.",
 	},
 	practiceRight: 1,

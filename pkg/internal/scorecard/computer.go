@@ -29,6 +29,7 @@ const releaseTimer = "release"
 type computer struct {
 	chain chain
 	till  *till
+	watch *branchWatch
 	isOld bool // it rejects blocks that contain bulk
 
 	// Blocks and votes from the computers in heldFrom do not arrive before heldUntil.
@@ -100,6 +101,9 @@ func (c *computer) Timer(env sim.Env, name string) {
 }
 
 func (c *computer) serve(env sim.Env) {
+	if c.watch != nil {
+		c.watch.look(env, c.chain)
+	}
 	if c.till != nil {
 		c.till.serve(env)
 	}

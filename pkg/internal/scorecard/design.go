@@ -112,7 +112,7 @@ func (d Design) resembles() string {
 	case 3*d.Quorum > 2*Computers:
 		return "Cosmos, which runs Tendermint. Cosmos weighs votes by stake, however, so extra names gain nothing there."
 	case 2*d.Quorum > Computers:
-		return "a company's Raft cluster, such as etcd, whose members are known and trusted."
+		return "a company's database. With a simple majority, Tendermint must trust its members, as Raft does."
 	}
 	return "no real blockchain, because two of its quorums need not have a computer in common."
 }

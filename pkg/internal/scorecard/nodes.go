@@ -24,6 +24,9 @@ func (d day) node(id sim.ID, isRestart bool) sim.Node {
 	if id == Tokyo || id == Paris {
 		c.till = &till{design: d.Design, chain: c.chain}
 	}
+	if d.Plan == SecretChain && (id == Tokyo || id == Oslo) {
+		c.watch = &branchWatch{isSecret: id == Oslo}
+	}
 	if d.Holds {
 		c.heldFrom, c.heldUntil = d.west(), d.Lasts
 		switch {

@@ -60,6 +60,8 @@ type Day struct {
 	Number int // from 1
 	Tally
 	Events []Event
+	// Branches has each change of the public and the secret chain, if the trick has them.
+	Branches []Branch
 
 	thefts, refusals []string // the cause of each
 }
@@ -101,6 +103,7 @@ func Try(d Design, name string, days int) (Row, error) {
 	}
 	trick := tricks[index]
 	row := Row{Trick: trick}
+	row.Story = trick.storyFor(d)
 	var thefts, refusals []string
 	for number := 1; number <= days; number++ {
 		seed := uint64(number*len(tricks) + index) // no two tricks share their luck
@@ -144,6 +147,10 @@ func judge(d Design, outputs []sim.Out) (result Day) {
 	var sales []report                       // to Alice
 	ledgers := map[sim.ID]nakamoto.Account{} // who has her coin in the end, by the shop's computer
 	for _, out := range outputs {
+		if branch, ok := out.Value.(Branch); ok {
+			branch.At = out.At
+			result.Branches = append(result.Branches, branch)
+		}
 		r, ok := out.Value.(report)
 		if !ok {
 			continue

@@ -1,6 +1,7 @@
 package scorecard
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -97,7 +98,7 @@ var tricks = []Trick{
 	},
 	{
 		Name:    "The secret chain",
-		Story:   "Alice pays Bob, and pays herself in a secret ledger. She has one vote, or 30% of the hash rate.",
+		Story:   "Alice pays Bob, and pays herself in a secret ledger.",
 		Defence: "Her secret ledger never undid a sale.",
 		Lasts:   4 * time.Hour,
 		Plan:    SecretChain,
@@ -111,6 +112,17 @@ var tricks = []Trick{
 		Ending:  "The four computers go back to the old version.",
 		Plan:    Upgrade,
 	},
+}
+
+// storyFor returns the story, with Alice's strength in this design where that matters.
+func (t Trick) storyFor(d Design) string {
+	switch {
+	case t.Plan != SecretChain:
+		return t.Story
+	case d.Mining:
+		return fmt.Sprintf("%s She has %d%% of the hash rate.", t.Story, secretShare)
+	}
+	return t.Story + " She has one of the seven votes."
 }
 
 func (t Trick) west() sim.Group {

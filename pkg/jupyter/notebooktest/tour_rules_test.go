@@ -24,7 +24,7 @@ var otherRules = map[string][2]string{
 	"cap":           {`const majority = 2`, `const majority = 1`},
 	"who-lies":      {`m.Payment != w.heard.Payment`, `m.Payment == w.heard.Payment`},
 	"two-thirds":    {`3*votes > 2*computers`, `votes > 0`},
-	"timeouts":      {`v.timeout += v.growth`, `v.timeout += 0`},
+	"timeouts":      {`v.timeout += v.growth`, `v.timeout += time.Second`},
 	"proof-of-work": {`block.Hash(), "0")`, `block.Hash(), "00")`},
 	"longest-chain": {`len(news) > len(m.chain)`, `len(news) > len(m.chain) && len(m.chain) == 0`},
 	"confirmations": {`confirmations >= t.wait`, `confirmations >= 1`},
@@ -35,16 +35,16 @@ var otherRules = map[string][2]string{
 // troubles has, for each scene with answers, those that mean trouble for Bob.
 var troubles = map[string][]string{
 	"double-spend":  {"Both do", "Neither does"},
-	"one-computer":  {"Two", "None"},
+	"one-computer":  {"Both do", "Neither does"},
 	"two-generals":  {"Only Bob", "Only Tokyo"},
 	"backup":        {"Only Carol's", "Only Alice's", "Neither one"},
 	"raft":          {"They stop for good"},
 	"cap":           {"Both shops", "Neither shop"},
 	"who-lies":      {"That all is well", "That somebody lies"},
-	"two-thirds":    {"Two"},
+	"two-thirds":    {"Both do", "Neither does"},
 	"timeouts":      {"No computer accepts it", "Only some accept it"},
 	"proof-of-work": {"About 5", "All 8"},
-	"longest-chain": {"The payment to Bob", "The payment to Dave", "Both payments"},
+	"longest-chain": {"Only Bob's", "Only Dave's", "Both of them", "Neither one"},
 	"confirmations": {"5 to 50", "More than 50"},
 }
 
@@ -72,7 +72,8 @@ func (s shownScene) result() string {
 	return s.Recording.Scene.Outcome.Answer + ": " + s.Recording.Scene.Outcome.Text
 }
 
-// The reader always picks one of the answers that mean trouble. answers.test.js tries the answers' positions.
+// One reader always picks an answer that means trouble, and another never does.
+// answers.test.js tries the answers' positions.
 func TestExpectingTroubleDoesNotBeatChance(t *testing.T) {
 	var chance, gloom, hope float64
 	for _, cell := range tour(t).CodeCells() {
@@ -93,6 +94,9 @@ func TestExpectingTroubleDoesNotBeatChance(t *testing.T) {
 	t.Logf("chance wins %.1f bets, expecting trouble %.1f, and expecting none %.1f", chance, gloom, hope)
 	if gloom > chance {
 		t.Error("expecting trouble beats chance")
+	}
+	if hope > chance+1 {
+		t.Error("expecting no trouble beats chance by more than one bet")
 	}
 }
 

@@ -48,9 +48,9 @@ func playBackup(newNode func(sim.ID) sim.Node) {
 	}
 	newBob := func() sim.Node { return &clerk{} }
 	nb.Scene(c, withPeople(2, newNode, newBob), nb.SceneOptions{
-		Title: "Tokyo answers at once, and copies its ledger to Seoul every second.",
-		Question: "Carol buys a bike after 0.3 seconds, and Alice after 1.3. After 1.8, " +
-			"lightning hits Tokyo, and Seoul takes over. Whose payment is in Seoul's ledger?",
+		Title: "Tokyo copies its ledger to Seoul every second.",
+		Question: "Tokyo says “paid” at once, to Carol after 0.3 seconds and to Alice after 1.3. " +
+			"After 1.8, lightning hits it. Whose payment is in Seoul's ledger?",
 		Answers:  backupAnswers.all(),
 		Cast:     append(cast, shop(bob)...),
 		Backdrop: sea,

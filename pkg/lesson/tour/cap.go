@@ -45,8 +45,8 @@ func playCAP(newNode func(sim.ID) sim.Node) {
 	}
 	newCarol := func() sim.Node { return honestCustomer{} }
 	nb.Scene(c, withPeople(capComputers, newNode, newAlice, newCarol), nb.SceneOptions{
-		Title: "A sale needs the votes of two of the three computers.",
-		Question: "The shark bites through the cable between the islands, and Alice pays both " +
+		Title: "Two of three computers are a majority.",
+		Question: "A sale needs a majority. The shark bites the cable, and Alice pays both " +
 			"shops with one coin. Which shop gives her a bike?",
 		Answers:  capAnswers.all(),
 		Cast:     s.cast(),

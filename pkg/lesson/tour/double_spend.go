@@ -13,7 +13,8 @@ import (
 // In this scene, Alice pays both shops with one coin, faster than their computers can tell
 // each other. Then the reader takes her place.
 
-var doubleSpendAnswers = whichOfTwo{"Only Bob", "Only Dave", "Both do", "Neither does"}
+// sellerAnswers are the answers to the question who hands over a bike.
+var sellerAnswers = whichOfTwo{"Only Bob", "Only Dave", "Both do", "Neither does"}
 
 // computerOfShop holds the computer that each shopkeeper believes.
 var computerOfShop = map[string]sim.ID{bob: tokyoID, dave: seoulID}
@@ -35,7 +36,7 @@ func playDoubleSpend(newNode func(sim.ID) sim.Node) {
 		Title: "Alice has one coin, and promises it to both shops.",
 		Question: "Each computer believes the first payment that it hears of. " +
 			"Alice pays Bob first. Who hands over a bike?",
-		Answers:  doubleSpendAnswers.all(),
+		Answers:  sellerAnswers.all(),
 		Cast:     append(cast, twoShops(2)...),
 		Backdrop: sea,
 		Messages: "coin",
@@ -157,7 +158,7 @@ func endDoubleSpend(w *sim.World) nb.Outcome {
 	}
 	byReader := len(payments) == 2 && payments[0].Coin > 1
 	o := nb.Outcome{
-		Answer: doubleSpendAnswers.of(soldBy(bob), soldBy(dave)),
+		Answer: sellerAnswers.of(soldBy(bob), soldBy(dave)),
 		Good:   len(sales) == 1,
 		Goals: []nb.Goal{
 			{

@@ -139,9 +139,9 @@ func (v *Validator) startRound(env sim.Env) {
 }
 
 var timeoutsCell = newCell(func() {
-	growth := 2 * time.Second
-	if nb.Choice("the timeout", "grows", "is fixed") == "is fixed" {
-		growth = 0
+	var growth time.Duration
+	if nb.Choice("the timeout", "is fixed", "grows") == "grows" {
+		growth = 2 * time.Second
 	}
 	Play("timeouts", func(sim.ID) sim.Node {
 		return &Validator{timeout: 2 * time.Second, growth: growth}

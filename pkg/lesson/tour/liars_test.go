@@ -62,7 +62,7 @@ func TestACaughtLetterLeavesNoProof(t *testing.T) {
 
 func TestAQuorumWithstandsFewerThanAThird(t *testing.T) {
 	const rule = "votes for a sale"
-	checkSettings(t, twoThirdsCell, "One",
+	checkSettings(t, twoThirdsCell, "Only Bob",
 		setting{controls{traitorsControl: "2"}, "two bikes", []int{1}},
 		setting{controls{trickControl: staysSilent}, "Carol gets", nil},
 		setting{controls{trickControl: staysSilent, rule: "all"}, "never", []int{2}},
@@ -74,12 +74,22 @@ func TestAQuorumWithstandsFewerThanAThird(t *testing.T) {
 }
 
 func TestAGrowingTimeoutBeatsOnlyASteadyDelay(t *testing.T) {
-	checkSettings(t, timeoutsCell, "All four accept it",
+	checkSettings(t, timeoutsCell, "No computer accepts it",
 		setting{controls{delayControl: "1"}, "first round", nil},
-		setting{controls{delayControl: "11"}, "round 6", []int{1}},
-		setting{controls{growthControl: "is fixed"}, "still waiting", []int{2}},
-		setting{controls{watchingControl: "follows the timeout"}, "still waiting", []int{3}},
+		setting{nil, "After 5 rounds", nil},
+		setting{controls{growthControl: "grows"}, "round 3", []int{1}},
+		setting{controls{growthControl: "grows", delayControl: "11"}, "round 6", []int{1, 2}},
+		setting{controls{watchingControl: "follows the timeout"}, "still waiting", nil},
+		setting{controls{growthControl: "grows", watchingControl: "follows the timeout"},
+			"still waiting", []int{3}},
 	)
+}
+
+func TestTheTitleOfAnElectionFollowsTheControls(t *testing.T) {
+	const want = "Carol wants a bike, and Alice runs 2 of the 7 computers."
+	if got := (election{computers: 7, traitors: 2, isSilent: true}).title(); got != want {
+		t.Errorf("the title is %q, want %q", got, want)
+	}
 }
 
 // nonsense outputs and sends what no scene expects, including values that cannot be compared.

@@ -16,7 +16,7 @@ const (
 	bobsMiner, davesMiner sim.ID = 0, 4
 )
 
-var forkAnswers = []string{"The payment to Bob", "The payment to Dave", "Both payments"}
+var forkAnswers = whichOfTwo{"Only Bob's", "Only Dave's", "Both of them", "Neither one"}
 
 // brokenCable is a partition between the miners of the two islands.
 type brokenCable struct {
@@ -50,9 +50,9 @@ func playLongestChain(newNode func(sim.ID) sim.Node) {
 	c := b.config()
 	nb.Scene(c, newNode, nb.SceneOptions{
 		Title: "The cable is broken, and Alice pays both shops with one coin.",
-		Question: "Two miners work on Bob's island, and three on Dave's. " +
-			"After 50 minutes, the cable is repaired. Which payment stays in the ledger?",
-		Answers:  forkAnswers,
+		Question: "Each shop sees its payment in a block. " +
+			"After 50 minutes, the cable is repaired. Whose payment stays in the ledger?",
+		Answers:  forkAnswers.all(),
 		Cast:     b.cast(),
 		Backdrop: sea,
 		Messages: "block",
@@ -155,13 +155,9 @@ func (b brokenCable) judge(w *sim.World) nb.Outcome {
 			loser = own
 		}
 	}
-	o := nb.Outcome{Answer: forkAnswers[1]}
-	if paysBob {
-		o.Answer = forkAnswers[0]
-	}
+	o := nb.Outcome{Answer: forkAnswers.of(paysBob, paysDave)}
 	switch {
 	case paysBob && paysDave:
-		o.Answer = forkAnswers[2]
 		o.Text = "The islands still have different ledgers."
 		o.Why = "Neither has given up its chain, so the coin is spent twice."
 	case loser.isDropped:
@@ -179,7 +175,7 @@ func (b brokenCable) judge(w *sim.World) nb.Outcome {
 	}
 	o.Goals = []nb.Goal{
 		{
-			Text:    "Click a computer to ship it across, so that Bob's payment wins.",
+			Text:    "Click a glowing computer to ship it across, so that Bob's payment wins.",
 			Reached: loser.keeper == dave,
 		},
 		{Text: "Drag the clock, so that neither shop loses a bike.", Reached: o.Good},

@@ -11,8 +11,8 @@ import (
 func TestMachinesWinBlocksAndNamesDoNot(t *testing.T) {
 	checkSettings(t, proofOfWorkCell, "About 2",
 		setting{nil, "2 of 8 blocks", nil},
-		setting{controls{namesControl: "1000000"}, "2 of 8 blocks", []int{1}},
-		setting{controls{machinesControl: "4"}, "5 of 8 blocks", []int{2}},
+		setting{controls{namesControl: "1000000"}, "2 of 8 blocks", []int{2}},
+		setting{controls{machinesControl: "4"}, "5 of 8 blocks", []int{1}},
 	)
 }
 
@@ -30,7 +30,7 @@ func TestEveryFieldOfABlockChangesItsHash(t *testing.T) {
 }
 
 func TestAPartitionRevertsAPayment(t *testing.T) {
-	checkSettings(t, longestChainCell, "The payment to Dave",
+	checkSettings(t, longestChainCell, "Only Dave's",
 		setting{nil, "Bob's payment has vanished", nil},
 		setting{controls{"Berlin": west}, "Dave's payment has vanished", []int{1}},
 		setting{controls{repairControl: "5"}, "has paid for it", []int{2}},

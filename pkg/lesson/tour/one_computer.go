@@ -33,7 +33,6 @@ const (
 var (
 	alicePaysBob  = Payment{From: alice, To: bob, Coin: 1}
 	alicePaysDave = Payment{From: alice, To: dave, Coin: 1}
-	bikeCounts    = []string{"None", "One", "Two"}
 )
 
 func playOneComputer(newNode func(sim.ID) sim.Node) {
@@ -64,9 +63,9 @@ func playOneComputer(newNode func(sim.ID) sim.Node) {
 	cast[tokyoID].Control = "Tokyo"
 	nb.Scene(c, withPeople(1, newNode, newClerk, newClerk, newAlice), nb.SceneOptions{
 		Title: "Both shops now ask Tokyo before they hand over a bike.",
-		Question: "Alice sends her one coin to both shops at the very same moment. " +
-			"How many bikes does she get?",
-		Answers:  bikeCounts,
+		Question: "Alice sends her one coin to both shops at the same moment. " +
+			"Dave's cable is a little slower. Who hands over a bike?",
+		Answers:  sellerAnswers.all(),
 		Cast:     slices.Concat(cast, shop(bob), shop(dave)),
 		Backdrop: sea,
 		Label:    paymentLabel,
@@ -141,10 +140,12 @@ func oneComputerCaption(e sim.Event) string {
 }
 
 func (s tokyoState) end(w *sim.World) nb.Outcome {
-	bikes, silence := len(oneComputerSales(w)), hasOutput(w, askingBob, gaveUp{})
+	sales := oneComputerSales(w)
+	bikes, silence := len(sales), hasOutput(w, askingBob, gaveUp{})
 	o := nb.Outcome{
-		Answer: bikeCounts[bikes],
-		Good:   bikes == 1,
+		Answer: sellerAnswers.of(
+			slices.Contains(sales, alicePaysBob), slices.Contains(sales, alicePaysDave)),
+		Good: bikes == 1,
 		Goals: []nb.Goal{
 			{Text: "Click Tokyo to crash it. What does Bob notice?"},
 			{Text: "Click it again, so that it is only slow. Can Bob tell the difference?"},

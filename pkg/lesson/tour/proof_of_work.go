@@ -168,9 +168,11 @@ func (l lottery) judge(w *sim.World) nb.Outcome {
 		Good:   2*hers <= len(chain),
 		Text: fmt.Sprintf("With %s names, Alice has mined %d of %s.",
 			withCommas(l.names), hers, counted(len(chain), "block")),
-		Why: "A name cannot compute a hash. " + fmt.Sprintf(
-			"She makes %d of every %d tries, and luck does the rest.",
+		Why: fmt.Sprintf("She makes %d of every %d tries, and luck does the rest.",
 			l.machines, honestMiners+l.machines),
+	}
+	if l.names == mostNames {
+		o.Why = "A name cannot compute a hash. " + o.Why
 	}
 	if hers > 6 {
 		o.Answer = lotteryAnswers[2]
@@ -179,12 +181,12 @@ func (l lottery) judge(w *sim.World) nb.Outcome {
 	}
 	o.Goals = []nb.Goal{
 		{
-			Text:    "Click one of her names to invent a million. Does it help?",
-			Reached: l.names == mostNames,
-		},
-		{
 			Text:    "Click her machine to buy more, until she mines most blocks.",
 			Reached: !o.Good && l.machines > 1,
+		},
+		{
+			Text:    "Machines are expensive. Click a name to try a million names instead.",
+			Reached: l.names == mostNames,
 		},
 	}
 	return o

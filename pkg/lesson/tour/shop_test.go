@@ -28,7 +28,7 @@ func TestTheBetsOfTheFirstChapters(t *testing.T) {
 	}{
 		{doubleSpendCell, "Both do", "two bikes for one coin", false},
 		{timestampsCell, "8.6 s", "two bikes for one coin", false},
-		{oneComputerCell, "One", "one bike", true},
+		{oneComputerCell, "Only Bob", "one bike", true},
 		{retriesCell, "201", "3 coins for 2 bikes", false}, // 200 in theory
 		{twoGeneralsCell, "Only Bob", "keeps her coin", false},
 		{backupCell, "Only Carol's", "Alice has a bike", false},

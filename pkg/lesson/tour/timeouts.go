@@ -19,6 +19,8 @@ const (
 	stormLength = 42*time.Second + time.Second/2
 	// chaseLength leaves time for five, after which the delay would outgrow its row of blocks.
 	chaseLength = 30*time.Second + time.Second/2
+	// equalRounds is how many rounds are shown if all of them have the same timeout.
+	equalRounds = 5
 )
 
 var (
@@ -44,20 +46,25 @@ func playTimeouts(newNode func(sim.ID) sim.Node) {
 		isWatching: nb.Choice(watchingControl, "is steady", "follows the timeout") != "is steady",
 	}
 	c, limit := stormConfig(s.need), stormLength
+	failed := failedRounds(newNode)
 	if s.isWatching {
 		limit = chaseLength
-		for _, r := range failedRounds(newNode) {
+		for _, r := range failed {
 			link := linkFor(s.needIn(r))
 			justBefore := max(r.start-1, 0)
 			c.Faults = append(c.Faults, sim.SetLink(justBefore, validators, validators, link))
 		}
 	}
+	if len(failed) > equalRounds && !grows(failed) {
+		last := failed[equalRounds-1]
+		limit = last.start + last.timeout*3/4
+	}
 	isOver := func(w *sim.World) bool { return acceptances(w) == len(validators) }
 	var rounds []round
 	nb.Scene(c, newNode, nb.SceneOptions{
 		Title: "Carol pays for a bike, and Alice slows down every message.",
-		Question: "The computers cannot know how slow the network is. Their first timeout is too " +
-			"short, and they lengthen it after each failure. What happens to Carol's payment?",
+		Question: "All four computers are honest, and no message is lost. Each leader in turn " +
+			"gets two seconds. What happens to Carol's payment?",
 		Answers:  timeoutAnswers,
 		Cast:     s.cast(),
 		Backdrop: sea,
@@ -100,6 +107,11 @@ func failedRounds(newNode func(sim.ID) sim.Node) (rounds []round) {
 		return false
 	})
 	return rounds
+}
+
+// grows reports whether the last round has a longer timeout than the first.
+func grows(rounds []round) bool {
+	return len(rounds) > 1 && rounds[len(rounds)-1].timeout > rounds[0].timeout
 }
 
 func (s storm) needIn(r round) time.Duration {
@@ -186,7 +198,7 @@ func (s storm) view(w *sim.World, v *nb.View, rounds []round) {
 
 func (s storm) judge(w *sim.World, rounds []round) nb.Outcome {
 	isSold := len(ledgerOf(w, 0)) > 0
-	grows := len(rounds) > 1 && rounds[len(rounds)-1].timeout > rounds[0].timeout
+	isGrowing := grows(rounds)
 	o := nb.Outcome{Answer: timeoutAnswers[0], Good: isSold}
 	if n := acceptances(w); n == len(validators) {
 		o.Answer = timeoutAnswers[2]
@@ -200,26 +212,26 @@ func (s storm) judge(w *sim.World, rounds []round) nb.Outcome {
 		o.Why = "The votes arrive before the time is up."
 	case isSold:
 		o.Text = fmt.Sprintf("Carol gets her bike in round %d.", len(rounds))
-		o.Why = "A timeout that keeps growing overtakes any steady delay, however long."
-	case grows && s.isWatching:
+		o.Why = "At last, the computers have waited as long as a round needs."
+		if s.need == longestNeed*time.Second {
+			o.Why = "A timeout that keeps growing overtakes any steady delay, however long."
+		}
+	case isGrowing && s.isWatching:
 		o.Why = "A delay without any limit can stay ahead forever. But nobody has decided wrongly."
-	case grows:
+	case isGrowing:
 		o.Why = "The timeout grows, but no round has succeeded yet."
 	default:
-		o.Why = "The timeout never grows, so every round fails in the same way."
+		o.Why = "Every proposal arrives too late, so every round fails in the same way."
 	}
 	o.Goals = []nb.Goal{
+		{Text: "Click the clock, and get Carol her bike.", Reached: isSold && isGrowing},
 		{
 			Text:    "Drag the cloud all the way. Can a steady delay stop the sale?",
 			Reached: isSold && !s.isWatching && s.need == longestNeed*time.Second,
 		},
 		{
-			Text:    "Click the clock to stop the timeout from growing. What now?",
-			Reached: !isSold && !grows,
-		},
-		{
-			Text:    "Let the timeout grow again. Then click Alice, and stop the sale anyway.",
-			Reached: !isSold && grows && s.isWatching,
+			Text:    "Click Alice, and stop the sale although the timeout grows.",
+			Reached: !isSold && isGrowing && s.isWatching,
 		},
 	}
 	return o

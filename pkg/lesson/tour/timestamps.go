@@ -44,7 +44,7 @@ func playTimestamps(newNode func(sim.ID) sim.Node) {
 	}
 	newAlice := func() sim.Node { return patientCheat{wait: time.Duration(s.hours) * time.Hour} }
 	nb.Scene(c, withPeople(2, newNode, newAlice), nb.SceneOptions{
-		Title:    "The clocks have just been set. Alice is in no hurry.",
+		Title:    "The clocks have just been set. Alice picks her moment.",
 		Chart:    driftChart,
 		Cast:     append(cast, twoShops(3)...),
 		Backdrop: sea,

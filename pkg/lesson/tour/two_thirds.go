@@ -35,10 +35,10 @@ func playTwoThirds(newNode func(sim.ID) sim.Node) {
 		newNode:   newNode,
 	}
 	nb.Scene(e.config(), e.node, nb.SceneOptions{
-		Title: "Alice pays both shops with one coin, and runs one of the four computers.",
+		Title: e.title(),
 		Question: "A sale needs three of the four votes, and Alice's computer votes for both " +
-			"payments. How many bikes does she get?",
-		Answers:  []string{"None", "One", "Two"},
+			"payments. Who hands over a bike?",
+		Answers:  sellerAnswers.all(),
 		Cast:     e.cast(),
 		Backdrop: sea,
 		Duration: time.Minute,
@@ -46,6 +46,14 @@ func playTwoThirds(newNode func(sim.ID) sim.Node) {
 		View:     e.view,
 		End:      e.judge,
 	})
+}
+
+func (e election) title() string {
+	const share = "runs %d of the %d computers."
+	if e.isSilent {
+		return fmt.Sprintf("Carol wants a bike, and Alice "+share, e.traitors, e.computers)
+	}
+	return fmt.Sprintf("Alice pays both shops with one coin, and "+share, e.traitors, e.computers)
 }
 
 func (e election) honest() sim.ID { return sim.ID(e.computers - e.traitors) }
@@ -165,7 +173,7 @@ func (e election) view(w *sim.World, v *nb.View) {
 	}
 	switch now := w.Now(); {
 	case now >= 4*time.Second && !e.isSilent:
-		v.Caption = "Alice's vote is for Bob on his island, and for Dave on the other."
+		v.Caption = "Alice votes for Bob on his island, and for Dave on the other."
 	case now >= 2*time.Second:
 		v.Caption = "Each honest computer votes for the first payment that it sees."
 	case now > 0 && e.isSilent:
@@ -185,9 +193,11 @@ func (e election) withstandsBothTricks() bool {
 }
 
 func (e election) judge(w *sim.World) nb.Outcome {
-	bikes := len(e.sellers(w))
+	sellers := e.sellers(w)
+	bikes := len(sellers)
 	isSound := e.withstandsBothTricks()
-	o := nb.Outcome{Answer: []string{"None", "One", "Two"}[bikes], Good: bikes < 2}
+	answer := sellerAnswers.of(slices.Contains(sellers, bob), slices.Contains(sellers, dave))
+	o := nb.Outcome{Answer: answer, Good: bikes < 2}
 	switch {
 	case e.isSilent && bikes == 0:
 		o.Good = false

@@ -56,8 +56,8 @@ func playWhoLies(newNode func(sim.ID) sim.Node) {
 	}
 	nb.Scene(c, nodes, nb.SceneOptions{
 		Title: "Seoul votes for a payment, and the other two compare notes.",
-		Question: "Here are two worlds, with a different liar in each. " +
-			"Tokyo sees only its own two letters. What can it learn from them?",
+		Question: "We play this twice, side by side. " +
+			"Tokyo gets two letters about the vote. What can it learn from them?",
 		Answers:  whoLiesAnswers,
 		Cast:     append(computers, scenery...),
 		Backdrop: sea,

@@ -182,7 +182,7 @@ func (c shownCard) still() string {
 		line("td", r.Name, r.Stolen.Text, r.TurnedAway.Text, r.Wait.Text, r.Story+" "+r.Cause)
 	}
 	total := c.Total
-	line("th", "In all", total.Stolen.Text, total.TurnedAway.Text, total.Wait.Text, "")
+	line("th", "Across all tricks", total.Stolen.Text, total.TurnedAway.Text, total.Wait.Text, "")
 	fmt.Fprintf(&b, "</table><p><b>This chain resembles</b> %s</p><p>%s</p>",
 		html.EscapeString(c.Resembles), html.EscapeString(c.Note))
 	return b.String()

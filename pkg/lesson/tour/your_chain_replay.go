@@ -24,6 +24,7 @@ type dayMoment struct {
 	Time    string     `json:"time"`
 	Caption string     `json:"caption"`
 	Cast    []nb.Actor `json:"cast"`
+	Chains  []nb.Chain `json:"chains,omitempty"`
 }
 
 // answerWithReplay answers a reader who wants to watch a trick, and ends the program.
@@ -49,8 +50,10 @@ func replayDay(d scorecard.Design, row scorecard.Row) (replay dayReplay, err err
 	var casts [][]nb.Actor
 	add := func(time, caption string) {
 		casts = append(casts, slices.Clone(v.Cast))
-		replay.Moments = append(replay.Moments, dayMoment{time, caption, casts[len(casts)-1]})
+		moment := dayMoment{time, caption, casts[len(casts)-1], v.Chains}
+		replay.Moments = append(replay.Moments, moment)
 	}
+	v.Chains = chainsAt(row, 0)
 	add(fmt.Sprintf("Day %d, the worst of %d:", day.Number, scorecard.Days), row.Story)
 	// Only miners go back to the old version.
 	isTroubled := row.Ending != "" && (d.Mining || row.Plan != scorecard.Upgrade)
@@ -60,6 +63,7 @@ func replayDay(d scorecard.Design, row scorecard.Row) (replay dayReplay, err err
 			endTrouble(v)
 			add(after(row.Lasts), row.Ending)
 		}
+		v.Chains = chainsAt(row, e.At)
 		add(after(e.At), showTillEvent(v, d, e))
 	}
 	if day.Stolen > 0 {
@@ -70,6 +74,32 @@ func replayDay(d scorecard.Design, row scorecard.Row) (replay dayReplay, err err
 		[]string{"both of hers", "only one of her two", "none"}[day.TurnedAway]))
 	replay.Layouts, err = live.Staging.LayOut(casts)
 	return replay, err
+}
+
+// chainsAt returns the public and the secret chain at a time of the worst day, if the trick has them.
+func chainsAt(row scorecard.Row, now time.Duration) []nb.Chain {
+	if row.Plan != scorecard.SecretChain {
+		return nil
+	}
+	isReplaced := slices.ContainsFunc(row.Worst.Events, func(e scorecard.Event) bool {
+		return e.At <= now && e.Kind == scorecard.Recorded && e.Shop == bob && e.Payee == alice
+	})
+	public, secret := nb.Chain{Name: "The public chain"}, nb.Chain{Name: "Alice's secret chain"}
+	for _, branch := range row.Worst.Branches {
+		if branch.At > now {
+			break
+		}
+		var chain Chain
+		for _, payee := range branch.Payees {
+			chain = append(chain, Block{Payment: Payment{To: payee}})
+		}
+		if branch.IsSecret {
+			secret.Blocks = chain.drawn(false)
+		} else {
+			public.Blocks = chain.drawn(isReplaced)
+		}
+	}
+	return []nb.Chain{public, secret}
 }
 
 func after(d time.Duration) string { return "After " + roughly(d) + ":" }

@@ -72,3 +72,29 @@ func TestAReplayShowsWhatTheScorecardCounts(t *testing.T) {
 		}
 	}
 }
+
+func TestTheReplayOfTheSecretChainShowsBothChains(t *testing.T) {
+	for strength, d := range map[string]scorecard.Design{"votes": cautiousVote(4), "hash": eagerMining} {
+		row, err := scorecard.Try(d, "The secret chain", scorecard.Days)
+		if err != nil {
+			t.Fatal(err)
+		}
+		replay, err := replayDay(d, row)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if !strings.Contains(row.Story, strength) || strings.Contains(row.Story, ", or ") {
+			t.Errorf("the story should speak only of %s: %s", strength, row.Story)
+		}
+		chains := replay.Moments[len(replay.Moments)-1].Chains
+		for i, payee := range []string{bob, alice} {
+			pays := func(b nb.Block) bool { return b.Text == "pay\n"+payee }
+			if !slices.ContainsFunc(chains[i].Blocks, pays) {
+				t.Errorf("%s: no block pays %s in %+v", strength, payee, chains[i])
+			}
+		}
+		if row.Stolen > 0 && chains[0].Blocks[0].State != "dropped" {
+			t.Errorf("Alice steals a bike, but the public chain stands: %+v", chains)
+		}
+	}
+}

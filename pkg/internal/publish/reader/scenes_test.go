@@ -26,12 +26,12 @@ var solutions = map[string][]string{
 	"cap":           {"Let Carol buy a bike", "without a majority, a shop=keeps selling", "the shark=sleeps; Let Carol buy a bike"},
 	"who-lies":      {"Tokyo blames=the voter", "signatures=on"},
 	"two-thirds":    {"Alice's computers=2", "votes for a sale=all; Alice's trick=stay silent", "votes for a sale=over two thirds; Alice's computers=2; computers=7"},
-	"timeouts":      {"seconds that a round needs=11", "the timeout=is fixed", "the timeout=grows; Alice's delay=follows the timeout"},
-	"proof-of-work": {"Alice's names=1000000", "Alice's names=100; Alice's machines=4"},
+	"timeouts":      {"the timeout=grows", "seconds that a round needs=11", "Alice's delay=follows the timeout"},
+	"proof-of-work": {"Alice's machines=4", "Alice's names=1000000"},
 	"longest-chain": {"Berlin=west", "Berlin=east; minutes until the repair=5", "minutes until the repair=100"},
 	"confirmations": {"Alice's tenths of the hash rate=4", "Alice's tenths of the hash rate=3; confirmations that Bob waits for=1", "Alice's tenths of the hash rate=6; confirmations that Bob waits for=8"},
 	"latency":       {"the till=Paxos", "the till=PBFT", "distance=3"},
-	"your-chain":    {"quorum, out of 7=7", "the computers=mine; confirmations=1; in a partition=keep selling", "the computers=vote; quorum, out of 7=5; in a partition=stop"},
+	"your-chain":    {"quorum, out of 7=7", "agreement by=mining; confirmations=1; in a partition=keep selling", "agreement by=voting; quorum, out of 7=5; in a partition=stop"},
 }
 
 // finale is the ID of the tour's last scene, which has a scorecard instead of a bet.

@@ -14,8 +14,8 @@ import (
 func TestScorecardCost(t *testing.T) {
 	moves := []string{
 		"quorum, out of 7=5", "quorum, out of 7=7", "in a partition=keep selling", "quorum, out of 7=5", "quorum, out of 7=4",
-		"the computers=mine", "confirmations=3", "confirmations=1", "confirmations=0", "in a partition=stop",
-		"confirmations=1", "confirmations=3", "confirmations=6", "the computers=vote",
+		"agreement by=mining", "confirmations=3", "confirmations=1", "confirmations=0", "in a partition=stop",
+		"confirmations=1", "confirmations=3", "confirmations=6", "agreement by=voting",
 	}
 	slowest := func() (seconds float64) {
 		d := designer{newVisitor(t, ours)}

@@ -89,9 +89,10 @@ func TestScorecardFollowsTheDesign(t *testing.T) {
 
 			d.Press("ArrowRight") // the control has kept the focus
 			d.shows("quorum, out of 7", "7")
-			d.says(".fs-goals [data-reached]", "Lose no bike")
+			d.says(".fs-goals [data-reached]:not([data-earlier])", "✓Lose no bike")
+			d.says(".fs-goals [data-earlier]", "3Lose at most ten bikes")
 
-			d.choose("the computers", "mine")
+			d.choose("agreement by", "mining")
 			d.choose("confirmations", "1")
 			d.choose("in a partition", "keep selling")
 			d.wantRow("The broken cable", "10 0")
@@ -114,6 +115,12 @@ func TestScorecardFollowsTheDesign(t *testing.T) {
 			d.Press("Enter")
 			d.Until(patience, "see the replay close", `!document.querySelector(".fs-replay")`)
 
+			d.Click(d.button("The secret chain"))
+			d.Click(d.button("Skip to the end"))
+			d.says(".fs-replay .fs-chains", "secret chain")
+			d.Settle()
+			d.Screenshot("scorecard-secret-" + look.name)
+
 			d.Click(d.button("The broken cable"))
 			d.says(".fs-replay .fs-caption", "Bob reaches only 2 of the computers") // it plays by itself
 			d.Screenshot("scorecard-cable-" + look.name)
@@ -131,7 +138,7 @@ func TestALinkReproducesTheScorecard(t *testing.T) {
 	}
 	author.open(author.address + tourPage)
 	initial := author.text("table")
-	author.choose("the computers", "mine")
+	author.choose("agreement by", "mining")
 	author.choose("confirmations", "3")
 	author.Click(author.button("Copy a link"))
 	author.says(".fs-share", "Copied")
@@ -139,11 +146,17 @@ func TestALinkReproducesTheScorecard(t *testing.T) {
 	author.Until(patience, "read the clipboard", "window.copied")
 	link := webtest.Value[string](author.Browser, "copied")
 
+	author.open(author.address + tourPage) // the page remembers the design
+	author.shows("confirmations", "3")
+
 	friend := designer{newVisitor(t, ours)}
 	friend.open(link)
 	friend.says(".fs-share", "This is the design from your link.")
 	if got, want := friend.text("table"), author.text("table"); got != want || got == initial {
 		t.Errorf("the friend sees\n%s\nand the author\n%s", got, want)
+	}
+	if totals := friend.text(".fs-totals"); strings.Contains(totals, "was ") {
+		t.Errorf("the friend sees a comparison with a design that they never saw: %s", totals)
 	}
 	friend.Until(patience, "see the card", `(({ top }) => top > -5 && top < innerHeight / 2)(`+card+`.getBoundingClientRect())`)
 

@@ -110,6 +110,8 @@ func (l *lesson) slides(text *prose) (slides []template.HTML) {
 			continue
 		case kind == "skip" || kind == "notes":
 			continue
+		case cell.Type == notebook.Markdown && strings.HasPrefix(cell.ID, "chapter-"):
+			content = fmt.Sprintf(`<div class="cell opening">%s</div>`, text.render(cell, ""))
 		case cell.Type == notebook.Markdown:
 			content = fmt.Sprintf(`<div class="cell%s">%s</div>`, fragment, text.render(cell, ""))
 		case len(cell.Outputs) > 0:

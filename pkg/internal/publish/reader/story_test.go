@@ -72,6 +72,10 @@ func (v *visitor) playScene(c liveCell, s screen) {
 	if webtest.Value[bool](v.Browser, ending+".checkVisibility()") {
 		v.t.Errorf("the text after %s shows before the bet", c.ID)
 	}
+	if webtest.Value[bool](v.Browser, "Boolean("+p.scene+".scene.data.answers)") {
+		p.Click(p.scene + `.querySelector(".fs-caption")`)
+		p.want(c.ID+", an early touch is answered", `.querySelector(".fs-hint").textContent === "Bet first"`, "true")
+	}
 	p.bet(true)
 	p.finish()
 	p.screenshot(name + "-2")
@@ -80,6 +84,7 @@ func (v *visitor) playScene(c liveCell, s screen) {
 		p.screenshot(name + "-2-stage")
 	}
 	v.Until(patience, "read the text after "+c.ID, ending+".checkVisibility()")
+	v.scrollTo("#cell-" + c.ID + "-end")
 	rules += webtest.Value[int](v.Browser, find("#cell-"+c.ID+"-end")+`.querySelectorAll("blockquote").length`)
 	v.Until(patience, fmt.Sprint("see ", rules, " rules"), fmt.Sprint(rulesShown, " === ", rules))
 	if size := webtest.Value[float64](v.Browser, smallest+"("+p.scene+")"); size < 12 {
@@ -119,6 +124,33 @@ func (v *visitor) playFinale(s screen) {
 	player{v, scene}.choose(label, option)
 	v.Until(patience, "reach a goal of the finale", scene+`.querySelector("[data-reached]")`)
 	v.Screenshot(s.Name + "-finale")
+	v.scrollTo("#cell-" + finale + "-end")
+	v.Until(patience, "see the last rule", "!"+find(".rules li[hidden]"))
+}
+
+func (v *visitor) scrollTo(selector string) {
+	v.Do(find(selector) + `.scrollIntoView({ block: "center", behavior: "instant" })`)
+}
+
+func TestARunComesIntoViewAndKeepsItsRuleBack(t *testing.T) {
+	v := newVisitor(t, ours)
+	v.Resize(1366, 768)
+	v.Visit(v.address + tourPage)
+	p := v.sceneIn(area(v.cell("timestamps").index))
+	p.bet(true)
+	p.Click(p.button("Now try it yourself"))
+	for _, element := range []string{p.scene + `.querySelector(".fs-caption")`, p.button("Pause")} {
+		v.Until(patience, "see "+element, element+"?.getBoundingClientRect().bottom <= innerHeight")
+	}
+	v.Screenshot("run-in-view")
+	v.Do(p.scene + ".scene.play.finish()")
+	v.Until(patience, "have the text, but no rule", find("#cell-timestamps-end blockquote")+".checkVisibility() && "+rulesShown+" === 0")
+	v.scrollTo("#cell-one-computer-ask")
+	v.Until(patience, "see the rule", rulesShown+" === 1")
+
+	v.Resize(390, 844)
+	v.Do(p.scene + `.scrollIntoView({ behavior: "instant" }), scrollBy({ top: 100, behavior: "instant" })`)
+	v.Until(patience, "see the bar make way for the scene", "!"+find(".rules")+".checkVisibility({ visibilityProperty: true })")
 }
 
 func TestChaptersCanBeLinkedAndResumed(t *testing.T) {

@@ -96,6 +96,7 @@ export class Play {
     this.#from = 0;
     this.player.play(!reducedMotion());
     this.draw();
+    this.#scene.bringIntoView();
   }
 
   finish() {

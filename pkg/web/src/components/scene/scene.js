@@ -4,6 +4,7 @@
 import { button, html, set, setText } from "../../dom.js";
 import { isAborted, messageOf, NotRun } from "../../errors.js";
 import { controlType } from "../../outputs.js";
+import { reducedMotion } from "../cluster/player.js";
 import { buttons, list } from "../cluster/widgets.js";
 import { ControlView, freshSeed } from "../controls/control.js";
 import { orderFor, thisReader } from "./answers.js";
@@ -22,6 +23,9 @@ import { Stage } from "./stage.js";
 /** @import { BetData, Move, Outcome, Progress, SceneData } from "./types.js" */
 
 const notRunYet = "This is a recording. To change it, its program must run first. ";
+
+const footerHeight = 64; // pixels; during a run, the footer sticks to the bottom of the screen
+const hintLasts = 1800; // milliseconds
 
 let scenes = 0;
 
@@ -56,6 +60,9 @@ export class Scene {
   #picture = html("div", { class: "fs-picture" });
   /** @type {WeakMap<Element, ControlView>} */ #views = new WeakMap();
   /** @type {Explorer | undefined} */ #explorer;
+  #hint = html("span", { class: "fs-hint", role: "status" });
+  #hintTimer = 0;
+  /** Whether a pointer is down on the scene, as it is during a drag. */ #isHeld = false;
   #view = String(++scenes);
   #cell;
 
@@ -103,7 +110,8 @@ export class Scene {
         this.#turn,
       ),
     );
-    this.#picture.append(figure.element, this.#caption);
+    this.#picture.append(figure.element, this.#caption, this.#hint);
+    this.#picture.addEventListener("click", (event) => this.#answerEarlyTouch(event));
     this.element = html(
       "div",
       { class: "faultline-scene", role: "group", "aria-label": data.title || data.question, tabindex: -1 },
@@ -113,6 +121,7 @@ export class Scene {
       details,
     );
     Object.assign(this.element, { scene: this }); // for tests
+    this.element.addEventListener("pointerdown", () => this.#hold(), { capture: true });
     this.#showControls();
     if (this.isOpen) this.play?.finish();
     this.#showChart();
@@ -167,6 +176,36 @@ export class Scene {
     return ((this.#betsOnChart && this.data.chart?.outcome) || this.#outcome).answer;
   }
 
+  #hold() {
+    const held = new AbortController();
+    const release = () => {
+      this.#isHeld = false;
+      held.abort();
+    };
+    this.#isHeld = true;
+    for (const type of ["pointerup", "pointercancel"])
+      addEventListener(type, release, { capture: true, signal: held.signal });
+  }
+
+  /** Scrolls down until the caption and the run's buttons are in view, if the reader is at this scene. */
+  bringIntoView() {
+    const picture = this.#picture.getBoundingClientRect(),
+      isWatched = picture.top < innerHeight && this.element.matches(":hover, :focus-within");
+    if (!isWatched || this.#isHeld || picture.bottom + footerHeight <= innerHeight) return;
+    this.#caption.style.scrollMarginBottom = `${footerHeight}px`;
+    this.#caption.scrollIntoView({ block: "nearest", behavior: reducedMotion() ? "instant" : "smooth" });
+  }
+
+  /** Says why the stage does not react before the verdict. @param {MouseEvent} event */
+  #answerEarlyTouch({ clientY }) {
+    if (this.#judged || this.#isCharting) return;
+    const { top, height } = this.#picture.getBoundingClientRect();
+    this.#hint.style.top = `${Math.max((100 * (clientY - top)) / height, 12)}%`;
+    setText(this.#hint, this.isOpen ? "Watch first" : "Bet first");
+    clearTimeout(this.#hintTimer);
+    this.#hintTimer = window.setTimeout(() => setText(this.#hint, ""), hintLasts);
+  }
+
   /** Turns from the chart to the stage, or back. */
   #turnOver() {
     const figure = this.#isCharting ? this.#stage : this.#chart;
@@ -179,6 +218,7 @@ export class Scene {
     if (this.#isCharting) this.play?.finish();
     else if (this.data.recording && !this.isChanged && this.#betsOnChart) this.play?.start(this.data.recording);
     this.refresh();
+    this.bringIntoView();
   }
 
   /** Follows a change of the cell's controls by playing the new run. @param {SceneData} data */
@@ -329,6 +369,7 @@ export class Scene {
     }
     if (!ended) this.#clearBadge();
     this.#judged ||= ended;
+    if (this.#judged) setText(this.#hint, "");
     this.#isPlayed ||= ended && !(this.#isCharting && this.play);
     set(this.element, { "data-cheering": this.#badge.hasChildNodes() });
     // The caption judges the system, whatever the reader has aimed for. The badge judges the reader.
@@ -431,7 +472,8 @@ export class Scene {
     const isOriginal = this.#judged && !this.#cell?.isMoved;
     buttons(this.#again, isOriginal ? [{ label: "Bet again", act: () => this.#betAgain() }] : []);
     const mine = guess === undefined ? "" : ` Your bet: ${guess}.`;
-    setText(this.#recap, this.#judged ? `${this.data.title ?? ""} ${this.data.question} Answer: ${right}.${mine}` : "");
+    const setting = isOriginal ? (this.data.title ?? "") : "Before your changes:";
+    setText(this.#recap, this.#judged ? `${setting} ${this.data.question} Answer: ${right}.${mine}` : "");
   }
 
   /** One goal is spelled out. The others are only their numbers, which the reader can pick. */

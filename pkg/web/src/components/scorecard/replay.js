@@ -26,11 +26,13 @@ export class Replay {
   #timer = 0;
   #data;
   #palette;
+  #chainStates;
 
   /** @param {ReplayData} data @param {Palette} palette */
   constructor(data, palette) {
     this.#data = data;
     this.#palette = palette;
+    this.#chainStates = data.moments.map(({ chains = [] }) => chains);
     this.#stage.drawBackdrop("sea");
     this.#show(0, !reducedMotion());
   }
@@ -38,7 +40,7 @@ export class Replay {
   /** @type {(index: number, isPlaying: boolean) => void} */
   #show(index, isPlaying) {
     const { moments, layouts } = this.#data,
-      { time, caption, cast } = moments[index],
+      { time, caption, cast, chains } = moments[index],
       isLast = index === moments.length - 1;
     // A still picture is drawn at frame 0, so that frame gets all the places up to this moment.
     const places = layouts.map((layout) => ({
@@ -46,6 +48,7 @@ export class Replay {
       steps: layout.steps.filter(({ f }) => f <= index).map((step) => ({ ...step, f: 0 })),
     }));
     this.#stage.drawStill(cast, places, this.#palette);
+    if (chains) this.#stage.drawChains(chains, this.#chainStates, this.#palette);
     setText(this.#time, time);
     this.#text.replaceChildren(...this.#palette.paint(caption));
     set(this.element, { "data-ended": isLast });

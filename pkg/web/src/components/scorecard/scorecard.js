@@ -43,6 +43,7 @@ export class Scorecard {
   #rows = new Map();
   /** @type {{name: string, replay?: Replay} | undefined} */ #watched;
   /** @type {Tally | undefined} the totals of the previous design */ #before;
+  #isOpening = false; // a design that the reader has not just chosen is compared with none
   #view = `scorecard ${++cards}`;
   #cell;
 
@@ -74,7 +75,7 @@ export class Scorecard {
 
   /** Follows a change of the design. @param {ScorecardData} data */
   show(data) {
-    this.#before = this.data.scorecard.total;
+    this.#before = this.#isOpening ? undefined : this.data.scorecard.total;
     this.data = data;
     this.#closeReplay();
     this.#draw(true);
@@ -94,9 +95,11 @@ export class Scorecard {
     if (!cell) return;
     for (const [label, option] of Object.entries(design)) cell.chosen.set(label, option);
     cell.isMoved = true;
+    this.#isOpening = true;
     try {
       await cell.update();
     } finally {
+      this.#isOpening = false;
       for (const [label, option] of Object.entries(design))
         if (cell.chosen.get(label) === option) cell.chosen.delete(label);
     }
@@ -131,14 +134,14 @@ export class Scorecard {
     const tiles = columns.map(({ key, title }) => {
       const figure = this.data.scorecard.total[key],
         before = this.#before?.[key].text,
-        change = before === undefined ? "in all" : before === figure.text ? "as before" : `was ${before}`,
+        change = before === undefined ? "across all tricks" : before === figure.text ? "as before" : `was ${before}`,
         parts = [html("span", {}, title), " ", html("b", {}, figure.text), " ", html("small", {}, change), " "];
       return html("p", { "data-column": key, "data-zero": !(figure.share > 0) }, ...parts);
     });
     this.#totals.replaceChildren(...tiles);
   }
 
-  /** Stores the goals that this design reaches, and shows all that any design has reached. @param {boolean} isChanged */
+  /** Stores the goals that this design reaches, and ticks them. Those of earlier designs get a note. @param {boolean} isChanged */
   #drawGoals(isChanged) {
     const { question, goals } = this.data,
       kept = /** @type {{goals?: unknown} | undefined} */ (this.#cell?.progress.get(question)),
@@ -147,11 +150,12 @@ export class Scorecard {
       isPlayed = isChanged || Boolean(kept);
     if (isChanged) this.#cell?.progress.set(question, { goals: reached });
     set(this.element, { "data-judged": isPlayed, "data-played": isPlayed });
-    const items = goals.map(({ text }, i) => {
-      const isReached = reached.includes(text),
-        label = `Goal ${i + 1}, ${isReached ? "reached" : "not yet reached"}`,
-        tick = html("i", { class: "fs-tick", role: "img", "aria-label": label }, isReached ? "✓" : String(i + 1));
-      return html("li", { "data-reached": isReached }, tick, html("div", {}, text));
+    const items = goals.map(({ text, reached: holds = false }, i) => {
+      const isEarlier = !holds && reached.includes(text),
+        label = `Goal ${i + 1}, ${holds ? "reached" : "not reached"} by this design`,
+        tick = html("i", { class: "fs-tick", role: "img", "aria-label": label }, holds ? "✓" : String(i + 1)),
+        words = html("div", {}, text, isEarlier ? html("small", {}, "★ Reached with an earlier design") : "");
+      return html("li", { "data-reached": holds || isEarlier, "data-earlier": isEarlier }, tick, words);
     });
     if (this.#goals.textContent !== items.map((item) => item.textContent).join(""))
       this.#goals.replaceChildren(...items);
@@ -172,7 +176,7 @@ export class Scorecard {
   #addRow(name) {
     const watch = button(name, () => this.#toggleReplay(name), { "aria-expanded": "false", title: "Watch this trick" }),
       place = html("div", { class: "fs-watching" }),
-      figures = columns.map(({ key }) => html("td", { "data-column": key })),
+      figures = columns.map(({ key, short }) => html("td", { "data-column": key, "data-title": short })),
       element = html(
         "tbody",
         {},

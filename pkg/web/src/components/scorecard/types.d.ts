@@ -1,7 +1,7 @@
 // The data of the tour's scorecard. pkg/lesson/tour/your_chain*.go define it and explain its fields.
 
 import type { Control } from "../controls/live.js";
-import type { Actor, Layout } from "../scene/types.js";
+import type { Actor, Chain, Layout } from "../scene/types.js";
 
 /** The share is the length of a bar, from 0 to 1. */
 export type Figure = { text: string; share: number };
@@ -17,7 +17,10 @@ export type ScorecardData = {
 };
 
 /** One day of one trick. The layouts' frames are the indexes of the moments. */
-export type ReplayData = { moments: { time: string; caption: string; cast: Actor[] }[]; layouts: Layout[] };
+export type ReplayData = {
+  moments: { time: string; caption: string; cast: Actor[]; chains?: Chain[] }[];
+  layouts: Layout[];
+};
 
 /** The chosen option of each control, by its label. */
 export type Design = Record<string, string>;

@@ -29,6 +29,15 @@ export const keptProgress = {
   },
 };
 
+/** Stores a text if the browser allows it. @type {(key: string, text: string) => void} */
+export const store = (key, text) => {
+  try {
+    localStorage.setItem(key, text);
+  } catch {
+    // Storage is turned off or full. The page works without it.
+  }
+};
+
 /**
  * Returns what the browser has stored under keys that begin with a prefix, by the rest of the key.
  * @type {(prefix: string) => [string, string][]}

@@ -3,10 +3,16 @@
 import { button, html, set, setText } from "../../dom.js";
 import { isAborted, messageOf } from "../../errors.js";
 import { damageOf, designIn, fragmentOf } from "./design.js";
+import { store, storedUnder } from "./progress.js";
 
 /** @import { Scorecard } from "../../components/scorecard/scorecard.js" */
 
-/** Adds the button that copies the link, and opens the design in the page's address. Call it when the scenes have been made. */
+const designKey = `faultline-design ${location.pathname}`;
+
+/**
+ * Adds the button that copies the link, and opens the design in the page's address, or else the
+ * one that the reader chose last. Call it when the scenes have been made.
+ */
 export const shareDesigns = () => {
   /** @type {Scorecard | undefined} */
   const card = /** @type {any} */ (document.querySelector(".fs-scorecard"))?.scorecard;
@@ -21,6 +27,8 @@ export const shareDesigns = () => {
     set(status, { "data-damaged": isDamaged });
     field.hidden = true;
   };
+
+  let isOwn = false; // a friend's design does not replace the reader's until they change it
 
   const copy = async () => {
     field.value = new URL(fragmentOf(card.design), location.href).href;
@@ -39,6 +47,7 @@ export const shareDesigns = () => {
     const fragment = location.hash,
       linked = designIn(fragment);
     if (!linked) return;
+    isOwn = false;
     card.element.scrollIntoView({ behavior: "instant" });
     card.element.focus({ preventScroll: true });
     say("Running the design from your link…");
@@ -54,12 +63,27 @@ export const shareDesigns = () => {
     }
   };
 
+  const restore = async () => {
+    const kept = designIn(new Map(storedUnder(designKey)).get("") ?? "");
+    if (!kept || fragmentOf(kept) === fragmentOf(initial)) return;
+    say("Running the design that you chose last…");
+    try {
+      await card.choose(kept);
+      say("");
+    } catch (error) {
+      if (!isAborted(error)) say(`Your last design could not be run. ${messageOf(error)}`, true);
+    }
+  };
+
+  card.element.addEventListener("faultline-progress", () => isOwn && store(designKey, fragmentOf(card.design)));
   card.tools.append(html("div", { class: "fs-answers" }, button("Copy a link to this design", copy)), status, field);
   // After a change, neither the message nor the page's address describes the card.
   card.element.addEventListener("change", () => {
+    isOwn = true;
     say("");
     if (designIn(location.hash)) history.replaceState(null, "", location.pathname + location.search);
   });
   addEventListener("hashchange", open);
-  open();
+  if (designIn(location.hash)) open();
+  else restore();
 };

@@ -3,6 +3,7 @@
 // The IDs of the cells say what they are; docs/site.md lists them.
 
 import { button, html, set, setText } from "../../dom.js";
+import { store, storedUnder } from "./progress.js";
 
 const ruleLabel = /^Bob['’]s rule:\s*/;
 
@@ -36,10 +37,41 @@ const veil = (text, area) => {
   return () => isPlayed(area) && set(text, { "data-veiled": false });
 };
 
+/** @typedef {{rule: string, quote: Element, text: HTMLElement, area: Element}} Rule */
+
+const readKey = `faultline-rule ${location.pathname} `;
+
+/**
+ * Returns a function that tells whether the reader has played a rule's scene, and has then scrolled
+ * to the rule or past it. Any sooner, the card would give away the scene's goals.
+ * @returns {(rule: Rule) => boolean}
+ */
+const followReading = () => {
+  const read = new Set(storedUnder(readKey).map(([id]) => id));
+  return ({ quote, text, area }) => {
+    if (!isPlayed(area)) return false;
+    if (!read.has(text.id) && quote.getBoundingClientRect().bottom <= innerHeight) {
+      read.add(text.id);
+      store(readKey + text.id, "read");
+    }
+    return read.has(text.id);
+  };
+};
+
+/** @param {Element} card */
+const coversAScene = (card) => {
+  const bar = card.getBoundingClientRect();
+  return [...document.querySelectorAll(".faultline-scene")].some((scene) => {
+    const { top, bottom } = scene.getBoundingClientRect();
+    return top < bar.bottom && bottom > bar.top;
+  });
+};
+
 /**
  * Makes the card, and returns the function that updates it. On a wide screen it stands below the
- * table of contents. Otherwise it is a bar above the text that shows the latest rule.
- * @param {{rule: string, text: HTMLElement, area: Element}[]} rules
+ * table of contents. Otherwise it is a bar above the text that shows the latest rule, and makes way
+ * for a scene.
+ * @param {Rule[]} rules
  */
 const showCard = (rules) => {
   const title = html("b"),
@@ -56,8 +88,10 @@ const showCard = (rules) => {
   place();
   wide.addEventListener("change", place);
   list.addEventListener("click", () => set(card, { open: wide.matches }));
+  const isLearned = followReading();
   return () => {
-    const learned = rules.filter(({ area }) => isPlayed(area)),
+    set(card, { "data-covering": !wide.matches && coversAScene(card) });
+    const learned = rules.filter(isLearned),
       heading = `Bob's rules (${learned.length})`;
     if (title.textContent === heading) return;
     rules.forEach((rule, i) => set(items[i], { hidden: !learned.includes(rule) }));
@@ -96,15 +130,17 @@ export const followStory = (shown) => {
     updates.push(veil(text, area));
     for (const quote of text.querySelectorAll("blockquote")) {
       const words = quote.textContent.trim();
-      if (ruleLabel.test(words)) rules.push({ rule: words.replace(ruleLabel, ""), text, area });
+      if (ruleLabel.test(words)) rules.push({ rule: words.replace(ruleLabel, ""), quote, text, area });
     }
   }
-  updates.push(showCard(rules));
+  const updateCard = showCard(rules);
+  updates.push(updateCard);
   const update = () => updates.forEach((step) => step());
   shown.then(() => {
     update();
     offerToResume();
     addEventListener("faultline-progress", update);
+    addEventListener("scroll", updateCard);
     // The scenes and the texts that have appeared have moved the target of a link.
     const [visit] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
     if (visit?.type === "navigate") document.querySelector(":target")?.scrollIntoView();
