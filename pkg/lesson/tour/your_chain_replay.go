@@ -84,7 +84,9 @@ func chainsAt(row scorecard.Row, now time.Duration) []nb.Chain {
 	isReplaced := slices.ContainsFunc(row.Worst.Events, func(e scorecard.Event) bool {
 		return e.At <= now && e.Kind == scorecard.Recorded && e.Shop == bob && e.Payee == alice
 	})
-	public, secret := nb.Chain{Name: "The public chain"}, nb.Chain{Name: "Alice's secret chain"}
+	// The front end expects a list of blocks, and nil would become null.
+	public := nb.Chain{Name: "The public chain", Blocks: []nb.Block{}}
+	secret := nb.Chain{Name: "Alice's secret chain", Blocks: []nb.Block{}}
 	for _, branch := range row.Worst.Branches {
 		if branch.At > now {
 			break

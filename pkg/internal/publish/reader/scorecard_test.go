@@ -146,7 +146,9 @@ func TestALinkReproducesTheScorecard(t *testing.T) {
 	author.Until(patience, "read the clipboard", "window.copied")
 	link := webtest.Value[string](author.Browser, "copied")
 
-	author.open(author.address + tourPage) // the page remembers the design
+	author.Visit(author.address)
+	author.Visit(author.address + tourPage) // the page remembers the design
+	author.says(".fs-controls", "confirmations")
 	author.shows("confirmations", "3")
 
 	friend := designer{newVisitor(t, ours)}

@@ -8,18 +8,6 @@ const { Reveal } = /** @type {any} */ (globalThis);
 const slides = /** @type {HTMLElement} */ (document.querySelector(".slides"));
 const printing = new URLSearchParams(location.search).has("print-pdf");
 
-/** Makes a title card of each chapter's first slide, with the headings of its scenes. */
-const prepareChapters = () => {
-  /** @type {HTMLElement | undefined} */ let outline;
-  for (const heading of slides.querySelectorAll(":is(h2, h3):not(.notes *)")) {
-    if (heading.matches("h3")) {
-      outline?.append(html("li", {}, heading.textContent));
-    } else {
-      outline = heading.closest(".opening")?.appendChild(html("ul", { class: "outline" }));
-    }
-  }
-};
-
 /** Turns folded answers into fragments, which the next key press reveals, and marks the predictions. */
 const prepareText = () => {
   for (const details of slides.querySelectorAll("details:not(.notes *, .faultline-scene *)")) {
@@ -29,6 +17,7 @@ const prepareText = () => {
   }
   for (const cell of slides.querySelectorAll("section > .cell")) {
     if (cell.matches(".fragment")) for (const block of cell.children) block.classList.add("fragment");
+    if (cell.matches(".opening")) cell.querySelector("h2")?.setAttribute("data-opening", "");
     cell.replaceWith(...cell.children);
   }
   for (const keyword of slides.querySelectorAll("section > p > strong")) {
@@ -91,7 +80,6 @@ const wake = () => {
   }
 };
 
-prepareChapters();
 prepareText();
 paginate(slides, printing);
 if (printing) {
