@@ -146,7 +146,7 @@ func (v *visitor) ServeHTTP(w http.ResponseWriter, r *http.Request) {
 	}
 	v.mutex.Unlock()
 	if broken || r.URL.Path == "lab/index.html" {
-		_, _ = io.WriteString(w, "<html>Another page")
+		_, _ = io.WriteString(w, `<html><link rel="icon" href="data:,">Another page`)
 		return
 	}
 	http.FileServer(http.Dir(v.dir)).ServeHTTP(w, r)
