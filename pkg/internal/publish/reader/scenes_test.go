@@ -154,6 +154,9 @@ func (p player) choose(label, option string) {
 	default: // each click on the thing chooses its next option
 		for range (wanted - chosen() + len(options)) % len(options) {
 			p.Click(p.button(label + ": "))
+			// The new run may move the thing, and a click on it would then be lost.
+			p.Until(patience, "see the new run", "!"+p.scene+`.closest(".faultline-outputs").dataset.faultlineState`)
+			p.settle()
 		}
 	}
 	for range len(options) {
