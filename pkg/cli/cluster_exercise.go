@@ -37,6 +37,7 @@ func clusterOfExercise(cmd *cobra.Command, args []string, role string, protocolN
 		if works[i], err = meant(h, arg); err != nil {
 			return fmt.Errorf("%w; cluster also takes a protocol (%s) or the folder of a Go package", err, strings.Join(protocolNames, ", "))
 		}
+		fmt.Fprint(cmd.ErrOrStderr(), overlookedNotebook(arg, works[i]))
 		if works[i].Name != works[0].Name {
 			return fmt.Errorf("%s is exercise %s, but %s is %s: give notebooks of one exercise", args[0], works[0].Name, arg, works[i].Name)
 		}
@@ -74,6 +75,21 @@ func clusterOfExercise(cmd *cobra.Command, args []string, role string, protocolN
 		}
 	}
 	return runCluster(cmd, works[0].Name, programs...)
+}
+
+// overlookedNotebook returns a note if the name of an exercise has led to another notebook than
+// the one in the working folder, and otherwise "".
+func overlookedNotebook(arg string, w work) string {
+	local := w.Name + release.NotebookFile
+	here, err := os.Stat(local)
+	if err != nil || arg == w.path {
+		return ""
+	}
+	if launched, err := os.Stat(w.path); err == nil && os.SameFile(here, launched) {
+		return ""
+	}
+	return fmt.Sprintf("%s stands for %s.\nTo launch the notebook in this folder instead, give its file name: %s cluster %s\n",
+		arg, fromHere(w.path), exercise.Program(), local)
 }
 
 // clusterProgram returns the files of a program that runs the notebook's node.

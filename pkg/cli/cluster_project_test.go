@@ -46,6 +46,28 @@ func nodeNotebook(t *testing.T, v version.Version) (path string) {
 	return path
 }
 
+func TestClusterMentionsTheNotebookOfThisFolder(t *testing.T) {
+	const file = "20b-full-node.ipynb"
+	here, clone := t.TempDir(), t.TempDir()
+	t.Chdir(here)
+	clones := work{fullnode.Exercise, filepath.Join(clone, file)}
+	if note := overlookedNotebook("20b", clones); note != "" {
+		t.Errorf("an empty folder gets the note %q", note)
+	}
+	for _, path := range []string{file, clones.path} {
+		if err := os.WriteFile(path, nil, 0o600); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if note := overlookedNotebook("20b", clones); !strings.HasSuffix(note, " cluster "+file+"\n") {
+		t.Errorf("the note is %q", note)
+	}
+	own := work{fullnode.Exercise, filepath.Join(here, file)}
+	if note := overlookedNotebook(clones.path, clones) + overlookedNotebook("20b", own); note != "" {
+		t.Errorf("a path, or a name that leads to this folder, gets the note %q", note)
+	}
+}
+
 // Three different right nodes run beside one that doubles its reward and has the most work.
 func TestMixedBlockchain(t *testing.T) {
 	sample.EndToEnd(t)

@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"cmp"
 	"encoding/json"
 	"fmt"
 	"io"
@@ -19,7 +20,7 @@ import (
 
 func newHint() *cobra.Command {
 	var again, asJSON bool
-	var check string
+	var check, pointer string
 	cmd := &cobra.Command{
 		Use:   "hint [NAME]",
 		Short: "Give the next hint for an exercise",
@@ -35,12 +36,17 @@ If a check cell of the saved notebook has failed, the first hint is about that c
 			if err != nil {
 				return err
 			}
-			if !cmd.Flags().Changed("check") {
-				check = failedCheck(w.path)
+			failed := failedChecks(w.path)
+			if !cmd.Flags().Changed("check") && len(failed) > 0 {
+				check = failed[0].Name
 			} else if check != "" && !slices.Contains(w.Names(), check) {
 				return fmt.Errorf("%s has no check %q: choose from %s", w.Name, check, strings.Join(w.Names(), ", "))
 			}
-			given, err := p.nextHints(h, w.Exercise, check, again)
+			i := slices.IndexFunc(failed, func(c live.Check) bool { return c.Name == check })
+			if i >= 0 && !cmd.Flags().Changed("pointer") {
+				pointer = failed[i].Pointer
+			}
+			given, err := p.nextHints(h, w.Exercise, check, pointer, again)
 			if err != nil {
 				return err
 			}
@@ -52,6 +58,9 @@ If a check cell of the saved notebook has failed, the first hint is about that c
 		},
 	}
 	cmd.Flags().StringVar(&check, "check", "", "the check at which you are stuck (default: the first that failed in the notebook)")
+	// The Hint button passes this, because it also knows the cards that are not in the saved notebook.
+	cmd.Flags().StringVar(&pointer, "pointer", "", "the check's hint on its card, if that leads to an earlier part")
+	cmd.Flags().Lookup("pointer").Hidden = true
 	cmd.Flags().BoolVar(&again, "again", false, "show the hints given so far, without a new one")
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print all hints given so far, the new one last, as JSON")
 	return cmd
@@ -75,12 +84,12 @@ type stepHint struct {
 	New   bool   `json:"new"` // it was given in place of a general hint
 }
 
-// failedCheck returns the first check that the notebook's outputs report as failed.
-// It returns "" if there is none, or if the notebook cannot be read.
-func failedCheck(path string) string {
+// failedChecks returns the checks that the notebook's outputs report as failed.
+// It returns none if the notebook cannot be read.
+func failedChecks(path string) (failed []live.Check) {
 	n, err := notebook.Read(path)
 	if err != nil {
-		return ""
+		return nil
 	}
 	for _, cell := range n.Cells {
 		for _, output := range cell.Outputs {
@@ -88,26 +97,25 @@ func failedCheck(path string) string {
 			if json.Unmarshal([]byte(output.String(live.VerdictMIME)), &verdict) != nil {
 				continue // it is not a card
 			}
-			if i := slices.IndexFunc(verdict.Checks, func(c live.Check) bool { return !c.Passed }); i >= 0 {
-				return verdict.Checks[i].Name
-			}
+			failed = append(failed, slices.DeleteFunc(verdict.Checks, func(c live.Check) bool { return c.Passed })...)
 		}
 	}
-	return ""
+	return failed
 }
 
 // nextHints gives the hint for the check, unless that was the last check to get one. Then it gives a general hint.
+// A pointer to an earlier part takes the place of the check's hint, which is about code that is probably correct.
 // The web version has the same rules in progress.js, and both are tested with testdata/progress.json.
-func (p progress) nextHints(h jupyter.Home, e *exercise.Exercise, check string, again bool) (givenHints, error) {
+func (p progress) nextHints(h jupyter.Home, e *exercise.Exercise, check, pointer string, again bool) (givenHints, error) {
 	given, s := givenHints{Exercise: e.Name, Total: len(e.Hints)}, p[e.Name]
 	if again {
-		check = s.Step
+		check, pointer = s.Step, s.Pointer
 	}
-	if hint, ok := e.CheckHints[check]; ok {
-		given.Step = &stepHint{check, hint, s.Step != check || again && s.Hints == 0}
+	if hint := cmp.Or(pointer, e.CheckHints[check]); hint != "" {
+		given.Step = &stepHint{check, hint, s.Step != check || s.Pointer != pointer || again && s.Hints == 0}
 	}
 	if given.Step != nil && given.Step.New {
-		s.Step = check
+		s.Step, s.Pointer = check, pointer
 		p[e.Name] = s
 		given.Hints = append([]string{}, e.Hints[:min(s.Hints, len(e.Hints))]...)
 		return given, p.write(h)

@@ -37,6 +37,8 @@ type standing struct {
 	Worth int `json:"worth,omitempty"` // points that the exercise has here; 0: its own
 
 	Step string `json:"step,omitempty"` // the check whose hint was given last
+
+	Pointer string `json:"pointer,omitempty"` // what was given in place of that check's own hint
 }
 
 // worth is the exercise with the points that it has here.

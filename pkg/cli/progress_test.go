@@ -200,7 +200,7 @@ func TestFirstHintIsForTheFailedCheck(t *testing.T) {
 		t.Fatal(err)
 	}
 	n.CodeCells()[3].Outputs = []*notebook.Output{{Type: notebook.DisplayData, Data: map[string]any{
-		live.VerdictMIME: `{"checks":[{"name":"perfect","passed":true},{"name":"loss"},{"name":"copies"}]}`,
+		live.VerdictMIME: `{"checks":[{"name":"perfect","passed":true},{"name":"loss"},{"name":"copies","pointer":"Open 20a."}]}`,
 	}}}
 	if err := n.Write(path); err != nil {
 		t.Fatal(err)
@@ -214,6 +214,8 @@ func TestFirstHintIsForTheFailedCheck(t *testing.T) {
 		{"hint 1 of 4", nil},
 		{`"step":{"check":"loss"`, []string{"--json"}},
 		{"hint 3 of 4", []string{"--check", ""}},
+		{"hint for the check copies: Open 20a.", []string{"--check", "copies"}},
+		{"hint for the check loss: Open the ledger.", []string{"--check", "loss", "--pointer", "Open the ledger."}},
 	} {
 		if s := said(t, 0, append([]string{"hint", "03a"}, step.args...)...); !strings.Contains(s, step.want) {
 			t.Errorf("%q: want %q: %s", step.args, step.want, s)

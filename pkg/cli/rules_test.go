@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"cmp"
 	"encoding/json"
 	"os"
 	"slices"
@@ -21,6 +22,7 @@ type progressCases struct {
 		Hints []string
 		Steps []struct {
 			Check, Step, Error string
+			Pointer, Hint      string
 			Again, New         bool
 			Given              int
 		}
@@ -52,7 +54,7 @@ func TestRulesForHints(t *testing.T) {
 		e := &exercise.Exercise{Name: "99z", Hints: c.Hints, CheckHints: map[string]string{"loss": "about loss", "crash": "about crash"}}
 		h, p := jupyter.Home{Root: t.TempDir()}, progress{}
 		for i, want := range c.Steps {
-			got, err := p.nextHints(h, e, want.Check, want.Again)
+			got, err := p.nextHints(h, e, want.Check, want.Pointer, want.Again)
 			if err != nil || want.Error != "" {
 				if err == nil || want.Error == "" || !strings.Contains(err.Error(), want.Error) {
 					t.Errorf("%s, step %d: the error is %v, want %q", c.Name, i, err, want.Error)
@@ -63,7 +65,7 @@ func TestRulesForHints(t *testing.T) {
 			if got.Step != nil {
 				step = *got.Step
 			}
-			if step != (stepHint{want.Step, e.CheckHints[want.Step], want.New}) || !slices.Equal(got.Hints, c.Hints[:want.Given]) {
+			if step != (stepHint{want.Step, cmp.Or(want.Hint, e.CheckHints[want.Step]), want.New}) || !slices.Equal(got.Hints, c.Hints[:want.Given]) {
 				t.Errorf("%s, step %d: got %+v and %q, want %+v", c.Name, i, step, got.Hints, want)
 			}
 		}

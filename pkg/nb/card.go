@@ -65,7 +65,7 @@ func (v Verdict) card() Output {
 	data := live.Verdict{Checks: []live.Check{}}
 	if v.Problem == "" {
 		for _, c := range v.Results {
-			data.Checks = append(data.Checks, live.Check{Name: c.Name, Points: c.Points, Passed: c.Passed})
+			data.Checks = append(data.Checks, live.Check{Name: c.Name, Points: c.Points, Passed: c.Passed, Pointer: live.PointerIn(c.Hint)})
 		}
 	}
 	encoded, _ := json.Marshal(data) // its fields cannot fail

@@ -78,8 +78,8 @@ export interface Course {
   list(signal?: AbortSignal): Promise<Inventory>;
   /** Grades a saved notebook. It returns the card, which carries a Verdict, and the outputs around it. */
   grade(path: string, signal?: AbortSignal): Promise<Bundle[]>;
-  /** Gives one more hint. The check is the one at which the student is stuck, or "". */
-  hint(path: string, check: string, signal?: AbortSignal): Promise<Hints>;
+  /** Gives one more hint. */
+  hint(path: string, stuck: Stuck, signal?: AbortSignal): Promise<Hints>;
   /** Returns the hints that have been given for an exercise. */
   hintsGiven(name: string, signal?: AbortSignal): Promise<Hints>;
   /** Restores the original notebook, and returns a sentence that names the backup. */
@@ -104,6 +104,9 @@ export type Exercise = {
   hints: number;
 };
 
+/** The check at which the student is stuck, and its hint if that leads to an earlier part. Either may be "". */
+export type Stuck = { check: string; pointer: string };
+
 /** The output of `faultline hint --json`. */
 export type Hints = {
   exercise: string;
@@ -113,4 +116,4 @@ export type Hints = {
 };
 
 /** The data beside a card, which pkg/internal/viewer/live defines. It has no checks if none could run. */
-export type Verdict = { checks: { name: string; points: number; passed: boolean }[] };
+export type Verdict = { checks: { name: string; points: number; passed: boolean; pointer?: string }[] };

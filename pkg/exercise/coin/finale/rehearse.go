@@ -62,10 +62,18 @@ func tell[T any](s *solo, messages ...any) (values []T) {
 	return values
 }
 
+// These sentences continue a message whose cause may be in the ledger. They name its steps in 20a.
+const (
+	orProofs = ". The mistake may also be in the ledger, in step 3 or 4 of 20a"
+	orBlocks = ". The mistake may also be in the ledger, in step 1, 2, 3, 5 or 6 of 20a"
+	orAny    = ". The mistake may also be in the ledger, in any of steps 1 to 6 of 20a"
+	orPanic  = ". If this has happened in the ledger, run the checks of steps 1 to 6 of 20a"
+)
+
 // blame returns the node's panic if there was one, and otherwise the advice.
 func (s *solo) blame(role, advice string) error {
 	if s.err != nil {
-		return fmt.Errorf("%s has failed: %w", role, s.err)
+		return fmt.Errorf("%s has failed: %w%s", role, s.err, orPanic)
 	}
 	return errors.New(advice)
 }
@@ -82,14 +90,14 @@ func (c code) rehearse() error {
 	mine.Difficulty = coin.MinDifficulty
 	blocks := tell[coin.Block](n, paid[0], mine)
 	if len(blocks) == 0 || len(blocks[0].Payments) == 0 {
-		return n.blame("your node", "your node does not mine your wallet's payment. The race needs the node of 20b, and a wallet that passes step 1")
+		return n.blame("your node", "your node does not mine your wallet's payment. The race needs the node of 20b, and a wallet that passes step 1"+orBlocks)
 	}
 	reports := tell[coin.Report](n, coin.Watch{Address: coin.Ann})
 	if len(reports) == 0 || len(reports[0].Proofs) == 0 {
-		return n.blame("your node", "your node does not prove a payment to a wallet. Finish step 8 of 20b")
+		return n.blame("your node", "your node does not prove a payment to a wallet. Finish step 8 of 20b"+orProofs)
 	}
 	if len(tell[coin.Confirmed](w, reports[0])) == 0 {
-		return w.blame("your wallet", "your wallet does not confirm a payment that your node has proved. Finish step 2, and step 8 of 20b")
+		return w.blame("your wallet", "your wallet does not confirm a payment that your node has proved. Finish step 2, and step 8 of 20b"+orProofs)
 	}
 	_, err := c.secretBranch(1)
 	return err
@@ -102,7 +110,7 @@ func (c code) secretBranch(blocks int) ([]coin.Block, error) {
 	early := tell[coin.Block](twin, append([]any{attack()}, slices.Repeat([]any{order(eve)}, blocks)...)...)
 	branch := tell[coin.Block](twin, wallet.Delivered{})
 	if len(early) > 0 || len(branch) != blocks {
-		return nil, twin.blame("your attacker", "your attacker must keep its branch secret until the goods are delivered, and then publish it. Finish step 6")
+		return nil, twin.blame("your attacker", "your attacker must keep its branch secret until the goods are delivered, and then publish it. Finish step 6"+orBlocks)
 	}
 	return branch, nil
 }

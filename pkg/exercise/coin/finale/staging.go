@@ -170,8 +170,8 @@ func (r *race) outcome(w *sim.World) nb.Outcome {
 		o.Why = fmt.Sprintf("The race was stopped after %d blocks, before the payment had enough confirmations.", longest)
 	case !m.shop.delivered:
 		o.Text = "The shop still has its bike."
-		o.Why = fmt.Sprintf("The miners found %s, but the shop's wallet counts %s. Run the checks of the wallet and the node.",
-			count(len(m.public), "block"), count(m.shop.confirmations, "confirmation"))
+		o.Why = fmt.Sprintf("The miners found %s, but the shop's wallet counts %s. Run the checks of the wallet and the node%s.",
+			count(len(m.public), "block"), count(m.shop.confirmations, "confirmation"), orAny)
 	default:
 		o.Text = fmt.Sprintf("The shop keeps the %d coins. Eve has paid for her bike.", price)
 		o.Why = m.whyEveFailed(score, r.winnable)
@@ -192,9 +192,9 @@ func (r *race) outcome(w *sim.World) nb.Outcome {
 func (m moment) whyEveFailed(score string, winnable bool) string {
 	switch {
 	case m.eve.published:
-		return "Eve published her branch, but the miners did not adopt it. Run the checks of the attacker and the node."
+		return "Eve published her branch, but the miners did not adopt it. Run the checks of the attacker and the node" + orBlocks + "."
 	case winnable:
-		return "Eve had the bike and more work, but she did not publish her branch. Run the checks of the attacker."
+		return "Eve had the bike and more work, but she did not publish her branch. Run the checks of the attacker" + orBlocks + "."
 	case m.eve.found == 0:
 		return fmt.Sprintf("The race was stopped when the miners had %s, and Eve had none.", count(len(m.public), "block"))
 	}

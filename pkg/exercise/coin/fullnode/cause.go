@@ -38,8 +38,27 @@ func explain(s *play.Stage, node sim.ID, expected script.Chain, symptom string) 
 			Process:  node,
 			Question: coin.Ask{},
 			Field:    fields[symptom[strings.LastIndex(symptom, " ")+1:]],
-			Blocks:   script.Blocks(expected, s.Events()),
+			Blocks:   blocksWithPayments(expected, s.Events()),
 			Tips:     tips,
 		}
 	})
+}
+
+// blocksWithPayments is like script.Blocks, but also counts each block's payments. If a forgery
+// has the header of a block in the chain, the chain's block counts.
+func blocksWithPayments(c script.Chain, events []sim.Event) []cluster.Block {
+	payments := map[coin.Hash]int{}
+	for _, e := range events {
+		if b, ok := e.Value.(coin.Block); ok {
+			payments[b.Hash()] = len(b.Payments)
+		}
+	}
+	for _, b := range c {
+		payments[b.Hash()] = len(b.Payments)
+	}
+	blocks := script.Blocks(c, events)
+	for i, b := range blocks {
+		blocks[i].Payments = payments[coin.Hash(b.ID)]
+	}
+	return blocks
 }

@@ -239,8 +239,8 @@ func (s *session) mines(payments, rest []coin.Payment, symptom, event string) {
 	switch b := blocks[0]; {
 	case b.Previous != s.chain.Tip():
 		s.Fail(s.Now(), "mines elsewhere", "after %s, the new block does not extend the node's tip.", event)
-	case b.Miner != order.Miner || b.Difficulty != order.Difficulty || b.Nonce < order.First:
-		s.Fail(s.Now(), "ignores the order", "after %s, the new block's miner, difficulty or nonce is not what the Mine message asked for.", event)
+	case deviation(b, order) != "":
+		s.Fail(s.Now(), "ignores the order", "after %s, the new block's %s.", event, deviation(b, order))
 	case !slices.Equal(b.Payments, payments):
 		s.Fail(s.Now(), symptom+": contents", "after %s, the new block should hold the payments %s, but %s.", event, script.List(payments), script.Mismatch(b.Payments, payments))
 	default:
@@ -249,6 +249,19 @@ func (s *session) mines(payments, rest []coin.Payment, symptom, event string) {
 		s.relays(sent, b, sim.Outside, "mined", event)
 		s.only(sent, "mined", event, b)
 	}
+}
+
+// deviation describes the first field in which a block does not follow the order, or returns "".
+func deviation(b coin.Block, order coin.Mine) string {
+	switch {
+	case b.Miner != order.Miner:
+		return fmt.Sprintf("Miner is %v, but the Mine message asked for %v", b.Miner, order.Miner)
+	case b.Difficulty != order.Difficulty:
+		return fmt.Sprintf("Difficulty is %d, but the Mine message asked for %d", b.Difficulty, order.Difficulty)
+	case b.Nonce < order.First:
+		return fmt.Sprintf("Nonce is %d, but the Mine message asked for one from %d up", b.Nonce, order.First)
+	}
+	return ""
 }
 
 // reboots crashes and restarts the node, which must come back with its chain. It may have lost its pool.

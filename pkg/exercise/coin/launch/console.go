@@ -31,6 +31,7 @@ This chain is a toy, and must never hold anything of value.
 `,
 		Clients: []string{"Ann", "shop"},
 		Down:    `, or end a payment with "at" and the number of another miner`,
+		Verbs:   []string{"pay", "balance", "chain"},
 		Parse: func(verb string, args []string, servers, clients int) ([]sim.Request, error) {
 			switch verb {
 			case "pay":

@@ -65,7 +65,7 @@ func Race(node, attacker sim.Node, share float64, confirmations int, seed uint64
 		mine(honest)
 		if public++; public == confirmations {
 			if !paid() {
-				panic("wallet.Race: the shop was never paid: either the Node does not mine payments, so finish 20b, or the Attacker published too early")
+				panic("wallet.Race: the shop was never paid: either the Node does not mine payments, so finish 20b and steps 1, 2, 3, 5 and 6 of 20a, or the Attacker published too early")
 			}
 			tell(thief, Delivered{})
 		}

@@ -40,7 +40,10 @@ func Edit(in io.Reader, out io.Writer, interrupt func()) *Editor {
 	e := &Editor{keys: keys, screen: Raw(out).(*os.File), restore: restore, interrupt: interrupt}
 	_, e.filtered = out.(*filter)
 	e.typed = make(chan string, typeAhead)
-	e.line = term.NewTerminal(device{e}, "> ")
+	e.line = term.NewTerminal(struct {
+		io.Reader
+		io.Writer
+	}{&keyReader{in: device{e}}, device{e}}, "> ")
 	e.line.History = history{e.line.History}
 	e.fit()
 	go e.readLines()

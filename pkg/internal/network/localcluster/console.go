@@ -35,6 +35,8 @@ const commands = `  status              list the processes
 const storeCommands = `  put x 5, get x      use the replicated store; there is also add x 1
 `
 
+var storeVerbs = []string{"put", "add", "get"}
+
 // waitLimit is how long a command waits for a line or an answer.
 const waitLimit = time.Minute
 
@@ -222,7 +224,7 @@ func (c *console) execute(verb, rest string) error {
 	case "wait":
 		return c.wait(rest)
 	default:
-		if c.store && slices.Contains([]string{"put", "add", "get"}, verb) {
+		if c.store && slices.Contains(storeVerbs, verb) {
 			return c.useStore(verb, strings.Fields(rest))
 		}
 		return c.runExtra(verb, strings.Fields(rest))

@@ -8,6 +8,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/raft"
+	"github.com/faultline-go/faultline/pkg/internal/network/verbs"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -49,6 +50,15 @@ func TestBadSettingsAreRefused(t *testing.T) {
 		"--only needs":            {Nodes: 1, Only: "0"},
 	} {
 		session(t, s, "", text)
+	}
+}
+
+func TestAMistypedCommandGetsASuggestion(t *testing.T) {
+	c := &console{extra: verbs.Commands{Verbs: []string{"chain"}}}
+	for typed, want := range map[string]string{"chian": "mean chain?)", "stauts": "mean status?)", "xylophone": "for a list"} {
+		if err := c.execute(typed, ""); err == nil || !strings.HasSuffix(err.Error(), want) {
+			t.Errorf("%s gives %v, want an error that ends with %q", typed, err, want)
+		}
 	}
 }
 

@@ -6,6 +6,7 @@ import (
 	"strings"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/command/spelling"
 	"github.com/faultline-go/faultline/pkg/internal/network/realnode"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -21,7 +22,7 @@ func (c *console) runExtra(verb string, args []string) (err error) {
 		}
 	}
 	if len(requests) == 0 {
-		return fmt.Errorf("there is no command %q: type help for a list", verb)
+		return c.unknown(verb)
 	}
 	var replies []any
 	for _, r := range requests {
@@ -45,4 +46,16 @@ func (c *console) runExtra(verb string, args []string) (err error) {
 		c.printf("%s", &text)
 	}
 	return err
+}
+
+// unknown returns the error for a verb that is no command, with the one that was probably meant.
+func (c *console) unknown(verb string) error {
+	known := append([]string{"status", "send", "kill", "restart", "partition", "heal", "wait", "help", "quit"}, c.extra.Verbs...)
+	if c.store {
+		known = append(known, storeVerbs...)
+	}
+	if meant := spelling.Closest(verb, known); meant != "" {
+		return fmt.Errorf("there is no command %q: type help for a list (did you mean %s?)", verb, meant)
+	}
+	return fmt.Errorf("there is no command %q: type help for a list", verb)
 }

@@ -14,6 +14,8 @@ type Commands struct {
 	Clients []string
 	// Down continues the advice to restart a server that a command needs.
 	Down string
+	// Verbs are the commands that Parse knows. The console suggests one for a mistyped command.
+	Verbs []string
 	// Parse returns the requests that carry out a command. It returns none if it does not know the verb.
 	Parse func(verb string, args []string, servers, clients int) ([]sim.Request, error)
 	// IsReply reports whether an output answers such a request.

@@ -9,6 +9,7 @@ import (
 type Block struct {
 	ID, Parent string
 	Work       int
+	Payments   int // 0 in all blocks if the check does not count them
 }
 
 // Tip marks the block with this ID as the end of a branch that is drawn.
@@ -25,13 +26,14 @@ const (
 
 // Fork is a box in a fork tree: a block, or a stretch of blocks without a fork.
 type Fork struct {
-	Name   string   `json:"name"`
-	Parent int      `json:"parent"` // the index of an earlier box, or -1
-	Row    int      `json:"row"`
-	Work   int      `json:"work"`
-	Total  int      `json:"total"` // the work of the branch up to here, or -1 if it is not connected
-	Folded bool     `json:"folded,omitempty"`
-	Marks  []string `json:"marks,omitempty"`
+	Name     string   `json:"name"`
+	Parent   int      `json:"parent"` // the index of an earlier box, or -1
+	Row      int      `json:"row"`
+	Work     int      `json:"work"`
+	Total    int      `json:"total"` // the work of the branch up to here, or -1 if it is not connected
+	Payments int      `json:"payments,omitempty"`
+	Folded   bool     `json:"folded,omitempty"`
+	Marks    []string `json:"marks,omitempty"`
 }
 
 // WorkOf returns the work of a header with this difficulty, or 0 if no valid header has it.
@@ -52,7 +54,7 @@ func forkTree(blocks []Block, tips []Tip) (tree []Fork) {
 	for _, tip := range tips {
 		branch, parent := ancestors(byID, index, tip.ID)
 		for _, b := range branch {
-			box := Fork{Name: fmt.Sprintf("%.8s", b.ID), Parent: parent, Row: row, Work: b.Work, Total: -1}
+			box := Fork{Name: fmt.Sprintf("%.8s", b.ID), Parent: parent, Row: row, Work: b.Work, Total: -1, Payments: b.Payments}
 			switch _, known := byID[b.ID]; {
 			case !known:
 				box.Name = "unknown " + box.Name
@@ -123,6 +125,7 @@ func fold(tree []Fork) (folded []Fork) {
 			stretch := &folded[index[i]]
 			stretch.Name, stretch.Folded = fmt.Sprint(count[index[i]]+1, " blocks"), true
 			stretch.Work, stretch.Total = stretch.Work+box.Work, box.Total
+			stretch.Payments += box.Payments
 			continue
 		}
 		if p >= 0 {

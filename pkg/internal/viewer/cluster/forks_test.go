@@ -15,7 +15,7 @@ func TestForkTreesKeepTheWorkOfEachTip(t *testing.T) {
 		blocks, totals := []Block{{ID: "0"}}, []int{0}
 		for i := range 1 + r.IntN(80) {
 			parent, work := max(i-r.IntN(2)*r.IntN(4), 0), 8<<r.IntN(3)
-			blocks = append(blocks, Block{ID: fmt.Sprint(i + 1), Parent: fmt.Sprint(parent), Work: work})
+			blocks = append(blocks, Block{ID: fmt.Sprint(i + 1), Parent: fmt.Sprint(parent), Work: work, Payments: work / 8})
 			totals = append(totals, totals[parent]+work)
 		}
 		var tips []Tip
@@ -27,6 +27,9 @@ func TestForkTreesKeepTheWorkOfEachTip(t *testing.T) {
 		tree := forkTree(blocks, tips)
 		places, marks := map[[2]int]bool{}, 0
 		for i, box := range tree {
+			if box.Payments != box.Work/8 {
+				t.Fatalf("seed %d: the box %+v has lost payments", seed, box)
+			}
 			sum, column := 0, 0
 			for k := i; k >= 0; k = tree[k].Parent {
 				sum, column = sum+tree[k].Work, column+1
@@ -49,7 +52,7 @@ func TestForkTreesKeepTheWorkOfEachTip(t *testing.T) {
 }
 
 func TestForkTreesShowTipsThatAreNotConnected(t *testing.T) {
-	blocks := []Block{{ID: "g"}, {"orphan", "lost", 8}, {"x", "y", 8}, {"y", "x", 8}}
+	blocks := []Block{{ID: "g"}, {"orphan", "lost", 8, 0}, {"x", "y", 8, 0}, {"y", "x", 8, 0}}
 	for tip, want := range map[string]string{"orphan": "unknown lost", "made up": "unknown made up", "": "unknown ", "x": "x"} {
 		tree := forkTree(blocks, []Tip{{"g", Expected}, {tip, Actual}})
 		last := tree[len(tree)-1]

@@ -15,6 +15,19 @@ type Check struct {
 	Name   string `json:"name"`
 	Points int    `json:"points"` // what it is worth
 	Passed bool   `json:"passed"`
+	// Pointer is the check's hint if that leads to an earlier part of the project.
+	Pointer string `json:"pointer,omitempty"`
+}
+
+// PassesWithStandIn begins the hint of program.WithStandIn, which leads to an earlier part of the project.
+const PassesWithStandIn = "This check passes with the stand-in for your ledger"
+
+// PointerIn returns the hint if it leads to an earlier part of the project, and otherwise "".
+func PointerIn(hint string) string {
+	if strings.HasPrefix(hint, PassesWithStandIn) {
+		return hint
+	}
+	return ""
 }
 
 // OfFunctions reports whether a failure, given as the fields of a check.Result, comes from a

@@ -5,9 +5,8 @@ import { html, svg } from "../../dom.js";
 /** @import { Fork } from "./types.js" */
 
 const width = 104,
-  height = 40,
   columnWidth = 124,
-  rowHeight = 70,
+  rowGap = 30,
   top = 20;
 
 /** @type {(fork: Fork) => string} */
@@ -26,25 +25,44 @@ const toneOf = ({ marks = [] }) => (marks.includes("expected") ? "good" : marks.
 const describe = (fork) =>
   `The ${labelOf(fork)} is ${fork.name}, ${fork.total < 0 ? "which is not connected" : `with the work ${fork.total}`}.`;
 
-/** @type {(fork: Fork, x: number, y: number) => SVGElement} */
-const box = (fork, x, y) =>
+/** @type {(fork: Fork) => string} */
+export const paymentsOf = ({ parent, payments = 0 }) =>
+  parent < 0 ? "" : `${payments} ${payments === 1 ? "payment" : "payments"}`;
+
+/** @type {(forks: Fork[]) => string} Says why the expected tip wins although it does not have more work, or returns "". */
+export const reasonIn = (forks) => {
+  const [expected, actual] = ["expected", "actual"].map((mark) => forks.find(({ marks }) => marks?.includes(mark)));
+  if (!expected || !actual || expected === actual || expected.total < 0 || actual.total < expected.total) return "";
+  return actual.total === expected.total
+    ? "The expected and the actual tip have equal work. In a tie, the tip that arrived first stays."
+    : "The actual tip has more work, but its branch has an invalid block, so that work does not count.";
+};
+
+/** @type {(hasPayments: boolean) => number} */
+const boxHeight = (hasPayments) => (hasPayments ? 56 : 40);
+
+/** @type {(fork: Fork, x: number, y: number, hasPayments: boolean) => SVGElement} */
+const box = (fork, x, y, hasPayments) =>
   svg(
     "g",
     { transform: `translate(${x} ${y})`, "data-tone": toneOf(fork), "data-folded": fork.folded },
-    svg("rect", { width, height, rx: 5 }),
+    svg("rect", { width, height: boxHeight(hasPayments), rx: 5 }),
     svg("text", { x: width / 2, y: 16, class: "fc-hash" }, fork.name),
     svg("text", { x: width / 2, y: 32 }, workOf(fork)),
+    ...(hasPayments ? [svg("text", { x: width / 2, y: 48 }, paymentsOf(fork))] : []),
     svg("text", { x: width / 2, y: -6, class: "fc-tip" }, labelOf(fork)),
   );
 
 /** @type {(forks: Fork[]) => HTMLElement} */
 export const forkTree = (forks) => {
+  const hasPayments = forks.some((fork) => fork.payments),
+    height = boxHeight(hasPayments);
   /** @type {{x: number, y: number}[]} */
   const places = [];
   const links = [];
   for (const { parent, row } of forks) {
     const from = places[parent],
-      to = { x: from ? from.x + columnWidth : 2, y: top + row * rowHeight };
+      to = { x: from ? from.x + columnWidth : 2, y: top + row * (height + rowGap) };
     places.push(to);
     if (from) links.push(`M${from.x + width} ${from.y + height / 2}H${to.x - 10}V${to.y + height / 2}H${to.x}`);
   }
@@ -55,7 +73,7 @@ export const forkTree = (forks) => {
     "svg",
     { viewBox: `0 0 ${right} ${bottom}`, width: right, role: "img", "aria-label": description.join(" ") },
     svg("path", { d: links.join("") }),
-    ...forks.map((fork, i) => box(fork, places[i].x, places[i].y)),
+    ...forks.map((fork, i) => box(fork, places[i].x, places[i].y, hasPayments)),
   );
   tree.style.minWidth = `${0.7 * right}px`; // beyond that, it scrolls
   return html(
@@ -64,7 +82,7 @@ export const forkTree = (forks) => {
     html(
       "p",
       { class: "fc-hint" },
-      "The chains when the check failed. Each block adds its work to that of its branch.",
+      `The chains when the check failed. Each block adds its work to that of its branch. ${reasonIn(forks)}`.trim(),
     ),
     tree,
   );

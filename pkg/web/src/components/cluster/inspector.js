@@ -178,7 +178,9 @@ export class Inspector {
 
     const fields = this.outline(track.fields, "field", latest),
       varying = (/** @type {Row[]} */ group) =>
-        run.varies(Number(group[0].key.split(" ")[0])) || group.some((row) => row.was !== undefined);
+        this.hasFailed(group[0].name) ||
+        run.varies(Number(group[0].key.split(" ")[0])) ||
+        group.some((row) => row.was !== undefined);
     const few = fields.length <= 8;
     this.showRows(this.fields, fields.filter((group) => few || varying(group)).flat());
     this.showRows(this.constants, fields.filter((group) => !few && !varying(group)).flat());
@@ -191,8 +193,15 @@ export class Inspector {
     );
   }
 
+  /** Reports whether the failed check has blamed the inspected process's field of this name. @param {string} name */
+  hasFailed(name) {
+    const { failure } = this.player.run.recording;
+    return failure?.process === this.player.inspected && failure.field?.toLowerCase() === name.toLowerCase();
+  }
+
   /**
-   * Returns the visible rows, in one group for each top-level row.
+   * Returns the visible rows, in one group for each top-level row. A field that has failed comes
+   * first, and the others then open by themselves only if they are small.
    * @param {Map<number, History<string>>} histories
    * @param {string} section
    * @param {number} latest the frame of the process's latest event
@@ -211,6 +220,9 @@ export class Inspector {
       run.rows[a].name.startsWith("[")
         ? run.rows[a].name.localeCompare(run.rows[b].name, "en", { numeric: true })
         : a - b;
+    const top = (parts.get(-1) ?? []).sort(order),
+      failed = top.filter((row) => section === "field" && this.hasFailed(run.rows[row].name)),
+      others = top.filter((row) => !failed.includes(row));
     /** @type {(row: number, parent: string, depth: number) => Row[]} */
     const walk = (row, parent, depth) => {
       const history = /** @type {History<string>} */ (histories.get(row)),
@@ -219,10 +231,11 @@ export class Inspector {
         path = `${parent}/${name}`;
       const below = ((depth < 12 && parts.get(row)) || []).sort(order).flatMap((part) => walk(part, path, depth + 1));
       const was = history.frames[i] === latest && !booted ? (history.values[i - 1] ?? "") : undefined;
+      const mostRows = failed.length > 0 && others.includes(row) ? 2 : 12;
       const open =
         below.length > 0
           ? (this.opened.get(path) ??
-            (!this.player.playing && below.length <= 12 && below.some((part) => part.was !== undefined)))
+            (!this.player.playing && below.length <= mostRows && below.some((part) => part.was !== undefined)))
           : undefined;
       const inside = below.some((part) => part.was !== undefined) ? history.values[i] : undefined;
       return [
@@ -238,7 +251,7 @@ export class Inspector {
         ...(open ? below : []),
       ];
     };
-    return (parts.get(-1) ?? []).sort(order).map((row) => walk(row, section, 0));
+    return [...failed, ...others].map((row) => walk(row, section, 0));
   }
 
   /** @param {HTMLElement} parent @param {Row[]} rows */

@@ -63,6 +63,7 @@ export type Fork = {
   row: number;
   work: number;
   total: number;
+  payments?: number;
   folded?: boolean;
   marks?: string[];
 };

@@ -2,7 +2,7 @@
 
 import { parse, verdictType } from "../../outputs.js";
 
-/** @import { Bundle, Verdict } from "../../host.js" */
+/** @import { Bundle, Stuck, Verdict } from "../../host.js" */
 
 /**
  * Returns the checks of all cards among the outputs. A damaged verdict has none.
@@ -23,16 +23,18 @@ export const checksIn = (outputs) =>
  */
 
 /**
- * Returns the name of the check that a hint should be about, or "". It is the first failed check
+ * Returns the check that a hint should be about. It is the first failed check
  * in whatever the student has run or selected last. A check that has passed since then does not count.
- * @type {(runs: Results[], selected?: Results) => string}
+ * @type {(runs: Results[], selected?: Results) => Stuck}
  */
 export const checkToHint = (runs, selected) => {
   const latestFirst = (/** @type {Results[]} */ list) =>
     list.toSorted((a, b) => b.at - a.at).flatMap(({ outputs }) => checksIn(outputs));
   const results = latestFirst(runs);
-  const fails = (/** @type {{name: string}} */ { name }) => !results.find((check) => check.name === name)?.passed;
-  return latestFirst(selected ? [...runs, selected] : runs).find(fails)?.name ?? "";
+  const latest = (/** @type {string} */ name) => results.find((check) => check.name === name);
+  const candidates = latestFirst(selected ? [...runs, selected] : runs);
+  const check = candidates.find(({ name }) => !latest(name)?.passed)?.name ?? "";
+  return { check, pointer: latest(check)?.pointer ?? "" };
 };
 
 /** @type {(data: Bundle) => string} Returns the text of an output that is only a note about the card, or "". */

@@ -9,7 +9,7 @@ const calm = { name: "calm", points: 30, passed: true },
 
 test("the first failed check is found among other outputs", () => {
   const outputs = [{ "text/plain": "not passed: calm" }, card(calm), card(loss)];
-  assert.equal(checkToHint([{ at: 1, outputs }]), "loss, twice");
+  assert.equal(checkToHint([{ at: 1, outputs }]).check, "loss, twice");
   assert.equal(allPassed(outputs), false);
   assert.equal(shareOf(checksIn(outputs)), 0.3);
 });
@@ -23,7 +23,7 @@ test("only a card with passed checks is complete", () => {
 
 test("a damaged verdict is ignored", () => {
   for (const value of ["{", "null", { checks: 3 }, { checks: [null] }, { checks: [{ name: 3 }] }]) {
-    assert.equal(checkToHint([{ at: 0, outputs: [{ [verdictType]: value }, card(loss)] }]), loss.name);
+    assert.equal(checkToHint([{ at: 0, outputs: [{ [verdictType]: value }, card(loss)] }]).check, loss.name);
   }
 });
 
@@ -31,16 +31,23 @@ test("a hint follows what was run or selected last", () => {
   const at = (time, ...checks) => ({ at: time, outputs: [card(...checks)] });
   const match = { name: "match", passed: false },
     repair = { name: "repair", passed: false };
-  assert.equal(checkToHint([at(1, match), at(2, repair)]), "repair");
-  assert.equal(checkToHint([at(1, match, repair)]), "match");
-  assert.equal(checkToHint([at(1, match), at(2, repair)], at(3, match)), "match");
-  assert.equal(checkToHint([at(1, match), at(3, repair)], at(2, match)), "repair");
-  assert.equal(checkToHint([at(1, repair), at(2, calm)], at(3, calm)), "repair");
-  assert.equal(checkToHint([at(1, match), at(2, { ...match, passed: true })], at(3, match)), "");
+  assert.equal(checkToHint([at(1, match), at(2, repair)]).check, "repair");
+  assert.equal(checkToHint([at(1, match, repair)]).check, "match");
+  assert.equal(checkToHint([at(1, match), at(2, repair)], at(3, match)).check, "match");
+  assert.equal(checkToHint([at(1, match), at(3, repair)], at(2, match)).check, "repair");
+  assert.equal(checkToHint([at(1, repair), at(2, calm)], at(3, calm)).check, "repair");
+  assert.equal(checkToHint([at(1, match), at(2, { ...match, passed: true })], at(3, match)).check, "");
 });
 
 test("only an output that is plain text and nothing else is a note", () => {
   assert.equal(noteIn({ "text/plain": "`T` in cell [2] is not checked.\n" }), "`T` in cell [2] is not checked.");
   assert.equal(noteIn({ "text/plain": "a diagram", "image/svg+xml": "<svg/>" }), "");
   assert.equal(noteIn(card(calm)), "");
+});
+
+test("only the latest result of a check can point to an earlier part", () => {
+  const plain = { at: 2, outputs: [card(loss)] },
+    pointing = (at) => ({ at, outputs: [card({ ...loss, pointer: "Open 20a." })] });
+  assert.deepEqual(checkToHint([plain, pointing(3)]), { check: loss.name, pointer: "Open 20a." });
+  assert.deepEqual(checkToHint([pointing(1), plain], pointing(3)), { check: loss.name, pointer: "" });
 });

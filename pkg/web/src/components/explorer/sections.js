@@ -59,6 +59,7 @@ export const header = (block) => {
     },
   });
   show(block.hash);
+  const odds = `On average, only 1 in ${(2 ** block.difficulty).toLocaleString("en")} does.`;
   return section(
     "Proof of work",
     row("previous", code(block.previous ?? "")),
@@ -67,7 +68,7 @@ export const header = (block) => {
     row("nonce", nonce),
     row("hash", hash),
     verdict,
-    crypto.subtle ? html("p", { class: "fx-hint" }, "Try to find another nonce that works.") : "",
+    crypto.subtle ? html("p", { class: "fx-hint" }, `Try to find another nonce that works. ${odds}`) : "",
   );
 };
 

@@ -50,7 +50,7 @@ export class Attention {
     this.#verdict = { at: ++clock, outputs };
   }
 
-  /** Returns the name of the failed check that the student is working on, or "". */
+  /** Returns the failed check that the student is working on. */
   failedCheck() {
     const { context, content } = this.#notebook;
     // Cards that were saved with the notebook count as the oldest.

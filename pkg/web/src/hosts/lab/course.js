@@ -41,8 +41,8 @@ export const serverCourse = ({ serviceManager: { serverSettings } }) => {
         .trim()
         .split("\n")
         .map((line) => JSON.parse(line)),
-    hint: async (path, check, signal) =>
-      JSON.parse(await run(["hint", "--json", "--check", check, "--", path], signal)),
+    hint: async (path, { check, pointer }, signal) =>
+      JSON.parse(await run(["hint", "--json", "--check", check, "--pointer", pointer, "--", path], signal)),
     hintsGiven: async (name, signal) => JSON.parse(await run(["hint", "--json", "--again", name], signal)),
     reset: (path) => run(["reset", "--", path]),
   };

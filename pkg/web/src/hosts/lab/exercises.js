@@ -118,7 +118,7 @@ export const exercisesPlugin = (courseOf, counts) => {
     const notebooks = new WeakMap();
 
     /** @param {NotebookPanel} notebook */
-    const stuckAt = (notebook) => notebooks.get(notebook)?.failedCheck() ?? "";
+    const stuckAt = (notebook) => notebooks.get(notebook)?.failedCheck() ?? { check: "", pointer: "" };
 
     /** @param {NotebookPanel} notebook */
     const verdict = async (notebook) => {

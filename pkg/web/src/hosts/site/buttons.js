@@ -9,7 +9,7 @@ import { nextExercise, nextHints, pointsOf } from "./progress.js";
 import { executeOnce } from "./session.js";
 
 /** @import { JupyterFrontEnd } from "@jupyterlab/application" */
-/** @import { Bundle, Course, Hints } from "../../host.js" */
+/** @import { Bundle, Course, Hints, Stuck } from "../../host.js" */
 /** @import { Exercise } from "./course.js" */
 /** @import { Document } from "./documents.js" */
 
@@ -29,9 +29,9 @@ const exerciseOf = (notebook) => find(notebook.metadata.faultline?.exercise);
  */
 const isGradedQuiz = (notebook) => Boolean(notebook.metadata.faultline?.quiz?.student);
 
-/** @type {(exercise: Exercise, check: string, again: boolean) => Hints} */
-const giveHints = (exercise, check, again) => {
-  const [hints, asked] = nextHints(exercise, progress(exercise), check, again);
+/** @type {(exercise: Exercise, stuck: Stuck, again: boolean) => Hints} */
+const giveHints = (exercise, stuck, again) => {
+  const [hints, asked] = nextHints(exercise, progress(exercise), stuck, again);
   note(exercise, asked);
   return hints;
 };
@@ -113,13 +113,13 @@ export const courseOf = ({ serviceManager: { contents } }, stored) => {
       return shown;
     },
 
-    async hint(path, check) {
+    async hint(path, stuck) {
       const mine = await read(path);
       if (isGradedQuiz(mine)) throw new Error("A graded quiz has no hints.");
-      return giveHints(exerciseOf(mine), check, false);
+      return giveHints(exerciseOf(mine), stuck, false);
     },
 
-    hintsGiven: async (name) => giveHints(find(name), "", true),
+    hintsGiven: async (name) => giveHints(find(name), { check: "", pointer: "" }, true),
 
     async reset(path) {
       const mine = await read(path),

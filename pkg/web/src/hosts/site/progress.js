@@ -3,27 +3,35 @@
 
 import { isQuiz } from "../../components/home/progress.js";
 
-/** @import { Hints } from "../../host.js" */
+/** @import { Hints, Stuck } from "../../host.js" */
 
-/** @typedef {{hints: number, step?: string}} Asked the number of general hints given, and the check whose hint was given last */
+/**
+ * @typedef {object} Asked
+ * @property {number} hints the number of general hints given
+ * @property {string} [step] the check whose hint was given last
+ * @property {string} [pointer] what was given in place of that check's own hint
+ */
 /** @typedef {{name: string, hints: string[], checkHints?: Record<string, string>}} Hinted */
 
 /**
  * Gives the hint for the check, unless that was the last check to get one. Then it gives a general
  * hint. With again, it only repeats what has been given. It returns the hints and the new state.
- * @type {(exercise: Hinted, asked: Asked, check: string, again: boolean) => [Hints, Asked]}
+ * A pointer to an earlier part takes the place of the check's hint.
+ * @type {(exercise: Hinted, asked: Asked, stuck: Stuck, again: boolean) => [Hints, Asked]}
  */
-export const nextHints = ({ name, hints, checkHints = {} }, asked, check, again) => {
-  if (again) check = asked.step ?? "";
-  const isNew = asked.step !== check || (again && asked.hints === 0);
-  const step = Object.hasOwn(checkHints, check) ? { check, hint: checkHints[check], new: isNew } : undefined;
+export const nextHints = ({ name, hints, checkHints = {} }, asked, stuck, again) => {
+  const last = { check: asked.step ?? "", pointer: asked.pointer ?? "" };
+  const { check, pointer } = again ? last : stuck;
+  const isNew = last.check !== check || last.pointer !== pointer || (again && asked.hints === 0);
+  const hint = pointer || (Object.hasOwn(checkHints, check) ? checkHints[check] : "");
+  const step = hint ? { check, hint, new: isNew } : undefined;
   const first = (/** @type {number} */ count) => ({
     exercise: name,
     total: hints.length,
     hints: hints.slice(0, count),
     ...(step && { step }),
   });
-  if (step?.new) return [first(asked.hints), { ...asked, step: check }];
+  if (step?.new) return [first(asked.hints), { ...asked, step: check, pointer }];
   if (hints.length === 0) throw new Error(`${name} has no general hints, but each failed check gives one`);
   if (again && asked.hints === 0) throw new Error(`no hint for ${name} has been given yet`);
   const count = again || asked.hints >= hints.length ? asked.hints : asked.hints + 1;

@@ -9,7 +9,8 @@ for (const { name, hints, steps } of cases.hints) {
   test(name, () => {
     let asked = { hints: 0 };
     for (const want of steps) {
-      const ask = () => nextHints({ name: "99z", hints, checkHints }, asked, want.check ?? "", want.again ?? false);
+      const stuck = { check: want.check ?? "", pointer: want.pointer ?? "" };
+      const ask = () => nextHints({ name: "99z", hints, checkHints }, asked, stuck, want.again ?? false);
       if (want.error) {
         assert.throws(ask, new RegExp(want.error));
         continue;
@@ -19,7 +20,7 @@ for (const { name, hints, steps } of cases.hints) {
       assert.deepEqual(got.hints, hints.slice(0, want.given));
       assert.deepEqual(
         got.step,
-        want.step && { check: want.step, hint: checkHints[want.step], new: want.new ?? false },
+        want.step && { check: want.step, hint: want.hint ?? checkHints[want.step], new: want.new ?? false },
       );
     }
   });

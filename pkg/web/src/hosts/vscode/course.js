@@ -30,5 +30,6 @@ export const course = {
       .trim()
       .split("\n")
       .map((line) => JSON.parse(line)),
-  hint: async (path, check, signal) => JSON.parse(await run(["hint", "--json", `--check=${check}`], path, signal)),
+  hint: async (path, { check, pointer }, signal) =>
+    JSON.parse(await run(["hint", "--json", `--check=${check}`, `--pointer=${pointer}`], path, signal)),
 };
