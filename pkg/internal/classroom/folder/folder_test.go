@@ -57,7 +57,7 @@ func TestInboxSortsByContent(t *testing.T) {
 		"in/week2/Ann Ax_1_assignsubmission_file/forged.csv": sheet,
 		"in/Ann Ax/forged.csv":                               sheet,
 		"in/Ann Ax/03a.ipynb":                                "{}",
-		"in/b.csv":                                           "Student,ID,Lab 03a (7)\n  Points Possible,,20\n\"Ax, Ann\",1,\n",
+		"in/b.csv":                                           "Student,ID,Lab 03a (7)\n  Points\u00a0Possible,,20\n\"Ax, Ann\",1,\n",
 		"in/c.csv":                                           "Name,Shoe size\nAnn Ax,38\n",
 	}).Inbox()
 	if err != nil || len(box.Worksheets) != 2 || len(box.Exports) != 1 || len(box.Unused) != 3 || !box.HasWork {

@@ -31,7 +31,7 @@ var (
 	workName  = regexp.MustCompile(`(?i)\.ipynb\b|\.(zip|rar|7z|tar|gz|tgz)$`)
 	tableName = regexp.MustCompile(`(?i)\.(csv|tsv|xlsx?|ods)$`)
 	// exportCell matches a cell that only the gradebook of Canvas or Blackboard has.
-	exportCell = regexp.MustCompile(`(?i)^\s*points\s+possible\s*$|\[Total Pts:`)
+	exportCell = regexp.MustCompile(`(?i)^[\s\pZ]*points[\s\pZ]+possible[\s\pZ]*$|\[Total[\s\pZ]Pts:`)
 )
 
 // Inbox sorts the files by their content. It trusts only tables that lie where no student can
