@@ -20,7 +20,7 @@ const (
 	firstAlias sim.ID = 1000
 )
 
-var lotteryAnswers = []string{"About 2", "About 5", "All 8"}
+var lotteryAnswers = []string{"None", "About 2", "About 5", "All 8"}
 
 // lottery is a contest between the honest miners and Alice's machines, which have the last IDs.
 type lottery struct{ names, machines int }
@@ -175,8 +175,10 @@ func (l lottery) judge(w *sim.World) nb.Outcome {
 		o.Why = "A name cannot compute a hash. " + o.Why
 	}
 	if hers > 6 {
-		o.Answer = lotteryAnswers[2]
+		o.Answer = lotteryAnswers[3]
 	} else if hers > 3 {
+		o.Answer = lotteryAnswers[2]
+	} else if hers > 0 {
 		o.Answer = lotteryAnswers[1]
 	}
 	o.Goals = []nb.Goal{

@@ -26,7 +26,7 @@ const (
 var (
 	validators     = sim.Group{0, 1, 2, 3}
 	timeoutAnswers = []string{
-		"No computer accepts it", "Only some accept it", "All four accept it",
+		"All four accept it", "Only some accept it", "No computer accepts it",
 	}
 )
 
@@ -199,9 +199,9 @@ func (s storm) view(w *sim.World, v *nb.View, rounds []round) {
 func (s storm) judge(w *sim.World, rounds []round) nb.Outcome {
 	isSold := len(ledgerOf(w, 0)) > 0
 	isGrowing := grows(rounds)
-	o := nb.Outcome{Answer: timeoutAnswers[0], Good: isSold}
+	o := nb.Outcome{Answer: timeoutAnswers[2], Good: isSold}
 	if n := acceptances(w); n == len(validators) {
-		o.Answer = timeoutAnswers[2]
+		o.Answer = timeoutAnswers[0]
 	} else if n > 0 {
 		o.Answer = timeoutAnswers[1]
 	}

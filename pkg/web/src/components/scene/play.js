@@ -96,7 +96,6 @@ export class Play {
     this.#from = 0;
     this.player.play(!reducedMotion());
     this.draw();
-    this.#scene.bringIntoView();
   }
 
   finish() {

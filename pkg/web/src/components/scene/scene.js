@@ -62,7 +62,6 @@ export class Scene {
   /** @type {Explorer | undefined} */ #explorer;
   #hint = html("span", { class: "fs-hint", role: "status" });
   #hintTimer = 0;
-  /** Whether a pointer is down on the scene, as it is during a drag. */ #isHeld = false;
   #view = String(++scenes);
   #cell;
 
@@ -121,7 +120,6 @@ export class Scene {
       details,
     );
     Object.assign(this.element, { scene: this }); // for tests
-    this.element.addEventListener("pointerdown", () => this.#hold(), { capture: true });
     this.#showControls();
     if (this.isOpen) this.play?.finish();
     this.#showChart();
@@ -176,22 +174,14 @@ export class Scene {
     return ((this.#betsOnChart && this.data.chart?.outcome) || this.#outcome).answer;
   }
 
-  #hold() {
-    const held = new AbortController();
-    const release = () => {
-      this.#isHeld = false;
-      held.abort();
-    };
-    this.#isHeld = true;
-    for (const type of ["pointerup", "pointercancel"])
-      addEventListener(type, release, { capture: true, signal: held.signal });
-  }
-
-  /** Scrolls down until the caption and the run's buttons are in view, if the reader is at this scene. */
-  bringIntoView() {
+  /**
+   * Scrolls down until the caption and the run's buttons are in view, if the reader is at this scene.
+   * A change of a control must not call this, because the control would move away under the reader's hand.
+   */
+  #bringIntoView() {
     const picture = this.#picture.getBoundingClientRect(),
       isWatched = picture.top < innerHeight && this.element.matches(":hover, :focus-within");
-    if (!isWatched || this.#isHeld || picture.bottom + footerHeight <= innerHeight) return;
+    if (!isWatched || picture.bottom + footerHeight <= innerHeight) return;
     this.#caption.style.scrollMarginBottom = `${footerHeight}px`;
     this.#caption.scrollIntoView({ block: "nearest", behavior: reducedMotion() ? "instant" : "smooth" });
   }
@@ -218,7 +208,7 @@ export class Scene {
     if (this.#isCharting) this.play?.finish();
     else if (this.data.recording && !this.isChanged && this.#betsOnChart) this.play?.start(this.data.recording);
     this.refresh();
-    this.bringIntoView();
+    this.#bringIntoView();
   }
 
   /** Follows a change of the cell's controls by playing the new run. @param {SceneData} data */
@@ -246,6 +236,7 @@ export class Scene {
     if (this.data.recording) this.play?.start(this.data.recording);
     this.#showChart();
     this.refresh();
+    if (!this.#isCharting && !this.isChanged) this.#bringIntoView();
   }
 
   /** Takes the bet back, and replaces the scene with one that has not been played. */
