@@ -5,6 +5,7 @@ package cli
 import (
 	"fmt"
 	"io"
+	"math"
 	"os"
 	"path/filepath"
 	"slices"
@@ -200,11 +201,24 @@ func studentOf(m feedback.Mark, book *gradebook.Book) (string, error) {
 	return m.Student, nil
 }
 
-// listByHand writes each change that points by hand have made.
-func listByHand(w io.Writer, before, after []grade.Report) {
+// handChange describes a grade that points by hand have changed.
+type handChange struct {
+	text string
+	// tooHigh reports that the points are above the maximum, even without any bonus.
+	tooHigh bool
+}
+
+// changesByHand returns each change that points by hand have made.
+func changesByHand(marks feedback.Marks, before, after []grade.Report) (changes []handChange) {
 	was := map[[2]string]grade.Report{}
 	for _, r := range grade.Best(before) {
 		was[[2]string{r.Student, r.Exercise}] = r
+	}
+	replacing := map[[2]string]float64{} // the numbers under points that have no sign
+	for _, m := range marks {
+		if m.Points != nil && !m.Relative {
+			replacing[[2]string{m.Student, m.Exercise}] = math.Round(100*(float64(*m.Points)+m.Fraction-grading.BonusOf(m))) / 100
+		}
 	}
 	for _, r := range grade.Best(after) {
 		if !r.ByHand {
@@ -214,18 +228,25 @@ func listByHand(w io.Writer, before, after []grade.Report) {
 		if r.From.Who.ID != "" {
 			name = r.From.Who.String()
 		}
-		instead, advice := "no score", ""
+		instead := "no score"
 		if old.Judged() {
 			instead = class.Number(old.Points())
 		}
-		switch {
-		case r.Points() > float64(r.MaxScore):
-			advice = ": lower them unless that is a bonus"
-		case r.Points() > 0 && r.Points() < old.Points()/2:
-			advice = ": if that is meant as a bonus, note that spreadsheets drop the sign of +5, and use a column called bonus"
+		given, replaced := replacing[[2]string{r.Student, r.Exercise}]
+		if !replaced {
+			given, replaced = replacing[[2]string{r.Team, r.Exercise}]
 		}
-		fmt.Fprintf(w, "a line by hand gives %s %s of %d points in %s instead of %s%s\n", name, class.Number(r.Points()), r.MaxScore, r.Exercise, instead, advice)
+		change := handChange{tooHigh: given > float64(r.MaxScore)}
+		change.text = fmt.Sprintf("a line by hand gives %s %s of %d points in %s instead of %s", name, class.Number(r.Points()), r.MaxScore, r.Exercise, instead)
+		switch {
+		case change.tooHigh:
+			change.text += ": lower them unless that is a bonus, which belongs in a column called bonus"
+		case replaced && given > 0 && r.Points() < old.Points()/2:
+			change.text += ": if that is meant as a bonus, note that spreadsheets drop the sign of +5, and use a column called bonus"
+		}
+		changes = append(changes, change)
 	}
+	return changes
 }
 
 // absolute returns a path without symbolic links, as far as it exists.

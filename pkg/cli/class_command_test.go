@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"archive/zip"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -59,7 +60,9 @@ func TestClassFollowsTheGuide(t *testing.T) {
 	byHand := o.read(o.path("by-hand.csv"))
 	o.replace("roster.csv", "Emil Sample", "Emil Other")
 	said, _ = o.run(0, "class @")
-	o.has(said, "No grade has changed.")
+	if o.has(said, "No grade has changed."); strings.Contains(said, "new hand-out") {
+		t.Errorf("nothing in the hand-out has changed:\n%s", said)
+	}
 	if _, err := os.Stat(o.path("out/students/Emil-Sample.html")); err == nil || o.read(o.path("by-hand.csv")) != byHand {
 		t.Errorf("the outdated page is still there (%v), or by-hand.csv has changed", err)
 	}
@@ -110,5 +113,45 @@ func TestClassStaysOutOfFaultlinesFiles(t *testing.T) {
 		if inside, err := liesInClone(jupyter.Home{Root: o.dir}, folder.Folder(o.path(name))); !inside || (err == nil) != allowed {
 			t.Errorf("%s: inside is %v, and the error is %v", name, inside, err)
 		}
+	}
+}
+
+func TestClassAsksForDecisionsOnce(t *testing.T) {
+	o := sampleClass(t)
+	sheet := o.read(o.path("in/week1-worksheet.csv"))
+	o.remove("in/week1-worksheet.csv")
+	o.replace("course.yaml", "exercises:\n", "exercises:\n  00b: {points: 25, deadline: 2020-01-10, closes: 2021-01-15}\n")
+	o.write("by-hand.csv", "student,exercise,points,bonus,comment\nsample4,00a,70,,\n")
+	said, _ := o.run(0, "class @")
+	o.has(said, "Ann Sample, Ben Sample, Cem Sample, Emil Sample: 00a is unknown: no grading worksheet", "or enter the points in by-hand.csv", "the deadline of 00b (2020-01-1")
+	if strings.Count(said, "\n  - ") != 4 { // the fourth line counts Dora's new grade
+		t.Errorf("there is not one decision for each cause:\n%s", said)
+	}
+
+	o.write("in/week1-worksheet.csv", sheet)
+	o.replace("course.yaml", "2020-01-10", "2021-01-10")
+	o.write("by-hand.csv", `student,exercise,points,bonus,comment
+sample1,00a,,5,
+sample4,00a,70,,
+sample5,00a,,,Come and see me.
+sample1,00b,25,3,
+sample2,00b,175,,
+sample3,00b,20,,
+sample4,00b,9,,
+sample5,00b,0,,
+`)
+	said, _ = o.run(0, "class @")
+	o.has(said, "Needs a decision:\n  - a line by hand gives Ben Sample 175 of 25 points", "in a column called bonus\nChanged since")
+	if page := o.read(o.path("out/class.html")); strings.Count(page, "lower them") != 1 || strings.Contains(page, "no file of it") {
+		t.Error("the class page questions a bonus, or misses the files of a quiz on paper")
+	}
+	archive, err := zip.OpenReader(o.path("out/upload/moodle-feedback.zip"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	defer archive.Close()
+	page, err := fs.ReadFile(archive, "Emil Sample_105_assignsubmission_file_/feedback.html")
+	if o.has(string(page), "Come and see me."); err != nil || len(archive.File) != 5 {
+		t.Errorf("the zip has %d pages (%v)", len(archive.File), err)
 	}
 }

@@ -151,9 +151,11 @@ func (c *classRun) gatherMessages() {
 		c.decide("these are not on the class list: %s; add them to it, or rename or remove their files", strings.Join(strangers, ", "))
 	}
 	for _, warning := range slices.Concat(c.inbox.Unused, c.book.Warnings) {
-		if c.book.NeedsDecision(warning) {
+		switch {
+		case c.book.IsRedundant(warning, c.reports):
+		case c.book.NeedsDecision(warning):
 			c.decide("%s", warning)
-		} else {
+		default:
 			c.note("%s", warning)
 		}
 	}
@@ -176,7 +178,12 @@ func (c *classRun) publish() error {
 	c.told.Title = "The class in " + filepath.Base(absolute(c.dir.Path()))
 	c.told.Changes = c.dir.LastRun().Changes(c.reports)
 	pages := feedback.Class{Exercises: c.book.Class.Exercises, Reports: c.reports, Marks: c.marks, MarksPath: c.dir.Short(c.plan.ByHand.Text), Run: &c.told}
-	archives, err := moodleArchives(c.marks, c.book)
+	hasComment := func(r grade.Report) bool {
+		return slices.ContainsFunc(c.marks, func(m feedback.Mark) bool {
+			return m.Comment != "" && m.Exercise == r.Exercise && (m.Student == r.Student || m.Student == r.Team)
+		})
+	}
+	archives, err := moodleArchives(c.marks, c.book.AddFolders(c.book.ForFolders(asRules(c.marks)), hasComment))
 	if err != nil {
 		return err
 	}

@@ -22,6 +22,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
@@ -52,7 +53,7 @@ func updateClass(cmd *cobra.Command, h jupyter.Home, dir folder.Folder, courseFi
 		return err
 	}
 	c := &classRun{cmd: cmd, home: h, dir: dir, plan: plan, lists: rosters{}, files: map[string][]byte{}}
-	for _, step := range []func() error{c.completePlan, c.openBook, c.judge, c.giveByHand, c.writeHandout, c.writeQuizzes, c.writeTables, c.publish} {
+	for _, step := range []func() error{c.completePlan, c.questionDates, c.openBook, c.judge, c.giveByHand, c.writeHandout, c.writeQuizzes, c.writeTables, c.publish} {
 		if err := step(); err != nil {
 			return err
 		}
@@ -95,6 +96,23 @@ func (c *classRun) completePlan() error {
 		setting.Text = cmp.Or(setting.Text, found)
 	}
 	plan.ByHand.Text = cmp.Or(plan.ByHand.Text, c.dir.Path(feedback.MarksFile))
+	return nil
+}
+
+// questionDates reports a deadline that lies so long before the closing that one of the two
+// may be mistyped. An exercise may stay open for a whole term, so that needs no decision.
+func (c *classRun) questionDates() error {
+	const unusual, longerThanATerm = 90, 180 // days
+	for _, e := range c.plan.Exercises {
+		days, tell := grading.DaysLate(e.Deadline, e.Closes), c.note
+		if days > longerThanATerm {
+			tell = c.decide
+		}
+		if days > unusual {
+			tell("the deadline of %s (%s) is %d days before it closes (%s): check the year and the month of both in %s",
+				folder.Number(e.Name), grading.Minute(e.Deadline), days, grading.Minute(e.Closes), c.plan.Path)
+		}
+	}
 	return nil
 }
 
@@ -183,12 +201,18 @@ func (c *classRun) giveByHand() error {
 		return err
 	}
 	c.reports = c.book.Reports(asRules(c.marks))
-	listByHand(&said, checked, c.reports)
 	for line := range strings.Lines(said.String()) {
 		if line = strings.TrimSpace(line); strings.Contains(line, " not used") {
 			c.decide("%s", line)
 		} else {
 			c.note("%s", line)
+		}
+	}
+	for _, change := range changesByHand(c.marks, checked, c.reports) {
+		if change.tooHigh {
+			c.decide("%s", change.text)
+		} else {
+			c.note("%s", change.text)
 		}
 	}
 	listed := slices.DeleteFunc(slices.Clone(c.reports), func(r grade.Report) bool { return c.book.Roster != nil && r.From.Who.ID == "" })

@@ -53,7 +53,7 @@ func writePages(ctx context.Context, out io.Writer, dir, marksPath string, marks
 	if err != nil {
 		return err
 	}
-	archives, err := moodleArchives(marks, book)
+	archives, err := moodleArchives(marks, book.ForFolders(asRules(marks)))
 	if err != nil {
 		return err
 	}
@@ -83,12 +83,12 @@ func writePages(ctx context.Context, out io.Writer, dir, marksPath string, marks
 }
 
 // moodleArchives returns the zips with which Moodle delivers the students' pages.
-func moodleArchives(marks feedback.Marks, book *gradebook.Book) ([]feedback.File, error) {
+func moodleArchives(marks feedback.Marks, reports []grade.Report) ([]feedback.File, error) {
 	comments := slices.Clone(marks)
 	for i := range comments {
 		comments[i].Points = nil // the reports already have them
 	}
-	return feedback.MoodleArchives(gradable, book.ForFolders(asRules(marks)), comments)
+	return feedback.MoodleArchives(gradable, reports, comments)
 }
 
 // stalePages returns the students' pages and Moodle's archives in a folder that are not among

@@ -199,7 +199,9 @@ func (f gradeFlags) report(cmd *cobra.Command, paths []string) ([]grade.Report, 
 		return reports, fmt.Errorf("the grades cannot be written: %w", err)
 	}
 	lists.warn(stderr)
-	listByHand(stderr, checked, reports)
+	for _, change := range changesByHand(marks, checked, reports) {
+		fmt.Fprintln(stderr, change.text)
+	}
 	if err := f.summarize(stderr, book, reports); err != nil {
 		return reports, err
 	}

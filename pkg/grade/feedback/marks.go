@@ -28,7 +28,11 @@ type Mark struct {
 	Relative bool
 	// Name is the student's name, if the table has a column for it.
 	Name string
+
+	bonus // Points and Fraction include it
 }
+
+type bonus = grading.Bonus
 
 var columns = []string{"student", "exercise", "points", "comment"}
 

@@ -191,7 +191,7 @@ func (t markTable) mark(row int, exercises []*exercise.Exercise) (Mark, error) {
 	if m.Relative = signed || points == ""; !m.Relative {
 		extra = max(extra, -base)
 	}
-	m.Points = new(int)
+	m.Points, m.bonus = new(int), grading.Bonus(extra)
 	*m.Points, m.Fraction = split(base + extra)
 	return m, err
 }

@@ -13,6 +13,9 @@ import (
 	"time"
 )
 
+// NoDownload is the reason for the unknown grades in an exercise that is Uncollected.
+const NoDownload = "no file of this exercise was found for anybody; add its download"
+
 // Range has the least and the most points that agree with the evidence.
 type Range struct{ Least, Most float64 }
 
@@ -111,7 +114,7 @@ func (c Course) grade(student string, e Exercise, attempts []Attempt, own, doubt
 		if g.Suspect = c.suspect(student, e, attempts, doubtful); g.Suspect >= 0 {
 			g.Pending, g.Results[0].Points.Most, g.Results[0].Unknown = false, e.Points, suspicion(attempts[g.Suspect])
 		} else if !g.Pending && e.Uncollected {
-			g.Results[0].Points.Most, g.Results[0].Unknown = e.Points, "no file of this exercise was found for anybody; add its download"
+			g.Results[0].Points.Most, g.Results[0].Unknown = e.Points, NoDownload
 		} else if !g.Pending && e.UnknownExtensions != "" {
 			g.Results[0].Points.Most, g.Results[0].Unknown = e.Points, "nothing was handed in, but the student may have an extension: "+e.UnknownExtensions
 		}
@@ -219,6 +222,8 @@ func (r *Result) GiveByHand(marks []Mark, judged bool) {
 		r.Points = Range{max(0, before.Least+change.Points), max(0, before.Most+change.Points)}
 		r.ByHand = fmt.Sprintf("Adjusted by hand from %s by %+g.", Number(before.Least), math.Round(100*change.Points)/100)
 		return
+	case judged && r.Penalty > 0:
+		r.ByHand = fmt.Sprintf("Given by hand; the checks gave %s after a late penalty of %s, which no longer applies.", Number(before.Least), Number(r.Penalty))
 	case judged:
 		r.ByHand = fmt.Sprintf("Given by hand; the checks gave %s.", Number(before.Least))
 	default:

@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
@@ -127,6 +128,10 @@ func Unsettled(reports []grade.Report) (decisions []string) {
 		switch {
 		case r.Exercise == "":
 			cause = "no exercise: " + cmp.Or(r.Unknown, r.Error)
+		case strings.Contains(r.Unknown, gradebook.NoWorksheet):
+			cause = Number(r.Exercise) + " is unknown: " + gradebook.NoWorksheet
+		case r.Unknown == grading.NoDownload:
+			cause = Number(r.Exercise) + " is unknown: " + r.Unknown + ", or enter the points in by-hand.csv (0 for a student who was absent)"
 		case r.Unknown != "":
 			cause = Number(r.Exercise) + " is unknown: " + r.Unknown
 		case r.Untouched && !r.ByHand:

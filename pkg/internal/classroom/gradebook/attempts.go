@@ -126,8 +126,6 @@ func (b *Book) when(w *work, entries []class.Entry) grading.When {
 		return grading.When{Doubt: "the worksheet has no time for a resit in another assignment (check in Moodle that it arrived by its date)"}
 	case r.Clock == moodle && b.Times != nil:
 		return grading.When{Doubt: "Moodle has the time only in the assignment's grading worksheet (add it to the downloads)"}
-	case r.Clock == moodle && b.Times != nil:
-		return grading.When{Doubt: "Moodle has the time only in the assignment's grading worksheet (put it beside the download)"}
 	case r.Clock == moodle:
 		return grading.When{Doubt: "Moodle has the time only in the assignment's grading worksheet (name it in the course file, or give it as --roster)"}
 	case r.HandedIn.IsZero() && b.Times != nil:

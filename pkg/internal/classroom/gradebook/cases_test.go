@@ -8,6 +8,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
@@ -202,4 +203,47 @@ func TestAGroupsFolderFitsEveryAssignment(test *testing.T) {
 	t.write("sheets/week2.csv", worksheet([5]string{"11", "A", submitted, late, "Pair"}, [5]string{"12", "B", submitted, late, "Pair"}))
 	t.course = strings.NewReplacer("04b: {", "04b: {worksheet: sheets/week1.csv, ", "04c: {", "04c: {worksheet: sheets/week2.csv, ").Replace(t.course)
 	t.expect("Final", "140|140|")
+}
+
+func TestADownloadWithoutItsWorksheetIsNotPunctual(test *testing.T) {
+	t := moodleTerm(test)
+	t.course = strings.Replace(t.course, ", worksheet: week1.csv", "", 1)
+	t.expect("04b", "70|100|100", "no late days are counted for 3 students")
+	t.times = []Time{}
+	t.expect("04b", "||", NoWorksheet)
+	t.times = t.book.Record()
+	t.now = noon(2)
+	t.expect("04b", "70|100|100")
+	t.now, t.times[1].At = noon(30), noon(4)
+	t.expect("04b", "|90|")
+	t.write("sheets/week1.csv", timesOf(onTime, "Wednesday, 4 November 2026, 12:00 PM", afterClosing))
+	t.expect("04b", "70|90|0")
+}
+
+func TestAGroupWithoutASubmissionGetsANoteInsteadOfAFolder(test *testing.T) {
+	t := moodleTerm(test)
+	t.remove("in")
+	t.write("week1.csv", worksheet([5]string{"1", "A", submitted, onTime, "One"}, [5]string{"2", "B", "No submission", "-", "Two"}))
+	t.put("week1/"+inMoodle("One_7", "04b"), 80)
+	t.marks = []grading.Mark{{Name: "B", Exercise: exercises[0].Name, Points: 40}}
+	t.expect("04b", "80|40|0")
+	reports := t.book.ForFolders(t.marks)
+	all := t.book.AddFolders(reports, func(grade.Report) bool { return false })
+	if said := strings.Join(t.book.notes, "\n"); len(all) != len(reports) || !strings.Contains(said, "no page for Student B in 04b") {
+		t.Errorf("%d reports became %d, and the notes are:\n%s", len(reports), len(all), said)
+	}
+}
+
+func TestMailedWorkGetsAFolderInMoodlesZip(test *testing.T) {
+	t := moodleTerm(test)
+	t.remove("in/week1/Student B_2_assignsubmission_file")
+	t.remove("in/week1/Student C_3_assignsubmission_file")
+	t.write("week1.csv", timesOf(onTime, "-", "-"))
+	t.put("C/04b", 90)
+	t.expect("04b", "70|0|")
+	reports := t.book.ForFolders(nil)
+	added := t.book.AddFolders(reports, func(grade.Report) bool { return false })[len(reports):]
+	if len(added) != 1 || added[0].Student != "C" || !strings.HasSuffix(added[0].From.Path, "/week1/Student C_3_assignsubmission_file/") {
+		t.Errorf("the added reports are %+v", added)
+	}
 }

@@ -29,7 +29,7 @@ func (b *Book) dateWork() {
 	submissions := b.submissions()
 	throughMoodle := map[string]bool{}
 	for _, w := range b.work {
-		throughMoodle[w.Exercise] = throughMoodle[w.Exercise] || w.isFromMoodle() && w.sheet.HasTimes()
+		throughMoodle[w.Exercise] = throughMoodle[w.Exercise] || w.isFromMoodle() && w.sheet.HasTimes() || b.lacksWorksheet(w)
 	}
 	for i := range b.work {
 		w := &b.work[i]
@@ -41,6 +41,8 @@ func (b *Book) dateWork() {
 		case w.When.Evidence != grading.NoEvidence || !b.dated(w.Exercise) || slices.ContainsFunc(w.rows, isUnreadable):
 		case !w.isFromMoodle() && throughMoodle[w.Exercise]:
 			w.setRange(time.Time{}, b.Now, "it did not come through Moodle, so the worksheet's time is not its own; "+b.howToDate("set the file's time and use --file-times"))
+		case b.lacksWorksheet(*w):
+			w.setRange(time.Time{}, b.Now, NoWorksheet)
 		case w.isFromMoodle() && w.rows != nil && !w.OtherAssignment && w.sheet.HasTimes():
 			w.setRange(time.Time{}, b.Now, "the worksheet lists no submission, so it seems older than the download; download the worksheet again")
 		}
@@ -51,6 +53,16 @@ func (b *Book) dateWork() {
 	}
 	b.doubtSharedTimes()
 	b.work = append(b.work, lacking...)
+}
+
+// NoWorksheet is part of the reason for each grade that is unknown because a class's folder has
+// a download from Moodle without its worksheet.
+const NoWorksheet = "no grading worksheet with Moodle's times and extensions was found for this exercise; add it to the downloads"
+
+// lacksWorksheet reports whether some work came through Moodle, and no worksheet has times for
+// its exercise. Without a record of times, such work counts as punctual, with a warning.
+func (b *Book) lacksWorksheet(w work) bool {
+	return b.Times != nil && w.isFromMoodle() && !w.OtherAssignment && !w.sheet.HasTimes()
 }
 
 func (w work) isFromMoodle() bool { return w.report.From.Origin.System == moodle }

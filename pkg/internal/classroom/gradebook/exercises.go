@@ -165,6 +165,18 @@ func uncollected(exercise string) string {
 	return fmt.Sprintf("%s is due, but no file of it was found: add its download, unless it is graded by hand", number(exercise))
 }
 
+// IsRedundant reports whether one of the Warnings adds nothing to the reports. That no file of an
+// exercise was found is redundant if its unknown grades say so, or if everybody has points by hand.
+func (b *Book) IsRedundant(warning string, reports []grade.Report) bool {
+	i := slices.IndexFunc(b.kept, func(exercise string) bool { return warning == uncollected(exercise) })
+	if i < 0 {
+		return false
+	}
+	own := slices.DeleteFunc(slices.Clone(reports), func(r grade.Report) bool { return r.Exercise != b.kept[i] })
+	allByHand := len(own) > 0 && !slices.ContainsFunc(own, func(r grade.Report) bool { return !r.ByHand })
+	return allByHand || slices.ContainsFunc(own, func(r grade.Report) bool { return r.Unknown == grading.NoDownload })
+}
+
 // keepOnly removes the reports on other exercises, and says so. A student who has no
 // other report keeps one without a score.
 func (b *Book) keepOnly(exercises []string, reports []grade.Report) (kept []grade.Report) {

@@ -173,7 +173,7 @@ func (b *Book) unknownExtensions(exercise string) string {
 		return ""
 	}
 	if b.Times != nil {
-		return "only the grading worksheet shows the extensions that were granted in Moodle; add that of " + number(exercise) + " to the downloads"
+		return NoWorksheet
 	}
 	return "only the grading worksheet shows the extensions that were granted in Moodle; name it as the worksheet of " + number(exercise) + " in the course file, or give it as --roster"
 }
