@@ -10,6 +10,7 @@ import (
 	"cmp"
 	"html/template"
 	"path"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -127,7 +128,7 @@ func (c Class) students() []student {
 	for _, r := range c.Reports {
 		paths[r.Student] = append(paths[r.Student], r.Submission)
 	}
-	for _, r := range grade.Best(c.Reports) {
+	for _, r := range grade.Best(withoutCopies(c.Reports)) {
 		i, known := at[r.Student]
 		if !known {
 			i = len(list)
@@ -137,12 +138,19 @@ func (c Class) students() []student {
 		}
 		short := withoutFolders(paths[r.Student])
 		r.Error, r.Note = short.Replace(strings.TrimLeft(strings.TrimPrefix(r.Error, r.Submission), ": ")), short.Replace(r.Note)
+		r.Note = exactScore.ReplaceAllString(r.Note, "")
 		list[i].Works = append(list[i].Works, work{r, c.title(r), c.Marks.comment(r)})
+	}
+	for _, s := range list {
+		slices.SortStableFunc(s.Works, func(a, b work) int { return strings.Compare(a.place(), b.place()) })
 	}
 	nameFiles(list)
 	slices.SortStableFunc(list, func(a, b student) int { return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })
 	return list
 }
+
+// exactScore matches a sentence for formats that have only whole points. A page shows the fraction.
+var exactScore = regexp.MustCompile(` The exact score is [0-9.]+\.`)
 
 // withoutFolders returns a replacer that shortens paths to the names of their files, because
 // the folders are the instructor's. It also removes the absolute folders around them.

@@ -74,7 +74,7 @@ func TestStudentsPage(t *testing.T) {
 	points := 85
 	pages := pagesOf(t, Marks{{Student: "Anna Müller", Exercise: clock.Name, Points: &points, Comment: "See me\non Monday.", Line: 2}},
 		judged("Anna Müller", "Two have the number 3.", "Save the number."))
-	want(t, pages["students/Anna-Müller.html"], "04b Lamport&#39;s clock: 40 of 100 points", "Two have the number 3.", "Save the number.", "<text>run</text>",
+	want(t, pages["students/Anna-Müller.html"], "before any late penalty or points by hand: 40 of 100 points", "Two have the number 3.", "Save the number.", "<text>run</text>",
 		"85 of 100 points.</b> Given by hand; the checks gave 40.", "See me\non Monday.", "faultline grade 04b-lamport-clock --seed 7")
 }
 

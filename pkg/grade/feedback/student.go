@@ -1,8 +1,10 @@
 package feedback
 
 import (
+	"cmp"
 	_ "embed"
 	"html/template"
+	"strings"
 
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
@@ -21,12 +23,29 @@ var studentPage = template.Must(template.New("student").Parse(studentHTML))
 func (w work) Card() template.HTML {
 	v := w.Verdict()
 	v.Exercise, v.Replay = w.Title, "faultline grade "+w.Exercise
+	if w.ByHand || w.Penalty > 0 && w.Score > 0 {
+		v.Exercise = "The checks' result, before any late penalty or points by hand"
+	}
 	if w.Quiz != nil {
 		for i := range v.Results {
 			v.Results[i].Hint = "" // Review explains every question
 		}
 	}
 	return template.HTML(v.HTML())
+}
+
+// OnlyByHand reports whether points were given by hand without any file, as for a quiz on paper.
+func (w work) OnlyByHand() bool {
+	return w.ByHand && w.Error != "" && (w.Submission == "" || strings.HasPrefix(w.Error, "nothing "))
+}
+
+// place orders a page by the exercises' numbers. Questions on a student's own code follow their
+// exercise, and files of no known exercise come last.
+func (w work) place() string {
+	if number, ok := grading.OwnCodeFor(w.Exercise); ok {
+		return number + "~"
+	}
+	return cmp.Or(w.Exercise, "~")
 }
 
 // Withheld reports whether the work is a graded quiz whose key must not be shown yet. The
