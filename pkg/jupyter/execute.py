@@ -52,7 +52,9 @@ async def try_controls(client: NotebookClient, cell: nbformat.NotebookNode, cell
     ends = [{c["label"]: c["options"][end] for c in controls} for end in (0, -1) if len(controls) > 1]
     for c in controls:
         options = c["options"] if c["kind"] == "choice" else [c["options"][0], c["options"][-1]]
-        if c["kind"] == "text":
+        if c.get("die"):
+            options = ["1"]
+        elif c["kind"] == "text":
             options = ["", '<b>"é" & 漢</b>']
         ends += [{c["label"]: option} for option in options if option != c["options"][c["chosen"]]]
     kernel = client.kc

@@ -48,6 +48,10 @@ func TestTheWholeStory(t *testing.T) {
 			v.Until(patience, "read "+score, fmt.Sprintf("%s?.textContent.startsWith(%q)", find(".score"), score))
 			v.Until(patience, "see the chapters ticked", `document.querySelectorAll('.contents [data-progress="✓"]').length === 5`)
 			v.Until(patience, "see every text and rule", `!`+find("[data-veiled], .rules li[hidden]"))
+			label, option, _ := strings.Cut(solutions[finale][0], "=")
+			v.Until(patience, "see the last design again", fmt.Sprintf(`%s.scorecard.design[%q] === %q && !%s`,
+				find(".fs-scorecard"), label, option, find(`[data-faultline-state="computing"]`)))
+			player{v, find(".fs-scorecard")}.settle()
 			if s.width == 390 {
 				v.checkWidth()
 			}
