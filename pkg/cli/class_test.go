@@ -69,10 +69,11 @@ func TestCourseFileInTheClone(t *testing.T) {
 	o.has(said+o.read(out+"/source/03a-exactly-once/03a-exactly-once.ipynb"), "grade will use the 20 points", "OutOf(40, ")
 
 	o.write("course.yaml", "\nversion: v0.0.1\n")
-	for _, command := range []string{"grade 03a", "release --check", "site " + out + "/site"} {
+	for _, command := range []string{"grade 03a", "release --students " + out + "/students", "site " + out + "/site"} {
 		_, said := o.run(2, command)
 		o.has(said, "course.yaml, line 2: the course uses Faultline v0.0.1, but this is ")
 	}
+	o.run(0, "release --check") // it gives nothing to a class, so the version does not matter
 	o.run(0, "release --course none")
 	for _, ignore := range []string{".gitignore", ".dockerignore"} {
 		o.has(o.read(filepath.Join(clone, ignore)), coursefile.Names...)
@@ -140,10 +141,11 @@ func TestRightVersionsAreCompared(t *testing.T) {
 // TestGradingLibrariesStayOutOfCells allows them only in packages for grading a class.
 func TestGradingLibrariesStayOutOfCells(t *testing.T) {
 	sample.Long(t)
-	allowed := []string{"pkg/internal/classroom/table", "pkg/internal/classroom/coursefile", "pkg/internal/classroom/gradebook", "pkg/grade/class", "pkg/grade/feedback", "pkg/cli"}
+	allowed := []string{"pkg/internal/classroom/table", "pkg/internal/classroom/coursefile", "pkg/internal/classroom/gradebook",
+		"pkg/internal/classroom/folder", "pkg/grade/class", "pkg/grade/feedback", "pkg/cli"}
 	for importer, imports := range importsOf(t) {
 		for _, path := range imports {
-			restricted := strings.Contains(path, "yaml") || strings.Contains(path, "excelize") || slices.Contains(allowed[:3], within(path))
+			restricted := strings.Contains(path, "yaml") || strings.Contains(path, "excelize") || slices.Contains(allowed[:4], within(path))
 			if restricted && !slices.Contains(allowed, importer) {
 				t.Errorf("%q imports %s", importer, path)
 			}
