@@ -15,7 +15,8 @@ var double = &exercise.Exercise{
 	Name: "98-double", Title: "Double", Functions: []exercise.Function{exercise.Declare[[]int, []int]("Double")},
 	Checks: []exercise.Check{{Name: "twice", Points: 5, Expect: "Every number comes back doubled.", Runs: 3, Run: runDouble}},
 	Mistakes: []exercise.Mistake{
-		{Name: "square", Hint: "A square is no double.", Shows: map[string]string{"twice": "wrong"}},
+		{Name: "square", Hint: "A square is no double.", Shows: map[string]string{"twice": "wrong"},
+			Specific: map[string]string{"twice": "A number was not doubled."}},
 	},
 }
 

@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/program"
 )
 
 // Readers are invited to change the numbers that a cell gives names to, such as
@@ -26,19 +27,27 @@ func TestNamedNumbersCanBeChanged(t *testing.T) {
 	}
 	found := 0
 	for _, path := range append(paths(t), solutions...) {
-		for i, text := range programs(t, compiled, codeOf(t, path)) {
-			if text == "" {
+		book, whole := program.Book{Packages: compiled}, asTheLabSendsIt(t, path)
+		for i, cell := range whole.Cells {
+			if cell.Text {
 				continue
 			}
-			c, err := check(text, compiled)
+			out := book.Run(program.Run{ID: cell.ID, Number: i + 1, Source: cell.Source, Notebook: whole})
+			for _, problem := range out.Problems {
+				t.Errorf("%s, cell %s: %v", filepath.Base(path), cell.ID, problem)
+			}
+			if len(out.File) == 0 {
+				continue
+			}
+			c, err := check(string(out.File), compiled)
 			if err != nil {
-				t.Errorf("%s, cell [%d]: %v", filepath.Base(path), i+1, err)
+				t.Errorf("%s, cell %s: %v", filepath.Base(path), cell.ID, err)
 				continue
 			}
 			for _, n := range c.numbers() {
 				found++
 				if err := c.change(n, compiled); err != nil {
-					t.Errorf("%s, cell [%d]: %v", filepath.Base(path), i+1, err)
+					t.Errorf("%s, cell %s: %v", filepath.Base(path), cell.ID, err)
 				}
 			}
 		}
