@@ -84,11 +84,13 @@ func (p *Page) playTheTour() {
 	lab.until(2*time.Minute, "still see the stage", inCell(cell, fmt.Sprintf(`[role=slider][aria-valuenow="%d"]`, next))+" && "+script(fmt.Sprintf(`panel.content.widgets[%d].model.executionCount === 3`, cell)))
 	lab.until(time.Minute, "see the run end", inCell(cell, `[data-phase="ended"]`)+" && "+handle+".getAnimations().length === 0")
 	lab.hands().Drag(handle, 0.5, 7, 12)
-	lab.until(time.Minute, "reach the first goal", inCell(cell, "li:first-child[data-reached]"))
+	lab.until(time.Minute, "see the longest delay", handle+".ariaValueNow === "+handle+".ariaValueMax && "+inCell(cell, `[data-phase="ended"]`))
+	lab.click("the clock", inScene(cell, "the timeout: "))
+	lab.until(time.Minute, "reach the goal of the longest delay", inCell(cell, "li:nth-child(2)[data-reached]"))
 
 	cell = p.toScene("your-chain")
-	lab.click("mining", fmt.Sprintf(`[...%s.querySelectorAll("label")].find(e => e.textContent === "mine")`, inCell(cell, ".jp-OutputArea")))
-	lab.click("the control's offer to run", inCell(cell, ".faultline-message button"))
+	lab.click("mining", inScene(cell, "mining"))
+	lab.click("the control's offer to run", inCell(cell, ".faultline-scene .faultline-message button"))
 	lab.until(2*time.Minute, "see the scorecard of a mined chain", inCell(cell, ".jp-OutputArea")+`.innerText.includes("confirmations")`)
 	p.Screenshot("tour-finale")
 

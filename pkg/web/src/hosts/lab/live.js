@@ -33,7 +33,7 @@ export const livePlugin = {
   autoStart: true,
   activate: (app) => {
     keepResultsInView(app);
-    keepLinkTargetsInView();
+    keepLinkTargetsInView(app);
     window.addEventListener("keydown", leaveArrowsToOutputs, true);
     app.docRegistry.addWidgetExtension("Notebook", {
       createNew: (/** @type {import("@jupyterlab/notebook").NotebookPanel} */ panel) => {

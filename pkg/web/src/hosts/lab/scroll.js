@@ -2,7 +2,7 @@
 // result out of view. This keeps the top of the result in view instead, and likewise the target of a link.
 
 import { CodeCell } from "@jupyterlab/cells";
-import { NotebookActions } from "@jupyterlab/notebook";
+import { NotebookActions, NotebookPanel } from "@jupyterlab/notebook";
 
 /** @import { Cell } from "@jupyterlab/cells" */
 /** @import { Notebook } from "@jupyterlab/notebook" */
@@ -57,21 +57,31 @@ export const keepResultsInView = (app) => {
 };
 
 /**
- * Keeps the target of a link within a notebook at the top for a moment. JupyterLab only estimates
- * the heights of cells that are out of view, so the target moves once the cells above it are drawn.
+ * Follows links to an anchor in the same notebook. JupyterLab finds no anchor in a cell that it has
+ * not drawn. It also only estimates the heights of such cells, so the target is held at the top for a moment.
+ * @param {import("@jupyterlab/application").JupyterFrontEnd} app
  */
-export const keepLinkTargetsInView = () =>
-  addEventListener("click", async ({ target }) => {
-    const link = target instanceof Element ? target.closest('.jp-Notebook a[href^="#"]') : null,
-      id = CSS.escape(link?.getAttribute("href")?.slice(1) ?? ""),
-      anchor = link?.closest(".jp-Notebook")?.querySelector(`[data-jupyter-id="${id}"]`);
-    if (!anchor) return;
+export const keepLinkTargetsInView = (app) => {
+  /** @param {MouseEvent} event */
+  const follow = async (event) => {
+    const link = event.target instanceof Element ? event.target.closest('.jp-Notebook a[href^="#"]') : null,
+      panel = app.shell.currentWidget;
+    if (!link || !(panel instanceof NotebookPanel) || !panel.node.contains(link)) return;
+    const anchor = `<a id="${link.getAttribute("href")?.slice(1)}">`,
+      cell = panel.content.widgets.find(({ model }) => model.sharedModel.getSource().startsWith(anchor));
+    if (!cell) return;
+    event.preventDefault();
+    event.stopImmediatePropagation();
     const following = new AbortController(),
       { signal } = following;
     for (const gesture of gestures) addEventListener(gesture, () => following.abort(), { capture: true, signal });
+    panel.content.activeCellIndex = panel.content.widgets.indexOf(cell);
+    await panel.content.scrollToCell(cell, "start");
     setTimeout(() => following.abort(), afterwards);
     while (!signal.aborted) {
-      anchor.scrollIntoView();
+      cell.node.scrollIntoView();
       await new Promise(requestAnimationFrame);
     }
-  });
+  };
+  addEventListener("click", follow, { capture: true });
+};
