@@ -10,6 +10,7 @@ import (
 	"github.com/chromedp/cdproto/browser"
 	"github.com/chromedp/chromedp"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/web/webtest"
 )
 
@@ -65,12 +66,8 @@ func (d designer) wantRow(trick, want string) {
 }
 
 func TestScorecardFollowsTheDesign(t *testing.T) {
-	for _, look := range []struct {
-		name          string
-		width, height int64
-		dark          bool
-	}{{"wide-light", 1366, 768, false}, {"phone-dark", 390, 844, true}, {"wide-dark", 1366, 768, true}, {"phone-light", 390, 844, false}} {
-		t.Run(look.name, func(t *testing.T) {
+	for _, look := range sample.Of(t, screens) {
+		t.Run(look.Name, func(t *testing.T) {
 			d := designer{newVisitor(t, ours)}
 			d.Resize(look.width, look.height)
 			d.Dark(look.dark)
@@ -85,7 +82,7 @@ func TestScorecardFollowsTheDesign(t *testing.T) {
 			d.says(".fs-totals", "Bikes stolen 10 was 20")
 			d.says(".fs-goals [data-reached]", "less than a second")
 			d.Do(card + `.scrollIntoView({ behavior: "instant" })`)
-			d.Screenshot("scorecard-" + look.name)
+			d.Screenshot("scorecard-" + look.Name)
 
 			d.Press("ArrowRight") // the control has kept the focus
 			d.shows("quorum, out of 7", "7")
@@ -106,7 +103,7 @@ func TestScorecardFollowsTheDesign(t *testing.T) {
 			d.says(".fs-replay .fs-caption", "Alice has stolen one bike")
 			d.Settle()
 			d.Do(card + `.querySelector(".fs-replay").scrollIntoView({ block: "end", behavior: "instant" })`)
-			d.Screenshot("scorecard-replay-" + look.name)
+			d.Screenshot("scorecard-replay-" + look.Name)
 			d.checkAccessibility(".fs-scorecard")
 			if !webtest.Value[bool](d.Browser, `[...`+card+`.querySelectorAll("th, td, .fs-totals p")].every(e => e.scrollWidth <= e.clientWidth + 1)`) {
 				t.Error("a text is wider than its cell")
@@ -119,11 +116,11 @@ func TestScorecardFollowsTheDesign(t *testing.T) {
 			d.Click(d.button("Skip to the end"))
 			d.says(".fs-replay .fs-chains", "secret chain")
 			d.Settle()
-			d.Screenshot("scorecard-secret-" + look.name)
+			d.Screenshot("scorecard-secret-" + look.Name)
 
 			d.Click(d.button("The broken cable"))
 			d.says(".fs-replay .fs-caption", "Bob reaches only 2 of the computers") // it plays by itself
-			d.Screenshot("scorecard-cable-" + look.name)
+			d.Screenshot("scorecard-cable-" + look.Name)
 		})
 	}
 }

@@ -21,6 +21,8 @@ type screen struct {
 	dark          bool
 }
 
+var screens = []screen{{"wide", 1366, 768, false}, {"phone-dark", 390, 844, true}, {"wide-dark", 1366, 768, true}, {"phone", 390, 844, false}}
+
 // tallOnAPhone lists the scenes that leave room for their question on a phone, but not for all answers.
 var tallOnAPhone = []string{"who-lies", "longest-chain"}
 
@@ -28,7 +30,6 @@ const rulesShown = `document.querySelectorAll(".rules:not([hidden]) li:not([hidd
 
 // A reader wins every bet and reaches goals in every scene, and finds all of that again after a reload.
 func TestTheWholeStory(t *testing.T) {
-	screens := []screen{{"wide", 1366, 768, false}, {"phone-dark", 390, 844, true}, {"wide-dark", 1366, 768, true}, {"phone", 390, 844, false}}
 	for _, s := range sample.Of(t, screens) {
 		t.Run(s.Name, func(t *testing.T) {
 			v := newVisitor(t, ours)
