@@ -281,7 +281,7 @@ func (r *Replica) Deliver(env sim.Env, entry consensus.Entry) {
 }
 
 var raftCell = newCell(func() {
-	const patience time.Duration = 330 * time.Millisecond // a node waits 1 to 2 times this long
+	const patience time.Duration = 330 * time.Millisecond // the shortest wait for a leader
 	Play("raft", func(sim.ID) sim.Node {
 		r := &Replica{owner: map[int]Payment{}, askedBy: map[Payment]sim.ID{}}
 		r.Log = raft.New(raft.Config{ElectionMin: patience, Heartbeat: patience * 3 / 4}, r)
