@@ -4,7 +4,7 @@
 #     git fetch && git show @{u}:upgrade.sh | sh
 #
 # The clone may be older than the upgrade program, so that is built from the new commit.
-# An argument names another commit than the upstream branch. See docs/upgrading-students.md.
+# An argument names another commit than the upstream branch. See docs/reference/compatibility.md.
 set -eu
 
 upgrade() {

@@ -1,5 +1,5 @@
 // Command bank tests a payment protocol. It finds a short run that breaks a careless bank,
-// and no run that breaks a careful one. See docs/testing.md.
+// and no run that breaks a careful one. See docs/library/testing.md.
 package main
 
 import (

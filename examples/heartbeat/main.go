@@ -1,5 +1,5 @@
 // Command heartbeat runs a failure detector through a partition and a crash, and then
-// repeats the run from its saved schedule. See docs/simulator.md.
+// repeats the run from its saved schedule. See docs/library/simulator.md.
 package main
 
 import (

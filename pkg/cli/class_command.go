@@ -36,7 +36,7 @@ file and a sample class to try. After that, each run grades what the folder has:
   times.csv     when each file was handed in
   out/          the hand-out, quizzes, upload files and pages; start at class.html
 
-The exit code is 0 whatever the grades are. See docs/teaching.md.`,
+The exit code is 0 whatever the grades are. See docs/teach/teaching.md.`,
 		Example: `  go run . class ../autumn
   go run . class ../autumn/sample
   go run . class ../spring --plan term`,
@@ -47,7 +47,7 @@ The exit code is 0 whatever the grades are. See docs/teaching.md.`,
 			return runClass(cmd, folder.Folder(filepath.Clean(args[0])), plan)
 		},
 	}
-	cmd.Flags().StringVar(&plan, "plan", "four-weeks", "for a new folder, the `name` of a plan in docs/lectures.md: lecture, four-weeks or term")
+	cmd.Flags().StringVar(&plan, "plan", "four-weeks", "for a new folder, the `name` of a plan in docs/teach/lectures.md: lecture, four-weeks or term")
 	return cmd
 }
 

@@ -18,14 +18,14 @@ const commandsIntroduction = `# Commands
 <!-- Generated from the command tree: go test ./pkg/cli -run DocsCommands -update -->
 
 In a clone, type ~go run .~ in place of ~faultline~. ~faultline help COMMAND~ prints the same text as this page, and ~faultline --version~ prints the
-[version](install.md#versions). The exit code is 0 on success, 1 if a check fails or points are missing, and 2 for misuse or any other error.
-See also the [environment variables](environment.md), and [what runs on Windows](install.md#windows).
+[version](../learn/install.md#versions). The exit code is 0 on success, 1 if a check fails or points are missing, and 2 for misuse or any other error.
+See also the [environment variables](formats.md), and [what runs on Windows](../learn/install.md#windows).
 
 | command | purpose |
 |---|---|
 `
 
-// TestDocsCommands generates docs/commands.md.
+// TestDocsCommands generates docs/reference/commands.md.
 func TestDocsCommands(t *testing.T) {
 	var index, sections strings.Builder
 	var describe func(parent *cobra.Command)
@@ -41,7 +41,7 @@ func TestDocsCommands(t *testing.T) {
 	}
 	describe(newRoot())
 	body := strings.ReplaceAll(index.String()+sections.String(), exercise.Program(), "faultline")
-	wantGenerated(t, "../../docs/commands.md", strings.ReplaceAll(commandsIntroduction, "~", "`")+body)
+	wantGenerated(t, "../../docs/reference/commands.md", strings.ReplaceAll(commandsIntroduction, "~", "`")+body)
 }
 
 // commandSection returns a command's usage, description, examples and flags as Markdown.

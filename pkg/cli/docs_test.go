@@ -45,11 +45,11 @@ func headingAnchors(page string) (anchors []string) {
 }
 
 func TestDocsListTheWholeCourse(t *testing.T) {
-	page := readText(t, "../../docs/course.md")
+	page := readText(t, "../../docs/learn/course.md")
 	for _, folder := range []string{"notebooks", "exercises"} {
 		for _, path := range matchingFiles(t, "../../"+folder+"/[0-9][0-9]*[a-z].ipynb") {
-			if link := "(../" + folder + "/" + filepath.Base(path) + ")"; !strings.Contains(page, link) {
-				t.Errorf("docs/course.md has no link %s", link)
+			if link := "(../../" + folder + "/" + filepath.Base(path) + ")"; !strings.Contains(page, link) {
+				t.Errorf("docs/learn/course.md has no link %s", link)
 			}
 		}
 	}
@@ -98,10 +98,10 @@ func topLevelNames(t *testing.T, dir string) map[string]bool {
 	return names
 }
 
-// TestDocsListEveryVariable compares docs/environment.md with the variables in the sources.
+// TestDocsListEveryVariable compares docs/reference/formats.md with the variables in the sources.
 func TestDocsListEveryVariable(t *testing.T) {
 	variable := regexp.MustCompile(`FAULTLINE_[A-Z_]+`)
-	documented := variable.FindAllString(readText(t, "../../docs/environment.md"), -1)
+	documented := variable.FindAllString(readText(t, "../../docs/reference/formats.md"), -1)
 	used := map[string]bool{}
 	err := filepath.WalkDir("..", func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() || !slices.Contains([]string{".go", ".txt", ".js", ".py"}, filepath.Ext(path)) {
@@ -110,7 +110,7 @@ func TestDocsListEveryVariable(t *testing.T) {
 		for _, name := range variable.FindAllString(readText(t, path), -1) {
 			used[name] = true
 			if !strings.HasSuffix(path, "_test.go") && !slices.Contains(documented, name) {
-				t.Errorf("%s uses %s, which docs/environment.md does not list", path, name)
+				t.Errorf("%s uses %s, which docs/reference/formats.md does not list", path, name)
 			}
 		}
 		return nil
@@ -120,15 +120,15 @@ func TestDocsListEveryVariable(t *testing.T) {
 	}
 	for _, name := range documented {
 		if !used[name] {
-			t.Errorf("docs/environment.md lists %s, which nothing uses", name)
+			t.Errorf("docs/reference/formats.md lists %s, which nothing uses", name)
 		}
 	}
 }
 
 func TestDocsScheduleDecodes(t *testing.T) {
-	example := regexp.MustCompile("(?s)## Schedules.*?```json\n(.*?)```").FindStringSubmatch(readText(t, "../../docs/formats.md"))
+	example := regexp.MustCompile("(?s)## Schedules.*?```json\n(.*?)```").FindStringSubmatch(readText(t, "../../docs/reference/formats.md"))
 	if example == nil {
-		t.Fatal("docs/formats.md has no example of a schedule")
+		t.Fatal("docs/reference/formats.md has no example of a schedule")
 	}
 	if c, err := sim.DecodeSchedule([]byte(example[1])); err != nil || len(c.Faults) != 1 {
 		t.Errorf("the example gives %+v, %v", c, err)

@@ -53,7 +53,7 @@ notebook's metadata or the file's name says which exercise it is.
 You can also give an exercise's name. Without a path, grade takes the exercise
 whose notebook you saved last, or else the first that you have not finished.
 
-To grade a class through a term, use the command class: see docs/teaching.md.`,
+To grade a class through a term, use the command class: see docs/teach/teaching.md.`,
 		Example: `  go run . grade
   go run . grade 03a-exactly-once --seed 17
   go run . grade submissions/ --csv > grades.csv

@@ -100,7 +100,7 @@ var ways = []struct {
 		return filepath.Join(u.home, "bin", "faultline")
 	}},
 	{"private-git", func(u user, source string) string {
-		// These are the settings of docs/install.md, for this command only.
+		// These are the settings of docs/learn/install.md, for this command only.
 		u.with("GOPRIVATE="+module, "GIT_CONFIG_COUNT=1", "GIT_CONFIG_KEY_0=url.file://"+source+".insteadOf", "GIT_CONFIG_VALUE_0=https://"+module).
 			run(u.home, "go", "install", module+"@course")
 		return filepath.Join(u.home, "go", "bin", "faultline")

@@ -44,10 +44,10 @@ func newQuiz() *cobra.Command {
 		Long: `Quiz writes 25 questions on the tour that need no programming. The questions,
 their numbers and the order of the options are derived from the secret. Keep the
 secret and this version of Faultline, because grade needs both to rebuild the key.
-See docs/quiz.md.
+See docs/teach/quiz.md.
 
 With submissions and --print, it writes a page of questions on each student's own
-program instead. See docs/own-code.md.`,
+program instead. See docs/teach/quiz.md.`,
 		Example: `  go run . quiz --students ../quizzes --roster class.csv --secret WORDS
   go run . quiz --moodle questions.xml --variants 10 --secret WORDS
   go run . quiz --print ../exam --variants 2 --secret WORDS

@@ -36,7 +36,7 @@ func matchingFiles(t *testing.T, pattern string) []string {
 // manualPages returns the paths of the README and of the pages in docs/.
 func manualPages(t *testing.T) []string {
 	t.Helper()
-	return append(matchingFiles(t, "../../docs/*.md"), readmePath)
+	return append(matchingFiles(t, "../../docs/*/*.md"), readmePath)
 }
 
 func TestReadmeIsShortAndListsEveryPage(t *testing.T) {
@@ -44,24 +44,24 @@ func TestReadmeIsShortAndListsEveryPage(t *testing.T) {
 	if lines := strings.Count(readme, "\n"); lines > 120 {
 		t.Errorf("README.md has %d lines, more than 120: move something to docs/", lines)
 	}
-	for _, page := range matchingFiles(t, "../../docs/*.md") {
-		if link := "(docs/" + filepath.Base(page) + ")"; !strings.Contains(readme, link) {
+	for _, page := range matchingFiles(t, "../../docs/*/*.md") {
+		if link := "(" + strings.TrimPrefix(page, "../../") + ")"; !strings.Contains(readme, link) {
 			t.Errorf("README.md has no link %s", link)
 		}
 	}
 }
 
 // TestReadmeFigures checks that the headline figures, which are bold, are those that
-// docs/performance.md gives with their method.
+// docs/internals/performance.md gives with their method.
 func TestReadmeFigures(t *testing.T) {
 	figures := regexp.MustCompile(`\*\*(\d[^*]*)\*\*`).FindAllStringSubmatch(readText(t, readmePath), -1)
 	if len(figures) == 0 {
 		t.Fatal("README.md has no figures in bold")
 	}
-	performance := readText(t, "../../docs/performance.md")
+	performance := readText(t, "../../docs/internals/performance.md")
 	for _, figure := range figures {
 		if !strings.Contains(performance, " "+figure[1]) {
-			t.Errorf("README.md says %s, but docs/performance.md does not", figure[1])
+			t.Errorf("README.md says %s, but docs/internals/performance.md does not", figure[1])
 		}
 	}
 }
@@ -103,7 +103,7 @@ func TestDocsQuoteTheExamples(t *testing.T) {
 	for _, source := range matchingFiles(t, "../../examples/*/*.go") {
 		examples = append(examples, unindent(readText(t, source)))
 	}
-	for _, page := range []string{readmePath, "../../docs/simulator.md", "../../docs/testing.md"} {
+	for _, page := range []string{readmePath, "../../docs/library/simulator.md", "../../docs/library/testing.md"} {
 		blocks := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllStringSubmatch(readText(t, page), -1)
 		if len(blocks) == 0 {
 			t.Errorf("%s has no Go code", page)

@@ -20,19 +20,19 @@ func TestExercisesNameALessonAndARole(t *testing.T) {
 }
 
 func TestTheManualListsEveryExercise(t *testing.T) {
-	page, err := os.ReadFile("../../docs/course.md")
+	page, err := os.ReadFile("../../docs/learn/course.md")
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, e := range Exercises {
 		number, _, _ := strings.Cut(e.Name, "-")
-		link := "](../exercises/" + e.Name + ".ipynb) |"
+		link := "](../../exercises/" + e.Name + ".ipynb) |"
 		if !strings.Contains(string(page), link) {
-			t.Errorf("add this row to the exercises in docs/course.md, and run go test ./pkg/jupyter/notebooktest -run CourseMinutes -update:\n| [%s %s%s THE TASK | 0 |", number, e.Title, link)
+			t.Errorf("add this row to the exercises in docs/learn/course.md, and run go test ./pkg/jupyter/notebooktest -run CourseMinutes -update:\n| [%s %s%s THE TASK | 0 |", number, e.Title, link)
 		}
 		lesson := e.Lesson
 		if words := number + " belongs to " + lesson; lesson != number[:2] && lesson != "project" && !strings.Contains(string(page), words) {
-			t.Errorf("add %q to the sentence above the exercises in docs/course.md", words)
+			t.Errorf("add %q to the sentence above the exercises in docs/learn/course.md", words)
 		}
 	}
 }

@@ -22,7 +22,7 @@ import (
 //	run [id=CELL] [typed=INPUT] [differs=NAME] [crlf]
 //
 // with the output of our kernel. A step that differs also has GoNB's output, and
-// docs/kernel.md gives the reason under that name. With -update, today's outputs are recorded.
+// docs/learn/cells.md gives the reason under that name. With -update, today's outputs are recorded.
 const stockCells = "testdata/stock.txt"
 
 // TestBesideStockGoNB runs the same cells in our kernel and in an unmodified GoNB.
@@ -175,8 +175,8 @@ func TestStockCellsCoverHelp(t *testing.T) {
 
 func TestDifferencesFromStockAreDocumented(t *testing.T) {
 	tested := submatches(t, stockCells, `(?m)^run .*differs=([\w-]+)`)
-	documented := submatches(t, "../../docs/kernel.md", `(?m)^\| \*\*([\w-]+)\*\* \|[^|]+\|[^|]+\|[^|]{20,}\|$`)
+	documented := submatches(t, "../../docs/learn/cells.md", `(?m)^\| \*\*([\w-]+)\*\* \|[^|]+\|[^|]+\|[^|]{20,}\|$`)
 	if !slices.Equal(tested, documented) {
-		t.Errorf("the cells show the differences\n%q\nbut docs/kernel.md gives reasons for\n%q", tested, documented)
+		t.Errorf("the cells show the differences\n%q\nbut docs/learn/cells.md gives reasons for\n%q", tested, documented)
 	}
 }

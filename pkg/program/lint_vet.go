@@ -17,7 +17,7 @@ import (
 )
 
 // analyzers are the checks of go vet that catch habits from Python. They need
-// only syntax and types. docs/warnings.md explains why staticcheck is not used.
+// only syntax and types. docs/learn/cells.md explains why staticcheck is not used.
 var analyzers = []*analysis.Analyzer{assign.Analyzer, printf.Analyzer, stringintconv.Analyzer, unusedresult.Analyzer}
 
 // vetFixes add the fix to what an analyzer reports.

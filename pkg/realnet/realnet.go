@@ -4,7 +4,7 @@
 // harness instead.
 //
 // The package is meant for teaching. Traffic is not encrypted, and nothing defends a node
-// against overload. docs/network.md lists the limits, and the differences from the simulator.
+// against overload. docs/library/network.md lists the limits, and the differences from the simulator.
 package realnet
 
 import (

@@ -151,10 +151,10 @@ func TestNineGuessesInTenAreRight(t *testing.T) {
 			if y.right == 0 || y.right < 9*y.wrong {
 				t.Errorf("%d guesses are right, and %d wrong", y.right, y.wrong)
 			}
-			manual, err := os.ReadFile(filepath.Join("..", "..", "docs", "course.md"))
+			manual, err := os.ReadFile(filepath.Join("..", "..", "docs", "learn", "course.md"))
 			row := fmt.Sprintf("| %d | %d | %d | %d |", y.right+y.wrong+y.none, y.right, y.wrong, y.none)
 			if name == "fresh" && (err != nil || !strings.Contains(string(manual), row)) {
-				t.Errorf("docs/course.md must have the figures %s (%v)", row, err)
+				t.Errorf("docs/learn/course.md must have the figures %s (%v)", row, err)
 			}
 		})
 	}

@@ -1,5 +1,5 @@
 // Package layout holds the table of this module's packages. The table decides which
-// packages cells may import. Its tests check the imports and docs/architecture.md
+// packages cells may import. Its tests check the imports and docs/internals/architecture.md
 // against it. The package also says which files of a clone are its sources.
 package layout
 

@@ -11,23 +11,23 @@ import (
 	"testing"
 )
 
-var update = flag.Bool("update", false, "regenerate the map in docs/architecture.md")
+var update = flag.Bool("update", false, "regenerate the map in docs/internals/architecture.md")
 
 const root = "../../../"
 
 func TestArchitecturePageShowsTheTable(t *testing.T) {
-	const file, begin, end = root + "docs/architecture.md", "<!-- generated from pkg/internal/layout -->\n", "<!-- end of generated text -->\n"
+	const file, begin, end = root + "docs/internals/architecture.md", "<!-- generated from pkg/internal/layout -->\n", "<!-- end of generated text -->\n"
 	before, rest, _ := strings.Cut(read(t, file), begin)
 	old, after, found := strings.Cut(rest, end)
 	switch want := packageMap(); {
 	case !found:
-		t.Fatalf("docs/architecture.md lacks the lines %q and %q", begin, end)
+		t.Fatalf("docs/internals/architecture.md lacks the lines %q and %q", begin, end)
 	case *update:
 		if err := os.WriteFile(file, []byte(before+begin+want+end+after), 0o644); err != nil {
 			t.Fatal(err)
 		}
 	case old != want:
-		t.Error("the map in docs/architecture.md is out of date: run go test ./pkg/internal/layout -update")
+		t.Error("the map in docs/internals/architecture.md is out of date: run go test ./pkg/internal/layout -update")
 	}
 }
 
@@ -91,7 +91,7 @@ func TestPagesNameWhatExists(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, page := range []string{"docs/architecture.md", "docs/contributing.md"} {
+	for _, page := range []string{"docs/internals/architecture.md", "docs/internals/contributing.md"} {
 		text := read(t, root+page)
 		for _, name := range regexp.MustCompile(`\bTest[A-Z0-9]\w+`).FindAllString(text, -1) {
 			if !strings.Contains(tests.String(), "func "+name+"(") {

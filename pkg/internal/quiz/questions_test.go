@@ -110,6 +110,6 @@ func TestThePracticeQuiz(t *testing.T) {
 		}
 	}
 	if n := len(PracticeQuiz().Questions); n != 25 || simulated != 4 {
-		t.Errorf("there are %d questions, %d of them simulated: correct the title and docs/quiz.md", n, simulated)
+		t.Errorf("there are %d questions, %d of them simulated: correct the title and docs/teach/quiz.md", n, simulated)
 	}
 }

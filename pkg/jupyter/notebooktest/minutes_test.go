@@ -17,10 +17,10 @@ import (
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
-var update = flag.Bool("update", false, "regenerate the minutes in docs/course.md")
+var update = flag.Bool("update", false, "regenerate the minutes in docs/learn/course.md")
 
 var (
-	timedRow = regexp.MustCompile(`(?m)^(\| \[[^\]]+\]\(\.\./([^)]+)\) \|.*\| )(\d+)(–\d+)? \|$`)
+	timedRow = regexp.MustCompile(`(?m)^(\| \[[^\]]+\]\(\.\./\.\./([^)]+)\) \|.*\| )(\d+)(–\d+)? \|$`)
 	runs     = regexp.MustCompile(`(?m)^(%%|func main\()`)
 	solution = regexp.MustCompile(`(?s)BEGIN SOLUTION\n(.*?)[^\n]*END SOLUTION`) // not the code from an earlier exercise
 )
@@ -28,7 +28,7 @@ var (
 // effort is what a notebook asks of its reader.
 type effort struct{ words, runs, predictions, goals, solutionLines int }
 
-// minutes returns the estimate that docs/course.md describes.
+// minutes returns the estimate that docs/learn/course.md describes.
 func (e effort) minutes() float64 {
 	return float64(e.words)/120 + float64(e.runs+e.predictions+e.solutionLines) + float64(e.goals)/2
 }
@@ -73,13 +73,13 @@ func TestEffortCountsWordsRunsAndSolutions(t *testing.T) {
 	}
 }
 
-// The minutes in docs/course.md are rounded to five. They may be off by a little more
+// The minutes in docs/learn/course.md are rounded to five. They may be off by a little more
 // than that, so that a small edit to a notebook does not fail this test.
 func TestCourseMinutes(t *testing.T) {
 	const tolerance = 7.5
 	const debugging = 3 // an exercise may take this many times as long as its estimate
 	root := home(t).Root
-	page := filepath.Join(root, "docs", "course.md")
+	page := filepath.Join(root, "docs", "learn", "course.md")
 	text, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)
@@ -100,7 +100,7 @@ func TestCourseMinutes(t *testing.T) {
 		checked++
 		estimate := effortOf(n).minutes()
 		if listed, _ := strconv.ParseFloat(match[3], 64); !*update && math.Abs(listed-estimate) > tolerance {
-			t.Errorf("docs/course.md gives %s %s minutes, but the estimate is %.0f: go test ./pkg/jupyter/notebooktest -run CourseMinutes -update", match[2], match[3], estimate)
+			t.Errorf("docs/learn/course.md gives %s %s minutes, but the estimate is %.0f: go test ./pkg/jupyter/notebooktest -run CourseMinutes -update", match[2], match[3], estimate)
 		}
 		rounded := 5 * math.Round(estimate/5)
 		if !isExercise && !strings.Contains(source, "tour") { // the tour has no code to change
@@ -110,12 +110,12 @@ func TestCourseMinutes(t *testing.T) {
 			return fmt.Sprintf("%s%.0f |", match[1], rounded)
 		}
 		if least, _ := strconv.Atoi(match[3]); !*update && match[4] != fmt.Sprint("–", debugging*least) {
-			t.Errorf("docs/course.md gives %s %s%s minutes, but the range must end at %d", match[2], match[3], match[4], debugging*least)
+			t.Errorf("docs/learn/course.md gives %s %s%s minutes, but the range must end at %d", match[2], match[3], match[4], debugging*least)
 		}
 		return fmt.Sprintf("%s%.0f–%.0f |", match[1], rounded, debugging*rounded)
 	})
 	if checked < len(exercises(t)) {
-		t.Errorf("only %d rows of docs/course.md have minutes: has the format of its tables changed?", checked)
+		t.Errorf("only %d rows of docs/learn/course.md have minutes: has the format of its tables changed?", checked)
 	}
 	if *update {
 		if err := os.WriteFile(page, []byte(updated), 0o644); err != nil {

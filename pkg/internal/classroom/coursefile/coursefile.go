@@ -1,5 +1,5 @@
 // Package coursefile reads the YAML file in which an instructor describes a course:
-// its exercises, points, deadlines, extensions and teams. docs/grading.md describes
+// its exercises, points, deadlines, extensions and teams. docs/teach/grading.md describes
 // the format. Start with [Read].
 package coursefile
 

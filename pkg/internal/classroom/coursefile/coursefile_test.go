@@ -121,7 +121,7 @@ func TestMistakesAreReportedWithTheirLine(t *testing.T) {
 }
 
 func TestExampleInTheGuide(t *testing.T) {
-	guide, err := os.ReadFile("../../../../docs/grading.md")
+	guide, err := os.ReadFile("../../../../docs/teach/grading.md")
 	if err != nil {
 		t.Fatal(err)
 	}

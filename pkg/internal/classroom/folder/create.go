@@ -14,7 +14,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 )
 
-// plans has the exercises of each week of the plans in docs/lectures.md.
+// plans has the exercises of each week of the plans in docs/teach/lectures.md.
 var plans = map[string][]string{
 	"lecture":    {"00b"},
 	"four-weeks": {"00c", "03a", "10a", "13d"},
@@ -48,7 +48,7 @@ func (f Folder) Create(s Start) error {
 			return fmt.Errorf("%s has no course.yaml but is not empty (it has %s): give a new folder, or put the course file back", f, name)
 		}
 	}
-	course, err := s.courseFile("The course file, from the plan \""+s.Plan+"\" in docs/lectures.md", weeks, s.Now)
+	course, err := s.courseFile("The course file, from the plan \""+s.Plan+"\" in docs/teach/lectures.md", weeks, s.Now)
 	if err != nil {
 		return err
 	}

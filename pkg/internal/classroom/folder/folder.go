@@ -1,5 +1,5 @@
 // Package folder reads and writes the folder in which an instructor keeps a class. It decides
-// no grade. docs/teaching.md describes the folder. Start with [Folder].
+// no grade. docs/teach/teaching.md describes the folder. Start with [Folder].
 package folder
 
 import (

@@ -25,7 +25,7 @@ func folderWith(t *testing.T, files map[string]string) Folder {
 }
 
 func TestPlansAreThoseOfTheManual(t *testing.T) {
-	page, err := os.ReadFile("../../../../docs/lectures.md")
+	page, err := os.ReadFile("../../../../docs/teach/lectures.md")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -5,7 +5,7 @@ import (
 	"slices"
 )
 
-// This file states the rules of docs/grading.md a second time, without any of the code
+// This file states the rules of docs/teach/grading.md a second time, without any of the code
 // that applies them. Times are days of November: work arrives at noon, and deadlines are at
 // midnight.
 

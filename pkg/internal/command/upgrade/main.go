@@ -23,7 +23,7 @@ import (
 
 func main() {
 	if len(os.Args) != 2 {
-		fmt.Fprintln(os.Stderr, "upgrade needs one commit: see docs/upgrading-students.md")
+		fmt.Fprintln(os.Stderr, "upgrade needs one commit: see docs/reference/compatibility.md")
 		os.Exit(2)
 	}
 	if err := upgrade(".", os.Args[1], os.Stdout); err != nil {

@@ -20,7 +20,7 @@ func TestUpgradeFromTheRelease(t *testing.T) {
 	if !(&git{dir: here.dir}).succeeds("cat-file", "-e", release+"^{commit}") {
 		t.Skip("this copy does not have the history")
 	}
-	command := regexp.MustCompile("```sh\n(.*)\n```").FindStringSubmatch(here.read("docs/upgrading-students.md"))[1]
+	command := regexp.MustCompile("```sh\n(.*)\n```").FindStringSubmatch(here.read("docs/reference/compatibility.md"))[1]
 	origin, r := repository{t, t.TempDir()}, repository{t, t.TempDir()}
 	here.git("clone", "-q", "--bare", "--shared", ".", origin.dir)
 	origin.git("update-ref", "refs/heads/course", release)

@@ -92,7 +92,7 @@ func (p *plan) setAside() string {
 
 // mergeByHand returns the advice for a real conflict.
 func (p *plan) mergeByHand() string {
-	return fmt.Sprintf("run `git merge %.8s` and resolve the conflicts; `git show %.8[1]s:docs/upgrading-instructors.md` has the steps", p.target)
+	return fmt.Sprintf("run `git merge %.8s` and resolve the conflicts; `git show %.8[1]s:docs/reference/compatibility.md` has the steps", p.target)
 }
 
 // writeMerged puts the merged files into the working directory.

@@ -1,4 +1,4 @@
-// Turns the answer cells of a quiz into forms (docs/quiz.md). A quiz starts no kernel.
+// Turns the answer cells of a quiz into forms (docs/teach/quiz.md). A quiz starts no kernel.
 
 import { MarkdownCell } from "@jupyterlab/cells";
 import { fieldKey } from "../../components/quiz/answer.js";

@@ -1,6 +1,6 @@
 // Follows the reader through the tour's story. It holds back the texts that would give a result
 // away, collects Bob's rules on a card, and offers the place at which the reader has stopped.
-// The IDs of the cells say what they are; docs/site.md lists them.
+// The IDs of the cells say what they are; docs/teach/site.md lists them.
 
 import { button, html, set, setText } from "../../dom.js";
 import { store, storedUnder } from "./progress.js";

@@ -1,4 +1,4 @@
-// The one file that holds all of a student's work. docs/site.md describes its format.
+// The one file that holds all of a student's work. docs/teach/site.md describes its format.
 
 import { allProgress, course, note, progress } from "./course.js";
 import { backupPath, isBlank, sameWriting } from "./documents.js";
