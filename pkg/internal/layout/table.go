@@ -102,6 +102,7 @@ var table = []Package{
 	{"pkg/chart/draw", 1, Tooling, LabAndWeb, "Provides paths, text widths and SVG output for charts."},
 	{"pkg/sim/golden", 2, Tooling, Nowhere, "Prints the checksums that every platform must reproduce."},
 	{"pkg/internal/atomicfile", 0, Tooling, Nowhere, "Replaces files atomically."},
+	{"pkg/internal/gorelease", 0, Tooling, Nowhere, "Finds the go command, and replaces an untested release of Go with a tested one."},
 	{"pkg/internal/carry", 0, Tooling, Nowhere, "Copies an earlier notebook's code into a later part of the project."},
 	{"pkg/internal/testkit/axe", 1, Tooling, LabOnly, "Checks accessibility in browser tests."},
 	{"pkg/internal/testkit/bench", 0, Tooling, Nowhere, "Decides when a measured time fails a benchmark."},

@@ -11,7 +11,6 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
-	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -20,14 +19,10 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 )
 
-// direct says whether programs are linked here as the go command does. Elsewhere
-// than on Linux it links in other ways, and does it itself.
-const direct = runtime.GOOS == "linux"
-
 // index says where compiled packages lie: in Go's build cache.
 type index struct {
 	Stamp string // of the sources that it was made from
-	Tools string // the folder of compiler and linker
+	installation
 	Directory
 	Exports map[string]string // compiled packages by import path
 }

@@ -67,7 +67,11 @@ func Open(ctx context.Context, o Options) (*Toolchain, error) {
 	t.mu.Lock()
 	defer t.mu.Unlock()
 	t.stamp = t.now()
-	if known, err := readIndex(o.Index); err == nil && known.Stamp == t.stamp && known.whole() {
+	installed, err := t.installed(ctx)
+	if err != nil {
+		return t, err
+	}
+	if known, err := readIndex(o.Index); err == nil && known.Stamp == t.stamp && known.installation == installed && known.whole() {
 		t.use(known)
 		return t, nil
 	}
@@ -98,13 +102,13 @@ func (t *Toolchain) use(known index) {
 
 // list asks the go command for what is compiled, which compiles what is not.
 func (t *Toolchain) list(ctx context.Context) error {
-	known := index{Stamp: t.stamp, Exports: map[string]string{}}
-	said, err := t.goCommand(ctx, "env", "GOTOOLDIR")
+	installed, err := t.installed(ctx)
 	if err != nil {
 		return err
 	}
-	known.Tools = strings.TrimSpace(said)
-	if said, err = t.goCommand(ctx, "list", "-f", "{{if ne .Name \"main\"}}{{.ImportPath}}{{end}}", "std"); err != nil {
+	known := index{Stamp: t.stamp, installation: installed, Exports: map[string]string{}}
+	said, err := t.goCommand(ctx, "list", "-f", "{{if ne .Name \"main\"}}{{.ImportPath}}{{end}}", "std")
+	if err != nil {
 		return err
 	}
 	known.Standard = Importable(strings.Fields(said))
@@ -216,6 +220,9 @@ func (t *Toolchain) Import(path string) (*types.Package, error) {
 		}
 		return types.NewPackage(path, path), nil
 	}
+	if err := t.known.readable(); err != nil {
+		return nil, err
+	}
 	if t.known.Exports[path] == "" {
 		if err := t.fetch(context.Background(), path); err != nil {
 			return nil, err
@@ -295,21 +302,22 @@ func (t *Toolchain) Build(ctx context.Context, dir string, file []byte, out stri
 	if bytes.Contains(file, []byte("//go:embed")) || bytes.Contains(file, []byte(`import  "C"`)) {
 		return took, t.besideFiles(ctx, dir, out)
 	}
-	if !direct {
-		return took, t.slowly(ctx, dir, out, "main.go")
-	}
 	t.mu.Lock()
 	known := t.known
 	t.mu.Unlock()
+	compile, link, direct := known.toolFlags(file)
+	if !direct {
+		return took, t.slowly(ctx, dir, out, "main.go")
+	}
 	config, object := filepath.Join(dir, "importcfg"), filepath.Join(dir, "main.a")
 	if err := known.writeConfig(config); err != nil {
 		return took, err
 	}
-	if err := t.tool(ctx, known, dir, "compile", "-p=main", "-complete", "-pack", "-importcfg="+config, "-o="+object, source); err != nil {
+	if err := t.tool(ctx, known, dir, "compile", append(compile, "-importcfg="+config, "-o="+object, source)...); err != nil {
 		return took, t.slowly(ctx, dir, out, "main.go")
 	}
 	took.Compile = time.Since(start)
-	if err := t.tool(ctx, known, dir, "link", "-s", "-w", "-buildmode=exe", "-importcfg="+config, "-o="+out, object); err != nil {
+	if err := t.tool(ctx, known, dir, "link", append(link, "-importcfg="+config, "-o="+out, object)...); err != nil {
 		return took, t.slowly(ctx, dir, out, "main.go")
 	}
 	took.Link = time.Since(start) - took.Compile
