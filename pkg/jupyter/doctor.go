@@ -40,17 +40,19 @@ func Examine(ctx context.Context, h Home) []Finding {
 }
 
 func examineGo(ctx context.Context, h Home) (string, Finding) {
-	f := Finding{Name: "Go"}
-	goCmd, err := findGo()
-	if err == nil {
-		f.Says, err = goVersion(ctx, h, goCmd)
-	}
+	g, err := h.useGo(ctx, nil)
 	if err != nil {
-		f.Says, f.Cure, _ = strings.Cut(err.Error(), ": ")
+		f := Finding{Name: "Go", Says: err.Error()}
+		if last := strings.LastIndex(f.Says, ": "); last >= 0 {
+			f.Says, f.Cure = f.Says[:last], f.Says[last+2:]
+		}
 		return "", f
 	}
-	f.OK = true
-	return goCmd, f
+	f := Finding{Name: "Go", OK: true, Says: g.Version + " (" + g.Command + ")"}
+	if g.InPlaceOf != "" {
+		f.Says = fmt.Sprintf("%s, in place of the untested %s (%s)", g.Version, g.InPlaceOf, g.Command)
+	}
+	return g.Command, f
 }
 
 func examinePython(ctx context.Context) Finding {

@@ -4,6 +4,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"maps"
 	"os"
 	"os/exec"
@@ -12,26 +13,46 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
+	"github.com/faultline-go/faultline/pkg/internal/gorelease"
 )
 
 // gonbMain is the folder of the kernel's program, each file with .txt at its end: here it
 // could not import what is internal to GoNB.
 const gonbMain = "pkg/jupyter/gonb"
 
-// findGo looks for the go command: in PATH, or where set-up was told it is,
-// since a front end started from a desktop may have a bare PATH.
-func findGo() (string, error) {
-	if path, err := exec.LookPath("go"); err == nil && !strings.Contains(path, filepath.Join(".faultline", "shim")) {
-		return filepath.Abs(path)
+func findGo() (string, error) { return gorelease.Find() }
+
+// useGo makes this process use a tested release of Go. If out is nil, it downloads none.
+func (h Home) useGo(ctx context.Context, out io.Writer) (gorelease.Go, error) {
+	goCmd, err := findGo()
+	if err != nil {
+		return gorelease.Go{}, err
 	}
-	if path := os.Getenv("FAULTLINE_GO"); path != "" {
-		return path, nil
+	return gorelease.Use(ctx, goCmd, h.Root, out)
+}
+
+// announceGo chooses the Go for a set-up, and explains the wait if the last set-up had another one.
+func (h Home) announceGo(ctx context.Context, report *reporter) error {
+	g, err := h.useGo(ctx, sayer{report})
+	if err != nil {
+		return err
 	}
-	const usual = "/usr/local/go/bin/go"
-	if _, err := os.Stat(usual); err == nil {
-		return usual, nil
+	last, _ := os.ReadFile(h.stamp("go"))
+	if string(last) == g.Version {
+		return nil
 	}
-	return "", errors.New("there is no go command in PATH: install Go 1.26 or newer, or add its bin folder to PATH, and run this again")
+	if len(last) > 0 {
+		report.say("Go has changed from %s to %s, so everything is compiled again.", last, g.Version)
+	}
+	return h.writable(os.WriteFile(h.stamp("go"), []byte(g.Version), 0o644))
+}
+
+// sayer passes whole lines to a reporter.
+type sayer struct{ report *reporter }
+
+func (s sayer) Write(line []byte) (int, error) {
+	s.report.say("%s", strings.TrimSuffix(string(line), "\n"))
+	return len(line), nil
 }
 
 // withoutC is for a shell whose CC names no program, as one of conda's may: Go
@@ -45,17 +66,6 @@ func withoutC() []string {
 		return nil
 	}
 	return []string{"CGO_ENABLED=0"}
-}
-
-// goVersion is what `go version` says, part of every key.
-func goVersion(ctx context.Context, h Home, goCmd string) (string, error) {
-	cmd := exec.CommandContext(ctx, goCmd, "version")
-	cmd.Dir = h.Root
-	answer, err := cmd.Output()
-	if err != nil {
-		return "", fmt.Errorf("%s does not run (%v): install Go 1.26 or newer and run this again", goCmd, err)
-	}
-	return strings.TrimSpace(string(answer)), nil
 }
 
 // build compiles a package into .faultline/bin. It replaces the old program

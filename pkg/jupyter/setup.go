@@ -46,6 +46,9 @@ func (h Home) setUp(ctx context.Context, report *reporter, instructor bool, obse
 	if err := h.revokeOldSignatures(); err != nil {
 		return err
 	}
+	if err := h.announceGo(ctx, report); err != nil {
+		return err
+	}
 	m, err := h.machine(ctx)
 	if err != nil {
 		return err
@@ -125,13 +128,11 @@ type machine struct {
 
 func (h Home) machine(ctx context.Context) (machine, error) {
 	var m machine
-	var err error
-	if m.goCmd, err = findGo(); err != nil {
+	g, err := h.useGo(ctx, nil)
+	if err != nil {
 		return m, err
 	}
-	if m.goVersion, err = goVersion(ctx, h, m.goCmd); err != nil {
-		return m, err
-	}
+	m.goCmd, m.goVersion = g.Command, g.Version+" "+g.Root
 	if m.modules, err = h.fileKey("go.mod", "go.sum"); err != nil {
 		return m, err
 	}

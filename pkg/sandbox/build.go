@@ -53,7 +53,7 @@ func Open(ctx context.Context, root string) (*Workshop, error) {
 	if w.goCmd, err = findGo(w.root); err != nil {
 		return nil, err
 	}
-	if w.release, err = releaseOf(ctx, w.goCmd); err != nil {
+	if w.goCmd, w.release, err = testedGo(ctx, w.goCmd); err != nil {
 		return nil, err
 	}
 	w.mods = os.Getenv("GOMODCACHE")

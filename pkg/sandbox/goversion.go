@@ -3,9 +3,13 @@ package sandbox
 import (
 	"context"
 	"fmt"
+	"os"
 	"os/exec"
+	"path/filepath"
 	"regexp"
+	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/gorelease"
 	"github.com/faultline-go/faultline/pkg/internal/publish/wasmfile"
 )
 
@@ -20,15 +24,24 @@ var guestExperiments = map[string]string{
 // goRelease matches the release within a version of Go, such as go1.27 in go1.27.3.
 var goRelease = regexp.MustCompile(`go1\.\d+`)
 
-// releaseOf returns the release of a go command.
-func releaseOf(ctx context.Context, goCmd string) (string, error) {
-	c := exec.CommandContext(ctx, goCmd, "version")
-	c.Env = []string{"GOENV=off", "GOTOOLCHAIN=local"}
+// testedGo returns goCmd if it is of a tested release, and otherwise the go command of one that is.
+// Builds run it with GOTOOLCHAIN=local, so only the command's own version counts.
+func testedGo(ctx context.Context, goCmd string) (command, release string, err error) {
+	c := exec.CommandContext(ctx, goCmd, "env", "GOVERSION")
+	c.Dir, c.Env = "/", []string{"GOENV=off", "GOTOOLCHAIN=local"}
 	out, err := c.Output()
 	if err != nil {
-		return "", fmt.Errorf("%s version does not work: %w", goCmd, err)
+		return "", "", fmt.Errorf("%s env does not work: %w", goCmd, err)
 	}
-	return string(goRelease.Find(out)), nil
+	version, _, _ := strings.Cut(strings.TrimSpace(string(out)), " ")
+	if !gorelease.IsTested(version) {
+		g, err := gorelease.Substitute(ctx, goCmd, version, os.Stderr)
+		if err != nil {
+			return "", "", err
+		}
+		goCmd, version = filepath.Join(g.Root, "bin", "go"), g.Version
+	}
+	return goCmd, goRelease.FindString(version), nil
 }
 
 // builtBy returns the release of Go that linked a module, or "" if the module does not say.

@@ -4,10 +4,12 @@ import (
 	"bytes"
 	"encoding/binary"
 	"encoding/json"
-	"errors"
+	"fmt"
 	"slices"
 	"strconv"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/gorelease"
 )
 
 // splitArchive divides a compiled package into two archives: one with the export data, which
@@ -22,7 +24,12 @@ func splitArchive(archive []byte) (export, objects []byte, err error) {
 			return archive[:len(magic)+end], slices.Concat([]byte(magic), members[end:]), nil
 		}
 	}
-	return nil, nil, errors.New("this Go writes packages in a form that is not known here: use Go 1.26")
+	return nil, nil, unknownForm("packages")
+}
+
+// unknownForm is the error for output of a Go that the user has declared tested.
+func unknownForm(what string) error {
+	return fmt.Errorf("this Go writes %s in a form that is not known here: unset %s, so that a tested release is used", what, gorelease.TestedVariable)
 }
 
 // table is a part of a file that consists of records of the same size.

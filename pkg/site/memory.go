@@ -2,7 +2,6 @@ package site
 
 import (
 	"encoding/binary"
-	"errors"
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/internal/publish/wasmfile"
@@ -27,7 +26,7 @@ func importMemory(module []byte) ([]byte, error) {
 		return body, nil
 	})
 	if err != nil || !dropped {
-		return nil, errors.New("this Go writes WebAssembly in a form that is not known here: use Go 1.26")
+		return nil, unknownForm("WebAssembly")
 	}
 	return changed, nil
 }

@@ -8,10 +8,10 @@ import (
 	"io"
 	"os"
 	"path/filepath"
-	"runtime"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/gorelease"
 )
 
 //go:embed gradescope/setup.sh
@@ -45,7 +45,11 @@ func Gradescope(ctx context.Context, w io.Writer, root string, e *exercise.Exerc
 	if err := write(filepath.Join(source, Solutions, name), solution, 0o644); err != nil {
 		return err
 	}
-	fill := strings.NewReplacer("GO_VERSION", runtime.Version(), "EXERCISE", e.Name, "OPTIONS", shell(options))
+	goVersion := gorelease.Own()
+	if !gorelease.IsTested(goVersion) {
+		goVersion = gorelease.Tested()
+	}
+	fill := strings.NewReplacer("GO_VERSION", goVersion, "EXERCISE", e.Name, "OPTIONS", shell(options))
 	for name, script := range map[string]string{"setup.sh": setupScript, "run_autograder": runScript} {
 		if err := write(filepath.Join(dir, name), []byte(fill.Replace(script)), 0o755); err != nil {
 			return err

@@ -24,6 +24,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/secret"
+	"github.com/faultline-go/faultline/pkg/internal/gorelease"
 	"github.com/faultline-go/faultline/pkg/program"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )
@@ -115,5 +116,7 @@ func (x *Examiner) Ask(ctx context.Context, student string, code []byte) (Sheet,
 // only has to find the go command and its modules.
 func unneeded(variable string) bool {
 	name, _, _ := strings.Cut(variable, "=")
-	return !slices.Contains([]string{"PATH", "HOME", "TMPDIR", "XDG_CONFIG_HOME", "GOROOT", "GOPATH", "GOMODCACHE", "GOENV", "GOTOOLCHAIN"}, name)
+	return !slices.Contains([]string{
+		"PATH", "HOME", "TMPDIR", "XDG_CONFIG_HOME", "GOROOT", "GOPATH", "GOMODCACHE", "GOENV", "GOTOOLCHAIN", "GOSUMDB", gorelease.TestedVariable,
+	}, name)
 }
