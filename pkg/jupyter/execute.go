@@ -10,8 +10,6 @@ import (
 	"fmt"
 	"io"
 	"os"
-	"os/exec"
-	"path/filepath"
 	"regexp"
 	"strconv"
 	"strings"
@@ -73,9 +71,6 @@ func Execute(ctx context.Context, h Home, path string, opt ExecOptions) (*notebo
 	if err != nil {
 		return nil, err
 	}
-	if !h.ready() || !exists(h.Python()) {
-		return nil, fmt.Errorf("%s is not set up: run `go run . lab --setup-only` there", h.Root)
-	}
 	seconds := int(opt.Timeout.Seconds())
 	if opt.Timeout == 0 {
 		seconds = int(CellTimeout.Seconds())
@@ -100,17 +95,18 @@ type execution struct {
 }
 
 func (r *execution) start(ctx context.Context, seconds int) (*notebook.Notebook, error) {
+	cmd, err := r.home.inner().Script(ctx, executeScript, r.path, KernelName, strconv.Itoa(seconds), strconv.FormatBool(r.controls))
+	if err != nil {
+		return nil, err
+	}
 	events, child, err := os.Pipe()
 	if err != nil {
 		return nil, err
 	}
 	defer events.Close()
-	cmd := exec.CommandContext(ctx, r.home.Python(), "-c", lifeline+executeScript, r.path, KernelName, strconv.Itoa(seconds), strconv.FormatBool(r.controls))
-	cmd.Env = r.home.jupyterEnv()
 	cmd.ExtraFiles = []*os.File{child}
 	var stderr bytes.Buffer
 	cmd.Stderr = &stderr
-	ownGroup(cmd)
 	hold, err := cmd.StdinPipe()
 	if err != nil {
 		return nil, err
@@ -236,30 +232,8 @@ func IsCellError(err error) (*CellError, bool) {
 	return cell, errors.As(err, &cell)
 }
 
-// jupyterEnv is the environment of everything of Jupyter's: its settings,
-// state and temporary files in the clone, Python's own switches off.
-func (h Home) jupyterEnv() []string {
-	env := os.Environ()
-	kept := env[:0]
-	for _, entry := range env {
-		name, _, _ := strings.Cut(entry, "=")
-		switch {
-		case strings.HasPrefix(name, "JUPYTER"), strings.HasPrefix(name, "PYTHON"), name == "VIRTUAL_ENV", name == "IPYTHONDIR":
-		default:
-			kept = append(kept, entry)
-		}
-	}
-	state := h.state()
-	return append(kept,
-		"PATH="+filepath.Join(h.listable(h.Venv()), "bin")+string(os.PathListSeparator)+os.Getenv("PATH"),
-		"VIRTUAL_ENV="+h.Venv(),
-		"JUPYTER_CONFIG_DIR="+filepath.Join(state, "config"),
-		"JUPYTER_DATA_DIR="+filepath.Join(state, "data"),
-		"JUPYTER_RUNTIME_DIR="+filepath.Join(state, "runtime"),
-		"JUPYTER_PREFER_ENV_PATH=1",
-		"IPYTHONDIR="+filepath.Join(state, "ipython"),
-		"PYTHONNOUSERSITE=1",
-		"PYTHONWARNINGS=ignore",
-		"PYTHONUTF8=1",
-	)
+// lastLine returns the last line that is not empty.
+func lastLine(text string) string {
+	text = strings.TrimSpace(text)
+	return strings.TrimSpace(text[strings.LastIndexByte(text, '\n')+1:])
 }

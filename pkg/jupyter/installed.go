@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/setup"
 )
 
 // Released is a version of this module as Go has downloaded it.
@@ -75,7 +76,7 @@ func courseAround(dir string) string {
 		dir = real
 	}
 	for {
-		if exists(filepath.Join(dir, ".faultline", CourseFile)) {
+		if _, err := os.Stat(filepath.Join(dir, ".faultline", CourseFile)); err == nil {
 			return dir
 		}
 		if dir == filepath.Dir(dir) {
@@ -91,7 +92,7 @@ func courseAround(dir string) string {
 // Deprecated: the program embeds its sources and no longer downloads them.
 func Download(ctx context.Context, version string) (Released, error) {
 	var r Released
-	goCmd, err := findGo()
+	goCmd, err := setup.Go()
 	if err != nil {
 		return r, err
 	}

@@ -46,7 +46,7 @@ func newSession(t testing.TB, h Home) *session {
 func startSession(t testing.TB, h Home, kernel, dir string, env ...string) *session {
 	t.Helper()
 	cmd := exec.Command(h.Python(), "-c", sessionScript, kernel, dir)
-	cmd.Dir, cmd.Env = dir, append(h.jupyterEnv(), env...)
+	cmd.Dir, cmd.Env = dir, append(h.inner().JupyterEnv(), env...)
 	s := &session{t: t}
 	cmd.Stderr = &s.stderr
 	var err error

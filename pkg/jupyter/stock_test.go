@@ -128,9 +128,9 @@ func installStock(t *testing.T, h Home) string {
 			t.Fatalf("%v: %s", err, said)
 		}
 	}
-	spec, err := json.Marshal(kernelspec{
-		Argv: []string{filepath.Join(dir, "gonb"), "--kernel", "{connection_file}", "--raw_error"}, DisplayName: "GoNB", Language: "go",
-		InterruptMode: "message", Env: map[string]string{"PATH": dir + ":" + os.Getenv("PATH"), "GOFLAGS": "-buildvcs=false", "TMPDIR": t.TempDir()},
+	spec, err := json.Marshal(map[string]any{
+		"argv": []string{filepath.Join(dir, "gonb"), "--kernel", "{connection_file}", "--raw_error"}, "display_name": "GoNB", "language": "go",
+		"interrupt_mode": "message", "env": map[string]string{"PATH": dir + ":" + os.Getenv("PATH"), "GOFLAGS": "-buildvcs=false", "TMPDIR": t.TempDir()},
 	})
 	if err == nil {
 		err = os.WriteFile(filepath.Join(dir, "kernel.json"), spec, 0o644)

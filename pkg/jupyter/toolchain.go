@@ -6,36 +6,27 @@ import (
 	"path/filepath"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/chartlibs"
+	"github.com/faultline-go/faultline/pkg/internal/setup"
 	"github.com/faultline-go/faultline/pkg/program/toolchain"
 )
-
-// gonbui is GoNB's own package for cells: displays and widgets.
-const gonbui = "github.com/janpfeifer/gonb/gonbui"
 
 // Toolchain compiles what cells run. A notebook that may require other modules
 // than ours names a go.mod of its own, which begins as a copy
 // of ours; "" is ours itself.
 func (h Home) Toolchain(ctx context.Context, modfile string) (*toolchain.Toolchain, error) {
-	goCmd, err := findGo()
+	goCmd, err := setup.Go()
 	if err != nil {
 		return nil, err
 	}
 	if modfile != "" {
 		if err := h.copyModule(modfile); err != nil {
-			return nil, h.writable(err)
+			return nil, h.inner().Unwritable(err)
 		}
 	}
 	return toolchain.Open(ctx, toolchain.Options{
 		Go: goCmd, Root: h.Root, Modfile: modfile,
-		Packages: h.cellImports, Index: filepath.Join(h.Dir(), "packages.json"),
+		Packages: h.inner().CellImports, Index: filepath.Join(h.Dir(), "packages.json"),
 	})
-}
-
-// cellImports lists the packages outside the standard library that cells find by name.
-func (h Home) cellImports(ctx context.Context) ([]string, error) {
-	packages, err := h.CellPackages(ctx)
-	return append(append(packages, gonbui), chartlibs.Packages...), err
 }
 
 // copyModule puts our go.mod and go.sum beside a notebook's program under the

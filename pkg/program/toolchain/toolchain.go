@@ -28,6 +28,8 @@ import (
 	"strings"
 	"sync"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/publish/chartlibs"
 )
 
 // Toolchain is Go's compiler and linker with what programs may import. Its
@@ -152,7 +154,7 @@ func (t *Toolchain) add(ctx context.Context, packages ...string) error {
 // Tags is the flag with which the go command finds the packages that are compiled.
 // Under it gonum's plot leaves out the writers of formats that no notebook
 // shows, and with them a fifth of what a chart's cell links.
-const Tags = "-tags=minimal"
+const Tags = chartlibs.Tags
 
 // flags adds to a go command what is true of all programs.
 func (t *Toolchain) flags(args []string) []string {

@@ -20,3 +20,7 @@ var Packages = []string{
 	"gonum.org/v1/plot/vg/vgsvg",
 	"gonum.org/v1/plot/vg/vgtex",
 }
+
+// Tags is the flag with which the packages for cells are compiled. It leaves out
+// gonum's writers for formats that no notebook shows.
+const Tags = "-tags=minimal"

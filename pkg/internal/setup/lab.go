@@ -1,0 +1,293 @@
+package setup
+
+import (
+	"bytes"
+	"context"
+	"crypto/rand"
+	"encoding/json"
+	"errors"
+	"fmt"
+	"io"
+	"net"
+	"net/http"
+	"os"
+	"os/exec"
+	"os/signal"
+	"path/filepath"
+	"runtime"
+	"strconv"
+	"strings"
+	"syscall"
+	"time"
+)
+
+// LabOptions tune [Lab].
+type LabOptions struct {
+	Port      int    // to listen on; 0 is 8888, or the next that is free
+	IP        string // address to listen on; "" is this machine only
+	NoBrowser bool   // do not open one
+	Token     string // that a browser must present; "" makes one up
+	Dir       string // folder to serve; "" is the clone
+
+	// Instructor shows nbgrader's tools in the window, which students do not need.
+	Instructor bool
+
+	// SetUp does the set-up first. JupyterLab starts as soon as it can show the lessons,
+	// and the remaining steps run beside it.
+	SetUp bool
+
+	// Flags are passed on to JupyterLab, after ours.
+	Flags []string
+
+	// Ready, if set, is called with the address, token included, once the
+	// server answers.
+	Ready func(url string)
+}
+
+const (
+	defaultPort  = 8888
+	thisMachine  = "127.0.0.1"
+	startTimeout = 5 * time.Minute // a program that fails ends sooner
+)
+
+// Lab runs JupyterLab until it ends or ctx does, then waits until it has shut
+// down its kernels. The files are the clone's; what opens is the home
+// page. The address, and whatever JupyterLab has to warn of, goes to out.
+func Lab(ctx context.Context, h Home, opt LabOptions, out io.Writer) error {
+	if opt.IP == "" {
+		opt.IP = thisMachine
+	}
+	if opt.Dir == "" {
+		opt.Dir = h.Course()
+	}
+	if opt.Token == "" {
+		opt.Token = rand.Text()
+	}
+	// A closed terminal ends the laboratory as Ctrl-C does.
+	ctx, stop := signal.NotifyContext(ctx, syscall.SIGHUP)
+	defer stop()
+	report := h.newReporter(out)
+	if opt.SetUp {
+		// A wrong address is refused before the wait. The port is chosen after it, when it is needed.
+		if _, err := choosePort(opt.IP, opt.Port); err != nil {
+			return err
+		}
+		stopSetup, err := h.startSetup(ctx, report, opt.Instructor)
+		if err != nil {
+			return err
+		}
+		defer stopSetup()
+	}
+	port, err := choosePort(opt.IP, opt.Port)
+	if err != nil {
+		return err
+	}
+	cmd := h.labCommand(ctx, opt, port)
+	out = &labOutput{report: report, out: out}
+	cmd.Stdout, cmd.Stderr = out, out
+	hold, err := cmd.StdinPipe()
+	if err != nil {
+		return err
+	}
+	defer hold.Close()
+	if err := cmd.Start(); err != nil {
+		return fmt.Errorf("JupyterLab does not start (%v): run `go run . doctor`", err)
+	}
+	ended := make(chan error, 1)
+	go func() { ended <- cmd.Wait() }()
+	if err := waitReady(ctx, opt, port, ended); err != nil {
+		return err
+	}
+	announce(opt, port, out)
+	err = <-ended
+	if ctx.Err() != nil {
+		fmt.Fprintln(out, "JupyterLab has stopped.")
+		return nil
+	}
+	return labEnd(err)
+}
+
+func (h Home) labCommand(ctx context.Context, opt LabOptions, port int) *exec.Cmd {
+	const run = "from jupyterlab.labapp import main\nimport sys\nsys.exit(main())\n"
+	argv := []string{"-c", lifeline + run,
+		"--no-browser", "--ServerApp.root_dir=" + opt.Dir,
+		"--ServerApp.ip=" + opt.IP, "--ServerApp.port=" + strconv.Itoa(port), "--ServerApp.port_retries=0",
+		"--ServerApp.log_level=ERROR", "--LabApp.log_level=ERROR",
+		"--ServerApp.quit_button=True", "--ServerApp.terminado_settings=" + terminalSettings(),
+	}
+	if data := h.listable(h.Data()); data != h.Data() { // JupyterLab would resolve the link
+		argv = append(argv, "--LabApp.app_dir="+filepath.Join(data, "lab"))
+	}
+	if os.Geteuid() == 0 {
+		argv = append(argv, "--allow-root")
+	}
+	cmd := exec.CommandContext(ctx, h.listable(h.Python()), append(argv, opt.Flags...)...)
+	cmd.Dir = opt.Dir
+	cmd.Env = append(h.JupyterEnv(), "JUPYTER_TOKEN="+opt.Token, "PATH="+h.labPath(), setupVariable+"="+h.setupFile())
+	if opt.Instructor {
+		cmd.Env = append(cmd.Env, "JUPYTER_CONFIG_PATH="+filepath.Join(h.listable(h.Venv()), instructorConfig))
+	}
+	ownGroup(cmd)
+	return cmd
+}
+
+// terminalSettings make JupyterLab's terminals run the user's shell, and not
+// as a login shell: on Debian that would reset PATH, and go would be missing.
+func terminalSettings() string {
+	shell := os.Getenv("SHELL")
+	if shell == "" {
+		shell = "sh"
+		if path, err := exec.LookPath("bash"); err == nil {
+			shell = path
+		}
+	}
+	settings, _ := json.Marshal(map[string][]string{"shell_command": {shell}}) // text always has a JSON form
+	return string(settings)
+}
+
+// labPath is the PATH of JupyterLab and hence of its terminals: it has
+// faultline and, whatever the user's own PATH says, go.
+func (h Home) labPath() string {
+	folders := []string{filepath.Join(h.listable(h.Venv()), "bin"), h.listable(h.Bin()), os.Getenv("PATH")}
+	if goCmd, err := findGo(); err == nil {
+		folders = append(folders, filepath.Dir(goCmd))
+	}
+	return strings.Join(folders, string(os.PathListSeparator))
+}
+
+// labOutput lets JupyterLab, set-up and us write to one place, and leaves out what
+// JupyterLab says when we end it.
+type labOutput struct {
+	report *reporter
+	out    io.Writer
+}
+
+func (w *labOutput) Write(p []byte) (int, error) {
+	defer w.report.pause()()
+	for line := range bytes.Lines(p) {
+		if bytes.Contains(line, []byte("received signal 15, stopping")) {
+			continue
+		}
+		if _, err := w.out.Write(line); err != nil {
+			return 0, err
+		}
+	}
+	return len(p), nil
+}
+
+// waitReady returns once the server answers.
+func waitReady(ctx context.Context, opt LabOptions, port int, ended chan error) error {
+	url := fmt.Sprintf("http://%s/api", net.JoinHostPort(reachable(opt.IP), strconv.Itoa(port)))
+	client := http.Client{Timeout: 2 * time.Second}
+	deadline := time.After(startTimeout)
+	poll := time.NewTicker(100 * time.Millisecond)
+	defer poll.Stop()
+	for {
+		select {
+		case <-ctx.Done():
+			<-ended
+			return errors.New("interrupted before JupyterLab had started")
+		case err := <-ended:
+			return labEnd(err)
+		case <-deadline:
+			return fmt.Errorf("JupyterLab does not answer at %s after %v: run `go run . doctor`", url, startTimeout)
+		case <-poll.C:
+		}
+		if answer, err := client.Get(url); err == nil {
+			answer.Body.Close()
+			return nil
+		}
+	}
+}
+
+func announce(opt LabOptions, port int, out io.Writer) {
+	url := fmt.Sprintf("http://%s%s?token=%s", net.JoinHostPort(reachable(opt.IP), strconv.Itoa(port)), opt.baseURL(), opt.Token)
+	fmt.Fprintf(out, "JupyterLab is at %s (press Ctrl+C to stop it)\n", url)
+	if !opt.NoBrowser && !openBrowser(url) {
+		fmt.Fprintln(out, "No browser could be opened: open the address yourself.")
+	}
+	if opt.Ready != nil {
+		opt.Ready(url)
+	}
+}
+
+// baseURL is the prefix under which the server answers: / unless a flag says
+// another.
+func (opt LabOptions) baseURL() string {
+	prefix := ""
+	for _, flag := range opt.Flags {
+		if value, ok := strings.CutPrefix(flag, "--ServerApp.base_url="); ok {
+			prefix = strings.Trim(value, "/")
+		}
+	}
+	if prefix == "" {
+		return "/"
+	}
+	return "/" + prefix + "/"
+}
+
+// reachable is the address by which this machine reaches a server on ip.
+func reachable(ip string) string {
+	if parsed := net.ParseIP(ip); parsed != nil && parsed.IsUnspecified() {
+		return thisMachine
+	}
+	return ip
+}
+
+func openBrowser(url string) bool {
+	opener := "xdg-open"
+	if runtime.GOOS == "darwin" {
+		opener = "open"
+	}
+	cmd := exec.Command(opener, url)
+	if err := cmd.Start(); err != nil {
+		return false
+	}
+	go func() { _ = cmd.Wait() }()
+	return true
+}
+
+func labEnd(err error) error {
+	if err == nil {
+		return nil
+	}
+	return fmt.Errorf("JupyterLab stopped unexpectedly (%v): its output is above; `go run . doctor` checks the set-up", err)
+}
+
+// choosePort finds a free port. One that was asked for and is taken is an
+// error; the usual one is replaced by the next that is free.
+func choosePort(ip string, want int) (int, error) {
+	if want != 0 {
+		if want < 0 || want > 65535 {
+			return 0, fmt.Errorf("--port is %d, but a port is a number from 1 to 65535", want)
+		}
+		if err := tryPort(ip, want); err != nil {
+			return 0, fmt.Errorf("port %d is taken (%v): choose another with --port, or leave --port out to get a free one", want, plainNet(err))
+		}
+		return want, nil
+	}
+	var err error
+	for port := defaultPort; port < defaultPort+100; port++ {
+		if err = tryPort(ip, port); err == nil {
+			return port, nil
+		}
+	}
+	return 0, fmt.Errorf("none of the ports %d to %d of %s is free (%v): choose one with --port", defaultPort, defaultPort+99, ip, plainNet(err))
+}
+
+func tryPort(ip string, port int) error {
+	l, err := net.Listen("tcp", net.JoinHostPort(ip, strconv.Itoa(port)))
+	if err != nil {
+		return err
+	}
+	return l.Close()
+}
+
+// plainNet strips the operation and address from a network error.
+func plainNet(err error) error {
+	var errno syscall.Errno
+	if errors.As(err, &errno) {
+		return errno
+	}
+	return err
+}

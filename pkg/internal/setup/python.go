@@ -1,0 +1,137 @@
+package setup
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+)
+
+const (
+	newPip       = "pip==26.3.1"
+	requirements = "requirements.txt" // relative to the root, because uv splits paths at spaces
+)
+
+// makeVenv creates the Python environment and installs what students need into it.
+// What an interrupted attempt or another version of Python has left is removed first.
+func (h Home) makeVenv(ctx context.Context) error {
+	py, err := findPython(ctx)
+	if err != nil {
+		return err
+	}
+	if err := os.RemoveAll(h.Venv()); err != nil {
+		return h.writable(err)
+	}
+	// Adding pip takes Python several seconds, and uv a fraction of one.
+	if _, err := h.run(ctx, command{dir: h.Root, only: h.pipEnv(), argv: []string{py.path, "-m", "venv", "--without-pip", h.listable(h.Venv())}}); err != nil {
+		return h.venvProblem(py, err)
+	}
+	return h.install(ctx, py, "-c", requirements, "jupyterlab", "nbclient", "notebook")
+}
+
+// addInstructorPackages installs the rest of the pinned packages.
+func (h Home) addInstructorPackages(ctx context.Context) error {
+	py, ok := probePython(ctx, h.Python())
+	if !ok {
+		return fmt.Errorf("%s does not run: remove %s and run this again", h.Python(), h.Venv())
+	}
+	return h.install(ctx, py, "-r", requirements)
+}
+
+// checkVenv returns an error unless the environment's Python runs and finds JupyterLab.
+// After an upgrade from 3.11 to 3.13, for example, it looks for packages in another folder.
+func (h Home) checkVenv(ctx context.Context) error {
+	cmd := exec.CommandContext(ctx, h.Python(), "-c", "import importlib.util as u, sys; sys.exit(not u.find_spec('jupyterlab'))")
+	cmd.Dir, cmd.Env = h.Venv(), h.JupyterEnv()
+	if cmd.Run() != nil {
+		return fmt.Errorf("%s does not find JupyterLab", h.Python())
+	}
+	return nil
+}
+
+// install installs packages into the environment. If uv cannot do so for any
+// reason, pip does, and only pip's failure is reported.
+func (h Home) install(ctx context.Context, py python, what ...string) error {
+	if h.installWithUV(ctx, py, what) == nil {
+		return nil
+	}
+	if err := h.addPip(ctx); err != nil {
+		return h.venvProblem(py, err)
+	}
+	// The pip that comes with Python may take four times as long as a newer one,
+	// but it will do where there is no other.
+	_ = h.pip(ctx, h.Python(), "", newPip)
+	if err := h.pip(ctx, h.Python(), "", what...); err != nil {
+		return h.pipProblem(py, err)
+	}
+	return nil
+}
+
+// addPip gives the environment the pip that comes with Python, unless it has one.
+func (h Home) addPip(ctx context.Context) error {
+	if h.hasPip() {
+		return nil
+	}
+	_, err := h.run(ctx, command{dir: h.Root, only: h.pipEnv(), argv: []string{h.Python(), "-m", "ensurepip", "--default-pip"}})
+	return err
+}
+
+func (h Home) hasPip() bool { return exists(filepath.Join(h.Venv(), "bin", "pip")) }
+
+// pip installs packages into the folder target or, if that is "", into our
+// environment. Only flags can override where a pip.conf sends them, because pip ignores
+// empty variables. Python compiles a module when it first uses it, and uses a third of them.
+func (h Home) pip(ctx context.Context, interpreter, target string, what ...string) error {
+	prefix := h.listable(h.Venv())
+	if target != "" {
+		prefix = "" // pip refuses to have both
+	}
+	argv := slices.Concat([]string{interpreter, "-m", "pip", "install"}, what, []string{"--target", target, "--prefix", prefix, "--root", "/", "--no-user",
+		"--no-compile", "--disable-pip-version-check", "--no-input", "--retries", "2"})
+	_, err := h.run(ctx, command{dir: h.Root, only: h.pipEnv(), argv: argv})
+	return err
+}
+
+// pipEnv is the caller's environment without what would make pip leave packages out. For
+// example, pip counts those in a cluster's PYTHONPATH as installed, but JupyterLab will
+// not see them. Index, proxy and certificates stay.
+func (h Home) pipEnv() []string {
+	return append(h.JupyterEnv(), "PIP_REQUIRE_VIRTUALENV=0", "PIP_NO_DEPS=0", "PIP_DRY_RUN=0")
+}
+
+var noVenvModule = regexp.MustCompile(`(?i)No module named '?(venv|ensurepip)|python3-venv`)
+
+func (h Home) venvProblem(py python, err error) error {
+	switch output := outputOf(err); {
+	case noSpace.MatchString(output):
+		return h.diskFull()
+	case py.noVenv || noVenvModule.MatchString(output):
+		return fmt.Errorf("Python %s at %s has no venv module: install it (on Debian and Ubuntu the package is python3-venv) and run this again", py.version, py.path)
+	}
+	return fmt.Errorf("the Python environment could not be created (%w): the details are in %s", err, h.log())
+}
+
+var pipRefused = regexp.MustCompile(`(?i)failed to establish a new connection|connection refused|NewConnectionError|name resolution|name or service not known|` +
+	`no matching distribution|could not find a version|proxyerror|timed out|SSLError|403 client error|404 client error|network is unreachable|connection reset|connection broken`)
+
+func (h Home) pipProblem(py python, err error) error {
+	output := outputOf(err)
+	switch {
+	case errors.Is(err, context.Canceled):
+		return err
+	case noSpace.MatchString(output):
+		return h.diskFull()
+	case strings.Contains(output, "CERTIFICATE_VERIFY_FAILED"):
+		return fmt.Errorf("the Python packages could not be downloaded, since pip does not trust the network's certificate (company proxies often have their own): set PIP_CERT to the file with that certificate and run this again (details: %s)", h.log())
+	case !py.hasWheels():
+		return fmt.Errorf("the Python packages could not be installed, and %s: %s (details: %s)", py.unsupported(), installPython, h.log())
+	case pipRefused.MatchString(output):
+		return fmt.Errorf("the Python packages could not be downloaded: check the network, or the proxy and index that pip is configured with, and run this again (details: %s)", h.log())
+	}
+	return fmt.Errorf("pip could not install the packages of requirements.txt (%s): the details are in %s", lastLine(output), h.log())
+}

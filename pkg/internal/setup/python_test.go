@@ -1,0 +1,169 @@
+package setup
+
+import (
+	"archive/zip"
+	"bytes"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+)
+
+// setUpPython does only the first step of set-up.
+func setUpPython(t *testing.T, h Home) error {
+	t.Helper()
+	if err := os.MkdirAll(h.stamps(), 0o755); err != nil {
+		t.Fatal(err)
+	}
+	_, err := h.labSteps(machine{}, false)[0].perform(t.Context(), h, h.newReporter(io.Discard))
+	return err
+}
+
+// A real pip installs a package named jupyterlab, although its settings name other
+// places. The check then finds that package, until Python looks in another folder.
+func TestPipCannotBeRedirected(t *testing.T) {
+	sample.EndToEnd(t)
+	py, err := findPython(t.Context())
+	if err != nil {
+		t.Fatal(err)
+	}
+	real, err := FindHere()
+	if err == nil {
+		err = SetupKernel(t.Context(), real, os.Stderr)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	pip, err := exec.Command(real.Python(), "-c", "import pip; print(pip.__path__[0], end='')").Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	h, wheels, elsewhere := smallClone(t), t.TempDir(), t.TempDir()
+	if _, err := h.run(t.Context(), command{argv: []string{py.path, "-m", "venv", "--without-pip", h.Venv()}}); err != nil {
+		t.Fatal(err)
+	}
+	lib := filepath.Join(h.Venv(), "lib", fmt.Sprintf("python3.%d", py.minor))
+	if err := os.Symlink(string(pip), filepath.Join(lib, "site-packages", "pip")); err != nil {
+		t.Fatal(err)
+	}
+	writeWheel(t, filepath.Join(wheels, "jupyterlab-0-py3-none-any.whl"))
+	write(t, filepath.Join(h.Venv(), "pip.conf"), fmt.Sprintf("[global]\ntarget = %[1]s\nuser = yes\nquiet = 1\n[install]\nprefix = %[1]s\nroot = %[1]s\n", elsewhere), 0o644)
+	if settings, err := h.pipSettings(t.Context(), h.Python()); !strings.Contains(settings, "install.prefix=") {
+		t.Errorf("pip hides settings that uv must get (%v):\n%s", err, settings)
+	}
+	if err := h.pip(t.Context(), h.Python(), "", "--no-index", "--find-links", wheels, "jupyterlab"); err != nil {
+		t.Fatal(err, outputOf(err))
+	}
+	if stray, _ := os.ReadDir(elsewhere); len(stray) > 0 {
+		t.Errorf("pip has written %v outside of the environment", stray)
+	}
+	if err := h.checkVenv(t.Context()); err != nil {
+		t.Error(err)
+	}
+	if err := os.Rename(lib, lib+"-before-the-upgrade"); err != nil {
+		t.Fatal(err)
+	}
+	oneSentence(t, h.checkVenv(t.Context()), "does not find JupyterLab")
+}
+
+func writeWheel(t *testing.T, path string) {
+	t.Helper()
+	var wheel bytes.Buffer
+	archive := zip.NewWriter(&wheel)
+	for name, content := range map[string]string{
+		"jupyterlab.py":                   "",
+		"jupyterlab-0.dist-info/METADATA": "Metadata-Version: 2.1\nName: jupyterlab\nVersion: 0\n",
+		"jupyterlab-0.dist-info/WHEEL":    "Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n",
+		"jupyterlab-0.dist-info/RECORD":   "",
+	} {
+		file, err := archive.Create(name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		fmt.Fprint(file, content)
+	}
+	if err := archive.Close(); err != nil {
+		t.Fatal(err)
+	}
+	write(t, path, wheel.String(), 0o644)
+}
+
+// Each fault gets its cause and remedy, and the next start succeeds once it is gone.
+func TestSetupResumesAfterAFault(t *testing.T) {
+	onlyThese(t, map[string]string{"python3": fakePython})
+	h := smallClone(t)
+	for _, c := range []struct{ variable, value, message string }{
+		{"FAKE_PIP_ERROR", "OSError: [Errno 28] No space left on device", "the disk is full"},
+		{"FAKE_PIP_ERROR", "Failed to establish a new connection", "could not be downloaded: check the network"},
+		{"FAKE_ELSEWHERE", t.TempDir(), "jupyter-lab is missing"},
+	} {
+		t.Setenv(c.variable, c.value)
+		oneSentence(t, setUpPython(t, h), c.message, "run this again")
+		if exists(h.stamp("python")) {
+			t.Errorf("with %s, the step counts as done", c.value)
+		}
+		t.Setenv(c.variable, "")
+		if err := setUpPython(t, h); err != nil {
+			t.Errorf("after %s: %v", c.value, err)
+		}
+		if err := os.Remove(h.stamp("python")); err != nil {
+			t.Error(err)
+		}
+	}
+}
+
+func TestUpgradedPythonGetsANewEnvironment(t *testing.T) {
+	log := onlyThese(t, map[string]string{"python3": fakePython})
+	h := smallClone(t)
+	for _, version := range []string{"3.11.2", "3.11.2", "3.13.0", "3.13.0"} {
+		t.Setenv("FAKE_VERSION", version)
+		if err := setUpPython(t, h); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if n := asked(t, log, "-m venv"); n != 2 {
+		t.Errorf("the environment was made %d times for two versions of Python", n)
+	}
+}
+
+// uv gets pip's index and not its own, and pip takes over when uv fails.
+func TestInstallWithUV(t *testing.T) {
+	log := onlyThese(t, map[string]string{"python3": fakePython, "fake-uv": `#!/bin/sh
+echo "uv $UV_DEFAULT_INDEX $UV_INDEX_URL" >> "$FAKE_LOG"
+[ -z "$FAKE_UV_FAILS" ] && touch "$VIRTUAL_ENV/bin/jupyter-lab" "$VIRTUAL_ENV/bin/packages-3.11.2"
+`})
+	t.Setenv("FAKE_SETTINGS", "global.index-url='https://ann:secret@example.org/simple'\n")
+	t.Setenv("UV_INDEX_URL", "https://example.org/other")
+	for i, fails := range []string{"", "yes"} {
+		t.Setenv("FAKE_UV_FAILS", fails)
+		h := smallClone(t)
+		if err := setUpPython(t, h); err != nil {
+			t.Fatal(err)
+		}
+		if uv, pip := asked(t, log, "uv https://ann:secret@example.org/simple \n"), asked(t, log, "-m pip install -c"); uv != i+1 || pip != i {
+			t.Errorf("uv has run %d times and pip %d times, want %d and %d", uv, pip, i+1, i)
+		}
+		if logged, _ := os.ReadFile(h.log()); strings.Contains(string(logged), "secret") {
+			t.Errorf("the log has the index's password:\n%s", logged)
+		}
+	}
+}
+
+func TestUVGetsAllOfPipsSettingsOrIsNotUsed(t *testing.T) {
+	env, ok := uvSettings(":env:.index-url='c'\n:env:.no-deps='0'\ndownload.proxy='p'\nglobal.cert='/ca.pem'\nglobal.index-url='a'\nglobal.target='/x'\ninstall.index-url='b'\n")
+	if want := []string{"SSL_CERT_FILE=/ca.pem", "UV_DEFAULT_INDEX=a", "UV_DEFAULT_INDEX=b", "UV_DEFAULT_INDEX=c"}; !ok || !slices.Equal(env, want) {
+		t.Errorf("uv gets %q (%v), want %q", env, ok, want)
+	}
+	for _, line := range []string{"global.extra-index-url='x'", ":env:.no-index='1'", "install.require-hashes='true'", "global.proxy='p'",
+		"global.trusted-host='h'", `global.find-links='\na\nb'`, "global.cert='~/ca.pem'", "a line in another format"} {
+		if env, ok := uvSettings(line); ok {
+			t.Errorf("with %s, uv is used with %q", line, env)
+		}
+	}
+}
