@@ -25,7 +25,7 @@ func newClass() *cobra.Command {
 	var plan string
 	cmd := &cobra.Command{
 		Use:   "class FOLDER",
-		Short: "Set up a class in a folder, and bring its hand-out, grades and pages up to date",
+		Short: "Set up a class in a folder, and update its hand-out and grades",
 		Long: `Class keeps a whole class in one folder. For a new folder, it writes a course
 file and a sample class to try. After that, each run grades what the folder has:
 

@@ -26,7 +26,7 @@ import (
 // prints nothing more, since the verb has already said what failed.
 var ErrFailed = errors.New("a check failed")
 
-// verbs lists every command; a verb's file defines its constructor.
+// verbs lists every command; a verb's file defines its constructor, and helpSections places it in the help.
 var verbs = []func() *cobra.Command{
 	newClass,
 	newCluster,
@@ -91,6 +91,7 @@ func rootWith(verbs []func() *cobra.Command) *cobra.Command {
 		cmd.Long, cmd.Example = asTyped(cmd.Long), asTyped(cmd.Example)
 		root.AddCommand(cmd)
 	}
+	listByReader(root)
 	return root
 }
 

@@ -31,15 +31,11 @@ func newCluster() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "cluster PROTOCOL|EXERCISE...|PACKAGE",
 		Short: "Run nodes as real processes that communicate over TCP",
-		Long: `Cluster starts one process for each node, on this machine's loopback interface. It
-prints their statuses and outputs, and reads commands that send requests, kill and
-restart processes, and partition the network. Ctrl-C stops all processes.
+		Long: `Cluster starts one process for each node. It prints their outputs, and reads commands
+that send requests, kill and restart processes, and partition the network.
 
-The node is a replicated store on one of our protocols, the node that you wrote in an
-exercise (give its name or its notebook), or that of a Go package whose main function
-calls realnet.Main. Given several notebooks of one exercise, the processes take turns
-to run them. The code runs with your permissions, outside the grader's sandbox.
-The cluster is meant for teaching: its traffic is not encrypted.`,
+The node is one of our protocols, your solution to an exercise, or a Go package that
+calls realnet.Main. It runs outside the sandbox, and its traffic is not encrypted.`,
 		Example: "  go run . cluster raft\n  go run . cluster 10c-raft-recovery\n  go run . cluster 20c-wallet\n  go run . cluster ./examples/network --nodes 5",
 		RunE: func(cmd *cobra.Command, args []string) error {
 			names := protocols.Names(protocols.Crash, protocols.Byzantine)

@@ -24,7 +24,7 @@ import (
 const none = "none"
 
 func addCourseFlag(cmd *cobra.Command, path *string) {
-	cmd.Flags().StringVar(path, "course", "", "the course `file`, or none (default: course.yaml in this folder or in the clone, if there is one); other flags override it")
+	cmd.Flags().StringVar(path, "course", "", "the course `file`, or none (default: course.yaml in this folder or in the clone)")
 }
 
 // hideSuperseded leaves flags out of the help, because a class's folder has files for the

@@ -4,7 +4,9 @@ package cli
 
 import (
 	"fmt"
+	"maps"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -17,36 +19,45 @@ const commandsIntroduction = `# Commands
 
 <!-- Generated from the command tree: go test ./pkg/cli -run DocsCommands -update -->
 
-In a clone, type ~go run .~ in place of ~faultline~. ~faultline help COMMAND~ prints the same text as this page, and ~faultline --version~ prints the
-[version](../learn/install.md#versions). The exit code is 0 on success, 1 if a check fails or points are missing, and 2 for misuse or any other error.
-See also the [environment variables](formats.md), and [what runs on Windows](../learn/install.md#windows).
+In a clone, type ~go run .~ in place of ~faultline~. ~faultline help COMMAND~ prints the same text as this page.
+The exit code is 0 on success, 1 if a check fails or points are missing, and 2 for any other error.
+See also the [environment variables](formats.md) and the [superseded flags](compatibility.md).
 
-| command | purpose |
-|---|---|
 `
 
 // TestDocsCommands generates docs/reference/commands.md.
 func TestDocsCommands(t *testing.T) {
 	var index, sections strings.Builder
-	var describe func(parent *cobra.Command)
-	describe = func(parent *cobra.Command) {
-		for _, cmd := range parent.Commands() {
-			if cmd.Runnable() && !cmd.Hidden {
-				name := strings.TrimPrefix(cmd.CommandPath(), exercise.Program()+" ")
-				fmt.Fprintf(&index, "| [%s](#%s) | %s |\n", name, strings.ReplaceAll(name, " ", "-"), cmd.Short)
-				fmt.Fprintf(&sections, "\n## %s\n\n%s", name, commandSection(cmd))
-			}
-			describe(cmd)
+	root, explained := newRoot(), map[string]string{}
+	for _, section := range helpSections {
+		fmt.Fprintf(&sections, "\n## %s\n", section.title)
+		var links []string
+		for _, cmd := range runnable(section.commands(root)) {
+			name := strings.TrimPrefix(cmd.CommandPath(), exercise.Program()+" ")
+			link := fmt.Sprintf("[%s](#%s)", name, strings.ReplaceAll(name, " ", "-"))
+			links = append(links, link)
+			fmt.Fprintf(&sections, "\n### %s\n\n%s%s", name, commandSection(cmd), flagSection(cmd, link, explained))
 		}
+		fmt.Fprintf(&index, "- **%s:** %s\n", section.title, strings.Join(links, ", "))
 	}
-	describe(newRoot())
 	body := strings.ReplaceAll(index.String()+sections.String(), exercise.Program(), "faultline")
 	wantGenerated(t, "../../docs/reference/commands.md", strings.ReplaceAll(commandsIntroduction, "~", "`")+body)
 }
 
-// commandSection returns a command's usage, description, examples and flags as Markdown.
+// runnable returns the visible commands, with subcommands in place of a command that only groups them.
+func runnable(commands []*cobra.Command) (all []*cobra.Command) {
+	for _, cmd := range commands {
+		if cmd.Runnable() && !cmd.Hidden {
+			all = append(all, cmd)
+		}
+		all = append(all, runnable(cmd.Commands())...)
+	}
+	return all
+}
+
+// commandSection returns a command's usage, description and examples as Markdown.
 func commandSection(cmd *cobra.Command) string {
-	text := "`" + cmd.UseLine() + "`\n\n"
+	text := "`" + strings.TrimSuffix(cmd.UseLine(), " [flags]") + "`\n\n"
 	if cmd.Long == "" {
 		text += cmd.Short + ".\n"
 	} else { // help texts indent their tables by two spaces, and Markdown needs four
@@ -55,11 +66,26 @@ func commandSection(cmd *cobra.Command) string {
 	if cmd.Example != "" {
 		text += "\n```sh\n" + regexp.MustCompile(`(?m)^ +`).ReplaceAllString(strings.Trim(cmd.Example, "\n"), "") + "\n```\n"
 	}
-	if cmd.HasAvailableFlags() {
-		text += "\n| flag | meaning |\n|---|---|\n"
-		for _, flag := range regexp.MustCompile(`(?m)^ +(-\S.*?)  +(.*)$`).FindAllStringSubmatch(cmd.Flags().FlagUsages(), -1) {
-			text += fmt.Sprintf("| `%s` | %s |\n", flag[1], strings.ReplaceAll(flag[2], "|", `\|`))
+	return text
+}
+
+// flagSection returns a command's flags as Markdown. For a long description that an earlier
+// command has given, it refers to that command. The map holds the link for each such row.
+func flagSection(cmd *cobra.Command, link string, explained map[string]string) (text string) {
+	shared := map[string][]string{}
+	for _, flag := range regexp.MustCompile(`(?m)^ +(-\S.*?)  +(.*)$`).FindAllStringSubmatch(cmd.Flags().FlagUsages(), -1) {
+		row := fmt.Sprintf("| `%s` | %s |\n", flag[1], strings.ReplaceAll(flag[2], "|", `\|`))
+		if earlier := explained[row]; earlier != "" && len(strings.Fields(flag[2])) > 4 {
+			shared[earlier] = append(shared[earlier], "`"+strings.Fields(flag[1])[0]+"`")
+		} else {
+			text, explained[row] = text+row, link
 		}
+	}
+	if text != "" {
+		text = "\n| flag | meaning |\n|---|---|\n" + text
+	}
+	for _, earlier := range slices.Sorted(maps.Keys(shared)) {
+		text += fmt.Sprintf("\nAs in %s: %s.\n", earlier, strings.Join(shared[earlier], ", "))
 	}
 	return text
 }

@@ -26,7 +26,7 @@ import (
 func newDoctor() *cobra.Command {
 	return &cobra.Command{
 		Use:   "doctor",
-		Short: "Check that everything is installed, and say how to get what is missing",
+		Short: "Check the installation, and say how to get what is missing",
 		Args:  cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			h, err := findHome(cmd.Context(), cmd.ErrOrStderr())

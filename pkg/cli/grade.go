@@ -44,24 +44,15 @@ func newGrade() *cobra.Command {
 	var f gradeFlags
 	cmd := &cobra.Command{
 		Use:   "grade [PATH…]",
-		Short: "Grade notebooks, or folders of submissions, in the sandbox",
-		Long: `Grade runs the checks of an exercise on its notebook. Students' code runs as
-WebAssembly in a sandbox, in a process that is stopped when it takes too long.
-A path is a notebook, a folder or a zip; in a folder all notebooks are graded. The
-notebook's metadata or the file's name says which exercise it is.
-
-You can also give an exercise's name. Without a path, grade takes the exercise
-whose notebook you saved last, or else the first that you have not finished.
+		Short: "Grade an exercise, or a folder of submissions",
+		Long: `Grade runs an exercise's checks in a sandbox. Give the exercise's name, a notebook,
+or a folder or zip of notebooks. By default, grade takes the exercise that you saved last.
 
 To grade a class through a term, use the command class: see docs/teach/teaching.md.`,
 		Example: `  go run . grade
   go run . grade 03a-exactly-once --seed 17
   go run . grade submissions/ --csv > grades.csv
-  go run . grade submissions/ --feedback pages
-  go run . grade submissions/ --exercise 03a-exactly-once --csv > 03a.csv
-  go run . grade submissions/ --roster class.csv --table > points.csv
-  go run . grade submissions/ --shard 3/8 --out parts/3.json
-  go run . grade submissions/ --merge parts --csv > grades.csv`,
+  go run . grade submissions/ --feedback pages`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if args = f.takeFiles(args); len(args) == 0 && f.forClass() {
 				return fmt.Errorf("grade needs a notebook or a folder of submissions: %s grade submissions/ --csv", exercise.Program())
@@ -89,22 +80,22 @@ To grade a class through a term, use the command class: see docs/teach/teaching.
 func (f *gradeFlags) declare(cmd *cobra.Command) {
 	flags := cmd.Flags()
 	flags.BoolVar(&f.json, "json", false, "write JSON")
-	flags.BoolVar(&f.csv, "csv", false, "write CSV with the columns of nbgrader's export: a row for each student and exercise")
-	flags.BoolVar(&f.table, "table", false, "write CSV with a row for each student; with --roster, write the roster with the points filled in, for import into Moodle or Canvas")
+	flags.BoolVar(&f.csv, "csv", false, "write CSV with a row for each student and exercise, as nbgrader does")
+	flags.BoolVar(&f.table, "table", false, "write CSV with a row for each student; with --roster, for Moodle or Canvas")
 	flags.BoolVar(&f.junit, "junit", false, "write JUnit XML")
 	flags.BoolVar(&f.classroom, "classroom", false, "write what GitHub Classroom's reporter reads, for $GITHUB_OUTPUT")
-	flags.StringVar(&f.gradescope, "gradescope", "", "write Gradescope's results.json to a `file`; of several copies, the best counts")
-	flags.StringVar(&f.exercise, "exercise", "", "grade only the exercise with this `name`: notebooks of other exercises are skipped, and notebooks that name none are treated as this one; separate several names with commas")
-	flags.StringVar(&f.roster, "roster", "", "the class list, a CSV or .xlsx `file` exported from Moodle, Canvas or a spreadsheet; it supplies names and shows who handed in nothing")
+	flags.StringVar(&f.gradescope, "gradescope", "", "write Gradescope's results.json to a `file`")
+	flags.StringVar(&f.exercise, "exercise", "", "grade only the exercises with these `names`, separated by commas")
+	flags.StringVar(&f.roster, "roster", "", "the class list, a CSV or .xlsx `file`")
 	flags.StringArrayVar(&f.deadlines, "deadline", nil, "when submissions were due, such as \"2026-11-03 23:59\", or 04b=2026-11-10 for one exercise; may be repeated")
 	flags.Float64Var(&f.latePenalty, "late-penalty", 0, "`percent` of an exercise's points deducted for each day or part of a day after the deadline")
 	flags.BoolVar(&f.fileTimes, "file-times", false, "count a file's modification time as the time of submission where no other is known; copying a file changes it")
 	flags.StringVar(&f.byHand, "by-hand", "", "a `file` with points given by hand, in addition to the course file's, that of --feedback, and those used for these submissions before; none uses no such file")
 	addCourseFlag(cmd, &f.course)
 	flags.StringVar(&f.feedback, "feedback", "", "write a page for each student, and one about the class, into a `folder`")
-	flags.StringVar(&f.secret, "secret", "", "derive different runs and questions from this `word`, so that students cannot prepare for them")
-	flags.Uint64Var(&f.seed, "seed", 0, "replay the run with this seed in each check, and show how it ended")
-	f.splitFlags.declare(cmd, "judge only shard `I/N` of the submissions, and write their verdicts for --merge", "take the verdicts from finished shards")
+	flags.StringVar(&f.secret, "secret", "", "derive runs and questions that students cannot predict from this `word`")
+	flags.Uint64Var(&f.seed, "seed", 0, "replay the run with this seed in each check")
+	f.splitFlags.declare(cmd, "grade only shard `I/N` of the submissions", "take the verdicts from finished shards")
 	flags.StringVar(&f.out, "out", "", "with --shard: write the verdicts to a `file`")
 	cmd.MarkFlagsMutuallyExclusive("json", "csv", "table", "junit", "classroom")
 	hideSuperseded(cmd, "deadline", "late-penalty", "file-times", "by-hand")

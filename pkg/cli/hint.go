@@ -24,11 +24,8 @@ func newHint() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "hint [NAME]",
 		Short: "Give the next hint for an exercise",
-		Long: `Hint gives the next hint for an exercise; each one reveals more. Name the exercise,
-or give the path of its notebook. Without either, hint takes the exercise whose
-notebook you saved last, or else the first that you have not finished.
-
-If a check cell of the saved notebook has failed, the first hint is about that check.`,
+		Long: `Hint gives the next hint for an exercise, by default the one that you saved last.
+Each hint reveals more. If a check has failed, the first hint is about that check.`,
 		Example: "  go run . hint 03a-exactly-once\n  go run . hint 03a-exactly-once --again",
 		Args:    cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -18,7 +18,7 @@ import (
 func newKernel() *cobra.Command {
 	kernel := &cobra.Command{
 		Use:   "kernel",
-		Short: "The Jupyter kernel that runs Go cells",
+		Short: "Use the Go kernel in VS Code or in your own Jupyter",
 	}
 	kernel.AddCommand(newKernelInstall(), newKernelRun())
 	return kernel
@@ -28,7 +28,7 @@ func newKernelInstall() *cobra.Command {
 	var user bool
 	cmd := &cobra.Command{
 		Use:   "install",
-		Short: "Register the kernel with Jupyter (with --user, for all your front ends), and build the extension for VS Code",
+		Short: "Register the kernel with Jupyter, and build the extension for VS Code",
 		Args:  cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			h, err := findHome(cmd.Context(), cmd.ErrOrStderr())

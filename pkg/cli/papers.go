@@ -17,7 +17,7 @@ func newPapers() *cobra.Command {
 	var full, asJSON bool
 	cmd := &cobra.Command{
 		Use:   "papers",
-		Short: "Compare our results with published measurements and theorems, and with our own calculations",
+		Short: "Compare our results with published measurements and theorems",
 		Args:  cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			rows, err := papers.Select(only)

@@ -18,7 +18,7 @@ func newPlay() *cobra.Command {
 	var seed uint64
 	cmd := &cobra.Command{
 		Use:   "play PROTOCOL",
-		Short: "Play the network: choose which message arrives next, which process crashes, when a timer fires",
+		Short: "Try to break a protocol by choosing its messages and crashes",
 		Long: `Play against a protocol. Nothing happens until you say so: you choose which
 message arrives next, which is lost, which process crashes and when time passes.
 After each move the protocol's promises are checked. A correct protocol keeps them

@@ -40,18 +40,14 @@ func newQuiz() *cobra.Command {
 	var f quizFlags
 	cmd := &cobra.Command{
 		Use:   "quiz [SUBMISSIONS…]",
-		Short: "Write a graded quiz for each student, or export the quiz for Moodle or for print",
-		Long: `Quiz writes 25 questions on the tour that need no programming. The questions,
-their numbers and the order of the options are derived from the secret. Keep the
-secret and this version of Faultline, because grade needs both to rebuild the key.
-See docs/teach/quiz.md.
-
-With submissions and --print, it writes a page of questions on each student's own
-program instead. See docs/teach/quiz.md.`,
+		Short: "Write a quiz for each student, for Moodle or for print",
+		Long: `Quiz writes 25 questions on the tour that need no programming. Keep the secret
+and this version of Faultline, because grade needs both to rebuild the key.
+With submissions and --print, it writes questions on each student's own program
+instead. See docs/teach/quiz.md.`,
 		Example: `  go run . quiz --students ../quizzes --roster class.csv --secret WORDS
   go run . quiz --moodle questions.xml --variants 10 --secret WORDS
   go run . quiz --print ../exam --variants 2 --secret WORDS
-  go run . quiz --print ../exam --practice
   go run . quiz submissions/ --print ../oral --exercise 10a --secret WORDS`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			f.submissions = args
@@ -59,7 +55,7 @@ program instead. See docs/teach/quiz.md.`,
 		},
 	}
 	flags := cmd.Flags()
-	flags.StringVar(&f.students, "students", "", "write a notebook for each student on the roster into this `folder`; if it has quizzes, add those of new students and of resits")
+	flags.StringVar(&f.students, "students", "", "write a notebook for each student on the roster into this `folder`, or add the missing ones")
 	flags.StringVar(&f.moodle, "moodle", "", "write the questions, with their answers, to a `file` in Moodle XML")
 	flags.StringVar(&f.print, "print", "", "write an exam and a separate key, as pages to print, into this new `folder`")
 	flags.StringVar(&f.roster, "roster", "", "the class list, a CSV or .xlsx `file` (default: that of the course file)")

@@ -41,16 +41,15 @@ func newRelease() *cobra.Command {
 	var f releaseFlags
 	cmd := &cobra.Command{
 		Use:   "release",
-		Short: "Generate the exercise notebooks from the solutions, or a folder for a class",
+		Short: "Generate the exercises from the solutions, or a hand-out for a class",
 		Example: `  go run . release
-  go run . release --students ../class
   go run . release --students ../class --only 03a,10a
   go run . release --gradescope 03a.zip --only 03a --secret WORD`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return f.release(cmd) },
 	}
 	cmd.Flags().BoolVar(&f.check, "check", false, "write nothing; fail if an exercise differs from what its solution generates")
-	cmd.Flags().StringVar(&f.students, "students", "", "write the students' copy of the course into this folder, or update it: no solutions, no wrong versions, no tests")
+	cmd.Flags().StringVar(&f.students, "students", "", "write the students' copy of the course into this folder, or update it")
 	cmd.Flags().StringVar(&f.autograder, "gradescope", "", "write a Gradescope autograder to a `file`, for the one exercise that --only names")
 	cmd.Flags().StringVar(&f.secret, "secret", "", "make Gradescope grade with this `word`: see grade --secret")
 	cmd.Flags().StringSliceVar(&f.only, "only", nil, "the exercises that the class gets, such as 03a,04b,10a (default: those of the course file, or all)")

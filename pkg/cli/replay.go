@@ -19,16 +19,10 @@ func newReplay() *cobra.Command {
 	var f traceFlags
 	cmd := &cobra.Command{
 		Use:   "replay FILE",
-		Short: "Run a saved schedule again: a game, or the run of a mutant",
-		Long: `Replay a run saved by ` + "`save`" + ` in ` + "`go run . play`" + ` or by ` + "`go run . zoo MUTANT --save FILE`" + `,
-downloaded from a cluster in a notebook, or saved by simtest.Check. It also shows a
-trace that your program has written, and lists the faults of a schedule.
-Replay compares checksums to tell whether it is the same run, and says which promises
-are kept. The file is JSON, so you can edit it: remove a fault, say, and replay it.
-
---out or --format write the run as ` + "`go run . trace`" + ` does. The formats:
-
-` + formatHelp(),
+		Short: "Repeat a saved run",
+		Long: `Replay repeats a run that was saved by play, by zoo, by a cluster in a notebook or by
+simtest.Check, and says which properties hold. The file is JSON, so you can remove a
+fault from it and replay it. --out or --format write the run as trace does.`,
 		Example: `  go run . replay game.json
   go run . replay game.json --out run.html`,
 		Args: func(_ *cobra.Command, args []string) error {

@@ -25,10 +25,8 @@ func newReset() *cobra.Command {
 	return &cobra.Command{
 		Use:   "reset NAME",
 		Short: "Start an exercise or a lesson over, keeping a backup of your work",
-		Long: `Reset restores an exercise or a lesson to its original state, even if its notebook
-is missing or cannot be read. It keeps a backup of your work in .faultline/backup.
-Give the name or number of an exercise or a lesson, its path, or the path of an
-exercise's copy.`,
+		Long: `Reset restores an exercise or a lesson to its original state. It keeps a backup
+of your work in .faultline/backup.`,
 		Example: `  go run . reset 03a-exactly-once
   go run . reset 06-cap`,
 		Args: func(_ *cobra.Command, args []string) error {

@@ -31,7 +31,7 @@ func newRun() *cobra.Command {
 	var f runFlags
 	cmd := &cobra.Command{
 		Use:   "run [EXPERIMENT]",
-		Short: "Run an experiment many times and say what it measured; without a name, list the experiments",
+		Short: "Run an experiment many times, or list the experiments",
 		Example: `  go run . run retransmit --set loss=0.3
   go run . run retransmit --sweep loss=0:0.6:0.1 --plot sends.svg
   go run . run cristian --sweep law=uniform,exponential --json
@@ -78,9 +78,9 @@ func (f *runFlags) declare(cmd *cobra.Command) {
 	flags.StringVar(&f.out, "out", "", "write the text, JSON or CSV to a `file`")
 	flags.StringVar(&f.plot, "plot", "", "draw a chart into a `file` that ends in .svg, .png or .html (interactive, works offline)")
 	flags.StringVar(&f.metric, "metric", "", "the metric to draw (default: the first)")
-	flags.StringArrayVar(&f.from, "from", nil, "run nothing: read a `file` that --each --json wrote, or all .jsonl and .json files in a folder; may be repeated to merge runs")
-	flags.BoolVar(&f.resume, "resume", false, "with --each --json --out: keep the runs that the file already has, and make only the others")
-	f.shard.declare(cmd, "with --each --json: make only shard `I/N` of the runs, for --from to merge")
+	flags.StringArrayVar(&f.from, "from", nil, "read the runs from a `file` that --each --json wrote, or from a folder of them")
+	flags.BoolVar(&f.resume, "resume", false, "with --each --json --out: make only the runs that the file lacks")
+	f.shard.declare(cmd, "with --each --json: make only shard `I/N` of the runs")
 }
 
 // explainExperiments lets --help after an experiment's name explain it.

@@ -29,7 +29,7 @@ func (f *shardFlag) Set(text string) error {
 }
 
 func (f *shardFlag) declare(cmd *cobra.Command, usage string) {
-	cmd.Flags().Var(f, "shard", usage+"; auto reads the numbers of a Slurm job array, and auto/N also the index of a Kubernetes Job")
+	cmd.Flags().Var(f, "shard", usage+"; auto under Slurm, auto/N under Kubernetes")
 }
 
 // resolve returns the zero Shard if the flag was not given.
@@ -75,7 +75,7 @@ type splitFlags struct {
 
 func (f *splitFlags) declare(cmd *cobra.Command, shardUsage, mergeUsage string) {
 	f.shard.declare(cmd, shardUsage)
-	cmd.Flags().StringArrayVar(&f.merge, "merge", nil, mergeUsage+": a `file` that --shard wrote, or a folder of such .json files; may be repeated")
+	cmd.Flags().StringArrayVar(&f.merge, "merge", nil, mergeUsage+": a `file` that --shard wrote, or a folder of them")
 	cmd.MarkFlagsMutuallyExclusive("shard", "merge")
 }
 

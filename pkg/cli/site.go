@@ -19,7 +19,7 @@ func newSite() *cobra.Command {
 	var noPages bool
 	cmd := &cobra.Command{
 		Use:   "site DIR",
-		Short: "Build the laboratory as a web site, so that students need not install anything",
+		Short: "Build the laboratory as a web site that needs no installation",
 		Long: `Site writes a folder for any static web server: JupyterLab, the notebooks, the
 exercises without their solutions, and Go's compiler, all of which run in the browser.
 It also writes every lesson as a plain web page with its results, and the tour as slides.`,
@@ -73,8 +73,8 @@ It also writes every lesson as a plain web page with its results, and the tour a
 		},
 	}
 	cmd.Flags().StringSliceVar(&only, "only", nil, "the exercises that the class gets, such as 03a,04b,10a (default: those of the course file, or all)")
-	cmd.Flags().BoolVar(&noPages, "no-pages", false, "leave out the lessons' pages and the slides, so that students see a result only by running its cell")
-	cmd.Flags().StringVar(&address, "address", "", "where the site will be served, such as https://example.org/course/, so that previews of links to it find their picture")
+	cmd.Flags().BoolVar(&noPages, "no-pages", false, "leave out the pages and slides, which show the lessons' results")
+	cmd.Flags().StringVar(&address, "address", "", "the site's web address, which link previews need")
 	addCourseFlag(cmd, &courseFile)
 	return cmd
 }

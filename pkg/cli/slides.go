@@ -19,7 +19,7 @@ import (
 func newSlides() *cobra.Command {
 	return &cobra.Command{
 		Use:   "slides FILE.html",
-		Short: "Write the tour as slides with live figures, in one file that works offline",
+		Short: "Write the tour as slides, in one file that works offline",
 		Long: `Slides turns the cells of the tour, notebooks/00-blockchain-tour.ipynb, into a presentation.
 Open the file in a browser. Its controls and clusters work without a network or a kernel, and
 its link "PDF" prints all slides with their figures and answers.`,

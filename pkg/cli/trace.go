@@ -39,24 +39,15 @@ func newTrace() *cobra.Command {
 	var f traceFlags
 	cmd := &cobra.Command{
 		Use:   "trace EXPERIMENT|FILE",
-		Short: "Show everything that happened in one run of an experiment: as text, a diagram, or for another viewer",
-		Long: `Run an experiment once and write out what happened; or read a run of your own
-program from a trace file, or from a run that a test or a game has saved. The formats:
+		Short: "Show one run as text, as a diagram or in another viewer",
+		Long: `Trace runs an experiment once, or reads a trace or a saved run from a file, and
+writes what happened. The formats are:
 
-` + formatHelp() + `
-A picture shows as many events as stay legible, and says so; an HTML page has the
-first 4,000, or as many as --limit says. With more than 24 processes, or with
---clocks, --stamps, --bound or --no-folds, the page holds a diagram instead of the
-player. perfetto opens at ui.perfetto.dev, shiviz
-at bestchai.bitbucket.io/shiviz; both read the file in your browser.`,
+` + formatHelp(),
 		Example: `  go run . trace retransmit --set loss=0.3 --seed 7
   go run . trace retransmit --from 1s --to 2s --process server | less
   go run . trace ack-chain --out run.html
-  go run . trace ack-chain --steps --out play.html
   go run . trace cristian --clocks --out clocks.svg
-  go run . trace retransmit --to 200ms --stamps vector --bound 15ms --no-folds --out run.png
-  go run . trace retransmit --format perfetto --out run.pftrace
-  go run . trace retransmit --format jsonl | jq 'select(.Kind == "drop")'
   go run . trace mine.jsonl --out run.html`,
 		Args: func(_ *cobra.Command, args []string) error {
 			switch len(args) {

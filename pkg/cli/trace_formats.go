@@ -31,8 +31,8 @@ type traceFormat struct {
 var traceFormats = []traceFormat{
 	{"text", []string{".txt", ".log"}, "a line for each event, for people", false, false, writeTraceText},
 	{"jsonl", []string{".jsonl"}, "JSON lines, complete; sim.ReadTrace reads them back", false, false, writeTraceJSON},
-	{"shiviz", []string{".shiviz"}, "a log with vector clocks, for ShiViz", false, false, writeShiViz},
-	{"perfetto", []string{".pftrace", ".perfetto-trace"}, "Perfetto's trace format", true, false, writePerfetto},
+	{"shiviz", []string{".shiviz"}, "a log with vector clocks, for bestchai.bitbucket.io/shiviz", false, false, writeShiViz},
+	{"perfetto", []string{".pftrace", ".perfetto-trace"}, "a trace for ui.perfetto.dev", true, false, writePerfetto},
 	{"svg", []string{".svg"}, "a space-time diagram", false, true, writeTraceSVG},
 	{"png", []string{".png"}, "the same diagram as a bitmap", true, true, writeTracePNG},
 	{"html", []string{".html"}, "a page that plays the run, and works offline", false, true, writeTraceHTML},
@@ -164,7 +164,7 @@ var stampings = map[string]chart.Stamping{"lamport": chart.LamportStamps, "vecto
 
 func (f *viewFlags) declare(cmd *cobra.Command) {
 	flags := cmd.Flags()
-	flags.BoolVar(&f.steps, "steps", false, "draw the processes in a ring with their messages in transit instead; an HTML page starts to play by itself")
+	flags.BoolVar(&f.steps, "steps", false, "draw the processes in a ring with their messages in flight")
 	flags.BoolVar(&f.clocks, "clocks", false, "draw what each process's own clock shows")
 	flags.StringVar(&f.stamps, "stamps", "", "label each event with its time on this logical `clock`: lamport or vector")
 	flags.DurationVar(&f.bound, "bound", 0, "call a message late if it takes longer than this `time` (default: if its sender timed out and sent it again)")

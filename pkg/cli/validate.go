@@ -21,14 +21,9 @@ func newValidate() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "validate NAME…",
 		Short: "Check that an exercise is finished, or say what it lacks",
-		Long: `Validate tries an exercise's checks on right and wrong versions of its solution:
-the solution and three other right versions must earn full marks, the stub and
-doing nothing must earn nothing, and each of five or more wrong versions must
-fail a check. The symptoms of each mistake are written to mistakes.json, and so
-is its failure if that is specific enough for a guess.
-
-With --holes it looks for gaps in the checks: it changes single statements of
-the right versions, and lists the changes that still earn full marks.`,
+		Long: `Validate tries an exercise's checks on right and wrong versions of its solution.
+The right ones must earn full marks, and each wrong one must fail a check.
+It writes the symptoms of each mistake to mistakes.json.`,
 		Example: `  go run . validate 03a-exactly-once
   go run . validate --holes 03a-exactly-once
   go run . validate --all --full`,

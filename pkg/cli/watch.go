@@ -18,10 +18,9 @@ import (
 func newWatch() *cobra.Command {
 	return &cobra.Command{
 		Use:   "watch [NAME]",
-		Short: "Grade an exercise each time its notebook is saved, until it earns full marks",
-		Long: `Watch grades the notebook of an exercise now and whenever you save it. It stops
-at full marks, or when you press Ctrl+C. Without a name, watch takes the exercise
-whose notebook you saved last, or else the first that you have not finished.`,
+		Short: "Grade an exercise each time you save it",
+		Long: `Watch grades an exercise now and whenever you save it, until it earns full marks
+or you press Ctrl+C. By default, it takes the exercise that you saved last.`,
 		Example: "  go run . watch\n  go run . watch 03a-exactly-once",
 		Args:    cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {

@@ -40,23 +40,14 @@ func newZoo() *cobra.Command {
 	var save string
 	cmd := &cobra.Command{
 		Use:   "zoo [MUTANT]",
-		Short: "Show how protocols with a known mistake are caught; with a name, explain one and show its run",
-		Long: `Run every mutant, a protocol with a known mistake built in, with the seed that
-exposes it, and list which property it violates and at what virtual time.
-
-Given a mutant's name, explain its mistake and what goes wrong. --out or --format
-write its run instead, as ` + "`go run . trace`" + ` does. --save keeps the run's schedule,
-which can be edited, for ` + "`go run . replay`" + `. With --short they use the run
-shrunk to what the failure needs. --search looks for a failure without the known
-seed, and says which situations its runs reached. The formats:
-
-` + formatHelp(),
+		Short: "Show how protocols with a known mistake are caught",
+		Long: `Zoo runs every mutant, which is a protocol with a known mistake, and lists the
+property that each violates. Given a mutant's name, it explains the mistake.
+--out or --format write the failing run as trace does.`,
 		Example: `  go run . zoo
   go run . zoo raft/vote-not-persisted
-  go run . zoo raft/vote-not-persisted --out run.html
   go run . zoo raft/vote-not-persisted --short --out short.svg
-  go run . zoo raft/skips-check --search 1000
-  go run . zoo commit-by-counting --format text | less`,
+  go run . zoo raft/skips-check --search 1000`,
 		ValidArgs: convert.All(zoo.All(), zoo.Mutant.FullName),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if args = s.takeFiles(args); len(args) > 1 {
@@ -87,7 +78,7 @@ seed, and says which situations its runs reached. The formats:
 	cmd.Flags().StringVar(&save, "save", "", "save the run to a `file` for replay")
 	cmd.Flags().BoolVar(&short, "short", false, "show or save the run shrunk to what the failure needs")
 	cmd.Flags().IntVar(&s.runs, "search", 0, "look for a failure in at most this many aimed `runs`")
-	s.declare(cmd, "with --search: make only shard `I/N` of the runs, and write the result to --out", "with --search: report on finished shards")
+	s.declare(cmd, "with --search: make only shard `I/N` of the runs, into --out", "with --search: report on finished shards")
 	f.declareShow(cmd)
 	return cmd
 }
