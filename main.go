@@ -13,8 +13,11 @@ import (
 // are compiled against our packages. Go leaves out folders whose names begin with an
 // underscore, so whatever gives away a solution belongs in an exercise's _versions.
 // The patterns for the lessons leave out Jupyter's copies, such as 10-raft-Copy1.ipynb.
+// The pattern for the manual matches learn, library, pictures and reference, and still
+// matches in a hand-out that has no pictures.
 //
 //go:embed LICENSE README.md go.mod go.sum main.go requirements.txt pkg
+//go:embed docs/README.md docs/[lpr]*
 //go:embed notebooks/[0-9][0-9][.\-]*[a-z].ipynb notebooks/further/[0-9][0-9][.\-]*[a-z].ipynb
 var sources embed.FS
 

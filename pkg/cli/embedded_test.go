@@ -44,7 +44,7 @@ func embeddedIn(t *testing.T, root string) fstest.MapFS {
 }
 
 var (
-	teachersOnly = regexp.MustCompile(`^solutions/|/_?versions/|^exercises/`)
+	teachersOnly = regexp.MustCompile(`^solutions/|^docs/(teach|internals)/|/_?versions/|^exercises/`)
 	// A solution has this line, and code that only looks for it does not.
 	solutionMark = regexp.MustCompile(`(?m)^\s*"?(\s|\\t)*(//|#+) BEGIN SOLUTION`)
 )
@@ -80,7 +80,7 @@ func TestEmbeddedSources(t *testing.T) {
 	if err := install(t.Context(), unpacked, io.Discard); err != nil {
 		t.Fatal(err)
 	}
-	for _, dir := range []string{"pkg", "notebooks", "exercises", "go.mod", "go.sum", "main.go", "requirements.txt"} {
+	for _, dir := range []string{"pkg", "notebooks", "exercises", "docs", "go.mod", "go.sum", "main.go", "requirements.txt"} {
 		sameFiles(t, class, unpacked, dir)
 	}
 	if files, err := startingFiles(unpacked, ""); err != nil || files["first/main.go"] == nil {

@@ -22,7 +22,7 @@ func newSite() *cobra.Command {
 		Short: "Build the laboratory as a web site that needs no installation",
 		Long: `Site writes a folder for any static web server: JupyterLab, the notebooks, the
 exercises without their solutions, and Go's compiler, all of which run in the browser.
-It also writes every lesson as a plain web page with its results, and the tour as slides.`,
+It also writes the lessons and the students' manual as plain pages, and the tour as slides.`,
 		Example: "  go run . site ../site\n  go run . site ../site --only 03a,10a",
 		Args: func(_ *cobra.Command, args []string) error {
 			if len(args) != 1 || args[0] == "" {
@@ -73,7 +73,7 @@ It also writes every lesson as a plain web page with its results, and the tour a
 		},
 	}
 	cmd.Flags().StringSliceVar(&only, "only", nil, "the exercises that the class gets, such as 03a,04b,10a (default: those of the course file, or all)")
-	cmd.Flags().BoolVar(&noPages, "no-pages", false, "leave out the pages and slides, which show the lessons' results")
+	cmd.Flags().BoolVar(&noPages, "no-pages", false, "leave out all plain pages and the slides, so that students see no result in advance")
 	cmd.Flags().StringVar(&address, "address", "", "the site's web address, which link previews need")
 	addCourseFlag(cmd, &courseFile)
 	return cmd

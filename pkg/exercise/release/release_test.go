@@ -14,6 +14,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise/exactlyonce"
+	"github.com/faultline-go/faultline/pkg/internal/publish/manual"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -168,13 +169,20 @@ func TestStudents(t *testing.T) {
 		}
 		return nil
 	})
-	readme, err := os.ReadFile(filepath.Join(dir, "README.md"))
-	if err != nil || strings.Contains(string(readme), "docs/") {
-		t.Errorf("the README refers students to the docs (%v)", err)
+	given := os.DirFS(dir)
+	pages, _ := fs.Glob(given, "docs/*/*.md") // the pattern is valid
+	if !slices.Contains(pages, "docs/learn/course.md") || slices.ContainsFunc(pages, regexp.MustCompile(`^docs/(teach|internals)/`).MatchString) {
+		t.Errorf("students are given the pages %v", pages)
 	}
-	for _, link := range regexp.MustCompile(`\]\(([^)]+)\)`).FindAllSubmatch(readme, -1) {
-		if _, err := os.Stat(filepath.Join(dir, string(link[1]))); err != nil {
-			t.Errorf("the README names %s, which students are not given", link[1])
+	for _, page := range append(pages, "README.md", manual.Index) {
+		text, err := fs.ReadFile(given, page)
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, link := range manual.Links(page, text) {
+			if _, err := fs.Stat(given, link.Path); err != nil {
+				t.Errorf("%s links to %s, which students are not given", page, link.Path)
+			}
 		}
 	}
 	verb := []string{"list", "-deps"} // finds a package that is missing

@@ -14,6 +14,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/publish/manual"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -24,13 +25,13 @@ var handedOut = []string{
 	"go.mod", "go.sum", "main.go", "requirements.txt", "notebooks", "pkg", "pkg/internal/publish/reader/testdata/scene.gif",
 }
 
-// teachersPart is what students do not get of the README: the links to docs/,
-// and the charts, which answer the notebooks' predictions.
+// teachersPart is what students do not get of the README: the charts, for example,
+// which answer the notebooks' predictions.
 var teachersPart = regexp.MustCompile(`(?s)<!-- not for students -->.*?<!-- for students, too -->\n`)
 
 // Students writes what a class is given into dir, which must not exist or be
-// empty: the notebooks, the generated exercises, the packages and the set-up;
-// no solutions, no right or wrong versions, and no tests, since those know
+// empty: the notebooks, the generated exercises, the packages, the set-up and their
+// part of the manual; no solutions, no right or wrong versions, and no tests, since those know
 // both; and no file that is not part of the course. It is written as a whole or not at all.
 func Students(ctx context.Context, root, dir string, exercises []File) error {
 	return Fill(root, dir, func(temp string) error { return handOut(ctx, root, temp, exercises) })
@@ -106,7 +107,34 @@ func handOut(ctx context.Context, root, dir string, exercises []File) error {
 			}
 		}
 	}
-	return nil
+	return addManual(root, dir)
+}
+
+// addManual adds a class's part of the manual to the hand-out in dir. In those pages and
+// in the README, links to files that the hand-out lacks become plain text.
+func addManual(root, dir string) error {
+	has := func(name string) bool {
+		_, err := fs.Stat(os.DirFS(dir), name)
+		return err == nil
+	}
+	files, err := manual.ForClass(os.DirFS(root), has)
+	if err != nil {
+		return err
+	}
+	for _, f := range files {
+		if err := write(filepath.Join(dir, f.Path), f.Data, 0o644); err != nil {
+			return err
+		}
+	}
+	if !has("README.md") {
+		return nil
+	}
+	path := filepath.Join(dir, "README.md")
+	readme, err := os.ReadFile(path)
+	if err != nil {
+		return err
+	}
+	return write(path, manual.KeepLinks("README.md", readme, func(link manual.Link) bool { return has(link.Path) }), 0o644)
 }
 
 // copyTree copies a file or folder of the clone, without the strays; one that is

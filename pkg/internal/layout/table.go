@@ -142,6 +142,7 @@ var table = []Package{
 	{"pkg/internal/publish/frontend", 0, Tooling, Nowhere, "Bundles the scripts and styles in pkg/web/src."},
 	{"pkg/internal/publish/vscode", 1, Tooling, Nowhere, "Packs the extension for VS Code."},
 	{"pkg/internal/mutation", 0, Tooling, LabOnly, "Lists small changes of a Go program, and puts each behind a switch."},
+	{"pkg/internal/publish/manual", 0, Tooling, LabOnly, "Selects the pages of the manual that a class gets."},
 	{"pkg/internal/publish/notices", 0, Tooling, Nowhere, "Holds the licences of Faultline and its dependencies."},
 	{"pkg/internal/publish/offline", 1, Tooling, Nowhere, "Gives the web version a manifest and a service worker."},
 	{"pkg/internal/viewer/palette", 1, Tooling, LabOnly, "Assigns colours and shapes to groups of messages."},

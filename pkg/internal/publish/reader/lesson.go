@@ -8,6 +8,7 @@ import (
 	"html/template"
 	"net/url"
 	"os"
+	"path"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -207,7 +208,7 @@ func (l *lesson) sourceOf(i int) string {
 
 func (w *writer) writeLessons() error {
 	for i, l := range w.lessons {
-		text := &prose{link: w.link, isFurther: l.isFurther()}
+		text := &prose{link: w.link, folder: path.Dir(l.path)}
 		var questions []question
 		if l.path == tourPath {
 			questions = w.questions

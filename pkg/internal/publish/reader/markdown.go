@@ -2,6 +2,7 @@ package reader
 
 import (
 	"bytes"
+	"cmp"
 	"fmt"
 	"html"
 	"net/url"
@@ -36,14 +37,16 @@ type heading struct {
 	ID, Text string
 }
 
-// prose renders the text cells of one notebook.
+// prose renders the text cells of one notebook, or a page of the manual.
 type prose struct {
 	// link returns the address of a file of the course, or "" if there is none.
 	link func(path string) string
-	// isFurther says that the notebook is in the folder for further reading, where its links start.
-	isFurther bool
-	headings  []heading
-	ids       map[string]int
+	// folder is where relative links start. If it is empty, they start in the folder of the lessons.
+	folder string
+	// anchor returns the anchor for a heading. If it is nil, headings get JupyterLab's anchors.
+	anchor   func(title string) string
+	headings []heading
+	ids      map[string]int
 }
 
 // render returns a text cell as HTML. It puts afterPrediction below the cell's last prediction.
@@ -84,10 +87,13 @@ func predictionEnd(document ast.Node, source []byte) (last ast.Node) {
 	return last
 }
 
-// heading gives a heading the anchor that it has in JupyterLab: its text, with hyphens for spaces.
+// heading gives a heading its anchor. In JupyterLab, that is its text with hyphens for spaces.
 func (p *prose) heading(match []string) string {
 	title := textOf(match[2])
 	id := strings.ReplaceAll(title, " ", "-")
+	if p.anchor != nil {
+		id = p.anchor(title)
+	}
 	if p.ids == nil {
 		p.ids = map[string]int{}
 	}
@@ -104,11 +110,7 @@ func (p *prose) resolve(match []string) string {
 	if err != nil || target.Scheme != "" || target.Host != "" || target.Path == "" {
 		return match[0]
 	}
-	from := "notebooks"
-	if p.isFurther {
-		from = layout.Further
-	}
-	address := p.link(path.Join(from, target.Path))
+	address := p.link(path.Join(cmp.Or(p.folder, layout.Lessons), target.Path))
 	if address == "" {
 		return match[1]
 	}

@@ -110,9 +110,9 @@ func (v *visitor) checkWidth() {
 
 func TestPagesAreNarrowAndAccessible(t *testing.T) {
 	v := newVisitor(t, ours)
-	pages := []string{"index.html", tourPage, "read/12-tendermint.html"}
+	pages := []string{"index.html", tourPage, "read/12-tendermint.html", "read/manual-learn-cells.html"}
 	if sample.All() {
-		pages, _ = fs.Glob(os.DirFS(v.dir), "read/[0-9f]*.html") // the pattern is valid
+		pages, _ = fs.Glob(os.DirFS(v.dir), "read/[0-9fm]*.html") // the pattern is valid
 		pages = append(pages, "index.html", "read/search.html")
 	}
 	for i, page := range pages {
@@ -173,6 +173,10 @@ func TestFromTheRootPageToALesson(t *testing.T) {
 		v.Until(patience, "find "+want, fmt.Sprintf(`(%s ?? %s).textContent.startsWith(%q)`, find("main li a"), find("[role=status]"), want))
 	}
 	v.Screenshot("search")
+	v.Visit(v.address + "read/search.html?q=junit")
+	v.Until(patience, "find the manual", find(`main li a[href$="commands.html#grade"]`))
+	v.Click(find(`main li a[href$="commands.html#grade"]`))
+	v.Until(patience, "arrive in the manual", find("h3:target")+`?.textContent === "grade"`)
 
 	v.Visit(v.address + "read/03-unreliable-networks.html")
 	v.Do(unfold)

@@ -1,5 +1,5 @@
-// Package reader writes the course as plain web pages, and the tour as slides. Neither
-// needs JupyterLab or a compiler in the browser. Start with [WritePages] or [Slides].
+// Package reader writes the course and its manual as plain web pages, and the tour as slides.
+// Neither needs JupyterLab or a compiler in the browser. Start with [WritePages] or [Slides].
 package reader
 
 import (
@@ -18,6 +18,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/publish/manual"
 	"github.com/faultline-go/faultline/pkg/internal/publish/notices"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
@@ -65,6 +66,9 @@ type writer struct {
 
 	questions []question // of the practice quiz, if it has a page
 	quizFile  []byte
+
+	manual         []manual.File
+	manualSections []section // its text, once its pages are written
 }
 
 // common is what the templates of all pages need. Addresses in it are relative to the site's root.
@@ -72,11 +76,13 @@ type common struct {
 	Style          template.CSS
 	Scripts        string // the folder of the scripts
 	Tour, Glossary string // empty if the site has no such notebook
+	Manual         string // empty if the site has none
 	Search, Slides bool
 	Address        string // of the site, with a slash at the end, or ""
 }
 
-// WritePages writes the root page, index.html, and the licences into dir, and a page for each lesson into dir/read.
+// WritePages writes the root page, index.html, and the licences into dir, and the pages
+// of the lessons and the manual into dir/read.
 func WritePages(ctx context.Context, dir string, site Site) (err error) {
 	w := &writer{Site: site, dir: dir}
 	if w.lessons, err = readLessons(site.Home); err != nil {
@@ -85,7 +91,10 @@ func WritePages(ctx context.Context, dir string, site Site) (err error) {
 	if err := w.readQuiz(); err != nil {
 		return err
 	}
-	w.common = common{Tour: w.address(tourPath), Glossary: w.address(glossaryPath), Search: !site.RootOnly}
+	if err := w.readManual(); err != nil {
+		return err
+	}
+	w.common = common{Tour: w.address(tourPath), Glossary: w.address(glossaryPath), Manual: w.address(manual.Index), Search: !site.RootOnly}
 	if site.Address != "" {
 		w.common.Address = strings.TrimSuffix(site.Address, "/") + "/"
 	}
@@ -105,7 +114,7 @@ func WritePages(ctx context.Context, dir string, site Site) (err error) {
 	if err := w.writeECharts(); err != nil {
 		return err
 	}
-	return errors.Join(w.writeRoot(), w.writeLessons(), w.writeQuiz(), w.writeSearch(), w.writeSlides(ctx))
+	return errors.Join(w.writeRoot(), w.writeLessons(), w.writeQuiz(), w.writeManual(), w.writeSearch(), w.writeSlides(ctx))
 }
 
 func (w *writer) lesson(path string) *lesson {
@@ -125,6 +134,11 @@ func (w *writer) address(path string) string {
 	}
 	if path == quizPath && len(w.questions) > 0 {
 		return folder + "/" + quizPage
+	}
+	for _, f := range w.manual {
+		if f.Path == path {
+			return folder + "/" + (&url.URL{Path: manualName(f)}).EscapedPath()
+		}
 	}
 	if _, err := fs.Stat(w.Lab, path); err != nil {
 		return ""

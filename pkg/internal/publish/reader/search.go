@@ -38,13 +38,18 @@ func (l *lesson) addSections(rendered string) {
 	}
 }
 
-// writeSearch writes the search page and its index. It must follow writeLessons.
-func (w *writer) writeSearch() error {
+// sections returns the text of the lessons and the manual, once their pages are written.
+func (w *writer) sections() []section {
 	sections := []section{}
 	for _, l := range w.lessons {
 		sections = append(sections, l.sections...)
 	}
-	data, err := json.Marshal(sections)
+	return append(sections, w.manualSections...)
+}
+
+// writeSearch writes the search page and its index. It must follow writeLessons and writeManual.
+func (w *writer) writeSearch() error {
+	data, err := json.Marshal(w.sections())
 	if err != nil {
 		return err
 	}
