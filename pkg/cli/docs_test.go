@@ -1,6 +1,7 @@
 package cli
 
 import (
+	"fmt"
 	"go/ast"
 	"go/parser"
 	"go/token"
@@ -11,37 +12,77 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/fstest"
 
+	"github.com/faultline-go/faultline/pkg/internal/publish/manual"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-var fencedBlock = regexp.MustCompile("(?s)```.*?```")
-
-// TestDocsLinks follows every relative link, including the heading that it names.
+// TestDocsLinks follows every relative link, including the heading that it names. Every page
+// must be reachable from the manual's first page, and that page from the README.
 func TestDocsLinks(t *testing.T) {
-	link := regexp.MustCompile(`\]\(([^)#:]*)(?:#([^)]+))?\)`)
-	for _, page := range manualPages(t) {
-		for _, m := range link.FindAllStringSubmatch(fencedBlock.ReplaceAllString(readText(t, page), ""), -1) {
-			target := page
-			if m[1] != "" {
-				target = filepath.Join(filepath.Dir(page), m[1])
-			}
-			if _, err := os.Stat(target); err != nil {
-				t.Errorf("%s links to %s, which does not exist", page, m[1])
-			} else if m[2] != "" && !slices.Contains(headingAnchors(readText(t, target)), m[2]) {
-				t.Errorf("%s links to the heading #%s, which %s does not have", page, m[2], target)
-			}
-		}
+	for _, problem := range linkProblems(t, os.DirFS("../..")) {
+		t.Error(problem)
 	}
 }
 
-// headingAnchors returns the anchors that GitHub gives to the headings of a page.
-func headingAnchors(page string) (anchors []string) {
-	punctuation := regexp.MustCompile(`[^\pL\pN _-]`)
-	for _, m := range regexp.MustCompile(`(?m)^#+ (.*)$`).FindAllStringSubmatch(fencedBlock.ReplaceAllString(page, ""), -1) {
-		anchors = append(anchors, strings.ReplaceAll(punctuation.ReplaceAllString(strings.ToLower(m[1]), ""), " ", "-"))
+func TestDocsDeadLinkIsNoticed(t *testing.T) {
+	got := linkProblems(t, fstest.MapFS{
+		"README.md":   {Data: []byte("[manual](docs/README.md) [lost](docs/a/c.md) ![picture](gone.png)")},
+		manual.Index:  {Data: []byte("[a](a/a.md#what-gos-for)")},
+		"docs/a/a.md": {Data: []byte("# What `Go`'s for\n[b](b.md#nothing)")},
+		"docs/a/b.md": {},
+		"docs/a/c.md": {},
+	})
+	want := []string{
+		"README.md links to gone.png, which does not exist",
+		"docs/a/a.md links to the heading #nothing, which docs/a/b.md does not have",
+		"docs/a/c.md cannot be reached from docs/README.md",
 	}
-	return anchors
+	if !slices.Equal(got, want) {
+		t.Errorf("the problems are %q, want %q", got, want)
+	}
+}
+
+func linkProblems(t *testing.T, files fs.FS) (problems []string) {
+	t.Helper()
+	read := func(name string) []byte {
+		data, err := fs.ReadFile(files, name)
+		if err != nil {
+			t.Fatal(err)
+		}
+		return data
+	}
+	pages, _ := fs.Glob(files, "docs/*/*.md") // the pattern is valid
+	targets := map[string][]string{}
+	for _, page := range append([]string{"README.md", manual.Index}, pages...) {
+		for _, link := range manual.Links(page, read(page)) {
+			targets[page] = append(targets[page], link.Path)
+			isNamed := func(heading string) bool { return manual.Anchor(heading) == link.Anchor }
+			if _, err := fs.Stat(files, link.Path); err != nil {
+				problems = append(problems, fmt.Sprintf("%s links to %s, which does not exist", page, link.Path))
+			} else if link.Anchor != "" && !slices.ContainsFunc(manual.Headings(read(link.Path)), isNamed) {
+				problems = append(problems, fmt.Sprintf("%s links to the heading #%s, which %s does not have", page, link.Anchor, link.Path))
+			}
+		}
+	}
+	if !slices.Contains(targets["README.md"], manual.Index) {
+		problems = append(problems, "README.md does not link to "+manual.Index)
+	}
+	reached := []string{manual.Index}
+	for i := 0; i < len(reached); i++ {
+		for _, target := range targets[reached[i]] {
+			if slices.Contains(pages, target) && !slices.Contains(reached, target) {
+				reached = append(reached, target)
+			}
+		}
+	}
+	for _, page := range pages {
+		if !slices.Contains(reached, page) {
+			problems = append(problems, page+" cannot be reached from "+manual.Index)
+		}
+	}
+	return problems
 }
 
 func TestDocsListTheWholeCourse(t *testing.T) {

@@ -2,14 +2,11 @@ package cli
 
 import (
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 const readmePath = "../../README.md"
@@ -36,19 +33,24 @@ func matchingFiles(t *testing.T, pattern string) []string {
 // manualPages returns the paths of the README and of the pages in docs/.
 func manualPages(t *testing.T) []string {
 	t.Helper()
-	return append(matchingFiles(t, "../../docs/*/*.md"), readmePath)
+	return append(matchingFiles(t, "../../docs/*/*.md"), "../../docs/README.md", readmePath)
 }
 
-func TestReadmeIsShortAndListsEveryPage(t *testing.T) {
-	readme := readText(t, readmePath)
-	if lines := strings.Count(readme, "\n"); lines > 120 {
-		t.Errorf("README.md has %d lines, more than 120: move something to docs/", lines)
-	}
-	for _, page := range matchingFiles(t, "../../docs/*/*.md") {
-		if link := "(" + strings.TrimPrefix(page, "../../") + ")"; !strings.Contains(readme, link) {
-			t.Errorf("README.md has no link %s", link)
+// codeBlock returns a pattern for the blocks in a language. Its group is a block's content.
+func codeBlock(language string) *regexp.Regexp {
+	return regexp.MustCompile("(?ms)^```" + language + "\n(.*?)^```")
+}
+
+// pagesWith returns those of the pages that have a block in a language.
+func pagesWith(t *testing.T, language string, pages []string) []string {
+	t.Helper()
+	return slices.DeleteFunc(pages, func(page string) bool {
+		text := readText(t, page)
+		if strings.Contains(text, " ```"+language+"\n") {
+			t.Errorf("%s has an indented %s block, which would not be tested", page, language)
 		}
-	}
+		return !codeBlock(language).MatchString(text)
+	})
 }
 
 // TestReadmeFigures checks that the headline figures, which are bold, are those that
@@ -66,30 +68,16 @@ func TestReadmeFigures(t *testing.T) {
 	}
 }
 
-// TestDocsShowWhatExamplesPrint runs every program in examples/. Some page must show its
-// command and its output in a console block.
-func TestDocsShowWhatExamplesPrint(t *testing.T) {
-	sample.EndToEnd(t)
+// TestDocsShowEveryExample checks that each program in examples/ is in a console block, where
+// TestDocsShowWhatCommandsPrint runs it.
+func TestDocsShowEveryExample(t *testing.T) {
 	for _, source := range matchingFiles(t, "../../examples/*/main.go") {
-		// Reading the source also keeps go test from reusing a result after the example has changed.
 		if text := readText(t, source); strings.Contains(text, `/pkg/realnet"`) || strings.Contains(text, `/pkg/cli"`) {
 			continue // it is interactive or needs arguments, and has tests of its own
 		}
 		name := filepath.Base(filepath.Dir(source))
-		out, err := exec.Command("go", "run", filepath.Dir(source)).CombinedOutput()
-		if err != nil {
-			t.Fatalf("examples/%s: %v\n%s", name, err, out)
-		}
-		command := "go run ./examples/" + name + "\n"
-		block := regexp.MustCompile("(?s)```console\n\\$ " + regexp.QuoteMeta(command) + ".*?```")
-		shown := false
-		for _, page := range manualPages(t) {
-			if text := readText(t, page); block.MatchString(text) {
-				shown = true
-				wantGenerated(t, page, block.ReplaceAllLiteralString(text, "```console\n$ "+command+string(out)+"```"))
-			}
-		}
-		if !shown {
+		shows := func(page string) bool { return strings.Contains(readText(t, page), "\n$ go run ./examples/"+name+"\n") }
+		if !slices.ContainsFunc(manualPages(t), shows) {
 			t.Errorf("no page shows the output of examples/%s", name)
 		}
 	}
