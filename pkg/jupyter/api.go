@@ -48,6 +48,9 @@ func RunKernel(ctx context.Context, connectionFile string) error {
 	return setup.RunKernel(ctx, connectionFile)
 }
 
+// GoWatch lets the kernel's program notice a changed Go, and rebuild itself.
+type GoWatch = setup.GoWatch
+
 // KernelEnv is the environment of a kernel and hence of its cells.
 func (h Home) KernelEnv() ([]string, error) { return h.inner().KernelEnv() }
 

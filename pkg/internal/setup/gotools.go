@@ -76,7 +76,8 @@ func withoutC() []string {
 func (h Home) build(ctx context.Context, goCmd, dir, pkg, name string) error {
 	fresh := filepath.Join(h.Bin(), name+".new")
 	// With the settings that `go run` had, the packages are in the build cache already.
-	c := command{dir: dir, env: []string{"GOWORK=off"}, argv: []string{goCmd, "build", "-buildvcs=false", "-ldflags=-w", "-o", fresh, pkg}}
+	env := []string{"GOWORK=off", "GOOS=", "GOARCH="} // A notebook may have set these before its kernel is rebuilt.
+	c := command{dir: dir, env: env, argv: []string{goCmd, "build", "-buildvcs=false", "-ldflags=-w", "-o", fresh, pkg}}
 	output, err := h.run(ctx, c)
 	if err != nil && strings.Contains(output, "cgo") { // The C compiler does not work, and neither program needs it.
 		c.env = append(c.env, "CGO_ENABLED=0")

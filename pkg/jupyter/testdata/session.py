@@ -57,11 +57,11 @@ def send(client: Client, code: str, cell: str, deleted: list[str], allow_stdin: 
     return message["header"]["msg_id"]
 
 
-def gather(client: Client, request: str) -> dict[str, Any]:
-    """Waits for the end of an execution."""
+def gather(client: Client, request: str, patience: int = 120) -> dict[str, Any]:
+    """Waits for the end of an execution, which may be silent for patience seconds."""
     start, outputs, displays = time.perf_counter(), [], []
     while True:
-        message = client.get_iopub_msg(timeout=120)
+        message = client.get_iopub_msg(timeout=patience)
         if message["parent_header"].get("msg_id") != request:
             continue
         if message["msg_type"] == "status" and message["content"]["execution_state"] == "idle":
@@ -79,7 +79,13 @@ def gather(client: Client, request: str) -> dict[str, Any]:
 
 
 def execute(
-    client: Client, code: str, cell: str = "", deleted: Iterable[str] = (), typed: str = "", date: str = ""
+    client: Client,
+    code: str,
+    cell: str = "",
+    deleted: Iterable[str] = (),
+    typed: str = "",
+    date: str = "",
+    patience: int = 120,
 ) -> dict[str, Any]:
     """Runs a cell, and answers its request for input with typed. The date is a format for strftime."""
     request = send(client, code, cell, list(deleted), bool(typed), date)
@@ -94,7 +100,7 @@ def execute(
         prompts.append("prompt: {prompt!r}, password: {password}\n".format(**asked["content"]))
         time.sleep(0.1)  # GoNB loses an answer that comes immediately
         client.input(typed)
-    result = gather(client, request)
+    result = gather(client, request, patience)
     return {**result, "outputs": prompts + result["outputs"]}
 
 
