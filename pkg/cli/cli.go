@@ -64,7 +64,11 @@ func Main(args []string, stdout, stderr io.Writer) int {
 }
 
 func execute(root *cobra.Command, args []string, stdout, stderr io.Writer) int {
-	return exitCode(command.Execute(root, args, stdout, stderr), stderr)
+	err := command.Execute(root, args, stdout, stderr)
+	if other, ok := errors.AsType[handover](err); ok {
+		return other.run(args, stdout, stderr)
+	}
+	return exitCode(err, stderr)
 }
 
 // MainWithSources is [Main] for a program that carries Faultline's sources, laid out as

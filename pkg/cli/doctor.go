@@ -48,7 +48,14 @@ func newDoctor() *cobra.Command {
 					fmt.Fprintf(out, "         → %s\n", asTyped(f.Cure))
 				}
 			}
-			for _, f := range jupyter.Examine(cmd.Context(), h) {
+			findings := jupyter.Examine(cmd.Context(), h)
+			if !slices.ContainsFunc(findings, func(f jupyter.Finding) bool { return !f.OK && !f.Optional }) {
+				// The trials will run, and they read compiled packages.
+				if err := needMatchingGo(cmd.Context(), h.Root, cmd.ErrOrStderr()); err != nil {
+					return err
+				}
+			}
+			for _, f := range findings {
 				show(f)
 			}
 			for _, t := range trials {

@@ -15,6 +15,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/internal/setup"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
@@ -30,6 +31,16 @@ func findHome(ctx context.Context, out io.Writer) (jupyter.Home, error) {
 		return h, err
 	}
 	return h, install(ctx, h.Root, out)
+}
+
+// needMatchingGo is called by a verb that reads compiled packages, before it does anything. It
+// selects a tested release of Go, and returns a [handover] if another release has built this program.
+func needMatchingGo(ctx context.Context, root string, out io.Writer) error {
+	other, err := setup.Home{Root: root}.MatchingProgram(ctx, out)
+	if other != nil {
+		return handover{other}
+	}
+	return err
 }
 
 func plainPath(err error) error {

@@ -87,6 +87,9 @@ func (f quizFlags) run(cmd *cobra.Command) error {
 		return err
 	}
 	h, err := findHome(cmd.Context(), stderr)
+	if err == nil && len(f.submissions) > 0 {
+		err = needMatchingGo(cmd.Context(), h.Root, stderr)
+	}
 	if err != nil {
 		return err
 	}

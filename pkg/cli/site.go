@@ -36,6 +36,9 @@ It also writes the lessons and the students' manual as plain pages, and the tour
 		RunE: func(cmd *cobra.Command, args []string) error {
 			out := cmd.OutOrStdout()
 			h, err := findHome(cmd.Context(), out)
+			if err == nil {
+				err = needMatchingGo(cmd.Context(), h.Root, cmd.ErrOrStderr())
+			}
 			if err != nil {
 				return err
 			}

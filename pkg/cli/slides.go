@@ -33,6 +33,9 @@ its link "PDF" prints all slides with their figures and answers.`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			ctx, out := cmd.Context(), cmd.OutOrStdout()
 			h, err := findHome(ctx, out)
+			if err == nil {
+				err = needMatchingGo(ctx, h.Root, cmd.ErrOrStderr())
+			}
 			if err != nil {
 				return err
 			}

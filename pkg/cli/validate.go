@@ -62,6 +62,9 @@ func findHoles(cmd *cobra.Command, list []*exercise.Exercise) error {
 	if err == nil {
 		err = needSolutions("validate", root)
 	}
+	if err == nil {
+		err = needMatchingGo(cmd.Context(), root, cmd.ErrOrStderr())
+	}
 	if err != nil {
 		return err
 	}
