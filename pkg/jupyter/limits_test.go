@@ -21,3 +21,24 @@ func TestACellHasATimeLimit(t *testing.T) {
 		t.Errorf("then the kernel says %q", a.Text)
 	}
 }
+
+// A test has no ulimit, so the watchdog ends it, as it ends every cell on macOS.
+func TestATestCellHasAMemoryLimit(t *testing.T) {
+	sample.EndToEnd(t)
+	s := newSession(t, readyHome(t))
+	a := s.ask("execute", `%test
+func TestLarge(t *testing.T) {
+	large := make([]byte, 1100<<20)
+	for i := 0; i < len(large); i += 4096 {
+		large[i] = 1
+	}
+	time.Sleep(time.Minute)
+	runtime.KeepAlive(large)
+}`)
+	if a.Status != "error" || !strings.Contains(a.Text, "The cell has exceeded its memory limit") {
+		t.Errorf("%s, %q", a.Status, a.Text)
+	}
+	if a := s.ask("execute", "%%\nfmt.Println(6 * 7)"); a.Text != "42\n" {
+		t.Errorf("then the kernel says %q", a.Text)
+	}
+}

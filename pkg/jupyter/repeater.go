@@ -41,8 +41,7 @@ func (r *Repeater) KeepOutcome(cell string, number int, binary string, args []st
 	if err := os.Rename(binary, kept); err != nil {
 		return err
 	}
-	script := fmt.Sprintf(`ulimit -d %d 2>/dev/null; exec "$0" "$@"`, limit.Memory()>>10)
-	args, env := append([]string{"-c", script, kept}, args...), os.Environ()
+	args, env := slices.Clone(args), os.Environ()
 	dir, _ := os.Getwd() // if it is unknown, repeats run wherever the kernel is
 	r.programs.Keep(repeat.Program{
 		Cell: cell, Number: number, Time: limit.Time(), Notes: o.Notes, File: o.File, Release: func() { _ = os.Remove(kept) },
@@ -55,11 +54,13 @@ func (r *Repeater) KeepOutcome(cell string, number int, binary string, args []st
 				}
 				input = "@" + path
 			}
-			cmd := exec.CommandContext(ctx, "/bin/sh", args...)
-			// The kernel's pipes belong to the cell that is executing, if any.
-			cmd.Env = slices.Concat(env, []string{live.Variable + "=" + input, "GONB_PIPE=", "GONB_PIPE_BACK="})
-			cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = dir, stdout, stderr, time.Second
-			err := cmd.Run()
+			err := WithinMemory(kept, args, true, func(name string, args ...string) error {
+				cmd := exec.CommandContext(ctx, name, args...)
+				// The kernel's pipes belong to the cell that is executing, if any.
+				cmd.Env = slices.Concat(env, []string{live.Variable + "=" + input, "GONB_PIPE=", "GONB_PIPE_BACK="})
+				cmd.Dir, cmd.Stdout, cmd.Stderr, cmd.WaitDelay = dir, stdout, stderr, time.Second
+				return cmd.Run()
+			})
 			if exit, ok := errors.AsType[*exec.ExitError](err); ok {
 				return program.Exited(exit.Error())
 			}

@@ -14,6 +14,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines/instrument"
+	"github.com/faultline-go/faultline/pkg/internal/watchdog"
 	"github.com/faultline-go/faultline/pkg/program"
 )
 
@@ -21,7 +22,7 @@ import (
 const (
 	buildTime   = 90 * time.Second // by the clock, on a busy machine
 	toolTime    = 5 * time.Second  // of a processor, for the compiler, and for the linker
-	buildMemory = 3 << 20          // KiB of data of one tool
+	buildMemory = 3 << 30          // bytes of one tool
 	buildFile   = 64 << 10         // KiB of any file it writes
 	warmTime    = 10 * time.Minute
 )
@@ -158,7 +159,8 @@ func (w *Workshop) run(ctx context.Context, limit, tool time.Duration, dir, resu
 	if err != nil {
 		return "", fmt.Errorf("a build needs a process of its own: %w", err)
 	}
-	script := fmt.Sprintf(`ulimit -d %d 2>/dev/null; ulimit -f %d 2>/dev/null; ulimit -c 0; ulimit -t %d; exec "$0" "$@"`, buildMemory, 2*buildFile, tool/time.Second)
+	limits := watchdog.Limits{Memory: buildMemory, Time: tool}
+	script := limits.Ulimit() + fmt.Sprintf(`ulimit -f %d 2>/dev/null; ulimit -c 0; exec "$0" "$@"`, 2*buildFile)
 	c := exec.CommandContext(ctx, "/bin/sh", append([]string{"-c", script, w.goCmd, "build", "-mod=readonly", "-trimpath", "-buildvcs=false"}, args...)...)
 	c.Dir = dir
 	c.Env = []string{
@@ -171,11 +173,20 @@ func (w *Workshop) run(ctx context.Context, limit, tool time.Duration, dir, resu
 	c.SysProcAttr = ownGroup()
 	c.Cancel = func() error { return syscall.Kill(-c.Process.Pid, syscall.SIGKILL) }
 	c.WaitDelay = 5 * time.Second
-	err = c.Run()
+	var exceeded error
+	if err = c.Start(); err == nil {
+		stop := limits.Watch(c.Process.Pid)
+		err = c.Wait()
+		exceeded = stop()
+	}
 	switch {
 	case err == nil:
 	case ctx.Err() != nil:
 		err = context.Cause(ctx)
+	case exceeded == watchdog.ErrTime:
+		err = errBuildTime
+	case exceeded != nil:
+		err = exceeded
 	case c.ProcessState != nil && c.ProcessState.UserTime()+c.ProcessState.SystemTime() >= tool*3/4 && strings.Contains(string(output.kept), "signal: killed"):
 		// The system counts the limit in ticks, so it may end a tool that has used less.
 		err = errBuildTime
@@ -213,9 +224,9 @@ func buildFailure(ctx context.Context, s Source, said string, err error) error {
 	switch {
 	case errors.Is(err, errBuildTime):
 		return refuse("The code takes too long to compile: is there a huge table?")
-	case ctx.Err() != nil || !errors.As(err, &exit):
+	case ctx.Err() != nil || !errors.As(err, &exit) && err != watchdog.ErrMemory:
 		return err
-	case program.OutOfMemory(said), strings.Contains(said, "file too large"), strings.Contains(said, "File size limit"),
+	case err == watchdog.ErrMemory, program.OutOfMemory(said), strings.Contains(said, "file too large"), strings.Contains(said, "File size limit"),
 		strings.Contains(said, "cannot allocate memory"), strings.Contains(said, "signal: killed"):
 		return refuse("The code needs too much memory to compile, or compiles to too large a program: is there a huge array or constant?")
 	}

@@ -11,6 +11,8 @@ import (
 	"path/filepath"
 	"strings"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/watchdog"
 )
 
 // child is a judging process.
@@ -69,14 +71,14 @@ func startChild(ctx context.Context, dir string, o order, event, total time.Dura
 		c.close()
 		return nil, fmt.Errorf("judging needs a process of its own: %w", err)
 	}
-	go c.watch(event, total)
+	go c.watch(event, total, hardMemory)
 	return c, nil
 }
 
 // watch kills the child when one event, or all of it, takes longer than its
-// limit. A guest that loops may hold up the whole child, so that nothing in there
-// could do it.
-func (c *child) watch(event, total time.Duration) {
+// limit, or when it uses more bytes than memory. A guest that loops may hold up the
+// whole child, so that nothing in there could do it.
+func (c *child) watch(event, total time.Duration, memory int64) {
 	defer close(c.watched)
 	tick := time.NewTicker(max(min(event, total)/50, time.Millisecond))
 	defer tick.Stop()
@@ -93,6 +95,9 @@ func (c *child) watch(event, total time.Duration) {
 			last, entered = seen, now
 		}
 		switch {
+		case now.memory > memory:
+			c.cancel(watchdog.ErrMemory)
+			return
 		case now.over(entered, event):
 			c.cancel(errEventTime)
 			return
@@ -106,14 +111,15 @@ func (c *child) watch(event, total time.Duration) {
 // moment is one in a child's life: on the wall, and by the time that it has had a
 // processor, where the system tells.
 type moment struct {
-	wall  time.Time
-	cpu   time.Duration
-	known bool
+	wall   time.Time
+	cpu    time.Duration
+	known  bool
+	memory int64
 }
 
 func (c *child) moment() moment {
-	cpu, known := c.cpuTime()
-	return moment{time.Now(), cpu, known}
+	usage, err := watchdog.Sample(c.cmd.Process.Pid)
+	return moment{time.Now(), usage.Time, err == nil, usage.Memory}
 }
 
 // over says whether more than the limit has passed since an earlier moment: by the

@@ -19,7 +19,7 @@ func TestWaitingIsNoLoop(t *testing.T) {
 		{3 * time.Second, 2100 * time.Millisecond, true, true},
 		{3 * time.Second, 0, false, true}, // a system that does not tell
 	} {
-		now := moment{start.wall.Add(c.wall), c.cpu, c.known}
+		now := moment{wall: start.wall.Add(c.wall), cpu: c.cpu, known: c.known}
 		if now.over(start, EventTime) != c.over {
 			t.Errorf("%+v", c)
 		}

@@ -165,6 +165,7 @@ var table = []Package{
 	{"pkg/internal/classroom/secret", 0, Tooling, LabOnly, "Stretches an instructor's secret into a key."},
 	{"pkg/internal/network/signing", 0, Tooling, LabOnly, "Lets a sim.Signature carry a real signature."},
 	{"pkg/internal/command/spelling", 0, Tooling, Nowhere, "Finds the name that a misspelt one stands for."},
+	{"pkg/internal/watchdog", 0, Tooling, Nowhere, "Limits the memory and processor time of processes."},
 	{"pkg/internal/stats", 1, Tooling, LabOnly, "Computes basic statistics."},
 	{"pkg/internal/classroom/table", 2, Tooling, Nowhere, "Reads CSV files and Excel workbooks."},
 	{"pkg/internal/testkit/updateflag", 0, Tooling, Nowhere, "Makes -update work in tests that use datadriven."},

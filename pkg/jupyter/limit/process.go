@@ -3,8 +3,9 @@ package limit
 import (
 	"os"
 	"strconv"
-	"strings"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/watchdog"
 )
 
 // usual are the limits of a cell's program, where the machine has more.
@@ -22,16 +23,8 @@ func Memory() int64 {
 	if gigabytes, err := strconv.ParseInt(os.Getenv("FAULTLINE_CELL_MEMORY"), 10, 16); err == nil && gigabytes > 0 {
 		return gigabytes << 30
 	}
-	text, err := os.ReadFile("/proc/meminfo")
-	if err != nil {
-		return usualMemory
-	}
-	for line := range strings.Lines(string(text)) {
-		if fields := strings.Fields(line); len(fields) > 1 && fields[0] == "MemTotal:" {
-			if kilobytes, err := strconv.ParseInt(fields[1], 10, 64); err == nil {
-				return min(usualMemory, kilobytes<<10/2)
-			}
-		}
+	if machine := watchdog.MachineMemory(); machine > 0 {
+		return min(usualMemory, machine/2)
 	}
 	return usualMemory
 }

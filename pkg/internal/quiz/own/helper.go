@@ -19,6 +19,7 @@ import (
 	"golang.org/x/tools/go/gcexportdata"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/watchdog"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -52,9 +53,7 @@ type request struct {
 func Helper(in io.Reader, out io.Writer, exercises []*exercise.Exercise) error {
 	debug.SetGCPercent(400) // the process is short-lived
 	debug.SetMemoryLimit(mostMemory / 3)
-	_ = syscall.Setrlimit(syscall.RLIMIT_DATA, &syscall.Rlimit{Cur: mostMemory, Max: mostMemory}) // not every system has it
-	_ = syscall.Setrlimit(syscall.RLIMIT_CORE, &syscall.Rlimit{})
-	if err := limitTime(); err != nil {
+	if err := limitSelf(); err != nil {
 		return err
 	}
 	var r request
@@ -84,10 +83,11 @@ func used(who int) time.Duration {
 // spent returns the processor time of this process and its children so far.
 func spent() time.Duration { return used(syscall.RUSAGE_SELF) + used(syscall.RUSAGE_CHILDREN) }
 
-// limitTime has the system kill this process when it has used what its children have left of totalTime.
-func limitTime() error {
-	seconds := uint64(max(totalTime-used(syscall.RUSAGE_CHILDREN), time.Second) / time.Second)
-	return syscall.Setrlimit(syscall.RLIMIT_CPU, &syscall.Rlimit{Cur: seconds, Max: seconds})
+// limitSelf has the system end this process when it has used what its children have left of totalTime.
+// The limits also hold if the examiner, which watches the process, has died.
+func limitSelf() error {
+	left := max(totalTime-used(syscall.RUSAGE_CHILDREN), time.Second)
+	return watchdog.Limits{Memory: mostMemory, Time: left}.LimitSelf()
 }
 
 // watchReading kills this process if it uses more than readingTime before stop is called.
@@ -125,7 +125,7 @@ func (r request) answer(ctx context.Context, e *exercise.Exercise, save func(She
 	if refused := (*sandbox.Refused)(nil); errors.As(err, &refused) && refused.Complaint != "" {
 		refused.Message = "The code cannot be prepared for questions: " + refused.Complaint + "." // its line is not the notebook's
 	}
-	if err = cmp.Or(err, limitTime()); err != nil {
+	if err = cmp.Or(err, limitSelf()); err != nil {
 		return err
 	}
 	program, err := sandbox.Load(ctx, wasm, "")

@@ -25,6 +25,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/secret"
 	"github.com/faultline-go/faultline/pkg/internal/gorelease"
+	"github.com/faultline-go/faultline/pkg/internal/watchdog"
 	"github.com/faultline-go/faultline/pkg/program"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )
@@ -36,6 +37,7 @@ const longestWait = 15 * time.Minute
 type Examiner struct {
 	request request
 	key     []byte
+	limits  watchdog.Limits // of each helper
 }
 
 // Open prepares the packages that submissions import. Root is the folder of our go.mod.
@@ -65,6 +67,7 @@ func Open(ctx context.Context, root string, e *exercise.Exercise, handout []byte
 		x.request.Exports[p.PkgPath] = p.ExportFile
 	}
 	x.key = secret.Key(words)
+	x.limits = watchdog.Limits{Memory: mostMemory, TotalTime: totalTime}
 	return x, nil
 }
 
@@ -87,7 +90,12 @@ func (x *Examiner) Ask(ctx context.Context, student string, code []byte) (Sheet,
 	helper := exec.CommandContext(limited, self, HelperVerb)
 	helper.Stdin, helper.Stdout, helper.Stderr, helper.WaitDelay = bytes.NewReader(in), &out, &said, 5*time.Second
 	helper.Env = append(slices.DeleteFunc(os.Environ(), unneeded), "GODEBUG=asyncpreemptoff=1")
-	err = helper.Run()
+	var exceeded error
+	if err = helper.Start(); err == nil {
+		stop := x.limits.Watch(helper.Process.Pid)
+		err = helper.Wait()
+		exceeded = stop()
+	}
 	if helper.ProcessState == nil || ctx.Err() != nil {
 		return Sheet{}, 0, cmp.Or(ctx.Err(), err)
 	}
@@ -104,9 +112,9 @@ func (x *Examiner) Ask(ctx context.Context, student string, code []byte) (Sheet,
 	switch {
 	case err == nil || len(sheet.Questions) > 0:
 		return sheet, took, nil
-	case !helper.ProcessState.Exited():
+	case !helper.ProcessState.Exited() && exceeded != watchdog.ErrMemory:
 		return Sheet{Problem: "The code takes too long to check or to run."}, took, nil
-	case program.OutOfMemory(said.String()) || strings.Contains(said.String(), "stack overflow"):
+	case exceeded == watchdog.ErrMemory || program.OutOfMemory(said.String()) || strings.Contains(said.String(), "stack overflow"):
 		return Sheet{Problem: "The code needs too much memory to check or to run."}, took, nil
 	}
 	return Sheet{}, took, fmt.Errorf("making the questions failed: %s (%w)", sandbox.Shown(first), err)

@@ -8,6 +8,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"syscall"
 	"testing"
 	"time"
 
@@ -15,12 +16,17 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/watchdog"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 func TestMain(m *testing.M) {
 	switch {
+	case os.Getenv("HOME") == stuckHome:
+		for start := used(syscall.RUSAGE_SELF); used(syscall.RUSAGE_SELF) < start+50*time.Millisecond; {
+		}
+		time.Sleep(longestWait)
 	case len(os.Args) > 1 && os.Args[1] == sandbox.HelperVerb:
 		os.Exit(sandbox.Helper(os.Args[2:], course.Exercises))
 	case len(os.Args) > 1 && os.Args[1] == HelperVerb:
@@ -34,6 +40,24 @@ func TestMain(m *testing.M) {
 }
 
 const root = "../../../.."
+
+// stuckHome makes a helper work briefly and then wait, without setting any limit on itself.
+// HOME is one of the few variables that a helper inherits.
+const stuckHome = "/stuck-helper"
+
+// On macOS, nothing but the examiner limits a helper's memory.
+func TestTheExaminerEndsAHelperAtItsLimits(t *testing.T) {
+	t.Setenv("HOME", stuckHome)
+	for want, limits := range map[string]watchdog.Limits{
+		"The code needs too much memory to check or to run.": {Memory: 1},
+		"The code takes too long to check or to run.":        {TotalTime: time.Millisecond},
+	} {
+		x := &Examiner{key: []byte("a key"), limits: limits}
+		if sheet, _, err := x.Ask(t.Context(), "eve", nil); err != nil || sheet.Problem != want {
+			t.Errorf("with %+v, the problem is %q and the error is %v", limits, sheet.Problem, err)
+		}
+	}
+}
 
 // codeIn returns the code of an exercise's notebook in a folder of the repository.
 func codeIn(t *testing.T, folder string, e *exercise.Exercise) []byte {

@@ -1,0 +1,74 @@
+package watchdog
+
+import (
+	"bytes"
+	"fmt"
+	"os"
+	"strconv"
+	"strings"
+	"syscall"
+	"time"
+	"unsafe"
+)
+
+// Sample returns what a process has used. It fails if there is no such process.
+func Sample(pid int) (Usage, error) {
+	stat, err := os.ReadFile(fmt.Sprintf("/proc/%d/stat", pid))
+	if err != nil {
+		return Usage{}, err
+	}
+	// The process's name is in parentheses, and may contain anything.
+	fields := strings.Fields(string(stat[bytes.LastIndexByte(stat, ')')+1:]))
+	if len(fields) < 15 {
+		return Usage{}, fmt.Errorf("/proc/%d/stat has too few fields", pid)
+	}
+	const tick = time.Second / 100 // USER_HZ is the same on every Linux that Go runs on.
+	var user, system, childUser, childSystem int64
+	if _, err := fmt.Sscan(strings.Join(fields[11:15], " "), &user, &system, &childUser, &childSystem); err != nil {
+		return Usage{}, fmt.Errorf("/proc/%d/stat: %w", pid, err)
+	}
+	status, err := os.ReadFile(fmt.Sprintf("/proc/%d/status", pid))
+	return Usage{
+		Memory:   size(status, "VmRSS") - size(status, "RssFile") + size(status, "VmSwap"),
+		Time:     time.Duration(user+system) * tick,
+		Children: time.Duration(childUser+childSystem) * tick,
+	}, err
+}
+
+// MachineMemory returns the machine's memory in bytes, or 0 if that is unknown.
+func MachineMemory() int64 {
+	text, _ := os.ReadFile("/proc/meminfo")
+	return size(text, "MemTotal")
+}
+
+// size returns the bytes of a line such as "VmRSS: 12 kB", or 0 if there is no such line.
+func size(text []byte, name string) int64 {
+	for line := range strings.Lines(string(text)) {
+		if value, ok := strings.CutPrefix(line, name+":"); ok {
+			kilobytes, _ := strconv.ParseInt(strings.Trim(value, " \t\nkB"), 10, 64)
+			return kilobytes << 10
+		}
+	}
+	return 0
+}
+
+// children returns the children of a process. Linux lists them by the thread that started them.
+func children(pid int) (pids []int) {
+	threads, _ := os.ReadDir(fmt.Sprintf("/proc/%d/task", pid)) // The process may have ended.
+	for _, thread := range threads {
+		list, _ := os.ReadFile(fmt.Sprintf("/proc/%d/task/%s/children", pid, thread.Name()))
+		for word := range strings.FieldsSeq(string(list)) {
+			if child, err := strconv.Atoi(word); err == nil {
+				pids = append(pids, child)
+			}
+		}
+	}
+	return pids
+}
+
+// dieOnSIGXCPU restores the signal's default action, which os/signal cannot do.
+func dieOnSIGXCPU() {
+	var defaultAction [8]uint64 // a struct sigaction of zeros
+	const maskSize = 8
+	_, _, _ = syscall.RawSyscall6(syscall.SYS_RT_SIGACTION, uintptr(syscall.SIGXCPU), uintptr(unsafe.Pointer(&defaultAction)), 0, maskSize, 0, 0)
+}

@@ -1,0 +1,37 @@
+package jupyter
+
+import (
+	"crypto/rand"
+	"os"
+
+	"github.com/faultline-go/faultline/pkg/internal/watchdog"
+	"github.com/faultline-go/faultline/pkg/jupyter/limit"
+	"github.com/faultline-go/faultline/pkg/program"
+)
+
+// errMemory has the words of a crash for lack of memory. A program that is killed leaves no stack.
+var errMemory = (&program.Crash{Message: "The cell has exceeded its memory limit: does something keep growing?"}).Failure(0)
+
+// WithinMemory runs a cell's program within its memory limit. It calls run with the command that
+// starts the program, and returns run's error, or the cell's failure if a process was killed at
+// the limit. It is exported only for the lab's kernel, which is built in a module of its own.
+//
+// With ulimit, the system also refuses allocations beyond the limit where it can, and the program
+// then crashes with a stack. That does not suit a program that reserves much more than it uses,
+// as one built with -race does.
+func WithinMemory(binary string, args []string, ulimit bool, run func(name string, args ...string) error) error {
+	limits := watchdog.Limits{Memory: limit.Memory()}
+	// GoNB starts the program without telling its process ID, so the shell writes it to a file.
+	file := binary + "-" + rand.Text() + ".pid"
+	defer os.Remove(file)
+	script := `echo $$ >"$0" && exec "$@"`
+	if ulimit {
+		script = limits.Ulimit() + script
+	}
+	stop := limits.WatchFile(file)
+	err := run("/bin/sh", append([]string{"-c", script, file, binary}, args...)...)
+	if stop() != nil {
+		return errMemory
+	}
+	return err
+}
