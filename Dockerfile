@@ -34,7 +34,7 @@ RUN umask 0 && go mod download
 
 COPY --chown=student:student . .
 ARG JUPYTERHUB=5.5.4
-RUN umask 0 && go run . lab --setup-only \
+RUN umask 0 && go run ./pkg/lab --setup-only \
  && pip install --no-cache-dir --no-compile "jupyterhub==$JUPYTERHUB" \
  && python -m compileall -q .faultline/venv \
  && ln -s /opt/faultline/pkg/jupyter/server/jupyterhub-singleuser .faultline/bin/

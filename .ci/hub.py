@@ -1,7 +1,7 @@
 """Puts a student before a real JupyterHub: logs in, has the server started that
 the image starts, runs a notebook's first cell and has an exercise graded.
 
-Run it with the clone's Python, after `go run . lab --setup-only`:
+Run it with the clone's Python, after `go run ./pkg/lab --setup-only`:
 
     .faultline/venv/bin/python .ci/hub.py
 

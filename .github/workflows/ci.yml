@@ -8,3 +8,16 @@ jobs:
     with:
       script: .ci/run
       minutes: 40
+  macos:
+    runs-on: macos-latest
+    timeout-minutes: 40
+    steps:
+      - uses: actions/checkout@v7
+      - uses: actions/setup-go@v7
+        with:
+          go-version: "1.26" # go.mod names the oldest patch release that works, and this is the latest
+          check-latest: true
+      - uses: actions/setup-python@v7
+        with:
+          python-version: "3.11"
+      - run: bash .ci/run system

@@ -25,7 +25,8 @@ jobs:
           fetch-depth: 0 # the course file may name a version, which is derived from the tags
       - uses: actions/setup-go@v7
         with:
-          go-version-file: go.mod
+          go-version: "1.26" # go.mod names the oldest patch release that works, and this is the latest
+          check-latest: true
       - uses: actions/setup-python@v7
         with:
           python-version: "3.11"

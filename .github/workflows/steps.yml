@@ -25,7 +25,7 @@ jobs:
   step:
     needs: list
     name: ${{ matrix.step }}
-    runs-on: ubuntu-latest
+    runs-on: ubuntu-24.04 # the steps name packages of this release
     timeout-minutes: ${{ inputs.minutes }}
     strategy:
       fail-fast: false
@@ -37,10 +37,23 @@ jobs:
           fetch-depth: 0 # some tests build earlier releases
       - uses: actions/setup-go@v7
         with:
-          go-version-file: go.mod
+          go-version: "1.26" # go.mod names the oldest patch release that works, and this is the latest
+          check-latest: true
       - uses: actions/setup-python@v7
         with:
           python-version: "3.11"
+      - uses: mamba-org/setup-micromamba@v3
+        if: contains(fromJSON('["firefox", "kube", "vscode"]'), matrix.step)
+        with:
+          init-shell: none
+      - name: Let Chromium use its sandbox, which Ubuntu's AppArmor rules prevent
+        run: sudo sysctl -w kernel.apparmor_restrict_unprivileged_userns=0
       - run: bash "$SCRIPT" "$STEP"
+        if: matrix.step != 'slurm'
         env:
           STEP: ${{ matrix.step }}
+      - name: Run the step in Debian, whose Slurm it is written for
+        if: matrix.step == 'slurm'
+        run: |
+          docker run --rm --privileged --volume "$PWD:/src:ro" --workdir /src golang:1.26-bookworm \
+            sh -c 'git config --system safe.directory "*" && bash "$0" slurm' "$SCRIPT"

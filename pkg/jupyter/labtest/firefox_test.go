@@ -5,7 +5,6 @@ package labtest
 import (
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -18,7 +17,7 @@ import (
 // Work that is saved in one profile of Firefox is loaded in another.
 func TestFirefoxSavesAndLoads(t *testing.T) {
 	sample.Whole(t)
-	if _, err := exec.LookPath("firefox-esr"); err != nil {
+	if _, err := findFirefox(); err != nil {
 		t.Skip("run .ci/full firefox, which installs Firefox")
 	}
 	const written, progress = "Written in Firefox ✓", `{"share":0.5,"hints":2}`

@@ -40,6 +40,14 @@ type firefox struct {
 	server    *bufio.ReadWriter
 }
 
+// findFirefox looks for Firefox under Debian's name for it, and under its usual one.
+func findFirefox() (string, error) {
+	if path, err := exec.LookPath("firefox-esr"); err == nil {
+		return path, nil
+	}
+	return exec.LookPath("firefox")
+}
+
 // startFirefox opens an address with a new profile.
 func startFirefox(t *testing.T, address string) *firefox {
 	t.Helper()
@@ -47,7 +55,8 @@ func startFirefox(t *testing.T, address string) *firefox {
 	if err := os.WriteFile(filepath.Join(profile, "user.js"), fmt.Appendf(nil, firefoxPreferences, f.downloads), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	cmd := exec.CommandContext(t.Context(), "firefox-esr", "--headless", "--no-remote", "--marionette", "--profile", profile)
+	program, _ := findFirefox() // Start reports that there is none.
+	cmd := exec.CommandContext(t.Context(), program, "--headless", "--no-remote", "--marionette", "--profile", profile)
 	cmd.Env = append(os.Environ(), "HOME="+profile, "MOZ_HEADLESS_WIDTH=1400", "MOZ_HEADLESS_HEIGHT=1200")
 	cmd.Stderr, cmd.WaitDelay = io.Discard, 10*time.Second // Wait then also waits for its child processes
 	if err := cmd.Start(); err != nil {
