@@ -10,6 +10,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/publish/frontend"
 	"github.com/faultline-go/faultline/pkg/internal/publish/prebuilt"
 	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/web"
 )
 
 // bundleScripts returns the scripts of the web version, and their folder below the site's root.
@@ -22,9 +23,13 @@ func bundleScripts(ctx context.Context, h jupyter.Home) (files frontend.Files, f
 	return files, "page/" + files.Version(), err
 }
 
-// explainFailedStart adds a script to the lab's page that says why it does not start.
+// explainFailedStart adds the scripts to the lab's page that say why it does not start.
 func explainFailedStart(h jupyter.Home, dir string) error {
 	script, err := frontend.Bundler{Root: h.Root, Minify: true}.Script("hosts/site/startup.js")
+	if err != nil {
+		return err
+	}
+	check, err := web.Scripts.ReadFile("browser.js")
 	if err != nil {
 		return err
 	}
@@ -33,5 +38,6 @@ func explainFailedStart(h jupyter.Home, dir string) error {
 	if err != nil {
 		return err
 	}
-	return write(path, bytes.Replace(html, []byte("</head>"), fmt.Appendf(nil, "<script>%s</script></head>", script), 1))
+	scripts := fmt.Appendf(nil, "<script data-lab>%s</script><script>%s</script></head>", check, script)
+	return write(path, bytes.Replace(html, []byte("</head>"), scripts, 1))
 }

@@ -32,6 +32,9 @@ type Document struct {
 //go:embed picture.js
 var script template.JS
 
+//go:embed browser.js
+var browserCheck template.JS
+
 //go:embed picture.css
 var style template.CSS
 
@@ -48,6 +51,7 @@ func Page(w io.Writer, d Document) error {
 	}
 	return page.Execute(w, map[string]any{
 		"Title": d.Title, "Text": d.Text, "SVG": template.HTML(d.SVG), "Below": d.Below, "Script": script, "Style": style,
+		"BrowserCheck": browserCheck,
 	})
 }
 
@@ -80,6 +84,7 @@ th, td { text-align: left; padding: 3px 12px 3px 0; border-bottom: 1px solid var
 {{end}}{{with .Text}}<p class="text">{{.}}</p>
 {{end}}{{.Below}}
 </main>
+<script>{{.BrowserCheck}}</script>
 <script>{{.Script}}</script>
 <script>
 "use strict";

@@ -8,8 +8,8 @@ import "embed"
 
 // Scripts has picture.js, which defines showPicture(element, svg), and its style
 // picture.css. The SVG may come from a notebook that nobody trusts. The folder cluster
-// has the cluster viewer: the ES module viewer.js and its style. All four files are
-// generated from src.
+// has the cluster viewer: the ES module viewer.js and its style. Every page loads
+// browser.js, which tells an unsupported browser so. All these files are generated from src.
 //
-//go:embed picture.js picture.css cluster/viewer.js cluster/viewer.css
+//go:embed browser.js picture.js picture.css cluster/viewer.js cluster/viewer.css
 var Scripts embed.FS

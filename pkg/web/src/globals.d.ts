@@ -94,3 +94,13 @@ declare module "node:path" {
 
 /** VS Code defines this function in a web view. */
 declare function acquireVsCodeApi(): { postMessage(message: unknown): void };
+
+declare module "es5:*" {
+  const text: string;
+  export default text;
+}
+
+declare module "go:oldest.json" {
+  const versions: { chrome: number; firefox: number; safari: number };
+  export default versions;
+}

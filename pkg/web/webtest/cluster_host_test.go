@@ -115,7 +115,7 @@ func (v viewer) run(cell string) {
 		v.t.Fatal(err)
 	}
 	v.play(r)
-	v.Do(`(window.cell = ` + quoted(cell) + `, window.isLive = true, import("viewer.js").then(({ showCluster }) => {
+	v.Do(`(window.cell = ` + quoted(cell) + `, window.isLive = true, ` + importViewer + `.then(({ showCluster }) => {
 		const host = { progress: new Map(), live: () => isLive, activate: async () => { isLive = true; show(); },
 			ask: (question) => new Promise((resolve) => { window.answered = resolve; askGo(JSON.stringify({ cell, question })); }) };
 		window.show = () => showCluster(document.getElementById("cluster"), { data: { key: "cluster 1" }, text: "a cluster" }, host);
@@ -178,3 +178,6 @@ func (v viewer) shots(name string) {
 		v.Dark(false)
 	}
 }
+
+// importViewer is an expression that imports the module which the page has imported.
+const importViewer = `import(/from "(.*)"/.exec(document.querySelector("script[type=module]").text)[1])`

@@ -334,7 +334,7 @@ func TestRecordedCluster(t *testing.T) {
 	// A damaged recording is reported next to the still picture.
 	r.Frames[1].States[0].Process = 99
 	data, _ := json.Marshal(r)
-	v.Do(`import("viewer.js").then(({ showCluster }) => showCluster(document.getElementById("cluster"), { data: { recording: ` + string(data) + ` } }))`)
+	v.Do(`` + importViewer + `.then(({ showCluster }) => showCluster(document.getElementById("cluster"), { data: { recording: ` + string(data) + ` } }))`)
 	v.Until(10*time.Second, "read the error", `document.querySelector(".fc-still")?.textContent.includes("cannot be shown")`)
 	v.run("bank")
 	v.Do(`(isLive = false, show(), isLive = true, cell = "large", show())`)

@@ -99,16 +99,25 @@ func (b Bundler) build(options api.BuildOptions) (Files, error) {
 		return nil, fmt.Errorf("the front end cannot be read (%w): restore %s with git", err, Dir)
 	}
 	options.AbsWorkingDir, options.Outdir, options.EntryNames = dir, "out", "[name]" // nothing is written there
-	options.Bundle, options.Target, options.Charset = true, api.ES2022, api.CharsetASCII
+	options.Bundle, options.Charset = true, api.CharsetASCII
+	if options.Target == api.DefaultTarget {
+		options.Target = api.ES2022
+	}
+	if options.Engines, err = engines(); err != nil {
+		return nil, err
+	}
 	options.MinifyWhitespace, options.MinifyIdentifiers, options.MinifySyntax = b.Minify, b.Minify, b.Minify
 	options.TsconfigRaw = "{}" // the settings of the type checker must not change a bundle
-	options.Plugins = append(options.Plugins, b.scriptPlugin(), b.stylePlugin(), b.supportPlugin())
+	options.Plugins = append(options.Plugins, b.scriptPlugin(), b.es5Plugin(), b.stylePlugin(), b.supportPlugin(), oldestPlugin())
 	result := api.Build(options)
 	if len(result.Errors) > 0 {
 		return nil, describe(result.Errors[0])
 	}
 	files := Files{}
 	for _, f := range result.OutputFiles {
+		if filepath.Ext(f.Path) == ".css" {
+			f.Contents = []byte(addFallbacks(string(f.Contents)))
+		}
 		files[filepath.Base(f.Path)] = f.Contents
 	}
 	return files, nil

@@ -83,6 +83,7 @@ func TestEmbeddedBundlesAreCurrent(t *testing.T) {
 		bundle      func(string) ([]byte, error)
 	}{
 		{"picture.js", "hosts/standalone/picture.js", b.Script},
+		{"browser.js", "browser/check.js", b.ES5},
 		{"picture.css", "components/picture/picture.css", b.Module},
 		{"cluster/viewer.js", "components/cluster/viewer.js", b.Module},
 		{"cluster/viewer.css", "components/cluster/viewer.css", b.Module},

@@ -38,6 +38,14 @@ func (b Bundler) scriptPlugin() api.Plugin {
 	})
 }
 
+// es5Plugin makes "es5:./name.js" the text of that module as [Bundler.ES5] returns it.
+func (b Bundler) es5Plugin() api.Plugin {
+	return virtual("es5", "^es5:", api.LoaderText, func(path string) (string, error) {
+		script, err := b.ES5(filepath.ToSlash(path))
+		return string(script), err
+	})
+}
+
 // stylePlugin makes "style:./name.css" the text of that style sheet, with all that it imports.
 func (b Bundler) stylePlugin() api.Plugin {
 	return virtual("style", "^style:", api.LoaderText, func(path string) (string, error) {

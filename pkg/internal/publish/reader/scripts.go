@@ -6,6 +6,7 @@ import (
 	"path/filepath"
 
 	"github.com/faultline-go/faultline/pkg/internal/publish/prebuilt"
+	"github.com/faultline-go/faultline/pkg/web"
 )
 
 // writeScripts bundles the scripts and the style of the pages. The scripts go into a folder whose
@@ -21,6 +22,9 @@ func (w *writer) writeScripts(ctx context.Context) error {
 	}
 	scripts, err := bundler.Modules("hosts/pages/page.js", "hosts/pages/search.js", "hosts/pages/home.js")
 	if err != nil {
+		return err
+	}
+	if scripts["browser.js"], err = web.Scripts.ReadFile("browser.js"); err != nil {
 		return err
 	}
 	w.common.Style, w.common.Scripts = template.CSS(style), folder+"/scripts/"+scripts.Version()+"/"

@@ -13,6 +13,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/publish/notices"
 	"github.com/faultline-go/faultline/pkg/internal/publish/prebuilt"
 	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/web"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -178,9 +179,13 @@ func deck(ctx context.Context, h jupyter.Home, reveal map[string][]byte, data ma
 	if err != nil {
 		return nil, err
 	}
+	check, err := web.Scripts.ReadFile("browser.js")
+	if err != nil {
+		return nil, err
+	}
 	data["Style"] = template.CSS(reveal["reveal.css"]) + template.CSS(style)
-	data["Scripts"] = template.HTML(fmt.Sprintf("<!-- reveal.js:\n%s-->\n<script src=%q></script>\n<script type=\"module\" src=%q></script>",
-		reveal["LICENSE"], dataURL(javaScript, reveal["reveal.js"]), dataURL(javaScript, script)))
+	data["Scripts"] = template.HTML(fmt.Sprintf("<script src=%q></script>\n<!-- reveal.js:\n%s-->\n<script src=%q></script>\n<script type=\"module\" src=%q></script>",
+		dataURL(javaScript, check), reveal["LICENSE"], dataURL(javaScript, reveal["reveal.js"]), dataURL(javaScript, script)))
 	var page strings.Builder
 	err = templates.ExecuteTemplate(&page, "slides.html", data)
 	return []byte(page.String()), err

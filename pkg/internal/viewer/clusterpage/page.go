@@ -21,13 +21,13 @@ func Write(w io.Writer, r *cluster.Recording) error {
 	if err != nil {
 		return err
 	}
-	var files [3][]byte
-	for i, name := range []string{"picture.css", "cluster/viewer.css", "cluster/viewer.js"} {
+	var files [4][]byte
+	for i, name := range []string{"picture.css", "cluster/viewer.css", "cluster/viewer.js", "browser.js"} {
 		if files[i], err = web.Scripts.ReadFile(name); err != nil {
 			return err
 		}
 	}
-	_, err = fmt.Fprintf(w, page, html.EscapeString(cmp.Or(r.Title, "A run")), files[0], files[1], r.Still(), base64.StdEncoding.EncodeToString(files[2]), recording)
+	_, err = fmt.Fprintf(w, page, html.EscapeString(cmp.Or(r.Title, "A run")), files[0], files[1], r.Still(), base64.StdEncoding.EncodeToString(files[2]), recording, files[3])
 	return err
 }
 
@@ -52,10 +52,10 @@ main .faultline-cluster { margin: auto; font-size: clamp(13px, min(1.15vw, 2vh),
 <h1>%[1]s</h1>
 <div id="cluster">%[4]s</div>
 </main>
-<script type="importmap">{"imports":{"viewer.js":"data:text/javascript;base64,%[5]s"}}</script>
+<script>%[7]s</script>
 <script type="application/json" id="recording">%[6]s</script>
 <script type="module">
-import { showCluster } from "viewer.js";
+import { showCluster } from "data:text/javascript;base64,%[5]s";
 const place = document.getElementById("cluster");
 showCluster(place, { data: { recording: JSON.parse(document.getElementById("recording").textContent) } });
 place.firstElementChild.focus();

@@ -38,7 +38,7 @@ export class Labels {
     /** @type {{ key: string, side: number, text: string, colour: string, x: number, y: number }[]} */
     const labels = [];
     const hadLabel = (/** @type {Spot} */ spot) => Number(this.sides.has(flightKey(spot.flight)));
-    for (const { flight, x, y } of spots.toSorted((a, b) => hadLabel(b) - hadLabel(a))) {
+    for (const { flight, x, y } of [...spots].sort((a, b) => hadLabel(b) - hadLabel(a))) {
       const key = flightKey(flight),
         whole = run.texts[flight.text],
         text = whole.length <= 22 ? whole : kinds[flight.kind].name;

@@ -156,6 +156,7 @@ class Viewer {
   }
 
   toggleFullScreen() {
+    if (!document.fullscreenEnabled) return;
     (document.fullscreenElement ? document.exitFullscreen() : this.element.requestFullscreen()).catch(() => {}); // the browser may refuse
   }
 

@@ -27,5 +27,5 @@ export const withSceneInPlace = (shown, outputs) => {
   if (!scene) return undefined;
   const arranged = outputs.filter((output) => output !== scene);
   for (let i = outputs.indexOf(scene); i < place; i++) arranged.splice(i, 0, filler);
-  return arranged.toSpliced(place, 0, scene);
+  return [...arranged.slice(0, place), scene, ...arranged.slice(place)];
 };

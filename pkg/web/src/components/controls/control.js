@@ -18,7 +18,8 @@ const slider = ({ label, options }, choose) => {
   const value = html("span", { class: "faultline-value", "aria-hidden": "true" });
   const set = (/** @type {number} */ index) => {
     range.value = String(index);
-    range.ariaValueText = value.textContent = options[index];
+    value.textContent = options[index];
+    range.setAttribute("aria-valuetext", options[index]);
   };
   range.addEventListener("input", () => {
     set(range.valueAsNumber);

@@ -204,11 +204,13 @@ export class LiveCell {
  */
 const keepFocus = (area) => {
   const focused = /** @type {HTMLInputElement | null} */ (area.querySelector(".faultline-control :focus")),
-    label = focused?.closest("[aria-label]")?.ariaLabel,
+    label = focused?.closest("[aria-label]")?.getAttribute("aria-label"),
     caret = focused?.selectionStart;
   return () => {
     if (!focused || focused.matches(":focus")) return;
-    const named = [...area.querySelectorAll(".faultline-control > [aria-label]")].find((e) => e.ariaLabel === label);
+    const named = [...area.querySelectorAll(".faultline-control > [aria-label]")].find(
+      (e) => e.getAttribute("aria-label") === label,
+    );
     const input = /** @type {HTMLInputElement | undefined} */ (named?.querySelector("input:checked") ?? named);
     input?.focus({ preventScroll: true });
     if (typeof caret === "number") input?.setSelectionRange?.(caret, caret);

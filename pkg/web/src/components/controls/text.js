@@ -89,7 +89,7 @@ export const placeFields = (place, fields) => {
   /** @type {(within: Element | null, selector: string, label: string) => TextInput | undefined} */
   const find = (within, selector, label) =>
     /** @type {TextInput[]} */ ([...(within?.querySelectorAll(selector) ?? [])]).find(
-      (input) => input.ariaLabel === label,
+      (input) => input.getAttribute("aria-label") === label,
     );
   const controlOf = (/** @type {string} */ label) =>
     find(place.closest(".faultline-outputs"), ".faultline-control > input[type=text]", label);

@@ -29,7 +29,7 @@ export const checksIn = (outputs) =>
  */
 export const checkToHint = (runs, selected) => {
   const latestFirst = (/** @type {Results[]} */ list) =>
-    list.toSorted((a, b) => b.at - a.at).flatMap(({ outputs }) => checksIn(outputs));
+    [...list].sort((a, b) => b.at - a.at).flatMap(({ outputs }) => checksIn(outputs));
   const results = latestFirst(runs);
   const latest = (/** @type {string} */ name) => results.find((check) => check.name === name);
   const candidates = latestFirst(selected ? [...runs, selected] : runs);

@@ -221,7 +221,7 @@ export const achievement = (inventory, name, open) => {
         ]
       : [mainButton(`Next exercise: ${labelOf(next)}`, () => open(next.path))];
   const medal = html("div", { class: "faultline-medal" }, "✓");
-  medal.ariaHidden = "true";
+  medal.setAttribute("aria-hidden", "true");
   return [
     html(
       "div",

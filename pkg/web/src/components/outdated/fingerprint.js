@@ -57,7 +57,7 @@ export const fingerprint = (cells, id, hasFailed) => {
     above = visible(cells.slice(0, end)),
     below = cells.slice(end).flatMap(read),
     isBelow = new Set(below);
-  const scope = new Map([...below.toReversed(), ...above].flatMap((d) => d.names.map((name) => [name, d])));
+  const scope = new Map([...[...below].reverse(), ...above].flatMap((d) => d.names.map((name) => [name, d])));
   const methods = [...scope].filter(([, { kind }]) => kind === "method");
   const setups = above.filter(({ kind, names }) => kind === "init" || (kind === "var" && names.includes("_")));
   const needed = new Set([...read(cells[at]), ...setups]),

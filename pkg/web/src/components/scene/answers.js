@@ -28,7 +28,7 @@ const hash = (text) => {
  */
 export const orderFor = (reader, question, answers) => {
   const rank = (/** @type {string} */ answer) => hash(`${answer} ${reader} ${question}`);
-  return isOrdered(answers) ? answers : answers.toSorted((a, b) => rank(a) - rank(b));
+  return isOrdered(answers) ? answers : [...answers].sort((a, b) => rank(a) - rank(b));
 };
 
 const readerKey = "faultline-reader";

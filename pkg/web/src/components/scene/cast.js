@@ -1,6 +1,7 @@
 // The faces, moods and coins of a scene's actors, and the colours of its words.
 
 import { html, svg } from "../../dom.js";
+import { splitAtWords } from "../../browser/words.js";
 import { carriers, character, drawings, path } from "./drawings.js";
 
 /** @import { Actor } from "./types.js" */
@@ -94,18 +95,18 @@ export class Palette {
       Object.entries({ Alice: "ochre", Bob: "blue", Carol: "magenta", Dave: "purple", ...colours }),
     );
     const words = [...this.colours.keys()].map((word) => word.replace(/[.*+?^${}()|[\]\\]/g, "\\$&"));
-    this.pattern = new RegExp(`(?<![\\p{L}\\p{N}])(${words.join("|")})(?![\\p{L}\\p{N}])`, "u");
+    this.pattern = new RegExp(`(?:${words.join("|")})(?![\\p{L}\\p{N}])`, "u");
   }
 
   /** Returns the colour of the first such word in the texts, or "". @param {(string | undefined)[]} texts */
   of(...texts) {
-    return this.colours.get(this.pattern.exec(texts.join("\n"))?.[1] ?? "") ?? "";
+    return this.colours.get(splitAtWords(texts.join("\n"), this.pattern)[1] ?? "") ?? "";
   }
 
   /** Returns a text with these words in their colours. @param {string} text */
   paint(text) {
-    return text
-      .split(this.pattern)
-      .map((part, i) => (i % 2 ? html("b", { "data-colour": this.colours.get(part) }, part) : part));
+    return splitAtWords(text, this.pattern).map((part, i) =>
+      i % 2 ? html("b", { "data-colour": this.colours.get(part) }, part) : part,
+    );
   }
 }

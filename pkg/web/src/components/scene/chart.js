@@ -81,7 +81,7 @@ export class GuessChart {
   #place(index) {
     this.#mark = this.chart.stops[index];
     this.slider.value = String(index);
-    this.slider.ariaValueText = this.#mark.text;
+    this.slider.setAttribute("aria-valuetext", this.#mark.text);
     this.#draw();
   }
 

@@ -60,5 +60,5 @@ const endedBy = ({ axis, at, from, to }, shapes, beside) => {
 /** @type {(crack: Crack, swing?: number) => string} Returns the path of a crack. */
 export const zigzag = ({ axis, at, from, to }, swing = 1.6) => {
   const corners = Array.from({ length: 7 }, (_, i) => [at + (i % 2 ? swing : -swing), from + ((to - from) * i) / 6]);
-  return `M${corners.map((corner) => (axis ? corner.toReversed() : corner).join(" ")).join("L")}`;
+  return `M${corners.map((corner) => (axis ? [...corner].reverse() : corner).join(" ")).join("L")}`;
 };

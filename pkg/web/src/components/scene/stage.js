@@ -274,8 +274,8 @@ export class Stage {
     const cast = this.#cast,
       cuts = run.cuts.at(frame) ?? [];
     const lineOf = (/** @type {number[]} */ ends) =>
-      `M${ends
-        .toSorted((a, b) => a - b)
+      `M${[...ends]
+        .sort((a, b) => a - b)
         .map((id) => `${Number(cast[id].x)} ${Number(cast[id].y)}`)
         .join("L")}`;
     const broken = new Set(cuts.map(lineOf)),

@@ -4,6 +4,7 @@
 // Our modules import JupyterLab's packages in the usual way. The bundler (pkg/internal/publish/frontend)
 // turns those imports into uses of faultlineShared, so that they get the running instances.
 
+import "../../browser/check.js";
 import { html } from "../../dom.js";
 
 const source = /** @type {HTMLScriptElement} */ (document.currentScript).src;

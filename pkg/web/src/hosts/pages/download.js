@@ -1,5 +1,7 @@
 // Downloads the files that pkg/internal/publish/reader has compressed.
 
+import { decompressor } from "../../browser/gzip.js";
+
 /**
  * Returns the decompressed content of a file. It can be read while the file is still arriving.
  * @type {(address: string, type?: string) => Promise<Response>}
@@ -7,7 +9,7 @@
 export const download = async (address, type = "application/json") => {
   const response = await fetch(address);
   if (!response.ok || !response.body) throw new Error(`the server answered with status ${response.status}`);
-  return new Response(response.body.pipeThrough(new DecompressionStream("gzip")), {
+  return new Response(response.body.pipeThrough(decompressor()), {
     headers: { "Content-Type": type },
   });
 };

@@ -1,7 +1,7 @@
 // The script of a lesson's page: outputs, guesses, questions and the table of contents. The page
 // can be read without it.
 
-import { html } from "../../dom.js";
+import { html, set } from "../../dom.js";
 import { PageCell } from "./cell.js";
 import { keptProgress, showEarlierBets, showProgress, storedUnder } from "./progress.js";
 import { shareDesigns } from "./share.js";
@@ -118,7 +118,7 @@ const followContents = () => {
         (heading) => heading && heading.getBoundingClientRect().top < innerHeight / 3,
       );
       links.forEach((link, i) => {
-        link.ariaCurrent = i === current ? "location" : null;
+        set(link, { "aria-current": i === current && "location" });
       });
     },
     { passive: true },
@@ -155,7 +155,7 @@ shown.then(() => {
 all(".code-file").forEach(watchCode);
 all("[data-echarts]").forEach(watchChart);
 all(".faultline-guess input").forEach(keepGuess);
-all("main > .text:not(:has(.faultline-guess))").forEach(showEarlierGuess);
+for (const text of all("main > .text")) if (!text.querySelector(".faultline-guess")) showEarlierGuess(text);
 for (const fold of all(".questions"))
   fold.addEventListener(
     "toggle",

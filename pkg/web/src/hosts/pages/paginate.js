@@ -84,7 +84,7 @@ const split = (slide, title) => {
  * @param {Element} section
  */
 const joinAnswers = (section) => {
-  const sheet = section.previousElementSibling?.querySelector(".sheet:has(.figure)"),
+  const sheet = section.previousElementSibling?.querySelector(".sheet .figure")?.closest(".sheet"),
     column = section.querySelector(".column");
   if (
     !sheet ||
@@ -121,12 +121,11 @@ const keepFitted = (box, scale) => {
 export const paginate = (slides, printing) => {
   slides.classList.add("measuring");
   [...slides.children].reduce((/** @type {Element | undefined} */ title, slide) => split(slide, title), undefined);
-  for (const first of slides.querySelectorAll(".sheet:not(:has(.figure)) .text > .answer:first-child"))
-    first.classList.remove("fragment"); // or the slide would start empty
+  for (const first of slides.querySelectorAll(".sheet .text > .answer:first-child"))
+    if (!first.closest(".sheet")?.querySelector(".figure")) first.classList.remove("fragment"); // or the slide would start empty
   if (!printing) [...slides.children].forEach(joinAnswers);
-  for (const area of /** @type {NodeListOf<HTMLElement>} */ (
-    slides.querySelectorAll(".figure > :not(:has(.faultline-cluster, .faultline-scene))")
-  )) {
+  for (const area of /** @type {NodeListOf<HTMLElement>} */ (slides.querySelectorAll(".figure > *"))) {
+    if (area.querySelector(".faultline-cluster, .faultline-scene")) continue;
     const widths = [...area.querySelectorAll("svg, img, table")].map((picture) => picture.clientWidth);
     area.style.width = `${Math.max(narrowestFigure, ...widths)}px`; // so that a narrow picture is enlarged
   }

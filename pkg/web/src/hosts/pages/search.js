@@ -1,5 +1,6 @@
 // The script of the search page. It lists the sections that contain all words of the query.
 
+import { splitAtWords } from "../../browser/words.js";
 import { html } from "../../dom.js";
 import { download } from "./download.js";
 
@@ -17,8 +18,10 @@ const list = /** @type {HTMLElement} */ (document.querySelector("main ol"));
  * ending, and accepts both spellings of words such as "linearizable".
  * @param {string} word has only letters and digits
  */
-const patternOf = (word) =>
-  `(?<![\\p{L}\\p{N}])${word.replace(/(?<=...)(ies|[sy])$/, "").replace(/(?<=.i)[sz]/g, "[sz]")}\\p{L}*`;
+const patternOf = (word) => `${word.replace(/(...)(ies|[sy])$/, "$1").replace(/(?!^)i[sz]/g, "i[sz]")}\\p{L}*`;
+
+/** @type {(text: string, words: RegExp) => string[]} */
+const matches = (text, words) => splitAtWords(text, words).filter((_, i) => i % 2);
 
 /**
  * Returns how well a section matches, or 0 if it lacks a word. Words in the heading count most.
@@ -26,16 +29,17 @@ const patternOf = (word) =>
  */
 const score = ({ heading, text }, patterns) =>
   patterns.reduce((product, pattern) => {
-    const inHeading = (heading.match(pattern) ?? []).join("").length / (heading.length || 1);
-    return product * (20 * inHeading + Math.log1p((text.match(pattern) ?? []).length));
+    const inHeading = matches(heading, pattern).join("").length / (heading.length || 1);
+    return product * (20 * inHeading + Math.log1p(matches(text, pattern).length));
   }, 1);
 
 /** @type {(text: string, words: RegExp) => (Node | string)[]} */
-const marked = (text, words) => text.split(words).map((piece, i) => (i % 2 ? html("mark", {}, piece) : piece));
+const marked = (text, words) => splitAtWords(text, words).map((piece, i) => (i % 2 ? html("mark", {}, piece) : piece));
 
 /** @type {(section: Section, words: RegExp) => HTMLElement} */
 const result = ({ lesson, heading, address, text }, words) => {
-  const start = words.test(heading) ? 0 : text.lastIndexOf(" ", text.search(words) - excerptLength / 3) + 1;
+  const [before] = splitAtWords(text, words);
+  const start = matches(heading, words).length > 0 ? 0 : text.lastIndexOf(" ", before.length - excerptLength / 3) + 1;
   const end = text.indexOf(" ", start + excerptLength);
   const excerpt = (start > 0 ? "… " : "") + (end < 0 ? text.slice(start) : text.slice(start, end) + " …");
   const link = html("a", { href: address }, ...marked(heading, words));
@@ -45,8 +49,8 @@ const result = ({ lesson, heading, address, text }, words) => {
 /** @param {Section[]} sections */
 const search = (sections) => {
   const patterns = (field.value.toLowerCase().match(/[\p{L}\p{N}]+/gu) ?? []).map(patternOf);
-  const each = patterns.map((pattern) => new RegExp(pattern, "giu")),
-    any = new RegExp(`(${patterns.join("|")})`, "iu");
+  const each = patterns.map((pattern) => new RegExp(pattern, "iu")),
+    any = new RegExp(patterns.join("|"), "iu");
   const found = sections
     .map((section) => ({ section, score: each.length && score(section, each) }))
     .filter(({ score }) => score > 0)

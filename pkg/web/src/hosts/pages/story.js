@@ -17,7 +17,9 @@ const precedes = (a, b) => Boolean(a.compareDocumentPosition(b) & Node.DOCUMENT_
 const lastBefore = (selector, element) =>
   [...document.querySelectorAll(selector)].findLast((other) => precedes(other, element));
 
-const scenes = ".faultline-outputs:has(.faultline-scene)";
+/** Returns the outputs of the cells that have a scene. */
+const sceneAreas = () =>
+  [...document.querySelectorAll(".faultline-outputs")].filter((area) => area.querySelector(".faultline-scene"));
 
 /**
  * Hides a text until the scene before it has been played, or the reader asks for it.
@@ -104,7 +106,7 @@ const showCard = (rules) => {
 
 /** Puts a link to the first open scene after the last one that was played below the title. */
 const offerToResume = () => {
-  const areas = [...document.querySelectorAll(scenes)],
+  const areas = sceneAreas(),
     last = areas.findLastIndex(isPlayed),
     next = last >= 0 && (areas[last + 1] ?? areas.find((area) => !isPlayed(area))),
     heading = next && lastBefore("main :is(h2, h3)", next);
@@ -125,7 +127,7 @@ export const followStory = (shown) => {
   const updates = [];
   const rules = [];
   for (const text of texts) {
-    const area = lastBefore(scenes, text);
+    const area = sceneAreas().findLast((other) => precedes(other, text));
     if (!area) continue;
     updates.push(veil(text, area));
     for (const quote of text.querySelectorAll("blockquote")) {

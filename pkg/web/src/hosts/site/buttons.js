@@ -76,7 +76,7 @@ const runChecks = async (exercise, cells, signal) => {
   });
   const remarks = `${shareOf(checksIn(shown)) > 0 ? limits : ""}\nChecked by Faultline ${course.version}.`;
   // A note, such as a syntax error, explains the card, so it comes first. The remarks go between the card and the diagram.
-  return [...(notes ? [{ "text/plain": notes }] : []), ...shown.toSpliced(1, 0, paragraphs(remarks))];
+  return [...(notes ? [{ "text/plain": notes }] : []), ...shown.slice(0, 1), paragraphs(remarks), ...shown.slice(1)];
 };
 
 /**

@@ -2,6 +2,7 @@
 // It downloads what they ask for, and compiles, links and runs their programs.
 
 import "go:wasm_exec.js";
+import { decompressor } from "../../browser/gzip.js";
 import { spawn } from "../../wasm/spawn.js";
 import { byRows } from "./columns.js";
 import { root } from "./root.js";
@@ -50,7 +51,7 @@ const download = async (name, read, cache = "force-cache") => {
         out.enqueue(chunk);
       },
     });
-    const body = (await get(name, cache)).body?.pipeThrough(counter).pipeThrough(new DecompressionStream("gzip"));
+    const body = (await get(name, cache)).body?.pipeThrough(counter).pipeThrough(decompressor());
     return await read(new Response(body, { headers: { "Content-Type": "application/wasm" } }));
   } catch (cause) {
     // the file was cut short, or failed gzip's checksum; a cache may hold the bad copy

@@ -57,7 +57,7 @@ const storeAll = async () => {
     for (let next; (next = files.pop());) await storeFile(cache, ...next);
   };
   await Promise.all([storeSome(), storeSome(), storeSome()]).finally(() => files.splice(0));
-  await cache.put(manifest, Response.json(site));
+  await cache.put(manifest, new Response(JSON.stringify(site), { headers: { "Content-Type": "application/json" } }));
 };
 
 /** Stores the site. Returns the reason if that fails, and "" otherwise. */

@@ -1,5 +1,6 @@
 // Saves a scene that has a block explorer as one page, which needs no kernel and no network.
 
+import check from "es5:../../browser/check.js";
 import script from "script:./race.js";
 import style from "style:./race.css";
 import { html } from "../../dom.js";
@@ -80,6 +81,7 @@ const pageOf = (data, author) => {
         { type: "application/json", id: "data" },
         JSON.stringify(playable(data)).replaceAll("<", "\\u003c"),
       ),
+      html("script", {}, check),
       html("script", {}, script),
     ),
   );

@@ -1,0 +1,32 @@
+//go:build browser
+
+package reader
+
+import (
+	"testing"
+
+	"github.com/chromedp/cdproto/page"
+	"github.com/chromedp/chromedp"
+)
+
+// lack runs a script that removes features before every page's own scripts.
+func (v *visitor) lack(script string) {
+	v.t.Helper()
+	source := page.AddScriptToEvaluateOnNewDocumentParams{Source: script}
+	if _, err := chromedp.Call(v.Context(), page.AddScriptToEvaluateOnNewDocument, source); err != nil {
+		v.t.Fatal(err)
+	}
+}
+
+func TestPagesAndSlidesInAnOldBrowser(t *testing.T) {
+	v := newVisitor(t, ours)
+	v.lack("delete window.DecompressionStream")
+	v.Visit(v.address + "read/search.html?q=quorums")
+	v.Until(patience, "find a word in the compressed index", find("main ol mark"))
+
+	v.lack("delete window.TextDecoderStream")
+	for _, path := range []string{"index.html", "read/search.html", tourPage, "read/slides.html"} {
+		v.Visit(v.address + path)
+		v.Until(patience, "see the notice on "+path, find("#faultline-browser-notice")+`?.textContent.includes("too old")`)
+	}
+}
