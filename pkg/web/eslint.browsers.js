@@ -54,6 +54,8 @@ export const supported = {
       if (/\(\?[ims-]+:/.test(text)) check(node, "A modifier in a pattern", lacking(patterns.modifier));
       if (text.includes("light-dark(")) check(node, "light-dark()", lacking(data.css.types.color["light-dark"]));
       if (text.includes("color-mix(")) check(node, "color-mix()", lacking(data.css.types.color["color-mix"]));
+      if (/cq(w|h|i|b|min|max)\b/.test(text))
+        check(node, "A container's unit", lacking(data.css.types.length.container_query_length_units));
       if (text.includes(":has(")) check(node, "The selector :has()", lacking(data.css.selectors.has));
     };
     return {

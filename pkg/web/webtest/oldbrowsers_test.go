@@ -100,11 +100,16 @@ func TestTheFallbackForHasFollowsThePage(t *testing.T) {
 	b.Open(fmt.Appendf(nil, `<!DOCTYPE html><style>[data-has~="%%3E%%20b"], [data-has~=":checked"], [data-has~="+%%20p%%20[title]"] {}</style>
 		<p id="one"><i><b></b></i></p><p id="two"><input type="checkbox" id="box"></p><script>%s</script>`,
 		bytes.ReplaceAll(check, []byte(":has("), []byte(":unknown("))))
-	for _, change := range []string{
-		`0`, `two.append(document.createElement("b"))`, `box.click()`, `box.title = "a"`, `box.click()`, `two.replaceChildren()`,
+	for i, change := range []func(){
+		func() {},
+		func() { b.Do(`two.append(document.createElement("b"))`) },
+		func() { b.Click("box") },
+		func() { b.Do(`box.title = "a"`) },
+		func() { b.Click("box") },
+		func() { b.Do("two.replaceChildren()") },
 	} {
-		b.Do(change)
-		b.Until(time.Minute, "agree with :has() after "+change, `["> b", ":checked", "+ p [title]"].every(selector =>
+		change()
+		b.Until(time.Minute, fmt.Sprint("agree with :has() after change ", i), `["> b", ":checked", "+ p [title]"].every(selector =>
 			[...document.querySelectorAll("*")].every(e => e.matches(":has(" + selector + ")") ===
 				(e.dataset.has ?? "").split(" ").map(decodeURIComponent).includes(selector)))`)
 	}

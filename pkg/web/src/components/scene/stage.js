@@ -159,7 +159,7 @@ export class Stage {
     set(this.#floor, { "data-arranged": Boolean(layout), "data-flat": false, "data-crowded": false });
     this.#floor.style.cssText = layout
       ? `height: ${Number(layout.height)}px; --fs-font: ${Number(layout.font)}px;
-         --fs-figure: min(${Number(layout.figure)}px, ${(100 * layout.figure) / layout.width}cqw);
+         --fs-figure: min(${Number(layout.figure)}px, ${(100 * layout.figure) / layout.width} * var(--fs-percent));
          --fs-prop: ${layout.prop / layout.figure}`
       : "";
     if (layout) return;
@@ -195,7 +195,7 @@ export class Stage {
         place(element, ends ? 0 : x, ends ? 0 : y);
         element.style.width = isSized ? `${clamp(w ?? 0, 0, 100)}%` : "";
         element.style.height = isSized || isScaled ? `${clamp(h ?? 0, 0, 100)}%` : "";
-        element.style.setProperty("--fs-room", room ? `${room.toFixed(1)}cqw` : "");
+        element.style.setProperty("--fs-room", room ? `calc(${room.toFixed(1)} * var(--fs-percent))` : "");
         set(element, {
           "data-holds":
             room === 0 && cast.some((other) => other !== actor && other.kind !== "line" && isInside(other, actor)),
