@@ -76,9 +76,23 @@ func withCopies(rule string, fallbacks []fallback) string {
 	f, others := fallbacks[0], fallbacks[1:]
 	rules := withCopies(rule, others)
 	if rewritten := f.rewrite(rule); rewritten != rule {
-		rules += unless(f.condition, withCopies(rewritten, others))
+		rules += unless(f.condition, withCopies(fromFirstChange(rule, rewritten), others))
 	}
 	return rules
+}
+
+// fromFirstChange removes the declarations with which both versions of a rule begin. Those after
+// the first change stay, because they may override it.
+func fromFirstChange(rule, rewritten string) string {
+	open := indexOutside(rewritten, '{') + 1
+	same := open
+	for {
+		next := same + indexOutside(rewritten[same:], ';') + 1
+		if next == same || !strings.HasPrefix(rule, rewritten[:next]) {
+			return rewritten[:open] + rewritten[same:]
+		}
+		same = next
+	}
 }
 
 func unless(condition, rules string) string {
@@ -134,8 +148,8 @@ func replaceCalls(text, function string, replace func(args []string) string) str
 
 // Of these two variables, one is empty and the other is unset, so that var() gives its default.
 const (
-	lightSwitches = "--faultline-if-light:initial;--faultline-if-dark: ;"
-	darkSwitches  = "--faultline-if-light: ;--faultline-if-dark:initial;"
+	lightSwitches = "--if-light:initial;--if-dark: ;"
+	darkSwitches  = "--if-light: ;--if-dark:initial;"
 )
 
 var colorScheme = regexp.MustCompile(`([{;]\s*)(color-scheme:\s*(light dark|light|dark))`)
@@ -144,7 +158,7 @@ var colorScheme = regexp.MustCompile(`([{;]\s*)(color-scheme:\s*(light dark|ligh
 // function, they are resolved where a custom property is declared, not where it is used.
 func withoutLightDark(rule string) string {
 	rule = replaceCalls(rule, "light-dark", func(args []string) string {
-		return fmt.Sprintf("var(--faultline-if-light,%s) var(--faultline-if-dark,%s)", args[0], args[len(args)-1])
+		return fmt.Sprintf("var(--if-light,%s) var(--if-dark,%s)", args[0], args[len(args)-1])
 	})
 	scheme := colorScheme.FindStringSubmatch(rule)
 	switch {

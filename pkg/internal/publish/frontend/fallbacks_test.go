@@ -16,7 +16,7 @@ func TestFallbacks(t *testing.T) {
 	for sheet, copies := range map[string]string{
 		`/* a{ */a{content:"}"}@keyframes k{to{top:0}}`: "",
 
-		"a{color:light-dark(red,rgb(1,2,3))}": noLightDark + "{a{color:var(--faultline-if-light,red) var(--faultline-if-dark,rgb(1,2,3))}}",
+		"a{color:light-dark(red,rgb(1,2,3))}": noLightDark + "{a{color:var(--if-light,red) var(--if-dark,rgb(1,2,3))}}",
 		"a{color-scheme:dark}":                noLightDark + "{a{" + darkSwitches + "color-scheme:dark}}",
 		"a{color-scheme:light dark}": noLightDark + "{a{" + lightSwitches + "color-scheme:light dark}" +
 			"@media (prefers-color-scheme:dark){a{" + darkSwitches + "}}}",
@@ -24,6 +24,8 @@ func TestFallbacks(t *testing.T) {
 		"a{fill:color-mix(in srgb,var(--a)80%,red)}":                     noMix + "{a{fill:var(--a)}}",
 		"a{fill:color-mix(in srgb,red 9%,transparent)}":                  noMix + "{a{fill:rgb(128 128 128/9%)}}",
 		"a{fill:color-mix(in srgb,red 9%,color-mix(in srgb,tan 60%,b))}": noMix + "{a{fill:tan}}",
+
+		"a{top:0;margin:1cqw;margin-top:0}": noContainer + "{a{margin:1vw;margin-top:0}}",
 
 		"@container (width<9px){a{top:0}}": noContainer + "{@media (width<9px){a{top:0}}}",
 		`a:has(>b,[c="d"]){top:0}`:         noHas + `{a:is([data-has~="%3Eb"],[data-has~="%5Bc=%22d%22%5D"]){top:0}}`,
@@ -46,7 +48,7 @@ func TestBundlesSuitTheOldestBrowsers(t *testing.T) {
 		"b.js":  "export const b = () => 1; b();",
 	})
 	style, err := b.Module("a.css")
-	for _, want := range []string{"a b {", "-webkit-user-select", "var(--faultline-if-dark,blue)", ":where(:root)"} {
+	for _, want := range []string{"a b {", "-webkit-user-select", "var(--if-dark,blue)", ":where(:root)"} {
 		if err != nil || !strings.Contains(string(style), want) {
 			t.Errorf("the style lacks %q (%v):\n%s", want, err, style)
 		}
