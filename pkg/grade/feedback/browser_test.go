@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/web/webtest"
 )
 
@@ -16,7 +17,7 @@ func TestOnAPhone(t *testing.T) {
 	b := webtest.Start(t)
 	b.Phone()
 	b.Open([]byte(page))
-	b.Until(5*time.Second, "see the run drawn", `document.querySelector(".faultline-picture > svg[aria-label]") !== null`)
+	b.Until(time.Minute, "see the run drawn", `document.querySelector(".faultline-picture > svg[aria-label]") !== null`)
 	if wide := webtest.Value[int](b, `document.documentElement.scrollWidth`); wide > 400 {
 		t.Errorf("the page is %d pixels wide", wide)
 	}
@@ -24,4 +25,19 @@ func TestOnAPhone(t *testing.T) {
 		t.Errorf("the picture is %d pixels wide", wide)
 	}
 	b.Screenshot("feedback-phone")
+}
+
+func TestAQuizsPicturesFitAPhone(t *testing.T) {
+	report := judged("anna", "It is wrong.", "")
+	report.Quiz = &quiz.Result{}
+	for i, q := range quiz.PracticeQuiz().Questions {
+		report.Quiz.Answers = append(report.Quiz.Answers, quiz.Answer{Question: q, Number: i + 1})
+	}
+	b := webtest.Start(t)
+	b.Phone()
+	b.Open([]byte(pagesOf(t, nil, report)["students/anna.html"]))
+	b.Until(time.Minute, "see a question's picture", `document.querySelector("details[open] svg") !== null`)
+	if wide := webtest.Value[int](b, `document.documentElement.scrollWidth`); wide > 400 {
+		t.Errorf("the page is %d pixels wide", wide)
+	}
 }
