@@ -175,7 +175,7 @@ func TestStockCellsCoverHelp(t *testing.T) {
 
 func TestDifferencesFromStockAreDocumented(t *testing.T) {
 	tested := submatches(t, stockCells, `(?m)^run .*differs=([\w-]+)`)
-	documented := submatches(t, "../../docs/learn/cells.md", `(?m)^\| \*\*([\w-]+)\*\* \|[^|]+\|[^|]+\|[^|]{20,}\|$`)
+	documented := submatches(t, "../../docs/learn/cells.md", `(?m)^- \*\*([\w-]+):\*\* .{40,}$`)
 	if !slices.Equal(tested, documented) {
 		t.Errorf("the cells show the differences\n%q\nbut docs/learn/cells.md gives reasons for\n%q", tested, documented)
 	}

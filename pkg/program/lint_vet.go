@@ -17,7 +17,10 @@ import (
 )
 
 // analyzers are the checks of go vet that catch habits from Python. They need
-// only syntax and types. docs/learn/cells.md explains why staticcheck is not used.
+// only syntax and types. Staticcheck's SA4005, SA5000, SA4025 and SA1004 would enlarge
+// the web version's download without replacing our own checks: they miss a receiver
+// that is changed through &c.Memory, a nil map in a field, float64(lost/sent), and
+// every duration except the argument of time.Sleep.
 var analyzers = []*analysis.Analyzer{assign.Analyzer, printf.Analyzer, stringintconv.Analyzer, unusedresult.Analyzer}
 
 // vetFixes add the fix to what an analyzer reports.

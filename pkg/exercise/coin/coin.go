@@ -3,7 +3,7 @@
 // import it, so code can be carried from one part to the next unchanged.
 //
 // This is a toy, and it must never hold anything of value. Its hashes have only 64 bits,
-// and its private keys are derived from public names. docs/learn/course.md specifies the formats.
+// and its private keys are derived from public names. docs/reference/formats.md specifies the formats.
 package coin
 
 import (

@@ -32,7 +32,7 @@ func TestTheManualsExample(t *testing.T) {
 	if got := fmt.Sprintln(p.Hash(), b.Root, b.Nonce, b.Hash()); got != want+"\n" {
 		t.Errorf("the hashes and the nonce are %s", got)
 	}
-	manual, err := os.ReadFile("../../../docs/learn/course.md")
+	manual, err := os.ReadFile("../../../docs/reference/formats.md")
 	for value := range strings.FieldsSeq(want) {
 		if !bytes.Contains(manual, []byte(value)) {
 			t.Errorf("the manual lacks %s (%v)", value, err)

@@ -15,7 +15,7 @@ const row = (name, ...value) => html("div", { class: "fx-row" }, html("span", {}
 /** @type {(text: string) => HTMLElement} */
 const code = (text) => html("span", { class: "fx-code" }, text);
 
-/** Returns the hash of a header as docs/learn/course.md defines it. @type {(block: Block, nonce: string) => Promise<string>} */
+/** Returns the hash of a header as docs/reference/formats.md defines it. @type {(block: Block, nonce: string) => Promise<string>} */
 const hashOf = async ({ previous, root, difficulty }, nonce) => {
   const text = new TextEncoder().encode(`header ${previous} ${root} ${difficulty} ${nonce}`);
   const sum = new DataView(await crypto.subtle.digest("SHA-256", text));
