@@ -58,7 +58,7 @@ func nextSteps(root, name string, isBuilt bool) string {
 		command = "cd " + terminal.Quote(root) + " && " + command
 	}
 	text := "Next: " + command + "\n" +
-		"Then replace the task and every TODO, and repeat that command until validate finds nothing missing. See \"Add an exercise\" in docs/internals/contributing.md.\n"
+		"Then replace the task and every TODO, and repeat that command until validate finds nothing missing. See \"Add an exercise\" in docs/internals/recipes.md.\n"
 	if isBuilt {
 		text += "This program does not contain the new exercise. Before you hand it out or grade it, build the program again: " + rebuildCommand(root) + "\n"
 	}

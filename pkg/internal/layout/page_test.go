@@ -31,31 +31,14 @@ func TestArchitecturePageShowsTheTable(t *testing.T) {
 	}
 }
 
-// packageMap describes the library and the top-level packages, and then names every package in its layer.
+// packageMap describes the library and the top-level packages.
 func packageMap() string {
 	var b strings.Builder
 	b.WriteString("| package | audience | what it does |\n|---|---|---|\n")
-	top := 0
 	for _, p := range table {
-		top = max(top, p.Layer)
 		if name, ok := strings.CutPrefix(p.Path, "pkg/"); ok && (p.Audience == Library || !strings.Contains(name, "/")) {
 			fmt.Fprintf(&b, "| `%s` | %s | %s |\n", name, p.Audience, p.About)
 		}
-	}
-	b.WriteString("\n| layer | library and adapters | course and authors | tooling |\n|--:|---|---|---|\n")
-	column := map[Audience]int{Library: 0, Adapter: 0, Course: 1, Authors: 1, Tooling: 2}
-	for layer := top; layer >= 0; layer-- {
-		var cells [3]string
-		for _, p := range table {
-			if p.Layer == layer {
-				name := strings.TrimPrefix(p.Path, "pkg/")
-				if name == "." {
-					name = "main.go"
-				}
-				cells[column[p.Audience]] += " `" + name + "`"
-			}
-		}
-		fmt.Fprintf(&b, "| %d |%s |%s |%s |\n", layer, cells[0], cells[1], cells[2])
 	}
 	return b.String()
 }
@@ -91,7 +74,7 @@ func TestPagesNameWhatExists(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, page := range []string{"docs/internals/architecture.md", "docs/internals/contributing.md"} {
+	for _, page := range []string{"docs/internals/architecture.md", "docs/internals/contributing.md", "docs/internals/recipes.md"} {
 		text := read(t, root+page)
 		for _, name := range regexp.MustCompile(`\bTest[A-Z0-9]\w+`).FindAllString(text, -1) {
 			if !strings.Contains(tests.String(), "func "+name+"(") {

@@ -1,6 +1,6 @@
 // Package protocols is the one place where a protocol is registered. The
 // experiments consensus-latency and lying-servers and the game read [All].
-// docs/internals/contributing.md has the recipe for adding a protocol.
+// docs/internals/recipes.md has the recipe for adding a protocol.
 package protocols
 
 import (
