@@ -32,7 +32,8 @@ type Space struct {
 
 	// Losses, Duplicates, Crashes and Restarts limit how often each may happen in a run: 0 to
 	// 63, or Any. A crash happens between two events or, as with sim.CrashAfter, between two
-	// effects of an event. It may lose any number of the latest unsynced writes.
+	// effects of an event. It may lose any number of the latest unsynced writes. A message that
+	// arrives while a process is down is lost, whatever Losses says.
 	Losses, Duplicates, Crashes, Restarts int
 	// Timers is how often timers may fire: 1 to 63, Any or None. Zero means Any.
 	Timers int
@@ -46,13 +47,25 @@ type Space struct {
 	// Symmetric are groups of interchangeable processes, such as the acceptors of
 	// Paxos. States that differ only by a permutation within groups count as one;
 	// there may be up to 720 permutations. The search checks the declaration, and
-	// returns an error if a node or a property tells such processes apart.
+	// returns an error if a node or a property tells such processes apart. Nodes may store IDs
+	// in any form, but must not name a timer after a peer, or pick a peer with Env.Choose. Each
+	// state costs time in proportion to the number of permutations, and the probability of a
+	// hash collision grows by up to that factor.
+	//
+	// A crash in the middle of a broadcast reaches the first peers and not the last, which is
+	// not symmetric. If that can be observed (with Owed, InFlight or FIFO links, and limited
+	// Losses), the search does without symmetry and says so.
 	Symmetric []sim.Group
 	// Reduce turns on partial-order reduction. The search then tries only one order for
 	// deliveries that cannot affect other steps, namely those of messages that the receiver
 	// will always ignore, such as votes after a quorum. Holds and Owed still see every State.
 	// Such deliveries do not count towards Depth, or towards the length of a shortest run that
-	// violates Owed.
+	// violates Owed, and a search that is interrupted claims no depth.
+	//
+	// Before its verdict, the search delivers each such message in all later states of its
+	// receiver. If one has an effect after all, the search starts again and keeps that message.
+	// Where few messages are ignored, or restarts make them matter again, it is therefore
+	// slower than the full search.
 	Reduce bool
 
 	// Ignore names fields that have no effect on what nodes do or what the properties
@@ -84,6 +97,10 @@ type Verdict struct {
 	Depth int
 	// Schedule replays a shortest failing run, if the outcome is Broken. Create a sim.World
 	// from it, and run that for Schedule.Budget.Time.
+	//
+	// It is an ordinary schedule if possible. If a message to oneself has to wait, it has
+	// Timing.ToSelf, and if that is not enough, also Timing.Stepwise. If the shortest run holds
+	// back a timer of 0 and a longer one does not need to, Schedule is the longer one.
 	Schedule sim.Config
 
 	bounds, assumptions string
@@ -110,7 +127,10 @@ func (v Verdict) String() string {
 // States is a model checker: it visits every state that the nodes can reach, breadth
 // first. The Config specifies the processes, the Requests, which may arrive at any moment,
 // and whether links preserve order (Link.FIFO). In the Config of a failing run, States
-// sets Link, Timing, Faults, Decisions and Choices so that they reproduce it.
+// sets Link, Timing, Faults, Decisions and Choices so that they reproduce it. Links are all
+// FIFO or all unordered. Other faults in the Config, such as corruption, are rejected.
+//
+// All processes start before anything else happens. A restart and its Start are one step.
 //
 // A state consists of the processes' memory, disks and outputs, the timers that are set,
 // and the messages in flight. A node that counts forever therefore has infinitely many
@@ -120,9 +140,17 @@ func (v Verdict) String() string {
 // Memory is compared deeply, including unexported fields and aliasing. Channels are
 // rejected. Loggers and fields with the tag `explore:"-"` are ignored. If a node holds a
 // closure, its states are distinguished by the events that led to them, and the node is
-// rejected if there are too many. Events are repeated to detect dependence on map order or
-// package variables, but this can miss cases. States are identified by a 64-bit hash, so
-// the probability of a collision among 10 million is 1 in 400,000.
+// rejected if there are too many. A failing run is then real, but may not be a shortest one.
+// Other functions, and closures that are made once outside newNode, are compared by identity.
+// A closure whose captured values never change, such as "sim.Client.Request" in most
+// programs, can be listed in Space.Ignore. A closure in a message or an output is rejected.
+// So is a map with pointers as keys, if its entries have equal contents and share memory with
+// another part of the node.
+//
+// To detect dependence on map order or package variables, the first event of each kind is run
+// 64 times, and every event is run once more before the verdict Holds. This can miss a rare
+// dependence, and cannot see addresses or the spare capacity of a slice. States are identified
+// by a 64-bit hash, so the probability of a collision among 10 million is 1 in 400,000.
 //
 // Time stands still: Env.Now and Env.Elapsed return 0, and a timer may fire as soon as it
 // is set. Messages that a node sends to itself and timers of length 0 keep their order,

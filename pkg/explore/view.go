@@ -16,7 +16,12 @@ import (
 //
 // In a search, outputs are a millisecond apart, and a property may use their order or
 // compare their times. If it accepts these times, but rejects the same outputs when they are
-// simultaneous or spaced differently, the search returns an error instead of Holds.
+// simultaneous or spaced differently, the search returns an error instead of Holds. It tries
+// five such spacings, so it can miss a property that forbids only a narrow range of durations.
+//
+// A property that reads outputs is shown every order of them that the state stands for. If
+// its answers differ, or there are too many orders, the search starts again with states that
+// also record the order.
 type State interface {
 	Up(id sim.ID) bool
 	Node(id sim.ID) sim.Node // read only; nil while it is crashed

@@ -22,6 +22,11 @@ import (
 //
 // A request is given up after a second. For a slower network, give the node a method
 // Timeout() time.Duration that returns a longer time.
+//
+// After error code 0 (no answer in time), the operation may or may not have happened. After
+// any other code, it has not: 10 is an unknown request, 12 a field that is missing or longer
+// than 16 KiB, 20 a key that does not exist, and 22 a cas that found another value. Code 11
+// means that the node is not initialised, knows no leader, or has 1,024 requests in progress.
 func LinKV(in io.Reader, out io.Writer, newServer func(consensus.Machine) sim.Node) error {
 	w := &linKV{newServer: newServer, pending: map[sim.ID]*operation{}}
 	return w.serve(in, out, w)

@@ -1,7 +1,9 @@
 // Package realnet runs a sim.Node, unchanged, as an operating-system process. [Main] starts
 // a cluster of such processes, which communicate over TCP and have real timers, files and
 // Ed25519 signatures. [LinKV] and [Broadcast] speak the protocol of the Maelstrom test
-// harness instead.
+// harness instead. There, a message between nodes is a body with the name of its Go type as
+// "type" and its encoded value in base64; the field "empty" tells empty maps and slices from
+// nil ones.
 //
 // The package is meant for teaching. Traffic is not encrypted, and nothing defends a node
 // against overload. docs/library/network.md lists the limits, and the differences from the simulator.
@@ -39,6 +41,13 @@ type Options struct {
 // It returns, with all processes stopped, after Ctrl-C, "quit" or the end of the input. If
 // the cluster cannot start, it prints the reason and exits with status 2. If the input is not
 // a terminal, it exits with status 1 after a command has failed or a process has ended by itself.
+//
+// A process that does not respond for three seconds is reported, and skipped until it does.
+//
+// Timers and messages to oneself share one queue, as in the simulator. Those without a delay go
+// before other processes' messages, but for at most 20 ms at a time. Env.Now and Env.Elapsed
+// count from the creation of the cluster. Env.Adjust changes only Now, and is forgotten when
+// the process ends. Env.Busy sleeps.
 //
 // Whatever the program does before calling Main, it also does in each node's process.
 func Main(newNode func(sim.ID) sim.Node, o Options) {

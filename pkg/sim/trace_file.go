@@ -53,6 +53,11 @@ func (t *Trace) write(to io.Writer, line func([]jsonField) json.RawMessage) erro
 // Values of basic or registered types are restored, and all others become [Shown].
 // Signatures in them no longer verify. For invalid or truncated input, the error names the
 // line and the field.
+//
+// Several registered types may share the short name in a file; see [Messages]. The name then
+// means Faultline's type if the data decodes as that type and agrees with the value's text.
+// Otherwise it means the only other type that fits in this way. If none or several do, a trace
+// keeps only the text, and DecodeSchedule returns an error. A full name can always be read.
 func ReadTrace(from io.Reader) (*Trace, error) {
 	in := &traceLines{in: bufio.NewReader(from), recent: map[string]any{}}
 	list, err := in.next()

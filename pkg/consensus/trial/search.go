@@ -39,6 +39,10 @@ func marked(c sim.Config) bool {
 // 200, they alternate with runs that aim at rare failures. Service.Tactics replace all of
 // these kinds.
 //
+// Run compares the servers' logs at one moment, when a new leader's entry may still be in
+// flight, so very short timeouts can cause a false alarm on termination there. An aimed search
+// accepts any moment at which the logs are level.
+//
 // A service that sets Once keeps its own faults.
 func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings, error) {
 	if err := s.validate(); err != nil {

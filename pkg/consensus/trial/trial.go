@@ -80,7 +80,8 @@ type Service struct {
 	// asynchronous protocol with stable storage must survive. For no faults at all, use Fair.
 	Weather Weather
 	// Tactics, if not empty, replace the tactics of an aimed Search. Its runs use them in
-	// rotation, within the limits of the Weather.
+	// rotation, within the limits of the Weather, and with half of its rates of loss and
+	// duplication.
 	Tactics []explore.Tactic
 	// Also, if not nil, judges further properties of a finished run. It should
 	// return a verdict even if a property holds, so that Properties, Story and Moment
