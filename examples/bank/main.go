@@ -15,14 +15,23 @@ import (
 type Pay struct{ Number, Amount int }
 type Receipt struct{ Number int }
 
-// Payer sends one payment, and retries every second until it gets a receipt.
-type Payer struct{}
+// Payer makes five payments in turn, and retries each one until it gets a receipt.
+type Payer struct{ paid int }
 
-func (p Payer) Start(env sim.Env)                  { p.Timer(env, "retry") }
-func (Payer) Receive(env sim.Env, _ sim.ID, _ any) { env.CancelTimer("retry") }
-func (Payer) Timer(env sim.Env, _ string) {
-	env.Send(0, Pay{Number: 1, Amount: 10})
-	env.SetTimer("retry", time.Second)
+func (p *Payer) Start(env sim.Env) { p.Timer(env, "retry") }
+
+func (p *Payer) Timer(env sim.Env, _ string) {
+	if p.paid < 5 {
+		env.Send(0, Pay{Number: p.paid + 1, Amount: 10})
+		env.SetTimer("retry", time.Second)
+	}
+}
+
+func (p *Payer) Receive(env sim.Env, _ sim.ID, message any) {
+	if message.(Receipt).Number > p.paid {
+		p.paid++
+		p.Timer(env, "retry")
+	}
 }
 
 // Bank credits payments. If it is careful, it credits each payment number only once.
@@ -42,10 +51,11 @@ func (b *Bank) Receive(env sim.Env, from sim.ID, message any) {
 	env.Send(from, Receipt{pay.Number})
 }
 
-// once returns an error if the payment has been credited more than once.
+// once returns an error if a payment has been credited more than once.
 func once(s simtest.State) error {
-	if balance := s.Node(0).(*Bank).balance; balance > 10 {
-		return fmt.Errorf("the balance is %d", balance)
+	bank := s.Node(0).(*Bank)
+	if bank.balance > 10*bank.latest {
+		return fmt.Errorf("the balance is %d after payment %d", bank.balance, bank.latest)
 	}
 	return nil
 }
@@ -59,9 +69,9 @@ func spec(careful bool) simtest.Spec {
 			if id == 0 {
 				return &Bank{careful: careful}
 			}
-			return Payer{}
+			return &Payer{}
 		},
-		Faults:    simtest.Faults{Loss: 0.5},
+		Faults:    simtest.Faults{Loss: 0.2},
 		Invariant: once,
 	}
 }

@@ -1,5 +1,5 @@
 // Command commands gives an experiment, a protocol and a mutant of its own to Faultline's
-// commands run, trace, zoo, play and replay. See docs/library/testing.md.
+// commands run, trace, zoo, play and replay. See docs/library/search.md.
 package main
 
 import (

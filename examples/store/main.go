@@ -1,5 +1,5 @@
 // Command store tests a key-value server with clients and crashes. A server that answers
-// before it has synced its disk loses a write. See docs/library/testing.md.
+// before it has synced its disk loses a write. See docs/library/search.md.
 package main
 
 import (

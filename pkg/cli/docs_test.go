@@ -139,10 +139,16 @@ func topLevelNames(t *testing.T, dir string) map[string]bool {
 	return names
 }
 
-// TestDocsListEveryVariable compares docs/reference/formats.md with the variables in the sources.
+// TestDocsListEveryVariable compares the variables in the sources with those in the manual.
+// Users' variables are in docs/reference/formats.md, and all others in docs/internals.
 func TestDocsListEveryVariable(t *testing.T) {
 	variable := regexp.MustCompile(`FAULTLINE_[A-Z_]+`)
-	documented := variable.FindAllString(readText(t, "../../docs/reference/formats.md"), -1)
+	documented := map[string]string{} // the page that lists each variable
+	for _, page := range append(matchingFiles(t, "../../docs/internals/*.md"), "../../docs/reference/formats.md") {
+		for _, name := range variable.FindAllString(readText(t, page), -1) {
+			documented[name] = page
+		}
+	}
 	used := map[string]bool{}
 	err := filepath.WalkDir("..", func(path string, entry fs.DirEntry, err error) error {
 		if err != nil || entry.IsDir() || !slices.Contains([]string{".go", ".txt", ".js", ".py"}, filepath.Ext(path)) {
@@ -150,8 +156,8 @@ func TestDocsListEveryVariable(t *testing.T) {
 		}
 		for _, name := range variable.FindAllString(readText(t, path), -1) {
 			used[name] = true
-			if !strings.HasSuffix(path, "_test.go") && !slices.Contains(documented, name) {
-				t.Errorf("%s uses %s, which docs/reference/formats.md does not list", path, name)
+			if !strings.HasSuffix(path, "_test.go") && documented[name] == "" {
+				t.Errorf("%s uses %s, which neither docs/reference/formats.md nor docs/internals lists", path, name)
 			}
 		}
 		return nil
@@ -159,9 +165,9 @@ func TestDocsListEveryVariable(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, name := range documented {
+	for name, page := range documented {
 		if !used[name] {
-			t.Errorf("docs/reference/formats.md lists %s, which nothing uses", name)
+			t.Errorf("%s lists %s, which nothing uses", page, name)
 		}
 	}
 }

@@ -83,15 +83,15 @@ func TestDocsShowEveryExample(t *testing.T) {
 	}
 }
 
-// TestDocsQuoteTheExamples checks that the Go code on the tutorial pages is copied from the
-// examples, apart from its indentation.
+// TestDocsQuoteTheExamples checks that the Go code in the README and in docs/library is copied
+// from the examples, apart from its indentation.
 func TestDocsQuoteTheExamples(t *testing.T) {
 	unindent := func(code string) string { return regexp.MustCompile(`(?m)^\t+`).ReplaceAllString(code, "") }
 	var examples []string
 	for _, source := range matchingFiles(t, "../../examples/*/*.go") {
 		examples = append(examples, unindent(readText(t, source)))
 	}
-	for _, page := range []string{readmePath, "../../docs/library/simulator.md", "../../docs/library/testing.md"} {
+	for _, page := range append(matchingFiles(t, "../../docs/library/*.md"), readmePath) {
 		blocks := regexp.MustCompile("(?s)```go\n(.*?)```").FindAllStringSubmatch(readText(t, page), -1)
 		if len(blocks) == 0 {
 			t.Errorf("%s has no Go code", page)

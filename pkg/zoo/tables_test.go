@@ -19,7 +19,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/zoo"
 )
 
-// The tables of docs/internals/performance.md and docs/library/search.md, which say how to run them.
+// The tables of docs/internals/performance.md, which says how to run them.
 
 // processor is how many seconds of a processor this process has used.
 func processor() float64 {
