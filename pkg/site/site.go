@@ -1,6 +1,6 @@
 // Package site builds the laboratory as a folder for any static web server:
 // JupyterLite, the course, Go's compiler and linker as WebAssembly, and the lessons as
-// plain pages. Start with [Build]; docs/teach/site.md has a map of what runs in the page.
+// plain pages. Start with [Build]; docs/internals/architecture.md has a map of the front end.
 //
 // This package is part of Faultline's tooling and is not meant to be imported.
 package site

@@ -4,7 +4,7 @@
 //
 // [PracticeQuiz] returns the quiz that everybody gets, and [GradedQuiz] derives one for a
 // student from a secret. [Quiz.Notebook] writes a quiz, and [Mark] grades a notebook.
-// docs/teach/quiz.md describes the notebook's format.
+// docs/reference/formats.md describes the notebook's format.
 package quiz
 
 import (
