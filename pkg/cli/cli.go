@@ -18,6 +18,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/command"
+	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 )
 
@@ -99,8 +100,15 @@ func rootWith(verbs []func() *cobra.Command) *cobra.Command {
 	return root
 }
 
-// asTyped replaces "go run ." in a text with the command that the user types.
-func asTyped(text string) string { return strings.ReplaceAll(text, "go run .", exercise.Program()) }
+// asTyped replaces the commands for a clone in a text with those that the user types.
+func asTyped(text string) string {
+	const inClone = "go run ."
+	program := exercise.Program()
+	if program == inClone {
+		return text
+	}
+	return strings.NewReplacer(inClone+"/pkg/lab", program+" lab", inClone, program).Replace(text)
+}
 
 func exitCode(err error, stderr io.Writer) int {
 	switch {
@@ -109,6 +117,6 @@ func exitCode(err error, stderr io.Writer) int {
 	case errors.Is(err, ErrFailed):
 		return 1
 	default:
-		return command.Fail(stderr, asTyped(err.Error()))
+		return terminal.Fail(stderr, asTyped(err.Error()))
 	}
 }

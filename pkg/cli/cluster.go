@@ -20,6 +20,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
+	"github.com/faultline-go/faultline/pkg/internal/command/terminal/editor"
 	"github.com/faultline-go/faultline/pkg/internal/network/localcluster"
 	"github.com/faultline-go/faultline/pkg/internal/protocols"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -145,11 +146,11 @@ func runCluster(cmd *cobra.Command, protocol string, programs ...string) error {
 	})
 	run.Stdout, run.Stderr = cmd.OutOrStdout(), cmd.ErrOrStderr()
 	in := cmd.InOrStdin()
-	if editor := terminal.Edit(in, run.Stdout, interrupt); editor != nil {
-		defer editor.Close()
-		in, run.Stdout = editor, editor.Writer()
+	if lines := editor.Edit(in, run.Stdout, interrupt); lines != nil {
+		defer lines.Close()
+		in, run.Stdout = lines, lines.Writer()
 		if terminal.Is(run.Stderr) {
-			run.Stderr = editor.Writer()
+			run.Stderr = lines.Writer()
 		}
 	}
 	run.Cancel, run.WaitDelay = func() error { return run.Process.Signal(os.Interrupt) }, 10*time.Second

@@ -65,7 +65,7 @@ func newDoctor() *cobra.Command {
 				start := time.Now()
 				f := jupyter.Finding{Name: t.name, OK: true}
 				if err := t.do(cmd.Context(), h); err != nil {
-					f.OK, f.Says, f.Cure = false, err.Error(), "remove "+h.Dir()+" and run `go run . lab --setup-only`"
+					f.OK, f.Says, f.Cure = false, err.Error(), "remove "+h.Dir()+" and run `go run ./pkg/lab --setup-only`"
 				} else {
 					f.Says = fmt.Sprintf("in %.1f s", time.Since(start).Seconds())
 				}
@@ -74,7 +74,7 @@ func newDoctor() *cobra.Command {
 			if missing > 0 {
 				return ErrFailed
 			}
-			fmt.Fprintln(out, asTyped("Everything is in place"+exception+": `go run . lab` opens the notebooks."))
+			fmt.Fprintln(out, asTyped("Everything is in place"+exception+": `go run ./pkg/lab` opens the notebooks."))
 			return nil
 		},
 	}

@@ -12,6 +12,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/internal/publish/vscode"
+	"github.com/faultline-go/faultline/pkg/internal/setup"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
@@ -50,6 +51,13 @@ func newKernelInstall() *cobra.Command {
 			}
 			name := filepath.Base(filepath.Dir(path))
 			fmt.Fprintf(cmd.OutOrStdout(), "Kernel %q installed in %s\n", name, path)
+			if user {
+				link, err := setup.Home{Root: h.Root}.LinkExtension(data)
+				if err != nil {
+					return fmt.Errorf("the extension for JupyterLab cannot be installed (%v): check the folder's permissions", err)
+				}
+				fmt.Fprintf(cmd.OutOrStdout(), "Extension for JupyterLab installed in %s\n", link)
+			}
 			if name != jupyter.KernelName {
 				fmt.Fprintln(cmd.OutOrStdout(), "Your own GoNB kernel is unchanged: choose the kernel “Go (Faultline)” for the course's notebooks.")
 			}

@@ -6,15 +6,32 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/internal/command/labcommand"
-	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/internal/setup"
 )
 
 func newLab() *cobra.Command {
-	return labcommand.New(func(cmd *cobra.Command) (jupyter.Home, error) {
-		h, err := findHome(cmd.Context(), cmd.OutOrStdout())
-		if err != nil {
-			return h, err
-		}
-		return furnish(h, cmd.OutOrStdout())
-	})
+	lab := labcommand.New()
+	cmd := &cobra.Command{
+		Use:     "lab",
+		Short:   labcommand.Short,
+		Example: labcommand.Example,
+		Args: func(cmd *cobra.Command, args []string) error {
+			if dash := cmd.ArgsLenAtDash(); dash >= 0 {
+				return lab.Accept(args[:dash], args[dash:])
+			}
+			return lab.Accept(args, nil)
+		},
+		RunE: func(cmd *cobra.Command, _ []string) error {
+			h, err := findHome(cmd.Context(), cmd.OutOrStdout())
+			if err == nil {
+				h, err = furnish(h, cmd.OutOrStdout())
+			}
+			if err != nil {
+				return err
+			}
+			return lab.Run(cmd.Context(), setup.Home{Root: h.Root, Folder: h.Folder}, cmd.OutOrStdout())
+		},
+	}
+	cmd.Flags().AddGoFlagSet(lab.Flags)
+	return cmd
 }

@@ -7,13 +7,15 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/setup"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
 // newWarm compiles what grading needs, so that the first grade is as fast as
 // the next. Set-up calls it.
 func newWarm() *cobra.Command {
-	return &cobra.Command{
+	var echarts bool
+	cmd := &cobra.Command{
 		Use:    jupyter.WarmVerb,
 		Short:  "Compile what grading needs; set-up calls this",
 		Hidden: true,
@@ -23,8 +25,13 @@ func newWarm() *cobra.Command {
 			if err != nil {
 				return err
 			}
+			if echarts {
+				return setup.Home{Root: h.Root}.InstallEChartsExtras(cmd.Context())
+			}
 			_, err = grade.Open(cmd.Context(), h.Root, course.Exercises)
 			return err
 		},
 	}
+	cmd.Flags().BoolVar(&echarts, "echarts", false, "download ECharts' map and extensions instead; a chart in the lab calls this")
+	return cmd
 }

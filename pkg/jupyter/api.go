@@ -29,7 +29,7 @@ type Finding = setup.Finding
 // run at the same time, and a set-up that was cut short is completed.
 func Setup(ctx context.Context, h Home, out io.Writer) error { return setup.Setup(ctx, h.inner(), out) }
 
-// SetupKernel is [Setup] without the Python packages that only instructors need.
+// SetupKernel is [Setup] without the instructors' Python packages, and without ECharts' map and extensions.
 func SetupKernel(ctx context.Context, h Home, out io.Writer) error {
 	return setup.SetupKernel(ctx, h.inner(), out)
 }

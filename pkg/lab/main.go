@@ -1,29 +1,46 @@
 //go:build !windows
 
-// Command lab does what `go run . lab` does, with the same flags. It has only that one
-// command, so on a first start it compiles sooner, and set-up builds the whole program
-// while the user reads.
+// Command lab starts the lab in a clone. It is the command `faultline lab` alone, and needs
+// no other module, so on a first start it compiles in seconds. Set-up then builds the
+// kernel and the whole program while the user reads.
 package main
 
 import (
+	"context"
+	"io"
 	"os"
-	"strings"
+	"os/signal"
+	"syscall"
 
-	"github.com/spf13/cobra"
-
-	"github.com/faultline-go/faultline/pkg/internal/command"
 	"github.com/faultline-go/faultline/pkg/internal/command/labcommand"
-	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
+	"github.com/faultline-go/faultline/pkg/internal/setup"
 )
 
-const name = "go run ./pkg/lab"
-
 func main() {
-	cmd := labcommand.New(func(*cobra.Command) (jupyter.Home, error) { return jupyter.FindHere() })
-	cmd.Annotations = map[string]string{cobra.CommandDisplayNameAnnotation: name}
-	cmd.Example = strings.ReplaceAll(cmd.Example, "go run . lab", name)
-	cmd.CompletionOptions.DisableDefaultCmd = true
-	if err := command.Execute(cmd, os.Args[1:], os.Stdout, os.Stderr); err != nil {
-		os.Exit(command.Fail(os.Stderr, err.Error()))
+	if err := run(os.Args[1:], terminal.Filter(os.Stdout)); err != nil {
+		os.Exit(terminal.Fail(os.Stderr, err.Error()))
 	}
+}
+
+func run(args []string, out io.Writer) error {
+	lab := labcommand.New()
+	help := lab.Flags.Bool("help", false, "help for "+name)
+	beforeDash, afterDash, err := parse(lab.Flags, args)
+	if err != nil {
+		return err
+	}
+	if *help {
+		return printHelp(out, lab.Flags)
+	}
+	if err := lab.Accept(beforeDash, afterDash); err != nil {
+		return err
+	}
+	h, err := setup.FindHere()
+	if err != nil {
+		return err
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM)
+	defer stop()
+	return lab.Run(ctx, h, out)
 }

@@ -4,6 +4,7 @@ import (
 	"os"
 
 	"github.com/faultline-go/faultline/pkg/internal/command"
+	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
 )
 
-func main() { os.Exit(command.Fail(os.Stderr, command.NotOnWindows("lab").Error())) }
+func main() { os.Exit(terminal.Fail(os.Stderr, command.NotOnWindows("lab").Error())) }

@@ -32,12 +32,6 @@ func Execute(root *cobra.Command, args []string, stdout, stderr io.Writer) error
 	return err
 }
 
-// Fail prints an error, and returns the exit code for it.
-func Fail(stderr io.Writer, problem string) int {
-	fmt.Fprintf(terminal.Filter(stderr), "faultline: %s\n", problem)
-	return 2
-}
-
 // NotOnWindows returns the error of a command that does not exist on Windows.
 func NotOnWindows(name string) error {
 	return fmt.Errorf("%s does not run on Windows itself: use WSL 2, with Faultline's folder in the Linux home directory, or Docker", name)

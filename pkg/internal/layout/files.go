@@ -14,6 +14,10 @@ const (
 	// embeds these copies, because the notebooks in exercises/ may have been solved in place.
 	// In a class's folder it also holds a copy of Lessons, from which reset restores a lesson.
 	Blank = "pkg/course/blank"
+	// FrontEnd is the folder of the scripts and styles, and LabExtension is the file into
+	// which those for JupyterLab are bundled.
+	FrontEnd     = "pkg/web/src"
+	LabExtension = "pkg/web/lab.json"
 	// Lessons is the folder of the lessons, and Further that of the further reading.
 	Lessons = "notebooks"
 	Further = Lessons + "/further"
@@ -81,8 +85,8 @@ func isSkippedFile(name string) bool {
 }
 
 // IsCode reports whether a file that Walk visits can change what a compiled program does.
-// The front end's sources and the blank exercises cannot, because they are read from disk.
+// The front end and the blank exercises cannot, because they are read from disk.
 func IsCode(name string) bool {
-	return strings.HasPrefix(name, "pkg/") &&
-		!strings.HasPrefix(name, "pkg/web/src/") && !strings.HasPrefix(name, Blank+"/")
+	return strings.HasPrefix(name, "pkg/") && name != LabExtension &&
+		!strings.HasPrefix(name, FrontEnd+"/") && !strings.HasPrefix(name, Blank+"/")
 }

@@ -159,6 +159,7 @@ var table = []Package{
 	{"pkg/internal/sample", 1, Tooling, LabOnly, "Decides whether tests try all cases or a sample."},
 	{"pkg/internal/saved", 1, Tooling, LabOnly, "Reads text files in any common encoding."},
 	{"pkg/internal/command/terminal", 0, Tooling, Nowhere, "Keeps text from files harmless in a terminal."},
+	{"pkg/internal/command/terminal/editor", 1, Tooling, Nowhere, "Reads lines from a terminal, with a history."},
 	{"pkg/internal/shard", 0, Tooling, LabOnly, "Splits work between machines, and checks the parts before a merge."},
 	{"pkg/internal/show", 0, Tooling, LabOnly, "Formats values with the names of their types."},
 	{"pkg/internal/grading", 0, Tooling, LabOnly, "Has the rules that turn attempts into grades."},

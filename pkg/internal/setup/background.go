@@ -56,6 +56,10 @@ func (h Home) setupFile() string {
 // startSetup returns as soon as only background steps are left, and continues with
 // those until they are done or stop is called.
 func (h Home) startSetup(ctx context.Context, report *reporter, instructor bool) (stop func(), err error) {
+	scope := forStudents
+	if instructor {
+		scope = forInstructors
+	}
 	ctx, cancel := context.WithCancel(ctx)
 	usable, ended := make(chan struct{}), make(chan struct{})
 	open := sync.OnceFunc(func() { close(usable) })
@@ -64,7 +68,7 @@ func (h Home) startSetup(ctx context.Context, report *reporter, instructor bool)
 	go func() {
 		defer close(ended)
 		opened := false
-		err := h.setUp(ctx, report, instructor, func(unfinished []step) {
+		err := h.setUp(ctx, report, scope, func(unfinished []step) {
 			if slices.ContainsFunc(unfinished, func(s step) bool { return !s.background }) {
 				return
 			}

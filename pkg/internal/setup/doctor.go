@@ -18,7 +18,7 @@ type Finding struct {
 	Cure     string // what to do; "" if OK
 }
 
-const setUpCure = "run `go run . lab --setup-only`"
+const setUpCure = "run `go run ./pkg/lab --setup-only`"
 
 // Examine looks at all that the laboratory needs, changing nothing and
 // without the network.
@@ -59,6 +59,9 @@ func examinePython(ctx context.Context) Finding {
 	py, err := findPython(ctx)
 	if err != nil {
 		says, cure, _ := strings.Cut(err.Error(), ": ")
+		if uvDownload("") != nil {
+			return Finding{Name: "Python 3", Optional: true, Says: says, Cure: setUpCure + ", which has uv download Python " + providedVersion}
+		}
 		return Finding{Name: "Python 3", Says: says, Cure: cure}
 	}
 	if py.noVenv {

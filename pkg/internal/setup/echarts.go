@@ -3,41 +3,72 @@ package setup
 import (
 	"context"
 	"os"
+	"path"
 	"path/filepath"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/frontend"
+	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
 )
 
-// echartsPins is the file, below the root, that pins the ECharts library.
-const echartsPins = "pkg/jupyter/echarts.json"
+// These files, below the root, pin the ECharts library, and its world map and extensions.
+const (
+	echartsPins       = "pkg/jupyter/echarts.json"
+	echartsExtrasPins = "pkg/jupyter/echarts.extras.json"
+)
 
 // echartsStep adds ECharts to our JupyterLab extension. It must follow the step
-// that installs the extension, because that one empties the folder.
+// that installs the extension, because that one replaces the folder.
 func (h Home) echartsStep() step {
+	s := h.echartsFilesStep(echartsPins)
+	s.name, s.says, s.missing = "echarts", "the ECharts library", "go-echarts charts cannot be shown"
+	return s
+}
+
+// echartsExtrasStep does ahead what a chart otherwise asks for through [Home.InstallEChartsExtras].
+func (h Home) echartsExtrasStep() step {
+	s := h.echartsFilesStep(echartsExtrasPins)
+	s.name, s.says, s.missing = "echarts-extras", "ECharts' map and extensions", "the first chart that needs them downloads them"
+	return s
+}
+
+func (h Home) echartsFilesStep(pins string) step {
 	return step{
-		name: "echarts", says: "the ECharts library",
 		key: func() (string, error) {
-			pins, _ := os.ReadFile(filepath.Join(h.Root, echartsPins)) // installECharts reports a missing file
-			return fingerprint("2", string(pins)), nil
+			list, _ := os.ReadFile(filepath.Join(h.Root, pins)) // installECharts reports a missing file
+			return fingerprint("2", string(list)), nil
 		},
-		makes:    []string{h.echartsDir()},
-		do:       h.installECharts,
-		optional: true, missing: "go-echarts charts cannot be shown", background: true,
+		check: func(context.Context) error {
+			files, err := h.pinned(pins)
+			for _, f := range files {
+				if _, err := os.Stat(filepath.Join(h.echartsDir(), path.Base(f.Path))); err != nil {
+					return err
+				}
+			}
+			return err
+		},
+		do:       func(ctx context.Context) error { return h.installECharts(ctx, pins) },
+		optional: true, background: true,
 	}
+}
+
+// InstallEChartsExtras adds ECharts' world map and extensions to our JupyterLab extension.
+func (h Home) InstallEChartsExtras(ctx context.Context) error {
+	return h.installECharts(ctx, echartsExtrasPins)
 }
 
 func (h Home) echartsDir() string { return filepath.Join(h.extensionDir(), "static", "echarts") }
 
-func (h Home) installECharts(ctx context.Context) error {
-	if err := os.RemoveAll(h.echartsDir()); err != nil {
-		return h.writable(err)
-	}
-	files, err := h.PinnedFiles(ctx, echartsPins)
+func (h Home) installECharts(ctx context.Context, pins string) error {
+	files, err := h.PinnedFiles(ctx, pins)
 	if err != nil {
 		return err
 	}
 	if err := os.MkdirAll(h.echartsDir(), 0o755); err != nil {
 		return h.writable(err)
 	}
-	return h.writable(frontend.Files(files).Write(h.echartsDir()))
+	for name, content := range files {
+		if err := atomicfile.Write(filepath.Join(h.echartsDir(), name), content, 0o644); err != nil {
+			return h.writable(err)
+		}
+	}
+	return nil
 }

@@ -9,6 +9,7 @@ import (
 	"fmt"
 	"os"
 	"path/filepath"
+	"slices"
 	"testing"
 	"testing/fstest"
 )
@@ -33,7 +34,7 @@ func homeWithPackage(t *testing.T, content string) (h Home, published string) {
 func TestEChartsIsDownloadedOnce(t *testing.T) {
 	h, published := homeWithPackage(t, "library")
 	for range 2 {
-		if err := h.installECharts(t.Context()); err != nil {
+		if err := h.installECharts(t.Context(), echartsPins); err != nil {
 			t.Fatal(err)
 		}
 		if content, err := os.ReadFile(filepath.Join(h.echartsDir(), "echarts.min.js")); string(content) != "library" {
@@ -46,13 +47,43 @@ func TestEChartsIsDownloadedOnce(t *testing.T) {
 		}
 	}
 	write(t, filepath.Join(h.pinnedCache(echartsPins), "echarts.min.js"), "damaged", 0o644)
-	oneSentence(t, h.installECharts(t.Context()), "could not download", "check the network")
+	oneSentence(t, h.installECharts(t.Context(), echartsPins), "could not download", "check the network")
 }
 
 func TestEChartsWithAnotherHashIsNotUsed(t *testing.T) {
 	h, _ := homeWithPackage(t, "something else")
-	oneSentence(t, h.installECharts(t.Context()), "is not the file that", "not used")
+	oneSentence(t, h.installECharts(t.Context(), echartsPins), "is not the file that", "not used")
 	if exists(filepath.Join(h.echartsDir(), "echarts.min.js")) {
 		t.Error("the file was installed")
+	}
+}
+
+// A lab's set-up leaves out the map and the extensions. A chart can ask for them, and Setup has them.
+func TestEChartsExtrasAreFetchedOnlyWhenAskedFor(t *testing.T) {
+	h, _ := homeWithPackage(t, "library")
+	if err := os.Rename(filepath.Join(h.Root, echartsPins), filepath.Join(h.Root, echartsExtrasPins)); err != nil {
+		t.Fatal(err)
+	}
+	extras := h.echartsExtrasStep()
+	for scope, want := range map[extent]bool{forStudents: false, forInstructors: false, everything: true} {
+		if got := slices.ContainsFunc(h.labSteps(machine{}, scope), func(s step) bool { return s.name == extras.name }); got != want {
+			t.Errorf("set-up %d fetches them: %v", scope, got)
+		}
+	}
+	if extras.works(t.Context()) == nil {
+		t.Error("they count as installed before the download")
+	}
+	if err := errors.Join(h.InstallEChartsExtras(t.Context()), extras.works(t.Context())); err != nil {
+		t.Error(err)
+	}
+}
+
+func TestAFailedDownloadLeavesECharts(t *testing.T) {
+	h, _ := homeWithPackage(t, "something else")
+	installed := filepath.Join(h.echartsDir(), "echarts.min.js")
+	write(t, installed, "earlier", 0o644)
+	err := h.installECharts(t.Context(), echartsPins)
+	if content, _ := os.ReadFile(installed); err == nil || string(content) != "earlier" {
+		t.Errorf("after the error %v, the library is %q", err, content)
 	}
 }

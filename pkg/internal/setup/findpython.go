@@ -25,7 +25,7 @@ type python struct {
 	minor   int    // 11; 0 for Python 2
 	// unusual is true for PyPy and for free-threaded builds, which need other wheels.
 	unusual bool
-	noVenv  bool // Debian packages the venv module separately
+	noVenv  bool // it lacks venv, or both ensurepip and pip, which Debian packages separately
 }
 
 func (p python) hasWheels() bool {
@@ -43,10 +43,14 @@ func (p python) unsupported() string {
 // pythonProbe prints the version, followed by a word for each obstacle to set-up.
 const pythonProbe = `import sys, sysconfig; w = ['%d.%d.%d' % sys.version_info[:3]]; ` +
 	`w += ['unusual'] * bool(hasattr(sys, 'pypy_version_info') or sysconfig.get_config_var('Py_GIL_DISABLED')); ` +
-	`exec('try: import venv, ensurepip\nexcept ImportError: w.append("novenv")'); print(' '.join(w))`
+	`has = sys.version_info >= (3, 4) and __import__('importlib.util').util.find_spec; ` +
+	`w += ['novenv'] * (not (has and has('venv') and (has('ensurepip') or has('pip')))); ` +
+	`print(' '.join(w))`
 
 func probePython(ctx context.Context, path string) (p python, ok bool) {
-	answer, err := exec.CommandContext(ctx, path, "-c", pythonProbe).Output()
+	cmd := exec.CommandContext(ctx, path, "-c", pythonProbe)
+	cmd.Env = append(os.Environ(), "PYTHONPATH=", "PYTHONNOUSERSITE=1") // Set-up would not see a pip there.
+	answer, err := cmd.Output()
 	words := strings.Fields(string(answer))
 	if err != nil || len(words) == 0 {
 		return p, false
@@ -84,7 +88,7 @@ func pythonsInPath() (paths []string) {
 // packages for it. Its errors are whole sentences.
 func findPython(ctx context.Context) (python, error) {
 	var others []python
-	for _, path := range pythonsInPath() {
+	for _, path := range append(pythonsInPath(), providedPythons()...) {
 		if p, ok := probePython(ctx, path); ok && p.hasWheels() && !p.noVenv {
 			return p, nil
 		} else if ok {

@@ -26,6 +26,10 @@ type Home struct {
 	// Folder is the absolute path of the reader's own folder, with notebooks,
 	// exercises and progress; "" is Root.
 	Folder string
+
+	staging bool      // the Python environment is the one that is being built
+	yields  bool      // commands run with a low priority
+	report  *reporter // of the set-up that is running, if any
 }
 
 // Course is the folder that the reader works in.
@@ -38,7 +42,12 @@ func (h Home) Own() string { return filepath.Join(h.Course(), ".faultline") }
 func (h Home) Dir() string { return filepath.Join(h.Root, ".faultline") }
 
 // Venv is the Python environment.
-func (h Home) Venv() string { return filepath.Join(h.Dir(), "venv") }
+func (h Home) Venv() string {
+	if h.staging {
+		return filepath.Join(h.Dir(), "venv.new")
+	}
+	return filepath.Join(h.Dir(), "venv")
+}
 
 // Python is the interpreter of the environment.
 func (h Home) Python() string { return filepath.Join(h.Venv(), "bin", "python") }

@@ -5,6 +5,8 @@ import (
 	"os"
 	"path/filepath"
 	"runtime"
+
+	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
 )
 
 // KernelName is the kernelspec's name. It is GoNB's own, so that the notebooks
@@ -52,7 +54,7 @@ func (h Home) InstallKernel(data string) (string, error) {
 	if err := os.MkdirAll(dir, 0o755); err != nil {
 		return "", err
 	}
-	return path, os.WriteFile(path, append(content, '\n'), 0o644)
+	return path, atomicfile.Write(path, append(content, '\n'), 0o644)
 }
 
 // isForeign says whether a kernel.json is there that starts another program.

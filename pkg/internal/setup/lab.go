@@ -3,13 +3,11 @@ package setup
 import (
 	"bytes"
 	"context"
-	"crypto/rand"
+	_ "embed"
 	"encoding/json"
 	"errors"
 	"fmt"
 	"io"
-	"net"
-	"net/http"
 	"os"
 	"os/exec"
 	"os/signal"
@@ -61,7 +59,11 @@ func Lab(ctx context.Context, h Home, opt LabOptions, out io.Writer) error {
 		opt.Dir = h.Course()
 	}
 	if opt.Token == "" {
-		opt.Token = rand.Text()
+		token, err := newToken()
+		if err != nil {
+			return fmt.Errorf("the lab cannot make a token, because the system gives no random numbers: %w", err)
+		}
+		opt.Token = token
 	}
 	// A closed terminal ends the laboratory as Ctrl-C does.
 	ctx, stop := signal.NotifyContext(ctx, syscall.SIGHUP)
@@ -90,12 +92,20 @@ func Lab(ctx context.Context, h Home, opt LabOptions, out io.Writer) error {
 		return err
 	}
 	defer hold.Close()
-	if err := cmd.Start(); err != nil {
+	ready, child, err := os.Pipe()
+	if err != nil {
+		return err
+	}
+	defer ready.Close()
+	cmd.ExtraFiles = []*os.File{child}
+	err = cmd.Start()
+	child.Close()
+	if err != nil {
 		return fmt.Errorf("JupyterLab does not start (%v): run `go run . doctor`", err)
 	}
 	ended := make(chan error, 1)
 	go func() { ended <- cmd.Wait() }()
-	if err := waitReady(ctx, opt, port, ended); err != nil {
+	if err := waitReady(ctx, origin(opt.IP, port), ready, ended); err != nil {
 		return err
 	}
 	announce(opt, port, out)
@@ -107,9 +117,25 @@ func Lab(ctx context.Context, h Home, opt LabOptions, out io.Writer) error {
 	return labEnd(err)
 }
 
+// newToken returns 128 random bits as text. Package crypto/rand would compile math/big first.
+func newToken() (string, error) {
+	source, err := os.Open("/dev/urandom")
+	if err != nil {
+		return "", err
+	}
+	defer source.Close()
+	var bits [16]byte
+	_, err = io.ReadFull(source, bits[:])
+	return fmt.Sprintf("%X", bits), err
+}
+
+//go:embed ready.py
+var readyScript string
+
 func (h Home) labCommand(ctx context.Context, opt LabOptions, port int) *exec.Cmd {
 	const run = "from jupyterlab.labapp import main\nimport sys\nsys.exit(main())\n"
-	argv := []string{"-c", lifeline + run,
+	watch := fmt.Sprintf("_report_ready(%q, %d)\n", reachable(opt.IP), port)
+	argv := []string{"-c", lifeline + readyScript + watch + run,
 		"--no-browser", "--ServerApp.root_dir=" + opt.Dir,
 		"--ServerApp.ip=" + opt.IP, "--ServerApp.port=" + strconv.Itoa(port), "--ServerApp.port_retries=0",
 		"--ServerApp.log_level=ERROR", "--LabApp.log_level=ERROR",
@@ -117,6 +143,9 @@ func (h Home) labCommand(ctx context.Context, opt LabOptions, port int) *exec.Cm
 	}
 	if data := h.listable(h.Data()); data != h.Data() { // JupyterLab would resolve the link
 		argv = append(argv, "--LabApp.app_dir="+filepath.Join(data, "lab"))
+	}
+	if !h.isBuilt() { // A kernel answers only once it is built, and Jupyter would give up after a minute.
+		argv = append(argv, "--MappingKernelManager.kernel_info_timeout=1800")
 	}
 	if os.Geteuid() == 0 {
 		argv = append(argv, "--allow-root")
@@ -175,33 +204,29 @@ func (w *labOutput) Write(p []byte) (int, error) {
 	return len(p), nil
 }
 
-// waitReady returns once the server answers.
-func waitReady(ctx context.Context, opt LabOptions, port int, ended chan error) error {
-	url := fmt.Sprintf("http://%s/api", net.JoinHostPort(reachable(opt.IP), strconv.Itoa(port)))
-	client := http.Client{Timeout: 2 * time.Second}
-	deadline := time.After(startTimeout)
-	poll := time.NewTicker(100 * time.Millisecond)
-	defer poll.Stop()
-	for {
-		select {
-		case <-ctx.Done():
-			<-ended
-			return errors.New("interrupted before JupyterLab had started")
-		case err := <-ended:
-			return labEnd(err)
-		case <-deadline:
-			return fmt.Errorf("JupyterLab does not answer at %s after %v: run `go run . doctor`", url, startTimeout)
-		case <-poll.C:
+// waitReady returns once the server has reported on the pipe ready that it accepts connections.
+func waitReady(ctx context.Context, address string, ready io.Reader, ended chan error) error {
+	listens := make(chan struct{})
+	go func() {
+		if n, _ := ready.Read(make([]byte, 1)); n > 0 {
+			close(listens)
 		}
-		if answer, err := client.Get(url); err == nil {
-			answer.Body.Close()
-			return nil
-		}
+	}()
+	select {
+	case <-listens:
+		return nil
+	case <-ctx.Done():
+		<-ended
+		return errors.New("interrupted before JupyterLab had started")
+	case err := <-ended:
+		return labEnd(err)
+	case <-time.After(startTimeout):
+		return fmt.Errorf("JupyterLab does not answer at %s after %v: run `go run . doctor`", address, startTimeout)
 	}
 }
 
 func announce(opt LabOptions, port int, out io.Writer) {
-	url := fmt.Sprintf("http://%s%s?token=%s", net.JoinHostPort(reachable(opt.IP), strconv.Itoa(port)), opt.baseURL(), opt.Token)
+	url := origin(opt.IP, port) + opt.baseURL() + "?token=" + opt.Token
 	fmt.Fprintf(out, "JupyterLab is at %s (press Ctrl+C to stop it)\n", url)
 	if !opt.NoBrowser && !openBrowser(url) {
 		fmt.Fprintln(out, "No browser could be opened: open the address yourself.")
@@ -226,14 +251,6 @@ func (opt LabOptions) baseURL() string {
 	return "/" + prefix + "/"
 }
 
-// reachable is the address by which this machine reaches a server on ip.
-func reachable(ip string) string {
-	if parsed := net.ParseIP(ip); parsed != nil && parsed.IsUnspecified() {
-		return thisMachine
-	}
-	return ip
-}
-
 func openBrowser(url string) bool {
 	opener := "xdg-open"
 	if runtime.GOOS == "darwin" {
@@ -252,42 +269,4 @@ func labEnd(err error) error {
 		return nil
 	}
 	return fmt.Errorf("JupyterLab stopped unexpectedly (%v): its output is above; `go run . doctor` checks the set-up", err)
-}
-
-// choosePort finds a free port. One that was asked for and is taken is an
-// error; the usual one is replaced by the next that is free.
-func choosePort(ip string, want int) (int, error) {
-	if want != 0 {
-		if want < 0 || want > 65535 {
-			return 0, fmt.Errorf("--port is %d, but a port is a number from 1 to 65535", want)
-		}
-		if err := tryPort(ip, want); err != nil {
-			return 0, fmt.Errorf("port %d is taken (%v): choose another with --port, or leave --port out to get a free one", want, plainNet(err))
-		}
-		return want, nil
-	}
-	var err error
-	for port := defaultPort; port < defaultPort+100; port++ {
-		if err = tryPort(ip, port); err == nil {
-			return port, nil
-		}
-	}
-	return 0, fmt.Errorf("none of the ports %d to %d of %s is free (%v): choose one with --port", defaultPort, defaultPort+99, ip, plainNet(err))
-}
-
-func tryPort(ip string, port int) error {
-	l, err := net.Listen("tcp", net.JoinHostPort(ip, strconv.Itoa(port)))
-	if err != nil {
-		return err
-	}
-	return l.Close()
-}
-
-// plainNet strips the operation and address from a network error.
-func plainNet(err error) error {
-	var errno syscall.Errno
-	if errors.As(err, &errno) {
-		return errno
-	}
-	return err
 }

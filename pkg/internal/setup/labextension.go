@@ -2,31 +2,41 @@ package setup
 
 import (
 	"encoding/json"
+	"errors"
+	"fmt"
+	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"slices"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/frontend"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 )
 
 // extensionName is the extension's name in JupyterLab.
 const extensionName = "faultline-charts"
 
+const staleExtension = layout.FrontEnd + " has changed, but JupyterLab shows the earlier version until you run " +
+	"`go test ./pkg/internal/publish/frontend -update` and start the lab again"
+
+// packedExtension is the content of [layout.LabExtension]. That file is generated and
+// committed, because compiling esbuild would take longer than the rest of the way to the home page.
+type packedExtension struct {
+	Sources string            `json:"sources"` // the fingerprint of the front end that was bundled
+	Files   map[string]string `json:"files"`   // by path within the extension's folder
+}
+
 func (h Home) extensionDir() string {
 	return filepath.Join(h.Data(), "labextensions", extensionName)
 }
 
-// extensionFiles returns our prebuilt JupyterLab extension, by path within its folder.
-func (h Home) extensionFiles() (frontend.Files, error) {
-	bundler := frontend.Bundler{Root: h.Root}
-	modules, err := bundler.Modules("hosts/lab/extension.js", "hosts/lab/style.css")
-	if err != nil {
-		return nil, err
+// PackExtension returns the content of [layout.LabExtension] for the bundled loader and modules.
+func (h Home) PackExtension(loader []byte, modules map[string][]byte) ([]byte, error) {
+	parts := []string{string(loader)}
+	for _, name := range slices.Sorted(maps.Keys(modules)) {
+		parts = append(parts, name, string(modules[name]))
 	}
-	loader, err := bundler.Script("hosts/lab/remoteEntry.js")
-	if err != nil {
-		return nil, err
-	}
-	version := frontend.Files{"loader": loader, "modules": []byte(modules.Version())}.Version()
+	version := fingerprint(parts...)[:16] // keeps a browser's cache from mixing two versions
 	entry := "static/remoteEntry." + version + ".js"
 	about, err := json.MarshalIndent(map[string]any{
 		"name": extensionName, "version": "1.0.0", "description": "Shows Faultline's pictures, and gives exercises their buttons.",
@@ -35,28 +45,102 @@ func (h Home) extensionFiles() (frontend.Files, error) {
 			"_build": map[string]string{"load": entry, "mimeExtension": "./mimeExtension", "extension": "./extension"},
 		},
 	}, "", "  ")
-	files := frontend.Files{entry: loader, "package.json": append(about, '\n')}
-	for name, content := range modules {
-		files["static/"+version+"/"+name] = content
+	if err != nil {
+		return nil, err
 	}
-	return files, err
+	packed := packedExtension{Files: map[string]string{entry: string(loader), "package.json": string(about) + "\n"}}
+	for name, content := range modules {
+		packed.Files["static/"+version+"/"+name] = string(content)
+	}
+	if packed.Sources, err = h.frontEndKey(); err != nil {
+		return nil, err
+	}
+	content, err := json.MarshalIndent(packed, "", "\t")
+	return append(content, '\n'), err
 }
 
-// extensionKey fingerprints the bundled extension. Bundling takes a few hundredths of a second.
+// frontEndKey fingerprints the scripts and styles.
+func (h Home) frontEndKey() (string, error) {
+	var parts []string
+	root := os.DirFS(h.Root)
+	err := layout.Walk(root, layout.FrontEnd, func(name string, _ fs.DirEntry) error {
+		if !slices.Contains([]string{".js", ".css", ".json"}, filepath.Ext(name)) {
+			return nil // an editor's or a file manager's
+		}
+		content, err := fs.ReadFile(root, name)
+		parts = append(parts, name, string(content))
+		return err
+	})
+	return fingerprint(parts...), err
+}
+
+func (h Home) readExtension() (packed packedExtension, err error) {
+	content, err := os.ReadFile(filepath.Join(h.Root, layout.LabExtension))
+	if err == nil {
+		err = json.Unmarshal(content, &packed)
+	}
+	if err == nil && packed.Files["package.json"] == "" {
+		err = errors.New("it has no package.json")
+	}
+	if err != nil {
+		return packed, fmt.Errorf("%s cannot be read (%v): restore the file with git and run this again", layout.LabExtension, err)
+	}
+	return packed, nil
+}
+
+// extensionIsStale reports whether the front end has been edited since the extension was bundled.
+func (h Home) extensionIsStale() bool {
+	packed, unreadable := h.readExtension() // installExtension reports that
+	sources, err := h.frontEndKey()
+	return unreadable == nil && err == nil && sources != packed.Sources
+}
+
 func (h Home) extensionKey() (string, error) {
-	files, err := h.extensionFiles()
-	return fingerprint("3", h.Root, files.Version()), err
+	content, _ := os.ReadFile(filepath.Join(h.Root, layout.LabExtension)) // installExtension reports a missing file
+	return fingerprint("4", string(content)), nil
 }
 
 // installExtension writes the extension to where JupyterLab looks for prebuilt
 // extensions, in place of an older one.
 func (h Home) installExtension() error {
-	files, err := h.extensionFiles()
+	packed, err := h.readExtension()
 	if err != nil {
 		return err
 	}
-	if err := os.RemoveAll(h.extensionDir()); err != nil {
-		return err
+	fresh := filepath.Join(h.Data(), extensionName+".new") // where JupyterLab does not look
+	if err := os.RemoveAll(fresh); err != nil {
+		return h.writable(err)
 	}
-	return files.Write(h.extensionDir())
+	defer os.RemoveAll(fresh)
+	for name, content := range packed.Files {
+		path := filepath.Join(fresh, filepath.FromSlash(name))
+		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
+			return h.writable(err)
+		}
+		if err := os.WriteFile(path, []byte(content), 0o644); err != nil {
+			return h.writable(err)
+		}
+	}
+	return h.writable(replaceFolder(h.extensionDir(), fresh))
+}
+
+// LinkExtension gives our extension to each JupyterLab that reads a data folder, such as the
+// one that [UserData] returns. It returns the path of the link, which follows later updates.
+func (h Home) LinkExtension(data string) (string, error) {
+	link := filepath.Join(data, "labextensions", extensionName)
+	ours, err := os.Stat(h.extensionDir())
+	if err != nil {
+		return "", err
+	}
+	if there, err := os.Stat(link); err == nil && os.SameFile(there, ours) {
+		return link, nil
+	}
+	fresh := filepath.Join(data, extensionName+".new")
+	if err := errors.Join(os.MkdirAll(data, 0o755), os.RemoveAll(fresh)); err != nil {
+		return "", err
+	}
+	if err := os.Symlink(h.extensionDir(), fresh); err != nil {
+		return "", err
+	}
+	return link, replaceFolder(link, fresh)
 }

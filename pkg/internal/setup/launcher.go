@@ -117,7 +117,7 @@ func homeOfKernel() (Home, error) {
 	if hereErr != nil {
 		return Home{}, hereErr
 	}
-	return Home{}, fmt.Errorf("%s is not set up: run `go run . lab --setup-only` there", here.Root)
+	return Home{}, fmt.Errorf("%s is not set up: run `go run ./pkg/lab --setup-only` there", here.Root)
 }
 
 // ready reports whether a kernel can start.

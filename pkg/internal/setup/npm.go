@@ -1,12 +1,8 @@
 package setup
 
 import (
-	"archive/tar"
-	"compress/gzip"
 	"context"
-	"errors"
 	"fmt"
-	"io"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -54,7 +50,7 @@ func (h Home) npmPack(ctx context.Context, dir string, packages []string) (archi
 func (h Home) installNode(ctx context.Context, dir string) error {
 	interpreter := h.Python()
 	if !h.hasPip() {
-		py, err := findPython(ctx)
+		py, err := h.providePython(ctx)
 		if err != nil {
 			return err
 		}
@@ -65,29 +61,4 @@ func (h Home) installNode(ctx context.Context, dir string) error {
 		interpreter = filepath.Join(venv, "bin", "python")
 	}
 	return h.pip(ctx, interpreter, dir, nodeWheel, "--no-deps", "--only-binary=:all:")
-}
-
-// walkArchive calls visit for each entry of a gzipped tar file.
-func walkArchive(path string, visit func(name string, content io.Reader) error) error {
-	file, err := os.Open(path)
-	if err != nil {
-		return err
-	}
-	defer file.Close()
-	unzipped, err := gzip.NewReader(file)
-	if err != nil {
-		return fmt.Errorf("%s cannot be unpacked: %w", filepath.Base(path), err)
-	}
-	for entries := tar.NewReader(unzipped); ; {
-		entry, err := entries.Next()
-		if errors.Is(err, io.EOF) {
-			return nil
-		}
-		if err != nil {
-			return fmt.Errorf("%s cannot be unpacked: %w", filepath.Base(path), err)
-		}
-		if err := visit(entry.Name, entries); err != nil {
-			return err
-		}
-	}
 }

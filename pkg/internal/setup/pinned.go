@@ -6,12 +6,14 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io"
 	"os"
+	"os/exec"
 	"path"
 	"path/filepath"
 	"slices"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
 )
 
 // pinnedFile is one file of a JavaScript library.
@@ -27,12 +29,12 @@ func (f pinnedFile) matches(content []byte) bool {
 
 // pinnedCache keeps the downloaded files of a library, so that only its first use needs a network.
 func (h Home) pinnedCache(pins string) string {
-	return filepath.Join(h.Dir(), strings.TrimSuffix(path.Base(pins), ".json"))
+	library, _, _ := strings.Cut(path.Base(pins), ".")
+	return filepath.Join(h.Dir(), library)
 }
 
-// PinnedFiles returns the files of a JavaScript library by their base names. The JSON file
-// pins, below the root, lists their npm packages and hashes. They are downloaded once.
-func (h Home) PinnedFiles(ctx context.Context, pins string) (map[string][]byte, error) {
+// pinned reads a file of pins.
+func (h Home) pinned(pins string) ([]pinnedFile, error) {
 	var library struct{ Files []pinnedFile }
 	list, err := os.ReadFile(filepath.Join(h.Root, pins))
 	if err == nil {
@@ -41,18 +43,28 @@ func (h Home) PinnedFiles(ctx context.Context, pins string) (map[string][]byte, 
 	if err != nil {
 		return nil, fmt.Errorf("%s cannot be read: %w", pins, err)
 	}
+	return library.Files, nil
+}
+
+// PinnedFiles returns the files of a JavaScript library by their base names. The JSON file
+// pins, below the root, lists their npm packages and hashes. They are downloaded once.
+func (h Home) PinnedFiles(ctx context.Context, pins string) (map[string][]byte, error) {
+	pinned, err := h.pinned(pins)
+	if err != nil {
+		return nil, err
+	}
 	files := map[string][]byte{}
-	for _, f := range library.Files {
+	for _, f := range pinned {
 		files[path.Base(f.Path)], _ = os.ReadFile(filepath.Join(h.pinnedCache(pins), path.Base(f.Path))) // a missing file has the wrong hash
 	}
 	wrong := func(f pinnedFile) bool { return !f.matches(files[path.Base(f.Path)]) }
-	if slices.ContainsFunc(library.Files, wrong) {
-		if err := h.downloadPinned(ctx, library.Files, h.pinnedCache(pins), files); err != nil {
+	if slices.ContainsFunc(pinned, wrong) {
+		if err := h.downloadPinned(ctx, pinned, h.pinnedCache(pins), files); err != nil {
 			return nil, err
 		}
 	}
-	if i := slices.IndexFunc(library.Files, wrong); i >= 0 {
-		return nil, fmt.Errorf("%s in %s is not the file that %s pins, so it is not used", library.Files[i].Path, library.Files[i].Package, pins)
+	if i := slices.IndexFunc(pinned, wrong); i >= 0 {
+		return nil, fmt.Errorf("%s in %s is not the file that %s pins, so it is not used", pinned[i].Path, pinned[i].Package, pins)
 	}
 	return files, nil
 }
@@ -72,19 +84,27 @@ func (h Home) downloadPinned(ctx context.Context, pinned []pinnedFile, cache str
 		packages = append(packages, f.Package)
 	}
 	archives, err := h.npmPack(ctx, dir, slices.Compact(packages))
-	for _, archive := range archives {
-		err = errors.Join(err, walkArchive(archive, func(name string, entry io.Reader) error {
-			i := slices.IndexFunc(pinned, func(f pinnedFile) bool { return name == "package/"+f.Path })
-			if i < 0 {
-				return nil
-			}
-			content, err := io.ReadAll(entry)
-			if err != nil || !pinned[i].matches(content) { // another package may have a file of this name
-				return err
-			}
-			found[path.Base(name)] = content
-			return h.writable(os.WriteFile(filepath.Join(cache, path.Base(name)), content, 0o644))
-		}))
+	if err != nil {
+		return err
 	}
-	return err
+	// Package archive/tar needs cgo, which would delay the README's first command.
+	tar, err := exec.LookPath("tar")
+	if err != nil {
+		return errors.New("the library cannot be unpacked: install tar and run this again")
+	}
+	for _, f := range pinned {
+		for _, archive := range archives {
+			// Another package may lack the file, or have a different one of this name.
+			content, _ := exec.CommandContext(ctx, tar, "-xzOf", archive, "package/"+f.Path).Output()
+			if !f.matches(content) {
+				continue
+			}
+			found[path.Base(f.Path)] = content
+			if err := atomicfile.Write(filepath.Join(cache, path.Base(f.Path)), content, 0o644); err != nil {
+				return h.writable(err)
+			}
+			break
+		}
+	}
+	return ctx.Err()
 }

@@ -17,22 +17,39 @@ const (
 	requirements = "requirements.txt" // relative to the root, because uv splits paths at spaces
 )
 
-// makeVenv creates the Python environment and installs what students need into it.
-// What an interrupted attempt or another version of Python has left is removed first.
+// makeVenv creates a Python environment with what students need, and with the instructors'
+// tools if the present one has them. It replaces the present one only when it is complete.
 func (h Home) makeVenv(ctx context.Context) error {
-	py, err := findPython(ctx)
+	py, err := h.providePython(ctx)
 	if err != nil {
 		return err
 	}
-	if err := os.RemoveAll(h.Venv()); err != nil {
+	fresh := h
+	fresh.staging = true
+	if err := os.RemoveAll(fresh.Venv()); err != nil { // of an attempt that was killed
 		return h.writable(err)
 	}
+	defer os.RemoveAll(fresh.Venv())
 	// Adding pip takes Python several seconds, and uv a fraction of one.
-	if _, err := h.run(ctx, command{dir: h.Root, only: h.pipEnv(), argv: []string{py.path, "-m", "venv", "--without-pip", h.listable(h.Venv())}}); err != nil {
+	create := []string{py.path, "-m", "venv", "--without-pip", h.listable(fresh.Venv())}
+	if _, err := h.run(ctx, command{dir: h.Root, only: fresh.pipEnv(), argv: create}); err != nil {
 		return h.venvProblem(py, err)
 	}
-	return h.install(ctx, py, "-c", requirements, "jupyterlab", "nbclient", "notebook")
+	err = fresh.install(ctx, py, "-c", requirements, "jupyterlab", "nbclient", "notebook")
+	if err == nil && exists(h.script("nbgrader")) {
+		err = fresh.install(ctx, py, "-r", requirements)
+	}
+	if err != nil {
+		return err
+	}
+	if err := fresh.checkVenv(ctx); err != nil {
+		return fmt.Errorf("the Python packages were installed, but %w: look for the cause in %s and run this again", err, h.log())
+	}
+	return h.writable(replaceFolder(h.Venv(), fresh.Venv()))
 }
+
+// script returns the path of a program in the environment.
+func (h Home) script(name string) string { return filepath.Join(h.Venv(), "bin", name) }
 
 // addInstructorPackages installs the rest of the pinned packages.
 func (h Home) addInstructorPackages(ctx context.Context) error {
@@ -40,7 +57,10 @@ func (h Home) addInstructorPackages(ctx context.Context) error {
 	if !ok {
 		return fmt.Errorf("%s does not run: remove %s and run this again", h.Python(), h.Venv())
 	}
-	return h.install(ctx, py, "-r", requirements)
+	if err := h.install(ctx, py, "-r", requirements); err != nil {
+		return err
+	}
+	return h.writable(h.relocateScripts())
 }
 
 // checkVenv returns an error unless the environment's Python runs and finds JupyterLab.
@@ -60,7 +80,7 @@ func (h Home) install(ctx context.Context, py python, what ...string) error {
 	if h.installWithUV(ctx, py, what) == nil {
 		return nil
 	}
-	if err := h.addPip(ctx); err != nil {
+	if err := h.addPip(ctx, py); err != nil {
 		return h.venvProblem(py, err)
 	}
 	// The pip that comes with Python may take four times as long as a newer one,
@@ -72,16 +92,20 @@ func (h Home) install(ctx context.Context, py python, what ...string) error {
 	return nil
 }
 
-// addPip gives the environment the pip that comes with Python, unless it has one.
-func (h Home) addPip(ctx context.Context) error {
+// addPip gives the environment the pip that comes with Python, unless it has one. A Python
+// without ensurepip may have a pip of its own, which then installs one.
+func (h Home) addPip(ctx context.Context, py python) error {
 	if h.hasPip() {
 		return nil
 	}
 	_, err := h.run(ctx, command{dir: h.Root, only: h.pipEnv(), argv: []string{h.Python(), "-m", "ensurepip", "--default-pip"}})
-	return err
+	if err == nil || py.noVenv || !noVenvModule.MatchString(outputOf(err)) {
+		return err
+	}
+	return h.pip(ctx, py.path, filepath.Join(h.Venv(), "lib", fmt.Sprintf("python3.%d", py.minor), "site-packages"), newPip)
 }
 
-func (h Home) hasPip() bool { return exists(filepath.Join(h.Venv(), "bin", "pip")) }
+func (h Home) hasPip() bool { return exists(h.script("pip")) }
 
 // pip installs packages into the folder target or, if that is "", into our
 // environment. Only flags can override where a pip.conf sends them, because pip ignores
@@ -112,6 +136,8 @@ func (h Home) venvProblem(py python, err error) error {
 		return h.diskFull()
 	case py.noVenv || noVenvModule.MatchString(output):
 		return fmt.Errorf("Python %s at %s has no venv module: install it (on Debian and Ubuntu the package is python3-venv) and run this again", py.version, py.path)
+	case pipRefused.MatchString(output):
+		return h.pipProblem(py, err)
 	}
 	return fmt.Errorf("the Python environment could not be created (%w): the details are in %s", err, h.log())
 }

@@ -21,7 +21,7 @@ func setUpPython(t *testing.T, h Home) error {
 	if err := os.MkdirAll(h.stamps(), 0o755); err != nil {
 		t.Fatal(err)
 	}
-	_, err := h.labSteps(machine{}, false)[0].perform(t.Context(), h, h.newReporter(io.Discard))
+	_, err := h.labSteps(machine{}, forStudents)[0].perform(t.Context(), h, h.newReporter(io.Discard))
 	return err
 }
 
@@ -101,7 +101,7 @@ func TestSetupResumesAfterAFault(t *testing.T) {
 	for _, c := range []struct{ variable, value, message string }{
 		{"FAKE_PIP_ERROR", "OSError: [Errno 28] No space left on device", "the disk is full"},
 		{"FAKE_PIP_ERROR", "Failed to establish a new connection", "could not be downloaded: check the network"},
-		{"FAKE_ELSEWHERE", t.TempDir(), "jupyter-lab is missing"},
+		{"FAKE_ELSEWHERE", t.TempDir(), "does not find JupyterLab"},
 	} {
 		t.Setenv(c.variable, c.value)
 		oneSentence(t, setUpPython(t, h), c.message, "run this again")
@@ -112,7 +112,7 @@ func TestSetupResumesAfterAFault(t *testing.T) {
 		if err := setUpPython(t, h); err != nil {
 			t.Errorf("after %s: %v", c.value, err)
 		}
-		if err := os.Remove(h.stamp("python")); err != nil {
+		if err := os.RemoveAll(h.Dir()); err != nil {
 			t.Error(err)
 		}
 	}

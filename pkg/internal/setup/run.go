@@ -35,6 +35,9 @@ func (f *failure) Error() string {
 
 func (f *failure) Unwrap() error { return f.err }
 
+// lowPriority is the niceness of the builds that run beside the lab.
+const lowPriority = 10
+
 // run executes the command and returns its output, both streams together.
 func (h Home) run(ctx context.Context, c command) (string, error) {
 	cmd := exec.CommandContext(ctx, c.argv[0], c.argv[1:]...)
@@ -47,7 +50,13 @@ func (h Home) run(ctx context.Context, c command) (string, error) {
 	var output bytes.Buffer
 	cmd.Stdout, cmd.Stderr = &output, &output
 	ownGroup(cmd)
-	err := cmd.Run()
+	err := cmd.Start()
+	if err == nil {
+		if h.yields { // Without this, the lab would only open later.
+			_ = syscall.Setpriority(syscall.PRIO_PGRP, cmd.Process.Pid, lowPriority)
+		}
+		err = cmd.Wait()
+	}
 	h.record(c.argv, output.String(), err)
 	if err != nil {
 		return output.String(), &failure{argv: c.argv, output: output.String(), err: err}

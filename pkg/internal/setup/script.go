@@ -17,7 +17,7 @@ var lifeline string
 // its own. The program ends when its standard input is closed. It fails unless kernels can start.
 func (h Home) Script(ctx context.Context, program string, args ...string) (*exec.Cmd, error) {
 	if !h.ready() || !exists(h.Python()) {
-		return nil, fmt.Errorf("%s is not set up: run `go run . lab --setup-only` there", h.Root)
+		return nil, fmt.Errorf("%s is not set up: run `go run ./pkg/lab --setup-only` there", h.Root)
 	}
 	cmd := exec.CommandContext(ctx, h.Python(), append([]string{"-c", lifeline + program}, args...)...)
 	cmd.Env = h.JupyterEnv()

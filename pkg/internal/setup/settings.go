@@ -8,6 +8,8 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+
+	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
 )
 
 const (
@@ -97,13 +99,13 @@ func (h Home) writeSettings() error {
 		if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 			return err
 		}
-		if err := os.WriteFile(path, []byte(content), 0o644); err != nil {
+		if err := atomicfile.Write(path, []byte(content), 0o644); err != nil {
 			return err
 		}
 	}
 	packages, err := fs.Glob(os.DirFS(h.Venv()), "lib/python3*/site-packages")
 	for _, dir := range packages {
-		err = errors.Join(err, os.WriteFile(filepath.Join(h.Venv(), dir, "faultline.pth"), []byte(modulesFirst), 0o644))
+		err = errors.Join(err, atomicfile.Write(filepath.Join(h.Venv(), dir, "faultline.pth"), []byte(modulesFirst), 0o644))
 	}
 	return err
 }

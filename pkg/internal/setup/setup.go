@@ -3,6 +3,7 @@ package setup
 import (
 	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -10,8 +11,6 @@ import (
 	"slices"
 	"sync"
 	"time"
-
-	"github.com/gofrs/flock"
 )
 
 // Setup makes whatever of the clone's environment is missing: the Python
@@ -23,16 +22,25 @@ import (
 // Each step is reported to out with the time it took. An error is one
 // sentence that says what to do.
 func Setup(ctx context.Context, h Home, out io.Writer) error {
-	return h.setUp(ctx, h.newReporter(out), true, nil)
+	return h.setUp(ctx, h.newReporter(out), everything, nil)
 }
 
-// SetupKernel is [Setup] without the Python packages that only instructors need.
+// SetupKernel is [Setup] without the instructors' Python packages, and without ECharts' map and extensions.
 func SetupKernel(ctx context.Context, h Home, out io.Writer) error {
-	return h.setUp(ctx, h.newReporter(out), false, nil)
+	return h.setUp(ctx, h.newReporter(out), forStudents, nil)
 }
+
+// extent says how much a set-up prepares. Each includes the one before it.
+type extent int
+
+const (
+	forStudents extent = iota
+	forInstructors
+	everything // so that nothing needs a network later
+)
 
 // setUp does the steps. If observe is set, it is called with the unfinished steps after each step.
-func (h Home) setUp(ctx context.Context, report *reporter, instructor bool, observe func(unfinished []step)) error {
+func (h Home) setUp(ctx context.Context, report *reporter, scope extent, observe func(unfinished []step)) error {
 	for _, dir := range []string{h.Dir(), h.Bin(), h.Cells(), h.stamps(), h.state()} {
 		if err := os.MkdirAll(dir, 0o755); err != nil {
 			return h.writable(err)
@@ -53,13 +61,19 @@ func (h Home) setUp(ctx context.Context, report *reporter, instructor bool, obse
 	if err != nil {
 		return err
 	}
+	if h.extensionIsStale() {
+		report.warn(staleExtension)
+	}
 	if observe != nil && h.buildsProgramLate() {
 		if err := writeScript(h.Faultline(), standIn); err != nil {
 			return h.writable(err)
 		}
 	}
+	h.report = report
+	builder := h
+	builder.yields = observe != nil && h.buildsProgramLate()
 	start := time.Now()
-	ran, err := h.perform(ctx, report, observe, h.labSteps(m, instructor), h.toolSteps(m))
+	ran, err := h.perform(ctx, report, observe, h.labSteps(m, scope), builder.toolSteps(m))
 	if err == nil && ran {
 		report.say("Set up in %.1f s.", time.Since(start).Seconds())
 	}
@@ -102,22 +116,6 @@ func (h Home) perform(ctx context.Context, report *reporter, observe func([]step
 	return ran, err
 }
 
-// lock makes set-ups of one clone take turns.
-func (h Home) lock(ctx context.Context, report *reporter) (unlock func(), err error) {
-	lock := flock.New(filepath.Join(h.Dir(), "lock"))
-	got, err := lock.TryLock()
-	if err != nil {
-		return nil, h.writable(err)
-	}
-	if !got {
-		report.say("Another set-up of this clone is running; waiting for it.")
-		if got, err = lock.TryLockContext(ctx, 200*time.Millisecond); err != nil || !got {
-			return nil, fmt.Errorf("interrupted while waiting for another set-up of %s", h.Root)
-		}
-	}
-	return func() { _ = lock.Unlock() }, nil
-}
-
 // machine is what set-up finds on the computer and builds upon.
 type machine struct {
 	goCmd     string
@@ -143,7 +141,7 @@ func (h Home) machine(ctx context.Context) (machine, error) {
 // steps lists all of set-up. Each depends on the ones before it in its own list
 // only through what its key holds.
 func (h Home) steps(m machine) []step {
-	return slices.Concat(h.labSteps(m, true), h.toolSteps(m))
+	return slices.Concat(h.labSteps(m, everything), h.toolSteps(m))
 }
 
 // always is the key of a step that depends on no file of the clone.
@@ -152,29 +150,32 @@ func always(parts ...string) func() (string, error) {
 }
 
 // labSteps make JupyterLab, and what it draws with.
-func (h Home) labSteps(m machine, instructor bool) []step {
+func (h Home) labSteps(m machine, scope extent) []step {
 	pins := func() (string, error) {
 		pins, err := h.fileKey(requirements)
-		return fingerprint("1", newPip, pins, h.Root), err
+		return fingerprint("2", newPip, pins), err
 	}
-	script := func(name string) string { return filepath.Join(h.Venv(), "bin", name) }
 	steps := []step{
 		{
 			name: "python", says: "Python packages (JupyterLab, nbclient)",
 			key:   pins,
-			makes: []string{h.Python(), script("jupyter-lab")},
+			makes: []string{h.Python(), h.script("jupyter-lab")},
 			check: h.checkVenv,
 			do:    h.makeVenv,
+
+			keepsOld: true,
 		}, {
 			name: "settings", says: "JupyterLab's settings",
-			key:   always("1", h.Root, settingsText()),
+			key:   always("2", h.Root, settingsText()),
 			makes: []string{h.Python(), filepath.Join(h.Venv(), "etc", "jupyter", "nbgrader_config.py")},
-			do:    func(context.Context) error { return h.writable(h.writeSettings()) },
+			do:    func(context.Context) error { return h.writable(errors.Join(h.writeSettings(), h.relocateScripts())) },
 		}, {
 			name: "charts", says: "our extension of JupyterLab",
 			key:   h.extensionKey,
 			makes: []string{h.Python(), filepath.Join(h.extensionDir(), "package.json")},
-			do:    func(context.Context) error { return h.writable(h.installExtension()) },
+			do:    func(context.Context) error { return h.installExtension() },
+
+			keepsOld: true,
 		}, {
 			name: "kernelspec", says: "the kernel's entry in Jupyter",
 			key:   always("1", h.Root, m.goCmd),
@@ -187,15 +188,27 @@ func (h Home) labSteps(m machine, instructor bool) []step {
 			},
 		},
 	}
-	if instructor {
+	if scope >= forInstructors {
 		steps = append(steps, step{
 			name: instructorStep, says: "tools for instructors (nbgrader, JupyterLite)",
 			key:   pins,
-			makes: []string{script("nbgrader"), script("jupyter-lite")},
+			makes: []string{h.script("nbgrader"), h.script("jupyter-lite")},
 			do:    h.addInstructorPackages,
+
+			keepsOld: true,
 		})
 	}
-	return append(steps, h.echartsStep())
+	// The downloads that follow would compete with JupyterLab's, so they come last.
+	steps = append(steps, step{
+		name: "modules", says: "Go modules, downloaded ahead",
+		key:      always("1", m.modules),
+		do:       func(ctx context.Context) error { return h.downloadModules(ctx, m.goCmd) },
+		optional: true, missing: "each build downloads what it needs", background: true,
+	}, h.echartsStep())
+	if scope == everything {
+		steps = append(steps, h.echartsExtrasStep())
+	}
+	return steps
 }
 
 const instructorStep = "instructor"
@@ -225,7 +238,7 @@ func (h Home) toolSteps(m machine) []step {
 	}
 	cells := step{
 		name: "cells", says: "packages for cells, compiled once",
-		key:      always("2", m.goVersion, m.sources),
+		key:      always("2", m.goVersion, m.sources, h.Root), // Go compiles a moved module again.
 		do:       func(ctx context.Context) error { return h.warm(ctx, m.goCmd) },
 		optional: true, missing: "the first cells will be slow", background: true,
 	}
@@ -235,7 +248,8 @@ func (h Home) toolSteps(m machine) []step {
 		do:       h.warmSandbox,
 		optional: true, missing: "the first grade will be slow", background: true,
 	}
-	if program.background = h.buildsProgramLate(); program.background {
+	if h.buildsProgramLate() { // The stand-in waits for both.
+		kernel.background, program.background = true, true
 		return []step{kernel, cells, program, sandbox}
 	}
 	return []step{kernel, program, cells, sandbox}

@@ -9,7 +9,7 @@ import (
 	"syscall"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/frontend"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
@@ -19,7 +19,7 @@ import (
 const fakePython = `#!/bin/sh
 version=${FAKE_VERSION:-3.11.2}
 bin=$(dirname "$0")
-case "$2" in *find_spec*) [ -e "$bin/packages-$version" ]; exit;; esac
+case "$2" in *"find_spec('jupyterlab')"*) [ -e "$bin/packages-$version" ]; exit;; esac
 echo "$@" >> "$FAKE_LOG"
 case "$*" in
 "-c "*) echo "$version";;
@@ -56,15 +56,25 @@ func smallClone(t *testing.T) Home {
 		}
 		write(t, filepath.Join(h.Root, name), string(content), 0o644)
 	}
-	if err := os.CopyFS(filepath.Join(h.Root, frontend.Dir), os.DirFS(filepath.Join(real.Root, frontend.Dir))); err != nil {
-		t.Fatal(err)
-	}
+	write(t, filepath.Join(h.Root, layout.FrontEnd, "lab.js"), "", 0o644)
+	packExtension(t, h, "first")
+	write(t, filepath.Join(h.Root, echartsExtrasPins), "{}", 0o644)
 	write(t, filepath.Join(h.Root, "requirements.txt"), "jupyterlab==0\n", 0o644)
 	write(t, filepath.Join(h.Root, echartsPins), "{}", 0o644)
 	write(t, filepath.Join(h.Root, gonbMain, "main.go.txt"), "package main\n\nfunc main() {}\n", 0o644)
 	write(t, filepath.Join(h.Root, "main.go"), "package main\n\nfunc main() {}\n", 0o644)
 	write(t, filepath.Join(h.Root, "pkg", "sim", "sim.go"), "package sim\n\nconst Outside = -1\n", 0o644)
 	return h
+}
+
+// packExtension gives a clone a current bundle of the extension, whose module has this content.
+func packExtension(t *testing.T, h Home, content string) {
+	t.Helper()
+	packed, err := h.PackExtension([]byte("loader"), map[string][]byte{"extension.js": []byte(content)})
+	if err != nil {
+		t.Fatal(err)
+	}
+	write(t, filepath.Join(h.Root, layout.LabExtension), string(packed), 0o644)
 }
 
 func write(t testing.TB, path, content string, mode os.FileMode) {
@@ -79,11 +89,16 @@ func write(t testing.TB, path, content string, mode os.FileMode) {
 
 // quickGo is the go command, except that it builds nothing, which would take seconds.
 // Set-up itself builds everything before these tests run. If FAKE_GATE is set, building
-// the packages for cells waits for that file, and fails if it is not empty.
+// the packages for cells waits for that file, and fails if it is not empty. Building a
+// program waits for FAKE_KERNEL_GATE.
 const quickGo = `#!/bin/sh
 case "$*" in
-*.new*) while [ "$1" != -o ]; do shift; done; cp "$0" "$2";;
-warm | index) ;;
+*.new*)
+	while [ "$1" != -o ]; do shift; done
+	while [ -n "$FAKE_KERNEL_GATE" ] && [ ! -e "$FAKE_KERNEL_GATE" ]; do sleep 0.05; done
+	cp "$0" "$2";;
+guard*) echo "$@";;
+warm | index | "list -deps"*) ;;
 "build -tags"*)
 	while [ -n "$FAKE_GATE" ] && [ ! -e "$FAKE_GATE" ]; do sleep 0.05; done
 	if [ -s "$FAKE_GATE" ]; then echo "dial tcp: connection refused"; exit 1; fi;;
@@ -100,7 +115,7 @@ func onlyThese(t *testing.T, scripts map[string]string) (log string) {
 	for name, script := range scripts {
 		write(t, filepath.Join(dir, name), script, 0o755)
 	}
-	for _, name := range []string{"sh", "mkdir", "cp", "touch", "dirname", "sleep", "git"} {
+	for _, name := range []string{"sh", "mkdir", "cp", "touch", "dirname", "sleep", "git", "tar", "gzip"} {
 		path, err := exec.LookPath(name)
 		if err != nil {
 			t.Fatal(err)

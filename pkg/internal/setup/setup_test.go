@@ -153,7 +153,7 @@ func TestKilledSetupIsCompleted(t *testing.T) {
 		t.Fatal(err)
 	}
 	_ = child.Wait()
-	halfDone, _ := fs.Glob(os.DirFS(h.Venv()), "leftover-*")
+	halfDone, _ := fs.Glob(os.DirFS(h.Venv()+".new"), "leftover-*")
 	if len(halfDone) != 1 {
 		t.Fatalf("the child left %q", halfDone)
 	}
@@ -227,19 +227,20 @@ func TestSetupHeedsNoSettingsOfTheCallersPython(t *testing.T) {
 	if err := setUpPython(t, h); err != nil {
 		t.Fatal(err)
 	}
-	if want := " " + h.Venv() + " http://index -m pip install -c"; asked(t, log, want) != 1 {
+	if want := " " + h.Venv() + ".new http://index -m pip install -c"; asked(t, log, want) != 1 {
 		said, _ := os.ReadFile(log)
 		t.Errorf("no call is %q:\n%s", want, said)
 	}
 }
 
-// On a first start, the lab opens before our program is built. Until then, the state lists the
-// lessons, a kernel starts, and other commands wait. The stand-in never counts as a build.
+// On a first start, the lab opens before the kernel and our program are built. Until then, the state
+// lists the lessons, and each command waits for its program. The stand-in never counts as a build.
 func TestLabOpensBeforeTheProgramIsBuilt(t *testing.T) {
 	path := os.Getenv("PATH")
 	onlyThese(t, map[string]string{"python3": fakePython})
 	h, gate := smallClone(t), filepath.Join(t.TempDir(), "gate")
 	t.Setenv("FAKE_GATE", gate)
+	t.Setenv("FAKE_KERNEL_GATE", gate+"-kernel")
 	write(t, filepath.Join(h.Notebooks(), "01-a.ipynb"), `{"nbformat": 4, "nbformat_minor": 5, "metadata": {}, "cells": [{"id": "a", "cell_type": "markdown", "metadata": {}, "source": "# First"}]}`, 0o644)
 	write(t, filepath.Join(h.Notebooks(), "02-broken.ipynb"), `{`, 0o644)
 	start := func() (stop func()) {
@@ -260,8 +261,15 @@ func TestLabOpensBeforeTheProgramIsBuilt(t *testing.T) {
 	if state, _ := os.ReadFile(h.setupFile()); !strings.Contains(string(state), `"lessons":[{"path":"notebooks/01-a.ipynb","title":"First"}]`) {
 		t.Errorf("the state is %s", state)
 	}
-	write(t, filepath.Join(h.Bin(), "gonb"), "#!/bin/sh\necho \"$@\"\n", 0o755)
-	if said := run("kernel", "run", "a b.json"); said != "guard a b.json\n" {
+	kernel := make(chan string, 1)
+	go func() { kernel <- run("kernel", "run", "a b.json") }()
+	select {
+	case said := <-kernel:
+		t.Fatalf("the kernel has not waited for its program, and says %q", said)
+	case <-time.After(200 * time.Millisecond):
+	}
+	write(t, gate+"-kernel", "", 0o644)
+	if said := <-kernel; said != "guard a b.json\n" {
 		t.Errorf("the kernel's start says %q", said)
 	}
 	stop()

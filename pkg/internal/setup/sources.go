@@ -13,7 +13,7 @@ import (
 
 // sourceKey fingerprints the module's sources: what our program and the
 // packages that cells import are built from. Tests do not count, and neither
-// does the front end, which set-up bundles from its files.
+// does the front end, which set-up reads from its files.
 func (h Home) sourceKey() (string, error) {
 	sum := sha256.New()
 	add := func(name string) error {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/frontend"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 )
 
 // stepKeys returns the key of each step of set-up, by its name.
@@ -31,9 +31,8 @@ func TestEditingTheFrontEndBuildsNoGo(t *testing.T) {
 		path, content string
 		repeated      []string
 	}{
-		{frontend.Dir + "/components/quiz/style.css", "p { color: red }", []string{"charts"}},
-		{frontend.Dir + "/components/cluster/viewer.js", "export const showCluster = () => 1;", []string{"charts"}},
-		{frontend.Dir + "/hosts/pages/page.js", "", nil},
+		{layout.FrontEnd + "/components/quiz/style.css", "p { color: red }", nil},
+		{layout.LabExtension, "{}", []string{"charts"}},
 		{"pkg/web/node_modules/a/a.go", "package a", nil},
 		{"pkg/sim/sim.go", "package sim", []string{"cells", "faultline", "gonb", "sandbox"}},
 	} {

@@ -8,14 +8,17 @@ import (
 )
 
 // standIn takes the place of our program until set-up has built it for the first time, so
-// that the lab can open before that. The kernel's program can do `kernel run` itself. Any
+// that the lab can open before that. `kernel run` waits only for the kernel's program. Any
 // other command waits for the real program, which replaces this file.
-const standIn = standInHead + `if [ "$1 $2" = "kernel run" ]; then exec "${0%/*}/gonb" guard "$3"; fi
-building() { grep -qs '"faultline":' "$` + setupVariable + `"; }
-if building && [ -t 2 ]; then echo "This command will run as soon as set-up has built faultline." >&2; fi
-while building; do sleep 1; done
+const standIn = standInHead + `building() { grep -qs "\"$1\":" "$` + setupVariable + `" && kill -0 $PPID 2>/dev/null; }
+if [ "$1 $2" = "kernel run" ]; then
+	while building gonb; do sleep 0.2; done
+	if [ -x "${0%/*}/gonb" ]; then exec "${0%/*}/gonb" guard "$3"; fi
+fi
+if building faultline && [ -t 2 ]; then echo "This command will run as soon as set-up has built faultline." >&2; fi
+while building faultline; do sleep 1; done
 if ! head -c 99 "$0" | grep -q '^# A stand-in'; then exec "$0" "$@"; fi
-echo "faultline: set-up has not built this program: run 'go run . lab', which continues the set-up" >&2
+echo "faultline: set-up has not built this program: run 'go run ./pkg/lab', which continues the set-up" >&2
 exit 2
 `
 

@@ -32,6 +32,10 @@ type step struct {
 	optional bool
 	missing  string
 
+	// keepsOld says that do leaves an earlier result alone unless it succeeds. If that
+	// result works, a failure is only a warning.
+	keepsOld bool
+
 	// background says that the lab may open before the step is done.
 	background bool
 }
@@ -69,6 +73,7 @@ func (s step) perform(ctx context.Context, h Home, out *reporter) (ran bool, err
 	if ctx.Err() != nil { // an interrupted check says nothing about the result
 		return false, errInterrupted
 	}
+	oldStamp, _ := os.ReadFile(h.stamp(s.name)) // a step that was never done has none
 	if err := os.Remove(h.stamp(s.name)); err != nil && !errors.Is(err, os.ErrNotExist) {
 		return false, h.writable(err)
 	}
@@ -78,6 +83,9 @@ func (s step) perform(ctx context.Context, h Home, out *reporter) (ran bool, err
 		if err = s.works(ctx); err != nil {
 			err = fmt.Errorf("the step %q reported no error, but %w: look for the cause in %s and run this again", s.says, err, h.log())
 		}
+	} else if s.keepsOld && s.works(context.WithoutCancel(ctx)) == nil {
+		s.optional, s.missing = true, "the previous version stays in use"
+		_ = os.WriteFile(h.stamp(s.name), oldStamp, 0o644) // without it, the step is merely done again
 	}
 	switch {
 	case err == nil:

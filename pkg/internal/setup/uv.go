@@ -20,7 +20,7 @@ func (h Home) installWithUV(ctx context.Context, py python, what []string) error
 	settings, err := h.pipSettings(ctx, interpreter)
 	if err != nil { // Debian's Python has no pip outside of environments.
 		interpreter = h.Python()
-		if err = h.addPip(ctx); err == nil {
+		if err = h.addPip(ctx, py); err == nil {
 			settings, err = h.pipSettings(ctx, interpreter)
 		}
 	}

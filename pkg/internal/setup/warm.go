@@ -37,6 +37,15 @@ func (h Home) warm(ctx context.Context, goCmd string) error {
 	return ctx.Err()
 }
 
+// downloadModules fetches the modules of the cells and of our program while the kernel is compiled.
+func (h Home) downloadModules(ctx context.Context, goCmd string) error {
+	argv := slices.Concat([]string{goCmd, "list", "-deps", "-f", "{{/* nothing */}}", ".", gonbui}, chartlibs.Packages)
+	if _, err := h.run(ctx, command{dir: h.Root, env: []string{"GOWORK=off"}, argv: argv}); err != nil {
+		return h.goProblem("faultline", err)
+	}
+	return nil
+}
+
 // CellPackages lists our packages that a cell may import.
 func (h Home) CellPackages(ctx context.Context) ([]string, error) {
 	goCmd, err := findGo()

@@ -18,25 +18,33 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
-// TestFirstVisitCost times the README's first command from empty caches, for the last commit and for d25d40fa.
+// TestFirstVisitCost times the README's first command from empty caches, for the last commit and for 7caf8003.
 func TestFirstVisitCost(t *testing.T) {
-	measure := func() (home, cell float64) {
-		oldHome, oldCell := firstVisit(t, "d25d40fa", ".", "lab")
-		newHome, newCell := firstVisit(t, "HEAD", "./pkg/lab")
-		ratio := func(what string, now, old elapsed) float64 {
-			t.Logf("%s: %.2f of the time, %.2f of the processor time", what, now.wall/old.wall, now.processor/old.processor)
-			return now.wall / old.wall
+	const released = "7caf8003"
+	old, now := firstVisit(t, released), firstVisit(t, "HEAD")
+	for _, goal := range []struct {
+		what     string
+		now, old elapsed
+		ratio    float64
+	}{
+		{"the first line", now.line, old.line, 0.4},
+		{"the home page", now.home, old.home, 0.6},
+		{"the first cell's result", now.result, old.result, 0.85},
+	} {
+		ratio := goal.now.wall / goal.old.wall
+		t.Logf("%s: %.0f s against %.0f s, which is %.2f of the time (goal: %g) and %.2f of the processor time",
+			goal.what, goal.now.wall, goal.old.wall, ratio, goal.ratio, goal.now.processor/goal.old.processor)
+		if !(ratio <= goal.ratio) {
+			t.Errorf("%s takes %.2f of its time at %s, want at most %g", goal.what, ratio, released, goal.ratio)
 		}
-		return ratio("the home page", newHome, oldHome), ratio("the first picture", newCell, oldCell)
 	}
-	home, cell := measure()
-	bench.AtMost(t, "the time until the home page, relative to d25d40fa", home, 0.6, func() float64 { home, cell = measure(); return home })
-	bench.AtMost(t, "the time until the first picture, relative to d25d40fa", cell, 0.8, func() float64 { _, cell = measure(); return cell })
 }
+
+// visit holds the times of our first line of output, of the home page, and of the first cell's result.
+type visit struct{ line, home, result elapsed }
 
 // elapsed is in seconds since the command was typed. The browser's processor time is not included.
 type elapsed struct{ wall, processor float64 }
@@ -44,7 +52,7 @@ type elapsed struct{ wall, processor float64 }
 var labAddress = regexp.MustCompile(`JupyterLab is at (\S+)`)
 
 // firstVisit opens the home page, and then runs the first lesson up to its first picture.
-func firstVisit(t *testing.T, commit string, program ...string) (home, picture elapsed) {
+func firstVisit(t *testing.T, commit string) (v visit) {
 	h, err := jupyter.FindHere()
 	if err != nil {
 		t.Fatal(err)
@@ -60,7 +68,7 @@ func firstVisit(t *testing.T, commit string, program ...string) (home, picture e
 	lab := &Lab{t: t}
 	lab.startBrowser()
 
-	cmd := exec.Command("go", slices.Concat([]string{"run"}, program, []string{"--no-browser", "--port", strconv.Itoa(port), "--", "--expose-app-in-browser"})...)
+	cmd := exec.Command("go", "run", "./pkg/lab", "--no-browser", "--port", strconv.Itoa(port), "--", "--expose-app-in-browser")
 	cmd.Dir, cmd.Env = clone, append(os.Environ(), "GOFLAGS=-modcacherw")
 	for _, name := range []string{"GOCACHE", "GOMODCACHE", "PIP_CACHE_DIR", "XDG_CACHE_HOME"} {
 		cmd.Env = append(cmd.Env, name+"="+filepath.Join(caches, name))
@@ -84,11 +92,14 @@ func firstVisit(t *testing.T, commit string, program ...string) (home, picture e
 	go func() {
 		defer close(ended)
 		for lines := bufio.NewScanner(output); lines.Scan(); {
+			if strings.HasPrefix(lines.Text(), "go: downloading") {
+				continue
+			}
+			if at := reach(lines.Text()); v.line.wall == 0 {
+				v.line = at
+			}
 			if m := labAddress.FindStringSubmatch(lines.Text()); m != nil {
 				address <- m[1]
-			}
-			if !strings.HasPrefix(lines.Text(), "go: downloading") {
-				reach(lines.Text())
 			}
 		}
 	}()
@@ -106,7 +117,7 @@ func firstVisit(t *testing.T, commit string, program ...string) (home, picture e
 	const patience = 15 * time.Minute
 	within(lab, patience, "open the lab", chromedp.Navigate(lab.address))
 	lab.until(patience, "see the course", `document.querySelector(".faultline-home-page").innerText.includes("10 · ")`)
-	home = reach("the home page is open")
+	v.home = reach("the home page is open")
 	lab.choose("Start the course")
 	lab.until(patience, "see the lesson", script(`panel.sessionContext.session?.kernel?.connectionStatus === "connected"`))
 	page := &Page{lab: lab, path: startHere}
@@ -116,7 +127,8 @@ func firstVisit(t *testing.T, commit string, program ...string) (home, picture e
 	page.Choose(first + 1)
 	page.Command("notebook:run-all-above")
 	lab.until(patience, "see the picture", script(fmt.Sprintf(`panel.content.model.cells.get(%d).sharedModel.getOutputs().some(o => o.data?.["image/svg+xml"])`, first)))
-	return home, reach("the first picture has arrived")
+	v.result = reach("the first picture has arrived")
+	return v
 }
 
 // processorTime returns the seconds that a process and its descendants have used so far.

@@ -5,45 +5,54 @@
 package labcommand
 
 import (
+	"context"
+	"flag"
 	"fmt"
+	"io"
 
-	"github.com/spf13/cobra"
-
-	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/internal/setup"
 )
 
-// New returns the command, which opens the lab of the home that find returns.
-func New(find func(*cobra.Command) (jupyter.Home, error)) *cobra.Command {
-	var setupOnly bool
-	opt := jupyter.LabOptions{SetUp: true}
-	cmd := &cobra.Command{
-		Use:   "lab",
-		Short: "Install whatever is missing, then open the notebooks in JupyterLab",
-		Example: `  go run . lab
-  go run . lab -- --ServerApp.base_url=/course/ --ServerApp.allow_remote_access=True`,
-		Args: func(cmd *cobra.Command, args []string) error {
-			if before := cmd.ArgsLenAtDash(); before > 0 || before < 0 && len(args) > 0 {
-				return fmt.Errorf("lab does not know what to do with %q: put JupyterLab's own options after --, or see `go run . help` for the other commands", args[0])
-			}
-			opt.Flags = args
-			return nil
-		},
-		RunE: func(cmd *cobra.Command, _ []string) error {
-			h, err := find(cmd)
-			if err != nil {
-				return err
-			}
-			if setupOnly {
-				return jupyter.Setup(cmd.Context(), h, cmd.OutOrStdout())
-			}
-			return jupyter.Lab(cmd.Context(), h, opt, cmd.OutOrStdout())
-		},
+// The texts of the command's help.
+const (
+	Short   = "Install whatever is missing, then open the notebooks in JupyterLab"
+	Example = `  go run ./pkg/lab
+  go run ./pkg/lab -- --ServerApp.base_url=/course/ --ServerApp.allow_remote_access=True`
+)
+
+// Command is one call of the command. Its Flags are set before it is run.
+type Command struct {
+	Flags *flag.FlagSet
+
+	setupOnly bool
+	options   setup.LabOptions
+}
+
+// New returns the command with its flags at their defaults.
+func New() *Command {
+	flags := flag.NewFlagSet("lab", flag.ContinueOnError)
+	c := &Command{Flags: flags, options: setup.LabOptions{SetUp: true}}
+	flags.BoolVar(&c.setupOnly, "setup-only", false, "set up everything, including the tools for instructors, and do not start JupyterLab")
+	flags.BoolVar(&c.options.NoBrowser, "no-browser", false, "do not open a browser")
+	flags.IntVar(&c.options.Port, "port", 0, "port to listen on (default: 8888, or the next free one)")
+	flags.StringVar(&c.options.IP, "ip", "", "address to listen on (default: this machine only)")
+	flags.BoolVar(&c.options.Instructor, "instructor", false, "install nbgrader and show its tools: its menu, Create Assignment, Validate")
+	return c
+}
+
+// Accept takes the arguments that are not flags. Only those after "--" are allowed.
+func (c *Command) Accept(beforeDash, afterDash []string) error {
+	if len(beforeDash) > 0 {
+		return fmt.Errorf("lab does not know what to do with %q: put JupyterLab's own options after --, or see `go run . help` for the other commands", beforeDash[0])
 	}
-	flags := cmd.Flags()
-	flags.BoolVar(&setupOnly, "setup-only", false, "set up everything, including the tools for instructors, and do not start JupyterLab")
-	flags.BoolVar(&opt.NoBrowser, "no-browser", false, "do not open a browser")
-	flags.IntVar(&opt.Port, "port", 0, "port to listen on (default: 8888, or the next free one)")
-	flags.StringVar(&opt.IP, "ip", "", "address to listen on (default: this machine only)")
-	flags.BoolVar(&opt.Instructor, "instructor", false, "install nbgrader and show its tools: its menu, Create Assignment, Validate")
-	return cmd
+	c.options.Flags = afterDash
+	return nil
+}
+
+// Run sets up a home and, unless the flags say otherwise, runs its lab.
+func (c *Command) Run(ctx context.Context, h setup.Home, out io.Writer) error {
+	if c.setupOnly {
+		return setup.Setup(ctx, h, out)
+	}
+	return setup.Lab(ctx, h, c.options, out)
 }

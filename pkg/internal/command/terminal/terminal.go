@@ -3,12 +3,11 @@
 package terminal
 
 import (
+	"fmt"
 	"io"
 	"os"
 	"strings"
 	"sync/atomic"
-
-	"golang.org/x/term"
 )
 
 // Is reports whether a stream is connected to a terminal.
@@ -17,13 +16,22 @@ func Is(stream any) bool {
 		stream = f.out
 	}
 	file, ok := stream.(*os.File)
-	return ok && term.IsTerminal(int(file.Fd()))
+	return ok && isTerminal(file)
 }
 
 // Filter returns a writer that shows control characters as "·", apart from tabs and
 // line breaks. Carriage returns and the C1 controls are replaced only in a terminal,
 // because in a CSV or JSON file they may be data.
 func Filter(out io.Writer) io.Writer { return &filter{out: out, strict: Is(out)} }
+
+// StrictFilter is [Filter] for a writer that leads to a terminal without being one.
+func StrictFilter(out io.Writer) io.Writer { return &filter{out: out, strict: true} }
+
+// Fail prints an error, and returns the exit code for it.
+func Fail(stderr io.Writer, problem string) int {
+	fmt.Fprintf(Filter(stderr), "faultline: %s\n", problem)
+	return 2
+}
 
 // Raw returns the writer behind a filter, for binary data and for our own progress lines.
 func Raw(out io.Writer) io.Writer {

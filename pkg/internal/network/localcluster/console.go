@@ -17,6 +17,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
+	"github.com/faultline-go/faultline/pkg/internal/command/terminal/editor"
 	"github.com/faultline-go/faultline/pkg/internal/network/realnode"
 	"github.com/faultline-go/faultline/pkg/internal/network/verbs"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -65,11 +66,11 @@ func Console(ctx context.Context, s Settings, newNode func(sim.ID) sim.Node, mes
 	ctx, interrupt := context.WithCancel(ctx)
 	defer interrupt()
 	var stderr io.Writer = os.Stderr
-	if editor := terminal.Edit(in, out, interrupt); editor != nil {
-		defer editor.Close()
-		in, out = editor, editor.Writer()
+	if lines := editor.Edit(in, out, interrupt); lines != nil {
+		defer lines.Close()
+		in, out = lines, lines.Writer()
 		if terminal.Is(stderr) {
-			stderr = editor.Writer()
+			stderr = lines.Writer()
 		}
 	}
 	c := &console{messages: messages, out: out, began: time.Now(), statuses: map[sim.ID]string{}, changed: make(chan struct{}, 1)}

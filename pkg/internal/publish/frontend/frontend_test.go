@@ -9,9 +9,12 @@ import (
 	"regexp"
 	"strings"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/internal/setup"
 )
 
-var update = flag.Bool("update", false, "regenerate the bundles that package web embeds")
+var update = flag.Bool("update", false, "regenerate the committed bundles")
 
 const root = "../../../.."
 
@@ -102,6 +105,32 @@ func TestEmbeddedBundlesAreCurrent(t *testing.T) {
 		if got, _ := os.ReadFile(path); !bytes.Equal(got, want) {
 			t.Errorf("pkg/web/%s is out of date: run go test ./pkg/internal/publish/frontend -update", file.name)
 		}
+	}
+}
+
+// Set-up installs the lab's extension from a committed file, so that it does not have to compile esbuild.
+func TestTheLabsExtensionIsCurrent(t *testing.T) {
+	b := Bundler{Root: root}
+	modules, err := b.Modules("hosts/lab/extension.js", "hosts/lab/style.css")
+	if err != nil {
+		t.Fatal(err)
+	}
+	loader, err := b.Script("hosts/lab/remoteEntry.js")
+	if err != nil {
+		t.Fatal(err)
+	}
+	want, err := setup.Home{Root: root}.PackExtension(loader, modules)
+	if err != nil {
+		t.Fatal(err)
+	}
+	path := filepath.Join(root, layout.LabExtension)
+	if *update {
+		if err := os.WriteFile(path, want, 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	if got, _ := os.ReadFile(path); !bytes.Equal(got, want) {
+		t.Errorf("%s is out of date: run go test ./pkg/internal/publish/frontend -update", layout.LabExtension)
 	}
 }
 

@@ -13,7 +13,7 @@ from jupyter_server.base.handlers import APIHandler
 from jupyter_server.utils import url_path_join
 from tornado import web
 
-VERBS = ("grade", "hint", "list", "reset")
+VERBS = ("grade", "hint", "list", "reset", "warm")
 
 
 def program() -> str:
@@ -73,5 +73,6 @@ def _jupyter_server_extension_points() -> list[dict[str, Any]]:
 
 
 def _load_jupyter_server_extension(app: Any) -> None:
+    app.web_app.settings.setdefault("page_config_data", {})["faultlineServer"] = "yes"
     url = url_path_join(app.web_app.settings["base_url"], "faultline")
     app.web_app.add_handlers(".*$", [(url + "/run", RunHandler), (url + "/setup", SetupHandler)])

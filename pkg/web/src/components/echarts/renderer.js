@@ -49,16 +49,24 @@ const framePage = (trusted) => {
 
 /**
  * Draws the charts of an output into an element. The library is the folder with the files of ECharts.
- * @type {(place: HTMLElement, source: string, title: string, trusted: boolean, library: URL) => Promise<void>}
+ * If that lacks a map or an extension that a chart needs, download is called to add them.
+ * @type {(place: HTMLElement, source: string, title: string, trusted: boolean, library: URL, download?: () => Promise<unknown>) => Promise<void>}
  */
-export const showCharts = async (place, source, title, trusted, library) => {
+export const showCharts = async (place, source, title, trusted, library, download) => {
   /** @type {{ content: ChartDocument, hadScript: boolean }} */
   const { content, hadScript } = trusted ? { content: JSON.parse(source), hadScript: false } : disarm(source);
   const needs = [...optional].filter(([need]) => content.needs?.includes(need));
   // The library for 3D charts does not start without eval.
   if (!trusted && content.needs?.includes("gl")) throw new Error(`a 3D chart needs a trusted notebook; ${trustIt}`);
   const names = [...libraryFiles, ...needs.map(([, name]) => name)];
-  const texts = await Promise.all(names.map((name) => load(name, library)));
+  const loadAll = (/** @type {string[]} */ names) => Promise.all(names.map((name) => load(name, library)));
+  await loadAll(libraryFiles);
+  const texts = await loadAll(names).catch(async (error) => {
+    if (!download) throw error;
+    place.textContent = "This chart will appear as soon as ECharts' map and extensions are downloaded.";
+    await download();
+    return loadAll(names);
+  });
   const charts = content.charts.map((chart) => ({
     ...chart,
     width: pixels(chart.width, 10000),

@@ -1,12 +1,14 @@
 // The Course of the lab. It runs the faultline command through our server extension, so it
-// needs no kernel and does not wait for one that is busy.
+// needs no kernel and does not wait for one that is busy. Any other server runs it in a new kernel.
 
+import { PageConfig } from "@jupyterlab/coreutils";
 import { ServerConnection } from "@jupyterlab/services";
+import { ask, isOurs } from "./request.js";
 
 /** @import { JupyterFrontEnd } from "@jupyterlab/application" */
 /** @import { Course } from "../../host.js" */
 
-const cure = "stop JupyterLab and start it again with “go run . lab”";
+const cure = "stop JupyterLab and start it again with “go run ./pkg/lab”";
 
 /**
  * What the command says on stderr, without its name.
@@ -14,26 +16,59 @@ const cure = "stop JupyterLab and start it again with “go run . lab”";
  */
 const sentence = (err) => err.trim().replace(/^faultline: /, "") || "the faultline command ended without a message";
 
+/** @typedef {{code: number, out: string, err: string}} Result */
+/** @typedef {(app: JupyterFrontEnd, args: string[], signal?: AbortSignal) => Promise<Result>} Runner */
+
+/** Reports whether the server is Faultline's own, and not the user's JupyterLab with only our kernel and extension. */
+export const isOurServer = () => Boolean(PageConfig.getOption("faultlineServer"));
+
+/** @type {Runner} */
+const runInServer = async ({ serviceManager: { serverSettings } }, args, signal) => {
+  const request = { method: "POST", body: JSON.stringify({ args }), signal };
+  const response = await ServerConnection.makeRequest(
+    serverSettings.baseUrl + "faultline/run",
+    request,
+    serverSettings,
+  );
+  if (!response.ok) {
+    throw new Error(`JupyterLab's server does not run faultline (${response.status} ${response.statusText}): ${cure}`);
+  }
+  return response.json();
+};
+
+/** @type {Runner} Starts a kernel for this one command, so that it works in the server's root folder. */
+const runInKernel = async ({ serviceManager: { kernels, kernelspecs } }, args, signal) => {
+  await kernelspecs.ready;
+  const kernel = await kernels.startNew({ name: kernelspecs.specs?.kernelspecs.faultline ? "faultline" : "gonb" });
+  const stop = () => void kernel.shutdown().catch(() => {}); // it may have ended already
+  signal?.addEventListener("abort", stop);
+  try {
+    signal?.throwIfAborted();
+    const reply = (await isOurs(kernel)) ? await ask(kernel, "faultline_run_request", { args }) : undefined;
+    signal?.throwIfAborted();
+    if (reply?.status !== "ok")
+      throw new Error("Faultline's kernel does not answer: run “faultline kernel install --user”");
+    return /** @type {Result} */ (/** @type {unknown} */ (reply));
+  } finally {
+    signal?.removeEventListener("abort", stop);
+    stop();
+  }
+};
+
+/** @type {(() => Promise<unknown>) | undefined} Downloads ECharts' map and extensions. The web version has them already. */
+export let downloadEChartsExtras;
+
 /** @type {(app: JupyterFrontEnd) => Course} */
-export const serverCourse = ({ serviceManager: { serverSettings } }) => {
+export const serverCourse = (app) => {
   /** @type {(args: string[], signal?: AbortSignal) => Promise<string>} Returns what the command prints. */
   const run = async (args, signal) => {
-    const request = { method: "POST", body: JSON.stringify({ args }), signal };
-    const response = await ServerConnection.makeRequest(
-      serverSettings.baseUrl + "faultline/run",
-      request,
-      serverSettings,
-    );
-    if (!response.ok) {
-      throw new Error(
-        `JupyterLab's server does not run faultline (${response.status} ${response.statusText}): ${cure}`,
-      );
-    }
-    /** @type {{code: number, out: string, err: string}} */
-    const { code, out, err } = await response.json();
+    const { code, out, err } = await (isOurServer() ? runInServer : runInKernel)(app, args, signal);
     if (code !== 0 && code !== 1) throw new Error(sentence(err)); // 1 means that a check has failed
     return out;
   };
+  /** @type {Promise<unknown> | undefined} */
+  let download; // shared by the charts that need it at the same time
+  downloadEChartsExtras = () => (download ??= run(["warm", "--echarts"]).finally(() => (download = undefined)));
   return {
     list: async (signal) => JSON.parse(await run(["list", "--json"], signal)),
     grade: async (path, signal) =>

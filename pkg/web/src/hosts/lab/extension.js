@@ -1,7 +1,7 @@
 // Everything that Faultline adds to JupyterLab. remoteEntry.js loads this module.
 
 import { PageConfig } from "@jupyterlab/coreutils";
-import { serverCourse } from "./course.js";
+import { isOurServer, serverCourse } from "./course.js";
 import { exercisesPlugin } from "./exercises.js";
 import { formatPlugin } from "./format.js";
 import { homePlugin } from "./home.js";
@@ -23,6 +23,6 @@ export const plugins = async () => {
     livePlugin,
     quizPlugin,
     ...(site ? [await site.sitePlugin()] : [setupPlugin]),
-    homePlugin(courseOf, !site),
+    homePlugin(courseOf, isOurServer()),
   ];
 };

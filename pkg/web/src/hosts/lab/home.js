@@ -25,7 +25,7 @@ const playRecording = async (place) => {
 
 /**
  * @param {(app: JupyterFrontEnd) => Course} courseOf
- * @param {boolean} opensAtStart is false in the web version, which decides that from its links
+ * @param {boolean} opensAtStart is false in the web version, which decides that from its links, and in the user's own JupyterLab
  * @returns {JupyterFrontEndPlugin<void>}
  */
 export const homePlugin = (courseOf, opensAtStart) => {

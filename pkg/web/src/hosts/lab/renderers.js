@@ -8,6 +8,7 @@ import { placeFields } from "../../components/controls/text.js";
 import { showPicture } from "../../components/picture/picture.js";
 import { messageOf } from "../../errors.js";
 import { clusterType, controlType, echartsType, parse, pictureType, sceneType, textOf } from "../../outputs.js";
+import { downloadEChartsExtras } from "./course.js";
 import { cellOf, isKept } from "./notebook.js";
 import { reveal } from "./reveal.js";
 import { ended, isPending } from "./setup.js";
@@ -49,6 +50,7 @@ class ECharts extends Widget {
         textOf(data["text/plain"]),
         trusted,
         new URL("../echarts/", import.meta.url),
+        downloadEChartsExtras,
       );
     } catch (error) {
       this.node.textContent = `The go-echarts chart cannot be shown: ${messageOf(error)}.`;

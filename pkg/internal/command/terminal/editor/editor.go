@@ -1,4 +1,5 @@
-package terminal
+// Package editor reads lines from a terminal.
+package editor
 
 import (
 	"bytes"
@@ -8,6 +9,8 @@ import (
 	"sync"
 
 	"golang.org/x/term"
+
+	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
 )
 
 // Editor reads lines from a terminal, with line editing and a history. Output that goes
@@ -30,15 +33,15 @@ const typeAhead = 4096
 // a terminal that can move its cursor. Ctrl-C then sends no signal, but calls interrupt.
 func Edit(in io.Reader, out io.Writer, interrupt func()) *Editor {
 	keys, isFile := in.(*os.File)
-	if !isFile || !Is(in) || !Is(out) || os.Getenv("TERM") == "dumb" {
+	if !isFile || !terminal.Is(in) || !terminal.Is(out) || os.Getenv("TERM") == "dumb" {
 		return nil
 	}
 	restore, err := term.MakeRaw(int(keys.Fd()))
 	if err != nil {
 		return nil
 	}
-	e := &Editor{keys: keys, screen: Raw(out).(*os.File), restore: restore, interrupt: interrupt}
-	_, e.filtered = out.(*filter)
+	e := &Editor{keys: keys, screen: terminal.Raw(out).(*os.File), restore: restore, interrupt: interrupt}
+	e.filtered = terminal.Raw(out) != out
 	e.typed = make(chan string, typeAhead)
 	e.line = term.NewTerminal(struct {
 		io.Reader
@@ -89,7 +92,7 @@ func (e *Editor) Writer() io.Writer {
 	w := &lineWriter{editor: e}
 	e.writers = append(e.writers, w)
 	if e.filtered {
-		return &filter{out: w, strict: true}
+		return terminal.StrictFilter(w)
 	}
 	return w
 }

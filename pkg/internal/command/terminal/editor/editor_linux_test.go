@@ -1,4 +1,4 @@
-package terminal
+package editor
 
 import (
 	"bufio"
@@ -6,6 +6,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/pty"
 )
 
@@ -13,7 +14,7 @@ func TestEditor(t *testing.T) {
 	const up, left = "\x1b[A", "\x1b[D"
 	p := pty.Open(t)
 	interrupted := make(chan struct{})
-	e := Edit(p.Device, Filter(p.Device), func() { close(interrupted) })
+	e := Edit(p.Device, terminal.Filter(p.Device), func() { close(interrupted) })
 	out, lines := e.Writer(), bufio.NewScanner(e)
 	enter := func(keys, want string) {
 		t.Helper()
