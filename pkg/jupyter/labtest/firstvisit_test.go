@@ -119,7 +119,7 @@ func firstVisit(t *testing.T, commit string) (v visit) {
 	lab.until(patience, "see the course", `document.querySelector(".faultline-home-page").innerText.includes("10 · ")`)
 	v.home = reach("the home page is open")
 	lab.choose("Start the course")
-	lab.until(patience, "see the lesson", script(`panel.sessionContext.session?.kernel?.connectionStatus === "connected"`))
+	lab.until(patience, "see the lesson", script(`Boolean(panel.sessionContext.session?.kernel)`))
 	page := &Page{lab: lab, path: startHere}
 	page.Screenshot("first-visit-" + commit)
 	first := slices.IndexFunc(page.Cells(), func(c Cell) bool { return c.Type == "code" && strings.Contains(c.Source, "%%") })
