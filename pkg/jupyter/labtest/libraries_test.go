@@ -186,3 +186,20 @@ func (p *Page) provoke(cell int, want string) {
 		p.lab.t.Errorf("these scripts ran: %q, want %q", ran, want)
 	}
 }
+
+// The page pretends that the map is missing until the server has run the command that downloads it.
+func TestAChartAsksForTheMap(t *testing.T) {
+	lab := Start(t, "go.mod")
+	page := lab.Open(lab.Write("map.ipynb", extensionsCell))
+	evaluate[bool](page, `(real => Boolean(window.fetch = async (request, ...rest) => {
+		if (String(request).endsWith("world.json") && !window.downloaded) return new Response("", {status: 404});
+		const asks = request instanceof Request && (await request.clone().text()).includes("--echarts");
+		const response = await real(request, ...rest);
+		window.downloaded ||= asks;
+		return response;
+	}))(window.fetch)`)
+	page.Run(0)
+	if note := page.echarts(0); note != "" || !evaluate[bool](page, "window.downloaded") {
+		t.Errorf("the chart has not asked for the map, or says %q", note)
+	}
+}

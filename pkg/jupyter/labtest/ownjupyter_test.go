@@ -1,0 +1,92 @@
+//go:build browser
+
+package labtest
+
+import (
+	"fmt"
+	"net/http"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strconv"
+	"strings"
+	"syscall"
+	"testing"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/jupyter"
+)
+
+// startOwnJupyter starts a JupyterLab that has nothing of ours, apart from what `kernel install
+// --user` gives it. It borrows the lab's Python packages, but has a prefix of its own.
+func startOwnJupyter(t *testing.T, files ...string) *Lab {
+	h, err := jupyter.FindHere()
+	if err == nil {
+		err = jupyter.Setup(t.Context(), h, os.Stderr)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	port, err := freePort()
+	if err != nil {
+		t.Fatal(err)
+	}
+	user, address := t.TempDir(), fmt.Sprintf("http://127.0.0.1:%d/", port)
+	lab := &Lab{t: t, Dir: t.TempDir(), address: address + "?token=sesame"}
+	for _, name := range files {
+		copyFile(t, filepath.Join(h.Root, name), filepath.Join(lab.Dir, name))
+	}
+	packages, _ := filepath.Glob(filepath.Join(h.Venv(), "lib", "python3*", "site-packages"))
+	command := func(argv ...string) *exec.Cmd {
+		cmd := exec.Command(argv[0], argv[1:]...)
+		cmd.Dir = lab.Dir
+		cmd.Env = append(os.Environ(), "JUPYTER_DATA_DIR="+filepath.Join(user, "data"), "JUPYTER_CONFIG_DIR="+filepath.Join(user, "config"),
+			"JUPYTERLAB_DIR="+filepath.Join(h.Data(), "lab"), "PYTHONPATH="+strings.Join(packages, ":"), "JUPYTER_TOKEN=sesame")
+		return cmd
+	}
+	for _, argv := range [][]string{
+		{h.Python(), "-m", "venv", "--without-pip", filepath.Join(user, "venv")},
+		{h.Faultline(), "kernel", "install", "--user"},
+	} {
+		if said, err := command(argv...).CombinedOutput(); err != nil {
+			t.Fatalf("%v: %s", err, said)
+		}
+	}
+	server := command(filepath.Join(user, "venv", "bin", "python"), "-m", "jupyterlab", "--no-browser", "--allow-root", "--expose-app-in-browser",
+		"--ip=127.0.0.1", "--port="+strconv.Itoa(port), "--log-level=ERROR", "--LabApp.news_url=None", "--LabApp.extension_manager=readonly",
+		"--LabApp.check_for_updates_class=jupyterlab.NeverCheckForUpdate")
+	server.Stderr = os.Stderr
+	if err := server.Start(); err != nil {
+		t.Fatal(err)
+	}
+	t.Cleanup(func() {
+		_ = server.Process.Signal(syscall.SIGTERM)
+		_ = server.Wait()
+	})
+	for deadline := time.Now().Add(2 * time.Minute); ; time.Sleep(100 * time.Millisecond) {
+		if answer, err := http.Get(address + "api"); err == nil {
+			answer.Body.Close()
+			break
+		} else if time.Now().After(deadline) {
+			t.Fatal(err)
+		}
+	}
+	lab.startBrowser()
+	return lab
+}
+
+// The user's own server cannot run faultline, so the verdict comes through a kernel.
+func TestTheUsersOwnJupyterLab(t *testing.T) {
+	sample.Whole(t)
+	lab := startOwnJupyter(t, "go.mod", exercise, tourPath)
+	page := lab.Open(exercise)
+	lab.until(time.Second, "see that the server is not ours", `!document.getElementById("jupyter-config-data").text.includes("faultlineServer")`)
+	page.Press("Verdict")
+	page.Says(2*time.Minute, "0 of 100 points")
+	page.Screenshot("own-jupyter-verdict")
+
+	page = lab.Open(tourPath)
+	cell := page.toScene("cap")
+	lab.click("the way past the bet", inScene(cell, "Just show me"))
+}
