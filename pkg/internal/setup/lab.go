@@ -13,6 +13,7 @@ import (
 	"os/signal"
 	"path/filepath"
 	"runtime"
+	"slices"
 	"strconv"
 	"strings"
 	"syscall"
@@ -34,7 +35,7 @@ type LabOptions struct {
 	// and the remaining steps run beside it.
 	SetUp bool
 
-	// Flags are passed on to JupyterLab, after ours.
+	// Flags are passed on to JupyterLab. They replace ours of the same names.
 	Flags []string
 
 	// Ready, if set, is called with the address, token included, once the
@@ -150,7 +151,7 @@ func (h Home) labCommand(ctx context.Context, opt LabOptions, port int) *exec.Cm
 	if os.Geteuid() == 0 {
 		argv = append(argv, "--allow-root")
 	}
-	cmd := exec.CommandContext(ctx, h.listable(h.Python()), append(argv, opt.Flags...)...)
+	cmd := exec.CommandContext(ctx, h.listable(h.Python()), withUsersFlags(argv, opt.Flags)...)
 	cmd.Dir = opt.Dir
 	cmd.Env = append(h.JupyterEnv(), "JUPYTER_TOKEN="+opt.Token, "PATH="+h.labPath(), setupVariable+"="+h.setupFile())
 	if opt.Instructor {
@@ -158,6 +159,21 @@ func (h Home) labCommand(ctx context.Context, opt LabOptions, port int) *exec.Cm
 	}
 	ownGroup(cmd)
 	return cmd
+}
+
+// withUsersFlags appends the user's flags, and leaves out ours of the same names, because JupyterLab
+// refuses a flag that is given twice. The address stays ours, since we wait for it and announce it.
+func withUsersFlags(ours, users []string) []string {
+	nameOf := func(flag string) string {
+		name, _, _ := strings.Cut(flag, "=")
+		return name
+	}
+	replaced := func(our string) bool {
+		name := nameOf(our)
+		return strings.HasPrefix(name, "--") && name != "--ServerApp.ip" && name != "--ServerApp.port" &&
+			slices.ContainsFunc(users, func(flag string) bool { return nameOf(flag) == name })
+	}
+	return append(slices.DeleteFunc(ours, replaced), users...)
 }
 
 // terminalSettings make JupyterLab's terminals run the user's shell, and not

@@ -57,3 +57,28 @@ func TestFind(t *testing.T) {
 	_, err = Find(os.TempDir())
 	oneSentence(t, err, "is not inside a clone of Faultline")
 }
+
+func TestTheUsersFlagWins(t *testing.T) {
+	opt := LabOptions{Dir: "/ours", Flags: []string{"--ServerApp.root_dir=/theirs", "--ServerApp.log_level", "INFO"}}
+	line := strings.Join(Home{Root: t.TempDir()}.labCommand(t.Context(), opt, 1).Args, " ")
+	for flag, want := range map[string]int{"root_dir=/theirs": 1, "root_dir=/ours": 0, "--ServerApp.log_level": 1, "--LabApp.log_level": 1} {
+		if got := strings.Count(line, flag); got != want {
+			t.Errorf("JupyterLab gets %s %d times, want %d", flag, got, want)
+		}
+	}
+}
+
+func TestAddressesOfAServer(t *testing.T) {
+	for ip, want := range map[string]string{
+		"0.0.0.0": "http://127.0.0.1:1", "::": "http://127.0.0.1:1", "::1": "http://[::1]:1", "localhost": "http://localhost:1",
+	} {
+		if got := origin(ip, 1); got != want {
+			t.Errorf("a server on %s is at %s, want %s", ip, got, want)
+		}
+	}
+	l := listen(t)
+	defer l.Close()
+	if tryPort("localhost", l.Addr().(*net.TCPAddr).Port) == nil {
+		t.Error("a taken port counts as free on localhost")
+	}
+}

@@ -189,7 +189,7 @@ func (p *Page) provoke(cell int, want string) {
 
 // The page pretends that the map is missing until the server has run the command that downloads it.
 func TestAChartAsksForTheMap(t *testing.T) {
-	lab := Start(t, "go.mod")
+	lab := Start(t)
 	page := lab.Open(lab.Write("map.ipynb", extensionsCell))
 	evaluate[bool](page, `(real => Boolean(window.fetch = async (request, ...rest) => {
 		if (String(request).endsWith("world.json") && !window.downloaded) return new Response("", {status: 404});

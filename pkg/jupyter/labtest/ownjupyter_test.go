@@ -40,7 +40,6 @@ func startOwnJupyter(t *testing.T, files ...string) *Lab {
 	packages, _ := filepath.Glob(filepath.Join(h.Venv(), "lib", "python3*", "site-packages"))
 	command := func(argv ...string) *exec.Cmd {
 		cmd := exec.Command(argv[0], argv[1:]...)
-		cmd.Dir = lab.Dir
 		cmd.Env = append(os.Environ(), "JUPYTER_DATA_DIR="+filepath.Join(user, "data"), "JUPYTER_CONFIG_DIR="+filepath.Join(user, "config"),
 			"JUPYTERLAB_DIR="+filepath.Join(h.Data(), "lab"), "PYTHONPATH="+strings.Join(packages, ":"), "JUPYTER_TOKEN=sesame")
 		return cmd
@@ -56,7 +55,7 @@ func startOwnJupyter(t *testing.T, files ...string) *Lab {
 	server := command(filepath.Join(user, "venv", "bin", "python"), "-m", "jupyterlab", "--no-browser", "--allow-root", "--expose-app-in-browser",
 		"--ip=127.0.0.1", "--port="+strconv.Itoa(port), "--log-level=ERROR", "--LabApp.news_url=None", "--LabApp.extension_manager=readonly",
 		"--LabApp.check_for_updates_class=jupyterlab.NeverCheckForUpdate")
-	server.Stderr = os.Stderr
+	server.Dir, server.Stderr = lab.Dir, os.Stderr
 	if err := server.Start(); err != nil {
 		t.Fatal(err)
 	}
