@@ -96,7 +96,8 @@ func TestDocsUseExistingFlags(t *testing.T) {
 	root.InitDefaultHelpCmd()
 	line := regexp.MustCompile("(?m)(?:go run \\.|(?:^|`|&& )faultline) ([a-z][^`|#&>\n]*)")
 	for _, page := range manualPages(t) {
-		for _, m := range line.FindAllStringSubmatch(readText(t, page), -1) {
+		text := strings.NewReplacer("go run ./pkg/lab", "go run . lab", "\\\n", " ").Replace(readText(t, page))
+		for _, m := range line.FindAllStringSubmatch(text, -1) {
 			own, _, _ := strings.Cut(m[1], " -- ")
 			words := strings.Fields(own)
 			cmd, _, err := root.Find(words)

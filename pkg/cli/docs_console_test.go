@@ -129,7 +129,25 @@ func (s scratchShell) check(t *testing.T, page string, rewrite bool) (updated st
 	if err := cmp.Or(err, os.WriteFile(filepath.Join(s.tools, "copied"), []byte("now"), 0o644)); err != nil {
 		t.Fatal(err)
 	}
+	s.borrowGraderCache(t)
 	return s.compare(t, page, rewrite)
+}
+
+// borrowGraderCache links the packages that the clone's grader has compiled into the copy, which
+// saves a minute. The folder itself is not shared, because its stamps describe the clone's files.
+func (s scratchShell) borrowGraderCache(t *testing.T) {
+	t.Helper()
+	const cache = ".faultline/grade/cache"
+	err := os.MkdirAll(filepath.Join(s.dir, cache), 0o755)
+	entries, _ := os.ReadDir(filepath.Join(clone, cache)) // a clone that is not set up has none
+	for _, entry := range entries {
+		if name := filepath.Join(cache, entry.Name()); err == nil && !strings.HasPrefix(entry.Name(), "stamp-") {
+			err = os.Symlink(filepath.Join(clone, name), filepath.Join(s.dir, name))
+		}
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
 }
 
 // shownCommand is a command in a console block, with the place of its output in the page.
