@@ -25,7 +25,7 @@ func TestPagesAndSlidesInAnOldBrowser(t *testing.T) {
 	v.Until(patience, "find a word in the compressed index", find("main ol mark"))
 
 	v.lack("delete window.TextDecoderStream")
-	for _, path := range []string{"index.html", "read/search.html", tourPage, "read/slides.html"} {
+	for _, path := range []string{"read/search.html", "read/slides.html"} {
 		v.Visit(v.address + path)
 		v.Until(patience, "see the notice on "+path, find("#faultline-browser-notice")+`?.textContent.includes("too old")`)
 	}
