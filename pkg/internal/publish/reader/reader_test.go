@@ -224,6 +224,9 @@ func TestEveryChapterEndsWithASlideOfItsTakeaway(t *testing.T) {
 	rules := 0
 	for _, slide := range tour.slides(unlinked()) {
 		shown, _, _ := strings.Cut(string(slide), `<aside class="notes">`)
+		if strings.Contains(shown, `class="cell opening"`) && !strings.HasPrefix(shown, `<div class="cell opening"><h2`) {
+			t.Errorf("this slide would repeat the previous chapter's title: %.100s", shown)
+		}
 		if strings.Contains(shown, "<strong>Takeaway:</strong>") {
 			titles = append(titles, strings.Fields(textOf(shown))[0])
 			rules += strings.Count(shown, "<li>")
