@@ -20,7 +20,7 @@ var otherRules = map[string][2]string{
 	"retries":       {`ignoresRepeats: rule != "nothing"`, `ignoresRepeats: true`},
 	"two-generals":  {`m.Number+2 > g.plan`, `m.Number+3 > g.plan`},
 	"backup":        {`if !p.waits {`, `if p.waits {`},
-	"raft":          {`patience = 330 * time.Millisecond`, `patience = 3300 * time.Millisecond`},
+	"raft":          {`= 330 * time.Millisecond`, `= 3300 * time.Millisecond`},
 	"cap":           {`const majority = 2`, `const majority = 1`},
 	"who-lies":      {`m.Payment != w.heard.Payment`, `m.Payment == w.heard.Payment`},
 	"two-thirds":    {`3*votes > 2*computers`, `votes > 0`},
@@ -102,6 +102,11 @@ func TestExpectingTroubleDoesNotBeatChance(t *testing.T) {
 
 // No scene is scripted: with another rule, it has another result.
 func TestOtherRulesGiveOtherAnswers(t *testing.T) {
+	for _, cell := range tour(t).CodeCells() { // also those outside the sample
+		if rule := otherRules[cell.ID][0]; strings.Count(cell.Source, rule) != 1 {
+			t.Errorf("the cell %s does not contain %q exactly once", cell.ID, rule)
+		}
+	}
 	for _, cell := range sample.Of(t, tour(t).CodeCells()) {
 		t.Run(cell.ID, func(t *testing.T) {
 			rule := otherRules[cell.ID]
