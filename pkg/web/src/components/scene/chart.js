@@ -139,7 +139,7 @@ export class GuessChart {
   /** Once a bar is shown, the guess moves to its edge, where it does not cover the value. @param {Tick} mark */
   #ring(mark) {
     const { at: x, bars, truth } = this.chart,
-      isClose = !bars && Math.abs(mark.at - truth.at) < 0.07;
+      isClose = (bars ?? [truth]).some((value) => Math.abs(mark.at - value.at) < (bars ? 0.12 : 0.07));
     if (!this.#revealed)
       return at("fs-point fs-guess", x, mark.at, html("span", {}, this.hasGuess ? `${mark.text}?` : "drag me"));
     return at(
