@@ -27,9 +27,10 @@ type Home struct {
 	// exercises and progress; "" is Root.
 	Folder string
 
-	staging bool      // the Python environment is the one that is being built
-	yields  bool      // commands run with a low priority
-	report  *reporter // of the set-up that is running, if any
+	staging    bool      // the Python environment is the one that is being built
+	opensEarly bool      // the lab opens before the programs are built
+	yields     bool      // commands run with a low priority
+	report     *reporter // of the set-up that is running, if any
 }
 
 // Course is the folder that the reader works in.

@@ -35,8 +35,8 @@ func (f *failure) Error() string {
 
 func (f *failure) Unwrap() error { return f.err }
 
-// lowPriority is the niceness of the builds that run beside the lab.
-const lowPriority = 10
+// lowPriority is the niceness of a build that yields. A higher one would starve it on a busy machine.
+const lowPriority = 5
 
 // run executes the command and returns its output, both streams together.
 func (h Home) run(ctx context.Context, c command) (string, error) {

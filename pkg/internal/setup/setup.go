@@ -70,10 +70,9 @@ func (h Home) setUp(ctx context.Context, report *reporter, scope extent, observe
 		}
 	}
 	h.report = report
-	builder := h
-	builder.yields = observe != nil && h.buildsProgramLate()
+	h.opensEarly = observe != nil && h.buildsProgramLate()
 	start := time.Now()
-	ran, err := h.perform(ctx, report, observe, h.labSteps(m, scope), builder.toolSteps(m))
+	ran, err := h.perform(ctx, report, observe, h.labSteps(m, scope), h.toolSteps(m))
 	if err == nil && ran {
 		report.say("Set up in %.1f s.", time.Since(start).Seconds())
 	}
@@ -220,7 +219,11 @@ func (h Home) toolSteps(m machine) []step {
 		name: "gonb", says: "gonb, the Go kernel",
 		key:   always("3", m.goVersion, m.sources),
 		makes: []string{filepath.Join(h.Bin(), "gonb")},
-		do:    func(ctx context.Context) error { return h.buildKernel(ctx, m.goCmd) },
+		do: func(ctx context.Context) error {
+			builder := h
+			builder.yields = h.opensEarly // This build competes with JupyterLab's installation and start.
+			return builder.buildKernel(ctx, m.goCmd)
+		},
 	}
 	program := step{
 		name: programStep, says: "faultline itself",

@@ -24,7 +24,7 @@ import (
 // TestFirstVisitCost times the README's first command from empty caches, for the last commit and for 7caf8003.
 func TestFirstVisitCost(t *testing.T) {
 	const released = "7caf8003"
-	old, now := firstVisit(t, released), firstVisit(t, "HEAD")
+	now, old := firstVisit(t, "HEAD"), firstVisit(t, released) // Files that the first run has read favour the second.
 	for _, goal := range []struct {
 		what     string
 		now, old elapsed
