@@ -43,8 +43,8 @@ func TestFirstVisitCost(t *testing.T) {
 	}
 }
 
-// visit holds the times of our first line of output, of the home page, and of the first cell's result.
-type visit struct{ line, home, result elapsed }
+// milestones holds the times of our first line of output, of the home page, and of the first cell's result.
+type milestones struct{ line, home, result elapsed }
 
 // elapsed is in seconds since the command was typed. The browser's processor time is not included.
 type elapsed struct{ wall, processor float64 }
@@ -52,7 +52,7 @@ type elapsed struct{ wall, processor float64 }
 var labAddress = regexp.MustCompile(`JupyterLab is at (\S+)`)
 
 // firstVisit opens the home page, and then runs the first lesson up to its first picture.
-func firstVisit(t *testing.T, commit string) (v visit) {
+func firstVisit(t *testing.T, commit string) (v milestones) {
 	h, err := jupyter.FindHere()
 	if err != nil {
 		t.Fatal(err)
