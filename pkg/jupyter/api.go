@@ -19,10 +19,10 @@ const WarmVerb = setup.WarmVerb
 const ChartMIME = "application/vnd.faultline.chart+json"
 
 // LabOptions tune [Lab].
-type LabOptions = setup.LabOptions
+type LabOptions setup.LabOptions
 
 // Finding is one thing that the laboratory needs, and its state.
-type Finding = setup.Finding
+type Finding setup.Finding
 
 // Setup makes whatever of the clone's environment is missing, and reports each step to out.
 // What is there already is left alone, without a look at the network. Several callers may
@@ -35,12 +35,18 @@ func SetupKernel(ctx context.Context, h Home, out io.Writer) error {
 }
 
 // Examine looks at all that the laboratory needs, changing nothing and without the network.
-func Examine(ctx context.Context, h Home) []Finding { return setup.Examine(ctx, h.inner()) }
+func Examine(ctx context.Context, h Home) []Finding {
+	var findings []Finding
+	for _, f := range setup.Examine(ctx, h.inner()) {
+		findings = append(findings, Finding(f))
+	}
+	return findings
+}
 
 // Lab runs JupyterLab until it ends or ctx does, then waits until it has shut down
 // its kernels. The address, and whatever JupyterLab has to warn of, goes to out.
 func Lab(ctx context.Context, h Home, opt LabOptions, out io.Writer) error {
-	return setup.Lab(ctx, h.inner(), opt, out)
+	return setup.Lab(ctx, h.inner(), setup.LabOptions(opt), out)
 }
 
 // RunKernel runs a kernel for Jupyter's connection file until it or Jupyter ends.
