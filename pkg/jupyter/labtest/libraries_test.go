@@ -13,6 +13,7 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -189,15 +190,20 @@ func (p *Page) provoke(cell int, want string) {
 
 // The page pretends that the map is missing until the server has run the command that downloads it.
 func TestAChartAsksForTheMap(t *testing.T) {
+	sample.Whole(t)
 	lab := Start(t)
 	page := lab.Open(lab.Write("map.ipynb", extensionsCell))
-	evaluate[bool](page, `(real => Boolean(window.fetch = async (request, ...rest) => {
-		if (String(request).endsWith("world.json") && !window.downloaded) return new Response("", {status: 404});
-		const asks = request instanceof Request && (await request.clone().text()).includes("--echarts");
-		const response = await real(request, ...rest);
-		window.downloaded ||= asks;
-		return response;
-	}))(window.fetch)`)
+	evaluate[bool](page, `(real => {
+		window.fetch = async (request, ...rest) =>
+			String(request).endsWith("world.json") && !window.downloaded ? new Response("", {status: 404}) : real(request, ...rest);
+		window.jupyterapp.serviceManager.serverSettings.fetch = async (request) => {
+			const asks = (await request.clone().text()).includes("--echarts");
+			const response = await real(request);
+			window.downloaded ||= asks;
+			return response;
+		};
+		return true;
+	})(window.fetch.bind(window))`)
 	page.Run(0)
 	if note := page.echarts(0); note != "" || !evaluate[bool](page, "window.downloaded") {
 		t.Errorf("the chart has not asked for the map, or says %q", note)
