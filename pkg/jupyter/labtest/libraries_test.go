@@ -12,8 +12,8 @@ import (
 
 	"github.com/chromedp/chromedp"
 
-	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
