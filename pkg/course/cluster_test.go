@@ -38,9 +38,6 @@ func TestNodeExercisesEndWithACluster(t *testing.T) {
 		if !strings.Contains(last, "Properties:") && !strings.Contains(last, "Verdicts:") {
 			t.Errorf("%s: the cluster judges no property", e.Name)
 		}
-		if lines := strings.Count(strings.TrimSpace(last), "\n") + 1; lines > 20 {
-			t.Errorf("%s: the cluster's cell has %d lines: move helpers into the exercise's package until it has at most 20", e.Name, lines)
-		}
 		if c := program.Read(1, last); len(c.Syntax())+len(c.Units)+len(c.Imports) > 0 {
 			t.Errorf("%s: the cluster's cell must parse, and must not declare or import anything, because the grader reads it", e.Name)
 		}

@@ -1,7 +1,6 @@
 package notebooktest
 
 import (
-	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -16,12 +15,8 @@ func TestFormattingACellTwiceChangesNothing(t *testing.T) {
 	letters := func(text string) []rune {
 		return slices.Sorted(slices.Values([]rune(strings.Join(strings.FieldsFunc(text, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }), ""))))
 	}
-	for _, folder := range []string{"notebooks", "notebooks/further", "solutions", "exercises"} {
-		found, err := filepath.Glob(filepath.Join(home(t).Root, folder, "*.ipynb"))
-		if err != nil || len(found) == 0 {
-			t.Fatalf("there are no notebooks in %s (%v)", folder, err)
-		}
-		for _, path := range found {
+	for _, folder := range notebookFolders {
+		for _, path := range notebooksIn(t, folder) {
 			for i, source := range codeOf(t, path) {
 				once, err := program.Format(source)
 				twice, _ := program.Format(once)

@@ -58,11 +58,7 @@ func TestReleasedAnchorsRemain(t *testing.T) {
 // exercises returns the paths of the exercises as students get them.
 func exercises(t *testing.T) []string {
 	t.Helper()
-	found, err := filepath.Glob(filepath.Join(home(t).Root, "exercises", "*.ipynb"))
-	if err != nil || len(found) == 0 {
-		t.Fatalf("there are no exercises (%v)", err)
-	}
-	return found
+	return notebooksIn(t, "exercises")
 }
 
 // textOf is the text of a notebook's markdown cells.

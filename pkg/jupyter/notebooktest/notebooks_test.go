@@ -37,6 +37,19 @@ func paths(t *testing.T) []string {
 	return found
 }
 
+// notebookFolders are the folders of the clone that hold notebooks.
+var notebookFolders = []string{"notebooks", "notebooks/further", "solutions", "exercises"}
+
+// notebooksIn returns the paths of the notebooks in one of them.
+func notebooksIn(t *testing.T, folder string) []string {
+	t.Helper()
+	found, err := filepath.Glob(filepath.Join(home(t).Root, folder, "*.ipynb"))
+	if err != nil || len(found) == 0 {
+		t.Fatalf("there are no notebooks in %s (%v)", folder, err)
+	}
+	return found
+}
+
 // nameOf returns a notebook's path from the folder of the lessons.
 func nameOf(path string) string {
 	return path[strings.LastIndex(path, "/notebooks/")+len("/notebooks/"):]

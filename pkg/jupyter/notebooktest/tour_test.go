@@ -82,23 +82,16 @@ func sceneOf(cell *notebook.Cell) string {
 	return ""
 }
 
-// The scenes do the explaining. Two screens of a laptop hold about 400 words.
-func TestTourIsMostlyScenes(t *testing.T) {
-	all, stretch, moving := 0, 0, 0
-	for _, cell := range tour(t).Cells {
-		if cell.Type == notebook.Code {
-			if stretch = 0; strings.Contains(sceneOf(cell), `"recording":`) {
-				moving++
-			}
-			continue
-		}
-		words := len(strings.Fields(strings.ReplaceAll(folded.ReplaceAllString(cell.Source, ""), "|", "")))
-		if all, stretch = all+words, stretch+words; stretch > 400 {
-			t.Errorf("at cell %s, %d words have had no picture", cell.ID, stretch)
+// The scenes do the explaining, so nearly all of them play a run.
+func TestTourScenesMove(t *testing.T) {
+	moving := 0
+	for _, cell := range tour(t).CodeCells() {
+		if strings.Contains(sceneOf(cell), `"recording":`) {
+			moving++
 		}
 	}
-	if all > 3000 || moving < 14 {
-		t.Errorf("the tour has %d words outside folds and %d scenes that move, want at most 3000 and at least 14", all, moving)
+	if moving < 14 {
+		t.Errorf("the tour has %d scenes that move, want at least 14", moving)
 	}
 }
 

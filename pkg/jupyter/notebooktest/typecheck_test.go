@@ -2,11 +2,14 @@ package notebooktest
 
 import (
 	"cmp"
+	"encoding/json"
 	"go/ast"
 	"go/parser"
 	"go/token"
 	"go/types"
+	"iter"
 	"os"
+	"path/filepath"
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/sample"
@@ -55,6 +58,33 @@ func programs(t *testing.T, from program.Packages, cells []string) (files []stri
 		files = append(files, string(out.File))
 	}
 	return files
+}
+
+// runAll yields each code cell of a notebook with what the kernel makes of it during Run All.
+// Unlike programs, it sends the notebook's text with each cell, as the lab does.
+func runAll(t *testing.T, from program.Packages, path string) iter.Seq2[program.NotebookCell, program.Outcome] {
+	t.Helper()
+	var entry map[string]any
+	data, err := os.ReadFile(path)
+	if err == nil {
+		err = json.Unmarshal(data, &entry)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	entry["folder"] = filepath.Dir(path)
+	n := program.NotebookOf(entry)
+	return func(yield func(program.NotebookCell, program.Outcome) bool) {
+		book := program.Book{Packages: from}
+		for i, cell := range n.Cells {
+			if cell.Text {
+				continue
+			}
+			if !yield(cell, book.Run(program.Run{ID: cell.ID, Number: i + 1, Source: cell.Source, Notebook: n})) {
+				return
+			}
+		}
+	}
 }
 
 // checked is a program whose types are known.

@@ -12,7 +12,6 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/sample"
-	"github.com/faultline-go/faultline/pkg/program"
 )
 
 // Readers are invited to change the numbers that a cell gives names to, such as
@@ -21,18 +20,9 @@ import (
 func TestNamedNumbersCanBeChanged(t *testing.T) {
 	sample.EndToEnd(t)
 	compiled := packages(t)
-	solutions, err := filepath.Glob(filepath.Join(home(t).Root, "solutions", "*.ipynb"))
-	if err != nil || len(solutions) == 0 {
-		t.Fatalf("there are no solutions (%v)", err)
-	}
 	found := 0
-	for _, path := range append(paths(t), solutions...) {
-		book, whole := program.Book{Packages: compiled}, asTheLabSendsIt(t, path)
-		for i, cell := range whole.Cells {
-			if cell.Text {
-				continue
-			}
-			out := book.Run(program.Run{ID: cell.ID, Number: i + 1, Source: cell.Source, Notebook: whole})
+	for _, path := range append(paths(t), notebooksIn(t, "solutions")...) {
+		for cell, out := range runAll(t, compiled, path) {
 			for _, problem := range out.Problems {
 				t.Errorf("%s, cell %s: %v", filepath.Base(path), cell.ID, problem)
 			}

@@ -24,12 +24,6 @@ func IsBet(scene string) bool {
 	return json.Unmarshal([]byte(scene), &data) == nil && data.Bet != nil
 }
 
-// IsScorecard reports whether such data is the tour's scorecard, which has neither a bet nor a run.
-func IsScorecard(scene string) bool {
-	var data struct{ Scorecard json.RawMessage }
-	return json.Unmarshal([]byte(scene), &data) == nil && data.Scorecard != nil
-}
-
 // EChartsMIME is the media type of a go-echarts chart.
 const EChartsMIME = "application/vnd.faultline.echarts+json"
 
