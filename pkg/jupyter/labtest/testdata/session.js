@@ -14,6 +14,9 @@ const answer = async (kernel, request) => {
     return { status: (await future.done).content.status, outputs };
   };
   const cursor = { code: request.code.replace("‸", ""), cursor_pos: [...request.code.split("‸")[0]].length };
+  // A session's cells are not those of the open notebook, whose text would be sent if it had the focus.
+  if (request.do === "complete" || request.do === "inspect")
+    /** @type {HTMLElement | null} */ (document.activeElement)?.blur();
   switch (request.do) {
     case "execute":
       return execute(request.code, { cellId: request.cell, deletedCells: request.deleted });
