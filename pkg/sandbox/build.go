@@ -20,10 +20,10 @@ import (
 
 // Limits of one build.
 const (
-	buildTime   = 90 * time.Second // by the clock, on a busy machine
-	toolTime    = 5 * time.Second  // of a processor, for the compiler, and for the linker
-	buildMemory = 3 << 30          // bytes of one tool
-	buildFile   = 64 << 10         // KiB of any file it writes
+	buildTime   = longest         // by the clock; so long that a busy machine refuses no code
+	toolTime    = 5 * time.Second // of a processor, for the compiler, and for the linker
+	buildMemory = 3 << 30         // bytes of one tool
+	buildFile   = 64 << 10        // KiB of any file it writes
 	warmTime    = 10 * time.Minute
 )
 
