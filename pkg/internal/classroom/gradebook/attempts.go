@@ -145,7 +145,8 @@ func (b *Book) warnOfUnknownTimes() {
 	var doubts []string
 	names := map[string][]string{}
 	for _, w := range b.work {
-		if doubt := w.When.Doubt; w.When.Evidence == grading.NoEvidence && b.dated(w.Exercise) && w.Problem == "" && !w.Empty && (!w.OtherAssignment || w.Resit) {
+		canEarn := w.Problem == "" && !w.Empty && !w.report.Untouched && (!w.OtherAssignment || w.Resit)
+		if doubt := w.When.Doubt; w.When.Evidence == grading.NoEvidence && b.dated(w.Exercise) && canEarn {
 			if names[doubt] == nil {
 				doubts = append(doubts, doubt)
 			}

@@ -8,6 +8,13 @@ import (
 	"time"
 )
 
+func TestNobodyIsAskedForTheTimeOfAnUntouchedNotebook(test *testing.T) {
+	t := newTerm(test)
+	t.put("a/04b", 100)
+	t.put("b/04b", untouched)
+	t.expect("04b", "100|0", "no late days are counted for 1 student,")
+}
+
 func TestFileTimesCountOnlyWhenAskedFor(test *testing.T) {
 	t := newTerm(test)
 	t.put("a/04b", 100)
