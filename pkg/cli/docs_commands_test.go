@@ -40,7 +40,8 @@ func TestDocsCommands(t *testing.T) {
 		}
 		fmt.Fprintf(&index, "- **%s:** %s\n", section.title, strings.Join(links, ", "))
 	}
-	body := strings.ReplaceAll(index.String()+sections.String(), exercise.Program(), "faultline")
+	names := strings.NewReplacer("go run ./pkg/lab", "go run ./pkg/lab", exercise.Program(), "faultline")
+	body := names.Replace(index.String() + sections.String())
 	wantGenerated(t, "../../docs/reference/commands.md", strings.ReplaceAll(commandsIntroduction, "~", "`")+body)
 }
 

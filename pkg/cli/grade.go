@@ -51,8 +51,7 @@ or a folder or zip of notebooks. By default, grade takes the exercise that you s
 To grade a class through a term, use the command class: see docs/teach/teaching.md.`,
 		Example: `  go run . grade
   go run . grade 03a-exactly-once --seed 17
-  go run . grade submissions/ --csv > grades.csv
-  go run . grade submissions/ --feedback pages`,
+  go run . grade submissions/ --csv > grades.csv`,
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if args = f.takeFiles(args); len(args) == 0 && f.forClass() {
 				return fmt.Errorf("grade needs a notebook or a folder of submissions: %s grade submissions/ --csv", exercise.Program())

@@ -45,8 +45,7 @@ func newQuiz() *cobra.Command {
 and this version of Faultline, because grade needs both to rebuild the key.
 With submissions and --print, it writes questions on each student's own program
 instead. See docs/teach/quiz.md.`,
-		Example: `  go run . quiz --students ../quizzes --roster class.csv --secret WORDS
-  go run . quiz --moodle questions.xml --variants 10 --secret WORDS
+		Example: `  go run . quiz --moodle questions.xml --variants 10 --secret WORDS
   go run . quiz --print ../exam --variants 2 --secret WORDS
   go run . quiz submissions/ --print ../oral --exercise 10a --secret WORDS`,
 		RunE: func(cmd *cobra.Command, args []string) error {

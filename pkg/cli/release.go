@@ -43,7 +43,6 @@ func newRelease() *cobra.Command {
 		Use:   "release",
 		Short: "Generate the exercises from the solutions, or a hand-out for a class",
 		Example: `  go run . release
-  go run . release --students ../class --only 03a,10a
   go run . release --gradescope 03a.zip --only 03a --secret WORD`,
 		Args: cobra.NoArgs,
 		RunE: func(cmd *cobra.Command, _ []string) error { return f.release(cmd) },
