@@ -59,7 +59,7 @@ const paths = (inventory, open) => {
     ],
     [
       "The full course",
-      "Go from lost messages to Raft, Bitcoin and a blockchain of your own. It begins with a ten-minute introduction.",
+      "Go from lost messages to Raft, Bitcoin and a blockchain of your own. It begins with a short introduction.",
       "Start the course",
       has(start),
     ],

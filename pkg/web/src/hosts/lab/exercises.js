@@ -126,6 +126,7 @@ export const exercisesPlugin = (courseOf, counts) => {
         ? "Your work will be checked as soon as set-up has compiled the packages for grading."
         : "Your work is being checked. This usually takes a few seconds.";
       await panel.fill(meanwhile, async (signal) => {
+        if (await isPending("sandbox")) await save(notebook); // the student may leave during the wait
         await ended("sandbox");
         for (const part of openParts(notebook)) await save(part); // the command reads their files
         await readParts(app, notebook);
