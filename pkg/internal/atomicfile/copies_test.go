@@ -13,6 +13,7 @@ var renames = map[string]int{
 	"cli/class_folder.go":               1, // It gives the README another name.
 	"exercise/release/students.go":      1, // It moves a whole new folder into place.
 	"experiment/record.go":              2, // It moves an earlier file aside, and back.
+	"internal/setup/replace.go":         3, // It moves a folder aside, a new one into place, and the first one back.
 	"jupyter/repeater.go":               1, // It moves a cell's program out of the way of the next one.
 }
 
