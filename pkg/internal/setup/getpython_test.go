@@ -1,9 +1,9 @@
 package setup
 
 import (
-	"archive/zip"
+	"archive/tar"
 	"bytes"
-	"crypto/sha256"
+	"compress/gzip"
 	"errors"
 	"fmt"
 	"os"
@@ -19,18 +19,22 @@ while [ "$1" != --install-dir ]; do shift; done
 mkdir -p "$2/cpython-$3/bin" && cp "$FAKE_PROVIDED" "$2/cpython-$3/bin/python3"
 `
 
-// withoutPython makes a machine that has only these programs, and a curl that downloads a wheel of
+// withoutPython makes a machine that has only these programs, and a curl that downloads a release of
 // [fakeUV] from the returned file.
 func withoutPython(t *testing.T, programs map[string]string) (published string) {
 	t.Helper()
 	var content bytes.Buffer
-	archive := zip.NewWriter(&content)
-	script := strings.Replace(uvWheel, "==", "-", 1) + ".data/scripts/uv"
-	if err := errors.Join(archive.AddFS(fstest.MapFS{script: {Data: []byte(fakeUV)}}), archive.Close()); err != nil {
+	packed := gzip.NewWriter(&content)
+	archive := tar.NewWriter(packed)
+	files := fstest.MapFS{
+		"uv-" + uvTargets[platform]:         {Mode: os.ModeDir | 0o755},
+		"uv-" + uvTargets[platform] + "/uv": {Data: []byte(fakeUV), Mode: 0o755},
+	}
+	if err := errors.Join(archive.AddFS(files), archive.Close(), packed.Close()); err != nil {
 		t.Fatal(err)
 	}
 	dir := t.TempDir()
-	published, provided := filepath.Join(dir, "uv.whl"), filepath.Join(dir, "python")
+	published, provided := filepath.Join(dir, "uv.tar.gz"), filepath.Join(dir, "python")
 	write(t, published, content.String(), 0o644)
 	write(t, provided, fakePython, 0o755)
 	programs["curl"] = fmt.Sprintf("#!/bin/sh\nwhile [ \"$1\" != -o ]; do shift; done\nexec cp %q \"$2\"\n", published)
@@ -38,9 +42,6 @@ func withoutPython(t *testing.T, programs map[string]string) (published string) 
 	t.Setenv("FAKE_PROVIDED", provided)
 	t.Setenv("HOME", dir)
 	t.Setenv("XDG_CACHE_HOME", dir)
-	pinned := uvWheels[platform]
-	t.Cleanup(func() { uvWheels[platform] = pinned })
-	uvWheels[platform] = wheel{pinned.path, fmt.Sprintf("%x", sha256.Sum256(content.Bytes()))}
 	return published
 }
 
@@ -65,17 +66,9 @@ func TestUVProvidesAPython(t *testing.T) {
 func TestAFailedDownloadOfPythonNamesBothRemedies(t *testing.T) {
 	published := withoutPython(t, map[string]string{})
 	write(t, published, "another file", 0o644)
-	oneSentence(t, setUpPython(t, smallClone(t)), "Python 3 is not installed", "install python3", "does not have the pinned hash")
+	oneSentence(t, setUpPython(t, smallClone(t)), "Python 3 is not installed", "install python3", "could not be downloaded (tar")
 	if err := os.Remove(published); err != nil {
 		t.Fatal(err)
 	}
 	oneSentence(t, setUpPython(t, smallClone(t)), "install python3", "check the network", "could not be downloaded")
-}
-
-func TestTheWheelsOfUVHaveThePinnedVersion(t *testing.T) {
-	for platform, w := range uvWheels {
-		if !strings.Contains(w.path, "/"+strings.Replace(uvWheel, "==", "-", 1)+"-") {
-			t.Errorf("the wheel for %s is not %s: copy its address and hash from PyPI", platform, uvWheel)
-		}
-	}
 }
