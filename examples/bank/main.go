@@ -16,20 +16,20 @@ type Pay struct{ Number, Amount int }
 type Receipt struct{ Number int }
 
 // Payer makes five payments in turn, and retries each one until it gets a receipt.
-type Payer struct{ paid int }
+type Payer struct{ paid *int }
 
-func (p *Payer) Start(env sim.Env) { p.Timer(env, "retry") }
+func (p Payer) Start(env sim.Env) { p.Timer(env, "retry") }
 
-func (p *Payer) Timer(env sim.Env, _ string) {
-	if p.paid < 5 {
-		env.Send(0, Pay{Number: p.paid + 1, Amount: 10})
+func (p Payer) Timer(env sim.Env, _ string) {
+	if *p.paid < 5 {
+		env.Send(0, Pay{Number: *p.paid + 1, Amount: 10})
 		env.SetTimer("retry", time.Second)
 	}
 }
 
-func (p *Payer) Receive(env sim.Env, _ sim.ID, message any) {
-	if message.(Receipt).Number > p.paid {
-		p.paid++
+func (p Payer) Receive(env sim.Env, _ sim.ID, message any) {
+	if message.(Receipt).Number > *p.paid {
+		*p.paid++
 		p.Timer(env, "retry")
 	}
 }
@@ -69,7 +69,7 @@ func spec(careful bool) simtest.Spec {
 			if id == 0 {
 				return &Bank{careful: careful}
 			}
-			return &Payer{}
+			return Payer{paid: new(int)}
 		},
 		Faults:    simtest.Faults{Loss: 0.2},
 		Invariant: once,
