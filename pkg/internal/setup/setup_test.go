@@ -187,6 +187,7 @@ func TestSetupInReadOnlyFolder(t *testing.T) {
 	if err := os.Chmod(h.Root, 0o555); err != nil {
 		t.Fatal(err)
 	}
+	t.Cleanup(func() { _ = os.Chmod(h.Root, 0o755) }) // Otherwise only root could remove the folder.
 	if os.Geteuid() != 0 {
 		oneSentence(t, Setup(t.Context(), h, &bytes.Buffer{}), "cannot be written", "permission denied", "make the folder writable")
 		return
