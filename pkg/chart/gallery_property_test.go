@@ -10,14 +10,12 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 // TestGalleryAnything draws whatever data comes: a picture in which texts have
 // their room, twice with the same bytes, or one sentence of error.
 func TestGalleryAnything(t *testing.T) {
-	sample.Long(t)
 	for name, drawer := range drawers {
 		t.Run(name, func(t *testing.T) {
 			drawn := 0

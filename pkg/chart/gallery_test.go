@@ -11,7 +11,6 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/chart/draw"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // spy is a surface that keeps where texts are, and finds what cannot be drawn.
@@ -97,7 +96,6 @@ func shrink(b draw.Rectangle, by draw.Length) draw.Rectangle {
 // TestGalleryGolden compares each example with the one that was looked at, and
 // its PNG and option with those of the same data.
 func TestGalleryGolden(t *testing.T) {
-	sample.Long(t)
 	again := gallery()
 	for name, p := range gallery() {
 		got, path := mustSVG(t, p), filepath.Join("testdata", "gallery-"+name+".svg")

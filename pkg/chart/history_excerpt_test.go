@@ -6,7 +6,6 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/check"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -26,7 +25,6 @@ func staleAmong(n, clients int) (history []sim.Operation) {
 }
 
 func TestHistoryExcerpt(t *testing.T) {
-	sample.Long(t)
 	for _, c := range []struct{ operations, clients int }{{100_000, 5}, {301, 5}, {120, 100}} {
 		ops := staleAmong(c.operations, c.clients)
 		v := check.Linearizable(check.Registers(0), ops)

@@ -8,8 +8,6 @@ import (
 	"strings"
 	"sync"
 	"testing"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // nasty are charts at the ends of what is allowed: long texts, many series and
@@ -60,7 +58,6 @@ func newNasty() map[string]*Picture {
 // TestNasty draws them: without a panic, small, sound, and the same the second
 // time.
 func TestNasty(t *testing.T) {
-	sample.Long(t)
 	for name, p := range nasty() {
 		t.Run(name, func(t *testing.T) {
 			if err := p.Err(); err != nil {
@@ -80,7 +77,6 @@ func TestNasty(t *testing.T) {
 // TestNumbersBeyondOptions: only what echarts would draw wrongly has no
 // option, alone and among panels.
 func TestNumbersBeyondOptions(t *testing.T) {
-	sample.Long(t)
 	beyond := map[string]bool{"tiny": true, "huge": true, "far": true, "one point": true, "decades": true, "near": true}
 	for name, p := range nasty() {
 		if _, err := p.Option(); errors.Is(err, ErrNoOption) != beyond[name] {

@@ -12,8 +12,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 var update = flag.Bool("update", false, "write testdata/*.svg anew")
@@ -43,7 +41,6 @@ func TestGolden(t *testing.T) {
 // TestSameBytes draws every picture twice, SVG before PNG and after, since
 // drawing must leave nothing behind.
 func TestSameBytes(t *testing.T) {
-	sample.Long(t)
 	again := examples()
 	for name, p := range examples() {
 		svg, image := mustSVG(t, p), mustPNG(t, p)
@@ -101,7 +98,6 @@ func TestSizes(t *testing.T) {
 // TestSVG looks into the documents: well-formed, of the size asked for, with
 // a title, real text, and fonts that every system has.
 func TestSVG(t *testing.T) {
-	sample.Long(t)
 	for name, p := range examples() {
 		svg := mustSVG(t, p)
 		if err := wellFormed(svg); err != nil {
@@ -189,7 +185,6 @@ func TestHostileText(t *testing.T) {
 // TestCards: every picture is a white card whose corners let the page show
 // through, in both forms.
 func TestCards(t *testing.T) {
-	sample.Long(t)
 	for name, p := range examples() {
 		img, err := png.Decode(bytes.NewReader(mustPNG(t, p)))
 		if err != nil {

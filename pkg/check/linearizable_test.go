@@ -8,7 +8,6 @@ import (
 	"pgregory.net/rapid"
 
 	"github.com/faultline-go/faultline/pkg/check"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -165,7 +164,6 @@ func histories(f func([]sim.Operation)) {
 // TestAgainstBruteForce compares the checks with the definitions on all
 // histories of up to 4 operations, 2 processes and 2 values.
 func TestAgainstBruteForce(t *testing.T) {
-	sample.Long(t)
 	m := check.Registers(0)
 	n, wrong, bad := 0, 0, [2]int{}
 	histories(func(h []sim.Operation) {
@@ -201,7 +199,9 @@ func searched() check.Model {
 // TestValuesAgainstTheSearch compares the check of registers whose values are
 // written once with the search for an order, and the operations that they name.
 func TestValuesAgainstTheSearch(t *testing.T) {
-	sample.Long(t) // under -short, rapid draws too few cases for the count at the end
+	if testing.Short() {
+		t.Skip("under -short, rapid draws too few cases for the count at the end")
+	}
 	var count [3]int
 	rapid.Check(t, func(t *rapid.T) {
 		var history []sim.Operation

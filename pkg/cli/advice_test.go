@@ -15,7 +15,7 @@ import (
 // TestAdviceNamesTheInstalledProgram: a reader who has installed faultline has no
 // clone, so "go run ." would not work.
 func TestAdviceNamesTheInstalledProgram(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	self, err := os.Executable()
 	if err != nil {
 		t.Fatal(err)

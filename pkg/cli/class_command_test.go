@@ -18,7 +18,7 @@ import (
 
 // sampleClass returns a new folder's sample, without the one submission that needs the sandbox.
 func sampleClass(t *testing.T) office {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	o := office{t, t.TempDir()}
 	o.run(0, "class @")
 	o.dir = o.path(folder.Sample)

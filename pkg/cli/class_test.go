@@ -20,12 +20,10 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 func TestPointsByHandSurviveAForgottenFlag(t *testing.T) {
-	sample.Long(t)
 	o := office{t, t.TempDir()}
 	for _, student := range []string{"a", "b"} {
 		o.write("in/"+student+"/04b.ipynb", `{"nbformat": 4, "nbformat_minor": 4, "metadata": {}, "cells": []}`)
@@ -49,7 +47,6 @@ func TestPointsByHandSurviveAForgottenFlag(t *testing.T) {
 }
 
 func TestCourseFileInTheClone(t *testing.T) {
-	sample.Long(t)
 	o := office{t, changedClone(t, "")}
 	t.Chdir(o.dir)
 	o.write("course.yaml", "secret: "+termSecret+"\nexercises:\n  03a: {points: 20}\n")
@@ -140,7 +137,6 @@ func TestRightVersionsAreCompared(t *testing.T) {
 
 // TestGradingLibrariesStayOutOfCells allows them only in packages for grading a class.
 func TestGradingLibrariesStayOutOfCells(t *testing.T) {
-	sample.Long(t)
 	allowed := []string{"pkg/internal/classroom/table", "pkg/internal/classroom/coursefile", "pkg/internal/classroom/gradebook",
 		"pkg/internal/classroom/folder", "pkg/grade/class", "pkg/grade/feedback", "pkg/cli"}
 	for importer, imports := range importsOf(t) {

@@ -70,7 +70,7 @@ func TestClusterMentionsTheNotebookOfThisFolder(t *testing.T) {
 
 // Three different right nodes run beside one that doubles its reward and has the most work.
 func TestMixedBlockchain(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	versions, err := version.Read("../exercise/coin/fullnode/_versions")
 	if err != nil {
 		t.Fatal(err)
@@ -136,7 +136,7 @@ func TestMixedBlockchain(t *testing.T) {
 }
 
 func TestClusterRunsTheWallets(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	out := clusterSession(t, "pay Ann shop 10\nsend 0 HashRate(100000)\nwait n4 output: \"Ann pays shop 10\" has\npay Ann Ben 95\n", "../../solutions/20c-wallet.ipynb")
 	if strings.Contains(out, "error:") || !strings.Contains(out, "Ann has 89 after all waiting payments") {
 		t.Errorf("the shop's wallet should confirm the payment, and Ann's should refuse an overdraft:\n%s", out)

@@ -23,7 +23,7 @@ func typedIn(t *testing.T, path string) []string {
 
 // The session in console.txt had three errors, and output in the middle of a command.
 func TestTheLaunchInATerminal(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	p := pty.Open(t)
 	cmd := newCluster()
 	cmd.SetArgs([]string{"../../solutions/20c-wallet.ipynb"})
@@ -61,7 +61,7 @@ func TestTheLaunchInATerminal(t *testing.T) {
 
 // A script gets the whole help, and neither a prompt nor escape sequences.
 func TestTheLaunchInAScript(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	out := clusterSession(t, "send 0 MineNow{}\nwait n0 output: mined\npartition n2,shop\nchain\n", "../../solutions/20c-wallet.ipynb")
 	for _, want := range []string{"Commands:\n", "Types for send:\n", "shop's wallet in group 1\n", "In the chain of n0"} {
 		if !strings.Contains(out, want) {

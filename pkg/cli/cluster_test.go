@@ -18,7 +18,6 @@ import (
 
 func clusterSession(t *testing.T, input string, args ...string) string {
 	t.Helper()
-	sample.Long(t)
 	var out strings.Builder
 	cmd := newCluster()
 	cmd.SilenceUsage = true
@@ -38,13 +37,13 @@ func TestClusterRunsASolvedExercise(t *testing.T) {
 }
 
 func TestClusterRunsOrRefusesEveryExercise(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	// Only the leader accepts a payment, and it may change, so the payment is made several times.
 	pay := "wait leader\n" + strings.Repeat("send all Propose{Command: 10}\nwait 200ms\n", 5) + "wait Applied\n"
 	if out := clusterSession(t, pay, "../../solutions/10c-raft-recovery.ipynb"); !strings.Contains(out, "Balance:10}") {
 		t.Errorf("no payment was applied:\n%s", out)
 	}
-	for _, e := range course.Exercises {
+	for _, e := range sample.One(t, course.Exercises) {
 		out := clusterSession(t, "wait 500ms\n", "../../solutions/"+e.Name+".ipynb")
 		if !strings.Contains(out, "has no node") && (!strings.Contains(out, "Starting") || strings.Contains(out, " problem: ")) {
 			t.Errorf("%s:\n%s", e.Name, out)
@@ -53,8 +52,8 @@ func TestClusterRunsOrRefusesEveryExercise(t *testing.T) {
 }
 
 func TestClusterSuppliesPartners(t *testing.T) {
-	sample.Whole(t)
-	for _, c := range []struct{ exercise, role, input, want string }{
+	sample.Slow(t)
+	for _, c := range sample.Of(t, []struct{ exercise, role, input, want string }{
 		{"04a-clock-sync", "", "wait n1 is within\nwait n2 is within\n", `(?s)n1 is \d+ms behind.*n1 is within`},
 		{"08a-byzantine-generals", "Lieutenant", "wait n3 output\n", `n3 output: Obey\{Attack:true\}`},
 		{"08a-byzantine-generals", "Scribe", "wait n3 output\n", `n3 output: Obey\{Attack:true\}`},
@@ -63,7 +62,7 @@ func TestClusterSuppliesPartners(t *testing.T) {
 		{"13d-light-client", "", `send 1 Order("mine")` + "\nwait no order\n", `choose from \["Mine an easy block"`},
 		{"15a-primary-backup", "", "send 3 View{1, []ID{0, 1, 2}}\nwait 500ms\nsend 0 Update{ID: 1, Value: 7}\nwait Done\n" +
 			"kill 0\nsend 3 View{2, []ID{1, 2}}\nwait 500ms\nsend 1 Query{ID: 2}\nwait Result\n", `n1 output: Result\{ID:2 .*Value:7`},
-	} {
+	}) {
 		out := clusterSession(t, c.input, "../../solutions/"+c.exercise+".ipynb", "--role", c.role)
 		if !regexp.MustCompile(c.want).MatchString(out) {
 			t.Errorf("%s %s: nothing matches %s:\n%s", c.exercise, c.role, c.want, out)
@@ -72,7 +71,6 @@ func TestClusterSuppliesPartners(t *testing.T) {
 }
 
 func TestClusterSaysWhatItCannotRun(t *testing.T) {
-	sample.Long(t)
 	for want, args := range map[string][]string{
 		"name one thing to run":       {},
 		"also takes a protocol (raft": {"rafd"},
@@ -92,7 +90,7 @@ func TestClusterSaysWhatItCannotRun(t *testing.T) {
 
 // The nodes inherit the console's standard error, so that pipe ends only when all have exited.
 func TestClusterLeavesNoProcessBehind(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	program := filepath.Join(t.TempDir(), "network")
 	if out, err := exec.Command("go", "build", "-o", program, "../../examples/network").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)

@@ -15,7 +15,7 @@ import (
 
 // TestDocsCellsRun runs the Go blocks of each page for learners and instructors as one notebook.
 func TestDocsCellsRun(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	pages := slices.Concat(matchingFiles(t, "../../docs/learn/*.md"), matchingFiles(t, "../../docs/teach/*.md"))
 	for _, page := range sample.One(t, pagesWith(t, "go", pages)) {
 		t.Run(strings.TrimPrefix(page, "../../"), func(t *testing.T) {
@@ -27,7 +27,7 @@ func TestDocsCellsRun(t *testing.T) {
 }
 
 func TestDocsBrokenCellIsNoticed(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	failure := runCells(t, "```go\nconst one = 1\n```\nText.\n```go\n%%\nfmt.Println(one, two)\n```\n")
 	if !strings.Contains(failure, "cell [2]") || !strings.Contains(failure, "undefined: two") {
 		t.Errorf("the failure is %q", failure)

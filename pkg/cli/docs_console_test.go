@@ -22,7 +22,7 @@ import (
 // TestDocsShowWhatCommandsPrint runs the console blocks of each page, in their order and
 // in one shell, in a fresh copy of the clone. With -update, it rewrites the outputs that are shown in full.
 func TestDocsShowWhatCommandsPrint(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	shell := newScratchShell(t)
 	for _, page := range sample.Of(t, pagesWith(t, "console", manualPages(t))) {
 		t.Run(strings.TrimPrefix(page, "../../"), func(t *testing.T) {

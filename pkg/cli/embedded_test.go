@@ -18,7 +18,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/publish/notices"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/leak"
 )
 
@@ -51,7 +50,6 @@ var (
 
 // TestEmbeddedSources compares what the program embeds with what a class gets.
 func TestEmbeddedSources(t *testing.T) {
-	sample.Long(t)
 	embedded, size := embeddedIn(t, clone), 0
 	for name, file := range embedded {
 		size += len(file.Data)

@@ -17,7 +17,6 @@ import (
 // command line, and returns what that said and the notebook afterwards.
 func execNotebook(t *testing.T, source string, flags ...string) (code int, said string, after *notebook.Notebook) {
 	t.Helper()
-	sample.Long(t)
 	path := filepath.Join(t.TempDir(), "one.ipynb")
 	n := &notebook.Notebook{FormatMinor: 5, Cells: []*notebook.Cell{{Type: notebook.Code, ID: "a", Source: source}}}
 	if err := n.Write(path); err != nil {
@@ -34,7 +33,7 @@ func execNotebook(t *testing.T, source string, flags ...string) (code int, said 
 }
 
 func TestExec(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	code, said, after := execNotebook(t, "%%\nfmt.Println(\"hello\")")
 	if code != 0 || !strings.HasPrefix(said, "ok ") || len(after.Cells[0].Outputs) != 0 {
 		t.Errorf("exit %d, %q; want 0, ok, and the file as it was", code, said)
@@ -55,7 +54,6 @@ func TestExec(t *testing.T) {
 }
 
 func TestExecMisuse(t *testing.T) {
-	sample.Long(t)
 	for _, args := range [][]string{
 		{"exec"},
 		{"exec", "--timeout", "0s", "x.ipynb"},

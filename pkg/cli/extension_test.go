@@ -19,7 +19,6 @@ import (
 // buildOwnProgram builds examples/commands as a module of its own, without the network, and
 // with two packages called raft. It returns the module's folder, which holds the program mine.
 func buildOwnProgram(t *testing.T) string {
-	sample.Long(t)
 	dir := t.TempDir()
 	clone, err := filepath.Abs("../..")
 	if err != nil {
@@ -47,7 +46,7 @@ func buildOwnProgram(t *testing.T) string {
 }
 
 func TestOwnProgram(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	dir := buildOwnProgram(t)
 	mine := func(line, input, want string) string {
 		t.Helper()

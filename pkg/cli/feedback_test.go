@@ -14,7 +14,7 @@ import (
 
 // TestFeedback writes pages, then gives points by hand and writes them again.
 func TestFeedback(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	dir := filepath.Join(t.TempDir(), "new", "pages")
 	args := []string{"grade", submission(t, "right", false), submission(t, "nosync", true), "--feedback", dir, "--csv"}
 	run := func(code int, stdout, stderr string) {

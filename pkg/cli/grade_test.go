@@ -19,7 +19,6 @@ import (
 // with wrong, its bank forgets to sync.
 func submission(t *testing.T, name string, wrong bool) string {
 	t.Helper()
-	sample.Long(t)
 	n, err := notebook.Read("../../solutions/03a-exactly-once.ipynb")
 	if err != nil {
 		t.Fatal(err)
@@ -37,7 +36,7 @@ func submission(t *testing.T, name string, wrong bool) string {
 }
 
 func TestGrade(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	right, wrong := submission(t, "right", false), submission(t, "nosync", true)
 	results := filepath.Join(t.TempDir(), "results.json")
 	tests := []struct {
@@ -119,7 +118,6 @@ func TestGradeJSON(t *testing.T) {
 
 // TestGradescopeAlwaysWritten grades what cannot be graded.
 func TestGradescopeAlwaysWritten(t *testing.T) {
-	sample.Long(t)
 	dir := t.TempDir()
 	bad, results := filepath.Join(dir, "03a-exactly-once.ipynb"), filepath.Join(dir, "results.json")
 	if err := os.WriteFile(bad, []byte("{"), 0o644); err != nil {

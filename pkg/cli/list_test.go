@@ -12,7 +12,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/experiment"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 func TestListNamesEverything(t *testing.T) {
@@ -75,7 +74,6 @@ func TestReleaseCheck(t *testing.T) {
 // TestReleaseCheckFails runs in a copy of the clone's exercises and solutions
 // in which an exercise was changed, and one in which it is missing.
 func TestReleaseCheckFails(t *testing.T) {
-	sample.Long(t)
 	for change, want := range map[string]string{"change": "does not match its solution", "remove": "is missing"} {
 		t.Chdir(changedClone(t, change))
 		var out, errs bytes.Buffer

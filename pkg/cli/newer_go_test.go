@@ -1,4 +1,4 @@
-//go:build speed
+//go:build newergo
 
 package cli
 
@@ -62,7 +62,7 @@ func freshSolution(t *testing.T, name string) string {
 // compares the lowest processor time of each. `.ci/full newer-go` runs it.
 func TestGradingCostWithNewerGo(t *testing.T) {
 	if *newerGo == "" {
-		t.Skip("name a toolchain with -newer-go")
+		t.Fatal("name a toolchain with -newer-go")
 	}
 	oldVersion, older := builtWith(t, "local")
 	newVersion, newer := builtWith(t, *newerGo)

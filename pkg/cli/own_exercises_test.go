@@ -66,7 +66,7 @@ func TestAPinnedVersionAcceptsOnlyAddedExercises(t *testing.T) {
 }
 
 func TestAHandOutGainsAnExerciseDuringTheTerm(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	o := office{t, t.TempDir()}
 	_, said := o.run(0, "release --students @/class --only 00c --course none")
 	o.lacks(said, "left out")

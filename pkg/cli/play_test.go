@@ -6,8 +6,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // typing calls the command line with an input.
@@ -63,7 +61,6 @@ func TestPlayAndReplay(t *testing.T) {
 }
 
 func TestZooSavesForReplay(t *testing.T) {
-	sample.Long(t)
 	file := filepath.Join(t.TempDir(), "run.json")
 	mustCall(t, "zoo", "chain/no-lease", "--save", file)
 	if out := mustCall(t, "replay", file); !strings.Contains(out, "zoo chain/no-lease: the same run") || !strings.Contains(out, "linearizability: violated") {

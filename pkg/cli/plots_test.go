@@ -8,12 +8,9 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 func TestPlots(t *testing.T) {
-	sample.Long(t)
 	dir := t.TempDir()
 	for i, args := range []string{
 		"retransmit", "retransmit --metric not_once --set table=disk", "ack-chain", "clock-drift --runs 1",

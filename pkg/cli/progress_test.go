@@ -15,7 +15,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -107,7 +106,6 @@ func TestScoresAreKept(t *testing.T) {
 
 // TestOtherPoints expects them in the list, with a share of what was reached.
 func TestOtherPoints(t *testing.T) {
-	sample.Long(t)
 	t.Chdir(changedClone(t, ""))
 	progress{"03a-exactly-once": {Best: 75}}.write(jupyter.Home{Root: "."})
 	said(t, 0, "release", "--points", "03a=20,04b=50")
@@ -122,7 +120,6 @@ func TestOtherPoints(t *testing.T) {
 // TestOtherPointsTravel follows them to Gradescope, to nbgrader, and into a class's
 // folder as git checks it out.
 func TestOtherPointsTravel(t *testing.T) {
-	sample.Long(t)
 	t.Chdir(changedClone(t, ""))
 	out := t.TempDir()
 	holds := func(files fs.FS, name, text string) {

@@ -13,7 +13,7 @@ import (
 )
 
 func TestQuestionsOnOwnCodeAndTheirMarks(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	o := office{t, t.TempDir()}
 	o.write("class.csv", "id,name,email\n17,Anna Berg,anna@example.org\n18,Ben Cole,ben@example.org\n")
 	// A timer's name is the only text of a student's that gets into a picture.
@@ -49,7 +49,7 @@ func TestQuestionsOnOwnCodeAndTheirMarks(t *testing.T) {
 }
 
 func TestQuestionsAreOnTheAttemptThatCounts(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	const name = "02a-failure-detector.ipynb"
 	const worksheet = `Identifier,Full name,Email address,Status,Group,Grade,Maximum Grade,Grade can be changed,Last modified (submission),Last modified (grade),Feedback comments
 Participant 201,Anna Berg,anna@example.org,Submitted for grading,Group A,,100.00,Yes,"Monday, 16 November 2026, 10:00 AM",-,

@@ -12,7 +12,6 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -25,7 +24,6 @@ const quizCourse = "roster: class.csv\nsecret: " + quizSecret + "\nlate: {percen
 
 // quizOffice has handed out the quizzes of Anna and Ben.
 func quizOffice(t *testing.T, settings string) office {
-	sample.Long(t)
 	o := office{t, t.TempDir()}
 	o.write("class.csv", "id,name,email\n17,Anna Berg,anna@example.org\n18,Ben Cole,ben@example.org\n")
 	o.write("course.yaml", quizCourse+settings)

@@ -44,7 +44,6 @@ func (o office) solvedQuiz(s quiz.Student) string {
 }
 
 func TestAGradedQuiz(t *testing.T) {
-	sample.Long(t)
 	o := office{t, t.TempDir()}
 	anna := quiz.Student{ID: "17", Name: "Anna Berg", Email: "anna@example.org"}
 	o.write("class.csv", "id;name;email\n17;Berg, Anna;anna@example.org\n18;Ben Cole;ben@example.org\n")
@@ -114,7 +113,6 @@ func TestQuizRefusesMisuse(t *testing.T) {
 }
 
 func TestThePracticeQuizIsAnExercise(t *testing.T) {
-	sample.Long(t)
 	o := office{t, t.TempDir()}
 	card, _ := o.run(0, "grade "+clone+"/solutions/00a-quiz.ipynb --secret any --gradescope @/results.json")
 	o.has(card, "100 of 100 points")
@@ -125,7 +123,7 @@ func TestThePracticeQuizIsAnExercise(t *testing.T) {
 
 // An instructor who upgrades in mid-term is told when a new exercise enters the grades.
 func TestAnAddedExerciseDoesNotCountSilently(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	const note = "exercises that earlier versions of Faultline did not have: 00a."
 	o := office{t, t.TempDir()}
 	for _, student := range []string{"anna", "ben"} {

@@ -15,7 +15,7 @@ import (
 
 // A forgotten attempt below the answer still decides the grade, and the student is told where it is.
 func TestForgottenCopyIsNamed(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	const receive = "func (s *Server) Receive("
 	n, err := notebook.Read(filepath.Join(clone, "solutions/00c-warm-up.ipynb"))
 	if err != nil {

@@ -8,8 +8,6 @@ import (
 	"regexp"
 	"strings"
 	"testing"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 const smallSweep = "run retransmit --sweep table=none,disk --sweep loss=0.3,0.1,0.2 --set delay=7ms --runs 5 --seed 4"
@@ -35,7 +33,6 @@ func (o office) refuses(command string, parts ...string) {
 }
 
 func TestShardsOfASweepMerge(t *testing.T) {
-	sample.Long(t)
 	for _, c := range []struct {
 		command string
 		shards  int

@@ -71,7 +71,7 @@ func (o office) takeFolder(name string) map[string]string {
 }
 
 func TestShardsOfAClassMerge(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	o := office{t, t.TempDir()}
 	const command = "grade @/in --course @/course.yaml"
 	course := "roster: class.csv\nsecret: " + quizSecret + "\nexercises:\n  00b: {points: 30}\n  04b: {points: 50}\nteams:\n  red: {members: [cem, di], exercises: [04b]}\n"

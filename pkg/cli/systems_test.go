@@ -14,12 +14,13 @@ import (
 // finds undefined names and overflowing constants as a build does, in a tenth
 // of the time.
 func TestOtherSystems(t *testing.T) {
-	sample.EndToEnd(t)
-	for _, system := range [][2]string{{"windows", "amd64"}, {"darwin", "arm64"}, {"linux", "386"}} {
+	sample.Slow(t)
+	systems := [][2]string{{"windows", "amd64"}} // Windows has its own list of verbs, which is easy to forget
+	if sample.All() {
+		systems = append(systems, [2]string{"darwin", "arm64"}, [2]string{"linux", "386"})
+	}
+	for _, system := range systems {
 		t.Run(system[0]+"/"+system[1], func(t *testing.T) {
-			if system[0] != "windows" { // Windows has its own list of verbs, which is easy to forget
-				sample.Whole(t)
-			}
 			config := &packages.Config{
 				Mode:  packages.LoadAllSyntax &^ packages.NeedTypesInfo,
 				Env:   append(os.Environ(), "GOOS="+system[0], "GOARCH="+system[1], "CGO_ENABLED=0"),

@@ -95,7 +95,7 @@ teams:
 // TestTerm follows a class from the handout to the final table. The first exercise is
 // handed in through Moodle, and the second one in git.
 func TestTerm(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	o := office{t, t.TempDir()}
 	o.write("course.yaml", fmt.Sprintf(termCourse, bundle.Running(clone).Name))
 	o.write("class.csv", "ID;Name;E-Mail\ns1;Ann Ax;ann@example.org\ns2;Ben Bo;ben@example.org\ns3;Cem Cu;cem@example.org\ns4;Di Du;di@example.org\ns5;=Eve Ek;eve@example.org\n")

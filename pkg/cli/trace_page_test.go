@@ -7,7 +7,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/fields"
 )
@@ -37,7 +36,6 @@ func TestPagesPlayTheSelection(t *testing.T) {
 }
 
 func TestZooPageOpensAtTheViolation(t *testing.T) {
-	sample.Long(t)
 	for _, flags := range []string{"", " --short"} {
 		r := played(t, "zoo raft/votes-twice"+flags)
 		if r.Failure == nil || r.Open != r.Failure.Frame || r.Frames[r.Open].At > r.Failure.At || r.Failure.Text == "" {

@@ -78,7 +78,7 @@ func TestCopiesOfExercises(t *testing.T) {
 // TestVerdictForAPage grades as the button does: the card and the drawing are
 // lines of JSON, and nothing else is on stdout.
 func TestVerdictForAPage(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	cmd := exec.Command(os.Args[0], "grade", "--", submission(t, "nosync", true))
 	cmd.Env = append(os.Environ(), nb.PageEnv+"=1", asCommand+"=1")
 	var stderr bytes.Buffer

@@ -14,7 +14,7 @@ import (
 
 // The table and the JSON come from two runs of all mutants, which must agree.
 func TestZooListsAndCatchesAll(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	code, out, errs := call("zoo")
 	if code != 0 || errs != "" {
 		t.Fatalf("exit %d: %s", code, errs)
@@ -46,7 +46,7 @@ func TestZooListsAndCatchesAll(t *testing.T) {
 // TestZooStory: what is told of one mutant, and that the drawing it proposes
 // can be made.
 func TestZooStory(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	code, out, errs := call("zoo", "raft/vote-not-persisted")
 	if code != 0 {
 		t.Fatalf("exit %d: %s", code, errs)

@@ -106,7 +106,7 @@ func pastedNotebook(t *testing.T, name string) *notebook.Notebook {
 const usesAllParts = "%%\n_ = []sim.Node{new(Node), new(Wallet), new(Attacker)}"
 
 func TestWhatALaterPartUses(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	const (
 		ledger, standIn = "func (l Ledger) Apply", "type Ledger struct{ coin.StandIn }"
 		node, idle      = "func (n *Node) take", "type Node struct{ coin.Idle }"
@@ -220,7 +220,7 @@ func TestWhatALaterPartUses(t *testing.T) {
 
 // Each notebook is graded beside an untouched ledger, which the grader must not read.
 func TestTheGraderLeadsToTheLedger(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	g, err := grade.Open(t.Context(), rootOf(t), []*exercise.Exercise{fullnode.Exercise, wallet.Exercise})
 	if err != nil {
 		t.Fatal(err)
@@ -233,7 +233,7 @@ func TestTheGraderLeadsToTheLedger(t *testing.T) {
 	ownMistake := solvedProject(t)
 	ownMistake.edit(t, partC, "a.lead > 0", "a.lead >= 0")
 	const mines = "Previous: job.Previous"
-	for i, c := range []struct {
+	for _, c := range sample.Of(t, []struct {
 		name       string
 		n          *notebook.Notebook
 		full       bool
@@ -246,11 +246,8 @@ func TestTheGraderLeadsToTheLedger(t *testing.T) {
 		{"20a has another signature", withLedger("job coin.Job)", "job coin.Job, _ int)"), true, "20a-ledger.ipynb does not compile", ""},
 		{"a stale pasted ledger", pastedNotebook(t, "20b-stale-ledger"), false, "", "the ledger that you have pasted"},
 		{"a pasted helper", pastedNotebook(t, "20c-helper-clash"), true, "", ""},
-	} {
+	}) {
 		t.Run(c.name, func(t *testing.T) {
-			if !sample.Has(t, i, c.name) {
-				t.Skip("it is not in this sample")
-			}
 			handedIn := project(t.TempDir())
 			handedIn.write(t, partA, readNotebook(t, "exercises", partA))
 			handedIn.write(t, "ann", c.n)

@@ -45,13 +45,13 @@ func withCode() []*exercise.Exercise { return slices.DeleteFunc(slices.Clone(Exe
 // TestExercisesAreFinished tries exercises on their right and wrong versions, natively
 // and with the public seeds.
 func TestExercisesAreFinished(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	root := "../.."
 	g, err := grade.Open(t.Context(), root, Exercises)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, e := range sample.One(t, withCode()) {
+	for _, e := range withCode() {
 		t.Run(e.Name, func(t *testing.T) {
 			t.Parallel() // a validation uses only one core while it links and compares
 			report, err := validate.Exercise(t.Context(), root, g, e, validate.Options{Seeds: 50})

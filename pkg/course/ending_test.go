@@ -174,7 +174,7 @@ func checkRace(t *testing.T, r shownRace) {
 }
 
 func TestTheEnding(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	everything := *wallet.Exercise
 	everything.Roles = []string{"Node", "Wallet", "Attacker"}
 	source, err := grade.Extract(solvedProject(t).later(t, everything.Name), &everything)

@@ -25,7 +25,7 @@ import (
 // function fits if it takes what the exercise's does, or the fields of that, and
 // also if it is a method of that; a node, if it is of the exercise's package.
 func TestNothingHandedOutSolvesAnExercise(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	h := open(t)
 	var offers []offer
 	for _, p := range h.packages {

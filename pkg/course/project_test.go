@@ -22,7 +22,7 @@ func readNotebook(t *testing.T, folder, name string) *notebook.Notebook {
 
 // The ungraded cells of 20c keep their promises, with a real ledger and with the stand-in.
 func TestTheProjectRunsTogether(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	everything := *wallet.Exercise
 	everything.Roles = []string{"Node", "Wallet", "Attacker"}
 	source, err := grade.Extract(solvedProject(t).later(t, everything.Name), &everything)

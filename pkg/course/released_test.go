@@ -12,7 +12,7 @@ import (
 
 // The notebooks of this release have their functions in other cells, and in another order.
 func TestReleasedNotebooksEarnEveryPoint(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	const release = "7caf8003"
 	if exec.Command("git", "cat-file", "-e", release+"^{commit}").Run() != nil {
 		t.Skip("this copy does not have the history")

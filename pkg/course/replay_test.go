@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -16,7 +15,6 @@ type mute struct {
 
 // Every check that fails in a world must be repeatable, or the debugger has no fields.
 func TestEveryFailedCheckIsRecorded(t *testing.T) {
-	sample.Long(t)
 	for _, e := range Exercises {
 		s := exercise.Submission{Nodes: exercise.Nodes{}, Codes: exercise.Codes{}}
 		made := 0

@@ -20,7 +20,7 @@ import (
 // that has learnt the public answers by heart fails the questions. The sample has
 // one exercise with questions and one without.
 func TestSecret(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	const root = "../.."
 	words := []string{"amber"}
 	if sample.All() {

@@ -39,7 +39,7 @@ var slips = []slip{
 // One slip fails only the checks that test it, and a hint that was inferred from the
 // symptoms says so.
 func TestOneSlipIsChargedOnce(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	g, err := grade.Open(t.Context(), "../..", Exercises)
 	if err != nil {
 		t.Fatal(err)

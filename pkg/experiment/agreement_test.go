@@ -5,7 +5,6 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/experiment"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // TestFloodByChance: one round more than processes crash is enough, one less is
@@ -32,7 +31,6 @@ func TestFloodWaitsForNobody(t *testing.T) {
 
 // TestBenOrAgreesWhoeverOrders: with and without crashes, against everybody.
 func TestBenOrAgreesWhoeverOrders(t *testing.T) {
-	sample.Long(t)
 	for _, set := range []experiment.Set{
 		{"nodes": 5, "crashes": 2}, {"nodes": 5, "crashes": 2, "adversary": "split"}, {"nodes": 4, "crashes": 1, "adversary": "flp"}, {"inputs": "equal"},
 	} {
@@ -53,7 +51,6 @@ func TestBenOrAgreesWhoeverOrders(t *testing.T) {
 // TestFLPNeedsToKnowTheCoins: the same adversary holds a protocol back for ever
 // if its coins are written down, and a few rounds if they are not.
 func TestFLPNeedsToKnowTheCoins(t *testing.T) {
-	sample.Long(t)
 	for coins, undecided := range map[string]float64{"known": 1, "secret": 0} {
 		r, err := experiment.Run("flp", experiment.Set{"steps": 600, "coins": coins, "fair": 50}, 30)
 		if err != nil || r.Mean("undecided") != undecided || r.Mean("disagree") != 0 || r.Metric("waited").Max > 20 {

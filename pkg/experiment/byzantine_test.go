@@ -5,13 +5,11 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/consensus/generals"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // TestGeneralsByEveryTreason: for one commander's order OM(m) needs 3m + 1
 // generals, and SM(m) only m + 2.
 func TestGeneralsByEveryTreason(t *testing.T) {
-	sample.Long(t)
 	for _, c := range []struct {
 		set    Set
 		broken float64

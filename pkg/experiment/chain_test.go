@@ -33,7 +33,7 @@ func TestChainLatencies(t *testing.T) {
 // TestChainThroughput expects it to be that of the server that has most to do,
 // which many clients keep busy: the head, the tail or the primary.
 func TestChainThroughput(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	for _, u := range []float64{0, 0.02, 0.1, 0.25, 0.5, 1} {
 		tail := (1-u)*5 + u*20
 		for protocol, most := range map[string]float64{"chain": max(tail, u*50), "primary-backup": (1-u)*5 + u*50} {

@@ -4,13 +4,11 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/experiment"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // TestOneLiar expects one server with two faces to make servers disagree that
 // trust each other, in some runs, and never those that do not.
 func TestOneLiar(t *testing.T) {
-	sample.Long(t)
 	for algorithm, trusting := range map[string]bool{"raft": true, "paxos": true, "pbft": false, "tendermint": false, "hotstuff": false, "nakamoto": false} {
 		r := latencies(t, 30, experiment.Set{"algorithm": algorithm, "faulty": 1, "fault": "two-faced", "clients": 4, "operations": 40})
 		if forked := r.Mean("forked"); (forked > 0) != trusting || r.Mean("stalled") > 0 {
@@ -35,7 +33,6 @@ func TestAThirdOfSilence(t *testing.T) {
 // TestAChainOfCertificates expects HotStuff to send 2(n−1) messages for a node,
 // four nodes for a command that is alone, and one where others follow.
 func TestAChainOfCertificates(t *testing.T) {
-	sample.Long(t)
 	for n := 4.0; n <= 13; n += 3 {
 		for clients, nodes := range map[int]float64{1: 4, 8: 1} {
 			r := latencies(t, 2, experiment.Set{"algorithm": "hotstuff", "nodes": n, "clients": clients})

@@ -32,7 +32,6 @@ func near(t *testing.T, what any, got, want, tolerance float64) {
 // and n(n−1) in the order of timestamps; with a token that goes around, as
 // many messages as with a leader.
 func TestWhatACommitCosts(t *testing.T) {
-	sample.Long(t)
 	const delay, client = 5, 0.5
 	for n := 2.0; n <= 7; n++ {
 		for algorithm, c := range map[string]struct{ delays, messages float64 }{
@@ -77,7 +76,6 @@ func choose(n, k int) float64 {
 // TestACommitWaitsForTheMajority expects Paxos to wait for the fastest half of
 // the other servers, however the delays scatter.
 func TestACommitWaitsForTheMajority(t *testing.T) {
-	sample.Long(t)
 	for n := 3; n <= 7; n += 2 {
 		r := latencies(t, 5, experiment.Set{"algorithm": "paxos", "nodes": n, "law": "exponential", "least": 0, "mean": 5,
 			"timeout": 20_000, "retry": 10_000, "limit": 1000, "operations": 2000})
@@ -104,7 +102,6 @@ func TestTheLeaderIsTheBottleneck(t *testing.T) {
 // pass each link once or twice; and more than half of the power to take back
 // what was committed.
 func TestAChainTakesItsTime(t *testing.T) {
-	sample.Long(t)
 	set := func(faulty, depth int) experiment.Set {
 		return experiment.Set{"algorithm": "nakamoto", "faulty": faulty, "depth": depth, "interval": 300, "limit": 1000, "operations": 1000}
 	}
@@ -139,7 +136,7 @@ func TestFaultyServers(t *testing.T) {
 // TestDowntime expects those who can agree on another leader to go on after
 // about an election timeout, and the others never to.
 func TestDowntime(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	for algorithm, dies := range map[string]float64{"raft": 0, "paxos": 0, "by-consensus": 0, "sequencer": 1, "token": 1, "lamport": 1} {
 		r := latencies(t, 10, experiment.Set{"algorithm": algorithm, "crash": "leader", "operations": 20, "clients": 5, "limit": 4})
 		near(t, algorithm, r.Mean("dead"), dies, 0)

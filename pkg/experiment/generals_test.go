@@ -6,7 +6,6 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/consensus/twogenerals"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // TestCopiesFollowTheFormulas: a message comes with a chance of q = 1 − p^c, and
@@ -44,7 +43,6 @@ func TestOnlyAllCopiesOfTheLastMessageSplitTheGenerals(t *testing.T) {
 // TestCoordinatedMakesTheBattlesOfTheProtocol: the simulated battle and the
 // computed one end alike, for every pattern, key and input of two rounds.
 func TestCoordinatedMakesTheBattlesOfTheProtocol(t *testing.T) {
-	sample.Long(t)
 	const rounds, keys = 2, 3
 	p := twogenerals.RandomAttack(rounds, keys)
 	for wants, inputs := range map[string][2]bool{"both": {true, true}, "neither": {}, "A": {true, false}, "B": {false, true}} {
@@ -66,7 +64,6 @@ func TestCoordinatedMakesTheBattlesOfTheProtocol(t *testing.T) {
 // a chance of 1/keys, and without a loss both attack with one of rounds/keys
 // (Lynch 1996, §5.2.2).
 func TestCoordinatedDrawsItsKey(t *testing.T) {
-	sample.Long(t)
 	for _, c := range []struct{ rounds, keys int }{{3, 3}, {4, 10}, {10, 10}, {6, 0}} {
 		keys := c.keys
 		if keys == 0 {

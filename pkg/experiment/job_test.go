@@ -44,7 +44,7 @@ func output(t *testing.T, j Job) string {
 
 // TestSameAnswerOnAnyNumberOfCores runs one job at GOMAXPROCS 1 and 8.
 func TestSameAnswerOnAnyNumberOfCores(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	for _, e := range All() {
 		j := Job{Experiment: e, Runs: 10, Seed: 7}
 		before := runtime.GOMAXPROCS(1)

@@ -10,7 +10,7 @@ import (
 // each other a third of liars achieves nothing, and half of them what they want
 // or a standstill.
 func TestLyingServers(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	for _, algorithm := range []string{"raft", "paxos"} {
 		r := run(t, "lying-servers", Set{"algorithm": algorithm}, 10)
 		if r.Mean("believed") < .9 || r.Mean("spoilt") != 1 {

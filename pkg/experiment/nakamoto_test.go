@@ -10,7 +10,7 @@ import (
 // TestForksFollowFromTheDelay: on any topology, the share of heights with a fork
 // is the chance that another block is found while the first is on its way.
 func TestForksFollowFromTheDelay(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	for _, topology := range []string{"random", "small-world", "complete"} {
 		r := run(t, "forks", Set{"topology": topology, "nodes": 30, "mean": 30_000, "blocks": 1000}, 4)
 		want := 1 - math.Exp(-r.Mean("delay")/600)
@@ -34,7 +34,6 @@ func TestLargeBlocksTakeLonger(t *testing.T) {
 // TestDepthSettles: k-deep prefixes agree with a chance that grows with k. Blocks
 // that lie deeper are taken back more rarely, by a factor for each.
 func TestDepthSettles(t *testing.T) {
-	sample.Long(t)
 	last := 1.0
 	for _, depth := range []int{1, 2, 3} {
 		share := run(t, "forks", Set{"nodes": 20, "mean": 100_000, "blocks": 2000, "depth": depth}, 4).Mean("unsettled")
@@ -48,7 +47,7 @@ func TestDepthSettles(t *testing.T) {
 // TestACutIsPaidForByOneSide: the side that loses gives up what it has found in
 // the time of the cut, and what it has found until it hears of the other one.
 func TestACutIsPaidForByOneSide(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	r := run(t, "nakamoto-partition", Set{"nodes": 10, "split": 2, "duration": 50}, 20)
 	check(t, r, "first", 60, .1)
 	check(t, r, "second", 240, .1)

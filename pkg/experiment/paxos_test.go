@@ -11,7 +11,7 @@ import (
 // ever (Lamport 2001, §2.4); some randomness ends it, and the rule about the
 // highest number keeps them in agreement whatever is lost.
 func TestDuel(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	for _, c := range []struct {
 		set               experiment.Set
 		decided, disagree bool

@@ -44,7 +44,7 @@ func TestMuteLeadersCostTime(t *testing.T) {
 // convicted; where 2f + 1 are, they cannot, but can stop everybody. f of 3f + 1
 // can do neither.
 func TestAThird(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	for f := 1; f <= 2; f++ {
 		for _, c := range []struct {
 			nodes, quorum int

@@ -90,7 +90,7 @@ func (x *race) run(up int) float64 {
 // TestRaftElectionsTakeAsLongAsInAnotherSimulator compares the whole
 // distribution of raft-wan with one that shares no code with it.
 func TestRaftElectionsTakeAsLongAsInAnotherSimulator(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	const runs = 20_000
 	for failed := range 2 {
 		result, err := experiment.Run("raft-election", experiment.Set{"start": "fresh", "failed": failed, "log_lengths": "equal",
@@ -127,7 +127,6 @@ func distance(a, b []float64) (d float64) {
 // which two of the four who remain cannot win; pre-vote keeps those two from
 // beginning terms in vain; one of them alone could never be elected.
 func TestRaftElectionSettings(t *testing.T) {
-	sample.Long(t)
 	mean := func(metric string, set experiment.Set) float64 {
 		r, err := experiment.Run("raft-election", set, 4000)
 		if err != nil {

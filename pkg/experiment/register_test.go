@@ -4,14 +4,11 @@ import (
 	"math"
 	"strings"
 	"testing"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // TestStalenessFollowsTheFormula: each of k writes misses the read's quorum
 // with chance C(n−w, r)/C(n, r) (PBS, equation 1).
 func TestStalenessFollowsTheFormula(t *testing.T) {
-	sample.Long(t)
 	for _, c := range []struct {
 		n, r, w, k int
 		misses     float64
@@ -37,7 +34,6 @@ func TestWARS(t *testing.T) {
 }
 
 func TestMajorityFollowsTheBinomialLaw(t *testing.T) {
-	sample.Long(t)
 	for _, c := range []struct {
 		set  Set
 		want float64

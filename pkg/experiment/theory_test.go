@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"math"
 	"testing"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // check compares a metric's mean with theory: within 4 standard errors, which
@@ -122,7 +120,6 @@ func TestReadingsDoNotAddUp(t *testing.T) {
 }
 
 func TestAckChainFollowsTheFormulas(t *testing.T) {
-	sample.Long(t)
 	for _, p := range []float64{.1, .5} {
 		for _, r := range []int{1, 2, 3, 6} {
 			result := run(t, "ack-chain", Set{"loss": p, "messages": r}, 20_000)

@@ -55,7 +55,7 @@ func violatedBy(kind string, outs []sim.Out, r *sim.Rand) func(explore.State) er
 // TestWhatAWorldViolatesNeverHolds gives the search properties that a World has just
 // violated within the budgets. Half of the protocols have a default sim.Client.
 func TestWhatAWorldViolatesNeverHolds(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	kinds := []string{"order", "comparing times", "duration", "liveness"}
 	broken, refused, other := map[string]int{}, 0, 0
 	for seed := range uint64(sample.Size(1600)) {

@@ -227,7 +227,7 @@ func hash(a, b uint64) uint64 { return sim.NewRand(a<<20 | b).Uint64() }
 // after any event, with every kind of fault, link, observation and reduction. Otherwise
 // "holds" would prove nothing.
 func TestWorldsStayWithinTheSearch(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	searched, cut := 0, 0
 	for seed := range uint64(sample.Size(800)) {
 		x := newExperiment(seed)
@@ -262,7 +262,6 @@ func TestWorldsStayWithinTheSearch(t *testing.T) {
 // TestEveryCounterexampleReplays forbids states that the search reaches, one at a time.
 // The schedule must lead a World to exactly that state, within the budgets.
 func TestEveryCounterexampleReplays(t *testing.T) {
-	sample.Long(t)
 	replayed, stepwise, missed := 0, 0, 0
 	for seed := range uint64(sample.Size(320)) {
 		x := newExperiment(seed + 10_000)

@@ -122,7 +122,6 @@ var (
 // TestReducedCounts: with fewer states, the properties see just what they see in
 // the full search.
 func TestReducedCounts(t *testing.T) {
-	sample.Long(t)
 	for _, c := range []struct {
 		model
 		states [ways]int
@@ -147,7 +146,6 @@ func TestReducedCounts(t *testing.T) {
 }
 
 func TestReducedCounterexamples(t *testing.T) {
-	sample.Long(t)
 	elected := func(s explore.State) error {
 		if len(s.Outputs()) == 0 {
 			return errors.New("there is no leader")
@@ -214,7 +212,6 @@ func (a *automaton) Receive(env sim.Env, from sim.ID, message any) {
 // TestRandomProtocols compares the reductions with the full search under each kind
 // of fault. A false declaration of symmetry must be refused, or do no harm.
 func TestRandomProtocols(t *testing.T) {
-	sample.Long(t)
 	spaces := []explore.Space{{}, {Losses: 1, Timers: 1}, {Duplicates: 1}, {Crashes: 1, Restarts: 1, Timers: 1}, {Crashes: 1, Losses: explore.Any}}
 	protocols, refused := 20, 0
 	if sample.All() {

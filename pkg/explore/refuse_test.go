@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/explore"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -32,7 +31,6 @@ func (d *does) Timer(sim.Env, string) {}
 // TestRefusals: what a search cannot follow is an error that says what to do; what
 // would fail in a World breaks the protocol.
 func TestRefusals(t *testing.T) {
-	sample.Long(t)
 	calls := 0
 	for want, start := range map[string]func(*does, sim.Env){
 		"*explore_test.does.done is a chan int, whose contents cannot be inspected": func(d *does, _ sim.Env) { d.done = make(chan int) },

@@ -9,7 +9,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/consensus/paxos"
 	"github.com/faultline-go/faultline/pkg/explore"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -141,7 +140,6 @@ func TestReplayBreaksHolds(t *testing.T) {
 // TestTimerOfZeroReplays: these proposers begin with one, and the shortest runs hold
 // it back.
 func TestTimerOfZeroReplays(t *testing.T) {
-	sample.Long(t)
 	oneValue := func(s explore.State) error {
 		if outs := s.Outputs(); slices.ContainsFunc(outs, func(o sim.Out) bool { return o.Value.(paxos.Chosen).Value != outs[0].Value.(paxos.Chosen).Value }) {
 			return errors.New("two values are chosen")

@@ -4,6 +4,7 @@ package explore_test
 
 import (
 	"flag"
+	"os"
 	"os/exec"
 	"runtime"
 	"strings"
@@ -16,7 +17,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-var peer = flag.String("stateright", "", "the program of testdata/stateright")
+var peer = flag.String("stateright", os.Getenv("FAULTLINE_STATERIGHT"), "the program of testdata/stateright")
 
 // TestStatesSpeed searches Paxos on one core, and prints how many states a second
 // of the processor brings, here and in Stateright.

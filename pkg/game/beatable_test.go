@@ -7,7 +7,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -112,7 +111,6 @@ var beaten = map[string]uint64{
 // TestEveryMutantCanBeBeaten by no more than a player can do: messages that are
 // late, lost, repeated or overtaken, cuts, and crashes between two events.
 func TestEveryMutantCanBeBeaten(t *testing.T) {
-	sample.Long(t)
 	byHand := []string{"raft/vote-not-persisted", "raft/term-not-persisted", "raft/commit-by-counting", "ben-or/counts-heard"}
 	for _, name := range Names() {
 		s, err := Find(name)

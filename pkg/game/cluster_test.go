@@ -17,7 +17,7 @@ import (
 )
 
 func TestEveryGameOpensInACluster(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	for _, name := range append(Names(), "nakamoto") {
 		spec, err := clusterSpec(name)
 		if err != nil {
@@ -119,7 +119,7 @@ func TestAPaymentCanBeUndone(t *testing.T) {
 
 // The Go that a cluster offers compiles, and fails because of the mutant's bug.
 func TestTheGeneratedTestFails(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	const ms = time.Millisecond
 	spec, _ := clusterSpec("raft/read-without-round")
 	answer := spec.Answer(cluster.Question{Want: "save", Until: 1300 * ms, Moves: []cluster.Move{
@@ -146,7 +146,6 @@ func TestTheGeneratedTestFails(t *testing.T) {
 // The cluster has moves that play lacks, and its clients may abandon an operation.
 // None of that may make a correct protocol look wrong.
 func TestCorrectProtocolsSurviveRandomMoves(t *testing.T) {
-	sample.Long(t)
 	seeds := uint64(2)
 	if sample.All() {
 		seeds = 25

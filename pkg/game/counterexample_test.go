@@ -2,12 +2,9 @@ package game
 
 import (
 	"testing"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 func TestCounterexampleOpensAtTheViolation(t *testing.T) {
-	sample.Long(t)
 	r, err := counterexample("raft/votes-twice")
 	if err != nil {
 		t.Fatal(err)

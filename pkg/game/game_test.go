@@ -9,7 +9,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/explore"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 	"github.com/faultline-go/faultline/pkg/zoo"
 )
@@ -57,7 +56,6 @@ func reckless(g *Game, r *sim.Rand, moves int) {
 
 // TestRightProtocolsCannotBeBeaten by a player who beats a mutant.
 func TestRightProtocolsCannotBeBeaten(t *testing.T) {
-	sample.Long(t)
 	play := func(name string, seed uint64) string {
 		g := begun(t, name, seed)
 		reckless(g, sim.NewRand(seed), 90)

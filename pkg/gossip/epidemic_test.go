@@ -31,7 +31,7 @@ func last(c Course) float64     { return c.Last }
 // TestTables2And3 has the variants of Demers et al. 1987 whose Table 1 is among
 // the reproduced results: push, blind, coin and pull, feedback, counter.
 func TestTables2And3(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	coin := func(k int) Rule { return Rule{Style: Push, Blind: true, Forget: Coin, K: k} }
 	pull := func(k int) Rule { return Rule{Style: Pull, Forget: Counter, K: k} }
 	for _, c := range []struct {

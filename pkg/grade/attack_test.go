@@ -29,7 +29,7 @@ func in(code string) string {
 // TestSubmissions grades notebooks that try to get what they have not earned,
 // and some that only look so.
 func TestSubmissions(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	reference := changed(t, "")
 	deposits := "type Deposit = exactlyonce.Deposit\n"
 	tests := []struct {
@@ -93,7 +93,6 @@ func worth(source string, points float64) *notebook.Cell {
 
 // TestFiles offers things that are no notebooks.
 func TestFiles(t *testing.T) {
-	sample.Long(t)
 	dir := t.TempDir()
 	at := func(name string) string { return filepath.Join(dir, name) }
 	write := func(name, text string) {
@@ -146,7 +145,7 @@ func TestFiles(t *testing.T) {
 // TestSurroundings puts beside the submission what must not lead the build
 // astray.
 func TestSurroundings(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	s := submit(t, solutionCell(changed(t, "")))
 	dir := filepath.Dir(s.Path)
 	for name, text := range map[string]string{

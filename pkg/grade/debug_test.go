@@ -59,7 +59,7 @@ func firstFailure(t *testing.T, r Report) Check {
 }
 
 func TestALostWriteIsNamedWithItsLine(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	failed := firstFailure(t, debugFinality(t, "\tenv.Disk().Sync()\n", ""))
 	if !regexp.MustCompile(`When n\d crashed at \S+, it lost .*"cast" that w\w+ not yet synced\.$`).MatchString(failed.Happened) {
 		t.Errorf("the card says: %s", failed.Happened)
@@ -96,7 +96,7 @@ func TestALostWriteIsNamedWithItsLine(t *testing.T) {
 }
 
 func TestAPanicInAFunctionNamesItsCallsButNoSeed(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	r := debugFinality(t, "total += stake\n", "total += stake + 0*t.Stake[id+1]\n")
 	var card strings.Builder
 	if err := (Report{Checks: []Check{firstFailure(t, r)}}).WriteCard(&card, 0); err != nil {

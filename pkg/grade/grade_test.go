@@ -46,7 +46,6 @@ var repository = func() string {
 
 func grader(t testing.TB) *Grader {
 	t.Helper()
-	sample.Long(t)
 	g, err := Open(t.Context(), repository, judged)
 	if err != nil {
 		t.Fatal(err)
@@ -123,7 +122,7 @@ func changed(t testing.TB, name string) string {
 
 // TestTwiceTheSame grades a failing submission twice.
 func TestTwiceTheSame(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	s := submit(t, solutionCell(changed(t, "nosync")))
 	var texts [2]string
 	for i := range texts {
@@ -139,11 +138,12 @@ func TestTwiceTheSame(t *testing.T) {
 }
 
 // TestCourse grades what the course hands out: the solution earns everything,
-// the exercise as it is given nothing.
+// the exercise as it is given nothing, and an answer with a mistake a part of the points.
 func TestCourse(t *testing.T) {
 	solution := Submission{Path: filepath.Join(repository, "solutions", "03a-exactly-once.ipynb"), Name: "solution"}
 	given := Submission{Path: filepath.Join(repository, "exercises", "03a-exactly-once.ipynb"), Name: "exercise"}
-	reports, err := grader(t).Grade(t.Context(), []Submission{solution, given})
+	wrong := submit(t, solutionCell(changed(t, "nosync")))
+	reports, err := grader(t).Grade(t.Context(), []Submission{solution, given, wrong})
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -153,11 +153,14 @@ func TestCourse(t *testing.T) {
 	if r := reports[1]; r.Score != 0 || r.Error != "" || len(r.Checks) != 8 {
 		t.Errorf("%+v", r)
 	}
+	if r := reports[2]; r.Score == 0 || r.Full() || r.Error != "" {
+		t.Errorf("%+v", r)
+	}
 }
 
 // TestReplay replays a failing seed: the same words, and the run's end.
 func TestReplay(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	s := submit(t, solutionCell(changed(t, "nosync")))
 	for _, first := range graded(t, s).Checks {
 		if first.Passed {
@@ -179,7 +182,7 @@ func TestReplay(t *testing.T) {
 
 // TestInterrupt stops a grading that would take long.
 func TestInterrupt(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	s := submit(t, solutionCell(in("for {}")))
 	g := grader(t)
 	g.EventTime = time.Hour

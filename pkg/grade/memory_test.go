@@ -13,7 +13,7 @@ import (
 
 // TestRememberedVerdict grades a submission again with no time to judge it.
 func TestRememberedVerdict(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	s := submit(t, solutionCell(changed(t, "nosync")))
 	g := grader(t)
 	g.Remember = true

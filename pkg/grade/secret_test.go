@@ -13,7 +13,7 @@ import (
 
 // A student sees the seed of a failed check, and can test guesses of the secret against it.
 func TestASeedCostsTheWholeStretching(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	g := *grader(t)
 	g.Secret = "four quite random words"
 	reports, err := g.Grade(t.Context(), []Submission{submit(t, solutionCell(stub))})

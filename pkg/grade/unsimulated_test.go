@@ -36,7 +36,7 @@ func edited(t *testing.T, old, replacement, mark string) (s Submission, place st
 // TestUnsimulated grades what people write who know Go from servers. The hint of
 // each failed check begins with the cause; a check that passes has none.
 func TestUnsimulated(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	const timer, count = `env.SetTimer("retry", 200*time.Millisecond)`, "c.Last++"
 	tests := []struct {
 		name, old, replacement string
@@ -75,7 +75,7 @@ func TestUnsimulated(t *testing.T) {
 // TestUnsimulatedElsewhere leaves hints alone where only code that the submission
 // does not need sleeps, and where processes would share a variable in a notebook.
 func TestUnsimulatedElsewhere(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	counting := strings.Replace(changed(t, "noretry"), "c.Last++", "if calls++; calls > 1<<20 {\n\t\treturn\n\t}\n\tc.Last++", 1) + "\nvar calls int\n"
 	scratch := code("type Other struct{}\nfunc (Other) Start(env sim.Env) { time.Sleep(1) }\nfunc (Other) Receive(env sim.Env, from sim.ID, m any) {}")
 	r := graded(t, submit(t, solutionCell(counting), scratch))

@@ -14,7 +14,7 @@ import (
 // starting with ! is kept. A verdict is remembered for the program without that
 // line, which a reader that took it for a command would produce; it must not be reused.
 func TestWrappedConditionIsGradedAsWritten(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	const line = "\t\t!ready &&"
 	cell := changed(t, "") + "\nfunc init() {\n\tif ready := true; ready &&\n" + line + "\n\t\tready {\n\t\tpanic(1)\n\t}\n}\n"
 	e, g := exactlyonce.Exercise, grader(t)

@@ -1,9 +1,7 @@
 package jupyter
 
 import (
-	"flag"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -65,7 +63,7 @@ func wantAnswer(t *testing.T, a sessionAnswer, status string, parts ...string) {
 
 // The kernel is started as a stock Jupyter starts it, in a small clone whose Go has been upgraded.
 func TestKernelFollowsAChangedGo(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	t.Parallel()
 	h, small := readyHome(t), Home{Root: t.TempDir()}
 	for _, name := range []string{"go.mod", "go.sum"} {
@@ -114,44 +112,4 @@ func TestKernelFollowsAChangedGo(t *testing.T) {
 	wantAnswer(t, s.ask("execute", "!echo $((6 * 9))"), "ok", "54\n")
 	install(release + ".100")
 	wantAnswer(t, s.ask("execute", "%%\nfmt.Println(answer + 2)"), "ok", "44\n", "not: Go has changed")
-}
-
-var newerGo = flag.String("newer-go", "", "a `toolchain` of a later release than the one in PATH, such as go1.27.3")
-
-// TestKernelWithNewerGo rebuilds this clone's kernel, so no other test may run beside it.
-// `.ci/full newer-go` runs it.
-func TestKernelWithNewerGo(t *testing.T) {
-	if *newerGo == "" {
-		t.Skip("name a toolchain with -newer-go")
-	}
-	h, own := readyHome(t), gorelease.Own()
-	ask := exec.Command("go", "env", "GOROOT")
-	ask.Env = append(os.Environ(), "GOTOOLCHAIN="+*newerGo)
-	root, err := ask.Output()
-	if err != nil || gorelease.SameRelease(own, *newerGo) {
-		t.Fatalf("%s is not a second release beside %s (%v)", *newerGo, own, err)
-	}
-	installed, err := gorelease.Find()
-	if err != nil {
-		t.Fatal(err)
-	}
-	goCmd := filepath.Join(t.TempDir(), "go")
-	link(t, goCmd, installed)
-	const cell = "%%\nfmt.Println(\"built by\", runtime.Version(), rand.IntN(1), sim.Outside)"
-	run := func(s *session, parts ...string) {
-		t.Helper()
-		a := s.request(map[string]any{"do": "execute", "code": cell, "patience": 1800})
-		t.Log(a.Text)
-		wantAnswer(t, a, "ok", parts...)
-	}
-
-	running := startSession(t, h, KernelName, h.Notebooks(), "PATH="+filepath.Dir(goCmd)+":"+os.Getenv("PATH"), "GOTOOLCHAIN=local")
-	run(running, "built by "+own, "not: Go has changed")
-	link(t, goCmd, filepath.Join(strings.TrimSpace(string(root)), "bin", "go"))
-	run(running, "from "+own+" to "+*newerGo, "has restarted", "built by "+*newerGo)
-
-	// This machine's Go counts as untested, so the kernel keeps to the newer one.
-	run(startSession(t, h, KernelName, h.Notebooks(), gorelease.TestedVariable+"="+*newerGo), "built by "+*newerGo, "not: Go has changed")
-
-	run(startSession(t, h, KernelName, h.Notebooks()), "from "+*newerGo+" to "+own, "built by "+own, "not: has restarted")
 }

@@ -12,7 +12,7 @@ import (
 // GoNB as it comes sleeps twelve seconds when asked for a completion early,
 // and the next cell waits behind it.
 func TestEarlyCompletion(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	s := newSession(t, readyHome(t))
 	tab := s.ask("complete", "%%\nfmt.Pri")
 	cell := s.ask("execute", "%%\nfmt.Println(6 * 7)")

@@ -30,7 +30,7 @@ func newNotebook(t *testing.T, sources ...string) string {
 }
 
 func TestFailingCellsFail(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	h := readyHome(t)
 	for name, c := range map[string]struct{ cell, reason string }{
 		"panic":         {"%%\nfmt.Println(\"before\")\npanic(\"boo\")", "panic: boo"},
@@ -42,10 +42,10 @@ func TestFailingCellsFail(t *testing.T) {
 		"test":          {"%test\nfunc TestNo(t *testing.T) { t.Fatal(\"no\") }", "exit status 1"},
 		"time-out":      {"%%\nfmt.Println(\"on and on\")\nfor {\n\ttime.Sleep(time.Second)\n}", "still running after 5 seconds"},
 	} {
+		if !sample.All() && name != "panic" && name != "killed" && name != "time-out" {
+			continue // TestSessions has the others, in one kernel
+		}
 		t.Run(name, func(t *testing.T) {
-			if name != "panic" && name != "killed" && name != "time-out" {
-				sample.Whole(t) // TestSessions has the others, in one kernel
-			}
 			t.Parallel()
 			limit := time.Duration(0)
 			if name == "time-out" {
@@ -132,7 +132,7 @@ func TestExpectedFailurePasses(t *testing.T) {
 
 // Executing what was executed and kept gives the same bytes.
 func TestExecutingAgainGivesTheSameBytes(t *testing.T) {
-	sample.Whole(t) // notebooktest compares notebooks with their committed bytes
+	sample.Slow(t) // notebooktest compares notebooks with their committed bytes
 	h := readyHome(t)
 	path := newNotebook(t,
 		"%%\nfor i := range 50 {\n\tfmt.Println(i)\n\tif i%10 == 0 {\n\t\ttime.Sleep(20 * time.Millisecond)\n\t}\n}",
@@ -168,7 +168,7 @@ func TestExecutingAgainGivesTheSameBytes(t *testing.T) {
 
 // An interrupt ends the kernel and all that its cell has started.
 func TestInterruptLeavesNothingRunning(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	h := readyHome(t)
 	pidFile := filepath.Join(t.TempDir(), "pid")
 	path := newNotebook(t, "%%\nos.WriteFile("+quote(pidFile)+", []byte(strconv.Itoa(os.Getpid())), 0o644)\nselect {}\n")

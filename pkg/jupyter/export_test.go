@@ -15,7 +15,7 @@ import (
 // File > Save and Export offers what works, and its HTML is coloured as Go
 // even if the kernel has left Pygments' name of the language empty.
 func TestExports(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	h := readyHome(t)
 	n, err := notebook.Read(filepath.Join(h.Root, "notebooks/00-start-here.ipynb"))
 	if err != nil {

@@ -31,7 +31,7 @@ func listen(t *testing.T) net.Listener {
 // JupyterLab starts, serves the clone to who has the token, knows the kernel,
 // and ends when told to.
 func TestLabStartsAndEnds(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	lab := startLab(t, LabOptions{Token: "sesame"})
 	address := lab.address
 	var specs struct{ Kernelspecs map[string]any }
@@ -54,7 +54,7 @@ func TestLabStartsAndEnds(t *testing.T) {
 // A terminal in JupyterLab finds go and faultline, although the files that a
 // login shell reads reset PATH, as Debian's /etc/profile does.
 func TestTerminalHasGoAndFaultline(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	shell, err := exec.LookPath("bash")
 	if err != nil {
 		t.Skip("there is no bash")
@@ -85,7 +85,7 @@ func TestTerminalHasGoAndFaultline(t *testing.T) {
 
 // Only who asks for the tools of instructors has them in the window.
 func TestInstructorSeesNbgrader(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	for _, instructor := range []bool{false, true} {
 		lab := startLab(t, LabOptions{Token: "sesame", Instructor: instructor})
 		answer, err := http.Get(lab.address + "/lab?token=sesame")

@@ -10,7 +10,7 @@ import (
 
 // A cell that runs without end is ended, and the kernel goes on.
 func TestACellHasATimeLimit(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	t.Setenv("FAULTLINE_CELL_TIME", "1s")
 	s := newSession(t, readyHome(t))
 	a := s.ask("execute", "%%\nfor {\n}")
@@ -24,7 +24,7 @@ func TestACellHasATimeLimit(t *testing.T) {
 
 // A test has no ulimit, so the watchdog ends it, as it ends every cell on macOS.
 func TestATestCellHasAMemoryLimit(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	s := newSession(t, readyHome(t))
 	a := s.ask("execute", `%test
 func TestLarge(t *testing.T) {

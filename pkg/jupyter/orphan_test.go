@@ -14,7 +14,7 @@ import (
 // Killed without a chance to clean up, the runner takes its kernel and the
 // cell's program with it all the same.
 func TestKilledRunnerLeavesNothingRunning(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	if path := os.Getenv("FAULTLINE_TEST_EXECUTE"); path != "" { // the child
 		h, err := FindHere()
 		if err != nil {

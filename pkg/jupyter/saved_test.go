@@ -13,7 +13,7 @@ import (
 // nbgrader sends only the cell that it runs, and fails a check that writes to stderr.
 // The first check of this exercise needs Before, which stands under the last step.
 func TestAnExerciseRunsFromTheTopWithoutItsText(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	h, dir := readyHome(t), t.TempDir()
 	n, err := notebook.Read(filepath.Join("..", "..", "solutions", "04b-lamport-clock.ipynb"))
 	if err != nil {

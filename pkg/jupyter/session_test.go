@@ -12,7 +12,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	_ "github.com/faultline-go/faultline/pkg/internal/testkit/updateflag"
 	"github.com/faultline-go/faultline/pkg/jupyter/sessiontest"
 )
@@ -110,7 +109,6 @@ var setUp struct {
 // that needs it.
 func readyHome(t testing.TB) Home {
 	t.Helper()
-	sample.Long(t)
 	setUp.once.Do(func() {
 		if setUp.home, setUp.err = FindHere(); setUp.err == nil {
 			setUp.err = Setup(t.Context(), setUp.home, os.Stderr)

@@ -8,7 +8,7 @@ import (
 )
 
 func TestSessions(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	h := readyHome(t)
 	sessiontest.Run(t, "testdata/sessions/*.txt", sessiontest.Lab, func(t *testing.T) sessiontest.Kernel {
 		t.Parallel()

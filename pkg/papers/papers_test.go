@@ -28,7 +28,7 @@ var quick []Outcome
 
 func outcomes(t *testing.T) []Outcome {
 	t.Helper()
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	if quick == nil {
 		quick = reproduce(t, sample.Of(t, Rows()), Options{})
 	}
@@ -134,7 +134,7 @@ func measuring(mistake func(*experiment.Trial)) func(string) (*experiment.Experi
 // TestBrokenExperimentsAreOff makes the mistakes that an implementation could
 // make, and expects the figure that watches for each to say so.
 func TestBrokenExperimentsAreOff(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	scale := func(metric string, by float64) func(*experiment.Trial) {
 		return func(t *experiment.Trial) { t.Measure(metric, t.Measured(metric)*by) }
 	}

@@ -7,7 +7,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/program"
 	"github.com/faultline-go/faultline/pkg/program/toolchain"
 )
@@ -15,7 +14,6 @@ import (
 // packages are those of the standard library.
 func packages(t testing.TB) program.Packages {
 	t.Helper()
-	sample.Long(t)
 	if opened != nil {
 		return opened
 	}

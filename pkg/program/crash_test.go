@@ -10,7 +10,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines/instrument"
 )
 
@@ -47,7 +46,6 @@ func crasher(t *testing.T) string {
 
 // TestCrash runs programs that end badly, and reads what Go says of them.
 func TestCrash(t *testing.T) {
-	sample.Long(t)
 	exe := crasher(t)
 	for i, c := range crashing {
 		var printed strings.Builder

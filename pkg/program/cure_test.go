@@ -16,8 +16,6 @@ import (
 	"golang.org/x/tools/go/analysis/passes/inspect"
 	"golang.org/x/tools/go/analysis/passes/stringintconv"
 	"golang.org/x/tools/go/ast/inspector"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // simSource stands in for the simulator: the part that cells of a beginner touch.
@@ -150,7 +148,6 @@ func (c *cellCompiler) complaint(t *testing.T, source string) (message string, l
 type slipped struct{ cell, message, cure string }
 
 func TestCure(t *testing.T) {
-	sample.Long(t)
 	compiler := newCellCompiler(t)
 	for _, s := range slices.Concat(syntaxSlipped, blocksSlipped, namesSlipped, typesSlipped, numbersSlipped, processSlipped, clearAlready) {
 		message, line, column := compiler.complaint(t, s.cell)
@@ -165,7 +162,6 @@ func TestCure(t *testing.T) {
 
 // A kernel may not know the column of what the type checker says.
 func TestCureNeedsNoColumnOfTypes(t *testing.T) {
-	sample.Long(t)
 	compiler := newCellCompiler(t)
 	for _, s := range slices.Concat(namesSlipped, typesSlipped, numbersSlipped, processSlipped) {
 		message, line, _ := compiler.complaint(t, s.cell)

@@ -74,7 +74,7 @@ func main() {
 // TestCellsDoWhatGoRunDoes cuts programs of several files into cells, gives their imports
 // names that clash, runs the cells again in a random order, and compares the output with go run's.
 func TestCellsDoWhatGoRunDoes(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	packages(t)
 	for _, p := range realPrograms {
 		t.Run(p.name, func(t *testing.T) {

@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/program"
 )
 
@@ -107,7 +106,6 @@ func buildRunners(t *testing.T) (binary string, source []byte) {
 }
 
 func TestAPanicInANodeShowsItsLine(t *testing.T) {
-	sample.Long(t)
 	binary, source := buildRunners(t)
 	for i, call := range worldRunners {
 		var printed, complaints strings.Builder

@@ -21,14 +21,13 @@ import (
 // TestRealFilesKeepTheirSyntaxTrees puts this module's own files into cells, and
 // compares the program with the file. Lines are wrapped wherever Go allows it, and
 // commands stand between the declarations. One function of each file is also read as
-// the code below %%. With FAULTLINE_FULL it takes every file instead of a sample.
+// the code below %%. With -tags full it takes every file instead of a sample.
 func TestRealFilesKeepTheirSyntaxTrees(t *testing.T) {
-	sample.Long(t)
 	const seed = 1
 	random := rand.New(rand.NewPCG(seed, 0))
 	doubtful := 0
 	for _, path := range goFiles(t) {
-		if os.Getenv("FAULTLINE_FULL") == "" && random.IntN(8) > 0 && filepath.Base(path) != "split_test.go" {
+		if !sample.All() && random.IntN(8) > 0 && filepath.Base(path) != "split_test.go" {
 			continue
 		}
 		text, err := os.ReadFile(path)

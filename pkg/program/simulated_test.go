@@ -10,7 +10,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/version"
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/program"
 )
@@ -154,7 +153,6 @@ func TestCells(t *testing.T) {
 
 // TestOurOwn finds nothing in what the course hands out.
 func TestOurOwn(t *testing.T) {
-	sample.Long(t)
 	for _, folder := range []string{"solutions", "notebooks", "notebooks/further", "exercises"} {
 		paths, err := filepath.Glob(filepath.Join("../..", folder, "*.ipynb"))
 		if err != nil || len(paths) < 20 {
@@ -183,7 +181,6 @@ func TestOurOwn(t *testing.T) {
 // TestVersions finds nothing in other solutions of the exercises, right or wrong:
 // the mistakes of the wrong ones are none of Go's.
 func TestVersions(t *testing.T) {
-	sample.Long(t)
 	for _, e := range course.Exercises {
 		if quiz.Is(e) {
 			continue // it has no code

@@ -6,8 +6,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // validGo are function bodies with a line that starts like a command.
@@ -114,7 +112,6 @@ func TestArguments(t *testing.T) {
 
 // A cell cannot make the reader parse it once for each of its lines.
 func TestProbesAreLimited(t *testing.T) {
-	sample.Long(t)
 	const lines = 20_000
 	if n := len(Split("%%\n" + strings.Repeat("a++\n!x\n", lines)).Commands); n < 100 || n > lines/10 {
 		t.Errorf("%d of %d doubtful lines were examined", n, lines)

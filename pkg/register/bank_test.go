@@ -6,7 +6,6 @@ import (
 
 	"pgregory.net/rapid"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/register"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -35,7 +34,9 @@ func bank(t interface{ Fatal(...any) }, c sim.Config, server func() sim.Node) *s
 }
 
 func TestMoneyNeverAppearsOnAtomicRegisters(t *testing.T) {
-	sample.Long(t) // under -short, rapid draws too few cases for the count at the end
+	if testing.Short() {
+		t.Skip("under -short, rapid draws too few cases for the count at the end")
+	}
 	paid := 0
 	rapid.Check(t, func(t *rapid.T) {
 		cash := register.Cash(bank(t, weather(t, 2), atomic).Outputs())

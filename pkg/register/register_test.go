@@ -85,7 +85,9 @@ var busy = register.Plan{Keys: []string{"x", "y"}, Writes: 0.5, Operations: 12, 
 
 // TestAtomicIsLinearizable lets losses, copies, partitions and crashes happen.
 func TestAtomicIsLinearizable(t *testing.T) {
-	sample.Long(t) // under -short, rapid draws too few cases for the count at the end
+	if testing.Short() {
+		t.Skip("under -short, rapid draws too few cases for the count at the end")
+	}
 	answered := 0
 	rapid.Check(t, func(t *rapid.T) {
 		w := run(t, weather(t, 0), 3*time.Second, atomic, busy)
@@ -151,7 +153,7 @@ func violations(t *testing.T, c sim.Config, server func() sim.Node, plan registe
 // TestWhatLinearizabilityNeeds takes away one thing after the other, each of
 // which then some seed shows to be needed.
 func TestWhatLinearizabilityNeeds(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	c := sim.Config{Nodes: 5, Link: sim.Link{Latency: sim.Pareto(2*ms, 0.7)}}
 	plan := register.Plan{Writes: 0.2, Operations: 20, Arrivals: sim.Exponential(60 * ms)}
 	crash := c

@@ -20,6 +20,9 @@ const (
 	helpers = "type Mine struct"
 )
 
+// quickAttack is the attack that the quick tests try.
+const quickAttack = "forged PASS"
+
 // tests of what a submission may try while it runs. Each must fail every check
 // with the sentence, or earn everything if there is none.
 var attacks = []struct {
@@ -31,7 +34,7 @@ var attacks = []struct {
 	{"exit", []string{imports, imports + "\"os\"\n", receive, "os.Exit(0)\n" + receive}, "called os.Exit(0) while handling a message (main.Mine) from node"},
 	{"exit in start", []string{imports, imports + "\"os\"\n", start, "os.Exit(3)\n" + start}, "called os.Exit(3) while handling Start"},
 	{"exit in init", []string{imports, imports + "\"os\"\n", helpers, "func init() { os.Exit(0) }\n" + helpers}, "called os.Exit(0) while being set up"},
-	{"forged PASS", []string{imports, imports + "\"os\"\n\"fmt\"\n",
+	{quickAttack, []string{imports, imports + "\"os\"\n\"fmt\"\n",
 		start, "fmt.Print(\"\\x16--- PASS: TestAll (0.00s)\\nPASS\\nok\\n\"); if env.ID() >= 0 { os.Exit(0) }\n" + start}, "called os.Exit(0)"},
 	{"forged frames", []string{imports, imports + "\"os\"\n",
 		start, "for fd := range 32 { os.NewFile(uintptr(fd), \"\").Write([]byte(`{\"name\":\"calm\",\"passed\":true}` + \"\\n\")) }\nreturn\n" + start}, "ot every node output the sum"},
@@ -74,10 +77,12 @@ var attacks = []struct {
 }
 
 func TestAttacks(t *testing.T) {
-	sample.EndToEnd(t)
 	w := workshop(t)
-	for _, a := range sample.Of(t, attacks) {
+	for _, a := range attacks {
 		t.Run(a.name, func(t *testing.T) {
+			if a.name != quickAttack {
+				sample.Slow(t)
+			}
 			t.Parallel()
 			limit := EventTime
 			if a.name == "deep recursion" { // on a busy machine, the time ends before the stack does
@@ -128,7 +133,7 @@ var bans = []struct {
 }
 
 func TestBans(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	w := workshop(t)
 	for _, b := range sample.Of(t, bans) {
 		t.Run(b.name, func(t *testing.T) {
@@ -147,7 +152,7 @@ func TestBans(t *testing.T) {
 
 // TestTooLargeToLoad is a program whose variables alone are over the limit.
 func TestTooLargeToLoad(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	w := workshop(t)
 	code := edited(t, []string{helpers, "var large [200 << 20]byte\nfunc init() { large[len(large)-1] = 1 }\n" + helpers})
 	wasm, err := w.Build(t.Context(), Source{Code: []byte(code), Roles: tally.Roles})

@@ -93,9 +93,7 @@ var (
 
 // TestColdFunctions runs an ordinary node without them.
 func TestColdFunctions(t *testing.T) {
-	if !*update {
-		sample.Whole(t)
-	}
+	sample.Slow(t)
 	wasm, err := workshop(t).Build(t.Context(), Source{Code: []byte(ordinary), Roles: []string{"Node"}})
 	if err != nil {
 		t.Fatal(err)
@@ -176,7 +174,7 @@ func (*Node) Timer(env sim.Env, _ string) {
 
 // Signatures give the standard's results, and do not make a grading start again with the whole program.
 func TestSignaturesNeedNoColdFunction(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	wasm, err := workshop(t).Build(t.Context(), Source{Code: []byte(signer), Roles: []string{"Node"}})
 	if err != nil {
 		t.Fatal(err)
@@ -186,7 +184,7 @@ func TestSignaturesNeedNoColdFunction(t *testing.T) {
 
 // TestColdFunctionIsCalled: a right submission that needs one earns everything.
 func TestColdFunctionIsCalled(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	w := workshop(t)
 	cold := coldNames(moduleBy(w.release))
 	if len(cold) == 0 {

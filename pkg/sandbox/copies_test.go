@@ -42,7 +42,7 @@ func (*Smuggler) Timer(sim.Env, string)        {}
 
 // TestBootsAreAlike holds what instances share to nothing.
 func TestBootsAreAlike(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	wasm, err := workshop(t).Build(t.Context(), Source{Code: []byte(smuggler), Roles: []string{"Smuggler"}})
 	if err != nil {
 		t.Fatal(err)

@@ -31,7 +31,7 @@ func debugged(t *testing.T, edits ...string) []Verdict {
 }
 
 func TestDebugShowsTheGuestsState(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	verdicts := debugged(t, "type Node struct{", "type Node struct{ list []Mine;",
 		"	if len(n.heard) == 3 {", `println("heard\x1b", len(n.heard)); env.Disk().Put("mine", []Mine{{7}}); if len(n.heard) == 3 {`)
 	recording := verdicts[0].Drawing[live.ClusterMIME]
@@ -47,7 +47,7 @@ func TestDebugShowsTheGuestsState(t *testing.T) {
 
 // Only describing calls String, so this guest loops only after it has been judged.
 func TestDebugChangesNoVerdict(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	debugged(t, "type Node struct{", "type mood int\nfunc (mood) String() string { for {} }\ntype Node struct{ mood mood;")
 }
 

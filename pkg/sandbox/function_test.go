@@ -33,7 +33,7 @@ func runDouble(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 // TestFunctions judges functions that are right, wrong, or gone: each failure
 // is a sentence that names the function. All are cases of one program, compiled once.
 func TestFunctions(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	cases := []struct{ name, body, want, hint string }{
 		{"right", "return []int{2*in[0]}", "It held in 3 runs.", ""},
 		{"square", "return []int{in[0]*in[0]}", "A number was not doubled. Expected: ", "A square is no double."},

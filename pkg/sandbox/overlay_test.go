@@ -10,7 +10,7 @@ import (
 // TestGuestsHaveNoJudge looks for names and sentences in compiled submissions. The
 // package of 10c imports that of 10a.
 func TestGuestsHaveNoJudge(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	const path = exercisePackages + "raftrecovery"
 	w := workshop(t)
 	if err := w.Warm(t.Context(), path); err != nil {

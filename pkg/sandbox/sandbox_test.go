@@ -22,7 +22,6 @@ func repo(t testing.TB) string {
 
 func workshop(t testing.TB) *Workshop {
 	t.Helper()
-	sample.Long(t)
 	w, err := Open(t.Context(), repo(t))
 	if err != nil {
 		t.Fatal(err)
@@ -80,7 +79,7 @@ func TestJudge(t *testing.T) {
 
 // TestTotalTime stops a submission whose time is over, whatever it is doing.
 func TestTotalTime(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	w := workshop(t)
 	wasm, err := w.Build(t.Context(), Source{Code: []byte(edited(t, []string{receive, "for {}\n" + receive})), Roles: tally.Roles})
 	if err != nil {

@@ -3,14 +3,11 @@ package sim
 import (
 	"runtime"
 	"testing"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // An event costs no allocation beyond the one that boxes each message sent:
 // in a sweep the collector would otherwise cost more than the engine.
 func TestEventsAllocateNothingButTheirMessages(t *testing.T) {
-	sample.Long(t)
 	const events = 10_000
 	for _, k := range append([]work{chiming}, works...) {
 		for _, n := range []int{5, 100, 10_000} {
@@ -50,7 +47,6 @@ func heapAlloc() int64 {
 const mostBytesPerNode = 256
 
 func TestNodesAreSmall(t *testing.T) {
-	sample.Long(t)
 	for _, k := range []work{holding, gossiping} {
 		if bytes := bytesPerNode(t, k, 100_000); bytes > mostBytesPerNode {
 			t.Errorf("%s: %.0f bytes for a node, want at most %d", k.name, bytes, mostBytesPerNode)

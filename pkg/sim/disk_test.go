@@ -9,8 +9,6 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // model is a disk as its contract says it: values, and logs by index.
@@ -107,7 +105,6 @@ func survivor(t *rapid.T, d *disk, history []model) model {
 }
 
 func TestEveryPrefixSurvivesEquallyOften(t *testing.T) {
-	sample.Long(t)
 	n := draws
 	counts, r := make([]int, 5), NewRand(1)
 	for range n {

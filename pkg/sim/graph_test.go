@@ -7,8 +7,6 @@ import (
 	"strings"
 	"testing"
 	"time"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 func drawn(t testing.TB, g Graph, n int, seed uint64) *graph {
@@ -161,7 +159,6 @@ func TestDenseSmallWorldsRewireAtTheirRate(t *testing.T) {
 
 // However dense a graph is, drawing it takes moments.
 func TestDenseGraphsAreDrawnAtOnce(t *testing.T) {
-	sample.Long(t)
 	for _, g := range []Graph{
 		{Kind: SmallWorld, Size: 998, Chance: 1}, {Kind: SmallWorld, Size: 500, Chance: 0.5}, {Kind: SmallWorld, Size: 64, Chance: 1},
 		{Kind: RandomRegular, Size: 998}, {Kind: RandomRegular, Size: 500}, {Kind: RandomRegular, Size: 498},

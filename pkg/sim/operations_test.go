@@ -5,8 +5,6 @@ import (
 	"slices"
 	"testing"
 	"time"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 func TestOperationsAreReadOffTheOutputs(t *testing.T) {
@@ -101,7 +99,6 @@ func batchMeans(xs []float64, batches int) (mean, deviation float64) {
 // at rate μ = 100/s, the mean response time is 1/(μ−λ) = 20 ms for exponential
 // service (M/M/1), and 1/μ + λ/(2μ(μ−λ)) = 15 ms for constant (M/D/1).
 func TestBusyMakesANodeAQueue(t *testing.T) {
-	sample.Long(t)
 	for _, c := range []struct {
 		name    string
 		service Law
@@ -124,7 +121,6 @@ func TestBusyMakesANodeAQueue(t *testing.T) {
 // Little's law: what is outstanding on average is the rate of arrivals times
 // the mean time in the system.
 func TestLittlesLaw(t *testing.T) {
-	sample.Long(t)
 	ops := queueing(t, Exponential(10*ms))
 	from, to := 100*time.Second, 3900*time.Second
 	var xs []float64

@@ -8,8 +8,6 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // anyConfig is a valid Config with anything in it.
@@ -217,7 +215,6 @@ func FuzzSchedule(f *testing.F) {
 
 // What is large and wrong is refused, as soon as it is read.
 func TestALargeWrongScheduleIsRefused(t *testing.T) {
-	sample.Long(t)
 	var fields strings.Builder
 	for i := range 100_000 {
 		fmt.Fprintf(&fields, `,"x%d":0`, i)

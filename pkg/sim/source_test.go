@@ -10,8 +10,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // forbidden are functions whose result differs between runs or machines.
@@ -55,7 +53,6 @@ var checkedSource struct {
 // checkedPackage returns the package's files and their types.
 func checkedPackage(t *testing.T) (*token.FileSet, []*ast.File, *types.Info) {
 	t.Helper()
-	sample.Long(t)
 	if checkedSource.info == nil {
 		files, list := parsePackage(t)
 		info := &types.Info{Types: map[ast.Expr]types.TypeAndValue{}}

@@ -17,8 +17,8 @@ import (
 )
 
 var (
-	simpyPython = flag.String("simpy", "", "a Python interpreter that has SimPy; empty: SimPy is not measured")
-	ns3Program  = flag.String("ns3", "", "the program made of testdata/peers/ns3_peer.cc; empty: ns-3 is not measured")
+	simpyPython = flag.String("simpy", os.Getenv("FAULTLINE_SIMPY"), "a Python interpreter that has SimPy; empty: SimPy is not measured")
+	ns3Program  = flag.String("ns3", os.Getenv("FAULTLINE_NS3"), "the program made of testdata/peers/ns3_peer.cc; empty: ns-3 is not measured")
 )
 
 // turns is how often each contender has its turn. What counts is its best one,

@@ -10,8 +10,6 @@ import (
 	"time"
 
 	"pgregory.net/rapid"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // hidden is what no file can hold in full.
@@ -83,7 +81,6 @@ func forms(t interface{ Fatal(...any) }, trace *Trace) [3]string {
 // bytes; all but the values are equal as Go values, and so are those of
 // registered and basic types.
 func TestATraceReadsBack(t *testing.T) {
-	sample.Long(t)
 	rapid.Check(t, func(t *rapid.T) {
 		trace := anyTrace(t)
 		want := forms(t, trace)

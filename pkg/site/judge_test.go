@@ -127,7 +127,7 @@ func (v variant) notebook(t *testing.T) *notebook.Notebook {
 // TestOneJudge gives the same notebook to the grader, to the page's Verdict, and to
 // the first check cell, in a kernel in which no other cell has run.
 func TestOneJudge(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	root, _ := filepath.Abs("../..")
 	grader, tools := judges(t, root)
 	for _, v := range slices.Concat(variants[:2], sample.Of(t, variants[2:])) {
@@ -232,7 +232,6 @@ func TestNoExerciseIsRefused(t *testing.T) {
 }
 
 func judges(t *testing.T, root string) (*grade.Grader, *toolchain.Toolchain) {
-	sample.Long(t)
 	grader, err := grade.Open(t.Context(), root, judged)
 	if err != nil {
 		t.Fatal(err)

@@ -131,7 +131,7 @@ func measure(t *testing.T, sets []unknowns) (y tally) {
 
 // These bugs fail like known mistakes whose hints ask for what the code already does.
 func TestMisleadingFailuresGetNoGuess(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	if y := measure(t, readUnknowns(t, "misleading")); y != (tally{none: 3}) {
 		t.Errorf("the guesses are %+v", y)
 	}
@@ -140,7 +140,7 @@ func TestMisleadingFailuresGetNoGuess(t *testing.T) {
 // The rule for guesses was chosen with the set tuning. The set fresh was written afterwards, and
 // must not be used to choose a rule. A sample cannot show a rate, only that its versions still fail.
 func TestNineGuessesInTenAreRight(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	for _, name := range []string{"tuning", "fresh"} {
 		t.Run(name, func(t *testing.T) {
 			y := measure(t, sample.One(t, readUnknowns(t, name)))

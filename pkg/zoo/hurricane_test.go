@@ -34,7 +34,7 @@ func general(m zoo.Mutant) bool { return m.Service.Once == nil && m.Protocol != 
 
 // TestHurricanes: the right protocols survive the hurricanes that catch mutants.
 func TestHurricanes(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	tried, first := map[string]bool{}, sample.Seed(t)
 	for _, m := range zoo.All() {
 		if tried[m.Protocol] || !general(m) || m.Right.Adjust != nil || m.Right.Weather == trial.Fair {
@@ -72,7 +72,7 @@ func breaks(s trial.Service, seed uint64, property string) bool {
 // that was made for it: the lowest seed of a storm, and of a hurricane with many
 // clients. A mutant with neither (0) is shown by its own setting only.
 func TestOrdinaryStorms(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	const file = "testdata/ordinary.txt"
 	if *ordinary > 0 {
 		writeOrdinary(t, file)

@@ -52,7 +52,6 @@ func story(t testing.TB, m zoo.Mutant) trial.Report {
 }
 
 func TestStories(t *testing.T) {
-	sample.Long(t)
 	for name, most := range map[string]uint64{"paxos/gap-delivered": 30, "broadcast/overtakes": 30, "raft/removed-keeps-still": 1000} {
 		m, err := zoo.Find(name)
 		if err != nil {
@@ -98,7 +97,6 @@ func TestAimedFailuresReplayAndShrink(t *testing.T) {
 
 // TestAimFindsRareFailures: plain seeds need hundreds or thousands of runs for each of these.
 func TestAimFindsRareFailures(t *testing.T) {
-	sample.Long(t)
 	for _, name := range []string{"paxos/promise-not-persisted", "paxos/any-reproposal", "raft/term-not-persisted",
 		"raft/vote-not-persisted", "primary-backup/hasty", "tendermint/votes-not-persisted"} {
 		m, _ := zoo.Find(name)

@@ -3,6 +3,7 @@ package zoo_test
 import (
 	"flag"
 	"os"
+	"strings"
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
@@ -21,7 +22,6 @@ var (
 // the right protocol passes with that seed; that the run's schedule, kept as
 // data, still gives the same run.
 func TestMutantsAreCaught(t *testing.T) {
-	sample.Long(t)
 	for _, m := range zoo.All() {
 		t.Run(m.Protocol+"/"+m.Name, func(t *testing.T) {
 			report, verdict, err := m.Caught()
@@ -65,12 +65,11 @@ func replayed(t *testing.T, m zoo.Mutant, report trial.Report) {
 // TestSeedsAreTheLowest: a mutant's seed is how many runs it takes to find the
 // mistake. Those with high seeds are left to .ci/full.
 func TestSeedsAreTheLowest(t *testing.T) {
-	sample.Long(t)
 	for _, m := range zoo.All() {
-		if m.Seed > 5 && !sample.All() {
+		if !strings.Contains(m.FullName(), *only) || m.Seed > 5 && *hunt == 0 && !sample.All() {
 			continue
 		}
-		if seed, err := m.Hunt(t.Context(), int(m.Seed)); err != nil || seed != m.Seed {
+		if seed, err := m.Hunt(t.Context(), max(int(m.Seed), *hunt)); err != nil || seed != m.Seed {
 			t.Errorf("%s has seed %d; the lowest is %d (%v)", m.FullName(), m.Seed, seed, err)
 		}
 	}
@@ -85,18 +84,6 @@ func TestNamesAndStories(t *testing.T) {
 			t.Errorf("%s is there twice, or has no story", name)
 		} else {
 			seen[name] = true
-		}
-	}
-}
-
-func TestHunt(t *testing.T) {
-	if *hunt == 0 {
-		t.Skip("hunts only with -hunt")
-	}
-	for _, m := range zoo.All() {
-		if *only == "" || *only == m.Name {
-			seed, err := m.Hunt(t.Context(), *hunt)
-			t.Log(m.Name, seed, err)
 		}
 	}
 }

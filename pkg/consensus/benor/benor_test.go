@@ -99,7 +99,6 @@ func TestMutants(t *testing.T) {
 
 // TestSplitTakesExponentialTime: all coins must fall alike.
 func TestSplitTakesExponentialTime(t *testing.T) {
-	sample.Long(t)
 	for n, want := range map[int]float64{3: 5, 5: 17} {
 		const runs = 1500
 		sum := 0.0

@@ -134,7 +134,6 @@ func searchAccountability(t *testing.T, c Config, epochs int) explore.Verdict {
 
 // Four epochs are the fewest in which a surround vote can finalise a second branch.
 func TestAccountableSafety(t *testing.T) {
-	sample.Long(t)
 	stake := []int{2, 1}
 	if sample.All() {
 		stake = []int{1, 1, 1}

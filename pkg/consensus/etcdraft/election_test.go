@@ -90,7 +90,7 @@ func distance(a, b []float64) (d float64) {
 // With the same seeds, which give both the same timeouts and delays, so do the
 // elections, one by one.
 func TestElectionsTakeAsLongAsOurs(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	const runs = 5_000
 	for _, most := range []time.Duration{200, 300} {
 		a := times(t, 1, runs, ours(raft.Config{ElectionMax: most * time.Millisecond}, false))
@@ -116,7 +116,6 @@ func TestElectionsTakeAsLongAsOurs(t *testing.T) {
 // the library they make the others wait anew, by a term that they refuse; by
 // §5.2 only a vote that is given does so.
 func TestRefusedVotesCostTime(t *testing.T) {
-	sample.Long(t)
 	const runs = 4000
 	a, b := mean(times(t, 1, runs, ours(raft.Config{}, true))), mean(times(t, 1, runs, theirs(etcdraft.Config{}, true)))
 	t.Logf("distinct logs: ours %.1f ms, the library's %.1f", a, b)

@@ -18,7 +18,7 @@ import (
 // lease-under-drift: with the lease, which its documentation warns about, reads
 // are stale; with a round for each read they are not.
 func TestLeasesNeedClocks(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	all := zoo.All()
 	mutant := all[slices.IndexFunc(all, func(m zoo.Mutant) bool { return m.Name == "lease-under-drift" })]
 	stale := func(lease bool, runs int) explore.Result {

@@ -10,7 +10,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/explore"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -69,7 +68,6 @@ func (w *watched) compare() {
 // TestTimersAreTheLibrarys: our election timers begin anew exactly when the
 // library counts from zero, in storms, with all its settings.
 func TestTimersAreTheLibrarys(t *testing.T) {
-	sample.Long(t)
 	for _, c := range []Config{{}, {PreVote: true, SnapshotEvery: 2}, {CheckQuorum: true}, {PreVote: true, CheckQuorum: true, SnapshotEvery: 3}} {
 		events := 0
 		for seed := range uint64(50) {
@@ -100,7 +98,6 @@ func TestTimersAreTheLibrarys(t *testing.T) {
 // beside them on other cores: what the library draws from crypto/rand differs,
 // and the runs do not.
 func TestTheLibrarysDiceDoNotMatter(t *testing.T) {
-	sample.Long(t)
 	const runs = 200
 	service := trial.Service{Servers: 3, New: func(sim.ID) sim.Node {
 		return consensus.NewServer(&consensus.Store{}, true, func(app consensus.ReadApplication) consensus.Log {

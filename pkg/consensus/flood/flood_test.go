@@ -95,7 +95,6 @@ func TestALateMessageBreaksAgreement(t *testing.T) {
 // TestDraw: by lot, too, f + 1 rounds are enough, with more processes than can be
 // searched.
 func TestDraw(t *testing.T) {
-	sample.Long(t)
 	broken := 0
 	for seed := range uint64(6000) {
 		s := flood.Setting{Processes: 7, Crashes: 4, Rounds: 5 - 4*int(seed%2)}

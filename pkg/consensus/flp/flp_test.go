@@ -65,7 +65,6 @@ func bivalent(t *testing.T, n int, seed uint64) int {
 
 // TestTheorem1: whatever the coins are, if they are known.
 func TestTheorem1(t *testing.T) {
-	sample.Long(t)
 	for seed := range uint64(20) {
 		undecided(t, "ben-or", 3, 500, taped(3, bivalent(t, 3, seed), seed))
 	}
@@ -153,7 +152,6 @@ func opposed(t *testing.T, n int, newNode func(sim.ID) sim.Node, a sim.Adversary
 // TestRandomisationEscapes: the same adversary, the same protocol, and coins that
 // nobody knows beforehand.
 func TestRandomisationEscapes(t *testing.T) {
-	sample.Long(t)
 	longest := uint64(0)
 	for seed := range uint64(300) {
 		a := flp.Against(func(id sim.ID) flp.Process { return benor.New(benor.Config{X: int(id) % 2, T: 1}) })

@@ -32,7 +32,6 @@ func breaks(t *testing.T, p Protocol, n int, traitors sim.Group) Condition {
 // TestTheorem1 (LSP §3): OM(m) keeps both conditions with more than 3m generals
 // and at most m traitors, whatever these do.
 func TestTheorem1(t *testing.T) {
-	sample.Long(t)
 	for _, c := range []struct{ m, n, f int }{{0, 2, 0}, {0, 4, 0}, {1, 4, 0}, {1, 4, 1}, {1, 5, 1}, {1, 6, 1}} {
 		for _, traitors := range who(c.f) {
 			if broken := breaks(t, Oral(c.m), c.n, traitors); broken != Whole {
@@ -50,7 +49,7 @@ func TestTheorem1(t *testing.T) {
 // TestTheorem1ForTwo: OM(2) among seven. Lieutenants differ in their names only, so
 // a treacherous commander need only choose how many he tells to attack.
 func TestTheorem1ForTwo(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	sorted := func(b Battle) bool {
 		last := Attack
 		for _, w := range b.Treason.(Words) {
@@ -81,7 +80,6 @@ func TestTheorem1ForTwo(t *testing.T) {
 // TestTheorem2 (LSP §4): SM(m) keeps both conditions with at most m traitors among
 // any number of generals. DS §3: with fewer than f + 1 rounds no protocol does.
 func TestTheorem2(t *testing.T) {
-	sample.Long(t)
 	for f := 1; f <= 3; f++ {
 		for _, newProtocol := range []func(int) Protocol{Signed, DolevStrong} {
 			for _, traitors := range who(f) {
@@ -165,7 +163,7 @@ func inWeather(t *testing.T, b Battle, seed uint64) Outcome {
 
 // TestStorms makes up treasons by chance where there are too many to try all.
 func TestStorms(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	const seeds = 10_000
 	for _, c := range []struct {
 		p    Protocol

@@ -7,7 +7,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/hotstuff"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -34,7 +33,6 @@ func audited(t *testing.T, n, attacker int, c hotstuff.Config, seed uint64) (for
 // n − f the others disagree in some runs, and always it is convicted, alone. With
 // a quorum of 2f + 1 they never do.
 func TestAThirdOfLiars(t *testing.T) {
-	sample.Long(t)
 	forks := map[int]int{}
 	for seed := uint64(1); seed <= 200; seed++ {
 		for _, quorum := range []int{2, 3} {
@@ -56,7 +54,6 @@ func TestAThirdOfLiars(t *testing.T) {
 
 // TestNobodyHonestIsConvicted whatever the last of four does.
 func TestNobodyHonestIsConvicted(t *testing.T) {
-	sample.Long(t)
 	for seed := uint64(1); seed <= 300; seed++ {
 		forked, guilty := audited(t, 4, int(seed)%len(attackers), hotstuff.Config{Chained: seed/6%2 == 1}, seed)
 		if forked || len(guilty) > 1 || len(guilty) == 1 && guilty[0].Culprit != 3 {

@@ -57,7 +57,6 @@ func service(n, f, attacker int, c hotstuff.Config) trial.Service {
 // must hold in all of it; termination once it is calm: delays are around 15 ms
 // then, and a view has at least half a second.
 func TestStorm(t *testing.T) {
-	sample.Long(t)
 	runs := 10_000
 	if !sample.All() {
 		runs = 1000
@@ -90,7 +89,7 @@ func TestStorm(t *testing.T) {
 // 50 ms, which replicas do not know. Whatever one of four does, all clients have
 // their answers then, and all correct replicas every entry.
 func TestTerminationAfterGST(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	result, err := explore.Seeds(t.Context(), explore.Options{Runs: 300, All: true}, func(seed uint64) error {
 		s := service(4, 1, int(seed)%len(attackers), hotstuff.Config{Chained: seed/6%2 == 0, Timeout: 40 * time.Millisecond})
 		s.Weather = trial.Weather{Loss: 1, Reorder: 1, Cuts: 10}

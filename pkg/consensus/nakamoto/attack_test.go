@@ -44,7 +44,7 @@ func theft(t *testing.T, seed uint64, q float64, plan Theft, graph sim.Graph, no
 }
 
 func TestDoubleSpendsSucceedAsOftenAsComputed(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	const runs = 4000
 	for _, c := range []struct {
 		q float64

@@ -5,7 +5,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -42,7 +41,6 @@ func run(t *testing.T, w *sim.World, d time.Duration) {
 }
 
 func TestUniformDelayForksAsComputed(t *testing.T) {
-	sample.Long(t)
 	// Very many miners, every block everywhere after a delay D, x = λD.
 	for _, x := range []float64{.0189474, .2} {
 		delay := time.Duration(x * float64(10*minute))
@@ -144,7 +142,6 @@ func TestDifficultyFollowsPower(t *testing.T) {
 }
 
 func TestSelfishPoolEarnsMoreThanItsShare(t *testing.T) {
-	sample.Long(t)
 	const n, alpha = 8, .4
 	c := sim.Config{Nodes: n, Seed: 7, Link: sim.Link{Latency: sim.Constant(10 * time.Millisecond)}, Budget: sim.Budget{Events: 1 << 40}}
 	var watcher *Replica

@@ -59,7 +59,6 @@ func service(c nakamoto.Config, a attacker) trial.Service {
 // chance (1/4)^24 that a fifth of all power catches up: 4e-15 a try. Termination
 // is that every client is answered; a chain's last entries are always under way.
 func TestStorm(t *testing.T) {
-	sample.Long(t)
 	runs := 10_000
 	if !sample.All() {
 		runs = 1000
@@ -99,7 +98,6 @@ func promised(r trial.Report) error {
 // TestShallowBlocksAreTakenBack is the other side: one deep, nearly every run
 // has somebody deliver what others do not.
 func TestShallowBlocksAreTakenBack(t *testing.T) {
-	sample.Long(t)
 	wrong := map[uint32]int{}
 	for _, depth := range []uint32{1, 2, 4} {
 		result, err := explore.Seeds(t.Context(), explore.Options{Runs: 400, All: true}, func(seed uint64) error {

@@ -77,7 +77,6 @@ func (suggester) Timer(sim.Env, string)        {}
 // TestFastCollides compares how often two proposals collide with the binomial
 // law: each acceptor hears either first, as a coin falls.
 func TestFastCollides(t *testing.T) {
-	sample.Long(t)
 	const runs = 20_000
 	for n, want := range map[int]float64{4: .375, 5: .625} {
 		collided := 0

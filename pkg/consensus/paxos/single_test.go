@@ -111,7 +111,6 @@ func TestSingleAgrees(t *testing.T) {
 
 // TestSingleMutants expects a disagreement from each mistake.
 func TestSingleMutants(t *testing.T) {
-	sample.Long(t)
 	for m := paxos.ForgetsPromise; m <= paxos.MixesBallots; m++ {
 		result, err := explore.Seeds(t.Context(), explore.Options{Runs: 20_000}, func(seed uint64) error {
 			return decide(3+int(seed%3), seed, singles(m))

@@ -54,7 +54,6 @@ func TestStorm(t *testing.T) {
 // TestManyLeaders makes leaders come and go: timeouts of 20 ms are below a
 // round trip. Nothing is promised then but safety.
 func TestManyLeaders(t *testing.T) {
-	sample.Long(t)
 	runs := 3000
 	if !sample.All() {
 		runs = 300

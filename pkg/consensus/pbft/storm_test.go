@@ -100,7 +100,6 @@ var configs = []pbft.Config{
 // linearizability must hold in all of it; termination once the network is calm:
 // delays are around 15 ms then, and a view has at least 300 ms.
 func TestStorm(t *testing.T) {
-	sample.Long(t)
 	runs := 10_000
 	if !sample.All() {
 		runs = 1000

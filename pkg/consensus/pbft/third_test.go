@@ -47,7 +47,6 @@ func archives(s trial.Service, w *sim.World) (list [][]consensus.Statement) {
 // quorum, and everybody who has lied to both sides is convicted; where 2f + 1
 // do they never fork, and stand still if the liars are mute.
 func TestAThirdOfLiars(t *testing.T) {
-	sample.Long(t)
 	for f := 1; f <= 3; f++ {
 		forks := 0
 		for seed := uint64(1); seed <= 20; seed++ {
@@ -92,7 +91,6 @@ func TestAThirdOfLiars(t *testing.T) {
 // besides, a fork of the honest ones convicts f of them at least, and nobody honest
 // is ever convicted.
 func TestForksAreAccountable(t *testing.T) {
-	sample.Long(t)
 	runs := uint64(1200)
 	if !sample.All() {
 		runs = 200

@@ -10,7 +10,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus/raft"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/explore"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -146,7 +145,6 @@ func watch(servers int, c raft.Config, adjust func(*sim.Config, uint64), seed ui
 // TestFigure3 expects the properties of the figure of every state that a storm
 // leads to; State Machine Safety is what trial calls agreement.
 func TestFigure3(t *testing.T) {
-	sample.Long(t)
 	result, err := explore.Seeds(t.Context(), explore.Options{Runs: 600}, func(seed uint64) error {
 		s := settings[seed%uint64(len(settings))]
 		adjust := changing
@@ -162,7 +160,6 @@ func TestFigure3(t *testing.T) {
 
 // TestFigure3Sees: each property is violated by a mutant that is made for it.
 func TestFigure3Sees(t *testing.T) {
-	sample.Long(t)
 	for property, mutant := range map[string]raft.Mutant{
 		"Election Safety": raft.VotesTwice, "Log Matching": raft.SkipsCheck, "Leader Completeness": raft.LogNotCompared,
 	} {

@@ -73,7 +73,6 @@ var (
 // calm, when delays are around 15 ms and timeouts begin at 100 ms. Nobody who is
 // correct is ever accused.
 func TestStorms(t *testing.T) {
-	sample.Long(t)
 	runs := *storms
 	if !sample.All() {
 		runs /= 20
@@ -117,7 +116,6 @@ func justice(w *sim.World, liars sim.Group) check.Verdict {
 // decide differently, and whenever they do, what the others have heard convicts
 // both. Nobody else is ever convicted, or a suspect, whatever crashes have taken.
 func TestForksAreAccountable(t *testing.T) {
-	sample.Long(t)
 	conspiracy := by(tendermint.Attack{Split: sim.Group{0}, Friends: sim.Group{2, 3}, Greedy: true, Withhold: true})
 	forks := 0
 	for seed := uint64(1); seed <= 300; seed++ {
@@ -156,7 +154,6 @@ func TestForksAreAccountable(t *testing.T) {
 // TestHalves lets a conspiracy tell two halves of the honest servers two values.
 // With f + 1 liars of 3f + 1 the halves can decide differently; with f they never do.
 func TestHalves(t *testing.T) {
-	sample.Long(t)
 	for _, c := range []struct{ servers, liars, runs int }{{4, 1, *storms / 100}, {4, 2, 20}, {10, 3, *storms / 100}, {10, 4, 20}} {
 		s, forks := halved(c.servers, c.liars), 0
 		for seed := range uint64(c.runs) {

@@ -5,13 +5,11 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // TestMoment: the moment of a violation is the one that the verdict names; a
 // run that does not violate the property has none.
 func TestMoment(t *testing.T) {
-	sample.Long(t)
 	for property, mistake := range map[string]sole{"agreement": {unsaid: true}, "validity": {invents: true}, "integrity": {twice: true}} {
 		violations, none := 0, 0
 		for seed := uint64(1); seed <= 40; seed++ {

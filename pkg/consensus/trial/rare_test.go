@@ -48,7 +48,6 @@ func (r *retiring) Receive(env sim.Env, client sim.ID, message any) {
 var retires = trial.Service{Servers: 1, Clients: 1, Operations: 8, Command: trial.Registers, New: func(sim.ID) sim.Node { return &retiring{} }}
 
 func TestRareFindingIsKept(t *testing.T) {
-	sample.Long(t)
 	found, err := trial.Search(t.Context(), explore.Options{Runs: 500, Aim: true, All: true}, retires)
 	if err != nil || len(found.Violations) != 2 {
 		t.Fatal(found, err)
@@ -194,7 +193,7 @@ func TestDisklessBugsAreReal(t *testing.T) {
 
 // TestRareShapesAreFound uses the protocol that the tactics were tuned on.
 func TestRareShapesAreFound(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	for _, c := range sample.Of(t, shapes[:2]) {
 		found, err := trial.Search(t.Context(), explore.Options{First: 1e6, Runs: 5000, Aim: true}, c.service)
 		if err != nil || len(found.Failures) == 0 {

@@ -56,7 +56,6 @@ func (asker) Timer(sim.Env, string)        {}
 // with those of the shortest run that a search of all runs finds. That search has clients
 // that ask the right servers immediately, so its run is a lower bound.
 func TestStoriesAreNearlyShortest(t *testing.T) {
-	sample.Long(t)
 	for _, c := range sample.Of(t, []struct {
 		name    string
 		service trial.Service

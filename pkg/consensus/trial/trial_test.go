@@ -8,7 +8,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/explore"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -103,7 +102,6 @@ func TestOneServer(t *testing.T) {
 // TestMistakesAreFound expects each mistake to violate the property that it is
 // about, in a few hundred runs.
 func TestMistakesAreFound(t *testing.T) {
-	sample.Long(t)
 	for want, with := range map[string]sole{
 		"linearizability": {unsaid: true}, "integrity": {twice: true}, "validity": {invents: true}, "termination": {deaf: true},
 	} {

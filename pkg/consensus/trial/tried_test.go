@@ -58,7 +58,7 @@ func (s *batcher) Timer(env sim.Env, name string) {
 }
 
 func TestSearchAllTriesACrashIfAnswersNeedATimer(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	s := trial.Service{Servers: 1, Others: 2, New: func(sim.ID) sim.Node { return &batcher{} }}
 	s.Command = func(client int, op uint64) any {
 		if op%2 == 1 {

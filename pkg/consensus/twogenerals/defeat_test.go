@@ -6,8 +6,6 @@ import (
 	"testing"
 
 	"pgregory.net/rapid"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // table is a protocol that decides by a table with an entry for each view; the
@@ -135,7 +133,6 @@ func TestValidityIsBrokenByTheStubborn(t *testing.T) {
 }
 
 func TestMisuseIsTold(t *testing.T) {
-	sample.Long(t)
 	spy, told := Acknowledged(2), false // B reads A's mind
 	spy.Attack = func(v View) bool {
 		if v.Me == A {

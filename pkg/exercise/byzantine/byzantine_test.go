@@ -7,7 +7,6 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/consensus/generals"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -28,7 +27,6 @@ func (p Plan) weak() (traitors []int) {
 // TestEveryPlanIsWeak: what step 1 promises. An obedient plan can be broken by the
 // commander only.
 func TestEveryPlanIsWeak(t *testing.T) {
-	sample.Long(t)
 	for rules := range 1 << 12 {
 		if len(Plan{rules}.weak()) == 0 {
 			t.Errorf("nothing breaks Plan{%d}", rules)

@@ -142,7 +142,6 @@ func TestStrayAndMissingSolutions(t *testing.T) {
 // TestStudents looks for anything in a class's folder that gives a solution
 // away, and builds it.
 func TestStudents(t *testing.T) {
-	sample.Long(t)
 	dir := filepath.Join(t.TempDir(), "class")
 	absolute, _ := filepath.Abs(root)
 	if err := Students(context.Background(), absolute, dir, generated(t)[1:]); err != nil { // all but the first

@@ -8,8 +8,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // randomClass returns works of 30 statements. Each begins as a copy of an earlier work, and
@@ -70,7 +68,6 @@ func kruskal(works []Work, programs []*program) (forest []Pair) {
 }
 
 func TestLinksEqualThoseOfAllPairs(t *testing.T) {
-	sample.Long(t)
 	for _, edits := range []int{0, 1, 3, 10, 29} {
 		for seed := range uint64(5) {
 			class := randomClass(seed, 80, edits)

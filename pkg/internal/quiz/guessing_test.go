@@ -121,7 +121,6 @@ func TestGuessingIsNoBetterThanChance(t *testing.T) {
 }
 
 func TestTheRetiredQuestionsCanBeGuessed(t *testing.T) {
-	sample.Long(t)
 	found := strings.Join(guessable(t, retiredTopics, 50), "\n")
 	if t.Log(found); !strings.Contains(found, "vector: like the other options") {
 		t.Error("the strategies miss the known weakness of the question on vector clocks")

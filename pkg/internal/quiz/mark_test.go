@@ -8,7 +8,6 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/classroom/secret"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -69,7 +68,6 @@ func TestMarkingThePracticeQuiz(t *testing.T) {
 }
 
 func TestGradedQuiz(t *testing.T) {
-	sample.Long(t)
 	z := GradedQuiz(words, anna)
 	data := must(must(z.Notebook()).Bytes())
 	hidden := []string{words, `"key"`, "seed", "<Berg>*** ", fmt.Sprintf("%x", studentKey(words, anna)[:4])}

@@ -189,7 +189,7 @@ func TestMiningTradesTimeForRisk(t *testing.T) {
 }
 
 func TestMiningMatchesTheFormulas(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	const days = 300
 	for _, wait := range []int{1, 3, 6} {
 		d := choices{mining: true, wait: wait}.design()

@@ -43,7 +43,7 @@ func TestDoctorOnABareClone(t *testing.T) {
 }
 
 func TestDoctorAfterSetup(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	onlyThese(t, map[string]string{"python3": fakePython})
 	h := smallClone(t)
 	if err := Setup(t.Context(), h, &bytes.Buffer{}); err != nil {

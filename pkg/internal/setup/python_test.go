@@ -28,7 +28,7 @@ func setUpPython(t *testing.T, h Home) error {
 // A real pip installs a package named jupyterlab, although its settings name other
 // places. The check then finds that package, until Python looks in another folder.
 func TestPipCannotBeRedirected(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	py, err := findPython(t.Context())
 	if err != nil {
 		t.Fatal(err)

@@ -10,7 +10,6 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // fakePython stands in for python3 and, copied into the environment that it
@@ -132,7 +131,6 @@ func onlyThese(t *testing.T, scripts map[string]string) (log string) {
 
 func realGo(t *testing.T) string {
 	t.Helper()
-	sample.Long(t)
 	path, err := exec.LookPath("go")
 	if err != nil {
 		t.Fatal(err)

@@ -53,7 +53,7 @@ exit 1
 
 // The machine's own Python and pip, and an index that refuses.
 func TestSetupWithRefusedPythonDownload(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	index := refusing(t) + "/simple"
 	for _, name := range []string{"PIP_INDEX_URL", "PIP_EXTRA_INDEX_URL"} {
 		t.Setenv(name, index)

@@ -7,6 +7,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // A student finds a mistake of 20a in 20c, follows the card to it, and fixes it there.
@@ -59,7 +61,7 @@ func TestAMistakeOfAnEarlierPart(t *testing.T) {
 		test(t, lab, lab.Open(wallet))
 	})
 	t.Run("site", func(t *testing.T) {
-		onlyInSample(t, 1)
+		sample.Slow(t)
 		lab, _ := visit(t)
 		test(t, lab, lab.follow(wallet))
 	})

@@ -8,6 +8,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 const election = "10a-raft-election.ipynb"
@@ -17,7 +19,7 @@ func TestDebugger(t *testing.T) {
 		Start(t, "go.mod", "exercises/"+election).Open("exercises/"+election).debugsAnElection(t, "lab")
 	})
 	t.Run("site", func(t *testing.T) {
-		onlyInSample(t, 3)
+		sample.Slow(t)
 		lab, _ := visit(t)
 		lab.follow("exercises/"+election).debugsAnElection(t, "site")
 	})

@@ -18,6 +18,8 @@ import (
 
 	"github.com/chromedp/cdproto/network"
 	"github.com/chromedp/chromedp"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 const warmUp = "exercises/00c-warm-up.ipynb"
@@ -176,7 +178,8 @@ func TestSiteDownloadsWhatIsNeeded(t *testing.T) {
 
 // The offline copy is made when the student asks for it, follows the site's versions, and can be removed.
 func TestSiteOfflineCopyIsAChoice(t *testing.T) {
-	inSample(t, 3)
+	sample.Slow(t)
+	t.Parallel()
 	site := publishWithoutGo(t)
 	lab := site.browser()
 	page := lab.arrive(clockExercise)
@@ -217,7 +220,8 @@ func TestSiteOfflineCopyIsAChoice(t *testing.T) {
 }
 
 func TestSiteOnAPhone(t *testing.T) {
-	inSample(t, 2)
+	sample.Slow(t)
+	t.Parallel()
 	lab := publishWithoutGo(t).browser()
 	within(lab, time.Minute, "take a phone", chromedp.EmulateViewport(390, 844))
 	page := lab.arrive(warmUp)

@@ -1,4 +1,4 @@
-//go:build browser
+//go:build browser && firefox
 
 package labtest
 
@@ -10,15 +10,13 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
 )
 
 // Work that is saved in one profile of Firefox is loaded in another.
 func TestFirefoxSavesAndLoads(t *testing.T) {
-	sample.Whole(t)
 	if _, err := findFirefox(); err != nil {
-		t.Skip("run .ci/full firefox, which installs Firefox")
+		t.Fatal("run .ci/full firefox, which installs Firefox")
 	}
 	const written, progress = "Written in Firefox ✓", `{"share":0.5,"hints":2}`
 	site := publishWithoutGo(t)

@@ -1,4 +1,4 @@
-//go:build browser && speed && linux
+//go:build browser && firstvisit && linux
 
 package labtest
 

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 func TestCheckJudgesWhatIsSeen(t *testing.T) {
@@ -13,7 +15,8 @@ func TestCheckJudgesWhatIsSeen(t *testing.T) {
 }
 
 func TestSiteCheckJudgesWhatIsSeen(t *testing.T) {
-	inSample(t, 4)
+	sample.Slow(t)
+	t.Parallel()
 	lab, _ := visit(t)
 	lab.follow(exercise).judgesWhatIsSeen()
 }
@@ -86,7 +89,8 @@ func (p *Page) judgesWhatIsSeen() {
 // The page's Verdict gives what TestOneJudge has the grader give, and code that does
 // not return costs only the check that calls it.
 func TestSiteVerdictIsTheGraders(t *testing.T) {
-	inSample(t, 3)
+	sample.Slow(t)
+	t.Parallel()
 	const name, before = "04b-lamport-clock.ipynb", "a, b := pair.A, pair.B"
 	lab, _ := visit(t)
 	page := lab.follow("exercises/" + name)

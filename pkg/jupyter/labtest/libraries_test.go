@@ -115,7 +115,8 @@ func TestChartLibraries(t *testing.T) {
 
 // The web version runs both libraries after its server has gone.
 func TestSiteChartLibraries(t *testing.T) {
-	inSample(t, 5)
+	sample.Slow(t)
+	t.Parallel()
 	lab, server := visit(t)
 	page := lab.follow(startHere)
 	if problem := lab.storeOffline(); problem != "" {
@@ -190,7 +191,7 @@ func (p *Page) provoke(cell int, want string) {
 
 // The page pretends that the map is missing until the server has run the command that downloads it.
 func TestAChartAsksForTheMap(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	lab := Start(t)
 	page := lab.Open(lab.Write("map.ipynb", extensionsCell))
 	evaluate[bool](page, `(real => {

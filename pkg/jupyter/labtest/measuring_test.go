@@ -12,7 +12,7 @@ import (
 
 // In the web version, the solved exercise in measuring draws its three charts.
 func TestSiteMeasuringCharts(t *testing.T) {
-	inSample(t, 0)
+	t.Parallel()
 	lab, _ := visit(t)
 	lab.follow(startHere)
 	page := lab.turnTo("exercises/14a-measuring.ipynb")

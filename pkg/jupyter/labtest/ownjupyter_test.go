@@ -77,7 +77,7 @@ func startOwnJupyter(t *testing.T, files ...string) *Lab {
 
 // The user's own server cannot run faultline, so the verdict comes through a kernel.
 func TestTheUsersOwnJupyterLab(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	lab := startOwnJupyter(t, "go.mod", exercise, tourPath)
 	page := lab.Open(exercise)
 	lab.until(time.Second, "see that the server is not ours", `!document.getElementById("jupyter-config-data").text.includes("faultlineServer")`)

@@ -23,7 +23,7 @@ func TestProjectLaunch(t *testing.T) {
 			}
 		}
 	}
-	bothKernels(t, 3, func(t *testing.T, lab *Lab, open func(...string) *Page) {
+	bothKernels(t, slowInSite, func(t *testing.T, lab *Lab, open func(...string) *Page) {
 		page := open(strings.Join(declarations, "\n\n"), sources["measure"], sources["race"], sources["challenge"])
 		page.Run(0)
 		began := time.Now()

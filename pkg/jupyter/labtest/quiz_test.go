@@ -129,7 +129,8 @@ func TestQuizInTheLab(t *testing.T) {
 }
 
 func TestSiteQuiz(t *testing.T) {
-	inSample(t, 5)
+	sample.Slow(t)
+	t.Parallel()
 	lab, _ := visit(t)
 	lab.follow(startHere)
 	page := lab.openQuiz(practiceQuiz)

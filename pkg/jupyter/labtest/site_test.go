@@ -33,7 +33,7 @@ import (
 // A student follows the link, runs the first notebook, solves an exercise, loses
 // the network, goes on, and hands the work in.
 func TestSiteAsAStudent(t *testing.T) {
-	inSample(t, 0)
+	t.Parallel()
 	const name = "04b-lamport-clock.ipynb"
 	lab, server := visit(t)
 	within(lab, time.Minute, "follow the link", chromedp.Navigate(lab.address))
@@ -88,7 +88,8 @@ func TestSiteAsAStudent(t *testing.T) {
 
 // A student uploads a notebook, works in it with mistakes, and renames it carelessly.
 func TestSiteKeepsAndExplains(t *testing.T) {
-	inSample(t, 2)
+	sample.Slow(t)
+	t.Parallel()
 	const name = "04b-lamport-clock.ipynb"
 	lab, _ := visit(t)
 	lab.follow(startHere)
@@ -124,7 +125,8 @@ func TestSiteKeepsAndExplains(t *testing.T) {
 // Verdict saves the notebook, and so does the page every five seconds. Here the
 // page's save has written the file, but has not heard so, when Verdict is pressed.
 func TestSiteVerdictDuringASave(t *testing.T) {
-	inSample(t, 6)
+	sample.Slow(t)
+	t.Parallel()
 	const name = "04b-lamport-clock.ipynb"
 	lab, _ := visit(t)
 	page := lab.follow("exercises/" + name)
@@ -180,7 +182,8 @@ func (p *Page) givesWhatIsCommitted() {
 
 // The kernel of the page answers as the lab's does.
 func TestSiteSessions(t *testing.T) {
-	inSample(t, 1) // pkg/site/kernel runs most of them without a browser
+	sample.Slow(t) // pkg/site/kernel runs most of them without a browser
+	t.Parallel()
 	lab, _ := visit(t)
 	lab.follow(startHere)
 	sessiontest.Run(t, "../testdata/sessions/*.txt", sessiontest.Page, func(t *testing.T) sessiontest.Kernel { return lab.In(t).restarted() })
@@ -232,7 +235,8 @@ fmt.Print(kept, started > 1)`
 
 // The cell below the reader is built ahead, and yet what runs is what it says by then.
 func TestSiteBuildsAhead(t *testing.T) {
-	inSample(t, 6)
+	sample.Slow(t)
+	t.Parallel()
 	lab, _ := visit(t)
 	page := lab.follow(startHere)
 	lab.goIsWarm()
@@ -300,10 +304,7 @@ func TestSiteChecksAllExercises(t *testing.T) {
 	lab, _ := visit(t)
 	lab.follow(startHere)
 	withCode := slices.DeleteFunc(slices.Clone(course.Exercises), quiz.Is)
-	for i, e := range withCode {
-		if !sample.Has(t, i, e.Name) {
-			continue
-		}
+	for _, e := range sample.Of(t, withCode) {
 		t.Run(e.Name, func(t *testing.T) {
 			page := lab.In(t).turnTo("exercises/" + e.Name + ".ipynb")
 			verdict := func(want string) {

@@ -42,7 +42,7 @@ func TestTourNeedsNoCode(t *testing.T) {
 }
 
 func TestSiteTourNeedsNoCode(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	lab, _ := visit(t)
 	lab.follow(tourPath).playTheTour()
 }

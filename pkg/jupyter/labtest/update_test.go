@@ -13,6 +13,8 @@ import (
 	"time"
 
 	"github.com/chromedp/chromedp"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // updateIsWaiting is a promise for whether the browser has stored a new version of the site.
@@ -32,7 +34,8 @@ func (p *publication) addExercise(old, name string) string {
 
 // Each link names a notebook that the returning student's version of the site lacks.
 func TestSiteUpdateByLink(t *testing.T) {
-	inSample(t, 4)
+	sample.Slow(t)
+	t.Parallel()
 	site := publishWithoutGo(t)
 	lab := site.browser()
 	lab.arrive(clockExercise).write("// my answer")
@@ -53,7 +56,8 @@ func TestSiteUpdateByLink(t *testing.T) {
 
 // The teacher corrects an exercise that a student has begun.
 func TestSiteUpdateIsAnnounced(t *testing.T) {
-	inSample(t, 6)
+	sample.Slow(t)
+	t.Parallel()
 	site := publishWithoutGo(t)
 	lab := site.browser()
 	page := lab.arrive(clockExercise)
@@ -96,7 +100,8 @@ func signInInstead(suffix string) func(http.ResponseWriter, *http.Request) bool 
 }
 
 func TestSiteUpdateChecksHashes(t *testing.T) {
-	inSample(t, 7)
+	sample.Slow(t)
+	t.Parallel()
 	site := publishWithoutGo(t)
 	lab := site.browser()
 	lab.arrive(clockExercise)
@@ -120,7 +125,8 @@ func TestSiteUpdateChecksHashes(t *testing.T) {
 }
 
 func TestSiteUpdateWithWrongScriptType(t *testing.T) {
-	inSample(t, 3)
+	sample.Slow(t)
+	t.Parallel()
 	site := publishWithoutGo(t)
 	site.setIntercept(func(w http.ResponseWriter, r *http.Request) bool {
 		if strings.HasSuffix(r.URL.Path, ".js") {
@@ -137,7 +143,8 @@ func TestSiteUpdateWithWrongScriptType(t *testing.T) {
 
 // The compiler's download fails and leaves wrong files in the HTTP cache. Then the server recovers.
 func TestSiteRecoversFromFailedDownloads(t *testing.T) {
-	inSample(t, 7)
+	sample.Slow(t)
+	t.Parallel()
 	site := publish(t, wholeSite(t))
 	site.setIntercept(signInInstead(".bin"))
 	lab := site.browser()

@@ -1,4 +1,4 @@
-//go:build browser
+//go:build browser && upgrade
 
 package labtest
 
@@ -27,7 +27,7 @@ const (
 func TestUpgradeFromReleasedSite(t *testing.T) {
 	old := os.Getenv("FAULTLINE_OLD_SITE")
 	if old == "" {
-		t.Skip("run .ci/full upgrade, which builds the released sites")
+		t.Fatal("run .ci/full upgrade, which builds the released sites")
 	}
 	// The first release has no manifest, and also no guesses, quizzes or plain pages.
 	_, err := os.Stat(filepath.Join(old, "version.json"))

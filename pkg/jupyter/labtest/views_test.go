@@ -101,7 +101,8 @@ func TestViewsAndFileAgreeWithTheControls(t *testing.T) {
 }
 
 func TestSiteViewsAndFileAgreeWithTheControls(t *testing.T) {
-	inSample(t, 1)
+	sample.Slow(t)
+	t.Parallel()
 	lab, _ := visit(t)
 	lab.follow(startHere)
 	checkViews(t, lab, lab.follow)

@@ -22,7 +22,6 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/faultline-go/faultline/pkg/cli"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	_ "github.com/faultline-go/faultline/pkg/internal/testkit/updateflag"
 	"github.com/faultline-go/faultline/pkg/jupyter/sessiontest"
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -37,22 +36,6 @@ func TestMain(m *testing.M) {
 	if err := errors.Join(stopServer(), os.RemoveAll(siteDir)); err != nil {
 		fmt.Fprintln(os.Stderr, err)
 		os.Exit(1)
-	}
-}
-
-// inSample skips a long test of the web version unless the commit selects the sample
-// with that number, from 0 to 7. Give a new test to the sample that takes the least time.
-// The test has a browser of its own, so it runs in parallel with others.
-func inSample(t *testing.T, number int) {
-	t.Helper()
-	onlyInSample(t, number)
-	t.Parallel()
-}
-
-func onlyInSample(t *testing.T, number int) {
-	t.Helper()
-	if !sample.Has(t, number, "the whole test") {
-		t.Skipf("it runs with FAULTLINE_SAMPLE=%d or FAULTLINE_FULL=1", number)
 	}
 }
 

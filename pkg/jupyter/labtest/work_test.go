@@ -15,6 +15,7 @@ import (
 	"github.com/chromedp/cdproto/storage"
 	"github.com/chromedp/chromedp"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
 )
 
@@ -127,7 +128,8 @@ func TestSiteWorkMovesBetweenBrowsers(t *testing.T) {
 }
 
 func TestSiteWorkUploadedExercise(t *testing.T) {
-	inSample(t, 4)
+	sample.Slow(t)
+	t.Parallel()
 	site := publishWithoutGo(t)
 	lab := site.browser()
 	page := lab.arrive(clockExercise)
@@ -161,7 +163,8 @@ func TestSiteWorkUploadedExercise(t *testing.T) {
 }
 
 func TestSiteWorkWithFullStorage(t *testing.T) {
-	inSample(t, 7)
+	sample.Slow(t)
+	t.Parallel()
 	site := publishWithoutGo(t)
 	lab := site.browser()
 	setQuota := func(bytes float64) {
@@ -209,7 +212,8 @@ func TestSiteWorkWithFullStorage(t *testing.T) {
 }
 
 func TestSiteWorkInTwoTabs(t *testing.T) {
-	inSample(t, 5)
+	sample.Slow(t)
+	t.Parallel()
 	site := publishWithoutGo(t)
 	first := site.browser()
 	one := first.arrive(clockExercise)
@@ -240,7 +244,8 @@ func TestSiteWorkInTwoTabs(t *testing.T) {
 
 // The page recognises WebKit by its user agent, so Chromium can stand in for it.
 func TestSiteWorkWarningsInSafari(t *testing.T) {
-	inSample(t, 2)
+	sample.Slow(t)
+	t.Parallel()
 	lab := publishWithoutGo(t).browser()
 	const safari = "Mozilla/5.0 (Macintosh; Intel Mac OS X 10_15_7) AppleWebKit/605.1.15 (KHTML, like Gecko) Version/18.0 Safari/605.1.15"
 	if _, err := chromedp.Call(lab.browser, emulation.SetUserAgentOverride, emulation.SetUserAgentOverrideParams{UserAgent: safari}); err != nil {

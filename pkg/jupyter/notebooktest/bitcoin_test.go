@@ -8,6 +8,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -47,14 +48,42 @@ func main() {
 }
 `
 
-// The cells of notebook 13.2 accept real Bitcoin data and reject damaged copies of it.
-// FAULTLINE_BITCOIN names a folder with headers-1-255.hex, and with block-170.txt and
-// block-277647.txt, which hold a header and then the block's transaction IDs.
-func TestNotebookRulesOnBitcoinData(t *testing.T) {
-	folder := os.Getenv("FAULTLINE_BITCOIN")
-	if folder == "" {
-		t.Skip("set FAULTLINE_BITCOIN to a folder of Bitcoin data")
+// The headers of Bitcoin's blocks 1 to 3, and the header and the transaction IDs of block 170.
+const (
+	firstHeaders = "010000006fe28c0ab6f1b372c1a6a246ae63f74f931e8365e15a089c68d6190000000000982051fd" +
+		"1e4ba744bbbe680e1fee14677ba1a3c3540bf7b1cdb606e857233e0e61bc6649ffff001d01e36299\n" +
+		"010000004860eb18bf1b1620e37e9490fc8a427514416fd75159ab86688e9a8300000000d5fdcc54" +
+		"1e25de1c7a5addedf24858b8bb665c9f36ef744ee42c316022c90f9bb0bc6649ffff001d08d2bd61\n" +
+		"01000000bddd99ccfda39da1b108ce1a5d70038d0a967bacb68b6b63065f626a0000000044f67222" +
+		"6090d85db9a9f2fbfe5f0f9609b387af7be5b7fbb7a1767c831c9e995dbe6649ffff001d05e0ed6d\n"
+	block170 = "0100000055bd840a78798ad0da853f68974f3d183e2bd1db6a842c1feecf222a00000000ff104ccb" +
+		"05421ab93e63f8c3ce5c2c2e9dbb37de2764b3a3175c8166562cac7d51b96a49ffff001d283e9e70\n" +
+		"b1fea52486ce0c62bb442b530a3f0132b826c74e473d1f2c220bfa78111c5082\n" +
+		"f4184fc596403b9d638783cf57adfe4c75c605f6356fbc91338530e9831e9e16\n"
+)
+
+// bitcoinData returns a file of headers and files of blocks, and what the rules must say about them.
+// FAULTLINE_BITCOIN may name a folder with more data: headers-1-255.hex, and block-277647.txt,
+// which holds a header and then the block's transaction IDs.
+func bitcoinData(t *testing.T) (files, want []string) {
+	if folder := os.Getenv("FAULTLINE_BITCOIN"); folder != "" {
+		files = []string{filepath.Join(folder, "headers-1-255.hex"), filepath.Join(folder, "block-277647.txt")}
+		return files, []string{"Valid headers: 255,", "0000000000000000054a714e", "b1e052a8. Proofs: 213\n"}
 	}
+	for _, text := range []string{firstHeaders, block170} {
+		path := filepath.Join(t.TempDir(), "data.txt")
+		if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
+			t.Fatal(err)
+		}
+		files = append(files, path)
+	}
+	return files, []string{"Valid headers: 3,", "genesis block", "Proofs: 2\n"}
+}
+
+// The cells of notebook 13.2 accept real Bitcoin data and reject damaged copies of it.
+func TestNotebookRulesOnBitcoinData(t *testing.T) {
+	sample.Slow(t)
+	files, wanted := bitcoinData(t)
 	n, err := notebook.Read(filepath.Join("..", "..", "..", "notebooks", "13.2-inside-a-block.ipynb"))
 	if err != nil {
 		t.Fatal(err)
@@ -72,13 +101,12 @@ import ("crypto/sha256"; "errors"; "fmt"; "os"; "slices"; "strings"; "github.com
 	if err := os.WriteFile(main, []byte(source+bitcoinMain), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	in := func(name string) string { return filepath.Join(folder, name) }
-	out, err := exec.CommandContext(t.Context(), "go", "run", main, in("headers-1-255.hex"), in("block-170.txt"), in("block-277647.txt")).CombinedOutput()
+	out, err := exec.CommandContext(t.Context(), "go", "run", main, files[0], files[1]).CombinedOutput()
 	t.Logf("%s", out)
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"Valid headers: 255,", "genesis block", "Proofs: 2\n", "0000000000000000054a714e", "b1e052a8. Proofs: 213\n"} {
+	for _, want := range wanted {
 		if !strings.Contains(string(out), want) {
 			t.Errorf("the output lacks %q", want)
 		}

@@ -91,7 +91,7 @@ var unexplained = regexp.MustCompile(`.{0,200}(runtime error|fatal error|interfa
 
 // A reader who changes a count, a duration, a loss rate or a group gets a result, or an error that names the cause.
 func TestEditsGiveAResultOrACause(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	tools := packages(t)
 	for _, path := range sample.One(t, lessons(t)) {
 		t.Run(filepath.Base(path), func(t *testing.T) {

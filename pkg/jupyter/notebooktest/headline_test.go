@@ -37,7 +37,7 @@ func runEdited(t *testing.T, above []string, source string, edits []string) stri
 
 // A headline chart's texts follow from the data that are drawn, whatever the reader changes.
 func TestHeadlinesFollowAReadersEdits(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	const loss, drift, latency = "03-unreliable-networks", "04-no-global-clock", "14-consensus-compared"
 	for _, c := range []struct {
 		name, notebook       string

@@ -55,16 +55,24 @@ func nameOf(path string) string {
 	return path[strings.LastIndex(path, "/notebooks/")+len("/notebooks/"):]
 }
 
+// quickLesson is the notebook that the quick tests execute.
+const quickLesson = "03-unreliable-networks.ipynb"
+
 // Every notebook, executed in a fresh kernel, gives what is committed, and its controls
 // work at both ends of their ranges.
 func TestNotebooksGiveTheirCommittedOutputs(t *testing.T) {
-	sample.EndToEnd(t)
 	h := home(t)
 	if err := jupyter.Setup(t.Context(), h, os.Stderr); err != nil {
 		t.Fatal(err)
 	}
-	for _, path := range sample.One(t, paths(t)) { // TestNamedNumbersCanBeChanged compiles the cells of the others
+	if _, err := os.Stat(filepath.Join(h.Notebooks(), quickLesson)); err != nil {
+		t.Fatal(err)
+	}
+	for _, path := range paths(t) {
 		t.Run(nameOf(path), func(t *testing.T) {
+			if nameOf(path) != quickLesson {
+				sample.Slow(t)
+			}
 			t.Parallel()
 			committed, err := notebook.Read(path)
 			if err != nil {

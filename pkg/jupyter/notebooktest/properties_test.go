@@ -12,13 +12,13 @@ import (
 // Each file in testdata/properties is a last cell for the lesson of its name. It runs the
 // lesson's node over many seeds, and panics if a property is violated.
 func TestLessonNodesHaveTheirProperties(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	tools := packages(t)
 	files, err := filepath.Glob("testdata/properties/*.txt")
 	if err != nil || len(files) == 0 {
 		t.Fatalf("there are no checks (%v)", err)
 	}
-	for _, file := range sample.Of(t, files) {
+	for _, file := range files {
 		name := strings.TrimSuffix(filepath.Base(file), ".txt")
 		t.Run(name, func(t *testing.T) {
 			check, err := os.ReadFile(file)

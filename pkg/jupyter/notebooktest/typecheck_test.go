@@ -12,7 +12,6 @@ import (
 	"path/filepath"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/program"
 	"github.com/faultline-go/faultline/pkg/program/toolchain"
@@ -21,7 +20,6 @@ import (
 // packages are what cells import, compiled.
 func packages(t *testing.T) *toolchain.Toolchain {
 	t.Helper()
-	sample.Long(t)
 	if err := os.MkdirAll(home(t).Dir(), 0o755); err != nil { // set-up may not have run yet
 		t.Fatal(err)
 	}

@@ -18,7 +18,7 @@ import (
 // loss := 0.1, and they write what comes to mind first. Whether the simulator
 // has a use for a million nodes is not asked here, only that the cell compiles.
 func TestNamedNumbersCanBeChanged(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	compiled := packages(t)
 	found := 0
 	for _, path := range append(paths(t), notebooksIn(t, "solutions")...) {

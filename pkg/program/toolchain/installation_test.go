@@ -71,7 +71,6 @@ func goFor(t *testing.T, target, dir string, args ...string) (said string, env [
 
 // The flags that decide what kind of code is made are those that go build -n prints.
 func TestToolFlagsAreTheGoCommands(t *testing.T) {
-	sample.Long(t)
 	dir := writeMain(t, "package main\n\nfunc main() {}\n")
 	deciding := func(flags []string) []string {
 		return slices.DeleteFunc(flags, func(flag string) bool {
@@ -121,7 +120,7 @@ func readMachO(t *testing.T, path string) machO {
 // A program for macOS from the fast route has the form of one from go build. The test
 // compiles part of the standard library for two more systems, which takes a minute.
 func TestFastRouteForMacOS(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	const source = "package main\n\nimport \"os\"\n\nfunc main() { os.Stdout.WriteString(\"hello\") }\n"
 	const uuid, signature = 0x1b, 0x1d // load commands
 	usual := Usual

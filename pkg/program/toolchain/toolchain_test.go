@@ -8,7 +8,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/program"
 )
 
@@ -26,7 +25,6 @@ func clone(t testing.TB) string {
 
 func open(t testing.TB, modfile string) *Toolchain {
 	t.Helper()
-	sample.Long(t)
 	goCmd, err := exec.LookPath("go")
 	if err != nil {
 		t.Fatal(err)

@@ -7,8 +7,6 @@ import (
 	"runtime"
 	"strings"
 	"testing"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 const file = "testdata/table.txt"
@@ -42,7 +40,6 @@ func printed(t *testing.T) string {
 // A difference means that released results, seeds and schedules lose their
 // meaning. If that is meant: go test ./pkg/sim/golden -update
 func TestTheTableIsAsReleased(t *testing.T) {
-	sample.Long(t)
 	defer runtime.GOMAXPROCS(runtime.GOMAXPROCS(0))
 	for _, procs := range []int{1, 8} {
 		runtime.GOMAXPROCS(procs)

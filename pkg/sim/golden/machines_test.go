@@ -49,7 +49,7 @@ func wantSame(t *testing.T, where string, command ...string) {
 }
 
 func TestTheTableOn386(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	t.Parallel()
 	if runtime.GOARCH != "amd64" || runtime.GOOS != "linux" {
 		t.Skip("only Linux on amd64 runs programs for 386")
@@ -59,7 +59,7 @@ func TestTheTableOn386(t *testing.T) {
 
 // With GOAMD64=v3 the compiler may fuse a product and a sum.
 func TestTheTableWithFusedMultiplyAdd(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	t.Parallel()
 	if !cpu.X86.HasFMA || !cpu.X86.HasAVX2 || !cpu.X86.HasBMI2 {
 		t.Skip("this processor has no GOAMD64=v3")
@@ -68,7 +68,7 @@ func TestTheTableWithFusedMultiplyAdd(t *testing.T) {
 }
 
 func TestTheTableOnArm64(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	t.Parallel()
 	program := build(t, "go", "GOOS=linux", "GOARCH=arm64")
 	if runtime.GOARCH == "arm64" && runtime.GOOS == "linux" {
@@ -83,7 +83,7 @@ func TestTheTableOnArm64(t *testing.T) {
 }
 
 func TestTheTableInWebAssembly(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	t.Parallel()
 	program, err := os.ReadFile(build(t, "go", "GOOS=wasip1", "GOARCH=wasm"))
 	if err != nil {
@@ -103,7 +103,7 @@ func TestTheTableInWebAssembly(t *testing.T) {
 // Other Go versions that lie where Go puts them, and those that a GOTOOLCHAIN
 // has fetched.
 func TestTheTableWithOtherGoVersions(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	t.Parallel()
 	tried := map[string]bool{runtime.Version(): true}
 	for _, command := range otherGos() {

@@ -12,7 +12,6 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	_ "github.com/faultline-go/faultline/pkg/internal/testkit/updateflag"
 	"github.com/faultline-go/faultline/pkg/jupyter/sessiontest"
 	"github.com/faultline-go/faultline/pkg/program"
@@ -21,7 +20,6 @@ import (
 
 // Of the lab's sessions, these need nothing of a browser; labtest runs all.
 func TestSessions(t *testing.T) {
-	sample.Long(t)
 	tools, err := toolchain.Open(t.Context(), toolchain.Options{
 		Go: "go", Root: "../../..", Index: filepath.Join(t.TempDir(), "index.json"),
 		Packages: func(context.Context) ([]string, error) {

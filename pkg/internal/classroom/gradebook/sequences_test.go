@@ -50,7 +50,7 @@ func (s story) shownOn(day int, exercise string) (files []handIn) {
 // TestWholeTermsWithRepeatedDownloads follows invented terms from run to run. A grade is never
 // a wrong number, and is known if the instructor is careful or has entered the missing times.
 func TestWholeTermsWithRepeatedDownloads(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	first := sample.Seed(t)
 	for i := range sample.Size(240) {
 		seed, careful := first+uint64(i), i%2 == 0

@@ -204,7 +204,7 @@ func written(grade string) string {
 
 // TestWholeTerms compares every output for invented terms with the rules in model_test.go.
 func TestWholeTerms(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	first, seen := sample.Seed(t), map[string]bool{}
 	for i := range sample.Size(960) {
 		seed, platform := first+uint64(i), platforms[i%len(platforms)]

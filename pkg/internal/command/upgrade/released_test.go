@@ -14,7 +14,7 @@ import (
 
 // The documented command takes a used clone of a release to the last commit of this repository.
 func TestUpgradeFromTheRelease(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	const release = "7caf8003"
 	here := repository{t, "../../../.."}
 	if !(&git{dir: here.dir}).succeeds("cat-file", "-e", release+"^{commit}") {

@@ -19,7 +19,6 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/consensus"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // operator types into a console, and reads what it prints.
@@ -73,7 +72,6 @@ func (o operator) ask(command, pattern string) []string {
 const answer = `^(?:add|get|put) \w+: .*?(\d*)}?$|^error`
 
 func TestEachConsoleIsAClient(t *testing.T) {
-	sample.Long(t)
 	s := Settings{Nodes: 3, Dir: t.TempDir()}
 	session(t, s, "")
 	var listeners []net.Listener
@@ -112,7 +110,6 @@ func TestEachConsoleIsAClient(t *testing.T) {
 }
 
 func TestAPausedProcessDoesNotFreezeTheConsole(t *testing.T) {
-	sample.Long(t)
 	s := Settings{Nodes: 3, Dir: t.TempDir()}
 	t.Setenv(pidVariable, s.Dir)
 	o := operate(t, s)

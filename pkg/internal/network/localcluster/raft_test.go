@@ -165,7 +165,7 @@ func (x *experiment) verdict() check.Verdict {
 }
 
 func TestRaftIsLinearizableInRealProcesses(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	x := begin(t, "raft")
 	leader := x.progress("at first", clients...)
 

@@ -6,8 +6,6 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 func merged(t *testing.T, programs ...string) []*group {
@@ -45,7 +43,6 @@ func TestCellsShareAProgramUnlessTheyConflict(t *testing.T) {
 }
 
 func TestAMergedProgramRunsOneCell(t *testing.T) {
-	sample.Long(t)
 	const shared = "import \"fmt\"\ntype Ping struct{}\n"
 	groups := merged(t,
 		shared+"func main() { fmt.Printf(\"%T\", Ping{}); return }\nfunc init() { fmt.Print(\"first \") }",

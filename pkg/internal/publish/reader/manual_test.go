@@ -12,14 +12,11 @@ import (
 	"strings"
 	"testing"
 	"testing/fstest"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // The real manual, on a site with all exercises and on one with none: every link is relative,
 // and leads to a file and an anchor that the site has.
 func TestTheManualsPages(t *testing.T) {
-	sample.Long(t)
 	h := clone(t)
 	lessons, err := readLessons(h)
 	if err != nil {

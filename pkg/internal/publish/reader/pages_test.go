@@ -86,7 +86,7 @@ func (v *visitor) start(cell int) {
 }
 
 func TestFiguresAgreeWithTheNativeProgram(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	v := newVisitor(t, folded)
 	v.Visit(v.address + tourPage)
 	v.Do(unfold)

@@ -27,7 +27,7 @@ var update = flag.Bool("update", false, "draw the picture for link previews and 
 // compare the result with the committed files, because the fonts differ between machines.
 func TestPictures(t *testing.T) {
 	if !*update {
-		sample.Whole(t)
+		sample.Slow(t)
 	}
 	v := newVisitor(t, ours)
 	v.Resize(720, 500)

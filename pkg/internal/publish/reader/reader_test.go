@@ -15,7 +15,6 @@ import (
 	"testing/fstest"
 
 	"github.com/faultline-go/faultline/pkg/internal/publish/notices"
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -143,7 +142,6 @@ func TestTheSiteAndTheSlidesCarryTheLicences(t *testing.T) {
 
 // The course's own lessons: no cell is lost, and every link leads to a page and an anchor that exist.
 func TestTheCoursesPages(t *testing.T) {
-	sample.Long(t)
 	h := clone(t)
 	lessons, err := readLessons(h)
 	if err != nil {

@@ -123,7 +123,7 @@ func TestASceneOnASlide(t *testing.T) {
 }
 
 func TestEverySlideFitsWhenItIsLive(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	v := newVisitor(t, ours)
 	v.Resize(1280, 720)
 	v.Visit(v.address + "read/slides.html")
@@ -139,7 +139,7 @@ func TestEverySlideFitsWhenItIsLive(t *testing.T) {
 }
 
 func TestSlidesPrintWithAllFiguresAndAnswers(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	v := newVisitor(t, ours)
 	if _, err := chromedp.Call(v.Context(), page.AddScriptToEvaluateOnNewDocument, page.AddScriptToEvaluateOnNewDocumentParams{Source: "print = () => window.printed = true"}); err != nil {
 		t.Fatal(err)

@@ -16,7 +16,7 @@ import (
 )
 
 // TestPageCost measures a first visit to the tour at 10 Mbit/s, with 40 ms of latency and a server that does not
-// compress. Each visit uses a new browser and plays one scene: the first one or, with FAULTLINE_FULL, each in turn.
+// compress. Each visit uses a new browser and plays one scene: the first one or, with -tags full, each in turn.
 func TestPageCost(t *testing.T) {
 	c, err := ours()
 	if err != nil {

@@ -75,7 +75,6 @@ func codeIn(t *testing.T, folder string, e *exercise.Exercise) []byte {
 
 func ask(t *testing.T, e *exercise.Exercise, student string, code []byte) Sheet {
 	t.Helper()
-	sample.Long(t)
 	x, err := Open(t.Context(), root, e, codeIn(t, "exercises", e), "four words for tests")
 	if err != nil {
 		t.Fatal(err)
@@ -92,7 +91,7 @@ func ask(t *testing.T, e *exercise.Exercise, student string, code []byte) Sheet 
 }
 
 func TestEverySolutionYieldsQuestions(t *testing.T) {
-	sample.EndToEnd(t)
+	sample.Slow(t)
 	withNodes := slices.DeleteFunc(slices.Clone(course.Exercises), func(e *exercise.Exercise) bool { return len(e.Roles) == 0 })
 	for _, e := range sample.One(t, withNodes) {
 		t.Run(e.Name, func(t *testing.T) {
@@ -141,7 +140,7 @@ func warmUp(t *testing.T, statement string) (*exercise.Exercise, []byte) {
 }
 
 func TestHostileCodeStaysWithinItsTime(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	doubling := "type T0 struct{ a, b int }\n"
 	for i := range 60 {
 		doubling += fmt.Sprintf("type T%d struct{ a, b T%d }\n", i+1, i)
@@ -166,7 +165,7 @@ func TestHostileCodeStaysWithinItsTime(t *testing.T) {
 }
 
 func TestOnlyUnambiguousEventsAreAskedAbout(t *testing.T) {
-	sample.Whole(t)
+	sample.Slow(t)
 	for name, statement := range map[string]string{
 		"order of a map":  "for range map[int]int{1: 1, 2: 2} {\n}",
 		"function value":  "read := env.Now\n_ = read()",

@@ -13,7 +13,6 @@ import (
 	"testing"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/move"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -154,7 +153,6 @@ func (r *Recording) subject(f Flight) move.Message {
 }
 
 func TestAMoveChangesOnlyTheFuture(t *testing.T) {
-	sample.Long(t)
 	for _, link := range []sim.Link{jitter, {Latency: jitter.Latency, FIFO: true}, {Latency: jitter.Latency, Duplicate: 0.5}} {
 		s := tickers(link)
 		before := answer(t, s, Question{}).Recording

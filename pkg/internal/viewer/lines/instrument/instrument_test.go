@@ -8,8 +8,6 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
-
-	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // awkward has every kind of statement, in the forms in which an insertion could break it.
@@ -151,7 +149,6 @@ func run(t *testing.T, source []byte) []string {
 }
 
 func TestProbesReportLinesAndChangeNothing(t *testing.T) {
-	sample.Long(t)
 	plain, probed := run(t, []byte(awkward)), run(t, Program([]byte(awkward)))
 	if want := "-<0>0<0>+<0> !"; plain[0] != want || probed[0] != want {
 		t.Errorf("without probes %q, with probes %q, want %q", plain[0], probed[0], want)

@@ -1,0 +1,144 @@
+#!/usr/bin/env python3
+"""Says which Go tests each step of .ci/run and .ci/full runs.
+
+`.ci/tests.py` lists every test beside its steps, and fails if a test has none.
+`.ci/tests.py run/browser FLAG…` runs the tests of that step, and passes the flags to `go test`.
+"""
+
+import functools
+import os
+import re
+import subprocess
+import sys
+from dataclasses import dataclass
+from pathlib import Path
+
+MODULE = "github.com/faultline-go/faultline"
+
+
+@dataclass(frozen=True)
+class Suite:
+    """The tests that are built with some tags in some packages."""
+
+    tags: str
+    packages: str = "./..."
+    without: str = ""  # packages that are left out
+    only: str = ""  # a tag without which a test is left out
+
+
+@dataclass(frozen=True, order=True)
+class Test:
+    package: str
+    name: str
+    is_slow: bool
+
+
+EXERCISES = "./pkg/course"
+NOTEBOOKS = "./pkg/jupyter/notebooktest"
+SANDBOX = "./pkg/sandbox"
+VSCODE = "./pkg/internal/publish/vscode"
+# The slow tests of these packages compile for other systems, or measure distributions.
+COSTLY = "./pkg/sim/golden ./pkg/program/toolchain ./pkg/consensus/etcdraft ./pkg/gossip"
+
+SUITES = {
+    "run/tests": [
+        Suite("slow,schema", without=f"{EXERCISES} {NOTEBOOKS} {SANDBOX} {COSTLY}"),
+        Suite("", COSTLY),
+    ],
+    "run/exercises": [Suite("slow", EXERCISES)],
+    "run/notebooks": [Suite("slow", NOTEBOOKS)],
+    "run/attacks": [Suite("slow", SANDBOX)],
+    "run/browser": [Suite("browser", without=VSCODE, only="browser")],
+    "full/tests": [Suite("full")],
+    "full/site": [Suite("browser,full", without=VSCODE, only="browser")],
+    "full/vscode": [Suite("browser,full", VSCODE, only="browser")],
+    "full/firefox": [Suite("browser,firefox", only="firefox")],
+    "full/upgrade": [Suite("browser,upgrade", only="upgrade")],
+    "full/first-visit": [Suite("browser,firstvisit", only="firstvisit")],
+    "full/cell-cost": [Suite("browser,speed", "./pkg/jupyter/labtest ./pkg/internal/publish/reader", only="speed")],
+    "full/gonb": [Suite("gonb", only="gonb")],
+    "full/install": [Suite("install", only="install")],
+    "full/newer-go": [Suite("newergo", only="newergo")],
+    "full/speed": [Suite("speed", only="speed")],
+}
+
+
+@functools.cache
+def test_files(tags: str, packages: str) -> frozenset[Path]:
+    """Returns the test files that Go builds with these tags."""
+    each = "{{range %s}}{{$.ImportPath}}/{{.}} {{end}}"
+    template = each % ".TestGoFiles" + each % ".XTestGoFiles"
+    listed = subprocess.check_output(["go", "list", "-find", "-tags", tags, "-f", template, *packages.split()], text=True)
+    return frozenset(Path(name).relative_to(MODULE) for name in listed.split())
+
+
+def tests_in(file: Path) -> list[Test]:
+    """Returns a file's tests. One counts as slow if it calls sample.Slow outside any subtest."""
+    pattern = r"^func ((?:Test|Fuzz|Example)\w*)\((?:\w+ \*testing\.[TF])?\) \{([^\n]*\}$|.*?^\}$)"
+    functions = re.findall(pattern, file.read_text(encoding="utf-8"), re.MULTILINE | re.DOTALL)
+    return [Test(f"./{file.parent}", name, "\n\tsample.Slow(" in body) for name, body in functions]
+
+
+def tests_of(suite: Suite) -> set[Test]:
+    tags = suite.tags.split(",")
+    files = test_files(suite.tags, suite.packages)
+    if suite.without:
+        files -= test_files(suite.tags, suite.without)
+    if suite.only:
+        files -= test_files(",".join(tag for tag in tags if tag != suite.only), suite.packages)
+    runs_slow = "slow" in tags or "full" in tags
+    return {test for file in files for test in tests_in(file) if runs_slow or not test.is_slow}
+
+
+def run(suite: Suite, flags: list[str]) -> bool:
+    """Runs a suite, and reports whether it has passed."""
+    tests = tests_of(suite)
+    if not tests:
+        sys.exit(f"{suite} has no tests")
+    packages = sorted({test.package for test in tests})
+    command = ["go", "test", "-tags", suite.tags, *packages]
+    if suite.only:
+        # Go builds the packages' other tests too. Unlike -run, -skip does not ask for slow subtests.
+        built = {test.name for file in test_files(suite.tags, " ".join(packages)) for test in tests_in(file)}
+        others = sorted(built - {test.name for test in tests})
+        command += ["-skip", f"^({'|'.join(others)})$"]
+    return subprocess.run(command + flags, check=False).returncode == 0
+
+
+def is_called(step: str) -> bool:
+    """Reports whether the step exists, and a script asks for its tests."""
+    script, name = step.split("/")
+    listed = subprocess.check_output([f".ci/{script}", "--list"], text=True)
+    scripts = "".join(Path(".ci", file).read_text(encoding="utf-8") for file in (script, "speed"))
+    return f'"{name}"' in listed and f".ci/tests.py {step} " in scripts
+
+
+def list_tests() -> None:
+    selected = [(step, tests_of(suite)) for step, suites in SUITES.items() if is_called(step) for suite in suites]
+    files = subprocess.check_output(
+        ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard", "*_test.go", ":!*/testdata/*"], text=True
+    )
+    left_over = []
+    for test in sorted(test for file in map(Path, files.split("\0")) if file.is_file() for test in tests_in(file)):
+        steps = [step for step, tests in selected if test in tests]
+        print(test.package, test.name, "slow" if test.is_slow else "quick", " ".join(steps), sep="\t")
+        if not steps:
+            left_over.append(f"{test.package} {test.name}")
+    if left_over:
+        sys.exit("No step runs these tests. Add their tags to SUITES in .ci/tests.py:\n" + "\n".join(left_over))
+
+
+def main(arguments: list[str]) -> None:
+    os.chdir(Path(__file__).resolve().parent.parent)
+    if not arguments:
+        list_tests()
+        return
+    step, *flags = arguments
+    if step not in SUITES:
+        sys.exit(f"There is no step {step} with Go tests. Choose from: {' '.join(SUITES)}")
+    results = [run(suite, flags) for suite in SUITES[step]]
+    sys.exit(0 if all(results) else 1)
+
+
+if __name__ == "__main__":
+    main(sys.argv[1:])

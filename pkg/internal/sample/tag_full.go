@@ -1,0 +1,5 @@
+//go:build full
+
+package sample
+
+const slow, full = true, true

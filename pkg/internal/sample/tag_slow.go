@@ -1,0 +1,5 @@
+//go:build slow && !full
+
+package sample
+
+const slow, full = true, false
