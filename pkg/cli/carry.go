@@ -33,16 +33,57 @@ func saveCopies(h jupyter.Home, paths []string, stderr io.Writer) error {
 		if !slices.ContainsFunc(paths, func(path string) bool { return isSameFile(path, own) || isSameFile(path, filepath.Dir(own)) }) {
 			continue
 		}
-		n, err := notebook.Read(own)
-		if err != nil || !refreshCopies(n, filepath.Dir(own)) { // grading says what is wrong with the file
-			continue
-		}
-		if err := n.Write(own); err != nil {
+		if err := saveCopiesIn(h, own, stderr); err != nil {
 			return fmt.Errorf("your code from the earlier parts cannot be copied into %s: %w", fromHere(own), err)
 		}
-		fmt.Fprintf(stderr, "Updated the copy of the earlier parts in %s.\n", fromHere(own))
 	}
 	return nil
+}
+
+// saveCopiesIn refreshes the copies in one file, after making a backup of any code that this replaces.
+func saveCopiesIn(h jupyter.Home, path string, stderr io.Writer) error {
+	n, err := notebook.Read(path)
+	if err != nil {
+		return nil // grading says what is wrong with the file
+	}
+	changed, hasNewCode := false, false
+	for _, c := range n.Cells {
+		old := carry.In(c.Metadata)
+		if !carry.Refresh(c.Metadata, filepath.Dir(path)) {
+			continue
+		}
+		fresh := carry.In(c.Metadata)
+		changed, hasNewCode = true, hasNewCode || !slices.Equal(old.Cells, fresh.Cells)
+		if carry.Loses(old.Cells, fresh.Cells) {
+			kept, err := backUpCopy(h, old)
+			if err != nil {
+				return err
+			}
+			fmt.Fprintf(stderr, "%s has changed since its code was copied%s\n", old.From, kept)
+		}
+	}
+	if changed {
+		err = n.Write(path)
+	}
+	if err == nil && hasNewCode {
+		fmt.Fprintf(stderr, "Updated the copy of the earlier parts in %s.\n", fromHere(path))
+	}
+	return err
+}
+
+// backUpCopy saves a copy's code as the cells of a notebook, where the student can read it.
+func backUpCopy(h jupyter.Home, copied *carry.Copy) (note string, err error) {
+	var n notebook.Notebook
+	for i, source := range copied.Cells {
+		if source != "" {
+			n.Cells = append(n.Cells, &notebook.Cell{Type: notebook.Code, ID: fmt.Sprint("cell-", i+1), Source: source})
+		}
+	}
+	data, err := n.Bytes()
+	if err != nil {
+		return "", err
+	}
+	return keepCopy(h, copied.From, data)
 }
 
 func isSameFile(a, b string) bool {

@@ -3,8 +3,10 @@
 package cli
 
 import (
+	"bytes"
 	"fmt"
 	"io"
+	"os"
 	"strings"
 	"time"
 
@@ -67,6 +69,7 @@ func execOne(cmd *cobra.Command, h jupyter.Home, path string, write bool, option
 	start := time.Now()
 	out, progress := cmd.OutOrStdout(), newCellProgress(cmd.ErrOrStderr(), path)
 	options.Progress = progress.show
+	before, _ := os.ReadFile(path) // Execute says what is wrong with the file
 	n, err := jupyter.Execute(cmd.Context(), h, path, options)
 	progress.clear()
 	if cell, failed := jupyter.IsCellError(err); failed {
@@ -83,6 +86,9 @@ func execOne(cmd *cobra.Command, h jupyter.Home, path string, write bool, option
 		return false, err
 	}
 	if write {
+		if now, _ := os.ReadFile(path); !bytes.Equal(now, before) {
+			return false, fmt.Errorf("%s was changed while it was running, so its outputs were not written: run it again", path)
+		}
 		for _, answer := range n.Answers() {
 			answer.FoldOutputs()
 		}

@@ -105,9 +105,15 @@ func (n *Notebook) insert(p *part, at int) {
 		return
 	}
 	cells, why := p.needed(holder.Carried)
+	if why != "" && holder.Carried.Kept { // the reason describes the copy, which the student cannot see
+		why = "is not finished"
+	}
 	if why != "" {
 		holder.note = p.because(why)
 		return
+	}
+	if holder.Carried.Kept {
+		holder.note = fmt.Sprintf("%s is not finished in this folder, so this notebook keeps and uses the copy of its code that it made earlier.", p.file)
 	}
 	if holder.Carried.Missing {
 		holder.note = fmt.Sprintf("%s cannot be read in this folder, so this notebook uses the copy of its code that it made earlier.", p.file)

@@ -28,6 +28,8 @@ type Copy struct {
 	Cells []string `json:"cells,omitempty"`
 	// Missing says that the file could not be read. Cells are then those of an earlier copy.
 	Missing bool `json:"missing,omitempty"`
+	// Kept says that the file has stubs in place of code in Cells, which are those of an earlier copy.
+	Kept bool `json:"kept,omitempty"`
 }
 
 // In returns the copy in a cell's decoded metadata, or nil if there is none.
@@ -52,14 +54,15 @@ func (c *Copy) Store(metadata map[string]any) {
 }
 
 // Refresh copies the code again from the notebook in a folder, and reports whether the copy has changed.
+// It never replaces code with a stub. A caller that saves the result first asks [Loses].
 func (c *Copy) Refresh(folder string) (changed bool) {
 	was := *c
-	if cells, ok := read(filepath.Join(folder, c.From)); ok {
-		c.Cells, c.Missing = cells, false
-	} else {
-		c.Missing = true
+	cells, ok := read(filepath.Join(folder, c.From))
+	c.Missing, c.Kept = !ok, ok && isBehind(c.Cells, cells)
+	if ok && !c.Kept {
+		c.Cells = cells
 	}
-	return c.Missing != was.Missing || !slices.Equal(c.Cells, was.Cells)
+	return c.Missing != was.Missing || c.Kept != was.Kept || !slices.Equal(c.Cells, was.Cells)
 }
 
 // Refresh brings the copy in a cell's metadata up to date, if there is one, and reports whether it has changed.

@@ -17,6 +17,8 @@ func TestRefresh(t *testing.T) {
 		Name      string
 		Old, Want any
 		Cells     json.RawMessage
+
+		NeedsBackup bool
 	}
 	if err := json.Unmarshal(text, &cases); err != nil {
 		t.Fatal(err)
@@ -30,6 +32,9 @@ func TestRefresh(t *testing.T) {
 		}
 		if !Refresh(metadata, folder) || !reflect.DeepEqual(metadata[Key], c.Want) {
 			t.Errorf("%s: the copy is %v, want %v", c.Name, metadata[Key], c.Want)
+		}
+		if got := Loses(In(map[string]any{Key: c.Old}).Cells, In(metadata).Cells); got != c.NeedsBackup {
+			t.Errorf("%s: Loses returns %t", c.Name, got)
 		}
 		if Refresh(metadata, folder) {
 			t.Errorf("%s: the copy changes a second time", c.Name)

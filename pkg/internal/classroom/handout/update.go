@@ -1,4 +1,4 @@
-// Package handout decides what belongs in the folder that a class gets, and brings such a
+// Package handout decides what a class gets, in a folder or on a site, and brings such a
 // folder up to date. The instructor's copy and the students' copies are updated in the same way.
 package handout
 
@@ -162,7 +162,7 @@ func copyExecutableBit(from, to string) error {
 // removeUnchanged also removes the folders that become empty.
 func removeUnchanged(dir, name, fingerprint string) error {
 	data, err := os.ReadFile(filepath.Join(dir, name))
-	if err != nil || update.Fingerprint(name, data) != fingerprint {
+	if err != nil || update.Fingerprint(name, data) != fingerprint || update.CarriesCode(name, data) {
 		return nil
 	}
 	if err := os.Remove(filepath.Join(dir, name)); err != nil {

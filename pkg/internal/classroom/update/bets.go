@@ -6,6 +6,7 @@ import (
 	"maps"
 	"slices"
 
+	"github.com/faultline-go/faultline/pkg/internal/carry"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -18,7 +19,7 @@ const (
 // sceneMIME is live.SceneMIME. That package would bring in the simulator.
 const sceneMIME = "application/vnd.faultline.scene+json"
 
-// withBets returns the fresh version of a file with those of the reader's bets and guesses
+// withBets returns the fresh version of a file with those of the reader's bets, guesses and carried code
 // that have a place in it, and reports whether all of them have. The other bets go to the
 // last cell if that is a text, below which the lab lists them.
 func withBets(name string, mine, fresh []byte) (merged []byte, allFit bool) {
@@ -37,6 +38,9 @@ func withBets(name string, mine, fresh []byte) (merged []byte, allFit bool) {
 		}
 	}
 	for _, from := range old.Cells {
+		if carriesCode(from) {
+			count(placeCopy(latest, carry.In(from.Metadata)))
+		}
 		if guess, _ := from.Metadata[guessKey].(string); guess != "" {
 			count(placeGuess(latest, from, guess))
 		}

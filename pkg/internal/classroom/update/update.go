@@ -57,7 +57,7 @@ func (r Result) Print(w io.Writer) {
 // Folder puts the fresh files into dir, by their paths in it. Was has the [Fingerprint] of
 // each file as the reader got it.
 //
-// A file that the reader has not changed is replaced, and its bets and guesses move to the new
+// A file that the reader has not changed is replaced, and its bets, guesses and carried code move to the new
 // version. If one of those has no place there, or the reader has edited the file, a lesson is
 // first copied to [Copies], and any other file is kept. A lesson that has left the course
 // is removed by the same rules. An update that was interrupted can be repeated.

@@ -2,7 +2,7 @@
 // cell. The command makes the same copy (pkg/internal/carry), and the kernel decides what of it is used.
 
 /** @import { StoredCell } from "./judged.js" */
-/** @typedef {{from: string, cells?: string[], missing?: boolean}} Copy */
+/** @typedef {{from: string, cells?: string[], missing?: boolean, kept?: boolean}} Copy */
 
 export const carriedKey = "faultline_carried";
 
@@ -23,18 +23,82 @@ const gradingOf = ({ metadata }) => /** @type {Record<string, unknown>} */ (meta
 /** @param {StoredCell} cell */
 const textOf = ({ source }) => [source].flat().join("");
 
+const stub = 'panic("not implemented")';
+
+/** @param {string} code */
+const hasStub = (code) => code.includes(`\n\t${stub}`);
+
 /**
- * Returns the copy of a notebook's cells. If they could not be read, it keeps the code of the old copy.
+ * Returns the functions in these cells, by their receivers and names.
+ * @param {string[]} cells
+ */
+const functionsIn = (cells) => {
+  /** @type {Map<string, {name: string, isWritten: boolean}>} */
+  const functions = new Map();
+  for (const text of cells.flatMap((cell) => `\n${cell}`.split("\nfunc ").slice(1))) {
+    const [, receiver = "", name] = /^(?:\([^)]*?(\w+)\) *)?(\w+)/.exec(text) ?? [];
+    if (name) functions.set(`${receiver}.${name}`, { name, isWritten: !hasStub(text) });
+  }
+  return functions;
+};
+
+/**
+ * Reports whether the fresh cells have no code, or a stub, where the old ones have the student's
+ * code. A helper that nothing calls does not count, because it may stay unwritten.
+ * @type {(old: string[], fresh: string[]) => boolean}
+ */
+const isBehind = (old, fresh) => {
+  if (fresh.length === 0) return old.length > 0;
+  const before = functionsIn(old),
+    isNeeded = (/** @type {string} */ name) => /^[A-Z]/.test(name) || fresh.join("\n").split(`${name}(`).length > 2;
+  return [...functionsIn(fresh)].some(([key, f]) => before.get(key)?.isWritten && !f.isWritten && isNeeded(f.name));
+};
+
+/** @param {Copy} copy */
+const linesOf = ({ cells = [] }) => cells.flatMap((cell) => cell.split("\n")).map((line) => line.trim());
+
+/**
+ * Reports whether the old copy has a line, other than a stub, that the fresh one lacks.
+ * @type {(old: Copy, fresh: Copy) => boolean}
+ */
+export const loses = (old, fresh) => {
+  const left = linesOf(fresh);
+  for (const line of linesOf(old)) {
+    const at = left.indexOf(line);
+    if (at >= 0) left.splice(at, 1);
+    else if (line && line !== stub) return true;
+  }
+  return false;
+};
+
+/**
+ * Returns the copy of a notebook's cells. It keeps the code of the old copy if they could not be
+ * read, or have stubs in its place.
  * @type {(old: Copy, cells: StoredCell[] | undefined) => Copy}
  */
-export const refreshed = (old, cells) => {
-  if (!cells) return { ...old, missing: true };
+export const refreshed = ({ from, cells: old = [] }, cells) => {
+  const copyOf = (/** @type {string[]} */ texts) => (texts.length > 0 ? { from, cells: texts } : { from });
+  if (!cells) return { ...copyOf(old), missing: true };
   const code = cells.filter(({ cell_type }) => cell_type === "code"),
     answers = code.filter((cell) => gradingOf(cell).solution),
-    isUntouched = answers.length > 0 && answers.every((cell) => textOf(cell).includes('\n\tpanic("not implemented")'));
-  if (isUntouched || code.length === 0) return { from: old.from };
-  return {
-    from: old.from,
-    cells: code.map((cell) => (gradingOf(cell).grade && !gradingOf(cell).solution ? "" : textOf(cell))),
-  };
+    texts = code.map((cell) => (gradingOf(cell).grade && !gradingOf(cell).solution ? "" : textOf(cell))),
+    fresh = answers.length > 0 && answers.map(textOf).every(hasStub) ? [] : texts;
+  return isBehind(old, fresh) ? { ...copyOf(old), kept: true } : copyOf(fresh);
 };
+
+/**
+ * Returns those copies in a notebook's cells that have code.
+ * @param {StoredCell[]} cells
+ */
+export const carriedBy = (cells) =>
+  cells.flatMap(({ metadata }) => copyIn(metadata?.[carriedKey]) ?? []).filter((copy) => copy.cells?.length);
+
+/**
+ * Returns the cells of a notebook's latest version, with the copies that the student's cells have.
+ * @type {<T extends StoredCell>(mine: StoredCell[], latest: T[]) => T[]}
+ */
+export const withCopies = (mine, latest) =>
+  latest.map((cell) => {
+    const copy = carriedBy(mine).find(({ from }) => from === copyIn(cell.metadata?.[carriedKey])?.from);
+    return copy ? { ...cell, metadata: { ...cell.metadata, [carriedKey]: copy } } : cell;
+  });

@@ -1,14 +1,27 @@
 // Keeps a notebook's copies of the project's earlier parts up to date. An earlier notebook that is
-// open counts as it stands on the page, and any other as it is saved.
+// open counts as it stands on the page, and any other as it is saved. Code is replaced only
+// after a backup, unless the student has just edited it on the page.
 
-import { carriedKey, copyIn, refreshed } from "../../components/exercise/carried.js";
+import { Notification } from "@jupyterlab/apputils";
+import { carriedKey, copyIn, loses, refreshed } from "../../components/exercise/carried.js";
+import { messageOf } from "../../errors.js";
 
 /** @import { JupyterFrontEnd } from "@jupyterlab/application" */
 /** @import { NotebookPanel } from "@jupyterlab/notebook" */
+/** @import { Copy } from "../../components/exercise/carried.js" */
 /** @import { StoredCell } from "../../components/exercise/judged.js" */
 
 /** @type {Map<NotebookPanel, Map<string, StoredCell[] | undefined>>} the open notebooks, each with the files that it has read */
 const files = new Map();
+
+/** @type {Set<string>} the versions that an earlier notebook has had since the page was loaded */
+const seen = new Set();
+
+/** @type {Set<string>} the versions that have a backup */
+const backedUp = new Set();
+
+/** @type {(path: string, copy: Copy) => string} */
+const versionOf = (path, { cells }) => JSON.stringify([path, cells]);
 
 /** @param {NotebookPanel} notebook */
 const copiesOf = ({ context }) =>
@@ -28,10 +41,12 @@ export const openParts = (notebook) => copiesOf(notebook).flatMap(({ path }) => 
 
 /**
  * Updates the copies from the open notebooks, and from the files as they were last read.
+ * Returns those that cannot be updated until they have a backup.
  * @param {NotebookPanel} notebook
  */
 export const updateCopies = (notebook) => {
-  const read = files.get(notebook);
+  const read = files.get(notebook),
+    waiting = [];
   for (const { cell, copy, path } of read ? copiesOf(notebook) : []) {
     const shown = openAt(path)?.context.model.sharedModel.cells.map((earlier) => ({
       cell_type: earlier.cell_type,
@@ -40,10 +55,36 @@ export const updateCopies = (notebook) => {
     }));
     if (!shown && !read?.has(path)) continue;
     const fresh = refreshed(copy, shown ?? read?.get(path));
-    const isSame = fresh.missing === copy.missing && JSON.stringify(fresh.cells) === JSON.stringify(copy.cells);
-    if (!isSame) cell.setMetadata(carriedKey, fresh);
+    const old = versionOf(path, copy),
+      isSame = fresh.missing === copy.missing && fresh.kept === copy.kept && versionOf(path, fresh) === old;
+    if (fresh.missing || fresh.kept) seen.delete(old);
+    else seen.add(versionOf(path, fresh));
+    if (isSame) continue;
+    if (backedUp.has(old) || (shown && seen.has(old)) || !loses(copy, fresh)) cell.setMetadata(carriedKey, fresh);
+    else waiting.push({ path, copy });
   }
+  return waiting;
 };
+
+/**
+ * Saves a copy's code beside the earlier notebook. It is a text, so that nothing takes it for a submission.
+ * @type {(contents: JupyterFrontEnd["serviceManager"]["contents"], path: string, copy: Copy) => Promise<void>}
+ */
+const backUp = async (contents, path, copy) => {
+  const backup = `${path.replace(/\.ipynb$/, "")}-backup-${new Date().toISOString().replace(/\D/g, "")}.txt`;
+  try {
+    await contents.save(backup, { type: "file", format: "text", content: copy.cells?.filter(Boolean).join("\n\n") });
+  } catch (cause) {
+    const problem = `The code of ${copy.from} was not copied, because no backup can be saved: ${messageOf(cause)}`;
+    Notification.error(problem, { autoClose: 10_000 });
+    throw new Error(problem, { cause });
+  }
+  backedUp.add(versionOf(path, copy));
+  Notification.info(`${copy.from} has changed. Its previous code is kept as ${backup}.`, { autoClose: 10_000 });
+};
+
+/** Several events may ask for the same backup at the same time. */
+let turn = Promise.resolve();
 
 /**
  * Reads the earlier notebooks' files again, and updates the copies.
@@ -55,7 +96,12 @@ export const readParts = async ({ serviceManager: { contents } }, notebook) => {
     const file = await contents.get(path, { content: true, type: "notebook", format: "json" }).catch(() => undefined);
     files.get(notebook)?.set(path, file?.content?.cells);
   }
-  updateCopies(notebook);
+  const replace = async () => {
+    for (const { path, copy } of updateCopies(notebook)) await backUp(contents, path, copy);
+    updateCopies(notebook);
+  };
+  turn = turn.then(replace, replace);
+  await turn;
 };
 
 /** @type {(app: JupyterFrontEnd, notebook: NotebookPanel) => void} */

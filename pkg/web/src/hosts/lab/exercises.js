@@ -167,6 +167,18 @@ export const exercisesPlugin = (courseOf, counts) => {
         ),
       );
 
+    /**
+     * Shows the blank exercise, and returns a sentence that names the backup of what the page showed.
+     * @param {NotebookPanel} notebook
+     */
+    const reset = async (notebook) => {
+      await save(notebook);
+      const said = await course.reset(pathOf(notebook));
+      notebooks.get(notebook)?.noteVerdict([]);
+      await notebook.context.revert(); // reads the file again, without a question
+      return said;
+    };
+
     /** @param {NotebookPanel} notebook */
     const startOver = async (notebook) => {
       const answer = await showDialog({
@@ -177,19 +189,18 @@ export const exercisesPlugin = (courseOf, counts) => {
       if (!answer.button.accept) return;
       openPanel(notebook);
       await fill("One moment.", async () => {
-        await save(notebook);
         const before = notebook.context.model.toJSON();
-        const said = await course.reset(pathOf(notebook));
-        notebooks.get(notebook)?.noteVerdict([]);
-        await notebook.context.revert(); // reads the file again, without a question
+        const said = await reset(notebook);
+        const blank = judgedText(copiesOf(notebook).shown());
         await notebook.sessionContext.session?.kernel?.restart();
         const undo = views.link("Restore my work", () =>
           panel.fill("One moment.", async () => {
             if (notebook.isDisposed)
               throw new Error(`The notebook is closed, so copy your work from the backup: ${said}`);
+            const kept = blank === judgedText(copiesOf(notebook).shown()) ? [] : [html("p", {}, await reset(notebook))];
             notebook.context.model.fromJSON(before);
             await notebook.context.save();
-            return [html("p", {}, "Your work has been restored.")];
+            return [...kept, html("p", {}, "Your work has been restored.")];
           }),
         );
         return [html("p", {}, said), undo];

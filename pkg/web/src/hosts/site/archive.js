@@ -1,7 +1,7 @@
 // The one file that holds all of a student's work. docs/teach/site.md describes its format.
 
 import { allProgress, course, note, progress } from "./course.js";
-import { backupPath, isBlank, sameWriting } from "./documents.js";
+import { backupPath, carriesMore, isBlank, sameWriting } from "./documents.js";
 
 /** @typedef {import("./documents.js").Document} Document */
 /** @typedef {import("./store.js").Store} Store */
@@ -69,6 +69,15 @@ export const checked = (value, name) => {
 };
 
 /**
+ * Makes a backup of a blank notebook if it carries code that the version in its place lacks, and says so.
+ * @type {(store: Store, blank: Document, winner: Document) => Promise<string | undefined>}
+ */
+const keepCarried = async (store, blank, winner) =>
+  carriesMore(blank, winner)
+    ? `A version of ${blank.path} with other code from the earlier parts is kept as ${await store.backUp(blank)}.`
+    : undefined;
+
+/**
  * Adds one file. Of two different versions, the newer one gets the path and the other
  * becomes a backup. A blank notebook never wins, however new it is.
  * @param {Store} store
@@ -87,13 +96,15 @@ const unpackFile = async (store, file) => {
   if (here && (file.type === "directory" || sameWriting(here, file))) {
     if (!newer) return { loaded: false };
   } else if (here && !(await isBlank(here))) {
-    if (await isBlank(file)) return { loaded: false };
+    if (await isBlank(file)) return { loaded: false, remark: await keepCarried(store, file, here) };
     if (!newer)
       return {
         loaded: false,
         remark: `${file.path} is newer in this browser and was left as it is. The version from the file is ${await store.backUp(file)}.`,
       };
     remark = `${file.path} was replaced by the newer version from the file. The previous one is ${await store.backUp(here)}.`;
+  } else if (here) {
+    remark = await keepCarried(store, here, file);
   }
   await store.put(file);
   return { loaded: file.type !== "directory", remark };

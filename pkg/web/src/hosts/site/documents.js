@@ -1,5 +1,6 @@
 // Compares and names the student's files, in the form in which JupyterLite stores them.
 
+import { carriedBy } from "../../components/exercise/carried.js";
 import { published } from "./course.js";
 
 /**
@@ -56,16 +57,25 @@ export const writingOf = (file) =>
     ]) ?? file.content,
   );
 
-/** @type {(a: Body, b: Body) => boolean} */
-export const sameWriting = (a, b) => writingOf(a) === writingOf(b);
+/** @param {Body} file */
+const copiesIn = (file) => carriedBy(notebookOf(file)?.cells ?? []).map(({ cells }) => JSON.stringify(cells));
 
 /**
- * Reports whether a file is a course notebook in which nothing has been written.
+ * Reports whether a file carries code from an earlier part of the project that another file lacks.
+ * @type {(file: Body, other: Body) => boolean}
+ */
+export const carriesMore = (file, other) => copiesIn(file).some((copy) => !copiesIn(other).includes(copy));
+
+/** @type {(a: Body, b: Body) => boolean} */
+export const sameWriting = (a, b) => writingOf(a) === writingOf(b) && !carriesMore(a, b) && !carriesMore(b, a);
+
+/**
+ * Reports whether a file is a course notebook in which nothing has been written. It may still carry code.
  * @param {Body} file
  */
 export const isBlank = async (file) => {
   const content = await published(file.path).catch(() => undefined);
-  return content !== undefined && sameWriting(file, { path: file.path, format: "json", content });
+  return content !== undefined && writingOf(file) === writingOf({ path: file.path, format: "json", content });
 };
 
 /** @param {string} path */

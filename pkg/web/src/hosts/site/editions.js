@@ -3,6 +3,7 @@
 
 import { NotebookPanel } from "@jupyterlab/notebook";
 import { withBets } from "./bets.js";
+import { withCopies } from "../../components/exercise/carried.js";
 import { withoutRepeatedStubs } from "../../components/exercise/stubs.js";
 import { isPublished, published } from "./course.js";
 import { baseName, sourceOf } from "./documents.js";
@@ -39,12 +40,12 @@ const isOutdated = (mine, latest) => {
 };
 
 /**
- * Returns the latest notebook with the student's answers, bets, guesses and added cells in it.
+ * Returns the latest notebook with the student's answers, bets, guesses, carried code and added cells in it.
  * @type {(mine: Content, latest: Content) => Content}
  */
 const merge = (mine, latest) => {
   /** @type {Content[]} */
-  const cells = withBets(mine.cells, latest.cells);
+  const cells = withBets(mine.cells, withCopies(mine.cells, latest.cells));
   let next = 0; // where an added cell goes: after the cell that preceded it
   for (const cell of mine.cells) {
     const at = cells.findIndex(({ id }) => id === cell.id);

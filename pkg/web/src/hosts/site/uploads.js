@@ -3,7 +3,7 @@
 
 import { Dialog, showDialog } from "@jupyterlab/apputils";
 import { course } from "./course.js";
-import { baseName, isBlank, jsonOf, notebookOf, sameWriting } from "./documents.js";
+import { baseName, carriesMore, isBlank, jsonOf, notebookOf, sameWriting } from "./documents.js";
 import { markDownloaded } from "./downloads.js";
 import { notify } from "./notices.js";
 
@@ -35,7 +35,7 @@ const placeFile = async (store, upload) => {
   const file = { ...upload, path, ...(content && { type: "notebook", format: "json", content }) };
   const here = await store.current(path);
   if (here?.type === "directory") throw new Error(`${path} is a folder. Rename the file, and upload it again.`);
-  if (here && !sameWriting(here, file) && !(await isBlank(here)))
+  if (here && !sameWriting(here, file) && (carriesMore(here, file) || !(await isBlank(here))))
     store.tellOfBackup(`The previous version of ${baseName(path)}`, await store.backUp(here));
   await store.put(file);
   markDownloaded([file]);
