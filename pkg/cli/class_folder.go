@@ -9,7 +9,6 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
-	"maps"
 	"os"
 	"path/filepath"
 	"slices"
@@ -71,6 +70,8 @@ type handOutResult struct {
 	LeftOut []string
 	// Notes are sentences on each exercise and file that was left out or not updated.
 	Notes []string
+	// Withheld are those of the Notes that are about files which the class does not get.
+	Withheld []string
 }
 
 // updateHandOut creates or updates the folder for the class of a course file, from the
@@ -149,10 +150,10 @@ func (c classFolder) build(ctx context.Context, dir string) (result handOutResul
 	if len(files) == 0 {
 		return result, fmt.Errorf("there is no finished exercise to hand out. %s", strings.Join(result.Notes, ". "))
 	}
-	strays := handout.Strays(c.root)
-	for _, name := range slices.Sorted(maps.Keys(strays)) {
-		result.Notes = append(result.Notes, fmt.Sprintf("%s is left out of the hand-out, because %s", sandbox.Shown(name), strays[name]))
+	if result.Withheld, err = c.withheld(files); err != nil {
+		return result, err
 	}
+	result.Notes = append(result.Notes, result.Withheld...)
 	if err := release.Students(ctx, c.root, dir, files); err != nil {
 		return result, err
 	}
@@ -166,6 +167,21 @@ func (c classFolder) build(ctx context.Context, dir string) (result handOutResul
 		return result, err
 	}
 	return result, handout.Seal(dir)
+}
+
+// withheld returns a sentence for each file that is left out of a hand-out with these exercises.
+func (c classFolder) withheld(exercises []release.File) (notes []string, err error) {
+	list, err := handout.ForFolder(c.root)
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range exercises {
+		list.AddExercise(f.Path, f.Data)
+	}
+	for _, note := range list.Notes("the hand-out") {
+		notes = append(notes, sandbox.Shown(note))
+	}
+	return notes, nil
 }
 
 // blank returns the notebook that students get, with the class's points, or the reason why

@@ -54,6 +54,9 @@ func (c *classRun) writeHandout() error {
 			c.note("%s", line)
 		}
 	}
+	for _, line := range result.Withheld {
+		fmt.Fprintln(c.cmd.ErrOrStderr(), line)
+	}
 	c.newHandout = err == nil && (result.Created || result.Updated)
 	return ctx.Err()
 }

@@ -16,9 +16,9 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/leak"
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/publish/notices"
-	"github.com/faultline-go/faultline/pkg/internal/testkit/leak"
 )
 
 // embeddedIn returns the files that `go build` embeds in the program at root.

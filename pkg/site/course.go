@@ -3,11 +3,14 @@ package site
 import (
 	"cmp"
 	_ "embed"
+	"fmt"
+	"io"
 	"os"
 	"path/filepath"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -58,16 +61,33 @@ func listNotebooks(dir string) ([]listedNotebook, error) {
 	return listed, nil
 }
 
-// writeCourse writes what students find in the page, as a class is given it.
-func writeCourse(h jupyter.Home, dir string, class Class) ([]listedExercise, error) {
-	files, err := release.Notebooks(h.Course(), "notebooks", layout.Further)
+// writeLessons writes the lessons of a list without their outputs, and its pictures.
+func writeLessons(h jupyter.Home, dir string, list *handout.List) error {
+	for _, path := range list.Lessons {
+		data, err := os.ReadFile(filepath.Join(h.Course(), path))
+		if err == nil {
+			data, err = release.Unanswered(data)
+		}
+		if err == nil {
+			err = writeNotebook(filepath.Join(dir, path), data)
+		}
+		if err != nil {
+			return fmt.Errorf("%s cannot be handed out: %w", filepath.Join(h.Course(), path), err)
+		}
+	}
+	for path, data := range list.Pictures {
+		if err := write(filepath.Join(dir, path), data); err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+// writeCourse writes what students find in the page, as a class is given it. It tells out what it leaves out.
+func writeCourse(h jupyter.Home, dir string, class Class, out io.Writer) ([]listedExercise, error) {
+	list, err := handout.Select(h.Root, h.Course())
 	if err != nil {
 		return nil, err
-	}
-	for path, data := range files {
-		if err := writeNotebook(filepath.Join(dir, path), data); err != nil {
-			return nil, err
-		}
 	}
 	listed := []listedExercise{}
 	for _, e := range class.Exercises {
@@ -79,11 +99,18 @@ func writeCourse(h jupyter.Home, dir string, class Class) ([]listedExercise, err
 			return nil, err
 		}
 		path := release.ExerciseDir + "/" + e.Name + release.NotebookFile
+		list.AddExercise(path, data)
 		points := cmp.Or(class.Points[e.Name], e.Max())
 		listed = append(listed, listedExercise{e.Name, e.Title, path, e.Lesson, points, append([]string{}, e.Hints...), verdictCell(e, points), e.CheckHints})
 		if err := writeNotebook(filepath.Join(dir, path), data); err != nil {
 			return nil, err
 		}
+	}
+	for _, note := range list.Notes("the site") {
+		fmt.Fprintln(out, note)
+	}
+	if err := writeLessons(h, dir, list); err != nil {
+		return nil, err
 	}
 	return listed, write(filepath.Join(dir, "about-this-page.md"), about)
 }

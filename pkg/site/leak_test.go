@@ -1,6 +1,7 @@
 package site
 
 import (
+	"io"
 	"io/fs"
 	"os"
 	"path"
@@ -9,8 +10,8 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/course"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/leak"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/internal/testkit/leak"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
@@ -19,7 +20,7 @@ import (
 func TestTheSiteHasNoSolution(t *testing.T) {
 	const root = "../.."
 	dir := t.TempDir()
-	listed, err := writeCourse(jupyter.Home{Root: root}, dir, Class{Exercises: course.Exercises})
+	listed, err := writeCourse(jupyter.Home{Root: root}, dir, Class{Exercises: course.Exercises}, io.Discard)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -44,7 +44,7 @@ func Build(ctx context.Context, h jupyter.Home, dir string, class Class, out io.
 			return err
 		}
 		fmt.Fprintln(out, "Building JupyterLite with the course")
-		if err := writeLite(ctx, h, dir, class); err != nil {
+		if err := writeLite(ctx, h, dir, class, out); err != nil {
 			return err
 		}
 		fmt.Fprintln(out, "Compiling Go and the packages for the browser (a few minutes the first time)")
@@ -67,13 +67,13 @@ func Build(ctx context.Context, h jupyter.Home, dir string, class Class, out io.
 	return size, err
 }
 
-func writeLite(ctx context.Context, h jupyter.Home, dir string, class Class) error {
+func writeLite(ctx context.Context, h jupyter.Home, dir string, class Class, out io.Writer) error {
 	from, err := os.MkdirTemp("", "faultline-site-*")
 	if err != nil {
 		return err
 	}
 	defer os.RemoveAll(from)
-	listed, err := writeCourse(h, filepath.Join(from, "files"), class)
+	listed, err := writeCourse(h, filepath.Join(from, "files"), class, out)
 	if err != nil {
 		return err
 	}

@@ -17,7 +17,7 @@ import (
 
 func TestAClassGetsItsExercisesUnsolved(t *testing.T) {
 	dir, e := t.TempDir(), lamportclock.Exercise
-	listed, err := writeCourse(jupyter.Home{Root: "../.."}, dir, Class{Exercises: []*exercise.Exercise{e}, Points: release.Points{e.Name: 20}})
+	listed, err := writeCourse(jupyter.Home{Root: "../.."}, dir, Class{Exercises: []*exercise.Exercise{e}, Points: release.Points{e.Name: 20}}, io.Discard)
 	if err != nil || len(listed) != 1 {
 		t.Fatal(listed, err)
 	}

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -19,10 +20,10 @@ import (
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
-// handedOut is what of a clone students get; within it, layout.Walk decides.
+// handedOut is what of a clone students get beside a [handout.List]; within it, layout.Walk decides.
 var handedOut = []string{
 	".devcontainer", ".dockerignore", ".gitattributes", ".gitignore", "Dockerfile", "LICENSE", "README.md",
-	"go.mod", "go.sum", "main.go", "requirements.txt", "notebooks", "pkg", "pkg/internal/publish/reader/testdata/scene.gif",
+	"go.mod", "go.sum", "main.go", "requirements.txt", "pkg", "pkg/internal/publish/reader/testdata/scene.gif",
 }
 
 // teachersPart is what students do not get of the README: the charts, for example,
@@ -91,9 +92,18 @@ func Vacant(root, dir string) error {
 }
 
 func handOut(ctx context.Context, root, dir string, exercises []File) error {
-	strays := handout.Strays(root)
+	list, err := handout.ForFolder(root)
+	if err != nil {
+		return err
+	}
+	for _, f := range exercises {
+		list.AddExercise(f.Path, f.Data)
+	}
+	if err := copyLessons(root, dir, list); err != nil {
+		return err
+	}
 	for _, name := range handedOut {
-		if err := copyTree(ctx, root, dir, name, strays); err != nil {
+		if err := copyTree(ctx, root, dir, name, list.LeftOut); err != nil {
 			return err
 		}
 	}
@@ -108,6 +118,27 @@ func handOut(ctx context.Context, root, dir string, exercises []File) error {
 		}
 	}
 	return addManual(root, dir)
+}
+
+// copyLessons writes the list's pictures and lessons, and the copies from which reset restores a lesson.
+func copyLessons(root, dir string, list *handout.List) error {
+	files := maps.Clone(list.Pictures)
+	for _, name := range list.Lessons {
+		data, err := os.ReadFile(filepath.Join(root, name))
+		if err == nil {
+			data, err = Unanswered(data)
+		}
+		if err != nil {
+			return fmt.Errorf("%s: %w", filepath.Join(root, name), err)
+		}
+		files[name], files[filepath.Join(layout.Blank, name)] = data, data
+	}
+	for name, data := range files {
+		if err := write(filepath.Join(dir, name), data, 0o644); err != nil {
+			return err
+		}
+	}
+	return nil
 }
 
 // addManual adds a class's part of the manual to the hand-out in dir. In those pages and
@@ -168,11 +199,6 @@ func copyTree(ctx context.Context, root, dir, name string, strays map[string]str
 		case strings.HasSuffix(within, NotebookFile):
 			if data, err = Unanswered(data); err != nil {
 				return fmt.Errorf("%s: %w", path, err)
-			}
-			if strings.HasPrefix(within, layout.Lessons+"/") {
-				if err := write(filepath.Join(dir, layout.Blank, within), data, 0o644); err != nil {
-					return err
-				}
 			}
 		}
 		return write(filepath.Join(dir, within), data, info.Mode().Perm())

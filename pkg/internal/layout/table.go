@@ -121,7 +121,7 @@ var table = []Package{
 	{"pkg/internal/extension", 0, Tooling, LabOnly, "Holds the experiments, protocols and mutants of a user's program."},
 	{"pkg/internal/classroom/folder", 9, Tooling, Nowhere, "Reads and writes the folder in which an instructor keeps a class."},
 	{"pkg/internal/classroom/gradebook", 8, Tooling, Nowhere, "Turns verdicts into the grades of a class."},
-	{"pkg/internal/testkit/leak", 2, Tooling, Nowhere, "Finds the code of solutions in files that are given out."},
+	{"pkg/internal/classroom/leak", 2, Tooling, Nowhere, "Finds the code of solutions in files that are given out."},
 	{"pkg/internal/testkit/hands", 1, Tooling, LabOnly, "Sends real key and pointer events in browser tests."},
 	{"pkg/internal/testkit/pty", 0, Tooling, Nowhere, "Gives a test a pseudo-terminal."},
 	{"pkg/internal/command", 1, Tooling, Nowhere, "Runs a command line and reports its errors."},

@@ -117,7 +117,11 @@ func TestStrays(t *testing.T) {
 		"notebooks/03-solved.ipynb": strings.Replace(text("x"), `"metadata":{}`, `"metadata":{"faultline":{"exercise":"03a"}}`, 1),
 	}
 	strays.writeTo(t, root)
-	if got := Strays(root); !slices.Equal(slices.Sorted(maps.Keys(got)), slices.Sorted(maps.Keys(strays))) {
+	list, err := ForFolder(root)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if got := list.LeftOut; !slices.Equal(slices.Sorted(maps.Keys(got)), slices.Sorted(maps.Keys(strays))) {
 		t.Errorf("got %q", got)
 	}
 }

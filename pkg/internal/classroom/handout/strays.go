@@ -12,59 +12,34 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
-// Strays returns the files among the lessons and packages at root that are not part of the
-// course, by path, each with the reason. A folder that cannot be read is left to the
-// caller, who fails when copying it.
-func Strays(root string) map[string]string {
-	files, strays := os.DirFS(root), map[string]string{}
-	_ = layout.Walk(files, layout.Lessons, func(name string, _ fs.DirEntry) error {
-		if reason := whyNoLesson(files, name); reason != "" {
-			strays[name] = reason
-		}
-		return nil
-	})
+// ForFolder returns the list for a hand-out, which also has the clone's packages and set-up.
+// Their files are included unless LeftOut names them.
+func ForFolder(root string) (*List, error) {
+	l, err := Select(root, root)
+	if err != nil {
+		return nil, err
+	}
 	untracked := untrackedIn(root)
-	_ = layout.Walk(files, "pkg", func(name string, _ fs.DirEntry) error {
-		switch ending := strings.ToLower(path.Ext(name)); {
-		case ending == ".go" || strings.HasPrefix(name, layout.Blank+"/"):
-		case (untracked[name] || slices.Contains(documents, ending)) && !isEmbedded(files, name):
-			strays[name] = "no package embeds it"
-		}
-		return nil
-	})
-	return strays
+	for _, folder := range []string{".devcontainer", "pkg"} {
+		// A folder that cannot be read is left to the caller, who fails when copying it.
+		_ = layout.Walk(l.files, folder, func(name string, _ fs.DirEntry) error {
+			switch ending := strings.ToLower(path.Ext(name)); {
+			case ending == ".go" || strings.HasPrefix(name, layout.Blank+"/") || l.Pictures[name] != nil:
+			case isExercise(readNotebook(l.files, name)):
+				l.LeftOut[name] = mayBeSolved
+			case folder == "pkg" && (untracked[name] || slices.Contains(documents, ending)) && !isEmbedded(l.files, name):
+				l.LeftOut[name] = "no package embeds it"
+			}
+			return nil
+		})
+	}
+	return l, nil
 }
 
 // documents are the endings of a class's paperwork, which is no source even if it was committed.
 var documents = strings.Fields(".ipynb .csv .tsv .xlsx .xls .ods .zip .pdf .docx .yaml .yml")
-
-// lessonName matches the names that package main embeds.
-var lessonName = regexp.MustCompile(`^\d\d[.-].*[a-z]\.ipynb$`)
-
-func whyNoLesson(files fs.FS, name string) string {
-	if path.Ext(name) != ".ipynb" {
-		return "it is not a lesson"
-	}
-	data, _ := fs.ReadFile(files, name)
-	if n, err := notebook.Parse(data); err == nil && isExercise(n) {
-		return "it is an exercise's notebook, and may be solved"
-	}
-	if dir := path.Dir(name); dir != layout.Lessons && dir != layout.Further || !lessonName.MatchString(path.Base(name)) {
-		return "it is not named like a lesson, such as " + layout.Lessons + "/21-sharding.ipynb"
-	}
-	return ""
-}
-
-func isExercise(n *notebook.Notebook) bool {
-	own, _ := n.Metadata["faultline"].(map[string]any)
-	return own["exercise"] != nil || slices.ContainsFunc(n.Cells, func(c *notebook.Cell) bool {
-		g, _ := c.Grading()
-		return g != nil && g.Solution
-	})
-}
 
 // untrackedIn returns the files in pkg that git does not track. Without git, there are none.
 func untrackedIn(root string) map[string]bool {

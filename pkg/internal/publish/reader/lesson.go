@@ -14,6 +14,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/publish/prebuilt"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
@@ -29,9 +30,10 @@ type lesson struct {
 	path     string // in the lab
 	part     int    // of the outline
 	notebook *notebook.Notebook
-	programs []program // for its live cells; only the tour has them
-	echarts  string    // the folder of the ECharts library, relative to its page, or ""
-	sections []section // its text, once its page is written
+	pictures map[string][]byte // of the course, by path
+	programs []program         // for its live cells; only the tour has them
+	echarts  string            // the folder of the ECharts library, relative to its page, or ""
+	sections []section         // its text, once its page is written
 }
 
 // program is a compressed WebAssembly program that runs some cells of a lesson.
@@ -45,11 +47,16 @@ func readLessons(h jupyter.Home) (lessons []*lesson, err error) {
 	if _, err := os.ReadDir(h.Notebooks()); err != nil {
 		return nil, err
 	}
-	for _, path := range layout.LessonsIn(os.DirFS(h.Course())) {
+	list, err := handout.Select(h.Root, h.Course())
+	if err != nil {
+		return nil, err
+	}
+	for _, path := range list.Lessons {
 		l, err := readLesson(h, path)
 		if err != nil {
 			return nil, err
 		}
+		l.pictures = list.Pictures
 		lessons = append(lessons, l)
 	}
 	return lessons, nil
@@ -208,7 +215,7 @@ func (l *lesson) sourceOf(i int) string {
 
 func (w *writer) writeLessons() error {
 	for i, l := range w.lessons {
-		text := &prose{link: w.link, folder: path.Dir(l.path)}
+		text := &prose{link: w.link, folder: path.Dir(l.path), pictures: l.pictures}
 		var questions []question
 		if l.path == tourPath {
 			questions = w.questions

@@ -16,6 +16,7 @@ import (
 	goldmarkhtml "github.com/yuin/goldmark/renderer/html"
 	"github.com/yuin/goldmark/text"
 
+	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -43,6 +44,8 @@ type prose struct {
 	link func(path string) string
 	// folder is where relative links start. If it is empty, they start in the folder of the lessons.
 	folder string
+	// pictures are embedded where the text shows them.
+	pictures map[string][]byte
 	// anchor returns the anchor for a heading. If it is nil, headings get JupyterLab's anchors.
 	anchor   func(title string) string
 	headings []heading
@@ -65,6 +68,7 @@ func (p *prose) render(cell *notebook.Cell, afterPrediction string) string {
 	page = replace(goBlockPattern, page, func(match []string) string {
 		return "<pre><code>" + highlight(html.UnescapeString(match[1])) + "</code></pre>"
 	})
+	page = handout.Embed(page, cmp.Or(p.folder, layout.Lessons), p.pictures)
 	return scrollable(withAttachments(page, cell))
 }
 

@@ -10,6 +10,7 @@ import (
 	"regexp"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
 	"github.com/faultline-go/faultline/pkg/internal/publish/notices"
 	"github.com/faultline-go/faultline/pkg/internal/publish/prebuilt"
 	"github.com/faultline-go/faultline/pkg/jupyter"
@@ -31,10 +32,18 @@ func Slides(ctx context.Context, h jupyter.Home, reveal map[string][]byte) ([]by
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("the slides are made from %s, which is missing in %s", tourPath, h.Course())
 	}
-	if err == nil {
-		err = tour.buildPrograms(ctx, h)
-	}
 	if err != nil {
+		return nil, err
+	}
+	list, err := handout.Select(h.Root, h.Course())
+	if err != nil {
+		return nil, err
+	}
+	if reason := list.LeftOut[tourPath]; reason != "" {
+		return nil, fmt.Errorf("the slides are not made from %s, because %s", tourPath, reason)
+	}
+	tour.pictures = list.Pictures
+	if err := tour.buildPrograms(ctx, h); err != nil {
 		return nil, err
 	}
 	return standalone(ctx, h, tour, reveal)
@@ -46,7 +55,7 @@ func standalone(ctx context.Context, h jupyter.Home, tour *lesson, reveal map[st
 		programs = append(programs, dataURL("application/octet-stream", p.packed))
 	}
 	return deck(ctx, h, reveal, map[string]any{
-		"Title": tour.Title, "Slides": tour.slides(unlinked()), "Programs": programs,
+		"Title": tour.Title, "Slides": tour.slides(&prose{link: unlinked().link, pictures: tour.pictures}), "Programs": programs,
 		"Licences": template.URL(dataURL("text/plain;charset=utf-8", []byte(notices.Text))),
 	})
 }
@@ -59,7 +68,7 @@ func (w *writer) writeSlides(ctx context.Context) error {
 	const download = "slides-offline.html"
 	tour := w.lesson(tourPath)
 	online, err := deck(ctx, w.Home, w.Reveal, map[string]any{
-		"Title": tour.Title, "Slides": tour.slides(&prose{link: w.link}), "Programs": tour.programAddresses(), "Page": tour.Page, "Download": download,
+		"Title": tour.Title, "Slides": tour.slides(&prose{link: w.link, pictures: tour.pictures}), "Programs": tour.programAddresses(), "Page": tour.Page, "Download": download,
 		"Licences": "../" + noticesPage,
 	})
 	if err != nil {

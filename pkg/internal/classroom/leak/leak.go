@@ -2,6 +2,7 @@
 package leak
 
 import (
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -25,7 +26,10 @@ const (
 // solutions in the clone at root. It does not count lines that the blank exercise also has.
 // It notices copies, with any indentation, and not solutions that were written independently.
 func Find(root string, files fs.FS) (found []string, err error) {
-	secrets, err := secretLines(root)
+	secrets, err := Read(root)
+	if err == nil && len(secrets) == 0 {
+		err = fmt.Errorf("there are no solutions in %s", root)
+	}
 	if err != nil {
 		return nil, err
 	}
@@ -37,21 +41,36 @@ func Find(root string, files fs.FS) (found []string, err error) {
 		if err != nil {
 			return err
 		}
-		present := linesOf(name, data)
-		for _, s := range secrets {
-			shared := 0
-			for line := range s.lines {
-				if present[line] {
-					shared++
-				}
-			}
-			if shared >= fewest && 2*shared >= len(s.lines) {
-				found = append(found, fmt.Sprintf("%s has %d of the %d lines of %s.", name, shared, len(s.lines), s.name))
-			}
+		for _, what := range secrets.in(linesOf(name, data)) {
+			found = append(found, name+" "+what+".")
 		}
 		return nil
 	})
 	return found, err
+}
+
+// Solutions are what is secret about a course's exercises.
+type Solutions []secret
+
+// InNotebook returns a phrase, such as "has 8 of the 9 lines of solutions/a.ipynb", for each
+// solution that has been copied into a notebook's cells of any kind.
+func (secrets Solutions) InNotebook(n *notebook.Notebook) []string {
+	return secrets.in(longLines(textOf(n.Cells)))
+}
+
+func (secrets Solutions) in(present map[string]bool) (found []string) {
+	for _, s := range secrets {
+		shared := 0
+		for line := range s.lines {
+			if present[line] {
+				shared++
+			}
+		}
+		if shared >= fewest && 2*shared >= len(s.lines) {
+			found = append(found, fmt.Sprintf("has %d of the %d lines of %s", shared, len(s.lines), s.name))
+		}
+	}
+	return found
 }
 
 // secret holds the lines that only the solution of an exercise has.
@@ -63,11 +82,9 @@ type secret struct {
 // givenIn names the later exercises that deliberately begin with a solution of an earlier one.
 var givenIn = map[string][]string{"10a-raft-election.ipynb": {"10b-raft-log.ipynb"}}
 
-func secretLines(root string) (secrets []secret, err error) {
-	names, err := fs.Glob(os.DirFS(root), "solutions/*.ipynb")
-	if err != nil || len(names) == 0 {
-		return nil, fmt.Errorf("there are no solutions in %s", root)
-	}
+// Read returns the solutions in the clone at root, apart from those that have no blank exercise yet.
+func Read(root string) (secrets Solutions, err error) {
+	names, _ := fs.Glob(os.DirFS(root), "solutions/[^.]*.ipynb") // the pattern is valid
 	for _, name := range names {
 		solution, err := os.ReadFile(filepath.Join(root, name))
 		if err != nil {
@@ -76,7 +93,9 @@ func secretLines(root string) (secrets []secret, err error) {
 		lines := linesOf(name, solution)
 		for _, public := range append(givenIn[path.Base(name)], path.Base(name)) {
 			blank, err := os.ReadFile(filepath.Join(root, layout.Blank, public))
-			if err != nil {
+			if errors.Is(err, fs.ErrNotExist) {
+				clear(lines)
+			} else if err != nil {
 				return nil, err
 			}
 			for line := range linesOf(public, blank) {
@@ -92,15 +111,23 @@ var comment = regexp.MustCompile(`//.*`)
 
 // linesOf returns the long lines of a file, or of a notebook's code, without comments and spaces.
 func linesOf(name string, data []byte) map[string]bool {
-	text := string(data)
 	if strings.HasSuffix(name, ".ipynb") {
 		if n, err := notebook.Parse(data); err == nil {
-			text = ""
-			for _, cell := range n.CodeCells() {
-				text += cell.Source + "\n"
-			}
+			return longLines(textOf(n.CodeCells()))
 		}
 	}
+	return longLines(string(data))
+}
+
+func textOf(cells []*notebook.Cell) string {
+	var text strings.Builder
+	for _, cell := range cells {
+		text.WriteString(cell.Source + "\n")
+	}
+	return text.String()
+}
+
+func longLines(text string) map[string]bool {
 	lines := map[string]bool{}
 	for line := range strings.Lines(comment.ReplaceAllString(text, "")) {
 		if line = strings.Join(strings.Fields(line), ""); len(line) >= shortest {
