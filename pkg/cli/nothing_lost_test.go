@@ -90,3 +90,19 @@ func TestExecKeepsWhatIsSavedMeanwhile(t *testing.T) {
 		t.Errorf("the saved file was overwritten: %s", told)
 	}
 }
+
+func TestAFinishedNodePassesBesideABlankLedger(t *testing.T) {
+	sample.Slow(t)
+	sources, err := filepath.Abs(clone)
+	if err != nil {
+		t.Fatal(err)
+	}
+	h := onASecondComputer(t)
+	if err := saveCopies(h, []string{ownNode}, io.Discard); err != nil {
+		t.Fatal(err)
+	}
+	t.Chdir(sources) // grading needs the packages
+	if told := said(t, 0, "grade", filepath.Join(h.Root, ownNode)); !strings.Contains(told, "keeps and uses the copy") {
+		t.Errorf("the verdict does not say which ledger it used: %s", told)
+	}
+}
