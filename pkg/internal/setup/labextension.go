@@ -4,7 +4,6 @@ import (
 	"encoding/json"
 	"errors"
 	"fmt"
-	"io/fs"
 	"maps"
 	"os"
 	"path/filepath"
@@ -22,8 +21,8 @@ const staleExtension = layout.FrontEnd + " has changed, but JupyterLab shows the
 // packedExtension is the content of [layout.LabExtension]. That file is generated and
 // committed, because compiling esbuild would take longer than the rest of the way to the home page.
 type packedExtension struct {
-	Sources string            `json:"sources"` // the fingerprint of the front end that was bundled
-	Files   map[string]string `json:"files"`   // by path within the extension's folder
+	Inputs map[string]string `json:"inputs"` // the fingerprint of each bundled source, by its path below layout.FrontEnd
+	Files  map[string]string `json:"files"`  // by path within the extension's folder
 }
 
 func (h Home) extensionDir() string {
@@ -31,7 +30,8 @@ func (h Home) extensionDir() string {
 }
 
 // PackExtension returns the content of [layout.LabExtension] for the bundled loader and modules.
-func (h Home) PackExtension(loader []byte, modules map[string][]byte) ([]byte, error) {
+// The inputs are the paths of their sources below [layout.FrontEnd].
+func (h Home) PackExtension(loader []byte, modules map[string][]byte, inputs []string) ([]byte, error) {
 	parts := []string{string(loader)}
 	for _, name := range slices.Sorted(maps.Keys(modules)) {
 		parts = append(parts, name, string(modules[name]))
@@ -52,26 +52,24 @@ func (h Home) PackExtension(loader []byte, modules map[string][]byte) ([]byte, e
 	for name, content := range modules {
 		packed.Files["static/"+version+"/"+name] = string(content)
 	}
-	if packed.Sources, err = h.frontEndKey(); err != nil {
+	if packed.Inputs, err = h.fingerprintInputs(inputs); err != nil {
 		return nil, err
 	}
 	content, err := json.MarshalIndent(packed, "", "\t")
 	return append(content, '\n'), err
 }
 
-// frontEndKey fingerprints the scripts and styles.
-func (h Home) frontEndKey() (string, error) {
-	var parts []string
-	root := os.DirFS(h.Root)
-	err := layout.Walk(root, layout.FrontEnd, func(name string, _ fs.DirEntry) error {
-		if !slices.Contains([]string{".js", ".css", ".json"}, filepath.Ext(name)) {
-			return nil // an editor's or a file manager's
+// fingerprintInputs returns the fingerprints of files below [layout.FrontEnd], by their paths.
+func (h Home) fingerprintInputs(names []string) (map[string]string, error) {
+	fingerprints := map[string]string{}
+	for _, name := range names {
+		content, err := os.ReadFile(filepath.Join(h.Root, layout.FrontEnd, filepath.FromSlash(name)))
+		if err != nil {
+			return nil, err
 		}
-		content, err := fs.ReadFile(root, name)
-		parts = append(parts, name, string(content))
-		return err
-	})
-	return fingerprint(parts...), err
+		fingerprints[name] = fingerprint(string(content))[:16]
+	}
+	return fingerprints, nil
 }
 
 func (h Home) readExtension() (packed packedExtension, err error) {
@@ -88,11 +86,11 @@ func (h Home) readExtension() (packed packedExtension, err error) {
 	return packed, nil
 }
 
-// extensionIsStale reports whether the front end has been edited since the extension was bundled.
+// extensionIsStale reports whether a source of the extension has been edited or removed since it was bundled.
 func (h Home) extensionIsStale() bool {
 	packed, unreadable := h.readExtension() // installExtension reports that
-	sources, err := h.frontEndKey()
-	return unreadable == nil && err == nil && sources != packed.Sources
+	inputs, err := h.fingerprintInputs(slices.Collect(maps.Keys(packed.Inputs)))
+	return unreadable == nil && (err != nil || !maps.Equal(inputs, packed.Inputs))
 }
 
 func (h Home) extensionKey() (string, error) {

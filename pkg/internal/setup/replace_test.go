@@ -158,4 +158,11 @@ func TestAnEditOfTheFrontEndAsksForANewBundle(t *testing.T) {
 	if packExtension(t, h, "second"); h.extensionIsStale() {
 		t.Error("a new bundle counts as stale")
 	}
+	write(t, filepath.Join(h.Root, layout.FrontEnd, "vscode.js"), "edited", 0o644)
+	if h.extensionIsStale() {
+		t.Error("a script that is not in the bundle makes it stale")
+	}
+	if err := os.Remove(filepath.Join(h.Root, layout.FrontEnd, "lab.js")); err != nil || !h.extensionIsStale() {
+		t.Errorf("the bundle counts as current although its source is gone (%v)", err)
+	}
 }

@@ -69,7 +69,7 @@ func smallClone(t *testing.T) Home {
 // packExtension gives a clone a current bundle of the extension, whose module has this content.
 func packExtension(t *testing.T, h Home, content string) {
 	t.Helper()
-	packed, err := h.PackExtension([]byte("loader"), map[string][]byte{"extension.js": []byte(content)})
+	packed, err := h.PackExtension([]byte("loader"), map[string][]byte{"extension.js": []byte(content)}, []string{"lab.js"})
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -25,6 +25,8 @@ type Bundler struct {
 	Support []byte
 	// Minify makes the bundles smaller, and unreadable in a debugger.
 	Minify bool
+	// Inputs, if it is set, collects the sources that the bundles are made from.
+	Inputs *Inputs
 }
 
 // Files holds the content of files by their paths, which have slashes.
@@ -109,6 +111,9 @@ func (b Bundler) build(options api.BuildOptions) (Files, error) {
 	options.MinifyWhitespace, options.MinifyIdentifiers, options.MinifySyntax = b.Minify, b.Minify, b.Minify
 	options.TsconfigRaw = "{}" // the settings of the type checker must not change a bundle
 	options.Plugins = append(options.Plugins, b.scriptPlugin(), b.es5Plugin(), b.stylePlugin(), b.supportPlugin(), oldestPlugin())
+	if b.Inputs != nil {
+		options.Plugins = append(options.Plugins, b.Inputs.plugin())
+	}
 	result := api.Build(options)
 	if len(result.Errors) > 0 {
 		return nil, describe(result.Errors[0])

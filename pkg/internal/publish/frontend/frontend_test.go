@@ -7,6 +7,7 @@ import (
 	"os"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 	"testing"
 
@@ -71,6 +72,23 @@ func TestModules(t *testing.T) {
 	}
 }
 
+func TestInputsAreTheFilesThatABundleReaches(t *testing.T) {
+	b := bundlerOf(t, map[string]string{
+		"lab/main.js": `import "@lumino/widgets"; import "script:../worker.js"; import "style:../a.css"; import("../late.js");`,
+		"worker.js":   `import "./late.js";`,
+		"late.js":     `postMessage(1);`,
+		"a.css":       `@import "./b.css";`,
+		"b.css":       `p { color: red }`,
+		"vscode.js":   `import "./late.js";`,
+	})
+	b.Inputs = &Inputs{}
+	_, err := b.Modules("lab/main.js")
+	want := []string{"a.css", "b.css", "lab/main.js", "late.js", "worker.js"}
+	if got := b.Inputs.Paths(); err != nil || !slices.Equal(got, want) {
+		t.Errorf("the inputs are %q (%v), want %q", got, err, want)
+	}
+}
+
 func TestAnErrorNamesItsPlace(t *testing.T) {
 	b := bundlerOf(t, map[string]string{"a.js": "\nimport { b } from './b.js'; b();", "b.js": "export const c = 1;"})
 	if _, err := b.Script("a.js"); err == nil || !strings.Contains(err.Error(), "pkg/web/src/a.js:2:10") {
@@ -110,7 +128,7 @@ func TestEmbeddedBundlesAreCurrent(t *testing.T) {
 
 // Set-up installs the lab's extension from a committed file, so that it does not have to compile esbuild.
 func TestTheLabsExtensionIsCurrent(t *testing.T) {
-	b := Bundler{Root: root}
+	b := Bundler{Root: root, Inputs: &Inputs{}}
 	modules, err := b.Modules("hosts/lab/extension.js", "hosts/lab/style.css")
 	if err != nil {
 		t.Fatal(err)
@@ -119,7 +137,7 @@ func TestTheLabsExtensionIsCurrent(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	want, err := setup.Home{Root: root}.PackExtension(loader, modules)
+	want, err := setup.Home{Root: root}.PackExtension(loader, modules, b.Inputs.Paths())
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -89,3 +89,26 @@ func (s *sharedPackages) preamble() []byte {
 	names, _ := json.Marshal(s.names) // strings cannot fail
 	return fmt.Appendf(nil, "await faultlineShared.load(%s);\n", names)
 }
+
+// Inputs is the set of files that a [Bundler] has read.
+type Inputs struct {
+	mutex sync.Mutex // esbuild loads files in parallel
+	paths []string
+}
+
+// Paths returns the files' paths below [Dir], in lexical order.
+func (in *Inputs) Paths() []string {
+	return slices.Compact(slices.Sorted(slices.Values(in.paths)))
+}
+
+func (in *Inputs) plugin() api.Plugin {
+	return api.Plugin{Name: "inputs", Setup: func(build api.PluginBuild) {
+		build.OnLoad(api.OnLoadOptions{Filter: ".", Namespace: "file"}, func(args api.OnLoadArgs) (api.OnLoadResult, error) {
+			path, err := filepath.Rel(build.InitialOptions.AbsWorkingDir, args.Path)
+			in.mutex.Lock()
+			defer in.mutex.Unlock()
+			in.paths = append(in.paths, filepath.ToSlash(path))
+			return api.OnLoadResult{}, err // without contents, esbuild loads the file as usual
+		})
+	}}
+}
