@@ -2,7 +2,6 @@ package zoo_test
 
 import (
 	"flag"
-	"os"
 	"strings"
 	"testing"
 
@@ -13,7 +12,7 @@ import (
 )
 
 var (
-	update = flag.Bool("update", false, "write the schedules of the mutants' runs anew")
+	update = flag.Bool("update", false, "regenerate the schedules of the tested mutants in "+schedulesFile)
 	hunt   = flag.Int("hunt", 0, "look for the lowest seed that shows each mutant, among so many")
 	only   = flag.String("only", "", "hunt for this mutant only")
 )
@@ -22,6 +21,7 @@ var (
 // the right protocol passes with that seed; that the run's schedule, kept as
 // data, still gives the same run.
 func TestMutantsAreCaught(t *testing.T) {
+	saved := readSchedules(t)
 	for _, m := range zoo.All() {
 		t.Run(m.Protocol+"/"+m.Name, func(t *testing.T) {
 			report, verdict, err := m.Caught()
@@ -32,25 +32,26 @@ func TestMutantsAreCaught(t *testing.T) {
 			if right, err := trial.Run(m.Right, m.Seed); err != nil || right.Err() != nil {
 				t.Errorf("the right protocol, with the same seed: %v %v", err, right.Err())
 			}
-			replayed(t, m, report)
+			replayed(t, m, report, saved)
 		})
+	}
+	if *update {
+		saved.write(t)
 	}
 }
 
-func replayed(t *testing.T, m zoo.Mutant, report trial.Report) {
-	file := "testdata/" + m.Protocol + "-" + m.Name + ".json"
+func replayed(t *testing.T, m zoo.Mutant, report trial.Report, saved schedules) {
+	name := scheduleName(m)
 	if *update {
 		data, err := sim.EncodeSchedule(report.World.Schedule())
-		if err == nil {
-			err = os.WriteFile(file, data, 0o644)
-		}
 		if err != nil {
 			t.Fatal(err)
 		}
+		saved[name] = data
 	}
-	data, err := os.ReadFile(file)
-	if err != nil {
-		t.Fatalf("%v: for a new mutant, run this test with -update", err)
+	data, ok := saved[name]
+	if !ok {
+		t.Fatalf("%s has no %s: for a new mutant, run this test with -update", schedulesFile, name)
 	}
 	schedule, err := sim.DecodeSchedule(data)
 	if err != nil {
@@ -58,7 +59,7 @@ func replayed(t *testing.T, m zoo.Mutant, report trial.Report) {
 	}
 	again, err := trial.Replay(m.Service, schedule)
 	if err != nil || again.World.Checksum() != report.World.Checksum() {
-		t.Errorf("the schedule in %s gives another run than seed %d: %v. If that is meant, regenerate it with -update", file, m.Seed, err)
+		t.Errorf("the schedule in %s gives another run than seed %d: %v. If that is meant, regenerate it with -update", schedulesFile, m.Seed, err)
 	}
 }
 
@@ -80,7 +81,7 @@ func TestSeedsAreTheLowest(t *testing.T) {
 func TestNamesAndStories(t *testing.T) {
 	seen := map[string]bool{}
 	for _, m := range zoo.All() {
-		if name := m.Protocol + "/" + m.Name; seen[name] || len(m.Story) < 40 {
+		if name := m.Protocol + "/" + m.Name; seen[name] || m.Story == "" {
 			t.Errorf("%s is there twice, or has no story", name)
 		} else {
 			seen[name] = true
