@@ -15,6 +15,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/course"
+	"github.com/faultline-go/faultline/pkg/exercise/version"
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/feedback"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
@@ -116,7 +117,12 @@ func TestCommandsThatNeedAClone(t *testing.T) {
 // TestRightVersionsAreCompared hands in a published version that differs from the solution.
 func TestRightVersionsAreCompared(t *testing.T) {
 	o := office{t, t.TempDir()}
-	_, program, _ := strings.Cut(o.read(filepath.Join(clone, "pkg/exercise/lamportclock/_versions/right-from-the-text.txt")), "--- program\n")
+	versions, err := version.Read(filepath.Join(clone, "pkg/exercise/lamportclock/_versions"))
+	i := slices.IndexFunc(versions, func(v version.Version) bool { return v.Name == "right-from-the-text" })
+	if i < 0 {
+		t.Fatalf("the version is missing (%v)", err)
+	}
+	program := versions[i].Program
 	n := &notebook.Notebook{FormatMinor: 4, Metadata: map[string]any{}, Cells: []*notebook.Cell{{Type: notebook.Code, Source: strings.ReplaceAll(program, "tick", "step")}}}
 	if err := n.Write(o.path("04b.ipynb")); err != nil {
 		t.Fatal(err)

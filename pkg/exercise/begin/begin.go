@@ -118,8 +118,7 @@ func (f filled) files() ([]file, error) {
 	for _, t := range []struct{ template, path string }{
 		{kind + ".go", filepath.Join(dir, f.Package+".go")},
 		{"test.go", filepath.Join(dir, f.Package+"_test.go")},
-		{"right.txt", filepath.Join(dir, layout.Versions, "adds.txt")},
-		{"wrong.txt", filepath.Join(dir, layout.Versions, "echo.txt")},
+		{"versions.txtar", filepath.Join(dir, layout.Versions, "versions.txtar")},
 	} {
 		data, err := f.execute(t.template)
 		if err == nil && strings.HasSuffix(t.path, ".go") {

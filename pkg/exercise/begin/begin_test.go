@@ -34,7 +34,7 @@ func TestNew(t *testing.T) {
 	for _, p := range []Plan{{Name: "99c-some-thing"}, {Name: "98d-other", Title: "What else?", Function: true}} {
 		root := clone(t)
 		paths, err := New(root, p)
-		if err != nil || len(paths) < 7 {
+		if err != nil || len(paths) < 6 {
 			t.Fatal(paths, err)
 		}
 		for _, path := range paths {

@@ -6,8 +6,6 @@ package version
 
 import (
 	"fmt"
-	"io/fs"
-	"os"
 	"path/filepath"
 	"strings"
 
@@ -18,7 +16,8 @@ import (
 // which must earn everything, or a wrong one with a mistake that people
 // really make.
 //
-// It is a text file in the folder versions of the exercise's package:
+// It is a text file in the folder _versions of the exercise's package, either in
+// the archive versions.txtar or beside it:
 //
 //	The client sends its request once and never again.
 //
@@ -66,7 +65,8 @@ type Edit struct{ Old, New string }
 // Wrong says whether it has a mistake.
 func (v Version) Wrong() bool { return v.Hint != "" }
 
-// Read reads an exercise's versions, in the order of their names.
+// Read reads an exercise's versions, in the order of their names, from the .txtar archives
+// and the .txt files in dir. It is an error if two of those versions have the same name.
 // An exercise's folder _versions and its older name, versions, count as one folder.
 func Read(dir string) ([]Version, error) {
 	dirs := []string{dir}
@@ -74,28 +74,20 @@ func Read(dir string) ([]Version, error) {
 		parent := filepath.Dir(dir)
 		dirs = []string{filepath.Join(parent, layout.Versions), filepath.Join(parent, layout.OldVersions)}
 	}
-	var paths []string
-	for _, dir := range dirs {
-		names, err := fs.Glob(os.DirFS(dir), "*.txt")
-		if err != nil {
-			return nil, err
-		}
-		for _, name := range names {
-			paths = append(paths, filepath.Join(dir, name))
-		}
-	}
 	var list []Version
-	for _, path := range paths {
-		data, err := os.ReadFile(path)
+	for _, dir := range dirs {
+		files, err := filesIn(dir)
 		if err != nil {
 			return nil, err
 		}
-		v, err := parse(string(data))
-		if err != nil {
-			return nil, fmt.Errorf("%s: %w", path, err)
+		for _, f := range files {
+			v, err := parse(f.text)
+			if err != nil {
+				return nil, fmt.Errorf("%s: %w", f.place, err)
+			}
+			v.Name = f.name
+			list = append(list, v)
 		}
-		v.Name = strings.TrimSuffix(filepath.Base(path), ".txt")
-		list = append(list, v)
 	}
 	return list, nil
 }
