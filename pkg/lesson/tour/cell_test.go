@@ -2,6 +2,7 @@ package tour
 
 import (
 	"encoding/json"
+	"log"
 	"os"
 	"os/exec"
 	"strconv"
@@ -16,16 +17,26 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// cell is a program that calls Play. The tests run it as the kernel does, in a process of
-// its own, because controls belong to a process.
-type cell int
+// cell is the ID of a cell of the notebook, or of one that newCell has made. The tests run it
+// as the kernel does, in a process of its own, because controls belong to a process.
+type cell string
 
-var programs []func()
+var testCells = map[cell]func(){}
 
-// newCell registers a cell. Call it in the declaration of a package's variable.
-func newCell(program func()) cell {
-	programs = append(programs, program)
-	return cell(len(programs) - 1)
+// newCell registers a cell that the notebook does not have, such as a reader's edit.
+// Call it in the declaration of a package's variable.
+func newCell(run func()) cell {
+	c := cell("test-" + strconv.Itoa(len(testCells)))
+	testCells[c] = run
+	return c
+}
+
+// executable returns the path of the program that contains the cell.
+func (c cell) executable() (string, error) {
+	if testCells[c] != nil {
+		return os.Executable()
+	}
+	return notebookProgram()
 }
 
 const (
@@ -34,10 +45,15 @@ const (
 )
 
 func TestMain(m *testing.M) {
-	if index, err := strconv.Atoi(os.Getenv(cellVariable)); err == nil {
-		programs[index]()
+	if run := testCells[cell(os.Getenv(cellVariable))]; run != nil {
+		run()
 		return
 	}
+	var err error
+	if buildDir, err = os.MkdirTemp("", "faultline-tour-"); err != nil {
+		log.Fatal(err)
+	}
+	defer os.RemoveAll(buildDir)
 	m.Run()
 }
 
@@ -181,16 +197,16 @@ func resolve(t *testing.T, moves []readerMove, requests []cluster.Request) []clu
 func (c cell) records(t *testing.T, input live.Input) []string {
 	t.Helper()
 	input.Marker = recordMarker
-	self, err := os.Executable()
+	path, err := c.executable()
 	if err != nil {
 		t.Fatal(err)
 	}
-	command := exec.Command(self)
+	command := exec.Command(path)
 	command.Env = append(os.Environ(),
-		cellVariable+"="+strconv.Itoa(int(c)), live.Variable+"="+encode(t, input))
+		cellVariable+"="+string(c), live.Variable+"="+encode(t, input))
 	output, err := command.CombinedOutput()
 	if err != nil {
-		t.Fatalf("the cell fails: %v\n%s", err, output)
+		t.Fatalf("the cell %s fails: %v\n%s", c, err, output)
 	}
 	var records []string
 	for line := range strings.Lines(string(output)) {

@@ -2,10 +2,11 @@ package tour
 
 import (
 	"math"
+	"strconv"
+	"strings"
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/consensus/nakamoto"
-	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 func TestMachinesWinBlocksAndNamesDoNot(t *testing.T) {
@@ -38,20 +39,25 @@ func TestAPartitionRevertsAPayment(t *testing.T) {
 	)
 }
 
+const waitControl = "confirmations that Bob waits for"
+
 func TestConfirmationsProtectBobFromAMinority(t *testing.T) {
-	const wait = "confirmations that Bob waits for"
 	checkSettings(t, confirmationsCell, "Fewer than 5",
 		setting{controls{shareControl: "4"}, "Bob keeps the coin", []int{1}},
-		setting{controls{shareControl: "3", wait: "1"}, "her coin back", []int{2}},
-		setting{controls{shareControl: "6", wait: "8"}, "her coin back", []int{3}},
+		setting{controls{shareControl: "3", waitControl: "1"}, "her coin back", []int{2}},
+		setting{controls{shareControl: "6", waitControl: "8"}, "her coin back", []int{3}},
 	)
 }
 
 // The formula is for an attacker who never gives up, which gains a weak one next to nothing.
 func TestTheftsAreAsFrequentAsTheFormulaSays(t *testing.T) {
 	for _, wait := range []int{1, 3} {
-		nodes := raceNodes(func(sim.ID) sim.Node { return &Till{wait: wait} }, 20)
-		got := float64(countThefts(nodes, 1))
+		p := confirmationsCell.play(t, controls{shareControl: "2", waitControl: strconv.Itoa(wait)})
+		_, count, _ := strings.Cut(p.Text, "Alice wins ")
+		got, err := strconv.ParseFloat(strings.TrimSuffix(count, "."), 64)
+		if err != nil {
+			t.Fatalf("%q does not count Alice's wins", p.Text)
+		}
 		want := moreRaces * nakamoto.DoubleSpend(0.2, wait, nakamoto.Ahead)
 		if math.Abs(got-want) > 3*math.Sqrt(want) {
 			t.Errorf("against %d confirmations, Alice wins %v races, want about %.0f",
