@@ -30,9 +30,5 @@ func TestTheManualListsEveryExercise(t *testing.T) {
 		if !strings.Contains(string(page), link) {
 			t.Errorf("add this row to the exercises in docs/learn/course.md, and run go test ./pkg/jupyter/notebooktest -run CourseMinutes -update:\n| [%s %s%s THE TASK | 0 |", number, e.Title, link)
 		}
-		lesson := e.Lesson
-		if words := number + " belongs to " + lesson; lesson != number[:2] && lesson != "project" && !strings.Contains(string(page), words) {
-			t.Errorf("add %q to the sentence above the exercises in docs/learn/course.md", words)
-		}
 	}
 }

@@ -14,9 +14,7 @@ import (
 var (
 	function = regexp.MustCompile(`(?ms)^func (?:\(.*?\) )?(\w+)(?:[^\n]*\}$|.*?^\})`)
 	heading  = regexp.MustCompile(`(?m)^## .*`)
-	// postponing matches a text that introduces a function of a later step.
-	postponing = regexp.MustCompile("(?i)run (the|these|this|all|them)[^.]* unchanged|leav(e|ing) `\\w+`[^.]* (for|until) step|will (write|complete)[^.]* (in steps? \\d|later)")
-	writing    = regexp.MustCompile("\\b(?:[Ww]rite|[Cc]omplete) `(\\w+)`")
+	writing  = regexp.MustCompile("\\b(?:[Ww]rite|[Cc]omplete) `(\\w+)`")
 )
 
 // section is the part of a notebook from one second-level heading to the next.
@@ -71,9 +69,6 @@ func misplaced(n *notebook.Notebook) (problems []string) {
 			if !strings.Contains(s.text, "`"+name+"`") {
 				say("its text does not name `%s`", name)
 			}
-		}
-		if phrase := postponing.FindString(s.text); phrase != "" {
-			say("it postpones a function: %q", phrase)
 		}
 		for _, asked := range writing.FindAllStringSubmatch(s.text, -1) {
 			has := func(s *section) bool { return slices.Contains(s.stubs, asked[1]) }

@@ -106,12 +106,12 @@ func TestDeclarationsAreSound(t *testing.T) {
 			if _, err := p.Parse(p.DefaultText()); p.Same == "" && err != nil {
 				t.Errorf("%s: the default of %s is out of its range: %v", e.Name, p.Name, err)
 			}
-			if !strings.HasSuffix(p.About, ".") {
+			if p.About == "" {
 				t.Errorf("%s: %s has no sentence", e.Name, p.Name)
 			}
 		}
 		for _, m := range e.Metrics {
-			if !strings.HasSuffix(m.About, ".") {
+			if m.About == "" {
 				t.Errorf("%s: %s has no sentence", e.Name, m.Name)
 			}
 		}

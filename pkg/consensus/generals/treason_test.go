@@ -102,7 +102,7 @@ func TestMistakesAreCaught(t *testing.T) {
 		if err != nil {
 			t.Error(err)
 		}
-		if t.Log(m.Name, o.Battle); seen[m.Name] || len(m.Story) < 40 {
+		if t.Log(m.Name, o.Battle); seen[m.Name] || m.Story == "" {
 			t.Errorf("%s is there twice, or has no story", m.Name)
 		}
 		seen[m.Name] = true

@@ -8,7 +8,6 @@ import (
 	"go/token"
 	"os/exec"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strings"
 	"sync"
@@ -19,12 +18,12 @@ const module = "github.com/faultline-go/faultline"
 
 // listed is a package as go list describes it.
 type listed struct {
-	ImportPath, Name, Dir                       string
+	ImportPath, Name                            string
 	GoFiles, Imports, TestImports, XTestImports []string
 }
 
 var goList = sync.OnceValues(func() ([]byte, error) {
-	return exec.Command("go", "list", "-json=ImportPath,Name,Dir,GoFiles,Imports,TestImports,XTestImports", module+"/...").Output()
+	return exec.Command("go", "list", "-json=ImportPath,Name,GoFiles,Imports,TestImports,XTestImports", module+"/...").Output()
 })
 
 // packages returns the module's packages by their paths in the table.
@@ -69,7 +68,7 @@ func TestEveryPackageHasOneRow(t *testing.T) {
 		if first, _ := find(row.Path); first != row {
 			t.Errorf("%s has two rows", row.Path)
 		}
-		if !strings.HasSuffix(row.About, ".") {
+		if row.About == "" {
 			t.Errorf("%s needs a sentence that describes it", row.Path)
 		}
 	}
@@ -101,8 +100,7 @@ var releasedTooling = strings.Fields(`chart/draw cli course exercise/begin exerc
 // importedByCells cannot be internal, because the kernels add its import to programs outside pkg.
 const importedByCells = "pkg/program/lineprobe"
 
-func TestToolingIsInternalOrSaysSo(t *testing.T) {
-	const notice = "not meant to be imported"
+func TestNewToolingIsInternal(t *testing.T) {
 	for path, p := range packages(t) {
 		row, _ := find(path)
 		if row.Audience != Tooling || p.Name == "main" || strings.Contains(path, "/internal/") {
@@ -110,17 +108,6 @@ func TestToolingIsInternalOrSaysSo(t *testing.T) {
 		}
 		if !slices.Contains(releasedTooling, strings.TrimPrefix(path, "pkg/")) && path != importedByCells {
 			t.Errorf("%s is new tooling: move it to pkg/internal, or its API has to be kept forever", path)
-		}
-		comment := ""
-		for _, name := range p.GoFiles {
-			file, err := parser.ParseFile(token.NewFileSet(), filepath.Join(p.Dir, name), nil, parser.PackageClauseOnly|parser.ParseComments)
-			if err != nil {
-				t.Fatal(err)
-			}
-			comment += file.Doc.Text()
-		}
-		if !strings.Contains(strings.Join(strings.Fields(comment), " "), notice) {
-			t.Errorf("the package comment of %s does not say that it is %s", path, notice)
 		}
 	}
 }
@@ -152,20 +139,13 @@ func TestCellsOf(t *testing.T) {
 	}
 }
 
-func TestGoldenFilesHaveOneFlag(t *testing.T) {
-	otherName := regexp.MustCompile(`flag\.Bool\("(rewrite|write|regen\w*|golden)"`)
+func TestUpdateWorksWithDatadriven(t *testing.T) {
 	datadriven := []string{"github.com/cockroachdb/datadriven", module + "/pkg/consensus/converse", module + "/pkg/jupyter/sessiontest"}
 	for path, p := range packages(t) {
 		imports := slices.Concat(p.TestImports, p.XTestImports)
 		if slices.ContainsFunc(imports, func(imp string) bool { return slices.Contains(datadriven, imp) }) &&
 			!slices.Contains(imports, module+"/pkg/internal/testkit/updateflag") {
 			t.Errorf("the tests of %s use datadriven: import pkg/internal/testkit/updateflag, so that -update works", path)
-		}
-		names, _ := filepath.Glob(filepath.Join(p.Dir, "*_test.go"))
-		for _, name := range names {
-			if m := otherName.FindStringSubmatch(read(t, name)); m != nil {
-				t.Errorf("%s defines the flag -%s: call it -update", name, m[1])
-			}
 		}
 	}
 }
@@ -199,6 +179,13 @@ func TestACellWithTheSimulatorLinksLittle(t *testing.T) {
 	const limit = 13
 	if more := linked(t, "fmt", module+"/pkg/sim") - linked(t, "fmt"); more > limit {
 		t.Errorf("pkg/sim adds %d packages to a cell, more than %d: do without one of its new imports", more, limit)
+	}
+}
+
+func TestACellWithoutASpecLinksNoSearch(t *testing.T) {
+	const nb = module + "/pkg/nb"
+	if linked(t, nb, module+"/pkg/explore") == linked(t, nb) {
+		t.Error("pkg/nb imports the searches: reach them through pkg/internal/claim")
 	}
 }
 

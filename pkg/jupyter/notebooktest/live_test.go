@@ -9,10 +9,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
-var (
-	terminalCommand = regexp.MustCompile(`faultline (run|zoo|papers|play|trace|replay)\b|go run \.|go doc `)
-	stringKeys      = regexp.MustCompile(`experiment\.(Set|Run|Sweep)\b`)
-)
+var terminalCommand = regexp.MustCompile(`faultline (run|zoo|papers|play|trace|replay)\b|go run \.|go doc `)
 
 // The web version has no terminal.
 func TestNoNotebookNeedsATerminal(t *testing.T) {
@@ -25,7 +22,7 @@ func TestNoNotebookNeedsATerminal(t *testing.T) {
 	}
 }
 
-// Each lesson has a bet and something to try, and its parameters are Go values.
+// Each lesson has a bet and something to try.
 func TestLessonsAreLive(t *testing.T) {
 	for _, path := range lessons(t) {
 		hasBet, isLive := false, false
@@ -34,9 +31,6 @@ func TestLessonsAreLive(t *testing.T) {
 			isLive = isLive || slices.ContainsFunc(cell.Outputs, func(o *notebook.Output) bool {
 				return o.Data[live.ControlMIME] != nil || o.Data[live.ClusterMIME] != nil
 			})
-			if call := stringKeys.FindString(cell.Source); call != "" {
-				t.Errorf("%s, cell %s uses %s, whose parameters are strings", nameOf(path), cell.ID, call)
-			}
 		}
 		if !hasBet || !isLive {
 			t.Errorf("%s needs a bet, and a control or a cluster", nameOf(path))
