@@ -99,8 +99,9 @@ func (s scenario) run(c sim.Config, oppose func() sim.Adversary) (*sim.World, er
 	return world, nil
 }
 
-// innerType matches the type of a struct in a field of an interface type.
-var innerType = regexp.MustCompile(`(Input|Output):\w+\{`)
+// innerType matches the type of a struct in a field of an interface type, which is called Input
+// or Output. A pattern that begins with a literal is much faster than one with a choice.
+var innerType = regexp.MustCompile(`put:\w+\{`)
 
 // hashOf is a hash of all that a trace says, except for two texts that the traces of the released
 // table do not have: what a Keep has removed, and the types within interfaces.
@@ -115,6 +116,6 @@ func hashOf(trace *sim.Trace) uint64 {
 		panic(err) // a buffer takes everything
 	}
 	h := fnv.New64a()
-	h.Write(innerType.ReplaceAll(text.Bytes(), []byte("$1:{")))
+	h.Write(innerType.ReplaceAll(text.Bytes(), []byte("put:{")))
 	return h.Sum64()
 }
