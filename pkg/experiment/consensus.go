@@ -43,7 +43,8 @@ type Consensus struct {
 	// Processing is how long a server needs for each message that it receives.
 	Processing time.Duration
 	// Crashed servers are down from the start. Equivocating servers tell one story to half of
-	// the other processes, and another to the rest. Set at most one of these two counts.
+	// the other processes, and another to the rest. Several of them cooperate, and include the first
+	// leader. Set at most one of these two counts.
 	Crashed, Equivocating int
 	// Clients is the number of clients. Zero means one.
 	Clients int

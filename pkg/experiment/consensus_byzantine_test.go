@@ -4,6 +4,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/experiment"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // TestOneLiar expects one server with two faces to make servers disagree that
@@ -13,6 +14,18 @@ func TestOneLiar(t *testing.T) {
 		r := latencies(t, 30, experiment.Set{"algorithm": algorithm, "faulty": 1, "fault": "two-faced", "clients": 4, "operations": 40})
 		if forked := r.Mean("forked"); (forked > 0) != trusting || r.Mean("stalled") > 0 {
 			t.Errorf("%s: forked %v, stalled %v", algorithm, forked, r.Mean("stalled"))
+		}
+	}
+}
+
+func TestCheatsCooperate(t *testing.T) {
+	sample.Slow(t)
+	for algorithm, tolerated := range map[string]int{"raft": 0, "pbft": 2, "tendermint": 2, "hotstuff": 2} {
+		for _, cheats := range []int{2, 3, 5} {
+			set := experiment.Set{"algorithm": algorithm, "nodes": 7, "faulty": cheats, "fault": "two-faced", "clients": 4, "operations": 12}
+			if forked := latencies(t, 4, set).Mean("forked"); (forked > 0) != (cheats > tolerated) {
+				t.Errorf("%s with %d cheats of seven forks in a share of %v", algorithm, cheats, forked)
+			}
 		}
 	}
 }

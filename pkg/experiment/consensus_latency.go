@@ -8,6 +8,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/nakamoto"
 	"github.com/faultline-go/faultline/pkg/internal/protocols"
+	"github.com/faultline-go/faultline/pkg/internal/twins"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -119,11 +120,25 @@ func (l *latencyRun) faultyCrash() bool {
 	return fault == "crash" || fault == "worst" && l.algorithm.Family != protocols.ProofOfWork
 }
 
+// firstCorrect returns the lowest ID of the correct servers, which are consecutive. A coalition of
+// two-faced servers comes first, because it needs the leader to fork a Byzantine algorithm.
+func (l *latencyRun) firstCorrect() int {
+	if l.faulty > 1 && l.Choice("fault") == "two-faced" {
+		return l.faulty
+	}
+	return 0
+}
+
+func (l *latencyRun) isCorrectServer(id sim.ID) bool {
+	place := int(id) - l.firstCorrect()
+	return place >= 0 && place < l.nodes-l.faulty
+}
+
 func (l *latencyRun) newProcess(id sim.ID) sim.Node {
 	s := setting{trial: l.Trial, id: id, nodes: l.nodes, faulty: l.faulty, timeout: l.Time("timeout")}
 	working := l.nodes - l.faulty
 	switch {
-	case int(id) < working:
+	case l.isCorrectServer(id):
 		return l.server(s)
 	case int(id) < l.nodes && l.Choice("fault") == "two-faced":
 		return l.twoFaced(s)
@@ -133,7 +148,7 @@ func (l *latencyRun) newProcess(id sim.ID) sim.Node {
 		return l.server(s) // and crashes at once
 	}
 	c := &sim.Client{
-		Operations: 1 << 40, Answer: consensus.Answered, To: sim.ID(int(id) % working), Next: true, Timeout: l.Time("retry"),
+		Operations: 1 << 40, Answer: consensus.Answered, To: sim.ID(l.firstCorrect() + int(id)%working), Next: true, Timeout: l.Time("retry"),
 		Request: func(op uint64) any {
 			return consensus.Request{Op: op, Command: consensus.Put{Key: "x", Value: int64(op)}}
 		},
@@ -153,15 +168,22 @@ func (l *latencyRun) server(s setting) sim.Node {
 }
 
 // twoFaced makes two copies of a server. One talks to the correct servers and
-// clients with even IDs, the other to those with odd IDs.
+// clients with even IDs, the other to those with odd IDs. The faulty servers cooperate: each
+// copy also talks to the copies that have the same audience.
 func (l *latencyRun) twoFaced(s setting) sim.Node {
 	var audiences [2]sim.Group
-	for id := range l.nodes + l.Int("clients") {
-		if id < l.nodes-l.faulty || id >= l.nodes {
+	var coalition sim.Group
+	processes := l.nodes + l.Int("clients")
+	for id := range processes {
+		if l.isCorrectServer(sim.ID(id)) || id >= l.nodes {
 			audiences[id%2] = append(audiences[id%2], sim.ID(id))
+		} else {
+			coalition = append(coalition, sim.ID(id))
 		}
 	}
-	return sim.Twins(l.server(s), l.server(s), audiences[0], audiences[1])
+	node := twins.New(l.server(s), l.server(s), coalition, processes)
+	node.Audiences = twins.Audiences{A: append(audiences[0], coalition...), B: append(audiences[1], coalition...)}
+	return node
 }
 
 // run waits for each client's first answer, measures, and then crashes the
@@ -248,7 +270,7 @@ func (l *latencyRun) note(out sim.Out) {
 		l.begun[operation{out.Node, v.Op}] = out.At
 	case consensus.Delivered:
 		p, ok := v.Entry.Command.(consensus.Proposal)
-		if ok && int(out.Node) < l.nodes-l.faulty {
+		if ok && l.isCorrectServer(out.Node) {
 			l.commits(v.Entry.Index, operation{p.Client, p.Op}, out.At)
 		}
 	case nakamoto.Broken:

@@ -1,0 +1,18 @@
+// Package claim connects nb.Search with package simtest. Neither imports the other, so that
+// a cell or a test links only the one that it uses.
+package claim
+
+import "github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
+
+// Outcome is the result of a search, in sentences for the reader of a notebook.
+type Outcome struct {
+	Passed   bool
+	Headline string
+	Details  []string
+	// Prepare puts the counterexample into a Spec that has the reader's options. It is nil
+	// if there is no counterexample.
+	Prepare func(*cluster.Spec)
+}
+
+// Search runs a simtest.Spec. It is nil in a program that does not import simtest.
+var Search func(spec any) (Outcome, error)
