@@ -34,7 +34,7 @@ func (a *aimer) see(e sim.Event) (faults []sim.Fault) {
 		return nil
 	}
 	if did == OnOutput && e.At > max(a.struck+a.calm/100, a.heldUntil) { // earlier ones were under way already
-		if a.progress++; a.progress == recovery {
+		if a.progress++; a.progress == recovery && !a.long {
 			faults, a.rest = a.endAll(e.At+1), e.At
 		}
 	}

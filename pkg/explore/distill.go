@@ -104,10 +104,14 @@ func (d *distiller) shorten() {
 		}
 	}
 	pieces()
-	for start := d.spent; d.spent-start < min(effort, 100*d.events*d.events) && d.spent < limit; {
+	patience := 100
+	if d.who.Clients == 0 { // without their retries, random changes seldom help, so a short trial comes first
+		patience = 10
+	}
+	for start := d.spent; d.spent-start < min(effort, patience*d.events*d.events) && d.spent < limit; {
 		if before := d.events; d.mutate() && d.events < before {
 			pieces()
-			start = d.spent
+			start, patience = d.spent, 100
 		}
 	}
 }

@@ -124,6 +124,9 @@ func Search(ctx context.Context, o Options, s System) (Findings, error) {
 	for f.Runs < o.Runs && ctx.Err() == nil && (o.All || len(f.Failures) == 0) {
 		seed := max(o.First, 1) + uint64(f.Runs)
 		w, failure, err := search.run(f.Runs, seed)
+		if err == nil && failure == nil && search.rules.Passed != nil {
+			err = search.rules.Passed(w, f.Runs)
+		}
 		if err != nil {
 			return f, err
 		}
@@ -169,13 +172,18 @@ func (s *searcher) tactic(n int, seed uint64) (t Tactic, plain bool) {
 // run makes the n-th run. The error is not nil if the system cannot be run.
 func (s *searcher) run(n int, seed uint64) (w *sim.World, failure, err error) {
 	c := s.Config(seed)
+	if s.rules.Adjust != nil {
+		s.rules.Adjust(&c, seed)
+	}
 	t, plain := s.tactic(n, seed)
 	if err := t.validate(); err != nil {
 		return nil, nil, fmt.Errorf("explore: the Tactic of seed %d %w", seed, err)
 	}
 	injects := s.Crashes+s.Pauses+s.Cuts > 0 && c.Nodes > 0
+	k := newStriker(&s.System, &c, seed, s.rules)
+	k.long = s.rules.LongFaults && n%longEvery >= longEvery-2
 	if injects && plain {
-		c.Faults = slices.Concat(c.Faults, newStriker(&s.System, &c, seed, s.rules).scatter())
+		c.Faults = slices.Concat(c.Faults, k.scatter())
 	}
 	if w, err = sim.New(c, s.New); err != nil {
 		return nil, nil, err
@@ -183,7 +191,7 @@ func (s *searcher) run(n int, seed uint64) (w *sim.World, failure, err error) {
 	run := newObserver(&s.all, c.Nodes)
 	see, kinds := func(e sim.Event) []sim.Fault { run.note(&e); return nil }, append(counted[:], sim.EventPause)
 	if injects && s.aims && len(t.Strikes) > 0 {
-		a := &aimer{observer: run, striker: newStriker(&s.System, &c, seed, s.rules), Tactic: t, sent: map[kindSent]bool{}}
+		a := &aimer{observer: run, striker: k, Tactic: t, sent: map[kindSent]bool{}}
 		a.novelty = n >= cmp.Or(len(s.Tactics), usualRuns) // in the first runs, nearly every state is new
 		if s.Tactic == nil && len(s.Tactics) == 0 && a.rand.Bool(0.5) {
 			a.first = a.moment()

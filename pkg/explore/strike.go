@@ -13,6 +13,10 @@ const (
 	lasting  = cutting | Crash | Pause | Hold
 )
 
+// Two runs in longEvery have long faults, if the rules ask for that. It is a prime, so that
+// every tactic gets its turn.
+const longEvery = 11
+
 // striker turns the strikes of one run into faults, within a System's limits.
 type striker struct {
 	rand                  *sim.Rand
@@ -22,6 +26,7 @@ type striker struct {
 	crashes, pauses, cuts int           // that are left
 	heldUntil             time.Duration // the end of the last relay
 	holds                 int
+	long                  bool     // faults may last until the calm, and progress does not end them
 	link                  sim.Link // to which a held link returns
 	targets               []target
 }
@@ -70,6 +75,9 @@ func (k *striker) affordable(s Strike) Strike {
 // strike returns the faults of an affordable strike, each with its end.
 func (k *striker) strike(s Strike, victim sim.ID, from, length time.Duration) (faults []sim.Fault) {
 	n := len(k.targets)
+	if k.long && s&Hold == 0 && k.rand.Bool(0.7) {
+		length += k.upTo(k.calm)
+	}
 	t, to := &k.targets[victim], min(from+1+length, k.calm-1)
 	if s&cutting != 0 && t.cut >= from || s&Pause != 0 && max(t.paused, t.down) >= from {
 		return nil

@@ -14,15 +14,14 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/convert"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/clusterpage"
-	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 // Check tests the Spec in a subtest called simtest. With -v, it logs what it has tried.
 //
 // It first replays each failure that it has saved in testdata/TestName/simtest, as a subtest
-// with the name of the file. Commit these files, so that they become regression tests. If the
-// nodes have changed so that a replay no longer follows its recording, and it does not fail,
-// it proves nothing: its subtest is skipped, and says where the two runs part.
+// with the name of the file. Commit these files, so that they become regression tests. A subtest
+// is skipped if the Spec no longer allows its run, or if the nodes have changed so that the
+// replay passes on another course than its recording.
 //
 // If no replay fails, Check calls [Search]. It saves a violation, and reports it with a
 // diagram, a command that repeats it, and the path of a page on which you can step through it.
@@ -35,6 +34,9 @@ func Check(t *testing.T, spec Spec) {
 		t.Helper()
 		test, dir := t.Name(), folderOf(t.Name())
 		files, _ := filepath.Glob(filepath.Join(dir, "*.json")) // folderOf leaves no pattern in dir
+		if len(files) > 0 {
+			spec.adapt()
+		}
 		for _, file := range files {
 			t.Run(strings.TrimSuffix(filepath.Base(file), ".json"), func(t *testing.T) {
 				t.Helper()
@@ -57,7 +59,7 @@ func (s *Spec) checkSaved(t *testing.T, file string) {
 	case err != nil:
 		t.Fatalf("simtest: %s: %v", file, err)
 	case doubt != "":
-		t.Skipf("%s proves nothing any more, and you can delete it: %s", file, doubt)
+		t.Skipf("%s is skipped: %s", file, doubt)
 	case r.err != nil:
 		t.Fatalf("the run in %s fails\n%s\n\n%s\n%s", file, r.describe(), command(t.Name()), page(t.Name(), r))
 	}
@@ -112,13 +114,9 @@ func page(title string, r *run) string {
 }
 
 func writePage(title string, r *run) (path string, err error) {
-	failure := &cluster.Failure{At: r.end, Process: sim.Outside, Text: r.err.Error()}
-	for _, e := range r.trace().Events { // the node that has acted last
-		if e.Node >= 0 && int(e.Node) < r.schedule.Nodes && e.Kind != sim.EventDrop {
-			failure.Process = e.Node
-		}
-	}
-	recording, err := cluster.Record(cluster.Spec{Config: r.schedule, NewNode: r.nodes, Title: title, Failure: failure, MaxEvents: 4000})
+	view := cluster.Spec{Title: title, MaxEvents: 4000}
+	r.prepare(&view)
+	recording, err := cluster.Record(view)
 	if err != nil {
 		return "", err
 	}

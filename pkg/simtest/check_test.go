@@ -127,7 +127,7 @@ func TestSavedFailuresStayHonest(t *testing.T) {
 	child(t, dir, "greets", test, false, "there are two leaders")
 	child(t, dir, "lenient", saved, true, `--- PASS: .*/simtest/\w{8}`)
 	child(t, dir, "no crashes", saved, true, `--- SKIP: .*/simtest/\w{8}`, "which the Spec no longer allows")
-	child(t, dir, "careful", test, true, `--- SKIP: .*/simtest/\w{8}`, "has diverged", "now: .* write voted", "1000 runs passed")
+	child(t, dir, "careful", test, true, `--- SKIP: .*/simtest/\w{8}`, "Keep the file", "has diverged", "now: .* write voted", "1000 runs passed")
 
 	data, err := os.ReadFile(file)
 	if err != nil {

@@ -70,7 +70,9 @@ func Example() {
 	// a shortest run that fails has 10 events, and was found among 64 states
 	// the invariant is violated: there are two leaders
 	//
-	// (timers may fire at any moment in this run, so its times show only the order of events)
+	// At 3ms, voter crashes, and it restarts at 4ms.
+	// Messages and timers may take any time in this run, so its times show only the order of events.
+	//
 	//                       voter                          Ann                           Ben
 	//           0s            ▲ starts                      │                             │
 	//           0s            │                             ▲ starts                      │

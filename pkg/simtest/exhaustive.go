@@ -34,7 +34,9 @@ func (s *Spec) searchAll(ctx context.Context) (Result, error) {
 	if ctx.Err() != nil {
 		return Result{}, ctx.Err()
 	}
-	if err != nil {
+	if err != nil && s.makesTwins() {
+		return Result{}, errExhaustiveTwins
+	} else if err != nil {
 		return Result{}, errors.New(inOurTerms.Replace(err.Error()))
 	}
 	if v.Outcome == explore.Broken {
@@ -66,6 +68,7 @@ func (s *Spec) searchAll(ctx context.Context) (Result, error) {
 		return random, err
 	}
 	result.summary += "\nfor Eventually in runs that do not come to rest: " + random.summary
+	result.limits = random.limits
 	return result, nil
 }
 
@@ -125,12 +128,16 @@ func (s *Spec) scope() (text string) {
 	if s.Faults.Drift > 0 {
 		text += "\nFaults.Drift is not covered, because clocks stand still"
 	}
+	if s.Faults.ClockJumps > 0 {
+		text += "\nFaults.ClockJumps is not covered, because clocks stand still"
+	}
 	return text
 }
 
 // counterexample returns the result for a verdict that is Broken. Its run is already a shortest one.
 func (s *Spec) counterexample(v explore.Verdict) (Result, error) {
 	v.Schedule.Names = s.names(v.Schedule)
+	s.mark(&v.Schedule)
 	r, err := s.replay(v.Schedule)
 	if err == nil && r.err == nil {
 		err = s.judgeRest(r)

@@ -7,8 +7,6 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"slices"
-	"strings"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
@@ -19,80 +17,100 @@ import (
 
 // searchRandom makes the Spec's runs, and shrinks the first that fails.
 func (s *Spec) searchRandom(ctx context.Context) (Result, error) {
-	rules, conditions := s.rules(), s.conditions()
-	active, look := false, conditions.look
+	s.adapt()
+	tried, runs := s.newCoverage(), cmp.Or(s.Runs, 1000)
+	if r, err := s.makeRuns(ctx, tried, runs); err != nil || r.Err != nil {
+		return r, err
+	}
+	if s.slow.length == 0 {
+		return tried.result(s), nil
+	}
+	// The long runs get an eighth of the effort so far, but enough to try each tactic.
+	long, effort := s.lasting(s.slow.duration()), max(int(tried.events)/8, 100_000)
+	runs = min(runs, max(effort/max(s.slow.events, 1), 12))
+	r, err := long.makeRuns(ctx, tried, runs)
+	if errors.Is(err, errTooLong) {
+		return tried.result(s), nil // it names the timer that was not reached
+	} else if err != nil || r.Err != nil {
+		return r, err
+	}
+	tried.notes = append(tried.notes, fmt.Sprintf("%d of the runs had a Duration of %v, because the timer %q is set for %v",
+		runs, long.Duration, s.slow.name, round(s.slow.length)))
+	return tried.result(long), nil
+}
+
+// makeRuns adds runs to the coverage. It returns the zero Result unless one fails.
+func (s *Spec) makeRuns(ctx context.Context, tried *coverage, runs int) (Result, error) {
+	rules, look := s.rules(), tried.conditions.look
+	rules.LongFaults, rules.Adjust = true, s.addFaults
+	rules.Passed = func(w *sim.World, n int) error { return tried.addRun(s, w, n) }
 	rules.Invariant = func(w *sim.World) error {
-		active = active || w.Now() > 0 && w.Stats().Events > uint64(s.Nodes)+w.Stats().Crashes
+		tried.active = tried.active || w.Now() > 0 && w.Stats().Events > uint64(s.Nodes)+w.Stats().Crashes
 		return cmp.Or(s.judge(invariant, s.Invariant, w), s.judge("Sometimes", look, w))
 	}
 	ctx = restrict.With(ctx, rules)
-	runs := cmp.Or(s.Runs, 1000)
 	options := explore.Options{First: 1 + s.Seed*uint64(runs), Runs: runs, Aim: true} // two seeds share no run
 
 	var found explore.Findings
 	var err error
-	if s.Clients != nil {
+	if f := s.Faults; s.Clients != nil {
 		found, err = trial.Search(ctx, options, s.service())
 	} else {
 		found, err = explore.Search(ctx, options, explore.System{
-			Config: s.config, New: s.New, Run: func(w *sim.World) error { return s.drive(w, rules.Invariant) },
-			Crashes: s.Faults.Crashes, Pauses: s.Faults.Pauses, Cuts: s.Faults.Partitions, Most: s.Faults.MaxDown, Calm: s.duration(),
+			Config: s.config, New: s.newNode, Run: func(w *sim.World) error { return s.drive(w, rules.Invariant) },
+			Crashes: f.Crashes, Pauses: f.Pauses, Cuts: f.Partitions, Most: f.MaxDown, Calm: s.duration(),
 		})
 	}
 	if err != nil {
 		return Result{}, err
 	}
-	if len(found.Failures) > 0 {
-		return s.explain(found)
+	if tried.addSearch(found); len(found.Failures) > 0 {
+		return s.explain(found, tried)
 	}
-	summary, missing := s.coverage(found)
-	missing = slices.Concat(missing, conditions.unmet(), s.unread())
-	if s.Clients != nil && found.Reached.Answered == 0 {
-		missing = append(missing, "no client gets an answer")
-	} else if !active {
-		missing = append(missing, "nothing happens after the nodes have started")
-	}
-	return Result{Err: untested(missing), summary: summary}, nil
+	return Result{}, nil
 }
 
-// untested returns the error of a search that has found no violation, but has left something out.
-func untested(missing []string) error {
-	if len(missing) == 0 {
-		return nil
-	}
-	return fmt.Errorf("no run has failed, but the test is incomplete: %s", strings.Join(missing, "; "))
+// The purposes for which a run draws random numbers. Each has a stream of its own, so that
+// one setting does not change the faults of another.
+const (
+	forAttack = 1 + iota
+	forClocks
+	forDelays
+	forNetwork
+)
+
+func stream(seed, purpose uint64) *sim.Rand { return sim.NewRand(sim.NewRand(seed).Uint64() + purpose) }
+
+// moment draws a time during the faults. It favours early times, because many protocols finish early.
+func (s *Spec) moment(r *sim.Rand) time.Duration {
+	return r.Duration(sim.Uniform(0, (s.duration()-1)>>max(r.IntN(12)-5, 0)))
 }
 
-// coverage counts the faults that have happened, and lists the requested ones that have not.
-func (s *Spec) coverage(found explore.Findings) (summary string, missing []string) {
-	f := s.Faults
-	var counts []string
-	for _, kind := range []struct {
-		name, field string
-		requested   bool
-	}{
-		{"crashes", "Crashes", f.Crashes > 0},
-		{"partitions", "Partitions", f.Partitions > 0},
-		{"pauses", "Pauses", f.Pauses > 0},
-		{"lost messages", "Loss", f.Loss > 0},
-		{"duplicated messages", "Duplication", f.Duplication > 0},
-		{"reordered messages", "Reordering", f.Reordering > 0},
-	} {
-		if n := found.Reached.Faults[kind.name]; n > 0 {
-			counts = append(counts, fmt.Sprint(n, " ", kind.name))
-		} else if kind.requested {
-			missing = append(missing, fmt.Sprintf("Faults.%s has had no effect on any run (raise it or Spec.Runs, or leave it out)", kind.field))
+// addFaults adds the faults that packages explore and trial do not draw.
+func (s *Spec) addFaults(c *sim.Config, seed uint64) {
+	s.mark(c)
+	c.Requests = append(s.attack(seed), c.Requests...)
+	if len(s.Faults.Byzantine) > 0 && stream(seed, forNetwork).Bool(0.5) {
+		// An attack often needs whole rounds of the honest nodes to succeed.
+		c.Link.Loss, c.Link.Reorder = 0, 0
+	}
+	if r := stream(seed, forDelays); c.Link.Reorder > 0 && r.Bool(0.2) {
+		// If many messages were this late, most protocols would not get anywhere.
+		c.Link.HoldBack, c.Link.Reorder = sim.Uniform(0, s.duration()), c.Link.Reorder/float64(1+r.IntN(4))
+	}
+	if r := stream(seed, forClocks); s.Faults.ClockJumps > 0 {
+		var at, by time.Duration
+		for i := range 1 + r.IntN(s.Faults.ClockJumps) {
+			if i == 0 || r.Bool(0.5) { // otherwise clocks jump together, as they do behind a bad time server
+				at, by = s.moment(r), (1+s.moment(r))*time.Duration(1-2*r.IntN(2))
+			}
+			c.Faults = append(c.Faults, sim.StepClock(at, sim.ID(r.IntN(s.Nodes)), by))
 		}
 	}
-	summary = fmt.Sprintf("%d runs passed, with %s", found.Runs, cmp.Or(strings.Join(counts, ", "), "no faults"))
-	if s.Clients != nil {
-		summary += fmt.Sprintf("; %d operations were answered", found.Reached.Answered)
-	}
-	return summary, missing
 }
 
 // explain repeats the first failure of a search, and shrinks it.
-func (s *Spec) explain(found explore.Findings) (Result, error) {
+func (s *Spec) explain(found explore.Findings, tried *coverage) (Result, error) {
 	c, failure := found.Schedule, found.Failures[0].Err
 	if p, is := errors.AsType[propertyPanic](failure); is {
 		return Result{}, p
@@ -107,18 +125,25 @@ func (s *Spec) explain(found explore.Findings) (Result, error) {
 	first, err := s.replay(c)
 	if err != nil {
 		return Result{}, err
-	} else if first.err == nil {
+	}
+	if err := tried.audit(s, c, first.end); err != nil {
+		return Result{}, err
+	}
+	if first.err == nil {
 		return Result{}, fmt.Errorf("%w (the failure was: %v)", errNotRepeated, failure)
 	}
+	if first.property == invariant && tried.first.Nodes > 0 {
+		if again, err := s.of(tried.first).perform(tried.first, 0); err == nil && again.property == invariant {
+			return Result{}, errRemembers
+		}
+	}
 	short := s.shrink(first)
-	summary := fmt.Sprintf("run %d failed after %d events", found.Runs, first.events())
+	summary := fmt.Sprintf("run %d failed after %d events", tried.runs, first.events())
 	if short.events() < first.events() {
 		summary += fmt.Sprintf(", and was shrunk to %d", short.events())
 	}
 	return short.failed(summary), nil
 }
-
-func (s *Spec) duration() time.Duration { return cmp.Or(s.Duration, trial.Calm) }
 
 // maxEvents ends a run whose nodes keep each other busy without letting time pass.
 const maxEvents = 1_000_000
@@ -133,7 +158,7 @@ func (s *Spec) config(seed uint64) sim.Config {
 	for i := range c.Faults { // these end the network's faults
 		c.Faults[i].At = s.duration()
 	}
-	if c.Budget.Events = maxEvents; w.Reorder > 0 {
+	if w.Reorder > 0 {
 		c.Link.HoldBack = sim.Uniform(0, s.duration()/10)
 	}
 	s.adjust(&c, seed)
@@ -148,7 +173,7 @@ func (s *Spec) drive(w *sim.World, each func(*sim.World) error) (failure error) 
 		return failure != nil
 	})
 	if failure == nil && stop.Err == nil && s.Eventually != nil {
-		stop = w.RunWithin(11*d-w.Now(), func(w *sim.World) bool {
+		stop = w.RunWithin(d+s.patience()-w.Now(), func(w *sim.World) bool {
 			if failure = each(w); failure != nil {
 				return true
 			}

@@ -32,6 +32,8 @@ func (r *run) save(dir, test string) (name string, err error) {
 	return name, os.WriteFile(filepath.Join(dir, name+".json"), data, 0o644)
 }
 
+const forbidden = ", which the Spec no longer allows"
+
 // replayFile runs a saved failure again. If the result says nothing about the present nodes,
 // doubt gives the reason.
 func (s *Spec) replayFile(path string) (r *run, doubt string, err error) {
@@ -56,21 +58,27 @@ func (s *Spec) replayFile(path string) (r *run, doubt string, err error) {
 	case c.Nodes != s.Nodes || (c.Workload != "") != (s.Clients != nil):
 		return nil, "it was made with other nodes or clients than the Spec has now", nil
 	}
-	if r, err = s.replay(c); err != nil {
-		return nil, "", err
+	if excess := s.excessOfInput(c); excess != "" {
+		return nil, excess + forbidden, nil
 	}
-	if excess := s.excess(r); excess != "" {
-		return r, excess + ", which the Spec no longer allows", nil
+	if r, err = s.of(c).replay(c); err != nil {
+		return nil, "", err
 	}
 	parted, err := divergence(recorded, r.trace())
 	// A run of an exhaustive search has come to rest only if it is still the same run.
 	if err == nil && r.err == nil && parted == "" && len(saved.Verdicts) > 0 && saved.Verdicts[0].Property == eventually {
 		err = s.judgeRest(r)
 	}
-	if r.err != nil {
-		parted = "" // any run that fails is a real failure
+	if err != nil {
+		return nil, "", err
 	}
-	return r, parted, err
+	if r.err == nil && parted != "" {
+		return r, "it no longer fails. Keep the file, because it will catch the bug if that returns.\n" + parted, nil
+	}
+	if excess := s.excess(r); excess != "" {
+		return r, excess + forbidden, nil
+	}
+	return r, "", nil
 }
 
 // divergence describes the first event in which a replay differs from its recording. It returns

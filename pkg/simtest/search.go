@@ -7,7 +7,6 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/export"
 	"github.com/faultline-go/faultline/pkg/internal/restrict"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -18,45 +17,53 @@ type Result struct {
 	// search has failed to try.
 	Err error
 	// Schedule is a short run that ends at the violation, if there is one, and New makes its
-	// nodes and clients. In a notebook, open it with
-	//
-	//	nb.Counterexample(result.Schedule, result.New, result.Err)
+	// nodes and clients.
 	Schedule sim.Config
 	New      func(sim.ID) sim.Node
 
-	summary string // of the search
-	run     *run   // nil unless there is a violation
+	summary string   // of the search
+	runs    int      // that have passed
+	tried   string   // the faults of those runs
+	limits  []string // of what a pass means
+	run     *run     // nil unless there is a violation
 }
 
-// String says what was tried. For a violation, it also draws the end of the run.
+// String says what was tried. For a violation, it lists the faults and draws the run.
 func (r Result) String() string {
+	summary := strings.Join(append([]string{r.summary}, r.limits...), "\n")
 	switch {
 	case r.run != nil:
 		return r.summary + "\n" + r.run.describe()
 	case r.Err != nil:
-		return fmt.Sprintf("%v\n%s", r.Err, r.summary)
+		return fmt.Sprintf("%v\n%s", r.Err, summary)
 	}
-	return r.summary
+	return summary
 }
 
 // Search is [Check] for programs and notebooks: it searches and shrinks, but reads and writes
 // no files. The same Spec always gives the same Result. The error is not nil if the Spec is
-// invalid, a property panics, the nodes are not deterministic, or ctx ends.
-func Search(ctx context.Context, spec Spec) (r Result, err error) {
-	s := &spec
-	if err = s.validate(); err == nil && s.Exhaustive != nil {
-		r, err = s.searchAll(restrict.With(ctx, s.rules()))
-	} else if err == nil {
-		r, err = s.searchRandom(ctx)
-	}
+// invalid, a property panics, the nodes share memory or are not deterministic, or ctx ends.
+func Search(ctx context.Context, spec Spec) (Result, error) {
+	r, err := spec.search(ctx)
 	if err != nil {
 		return Result{}, fmt.Errorf("simtest: %w", err)
 	}
 	return r, nil
 }
 
+func (s *Spec) search(ctx context.Context) (Result, error) {
+	if err := s.validate(); err != nil {
+		return Result{}, err
+	}
+	if s.Exhaustive != nil {
+		return s.searchAll(restrict.With(ctx, s.rules()))
+	}
+	return s.searchRandom(ctx)
+}
+
 func (s *Spec) rules() restrict.Rules {
-	return restrict.Rules{Exempt: s.Faults.Exempt, Permanent: s.Faults.Permanent, MostDown: s.Faults.MaxDown}
+	exempt := slices.Concat(s.Faults.Exempt, s.Faults.Byzantine)
+	return restrict.Rules{Exempt: exempt, Permanent: s.Faults.Permanent, MostDown: s.Faults.MaxDown}
 }
 
 var errNotRepeated = errors.New("a run failed, but passed when it was repeated, so a node or a property is not deterministic: " +
@@ -67,39 +74,4 @@ func (r *run) failed(summary string) Result {
 	schedule := r.schedule
 	schedule.Budget.Time = max(r.end, 1)
 	return Result{Err: r.err, Schedule: schedule, New: r.nodes, summary: summary, run: r}
-}
-
-// describe returns the violation of a recorded run, and a diagram of its last events.
-func (r *run) describe() string {
-	const rows, width = 50, 120
-	var b strings.Builder
-	fmt.Fprintf(&b, "%v\n\n", r.err)
-	trace := r.trace()
-	trace.Events = slices.DeleteFunc(trace.Events, r.endsNothing)
-	if c := r.schedule; c.Timing.Stepwise || slices.ContainsFunc(c.Faults, r.firesEarly) {
-		b.WriteString("(timers may fire at any moment in this run, so its times show only the order of events)\n")
-	}
-	if len(trace.Events) > 2*rows { // sends and syncs get no rows
-		trace.Events = slices.DeleteFunc(trace.Events, isNoise)
-		b.WriteString("(timers are left out, and so are messages to nodes that are down or cut off)\n")
-	}
-	_ = export.Ladder(&b, trace, rows, width) // the trace is recorded, and the size is valid
-	return strings.TrimRight(b.String(), "\n")
-}
-
-func (r *run) firesEarly(f sim.Fault) bool {
-	return f.Kind == sim.FaultFire && int(f.Node) < r.schedule.Nodes
-}
-
-// endsNothing reports whether an event only restores links that no partition has cut.
-func (r *run) endsNothing(e sim.Event) bool {
-	if e.Kind != sim.EventFault {
-		return false
-	}
-	cuts := func(f sim.Fault) bool { return f.Kind == sim.FaultPartition || f.Kind == sim.FaultOneWay }
-	return strings.HasPrefix(e.Text, "change link") || e.Text == "heal" && !slices.ContainsFunc(r.schedule.Faults, cuts)
-}
-
-func isNoise(e sim.Event) bool {
-	return e.Kind == sim.EventTimer || e.Kind == sim.EventDrop && (e.Text == sim.DropCut || e.Text == sim.DropDown)
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
@@ -15,14 +16,18 @@ import (
 func (s *Spec) service() trial.Service {
 	c := s.Clients
 	service := trial.Service{
-		Servers: cmp.Or(c.Servers, s.Nodes), New: s.New, Clients: c.Count, Operations: cmp.Or(c.Operations, 4),
-		Command: c.Command, Model: c.Model, Faulty: c.Byzantine, Replies: c.Replies, Properties: c.Properties,
+		Servers: cmp.Or(c.Servers, s.Nodes), New: s.newNode, Clients: s.clients(), Operations: cmp.Or(c.Operations, 4),
+		Command: c.Command, Model: c.Model, Replies: c.Replies, Properties: c.Properties,
 		Weather: s.weather(), Adjust: s.adjust, Timed: s.Timed,
 	}
 	service.Others = s.Nodes - service.Servers
-	if s.Exhaustive != nil {
-		service.Clients = cmp.Or(c.Count, 1)
+	service.Faulty = slices.Clone(c.Byzantine)
+	for _, id := range s.Faults.Byzantine {
+		if int(id) < service.Servers && !slices.Contains(c.Byzantine, id) {
+			service.Faulty = append(service.Faulty, id)
+		}
 	}
+	restrict.TrialStretch.(func(*trial.Service, time.Duration, time.Duration))(&service, s.duration(), s.slow.length)
 	if s.Eventually != nil {
 		service.Also = func(w *sim.World) []check.Verdict {
 			v := check.Verdict{Property: check.Termination, Outcome: check.Holds, Offending: -1}
@@ -33,6 +38,17 @@ func (s *Spec) service() trial.Service {
 		}
 	}
 	return service
+}
+
+// clients returns the number of clients.
+func (s *Spec) clients() int {
+	switch {
+	case s.Clients == nil:
+		return 0
+	case s.Exhaustive != nil:
+		return cmp.Or(s.Clients.Count, 1)
+	}
+	return cmp.Or(s.Clients.Count, 3)
 }
 
 const linearizability = "linearizability"
@@ -64,6 +80,7 @@ func (s *Spec) weather() trial.Weather {
 func (s *Spec) adjust(c *sim.Config, _ uint64) {
 	// A slow disk would delay a node's outputs, and properties would see its memory ahead of them.
 	c.Disk, c.Requests = sim.DiskLaw{}, s.Requests
+	c.Budget.Events = maxEvents
 	c.Faults = slices.DeleteFunc(c.Faults, func(f sim.Fault) bool {
 		return f.Kind == sim.FaultCrash && s.rules().Spares(f.Node) || f.Kind == sim.FaultRestart && s.Faults.Permanent
 	})
@@ -83,7 +100,7 @@ func (s *Spec) adjust(c *sim.Config, _ uint64) {
 // nodes returns the function that makes the processes of a schedule.
 func (s *Spec) nodes(c sim.Config) func(sim.ID) sim.Node {
 	if s.Clients == nil {
-		return s.New
+		return s.newNode
 	}
 	return restrict.TrialNodes.(func(trial.Service, sim.Config) func(sim.ID) sim.Node)(s.service(), c)
 }

@@ -136,7 +136,7 @@ func TestSettingsWithoutEffectAreRefused(t *testing.T) {
 		"on a single node":         func(s *simtest.Spec) { s.Nodes, s.Faults.Partitions = 1, 1 },
 		"probability from 0 to 1":  func(s *simtest.Spec) { s.Faults.Loss = 10 },
 		"after the faults":         func(s *simtest.Spec) { s.Requests = []sim.Request{{When: sim.When{At: time.Hour}}} },
-		"no effect with Clients":   func(s *simtest.Spec) { s.Duration, s.Clients = time.Second, &simtest.Clients{} },
+		"give the unit":            func(s *simtest.Spec) { s.Duration = 30 },
 		"by which no run is judge": func(s *simtest.Spec) { s.Clients = &simtest.Clients{Properties: []string{"linearisability"}} },
 		"Bounds.Duplicates has no": func(s *simtest.Spec) { s.Exhaustive = &simtest.Bounds{Duplicates: 1} },
 		"Spec.Timed is set":        func(s *simtest.Spec) { s.Timed, s.Exhaustive = true, &simtest.Bounds{} },

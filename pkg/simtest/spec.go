@@ -13,10 +13,11 @@
 // Check replays the failures that it has saved before, and then makes a fixed number of runs.
 // It shrinks a run that fails, prints it as a diagram, saves it under testdata, and writes a
 // page on which you can step through it. A test also fails if a requested kind of fault has
-// never happened, so a pass means that everything was tried.
+// never happened, or if a sample of the runs shows that the nodes share memory or are not
+// deterministic.
 //
 // Set [Spec.Clients] to test a replicated service for linearizability, and [Spec.Exhaustive]
-// to search all runs within bounds. Programs and notebooks call [Search].
+// to search all runs within bounds. Programs call [Search], and notebooks call nb.Search.
 package simtest
 
 import (
@@ -34,6 +35,9 @@ type Spec struct {
 	// everything that the node has not synced to its disk.
 	Nodes int
 	New   func(id sim.ID) sim.Node
+	// Twin, if not nil, makes the second twin of each node in [Faults.Byzantine] in place of New.
+	// Use it to give that twin another input, if the nodes do not get theirs from messages.
+	Twin func(id sim.ID) sim.Node
 	// Names, if not nil, has a name for each node.
 	Names []string
 	// Requests are messages from outside. In an exhaustive search, they may arrive at any time.
@@ -62,9 +66,12 @@ type Spec struct {
 	// Runs is the number of random runs. Zero means 1,000. Seed selects other runs.
 	Runs int
 	Seed uint64
-	// Duration is the virtual time during which faults happen. Zero means 4 s, which is the
-	// only choice with Clients. A run goes on without faults for half as long again, or for
-	// up to ten times as long if Eventually does not hold yet.
+	// Duration is the virtual time during which faults happen. It is also the most that an outage
+	// lasts, that a message is held back, and that a clock jumps. A run goes on without faults for
+	// half as long again, or for up to ten times as long if Eventually does not hold yet.
+	//
+	// Zero means 4 s. If the nodes set timers of more than 3 s, the search then waits longer for
+	// progress, and adds some longer runs.
 	Duration time.Duration
 	// Timed says that safety depends on the lengths of timers, as it does with leases. Otherwise
 	// a shrunk run may fire a timer early.
@@ -73,11 +80,13 @@ type Spec struct {
 	// Exhaustive, if not nil, searches all runs within the bounds instead of random ones. It
 	// can judge Eventually only in runs that come to rest, so random runs then check that too.
 	Exhaustive *Bounds
+
+	slow slowTimer // set by adapt
 }
 
 // State is a view of all processes between two events. Node returns nil while a node is down,
-// so a property must call Up first if there are crashes. A property must only read the state.
-// An exhaustive search calls it concurrently.
+// so a property must call Up first if there are crashes. A property must only read the state,
+// and must remember nothing between calls; Outputs holds the past. An exhaustive search calls it concurrently.
 type State = explore.State
 
 // Faults limits what goes wrong in one run.
@@ -91,6 +100,12 @@ type Faults struct {
 	Loss, Duplication, Reordering float64
 	// Drift is the largest drift of a clock, such as 500 * sim.PPM.
 	Drift sim.Rate
+	// ClockJumps is the largest number of times that a node's Env.Now jumps ahead or back.
+	ClockJumps int
+	// Byzantine lists the nodes that equivocate. Each runs as two copies of your node, called
+	// twins, and the search chooses whom each twin talks to and when they fall silent. These nodes
+	// cooperate, never crash and have no outputs. A property recognises the others with [Honest].
+	Byzantine sim.Group
 
 	// Exempt lists the nodes that never crash.
 	Exempt sim.Group
@@ -116,7 +131,8 @@ type Clients struct {
 	// answer is a consensus.Value with the value of the key after the command.
 	Command func(client int, op uint64) any
 	Model   check.Model
-	// Byzantine lists the servers of which nothing is required.
+	// Byzantine lists the servers of which nothing is required, because New makes them
+	// misbehave. Those in [Faults.Byzantine] need not be listed.
 	Byzantine sim.Group
 	// Replies, if not zero, makes a client ask all servers and wait for so many equal answers.
 	Replies int

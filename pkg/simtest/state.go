@@ -3,6 +3,7 @@ package simtest
 import (
 	"fmt"
 	"maps"
+	"runtime"
 	"slices"
 	"strconv"
 	"sync/atomic"
@@ -82,6 +83,9 @@ func (s *Spec) judge(name string, property func(State) error, w *sim.World) (err
 			advice := "fix the property"
 			if !s.allUp(started{w}) {
 				advice = "State.Node is nil while a node is down, so call State.Up first"
+			}
+			if _, asserts := r.(*runtime.TypeAssertionError); asserts && !s.allHonest(w) {
+				advice = "a Byzantine node is not of your type, so call State.Up and simtest.Honest first"
 			}
 			err = propertyPanic(fmt.Sprintf("Spec.%s panicked (%v)%s: %s", name, r, lines.PanicPlace(), advice))
 		}

@@ -7,9 +7,9 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/check"
-	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -28,6 +28,8 @@ func (s *Spec) validate() error {
 		return errors.New("Faults.Reordering has no effect on links that are FIFO: leave out that or Spec.FIFO")
 	case s.Runs < 0 || s.Duration < 0:
 		return errors.New("Spec.Runs or Spec.Duration is negative: use 0 for the default")
+	case s.Duration > maxDuration || s.Duration > 0 && s.Duration < time.Microsecond:
+		return fmt.Errorf("Spec.Duration is %v: use up to a year, and give the unit, as in 30 * time.Second", s.Duration)
 	}
 	for _, name := range slices.Sorted(maps.Keys(s.Sometimes)) {
 		if s.Sometimes[name] == nil {
@@ -39,7 +41,7 @@ func (s *Spec) validate() error {
 			return fmt.Errorf("Spec.Requests[%d] comes at %v, after the faults have ended at %v: send it earlier, or raise Spec.Duration", i, r.At, s.duration())
 		}
 	}
-	return cmp.Or(s.Faults.validate(s.Nodes), s.validateClients(), s.validateBounds())
+	return cmp.Or(s.Faults.validate(s.Nodes), s.validateByzantine(), s.validateClients(), s.validateBounds())
 }
 
 func (f *Faults) validate(nodes int) error {
@@ -54,14 +56,31 @@ func (f *Faults) validate(nodes int) error {
 		}
 	}
 	switch {
-	case min(f.Crashes, f.Partitions, f.Pauses, f.MaxDown) < 0 || f.Drift < 0:
-		return errors.New("one of Faults.Crashes, Partitions, Pauses, MaxDown and Drift is negative: use 0 or more")
+	case min(f.Crashes, f.Partitions, f.Pauses, f.ClockJumps, f.MaxDown) < 0 || f.Drift < 0:
+		return errors.New("one of Faults.Crashes, Partitions, Pauses, ClockJumps, MaxDown and Drift is negative: use 0 or more")
 	case f.Crashes == 0 && (len(f.Exempt) > 0 || f.Permanent || f.MaxDown > 0):
 		return errors.New("Faults.Exempt, Permanent and MaxDown have no effect without crashes: set Faults.Crashes")
 	case f.Crashes > 0 && len(slices.Compact(slices.Sorted(slices.Values(f.Exempt)))) == nodes:
 		return errors.New("Faults.Crashes has no effect, because all nodes are exempt: remove one from Faults.Exempt")
 	case f.Partitions > 0 && nodes == 1:
 		return errors.New("Faults.Partitions has no effect on a single node: use Faults.Loss for its clients' messages")
+	}
+	return nil
+}
+
+func (s *Spec) validateByzantine() error {
+	byzantine := s.Faults.Byzantine
+	for i, id := range byzantine {
+		if id < 0 || int(id) >= s.Nodes || slices.Contains(byzantine[:i], id) {
+			return fmt.Errorf("Faults.Byzantine is %v: use IDs from 0 to %d, each at most once", byzantine, s.Nodes-1)
+		}
+	}
+	switch {
+	case len(byzantine) == 0: // Spec.Twin may stay, so that a control experiment changes only one line
+	case len(byzantine) == s.Nodes:
+		return errors.New("Faults.Byzantine contains every node, so there is nothing to check: leave one honest")
+	case s.Exhaustive != nil:
+		return errExhaustiveTwins
 	}
 	return nil
 }
@@ -75,8 +94,6 @@ func (s *Spec) validateClients() error {
 		return errors.New("Clients.Count or Clients.Operations is negative: use 0 for the default")
 	case c.Model.Apply != nil && c.Command == nil:
 		return errors.New("Clients.Model is set without Clients.Command: give the commands that the model understands")
-	case s.duration() != trial.Calm:
-		return fmt.Errorf("Spec.Duration has no effect with Clients, whose faults end at %v: leave it out", trial.Calm)
 	case s.Eventually != nil && len(c.Properties) > 0 && !slices.Contains(c.Properties, check.Termination):
 		return errors.New(`Spec.Eventually is checked with "termination": add that to Clients.Properties`)
 	}

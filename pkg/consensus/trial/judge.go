@@ -69,7 +69,7 @@ func (j *judge) answered() bool {
 // waited says whether the wait for answers is over.
 func (j *judge) waited(calm time.Duration) bool {
 	now := j.world.Now()
-	return now > calm+grace || now > calm && j.answered()
+	return now > calm+j.service.scale.deadline(grace) || now > calm && j.answered()
 }
 
 // also is what Service.Also says, if there is one.
@@ -144,7 +144,7 @@ func (j *judge) termination(calm time.Duration, operations []sim.Operation) chec
 	v := holding("termination")
 	for i, o := range operations {
 		if o.Pending {
-			violate(&v, "%s, although all faults were over at %v and the run continued for another %v.", check.Say(o), calm, grace)
+			violate(&v, "%s, although all faults were over at %v and the run continued for another %v.", check.Say(o), calm, j.service.scale.deadline(grace))
 			v.Offending = i
 		}
 	}
@@ -153,7 +153,7 @@ func (j *judge) termination(calm time.Duration, operations []sim.Operation) chec
 	}
 	for id := range sim.ID(j.service.Servers) {
 		if last, behind := j.progress(id); behind && j.world.Up(id) {
-			violate(&v, "Server %d has only delivered up to entry %d, while others have reached entry %d, even %v after the last answer.", id, last, j.highest, settling)
+			violate(&v, "Server %d has only delivered up to entry %d, while others have reached entry %d, even %v after the last answer.", id, last, j.highest, j.service.scale.deadline(settling))
 		}
 	}
 	return v

@@ -34,25 +34,26 @@ type monitor struct {
 
 // run says what goes wrong. Unless it ends early, it is the same run as that of finish.
 func (m *monitor) run() error {
-	w := m.world
-	m.advance(Calm)
-	stop := w.RunUntil(func(*sim.World) bool { return m.broken() || m.look() || m.waited(Calm) })
+	w, calm := m.world, m.service.scale.calm()
+	m.advance(calm)
+	stop := w.RunUntil(func(*sim.World) bool { return m.broken() || m.look() || m.waited(calm) })
 	if stop.Err == nil {
-		stop = m.advance(settling)
+		stop = m.settle(m.advance)
 	}
 	if m.ended || stop.Why == sim.Failed {
 		return cmp.Or(stop.Err, m.failure)
 	}
-	return unmet(append(m.verdicts(Calm), m.also()...))
+	return unmet(append(m.verdicts(calm), m.also()...))
 }
 
 // advance lets that much time pass, unless the run ends first.
 func (m *monitor) advance(d time.Duration) (stop sim.Stop) {
-	for ; d > 0 && stop.Err == nil && !m.look(); d -= stride {
+	step := max(stride, d/(Calm/stride))
+	for ; d > 0 && stop.Err == nil && !m.look(); d -= step {
 		if m.invariant == nil { // a run without a condition is faster
-			stop = m.world.Run(stride)
+			stop = m.world.Run(min(step, d))
 		} else {
-			stop = m.world.RunWithin(stride, func(*sim.World) bool { return m.broken() })
+			stop = m.world.RunWithin(min(step, d), func(*sim.World) bool { return m.broken() })
 		}
 	}
 	return stop
@@ -74,7 +75,7 @@ func (m *monitor) look() bool {
 	m.answered()
 	mayEnd := w.Now() >= m.least && !m.doubted
 	done := mayEnd && m.returned >= m.service.pace.working(m.service.Clients)*m.service.Operations
-	waited := w.Now() > Calm+settling && !m.service.awaits()
+	waited := w.Now() > m.service.scale.calm()+m.service.scale.deadline(settling) && !m.service.awaits()
 	spent := m.limit > 0 && w.Steps() >= m.limit || waited
 	if m.ended || !done && !spent && m.followed == len(w.Outputs()) {
 		return m.ended

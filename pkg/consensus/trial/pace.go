@@ -48,13 +48,14 @@ type paced struct {
 	sim.Node
 	client  *sim.Client // within the Node
 	retry   time.Duration
+	scale   timescale
 	late    bool
 	retries int // of the present operation
 }
 
 func (p *paced) Start(env sim.Env) {
 	if p.late {
-		env.SetTimer("begin", Calm)
+		env.SetTimer("begin", p.scale.calm())
 		return
 	}
 	p.Node.Start(env)
@@ -66,7 +67,7 @@ func (p *paced) Timer(env sim.Env, name string) {
 		p.Node.Start(env)
 		return
 	case "retry":
-		p.client.Timeout = min(p.retry<<min(p.retries, 8), patience)
+		p.client.Timeout = min(p.retry<<min(p.retries, 8), p.scale.timeout(patience))
 		p.retries++
 	default:
 		p.client.Timeout, p.retries = p.retry, 0

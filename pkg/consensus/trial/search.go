@@ -59,7 +59,7 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 	s, workload := s.searched()
 	offered := slices.Clone(builtIn)
 	s.offered = &offered
-	system := explore.System{Crashes: s.Weather.Crashes, Pauses: s.Weather.Pauses, Cuts: s.Weather.Cuts, Most: s.Weather.Most, Calm: Calm, Properties: byProperty}
+	system := explore.System{Crashes: s.Weather.Crashes, Pauses: s.Weather.Pauses, Cuts: s.Weather.Cuts, Most: s.Weather.Most, Calm: s.scale.calm(), Properties: byProperty}
 	variants, first := []variant{storm}, max(o.First, 1)
 	later := variants
 	if len(s.Tactics) > 0 {
@@ -79,6 +79,7 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 		if v = variants[(seed-first)%uint64(len(variants))]; seed-first >= commonRuns {
 			v = later[(seed-first)%uint64(len(later))]
 		}
+		v = s.scale.stretchVariant(v)
 		current, s.Command = seed, s.seeded(seed).Command
 		c := v.config(&s, seed)
 		s.pace, c.Workload = v.pace, v.mark(s.label(workload, seed))
@@ -91,7 +92,7 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 		if o.Aim {
 			err = m.run()
 		} else {
-			report, failure := m.finish(Calm)
+			report, failure := m.finish(s.scale.calm())
 			err = cmp.Or(failure, unmet(report.Verdicts))
 		}
 		if err != nil && !m.ended {

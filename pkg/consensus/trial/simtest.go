@@ -2,16 +2,18 @@ package trial
 
 import (
 	"context"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/explore"
 	"github.com/faultline-go/faultline/pkg/internal/restrict"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Package simtest needs two functions that are not part of this package's API.
+// Package simtest needs some functions that are not part of this package's API.
 func init() {
 	restrict.TrialNodes = nodesOf
 	restrict.TrialStates = states
+	restrict.TrialStretch = func(s *Service, faults, waits time.Duration) { s.scale = timescale{faults, waits} }
 }
 
 func nodesOf(s Service, c sim.Config) func(sim.ID) sim.Node {

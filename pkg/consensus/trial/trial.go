@@ -100,7 +100,8 @@ type Service struct {
 	// except New, Properties and Timed are then ignored.
 	Once *Once
 
-	pace    pace      // of the clients
+	pace    pace // of the clients
+	scale   timescale
 	offered *[]string // in a Search, the properties of all verdicts so far
 }
 
@@ -166,7 +167,7 @@ func Replay(s Service, c sim.Config) (Report, error) {
 	if c.Budget.Time > 0 && marked(c) {
 		return s.cutShort(c)
 	}
-	return s.perform(c, Calm)
+	return s.perform(c, s.scale.calm())
 }
 
 func run(s Service, seed uint64, record sim.Recording) (Report, error) {
@@ -204,7 +205,7 @@ func (j *judge) finish(calm time.Duration) (Report, error) {
 	stop := w.RunUntil(func(*sim.World) bool { return j.waited(calm) })
 	report.Ended = w.Now()
 	if stop.Err == nil {
-		stop = w.Run(settling)
+		stop = j.settle(w.Run)
 	}
 	if stop.Why == sim.Failed {
 		return report, stop.Err
@@ -244,7 +245,7 @@ func (s *Service) node(id sim.ID) sim.Node {
 	client := int(id) - s.nodes()
 	c := &sim.Client{
 		Operations: uint64(s.Operations), Answer: consensus.Answered, To: sim.ID(client % s.Servers), Next: true,
-		Timeout: patience, Think: sim.Exponential(200 * time.Millisecond),
+		Timeout: s.scale.timeout(patience), Think: sim.Exponential(s.scale.stretch(200 * time.Millisecond)),
 		Request: func(op uint64) any { return consensus.Request{Op: op, Command: s.Command(client, op)} },
 	}
 	var node sim.Node = c
@@ -254,6 +255,6 @@ func (s *Service) node(id sim.ID) sim.Node {
 	if s.pace == (pace{}) {
 		return node
 	}
-	c.Timeout, c.Think = s.pace.retry, sim.Exponential(s.pace.think)
-	return &paced{Node: node, client: c, retry: s.pace.retry, late: client >= s.pace.clients}
+	c.Timeout, c.Think = s.scale.timeout(s.pace.retry), sim.Exponential(s.scale.stretch(s.pace.think))
+	return &paced{Node: node, client: c, scale: s.scale, retry: c.Timeout, late: client >= s.pace.clients}
 }

@@ -36,6 +36,7 @@ func (n network) config(s *Service, seed uint64) sim.Config {
 		w.Crashes, w.Pauses, w.Cuts = 0, 0, 0
 	}
 	c := w.Config(seed, s.nodes(), s.Clients)
+	s.scale.stretchFaults(&c)
 	if aimed {
 		c.Link = sim.Link{Latency: latency(n.latency), Loss: n.loss * w.Loss, Duplicate: n.duplicate * w.Duplicate, Reorder: w.Reorder}
 	}

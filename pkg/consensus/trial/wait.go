@@ -16,20 +16,21 @@ import (
 func (s Service) shrinkWait(c sim.Config, property string) sim.Config {
 	c.Budget.Time, c.Record = 0, 0
 	c.Faults, c.Requests = slices.Clone(c.Faults), slices.Clone(c.Requests)
+	end := s.scale.calm()
 	var calm []sim.Fault
 	var late []sim.Request
 	for i := range c.Faults {
-		if c.Faults[i].Step = 0; c.Faults[i].At >= Calm {
+		if c.Faults[i].Step = 0; c.Faults[i].At >= end {
 			calm = append(calm, c.Faults[i])
 		}
 	}
 	for i := range c.Requests {
-		if c.Requests[i].Step = 0; c.Requests[i].At >= Calm {
+		if c.Requests[i].Step = 0; c.Requests[i].At >= end {
 			late = append(late, c.Requests[i])
 		}
 	}
-	c.Faults = slices.DeleteFunc(c.Faults, func(f sim.Fault) bool { return f.At >= Calm })
-	c.Requests = slices.DeleteFunc(c.Requests, func(r sim.Request) bool { return r.At >= Calm })
+	c.Faults = slices.DeleteFunc(c.Faults, func(f sim.Fault) bool { return f.At >= end })
+	c.Requests = slices.DeleteFunc(c.Requests, func(r sim.Request) bool { return r.At >= end })
 	whole := func(c sim.Config) sim.Config {
 		gone := func(id sim.ID) bool { return int(id) >= c.Nodes+c.Clients }
 		c.Faults, c.Requests = slices.Clone(c.Faults), slices.Concat(c.Requests, late)
@@ -52,7 +53,7 @@ func (s Service) shrinkWait(c sim.Config, property string) sim.Config {
 		return errViolated
 	}
 	c = explore.Shrink(c, run)
-	if pinned, err := sim.Pin(c, s.Node, Calm-1); err == nil && run(pinned) != nil {
+	if pinned, err := sim.Pin(c, s.Node, end-1); err == nil && run(pinned) != nil {
 		c = explore.Shrink(pinned, run)
 	}
 	return whole(c)

@@ -16,6 +16,12 @@ type Rules struct {
 
 	// Invariant, if not nil, is called after every event of a run of trial.Search. Its error ends the run.
 	Invariant func(*sim.World) error
+	// Adjust, if not nil, changes each run of a random search, after its kind has been chosen.
+	Adjust func(c *sim.Config, seed uint64)
+	// Passed, if not nil, sees the n-th run of a random search unless it has failed. Its error ends the search.
+	Passed func(w *sim.World, n int) error
+	// LongFaults lets the faults of some random runs last until the calm.
+	LongFaults bool
 
 	// The remaining rules apply to explore.States.
 	ReliableClients bool   // clients never crash
@@ -52,4 +58,7 @@ var (
 	// (explore.Verdict, error). It searches all runs within the bounds, after the last argument
 	// has adjusted the Space.
 	TrialStates any
+	// TrialStretch is a func(s *trial.Service, faults, waits time.Duration). It lets the faults end
+	// at another time than trial.Calm, and stretches the deadlines by the longer of the two times.
+	TrialStretch any
 )

@@ -1,0 +1,147 @@
+package simtest
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/explore"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// coverage adds up what the runs of a random search have tried.
+type coverage struct {
+	auditor
+	conditions conditions
+	active     bool // something has happened after the nodes have started
+	runs       int
+	events     uint64
+	answered   int
+	faults     map[string]int
+	longest    time.Duration // of the outages that have ended
+	lastEnd    time.Duration // of the longest run
+	first      sim.Config    // the first run that has passed
+	notes      []string
+}
+
+// The kinds of faults that package explore does not count.
+const clockJumps, equivocations = "clock jumps", "equivocations"
+
+func (s *Spec) newCoverage() *coverage {
+	return &coverage{auditor: auditor{timers: timers{}}, conditions: s.conditions(), faults: map[string]int{}}
+}
+
+// addRun counts a run that has passed, and audits it if it is in the sample.
+func (c *coverage) addRun(s *Spec, w *sim.World, n int) error {
+	if w.Stats().Events >= maxEvents {
+		return errTooLong
+	}
+	if c.first.Nodes == 0 {
+		c.first = w.Schedule()
+		c.first.Budget.Time = max(w.Now(), 1)
+	}
+	c.events, c.lastEnd = c.events+w.Stats().Events, max(c.lastEnd, w.Now())
+	faults := w.Trace().Faults
+	c.faults[clockJumps] += countFaults(faults, sim.FaultClockStep)
+	for _, o := range outages(faults) {
+		c.longest = max(c.longest, o.until-o.At)
+	}
+	for id := range sim.ID(s.Nodes) {
+		if node := twinsOf(w, id); node != nil {
+			c.faults[equivocations] += node.Log().Equivocations()
+			continue
+		}
+		for _, t := range w.Timers(id) {
+			if left := t.Due - w.Now(); left > s.duration() {
+				c.timers.note(t.Name, left)
+			}
+		}
+	}
+	if !isAudited(n) {
+		return nil
+	}
+	return c.audit(s, w.Schedule(), w.Now())
+}
+
+func (c *coverage) addSearch(found explore.Findings) {
+	c.runs += found.Runs
+	c.answered += found.Reached.Answered
+	for kind, n := range found.Reached.Faults {
+		c.faults[kind] += n
+	}
+}
+
+// result describes a search in which no run has failed.
+func (c *coverage) result(s *Spec) Result {
+	counts, missing := c.countFaults(s.Faults)
+	missing = slices.Concat(missing, c.conditions.unmet(), s.unread())
+	tried := cmp.Or(strings.Join(counts, ", "), "no faults")
+	if s.Clients != nil {
+		tried += fmt.Sprintf("; %d operations were answered", c.answered)
+	}
+	if s.Clients != nil && c.answered == 0 {
+		missing = append(missing, "no client gets an answer")
+	} else if !c.active {
+		missing = append(missing, "nothing happens after the nodes have started")
+	}
+	summary := fmt.Sprintf("%d runs passed, with %s", c.runs, tried)
+	return Result{Err: untested(missing), summary: summary, runs: c.runs, tried: tried, limits: c.limits(s)}
+}
+
+// countFaults counts the faults that have happened, and lists the requested ones that have not.
+func (c *coverage) countFaults(f Faults) (counts, missing []string) {
+	const raise = "raise it or Spec.Runs, or leave it out"
+	for _, kind := range []struct {
+		name, field string
+		requested   bool
+		advice      string
+	}{
+		{"crashes", "Crashes", f.Crashes > 0, raise},
+		{"partitions", "Partitions", f.Partitions > 0, raise},
+		{"pauses", "Pauses", f.Pauses > 0, raise},
+		{clockJumps, "ClockJumps", f.ClockJumps > 0, raise},
+		{"lost messages", "Loss", f.Loss > 0, raise},
+		{"duplicated messages", "Duplication", f.Duplication > 0, raise},
+		{"reordered messages", "Reordering", f.Reordering > 0, raise},
+		{equivocations, "Byzantine", len(f.Byzantine) > 0,
+			"the twins never equivocated: choose a node that proposes, or give one twin another input with Spec.Twin"},
+	} {
+		if n := c.faults[kind.name]; n > 0 {
+			counts = append(counts, fmt.Sprint(n, " ", kind.name))
+		} else if kind.requested {
+			missing = append(missing, fmt.Sprintf("Faults.%s has had no effect on any run (%s)", kind.field, kind.advice))
+		}
+	}
+	return counts, missing
+}
+
+// limits returns a clause for each thing that a reader must know to judge a pass.
+func (c *coverage) limits(s *Spec) []string {
+	list := slices.Clone(c.notes)
+	if c.longest > 0 {
+		list = append(list, fmt.Sprintf("the longest outage lasted %v (raise Spec.Duration for longer ones)", round(c.longest)))
+	}
+	long := c.timers.longerThan(s.duration())
+	for _, t := range long[max(len(long)-3, 0):] {
+		consequence := "no fault lasted that long"
+		if t.length > c.lastEnd {
+			consequence = "no run lasted until it fired"
+		}
+		list = append(list, fmt.Sprintf("never reached: the timer %q was set for %v, and %s (raise Spec.Duration)",
+			t.name, round(t.length), consequence))
+	}
+	if c.harmless != nil {
+		list = append(list, fmt.Sprintf("Config.Check objects, although copying all messages changed none of the sampled runs: %v", c.harmless))
+	}
+	return list
+}
+
+// untested returns the error of a search that has found no violation, but has left something out.
+func untested(missing []string) error {
+	if len(missing) == 0 {
+		return nil
+	}
+	return fmt.Errorf("no run has failed, but the test is incomplete: %s", strings.Join(missing, "; "))
+}

@@ -1,0 +1,188 @@
+package simtest
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+
+	"github.com/faultline-go/faultline/pkg/export"
+	"github.com/faultline-go/faultline/pkg/internal/twins"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// diagramRows is how many events a diagram shows, apart from boots and faults.
+const diagramRows = 50
+
+// describe returns the violation of a recorded run, its faults in words, and a diagram.
+func (r *run) describe() string {
+	var b strings.Builder
+	fmt.Fprintf(&b, "%v\n\n%s\n\n", r.err, strings.Join(r.faultsInWords(), "\n"))
+	trace := r.withTwinsApart(r.trace())
+	trace.Events = slices.DeleteFunc(trace.Events, hasNoRow)
+	trace.Events = r.withPartitions(trace.Events)
+	if len(trace.Events) > diagramRows*3/2 {
+		trace.Events = r.excerpt(trace.Events)
+	}
+	// A run in which nothing has happened has no diagram, and that is the only possible error.
+	_ = export.Ladder(&b, trace, len(trace.Events), max(120, 30+16*len(trace.Names)))
+	return strings.TrimRight(b.String(), "\n")
+}
+
+func hasNoRow(e sim.Event) bool {
+	switch e.Kind {
+	case sim.EventSend, sim.EventDuplicate, sim.EventSync, sim.EventStatus, sim.EventFault:
+		return true
+	}
+	return false
+}
+
+// withPartitions adds rows for the partitions. The trace's own rows have IDs in place of names,
+// and include the heal with which every run ends its faults.
+func (r *run) withPartitions(rows []sim.Event) []sim.Event {
+	n := narrator{recorded: r.trace()}
+	var added []sim.Event
+	for _, o := range outages(r.faults) {
+		if !cuts(o.Fault) {
+			continue
+		}
+		links := fmt.Sprintf("partition: %s | %s", n.group(o.A), n.group(o.B))
+		if o.Kind == sim.FaultOneWay {
+			links = fmt.Sprintf("cut from %s to %s", n.group(o.A), n.group(o.B))
+		}
+		if added = append(added, remark(o.At, links)); o.until > 0 {
+			added = append(added, remark(o.until, "end of the "+links))
+		}
+	}
+	rows = append(added, rows...)
+	slices.SortStableFunc(rows, func(a, b sim.Event) int { return cmp.Compare(a.At, b.At) })
+	return rows
+}
+
+// excerpt returns the rows that lead up to the violation or to the end of progress. It also keeps
+// all boots and faults, so that every process has a column, and it marks the gaps.
+func (r *run) excerpt(rows []sim.Event) (kept []sim.Event) {
+	end := len(rows)
+	if r.lacksProgress() {
+		stall := r.stall()
+		if i := slices.IndexFunc(rows, func(e sim.Event) bool { return e.At > stall }); i >= 0 {
+			rows = slices.Insert(rows, i, remark(stall, "progress stops here"))
+			end = i + diagramRows/5
+		}
+	}
+	always := []sim.EventKind{sim.EventStart, sim.EventCrash, sim.EventPause, sim.EventResume, sim.EventClock, sim.EventFault}
+	gap := 0
+	closeGap := func(next int) {
+		if gap > 3 {
+			kept = append(kept, remark(rows[next-gap].At, fmt.Sprint(gap, " events are left out")))
+		} else {
+			kept = append(kept, rows[next-gap:next]...)
+		}
+		gap = 0
+	}
+	for i, e := range rows {
+		if i >= end-diagramRows && i < end || slices.Contains(always, e.Kind) {
+			closeGap(i)
+			kept = append(kept, e)
+		} else {
+			gap++
+		}
+	}
+	closeGap(len(rows))
+	return kept
+}
+
+// remark returns a row with a text across the columns.
+func remark(at time.Duration, text string) sim.Event {
+	return sim.Event{At: at, Kind: sim.EventFault, Node: sim.Outside, Peer: sim.Outside, Text: text}
+}
+
+// stall returns the last time at which something new happened: an output, the start of an outage,
+// a loss, a new kind of message, or a status that its node had not had before. Digits in a status do
+// not count, because a protocol that is stuck often goes on counting rounds.
+func (r *run) stall() (last time.Duration) {
+	type novelty struct {
+		node sim.ID
+		kind sim.EventKind
+		text string
+	}
+	seen := map[novelty]bool{}
+	for _, e := range r.trace().Events {
+		n := novelty{node: e.Node, kind: e.Kind}
+		switch _, asks := e.Value.(sim.Invoke); {
+		case e.Kind == sim.EventCrash, e.Kind == sim.EventOutput && !asks:
+			last = e.At
+			continue
+		case e.Kind == sim.EventStatus:
+			n.text = strings.Join(strings.FieldsFunc(e.Text, unicode.IsDigit), "")
+		case e.Kind == sim.EventDeliver:
+			n.node, n.text = sim.Outside, kindOf(e.Value)
+		default:
+			continue
+		}
+		if !seen[n] {
+			seen[n], last = true, e.At
+		}
+	}
+	for _, o := range outages(r.faults) {
+		last = max(last, o.At)
+	}
+	return max(last, r.lastLoss)
+}
+
+// withTwinsApart returns the trace with a process for each twin of Faults.Byzantine. The twins
+// of sim.Twins keep no log of who did what, so they share a process.
+func (r *run) withTwinsApart(t *sim.Trace) *sim.Trace {
+	apart := &sim.Trace{}
+	column, logs := map[sim.ID]sim.ID{sim.Outside: sim.Outside}, map[sim.ID]*twins.Log{}
+	for i, name := range t.Names {
+		id := sim.ID(i)
+		column[id] = sim.ID(len(apart.Names))
+		if node := twinsOf(r.world, id); node != nil {
+			logs[id] = new(node.Log())
+			apart.Names = append(apart.Names, name+" twin A", name+" twin B")
+		} else if !Honest(r.world, id) {
+			apart.Names = append(apart.Names, name+" (twins)")
+		} else {
+			apart.Names = append(apart.Names, name)
+		}
+	}
+	sender := map[sim.MessageName]sim.ID{} // 1 for a message of a twin B
+	for _, e := range t.Events {
+		log, sides := logs[e.Node], [2]bool{true, false}
+		switch {
+		case log == nil:
+		case e.Kind == sim.EventSend && len(log.Senders) > 0:
+			sender[e.Message], log.Senders = sim.ID(log.Senders[0]), log.Senders[1:]
+		case e.Kind == sim.EventDeliver:
+			sides, log.Heard = log.Heard[0], log.Heard[1:]
+		case e.Kind == sim.EventDrop:
+			sides = [2]bool{sender[e.Message] == 0, sender[e.Message] == 1}
+		default:
+			sides, e.Text = sidesOf(e.Text)
+		}
+		e.Node, e.Peer, e.Value = column[e.Node], column[e.Peer], twins.Content(e.Value)
+		if e.Kind == sim.EventDeliver {
+			e.Peer += sender[e.Message]
+		}
+		for _, acts := range sides {
+			if acts {
+				apart.Events = append(apart.Events, e)
+			}
+			e.Node++
+		}
+	}
+	return apart
+}
+
+// sidesOf removes the prefix that sim.Twins gives to a twin's timers, keys and notes.
+func sidesOf(text string) (sides [2]bool, rest string) {
+	for side, prefix := range []string{"a/", "b/"} {
+		if rest, found := strings.CutPrefix(text, prefix); found {
+			return [2]bool{side == 0, side == 1}, strings.TrimSpace(rest)
+		}
+	}
+	return [2]bool{true, true}, text
+}

@@ -1,0 +1,103 @@
+package simtest
+
+import (
+	"context"
+	"fmt"
+	"reflect"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/claim"
+	"github.com/faultline-go/faultline/pkg/internal/convert"
+	"github.com/faultline-go/faultline/pkg/internal/twins"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// OnWorld lets a cluster judge one of a Spec's properties, on the same states as a search:
+//
+//	nb.Property{Name: "Agreement", Check: simtest.OnWorld(agreement)}
+func OnWorld(property func(State) error) func(*sim.World) error {
+	return func(w *sim.World) error {
+		if booting(w) {
+			return nil
+		}
+		return property(started{w})
+	}
+}
+
+func init() { claim.Search = searchForNotebook }
+
+func searchForNotebook(argument any) (claim.Outcome, error) {
+	spec, is := argument.(Spec)
+	if !is {
+		return claim.Outcome{}, fmt.Errorf("its argument is a %T: give it a simtest.Spec", argument)
+	}
+	r, err := spec.search(context.Background())
+	if err != nil {
+		return claim.Outcome{}, err
+	}
+	if r.run != nil {
+		details := append(r.run.faultsInWords(), asSentence(r.summary))
+		return claim.Outcome{Headline: asSentence(r.Err.Error()), Details: details, Prepare: r.run.prepare}, nil
+	}
+	headline, details := "no counterexample within the bounds", strings.Split(r.summary, "\n")
+	if spec.Exhaustive == nil {
+		headline = fmt.Sprintf("no counterexample in %d runs. That is evidence, but not a proof", r.runs)
+		details = []string{"the runs had " + r.tried}
+	}
+	if r.Err != nil {
+		headline = r.Err.Error()
+	}
+	details = convert.All(append(details, r.limits...), asSentence)
+	return claim.Outcome{Passed: r.Err == nil, Headline: asSentence(headline), Details: details}, nil
+}
+
+// asSentence capitalises a clause, unless it begins with a name such as n0, and ends it with a full stop.
+func asSentence(clause string) string {
+	word, _, _ := strings.Cut(clause, " ")
+	if word != "" && strings.Trim(word, "abcdefghijklmnopqrstuvwxyz:") == "" {
+		clause = strings.ToUpper(clause[:1]) + clause[1:]
+	}
+	return strings.TrimSuffix(clause, ".") + "."
+}
+
+// prepare makes a viewer show the run. It opens at the violation, or where progress has stopped.
+func (r *run) prepare(view *cluster.Spec) {
+	failure := &cluster.Failure{At: r.end, Process: sim.Outside, Text: r.err.Error()}
+	if r.lacksProgress() {
+		failure.At = r.stall()
+		failure.Text = "Progress stops here. " + failure.Text
+	}
+	for _, e := range r.trace().Events { // the node that has acted last
+		if e.Node >= 0 && int(e.Node) < r.schedule.Nodes && e.Kind != sim.EventDrop && e.At <= failure.At {
+			failure.Process = e.Node
+		}
+	}
+	view.Config, view.NewNode, view.Failure, view.Duration = r.schedule, r.nodes, failure, max(r.end, 1)
+	view.Kind, view.Label = unwrapping(view.Kind, kindOf), unwrapping(view.Label, sim.Show)
+	if caption := view.Caption; caption != nil {
+		view.Caption = func(w *sim.World, id sim.ID) string {
+			if !Honest(w, id) {
+				return "Byzantine"
+			}
+			return caption(w, id)
+		}
+	}
+}
+
+// unwrapping returns a description of messages that hides the twins' own types from the user's one.
+func unwrapping(users, fallback func(any) string) func(any) string {
+	return func(message any) (text string) {
+		if _, directs := message.(twins.Audiences); directs {
+			return "the twins' audiences"
+		}
+		content := twins.Content(message)
+		if users != nil {
+			text = users(content)
+		}
+		if text == "" && reflect.TypeOf(content) != reflect.TypeOf(message) {
+			return fallback(content)
+		}
+		return text
+	}
+}

@@ -1,0 +1,47 @@
+package simtest_test
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/claim"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
+	"github.com/faultline-go/faultline/pkg/sim"
+	"github.com/faultline-go/faultline/pkg/simtest"
+	"github.com/faultline-go/faultline/pkg/simtest/testdata/redlock"
+)
+
+func TestOnePropertyServesASearchAndACluster(t *testing.T) {
+	spec := election(false)
+	spec.Faults.Crashes = 2
+	outcome, err := claim.Search(spec)
+	if err != nil || outcome.Prepare == nil {
+		t.Fatalf("%+v, %v", outcome, err)
+	}
+	var view cluster.Spec
+	outcome.Prepare(&view)
+	w, err := sim.New(view.Config, view.NewNode)
+	if err != nil {
+		t.Fatal(err)
+	}
+	check := simtest.OnWorld(spec.Invariant)
+	stop := w.RunUntil(func(w *sim.World) bool { return check(w) != nil })
+	if stop.Why != sim.Met || w.Now() != view.Failure.At {
+		t.Errorf("the debugger opens at %v, but the cluster ends at %v with %v", view.Failure.At, w.Now(), stop)
+	}
+}
+
+// BenchmarkSearch compares a search that passes with one that fails and shrinks.
+func BenchmarkSearch(b *testing.B) {
+	for _, fenced := range []bool{true, false} {
+		b.Run(fmt.Sprint("passes=", fenced), func(b *testing.B) {
+			spec := redlock.Spec(redlock.Options{TTL: time.Second, Fenced: fenced}, simtest.Faults{Pauses: 2})
+			for b.Loop() {
+				if r, err := simtest.Search(b.Context(), spec); err != nil || (r.Err == nil) != fenced {
+					b.Fatal(r, err)
+				}
+			}
+		})
+	}
+}
