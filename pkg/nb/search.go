@@ -1,0 +1,87 @@
+package nb
+
+import (
+	"fmt"
+	"html"
+	"strings"
+
+	"github.com/janpfeifer/gonb/gonbui/protocol"
+
+	"github.com/faultline-go/faultline/pkg/internal/claim"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/prints"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// Search looks for a run that violates a simtest.Spec. If it finds one, it lists that run's
+// faults, and opens the debugger at the violation. Otherwise it says what it has tried.
+//
+//	nb.Search(claim, nb.ClusterOptions{Picture: drawLogs})
+//
+// The options can be those of a [Cluster] of the same nodes. The ones that choose the opening
+// moment or offer moves do not apply. What the nodes print appears only in the debugger.
+func Search(spec any, options ...ClusterOptions) {
+	if live.Asked() {
+		return
+	}
+	if err := search(spec, options); err != nil {
+		fail(fmt.Errorf("nb.Search: %w", err))
+	}
+}
+
+func search(spec any, options []ClusterOptions) error {
+	if claim.Search == nil {
+		return fmt.Errorf("its argument is a %T: give it a simtest.Spec", spec)
+	}
+	view, err := clusterSpec(sim.Config{Nodes: cluster.MaxProcesses}, nil, options)
+	if err != nil {
+		return err
+	}
+	outcome, err := searchQuietly(spec)
+	if err != nil {
+		return err
+	}
+	send(outcomeCard(outcome))
+	if outcome.Prepare == nil {
+		return nil
+	}
+	view.Goal, view.Reached, view.Requests = "", nil, nil
+	view.At, view.Hold, view.MaxEvents = 0, false, 600
+	view.Title = "The counterexample"
+	outcome.Prepare(&view)
+	view.Failure.Stated = true
+	recording, err := cluster.Record(view)
+	if err != nil {
+		return err
+	}
+	send(cluster.Output[Output](recording.Forms()))
+	return nil
+}
+
+// searchQuietly discards what the nodes print in the search's thousands of runs.
+func searchQuietly(spec any) (claim.Outcome, error) {
+	if capture, err := prints.Start(); err == nil {
+		defer capture.Stop()
+	}
+	return claim.Search(spec)
+}
+
+func outcomeCard(o claim.Outcome) Output {
+	sign, colour := "?", "#e69f00"
+	if o.Passed {
+		sign, colour = "✓", "#009e73"
+	} else if o.Prepare != nil {
+		sign, colour = "✗", "#d55e00"
+	}
+	var card strings.Builder
+	fmt.Fprintf(&card, `<div style="border-left:4px solid %s;padding:4px 10px;overflow-wrap:anywhere">`, colour)
+	fmt.Fprintf(&card, `<b>%s %s</b><ul style="margin:4px 0">`, sign, html.EscapeString(o.Headline))
+	for _, detail := range o.Details {
+		fmt.Fprintf(&card, "<li>%s</li>", html.EscapeString(detail))
+	}
+	return Output{
+		protocol.MIMETextHTML:  card.String() + "</ul></div>",
+		protocol.MIMETextPlain: strings.Join(append([]string{o.Headline}, o.Details...), "\n- "),
+	}
+}
