@@ -49,7 +49,7 @@ func (s *state) lint(current *Cell) (notes []string) {
 		// Only our own front end gets them: nbgrader takes any warning for a failed check.
 		l.checks = s.complete && strings.Contains(current.Main.text, "nb.Card(")
 	}
-	for _, check := range []func(){l.vet, l.receivers, l.durations, l.divisions, l.powers, l.seeds, l.debugDirectives,
+	for _, check := range []func(){l.vet, l.receivers, l.durations, l.drifts, l.divisions, l.powers, l.seeds, l.debugDirectives,
 		l.ranges, l.rangeCopies, l.nilMaps, l.pointerCases, l.misnamedHandlers, l.charts, l.sharedControls} {
 		check()
 	}

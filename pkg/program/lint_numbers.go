@@ -33,6 +33,22 @@ func (l *linter) durations() {
 	})
 }
 
+// drifts warns about a number without a unit where a clock's drift is expected.
+func (l *linter) drifts() {
+	const rateType, ppm = "github.com/faultline-go/faultline/pkg/sim.Rate", 1000
+	l.syntax.Root().Inspect(nil, func(c inspector.Cursor) bool {
+		e, ok := c.Node().(ast.Expr)
+		if !ok || l.info.Types[e].Value == nil || qualifiedName(l.info.TypeOf(e)) != rateType || !l.isUntyped(e) {
+			return true
+		}
+		n, _ := constant.Int64Val(constant.ToInt(l.info.Types[e].Value))
+		if size := max(n, -n); size > 0 && size <= ppm && l.needsUnit(c, size) {
+			l.warn(e.Pos(), "`%s` is a drift of only %g ppm here: give it a unit, as in `%s*sim.PPM`.", l.source(e), float64(n)/ppm, l.factor(e))
+		}
+		return false
+	})
+}
+
 func nanoseconds(n int64) string {
 	if n == 1 {
 		return "1 nanosecond"

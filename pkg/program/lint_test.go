@@ -44,6 +44,8 @@ var warned = []struct{ cells, want string }{
 	{"type Stack[T any] []T\nfunc (s Stack[T]) push(x T) { s = append(s, x) }", "write `func (s *Stack[T]) push`"},
 
 	{"func wait(env sim.Env) { env.SetTimer(\"tick\", 200) }", "Line 1: `200` is a duration of 200 nanoseconds here: give it a unit, as in `200*time.Millisecond`."},
+	{"var slow = sim.Drift(-50)", "`-50` is a drift of only -0.05 ppm here: give it a unit, as in `-50*sim.PPM`."},
+	{"var fast = sim.Clock{RateUpTo: 100}", "`100*sim.PPM`"},
 	{"%%\ntime.Sleep(1)", "Line 2: `1` is a duration of 1 nanosecond here"},
 	{"%%\ntime.Sleep(time.Duration(5))", "`5*time.Millisecond`"},
 	{"const timeout = 100\n%%\ntime.Sleep(timeout + 50)", "`(timeout + 50)*time.Millisecond`"},
@@ -136,6 +138,7 @@ var notWarned = []string{
 
 	"func f(d time.Duration, n int) { d *= 2; d = d/4 + 1; time.Sleep(0); time.Sleep(-1); time.Sleep(2e9); time.Sleep(3*d + time.Duration(n)*time.Second); _ = d > 0 }",
 	"%%\nfor _, n := range []time.Duration{1, 2, 5} { time.Sleep(n * time.Millisecond) }\ntime.Sleep(time.Duration(3) * time.Second)\ntime.Sleep(200 * time.Nanosecond)",
+	"var a, b, c = sim.Drift(-50 * sim.PPM), sim.Drift(0), sim.Drift(sim.Rate(20) * sim.PPM / 2)",
 	"const n = 5\nvar a, b, c, d float64 = 1.0/3, 6/2, n/2, float64(1)/3\nvar majority = n/2 + 1\nvar half = time.Second*1/2",
 	"func f(i int, d, e time.Duration) float64 { return float64(i/3) + float64(d/e) }",
 
