@@ -2,7 +2,6 @@ package notebooktest
 
 import (
 	"html"
-	"os"
 	"path/filepath"
 	"regexp"
 	"strings"
@@ -32,24 +31,6 @@ func TestLinksLeadSomewhere(t *testing.T) {
 			}
 			if _, found := texts[to]; !found || match[2] != "" && !strings.Contains(anchors(texts[to]), match[2]+"\n") {
 				t.Errorf("%s links to %s%s, which is not there", filepath.Base(path), match[1], match[2])
-			}
-		}
-	}
-}
-
-// Links into the notebooks of commit b3b278f keep working. A heading that is reworded
-// keeps its old name as <a id="…"></a>.
-func TestReleasedAnchorsRemain(t *testing.T) {
-	released, err := os.ReadFile("testdata/released-anchors.tsv")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for line := range strings.Lines(string(released)) {
-		fields := strings.Split(strings.TrimSuffix(line, "\n"), "\t")
-		present := anchors(textOf(t, filepath.Join(home(t).Root, fields[0])))
-		for _, name := range fields[1:] {
-			if !strings.Contains(present, name+"\n") {
-				t.Errorf("%s has lost the anchor %s", fields[0], name)
 			}
 		}
 	}

@@ -1,0 +1,120 @@
+package notebooktest
+
+import (
+	"fmt"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+
+	"golang.org/x/tools/txtar"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/program/toolchain"
+)
+
+// searchLonger takes the place of nb.Search. It uses other seeds than the lesson.
+const searchLonger = `func searchLonger(spec simtest.Spec, _ ...nb.ClusterOptions) {
+	spec.Runs, spec.Seed = %d*cmp.Or(spec.Runs, 1000), %d
+	result, err := simtest.Search(context.Background(), spec)
+	if err != nil || result.Err != nil {
+		panic(fmt.Sprintln(err, result))
+	}
+}`
+
+// A cell whose ID begins with "claim" has a claim that must hold, also in many more runs.
+func TestLessonsKeepTheirClaims(t *testing.T) {
+	sample.Slow(t)
+	tools := packages(t)
+	for _, path := range lessons(t) {
+		for i, cell := range read(t, path).CodeCells() {
+			if !strings.HasPrefix(cell.ID, "claim") {
+				continue
+			}
+			t.Run(filepath.Base(path)+"/"+cell.ID, func(t *testing.T) {
+				cells := codeOf(t, path)[:i+1]
+				if !strings.Contains(cells[i], "nb.Search(") {
+					t.Fatal("the cell searches nothing")
+				}
+				cells[i] = fmt.Sprintf(searchLonger, sample.Size(40), sample.Seed(t)) + "\n" +
+					strings.ReplaceAll(cells[i], "nb.Search(", "searchLonger(")
+				program := programs(t, tools, cells)[i]
+				t.Parallel()
+				if shown, err := runProgram(t, tools, program); err != nil {
+					t.Errorf("%v: %.9000s", err, shown)
+				}
+			})
+		}
+	}
+}
+
+var directive = regexp.MustCompile(`(?m)^// (edit|cell|want|never): (.*)$`)
+
+// Each archive in testdata/conclusions has cases for the lesson of its name. A case is a last cell,
+// which panics if a conclusion of the lesson is false. It may have these lines:
+//
+//	// edit: OLD => NEW   changes the first OLD in the lesson's code; \n is a line break
+//	// cell: ID           runs that cell of the lesson instead
+//	// want: PATTERN      must match what the cell shows
+//	// never: PATTERN     must not
+//
+// The first case always runs, and the others are sampled.
+func TestLessonsConcludeWhatIsTrue(t *testing.T) {
+	sample.Slow(t)
+	tools := packages(t)
+	files, err := filepath.Glob("testdata/conclusions/*.txtar")
+	if err != nil || len(files) == 0 {
+		t.Fatalf("there are no archives (%v)", err)
+	}
+	for _, file := range files {
+		name := strings.TrimSuffix(filepath.Base(file), ".txtar")
+		t.Run(name, func(t *testing.T) {
+			archive, err := txtar.ParseFile(file)
+			if err != nil || len(archive.Files) == 0 {
+				t.Fatalf("there are no cases (%v)", err)
+			}
+			for _, c := range append(archive.Files[:1:1], sample.Of(t, archive.Files[1:])...) {
+				t.Run(c.Name, func(t *testing.T) {
+					tryCase(t, tools, filepath.Join(home(t).Notebooks(), name+".ipynb"), string(c.Data))
+				})
+			}
+		})
+	}
+}
+
+func tryCase(t *testing.T, tools *toolchain.Toolchain, lesson, text string) {
+	cells := codeOf(t, lesson)
+	lines, chosen := directive.FindAllStringSubmatch(text, -1), len(cells)
+	for _, line := range lines {
+		switch line[1] {
+		case "edit":
+			old, replacement, _ := strings.Cut(strings.ReplaceAll(line[2], `\n`, "\n"), " =>")
+			i := slices.IndexFunc(cells, func(cell string) bool { return strings.Contains(cell, old) })
+			if i < 0 {
+				t.Fatalf("the lesson has no %q", old)
+			}
+			cells[i] = strings.Replace(cells[i], old, strings.TrimPrefix(replacement, " "), 1)
+		case "cell":
+			chosen = slices.IndexFunc(read(t, lesson).CodeCells(), func(c *notebook.Cell) bool { return c.ID == line[2] })
+			if chosen < 0 {
+				t.Fatalf("the lesson has no cell %q", line[2])
+			}
+		}
+	}
+	program := programs(t, tools, append(cells, text)[:chosen+1])[chosen]
+	if program == "" {
+		t.Fatal("the case runs nothing")
+	}
+	t.Parallel()
+	shown, err := runProgram(t, tools, program)
+	if err != nil {
+		t.Fatalf("%v: %.3000s", err, shown)
+	}
+	for _, line := range lines {
+		if kind := line[1]; (kind == "want" || kind == "never") && regexp.MustCompile(line[2]).MatchString(shown) != (kind == "want") {
+			t.Errorf("%s, but the cell shows: %.3000s", line[0], shown)
+		}
+	}
+}
