@@ -37,7 +37,7 @@ func gallery() map[string]*Picture {
 		"topology-weights": Topology(Spec{Title: "The way across the ocean takes the most time"}, Network{
 			Nodes: []string{"Oslo", "Paris", "Lima", "Tokyo"}, Unit: "ms", Spread: true,
 			Links: []Wire{{0, 1, 20}, {1, 2, 110}, {2, 3, 160}, {0, 2, 120}, {0, 3, 140}}}),
-		"logs":      Logs(Spec{Title: "Two followers have entries that the new leader will overwrite"}, figure()...),
+		"logs":      Logs(Spec{Title: "Two followers have entries that the new leader will overwrite"}, figureLogs()...),
 		"logs-long": Logs(Spec{Title: "A long log"}, longLogs()...),
 		"logs-broken": Logs(Spec{Title: "Two replicas have committed different entries at index 3"},
 			Log{Name: "a", Entries: []LogEntry{{1, "x=1", false}, {1, "y=2", false}, {2, "x=3", false}}, Committed: 3, Applied: 3},
@@ -96,7 +96,7 @@ func entries(terms ...int) (list []LogEntry) {
 	return list
 }
 
-func figure() []Log {
+func figureLogs() []Log {
 	return []Log{
 		{Name: "a", Role: "leader", Entries: entries(1, 1, 1, 4, 4, 5, 5, 6, 6, 6), Committed: 9, Applied: 9},
 		{Name: "b", Role: "follower", Entries: entries(1, 1, 1, 4, 4, 5, 5, 6, 6), Committed: 8, Applied: 7},

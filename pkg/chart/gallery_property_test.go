@@ -116,7 +116,7 @@ func TestSharedNodes(t *testing.T) {
 // TestLogVerdicts: an entry that differs from a committed one is a conflict,
 // and two committed ones that differ are a disagreement.
 func TestLogVerdicts(t *testing.T) {
-	text := Logs(Spec{}, figure()...).Text()
+	text := Logs(Spec{}, figureLogs()...).Text()
 	if !strings.Contains(text, "8 conflicting entries will have to be overwritten") || strings.Contains(text, "disagree") {
 		t.Errorf("the figure says %q", text)
 	}

@@ -8,6 +8,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/chart/draw"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/figure"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -45,9 +46,10 @@ const (
 	mostWires = 1800 // drawn: more cannot be told apart
 )
 
-// Topology draws a network as a graph. Crashed nodes are grey and crossed out. Each side
-// of a partition has its own node shape, and cut links are thin and dotted. Only Title,
-// Note, Width and Height of spec are used.
+// Topology draws a network as a graph. Up to 12 nodes look as they do in a cluster: they
+// are servers, or people if they have the name of a character such as Alice or Ann. More
+// nodes are dots, which are crossed out if they have crashed. Each side of a partition has
+// its own marker, and cut links are dashed. Only Title, Note, Width and Height of spec are used.
 func Topology(spec Spec, n Network) *Picture {
 	m := &mesh{spec: spec, Network: n}
 	if err := m.check(); err != nil {
@@ -218,6 +220,9 @@ func (m *mesh) wanted() draw.Length {
 	}
 	if m.Columns > 0 {
 		rows := (len(m.Nodes) + m.Columns - 1) / m.Columns
+		if m.hasFigures() {
+			return min(30+64*draw.Length(rows), 340)
+		}
 		return min(max(46*draw.Length(rows), 80), 340)
 	}
 	return 270
@@ -234,6 +239,10 @@ func (m *mesh) legend() (list []entry) {
 	}
 	if len(m.Down) > 0 {
 		list = append(list, entry{"crashed", func(c draw.Canvas, box draw.Rectangle) {
+			if m.hasFigures() {
+				drawFigure(c, figure.Figure{Crashed: true}, box.Center(), 6)
+				return
+			}
 			m.drawNode(c, box.Center(), 5, -1, true)
 			crossOut(c, box.Center(), 5)
 		}})
@@ -248,7 +257,7 @@ func (m *mesh) legend() (list []entry) {
 
 var (
 	wirePen = stroke(soft, 0.8)
-	cutWire = stroke(vermillion, 0.8, 1.2, 2.5)
+	cutWire = stroke(middle, 1, 3, 4)
 )
 
 // drawNode draws a node in the shape of its side.
@@ -270,20 +279,23 @@ func (m *mesh) drawNode(c draw.Canvas, at draw.Point, r draw.Length, side int, d
 
 func (m *mesh) draw(c draw.Canvas) {
 	n := len(m.Nodes)
-	box := c.Rectangle
-	r := clampLength(box.Size().Y*1.1/draw.Length(max(n, 1)), 2.5, 12)
+	box, largest := c.Rectangle, draw.Length(12)
+	if m.hasFigures() {
+		box, largest = drawIsland(c), 19
+	}
+	r := clampLength(box.Size().Y*1.1/draw.Length(max(n, 1)), 2.5, largest)
 	if m.Spread {
-		r = clampLength(box.Size().Y/draw.Length(1+2*math.Sqrt(float64(n))), 3, 12)
+		r = clampLength(box.Size().Y/draw.Length(1+2*math.Sqrt(float64(n))), 3, largest)
 	}
 	if m.Columns > 0 {
-		r = clampLength(box.Size().X/draw.Length(4*min(m.Columns, n)), 3, 12)
+		r = clampLength(box.Size().X/draw.Length(4*min(m.Columns, n)), 3, largest)
 		r = min(r, box.Size().Y*draw.Length(min(m.Columns, n))/draw.Length(3*n)+3)
 	}
 	half := draw.Point{X: box.Size().X/2 - r - 6, Y: box.Size().Y/2 - r - 6}
 	if m.Columns == 0 {
-		half.X = min(half.X, half.Y*1.5)
+		half.X = min(half.X, half.Y*2)
 	}
-	if m.Columns == 0 && !m.Spread {
+	if m.Columns == 0 && !m.Spread && !m.hasFigures() {
 		half.X = min(half.X, half.Y*1.15)
 	}
 	at := m.layout()
@@ -296,14 +308,20 @@ func (m *mesh) draw(c draw.Canvas) {
 	m.drawWires(c, at)
 	for i, p := range at {
 		down := slices.Contains(m.Down, i)
-		m.drawNode(c, p, r, m.sides[i], down)
+		if m.hasFigures() {
+			m.drawFigure(c, i, p, r)
+		} else {
+			m.drawNode(c, p, r, m.sides[i], down)
+		}
 		c.Tell(disc(nil, p, r), clean(fmt.Sprintf("%s (%d)%s", m.Nodes[i], i, map[bool]string{true: ", crashed"}[down])))
 	}
 	b := &board{frame: c.Rectangle}
 	m.drawNames(c, b, at, r)
 	m.drawWeights(c, b, at)
 	for _, id := range m.Down {
-		crossOut(c, at[id], r)
+		if !m.hasFigures() {
+			crossOut(c, at[id], r)
+		}
 	}
 }
 
@@ -325,6 +343,11 @@ func (m *mesh) drawWires(c draw.Canvas, at []draw.Point) {
 	}
 	c.Stroke(draw.Lines(cut...), cutWire)
 	c.Stroke(draw.Lines(whole...), pen)
+	if m.hasFigures() && len(cut) <= mostFigures {
+		for _, line := range cut {
+			drawCrack(c, line[0], line[1])
+		}
+	}
 }
 
 // drawNames writes a name into its node, or beside it where that is too small.
@@ -336,21 +359,24 @@ func (m *mesh) drawNames(c draw.Canvas, b *board, at []draw.Point, r draw.Length
 	for _, w := range m.Links[:min(len(m.Links), mostWires)] {
 		b.crossed = append(b.crossed, [2]draw.Point{at[w.A], at[w.B]})
 	}
-	beside := style(smallSize, ink)
+	beside, crossings := style(smallSize, ink), 1
+	if m.hasFigures() {
+		beside, crossings = bold(labelSize, ink), len(m.Links)
+	}
 	for i, p := range at {
 		name := clean(m.Nodes[i])
-		if r >= 7 && s.Width(name) < 1.7*r {
+		if !m.hasFigures() && r >= 7 && s.Width(name) < 1.7*r {
 			letters(c, s, p, name)
 			continue
 		}
 		name = fit(beside, name, 70)
 		w := beside.Width(name)
-		spots := []draw.Point{{X: p.X + r + 2, Y: p.Y - smallSize/2}, {X: p.X - r - 2 - w, Y: p.Y - smallSize/2},
-			{X: p.X - w/2, Y: p.Y + r + 1}, {X: p.X - w/2, Y: p.Y - r - 1 - smallSize}}
+		spots := []draw.Point{{X: p.X + r + 5, Y: p.Y - beside.Size/2}, {X: p.X - r - 5 - w, Y: p.Y - beside.Size/2},
+			{X: p.X - w/2, Y: p.Y + r + 1}, {X: p.X - w/2, Y: p.Y - r - 1 - beside.Size}}
 		if p.X < c.Center().X {
 			spots[0], spots[1] = spots[1], spots[0]
 		}
-		b.write(c, beside, name, spots, 4, 1) // so far apart, two names do not read as one
+		b.write(c, beside, name, spots, 4, crossings) // so far apart, two names do not read as one
 	}
 }
 

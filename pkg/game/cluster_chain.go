@@ -31,6 +31,7 @@ func chainExhibit(miners int) exhibit {
 		judge:   func(w *sim.World) []check.Verdict { return []check.Verdict{paymentsStay(w, miners)} },
 		picture: forkPicture,
 		spec: cluster.Spec{
+			Figure: "miner",
 			Config: sim.Config{Nodes: miners, Link: sim.Link{Latency: sim.Uniform(100*time.Millisecond, 200*time.Millisecond)}},
 			Title:  "Nakamoto's chain", Duration: 15 * time.Second, Label: chainLabel, Caption: chainCaption,
 			Goal: "Your goal: undo a payment that has two confirmations. Alice has one coin, and can offer it to Bob at one miner and to Carol at another. " +

@@ -43,6 +43,12 @@ type ClusterOptions struct {
 	// Requests are the messages that the reader can send to a process.
 	Requests []Request
 
+	// Figure is how the servers are drawn: "person", "general", "miner", "phone" or "bank".
+	// By default they are computers. Clients, and characters such as Alice and Ann, are people.
+	Figure string
+	// Votes returns how many votes a running process has, and how many it needs. They are
+	// drawn as dots beside its name, unless it needs none.
+	Votes func(w *sim.World, id sim.ID) (has, needs int)
 	// Caption returns the text to show beside a running process. By default it shows the first
 	// two of the node's simple fields that change during the run.
 	Caption func(w *sim.World, id sim.ID) string
@@ -86,6 +92,10 @@ type Request struct {
 // something else, and save the schedule. The arguments are those of sim.New, and at
 // most one ClusterOptions.
 //
+// A process whose status begins with "leader" or "primary" wears a crown. One has horns if
+// its status begins with "Byzantine", "liar" or "traitor", if its node has a method
+// Byzantine(), or if it is wrapped by sim.Twins, sim.Mutate or one of their relatives.
+//
 // Each move runs the cell's program again, so the cell should do little else. Without
 // a front end, Cluster shows a still picture. A cluster has at most 24 processes and
 // shows at most 20,000 events. If the Config gives the links no latency, messages
@@ -118,6 +128,10 @@ func clusterSpec(c sim.Config, newNode func(sim.ID) sim.Node, options []ClusterO
 	spec := cluster.Spec{
 		Config: c, NewNode: newNode, Prints: true, Title: o.Title, Goal: o.Goal, Reached: o.Reached, Duration: o.Duration, At: o.At,
 		Paused: o.Paused, Hold: o.Hold, Caption: o.Caption, Kind: o.Kind, Label: o.Label, Colors: o.Colors,
+		Figure: o.Figure, Votes: o.Votes,
+	}
+	if figures := []string{"person", "general", "miner", "phone", "bank"}; o.Figure != "" && !slices.Contains(figures, o.Figure) {
+		return spec, fmt.Errorf("the Figure %q is unknown: leave it out, or use one of %s", o.Figure, strings.Join(figures, ", "))
 	}
 	for _, kind := range slices.Sorted(maps.Keys(o.Colors)) {
 		if _, known := palette.Named(o.Colors[kind]); !known {

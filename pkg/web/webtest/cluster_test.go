@@ -90,7 +90,7 @@ func (v viewer) stallTheService() {
 
 func (v viewer) crashTheLeaderAndBranch() {
 	v.seek(450 * ms)
-	v.says(`[data-tone="lead"][data-colour="blue"] .fc-name`, "1")
+	v.says(`[data-tone="lead"]:has([data-colour="blue"] .fs-gold) .fc-caption`, "term 1")
 	first := v.leaders()[0]
 	v.selectProcess(first)
 	v.press("Crash")
@@ -102,7 +102,7 @@ func (v viewer) crashTheLeaderAndBranch() {
 		v.t.Fatalf("after the crash of %d, the leaders are %v", first, now)
 	}
 	v.says(".fc-picture", "x=1")
-	if term := v.text(`[data-tone="lead"]:not([data-colour="blue"]) .fc-name`); term <= "1" {
+	if term := v.text(`[data-tone="lead"]:not(:has([data-colour="blue"])) .fc-caption`); term == "" || strings.Contains(term, "term 1") {
 		v.t.Errorf("the new leader has the colour of term 1, or shows the term %q", term)
 	}
 	v.says(".fc-badge", "Goal reached")
@@ -113,8 +113,8 @@ func (v viewer) crashTheLeaderAndBranch() {
 	v.seek(time.Second)
 	v.shots("isolated")
 	v.says(".fc-badge", "Reached before") // but not in this branch
-	if sides, bars := v.count(".fc-partition [data-side]"), v.count(".fc-gap[d]"); sides != 2 || bars > 0 {
-		v.t.Errorf("the partition has %d sides and %d marks on links", sides, bars)
+	if sides, cracks := v.count(".fc-partition [data-side]"), v.count(".fc-cut [d]"); sides != 2 || cracks > 0 {
+		v.t.Errorf("the partition has %d sides and %d marks on links", sides, cracks)
 	}
 	if now := v.leaders(); len(now) != 1 || now[0] == first {
 		v.t.Errorf("with an isolated leader, the leaders are %v", now)

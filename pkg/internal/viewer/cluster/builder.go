@@ -32,7 +32,7 @@ type copyName struct {
 
 func newBuilder(spec *Spec, names []string, servers int) *builder {
 	b := &builder{
-		Recording: &Recording{Version: 1, Title: spec.Title, Goal: spec.Goal, Paused: spec.Paused, Texts: []string{""}},
+		Recording: &Recording{Version: 1, Title: spec.Title, Goal: spec.Goal, Figure: spec.Figure, Paused: spec.Paused, Texts: []string{""}},
 		spec:      spec, texts: map[string]Text{"": 0}, flying: map[copyName]int{},
 	}
 	b.outline.Names = names

@@ -358,7 +358,7 @@ func TestTheOutputIsSmallAndWellFormed(t *testing.T) {
 		t.Fatal(err)
 	}
 	data, _ := json.Marshal(forms)
-	if err := xml.Unmarshal([]byte(forms["image/svg+xml"]), new(struct{})); err != nil || len(data) > 5000 {
+	if err := xml.Unmarshal([]byte(forms["image/svg+xml"]), new(struct{})); err != nil || len(data) > 8000 {
 		t.Errorf("the output has %d bytes (%v)", len(data), err)
 	}
 }

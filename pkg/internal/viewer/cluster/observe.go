@@ -17,6 +17,8 @@ import (
 type watched struct {
 	fields, disk *fields.Tree
 	caption      string
+	votes        [2]int
+	classified   bool  // as Byzantine or not
 	waiting      bool  // for the answer to an operation
 	timers       []int // indices of Timers
 
@@ -81,6 +83,9 @@ func (r *recorder) readFields(id sim.ID) {
 		if err := guard(func() { caption = r.spec.Caption(r.world, id) }); err != nil {
 			caption = "Caption " + err.Error()
 		}
+	}
+	if err := r.readRole(id); err != nil {
+		caption = "Votes " + err.Error()
 	}
 	if caption != p.caption {
 		p.caption = caption

@@ -138,7 +138,7 @@ func (b *builder) finish(faults []sim.Fault, typical time.Duration) {
 	b.layOutTime(typical)
 	b.OpenAt = min(b.spec.At, b.End)
 	if f := b.spec.Failure; f != nil && b.Failure == nil {
-		b.Failure = &Failure{At: f.At, Process: f.Process, Text: f.Text, Frame: b.frameOf(f)}
+		b.Failure = &Failure{At: f.At, Process: f.Process, Text: f.Text, Stated: f.Stated, Frame: b.frameOf(f)}
 	}
 	b.Open = b.frameAt(b.OpenAt)
 	if f := b.Failure; f != nil && (b.spec.Failure != nil || b.spec.At == 0) {

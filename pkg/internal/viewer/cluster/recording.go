@@ -33,6 +33,8 @@ type Spec struct {
 	Judge       []func(*sim.World) []Verdict
 	Requests    []Request
 	Caption     func(*sim.World, sim.ID) string
+	Votes       func(*sim.World, sim.ID) (int, int)
+	Figure      string
 	Kind, Label func(any) string
 	Colors      map[string]string // names of palette styles, by kind
 
@@ -114,6 +116,7 @@ type Recording struct {
 	Notes   []string `json:"notes,omitempty"` // what the reader should know about this recording
 
 	Processes []Process    `json:"processes"`
+	Figure    string       `json:"figure,omitempty"` // the servers' drawing
 	Radius    float64      `json:"radius"`
 	Links     [][2]sim.ID  `json:"links"`
 	Kinds     []Kind       `json:"kinds"`
@@ -164,6 +167,8 @@ type Process struct {
 	Side   string  `json:"side"` // where its caption goes: "above", "below", "left" or "right"
 	// Scripted says that it only follows a check's script, so that its state is of no interest.
 	Scripted bool `json:"scripted,omitempty"`
+	// Byzantine says that its node is known to deviate from the protocol.
+	Byzantine bool `json:"byzantine,omitempty"`
 }
 
 // Frame is one event with its effects, or one move of the reader.
@@ -200,6 +205,7 @@ type State struct {
 	Life    string   `json:"life,omitempty"` // "up", "down" or "paused"
 	Status  *Text    `json:"status,omitempty"`
 	Caption *Text    `json:"caption,omitempty"`
+	Votes   *[2]int  `json:"votes,omitempty"`  // how many it has, and how many it needs
 	Fields  [][2]int `json:"fields,omitempty"` // pairs of a row and its Text; zero removes the row
 	Disk    [][2]int `json:"disk,omitempty"`
 	// Unsynced, if not nil, lists the keys and logs with writes that a crash may lose.

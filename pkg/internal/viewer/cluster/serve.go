@@ -54,11 +54,12 @@ func Serve(spec Spec) (map[string]string, error) {
 	}
 	var q Question
 	if live.Repeating() { // the viewer is on the page, and is about to ask for the run
-		q.Until = spec.At + 1
+		q.Until, spec.Picture = spec.At+1, nil
 	}
-	spec.Judge, spec.Picture, spec.Caption = nil, nil, nil
+	spec.Judge, spec.Votes, spec.Caption = nil, nil, nil
 	r, err := spec.recorder(q)
 	if err == nil {
+		r.draws, r.drawAt = 40, spec.At
 		err = r.run()
 	}
 	if err != nil {
@@ -67,6 +68,9 @@ func Serve(spec Spec) (map[string]string, error) {
 	// The still picture shows the first message, which gives away no result.
 	if i := slices.IndexFunc(r.Flights, func(f Flight) bool { return f.travels() }); i >= 0 {
 		r.Open = max(r.Open, r.Flights[i].First)
+	}
+	if r.Pictures != nil {
+		r.Open = max(r.Open, r.Pictures.From)
 	}
 	return r.forms(map[string]string{"key": key}), nil
 }

@@ -2,97 +2,145 @@ package cluster
 
 import (
 	"cmp"
-	"encoding/json"
 	"fmt"
+	"math"
+	"slices"
 	"strings"
+	"unicode"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/fields"
-	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/figure"
+	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Forms returns a notebook output that plays the recording, by media type: the
-// recording itself, a still picture, and a line of text.
-func (r *Recording) Forms() map[string]string {
-	return r.forms(map[string]any{"recording": r})
-}
+const (
+	sideWidth    = 340      // of the author's picture in a still
+	maxSideBytes = 12 << 10 // a larger picture is left out, because notebooks store their stills
+)
 
-// Output converts forms to an nb.Output, which this package cannot name.
-func Output[O ~map[MIME]string, MIME ~string](forms map[string]string) O {
-	output := O{}
-	for mime, content := range forms {
-		output[MIME(mime)] = content
-	}
-	return output
-}
-
-func (r *Recording) forms(data any) map[string]string {
-	encoded, _ := json.Marshal(data) // plain data, which always encodes
-	return map[string]string{"image/svg+xml": r.Still(), "text/plain": r.Summary(), live.ClusterMIME: string(encoded)}
-}
-
-// Summary describes the recording in a line.
-func (r *Recording) Summary() string {
-	var names []string
-	for _, p := range r.Processes {
-		names = append(names, p.Name)
-	}
-	text := fmt.Sprintf("%s: %s.", strings.TrimRight(cmp.Or(r.Title, "A cluster"), ".?!"), strings.Join(names, ", "))
-	if r.Goal != "" {
-		text += " " + r.Goal
-	}
-	if r.Failure != nil && !r.Failure.Stated {
-		text += " " + r.Failure.Text
-	}
-	return text
-}
-
-// Still returns an SVG of the processes and the messages in flight, at the frame at
-// which the recording opens.
+// Still returns an SVG of the processes, the messages in flight and the author's picture,
+// at the frame at which the recording opens.
 func (r *Recording) Still() string {
-	frame := r.Open
-	const top = 30 // room for the title
-	var b strings.Builder
-	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" width="%g" height="%g" viewBox="0 %d %[1]g %[2]g" role="img" font-family="Liberation Sans, Arial, sans-serif" text-anchor="middle">`,
-		stageWidth, stageHeight+top, -top)
-	fmt.Fprintf(&b, `<title>%s</title><rect y="%d" width="%g" height="%g" fill="#fff"/>`, xmlText(r.Summary(), 600), -top, stageWidth, stageHeight+top)
-	fmt.Fprintf(&b, `<text x="%g" y="-8" font-size="15" font-weight="bold" fill="#222">%s</text><path stroke="#d5d9e0" d="`, stageWidth/2, xmlText(r.Title, 70))
-	for _, link := range r.Links[:min(len(r.Links), 66)] {
-		from, to := r.Processes[link[0]], r.Processes[link[1]]
-		fmt.Fprintf(&b, "M%g %gL%g %g", from.X, from.Y, to.X, to.Y)
+	width, side := stageWidth+20, r.stillPicture()
+	if side != "" {
+		width += sideWidth
 	}
-	b.WriteString(`"/>`)
-	r.stillMessages(&b, frame)
-	states := make([]State, len(r.Processes))
-	for _, f := range r.Frames[:frame+1] {
+	var b strings.Builder
+	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" width="%g" height="380" viewBox="-10 -34 %[1]g 380" role="img" font-family="Liberation Sans, Arial, sans-serif">`, width)
+	fmt.Fprintf(&b, `<title>%s</title><path d='M-10-34h%gv380H-10' fill='#fff'/>`, xmlText(r.Summary(), 600), width)
+	b.WriteString(`<path d='M-10-4h580v350H-10' fill='#b3dcf4'/><path d='M40 4h480q40 0 40 40v254q0 40-40 40H40q-40 0-40-40V44Q0 4 40 4' fill='#eef3dc' stroke='#f1dda4' stroke-width='6'/>`)
+	fmt.Fprintf(&b, `<g text-anchor='middle' font-size='14' fill='%s'><text x='280' y='-13' font-size='15' font-weight='bold'>%s</text>`, figure.Ink, xmlText(r.Title, 70))
+	states, cuts := r.opening()
+	r.stillLinks(&b, cuts)
+	r.stillMessages(&b)
+	for id, p := range r.Processes {
+		r.stillProcess(&b, p, states[id])
+	}
+	return b.String() + "</g>" + side + "</svg>"
+}
+
+// opening returns each process's life and status, and the cut links, at the frame Open.
+func (r *Recording) opening() (states []State, cuts [][2]sim.ID) {
+	states = make([]State, len(r.Processes))
+	for _, f := range r.Frames[:r.Open+1] {
 		for _, s := range f.States {
 			states[s.Process].Life = cmp.Or(s.Life, states[s.Process].Life)
 			states[s.Process].Status = cmp.Or(s.Status, states[s.Process].Status)
 		}
-	}
-	for id, p := range r.Processes {
-		fill, status := "#e3effa", r.Texts[*cmp.Or(states[id].Status, new(Text))]
-		if states[id].Life == "down" {
-			fill, status = "#eee", "crashed"
+		if f.Cuts != nil {
+			cuts = *f.Cuts
 		}
-		fmt.Fprintf(&b, `<g transform="translate(%g %g)"><circle r="%g" fill="%s" stroke="#0072b2" stroke-width="2"/><text y="5" font-size="14" font-weight="bold" fill="#222">%s</text>`,
-			p.X, p.Y, r.Radius, fill, xmlText(p.Name, 12))
-		if status != "" {
-			fmt.Fprintf(&b, `<text y="%g" font-size="12" fill="#444">%s</text>`, r.Radius+15, xmlText(status, 20))
-		}
-		b.WriteString("</g>")
 	}
-	return b.String() + "</svg>"
+	return states, cuts
 }
 
-func (r *Recording) stillMessages(b *strings.Builder, frame int) {
+func (r *Recording) stillLinks(b *strings.Builder, cuts [][2]sim.ID) {
+	var whole, broken, cracks string
+	for _, link := range r.Links[:min(len(r.Links), 66)] {
+		from, to := r.Processes[link[0]], r.Processes[link[1]]
+		line := fmt.Sprintf("M%g %gL%g %g", from.X, from.Y, to.X, to.Y)
+		if !slices.Contains(cuts, link) && !slices.Contains(cuts, [2]sim.ID{link[1], link[0]}) {
+			whole += line
+			continue
+		}
+		zigzag := "m-3-14l6 7-6 7 6 7-6 7"
+		if math.Abs(to.Y-from.Y) > math.Abs(to.X-from.X) {
+			zigzag = "m-14-3l7 6 7-6 7 6 7-6"
+		}
+		broken += line
+		cracks += fmt.Sprintf("M%g %g%s", (from.X+to.X)/2, (from.Y+to.Y)/2, zigzag)
+	}
+	fmt.Fprintf(b, `<g fill='none' stroke='#bfc6ba' stroke-width='2'><path d='%s'/>`, whole)
+	if broken != "" {
+		fmt.Fprintf(b, `<path d='%s' stroke-dasharray='4 6'/><path d='%s' stroke='%s' stroke-width='7'/><path d='%[2]s' stroke='#fff' stroke-width='4'/>`, broken, cracks, figure.Ink)
+	}
+	b.WriteString("</g>")
+}
+
+func (r *Recording) stillMessages(b *strings.Builder) {
 	drawn := 0
 	for _, f := range r.Flights {
-		if f.travels() && f.First <= frame && (f.Last < 0 || f.Last > frame) && drawn < 12 {
+		if f.travels() && f.First <= r.Open && (f.Last < 0 || f.Last > r.Open) && drawn < 12 {
 			from, to := r.Processes[f.From], r.Processes[f.To]
-			fmt.Fprintf(b, `<path transform="translate(%d %d) scale(6)" d="%s" fill="%s"/>`, int(3*from.X+2*to.X)/5, int(3*from.Y+2*to.Y)/5, r.Kinds[f.Kind].Shape, r.Kinds[f.Kind].hex)
+			fmt.Fprintf(b, `<path d='M%d %dm-10-7h20v15h-20zm20 0l-10 9-10-9' fill='%s' stroke='#fff'/>`, int(5*from.X+4*to.X)/9, int(5*from.Y+4*to.Y)/9, r.Kinds[f.Kind].hex)
 			drawn++
 		}
 	}
+}
+
+func (r *Recording) stillProcess(b *strings.Builder, p Process, s State) {
+	status := r.Texts[*cmp.Or(s.Status, new(Text))]
+	f := figure.Figure{Name: p.Name, Kind: r.Figure, Byzantine: p.Byzantine, Crashed: s.Life == "down"}
+	if p.Client {
+		f.Kind = "person"
+	}
+	if f.Crashed {
+		status = "crashed"
+	}
+	switch strings.ToLower(status[:strings.IndexFunc(status+" ", func(c rune) bool { return !unicode.IsLetter(c) })]) {
+	case "leader", "primary":
+		f.Leader, f.Paint = true, 0x2f8be0
+	case "byzantine", "liar", "traitor":
+		f.Byzantine = true
+	}
+	fmt.Fprintf(b, `<g transform='translate(%g %g)'><g transform='scale(%.2f)' stroke-width='1.8'>`, p.X, p.Y, r.Radius/28)
+	for _, part := range f.Parts() {
+		fmt.Fprintf(b, `<path d='%s' fill='%s' stroke='%s'/>`, part.Path, part.Fill, part.Stroke)
+	}
+	fmt.Fprintf(b, `</g><text y='%g' font-weight='bold'>%s</text>`, r.Radius+11, xmlText(p.Name, 12))
+	if status != "" && len(r.Processes) <= 12 {
+		fmt.Fprintf(b, `<text y='%g'>%s</text>`, r.Radius+26, xmlText(status, 20))
+	}
+	b.WriteString("</g>")
+}
+
+// stillPicture returns the author's picture of the frame Open, placed beside the stage, or "".
+func (r *Recording) stillPicture() string {
+	p, index := r.Pictures, -1
+	if p == nil || r.Open >= p.To {
+		return ""
+	}
+	for _, change := range p.Changes {
+		if change[0] <= r.Open {
+			index = change[1]
+		}
+	}
+	if index < 0 {
+		return ""
+	}
+	tag, body, _ := strings.Cut(p.SVGs[index], ">")
+	if drawing, _, hasTips := strings.Cut(body, `<g class="tips"`); hasTips {
+		body = drawing + "</svg>"
+	}
+	if len(body) > maxSideBytes {
+		return ""
+	}
+	for _, attribute := range []string{"width", "height", "style", "role"} {
+		before, value, _ := strings.Cut(tag, " "+attribute+`="`)
+		_, after, _ := strings.Cut(value, `"`)
+		tag = before + after
+	}
+	return fmt.Sprintf(`%s x="%g" width="%d" height="340">%s`, tag, stageWidth+10, sideWidth, body)
 }
 
 // xmlText shortens and escapes a text, and removes the characters that XML forbids.

@@ -2,6 +2,7 @@
 // narrates the current event.
 
 import { button, html, set, setText } from "../../dom.js";
+import { plain } from "./plain.js";
 import { travels } from "./run.js";
 import { Terms } from "./terms.js";
 import { shorten } from "./units.js";
@@ -296,7 +297,9 @@ export class Transport {
 const answerIn = (run, frame) => {
   const { flight = 0, effects = [] } = run.frames[frame],
     output = effects.find(({ kind }) => kind === "output");
-  return run.flights[flight - 1]?.from < 0 && output ? ` It outputs: ${shorten(run.texts[output.text], 120)}` : "";
+  return run.flights[flight - 1]?.from < 0 && output
+    ? ` It outputs: ${shorten(plain(run.texts[output.text]), 120)}`
+    : "";
 };
 
 /** The current event in words, or what has gone wrong, and the legend. @implements {Part} */
@@ -346,7 +349,7 @@ export class Narration {
     const used = new Set(run.flights.filter(travels).map((f) => f.kind)),
       terms = new Terms(run);
     this.legend.replaceChildren(
-      ...(run.processes.some((_, id) => terms.has(id)) ? [html("b", {}, "Number: term")] : []),
+      ...(run.processes.some((_, id) => terms.has(id)) ? [html("b", {}, "Screen: term")] : []),
       ...run.recording.kinds
         .filter((_, i) => used.has(i))
         .slice(0, 14)

@@ -2,6 +2,7 @@
 
 import { set, svg } from "../../dom.js";
 import { list, textWidth } from "./widgets.js";
+import { brief } from "./plain.js";
 import { flightKey } from "./run.js";
 
 /** @import { Run } from "./run.js" */
@@ -27,20 +28,24 @@ export class Labels {
     set(this.element, { "font-size": size });
     const { radius, kinds } = run.recording;
     const taken = [
-      ...run.processes.map(({ x, y }) => ({ x, y, dx: radius + 2, dy: radius + 2 })),
+      ...run.processes.map(({ x, y }) => ({ x, y, dx: radius + 2, dy: radius + 10 })),
       ...run.processes.map(({ x, y, side }) => {
         // their captions
         const [right, down] = { left: [-1, 0], right: [1, 0], above: [0, -1] }[side] ?? [0, 1];
         return { x: x + right * (radius + 45), y: y + down * (radius + 20), dx: 32, dy: 10 };
       }),
-      ...spots.map(({ x, y }) => ({ x, y, dx: 7, dy: 7 })),
+      // On a phone, a caption at the side has moved over or under its process.
+      ...run.processes
+        .filter(({ side }) => least > 0 && ["left", "right"].includes(side))
+        .map(({ x, y }) => ({ x, y: y + (y <= 160 ? -1 : 1) * (radius + 30), dx: radius + 10, dy: least })),
+      ...spots.map(({ x, y }) => ({ x, y, dx: 10, dy: 8 })),
     ];
     /** @type {{ key: string, side: number, text: string, colour: string, x: number, y: number }[]} */
     const labels = [];
     const hadLabel = (/** @type {Spot} */ spot) => Number(this.sides.has(flightKey(spot.flight)));
     for (const { flight, x, y } of [...spots].sort((a, b) => hadLabel(b) - hadLabel(a))) {
       const key = flightKey(flight),
-        whole = run.texts[flight.text],
+        whole = brief(run.texts[flight.text], 22),
         text = whole.length <= 22 ? whole : kinds[flight.kind].name;
       // One label serves all the messages of a broadcast, or all the replies to it.
       if (labels.length === most || (spots.length > 2 && labels.some((label) => label.text === text))) continue;
@@ -49,8 +54,8 @@ export class Labels {
       const boxes = [
         [0, -17],
         [0, 17],
-        [dx + 11, 0],
-        [-dx - 11, 0],
+        [dx + 14, 0],
+        [-dx - 14, 0],
         [dx, -16],
         [-dx, -16],
         [dx, 16],

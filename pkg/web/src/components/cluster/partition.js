@@ -6,7 +6,8 @@ import { svg } from "../../dom.js";
 /** @typedef {{ x: number, y: number, beyond: number }} Corner beyond is the process across the edge that starts here, or -1 */
 
 const tints = 4;
-const tooth = 24; // the length of one stroke of the crack
+const reach = 240; // beyond the stage, so that the crack ends at the shore
+const tooth = 34; // the length of one stroke of the crack
 
 /**
  * Returns the side of each process, or undefined if the cuts do not separate any. A side
@@ -40,10 +41,10 @@ export const sidesAt = (run, frame) => {
 const cellOf = ({ processes }, id) => {
   const p = processes[id];
   let cell = [
-    [0, 0],
-    [560, 0],
-    [560, 320],
-    [0, 320],
+    [-reach, -reach],
+    [560 + reach, -reach],
+    [560 + reach, 320 + reach],
+    [-reach, 320 + reach],
   ].map(([x, y]) => ({ x, y, beyond: -1 }));
   processes.forEach((q, other) => {
     if (other === id) return;
@@ -93,7 +94,7 @@ export const createPartition = (run, sides) => {
     "g",
     { class: "fc-partition", role: "img", "aria-label": `Partition: ${groups.map((g) => g.join(", ")).join(" | ")}` },
     ...grounds.map((d, side) => svg("path", { d, "data-side": side % tints })),
-    svg("path", { class: "fc-crack", d: crack }),
-    svg("path", { class: "fc-crack", d: crack }),
+    svg("path", { class: "fs-crack", d: crack }),
+    svg("path", { class: "fs-crack fs-gap", d: crack }),
   );
 };

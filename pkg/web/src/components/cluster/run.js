@@ -51,6 +51,7 @@ class Track {
   /** @type {History<string>} */ status = new History();
   /** @type {History<string>} */ caption = new History();
   /** @type {History<{ text: string, request?: boolean }>} outputs, and requests from outside */ news = new History();
+  /** @type {History<number[]>} how many it has and needs */ votes = new History();
   /** @type {History<string[]>} */ unsynced = new History();
   /** @type {History<boolean>} for the answer to an operation */ waiting = new History();
   /** @type {History<boolean>} its own events */ events = new History();
@@ -96,7 +97,7 @@ const fixedTones = new Map([
 ]);
 
 /** @type {(status: string) => string} */
-const firstWord = (status) => status.toLowerCase().match(/\p{L}+/u)?.[0] ?? status;
+export const firstWord = (status) => status.toLowerCase().match(/\p{L}+/u)?.[0] ?? status;
 
 /** @type {(code: Recording["code"]) => (import("../../host.js").Place & {start: number})[]} */
 const linesOf = (code) => {
@@ -156,7 +157,7 @@ export class Run {
     this.tracks[frame.p]?.events.add(i, true);
     const received = this.flights[(frame.flight ?? 0) - 1];
     if (received?.from < 0 && !received.fate)
-      this.tracks[frame.p]?.news.add(i, { text: `→ ${this.texts[received.text]}`, request: true });
+      this.tracks[frame.p]?.news.add(i, { text: this.texts[received.text], request: true });
     for (const e of frame.effects ?? [])
       if (e.kind === "output") this.tracks[frame.p]?.news.add(i, { text: this.texts[e.text] });
     for (const s of frame.states ?? []) {
@@ -165,6 +166,7 @@ export class Run {
       if (s.status !== undefined) track.status.add(i, this.texts[s.status]);
       if (s.caption !== undefined) track.caption.add(i, this.texts[s.caption]);
       if (s.waiting !== undefined) track.waiting.add(i, s.waiting);
+      if (s.votes) track.votes.add(i, s.votes);
       if (s.unsynced) track.unsynced.add(i, s.unsynced);
       for (const [row, text] of s.fields ?? []) historyOf(track.fields, row).add(i, this.texts[text]);
       for (const [row, text] of s.disk ?? []) historyOf(track.disk, row).add(i, this.texts[text]);

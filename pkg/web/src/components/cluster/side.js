@@ -39,7 +39,7 @@ export class Tabs {
   bar = html("div", { class: "fc-tabs", role: "tablist", "aria-label": "Details" });
   panel = html("div", { class: "fc-panel", role: "tabpanel", tabindex: 0 });
   element = html("div", { class: "fc-details" }, this.bar, this.panel);
-  /** The open tab. It is empty while the panel is folded, which leaves its room to the picture. */
+  /** The open tab. It is empty while the panel is folded, which leaves its room to the picture or the diagram. */
   current = "";
   /** @type {Selection | undefined} */ selection;
 
@@ -54,11 +54,9 @@ export class Tabs {
       ...(session.controls && { Network: new Network(player, session), Save: new Save(player, session) }),
     };
     const names = Object.keys(this.parts);
-    const folds = Boolean(session.controls && player.run.recording.pictures);
+    const { failure, traced } = player.run.recording;
     this.bar.append(
-      ...names.map((name) =>
-        button(name, () => this.open(folds && name === this.current ? "" : name), { role: "tab" }),
-      ),
+      ...names.map((name) => button(name, () => this.open(name === this.current ? "" : name), { role: "tab" })),
     );
     // After a click with the mouse, the arrow keys go on stepping through the run instead of through the tabs.
     this.bar.addEventListener("click", ({ detail }) => detail > 0 && this.panel.focus({ preventScroll: true }));
@@ -71,7 +69,7 @@ export class Tabs {
       this.open(names[next]);
       /** @type {HTMLElement} */ (this.bar.children[next]).focus();
     });
-    this.show(folds ? "" : player.run.recording.traced ? "Events" : "State");
+    this.show(traced ? "Events" : failure ? "State" : "");
   }
 
   /** @param {string} name */
@@ -94,10 +92,11 @@ export class Tabs {
   }
 
   update() {
-    const { selection } = this.player;
+    const { selection, run } = this.player;
     if (selection !== this.selection && selection) {
       if ("message" in selection) this.open("Messages");
-      else if ("process" in selection && this.current && this.current !== "Events") this.open("State");
+      else if ("process" in selection && this.current !== "Events" && (this.current || !run.recording.pictures))
+        this.open("State");
     }
     this.selection = selection;
     this.parts[this.current]?.update();

@@ -1,14 +1,18 @@
 // The stage: processes with their status and timers, links, and messages in flight.
 
 import { createCaption } from "./captions.js";
-import { set, svg } from "../../dom.js";
+import { html, set, svg } from "../../dom.js";
+import { zigzag } from "../scene/crack.js";
+import { palm } from "../scene/shapes.js";
+import { createEnvelope, createFigure, createPlate, lookOf } from "./figures.js";
+import { brief } from "./plain.js";
 import { clamp, shorten } from "./units.js";
 import { list, textWidth } from "./widgets.js";
 import { Labels } from "./labels.js";
 import { createPartition, sidesAt } from "./partition.js";
 import { flightKey, inFlight, travels } from "./run.js";
 import { Swarm, messageSize } from "./swarm.js";
-import { Terms, termColour, voteDots } from "./terms.js";
+import { Terms } from "./terms.js";
 
 /** @import { Player } from "./player.js" */
 /** @import { Spot } from "./labels.js" */
@@ -26,9 +30,9 @@ const along = (run, from, to, part) => {
     q = run.processes[to],
     length = Math.hypot(q.x - p.x, q.y - p.y) || 1;
   const [dx, dy] = [(q.x - p.x) / length, (q.y - p.y) / length],
-    gap = Math.min(run.recording.radius + 12, length * 0.4);
+    gap = Math.min(run.recording.radius + 18, length * 0.4);
   const distance = gap + part * (length - 2 * gap),
-    lane = run.recording.radius > 20 ? 7 : 4;
+    lane = run.recording.radius > 20 ? 9 : 5;
   return [p.x + dx * distance - dy * lane, p.y + dy * distance + dx * lane];
 };
 
@@ -71,6 +75,12 @@ export class Stage {
     this.messages,
     this.labels.element,
     this.bubbles,
+  );
+  scenery = html(
+    "div",
+    { class: "fc-sea" },
+    html("div", { class: "fc-island", "data-colour": "" }, this.element),
+    palm(),
   );
   /** @type {Timer[]} */ timers = [];
   /** @type {Flight[]} those in flight, and those that were lost a moment ago */ visible = [];
@@ -141,7 +151,6 @@ export class Stage {
       (s) => JSON.stringify([s, run.processes]),
       (s) => createPartition(run, s),
     );
-    set(this.element, { "data-split": Boolean(sides) });
     set(this.links, { "data-many": run.recording.links.length > 30 });
     list(
       this.links,
@@ -151,8 +160,8 @@ export class Stage {
         const g = svg(
           "g",
           { class: "fc-link", "data-link": link.join(" ") },
-          svg("path", { class: "fc-wire" }),
-          svg("path", { class: "fc-gap" }),
+          svg("path"),
+          svg("g", { class: "fc-cut" }, svg("path", { class: "fs-crack" }), svg("path", { class: "fs-crack fs-gap" })),
           svg("path", { class: "fc-hit" }),
         );
         g.addEventListener("click", () => player.select({ link }));
@@ -169,17 +178,18 @@ export class Stage {
         const cracked = Boolean(sides && sides[a] !== sides[b] && sides[a] >= 0 && sides[b] >= 0);
         set(g, {
           "data-cut": forth || back,
-          "data-cracked": cracked,
+          "data-cracked": cracked && run.processes.length > 4,
           "data-selected": Boolean(selected),
           "data-client": Boolean(q.client) && run.processes.length > 3,
         });
-        set(g.children[0], { d });
+        set(g.children[0], { d, class: forth || back ? "fs-wire fs-broken" : "fs-wire" });
         set(g.children[2], { d });
-        // Two bars mark a cut. A cut in one direction has a bar across that lane only.
-        const bars = `M-3 ${back ? -8 : 0}V${forth ? 8 : 0}M3 ${back ? -8 : 0}V${forth ? 8 : 0}`;
+        // A cut in one direction has a crack across that lane only.
+        const crack =
+          (forth || back) && !cracked && zigzag({ axis: 0, at: 0, from: back ? -42 : 0, to: forth ? 42 : 0 }, 4);
+        for (const path of g.children[1].children) set(path, { d: crack });
         set(g.children[1], {
-          d: (forth || back) && !cracked ? bars : undefined,
-          transform: `${translate((p.x + q.x) / 2, (p.y + q.y) / 2)} rotate(${angle.toFixed()})`,
+          transform: `${translate((p.x + q.x) / 2, (p.y + q.y) / 2)} rotate(${angle.toFixed()}) scale(.55)`,
         });
       },
     );
@@ -190,19 +200,15 @@ export class Stage {
     const { player } = this,
       id = player.run.processes.indexOf(p),
       r = player.run.recording.radius;
-    const body = p.client
-      ? svg("rect", { x: -r * 0.85, y: -r * 0.85, width: r * 1.7, height: r * 1.7, rx: r * 0.4 })
-      : svg("circle", { r });
-    set(body, { class: "fc-body" });
     const ring = (/** @type {number} */ radius) =>
       svg("circle", { class: "fc-timer", r: radius, pathLength: 100, transform: "rotate(-90)" });
     const g = svg(
       "g",
       { class: "fc-process", transform: translate(p.x, p.y), role: "button", tabindex: 0, "data-process": id },
       svg("circle", { class: "fc-halo", r: r + 11 }),
-      body,
-      ring(r + 4),
-      ring(r + 8),
+      ring(r + 5),
+      ring(r + 9),
+      svg("g", { class: "fc-body" }),
       svg("g"),
       svg("g", { class: "fc-caption" }),
     );
@@ -217,52 +223,33 @@ export class Stage {
       id = run.processes.indexOf(p);
     const { failure, radius } = run.recording,
       term = terms.has(id) ? terms.term(id, frame) : undefined,
-      votes = terms.votes(id, frame),
+      votes = run.tracks[id].votes.at(frame) ?? terms.votes(id, frame),
       overdue = run.overdue(id, frame, time);
     let condition = run.condition(id, frame),
       caption = run.caption(id, frame);
     if (overdue) [condition, ...caption] = overdue.split(/ (?=for)/);
-    if (term !== undefined) {
-      // The term takes the name's place in the circle.
-      condition = `${shorten(p.name, 10)} ${condition}`.trim();
-      caption = caption.map((line) => line.replace(/^(current)?term:? \d+(, |$)/i, ""));
-    }
+    if (term !== undefined && run.life(id, frame) !== "down" && !run.tracks[id].caption.at(frame))
+      caption = [`term ${term}`];
+    if (p.byzantine && !/byzantine/i.test(condition) && run.life(id, frame) === "up")
+      condition = `Byzantine ${condition}`.trim();
+    const failed = failure?.process === id && frame >= failure.frame;
     set(g, {
-      "data-colour": term !== undefined && termColour(term),
       "data-overdue": Boolean(overdue),
       "data-life": run.life(id, frame),
       "data-tone": run.tone(run.tracks[id].status.at(frame) ?? ""),
       "data-acting": atEvent && run.frames[frame].p === id,
-      "data-failed": failure?.process === id && frame >= failure.frame,
+      "data-failed": failed,
       "aria-pressed": String(Boolean(selection && "process" in selection && selection.process === id)),
     });
-    list(
-      g.children[4],
-      [term],
-      () => `${term} ${votes} ${least}`,
-      () =>
-        svg(
-          "g",
-          {},
-          this.createName(term === undefined ? shorten(p.name, 10) : String(term), term === undefined ? 0.68 : 1.3),
-          ...(votes === undefined ? [] : [voteDots(votes, terms.voters, radius - 1)]),
-        ),
-    );
+    const look = lookOf(run, id, frame, term, failed || Boolean(overdue));
+    list(g.children[3], [look], JSON.stringify, () => createFigure(look, radius));
+    list(g.children[4], [`${votes} ${least}`], String, () => createPlate(p.name, votes, radius, least));
     list(
       g.children[5],
       [caption],
       () => JSON.stringify([condition, caption, least]),
       () => createCaption(run, p, condition, caption, least),
     );
-  }
-
-  /** Returns the text inside a process. @param {string} text @param {number} largest its size, relative to the radius */
-  createName(text, largest) {
-    const r = this.player.run.recording.radius,
-      width = textWidth(text, 1, true),
-      size = Math.max(Math.min(r * largest, (r * 1.7) / width), this.least);
-    const fit = size * width > r * 1.9 ? { textLength: r * 1.9, lengthAdjust: "spacingAndGlyphs" } : {};
-    return svg("text", { class: "fc-name", y: size * 0.35, "font-size": size.toFixed(1), ...fit }, text);
   }
 
   /** Each ring shows what is left of one of the process's next two timers. */
@@ -276,7 +263,7 @@ export class Stage {
       for (const i of [0, 1]) {
         const t = timers[i],
           left = t ? clamp((t.due - time) / (t.due - t.set || 1), 0, 1) : 0;
-        set(g.children[2 + i], {
+        set(g.children[1 + i], {
           "stroke-dasharray": `${(100 * left).toFixed(1)} 100`,
           visibility: left > 0 ? undefined : "hidden",
         });
@@ -294,15 +281,15 @@ export class Stage {
       size = messageSize(player.run);
     const tail = {
       class: "fc-tail",
-      d: "M0-.6L-3.4 0L0 .6",
+      d: "M0-.7L-3.8 0L0 .7",
       transform: `rotate(${((Math.atan2(q.y - p.y, q.x - p.x) * 180) / Math.PI).toFixed()}) scale(${size})`,
     };
     const g = svg(
       "g",
       { class: "fc-message", "data-colour": kind.colour, "data-message": key, "data-kind": kind.name },
-      svg("circle", { class: "fc-hit", r: 13 }),
+      svg("circle", { class: "fc-hit", r: 15 }),
       svg("path", tail),
-      svg("path", { class: "fc-shape", d: kind.shape, transform: `scale(${size})` }),
+      createEnvelope(kind.shape, size),
       svg("path", { class: "fc-cross", d: "M-8-8L8 8M-8 8L8-8" }),
       svg("title", {}, player.run.texts[f.text]),
     );
@@ -382,15 +369,18 @@ export class Stage {
       (b) => JSON.stringify([b, this.least]),
       ({ p, text: whole, request }) => {
         const few = run.processes.length <= 2,
-          text = shorten(whole, few ? 32 : 24),
+          most = few ? 32 : 24,
+          text = (request ? "→ " : "") + shorten(brief(whole, most), most),
           size = Math.max(few ? 14 : 12, this.least),
           width = textWidth(text, size, true) + 16,
           r = run.recording.radius;
-        const y = p.side === "below" ? p.y - r - (few ? 22 : 4) : p.y + r + 4;
+        const down = p.side === "below" ? -1 : 1,
+          y = p.y + down * (r + 2 + size * (down > 0 ? 1.8 : 1.3));
         return svg(
           "g",
           { "data-request": request, transform: translate(clamp(p.x, width / 2, 560 - width / 2), clamp(y, 11, 309)) },
           svg("rect", { x: -width / 2, y: -size / 2 - 4, width, height: size + 8, rx: 10 }),
+          svg("path", { d: `M-5 ${-down * (size / 2 + 3)}h10l-5 ${-down * 6}z` }),
           svg("text", { y: size * 0.35, "font-size": size }, text),
         );
       },

@@ -13,12 +13,9 @@ const reach = 13; // how far from a message a click still selects it
 /** @type {(run: Run) => number} Returns the radius of a message on the stage. */
 export const messageSize = (run) => (run.recording.radius > 20 ? 7 : 5);
 
-/** @type {(shape: string, r: number) => string} Returns a kind's shape, a circle or a polygon, as a relative path. */
-const outline = (shape, r) => {
-  if (shape.includes("a")) return `m${-r} 0a${r} ${r} 0 1 0 ${2 * r} 0a${r} ${r} 0 1 0 ${-2 * r} 0`;
-  const numbers = (shape.match(/-?[\d.]+/g) ?? []).map((n) => Math.round(Number(n) * r));
-  return `m${numbers.map((n, i) => n - (numbers[i - 2] ?? 0)).join(" ")}z`;
-};
+/** @type {(u: number) => string} Returns an envelope of 24 by 18 units with a gap below its flap, as a relative path. */
+const envelope = (u) =>
+  `m${[-12, -6, 12, 10, 12, -10, 0, 15, -24, 0].map((n) => n * u).join(" ")}zm${[0, -3, 24, 0, -12, 10].map((n) => n * u).join(" ")}z`;
 
 export class Swarm {
   element = svg("g", { class: "fc-swarm", "aria-hidden": "true", transform: `scale(${1 / fine})` });
@@ -35,14 +32,14 @@ export class Swarm {
   draw(run, spots) {
     if (spots.length === 0 && this.spots.length === 0) return;
     this.spots = spots;
-    const kinds = run.recording.kinds.map(({ colour, shape }, index) => ({
+    const shape = envelope(messageSize(run) - 1);
+    const kinds = run.recording.kinds.map(({ colour }, index) => ({
       key: `${index} ${colour}`,
       colour,
-      shape: outline(shape, 0.9 * fine * messageSize(run)),
       d: "",
     }));
     for (const { flight, x, y } of spots)
-      kinds[flight.kind].d += `M${Math.round(x * fine)} ${Math.round(y * fine)}${kinds[flight.kind].shape}`;
+      kinds[flight.kind].d += `M${Math.round(x * fine)} ${Math.round(y * fine)}${shape}`;
     list(
       this.element,
       kinds.filter(({ d }) => d),

@@ -1,7 +1,5 @@
 // Terms and votes, read from the fields of nodes that elect a leader as Raft does.
 
-import { svg } from "../../dom.js";
-
 /** @import { Run } from "./run.js" */
 
 /** Red and green are left for outcomes. The logs beside the stage use the same list (pkg/game). */
@@ -37,7 +35,7 @@ export class Terms {
     return Number(history?.values[i] || history?.values[i - 1]) || 0;
   }
 
-  /** Returns how many votes a candidate has, or undefined for any other process. @param {number} id @param {number} frame */
+  /** Returns a candidate's votes and the number of voters, or undefined for any other process. @param {number} id @param {number} frame */
   votes(id, frame) {
     const { fields, status } = this.run.tracks[id],
       row = this.voteRows[id];
@@ -46,20 +44,6 @@ export class Terms {
       parts = [...fields].flatMap(([r, history]) => (this.run.rows[r].parent === row && history.at(frame)) || []);
     // A list of voters may name one twice, if the network has duplicated its vote.
     const named = this.run.processes.filter(({ name }) => [...parts, ...text.split(/[[\], ]+/)].includes(name));
-    return named.length || parseInt(text) || 0;
+    return [named.length || parseInt(text) || 0, this.voters];
   }
 }
-
-/** @type {(votes: number, voters: number, y: number) => SVGGElement} Returns a dot for each voter, filled for each vote. */
-export const voteDots = (votes, voters, y) => {
-  const step = Math.min(12, 96 / voters),
-    width = step * voters + 4;
-  return svg(
-    "g",
-    { class: "fc-votes", role: "img", "aria-label": `${votes} of ${voters} votes`, transform: `translate(0 ${y})` },
-    svg("rect", { x: -width / 2, y: -8, width, height: 16, rx: 8 }),
-    ...Array.from({ length: voters }, (_, i) =>
-      svg("circle", { cx: (i - (voters - 1) / 2) * step, r: step * 0.36, "data-given": i < votes }),
-    ),
-  );
-};

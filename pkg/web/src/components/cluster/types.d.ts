@@ -2,7 +2,15 @@
 // this file. pkg/internal/viewer/cluster/recording.go defines the data and explains its fields.
 
 export type Link = [number, number];
-export type Process = { name: string; client?: boolean; scripted?: boolean; x: number; y: number; side: string };
+export type Process = {
+  name: string;
+  client?: boolean;
+  scripted?: boolean;
+  byzantine?: boolean;
+  x: number;
+  y: number;
+  side: string;
+};
 export type Kind = { name: string; colour: string; shape: string };
 export type Verdict = { property: string; outcome: string; reason?: string };
 export type State = {
@@ -10,6 +18,7 @@ export type State = {
   life?: string;
   status?: number;
   caption?: number;
+  votes?: number[];
   fields?: Link[];
   disk?: Link[];
   unsynced?: string[];
@@ -84,6 +93,7 @@ export type Recording = {
   goal?: string;
   notes?: string[];
   processes: Process[];
+  figure?: string;
   radius: number;
   links: Link[];
   kinds: Kind[];

@@ -54,7 +54,7 @@ class Viewer {
       html(
         "div",
         { class: "fc-main" },
-        html("div", { class: "fc-scene" }, stage.element, narration.element),
+        html("div", { class: "fc-scene" }, stage.scenery, narration.element),
         html("div", { class: "fc-side" }, picture.element, tabs.element),
         ...(debugs ? [code.element] : []),
         html("div", { class: "fc-history" }, this.diagram.element),
@@ -87,8 +87,12 @@ class Viewer {
       this.player.stale = true;
       this.draw();
     };
-    const size = new ResizeObserver(measure),
-      theme = new MutationObserver(measure);
+    const size = new ResizeObserver(measure);
+    // JupyterLab hides the page while it changes the theme. A new observation waits until there is a size again.
+    const theme = new MutationObserver(() => {
+      size.disconnect();
+      size.observe(this.diagram.element);
+    });
     const visibility = new IntersectionObserver((entries) => {
       this.onScreen = entries[entries.length - 1].isIntersecting;
       this.schedule();
@@ -146,12 +150,12 @@ class Viewer {
     if (player.stale) {
       set(this.element, {
         "aria-busy": session.busy > 0 && "true",
-        "data-folded": !this.tabs.current,
         "data-picture": Boolean(player.run.recording.pictures),
       });
       this.element.style.setProperty("--fc-lanes", String(player.run.processes.length));
     }
     for (const part of this.parts) part.update();
+    set(this.element, { "data-folded": !this.tabs.current }); // a selection may just have opened a tab
     player.stale = false;
   }
 

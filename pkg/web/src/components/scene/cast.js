@@ -20,7 +20,7 @@ const faces = {
 };
 
 /** @type {(mood: string, top: number) => SVGElement[]} */
-const headwear = (mood, top) =>
+export const headwear = (mood, top) =>
   mood === "leader"
     ? [path(`M-10 ${top}l-2-11 6 4 6-8 6 8 6-4-2 11z`, "fs-gold")]
     : mood === "lying"
@@ -61,23 +61,29 @@ export const colourOf = (actor, palette) => {
 };
 
 /**
- * Draws an actor that is neither a sign nor an area.
- * @type {(actor: Actor, crashed: boolean) => SVGElement}
+ * Returns the shapes of an actor that is neither a sign nor an area.
+ * @type {(actor: Actor, crashed: boolean) => SVGElement[]}
  */
-export const figure = (actor, crashed) => {
+export const figureParts = (actor, crashed) => {
   const { name = "", kind = "", mood = "", coins = 0, hand = 0 } = actor,
     face = path(faces[crashed ? "crashed" : Object.hasOwn(faces, mood) ? mood : ""], "fs-face"),
     look = { face, name, mood, hand, hasHeadwear: !crashed && ["leader", "lying"].includes(mood) };
-  return svg(
-    "svg",
-    { viewBox: "-25 -25 50 50", preserveAspectRatio: "none", class: "fs-figure fs-drawing", "aria-hidden": "true" },
-    svg("circle", { class: "fs-timer", r: 33, pathLength: 100, transform: "rotate(-90)" }),
+  return [
     ...(isCharacter(actor) ? character(kind, look) : drawings[Object.hasOwn(drawings, kind) ? kind : ""](look)),
     ...(crashed ? [smoke()] : headwear(mood, -20)),
     ...(kind === "coin" && mood === "sad" ? [path("M-16-16l32 32m0-32l-32 32", "fs-cross")] : []),
     ...money(coins),
-  );
+  ];
 };
+
+/** @type {(actor: Actor, crashed: boolean) => SVGElement} Draws those shapes, and a ring for a timer. */
+export const figure = (actor, crashed) =>
+  svg(
+    "svg",
+    { viewBox: "-25 -25 50 50", preserveAspectRatio: "none", class: "fs-figure fs-drawing", "aria-hidden": "true" },
+    svg("circle", { class: "fs-timer", r: 33, pathLength: 100, transform: "rotate(-90)" }),
+    ...figureParts(actor, crashed),
+  );
 
 /** @type {(kind: string) => SVGElement} Draws a message. */
 export const carrier = (kind) =>

@@ -20,7 +20,7 @@ const outline = (d, style) =>
     path(d, style),
   );
 
-const palm = () =>
+export const palm = () =>
   svg(
     "svg",
     { viewBox: "0 0 40 44", class: "fs-palm", "aria-hidden": "true" },
