@@ -1,6 +1,7 @@
 // Package lesson is what the notebooks of the course share, so that a cell
 // shows the idea that is taught and not its plumbing. Start with [Run] for one
-// run, [Watch] to follow it over time, [Values] to repeat it over seeds, [Spread] and
+// run, [RunUntil] for one that must answer a question,
+// [Watch] to follow it over time, [Values] to repeat it over seeds, [Spread] and
 // [Share] to vary a parameter as well, and [Curve] for the theory beside them.
 // In a node that votes, [SendAll] sends a message to everybody, including the sender,
 // and a [Tally] counts the votes.
@@ -20,6 +21,7 @@ import (
 // with a sentence, which is what a cell shows, if there is a mistake in the
 // Config or in a node, or if the run would hardly end.
 func Run(c sim.Config, d time.Duration, newNode func(sim.ID) sim.Node) *sim.World {
+	warnOfOverrides(c)
 	s := director.Open(c, newNode)
 	s.Run(d)
 	return s.World

@@ -1,0 +1,53 @@
+package lesson
+
+import (
+	"fmt"
+	"math"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/director"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// RunUntil is like [Run], but goes on until its question is decided, or until nothing more can
+// happen. A run that exceeds Config.Budget first, or a million events, is undecided and never
+// becomes a result: [Share] and [Spread] leave a gap, and elsewhere the cell ends with a message.
+func RunUntil(c sim.Config, decided func(*sim.World) bool, newNode func(sim.ID) sim.Node) *sim.World {
+	warnOfOverrides(c)
+	w := director.Open(c, newNode).World
+	w.Run(0) // so that decided sees nodes that have started
+	switch stop := w.RunUntil(decided); {
+	case stop.Why == sim.BudgetSpent || stop.Why == sim.TimeUp:
+		panic(undecided{w.Steps(), w.Now()})
+	case stop.Err != nil:
+		panic(stop.Err)
+	}
+	return w
+}
+
+// undecided is the panic of a run that was cut short.
+type undecided struct {
+	events uint64
+	at     time.Duration
+}
+
+func (u undecided) Error() string {
+	return fmt.Sprintf("this run is still undecided after %d events and %v, so it has no result. "+
+		"Make its faults milder, or give its sim.Config a larger Budget", u.events, u.at.Round(time.Millisecond))
+}
+
+// valuesAt is Values for one point of a chart. If a run is undecided, it says so and returns a
+// single NaN, because the runs that finish are not a fair sample.
+func valuesAt(x float64, runs int, measure func(seed uint64) float64) (values []float64) {
+	defer func() {
+		switch failure := recover().(type) {
+		case nil:
+		case undecided:
+			say(fmt.Sprintf("The chart has a gap at %v: %v.", x, failure))
+			values = []float64{math.NaN()}
+		default:
+			panic(failure)
+		}
+	}()
+	return Values(runs, measure)
+}
