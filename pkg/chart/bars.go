@@ -3,10 +3,12 @@ package chart
 import (
 	"fmt"
 	"image/color"
+	"math"
 	"slices"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/chart/draw"
+	hues "github.com/faultline-go/faultline/pkg/internal/viewer/palette"
 )
 
 // Bar is one bar of a bar chart. It has an error bar, unless Low and High are both 0.
@@ -25,13 +27,14 @@ type Bar struct {
 const maxBars = 300
 
 // Bars draws a bar chart with error bars. The bars start at zero and appear in the order
-// given.
+// given. A bar whose Value is NaN is left out, and the legend names it.
 func Bars(spec Spec, bars ...Bar) *Picture {
 	if err := checkBars(spec, bars); err != nil {
 		return failed("bars: %w", err)
 	}
 	f := &pane{spec: spec, x: nothing(), y: nothing(), base: true}
 	var groups []string
+	var known, missing []Bar
 	for _, b := range bars {
 		if !slices.Contains(f.names, b.Name) {
 			f.names = append(f.names, b.Name)
@@ -39,22 +42,34 @@ func Bars(spec Spec, bars ...Bar) *Picture {
 		if !slices.Contains(groups, b.Group) {
 			groups = append(groups, b.Group)
 		}
-		f.y.add(0, b.Value)
+		f.y.add(0)
+		if math.IsNaN(b.Value) {
+			missing = append(missing, b)
+			continue
+		}
+		known = append(known, b)
+		f.y.add(b.Value)
 		if b.interval() {
 			f.y.add(b.Low, b.High)
 		}
 	}
-	f.layers = append(f.layers, standing{f.names, groups, bars, spec.Y})
+	f.layers = append(f.layers, standing{f.names, groups, known, spec.Y})
 	for i, g := range groups {
 		if g != "" {
 			f.legend = append(f.legend, entry{g, func(c draw.Canvas, box draw.Rectangle) {
 				box.Min.X, box.Min.Y, box.Max.Y = box.Min.X+6, box.Min.Y+2, box.Max.Y-2
-				fillBars(c, i, []draw.Rectangle{box})
+				fillBars(c, i, hues.OfSeries(groups)[i], []draw.Rectangle{box})
 			}})
 		}
 	}
-	f.series = func(e *echart) { e.bars(f.names, groups, bars) }
-	return f.picture(barsText(spec, bars))
+	f.series = func(e *echart) { e.bars(f.names, groups, known) }
+	text := barsText(spec, known)
+	if len(missing) > 0 {
+		names := joined(missing, ", ", func(b Bar) string { return clean(b.Name + " " + b.Group) })
+		f.legend = append(f.legend, entry{"no value for " + names, look{colour: soft}.gapKey})
+		text += " There is no value for " + names + "."
+	}
+	return f.picture(text)
 }
 
 // say is the bar in words.
@@ -84,7 +99,7 @@ func checkBars(spec Spec, bars []Bar) error {
 	seen := map[[2]string]bool{}
 	for i, b := range bars {
 		for _, v := range []float64{b.Value, b.Low, b.High} {
-			if err := spec.Y.admits(v); err != nil {
+			if err := spec.Y.admits(v); err != nil && !math.IsNaN(b.Value) {
 				return fmt.Errorf("a value of bar %s %w", named(b.Name, i), err)
 			}
 		}
@@ -119,15 +134,19 @@ func (s standing) plot(c draw.Canvas, a axes) {
 		box := draw.Rectangle{Min: draw.Point{X: x - width*0.46, Y: ty(min(b.Value, 0))}, Max: draw.Point{X: x + width*0.46, Y: ty(max(b.Value, 0))}}
 		box.Min.Y, box.Max.Y = max(box.Min.Y, c.Min.Y), min(box.Max.Y, c.Max.Y)
 		if box.Min.Y < box.Max.Y {
-			boxes[g] = append(boxes[g], box)
+			if colour, ok := hues.OfAlgorithm(b.Name); ok && len(s.groups) == 1 && b.Group == "" {
+				fillBars(c, g, colour, []draw.Rectangle{box})
+			} else {
+				boxes[g] = append(boxes[g], box)
+			}
 		}
 		c.Tell(boxAt(box.Min.X, c.Min.Y, box.Max.X, c.Max.Y).Path(), b.say(s.axis))
 		if b.interval() {
 			lines = append(lines, whisker(x, ty(b.Low), ty(b.High), min(width*0.2, 5))...)
 		}
 	}
-	for g := range boxes {
-		fillBars(c, g, boxes[g])
+	for g, colour := range hues.OfSeries(s.groups) {
+		fillBars(c, g, colour, boxes[g])
 	}
 	c.Stroke(draw.Lines(c.ClipLines(lines...)...), stroke(ink, 1.25))
 	if zero := ty(0); c.ContainsY(zero) {
@@ -147,7 +166,7 @@ func whisker(x, low, high, end draw.Length) [][]draw.Point {
 
 // fillBars draws the bars of a group in its colour and hatching, all as one
 // path. Outlines and hatching are left out where they would hide a narrow bar.
-func fillBars(c draw.Canvas, group int, boxes []draw.Rectangle) {
+func fillBars(c draw.Canvas, group int, colour color.RGBA, boxes []draw.Rectangle) {
 	if len(boxes) == 0 {
 		return
 	}
@@ -155,7 +174,6 @@ func fillBars(c draw.Canvas, group int, boxes []draw.Rectangle) {
 	for _, b := range boxes {
 		all = append(all, b.Path()...)
 	}
-	colour := palette[group%len(palette)]
 	fill := color.Color(pale(colour, 0.75))
 	if group%2 == 1 {
 		fill = pale(colour, 0.35)

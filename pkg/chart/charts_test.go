@@ -21,7 +21,7 @@ func TestErrors(t *testing.T) {
 		"there is no series":                        Lines(Spec{}),
 		"has no data":                               Lines(Spec{}, Series{Name: "a"}),
 		"has 2 X and 1 Y":                           Lines(Spec{}, Series{X: list, Y: list[:1]}),
-		`series "b": point 1: Y is NaN`:             Lines(Spec{}, one, Series{Name: "b", X: list, Y: []float64{1, nan}}),
+		`series "b": point 1: Y is +Inf`:            Lines(Spec{}, one, Series{Name: "b", X: list, Y: []float64{1, inf}}),
 		"X is +Inf":                                 Lines(Spec{}, Series{X: []float64{inf}, Y: []float64{1}}),
 		"2 points, 1 Low":                           Lines(Spec{}, Series{X: list, Y: list, Low: list[:1], High: list}),
 		"Low 2 above High 1":                        Lines(Spec{}, Series{X: list, Y: list, Low: []float64{2, 2}, High: []float64{1, 3}}),

@@ -26,7 +26,7 @@ func (p *pane) depths(series []Series) []int {
 	unit := draw.Canvas{Rectangle: boxAt(0, 0, 1, 1)}
 	lines := make([][]draw.Point, len(series))
 	for i, s := range series {
-		if s.Points && len(s.X) > 100 {
+		if len(s.X) == 0 || s.Points && len(s.X) > 100 {
 			continue // a cloud of points hides no other
 		}
 		lines[i] = curve{points: thin(s.X, s.Y, 200, x.log), steps: s.Steps && !s.Points}.corners(unit, axes{x: axis{ruler: x}, y: axis{ruler: y}})

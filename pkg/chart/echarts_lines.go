@@ -11,7 +11,7 @@ import (
 func (e *echart) lines(list []Series) {
 	spec := e.pane.spec
 	budget := e.pane.budget / len(list)
-	for i, s := range list {
+	for i, s := range piecesOf(list) {
 		look := e.pane.look(i)
 		out := series{
 			Name: clean(s.Name), Type: "line", Symbol: look.symbol(), Size: 7,
@@ -30,7 +30,7 @@ func (e *echart) lines(list []Series) {
 			e.whiskers(s, look, budget)
 		}
 	}
-	for i, s := range list {
+	for i, s := range piecesOf(list) {
 		if len(s.Low) > 0 && !s.Points {
 			e.band(s, e.pane.look(i), budget)
 		}

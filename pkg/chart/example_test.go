@@ -14,5 +14,5 @@ func ExampleLines() {
 	)
 	fmt.Println(picture.Text())
 	// Output:
-	// A clock at 50 ppm gains 4.32 s per day. error (s) against time (days). 50 ppm: 3 points from (0, 0) to (2, 8.64), between 0 and 8.64.
+	// A clock at 50 ppm gains 4.32 s per day. error (s) against time (days). 50 ppm: 3 points from (0, 0) to (2, 8.64), between 0 and 8.64, through (1, 4.32).
 }

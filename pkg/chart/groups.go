@@ -188,9 +188,11 @@ func namedLooks(names []string) []look {
 	looks := make([]look, len(names))
 	valued := slices.ContainsFunc(names, View{}.hasColour)
 	styles := hues.Assign(names, nil)
-	for i, name := range names {
-		if looks[i] = lookOf(i); valued {
-			looks[i].colour = styles[name].Color
+	for i, colour := range hues.OfSeries(names) {
+		looks[i] = lookOf(i)
+		looks[i].colour = colour
+		if valued {
+			looks[i].colour = styles[names[i]].Color
 		}
 	}
 	return looks

@@ -1,24 +1,27 @@
 package chart
 
 import (
+	"image/color"
 	"math"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/chart/draw"
+	hues "github.com/faultline-go/faultline/pkg/internal/viewer/palette"
 )
 
 // pane is one pair of axes before it is drawn: its layers, from back to front,
 // what the legend says, and the range that the data covers.
 type pane struct {
-	spec   Spec
-	layers []layer
-	legend []entry
-	names  []string // of the places 0, 1, … of X; nil for a numeric axis
-	x, y   extent
-	base   bool     // Y begins at 0 even if the data does not
-	labels []string // of its series
-	looks  []int    // which look each has; nil: the one of its place
-	hidden []int    // how many layers of other series lie on each; nil: none
+	spec    Spec
+	layers  []layer
+	legend  []entry
+	names   []string // of the places 0, 1, … of X; nil for a numeric axis
+	x, y    extent
+	base    bool         // Y begins at 0 even if the data does not
+	labels  []string     // of its series
+	looks   []int        // which look each has; nil: the one of its place
+	colours []color.RGBA // of each look
+	hidden  []int        // how many layers of other series lie on each; nil: none
 	// series adds the pane's data to an echarts option.
 	series func(*echart)
 	// build makes the layers and the legend anew, of about so many points;
@@ -30,7 +33,7 @@ type pane struct {
 // fill says how layers and legend are made, and makes them for a pane that is
 // alone.
 func (p *pane) fill(build func(p *pane, budget int)) {
-	p.build = build
+	p.build, p.colours = build, hues.OfSeries(p.labels)
 	p.refill(pointBudget)
 }
 
@@ -39,6 +42,9 @@ func (p *pane) look(i int) look {
 	l := lookOf(i)
 	if p.looks != nil {
 		l = lookOf(p.looks[i])
+	}
+	if l.index < len(p.colours) {
+		l.colour = p.colours[l.index]
 	}
 	if p.spec.LineWidth != 0 {
 		l.width = draw.Length(p.spec.LineWidth) * pixel

@@ -4,6 +4,8 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+
+	hues "github.com/faultline-go/faultline/pkg/internal/viewer/palette"
 )
 
 // mostPanels bounds Panels: more below each other would be too low to read.
@@ -86,6 +88,9 @@ func match(panes []*pane) {
 			}
 			p.looks = append(p.looks, i)
 		}
+	}
+	for _, p := range panes {
+		p.colours = hues.OfSeries(names)
 	}
 }
 

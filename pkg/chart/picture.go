@@ -2,7 +2,7 @@
 // runs. Start with [Lines], [SpaceTime] and [Panels].
 //
 // Every drawing function returns a *[Picture] and no error, so a cell can show a chart
-// with one expression. Invalid input, such as no data, a NaN or slices of unequal length,
+// with one expression. Invalid input, such as no data, an infinity or slices of unequal length,
 // becomes the picture's error, which [Picture.SVG], [Picture.PNG] and [Picture.Option]
 // return.
 //
@@ -75,8 +75,7 @@ func (p *Picture) Text() string {
 // Option returns a chart with axes as an ECharts option object, in JSON. It fails with the
 // picture's error or with ErrNoOption.
 //
-// It is meant for a web page of your own, which passes the object to ECharts' setOption.
-// A notebook's cell does not need it.
+// Deprecated: Build the chart with go-echarts. Package nb/echarts converts a Series for it.
 func (p *Picture) Option() (string, error) {
 	if err := p.Err(); err != nil {
 		return "", err

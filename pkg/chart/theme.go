@@ -8,22 +8,20 @@ import (
 	"unicode"
 
 	"github.com/faultline-go/faultline/pkg/chart/draw"
+	hues "github.com/faultline-go/faultline/pkg/internal/viewer/palette"
 )
 
 // The theme is the one place that says how charts look, whoever draws them:
 // colours, dashes, markers, sizes.
 
-// The colours that Okabe and Ito chose to be told apart by people with any of
-// the common forms of colour blindness (their yellow is too pale for lines on
-// white and is left out).
 var (
-	blue       = color.RGBA{0x00, 0x72, 0xb2, 0xff}
-	vermillion = color.RGBA{0xd5, 0x5e, 0x00, 0xff}
-	green      = color.RGBA{0x00, 0x9e, 0x73, 0xff}
-	purple     = color.RGBA{0xcc, 0x79, 0xa7, 0xff}
-	orange     = color.RGBA{0xe6, 0x9f, 0x00, 0xff}
-	sky        = color.RGBA{0x56, 0xb4, 0xe9, 0xff}
-	black      = color.RGBA{0x22, 0x22, 0x22, 0xff}
+	blue       = palette[0]
+	vermillion = palette[1]
+	green      = palette[2]
+	purple     = palette[3]
+	orange     = palette[4]
+	sky        = palette[5]
+	black      = palette[6]
 
 	ink       = color.RGBA{0x22, 0x22, 0x22, 0xff}
 	soft      = color.RGBA{0x55, 0x55, 0x55, 0xff}
@@ -36,7 +34,7 @@ var (
 	middle    = color.RGBA{0x99, 0x99, 0x99, 0xff}
 )
 
-var palette = []color.RGBA{blue, vermillion, green, purple, orange, sky, black}
+var palette = hues.Series
 
 var dashes = [][]draw.Length{nil, {6, 3}, {2, 2}, {8, 3, 2, 3}, {4, 2}, {1, 2}, {10, 4}}
 
@@ -93,6 +91,11 @@ func stroke(c color.Color, width draw.Length, dash ...draw.Length) draw.LineStyl
 func pale(c color.RGBA, part float64) color.RGBA {
 	mix := func(v uint8) uint8 { return uint8(255 - part*(255-float64(v)) + 0.5) }
 	return color.RGBA{mix(c.R), mix(c.G), mix(c.B), 0xff}
+}
+
+// bandColour returns the translucent colour of a band, through which other bands show.
+func bandColour(c color.RGBA) color.Color {
+	return color.NRGBA{c.R, c.G, c.B, uint8(math.Round(255 * bandShare))}
 }
 
 // clean makes any string safe to draw: one line, valid, no control characters.

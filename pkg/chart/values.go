@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"image/color"
+	"math"
 	"slices"
 	"strings"
 
@@ -89,6 +90,9 @@ func seriesName(name string, i int, y Axis) string {
 // say is the value of a series at a place of X, if it has one there.
 func (s Series) say(axis Axis, x float64) string {
 	if i := slices.Index(s.X, x); i >= 0 {
+		if math.IsNaN(s.Y[i]) {
+			return "no value"
+		}
 		text := axis.amount(s.Y[i])
 		if len(s.Low) > 0 && fourDigits(s.Low[i]) != fourDigits(s.High[i]) {
 			text += fmt.Sprintf(" (between %s and %s)", fourDigits(s.Low[i]), fourDigits(s.High[i]))
@@ -100,11 +104,11 @@ func (s Series) say(axis Axis, x float64) string {
 	}
 	i, _ := slices.BinarySearch(s.X, x)
 	switch {
-	case s.Points || i == 0 || !slices.IsSorted(s.X):
+	case s.Points || i == 0 || !slices.IsSorted(s.X) || math.IsNaN(s.Y[i-1]):
 		return ""
 	case s.Steps:
 		return axis.amount(s.Y[i-1])
-	case i == len(s.X):
+	case i == len(s.X) || math.IsNaN(s.Y[i]):
 		return ""
 	}
 	part := (x - s.X[i-1]) / (s.X[i] - s.X[i-1])

@@ -56,11 +56,17 @@ func Portion(values []float64, x float64) float64 {
 func Interval(share float64, runs int) (low, high float64) { return stats.Wilson(share, runs) }
 
 // Share makes, for each x, so many runs, and counts in what share of them
-// something holds: points with their 95 % intervals, ready for chart.Lines.
+// something holds: a line with its 95 % intervals, ready for chart.Lines. The points
+// are joined only if there are several, in ascending order.
 func Share(xs []float64, runs int, holds func(x float64, seed uint64) bool) chart.Series {
-	s := chart.Series{Name: "measured", Points: true, X: xs}
+	s := chart.Series{Name: "measured", X: xs, Interval: "95 % confidence interval"}
+	s.Points = len(xs) < 2 || !slices.IsSorted(xs)
 	for _, x := range xs {
-		share := Portion(Values(runs, func(seed uint64) float64 { return One(holds(x, seed)) }), 1)
+		values := valuesAt(x, runs, func(seed uint64) float64 { return One(holds(x, seed)) })
+		share := Portion(values, 1)
+		if math.IsNaN(values[0]) {
+			share = values[0]
+		}
 		low, high := Interval(share, runs)
 		s.Y, s.Low, s.High = append(s.Y, share), append(s.Low, low), append(s.High, high)
 	}
@@ -76,11 +82,12 @@ func One(is bool) float64 {
 }
 
 // Spread makes, for each x, so many runs, and measures something in each: the
-// means, with whiskers from the least value to the greatest.
+// means, with whiskers from the least value to the greatest. If a run measures NaN,
+// its x has no value, and a chart shows a gap there.
 func Spread(xs []float64, runs int, measure func(x float64, seed uint64) float64) chart.Series {
-	s := chart.Series{Name: "measured", Points: true, X: xs}
+	s := chart.Series{Name: "measured", Points: true, X: xs, Interval: "range of all runs"}
 	for _, x := range xs {
-		values := Values(runs, func(seed uint64) float64 { return measure(x, seed) })
+		values := valuesAt(x, runs, func(seed uint64) float64 { return measure(x, seed) })
 		low, high := slices.Min(values), slices.Max(values)
 		mean := max(low, min(high, Mean(values)))
 		s.Y, s.Low, s.High = append(s.Y, mean), append(s.Low, low), append(s.High, high)
