@@ -210,3 +210,21 @@ func TestAChartAsksForTheMap(t *testing.T) {
 		t.Errorf("the chart has not asked for the map, or says %q", note)
 	}
 }
+
+// A slider redraws a go-echarts chart in its frame, without loading the library again.
+func TestASliderKeepsTheChartsFrame(t *testing.T) {
+	lab := Start(t)
+	page := lab.Open(lab.Write("slider.ipynb", `%%
+lost := []opts.BarData{{Value: nb.Slider("lost", 1, 9, 2)}, {Value: 9}}
+echarts.Show(charts.NewBar().SetXAxis([]string{"a", "b"}).AddSeries("lost", lost))`))
+	page.Run(0)
+	page.echarts(0)
+	before := encode(page.look("the chart", frameOf(0)))
+	evaluate[bool](page, frameOf(0)+".isFirst = true")
+	evaluate[bool](page, `Object.assign(`+inCell(0, `input[type="range"]`)+`, {value: 6}).dispatchEvent(new Event("input"))`)
+	lab.until(time.Minute, "see the new value described", script(frameOf(0)+`?.title.includes("7")`))
+	page.echarts(0)
+	if bytes.Equal(before, encode(page.look("the chart", frameOf(0)))) || !evaluate[bool](page, "!!"+frameOf(0)+".isFirst") {
+		t.Error("the chart has not changed, or its frame was replaced")
+	}
+}

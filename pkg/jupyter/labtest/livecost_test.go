@@ -93,6 +93,8 @@ func (p *Page) moves(cell, count int) []float64 {
 			slider.value = first + i %% 4;
 			slider.dispatchEvent(new Event("input"));
 			await replaced;
+			const frame = slider.closest(".jp-Cell").querySelector(".faultline-echarts iframe");
+			if (frame) do await new Promise(resolve => setTimeout(resolve)); while (!frame.dataset.drawn);
 			await new Promise(resolve => requestAnimationFrame(() => setTimeout(resolve)));
 			times.push(performance.now() - start);
 		}

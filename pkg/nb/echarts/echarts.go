@@ -49,6 +49,8 @@ type drawing struct {
 	Option   map[string]any `json:"option"`
 	// Script holds the event listeners and the added functions. It runs after the chart is drawn.
 	Script string `json:"script,omitempty"`
+	// Fit lets the front end place the title, the legend and the axes, because the author has not.
+	Fit bool `json:"fit,omitempty"`
 }
 
 // installed maps the assets of go-echarts to the files that set-up installs.
@@ -60,8 +62,10 @@ var installed = map[string]string{
 // charts. If the chart cannot be shown, Show shows the error and ends the program,
 // as [nb.Show] does.
 //
-// A single chart of bars, or of lines over numbers, is saved with a still picture of
-// its data, for viewers that run no scripts.
+// Fonts, colours and places that the author has not set follow the course's theme.
+//
+// A chart of bars or of lines over numbers is saved with a still picture of its data, for
+// viewers that run no scripts. So is a page of line charts that have the same X axis.
 func Show(c render.Renderer) {
 	out, err := output(c)
 	if err != nil {
@@ -93,7 +97,10 @@ func output(c render.Renderer) (nb.Output, error) {
 		id := fmt.Sprint("chart", i+1)
 		renames = append(renames, "goecharts_"+base.ChartID, "goecharts_"+id, "option_"+base.ChartID, "option_"+id)
 		size := base.Initialization
-		d.Charts = append(d.Charts, drawing{id, size.Width, size.Height, size.Theme, size.Renderer, base.JSON(), scriptOf(base)})
+		d.Charts = append(d.Charts, drawing{id, size.Width, size.Height, size.Theme, size.Renderer, base.JSON(), scriptOf(base), false})
+		if err := d.Charts[i].applyTheme(base); err != nil {
+			return nil, fmt.Errorf(`the chart has a value that JSON cannot hold (%w): use "-" for a missing number`, err)
+		}
 		assets = append(assets, base.Assets)
 		if base.Title.Title != "" {
 			titles = append(titles, base.Title.Title)
@@ -107,15 +114,17 @@ func output(c render.Renderer) (nb.Output, error) {
 	}
 	data, err := json.Marshal(d)
 	if err != nil {
-		return nil, fmt.Errorf(`the chart has a value that JSON cannot hold (%w): use "-" for a missing number`, err)
+		return nil, err
 	}
 	text := "An interactive go-echarts chart"
 	if len(titles) > 0 {
 		text += ": " + strings.Join(titles, "; ")
 	}
 	out := nb.Output{mimeType: string(data), protocol.MIMETextPlain: text}
-	if svg, err := still(d).SVG(); err == nil { // other charts have only their title
+	picture := still(d)
+	if svg, err := picture.SVG(); err == nil { // other charts have only their title
 		out[protocol.MIMEImageSVG] = string(svg)
+		out[protocol.MIMETextPlain] = "An interactive go-echarts chart: " + picture.Text()
 	}
 	return out, nil
 }

@@ -41,6 +41,39 @@ func documentOf(t *testing.T, c render.Renderer) (d document) {
 	return d
 }
 
+// includes reports whether got equals want, apart from further keys in its objects.
+func includes(got, want any) bool {
+	switch want := want.(type) {
+	case object:
+		have, ok := got.(object)
+		for key, value := range want {
+			ok = ok && includes(have[key], value)
+		}
+		return ok
+	case []any:
+		have, _ := got.([]any)
+		return slices.EqualFunc(have, want, includes)
+	}
+	return got == want
+}
+
+func TestThemeFillsOnlyWhatTheAuthorHasNotSet(t *testing.T) {
+	c := line(1, 2).AddSeries("Paxos", nil, charts.WithLineStyleOpts(opts.LineStyle{Width: 7}))
+	d := documentOf(t, c).Charts[0]
+	widths := []any{object{"lineStyle": object{"width": 3.0}}, object{"lineStyle": object{"width": 7.0}}}
+	if !d.Fit || !includes(d.Option["series"], widths) || !includes(d.Option["color"].([]any)[:2], []any{"#d55e00", "#0072b2"}) {
+		t.Errorf("the themed chart is %+v", d)
+	}
+	c.SetGlobalOptions(charts.WithColorsOpts(opts.Colors{"red"}), charts.WithLegendOpts(opts.Legend{Bottom: "0"}))
+	if d = documentOf(t, c).Charts[0]; d.Fit || !includes(d.Option["color"], []any{"red"}) {
+		t.Errorf("the author's colours or layout are lost: %+v", d)
+	}
+	c.SetGlobalOptions(charts.WithInitializationOpts(opts.Initialization{Theme: "dark"}))
+	if d = documentOf(t, c).Charts[0]; d.Option["textStyle"] != nil {
+		t.Errorf("the author's theme is overridden: %+v", d)
+	}
+}
+
 func TestEveryKindOfChartHasTheOptionThatGoEchartsRenders(t *testing.T) {
 	for _, c := range []render.Renderer{
 		bar(1), bar(2).XYReversal(), bar(3).SetGlobalOptions(), charts.NewBar3D(), charts.NewBoxPlot(), charts.NewCustom(), charts.NewEffectScatter(),
@@ -57,7 +90,8 @@ func TestEveryKindOfChartHasTheOptionThatGoEchartsRenders(t *testing.T) {
 		if err := json.NewDecoder(strings.NewReader(c.RenderSnippet().Option)).Decode(&want); err != nil {
 			t.Fatalf("%T: %v", c, err)
 		}
-		if !reflect.DeepEqual(got, want) {
+		delete(want, "color") // the theme replaces the default colours
+		if !includes(got, want) {
 			t.Errorf("%T:\ngot  %v\nwant %v", c, got, want)
 		}
 	}

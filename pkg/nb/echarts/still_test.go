@@ -32,6 +32,8 @@ func TestAStillPictureShowsTheDataOrIsLeftOut(t *testing.T) {
 	over := func(categories any) *charts.Line {
 		return charts.NewLine().SetXAxis(categories).AddSeries("sent", []opts.LineData{{Value: 5}, {Value: 6}})
 	}
+	point := charts.WithMarkPointNameCoordItemOpts(opts.MarkPointNameCoordItem{Name: "the start", Coordinate: []any{1, 1}})
+	area := charts.WithMarkAreaData([]opts.MarkAreaData{{Name: "a partition", XAxis: 1}, {XAxis: 2}})
 	stacked := line(1, 2)
 	stacked.SetSeriesOptions(charts.WithLineChartOpts(opts.LineChart{Stack: "all"}))
 	for name, c := range map[string]struct {
@@ -43,7 +45,11 @@ func TestAStillPictureShowsTheDataOrIsLeftOut(t *testing.T) {
 		"bars":               {bar(77), "77"},
 		"names on X":         {over([]string{"a", "b"}), ""},
 		"too few on X":       {over([]int{3}), ""},
-		"a gap":              {line(10, math.NaN()), ""},
+		"a gap":              {line(10, math.NaN()), "no value at loss 2"},
+		"two line charts":    {components.NewPage().AddCharts(line(1, 2), line(3, 4)), "2 panels over loss"},
+		"different X axes":   {components.NewPage().AddCharts(line(1, 2), over([]int{3, 4})), ""},
+		"a marked point":     {line(1, 2).AddSeries("", nil, point), ">the start<"},
+		"a marked area":      {line(1, 2).AddSeries("", nil, area), ">a partition<"},
 		"stacked":            {stacked, ""},
 		"bars on their side": {bar(77).XYReversal(), ""},
 		"a pie":              {charts.NewPie(), ""},

@@ -1,10 +1,12 @@
 // Package gonum shows a plot of gonum.org/v1/plot in a notebook's cell. It is
 // separate from package nb so that other cells do not link the library.
+// Importing it sets gonum's default fonts and colours to those of the course.
 package gonum
 
 import (
 	"errors"
 	"fmt"
+	"html"
 	"strings"
 
 	"github.com/janpfeifer/gonb/gonbui/protocol"
@@ -41,6 +43,10 @@ var fallbackFonts = strings.NewReplacer(
 //
 //	gonum.Show(p, 4*vg.Inch, 3*vg.Inch)
 //
+// What the author has not set follows the course's theme. The legend stands beside the data,
+// and further lines of the title become a note. Boxes and the legend's lines and points get
+// colours, which they keep if the plot is saved afterwards.
+//
 // If the plot cannot be drawn, Show shows the error and ends the program, as
 // [nb.Show] does.
 func Show(p *plot.Plot, size ...vg.Length) {
@@ -63,14 +69,16 @@ func output(p *plot.Plot, size []vg.Length) (nb.Output, error) {
 		return nil, errors.New("give a width and a height of at least a quarter of an inch, with their unit, as in gonum.Show(p, 4*vg.Inch, 3*vg.Inch)")
 	}
 	canvas := newCanvas(size[0], size[1])
-	p.Draw(draw.New(canvas))
+	drawThemed(*p, draw.New(canvas))
 	var svg strings.Builder
 	if _, err := canvas.WriteTo(&svg); err != nil {
 		return nil, err
 	}
-	text := "A gonum plot"
-	if p.Title.Text != "" {
-		text += ": " + p.Title.Text
-	}
-	return nb.Output{protocol.MIMEImageSVG: corrections.Replace(fallbackFonts.Replace(svg.String())), protocol.MIMETextPlain: text, mimePicture: "{}"}, nil
+	text := describe(p)
+	title, _, _ := strings.Cut(p.Title.Text, "\n")
+	labels := fmt.Sprintf("<title>%s</title><desc>%s</desc>\n", html.EscapeString(title), html.EscapeString(text))
+	picture := corrections.Replace(fallbackFonts.Replace(svg.String()))
+	picture = strings.Replace(picture, "<svg ", `<svg role="img" `, 1)
+	picture = strings.Replace(picture, "<g ", labels+"<g ", 1)
+	return nb.Output{protocol.MIMEImageSVG: picture, protocol.MIMETextPlain: text, mimePicture: "{}"}, nil
 }

@@ -1,6 +1,7 @@
 package gonum
 
 import (
+	"image/color"
 	"math"
 	"strings"
 	"testing"
@@ -11,27 +12,41 @@ import (
 	"gonum.org/v1/plot/vg"
 )
 
-func TestOutputIsWhatGonumWritesWithCorrections(t *testing.T) {
+func must[T any](value T, err error) T {
+	if err != nil {
+		panic(err)
+	}
+	return value
+}
+
+func TestThemeColorsOnlyWhatHasNoColor(t *testing.T) {
+	points := plotter.XYs{{X: 0, Y: 1}, {X: 1, Y: 7}, {X: 2, Y: 3}}
+	raft, own := must(plotter.NewLine(points)), must(plotter.NewLine(points))
+	own.Color = color.Black
 	p := plot.New()
 	p.Title.Text = "loss <&>"
-	p.Add(plotter.NewFunction(math.Sin))
-	p.X.Min, p.X.Max, p.Y.Min, p.Y.Max = 0, 6, -1, 1
-	out, err := output(p, []vg.Length{4 * vg.Inch, 3 * vg.Inch})
-	if err != nil {
-		t.Fatal(err)
+	p.Add(raft, own, must(plotter.NewBoxPlot(20, 0, plotter.Values{1, 2, 6})))
+	p.NominalX("HotStuff")
+	p.Legend.Add("Raft", raft)
+	p.Legend.Add("own", own)
+	svg := must(output(p, nil))[protocol.MIMEImageSVG]
+	for _, want := range []string{
+		"stroke:#D55E00", "fill:#E", "Liberation Sans,Arial", "font-weight:bold", ">Raft</text>",
+		"<title>loss &lt;&amp;&gt;</title>", "through (1, 7)", "HotStuff: median 2",
+	} {
+		if !strings.Contains(svg, want) {
+			t.Errorf("the picture lacks %q", want)
+		}
 	}
-	writer, err := p.WriterTo(4*vg.Inch, 3*vg.Inch, "svg")
-	if err != nil {
-		t.Fatal(err)
+	if own.Color != color.Black || own.Width != 1 {
+		t.Errorf("the author's line has become %+v", own.LineStyle)
 	}
-	var want strings.Builder
-	if _, err := writer.WriteTo(&want); err != nil {
-		t.Fatal(err)
+	if must(output(p, nil))[protocol.MIMEImageSVG] != svg {
+		t.Error("showing the plot again gives another picture")
 	}
-	svg := strings.ReplaceAll(want.String(), "Liberation Serif;", "Liberation Serif,Times New Roman,serif;")
-	svg = corrections.Replace(svg)
-	if svg == want.String() || out[protocol.MIMEImageSVG] != svg || out[protocol.MIMETextPlain] != "A gonum plot: loss <&>" {
-		t.Errorf("the output is %v", out)
+	p.Title.TextStyle.Font.Size = 31
+	if svg = must(output(p, nil))[protocol.MIMEImageSVG]; strings.Contains(svg, "bold") || !strings.Contains(svg, "font-size:31px") {
+		t.Error("the author's style of the title is lost")
 	}
 }
 

@@ -13,13 +13,14 @@ import (
 
 	"github.com/chromedp/chromedp"
 	"github.com/janpfeifer/gonb/gonbui/protocol"
+	xfont "golang.org/x/image/font"
 	"gonum.org/v1/plot"
 	"gonum.org/v1/plot/font"
 	"gonum.org/v1/plot/palette/moreland"
 	"gonum.org/v1/plot/plotter"
 	"gonum.org/v1/plot/vg"
 	"gonum.org/v1/plot/vg/draw"
-	_ "gonum.org/v1/plot/vg/vgimg"
+	"gonum.org/v1/plot/vg/vgimg"
 
 	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
 	"github.com/faultline-go/faultline/pkg/web"
@@ -33,13 +34,6 @@ func (grid) X(c int) float64            { return float64(c) }
 func (grid) Y(r int) float64            { return float64(r) }
 func (grid) Z(c, r int) float64         { return float64(c + 3*r) }
 func (grid) Vector(c, r int) plotter.XY { return plotter.XY{X: float64(c - 5), Y: float64(r + 1)} }
-
-func must[T any](value T, err error) T {
-	if err != nil {
-		panic(err)
-	}
-	return value
-}
 
 // plotters returns one of each kind that package plotter has.
 func plotters() map[string][]plot.Plotter {
@@ -97,23 +91,30 @@ func plotters() map[string][]plot.Plotter {
 	}
 }
 
-// TestShowDrawsWhatSaveDraws puts each plot through our renderer in a browser, and compares it with gonum's PNG.
-func TestShowDrawsWhatSaveDraws(t *testing.T) {
+// TestShowDrawsWhatGonumDraws puts each plot through our renderer in a browser, and compares it with gonum's PNG.
+func TestShowDrawsWhatGonumDraws(t *testing.T) {
 	b := webtest.Start(t)
 	var page bytes.Buffer
 	if err := web.Page(&page, web.Document{Title: "A plot", SVG: []byte(`<svg xmlns="http://www.w3.org/2000/svg"></svg>`)}); err != nil {
 		t.Fatal(err)
 	}
 	b.Open(page.Bytes())
-	var typeface bytes.Buffer // the machine may have no font with the same widths
-	must(font.DefaultCache.Lookup(plot.DefaultFont, 12).Face.WriteSourceTo(nil, &typeface))
-	b.Do(`document.fonts.add(new FontFace("Liberation Serif", Uint8Array.from(atob(` + string(must(json.Marshal(typeface.Bytes()))) + `), c => c.charCodeAt(0))))`)
+	for name, weight := range map[string]xfont.Weight{"normal": xfont.WeightNormal, "bold": xfont.WeightBold} {
+		var typeface bytes.Buffer // the machine may have no font with the same widths
+		face := plot.DefaultFont
+		face.Weight = weight
+		must(font.DefaultCache.Lookup(face, 12).Face.WriteSourceTo(nil, &typeface))
+		data := `Uint8Array.from(atob(` + string(must(json.Marshal(typeface.Bytes()))) + `), c => c.charCodeAt(0))`
+		b.Do(`document.fonts.add(new FontFace("Liberation Sans", ` + data + `, {weight: "` + name + `"}))`)
+	}
 	for name, list := range plotters() {
 		p := plot.New()
 		p.Title.Text, p.X.Label.Text, p.Y.Label.Text = name, "x", "y"
 		p.Add(list...)
 		var saved bytes.Buffer
-		must(must(p.WriterTo(6*vg.Inch, 4*vg.Inch, "png")).WriteTo(&saved))
+		raster := vgimg.PngCanvas{Canvas: vgimg.New(6*vg.Inch, 4*vg.Inch)}
+		drawThemed(*p, draw.New(raster))
+		must(raster.WriteTo(&saved))
 		svg := must(json.Marshal(must(output(p, nil))[protocol.MIMEImageSVG]))
 		b.Do(`(() => {
 			const place = document.getElementById("picture");

@@ -1,15 +1,19 @@
 // Runs inside the sandboxed frame of renderer.js. It receives the library and the
-// charts in one message, draws them, and replies with a list of problems.
+// charts in one message, draws them, and replies with a list of problems. A later message
+// replaces the charts.
 
 import { html } from "../../dom.js";
+import { drawFitted } from "./layout.js";
 import { themeOf } from "./library.js";
 
-/** @typedef {{ id: string, width: number, height: number, theme: string, renderer: string, option: any, script?: string }} Chart */
+/** @typedef {{ id: string, width: number, height: number, theme: string, renderer: string, option: any, script?: string, fit?: boolean }} Chart */
 
 const page = /** @type {any} */ (globalThis);
 const { nonce } = /** @type {HTMLScriptElement} */ (document.currentScript);
 /** @type {string[]} */
 const problems = [];
+/** @type {{getDom(): Element, dispose(): void}[]} */
+const instances = [];
 addEventListener("error", (event) => problems.push(`The chart's JavaScript has failed: ${event.message}.`));
 
 const run = (/** @type {string} */ text) => document.head.append(html("script", { nonce }, text));
@@ -30,11 +34,8 @@ const draw = (chart, trusted) => {
   const instance = page.echarts.init(place, themeOf(chart.theme), {
     renderer: chart.renderer === "svg" && trusted ? "svg" : "canvas",
   });
-  instance.setOption(option);
-  new ResizeObserver(() => {
-    // resizing would cut the opening animation short, so do it only when needed
-    if (place.clientWidth !== instance.getWidth()) instance.resize();
-  }).observe(place);
+  instances.push(instance);
+  drawFitted(page.echarts, instance, option, chart.fit);
   if (!trusted) return;
   Object.assign(page, { [`goecharts_${chart.id}`]: instance, [`option_${chart.id}`]: option });
   if (chart.script) run(chart.script);
@@ -47,7 +48,11 @@ addEventListener("mousedown", (event) => {
 });
 
 addEventListener("message", ({ source, data, ports }) => {
-  if (source !== parent || page.echarts) return;
+  if (source !== parent) return;
+  for (const instance of instances.splice(0)) {
+    instance.getDom().remove();
+    instance.dispose();
+  }
   for (const { name, text } of data.files) {
     if (name === "world.json") page.echarts.registerMap("world", JSON.parse(text));
     else run(text);
@@ -65,5 +70,5 @@ addEventListener("message", ({ source, data, ports }) => {
       );
     }
   }
-  ports[0].postMessage(problems);
+  ports[0].postMessage(problems.splice(0));
 });

@@ -11,7 +11,7 @@ import { html } from "../../dom.js";
 import { disarm } from "./disarm.js";
 import { libraryFiles, pixels } from "./library.js";
 
-/** @typedef {{ id: string, width: string, height: string, theme: string, renderer: string, option: any, script?: string }} Drawing */
+/** @typedef {{ id: string, width: string, height: string, theme: string, renderer: string, option: any, script?: string, fit?: boolean }} Drawing */
 /** @typedef {{ charts: Drawing[], needs?: string[], scripts?: string[] }} ChartDocument */
 
 const optional = new Map([
@@ -47,6 +47,62 @@ const framePage = (trusted) => {
     <body style="margin: 0; background: white; overflow: hidden"><script nonce="${nonce}">${program}</script>`;
 };
 
+/** A frame with the library. It stays while a slider changes its charts, because loading the library is slow. */
+class View {
+  frame = html("iframe");
+  note = html("p", { hidden: true });
+  #content = {};
+  #hadScript = false;
+  #isLoaded = false;
+
+  /** @param {string | undefined} key names the charts that it can show @param {object[]} files @param {boolean} trusted */
+  constructor(key, files, trusted) {
+    this.key = key;
+    this.frame.sandbox.value = trusted ? "allow-scripts allow-downloads" : "allow-scripts";
+    // The frame loads again whenever JupyterLab moves its cell.
+    this.frame.addEventListener("load", () => {
+      this.#isLoaded = true;
+      this.#send(files);
+    });
+    this.frame.srcdoc = framePage(trusted);
+  }
+
+  /**
+   * @param {{charts: {width: number, height: number, theme: string}[], scripts: string[], trusted: boolean}} content
+   * @param {string} title
+   * @param {boolean} hadScript
+   */
+  show(content, title, hadScript) {
+    const { charts } = content,
+      isDark = charts.every((chart) => chart.theme === "dark");
+    this.#content = content;
+    this.#hadScript = hadScript;
+    this.frame.title = title;
+    this.frame.classList.toggle("dark", isDark);
+    this.frame.width = String(Math.max(...charts.map((chart) => chart.width)));
+    this.frame.height = String(charts.reduce((sum, chart) => sum + chart.height, 0));
+    if (this.#isLoaded) this.#send([]);
+  }
+
+  /** @param {object[]} files */
+  #send(files) {
+    const { port1, port2 } = new MessageChannel();
+    delete this.frame.dataset.drawn;
+    port1.onmessage = ({ data: problems }) => {
+      port1.close();
+      if (this.#hadScript)
+        problems.push(`The chart's JavaScript is left out because the notebook is not trusted: ${trustIt}.`);
+      this.note.textContent = problems.join(" ");
+      this.note.hidden = problems.length === 0;
+      this.frame.dataset.drawn = "true";
+    };
+    this.frame.contentWindow?.postMessage({ ...this.#content, files }, "*", [port2]);
+  }
+}
+
+/** @type {WeakMap<HTMLElement, View>} */
+const views = new WeakMap();
+
 /**
  * Draws the charts of an output into an element. The library is the folder with the files of ECharts.
  * If that lacks a map or an extension that a chart needs, download is called to add them.
@@ -73,34 +129,15 @@ export const showCharts = async (place, source, title, trusted, library, downloa
     height: pixels(chart.height, 500),
   }));
 
-  const frame = html("iframe"),
-    note = html("p");
-  const say = (/** @type {string[]} */ problems) => {
-    note.textContent = [
-      ...problems,
-      ...(hadScript ? [`The chart's JavaScript is left out because the notebook is not trusted: ${trustIt}.`] : []),
-    ].join(" ");
-    note.hidden = note.textContent === "";
-  };
-  say([]);
-  frame.title = title;
-  frame.sandbox.value = trusted ? "allow-scripts allow-downloads" : "allow-scripts";
-  frame.classList.toggle(
-    "dark",
-    charts.every((chart) => chart.theme === "dark"),
-  );
-  frame.width = String(Math.max(...charts.map((chart) => chart.width)));
-  frame.height = String(charts.reduce((sum, chart) => sum + chart.height, 0));
-  // The frame loads again whenever JupyterLab moves its cell.
-  frame.addEventListener("load", () => {
-    const { port1, port2 } = new MessageChannel();
-    port1.onmessage = ({ data }) => {
-      say(data);
-      frame.dataset.drawn = "true";
-    };
+  const scripts = content.scripts ?? [];
+  // A frame that has run the author's scripts cannot be reset.
+  const key = scripts.length > 0 || charts.some((chart) => chart.script) ? undefined : [trusted, ...names].join();
+  let view = views.get(place);
+  if (!key || view?.key !== key || !place.contains(view.frame)) {
     const files = names.map((name, i) => ({ name, text: texts[i] }));
-    frame.contentWindow?.postMessage({ files, charts, scripts: content.scripts ?? [], trusted }, "*", [port2]);
-  });
-  frame.srcdoc = framePage(trusted);
-  place.replaceChildren(frame, note);
+    view = new View(key, files, trusted);
+    views.set(place, view);
+    place.replaceChildren(view.frame, view.note);
+  }
+  view.show({ charts, scripts, trusted }, title, hadScript);
 };

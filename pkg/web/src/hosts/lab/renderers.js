@@ -6,6 +6,7 @@ import { Widget } from "@lumino/widgets";
 import { ControlView } from "../../components/controls/control.js";
 import { placeFields } from "../../components/controls/text.js";
 import { showPicture } from "../../components/picture/picture.js";
+import { html } from "../../dom.js";
 import { messageOf } from "../../errors.js";
 import { clusterType, controlType, echartsType, parse, pictureType, sceneType, textOf } from "../../outputs.js";
 import { downloadEChartsExtras } from "./course.js";
@@ -53,7 +54,9 @@ class ECharts extends Widget {
         downloadEChartsExtras,
       );
     } catch (error) {
-      this.node.textContent = `The go-echarts chart cannot be shown: ${messageOf(error)}.`;
+      const still = html("div", { class: "faultline-chart" });
+      this.node.replaceChildren(still, `The go-echarts chart cannot be shown: ${messageOf(error)}.`);
+      if (data["image/svg+xml"]) showPicture(still, textOf(data["image/svg+xml"]));
     }
   }
 }

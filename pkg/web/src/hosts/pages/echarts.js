@@ -2,13 +2,12 @@
 // of a notebook's JavaScript: the options are disarmed, and its policy allows no inline script.
 
 import { disarm } from "../../components/echarts/disarm.js";
+import { drawFitted, narrow } from "../../components/echarts/layout.js";
 import { libraryFiles, pixels, themeOf } from "../../components/echarts/library.js";
 import { html } from "../../dom.js";
 
 /** @type {Promise<any> | undefined} */
 let library;
-
-const narrow = 480; // pixels
 
 /** Returns the changes that fit a chart's title, legend and axes to a phone. @param {any} option */
 const compact = ({ title, legend, grid }) => ({
@@ -50,9 +49,8 @@ export const drawCharts = async (output) => {
       });
       all.append(place);
       const instance = echarts.init(place, themeOf(chart.theme));
-      instance.setOption(chart.option);
-      if (place.clientWidth < narrow) instance.setOption(compact(chart.option));
-      new ResizeObserver(() => place.clientWidth !== instance.getWidth() && instance.resize()).observe(place);
+      drawFitted(echarts, instance, chart.option, chart.fit);
+      if (!chart.fit && place.clientWidth < narrow) instance.setOption(compact(chart.option));
     }
   } catch (error) {
     all.remove();
