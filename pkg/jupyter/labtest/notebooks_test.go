@@ -43,6 +43,7 @@ func TestStartHereRunsFromTheMenu(t *testing.T) {
 	page.lab.until(20*time.Second, "see a bet without its result", inCell(cell, ".faultline-bet button")+" && "+hidden)
 	page.lab.click("the first answer", inCell(cell, ".faultline-bet button"))
 	page.lab.until(20*time.Second, "lose the bet", inCell(cell, `[data-won="false"]`))
+	page.lab.until(20*time.Second, "see the right answer and its explanation", inCell(cell, `[data-tone="right"]`)+" && "+inCell(cell+1, "details[open]"))
 	checkPictures(t, page, 1)
 }
 

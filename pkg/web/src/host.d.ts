@@ -30,6 +30,8 @@ export interface Cell {
   areas(): HTMLElement[];
   /** Keeps the reader's bets and goals, by the question of their scene. */
   readonly progress: { get(question: string): unknown; set(question: string, value: unknown): void };
+  /** Opens or closes the fold that begins the text below the cell, and explains its bet. */
+  showExplanation?(isOpen: boolean): void;
   /** It is false where the cell has no program, so that only its saved outputs can be shown. */
   readonly isLive?: boolean;
   /** Returns the outputs that are shown. */

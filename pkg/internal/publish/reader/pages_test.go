@@ -135,6 +135,8 @@ func TestABetHidesItsResultUntilItIsPlaced(t *testing.T) {
 	v.Resize(390, 844)
 	bet := find(".faultline-bet")
 	shown := bet + `.closest(".faultline-output").nextElementSibling.checkVisibility()`
+	explained := bet + `.closest("main > *").nextElementSibling.querySelector("details").open`
+	marked := bet + `.querySelector('[data-tone="right"]')?.textContent === "36"`
 	press := func(name string) {
 		v.Click(fmt.Sprintf(`[...%s.querySelectorAll("button")].find(b => b.textContent === %q)`, bet, name))
 	}
@@ -142,11 +144,13 @@ func TestABetHidesItsResultUntilItIsPlaced(t *testing.T) {
 	v.Until(patience, "see the answers, but no result", find(".faultline-bet button")+" && !"+shown)
 	press("8")
 	v.Until(patience, "lose, and see the result", bet+`.dataset.won === "false" && `+shown)
+	v.Until(patience, "see the right answer and its explanation", marked+" && "+explained)
 	v.Screenshot("phone-bet")
 	v.checkAccessibility(".faultline-bet")
 	v.Visit(v.address + "read/12-tendermint.html")
-	v.Until(patience, "find the bet again", bet+`.innerText.includes("You bet “8”") && `+shown)
+	v.Until(patience, "find the bet again", bet+`.innerText.includes("You bet “8”") && `+shown+" && "+explained)
 	press("Bet again")
+	v.Until(patience, "see nothing given away", "!("+marked+" || "+explained+")")
 	v.Visit(v.address + "read/12-tendermint.html")
 	v.Until(patience, "find the bet open again", find(".faultline-bet button")+" && !"+shown)
 	press("36")

@@ -39,6 +39,7 @@ export class LiveCell {
   constructor(cell) {
     this.#cell = cell;
     this.progress = cell.progress;
+    this.showExplanation = (/** @type {boolean} */ isOpen) => cell.showExplanation?.(isOpen);
     this.hasProgram = cell.isLive !== false;
     cell.onExecute(() => {
       this.#shownRun = ++this.#runs;

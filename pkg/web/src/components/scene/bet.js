@@ -31,6 +31,7 @@ export class Bet {
     const kept = /** @type {Progress | undefined} */ (cell?.progress.get(data.question));
     if (kept && !kept.isWithdrawn) this.#progress = kept;
     this.show(data);
+    if (this.#progress) cell?.showExplanation(true);
   }
 
   /** Shows the bet on a run, which a control may have changed. @param {BetData} data */
@@ -38,10 +39,12 @@ export class Bet {
     this.data = data;
     const { guess } = this.#progress ?? {},
       isPlaced = Boolean(this.#progress);
+    const isJudged = guess !== undefined && this.#progress?.exact === data.bet.exact,
+      miss = isJudged ? "wrong" : "past";
     const answers = orderFor(thisReader(), data.question, data.answers).map((label) => ({
       label,
       key: `answer ${label}`,
-      tone: !isPlaced ? undefined : label === guess ? "accent" : "past",
+      tone: !isPlaced ? undefined : label === data.bet.right ? "right" : label === guess ? miss : "past",
       disabled: isPlaced,
       act: () => this.#place(label),
     }));
@@ -51,7 +54,6 @@ export class Bet {
     buttons(this.#answers, [...answers, { ...other, key: "other", tone: "quiet" }]);
     setText(this.#question, data.question + (data.bet.exact === data.bet.right ? "" : " Choose the closest."));
     setText(this.#verdict, this.#judge());
-    const isJudged = guess !== undefined && this.#progress?.exact === data.bet.exact;
     set(this.element, {
       "aria-label": data.question,
       "data-placed": isPlaced,
@@ -78,12 +80,14 @@ export class Bet {
     this.#cell?.progress.set(this.data.question, this.#progress);
     if (this.element.matches(":focus-within")) this.element.focus({ preventScroll: true }); // the button is about to be disabled
     this.show(this.data);
+    this.#cell?.showExplanation(true);
   }
 
   #withdraw() {
     this.#cell?.progress.set(this.data.question, { ...this.#progress, isWithdrawn: true });
     this.#progress = undefined;
     this.show(this.data);
+    this.#cell?.showExplanation(false);
   }
 
   dispose() {}

@@ -8,6 +8,7 @@ import { NotRun, replaced } from "../../errors.js";
 import { outputsOf } from "./cells.js";
 import { ask, isOurs } from "./request.js";
 import { ended } from "./setup.js";
+import { showExplanation } from "./explanation.js";
 
 /** @import { NotebookPanel } from "@jupyterlab/notebook" */
 /** @import { ICellModel, ICodeCellModel } from "@jupyterlab/cells" */
@@ -109,6 +110,7 @@ const adapt = (notebook, cell, areas) => {
       while (shown.length < outputs.length) shown.add({ output_type: "display_data", data: {}, metadata: {} });
       outputs.forEach((output, i) => shown.set(i, /** @type {IOutput} */ (output)));
     },
+    showExplanation: (isOpen) => notebook.panels.forEach((panel) => showExplanation(panel, id, isOpen)),
     repeat: (input) => notebook.repeat(cell, input),
     hasRun: () => notebook.hasRun(cell),
     offer: () => "Run this cell",

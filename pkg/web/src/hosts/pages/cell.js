@@ -176,6 +176,12 @@ export class PageCell {
     });
   }
 
+  /** @param {boolean} isOpen */
+  showExplanation(isOpen) {
+    const text = this.area.closest("main > *")?.nextElementSibling;
+    text?.querySelector(":scope.text > details:first-child")?.toggleAttribute("open", isOpen);
+  }
+
   /** @param {Input} input */
   repeat(input) {
     return programs.repeat(this.area, input);
