@@ -2,6 +2,7 @@ package simtest
 
 import (
 	"errors"
+	"reflect"
 	"slices"
 	"time"
 
@@ -10,8 +11,13 @@ import (
 )
 
 // Honest reports whether a node follows the protocol, which means that it is neither in
-// [Faults.Byzantine] nor made by sim.Twins. A property must ask this before it looks inside a node.
-func Honest(s State, id sim.ID) bool { return !s.Up(id) || !twins.Are(s.Node(id)) }
+// [Faults.Byzantine] nor wrapped by sim.Twins, sim.Mutate or their relatives.
+// A property must ask this before it looks inside a node.
+func Honest(s State, id sim.ID) bool {
+	return !s.Up(id) || !twins.Are(s.Node(id)) && reflect.TypeOf(s.Node(id)) != wrapper
+}
+
+var wrapper = reflect.TypeOf(sim.SilenceAll(&tapped{}))
 
 func (s *Spec) isByzantine(id sim.ID) bool { return slices.Contains(s.Faults.Byzantine, id) }
 
@@ -130,7 +136,12 @@ var errExhaustiveTwins = errors.New("an exhaustive search cannot run the twins o
 // makesTwins reports whether Spec.New returns twins for some node.
 func (s *Spec) makesTwins() bool {
 	w, err := sim.New(sim.Config{Nodes: s.Nodes}, s.New)
-	return err == nil && !s.allHonest(w)
+	for id := range sim.ID(s.Nodes) {
+		if err == nil && twins.Are(w.Node(id)) {
+			return true
+		}
+	}
+	return false
 }
 
 func (s *Spec) allHonest(state State) bool {

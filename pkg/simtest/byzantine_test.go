@@ -69,10 +69,10 @@ func TestPropertiesTellHonestNodesFromOthers(t *testing.T) {
 	expectError(t, spec, "simtest.Honest")
 }
 
-func TestTwinsThatAlwaysAgreeTestNothing(t *testing.T) {
+func TestTwinsThatAlwaysAgreeAreReported(t *testing.T) {
 	spec := once(func(env sim.Env) { sim.Broadcast(env, Beat(0)) })
 	spec.Faults.Byzantine = sim.Group{1}
-	expect(t, spec, "never equivocated")
+	says(t, expect(t, spec, ""), "with 0 equivocations", "never equivocated")
 	spec.Faults.Byzantine = sim.Group{2}
 	expectError(t, spec, "use IDs from 0 to 1")
 }

@@ -92,34 +92,37 @@ func (c *coverage) result(s *Spec) Result {
 
 // countFaults counts the faults that have happened, and lists the requested ones that have not.
 func (c *coverage) countFaults(f Faults) (counts, missing []string) {
-	const raise = "raise it or Spec.Runs, or leave it out"
 	for _, kind := range []struct {
 		name, field string
 		requested   bool
-		advice      string
 	}{
-		{"crashes", "Crashes", f.Crashes > 0, raise},
-		{"partitions", "Partitions", f.Partitions > 0, raise},
-		{"pauses", "Pauses", f.Pauses > 0, raise},
-		{clockJumps, "ClockJumps", f.ClockJumps > 0, raise},
-		{"lost messages", "Loss", f.Loss > 0, raise},
-		{"duplicated messages", "Duplication", f.Duplication > 0, raise},
-		{"reordered messages", "Reordering", f.Reordering > 0, raise},
-		{equivocations, "Byzantine", len(f.Byzantine) > 0,
-			"the twins never equivocated: choose a node that proposes, or give one twin another input with Spec.Twin"},
+		{"crashes", "Crashes", f.Crashes > 0},
+		{"partitions", "Partitions", f.Partitions > 0},
+		{"pauses", "Pauses", f.Pauses > 0},
+		{clockJumps, "ClockJumps", f.ClockJumps > 0},
+		{"lost messages", "Loss", f.Loss > 0},
+		{"duplicated messages", "Duplication", f.Duplication > 0},
+		{"reordered messages", "Reordering", f.Reordering > 0},
 	} {
 		if n := c.faults[kind.name]; n > 0 {
 			counts = append(counts, fmt.Sprint(n, " ", kind.name))
 		} else if kind.requested {
-			missing = append(missing, fmt.Sprintf("Faults.%s has had no effect on any run (%s)", kind.field, kind.advice))
+			missing = append(missing, fmt.Sprintf("Faults.%s has had no effect on any run (raise it or Spec.Runs, or leave it out)", kind.field))
 		}
+	}
+	if len(f.Byzantine) > 0 {
+		counts = append(counts, fmt.Sprint(c.faults[equivocations], " ", equivocations))
 	}
 	return counts, missing
 }
 
 // limits returns a clause for each thing that a reader must know to judge a pass.
 func (c *coverage) limits(s *Spec) []string {
-	list := slices.Clone(c.notes)
+	list := slices.Concat(s.warnings, c.notes)
+	if len(s.Faults.Byzantine) > 0 && c.faults[equivocations] == 0 {
+		list = append(list, "the twins never equivocated, so only their silence was tried "+
+			"(make a node that proposes Byzantine, and give its twins different requests or a Spec.Twin)")
+	}
 	if c.longest > 0 {
 		list = append(list, fmt.Sprintf("the longest outage lasted %v (raise Spec.Duration for longer ones)", round(c.longest)))
 	}

@@ -27,7 +27,7 @@ func (r *run) describe() string {
 		trace.Events = r.excerpt(trace.Events)
 	}
 	// A run in which nothing has happened has no diagram, and that is the only possible error.
-	_ = export.Ladder(&b, trace, len(trace.Events), max(120, 30+16*len(trace.Names)))
+	_ = export.Ladder(&b, trace, len(trace.Events), max(120, 14+26*min(len(trace.Names), 8), 14+16*len(trace.Names)))
 	return strings.TrimRight(b.String(), "\n")
 }
 
@@ -129,7 +129,19 @@ func (r *run) stall() (last time.Duration) {
 	for _, o := range outages(r.faults) {
 		last = max(last, o.At)
 	}
-	return max(last, r.lastLoss)
+	last = max(last, r.lastLoss)
+	// The messages that this has set off arrive before the next timer.
+	events := r.trace().Events
+	if i := slices.IndexFunc(events, func(e sim.Event) bool { return e.At > last }); i >= 0 {
+		for _, e := range events[i:min(i+diagramRows, len(events))] {
+			if e.Kind == sim.EventTimer {
+				break
+			} else if e.Kind == sim.EventDeliver {
+				last = e.At
+			}
+		}
+	}
+	return last
 }
 
 // withTwinsApart returns the trace with a process for each twin of Faults.Byzantine. The twins
@@ -143,7 +155,7 @@ func (r *run) withTwinsApart(t *sim.Trace) *sim.Trace {
 		if node := twinsOf(r.world, id); node != nil {
 			logs[id] = new(node.Log())
 			apart.Names = append(apart.Names, name+" twin A", name+" twin B")
-		} else if !Honest(r.world, id) {
+		} else if twins.Are(r.world.Node(id)) {
 			apart.Names = append(apart.Names, name+" (twins)")
 		} else {
 			apart.Names = append(apart.Names, name)

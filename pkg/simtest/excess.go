@@ -98,6 +98,9 @@ func (s *Spec) excessOfTime(r *run) string {
 		if s.Timed || s.Exhaustive == nil && s.Faults.Loss+s.Faults.Reordering == 0 {
 			return "it lets messages and timers take any time"
 		}
+		if b := s.Exhaustive; b != nil && b.Timers > 0 && s.Eventually == nil && r.timersFired() > b.Timers {
+			return fmt.Sprintf("it fires %d timers", r.timersFired())
+		}
 		return ""
 	}
 	last, faults := r.lastLoss, r.faults
@@ -115,6 +118,17 @@ func (s *Spec) excessOfTime(r *run) string {
 		return fmt.Sprintf("its faults go on until %v", round(last))
 	}
 	return ""
+}
+
+// timersFired counts the nodes' timers that an untimed run fires. It leaves out a Stepwise run,
+// which also lists the timers of zero length, although the bounds do not count them.
+func (r *run) timersFired() (n int) {
+	for _, f := range r.faults {
+		if f.Kind == sim.FaultFire && int(f.Node) < r.schedule.Nodes && !r.schedule.Timing.Stepwise {
+			n++
+		}
+	}
+	return n
 }
 
 func (s *Spec) longestDuration() time.Duration {

@@ -1,6 +1,7 @@
 package simtest_test
 
 import (
+	"errors"
 	"fmt"
 	"math/rand"
 	"regexp"
@@ -216,4 +217,39 @@ func TestALivenessFailureShowsWhereProgressStops(t *testing.T) {
 	fixed := ibft.Spec(true, faults)
 	fixed.Runs = 200
 	expect(t, fixed, "")
+}
+
+// scribbler keeps a table, and may write to it.
+type scribbler struct {
+	sim.Node
+	table  map[int]int
+	writes bool
+}
+
+func (s *scribbler) Timer(sim.Env, string) {
+	if s.writes {
+		s.table[0]++
+	} else {
+		s.table = nil
+	}
+}
+
+func TestASharedFieldThatChangesIsNamed(t *testing.T) {
+	for _, writes := range []bool{false, true} {
+		spec, table := once(nil), map[int]int{0: 1}
+		plain := spec.New
+		spec.New = func(id sim.ID) sim.Node { return &scribbler{plain(id), table, writes} }
+		if r := expect(t, spec, ""); strings.Contains(r.String(), "their field table") != writes {
+			t.Errorf("writes is %v: %v", writes, r)
+		}
+	}
+}
+
+func TestTheNetworkIsNotBlamedForABusyNode(t *testing.T) {
+	spec := once(func(env sim.Env) {
+		sim.Broadcast(env, Beat(0))
+		env.Busy(time.Second)
+	})
+	spec.Eventually = func(simtest.State) error { return errors.New("never") }
+	says(t, expect(t, spec, "never"), "needs no fault")
 }

@@ -37,7 +37,7 @@ func searchForNotebook(argument any) (claim.Outcome, error) {
 		return claim.Outcome{}, err
 	}
 	if r.run != nil {
-		details := append(r.run.faultsInWords(), asSentence(r.summary))
+		details := append(r.run.faultsInWords(), convert.All(strings.Split(r.summary, "\n"), asSentence)...)
 		return claim.Outcome{Headline: asSentence(r.Err.Error()), Details: details, Prepare: r.run.prepare}, nil
 	}
 	headline, details := "no counterexample within the bounds", strings.Split(r.summary, "\n")

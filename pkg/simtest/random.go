@@ -7,6 +7,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"strings"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
@@ -25,8 +26,8 @@ func (s *Spec) searchRandom(ctx context.Context) (Result, error) {
 	if s.slow.length == 0 {
 		return tried.result(s), nil
 	}
-	// The long runs get an eighth of the effort so far, but enough to try each tactic.
-	long, effort := s.lasting(s.slow.duration()), max(int(tried.events)/8, 100_000)
+	// The long runs get an eighth of the effort so far, but at least a million events and one run for each tactic.
+	long, effort := s.lasting(s.slow.duration()), max(int(tried.events)/8, 1_000_000)
 	runs = min(runs, max(effort/max(s.slow.events, 1), 12))
 	r, err := long.makeRuns(ctx, tried, runs)
 	if errors.Is(err, errTooLong) {
@@ -34,7 +35,7 @@ func (s *Spec) searchRandom(ctx context.Context) (Result, error) {
 	} else if err != nil || r.Err != nil {
 		return r, err
 	}
-	tried.notes = append(tried.notes, fmt.Sprintf("%d of the runs had a Duration of %v, because the timer %q is set for %v",
+	tried.notes = append(tried.notes, fmt.Sprintf("%d of the runs had a Duration of %v, because the timer %q is set for %v (set Spec.Duration to make all runs that long)",
 		runs, long.Duration, s.slow.name, round(s.slow.length)))
 	return tried.result(long), nil
 }
@@ -142,7 +143,7 @@ func (s *Spec) explain(found explore.Findings, tried *coverage) (Result, error) 
 	if short.events() < first.events() {
 		summary += fmt.Sprintf(", and was shrunk to %d", short.events())
 	}
-	return short.failed(summary), nil
+	return short.failed(strings.Join(append([]string{summary}, s.warnings...), "\n")), nil
 }
 
 // maxEvents ends a run whose nodes keep each other busy without letting time pass.

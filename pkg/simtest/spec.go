@@ -13,7 +13,7 @@
 // Check replays the failures that it has saved before, and then makes a fixed number of runs.
 // It shrinks a run that fails, prints it as a diagram, saves it under testdata, and writes a
 // page on which you can step through it. A test also fails if a requested kind of fault has
-// never happened, or if a sample of the runs shows that the nodes share memory or are not
+// never happened, or if a sample of the runs shows that the nodes share messages' memory or are not
 // deterministic.
 //
 // Set [Spec.Clients] to test a replicated service for linearizability, and [Spec.Exhaustive]
@@ -81,7 +81,9 @@ type Spec struct {
 	// can judge Eventually only in runs that come to rest, so random runs then check that too.
 	Exhaustive *Bounds
 
-	slow slowTimer // set by adapt
+	// adapt sets these.
+	slow     slowTimer
+	warnings []string
 }
 
 // State is a view of all processes between two events. Node returns nil while a node is down,

@@ -62,12 +62,9 @@ type slowTimer struct {
 func (t slowTimer) duration() time.Duration { return (4 * t.length).Round(time.Second) }
 
 // adapt makes one run without faults, and sets s.slow to the longest timer for which runs can
-// afford to wait. A Duration that the user has chosen is left alone.
+// afford to wait. A Duration that the user has chosen is left alone. It also sets s.warnings.
 func (s *Spec) adapt() {
 	const affordable = 40_000 // events in a run
-	if s.Duration != 0 {
-		return
-	}
 	calm, seen := *s, timers{}
 	calm.Faults = Faults{}
 	c := calm.config(1)
@@ -76,7 +73,17 @@ func (s *Spec) adapt() {
 	if err != nil {
 		return // the search will report it
 	}
-	w.Run(trial.Calm)
+	var nodes []sim.Node
+	for id := range sim.ID(s.Nodes) {
+		if t, is := w.Node(id).(*tapped); is {
+			nodes = append(nodes, t.node, s.New(id)) // the second stands for a later boot or run
+		}
+	}
+	shared := sharedFields(nodes)
+	w.Run(s.duration())
+	if s.warnings = sharingWarning(shared); s.Duration != 0 {
+		return
+	}
 	early := w.Stats().Events
 	if w.Run(trial.Calm/2).Err != nil {
 		return

@@ -40,7 +40,9 @@ func (r *run) faultsInWords() []string {
 	if r.isUntimed() {
 		list = append(list, "Messages and timers may take any time in this run, so its times show only the order of events.")
 	}
-	if len(list) == 0 {
+	if len(list) == 0 && r.lacksProgress() {
+		list = append(list, "This run needs no fault. If the nodes are only slow, raise Spec.Duration.")
+	} else if len(list) == 0 {
 		list = append(list, "This run needs no fault.")
 	}
 	if r.lacksProgress() {
@@ -126,9 +128,6 @@ func (n *narrator) tellAttack() (introduction []string) {
 			if !slices.Contains(a.B, e.Node) {
 				text += ", and ignores its own messages"
 			}
-			if a.Withhold > 0 {
-				text += ". Both withhold some messages"
-			}
 			n.say(e.At, "%s", text)
 		case speaks[e.Node]:
 			n.say(e.At, "%s falls silent", name)
@@ -137,14 +136,16 @@ func (n *narrator) tellAttack() (introduction []string) {
 	for id := range sim.ID(n.schedule.Nodes) {
 		if name := n.recorded.Name(id); twinsOf(n.world, id) != nil && !speaks[id] {
 			introduction = append(introduction, name+" is Byzantine, and stays silent.")
-		} else if isByzantine(id) {
+		} else if twins.Are(n.world.Node(id)) {
 			introduction = append(introduction, name+" is Byzantine: it runs as two twins under one name.")
+		} else if isByzantine(id) {
+			introduction = append(introduction, name+" is Byzantine.")
 		}
 	}
 	return introduction
 }
 
-// tellMessages returns a sentence for each way in which the network has mistreated messages.
+// tellMessages returns a sentence for each way in which the network or a twin has mistreated messages.
 func (n *narrator) tellMessages() (list []string) {
 	var lost, duplicated, late []string
 	arrivals, sent := n.arrivals(), map[sim.MessageName]string{}
@@ -163,34 +164,40 @@ func (n *narrator) tellMessages() (list []string) {
 			duplicated = append(duplicated, sent[m])
 		}
 	}
-	tell := func(verb string, messages []string) {
+	tell := func(action string, messages []string) {
 		const most = 4
 		if len(messages) > most+1 {
 			messages = append(messages[:most], fmt.Sprintf("%d more messages", len(messages)-most))
 		}
 		if len(messages) > 0 {
-			list = append(list, fmt.Sprintf("The network %s %s.", verb, enumerate(messages)))
+			list = append(list, fmt.Sprintf("%s %s.", action, enumerate(messages)))
 		}
 	}
-	tell("loses", lost)
-	tell("duplicates", duplicated)
-	tell("holds back", late)
+	for id := range sim.ID(n.schedule.Nodes) {
+		if node := twinsOf(n.world, id); node != nil {
+			tell(n.recorded.Name(id)+" withholds", convert.All(node.Log().Withheld, func(w twins.Withheld) string {
+				return fmt.Sprintf("twin %c's %s to %s", 'A'+w.Side, kindOf(w.Message), n.recorded.Name(w.To))
+			}))
+		}
+	}
+	tell("The network loses", lost)
+	tell("The network duplicates", duplicated)
+	tell("The network holds back", late)
 	return list
 }
 
-// arrivals returns when each message has first arrived, or is due. It leaves out those that
-// have waited for a paused receiver, since the network has not delayed them.
+// arrivals returns when the network first delivers each message. The trace cannot tell, because
+// a message may then wait for a receiver that is paused or busy.
 func (n *narrator) arrivals() map[sim.MessageName]time.Duration {
-	times, resumed := map[sim.MessageName]time.Duration{}, map[sim.ID]time.Duration{}
-	note := func(m sim.MessageName, _ uint8, at time.Duration) { times[m] = cmp.Or(times[m], at) }
-	for _, e := range n.recorded.Events {
-		if e.Kind == sim.EventResume {
-			resumed[e.Node] = e.At
-		} else if e.Kind == sim.EventDeliver && e.At != resumed[e.Node] {
-			note(e.Message, e.Copy, e.At)
-		}
+	const most = 20_000 // events, because each look takes as long as there are messages in flight
+	times := map[sim.MessageName]time.Duration{}
+	note := func(m sim.MessageName, _ uint8, due time.Duration) { times[m] = min(cmp.Or(times[m], due), due) }
+	if w, err := sim.New(n.schedule, n.nodes); err == nil {
+		w.RunWithin(n.end, func(w *sim.World) bool {
+			w.Arrivals(note)
+			return w.Steps() > most
+		})
 	}
-	n.world.Arrivals(note)
 	return times
 }
 

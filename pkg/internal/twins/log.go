@@ -4,10 +4,18 @@ import "github.com/faultline-go/faultline/pkg/sim"
 
 // Log says what each twin of a node has done. Side 0 is A, and side 1 is B.
 type Log struct {
-	Senders []int     // the side that sent each of the node's messages
-	Heard   [][2]bool // the sides that got each message that the node has received
+	Senders  []int     // the side that sent each of the node's messages
+	Heard    [][2]bool // the sides that got each message that the node has received
+	Withheld []Withheld
 
 	said [2][]statement
+}
+
+// Withheld is a message that a twin has kept from a process in its audience.
+type Withheld struct {
+	Side    int
+	To      sim.ID
+	Message any
 }
 
 // statement is a message that a twin has addressed to an honest process.

@@ -138,7 +138,9 @@ func (e *twinEnv) Send(to sim.ID, message any) {
 	s := e.node.inner()
 	talks, allied := e.node.talksTo(e.side, to), slices.Contains(s.coalition, to)
 	if !allied {
-		talks = talks && !e.withholds()
+		if talks && e.withholds() {
+			talks, s.log.Withheld = false, append(s.log.Withheld, Withheld{e.side, to, message})
+		}
 		s.log.said[e.side] = append(s.log.said[e.side], statement{message, talks})
 	}
 	if !talks {
