@@ -151,6 +151,7 @@ export class Stage {
       (s) => JSON.stringify([s, run.processes]),
       (s) => createPartition(run, s),
     );
+    set(this.scenery, { "data-split": Boolean(sides) });
     set(this.links, { "data-many": run.recording.links.length > 30 });
     list(
       this.links,
