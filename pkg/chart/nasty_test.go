@@ -178,8 +178,8 @@ func TestPanelsMatch(t *testing.T) {
 	if svg := mustSVG(t, p); strings.Count(svg, `stroke="`+hex(palette[2])) < 3 {
 		t.Error("gossip is not drawn in its colour in three panels")
 	}
-	again := mustSVG(t, Panels(Spec{}, series("raft")))
-	if !strings.Contains(again, hex(palette[0])) || strings.Contains(again, hex(palette[1])) {
+	again := mustSVG(t, Panels(Spec{}, series("gossip")))
+	if !strings.Contains(again, hex(palette[0])) || strings.Contains(again, hex(palette[2])) {
 		t.Error("a panel remembers the look that it had elsewhere")
 	}
 }

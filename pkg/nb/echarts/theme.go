@@ -156,7 +156,7 @@ func themeMarks(s object) {
 			"symbol": "circle", "symbolSize": 15,
 			"itemStyle": object{"color": "transparent", "borderColor": ink, "borderWidth": 1.5},
 			"label": object{
-				"formatter": "{b}", "position": "top", "distance": 2, "color": ink, "fontWeight": "bold",
+				"formatter": "{b}", "position": "top", "distance": 2, "color": ink, "fontWeight": "bold", "padding": []int{3, 0},
 				"textBorderColor": "white", "textBorderWidth": 4,
 			},
 		})

@@ -36,6 +36,10 @@ func init() {
 	plotter.DefaultGlyphStyle.Color = unset
 	plotter.DefaultGridLineStyle = draw.LineStyle{Color: color.Gray{Y: 0xe4}, Width: 0.5}
 	plotutil.DefaultColors = convert.All(palette.Series, func(c color.RGBA) color.Color { return c })
+	plotutil.DefaultGlyphShapes = []draw.GlyphDrawer{ // the filled ones come first, because outlines are faint
+		draw.CircleGlyph{}, draw.BoxGlyph{}, draw.PyramidGlyph{}, draw.CrossGlyph{},
+		draw.PlusGlyph{}, draw.RingGlyph{}, draw.SquareGlyph{}, draw.TriangleGlyph{},
+	}
 }
 
 // replace sets a field that still has its default value.
