@@ -21,7 +21,7 @@ const (
 	PBFT       Algorithm = "PBFT"
 	Tendermint Algorithm = "Tendermint"
 	HotStuff   Algorithm = "HotStuff" // the chained variant
-	Casper     Algorithm = "Casper"   // a slot lasts ten message delays, and an epoch four slots
+	Casper     Algorithm = "Casper"   // a finalised checkpoint counts as a commit
 	Nakamoto   Algorithm = "Nakamoto" // six confirmations count as a commit
 )
 
@@ -32,7 +32,8 @@ var algorithms = []Algorithm{Paxos, Raft, PBFT, Tendermint, HotStuff, Casper, Na
 // Algorithm, Servers and Delay are required.
 //
 // Timeouts follow the mean message delay. A leader is suspected after 30 delays. The run
-// stops if no request is answered for 3000 delays, or, with Nakamoto, for 100 block times.
+// stops if no request is answered for 3000 delays. The chains get at least 100 of Nakamoto's
+// block times, or 75 of Casper's epochs.
 type Consensus struct {
 	Algorithm Algorithm
 	Servers   int
@@ -56,7 +57,12 @@ type Consensus struct {
 	// BlockTime is the mean time between Nakamoto's blocks. Zero means 60 message delays. The
 	// other algorithms do not mine, and ignore it.
 	BlockTime time.Duration
-	Seed      uint64
+	// Slot is the time between Casper's blocks, and SlotsPerEpoch is the number of slots between its
+	// checkpoints. Zero means 10 message delays and 4 slots, whereas Ethereum has 12 s and 32.
+	// The other algorithms ignore both.
+	Slot          time.Duration
+	SlotsPerEpoch int
+	Seed          uint64
 }
 
 // ConsensusResult is what one run of a [Consensus] has measured.
@@ -104,6 +110,7 @@ func (c Consensus) run(traced bool) (l *latencyRun, err error) {
 	e.Perform = func(t *Trial) error {
 		l = newLatencyRun(t, c.Delay)
 		l.names = c.names()
+		l.casper.Slot, l.casper.SlotsPerEpoch = c.Slot, c.SlotsPerEpoch
 		return l.measure()
 	}
 	values, err := e.Resolve(c.set())
@@ -126,7 +133,8 @@ func (c Consensus) check() error {
 	if err := c.Delay.Validate(); err != nil {
 		return fmt.Errorf("the Delay is not valid: %w", err)
 	}
-	if mean := c.meanDelay(); mean < 50*time.Microsecond || mean > time.Minute {
+	mean := c.meanDelay()
+	if mean < 50*time.Microsecond || mean > time.Minute {
 		return fmt.Errorf("the mean Delay is %v: choose one from 50µs to a minute, such as sim.Constant(5*time.Millisecond)", mean)
 	}
 	if c.Crashed > 0 && c.Equivocating > 0 {
@@ -137,6 +145,8 @@ func (c Consensus) check() error {
 		within("Crashed", c.Crashed, 0, c.Servers-1), within("Equivocating", c.Equivocating, 0, c.Servers-1),
 		within("Clients", c.Clients, 0, 1000), within("Requests", c.Requests, 0, 1_000_000), within("Batch", c.Batch, 0, 1000),
 		within("Processing", c.Processing, 0, time.Hour), within("BlockTime", c.BlockTime, 0, time.Hour),
+		within("Slot", cmp.Or(c.Slot, mean), mean, 10*time.Minute),
+		within("SlotsPerEpoch", cmp.Or(c.SlotsPerEpoch, 4), 2, 64),
 	)
 }
 
@@ -175,6 +185,11 @@ func (c Consensus) set() Set {
 	if c.Algorithm == Nakamoto {
 		block := cmp.Or(c.BlockTime, 60*delay)
 		set["interval"], set["retry"], set["limit"] = block, min(max(6*block, delay, time.Millisecond), time.Hour), max(3000*delay, 100*block)
+	}
+	if c.Algorithm == Casper {
+		epoch := cmp.Or(c.Slot, 10*delay) * time.Duration(cmp.Or(c.SlotsPerEpoch, 4))
+		set["retry"] = min(max(20*delay, epoch/2), time.Hour)
+		set["limit"] = min(max(3000*delay, 75*epoch), 1_000_000*time.Second)
 	}
 	return set
 }

@@ -4,6 +4,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/consensus"
+	"github.com/faultline-go/faultline/pkg/consensus/casper"
 	"github.com/faultline-go/faultline/pkg/consensus/nakamoto"
 	"github.com/faultline-go/faultline/pkg/internal/protocols"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -16,11 +17,12 @@ type setting struct {
 	nodes   int           // servers, including the faulty ones
 	faulty  int           // how many are faulty: those with the highest IDs
 	timeout time.Duration // after which a leader is suspected, or a message sent again
+	casper  casper.Config
 }
 
 // newLog returns the protocol's log, configured by the parameters of consensus-latency.
 func (s setting) newLog(p protocols.Protocol, app consensus.ReadApplication) consensus.Log {
-	settings := protocols.Settings{Timeout: s.timeout, Pipelined: true}
+	settings := protocols.Settings{Timeout: s.timeout, Pipelined: true, Validator: s.casper}
 	if p.Batches {
 		settings.Batch, settings.Linger = s.trial.Int("batch"), s.trial.Time("linger")
 	}

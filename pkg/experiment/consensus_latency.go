@@ -6,6 +6,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/consensus"
+	"github.com/faultline-go/faultline/pkg/consensus/casper"
 	"github.com/faultline-go/faultline/pkg/consensus/nakamoto"
 	"github.com/faultline-go/faultline/pkg/internal/protocols"
 	"github.com/faultline-go/faultline/pkg/internal/twins"
@@ -75,7 +76,8 @@ type latencyRun struct {
 	algorithm     protocols.Protocol
 	nodes, faulty int
 	delay         sim.Law
-	names         []string // nil for the simulator's own
+	names         []string      // nil for the simulator's own
+	casper        casper.Config // zero for the default timing
 	world         *sim.World
 	sent          uint64 // by servers to servers
 
@@ -135,7 +137,7 @@ func (l *latencyRun) isCorrectServer(id sim.ID) bool {
 }
 
 func (l *latencyRun) newProcess(id sim.ID) sim.Node {
-	s := setting{trial: l.Trial, id: id, nodes: l.nodes, faulty: l.faulty, timeout: l.Time("timeout")}
+	s := setting{trial: l.Trial, id: id, nodes: l.nodes, faulty: l.faulty, timeout: l.Time("timeout"), casper: l.casper}
 	working := l.nodes - l.faulty
 	switch {
 	case l.isCorrectServer(id):

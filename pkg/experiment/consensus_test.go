@@ -27,6 +27,27 @@ func TestConsensusTakesItsMessageDelays(t *testing.T) {
 	}
 }
 
+// A client that asks just after a checkpoint waits for the next one, and then for two epochs.
+func TestCasperTakesThreeEpochs(t *testing.T) {
+	for _, timing := range []struct {
+		slot  time.Duration
+		slots int
+		epoch time.Duration
+	}{{0, 0, 2 * time.Second}, {0, 32, 16 * time.Second}, {12 * time.Second, 32, 384 * time.Second}} {
+		c := fourServers(experiment.Casper)
+		c.Slot, c.SlotsPerEpoch = timing.slot, timing.slots
+		r, err := c.Measure()
+		if err != nil || r.Unanswered > 0 || r.Latencies[4].Round(time.Second) != 3*timing.epoch {
+			t.Errorf("%+v: %+v, %v", timing, r, err)
+		}
+	}
+	c := fourServers(experiment.Casper)
+	c.Slot = 12
+	if _, err := c.Measure(); err == nil || !strings.Contains(err.Error(), "Slot is 12ns") {
+		t.Errorf("a slot without its unit: %v", err)
+	}
+}
+
 func TestConsensusCountsUnansweredRequests(t *testing.T) {
 	for algorithm, want := range map[experiment.Algorithm]int{experiment.Raft: 5, experiment.Casper: 5, experiment.Nakamoto: 0} {
 		c := fourServers(algorithm)

@@ -4,6 +4,7 @@
 package protocols
 
 import (
+	"cmp"
 	"slices"
 	"time"
 
@@ -57,6 +58,7 @@ type Settings struct {
 	Linger    time.Duration   // the longest wait for a batch to fill
 	Pipelined bool            // selects the variant that overlaps phases, if there is one
 	Miner     nakamoto.Config // for ProofOfWork only, which has no default
+	Validator casper.Config   // for ProofOfStake only; the default slot is a third of Timeout
 }
 
 // All lists the protocols in the order in which experiments offer them. The first
@@ -97,7 +99,8 @@ var All = []Protocol{
 	{Name: "ben-or", Title: "Ben-Or's protocol"},
 	{Name: "flood", Title: "FloodSet", Unplayable: "it assumes that messages arrive on time, and you could delay them"},
 	{Name: "casper", Title: "Casper FFG", Family: ProofOfStake, Batches: true, NewLog: func(s Settings, app consensus.ReadApplication) consensus.Log {
-		return casper.New(casper.Config{Slot: s.Timeout / 3}, app)
+		s.Validator.Slot = cmp.Or(s.Validator.Slot, s.Timeout/3)
+		return casper.New(s.Validator, app)
 	}},
 }
 
