@@ -92,7 +92,25 @@ func cutsOf(t *sim.Trace) []span {
 			all = append(all, span{f.At, f.Until, clean("cut: " + names(t, f.A) + between + names(t, f.B)), f.A, f.B, oneWay})
 		}
 	}
+	for i, cut := range all {
+		if others := onNeitherSide(t, cut, all); len(others) > 0 && !cut.oneWay {
+			all[i].text += clean(" (neither side: " + names(t, others) + ")")
+		}
+	}
 	return all
+}
+
+// onNeitherSide returns the servers that no cut involves when a partition begins. They reach both sides.
+func onNeitherSide(t *sim.Trace, partition span, cuts []span) (others sim.Group) {
+	for id := range sim.ID(t.Servers) {
+		involves := func(s span) bool {
+			return s.from <= partition.from && partition.from <= s.to && (slices.Contains(s.a, id) || slices.Contains(s.b, id))
+		}
+		if !slices.ContainsFunc(cuts, involves) {
+			others = append(others, id)
+		}
+	}
+	return others
 }
 
 // severs says whether the cut stops messages from one process to another.
