@@ -68,7 +68,9 @@ def test_files(tags: str, packages: str) -> frozenset[Path]:
     """Returns the test files that Go builds with these tags."""
     each = "{{range %s}}{{$.ImportPath}}/{{.}} {{end}}"
     template = each % ".TestGoFiles" + each % ".XTestGoFiles"
-    listed = subprocess.check_output(["go", "list", "-find", "-tags", tags, "-f", template, *packages.split()], text=True)
+    listed = subprocess.check_output(
+        ["go", "list", "-find", "-tags", tags, "-f", template, *packages.split()], text=True
+    )
     return frozenset(Path(name).relative_to(MODULE) for name in listed.split())
 
 
@@ -116,7 +118,8 @@ def is_called(step: str) -> bool:
 def list_tests() -> None:
     selected = [(step, tests_of(suite)) for step, suites in SUITES.items() if is_called(step) for suite in suites]
     files = subprocess.check_output(
-        ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard", "*_test.go", ":!*/testdata/*"], text=True
+        ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard", "*_test.go", ":!*/testdata/*"],
+        text=True,
     )
     left_over = []
     for test in sorted(test for file in map(Path, files.split("\0")) if file.is_file() for test in tests_in(file)):
