@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 	"time"
-	"unicode"
 
 	"github.com/faultline-go/faultline/pkg/export"
 	"github.com/faultline-go/faultline/pkg/internal/twins"
@@ -97,51 +96,6 @@ func (r *run) excerpt(rows []sim.Event) (kept []sim.Event) {
 // remark returns a row with a text across the columns.
 func remark(at time.Duration, text string) sim.Event {
 	return sim.Event{At: at, Kind: sim.EventFault, Node: sim.Outside, Peer: sim.Outside, Text: text}
-}
-
-// stall returns the last time at which something new happened: an output, the start of an outage,
-// a loss, a new kind of message, or a status that its node had not had before. Digits in a status do
-// not count, because a protocol that is stuck often goes on counting rounds.
-func (r *run) stall() (last time.Duration) {
-	type novelty struct {
-		node sim.ID
-		kind sim.EventKind
-		text string
-	}
-	seen := map[novelty]bool{}
-	for _, e := range r.trace().Events {
-		n := novelty{node: e.Node, kind: e.Kind}
-		switch _, asks := e.Value.(sim.Invoke); {
-		case e.Kind == sim.EventCrash, e.Kind == sim.EventOutput && !asks:
-			last = e.At
-			continue
-		case e.Kind == sim.EventStatus:
-			n.text = strings.Join(strings.FieldsFunc(e.Text, unicode.IsDigit), "")
-		case e.Kind == sim.EventDeliver:
-			n.node, n.text = sim.Outside, kindOf(e.Value)
-		default:
-			continue
-		}
-		if !seen[n] {
-			seen[n], last = true, e.At
-		}
-	}
-	for _, o := range outages(r.faults) {
-		last = max(last, o.At)
-	}
-	last = max(last, r.lastLoss)
-	// The messages that this has set off arrive before the next timer.
-	events := r.trace().Events
-	if i := slices.IndexFunc(events, func(e sim.Event) bool { return e.At > last }); i >= 0 {
-		for _, e := range events[i:min(i+diagramRows, len(events))] {
-			if e.Kind == sim.EventTimer {
-				break
-			} else if e.Kind == sim.EventDeliver {
-				last = e.At
-			}
-		}
-	}
-	return last
 }
 
 // withTwinsApart returns the trace with a process for each twin of Faults.Byzantine. The twins

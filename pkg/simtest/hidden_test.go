@@ -253,3 +253,9 @@ func TestTheNetworkIsNotBlamedForABusyNode(t *testing.T) {
 	spec.Eventually = func(simtest.State) error { return errors.New("never") }
 	says(t, expect(t, spec, "never"), "needs no fault")
 }
+
+func TestProgressInTheNodesFieldsCounts(t *testing.T) {
+	spec := tickers(func(sim.Env) {})
+	spec.Eventually = func(s simtest.State) error { return fmt.Errorf("only %d", min(s.Node(0).(*ticker).term, 10)) }
+	says(t, expect(t, spec, "only 10"), "Progress stops at 2s")
+}

@@ -64,21 +64,21 @@ func asSentence(clause string) string {
 // prepare makes a viewer show the run. It opens at the violation, or where progress has stopped.
 func (r *run) prepare(view *cluster.Spec) {
 	failure := &cluster.Failure{At: r.end, Process: sim.Outside, Text: r.err.Error()}
-	if r.lacksProgress() {
-		failure.At = r.stall()
-		failure.Text = "Progress stops here. " + failure.Text
-	}
 	for _, e := range r.trace().Events { // the node that has acted last
-		if e.Node >= 0 && int(e.Node) < r.schedule.Nodes && e.Kind != sim.EventDrop && e.At <= failure.At {
+		if e.Node >= 0 && int(e.Node) < r.schedule.Nodes && e.Kind != sim.EventDrop {
 			failure.Process = e.Node
 		}
+	}
+	if r.lacksProgress() {
+		failure.At, failure.Process = r.stall(), sim.Outside
+		failure.Text = "Progress stops here. " + failure.Text
 	}
 	view.Config, view.NewNode, view.Failure, view.Duration = r.schedule, r.nodes, failure, max(r.end, 1)
 	view.Kind, view.Label = unwrapping(view.Kind, kindOf), unwrapping(view.Label, sim.Show)
 	if caption := view.Caption; caption != nil {
 		view.Caption = func(w *sim.World, id sim.ID) string {
 			if !Honest(w, id) {
-				return "Byzantine"
+				return "" // the viewer labels it
 			}
 			return caption(w, id)
 		}

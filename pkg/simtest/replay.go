@@ -27,6 +27,7 @@ type run struct {
 	crashed    []sim.ID
 	mostDown   int           // nodes at the same time
 	lastLoss   time.Duration // when the network lost its last message
+	settled    time.Duration // when the error of Eventually changed for the last time
 	usualDelay time.Duration // a message that takes longer has been held back
 }
 
@@ -65,6 +66,9 @@ func (r *run) note(e sim.Event) []sim.Fault {
 func (s *Spec) replay(c sim.Config) (*run, error) {
 	r, err := s.perform(c, sim.Everything)
 	if err == nil {
+		if r.lacksProgress() && s.Eventually != nil {
+			r.settled = s.lastChange(r)
+		}
 		_, most := s.latencies()
 		if r.usualDelay = most; s.Faults.Reordering > 0 {
 			r.usualDelay = min(most, max(2*largestSample(c.Link.Latency), most/4))

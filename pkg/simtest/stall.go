@@ -1,0 +1,76 @@
+package simtest
+
+import (
+	"fmt"
+	"slices"
+	"strings"
+	"time"
+	"unicode"
+
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// stall returns the last time at which something new happened: an output, an outage, a loss, another
+// error from Eventually, a new kind of message, or a status that its node had not had before. Digits
+// in a status do not count, because a protocol that is stuck often goes on counting rounds.
+func (r *run) stall() (last time.Duration) {
+	type novelty struct {
+		node sim.ID
+		kind sim.EventKind
+		text string
+	}
+	seen := map[novelty]bool{}
+	for _, e := range r.trace().Events {
+		n := novelty{node: e.Node, kind: e.Kind}
+		switch _, asks := e.Value.(sim.Invoke); {
+		case e.Kind == sim.EventCrash, e.Kind == sim.EventOutput && !asks:
+			last = e.At
+			continue
+		case e.Kind == sim.EventStatus:
+			n.text = strings.Join(strings.FieldsFunc(e.Text, unicode.IsDigit), "")
+		case e.Kind == sim.EventDeliver:
+			n.node, n.text = sim.Outside, kindOf(e.Value)
+		default:
+			continue
+		}
+		if !seen[n] {
+			seen[n], last = true, e.At
+		}
+	}
+	for _, o := range outages(r.faults) {
+		last = max(last, o.At)
+	}
+	last = max(last, r.lastLoss, r.settled)
+	// The messages that this has set off arrive before the next timer.
+	events := r.trace().Events
+	if i := slices.IndexFunc(events, func(e sim.Event) bool { return e.At > last }); i >= 0 {
+		for _, e := range events[i:min(i+diagramRows, len(events))] {
+			if e.Kind == sim.EventTimer {
+				break
+			} else if e.Kind == sim.EventDeliver {
+				last = e.At
+			}
+		}
+	}
+	return last
+}
+
+// lastChange returns when the error of Eventually changes for the last time in a run. It returns 0
+// if that happens in the run's second half, as it does if the error counts rounds.
+func (s *Spec) lastChange(r *run) (at time.Duration) {
+	w, err := sim.New(r.schedule, r.nodes)
+	if err != nil {
+		return 0
+	}
+	var before string
+	w.RunWithin(r.end, func(w *sim.World) bool {
+		if now := fmt.Sprint(s.judge(eventually, s.Eventually, w)); now != before {
+			before, at = now, w.Now()
+		}
+		return at > r.end/2
+	})
+	if at > r.end/2 {
+		return 0
+	}
+	return at
+}
