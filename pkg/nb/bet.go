@@ -23,9 +23,9 @@ import (
 //	nb.Bet("How long does a block take?", took, 10*ms, 30*ms, 100*ms)
 //	nb.Bet("Who leads afterwards?", leader, "S1", "S2", "nobody")
 //
-// A bool needs no options. For a number or a duration, the closest option wins. Any other
-// answer that is not among the options is added to them. A bet is stored by the text of its
-// question, which should therefore not depend on the cell's controls.
+// A bool needs no options. For a number or a duration, the closest option wins, unless two
+// are equally close. Any other answer that is not among the options is added to them. A bet is
+// stored by the text of its question, which should therefore not depend on the cell's controls.
 func Bet[T comparable](question string, answer T, options ...T) {
 	if live.Asked() {
 		return
@@ -75,12 +75,17 @@ func newBet[T comparable](question string, answer T, options []T) (b betData, er
 	if math.IsNaN(value) || math.IsInf(value, 0) {
 		return b, fmt.Errorf("the answer to %q is %v, probably because the run has measured nothing", question, value)
 	}
-	least := math.Inf(1)
+	least, isTie := math.Inf(1), false
 	for i, option := range options {
 		number, _ := asNumber(option)
 		if distance := math.Abs(number - value); distance < least {
-			least, b.Bet.Right = distance, b.Answers[i]
+			least, b.Bet.Right, isTie = distance, b.Answers[i], false
+		} else if distance == least {
+			isTie = true
 		}
+	}
+	if isTie && !slices.Contains(b.Answers, b.Bet.Exact) {
+		b.Bet.Right, b.Answers = b.Bet.Exact, append(b.Answers, b.Bet.Exact)
 	}
 	return b, nil
 }

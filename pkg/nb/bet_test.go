@@ -41,3 +41,10 @@ func TestABetThatCannotBeJudgedIsRefused(t *testing.T) {
 	expect("all differ")(newBet("?", "a", []string{"a", "b", "a"}))
 	expect("measured nothing")(newBet("?", math.NaN(), []float64{1, 2}))
 }
+
+func TestAnAnswerBetweenTwoOptionsBecomesAnOption(t *testing.T) {
+	b, err := newBet("How many?", 1, []int{0, 2, 3})
+	if err != nil || b.Bet.Right != "1" || len(b.Answers) != 4 {
+		t.Errorf("%+v, %v", b, err)
+	}
+}
