@@ -18,7 +18,7 @@ import (
 const (
 	// shortest is the length of the shortest line that counts. Shorter ones occur in any program.
 	shortest = 24
-	// fewest is how many lines a file must share with a solution before it is reported.
+	// fewest is how many lines a file must share with a solution before it is reported, unless it has them all.
 	fewest = 4
 )
 
@@ -66,7 +66,8 @@ func (secrets Solutions) in(present map[string]bool) (found []string) {
 				shared++
 			}
 		}
-		if shared >= fewest && 2*shared >= len(s.lines) {
+		isWhole := shared == len(s.lines) && shared > 1
+		if isWhole || shared >= fewest && 2*shared >= len(s.lines) {
 			found = append(found, fmt.Sprintf("has %d of the %d lines of %s", shared, len(s.lines), s.name))
 		}
 	}

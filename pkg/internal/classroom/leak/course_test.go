@@ -1,0 +1,25 @@
+package leak
+
+import (
+	"path/filepath"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+func TestEverySolutionIsRecognisedByItsCode(t *testing.T) {
+	const root = "../../../.."
+	solutions, err := Read(root)
+	if err != nil || len(solutions) == 0 {
+		t.Fatalf("there are no solutions (%v)", err)
+	}
+	for _, s := range solutions {
+		n, err := notebook.Read(filepath.Join(root, s.name))
+		if err != nil {
+			t.Fatal(err)
+		}
+		if isQuiz := filepath.Base(s.name)[:3] == "00a"; !isQuiz && (Solutions{s}).InNotebook(n) == nil {
+			t.Errorf("a copy of %s, which has %d lines of its own, would go unnoticed", s.name, len(s.lines))
+		}
+	}
+}
