@@ -1,7 +1,7 @@
 #!/usr/bin/env python3
 """Says which Go tests each step of .ci/run and .ci/full runs.
 
-`.ci/tests.py` lists every test beside its steps, and fails if a test has none.
+`.ci/tests.py` lists every test with its tags and its steps, and fails if a test has none.
 `.ci/tests.py run/browser FLAG…` runs the tests of that step, and passes the flags to `go test`.
 """
 
@@ -31,6 +31,7 @@ class Test:
     package: str
     name: str
     is_slow: bool
+    tags: str  # the build constraint of its file
 
 
 EXERCISES = "./pkg/course"
@@ -77,8 +78,10 @@ def test_files(tags: str, packages: str) -> frozenset[Path]:
 def tests_in(file: Path) -> list[Test]:
     """Returns a file's tests. One counts as slow if it calls sample.Slow outside any subtest."""
     pattern = r"^func ((?:Test|Fuzz|Example)\w*)\((?:\w+ \*testing\.[TF])?\) \{([^\n]*\}$|.*?^\}$)"
-    functions = re.findall(pattern, file.read_text(encoding="utf-8"), re.MULTILINE | re.DOTALL)
-    return [Test(f"./{file.parent}", name, "\n\tsample.Slow(" in body) for name, body in functions]
+    text = file.read_text(encoding="utf-8")
+    tags = "".join(re.findall(r"\A//go:build (.*)", text))
+    functions = re.findall(pattern, text, re.MULTILINE | re.DOTALL)
+    return [Test(f"./{file.parent}", name, "\n\tsample.Slow(" in body, tags) for name, body in functions]
 
 
 def tests_of(suite: Suite) -> set[Test]:
@@ -124,7 +127,8 @@ def list_tests() -> None:
     left_over = []
     for test in sorted(test for file in map(Path, files.split("\0")) if file.is_file() for test in tests_in(file)):
         steps = [step for step, tests in selected if test in tests]
-        print(test.package, test.name, "slow" if test.is_slow else "quick", " ".join(steps), sep="\t")
+        kind = " ".join(filter(None, ["slow" if test.is_slow else "", test.tags])) or "quick"
+        print(test.package, test.name, kind, " ".join(steps), sep="\t")
         if not steps:
             left_over.append(f"{test.package} {test.name}")
     if left_over:
