@@ -10,7 +10,9 @@ import (
 )
 
 // RunUntil is like [Run], but goes on until its question is decided, or until nothing more can
-// happen. A run that exceeds Config.Budget first, or a million events, is undecided and never
+// happen; with nil for decided, only the latter ends it.
+//
+// A run that exceeds Config.Budget first, or a million events, is undecided and never
 // becomes a result: [Share] and [Spread] leave a gap, and elsewhere the cell ends with a message.
 func RunUntil(c sim.Config, decided func(*sim.World) bool, newNode func(sim.ID) sim.Node) *sim.World {
 	warnOfOverrides(c)
