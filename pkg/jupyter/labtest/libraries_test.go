@@ -221,7 +221,7 @@ echarts.Show(charts.NewBar().SetXAxis([]string{"a", "b"}).AddSeries("lost", lost
 	page.echarts(0)
 	before := encode(page.look("the chart", frameOf(0)))
 	evaluate[bool](page, frameOf(0)+".isFirst = true")
-	evaluate[bool](page, `Object.assign(`+inCell(0, `input[type="range"]`)+`, {value: 6}).dispatchEvent(new Event("input"))`)
+	lab.hands().Drag(inCell(0, `input[type="range"]`), 0.16, 0.73, 1) // from 2 to 7
 	lab.until(time.Minute, "see the new value described", script(frameOf(0)+`?.title.includes("7")`))
 	page.echarts(0)
 	if bytes.Equal(before, encode(page.look("the chart", frameOf(0)))) || !evaluate[bool](page, "!!"+frameOf(0)+".isFirst") {

@@ -7,11 +7,13 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 // In the web version, the solved exercise in measuring draws its three charts.
 func TestSiteMeasuringCharts(t *testing.T) {
+	sample.Slow(t)
 	t.Parallel()
 	lab, _ := visit(t)
 	lab.follow(startHere)

@@ -44,7 +44,8 @@ func TestTheCarriedLedgerIsNeverLost(t *testing.T) {
 	sample.Slow(t)
 	const mine = "// my first ledger"
 	test := func(t *testing.T, lab *Lab, page *Page) {
-		awaited[bool](lab, "bring the notebook", fmt.Sprintf(`(panel.context.model.fromJSON(%s), window.dispatchEvent(new Event("focus")))`, carrying(t, mine)))
+		const comeBack = `window.dispatchEvent(new Event("focus"))` // scripted: a headless window never loses the focus
+		awaited[bool](lab, "bring the notebook", fmt.Sprintf(`(panel.context.model.fromJSON(%s), %s)`, carrying(t, mine), comeBack))
 		page.shows(`"kept":true`)
 		page.Save()
 		if !strings.Contains(string(lab.saved(nodeFile)), mine) {
