@@ -84,11 +84,7 @@ func writeLessons(h jupyter.Home, dir string, list *handout.List) error {
 }
 
 // writeCourse writes what students find in the page, as a class is given it. It tells out what it leaves out.
-func writeCourse(h jupyter.Home, dir string, class Class, out io.Writer) ([]listedExercise, error) {
-	list, err := handout.Select(h.Root, h.Course())
-	if err != nil {
-		return nil, err
-	}
+func writeCourse(h jupyter.Home, dir string, class Class, list *handout.List, out io.Writer) ([]listedExercise, error) {
 	listed := []listedExercise{}
 	for _, e := range class.Exercises {
 		data, err := release.Original(h.Root, e)

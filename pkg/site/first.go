@@ -6,7 +6,6 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/program"
@@ -19,9 +18,8 @@ const firstNotebook = "00-start-here.ipynb"
 // not wait for the compiler's download. The page finds it by its source: a cell
 // that the student has changed is compiled like any other.
 func (b *builder) firstProgram(ctx context.Context) error {
-	list, err := handout.Select(b.home.Root, b.home.Course())
-	if err != nil || !slices.Contains(list.Lessons, layout.Lessons+"/"+firstNotebook) {
-		return err
+	if !slices.Contains(b.list.Lessons, layout.Lessons+"/"+firstNotebook) {
+		return nil
 	}
 	n, err := notebook.Read(filepath.Join(b.home.Notebooks(), firstNotebook))
 	if err != nil {

@@ -20,7 +20,7 @@ import (
 func TestTheSiteHasNoSolution(t *testing.T) {
 	const root = "../.."
 	dir := t.TempDir()
-	listed, err := writeCourse(jupyter.Home{Root: root}, dir, Class{Exercises: course.Exercises}, io.Discard)
+	listed, err := writeCourse(jupyter.Home{Root: root}, dir, Class{Exercises: course.Exercises}, ourList(t), io.Discard)
 	if err != nil {
 		t.Fatal(err)
 	}

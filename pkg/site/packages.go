@@ -11,6 +11,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/parallel"
 	"github.com/faultline-go/faultline/pkg/internal/publish/chartlibs"
@@ -37,14 +38,15 @@ type index struct {
 type builder struct {
 	home jupyter.Home
 	dir  string
+	list *handout.List
 
 	mutex sync.Mutex
 	index index
 }
 
 // writeGo writes Go's compiler and linker, the kernel, and what cells may import.
-func writeGo(ctx context.Context, h jupyter.Home, dir string) error {
-	b := &builder{home: h, dir: dir, index: index{
+func writeGo(ctx context.Context, h jupyter.Home, dir string, list *handout.List) error {
+	b := &builder{home: h, dir: dir, list: list, index: index{
 		Index: kernel.Index{Compiled: map[string]kernel.Package{}}, Programs: map[string]string{}, Sizes: map[string]int{},
 	}}
 	for _, step := range []func(context.Context) error{b.programs, b.packages, b.firstProgram} {

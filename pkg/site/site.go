@@ -20,6 +20,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/publish/offline"
 	"github.com/faultline-go/faultline/pkg/internal/publish/reader"
@@ -43,16 +44,20 @@ func Build(ctx context.Context, h jupyter.Home, dir string, class Class, out io.
 		if err := jupyter.Setup(ctx, h, out); err != nil {
 			return err
 		}
+		list, err := handout.Select(h.Root, h.Course())
+		if err != nil {
+			return err
+		}
 		fmt.Fprintln(out, "Building JupyterLite with the course")
-		if err := writeLite(ctx, h, dir, class, out); err != nil {
+		if err := writeLite(ctx, h, dir, class, list, out); err != nil {
 			return err
 		}
 		fmt.Fprintln(out, "Compiling Go and the packages for the browser (a few minutes the first time)")
-		if err := writeGo(ctx, h, filepath.Join(dir, "page")); err != nil {
+		if err := writeGo(ctx, h, filepath.Join(dir, "page"), list); err != nil {
 			return err
 		}
 		fmt.Fprintln(out, "Writing the pages that can be read without the lab")
-		if err := writePages(ctx, h, dir, class, out); err != nil {
+		if err := writePages(ctx, h, dir, class, list, out); err != nil {
 			return err
 		}
 		if err := offline.Write(h.Root, dir); err != nil {
@@ -67,13 +72,13 @@ func Build(ctx context.Context, h jupyter.Home, dir string, class Class, out io.
 	return size, err
 }
 
-func writeLite(ctx context.Context, h jupyter.Home, dir string, class Class, out io.Writer) error {
+func writeLite(ctx context.Context, h jupyter.Home, dir string, class Class, list *handout.List, out io.Writer) error {
 	from, err := os.MkdirTemp("", "faultline-site-*")
 	if err != nil {
 		return err
 	}
 	defer os.RemoveAll(from)
-	listed, err := writeCourse(h, filepath.Join(from, "files"), class, out)
+	listed, err := writeCourse(h, filepath.Join(from, "files"), class, list, out)
 	if err != nil {
 		return err
 	}
@@ -98,8 +103,8 @@ func writeLite(ctx context.Context, h jupyter.Home, dir string, class Class, out
 // writePages writes the lessons' pages, and replaces JupyterLite's root page, which only
 // redirects to the lab. If reveal.js cannot be downloaded, it leaves out the slides and says so.
 // The same goes for ECharts and the interactive charts.
-func writePages(ctx context.Context, h jupyter.Home, dir string, class Class, out io.Writer) (err error) {
-	pages := reader.Site{Home: h, Lab: os.DirFS(filepath.Join(dir, "files")), RootOnly: class.NoPages, Address: class.Address}
+func writePages(ctx context.Context, h jupyter.Home, dir string, class Class, list *handout.List, out io.Writer) (err error) {
+	pages := reader.Site{Home: h, List: list, Lab: os.DirFS(filepath.Join(dir, "files")), RootOnly: class.NoPages, Address: class.Address}
 	if !class.NoPages {
 		if pages.Reveal, err = reader.Reveal(ctx, h); err != nil {
 			fmt.Fprintln(out, "The site will have no slides:", err)

@@ -43,13 +43,14 @@ type program struct {
 	address string
 }
 
-func readLessons(h jupyter.Home) (lessons []*lesson, err error) {
+func readLessons(h jupyter.Home, list *handout.List) (lessons []*lesson, err error) {
 	if _, err := os.ReadDir(h.Notebooks()); err != nil {
 		return nil, err
 	}
-	list, err := handout.Select(h.Root, h.Course())
-	if err != nil {
-		return nil, err
+	if list == nil {
+		if list, err = handout.Select(h.Root, h.Course()); err != nil {
+			return nil, err
+		}
 	}
 	for _, path := range list.Lessons {
 		l, err := readLesson(h, path)

@@ -18,7 +18,7 @@ import (
 // and leads to a file and an anchor that the site has.
 func TestTheManualsPages(t *testing.T) {
 	h := clone(t)
-	lessons, err := readLessons(h)
+	lessons, err := readLessons(h, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -18,6 +18,7 @@ import (
 	"path/filepath"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
 	"github.com/faultline-go/faultline/pkg/internal/publish/manual"
 	"github.com/faultline-go/faultline/pkg/internal/publish/notices"
 	"github.com/faultline-go/faultline/pkg/jupyter"
@@ -45,6 +46,8 @@ var templates = template.Must(template.ParseFS(templateFiles, "templates/*.html"
 // Site describes the pages to write.
 type Site struct {
 	Home jupyter.Home
+	// List names the lessons and their pictures. If it is nil, they are selected from Home's course.
+	List *handout.List
 	// Lab holds the files that the site's lab offers. Links to them open the lab.
 	Lab fs.FS
 	// RootOnly leaves out everything but the licences and the root page, whose links then open the lab.
@@ -85,7 +88,7 @@ type common struct {
 // of the lessons and the manual into dir/read.
 func WritePages(ctx context.Context, dir string, site Site) (err error) {
 	w := &writer{Site: site, dir: dir}
-	if w.lessons, err = readLessons(site.Home); err != nil {
+	if w.lessons, err = readLessons(site.Home, site.List); err != nil {
 		return err
 	}
 	if err := w.readQuiz(); err != nil {

@@ -143,7 +143,7 @@ func TestTheSiteAndTheSlidesCarryTheLicences(t *testing.T) {
 // The course's own lessons: no cell is lost, and every link leads to a page and an anchor that exist.
 func TestTheCoursesPages(t *testing.T) {
 	h := clone(t)
-	lessons, err := readLessons(h)
+	lessons, err := readLessons(h, nil)
 	if err != nil {
 		t.Fatal(err)
 	}
