@@ -8,12 +8,14 @@ import (
 	"fmt"
 	"io"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/setup"
 	"github.com/faultline-go/faultline/pkg/jupyter"
@@ -94,6 +96,11 @@ func startingFiles(root, version string) (map[string][]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	pictures, err := handout.PackedPictures(root)
+	if err != nil {
+		return nil, err
+	}
+	maps.Copy(files, pictures)
 	return files, addModule(root, version, files)
 }
 

@@ -21,6 +21,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/jupyter"
@@ -144,7 +145,19 @@ func (f releaseFlags) write(cmd *cobra.Command, h jupyter.Home, here progress) e
 		return f.handOut(cmd, h, here)
 	}
 	noteOldVersions(cmd.ErrOrStderr(), h.Root)
-	return errors.Join(writeExercises(cmd, h, files), updateOriginals(stale))
+	return errors.Join(writeExercises(cmd, h, files), updateOriginals(stale), packPictures(h.Root, files))
+}
+
+// packPictures lets a program that is built from the clone have the pictures of its notebooks.
+func packPictures(root string, exercises []release.File) error {
+	list, err := handout.Select(root, root)
+	if err != nil {
+		return err
+	}
+	for _, f := range exercises {
+		list.AddExercise(f.Path, f.Data)
+	}
+	return list.PackPictures(root)
 }
 
 func (f releaseFlags) writeAssignments(cmd *cobra.Command, h jupyter.Home, points release.Points) error {
@@ -196,6 +209,9 @@ func compareExercises(cmd *cobra.Command, h jupyter.Home, files []release.File, 
 			fmt.Fprintf(cmd.ErrOrStderr(), "%s is missing: run release to generate it\n", f.Path)
 		case err != nil:
 			return err
+		case handout.HasWork(h.Root, f.Path, f.Data):
+			differ++
+			fmt.Fprintf(cmd.ErrOrStderr(), "%s does not match its solution, because it has answers: %s\n", f.Path, howToReset(f.Path))
 		case !here.sameButForPoints(course.Exercises[i], data, f.Data):
 			differ++
 			fmt.Fprintf(cmd.ErrOrStderr(), "%s does not match its solution: run release to regenerate it, or undo the changes to it\n", f.Path)
@@ -208,8 +224,7 @@ func compareExercises(cmd *cobra.Command, h jupyter.Home, files []release.File, 
 	return nil
 }
 
-// writeExercises keeps a copy of an exercise that somebody may have solved in
-// place.
+// writeExercises skips an exercise that has answers, and keeps a copy of any other that it replaces.
 func writeExercises(cmd *cobra.Command, h jupyter.Home, files []release.File) error {
 	for _, f := range files {
 		path := filepath.Join(h.Root, f.Path)
@@ -219,6 +234,10 @@ func writeExercises(cmd *cobra.Command, h jupyter.Home, files []release.File) er
 		}
 		if err == nil && bytes.Equal(old, f.Data) {
 			fmt.Fprintf(cmd.OutOrStdout(), "%s is up to date\n", f.Path)
+			continue
+		}
+		if handout.HasWork(h.Root, f.Path, f.Data) {
+			fmt.Fprintf(cmd.OutOrStdout(), "%s was kept, because it has answers: %s\n", f.Path, howToReset(f.Path))
 			continue
 		}
 		kept := ""
@@ -233,6 +252,10 @@ func writeExercises(cmd *cobra.Command, h jupyter.Home, files []release.File) er
 		fmt.Fprintf(cmd.OutOrStdout(), "%s was written%s\n", f.Path, kept)
 	}
 	return nil
+}
+
+func howToReset(path string) string {
+	return fmt.Sprintf("to back them up and get the blank exercise, run %s reset %s", exercise.Program(), path)
 }
 
 func keepCopy(h jupyter.Home, path string, data []byte) (note string, err error) {

@@ -14,6 +14,7 @@ import (
 	"github.com/gofrs/flock"
 
 	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 )
@@ -55,6 +56,9 @@ func unpack(ctx context.Context, root string) error {
 	defer os.RemoveAll(raw)
 	if err := bundle.Extract(raw); err != nil {
 		return fmt.Errorf("the sources cannot be unpacked: %w", err)
+	}
+	if err := handout.UnpackPictures(raw); err != nil {
+		return err
 	}
 	names, err := fs.Glob(bundle.Sources, layout.Blank+"/*"+release.NotebookFile)
 	if err != nil {

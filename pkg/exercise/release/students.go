@@ -138,7 +138,7 @@ func copyLessons(root, dir string, list *handout.List) error {
 			return err
 		}
 	}
-	return nil
+	return list.PackPictures(dir)
 }
 
 // addManual adds a class's part of the manual to the hand-out in dir. In those pages and

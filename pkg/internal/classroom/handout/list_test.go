@@ -68,6 +68,31 @@ func TestWhatStudentsGet(t *testing.T) {
 	same(slices.Sorted(maps.Keys(list.LeftOut)), others)
 }
 
+func TestPicturesInASrcset(t *testing.T) {
+	const page = `<picture><source srcset='a.png, b,c.png 2x,https://example.org/a.png 3x'><img alt='> src=e.png' SRCSET=d.png src=a.png></picture>`
+	list, err := Select(clone, files{
+		"notebooks/22-x.ipynb": text(page),
+		"notebooks/a.png":      "a", "notebooks/b,c.png": "b", "notebooks/d.png": "d", "notebooks/e.png": "e",
+	}.writeTo(t, t.TempDir()))
+	if err != nil || len(list.Pictures) != 3 || len(list.LeftOut) != 1 {
+		t.Fatalf("got %+v, %v", list, err)
+	}
+	const want = `<picture><source srcset="@YQ==, @Yg== 2x,https://example.org/a.png 3x"><img alt='> src=e.png' SRCSET="@ZA==" src="@YQ=="></picture>`
+	if got := Embed(page, "notebooks", list.Pictures); got != strings.ReplaceAll(want, "@", "data:image/png;base64,") {
+		t.Errorf("got %s", got)
+	}
+}
+
+func TestCarriedCodeIsWork(t *testing.T) {
+	for cells, want := range map[string]bool{"": false, `"my ledger"`: true} {
+		part := strings.Replace(text(""), `{},"source"`, `{"faultline_carried":{"cells":[`+cells+`]}},"source"`, 1)
+		root := files{"exercises/b.ipynb": part}.writeTo(t, t.TempDir())
+		if got := HasWork(root, "exercises/b.ipynb", []byte(text(""))); got != want {
+			t.Errorf("with the cells [%s], got %v", cells, got)
+		}
+	}
+}
+
 func TestStudentsGetAllOfOurLessons(t *testing.T) {
 	list, err := Select(clone, clone)
 	if err != nil {

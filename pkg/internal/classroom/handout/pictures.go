@@ -27,13 +27,44 @@ func pictureType(name string) string { return pictureTypes[strings.ToLower(path.
 
 var (
 	markdown = goldmark.New(goldmark.WithRendererOptions(goldmarkhtml.WithUnsafe()))
-	// reference also matches comments, so that nothing in one is taken for a link.
-	reference = regexp.MustCompile(`(?is)<!--.*?-->|(<(img|a)\b[^>]*?\s(?:src|href)\s*=\s*)("[^"]*"|'[^']*'|[^\s>]+)`)
+	// linkingTag also matches comments, so that nothing in one is taken for a link.
+	linkingTag = regexp.MustCompile(`(?is)<!--.*?-->|<(img|source|a)\s(?:"[^"]*"|'[^']*'|[^>])*>`)
+	attribute  = regexp.MustCompile(`([\w:-]+)\s*=\s*(?:"([^"]*)"|'([^']*)'|([^\s>]+))`)
+	// candidate matches an address in a srcset, which may contain commas, and its width or density.
+	candidate = regexp.MustCompile(`([^\s,](?:\S*[^\s,])?)([^,]*)`)
 )
 
-// target returns the path to which an HTML attribute leads from a folder, or "" if it is not relative.
-func target(folder, attribute string) string {
-	address, err := url.Parse(html.UnescapeString(strings.Trim(attribute, `"'`)))
+// mapLinks returns HTML in which change has replaced the address of each picture and link.
+func mapLinks(page string, change func(tag, address string) string) string {
+	return replace(linkingTag, page, func(tag []string) string {
+		name := strings.ToLower(tag[1])
+		if name == "" {
+			return tag[0]
+		}
+		return replace(attribute, tag[0], func(match []string) string {
+			old := html.UnescapeString(match[2] + match[3] + match[4])
+			value := old
+			switch strings.ToLower(match[1]) {
+			case "src", "href":
+				value = change(name, old)
+			case "srcset":
+				value = replace(candidate, old, func(c []string) string { return change(name, c[1]) + c[2] })
+			}
+			if value == old {
+				return match[0]
+			}
+			return match[1] + `="` + html.EscapeString(value) + `"`
+		})
+	})
+}
+
+func replace(pattern *regexp.Regexp, text string, with func(match []string) string) string {
+	return pattern.ReplaceAllStringFunc(text, func(whole string) string { return with(pattern.FindStringSubmatch(whole)) })
+}
+
+// target returns the path to which a link leads from a folder, or "" if it is not relative.
+func target(folder, link string) string {
+	address, err := url.Parse(link)
 	if err != nil || address.Scheme != "" || address.Host != "" || address.Path == "" || path.IsAbs(address.Path) {
 		return ""
 	}
@@ -54,11 +85,12 @@ func (l *List) addPictures(name string, n *notebook.Notebook) {
 		}
 		var page strings.Builder
 		_ = markdown.Convert([]byte(c.Source), &page) // writing to a Builder cannot fail
-		for _, match := range reference.FindAllStringSubmatch(page.String(), -1) {
-			if picture := target(path.Dir(name), match[3]); pictureType(picture) != "" {
+		mapLinks(page.String(), func(_, address string) string {
+			if picture := target(path.Dir(name), address); pictureType(picture) != "" {
 				l.addPicture(picture, name)
 			}
-		}
+			return address
+		})
 	}
 }
 
@@ -86,12 +118,11 @@ func isPrivate(name string) bool {
 // Embed returns the HTML of a notebook's text with its pictures inside, so that it shows them
 // wherever it is put. The notebook lies in folder, and the pictures are those of a [List].
 func Embed(page, folder string, pictures map[string][]byte) string {
-	return reference.ReplaceAllStringFunc(page, func(whole string) string {
-		match := reference.FindStringSubmatch(whole)
-		name := target(folder, match[3])
-		if pictures[name] == nil || !strings.EqualFold(match[2], "img") {
-			return whole
+	return mapLinks(page, func(tag, address string) string {
+		name := target(folder, address)
+		if pictures[name] == nil || tag == "a" {
+			return address
 		}
-		return match[1] + `"data:` + pictureType(name) + ";base64," + base64.StdEncoding.EncodeToString(pictures[name]) + `"`
+		return "data:" + pictureType(name) + ";base64," + base64.StdEncoding.EncodeToString(pictures[name])
 	})
 }

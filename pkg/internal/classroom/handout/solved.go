@@ -1,6 +1,7 @@
 package handout
 
 import (
+	"fmt"
 	"io/fs"
 	"os"
 	"path"
@@ -60,10 +61,26 @@ func (l *List) noteAnswers(root string) {
 	}
 }
 
+// HasWork reports whether the exercise at this path in a clone has an answer or carried code that is
+// neither in the blank exercise of the last release nor in fresh, which is the next one.
+func HasWork(root, name string, fresh []byte) bool {
+	files := os.DirFS(root)
+	stubs := answersIn(readNotebook(files, path.Join(layout.BlankIn(root), path.Base(name))))
+	if n, err := notebook.Parse(fresh); err == nil {
+		stubs = append(stubs, answersIn(n)...)
+	}
+	return slices.ContainsFunc(answersIn(readNotebook(files, name)), func(answer string) bool { return !slices.Contains(stubs, answer) })
+}
+
+// answersIn returns the answer cells' texts, and the code that is carried from earlier parts.
 func answersIn(n *notebook.Notebook) (answers []string) {
 	for _, c := range n.Cells {
 		if isAnswer(c) {
 			answers = append(answers, c.Source)
+		}
+		carried, _ := c.Metadata[carry.Key].(map[string]any)
+		if cells, _ := carried["cells"].([]any); len(cells) > 0 {
+			answers = append(answers, fmt.Sprint(cells))
 		}
 	}
 	return answers
