@@ -62,8 +62,8 @@ func (q Question[In, Out]) Check(answers []byte, name string, points int, expect
 func (q Question[In, Out]) input(number int) In { return q.Input(sim.NewRand(uint64(number))) }
 
 // judge asks about every input whose number leaves the same rest as the seed, or
-// about as many new ones. The symptom takes all inputs, so that only a recorded
-// failure has one.
+// about as many new ones. A recorded failure also asks about all recorded inputs,
+// to find its symptom and the smallest input that shows it.
 func (q Question[In, Out]) judge(known Recorded, s Submission, seed, runs uint64, record bool) Outcome {
 	if len(known.Right) != q.Inputs {
 		return Outcome{Message: "The right answers are not recorded yet: run validate."}
@@ -76,20 +76,59 @@ func (q Question[In, Out]) judge(known Recorded, s Submission, seed, runs uint64
 			right = Call[Out](Submission{Codes: s.Solution}, q.Function, in)
 		}
 		if got := Call[Out](s, q.Function, in); !q.Same(got, right) {
-			o := Outcome{Message: fmt.Sprintf("%s(%+v) returned %+v. The right answer is %+v.", q.Function, in, got, right)}
-			if record {
-				o.Symptom = q.symptom(known, s)
+			if !record {
+				return Outcome{Message: q.describe(in, got, right)}
 			}
-			return o
+			wrong := q.wrong(known.Right, s)
+			if len(wrong) > 0 {
+				n := q.smallest(wrong)
+				in, got, right = q.input(n), decode[Out](wrong[n]), decode[Out](known.Right[n])
+			}
+			return Outcome{Message: q.describe(in, got, right), Symptom: q.symptom(known, wrong)}
 		}
 	}
 	return Outcome{Passed: true}
 }
 
-// symptom is the wrong version that gives the same answers to all inputs. Empty:
-// none does, so that no known mistake explains them.
-func (q Question[In, Out]) symptom(known Recorded, s Submission) string {
-	wrong := q.wrong(known.Right, s)
+// smallest returns the number of the shortest input that has one of these answers.
+func (q Question[In, Out]) smallest(answers map[int]json.RawMessage) int {
+	return slices.MinFunc(slices.Sorted(maps.Keys(answers)), func(a, b int) int {
+		return len(encode(q.input(a))) - len(encode(q.input(b)))
+	})
+}
+
+// describe states a wrong answer. It rounds numbers, unless that would hide their difference.
+func (q Question[In, Out]) describe(in In, got, right Out) string {
+	part, yours, expected := q.difference(got, right)
+	if _, isFloat := yours.(float64); isFloat {
+		if y, e := fmt.Sprintf("%.6g", yours), fmt.Sprintf("%.6g", expected); y != e {
+			yours, expected = y, e
+		}
+	} else if _, isString := yours.(string); isString {
+		yours, expected = fmt.Sprintf("%q", yours), fmt.Sprintf("%q", expected)
+	}
+	return fmt.Sprintf("%s gives the wrong answer for %+v. Expected %s: %+v. Yours: %+v.", q.Function, in, part, expected, yours)
+}
+
+// difference returns the first field that alone makes an answer wrong, or else the whole result.
+func (q Question[In, Out]) difference(got, right Out) (part string, yours, expected any) {
+	g, r := reflect.ValueOf(&got).Elem(), reflect.ValueOf(&right).Elem()
+	for i := 0; g.Kind() == reflect.Struct && i < g.NumField(); i++ {
+		mixed, field := right, g.Type().Field(i)
+		if !field.IsExported() {
+			continue
+		}
+		reflect.ValueOf(&mixed).Elem().Field(i).Set(g.Field(i))
+		if !q.Same(mixed, right) {
+			return field.Name, g.Field(i).Interface(), r.Field(i).Interface()
+		}
+	}
+	return "result", got, right
+}
+
+// symptom is the wrong version that gives the same wrong answers. Empty: none
+// does, so that no known mistake explains them.
+func (q Question[In, Out]) symptom(known Recorded, wrong map[int]json.RawMessage) string {
 	for _, version := range slices.Sorted(maps.Keys(known.Wrong)) {
 		if maps.EqualFunc(wrong, known.Wrong[version], func(a, b json.RawMessage) bool {
 			return q.Same(decode[Out](a), decode[Out](b))

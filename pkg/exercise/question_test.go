@@ -47,3 +47,27 @@ func TestQuestion(t *testing.T) {
 		t.Error("without recorded answers a check is passed")
 	}
 }
+
+func TestQuestionShowsTheSmallestInputAndTheWrongField(t *testing.T) {
+	type powers struct{ Square, Cube int }
+	q := exercise.Question[int, powers]{Function: "Powers", Input: func(r *sim.Rand) int {
+		if r.Bool(.03) {
+			return 2
+		}
+		return 100 + r.IntN(900)
+	}}
+	submission := func(f func(int) powers) exercise.Submission {
+		return exercise.Submission{Codes: exercise.Codes{"Powers": exercise.CodeOf("Powers", f)}}
+	}
+	right := submission(func(n int) powers { return powers{n * n, n * n * n} })
+	recorded := q.Check(nil, "powers", 1, "").Record(map[string]exercise.Submission{"": right})
+	answers, err := json.Marshal(map[string]exercise.Recorded{"powers": recorded})
+	if err != nil {
+		t.Fatal(err)
+	}
+	wrong := submission(func(n int) powers { return powers{n * n, 3 * n} })
+	const want = "Powers gives the wrong answer for 2. Expected Cube: 8. Yours: 6."
+	if got := q.Check(answers, "powers", 1, "").Judge(wrong, exercise.Options{}).Happened; got != want {
+		t.Errorf("got %q, want %q", got, want)
+	}
+}
