@@ -7,18 +7,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Idle is a node that does nothing. A node that embeds it needs only the methods that it uses.
-type Idle struct{}
-
-// Start does nothing.
-func (Idle) Start(sim.Env) {}
-
-// Receive does nothing.
-func (Idle) Receive(sim.Env, sim.ID, any) {}
-
-// Timer does nothing.
-func (Idle) Timer(sim.Env, string) {}
-
 // Send is a message that a [Sender] sends. If Note is not empty, the sender notes it.
 type Send struct {
 	At      time.Duration
@@ -52,12 +40,4 @@ func (s Sender) Timer(env sim.Env, name string) {
 // A process that restarts gets the same node again, with its old state.
 func Nodes(nodes ...sim.Node) func(sim.ID) sim.Node {
 	return func(id sim.ID) sim.Node { return nodes[id] }
-}
-
-// If returns yes if the condition holds, and no otherwise.
-func If[T any](condition bool, yes, no T) T {
-	if condition {
-		return yes
-	}
-	return no
 }

@@ -9,13 +9,12 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
-	"strings"
 )
 
 // This file has the rules for graded code. The grader and both kernels apply them.
 
 // GradedImports returns the standard packages that graded code may import, besides
-// pkg/sim and the exercise's own packages. In the sandbox they can only compute.
+// pkg/sim, a part of pkg/lesson and the exercise's own packages. In the sandbox they can only compute.
 func GradedImports() []string {
 	return []string{
 		"bufio", "bytes", "cmp", "container/heap", "container/list", "container/ring", "context",
@@ -39,8 +38,18 @@ func ownImports(exercise string) []string {
 
 // mayImport reports whether graded code may import a package, given the import path of its exercise's.
 func mayImport(exercise, imported string) bool {
-	return slices.Contains(ownImports(exercise), imported) || slices.Contains(GradedImports(), imported)
+	return slices.Contains(importable(exercise), imported)
 }
+
+// importable returns all packages that graded code may import.
+func importable(exercise string) []string {
+	return slices.Concat(ownImports(exercise), []string{lessonPackage}, GradedImports())
+}
+
+const lessonPackage = "github.com/faultline-go/faultline/pkg/lesson"
+
+// nodeHelpers are the names of that package that graded code may use: those in its file node.go.
+var nodeHelpers = []string{"Idle", "If", "SendAll", "Tally"}
 
 // Submission returns the file that the grader compiles for these declarations, given
 // the import path of the exercise's package.
@@ -66,7 +75,7 @@ func submission(units []*Unit, imports []Import) []byte {
 // knows only what tells the two named rand apart.
 func gradedLibrary(exercise string) library {
 	const randV1, randV2 = "math/rand", "math/rand/v2"
-	paths := slices.Concat(ownImports(exercise), GradedImports())
+	paths := importable(exercise)
 	only := map[string][]string{
 		randV1: {"Intn", "Int31", "Int31n", "Int63", "Int63n", "Seed", "NewSource", "Source64", "Read"},
 		randV2: {"N", "IntN", "Int32", "Int32N", "Int64", "Int64N", "Uint", "UintN", "Uint32N", "Uint64N", "PCG", "NewPCG", "ChaCha8", "NewChaCha8"},
@@ -116,21 +125,26 @@ func Inspect(code []byte, exercise string) (simulates bool, refusal string) {
 	if refusal := inspectArrays(files, file); refusal != "" {
 		return false, refusal
 	}
-	if id := firstUse(file, exercise, "Check", "Exercise"); id != nil { // they would tell a submission the answers
+	isNoHelper := func(name string) bool { return ast.IsExported(name) && !slices.Contains(nodeHelpers, name) }
+	if id := firstUse(file, lessonPackage, isNoHelper); id != nil {
+		return false, fmt.Sprintf("%s uses lesson.%s, but graded code may use only %s from that package.",
+			placeOf(files, id.Pos()), id.Name, and(nodeHelpers))
+	}
+	isJudge := func(name string) bool { return name == "Check" || name == "Exercise" }
+	if id := firstUse(file, exercise, isJudge); id != nil { // they would tell a submission the answers
 		return false, fmt.Sprintf("%s uses the exercise's own %s, which graded code may not: leave that to the cells that check.", placeOf(files, id.Pos()), id.Name)
 	}
-	return firstUse(file, exercise, "Run") != nil, ""
+	return firstUse(file, exercise, func(name string) bool { return name == "Run" }) != nil, ""
 }
 
 // directive finds comments to which the compiler, the linker or cgo listens;
 // the line directives that name a cell are ours.
 var directive = regexp.MustCompile(`^//go:\w+|^//export\b|^//extern\b|^// ?\+build\b|^/\*line\b`)
 
-// firstUse finds where the file uses one of these names of the exercise's package;
-// nil: nowhere.
-func firstUse(file *ast.File, exercise string, names ...string) (use *ast.Ident) {
+// firstUse returns the file's first use of a matching name from a package, or nil.
+func firstUse(file *ast.File, pkg string, matches func(string) bool) (use *ast.Ident) {
 	note := func(id *ast.Ident) {
-		if use == nil && slices.Contains(names, id.Name) {
+		if use == nil && matches(id.Name) {
 			use = id
 		}
 	}
@@ -139,11 +153,12 @@ func firstUse(file *ast.File, exercise string, names ...string) (use *ast.Ident)
 		undeclared[id] = true
 	}
 	for _, spec := range file.Imports {
-		i := Import{Path: strings.Trim(spec.Path.Value, "`\"")}
+		path, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
+		i := Import{Path: path}
 		if spec.Name != nil {
 			i.Name = spec.Name.Name
 		}
-		if i.Path != exercise {
+		if i.Path != pkg {
 			continue
 		}
 		ast.Inspect(file, func(n ast.Node) bool {

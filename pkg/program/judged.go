@@ -153,5 +153,8 @@ func allowedImports(exercise string) string {
 	for _, path := range ownImports(exercise) {
 		own = append(own, "`"+Import{Path: path}.Local()+"`")
 	}
+	for _, name := range nodeHelpers {
+		own = append(own, "`lesson."+name+"`")
+	}
 	return fmt.Sprintf("It may use %s and these standard packages: %s.", strings.Join(own, ", "), strings.Join(GradedImports(), ", "))
 }

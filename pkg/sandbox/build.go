@@ -126,7 +126,7 @@ func (w *Workshop) build(ctx context.Context, s Source, p parsed, code []byte) (
 	}
 	overlay, err := w.overlay(dir, trimmed...)
 	err = firstError(err,
-		os.WriteFile(filepath.Join(dir, "submission.go"), code, 0o644),
+		os.WriteFile(filepath.Join(dir, "submission.go"), withGuestLesson(code), 0o644),
 		os.WriteFile(filepath.Join(dir, "shim.go"), s.shim(p.types), 0o644),
 	)
 	if err != nil {

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/program"
@@ -27,7 +28,7 @@ const exercisePackages = "github.com/faultline-go/faultline/pkg/exercise/"
 // overlay writes the exercises' packages, and those of exercises that they import,
 // into dir without their judges. It returns the flag for the go command.
 func (w *Workshop) overlay(dir string, packages ...string) (flag string, err error) {
-	replace, seen := map[string]string{}, map[string]bool{}
+	replace, seen := w.lessonOverlay(), map[string]bool{}
 	for todo := slices.Clone(packages); len(todo) > 0; todo = todo[1:] {
 		name, ok := strings.CutPrefix(todo[0], exercisePackages)
 		if !ok || seen[name] {
@@ -171,7 +172,8 @@ func (f goFile) only(needed map[ast.Decl]bool) []byte {
 }
 
 func importOf(spec *ast.ImportSpec) program.Import {
-	i := program.Import{Path: strings.Trim(spec.Path.Value, "`\"")}
+	path, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
+	i := program.Import{Path: path}
 	if spec.Name != nil {
 		i.Name = spec.Name.Name
 	}

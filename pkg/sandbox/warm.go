@@ -46,7 +46,7 @@ func (w *Workshop) Warm(ctx context.Context, packages ...string) error {
 	if err != nil {
 		return fmt.Errorf("the packages that submissions use cannot be prepared: %w", err)
 	}
-	args := slices.Concat([]string{overlay, guestPackage, simPackage, instrument.Package}, Imports, packages)
+	args := slices.Concat([]string{overlay, guestPackage, guestLesson, simPackage, instrument.Package}, Imports, packages)
 	said, err := w.run(ctx, warmTime, warmTime, w.root, w.warm(), args...)
 	if err != nil {
 		return fmt.Errorf("the packages that submissions use do not build: %s (%w)", tidy(said), err)

@@ -56,7 +56,7 @@ func Open(ctx context.Context, root string, e *exercise.Exercise, handout []byte
 	}
 	x := &Examiner{request: request{Root: root, Exercise: e.Name, Handout: handout, Exports: map[string]string{}}}
 	config := &packages.Config{Context: ctx, Dir: root, Mode: packages.NeedName | packages.NeedImports | packages.NeedDeps | packages.NeedExportFile}
-	list, err := packages.Load(config, append(program.GradedImports(), simPath, e.Package)...)
+	list, err := packages.Load(config, append(program.GradedImports(), simPath, lessonPath, e.Package)...)
 	if err != nil {
 		return nil, fmt.Errorf("the types of packages cannot be loaded: %w", err)
 	}
@@ -70,6 +70,8 @@ func Open(ctx context.Context, root string, e *exercise.Exercise, handout []byte
 	x.limits = watchdog.Limits{Memory: mostMemory, TotalTime: totalTime}
 	return x, nil
 }
+
+const lessonPath = "github.com/faultline-go/faultline/pkg/lesson"
 
 // Ask returns the questions on a student's code, as grade.Extract gives it, and the processor
 // time that they took. What is wrong with the code is the Sheet's Problem, and no error.

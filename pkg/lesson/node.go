@@ -6,6 +6,29 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
+// This file has the helpers for nodes, which graded code may use too. The sandbox compiles it
+// without the rest of the package.
+
+// Idle is a node that does nothing. A node that embeds it needs only the methods that it uses.
+type Idle struct{}
+
+// Start does nothing.
+func (Idle) Start(sim.Env) {}
+
+// Receive does nothing.
+func (Idle) Receive(sim.Env, sim.ID, any) {}
+
+// Timer does nothing.
+func (Idle) Timer(sim.Env, string) {}
+
+// If returns yes if the condition holds, and no otherwise.
+func If[T any](condition bool, yes, no T) T {
+	if condition {
+		return yes
+	}
+	return no
+}
+
 // SendAll sends a message to every server, including the sender. A node can then count
 // its own vote like any other.
 func SendAll(env sim.Env, message any) {
