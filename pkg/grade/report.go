@@ -58,6 +58,8 @@ type Report struct {
 
 	// Version is the version and commit of Faultline that gave the verdict.
 	Version string `json:"faultline_version,omitempty"`
+
+	stubbed bool // a part of an answer cell does not compile, and was replaced
 }
 
 // Check is the verdict of one check.

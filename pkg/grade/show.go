@@ -2,6 +2,7 @@ package grade
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
@@ -13,6 +14,12 @@ import (
 func (r Report) Show(diagrams int) {
 	if r.Note != "" {
 		nb.Output{"text/plain": r.Note}.Show()
+	}
+	r.Checks = slices.Clone(r.Checks)
+	for i, c := range r.Checks {
+		if r.stubbed && !c.Passed {
+			r.Checks[i] = Check{Name: c.Name, Points: c.Points, Message: live.CompileFirst}
+		}
 	}
 	v := r.Verdict()
 	v.Replay = "" // the debugger replays the run

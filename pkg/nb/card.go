@@ -7,6 +7,7 @@ import (
 	"html"
 	"os"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/janpfeifer/gonb/gonbui/protocol"
@@ -27,6 +28,14 @@ import (
 // such a cell. It treats a check cell that ends without a card as failed, and reports
 // partial points to nbgrader.
 func Card(r check.Report) {
+	if os.Getenv(live.Stubbed) != "" {
+		r.Results = slices.Clone(r.Results)
+		for i, c := range r.Results {
+			if !c.Passed {
+				r.Results[i] = check.Result{Name: c.Name, Points: c.Points, Message: live.CompileFirst}
+			}
+		}
+	}
 	v := Verdict{Report: r, Public: true}
 	card := v.card()
 	card[mimeVerdict] = fmt.Sprintf("%d/%d", r.Score(), r.Max())
@@ -220,8 +229,8 @@ func (v Verdict) HTML() string {
 		return b.String()
 	}
 	b.WriteString(`<table style="` + tableStyle + `"><tbody>`)
-	for _, c := range v.Results {
-		b.WriteString(resultHTML(c))
+	for i, c := range v.Results {
+		b.WriteString(resultHTML(c, messageHTML(c, v.Results[:i])))
 	}
 	b.WriteString("</tbody></table>")
 	if f := firstFailed(v.Report); f != nil {
@@ -251,12 +260,28 @@ const guessTitle = "A guess at your mistake (it gives away more than Hint does)"
 
 // resultHTML takes its colours from the theme of our JupyterLab. No single colour can
 // be read on both light and dark pages, so elsewhere it uses the colour of the text.
-func resultHTML(c check.Result) string {
+func resultHTML(c check.Result, message string) string {
 	class, sign, colour, got := "faultline-failed", "✗ failed", "var(--faultline-error,currentColor)", 0
 	if c.Passed {
 		class, sign, colour, got = "faultline-passed", "✓ passed", "var(--faultline-success,currentColor)", c.Points
 	}
 	return fmt.Sprintf(`<tr class="%s"><td style="%sleft;color:%s;white-space:nowrap"><b>%s</b></td><td style="%sleft;white-space:nowrap"><b>%s</b></td>`+
 		`<td style="%sright;white-space:nowrap">%d / %d</td><td style="%sleft">%s</td></tr>`,
-		class, cellStyle, colour, sign, cellStyle, html.EscapeString(c.Name), cellStyle, got, c.Points, cellStyle, withCode(c.Message))
+		class, cellStyle, colour, sign, cellStyle, html.EscapeString(c.Name), cellStyle, got, c.Points, cellStyle, message)
+}
+
+// messageHTML shows what happened in a failed check, unless an earlier row has said the same.
+// It folds the seed and the check's description.
+func messageHTML(c check.Result, earlier []check.Result) string {
+	details, isSplit := strings.CutPrefix(c.Message, c.Happened)
+	if c.Passed || c.Happened == "" || !isSplit {
+		return withCode(c.Message)
+	}
+	shown := withCode(c.Happened)
+	if i := slices.IndexFunc(earlier, func(e check.Result) bool { return e.Happened == c.Happened }); i >= 0 {
+		shown = "It fails in the same way as " + html.EscapeString(earlier[i].Name) + "."
+	} else if first := caption(c); !strings.Contains(first, "`") { // quoted code may contain a full stop
+		shown = "<b>" + html.EscapeString(first) + "</b>" + withCode(c.Happened[len(first):])
+	}
+	return shown + `<details><summary style="cursor:pointer">About this check</summary>` + html.EscapeString(details) + "</details>"
 }

@@ -191,7 +191,7 @@ func TestACardStatesAFailureOnceAndFoldsAGuess(t *testing.T) {
 			t.Errorf("%q must occur once in\n%s\nand in\n%s", once, v.HTML(), v.text())
 		}
 	}
-	shown, folded, _ := strings.Cut(v.HTML(), "</summary>")
+	shown, folded, _ := strings.Cut(v.HTML(), guessTitle+"</summary>")
 	if !strings.Contains(shown, "Client has no Receive.") || strings.Contains(shown, "timer") || !strings.HasPrefix(folded, "Set a &lt;timer&gt;.</details>") {
 		t.Errorf("the guess is not folded: %s", v.HTML())
 	}

@@ -1,6 +1,7 @@
 package program
 
 import (
+	"bytes"
 	"cmp"
 	"fmt"
 	"regexp"
@@ -10,6 +11,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/carry"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 )
 
 // Notebook is a notebook as the reader sees it, whether or not its cells have been run.
@@ -174,10 +176,21 @@ func (b *Book) runCheck(n *Notebook, r Run) (out Outcome, isCheck bool) {
 	if stubs := NewStubs(cells); stubs.compile(b.Packages, exercise, names) && len(stubs.Notes) > 0 {
 		if rest := b.runGraded(n, stubs.Cells, r); len(rest.Problems) == 0 {
 			rest.Notes = slices.Concat(Replaced(stubs.Cells, exercise, names...), stubs.Notes, rest.Notes)
+			rest.File = markStubbed(rest.File)
 			return rest, true
 		}
 	}
 	return out, true
+}
+
+// markStubbed makes a program set live.Stubbed.
+func markStubbed(file []byte) []byte {
+	before, after, found := bytes.Cut(file, []byte("package main"))
+	if !found {
+		return file
+	}
+	const marked = "%spackage main; import faultlineOS \"os\"%s\nfunc init() { faultlineOS.Setenv(%q, \"1\") }\n"
+	return fmt.Appendf(nil, marked, before, after, live.Stubbed)
 }
 
 // runGraded runs a check cell with these cells as the submission.

@@ -37,5 +37,12 @@ func OfFunctions(happened, message string) bool {
 	return happened != "" && strings.HasPrefix(message, happened+" Expected:")
 }
 
+// Stubbed is a variable of the environment. A check's program sets it if stubs have replaced
+// functions that do not compile, so that its card does not describe the failure of a stub.
+const Stubbed = "FAULTLINE_STUBBED"
+
+// CompileFirst is what such a card says about a failed check.
+const CompileFirst = "First correct the code that does not compile."
+
 // Guess begins the part of a hint that was inferred from how a check failed.
 const Guess = "A guess from the symptoms: "
