@@ -12,8 +12,8 @@ import (
 )
 
 // lostWrite returns a sentence about a crash that lost a write of the submission before a
-// failure, after a space. It prefers the processes that the failure names, and among
-// those the latest crash. It is empty if no write was lost.
+// failure, after a space. It describes the latest such crash, and only of the process at
+// fault if the check names one. It is empty if no write was lost.
 func (p *replay) lostWrite(o Outcome) string {
 	if o.Trace == nil || len(o.Trace.Events) == 0 {
 		return ""
@@ -23,17 +23,12 @@ func (p *replay) lostWrite(o Outcome) string {
 		return ""
 	}
 	losses := slices.DeleteFunc(slices.Clone(p.logs[trial].Losses), func(l lines.Loss) bool {
-		return l.At > o.At || p.nodes[trial][sim.ID(l.Process)] == nil
+		return l.At > o.At || p.nodes[trial][sim.ID(l.Process)] == nil || o.Cause != nil && o.Cause.Process != sim.ID(l.Process)
 	})
 	if len(losses) == 0 {
 		return ""
 	}
-	loss, named := losses[len(losses)-1], namedIn(o.Message, o.Trace.Names)
-	for _, l := range losses {
-		if slices.Contains(named, sim.ID(l.Process)) {
-			loss = l
-		}
-	}
+	loss := losses[len(losses)-1]
 	return fmt.Sprintf(" When %s crashed at %v, it lost %s.", o.Trace.Names[loss.Process], loss.At.Round(time.Microsecond), describeWrites(loss.Writes))
 }
 

@@ -25,6 +25,17 @@ type Outcome struct {
 	At time.Duration
 	// Trace is what shows the failure; nil unless the run was recorded.
 	Trace *sim.Trace
+	// Cause is the event on which the debugger opens. If it is nil, the process at fault is
+	// taken to be the last of the submission's that acted.
+	Cause *Cause
+}
+
+// Cause names the event in which a process went wrong, or in which it should have acted.
+type Cause struct {
+	Process sim.ID
+	// Step is the Step of a sim.Event or a sim.Out. It stands for the last start, message or
+	// timer that the process has handled up to that step, and up to the failure.
+	Step uint64
 }
 
 // Failure is what a node may panic with to end its run with a sentence of its

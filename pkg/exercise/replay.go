@@ -1,10 +1,9 @@
 package exercise
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
-	"strings"
-	"unicode"
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
@@ -38,10 +37,8 @@ func (c Check) Replay(s Submission, r *check.Result) {
 		Failure: &cluster.Failure{At: r.At, Process: sim.Outside, Text: r.Happened, Stated: true},
 	}
 	if failed := survey.find(r.Trace); failed >= 0 && !outcome.Passed && outcome.At == r.At {
-		spec.Failure.Process = survey.blame(failed, r)
-		if survey.cause != nil && survey.trials[failed].culprit == nil {
-			spec.Cause, spec.Failure.Process = survey.cause, survey.cause.Process
-		}
+		spec.Cause = survey.blame(failed, outcome.Cause, r.Trace)
+		spec.Failure.Process = spec.Cause.Process
 		for _, spec.MaxEvents = range keptEvents {
 			if data := survey.record(c, s, r.Seed, failed, spec); data == "" {
 				break
@@ -144,33 +141,26 @@ func (p *replay) find(part *sim.Trace) int {
 	return -1
 }
 
-// blame returns the process whose fields are shown first: the one that panicked, else
-// the first of the student's that the result names, else the one that acted last.
-func (p *replay) blame(trial int, r *check.Result) sim.ID {
+// blame returns where the debugger opens: on the process that panicked, else where the check
+// says, else on the last of the student's processes that acted.
+func (p *replay) blame(trial int, named *Cause, end *sim.Trace) *cluster.Cause {
 	if t := p.trials[trial]; t.culprit != nil {
-		return t.culprit.id
+		return &cluster.Cause{Process: t.culprit.id}
 	}
-	for _, id := range namedIn(r.Happened, r.Trace.Names) {
-		if p.nodes[trial][id] != nil {
-			return id
-		}
+	if named != nil && p.nodes[trial][named.Process] != nil {
+		cause := cmp.Or(p.cause, &cluster.Cause{})
+		cause.Process, cause.Step = named.Process, &named.Step
+		return cause
 	}
-	for _, e := range slices.Backward(r.Trace.Events) {
+	if p.cause != nil {
+		return p.cause
+	}
+	for _, e := range slices.Backward(end.Events) {
 		if p.nodes[trial][e.Node] != nil {
-			return e.Node
+			return &cluster.Cause{Process: e.Node}
 		}
 	}
-	return sim.Outside
-}
-
-// namedIn returns the processes that a message names, in its order.
-func namedIn(message string, names []string) (ids []sim.ID) {
-	for _, word := range strings.FieldsFunc(message, func(r rune) bool { return !unicode.IsLetter(r) && !unicode.IsDigit(r) }) {
-		if id := slices.IndexFunc(names, func(name string) bool { return strings.EqualFold(name, word) }); id >= 0 {
-			ids = append(ids, sim.ID(id))
-		}
-	}
-	return ids
+	return &cluster.Cause{Process: sim.Outside}
 }
 
 // record repeats the run once more and follows one of its trials. It returns "" if

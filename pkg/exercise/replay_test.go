@@ -40,6 +40,12 @@ func (a *adder) Receive(env sim.Env, _ sim.ID, message any) {
 // sends it the numbers, 10 ms apart, and the check fails at the last one.
 func addAll(t *testing.T, numbers ...int) (check.Result, *cluster.Recording) {
 	t.Helper()
+	return addAndBlame(t, nil, numbers)
+}
+
+// addAndBlame is addAll with a check that blames the delivery of a message, if there is one.
+func addAndBlame(t *testing.T, cause any, numbers []int) (check.Result, *cluster.Recording) {
+	t.Helper()
 	t.Setenv("GONB_PIPE", "set by a kernel")
 	e := &exercise.Exercise{Roles: []string{"Adder"}, Checks: play.Repertoire{Config: sim.Config{Nodes: 2}, Runs: 3, Scenarios: []play.Scenario{{Name: "sum", Play: func(s *play.Stage) *play.Problem {
 		for _, list := range [][]int{{99}, numbers} {
@@ -49,7 +55,13 @@ func addAll(t *testing.T, numbers ...int) (check.Result, *cluster.Recording) {
 				s.Run(10 * time.Millisecond)
 			}
 		}
-		return play.Wrong(s.Now()-9*time.Millisecond, "", "n1 thinks that n0 is wrong.")
+		p := play.Wrong(s.Now()-9*time.Millisecond, "", "n1 thinks that n0 is wrong.")
+		for _, e := range s.Events() {
+			if e.Kind == sim.EventDeliver && e.Value == cause {
+				p.Blame(e.Node, e.Step)
+			}
+		}
+		return p
 	}}}}.Checks()}
 	r := e.Try(exercise.Submission{Nodes: e.Nodes(new(adder))}, exercise.Options{}).Results[0]
 	var output struct{ Recording *cluster.Recording }
@@ -92,6 +104,16 @@ func TestReplayShowsTheStudentsState(t *testing.T) {
 	}
 	if result.Printed != "adding 99\nadding 2\nadding 3" {
 		t.Errorf("the failing run printed %q", result.Printed)
+	}
+}
+
+// With 500 later messages, the recording has no room for both the cause and the failure.
+func TestReplayOpensOnTheBlamedEvent(t *testing.T) {
+	for _, later := range []int{0, 3, 500} {
+		_, r := addAndBlame(t, add{7}, append([]int{2, 7}, slices.Repeat([]int{1}, later)...))
+		if got := story(r, r.Open); !slices.Contains(got, "adding 7") || !slices.Contains(got, "Sum=9") {
+			t.Errorf("with %d later messages, it opens on %q", later, got)
+		}
 	}
 }
 

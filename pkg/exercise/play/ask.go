@@ -3,6 +3,7 @@ package play
 import (
 	"cmp"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -11,10 +12,11 @@ import (
 // Fail notes a problem. The first one counts, and ends the run: no time passes
 // after it. A play that uses Fail returns Stage.Problem.
 func (s *Stage) Fail(at time.Duration, kind, format string, args ...any) {
-	if s.Problem == nil {
-		s.Problem = Wrong(at, kind, format, args...)
-	}
+	s.Report(Wrong(at, kind, format, args...))
 }
+
+// Report is Fail for a problem that has been made already, such as one that blames a process.
+func (s *Stage) Report(p *Problem) { s.Problem = cmp.Or(s.Problem, p) }
 
 // Failed says whether a problem was noted, or the run has broken down.
 func (s *Stage) Failed() bool { return s.Problem != nil || s.Trial.Broken() != nil }
@@ -52,11 +54,23 @@ func (s *Stage) Expect(from sim.ID, message, want any, kind, reason string) {
 	if several && right(answer) || !several && answer == want {
 		return
 	}
-	name := s.Trace().Name
+	name, step := s.Trace().Name, s.lastReceived(0, 0)
 	if answer == nil {
-		s.Fail(s.Now(), "mute", "%s from %s was not answered.", sim.Show(message), name(from))
+		s.Report(Wrong(s.Now(), "mute", "%s did not answer %s from %s.", name(0), brief(message), name(from)).Blame(0, step))
 		return
 	}
 	kind = cmp.Or(kind, fmt.Sprintf("%T for %T", answer, want))
-	s.Fail(s.Now(), kind, "after receiving %s from %s, %s answered %s, although %s.", sim.Show(message), name(from), name(0), sim.Show(answer), reason)
+	p := Wrong(s.Now(), kind, "%s answered %s from %s with %s, although %s.", name(0), brief(message), name(from), sim.Show(answer), reason)
+	s.Report(p.Blame(0, step))
+}
+
+// lastReceived returns the last step since a time in which a process received a message that was
+// not its own, or LastStep if there is none.
+func (s *Stage) lastReceived(id sim.ID, since time.Duration) uint64 {
+	for _, e := range slices.Backward(s.Events()) {
+		if e.Kind == sim.EventDeliver && e.Node == id && e.Peer != id && e.At >= since {
+			return e.Step
+		}
+	}
+	return LastStep
 }

@@ -26,7 +26,7 @@ func TestExpect(t *testing.T) {
 		}
 		return s.Problem
 	})
-	if o.Symptom != "c" || o.Message != "after receiving greeting{N:9} from n1, n0 answered greeting{N:10}, although all answers are small." {
+	if o.Symptom != "c" || o.Message != "n0 answered greeting{N:9} from n1 with greeting{N:10}, although all answers are small." {
 		t.Errorf("the outcome is %+v", o)
 	}
 }

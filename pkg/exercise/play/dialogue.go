@@ -71,75 +71,78 @@ func (d *Dialogue) Ignores(what string, message any, from ...sim.ID) {
 // Reacts gives the process 10 ms to react to what has happened, which the text
 // names. It must tell all others each of these messages, or output it, and
 // nothing else. Lists in a message may hold more than they must, and a struct in
-// it that must be zero may be any.
+// it that must be zero may be any. A func(any) bool among them allows, but does not
+// require, the further messages and outputs that it accepts.
 func (d *Dialogue) Reacts(to string, with ...any) { d.reactsWithin(10*time.Millisecond, to, with) }
 
 // Deliver is Tell and Reacts for a long conversation: it takes only 2 ms if nothing is
 // due. when is a phrase such as "in round 3".
 func (d *Dialogue) Deliver(message any, from sim.ID, when string, due ...any) {
 	d.Tell(message, from)
-	if what := fmt.Sprintf("%s from n%d %s", sim.Show(message), from, when); len(due) > 0 {
+	what := fmt.Sprintf("%s from %s %s", brief(message), d.name(from), when)
+	if required, _ := split(due); len(required) > 0 {
 		d.Reacts(what, due...)
 	} else {
-		d.reactsWithin(2*time.Millisecond, what, nil)
+		d.reactsWithin(2*time.Millisecond, what, due)
 	}
 }
 
-func (d *Dialogue) reactsWithin(limit time.Duration, to string, with []any) {
+// split separates the required reactions from the function that allows others.
+func split(reactions []any) (required []any, allowed func(any) bool) {
+	allowed = func(any) bool { return false }
+	for _, r := range reactions {
+		if f, ok := r.(func(any) bool); ok {
+			allowed = f
+		} else {
+			required = append(required, r)
+		}
+	}
+	return required, allowed
+}
+
+func (d *Dialogue) reactsWithin(limit time.Duration, to string, reactions []any) {
+	with, allowed := split(reactions)
+	began := d.Now()
 	d.Run(limit)
 	told := make([][]sim.ID, len(with))
 	for _, e := range d.Said() {
 		said := reflect.ValueOf(e.Value)
-		kind := said.Type().Name()
-		i := slices.IndexFunc(with, func(want any) bool { return reflect.TypeOf(want) == said.Type() })
-		if i >= 0 {
-			field := wrongField(reflect.ValueOf(with[i]), said)
-			if told[i] = append(told[i], e.Peer); e.Kind == sim.EventOutput {
-				told[i] = d.Others
-			}
-			if field == "" {
-				continue
-			}
-			kind += "." + field
+		kind, verb := said.Type().Name(), "sent"
+		if e.Kind == sim.EventOutput {
+			verb = "output"
 		}
-		d.Fail(e.At, to+": "+kind, "after %s, %s reacted with %s, which is wrong at that point.", to, d.Trace().Name(d.Me), sim.Show(e.Value))
-		return // only the first problem counts, and each would copy the trace
+		i := slices.IndexFunc(with, func(want any) bool { return reflect.TypeOf(want) == said.Type() })
+		if due := i >= 0 && wrongField(reflect.ValueOf(with[i]), said) == ""; !due && allowed(e.Value) {
+			continue
+		}
+		if i < 0 {
+			p := Wrong(e.At, to+": "+kind, "%s should not have %s %s after %s.", d.name(d.Me), verb, brief(e.Value), to)
+			d.Report(p.Blame(d.Me, e.Step))
+			return
+		}
+		if want := reflect.ValueOf(with[i]); wrongField(want, said) != "" {
+			p := Wrong(e.At, to+": "+kind+"."+wrongField(want, said), "%s %s the wrong %s after %s. %s",
+				d.name(d.Me), verb, kind, to, d.difference("", want, said))
+			d.Report(p.Blame(d.Me, e.Step))
+			return
+		}
+		told[i] = append(told[i], e.Peer)
+		if e.Kind == sim.EventOutput {
+			told[i] = d.Others
+		}
 	}
 	for i, want := range with {
-		if slices.ContainsFunc(d.Others, func(id sim.ID) bool { return !slices.Contains(told[i], id) }) {
-			d.Fail(d.Now(), to+": silence", "after %s, %s should have sent %s to all other processes, but it has not.", to, d.Trace().Name(d.Me), sim.Show(want))
+		missed := slices.IndexFunc(d.Others, func(id sim.ID) bool { return !slices.Contains(told[i], id) })
+		if missed < 0 || d.Problem != nil {
+			continue
 		}
-	}
-}
-
-// wrongField names the first field of a message that is not as it must be; "":
-// there is none.
-func wrongField(want, got reflect.Value) string {
-	for i := range want.NumField() {
-		if !fits(want.Field(i), got.Field(i)) {
-			return want.Type().Field(i).Name
+		what := "did not react with " + brief(want)
+		if len(told[i]) > 0 {
+			what = fmt.Sprintf("left out %s when it sent %s", d.name(d.Others[missed]), brief(want))
 		}
+		p := Wrong(d.Now(), to+": silence", "%s %s after %s.", d.name(d.Me), what, to)
+		d.Report(p.Blame(d.Me, d.lastReceived(d.Me, began)))
 	}
-	return ""
-}
-
-func fits(want, got reflect.Value) bool {
-	switch want.Kind() {
-	case reflect.Struct:
-		return want.IsZero() || wrongField(want, got) == ""
-	case reflect.Slice:
-		for i := range want.Len() {
-			found := false
-			for j := range got.Len() {
-				found = found || fits(want.Index(i), got.Index(j))
-			}
-			if !found {
-				return false
-			}
-		}
-		return true
-	}
-	return want.Equal(got)
 }
 
 // Decided waits until so many processes have output something. Everything that is
@@ -154,7 +157,8 @@ func (s *Stage) Decided(right any, processes int, limit time.Duration) *Problem 
 	})
 	for _, out := range s.Outputs() {
 		if out.Value != right {
-			return Wrong(out.At, "other", "%s has output %s, but should output %s.", s.Trace().Name(out.Node), sim.Show(out.Value), sim.Show(right))
+			return Wrong(out.At, "other", "%s has output the wrong value. Expected: %s. Yours: %s.",
+				s.name(out.Node), sim.Show(right), sim.Show(out.Value)).Blame(out.Node, out.Step)
 		}
 	}
 	if len(decided) < processes {

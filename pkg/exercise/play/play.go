@@ -6,6 +6,7 @@ package play
 import (
 	"fmt"
 	"maps"
+	"math"
 	"os"
 	"slices"
 	"strings"
@@ -28,12 +29,25 @@ type Scenario struct {
 // Problem is what went wrong, and when.
 type Problem struct {
 	At            time.Duration
-	Kind, Message string // Kind is the Symptom of exercise.Outcome
+	Kind, Message string          // Kind is the Symptom of exercise.Outcome
+	Cause         *exercise.Cause // see Blame
 }
 
-// Wrong makes a problem; the message is one sentence or two.
+// Wrong makes a problem; the message is one sentence, followed by any values that differ.
 func Wrong(at time.Duration, kind, format string, args ...any) *Problem {
-	return &Problem{at, kind, fmt.Sprintf(format, args...)}
+	return &Problem{At: at, Kind: kind, Message: fmt.Sprintf(format, args...)}
+}
+
+// LastStep is a step for [Problem.Blame]. It stands for a process's last event before the failure.
+const LastStep uint64 = math.MaxUint64
+
+// Blame names the process at fault, and the step in which it went wrong or should have acted.
+// The debugger opens there. Blame returns p, which may be nil.
+func (p *Problem) Blame(process sim.ID, step uint64) *Problem {
+	if p != nil {
+		p.Cause = &exercise.Cause{Process: process, Step: step}
+	}
+	return p
 }
 
 // Repertoire is all scenarios of an exercise.
@@ -87,5 +101,5 @@ func (r Repertoire) perform(i int, seed uint64, nodes exercise.Nodes) (*Stage, e
 	if p == nil {
 		return s, exercise.Outcome{Passed: true}
 	}
-	return s, exercise.Outcome{Message: p.Message, Symptom: p.Kind, At: p.At, Trace: exercise.Before(s.Trace(), p.At)}
+	return s, exercise.Outcome{Message: p.Message, Symptom: p.Kind, At: p.At, Cause: p.Cause, Trace: exercise.Before(s.Trace(), p.At)}
 }

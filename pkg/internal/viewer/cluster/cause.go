@@ -11,6 +11,8 @@ import (
 type Cause struct {
 	// Process is the process whose state is wrong.
 	Process sim.ID
+	// Step, if not nil, names the event as in exercise.Cause. A Question takes precedence.
+	Step *uint64
 	// Question, if not nil, is the message by which the check reads that state. Answering it
 	// changes nothing, so the viewer opens on an earlier event. It must be comparable.
 	Question any
@@ -37,6 +39,9 @@ func Explain(nodes map[string]func() sim.Node, cause func() Cause) {
 func (f *Follower) openAtCause(c *Cause) {
 	f.Failure.Forks = forkTree(c.Blocks, c.Tips)
 	if c.Question == nil {
+		if c.Step != nil {
+			f.openAtStep(c.Process, *c.Step)
+		}
 		return
 	}
 	questions := map[uint64]bool{}
@@ -58,11 +63,38 @@ func (f *Follower) openAtCause(c *Cause) {
 	f.Failure.Cause, f.Failure.Field = &suspects[i], c.Field
 }
 
+// openAtStep opens on the last event that a process has handled up to a step.
+func (f *Follower) openAtStep(process sim.ID, step uint64) {
+	for i, frame := range slices.Backward(f.Frames[:f.frameAt(f.Failure.At)+1]) {
+		if !frame.runs(process) || frame.Step > step {
+			continue
+		}
+		f.Open, f.OpenAt = i, frame.At
+		if frame.At == f.Failure.At {
+			f.Failure.Frame = i
+		} else {
+			f.Failure.Cause = &i
+		}
+		return
+	}
+}
+
+// runs reports whether a process runs its code in the frame.
+func (f Frame) runs(process sim.ID) bool {
+	return f.Process == process && slices.Contains([]string{"start", "deliver", "timer"}, f.Kind)
+}
+
+// mayBe reports whether an event may be the one that the Cause names. The last such event is.
+func (c *Cause) mayBe(e sim.Event) bool {
+	isHandled := e.Kind == sim.EventStart || e.Kind == sim.EventDeliver || e.Kind == sim.EventTimer
+	return c != nil && c.Question == nil && c.Step != nil && e.Node == c.Process && e.Step <= *c.Step && isHandled
+}
+
 // suspects returns the frames in which the process has handled something between the question
 // that exposed the failure and the question before it, the latest first.
 func (f *Follower) suspects(process sim.ID, questions map[uint64]bool) (frames []int) {
 	for i, frame := range slices.Backward(f.Frames[:f.Failure.Frame+1]) {
-		if frame.Process != process || !slices.Contains([]string{"start", "deliver", "timer"}, frame.Kind) {
+		if !frame.runs(process) {
 			continue
 		}
 		if !questions[frame.Step] {

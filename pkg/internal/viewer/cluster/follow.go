@@ -28,17 +28,25 @@ func Follow(w *sim.World, t *sim.Trace, spec Spec, halts bool) (*Follower, error
 		return nil, err
 	}
 	f := &Follower{recorder: recorder{spec: &spec, world: w, builder: newBuilder(&spec, t.Names, t.Servers), watched: make([]watched, len(t.Names))}}
-	var starts []int // of the frames, in t.Events
-	wanted := 0
+	var starts []int      // of the frames, in t.Events
+	wanted, cause := 0, 0 // frames up to the failure, and up to its cause
 	for i, e := range t.Events {
 		if i == 0 || startsFrame(e, &t.Events[i-1]) {
 			if starts = append(starts, i); e.At <= spec.Failure.At {
 				wanted = len(starts)
+				if spec.Cause.mayBe(e) {
+					cause = wanted
+				}
 			}
 		}
 	}
 	limit := cmp.Or(spec.MaxEvents, defaultKept)
 	end := min(wanted+limit/10, len(starts))
+	if cause > 0 && cause <= end-limit { // there is no room for both, so the cause stands for the failure
+		end = cause + limit/2
+		spec.Failure = new(*spec.Failure)
+		spec.Failure.At = t.Events[starts[cause-1]].At
+	}
 	if f.later = len(starts) - end; halts {
 		end, f.later = wanted, 0
 	}

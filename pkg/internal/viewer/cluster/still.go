@@ -98,7 +98,7 @@ func (r *Recording) stillProcess(b *strings.Builder, p Process, s State) {
 		status = "crashed"
 	}
 	switch strings.ToLower(status[:strings.IndexFunc(status+" ", func(c rune) bool { return !unicode.IsLetter(c) })]) {
-	case "leader", "primary":
+	case "leader", "primary", "proposer":
 		f.Leader, f.Paint = true, 0x2f8be0
 	case "byzantine", "liar", "traitor":
 		f.Byzantine = true

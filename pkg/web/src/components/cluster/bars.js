@@ -89,7 +89,7 @@ export class Header {
         key: " cause",
         label: `likely cause at ${run.clock(run.frames[failure.cause].t)}`,
         tone: "bad",
-        title: "Go to the last event before the check read the node's state",
+        title: "Go to the event in which the node probably went wrong",
         act: () => {
           player.select(undefined);
           player.goTo(failure.cause ?? 0);

@@ -90,6 +90,7 @@ const fixedTones = new Map([
   ["scripted", "plain"],
   ["leader", "lead"],
   ["primary", "lead"],
+  ["proposer", "lead"],
   ["candidate", "1"],
   ["red", "red"],
   ["blue", "blue"],

@@ -20,7 +20,7 @@ import { Stage } from "./stage.js";
 /** @import { Program } from "../cluster/types.js" */
 /** @import { LiveCell } from "../controls/live.js" */
 /** @import { ScorecardData } from "../scorecard/types.js" */
-/** @import { BetData, Move, Outcome, Progress, SceneData } from "./types.js" */
+/** @import { BetData, Move, Outcome, Progress, SceneData, Script } from "./types.js" */
 
 const notRunYet = "This is a recording. To change it, its program must run first. ";
 
@@ -174,6 +174,12 @@ export class Scene {
     return ((this.#betsOnChart && this.data.chart?.outcome) || this.#outcome).answer;
   }
 
+  /** How the recorded run ends, which tells it from another run with the same answer. */
+  get #ending() {
+    const outcome = /** @type {Script | undefined} */ (this.data.recording?.scene)?.outcome;
+    return outcome && !this.#betsOnChart ? `${outcome.text} ${outcome.why ?? ""}` : undefined;
+  }
+
   /**
    * Scrolls down until the caption and the run's buttons are in view, if the reader is at this scene.
    * A change of a control must not call this, because the control would move away under the reader's hand.
@@ -229,7 +235,8 @@ export class Scene {
 
   /** @param {Partial<Progress>} bet has no guess if the reader skips it */
   #bet(bet) {
-    this.#progress = { right: this.#answer, won: bet.guess === this.#answer, goals: this.#earlierGoals, ...bet };
+    const right = this.#answer;
+    this.#progress = { right, exact: this.#ending, won: bet.guess === right, goals: this.#earlierGoals, ...bet };
     this.#judged ||= this.#isCharting; // a guess on a chart is judged immediately
     this.#save();
     if (this.element.matches(":focus-within")) this.element.focus({ preventScroll: true }); // the button is about to be disabled
@@ -445,7 +452,7 @@ export class Scene {
   }
 
   #showVerdict() {
-    const { guess, right, won } = this.#progress ?? {},
+    const { guess, right, won, exact = this.#ending } = this.#progress ?? {},
       bet = this.#betsOnChart
         ? `You guessed ${guess}, and it is ${right}.`
         : won
@@ -456,6 +463,7 @@ export class Scene {
         guess !== undefined &&
         !this.isChanged &&
         right === this.#answer &&
+        exact === this.#ending &&
         this.#isCharting === this.#betsOnChart;
     setText(this.#verdict, isShown ? bet : "");
     set(this.#verdict, { "data-won": won });

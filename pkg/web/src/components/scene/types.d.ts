@@ -104,7 +104,7 @@ export type Progress = {
   guess?: string;
   position?: number;
   right: string;
-  /** For a bet without a stage, the exact answer in the run that it was placed on. */
+  /** The exact answer, or on a stage the ending, of the run that the bet was placed on. */
   exact?: string;
   won: boolean;
   goals: string[];
