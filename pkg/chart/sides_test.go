@@ -20,3 +20,12 @@ func TestAServerOnNeitherSideIsNamed(t *testing.T) {
 		}
 	}
 }
+
+func TestATopologyNamesANodeOnNeitherSide(t *testing.T) {
+	for bridged, sides := range map[bool][][]int{true: {{0}, {1}}, false: {{0}, {1, 2}}} {
+		network := Network{Nodes: []string{"S1", "S2", "S3"}, Sides: sides}
+		if named := strings.Contains(mustSVG(t, Topology(Spec{}, network)), "neither side: S3"); named != bridged {
+			t.Errorf("with the sides %v, naming S3 is %v", sides, named)
+		}
+	}
+}

@@ -1,9 +1,11 @@
 package chart
 
 import (
+	"cmp"
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/chart/draw"
@@ -57,6 +59,9 @@ func Topology(spec Spec, n Network) *Picture {
 	}
 	if len(n.Links) > mostWires {
 		m.spec.Note = clean(fmt.Sprintf("%s %d of %d links are drawn.", spec.Note, mostWires, len(n.Links)))
+	}
+	if others := m.onNeitherSide(); len(others) > 0 {
+		m.spec.Note = clean(m.spec.Note + " On neither side: " + strings.Join(others, ", ") + ".")
 	}
 	s := sheet{spec: m.spec, legend: m.legend(), height: m.wanted(), body: m.draw}
 	return s.picture(m.describe())
@@ -172,6 +177,19 @@ func (m *mesh) check() error {
 // side is which side of the partition a node is on, or -1.
 func (m *mesh) side(node int) int {
 	return slices.IndexFunc(m.Sides, func(s []int) bool { return slices.Contains(s, node) })
+}
+
+// onNeitherSide names the first few nodes that a partition leaves out. They reach both sides.
+func (m *mesh) onNeitherSide() (names []string) {
+	for i, name := range m.Nodes {
+		if len(m.Sides) > 1 && m.side(i) < 0 {
+			names = append(names, cmp.Or(name, fmt.Sprint("node ", i)))
+		}
+	}
+	if len(names) > mostFigures {
+		names = append(names[:mostFigures], "…")
+	}
+	return names
 }
 
 // cut tells whether the partition cuts a link.

@@ -2,22 +2,20 @@ package simtest
 
 import (
 	"errors"
-	"reflect"
 	"slices"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/twins"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 // Honest reports whether a node follows the protocol, which means that it is neither in
-// [Faults.Byzantine] nor wrapped by sim.Twins, sim.Mutate or their relatives.
-// A property must ask this before it looks inside a node.
+// [Faults.Byzantine] nor wrapped by sim.Twins, sim.Mutate or their relatives, and has no method
+// Byzantine. A property must ask this before it looks inside a node.
 func Honest(s State, id sim.ID) bool {
-	return !s.Up(id) || !twins.Are(s.Node(id)) && reflect.TypeOf(s.Node(id)) != wrapper
+	return !s.Up(id) || !cluster.IsByzantine(s.Node(id))
 }
-
-var wrapper = reflect.TypeOf(sim.SilenceAll(&tapped{}))
 
 func (s *Spec) isByzantine(id sim.ID) bool { return slices.Contains(s.Faults.Byzantine, id) }
 

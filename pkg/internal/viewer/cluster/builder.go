@@ -286,6 +286,9 @@ func (b *builder) markCuts(faults []sim.Fault) {
 		if frame.Kind == "fault" {
 			frame.Text = b.text(b.describeFault(f))
 		}
+		if f.Kind == sim.FaultPartition && (i+1 == len(faults) || faults[i+1].At > f.At) {
+			b.noteNeitherSide(f, cuts)
+		}
 	}
 	if i := slices.IndexFunc(b.Frames, func(f Frame) bool { return f.At >= b.GST }); b.GST > 0 && i >= 0 {
 		for ; i < len(b.Frames); i++ {
@@ -293,6 +296,20 @@ func (b *builder) markCuts(faults []sim.Fault) {
 				b.Frames[i].Cuts = &[][2]sim.ID{}
 			}
 		}
+	}
+}
+
+// noteNeitherSide names the servers that a partition leaves out. The cut of a single link needs no note.
+func (b *builder) noteNeitherSide(partition sim.Fault, cuts [][2]sim.ID) {
+	var others []string
+	for id, p := range b.Processes {
+		if !p.Client && !slices.ContainsFunc(cuts, func(c [2]sim.ID) bool { return c[0] == sim.ID(id) }) {
+			others = append(others, p.Name)
+		}
+	}
+	note := "On neither side of the partition, and in reach of both: " + strings.Join(others, ", ") + "."
+	if len(others) > 0 && len(partition.A)+len(partition.B) > 2 && !slices.Contains(b.Notes, note) {
+		b.Notes = append(b.Notes, note)
 	}
 }
 

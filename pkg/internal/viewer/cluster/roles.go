@@ -9,9 +9,9 @@ import (
 // maxWrappers bounds the search through nodes that hold nodes, which may form a cycle.
 const maxWrappers = 6
 
-// isByzantine reports whether a node, or the node that it wraps, has a method Byzantine or
+// IsByzantine reports whether a node, or the node that it wraps, has a method Byzantine or
 // is one of the simulator's Byzantine wrappers.
-func isByzantine(node sim.Node) bool {
+func IsByzantine(node sim.Node) bool {
 	v := reflect.ValueOf(node)
 	for depth := 0; v.IsValid() && depth < maxWrappers; depth++ {
 		t := v.Type()
@@ -39,7 +39,7 @@ func (r *recorder) readRole(id sim.ID) (err error) {
 	var votes [2]int
 	if r.world.Up(id) {
 		if !p.classified {
-			p.classified, r.Processes[id].Byzantine = true, isByzantine(r.world.Node(id))
+			p.classified, r.Processes[id].Byzantine = true, IsByzantine(r.world.Node(id))
 		}
 		if r.spec.Votes != nil {
 			err = guard(func() { votes[0], votes[1] = r.spec.Votes(r.world, id) })

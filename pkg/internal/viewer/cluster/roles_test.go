@@ -19,7 +19,7 @@ func TestByzantineNodesAreRecognised(t *testing.T) {
 	loop := &holder{}
 	loop.Node = loop
 	for _, node := range []sim.Node{nil, &ticker{}, holder{&ticker{}}, holder{}, loop} {
-		if isByzantine(node) {
+		if IsByzantine(node) {
 			t.Errorf("%T counts as Byzantine", node)
 		}
 	}
@@ -27,7 +27,7 @@ func TestByzantineNodesAreRecognised(t *testing.T) {
 		&marked{}, holder{&marked{}}, sim.Mutate(&ticker{}, nil), sim.Equivocate(&ticker{}, nil, nil),
 		sim.Twins(&ticker{}, &ticker{}, nil, nil),
 	} {
-		if !isByzantine(node) {
+		if !IsByzantine(node) {
 			t.Errorf("%T counts as honest", node)
 		}
 	}
@@ -84,5 +84,22 @@ func TestVotesAndAStatedFailureAreRecorded(t *testing.T) {
 	}
 	if len(votes) != 3 || votes[1] != [2]int{1, 2} {
 		t.Errorf("the votes are %v, want 0, 1 and 2 of 2", votes)
+	}
+}
+
+func TestAServerOnNeitherSideIsNamed(t *testing.T) {
+	for bridged, side := range map[bool]sim.Group{true: {1, 2}, false: {1, 2, 3}} {
+		trace := &sim.Trace{
+			Names: []string{"S1", "S2", "S3", "S4"}, Servers: 4,
+			Faults: []sim.Fault{sim.Partition(0, sim.Group{0}, side)},
+			Events: []sim.Event{{Kind: sim.EventStart, Peer: sim.Outside}},
+		}
+		r, err := FromTrace(trace, Spec{})
+		if err != nil {
+			t.Fatal(err)
+		}
+		if strings.Contains(strings.Join(r.Notes, " "), "S4") != bridged {
+			t.Errorf("with the side %v, the notes are %q", side, r.Notes)
+		}
 	}
 }
