@@ -43,7 +43,7 @@ func TestGolden(t *testing.T) {
 func TestSameBytes(t *testing.T) {
 	again := examples()
 	for name, p := range examples() {
-		svg, image := mustSVG(t, p), mustPNG(t, p)
+		svg, image := mustSVG(t, p), examplePNG(t, name, p)
 		if !bytes.Equal(image, mustPNG(t, again[name])) {
 			t.Errorf("%s: the PNG differs from that of the same data", name)
 		}
@@ -51,6 +51,17 @@ func TestSameBytes(t *testing.T) {
 			t.Errorf("%s: the SVG differs from that of the same data, or the PNG before it left its mark", name)
 		}
 	}
+}
+
+// examplePNGs keeps the examples' images by name, because several tests look at them.
+var examplePNGs = map[string][]byte{}
+
+func examplePNG(t testing.TB, name string, p *Picture) []byte {
+	t.Helper()
+	if examplePNGs[name] == nil {
+		examplePNGs[name] = mustPNG(t, p)
+	}
+	return examplePNGs[name]
 }
 
 func mustPNG(t testing.TB, p *Picture) []byte {
@@ -108,7 +119,7 @@ func TestSVG(t *testing.T) {
 				t.Errorf("%s: no %s in the SVG", name, want)
 			}
 		}
-		image, err := png.DecodeConfig(bytes.NewReader(mustPNG(t, p)))
+		image, err := png.DecodeConfig(bytes.NewReader(examplePNG(t, name, p)))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -186,7 +197,7 @@ func TestHostileText(t *testing.T) {
 // through, in both forms.
 func TestCards(t *testing.T) {
 	for name, p := range examples() {
-		img, err := png.Decode(bytes.NewReader(mustPNG(t, p)))
+		img, err := png.Decode(bytes.NewReader(examplePNG(t, name, p)))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -3,6 +3,7 @@ package chart
 import (
 	"math"
 	"slices"
+	"sort"
 )
 
 // pointBudget is how many points the lines of one chart have together, more or
@@ -60,11 +61,11 @@ func runs(x []float64, n int, log bool) [][2]int {
 		column = func(i int) int { return min(int((scale(x[i])-first)/width*float64(n)), n-1) }
 	}
 	var out [][2]int
-	from := 0
-	for i := 1; i <= len(x); i++ {
-		if i == len(x) || column(i) != column(from) {
-			out, from = append(out, [2]int{from, i}), i
-		}
+	for from := 0; from < len(x); {
+		// The columns never decrease, so a binary search finds the end of a run.
+		current := column(from)
+		to := from + sort.Search(len(x)-from, func(i int) bool { return column(from+i) != current })
+		out, from = append(out, [2]int{from, to}), to
 	}
 	return out
 }

@@ -23,17 +23,15 @@ func (v valueTips) plot(c draw.Canvas, a axes) { v(c, a) }
 // occurs, or at places of equal distance where those are too many.
 func tellSeries(c draw.Canvas, a axes, p *pane, list []Series) {
 	spec := p.spec
-	var places []float64
-	for _, s := range list {
-		places = append(places, s.X...)
-	}
-	slices.Sort(places)
-	places = slices.Compact(places)
-	if len(places) > mostColumns {
-		places = nil
+	places, fit := distinctX(list, mostColumns)
+	if !fit {
 		for i := range mostColumns {
 			places = append(places, a.x.at((float64(i)+0.5)/mostColumns))
 		}
+	}
+	sorted := make([]bool, len(list))
+	for k, s := range list {
+		sorted[k] = slices.IsSorted(s.X)
 	}
 	for i, x := range places {
 		from, to := a.x.low, a.x.high
@@ -47,13 +45,28 @@ func tellSeries(c draw.Canvas, a axes, p *pane, list []Series) {
 		lines := []string{strings.TrimSpace(label + " " + spec.X.amount(x))}
 		keys := []color.Color{nil}
 		for k, s := range list {
-			if text := s.say(spec.Y, x); text != "" {
+			if text := s.say(spec.Y, x, sorted[k]); text != "" {
 				lines = append(lines, seriesName(s.Name, k, spec.Y)+text)
 				keys = append(keys, p.look(k).colour)
 			}
 		}
 		tellColumn(c, a, from, to, lines, keys)
 	}
+}
+
+// distinctX returns the series' distinct X values in order, or nil and false if there are more than limit.
+func distinctX(list []Series, limit int) (places []float64, fit bool) {
+	for _, s := range list {
+		for _, x := range s.X {
+			if i, found := slices.BinarySearch(places, x); !found {
+				places = slices.Insert(places, i, x)
+			}
+			if len(places) > limit {
+				return nil, false
+			}
+		}
+	}
+	return places, true
 }
 
 // tellCounts says under the mouse how many values of each sample a bin holds.
@@ -88,8 +101,14 @@ func seriesName(name string, i int, y Axis) string {
 }
 
 // say is the value of a series at a place of X, if it has one there.
-func (s Series) say(axis Axis, x float64) string {
-	if i := slices.Index(s.X, x); i >= 0 {
+// The caller says whether s.X is sorted, because finding out takes a pass over all points.
+func (s Series) say(axis Axis, x float64, sorted bool) string {
+	i, found := slices.BinarySearch(s.X, x)
+	if !sorted {
+		i = slices.Index(s.X, x)
+		found = i >= 0
+	}
+	if found {
 		if math.IsNaN(s.Y[i]) {
 			return "no value"
 		}
@@ -102,9 +121,8 @@ func (s Series) say(axis Axis, x float64) string {
 		}
 		return text
 	}
-	i, _ := slices.BinarySearch(s.X, x)
 	switch {
-	case s.Points || i == 0 || !slices.IsSorted(s.X) || math.IsNaN(s.Y[i-1]):
+	case s.Points || i == 0 || !sorted || math.IsNaN(s.Y[i-1]):
 		return ""
 	case s.Steps:
 		return axis.amount(s.Y[i-1])
