@@ -44,9 +44,14 @@ func content(path string) ([]byte, time.Time, error) {
 	if !info.Mode().IsRegular() {
 		return nil, time.Time{}, errors.New("it is not a plain file: a submission must be one")
 	}
+	if info.Size() > maxFile {
+		return nil, info.ModTime(), errTooLarge
+	}
 	data, err := limited(f)
 	return data, info.ModTime(), err
 }
+
+var errTooLarge = fmt.Errorf("it is larger than %d MB: clear its outputs", maxFile>>20)
 
 func unreadable(err error) error { return fmt.Errorf("it cannot be read: %w", err) }
 
@@ -56,7 +61,7 @@ func limited(r io.Reader) ([]byte, error) {
 		return nil, unreadable(err)
 	}
 	if len(data) > maxFile {
-		return nil, fmt.Errorf("it is larger than %d MB: clear its outputs", maxFile>>20)
+		return nil, errTooLarge
 	}
 	return data, nil
 }

@@ -9,6 +9,7 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"sync"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/sandbox"
@@ -23,21 +24,29 @@ type memory struct {
 	judge string // the checksum of all that
 }
 
-func (g *Grader) remembered() memory {
+// programSum returns the checksum of this program's file, which is too large to read for every grading.
+var programSum = sync.OnceValues(func() ([]byte, error) {
 	path, err := os.Executable()
 	if err != nil {
-		return memory{}
+		return nil, err
 	}
 	f, err := os.Open(path)
 	if err != nil {
-		return memory{}
+		return nil, err
 	}
 	defer f.Close()
 	sum := sha256.New()
-	if _, err := io.Copy(sum, f); err != nil {
+	_, err = io.Copy(sum, f)
+	return sum.Sum(nil), err
+})
+
+func (g *Grader) remembered() memory {
+	self, err := programSum()
+	if err != nil {
 		return memory{}
 	}
-	fmt.Fprintf(sum, "%s %q", g.Workshop.Sources(packages(g.Exercises)...), g.Secret)
+	sum := sha256.New()
+	fmt.Fprintf(sum, "%x %s %q", self, g.Workshop.Sources(packages(g.Exercises)...), g.Secret)
 	if g.Secret != "" {
 		for _, e := range g.Exercises {
 			solution, _ := os.ReadFile(g.solutions.path(e)) // one that is missing answers nothing
