@@ -103,14 +103,14 @@ func (e *encoder) line(depth int) {
 	}
 }
 
-var escapes = map[rune]string{'"': `\"`, '\\': `\\`, '\n': `\n`, '\r': `\r`, '\t': `\t`, '\b': `\b`, '\f': `\f`}
+var escapes = [...]string{'"': `\"`, '\\': `\\`, '\n': `\n`, '\r': `\r`, '\t': `\t`, '\b': `\b`, '\f': `\f`}
 
 func (e *encoder) text(text string) {
 	e.out.WriteByte('"')
 	for _, r := range text {
-		switch escape, ok := escapes[r]; {
-		case ok:
-			e.out.WriteString(escape)
+		switch {
+		case int(r) < len(escapes) && escapes[r] != "":
+			e.out.WriteString(escapes[r])
 		case r < 0x20:
 			fmt.Fprintf(&e.out, `\u%04x`, r)
 		default:
