@@ -92,7 +92,7 @@ func TestClusterSaysWhatItCannotRun(t *testing.T) {
 func TestClusterLeavesNoProcessBehind(t *testing.T) {
 	sample.Slow(t)
 	program := filepath.Join(t.TempDir(), "network")
-	if out, err := exec.Command("go", "build", "-o", program, "../../examples/network").CombinedOutput(); err != nil {
+	if out, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", program, "../../examples/network").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, out)
 	}
 	for _, signal := range []syscall.Signal{syscall.SIGINT, syscall.SIGKILL} {

@@ -91,7 +91,7 @@ func newScratchShell(t *testing.T) scratchShell {
 	s := scratchShell{dir: filepath.Join(scratch, "work", "faultline"), tools: filepath.Join(scratch, "tools")}
 	// In a folder with this name, the program calls itself "go run .".
 	program := filepath.Join(s.tools, "go-build", "faultline")
-	if out, err := exec.Command("go", "build", "-C", clone, "-o", program, ".").CombinedOutput(); err != nil {
+	if out, err := exec.Command("go", "build", "-C", clone, "-ldflags=-s -w", "-o", program, ".").CombinedOutput(); err != nil {
 		t.Fatalf("the program does not build: %v\n%s", err, out)
 	}
 	must(os.Link(program, filepath.Join(s.tools, "faultline")))

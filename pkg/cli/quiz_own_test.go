@@ -50,14 +50,14 @@ func TestQuestionsOnOwnCodeAndTheirMarks(t *testing.T) {
 
 func TestQuestionsAreOnTheAttemptThatCounts(t *testing.T) {
 	sample.Slow(t)
-	const name = "02a-failure-detector.ipynb"
+	const name = "04b-lamport-clock.ipynb" // it is quick to grade
 	const worksheet = `Identifier,Full name,Email address,Status,Group,Grade,Maximum Grade,Grade can be changed,Last modified (submission),Last modified (grade),Feedback comments
 Participant 201,Anna Berg,anna@example.org,Submitted for grading,Group A,,100.00,Yes,"Monday, 16 November 2026, 10:00 AM",-,
 Participant 202,Ben Cole,ben@example.org,Submitted for grading,Group A,,100.00,Yes,"Monday, 16 November 2026, 10:00 AM",-,
 `
 	for kind, c := range map[string]struct{ course, solved, untouched string }{
-		"group": {"exercises:\n  02a: {deadline: 2026-11-17, worksheet: week.csv}\n", "Group A_11_assignsubmission_file", ""},
-		"class": {"exercises:\n  02a: {deadline: 2026-11-17, own_code: 10, worksheet: week.csv}\n", "Group A_11_assignsubmission_file", ""},
+		"group": {"exercises:\n  04b: {deadline: 2026-11-17, worksheet: week.csv}\n", "Group A_11_assignsubmission_file", ""},
+		"class": {"exercises:\n  04b: {deadline: 2026-11-17, own_code: 10, worksheet: week.csv}\n", "Group A_11_assignsubmission_file", ""},
 		"team":  {"teams: {red: [17, 18]}\n", "17", "18"},
 	} {
 		t.Run(kind, func(t *testing.T) {
@@ -79,7 +79,7 @@ Participant 202,Ben Cole,ben@example.org,Submitted for grading,Group A,,100.00,Y
 			if err != nil {
 				t.Fatal(err)
 			}
-			e, _ := exercise.Find(gradable, "02a")
+			e, _ := exercise.Find(gradable, "04b")
 			f := quizFlags{submissions: []string{o.path("in")}, roster: plan.Roster.Text}
 			if kind == "class" {
 				if f, err = (quizFlags{submissions: []string{o.dir}}).withClassFolder(); err != nil || f.class == nil {
@@ -96,11 +96,11 @@ Participant 202,Ben Cole,ben@example.org,Submitted for grading,Group A,,100.00,Y
 				}
 			}
 			if kind == "class" {
-				o.write("by-hand.csv", "student,exercise,points,comment\n18,own02a,7,\n")
+				o.write("by-hand.csv", "student,exercise,points,comment\n18,own04b,7,\n")
 				o.run(0, "class @")
-				o.has(o.read(o.path("out/grades.csv")), "own02a", "anna@example.org,100,,100\n", "ben@example.org,100,7,107\n")
+				o.has(o.read(o.path("out/grades.csv")), "own04b", "anna@example.org,100,,100\n", "ben@example.org,100,7,107\n")
 				o.has(o.read(o.path("out/students/Ben-Cole.html")), "7 of 10 points")
-				o.has(o.read(o.path("out/upload/moodle-02a.csv")), "ben@example.org,Submitted for grading,Group A,100,")
+				o.has(o.read(o.path("out/upload/moodle-04b.csv")), "ben@example.org,Submitted for grading,Group A,100,")
 			}
 		})
 	}

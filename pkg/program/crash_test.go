@@ -38,7 +38,7 @@ func crasher(t *testing.T) string {
 		t.Fatal(err)
 	}
 	exe := file + ".exe"
-	if said, err := exec.Command("go", "build", "-o", exe, file).CombinedOutput(); err != nil {
+	if said, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", exe, file).CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, said)
 	}
 	return exe

@@ -12,7 +12,7 @@ func TestEventsAllocateNothingButTheirMessages(t *testing.T) {
 	for _, k := range append([]work{chiming}, works...) {
 		for _, n := range []int{5, 100, 10_000} {
 			w := k.world(t, n, 0)
-			advance(t, w, 100*events) // every slice has grown to its size
+			advance(t, w, max(10*events, 100*n)) // every slice has grown to its size
 			var sent []uint64
 			allocations := testing.AllocsPerRun(5, func() {
 				sent = append(sent, w.stats.Sent)

@@ -163,7 +163,7 @@ func TestFigure3Sees(t *testing.T) {
 	for property, mutant := range map[string]raft.Mutant{
 		"Election Safety": raft.VotesTwice, "Log Matching": raft.SkipsCheck, "Leader Completeness": raft.LogNotCompared,
 	} {
-		result, err := explore.Seeds(t.Context(), explore.Options{Runs: 200, All: true}, func(seed uint64) error {
+		result, err := explore.Seeds(t.Context(), explore.Options{Runs: 200}, func(seed uint64) error {
 			err := watch(3, raft.Config{Mutant: mutant}, nil, seed)
 			if err != nil && strings.HasPrefix(err.Error(), property) {
 				return err

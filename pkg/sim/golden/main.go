@@ -15,6 +15,7 @@ import (
 	"hash/fnv"
 	"io"
 	"os"
+	"reflect"
 	"regexp"
 	"time"
 
@@ -72,8 +73,9 @@ func (s scenario) line() (string, error) {
 	if err != nil {
 		return "", err
 	}
+	identical := reflect.DeepEqual(again.Trace(), world.Trace()) // much faster than a second hash
 	trace := hashOf(world.Trace())
-	if again.Checksum() != world.Checksum() || hashOf(again.Trace()) != trace {
+	if again.Checksum() != world.Checksum() || !identical && hashOf(again.Trace()) != trace {
 		return "", fmt.Errorf("its schedule gives another run")
 	}
 	return fmt.Sprintf("%-32s %016x %016x %6d steps, %v", s.name, world.Checksum(), trace, world.Steps(), world.Stats()), nil

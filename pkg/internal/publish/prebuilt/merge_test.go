@@ -51,7 +51,7 @@ func TestAMergedProgramRunsOneCell(t *testing.T) {
 	if err := os.WriteFile(path+".go", groups[0].source(), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	if said, err := exec.Command("go", "build", "-o", path, path+".go").CombinedOutput(); err != nil {
+	if said, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", path, path+".go").CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, said)
 	}
 	for index, want := range []string{"first main.Ping", "{} 8"} {
