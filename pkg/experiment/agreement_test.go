@@ -5,6 +5,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/experiment"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // TestFloodByChance: one round more than processes crash is enough, one less is
@@ -34,9 +35,9 @@ func TestBenOrAgreesWhoeverOrders(t *testing.T) {
 	for _, set := range []experiment.Set{
 		{"nodes": 5, "crashes": 2}, {"nodes": 5, "crashes": 2, "adversary": "split"}, {"nodes": 4, "crashes": 1, "adversary": "flp"}, {"inputs": "equal"},
 	} {
-		runs := 400
+		runs := sample.Size(800)
 		if set["adversary"] == "flp" {
-			runs = 30 // it looks far ahead
+			runs = sample.Size(80) // it looks far ahead
 		}
 		r, err := experiment.Run("ben-or", set, runs)
 		if err != nil {
@@ -52,7 +53,7 @@ func TestBenOrAgreesWhoeverOrders(t *testing.T) {
 // if its coins are written down, and a few rounds if they are not.
 func TestFLPNeedsToKnowTheCoins(t *testing.T) {
 	for coins, undecided := range map[string]float64{"known": 1, "secret": 0} {
-		r, err := experiment.Run("flp", experiment.Set{"steps": 600, "coins": coins, "fair": 50}, 30)
+		r, err := experiment.Run("flp", experiment.Set{"steps": 600, "coins": coins, "fair": 50}, sample.Size(80))
 		if err != nil || r.Mean("undecided") != undecided || r.Mean("disagree") != 0 || r.Metric("waited").Max > 20 {
 			t.Errorf("%s coins: %v, %v", coins, r, err)
 		}

@@ -128,7 +128,7 @@ func distance(a, b []float64) (d float64) {
 // beginning terms in vain; one of them alone could never be elected.
 func TestRaftElectionSettings(t *testing.T) {
 	mean := func(metric string, set experiment.Set) float64 {
-		r, err := experiment.Run("raft-election", set, 4000)
+		r, err := experiment.Run("raft-election", set, sample.Size(8000))
 		if err != nil {
 			t.Fatal(err)
 		}

@@ -153,7 +153,7 @@ func opposed(t *testing.T, n int, newNode func(sim.ID) sim.Node, a sim.Adversary
 // nobody knows beforehand.
 func TestRandomisationEscapes(t *testing.T) {
 	longest := uint64(0)
-	for seed := range uint64(300) {
+	for seed := range uint64(sample.Size(400)) {
 		a := flp.Against(func(id sim.ID) flp.Process { return benor.New(benor.Config{X: int(id) % 2, T: 1}) })
 		w, err := sim.New(sim.Config{Nodes: 3, Seed: seed, Timing: sim.Timing{Model: sim.Asynchronous, Fair: fair}}, a.Node)
 		if err == nil {

@@ -7,6 +7,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/consensus/hotstuff"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -33,8 +34,8 @@ func audited(t *testing.T, n, attacker int, c hotstuff.Config, seed uint64) (for
 // n − f the others disagree in some runs, and always it is convicted, alone. With
 // a quorum of 2f + 1 they never do.
 func TestAThirdOfLiars(t *testing.T) {
-	forks := map[int]int{}
-	for seed := uint64(1); seed <= 200; seed++ {
+	runs, forks := sample.Size(400), map[int]int{}
+	for seed := uint64(1); seed <= uint64(runs); seed++ {
 		for _, quorum := range []int{2, 3} {
 			forked, guilty := audited(t, 3, 1, hotstuff.Config{Faulty: 1, Quorum: quorum, Chained: seed%2 == 1}, seed)
 			if !forked {
@@ -46,15 +47,15 @@ func TestAThirdOfLiars(t *testing.T) {
 			}
 		}
 	}
-	t.Log("of 200 runs disagree, by quorum:", forks)
-	if forks[2] < 10 || forks[3] > 0 {
-		t.Errorf("of 200 runs disagree, by quorum: %v", forks)
+	t.Logf("of %d runs disagree, by quorum: %v", runs, forks)
+	if 20*forks[2] < runs || forks[3] > 0 {
+		t.Errorf("of %d runs disagree, by quorum: %v", runs, forks)
 	}
 }
 
 // TestNobodyHonestIsConvicted whatever the last of four does.
 func TestNobodyHonestIsConvicted(t *testing.T) {
-	for seed := uint64(1); seed <= 300; seed++ {
+	for seed := uint64(1); seed <= uint64(sample.Size(480)); seed++ {
 		forked, guilty := audited(t, 4, int(seed)%len(attackers), hotstuff.Config{Chained: seed/6%2 == 1}, seed)
 		if forked || len(guilty) > 1 || len(guilty) == 1 && guilty[0].Culprit != 3 {
 			t.Errorf("seed %d: forked %v, convicted %v", seed, forked, guilty)

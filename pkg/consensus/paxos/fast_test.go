@@ -77,7 +77,7 @@ func (suggester) Timer(sim.Env, string)        {}
 // TestFastCollides compares how often two proposals collide with the binomial
 // law: each acceptor hears either first, as a coin falls.
 func TestFastCollides(t *testing.T) {
-	const runs = 20_000
+	runs := float64(sample.Size(40_000))
 	for n, want := range map[int]float64{4: .375, 5: .625} {
 		collided := 0
 		for seed := range uint64(runs) {

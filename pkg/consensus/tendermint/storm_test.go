@@ -117,8 +117,8 @@ func justice(w *sim.World, liars sim.Group) check.Verdict {
 // both. Nobody else is ever convicted, or a suspect, whatever crashes have taken.
 func TestForksAreAccountable(t *testing.T) {
 	conspiracy := by(tendermint.Attack{Split: sim.Group{0}, Friends: sim.Group{2, 3}, Greedy: true, Withhold: true})
-	forks := 0
-	for seed := uint64(1); seed <= 300; seed++ {
+	runs, forks := sample.Size(800), 0
+	for seed := uint64(1); seed <= uint64(runs); seed++ {
 		s := service(4, tendermint.Config{Archive: true}, conspiracy, conspiracy)
 		s.Weather = trial.Storm
 		crashes := seed%4 == 0
@@ -146,7 +146,7 @@ func TestForksAreAccountable(t *testing.T) {
 		}
 	}
 	t.Log(forks, "forks")
-	if forks < 15 {
+	if 20*forks < runs {
 		t.Errorf("only %d forks", forks)
 	}
 }
@@ -154,7 +154,8 @@ func TestForksAreAccountable(t *testing.T) {
 // TestHalves lets a conspiracy tell two halves of the honest servers two values.
 // With f + 1 liars of 3f + 1 the halves can decide differently; with f they never do.
 func TestHalves(t *testing.T) {
-	for _, c := range []struct{ servers, liars, runs int }{{4, 1, *storms / 100}, {4, 2, 20}, {10, 3, *storms / 100}, {10, 4, 20}} {
+	safe := sample.Size(*storms / 50)
+	for _, c := range []struct{ servers, liars, runs int }{{4, 1, safe}, {4, 2, 20}, {10, 3, safe}, {10, 4, 20}} {
 		s, forks := halved(c.servers, c.liars), 0
 		for seed := range uint64(c.runs) {
 			r, err := trial.Run(s, seed+1)

@@ -8,6 +8,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // randomClass returns works of 30 statements. Each begins as a copy of an earlier work, and
@@ -69,7 +71,7 @@ func kruskal(works []Work, programs []*program) (forest []Pair) {
 
 func TestLinksEqualThoseOfAllPairs(t *testing.T) {
 	for _, edits := range []int{0, 1, 3, 10, 29} {
-		for seed := range uint64(5) {
+		for seed := range uint64(sample.Size(8)) {
 			class := randomClass(seed, 80, edits)
 			programs := prepare(class, nil)
 			got, want := links(class, programs), kruskal(class, programs)
