@@ -56,7 +56,9 @@ SUITES = {
     "full/firefox": [Suite("browser,firefox", only="firefox")],
     "full/upgrade": [Suite("browser,upgrade", only="upgrade")],
     "full/first-visit": [Suite("browser,firstvisit", only="firstvisit")],
-    "full/cell-cost": [Suite("browser,speed", "./pkg/jupyter/labtest ./pkg/internal/publish/reader", only="speed")],
+    "full/cell-cost": [
+        Suite("browser,slow,speed", "./pkg/jupyter/labtest ./pkg/internal/publish/reader", only="speed"),
+    ],
     "full/gonb": [Suite("gonb", only="gonb")],
     "full/install": [Suite("install", only="install")],
     "full/newer-go": [Suite("newergo", only="newergo")],

@@ -13,6 +13,7 @@ import (
 
 // A student finds a mistake of 20a in 20c, follows the card to it, and fixes it there.
 func TestAMistakeOfAnEarlierPart(t *testing.T) {
+	sample.Slow(t)
 	const (
 		ledger, wallet = "exercises/20a-ledger.ipynb", "exercises/20c-wallet.ipynb"
 		right, wrong   = "Previous: job.Previous", "Previous: coin.Genesis"
@@ -61,7 +62,6 @@ func TestAMistakeOfAnEarlierPart(t *testing.T) {
 		test(t, lab, lab.Open(wallet))
 	})
 	t.Run("site", func(t *testing.T) {
-		sample.Slow(t)
 		lab, _ := visit(t)
 		test(t, lab, lab.follow(wallet))
 	})

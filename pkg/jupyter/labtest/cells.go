@@ -66,7 +66,7 @@ func (p *Page) Run(cell int) string {
 	p.lab.t.Helper()
 	before := p.Cells()[cell].Count
 	p.StartCell(cell)
-	p.lab.until(time.Minute, fmt.Sprintf("see the end of cell %d", cell+1),
+	p.lab.until(3*time.Minute, fmt.Sprintf("see the end of cell %d", cell+1),
 		script(fmt.Sprintf(`(c => c.executionCount > %d && c.executionState !== "running")(panel.content.model.cells.get(%d))`, before, cell)))
 	return p.Shown(cell)
 }

@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"github.com/chromedp/chromedp"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 const startHere = "notebooks/00-start-here.ipynb"
@@ -17,11 +19,21 @@ const startHere = "notebooks/00-start-here.ipynb"
 func TestCells(t *testing.T) {
 	lab := Start(t, startHere)
 	t.Run("edited", func(t *testing.T) { checkEdited(t, lab.In(t)) })
-	t.Run("hidden", func(t *testing.T) { checkNoHiddenState(t, lab.In(t)) })
+	t.Run("hidden", func(t *testing.T) {
+		sample.Slow(t)
+		checkNoHiddenState(t, lab.In(t))
+	})
 	t.Run("outdated", func(t *testing.T) { checkOutdated(t, lab.In(t)) })
-	t.Run("random", func(t *testing.T) { checkRandomEdits(t, lab.In(t)) })
+	t.Run("random", func(t *testing.T) {
+		sample.Slow(t)
+		checkRandomEdits(t, lab.In(t))
+	})
 	t.Run("panic", func(t *testing.T) { checkRunAll(t, lab.In(t)) })
-	t.Run("endless", func(t *testing.T) { checkEndless(t, lab.In(t)) })
+	t.Run("stop", func(t *testing.T) { lab.In(t).Open(lab.Write("stop.ipynb", "")).stopsALoop() })
+	t.Run("endless", func(t *testing.T) {
+		sample.Slow(t)
+		checkEndless(t, lab.In(t))
+	})
 	t.Run("unchanged", func(t *testing.T) { checkUnchanged(t, lab.In(t)) })
 	t.Run("tab", func(t *testing.T) { checkTab(t, lab.In(t)) })
 }

@@ -13,6 +13,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -83,6 +84,7 @@ const smallSVG = `<svg xmlns="http://www.w3.org/2000/svg" width="300" height="20
 // Notebooks that were saved when the page drew charts from data of their own
 // show their pictures, whatever that data is.
 func TestChartsOfOldNotebooks(t *testing.T) {
+	sample.Slow(t)
 	lab := Start(t)
 	n := &notebook.Notebook{FormatMinor: 5, Metadata: map[string]any{
 		"kernelspec": map[string]any{"display_name": "Go (gonb)", "language": "go", "name": jupyter.KernelName},

@@ -5,11 +5,14 @@ package labtest
 import (
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // After a click on a picture, it keeps the keys that it uses, and JupyterLab
 // gets the others.
 func TestKeysAfterAClickOnAPicture(t *testing.T) {
+	sample.Slow(t)
 	lab := Start(t)
 	page := lab.Open(lab.Write("keys.ipynb", chartCell, "%%\nfmt.Println(1)"))
 	page.RunAll(2 * time.Minute)

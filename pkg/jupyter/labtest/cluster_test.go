@@ -78,7 +78,7 @@ nodes := nb.Slider("processes", 2, 5, 2)
 nb.Cluster(sim.Config{Nodes: nodes, Link: sim.Link{Latency: sim.Uniform(time.Millisecond, 9*time.Millisecond)}}, func(sim.ID) sim.Node { return &Counter{} })`
 
 func TestCluster(t *testing.T) {
-	bothKernels(t, slowInSite, func(t *testing.T, lab *Lab, open func(...string) *Page) {
+	bothKernels(t, func(t *testing.T, lab *Lab, open func(...string) *Page) {
 		page := open("%%\ngame.Cluster(\"raft\")", "%%\ngame.Cluster(\"raft/read-without-round\")", forgetful, forgetfulCluster, hasty)
 		checkElectionAndBranches(t, page.runCluster(0))
 		checkBrokenMutant(t, page.runCluster(1))

@@ -11,7 +11,7 @@ import (
 // TestClusterCost measures the time from a click in a cluster of five Raft servers to
 // the frame that shows its effect.
 func TestClusterCost(t *testing.T) {
-	bothKernels(t, quickInSite, func(t *testing.T, lab *Lab, open func(...string) *Page) {
+	bothKernels(t, func(t *testing.T, lab *Lab, open func(...string) *Page) {
 		target := 100 * time.Millisecond
 		if !strings.HasSuffix(t.Name(), "/lab") {
 			target = 300 * time.Millisecond

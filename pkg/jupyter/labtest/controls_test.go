@@ -15,20 +15,15 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/testkit/axe"
 )
 
-// A test's part in the web version is either quick or slow.
-const quickInSite, slowInSite = false, true
-
-// bothKernels runs a test in JupyterLab and in the web version.
-func bothKernels(t *testing.T, isSlowInSite bool, test func(t *testing.T, lab *Lab, open func(cells ...string) *Page)) {
+// bothKernels runs a test in JupyterLab and, as a slow test, in the web version.
+func bothKernels(t *testing.T, test func(t *testing.T, lab *Lab, open func(cells ...string) *Page)) {
 	t.Run("lab", func(t *testing.T) {
 		lab := Start(t, startHere)
 		lab.Open(startHere)
 		test(t, lab, lab.openNew)
 	})
 	t.Run("site", func(t *testing.T) {
-		if isSlowInSite {
-			sample.Slow(t)
-		}
+		sample.Slow(t)
 		lab, _ := visit(t)
 		lab.follow(startHere)
 		test(t, lab, lab.openNew)
@@ -114,7 +109,7 @@ fmt.Println("at a loss of", loss, "the network lost", world.Stats().Lost, "messa
 nb.Show(chart.SpaceTime(world.Trace(), chart.View{Title: fmt.Sprint("Loss ", loss), NoTimers: true}))`
 
 func TestLive(t *testing.T) {
-	bothKernels(t, slowInSite, func(t *testing.T, lab *Lab, open func(...string) *Page) {
+	bothKernels(t, func(t *testing.T, lab *Lab, open func(...string) *Page) {
 		page := open(pingers, lossCell, "%%\nfmt.Println(6 * 7)")
 		page.Run(0)
 		page.Run(1)

@@ -25,17 +25,14 @@ func TestDebugger(t *testing.T) {
 	})
 }
 
-// debugsAnElection forgets to empty Votes in stand, and prints in every Receive.
-func (p *Page) debugsAnElection(t *testing.T, kernel string) {
-	const receive = "func (s *Server) Receive(env sim.Env, from sim.ID, message any) {"
+const receive = "func (s *Server) Receive(env sim.Env, from sim.ID, message any) {"
+
+// debugsACheck forgets to empty Votes in stand, prints in every Receive, and finds the mistake from a check's card.
+func (p *Page) debugsACheck(t *testing.T, kernel string) {
 	p.Window(1280, 720)
 	p.Solve(committed(t, "solutions/"+election), strings.Clone)
 	p.edit("s.Votes = []sim.ID{env.ID()}", "s.Votes = append(s.Votes, env.ID())")
 	p.edit(receive, receive+"\n\tfmt.Println(\"<i>got\", message)\n\tprintln(\"built-in\")")
-
-	passing := p.find(`new(Server), "votes"`)
-	p.expect("a step that passes", passing, "this step passed")
-	p.cardComesFirst(t, passing)
 
 	failing := p.find(`new(Server), "majority"`)
 	p.expect("a step that fails", failing, "not passed: majority")
@@ -46,6 +43,15 @@ func (p *Page) debugsAnElection(t *testing.T, kernel string) {
 	}
 	p.findsOldVotes(t, inCell(failing, ".jp-OutputArea"), "debugger-cell-"+kernel)
 	p.goesToTheLine(t, inCell(failing, ".jp-OutputArea"), "debugger-line-cell-"+kernel)
+}
+
+// debugsAnElection goes on to a step that passes, to the verdict and to a panic.
+func (p *Page) debugsAnElection(t *testing.T, kernel string) {
+	p.debugsACheck(t, kernel)
+
+	passing := p.find(`new(Server), "votes"`)
+	p.expect("a step that passes", passing, "this step passed")
+	p.cardComesFirst(t, passing)
 
 	p.Press("Verdict")
 	p.Says(3*time.Minute, " of 100 points")

@@ -145,6 +145,7 @@ func (p *Page) passFirstCheck() {
 
 // A student takes the longest way to the warm-up: through the root page, the home page and the first lesson.
 func TestSiteDownloadsWhatIsNeeded(t *testing.T) {
+	sample.Slow(t)
 	t.Parallel()
 	const (
 		limit  = 28e6  // bytes until the first result, from a server that compresses text

@@ -15,6 +15,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -197,6 +198,7 @@ func checkHintFollows(t *testing.T, page *Page) {
 // A notebook that is no exercise has the list, and a click there opens one,
 // also in a narrow window.
 func TestListOpensAnExercise(t *testing.T) {
+	sample.Slow(t)
 	lab := Start(t, "go.mod", exercise, solution)
 	lab.Write("plain.ipynb", "%%")
 	page := &Page{lab: lab, path: "plain.ipynb"}
@@ -221,6 +223,7 @@ func TestListOpensAnExercise(t *testing.T) {
 
 // In Notebook 7 the same buttons do the same.
 func TestButtonsInNotebook7(t *testing.T) {
+	sample.Slow(t)
 	lab := Start(t, "go.mod", exercise, solution)
 	page := &Page{lab: lab, path: exercise}
 	address := strings.Replace(lab.pageURL(exercise), "/lab/tree/", "/notebooks/", 1)

@@ -12,12 +12,15 @@ import (
 
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // What File > Save and Export and File > Print make of notebooks, on a page as
 // narrow as paper: each output has the room that it needs, so nothing is cut
 // and there are no scroll bars.
 func TestPrintedPicturesAreWhole(t *testing.T) {
+	sample.Slow(t)
 	notebooks := []string{"notebooks/00-start-here.ipynb", "notebooks/90-gallery.ipynb"}
 	lab := Start(t, notebooks...)
 	const betweenMargins = 650 // pixels

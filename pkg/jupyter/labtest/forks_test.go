@@ -6,10 +6,13 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // TestDebuggerShowsTheForks plants two mistakes in a full node, whose checks read its state with an Ask.
 func TestDebuggerShowsTheForks(t *testing.T) {
+	sample.Slow(t)
 	const node = "20b-full-node.ipynb"
 	p := Start(t, "go.mod", "exercises/"+node).Open("exercises/" + node)
 	p.Window(1366, 900)

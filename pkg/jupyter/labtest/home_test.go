@@ -10,6 +10,8 @@ import (
 	"time"
 
 	"github.com/chromedp/chromedp"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // homeSays waits until the home page is in front and contains a text.
@@ -77,6 +79,7 @@ func TestHome(t *testing.T) {
 }
 
 func TestHomeEndsWithTheProject(t *testing.T) {
+	sample.Slow(t)
 	lab := Start(t, "go.mod", startHere, "notebooks/18-questions-to-consider.ipynb", "notebooks/19-can-you-trust-this.ipynb", "notebooks/91-glossary.ipynb",
 		"exercises/18a-questions.ipynb", "exercises/20a-ledger.ipynb", "exercises/20c-wallet.ipynb")
 	within(lab, time.Minute, "open the lab", chromedp.Navigate(lab.address))
@@ -90,6 +93,7 @@ func TestHomeEndsWithTheProject(t *testing.T) {
 
 // A link to a heading that has been reworded leads to the anchor that keeps its old name.
 func TestOldAnchor(t *testing.T) {
+	sample.Slow(t)
 	lab := Start(t, startHere)
 	lab.Open(startHere)
 	filler := slices.Repeat([]string{"**Text**" + strings.Repeat("\n\nA paragraph.", 20)}, 8)

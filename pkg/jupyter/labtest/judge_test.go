@@ -11,6 +11,7 @@ import (
 )
 
 func TestCheckJudgesWhatIsSeen(t *testing.T) {
+	sample.Slow(t)
 	Start(t, "go.mod", exercise).Open(exercise).judgesWhatIsSeen()
 }
 

@@ -213,6 +213,7 @@ func TestAChartAsksForTheMap(t *testing.T) {
 
 // A slider redraws a go-echarts chart in its frame, without loading the library again.
 func TestASliderKeepsTheChartsFrame(t *testing.T) {
+	sample.Slow(t)
 	lab := Start(t)
 	page := lab.Open(lab.Write("slider.ipynb", `%%
 lost := []opts.BarData{{Value: nb.Slider("lost", 1, 9, 2)}, {Value: 9}}

@@ -15,7 +15,7 @@ import (
 // TestLiveCost measures the time from a slider's move to the frame with the new
 // picture, and what 500 moves leave behind.
 func TestLiveCost(t *testing.T) {
-	bothKernels(t, quickInSite, func(t *testing.T, lab *Lab, open func(...string) *Page) {
+	bothKernels(t, func(t *testing.T, lab *Lab, open func(...string) *Page) {
 		inLab, target := strings.HasSuffix(t.Name(), "/lab"), 100*time.Millisecond
 		if !inLab {
 			target = 300 * time.Millisecond

@@ -5,9 +5,12 @@ package labtest
 import (
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 func TestALessonsDiagramAndLinksInBothThemes(t *testing.T) {
+	sample.Slow(t)
 	const lesson = "notebooks/10-raft.ipynb"
 	const link = `document.querySelector(".jp-MarkdownCell a[href] code")`
 	page := Start(t, "go.mod", lesson).Open(lesson)

@@ -6,6 +6,8 @@ import (
 	"slices"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // inkOfAChart is the least share of a chart's pixels that its lines, axes and
@@ -15,6 +17,7 @@ const inkOfAChart = 0.005
 // A reader opens the gallery of a fresh clone and sees the committed charts before
 // running anything, although JupyterLab does not trust the notebook.
 func TestCommittedChartsAreDrawn(t *testing.T) {
+	sample.Slow(t)
 	const path = "notebooks/90-gallery.ipynb"
 	page := Start(t, path).Open(path)
 	if first := slices.IndexFunc(page.Cells(), Cell.hasPicture); page.Trusted(first) {
@@ -27,6 +30,7 @@ func TestCommittedChartsAreDrawn(t *testing.T) {
 // A reader opens the first notebook, where results that answer a prediction are
 // folded, runs it from the menu, places a bet and sees its pictures.
 func TestStartHereRunsFromTheMenu(t *testing.T) {
+	sample.Slow(t)
 	const path = "notebooks/00-start-here.ipynb"
 	page := Start(t, path).Open(path)
 	page.Choose(evaluate[int](page, `panel.content.widgets.findIndex(cell => cell.model.id === "first-loss")`))

@@ -10,11 +10,13 @@ import (
 	"testing"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/web/webtest"
 )
 
 // A student measures the attack, watches the race, saves it, protects the shop, and starts the challenge.
 func TestProjectLaunch(t *testing.T) {
+	sample.Slow(t)
 	sources, declarations := map[string]string{}, []string{}
 	for _, part := range []string{"20a-ledger", "20b-full-node", "20c-wallet"} {
 		for _, c := range committed(t, "solutions/"+part+".ipynb").CodeCells() {
@@ -23,7 +25,7 @@ func TestProjectLaunch(t *testing.T) {
 			}
 		}
 	}
-	bothKernels(t, slowInSite, func(t *testing.T, lab *Lab, open func(...string) *Page) {
+	bothKernels(t, func(t *testing.T, lab *Lab, open func(...string) *Page) {
 		page := open(strings.Join(declarations, "\n\n"), sources["measure"], sources["race"], sources["challenge"])
 		page.Run(0)
 		began := time.Now()

@@ -8,11 +8,13 @@ import (
 	"testing"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 // JupyterLab matches outputs by their positions, and each guest puts another output before the scene.
 func TestASliderThatAddsControlsKeepsItsScene(t *testing.T) {
+	sample.Slow(t)
 	lab := Start(t)
 	cells := committed(t, "pkg/internal/publish/reader/testdata/folded.ipynb").Cells
 	page := lab.Open(lab.Write("guests.ipynb", cells[len(cells)-1].Source))
@@ -38,6 +40,7 @@ func TestASliderThatAddsControlsKeepsItsScene(t *testing.T) {
 }
 
 func TestTheLabListsBetsOnQuestionsThatAreGone(t *testing.T) {
+	sample.Slow(t)
 	lab := Start(t)
 	n := committed(t, tourPath)
 	bet := map[string]any{"guess": "<b>Ed</b>", "right": "Bo", "won": false, "goals": []any{"a goal"}}

@@ -22,7 +22,7 @@ func TestAnEditRefutesAClaim(t *testing.T) {
 		}
 		lesson.WriteString(regexp.MustCompile(`(?m)^%%`).Split(cell.Source, 2)[0] + "\n")
 	}
-	bothKernels(t, slowInSite, func(t *testing.T, lab *Lab, open func(...string) *Page) {
+	bothKernels(t, func(t *testing.T, lab *Lab, open func(...string) *Page) {
 		page := open(lesson.String(), claim)
 		run := func(edit, want string) {
 			began := time.Now()

@@ -15,11 +15,13 @@ import (
 	"github.com/chromedp/chromedp"
 
 	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
 // A scene stays in view, and in the file, while its program waits for set-up. Then the move is made.
 func TestASceneWaitsForSetup(t *testing.T) {
+	sample.Slow(t)
 	lab := Start(t, tourPath)
 	publish := setupState(t)
 	publish(`{"pending": {"cells": "packages for cells"}}`)
@@ -41,6 +43,7 @@ func TestASceneWaitsForSetup(t *testing.T) {
 
 // Until set-up has built the program that lists the course, the home page has the lessons alone.
 func TestHomeBeforeTheProgramIsBuilt(t *testing.T) {
+	sample.Slow(t)
 	lab := Start(t, "go.mod", startHere)
 	publish := setupState(t)
 	publish(`{"pending": {"faultline": "faultline itself"}, "lessons": [{"path": "` + startHere + `", "title": "An early title"}]}`)

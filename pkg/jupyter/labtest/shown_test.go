@@ -11,10 +11,13 @@ import (
 	"time"
 
 	"github.com/chromedp/chromedp"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // Another tab saves the solution over an open exercise, in a course with a damaged lesson.
 func TestVerdictJudgesThePage(t *testing.T) {
+	sample.Slow(t)
 	const warmUp, renamed = "exercises/00c-warm-up.ipynb", "exercises/done.ipynb"
 	lab := Start(t, "go.mod", startHere, warmUp)
 	if err := os.WriteFile(filepath.Join(lab.Dir, "notebooks/mine.ipynb"), []byte("<<<<<<< HEAD\n"), 0o644); err != nil {

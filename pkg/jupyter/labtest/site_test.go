@@ -6,6 +6,7 @@ import (
 	"bytes"
 	"encoding/base64"
 	"fmt"
+	"net/http/httptest"
 	"os"
 	"os/exec"
 	"path/filepath"
@@ -33,6 +34,7 @@ import (
 // A student follows the link, runs the first notebook, solves an exercise, loses
 // the network, goes on, and hands the work in.
 func TestSiteAsAStudent(t *testing.T) {
+	sample.Slow(t)
 	t.Parallel()
 	const name = "04b-lamport-clock.ipynb"
 	lab, server := visit(t)
@@ -58,10 +60,7 @@ func TestSiteAsAStudent(t *testing.T) {
 	lab.until(time.Minute, "see it saved unasked", script(`!panel.context.model.dirty`))
 	lab.expectSaved()
 
-	server.Close()
-	if _, err := chromedp.Call(lab.browser, network.ClearBrowserCache, struct{}{}); err != nil {
-		t.Fatal(err)
-	}
+	lab.loseNetwork(server)
 	within(lab, time.Minute, "open a folder without its slash", chromedp.Navigate(strings.TrimSuffix(lab.address, "/")+"/lab"))
 	page = lab.follow("exercises/" + name)
 	page.RunAll(5 * time.Minute)
@@ -84,6 +83,15 @@ func TestSiteAsAStudent(t *testing.T) {
 	lab.click("the bar", `document.querySelector(".faultline-bar")`)
 	lab.until(time.Minute, "read what differs", `document.querySelector(".jp-MarkdownViewer table")`)
 	page.Screenshot("site-about")
+}
+
+// loseNetwork leaves the browser with nothing but the site's offline copy.
+func (l *Lab) loseNetwork(server *httptest.Server) {
+	l.t.Helper()
+	server.Close()
+	if _, err := chromedp.Call(l.browser, network.ClearBrowserCache, struct{}{}); err != nil {
+		l.t.Fatal(err)
+	}
 }
 
 // A student uploads a notebook, works in it with mistakes, and renames it carelessly.
@@ -189,21 +197,61 @@ func TestSiteSessions(t *testing.T) {
 	sessiontest.Run(t, "../testdata/sessions/*.txt", sessiontest.Page, func(t *testing.T) sessiontest.Kernel { return lab.In(t).restarted() })
 }
 
+// The web version has the lab's main features. They share one visit, because a new browser has to
+// load and warm up Go. Each of them also has a slow test that goes further.
+func TestSiteFeatures(t *testing.T) {
+	t.Parallel()
+	lab, server := visit(t)
+	lab.follow(startHere)
+	t.Run("stop", func(t *testing.T) { lab.In(t).openNew("").stopsALoop() })
+	t.Run("slider", func(t *testing.T) {
+		page := lab.In(t).openNew(pingers, lossCell)
+		page.Run(1)
+		checkDrag(t, page)
+	})
+	t.Run("tour", func(t *testing.T) { lab.In(t).turnTo(tourPath).playAScene() })
+	t.Run("exercise", func(t *testing.T) {
+		page := lab.In(t).turnTo(clockExercise)
+		page.Press("Hint")
+		page.Says(time.Minute, "Hints for 04b")
+		page.Solve(committed(t, "solutions/"+filepath.Base(clockExercise)), strings.Clone)
+		page.Press("Verdict")
+		page.Says(5*time.Minute, "all 100 points")
+	})
+	t.Run("debugger", func(t *testing.T) { lab.In(t).turnTo(raftExercise).debugsACheck(t, "site") })
+	t.Run("cluster", func(t *testing.T) {
+		checkElectionAndBranches(t, lab.In(t).openNew("%%\ngame.Cluster(\"raft\")", "").runCluster(0))
+	})
+	t.Run("offline", func(t *testing.T) {
+		if problem := lab.In(t).storeOffline(); problem != "" {
+			t.Fatal(problem)
+		}
+		lab.In(t).loseNetwork(server)
+		lab.In(t).arrive(clockExercise)
+	})
+}
+
+// stopsALoop runs an endless loop in the first cell, which also declares the constant kept, and presses ■.
+func (p *Page) stopsALoop() {
+	p.Type(0, "const kept = 42\n%%\nfmt.Println(\"begun\")\nfor {\n}")
+	p.StartCell(0)
+	outputs := `JSON.stringify(panel.content.model.cells.get(0).sharedModel.getOutputs())`
+	p.lab.until(2*time.Minute, "see output as it comes", script(outputs+`.includes("begun")`))
+	p.lab.click("■", `document.querySelector('[data-command="notebook:interrupt-kernel"]')`)
+	p.lab.until(time.Minute, "see the cell stopped", script(outputs+`.includes("This cell was stopped.")`))
+}
+
 // What only a browser shows: ■, a chart that answers, help with its comments, and
 // an experiment on several workers.
 func TestSiteKernel(t *testing.T) {
+	sample.Slow(t)
 	t.Parallel()
 	lab, _ := visit(t)
 	page := lab.follow(startHere)
 	ask := lab.restarted()
 	page.Choose(0)
 	page.Command("notebook:change-cell-to-code")
-	page.Type(0, "const kept = 42\n%%\nfmt.Println(\"begun\")\nfor {\n}")
-	page.StartCell(0)
-	outputs := `JSON.stringify(panel.content.model.cells.get(0).sharedModel.getOutputs())`
-	lab.until(2*time.Minute, "see output as it comes", script(outputs+`.includes("begun")`))
-	lab.click("■", `document.querySelector('[data-command="notebook:interrupt-kernel"]')`)
-	lab.until(time.Minute, "see the cell stopped", script(outputs+`.includes("This cell was stopped.")`))
+	page.stopsALoop()
 
 	const compare = `import "syscall/js"
 %%
@@ -271,6 +319,7 @@ func TestSiteBuildsAhead(t *testing.T) {
 }
 
 func TestSiteRunsAllNotebooks(t *testing.T) {
+	sample.Slow(t)
 	t.Parallel()
 	lab, _ := visit(t)
 	const watch = `(window.firstCells ??= []).push(new WeakRef(panel.content.widgets[0]))`
@@ -300,6 +349,7 @@ func TestSiteRunsAllNotebooks(t *testing.T) {
 }
 
 func TestSiteChecksAllExercises(t *testing.T) {
+	sample.Slow(t)
 	t.Parallel()
 	lab, _ := visit(t)
 	lab.follow(startHere)

@@ -8,6 +8,8 @@ import (
 	"path/filepath"
 	"strings"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 const textCell = `%%
@@ -20,7 +22,8 @@ key := ed25519.NewKeyFromSeed(make([]byte, 32))
 fmt.Println("signed:", ed25519.Verify(key.Public().(ed25519.PublicKey), nil, ed25519.Sign(key, nil)))`
 
 func TestTextFields(t *testing.T) {
-	bothKernels(t, quickInSite, func(t *testing.T, lab *Lab, open func(cells ...string) *Page) {
+	sample.Slow(t)
+	bothKernels(t, func(t *testing.T, lab *Lab, open func(cells ...string) *Page) {
 		page := open(textCell)
 		page.Run(0)
 		page.cellSays(0, "signed: true")

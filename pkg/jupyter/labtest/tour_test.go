@@ -47,12 +47,9 @@ func TestSiteTourNeedsNoCode(t *testing.T) {
 	lab.follow(tourPath).playTheTour()
 }
 
-func (p *Page) playTheTour() {
-	lab, t := p.lab, p.lab.t
-	lab.click("the link to a chapter", inCell(0, `a[href$="chapter-2"]`))
-	lab.until(time.Minute, "see that chapter", script(`(node => node.checkVisibility() && (box => box.top > 0 && box.top < innerHeight)(node.getBoundingClientRect()))(
-		panel.content.widgets.find(c => c.model.id === "chapter-2").node.querySelector("h2") ?? document.head)`))
-
+// playAScene loses a bet and reaches a goal.
+func (p *Page) playAScene() {
+	lab := p.lab
 	cell := p.toScene("cap")
 	lab.click("a wrong answer", inScene(cell, "Both shops"))
 	lab.click("the way to the end", inScene(cell, "Skip to the end"))
@@ -61,8 +58,17 @@ func (p *Page) playTheTour() {
 	lab.click("the scene's offer to run", inCell(cell, ".faultline-scene .faultline-message button"))
 	lab.until(2*time.Minute, "reach the goal", inCell(cell, "[data-reached]"))
 	p.Screenshot("tour-cap")
+}
 
-	cell = p.toScene("raft")
+func (p *Page) playTheTour() {
+	lab, t := p.lab, p.lab.t
+	lab.click("the link to a chapter", inCell(0, `a[href$="chapter-2"]`))
+	lab.until(time.Minute, "see that chapter", script(`(node => node.checkVisibility() && (box => box.top > 0 && box.top < innerHeight)(node.getBoundingClientRect()))(
+		panel.content.widgets.find(c => c.model.id === "chapter-2").node.querySelector("h2") ?? document.head)`))
+
+	p.playAScene()
+
+	cell := p.toScene("raft")
 	lab.click("the way past the bet", inScene(cell, "Just show me"))
 	lab.click("the way to the end", inScene(cell, "Skip to the end"))
 	lab.click("the leader", inScene(cell, "Crash Berlin"))

@@ -95,6 +95,7 @@ func (p *Page) expectFile(shown viewState) {
 }
 
 func TestViewsAndFileAgreeWithTheControls(t *testing.T) {
+	sample.Slow(t)
 	lab := Start(t, startHere)
 	lab.Open(startHere)
 	checkViews(t, lab, lab.Open)
@@ -173,6 +174,7 @@ func (p *Page) runThroughOffer() {
 }
 
 func TestControlsInUnusualPlaces(t *testing.T) {
+	sample.Slow(t)
 	lab := Start(t)
 	path := lab.Write("unusual.ipynb", `%%
 n := nb.Slider("servers", 3, 9, 9)

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/web/webtest"
 )
 
@@ -49,6 +50,7 @@ func TestNothingMovesBeforeTheBetIsJudged(t *testing.T) {
 }
 
 func TestAReaderKeepsTheOrderOfTheAnswers(t *testing.T) {
+	sample.Slow(t)
 	p := guestsScene(t)
 	order := func() string {
 		p.Visit(p.address + tourPage)
@@ -136,6 +138,7 @@ func TestQuickMovesInAScene(t *testing.T) {
 }
 
 func TestASceneCanBeBetOnAgain(t *testing.T) {
+	sample.Slow(t)
 	p := guestsScene(t)
 	p.bet(false)
 	p.finish()

@@ -131,6 +131,7 @@ func (p player) checkMoves() {
 }
 
 func TestNoLabelsOverlapInTheTour(t *testing.T) {
+	sample.Slow(t)
 	v := newVisitor(t, ours)
 	random := rand.New(rand.NewPCG(sample.Seed(t), 0))
 	var widths []int64
@@ -145,6 +146,7 @@ func TestNoLabelsOverlapInTheTour(t *testing.T) {
 
 // Each style spoils the first scene in one way, which the measurement must report.
 func TestOverlapsAreFound(t *testing.T) {
+	sample.Slow(t)
 	v := newVisitor(t, ours)
 	v.visitStill(390)
 	p, _ := v.stageIn(v.cells[0])
@@ -167,6 +169,7 @@ func TestOverlapsAreFound(t *testing.T) {
 // The released recordings play, and the released cells compile and answer moves. Their actors
 // are placed by hand, and some of their labels overlapped on a phone.
 func TestScenesOf7caf8003(t *testing.T) {
+	sample.Slow(t)
 	released, err := exec.Command("git", "show", "7caf8003:"+tourPath).Output()
 	if err != nil {
 		t.Skip("this copy does not have the history")

@@ -26,9 +26,7 @@ var update = flag.Bool("update", false, "draw the picture for link previews and 
 // TestPictures plays the tour's double spend for link previews and for the README. It does not
 // compare the result with the committed files, because the fonts differ between machines.
 func TestPictures(t *testing.T) {
-	if !*update {
-		sample.Slow(t)
-	}
+	sample.Slow(t)
 	v := newVisitor(t, ours)
 	v.Resize(720, 500)
 	v.Visit(v.address + tourPage)

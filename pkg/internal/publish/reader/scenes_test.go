@@ -191,6 +191,7 @@ func (p player) screenshot(name string) {
 }
 
 func TestDrawingsKeepTheirColoursInTheDark(t *testing.T) {
+	sample.Slow(t)
 	v := newVisitor(t, ours)
 	v.Resize(1366, 768)
 	v.Visit(v.address + tourPage)

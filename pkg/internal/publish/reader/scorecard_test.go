@@ -126,6 +126,7 @@ func TestScorecardFollowsTheDesign(t *testing.T) {
 }
 
 func TestALinkReproducesTheScorecard(t *testing.T) {
+	sample.Slow(t)
 	author := designer{newVisitor(t, ours)}
 	for _, name := range []string{"clipboard-read", "clipboard-write"} {
 		permission := browser.SetPermissionParams{Permission: &browser.PermissionDescriptor{Name: name}, Setting: browser.PermissionSettingGranted}

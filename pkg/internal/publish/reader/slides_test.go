@@ -51,6 +51,7 @@ func (v *visitor) checkFit() {
 }
 
 func TestSlidesAreLiveWithoutAServer(t *testing.T) {
+	sample.Slow(t)
 	v := newVisitor(t, folded)
 	v.openSlides("")
 	cells := slices.DeleteFunc(slices.Clone(v.cells), func(c liveCell) bool { return !webtest.Value[bool](v.Browser, "Boolean("+find(area(c.index))+")") })

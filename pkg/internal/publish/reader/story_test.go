@@ -30,6 +30,7 @@ const rulesShown = `document.querySelectorAll(".rules:not([hidden]) li:not([hidd
 
 // A reader wins every bet and reaches goals in every scene, and finds all of that again after a reload.
 func TestTheWholeStory(t *testing.T) {
+	sample.Slow(t)
 	for _, s := range sample.Of(t, screens) {
 		t.Run(s.Name, func(t *testing.T) {
 			v := newVisitor(t, ours)

@@ -17,6 +17,9 @@ func Chromium() (tab context.Context, stop func(), err error) {
 		chromedp.WindowSize(1280, 1000),
 		chromedp.WSURLReadTimeout(patience),
 		chromedp.Flag("disable-dev-shm-usage", true),
+		// The first two are chromedp's defaults. The others load pages for the address bar,
+		// which even a headless browser does, at half the cost of its start.
+		chromedp.Flag("disable-features", "Translate,BlinkGenPropertyTrees,WebUIOmniboxPopup,WebUIOmniboxAimPopup,PreloadTopChromeWebUI"),
 		chromedp.Flag("force-color-profile", "srgb"),
 		chromedp.Flag("host-resolver-rules", "MAP * ~NOTFOUND, EXCLUDE 127.0.0.1"),
 	)
