@@ -59,11 +59,11 @@ func expectPong(s *play.Stage, from sim.ID, number int, silence string) {
 	name := s.Trace().Name
 	switch {
 	case len(sent) == 0:
-		s.Fail(s.Now(), silence, "%s sent a Ping with the number %d, but the server did not answer.", name(from), number)
+		s.Report(play.Wrong(s.Now(), silence, "%s sent a Ping with the number %d, but the server did not answer.", name(from), number).Blame(ServerID, play.LastStep))
 	case len(sent) > 1:
-		s.Fail(sent[1].At, "several", "%s sent one Ping, but the server sent %d messages.", name(from), len(sent))
+		s.Report(wrongAt(sent[1], "several", "%s sent one Ping, but the server sent %d messages.", name(from), len(sent)))
 	case sent[0].Peer != from:
-		s.Fail(sent[0].At, "receiver", "%s sent the Ping, but the answer went to %s.", name(from), name(sent[0].Peer))
+		s.Report(wrongAt(sent[0], "receiver", "%s sent the Ping, but the server sent its answer to %s.", name(from), name(sent[0].Peer)))
 	case sent[0].Value != Pong{number}:
 		symptom := "type"
 		if _, isPong := sent[0].Value.(Pong); isPong {
@@ -72,7 +72,7 @@ func expectPong(s *play.Stage, from sim.ID, number int, silence string) {
 				symptom = "large number"
 			}
 		}
-		s.Fail(sent[0].At, symptom, "%s sent %s, but the server answered with %s.", name(from), sim.Show(Ping{number}), sim.Show(sent[0].Value))
+		s.Report(wrongAt(sent[0], symptom, "%s sent %s, but the server answered with %s.", name(from), sim.Show(Ping{number}), sim.Show(sent[0].Value)))
 	}
 }
 
@@ -104,7 +104,7 @@ func stop(s *play.Stage) *play.Problem {
 	if later[0].Step == pong.Step {
 		symptom = "answers the pong"
 	}
-	return play.Wrong(later[0].At, symptom, "Ann had already received a Pong, but she sent %s.", sim.Show(later[0].Value))
+	return play.Wrong(later[0].At, symptom, "Ann had already received a Pong, but she sent %s.", sim.Show(later[0].Value)).Blame(clientID, pong.Step)
 }
 
 // firstPong returns the event in which the Client first receives a Pong, or nil, and what it sends after that.
@@ -132,19 +132,20 @@ func openForClient(s *play.Stage) {
 func judgePings(s *play.Stage, until time.Duration) *play.Problem {
 	sent := sentBy(clientID, s.Events())
 	if len(sent) == 0 {
-		return play.Wrong(until, "no ping", "Ann never sent a Ping.")
+		return play.Wrong(until, "no ping", "Ann never sent a Ping.").Blame(clientID, play.LastStep)
 	}
 	var previous time.Duration
 	for i, e := range sent {
+		timerSet := sent[max(i-1, 0)].Step
 		switch wait := e.At - previous; {
 		case e.Peer != ServerID:
-			return play.Wrong(e.At, "receiver", "Ann sent a message to herself instead of to the server.")
+			return wrongAt(e, "receiver", "Ann sent a message to herself instead of to the server.")
 		case e.Value != Ping{1}:
-			return play.Wrong(e.At, "message", "Ann sent %s instead of %s.", sim.Show(e.Value), sim.Show(Ping{1}))
+			return wrongAt(e, "message", "Ann sent %s instead of %s.", sim.Show(e.Value), sim.Show(Ping{1}))
 		case i > 0 && wait < shortestWait:
-			return play.Wrong(e.At, "hasty", "Ann retried after only %v, which is too soon to expect a Pong.", wait)
+			return play.Wrong(e.At, "hasty", "Ann retried after only %v, which is too soon to expect a Pong.", wait).Blame(clientID, timerSet)
 		case wait > longestWait:
-			return play.Wrong(e.At, "slow", "Ann waited %v before she sent a Ping.", wait)
+			return play.Wrong(e.At, "slow", "Ann waited %v before she sent a Ping, but the limit is %v.", wait, longestWait).Blame(clientID, timerSet)
 		}
 		previous = e.At
 	}
@@ -152,11 +153,11 @@ func judgePings(s *play.Stage, until time.Duration) *play.Problem {
 	case until-previous <= longestWait:
 		return nil
 	case len(sent) == 1:
-		return play.Wrong(previous+longestWait, "no retry", "Ann's first Ping was lost, and she did not send another within %v.", longestWait)
+		return play.Wrong(previous+longestWait, "no retry", "Ann's first Ping was lost, and she did not send another within %v.", longestWait).Blame(clientID, play.LastStep)
 	case len(sent) == 2:
-		return play.Wrong(previous+longestWait, "one retry", "Ann retried once. That Ping was also lost, and she did not send another within %v.", longestWait)
+		return play.Wrong(previous+longestWait, "one retry", "Ann's first retry was also lost, and she did not send another within %v.", longestWait).Blame(clientID, play.LastStep)
 	}
-	return play.Wrong(previous+longestWait, "gives up", "Ann sent %d Pings and then stopped, although no Pong had arrived.", len(sent))
+	return play.Wrong(previous+longestWait, "gives up", "Ann sent %d Pings and then stopped, although no Pong had arrived.", len(sent)).Blame(clientID, play.LastStep)
 }
 
 // sentBy returns the events in which the process sends a message.
@@ -167,4 +168,9 @@ func sentBy(id sim.ID, events []sim.Event) (sent []sim.Event) {
 		}
 	}
 	return sent
+}
+
+// wrongAt returns a problem that blames an event.
+func wrongAt(e sim.Event, kind, format string, args ...any) *play.Problem {
+	return play.Wrong(e.At, kind, format, args...).Blame(e.Node, e.Step)
 }

@@ -1,7 +1,7 @@
 package warmup
 
 var hints = []string{
-	"Each step needs one or two lines, and the table above it has the Go for them. After you change a cell, run that cell again, and then run the check.",
+	"Each step needs one or two lines, and the text above it has the Go for them. After you change a cell, run that cell again, and then run the check.",
 	"The Server first reads the message with ping := message.(warmup.Ping). It then calls env.Send with from and a warmup.Pong whose Number is ping.Number.",
 	"The Client's Timer does exactly what its Start does: it sends the Ping and sets the timer. Its Receive cancels that timer, using the same name.",
 }
