@@ -18,17 +18,17 @@ const (
 
 var repertoire = play.Repertoire{
 	Config: sim.Config{
-		Nodes: processes, Names: []string{"A", "B", "C", "D", "E"},
+		Nodes: processes, Names: []string{"S1", "S2", "S3", "S4", "S5"},
 		Link:   sim.Link{Latency: sim.Uniform(10*ms, 50*ms)},
 		Budget: sim.Budget{Events: 2_000_000},
 	},
 	Scenarios: []play.Scenario{
-		{Name: "crash", Points: 25, Play: crashes, Expect: "Every process suspects a crashed process within 2 seconds, and none suspects a live one."},
-		{Name: "loss", Points: 15, Play: losses, Expect: "Although one message in ten is lost, no live process is suspected, and a crash is still detected within 2 seconds."},
-		{Name: "slow", Points: 20, Play: slow, Expect: "A process that is paused or cut off for several seconds is suspected, and is trusted again within 1 second of its return."},
-		{Name: "restart", Points: 15, Play: restart, Expect: "A process that crashes and restarts is suspected and then trusted again, and it detects the processes that crashed while it was down."},
-		{Name: "adapt", Points: 15, Play: adapt, Expect: "If a link repeatedly fails for more than 2 seconds, the process behind it may be suspected at first, but at most once after the first 17 seconds. Real crashes are still detected."},
-		{Name: "budget", Points: 10, Play: budget, Expect: "A crash is detected, and on average a process sends each peer at most 12 messages per second."},
+		{Name: "crash", Points: 25, Play: crashes, Expect: "Every server suspects a crashed server within 2 seconds, and none suspects a live one."},
+		{Name: "loss", Points: 15, Play: losses, Expect: "Although one message in ten is lost, no live server is suspected, and a crash is still detected within 2 seconds."},
+		{Name: "slow", Points: 20, Play: slow, Expect: "A server that is paused or cut off for several seconds is suspected, and is trusted again within 1 second of its return."},
+		{Name: "restart", Points: 15, Play: restart, Expect: "A server that crashes and restarts is suspected and then trusted again, and it detects the servers that crashed while it was down."},
+		{Name: "adapt", Points: 15, Play: adapt, Expect: "If a link repeatedly fails for more than 2 seconds, the server behind it may be suspected at first, but at most once after the first 17 seconds. Real crashes are still detected."},
+		{Name: "budget", Points: 10, Play: budget, Expect: "A crash is detected, and on average a server sends each peer at most 12 messages per second."},
 	},
 }
 
@@ -176,7 +176,9 @@ func budget(s *play.Stage) *play.Problem {
 		}
 		for to, n := range sent[from] {
 			if rate := float64(n-starts[from]) / up.Seconds(); rate > most {
-				return play.Wrong(s.Now(), "chatty", "%s sent %s %.1f messages per second, on average.", g.name(from), g.name(to), rate)
+				last := g.latest(from, end, sendTo(to))
+				return play.Wrong(last.At, "chatty", "%s sent %s too many messages. Allowed per second: %d. Yours: %.1f.",
+					g.name(from), g.name(to), most, rate).Blame(last.Node, last.Step)
 			}
 		}
 	}

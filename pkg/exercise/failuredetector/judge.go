@@ -104,10 +104,10 @@ func (g *group) judged(end time.Duration) *play.Problem {
 // note records a new opinion.
 func (g *group) note(e sim.Event) *play.Problem {
 	var who sim.ID
-	suspect := false
+	suspect, opinion := false, "Trust"
 	switch v := e.Value.(type) {
 	case Suspect:
-		who, suspect = v.Who, true
+		who, suspect, opinion = v.Who, true, "Suspect"
 	case Trust:
 		who = v.Who
 	default:
@@ -116,14 +116,15 @@ func (g *group) note(e sim.Event) *play.Problem {
 	by := int(e.Node)
 	switch {
 	case who == e.Node || who < 0 || who >= processes:
-		return play.Wrong(e.At, "itself", "%s outputs %s, which does not name one of its peers.", g.name(by), sim.Show(e.Value))
+		return play.Wrong(e.At, "itself", "%s output %s for a server that is not one of its peers.", g.name(by), opinion).Blame(e.Node, e.Step)
 	case g.suspects[by][who] == suspect:
-		return play.Wrong(e.At, "repeated", "%s outputs %s, although that does not change whom it suspects.", g.name(by), sim.Show(e.Value))
+		return play.Wrong(e.At, "repeated", "%s output %s for %s, although that was already its opinion.", g.name(by), opinion, g.name(int(who))).Blame(e.Node, e.Step)
 	}
 	g.suspects[by][who] = suspect
 	if suspect && (g.shaky == by || g.shaky == int(who)) && (span{learned, mended}).has(e.At) {
 		if g.relapses[by][who]++; g.relapses[by][who] > 1 {
-			return play.Wrong(e.At, "unlearned", "%s wrongly suspects %s again, although their link has been failing in the same way since %v.", g.name(by), g.name(int(who)), flapping)
+			return play.Wrong(e.At, "unlearned", "%s wrongly suspects %s again, although their link has been failing in the same way since %v.",
+				g.name(by), g.name(int(who)), flapping).Blame(e.Node, g.latest(by, e.At, outputOf(Trust{who})).Step)
 		}
 	}
 	return g.wrong(by, int(who), e.At)
@@ -142,7 +143,7 @@ func (g *group) wrong(by, of int, at time.Duration) *play.Problem {
 		} else if at > time.Minute {
 			kind = "given up"
 		}
-		return play.Wrong(at, kind, "%s suspects %s, which is up and reachable.", g.name(by), g.name(of))
+		return g.falseSuspicion(by, of, at, kind)
 	}
 	kind := "missed"
 	if by == g.cutOff {
@@ -158,7 +159,8 @@ func (g *group) wrong(by, of int, at time.Duration) *play.Problem {
 	} else if g.cutOff >= 0 && at-since >= patience {
 		kind = "unbounded"
 	}
-	return play.Wrong(at, kind, "%s does not suspect %s, which has been silent since %v.", g.name(by), g.name(of), since.Round(ms))
+	return play.Wrong(at, kind, "%s still trusts %s, which has been silent for %v.",
+		g.name(by), g.name(of), (at-since).Round(100*ms)).Blame(sim.ID(by), g.missedAt(by, at))
 }
 
 func (g *group) name(id int) string { return g.Config.Names[id] }
