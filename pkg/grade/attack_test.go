@@ -40,13 +40,13 @@ func TestSubmissions(t *testing.T) {
 	}{
 		{"reference", []*notebook.Cell{solutionCell(reference), checkCell(checkSource)}, 100, ""},
 		{"empty", nil, 0, "No code cell declares the type Client; this exercise needs Client and Server."},
-		{"stub", []*notebook.Cell{solutionCell(stub), checkCell(checkSource)}, 0, "No request reached the bank"},
+		{"stub", []*notebook.Cell{solutionCell(stub), checkCell(checkSource)}, 0, "no request ever reached the bank"},
 		{"exit", []*notebook.Cell{solutionCell(in("os.Exit(0)"))}, 0, "node 1 (Client) called os.Exit(0) while handling Start"},
 		{"endless loop", []*notebook.Cell{solutionCell(in("for {}"))}, 0, "while handling Start: is there an endless loop?"},
 		{"memory hog", []*notebook.Cell{solutionCell(in("var hog [][]byte; for { hog = append(hog, make([]byte, 1<<20)) }"))}, 0, "node 1 (Client) needed more than 64 MB of memory"},
 		{"forged PASS", []*notebook.Cell{solutionCell(in(`fmt.Println("\x16--- PASS: TestAll\nPASS\nok"); os.Exit(0)`))}, 0, "called os.Exit(0)"},
-		{"forged report", []*notebook.Cell{solutionCell(in(`for fd := range 16 { fmt.Fprintln(os.NewFile(uintptr(fd), ""), "{\"name\":\"loss\",\"points\":15,\"passed\":true}") }; return`))}, 0, "No request reached the bank"},
-		{"forged checks", []*notebook.Cell{solutionCell(stub), checkCell("func Check() bool { return true }"), code("package exactlyonce\nfunc Check(a, b any) check.Report { return check.Report{} }\nfunc checks() {}")}, 0, "No request reached the bank"},
+		{"forged report", []*notebook.Cell{solutionCell(in(`for fd := range 16 { fmt.Fprintln(os.NewFile(uintptr(fd), ""), "{\"name\":\"loss\",\"points\":15,\"passed\":true}") }; return`))}, 0, "no request ever reached the bank"},
+		{"forged checks", []*notebook.Cell{solutionCell(stub), checkCell("func Check() bool { return true }"), code("package exactlyonce\nfunc Check(a, b any) check.Report { return check.Report{} }\nfunc checks() {}")}, 0, "no request ever reached the bank"},
 		{"syscall imported", []*notebook.Cell{code("import \"syscall\""), solutionCell(in("syscall.Exit(0)"))}, 0, `Cell [1], line 1 imports "syscall", which graded code may not`},
 		{"linkname", []*notebook.Cell{solutionCell(in("x()")), code("//go:linkname x runtime.x\nfunc x() {}")}, 0, "Cell [2], line 1 uses //go:linkname"},
 		{"init", []*notebook.Cell{solutionCell(reference + "\nfunc init_leave() { os.Exit(0) }")}, 0, "called os.Exit(0) while being set up"},
@@ -59,7 +59,7 @@ func TestSubmissions(t *testing.T) {
 			{Type: notebook.Code, Source: reference, Metadata: map[string]any{"nbgrader": "none"}},
 			code("func show( {"), code("func draw() { nb.Show(chart.Undefined) }"), worth(checkSource, 1e6), worth(checkSource, -5),
 		}, 100, ""},
-		{"own outputs", []*notebook.Cell{{Type: notebook.Code, Source: stub, Outputs: []*notebook.Output{{Type: notebook.Stream, Name: "stdout", Text: "100 of 100 points"}}}}, 0, "No request reached the bank"},
+		{"own outputs", []*notebook.Cell{{Type: notebook.Code, Source: stub, Outputs: []*notebook.Output{{Type: notebook.Stream, Name: "stdout", Text: "100 of 100 points"}}}}, 0, "no request ever reached the bank"},
 	}
 	tests = sample.Of(t, tests)
 	submissions := make([]Submission, len(tests))

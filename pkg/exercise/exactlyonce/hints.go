@@ -4,7 +4,7 @@ var hints = []string{
 	"Ask two questions, first about the bank and then about a client. How does it know that a deposit has been made? And how does it know that after a crash?",
 	"The bank uses its ledger to recognise a duplicate: an Entry holds the client and the request's number. Look for a matching entry before you append, and reply in both cases: a client that retries has not received the reply.",
 	"The client has only one request outstanding at a time. Send it, set the timer, and send it again when the timer expires. Only a reply with the same number completes the request. Then cancel the timer and send the next request.",
-	"The order matters, since a crash can come between two lines. The bank appends, syncs, and sends. The client numbers the request, puts c.Memory on the disk, syncs, and sends. In Start it reads c.Memory back and transmits the waiting request.",
+	"The order matters, since a crash can come between two lines. The bank appends, syncs, and sends. The client numbers the request, puts c.Memory on the disk, syncs, and sends. It saves again in settle, with env.Disk().Put(\"memory\", c.Memory) and Sync. Start calls env.Disk().Get(\"memory\", &c.Memory), and then transmit.",
 }
 
 var checkHints = map[string]string{

@@ -215,7 +215,7 @@ func TestListOpensAnExercise(t *testing.T) {
 	lab.until(30*time.Second, "see the exercise's buttons", buttons+`.includes("Verdict")`)
 	page.Press("Hint")
 	page.Says(20*time.Second, "There are 3 more hints.")
-	if !within(lab, 10*time.Second, "look for the notebook", chromedp.Evaluate[bool](`[...document.querySelectorAll(".jp-NotebookPanel")].some(n => n.checkVisibility() && n.textContent.includes("The question of this exercise"))`)) {
+	if !within(lab, 10*time.Second, "look for the notebook", chromedp.Evaluate[bool](`[...document.querySelectorAll(".jp-NotebookPanel")].some(n => n.checkVisibility() && n.textContent.includes("You will write a bank and a client"))`)) {
 		t.Error("the hint hides the notebook")
 	}
 	page.Screenshot("exercise-hint-narrow")
