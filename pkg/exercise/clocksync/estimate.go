@@ -16,7 +16,7 @@ import (
 var answers []byte
 
 var checks = slices.Concat([]exercise.Check{
-	exercise.Question[Samples, Offset]{Function: "Estimate", Input: newSamples, Same: sameOffset}.Check(answers, "offset", 15,
+	exercise.Question[evenSamples, Offset]{Function: "Estimate", Input: newSamples, Same: sameOffset}.Check(answers, "offset", 15,
 		"If both messages of an exchange have the same delay, Estimate finds the exact offset."),
 	{Name: "bound", Points: 15, Expect: "The error of the estimate never exceeds its bound, and the bound is no larger than the exchange's delay requires.", Runs: 20, Run: judgeEstimates(1)},
 	{Name: "best", Points: 15, Expect: "Given several exchanges, Estimate returns a bound that holds and is no larger than that of the best exchange.", Runs: 20, Run: judgeEstimates(8)},
@@ -34,10 +34,39 @@ func newOffset(r *sim.Rand) time.Duration {
 	return r.Duration(sim.Uniform(0, 4*time.Second)) - 2*time.Second
 }
 
-// newSamples has one exchange, with equal delays in both directions.
-func newSamples(r *sim.Rand) Samples {
+// evenSamples have one exchange, with equal delays in both directions. Estimate sees only the Samples.
+type evenSamples struct {
+	Samples
+	delay time.Duration
+}
+
+func (s evenSamples) String() string {
+	e := s.Exchanges[0]
+	return fmt.Sprintf("an exchange in which each message took %v and the server took %v", short(s.delay), short(e.T3-e.T2))
+}
+
+func newSamples(r *sim.Rand) evenSamples {
 	way := r.Duration(sim.Uniform(2*ms, 80*ms))
-	return Samples{[]Exchange{exchange(r, newOffset(r), way, way)}, Least}
+	return evenSamples{Samples{[]Exchange{exchange(r, newOffset(r), way, way)}, Least}, way}
+}
+
+// short rounds a duration to four digits.
+func short(d time.Duration) time.Duration {
+	unit := time.Nanosecond
+	for d.Abs()/unit >= 10_000 {
+		unit *= 10
+	}
+	return d.Round(unit)
+}
+
+// describe puts samples into words, given the true offset.
+func describe(s Samples, offset time.Duration) string {
+	if len(s.Exchanges) > 1 {
+		return fmt.Sprintf("a list of %d exchanges", len(s.Exchanges))
+	}
+	e := s.Exchanges[0]
+	return fmt.Sprintf("delays of %v and %v, when the server takes %v and Least is %v",
+		short(e.T2-offset-e.T1), short(e.T4+offset-e.T3), short(e.T3-e.T2), short(s.Least))
 }
 
 // rounding is the error allowed for halving several values in turn.
@@ -93,9 +122,11 @@ func judgeEstimates(exchanges int) func(exercise.Submission, uint64, bool) exerc
 			got := exercise.Call[Offset](s, "Estimate", samples)
 			switch off := (got.By - offset).Abs(); {
 			case off > got.Bound+rounding:
-				return exercise.Outcome{Symptom: cmp.Or(kind, "too small"), Message: fmt.Sprintf("Estimate returned %v, but the true offset is %v: the error of %v exceeds the bound. The exchanges were %+v.", got, offset, off, samples)}
+				return exercise.Outcome{Symptom: cmp.Or(kind, "too small"), Message: fmt.Sprintf("Estimate's error exceeds its Bound for %s. Error of your By: %v. Your Bound: %v.",
+					describe(samples, offset), short(off), short(got.Bound))}
 			case got.Bound > certain+rounding:
-				return exercise.Outcome{Symptom: cmp.Or(kind, "too large"), Message: fmt.Sprintf("Estimate returned %v, but a bound of %v can be guaranteed. The exchanges were %+v.", got, certain, samples)}
+				return exercise.Outcome{Symptom: cmp.Or(kind, "too large"), Message: fmt.Sprintf("Estimate's Bound is larger than necessary for %s. Expected: at most %v. Yours: %v.",
+					describe(samples, offset), short(certain), short(got.Bound))}
 			}
 		}
 		return exercise.Outcome{Passed: true}

@@ -4,7 +4,7 @@ var hints = []string{
 	"Draw a timeline for your process and one for the server, with the two messages between them. Which differences of the four readings contain the offset, and with which sign?",
 	"T2−T1 is the offset plus the delay of the request. T3−T4 is the offset minus the delay of the reply. Half of their sum is By. The two delays add up to (T4−T1)−(T3−T2), and each is at least Least.",
 	"To bound the error of one exchange, halve the sum of the two delays and then subtract Least. So use the exchange with the smallest total delay.",
-	"A Keeper asks a few times per second, even if no reply has arrived, and collects exchanges until Estimate's Bound is small. Then it adjusts the clock by By, slowly. It forgets the exchanges, since they measured the clock before the correction, and asks again when the correction is over.",
+	"A Keeper asks a few times per second, even if no reply has arrived, and collects exchanges until Estimate's Bound is small. Then it adjusts the clock by By, slowly. It forgets the exchanges, since they measured the clock before the correction, and asks again when the correction is over. A Bound of 2*ms is small enough, and env.Adjust(offset.By, 200*offset.By.Abs()) is slow enough.",
 }
 
 var checkHints = map[string]string{

@@ -1,6 +1,7 @@
 package clocksync
 
 import (
+	"fmt"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
@@ -118,7 +119,8 @@ type slewEnv struct {
 func (e slewEnv) Adjust(by, over time.Duration) {
 	e.Env.Adjust(by, over)
 	if s := e.stage; by.Abs() > over/100+rounding {
-		s.Fail(s.Now(), "jump", "%s's clock was adjusted by %v over %v, which changes its speed by more than 1 %%.", s.Config.Names[e.ID()], by, over)
+		s.Report(play.Wrong(s.Now(), "jump", "%s adjusted the clock by %v over %v, which changes its speed by more than 1 %%.",
+			s.Config.Names[e.ID()], short(by), short(over)).Blame(e.ID(), play.LastStep))
 	}
 }
 
@@ -128,14 +130,21 @@ func wrongClock(s *play.Stage, id sim.ID) *play.Problem {
 	if (clock - now).Abs() > 25*ms {
 		symptom = "farther" // than at the start
 	}
-	before := countAsks(s, id)
+	before, cause, reason := countAsks(s, id), play.LastStep, "and has never been adjusted"
+	for _, e := range s.Events() {
+		if e.Kind == sim.EventClock && e.Node == id {
+			cause, reason = e.Step, fmt.Sprintf("%v after its latest adjustment began", (now-e.At).Round(ms))
+		}
+	}
 	if s.Run(patience); countAsks(s, id) == before {
-		symptom = "stopped"
+		symptom, cause, reason = "stopped", play.LastStep, "and its Keeper has stopped asking the server"
 	}
 	if before == 0 {
-		symptom = "silent"
+		symptom, reason = "silent", "and its Keeper has never asked the server"
 	}
-	return play.Wrong(now, symptom, "%s's clock shows %v when the server's shows %v. By then its Keeper had asked %d times.", s.Config.Names[id], clock.Round(ms/10), now, before)
+	const unit = 10 * time.Microsecond // rounding up keeps the error visibly above the limit
+	off := ((clock - now).Abs() + unit - 1).Truncate(unit)
+	return play.Wrong(now, symptom, "%s's clock is too far off, %s. Allowed error: %v. Yours: %v.", s.Config.Names[id], reason, Close, off).Blame(id, cause)
 }
 
 // countAsks is how often a keeper has sent the server something.
