@@ -19,7 +19,7 @@ type slip struct {
 }
 
 var slips = []slip{
-	{"an unused variable in the last step", "04b-lamport-clock", "a, b := pair.A, pair.B", "a, b, unused := pair.A, pair.B, 1", "order", "`Before`, from cell [10], does not compile, so it was replaced by its stub"},
+	{"an unused variable in the last step", "04b-lamport-clock", "a, b := pair.A, pair.B", "a, b, unused := pair.A, pair.B, 1", "order", "`Before`, from cell [9], does not compile, so it was replaced by its stub"},
 	{"no Sync", "04b-lamport-clock", "env.Disk().Sync()", "", "restart", ""},
 	{"a Want for an unknown block is answered", "13a-longest-chain", "b, known := m.blocks[v.ID]; known", "b := m.blocks[v.ID]; true", "loss", "has never had such a block"},
 	{"at most 8 payments in a block", "13a-longest-chain", "return payments", "return payments[:min(8, len(payments))]", "payments", ""},

@@ -25,10 +25,10 @@ var repertoire = play.Repertoire{
 	},
 	Runs: 20,
 	Scenarios: []play.Scenario{
-		{Name: "alone", Points: 15, Play: alone, Expect: "On one process, every event has a larger timestamp than the previous one."},
-		{Name: "chain", Points: 20, Play: chain, Expect: "Timestamps increase along a chain of messages, whatever the physical clocks show."},
-		{Name: "crossing", Points: 25, Play: crossing, Expect: "If one event happened before another, it has a smaller timestamp, even when messages cross, are reordered or arrive late."},
-		{Name: "restart", Points: 20, Play: restart, Expect: "If one event happened before another, it has a smaller timestamp, even when a process crashed and restarted in between."},
+		{Name: "alone", Points: 15, Play: alone, Expect: "On one process, every event has a larger stamp than the previous one."},
+		{Name: "chain", Points: 20, Play: chain, Expect: "Stamps increase along a chain of messages, whatever the physical clocks show."},
+		{Name: "crossing", Points: 25, Play: crossing, Expect: "If one event happened before another, it has a smaller stamp, even when messages cross, are reordered or arrive late."},
+		{Name: "restart", Points: 20, Play: restart, Expect: "If one event happened before another, it has a smaller stamp, even when a process crashed and restarted in between."},
 	},
 }
 
@@ -112,9 +112,9 @@ func judged(s *play.Stage) *play.Problem {
 	events := exercise.AllHandled(s.Trace())
 	for i, b := range events {
 		if p := judgeEvent(s, b); p != nil {
-			return p
+			return blame(s, p, i)
 		}
-		for _, a := range slices.Backward(events[:i]) {
+		for j, a := range slices.Backward(events[:i]) {
 			x, y := a.Outputs[0].(Stamped).Time, b.Outputs[0].(Stamped).Time
 			if x < y || !a.Before(b) {
 				continue
@@ -132,13 +132,12 @@ func judged(s *play.Stage) *play.Problem {
 			case a.Node == b.Node:
 				symptom = "back"
 			}
-			return play.Wrong(b.At, symptom, "%s's event at %v happened before %s's event at %v, but their timestamps are %d and %d.",
-				s.Config.Names[a.Node], a.At, s.Config.Names[b.Node], b.At, x, y)
+			return misordered(s, events, j, i, symptom)
 		}
 	}
 	for out := range play.Outputs[Stamped](s) {
 		if !slices.ContainsFunc(events, func(e *exercise.Handled) bool { return e.Node == out.Node && e.Outputs[0] == out.Value }) {
-			return play.Wrong(out.At, "stray", "%s output %s, although no event occurred at that process.", s.Config.Names[out.Node], sim.Show(out.Value))
+			return play.Wrong(out.At, "stray", "%s output a Stamped outside Receive, where there is no event to stamp.", s.Config.Names[out.Node]).Blame(out.Node, out.Step)
 		}
 	}
 	return nil
@@ -152,12 +151,14 @@ func judgeEvent(s *play.Stage, e *exercise.Handled) *play.Problem {
 	}
 	write, writes := e.Message.(Write)
 	switch {
+	case len(e.Outputs) != 1:
+		return play.Wrong(e.At, "outputs", "%s did not output exactly one Stamped for %s. Expected outputs: 1. Yours: %d.", name, sim.Show(e.Message), len(e.Outputs))
 	case !ok:
-		return play.Wrong(e.At, "outputs", "%s handled an event (%s) and output %v instead of one lamportclock.Stamped.", name, sim.Show(e.Message), e.Outputs)
+		return play.Wrong(e.At, "outputs", "%s output %s instead of a Stamped.", name, sim.Show(e.Outputs[0]))
 	case stamped.Process != e.Node:
-		return play.Wrong(e.At, "name", "%s is process %d, but output %s.", name, e.Node, sim.Show(stamped))
+		return play.Wrong(e.At, "name", "%s output a Stamped with the wrong ID. Expected Process: %d. Yours: %d.", name, e.Node, stamped.Process)
 	case writes && !slices.Equal(e.Sent, []sim.ID{write.To}):
-		return play.Wrong(e.At, "unsent", "%s should have sent exactly one Letter, addressed to %s. It sent %d messages.", name, s.Config.Names[write.To], len(e.Sent))
+		return play.Wrong(e.At, "unsent", "%s did not send one Letter to %s and nothing else, as Write asked. Messages sent: %d.", name, s.Config.Names[write.To], len(e.Sent))
 	}
 	return nil
 }
@@ -181,7 +182,7 @@ func order(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 		later := Stamped{time + 1 + r.Uint64N(gap), sim.ID(r.IntN(4))}
 		switch forth, back := first(x, y), first(y, x); {
 		case !first(x, later) || first(later, x):
-			return problem(cause, "%+v may have caused %+v, but Before does not put it first.", x, later)
+			return problem(cause, "Before does not put %+v strictly before %+v, which it may have caused.", x, later)
 		case forth && back:
 			return problem("both", "Before returns true for %+v and %+v in both orders.", x, y)
 		case !forth && !back:

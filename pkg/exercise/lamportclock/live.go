@@ -18,7 +18,7 @@ func ClockCondition(w *sim.World) error {
 			first, firstOK := a.Value.(Stamped)
 			second, secondOK := b.Value.(Stamped)
 			if firstOK && secondOK && happenedBefore(a, b) && first.Time >= second.Time {
-				return fmt.Errorf("event %d of n%d happened before event %d of n%d", first.Time, a.Node, second.Time, b.Node)
+				return fmt.Errorf("event %d of %s happened before event %d of %s", first.Time, exercise.NameOf(w, a.Node), second.Time, exercise.NameOf(w, b.Node))
 			}
 		}
 	}
