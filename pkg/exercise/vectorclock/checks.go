@@ -5,6 +5,7 @@ import (
 
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
@@ -39,7 +40,7 @@ var checks = slices.Concat(
 	[]exercise.Check{exercise.Question[Pair, string]{Function: "Compare", Inputs: 800, Input: newPair}.Check(answers, "compare", 20,
 		"Compare correctly reports whether one vector is before, after, the same as or concurrent with another.")},
 	repertoire.Checks(),
-	[]exercise.Check{exercise.Question[[]Copy, []Copy]{Function: "Survivors", Input: newCopies, Same: sameCopies}.Check(answers, "survivors", 20,
+	[]exercise.Check{exercise.Question[copyList, copyList]{Function: "Survivors", Input: newCopies, Same: sameCopies}.Check(answers, "survivors", 20,
 		"Survivors discards a copy if, and only if, another copy includes all of its updates.")},
 )
 
@@ -70,8 +71,22 @@ func newPair(r *sim.Rand) Pair {
 	return Pair{v[0], v[1]}
 }
 
+// copyList prints copies readably.
+type copyList []Copy
+
+func (list copyList) String() string {
+	if len(list) == 0 {
+		return "no copies"
+	}
+	var parts []string
+	for _, c := range list {
+		parts = append(parts, fmt.Sprintf("Copy{%q, %v}", c.Value, c.Vector))
+	}
+	return strings.Join(parts, " and ")
+}
+
 // newCopies gives equal vectors the same value. Other vectors may have it, too.
-func newCopies(r *sim.Rand) (copies []Copy) {
+func newCopies(r *sim.Rand) (copies copyList) {
 	values := map[Vector]string{}
 	vectors := newVectors(r, 1+r.IntN(10))
 	for _, v := range vectors {
@@ -84,7 +99,7 @@ func newCopies(r *sim.Rand) (copies []Copy) {
 }
 
 // sameCopies ignores the order.
-func sameCopies(a, b []Copy) bool {
+func sameCopies(a, b copyList) bool {
 	sorted := func(list []Copy) []Copy {
 		return slices.SortedFunc(slices.Values(list), func(c, d Copy) int { return slices.Compare(c.Vector[:], d.Vector[:]) })
 	}
@@ -92,7 +107,7 @@ func sameCopies(a, b []Copy) bool {
 }
 
 func causes(s *play.Stage) *play.Problem {
-	return judged(s, "%s happened before %s, but their vectors %v and %v do not show that.", func(a, b *exercise.Handled, v, w Vector) string {
+	return judged(s, func(a, b *exercise.Handled, v, w Vector) string {
 		switch {
 		case !a.Before(b):
 			return ""
@@ -108,7 +123,7 @@ func causes(s *play.Stage) *play.Problem {
 }
 
 func concurrent(s *play.Stage) *play.Problem {
-	return judged(s, "%s is concurrent with %s, but their vectors %v and %v do not show that.", func(a, b *exercise.Handled, v, w Vector) string {
+	return judged(s, func(a, b *exercise.Handled, v, w Vector) string {
 		switch {
 		case a.Before(b) || !v.covers(w) && !w.covers(v):
 			return ""
@@ -130,9 +145,8 @@ func (v Vector) covers(w Vector) bool {
 }
 
 // judged opens the stage: all processes work and write at random. It expects one
-// Stamped for every event, and calls symptom for every pair of events. The format
-// takes both events and their vectors.
-func judged(s *play.Stage, format string, symptom func(a, b *exercise.Handled, v, w Vector) string) *play.Problem {
+// Stamped for every event, and calls symptom for every pair of events.
+func judged(s *play.Stage, symptom func(a, b *exercise.Handled, v, w Vector) string) *play.Problem {
 	if largecase.In(s.Config.Seed, 20) { // one process begins far ahead of the others
 		busy := sim.ID(s.Rand.IntN(Processes))
 		for range largecase.Size {
@@ -152,35 +166,40 @@ func judged(s *play.Stage, format string, symptom func(a, b *exercise.Handled, v
 	if s.Trial.Broken() != nil {
 		return nil // the trial reports that failure itself
 	}
-	name := func(e *exercise.Handled) string {
-		return fmt.Sprintf("%s's event at %v", s.Config.Names[e.Node], e.At.Round(ms/10))
-	}
 	events, vectors := exercise.AllHandled(s.Trace()), []Vector{}
 	for i, b := range events {
-		stamped, ok := Stamped{}, len(b.Outputs) == 1
-		if ok {
-			stamped, ok = b.Outputs[0].(Stamped)
+		if p := judgeEvent(s, b); p != nil {
+			return blame(s, p, i)
 		}
-		if !ok {
-			return play.Wrong(b.At, "outputs", "%s (%s) produced the output %v instead of one vectorclock.Stamped.", name(b), sim.Show(b.Message), b.Outputs)
-		}
-		if w, ok := b.Message.(Write); ok && !slices.Equal(b.Sent, []sim.ID{w.To}) {
-			return play.Wrong(b.At, "unsent", "%s should have sent exactly one Letter, addressed to %s. It sent %d messages.", name(b), s.Config.Names[w.To], len(b.Sent))
-		}
-		vectors = append(vectors, stamped.Vector)
+		vectors = append(vectors, b.Outputs[0].(Stamped).Vector)
 		for j, a := range slices.Backward(events[:i]) {
 			if found := symptom(a, b, vectors[j], vectors[i]); found != "" {
 				if i > largecase.Size/2 { // no ordinary run has so many
 					found = "many events"
 				}
-				return play.Wrong(b.At, found, format, name(a), name(b), vectors[j], vectors[i])
+				return misordered(s, events, vectors, j, i, found)
 			}
 		}
 	}
 	for out, stamped := range play.Outputs[Stamped](s) {
 		if !slices.Contains(vectors, stamped.Vector) {
-			return play.Wrong(out.At, "outputs", "%s output %s, although no event occurred at that process.", s.Config.Names[out.Node], sim.Show(stamped))
+			return play.Wrong(out.At, "outputs", "%s output a Stamped outside Receive, where there is no event to stamp.", s.Config.Names[out.Node]).Blame(out.Node, out.Step)
 		}
+	}
+	return nil
+}
+
+// judgeEvent says what is wrong with the outputs and letters of an event.
+func judgeEvent(s *play.Stage, e *exercise.Handled) *play.Problem {
+	name := s.Config.Names[e.Node]
+	if len(e.Outputs) != 1 {
+		return play.Wrong(e.At, "outputs", "%s did not output exactly one Stamped for %s. Expected outputs: 1. Yours: %d.", name, sim.Show(e.Message), len(e.Outputs))
+	}
+	if _, ok := e.Outputs[0].(Stamped); !ok {
+		return play.Wrong(e.At, "outputs", "%s output %s instead of a Stamped.", name, sim.Show(e.Outputs[0]))
+	}
+	if w, ok := e.Message.(Write); ok && !slices.Equal(e.Sent, []sim.ID{w.To}) {
+		return play.Wrong(e.At, "unsent", "%s did not send one Letter to %s and nothing else, as Write asked. Messages sent: %d.", name, s.Config.Names[w.To], len(e.Sent))
 	}
 	return nil
 }
