@@ -26,7 +26,7 @@ var repertoire = play.Repertoire{
 		{Name: "two-faced", Points: 10, Play: twoFaced, Expect: "No two correct processes deliver different values, although Byzantine processes send conflicting messages."},
 		{Name: "repeats", Points: 5, Play: repeats, Expect: "A Byzantine process that repeats its messages is counted only once."},
 		{Name: "forged", Points: 5, Play: forged, Expect: "A value is delivered as coming from a correct process only if that process has broadcast it."},
-		{Name: "totality", Points: 10, Play: partial, Expect: "Either all correct processes deliver a broadcast or none does, although Byzantine processes send to only some of them. When tested on its own, a node follows the rules of steps 6 and 7."},
+		{Name: "totality", Points: 10, Play: partial, Expect: "Either all correct processes deliver a broadcast or none does, although Byzantine processes send to only some of them. When tested on its own, a process follows Bracha's rules for Echo and Ready."},
 	},
 }
 

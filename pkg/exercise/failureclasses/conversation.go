@@ -1,6 +1,7 @@
 package failureclasses
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -50,12 +51,22 @@ func (c conversation) reached(message any, but ...sim.ID) bool {
 	})
 }
 
-// require notes a broken rule. kind is the symptom that the mistake has in a whole run,
-// or "rule".
-func (c conversation) require(ok bool, kind, format string, args ...any) {
-	if !ok {
-		c.Fail(c.Now(), kind, "%s "+format, append([]any{c.Config.Names[c.Me]}, args...)...)
+// require notes a broken rule, and blames the latest message about that broadcast. kind is the
+// symptom that the mistake has in a whole run, or "rule". The format's first verb takes the broadcast.
+func (c conversation) require(ok bool, kind string, word Data, format string, args ...any) {
+	if ok || c.Failed() {
+		return
 	}
+	step := play.LastStep
+	for _, e := range c.Events() {
+		heard, _ := dataOf(e.Value)
+		if e.Kind == sim.EventDeliver && e.Node == c.Me && e.Peer != c.Me && heard.Origin == word.Origin && heard.Number == word.Number {
+			step = e.Step
+		}
+	}
+	what := fmt.Sprintf("%q (broadcast %d of %s)", word.Value, word.Number, c.Config.Names[word.Origin])
+	args = append([]any{c.Config.Names[c.Me], what}, args...)
+	c.Report(play.Wrong(c.Now(), kind, "%s "+format, args...).Blame(c.Me, step))
 }
 
 // relay has broadcasts with few values overtake each other, and come twice, between
@@ -74,8 +85,8 @@ func (c conversation) relay() {
 	}
 	for _, word := range words {
 		times := len(c.told[Delivered(word)])
-		c.require(times == 1, "rule", "has delivered %s %d times instead of once.", sim.Show(word), times)
-		c.require(c.reached(word, has[word]...), "rule", "has not forwarded %s to all nodes that may not have it.", sim.Show(word))
+		c.require(times == 1, "rule", word, "delivered %s %d times instead of once.", times)
+		c.require(c.reached(word, has[word]...), "rule", word, "did not relay %s to all processes that may lack it.")
 	}
 	if c.large() {
 		const overtaken = 13 // the next number of this origin
@@ -86,7 +97,7 @@ func (c conversation) relay() {
 			c.Tell(word, c.Others[1])
 			c.listen(due)
 			times := len(c.told[Delivered(word)])
-			c.require(times == 1, "many broadcasts", "has delivered %s %d times instead of once. It last arrived after about %d later broadcasts.", sim.Show(word), times, largecase.Size)
+			c.require(times == 1, "many broadcasts", word, "delivered %s %d times instead of once, when it arrived after about %d later broadcasts.", times, largecase.Size)
 		}
 	}
 }
@@ -114,8 +125,8 @@ func (c conversation) replay(word Data) {
 	c.Tell(Ready(word), c.Others...)
 	c.listen(due)
 	times := len(c.told[Delivered(word)])
-	c.require(times == 1, "many instances", "has delivered %s %d times instead of once. Its Ready messages arrived again after %d later broadcasts.", sim.Show(word), times, largecase.Size)
-	c.require(len(c.told[Echo(word)]) == 0 || len(c.told[Echo(other)]) == 0, "many instances", "has echoed both %s and, after %d later broadcasts, %s.", sim.Show(word), largecase.Size, sim.Show(other))
+	c.require(times == 1, "many instances", word, "delivered %s %d times instead of once, when its Ready messages arrived again after %d later broadcasts.", times, largecase.Size)
+	c.require(len(c.told[Echo(word)]) == 0 || len(c.told[Echo(other)]) == 0, "many instances", word, "echoed both %s and, after %d later broadcasts, %q.", largecase.Size, other.Value)
 }
 
 // bracha mixes two broadcasts of a traitor. Traitors repeat and change their votes.
@@ -138,7 +149,7 @@ func (c conversation) bracha() {
 	if c.Rand.Bool(0.5) { // the readies come last
 		slices.SortStableFunc(script, func(a, b ballot) int { return a.kind/2 - b.kind/2 })
 	}
-	voted, votes := map[ballot]bool{}, map[any]int{}
+	voted, votes, cast := map[ballot]bool{}, map[any]int{}, map[any]sim.Group{}
 	for _, b := range script {
 		word := Data{Origin: origin, Number: uint64(b.number), Value: values[0]}
 		if slices.Contains(c.Others[:f], b.from) {
@@ -149,38 +160,47 @@ func (c conversation) bracha() {
 			voted[b] = true
 			votes[message]++
 		}
+		vote := message
+		if b.kind == 0 && b.from == origin {
+			vote = Echo(word) // as in the lesson, the origin's Data may count as its Echo
+		}
+		if !slices.Contains(cast[vote], b.from) {
+			cast[vote] = append(cast[vote], b.from)
+		}
 		c.Tell(message, b.from)
 		c.listen(10 * ms)
 		other := word
 		other.Value = values[1-slices.Index(values, word.Value)]
-		c.supports(word, other, votes)
-		c.supports(other, word, votes)
+		c.supports(word, other, votes, cast)
+		c.supports(other, word, votes, cast)
 	}
 	if c.large() {
 		c.replay(Data{Origin: origin, Number: 3, Value: truth})
 	}
 }
 
-// supports compares what the node has said for a word with the votes that it has
-// heard. A node that is ready may echo that value, as in Bracha's paper, and one
-// that has delivered need not echo.
-func (c conversation) supports(word, other Data, votes map[any]int) {
-	f, show := len(c.Others)/3, sim.Show(word)
+// supports compares what the node has said for a word with the votes that it has heard. It
+// must count each sender's first vote, and may count all that were cast. A node that is ready
+// may echo that value, as in Bracha's paper, and one that has delivered need not echo.
+func (c conversation) supports(word, other Data, first map[any]int, cast map[any]sim.Group) {
+	f, times := len(c.Others)/3, len(c.told[Delivered(word)])
 	own := func(message any) int { return min(1, len(c.told[message])) }
-	echoes, readies := votes[Echo(word)]+own(Echo(word)), votes[Ready(word)]
-	ready, times := echoes > 2*f || readies > f, len(c.told[Delivered(word)])
-	c.require(own(Echo(word)) == 0 || own(Echo(other)) == 0 && (votes[word] > 0 || ready), "rule", "has echoed %s, but must echo only one value: the first that the origin sent.", show)
-	c.require(votes[word] == 0 || c.reached(Echo(word)) || times+own(Delivered(other))+own(Echo(other)) > 0, "rule", "has not echoed %s to all other nodes.", show)
-	const after = " %s after %d valid echoes and %d valid readies; f is %d."
-	c.require(ready || own(Ready(word)) == 0, "rule", "is ready for"+after, show, echoes, readies, f)
+	echoes, readies := first[Echo(word)]+own(Echo(word)), first[Ready(word)]
+	allEchoes, allReadies := len(cast[Echo(word)])+own(Echo(word)), len(cast[Ready(word)])
+	mustBeReady, mayBeReady := echoes > 2*f || readies > f, allEchoes > 2*f || allReadies > f
+	c.require(own(Echo(word)) == 0 || own(Echo(other)) == 0, "rule", word, "echoed both %s and %q.", other.Value)
+	c.require(own(Echo(word)) == 0 || first[word] > 0 || mayBeReady, "rule", word, "echoed %s, which is not the first value that came from the origin itself.")
+	c.require(first[word] == 0 || c.reached(Echo(word)) || times+own(Delivered(other))+own(Echo(other)) > 0, "rule", word, "did not echo %s to all other processes.")
+	const votes = " Senders of Echo: %d. Senders of Ready: %d. Here f is %d."
+	c.require(mayBeReady || own(Ready(word)) == 0, "rule", word, "sent Ready for %s too early."+votes, echoes, readies, f)
 	kind := "some"
 	if times > 0 {
 		kind = "unconfirmed"
 	} else if readies <= f {
 		kind = "rule"
 	}
-	c.require(!ready || c.reached(Ready(word)), kind, "has not sent every other node a Ready for"+after, show, echoes, readies, f)
-	readies += own(Ready(word))
-	c.require(times == 0 || readies > 2*f, "few", "has delivered"+after, show, echoes, readies, f)
-	c.require(times == 1 || readies <= 2*f, "rule", "has output Delivered %d times for"+after, times, show, echoes, readies, f)
+	c.require(!mustBeReady || c.reached(Ready(word)), kind, word, "had enough votes for %s, but did not send Ready to everybody."+votes, echoes, readies, f)
+	readies, allReadies = readies+own(Ready(word)), allReadies+own(Ready(word))
+	c.require(times == 0 || allReadies > 2*f, "few", word, "delivered %s too early. Expected senders of Ready: %d. Yours: %d.", 2*f+1, allReadies)
+	c.require(times == 1 || times == 0 && readies <= 2*f, "rule", word, "delivered %s %d times instead of once."+votes, times, echoes, readies, f)
 }

@@ -31,7 +31,7 @@ func (c *company) betrayed(traitor func() sim.Node, all bool) *play.Problem {
 		case Ready:
 			confirmed = true
 		default: // the traitors could not forge a node's own message types
-			c.Fail(e.At, "foreign", "%s sent a message that is not a Data, an Echo or a Ready.", c.name(e.Node))
+			c.Report(play.Wrong(e.At, "foreign", "%s sent a message that is not a Data, an Echo or a Ready.", c.name(e.Node)).Blame(e.Node, e.Step))
 		}
 	}
 	c.judge(all)
@@ -54,8 +54,9 @@ func (c *company) perform(correct, faulty string) {
 
 // delivery is what a process delivered, and when; or what it said.
 type delivery struct {
-	at time.Duration
-	by sim.ID
+	at   time.Duration
+	by   sim.ID
+	step uint64
 	Data
 }
 
@@ -67,7 +68,7 @@ func (c *company) said() (list []delivery) {
 	count := map[sim.ID]uint64{}
 	for _, r := range c.Config.Requests {
 		if count[r.To]++; slices.Contains(c.correct, r.To) {
-			list = append(list, delivery{r.At, r.To, Data{Origin: r.To, Number: count[r.To], Value: r.Message.(Say).Value}})
+			list = append(list, delivery{r.At, r.To, play.LastStep, Data{Origin: r.To, Number: count[r.To], Value: r.Message.(Say).Value}})
 		}
 	}
 	return list
@@ -79,7 +80,7 @@ func (c *company) judge(all bool) {
 	said, got := c.said(), []delivery(nil)
 	for out, word := range play.Outputs[Delivered](c.Stage) {
 		if slices.Contains(c.correct, out.Node) {
-			got = append(got, delivery{out.At, out.Node, Data(word)})
+			got = append(got, delivery{out.At, out.Node, out.Step, Data(word)})
 		}
 	}
 	for i, d := range got {
@@ -88,14 +89,15 @@ func (c *company) judge(all bool) {
 		}
 		what := fmt.Sprintf("broadcast %d of %s", d.Number, c.name(d.Origin))
 		if slices.Contains(c.correct, d.Origin) && !slices.ContainsFunc(said, func(e delivery) bool { return e.Data == d.Data }) {
-			c.Fail(d.at, "invented", "%s delivered %q as %s, who never broadcast that.", c.name(d.by), d.Value, what)
+			c.Report(play.Wrong(d.at, "invented", "%s delivered %q as %s, who never broadcast that.", c.name(d.by), d.Value, what).Blame(c.firstToSay(d)))
 		}
 		for _, e := range got[:i] {
 			if d.same(e) && e.by == d.by {
-				c.Fail(d.at, "twice", "%s delivered %s twice.", c.name(d.by), what)
+				c.Report(play.Wrong(d.at, "twice", "%s delivered %s twice.", c.name(d.by), what).Blame(d.by, d.step))
 			}
 			if d.same(e) && e.Value != d.Value {
-				c.Fail(d.at, "split", "for %s, %s delivered %q and %s delivered %q, although both are correct processes.", what, c.name(e.by), e.Value, c.name(d.by), d.Value)
+				c.Report(play.Wrong(d.at, "split", "%s delivered %q and %s delivered %q as %s, although both are correct processes.",
+					c.name(e.by), e.Value, c.name(d.by), d.Value, what).Blame(c.firstUnjustified(d)))
 			}
 		}
 	}
@@ -114,9 +116,10 @@ func (c *company) judge(all bool) {
 			} else if i < len(said) {
 				kind = fmt.Sprintf("word %d", 1+i)
 			}
-			c.Fail(d.at+due, kind, "%s has not delivered broadcast %d of %s (%q).", c.name(id), d.Number, c.name(d.Origin), d.Value)
+			c.Report(c.undelivered(d, id, kind))
+			return
 		}
 	}
 }
 
-func (c *company) name(id sim.ID) string { return c.Config.Names[id] }
+func (c *company) name(id sim.ID) string { return c.Trace().Name(id) }

@@ -33,7 +33,7 @@ func Agreement(w *sim.World) error {
 		if by == liar {
 			return "", nil
 		}
-		return fmt.Sprintf("broadcast %d of n%d", d.Number, d.Origin), d.Value
+		return fmt.Sprintf("broadcast %d of %s", d.Number, exercise.NameOf(w, d.Origin)), d.Value
 	})(w)
 }
 

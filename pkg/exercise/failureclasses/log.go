@@ -55,12 +55,13 @@ func classify(classes ...Class) func(exercise.Submission, uint64, bool) exercise
 
 		verdicts := exercise.Call[[]Class](s, "Classify", l)
 		if len(verdicts) != l.Processes {
-			return exercise.Outcome{Symptom: "length", Message: fmt.Sprintf("there are %d processes, but Classify returned %d verdicts.", l.Processes, len(verdicts))}
+			return exercise.Outcome{Symptom: "length", Message: fmt.Sprintf("Classify does not return one verdict per process. Expected verdicts: %d. Yours: %d.", l.Processes, len(verdicts))}
 		}
 		for id, verdict := range verdicts {
 			if verdict != truth[id] {
 				return exercise.Outcome{Symptom: symptom(truth[id], verdict),
-					Message: fmt.Sprintf("process %d is %s, but your verdict is %q. The log has %d rounds and %d processes, and this process sent (value to receiver): %s.", id, truth[id], verdict, l.Rounds, l.Processes, l.of(id))}
+					Message: fmt.Sprintf("Classify is wrong about a process that sent, round by round, %s. Expected: %q. Yours: %q.",
+						l.of(id, truth[id] == Byzantine || verdict == Byzantine), truth[id], verdict)}
 			}
 		}
 		return exercise.Outcome{Passed: true}
@@ -153,22 +154,21 @@ func thin(r *sim.Rand, sent []Sent, a, b Sent) []Sent {
 	})
 }
 
-// of is what a process sent, round by round: "round 1: 4 to 0, 4 to 2".
-func (l *Log) of(id int) string {
-	rounds := make([]string, l.Rounds)
-	for i := range rounds {
-		var row []string
-		for to := range l.Processes {
-			for _, m := range l.Sent {
-				if m.Round == i+1 && m.From == id && m.To == to {
-					row = append(row, fmt.Sprintf("%d to %d", m.Value, to))
-				}
-			}
+// of describes what a process sent in each round: either its different values, or how many messages.
+func (l *Log) of(id int, byValue bool) string {
+	rounds := make([][]int, l.Rounds)
+	for _, m := range l.Sent {
+		if m.From == id {
+			rounds[m.Round-1] = append(rounds[m.Round-1], m.Value)
 		}
-		if row == nil {
-			row = []string{"nothing"}
-		}
-		rounds[i] = fmt.Sprintf("round %d: %s", i+1, strings.Join(row, ", "))
 	}
-	return strings.Join(rounds, "; ")
+	var counts, values []string
+	for _, sent := range rounds {
+		slices.Sort(sent)
+		counts, values = append(counts, fmt.Sprint(len(sent))), append(values, fmt.Sprint(slices.Compact(sent)))
+	}
+	if byValue {
+		return "the values " + strings.Join(values, ", ")
+	}
+	return fmt.Sprintf("%s messages to its %d peers", strings.Join(counts, ", "), l.Processes-1)
 }
