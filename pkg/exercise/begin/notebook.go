@@ -37,6 +37,8 @@ func (f filled) cell(i int, head []string, text string) *notebook.Cell {
 	switch head[0] {
 	case "markdown":
 		c.Type = notebook.Markdown
+	case "cluster":
+		c.Metadata["jupyter"] = map[string]any{"source_hidden": true}
 	case "solution":
 		c.ID = head[1]
 		c.SetGrading(&notebook.Grading{SchemaVersion: 3, GradeID: head[1], Solution: true})
