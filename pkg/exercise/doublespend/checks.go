@@ -23,8 +23,8 @@ var (
 var checks = []exercise.Check{
 	chase.Check(answers, "chase", 25, "CatchUp returns the probability that an attacker ever catches up from the given number of blocks behind."),
 	attack.Check(answers, "attack", 35, "Chance returns the probability of a double spend, to six digits."),
-	depth.Check(answers, "depth", 25, "Depth returns the smallest depth at which the probability of a double spend is at most the risk."),
-	{Name: "half", Points: 15, Expect: "An attacker with at least half of the hash rate always wins, so no depth is enough.", Runs: 10, Run: half},
+	depth.Check(answers, "depth", 25, "Depth returns the fewest confirmations at which the probability of a double spend is at most the risk."),
+	{Name: "half", Points: 15, Expect: "An attacker with at least half of the hash rate always wins, so no number of confirmations is enough.", Runs: 10, Run: half},
 }
 
 // share is a share of all power in thousandths, often close to 0 or to a half.
@@ -64,11 +64,11 @@ func half(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 		in   any
 	}{{"CatchUp", Chase{q, behind}}, {"CatchUp", Chase{q, -behind % 4}}, {"Chance", Attack{q, behind}}, {"Chance", Attack{q, behind % 2}}} {
 		if got := exercise.Call[float64](s, f.name, f.in); !near(got, 1) {
-			return exercise.Outcome{Symptom: "half", Message: fmt.Sprintf("%s(%+v) returned %v, but such an attacker wins with probability 1.", f.name, f.in, got)}
+			return exercise.Outcome{Symptom: "half", Message: fmt.Sprintf("%s is wrong for %+v, an attacker with at least half of the hash rate. Expected: 1. Yours: %.7g.", f.name, f.in, got)}
 		}
 	}
 	if got := exercise.Call[int](s, "Depth", Sale{q, risk}); got != Never {
-		return exercise.Outcome{Symptom: "never", Message: fmt.Sprintf("no depth is enough against an attacker whose share of the hash rate is %g, but Depth returned %d.", q, got)}
+		return exercise.Outcome{Symptom: "never", Message: fmt.Sprintf("Depth is wrong for an attacker whose Share is %g. Expected: doublespend.Never. Yours: %d.", q, got)}
 	}
 	return exercise.Outcome{Passed: true}
 }

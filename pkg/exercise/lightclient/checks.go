@@ -69,7 +69,7 @@ func work(s *session) {
 	s.adopts(s.spend(nil, units, 3, false), "first", "its first chain")
 	for round := range 4 {
 		describe := func(b branch, rivalUnits int) string {
-			return fmt.Sprintf("a branch with %d blocks and work %d after the fork, where its own chain has %d blocks and work %d",
+			return fmt.Sprintf("a branch of length %d and work %d, when its own had length %d and work %d since the fork",
 				len(b)-len(trunk), rivalUnits<<MinDifficulty, len(s.best)-len(trunk), units<<MinDifficulty)
 		}
 		for _, c := range []struct {
@@ -99,7 +99,7 @@ func nearTheTip(s *session) {
 			s.adopts(s.grow(fork, depth), "extension", "an extension of its chain")
 			rival := s.grow(fork, length-1)
 			header := rival.next(MinDifficulty+2, s.fresh(1)...)
-			event := fmt.Sprintf("a branch with more work, which replaces the last %d of its blocks with %d others", depth, length)
+			event := fmt.Sprintf("a branch of length %d that has more work than its own, of length %d since the fork", length, depth)
 			if depth == 1 && length == 1 {
 				event = "a chain in which a header with more work replaces its tip"
 			}

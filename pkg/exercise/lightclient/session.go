@@ -2,6 +2,7 @@ package lightclient
 
 import (
 	"fmt"
+	"reflect"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
@@ -80,26 +81,43 @@ func (s *session) expect(want any, symptom, event string) {
 	if s.Failed() || want == nil && len(got) == 0 || want != nil && len(got) == 1 && got[0] == want {
 		return
 	}
-	did, should := "output nothing", "ignore it"
-	if len(got) > 0 {
-		did = "output " + sim.Show(got[0])
-	}
 	if right, ok := want.(Answer); ok && len(got) > 0 {
 		if answer, ok := got[0].(Answer); ok && right.Confirmations > 0 && answer.Confirmations > 0 {
 			symptom = "miscounted"
 		}
 	}
 	if len(got) > 1 {
-		did, symptom = fmt.Sprintf("%s and %d more", did, len(got)-1), "several outputs"
-	}
-	if want != nil {
-		should = "output " + sim.Show(want)
-		if len(got) == 0 {
-			symptom += ": silent"
-		}
+		symptom = "several outputs"
+	} else if len(got) == 0 {
+		symptom += ": silent"
 	}
 	s.explain(want)
-	s.Fail(s.Now(), symptom, "the client received %s. It should %s, but it %s.", event, should, did)
+	s.Report(play.Wrong(s.Now(), symptom, "the client %s", describe(want, got, event)).Blame(s.Me, play.LastStep))
+}
+
+// describe says what the client did about an event, when it should have output want.
+func describe(want any, got []any, event string) string {
+	if len(got) == 0 {
+		return fmt.Sprintf("output no %s for %s.", reflect.TypeOf(want).Name(), event)
+	}
+	if len(got) > 1 {
+		return fmt.Sprintf("output %d values for %s.", len(got), event)
+	}
+	switch yours := got[0].(type) {
+	case Tip:
+		if want == nil {
+			return fmt.Sprintf("output a Tip for %s. Expected: no output.", event)
+		}
+	case Answer:
+		if right, ok := want.(Answer); ok {
+			return fmt.Sprintf("gave the wrong Answer for %s. Expected confirmations: %d. Yours: %d.", event, right.Confirmations, yours.Confirmations)
+		}
+	}
+	expected := "no output"
+	if want != nil {
+		expected = sim.Show(want)
+	}
+	return fmt.Sprintf("gave the wrong output for %s. Expected: %s. Yours: %s.", event, expected, sim.Show(got[0]))
 }
 
 // adopts sends a chain that the client must adopt.
@@ -136,7 +154,7 @@ func (s *session) proves(proofs ...Proof) {
 	for _, p := range proofs {
 		s.send(p)
 	}
-	s.expect(nil, "answers a proof", "a Proof, which needs no output")
+	s.expect(nil, "answers a proof", "a Proof")
 }
 
 // answers asks about a payment. The situation is a clause that describes the payment.
@@ -145,7 +163,7 @@ func (s *session) answers(p Payment, confirmations int, symptom, situation strin
 		return
 	}
 	s.Request(s.Me, Ask{p})
-	s.expect(Answer{confirmations}, symptom, "an Ask for a payment "+situation)
+	s.expect(Answer{confirmations}, symptom, "a payment "+situation)
 }
 
 // confirms asks about a payment that has been proved to be in the block with this index in the best chain.

@@ -11,10 +11,13 @@ import (
 const (
 	ms     = time.Millisecond
 	miners = 6
+	width  = 3 // of their grid
 	hop    = 400 * ms
 	begin  = time.Second
 	rest   = 6 * time.Second // time for the last block to reach all miners
 )
+
+var names = []string{"M1", "M2", "M3", "M4", "M5", "M6"}
 
 // task is what happens in a run.
 type task struct {
@@ -28,7 +31,7 @@ type task struct {
 
 var repertoire = play.Repertoire{
 	Config: sim.Config{
-		Nodes: miners, Graph: sim.Graph{Kind: sim.Grid, Size: 3},
+		Nodes: miners, Names: names, Graph: sim.Graph{Kind: sim.Grid, Size: width},
 		Link: sim.Link{Latency: sim.Uniform(hop/2, hop)}, Budget: sim.Budget{Events: 100_000},
 	},
 	Runs: 12,
@@ -38,9 +41,9 @@ var repertoire = play.Repertoire{
 		{Name: "forks", Points: 20, Play: task{blocks: 25, gap: 1200 * ms}.play,
 			Expect: "If blocks spread slowly, miners switch only to longer chains, and all end up with the longest."},
 		{Name: "loss", Points: 20, Play: task{blocks: 25, gap: 2500 * ms, trouble: .3}.play,
-			Expect: "The same holds when blocks are lost, or arrive before their parents."},
+			Expect: "All miners end up with the longest chain, even if blocks are lost, or arrive before their parents."},
 		{Name: "partition", Points: 15, Play: task{blocks: 24, gap: 2 * time.Second, cut: 48 * time.Second}.play,
-			Expect: "The same holds after a partition in which both sides have found many blocks."},
+			Expect: "All miners end up with the longest chain after a partition in which both sides have found many blocks."},
 		{Name: "payments", Points: 25, Play: task{blocks: 30, gap: 1200 * ms, payments: 25}.play,
 			Expect: "Eventually, every payment is in the chain exactly once."},
 	},
@@ -84,10 +87,17 @@ func (t task) play(s *play.Stage) *play.Problem {
 	return t.judgeChains(s)
 }
 
+// These sentences serve both the runs of all miners and the conversations with one.
+const (
+	notLonger = "%s output block %d as its new tip, although that chain is not longer. Height before: %d. Now: %d."
+	stayed    = "%s stayed on a shorter chain, although it had block %d and all its ancestors. Expected height: %d. Yours: %d."
+)
+
 // placed is a block that was the end of some miner's chain, and the length of that chain.
 type placed struct {
 	Block
 	height int
+	origin sim.Out // the first output of the block, by the miner that found it
 }
 
 // judgeChains follows every miner's chain from end to end.
@@ -100,7 +110,7 @@ func (t task) judgeChains(s *play.Stage) *play.Problem {
 				b, ok := out.Value.(Block)
 				return ok && b.ID == f.ID && out.Node == r.To
 			}) {
-				return play.Wrong(r.At, "silent", "miner %d has found block %d, but does not output it as the tip of its chain.", r.To, f.ID)
+				return play.Wrong(r.At, "silent", "%s found block %d, but did not output it as its tip.", names[r.To], f.ID).Blame(r.To, play.LastStep)
 			}
 		}
 	}
@@ -114,13 +124,16 @@ func (t task) judgeChains(s *play.Stage) *play.Problem {
 		parent, isPlaced := blocks[b.Parent]
 		old, seen := blocks[b.ID]
 		if !isFound || !isPlaced || at > out.At || seen && !same(b, old.Block) {
-			return play.Wrong(out.At, "invented", "miner %d says that its chain ends with %+v, which no miner has created.", out.Node, b)
+			return play.Wrong(out.At, "invented", "%s output a block %d with the parent %d, which is not a block that any miner found.",
+				names[out.Node], b.ID, b.Parent).Blame(out.Node, out.Step)
 		}
-		end, next := ends[out.Node], placed{b, parent.height + 1}
+		end, next := ends[out.Node], placed{b, parent.height + 1, out}
+		if seen {
+			next = old
+		}
 		if next.height <= end.height {
 			explain(s, out.Node, end.ID, next.ID)
-			return play.Wrong(out.At, "not longer", "miner %d switches from a chain of %d blocks (tip %d) to a chain of %d blocks (tip %d).",
-				out.Node, end.height, end.ID, next.height, b.ID)
+			return play.Wrong(out.At, "not longer", notLonger, names[out.Node], b.ID, end.height, next.height).Blame(out.Node, out.Step)
 		}
 		blocks[b.ID], ends[out.Node] = next, next
 	}
@@ -138,65 +151,68 @@ func (t task) judgeEnds(s *play.Stage, found int, blocks map[int]placed, ends [m
 		for next.height > end.height+1 {
 			next = blocks[next.Parent]
 		}
-		if at, ok := complete(s, sim.ID(id), next, blocks); ok {
-			explain(s, sim.ID(id), next.ID, end.ID)
-			return play.Wrong(at, "behind", "miner %d has block %d and all its ancestors, but does not switch to that chain of %d blocks. Its own chain has only %d blocks (tip %d).",
-				id, next.ID, next.height, end.height, end.ID)
+		if e, ok := complete(s, sim.ID(id), next, blocks); ok {
+			explain(s, e.Node, next.ID, end.ID)
+			return play.Wrong(e.At, "behind", stayed, names[id], next.ID, next.height, end.height).Blame(e.Node, e.Step)
 		}
-		explain(s, sim.ID(id), longest.ID, end.ID)
-		return play.Wrong(last, "behind", "the longest chain has %d blocks (tip %d), but miner %d is still on a chain of %d blocks (tip %d).",
-			longest.height, longest.ID, id, end.height, end.ID)
+	}
+	if slices.ContainsFunc(ends[:], func(end placed) bool { return end.height < longest.height }) {
+		return whyBehind(s, blocks, ends, longest)
 	}
 	if t.steady && longest.height < found {
-		return play.Wrong(last, "beside", "%d blocks were found one after the other, but the longest chain has only %d.", found, longest.height)
+		return play.Wrong(last, "beside", "the chain forked, although each block had time to reach every miner. Expected height: %d. Yours: %d.",
+			found, longest.height).Blame(firstFork(s))
 	}
-	return t.judgePayments(last, blocks, longest)
+	return t.judgePayments(s, blocks, longest)
 }
 
-// complete returns the time at which a miner had received all blocks of a chain, or
+// complete returns the event in which a miner had received all blocks of a chain, or
 // false if it never did.
-func complete(s *play.Stage, miner sim.ID, end placed, blocks map[int]placed) (at time.Duration, ok bool) {
-	got := map[int]time.Duration{}
-	for _, e := range s.Events() {
-		id := 0
-		switch m := e.Value.(type) {
-		case Block:
-			id = m.ID
-		case Found:
-			id = m.ID
-		}
-		if _, known := got[id]; e.Kind == sim.EventDeliver && e.Node == miner && !known {
-			got[id] = e.At
-		}
-	}
+func complete(s *play.Stage, miner sim.ID, end placed, blocks map[int]placed) (last sim.Event, ok bool) {
+	got := arrivals(s, miner)
 	for b := end; b.height > 0; b = blocks[b.Parent] {
-		when, ok := got[b.ID]
+		e, ok := got[b.ID]
 		if !ok {
-			return 0, false
+			return last, false
 		}
-		at = max(at, when)
+		if e.Step > last.Step {
+			last = e
+		}
 	}
-	return at, true
+	return last, true
 }
 
-// judgePayments counts the payments in the chain with that end.
-func (t task) judgePayments(last time.Duration, blocks map[int]placed, end placed) *play.Problem {
-	var paid []int
+// paidIn returns the payments in the chain with that end.
+func paidIn(blocks map[int]placed, end placed) (paid []int) {
 	for b := end; b.height > 0; b = blocks[b.Parent] {
 		paid = append(paid, b.Payments...)
 	}
-	slices.Sort(paid)
+	return paid
+}
+
+// judgePayments expects each payment once in the chain with that end.
+func (t task) judgePayments(s *play.Stage, blocks map[int]placed, end placed) *play.Problem {
+	paid := paidIn(blocks, end)
 	for n := range t.payments {
 		if !slices.Contains(paid, 9000+n) {
 			symptom := "lost"
 			if len(paid) == 0 {
 				symptom = "none"
 			}
-			return play.Wrong(last, symptom, "payment %d is not in the chain.", 9000+n)
+			return whyUnpaid(s, blocks, 9000+n, symptom)
 		}
 	}
-	if len(paid) > t.payments {
-		return play.Wrong(last, "twice", "%d payments were made, but %d are in the chain: %v.", t.payments, len(paid), paid)
+	var oldest *play.Problem
+	for b := end; b.height > 0 && len(paid) > t.payments; b = blocks[b.Parent] {
+		by, before := b.origin, paidIn(blocks, blocks[b.Parent])
+		for _, p := range b.Payments {
+			if slices.Contains(before, p) {
+				oldest = play.Wrong(by.At, "twice", "%s put payment %d into its chain a second time, in block %d.", names[by.Node], p, b.ID).Blame(by.Node, by.Step)
+			} else if p < 9000 || p >= 9000+t.payments {
+				oldest = play.Wrong(by.At, "twice", "%s put payment %d into block %d, although nobody made that payment.", names[by.Node], p, b.ID).Blame(by.Node, by.Step)
+			}
+			before = append(before, p)
+		}
 	}
-	return nil
+	return oldest
 }

@@ -12,9 +12,9 @@ import (
 // pause is the time between two steps, in which a miner may also act by a timer.
 const pause = 3 * time.Second
 
-var neighbours = []sim.ID{0, 2, 4} // of miner 1
+var neighbours = []sim.ID{0, 2, 4} // of M2, which is process 1
 
-// conversation is a run in which miner 1 is the student's, and its neighbours are
+// conversation is a run in which M2 is the student's, and its neighbours are
 // actors. No other miner makes up for what it leaves undone.
 type conversation struct {
 	*play.Stage
@@ -49,7 +49,7 @@ func (t task) converse(s *play.Stage) *play.Problem {
 			case 0:
 				c.tell(old)
 			case 1:
-				if t.trouble > 0 { // step 3 teaches Want
+				if t.trouble > 0 { // step 2 teaches Want
 					c.want(old)
 				}
 			case 2:
@@ -147,17 +147,18 @@ func (c *conversation) tell(id int) {
 	sent := c.judgeStep(id, from)
 	asked := func(to sim.ID) bool { return c.has[to][c.gap(id)] && includes(sent[to], Want{c.gap(id)}) }
 	if fresh && c.gap(id) != 0 && !slices.ContainsFunc(neighbours, asked) {
-		c.Fail(c.at, "behind", "miner 1 received block %d from miner %d, but does not ask for block %d, an ancestor that it lacks. An earlier Want may have been lost.", id, from, c.gap(id))
+		c.fail(c.at, c.arrival(id), "behind", "M2 received block %d from %s, but did not ask for its missing ancestor %d. An earlier Want may have been lost.", id, names[from], c.gap(id))
 	}
 }
 
-// want asks twice, as if the first answer were lost.
+// want asks twice, as if the first answer were lost. Nobody needs a block of a losing branch.
 func (c *conversation) want(id int) {
+	isInChain := slices.ContainsFunc(c.chains[c.end], func(b Block) bool { return b.ID == id })
 	from := neighbours[c.Rand.IntN(3)]
 	for range 2 {
 		c.Say(from, 1, Want{id})
-		if sent := c.judgeStep(0, from); c.wants && c.gap(id) == 0 && !includes(sent[from], c.chains[id][0]) {
-			c.Fail(c.at, "unanswered", "miner %d asked for block %d. Miner 1 has it, but does not send it.", from, id)
+		if sent := c.judgeStep(0, from); c.wants && isInChain && !includes(sent[from], c.chains[id][0]) {
+			c.fail(c.at, play.LastStep, "unanswered", "M2 has block %d in its chain, but did not send it when %s asked for it.", id, names[from])
 		}
 	}
 }
@@ -175,13 +176,13 @@ func (c *conversation) find() {
 	c.chains[id] = append([]Block{{id, c.end, made.Payments}}, c.chains[c.end]...)
 	switch paid := slices.Sorted(slices.Values(c.paid(id))); {
 	case made.ID != id:
-		c.Fail(c.Now(), "silent", "miner 1 has found block %d, but does not output it as the tip of its chain.", id)
+		c.fail(c.Now(), c.arrival(id), "silent", "M2 found block %d, but did not output it as its tip.", id)
 	case made.Parent != c.end:
-		c.Fail(c.Now(), "beside", "the chain of miner 1 ends with block %d, but its new block %+v has a different parent.", c.end, made)
+		c.fail(c.Now(), c.arrival(id), "beside", "M2 did not build its new block %d on its tip. Expected Parent: %d. Yours: %d.", id, c.end, made.Parent)
 	case len(slices.Compact(paid)) < len(paid):
-		c.Fail(c.Now(), "twice", "miner 1 creates %+v, and now a payment is in its chain twice.", made)
+		c.fail(c.Now(), c.arrival(id), "twice", "M2 put a payment into its chain a second time, in block %d.", id)
 	case len(c.unpaid(id)) > 0:
-		c.Fail(c.Now(), "lost", "miner 1 creates %+v. The payments %v are missing from its chain, although it had received them, either directly or in blocks that it has since abandoned.", made, c.unpaid(id))
+		c.fail(c.Now(), c.arrival(id), "lost", "M2 left payment %d out of its new block %d, although it had seen that payment and its chain lacked it.", c.unpaid(id)[0], id)
 	}
 	c.judgeStep(id, sim.Outside)
 	if c.payments > 0 {
@@ -199,32 +200,27 @@ func (c *conversation) note(id int) {
 
 // judgeStep judges what the miner does about a block (0: none), and returns what it
 // has sent to each neighbour.
-func (c *conversation) judgeStep(id int, from sim.ID) (sent [miners][]any) {
-	c.note(id)
+func (c *conversation) judgeStep(latest int, from sim.ID) (sent [miners][]any) {
+	c.note(latest)
 	clear(c.repeated)
 	c.at = c.Now() + 5*ms
 	c.Run(pause)
-	var cause sim.Event
 	for _, e := range c.News() {
-		if e.Node == 1 && e.Kind == sim.EventDeliver {
-			cause = e
-		} else if e.Node == 1 && e.Kind == sim.EventSend {
+		if e.Node == 1 && e.Kind == sim.EventSend {
 			sent[e.Peer] = append(sent[e.Peer], e.Value)
 		}
 		switch b, ok := e.Value.(Block); {
 		case !ok || e.Node != 1 || e.Kind != sim.EventSend && e.Kind != sim.EventOutput:
 		case c.chains[b.ID] == nil || !same(b, c.chains[b.ID][0]):
-			c.Fail(e.At, "empty", "miner 1 sends or outputs %+v, but has never had such a block.", b)
-		case c.gap(b.ID) != 0 && (cause.Value != Want{b.ID}):
-			c.Fail(e.At, "early", "miner 1 forwards or outputs block %d, but does not have its ancestor %d yet.", b.ID, c.gap(b.ID))
+			c.fail(e.At, e.Step, "empty", "M2 announced a block %d with the parent %d, but has never had such a block.", b.ID, b.Parent)
+		case c.gap(b.ID) != 0 && e.Kind == sim.EventOutput:
+			c.fail(e.At, e.Step, "early", "M2 output block %d as its tip, although it lacked the ancestor %d.", b.ID, c.gap(b.ID))
 		case e.Kind == sim.EventOutput:
 			if len(c.chains[b.ID]) <= len(c.chains[c.end]) && !c.Failed() {
 				explain(c.Stage, 1, c.end, b.ID)
-				c.Fail(e.At, "not longer", "miner 1 switches its tip from block %d to block %d, although the new chain is not longer.", c.end, b.ID)
+				c.fail(e.At, e.Step, "not longer", notLonger, names[1], b.ID, c.height(), len(c.chains[b.ID]))
 			}
 			c.end, c.due = b.ID, append(c.unpaid(b.ID), c.paid(b.ID)...)
-		case c.steady && e.Step == cause.Step && e.Peer == cause.Peer && same(b, cause.Value):
-			c.Fail(e.At, "back", "miner 1 sends block %d back to miner %d, from which it came.", b.ID, e.Peer)
 		}
 	}
 	unplaced := c.unplaced
@@ -236,11 +232,11 @@ func (c *conversation) judgeStep(id int, from sim.ID) (sent [miners][]any) {
 		}
 		if len(c.chains[id]) > len(c.chains[c.end]) && !c.Failed() {
 			explain(c.Stage, 1, id, c.end)
-			c.Fail(c.at, "behind", "miner 1 has block %d and all its ancestors, but stays on the shorter chain that ends with block %d.", id, c.end)
+			c.fail(c.at, c.arrival(latest), "behind", stayed, names[1], id, len(c.chains[id]), c.height())
 		}
 		for _, to := range neighbours {
-			if to != from && !c.has[to][id] && !includes(sent[to], c.chains[id][0]) {
-				c.Fail(c.at, "kept", "miner 1 now has block %d and all its ancestors, but does not forward it to miner %d.", id, to)
+			if id == c.end && to != from && !c.has[to][id] && !includes(sent[to], c.chains[id][0]) {
+				c.fail(c.at, c.arrival(latest), "kept", "M2 made block %d its tip, but did not send it to its neighbour %s.", id, names[to])
 			}
 		}
 	}

@@ -34,7 +34,7 @@ func withAllFollowing(c exercise.Check) exercise.Check {
 		o := run(s, seed, record)
 		if o.Passed && seed%5 == 0 {
 			if got := exercise.Call[float64](s, "Threshold", Crowd{1}); !within(.07)(got, 0) {
-				return exercise.Outcome{Symptom: "all follow", Message: fmt.Sprintf("Threshold({Gamma:1}) returned %v, although a pool that wins every tie risks nothing.", got)}
+				return exercise.Outcome{Symptom: "all follow", Message: fmt.Sprintf("Threshold is wrong for a Gamma of 1, where the pool wins every tie. Expected: 0, to within 0.07. Yours: %.4g.", got)}
 			}
 		}
 		return o

@@ -7,20 +7,23 @@ import (
 
 // String describes the moment in words.
 func (m Moment) String() string {
-	who := "the pool finds a block"
+	who := "a block that the pool finds"
 	if !m.Find.Pool {
-		who = "another miner finds a block"
+		who = "a block that another miner finds"
 		if m.Race.Tie && m.Find.Follows {
-			who = "another miner finds a block on the pool's branch"
+			who = "a block that another miner finds on the pool's branch"
 		} else if m.Race.Tie {
-			who = "another miner finds a block on the others' branch"
+			who = "a block that another miner finds on the others' branch"
 		}
 	}
-	return fmt.Sprintf("with %s, %s", m.Race, who)
+	return fmt.Sprintf("%s, with %s", who, m.Race)
 }
 
 // String describes the state of the race in words.
 func (r Race) String() string {
+	if r.Tie && r.Kept != 0 {
+		return fmt.Sprintf("a tie and %d kept", r.Kept)
+	}
 	if r.Tie {
 		return "a tie"
 	}
@@ -53,5 +56,5 @@ func (g Game) String() string {
 			b.WriteByte('o')
 		}
 	}
-	return b.String()
+	return b.String() + " (P: the pool, f: a miner that follows it, o: another)"
 }
