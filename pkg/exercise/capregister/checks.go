@@ -11,9 +11,11 @@ import (
 
 const ms = time.Millisecond
 
+var names = []string{"S1", "S2", "S3", "S4", "S5"}
+
 var repertoire = play.Repertoire{
 	Config: sim.Config{
-		Nodes: Servers, Clock: sim.Clock{Offset: time.Second, OffsetUpTo: time.Second},
+		Nodes: Servers, Names: names, Clock: sim.Clock{Offset: time.Second, OffsetUpTo: time.Second},
 		Link:   sim.Link{Latency: sim.Uniform(5*ms, 15*ms)},
 		Budget: sim.Budget{Events: 200_000},
 	},
@@ -22,9 +24,9 @@ var repertoire = play.Repertoire{
 		{Name: "cp-calm", Points: 10, Play: calm, Expect: "On a network without faults, every request is answered within 0.5 s, and a read returns the latest write."},
 		{Name: "cp-order", Points: 20, Play: order, Expect: "Every request is answered, and the history is linearizable, although operations overlap and some messages take half a second."},
 		{Name: "cp-cut", Points: 15, Play: cut, Expect: "During a partition, the side with a majority answers every request within 1 s; the history of all requests is linearizable."},
-		{Name: "cp-loss", Points: 15, Play: loss, Expect: "Every request is answered, and the history is linearizable, although messages are lost and duplicated. When tested on its own, a server follows the rules of steps 1 to 4."},
+		{Name: "cp-loss", Points: 15, Play: loss, Expect: "Every request is answered, and the history is linearizable, although messages are lost and duplicated. When tested on its own, a CP server completes both phases correctly, and retransmits at least once per second."},
 		{Name: "ap-always", Points: 15, Play: always, Expect: "Every request is answered within 0.1 s, even during a partition."},
-		{Name: "ap-heal", Points: 15, Play: heal, Expect: "Two seconds after the partition heals, all servers return the same value, which some client has written. When tested on its own, a server follows the rules of steps 5 and 6."},
+		{Name: "ap-heal", Points: 15, Play: heal, Expect: "Two seconds after the partition heals, all servers return the same value, which some client has written. When tested on its own, an AP server keeps the newest version, and keeps passing it on."},
 		{Name: "ap-last", Points: 10, Play: last, Expect: "If a client has seen a value and then writes another, the new value replaces the old one. No server reverts to a value that it knows was overwritten, even if its clock is wrong."},
 	},
 }
@@ -138,9 +140,11 @@ func heal(s *play.Stage) *play.Problem {
 		ask(s, id, calm+time.Duration(id)*10*ms, false)
 	}
 	list := answered(s, "AP", atOnce, never)
-	require(s, check.Eventual(0, list, calm), list, "differ")
-	if list[len(list)-1].Output == any(0) {
-		s.Fail(s.Now(), "lost", "all servers return 0, although values were written.")
+	if !s.Failed() && !check.Eventual(0, list, calm).Passed() {
+		s.Report(diverged(s, list[len(list)-Servers:]))
+	}
+	if !s.Failed() && list[len(list)-1].Output == any(0) {
+		s.Report(play.Wrong(s.Now(), "lost", "All servers return 0, although other values were written.").Blame(lastWrite(s)))
 	}
 	return converse(s, "AP", (*conversation).ap)
 }
@@ -151,13 +155,18 @@ func last(s *play.Stage) *play.Problem {
 		ask(s, anyServer(s), time.Duration(i)*40*ms, s.Rand.Bool(0.5))
 	}
 	list := answered(s, "AP", atOnce, never)
-	require(s, check.Causal(0, list), list, "back")
+	if v := check.Causal(0, list); !s.Failed() && !v.Passed() {
+		o := list[v.Offending]
+		p := play.Wrong(o.Returned, "back", "%s answered a read with %v after it had learned of a later write.", names[o.Client], o.Output)
+		s.Report(p.Blame(o.Client, lastUpdate(s, o)))
+	}
 	heard := slices.ContainsFunc(list, func(o sim.Operation) bool {
 		write, ok := source(list, o)
 		return ok && write.Client != o.Client
 	})
 	if !heard {
-		s.Fail(s.Now(), "deaf", "no read ever returned a value that was written at another server, although there was no partition.")
+		p := play.Wrong(s.Now(), "deaf", "No server ever returned a value that was written at another one, although there was no partition.")
+		s.Report(p.Blame(lastWrite(s)))
 	}
 	return s.Problem
 }

@@ -2,6 +2,7 @@ package capregister
 
 import (
 	"cmp"
+	"fmt"
 	"slices"
 	"time"
 
@@ -18,6 +19,10 @@ type conversation struct {
 	held  Version          // the server's copy
 	known map[Version]bool // all that were written
 	op    uint64           // the latest
+
+	issued map[uint64]bool // the numbers that the server has given to writes
+	tested time.Duration   // when the message was sent whose effect is being judged
+	idle   bool            // a timer is being judged instead
 }
 
 // foreign says whether a node sends a message of its own design. Such a node might
@@ -33,15 +38,29 @@ func foreign(e sim.Event) bool {
 // converse tests one server alone, if the run so far has passed.
 func converse(s *play.Stage, role string, talk func(*conversation)) *play.Problem {
 	return s.ThenAlone(role, foreign, func(d *play.Dialogue) {
-		talk(&conversation{Dialogue: d, known: map[Version]bool{{}: true}})
+		talk(&conversation{Dialogue: d, known: map[Version]bool{{}: true}, issued: map[uint64]bool{}})
 	})
 }
 
 // require has one symptom for all rules, since the seed decides which breaks first.
 func (c *conversation) require(ok bool, format string, args ...any) {
 	if !ok {
-		c.Fail(c.Now(), "rule", "server %d "+format, append([]any{c.Me}, args...)...)
+		c.fail("rule", format, args...)
 	}
+}
+
+// fail reports a sentence about the server, and blames the event that is being judged.
+func (c *conversation) fail(symptom, format string, args ...any) {
+	step := lastTimer(c.Stage, c.Me)
+	isTested := func(e sim.Event) bool { return e.Kind == sim.EventDeliver && e.Node == c.Me && e.At >= c.tested }
+	if i := slices.IndexFunc(c.Events(), isTested); i >= 0 && !c.idle {
+		step = c.Events()[i].Step
+	}
+	c.Report(play.Wrong(c.Now(), symptom, "%s %s", names[c.Me], fmt.Sprintf(format, args...)).Blame(c.Me, step))
+}
+
+func describe(v Version) string {
+	return fmt.Sprintf("value %d (number %d by S%d)", v.Value, v.N, v.Writer+1)
 }
 
 func (c *conversation) peer() sim.ID { return c.Others[c.Rand.IntN(len(c.Others))] }
@@ -71,6 +90,12 @@ func (c *conversation) numbered(n uint64) Version {
 
 // hear delivers a message, and returns the reaction.
 func (c *conversation) hear(from sim.ID, message any) []sim.Event {
+	c.tested, c.idle = c.Now(), false
+	return c.probe(from, message)
+}
+
+// probe is hear for a message that only reads the server's copy, and so is never blamed.
+func (c *conversation) probe(from sim.ID, message any) []sim.Event {
 	if from == sim.Outside {
 		c.Request(c.Me, message)
 	} else {
@@ -107,49 +132,75 @@ func final[T any](events []sim.Event) (message T) {
 	return message
 }
 
+const notNewest = "did not keep the newest version that it has seen. Expected: %s. Yours: value %d."
+
+// uninformed returns a peer that still needs the server's version, or false. A server may skip
+// peers that have its version, or ask for theirs.
+func (c *conversation) uninformed(said []sim.Event, has map[sim.ID]Version) (sim.ID, bool) {
+	for _, id := range c.Others {
+		if id != c.held.Writer && has[id] != c.held && !slices.ContainsFunc(said, func(e sim.Event) bool {
+			_, asks := e.Value.(Ask)
+			m, _ := e.Value.(Store)
+			return e.Peer == id && (asks || m.Version == c.held)
+		}) {
+			return id, true
+		}
+	}
+	return 0, false
+}
+
+// awaitOffers calls wait until the server has offered its version to all peers, which may take
+// until two seconds after the start. The events said have happened since then.
+func (c *conversation) awaitOffers(start time.Duration, said []sim.Event, has map[sim.ID]Version, wait func() []sim.Event) {
+	for !c.Failed() {
+		id, lacks := c.uninformed(said, has)
+		if !lacks {
+			return
+		}
+		c.require(c.Now() < start+2*time.Second, "did not send its newest version, %s, to %s for two seconds.", describe(c.held), names[id])
+		said = append(said, wait()...)
+	}
+}
+
 func (c *conversation) ap() {
-	read := func() int { return final[Reply](c.hear(sim.Outside, Get{c.next()})).Value }
+	read := func() int { return final[Reply](c.probe(sim.Outside, Get{c.next()})).Value }
 	c.learnTie(read)
 	has := map[sim.ID]Version{}
-	// offered allows a server to skip peers that have its version, or to ask for theirs.
-	offered := func(said []sim.Event, when string) {
-		for _, id := range c.Others {
-			c.require(id == c.held.Writer || has[id] == c.held || slices.ContainsFunc(said, func(e sim.Event) bool {
-				_, asks := e.Value.(Ask)
-				m, _ := e.Value.(Store)
-				return e.Peer == id && (asks || m.Version == c.held)
-			}), "has not sent its version %+v to server %d %s.", c.held, id, when)
-		}
+	quiet := func() []sim.Event {
+		c.Run(500 * ms)
+		return c.Said()
 	}
 	for i := range 20 {
 		if c.Rand.Bool(0.3) {
 			put := Put{c.next(), c.Rand.IntN(3) - 1}
 			said := c.hear(sim.Outside, put)
 			c.held = Version{max(c.held.N+1, final[Store](said).Version.N), c.Me, put.Value}
-			offered(said, "after "+sim.Show(put))
+			c.awaitOffers(c.Now(), said, has, quiet)
 		} else {
 			from, v := c.peer(), c.version()
 			c.hear(from, Store{Version: v})
 			c.held, has[from] = c.latest(c.held, v), c.latest(has[from], v)
 		}
 		got := read()
-		c.require(got == c.held.Value, "answers a read with %d, although the newest version that it has seen is %+v.", got, c.held)
+		c.require(got == c.held.Value, notNewest, describe(c.held), got)
 		if i%10 == 9 {
 			c.Run(c.Between(0, 6*time.Second))
 			c.Said()
-			c.Run(500 * ms)
-			offered(c.Said(), "for half a second")
+			c.idle = true
+			c.awaitOffers(c.Now(), quiet(), has, quiet)
 		}
 	}
-	var said []sim.Event
 	from := c.peer()
 	has[from] = c.held
-	for range 5 {
-		c.Request(c.Me, Get{c.next()})
-		c.Run(90 * ms)
-		said = append(said, c.hear(from, Store{Version: c.held})...)
+	busy := func() (said []sim.Event) {
+		for range 5 {
+			c.Request(c.Me, Get{c.next()})
+			c.Run(90 * ms)
+			said = append(said, c.hear(from, Store{Version: c.held})...)
+		}
+		return said
 	}
-	offered(said, "for half a second in which messages kept arriving")
+	c.awaitOffers(c.Now(), busy(), has, busy)
 	if c.large() {
 		c.highNumbers(read)
 	}
@@ -167,7 +218,7 @@ func (c *conversation) highNumbers(read func() int) {
 		c.hear(v.Writer, Store{c.next(), v})
 		c.held = c.latest(c.held, v)
 		if got := read(); got != c.held.Value {
-			c.Fail(c.Now(), "high numbers", "server %d reports the value %d, although the newest version that it has seen is %+v.", c.Me, got, c.held)
+			c.fail("high numbers", notNewest, describe(c.held), got)
 		}
 	}
 }

@@ -56,23 +56,27 @@ func answered(s *play.Stage, role string, bound time.Duration, excused func(sim.
 	s.Open(nil, func(sim.ID) string { return role })
 	s.Run(s.Config.Requests[len(s.Config.Requests)-1].At + bound + ms)
 	list := operations(s.Events())
-	if !slices.ContainsFunc(list, func(o sim.Operation) bool { return !o.Pending }) {
-		s.Fail(bound, "silent", "no request was ever answered.")
+	if len(list) > 0 && !slices.ContainsFunc(list, func(o sim.Operation) bool { return !o.Pending }) {
+		s.Report(unanswered(s, list[0], bound, "silent"))
 	}
 	replied := map[uint64]bool{}
 	for _, out := range s.Outputs() {
 		r, ok := out.Value.(Reply)
 		if ok && replied[r.Op] {
-			s.Fail(out.At, "again", "server %d answers operation %d a second time.", out.Node, r.Op)
+			s.Report(play.Wrong(out.At, "again", "%s answered operation %d a second time.", names[out.Node], r.Op).Blame(out.Node, out.Step))
 		}
 		replied[r.Op] = true
 	}
 	for _, o := range list {
+		if s.Failed() {
+			break
+		}
 		if (o.Pending || o.Latency() > bound) && !excused(o) {
-			s.Fail(o.Invoked+bound, "late", "a request was not answered within %[2]v: %[1]s.", check.Say(o), bound)
+			s.Report(unanswered(s, o, bound, "late"))
 		}
 		if _, written := source(list, o); o.Output != nil && o.Output != any(0) && !written {
-			s.Fail(o.Returned, "invented", "a read returned a value that no client had written: %s.", check.Say(o))
+			p := play.Wrong(o.Returned, "invented", "%s answered a read with %v, which no client had written.", names[o.Client], o.Output)
+			s.Report(p.Blame(o.Client, replyStep(s, o)))
 		}
 	}
 	return list
@@ -80,17 +84,12 @@ func answered(s *play.Stage, role string, bound time.Duration, excused func(sim.
 
 func never(sim.Operation) bool { return false }
 
-// require notes a problem if the operations have not passed a check.
-func require(s *play.Stage, v check.Verdict, list []sim.Operation, kind string) {
-	if s.Problem == nil && !v.Passed() {
-		s.Fail(list[v.Offending].Returned, kind, "%s", v.Reason)
-	}
-}
-
 // linearizable expects that of CP servers. In a scene the symptom is its number.
 func linearizable(s *play.Stage, bound time.Duration, excused func(sim.Operation) bool, scenes ...func(players)) *play.Problem {
 	list := answered(s, "CP", bound, excused)
-	require(s, check.Linearizable(check.Registers(0), list), list, "stale")
+	if v := check.Linearizable(check.Registers(0), list); !s.Failed() && !v.Passed() {
+		s.Report(staleRead(s, list[v.Offending]))
+	}
 	if p := s.Problem; p != nil && p.Kind == "stale" && int(p.At/length) < len(scenes) {
 		p.Kind = fmt.Sprintf("scene %d", 1+p.At/length)
 	}

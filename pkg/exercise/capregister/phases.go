@@ -1,7 +1,6 @@
 package capregister
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -21,40 +20,40 @@ type request struct {
 // cp keeps up to three operations open, whose answers come late, twice, and between
 // the Stores of other servers.
 func (c *conversation) cp() {
-	read := func() int { return final[Copy](c.hear(c.peer(), Ask{c.next()})).Version.Value }
+	read := func() int { return final[Copy](c.probe(c.peer(), Ask{c.next()})).Version.Value }
 	c.learnTie(read)
 	var open []*request
 	for i := 0; i < 70 && c.Problem == nil; i++ {
 		var said []sim.Event
-		before, least, from := c.held, c.held, c.peer()
+		least, from := c.held, c.peer()
 		switch k := c.Rand.IntN(4); {
 		case k == 3:
 			m := Store{c.next(), c.version()}
 			said, least = c.hear(from, m), c.latest(least, m.Version)
-			c.require(sent(said, from, Stored{m.Op}), "has not answered %s.", sim.Show(m))
+			c.require(sent(said, from, Stored{m.Op}), "did not answer the Store of operation %d with Stored.", m.Op)
 		case k < len(open):
 			said = c.answer(open[k], from)
 		default:
 			r := &request{Put: Put{c.next(), c.Rand.IntN(3) - 1}, write: c.Rand.Bool(0.4), version: c.held,
 				copies: map[sim.ID]Version{}, has: map[sim.ID]bool{}}
 			open, said = append(open, r), c.hear(sim.Outside, map[bool]any{true: r.Put, false: Get{r.Op}}[r.write])
-			c.reminded(r, said, "at the start of that operation")
+			c.reminded(r, said, "at the start of the first phase")
 		}
-		said = append(said, c.hear(from, Ask{c.next()})...)
+		said = append(said, c.probe(from, Ask{c.next()})...)
 		c.held = final[Copy](said).Version
 		for _, r := range open {
-			if c.follow(r, said, before); r.storing {
+			if c.follow(r, said); r.storing {
 				least = c.latest(least, r.version)
 			}
 		}
-		c.require(c.known[c.held] && c.latest(c.held, least) == c.held, "reports %+v as its copy, but should report a written version at least as new as %+v.", c.held, least)
+		c.require(c.known[c.held] && c.latest(c.held, least) == c.held, "holds the wrong version. Expected: %s. Yours: %s.", describe(least), describe(c.held))
 		if open = slices.DeleteFunc(open, func(r *request) bool { return r.replied }); i == 50 {
 			c.Run(c.Between(0, 5*time.Second))
 			c.Said()
 			c.Run(time.Second)
-			said = c.Said()
+			said, c.idle = c.Said(), true
 			for _, r := range open {
-				c.reminded(r, said, "again, although a second has passed")
+				c.reminded(r, said, "again, although it has waited for a second")
 			}
 		}
 	}
@@ -67,6 +66,7 @@ func (c *conversation) cp() {
 // backlog begins many reads at the same time, and completes the first and the last.
 func (c *conversation) backlog() {
 	first := c.op + 1
+	c.tested, c.idle = c.Now(), false
 	for range largecase.Size {
 		c.Request(c.Me, Get{c.next()})
 	}
@@ -77,7 +77,7 @@ func (c *conversation) backlog() {
 			c.Run(10 * ms)
 		}
 		if !slices.ContainsFunc(c.Said(), func(e sim.Event) bool { return e.Value == Reply{op, c.held.Value} }) {
-			c.Fail(c.Now(), "backlog", "server %d has %d reads in progress. All its peers have answered both phases of operation %d, but it has not replied with %d.", c.Me, largecase.Size, op, c.held.Value)
+			c.fail("backlog", "did not reply %d to one of %d concurrent reads, although all servers answered both of its phases.", c.held.Value, largecase.Size)
 		}
 	}
 }
@@ -100,29 +100,33 @@ func (c *conversation) answer(r *request, from sim.ID) []sim.Event {
 // reminded expects the message of the phase to go to all peers that have yet to answer.
 func (c *conversation) reminded(r *request, said []sim.Event, when string) {
 	for _, id := range c.Others {
-		var want any = Ask{r.Op}
+		want, kind := any(Ask{r.Op}), "Ask"
 		v, answered := r.copies[id]
 		if r.storing {
-			want, answered = Store{r.Op, r.version}, r.has[id] || v == r.version
+			want, kind, answered = Store{r.Op, r.version}, "Store", r.has[id] || v == r.version
 		}
-		c.require(answered || sent(said, id, want), "has an operation in progress, but has not sent %s to server %d %s.", sim.Show(want), id, when)
+		c.require(answered || sent(said, id, want), "did not send the %s of operation %d to %s %s.", kind, r.Op, names[id], when)
 	}
 }
 
-// follow judges what the server, whose copy was before, has said of an operation. A
+// follow judges what the server has said of an operation. A
 // read need not store a version at servers that have it.
-func (c *conversation) follow(r *request, said []sim.Event, before Version) {
+func (c *conversation) follow(r *request, said []sim.Event) {
 	found := len(r.copies)+1 >= Majority
 	for _, e := range said {
 		if m, ok := e.Value.(Store); ok && m.Op == r.Op && !r.storing {
 			v := m.Version
-			fits, rule := c.known[v] && c.latest(v, r.version) == v, "A read must store the newest version that it has found."
+			c.require(found, "sent Store in operation %d before a majority had sent their copies.", r.Op)
 			if r.write {
-				fits = v.N > r.version.N && v.N > before.N && v.Writer == c.Me && v.Value == r.Value
-				rule = fmt.Sprintf("A write must store a new version with the value %d, an N that is higher than both, and this server as its Writer.", r.Value)
+				c.require(v.N > r.version.N && v.Writer == c.Me && v.Value == r.Value,
+					"stored the wrong version for a write. A write must store a new one: value %d (a number above %d, by %s). Yours: %s.",
+					r.Value, r.version.N, names[c.Me], describe(v))
+				c.require(!c.issued[v.N], "gave the number %d to two of its writes.", v.N)
+				c.issued[v.N] = true
+			} else {
+				c.require(c.known[v] && c.latest(v, r.version) == v,
+					"did not store the newest version that a read had found. Expected: %s. Yours: %s.", describe(r.version), describe(v))
 			}
-			c.require(found, "sends %s before a majority has answered with a Copy.", sim.Show(m))
-			c.require(fits, "sends %s, although it had found %+v and its own copy was %+v. %s", sim.Show(m), r.version, before, rule)
 			r.version, r.storing, c.known[v] = v, true, true
 			c.reminded(r, said, "at the start of the second phase")
 		}
@@ -131,10 +135,10 @@ func (c *conversation) follow(r *request, said []sim.Event, before Version) {
 			if c.latest(c.held, r.version) != c.held {
 				lacking = append(lacking, c.Me)
 			}
-			c.require(Servers-len(lacking) >= Majority && (r.storing || !r.write), "answers operation %d before a majority has stored its version.", r.Op)
-			c.require(r.write || m.Value == r.version.Value, "outputs %s, although that read found the version %+v.", sim.Show(m), r.version)
+			c.require(Servers-len(lacking) >= Majority && (r.storing || !r.write), "answered operation %d before a majority had confirmed its version.", r.Op)
+			c.require(r.write || m.Value == r.version.Value, "did not answer a read with the value that it had found. Expected: %d. Yours: %d.", r.version.Value, m.Value)
 			r.replied = true
 		}
 	}
-	c.require(r.replied || found == r.storing && len(r.has)+1 < Majority, "does not continue with operation %d, although a majority has answered.", r.Op)
+	c.require(r.replied || found == r.storing && len(r.has)+1 < Majority, "did not continue with operation %d, although a majority had answered.", r.Op)
 }
