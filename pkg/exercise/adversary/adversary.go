@@ -63,11 +63,14 @@ type Message struct {
 
 // String says which message it is: "the report of round 3 from 0 to 2".
 func (m Message) String() string {
-	what := "report"
+	return fmt.Sprintf("the %s of round %d from %d to %d", m.kind(), m.Round, m.From, m.To)
+}
+
+func (m Message) kind() string {
 	if m.Proposal {
-		what = "proposal"
+		return "proposal"
 	}
-	return fmt.Sprintf("the %s of round %d from %d to %d", what, m.Round, m.From, m.To)
+	return "report"
 }
 
 // None is the Value of a proposal without a value.
@@ -109,11 +112,11 @@ var Exercise = &exercise.Exercise{
 	Package:   "github.com/faultline-go/faultline/pkg/exercise/adversary",
 	Functions: []exercise.Function{exercise.Declare[Flood, []Crash]("Crashes"), exercise.Declare[View, int]("Next")},
 	Checks: []exercise.Check{
-		{Name: "one-crash", Points: 10, Expect: "With one round and one crash, two processes decide different values.", Runs: 12, Run: judgeCrashes(1)},
-		{Name: "chain", Points: 20, Expect: "With f rounds and at most f crashes, two processes decide different values.", Runs: 12, Run: judgeCrashes(0)},
-		{Name: "three-rounds", Points: 20, Expect: "When the coin flips alternate between 0 and 1, no process decides in the first 60 steps, which are three rounds.", Runs: 6, Run: judgeOrder(60, alternatingCoins)},
-		{Name: "thousand", Points: 25, Expect: "No process decides in 1000 steps, although every message is delivered within 20 steps.", Runs: 2, Run: judgeOrder(1000, alternatingCoins)},
-		{Name: "any-coins", Points: 25, Expect: "If the adversary knows the next coin flip, no process decides in 300 steps, for any sequence of flips.", Runs: 6, Run: judgeOrder(300, randomCoins)},
+		{Name: "one-crash", Points: 10, Expect: "With one round and one crash, two servers decide different values.", Runs: 12, Run: judgeCrashes(1)},
+		{Name: "chain", Points: 20, Expect: "With f rounds and at most f crashes, two servers decide different values.", Runs: 12, Run: judgeCrashes(0)},
+		{Name: "three-rounds", Points: 20, Expect: "When the coin flips alternate between 0 and 1, no server decides in the first 60 deliveries, which are three rounds.", Runs: 6, Run: judgeOrder(60, alternatingCoins)},
+		{Name: "thousand", Points: 25, Expect: "No server decides in 1000 deliveries, although every message arrives within 20 deliveries.", Runs: 2, Run: judgeOrder(1000, alternatingCoins)},
+		{Name: "any-coins", Points: 25, Expect: "If the adversary knows the next coin flip, no server decides in 300 deliveries, for any sequence of flips.", Runs: 6, Run: judgeOrder(300, randomCoins)},
 	},
 	Mistakes:   exercise.Known(mistakes),
 	Hints:      hints,

@@ -30,7 +30,7 @@ func TestAMessageThatIsKeptIsNamed(t *testing.T) {
 		}
 		return len(v.Messages) - 1
 	}, "thousand").Results[0]
-	if r.Passed || !strings.Contains(r.Message, "the report of round 1 from 0 to 1 was in flight for more than 20 steps") || r.Symptom != "unfair" {
+	if r.Passed || !strings.Contains(r.Message, "the report of round 1 from S1 to S2 waiting for more than 20 deliveries") || r.Symptom != "unfair" {
 		t.Errorf("%+v", r)
 	}
 }

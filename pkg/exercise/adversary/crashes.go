@@ -52,31 +52,31 @@ func (f Flood) judge(s exercise.Submission) exercise.Outcome {
 		return exercise.Outcome{Passed: true}
 	}
 	if kind == "" {
-		kind, text = f.spread(crashes), "all surviving processes still agree"
+		kind, text = f.spread(crashes), f.agreement(crashes)
 	}
-	return exercise.Outcome{Symptom: kind, Message: fmt.Sprintf("With inputs %v and %d rounds, Crashes returned %+v: %s.", f.Inputs, f.Rounds, crashes, text)}
+	return exercise.Outcome{Symptom: kind, Message: fmt.Sprintf("Crashes %s. Inputs: %v. Rounds: %d.", text, f.Inputs, f.Rounds)}
 }
 
 // impossible says what is wrong with crashes that are invalid or too many; kind is ""
 // if nothing is wrong.
 func (f Flood) impossible(crashes []Crash) (kind, text string) {
 	if len(crashes) > f.Rounds {
-		return "too many", "there must not be more crashes than rounds"
+		return "too many", fmt.Sprintf("returned %d crashes, which is more than there are rounds", len(crashes))
 	}
 	crashed := map[int]bool{}
 	for _, c := range crashes {
 		for _, id := range append([]int{c.Process}, c.Told...) {
 			if id < 0 || id >= len(f.Inputs) {
-				return "no process", fmt.Sprintf("there is no process %d; processes are numbered from 0 to %d", id, len(f.Inputs)-1)
+				return "no process", fmt.Sprintf("used the ID %d, but the IDs go from 0 to %d", id, len(f.Inputs)-1)
 			}
 		}
 		switch {
 		case slices.Contains(c.Told, c.Process):
-			return "no process", fmt.Sprintf("process %d cannot send a message to itself", c.Process)
+			return "no process", fmt.Sprintf("let the server with ID %d tell itself", c.Process)
 		case c.Round < 1 || c.Round > f.Rounds:
-			return "no round", fmt.Sprintf("there is no round %d", c.Round)
+			return "no round", fmt.Sprintf("used round %d, but the rounds go from 1 to Rounds", c.Round)
 		case crashed[c.Process]:
-			return "twice", fmt.Sprintf("process %d crashes twice", c.Process)
+			return "twice", fmt.Sprintf("crashed the server with ID %d twice", c.Process)
 		}
 		crashed[c.Process] = true
 	}
@@ -113,4 +113,28 @@ func (f Flood) spread(crashes []Crash) string {
 		return "told to all later"
 	}
 	return "told to all in the end"
+}
+
+// agreement says in which round the crashes lost their chance of splitting the survivors.
+func (f Flood) agreement(crashes []Crash) string {
+	knowing := []int{slices.Index(f.Inputs, slices.Min(f.Inputs))}
+	for round := 1; round <= f.Rounds; round++ {
+		var told []int
+		for _, id := range knowing {
+			i := slices.IndexFunc(crashes, func(c Crash) bool { return c.Process == id })
+			if i < 0 || crashes[i].Round > round {
+				return fmt.Sprintf("let the server with ID %d tell everybody the smallest input in round %d, so all agree", id, round)
+			}
+			if crashes[i].Round == round {
+				told = append(told, crashes[i].Told...)
+			}
+		}
+		knowing = told
+	}
+	for _, id := range knowing {
+		if !slices.ContainsFunc(crashes, func(c Crash) bool { return c.Process == id }) {
+			return "let every survivor learn the smallest input in the last round, so all agree"
+		}
+	}
+	return "let no survivor learn the smallest input, and all agree on another one"
 }

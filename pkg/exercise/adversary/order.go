@@ -41,7 +41,7 @@ type harness struct {
 func newHarness(seed uint64, c coins) *harness {
 	h := &harness{coins: c, reports: map[int][]int{}}
 	timing := sim.Timing{Model: sim.Asynchronous, Fair: Within}
-	h.world = director.Open(sim.Config{Nodes: Processes, Seed: seed, Timing: timing}, func(id sim.ID) sim.Node {
+	h.world = director.Open(sim.Config{Nodes: Processes, Names: []string{"S1", "S2", "S3"}, Seed: seed, Timing: timing}, func(id sim.ID) sim.Node {
 		x := 1 - c(1)
 		if id == sim.ID(seed%Processes) {
 			x = c(1)
@@ -128,7 +128,8 @@ func judgeOrder(steps int, write func(seed uint64) coins) func(exercise.Submissi
 		o := exercise.Outcome{At: h.world.Now(), Trace: exercise.Before(h.world.Trace(), h.world.Now())}
 		switch {
 		case errors.Is(stop.Err, sim.ErrUnfair):
-			o.Symptom, o.Message = "unfair", fmt.Sprintf("At step %d, %v was in flight for more than %d steps.", h.world.Steps(), h.oldest, Within)
+			o.Symptom, o.Message = "unfair", fmt.Sprintf("Next kept the %s of round %d from S%d to S%d waiting for more than %d deliveries.",
+				h.oldest.kind(), h.oldest.Round, h.oldest.From+1, h.oldest.To+1, Within)
 		case stop.Err != nil:
 			panic(stop.Err)
 		case len(h.world.Outputs()) > 0:
@@ -144,18 +145,18 @@ func judgeOrder(steps int, write func(seed uint64) coins) func(exercise.Submissi
 func (h *harness) decided(out sim.Out) (kind, text string) {
 	number := h.processes[out.Node].Round()
 	now, before, coin := h.reported(number), h.reported(number-1), h.coins(number-1)
-	text = fmt.Sprintf("Process %d decided on %d in round %d, at step %d. The reports in that round were %v.", out.Node, out.Value.(benor.Decided).Value, number, out.Step, now)
+	text = fmt.Sprintf("S%d decided %d in round %d, ", out.Node+1, out.Value.(benor.Decided).Value, number)
 	switch majority := (before[0] + before[1] + before[2]) / 2; {
 	case !h.reordered:
-		return "oldest first", text
+		return "oldest first", text + "after Next had always chosen the oldest message."
 	case slices.Min(now) != slices.Max(now):
-		return "two proposals", text
+		return "two proposals", text + "because Next let it count two proposals of that value."
 	case coin == majority:
-		return "the coin is the majority", text
+		return "the coin is the majority", text + fmt.Sprintf("because Next let round %d begin with a majority for the value of its coin.", number-1)
 	case now[0] == coin:
-		return "all take the coin", text
+		return "all take the coin", text + fmt.Sprintf("because Next let all three servers fall back on the coin in round %d.", number-1)
 	}
-	return "all take the proposal", text
+	return "all take the proposal", text + fmt.Sprintf("because Next let all three servers count a proposal of that value in round %d.", number-1)
 }
 
 // Run returns the trace of the first steps with the coins 0, 1, 0 ….
