@@ -15,9 +15,12 @@ const (
 	speaking  = 400 * ms // how long there is something to say; letters take less than as long again
 )
 
+// customers are the names in the texts of each process.
+var customers = [processes]string{"Ann", "Ben", "Cleo", "Dan"}
+
 var repertoire = play.Repertoire{
 	Config: sim.Config{
-		Nodes: processes, Names: []string{"Ann", "Ben", "Cleo", "Dan"},
+		Nodes: processes, Names: []string{"S1", "S2", "S3", "S4"},
 		Link: sim.Link{Latency: sim.Uniform(5*ms, 100*ms)}, Budget: sim.Budget{Events: 100_000},
 	},
 	Runs: 12,
@@ -25,13 +28,13 @@ var repertoire = play.Repertoire{
 		{Name: "everybody", Points: 20, Play: everybody, Expect: "If one process broadcasts, every process delivers each of its texts exactly once."},
 		{Name: "order", Points: 30, Play: order, Expect: "When all processes broadcast at the same time, they all deliver the texts in the same order."},
 		{Name: "quiet", Points: 20, Play: quiet, Expect: "A process's texts are delivered even if no other process broadcasts anything."},
-		{Name: "overtake", Points: 30, Play: overtake, Expect: "All of this also holds when the network reorders messages."},
+		{Name: "overtake", Points: 30, Play: overtake, Expect: "All processes deliver every text once and in the same order, although the network reorders messages."},
 	},
 }
 
 // say plans a text. Once the stage is open, at must be the present.
 func say(s *play.Stage, at time.Duration, by sim.ID) {
-	s.RequestAt(at, by, Say{fmt.Sprintf("%s %d", s.Config.Names[by], len(s.Config.Requests)+1)})
+	s.RequestAt(at, by, Say{fmt.Sprintf("%s %d", customers[by], len(s.Config.Requests)+1)})
 	if s.Trial != nil {
 		s.Request(by, s.Config.Requests[len(s.Config.Requests)-1].Message)
 	}
@@ -73,7 +76,7 @@ func overtake(s *play.Stage) *play.Problem {
 }
 
 // speakAtOnce has all processes speak before any letter can arrive, and all but
-// Ann once more before her letters do. When all is quiet, Dan has the last word.
+// S1 once more before its letters do. When all is quiet, S4 has the last word.
 func speakAtOnce(s *play.Stage) {
 	for id := range sim.ID(processes) {
 		say(s, s.Between(10*ms, 14*ms), id)
@@ -88,7 +91,7 @@ func speakAtOnce(s *play.Stage) {
 }
 
 // inOrder gives each link a constant latency, so that its letters keep their
-// order. Ann's take long: the others know much before they hear from her.
+// order. S1's take long: the others know much before they hear from it.
 func inOrder(s *play.Stage) *play.Problem {
 	for from := range sim.ID(processes) {
 		for to := range sim.ID(processes) {
@@ -138,9 +141,9 @@ func findProblem(s *play.Stage, missing string) *play.Problem {
 		text, ok := texts[d.Text]
 		switch {
 		case !ok || out.At < text.At:
-			return play.Wrong(out.At, "invented", "%s output %s, which no process had broadcast.", s.Config.Names[out.Node], sim.Show(out.Value))
+			return play.Wrong(out.At, "invented", "%s output %s, which no process had broadcast.", s.Config.Names[out.Node], sim.Show(out.Value)).Blame(out.Node, out.Step)
 		case slices.Contains(delivered[out.Node], d.Text):
-			return play.Wrong(out.At, "twice", "%s delivered %q twice.", s.Config.Names[out.Node], d.Text)
+			return play.Wrong(out.At, "twice", "%s delivered %q twice.", s.Config.Names[out.Node], d.Text).Blame(out.Node, out.Step)
 		}
 		delivered[out.Node] = append(delivered[out.Node], d.Text)
 		atOnce = atOnce || out.At == text.At
@@ -158,7 +161,7 @@ func findProblem(s *play.Stage, missing string) *play.Problem {
 				case texts[x].time == texts[y].time && knew(s, 0, y, x) && knew(s, sim.ID(id), x, y):
 					symptom = "tie"
 				}
-				return play.Wrong(s.Now(), symptom, "at position %d, %s delivered %q, but %s delivered %q.", i+1, s.Config.Names[0], x, s.Config.Names[id], y)
+				return misordered(s, symptom, deliveryOf(s, 0, texts[x]), deliveryOf(s, sim.ID(id), texts[y]))
 			}
 		}
 	}
@@ -179,10 +182,10 @@ func knew(s *play.Stage, id sim.ID, text, delivered string) bool {
 // findMissing reports a text that some process has not delivered.
 func findMissing(s *play.Stage, delivered [processes][]string, symptom string) *play.Problem {
 	for _, r := range s.Config.Requests {
-		var without []string
+		var without []sim.ID
 		for id, list := range delivered {
 			if !slices.Contains(list, r.Message.(Say).Text) {
-				without = append(without, s.Config.Names[id])
+				without = append(without, sim.ID(id))
 			}
 		}
 		switch {
@@ -190,10 +193,12 @@ func findMissing(s *play.Stage, delivered [processes][]string, symptom string) *
 			continue
 		case s.Stats().Sent == 0:
 			symptom = "silent"
-		case symptom == "missing" && slices.Equal(without, []string{s.Config.Names[r.To]}):
+		case symptom == "missing" && slices.Equal(without, []sim.ID{r.To}):
 			symptom = "own"
 		}
-		return play.Wrong(r.At+speaking, symptom, "%s broadcast %q, but %v never delivered it.", s.Config.Names[r.To], r.Message.(Say).Text, without)
+		p := play.Wrong(s.Now(), symptom, "%s never delivered %q, which %s was told to broadcast.",
+			s.Config.Names[without[0]], r.Message.(Say).Text, s.Config.Names[r.To])
+		return p.Blame(heldUp(s, r, without[0], symptom == "own"))
 	}
 	return nil
 }

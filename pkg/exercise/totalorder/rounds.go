@@ -100,8 +100,8 @@ func stream(s *play.Stage, fifo bool) *play.Problem {
 			return findProblem(s, "stuck")
 		}
 	}
-	return play.Wrong(r.At+speaking, "starved", "%s broadcast %q, followed by more texts. After %v, the sender has still not delivered it, although a message takes only 100 ms.",
-		s.Config.Names[id], r.Message.(Say).Text, s.Now()-r.At)
+	return play.Wrong(r.At+speaking, "starved", "%s did not deliver its text %q for %v while more texts followed, although a message takes only 100 ms.",
+		s.Config.Names[id], r.Message.(Say).Text, s.Now()-r.At).Blame(id, play.LastStep)
 }
 
 func setDelay(s *play.Stage, from, to sim.ID, most time.Duration, fifo bool) {
