@@ -5,6 +5,8 @@ var hints = []string{
 	"For each partner, keep a list of the values that it is not known to have. Send the list again whenever the timer expires. When a Got or a News from the partner contains a value, take the value off the list.",
 	"Answer every News with a Got, even if nothing in it was new to you: your last Got may have been lost.",
 	"One message can carry many values, so collect them until the timer expires. And if a site has 15 peers, it need not talk to all of them: let one site pass everything on, such as the one with the smallest ID.",
+	"In hear, return if s.values contains the value. Otherwise append it, output Heard, append it to s.partners[i].Owed for each partner but the sender, and call arm. Use the index i, because the variable of a range loop is only a copy. In settle, use slices.DeleteFunc.",
+	"In arm, call env.SetTimer(\"tell\", 250*ms) only if s.armed is false, and set it to true. In Timer, set it to false, send each partner what it is owed, and call arm if you sent anything. In Start, take a peer as a partner if len(env.Peers()) <= 4, or if either of you has the ID 0.",
 }
 
 var checkHints = map[string]string{
