@@ -81,7 +81,7 @@ func judgePlans(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 func judgeCatch(s exercise.Submission, p Plan) exercise.Outcome {
 	n := exercise.Call[int](s, "Catch", p)
 	if n < 1 || n > p.Messages {
-		return exercise.Outcome{Symptom: "none", Message: fmt.Sprintf("Catch returned %d for %v: messengers are numbered from 1 to %d.", n, p, p.Messages)}
+		return exercise.Outcome{Symptom: "none", Message: fmt.Sprintf("Catch returned %d, but the messengers are numbered from 1 to %d.%s", n, p.Messages, p.ifShort())}
 	}
 	a, b := p.ends(n - 1)
 	if a != b {
@@ -95,7 +95,15 @@ func judgeCatch(s exercise.Submission, p Plan) exercise.Outcome {
 	if a, b := p.ends(n); a != b {
 		symptom = "one early"
 	}
-	return exercise.Outcome{Symptom: symptom, Message: fmt.Sprintf("Catch returned %d for %v. If messenger %d is captured, A receives %d messages and B receives %d, so %s.", n, p, n, (n-1)/2, n/2, do)}
+	return exercise.Outcome{Symptom: symptom, Message: fmt.Sprintf("Catch chose messenger %d of %d, but then %s. A receives %d and B %d of the messages, and p.A[%[4]d] and p.B[%[5]d] are both %[6]t.", n, p.Messages, do, (n-1)/2, n/2, a)}
+}
+
+// ifShort returns a sentence that shows a short plan, after a space, or "" for a long one.
+func (p Plan) ifShort() string {
+	if p.Messages > 8 {
+		return ""
+	}
+	return fmt.Sprintf(" In this plan, p.A is %v and p.B is %v.", p.A, p.B)
 }
 
 // String formats the plan compactly, in a Go-like form.

@@ -21,10 +21,10 @@ var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: 2, Names: []string{"A", "B"}, Link: sim.Link{Latency: sim.Constant(march)}, Budget: sim.Budget{Events: 5000}},
 	Runs:   6,
 	Scenarios: []play.Scenario{
-		{Name: "calm", Points: 20, Play: calm, Expect: "When no messenger is captured, the generals attack if both want to, whatever the key is, and stay if neither wants to."},
-		{Name: "late-start", Points: 15, Play: lateStart, Expect: "If messengers are captured only in the first rounds, both generals still attack, provided that enough rounds remain for their levels to reach the key."},
-		{Name: "losses", Points: 25, Play: losses, Expect: "No matter which messengers are captured, the generals disagree for at most one of the five keys. A general attacks if his level reaches the key."},
-		{Name: "wishes", Points: 10, Play: wishes, Expect: "Unless both generals want to attack, both stay, no matter which messengers are captured."},
+		{Name: "calm", Points: 20, Play: calm, Expect: "When no messenger is caught, the generals attack if both want to, whatever the key is, and stay if neither wants to."},
+		{Name: "late-start", Points: 15, Play: lateStart, Expect: "If messengers are caught only in the first rounds, both generals still attack, provided that enough rounds remain for their levels to reach the key."},
+		{Name: "losses", Points: 25, Play: losses, Expect: "No matter which messengers are caught, the generals disagree for at most one of the five keys. A general attacks if his level reaches the key."},
+		{Name: "wishes", Points: 10, Play: wishes, Expect: "Unless both generals want to attack, both stay, no matter which messengers are caught."},
 	},
 }
 
@@ -43,17 +43,6 @@ var (
 	names  = []string{"A", "B"}
 	rounds = []int{1, 2, 3, 4, 5}
 )
-
-func (n night) String() string {
-	wants := map[[2]bool]string{both: "both want", {true, false}: "only A wants", {false, true}: "only B wants", {}: "neither wants"}[n.wants]
-	text := fmt.Sprintf("%s to attack, the key is %d", wants, n.key)
-	for from, rounds := range n.caught {
-		if len(rounds) > 0 {
-			text += fmt.Sprintf(", %s's messengers are captured in rounds %v", names[from], rounds)
-		}
-	}
-	return text
-}
 
 // play runs the night and says who attacks. Each general must decide once. There are
 // no more nights after a problem.
@@ -75,31 +64,29 @@ func (n night) play(s *play.Stage) (attacks [2]bool) {
 	}
 	s.Open(nil, func(sim.ID) string { return "General" })
 	s.Run(dawn + grace + Round) // one more round shows a timer that was left running
-	decisions := [2]int{}
+	decisions, steps := [2]int{}, [2]uint64{play.LastStep, play.LastStep}
+	at := [2]time.Duration{dawn, dawn}
 	for out, d := range play.Outputs[Decision](s) {
 		if out.At <= dawn+grace || decisions[out.Node] > 0 {
-			decisions[out.Node]++
+			if decisions[out.Node]++; decisions[out.Node] == 2 {
+				steps[out.Node], at[out.Node] = out.Step, out.At
+			}
 		}
 		attacks[out.Node] = d.Attack
 	}
 	for g, times := range decisions {
 		if times != 1 {
-			s.Fail(dawn, fmt.Sprintf("%d decisions", min(times, 2)), "%s has output %d Decisions, but must output exactly one by dawn, at %v.", names[g], times, dawn)
+			p := play.Wrong(at[g], fmt.Sprintf("%d decisions", min(times, 2)), "general %s must output exactly one Decision, by the end of round %d. Yours: %d.", names[g], Rounds, times)
+			s.Report(p.Blame(sim.ID(g), steps[g]))
 		}
 	}
 	return attacks
 }
 
-// tell says who attacks in that night.
-func (n night) tell(attacks [2]bool) string {
-	do := map[[2]bool]string{both: "both attack", {true, false}: "A attacks alone", {false, true}: "B attacks alone", {}: "both stay"}[attacks]
-	return fmt.Sprintf("%s in this run: %v.", do, n)
-}
-
 // expect wants the generals to do that. kind is the symptom of anything else.
 func (n night) expect(s *play.Stage, want [2]bool, kind string) {
 	if attacks := n.play(s); attacks != want {
-		s.Fail(dawn, kind, "%s", n.tell(attacks))
+		n.fail(s, kind, fmt.Sprintf("%s with key %d, although %s.", outcomes[attacks], n.key, n.reason(want == both)))
 	}
 }
 
@@ -151,15 +138,20 @@ func losses(s *play.Stage) *play.Problem {
 		caught capture
 	}{{"A's late", capture{late, nil}}, {"A's", capture{rounds, nil}}, {"B's late", capture{nil, late}}, {"any", randomLosses(s.Rand)}} {
 		var keys []string // with which one general attacks alone
-		var kind, last string
+		var kind string
+		var split night // one in which a general breaks the rule
 		for key := 1; key <= Rounds; key++ {
 			n := night{both, key, l.caught}
 			if attacks := n.play(s); attacks[0] != attacks[1] {
-				keys, kind, last = append(keys, fmt.Sprint(key)), fmt.Sprint(l.name, attacks), n.tell(attacks)
+				keys, kind = append(keys, fmt.Sprint(key)), fmt.Sprint(l.name, attacks)
+				if attacks != [2]bool{n.attacks(0), n.attacks(1)} {
+					split = n
+				}
 			}
 		}
 		if len(keys) > 1 {
-			s.Fail(dawn, kind, "one general attacks alone for %d of the %d keys (%s). For the last of these, %s", len(keys), Rounds, strings.Join(keys, ", "), last)
+			split.play(s)
+			split.fail(s, kind, fmt.Sprintf("the same losses made a general attack alone with %d keys (%s), but only one is allowed.", len(keys), strings.Join(keys, ", ")))
 		}
 	}
 	for range 6 {
@@ -185,7 +177,7 @@ func reach(s *play.Stage, c capture) {
 	for g, name := range names {
 		if n := (night{both, c.level(g, Rounds), c}); n.key > 0 {
 			if attacks := n.play(s); !attacks[g] {
-				s.Fail(dawn, "low level", "%s But %s's level should have reached the key.", n.tell(attacks), name)
+				n.fail(s, "low level", fmt.Sprintf("general %s stayed with key %d, although the reports that arrived were enough for that level.", name, n.key))
 			}
 		}
 	}
