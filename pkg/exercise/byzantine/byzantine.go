@@ -70,7 +70,7 @@ var Exercise = &exercise.Exercise{
 	Functions: []exercise.Function{exercise.Declare[Plan, Treason]("Betray")},
 	Checks: append([]exercise.Check{
 		{Name: "soldiers", Points: 10, Expect: "If both lieutenants simply obey the commander, Betray makes them disagree.", Runs: 4, Run: judgeSoldiers},
-		{Name: "plans", Points: 20, Expect: "Whatever plan the three generals follow, Betray breaks one of the two conditions.", Runs: 32, Run: judgePlans},
+		{Name: "plans", Points: 20, Expect: "Whatever plan the three generals follow, Betray violates agreement or validity.", Runs: 32, Run: judgePlans},
 	}, repertoire.Checks()...),
 	Mistakes:   exercise.Known(mistakes),
 	Hints:      hints,

@@ -59,7 +59,7 @@ func (*forger) Start(env sim.Env) {
 
 func TestNobodyWritesAnothersName(t *testing.T) {
 	r := Check(new(idle), new(forger), nil, "letters").Results[0]
-	if r.Passed || r.Symptom != "forged" || !strings.Contains(r.Message, "sent the letter attack:0:1") {
+	if r.Passed || r.Symptom != "forged" || !strings.Contains(r.Message, "forged a letter to attack with the signers [0 1]") {
 		t.Errorf("%+v", r)
 	}
 }

@@ -5,6 +5,7 @@ var hints = []string{
 	"A Lieutenant needs a vote for each lieutenant: his own is the commander's order. He attacks if more than half of them say so; silence counts as a vote for retreat.",
 	"Which messages count? Only the first Order from the commander, and one Claim from each lieutenant. A traitor may also send the wrong kind of message, or three instead of one.",
 	"A Scribe checks four things in a letter: the commander signed first, all signers are different, he has not signed it himself, and in round r there are at least r signers. He signs each new order and sends it to all the others.",
+	"A Scribe's Receive ignores a letter unless accepts is true and s.orders lacks its order. Then it records the order, sets Signers to append(slices.Clone(letter.Signers), env.ID()), and calls sim.Broadcast. Timer attacks only if attack is the only order in s.orders.",
 }
 
 var checkHints = map[string]string{

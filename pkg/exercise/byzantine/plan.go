@@ -74,15 +74,23 @@ func judgeBetray(s exercise.Submission, p Plan, record bool) exercise.Outcome {
 	if o.Broken() != generals.Whole {
 		return exercise.Outcome{Passed: true}
 	}
-	symptom := "obeyed"
-	if t.Traitor == 0 {
-		symptom = "together"
-	}
-	failed := exercise.Outcome{Symptom: symptom, At: b.Length(), Message: fmt.Sprintf("Against Plan{%d}, both conditions hold in this battle: %v The decisions are: %s.", p.Rules, b, o.Ends())}
+	symptom, message := t.failure(p)
+	failed := exercise.Outcome{Symptom: symptom, At: b.Length(), Message: fmt.Sprintf("%s The plan is byzantine.Plan{Rules: %d}.", message, p.Rules)}
 	if record {
 		failed.Trace, _ = b.Trace()
 	}
 	return failed
+}
+
+// failure describes a treason that has not defeated the plan.
+func (t Treason) failure(p Plan) (symptom, sentence string) {
+	word := func(attack bool) string { return Label(Obey{attack}) }
+	if t.Traitor == 0 {
+		return "together", fmt.Sprintf("your commander told L1 to %s and L2 to %s, but both decided to %s.",
+			word(t.Says[1]), word(t.Says[2]), word(p.Obeys(1, t.Says[1], p.Tells(2, t.Says[2]))))
+	}
+	loyal := 3 - t.Traitor
+	return "obeyed", fmt.Sprintf("your traitor L%d claimed %s, but L%d obeyed the commander's order to %s.", t.Traitor, word(t.Says[loyal]), loyal, word(t.Order))
 }
 
 // battle is the treason against the plan.

@@ -1,7 +1,6 @@
 package byzantine
 
 import (
-	"fmt"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise/play"
@@ -38,7 +37,7 @@ func poll(r *sim.Rand, lieutenants, attack int) *battle {
 		}
 	}
 	if 2*attack != lieutenants {
-		b.order, b.reason = 2*attack > lieutenants, fmt.Sprintf("%d of %d lieutenants were told to attack", attack, lieutenants)
+		b.order, b.usual = 2*attack > lieutenants, true
 	}
 	return b
 }
@@ -52,11 +51,7 @@ func polls(s *play.Stage) *play.Problem {
 	for i := range uint64(2) {
 		both.tell(1, Commander, 3, Order{i == s.Config.Seed%2})
 	}
-	if p := fight(s, poll(r, n, []int{(n - 1) / 2, n/2 + 1}[s.Config.Seed%2]), both, poll(r, 3, 0), tie); p != nil {
-		return p
-	}
-	again.order, again.reason = tie.order, "the votes are tied, and the previous tie was resolved by deciding to "+Label(Obey{tie.order})
-	return again.fight(s)
+	return fight(s, poll(r, n, []int{(n - 1) / 2, n/2 + 1}[s.Config.Seed%2]), both, poll(r, 3, 0), tie, again)
 }
 
 // plots have the commander and any lieutenant show one scribe a letter that decides
@@ -77,14 +72,12 @@ func plots(r *sim.Rand, seed uint64) (battles []*battle) {
 			{2, []sim.ID{c, c, friend}}, {2, []sim.ID{c, friend, c}}, {3, []sim.ID{c}}, {3, []sim.ID{c, friend}}, {3, []sim.ID{c, friend, friend}},
 		}
 		l, counts := letters[k/2], k/2 < valid
-		b := &battle{name: "plot", role: "Scribe", generals: n, traitors: []sim.ID{c, friend}, uneven: true, order: attack == counts}
-		b.reason = fmt.Sprintf("the letter %s to L%d in round %d %s", Label(Letter{attack, l.signers}), one, l.round, map[bool]string{true: "counts", false: "does not count"}[counts])
+		b := &battle{name: "plot", role: "Scribe", generals: n, traitors: []sim.ID{c, friend}, uneven: true, order: attack == counts, usual: true}
 		if counts {
 			b.show(1, one, attack, friend).show(1+r.IntN(3), one, attack, c, c)
 		}
 		if b.show(l.round, one, attack, l.signers...); !attack {
 			b.show(1, sim.ID(1+ids[1+r.IntN(n-2)]), true, c)
-			b.reason = "the commander has signed an order to attack, and " + b.reason
 		}
 		battles = append(battles, b)
 	}

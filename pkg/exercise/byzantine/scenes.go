@@ -22,10 +22,10 @@ var repertoire = play.Repertoire{
 	Scenarios: []play.Scenario{
 		{Name: "orders", Points: 10, Play: orders, Expect: "If all generals are loyal, every Lieutenant obeys the commander."},
 		{Name: "liar", Points: 15, Play: liar, Expect: "If one lieutenant is a traitor, the others still obey the commander."},
-		{Name: "split", Points: 15, Play: split, Expect: "If the commander is a traitor, all Lieutenants obey the order that most of them received. A missing order counts as retreat."},
+		{Name: "split", Points: 15, Play: split, Expect: "If the commander is a traitor, all Lieutenants still obey the same order."},
 		{Name: "letters", Points: 10, Play: letters, Expect: "If the commander is loyal, every Scribe obeys him, whatever two traitors write."},
-		{Name: "evidence", Points: 10, Play: evidence, Expect: "All Scribes obey the same order, even if the commander signs both orders or sends an order to only some of them. They retreat if they have seen both orders or neither."},
-		{Name: "late", Points: 10, Play: late, Expect: "All Scribes obey the same order, even if traitors delay letters. They retreat if the valid letters contain both orders or neither."},
+		{Name: "evidence", Points: 10, Play: evidence, Expect: "All Scribes obey the same order, even if the commander signs both orders or sends an order to only some of them."},
+		{Name: "late", Points: 10, Play: late, Expect: "All Scribes obey the same order, even if traitors delay letters."},
 	},
 }
 
@@ -45,8 +45,8 @@ type battle struct {
 	role     string
 	generals int
 	traitors []sim.ID
-	order    bool      // what all must obey, if the commander is loyal or there is a reason; afterwards, what they did obey
-	reason   string    // why all must, although he is a traitor; "": they need only agree
+	order    bool      // what a loyal commander orders
+	usual    bool      // he is a traitor, and order is what the usual rule decides: retreat when in doubt
 	uneven   bool      // whether delays vary
 	cast     play.Cast // the commander and the traitors
 }
@@ -117,27 +117,51 @@ func (b *battle) fight(s *play.Stage) *play.Problem {
 	if p := b.written(s, judged); p != nil {
 		return p
 	}
+	return b.judge(s, judged, over)
+}
+
+// judge checks termination, validity and agreement.
+func (b *battle) judge(s *play.Stage, loyal []sim.ID, over time.Duration) *play.Problem {
 	does := map[sim.ID][]bool{}
 	for out, o := range play.Outputs[Obey](s) {
-		does[out.Node] = append(does[out.Node], o.Attack)
-	}
-	for _, id := range judged {
-		if n := len(does[id]); n != 1 {
-			return play.Wrong(over, fmt.Sprintf("%d decisions", min(n, 2)), "L%d has output Obey %d times by %v, but must output it exactly once.", id, n, over)
+		if does[out.Node] = append(does[out.Node], o.Attack); len(does[out.Node]) > 1 {
+			return play.Wrong(out.At, "2 decisions", "L%d output Obey a second time, but must decide only once.", out.Node).Blame(out.Node, out.Step)
 		}
 	}
-	from := "the commander is loyal and says"
-	if b.reason != "" {
-		from = b.reason + ", so all must"
-	} else if slices.Contains(b.traitors, Commander) {
-		b.order, from = does[judged[0]][0], fmt.Sprintf("L%d decides to", judged[0])
-	}
-	for _, id := range judged {
-		if does[id][0] != b.order {
-			return play.Wrong(over, b.name, "%s %s, but L%d decides to %s.", from, Label(Obey{b.order}), id, Label(Obey{!b.order}))
+	for _, id := range loyal {
+		if len(does[id]) == 0 {
+			return play.Wrong(over, "0 decisions", "L%d had not output Obey by the end of round %d.", id, over/Round).Blame(id, play.LastStep)
 		}
+	}
+	order, other := b.order, "the loyal commander ordered him to"
+	if slices.Contains(b.traitors, Commander) {
+		order, other = does[loyal[0]][0], fmt.Sprintf("L%d decided to", loyal[0])
+	}
+	for _, id := range loyal {
+		if does[id][0] != order {
+			p := play.Wrong(over, b.name, "L%d decided to %s, although %s %s.", id, Label(Obey{!order}), other, Label(Obey{order}))
+			return b.explain(p.Blame(id, play.LastStep), s.Events(), loyal)
+		}
+	}
+	if b.usual && order != b.order {
+		return fight(s, b.retrials()...)
 	}
 	return nil
+}
+
+// retrials returns further battles for generals who agree on another order than the usual one.
+// That is allowed, but the other battles are aimed at the usual rule.
+func (b *battle) retrials() (battles []*battle) {
+	for _, order := range []bool{true, false} {
+		battles = append(battles, loyalCommander(b.role, b.generals, order))
+		if b.role == "Lieutenant" {
+			battles = append(battles, lyingLieutenant("lies first", b.generals, order))
+		} else if b.name == "plot" {
+			battles = append(battles, twoTraitors("too late", 4).show(3, 1, order, Commander, 3),
+				twoTraitors("signed twice", 4).show(3, 1, order, Commander, 3, 3))
+		}
+	}
+	return battles
 }
 
 // written checks the letters that scribes send. A forged letter is a problem. A
@@ -153,7 +177,7 @@ func (b *battle) written(s *play.Stage, scribes []sim.ID) *play.Problem {
 		case !slices.ContainsFunc(got[e.Node], func(g Letter) bool {
 			return g.Attack == l.Attack && (slices.Equal(g.Signers, l.Signers) || slices.Equal(append(slices.Clone(g.Signers), e.Node), l.Signers))
 		}):
-			return play.Wrong(e.At, "forged", "L%d sent the letter %s, but he may only forward a letter that he has received, either unchanged or with his signature appended.", e.Node, Label(l))
+			return play.Wrong(e.At, "forged", "L%d forged %s. He may only add his own name at the end of a letter that he has received.", e.Node, describe(l)).Blame(e.Node, e.Step)
 		case !l.SignedBy(e.Node):
 			b.name = "unsigned"
 		}
@@ -181,6 +205,8 @@ func lyingLieutenant(how string, n int, order bool) *battle {
 		switch how {
 		case "lies":
 			b.tell(2, liar, to, Claim{!order})
+		case "lies first":
+			b.cast.Tell(liar, 0, Claim{!order}, to)
 		case "repeats":
 			for range n {
 				b.tell(2, liar, to, Claim{!order})
@@ -201,7 +227,7 @@ func split(s *play.Stage) *play.Problem {
 	again.name, claims.name, alone.name = "second order", "commander claims", "silence"
 	again.tell(1, Commander, 1, Order{false})
 	claims.tell(2, Commander, 2, Claim{true})
-	alone.reason = "only L1 was told to attack"
+	alone.usual = true
 	if p := fight(s, loyalCommander("Lieutenant", 4, true), lyingCommander(4, 3), again, claims, alone); p != nil {
 		return p
 	}
@@ -243,14 +269,14 @@ func evidence(s *play.Stage) *play.Problem {
 		b.show(1, 1, false, Commander).show(1, 2, true, Commander)
 	}
 	none := twoTraitors("no order", n)
-	none.reason = "there was no order"
+	none.usual = true
 	return fight(s, loyalCommander("Scribe", n, true), twoOrders(n, s.Config.Seed/2%2 == 1), b, none)
 }
 
 // twoOrders has the commander tell lieutenants in turn one order and the other.
 func twoOrders(n int, order bool) *battle {
 	b := twoTraitors("two orders", n)
-	b.reason = "the commander has signed both orders"
+	b.usual = true
 	for to := sim.ID(1); int(to) < n-1; to++ {
 		b.show(1, to, order == (to%2 == 1), Commander)
 	}
@@ -263,7 +289,7 @@ func late(s *play.Stage) *play.Problem {
 	const friend = 3
 	one := 1 + sim.ID(s.Config.Seed%2)
 	second := twoTraitors("second round", 4).show(2, one, true, Commander, friend)
-	second.order, second.reason = true, "two signers are enough in round 2"
+	second.order, second.usual = true, true
 	twice := twoTraitors("signed twice", 4).show(3, one, true, Commander, friend, Commander)
 	fixed := []*battle{second, twoTraitors("too late", 4).show(3, one, true, Commander, friend), twice}
 	return fight(s, append(fixed, plots(s.Rand, s.Config.Seed)...)...)
