@@ -2,8 +2,8 @@
 // lies, agree on one value and never on two, by the rules of PBFT (Castro and
 // Liskov 1999, §4.2 and §4.4).
 //
-// A replica gets its client's [Wish] from Outside. n0 leads view 0 and
-// proposes with a [PrePrepare]; the leader of a later view does so with a
+// A replica gets its client's [Wish] from Outside. R0 leads view 0 and
+// proposes with a [PrePrepare]; the primary of a later view does so with a
 // [NewView]. All answer with [Prepare], then [Commit], and output [Decided].
 // A replica that has waited long enough asks for the next view with a [ViewChange].
 // [Check] judges the functions Quorum, Proves and Choose, and a Replica.
@@ -20,10 +20,12 @@ import (
 // Replicas is the number of replicas, which are processes 0 to 3. One of them may lie.
 const Replicas = 4
 
-// Leader returns the leader of a view.
+// Leader returns the primary of a view.
 func Leader(view uint64) sim.ID { return sim.ID(view % Replicas) }
 
 // ToAll sends a message to every replica, the sender included.
+//
+// Deprecated: Use lesson.SendAll.
 func ToAll(env sim.Env, message any) {
 	for id := range sim.ID(Replicas) {
 		env.Send(id, message)
@@ -38,7 +40,7 @@ type Wish struct{ Value string }
 
 // The messages of a view.
 type (
-	// PrePrepare is the proposal of n0, in view 0.
+	// PrePrepare is the proposal of R0, in view 0.
 	PrePrepare struct{ Value string }
 	// Prepare agrees to a proposal.
 	Prepare struct {
@@ -98,7 +100,7 @@ type Asked struct {
 	Changes []Change
 }
 
-// Choice is what a view's leader may do. Enough says whether it may begin;
+// Choice is what a view's primary may do. Enough says whether it may begin;
 // Value is what it must propose then, or "" if it is free to choose.
 type Choice struct {
 	Enough bool

@@ -13,7 +13,7 @@ import (
 // order, twice, late or never. Others[0] lies. It alone sends messages for a view too
 // early, since a replica may follow two others into a view.
 type conversation struct {
-	*play.Dialogue
+	*dialogue
 	pending  play.Backlog
 	senders  map[any][]sim.ID // of each Prepare and Commit that has come
 	changes  map[uint64][]Change
@@ -21,7 +21,6 @@ type conversation struct {
 	agreed   string
 	prepared Certificate
 	settled  Certificate // of the two honest others: from then on the value stays
-	decided  bool
 }
 
 // proposal is a valid PrePrepare or NewView, and the Prepare that answers it.
@@ -31,7 +30,7 @@ type proposal struct {
 }
 
 func converse(s *play.Stage, me sim.ID) {
-	c := &conversation{Dialogue: newDialogue(s, me), senders: map[any][]sim.ID{}, changes: map[uint64][]Change{}}
+	c := &conversation{dialogue: newDialogue(s, me), senders: map[any][]sim.ID{}, changes: map[uint64][]Change{}}
 	quiet := s.Rand.Uint64N(3) // so many views pass without votes
 	for view := uint64(0); view < quiet+6 && s.Problem == nil; view += 1 + s.Rand.Uint64N(5)/4 {
 		value, liar := c.open(view), c.Others[0]
@@ -60,7 +59,7 @@ func (c *conversation) open(view uint64) string {
 	leader, liar := Leader(view), c.Others[0]
 	for waits := leader == c.Me || c.Rand.IntN(3) > 0; waits && c.view < view; {
 		c.view, c.agreed = c.view+1, ""
-		expire(c.Dialogue, c.view, c.prepared)
+		expire(c.dialogue, c.view, c.prepared)
 	}
 	asked := []Change{{liar, view, Certificate{}}, {c.Others[1], view, c.settled}, {c.Others[2], view, c.settled}}
 	if view > 0 {
@@ -87,8 +86,9 @@ func (c *conversation) open(view uint64) string {
 	}
 	c.pending.Post(p, leader)
 	if c.view < view {
-		c.view, c.agreed = view, ""
-		c.hear(p, leader)
+		c.overtake(c.view, p.message.(NewView))
+		c.view = view
+		c.agree(offer.Value)
 	}
 	return value
 }
@@ -141,10 +141,13 @@ func (c *conversation) hear(message any, from sim.ID) {
 		}
 		due = append(due, c.count(own, c.Me))
 	}
-	if len(c.senders[commit]) >= 3 && !c.decided {
-		c.decided, due = true, append(due, Decided{commit.Value})
+	if ids := c.senders[commit]; len(ids) >= 3 && !c.decided {
+		c.committed = commit.Value
+		if commit.View == c.view && slices.Contains(ids, c.Me) {
+			due = append(due, Decided{commit.Value})
+		}
 	}
-	c.Deliver(message, from, fmt.Sprintf("in view %d", c.view), due...)
+	c.Deliver(message, from, fmt.Sprintf("in view %d", c.view), c.reactions(due)...)
 }
 
 func votes(from []sim.ID, view uint64, value string) (list []Vote) {

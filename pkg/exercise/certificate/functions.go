@@ -10,9 +10,9 @@ import (
 )
 
 var functions = []exercise.Check{
-	{Name: "quorum", Points: 10, Runs: 1, Run: judgeQuorum, Expect: "Quorum returns the smallest size for which any two quorums have at least one correct replica in common."},
+	{Name: "quorum", Points: 10, Runs: 1, Run: judgeQuorum, Expect: "Quorum returns a size for which any two quorums share an honest replica, and the honest replicas can form one alone."},
 	{Name: "proof", Points: 15, Runs: 20, Run: judgeProof, Expect: "A certificate is valid if three replicas have voted for that value in that view."},
-	{Name: "choice", Points: 15, Runs: 20, Run: judgeChoice, Expect: "A view may begin once three replicas have asked for it, and the leader must propose the value of the latest valid certificate in their view changes."},
+	{Name: "choice", Points: 15, Runs: 20, Run: judgeChoice, Expect: "A view may begin once three replicas have asked for it, and the primary must propose the value of the latest valid certificate in their view changes."},
 }
 
 // failure is the outcome of a function that answers wrongly.
@@ -20,27 +20,35 @@ func failure(kind, format string, args ...any) exercise.Outcome {
 	return exercise.Outcome{Symptom: kind, Message: fmt.Sprintf(format, args...)}
 }
 
-// groupSizes returns every number of replicas from 4 to 40, and a large one.
-func groupSizes() (sizes []int) {
+// groups returns the notebook's example, every group of 4 to 40 replicas, and some large ones.
+func groups() []Group {
+	list := []Group{{5, 1}}
 	for n := 4; n <= 40; n++ {
-		sizes = append(sizes, n)
+		for f := 0; 3*f < n; f++ {
+			list = append(list, Group{n, f})
+		}
 	}
-	return append(sizes, 1001)
+	for f := 18; f <= 333; f += 21 {
+		list = append(list, Group{1001, f})
+	}
+	return list
 }
 
 func judgeQuorum(s exercise.Submission, _ uint64, _ bool) exercise.Outcome {
-	for _, n := range groupSizes() {
-		for f := (n - 1) / 3 % (1 + n/50); 3*f < n; f += 1 + n/50 { // a sample that includes the largest f
-			q := exercise.Call[int](s, "Quorum", Group{n, f})
-			switch {
-			case n > 40 && (2*q-n <= f || 2*(q-1)-n > f):
-				return failure("large group", "for %d replicas of which %d may be Byzantine, Quorum returned %d, which is not the smallest safe size.", n, f, q)
-			case 2*q-n <= f:
-				return failure("too small", "for %d replicas of which %d may be Byzantine, Quorum returned %d. Two groups of %d may have only %d in common.", n, f, q, q, max(2*q-n, 0))
-			case 2*(q-1)-n > f:
-				return failure("too large", "for %d replicas of which %d may be Byzantine, Quorum returned %d. Two groups of %d already have at least %d in common, which is enough.", n, f, q, q-1, 2*(q-1)-n)
-			}
+	for _, g := range groups() {
+		n, f, q := g.Replicas, g.Liars, exercise.Call[int](s, "Quorum", g)
+		least, most := (n+f)/2+1, n-f
+		if least <= q && q <= most {
+			continue
 		}
+		kind, fault := "too small", fmt.Sprintf("two quorums need not share an honest one. Expected: at least %d", least)
+		if q > most {
+			kind, fault = "too large", fmt.Sprintf("the honest ones cannot form a quorum. Expected: at most %d", most)
+		}
+		if n > 40 {
+			kind = "large group"
+		}
+		return failure(kind, "with %d replicas of which %d may lie, %s. Yours: %d.", n, f, fault, q)
 	}
 	return exercise.Outcome{Passed: true}
 }
@@ -81,24 +89,32 @@ func judgeProof(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 	r := sim.NewRand(seed)
 	view, value := r.Uint64N(5), []string{"red", "blue"}[r.IntN(2)]
 	if c := newCertificate(r, view, value, ""); !exercise.Call[bool](s, "Proves", c) {
-		return failure("refuses", "Proves rejects the valid certificate %+v.", c)
+		return failure("refuses", "Proves rejected a valid certificate. At least three replicas voted for %s in view %d, and the list also has votes that do not count.", value, view)
 	}
 	if exercise.Call[bool](s, "Proves", Certificate{}) {
-		return failure(flaws[0], "Proves accepts the empty certificate %+v.", Certificate{})
+		return failure(flaws[0], "Proves accepted a certificate without any votes.")
 	}
 	for _, flaw := range flaws {
 		if c := newCertificate(r, view, value, flaw); exercise.Call[bool](s, "Proves", c) {
-			return failure(flaw, "Proves accepts %+v, although it has %s.", c, flaw)
+			return failure(flaw, "Proves accepted a certificate for %s in view %d, although only two replicas voted for that. It has %s.", value, view, flaw)
 		}
 	}
 	if largecase.In(seed, 20) {
 		c := Certificate{view, value, votes([]sim.ID{0, 1, 2}, view, value)}
 		c.Votes = slices.Insert(c.Votes, 1, slices.Repeat([]Vote{{3, view, "grey"}}, largecase.Size)...)
 		if !exercise.Call[bool](s, "Proves", c) {
-			return failure("many votes", "Proves rejects a valid certificate in which %d votes for another value follow the first of the three that count.", largecase.Size)
+			return failure("many votes", "Proves rejected a valid certificate in which %d votes for another value follow the first of the three that count.", largecase.Size)
 		}
 	}
 	return exercise.Outcome{Passed: true}
+}
+
+// difference describes the field in which a choice is wrong.
+func difference(want, got Choice) string {
+	if want.Enough != got.Enough {
+		return fmt.Sprintf("Expected Enough: %t. Yours: %t.", want.Enough, got.Enough)
+	}
+	return fmt.Sprintf("Expected Value: %q. Yours: %q.", want.Value, got.Value)
 }
 
 // judgeChoice calls Choose with changes that are constructed so that the answer is known.
@@ -115,32 +131,34 @@ func judgeChoice(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 		right   Choice
 	}
 	list := []situation{
-		{"three replicas ask for the view, and one of them has a certificate", []Change{first, ask(1, view, proven(0, "red")), third}, Choice{true, "red"}},
+		{"three replicas ask for the view, and one of them proves red in view 0", []Change{first, ask(1, view, proven(0, "red")), third}, Choice{true, "red"}},
 		{"only two replicas ask for the view", []Change{first, second}, Choice{}},
 		{"only two replicas ask for the view, one of them twice", []Change{first, second, first}, Choice{}},
 		{"two replicas ask for the view, and the third asks for a different one", []Change{first, second, ask(2, view^1, none)}, Choice{}},
-		{"the latest certificate is in the middle of the list", []Change{ask(0, view, proven(0, "red")), ask(1, view, proven(2, "blue")), ask(2, view, proven(1, "red"))}, Choice{true, "blue"}},
+		{"red is proven in views 0 and 1, and blue in view 2", []Change{ask(0, view, proven(0, "red")), ask(1, view, proven(2, "blue")), ask(2, view, proven(1, "red"))}, Choice{true, "blue"}},
 		{"the only certificate is in a request for a different view", []Change{first, second, third, ask(r.IntN(4), view^1, proven(1, "red"))}, Choice{true, ""}},
 		{"four replicas ask for the view, and one of them has a certificate", []Change{first, second, third, ask(3, view, proven(view-1, "red"))}, Choice{true, "red"}},
 	}
 	for _, flaw := range flaws {
-		list = append(list, situation{"a certificate has " + flaw, []Change{ask(0, view, proven(r.Uint64N(view-1), "red")), ask(1, view, newCertificate(r, view-1, "blue", flaw)), third}, Choice{true, "red"}})
+		list = append(list, situation{"red is proven, and a later certificate for blue has " + flaw, []Change{ask(0, view, proven(r.Uint64N(view-1), "red")), ask(1, view, newCertificate(r, view-1, "blue", flaw)), third}, Choice{true, "red"}})
 	}
-	list = append(list, situation{"the earliest and the latest certificate are for the same value", []Change{ask(0, view, proven(0, "red")), ask(1, view, proven(1, "blue")), ask(2, view, proven(2, "red"))}, Choice{true, "red"}})
+	list = append(list, situation{"red is proven in views 0 and 2, and blue in view 1", []Change{ask(0, view, proven(0, "red")), ask(1, view, proven(1, "blue")), ask(2, view, proven(2, "red"))}, Choice{true, "red"}})
 	if largecase.In(seed, 20) {
 		const high = 1 << 32
 		asked := Asked{high + 2, []Change{ask(0, high+2, proven(high-1, "red")), ask(1, high+2, proven(high, "blue")), ask(2, high+2, none)}}
 		asked.Changes = slices.Insert(asked.Changes, 1, slices.Repeat([]Change{ask(3, view, none)}, largecase.Size)...)
 		if got, right := exercise.Call[Choice](s, "Choose", asked), (Choice{true, "blue"}); got != right {
-			return failure("many changes", "Choose returned %+v instead of %+v. Three replicas ask for view %d, with certificates for red in view %d and for blue in the next view. The list also has %d changes for view %d.",
-				got, right, asked.View, uint64(high-1), largecase.Size, view)
+			return failure("many changes", "Choose is wrong for a list of %d changes, with views up to %d. %s", len(asked.Changes), asked.View, difference(right, got))
 		}
 	}
 	for _, q := range slices.Repeat(list, 3) { // each time in another order
 		r.Shuffle(len(q.changes), func(i, j int) { q.changes[i], q.changes[j] = q.changes[j], q.changes[i] })
 		got := exercise.Call[Choice](s, "Choose", Asked{view, q.changes})
+		if len(q.changes) == Replicas && q.changes[3].Prepared.Value != "" && got == (Choice{true, ""}) {
+			continue // the first three changes are a quorum, so the fourth may be ignored
+		}
 		if got.Enough != q.right.Enough || got.Enough && got.Value != q.right.Value {
-			return failure(q.about, "Choose(%+v) returned %+v instead of %+v. In this case, %s.", Asked{view, q.changes}, got, q.right, q.about)
+			return failure(q.about, "Choose is wrong when %s. %s", q.about, difference(q.right, got))
 		}
 	}
 	return exercise.Outcome{Passed: true}

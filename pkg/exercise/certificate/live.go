@@ -13,8 +13,8 @@ import (
 // liar is the Byzantine replica of the cluster.
 const liar sim.ID = 0
 
-// WithLiar returns the node as it is, unless the process is n0. That replica becomes
-// Byzantine: it says "blue" in every proposal and vote that it sends to n3.
+// WithLiar returns the node as it is, unless the process is R0. That replica becomes
+// Byzantine: it says "blue" in every proposal and vote that it sends to R3.
 func WithLiar(id sim.ID, node sim.Node) sim.Node {
 	if id != liar {
 		return node

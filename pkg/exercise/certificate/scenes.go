@@ -18,13 +18,13 @@ const (
 )
 
 var repertoire = play.Repertoire{
-	Config: sim.Config{Nodes: Replicas, Link: sim.Link{Latency: sim.Constant(10 * ms)}, Budget: sim.Budget{Events: 50_000}},
+	Config: sim.Config{Nodes: Replicas, Names: []string{"R0", "R1", "R2", "R3"}, Link: sim.Link{Latency: sim.Constant(10 * ms)}, Budget: sim.Budget{Events: 50_000}},
 	Runs:   12,
 	Scenarios: []play.Scenario{
-		{Name: "agree", Points: 20, Play: agree, Expect: "A replica accepts the leader's first proposal, sends Commit after three matching Prepares, and decides exactly once, after three matching Commits."},
+		{Name: "agree", Points: 20, Play: agree, Expect: "A replica accepts the primary's first proposal, sends Commit after three matching Prepares, and decides exactly once, after three matching Commits."},
 		{Name: "leave", Points: 10, Play: leave, Expect: "A replica that leaves a view reports the value that it prepared most recently, and from then on does not vote in older views."},
-		{Name: "lead", Points: 10, Play: lead, Expect: "A new leader begins its view once three replicas have asked for it, and proposes the most recently prepared value, or its client's value if none was prepared."},
-		{Name: "follow", Points: 10, Play: follow, Expect: "A replica accepts a new view only if the leader proves that three replicas have asked for it, and proposes a value that their view changes allow. All rules hold whatever the order of the messages."},
+		{Name: "lead", Points: 10, Play: lead, Expect: "A new primary begins its view once three replicas have asked for it, and proposes the most recently prepared value, or its client's value if none was prepared."},
+		{Name: "follow", Points: 10, Play: follow, Expect: "A replica accepts a new view only if the primary proves that three replicas have asked for it, and proposes a value that their view changes allow. All rules hold whatever the order of the messages."},
 		{Name: "together", Points: 10, Play: together, Expect: "Whatever the fourth replica does, the other three decide the same value within 5 seconds."},
 	},
 }
@@ -38,17 +38,8 @@ func wish(s *play.Stage, replicas ...sim.ID) {
 	}
 }
 
-// newDialogue starts a new run.
-func newDialogue(s *play.Stage, me sim.ID) *play.Dialogue {
-	s.Config.Requests = nil
-	wish(s, me)
-	d := s.Alone(me, "Replica")
-	d.Run(ms)
-	return d
-}
-
 // expire waits for the replica's timer, which must make it ask for that view.
-func expire(d *play.Dialogue, view uint64, prepared Certificate) {
+func expire(d *dialogue, view uint64, prepared Certificate) {
 	before := d.Stats().Sent
 	d.Within(Patience<<view, func() bool { return d.Stats().Sent > before })
 	d.Reacts(fmt.Sprintf("the end of view %d", view-1), ViewChange{view, prepared})
@@ -59,31 +50,30 @@ func agree(s *play.Stage) *play.Problem {
 	ids := s.Rand.Perm(Replicas - 1)
 	a, b := sim.ID(1+ids[1]), sim.ID(1+ids[2])
 	d := newDialogue(s, sim.ID(1+ids[0]))
-	d.Ignores("a proposal from a replica other than the leader", PrePrepare{"blue"}, a)
+	d.Ignores("a proposal from a replica other than the primary", PrePrepare{"blue"}, a)
 	d.Ignores("a Prepare before the proposal", Prepare{0, "red"}, a)
 	d.Tell(PrePrepare{"red"}, 0)
-	d.Reacts("the leader's first proposal", Prepare{0, "red"})
-	d.Ignores("the leader's second proposal", PrePrepare{"blue"}, 0)
-	d.Ignores("the leader's first proposal again", PrePrepare{"red"}, 0)
+	d.Reacts("the primary's first proposal", Prepare{0, "red"})
+	d.Ignores("the primary's second proposal", PrePrepare{"blue"}, 0)
+	d.Ignores("the primary's first proposal again", PrePrepare{"red"}, 0)
 	if s.Config.Seed%2 == 1 { // otherwise the early one must count
 		d.Ignores("two Prepares, one of which arrived twice", Prepare{0, "red"}, a)
 	}
 	d.Ignores("two Prepares, and one for another value", Prepare{0, "blue"}, b)
 	d.Ignores("two Prepares, and one in another view", Prepare{1, "red"}, b)
 	d.Tell(Prepare{0, "red"}, 0)
-	d.Reacts("three Prepares", Commit{0, "red"})
+	d.Reacts("three Prepares, counting its own", Commit{0, "red"})
 	d.Tell(Commit{0, "red"}, a, a)
 	d.Tell(Commit{0, "blue"}, b)
 	d.Ignores("two Commits, and others that do not count", Commit{1, "red"}, b)
 	d.Tell(Commit{0, "red"}, 0)
-	d.Reacts("three Commits", Decided{"red"})
+	d.Reacts("three Commits, counting its own", Decided{"red"})
 	d.Ignores("a fourth Commit", Commit{0, "red"}, b)
 	if s.Config.Seed%4 == 0 && !s.Failed() {
 		d = newDialogue(s, d.Me)
-		d.Tell(Commit{0, "red"}, d.Others...)
-		d.Reacts("three Commits before the proposal", Decided{"red"})
+		d.mayDecide("three Commits before the proposal", Commit{0, "red"}, d.Others...)
 		d.Tell(PrePrepare{"red"}, 0)
-		d.Reacts("a proposal that arrived after its decision", Prepare{0, "red"})
+		d.Reacts("a proposal that arrived after three Commits", Prepare{0, "red"})
 	}
 	if largecase.In(s.Config.Seed, 12) && !s.Failed() {
 		if flood(newDialogue(s, d.Me), a, b); s.Problem != nil {
@@ -93,11 +83,11 @@ func agree(s *play.Stage) *play.Problem {
 	return s.Problem
 }
 
-// flood has a Byzantine backup send many votes between those of the leader and of an honest backup.
-func flood(d *play.Dialogue, honest, byzantine sim.ID) {
+// flood has a Byzantine backup send many votes between those of the primary and of an honest backup.
+func flood(d *dialogue, honest, byzantine sim.ID) {
 	d.Tell(PrePrepare{"red"}, 0)
-	d.Reacts("the leader's first proposal", Prepare{0, "red"})
-	d.Ignores("two Prepares", Prepare{0, "red"}, 0)
+	d.Reacts("the primary's first proposal", Prepare{0, "red"})
+	d.Ignores("only two Prepares", Prepare{0, "red"}, 0)
 	d.Ignores("one Commit", Commit{0, "red"}, 0)
 	for i := range largecase.Size {
 		d.Tell(Prepare{0, fmt.Sprint("grey ", i)}, byzantine)
@@ -115,34 +105,27 @@ func leave(s *play.Stage) *play.Problem {
 	me := sim.ID(2 + s.Rand.IntN(2))
 	d := newDialogue(s, me)
 	d.Tell(PrePrepare{"red"}, 0)
-	d.Reacts("the leader's first proposal", Prepare{0, "red"})
-	d.Ignores("two Prepares", Prepare{0, "red"}, 5-me)
+	d.Reacts("the primary's first proposal", Prepare{0, "red"})
+	d.Ignores("only two Prepares", Prepare{0, "red"}, 5-me)
 	var prepared Certificate
 	if s.Config.Seed%2 == 1 {
 		d.Tell(Prepare{0, "red"}, 0)
-		d.Reacts("three Prepares", Commit{0, "red"})
+		d.Reacts("three Prepares, counting its own", Commit{0, "red"})
 		prepared = Certificate{0, "red", []Vote{{me, 0, "red"}, {5 - me, 0, "red"}, {0, 0, "red"}}}
 	}
 	expire(d, 1, prepared)
 	d.Ignores("a Prepare for a view that it has left", Prepare{0, "red"}, 0)
 	d.Ignores("a proposal for a view that it has left", PrePrepare{"blue"}, 0, 1)
 	if prepared.Value != "" {
-		d.Tell(Commit{0, "red"}, 0, 5-me)
-		d.Reacts("three Commits for another view", Decided{"red"})
+		d.mayDecide("three Commits for another view", Commit{0, "red"}, 0, 5-me)
 	}
 	expire(d, 2, prepared)
 	asked := []Change{{0, 1, Certificate{}}, {1, 1, Certificate{}}, {5 - me, 1, Certificate{}}}
 	d.Ignores("a NewView for a view that it has left", NewView{1, asked, "blue"}, 1)
-	if prepared.Value == "" { // only the output is judged: a replica may follow the others
-		d.Tell(Commit{4, "blue"}, d.Others...)
-		if s.Run(10 * ms); len(s.Outputs()) != 1 || s.Outputs()[0].Value != (Decided{"blue"}) {
-			s.Fail(s.Now(), "three Commits for another view: silence", "after three Commits for blue in a later view, n%d must decide blue, once.", me)
-		}
-	}
 	return s.Problem
 }
 
-// lead has others ask n2 for view 2, where it is free, and for view 6, where one of
+// lead has others ask R2 for view 2, where it is free, and for view 6, where one of
 // them has a later certificate than its own.
 func lead(s *play.Stage) *play.Problem {
 	d := newDialogue(s, 2)
@@ -157,7 +140,7 @@ func lead(s *play.Stage) *play.Problem {
 	d.Reacts("three ViewChanges without certificates for a view that it leads", NewView{2, []Change{{2, 2, none}, {a, 2, none}, {b, 2, none}}, wishes[2]}, Prepare{2, wishes[2]})
 	d.Ignores("a fourth ViewChange for a view that it leads", ViewChange{2, newCertificate(s.Rand, 1, "late", "")}, c)
 	d.Tell(Prepare{2, wishes[2]}, a, b)
-	d.Reacts("three Prepares", Commit{2, wishes[2]})
+	d.Reacts("three Prepares, counting its own", Commit{2, wishes[2]})
 	own := Certificate{View: 2, Value: wishes[2]}
 	for view := uint64(3); view <= 6; view++ {
 		expire(d, view, own)
@@ -181,13 +164,13 @@ func follow(s *play.Stage) *play.Problem {
 	me := sim.ID(2 + s.Rand.IntN(2))
 	d := newDialogue(s, me)
 	d.Tell(PrePrepare{"red"}, 0)
-	d.Reacts("the leader's first proposal", Prepare{0, "red"})
-	d.Ignores("the leader's second proposal", PrePrepare{"blue"}, 0)
+	d.Reacts("the primary's first proposal", Prepare{0, "red"})
+	d.Ignores("the primary's second proposal", PrePrepare{"blue"}, 0)
 	s.Run(Patience)
 	d.Said()
 	a, b, c := Change{0, 1, Certificate{}}, Change{1, 1, newCertificate(s.Rand, 0, "red", "")}, Change{5 - me, 1, newCertificate(s.Rand, 0, "blue", flaws[0])}
 	right := NewView{1, []Change{a, b, c}, "red"}
-	d.Ignores("a NewView from a replica other than that view's leader", right, 0)
+	d.Ignores("a NewView from a replica other than that view's primary", right, 0)
 	d.Ignores("a NewView with only two view changes", NewView{1, []Change{a, c}, "blue"}, 1)
 	d.Ignores("a NewView with only two view changes, one of which is listed twice", NewView{1, []Change{a, c, a}, "blue"}, 1)
 	d.Ignores("a NewView with two view changes for that view and one for another", NewView{1, []Change{a, c, {1, 2, Certificate{}}}, "blue"}, 1)
@@ -203,19 +186,17 @@ func follow(s *play.Stage) *play.Problem {
 	d.Ignores("a late Prepare for an earlier view", Prepare{0, "red"}, 5-me)
 	free := []Change{{0, 4, Certificate{}}, {1, 4, Certificate{}}, {5 - me, 4, Certificate{}}}
 	d.Ignores("a NewView whose view changes are for a different view", NewView{4, right.Changes, "red"}, 0)
-	d.Ignores("a NewView for a later view from the leader of the current one", NewView{4, free, "gold"}, 1)
+	d.Ignores("a NewView for a later view from the primary of the current one", NewView{4, free, "gold"}, 1)
 	bound := []Change{{0, 5, b.Prepared}, {1, 5, newCertificate(s.Rand, 2, "blue", "")}, {5 - me, 5, Certificate{}}}
 	d.Ignores("a NewView for a later view with only two view changes", NewView{5, bound[1:], "blue"}, 1)
 	d.Ignores("a NewView for a later view that does not propose the prepared value", NewView{5, bound, "red"}, 1)
-	d.Tell(NewView{4, free, "gold"}, 0)
-	d.Reacts("a valid NewView for a later view", Prepare{4, "gold"})
-	d.Ignores("a second proposal from a leader that could choose any value", NewView{4, free, "green"}, 0)
+	d.overtake(1, NewView{4, free, "gold"})
+	d.Ignores("a second proposal from a primary that could choose any value", NewView{4, free, "green"}, 0)
 	d.Ignores("three Prepares for a value other than the one that it accepted", Prepare{4, "green"}, d.Others...)
-	d.Tell(Commit{4, "green"}, d.Others...)
-	d.Reacts("three Commits for a value other than the one that it accepted", Decided{"green"})
+	d.mayDecide("three Commits for a value other than the one that it accepted", Commit{4, "green"}, d.Others...)
 	s.Run(Patience << 8) // into view 8
 	d.Said()
-	d.Ignores("a PrePrepare in a later view that n0 leads", PrePrepare{"blue"}, 0)
+	d.Ignores("a PrePrepare in a later view that R0 leads", PrePrepare{"blue"}, 0)
 	for _, id := range s.Rand.Perm(Replicas)[:2] {
 		if !s.Failed() {
 			converse(s, sim.ID(id))
@@ -227,7 +208,7 @@ func follow(s *play.Stage) *play.Problem {
 // together lets three replicas decide, with a liar among them. Depending on the seed,
 // the liar says nothing; or it says red to some and blue to others; or it helps a lone
 // replica to decide red, or nearly so, and the others to blue; or it does so as the
-// leader of view 1.
+// primary of view 1.
 func together(s *play.Stage) *play.Problem {
 	liar, lone, seed := sim.ID(0), sim.ID(2+s.Rand.IntN(2)), s.Config.Seed
 	cast := &play.Cast{}
@@ -258,19 +239,23 @@ func together(s *play.Stage) *play.Problem {
 	right := Decided{"red"}
 	switch {
 	case seed%4 == 0:
-		right = Decided{wishes[1]} // n1 leads view 1, and is free
-	case seed%4 == 3: // n0 is honest, and quicker
+		right = Decided{wishes[1]} // R1 leads view 1, and is free
+	case seed%4 == 3: // R0 is honest, and quicker
 		s.Config.Faults = isolate(lone, 26*ms)
-	case seed%8 == 6: // only the lone replica hears the Prepares, so that n1 is free
+	case seed%8 == 6: // only the lone replica hears the Prepares, so that R1 is free
 		right = Decided{wishes[1]}
 		s.Config.Faults = isolate(lone, 36*ms)
-	case seed%8 == 2: // only it hears the Commits, and n1 not even the Prepares
+	case seed%8 == 2: // only it hears the Commits, and R1 not even the Prepares
 		s.Config.Faults = append(isolate(lone, 46*ms), sim.OneWay(36*ms, sim.Group{0, 2, 3}, sim.Group{1}))
 	}
 	honest := slices.DeleteFunc([]sim.ID{0, 1, 2, 3}, func(id sim.ID) bool { return id == liar })
 	wish(s, honest...)
 	s.Open(cast, play.As("Replica", honest...))
-	return s.Decided(right, 3, 5*time.Second)
+	p := s.Decided(right, 3, 5*time.Second)
+	if p != nil && p.Kind == "other" {
+		p.Message += " In this run, only the expected value can get three Commits if the honest replicas follow the rules."
+	}
+	return p
 }
 
 // isolate has only one replica hear anything from then on, and cuts it off
