@@ -9,7 +9,7 @@ import (
 
 var consent = exercise.Check{
 	Name: "consent", Points: 20, Runs: 20, Run: judgeConsent,
-	Expect: "Consents accepts a proposal only if the votes that it cites are valid. In addition, the validator must be unlocked or locked on that value, or a quorum must have prevoted the value in the round of the lock or later.",
+	Expect: "A validator consents if it is not locked, or is locked on the proposed value, or if the proposal proves a quorum of prevotes from a later round than the lock.",
 }
 
 // judgeConsent calls Consents with proposals that are constructed so that the answer
@@ -31,23 +31,42 @@ func judgeConsent(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 		{"locked on this value", true, Case{"red", lock, Propose{now, "red", earlier, quorum(r, earlier, "red")}}},
 		{"locked on another value", false, Case{"red", lock - 1, Propose{Round: now, Value: "blue"}}},
 		{"a quorum since the lock", true, Case{"red", lock, Propose{now, "blue", later, quorum(r, later, "blue")}}},
-		{"a quorum in the round of the lock", true, Case{"red", lock, Propose{now, "blue", lock, quorum(r, lock, "blue")}}},
+		{"locked on this value", true, Case{"red", lock, Propose{now, "red", lock, quorum(r, lock, "red")}}},
 		{"a quorum before the lock", false, Case{"red", lock, Propose{now, "blue", earlier, quorum(r, earlier, "blue")}}},
 	}
 	claimed := []int{1, earlier, lock, later}[seed%4]
 	two := quorum(r, claimed, "blue")[:2:2]
 	for _, votes := range [][]Vote{nil, two, append(two, two[0]), quorum(r, claimed-1, "blue"), quorum(r, claimed+1, "blue"), quorum(r, claimed, "red")} {
 		p := Propose{now, "blue", claimed, votes}
-		for _, c := range []Case{{"", 0, p}, {"red", lock, p}, {"blue", lock, p}} {
-			list = append(list, question{"too few votes", false, c})
-		}
+		list = append(list, question{"too few votes", false, Case{"red", lock, p}})
 	}
 	for _, q := range list {
+		if q.right && q.Locked != q.Proposal.Value && q.Proposal.ValidRound == lock {
+			continue // one liar cannot give two values a quorum in the same round
+		}
 		if exercise.Call[bool](s, "Consents", q.Case) != q.right {
-			return exercise.Outcome{Symptom: q.about, Message: fmt.Sprintf("Consents(%+v) returned %v, which is wrong in this case: %s.", q.Case, !q.right, q.about)}
+			return exercise.Outcome{Symptom: q.about, Message: misjudged(q.Case, q.right)}
 		}
 	}
 	return exercise.Outcome{Passed: true}
+}
+
+// misjudged describes a case for which Consents has not given the right answer.
+func misjudged(c Case, right bool) string {
+	p := c.Proposal
+	verb, proof, lock := "accepted", "as a new value", "that is not locked"
+	if right {
+		verb = "refused"
+	}
+	if Quorum(p.Votes, p.ValidRound, p.Value) {
+		proof = fmt.Sprint("with a proven quorum from round ", p.ValidRound)
+	} else if p.ValidRound > 0 {
+		proof = fmt.Sprintf("with a ValidRound of %d that its Votes do not prove", p.ValidRound)
+	}
+	if c.LockedRound > 0 {
+		lock = fmt.Sprintf("that locked on %s in round %d", c.Locked, c.LockedRound)
+	}
+	return fmt.Sprintf("for a validator %s, Consents %s %s %s. Expected: %t. Yours: %t.", lock, verb, p.Value, proof, right, !right)
 }
 
 // quorum is three votes for a value, and a fourth for another one.

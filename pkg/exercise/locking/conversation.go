@@ -25,6 +25,7 @@ type conversation struct {
 	round, voted      int
 	settled           string // may have been decided: the honest vote for nothing else
 	decided           bool
+	early             play.Backlog // the votes that came before their round
 }
 
 // converse plays a conversation as a new run, unless the run so far has failed.
@@ -40,7 +41,7 @@ func converse(s *play.Stage, crashes bool) *play.Problem {
 			c.hear(c.pending.Draw(s.Rand))
 		}
 		if crashes && s.Rand.IntN(2) == 0 && s.Now() < end+15*ms {
-			c.crash()
+			c.recalls(c.crash)
 		}
 		c.pending = c.pending[max(0, len(c.pending)-4):]
 	}
@@ -58,7 +59,7 @@ func (c *conversation) open() {
 	if Proposer(round) == c.Me {
 		p = c.held
 		p.Round = round
-		c.Reacts("the start of a round in which it is the proposer", p, c.prevote(p.Value))
+		c.Reacts("its turn to propose began", p, c.prevote(p.Value))
 	} else {
 		if past := c.quorums[p.Value]; len(past) > 0 && c.Rand.IntN(3) > 0 {
 			p.ValidRound = past[max(0, len(past)-1-c.Rand.IntN(2))]
@@ -91,6 +92,8 @@ func (c *conversation) crash() {
 		c.hear(Propose{Round: c.round, Value: c.held.Value}, Proposer(c.round))
 	}
 	if c.held.ValidRound == c.round {
+		// It may lock again, and then its proof lacks its own prevote.
+		c.held.Votes = slices.DeleteFunc(c.held.Votes, func(v Vote) bool { return v.From == c.Me })
 		for _, id := range c.Others {
 			c.hear(Prevote{c.round, c.held.Value}, id)
 		}
@@ -110,10 +113,16 @@ func (c *conversation) hear(message any, from sim.ID) {
 	switch m := message.(type) {
 	case Propose:
 		about = Vote{from, m.Round, m.Value}
-		lawful := m.Round == c.round && from == Proposer(c.round) && (m.Value != "grey" || m.ValidRound == 0)
+		proven := m.Value != "grey" || m.ValidRound == 0
 		against := c.held.ValidRound > 0 && m.Value != c.held.Value
-		if lawful && c.voted < c.round && (!against || m.ValidRound > c.held.ValidRound) {
+		safe := from == Proposer(m.Round) && c.voted < m.Round && (!against || proven && m.ValidRound > c.held.ValidRound)
+		if safe && proven && m.Round == c.round {
 			due, opens = append(due, c.prevote(m.Value)), against
+		} else if safe {
+			if c.tries(message, from, Prevote{m.Round, m.Value}) {
+				c.voted = m.Round
+			}
+			return
 		}
 	case Prevote:
 		if about = (Vote{from, m.Round, m.Value}); !slices.Contains(c.prevotes, about) {
@@ -129,11 +138,39 @@ func (c *conversation) hear(message any, from sim.ID) {
 		due = append(due, Precommit{c.round, about.Value})
 	}
 	if !c.decided && Quorum(c.commits, about.Round, about.Value) {
+		if about.Round < c.round {
+			c.decided = c.tries(message, from, Decided{about.Value})
+			c.Run(8 * ms) // as long as for a decision that is due
+			return
+		}
 		c.decided, due = true, append(due, Decided{about.Value})
 	}
-	c.Deliver(message, from, fmt.Sprintf("in round %d", c.round), due...)
+	if about.Round > c.round {
+		c.early.Post(message, from)
+	}
+	c.deliver(message, from, due)
 	if opens { // it may have given up its lock, or not: a new one ends the doubt
 		c.hear(Prevote{c.round, about.Value}, c.Others[1])
 		c.hear(Prevote{c.round, about.Value}, c.Others[2])
 	}
+}
+
+// deliver expects the due reactions to a message. They may depend on early votes, so those come again.
+func (c *conversation) deliver(message any, from sim.ID, due []any) {
+	for _, line := range c.early {
+		held := Prevote{c.round, c.held.Value}
+		if len(due) > 0 && (line.Message == held || line.Message == Precommit{c.round, c.settled}) {
+			c.Tell(line.Message, line.From)
+		}
+	}
+	c.Deliver(message, from, fmt.Sprintf("in round %d", c.round), c.reactions(due)...)
+}
+
+// tries delivers a message to which the validator may react in one way, and reports whether it does.
+func (c *conversation) tries(message any, from sim.ID, reaction any) bool {
+	c.optional = []any{reaction}
+	c.deliver(message, from, nil)
+	reacted := len(c.optional) == 0
+	c.optional = nil
+	return reacted
 }

@@ -32,11 +32,13 @@ func Current(env sim.Env) int { return int(env.Now() / Length) }
 // Next sets the timer "round" to the moment at which the next round begins.
 func Next(env sim.Env) { env.SetTimer("round", Length-env.Now()%Length) }
 
-// Proposer returns the validator that proposes in a round: they take turns, and n0
+// Proposer returns the validator that proposes in a round: they take turns, and V0
 // proposes in round 1.
 func Proposer(round int) sim.ID { return sim.ID((round + Validators - 1) % Validators) }
 
 // ToAll sends a message to every validator, the sender included.
+//
+// Deprecated: Use lesson.SendAll.
 func ToAll(env sim.Env, message any) {
 	for id := range sim.ID(Validators) {
 		env.Send(id, message)

@@ -17,11 +17,11 @@ const (
 
 // A crash tears any write that has not been synced.
 var repertoire = play.Repertoire{
-	Config: sim.Config{Nodes: Validators, Link: sim.Link{Latency: sim.Constant(ms)}, Disk: sim.DiskLaw{Torn: 1}, Budget: sim.Budget{Events: 50_000}},
+	Config: sim.Config{Nodes: Validators, Names: []string{"V0", "V1", "V2", "V3"}, Link: sim.Link{Latency: sim.Constant(ms)}, Disk: sim.DiskLaw{Torn: 1}, Budget: sim.Budget{Events: 50_000}},
 	Runs:   12,
 	Scenarios: []play.Scenario{
 		{Name: "prevote", Points: 10, Play: prevotes, Expect: "A validator immediately prevotes the proposal from the round's proposer, and prevotes only once per round."},
-		{Name: "lock", Points: 20, Play: locks, Expect: "If three validators prevote a value in a round, a validator locks and precommits it. After that, it prevotes another value only if that value has a quorum that is not older than the lock."},
+		{Name: "lock", Points: 20, Play: locks, Expect: "If three validators prevote a value in a round, a validator locks and precommits it. After that, it prevotes another value only if that value has a quorum from a later round."},
 		{Name: "decide", Points: 10, Play: decides, Expect: "A validator decides once, when there are three precommits for a value in one round."},
 		{Name: "propose", Points: 15, Play: proposes, Expect: "When it is the proposer, a validator proposes the value that it is locked on, with the proof, or its client's value if it is not locked. All rules hold whatever the order of the messages."},
 		{Name: "memory", Points: 15, Play: remembers, Expect: "A validator that crashes and restarts remembers its lock, and that it has voted in this round."},
@@ -29,18 +29,12 @@ var repertoire = play.Repertoire{
 	},
 }
 
-// scene is a dialogue with a validator, in rounds.
-type scene struct {
-	*play.Dialogue
-	first int // the round in which the scene begins, the one after its own
-}
-
 // enter makes a scene at the start of a new run.
 func enter(s *play.Stage) *scene {
 	me := s.Rand.IntN(Validators)
 	s.Config.Requests = nil
 	s.RequestAt(0, sim.ID(me), Wish{wish})
-	return &scene{s.Alone(sim.ID(me), "Validator"), me + 2}
+	return &scene{Dialogue: s.Alone(sim.ID(me), "Validator"), first: me + 2}
 }
 
 // newScene makes a scene that begins after the validator's first turn to propose.
@@ -62,10 +56,10 @@ func (c *scene) offer(p Propose) { c.Tell(p, Proposer(p.Round)) }
 func (c *scene) lock(round int) {
 	c.begin(round)
 	c.offer(Propose{Round: round, Value: "pink"})
-	c.Reacts("a new value", Prevote{round, "pink"})
+	c.Reacts("the proposal of a new value", Prevote{round, "pink"})
 	c.Tell(Prevote{round, "pink"}, c.Others[0], c.Others[0])
 	c.Tell(Prevote{round, "grey"}, c.Others[2])
-	c.Ignores("prevotes from two validators", Prevote{round - 1, "pink"}, c.Others[2])
+	c.Ignores("prevotes from only two validators", Prevote{round - 1, "pink"}, c.Others[2])
 	c.Tell(Prevote{round, "pink"}, c.Others[1])
 	c.Reacts("prevotes from three validators", Precommit{round, "pink"})
 	c.Ignores("a fourth prevote", Prevote{round, "pink"}, c.Others[2])
@@ -81,10 +75,11 @@ func prevotes(s *play.Stage) *play.Problem {
 	round := c.first
 	c.Ignores("a proposal for a later round", Propose{Round: round + Validators, Value: "grey"}, Proposer(round))
 	c.offer(Propose{Round: round, Value: "pink"})
-	c.Reacts("a new value", Prevote{round, "pink"})
+	c.Reacts("the proposal of a new value", Prevote{round, "pink"})
 	c.Ignores("a second value in the same round", Propose{Round: round, Value: "grey"}, Proposer(round))
 	c.begin(round + 2)
 	c.Tell(Propose{Round: round + 2 - Validators, Value: "grey"}, Proposer(round+2))
+	c.optional = []any{Prevote{round + 1, "grey"}} // it has not voted in that round, or since
 	c.Ignores("proposals for earlier rounds", Propose{Round: round + 1, Value: "grey"}, Proposer(round+1))
 	for _, id := range c.Others {
 		if id != Proposer(round+2) {
@@ -93,7 +88,7 @@ func prevotes(s *play.Stage) *play.Problem {
 	}
 	c.Reacts("proposals from validators other than the proposer")
 	c.offer(Propose{Round: round + 2, Value: "teal"})
-	c.Reacts("a new value", Prevote{round + 2, "teal"})
+	c.Reacts("the proposal of a new value", Prevote{round + 2, "teal"})
 	return s.Problem
 }
 
@@ -129,8 +124,8 @@ func locks(s *play.Stage) *play.Problem {
 	c.Ignores("a prevote for the next round", Prevote{round + 2, "pink"}, c.Others[0])
 	c.begin(round + 2)
 	c.Ignores("a third prevote for a round that is over", Prevote{round + 1, "grey"}, c.Others[2])
-	c.Tell(Prevote{round + 2, "pink"}, c.Others[1:]...)
-	c.Reacts("three prevotes, one of which arrived early", Precommit{round + 2, "pink"})
+	c.Tell(Prevote{round + 2, "pink"}, c.Others...)
+	c.Reacts("three prevotes, one of which had also arrived early", Precommit{round + 2, "pink"})
 	large(s, (*scene).manyPrevotes)
 	return s.Problem
 }
@@ -147,15 +142,17 @@ func decides(s *play.Stage) *play.Problem {
 	}
 	c.Tell(Precommit{round, "grey"}, c.Others[0])
 	c.Tell(Precommit{round, value}, c.Others[0], c.Others[0], c.Others[1])
-	c.Tell(Precommit{round, "grey"}, c.Others[0], c.Others[1])
-	c.Ignores("precommits from two validators", Precommit{round - 1, value}, c.Others[2])
+	c.Tell(Precommit{round, "grey"}, c.Others[0])
+	c.Ignores("precommits from only two validators", Precommit{round - 1, value}, c.Others[2])
+	due := []any{Decided{value}}
 	if s.Config.Seed%3 == 1 {
 		c.lock(round + 2)
+		c.optional, due = due, nil
 	}
 	c.Tell(Precommit{round, value}, c.Others[2])
-	c.Reacts("precommits from three validators", Decided{value})
+	c.Reacts("precommits from three validators", due...)
 	c.Tell(Precommit{round, value}, c.Others[2])
-	c.Ignores("more precommits after its decision", Precommit{round, "grey"}, c.Others[2])
+	c.Ignores("further precommits, since it had already decided", Precommit{round, "grey"}, c.Others[0])
 	large(s, (*scene).manyPrecommits)
 	return s.Problem
 }
@@ -174,8 +171,8 @@ func large(s *play.Stage, perform func(*scene)) {
 func (c *scene) manyPrevotes() {
 	round := c.first
 	c.offer(Propose{Round: round, Value: "pink"})
-	c.Reacts("a new value", Prevote{round, "pink"})
-	c.Ignores("prevotes from two validators", Prevote{round, "pink"}, c.Others[1])
+	c.Reacts("the proposal of a new value", Prevote{round, "pink"})
+	c.Ignores("prevotes from only two validators", Prevote{round, "pink"}, c.Others[1])
 	for i := range largecase.Size {
 		c.Tell(Prevote{round, fmt.Sprint("grey ", i)}, c.Others[0])
 	}
@@ -184,19 +181,16 @@ func (c *scene) manyPrevotes() {
 	c.Reacts(fmt.Sprintf("prevotes from three validators, with %d for other values before the third", largecase.Size), Precommit{round, "pink"})
 }
 
-// manyPrecommits lets many rounds pass, and many other precommits arrive, before the one
-// that completes a quorum.
+// manyPrecommits lets many other precommits arrive before the one that completes a quorum.
 func (c *scene) manyPrecommits() {
 	round := c.first
-	c.Ignores("precommits from two validators", Precommit{round, "pink"}, c.Others[1:]...)
-	c.begin(round + largecase.Size)
-	c.Said()
+	c.Ignores("precommits from only two validators", Precommit{round, "pink"}, c.Others[1:]...)
 	for i := range largecase.Size {
 		c.Tell(Precommit{round + 1 + i, "grey"}, c.Others[0])
 	}
 	c.Reacts("many precommits of one validator for later rounds")
 	c.Tell(Precommit{round, "pink"}, c.Others[0])
-	c.Reacts(fmt.Sprintf("precommits from three validators, the third of which arrived %d rounds and %[1]d other precommits later", largecase.Size), Decided{"pink"})
+	c.Reacts(fmt.Sprintf("precommits from three validators, with %d others before the third", largecase.Size), Decided{"pink"})
 }
 
 // proposes locks the validator after its first turn to propose or, with every other
@@ -208,20 +202,20 @@ func proposes(s *play.Stage) *play.Problem {
 		if turn > 1 {
 			c.begin(1)
 			c.offer(Propose{Round: 1, Value: "teal"})
-			c.Reacts("a new value", Prevote{1, "teal"})
+			c.Reacts("the proposal of a new value", Prevote{1, "teal"})
 		}
 		c.begin(turn)
-		c.Reacts("the start of a round in which it is the proposer", Propose{Round: turn, Value: wish}, Prevote{turn, wish})
+		c.Reacts("its turn to propose began", Propose{Round: turn, Value: wish}, Prevote{turn, wish})
 		locked = turn + 1 + s.Rand.IntN(3)
 		turn += Validators
 	}
 	c.lock(locked)
 	c.begin(turn)
-	c.Reacts("the start of a round in which it is the proposer, with a lock", Propose{turn, "pink", locked, c.proof(locked)}, Prevote{turn, "pink"})
+	c.Reacts("its turn to propose began, while it was locked on pink", Propose{turn, "pink", locked, c.proof(locked)}, Prevote{turn, "pink"})
 	c.Ignores("a precommit for the next round", Precommit{turn + 1, "pink"}, c.Others[0])
 	c.begin(turn + 1)
-	c.Tell(Precommit{turn + 1, "pink"}, c.Others[1:]...)
-	c.Reacts("three precommits, one of which arrived early", Decided{"pink"})
+	c.Tell(Precommit{turn + 1, "pink"}, c.Others...)
+	c.Reacts("three precommits, one of which had also arrived early", Decided{"pink"})
 	return converse(s, false)
 }
 
@@ -242,7 +236,7 @@ func remembers(s *play.Stage) *play.Problem {
 func restart(s *play.Stage, locks bool, effects int) {
 	c := newScene(s)
 	round, next := c.first, c.first
-	what, promise := "a new value", any(Prevote{round, "pink"})
+	what, promise := "the proposal of a new value", any(Prevote{round, "pink"})
 	ask := func() { c.offer(Propose{Round: round, Value: "pink"}) }
 	if locks {
 		ask()
@@ -264,11 +258,13 @@ func restart(s *play.Stage, locks bool, effects int) {
 	c.begin(next)
 	c.offer(Propose{Round: next, Value: "grey"})
 	if bound {
-		c.Reacts("a proposal that conflicts with its vote from before the crash")
+		c.recalls(func() { c.Reacts("a restart, since it had voted for pink before the crash") })
 	}
 	if bound && next > round {
-		c.begin(round + 3)
-		c.Reacts("the start of a round in which it is the proposer, with a lock from before its crash", Propose{round + 3, "pink", round, c.proof(round)}, Prevote{round + 3, "pink"})
+		c.recalls(func() {
+			c.begin(round + 3)
+			c.Reacts("a restart, although it had locked on pink before the crash", Propose{round + 3, "pink", round, c.proof(round)}, Prevote{round + 3, "pink"})
+		})
 	}
 	c.begin(round + 4)
 	c.Said()
@@ -287,8 +283,8 @@ func together(s *play.Stage) *play.Problem {
 	}
 	lies, right := &play.Cast{}, Decided{"red"}
 	if s.Config.Seed%3 == 0 {
-		// n2 locks red in round 1, unheard. In round 2 n1 decides blue, with n0 and
-		// the liar, and vanishes. In round 3 n2 proposes red, with a true proof.
+		// V2 locks red in round 1, unheard. In round 2 V1 decides blue, with V0 and
+		// the liar, and vanishes. In round 3 V2 proposes red, with a true proof.
 		s.Config.Faults = []sim.Fault{
 			sim.OneWay(90*ms, sim.Group{2}, sim.Group{0, 1}), sim.OneWay(90*ms, sim.Group{0}, sim.Group{1}), sim.Heal(190 * ms),
 			sim.Partition(230*ms, sim.Group{1}, sim.Group{0, 2, 3}), sim.Heal(390 * ms),
@@ -300,8 +296,8 @@ func together(s *play.Stage) *play.Problem {
 		lies.Tell(liar, 310*ms, Prevote{3, "red"}, 0, 2)
 		lies.Tell(liar, 320*ms, Precommit{3, "red"}, 0, 2)
 	} else {
-		// n0 decides red in round 1, with n2 and the liar, and vanishes. In round 2
-		// the liar helps n1 to blue.
+		// V0 decides red in round 1, with V2 and the liar, and vanishes. In round 2
+		// the liar helps V1 to blue.
 		s.Config.Faults = []sim.Fault{
 			sim.Partition(90*ms, sim.Group{1}, sim.Group{0, 2, 3}), sim.Heal(130 * ms),
 			sim.Partition(130*ms, sim.Group{0}, sim.Group{1, 2, 3}), sim.Heal(390 * ms),
