@@ -85,7 +85,7 @@ func TestALostWriteIsNamedWithItsLine(t *testing.T) {
 	}
 	for _, m := range r.Flights {
 		if m.First > 0 && m.From >= 0 && !r.Processes[m.From].Scripted {
-			if seen["send"] = true; !regexp.MustCompile(`finality.ToAll\(|sim.Broadcast\(`).MatchString(source[m.Line]) {
+			if seen["send"] = true; !regexp.MustCompile(`lesson.SendAll\(|sim.Broadcast\(`).MatchString(source[m.Line]) {
 				t.Errorf("%s has the line %q", r.Texts[m.Text], source[m.Line])
 			}
 		}

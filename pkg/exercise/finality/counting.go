@@ -73,6 +73,14 @@ func newElectorate(r *sim.Rand, voters, voted, others, withheld int) electorate 
 	return e
 }
 
+// held returns the stake of a group.
+func (e electorate) held(group []sim.ID) (stake int) {
+	for _, id := range group {
+		stake += e.stake[id]
+	}
+	return stake
+}
+
 func judgeSupermajority(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 	r := sim.NewRand(seed)
 	third, large, epoch := 5+r.IntN(20), 100_000_000+r.IntN(100_000_000), 1+r.IntN(5)
@@ -95,8 +103,8 @@ func judgeSupermajority(s exercise.Submission, seed uint64, _ bool) exercise.Out
 		{"just under two thirds of the stake have voted", false, newElectorate(r, 3, 2*third-1, 1, third), nil},
 		{"just under two thirds of the stake have voted", false, newElectorate(r, 2, 2*large-1, 2, large), nil},
 		{"just over two thirds of the stake have voted", true, newElectorate(r, 2, 2*third+1, 2, third), nil},
-		{"a repeated vote counts once", false, short, votesOf(short.voters, source, target)},
-		{"a repeated vote counts once", true, exact, votesOf(exact.voters, source, target)},
+		{"votes are repeated", false, short, votesOf(short.voters, source, target)},
+		{"votes are repeated", true, exact, votesOf(exact.voters, source, target)},
 		{"some votes have another target", false, short, votesOf(short.rest, source, red(target.Epoch+1))},
 		{"some votes have another source", false, short, votesOf(short.rest, red(epoch-1), target)},
 		{"some votes name another block", false, short, votesOf(short.rest, source, blue(target.Epoch))},
@@ -104,15 +112,15 @@ func judgeSupermajority(s exercise.Submission, seed uint64, _ bool) exercise.Out
 		{"the voters have also cast other votes", true, exact, votesOf(exact.voters, source, blue(target.Epoch))},
 	}
 	if largecase.In(seed, 8) {
-		const about = "there are many validators, and each counts once"
+		const about = "there are hundreds of validators, whose votes may be repeated"
 		enough, lacking := newElectorate(r, largecase.Size, 200*third, 20, 100*third), newElectorate(r, largecase.Size, 200*third-1, 20, 100*third)
 		cases = append(cases, tallyCase{about, true, enough, nil}, tallyCase{about, false, lacking, votesOf(lacking.voters, source, target)})
 	}
 	for _, c := range cases {
 		t := Tally{c.stake, shuffled(r, append(votesOf(c.voters, source, target), c.extra...)), source, target}
 		if exercise.Call[bool](s, "Supermajority", t) != c.want {
-			return exercise.Outcome{Symptom: c.about, Message: fmt.Sprintf("Supermajority returned %v for %v → %v, which is wrong: %s. The stakes are %s, and the votes are %s.",
-				!c.want, source, target, c.about, listed(t.Stake), listed(t.Votes))}
+			return exercise.Outcome{Symptom: c.about, Message: fmt.Sprintf("Supermajority is wrong when %s. The votes that count hold %d of %d units of stake. Expected: %t. Yours: %t.",
+				c.about, c.held(c.voters), c.held(c.voters)+c.held(c.rest), c.want, !c.want)}
 		}
 	}
 	return exercise.Outcome{Passed: true}
@@ -120,7 +128,7 @@ func judgeSupermajority(s exercise.Submission, seed uint64, _ bool) exercise.Out
 
 // listed returns the first items of a list as text.
 func listed[T any](items []T) string {
-	const most = 10
+	const most = 4
 	var parts []string
 	for _, item := range items[:min(most, len(items))] {
 		parts = append(parts, fmt.Sprint(item))
@@ -128,13 +136,15 @@ func listed[T any](items []T) string {
 	if len(items) > most {
 		parts = append(parts, fmt.Sprintf("and %d more", len(items)-most))
 	}
-	return "[" + strings.Join(parts, "; ") + "]"
+	return cmp.Or(strings.Join(parts, ", "), "none")
 }
 
 // link is the source and target of some votes.
 type link struct{ source, target Checkpoint }
 
 func (l link) String() string { return fmt.Sprintf("%v → %v", l.source, l.target) }
+
+func (v Vote) link() link { return link{v.Source, v.Target} }
 
 // path returns the links between consecutive red checkpoints of these epochs.
 func path(epochs ...int) (links []link) {
@@ -151,6 +161,15 @@ type progressCase struct {
 	want            Status
 	full, most, few []link
 	voters          int // how many validators form a supermajority; 0 means two or three
+}
+
+// mistaken describes a wrong result.
+func (c progressCase) mistaken(got Status) string {
+	field, want, yours := "Justified", c.want.Justified, got.Justified
+	if want == yours {
+		field, want, yours = "Finalised", c.want.Finalised, got.Finalised
+	}
+	return fmt.Sprintf("Progress is wrong for these supermajorities: %s. Expected %s: %v. Yours: %v. Note that %s.", listed(c.full), field, want, yours, c.about)
 }
 
 func progressCases(r *sim.Rand) []progressCase {
@@ -181,7 +200,7 @@ func progressCases(r *sim.Rand) []progressCase {
 		{about: "finalisation requires a link between the two epochs", want: status(4, 0), full: append(path(0, 1, 3), path(1, 4)...)},
 		{about: "votes with different sources do not add up", want: status(1, 0), full: path(0, 1), most: path(1, 2), few: path(0, 2)},
 		{about: "a link counts even if its target is already justified", want: status(3, 2), full: append(path(0, 2, 3), path(0, 3)...)},
-		{about: "the chain is long", want: status(last+1, last), full: path(append(long, last+1)...), most: path(last+1, last+2)},
+		{about: "a chain can have many links", want: status(last+1, last), full: path(append(long, last+1)...), most: path(last+1, last+2)},
 		{about: "another block of epoch 0 is not the genesis block", full: []link{{blue(0), blue(1)}, {blue(1), blue(2)}}},
 	}
 }
@@ -222,8 +241,7 @@ func judgeProgress(s exercise.Submission, seed uint64, _ bool) exercise.Outcome 
 			votes = append(votes, votesOf(e.voters[:1], l.source, l.target)...)
 		}
 		if got := exercise.Call[Status](s, "Progress", View{e.stake, shuffled(r, votes)}); got != c.want {
-			return exercise.Outcome{Symptom: c.about, Message: fmt.Sprintf("Progress returned %+v instead of %+v: %s. The links with a supermajority are %s, and those with fewer votes are %s.",
-				got, c.want, c.about, listed(c.full), listed(slices.Concat(c.most, c.few)))}
+			return exercise.Outcome{Symptom: c.about, Message: c.mistaken(got)}
 		}
 	}
 	return exercise.Outcome{Passed: true}

@@ -37,6 +37,8 @@ func Current(env sim.Env) Checkpoint {
 func Next(env sim.Env) { env.SetTimer("epoch", Length-env.Now()%Length) }
 
 // ToAll sends a message to every validator, including the sender.
+//
+// Deprecated: Use lesson.SendAll.
 func ToAll(env sim.Env, message any) {
 	for id := range sim.ID(Validators) {
 		env.Send(id, message)
@@ -66,7 +68,7 @@ type Vote struct {
 }
 
 // String describes the vote in one line.
-func (v Vote) String() string { return fmt.Sprintf("n%d: %v → %v", v.Validator, v.Source, v.Target) }
+func (v Vote) String() string { return fmt.Sprintf("V%d: %v → %v", v.Validator, v.Source, v.Target) }
 
 // Offer comes from sim.Outside, and asks a validator to vote for a target.
 type Offer struct{ Target Checkpoint }
@@ -139,7 +141,7 @@ func Label(value any) string {
 	case Gossip:
 		return "gossip"
 	case Evidence:
-		return fmt.Sprintf("n%d voted %s and %s", m.A.Validator, Label(m.A), Label(m.B))
+		return fmt.Sprintf("V%d voted %s and %s", m.A.Validator, Label(m.A), Label(m.B))
 	case Status:
 		return fmt.Sprintf("J %d, F %d", m.Justified.Epoch, m.Finalised.Epoch)
 	}

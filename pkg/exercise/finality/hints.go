@@ -5,7 +5,7 @@ var hints = []string{
 	"In Progress, keep a set of justified checkpoints that starts with the genesis block. The votes are sorted by target, so one pass is enough: a source is always justified before it is needed.",
 	"Slashable first rules out votes of different validators and identical votes. After that it compares only epochs. Test for a surround vote in both directions.",
 	"In convict, pair the new vote with every vote in v.Votes, and output each pair that is slashable.",
-	"In vote, build the vote and test it against every vote in v.Cast. If it is safe, append it to v.Cast, write v.Cast to the disk, sync, and only then send it.",
+	"In vote, build the vote and test it against every vote in v.Cast. If it is safe, append it to v.Cast, call env.Disk().Put(\"cast\", v.Cast) and env.Disk().Sync(), and only then send it with lesson.SendAll.",
 }
 
 var checkHints = map[string]string{

@@ -109,7 +109,7 @@ func judgeSlashable(s exercise.Submission, seed uint64, _ bool) exercise.Outcome
 		want := conflicts([]Vote{e.A}, e.B) != nil
 		if i := relation(e, want); i < simplest && exercise.Call[bool](s, "Slashable", e) != want {
 			simplest = i
-			outcome = exercise.Outcome{Symptom: relations[i], Message: fmt.Sprintf("Slashable returned %v for A = {%v} and B = {%v}, which is wrong: %s.", !want, e.A, e.B, relations[i])}
+			outcome = exercise.Outcome{Symptom: relations[i], Message: fmt.Sprintf("Slashable returned %t, although %s. A is %v, and B is %v.", !want, relations[i], e.A.link(), e.B.link())}
 		}
 	}
 	return outcome
@@ -170,6 +170,10 @@ func history(r *sim.Rand, ids []sim.ID, epochs int) (votes []Vote) {
 	return votes
 }
 
+func falseEvidence(at time.Duration, symptom string, by sim.ID, e Evidence, flaw string) *play.Problem {
+	return play.Wrong(at, symptom, "V%d output evidence %s. A is {%v}, and B is {%v}.", by, flaw, e.A, e.B)
+}
+
 // show forwards votes to a validator one at a time, some of them twice. It must convict
 // each offender as soon as it can, and nobody else. The last of the ids is its own, since
 // a second machine may have its key. The symptoms begin with name.
@@ -190,15 +194,20 @@ func show(s *play.Stage, name string, votesBy func(ids []sim.ID) []Vote) {
 			switch {
 			case !ok || said.Kind != sim.EventOutput:
 			case !slices.Contains(votes[:i+1], e.A) || !slices.Contains(votes[:i+1], e.B):
-				d.Fail(said.At, name+": invented", "n%d output {%v} and {%v} as evidence, but it has not received both votes.", d.Me, e.A, e.B)
+				d.Report(falseEvidence(said.At, name+": invented", d.Me, e, "with a vote that it has not received").Blame(d.Me, said.Step))
 			case conflicts([]Vote{e.A}, e.B) == nil:
-				d.Fail(said.At, name+": innocent", "n%d output {%v} and {%v} as evidence, but these votes are not slashable.", d.Me, e.A, e.B)
+				d.Report(falseEvidence(said.At, name+": innocent", d.Me, e, "that is not slashable").Blame(d.Me, said.Step))
 			default:
 				convicted[e.A.Validator] = true
 			}
 		}
 		if against := conflicts(votes[:i], vote); against != nil && !convicted[vote.Validator] {
-			d.Fail(d.Now(), name+": unpunished", "n%d has received {%v} and {%v}, but has output no evidence against n%d.", d.Me, against[0], vote, vote.Validator)
+			p := play.Wrong(d.Now(), name+": unpunished", "V%d output no evidence against V%d, although it has received its votes %v and %v.", d.Me, vote.Validator, against[0].link(), vote.link())
+			first := slices.IndexFunc(d.Events(), func(e sim.Event) bool { return e.Kind == sim.EventDeliver && e.Value == vote })
+			if first >= 0 {
+				p.Blame(d.Me, d.Events()[first].Step)
+			}
+			d.Report(p)
 		}
 		if d.Failed() {
 			return

@@ -13,11 +13,11 @@ import (
 // Every scene ends before the first epoch begins, so a validator votes only when it gets an
 // Offer. A crash tears any write that has not been synced.
 var repertoire = play.Repertoire{
-	Config: sim.Config{Nodes: Validators, Disk: sim.DiskLaw{Torn: 1}, Budget: sim.Budget{Events: 50_000}},
+	Config: sim.Config{Nodes: Validators, Names: []string{"V0", "V1", "V2", "V3"}, Disk: sim.DiskLaw{Torn: 1}, Budget: sim.Budget{Events: 50_000}},
 	Runs:   12,
 	Scenarios: []play.Scenario{
 		{Name: "convict", Points: 15, Play: convicts, Expect: "A validator outputs evidence against every validator whose slashable votes it has received, and against no other."},
-		{Name: "vote", Points: 15, Play: castsVotes, Expect: "A validator votes from its latest justified checkpoint to every later target that it is given, unless that vote would be slashable."},
+		{Name: "vote", Points: 15, Play: castsVotes, Expect: "A validator votes from its latest justified checkpoint to every target in a new epoch, and never casts a slashable vote."},
 		{Name: "crash", Points: 20, Play: survivesCrashes, Expect: "A validator never casts a slashable vote, no matter when it crashes, and votes again once it has caught up."},
 	},
 }
@@ -48,13 +48,29 @@ func playScene(s *play.Stage, name string, me int, script func(*scene)) {
 
 func (c *scene) latest() Checkpoint { return c.justified[len(c.justified)-1] }
 
-func (c *scene) fail(at time.Duration, symptom, format string, args ...any) {
+func (c *scene) fail(step uint64, symptom, format string, args ...any) {
 	if c.name != "random" { // there, the way in which a mistake shows depends on the seed
 		symptom = c.name + ": " + symptom
 	} else {
 		symptom = c.name
 	}
-	c.Fail(at, symptom, "n%d %s", c.Me, fmt.Sprintf(format, args...))
+	c.Report(play.Wrong(c.Now(), symptom, "V%d %s", c.Me, fmt.Sprintf(format, args...)).Blame(c.Me, step))
+}
+
+// offends reports a vote that is slashable together with an earlier one. If a restart lies between
+// them, the cause is the step that sent the earlier vote without saving it.
+func (c *scene) offends(step uint64, offence string, earlier, vote Vote) {
+	between, sent := "and then", uint64(0)
+	for _, e := range c.Events() {
+		switch {
+		case e.Node != c.Me:
+		case e.Kind == sim.EventSend && e.Value == earlier && sent == 0:
+			sent = e.Step
+		case e.Kind == sim.EventCrash && sent > 0:
+			between, step = "and after a restart", sent
+		}
+	}
+	c.fail(step, offence, "cast a %s: first %v, %s %v.", offence, earlier.link(), between, vote.link())
 }
 
 // observe lets time pass and judges the votes that the validator sends. due is the only
@@ -75,16 +91,18 @@ func (c *scene) observe(d time.Duration, due Vote) (told []sim.ID) {
 		stale := c.behind && slices.Contains(c.justified, vote.Source) && vote == Vote{c.Me, vote.Source, due.Target}
 		switch against := conflicts(c.sent, vote); {
 		case vote.Target.Epoch <= vote.Source.Epoch:
-			c.fail(e.At, "backwards", "sent the vote {%v}, whose target is not later than its source.", vote)
+			c.fail(e.Step, "backwards", "voted %v, although a target must be later than its source.", vote.link())
 		case against != nil && against[0].Target.Epoch == vote.Target.Epoch:
-			c.fail(e.At, "double vote", "cast a double vote: first {%v}, and now {%v}.", against[0], vote)
+			c.offends(e.Step, "double vote", against[0], vote)
 		case against != nil:
-			c.fail(e.At, "surround vote", "cast a surround vote: first {%v}, and now {%v}.", against[0], vote)
+			c.offends(e.Step, "surround vote", against[0], vote)
 		case vote == due || stale || slices.Contains(c.interrupted, vote):
 		case due == Vote{}:
-			c.fail(e.At, "unasked", "sent the vote {%v} without having been given a target.", vote)
+			c.fail(e.Step, "unasked", "voted %v without having been given a target.", vote.link())
+		case vote.Validator != c.Me:
+			c.fail(e.Step, "wrong vote", "sent a vote in the name of V%d.", vote.Validator)
 		default:
-			c.fail(e.At, "wrong vote", "sent the vote {%v}. With its latest justified checkpoint as the source, the vote would be {%v}.", vote, due)
+			c.fail(e.Step, "wrong vote", "did not vote from the latest justified checkpoint to the given target. Expected: %v. Yours: %v.", due.link(), vote.link())
 		}
 		c.sent = append(c.sent, vote)
 	}
@@ -92,19 +110,19 @@ func (c *scene) observe(d time.Duration, due Vote) (told []sim.ID) {
 }
 
 // offer gives the validator each target in turn, faster than its votes can return to it.
+// It may refuse a target in an epoch that its votes have already reached.
 func (c *scene) offer(targets ...Checkpoint) {
 	for _, target := range targets {
-		due, symptom := Vote{c.Me, c.latest(), target}, "no vote"
-		if slices.Contains(c.sent, due) {
-			symptom = "no repeat"
-		}
+		due := Vote{c.Me, c.latest(), target}
+		reaches := func(v Vote) bool { return v.Target.Epoch >= target.Epoch }
+		old := slices.ContainsFunc(c.sent, reaches) || slices.ContainsFunc(c.interrupted, reaches)
 		c.Request(c.Me, Offer{target})
 		told := c.observe(10*time.Microsecond, due)
-		if c.behind || target.Epoch <= due.Source.Epoch || conflicts(c.sent, due) != nil || conflicts(c.interrupted, due) != nil {
+		if old || c.behind || target.Epoch <= due.Source.Epoch || conflicts(c.sent, due) != nil || conflicts(c.interrupted, due) != nil {
 			continue
 		}
 		if slices.ContainsFunc(c.Others, func(id sim.ID) bool { return !slices.Contains(told, id) }) {
-			c.fail(c.Now(), symptom, "did not send the vote {%v} to all validators, although it is not slashable. Its votes so far are %s.", due, listed(c.sent))
+			c.fail(play.LastStep, "no vote", "did not send the vote %v to all validators, although it is safe.", due.link())
 		}
 	}
 }
@@ -279,7 +297,7 @@ func together(s *play.Stage) {
 	for _, epoch := range []int{4, 8} {
 		s.Run(time.Duration(epoch)*Length + 7*tenth - s.Now())
 		for out, e := range play.Outputs[Evidence](s) {
-			s.Fail(out.At, "together", "in a run with four of your validators, n%d output {%v} and {%v} as evidence.", out.Node, e.A, e.B)
+			s.Report(falseEvidence(out.At, "together", out.Node, e, "against one of your own validators").Blame(e.A.Validator, out.Step))
 		}
 		finalised := 0
 		for out, status := range play.Outputs[Status](s) {
@@ -288,7 +306,8 @@ func together(s *play.Stage) {
 			}
 		}
 		if finalised != epoch-1 {
-			s.Fail(s.Now(), "together", "in a run with four of your validators, n0 should have finalised epoch %d by now, but it reports epoch %d.", epoch-1, finalised)
+			p := play.Wrong(s.Now(), "together", "V0 has finalised the wrong epoch in a run with four of your validators. Expected: %d. Yours: %d.", epoch-1, finalised)
+			s.Report(p.Blame(0, play.LastStep))
 		}
 	}
 }
