@@ -34,14 +34,14 @@ var repertoire = play.Repertoire{
 	Runs: 20,
 	Scenarios: []play.Scenario{
 		{Name: "alone", Points: 10, Play: alone, Expect: "An isolated replica shows each of its own changes immediately."},
-		{Name: "spread", Points: 20, Play: spread, Expect: "Changes are sent within 200 ms, and shown when they arrive. Two seconds after the last change, all three replicas show the correct list."},
-		{Name: "partition", Points: 20, Play: partition, Expect: "The same holds after a partition in which both sides changed the list. If an element is added and removed concurrently, the addition wins."},
-		{Name: "storm", Points: 20, Play: storm, Expect: "The same holds when messages are lost, duplicated, and delayed by up to 1.5 seconds."},
+		{Name: "spread", Points: 20, Play: spread, Expect: "Changes are sent within half a second, and shown when they arrive. Two seconds after the last change, all three replicas show the correct list."},
+		{Name: "partition", Points: 20, Play: partition, Expect: "All replicas show the correct list after a partition in which both sides changed the list. If an element is added and removed concurrently, the addition wins."},
+		{Name: "storm", Points: 20, Play: storm, Expect: "All replicas eventually show the correct list, although messages are lost, duplicated, and delayed by up to 1.5 seconds."},
 	},
 }
 
 var checks = append([]exercise.Check{
-	exercise.Question[Counters, Counter]{Function: "MergeCounters", Input: newCounters}.Check(answers, "counter", 15,
+	exercise.Question[counterPair, Counter]{Function: "MergeCounters", Input: newCounters}.Check(answers, "counter", 15,
 		"The merge of two counters includes every update that either has seen, and counts no update twice."),
 	{Name: "list", Points: 15, Expect: "The merge of two lists contains every addition and every removal that is in either list, and contains nothing twice.", Runs: 20, Run: judgeLists},
 }, repertoire.Checks()...)
@@ -64,7 +64,6 @@ func difference(got, right []string) string {
 
 // change is an addition or a removal that a replica was told of.
 type change struct {
-	At      time.Duration
 	Replica sim.ID
 	Element string
 	Added   bool
@@ -77,7 +76,7 @@ func tell(s *play.Stage, at func(element int) sim.ID) change {
 }
 
 func request(s *play.Stage, id sim.ID, element string, added bool) change {
-	c := change{s.Now(), id, element, added}
+	c := change{id, element, added}
 	if c.Added {
 		s.Request(c.Replica, Add{c.Element})
 	} else {
@@ -185,15 +184,20 @@ func keepAdding(s *play.Stage) (changes []change) {
 			}
 		}
 		if difference(shown[id], expected([][]change{changes[1:]})) == "lost" {
-			s.Fail(s.Now(), "undone", "replica %d shows %q after these additions: %+v.", id, shown[id], changes[1:])
+			lost := firstAbsent(expected([][]change{changes[1:]}), shown[id])
+			p := play.Wrong(s.Now(), "undone", "%s added %q, but does not show it.", s.Config.Names[id], lost)
+			s.Report(p.Blame(mishandled(s, id, lost, true)))
 		}
 		for other := range replicas {
 			if difference(shown[other], got[other]) == "lost" {
-				s.Fail(s.Now(), "unshown", "replica %d has received %q, but shows %q.", other, got[other], shown[other])
+				lost := firstAbsent(got[other], shown[other])
+				p := play.Wrong(s.Now(), "unshown", "%s received a list with %q, but does not show it.", s.Config.Names[other], lost)
+				s.Report(p.Blame(mishandled(s, sim.ID(other), lost, true)))
 			}
 		}
-		if s.Now()-sent > 200*ms {
-			s.Fail(s.Now(), "slow", "replica %d has new additions, but has sent nothing for %v.", id, s.Now()-sent)
+		if s.Now()-sent > 500*ms {
+			p := play.Wrong(s.Now(), "slow", "%s has new additions, but has sent nothing for more than half a second.", s.Config.Names[id])
+			s.Report(p.Blame(id, lastTimer(s, id)))
 		}
 	}
 	return changes
@@ -229,8 +233,8 @@ func shortPartitions(s *play.Stage) *play.Problem {
 		phases = append(phases, changes)
 		judge(s, replicas, phases...)
 	}
-	add := func(id sim.ID, element string) change { return change{0, id, element, true} }
-	remove := func(id sim.ID, element string) change { return change{0, id, element, false} }
+	add := func(id sim.ID, element string) change { return change{id, element, true} }
+	remove := func(id sim.ID, element string) change { return change{id, element, false} }
 	isolated(add(a, "milk"), remove(b, "milk"))
 	isolated(add(a, "milk"), remove(b, "milk"))
 	isolated(add(a, "milk"))
@@ -240,7 +244,7 @@ func shortPartitions(s *play.Stage) *play.Problem {
 	for range 2 {
 		changes := make([]change, 4)
 		for i := range changes {
-			changes[i] = change{0, sim.ID(s.Rand.IntN(replicas)), things[1+s.Rand.IntN(2)], s.Rand.Bool(.5)}
+			changes[i] = change{sim.ID(s.Rand.IntN(replicas)), things[1+s.Rand.IntN(2)], s.Rand.Bool(.5)}
 		}
 		isolated(changes...)
 	}
@@ -301,22 +305,16 @@ func judge(s *play.Stage, n int, phases ...[]change) *play.Problem {
 		}
 	}
 	for id, got := range shown {
-		symptom, at := difference(got, want), s.Now()
+		symptom := difference(got, want)
 		switch {
-		case symptom == "":
+		case symptom == "" || s.Failed():
 			continue
 		case len(s.Outputs()) == 0:
 			symptom = "silent"
 		case slices.ContainsFunc(shown, func(other []string) bool { return !slices.Equal(other, got) }):
 			symptom = "apart"
 		}
-		story := slices.DeleteFunc(slices.Concat(phases...), func(c change) bool {
-			return slices.Contains(got, c.Element) == slices.Contains(want, c.Element)
-		})
-		if len(story) > 0 {
-			at = min(at, story[len(story)-1].At+300*ms) // where a picture shows most
-		}
-		s.Fail(at, symptom, "replica %d shows %q instead of %q. The relevant changes are %+v.", id, got, want, story)
+		s.Report(wrongList(s, sim.ID(id), symptom, got, want))
 	}
 	return s.Problem
 }

@@ -9,17 +9,24 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
+// counterPair is Counters as a failure describes them.
+type counterPair Counters
+
+func (p counterPair) String() string {
+	return fmt.Sprintf("A with Up %v and Down %v, and B with Up %v and Down %v", p.A.Up, p.A.Down, p.B.Up, p.B.Down)
+}
+
 // newCounters are often equal in a part or in their values, or have not counted yet.
-func newCounters(r *sim.Rand) Counters {
+func newCounters(r *sim.Rand) counterPair {
 	entries := func() []uint64 {
 		n := []uint64{1, 2, 9, 1000, 1 << 40}[r.IntN(5)]
 		return []uint64{r.Uint64N(n), r.Uint64N(n), r.Uint64N(n)}
 	}
 	a := Counter{entries(), entries()}
 	if r.Bool(.1) {
-		return Counters{a, Counter{[]uint64{a.Up[1], a.Up[2], a.Up[0]}, slices.Clone(a.Down)}}
+		return counterPair{a, Counter{[]uint64{a.Up[1], a.Up[2], a.Up[0]}, slices.Clone(a.Down)}}
 	}
-	return Counters{a, Counter{entries(), entries()}}
+	return counterPair{a, Counter{entries(), entries()}}
 }
 
 // judgeLists calls MergeLists with pairs of states. An addition that is removed need not
@@ -30,13 +37,13 @@ func judgeLists(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 		in := newLists(r, size/2)
 		got := exercise.Call[List](s, "MergeLists", in)
 		if symptom, what := mergeFlaw(in, got); symptom != "" {
-			return exercise.Outcome{Symptom: symptom, Message: fmt.Sprintf("MergeLists(%+v) returned %+v: %s.", in, got, what)}
+			return exercise.Outcome{Symptom: symptom, Message: fmt.Sprintf("In the result of MergeLists, %s.", what)}
 		}
 	}
 	if largecase.In(seed, 20) {
 		in := longLists()
 		if symptom, what := mergeFlaw(in, exercise.Call[List](s, "MergeLists", in)); symptom != "" {
-			return exercise.Outcome{Symptom: "long lists", Message: fmt.Sprintf("MergeLists was given two lists with %d additions each. In its result, %s.", largecase.Size, what)}
+			return exercise.Outcome{Symptom: "long lists", Message: fmt.Sprintf("When MergeLists merges two lists of %d additions, %s.", largecase.Size, what)}
 		}
 	}
 	return exercise.Outcome{Passed: true}
@@ -49,19 +56,27 @@ func mergeFlaw(in Lists, got List) (symptom, what string) {
 	for _, t := range slices.Concat(all.Added, got.Added, got.Removed) {
 		switch added, removed := count(got.Added, t), count(got.Removed, t); {
 		case added > 1 || removed > 1:
-			symptom, what = "grows", "is there twice"
+			symptom, what = "grows", "occurs twice"
 		case removed == 0 && count(all.Removed, t) > 0:
-			symptom, what = "back", "is missing from Removed"
+			symptom, what = "back", "is missing from Removed, although "+holder(in.A.Removed, t)+".Removed has it"
 		case added+removed == 0:
-			symptom, what = "lost", "is missing from Added"
+			symptom, what = "lost", "is missing from Added, although "+holder(in.A.Added, t)+".Added has it"
 		case added > count(all.Added, t) || removed > count(all.Removed, t):
 			symptom, what = "invented", "is in Added or Removed, although neither input has it there"
 		default:
 			continue
 		}
-		return symptom, fmt.Sprintf("%+v %s", t, what)
+		return symptom, fmt.Sprintf("%q with the tag %+v %s", t.Element, t.Tag, what)
 	}
 	return "", ""
+}
+
+// holder names an input that has an addition, given the entries of A.
+func holder(ofA []Tagged, t Tagged) string {
+	if slices.Contains(ofA, t) {
+		return "A"
+	}
+	return "B"
 }
 
 func count(list []Tagged, t Tagged) (n int) {
