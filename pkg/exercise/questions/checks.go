@@ -18,26 +18,25 @@ var answers []byte
 
 // Many inputs are close to where the answer changes: that is where mistakes show.
 var checks = []exercise.Check{
-	exercise.Question[Heard, Belief]{Function: "Believe", Input: newHeard, Same: sameBelief}.Check(answers, "database", 25,
-		"Believe is sure of a value if, and only if, at least one correct server must have reported it."),
+	exercise.Question[heard, Belief]{Function: "Believe", Input: newHeard, Same: sameBelief}.Check(answers, "database", 25,
+		"Believe is sure of a value if, and only if, at least one honest server must have reported it."),
 	exercise.Question[Cluster, Danger]{Function: "Dangers", Input: newCluster}.Check(answers, "third", 25,
-		"Dangers reports whether the Byzantine nodes can cause two conflicting decisions, and whether they can prevent any decision."),
-	exercise.Question[Branches, []int]{Function: "Undone", Input: newBranches, Same: slices.Equal[[]int]}.Check(answers, "partition", 25,
+		"Dangers reports whether the liars can cause two conflicting decisions, and whether they can prevent any decision."),
+	exercise.Question[branches, []int]{Function: "Undone", Input: newBranches, Same: slices.Equal[[]int]}.Check(answers, "partition", 25,
 		"Undone lists the payments of this side that are not in the history after the partition, in their original order."),
-	exercise.Question[Sale, int]{Function: "Wait", Input: newSale}.Check(answers, "money", 25,
+	exercise.Question[sale, int]{Function: "Wait", Input: newSale}.Check(answers, "money", 25,
 		"Wait returns the depth that minimises the cost of waiting plus the expected loss."),
 }
 
-// large reports whether to make a large input, as happens for one in 25. Such inputs are
-// kept rare because a failure prints them.
+// large reports whether to make a large input, as happens for one in 25.
 func large(r *sim.Rand) bool { return r.Bool(.04) }
 
 // newHeard has honest servers that say the same, and liars that say something
 // else, often all the same; some of them say nothing.
-func newHeard(r *sim.Rand) Heard {
+func newHeard(r *sim.Rand) heard {
 	values, scale := r.Perm(8), 1+r.IntN(2)*r.IntN(900)
 	value := func(i int) int { return (values[i] - 2) * scale }
-	h, united := Heard{Liars: r.IntN(6)}, r.Bool(.5)
+	h, united := heard{Liars: r.IntN(6)}, r.Bool(.5)
 	for range []int{h.Liars, h.Liars + 1, r.IntN(12), r.IntN(2)}[r.IntN(4)] {
 		h.Answers = append(h.Answers, value(0))
 	}
@@ -51,7 +50,7 @@ func newHeard(r *sim.Rand) Heard {
 	r.Shuffle(len(h.Answers), func(i, j int) { h.Answers[i], h.Answers[j] = h.Answers[j], h.Answers[i] })
 	if large(r) {
 		const liars = largecase.Size
-		return Heard{Liars: liars, Answers: append(slices.Repeat([]int{7}, liars), slices.Repeat([]int{9}, liars+1)...)}
+		return heard{Liars: liars, Answers: append(slices.Repeat([]int{7}, liars), slices.Repeat([]int{9}, liars+1)...)}
 	}
 	return h
 }
@@ -71,7 +70,7 @@ func newCluster(r *sim.Rand) Cluster {
 }
 
 // newBranches often has less work in the longer branch, or as much in both.
-func newBranches(r *sim.Rand) Branches {
+func newBranches(r *sim.Rand) branches {
 	payments := r.Perm(24)
 	branch := func() (blocks []Block) {
 		work := 1 + r.IntN(3)
@@ -84,7 +83,7 @@ func newBranches(r *sim.Rand) Branches {
 		}
 		return blocks
 	}
-	b, shared := Branches{branch(), branch()}, .4*float64(r.IntN(3))
+	b, shared := branches{branch(), branch()}, .4*float64(r.IntN(3))
 	if len(b.Mine) > 0 && len(b.Theirs) > 0 && r.Bool(.6) { // Theirs ties, or wins by 1
 		lead := r.IntN(2)
 		for _, block := range b.Mine {
@@ -112,7 +111,7 @@ func newBranches(r *sim.Rand) Branches {
 
 // longBranches has more blocks and payments than a uint64 has bits. The other side wins by
 // one block, and has mined all but two of the same payments.
-func longBranches(r *sim.Rand) (b Branches) {
+func longBranches(r *sim.Rand) (b branches) {
 	const blocks = 70
 	for i, payment := range r.Perm(blocks) {
 		b.Mine = append(b.Mine, Block{1, []int{1000 + payment}})
@@ -126,9 +125,9 @@ func longBranches(r *sim.Rand) (b Branches) {
 
 // newSale has prices of any size. Every other table of risks is short, and falls
 // unevenly.
-func newSale(r *sim.Rand) Sale {
+func newSale(r *sim.Rand) sale {
 	unit, digits := math.Pow10(3*r.IntN(5)-3), r.IntN(10)
-	s := Sale{PerBlock: (.5 + r.Float64()) * unit, Risk: RiskOf(.02 + .4*r.Float64())}
+	s := sale{PerBlock: (.5 + r.Float64()) * unit, Risk: RiskOf(.02 + .4*r.Float64())}
 	if r.Bool(.5) {
 		s.Risk, digits = []float64{r.Float64()}, r.IntN(3)
 		for z := range r.IntN(8) {
