@@ -61,7 +61,7 @@ func drift(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 	}
 	return exercise.Outcome{
 		Symptom: driftSymptom(got, want),
-		Message: fmt.Sprintf("Drift(%d) returned %.6g, but that machine's clock drifts by %.2f ppm.", serial, got, want),
+		Message: fmt.Sprintf("Drift gives the wrong answer for machine %d. Expected drift: %.2f ppm. Yours: %.6g.", serial, want, got),
 	}
 }
 

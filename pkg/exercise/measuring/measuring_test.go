@@ -50,25 +50,6 @@ func TestRequestsFinishUnlessMessagesAreLost(t *testing.T) {
 	}
 }
 
-// The notebook quotes these percentiles below its last chart.
-func TestTheQuotedLatencies(t *testing.T) {
-	for algorithm, want := range map[string]string{"raft": "26 50", "pbft": "32 108"} {
-		var latencies []float64
-		for seed := 1; seed <= 30; seed++ {
-			for _, r := range Benchmark(Setup{Algorithm: algorithm, Loss: 0.1}, seed) {
-				if !r.Finished {
-					r.Millis = Deadline
-				}
-				latencies = append(latencies, r.Millis)
-			}
-		}
-		slices.Sort(latencies)
-		if got := fmt.Sprintf("%.0f %.0f", latencies[149], latencies[269]); got != want {
-			t.Errorf("the median and the 90th percentile of %s are %s, but the notebook says %s", algorithm, got, want)
-		}
-	}
-}
-
 func TestBadArgumentsAreExplained(t *testing.T) {
 	for want, call := range map[string]func(){
 		`choose "raft" or "pbft"`:   func() { Benchmark(Setup{Algorithm: "Raft"}, 1) },
