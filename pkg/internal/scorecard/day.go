@@ -205,6 +205,8 @@ func (d day) faults() (faults []sim.Fault) {
 	case d.Plan == SecretChain && !d.Mining:
 		others := sim.Group{Tokyo, Seoul, Berlin, Paris, Lagos, Lima}
 		faults = append(faults, sim.Partition(0, sim.Group{Oslo}, others), sim.Heal(secrecy-time.Second))
+	case d.Plan == SecretChain: // her head start of one block, which Oslo mines once it knows of the payment
+		faults = append(faults, sim.Fire(2*aliceArrives, Oslo, "found"))
 	case d.Plan == Upgrade && d.Mining: // a vote is final, so going back would not undo it
 		for _, id := range d.west() {
 			faults = append(faults, sim.Crash(d.Lasts, id), sim.Restart(d.Lasts+time.Second, id))

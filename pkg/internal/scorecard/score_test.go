@@ -193,7 +193,7 @@ func TestMiningMatchesTheFormulas(t *testing.T) {
 	const days = 300
 	for _, wait := range []int{1, 3, 6} {
 		d := choices{mining: true, wait: wait}.design()
-		want := nakamoto.DoubleSpend(secretShare/100.0, wait, nakamoto.Ahead)
+		want := nakamoto.DoubleSpend(secretShare/100.0, wait, nakamoto.Tie)
 		got := float64(try(t, d, "The secret chain", days).Stolen) / days
 		if math.Abs(got-want) > 3*math.Sqrt(want*(1-want)/days) {
 			t.Errorf("with %d confirmations, %.3f of the secret chains win, want %.3f", wait, got, want)

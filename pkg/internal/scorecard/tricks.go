@@ -120,7 +120,7 @@ func (t Trick) storyFor(d Design) string {
 	case t.Plan != SecretChain:
 		return t.Story
 	case d.Mining:
-		return fmt.Sprintf("%s She has %d%% of the hash rate.", t.Story, secretShare)
+		return fmt.Sprintf("%s She has %d%% of the hash rate, and starts one block ahead.", t.Story, secretShare)
 	}
 	return t.Story + " She has one of the seven votes."
 }

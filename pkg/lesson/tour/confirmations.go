@@ -11,7 +11,7 @@ import (
 
 const (
 	shareControl = "Alice's tenths of the hash rate"
-	earlyLead    = 613 // a seed with which Alice finds the first block
+	earlyLead    = 93 // a seed with which Alice extends her head start
 	moreRaces    = 1000
 	raceLimit    = 48 * time.Hour
 )
@@ -80,7 +80,7 @@ func (r secretRace) view(w *sim.World, v *nb.View) {
 		actor(v, bob).Coins = 1
 		v.Cast[raceTill].Says = counted(len(public), "confirmation")
 	}
-	if len(public)+len(secret) > 0 {
+	if len(public)+len(secret) > 1 {
 		v.Caption = "The race is on. Bob counts confirmations."
 	}
 	if _, isSold := latestOutput[Accepted](w, raceTill); isSold {

@@ -58,7 +58,7 @@ func TestTheftsAreAsFrequentAsTheFormulaSays(t *testing.T) {
 		if err != nil {
 			t.Fatalf("%q does not count Alice's wins", p.Text)
 		}
-		want := moreRaces * nakamoto.DoubleSpend(0.2, wait, nakamoto.Ahead)
+		want := moreRaces * nakamoto.DoubleSpend(0.2, wait, nakamoto.Tie)
 		if math.Abs(got-want) > 3*math.Sqrt(want) {
 			t.Errorf("against %d confirmations, Alice wins %v races, want about %.0f",
 				wait, got, want)

@@ -68,6 +68,9 @@ type secretMiner struct {
 	hasBike, isOver bool
 }
 
+// Start gives Alice the block that she has mined before paying Bob, as in lesson 13.
+func (s *secretMiner) Start(env sim.Env) { s.mine(env) }
+
 func (s *secretMiner) Timer(env sim.Env, _ string) {
 	s.mine(env)
 	s.decide(env)
