@@ -71,9 +71,22 @@ type broken struct{ coin.Idle }
 
 func (*broken) Receive(sim.Env, sim.ID, any) { panic("a nil map") }
 
+// claimed is what the ledger's Mine adds to the reward for a payment.
+func claimed(p coin.Payment) int {
+	switch os.Args[1] {
+	case "amounts":
+		return p.Amount
+	case "no fees":
+		return 0
+	}
+	return p.Fee
+}
+
 func main() {
 	code := map[string][3]sim.Node{
 		"right":       {new(Node), new(Wallet), new(Attacker)},
+		"amounts":     {new(Node), new(Wallet), new(Attacker)},
+		"no fees":     {new(Node), new(Wallet), new(Attacker)},
 		"no node":     {new(coin.Idle), new(Wallet), new(Attacker)},
 		"no wallet":   {new(Node), new(stub), new(Attacker)},
 		"no attacker": {new(Node), new(Wallet), new(stub)},
@@ -142,6 +155,16 @@ func (e ending) run(t *testing.T, version string, values map[string]string) (r s
 	return r
 }
 
+// refuses expects a reason in place of the race, so that no bet is judged.
+func (e ending) refuses(t *testing.T, version, reason string) {
+	t.Helper()
+	r := e.run(t, version, nil)
+	t.Log(r.text)
+	if !strings.Contains(r.text, reason) || r.outcome().Answer != "" {
+		t.Errorf("%s gives %q and %+v, want only %q", version, r.text, r.outcome(), reason)
+	}
+}
+
 func raceControls(percent, confirmations, seed int) map[string]string {
 	return map[string]string{"Eve's hash rate (%)": fmt.Sprint(percent), "confirmations": fmt.Sprint(confirmations), "the die": fmt.Sprint(seed)}
 }
@@ -149,6 +172,9 @@ func raceControls(percent, confirmations, seed int) map[string]string {
 // checkRace compares the verdict with the explorer, and the explorer with the rules of the currency.
 func checkRace(t *testing.T, r shownRace) {
 	t.Helper()
+	if len(r.Explorer.Blocks) == 0 {
+		t.Fatalf("correct code is blamed: %s", r.text)
+	}
 	var tip explorer.Block
 	for _, b := range r.Explorer.Blocks[1:] {
 		h := coin.Header{Previous: coin.Hash(b.Previous), Root: coin.Hash(b.Root), Difficulty: b.Difficulty, Nonce: b.Nonce}
@@ -168,9 +194,6 @@ func checkRace(t *testing.T, r shownRace) {
 	if paid := shop.Coins == 90; shop.Name != "shop" || paid != o.Good || paid != (o.Answer == "The shop") || paid == strings.Contains(o.Text, "has lost") {
 		t.Errorf("the final chain has %+v, but the outcome is %+v", shop, o)
 	}
-	if strings.Contains(o.Why, "Run the checks") {
-		t.Errorf("correct code is blamed: %s", o.Why)
-	}
 }
 
 func TestTheEnding(t *testing.T) {
@@ -181,7 +204,7 @@ func TestTheEnding(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	e := buildEnding(t, string(source.Code))
+	e := buildEnding(t, strings.Replace(string(source.Code), "b.Reward += p.Fee", "b.Reward += claimed(p)", 1))
 
 	t.Run("the first race", func(t *testing.T) {
 		r := e.run(t, "right", nil)
@@ -214,23 +237,25 @@ func TestTheEnding(t *testing.T) {
 	})
 	t.Run("unfinished and wrong code", func(t *testing.T) {
 		for version, want := range map[string]string{
-			"no node":     "needs the node of 20b",
-			"no wallet":   "your wallet makes no payment",
-			"no attacker": "your attacker must keep",
-			"hasty":       "your attacker must keep",
+			"amounts":     `your ledger fails the check "mine" of 20a`,
+			"no fees":     `your ledger fails the check "mine" of 20a`,
+			"no node":     `your node fails the check "pool" of 20b`,
+			"no wallet":   `your wallet fails the check "pay" of 20c`,
+			"no attacker": `your attacker fails the check "secret" of 20c`,
+			"hasty":       `your attacker fails the check "secret" of 20c`,
 			"broken":      "a nil map",
-			"timid":       "she did not publish",
-			"stuck":       "the shop's wallet counts 1 confirmation",
+			"timid":       `your attacker fails the check "secret" of 20c`,
+			"stuck":       `your wallet fails the check "confirm" of 20c`,
 		} {
-			if r := e.run(t, version, nil); !strings.Contains(r.text+r.outcome().Why, want) {
-				t.Errorf("%s gives %q and %+v, want %q", version, r.text, r.outcome(), want)
-			}
+			e.refuses(t, version, want)
 		}
 	})
 	t.Run("the stand-in", func(t *testing.T) {
 		standIn := strings.ReplaceAll(string(source.Code), "func (l Ledger)", "func (l unused)")
 		standIn = strings.Replace(standIn, "type Ledger struct{}", "type Ledger = coin.StandIn\ntype unused struct{}", 1)
-		r := buildEnding(t, standIn).run(t, "right", nil)
+		e := buildEnding(t, standIn)
+		e.refuses(t, "timid", "your attacker fails")
+		r := e.run(t, "right", nil)
 		checkRace(t, r)
 		if !r.Explorer.StandIn || !strings.Contains(r.Title, "stand-in") || !strings.Contains(r.outcome().Why, "stand-in") {
 			t.Errorf("the scene does not say that the stand-in runs: %q", r.Title)

@@ -13,6 +13,7 @@ func TestOnlyThePartsOfASeriesMayImportItsPackage(t *testing.T) {
 		{"/coin/fullnode", "/coin", true},
 		{"/coin/fullnode", "/coin/fullnode", true},
 		{"/coin/fullnode", "/coin/ledger", false},
+		{"/coin/wallet", "/coin/finale", false},
 		{"/coin/fullnode", "/coin/internal/script", false},
 		{"/coin/fullnode", "", false},
 		{"/lightclient", "/coin", false},

@@ -37,7 +37,7 @@ func (r *race) explore(w *sim.World) (*explorer.Data, error) {
 			data.Blocks = append(data.Blocks, page)
 		}
 		if node.err != nil {
-			return nil, fmt.Errorf("a new node fails when it is given the blocks of the race: %w%s", node.err, orPanic)
+			return nil, fmt.Errorf("a new node fails when it is given the blocks of the race: %w", node.err)
 		}
 	}
 	return data, nil

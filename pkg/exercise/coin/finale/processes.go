@@ -118,7 +118,7 @@ func (m *miner) follow(env sim.Env) (tip coin.Block) {
 	for hash != coin.Genesis && !slices.Contains(m.chain, hash) {
 		b := ask[coin.Block](env, m.Node, env.ID(), coin.Want{Block: hash})
 		if b.Hash() != hash {
-			panic(fmt.Sprintf("the node does not answer a Want for its own block %q: run the checks of 20b", hash))
+			panic(fmt.Sprintf("the node does not answer a Want for its own block %q", hash))
 		}
 		if added == nil {
 			tip = b
@@ -133,7 +133,7 @@ func (m *miner) follow(env sim.Env) (tip coin.Block) {
 	return tip
 }
 
-// thief runs the attacker, and pays the shop when the attack begins.
+// thief runs the attacker, and pays the shop once that has its first block.
 type thief struct {
 	sim.Node
 	branch    func() []coin.Block // a function, so that the viewer does not list future blocks
@@ -149,15 +149,15 @@ func (t *thief) Receive(env sim.Env, from sim.ID, message any) {
 	message = unwrap(message)
 	switch message.(type) {
 	case wallet.Attack:
-		purchase, _ := payments()
-		sim.Broadcast(env, shown{"Eve pays the shop", purchase})
-		env.Note("Eve pays the shop %d coins. In secret, she also pays them to herself.", price)
+		env.Note("In secret, Eve starts to mine a block in which she pays herself %d coins.", price)
 	case coin.Mine:
 		if t.published {
 			break
 		}
 		if t.found++; t.found == 1 {
-			env.Note("Eve mines a secret block, in which the %d coins go back to her.", price)
+			purchase, _ := payments()
+			sim.Broadcast(env, shown{"Eve pays the shop", purchase})
+			env.Note("Eve has her secret block, and now pays the same %d coins to the shop.", price)
 		} else {
 			env.Note("Eve's secret branch grows to %d blocks.", t.found)
 		}

@@ -20,20 +20,16 @@ import (
 // Race shows a scene in which Eve tries a double spend. Its arguments give the types to run,
 // as in Race(new(Node), new(Wallet), new(Attacker)). Three miners run the node, and Ann and
 // the shop run the wallet. The scene has its own controls, a block explorer, and a button
-// that saves it as a page. If some code is unfinished, Race says which instead.
+// that saves it as a page. If a mistake in the code spoils the race, Race names the check that fails instead.
 func Race(node, wallet, attacker sim.Node) {
 	c := code{node: makerOf(node), wallet: makerOf(wallet), attacker: makerOf(attacker)}
-	if err := c.rehearse(); err != nil {
-		say("The race cannot start yet", err)
-		return
-	}
 	r, err := newRace(c, settings{
 		percent:       nb.Slider("Eve's hash rate (%)", 10, 60, usual.percent),
 		confirmations: nb.Slider("confirmations", 1, 6, usual.confirmations),
 		seed:          nb.Die(die, usual.seed),
 	})
 	if err != nil {
-		say("The race cannot start yet", err)
+		say("The race cannot start yet", diagnose(node, wallet, attacker, err))
 		return
 	}
 	nb.Scene(r.config(), r.newProcess, r.staging())
@@ -66,7 +62,7 @@ type settings struct {
 	seed          uint64
 }
 
-var usual = settings{percent: 40, confirmations: 2, seed: 376}
+var usual = settings{percent: 40, confirmations: 2, seed: 148}
 
 // The processes. The miners come first, and Eve is one of their peers.
 const (
@@ -117,7 +113,8 @@ func order(id sim.ID) coin.Mine {
 // attacker wins. In that case an honest miner finds one more block, on the branch that it prefers.
 func (s settings) drawLots() (ids []sim.ID, winnable bool) {
 	lots := sim.NewRand(s.seed)
-	for public, secret := 0, 0; ; {
+	ids = []sim.ID{eve} // as in lesson 13, she has one block before she pays
+	for public, secret := 0, 1; ; {
 		isEve, honest := lots.IntN(100) < s.percent, sim.ID(lots.IntN(miners))
 		switch delivered := public >= s.confirmations; {
 		case delivered && secret > public:
@@ -151,8 +148,10 @@ func newRace(c code, s settings) (r *race, err error) {
 			blocks++
 		}
 	}
-	r.branch, err = c.secretBranch(blocks)
-	return r, err
+	if r.branch, err = c.secretBranch(blocks); err != nil {
+		return nil, err
+	}
+	return r, r.verify()
 }
 
 func (r *race) config() sim.Config {

@@ -7,7 +7,7 @@ import (
 
 // The tests that need a working node, wallet and attacker are in pkg/course, which reads the solutions.
 
-// Eve must get strictly ahead without a head start, and is stopped when she is four blocks behind.
+// Eve must get strictly ahead with a head start of one block, and is stopped when she is four blocks behind.
 func TestTheLotsGiveTheRightOdds(t *testing.T) {
 	var odds func(secret, public int) float64
 	known := map[[2]int]float64{}
@@ -30,7 +30,7 @@ func TestTheLotsGiveTheRightOdds(t *testing.T) {
 			won++
 		}
 	}
-	if want := odds(0, 0); math.Abs(won/races-want) > 0.015 {
+	if want := odds(1, 0); math.Abs(won/races-want) > 0.015 {
 		t.Errorf("Eve wins %v of the races, want %.3f", won/races, want)
 	}
 }

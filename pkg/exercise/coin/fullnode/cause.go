@@ -16,7 +16,7 @@ func (s *session) Fail(at time.Duration, symptom, format string, args ...any) {
 	if !s.Failed() && at == s.answered {
 		explain(s.Stage, s.Me, s.chain, symptom)
 	}
-	s.Stage.Fail(at, symptom, format, args...)
+	s.Talk.Fail(at, symptom, format, args...)
 }
 
 // explain tells the debugger that a node's latest Answer should have described the chain.

@@ -12,7 +12,7 @@ import (
 )
 
 var repertoire = play.Repertoire{
-	Config: sim.Config{Nodes: 4},
+	Config: sim.Config{Nodes: 4, Names: []string{"n0", "n1", "n2", "n3"}},
 	Runs:   4,
 	Scenarios: []play.Scenario{
 		{Name: "pool", Points: 10, Play: scripted(pool), Expect: "The node admits and relays each payment that is valid after those in its pool, within the limit for its sender, and no other."},

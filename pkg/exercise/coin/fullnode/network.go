@@ -62,31 +62,53 @@ func network(s *play.Stage) {
 	s.Run(2500 * time.Millisecond)
 	mine(b, 3)
 
-	best, found := heaviest(s)
+	best := judgeAnswers(s, honest)
 	var paid []coin.Payment
 	for _, block := range best {
 		paid = append(paid, block.Payments...)
 	}
-	for id := range sim.ID(honest) {
-		failed := s.Failed()
-		answer := ask(script.Talk{Dialogue: &play.Dialogue{Stage: s, Me: id}})
+	want := append(ann, refund)
+	if i := slices.IndexFunc(want, func(p coin.Payment) bool { return !slices.Contains(paid, p) }); i >= 0 {
+		given := []sim.ID{a, alone, alone, a}[i]
+		p := play.Wrong(s.Now(), "payments", "%s was given the payment [%v], but the final chain lacks it.", s.Config.Names[given], want[i])
+		s.Report(p.Blame(given, lastAnnounced(s, given, want[i])))
+	} else if len(paid) != len(want) {
+		p := play.Wrong(s.Now(), "payments", "the final chain holds too many payments. Expected: %d. Yours: %d.", len(want), len(paid))
+		s.Report(p.Blame(b, play.LastStep))
+	}
+}
+
+// judgeAnswers expects the first nodes to have empty pools and the chain with the most work, which it returns.
+func judgeAnswers(s *play.Stage, nodes sim.ID) script.Chain {
+	best, found := heaviest(s)
+	for id := range nodes {
+		failed, t := s.Failed(), script.Talk{Dialogue: &play.Dialogue{Stage: s, Me: id}}
+		answer := ask(t)
 		switch wrong := script.Difference(answer.State, best.State()); {
 		case !found:
-			s.Fail(s.Now(), "no blocks", "no node has sent a block that it mined.")
+			t.Fail(s.Now(), "no blocks", "no node has sent a block that it mined.")
 		case answer.Tip != best.Tip():
-			s.Fail(s.Now(), "disagree", "long after the partition has healed, n%d has the tip %q, but the chain with the most work ends in %q.", id, answer.Tip, best.Tip())
+			t.Fail(s.Now(), "disagree", "%s does not follow the chain with the most work, long after a partition. Expected tip: %q. Yours: %q.", t.Name(id), best.Tip(), answer.Tip)
 		case wrong != "":
-			s.Fail(s.Now(), "state", "the tip of n%d is right, but %s.", id, wrong)
+			t.Fail(s.Now(), "state", "the tip of %s is right, but %s.", t.Name(id), wrong)
 		case len(answer.Pool) > 0:
-			s.Fail(s.Now(), "pool", "the pool of n%d still has %s, although a block was mined long after the partition had healed.", id, script.List(answer.Pool))
+			t.Fail(s.Now(), "pool", "%s still has [%v] in its pool, although a block was mined long after the partition had healed.", t.Name(id), answer.Pool[0])
 		}
 		if !failed && s.Problem != nil {
 			explain(s, id, best, s.Problem.Kind)
 		}
 	}
-	if want := append(ann, refund); len(paid) != len(want) || slices.ContainsFunc(want, func(p coin.Payment) bool { return !slices.Contains(paid, p) }) {
-		s.Fail(s.Now(), "payments", "the final chain should hold Ann's three payments and Eve's payment to herself, but it holds %s.", script.List(paid))
+	return best
+}
+
+// lastAnnounced returns the last step in which a node sent a payment.
+func lastAnnounced(s *play.Stage, node sim.ID, p coin.Payment) uint64 {
+	for _, e := range slices.Backward(s.Events()) {
+		if e.Kind == sim.EventSend && e.Node == node && same(p, e.Value) {
+			return e.Step
+		}
 	}
+	return play.LastStep
 }
 
 // heaviest returns the chain with the most work among the blocks that have been sent, other than Mallory's.

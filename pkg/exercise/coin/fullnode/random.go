@@ -188,7 +188,7 @@ func (w *walk) accept(pool, candidates []coin.Payment, event string) {
 		if kept := len(pool) > 0 && pool[0] == p; valid && kept {
 			state, pool = next, pool[1:]
 		} else if valid {
-			w.Fail(w.Now(), "random: pool", "after %s, the node's pool is %s. The payment [%v] is missing, or in the wrong place.", event, script.List(w.pool), p)
+			w.Fail(w.Now(), "random: pool", "after %s, the node's pool lacks the payment [%v], or has it in the wrong place.", event, p)
 		}
 	}
 	if len(pool) > 0 {

@@ -67,7 +67,7 @@ func (s *session) announces() {
 	s.only(sent, "announce", event, allowed...)
 	for _, id := range s.Others {
 		if got := script.To[coin.Payment](id, sent); !slices.Equal(got, s.pool) {
-			s.Fail(s.Now(), "announce pool", "within a second, the node should send its pool to every peer in order. The list that n%d got is wrong: %s.", id, script.Mismatch(got, s.pool))
+			s.Fail(s.Now(), "announce pool", "the node did not announce its pool, in order, to %s within a second. %s.", s.Name(id), script.Mismatch(got, s.pool))
 		}
 	}
 }
@@ -79,17 +79,21 @@ func (s *session) reports(a coin.Address) {
 	reports, want := script.To[coin.Report](from, sent), s.chain.Proofs(a)
 	switch {
 	case len(sent) != 1 || len(reports) != 1:
-		s.Fail(s.Now(), "no report", "the node should answer a Watch with one Report to its sender, and send nothing else.")
+		s.Fail(s.Now(), "no report", "the node did not answer a Watch with just one Report to its sender.")
 	case !slices.Equal(reports[0].Headers, s.chain.Headers()):
-		s.Fail(s.Now(), "headers", "the Report should have exactly the %d headers of the node's chain, the oldest first. It has %d headers, and they are not that list.", len(s.chain), len(reports[0].Headers))
+		s.Fail(s.Now(), "headers", "the Report does not list the headers of the node's chain, the oldest first. Height of the chain: %d. Headers in the Report: %d.", len(s.chain), len(reports[0].Headers))
 	case len(reports[0].Proofs) != len(want):
-		s.Fail(s.Now(), "proofs", "the node's chain has %d payments from or to %v, but the Report has %d proofs.", len(want), a, len(reports[0].Proofs))
+		s.Fail(s.Now(), "proofs", "the Report about %v has the wrong number of proofs. Expected: %d. Yours: %d.", a, len(want), len(reports[0].Proofs))
 	default:
 		for i, got := range reports[0].Proofs {
 			// The stand-in's own blocks have trees of another shape, so any path to the root will do.
 			block := s.chain[slices.IndexFunc(s.chain, func(b coin.Block) bool { return b.Hash() == want[i].Block })]
-			if got.Payment != want[i].Payment || got.Block != want[i].Block || rootOf(got) != block.Root {
-				s.Fail(s.Now(), "path", "proof %d in the Report about %v should be %+v, but it is %+v.", i+1, a, want[i], got)
+			if got.Payment != want[i].Payment {
+				s.Fail(s.Now(), "path", "proof %d in the Report about %v is for the wrong payment. Expected: %v. Yours: %v.", i+1, a, want[i].Payment, got.Payment)
+			} else if got.Block != want[i].Block {
+				s.Fail(s.Now(), "path", "proof %d in the Report about %v names the wrong block. Expected: %q. Yours: %q.", i+1, a, want[i].Block, got.Block)
+			} else if rootOf(got) != block.Root {
+				s.Fail(s.Now(), "path", "the Path of proof %d in the Report about %v does not lead from its payment to the block's Root.", i+1, a)
 			}
 		}
 	}

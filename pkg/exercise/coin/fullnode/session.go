@@ -58,7 +58,7 @@ func ask(t script.Talk) (answer coin.Answer) {
 		answer, ok = outputs[0].Value.(coin.Answer)
 	}
 	if !ok {
-		t.Fail(t.Now(), "no answer", "the node must output exactly one Answer for each Ask, but it did not.")
+		t.Fail(t.Now(), "no answer", "the node did not output exactly one Answer for an Ask.")
 	}
 	return answer
 }
@@ -73,13 +73,13 @@ func (s *session) ask() coin.Answer {
 func (s *session) believes(symptom, event string) {
 	answer := s.ask()
 	if s.onChain(answer, symptom, event); !slices.Equal(answer.Pool, s.pool) {
-		s.Fail(s.Now(), symptom+": pool", "after %s, the node's pool should be %s, but %s.", event, script.List(s.pool), script.Mismatch(answer.Pool, s.pool))
+		s.Fail(s.Now(), symptom+": pool", "the node has the wrong pool after %s. %s.", event, script.Mismatch(answer.Pool, s.pool))
 	}
 }
 
 func (s *session) onChain(answer coin.Answer, symptom, event string) {
 	if answer.Tip != s.chain.Tip() {
-		s.Fail(s.Now(), symptom+": tip", "after %s, the node's tip should be %q, at height %d, but it is %q.", event, s.chain.Tip(), len(s.chain), answer.Tip)
+		s.Fail(s.Now(), symptom+": tip", "the node has the wrong tip after %s. Expected: %q, at height %d. Yours: %q.", event, s.chain.Tip(), len(s.chain), answer.Tip)
 	} else if wrong := script.Difference(answer.State, s.chain.State()); wrong != "" {
 		s.Fail(s.Now(), symptom+": state", "after %s, the node has the right tip, but %s.", event, wrong)
 	}
@@ -89,9 +89,9 @@ func (s *session) onChain(answer coin.Answer, symptom, event string) {
 func (s *session) only(sent []sim.Event, symptom, event string, allowed ...any) {
 	for i, e := range sent {
 		if !slices.ContainsFunc(allowed, func(m any) bool { return same(m, e.Value) }) || e.Peer == s.Me {
-			s.Fail(e.At, symptom+": sends", "after %s, the node sent %s to n%d, which it should not have done.", event, show(e.Value), e.Peer)
+			s.Fail(e.At, symptom+": sends", "after %s, the node should not have sent %s to %s.", event, show(e.Value), s.Name(e.Peer))
 		} else if slices.ContainsFunc(sent[:i], func(f sim.Event) bool { return f.Peer == e.Peer && same(f.Value, e.Value) }) {
-			s.Fail(e.At, symptom+": repeats", "after %s, the node sent %s to n%d twice.", event, show(e.Value), e.Peer)
+			s.Fail(e.At, symptom+": repeats", "after %s, the node sent %s to %s twice.", event, show(e.Value), s.Name(e.Peer))
 		}
 	}
 }
@@ -100,7 +100,7 @@ func (s *session) only(sent []sim.Event, symptom, event string, allowed ...any) 
 func (s *session) relays(sent []sim.Event, message any, from sim.ID, symptom, event string) {
 	for _, id := range s.Others {
 		if id != from && !slices.ContainsFunc(sent, func(e sim.Event) bool { return e.Peer == id && same(e.Value, message) }) {
-			s.Fail(s.Now(), symptom+": silent", "after %s, the node should send %s to its peers, but n%d did not get it.", event, show(message), id)
+			s.Fail(s.Now(), symptom+": silent", "after %s, the node did not send %s to %s.", event, show(message), s.Name(id))
 		}
 	}
 }
@@ -122,6 +122,9 @@ func same(ours, other any) bool {
 func show(message any) string {
 	if p, ok := message.(coin.Payment); ok {
 		return fmt.Sprintf("the payment [%v]", p)
+	}
+	if _, ok := message.(coin.Report); ok {
+		return "a Report"
 	}
 	return sim.Show(message)
 }
@@ -205,11 +208,11 @@ func (s *session) holds(b coin.Block, missing coin.Hash, symptom, event string) 
 	from, want := s.Peer(), coin.Want{Block: missing}
 	sent := s.sends(from, b)
 	if len(sent) == 0 {
-		s.Fail(s.Now(), symptom+": silent", "after %s, the node should send %s to the sender, but it sent nothing.", event, show(want))
+		s.Fail(s.Now(), symptom+": silent", "the node asked for nothing after %s. Expected: %s.", event, show(want))
 	} else if !same(want, sent[0].Value) {
-		s.Fail(sent[0].At, symptom+": sends", "after %s, the node should send %s to the sender, but it sent %s.", event, show(want), show(sent[0].Value))
+		s.Fail(sent[0].At, symptom+": sends", "the node sent the wrong message after %s. Expected: %s. Yours: %s.", event, show(want), show(sent[0].Value))
 	} else if s.only(sent, symptom, event, want); len(sent) > 1 || sent[0].Peer != from {
-		s.Fail(s.Now(), "asks others", "after %s from n%d, the node should send a Want only to that peer.", event, from)
+		s.Fail(s.Now(), "asks others", "after %s, the node sent a Want to a peer other than the sender, %s.", event, s.Name(from))
 	}
 }
 
@@ -218,7 +221,7 @@ func (s *session) serves(b coin.Block, symptom, which string) {
 	from, event := s.Peer(), "a Want for "+which
 	sent := s.sends(from, coin.Want{Block: b.Hash()})
 	if s.only(sent, symptom, event, b); len(sent) != 1 || sent[0].Peer != from {
-		s.Fail(s.Now(), symptom+": silent", "after %s from n%d, the node should send that block to that peer, and to no other.", event, from)
+		s.Fail(s.Now(), symptom+": silent", "the node did not reply to %s, and only to that peer, when it got %s.", s.Name(from), event)
 	}
 }
 
@@ -233,7 +236,7 @@ func (s *session) mines(payments, rest []coin.Payment, symptom, event string) {
 	}(s.chain)
 	blocks := script.To[coin.Block](s.Others[0], sent)
 	if len(blocks) == 0 {
-		s.Fail(s.Now(), "no block", "after %s, with more than enough attempts, the node should send a new block to all its peers, but n%d got none.", event, s.Others[0])
+		s.Fail(s.Now(), "no block", "the node sent %s no new block after %s, although it had enough attempts.", s.Name(s.Others[0]), event)
 		return
 	}
 	switch b := blocks[0]; {
@@ -242,7 +245,7 @@ func (s *session) mines(payments, rest []coin.Payment, symptom, event string) {
 	case deviation(b, order) != "":
 		s.Fail(s.Now(), "ignores the order", "after %s, the new block's %s.", event, deviation(b, order))
 	case !slices.Equal(b.Payments, payments):
-		s.Fail(s.Now(), symptom+": contents", "after %s, the new block should hold the payments %s, but %s.", event, script.List(payments), script.Mismatch(b.Payments, payments))
+		s.Fail(s.Now(), symptom+": contents", "after %s, the new block holds the wrong payments. %s.", event, script.Mismatch(b.Payments, payments))
 	default:
 		s.chain, s.pool = s.chain.With(b), rest
 		s.believes("mined", event)

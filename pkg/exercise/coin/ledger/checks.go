@@ -169,7 +169,7 @@ func root(s *session) {
 	for _, leaves := range s.trees() {
 		input := fmt.Sprintf("a tree of size %d", len(leaves))
 		if got, want := s.call(Call{Method: "Root", Leaves: leaves}, input).Root, script.NewTree(leaves).Root; got != want {
-			fail(fmt.Sprint("size ", min(len(leaves), 8)), "for %s, Root returned %q instead of %q. The first leaves were %q.", input, got, want, leaves[:min(len(leaves), 4)])
+			fail(fmt.Sprint("size ", min(len(leaves), 8)), "Root returned the wrong hash for %s. Expected: %q. Yours: %q.", input, want, got)
 		}
 	}
 }
@@ -183,12 +183,14 @@ func proofs(s *session) {
 			input := fmt.Sprintf("the index %d in a tree of size %d", i, len(leaves))
 			got := s.call(Call{Method: "Prove", Leaves: leaves, Index: i}, input).Path
 			if len(got) != len(want) {
-				fail("length", "for %s, the path should have the length %d, but Prove returned one of length %d.", input, len(want), len(got))
+				fail("length", "Prove returned a path of the wrong length for %s. Expected: %d. Yours: %d.", input, len(want), len(got))
 			}
 			for level := range want {
-				if got[level] != want[level] {
-					symptom := map[bool]string{true: "side", false: "sibling"}[got[level].Sibling == want[level].Sibling]
-					fail(symptom, "for %s, step %d of the path is %+v instead of %+v.", input, level+1, got[level], want[level])
+				const wrongStep = "Prove got step %d wrong for %s. Expected %s: %v. Yours: %v."
+				if yours, right := got[level], want[level]; yours.Sibling != right.Sibling {
+					fail("sibling", wrongStep, level+1, input, "Sibling", right.Sibling, yours.Sibling)
+				} else if yours.Left != right.Left {
+					fail("side", wrongStep, level+1, input, "Left", right.Left, yours.Left)
 				}
 			}
 		}
@@ -254,7 +256,7 @@ var longSearch = sync.OnceValue(func() coin.Block {
 // mines gives the ledger a job for a block. No nonce from first up to the block's own gives enough work.
 func (s *session) mines(want coin.Block, first, attempts int, symptom string) {
 	job := coin.Job{Previous: want.Previous, Miner: want.Miner, Payments: want.Payments, Difficulty: want.Difficulty, First: first, Attempts: attempts}
-	input := fmt.Sprintf("a job with Difficulty %d, First %d, Attempts %d and the payments %s", job.Difficulty, first, attempts, script.List(job.Payments))
+	input := fmt.Sprintf("a job with Difficulty %d, First %d and Attempts %d", job.Difficulty, first, attempts)
 	r := s.call(Call{Method: "Mine", Job: job}, input)
 	switch got, possible := r.Block, want.Nonce < first+attempts; {
 	case r.OK && !possible:
@@ -263,13 +265,13 @@ func (s *session) mines(want coin.Block, first, attempts int, symptom string) {
 	case !r.OK:
 		fail("misses "+symptom, "Mine returned false for %s. The nonce %d gives enough work.", input, want.Nonce)
 	case got.Previous != want.Previous || got.Miner != want.Miner || got.Difficulty != want.Difficulty || !slices.Equal(got.Payments, want.Payments):
-		fail("fields", "for %s, the block's Previous, Miner, Difficulty or Payments differ from the job's.", input)
+		fail("fields", "Mine returned a block whose Previous, Miner, Difficulty or Payments differ from the job's.")
 	case got.Reward != want.Reward:
-		fail("reward", "for %s, the block claims a reward of %d instead of %d.", input, got.Reward, want.Reward)
+		fail("reward", "Mine claimed the wrong reward for a block whose fees add up to %d. Expected: %d. Yours: %d.", want.Reward-coin.Subsidy, want.Reward, got.Reward)
 	case got.Root != want.Root:
-		fail("root", "for %s, the block's Root is not the root of its leaves.", input)
+		fail("root", "Mine returned a block whose Root is not the root of its leaves.")
 	case got.Nonce != want.Nonce:
-		fail("nonce", "for %s, the block has the nonce %d, but the first that gives enough work is %d.", input, got.Nonce, want.Nonce)
+		fail("nonce", "Mine did not return the first nonce with enough work for %s. Expected: %d. Yours: %d.", input, want.Nonce, got.Nonce)
 	}
 }
 

@@ -64,7 +64,7 @@ func (s *session) serve(c Call, input string) Reply {
 func (s *session) accepts(c Call, want coin.State, symptom, input string) {
 	r := s.call(c, input)
 	if !r.OK {
-		fail("refuses "+symptom, "%s refused %s, which is valid.%s", c.Method, input, details(c))
+		fail("refuses "+symptom, "%s refused %s, although it is valid.%s", c.Method, input, details(c))
 	}
 	if wrong := script.Difference(r.State, want); wrong != "" {
 		fail("state after "+symptom, "after %s accepted %s, %s.%s", c.Method, input, wrong, details(c))
@@ -78,9 +78,11 @@ func (s *session) refuses(c Call, symptom, input string) {
 	}
 }
 
+// details shows the payment of a call of Pay.
 func details(c Call) string {
-	if c.Method == "Pay" {
-		return fmt.Sprintf(" The payment was: %v. The sender's account was %+v.", c.Payment, c.State[c.Payment.From])
+	if c.Method != "Pay" {
+		return ""
 	}
-	return fmt.Sprintf(" The block had the difficulty %d, the reward %d and the payments %s.", c.Block.Difficulty, c.Block.Reward, script.List(c.Block.Payments))
+	from := c.State[c.Payment.From]
+	return fmt.Sprintf(" Payment: %v. Sender's balance: %d, sequence: %d.", c.Payment, from.Balance, from.Sequence)
 }

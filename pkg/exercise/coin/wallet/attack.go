@@ -23,6 +23,7 @@ type heist struct {
 
 func withAttacker(run func(*heist)) func(*play.Stage) *play.Problem {
 	return func(stage *play.Stage) *play.Problem {
+		stage.Config.Names = []string{"Eve", "n0", "n1", "n2"}
 		run(&heist{Talk: script.Talk{Dialogue: stage.Alone(0, "Attacker")}, over: true})
 		return stage.Problem
 	}
@@ -88,7 +89,7 @@ func (h *heist) step(from sim.ID, message any, event string) {
 	case h.lead == 0:
 		symptom, reason = "tie", "its branch has only as much work as the public one"
 	}
-	h.Fail(sent[0].At, symptom, "after %s, the attacker sent %s, although %s.", event, sim.Show(sent[0].Value), reason)
+	h.Fail(sent[0].At, symptom, "after %s, the attacker sent a message to %s, although %s.", event, h.Name(sent[0].Peer), reason)
 }
 
 func (h *heist) published(sent []sim.Event, event string) {
@@ -96,8 +97,8 @@ func (h *heist) published(sent []sim.Event, event string) {
 		blocks := script.To[coin.Block](id, sent)
 		if len(blocks) != len(h.orders) {
 			symptom := map[bool]string{true: "silent", false: "incomplete"}[len(blocks) == 0]
-			h.Fail(h.Now(), symptom, "after %s, the goods are delivered and the secret branch has more work than the public one. The attacker should send every peer the whole branch, of length %d, but n%d got %d of its blocks.",
-				event, len(h.orders), id, len(blocks))
+			h.Fail(h.Now(), symptom, "the attacker had the goods and more work after %s, but did not send %s exactly its branch. Expected blocks: %d. Yours: %d.",
+				event, h.Name(id), len(h.orders), len(blocks))
 			return
 		}
 		previous, payments := h.Fork, []coin.Payment{h.Refund}
@@ -105,9 +106,9 @@ func (h *heist) published(sent []sim.Event, event string) {
 			which := fmt.Sprintf("block %d of the published branch", i+1)
 			switch order := h.orders[i]; {
 			case b.Previous != previous:
-				h.Fail(h.Now(), "link", "%s has the Previous %q instead of %q. The blocks must form a chain from the fork, the oldest first.", which, b.Previous, previous)
+				h.Fail(h.Now(), "link", "%s does not build on the block before it. Expected Previous: %q. Yours: %q.", which, previous, b.Previous)
 			case !slices.Equal(b.Payments, payments):
-				h.Fail(h.Now(), "contents", "%s should hold the payments %s, but it holds %s.", which, script.List(payments), script.List(b.Payments))
+				h.Fail(h.Now(), "contents", "%s holds the wrong payments. %s.", which, script.Mismatch(b.Payments, payments))
 			case b.Miner != order.Miner || b.Difficulty != order.Difficulty || b.Nonce < order.First || b.Hash().Zeros() < b.Difficulty:
 				h.Fail(h.Now(), "order", "the miner, the difficulty or the nonce of %s is not what its Mine message asked for.", which)
 			}

@@ -24,6 +24,7 @@ type session struct {
 
 func withWallet(run func(*session)) func(*play.Stage) *play.Problem {
 	return func(stage *play.Stage) *play.Problem {
+		stage.Config.Names = []string{"wallet", "n0", "n1", "n2"}
 		s := &session{Talk: script.Talk{Dialogue: stage.Alone(0, "Wallet")}, owner: []string{"Ann", "Ben"}[stage.Config.Seed%2]}
 		s.address = script.Address(s.owner)
 		s.Reaction(sim.Outside, coin.Open{Owner: s.owner})
@@ -50,9 +51,9 @@ func (s *session) pays(order coin.Pay, symptom, event string) (coin.Payment, []s
 		got := script.To[coin.Payment](id, events)
 		switch {
 		case len(got) != 1:
-			s.Fail(s.Now(), "not sent", "after %s, the wallet should send one payment to every peer, but n%d got %d.", event, id, len(got))
+			s.Fail(s.Now(), "not sent", "after %s, the wallet did not send exactly one payment to %s. It sent %d.", event, s.Name(id), len(got))
 		case string(got[0].Text()) != string(want.Text()):
-			s.Fail(s.Now(), symptom, "after %s, the wallet should send [%v], but it sent [%v].", event, want, got[0])
+			s.Fail(s.Now(), symptom, "the wallet sent the wrong payment after %s. Expected: %v. Yours: %v.", event, want, got[0])
 		case got[0] != want:
 			s.Fail(s.Now(), "signature", "the wallet sent [%v], but its Signature is not the owner's signature of its Text in lower-case hexadecimal.", got[0])
 		}
@@ -105,11 +106,11 @@ func (s *session) tells(r coin.Report, c script.Chain, symptom, event string, un
 		case got.Confirmations == right:
 			s.Fail(e.At, "unchanged", "after %s, the wallet output the count %d for [%v], although that is not a change.", event, right, got.Payment)
 		default:
-			s.Fail(e.At, symptom+": wrong", "after %s, the wallet output the count %d for [%v], but the right count is %d.", event, got.Confirmations, got.Payment, right)
+			s.Fail(e.At, symptom+": wrong", "the wallet miscounted [%v] after %s. Expected confirmations: %d. Yours: %d.", got.Payment, event, right, got.Confirmations)
 		}
 	}
 	if len(due) > 0 {
-		s.Fail(s.Now(), symptom+": silent", "after %s, the wallet should output the count %d for [%v], but it did not.", event, due[0].Confirmations, due[0].Payment)
+		s.Fail(s.Now(), symptom+": silent", "the wallet output nothing for [%v] after %s. Expected confirmations: %d.", due[0].Payment, event, due[0].Confirmations)
 	}
 	s.explain(r, c)
 	s.tip = c.Tip()
@@ -154,10 +155,10 @@ func (s *session) retries(symptom, situation string) {
 	sent := s.Said()
 	for _, id := range s.Others {
 		if got := script.To[coin.Payment](id, sent); !slices.Equal(got, want) {
-			s.Fail(s.Now(), symptom, "within a second %s, the wallet should resend %s to every peer. The list that n%d got is wrong: %s.", situation, script.List(want), id, script.Mismatch(got, want))
+			s.Fail(s.Now(), symptom, "the wallet did not resend exactly its unconfirmed payments to %s within a second %s. %s.", s.Name(id), situation, script.Mismatch(got, want))
 		}
 		if !slices.Contains(script.To[coin.Watch](id, sent), coin.Watch{Address: s.address}) {
-			s.Fail(s.Now(), "no watch", "within a second %s, the wallet should send a Watch for its address to every peer, but n%d got none.", situation, id)
+			s.Fail(s.Now(), "no watch", "within a second %s, the wallet sent %s no Watch for its address.", situation, s.Name(id))
 		}
 	}
 }

@@ -154,6 +154,19 @@ func TestASceneCanBeBetOnAgain(t *testing.T) {
 	p.want("the goal stays reached", `.querySelectorAll(".fs-goals [data-reached]").length`, "1")
 }
 
+func TestABetIsNotJudgedAgainstAnotherRunWithTheSameAnswer(t *testing.T) {
+	p := guestsScene(t)
+	p.bet(true)
+	p.finish()
+	const key = "`faultline-scene ${location.pathname} Who gets the coin?`"
+	for _, verdict := range []string{"You called it!", ""} {
+		p.Visit(p.address + tourPage)
+		p.sceneIn(area(p.cell("guests").index))
+		p.want("the verdict", `.querySelector(".fs-verdict").textContent`, verdict)
+		p.Do(`(key => localStorage.setItem(key, JSON.stringify({...JSON.parse(localStorage[key]), exact: "Another ending."})))(` + key + ")")
+	}
+}
+
 // The question has stayed, but its answers have changed since the reader bet.
 func TestABetOnAnAnswerThatIsGoneIsSetAside(t *testing.T) {
 	p := guestsScene(t)

@@ -9,7 +9,6 @@ import (
 	"maps"
 	"math/bits"
 	"slices"
-	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
@@ -67,7 +66,10 @@ func Difference(got, want coin.State) string {
 		if slices.Contains(miners, a) {
 			owner = "the miner " + owner
 		}
-		return fmt.Sprintf("the account of %s is %+v instead of %+v", owner, got[a], want[a])
+		if got[a].Balance != want[a].Balance {
+			return fmt.Sprintf("the balance of %s is wrong. Expected: %d. Yours: %d", owner, want[a].Balance, got[a].Balance)
+		}
+		return fmt.Sprintf("the Sequence of %s is wrong. Expected: %d. Yours: %d", owner, want[a].Sequence, got[a].Sequence)
 	}
 	return ""
 }
@@ -78,26 +80,11 @@ func Mismatch(got, want []coin.Payment) string {
 	for i < len(got) && i < len(want) && got[i] == want[i] {
 		i++
 	}
-	switch {
-	case i == len(got) && i < len(want):
-		return fmt.Sprintf("it has %d of %d payments, and lacks [%v]", len(got), len(want), want[i])
-	case i == len(want) && i < len(got):
-		return fmt.Sprintf("it has %d payments instead of %d, and [%v] is too many", len(got), len(want), got[i])
-	case i < len(got):
-		return fmt.Sprintf("payment %d is [%v] instead of [%v]", i+1, got[i], want[i])
+	at := func(payments []coin.Payment) string {
+		if i == len(payments) {
+			return "none"
+		}
+		return payments[i].String()
 	}
-	return ""
-}
-
-// List describes a list of payments briefly.
-func List(payments []coin.Payment) string {
-	const shown = 3
-	var texts []string
-	for _, p := range payments[:min(shown, len(payments))] {
-		texts = append(texts, p.String())
-	}
-	if len(payments) > shown {
-		texts = append(texts, fmt.Sprintf("and %d more", len(payments)-shown))
-	}
-	return "[" + strings.Join(texts, "; ") + "]"
+	return fmt.Sprintf("Expected payment %d: %s. Yours: %s", i+1, at(want), at(got))
 }

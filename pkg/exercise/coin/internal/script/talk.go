@@ -14,6 +14,14 @@ type Talk struct{ *play.Dialogue }
 // Peer returns a random one of the other processes.
 func (t Talk) Peer() sim.ID { return t.Others[t.Rand.IntN(len(t.Others))] }
 
+// Name returns the name of a process.
+func (t Talk) Name(id sim.ID) string { return t.Config.Names[id] }
+
+// Fail notes a problem, and blames the last event that the student's process has handled by then.
+func (t Talk) Fail(at time.Duration, symptom, format string, args ...any) {
+	t.Report(play.Wrong(at, symptom, format, args...).Blame(t.Me, play.LastStep))
+}
+
 // Large reports whether this run includes the large cases.
 func (t Talk) Large() bool { return Large(t.Config.Seed) }
 
