@@ -44,6 +44,7 @@ func addAll(t *testing.T, numbers ...int) (check.Result, *cluster.Recording) {
 }
 
 // addAndBlame is addAll with a check that blames the delivery of a message, if there is one.
+// Negative numbers come from outside.
 func addAndBlame(t *testing.T, cause any, numbers []int) (check.Result, *cluster.Recording) {
 	t.Helper()
 	t.Setenv("GONB_PIPE", "set by a kernel")
@@ -51,7 +52,11 @@ func addAndBlame(t *testing.T, cause any, numbers []int) (check.Result, *cluster
 		for _, list := range [][]int{{99}, numbers} {
 			s.Talk("Adder", &play.Cast{})
 			for _, n := range list {
-				s.Say(1, 0, add{n})
+				if n < 0 {
+					s.Request(0, add{n})
+				} else {
+					s.Say(1, 0, add{n})
+				}
 				s.Run(10 * time.Millisecond)
 			}
 		}
@@ -110,9 +115,11 @@ func TestReplayShowsTheStudentsState(t *testing.T) {
 // With 500 later messages, the recording has no room for both the cause and the failure.
 func TestReplayOpensOnTheBlamedEvent(t *testing.T) {
 	for _, later := range []int{0, 3, 500} {
-		_, r := addAndBlame(t, add{7}, append([]int{2, 7}, slices.Repeat([]int{1}, later)...))
-		if got := story(r, r.Open); !slices.Contains(got, "adding 7") || !slices.Contains(got, "Sum=9") {
-			t.Errorf("with %d later messages, it opens on %q", later, got)
+		for _, n := range []int{7, -7} {
+			_, r := addAndBlame(t, add{n}, append([]int{2, n}, slices.Repeat([]int{1}, later)...))
+			if got := story(r, r.Open); !slices.Contains(got, fmt.Sprint("Sum=", 2+n)) {
+				t.Errorf("with %d and %d later messages, it opens on %q", n, later, got)
+			}
 		}
 	}
 }

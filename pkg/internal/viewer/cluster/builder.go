@@ -158,11 +158,16 @@ func (b *builder) open(e sim.Event) {
 		b.frame().At, b.frame().Step = e.At, e.Step
 		return
 	}
-	f := Frame{At: e.At, Step: e.Step, Process: e.Node, Kind: e.Kind.String(), Text: b.text(b.headline(e))}
-	if e.Kind == sim.EventDrop || e.Node == sim.Outside && e.Kind == sim.EventSend {
-		f.Process = e.Peer
-	}
+	f := Frame{At: e.At, Step: e.Step, Process: processOf(e), Kind: e.Kind.String(), Text: b.text(b.headline(e))}
 	b.Frames = append(b.Frames, f)
+}
+
+// processOf returns the process of the frame that an event begins.
+func processOf(e sim.Event) sim.ID {
+	if e.Kind == sim.EventDrop || e.Node == sim.Outside && e.Kind == sim.EventSend {
+		return e.Peer
+	}
+	return e.Node
 }
 
 // add enters an event into the current frame.

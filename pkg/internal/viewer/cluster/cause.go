@@ -79,15 +79,17 @@ func (f *Follower) openAtStep(process sim.ID, step uint64) {
 	}
 }
 
-// runs reports whether a process runs its code in the frame.
+// runs reports whether a process runs its code in the frame. That of a request begins with a send.
 func (f Frame) runs(process sim.ID) bool {
-	return f.Process == process && slices.Contains([]string{"start", "deliver", "timer"}, f.Kind)
+	return f.Process == process && slices.Contains([]string{"start", "deliver", "timer", "send"}, f.Kind)
 }
 
-// mayBe reports whether an event may be the one that the Cause names. The last such event is.
+// mayBe reports whether an event may begin the frame that the Cause names. The last such event does.
 func (c *Cause) mayBe(e sim.Event) bool {
-	isHandled := e.Kind == sim.EventStart || e.Kind == sim.EventDeliver || e.Kind == sim.EventTimer
-	return c != nil && c.Question == nil && c.Step != nil && e.Node == c.Process && e.Step <= *c.Step && isHandled
+	if c == nil || c.Question != nil || c.Step == nil || e.Step > *c.Step {
+		return false
+	}
+	return Frame{Process: processOf(e), Kind: e.Kind.String()}.runs(c.Process)
 }
 
 // suspects returns the frames in which the process has handled something between the question
