@@ -12,9 +12,12 @@ func (Idle) Start(sim.Env) {}
 // Receive does nothing. A check that then fails says that the method is missing.
 func (Idle) Receive(env sim.Env, _ sim.ID, _ any) {
 	if e, ok := env.(*limitedEnv); ok {
-		e.attempt.deaf.Store(&e.role)
+		e.NoReceive()
 	}
 }
+
+// NoReceive notes that the node has left a message to Idle, or to the Idle of package lesson.
+func (e *limitedEnv) NoReceive() { e.attempt.deaf.Store(&e.role) }
 
 // Timer does nothing.
 func (Idle) Timer(sim.Env, string) {}

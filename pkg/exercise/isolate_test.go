@@ -4,6 +4,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/lesson"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -44,9 +45,15 @@ type deaf struct{ Idle }
 
 func (deaf) Start(env sim.Env) { env.Send(1-env.ID(), hello{}) }
 
+type deafAsInALesson struct{ lesson.Idle }
+
+func (deafAsInALesson) Start(env sim.Env) { deaf{}.Start(env) }
+
 func TestMissingReceiveIsNamed(t *testing.T) {
-	r := greet.Try(Submission{Nodes: Nodes{"Node": Fresh(deaf{})}}, Options{}).Results[0]
-	if r.Passed || !strings.Contains(r.Hint, "Node ignores every message") {
-		t.Errorf("%+v", r)
+	for _, node := range []sim.Node{deaf{}, deafAsInALesson{}} {
+		r := greet.Try(Submission{Nodes: Nodes{"Node": Fresh(node)}}, Options{}).Results[0]
+		if r.Passed || !strings.Contains(r.Hint, "Node ignores every message") {
+			t.Errorf("%T: %+v", node, r)
+		}
 	}
 }

@@ -15,8 +15,12 @@ type Idle struct{}
 // Start does nothing.
 func (Idle) Start(sim.Env) {}
 
-// Receive does nothing.
-func (Idle) Receive(sim.Env, sim.ID, any) {}
+// Receive does nothing. An exercise's check that then fails says that the method is missing.
+func (Idle) Receive(env sim.Env, _ sim.ID, _ any) {
+	if check, ok := env.(interface{ NoReceive() }); ok {
+		check.NoReceive()
+	}
+}
 
 // Timer does nothing.
 func (Idle) Timer(sim.Env, string) {}
