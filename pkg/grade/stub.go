@@ -24,8 +24,7 @@ func withStubs(n *notebook.Notebook, e *exercise.Exercise, judge func([]cell) (R
 	for {
 		r, err := judge(parsed(stubs.Cells))
 		if err == nil {
-			isKept := func(a, b program.GradedCell) bool { return !a.Solution || a.Source == b.Source }
-			r.stubbed = len(stubs.Notes) > 0 && !slices.EqualFunc(stubs.Cells, gradedCells(n), isKept)
+			r.stubbed = stubs.InAnswer
 			return r.retried(stubs.Cells, judge).withNotes(append(replaced(n, stubs.Cells, e), stubs.Notes...))
 		}
 		refused := (*sandbox.Refused)(nil)

@@ -176,7 +176,9 @@ func (b *Book) runCheck(n *Notebook, r Run) (out Outcome, isCheck bool) {
 	if stubs := NewStubs(cells); stubs.compile(b.Packages, exercise, names) && len(stubs.Notes) > 0 {
 		if rest := b.runGraded(n, stubs.Cells, r); len(rest.Problems) == 0 {
 			rest.Notes = slices.Concat(Replaced(stubs.Cells, exercise, names...), stubs.Notes, rest.Notes)
-			rest.File = markStubbed(rest.File)
+			if stubs.InAnswer {
+				rest.File = markStubbed(rest.File)
+			}
 			return rest, true
 		}
 	}

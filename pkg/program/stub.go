@@ -26,6 +26,8 @@ type Stubs struct {
 	Cells []GradedCell
 	// Notes tell the student what was replaced, and why.
 	Notes []string
+	// InAnswer is set if something in an answer cell was replaced.
+	InAnswer bool
 }
 
 // NewStubs starts from the cells of a submission, and replaces what does not parse.
@@ -114,6 +116,7 @@ func (s *Stubs) index(cell int) int {
 
 // replace stubs or empties a cell's lines from index from up to, but not including, to.
 func (s *Stubs) replace(c *GradedCell, from, to int, subject string, why Problem) {
+	s.InAnswer = s.InAnswer || c.Solution
 	text := strings.Join(linesOf(c.Source)[from:to], "\n")
 	stub, fate := stubOf(text), stubbed
 	if stub == "" || !c.Solution || stub == strings.TrimRight(text, "\n") { // the mistake is not in the body of an answer

@@ -19,6 +19,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/nb"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/program"
@@ -58,8 +59,11 @@ var variants = []variant{
 		"func (p *Process) tick", "var counter uint64\n\nfunc (p *Process) tick",
 		"p.Time++\n\tenv.Disk().Put(\"time\", p.Time)\n\tenv.Disk().Sync()", "counter++\n\tp.Time = counter",
 		"\t\tp.Time = max(p.Time, m.Time)\n", ""}},
-	{name: "an unused variable in the last step", points: 80, says: "`Before`, from code cell 10 from the top, does not compile, so it was replaced by its stub",
+	{name: "an unused variable in the last step", points: 80, says: "`Before`, from code cell 9 from the top, does not compile, so it was replaced by its stub",
 		replace: []string{"a, b := pair.A, pair.B", "a, b, unused := pair.A, pair.B, 1"}},
+	{name: "the lessons' helpers", points: 100, replace: []string{inTick, "p.Time += uint64(new(lesson.Tally).Add(1, 0))"}},
+	{name: "a stub's failure is not described", points: 20, says: live.CompileFirst, replace: []string{inTick, "p.Time += one"}},
+	{name: "the rest of package lesson", says: "uses lesson.One", replace: []string{inTick, "p.Time += uint64(lesson.One(true))"}},
 	{name: "two answers do not compile", points: 60, says: "`Process.Start`, from code cell",
 		replace: []string{"return a.Time < b.Time", "return a.Time", inStart, inStart + " if {"}},
 	{name: "a given cell does not compile", says: "uses `uint65`", replace: []string{"Time uint64 //", "Time uint65 //"}},
@@ -130,7 +134,7 @@ func TestOneJudge(t *testing.T) {
 	sample.Slow(t)
 	root, _ := filepath.Abs("../..")
 	grader, tools := judges(t, root)
-	for _, v := range slices.Concat(variants[:2], sample.Of(t, variants[2:])) {
+	for _, v := range slices.Concat(variants[:4], sample.Of(t, variants[4:])) {
 		t.Run(v.name, func(t *testing.T) {
 			n := v.notebook(t)
 			want := passedByGrader(t, grader, n, v.points)
