@@ -16,7 +16,7 @@ const election = "10a-raft-election.ipynb"
 
 func TestDebugger(t *testing.T) {
 	t.Run("lab", func(t *testing.T) {
-		Start(t, "go.mod", "exercises/"+election).Open("exercises/"+election).debugsAnElection(t, "lab")
+		Start(t, "go.mod", "exercises/"+election, "notebooks/pictures/10a.svg").Open("exercises/"+election).debugsAnElection(t, "lab")
 	})
 	t.Run("site", func(t *testing.T) {
 		sample.Slow(t)
@@ -30,6 +30,7 @@ const receive = "func (s *Server) Receive(env sim.Env, from sim.ID, message any)
 // debugsACheck forgets to empty Votes in stand, prints in every Receive, and finds the mistake from a check's card.
 func (p *Page) debugsACheck(t *testing.T, kernel string) {
 	p.Window(1280, 720)
+	p.lab.until(time.Minute, "see the opening picture", script(`panel.content.widgets[0].node.querySelector("img")?.naturalWidth > 0`))
 	p.Solve(committed(t, "solutions/"+election), strings.Clone)
 	p.edit("s.Votes = []sim.ID{env.ID()}", "s.Votes = append(s.Votes, env.ID())")
 	p.edit(receive, receive+"\n\tfmt.Println(\"<i>got\", message)\n\tprintln(\"built-in\")")
@@ -136,7 +137,7 @@ func (p *Page) findsOldVotes(t *testing.T, place, screenshot string) {
 		field("Votes")
 	}
 	p.Screenshot(screenshot + "-found")
-	if votes, _, _ := strings.Cut(field("Votes"), "was"); strings.Count(votes, "n0") < 2 {
+	if votes, _, _ := strings.Cut(field("Votes"), "was"); strings.Count(votes, "S1") < 2 {
 		t.Errorf("when the server stands again, its row Votes reads %q", field("Votes"))
 	}
 	if disk := evaluate[string](p, viewer+`.querySelector('[data-section="disk"]').innerText`); !printed || !strings.Contains(disk, "VotedFor") {

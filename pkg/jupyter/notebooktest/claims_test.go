@@ -12,6 +12,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/program"
 	"github.com/faultline-go/faultline/pkg/program/toolchain"
 )
 
@@ -40,7 +41,7 @@ func TestLessonsKeepTheirClaims(t *testing.T) {
 				}
 				cells[i] = fmt.Sprintf(searchLonger, sample.Size(40), sample.Seed(t)) + "\n" +
 					strings.ReplaceAll(cells[i], "nb.Search(", "searchLonger(")
-				program := programs(t, tools, cells)[i]
+				program := lastProgram(t, tools, cells)
 				t.Parallel()
 				if shown, err := runProgram(t, tools, program); err != nil {
 					t.Errorf("%v: %.9000s", err, shown)
@@ -84,7 +85,8 @@ func TestLessonsConcludeWhatIsTrue(t *testing.T) {
 	}
 }
 
-func tryCase(t *testing.T, tools *toolchain.Toolchain, lesson, text string) {
+// tryCase runs a case, and returns what its cell shows.
+func tryCase(t *testing.T, tools *toolchain.Toolchain, lesson, text string) string {
 	cells := codeOf(t, lesson)
 	lines, chosen := directive.FindAllStringSubmatch(text, -1), len(cells)
 	for _, line := range lines {
@@ -103,7 +105,7 @@ func tryCase(t *testing.T, tools *toolchain.Toolchain, lesson, text string) {
 			}
 		}
 	}
-	program := programs(t, tools, append(cells, text)[:chosen+1])[chosen]
+	program := lastProgram(t, tools, append(cells, text)[:chosen+1])
 	if program == "" {
 		t.Fatal("the case runs nothing")
 	}
@@ -117,4 +119,21 @@ func tryCase(t *testing.T, tools *toolchain.Toolchain, lesson, text string) {
 			t.Errorf("%s, but the cell shows: %.3000s", line[0], shown)
 		}
 	}
+	return shown
+}
+
+// lastProgram returns the program of the last cell, as the lab builds it from the notebook's text.
+func lastProgram(t *testing.T, from program.Packages, cells []string) string {
+	t.Helper()
+	n := &program.Notebook{Ungraded: true}
+	for i, source := range cells {
+		n.Cells = append(n.Cells, program.NotebookCell{ID: fmt.Sprint(i), Number: i + 1, Source: source})
+	}
+	last := n.Cells[len(cells)-1]
+	book := program.Book{Packages: from}
+	out := book.Run(program.Run{ID: last.ID, Number: last.Number, Source: last.Source, Notebook: n})
+	if len(out.Problems) > 0 {
+		t.Fatal(out.Problems)
+	}
+	return string(out.File)
 }

@@ -1,6 +1,7 @@
 package notebooktest
 
 import (
+	"path/filepath"
 	"slices"
 	"strings"
 	"testing"
@@ -31,15 +32,15 @@ func TestFormattingACellTwiceChangesNothing(t *testing.T) {
 // widest is how many columns fit into the lab's editor on a laptop, with the file browser open.
 const widest = 90
 
-func TestLessonsAreFormattedAndFitTheEditor(t *testing.T) {
-	for _, path := range paths(t) {
+func TestNotebooksAreFormattedAndFitTheEditor(t *testing.T) {
+	for _, path := range append(paths(t), notebooksIn(t, "solutions")...) {
 		for i, source := range codeOf(t, path) {
 			if formatted, err := program.Format(source); err != nil || formatted != source {
-				t.Errorf("%s, code cell %d is not formatted (%v): use Format Cell", nameOf(path), i+1, err)
+				t.Errorf("%s, code cell %d is not formatted (%v): use Format Cell", filepath.Base(path), i+1, err)
 			}
 			for line := range strings.SplitSeq(strings.ReplaceAll(source, "\t", "    "), "\n") {
 				if utf8.RuneCountInString(line) > widest {
-					t.Errorf("%s, code cell %d has a line of more than %d columns: %s", nameOf(path), i+1, widest, line)
+					t.Errorf("%s, code cell %d has a line of more than %d columns: %s", filepath.Base(path), i+1, widest, line)
 				}
 			}
 		}

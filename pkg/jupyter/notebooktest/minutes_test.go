@@ -17,7 +17,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
-var update = flag.Bool("update", false, "regenerate the minutes in docs/learn/course.md")
+var update = flag.Bool("update", false, "regenerate the minutes in docs/learn/course.md, and the exercises' pictures")
 
 var (
 	timedRow = regexp.MustCompile(`(?m)^(\| \[[^\]]+\]\(\.\./\.\./([^)]+)\) \|.*\| )(\d+)(–\d+)? \|$`)

@@ -57,6 +57,7 @@ func Select(root, course string) (*List, error) {
 func (l *List) leaveOut(name string, entry fs.DirEntry) error {
 	switch {
 	case strings.HasPrefix(entry.Name(), "."):
+	case openingPicture.MatchString(name): // it goes wherever its exercise does
 	case path.Ext(name) == ".ipynb":
 		l.LeftOut[name] = "lessons lie directly in " + layout.Lessons + " or in " + layout.Further
 	case pictureType(name) != "":
@@ -77,6 +78,8 @@ func (l *List) Notes(place string) (notes []string) {
 
 var (
 	lessonName = regexp.MustCompile(`^\d\d[ ._-].+\.ipynb$`)
+	// openingPicture matches the picture of one of our exercises.
+	openingPicture = regexp.MustCompile(`^notebooks/pictures/\d\d[a-z]\.svg$`)
 	// copyName matches what Jupyter, the web version, browsers and file managers add to the name of a copy.
 	copyName = regexp.MustCompile(`(-Copy\d+|-backup-\d{8,}| [Cc]opy( \d+)?|\((\d+|.*\bcopy\b.*)\))\.ipynb$`)
 )
