@@ -103,7 +103,7 @@ def run(suite: Suite, flags: list[str]) -> bool:
     if not tests:
         sys.exit(f"{suite} has no tests")
     packages = sorted({test.package for test in tests})
-    command = ["go", "test", "-tags", suite.tags, *packages]
+    command = ["go", "test", "-vet=off", "-tags", suite.tags, *packages]  # .ci/lint runs vet
     if suite.only:
         # Go builds the packages' other tests too. Unlike -run, -skip does not ask for slow subtests.
         built = {test.name for file in test_files(suite.tags, " ".join(packages)) for test in tests_in(file)}
