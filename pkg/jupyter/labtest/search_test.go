@@ -35,10 +35,10 @@ func TestAnEditRefutesAClaim(t *testing.T) {
 		for _, edit := range [][3]string{
 			{"rules.mayVote = upToDate", "rules.mayVote = (anyone)", "has lost an entry"},
 			{"Rules{servers/2 + 1,", "Rules{2,", "has two leaders"},
-			{"&& !v.voted &&", "&& /* twice */", "has two leaders"},
-			{"if candidate.Term != voter.Term", "if false", "is both"},
-			{"return term == v.term", "return term <= v.term", "has lost an entry"},
-			{"Permanent: true", "Permanent: false", "has lost an entry"},
+			{"&& v.VotedFor == Nobody &&", "&& /* twice */", "has two leaders"},
+			{"if m.LastTerm != term", "if false", "is both"},
+			{"if m.Term < s.Term || overtaken", "if (overtaken)", "has lost an entry"},
+			{"Permanent: true", "Permanent: false", "has two leaders"},
 		} {
 			page.edit(edit[0], edit[1])
 			run(edit[1], edit[2])
