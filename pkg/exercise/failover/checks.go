@@ -13,12 +13,18 @@ const (
 )
 
 var repertoire = play.Repertoire{
-	Config: sim.Config{Nodes: servers, Link: sim.Link{Latency: sim.Uniform(5*ms, 20*ms)}, Disk: sim.DiskLaw{Torn: 1}, Budget: sim.Budget{Events: 50_000}},
-	Runs:   12,
+	Config: sim.Config{
+		Nodes:  servers,
+		Names:  []string{"S1", "S2", "S3"},
+		Link:   sim.Link{Latency: sim.Uniform(5*ms, 20*ms)},
+		Disk:   sim.DiskLaw{Torn: 1},
+		Budget: sim.Budget{Events: 50_000},
+	},
+	Runs: 12,
 	Scenarios: []play.Scenario{
 		{Name: "calm", Points: 10, Play: scripted(calm), Expect: "Without faults, every update and query gets the right answer within a second."},
 		{Name: "every-backup", Points: 20, Play: some(scripted(everyBackup), scripted(silence)), Expect: "Every update that was confirmed or shown to a client is in the log of every member of the view, whichever of them becomes the primary."},
-		{Name: "loss", Points: 15, Play: inTurn(scripted(outage), scripted(loss), large("backlog", backlog)), Expect: "The same holds when messages are lost, duplicated and reordered."},
+		{Name: "loss", Points: 15, Play: inTurn(scripted(outage), scripted(loss), large("backlog", backlog)), Expect: "Every request is answered, and no confirmed update vanishes, although messages are lost, duplicated and reordered."},
 		{Name: "failover", Points: 15, Play: inTurn(scripted(shorter), misdirected, scripted(takeover)), Expect: "A new primary returns no update that could still be lost, and all members adopt its log."},
 		{Name: "fencing", Points: 20, Play: inTurn(scripted(overtaken), some(scripted(fencing), replaced)), Expect: "A primary that has been replaced without knowing it causes no lost updates or stale answers."},
 		{Name: "power", Points: 10, Play: inTurn(scripted(alone), scripted(rewritten), scripted(power)), Expect: "Every update that was confirmed or shown to a client survives a power failure, whatever the servers were doing."},
@@ -35,7 +41,7 @@ func backups(p *script) (a, b sim.ID) {
 	return a, 3 - a
 }
 
-// busy is nine requests to server 0, one after the other.
+// busy is nine requests to S1, one after the other.
 func (p *script) busy(within time.Duration) {
 	for i := range 9 {
 		at := 100*ms + time.Duration(i)*150*ms + time.Duration(p.Rand.IntN(100))*ms
@@ -133,7 +139,7 @@ func takeover(p *script) {
 	p.query(2500*ms, last, soon)
 }
 
-// fencing has server 0 go on as the primary of view 1; in view 3 it is a
+// fencing has S1 go on as the primary of view 1; in view 3 it is a
 // backup, in view 4 all that is left.
 func fencing(p *script) {
 	next, other := backups(p)

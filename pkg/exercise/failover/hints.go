@@ -5,6 +5,8 @@ var hints = []string{
 	"A backup compares the State's View with its own. If they differ, it does nothing and sends no Ack. So a primary that has been replaced gets no Ack, and answers no client.",
 	"If a State has a smaller round than an earlier one in the same view, it is out of date: do not adopt its log. An Ack says which round the backup has, so that the primary can count it.",
 	"In a new view only the primary's log counts, whatever the others have. And a crash can erase whatever was not synced: Put, Sync, and only then send the Ack.",
+	"In begin, add 1 to s.Round, set r.Round and r.Length, append r to s.Waiting, and call send and answer. In answer, take the lowest s.Acked of the other members, or s.Round if there are none. Answer and remove the requests up to that round; a Result gets s.Log[:r.Length].",
+	`In confirm, raise s.Acked[from] if the Ack is of your view, and call answer. In adopt, ignore a view that is not newer; otherwise store it, and reset Round, Acked and Waiting. In send, also call env.SetTimer("again", 100*ms).`,
 }
 
 var checkHints = map[string]string{

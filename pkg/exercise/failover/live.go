@@ -12,10 +12,10 @@ import (
 // Master returns a node that sends each View that it receives to the view's members.
 func Master() sim.Node { return new(clusterMaster) }
 
-// Caption shows the members of a server's field View, and the length of its field Log.
+// Caption shows the number of a server's field View, and the length of its field Log.
 func Caption(w *sim.World, id sim.ID) string {
 	if _, isMaster := w.Node(id).(*clusterMaster); isMaster {
 		return "you"
 	}
-	return fmt.Sprintf("view %v, log %d", exercise.Field[View](w, id, "View").Members, len(exercise.Field[[]Update](w, id, "Log")))
+	return fmt.Sprintf("view %d, log %d", exercise.Field[View](w, id, "View").Number, len(exercise.Field[[]Update](w, id, "Log")))
 }

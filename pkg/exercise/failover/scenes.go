@@ -3,6 +3,7 @@ package failover
 import (
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -36,7 +37,7 @@ func inTurn(plays ...func(*play.Stage) *play.Problem) func(*play.Stage) *play.Pr
 	}
 }
 
-// delay gives that latency to the messages that others send server 0 in the 20 ms
+// delay gives that latency to the messages that others send S1 in the 20 ms
 // after a moment.
 func (p *script) delay(at, latency time.Duration) {
 	others, slow := sim.Group{1, 2}, sim.Link{Latency: sim.Constant(latency)}
@@ -133,7 +134,7 @@ func longLog(p *script) {
 	p.query(1600*ms, 1, soon)
 }
 
-// overtaken replaces server 0 while the acknowledgements of its first round are in
+// overtaken replaces S1 while the acknowledgements of its first round are in
 // flight. They say nothing about the requests that it gets after that.
 func overtaken(p *script) {
 	p.Config.Link.Latency = sim.Constant(ms)
@@ -170,7 +171,8 @@ func misdirected(s *play.Stage) *play.Problem {
 	})(s)
 	for out, r := range play.Outputs[Result](s) {
 		if len(r.Log) > 0 {
-			s.Fail(out.At, "misdirected", "server %d returns update %d, which was sent only to a backup.", out.Node, r.Log[0].ID)
+			wrong := play.Wrong(out.At, "misdirected", "S2 has put update %d into its log, although it received that update as a backup.", r.Log[0].ID)
+			s.Report(wrong.Blame(1, backtrack.Received[Update](s.Events(), 1)))
 		}
 	}
 	return s.Problem
@@ -214,7 +216,7 @@ func alone(p *script) {
 	p.query(120*ms, 0, soon)
 }
 
-// replaced also looks at what server 0 sends as the only backup of view 3.
+// replaced also looks at what S1 sends as the only backup of view 3.
 func replaced(s *play.Stage) *play.Problem {
 	problem := scripted(demoted)(s)
 	for _, e := range s.Events() {
@@ -223,18 +225,19 @@ func replaced(s *play.Stage) *play.Problem {
 			if e.At >= staleView {
 				kind = "usurper"
 			}
-			return play.Wrong(e.At, kind, "server 0 has sent %s, although in view 3 it is a backup.", sim.Show(m))
+			wrong := play.Wrong(e.At, kind, "S1 sent a State in view 3, although it is a backup in that view.")
+			return wrong.Blame(0, e.Step)
 		}
 	}
 	return problem
 }
 
-// staleView is when server 0 is told a view that is over.
+// staleView is when S1 is told a view that is over.
 const staleView = 1100 * ms
 
-// demoted tells server 0, a primary that owes an answer, that it is a backup, then
+// demoted tells S1, a primary that owes an answer, that it is a backup, then
 // of a view before that one, and makes requests all the same. A state of the next
-// view comes before the view does, and older ones after it. In the end server 0 is
+// view comes before the view does, and older ones after it. In the end S1 is
 // alone.
 func demoted(p *script) {
 	const resent, end = 4000 * ms, 10_000 * ms
@@ -246,7 +249,7 @@ func demoted(p *script) {
 	p.view(staleView, 2, 0)
 	p.update(staleView+2*ms, 0, never)
 	p.query(staleView+4*ms, 0, never)
-	p.forbid(staleView, 1150*ms, "replaced", "in view 3 server 0 is a backup")
+	p.forbid(staleView, 1150*ms, "replaced", "in view 3 S1 is a backup")
 
 	p.delay(1150*ms, end-1250*ms)
 	for i := range time.Duration(3) { // more rounds than any later view has

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -19,7 +20,7 @@ type script struct {
 	requests  uint64 // so far
 	deadlines []deadline
 	bans      []ban
-	repeats   bool                     // updates are sent again and share values, which step 6 teaches
+	repeats   bool                     // updates are sent again and share values
 	latest    map[uint64]time.Duration // when each update is sent for the last time
 	first     map[any]time.Duration    // when each update and query is sent for the first time
 }
@@ -51,7 +52,7 @@ func scripted(write func(*script)) func(*play.Stage) *play.Problem {
 	}
 }
 
-// withRepeats plays a script with what step 6 adds.
+// withRepeats plays a script in which clients retry.
 func withRepeats(write func(*script)) func(*play.Stage) *play.Problem {
 	return scripted(func(p *script) {
 		p.repeats = true
@@ -131,11 +132,13 @@ func (p *script) judged() *play.Problem {
 	for i, out := range outs {
 		for _, b := range p.bans {
 			if b.from <= out.At && out.At < b.to && p.isNew(out, outs[:i]) {
-				p.Fail(out.At, b.kind, "server %d has answered %s, although %s.", out.Node, sim.Show(out.Value), b.reason)
+				wrong := play.Wrong(out.At, b.kind, "S%d answered %s, although %s.", out.Node+1, describe(out.Value), b.reason)
+				p.Report(wrong.Blame(p.answeredEarly(out, b)))
 			}
 		}
 		if p.outlived(out) {
-			p.Fail(out.At, "outlived", "server %d has answered %s, although it has adopted a newer view since the request arrived.", out.Node, sim.Show(out.Value))
+			wrong := play.Wrong(out.At, "outlived", "S%d answered %s, although it has become a backup since that request arrived.", out.Node+1, describe(out.Value))
+			p.Report(wrong.Blame(out.Node, backtrack.Received[View](backtrack.Before(p.Events(), out.Step), out.Node)))
 		}
 		if r, ok := out.Value.(Result); ok && p.Problem == nil {
 			p.compare(out, r, outs[:i])
@@ -146,8 +149,9 @@ func (p *script) judged() *play.Problem {
 		if len(outs) == 0 {
 			kind = "silent"
 		}
-		if !slices.ContainsFunc(outs, func(out sim.Out) bool { return answers(out.Value, d.Message) && out.At >= d.At && out.At <= d.due }) {
-			p.Fail(d.due, kind, "%s was sent to server %d at %v, but was not answered by %v.", sim.Show(d.Message), d.To, d.At, d.due)
+		if p.Problem == nil && !slices.ContainsFunc(outs, func(out sim.Out) bool { return answers(out.Value, d.Message) && out.At >= d.At && out.At <= d.due }) {
+			wrong := play.Wrong(d.due, kind, "S%d did not answer %s within %v, although it is the primary.", d.To+1, describe(d.Message), d.due-d.At)
+			p.Report(wrong.Blame(p.stalled(d)))
 		}
 	}
 	return p.Problem
@@ -160,12 +164,12 @@ func (p *script) isNew(out sim.Out, earlier []sim.Out) bool {
 	})
 }
 
-// outlived says whether a server answers a request that it got in an earlier view.
+// outlived says whether a server answers a request although it has been a backup since it got it.
 func (p *script) outlived(out sim.Out) (old bool) {
 	view, asked := uint64(0), false
 	for _, r := range p.Config.Requests {
 		if v, ok := r.Message.(View); ok && r.To == out.Node && r.At < out.At && v.Number > view {
-			view, old = v.Number, asked
+			view, old = v.Number, old || asked && v.Members[0] != out.Node
 		} else if r.At <= out.At && answers(out.Value, r.Message) {
 			asked, old = r.To == out.Node, false
 		}
@@ -199,32 +203,42 @@ func (p *script) asked(message any, before time.Duration) (at time.Duration, ok 
 func (p *script) compare(out sim.Out, r Result, earlier []sim.Out) {
 	at, ok := p.asked(Query{r.ID}, out.At)
 	if !ok {
-		p.Fail(out.At, "invented", "server %d answers query %d, which no client has sent.", out.Node, r.ID)
+		wrong := play.Wrong(out.At, "invented", "S%d answered query %d, which no client has sent.", out.Node+1, r.ID)
+		p.Report(wrong.Blame(out.Node, out.Step))
 	}
 	for i, u := range r.Log {
 		if _, ok := p.asked(u, out.At); !ok {
-			p.Fail(out.At, "invented", "the log that server %d returns contains %+v, which no client has sent.", out.Node, u)
+			wrong := play.Wrong(out.At, "invented", "S%d returned a log with %s, which no client has sent.", out.Node+1, sim.Show(u))
+			p.Report(wrong.Blame(out.Node, out.Step))
 		}
-		if slices.Contains(r.Log[:i], u) {
-			p.Fail(out.At, "twice", "the log that server %d returns contains update %d twice.", out.Node, u.ID)
+		if slices.Contains(r.Log[:i], u) && p.Problem == nil {
+			retry := backtrack.Last(backtrack.Before(p.Events(), out.Step), func(e sim.Event) bool { return e.Kind == sim.EventDeliver && e.Value == u })
+			wrong := play.Wrong(out.At, "twice", "S%d returned a log that contains update %d twice.", out.Node+1, u.ID)
+			p.Report(wrong.Blame(retry.Node, retry.Step))
 		}
 	}
 	for _, e := range earlier {
+		if p.Problem != nil {
+			return
+		}
 		switch was := e.Value.(type) {
 		case Done:
 			if e.At < at && !slices.ContainsFunc(r.Log, func(u Update) bool { return u.ID == was.ID }) {
-				p.Fail(out.At, "lost", "server %d confirmed update %d at %v, but it is missing from the log that server %d returns for query %d, which was sent at %v.",
-					e.Node, was.ID, e.At, out.Node, r.ID, at)
+				wrong := play.Wrong(out.At, "lost", "S%d returned a log without update %d, which S%d had confirmed before the query was sent.", out.Node+1, was.ID, e.Node+1)
+				p.Report(wrong.Blame(p.lost(was.ID, e, out)))
 			}
 		case Result:
 			n := min(len(r.Log), len(was.Log))
 			if !slices.Equal(r.Log[:n], was.Log[:n]) || n < len(was.Log) && e.At < at {
-				p.Fail(out.At, "vanished", "at %v, server %d returned the log %+v, but now server %d returns %+v.", e.At, e.Node, was.Log, out.Node, r.Log)
+				i := play.CommonPrefix(r.Log, was.Log)
+				wrong := play.Wrong(out.At, "vanished", "S%d returned a log without update %d at position %d, where S%d had already shown it to a client.", out.Node+1, was.Log[i].ID, i+1, e.Node+1)
+				p.Report(wrong.Blame(p.lost(was.Log[i].ID, e, out)))
 			}
 			since, _ := p.asked(Query{was.ID}, e.At)
 			for _, u := range r.Log[n:] {
 				if p.latest[u.ID] < since {
-					p.Fail(out.At, "revived", "server %d returns update %d. It was missing from the log that server %d returned at %v, and no client has sent it since.", out.Node, u.ID, e.Node, e.At)
+					wrong := play.Wrong(out.At, "revived", "S%d returned update %d, although an earlier Result of S%d lacked it, and no client has sent it since.", out.Node+1, u.ID, e.Node+1)
+					p.Report(wrong.Blame(out.Node, backtrack.Received[State](backtrack.Before(p.Events(), out.Step), out.Node)))
 				}
 			}
 		}

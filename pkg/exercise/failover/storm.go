@@ -8,7 +8,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// stormy plays a storm, and then the scenes of step 3 with repeats.
+// stormy plays a storm, and then the scenes of the check failover with repeats.
 // All its problems have one symptom, since it depends on the
 // seed how a mistake shows there. Fixed scenes before it catch the known mistakes that
 // only some storms show.

@@ -90,7 +90,11 @@ func ServersAndMaster() []nb.Request {
 	}
 	for _, members := range [][]sim.ID{{0, 1, 2}, {1, 2}, {0}, {2}} {
 		view := func(n int) any { return failover.View{Number: uint64(n + 1), Members: members} }
-		buttons = append(buttons, nb.Request{Label: fmt.Sprint("View ", members), To: sim.Group{3}, Make: view})
+		label := "View"
+		for _, id := range members {
+			label += fmt.Sprintf(" S%d", id+1)
+		}
+		buttons = append(buttons, nb.Request{Label: label, To: sim.Group{3}, Make: view})
 	}
 	return buttons
 }

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -13,8 +14,16 @@ import (
 func leaders(s *play.Stage) (list []sim.Out) {
 	for out := range play.Outputs[Leader](s) {
 		for _, other := range list {
-			if other.Value == out.Value {
-				s.Fail(out.At, "two", "servers n%d and n%d have both output %s.", other.Node, out.Node, sim.Show(out.Value))
+			if other.Value == out.Value && s.Problem == nil {
+				wrong := play.Wrong(out.At, "two", "S%d and S%d have both output %s.", other.Node+1, out.Node+1, sim.Show(out.Value))
+				if other.Node == out.Node {
+					wrong.Message = fmt.Sprintf("S%d has output %s twice.", out.Node+1, sim.Show(out.Value))
+				}
+				wrong.Blame(out.Node, out.Step)
+				if second := secondVote(s); second != nil && second.At <= out.At {
+					wrong.Cause = second.Cause
+				}
+				s.Report(wrong)
 			}
 		}
 		list = append(list, out)
@@ -22,19 +31,24 @@ func leaders(s *play.Stage) (list []sim.Out) {
 	return list
 }
 
-// expectOneVote checks that each server has voted at most once per term, counting
-// votes for itself.
-func expectOneVote(s *play.Stage) {
-	type ballot struct {
-		voter sim.ID
-		term  uint64
-	}
-	votes := map[ballot]sim.ID{}
+// secondVote returns a problem if a server has voted twice in one term. A request for votes
+// counts as the candidate's own vote, unless it has sent that request to itself.
+func secondVote(s *play.Stage) *play.Problem {
+	votes, asksItself := map[ballot]sim.ID{}, map[ballot]bool{}
 	for _, e := range s.Events() {
-		b, choice := ballot{voter: e.Node}, e.Node
+		b, choice := ballot{id: e.Node}, e.Node
 		switch m := e.Value.(type) {
 		case RequestVote:
 			b.term = m.Term
+			if e.Peer == e.Node {
+				asksItself[b] = true
+				if votes[b] == e.Node {
+					delete(votes, b)
+				}
+			}
+			if asksItself[b] {
+				continue
+			}
 		case Vote:
 			b.term, choice = m.Term, e.Peer
 			if !m.Granted {
@@ -45,10 +59,12 @@ func expectOneVote(s *play.Stage) {
 			continue
 		}
 		if before, voted := votes[b]; voted && before != choice {
-			s.Fail(e.At, "double", "in term %d server n%d has voted for n%d and for n%d.", b.term, e.Node, before, choice)
+			wrong := play.Wrong(e.At, "double", "S%d voted for both S%d and S%d in term %d.", e.Node+1, before+1, choice+1, b.term)
+			return wrong.Blame(e.Node, e.Step)
 		}
 		votes[b] = choice
 	}
+	return nil
 }
 
 // latest is the server that was elected last.
@@ -74,7 +90,9 @@ func heartbeats(s *play.Stage, since time.Duration) (list []sim.Event) {
 func expectLeader(s *play.Stage, within time.Duration, kind, reason string) {
 	n := len(leaders(s))
 	if !s.Within(within, func() bool { return len(leaders(s)) > n }) {
-		s.Fail(s.Now(), kind, "%s, but no server has become the leader within %v.", reason, within)
+		connected := (latest(s) + 2) % servers
+		wrong := play.Wrong(s.Now(), kind, "%s, but no server has become the leader within %v.", reason, within)
+		s.Report(wrong.Blame(connected, play.LastStep))
 	}
 }
 
@@ -86,10 +104,15 @@ func expectNoLeader(s *play.Stage, d time.Duration, kind, reason string) {
 	if len(list) == n {
 		return
 	}
+	step := list[n].Step
+	if kind == "restless" {
+		step = backtrack.Sent[RequestVote](backtrack.Before(s.Events(), step), list[n].Node)
+	}
 	if list[n].Node == list[n-1].Node {
 		kind = "again"
 	}
-	s.Fail(list[n].At, kind, "server n%d has output %s, although %s.", list[n].Node, sim.Show(list[n].Value), reason)
+	wrong := play.Wrong(list[n].At, kind, "S%d has output %s, although %s.", list[n].Node+1, sim.Show(list[n].Value), reason)
+	s.Report(wrong.Blame(list[n].Node, step))
 }
 
 // expectOneLeader ends all partitions, and checks that exactly one server sends
@@ -99,14 +122,19 @@ func expectOneLeader(s *play.Stage) {
 	s.Run(2 * time.Second)
 	from := s.Now()
 	s.Run(500 * ms)
-	senders := map[sim.ID]bool{}
+	senders, leader := map[sim.ID]bool{}, latest(s)
+	culprit := leader
 	for _, e := range heartbeats(s, from) {
 		senders[e.Node] = true
+		if e.Node != leader {
+			culprit = e.Node
+		}
 	}
 	if n := len(senders); n != 1 {
-		s.Fail(s.Now(), fmt.Sprintf("%d leaders", n), "two seconds after the last fault, %d servers are sending heartbeats instead of one.", n)
+		wrong := play.Wrong(s.Now(), fmt.Sprintf("%d leaders", n), "two seconds after the last fault, %d servers are sending heartbeats instead of one.", n)
+		s.Report(wrong.Blame(culprit, play.LastStep))
 	}
-	expectOneVote(s)
+	s.Report(secondVote(s))
 }
 
 // startFive has five servers start an election at the same moment, and waits for a
@@ -139,7 +167,7 @@ func failover(s *play.Stage) *play.Problem {
 		s.Run(s.Between(0, 100*ms))
 		old := latest(s)
 		s.Crash(old)
-		expectLeader(s, 2*time.Second, "stuck", fmt.Sprintf("the leader n%d has crashed", old))
+		expectLeader(s, 2*time.Second, "stuck", fmt.Sprintf("the leader S%d has crashed", old+1))
 		s.Run(s.Between(0, 300*ms))
 		s.Restart(old)
 		expectOneLeader(s)
@@ -153,11 +181,12 @@ func partition(s *play.Stage) *play.Problem {
 	old, n := latest(s), len(leaders(s))
 	other := (old + 1) % servers
 	s.Cut(old, other)
-	expectLeader(s, 2*time.Second, "stuck", fmt.Sprintf("the leader n%d was cut off together with n%d", old, other))
+	expectLeader(s, 2*time.Second, "stuck", fmt.Sprintf("the leader S%d was cut off together with S%d", old+1, other+1))
 	s.Run(s.Between(500*ms, 1500*ms))
 	for _, out := range leaders(s)[n:] {
 		if out.Node == old || out.Node == other {
-			s.Fail(out.At, "minority", "server n%d has output %s while it could reach only one other server, but two out of five are not a majority.", out.Node, sim.Show(out.Value))
+			wrong := play.Wrong(out.At, "minority", "S%d became the leader while it could reach only one of the four other servers.", out.Node+1)
+			s.Report(wrong.Blame(out.Node, out.Step))
 		}
 	}
 	expectOneLeader(s)

@@ -11,10 +11,10 @@ import (
 // random names the scene that improvise plays.
 const random = "random"
 
-// conversation is a run in which actors talk to n0. A referee judges it afterwards.
+// conversation is a run in which actors talk to S1. A referee judges it afterwards.
 type conversation struct {
 	*play.Stage
-	current uint64   // the term of n0, as far as the actors know
+	current uint64   // the term of S1, as far as the actors know
 	stands  []uint64 // the terms in which it has asked for votes
 	scenes  []scene
 }
@@ -38,8 +38,8 @@ func termOf(message any) uint64 {
 	return 0
 }
 
-// startFollower makes n0 a server with three entries, the last two of term 2. The
-// others are actors, and the term is one of which n0 has not heard.
+// startFollower makes S1 a server with three entries, the last two of term 2. The
+// others are actors, and the term is one of which S1 has not heard.
 func startFollower(s *play.Stage) (c *conversation, actors []sim.ID, term uint64) {
 	c = &conversation{Stage: s, stands: []uint64{0}}
 	s.Talk("Server", &play.Cast{
@@ -73,7 +73,7 @@ func (c *conversation) sceneAt(at time.Duration) (name string) {
 	return name
 }
 
-// tell has the actors send n0 a message, one after the other.
+// tell has the actors send S1 a message, one after the other.
 func (c *conversation) tell(message any, from ...sim.ID) {
 	for _, id := range from {
 		c.current = max(c.current, termOf(message))
@@ -82,7 +82,7 @@ func (c *conversation) tell(message any, from ...sim.ID) {
 	}
 }
 
-// awaitCandidacy gives n0 the time to start an election, and returns its term.
+// awaitCandidacy gives S1 the time to start an election, and returns its term.
 func (c *conversation) awaitCandidacy() uint64 {
 	for n, i := len(c.stands), 0; i < 32 && len(c.stands) == n; i++ {
 		c.Run(10 * ms)
@@ -90,7 +90,7 @@ func (c *conversation) awaitCandidacy() uint64 {
 	return c.current
 }
 
-// reboot crashes n0 so many times. Then a very old request makes it say its term.
+// reboot crashes S1 so many times. Then a very old request invites it to say its term.
 func (c *conversation) reboot(times int) {
 	for range times {
 		c.Reboot(0)
@@ -98,9 +98,9 @@ func (c *conversation) reboot(times int) {
 	c.tell(RequestVote{Term: 1}, 1)
 }
 
-// improvise sends n0 messages of earlier, equal and later terms, with repeats and
+// improvise sends S1 messages of earlier, equal and later terms, with repeats and
 // pauses. As among real servers, a candidate's log stays the same within a term,
-// and no term is won both by n0 and by another server.
+// and no term is won both by S1 and by another server.
 func (c *conversation) improvise(crashes bool) {
 	c.begin(random)
 	requests, first, logTerm := map[ballot]RequestVote{}, c.current, uint64(2)

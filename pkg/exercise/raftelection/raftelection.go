@@ -27,7 +27,8 @@ const Nobody sim.ID = -1
 // 0 and 0 if it has none.
 type RequestVote struct{ Term, LastIndex, LastTerm uint64 }
 
-// Vote answers a RequestVote. Term is the voter's current term.
+// Vote answers a RequestVote. Term is the voter's current term. A voter may also
+// refuse by staying silent.
 type Vote struct {
 	Term    uint64
 	Granted bool
@@ -74,7 +75,7 @@ func Check(server sim.Node, names ...string) check.Report {
 }
 
 // Run returns the trace of one run of the named check with the given seed. In the
-// checks votes, log, stand, majority and memory, only n0 runs your code; the others
+// checks votes, log, stand, majority and memory, only S1 runs your code; the others
 // follow a script.
 func Run(name string, seed uint64, server sim.Node) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(server))

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -14,65 +15,95 @@ const (
 	least   = 150 * ms // of an election timeout
 	most    = 300 * ms
 
-	roundTrip = 2 * ms // between n0 and an actor; a pre-vote takes one
+	roundTrip = 2 * ms // between S1 and an actor; a pre-vote takes one
 )
 
 // A crash tears any write that has not been synced.
 var repertoire = play.Repertoire{
 	Config: sim.Config{
 		Nodes:  servers,
+		Names:  []string{"S1", "S2", "S3", "S4", "S5"},
 		Link:   sim.Link{Latency: sim.Uniform(5*ms, 15*ms)},
 		Disk:   sim.DiskLaw{Torn: 1},
 		Budget: sim.Budget{Events: 50_000},
 	},
 	Runs: 12,
 	Scenarios: []play.Scenario{
-		{Name: "votes", Points: 15, Play: votes, Expect: "A server grants one vote per term, repeats it if the same candidate asks again, and refuses requests from old terms."},
+		{Name: "votes", Points: 15, Play: votes, Expect: "A server votes for the first candidate of its current term, and for no other."},
 		{Name: "log", Points: 10, Play: logs, Expect: "A server votes only for candidates whose log is at least as up to date as its own, and never in an old term."},
 		{Name: "stand", Points: 10, Play: stand, Expect: "A server that has not heard from a leader for 150 to 300 ms asks for votes, and asks again after another 150 to 300 ms, each time in a new term."},
-		{Name: "majority", Points: 15, Play: majority, Expect: "A candidate becomes leader once three of the five servers have voted for it in this term, and no sooner; a leader that hears of a higher term steps down. The rules of steps 1 to 3 hold in every role."},
-		{Name: "memory", Points: 15, Play: memory, Expect: "A server that crashes and restarts remembers its term and its vote in that term, and follows the rules of steps 1 to 4."},
+		{Name: "majority", Points: 15, Play: majority, Expect: "A candidate becomes leader once three of the five servers have voted for it in this term, and no sooner; a leader that hears of a higher term steps down. In every role, it votes by the same rules."},
+		{Name: "memory", Points: 15, Play: memory, Expect: "A server that crashes and restarts remembers its term and its vote in that term, and can still vote, lead and step down."},
 		{Name: "elect", Points: 10, Play: elect, Expect: "Five servers that start together elect one leader within 3 seconds, never elect two in one term, and keep their leader while there are no faults."},
 		{Name: "failover", Points: 10, Play: failover, Expect: "When the leader crashes, another server is elected within 2 seconds. When the old leader restarts, there is still only one leader."},
 		{Name: "partition", Points: 15, Play: partition, Expect: "The larger side of a partition elects a leader within 2 seconds, and the smaller side does not elect one. After the partition has healed, there is one leader."},
 	},
 }
 
-// votes asks n0 for its vote twice in one term, in an earlier one, and in a
+// expectVote sends S1 a request, and checks its answer. The clause reason says why that is due.
+func expectVote(s *play.Stage, from sim.ID, m RequestVote, want Vote, kind, reason string) {
+	if s.Problem != nil {
+		return
+	}
+	answer := s.Ask(from, m)
+	if answer == want || !want.Granted && (answer == nil || answer == Vote{Term: m.Term}) {
+		return
+	}
+	request := fmt.Sprintf("%s from S%d", sim.Show(m), from+1)
+	var wrong *play.Problem
+	switch got, ok := answer.(Vote); {
+	case !ok:
+		wrong = play.Wrong(s.Now(), "mute", "S1 sent no Vote in reply to %s, although %s.", request, reason)
+	case got.Granted != want.Granted:
+		wrong = play.Wrong(s.Now(), kind, "S1 %s %s, although %s.", verb(got), request, reason)
+	default:
+		wrong = play.Wrong(s.Now(), kind, "S1 answered %s with the wrong term. Expected Term: %d. Yours: %d.", request, want.Term, got.Term)
+	}
+	s.Report(wrong.Blame(0, backtrack.Received[RequestVote](s.Events(), 0)))
+}
+
+func verb(v Vote) string {
+	if v.Granted {
+		return "granted"
+	}
+	return "refused"
+}
+
+// votes asks S1 for its vote twice in one term, in an earlier one, and in a
 // later one.
 func votes(s *play.Stage) *play.Problem {
 	_, p, t := startFollower(s)
-	s.Expect(p[0], RequestVote{t, 3, 2}, Vote{t, true}, "equal", "it has not voted yet, and the two logs end with the same entry")
-	s.Expect(p[1], RequestVote{t, 3, 2}, Vote{t, false}, "twice", "it has voted for another server in this term")
-	s.Expect(p[0], RequestVote{t, 3, 2}, Vote{t, true}, "unsure", "it has already voted for this candidate")
-	s.Expect(p[2], RequestVote{t - 1, 3, 2}, Vote{t, false}, "bygone", fmt.Sprintf("its term is %d", t))
-	s.Expect(p[3], RequestVote{t + 2, 3, 2}, Vote{t + 2, true}, "stale", "it has not voted in this term")
-	s.Expect(p[0], RequestVote{t + 2, 3, 2}, Vote{t + 2, false}, "twice", "it has voted for another server in this term")
+	expectVote(s, p[0], RequestVote{t, 3, 2}, Vote{t, true}, "equal", "it has not voted yet, and the two logs end with the same entry")
+	expectVote(s, p[1], RequestVote{t, 3, 2}, Vote{t, false}, "twice", "it has voted for another server in this term")
+	s.Ask(p[0], RequestVote{t, 3, 2}) // any answer to a repeated request is safe
+	expectVote(s, p[2], RequestVote{t - 1, 3, 2}, Vote{t, false}, "bygone", fmt.Sprintf("its term is %d", t))
+	expectVote(s, p[3], RequestVote{t + 2, 3, 2}, Vote{t + 2, true}, "stale", "it has not voted in this term")
+	expectVote(s, p[0], RequestVote{t + 2, 3, 2}, Vote{t + 2, false}, "twice", "it has voted for another server in this term")
 	return s.Problem
 }
 
-// logs has candidates with different logs ask n0, each in a new term. In the last
-// one n0 does not vote; then it is asked in an earlier one.
+// logs has candidates with different logs ask S1, each in a new term. In the last
+// one S1 does not vote; then it is asked in an earlier one.
 func logs(s *play.Stage) *play.Problem {
 	_, p, t := startFollower(s)
-	const own = "its own log has 3 entries, the last of them from term 2"
-	s.Expect(p[0], RequestVote{t, 3, 2}, Vote{t, true}, "equal", own)
-	s.Expect(p[1], RequestVote{t + 1, 5, 2}, Vote{t + 1, true}, "stale", own)
-	s.Expect(p[2], RequestVote{t + 2, 6, 1}, Vote{t + 2, false}, "backward", own)
-	s.Expect(p[3], RequestVote{t + 3, 2, 2}, Vote{t + 3, false}, "backward", own)
-	s.Expect(p[0], RequestVote{t + 4, 1, 3}, Vote{t + 4, true}, "older", own)
-	s.Expect(p[0], RequestVote{t + 8, 2, 2}, Vote{t + 8, false}, "backward", own)
-	s.Expect(p[1], RequestVote{t + 7, 3, 2}, Vote{t + 8, false}, "bygone", fmt.Sprintf("its term is %d", t+8))
+	const own = "its own last entry has index 3 and term 2"
+	expectVote(s, p[0], RequestVote{t, 3, 2}, Vote{t, true}, "equal", own)
+	expectVote(s, p[1], RequestVote{t + 1, 5, 2}, Vote{t + 1, true}, "stale", own)
+	expectVote(s, p[2], RequestVote{t + 2, 6, 1}, Vote{t + 2, false}, "backward", own)
+	expectVote(s, p[3], RequestVote{t + 3, 2, 2}, Vote{t + 3, false}, "backward", own)
+	expectVote(s, p[0], RequestVote{t + 4, 1, 3}, Vote{t + 4, true}, "older", own)
+	expectVote(s, p[0], RequestVote{t + 8, 2, 2}, Vote{t + 8, false}, "backward", own)
+	expectVote(s, p[1], RequestVote{t + 7, 3, 2}, Vote{t + 8, false}, "bygone", fmt.Sprintf("its term is %d", t+8))
 
 	const high = 1 << 40 // a term or an index that does not fit into 32 bits
-	s.Expect(p[2], RequestVote{high + 1, high, 1}, Vote{high + 1, false}, "high numbers", own)
-	s.Expect(p[3], RequestVote{high + 2, high, 2}, Vote{high + 2, true}, "high numbers", own)
-	s.Expect(p[0], RequestVote{high + 3, 1, high}, Vote{high + 3, true}, "high numbers", own)
-	s.Expect(p[1], RequestVote{t + 9, 3, 2}, Vote{high + 3, false}, "high numbers", "it has reached a much later term")
+	expectVote(s, p[2], RequestVote{high + 1, high, 1}, Vote{high + 1, false}, "high numbers", own)
+	expectVote(s, p[3], RequestVote{high + 2, high, 2}, Vote{high + 2, true}, "high numbers", own)
+	expectVote(s, p[0], RequestVote{high + 3, 1, high}, Vote{high + 3, true}, "high numbers", own)
+	expectVote(s, p[1], RequestVote{t + 9, 3, 2}, Vote{high + 3, false}, "high numbers", "it has reached a much later term")
 	return s.Problem
 }
 
-// stand keeps n0 quiet, first by heartbeats, then by candidates that get its vote.
+// stand keeps S1 quiet, first by heartbeats, then by candidates that get its vote.
 // After that it hears only what must not delay an election, until others win them.
 func stand(s *play.Stage) *play.Problem {
 	c, p, t := startFollower(s)
@@ -104,12 +135,13 @@ func stand(s *play.Stage) *play.Problem {
 	s.Run(most)
 	s.Heal()
 	if before := c.current; c.awaitCandidacy() == before {
-		s.Fail(s.Now(), "idle", "server n0 was cut off for a while, and has not asked for votes since.")
+		wrong := play.Wrong(s.Now(), "idle", "S1 was cut off for a while, and has not asked for votes since.")
+		s.Report(wrong.Blame(0, play.LastStep))
 	}
 	return s.Problem
 }
 
-// expectRandomTimeouts checks that the intervals between n0's first four elections vary.
+// expectRandomTimeouts checks that the intervals between S1's first four elections vary.
 func expectRandomTimeouts(s *play.Stage) {
 	var at []time.Duration
 	var term uint64
@@ -119,11 +151,12 @@ func expectRandomTimeouts(s *play.Stage) {
 		}
 	}
 	if len(at) > 3 && at[1]-at[0] == at[2]-at[1] && at[1]-at[0] == at[3]-at[2] {
-		s.Fail(at[3], "lockstep", "server n0 has used the same election timeout each time. If all servers do that, they keep starting their elections at the same moment.")
+		wrong := play.Wrong(at[3], "lockstep", "S1 used the same election timeout three times in a row, so five such servers could split the vote forever.")
+		s.Report(wrong.Blame(0, play.LastStep))
 	}
 }
 
-// majority has n0 elected, first by a script and then at random.
+// majority has S1 elected, first by a script and then at random.
 func majority(s *play.Stage) *play.Problem {
 	c, p, t := startFollower(s)
 	c.begin("first election")
@@ -133,7 +166,7 @@ func majority(s *play.Stage) *play.Problem {
 	return c.judge()
 }
 
-// electThrice gives n0 one vote and answers that must not count; then comes the vote
+// electThrice gives S1 one vote and answers that must not count; then comes the vote
 // that decides. Each kind of message ends one of its terms as the leader.
 func (c *conversation) electThrice(p []sim.ID) {
 	act := func(scene string, message any, from ...sim.ID) {
@@ -160,7 +193,7 @@ func (c *conversation) electThrice(p []sim.ID) {
 	c.awaitCandidacy()
 }
 
-// memory crashes n0 after it has voted, at each point while it votes or starts an
+// memory crashes S1 after it has voted, at each point while it votes or starts an
 // election, and as a leader whose votes then come again. It must be able to lead and
 // to step down afterwards.
 func memory(s *play.Stage) *play.Problem {

@@ -18,6 +18,7 @@ const (
 var repertoire = play.Repertoire{
 	Config: sim.Config{
 		Nodes:  servers,
+		Names:  []string{"S1", "S2", "S3", "S4", "S5"},
 		Link:   sim.Link{Latency: sim.Uniform(2*ms, 10*ms)},
 		Disk:   sim.DiskLaw{Torn: 1},
 		Budget: sim.Budget{Events: 50_000},
@@ -42,54 +43,45 @@ func entries(first int, terms ...uint64) (list []Entry) {
 	return list
 }
 
-// startFollower makes n0 a follower of actors, and chooses their term.
+// startFollower makes S1 a follower of actors, and chooses their term.
 func startFollower(s *play.Stage) (actors []sim.ID, term uint64) {
 	s.Talk("Server", &play.Cast{})
 	return s.Others(), 5 + s.Rand.Uint64N(20)
 }
 
-// refusal accepts a refusal that makes the leader resume at index or earlier. An index
-// of 0 means that the sender is no longer the leader.
-func refusal(term, index uint64) func(any) bool {
-	return func(answer any) bool {
-		a, ok := answer.(Appended)
-		return ok && !a.Success && a.Term == term && (index == 0 || a.Index > 0 && a.Index <= index)
-	}
-}
-
-// match sends n0 entries that fit its log and others that do not.
+// match sends S1 entries that fit its log and others that do not.
 func match(s *play.Stage) *play.Problem {
 	p, t := startFollower(s)
-	s.Expect(p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2), 0}, Appended{t, true, 3}, "timid", "these entries are at the start of the log")
-	s.Expect(p[0], AppendEntries{t, 5, 2, entries(60, t), 0}, refusal(t, 5), "short", "it has 3 entries")
-	s.Expect(p[1], AppendEntries{t - 1, 3, 2, entries(50, t-1), 0}, refusal(t, 0), "obsolete", "a later term has begun")
-	s.Expect(p[0], AppendEntries{t, 3, 2, entries(13, t), 0}, Appended{t, true, 4}, "lost", "it had confirmed entry 3, which is from term 2")
-	s.Expect(p[0], AppendEntries{t, 4, t, nil, 0}, Appended{t, true, 4}, "lost", "it has just confirmed that entry")
-	s.Expect(p[2], AppendEntries{t + 1, 3, 1, entries(40, t+1), 0}, refusal(t+1, 3), "unlike", "its entry 3 is from term 2")
-	s.Expect(p[3], AppendEntries{t + 2, 1, t + 2, nil, 0}, refusal(t+2, 1), "unlike", "its entry 1 is from term 1")
+	expect(s, p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2), 0}, Appended{t, true, 3}, "timid", "every log matches at index 0")
+	expect(s, p[0], AppendEntries{t, 5, 2, entries(60, t), 0}, refusal(t, 5), "short", "it has only 3 entries")
+	expect(s, p[1], AppendEntries{t - 1, 3, 2, entries(50, t-1), 0}, refusal(t, 0), "obsolete", "a later term has begun")
+	expect(s, p[0], AppendEntries{t, 3, 2, entries(13, t), 0}, Appended{t, true, 4}, "lost", "it had confirmed entry 3, which is from term 2")
+	expect(s, p[0], AppendEntries{t, 4, t, nil, 0}, Appended{t, true, 4}, "lost", "it has just confirmed that entry")
+	expect(s, p[2], AppendEntries{t + 1, 3, 1, entries(40, t+1), 0}, refusal(t+1, 3), "unlike", "its entry 3 is from term 2")
+	expect(s, p[3], AppendEntries{t + 2, 1, t + 2, nil, 0}, refusal(t+2, 1), "unlike", "its entry 1 is from term 1")
 	return s.Problem
 }
 
-// conflict sends n0 again what it has, and then entries of another leader, which
+// conflict sends S1 again what it has, and then entries of another leader, which
 // conflict with its own. Empty messages ask what is in its log.
 func conflict(s *play.Stage) *play.Problem {
 	p, t := startFollower(s)
 	old := 1 + s.Rand.Uint64N(3)
-	s.Expect(p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2, 2, 2), 0}, Appended{t, true, 5}, "timid", "these entries are at the start of the log")
-	s.Expect(p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2)[:old], 0}, Appended{t, true, old}, "miscount", fmt.Sprintf("this message covers its log only up to entry %d", old))
-	s.Expect(p[0], AppendEntries{t, 6, 1, nil, 0}, refusal(t, 6), "twice", "it had received only 5 entries, some of them twice")
-	s.Expect(p[0], AppendEntries{t, 5, 2, nil, 0}, Appended{t, true, 5}, "eager", "it had confirmed 5 entries, and only an old message has arrived since then")
-	s.Expect(p[0], AppendEntries{t, 3, 2, entries(13, 2), 0}, Appended{t, true, 4}, "timid", "its entry 3 is from term 2")
-	s.Expect(p[0], AppendEntries{t, 6, 2, nil, 0}, refusal(t, 6), "twice", "it had received only 5 entries, some of them twice")
-	s.Expect(p[0], AppendEntries{t, 5, 2, nil, 0}, Appended{t, true, 5}, "eager", "it had confirmed 5 entries, and only an old message has arrived since then")
-	s.Expect(p[1], AppendEntries{t + 1, 2, 1, entries(20, t+1), 0}, Appended{t + 1, true, 3}, "timid", "its entry 2 is from term 1")
-	s.Expect(p[1], AppendEntries{t + 1, 3, t + 1, nil, 0}, Appended{t + 1, true, 3}, "stubborn", "it had confirmed the new leader's entry 3")
-	s.Expect(p[1], AppendEntries{t + 1, 5, 2, nil, 0}, refusal(t+1, 5), "leftover", "the new leader's entry 3 has replaced its own entry 3 and all later ones")
+	expect(s, p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2, 2, 2), 0}, Appended{t, true, 5}, "timid", "every log matches at index 0")
+	expect(s, p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2)[:old], 0}, Appended{t, true, old}, "miscount", fmt.Sprintf("this message covers its log only up to entry %d", old))
+	expect(s, p[0], AppendEntries{t, 6, 1, nil, 0}, refusal(t, 6), "twice", "it had received only 5 entries, some of them twice")
+	expect(s, p[0], AppendEntries{t, 5, 2, nil, 0}, Appended{t, true, 5}, "eager", "it had confirmed that entry, and only an old message has arrived since")
+	expect(s, p[0], AppendEntries{t, 3, 2, entries(13, 2), 0}, Appended{t, true, 4}, "timid", "its entry 3 is from term 2")
+	expect(s, p[0], AppendEntries{t, 6, 2, nil, 0}, refusal(t, 6), "twice", "it had received only 5 entries, some of them twice")
+	expect(s, p[0], AppendEntries{t, 5, 2, nil, 0}, Appended{t, true, 5}, "eager", "it had confirmed that entry, and only an old message has arrived since")
+	expect(s, p[1], AppendEntries{t + 1, 2, 1, entries(20, t+1), 0}, Appended{t + 1, true, 3}, "timid", "its entry 2 is from term 1")
+	expect(s, p[1], AppendEntries{t + 1, 3, t + 1, nil, 0}, Appended{t + 1, true, 3}, "stubborn", "it had confirmed the new leader's entry 3")
+	expect(s, p[1], AppendEntries{t + 1, 5, 2, nil, 0}, refusal(t+1, 5), "leftover", "the new leader's entry 3 has replaced its own entry 3 and all later ones")
 	followLeaders(s, t+1, append(entries(10, 1, 1), entries(20, t+1)...), 0)
 	return s.Problem
 }
 
-// apply tells n0 what is committed. The two leaders have different entries at index 4.
+// apply tells S1 what is committed. The two leaders have different entries at index 4.
 func apply(s *play.Stage) *play.Problem {
 	p, t := startFollower(s)
 	s.Ask(p[0], AppendEntries{t, 0, 0, entries(10, 1, 1, 2, 2), 0})
@@ -100,7 +92,7 @@ func apply(s *play.Stage) *play.Problem {
 	}
 	s.Ask(p[1], AppendEntries{t + 1, 3, 2, nil, 4})
 	s.Ask(p[1], AppendEntries{t + 1, 2, 1, entries(12, 2), 4})
-	expectApplied(s, "unconfirmed", "4 entries are committed, and 3 of its own are known to match the new leader's", 10, 11, 12)
+	expectApplied(s, "unconfirmed", "exactly 3 of its entries are known to match the new leader's committed ones", 10, 11, 12)
 	s.Ask(p[1], AppendEntries{t + 1, 3, 2, entries(20, 3), 4})
 	expectApplied(s, "unconfirmed", "4 entries are committed, and the new leader has sent the last of them", 10, 11, 12, 20)
 	s.Ask(p[1], AppendEntries{t + 1, 4, 3, entries(21, 3, 3), 6})
@@ -125,56 +117,14 @@ func longLog(first int, term uint64) []Entry {
 	return entries(first, slices.Repeat([]uint64{term}, largecase.Size)...)
 }
 
-// longFollower has a new leader replace all but the first of n0's many entries, and then
+// longFollower has a new leader replace all but the first of S1's many entries, and then
 // commit them with one message.
 func longFollower(s *play.Stage) {
 	p, t := startFollower(s)
 	old, replacement := longLog(1000, t), longLog(2000, t+1)
 	s.Ask(p[0], AppendEntries{t, 0, 0, old, 0})
-	s.Expect(p[0], AppendEntries{t, largecase.Size, t, nil, 0}, Appended{t, true, largecase.Size}, "", fmt.Sprintf("it has received %d entries in one message", largecase.Size))
+	expect(s, p[0], AppendEntries{t, largecase.Size, t, nil, 0}, Appended{t, true, largecase.Size}, "", fmt.Sprintf("it has received %d entries in one message", largecase.Size))
 	s.Ask(p[1], AppendEntries{t + 1, 1, t, replacement, 0})
-	s.Expect(p[1], AppendEntries{t + 1, largecase.Size + 1, t + 1, nil, largecase.Size + 1}, Appended{t + 1, true, largecase.Size + 1}, "", fmt.Sprintf("the new leader has sent it %d entries to follow entry 1", largecase.Size))
+	expect(s, p[1], AppendEntries{t + 1, largecase.Size + 1, t + 1, nil, largecase.Size + 1}, Appended{t + 1, true, largecase.Size + 1}, "", fmt.Sprintf("the new leader has sent it %d entries to follow entry 1", largecase.Size))
 	expectAllApplied(s, slices.Concat(old[:1], replacement))
-}
-
-// expectAllApplied checks that n0 has applied a whole log, which is too long to print.
-func expectAllApplied(s *play.Stage, log []Entry) {
-	expectOrder(s)
-	if got, want := applied(s), commands(log); !slices.Equal(got, want) {
-		s.Fail(s.Now(), "long log", "%d commands were committed at the same time. Server n0 has applied %d commands, of which the first %d are right.", len(want), len(got), play.CommonPrefix(got, want))
-	}
-}
-
-// applied are the commands that n0 has applied so far. An empty entry has none.
-func applied(s *play.Stage) (commands []int) {
-	for out, a := range play.Outputs[Applied](s) {
-		if out.Node == 0 && a.Command != 0 {
-			commands = append(commands, a.Command)
-		}
-	}
-	return commands
-}
-
-// expectApplied checks that n0 has applied exactly these commands so far. kind is the
-// symptom if it has applied different or additional ones, and the clause reason says
-// why that is wrong.
-func expectApplied(s *play.Stage, kind, reason string, commands ...int) {
-	expectOrder(s)
-	got := applied(s)
-	if len(got) < len(commands) && kind != "history" {
-		kind = "idle"
-	}
-	if !slices.Equal(got, commands) {
-		s.Fail(s.Now(), kind, "server n0 has applied the commands %v instead of %v, although %s.", got, commands, reason)
-	}
-}
-
-// expectOrder checks that each server applies the entries in order, each exactly once.
-func expectOrder(s *play.Stage) {
-	var last [servers]uint64
-	for out, a := range play.Outputs[Applied](s) {
-		if last[out.Node]++; a.Index != last[out.Node] {
-			s.Fail(out.At, "disorder", "server n%d has applied entry %d, but entry %d was next.", out.Node, a.Index, last[out.Node])
-		}
-	}
 }

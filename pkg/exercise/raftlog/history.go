@@ -8,7 +8,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// history is a random succession of leaders that n0 follows. Each begins with a part
+// history is a random succession of leaders that S1 follows. Each begins with a part
 // of an earlier leader's log that has all committed entries, as elections ensure.
 type history struct {
 	*play.Stage
@@ -16,7 +16,7 @@ type history struct {
 	log       []Entry   // of the current leader
 	earlier   [][]Entry // of those before it
 	committed int
-	has       []Entry // the log that n0 must have
+	has       []Entry // the log that S1 must have
 	told      int     // how many entries it must have applied
 }
 
@@ -56,7 +56,7 @@ func (h *history) elect() {
 	h.term, h.log = h.term+1, log[:max(h.committed, len(log)-h.Rand.IntN(4))]
 }
 
-// send brings n0 the leader's entries after previous, up to end. The message may be a
+// send brings S1 the leader's entries after previous, up to end. The message may be a
 // slow one, with an older Commit, and one of the last leader may follow it.
 func (h *history) send(previous, end int) {
 	agree := play.CommonPrefix(h.log, h.has)
@@ -64,14 +64,19 @@ func (h *history) send(previous, end int) {
 	if previous > agree {
 		h.expect(m, refusal(h.term, m.PrevIndex))
 		h.expectTold()
-		h.send(max(0, agree-h.Rand.IntN(3)), end) // at once, since n0 may or may not have dropped the entry that differs
+		h.send(max(0, agree-h.Rand.IntN(3)), end) // at once, since S1 may or may not have dropped the entry that differs
 		return
 	}
-	h.expect(m, Appended{h.term, true, uint64(end)})
+	var others []any
+	if end < len(h.has) && h.has[len(h.has)-1].Term == h.term { // a later message has overtaken this one
+		others = []any{nil, Appended{h.term, true, uint64(len(h.has))}}
+	}
+	if h.expect(m, Appended{h.term, true, uint64(end)}, others...) != nil {
+		h.told = max(h.told, min(end, int(m.Commit)))
+	}
 	if end > agree {
 		h.has = h.log[:end]
 	}
-	h.told = max(h.told, min(end, int(m.Commit)))
 	if n := len(h.earlier); n > 0 && h.Rand.Bool(0.2) {
 		log := h.earlier[n-1]
 		stale := message(h.term-1, log, max(0, len(log)-h.Rand.IntN(4)), len(log), play.CommonPrefix(log, h.log[:h.committed]))
@@ -80,9 +85,18 @@ func (h *history) send(previous, end int) {
 	h.expectTold()
 }
 
-// expect is Stage.Expect, from the leader of the message's term.
-func (h *history) expect(m AppendEntries, want any) {
-	h.Expect(sim.ID(1+m.Term%4), m, want, "history", fmt.Sprintf("the term is %d, and, given what it has confirmed, its log must be %v", h.term, h.has))
+// expect sends the message from the leader of its term, and judges the answer.
+func (h *history) expect(m AppendEntries, want Appended, others ...any) any {
+	reason := "every log matches at index 0"
+	switch {
+	case m.Term < h.term:
+		reason = fmt.Sprintf("term %d has begun", h.term)
+	case m.PrevIndex > uint64(len(h.has)):
+		reason = fmt.Sprintf("its log should end at index %d", len(h.has))
+	case m.PrevIndex > 0:
+		reason = fmt.Sprintf("the entry that it last confirmed at that index has term %d", h.has[m.PrevIndex-1].Term)
+	}
+	return expect(h.Stage, sim.ID(1+m.Term%4), m, want, "history", reason, others...)
 }
 
 func message(term uint64, log []Entry, previous, end, commit int) AppendEntries {
@@ -93,12 +107,12 @@ func message(term uint64, log []Entry, previous, end, commit int) AppendEntries 
 	return m
 }
 
-// expectTold checks that n0 has applied what it was told to. It may have worked out
+// expectTold checks that S1 has applied what it was told to. It may have worked out
 // from several messages that more is committed.
 func (h *history) expectTold() {
 	if h.committed == 0 {
 		return
 	}
 	n := max(h.told, min(len(applied(h.Stage)), h.committed))
-	expectApplied(h.Stage, "history", fmt.Sprintf("it knows that %d entries are committed and match the leader's", n), commands(h.log[:n])...)
+	expectApplied(h.Stage, "history", fmt.Sprintf("its log is known to be committed up to index %d", n), commands(h.log[:n])...)
 }

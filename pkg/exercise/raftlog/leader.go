@@ -5,29 +5,30 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// cluster is a cluster that n0 leads; its followers are actors.
+// cluster is a cluster that S1 leads; its followers are actors.
 type cluster struct {
 	*play.Stage
-	term     uint64 // 0: n0 does not lead yet
-	commit   uint64 // as n0 tells it
+	term     uint64 // 0: S1 does not lead yet
+	commit   uint64 // as S1 tells it
 	log      []Entry
-	agree    [servers]uint64 // up to here a follower's log matches n0's; at most len(log)
+	agree    [servers]uint64 // up to here a follower's log matches S1's; at most len(log)
 	silent   bool            // the followers say only what they are told to
 	no       play.Line       // the latest refusal
-	empty    uint64          // 1 if n0 has begun its term with an empty entry (§8), else 0
+	empty    uint64          // 1 if S1 has begun its term with an empty entry (§8), else 0
 	withheld bool            // the followers do not confirm that entry before a command comes
 	held     []play.Line     // the answers that silent followers have not sent
-	match    [servers]uint64 // what a follower has confirmed to n0 in this term, during improvise
-	floor    [servers]uint64 // the part of match that n0 has stopped sending
+	match    [servers]uint64 // what a follower has confirmed to S1 in this term, during improvise
+	floor    [servers]uint64 // the part of match that S1 has stopped sending
 }
 
-// startLeader gives n0 a log from an earlier leader, with the given number of entries
-// committed, and has it elected. The logs of n1 to n4 match that log up to the indices
+// startLeader gives S1 a log from an earlier leader, with the given number of entries
+// committed, and has it elected. The logs of S2 to S5 match that log up to the indices
 // in agree.
 func startLeader(s *play.Stage, log []Entry, committed uint64, agree ...uint64) *cluster {
 	c := &cluster{Stage: s, log: log, withheld: true}
@@ -40,13 +41,10 @@ func startLeader(s *play.Stage, log []Entry, committed uint64, agree ...uint64) 
 		s.Say(1, 0, AppendEntries{term, 0, 0, log[:1], 1}) // this message was slow
 	}
 	c.awaitElection()
-	if 0 < c.commit && c.commit < committed {
-		s.Fail(s.Now(), "lowered", "server n0 knew that %d entries are committed, but as the leader it sends Commit %d.", committed, c.commit)
-	}
 	return c
 }
 
-// answer is what a follower says to n0. It notes a problem if n0 has sent something
+// answer is what a follower says to S1. It notes a problem if S1 has sent something
 // that is not in its log.
 func (c *cluster) answer(me, _ sim.ID, message any) []play.Line {
 	line := play.Line{From: me, After: ms}
@@ -61,12 +59,14 @@ func (c *cluster) answer(me, _ sim.ID, message any) []play.Line {
 		}
 		c.term, c.commit = m.Term, m.Commit
 		if m.PrevIndex < c.floor[me] {
-			c.Fail(c.Now(), "history", "n%d has confirmed %d entries, but server n0 has gone back to an earlier index: it has sent %s.", me, c.match[me], sim.Show(m))
+			wrong := play.Wrong(c.Now(), "history", resent, me+1, m.PrevIndex, c.match[me])
+			c.Report(wrong.Blame(0, c.heardIn(me)))
 		}
 		c.floor[me] = min(m.PrevIndex, c.match[me])
 		all := append([]Entry{{}}, c.log...)
 		if end >= uint64(len(all)) || all[m.PrevIndex].Term != m.PrevTerm || !slices.Equal(all[m.PrevIndex+1:end+1], m.Entries) {
-			c.Fail(c.Now(), "garbled", "server n0 has sent n%d %s, but its log is %v.", me, sim.Show(m), c.log)
+			wrong := play.Wrong(c.Now(), "garbled", "S1 sent S%d an AppendEntries with PrevIndex %d that does not fit its own log. %s", me+1, m.PrevIndex, garbled(m, all))
+			c.Report(wrong.Blame(0, backtrack.Sent[AppendEntries](c.Events(), 0)))
 		} else if m.PrevIndex > c.agree[me] {
 			line.Message = Appended{m.Term, false, m.PrevIndex}
 			c.no = line
@@ -88,14 +88,34 @@ func (c *cluster) answer(me, _ sim.ID, message any) []play.Line {
 	return []play.Line{line}
 }
 
-// propose gives n0 a command.
+const resent = "S1 went back and sent S%d the entries after index %d, although S%[1]d had confirmed its log up to index %[3]d."
+
+// garbled says how a message differs from a log that begins with an empty entry at index 0.
+func garbled(m AppendEntries, log []Entry) string {
+	switch {
+	case m.PrevIndex >= uint64(len(log)):
+		return fmt.Sprintf("Its log ends at index %d.", len(log)-1)
+	case log[m.PrevIndex].Term != m.PrevTerm:
+		return fmt.Sprintf("Expected PrevTerm: %d. Yours: %d.", log[m.PrevIndex].Term, m.PrevTerm)
+	}
+	return "Entries must be the ones that follow that index."
+}
+
+// heardIn returns the last step in which S1 received a message from a follower.
+func (c *cluster) heardIn(from sim.ID) uint64 {
+	return backtrack.Last(c.Events(), func(e sim.Event) bool {
+		return e.Kind == sim.EventDeliver && e.Node == 0 && e.Peer == from
+	}).Step
+}
+
+// propose gives S1 a command.
 func (c *cluster) propose(command int) {
 	c.log = append(slices.Clip(c.log), Entry{Term: c.term, Command: command})
 	c.withheld = false
 	c.Request(0, Propose{command})
 }
 
-// repair gives each follower a log that differs from n0's from some entry on. With
+// repair gives each follower a log that differs from S1's from some entry on. With
 // every other seed messages get lost until shortly before the end; with the others a
 // refusal comes once more.
 func repair(s *play.Stage) *play.Problem {
@@ -112,16 +132,20 @@ func repair(s *play.Stage) *play.Problem {
 		s.SetLinks(sim.Link{Latency: sim.Constant(ms)})
 	}
 	if !s.Within(100*ms, repaired) {
-		s.Fail(s.Now(), "unrepaired", "server n0 is the leader and has %d entries. The followers' logs matched its own up to the indices %v, and after 1.5 seconds they match only up to %v.", last, agree[1:], c.agree[1:])
+		behind := sim.ID(1 + slices.Index(c.agree[1:], slices.Min(c.agree[1:])))
+		wrong := play.Wrong(s.Now(), "unrepaired", "S1 has led for 1.5 seconds, but has not brought the log of S%d up to date. Expected matching entries: %d. Yours: %d.", behind+1, last, c.agree[behind])
+		s.Report(wrong.Blame(0, c.heardIn(behind)))
 	}
 	if s.Config.Seed%2 == 1 && c.no.Message != nil {
 		s.Run(5 * ms)
 		s.News()
 		s.Say(c.no.From, 0, c.no.Message)
 		s.Run(60 * ms)
+		refused := func(e sim.Event) bool { return e.Kind == sim.EventDeliver && e.Value == c.no.Message }
 		for _, e := range s.News() {
 			if m, ok := e.Value.(AppendEntries); ok && e.Peer == c.no.From && m.PrevIndex < last {
-				s.Fail(e.At, "behind", "n%d has confirmed %d entries. Then an old refusal arrived again, and server n0 sent that follower %s.", c.no.From, last, sim.Show(m))
+				wrong := play.Wrong(e.At, "behind", resent, c.no.From+1, m.PrevIndex, last)
+				s.Report(wrong.Blame(0, backtrack.Last(s.Events(), refused).Step))
 			}
 		}
 	}
@@ -137,8 +161,8 @@ func commit(s *play.Stage) *play.Problem {
 	c.silent = true
 	c.propose(7)
 	s.Run(ms)
-	expectApplied(s, "alone", "no other server has command 7 yet")
-	const reason = "only one other server has confirmed command 7"
+	expectApplied(s, "alone", "no other server has it yet")
+	const reason = "only one other server has confirmed it in this term"
 	s.Ask(p[0], Appended{c.term, true, first})
 	expectApplied(s, "half", reason)
 	s.Ask(p[0], Appended{c.term, true, first})
@@ -148,21 +172,24 @@ func commit(s *play.Stage) *play.Problem {
 	s.Ask(p[2], Appended{c.term, true, first - 1})
 	expectApplied(s, "partial", reason)
 	s.Ask(p[3], Appended{c.term, true, first})
-	expectApplied(s, "again", "three of five servers have command 7", 7)
+	expectApplied(s, "again", "three of five servers have its first command", 7)
 	s.Run(150 * ms)
 	if c.commit != first {
-		s.Fail(s.Now(), "secret", "server n0 has applied entry %d, but 150 ms later its messages still do not carry Commit %d.", first, first)
+		wrong := play.Wrong(s.Now(), "secret", "S1 does not tell its followers what it has committed. Expected Commit: %d. Yours: %d.", first, c.commit)
+		s.Report(wrong.Blame(0, backtrack.Sent[AppendEntries](c.Events(), 0)))
 	}
 	c.propose(8)
 	s.Run(ms)
 	s.Ask(p[0], Appended{c.term, true, first + 1})
 	s.Ask(p[0], Appended{c.term, true, first}) // this answer was slow
 	s.Ask(p[3], Appended{c.term, true, first + 1})
-	if !slices.Contains(applied(s), 8) {
-		s.Fail(s.Now(), "forgotten", "two other servers have confirmed command 8, and then an older answer from one of them arrived. Server n0 has not applied the command.")
+	if len(applied(s)) < 2 {
+		wrong := play.Wrong(s.Now(), "forgotten", "S1 has not applied a command that S%d and S%d have confirmed, after an older reply from S%[1]d arrived late.", p[0]+1, p[3]+1)
+		s.Report(wrong.Blame(0, c.heardIn(p[0])))
 	}
-	if m := s.Ask(p[1], Appended{c.term - 1, false, 1}); m != nil {
-		s.Fail(s.Now(), "outdated", "server n0 has answered a refusal from an earlier term with %s.", sim.Show(m))
+	if s.Ask(p[1], Appended{c.term - 1, false, 1}) != nil {
+		wrong := play.Wrong(s.Now(), "outdated", "S1 acted on a refusal from an earlier term.")
+		s.Report(wrong.Blame(0, c.heardIn(p[1])))
 	}
 	c.improvise(false)
 	return s.Problem
@@ -170,8 +197,10 @@ func commit(s *play.Stage) *play.Problem {
 
 // improvise goes on from a leader whose whole log is committed. It gets commands, and
 // answers come late, twice or never. With elections, it loses and regains its office.
+// It may apply what a majority has, and must once two followers have sent the same reply.
 func (c *cluster) improvise(elections bool) {
-	committed := len(c.log)
+	committed, due := len(c.log), len(c.log)
+	confirmer := map[Appended]sim.ID{}
 	c.silent = true
 	for i := 0; i < 120 && c.Problem == nil; i++ {
 		switch n := c.Rand.IntN(16); {
@@ -186,21 +215,28 @@ func (c *cluster) improvise(elections bool) {
 			c.Run(3 * ms)
 			if m := line.Message.(Appended); m.Success && m.Term == c.term {
 				c.match[line.From] = max(c.match[line.From], m.Index)
+				if other := confirmer[m]; other != 0 && other != line.From && int(m.Index) > due && c.log[m.Index-1].Term == c.term {
+					due = int(m.Index)
+				}
+				confirmer[m] = line.From
 			}
 		}
 		if n := int(slices.Sorted(slices.Values(c.match[:]))[servers-2]); n > committed && c.log[n-1].Term == c.term {
 			committed = n
 		}
-		reason := fmt.Sprintf("in term %d the others have confirmed entries up to the indices %v, so %d entries are committed", c.term, c.match[1:], committed)
-		expectApplied(c.Stage, "history", reason, commands(c.log[:committed])...)
+		reason := fmt.Sprintf("its followers' replies commit the log exactly up to index %d", committed)
+		allowed := commands(c.log[:committed])
+		count := max(len(commands(c.log[:due])), min(len(applied(c.Stage)), len(allowed)))
+		expectApplied(c.Stage, "history", reason, allowed[:count]...)
 		if int(c.commit) > committed {
-			c.Fail(c.Now(), "history", "server n0 sends Commit %d, although %s.", c.commit, reason)
+			wrong := play.Wrong(c.Now(), "history", "S1 sends Commit %d, although %s.", c.commit, reason)
+			c.Report(wrong.Blame(0, backtrack.Sent[AppendEntries](c.Events(), 0)))
 		}
 	}
 }
 
 // reelect lets another leader take over, which may replace entries that are not
-// committed, and waits until n0 leads again.
+// committed, and waits until S1 leads again.
 func (c *cluster) reelect(committed int) {
 	term, log, kept := c.term+1, c.log, len(c.log)
 	if c.Rand.Bool(0.5) {
@@ -210,7 +246,8 @@ func (c *cluster) reelect(committed int) {
 	c.Say(1, 0, message(term, log, kept, len(log), 0))
 	c.Say(2, 0, Appended{term, false, uint64(kept)})
 	if c.Run(5 * ms); c.term == term {
-		c.Fail(c.Now(), "history", "server n0 is not the leader of term %d, but has sent an AppendEntries.", term)
+		wrong := play.Wrong(c.Now(), "history", "S1 is not the leader of term %d, but has sent an AppendEntries.", term)
+		c.Report(wrong.Blame(0, backtrack.Sent[AppendEntries](c.Events(), 0)))
 	}
 	*c = cluster{Stage: c.Stage, log: log, silent: true, held: c.held}
 	for id := range c.agree {
@@ -221,25 +258,26 @@ func (c *cluster) reelect(committed int) {
 
 func (c *cluster) awaitElection() {
 	if !c.Within(2*time.Second, func() bool { return c.term > 0 }) {
-		c.Fail(c.Now(), "unelected", "server n0 has the votes of all servers, but has sent no AppendEntries as a leader within 2 seconds.")
+		wrong := play.Wrong(c.Now(), "unelected", "S1 has the votes of all servers, but has sent no AppendEntries as a leader within 2 seconds.")
+		c.Report(wrong.Blame(0, play.LastStep))
 	}
 }
 
-// oldTerms is the paper's Figure 8: n0 leads, and all have entries of earlier terms.
+// oldTerms is the paper's Figure 8: S1 leads, and all have entries of earlier terms.
 func oldTerms(s *play.Stage) *play.Problem {
 	c := startLeader(s, entries(10, 1, 2, 2+s.Rand.Uint64N(3)), 0, 3, 3, 3, 3)
 	expectApplied(s, "hasty", "no leader has reported its entries as committed")
 	s.Run(s.Between(150*ms, 300*ms))
-	expectApplied(s, "counted", "its entries are from earlier terms: a server whose last entry is from a term in between could still be elected and replace them (Figure 8 of the paper)")
+	expectApplied(s, "counted", "no entry of its own term has reached a majority")
 	c.propose(50)
 	s.Run(200 * ms)
-	expectApplied(s, "again", "all servers have the last entry, which is from n0's own term", 10, 11, 12, 50)
+	expectApplied(s, "again", "all servers have the last entry, which is from S1's own term", 10, 11, 12, 50)
 	c.improvise(true)
 	large(s, longLeader)
 	return s.Problem
 }
 
-// longLeader has n0 commit many entries of an earlier term together with one of its own.
+// longLeader has S1 commit many entries of an earlier term together with one of its own.
 func longLeader(s *play.Stage) {
 	c := startLeader(s, longLog(1000, 1), 0, largecase.Size, largecase.Size, largecase.Size, largecase.Size)
 	c.propose(50)

@@ -87,7 +87,7 @@ func Check(server sim.Node, names ...string) check.Report {
 }
 
 // Run returns the trace of one run of the named check with the given seed. Except in
-// the check together, only n0 runs your code; the others follow a script.
+// the check together, only S1 runs your code; the others follow a script.
 func Run(name string, seed uint64, server sim.Node) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(server))
 }

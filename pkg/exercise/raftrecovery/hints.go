@@ -2,8 +2,8 @@ package raftrecovery
 
 var hints = []string{
 	"Each message says something that must still be true after a crash: a vote, a term, a log up to some index. So in send, call save before env.Send.",
-	"Write what belongs together as one value under one key. It is on the disk completely or not at all, so the snapshot and the log always fit together.",
-	"After a restart a server does not know what is committed. It begins where its snapshot ends: Committed, Applied and Balance are the snapshot's. A leader will tell it the rest.",
+	"Write what belongs together as one value under one key: env.Disk().Put(\"saved\", Saved{…}), and then Sync. It is on the disk completely or not at all, so the snapshot and the log always fit together.",
+	"After a restart a server does not know what is committed. It begins where its snapshot ends: Committed, Applied and Balance are the snapshot's. In load, env.Disk().Get(\"saved\", &saved) reports whether anything was stored.",
 	"To compact, keep the entries after Applied as the new Log. The snapshot says which entry comes before them, which term it has, and what the balance was there.",
 	"A snapshot that ends before what you have committed is old: say yes, and change nothing. If your log has the snapshot's last entry, keep what follows it. If not, your log belongs to a different history: discard it.",
 }

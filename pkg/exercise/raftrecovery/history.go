@@ -4,15 +4,16 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// history is a succession of leaders that n0 follows, and all that n0 has promised them.
+// history is a succession of leaders that S1 follows, and all that S1 has promised them.
 type history struct {
 	*play.Stage
 	scene   string // the symptom of what goes wrong now
-	bounded bool   // n0 must compact its log
+	bounded bool   // S1 must compact its log
 
 	term      uint64
 	log       []Entry   // of the current leader, from entry 1
@@ -20,7 +21,7 @@ type history struct {
 	committed int
 	payments  int
 
-	has      []Entry // the log that n0 must have, including what its snapshot replaces
+	has      []Entry // the log that S1 must have, including what its snapshot replaces
 	promised uint64  // the latest term in which it has said yes
 	voted    sim.ID  // in the current term; 0: not yet
 	boots    int
@@ -30,7 +31,7 @@ type history struct {
 	saved    int // applied, when it last had to write its log
 }
 
-// startFollower makes n0 a server among actors.
+// startFollower makes S1 a server among actors.
 func startFollower(s *play.Stage) *history {
 	s.Talk("Server", &play.Cast{})
 	return &history{Stage: s, term: 5 + s.Rand.Uint64N(20)}
@@ -65,31 +66,43 @@ func (h *history) reboot() {
 	h.applied, h.boots = 0, h.boots+1
 }
 
-// expect sends n0 a message, once more if it crashes before it answers, and judges the
-// answer and the outputs. A refusal may have any Index, and a later Term than want.
-func (h *history) expect(from sim.ID, message, want any, reason string) {
+// expect sends S1 a message, once more if it crashes before it answers, and judges the
+// answer and the outputs. Silence is as good as a refusal.
+func (h *history) expect(from sim.ID, message, want any, reason string, others ...any) {
 	answer := h.Ask(from, message)
 	h.readOutputs()
 	if !h.Failed() && !h.Up(0) {
 		if h.reboot(); answer == nil {
-			h.expect(from, message, want, reason)
+			if _, ok := message.(RequestVote); ok { // it may have saved its vote, and need not repeat it
+				others = []any{nil, Vote{Term: h.term}}
+			}
+			h.expect(from, message, want, reason, others...)
 			return
 		}
 	}
-	got, isAppended := answer.(Appended)
-	right, _ := want.(Appended)
+	if h.Problem != nil || answer == want || !agrees(answer) && !agrees(want) || slices.Contains(others, answer) {
+		return
+	}
+	kind, what := h.scene, describe(message)
+	if got, _ := answer.(Appended); got.Success && kind != "history" {
+		kind += ", yes"
+	}
+	step := backtrack.Received[any](h.Events(), 0)
+	var text string
 	switch {
 	case answer == nil:
-		h.Fail(h.Now(), "mute", "%s from n%d was not answered.", sim.Show(message), from)
-	case answer != want && (!isAppended || got.Success || right.Success || got.Term < right.Term):
-		if got.Success && h.scene != "history" {
-			h.scene += ", yes"
-		}
-		h.Fail(h.Now(), h.scene, "n0 received %s from n%d and answered %s, although %s.", sim.Show(message), from, sim.Show(answer), reason)
+		kind, text = "mute", fmt.Sprintf("S1 did not answer %s.", what)
+	case agrees(answer) == agrees(want):
+		text = fmt.Sprintf("S1 gave the wrong reply to %s. Expected reply: %s. Yours: %s.", what, sim.Show(want), sim.Show(answer))
+	case agrees(answer):
+		text, step = fmt.Sprintf("S1 said yes to %s, although %s.", what, reason), h.boundIn(from, message, step)
+	default:
+		text, step = fmt.Sprintf("S1 refused %s, although %s.", what, reason), h.boundIn(from, message, step)
 	}
+	h.Report(play.Wrong(h.Now(), kind, "%s", text).Blame(0, step))
 }
 
-// readOutputs checks that n0 applies only committed entries, each once between two
+// readOutputs checks that S1 applies only committed entries, each once between two
 // crashes, and none that a snapshot on its disk must have replaced.
 func (h *history) readOutputs() {
 	for _, out := range h.Outputs()[h.outputs:] {
@@ -98,29 +111,38 @@ func (h *history) readOutputs() {
 		switch i := int(a.Index); {
 		case !ok:
 		case i > h.committed || i < 1:
-			h.Fail(out.At, h.scene, "server n0 has output %s, but only %d entries are committed.", sim.Show(a), h.committed)
-		case a != Applied{a.Index, h.log[i-1].Command, summary(h.log[:i]).Balance}:
-			h.Fail(out.At, h.scene, "server n0 has output %s, but that payment is %d, and the balance after it is %d.", sim.Show(a), h.log[i-1].Command, summary(h.log[:i]).Balance)
+			wrong := play.Wrong(out.At, h.scene, "S1 applied entry %d, but the log is committed only up to index %d.", a.Index, h.committed)
+			h.Report(wrong.Blame(0, h.resetIn(out.Step)))
+		case a.Command != h.log[i-1].Command:
+			wrong := play.Wrong(out.At, h.scene, "S1 applied the wrong payment at index %d. Expected Command: %d. Yours: %d.", i, h.log[i-1].Command, a.Command)
+			h.Report(wrong.Blame(0, h.resetIn(out.Step)))
+		case a.Balance != summary(h.log[:i]).Balance:
+			wrong := play.Wrong(out.At, h.scene, "S1 has the wrong balance after entry %d. Expected balance: %d. Yours: %d.", i, summary(h.log[:i]).Balance, a.Balance)
+			h.Report(wrong.Blame(0, h.resetIn(out.Step)))
 		case i <= h.applied:
-			h.Fail(out.At, h.scene, "server n0 has applied entry %d after entry %d, with no crash in between.", i, h.applied)
+			wrong := play.Wrong(out.At, h.scene, "S1 has applied entry %d after entry %d, with no crash in between.", i, h.applied)
+			h.Report(wrong.Blame(0, h.resetIn(out.Step)))
 		case h.bounded && i-1+Most <= h.saved:
-			h.Fail(out.At, "bloated", "server n0 had applied %d entries, and after its crash it applies entry %d again, so %d or more applied entries were not in its snapshot.", h.saved, i, Most)
+			wrong := play.Wrong(out.At, "bloated", "S1 had applied %d entries before its crash, but starts again at entry %d, which a snapshot should have replaced.", h.saved, i)
+			h.Report(wrong.Blame(0, h.appliedIn(h.saved, out.Step)))
 		default:
 			h.applied, h.reached = i, max(h.reached, i)
 		}
 	}
 }
 
-// confirmed describes the log that n0 must have.
+// confirmed describes the log that S1 must have.
 func (h *history) confirmed() string {
-	return fmt.Sprintf("given what it has confirmed, its log must end with entry %d, from term %d", len(h.has), summary(h.has).Term)
+	return fmt.Sprintf("it has confirmed a log that ends with entry %d of term %d", len(h.has), summary(h.has).Term)
 }
 
-// bring sends a message after which n0's log matches the leader's up to end.
+// bring sends a message after which S1's log matches the leader's up to end.
 func (h *history) bring(message any, end int) {
-	before, boots := h.applied, h.boots
-	h.expect(leaderOf(h.term), message, Appended{Term: h.term, Success: true, Index: uint64(end)},
-		fmt.Sprintf("it should report success up to entry %d: %s", end, h.confirmed()))
+	before, boots, reason := h.applied, h.boots, h.confirmed()
+	if _, ok := message.(InstallSnapshot); ok {
+		reason = "it comes from the current leader"
+	}
+	h.expect(leaderOf(h.term), message, Appended{Term: h.term, Success: true, Index: uint64(end)}, reason)
 	if h.promised = h.term; end > play.CommonPrefix(h.log, h.has) {
 		h.has = h.log[:end]
 		if h.boots == boots {
@@ -129,22 +151,23 @@ func (h *history) bring(message any, end int) {
 	}
 }
 
-// replicate sends n0 the leader's entries up to end, from where their logs differ.
+// replicate sends S1 the leader's entries up to end, from where their logs differ.
 func (h *history) replicate(end int) {
 	last, boots, due := summary(h.log[:min(end, play.CommonPrefix(h.log, h.has))]), h.boots, min(end, h.committed)
 	h.bring(AppendEntries{Term: h.term, PrevIndex: last.Index, PrevTerm: last.Term, Entries: h.log[last.Index:end], Commit: uint64(h.committed)}, end)
 	if h.boots == boots && h.reached < due {
-		h.Fail(h.Now(), h.scene, "entry %d is committed, but n0 has not applied it.", due)
+		wrong := play.Wrong(h.Now(), h.scene, "S1 has not applied entry %d, although it is committed.", due)
+		h.Report(wrong.Blame(0, h.resetIn(backtrack.Received[any](h.Events(), 0))))
 	}
 }
 
-// offer sends n0 a snapshot of the first end entries.
+// offer sends S1 a snapshot of the first end entries.
 func (h *history) offer(end int) {
 	h.committed, h.reached = max(h.committed, end), max(h.reached, end)
 	h.bring(InstallSnapshot{h.term, summary(h.log[:end])}, end)
 }
 
-// solicit asks for n0's vote, for a candidate whose log is n0's without the last
+// solicit asks for S1's vote, for a candidate whose log is S1's without the last
 // missing entries.
 func (h *history) solicit(from sim.ID, missing int) {
 	last, reason := summary(h.has[:max(0, len(h.has)-missing)]), h.confirmed()
@@ -153,15 +176,19 @@ func (h *history) solicit(from sim.ID, missing int) {
 		return // either answer is safe
 	}
 	if h.voted != 0 && h.voted != from {
-		yes, reason = false, fmt.Sprintf("it has voted for n%d in this term", h.voted)
+		yes, reason = false, fmt.Sprintf("it has voted for S%d in this term", h.voted+1)
 	}
-	h.expect(from, RequestVote{Term: h.term, LastIndex: last.Index, LastTerm: last.Term}, Vote{Term: h.term, Granted: yes}, reason)
+	var refusals []any
+	if h.voted == from { // it need not repeat its vote
+		refusals = []any{nil, Vote{Term: h.term}}
+	}
+	h.expect(from, RequestVote{Term: h.term, LastIndex: last.Index, LastTerm: last.Term}, Vote{Term: h.term, Granted: yes}, reason, refusals...)
 	if yes {
 		h.voted, h.promised = from, h.term
 	}
 }
 
-// stale sends n0 a heartbeat or a snapshot of a term that it knows to be over.
+// stale sends S1 a heartbeat or a snapshot of a term that it knows to be over.
 func (h *history) stale(snapshot bool) {
 	var m any = AppendEntries{Term: h.promised - 1}
 	if snapshot {

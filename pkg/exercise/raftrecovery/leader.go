@@ -1,19 +1,19 @@
 package raftrecovery
 
 import (
-	"fmt"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// followers are actors that elect n0. n1 and n2 confirm all entries; n3 has none, and
+// followers are actors that elect S1. S2 and S3 confirm all entries; S4 has none, and
 // every snapshot for it gets lost.
 type followers struct {
 	*play.Stage
 	voting     bool
-	stood, led uint64 // the latest terms in which n0 was a candidate, and the leader
+	stood, led uint64 // the latest terms in which S1 was a candidate, and the leader
 	offered    *InstallSnapshot
 }
 
@@ -44,7 +44,7 @@ func (f *followers) answer(me, _ sim.ID, message any) []play.Line {
 	return nil
 }
 
-// commit elects n0, gives it n commands, and returns the log that it has applied.
+// commit elects S1, gives it n commands, and returns the log that it has applied.
 func (f *followers) commit(n int) (log []Entry) {
 	f.voting = true
 	f.Within(2*time.Second, func() bool { return f.led > 0 })
@@ -57,20 +57,21 @@ func (f *followers) commit(n int) (log []Entry) {
 		log = append(log, Entry{Term: f.led, Command: a.Command})
 	}
 	if len(log) < n {
-		f.Fail(f.Now(), "other", "server n0 has the votes of all servers and received %d commands, which two other servers have confirmed, but it has applied only %d.", n, len(log))
+		wrong := play.Wrong(f.Now(), "other", "S1 did not apply all its commands, although a majority grants it every vote and confirms every entry. Expected number: %d. Yours: %d.", n, len(log))
+		f.Report(wrong.Blame(0, play.LastStep))
 	}
 	return log
 }
 
-// own crashes n0 at each point while it starts an election, and then as a leader that
+// own crashes S1 at each point while it starts an election, and then as a leader that
 // has applied three commands.
 func own(s *play.Stage) *play.Problem {
 	f := startCandidate(s)
 	expectOwnVote := func() {
 		s.Reboot(0)
-		if t := f.stood; t > 0 {
-			refused := func(answer any) bool { v, ok := answer.(Vote); return ok && !v.Granted }
-			s.Expect(3, RequestVote{Term: t, LastIndex: 9, LastTerm: t}, refused, "amnesia", fmt.Sprintf("before its crash it had voted for itself in term %d", t))
+		if t := f.stood; t > 0 && agrees(s.Ask(3, RequestVote{Term: t, LastIndex: 9, LastTerm: t})) {
+			wrong := play.Wrong(s.Now(), "amnesia", "S1 voted twice in term %d: for itself before its crash, and then for S4.", t)
+			s.Report(wrong.Blame(0, backtrack.Sent[RequestVote](s.Events(), 0)))
 		}
 	}
 	s.Run(ms)
@@ -81,8 +82,11 @@ func own(s *play.Stage) *play.Problem {
 	}
 	last := summary(f.commit(3))
 	expectOwnVote()
-	s.Expect(1, AppendEntries{Term: f.led + 1, PrevIndex: last.Index, PrevTerm: last.Term}, Appended{Term: f.led + 1, Success: true, Index: last.Index},
-		"unowned", "before its crash it was the leader and had applied that entry")
+	probe := AppendEntries{Term: f.led + 1, PrevIndex: last.Index, PrevTerm: last.Term}
+	if s.Ask(1, probe) != (Appended{Term: probe.Term, Success: true, Index: last.Index}) {
+		wrong := play.Wrong(s.Now(), "unowned", "S1 did not confirm entry %d after its restart, although it had applied that entry as the leader.", last.Index)
+		s.Report(wrong.Blame(0, backtrack.Received[Propose](s.Events(), 0)))
+	}
 	return s.Problem
 }
 
@@ -94,9 +98,12 @@ func offerAgain(s *play.Stage) *play.Problem {
 	s.Ask(3, Appended{Term: f.led, Index: 1}) // an old refusal comes again
 	f.offered = nil
 	if !s.Within(time.Second, func() bool { return f.offered != nil }) {
-		s.Fail(s.Now(), "stuck", "server n0 is the leader and has applied %d entries. n3 has confirmed nothing, but n0 has not sent it a snapshot for a second.", len(log))
+		wrong := play.Wrong(s.Now(), "stuck", "S1 leads, but has sent S4 no snapshot for a second, although S4 has confirmed none of its %d applied entries.", len(log))
+		s.Report(wrong.Blame(0, backtrack.Sent[InstallSnapshot](s.Events(), 0)))
 	} else if want := (InstallSnapshot{f.led, summary(log[:min(f.offered.Snapshot.Index, uint64(len(log)))])}); *f.offered != want {
-		s.Fail(s.Now(), "parted", "server n0 has sent %s instead of %s.", sim.Show(*f.offered), sim.Show(want))
+		wrong := play.Wrong(s.Now(), "parted", "S1 offered the wrong snapshot. Expected in term %d: %s. Yours, in term %d: %s.",
+			want.Term, sim.Show(want.Snapshot), f.offered.Term, sim.Show(f.offered.Snapshot))
+		s.Report(wrong.Blame(0, backtrack.Sent[InstallSnapshot](s.Events(), 0)))
 	}
 	return s.Problem
 }

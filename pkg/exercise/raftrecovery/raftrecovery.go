@@ -85,7 +85,7 @@ func Check(server sim.Node, names ...string) check.Report {
 
 // Run returns the trace of one run of the named check with the given seed. In the
 // checks promise, own, compact and install, and with every fourth seed of lagging,
-// only n0 runs your code; the others follow a script.
+// only S1 runs your code; the others follow a script.
 func Run(name string, seed uint64, server sim.Node) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(server))
 }

@@ -17,6 +17,7 @@ const (
 var repertoire = play.Repertoire{
 	Config: sim.Config{
 		Nodes:  servers,
+		Names:  []string{"S1", "S2", "S3", "S4", "S5"},
 		Link:   sim.Link{Latency: sim.Uniform(2*ms, 10*ms)},
 		Disk:   sim.DiskLaw{Torn: 1},
 		Budget: sim.Budget{Events: 100_000},
@@ -33,7 +34,7 @@ var repertoire = play.Repertoire{
 	},
 }
 
-// promise has n0 vote and confirm entries, crashes it afterwards or at each point on
+// promise has S1 vote and confirm entries, crashes it afterwards or at each point on
 // the way, and tests what it remembers.
 func promise(s *play.Stage) *play.Problem {
 	h := startFollower(s)
@@ -60,7 +61,7 @@ func promise(s *play.Stage) *play.Problem {
 	return s.Problem
 }
 
-// longLog is a new run in which n0 confirms many entries that are not committed, and crashes.
+// longLog is a new run in which S1 confirms many entries that are not committed, and crashes.
 func longLog(s *play.Stage) {
 	h := startFollower(s)
 	h.scene = "long log"
@@ -70,7 +71,7 @@ func longLog(s *play.Stage) {
 	h.replicate(len(h.log))
 }
 
-// compact has n0 apply exactly Most entries, with more in its log, and crash: first
+// compact has S1 apply exactly Most entries, with more in its log, and crash: first
 // after its next write, then at each point of that write.
 func compact(s *play.Stage) *play.Problem {
 	s.Config.Disk.Torn = 0 // so that one of two writes may be there, and the other not
@@ -97,7 +98,7 @@ func compact(s *play.Stage) *play.Problem {
 	return h.improvise(false)
 }
 
-// install brings n0 snapshots that end beyond its log, before it, within it, and at
+// install brings S1 snapshots that end beyond its log, before it, within it, and at
 // an entry of an earlier or a later term. Then it crashes at each point of installing one.
 func install(s *play.Stage) *play.Problem {
 	s.Config.Disk.Torn = 0

@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -11,7 +12,8 @@ import (
 // attempt is one of Ann's attempts. All other processes follow a script.
 type attempt struct {
 	*play.Dialogue
-	n uint64
+	n        uint64
+	proposal Accept // her latest, which she may repeat
 }
 
 // startAttempt gives Ann a value, blue, and waits for her first attempt. The acceptors
@@ -27,7 +29,8 @@ func startAttempt(s *play.Stage) (a *attempt, acceptors []sim.ID) {
 func (a *attempt) awaitNext() {
 	before := len(prepares(a.Stage, ann))
 	if !a.Within(1100*ms, func() bool { return len(prepares(a.Stage, ann)) > before }) {
-		a.Fail(a.Now(), "idle", "Ann was given a value and nothing is chosen yet, but she has sent no new Prepare for more than a second.")
+		wrong := play.Wrong(a.Now(), "idle", "Ann sent no Prepare for more than a second, although she has a value and nothing is chosen yet.")
+		a.Report(wrong.Blame(ann, backtrack.Sent[Prepare](a.Events(), ann)))
 		return
 	}
 	a.n = prepares(a.Stage, ann)[before].n
@@ -39,23 +42,35 @@ func (a *attempt) awaitNext() {
 func (a *attempt) expect(want any, kind, reason string) {
 	a.Run(2 * ms)
 	var said any
-	if list := a.Said(); len(list) > 0 {
-		said = list[0].Value
+	step := play.LastStep
+	for _, e := range a.Said() {
+		if e.Value != a.proposal || e.Value == want {
+			said, step = e.Value, e.Step
+			break
+		}
 	}
 	if said == want {
+		if m, ok := said.(Accept); ok {
+			a.proposal = m
+		}
 		return
+	}
+	text := fmt.Sprintf("Ann reacted with %s, although %s.", sim.Show(said), reason)
+	if want != nil {
+		text += fmt.Sprintf(" Expected reaction: %s.", sim.Show(want))
 	}
 	switch m := said.(type) {
 	case nil:
-		kind = "waits"
+		kind, text = "waits", fmt.Sprintf("Ann did not react with %s, although %s.", sim.Show(want), reason)
 	case Prepare:
-		kind = "hasty"
+		kind, text = "hasty", "Ann began a new attempt before she had waited 100 ms for the replies to her last one."
+		step = backtrack.Sent[Prepare](backtrack.Before(a.Events(), step), ann)
 	case Accept:
 		if want != nil {
 			kind = "asks for " + m.Value
 		}
 	}
-	a.Fail(a.Now(), kind, "Ann reacts with %s instead of %s: %s.", sim.Show(said), sim.Show(want), reason)
+	a.Report(play.Wrong(a.Now(), kind, "%s", text).Blame(ann, step))
 }
 
 // majority has Ann wait for the third promise, and then for the third Accepted. What
@@ -76,7 +91,7 @@ func majority(s *play.Stage) *play.Problem {
 		{Promise{N: a.n}, third, Promise{a.n, a.n - 1, "red"}, Promise{N: first}, Accept{a.n, "blue"}},
 		{Accepted{a.n}, Accepted{a.n}, Accepted{a.n}, Accepted{first}, Chosen{"blue"}},
 	} {
-		reason := fmt.Sprintf("two of five acceptors have answered number %d", a.n)
+		reason := fmt.Sprintf("only two of five acceptors have answered number %d", a.n)
 		a.Tell(phase.answer, acceptors[:2]...)
 		a.expect(nil, "half", reason)
 		if outdated {
@@ -90,15 +105,16 @@ func majority(s *play.Stage) *play.Problem {
 		a.expect(phase.want, "untrue", fmt.Sprintf("three of five acceptors have answered number %d", a.n))
 		if _, chosen := phase.want.(Chosen); chosen {
 			a.Tell(phase.answer, acceptors[:3]...)
-			a.expect(nil, "copies", "these are duplicates of answers that she has already counted")
+			a.expect(nil, "copies", "she had already done so, and only duplicates have arrived since")
 		}
 		a.Tell(phase.fourth, acceptors[3])
-		a.expect(nil, "again", "a fourth answer changes nothing")
+		a.expect(nil, "again", "she had already acted on the first three replies")
 	}
 	a.Tell(Refuse{a.n, a.n + 1}, acceptors[4])
 	before := len(prepares(s, ann))
 	if s.Run(1100 * ms); len(prepares(s, ann)) > before {
-		s.Fail(s.Now(), "restless", "Ann began another attempt after a late refusal, although she had already output that blue is chosen.")
+		wrong := play.Wrong(s.Now(), "restless", "Ann began another attempt after she had output Chosen.")
+		s.Report(wrong.Blame(ann, learnedIn(s, ann)))
 	}
 	return s.Problem
 }
@@ -112,7 +128,8 @@ func highest(s *play.Stage) *play.Problem {
 		a.Run(ms)
 		a.Tell(Refuse{a.n, a.n + 1}, acceptors[1])
 		if a.awaitNext(); a.n <= 1000 {
-			s.Fail(s.Now(), "below", "Ann was refused because 1000 had been promised, but her next number, %d, is not higher.", a.n)
+			wrong := play.Wrong(s.Now(), "below", "Ann was refused because 1000 had been promised, but her next number, %d, is not higher.", a.n)
+			s.Report(wrong.Blame(ann, backtrack.Received[Refuse](a.Events(), ann)))
 		}
 	}
 	turn := s.Config.Seed % 10
@@ -145,7 +162,7 @@ func highest(s *play.Stage) *play.Problem {
 	}
 	asked := a.asked(acceptors) // the last of these need not have promised
 	a.Tell(Accepted{a.n}, asked[max(0, len(asked)-Majority):]...)
-	a.expect(Chosen{value}, "untrue", "three of five acceptors have accepted that value")
+	a.expect(Chosen{value}, "untrue", "three of five acceptors have accepted "+value)
 	return s.Problem
 }
 
@@ -157,9 +174,16 @@ func (a *attempt) promise(told []Promise, acceptors []sim.ID, value string) {
 	a.Tell(told[0], acceptors[0])
 	a.Run(ms)
 	a.Tell(told[1], acceptors[1])
-	a.expect(nil, "half", "two of five acceptors have promised")
+	a.expect(nil, "half", "only two of five acceptors have promised")
 	a.Tell(told[2], acceptors[2])
-	a.expect(Accept{a.n, value}, "untrue", fmt.Sprintf("her own value is blue, and the promises are %+v", told))
+	a.expect(Accept{a.n, value}, "untrue", fmt.Sprintf("her promises report %s, %s and %s", reported(told[0]), reported(told[1]), reported(told[2])))
+}
+
+func reported(m Promise) string {
+	if m.Before == 0 {
+		return "nothing"
+	}
+	return fmt.Sprintf("%s (Before %d)", m.Value, m.Before)
 }
 
 // overtake lets Ann ask to accept blue, refuses that for a rival's number, which it
@@ -170,7 +194,8 @@ func (a *attempt) overtake(acceptors []sim.ID) (rival uint64) {
 	a.expect(Accept{a.n, "blue"}, "untrue", "three of five acceptors have promised")
 	a.Tell(Refuse{a.n, rival}, acceptors[1])
 	if a.awaitNext(); a.n <= rival {
-		a.Fail(a.Now(), "below", "Ann's Accept was refused because %d had been promised, but her next number, %d, is not higher.", rival, a.n)
+		wrong := play.Wrong(a.Now(), "below", "Ann's Accept was refused because %d had been promised, but her next number, %d, is not higher.", rival, a.n)
+		a.Report(wrong.Blame(ann, backtrack.Received[Refuse](a.Events(), ann)))
 	}
 	return rival
 }

@@ -3,6 +3,7 @@ package synod
 import (
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -10,8 +11,9 @@ import (
 
 // prepared is the beginning of an attempt: when, and under which number.
 type prepared struct {
-	at time.Duration
-	n  uint64
+	at   time.Duration
+	n    uint64
+	step uint64
 }
 
 // prepares are the beginnings of a proposer's attempts.
@@ -19,7 +21,7 @@ func prepares(s *play.Stage, who sim.ID) (list []prepared) {
 	step := uint64(0)
 	for _, e := range s.Events() {
 		if m, ok := e.Value.(Prepare); ok && e.Kind == sim.EventSend && e.Node == who && e.Step != step {
-			list, step = append(list, prepared{e.At, m.N}), e.Step
+			list, step = append(list, prepared{e.At, m.N, e.Step}), e.Step
 		}
 	}
 	return list
@@ -61,12 +63,13 @@ func numbers(s *play.Stage) *play.Problem {
 	}
 	s.Run(3 * time.Second)
 	anns, bens := prepares(s, ann), prepares(s, ben)
-	expectGrowth(s, anns, promised, crash)
-	expectGrowth(s, bens, promised, 0)
+	expectGrowth(s, ann, promised, crash)
+	expectGrowth(s, ben, promised, 0)
 	for _, a := range anns {
 		for _, b := range bens {
 			if a.n == b.n {
-				s.Fail(max(a.at, b.at), "shared", "Ann and Ben both try the number %d.", a.n)
+				wrong := play.Wrong(max(a.at, b.at), "shared", "Ann and Ben both used the number %d.", a.n)
+				s.Report(wrong.Blame(ben, b.step))
 			}
 		}
 	}
@@ -91,24 +94,29 @@ func crashLate(s *play.Stage, n uint64) {
 	s.Reboot(ann)
 	s.Request(ann, Propose{"green"})
 	s.Run(30 * ms)
-	expectGrowth(s, prepares(s, ann), 0, crash)
+	expectGrowth(s, ann, 0, crash)
 }
 
 // expectGrowth wants a proposer's numbers to grow, past what was promised and over a
 // crash. It begins with the latest, so that a crash is blamed for nothing that also
 // happens without one.
-func expectGrowth(s *play.Stage, list []prepared, promised uint64, crash time.Duration) {
+func expectGrowth(s *play.Stage, who sim.ID, promised uint64, crash time.Duration) {
+	list, name := prepares(s, who), s.Config.Names[who]
 	if len(list) < 2 {
-		s.Fail(s.Now(), "gave up", "a proposer has made only %d attempts in 3 seconds, although nothing is chosen.", len(list))
+		wrong := play.Wrong(s.Now(), "gave up", "%s made no second attempt in 3 seconds, although nothing is chosen.", name)
+		s.Report(wrong.Blame(who, backtrack.Sent[Prepare](s.Events(), who)))
 	}
 	for i := len(list) - 1; i > 0; i-- {
 		switch last, next := list[i-1], list[i]; {
 		case next.n <= last.n && last.at <= crash && next.at > crash:
-			s.Fail(next.at, "reused", "Ann tries %d after her crash, although she had already tried %d before it.", next.n, last.n)
+			wrong := play.Wrong(next.at, "reused", "Ann used the number %d after her crash, although she had already reached %d before it.", next.n, last.n)
+			s.Report(wrong.Blame(who, last.step))
 		case next.n <= last.n:
-			s.Fail(next.at, "stuck", "a proposer tries %d, although it has already tried %d.", next.n, last.n)
+			wrong := play.Wrong(next.at, "stuck", "%s used the number %d for a new attempt, after already reaching %d.", name, next.n, last.n)
+			s.Report(wrong.Blame(who, next.step))
 		case next.n <= promised:
-			s.Fail(next.at, "below", "a proposer was refused because %d had been promised, but then tries %d, which is not higher.", promised, next.n)
+			wrong := play.Wrong(next.at, "below", "%s tried the number %d, although a Refuse had reported a promise of %d.", name, next.n, promised)
+			s.Report(wrong.Blame(who, backtrack.Received[Refuse](backtrack.Before(s.Events(), next.step), who)))
 		}
 	}
 }
@@ -122,18 +130,26 @@ func patience(s *play.Stage) *play.Problem {
 	apart := time.Duration(0) // the largest gap between Ann's i-th attempt and Ben's
 	anns, bens := prepares(s, ann), prepares(s, ben)
 	if n := min(len(anns), len(bens)); n < 6 {
-		s.Fail(s.Now(), "gave up", "a proposer has made only %d attempts in 6 seconds without an answer; with at most 1000 ms between attempts there would be at least 6.", n)
+		who := ann
+		if len(bens) < len(anns) {
+			who = ben
+		}
+		wrong := play.Wrong(s.Now(), "gave up", "%s retried too rarely during 6 seconds without a reply. Expected attempts: at least 6. Yours: %d.", s.Config.Names[who], n)
+		s.Report(wrong.Blame(who, play.LastStep))
 		return s.Problem
 	}
 	if largecase.In(s.Config.Seed, 12) { // a wait that grows slowly needs time to pass the limit
 		s.Run(30 * time.Second)
 	}
-	for _, list := range [][]prepared{prepares(s, ann), prepares(s, ben)} {
+	for _, who := range []sim.ID{ann, ben} {
+		list, name := prepares(s, who), s.Config.Names[who]
 		for i, next := range list[1:] {
 			if wait := next.at - list[i].at; wait < 100*ms {
-				s.Fail(next.at, "hasty", "a proposer waited only %v for answers; the minimum is 100 ms.", wait)
+				wrong := play.Wrong(next.at, "hasty", "%s retried too soon. Expected wait: at least 100 ms. Yours: %v.", name, wait.Truncate(time.Microsecond))
+				s.Report(wrong.Blame(who, list[i].step))
 			} else if wait > 1000*ms {
-				s.Fail(next.at, "tardy", "a proposer waited %v for answers; the maximum is 1000 ms.", wait)
+				wrong := play.Wrong(next.at, "tardy", "%s retried too late. Expected wait: at most 1 s. Yours: %v.", name, wait.Round(time.Microsecond))
+				s.Report(wrong.Blame(who, list[i].step))
 			}
 		}
 	}
@@ -141,7 +157,8 @@ func patience(s *play.Stage) *play.Problem {
 		apart = max(apart, anns[i].at-bens[i].at, bens[i].at-anns[i].at)
 	}
 	if apart < 5*ms {
-		s.Fail(anns[5].at, "lockstep", "Ann and Ben started at the same time, and made their next five attempts at the same times, too.")
+		wrong := play.Wrong(anns[5].at, "lockstep", "Ann and Ben retried at the same moments five times in a row, so they could duel forever.")
+		s.Report(wrong.Blame(ann, anns[4].step))
 	}
 	return s.Problem
 }
@@ -157,9 +174,28 @@ func awaitChosen(s *play.Stage, who sim.ID) (value string) {
 		return value != ""
 	})
 	if value == "" {
-		s.Fail(s.Now(), "nobody", "%s was given a value, but has not learned within 8 seconds which value is chosen.", s.Config.Names[who])
+		wrong := play.Wrong(s.Now(), "nobody", "%s was given a value, but has not learned within 8 seconds which value is chosen.", s.Config.Names[who])
+		s.Report(wrong.Blame(who, play.LastStep))
 	}
 	return value
+}
+
+// learnedIn returns the step in which a proposer output Chosen.
+func learnedIn(s *play.Stage, who sim.ID) uint64 {
+	return backtrack.Last(s.Events(), func(e sim.Event) bool { return e.Kind == sim.EventOutput && e.Node == who }).Step
+}
+
+// splitBy returns the acceptor that kept Ann's value from Ben, or else Ben, with the step.
+func splitBy(s *play.Stage) (sim.ID, uint64) {
+	events := s.Events()
+	for i, e := range events {
+		if m, ok := e.Value.(Promise); ok && e.Kind == sim.EventSend && m.Before == 0 {
+			if step := backtrack.Sent[Accepted](events[:i], e.Node); step != backtrack.None {
+				return e.Node, step
+			}
+		}
+	}
+	return ben, backtrack.Sent[Accept](events, ben)
 }
 
 // together lets Ben come when Ann is done. With two seeds out of three only one
@@ -183,13 +219,15 @@ func together(s *play.Stage) *play.Problem {
 	}
 	s.Request(ben, Propose{"blue"})
 	if bens := awaitChosen(s, ben); anns != bens {
-		s.Fail(s.Now(), "split", "Ann has learned that %q is chosen, and Ben that %q is.", anns, bens)
+		wrong := play.Wrong(s.Now(), "split", "Ann has learned that %q is chosen, and Ben that %q is.", anns, bens)
+		s.Report(wrong.Blame(splitBy(s)))
 	}
 	s.Run(100 * ms)
 	n := len(prepares(s, ann)) + len(prepares(s, ben))
 	s.Run(2 * time.Second)
 	if more := len(prepares(s, ann)) + len(prepares(s, ben)) - n; more > 0 {
-		s.Fail(s.Now(), "restless", "both proposers had learned which value is chosen, but they made %d more attempts in the next 2 seconds.", more)
+		wrong := play.Wrong(s.Now(), "restless", "a proposer began another attempt after both had output Chosen.")
+		s.Report(wrong.Blame(ann, learnedIn(s, ann)))
 	}
 	return s.Problem
 }

@@ -55,7 +55,7 @@ type Accept struct {
 type Accepted struct{ N uint64 }
 
 // Refuse answers a Prepare or an Accept of a number N below Promised, which is
-// the highest that the acceptor has promised.
+// the highest that the acceptor has promised. An acceptor may also refuse by staying silent.
 type Refuse struct{ N, Promised uint64 }
 
 // Chosen is a proposer's output, once: this value is chosen.
