@@ -78,7 +78,9 @@ func (p *script) lost(id uint64, promise, result sim.Out) (sim.ID, uint64) {
 func (p *script) stalled(d deadline) (sim.ID, uint64) {
 	events := p.Events()
 	silent := func(step uint64) bool {
-		return step != backtrack.None && !slices.ContainsFunc(events, func(e sim.Event) bool { return e.Step == step && e.Kind == sim.EventSend })
+		return step != backtrack.None && !slices.ContainsFunc(events, func(e sim.Event) bool {
+			return e.Step == step && e.Kind == sim.EventSend && e.Node != sim.Outside
+		})
 	}
 	request := backtrack.Last(events, func(e sim.Event) bool {
 		return e.Kind == sim.EventDeliver && e.At == d.At && e.Value == d.Message
