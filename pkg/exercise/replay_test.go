@@ -120,6 +120,9 @@ func TestReplayOpensOnTheBlamedEvent(t *testing.T) {
 			if got := story(r, r.Open); !slices.Contains(got, fmt.Sprint("Sum=", 2+n)) {
 				t.Errorf("with %d and %d later messages, it opens on %q", n, later, got)
 			}
+			if isCause := r.Failure.Cause != nil; later > 0 && !isCause {
+				t.Errorf("with %d and %d later messages, the cause is marked as the failure", n, later)
+			}
 		}
 	}
 }

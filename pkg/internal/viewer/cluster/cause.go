@@ -72,7 +72,8 @@ func (f *Follower) openAtStep(process sim.ID, step uint64) {
 		f.Open, f.OpenAt = i, frame.At
 		if frame.At == f.Failure.At {
 			f.Failure.Frame = i
-		} else {
+		}
+		if frame.At != f.Failure.At || f.endsEarly {
 			f.Failure.Cause = &i
 		}
 		return

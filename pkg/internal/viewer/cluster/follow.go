@@ -7,6 +7,7 @@ import (
 	"math"
 	"reflect"
 	"slices"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/prints"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -15,8 +16,9 @@ import (
 // Follower records a world that somebody else runs, such as the check of an exercise.
 type Follower struct {
 	recorder
-	first, end int // the events that are kept
-	later      int // frames after them
+	first, end int  // the events that are kept
+	later      int  // frames after them
+	endsEarly  bool // they end before the failure
 	printed    prints.Printed
 }
 
@@ -42,8 +44,9 @@ func Follow(w *sim.World, t *sim.Trace, spec Spec, halts bool) (*Follower, error
 	}
 	limit := cmp.Or(spec.MaxEvents, defaultKept)
 	end := min(wanted+limit/10, len(starts))
-	if cause > 0 && cause <= end-limit { // there is no room for both, so the cause stands for the failure
-		end = cause + limit/2
+	if cause > 0 && cause <= end-limit { // there is no room for both, so only the cause is kept
+		end, f.endsEarly = cause+limit/2, true
+		f.Notes = append(f.Notes, fmt.Sprintf("The check fails much later, at %v.", spec.Failure.At.Round(time.Millisecond)))
 		spec.Failure = new(*spec.Failure)
 		spec.Failure.At = t.Events[starts[cause-1]].At
 	}

@@ -96,7 +96,7 @@ export class Header {
           player.inspected = failure.process;
         },
       });
-    if (failure)
+    if (failure && failure.cause !== failure.frame)
       chips.push({
         key: "",
         label: unstated ? `✗ fails at ${run.clock(failure.at)}` : "✗ the failure",
