@@ -88,11 +88,13 @@ func (c *Clients) Finish() {
 		if was, known := first[index]; !known {
 			first[index] = out
 		} else if was.Value != out.Value {
-			s.Fail(out.At, "parted", "server n%d outputs %s, but n%d has output %s.", out.Node, sim.Show(out.Value), was.Node, sim.Show(was.Value))
+			p := Wrong(out.At, "parted", "%s has output %s, but %s had output %s.", s.name(out.Node), sim.Show(out.Value), s.name(was.Node), sim.Show(was.Value))
+			s.Report(p.Blame(out.Node, out.Step))
 		}
 	}
 	if list := c.laggards(); len(list) > 0 {
-		s.Fail(s.Now(), "stuck", "the leader received command %d while the network had no faults, but a second later n%d has not applied it.", c.Latest, list[0])
+		p := Wrong(s.Now(), "stuck", "%s has not applied command %d a second after the leader received it, although nothing has failed since.", s.name(list[0]), c.Latest)
+		s.Report(p.Blame(list[0], LastStep))
 	}
 }
 
