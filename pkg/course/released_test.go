@@ -10,10 +10,15 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
-// The notebooks of this release have their functions in other cells, and in another order.
+// The notebooks of these releases have other provided code, and some have their functions in other cells.
 func TestReleasedNotebooksEarnEveryPoint(t *testing.T) {
 	sample.Slow(t)
-	const release = "7caf8003"
+	for _, release := range []string{"7caf8003", "03a3186e"} {
+		t.Run(release, func(t *testing.T) { gradeRelease(t, release) })
+	}
+}
+
+func gradeRelease(t *testing.T, release string) {
 	if exec.Command("git", "cat-file", "-e", release+"^{commit}").Run() != nil {
 		t.Skip("this copy does not have the history")
 	}
