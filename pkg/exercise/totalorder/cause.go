@@ -2,7 +2,10 @@ package totalorder
 
 import (
 	"cmp"
+	"fmt"
+	"slices"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -23,42 +26,138 @@ func deliveryOf(s *play.Stage, id sim.ID, text said) delivery {
 	return delivery{}
 }
 
-// misordered reports different texts at the same position. It blames the process that delivered
-// the one that is later by Lamport's rule.
-func misordered(s *play.Stage, symptom string, a, b delivery) *play.Problem {
-	if cmp.Or(cmp.Compare(a.said.time, b.said.time), cmp.Compare(a.said.To, b.said.To)) < 0 {
-		a, b = b, a
-	}
-	return play.Wrong(max(a.out.At, b.out.At), symptom, "%s delivered %q before %q, but %s delivered them in the opposite order.",
-		s.Config.Names[a.out.Node], a.text, b.text, s.Config.Names[b.out.Node]).Blame(a.out.Node, a.out.Step)
+// lamportOrder compares texts by the times of their letters, and then by their senders.
+func lamportOrder(a, b said) int {
+	return cmp.Or(cmp.Compare(a.time, b.time), cmp.Compare(a.To, b.To))
 }
 
-// heldUp returns the event that keeps a process waiting for a text: the text was not sent, or not
-// queued by its own sender, or not acknowledged, or else the process has ignored its last letter.
-func heldUp(s *play.Stage, r sim.Request, waiting sim.ID, own bool) (sim.ID, uint64) {
-	var got, told [processes]uint64 // the step in which each got the text, and its latest time for the waiting one
-	var letter Letter
+// arrival returns the step in which a process got a text, or backtrack.None.
+func arrival(s *play.Stage, id sim.ID, text said) uint64 {
 	for _, e := range s.Events() {
-		l, isLetter := e.Value.(Letter)
-		switch {
-		case e.Kind == sim.EventDeliver && e.Value == r.Message:
-			got[e.Node] = e.Step
-		case e.Kind == sim.EventDeliver && r.Message == Say{l.Text} && e.Node != r.To:
-			got[e.Node], letter = e.Step, l
-		case e.Kind == sim.EventSend && isLetter && e.Peer == waiting:
-			told[e.Node] = max(told[e.Node], l.Time)
+		l, _ := e.Value.(Letter)
+		if e.Kind == sim.EventDeliver && e.Node == id && (e.Value == text.Message || text.Message == Say{l.Text}) {
+			return e.Step
 		}
 	}
-	if got[waiting] == 0 || letter.Text == "" {
-		return r.To, got[r.To]
+	return backtrack.None
+}
+
+// misordered reports different texts at the same position. It blames the process that delivered
+// the one that is later by Lamport's rule: for that delivery, or for how it queued its own text.
+func misordered(s *play.Stage, symptom string, texts map[string]said, a, b delivery) *play.Problem {
+	if lamportOrder(a.said, b.said) < 0 {
+		a, b = b, a
 	}
+	id, names := a.out.Node, s.Config.Names
+	p := play.Wrong(max(a.out.At, b.out.At), symptom, "%s delivered %q before %q, but %s delivered them in the opposite order.",
+		names[id], a.text, b.text, names[b.out.Node]).Blame(id, a.out.Step)
+	if a.said.time == 0 { // this design sends no times
+		return p
+	}
+	p.Message += fmt.Sprintf(" Their letters had time %d from %s and time %d from %s.", a.said.time, names[a.said.To], b.said.time, names[b.said.To])
+	for _, own := range []said{a.said, b.said} {
+		if own.To == id && arrival(s, id, b.said) <= a.out.Step && sortsOthersTexts(s, texts) {
+			p.Message += fmt.Sprintf(" %s misplaces only its own texts.", names[id])
+			return p.Blame(id, arrival(s, id, own))
+		}
+	}
+	return p
+}
+
+// sortsOthersTexts reports whether every process delivered the others' texts by Lamport's rule.
+func sortsOthersTexts(s *play.Stage, texts map[string]said) bool {
+	var lists [processes][]said
+	for out, d := range play.Outputs[Deliver](s) {
+		if text := texts[d.Text]; text.To != out.Node {
+			lists[out.Node] = append(lists[out.Node], text)
+		}
+	}
+	return !slices.ContainsFunc(lists[:], func(list []said) bool { return !slices.IsSortedFunc(list, lamportOrder) })
+}
+
+// undelivered reports a text for which a process still waits. The text was not sent, or not
+// acknowledged, or not queued by its own sender, or else the process has ignored a letter.
+func undelivered(s *play.Stage, symptom string, text said, waiting sim.ID) *play.Problem {
+	names := s.Config.Names
+	origin := fmt.Sprintf("which %s was told to broadcast", names[text.To])
+	arrived := arrival(s, waiting, text) != backtrack.None
+	if arrived && waiting != text.To {
+		origin = "although it had arrived from " + names[text.To]
+	}
+	p := play.Wrong(s.Now(), symptom, "%s never delivered %q, %s.", names[waiting], text.Message.(Say).Text, origin)
+	p.Blame(text.To, arrival(s, text.To, text))
+	var receivers []sim.ID
 	for id := range sim.ID(processes) {
-		if id != waiting && id != r.To && got[id] > 0 && told[id] <= letter.Time {
-			return id, got[id]
+		if id != text.To && arrival(s, id, text) != backtrack.None {
+			receivers = append(receivers, id)
 		}
 	}
-	if own {
-		return r.To, got[r.To]
+	if !arrived || len(receivers) == 0 {
+		return p
 	}
-	return waiting, play.LastStep
+	for _, id := range receivers {
+		if id != waiting && latestTime(s, id, waiting) <= text.time {
+			if !blameGap(s, p, id) {
+				p.Message += fmt.Sprintf(" %s got this text with time %d, but sent %s no Letter with a later time.", names[id], text.time, names[waiting])
+				p.Blame(id, arrival(s, id, text))
+			}
+			return p
+		}
+	}
+	if !blameGap(s, p, waiting) && symptom != "own" {
+		p.Blame(waiting, play.LastStep)
+	}
+	return p
+}
+
+// latestTime returns the highest time in the letters that one process has sent to another.
+func latestTime(s *play.Stage, from, to sim.ID) (latest uint64) {
+	for _, e := range s.Events() {
+		if l, ok := e.Value.(Letter); ok && e.Kind == sim.EventSend && e.Node == from && e.Peer == to {
+			latest = max(latest, l.Time)
+		}
+	}
+	return latest
+}
+
+// blameGap finds the first letter after which a process had acknowledged fewer texts than it could
+// have heard in order. If other texts had waited for that letter, it blames it and returns true.
+func blameGap(s *play.Stage, p *play.Problem, id sim.ID) bool {
+	var arrivals []sim.Event
+	acknowledged := map[uint64]int{} // by step, as one of the peers sees it
+	for _, e := range s.Events() {
+		switch l, ok := e.Value.(Letter); {
+		case !ok || e.Node != id:
+		case e.Kind == sim.EventDeliver && e.Peer != id:
+			arrivals = append(arrivals, e)
+		case e.Kind == sim.EventSend && e.Peer == (id+1)%processes && l.Text == "":
+			acknowledged[e.Step]++
+		}
+	}
+	type place struct {
+		from sim.ID
+		n    uint64
+	}
+	letters, owed := map[place]*Letter{}, 0
+	var heard [processes]uint64
+	for _, e := range arrivals {
+		l, waited := e.Value.(Letter), false
+		letters[place{e.Peer, l.N}] = &l
+		for letters[place{e.Peer, heard[e.Peer] + 1}] != nil {
+			heard[e.Peer]++
+			if next := letters[place{e.Peer, heard[e.Peer]}]; next.Text != "" {
+				owed, waited = owed+1, next.N > l.N
+			}
+		}
+		if owed -= acknowledged[e.Step]; owed <= 0 {
+			continue
+		}
+		if waited {
+			p.Message += fmt.Sprintf(" When letter %d from %s filled a gap, %s did not acknowledge every text that had waited for it.",
+				l.N, s.Config.Names[e.Peer], s.Config.Names[id])
+			p.Blame(id, e.Step)
+		}
+		return waited
+	}
+	return false
 }

@@ -148,7 +148,7 @@ func findProblem(s *play.Stage, missing string) *play.Problem {
 		delivered[out.Node] = append(delivered[out.Node], d.Text)
 		atOnce = atOnce || out.At == text.At
 	}
-	if p := findMissing(s, delivered, missing); p != nil {
+	if p := findMissing(s, texts, delivered, missing); p != nil {
 		return p
 	}
 	for id, list := range delivered {
@@ -161,7 +161,7 @@ func findProblem(s *play.Stage, missing string) *play.Problem {
 				case texts[x].time == texts[y].time && knew(s, 0, y, x) && knew(s, sim.ID(id), x, y):
 					symptom = "tie"
 				}
-				return misordered(s, symptom, deliveryOf(s, 0, texts[x]), deliveryOf(s, sim.ID(id), texts[y]))
+				return misordered(s, symptom, texts, deliveryOf(s, 0, texts[x]), deliveryOf(s, sim.ID(id), texts[y]))
 			}
 		}
 	}
@@ -180,7 +180,7 @@ func knew(s *play.Stage, id sim.ID, text, delivered string) bool {
 }
 
 // findMissing reports a text that some process has not delivered.
-func findMissing(s *play.Stage, delivered [processes][]string, symptom string) *play.Problem {
+func findMissing(s *play.Stage, texts map[string]said, delivered [processes][]string, symptom string) *play.Problem {
 	for _, r := range s.Config.Requests {
 		var without []sim.ID
 		for id, list := range delivered {
@@ -196,9 +196,7 @@ func findMissing(s *play.Stage, delivered [processes][]string, symptom string) *
 		case symptom == "missing" && slices.Equal(without, []sim.ID{r.To}):
 			symptom = "own"
 		}
-		p := play.Wrong(s.Now(), symptom, "%s never delivered %q, which %s was told to broadcast.",
-			s.Config.Names[without[0]], r.Message.(Say).Text, s.Config.Names[r.To])
-		return p.Blame(heldUp(s, r, without[0], symptom == "own"))
+		return undelivered(s, symptom, texts[r.Message.(Say).Text], without[0])
 	}
 	return nil
 }
