@@ -57,7 +57,8 @@ func lastUpdate(s *play.Stage, read sim.Operation) uint64 {
 	return step
 }
 
-// diverged reports final reads that differ. Either a server ignores the others, or they are silent.
+// diverged reports final reads that differ. The servers are silent, or two writes have versions
+// that cannot be ordered, or a server ignores the others.
 func diverged(s *play.Stage, reads []sim.Operation) *play.Problem {
 	a := reads[0]
 	b := reads[max(0, slices.IndexFunc(reads, func(o sim.Operation) bool { return o.Output != a.Output }))]
@@ -66,7 +67,35 @@ func diverged(s *play.Stage, reads []sim.Operation) *play.Problem {
 	if lastEvent(s, func(e sim.Event) bool { return carries[Store](e, sim.EventSend) }).At < a.Invoked-time.Second {
 		return p.Blame(a.Client, lastTimer(s, a.Client))
 	}
-	return p.Blame(a.Client, lastUpdate(s, a))
+	x, v := origin(s, a)
+	y, w := origin(s, b)
+	if x.Value == nil || y.Value == nil || x.Step == y.Step || v.N != w.N {
+		return p.Blame(a.Client, lastUpdate(s, a))
+	}
+	if v.Writer != w.Writer {
+		p.Message += fmt.Sprintf(" Both versions have the number %d, but different Writers.", v.N)
+		return p.Blame(a.Client, lastUpdate(s, a))
+	}
+	// The write at fault is the one with another server's ID, or the later of one server's two.
+	if x.Node == v.Writer && y.Node != w.Writer || x.Node == y.Node && x.Step < y.Step {
+		x, v = y, w
+	}
+	p.Message += fmt.Sprintf(" Neither is newer: %s gave its write of %d the same N and Writer as the other write.", names[x.Node], v.Value)
+	return p.Blame(x.Node, x.Step)
+}
+
+// origin returns the Put whose value a read returned, and the version in which that value was
+// first sent. The event is zero if either is missing.
+func origin(s *play.Stage, read sim.Operation) (put sim.Event, v Version) {
+	for _, e := range s.Events() {
+		if carries[Put](e, sim.EventDeliver) && e.Value.(Put).Value == read.Output {
+			put = e
+		}
+		if m, ok := e.Value.(Store); ok && m.Version.Value == read.Output {
+			return put, m.Version
+		}
+	}
+	return sim.Event{}, Version{}
 }
 
 // progress is what the messages show of one operation.
@@ -74,8 +103,23 @@ type progress struct {
 	put       *Put // nil for a read
 	copies    map[sim.ID]Version
 	confirmed map[sim.ID]bool
-	stored    *Version  // nil in the first phase
-	turn      sim.Event // the last event at which it was a server's turn to continue
+	stored    *Version        // nil in the first phase
+	turn      sim.Event       // the last event at which it was a server's turn to continue
+	began     sim.Event       // the first Store
+	told      map[sim.ID]bool // the servers that were sent a Store
+}
+
+// skipsResponders reports whether the second phase left out the servers that had answered in the
+// first, although one of them lacked the version.
+func (o *progress) skipsResponders() bool {
+	lacked := false
+	for id, v := range o.copies {
+		if o.stored == nil || o.told[id] {
+			return false
+		}
+		lacked = lacked || v != *o.stored
+	}
+	return lacked
 }
 
 // audit follows the messages of CP servers, and keeps the latest that broke a rule.
@@ -104,7 +148,7 @@ func auditUntil(s *play.Stage, end time.Duration) *audit {
 
 func (a *audit) of(op uint64) *progress {
 	if a.operations[op] == nil {
-		a.operations[op] = &progress{copies: map[sim.ID]Version{}, confirmed: map[sim.ID]bool{}}
+		a.operations[op] = &progress{copies: map[sim.ID]Version{}, confirmed: map[sim.ID]bool{}, told: map[sim.ID]bool{}}
 	}
 	return a.operations[op]
 }
@@ -145,6 +189,7 @@ func (a *audit) said(e sim.Event) {
 			a.note(a.updated[e.Node], "kept version number %d instead of %d", m.Version.N, a.highest[e.Node])
 		}
 	case Store:
+		a.of(m.Op).told[e.Peer] = true
 		if a.of(m.Op).stored == nil {
 			a.beganStoring(e, m)
 		}
@@ -158,6 +203,8 @@ func (a *audit) said(e sim.Event) {
 		}
 		if o.put == nil && o.stored != nil && m.Value != o.stored.Value {
 			a.note(e, "did not reply with the value %d that operation %d had found", o.stored.Value, m.Op)
+		} else if holders < Majority && o.skipsResponders() {
+			a.note(o.began, "answered operation %d without sending Store to the servers that it had heard in phase 1", m.Op)
 		} else if holders < Majority {
 			a.note(e, "answered operation %d before a majority had confirmed its version", m.Op)
 		}
@@ -180,7 +227,7 @@ func (a *audit) beganStoring(e sim.Event, m Store) {
 	case o.put != nil && a.issued[label]:
 		a.note(e, "gave a write the same N and Writer as an earlier one")
 	}
-	o.stored, a.issued[label] = &v, true
+	o.stored, o.began, a.issued[label] = &v, e, true
 	a.highest[e.Node], a.updated[e.Node] = max(a.highest[e.Node], v.N), e
 }
 
@@ -217,6 +264,10 @@ func unanswered(s *play.Stage, o sim.Operation, bound time.Duration, symptom str
 	}
 	timer := lastEvent(s, func(e sim.Event) bool { return e.Kind == sim.EventTimer && e.Node == o.Client && e.At <= end })
 	waits := len(state.confirmed)+1 < Majority && (state.stored != nil || len(state.copies)+1 < Majority)
+	if waits && state.skipsResponders() {
+		p.Message += " It sent no Store to the servers that it had heard in phase 1."
+		return p.Blame(state.began.Node, state.began.Step)
+	}
 	if waits && symptom != "silent" { // it should have retransmitted
 		return p.Blame(o.Client, max(state.turn.Step, timer.Step))
 	}
