@@ -87,11 +87,14 @@ func majority(s *play.Stage) *play.Problem {
 		a.awaitNext()
 		third = Promise{a.n, first, "blue"}
 	}
-	for _, phase := range []struct{ answer, third, fourth, old, want any }{
-		{Promise{N: a.n}, third, Promise{a.n, a.n - 1, "red"}, Promise{N: first}, Accept{a.n, "blue"}},
-		{Accepted{a.n}, Accepted{a.n}, Accepted{a.n}, Accepted{first}, Chosen{"blue"}},
+	for _, phase := range []struct {
+		verb                             string
+		answer, third, fourth, old, want any
+	}{
+		{"promised", Promise{N: a.n}, third, Promise{a.n, a.n - 1, "red"}, Promise{N: first}, Accept{a.n, "blue"}},
+		{"accepted", Accepted{a.n}, Accepted{a.n}, Accepted{a.n}, Accepted{first}, Chosen{"blue"}},
 	} {
-		reason := fmt.Sprintf("only two of five acceptors have answered number %d", a.n)
+		reason := fmt.Sprintf("only two of five acceptors have %s number %d", phase.verb, a.n)
 		a.Tell(phase.answer, acceptors[:2]...)
 		a.expect(nil, "half", reason)
 		if outdated {
@@ -102,7 +105,7 @@ func majority(s *play.Stage) *play.Problem {
 		a.Run(25 * ms)
 		a.expect(nil, fmt.Sprintf("outdated: %v", outdated), reason)
 		a.Tell(phase.third, acceptors[2])
-		a.expect(phase.want, "untrue", fmt.Sprintf("three of five acceptors have answered number %d", a.n))
+		a.expect(phase.want, "untrue", fmt.Sprintf("three of five acceptors have %s number %d", phase.verb, a.n))
 		if _, chosen := phase.want.(Chosen); chosen {
 			a.Tell(phase.answer, acceptors[:3]...)
 			a.expect(nil, "copies", "she had already done so, and only duplicates have arrived since")

@@ -109,7 +109,7 @@ func expectGrowth(s *play.Stage, who sim.ID, promised uint64, crash time.Duratio
 	for i := len(list) - 1; i > 0; i-- {
 		switch last, next := list[i-1], list[i]; {
 		case next.n <= last.n && last.at <= crash && next.at > crash:
-			wrong := play.Wrong(next.at, "reused", "Ann used the number %d after her crash, although she had already reached %d before it.", next.n, last.n)
+			wrong := play.Wrong(next.at, "reused", "The proposer Ann used the number %d after a restart, although it had already reached %d.", next.n, last.n)
 			s.Report(wrong.Blame(who, last.step))
 		case next.n <= last.n:
 			wrong := play.Wrong(next.at, "stuck", "%s used the number %d for a new attempt, after already reaching %d.", name, next.n, last.n)
