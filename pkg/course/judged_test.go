@@ -5,6 +5,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -57,31 +58,54 @@ func judgeQuiz(t *testing.T, root, folder string, e *exercise.Exercise) (results
 }
 
 // judgeNatively returns the results of every notebook with code, by the name of its subtest.
-func judgeNatively(t *testing.T, root string) (results map[string][]check.Result) {
-	files := map[string]string{}
-	var imports, calls strings.Builder
-	for i, e := range Exercises {
+func judgeNatively(t *testing.T, root string) map[string][]check.Result {
+	var list []submitted
+	for _, e := range Exercises {
 		if quiz.Is(e) {
 			continue
 		}
 		for _, folder := range []string{release.Solutions, release.ExerciseDir} {
-			n, err := notebook.Read(filepath.Join(root, folder, e.Name+release.NotebookFile))
-			if err != nil {
-				t.Fatal(err)
-			}
-			source, err := grade.Extract(n, e)
-			if err != nil {
-				t.Fatalf("%s/%s: %v", folder, e.Name, err)
-			}
-			name := fmt.Sprint(folder, i)
-			dir := "pkg/course/judged/" + name
-			files[filepath.Join(root, dir, "submission.go")] = strings.Replace(string(source.Code), "package main", "package "+name, 1)
-			files[filepath.Join(root, dir, "export.go")] = exportSubmission(name, e)
-			fmt.Fprintf(&imports, "\t%q\n", "github.com/faultline-go/faultline/"+dir)
-			fmt.Fprintf(&calls, "\tjudge(%q, %d, %s.FaultlineSubmission)\n", t.Name()+"/"+folder+"/"+e.Name, i, name)
+			list = append(list, submitted{t.Name() + "/" + folder + "/" + e.Name, e, codeIn(t, root, folder, e)})
 		}
 	}
-	files[filepath.Join(root, "pkg/course/judged/main.go")] = fmt.Sprintf(judgeAll, &imports, &calls)
+	return runNatively[[]check.Result](t, list, "return e.Try(s, exercise.Options{}).Results")
+}
+
+// codeIn returns the graded code of an exercise's notebook in a folder.
+func codeIn(t *testing.T, root, folder string, e *exercise.Exercise) []byte {
+	n, err := notebook.Read(filepath.Join(root, folder, e.Name+release.NotebookFile))
+	if err != nil {
+		t.Fatal(err)
+	}
+	source, err := grade.Extract(n, e)
+	if err != nil {
+		t.Fatalf("%s/%s: %v", folder, e.Name, err)
+	}
+	return source.Code
+}
+
+// submitted is the code of a submission, with a unique name.
+type submitted struct {
+	name     string
+	exercise *exercise.Exercise
+	code     []byte
+}
+
+// runNatively links submissions into one program, and returns by name what judge returns for
+// each. That is the body of a function of an exercise e and a submission s.
+func runNatively[T any](t *testing.T, list []submitted, judge string) (results map[string]T) {
+	root, files := rootOf(t), map[string]string{}
+	var imports, calls strings.Builder
+	for i, s := range list {
+		name := fmt.Sprint("submission", i)
+		dir := "pkg/course/judged/" + name
+		files[filepath.Join(root, dir, "submission.go")] = strings.Replace(string(s.code), "package main", "package "+name, 1)
+		files[filepath.Join(root, dir, "export.go")] = exportSubmission(name, s.exercise)
+		fmt.Fprintf(&imports, "\t%q\n", "github.com/faultline-go/faultline/"+dir)
+		fmt.Fprintf(&calls, "\tresults[%q] = judge(course.Exercises[%d], %s.FaultlineSubmission)\n",
+			s.name, slices.Index(Exercises, s.exercise), name)
+	}
+	files[filepath.Join(root, "pkg/course/judged/main.go")] = fmt.Sprintf(judgeAll, &imports, judge, &calls)
 	out := runOverlay(t, "./pkg/course/judged", files)
 	if err := json.Unmarshal(out[bytes.LastIndexByte(out, 0)+1:], &results); err != nil {
 		t.Fatal(err)
@@ -113,15 +137,14 @@ import (
 	"encoding/json"
 	"os"
 
-	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
 %s)
 
-var results = map[string][]check.Result{}
+var results = map[string]any{}
 
-func judge(name string, number int, s exercise.Submission) {
-	results[name] = course.Exercises[number].Try(s, exercise.Options{}).Results
+func judge(e *exercise.Exercise, s exercise.Submission) any {
+	%s
 }
 
 func main() {

@@ -1,0 +1,95 @@
+package course
+
+import (
+	"encoding/json"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/exercise/version"
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+// causes are the events in which recorded wrong versions go wrong. The virtual time
+// distinguishes an event from others of its kind.
+var causes = []struct {
+	exercise, version string
+	process, event    string
+	ms                int64
+}{
+	{"03a", "nodedup", "bank", "bank receives Request from Ann", 725}, // the second credit, not Ann's retry
+	{"03a", "nosync", "bank", "bank receives Request from Ann", 2524}, // the reply, not the crash
+	{"06a", "heard-kept", "S3", "S3 receives Copy from S1", 20},       // the start of phase 2
+	{"06a", "no-writer", "S2", "Put is sent to S2 from outside", 1300},
+	{"09a", "accept-is-no-promise", "A1", "A1 receives Accept green from Ben", 31},
+	{"09a", "round-not-synced", "Ann", "Ann receives Propose red from outside", 0},
+	{"12a", "no-sync", "V2", "V2 receives Prevote pink from V0", 416}, // the lock that it forgets
+	{"17a", "oldanswers", "S2", "S2 receives Letter from S4", 719},    // not S1, which waits
+	{"17a", "queues-first", "S2", "Say is sent to S2 from outside", 11},
+	{"17a", "ties", "S2", "S2 receives Letter from S1", 102},       // the same two texts as in queues-first
+	{"17a", "single-pass", "S1", "S1 receives Letter from S4", 57}, // the letter that fills a gap
+}
+
+const recordFirstFailure = `for _, c := range e.Checks {
+	if r := c.Judge(s, exercise.Options{}); !r.Passed {
+		c.Replay(s, &r)
+		return r.Recording
+	}
+}
+return ""`
+
+func TestDebuggerOpensOnTheCause(t *testing.T) {
+	sample.Slow(t)
+	var list []submitted
+	for _, c := range causes {
+		list = append(list, recordedVersion(t, c.exercise, c.version))
+	}
+	recordings := runNatively[string](t, list, recordFirstFailure)
+	for i, want := range causes {
+		t.Run(list[i].name, func(t *testing.T) {
+			var data struct{ Recording cluster.Recording }
+			if err := json.Unmarshal([]byte(recordings[list[i].name]), &data); err != nil {
+				t.Fatalf("no failure was recorded: %v", err)
+			}
+			r := data.Recording
+			if r.Failure.Process < 0 {
+				t.Fatal("no process is blamed")
+			}
+			process, frame := r.Processes[r.Failure.Process].Name, r.Frames[r.Open]
+			if process != want.process || r.Texts[frame.Text] != want.event || frame.At.Milliseconds() != want.ms {
+				t.Errorf("it blames %s for %q at %v, want %s for %q at %dms",
+					process, r.Texts[frame.Text], frame.At, want.process, want.event, want.ms)
+			}
+		})
+	}
+}
+
+// recordedVersion applies one of an exercise's versions to its solution.
+func recordedVersion(t *testing.T, number, name string) submitted {
+	e, err := exercise.Find(Exercises, number)
+	if err != nil {
+		t.Fatal(err)
+	}
+	root, dir := rootOf(t), strings.TrimPrefix(e.Package, "github.com/faultline-go/faultline/")
+	versions, err := version.Read(filepath.Join(root, dir, layout.Versions))
+	i := slices.IndexFunc(versions, func(v version.Version) bool { return v.Name == name })
+	if i < 0 {
+		t.Fatalf("%s has no version %s (%v)", number, name, err)
+	}
+	code, err := versions[i].Apply(version.Plain(codeIn(t, root, release.Solutions, e)))
+	if err != nil {
+		t.Fatal(err)
+	}
+	source, err := grade.Extract(&notebook.Notebook{Cells: []*notebook.Cell{{Type: notebook.Code, ID: name, Source: code}}}, e)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return submitted{number + "/" + name, e, source.Code}
+}
