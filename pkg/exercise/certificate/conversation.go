@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"slices"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/bft"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -14,6 +15,7 @@ import (
 // early, since a replica may follow two others into a view.
 type conversation struct {
 	*dialogue
+	lies     *bft.Liar
 	pending  play.Backlog
 	senders  map[any][]sim.ID // of each Prepare and Commit that has come
 	changes  map[uint64][]Change
@@ -29,8 +31,8 @@ type proposal struct {
 	offers  Prepare
 }
 
-func converse(s *play.Stage, me sim.ID) {
-	c := &conversation{dialogue: newDialogue(s, me), senders: map[any][]sim.ID{}, changes: map[uint64][]Change{}}
+func converse(s *play.Stage, lies *bft.Liar, me sim.ID) {
+	c := &conversation{dialogue: newDialogue(s, me), lies: lies, senders: map[any][]sim.ID{}, changes: map[uint64][]Change{}}
 	quiet := s.Rand.Uint64N(3) // so many views pass without votes
 	for view := uint64(0); view < quiet+6 && s.Problem == nil; view += 1 + s.Rand.Uint64N(5)/4 {
 		value, liar := c.open(view), c.Others[0]
@@ -42,9 +44,9 @@ func converse(s *play.Stage, me sim.ID) {
 			c.settled = Certificate{view, value, votes(c.Others, view, value)}
 			c.pending.Post(Commit{view, value}, c.Others...)
 		}
-		lies := []any{Prepare{view, "grey"}, Commit{view, "grey"}, Commit{view, value}, Prepare{view + 1, value}, Commit{view + 1, value}, ViewChange{View: view + 1}}
-		for _, i := range s.Rand.Perm(len(lies))[:3] {
-			c.pending.Post(lies[i], liar)
+		tricks := []any{Prepare{view, "grey"}, Commit{view, "grey"}, Commit{view, value}, Prepare{view + 1, value}, Commit{view + 1, value}, ViewChange{View: view + 1}}
+		for _, i := range s.Rand.Perm(len(tricks))[:3] {
+			c.pending.Post(tricks[i], liar)
 		}
 		c.deliver(min(4+s.Rand.IntN(24), 18)) // view 0 has time for no more
 	}
@@ -115,8 +117,11 @@ func (c *conversation) agree(value string) any {
 
 // hear delivers a message, and expects all that has become due with it.
 func (c *conversation) hear(message any, from sim.ID) {
+	if from == c.Others[0] && !casts(c.lies, message) {
+		return
+	}
 	var offers Prepare
-	var due []any
+	var due, ballots []any
 	switch m := message.(type) {
 	case proposal:
 		message, offers = m.message, m.offers
@@ -140,14 +145,39 @@ func (c *conversation) hear(message any, from sim.ID) {
 			c.prepared.Votes = votes(ids, c.view, c.agreed)
 		}
 		due = append(due, c.count(own, c.Me))
+		if c.needsLiar(ids) {
+			ballots = append(ballots, Prepare{View: c.view})
+		}
 	}
 	if ids := c.senders[commit]; len(ids) >= 3 && !c.decided {
 		c.committed = commit.Value
 		if commit.View == c.view && slices.Contains(ids, c.Me) {
 			due = append(due, Decided{commit.Value})
+			if c.needsLiar(ids) {
+				ballots = append(ballots, Commit{View: c.view})
+			}
 		}
 	}
-	c.Deliver(message, from, fmt.Sprintf("in view %d", c.view), c.reactions(due)...)
+	c.lies.Relies(c.Stage, func() []any {
+		c.Deliver(message, from, fmt.Sprintf("in view %d", c.view), c.reactions(due)...)
+		return ballots
+	})
+}
+
+// casts notes a message of the liar, and reports whether to deliver it.
+func casts(lies *bft.Liar, message any) bool {
+	switch m := message.(type) {
+	case Prepare:
+		return lies.Casts(Prepare{View: m.View}, m.Value)
+	case Commit:
+		return lies.Casts(Commit{View: m.View}, m.Value)
+	}
+	return true
+}
+
+// needsLiar reports whether a quorum would be too small without the liar.
+func (c *conversation) needsLiar(voters []sim.ID) bool {
+	return len(voters) == 3 && slices.Contains(voters, c.Others[0])
 }
 
 func votes(from []sim.ID, view uint64, value string) (list []Vote) {

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/bft"
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -199,7 +200,7 @@ func follow(s *play.Stage) *play.Problem {
 	d.Ignores("a PrePrepare in a later view that R0 leads", PrePrepare{"blue"}, 0)
 	for _, id := range s.Rand.Perm(Replicas)[:2] {
 		if !s.Failed() {
-			converse(s, sim.ID(id))
+			bft.Play(s, func(lies *bft.Liar) { converse(s, lies, sim.ID(id)) })
 		}
 	}
 	return s.Problem
@@ -251,7 +252,7 @@ func together(s *play.Stage) *play.Problem {
 	honest := slices.DeleteFunc([]sim.ID{0, 1, 2, 3}, func(id sim.ID) bool { return id == liar })
 	wish(s, honest...)
 	s.Open(cast, play.As("Replica", honest...))
-	p := s.Decided(right, 3, 5*time.Second)
+	p := bft.Decided[Commit](s, right, honest, 5*time.Second, "Commits")
 	if p != nil && p.Kind == "other" {
 		p.Message += " In this run, only the expected value can get three Commits if the honest replicas follow the rules."
 	}

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/bft"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -17,6 +18,7 @@ import (
 // conversation with crashes has no precommits, and no quorum spans a crash.
 type conversation struct {
 	*scene
+	lies              *bft.Liar
 	crashes           bool
 	pending           play.Backlog
 	prevotes, commits []Vote           // that have come, its own included
@@ -30,10 +32,14 @@ type conversation struct {
 
 // converse plays a conversation as a new run, unless the run so far has failed.
 func converse(s *play.Stage, crashes bool) *play.Problem {
-	if s.Failed() {
-		return s.Problem
+	if !s.Failed() {
+		bft.Play(s, func(lies *bft.Liar) { playRounds(s, lies, crashes) })
 	}
-	c := &conversation{scene: enter(s), crashes: crashes, quorums: map[string][]int{}, held: Propose{Value: wish}}
+	return s.Problem
+}
+
+func playRounds(s *play.Stage, lies *bft.Liar, crashes bool) {
+	c := &conversation{scene: enter(s), lies: lies, crashes: crashes, quorums: map[string][]int{}, held: Propose{Value: wish}}
 	for c.round = 1; c.round <= 14 && s.Problem == nil; c.round++ {
 		c.open()
 		end := time.Duration(c.round+1)*Length - 40*ms
@@ -48,7 +54,6 @@ func converse(s *play.Stage, crashes bool) *play.Problem {
 	if s.Problem != nil {
 		s.Problem.Kind = "conversation" // the step at which a mistake shows depends on the seed
 	}
-	return s.Problem
 }
 
 // open begins the round, and posts what the others say in it.
@@ -107,7 +112,10 @@ func (c *conversation) prevote(value string) Prevote {
 
 // hear delivers a message, and expects all that has become due with it.
 func (c *conversation) hear(message any, from sim.ID) {
-	var due []any
+	if from == c.Others[0] && !casts(c.lies, message) {
+		return
+	}
+	var due, ballots []any
 	var about Vote
 	opens := false
 	switch m := message.(type) {
@@ -136,23 +144,57 @@ func (c *conversation) hear(message any, from sim.ID) {
 	if len(proof) == 3 && c.held.ValidRound < c.round {
 		c.held, c.commits = Propose{0, about.Value, c.round, proof}, append(c.commits, Vote{c.Me, c.round, about.Value})
 		due = append(due, Precommit{c.round, about.Value})
+		if c.needsLiar(proof, about) {
+			ballots = append(ballots, Prevote{Round: c.round})
+		}
 	}
 	if !c.decided && Quorum(c.commits, about.Round, about.Value) {
-		if about.Round < c.round {
-			c.decided = c.tries(message, from, Decided{about.Value})
-			c.Run(8 * ms) // as long as for a decision that is due
-			return
+		if c.needsLiar(c.commits, about) {
+			ballots = append(ballots, Precommit{Round: about.Round})
 		}
 		c.decided, due = true, append(due, Decided{about.Value})
 	}
 	if about.Round > c.round {
 		c.early.Post(message, from)
 	}
-	c.deliver(message, from, due)
+	c.expect(message, from, due, ballots)
 	if opens { // it may have given up its lock, or not: a new one ends the doubt
 		c.hear(Prevote{c.round, about.Value}, c.Others[1])
 		c.hear(Prevote{c.round, about.Value}, c.Others[2])
 	}
+}
+
+// expect delivers a message whose due reactions need the liar's vote in these ballots.
+func (c *conversation) expect(message any, from sim.ID, due, ballots []any) {
+	c.lies.Relies(c.Stage, func() []any {
+		c.deliver(message, from, due)
+		if p, ok := message.(Propose); ok && c.Problem != nil {
+			prevoted := func(e sim.Event) bool {
+				return e.Node == c.Me && e.Kind == sim.EventSend && e.Value == Prevote{p.Round, p.Value}
+			}
+			if !slices.ContainsFunc(c.Events(), prevoted) {
+				return nil // its prevote needs nobody else's
+			}
+		}
+		return ballots
+	})
+}
+
+// casts notes a message of the liar, and reports whether to deliver it.
+func casts(lies *bft.Liar, message any) bool {
+	switch m := message.(type) {
+	case Prevote:
+		return lies.Casts(Prevote{Round: m.Round}, m.Value)
+	case Precommit:
+		return lies.Casts(Precommit{Round: m.Round}, m.Value)
+	}
+	return true
+}
+
+// needsLiar reports whether the honest votes for a round and value fall short of a quorum.
+func (c *conversation) needsLiar(votes []Vote, about Vote) bool {
+	honest := slices.DeleteFunc(slices.Clone(votes), func(v Vote) bool { return v.From == c.Others[0] })
+	return !Quorum(honest, about.Round, about.Value)
 }
 
 // deliver expects the due reactions to a message. They may depend on early votes, so those come again.

@@ -8,7 +8,7 @@ import (
 )
 
 // scene is a dialogue with a validator, in rounds. It leaves the validator the choices that affect
-// neither safety nor liveness: to repeat a precommit, and to drop votes outside their round.
+// neither safety nor liveness: to repeat a precommit, and to drop votes that come early.
 type scene struct {
 	*play.Dialogue
 	first      int // the round in which the scene begins, the one after its own

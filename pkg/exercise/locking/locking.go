@@ -22,7 +22,7 @@ import (
 // lie.
 const Validators = 4
 
-// Length is the duration of a round. A message takes a small part of it.
+// Length is the duration of a round. Progress needs messages that take less than half of it.
 const Length = 100 * time.Millisecond
 
 // Current returns the number of the current round. Round 1 begins one Length

@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/bft"
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -22,10 +23,10 @@ var repertoire = play.Repertoire{
 	Scenarios: []play.Scenario{
 		{Name: "prevote", Points: 10, Play: prevotes, Expect: "A validator immediately prevotes the proposal from the round's proposer, and prevotes only once per round."},
 		{Name: "lock", Points: 20, Play: locks, Expect: "If three validators prevote a value in a round, a validator locks and precommits it. After that, it prevotes another value only if that value has a quorum from a later round."},
-		{Name: "decide", Points: 10, Play: decides, Expect: "A validator decides once, when there are three precommits for a value in one round."},
+		{Name: "decide", Points: 10, Play: decides, Expect: "A validator decides once, when there are three precommits for a value in one round, even if that round is over."},
 		{Name: "propose", Points: 15, Play: proposes, Expect: "When it is the proposer, a validator proposes the value that it is locked on, with the proof, or its client's value if it is not locked. All rules hold whatever the order of the messages."},
 		{Name: "memory", Points: 15, Play: remembers, Expect: "A validator that crashes and restarts remembers its lock, and that it has voted in this round."},
-		{Name: "together", Points: 10, Play: together, Expect: "Three validators decide the same value, whatever the fourth does, even if one of them is cut off for some rounds."},
+		{Name: "together", Points: 10, Play: together, Expect: "Three validators decide the same value although the fourth lies, even if one of them is cut off for some rounds."},
 	},
 }
 
@@ -130,9 +131,15 @@ func locks(s *play.Stage) *play.Problem {
 	return s.Problem
 }
 
-// decides has the third precommit come in its round, after a later lock, or when
-// the validator is still locked on another value.
 func decides(s *play.Stage) *play.Problem {
+	bft.Play(s, func(lies *bft.Liar) { thirdPrecommit(s, lies) })
+	large(s, (*scene).manyPrecommits)
+	return s.Problem
+}
+
+// thirdPrecommit has the third precommit come in its round, after a later lock, or when
+// the validator is still locked on another value.
+func thirdPrecommit(s *play.Stage, lies *bft.Liar) {
 	c := newScene(s)
 	round, value := c.first, "pink"
 	if s.Config.Seed%3 == 0 {
@@ -140,21 +147,28 @@ func decides(s *play.Stage) *play.Problem {
 		round, value = round+1, "teal"
 		c.begin(round)
 	}
-	c.Tell(Precommit{round, "grey"}, c.Others[0])
+	casts(lies, Precommit{round, value}) // a consistent liar keeps to this one
+	equivocate := func() {
+		if grey := (Precommit{round, "grey"}); casts(lies, grey) {
+			c.Tell(grey, c.Others[0])
+		}
+	}
+	equivocate()
 	c.Tell(Precommit{round, value}, c.Others[0], c.Others[0], c.Others[1])
-	c.Tell(Precommit{round, "grey"}, c.Others[0])
+	equivocate()
 	c.Ignores("precommits from only two validators", Precommit{round - 1, value}, c.Others[2])
-	due := []any{Decided{value}}
+	what := "precommits from three validators"
 	if s.Config.Seed%3 == 1 {
 		c.lock(round + 2)
-		c.optional, due = due, nil
+		what += ", the last of which arrived when its round was over"
 	}
 	c.Tell(Precommit{round, value}, c.Others[2])
-	c.Reacts("precommits from three validators", due...)
+	lies.Relies(s, func() []any {
+		c.Reacts(what, Decided{value})
+		return []any{Precommit{Round: round}}
+	})
 	c.Tell(Precommit{round, value}, c.Others[2])
 	c.Ignores("further precommits, since it had already decided", Precommit{round, "grey"}, c.Others[0])
-	large(s, (*scene).manyPrecommits)
-	return s.Problem
 }
 
 // large plays a scene with many votes as a new run, for one seed in twelve.
@@ -311,5 +325,5 @@ func together(s *play.Stage) *play.Problem {
 		lies.Tell(liar, 220*ms, Precommit{2, "blue"}, 1, 2)
 	}
 	s.Open(lies, play.As("Validator", 0, 1, 2))
-	return s.Decided(right, 3, 16*Length)
+	return bft.Decided[Precommit](s, right, []sim.ID{0, 1, 2}, 16*Length, "precommits")
 }

@@ -62,6 +62,7 @@ var table = []Package{
 	{"pkg/exercise/coin/*", 7, Course, LabAndWeb, "Holds one part of the project, its ending, or the launch of its chain."},
 	{"pkg/exercise/coin/internal/script", 7, Tooling, LabOnly, "Makes the payments and blocks that the project's checks send."},
 	{"pkg/exercise/internal/backtrack", 4, Tooling, LabOnly, "Searches the events of a failed check for its cause."},
+	{"pkg/exercise/internal/bft", 5, Tooling, LabOnly, "Holds what the checks of PBFT and Tendermint share."},
 	{"pkg/exercise/internal/largecase", 0, Tooling, LabOnly, "Says how large the exercises' large cases are, and which runs play them."},
 	{"pkg/exercise/panel", 8, Course, LabAndWeb, "Holds the buttons and pictures of the clusters at the end of exercises."},
 	{"examples/*", 6, Course, Nowhere, "Is a complete program that the manual shows."},
