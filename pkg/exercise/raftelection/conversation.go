@@ -15,6 +15,7 @@ const random = "random"
 type conversation struct {
 	*play.Stage
 	current uint64   // the term of S1, as far as the actors know
+	told    uint64   // the term of their latest message
 	stands  []uint64 // the terms in which it has asked for votes
 	scenes  []scene
 }
@@ -46,7 +47,9 @@ func startFollower(s *play.Stage) (c *conversation, actors []sim.ID, term uint64
 		Understudy: s.Nodes["Server"],
 		Knows:      func(message any) bool { return termOf(message) > 0 },
 		Answers: func(_, _ sim.ID, message any) []play.Line {
-			c.current = termOf(message)
+			if message != (Vote{Term: c.told}) { // such a refusal may only echo the request's term
+				c.current = termOf(message)
+			}
 			if m, ok := message.(RequestVote); ok && m.Term != c.candidacy() {
 				c.stands = append(c.stands, m.Term)
 			}
@@ -76,7 +79,8 @@ func (c *conversation) sceneAt(at time.Duration) (name string) {
 // tell has the actors send S1 a message, one after the other.
 func (c *conversation) tell(message any, from ...sim.ID) {
 	for _, id := range from {
-		c.current = max(c.current, termOf(message))
+		c.told = termOf(message)
+		c.current = max(c.current, c.told)
 		c.Say(id, 0, message)
 		c.Run(4 * ms)
 	}
@@ -145,14 +149,22 @@ func (c *conversation) improvise(crashes bool) {
 	}
 }
 
-// judge ends the conversation.
+// judge ends the conversation. Ignoring a refusal is the same as losing it, so S1 passes if
+// it keeps the rules under one assumption about when it does that. Otherwise the problem
+// comes from the assumption that fitted longest.
 func (c *conversation) judge() *play.Problem {
-	r := referee{conversation: c}
-	for _, e := range c.Events() {
-		if r.read(e); c.Problem != nil {
-			break
+	var problem *play.Problem
+	events, longest := c.Events(), -1
+	for _, roles := range [][]role{nil, {follower}, {leader}, {follower, leader}, {follower, candidate, leader}} {
+		r := referee{conversation: c, ignoresIn: roles}
+		n := r.readAll(events)
+		if r.violation == nil {
+			return c.Problem
+		}
+		if n > longest {
+			problem, longest = r.violation, n
 		}
 	}
-	r.advance(c.Now())
+	c.Report(problem)
 	return c.Problem
 }

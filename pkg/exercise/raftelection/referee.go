@@ -2,6 +2,7 @@ package raftelection
 
 import (
 	"cmp"
+	"slices"
 	"strings"
 	"time"
 
@@ -26,9 +27,19 @@ type duty struct {
 	step  uint64 // in which it arose
 }
 
+type role int
+
+const (
+	follower role = iota
+	candidate
+	leader
+)
+
 // referee reads the events of S1 in a conversation, and notes the first that breaks a rule.
 type referee struct {
 	*conversation
+	ignoresIn  []role        // in these roles, S1 is taken to ignore the term of a refusal
+	violation  *play.Problem // the first
 	at         time.Duration
 	step       uint64 // the latest of S1
 	highest    uint64 // no later term can be on its disk
@@ -47,7 +58,7 @@ type boot struct {
 	asked     *RequestVote // not answered yet
 	asker     sim.ID
 	voters    map[sim.ID]bool // nil unless it is a candidate
-	leads     bool
+	role      role
 	voted     bool
 	deposedIn uint64        // the step in which it had to step down, if it has not stood since
 	owed      [servers]duty // by receiver; at 0 an output
@@ -67,9 +78,20 @@ func (r *referee) fail(step uint64, symptom, format string, args ...any) {
 	} else {
 		symptom += ", " + scene
 	}
-	if !r.excused {
-		r.Report(play.Wrong(r.at, symptom, "S1 "+format+".", args...).Blame(0, step))
+	if !r.excused && r.violation == nil {
+		r.violation = play.Wrong(r.at, symptom, "S1 "+format+".", args...).Blame(0, step)
 	}
+}
+
+// readAll returns how many events S1 got through without a violation.
+func (r *referee) readAll(events []sim.Event) int {
+	for i, e := range events {
+		if r.read(e); r.violation != nil {
+			return i
+		}
+	}
+	r.advance(r.Now())
+	return len(events)
 }
 
 func (r *referee) read(e sim.Event) {
@@ -110,7 +132,7 @@ func (r *referee) advance(to time.Duration) {
 			r.fail(d.step, "lead: silent", "did not send S%d its next %s in time", id+1, sim.Show(d.value))
 		}
 	}
-	if r.cause != "" && !r.leads && to > r.latest+most+roundTrip {
+	if r.cause != "" && r.role != leader && to > r.latest+most+roundTrip {
 		r.at = r.latest + most
 		r.fail(r.step, "timeout: late", "has not started an election within 300 ms of %s", r.cause)
 	}
@@ -128,11 +150,14 @@ func (r *referee) oweAll(message any) {
 }
 
 func (r *referee) received(from sim.ID, message any) {
+	if m, ok := message.(Vote); ok && !m.Granted && slices.Contains(r.ignoresIn, r.role) {
+		return
+	}
 	if term := termOf(message); term > r.term {
-		if r.leads {
+		if r.role == leader {
 			r.cause, r.causedIn, r.deposedIn = "stepping down", r.step, r.step
 		}
-		r.ballot, r.voters, r.leads, r.owed = ballot{term, Nobody}, nil, false, [servers]duty{}
+		r.ballot, r.voters, r.role, r.owed = ballot{term, Nobody}, nil, follower, [servers]duty{}
 		r.latest = r.at
 		r.restarted = r.restarted && term <= r.highest
 		if r.restarted {
@@ -147,6 +172,8 @@ func (r *referee) received(from sim.ID, message any) {
 	case Heartbeat:
 		if m.Term == r.term && (r.restarted || from == 0) {
 			r.latest = r.at // it may rightly ignore this one
+		} else if m.Term == r.term && r.role == candidate {
+			r.role, r.latest = follower, r.at // the next heartbeat is soon enough to restart the timeout
 		} else if m.Term == r.term {
 			r.restartTimeout("a heartbeat in its current term")
 		}
@@ -174,7 +201,7 @@ func (r *referee) sent(to sim.ID, message any) {
 		}
 		r.owed[to] = duty{}
 	case Heartbeat:
-		if m.Term != r.term || !r.leads && len(r.voters) < Majority {
+		if m.Term != r.term || r.role != leader && len(r.voters) < Majority {
 			r.fail(cmp.Or(r.deposedIn, r.step), "lead: clinging", "has sent %s, although it is not the leader of that term, or has heard of a later one", sim.Show(m))
 		}
 		if to != 0 {
@@ -244,9 +271,9 @@ func (r *referee) answered(to sim.ID, m RequestVote, answer Vote) {
 
 func (r *referee) stood(m RequestVote) {
 	switch racing := r.at <= r.preVote && r.at-r.since <= roundTrip; {
-	case r.leads && racing:
+	case r.role == leader && racing:
 		r.excused = true
-	case r.leads:
+	case r.role == leader:
 		r.fail(r.causedIn, "timeout: leader", "has started an election although it is the leader")
 	case r.at < r.since+least && !racing:
 		r.fail(r.causedIn, "timeout: early", "has started an election only %v after %s. Expected timeout: 150 to 300 ms", (r.at - r.since).Truncate(ms), r.cause)
@@ -257,7 +284,7 @@ func (r *referee) stood(m RequestVote) {
 	}
 	r.promise(ballot{m.Term, 0})
 	r.promised.id = unknown // a crash ends the candidacy, so its own vote counts only once it has won
-	r.voters, r.leads, r.deposedIn = map[sim.ID]bool{0: true}, false, 0
+	r.voters, r.role, r.deposedIn = map[sim.ID]bool{0: true}, candidate, 0
 	r.restartTimeout("its last election")
 	r.oweAll(m)
 }
@@ -274,5 +301,5 @@ func (r *referee) elected(l Leader) {
 		r.oweAll(Heartbeat(l))
 	}
 	r.id, r.promised.id, r.cause, r.causedIn = 0, 0, "winning one", r.step
-	r.led, r.leads, r.voters, r.owed[0], r.since = l.Term, true, nil, duty{}, r.at
+	r.led, r.role, r.voters, r.owed[0], r.since = l.Term, leader, nil, duty{}, r.at
 }

@@ -126,7 +126,7 @@ func stand(s *play.Stage) *play.Problem {
 	for range 3 {
 		term := c.awaitCandidacy()
 		s.Run(least - 20*ms)
-		c.tell(Heartbeat{term}, p[0])
+		c.tell(Heartbeat{term}, p[0], p[0])
 	}
 	c.awaitCandidacy()
 	c.judge()
@@ -224,5 +224,13 @@ func memory(s *play.Stage) *play.Problem {
 	c.tell(Vote{t, true}, p...)
 	c.electThrice(p)
 	c.improvise(true)
+	c.begin("while standing") // a server that refuses by silence reveals its term only by standing
+	c.reboot(1)
+	for effects := range 7 {
+		s.Apply(sim.CrashAfter(0, 0, 1+effects))
+		c.awaitCandidacy()
+		c.reboot(1)
+		c.awaitCandidacy()
+	}
 	return c.judge()
 }
