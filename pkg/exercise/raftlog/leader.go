@@ -24,7 +24,7 @@ type cluster struct {
 	withheld bool            // the followers do not confirm that entry before a command comes
 	held     []play.Line     // the answers that silent followers have not sent
 	match    [servers]uint64 // what a follower has confirmed to S1 in this term, during improvise
-	floor    [servers]uint64 // the part of match that S1 has stopped sending
+	latest   [servers]uint64 // the confirmation that arrived last, which may be lower
 }
 
 // startLeader gives S1 a log from an earlier leader, with the given number of entries
@@ -58,11 +58,6 @@ func (c *cluster) answer(me, _ sim.ID, message any) []play.Line {
 			c.log, c.empty = append(slices.Clip(c.log), Entry{Term: m.Term}), 1
 		}
 		c.term, c.commit = m.Term, m.Commit
-		if m.PrevIndex < c.floor[me] {
-			wrong := play.Wrong(c.Now(), "history", resent, me+1, m.PrevIndex, c.match[me])
-			c.Report(wrong.Blame(0, c.heardIn(me)))
-		}
-		c.floor[me] = min(m.PrevIndex, c.match[me])
 		all := append([]Entry{{}}, c.log...)
 		if end >= uint64(len(all)) || all[m.PrevIndex].Term != m.PrevTerm || !slices.Equal(all[m.PrevIndex+1:end+1], m.Entries) {
 			wrong := play.Wrong(c.Now(), "garbled", "S1 sent S%d an AppendEntries with PrevIndex %d that does not fit its own log. %s", me+1, m.PrevIndex, garbled(m, all))
@@ -87,8 +82,6 @@ func (c *cluster) answer(me, _ sim.ID, message any) []play.Line {
 	}
 	return []play.Line{line}
 }
-
-const resent = "S1 went back and sent S%d the entries after index %d, although S%[1]d had confirmed its log up to index %[3]d."
 
 // garbled says how a message differs from a log that begins with an empty entry at index 0.
 func garbled(m AppendEntries, log []Entry) string {
@@ -137,19 +130,28 @@ func repair(s *play.Stage) *play.Problem {
 		s.Report(wrong.Blame(0, c.heardIn(behind)))
 	}
 	if s.Config.Seed%2 == 1 && c.no.Message != nil {
-		s.Run(5 * ms)
-		s.News()
-		s.Say(c.no.From, 0, c.no.Message)
-		s.Run(60 * ms)
-		refused := func(e sim.Event) bool { return e.Kind == sim.EventDeliver && e.Value == c.no.Message }
-		for _, e := range s.News() {
-			if m, ok := e.Value.(AppendEntries); ok && e.Peer == c.no.From && m.PrevIndex < last {
-				wrong := play.Wrong(e.At, "behind", resent, c.no.From+1, m.PrevIndex, last)
-				s.Report(wrong.Blame(0, backtrack.Last(s.Events(), refused).Step))
-			}
-		}
+		c.refuseLate()
 	}
 	return s.Problem
+}
+
+// refuseLate repeats a refusal after all logs are repaired. S1 may go back, but then it must
+// stop at the start of its log, even if a follower refuses many messages of an earlier term.
+func (c *cluster) refuseLate() {
+	c.Run(5 * ms)
+	c.News()
+	c.Say(c.no.From, 0, c.no.Message)
+	c.Run(60 * ms)
+	wentBack := slices.ContainsFunc(c.News(), func(e sim.Event) bool {
+		m, ok := e.Value.(AppendEntries)
+		return ok && e.Peer == c.no.From && m.PrevIndex < uint64(len(c.log))
+	})
+	if wentBack {
+		for range len(c.log) + 1 {
+			c.Say(c.no.From, 0, refusal(c.term, 0))
+		}
+		c.Run(60 * ms)
+	}
 }
 
 // commit has one follower confirm a command at once, and another one late. What the
@@ -183,6 +185,9 @@ func commit(s *play.Stage) *play.Problem {
 	s.Ask(p[0], Appended{c.term, true, first + 1})
 	s.Ask(p[0], Appended{c.term, true, first}) // this answer was slow
 	s.Ask(p[3], Appended{c.term, true, first + 1})
+	if len(applied(s)) < 2 { // S1 may wait for the reply to its next heartbeat
+		s.Ask(p[0], Appended{c.term, true, first + 1})
+	}
 	if len(applied(s)) < 2 {
 		wrong := play.Wrong(s.Now(), "forgotten", "S1 has not applied a command that S%d and S%d have confirmed, after an older reply from S%[1]d arrived late.", p[0]+1, p[3]+1)
 		s.Report(wrong.Blame(0, c.heardIn(p[0])))
@@ -197,7 +202,8 @@ func commit(s *play.Stage) *play.Problem {
 
 // improvise goes on from a leader whose whole log is committed. It gets commands, and
 // answers come late, twice or never. With elections, it loses and regains its office.
-// It may apply what a majority has, and must once two followers have sent the same reply.
+// It may apply what a majority has, and must once two followers have sent the same reply,
+// unless an older one has arrived in between.
 func (c *cluster) improvise(elections bool) {
 	committed, due := len(c.log), len(c.log)
 	confirmer := map[Appended]sim.ID{}
@@ -215,7 +221,9 @@ func (c *cluster) improvise(elections bool) {
 			c.Run(3 * ms)
 			if m := line.Message.(Appended); m.Success && m.Term == c.term {
 				c.match[line.From] = max(c.match[line.From], m.Index)
-				if other := confirmer[m]; other != 0 && other != line.From && int(m.Index) > due && c.log[m.Index-1].Term == c.term {
+				c.latest[line.From] = m.Index
+				other := confirmer[m]
+				if other != line.From && c.latest[other] >= m.Index && int(m.Index) > due && c.log[m.Index-1].Term == c.term {
 					due = int(m.Index)
 				}
 				confirmer[m] = line.From
