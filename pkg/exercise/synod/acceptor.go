@@ -49,11 +49,13 @@ func alsoHigh(script func(s *play.Stage, base uint64) *play.Problem) func(*play.
 	}
 }
 
-// expect is Stage.Expect for A1, which may also give one of the other answers. Silence is as
-// good as a Refuse.
+// expect is Stage.Expect for A1, which may also give one of the other answers. In place of a
+// Refuse, it may stay silent or leave out Promised.
 func expect(s *play.Stage, from sim.ID, message, want any, kind, reason string, others ...any) {
-	if _, refusal := want.(Refuse); refusal {
-		others = append(others, nil)
+	for _, answer := range append([]any{want}, others...) {
+		if m, ok := answer.(Refuse); ok {
+			others = append(others, nil, Refuse{N: m.N})
+		}
 	}
 	var got any
 	s.Expect(from, message, func(answer any) bool {
@@ -103,7 +105,7 @@ func promise(s *play.Stage, base uint64) *play.Problem {
 	expect(s, ben, Prepare{high - 1}, Refuse{high - 1, high}, "", reason)
 	expect(s, ann, Prepare{high + 4}, Promise{N: high + 4}, "", reason)
 	expect(s, ben, Prepare{high + 2}, Refuse{high + 2, high + 4}, "", fmt.Sprintf("it has promised %d", high+4))
-	expect(s, ann, Prepare{high + 4}, Promise{N: high + 4}, "repeated", "it has promised exactly that number, and no higher one", Refuse{high + 4, high + 4}, nil)
+	expect(s, ann, Prepare{high + 4}, Promise{N: high + 4}, "repeated", "it has promised exactly that number, and no higher one", Refuse{high + 4, high + 4})
 	return s.Problem
 }
 
@@ -130,7 +132,7 @@ func accept(s *play.Stage, base uint64) *play.Problem {
 	for range 2 { // the same value under a new number, and the network repeats it
 		expect(s, ann, Accept{w, "green"}, Accepted{w}, "", "it has promised exactly that number")
 	}
-	expect(s, ann, Prepare{w}, Promise{w, w, "green"}, "", fmt.Sprintf("it has accepted green again with number %d, and promised no higher number", w), Refuse{w, w}, nil)
+	expect(s, ann, Prepare{w}, Promise{w, w, "green"}, "", fmt.Sprintf("it has accepted green again with number %d, and promised no higher number", w), Refuse{w, w})
 	return s.Problem
 }
 
@@ -159,7 +161,7 @@ func memory(s *play.Stage, base uint64) *play.Problem {
 	}
 	s.Reboot(0)
 	if !said && !accepts { // it may have promised t, or nothing
-		expect(s, ben, Accept{t - 1, "blue"}, Refuse{t - 1, t}, "relapse", fmt.Sprintf("it has promised either %d or nothing", t), Accepted{t - 1}, Refuse{N: t - 1})
+		expect(s, ben, Accept{t - 1, "blue"}, Refuse{t - 1, t}, "relapse", fmt.Sprintf("it has promised either %d or nothing", t), Accepted{t - 1})
 		return s.Problem
 	}
 	expect(s, ben, Accept{t - 1, "blue"}, Refuse{t - 1, t}, "relapse", reason)
