@@ -2,6 +2,7 @@ package locking
 
 import (
 	"slices"
+	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -35,6 +36,13 @@ func (c *scene) Reacts(to string, due ...any) { c.Dialogue.Reacts(to, c.reaction
 func (c *scene) Ignores(what string, message any, from ...sim.ID) {
 	c.Tell(message, from...)
 	c.Reacts(what)
+}
+
+// reactsAs is Reacts for a description that varies from run to run. A failure gets a symptom that does not.
+func (c *scene) reactsAs(symptom, to string, due ...any) {
+	if c.Reacts(to, due...); c.Problem != nil {
+		c.Problem.Kind = strings.Replace(c.Problem.Kind, to+":", symptom+":", 1)
+	}
 }
 
 // recalls plays a test of the validator's memory. A failure is blamed on the step in which it last

@@ -100,17 +100,22 @@ func locks(s *play.Stage) *play.Problem {
 	round := c.first
 	c.lock(round)
 	c.begin(round + 1)
-	c.Ignores("a proposal that conflicts with its lock", Propose{Round: round + 1, Value: "grey"}, Proposer(round+1))
+	const conflict = "a proposal that conflicts with its lock"
+	c.offer(Propose{Round: round + 1, Value: "grey"})
+	c.reactsAs(conflict, fmt.Sprintf("a proposal without prevotes, since it had locked on pink in round %d", round))
 	if s.Config.Seed%2 == 0 {
 		c.Tell(Prevote{round + 1, "grey"}, c.Others...)
 		c.Reacts("three prevotes for a value other than its locked one", Precommit{round + 1, "grey"})
 	}
 	c.begin(round + 2)
 	if s.Config.Seed%2 == 0 {
-		c.Ignores("a proposal that conflicts with its lock, with older prevotes", Propose{round + 2, "pink", round, quorum(s.Rand, round, "pink")}, Proposer(round+2))
+		c.offer(Propose{round + 2, "pink", round, quorum(s.Rand, round, "pink")})
+		what := fmt.Sprintf("a proposal with prevotes from round %d, since it had locked on grey later, in round %d", round, round+1)
+		c.reactsAs(conflict+", with older prevotes", what)
 	} else {
 		c.offer(Propose{round + 2, "grey", round + 1, quorum(s.Rand, round+1, "grey")})
-		c.Reacts("a proposal that conflicts with its lock, with later prevotes", Prevote{round + 2, "grey"})
+		what := fmt.Sprintf("a proposal with prevotes from round %d, which are newer than its lock on pink from round %d", round+1, round)
+		c.reactsAs(conflict+", with later prevotes", what, Prevote{round + 2, "grey"})
 	}
 	round += 4
 	c.begin(round)
@@ -249,13 +254,14 @@ func remembers(s *play.Stage) *play.Problem {
 // or not.
 func restart(s *play.Stage, locks bool, effects int) {
 	c := newScene(s)
-	round, next := c.first, c.first
+	round, next, verb := c.first, c.first, "prevoted"
 	what, promise := "the proposal of a new value", any(Prevote{round, "pink"})
 	ask := func() { c.offer(Propose{Round: round, Value: "pink"}) }
 	if locks {
 		ask()
 		c.Reacts(what, promise)
 		what, promise, next = "prevotes from three validators", Precommit{round, "pink"}, round+1
+		verb = "locked on"
 		ask = func() { c.Tell(Prevote{round, "pink"}, c.Others[:2]...) }
 	}
 	bound := true
@@ -272,7 +278,8 @@ func restart(s *play.Stage, locks bool, effects int) {
 	c.begin(next)
 	c.offer(Propose{Round: next, Value: "grey"})
 	if bound {
-		c.recalls(func() { c.Reacts("a restart, since it had voted for pink before the crash") })
+		reason := fmt.Sprintf("a restart, since it had %s pink in round %d before the crash", verb, round)
+		c.recalls(func() { c.reactsAs("a restart, since it had voted for pink before the crash", reason) })
 	}
 	if bound && next > round {
 		c.recalls(func() {
