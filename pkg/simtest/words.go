@@ -74,6 +74,9 @@ func (n *narrator) tellOutages() {
 		if o.until > 0 {
 			length = fmt.Sprint("for ", round(o.until-o.At))
 		}
+		if o.thinned > 0 && o.thinned != o.until {
+			length += fmt.Sprint(", but some of these links work again from ", round(o.thinned))
+		}
 		switch o.Kind {
 		case sim.FaultCrash:
 			n.tellCrash(o)
