@@ -39,6 +39,8 @@ func (c Check) Replay(s Submission, r *check.Result) {
 	if failed := survey.find(r.Trace); failed >= 0 && !outcome.Passed && outcome.At == r.At {
 		spec.Cause = survey.blame(failed, outcome.Cause, r.Trace)
 		spec.Failure.Process = spec.Cause.Process
+		config := survey.trials[failed].World.Schedule()
+		spec.Config = sim.Config{Seed: config.Seed, Graph: config.Graph} // for the links that are drawn
 		for _, spec.MaxEvents = range keptEvents {
 			if data := survey.record(c, s, r.Seed, failed, spec); data == "" {
 				break

@@ -134,13 +134,13 @@ export class Header {
     }
   }
 
-  /** Returns a button for the latest crash of each process that has lost a write up to a frame. @param {number} until @returns {Choice[]} */
+  /** Returns a button for the latest crash of each process that has lost a write up to a frame's time. @param {number} until @returns {Choice[]} */
   losses(until) {
     const { player } = this,
       { frames } = player.run;
     const latest = new Map(
       frames.flatMap(({ p, effects }, i) =>
-        i <= until && effects?.some(({ kind }) => kind === "lost") ? [[p, i]] : [],
+        frames[i].t <= frames[until].t && effects?.some(({ kind }) => kind === "lost") ? [[p, i]] : [],
       ),
     );
     return [...latest].slice(-3).map(([p, i]) => ({
