@@ -68,6 +68,15 @@ func enumerate(items []string) string {
 	return strings.Join(items[:last], ", ") + " and " + items[last]
 }
 
+// remainder says how a cut ends that has been partly healed.
+func (n *narrator) remainder(o outage) string {
+	if o.until > 0 {
+		return fmt.Sprint(", until ", round(o.until))
+	}
+	name := func(link [2]sim.ID) string { return n.recorded.Name(link[0]) + "–" + n.recorded.Name(link[1]) }
+	return " (cut to the end: " + enumerate(convert.All(o.links, name)) + ")"
+}
+
 func (n *narrator) tellOutages() {
 	for _, o := range outages(n.recorded.Faults) {
 		length := "for the rest of the run"
@@ -75,7 +84,7 @@ func (n *narrator) tellOutages() {
 			length = fmt.Sprint("for ", round(o.until-o.At))
 		}
 		if o.thinned > 0 && o.thinned != o.until {
-			length += fmt.Sprint(", but some of these links work again from ", round(o.thinned))
+			length = fmt.Sprintf("for %v, and then only in part%s", round(o.thinned-o.At), n.remainder(o))
 		}
 		switch o.Kind {
 		case sim.FaultCrash:
