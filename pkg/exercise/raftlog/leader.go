@@ -146,11 +146,19 @@ func (c *cluster) refuseLate() {
 		m, ok := e.Value.(AppendEntries)
 		return ok && e.Peer == c.no.From && m.PrevIndex < uint64(len(c.log))
 	})
-	if wentBack {
+	if !wentBack {
+		return
+	}
+	follower := c.no.From
+	refuse := func() {
 		for range len(c.log) + 1 {
-			c.Say(c.no.From, 0, refusal(c.term, 0))
+			c.Say(follower, 0, refusal(c.term, 0))
 		}
 		c.Run(60 * ms)
+	}
+	if refuse(); !c.Failed() {
+		c.reelect(len(c.log)) // in the new term, the follower has confirmed nothing
+		refuse()
 	}
 }
 
