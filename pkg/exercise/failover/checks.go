@@ -28,7 +28,7 @@ var repertoire = play.Repertoire{
 		{Name: "failover", Points: 15, Play: inTurn(scripted(shorter), misdirected, scripted(takeover)), Expect: "A new primary returns no update that could still be lost, and all members adopt its log."},
 		{Name: "fencing", Points: 20, Play: inTurn(scripted(overtaken), some(scripted(fencing), replaced)), Expect: "A primary that has been replaced without knowing it causes no lost updates or stale answers."},
 		{Name: "power", Points: 10, Play: inTurn(scripted(alone), scripted(rewritten), scripted(power)), Expect: "Every update that was confirmed or shown to a client survives a power failure, whatever the servers were doing."},
-		{Name: "repeat", Points: 10, Play: inTurn(withRepeats(repeat), scripted(unconfirmed), scripted(rewritten), stormy, large("long log", longLog)), Expect: "A retried update is answered again, but appears in the log only once. All guarantees hold under random view changes, crashes and network faults."},
+		{Name: "repeat", Points: 10, Play: inTurn(withRepeats(repeat), carriedOver, scripted(rewritten), stormy, large("long log", longLog)), Expect: "A retried update is answered again, but appears in the log only once. All guarantees hold under random view changes, crashes and network faults."},
 	},
 }
 

@@ -1,6 +1,7 @@
 package failover
 
 import (
+	"slices"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
@@ -191,16 +192,49 @@ func rewritten(p *script) {
 	p.query(530*ms, 1, soon)
 }
 
+// secondView is when unconfirmed announces view 2.
+const secondView = 40 * ms
+
 // unconfirmed repeats an update that no backup has, while acknowledgements of the
 // last view arrive.
 func unconfirmed(p *script) {
 	p.Config.Link.Latency = sim.Constant(ms)
 	p.delay(10*ms, 100*ms)
 	p.query(11*ms, 0, never)
-	p.view(40*ms, 2, 0, 1, 2)
+	p.view(secondView, 2, 0, 1, 2)
 	p.pause(45*ms, 200*ms, 1, 2)
 	p.again(60*ms, 0, p.update(50*ms, 0, soon), soon)
 	p.forbid(50*ms, 200*ms, "repeat", "in view 2 no backup has acknowledged anything")
+}
+
+// carriedOver performs unconfirmed. A primary may still answer the query of view 1 in view 2. But
+// then no dropped request reveals that it adopts a view twice, so it also gets duplicateView.
+func carriedOver(s *play.Stage) *play.Problem {
+	return inTurn(scripted(unconfirmed), func(s *play.Stage) *play.Problem {
+		carried := slices.ContainsFunc(s.Outputs(), func(out sim.Out) bool {
+			_, ok := out.Value.(Result)
+			return ok && out.At > secondView
+		})
+		if carried && scripted(duplicateView)(s) != nil && s.Problem.Kind == "lost" {
+			s.Problem.Kind = "duplicate view"
+			s.Problem.Blame(0, backtrack.Received[View](s.Events(), 0))
+		}
+		return s.Problem
+	})(s)
+}
+
+// duplicateView announces view 1 again while acknowledgements are in flight. They say nothing
+// about the next update, which reaches no backup.
+func duplicateView(p *script) {
+	p.Config.Link.Latency = sim.Constant(ms)
+	p.query(10*ms, 0, never)
+	p.delay(30*ms, 100*ms)
+	p.query(31*ms, 0, never)
+	p.AddFaults(sim.OneWay(55*ms, sim.Group{0}, sim.Group{1, 2}))
+	p.view(60*ms, 1, 0, 1, 2)
+	p.update(70*ms, 0, never)
+	p.view(200*ms, 2, 1)
+	p.query(210*ms, 1, soon)
 }
 
 // alone crashes a primary without backups in the middle of an update.
