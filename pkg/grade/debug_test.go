@@ -61,7 +61,7 @@ func firstFailure(t *testing.T, r Report) Check {
 func TestALostWriteIsNamedWithItsLine(t *testing.T) {
 	sample.Slow(t)
 	failed := firstFailure(t, debugFinality(t, "\tenv.Disk().Sync()\n", ""))
-	if !regexp.MustCompile(`When n\d crashed at \S+, it lost .*"cast" that w\w+ not yet synced\.$`).MatchString(failed.Happened) {
+	if !regexp.MustCompile(`When V\d crashed at \S+, it lost .*"cast" that w\w+ not yet synced\.$`).MatchString(failed.Happened) {
 		t.Errorf("the card says: %s", failed.Happened)
 	}
 	var output struct{ Recording cluster.Recording }
