@@ -95,6 +95,7 @@ func TestSwitched(t *testing.T) {
 	signature := types.NewSignatureType(nil, nil, nil, types.NewTuple(types.NewParam(0, mutants, "", types.Typ[types.Int])), types.NewTuple(types.NewParam(0, mutants, "", types.Typ[types.Bool])), false)
 	mutants.Scope().Insert(types.NewFunc(0, mutants, "Is", signature))
 	mutants.MarkComplete()
+	r.Lacks["unused"] = "example.com/unused" // of a change that was dropped
 	text := switched(r, 7)
 	if n := strings.Count(string(text), ".Is("); n != len(r.Changes) {
 		t.Errorf("%d switches for %d changes", n, len(r.Changes))

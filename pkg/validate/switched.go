@@ -17,7 +17,10 @@ func switched(r *mutation.Program, first int) []byte {
 	var b strings.Builder
 	fmt.Fprintf(&b, "package main; import faultlineMutant %q", mutantPackage)
 	for _, name := range slices.Sorted(maps.Keys(r.Lacks)) {
-		fmt.Fprintf(&b, "; import %s %q", name, r.Lacks[name])
+		// The change that needed a package may have been dropped.
+		if slices.ContainsFunc(r.Changes, func(c mutation.Change) bool { return strings.Contains(c.Kind, name+".") }) {
+			fmt.Fprintf(&b, "; import %s %q", name, r.Lacks[name])
+		}
 	}
 	_, rest, _ := strings.Cut(r.Wrapped(r.Switches("faultlineMutant.Is", first)), "package main")
 	b.WriteString(rest)
