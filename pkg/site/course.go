@@ -76,7 +76,7 @@ func writeLessons(h jupyter.Home, dir string, list *handout.List) error {
 		}
 	}
 	for path, data := range list.Pictures {
-		if err := write(filepath.Join(dir, path), data); err != nil {
+		if err := write(filepath.Join(dir, path), forLite(path, data)); err != nil {
 			return err
 		}
 	}
