@@ -3,6 +3,7 @@
 // The IDs of the cells say what they are; docs/teach/site.md lists them.
 
 import { button, html, set, setText } from "../../dom.js";
+import { returnToPlace } from "./place.js";
 import { store, storedUnder } from "./progress.js";
 
 const ruleLabel = /^Bob['’]s rule:\s*/;
@@ -143,8 +144,6 @@ export const followStory = (shown) => {
     offerToResume();
     addEventListener("faultline-progress", update);
     addEventListener("scroll", updateCard);
-    // The scenes and the texts that have appeared have moved the target of a link.
-    const [visit] = /** @type {PerformanceNavigationTiming[]} */ (performance.getEntriesByType("navigation"));
-    if (visit?.type === "navigate") document.querySelector(":target")?.scrollIntoView();
+    returnToPlace();
   });
 };
