@@ -11,7 +11,8 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/pipeline"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -27,7 +28,7 @@ func (o office) byHand(f gradeFlags, courseTable, submissions string) (points []
 		}
 	}
 	h, plan, paths := jupyter.Home{Root: o.dir}, coursefile.Course{ByHand: coursefile.Value{Text: courseTable}}, []string{o.path(submissions)}
-	book, err := gradebook.New(gradebook.Options{Class: grade.Class{Exercises: gradable}, Course: plan, WholeClass: true})
+	run, err := pipeline.Open(pipeline.Request{Exercises: gradable, Course: plan, WholeClass: true})
 	must(err)
 	var reports []grade.Report
 	for _, name := range []string{"a", "b", "c"} {
@@ -35,17 +36,16 @@ func (o office) byHand(f gradeFlags, courseTable, submissions string) (points []
 		from.Origin.Student = name
 		reports = append(reports, grade.Report{Submission: name, Student: name, Exercise: "04b-lamport-clock", Score: 14, MaxScore: 20, From: from})
 	}
-	must(book.Read(reports))
+	must(run.Read(reports))
 	var out bytes.Buffer
 	f.table = true
 	files, err := f.readByHand(h, plan, paths, &out)
 	must(err)
-	marks, err := mergeByHand(files, book, book.Reports(nil), &out)
-	must(err)
-	reports = book.Reports(asRules(marks))
-	f.warnOfOtherTables(&out, h, files, marks, book, reports)
+	must(run.GiveByHand(files))
+	fmt.Fprint(&out, run.Notices)
+	f.warnOfOtherTables(&out, h, files, run)
 	must(f.rememberByHand(h, plan, files, paths))
-	for _, r := range reports {
+	for _, r := range run.Reports {
 		points = append(points, fmt.Sprint(r.Points()))
 	}
 	return points, out.String()
@@ -76,7 +76,7 @@ func TestTablesByHandAddUp(t *testing.T) {
 // TestTablesOfEarlierReleasesAreRemembered also moves the submissions.
 func TestTablesOfEarlierReleasesAreRemembered(t *testing.T) {
 	o := tablesByHand(t)
-	o.write(".faultline/by-hand.json", fmt.Sprintf("{%q: [%q]}", absolute(o.path("in")), absolute(o.path("oral.csv"))))
+	o.write(".faultline/by-hand.json", fmt.Sprintf("{%q: [%q]}", folder.Absolute(o.path("in")), folder.Absolute(o.path("oral.csv"))))
 	points, _ := o.byHand(gradeFlags{}, "", "in")
 	o.has(strings.Join(points, " "), "14 17 14")
 	if err := os.Rename(o.path("in"), o.path("all")); err != nil {

@@ -82,7 +82,7 @@ func runClass(cmd *cobra.Command, dir folder.Folder, plan string) error {
 // grades could be handed out or published.
 func liesInClone(h jupyter.Home, dir folder.Folder) (bool, error) {
 	path, _ := filepath.Abs(dir.Path()) // findHome has reported a missing working directory
-	inside, err := filepath.Rel(absolute(h.Root), absolute(filepath.Join(absolute(filepath.Dir(path)), filepath.Base(path))))
+	inside, err := filepath.Rel(folder.Absolute(h.Root), folder.Absolute(filepath.Join(folder.Absolute(filepath.Dir(path)), filepath.Base(path))))
 	if err != nil || !filepath.IsLocal(inside) {
 		return false, nil
 	}

@@ -22,6 +22,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/jupyter"
@@ -46,9 +47,7 @@ func (f releaseFlags) handOut(cmd *cobra.Command, h jupyter.Home, here progress)
 	if err != nil {
 		return err
 	}
-	for _, line := range result.Notes {
-		fmt.Fprintln(cmd.ErrOrStderr(), line)
-	}
+	fmt.Fprint(cmd.ErrOrStderr(), result.Notices)
 	switch out := cmd.OutOrStdout(); {
 	case result.Created:
 		fmt.Fprintf(out, "%s is ready for a class: notebooks, exercises, packages and a README, without solutions or tests\n", f.students)
@@ -66,11 +65,9 @@ func (f releaseFlags) handOut(cmd *cobra.Command, h jupyter.Home, here progress)
 // handOutResult says what has happened to a class's folder.
 type handOutResult struct {
 	Created, Updated bool
-	// LeftOut are the names of the exercises that the class should get, but that are unfinished.
-	LeftOut []string
-	// Notes are sentences on each exercise and file that was left out or not updated.
-	Notes []string
-	// Withheld are those of the Notes that are about files which the class does not get.
+	// Notices are about each exercise and file that was left out or not updated.
+	Notices grading.Notices
+	// Withheld are those of the Notices that are about files which the class does not get.
 	Withheld []string
 }
 
@@ -119,8 +116,8 @@ func (c classFolder) write(ctx context.Context, dir string) (result handOutResul
 	result.Updated = len(taken.Changed) > 0
 	altered, err := handout.Altered(dir)
 	if altered != nil {
-		result.Notes = append(result.Notes, fmt.Sprintf("these files were added or changed in %s, and are kept; move them away and run this again before you hand the folder out: %s",
-			dir, sandbox.Shown(strings.Join(altered, ", "))))
+		result.Notices.Note("these files were added or changed in %s, and are kept; move them away and run this again before you hand the folder out: %s",
+			dir, sandbox.Shown(strings.Join(altered, ", ")))
 	}
 	return result, err
 }
@@ -140,20 +137,21 @@ func (c classFolder) build(ctx context.Context, dir string) (result handOutResul
 			return result, err
 		case reason != "":
 			if unfinished = append(unfinished, e); isChosen {
-				result.LeftOut = append(result.LeftOut, e.Name)
-				result.Notes = append(result.Notes, fmt.Sprintf("%s is left out of the hand-out, because it is unfinished: %s", e.Name, reason))
+				result.Notices.Decide("%s is left out of the hand-out, because it is unfinished: %s", e.Name, reason)
 			}
 		case isChosen:
 			files = append(files, release.File{Path: filepath.Join(release.ExerciseDir, e.Name+release.NotebookFile), Data: data})
 		}
 	}
 	if len(files) == 0 {
-		return result, fmt.Errorf("there is no finished exercise to hand out. %s", strings.Join(result.Notes, ". "))
+		return result, fmt.Errorf("there is no finished exercise to hand out. %s", strings.TrimSpace(result.Notices.String()))
 	}
 	if result.Withheld, err = c.withheld(files); err != nil {
 		return result, err
 	}
-	result.Notes = append(result.Notes, result.Withheld...)
+	for _, line := range result.Withheld {
+		result.Notices.Note("%s", line)
+	}
 	if err := release.Students(ctx, c.root, dir, files); err != nil {
 		return result, err
 	}

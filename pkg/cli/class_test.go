@@ -5,6 +5,7 @@ package cli
 import (
 	"archive/zip"
 	"bytes"
+	"cmp"
 	"errors"
 	"io"
 	"io/fs"
@@ -14,12 +15,10 @@ import (
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise/version"
 	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/grade/feedback"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/pipeline"
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -98,17 +97,17 @@ func TestCommandsThatNeedAClone(t *testing.T) {
 		o.has(said, "needs a clone", "git clone https://")
 	}
 	o.write("exercises/.original/04b-lamport-clock.ipynb", o.read(o.path("exercises/04b-lamport-clock.ipynb")))
-	class := feedback.Class{Exercises: course.Exercises, Reports: []grade.Report{{Student: "a", Exercise: "04b-lamport-clock"}}}
-	var said bytes.Buffer
-	if err := addKnownCode(&class, o.dir, &said); err != nil {
-		t.Fatal(err)
-	}
-	pages, err := class.Pages()
+	run, err := pipeline.Open(pipeline.Request{Exercises: gradable})
 	if err != nil {
 		t.Fatal(err)
 	}
+	run.Reports = []grade.Report{{Student: "a", Exercise: "04b-lamport-clock"}}
+	var said bytes.Buffer
+	if err := cmp.Or(openPages("pages"), writePages(t.Context(), &said, "pages", "by-hand.csv", run)); err != nil {
+		t.Fatal(err)
+	}
 	o.has(said.String(), "could not be compared with Faultline's public solutions", "git clone https://")
-	o.has(string(pages[0].Data), "could not be compared with Faultline's solutions")
+	o.has(o.read("pages/class.html"), "could not be compared with Faultline's solutions")
 	t.Chdir(t.TempDir())
 	_, message := o.run(2, "release")
 	o.has(message, "git clone https://")
@@ -128,14 +127,14 @@ func TestRightVersionsAreCompared(t *testing.T) {
 		t.Fatal(err)
 	}
 	reports := []grade.Report{{Student: "a", Exercise: "04b-lamport-clock", From: grade.Submission{Student: "a", Path: o.path("04b.ipynb")}}}
-	book, err := gradebook.New(gradebook.Options{Class: grade.Class{Exercises: gradable}})
+	run, err := pipeline.Open(pipeline.Request{Exercises: gradable})
 	if err == nil {
-		err = book.Read(reports)
+		err = cmp.Or(run.Read(reports), run.GiveByHand(nil))
 	}
 	if err != nil {
 		t.Fatal(err)
 	}
-	if err := errors.Join(openPages(o.dir), writePages(t.Context(), io.Discard, o.dir, o.path("by-hand.csv"), nil, book)); err != nil {
+	if err := errors.Join(openPages(o.dir), writePages(t.Context(), io.Discard, o.dir, o.path("by-hand.csv"), run)); err != nil {
 		t.Fatal(err)
 	}
 	o.has(o.read(o.path("class.html")), "100 %: a and the published version right-from-the-text")
@@ -144,7 +143,8 @@ func TestRightVersionsAreCompared(t *testing.T) {
 // TestGradingLibrariesStayOutOfCells allows them only in packages for grading a class.
 func TestGradingLibrariesStayOutOfCells(t *testing.T) {
 	allowed := []string{"pkg/internal/classroom/table", "pkg/internal/classroom/coursefile", "pkg/internal/classroom/gradebook",
-		"pkg/internal/classroom/folder", "pkg/grade/class", "pkg/grade/feedback", "pkg/cli"}
+		"pkg/internal/classroom/folder", "pkg/internal/classroom/pipeline", "pkg/internal/classroom/people",
+		"pkg/grade/class", "pkg/grade/feedback", "pkg/cli"}
 	for importer, imports := range importsOf(t) {
 		for _, path := range imports {
 			restricted := strings.Contains(path, "yaml") || strings.Contains(path, "excelize") || slices.Contains(allowed[:4], within(path))

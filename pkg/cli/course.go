@@ -14,7 +14,9 @@ import (
 
 	"github.com/spf13/cobra"
 
+	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/convert"
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/jupyter"
@@ -150,3 +152,9 @@ func chosenExercises(only []string, c coursefile.Course) []string {
 
 // errEmptySecret is returned for --secret without a word, as from an unset shell variable.
 var errEmptySecret = errors.New("--secret is empty: give a word that students cannot guess")
+
+// gradableIn returns the exercises with the course file's points, or else with this folder's.
+func gradableIn(h jupyter.Home, c coursefile.Course) ([]*exercise.Exercise, error) {
+	here, err := withOtherPoints(h, c.Points())
+	return convert.All(gradable, here.worth), err
+}

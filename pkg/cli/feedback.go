@@ -13,18 +13,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/course"
-	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/exercise/release"
-	"github.com/faultline-go/faultline/pkg/exercise/version"
-	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/feedback"
-	"github.com/faultline-go/faultline/pkg/grade/similar"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
-	"github.com/faultline-go/faultline/pkg/internal/layout"
-	"github.com/faultline-go/faultline/pkg/internal/quiz"
-	"github.com/faultline-go/faultline/pkg/jupyter"
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/pipeline"
 )
 
 // openPages finds out before anything is graded whether pages can be written to the folder.
@@ -40,24 +30,21 @@ func openPages(dir string) error {
 
 // writePages writes the pages for the students and the class.
 // It creates the table of points by hand at marksPath, unless there is one.
-func writePages(ctx context.Context, out io.Writer, dir, marksPath string, marks feedback.Marks, book *gradebook.Book) error {
+func writePages(ctx context.Context, out io.Writer, dir, marksPath string, run *pipeline.Run) error {
 	root, err := findClone(ctx, out)
 	if err != nil {
 		return err
 	}
-	class := feedback.Class{Exercises: book.Class.Exercises, Reports: book.Reports(asRules(marks)), Marks: marks, MarksPath: marksPath}
-	if err := addKnownCode(&class, root, out); err != nil {
-		return err
-	}
-	files, err := class.Pages()
+	pages, err := run.Pages(root, marksPath)
 	if err != nil {
 		return err
 	}
-	archives, err := moodleArchives(marks, book.ForFolders(asRules(marks)))
-	if err != nil {
-		return err
+	if pages.Uncompared != nil {
+		fmt.Fprintf(out, "the submissions of %s could not be compared with Faultline's public solutions, which only a clone has: %s\n",
+			strings.Join(pages.Uncompared, ", "), howToClone(root))
 	}
-	for _, f := range append(files, archives...) {
+	files := slices.Concat(pages.Files, pages.Archives)
+	for _, f := range files {
 		write := func(w io.Writer) error {
 			_, err := w.Write(f.Data)
 			return err
@@ -67,28 +54,19 @@ func writePages(ctx context.Context, out io.Writer, dir, marksPath string, marks
 		}
 	}
 	if filepath.Ext(marksPath) != ".xlsx" {
-		if err := writeOnce(marksPath, class.Table()); err != nil {
+		if err := writeOnce(marksPath, pages.Table); err != nil {
 			return err
 		}
 	}
 	fmt.Fprintf(out, "feedback: %s is for you, %s has a page for each student\n",
 		filepath.Join(dir, feedback.ClassPage), filepath.Join(dir, feedback.Students))
-	for _, f := range archives {
+	for _, f := range pages.Archives {
 		fmt.Fprintf(out, "feedback: give %s to Moodle with \"Upload multiple feedback files in a zip\"\n", filepath.Join(dir, f.Path))
 	}
-	if stale := stalePages(dir, append(files, archives...)); stale != nil {
+	if stale := stalePages(dir, files); stale != nil {
 		fmt.Fprintf(out, "feedback: this run did not write these files, which may show outdated grades or the quiz's key; remove them before you hand out the pages: %s\n", strings.Join(stale, ", "))
 	}
 	return nil
-}
-
-// moodleArchives returns the zips with which Moodle delivers the students' pages.
-func moodleArchives(marks feedback.Marks, reports []grade.Report) ([]feedback.File, error) {
-	comments := slices.Clone(marks)
-	for i := range comments {
-		comments[i].Points = nil // the reports already have them
-	}
-	return feedback.MoodleArchives(gradable, reports, comments)
 }
 
 // stalePages returns the students' pages and Moodle's archives in a folder that are not among
@@ -103,67 +81,6 @@ func stalePages(dir string, current []feedback.File) (stale []string) {
 		}
 	}
 	return stale
-}
-
-// addKnownCode adds the code that students got, and the code that anybody can find in
-// Faultline's repository, for each exercise that was graded.
-func addKnownCode(class *feedback.Class, root string, out io.Writer) error {
-	class.HandedOut, class.Published = map[string][]similar.Cell{}, map[string][]similar.Work{}
-	var uncompared []string
-	for _, e := range course.Exercises {
-		if quiz.Is(e) || !slices.ContainsFunc(class.Reports, func(r grade.Report) bool { return r.Exercise == e.Name }) {
-			continue
-		}
-		data, err := release.Original(root, e)
-		if err != nil {
-			return err
-		}
-		n, err := notebook.Parse(data)
-		if err != nil {
-			return err
-		}
-		class.HandedOut[e.Name] = grade.Code(n)
-		if class.Published[e.Name], err = publishedCode(root, e); err != nil {
-			return err
-		}
-		if class.Published[e.Name] == nil {
-			uncompared = append(uncompared, e.Name)
-		}
-	}
-	if uncompared != nil {
-		fmt.Fprintf(out, "the submissions of %s could not be compared with Faultline's public solutions, which only a clone has: %s\n",
-			strings.Join(uncompared, ", "), howToClone(root))
-	}
-	return nil
-}
-
-// publishedCode returns an exercise's solution and its other right versions. It returns
-// nil if root does not have the solution.
-func publishedCode(root string, e *exercise.Exercise) ([]similar.Work, error) {
-	path := filepath.Join(root, release.Solutions, e.Name+release.NotebookFile)
-	if _, err := os.Stat(path); err != nil {
-		return nil, nil
-	}
-	n, err := notebook.Read(path)
-	if err != nil {
-		return nil, err
-	}
-	source, err := grade.Extract(n, e)
-	if err != nil {
-		return nil, fmt.Errorf("%s: %w", path, err)
-	}
-	versions, err := version.Read(filepath.Join(root, filepath.FromSlash(strings.TrimPrefix(e.Package, jupyter.Module)), layout.Versions))
-	if err != nil {
-		return nil, err
-	}
-	works := []similar.Work{{Student: "the published solution", Cells: grade.Code(n)}}
-	for _, v := range versions {
-		// A version whose edits no longer fit the solution is reported by validate.
-		if code, err := v.Apply(version.Plain(source.Code)); err == nil && !v.Wrong() {
-			works = append(works, similar.Work{Student: "the published version " + v.Name, Cells: []similar.Cell{{Number: 1, Text: code}}})
-		}
-	}
-	return works, nil
 }
 
 // writeOnce leaves a file that is there as it is.

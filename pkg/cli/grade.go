@@ -11,14 +11,18 @@ import (
 	"math"
 	"os"
 	"path/filepath"
+	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/pipeline"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/nb"
 	"github.com/faultline-go/faultline/pkg/sandbox"
@@ -145,13 +149,12 @@ func (f gradeFlags) report(cmd *cobra.Command, paths []string) ([]grade.Report, 
 		return nil, err
 	}
 	f.secret = cmp.Or(f.secret, plan.Secret)
-	lists := rosters{}
-	book, err := f.book(cmd, h, plan, lists)
+	run, err := f.open(cmd, h, plan)
 	if err != nil {
 		return nil, err
 	}
 	if f.shard.given {
-		return nil, f.gradeShard(cmd, book, paths)
+		return nil, f.gradeShard(cmd, run, paths)
 	}
 	files, err := f.readByHand(h, plan, paths, stderr)
 	if err != nil {
@@ -162,82 +165,84 @@ func (f gradeFlags) report(cmd *cobra.Command, paths []string) ([]grade.Report, 
 			return nil, err
 		}
 	}
-	checked, err := f.check(cmd, h, book, paths)
-	if err != nil {
+	if err := f.check(cmd, h, run, paths); err != nil {
 		return nil, err
 	}
-	marks, err := mergeByHand(files, book, checked, stderr)
-	if err != nil {
+	if err := run.GiveByHand(files); err != nil {
 		return nil, err
 	}
-	reports := book.Reports(asRules(marks))
+	reports := run.Reports
 	if f.gradescope != "" {
 		if reports, err = bestCopy(reports); err != nil {
 			return nil, err
 		}
 	}
 	if f.feedback != "" {
-		if err := writePages(ctx, stderr, f.feedback, f.handPath(plan), marks, book); err != nil {
+		if err := writePages(ctx, stderr, f.feedback, f.handPath(plan), run); err != nil {
 			return reports, err
 		}
 	}
-	f.warnOfOtherTables(stderr, h, files, marks, book, reports)
+	f.warnOfOtherTables(stderr, h, files, run)
 	if err := f.rememberByHand(h, plan, files, paths); err != nil {
 		return reports, err
 	}
-	if err := f.write(cmd.OutOrStdout(), book.Class, reports); err != nil {
+	if err := f.write(cmd.OutOrStdout(), run.Book.Class, reports); err != nil {
 		return reports, fmt.Errorf("the grades cannot be written: %w", err)
 	}
-	lists.warn(stderr)
-	for _, change := range changesByHand(marks, checked, reports) {
-		fmt.Fprintln(stderr, change.text)
-	}
-	if err := f.summarize(stderr, book, reports); err != nil {
-		return reports, err
-	}
-	return reports, gradeVerdict(reports)
+	fmt.Fprint(stderr, slices.Concat(run.ListNotices(), run.Notices, run.Book.Notices, run.Book.Uncollected(nil)))
+	return reports, cmp.Or(f.summarize(stderr, run.Book, reports), gradeVerdict(reports))
 }
 
-// check grades the submissions at the paths, and returns the reports before any points by hand.
-func (f gradeFlags) check(cmd *cobra.Command, h jupyter.Home, book *gradebook.Book, paths []string) ([]grade.Report, error) {
-	ctx := cmd.Context()
-	submissions, err := f.collect(ctx, book.Class, paths)
-	if err != nil {
+// open starts the run that the flags and the course file describe.
+func (f gradeFlags) open(cmd *cobra.Command, h jupyter.Home, plan coursefile.Course) (_ *pipeline.Run, err error) {
+	q := pipeline.Request{Course: plan, Roster: f.roster, Deadlines: f.deadlines, Table: f.table, OneStudent: f.gradescope != "", Now: time.Now()}
+	q.WholeClass = f.table || f.feedback != "" || f.roster != "" || f.csv && plan.Path != ""
+	q.Only = strings.FieldsFunc(f.exercise, func(r rune) bool { return r == ',' || r == ' ' })
+	if cmd.Flags().Changed("file-times") {
+		q.FileTimes = &f.fileTimes
+	}
+	if cmd.Flags().Changed("late-penalty") {
+		q.Percent = &f.latePenalty
+	}
+	if q.Exercises, err = gradableIn(h, plan); err != nil {
 		return nil, err
+	}
+	return pipeline.Open(q)
+}
+
+// check judges the submissions at the paths, and gives the verdicts to the run.
+func (f gradeFlags) check(cmd *cobra.Command, h jupyter.Home, run *pipeline.Run, paths []string) error {
+	submissions, err := run.Collect(cmd.Context(), paths)
+	if err != nil {
+		return err
 	}
 	if err := openPages(f.feedback); err != nil {
-		return nil, err
+		return err
 	}
-	var reports []grade.Report
-	if submissions = book.Revisions(ctx, submissions); len(f.merge) > 0 {
-		reports, err = f.mergeVerdicts(cmd, book, submissions)
+	var verdicts []grade.Report
+	if len(f.merge) > 0 {
+		verdicts, err = f.mergeVerdicts(cmd, run, submissions)
 	} else {
-		reports, err = f.judge(ctx, cmd.ErrOrStderr(), book.Class.Exercises, submissions, func(*grade.Grader) {})
+		shown := f.inNotebook(len(submissions))
+		box := pipeline.Sandbox{Secret: f.secret, Seed: f.seed, Draw: f.feedback != "" || shown, Debug: f.feedback == "" && shown}
+		verdicts, err = judgeIn(box, cmd.ErrOrStderr())(cmd.Context(), run.Book.Class.Exercises, submissions)
+	}
+	if err == nil && f.seed == 0 { // replaying one seed does not count as grading
+		err = keepScores(h, verdicts)
 	}
 	if err != nil {
-		return nil, err
+		return err
 	}
-	if f.seed == 0 { // replaying one seed does not count as grading
-		if err := keepScores(h, reports); err != nil {
-			return nil, err
-		}
-	}
-	if err := book.Read(reports); err != nil {
-		return nil, err
-	}
-	return book.Reports(nil), nil
+	return run.Read(verdicts)
 }
 
 // summarize writes what the tables do not show.
 func (f gradeFlags) summarize(w io.Writer, book *gradebook.Book, reports []grade.Report) error {
-	for _, warning := range book.Warnings {
-		fmt.Fprintln(w, warning)
-	}
 	if len(reports) > 1 || f.forClass() {
 		noteAddedInGrades(w, book, reports)
 	}
 	if strangers := book.Class.Strangers(reports); len(strangers) > 0 {
-		fmt.Fprintf(w, "not in %s: %s\n", f.rosterName(book.Course), strings.Join(strangers, ", "))
+		fmt.Fprintf(w, "not in %s: %s\n", cmp.Or(f.roster, book.Course.Roster.Text), strings.Join(strangers, ", "))
 	}
 	if len(reports) > 1 || book.WholeClass || len(book.Class.Late.Deadlines) > 0 {
 		return grade.WriteSummary(w, reports)
@@ -245,42 +250,25 @@ func (f gradeFlags) summarize(w io.Writer, book *gradebook.Book, reports []grade
 	return nil
 }
 
-// judge grades submissions in the sandbox. Adjust may change the grader's settings first.
-func (f gradeFlags) judge(ctx context.Context, stderr io.Writer, exercises []*exercise.Exercise, submissions []grade.Submission, adjust func(*grade.Grader)) ([]grade.Report, error) {
-	root, err := findClone(ctx, stderr)
-	if err != nil {
-		return nil, err
-	}
-	exercises = neededFor(submissions, exercises)
-	if !grade.Ready(ctx, root, exercises) {
-		fmt.Fprintln(stderr, "Compiling the grader. This happens once and takes up to a minute.")
-	}
+// onTerminal gives a sandbox its sources, and shows its progress until done is called.
+func onTerminal(ctx context.Context, stderr io.Writer, box pipeline.Sandbox) (_ pipeline.Sandbox, done func(), err error) {
 	progress := newBar(stderr, "grading")
-	defer progress.clear()
-	judged := 0
-	show := func(done, total int) {
-		judged = done
-		progress.show(done, total)
-	}
-	show(0, len(submissions))
-	grader, err := grade.Open(ctx, root, exercises)
-	if err == nil {
-		grader.Seed, grader.Secret, grader.Done, grader.Remember = f.seed, f.secret, show, len(submissions) > 1
-		grader.Draw = f.feedback != "" || f.inNotebook(len(submissions))
-		grader.Debug = f.feedback == "" && f.inNotebook(len(submissions))
-		adjust(grader)
-		var reports []grade.Report
-		if reports, err = grader.Grade(ctx, submissions); err == nil {
-			return reports, nil
+	box.Progress = progress.show
+	box.Compiling = func() { fmt.Fprintln(stderr, "Compiling the grader. This happens once and takes up to a minute.") }
+	box.Root, err = findClone(ctx, stderr)
+	return box, progress.clear, err
+}
+
+// judgeIn returns a judge that shows its progress.
+func judgeIn(box pipeline.Sandbox, stderr io.Writer) pipeline.Judge {
+	return func(ctx context.Context, exercises []*exercise.Exercise, submissions []grade.Submission) ([]grade.Report, error) {
+		box, done, err := onTerminal(ctx, stderr, box)
+		defer done()
+		if err != nil {
+			return nil, err
 		}
+		return box.Judge(ctx, exercises, submissions)
 	}
-	if ctx.Err() != nil && judged > 0 && f.seed == 0 {
-		return nil, fmt.Errorf("grading was interrupted after %d of %d submissions: run the same command again to continue", judged, len(submissions))
-	}
-	if ctx.Err() != nil {
-		return nil, errors.New("grading was interrupted, and no grade was written")
-	}
-	return nil, err
 }
 
 // inNotebook says whether the reports, so many, are shown as a notebook's cells
@@ -346,16 +334,11 @@ func (f gradeFlags) diagrams(reports []grade.Report) int {
 // gradeVerdict is the exit: full marks on all, a failed check, or our own
 // fault.
 func gradeVerdict(reports []grade.Report) error {
-	var failed error
-	for _, r := range reports {
-		if r.Broken {
-			return fmt.Errorf("%s: %s", r.Submission, r.Error)
-		}
-		if !r.Full() {
-			failed = ErrFailed
-		}
+	err := pipeline.Broken(reports)
+	if err == nil && slices.ContainsFunc(reports, func(r grade.Report) bool { return !r.Full() }) {
+		return ErrFailed
 	}
-	return failed
+	return err
 }
 
 // newSandboxHelper is how this program starts itself for the parts of grading

@@ -3,7 +3,6 @@
 package cli
 
 import (
-	"context"
 	"fmt"
 	"io"
 	"slices"
@@ -13,17 +12,6 @@ import (
 
 func writeGradescope(path string, r grade.Report) error {
 	return writeFile(path, func(w io.Writer) error { return grade.WriteGradescope(w, r) })
-}
-
-// collect finds the submissions. For Gradescope, all of them are by one student.
-func (f gradeFlags) collect(ctx context.Context, c grade.Class, paths []string) ([]grade.Submission, error) {
-	list, err := c.Collect(ctx, paths)
-	if f.gradescope != "" {
-		for i := range list {
-			list[i].Student, list[i].Who = list[0].Student, list[0].Who
-		}
-	}
-	return list, err
 }
 
 // bestCopy returns the one report that Gradescope gets. Files that could not be graded

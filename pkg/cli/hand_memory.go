@@ -11,10 +11,10 @@ import (
 	"path/filepath"
 	"slices"
 
-	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/feedback"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/pipeline"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
 	"github.com/faultline-go/faultline/pkg/jupyter"
@@ -43,7 +43,9 @@ func (memory handMemory) usedFor(submissions []string) (files []string) {
 		return err == nil && filepath.IsLocal(rest)
 	}
 	for _, known := range slices.Sorted(maps.Keys(memory)) {
-		if slices.ContainsFunc(submissions, func(path string) bool { return within(known, absolute(path)) || within(absolute(path), known) }) {
+		if slices.ContainsFunc(submissions, func(path string) bool {
+			return within(known, folder.Absolute(path)) || within(folder.Absolute(path), known)
+		}) {
 			files = append(files, memory[known]...)
 		}
 	}
@@ -52,7 +54,7 @@ func (memory handMemory) usedFor(submissions []string) (files []string) {
 
 // rememberByHand records the files that this run has used. It forgets only the files that no
 // longer exist, because submissions may have moved.
-func (f gradeFlags) rememberByHand(h jupyter.Home, plan coursefile.Course, files []handFile, submissions []string) error {
+func (f gradeFlags) rememberByHand(h jupyter.Home, plan coursefile.Course, files []pipeline.HandFile, submissions []string) error {
 	if len(files) == 0 {
 		return nil
 	}
@@ -60,14 +62,14 @@ func (f gradeFlags) rememberByHand(h jupyter.Home, plan coursefile.Course, files
 	for _, file := range slices.Backward(files) {
 		var keys []string
 		switch {
-		case file.remembered:
-		case file.path == plan.ByHand.Text && f.byHand != file.path:
+		case file.Remembered:
+		case file.Path == plan.ByHand.Text && f.byHand != file.Path:
 			keys = []string{""}
 		default:
-			keys = convert.All(submissions, absolute)
+			keys = convert.All(submissions, folder.Absolute)
 		}
 		for _, key := range keys {
-			path := absolute(file.path)
+			path := folder.Absolute(file.Path)
 			memory[key] = slices.Insert(slices.DeleteFunc(memory[key], func(other string) bool { return other == path }), 0, path)
 		}
 	}
@@ -86,31 +88,18 @@ func (f gradeFlags) rememberByHand(h jupyter.Home, plan coursefile.Course, files
 
 // warnOfOtherTables names the remembered files that this run has not read, although they give
 // points for its grades. They are not used, because they may be those of another class.
-func (f gradeFlags) warnOfOtherTables(w io.Writer, h jupyter.Home, files []handFile, used feedback.Marks, book *gradebook.Book, reports []grade.Report) {
+func (f gradeFlags) warnOfOtherTables(w io.Writer, h jupyter.Home, files []pipeline.HandFile, run *pipeline.Run) {
 	if !f.forClass() || f.byHand == none || f.seed != 0 {
 		return
-	}
-	graded, given := map[[2]string]bool{}, asRules(used)
-	for _, r := range reports {
-		graded[[2]string{r.Student, r.Exercise}], graded[[2]string{r.Team, r.Exercise}] = true, true
 	}
 	paths := slices.Concat(slices.Collect(maps.Values(readHandMemory(h)))...)
 	slices.Sort(paths)
 	for _, path := range slices.Compact(paths) {
-		if slices.ContainsFunc(files, func(file handFile) bool { return absolute(file.path) == path }) {
+		if slices.ContainsFunc(files, func(file pipeline.HandFile) bool { return folder.Absolute(file.Path) == path }) {
 			continue
 		}
 		marks, _ := feedback.ReadMarks(path, gradable) // a run that uses the file reports its mistakes
-		for i := range marks {
-			marks[i].Student, _ = studentOf(marks[i], book)
-		}
-		fitting := 0
-		for _, m := range asRules(marks) {
-			if m.Name != "" && graded[[2]string{m.Name, m.Exercise}] && !slices.Contains(given, m) {
-				fitting++
-			}
-		}
-		if fitting > 0 {
+		if fitting := run.Omitted(marks); fitting > 0 {
 			fmt.Fprintf(w, "%[1]s is not used, although an earlier run used it and it has points by hand for %[2]s of this run: add --by-hand %[1]s if they should count, or else rename the file\n",
 				fromHere(path), grading.Count(fitting, "grade"))
 		}

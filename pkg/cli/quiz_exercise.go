@@ -9,7 +9,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
-	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -18,17 +17,6 @@ import (
 // gradable are the course's exercises and the graded quiz. The graded quiz has no notebook
 // in the course, so it is never listed or released.
 var gradable = slices.Insert(slices.Clone(course.Exercises), slices.Index(course.Exercises, quiz.Practice)+1, quiz.Graded)
-
-// neededFor returns only the quizzes if all submissions are quizzes, so that grading
-// them does not wait for the compiler. Otherwise it returns all exercises.
-func neededFor(submissions []grade.Submission, exercises []*exercise.Exercise) []*exercise.Exercise {
-	for _, s := range submissions {
-		if e, _ := grade.Identify(s.Path, exercises); !quiz.Is(e) || s.Revision != "" {
-			return exercises
-		}
-	}
-	return slices.DeleteFunc(slices.Clone(exercises), func(e *exercise.Exercise) bool { return !quiz.Is(e) })
-}
 
 // withoutQuiz leaves the quiz out. If no exercise remains, the error gives the reason.
 func withoutQuiz(list []*exercise.Exercise, reason string) ([]*exercise.Exercise, error) {

@@ -13,6 +13,7 @@ import (
 	"path/filepath"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/spf13/cobra"
 
@@ -24,6 +25,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/pipeline"
 	"github.com/faultline-go/faultline/pkg/internal/parallel"
 	"github.com/faultline-go/faultline/pkg/internal/quiz/own"
 	"github.com/faultline-go/faultline/pkg/jupyter"
@@ -141,9 +143,9 @@ func (f quizFlags) examinees(cmd *cobra.Command, h jupyter.Home, plan coursefile
 	if err != nil {
 		return nil, err
 	}
-	for _, warning := range book.Warnings {
-		if book.NeedsDecision(warning) {
-			fmt.Fprintln(stderr, warning)
+	for _, notice := range book.Notices {
+		if notice.Decision {
+			fmt.Fprintln(stderr, notice.Text)
 		}
 	}
 	for _, r := range book.Counted(e.Name) {
@@ -166,30 +168,32 @@ func (f quizFlags) examinees(cmd *cobra.Command, h jupyter.Home, plan coursefile
 
 // gradeAll grades the submissions as class or grade does. Verdicts that it has remembered are reused.
 func (f quizFlags) gradeAll(cmd *cobra.Command, h jupyter.Home, plan coursefile.Course, e *exercise.Exercise) (*gradebook.Book, error) {
+	ctx, judge := cmd.Context(), judgeIn(pipeline.Sandbox{Secret: f.secret}, cmd.ErrOrStderr())
 	if f.class != nil {
-		c := &classRun{cmd: cmd, home: h, dir: *f.class, plan: plan, lists: rosters{}}
-		for _, step := range []func() error{c.completePlan, c.openBook, c.judge} {
-			if err := step(); err != nil {
-				return nil, err
-			}
+		c, err := pipeline.OpenClass(*f.class, plan, gradable, time.Now())
+		if err != nil {
+			return nil, err
 		}
-		return c.book, nil
+		return c.Book, c.Judge(ctx, judgeIn(pipeline.Sandbox{Secret: plan.Secret, Draw: true}, cmd.ErrOrStderr()))
 	}
-	ctx, flags, lists := cmd.Context(), gradeFlags{roster: f.roster, secret: f.secret, exercise: e.Name}, rosters{}
-	book, err := flags.book(cmd, h, plan, lists)
+	exercises, err := gradableIn(h, plan)
 	if err != nil {
 		return nil, err
 	}
-	lists.warn(cmd.ErrOrStderr())
-	found, err := book.Class.Collect(ctx, f.submissions)
+	run, err := pipeline.Open(pipeline.Request{Course: plan, Exercises: exercises, Only: []string{e.Name}, Roster: f.roster, WholeClass: f.roster != "", Now: time.Now()})
 	if err != nil {
 		return nil, err
 	}
-	reports, err := flags.judge(ctx, cmd.ErrOrStderr(), book.Class.Exercises, book.Revisions(ctx, found), func(*grade.Grader) {})
+	fmt.Fprint(cmd.ErrOrStderr(), run.ListNotices())
+	found, err := run.Collect(ctx, f.submissions)
 	if err != nil {
 		return nil, err
 	}
-	return book, book.Read(reports)
+	verdicts, err := judge(ctx, exercises, found)
+	if err != nil {
+		return nil, err
+	}
+	return run.Book, run.Read(verdicts)
 }
 
 // ownExercise returns the exercise that --exercise names, or else the only one with a node that was handed in.
@@ -221,7 +225,7 @@ func writePapers(dir string, papers []own.Paper) error {
 	taken, err := map[string]bool{}, os.Mkdir(filepath.Join(dir, "students"), 0o755)
 	for _, p := range papers {
 		if err == nil && len(p.Questions) > 0 {
-			name := quizFolder(class.Student{ID: p.ID}, taken) + ".html"
+			name := pipeline.QuizFolder(class.Student{ID: p.ID}, taken) + ".html"
 			err = writeFile(filepath.Join(dir, "students", name), func(w io.Writer) error { return own.WritePage(w, p) })
 		}
 	}

@@ -327,6 +327,7 @@ func handedIn(found []finding) []Submission {
 			continue
 		default:
 			s.Problem = instead(others[s.Student])
+			s.Empty = !slices.ContainsFunc(others[s.Student], func(f finding) bool { return !f.empty })
 			delete(others, s.Student)
 		}
 		list = append(list, s)

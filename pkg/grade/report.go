@@ -7,6 +7,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/nb"
 	"github.com/faultline-go/faultline/pkg/sandbox"
@@ -45,6 +46,10 @@ type Report struct {
 	// Unknown says why the points that count are not known, and what the instructor can do
 	// about it. Score and Penalty are then not a grade.
 	Unknown string `json:"unknown,omitempty"`
+	// Lack is set if the points are unknown because a download is missing.
+	Lack grading.Lack `json:"-"`
+	// Stopped reports that a limit of time or memory has ended a check.
+	Stopped bool `json:"-"`
 
 	// Quiz has the questions and answers of a quiz that was graded, and is nil otherwise.
 	Quiz *quiz.Result `json:"-"`
@@ -90,7 +95,8 @@ func reportOf(e *exercise.Exercise, verdicts []sandbox.Verdict) Report {
 		if v.Passed {
 			r.Score += v.Points
 		}
-		if v.Stopped && r.Note == "" {
+		if v.Stopped && !r.Stopped {
+			r.Stopped = true
 			r.note("A limit of time or memory ended a check. If the machine was busy, grade this again.")
 		}
 		r.Checks = append(r.Checks, Check{

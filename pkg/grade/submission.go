@@ -38,6 +38,8 @@ type Submission struct {
 	Revision string
 	// Problem says why there is nothing to grade. Empty: there is.
 	Problem string
+	// Empty reports that the student has certainly handed in no work on the exercise.
+	Empty bool
 }
 
 // Read reads the notebook. Its outputs are left out: they count for nothing, and
@@ -210,6 +212,7 @@ func Of(e *exercise.Exercise, list []Submission, exercises []*exercise.Exercise)
 			s := c.others[0]
 			if s.Problem == "" {
 				s.Problem = fmt.Sprintf("nothing of %s was handed in, only %s", e.Name, filepath.Base(s.Name))
+				s.Empty = true
 			}
 			chosen = append(chosen, s)
 		}

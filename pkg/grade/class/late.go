@@ -77,7 +77,9 @@ func (l Late) Deadline(exercise string) time.Time {
 // Penalty is what is taken off for handing in at that time, of the most points
 // that one can have. The seconds of the deadline's minute do not count.
 func (l Late) Penalty(exercise string, at time.Time, most int) float64 {
-	return min(float64(DaysLate(l.Deadline(exercise), at))*l.Percent/100, 1) * float64(most)
+	e := grading.Exercise{Name: exercise, Points: float64(most), Deadline: l.Deadline(exercise)}
+	rules := grading.Rules{PercentPerDay: l.Percent, Exercises: []grading.Exercise{e}}
+	return rules.Index().Term("", exercise).Penalty(at)
 }
 
 // DaysLate returns the number of days that have begun after a deadline. It returns 0

@@ -10,7 +10,6 @@ import (
 	"cmp"
 	"html/template"
 	"path"
-	"regexp"
 	"slices"
 	"strings"
 
@@ -18,6 +17,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/class"
 	"github.com/faultline-go/faultline/pkg/grade/similar"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 	"github.com/faultline-go/faultline/pkg/web"
 )
 
@@ -138,7 +138,7 @@ func (c Class) students() []student {
 		}
 		short := withoutFolders(paths[r.Student])
 		r.Error, r.Note = short.Replace(strings.TrimLeft(strings.TrimPrefix(r.Error, r.Submission), ": ")), short.Replace(r.Note)
-		r.Note = exactScore.ReplaceAllString(r.Note, "")
+		r.Note = strings.Replace(r.Note, grading.ExactScore(float64(r.Score)+r.Fraction), "", 1) // a page shows the fraction
 		list[i].Works = append(list[i].Works, work{r, c.title(r), c.Marks.comment(r)})
 	}
 	for _, s := range list {
@@ -148,9 +148,6 @@ func (c Class) students() []student {
 	slices.SortStableFunc(list, func(a, b student) int { return strings.Compare(strings.ToLower(a.Name), strings.ToLower(b.Name)) })
 	return list
 }
-
-// exactScore matches a sentence for formats that have only whole points. A page shows the fraction.
-var exactScore = regexp.MustCompile(` The exact score is [0-9.]+\.`)
 
 // withoutFolders returns a replacer that shortens paths to the names of their files, because
 // the folders are the instructor's. It also removes the absolute folders around them.

@@ -2,7 +2,6 @@ package feedback
 
 import (
 	"encoding/csv"
-	"fmt"
 	"math"
 	"slices"
 	"strings"
@@ -97,7 +96,7 @@ func (m Marks) Apply(reports []grade.Report) []grade.Report {
 		score, note := result.Points.Least+r.Penalty, result.ByHand
 		r.Score, r.Fraction = split(score)
 		if r.Fraction != 0 {
-			note += fmt.Sprintf(" The exact score is %s.", class.Number(score))
+			note += grading.ExactScore(float64(r.Score) + r.Fraction)
 		}
 		r.ByHand, r.Unknown, r.Note = true, "", strings.TrimSpace(note+" "+r.Note)
 	}

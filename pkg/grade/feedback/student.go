@@ -4,7 +4,6 @@ import (
 	"cmp"
 	_ "embed"
 	"html/template"
-	"strings"
 
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
@@ -36,7 +35,7 @@ func (w work) Card() template.HTML {
 
 // OnlyByHand reports whether points were given by hand without any file, as for a quiz on paper.
 func (w work) OnlyByHand() bool {
-	return w.ByHand && w.Error != "" && (w.Submission == "" || strings.HasPrefix(w.Error, "nothing "))
+	return w.ByHand && w.Error != "" && (w.Submission == "" || w.From.Empty)
 }
 
 // place orders a page by the exercises' numbers. Questions on a student's own code follow their

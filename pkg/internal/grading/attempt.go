@@ -58,4 +58,5 @@ type When struct {
 	Source string
 	// Doubt is a clause that says why the time is not exact, and what would settle it.
 	Doubt string
+	Lack  Lack
 }

@@ -13,8 +13,15 @@ import (
 	"time"
 )
 
-// NoDownload is the reason for the unknown grades in an exercise that is Uncollected.
-const NoDownload = "no file of this exercise was found for anybody; add its download"
+// Lack names a missing download that makes many grades unknown. It is zero for any other cause.
+type Lack int
+
+const (
+	// NoDownload means that the exercise is Uncollected.
+	NoDownload Lack = iota + 1
+	// NoWorksheet means that work came through Moodle, and that its worksheet is missing.
+	NoWorksheet
+)
 
 // Range has the least and the most points that agree with the evidence.
 type Range struct{ Least, Most float64 }
@@ -32,6 +39,7 @@ type Grade struct {
 	// Unknown says why the points are not known, and what the instructor can do about it.
 	// It is empty if they are known.
 	Unknown string
+	Lack    Lack
 	// Pending reports that nothing was handed in, and that the exercise has not closed.
 	// Such a grade adds nothing to a sum, but is not written as 0.
 	Pending bool
@@ -51,8 +59,9 @@ type Result struct {
 	Lateness string
 	// ByHand explains points by hand. It is empty if there are none.
 	ByHand string
-	// Unknown is set as in a Grade.
+	// Unknown and Lack are set as in a Grade.
 	Unknown string
+	Lack    Lack
 }
 
 // Grades returns a grade for each student and exercise with an attempt, in the order of
@@ -114,9 +123,11 @@ func (c Course) grade(student string, e Exercise, attempts []Attempt, own, doubt
 		if g.Suspect = c.suspect(student, e, attempts, doubtful); g.Suspect >= 0 {
 			g.Pending, g.Results[0].Points.Most, g.Results[0].Unknown = false, e.Points, suspicion(attempts[g.Suspect])
 		} else if !g.Pending && e.Uncollected {
-			g.Results[0].Points.Most, g.Results[0].Unknown = e.Points, NoDownload
+			g.Results[0].Points.Most, g.Results[0].Unknown = e.Points, "no file of this exercise was found for anybody; add its download"
+			g.Results[0].Lack = NoDownload
 		} else if !g.Pending && e.UnknownExtensions != "" {
 			g.Results[0].Points.Most, g.Results[0].Unknown = e.Points, "nothing was handed in, but the student may have an extension: "+e.UnknownExtensions
+			g.Results[0].Lack = NoWorksheet
 		}
 	}
 	for i := range g.Results {
@@ -125,15 +136,15 @@ func (c Course) grade(student string, e Exercise, attempts []Attempt, own, doubt
 			g.Pending = false
 		}
 		if r.Points.Known() {
-			r.Unknown = ""
+			r.Unknown, r.Lack = "", 0
 		}
 		if r.Points.Most > g.Points.Most {
-			g.Unknown = r.Unknown
+			g.Unknown, g.Lack = r.Unknown, r.Lack
 		}
 		g.Points = Range{max(g.Points.Least, r.Points.Least), max(g.Points.Most, r.Points.Most)}
 	}
 	if g.Points.Known() {
-		g.Unknown = ""
+		g.Unknown, g.Lack = "", 0
 	}
 	return g
 }
@@ -163,6 +174,7 @@ func (c Course) judge(a Attempt, student string, e Exercise) Result {
 	}
 	r := Result{Points: Range{max(0, score.Least-charge.penalty.Most), max(0, score.Most-charge.penalty.Least)}, Penalty: charge.penalty.Most, Lateness: charge.reason}
 	if r.Unknown = a.Name + ": " + doubt; a.Problem == "" {
+		r.Lack = a.When.Lack
 		r.Unknown += fmt.Sprintf(" (it earns %s to %s points)", Number(r.Points.Least), Number(r.Points.Most))
 	}
 	return r
@@ -231,3 +243,6 @@ func (r *Result) GiveByHand(marks []Mark, judged bool) {
 	}
 	r.Points, r.Penalty, r.Lateness = exactly(max(0, change.Points)), 0, ""
 }
+
+// ExactScore returns the sentence that gives a score's fraction in formats with only whole points.
+func ExactScore(score float64) string { return " The exact score is " + Number(score) + "." }

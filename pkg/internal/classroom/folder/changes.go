@@ -128,9 +128,9 @@ func Unsettled(reports []grade.Report) (decisions []string) {
 		switch {
 		case r.Exercise == "":
 			cause = "no exercise: " + cmp.Or(r.Unknown, r.Error)
-		case strings.Contains(r.Unknown, gradebook.NoWorksheet):
+		case r.Lack == grading.NoWorksheet:
 			cause = Number(r.Exercise) + " is unknown: " + gradebook.NoWorksheet
-		case r.Unknown == grading.NoDownload:
+		case r.Lack == grading.NoDownload:
 			cause = Number(r.Exercise) + " is unknown: " + r.Unknown + ", or enter the points in by-hand.csv (0 for a student who was absent)"
 		case r.Unknown != "":
 			cause = Number(r.Exercise) + " is unknown: " + r.Unknown

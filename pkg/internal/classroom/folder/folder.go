@@ -92,3 +92,12 @@ func write(path string, data []byte) error {
 	}
 	return file.Commit(mode)
 }
+
+// Absolute returns a path without symbolic links, as far as it exists.
+func Absolute(path string) string {
+	path, _ = filepath.Abs(path) // it fails only without a working directory, which every command reports
+	if real, err := filepath.EvalSymlinks(path); err == nil {
+		return real
+	}
+	return path
+}

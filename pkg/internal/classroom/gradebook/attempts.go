@@ -26,8 +26,7 @@ const (
 
 // read turns a verdict into an attempt without a time.
 func (b *Book) read(r grade.Report, otherAssignment bool) work {
-	// The collector begins its description of a folder without any work with this word.
-	empty := strings.HasPrefix(r.Error, "nothing ")
+	empty := r.From.Empty
 	w := work{Attempt: grading.Attempt{Name: r.Submission, Exercise: r.Exercise, Empty: empty, OtherAssignment: otherAssignment, Score: float64(r.Score)}}
 	if r.Exercise == "" && len(b.kept) == 1 {
 		if r.Exercise, r.MaxScore = b.kept[0], b.most(b.kept[0]); empty {
@@ -43,7 +42,7 @@ func (b *Book) read(r grade.Report, otherAssignment bool) work {
 		w.Problem = reason + "; grade again"
 	case !r.Judged():
 		w.Problem = reason + "; ask the student for the file again, or remove it"
-	case strings.Contains(r.Note, "grade this again"):
+	case r.Stopped:
 		b.warn("%s: a limit of time or memory ended a check; if the machine was busy, grade again", r.Submission)
 	}
 	if r.Quiz != nil {

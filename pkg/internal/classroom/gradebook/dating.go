@@ -43,6 +43,7 @@ func (b *Book) dateWork() {
 			w.setRange(time.Time{}, b.Now, "it did not come through Moodle, so the worksheet's time is not its own; "+b.howToDate("set the file's time and use --file-times"))
 		case b.lacksWorksheet(*w):
 			w.setRange(time.Time{}, b.Now, NoWorksheet)
+			w.When.Lack = grading.NoWorksheet
 		case w.isFromMoodle() && w.rows != nil && !w.OtherAssignment && w.sheet.HasTimes():
 			w.setRange(time.Time{}, b.Now, "the worksheet lists no submission, so it seems older than the download; download the worksheet again")
 		}

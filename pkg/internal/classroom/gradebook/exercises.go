@@ -139,7 +139,9 @@ func (b *Book) Expect(exercise string) bool {
 		b.kept = append(slices.Clip(b.kept), exercise)
 		b.rules = b.stateRules()
 	}
-	b.notes = append(b.notes, uncollected(exercise))
+	if !slices.Contains(b.expected, exercise) {
+		b.expected = append(b.expected, exercise)
+	}
 	return b.WholeClass && slices.Contains(b.kept, exercise)
 }
 
@@ -153,28 +155,21 @@ func (b *Book) hasFile(exercise string) bool {
 	return slices.ContainsFunc(b.work, func(w work) bool { return w.Exercise == exercise && w.report.Submission != "" })
 }
 
-func (b *Book) warnOfUncollected() {
+// Uncollected returns a notice for each exercise that is due, but of which no file was found.
+// It leaves out those for which the shown reports say so, or give everybody points by hand.
+func (b *Book) Uncollected(shown []grade.Report) (notices grading.Notices) {
 	for _, exercise := range b.kept {
-		if b.mayAdd(exercise) && !b.hasFile(exercise) {
-			b.warn("%s", uncollected(exercise))
+		if !b.mayAdd(exercise) || b.hasFile(exercise) || grading.DaysLate(b.due(exercise), b.Now) == 0 {
+			continue
+		}
+		own := slices.DeleteFunc(slices.Clone(shown), func(r grade.Report) bool { return r.Exercise != exercise })
+		allByHand := len(own) > 0 && !slices.ContainsFunc(own, func(r grade.Report) bool { return !r.ByHand })
+		if !allByHand && !slices.ContainsFunc(own, func(r grade.Report) bool { return r.Lack == grading.NoDownload }) {
+			text := number(exercise) + " is due, but no file of it was found: add its download, unless it is graded by hand"
+			notices.Add(grading.Notice{Text: text, Decision: !slices.Contains(b.expected, exercise)})
 		}
 	}
-}
-
-func uncollected(exercise string) string {
-	return fmt.Sprintf("%s is due, but no file of it was found: add its download, unless it is graded by hand", number(exercise))
-}
-
-// IsRedundant reports whether one of the Warnings adds nothing to the reports. That no file of an
-// exercise was found is redundant if its unknown grades say so, or if everybody has points by hand.
-func (b *Book) IsRedundant(warning string, reports []grade.Report) bool {
-	i := slices.IndexFunc(b.kept, func(exercise string) bool { return warning == uncollected(exercise) })
-	if i < 0 {
-		return false
-	}
-	own := slices.DeleteFunc(slices.Clone(reports), func(r grade.Report) bool { return r.Exercise != b.kept[i] })
-	allByHand := len(own) > 0 && !slices.ContainsFunc(own, func(r grade.Report) bool { return !r.ByHand })
-	return allByHand || slices.ContainsFunc(own, func(r grade.Report) bool { return r.Unknown == grading.NoDownload })
+	return notices
 }
 
 // keepOnly removes the reports on other exercises, and says so. A student who has no
@@ -197,7 +192,7 @@ func (b *Book) keepOnly(exercises []string, reports []grade.Report) (kept []grad
 			untouched = append(untouched, r.Exercise)
 		}
 		if !has[r.Student] {
-			has[r.Student] = true
+			has[r.Student], r.From.Empty = true, true
 			kept = append(kept, grade.Report{Submission: r.Submission, Student: r.Student, From: r.From, Exercise: exercises[0], MaxScore: b.most(exercises[0]),
 				Error: fmt.Sprintf("nothing of %s was handed in, only a notebook of %s", exercises[0], r.Exercise)})
 		}

@@ -45,10 +45,10 @@ type Options struct {
 // Book is the state of one run.
 type Book struct {
 	Options
-	// Warnings are what the instructor must be told.
-	Warnings []string
+	// Notices are what the instructor must be told.
+	Notices grading.Notices
 
-	notes      []string // the warnings that need no decision
+	expected   []string // the exercises that have points by hand
 	teams      []team
 	extensions []extension
 	resits     []resit
@@ -119,7 +119,6 @@ func (b *Book) Read(reports []grade.Report) (err error) {
 	b.warnOfIdleLines()
 	b.warnOfUnknownTimes()
 	b.warnOfLostFiles()
-	b.warnOfUncollected()
 	for _, e := range b.Course.Exercises {
 		if e.Worksheet.Text != "" && b.sheetOf(e.Name) == nil && slices.Contains(b.kept, e.Name) {
 			b.warn("%v", b.Course.Errorf(e.Worksheet.Line, "there is no file %s, so its times, extensions and groups are not used", e.Worksheet.Text))
@@ -160,3 +159,6 @@ func (b *Book) Ambiguous(name, exercise string) bool {
 		return ok
 	})
 }
+
+func (b *Book) warn(format string, args ...any) { b.Notices.Decide(format, args...) }
+func (b *Book) note(format string, args ...any) { b.Notices.Note(format, args...) }

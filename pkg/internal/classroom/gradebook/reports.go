@@ -91,6 +91,7 @@ func (b *Book) show(w work, g grading.Grade, result grading.Result) grade.Report
 	}
 	// An attempt that cannot change the grade is unknown only by itself.
 	if r.Unknown = cmp.Or(g.Unknown, result.Unknown); r.Unknown != "" {
+		r.Lack = g.Lack
 		return r
 	}
 	if r.Penalty = result.Penalty; r.Penalty > 0 {
@@ -104,7 +105,7 @@ func (b *Book) show(w work, g grading.Grade, result grading.Result) grade.Report
 		hundredths := math.Round(100 * (result.Points.Least + r.Penalty))
 		r.Score, r.Fraction, r.ByHand = int(hundredths)/100, math.Mod(hundredths, 100)/100, true
 		if r.Fraction != 0 {
-			result.ByHand += " The exact score is " + grading.Number(hundredths/100) + "."
+			result.ByHand += grading.ExactScore(hundredths / 100)
 		}
 		r.Note = strings.TrimSpace(result.ByHand + " " + r.Note)
 	case !r.Judged() && !g.Pending && !r.Broken: // it has 0 points, whatever it contains

@@ -164,10 +164,11 @@ func (t *term) run() (table [][]string, said string, err error) {
 	t.must(b.Class.WriteTable(&out, t.reports))
 	t.must(grade.WriteSummary(&summary, t.reports))
 	table, err = csv.NewReader(&out).ReadAll()
+	said = b.Notices.String() + b.Uncollected(nil).String()
 	if b.Class.List != nil {
-		b.Warnings = append(b.Warnings, b.Class.List.Warnings...)
+		said += strings.Join(b.Class.List.Warnings, "\n")
 	}
-	return table, strings.Join(b.Warnings, "\n") + "\n" + summary.String(), err
+	return table, said + "\n" + summary.String(), err
 }
 
 // expect compares a column of the table, whose cells are separated by |, and looks for messages.

@@ -1,0 +1,221 @@
+package pipeline
+
+import (
+	"fmt"
+	"math"
+	"slices"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/grade/feedback"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/quiz"
+)
+
+// HandFile is a file of points by hand.
+type HandFile struct {
+	Path       string
+	Remembered bool // an earlier run has used it for these submissions
+	Marks      feedback.Marks
+}
+
+// mergeByHand returns the lines of all files, with each student named as in the reports.
+// If two files give points for the same work, the first file counts.
+func (r *Run) mergeByHand(files []HandFile) (merged feedback.Marks, err error) {
+	book, graded := r.Book, map[string]bool{}
+	for _, report := range r.checked {
+		graded[report.Exercise] = true
+	}
+	type place struct {
+		path  string
+		line  int
+		index int // into merged
+	}
+	given := map[[2]string]place{}
+	for _, file := range files {
+		var used feedback.Marks
+		var ungraded []string
+		for _, m := range file.Marks {
+			expected := m.Points != nil && book.Expect(m.Exercise)
+			if !graded[m.Exercise] && !expected && !book.TakesOwnCode(m.Exercise) {
+				if r.explainUngraded(file, m) && !slices.Contains(ungraded, m.Exercise) {
+					ungraded = append(ungraded, m.Exercise)
+				}
+				continue
+			}
+			if m.Student, err = studentOf(m, book); err != nil {
+				return nil, fmt.Errorf("%s, line %d: %w", file.Path, m.Line, err)
+			}
+			key := [2]string{m.Student, m.Exercise}
+			switch first, twice := given[key]; {
+			case !givesSomething(m):
+				merged = append(merged, m)
+			case !twice:
+				given[key], used = place{file.Path, m.Line, len(merged)}, append(used, m)
+				merged = append(merged, m)
+			case first.path == file.Path:
+				return nil, fmt.Errorf("%s: lines %d and %d are both for %s in %s: leave one", file.Path, first.line, m.Line, m.Student, m.Exercise)
+			case m.Points == nil || merged[first.index].Points == nil: // a comment hides no points
+				used = append(used, m)
+				if m.Points != nil {
+					given[key] = place{file.Path, m.Line, first.index}
+				}
+				merged[first.index] = combine(merged[first.index], m)
+			default:
+				r.Notices.Decide("%s, line %d is not used: %s, line %d is for the same work", file.Path, m.Line, first.path, first.line)
+			}
+		}
+		if ungraded != nil {
+			r.Notices.Decide("%s: the lines for %s are not used, because this run grades only other exercises", file.Path, strings.Join(ungraded, ", "))
+		}
+		r.explainUsed(file, used)
+	}
+	return merged, nil
+}
+
+// explainUngraded reports a line for an exercise that the run does not grade. It returns true
+// instead if the table serves the whole term, so that its lines are not worth listing.
+func (r *Run) explainUngraded(file HandFile, m feedback.Mark) bool {
+	switch listed := r.Book.Course.Names(); {
+	case !givesSomething(m):
+	case grading.IsOwnCode(m.Exercise):
+		r.Notices.Decide("%s, line %d is not used: this run has no column %s, because it does not grade that exercise or fills in a worksheet", file.Path, m.Line, m.Exercise)
+	case len(listed) > 0 && !slices.Contains(listed, m.Exercise):
+		r.Notices.Decide("%s, line %d is not used: %s is not among the exercises of the course file", file.Path, m.Line, m.Exercise)
+	case file.Remembered:
+	case r.Book.Course.Path == "":
+		r.Notices.Decide("%s, line %d is not used: %s is not graded in this run", file.Path, m.Line, m.Exercise)
+	default:
+		return r.Book.WholeClass
+	}
+	return false
+}
+
+// explainUsed reports what may be surprising about the lines of a file that give something.
+func (r *Run) explainUsed(file HandFile, used feedback.Marks) {
+	if file.Remembered && len(used) > 0 {
+		r.Notices.Note("using the points by hand in %s, as an earlier run on these submissions did (--by-hand none leaves them out)", file.Path)
+	}
+	if slices.ContainsFunc(used, func(m feedback.Mark) bool { return m.Relative }) {
+		r.Notices.Note("%s: points with a sign, such as +5, adjust the result; only points without a sign replace it", file.Path)
+	}
+	if r.Book.WholeClass || len(r.checked) > 1 {
+		for _, m := range (feedback.Class{Reports: r.Book.Reports(asRules(used)), Marks: used}).Unused() {
+			r.Notices.Decide("%s, line %d is not used: %s", file.Path, m.Line, whyUnused(m, r.Book.Course))
+		}
+	}
+}
+
+// combine joins two lines for the same work, of which at most one gives points.
+func combine(first, second feedback.Mark) feedback.Mark {
+	if first.Points == nil {
+		first, second = second, first
+	}
+	if second.Comment != first.Comment {
+		first.Comment = strings.TrimSpace(first.Comment + "\n" + second.Comment)
+	}
+	return first
+}
+
+// whyUnused explains why a line fits no report.
+func whyUnused(m feedback.Mark, plan coursefile.Course) string {
+	switch isTeam := slices.ContainsFunc(plan.Teams, func(t coursefile.Team) bool { return t.Name.Text == m.Student }); {
+	case isTeam && m.Exercise == quiz.Graded.Name:
+		return fmt.Sprintf("%q is a team, and the graded quiz is individual; write a line for each member", m.Student)
+	case isTeam:
+		return fmt.Sprintf("the team %q has no row for %s; write a line for each member", m.Student, m.Exercise)
+	}
+	return fmt.Sprintf("%q has no row for %s; write the student as the class list or the folder does", m.Student, m.Exercise)
+}
+
+// asRules returns the lines that give points.
+func asRules(marks feedback.Marks) (rules []grading.Mark) {
+	for _, m := range marks {
+		if m.Points != nil {
+			rules = append(rules, grading.Mark{Name: m.Student, Exercise: m.Exercise, Points: float64(*m.Points) + m.Fraction, Relative: m.Relative})
+		}
+	}
+	return rules
+}
+
+func givesSomething(m feedback.Mark) bool { return m.Points != nil || m.Comment != "" }
+
+// studentOf returns the name under which the reports know the student of a line.
+func studentOf(m feedback.Mark, book *gradebook.Book) (string, error) {
+	id, known := book.Student(m.Student, m.Exercise)
+	byName, named := book.Student(m.Name, m.Exercise)
+	switch {
+	case book.Ambiguous(m.Student, m.Exercise) && givesSomething(m):
+		return "", fmt.Errorf("%q fits both a group and a student: name the student by e-mail address, or write a line for each member of the group", m.Student)
+	case known && named && id != byName && givesSomething(m):
+		return "", fmt.Errorf("%q and %q are different students: correct one of them", m.Student, m.Name)
+	case known:
+		return id, nil
+	case named:
+		return byName, nil
+	}
+	return m.Student, nil
+}
+
+// changesByHand returns each change that points by hand have made.
+func changesByHand(marks feedback.Marks, before, after []grade.Report) (changes grading.Notices) {
+	was := map[[2]string]grade.Report{}
+	for _, r := range grade.Best(before) {
+		was[[2]string{r.Student, r.Exercise}] = r
+	}
+	replacing := map[[2]string]float64{} // the numbers under points that have no sign
+	for _, m := range marks {
+		if m.Points != nil && !m.Relative {
+			replacing[[2]string{m.Student, m.Exercise}] = math.Round(100*(float64(*m.Points)+m.Fraction-grading.BonusOf(m))) / 100
+		}
+	}
+	for _, r := range grade.Best(after) {
+		if !r.ByHand {
+			continue
+		}
+		old, name := was[[2]string{r.Student, r.Exercise}], r.Student
+		if r.From.Who.ID != "" {
+			name = r.From.Who.String()
+		}
+		instead := "no score"
+		if old.Judged() {
+			instead = class.Number(old.Points())
+		}
+		given, replaced := replacing[[2]string{r.Student, r.Exercise}]
+		if !replaced {
+			given, replaced = replacing[[2]string{r.Team, r.Exercise}]
+		}
+		change := grading.Notice{Decision: given > float64(r.MaxScore)}
+		change.Text = fmt.Sprintf("a line by hand gives %s %s of %d points in %s instead of %s", name, class.Number(r.Points()), r.MaxScore, r.Exercise, instead)
+		switch {
+		case change.Decision:
+			change.Text += ": lower them unless that is a bonus, which belongs in a column called bonus"
+		case replaced && given > 0 && r.Points() < old.Points()/2:
+			change.Text += ": if that is meant as a bonus, note that spreadsheets drop the sign of +5, and use a column called bonus"
+		}
+		changes = append(changes, change)
+	}
+	return changes
+}
+
+// Omitted counts the grades of the run for which another table has points that were not given.
+func (r *Run) Omitted(other feedback.Marks) (count int) {
+	graded, given := map[[2]string]bool{}, asRules(r.marks)
+	for _, report := range r.Reports {
+		graded[[2]string{report.Student, report.Exercise}] = true
+		graded[[2]string{report.Team, report.Exercise}] = true
+	}
+	other = slices.Clone(other)
+	for i := range other {
+		other[i].Student, _ = studentOf(other[i], r.Book)
+	}
+	for _, m := range asRules(other) {
+		if m.Name != "" && graded[[2]string{m.Name, m.Exercise}] && !slices.Contains(given, m) {
+			count++
+		}
+	}
+	return count
+}

@@ -1,0 +1,178 @@
+package pipeline
+
+import (
+	"cmp"
+	"context"
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/grade/feedback"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
+)
+
+// Class is a run over a class's folder: call [OpenClass], [Class.Judge] and [Class.Publish].
+// Apart from the present time, nothing outside the folder may reach a grade. What a caller adds
+// to the Notices appears on the class page.
+type Class struct {
+	Run
+
+	dir      folder.Folder
+	inbox    folder.Inbox
+	times    folder.Times
+	extended bool              // the table of points by hand has gained its missing lines
+	files    map[string][]byte // for the folder Out
+}
+
+// OpenClass reads a class's folder. Only the course file changes the exercises' points.
+func OpenClass(dir folder.Folder, plan coursefile.Course, exercises []*exercise.Exercise, now time.Time) (*Class, error) {
+	q, points := Request{Course: plan, WholeClass: true, Now: now}, plan.Points()
+	for _, e := range exercises {
+		q.Exercises = append(q.Exercises, e.Worth(cmp.Or(points[e.Name], e.Max())))
+	}
+	c := &Class{Run: Run{request: q, lists: rosters{}}, dir: dir, files: map[string][]byte{}}
+	if err := c.completePlan(); err != nil {
+		return nil, err
+	}
+	c.questionDates()
+	return c, c.openBook()
+}
+
+// completePlan adds the folder's own files to the course file, and refuses settings with
+// which another computer would give other grades.
+func (c *Class) completePlan() error {
+	plan := &c.request.Course
+	switch {
+	case plan.Zone == nil || plan.Zone.String() == "Local":
+		return fmt.Errorf("%s has no time zone, so its times would depend on the computer: add a line such as \"timezone: Europe/Berlin\"", plan.Path)
+	case plan.FileTimes:
+		return fmt.Errorf("%s has file_times, but copying a file changes its time: remove that line, and enter the times in %s", plan.Path, folder.TimesFile)
+	case len(plan.Exercises) == 0:
+		return fmt.Errorf("%s lists no exercises: add a line such as \"exercises: [00c, 03a]\"", plan.Path)
+	}
+	for name, setting := range map[string]*coursefile.Value{"roster": &plan.Roster, "by-hand": &plan.ByHand} {
+		found, err := c.dir.One(name+".csv", name+".xlsx")
+		if err != nil {
+			return err
+		}
+		if setting.Text != "" && found != "" && folder.Absolute(setting.Text) != folder.Absolute(found) {
+			return plan.Errorf(setting.Line, "this names %s, but there is also %s: keep one of them", setting.Text, found)
+		}
+		setting.Text = cmp.Or(setting.Text, found)
+	}
+	plan.ByHand.Text = cmp.Or(plan.ByHand.Text, c.dir.Path(feedback.MarksFile))
+	return nil
+}
+
+// questionDates reports a deadline that lies so long before the closing that one of the two
+// may be mistyped. An exercise may stay open for a whole term, so that needs no decision.
+func (c *Class) questionDates() {
+	const unusual, longerThanATerm = 90, 180 // days
+	for _, e := range c.request.Course.Exercises {
+		days, tell := grading.DaysLate(e.Deadline, e.Closes), c.Notices.Note
+		if days > longerThanATerm {
+			tell = c.Notices.Decide
+		}
+		if days > unusual {
+			tell("the deadline of %s (%s) is %d days before it closes (%s): check the year and the month of both in %s",
+				folder.Number(e.Name), grading.Minute(e.Deadline), days, grading.Minute(e.Closes), c.request.Course.Path)
+		}
+	}
+}
+
+func (c *Class) openBook() (err error) {
+	if c.request.Course.Roster.Text == "" {
+		c.Notices.Decide("there is no class list, so students who hand in nothing are not noticed: save it as roster.csv, with a column for the name, the e-mail address or the ID")
+	} else if c.request.Course.Roster.Line == 0 { // there is no line to blame for a mistake in it
+		if _, err := c.lists.read(c.request.Course.Roster.Text); err != nil {
+			return err
+		}
+	}
+	o, err := c.options()
+	if err != nil {
+		return err
+	}
+	if o.Roster.Worksheet() != nil {
+		return fmt.Errorf("%s is the worksheet of one assignment, whose participant numbers do not last: move it into %s, and export the course's participants as the class list", c.request.Course.Roster.Text, c.dir.Path(folder.In))
+	}
+	if c.inbox, err = c.dir.Inbox(); err != nil {
+		return err
+	}
+	if c.times, err = c.dir.Times(c.request.Exercises); err != nil {
+		return err
+	}
+	o.Sheets, o.Times = c.inbox.Worksheets, c.times.List
+	c.Book, err = gradebook.New(o)
+	return err
+}
+
+// Judge enters the verdicts on the folder's submissions into the Book, and records their times.
+func (c *Class) Judge(ctx context.Context, judge Judge) error {
+	var reports []grade.Report
+	if c.inbox.HasWork {
+		submissions, err := c.Collect(ctx, []string{c.dir.Path(folder.In)})
+		if err != nil {
+			return err
+		}
+		submissions = slices.DeleteFunc(submissions, func(s grade.Submission) bool { return slices.Contains(c.inbox.Tables, s.Path) })
+		for i := range submissions {
+			submissions[i].Name = c.dir.Short(submissions[i].Name)
+		}
+		if reports, err = judge(ctx, c.Book.Class.Exercises, submissions); err != nil {
+			return err
+		}
+	}
+	for i := range reports {
+		r := &reports[i]
+		if r.Error = c.dir.Short(r.Error); r.Clock == "file" {
+			r.HandedIn, r.Clock = time.Time{}, ""
+		}
+	}
+	if err := c.Read(reports); err != nil {
+		return err
+	}
+	record := c.Book.Record()
+	for i := range record {
+		record[i].File = c.dir.Short(record[i].File)
+	}
+	return c.times.Save(record)
+}
+
+// applyTable applies the table of points by hand, and adds the lines that it lacks.
+func (c *Class) applyTable() error {
+	path := c.request.Course.ByHand.Text
+	old, err := os.ReadFile(path)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	file := HandFile{Path: path}
+	if len(old) > 0 {
+		if file.Marks, err = feedback.ReadMarks(path, c.request.Exercises); err != nil {
+			return err
+		}
+	}
+	if err := c.GiveByHand([]HandFile{file}); err != nil {
+		return err
+	}
+	listed := slices.DeleteFunc(slices.Clone(c.Reports), func(r grade.Report) bool { return c.Book.Roster != nil && r.From.Who.ID == "" })
+	data, err := feedback.Class{Reports: listed, Marks: slices.Concat(c.marks, file.Marks)}.Extend(old)
+	if err == nil && strings.HasSuffix(path, ".xlsx") && len(old) == 0 {
+		err = errors.New("there is no such workbook")
+	}
+	if err == nil {
+		err = folder.Replace(path, old, data)
+	}
+	if c.extended = err == nil; err != nil {
+		c.Notices.Note("%s gains no lines (%v); the end of the class page has them, for you to copy", path, err)
+	}
+	return nil
+}

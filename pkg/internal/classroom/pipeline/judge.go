@@ -1,0 +1,86 @@
+package pipeline
+
+import (
+	"context"
+	"errors"
+	"fmt"
+	"slices"
+
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/quiz"
+)
+
+// Judge returns a verdict on each submission. It is [Sandbox.Judge], or else [Sandbox.Merge]
+// with the verdicts of shards.
+type Judge func(context.Context, []*exercise.Exercise, []grade.Submission) ([]grade.Report, error)
+
+// Sandbox says how to judge submissions.
+type Sandbox struct {
+	// Root is the folder of Faultline's sources.
+	Root string
+	// Secret, Seed, Draw and Debug are as in [grade.Grader].
+	Secret      string
+	Seed        uint64
+	Draw, Debug bool
+	// Compiling is called before the grader is compiled, and Progress after each submission.
+	Compiling func()
+	Progress  func(done, total int)
+}
+
+// Judge runs the checks on each submission.
+func (s Sandbox) Judge(ctx context.Context, exercises []*exercise.Exercise, submissions []grade.Submission) ([]grade.Report, error) {
+	return s.judge(ctx, exercises, submissions, func(*grade.Grader) {})
+}
+
+// judge lets adjust change the grader's settings first.
+func (s Sandbox) judge(ctx context.Context, exercises []*exercise.Exercise, submissions []grade.Submission, adjust func(*grade.Grader)) ([]grade.Report, error) {
+	exercises = neededFor(submissions, exercises)
+	if !grade.Ready(ctx, s.Root, exercises) {
+		s.Compiling()
+	}
+	judged := 0
+	show := func(done, total int) {
+		judged = done
+		s.Progress(done, total)
+	}
+	show(0, len(submissions))
+	grader, err := grade.Open(ctx, s.Root, exercises)
+	if err == nil {
+		grader.Seed, grader.Secret, grader.Done, grader.Remember = s.Seed, s.Secret, show, len(submissions) > 1
+		grader.Draw, grader.Debug = s.Draw, s.Debug
+		adjust(grader)
+		var reports []grade.Report
+		if reports, err = grader.Grade(ctx, submissions); err == nil {
+			return reports, nil
+		}
+	}
+	if ctx.Err() != nil && judged > 0 && s.Seed == 0 {
+		return nil, fmt.Errorf("grading was interrupted after %d of %d submissions: run the same command again to continue", judged, len(submissions))
+	}
+	if ctx.Err() != nil {
+		return nil, errors.New("grading was interrupted, and no grade was written")
+	}
+	return nil, err
+}
+
+// neededFor returns only the quizzes if all submissions are quizzes, so that grading
+// them does not wait for the compiler. Otherwise it returns all exercises.
+func neededFor(submissions []grade.Submission, exercises []*exercise.Exercise) []*exercise.Exercise {
+	for _, s := range submissions {
+		if e, _ := grade.Identify(s.Path, exercises); !quiz.Is(e) || s.Revision != "" {
+			return exercises
+		}
+	}
+	return slices.DeleteFunc(slices.Clone(exercises), func(e *exercise.Exercise) bool { return !quiz.Is(e) })
+}
+
+// Broken returns an error if the grader itself has failed on a submission.
+func Broken(reports []grade.Report) error {
+	for _, r := range reports {
+		if r.Broken {
+			return fmt.Errorf("%s: %s", r.Submission, r.Error)
+		}
+	}
+	return nil
+}

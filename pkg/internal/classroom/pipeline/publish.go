@@ -1,0 +1,191 @@
+package pipeline
+
+import (
+	"bytes"
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/grade/feedback"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/convert"
+	"github.com/faultline-go/faultline/pkg/internal/quiz"
+)
+
+// These are the names of the output in the folder Out.
+const (
+	classQuizzes = "quizzes"
+	classUploads = "upload"
+	classGrades  = "grades.csv"
+	classDetails = "details.csv"
+)
+
+// Summary is what the class page begins with.
+type Summary struct {
+	feedback.Run
+	Totals []Total
+}
+
+// Total describes the grades in one exercise.
+type Total struct {
+	Exercise         string
+	Graded, Students int
+	Average          float64
+	Most             int
+}
+
+// Publish applies the points by hand, writes the quizzes, tables and pages, and removes those
+// that are outdated. Root is the folder of Faultline's sources.
+func (c *Class) Publish(ctx context.Context, root string) (Summary, error) {
+	if err := c.applyTable(); err != nil {
+		return Summary{}, err
+	}
+	if c.writeQuizzes(ctx); ctx.Err() != nil {
+		return Summary{}, ctx.Err()
+	}
+	if err := c.writeTables(); err != nil {
+		return Summary{}, err
+	}
+	forMoodle := c.Book.AddFolders(c.Book.ForFolders(asRules(c.marks)), c.hasComment)
+	s := c.summary()
+	content := feedback.Class{Exercises: c.Book.Class.Exercises, Reports: c.Reports, Marks: c.marks, MarksPath: c.dir.Short(c.request.Course.ByHand.Text), Run: &s.Run}
+	pages, err := c.render(content, root, forMoodle)
+	if err != nil {
+		return s, err
+	}
+	for _, f := range pages.Files {
+		c.files[f.Path] = f.Data
+	}
+	for _, f := range pages.Archives {
+		c.files[classUploads+"/"+f.Path] = f.Data
+	}
+	return s, c.dir.Publish(c.files, c.Reports)
+}
+
+func (c *Class) hasComment(r grade.Report) bool {
+	return slices.ContainsFunc(c.marks, func(m feedback.Mark) bool {
+		return m.Comment != "" && m.Exercise == r.Exercise && (m.Student == r.Student || m.Student == r.Team)
+	})
+}
+
+// summary gathers all notices. Unknown grades come first.
+func (c *Class) summary() Summary {
+	s := Summary{Totals: c.totals()}
+	s.Title, s.Extended = "The class in "+filepath.Base(folder.Absolute(c.dir.Path())), c.extended
+	s.Changes = c.dir.LastRun().Changes(c.Reports)
+	s.Decisions = convert.All(folder.Unsettled(c.Reports), c.dir.Short)
+	if strangers := c.Book.Class.Strangers(c.Reports); strangers != nil {
+		c.Notices.Decide("these are not on the class list: %s; add them to it, or rename or remove their files", strings.Join(strangers, ", "))
+	}
+	for _, unused := range c.inbox.Unused {
+		c.Notices.Decide("%s", unused)
+	}
+	for _, sheet := range slices.Concat(c.inbox.Worksheets, c.inbox.Exports) {
+		c.lists[sheet.Path] = sheet.List
+	}
+	for _, notice := range slices.Concat(c.Notices, c.Book.Notices, c.Book.Uncollected(c.Reports), c.ListNotices()) {
+		if notice.Decision {
+			s.Decisions = append(s.Decisions, c.dir.Short(notice.Text))
+		} else {
+			s.Notes = append(s.Notes, c.dir.Short(notice.Text))
+		}
+	}
+	return s
+}
+
+// writeQuizzes adds the missing quizzes. A problem with them does not hold up the grades.
+func (c *Class) writeQuizzes(ctx context.Context) {
+	plan := c.request.Course
+	switch {
+	case !slices.Contains(plan.Names(), quiz.Graded.Name):
+		return
+	case plan.Secret == "" || c.Book.Roster == nil:
+		c.Notices.Decide("the quizzes of 00b were not written: they need a secret in the course file, and the class list")
+		return
+	}
+	// The quizzes may lie in the clone, since git ignores the class's folder there.
+	quizzes := Quizzes{Dir: c.dir.Path(folder.Out, classQuizzes), Secret: plan.Secret, Outside: folder.Absolute(c.dir.Path(folder.In))}
+	written, err := quizzes.Write(ctx, c.Book)
+	if err != nil {
+		c.Notices.Decide("the quizzes are not up to date: %v", err)
+	}
+	c.Notices.Add(written.Notices...)
+}
+
+func (c *Class) writeTables() (err error) {
+	if len(c.Reports) == 0 {
+		return nil
+	}
+	if c.files[classGrades], err = folder.Grades(c.Book.Class, c.Reports); err != nil {
+		return err
+	}
+	var details bytes.Buffer
+	if err := grade.WriteCSV(&details, c.Reports); err != nil {
+		return err
+	}
+	c.files[classDetails] = details.Bytes()
+	for _, a := range c.Book.Assignments() {
+		own := slices.DeleteFunc(slices.Clone(c.Reports), func(r grade.Report) bool { return !slices.Contains(a.Exercises, r.Exercise) })
+		c.addUpload("moodle-"+strings.Join(convert.All(a.Exercises, folder.Number), "-"), a.Sheet, own)
+	}
+	exports := c.inbox.Exports
+	if data, err := os.ReadFile(c.request.Course.Roster.Text); err == nil && folder.IsExport(data) && exports == nil {
+		exports = []gradebook.Sheet{{Path: c.request.Course.Roster.Text, List: c.Book.Roster}}
+	}
+	for _, export := range exports {
+		c.addUpload("filled-"+strings.TrimSuffix(filepath.Base(export.Path), filepath.Ext(export.Path)), export, c.Reports)
+	}
+	return nil
+}
+
+// addUpload fills a platform's table. One that cannot be filled does not hold up the others.
+func (c *Class) addUpload(name string, sheet gradebook.Sheet, reports []grade.Report) {
+	if len(reports) == 0 {
+		return
+	}
+	path := classUploads + "/" + name + ".csv"
+	for n := 2; c.files[path] != nil; n++ {
+		path = fmt.Sprintf("%s/%s-%d.csv", classUploads, name, n)
+	}
+	before := len(sheet.List.Warnings)
+	data, absent, err := folder.Upload(c.Book.Class, sheet.List, reports)
+	if err != nil {
+		c.Notices.Decide("%s gives no upload file: %v", sheet.Path, err)
+		return
+	}
+	c.files[path] = data
+	if absent != nil {
+		c.Notices.Decide("%s has no row for %s, so %s lacks their grades: download it again, unless they belong to another section", sheet.Path, strings.Join(absent, ", "), path)
+	}
+	for _, warning := range sheet.List.Warnings[before:] {
+		c.Notices.Decide("%s: %s", path, warning)
+	}
+	sheet.List.Warnings = sheet.List.Warnings[:before]
+}
+
+// totals returns the exercises that have grades.
+func (c *Class) totals() (totals []Total) {
+	best := grade.Best(c.Reports)
+	for _, name := range c.request.Course.Names() {
+		var rows, graded, most int
+		var sum float64
+		for _, r := range best {
+			if r.Exercise != name {
+				continue
+			}
+			rows, most = rows+1, r.MaxScore
+			if r.Unknown == "" && r.Judged() {
+				graded, sum = graded+1, sum+r.Points()
+			}
+		}
+		if graded > 0 {
+			totals = append(totals, Total{name, graded, rows, sum / float64(graded), most})
+		}
+	}
+	return totals
+}

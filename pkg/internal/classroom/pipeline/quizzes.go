@@ -1,0 +1,229 @@
+package pipeline
+
+import (
+	"archive/zip"
+	"bytes"
+	"cmp"
+	"context"
+	"fmt"
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/parallel"
+	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+// quizArchive is the file that delivers the quizzes through Moodle.
+const quizArchive = "moodle-feedback.zip"
+
+// quizFile is a graded quiz in the folder.
+type quizFile struct {
+	path    string // relative to the folder
+	author  quiz.Student
+	written bool          // by an earlier run
+	owner   class.Student // on the class list
+}
+
+// Quizzes describes a folder with a graded quiz for each student.
+type Quizzes struct {
+	Dir, Secret string
+	// Outside is a folder in which Dir must not lie.
+	Outside string
+	// Progress, which may be nil, is called after each quiz.
+	Progress func(done, total int)
+}
+
+// WrittenQuizzes says what [Quizzes.Write] has done.
+type WrittenQuizzes struct {
+	// Added are the resits, and the quizzes that an existing folder has gained.
+	Added []AddedQuiz
+	// Kept is the number of quizzes from earlier runs.
+	Kept int
+	// Archive is the path of the zip for Moodle, or "".
+	Archive string
+	Notices grading.Notices
+}
+
+// AddedQuiz is a new notebook for a student.
+type AddedQuiz struct {
+	Path  string
+	Owner class.Student
+}
+
+// Write writes the quizzes that the folder lacks. It never changes a quiz that is there,
+// because that may have been handed out.
+func (q Quizzes) Write(ctx context.Context, book *gradebook.Book) (result WrittenQuizzes, err error) {
+	earlier, err := q.readNotebooks()
+	if err != nil {
+		return result, err
+	}
+	files, err := q.planNotebooks(book, earlier)
+	if err != nil {
+		return result, err
+	}
+	added := slices.DeleteFunc(slices.Clone(files), func(file quizFile) bool { return file.written })
+	write := func(dir string) error { return q.writeQuizzes(ctx, dir, added) }
+	if result.Kept = len(earlier); earlier == nil {
+		err = release.Fill(q.Outside, q.Dir, write)
+	} else {
+		err = write(q.Dir)
+	}
+	if err != nil {
+		return result, err
+	}
+	for _, file := range added {
+		if earlier != nil || file.author.Resit {
+			result.Added = append(result.Added, AddedQuiz{filepath.Join(q.Dir, file.path), file.owner})
+		}
+	}
+	err = q.writeArchive(&result, book, files)
+	return result, err
+}
+
+// readNotebooks returns the quizzes that earlier runs have written.
+func (q Quizzes) readNotebooks() (files []quizFile, err error) {
+	folders, _ := os.ReadDir(q.Dir) // release.Fill reports a folder that cannot be used
+	for _, folder := range folders {
+		for _, resit := range []bool{false, true} {
+			path := filepath.Join(folder.Name(), quizFileName(resit))
+			if _, err := os.Stat(filepath.Join(q.Dir, path)); err != nil {
+				continue
+			}
+			n, err := notebook.Read(filepath.Join(q.Dir, path))
+			if err != nil {
+				return nil, err
+			}
+			result, err := quiz.Mark(n, quiz.Graded, q.Secret)
+			if err != nil {
+				return nil, fmt.Errorf("%s is not empty, and no quiz can be added to it: give a new folder, or the secret with which it was written (%s: %w)", q.Dir, path, err)
+			}
+			files = append(files, quizFile{path: path, author: *result.Student, written: true})
+		}
+	}
+	return files, nil
+}
+
+func quizFileName(resit bool) string {
+	if resit {
+		return quiz.Graded.Name + "-resit" + release.NotebookFile
+	}
+	return quiz.Graded.Name + release.NotebookFile
+}
+
+// planNotebooks returns the quizzes of the students on the list: one each, and a second
+// one for a resit.
+func (q Quizzes) planNotebooks(book *gradebook.Book, earlier []quizFile) (files []quizFile, err error) {
+	taken := map[string]bool{}
+	for _, file := range earlier {
+		taken[strings.ToLower(filepath.Dir(file.path))] = true
+	}
+	for _, s := range book.Class.List.Students {
+		find := func(resit bool) int {
+			return slices.IndexFunc(earlier, func(file quizFile) bool { return file.author.Resit == resit && book.Wrote(s, file.author) })
+		}
+		first := quizFile{author: quiz.Student{ID: s.ID, Name: strings.TrimSpace(s.First + " " + s.Last), Email: s.Email}}
+		if i := find(false); i >= 0 {
+			first = earlier[i]
+		} else if i := slices.IndexFunc(earlier, func(file quizFile) bool { return file.author.ID == s.ID }); i >= 0 {
+			advice := "use the IDs with which the quizzes were written"
+			if accept := book.HowToAccept(s, earlier[i].author); accept != "" {
+				advice = "remove that folder, or, " + accept
+			}
+			return nil, fmt.Errorf("%s was written for %s, but the class list gives that ID to %s: %s", filepath.Join(q.Dir, earlier[i].path), earlier[i].author, s, advice)
+		} else {
+			first.path = filepath.Join(QuizFolder(s, taken), quizFileName(false))
+		}
+		first.owner = s
+		if files = append(files, first); book.MayResit(s) {
+			// The same author makes the resit avoid the questions of the first quiz.
+			second := quizFile{path: filepath.Join(filepath.Dir(first.path), quizFileName(true)), author: first.author, owner: s, written: find(true) >= 0}
+			second.author.Resit = true
+			files = append(files, second)
+		}
+	}
+	return files, nil
+}
+
+var unsafeInName = regexp.MustCompile(`[^\pL\pM\pN@._-]+|^\.`)
+
+// QuizFolder names a folder after a student's ID, and marks it as taken. The names differ
+// even on a file system that ignores letter case.
+func QuizFolder(s class.Student, taken map[string]bool) string {
+	const longest = 50 // characters
+	letters := []rune(unsafeInName.ReplaceAllString(s.ID, "_"))
+	base := string(letters[:min(len(letters), longest)])
+	name := base
+	for n := 2; taken[strings.ToLower(name)] || name == quizArchive; n++ {
+		name = fmt.Sprintf("%s (%d)", base, n)
+	}
+	taken[strings.ToLower(name)] = true
+	return name
+}
+
+func (q Quizzes) writeQuizzes(ctx context.Context, dir string, files []quizFile) error {
+	_, err := parallel.Each(ctx, 0, len(files), q.Progress, func(i int) error {
+		path := filepath.Join(dir, files[i].path)
+		n, err := quiz.GradedQuiz(q.Secret, files[i].author).Notebook()
+		if err == nil {
+			err = os.MkdirAll(filepath.Dir(path), 0o755)
+		}
+		if err != nil {
+			return err
+		}
+		return n.Write(path)
+	})
+	return cmp.Or(ctx.Err(), err)
+}
+
+// writeArchive writes the quizzes as Moodle's feedback files, if a grading worksheet gives
+// the participants' numbers.
+func (q Quizzes) writeArchive(result *WrittenQuizzes, book *gradebook.Book, files []quizFile) error {
+	sheet := cmp.Or(book.Worksheets[quiz.Graded.Name], book.Class.List)
+	switch {
+	case sheet.Worksheet() == nil:
+		return nil
+	case slices.ContainsFunc(sheet.Worksheet(), func(e class.Entry) bool { return e.Group != "" }):
+		result.Notices.Decide("%s was not written, because the members of a group share their feedback files: use the worksheet of an assignment without groups", quizArchive)
+		return nil
+	}
+	var unlisted []string
+	var zipped bytes.Buffer
+	archive := zip.NewWriter(&zipped)
+	for _, file := range files {
+		folder := book.FolderOf(file.owner, sheet)
+		if folder == "" {
+			unlisted = append(unlisted, file.owner.String())
+			continue
+		}
+		data, err := os.ReadFile(filepath.Join(q.Dir, file.path))
+		if err != nil {
+			return err
+		}
+		// Moodle before 4.1 needs the last underscore, and later versions accept it.
+		entry, err := archive.Create(strings.NewReplacer("/", " ", `\`, " ").Replace(folder) + "_assignsubmission_file_/" + filepath.Base(file.path))
+		if err == nil {
+			_, err = entry.Write(data)
+		}
+		if err != nil {
+			return err
+		}
+	}
+	if err := archive.Close(); err != nil {
+		return err
+	}
+	if unlisted != nil {
+		result.Notices.Decide("%s has no quiz for these students, whom the worksheet does not name; download it again or, if marking is anonymous, give it as --roster: %s",
+			quizArchive, strings.Join(slices.Compact(unlisted), ", "))
+	}
+	result.Archive = filepath.Join(q.Dir, quizArchive)
+	return atomicfile.Write(atomicfile.Target(result.Archive), zipped.Bytes(), 0o644)
+}
