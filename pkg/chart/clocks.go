@@ -4,11 +4,11 @@ import (
 	"fmt"
 	"math"
 	"sort"
-	"strconv"
 	"strings"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -93,22 +93,22 @@ func stretch(d time.Duration, rate float64) time.Duration {
 // clockChange says in short how a clock was changed, from an EventClock's
 // text: +1s, −20ms, at +50 ppm, +3ms over 1s.
 func clockChange(text string) string {
+	is := func(format string, values ...any) bool {
+		_, err := fmt.Sscanf(text, format, values...)
+		return err == nil
+	}
+	var node, ppb int64
+	var by, over string
 	switch {
-	case strings.HasPrefix(text, "step clock "):
-		if _, by, found := strings.Cut(text, " by "); found {
-			return signed(by)
-		}
-	case strings.HasPrefix(text, "adjusted by "):
-		by, over, _ := strings.Cut(strings.TrimPrefix(text, "adjusted by "), " over ")
+	case is(wording.ClockStepped, &node, &by):
+		return signed(by)
+	case is(wording.ClockAdjusted, &by, &over):
 		if over == "0s" {
 			return signed(by)
 		}
 		return signed(by) + " over " + over
-	case strings.HasSuffix(text, " ppb"):
-		_, rate, _ := strings.Cut(strings.TrimSuffix(text, " ppb"), " at ")
-		if ppb, err := strconv.ParseFloat(rate, 64); err == nil {
-			return "at " + signed(fmt.Sprintf("%g ppm", ppb/1000))
-		}
+	case is(wording.ClockRate, &node, &ppb):
+		return "at " + signed(fmt.Sprintf("%g ppm", float64(ppb)/1000))
 	}
 	return clean(text)
 }

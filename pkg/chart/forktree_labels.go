@@ -3,6 +3,7 @@ package chart
 import (
 	"fmt"
 	"slices"
+	"strings"
 
 	"github.com/faultline-go/faultline/pkg/chart/draw"
 )
@@ -62,9 +63,10 @@ func (t *tree) drawLabels(c draw.Canvas, box draw.Rectangle, half draw.Length, b
 func (t *tree) labelsText() (text string) {
 	blocks := t.labelled()
 	for _, i := range blocks[:min(len(blocks), mostSaid)] {
-		block := "a " + t.statusWord(i)
-		if block == "a abandoned" {
-			block = "an abandoned"
+		status := t.statusWord(i)
+		block := "a " + status
+		if strings.IndexAny(status, "aeiou") == 0 {
+			block = "an " + status
 		}
 		text += fmt.Sprintf(" %s: in %s block at height %d.", clean(t.Blocks[i].Label), block, t.height[i])
 	}

@@ -20,6 +20,7 @@ import (
 	"unicode"
 	"unicode/utf8"
 
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -69,7 +70,7 @@ func (r *Result) Fail(happened, expected string) {
 	if r.Seed != 0 {
 		r.Message += fmt.Sprintf(" Seed %d, at %v.", r.Seed, r.At.Round(time.Microsecond))
 	}
-	r.Message = strings.TrimSpace(r.Message + " Expected: " + expected)
+	r.Message = strings.TrimSpace(r.Message + wording.Expected + " " + expected)
 }
 
 // Report is the verdict on one submission.

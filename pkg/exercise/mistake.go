@@ -9,6 +9,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	card "github.com/faultline-go/faultline/pkg/internal/viewer/live"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // Mistake is one that people really make, and how it shows.
@@ -83,7 +84,7 @@ var panicHints = []struct{ says, hint string }{
 
 func panicHint(message string) string {
 	for _, p := range panicHints {
-		if strings.Contains(message, "panicked") && strings.Contains(message, p.says) {
+		if strings.Contains(message, wording.Panicked) && strings.Contains(message, p.says) {
 			return p.hint
 		}
 	}

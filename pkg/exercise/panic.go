@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // panicIn is a panic that was passed on, with the function and the calls that it came from.
@@ -30,7 +31,7 @@ func panicked(role, method string, value any) *Failure {
 	if from.function != "" && from.function != method {
 		method += ", in " + from.function
 	}
-	return &Failure{Message: fmt.Sprintf("%s panicked in %s: %v%s.", role, method, from.value, from.calls)}
+	return &Failure{Message: fmt.Sprintf("%s %s: %v%s.", role, wording.PanickedIn+method, from.value, from.calls)}
 }
 
 // panickingCalls returns the calls on the stack that are in a notebook's cells, with the

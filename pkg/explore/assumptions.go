@@ -4,6 +4,9 @@ import (
 	"fmt"
 	"slices"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/restrict"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // usage is a set of things that nodes have done and that a search does not follow in
@@ -33,21 +36,38 @@ func (s *breadth) bounds() string {
 	add(len(s.symmetry.products) > 0, fmt.Sprintf("symmetric under %d permutations", len(s.symmetry.products)+1))
 	add(s.asymmetric, "without symmetry, because "+errAsymmetricCut.Error())
 	add(s.space.Reduce, "ignored messages left out")
-	add(len(s.reached) > 0, "reaches "+quoted(slices.Sorted(slices.Values(s.reached))))
+	add(len(s.reached) > 0, "reaches "+wording.Quoted(slices.Sorted(slices.Values(s.reached))))
 	add(s.used&usesClock != 0, "with clocks that always read 0")
 	add(s.used&usesRand != 0, "assuming that Env.Rand only sets the lengths of timers")
 	return text
 }
 
-// assumptions returns a line for each assumption that the bounds do not name.
-func (s *breadth) assumptions() (text string) {
+// Package trial merges the assumptions of several searches.
+func init() {
+	restrict.Assumptions = func(v Verdict) []string { return v.ofNodes }
+}
+
+// assumptionsOfNodes returns all assumptions, apart from those about the fields in Space.Ignore.
+func (s *breadth) assumptionsOfNodes() (list []string) {
+	if s.used&usesClock != 0 {
+		list = append(list, "assumes that clocks always read 0")
+	}
+	if s.used&usesRand != 0 {
+		list = append(list, "assumes that Env.Rand only sets the lengths of timers")
+	}
+	own := slices.DeleteFunc(slices.Clone(s.ignored), func(field string) bool { return slices.Contains(s.space.Ignore, field) })
+	return append(list, s.assumptions(own)...)
+}
+
+// assumptions returns each assumption that the bounds do not name, given the ignored fields.
+func (s *breadth) assumptions(ignored []string) (list []string) {
 	add := func(applies bool, assumption string) {
 		if applies {
-			text += "\n  assumes that " + assumption
+			list = append(list, "assumes that "+assumption)
 		}
 	}
 	add(true, "nodes depend only on the contents of their fields, not on package variables, addresses or map order")
-	add(len(s.ignored) > 0, "neither nodes nor properties depend on changes in "+strings.Join(slices.Sorted(slices.Values(s.ignored)), ", "))
+	add(len(ignored) > 0, "neither nodes nor properties depend on changes in "+strings.Join(slices.Sorted(slices.Values(ignored)), ", "))
 	add(s.saw(sawOutputs), [...]string{
 		noOrder:        "the properties ignore the times of outputs, and their order across processes",
 		operationOrder: "the properties use the times and order of outputs only to tell which operations overlap",
@@ -59,13 +79,5 @@ func (s *breadth) assumptions() (text string) {
 	add(s.used&usesBusy != 0, "Env.Busy takes no time, so that nothing else happens between the effects of an event")
 	add(s.used&usesSign != 0 && s.used&usesDisk != 0, "no node verifies a signature that it has read from its disk")
 	add(true, "no two states have the same 64-bit fingerprint")
-	return text
-}
-
-func quoted(names []string) string {
-	list := make([]string, len(names))
-	for i, name := range names {
-		list[i] = fmt.Sprintf("%q", name)
-	}
-	return strings.Join(list, ", ")
+	return list
 }

@@ -8,8 +8,10 @@ import (
 	"maps"
 	"reflect"
 	"slices"
+	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/restrict"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -103,7 +105,8 @@ type Verdict struct {
 	// back a timer of 0 and a longer one does not need to, Schedule is the longer one.
 	Schedule sim.Config
 
-	bounds, assumptions string
+	bounds               string
+	assumptions, ofNodes []string
 }
 
 // String summarises the verdict and its bounds in one sentence. If the properties hold, a
@@ -112,7 +115,7 @@ func (v Verdict) String() string {
 	if v.bounds == "" {
 		return "nothing was searched" // States has returned an error
 	}
-	size := fmt.Sprintf("%d states (%d transitions) of %s%s", v.States, v.Transitions, v.bounds, v.assumptions)
+	size := fmt.Sprintf("%d states (%d transitions) of %s\n  %s", v.States, v.Transitions, v.bounds, strings.Join(v.assumptions, "\n  "))
 	switch v.Outcome {
 	case Holds:
 		return "holds in all " + size
@@ -222,7 +225,8 @@ func (s *breadth) search(ctx context.Context) (Verdict, error) {
 // levels deepens the search until there is a verdict.
 func (s *breadth) levels(ctx context.Context) (Verdict, error) {
 	for {
-		v := Verdict{States: s.states, Transitions: s.moves, Depth: s.depth, bounds: s.bounds(), assumptions: s.assumptions()}
+		v := Verdict{States: s.states, Transitions: s.moves, Depth: s.depth, bounds: s.bounds()}
+		v.assumptions, v.ofNodes = s.assumptions(s.ignored), s.assumptionsOfNodes()
 		missed := slices.DeleteFunc(slices.Clone(s.goals), func(name string) bool { return slices.Contains(s.reached, name) })
 		switch {
 		case s.needs(nil) != s.detail:
@@ -233,7 +237,7 @@ func (s *breadth) levels(ctx context.Context) (Verdict, error) {
 		case len(s.level) == 0:
 			v.Outcome, v.Depth = Holds, v.Depth-1
 			if len(missed) > 0 {
-				v.Outcome, v.Err = Vacuous, fmt.Errorf("no state satisfies %s", quoted(missed))
+				v.Outcome, v.Err = Vacuous, &wording.Unmet{Names: missed}
 			} else if s.space.Owed != nil && !s.ended.Load() {
 				v.Outcome, v.Err = Vacuous, errors.New("Space.Owed has judged no run that ends with every process up")
 			}

@@ -2,6 +2,7 @@ package game
 
 import (
 	"cmp"
+	"errors"
 	"fmt"
 	"slices"
 	"strings"
@@ -10,6 +11,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/internal/extension"
 	"github.com/faultline-go/faultline/pkg/internal/protocols"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 	"github.com/faultline-go/faultline/pkg/zoo"
 )
@@ -129,7 +131,7 @@ func Find(name string) (Setup, error) {
 	}
 	m, err := zoo.Find(name)
 	switch {
-	case err != nil && strings.Contains(err.Error(), "choose from"):
+	case errors.As(err, new(*wording.Choice)):
 		return Setup{}, err
 	case err != nil:
 		return Setup{}, fmt.Errorf("there is no protocol %q: choose from %s, or a mutant that `go run . zoo` lists", name, strings.Join(Protocols(), ", "))

@@ -35,7 +35,10 @@ func Say(v any) string {
 	case consensus.Delivered:
 		return fmt.Sprintf("%d %s", v.Entry.Index, Say(v.Entry.Command))
 	case sim.Invoke:
-		return "wants " + strings.TrimPrefix(Say(v.Input), "Request ")
+		if r, ok := v.Input.(consensus.Request); ok {
+			return "wants " + Say(r.Command)
+		}
+		return "wants " + Say(v.Input)
 	case sim.Return:
 		return "gets its answer: " + Say(v.Output)
 	}

@@ -16,6 +16,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // Card shows the verdict on an exercise, with the points for each check. For the first
@@ -41,7 +42,7 @@ func Card(r check.Report) {
 	card[mimeVerdict] = fmt.Sprintf("%d/%d", r.Score(), r.Max())
 	send(card)
 	if !r.Passed() {
-		fmt.Fprintln(os.Stderr, "not passed:", strings.Join(failed(r), ", "))
+		fmt.Fprintln(os.Stderr, wording.NotPassed, strings.Join(failed(r), ", "))
 	}
 	if f := firstFailed(r); f != nil && !live.Asked() {
 		if output, err := Failure(*f); err != nil {
@@ -82,7 +83,7 @@ func (v Verdict) card() Output {
 }
 
 // earlierPart finds the notebook to which a hint of the project leads. In a notebook, its name becomes a link.
-var earlierPart = regexp.MustCompile(`(Open |checks of )(20a-ledger\.ipynb)`)
+var earlierPart = regexp.MustCompile("(" + wording.OpenPart + "|" + wording.ChecksOfPart + `)(20a-ledger\.ipynb)`)
 
 // Failure returns the output that Card shows for a failed check, or nil if nothing was
 // recorded. It is for a program that runs the checks on behalf of another.

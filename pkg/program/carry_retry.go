@@ -8,6 +8,9 @@ import (
 	"go/token"
 	"slices"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // A check of 20b or 20c that fails is run again with the stand-in in place of the student's
@@ -34,11 +37,11 @@ func WithStandIn(cells []GradedCell) (replaced []GradedCell, hint string) {
 	if at < 0 {
 		return cells, ""
 	}
-	hint = "This check passes with the stand-in for your ledger, so the mistake is probably in "
+	hint = live.PassesWithStandIn + ", so the mistake is probably in "
 	if cells[at].from == p {
-		hint += "the ledger. Open " + p.file + ", and run its checks."
+		hint += "the ledger. " + wording.OpenPart + p.file + ", and run its checks."
 	} else {
-		hint += "the ledger that you have pasted into this notebook. Run the checks of " + p.file + ", and then paste its code again."
+		hint += "the ledger that you have pasted into this notebook. Run the " + wording.ChecksOfPart + p.file + ", and then paste its code again."
 	}
 	return append(slices.Clone(cells), GradedCell{NotebookCell: NotebookCell{Source: standInMethods}}), hint
 }

@@ -54,11 +54,14 @@ func lacking(x, name, of, why string) string {
 	case of == "sim.Node":
 		head := fmt.Sprintf("func (%s *%s) %s%s", strings.ToLower(name[:1]), name, method[1], nodeMethods[method[1]])
 		if strings.HasPrefix(why, "missing") && !strings.Contains(why, "have") {
-			return fmt.Sprintf("write the method, or run the cell that has it: `%s`", head)
+			return fmt.Sprintf("write the method%s: `%s`", orRunItsCell, head)
 		}
 		return fmt.Sprintf("start the method with `%s`", head)
 	case strings.Contains(why, "missing method") && !strings.Contains(why, "have"):
-		return fmt.Sprintf("write the method `%s`, or run the cell that has it", method[1])
+		return fmt.Sprintf("write the method `%s`%s", method[1], orRunItsCell)
 	}
 	return ""
 }
+
+// orRunItsCell is the part of a cure that is dropped if the whole notebook is known.
+const orRunItsCell = ", or run the cell that has it"

@@ -5,6 +5,8 @@ import (
 	"errors"
 	"io"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // Failure is why a cell failed, in the words of every kernel of ours.
@@ -70,7 +72,7 @@ type CheckStderr struct{ Stdout, Stderr io.Writer }
 func (c CheckStderr) Write(p []byte) (int, error) {
 	for line := range bytes.Lines(p) {
 		to := c.Stdout
-		if bytes.HasPrefix(line, []byte("not passed: ")) {
+		if bytes.HasPrefix(line, []byte(wording.NotPassed+" ")) {
 			to = c.Stderr
 		}
 		if _, err := to.Write(line); err != nil {

@@ -122,7 +122,7 @@ func (s *state) problems(current *Cell) []Problem {
 			p.Cure = cmp.Or(s.outOfScope(m.shown), p.Cure)
 		}
 		if s.complete { // running another cell would change nothing
-			p.Cure = strings.Replace(p.Cure, ", or run the cell that has it", "", 1)
+			p.Cure = strings.Replace(p.Cure, orRunItsCell, "", 1)
 		}
 		p.related = m.related()
 		list = append(list, p)

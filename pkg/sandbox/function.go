@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sandbox/guest"
 )
 
@@ -55,7 +56,7 @@ func answer(name string, packed []byte) ([]byte, error) {
 	case op == guest.OpPanic && string(said) == exercise.NotImplemented:
 		return nil, exercise.ErrNotImplemented
 	case op == guest.OpPanic:
-		return nil, exercise.Failure{Message: name + " panicked: " + text(clip(said)) + callsIn(in.Bytes()) + "."}
+		return nil, exercise.Failure{Message: name + " " + wording.Panicked + ": " + text(clip(said)) + callsIn(in.Bytes()) + "."}
 	case op == guest.OpMisuse:
 		return nil, exercise.Failure{Message: name + " " + strings.TrimSuffix(text(clip(said)), ".") + "."}
 	default:

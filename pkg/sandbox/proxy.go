@@ -7,6 +7,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sandbox/guest"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -158,7 +159,7 @@ func (p *proxy) panicked(env sim.Env, h happening, a action) {
 		return
 	}
 	p.dead = true
-	panic(exercise.Failure{Message: sentence(env.ID(), p.role, h, "panicked") + ": " + text(clip(a.texts[0])) + callsIn(a.texts[1]) + "."})
+	panic(exercise.Failure{Message: sentence(env.ID(), p.role, h, wording.Panicked) + ": " + text(clip(a.texts[0])) + callsIn(a.texts[1]) + "."})
 }
 
 // fail ends the run: what says what the node did.

@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"strings"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // When is a point in a run. If Step is 0, it is before the first event at time At.
@@ -167,9 +169,9 @@ func (f Fault) String() string {
 	case FaultLink:
 		return fmt.Sprintf("change link %v > %v", f.A, f.B)
 	case FaultClockStep:
-		return fmt.Sprintf("step clock %d by %v", f.Node, f.By)
+		return fmt.Sprintf(wording.ClockStepped, f.Node, f.By)
 	case FaultClockRate:
-		return fmt.Sprintf("clock %d at %d ppb", f.Node, int64(f.Rate))
+		return fmt.Sprintf(wording.ClockRate, f.Node, int64(f.Rate))
 	case FaultOmitSend:
 		return fmt.Sprintf("node %d omits to send with chance %g", f.Node, f.Chance)
 	case FaultOmitReceive:

@@ -1,5 +1,7 @@
 package sim
 
+import "github.com/faultline-go/faultline/pkg/internal/wording"
+
 // Forge sends a message that appears to its receiver to come from another process. The
 // message travels on this node's links and is numbered with this node's messages, and the
 // trace shows the forgery. The run fails unless Config.Forgeable is set. Forge cannot
@@ -50,5 +52,5 @@ func (w *World) claim(s *slot) string {
 	if s.boot == 0 {
 		return ""
 	}
-	return "forged as " + w.name(s.sender())
+	return wording.ForgedAs + w.name(s.sender())
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // World is one run. It is not safe for concurrent use; different worlds are
@@ -225,7 +226,7 @@ func (w *World) fail(format string, args ...any) {
 		w.goesOn()
 		return
 	}
-	w.failure = fmt.Errorf(format+fmt.Sprintf(" (seed %d, %v, event %d)", w.config.Seed, time.Duration(w.now), w.steps), args...)
+	w.failure = &wording.RunError{Cause: fmt.Errorf(format, args...), Seed: w.config.Seed, At: time.Duration(w.now), Event: w.steps}
 }
 
 // goesOn notes that a node still acts in the event in which the run has failed.

@@ -5,11 +5,13 @@ import (
 	"context"
 	"errors"
 	"fmt"
+	"slices"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/explore"
 	"github.com/faultline-go/faultline/pkg/internal/restrict"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -44,6 +46,7 @@ func (s *Spec) searchAll(ctx context.Context) (Result, error) {
 	}
 
 	missing := append(conditions.unmet(), s.unread()...)
+	unmet, isUnmet := errors.AsType[*wording.Unmet](v.Err)
 	switch {
 	case v.Outcome == explore.Stopped:
 		advice := "lower Bounds.Timers or the faults, or raise Bounds.States"
@@ -52,7 +55,7 @@ func (s *Spec) searchAll(ctx context.Context) (Result, error) {
 		}
 		missing = []string{fmt.Sprintf("the search gave up after %d states and covers only runs of up to %d events (%s)", v.States, v.Depth, advice)}
 		return Result{Err: untested(missing), summary: "no violation in the states so far"}, nil
-	case v.Outcome == explore.Vacuous && strings.Contains(v.Err.Error(), "a client gets an answer"):
+	case isUnmet && slices.Contains(unmet.Names, wording.Answered):
 		missing = append(missing, "no client gets an answer (raise Bounds.Timers)")
 	case v.States == 1:
 		missing = append(missing, "nothing happens after the nodes have started")

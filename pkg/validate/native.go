@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )
 
@@ -135,7 +136,7 @@ func compare(natively, verdicts []sandbox.Verdict) []string {
 	}
 	var problems []string
 	for i, v := range verdicts {
-		if r := natively[i]; r.Passed != v.Passed || r.Seed != v.Seed || r.Hint != v.Hint || r.Message != v.Message && !strings.Contains(v.Message, "panicked") {
+		if r := natively[i]; r.Passed != v.Passed || r.Seed != v.Seed || r.Hint != v.Hint || r.Message != v.Message && !strings.Contains(v.Message, wording.Panicked) {
 			problems = append(problems, fmt.Sprintf("%s: natively passed is %v with seed %d (%s; hint %q), in the sandbox %v with seed %d (%s; hint %q).",
 				v.Name, r.Passed, r.Seed, r.Message, r.Hint, v.Passed, v.Seed, v.Message, v.Hint))
 		}

@@ -14,6 +14,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/explore"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
 	"github.com/faultline-go/faultline/pkg/internal/extension"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // Mutant is a protocol with a known mistake built in.
@@ -103,9 +104,9 @@ func Find(name string) (Mutant, error) {
 	case len(meant) == 1:
 		return meant[0], nil
 	case len(meant) > 1:
-		return Mutant{}, fmt.Errorf("there are %d mutants called %s: choose from %s", len(meant), name, strings.Join(convert.All(meant, Mutant.FullName), ", "))
+		return Mutant{}, &wording.Choice{Problem: fmt.Sprintf("there are %d mutants called %s", len(meant), name), Names: convert.All(meant, Mutant.FullName)}
 	case len(near) > 0:
-		return Mutant{}, fmt.Errorf("there is no mutant %q: choose from %s", name, strings.Join(near, ", "))
+		return Mutant{}, &wording.Choice{Problem: fmt.Sprintf("there is no mutant %q", name), Names: near}
 	}
 	return Mutant{}, fmt.Errorf("there is no mutant %q: `go run . zoo` lists them", name)
 }

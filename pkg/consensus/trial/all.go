@@ -12,6 +12,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/explore"
 	"github.com/faultline-go/faultline/pkg/internal/restrict"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -184,7 +185,7 @@ func (s Service) searchWithin(ctx context.Context, a Bounds, adjust func(*explor
 	c := sim.Config{Nodes: s.nodes(), Clients: a.Clients, Requests: adjusted.Requests, Link: sim.Link{FIFO: adjusted.Link.FIFO}}
 	c.Names = names(c, false)
 	space := explore.Space{
-		Holds: s.safe, Sometimes: map[string]func(explore.State) bool{"a client gets an answer": hasAnswer},
+		Holds: s.safe, Sometimes: map[string]func(explore.State) bool{wording.Answered: hasAnswer},
 		Timers: cmp.Or(a.Timers, explore.None), Duplicates: a.Duplicates, Crashes: a.Crashes, Restarts: a.Crashes,
 		Reduce: true, Ignore: []string{clientRequest},
 	}
@@ -238,11 +239,8 @@ func (v *Verdict) add(found explore.Verdict, b Bounds) {
 		v.Bounds = append(slices.DeleteFunc(v.Bounds, func(old Bounds) bool { return old.within(b) }), b)
 		slices.SortStableFunc(v.Bounds, func(a, b Bounds) int { return cmp.Compare(b.volume(), a.volume()) })
 	}
-	// The first line has the search's own bounds, and then clauses. Each further line is an assumption.
-	lines := strings.Split(found.String(), "\n")
-	for _, note := range slices.Concat(strings.Split(lines[0], "; ")[1:], lines[1:]) {
-		note = strings.NewReplacer("with clocks that", "assumes that clocks", "assuming", "assumes").Replace(strings.TrimSpace(note))
-		if strings.HasPrefix(note, "assumes") && !strings.HasSuffix(note, " in "+clientRequest) && !slices.Contains(v.notes, note) {
+	for _, note := range restrict.Assumptions.(func(explore.Verdict) []string)(found) {
+		if !slices.Contains(v.notes, note) {
 			v.notes = append(v.notes, note)
 		}
 	}

@@ -62,3 +62,6 @@ var (
 	// at another time than trial.Calm, and stretches the deadlines by the longer of the two times.
 	TrialStretch any
 )
+
+// Assumptions is a func(explore.Verdict) []string, which package explore sets for package trial.
+var Assumptions any

@@ -58,11 +58,12 @@ func examineGo(ctx context.Context, h Home) (string, Finding) {
 func examinePython(ctx context.Context) Finding {
 	py, err := findPython(ctx)
 	if err != nil {
-		says, cure, _ := strings.Cut(err.Error(), ": ")
+		missing := noPython{cause: err.Error()}
+		errors.As(err, &missing)
 		if uvDownload("") != nil {
-			return Finding{Name: "Python 3", Optional: true, Says: says, Cure: setUpCure + ", which has uv download Python " + providedVersion}
+			return Finding{Name: "Python 3", Optional: true, Says: missing.cause, Cure: setUpCure + ", which has uv download Python " + providedVersion}
 		}
-		return Finding{Name: "Python 3", Says: says, Cure: cure}
+		return Finding{Name: "Python 3", Says: missing.cause, Cure: missing.cure}
 	}
 	if py.noVenv {
 		return Finding{Name: "Python 3", Says: "Python " + py.version + " has no venv module",

@@ -104,8 +104,15 @@ func findPython(ctx context.Context) (python, error) {
 		}
 	}
 	if len(others) > 0 {
-		return python{}, fmt.Errorf("%s is Python %s, but JupyterLab needs 3.%d or newer: %s", others[0].path, others[0].version, oldestPython, installPython)
+		return python{}, noPython{fmt.Sprintf("%s is Python %s, but JupyterLab needs 3.%d or newer", others[0].path, others[0].version, oldestPython), installPython}
 	}
-	return python{}, fmt.Errorf("Python 3 is not installed, and JupyterLab needs it: install python3 (3.%d to 3.%d; on Debian and Ubuntu python3 and python3-venv) and run this again",
-		oldestPython, newestPython)
+	return python{}, noPython{
+		"Python 3 is not installed, and JupyterLab needs it",
+		fmt.Sprintf("install python3 (3.%d to 3.%d; on Debian and Ubuntu python3 and python3-venv) and run this again", oldestPython, newestPython),
+	}
 }
+
+// noPython is the error of a machine without a Python that is new enough.
+type noPython struct{ cause, cure string }
+
+func (e noPython) Error() string { return e.cause + ": " + e.cure }

@@ -2,6 +2,7 @@ package setup
 
 import (
 	"context"
+	"errors"
 	"fmt"
 	"io/fs"
 	"os"
@@ -67,9 +68,8 @@ func (h Home) providePython(ctx context.Context) (python, error) {
 	if missing == nil || ctx.Err() != nil || uvDownload("") == nil {
 		return py, missing
 	}
-	if h.report != nil {
-		cause, _, _ := strings.Cut(missing.Error(), ": ")
-		h.report.say("  %s, so uv downloads Python %s.", cause, providedVersion)
+	if why, ok := errors.AsType[noPython](missing); ok && h.report != nil {
+		h.report.say("  %s, so uv downloads Python %s.", why.cause, providedVersion)
 	}
 	if err := h.downloadPython(ctx); err != nil {
 		if noSpace.MatchString(outputOf(err)) {

@@ -7,6 +7,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
 	"github.com/faultline-go/faultline/pkg/exercise/coin/internal/script"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -44,15 +45,16 @@ func (s *session) serve(c Call, input string) Reply {
 	defer func() {
 		r := recover()
 		failure, ok := r.(exercise.Failure)
-		switch what, panicked := strings.CutPrefix(failure.Message, "Serve panicked"); {
+		what := strings.Replace(strings.TrimPrefix(failure.Message, "Serve "), wording.PanickedIn+"Serve", wording.Panicked, 1)
+		switch {
 		case r == nil:
 			return
 		case !ok:
 			panic(r)
 		case failure.Symptom == exercise.NotImplemented:
 			failure.Message = c.Method + ", or a method that it calls, is not implemented yet."
-		case panicked:
-			failure.Message = fmt.Sprintf("%s was given %s, and panicked%s", c.Method, input, strings.TrimPrefix(what, " in Serve"))
+		case strings.HasPrefix(what, wording.Panicked):
+			failure.Message = fmt.Sprintf("%s was given %s, and %s", c.Method, input, what)
 			failure.Symptom = "panic"
 		}
 		panic(failure)

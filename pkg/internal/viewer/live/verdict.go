@@ -1,6 +1,10 @@
 package live
 
-import "strings"
+import (
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/wording"
+)
 
 // VerdictMIME is the media type of the [Verdict] that a card carries beside its HTML and its text.
 const VerdictMIME = "application/vnd.faultline.verdict+json"
@@ -34,7 +38,7 @@ func PointerIn(hint string) string {
 // check that only calls functions. Its seed and its time mean nothing to a student, so
 // its message leaves them out, and so does a card.
 func OfFunctions(happened, message string) bool {
-	return happened != "" && strings.HasPrefix(message, happened+" Expected:")
+	return happened != "" && strings.HasPrefix(message, happened+wording.Expected)
 }
 
 // Stubbed is a variable of the environment. A check's program sets it if stubs have replaced

@@ -1,0 +1,26 @@
+// Package wording keeps logic independent of how our messages are worded. It has errors whose
+// parts callers need, and the phrases that mark something in a released format which has only text.
+// The code that writes such a phrase and the code that reads it use the same constant.
+package wording
+
+// These phrases are part of the format of a stored trace, and must not change.
+const (
+	ForgedAs      = "forged as "
+	ClockStepped  = "step clock %d by %v"
+	ClockRate     = "clock %d at %d ppb"
+	ClockAdjusted = "adjusted by %v over %v"
+)
+
+const (
+	// Expected precedes a check's description in the message of a failure.
+	Expected = " Expected:"
+	// NotPassed begins the line of stderr by which nbgrader sees a failed check.
+	NotPassed = "not passed:"
+	// Panicked follows the name of a student's node or function in the message of a panic.
+	Panicked = "panicked"
+	// PanickedIn is Panicked before the name of a method.
+	PanickedIn = Panicked + " in "
+	// OpenPart and ChecksOfPart precede the file of an earlier part of the project in a hint.
+	OpenPart     = "Open "
+	ChecksOfPart = "checks of "
+)
