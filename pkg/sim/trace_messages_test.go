@@ -116,7 +116,8 @@ func TestTroublesBeginAndEnd(t *testing.T) {
 	}
 	want := []span{
 		{FaultPause, 10 * ms, 11 * ms}, {FaultCrash, 11 * ms, 12 * ms}, {FaultPartition, 1 * ms, 4 * ms}, {FaultOneWay, 2 * ms, 7 * ms},
-		{FaultOmitSend, 3 * ms, 5 * ms}, {FaultOmitSend, 5 * ms, 7 * ms}, {FaultSlow, 6 * ms, Forever}, {FaultPartition, 8 * ms, Forever},
+		{FaultOmitSend, 3 * ms, 5 * ms}, {FaultOmitSend, 5 * ms, 7 * ms}, {FaultSlow, 6 * ms, Forever}, {FaultPartition, 8 * ms, 9 * ms},
+		{FaultPartition, 9 * ms, Forever},
 	}
 	var got []span
 	for _, f := range trace.Troubles() {
@@ -124,6 +125,43 @@ func TestTroublesBeginAndEnd(t *testing.T) {
 	}
 	if !slices.Equal(got, want) {
 		t.Errorf("got  %v\nwant %v", got, want)
+	}
+}
+
+func TestTroublesHaveTheLinksThatAreCut(t *testing.T) {
+	for seed := range uint64(200) {
+		r := NewRand(seed)
+		var trace Trace
+		var want, got [5][5]bool
+		for at := range time.Duration(6) {
+			var sides [3]Group
+			for id := range ID(5) {
+				side := r.IntN(3)
+				sides[side] = append(sides[side], id)
+			}
+			if len(sides[0]) == 0 {
+				continue
+			}
+			f := []Fault{Partition(at, sides[0], sides[1]), HealBetween(at, sides[0], sides[1])}[r.IntN(2)]
+			trace.Faults = append(trace.Faults, f)
+			setLinks(&want, f)
+		}
+		for _, f := range trace.Troubles() {
+			if f.Until == Forever {
+				setLinks(&got, f.Fault)
+			}
+		}
+		if got != want {
+			t.Fatalf("after %v, the troubles are %v", trace.Faults, trace.Troubles())
+		}
+	}
+}
+
+func setLinks(cut *[5][5]bool, f Fault) {
+	for _, a := range f.A {
+		for _, b := range f.B {
+			cut[min(a, b)][max(a, b)] = f.Kind == FaultPartition
+		}
 	}
 }
 

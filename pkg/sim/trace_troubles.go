@@ -18,14 +18,15 @@ const Forever = time.Duration(math.MaxInt64)
 
 // Troubles returns the faults that lasted for some time. Crashes and pauses come first,
 // then all others, each group in order of time. When the strength of an omission or a
-// slowdown changes, a new Trouble begins. If the beginning of the trace was not kept,
-// Troubles uses its Faults to tell which processes were down.
+// slowdown changes, or a part of a cut heals, a new Trouble begins. If the beginning of the trace
+// was not kept, Troubles uses its Faults to tell which processes were down.
 func (t *Trace) Troubles() []Trouble {
 	var all []Trouble
 	happen := func(f Fault) {
 		for i := range all {
 			if all[i].Until == Forever && f.ends(all[i].Fault) {
 				all[i].Until = f.At
+				all = append(all, f.leaves(all[i].Fault)...)
 			}
 		}
 		if f.lasts() {
@@ -76,13 +77,31 @@ func (f Fault) ends(earlier Fault) bool {
 	case f.Kind == FaultHeal && len(f.A) == 0:
 		return isCut || earlier.Kind == FaultOmitSend || earlier.Kind == FaultOmitReceive
 	case f.Kind == FaultHeal:
-		return isCut && (earlier.A.within(f.A) && earlier.B.within(f.B) || earlier.A.within(f.B) && earlier.B.within(f.A))
+		return isCut && slices.ContainsFunc(earlier.A, func(a ID) bool { return len(f.stillCut(a, earlier.B)) < len(earlier.B) })
 	case isCut || f.Node != earlier.Node:
 		return false
 	}
 	return f.Kind == earlier.Kind || f.stops() && earlier.stops()
 }
 
-func (g Group) within(other Group) bool {
-	return !slices.ContainsFunc(g, func(id ID) bool { return !slices.Contains(other, id) })
+// stillCut returns the peers to which a heal between two groups does not connect a process.
+func (f Fault) stillCut(id ID, peers Group) Group {
+	spans := func(a, b ID) bool { return slices.Contains(f.A, a) && slices.Contains(f.B, b) }
+	return slices.DeleteFunc(slices.Clone(peers), func(peer ID) bool { return spans(id, peer) || spans(peer, id) })
+}
+
+// leaves returns what remains of a cut that f has ended, if f heals only some of its links.
+func (f Fault) leaves(cut Fault) (rest []Trouble) {
+	if len(f.A) == 0 {
+		return nil
+	}
+	for _, id := range cut.A {
+		peers := f.stillCut(id, cut.B)
+		if i := slices.IndexFunc(rest, func(t Trouble) bool { return slices.Equal(t.B, peers) }); i >= 0 {
+			rest[i].A = append(rest[i].A, id)
+		} else if len(peers) > 0 {
+			rest = append(rest, Trouble{Fault{When: f.When, Kind: cut.Kind, A: Group{id}, B: peers}, Forever})
+		}
+	}
+	return rest
 }
