@@ -6,21 +6,12 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 // This file traces a failure back to its cause. Nothing here decides whether a check passes.
-
-// lastEvent returns the last event that matches, or the zero event.
-func lastEvent(s *play.Stage, matches func(sim.Event) bool) sim.Event {
-	for _, e := range slices.Backward(s.Events()) {
-		if matches(e) {
-			return e
-		}
-	}
-	return sim.Event{}
-}
 
 func carries[T any](e sim.Event, kind sim.EventKind) bool {
 	_, ok := e.Value.(T)
@@ -28,19 +19,12 @@ func carries[T any](e sim.Event, kind sim.EventKind) bool {
 }
 
 func lastWrite(s *play.Stage) (sim.ID, uint64) {
-	e := lastEvent(s, func(e sim.Event) bool { return carries[Put](e, sim.EventDeliver) })
+	e := backtrack.Last(s.Events(), func(e sim.Event) bool { return carries[Put](e, sim.EventDeliver) })
 	return e.Node, e.Step
 }
 
-// lastTimer returns the step of a server's last timer, or else of its start.
-func lastTimer(s *play.Stage, id sim.ID) uint64 {
-	return lastEvent(s, func(e sim.Event) bool {
-		return e.Node == id && (e.Kind == sim.EventTimer || e.Kind == sim.EventStart)
-	}).Step
-}
-
 func replyStep(s *play.Stage, o sim.Operation) uint64 {
-	return lastEvent(s, func(e sim.Event) bool { return carries[Reply](e, sim.EventOutput) && e.Value.(Reply).Op == o.Op }).Step
+	return backtrack.Last(s.Events(), func(e sim.Event) bool { return carries[Reply](e, sim.EventOutput) && e.Value.(Reply).Op == o.Op }).Step
 }
 
 // lastUpdate returns the step in which an AP server should have replaced the value that a read
@@ -64,8 +48,8 @@ func diverged(s *play.Stage, reads []sim.Operation) *play.Problem {
 	b := reads[max(0, slices.IndexFunc(reads, func(o sim.Operation) bool { return o.Output != a.Output }))]
 	p := play.Wrong(b.Returned, "differ", "Two seconds after the partition healed, %s still returns %v, but %s returns %v.",
 		names[a.Client], a.Output, names[b.Client], b.Output)
-	if lastEvent(s, func(e sim.Event) bool { return carries[Store](e, sim.EventSend) }).At < a.Invoked-time.Second {
-		return p.Blame(a.Client, lastTimer(s, a.Client))
+	if backtrack.Last(s.Events(), func(e sim.Event) bool { return carries[Store](e, sim.EventSend) }).At < a.Invoked-time.Second {
+		return p.Blame(a.Client, backtrack.Timer(s.Events(), a.Client))
 	}
 	x, v := origin(s, a)
 	y, w := origin(s, b)
@@ -251,7 +235,7 @@ func unanswered(s *play.Stage, o sim.Operation, bound time.Duration, symptom str
 	p := play.Wrong(end, symptom, "%s did not answer a %s (operation %d) within %v.", names[o.Client], kind, o.Op, bound)
 	state := auditUntil(s, end).of(o.Op)
 	responded := map[uint64]bool{} // by step
-	ignored := lastEvent(s, func(e sim.Event) bool {
+	ignored := backtrack.Last(s.Events(), func(e sim.Event) bool {
 		if e.Kind == sim.EventSend && (e.Value == Stored{o.Op} || carries[Copy](e, e.Kind) && e.Value.(Copy).Op == o.Op) {
 			responded[e.Step] = true
 		}
@@ -262,13 +246,13 @@ func unanswered(s *play.Stage, o sim.Operation, bound time.Duration, symptom str
 	if ignored.Value != nil {
 		return p.Blame(ignored.Node, ignored.Step)
 	}
-	timer := lastEvent(s, func(e sim.Event) bool { return e.Kind == sim.EventTimer && e.Node == o.Client && e.At <= end })
+	timer := backtrack.Last(s.Events(), func(e sim.Event) bool { return e.Kind == sim.EventTimer && e.Node == o.Client && e.At <= end })
 	waits := len(state.confirmed)+1 < Majority && (state.stored != nil || len(state.copies)+1 < Majority)
 	if waits && state.skipsResponders() {
 		p.Message += " It sent no Store to the servers that it had heard in phase 1."
 		return p.Blame(state.began.Node, state.began.Step)
 	}
-	if waits && symptom != "silent" { // it should have retransmitted
+	if waits && symptom != "silent" && timer.Step != backtrack.None { // it should have retransmitted
 		return p.Blame(o.Client, max(state.turn.Step, timer.Step))
 	}
 	return p.Blame(o.Client, state.turn.Step)

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -51,7 +52,7 @@ func (c *conversation) require(ok bool, format string, args ...any) {
 
 // fail reports a sentence about the server, and blames the event that is being judged.
 func (c *conversation) fail(symptom, format string, args ...any) {
-	step := lastTimer(c.Stage, c.Me)
+	step := backtrack.Timer(c.Events(), c.Me)
 	isTested := func(e sim.Event) bool { return e.Kind == sim.EventDeliver && e.Node == c.Me && e.At >= c.tested }
 	if i := slices.IndexFunc(c.Events(), isTested); i >= 0 && !c.idle {
 		step = c.Events()[i].Step

@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -31,16 +32,6 @@ func wrongList(s *play.Stage, id sim.ID, symptom string, got, want []string) *pl
 	}
 	p := play.Wrong(s.Now(), symptom, "%s does not show each element once and in sorted order. Expected: %q. Yours: %q.", name, want, got)
 	return p.Blame(id, play.LastStep)
-}
-
-// lastTimer returns the step of a replica's last timer, or else of its start.
-func lastTimer(s *play.Stage, id sim.ID) uint64 {
-	for _, e := range slices.Backward(s.Events()) {
-		if e.Node == id && (e.Kind == sim.EventTimer || e.Kind == sim.EventStart) {
-			return e.Step
-		}
-	}
-	return play.LastStep
 }
 
 // journey is what became of the last addition or removal of an element.
@@ -95,6 +86,6 @@ func mishandled(s *play.Stage, wrong sim.ID, element string, added bool) (sim.ID
 	case j.arrived.Value != nil && s.Now()-j.sent < time.Second:
 		return wrong, j.arrived.Step
 	default:
-		return j.change.Node, lastTimer(s, j.change.Node)
+		return j.change.Node, backtrack.Timer(s.Events(), j.change.Node)
 	}
 }

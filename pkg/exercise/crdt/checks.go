@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -197,7 +198,7 @@ func keepAdding(s *play.Stage) (changes []change) {
 		}
 		if s.Now()-sent > 500*ms {
 			p := play.Wrong(s.Now(), "slow", "%s has new additions, but has sent nothing for more than half a second.", s.Config.Names[id])
-			s.Report(p.Blame(id, lastTimer(s, id)))
+			s.Report(p.Blame(id, backtrack.Timer(s.Events(), id)))
 		}
 	}
 	return changes

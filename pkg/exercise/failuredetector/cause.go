@@ -1,9 +1,9 @@
 package failuredetector
 
 import (
-	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -40,14 +40,9 @@ func (g *group) missedAt(by int, at time.Duration) uint64 {
 	return e.Step
 }
 
-// latest returns a server's last matching event up to a time, or a zero event.
+// latest returns a server's last matching event up to a time.
 func (g *group) latest(id int, at time.Duration, matches func(sim.Event) bool) sim.Event {
-	for _, e := range slices.Backward(g.Events()) {
-		if int(e.Node) == id && e.At <= at && matches(e) {
-			return e
-		}
-	}
-	return sim.Event{}
+	return backtrack.Last(g.Events(), func(e sim.Event) bool { return int(e.Node) == id && e.At <= at && matches(e) })
 }
 
 func isTick(e sim.Event) bool { return e.Kind == sim.EventTimer || e.Kind == sim.EventStart }

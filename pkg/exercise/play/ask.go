@@ -3,9 +3,9 @@ package play
 import (
 	"cmp"
 	"fmt"
-	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -67,10 +67,7 @@ func (s *Stage) Expect(from sim.ID, message, want any, kind, reason string) {
 // lastReceived returns the last step since a time in which a process received a message that was
 // not its own, or LastStep if there is none.
 func (s *Stage) lastReceived(id sim.ID, since time.Duration) uint64 {
-	for _, e := range slices.Backward(s.Events()) {
-		if e.Kind == sim.EventDeliver && e.Node == id && e.Peer != id && e.At >= since {
-			return e.Step
-		}
-	}
-	return LastStep
+	return backtrack.Last(s.Events(), func(e sim.Event) bool {
+		return e.Kind == sim.EventDeliver && e.Node == id && e.Peer != id && e.At >= since
+	}).Step
 }

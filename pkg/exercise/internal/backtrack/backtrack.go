@@ -31,6 +31,13 @@ func Received[T any](events []sim.Event, process sim.ID) uint64 {
 	return lastOf[T](events, process, sim.EventDeliver)
 }
 
+// Timer returns the step of a process's last timer, or else of its start.
+func Timer(events []sim.Event, process sim.ID) uint64 {
+	return Last(events, func(e sim.Event) bool {
+		return e.Node == process && (e.Kind == sim.EventTimer || e.Kind == sim.EventStart)
+	}).Step
+}
+
 func lastOf[T any](events []sim.Event, process sim.ID, kind sim.EventKind) uint64 {
 	return Last(events, func(e sim.Event) bool {
 		_, ok := e.Value.(T)
