@@ -29,7 +29,7 @@ func (r Report) WriteCard(w io.Writer, diagrams int) error {
 	if r.Note != "" {
 		wrap(&b, "  ", "  ", r.Note)
 	}
-	for _, c := range r.Checks {
+	for _, c := range r.shownChecks() {
 		if r.Error != "" {
 			break
 		}

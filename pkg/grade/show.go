@@ -15,12 +15,7 @@ func (r Report) Show(diagrams int) {
 	if r.Note != "" {
 		nb.Output{"text/plain": r.Note}.Show()
 	}
-	r.Checks = slices.Clone(r.Checks)
-	for i, c := range r.Checks {
-		if r.stubbed && !c.Passed {
-			r.Checks[i] = Check{Name: c.Name, Points: c.Points, Message: live.CompileFirst}
-		}
-	}
+	r.Checks = r.shownChecks()
 	v := r.Verdict()
 	v.Replay = "" // the debugger replays the run
 	v.Show()
@@ -30,6 +25,17 @@ func (r Report) Show(diagrams int) {
 			diagrams--
 		}
 	}
+}
+
+// shownChecks returns the checks for a card, which does not describe the failure of a stub.
+func (r Report) shownChecks() []Check {
+	checks := slices.Clone(r.Checks)
+	for i, c := range checks {
+		if r.stubbed && !c.Passed {
+			checks[i] = Check{Name: c.Name, Points: c.Points, Message: live.CompileFirst}
+		}
+	}
+	return checks
 }
 
 // Verdict is the report as nb shows it.
