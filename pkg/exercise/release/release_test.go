@@ -14,6 +14,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise/exactlyonce"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/publish/manual"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
@@ -139,6 +140,24 @@ func TestStrayAndMissingSolutions(t *testing.T) {
 	}
 }
 
+// markdownOf returns a page, or the texts of a notebook.
+func markdownOf(t *testing.T, files fs.FS, name string) (text []byte) {
+	data, err := fs.ReadFile(files, name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	n, err := notebook.Parse(data)
+	if err != nil {
+		return data
+	}
+	for _, cell := range n.Cells {
+		if cell.Type == notebook.Markdown {
+			text = append(text, cell.Source+"\n"...)
+		}
+	}
+	return text
+}
+
 // TestStudents looks for anything in a class's folder that gives a solution
 // away, and builds it.
 func TestStudents(t *testing.T) {
@@ -173,11 +192,9 @@ func TestStudents(t *testing.T) {
 	if !slices.Contains(pages, "docs/learn/course.md") || slices.ContainsFunc(pages, regexp.MustCompile(`^docs/(teach|internals)/`).MatchString) {
 		t.Errorf("students are given the pages %v", pages)
 	}
-	for _, page := range append(pages, "README.md", manual.Index) {
-		text, err := fs.ReadFile(given, page)
-		if err != nil {
-			t.Fatal(err)
-		}
+	exercises, _ := fs.Glob(given, "exercises/*"+NotebookFile)
+	for _, page := range slices.Concat(pages, exercises, layout.LessonsIn(given), []string{"README.md", "pkg/README.md", manual.Index}) {
+		text := markdownOf(t, given, page)
 		for _, link := range manual.Links(page, text) {
 			if _, err := fs.Stat(given, link.Path); err != nil {
 				t.Errorf("%s links to %s, which students are not given", page, link.Path)
@@ -216,6 +233,9 @@ func TestStudentsInterrupted(t *testing.T) {
 
 // givesAway reports whether a cell has outputs other than a scene and its controls, that no bet hides.
 func givesAway(c *notebook.Cell) bool {
+	if c.ID == openingCell {
+		return false
+	}
 	for _, o := range c.Outputs {
 		if live.IsBet(o.String(live.SceneMIME)) {
 			break
@@ -243,6 +263,7 @@ func TestStudentsGetTheScenesWithoutTheAuthorsBets(t *testing.T) {
 	n := &notebook.Notebook{Cells: []*notebook.Cell{
 		{ID: "scene", Type: notebook.Code, Metadata: map[string]any{"faultline_scenes": "a bet"}, Outputs: []*notebook.Output{shown(live.ControlMIME), shown(live.SceneMIME), shown("text/plain")}},
 		{ID: "chart", Type: notebook.Code, Outputs: []*notebook.Output{shown(live.ControlMIME), shown("image/svg+xml")}},
+		{ID: openingCell, Type: notebook.Code, Outputs: []*notebook.Output{shown("image/svg+xml")}},
 	}}
 	data, err := n.Bytes()
 	if err == nil {
@@ -256,5 +277,8 @@ func TestStudentsGetTheScenesWithoutTheAuthorsBets(t *testing.T) {
 	}
 	if scene := n.Cells[0]; len(scene.Outputs) != 2 || givesAway(scene) || len(scene.Metadata) > 0 || len(n.Cells[1].Outputs) > 0 {
 		t.Errorf("students get %s", data)
+	}
+	if len(n.Cells[2].Outputs) != 1 {
+		t.Error("students do not get the opening picture")
 	}
 }

@@ -117,7 +117,10 @@ func handOut(ctx context.Context, root, dir string, exercises []File) error {
 			}
 		}
 	}
-	return addManual(root, dir)
+	if err := addManual(root, dir); err != nil {
+		return err
+	}
+	return unlinkAbsent(root, dir, list.Lessons, exercises)
 }
 
 // copyLessons writes the list's pictures and lessons, and the copies from which reset restores a lesson.
@@ -141,14 +144,9 @@ func copyLessons(root, dir string, list *handout.List) error {
 	return list.PackPictures(dir)
 }
 
-// addManual adds a class's part of the manual to the hand-out in dir. In those pages and
-// in the README, links to files that the hand-out lacks become plain text.
+// addManual adds a class's part of the manual to the hand-out in dir.
 func addManual(root, dir string) error {
-	has := func(name string) bool {
-		_, err := fs.Stat(os.DirFS(dir), name)
-		return err == nil
-	}
-	files, err := manual.ForClass(os.DirFS(root), has)
+	files, err := manual.ForClass(os.DirFS(root), func(name string) bool { return exists(dir, name) })
 	if err != nil {
 		return err
 	}
@@ -157,15 +155,7 @@ func addManual(root, dir string) error {
 			return err
 		}
 	}
-	if !has("README.md") {
-		return nil
-	}
-	path := filepath.Join(dir, "README.md")
-	readme, err := os.ReadFile(path)
-	if err != nil {
-		return err
-	}
-	return write(path, manual.KeepLinks("README.md", readme, func(link manual.Link) bool { return has(link.Path) }), 0o644)
+	return nil
 }
 
 // copyTree copies a file or folder of the clone, without the strays; one that is
@@ -205,17 +195,22 @@ func copyTree(ctx context.Context, root, dir, name string, strays map[string]str
 	})
 }
 
+// openingCell is the ID of the cell whose picture a lesson's first text describes.
+const openingCell = "opening"
+
 // Unanswered is a notebook as its readers get it: without outputs, since these
 // answer what the text asks them to predict. A scene and its controls stay, because
 // a scene hides its outcome until the reader has bet. So does a bet, with the outputs that it
-// hides. The author's own bets are removed.
+// hides, and a lesson's opening picture. The author's own bets are removed.
 func Unanswered(data []byte) ([]byte, error) {
 	n, err := notebook.Parse(data)
 	if err != nil {
 		return nil, err
 	}
 	for _, cell := range n.CodeCells() {
-		cell.Outputs = unanswered(cell.Outputs)
+		if cell.ID != openingCell {
+			cell.Outputs = unanswered(cell.Outputs)
+		}
 		cell.ExecutionCount = 0
 		delete(cell.Metadata, "faultline_scenes")
 	}
