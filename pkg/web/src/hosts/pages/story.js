@@ -3,7 +3,7 @@
 // The IDs of the cells say what they are; docs/teach/site.md lists them.
 
 import { button, html, set, setText } from "../../dom.js";
-import { returnToPlace } from "./place.js";
+import { keepPlace } from "./place.js";
 import { store, storedUnder } from "./progress.js";
 
 const ruleLabel = /^Bob['’]s rule:\s*/;
@@ -144,6 +144,6 @@ export const followStory = (shown) => {
     offerToResume();
     addEventListener("faultline-progress", update);
     addEventListener("scroll", updateCard);
-    returnToPlace();
+    keepPlace();
   });
 };
