@@ -53,7 +53,7 @@ func TestAMistakeOfAnEarlierPart(t *testing.T) {
 		page.expect("the cell of the ledger", page.find("type Ledger"), "")
 		page.Press("Verdict")
 		page.Says(5*time.Minute, "all 100 points")
-		if saved := string(lab.saved(wallet)); !strings.Contains(saved, "coin.Header{"+right) {
+		if saved := string(lab.saved(wallet)); !strings.Contains(saved, right+", Root: l.Root") {
 			t.Error("the saved notebook lacks the fixed ledger")
 		}
 	}

@@ -20,7 +20,7 @@ func TestProjectLaunch(t *testing.T) {
 	sources, declarations := map[string]string{}, []string{}
 	for _, part := range []string{"20a-ledger", "20b-full-node", "20c-wallet"} {
 		for _, c := range committed(t, "solutions/"+part+".ipynb").CodeCells() {
-			if sources[c.ID] = c.Source; !strings.HasPrefix(c.Source, "%%") && !strings.HasPrefix(c.ID, "your-") {
+			if sources[c.ID] = c.Source; !strings.Contains("\n"+c.Source, "\n%%") && !strings.HasPrefix(c.ID, "your-") {
 				declarations = append(declarations, c.Source)
 			}
 		}
