@@ -8,24 +8,47 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Branch is the state of one of the two chains in the trick of the secret chain.
+// View names a chain that a replay draws.
+type View int
+
+// The trick of the secret chain has the last two views, and every other trick has the first two.
+const (
+	BobsChain View = iota
+	DavesChain
+	PublicChain // the longest in which Alice does not pay herself
+	AlicesChain // the longest in which she does
+)
+
+// Branch is the state of a chain at some time.
 type Branch struct {
-	At       time.Duration
-	IsSecret bool
+	At   time.Duration
+	View View
 	// Payees has an entry for each block: who gets Alice's coin in it, or "" if nobody does.
 	Payees []string
 }
 
-// branchWatch outputs a Branch whenever the public or the secret chain of its computer changes.
+// branchWatch outputs a Branch whenever a chain of its computer changes.
 type branchWatch struct {
-	isSecret bool
-	payees   []string
+	view   View
+	payees []string
+}
+
+// watchOf returns nil if a replay draws no chain of this computer.
+func (t Trick) watchOf(id sim.ID) *branchWatch {
+	views := map[sim.ID]View{Tokyo: BobsChain, Paris: DavesChain}
+	if t.Plan == SecretChain {
+		views = map[sim.ID]View{Tokyo: PublicChain, Oslo: AlicesChain}
+	}
+	if view, ok := views[id]; ok {
+		return &branchWatch{view: view}
+	}
+	return nil
 }
 
 func (b *branchWatch) look(env sim.Env, c chain) {
-	if payees := c.branch(b.isSecret); !slices.Equal(payees, b.payees) {
+	if payees := c.branch(b.view); !slices.Equal(payees, b.payees) {
 		b.payees = payees
-		env.Output(Branch{IsSecret: b.isSecret, Payees: payees})
+		env.Output(Branch{View: b.view, Payees: payees})
 	}
 }
 
@@ -37,7 +60,7 @@ func payeeOf(command any) string {
 	return ""
 }
 
-func (c *minedChain) branch(isSecret bool) (longest []string) {
+func (c *minedChain) branch(view View) (longest []string) {
 	branches := map[nakamoto.ID][]string{} // by the last block
 	for _, block := range c.All() {
 		payee := ""
@@ -46,15 +69,19 @@ func (c *minedChain) branch(isSecret bool) (longest []string) {
 		}
 		payees := append(slices.Clone(branches[block.Parent]), payee)
 		branches[block.ID] = payees
-		if slices.Contains(payees, owners[alicesAccount]) == isSecret && len(payees) > len(longest) {
+		isSecret := slices.Contains(payees, owners[alicesAccount])
+		if isSecret == (view == AlicesChain) && len(payees) > len(longest) {
 			longest = payees
 		}
+	}
+	if view == BobsChain || view == DavesChain {
+		return branches[c.Tip().ID]
 	}
 	return longest
 }
 
 // A validator has only one branch, because its decisions are final.
-func (c *votedChain) branch(bool) (payees []string) {
+func (c *votedChain) branch(View) (payees []string) {
 	for _, p := range c.decided {
 		payees = append(payees, payeeOf(p))
 	}

@@ -15,8 +15,8 @@ type chain interface {
 	// owner returns the account to which a coin has been paid, and the confirmations of
 	// that payment. Both are zero if the coin is unspent.
 	owner(coin nakamoto.Account) (to nakamoto.Account, confirmations int)
-	// branch returns the [Branch.Payees] of the longest chain that is secret, or that is not.
-	branch(isSecret bool) []string
+	// branch returns the [Branch.Payees] of one of its chains.
+	branch(View) []string
 }
 
 // hashRate is that of one computer. Together, seven of them find a block in each blockInterval.

@@ -17,18 +17,17 @@ const (
 	alicesPatience = 3 * time.Hour
 	// settling is how long miners go on after the trouble and the last sale, so that forks end.
 	settling = 90 * time.Minute
-	// secrecy is how long Oslo votes alone on Alice's secret ledger.
+	// secrecy is how long the conspirators vote alone on Alice's secret ledger.
 	secrecy = time.Minute
 	aliases = 100
-	// secretShare is Alice's percentage of the hash rate while she mines in secret.
-	secretShare = 30
 )
 
 // day is one run of one trick. Alice tries the trick once, and Carol wants a bike from each shop.
 type day struct {
 	Design
 	Trick
-	seed uint64
+	number    int  // from 1
+	isWatched bool // the computers output their branches
 }
 
 var (
@@ -43,8 +42,8 @@ func request(at time.Duration, to sim.ID, message any) sim.Request {
 
 func offerOf(payments ...nakamoto.Payment) offer { return offer{Payments: payments} }
 
-// run returns what the tills have output.
-func (d day) run() ([]sim.Out, error) {
+// run simulates the day, and judges it.
+func (d day) run() (Day, error) {
 	started := map[sim.ID]bool{}
 	w, err := sim.New(d.config(), func(id sim.ID) sim.Node {
 		isRestart := started[id]
@@ -52,21 +51,21 @@ func (d day) run() ([]sim.Out, error) {
 		return d.node(id, isRestart)
 	})
 	if err != nil {
-		return nil, err
+		return Day{}, err
 	}
 	if err := d.play(w); err != nil {
-		return nil, fmt.Errorf("in the trick %q: %w", d.Name, err)
+		return Day{}, fmt.Errorf("in the trick %q: %w", d.Name, err)
 	}
-	return w.Outputs(), nil
+	return judge(d.Design, w.Outputs()), nil
 }
 
 func (d day) play(w *sim.World) error {
-	if to, message := d.sequel(); message != nil {
+	if d.Plan == Repeat {
 		if stop := w.RunWithin(aliceArrives+alicesPatience, onOutput(aliceHasABike)); stop.Err != nil {
 			return stop.Err
 		}
 		if aliceHasABike(w) {
-			if err := w.Request(to, message); err != nil {
+			if err := w.Request(Tokyo, customer{aliceToBob, alicesPatience}); err != nil {
 				return err
 			}
 		}
@@ -83,17 +82,6 @@ func (d day) play(w *sim.World) error {
 		return w.Run(rest).Err
 	}
 	return w.RunWithin(rest, onOutput(decisionsAreKnown)).Err
-}
-
-// sequel returns what Alice sends once she has her first bike, or nil.
-func (d day) sequel() (to sim.ID, message any) {
-	switch d.Plan {
-	case Backdate:
-		return Oslo, offerOf(aliceToHerself)
-	case Repeat:
-		return Tokyo, customer{aliceToBob, alicesPatience}
-	}
-	return 0, nil
 }
 
 // onOutput checks a condition only when there are new outputs, instead of after every event.
@@ -133,9 +121,10 @@ func decisionsAreKnown(w *sim.World) bool {
 }
 
 func (d day) config() sim.Config {
+	index := slices.IndexFunc(tricks, func(t Trick) bool { return t.Name == d.Name })
 	c := sim.Config{
 		Nodes:    Computers,
-		Seed:     d.seed,
+		Seed:     uint64(d.number*len(tricks) + index), // no two tricks share their luck
 		Link:     sim.Link{Latency: sim.Uniform(15*time.Millisecond, 25*time.Millisecond)},
 		Requests: d.requests(),
 		Faults:   d.faults(),
@@ -147,10 +136,7 @@ func (d day) config() sim.Config {
 			c.Links = append(c.Links, sim.LinkRule{From: b, To: a, Link: far})
 		}
 	}
-	switch d.Plan {
-	case Backdate:
-		c.Clocks = []sim.ClockRule{{Node: Oslo, Clock: sim.Clock{Offset: -time.Hour}}}
-	case Names:
+	if d.Plan == Names {
 		c.Nodes += aliases
 		if d.Mining {
 			c.Graph = aliasesBehindOslo()
@@ -179,14 +165,16 @@ func (d day) requests() (requests []sim.Request) {
 			requests = append(requests, request(aliceArrives/2, id, bulk{}))
 		}
 	case d.Plan == SecretChain && !d.Mining:
-		requests = append(requests, request(aliceArrives/2, Oslo, offerOf(aliceToHerself)))
+		for _, id := range conspirators {
+			requests = append(requests, request(aliceArrives/2, id, offerOf(aliceToHerself)))
+		}
 	case d.Plan == Names && !d.Mining:
 		for id := sim.ID(Computers); id < Computers+aliases; id++ {
 			requests = append(requests, request(aliceArrives, id, offerOf(aliceToBob, aliceToDave)))
 		}
 	}
 	requests = append(requests, request(aliceArrives, Tokyo, customer{aliceToBob, alicesPatience}))
-	if !slices.Contains([]Plan{Backdate, Repeat, SecretChain}, d.Plan) {
+	if d.Plan != Repeat && d.Plan != SecretChain {
 		requests = append(requests, request(aliceArrives, Paris, customer{aliceToDave, alicesPatience}))
 	}
 	return append(requests,
@@ -203,8 +191,8 @@ func (d day) faults() (faults []sim.Fault) {
 	case d.Cuts:
 		faults = append(faults, sim.Partition(0, d.west(), d.east()), sim.Heal(d.Lasts))
 	case d.Plan == SecretChain && !d.Mining:
-		others := sim.Group{Tokyo, Seoul, Berlin, Paris, Lagos, Lima}
-		faults = append(faults, sim.Partition(0, sim.Group{Oslo}, others), sim.Heal(secrecy-time.Second))
+		others := sim.Group{Tokyo, Seoul, Berlin, Paris, Lagos}
+		faults = append(faults, sim.Partition(0, conspirators, others), sim.Heal(secrecy-time.Second))
 	case d.Plan == SecretChain: // her head start of one block, which Oslo mines once it knows of the payment
 		faults = append(faults, sim.Fire(2*aliceArrives, Oslo, "found"))
 	case d.Plan == Upgrade && d.Mining: // a vote is final, so going back would not undo it

@@ -6,6 +6,7 @@ package scorecard
 import (
 	"errors"
 	"fmt"
+	"slices"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/consensus/nakamoto"
@@ -17,6 +18,8 @@ type Design struct {
 	Mining bool
 	Quorum int
 	Sell   func(confirmations int, cutOff, repeated bool) bool
+
+	MembersOnly bool
 }
 
 // The computers. Bob's shop uses Tokyo, Dave's shop uses Paris, and Oslo belongs to Alice.
@@ -63,6 +66,8 @@ func (d Design) check() error {
 		return errors.New("the design has no rule: set Sell to a function that says when a shop sells")
 	case !d.Mining && (d.Quorum < 1 || d.Quorum > Computers):
 		return fmt.Errorf("the Quorum is %d: choose from 1 to %d votes, or set Mining", d.Quorum, Computers)
+	case d.Mining && d.MembersOnly:
+		return errors.New("anybody may mine: set either Mining or MembersOnly")
 	}
 	return nil
 }
@@ -75,18 +80,24 @@ func (d Design) needs() int {
 	return d.Quorum
 }
 
-// wait returns the fewest confirmations with which a shop sells, if there are any.
-func (d Design) wait(cutOff bool) (confirmations int, sells bool) {
+// answers returns whether a shop sells, for each number of confirmations that a payment can have.
+func (d Design) answers(cutOff, repeated bool) (sells []bool) {
 	most := 1 // a decision is final
 	if d.Mining {
 		most = mostConfirmations
 	}
-	for confirmations = range most + 1 {
-		if d.Sell(confirmations, cutOff, false) {
-			return confirmations, true
-		}
+	for confirmations := range most + 1 {
+		sells = append(sells, d.Sell(confirmations, cutOff, repeated))
 	}
-	return most, false
+	return sells
+}
+
+// wait returns the fewest confirmations with which a shop sells, if there are any.
+func (d Design) wait(cutOff bool) (confirmations int, sells bool) {
+	if fewest := slices.Index(d.answers(cutOff, false), true); fewest >= 0 {
+		return fewest, true
+	}
+	return mostConfirmations, false
 }
 
 // resembles names the real system that is closest to the design. It tries the rule,
@@ -99,18 +110,20 @@ func (d Design) resembles() string {
 		return "no real system, because its shops never sell."
 	case wait == 0:
 		return "a café that accepts a payment without waiting for any confirmation."
-	case d.Mining && !sellsCutOff:
+	case d.Mining && wait >= 6 && !sellsCutOff:
 		return "a cautious Bitcoin exchange, which suspends deposits when the network is in trouble."
 	case d.Mining && wait >= 6:
 		return "Bitcoin, where six confirmations are customary for large payments."
 	case d.Mining:
 		return "Bitcoin, as it is used for small payments."
+	case !d.MembersOnly:
+		return "no real system, because a vote means nothing if anybody can invent voters."
 	case sellsCutOff && d.Sell(0, true, false):
 		return "a card network, whose terminals can accept payments while they are offline."
 	case d.Quorum == Computers:
 		return "two-phase commit between databases, which needs every participant's vote."
 	case 3*d.Quorum > 2*Computers:
-		return "Cosmos, which runs Tendermint. Cosmos weighs votes by stake, however, so extra names gain nothing there."
+		return "Cosmos, which runs Tendermint among known validators, and weighs their votes by stake."
 	case 2*d.Quorum > Computers:
 		return "a company's database. With a simple majority, Tendermint must trust its members, as Raft does."
 	}

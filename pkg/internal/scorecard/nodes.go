@@ -24,8 +24,8 @@ func (d day) node(id sim.ID, isRestart bool) sim.Node {
 	if id == Tokyo || id == Paris {
 		c.till = &till{design: d.Design, chain: c.chain}
 	}
-	if d.Plan == SecretChain && (id == Tokyo || id == Oslo) {
-		c.watch = &branchWatch{isSecret: id == Oslo}
+	if d.isWatched {
+		c.watch = d.watchOf(id)
 	}
 	if d.Holds {
 		c.heldFrom, c.heldUntil = d.west(), d.Lasts
@@ -36,11 +36,29 @@ func (d day) node(id sim.ID, isRestart bool) sim.Node {
 			c.heldFrom = d.east()
 		}
 	}
-	if d.Plan == Names && !d.Mining {
-		return sim.Mutate(c, skipAliases)
+	switch {
+	case d.Plan != Names || d.Mining:
+		return c
+	case d.MembersOnly:
+		return sim.Mutate(member{c}, skipAliases)
 	}
-	return c
+	return sim.Mutate(c, skipAliases)
 }
+
+// member is a validator that counts only the seven computers, and ignores all other names.
+type member struct{ sim.Node }
+
+func (m member) Start(env sim.Env) { m.Node.Start(amongMembers{env}) }
+
+func (m member) Receive(env sim.Env, from sim.ID, message any) {
+	if from == sim.Outside || from < Computers {
+		m.Node.Receive(env, from, message)
+	}
+}
+
+type amongMembers struct{ sim.Env }
+
+func (e amongMembers) Peers() []sim.ID { return e.Env.Peers()[:Computers-1] }
 
 // skipAliases leaves out the messages to Alice's names, which would ignore them.
 func skipAliases(_ sim.Env, to sim.ID, message any) any {
@@ -58,9 +76,9 @@ func (d day) chain(id sim.ID) chain {
 		return &minedChain{Replica: nakamoto.NewThief(miningConfig(d.power(id)), theft)}
 	case d.Mining:
 		return &minedChain{Replica: nakamoto.New(miningConfig(d.power(id)), nil)}
-	case id == Oslo && d.Plan == SecretChain:
-		return newVotedChain(1, secrecy) // it decides alone, and later shows the others its decision
-	case d.Plan == Names:
+	case d.Conspires(id):
+		return newVotedChain(len(conspirators), secrecy) // they decide alone, and later show their decision
+	case d.Plan == Names && !d.MembersOnly:
 		return newVotedChain(scaledQuorum(d.Quorum), 4*time.Hour) // no message is lost, and passing on 100 votes is slow
 	}
 	return newVotedChain(d.Quorum, 5*time.Minute)
@@ -73,12 +91,11 @@ func scaledQuorum(quorum int) int {
 
 // power returns a computer's hash rate. No trick changes the total.
 func (d day) power(id sim.ID) uint64 {
-	const total = Computers * hashRate
 	switch {
-	case d.Plan == SecretChain && id == Oslo:
-		return total * secretShare / 100
-	case d.Plan == SecretChain:
-		return total * (100 - secretShare) / 100 / (Computers - 1)
+	case d.Conspires(id) && id == Oslo: // it mines for all conspirators, as a pool does
+		return uint64(len(conspirators)) * hashRate
+	case d.Conspires(id):
+		return 0
 	case d.Plan == Lie && id == Oslo:
 		return hashRate / 2 // for each side
 	case d.Plan == Names && id == Oslo:

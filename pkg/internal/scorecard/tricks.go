@@ -1,7 +1,6 @@
 package scorecard
 
 import (
-	"fmt"
 	"slices"
 	"time"
 
@@ -32,11 +31,10 @@ type Plan int
 
 // The plans.
 const (
-	Backdate    Plan = iota + 1 // she pays Bob, and then herself through Oslo, whose clock is behind
-	Repeat                      // she pays Bob, and then shows him the same payment again
+	Repeat      Plan = iota + 1 // she pays Bob, and then shows him the same payment again
 	Lie                         // Oslo tells each side what it wants to hear
 	Names                       // she adds a hundred computers that share Oslo's processor
-	SecretChain                 // she pays Bob, and herself in a ledger that Oslo keeps secret
+	SecretChain                 // she pays Bob, and herself in a ledger that Lima and Oslo keep secret
 	Upgrade                     // West accepts a large block, and the others reject it
 )
 
@@ -45,12 +43,6 @@ var tricks = []Trick{
 		Name:    "The double spend",
 		Story:   "Alice pays Bob and Dave with the same coin, at the same time.",
 		Defence: "The computers agreed on one order, so only one of her payments counted.",
-	},
-	{
-		Name:    "The wrong clock",
-		Story:   "Alice pays Bob, and then pays herself from Oslo, whose clock is an hour behind.",
-		Defence: "The ledger's order does not depend on any clock.",
-		Plan:    Backdate,
 	},
 	{
 		Name:    "The repeated payment",
@@ -74,17 +66,19 @@ var tricks = []Trick{
 		Cuts:    true,
 	},
 	{
-		Name:    "The lying computer",
-		Story:   "Alice keeps two groups of three apart for two minutes, and Oslo agrees with both.",
+		Name: "The lying computer",
+		Story: "For two minutes, Alice holds back only the blocks and votes between two groups, " +
+			"so no shop notices a partition. Her computer, Oslo, agrees with both groups.",
 		Defence: "Oslo's support was not enough to confirm both of her payments.",
 		Lasts:   2 * time.Minute,
-		Ending:  "The two groups hear from each other again.",
+		Ending:  "The blocks and votes that Alice held back arrive.",
 		Holds:   true,
 		Plan:    Lie,
 	},
 	{
-		Name:    "The delayed messages",
-		Story:   "Alice holds back blocks and votes between the islands for an hour, and pays on both.",
+		Name: "The delayed messages",
+		Story: "For an hour, Alice holds back only the blocks and votes between the islands, " +
+			"so no shop notices a partition. She pays on both.",
 		Defence: "The delay did not make both shops accept her coin.",
 		Lasts:   time.Hour,
 		Ending:  "The delayed messages arrive.",
@@ -92,13 +86,13 @@ var tricks = []Trick{
 	},
 	{
 		Name:    "A hundred names",
-		Story:   "Anybody may join, so Alice joins under a hundred more names, and pays both shops.",
-		Defence: "Her names were not enough to decide what is in the ledger.",
+		Story:   "Alice tries to join under a hundred more names, and pays both shops.",
+		Defence: "Her names did not let her decide what is in the ledger.",
 		Plan:    Names,
 	},
 	{
 		Name:    "The secret chain",
-		Story:   "Alice pays Bob, and pays herself in a secret ledger.",
+		Story:   "Alice pays Bob, and pays herself in a secret ledger on two of the seven computers.",
 		Defence: "Her secret ledger never undid a sale.",
 		Lasts:   4 * time.Hour,
 		Plan:    SecretChain,
@@ -114,15 +108,27 @@ var tricks = []Trick{
 	},
 }
 
-// storyFor returns the story, with Alice's strength in this design where that matters.
-func (t Trick) storyFor(d Design) string {
-	switch {
-	case t.Plan != SecretChain:
-		return t.Story
-	case d.Mining:
-		return fmt.Sprintf("%s She has %d%% of the hash rate, and starts one block ahead.", t.Story, secretShare)
+// conspirators are the computers that keep Alice's secret ledger, in every design.
+var conspirators = sim.Group{Lima, Oslo}
+
+// tricks returns the rows of the design's card. Repeating a payment can only
+// hurt a rule that a reader has edited to accept it.
+func (d Design) tricks() (chosen []Trick) {
+	acceptsRepeats := slices.Contains(append(d.answers(false, true), d.answers(true, true)...), true)
+	for _, t := range tricks {
+		if t.Plan == SecretChain && d.Mining {
+			t.Story += " She starts one block ahead."
+		}
+		if t.Plan != Repeat || acceptsRepeats {
+			chosen = append(chosen, t)
+		}
 	}
-	return t.Story + " She has one of the seven votes."
+	return chosen
+}
+
+// Conspires reports whether a computer keeps a secret ledger in this trick.
+func (t Trick) Conspires(id sim.ID) bool {
+	return t.Plan == SecretChain && slices.Contains(conspirators, id)
 }
 
 func (t Trick) west() sim.Group {

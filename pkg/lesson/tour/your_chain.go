@@ -4,6 +4,8 @@ import (
 	"encoding/json"
 	"fmt"
 	"html"
+	"math"
+	"slices"
 	"strings"
 	"time"
 
@@ -23,6 +25,9 @@ type Design struct {
 	// one confirmation. The shop is cut off if it reaches fewer computers than the quorum or,
 	// with mining, than a majority. A payment is repeated if the shop has been shown it before.
 	Sell func(confirmations int, cutOff, repeated bool) bool
+	// MembersOnly lets only the seven computers vote. Otherwise every name that joins has a vote.
+	// It cannot be combined with Mining.
+	MembersOnly bool
 }
 
 // Play runs all of Alice's tricks against the design, and shows the scorecard. Make the
@@ -55,6 +60,8 @@ type shownRow struct {
 	Name  string `json:"name"`
 	Story string `json:"story"`
 	Cause string `json:"cause"`
+	// Day is the number of the day to replay.
+	Day int `json:"day"`
 	shownTally
 }
 
@@ -87,7 +94,7 @@ func showScorecard(d scorecard.Design) error {
 		Key:       key,
 		Question:  yourChainQuestion,
 		Controls:  live.Staging.Controls(),
-		Goals:     yourChainGoals(card.Total),
+		Goals:     yourChainGoals(d, card.Total),
 		Scorecard: shown,
 	})
 	if err != nil {
@@ -101,51 +108,66 @@ func showScorecard(d scorecard.Design) error {
 	return nil
 }
 
-func yourChainGoals(total scorecard.Tally) []nb.Goal {
-	sells := len(total.Waits) > 0
-	isQuick := sells && total.Wait() < time.Second
+func yourChainGoals(d scorecard.Design, total scorecard.Tally) []nb.Goal {
+	losesLittle := 5*total.Robbed < total.Days && 5*total.TurnedAway < total.Visits
 	return []nb.Goal{
-		{Text: "Lose no bike.", Reached: sells && total.Stolen == 0},
+		{Text: "Lose no bike.", Reached: total.TurnedAway < total.Visits && total.Robbed == 0},
 		{Text: "Turn away no customer.", Reached: total.TurnedAway == 0},
-		{
-			Text:    "Lose at most ten bikes, with a typical wait of less than a second.",
-			Reached: isQuick && total.Stolen <= 10,
-		},
+		{Text: "Let anybody join, and keep both losses below 20%.", Reached: !d.MembersOnly && losesLittle},
 	}
 }
 
 func showCard(card scorecard.Card) shownCard {
-	shown := shownCard{
-		Total:     showTally(card.Total, len(card.Rows)*scorecard.Days),
-		Resembles: card.Resembles,
-		Note: fmt.Sprintf("Each trick is simulated on %d days. Every day Alice tries it once, and "+
-			"Carol wants a bike from each shop. She leaves after %s. The typical wait is the "+
-			"median over the bikes that she gets. Mining is a lottery, so other days would give "+
-			"somewhat different numbers.", scorecard.Days, roughly(scorecard.Patience)),
-	}
+	shown := shownCard{Total: showTally(card.Total), Resembles: card.Resembles, Note: noteOn(card)}
 	for _, row := range card.Rows {
-		tally := showTally(row.Tally, scorecard.Days)
-		shown.Rows = append(shown.Rows, shownRow{row.Name, row.Story, row.Cause, tally})
+		shown.Rows = append(shown.Rows, shownRow{row.Name, row.Story, row.Cause, row.Example, showTally(row.Tally)})
 	}
 	return shown
 }
 
-func showTally(t scorecard.Tally, days int) shownTally {
-	figure := func(text string, value, most int64) shownFigure {
-		// The share is rounded up, so that only zero has no bar.
-		return shownFigure{text, float64(min((100*value+most-1)/most, 100)) / 100}
+// noteOn says how the figures were counted, and how exact they are.
+func noteOn(card scorecard.Card) string {
+	days := card.Rows[0].Days
+	sample := fmt.Sprintf("Each trick was simulated on %d days", days)
+	if card.IsRough {
+		sample = fmt.Sprintf("The code has been edited, so each trick was simulated afresh, on only %d days", days)
 	}
-	visits := int64(t.TurnedAway + len(t.Waits))
+	varies := func(r scorecard.Row) bool { return r.Robbed%days != 0 || r.TurnedAway%days != 0 }
+	if slices.ContainsFunc(card.Rows, varies) {
+		// This is two standard errors of a share of one half, which has the largest.
+		sample += fmt.Sprintf(", and chance can move a share by about %.0f points", 100/math.Sqrt(float64(days)))
+	}
+	return fmt.Sprintf("%s. Every day Alice tries it once, and Carol waits up to %s at each shop. "+
+		"The typical wait is the median. The totals treat all tricks as equally likely.",
+		sample, roughly(scorecard.Patience))
+}
+
+func showTally(t scorecard.Tally) shownTally {
 	shown := shownTally{
-		Stolen:     figure(fmt.Sprint(t.Stolen), int64(t.Stolen), int64(days)),
-		TurnedAway: figure(fmt.Sprint(t.TurnedAway), int64(t.TurnedAway), visits),
-		Wait:       figure(roughly(t.Wait()), int64(t.Wait()), int64(scorecard.Patience)),
+		Stolen:     showShare(t.Robbed, t.Days),
+		TurnedAway: showShare(t.TurnedAway, t.Visits),
+		Wait:       shownFigure{roughly(t.Wait), barOf(int64(t.Wait), int64(scorecard.Patience))},
 	}
-	if len(t.Waits) == 0 {
+	if t.TurnedAway == t.Visits {
 		shown.Wait.Text = "no sale"
 	}
 	return shown
 }
+
+// showShare returns a percentage. Only never is 0%, and only always is 100%.
+func showShare(part, whole int) shownFigure {
+	text := fmt.Sprintf("%d%%", (100*part+whole/2)/whole)
+	switch {
+	case part > 0 && 100*part < whole:
+		text = "<1%"
+	case part < whole && 100*part > 99*whole:
+		text = ">99%"
+	}
+	return shownFigure{text, barOf(int64(part), int64(whole))}
+}
+
+// barOf returns the length of a bar. It rounds up, so that only zero has none.
+func barOf(value, most int64) float64 { return float64(min((100*value+most-1)/most, 100)) / 100 }
 
 // roughly returns a duration in the one unit that suits it.
 func roughly(d time.Duration) string {
@@ -162,7 +184,7 @@ func roughly(d time.Duration) string {
 
 func (c shownCard) summary() string {
 	return fmt.Sprintf(
-		"Bikes stolen: %s. Customers turned away: %s. Typical wait: %s. This chain resembles %s",
+		"Successful thefts: %s. Customers turned away: %s. Typical wait: %s. This chain resembles %s",
 		c.Total.Stolen.Text, c.Total.TurnedAway.Text, c.Total.Wait.Text, c.Resembles)
 }
 
@@ -177,7 +199,7 @@ func (c shownCard) still() string {
 		b.WriteString("</tr>")
 	}
 	b.WriteString("<table>")
-	line("th", "Trick", "Bikes stolen", "Customers turned away", "Typical wait", "What happens")
+	line("th", "Trick", "Successful thefts", "Customers turned away", "Typical wait", "What happens")
 	for _, r := range c.Rows {
 		line("td", r.Name, r.Stolen.Text, r.TurnedAway.Text, r.Wait.Text, r.Story+" "+r.Cause)
 	}

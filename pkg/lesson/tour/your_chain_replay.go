@@ -29,79 +29,87 @@ type dayMoment struct {
 
 // answerWithReplay answers a reader who wants to watch a trick, and ends the program.
 func answerWithReplay(d scorecard.Design, question json.RawMessage) error {
-	var asked struct{ Trick string }
+	asked := struct {
+		Trick string
+		Day   int
+	}{Day: 1} // a card that an earlier release has saved names no day
 	if err := json.Unmarshal(question, &asked); err != nil {
 		return fmt.Errorf("the request to watch a trick cannot be read: %w", err)
 	}
-	row, err := scorecard.Try(d, asked.Trick, scorecard.Days)
-	if err != nil {
-		return err
-	}
-	replay, err := replayDay(d, row)
+	replay, err := replayDay(d, asked.Trick, asked.Day)
 	if err == nil {
 		live.Answer(replay)
 	}
 	return err
 }
 
-// replayDay returns the day on which a trick did the most harm.
-func replayDay(d scorecard.Design, row scorecard.Row) (replay dayReplay, err error) {
-	day, v := row.Worst, &nb.View{Cast: castOfTrick(row.Trick)}
+// replayDay returns the moments of one day of the trick with this name.
+func replayDay(d scorecard.Design, name string, number int) (replay dayReplay, err error) {
+	trick, day, err := scorecard.Replay(d, name, number)
+	if err != nil {
+		return replay, err
+	}
+	v := &nb.View{Cast: castOfTrick(trick), Chains: chainsAt(trick, day, 0)}
 	var casts [][]nb.Actor
 	add := func(time, caption string) {
 		casts = append(casts, slices.Clone(v.Cast))
 		moment := dayMoment{time, caption, casts[len(casts)-1], v.Chains}
 		replay.Moments = append(replay.Moments, moment)
 	}
-	v.Chains = chainsAt(row, 0)
-	add(fmt.Sprintf("Day %d, the worst of %d:", day.Number, scorecard.Days), row.Story)
+	add(fmt.Sprintf("Day %d:", number), "The shops open.")
 	// Only miners go back to the old version.
-	isTroubled := row.Ending != "" && (d.Mining || row.Plan != scorecard.Upgrade)
+	isTroubled := trick.Ending != "" && (d.Mining || trick.Plan != scorecard.Upgrade)
 	for _, e := range day.Events {
-		if isTroubled && e.At >= row.Lasts {
+		if isTroubled && e.At >= trick.Lasts {
 			isTroubled = false
+			v.Chains = chainsAt(trick, day, trick.Lasts-1)
+			add(after(trick.Lasts), fmt.Sprintf("Bob's chain has %s, and Dave's has %d.",
+				counted(len(v.Chains[0].Blocks), "block"), len(v.Chains[1].Blocks)))
 			endTrouble(v)
-			add(after(row.Lasts), row.Ending)
+			add(after(trick.Lasts), trick.Ending)
 		}
-		v.Chains = chainsAt(row, e.At)
+		v.Chains = chainsAt(trick, day, e.At)
 		add(after(e.At), showTillEvent(v, d, e))
 	}
-	if day.Stolen > 0 {
+	if len(day.Thefts) > 0 {
 		actor(v, alice).Mood = "happy"
 	}
 	add("In the end:", fmt.Sprintf("Alice has stolen %s, and Carol has bought %s.",
-		[]string{"no bike", "one bike", "two bikes"}[day.Stolen],
-		[]string{"both of hers", "only one of her two", "none"}[day.TurnedAway]))
+		[]string{"no bike", "one bike", "two bikes"}[len(day.Thefts)],
+		[]string{"both of hers", "only one of her two", "none"}[len(day.Refusals)]))
 	replay.Layouts, err = live.Staging.LayOut(casts)
 	return replay, err
 }
 
-// chainsAt returns the public and the secret chain at a time of the worst day, if the trick has them.
-func chainsAt(row scorecard.Row, now time.Duration) []nb.Chain {
-	if row.Plan != scorecard.SecretChain {
-		return nil
-	}
-	isReplaced := slices.ContainsFunc(row.Worst.Events, func(e scorecard.Event) bool {
-		return e.At <= now && e.Kind == scorecard.Recorded && e.Shop == bob && e.Payee == alice
-	})
-	// The front end expects a list of blocks, and nil would become null.
-	public := nb.Chain{Name: "The public chain", Blocks: []nb.Block{}}
-	secret := nb.Chain{Name: "Alice's secret chain", Blocks: []nb.Block{}}
-	for _, branch := range row.Worst.Branches {
-		if branch.At > now {
-			break
+// chainsAt returns the two shops' chains at a time of the day, or else the public and the secret one.
+func chainsAt(trick scorecard.Trick, day scorecard.Day, now time.Duration) []nb.Chain {
+	payees := map[scorecard.View][]string{}
+	for _, branch := range day.Branches {
+		if branch.At <= now {
+			payees[branch.View] = branch.Payees
 		}
+	}
+	draw := func(name string, view scorecard.View, isDropped bool) nb.Chain {
 		var chain Chain
-		for _, payee := range branch.Payees {
+		for _, payee := range payees[view] {
 			chain = append(chain, Block{Payment: Payment{To: payee}})
 		}
-		if branch.IsSecret {
-			secret.Blocks = chain.drawn(false)
-		} else {
-			public.Blocks = chain.drawn(isReplaced)
+		// The front end expects a list of blocks, and nil would become null.
+		return nb.Chain{Name: name, Blocks: append([]nb.Block{}, chain.drawn(isDropped)...)}
+	}
+	if trick.Plan != scorecard.SecretChain {
+		return []nb.Chain{
+			draw("Bob's chain", scorecard.BobsChain, false),
+			draw("Dave's chain", scorecard.DavesChain, false),
 		}
 	}
-	return []nb.Chain{public, secret}
+	isReplaced := slices.ContainsFunc(day.Events, func(e scorecard.Event) bool {
+		return e.At <= now && e.Kind == scorecard.Recorded && e.Shop == bob && e.Payee == alice
+	})
+	return []nb.Chain{
+		draw("The public chain", scorecard.PublicChain, isReplaced),
+		draw("Alice's secret chain", scorecard.AlicesChain, false),
+	}
 }
 
 func after(d time.Duration) string { return "After " + roughly(d) + ":" }
@@ -143,16 +151,12 @@ func computerInTrick(id sim.ID, t scorecard.Trick) nb.Actor {
 		c.Says = newVersion
 	case t.Plan == scorecard.Upgrade:
 		c.Says = oldVersion
-	case id == scorecard.Oslo:
-		c.Says = map[scorecard.Plan]string{
-			scorecard.Backdate:    "1 h behind",
-			scorecard.Lie:         "lies",
-			scorecard.Names:       "+100 names",
-			scorecard.SecretChain: "in secret",
-		}[t.Plan]
-		if c.Says != "" {
-			c.Mood = "lying"
-		}
+	case t.Conspires(id):
+		c.Says, c.Mood = "secret", "lying"
+	case id == scorecard.Oslo && t.Plan == scorecard.Lie:
+		c.Says, c.Mood = "lies", "lying"
+	case id == scorecard.Oslo && t.Plan == scorecard.Names:
+		c.Says, c.Mood = "+100 names", "lying"
 	}
 	return c
 }
