@@ -58,7 +58,7 @@ func (f gradeFlags) readByHand(h jupyter.Home, plan coursefile.Course, submissio
 		default:
 			fmt.Fprintf(stderr, "no points by hand are read from %s, because there is no such file\n", file.Path)
 		}
-		if files[i].Marks, err = feedback.ReadMarks(file.Path, gradable); err != nil {
+		if files[i].Marks, err = feedback.ReadMarks(file.Path, slices.Concat(gradable, plan.Added)); err != nil {
 			return nil, err
 		}
 	}

@@ -28,14 +28,21 @@ func updateClass(cmd *cobra.Command, h jupyter.Home, dir folder.Folder, courseFi
 	if err != nil {
 		return err
 	}
-	c, err := pipeline.OpenClass(dir, plan, gradable, time.Now())
+	own := prepareMaterial(ctx, h, plan, stderr)
+	c, err := pipeline.OpenClass(dir, plan, own.With(gradable), time.Now())
 	if err != nil {
 		return err
+	}
+	c.Material = own
+	for _, notice := range own.Notices(plan.Names()) {
+		if c.Notices.Add(notice); !notice.Decision { // the summary shows only decisions
+			fmt.Fprintln(stderr, notice.Text)
+		}
 	}
 	if err := c.Judge(ctx, judgeIn(pipeline.Sandbox{Secret: plan.Secret, Draw: true}, stderr)); err != nil {
 		return err
 	}
-	handedOut, err := updateHandOut(ctx, h.Root, dir.Path(folder.Out, classHandout), plan)
+	handedOut, err := updateHandOut(ctx, h, dir.Path(folder.Out, classHandout), plan, own)
 	if err != nil { // it does not hold up the grades
 		c.Notices.Decide("the hand-out is not up to date: %v", err)
 	}

@@ -149,6 +149,7 @@ func (f gradeFlags) report(cmd *cobra.Command, paths []string) ([]grade.Report, 
 		return nil, err
 	}
 	f.secret = cmp.Or(f.secret, plan.Secret)
+	fmt.Fprint(stderr, prepareMaterial(ctx, h, plan, stderr).Notices(nil))
 	run, err := f.open(cmd, h, plan)
 	if err != nil {
 		return nil, err

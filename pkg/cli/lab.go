@@ -23,7 +23,7 @@ func newLab() *cobra.Command {
 		},
 		RunE: func(cmd *cobra.Command, _ []string) error {
 			h, err := findHome(cmd.Context(), cmd.OutOrStdout())
-			if err == nil {
+			if err == nil && !lab.OpensClass() {
 				h, err = furnish(h, cmd.OutOrStdout())
 			}
 			if err != nil {

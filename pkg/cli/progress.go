@@ -67,11 +67,11 @@ func withOtherPoints(h jupyter.Home, points map[string]int) (progress, error) {
 	return p.withPoints(points)
 }
 
-// withPoints returns a copy of the progress with other points for some exercises.
-func (p progress) withPoints(points map[string]int) (progress, error) {
+// withPoints returns a copy of the progress with other points for some exercises, ours or added ones.
+func (p progress) withPoints(points map[string]int, added ...*exercise.Exercise) (progress, error) {
 	p = maps.Clone(p)
 	for name, n := range points {
-		e, err := exercise.Find(gradable, name)
+		e, err := exercise.Find(slices.Concat(gradable, added), name)
 		if err != nil {
 			return nil, err
 		}

@@ -110,6 +110,7 @@ func (f quizFlags) run(cmd *cobra.Command) error {
 	}
 	switch {
 	case len(f.submissions) > 0:
+		fmt.Fprint(stderr, prepareMaterial(cmd.Context(), h, plan, stderr).Notices(nil))
 		return f.writeOwn(cmd, h, plan)
 	case f.moodle != "":
 		err = writeFile(f.moodle, func(w io.Writer) error { return exam.WriteMoodle(w, f.exported()) })

@@ -170,7 +170,7 @@ func (f quizFlags) examinees(cmd *cobra.Command, h jupyter.Home, plan coursefile
 func (f quizFlags) gradeAll(cmd *cobra.Command, h jupyter.Home, plan coursefile.Course, e *exercise.Exercise) (*gradebook.Book, error) {
 	ctx, judge := cmd.Context(), judgeIn(pipeline.Sandbox{Secret: f.secret}, cmd.ErrOrStderr())
 	if f.class != nil {
-		c, err := pipeline.OpenClass(*f.class, plan, gradable, time.Now())
+		c, err := pipeline.OpenClass(*f.class, plan, slices.Concat(gradable, plan.Added), time.Now())
 		if err != nil {
 			return nil, err
 		}

@@ -99,7 +99,7 @@ func (f releaseFlags) release(cmd *cobra.Command) error {
 	if err == nil {
 		err = f.write(cmd, h, here)
 	}
-	if err == nil && f.students+f.nbgrader != "" && len(f.only) == 0 {
+	if err == nil && f.nbgrader != "" && len(f.only) == 0 {
 		noteAddedInHandout(cmd.ErrOrStderr())
 	}
 	if err != nil || len(f.points) == 0 {

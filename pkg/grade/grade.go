@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/internal/parallel"
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
@@ -81,9 +82,10 @@ func Ready(ctx context.Context, root string, exercises []*exercise.Exercise) boo
 	return err == nil && w.IsWarm(packages(exercises)...)
 }
 
+// packages returns the exercises' packages that are among the sources.
 func packages(exercises []*exercise.Exercise) (list []string) {
 	for _, e := range exercises {
-		if !quiz.Is(e) {
+		if _, isAdded := added.Lookup(e.Package); !isAdded && !quiz.Is(e) {
 			list = append(list, e.Package)
 		}
 	}
@@ -136,6 +138,9 @@ func (g *Grader) judge(ctx context.Context, s Submission, n *notebook.Notebook, 
 		return Report{Error: sandbox.Shown(err.Error())}
 	case quiz.Is(e):
 		return g.judgeQuiz(n, e)
+	}
+	if own, _ := added.Lookup(e.Package); own.Problem != nil { // students read this report, and the problem may quote the solution
+		return notJudged(e, errors.New("the instructor's notebook for this exercise has an error"))
 	}
 	judge := func() Report {
 		return withStubs(n, e, func(cells []cell) (Report, error) { return g.judgeCells(ctx, cells, e, known) })

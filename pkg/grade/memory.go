@@ -12,6 +12,7 @@ import (
 	"sync"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )
 
@@ -57,7 +58,8 @@ func (g *Grader) remembered() memory {
 }
 
 func (m memory) file(e *exercise.Exercise, s sandbox.Source) string {
-	sum := sha256.Sum256(fmt.Appendf(nil, "%s %s %s", m.judge, e.Name, s.Code))
+	own, _ := added.Lookup(e.Package)
+	sum := sha256.Sum256(fmt.Appendf(nil, "%s %s %s", m.judge, e.Name+own.Fingerprint, s.Code))
 	return filepath.Join(m.dir, hex.EncodeToString(sum[:])+".json")
 }
 

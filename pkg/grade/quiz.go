@@ -2,6 +2,7 @@ package grade
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
@@ -36,5 +37,5 @@ func (g *Grader) judgeQuiz(n *notebook.Notebook, e *exercise.Exercise) Report {
 }
 
 func onlyQuizzes(exercises []*exercise.Exercise) bool {
-	return len(exercises) > 0 && len(packages(exercises)) == 0
+	return len(exercises) > 0 && !slices.ContainsFunc(exercises, func(e *exercise.Exercise) bool { return !quiz.Is(e) })
 }

@@ -1,6 +1,7 @@
 package sandbox
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -58,7 +59,7 @@ func startChild(ctx context.Context, dir string, o order, event, total time.Dura
 	}
 	c := &child{answers: answers, box: box, said: &capped{}, ended: make(chan struct{}), watched: make(chan struct{})}
 	c.ctx, c.cancel = context.WithCancelCause(ctx)
-	c.cmd = exec.CommandContext(c.ctx, self, HelperVerb, "judge")
+	c.cmd = exec.CommandContext(c.ctx, cmp.Or(o.judge, self), HelperVerb, "judge")
 	c.cmd.Env = []string{helperMark + "=1", "GODEBUG=asyncpreemptoff=1", "TMPDIR=" + dir, "HOME=" + dir, "PATH=/nowhere"}
 	c.cmd.Dir = dir
 	c.cmd.Stdin = strings.NewReader(string(packed))

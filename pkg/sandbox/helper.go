@@ -35,6 +35,8 @@ type order struct {
 	Runs                     int
 	Draw, Debug              bool
 	Lean                     bool // without the cold functions
+
+	judge string // the program that gets the order, if it is not this one
 }
 
 // first is the seed of the first run of the check of that name. A secret draws one

@@ -12,6 +12,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/secret"
 	"github.com/faultline-go/faultline/pkg/nb"
 	"github.com/faultline-go/faultline/pkg/sandbox/guest"
@@ -86,6 +87,9 @@ func Judge(ctx context.Context, j Job) ([]Verdict, error) {
 	o := order{
 		Exercise: j.Exercise.Name, WASM: filepath.Join(dir, "submission.wasm"), Compiled: j.Compiled,
 		First: j.First, Runs: j.Runs, Draw: j.Draw, Debug: j.Debug, Lean: true,
+	}
+	if own, ok := added.Lookup(j.Exercise.Package); ok {
+		o.judge = own.Judge
 	}
 	if j.Secret != "" && j.First == 0 {
 		o.Key = secret.Key(j.Secret)

@@ -6,12 +6,14 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"strconv"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/program"
 )
 
@@ -35,6 +37,10 @@ func (w *Workshop) overlay(dir string, packages ...string) (flag string, err err
 			continue
 		}
 		seen[name] = true
+		if own, ok := added.Lookup(todo[0]); ok { // a build constraint leaves out its checks
+			maps.Copy(replace, own.Overlay(w.root, todo[0]))
+			continue
+		}
 		files, err := parsePackage(filepath.Join(w.root, "pkg", "exercise", name))
 		if err != nil {
 			return "", err

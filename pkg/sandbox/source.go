@@ -5,6 +5,7 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"regexp"
 	"strconv"
 	"strings"
 
@@ -134,8 +135,9 @@ func (s Source) imported() []string {
 	for _, f := range s.Functions {
 		signatures += f.Signature
 	}
-	for _, path := range []string{s.Package, "time"} {
-		switch named := strings.Contains(signatures, path[strings.LastIndexByte(path, '/')+1:]+"."); {
+	for _, path := range []string{s.Package, simPackage, "time"} {
+		qualifier := regexp.MustCompile(`\b` + regexp.QuoteMeta(path[strings.LastIndexByte(path, '/')+1:]+"."))
+		switch named := qualifier.MatchString(signatures); {
 		case path == "":
 		case named:
 			imports = append(imports, strconv.Quote(path))

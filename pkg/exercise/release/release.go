@@ -18,6 +18,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -111,6 +112,9 @@ func handedOutAs(root string, e *exercise.Exercise) ([]byte, error) {
 // solution in the teachers' repository, or the copy that [Students] has put
 // into a class's folder.
 func Original(root string, e *exercise.Exercise) ([]byte, error) {
+	if own, ok := added.Lookup(e.Package); ok {
+		return own.Blank, own.Problem
+	}
 	if _, err := os.Stat(filepath.Join(root, Solutions)); err == nil {
 		return handedOutAs(root, e)
 	}

@@ -35,7 +35,26 @@ var teachersPart = regexp.MustCompile(`(?s)<!-- not for students -->.*?<!-- for 
 // part of the manual; no solutions, no right or wrong versions, and no tests, since those know
 // both; and no file that is not part of the course. It is written as a whole or not at all.
 func Students(ctx context.Context, root, dir string, exercises []File) error {
-	return Fill(root, dir, func(temp string) error { return handOut(ctx, root, temp, exercises) })
+	_, err := StudentsFrom(ctx, root, root, dir, exercises)
+	return err
+}
+
+// StudentsFrom is [Students] with the lessons and pictures of the course in another folder. It
+// returns a sentence for each file that it has left out.
+func StudentsFrom(ctx context.Context, root, course, dir string, exercises []File) (notes []string, err error) {
+	list, err := handout.ForFolder(root, course)
+	if err != nil {
+		return nil, err
+	}
+	for _, f := range exercises {
+		list.AddExercise(f.Path, f.Data)
+	}
+	return list.Notes("the hand-out"), Fill(root, dir, func(temp string) error {
+		if err := copyLessons(course, temp, list); err != nil {
+			return err
+		}
+		return handOut(ctx, root, temp, list, exercises)
+	})
 }
 
 // Fill makes a folder that is [Vacant], as a whole or not at all: write fills
@@ -91,17 +110,8 @@ func Vacant(root, dir string) error {
 	return nil
 }
 
-func handOut(ctx context.Context, root, dir string, exercises []File) error {
-	list, err := handout.ForFolder(root)
-	if err != nil {
-		return err
-	}
-	for _, f := range exercises {
-		list.AddExercise(f.Path, f.Data)
-	}
-	if err := copyLessons(root, dir, list); err != nil {
-		return err
-	}
+// handOut adds everything else to the lessons in dir.
+func handOut(ctx context.Context, root, dir string, list *handout.List, exercises []File) error {
 	for _, name := range handedOut {
 		if err := copyTree(ctx, root, dir, name, list.LeftOut); err != nil {
 			return err

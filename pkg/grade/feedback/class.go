@@ -10,6 +10,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/similar"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 )
@@ -46,6 +47,7 @@ type section struct {
 	Passed        map[string]int
 	Mistakes      []mistake
 	Similar       []group
+	IsOwn         bool      // the instructor has written the exercise, so it has no public solution
 	Compared      int       // the number of published programs
 	Copies        group     // works that resemble one of them
 	Short         []student // those whose work is too short to compare
@@ -123,7 +125,7 @@ func (c Class) page(students []student) ([]byte, error) {
 func sectionOf(e *exercise.Exercise, all []entry, handedOut []similar.Cell, published []similar.Work) section {
 	works := worksOf(all)
 	s := section{Exercise: e, Number: number(e), Passed: map[string]int{}, Similar: likenesses(all, works, handedOut),
-		IsQuiz: quiz.Is(e), Compared: len(published), Copies: copiesOf(all, works, published, handedOut)}
+		IsQuiz: quiz.Is(e), IsOwn: e.Package == added.Package(e.Name), Compared: len(published), Copies: copiesOf(all, works, published, handedOut)}
 	s.ShortSolution = len(similar.Short(published, handedOut)) > 0
 	for _, i := range similar.Short(works, handedOut) {
 		s.Short = append(s.Short, all[i].student)

@@ -75,7 +75,7 @@ func isSkippedFolder(name string) bool {
 	base := path.Base(name)
 	return slices.Contains(skippedFolders, base) || strings.HasPrefix(base, ".") ||
 		base == OldVersions && strings.HasPrefix(name, "pkg/") ||
-		name == "pkg/jupyter/labtest"
+		name == "pkg/jupyter/labtest" || name == "pkg/internal/classroom/folder/sample/exercises"
 }
 
 func isSkippedFile(name string) bool {

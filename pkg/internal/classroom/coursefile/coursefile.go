@@ -7,6 +7,8 @@ import (
 	"fmt"
 	"slices"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/exercise"
 )
 
 // Names are the names under which a course file is found without being asked for.
@@ -29,6 +31,8 @@ type Course struct {
 	Teams      []Team
 	Resits     []Resit
 	Renamed    []Rename
+	// Added are the exercises that lie beside the file. Whoever reads those sets it.
+	Added []*exercise.Exercise
 }
 
 // Value is a text with its line, so that a mistake that is noticed later can be located.

@@ -12,6 +12,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/material"
 )
 
 // plans has the exercises of each week of the plans in docs/teach/lectures.md.
@@ -44,7 +45,7 @@ func (f Folder) Create(s Start) error {
 	entries, _ := os.ReadDir(f.Path()) // writing reports a folder that cannot be used
 	for _, entry := range entries {
 		name := entry.Name()
-		if !strings.HasPrefix(name, ".") && !slices.Contains([]string{In, "roster.csv", "roster.xlsx"}, name) {
+		if !strings.HasPrefix(name, ".") && !slices.Contains([]string{In, material.Lessons, material.Exercises, "roster.csv", "roster.xlsx"}, name) {
 			return fmt.Errorf("%s has no course.yaml but is not empty (it has %s): give a new folder, or put the course file back", f, name)
 		}
 	}

@@ -117,7 +117,7 @@ func TestStrays(t *testing.T) {
 		"notebooks/03-solved.ipynb": strings.Replace(text("x"), `"metadata":{}`, `"metadata":{"faultline":{"exercise":"03a"}}`, 1),
 	}
 	strays.writeTo(t, root)
-	list, err := ForFolder(root)
+	list, err := ForFolder(root, root)
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -25,7 +25,8 @@ type List struct {
 	// LeftOut has the reason for each file that students do not get, by path.
 	LeftOut map[string]string
 
-	files fs.FS
+	files    fs.FS
+	answered []string // the exercises in LeftOut of which only the answers are left out
 }
 
 // Select returns the list for the course in a folder. Root is the clone, which is the same folder
@@ -71,7 +72,11 @@ func (l *List) leaveOut(name string, entry fs.DirEntry) error {
 // Notes returns a sentence for each file that is left out of a place, such as "the site".
 func (l *List) Notes(place string) (notes []string) {
 	for _, name := range slices.Sorted(maps.Keys(l.LeftOut)) {
-		notes = append(notes, fmt.Sprintf("%s is left out of %s, because %s", name, place, l.LeftOut[name]))
+		subject := name + " is"
+		if slices.Contains(l.answered, name) {
+			subject = "your answers in " + name + " are"
+		}
+		notes = append(notes, fmt.Sprintf("%s left out of %s, because %s", subject, place, l.LeftOut[name]))
 	}
 	return notes
 }

@@ -107,7 +107,7 @@ func TestStudentsGetAllOfOurLessons(t *testing.T) {
 
 func TestAPackageCannotEmbedASolvedNotebook(t *testing.T) {
 	root := files{"pkg/own/own.go": "//go:embed data\n", "pkg/own/data/a.json": cleaned(t, "solutions/20a-ledger.ipynb", "")}.writeTo(t, t.TempDir())
-	if list, err := ForFolder(root); err != nil || list.LeftOut["pkg/own/data/a.json"] == "" {
+	if list, err := ForFolder(root, root); err != nil || list.LeftOut["pkg/own/data/a.json"] == "" {
 		t.Errorf("got %+v, %v", list, err)
 	}
 }

@@ -56,7 +56,8 @@ func (l *List) noteAnswers(root string) {
 		case blank.Cells == nil && noSolution != nil:
 			l.LeftOut[name] = "it is not one of the course's exercises"
 		case blank.Cells != nil && !slices.Equal(answersIn(blank), answersIn(readNotebook(l.files, name))):
-			l.LeftOut[name] = "it has answers; students only ever get the blank exercise"
+			l.LeftOut[name] = "students only ever get the blank exercise"
+			l.answered = append(l.answered, name)
 		}
 	}
 }

@@ -16,20 +16,20 @@ import (
 
 // ForFolder returns the list for a hand-out, which also has the clone's packages and set-up.
 // Their files are included unless LeftOut names them.
-func ForFolder(root string) (*List, error) {
-	l, err := Select(root, root)
+func ForFolder(root, course string) (*List, error) {
+	l, err := Select(root, course)
 	if err != nil {
 		return nil, err
 	}
-	untracked := untrackedIn(root)
+	sources, untracked := os.DirFS(root), untrackedIn(root)
 	for _, folder := range []string{".devcontainer", "pkg"} {
 		// A folder that cannot be read is left to the caller, who fails when copying it.
-		_ = layout.Walk(l.files, folder, func(name string, _ fs.DirEntry) error {
+		_ = layout.Walk(sources, folder, func(name string, _ fs.DirEntry) error {
 			switch ending := strings.ToLower(path.Ext(name)); {
 			case ending == ".go" || strings.HasPrefix(name, layout.Blank+"/") || l.Pictures[name] != nil:
-			case isExercise(readNotebook(l.files, name)):
+			case isExercise(readNotebook(sources, name)):
 				l.LeftOut[name] = mayBeSolved
-			case folder == "pkg" && (untracked[name] || slices.Contains(documents, ending)) && !isEmbedded(l.files, name):
+			case folder == "pkg" && (untracked[name] || slices.Contains(documents, ending)) && !isEmbedded(sources, name):
 				l.LeftOut[name] = "no package embeds it"
 			}
 			return nil

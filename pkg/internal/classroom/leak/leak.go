@@ -108,6 +108,15 @@ func Read(root string) (secrets Solutions, err error) {
 	return secrets, nil
 }
 
+// Of returns what is secret about one exercise, given its notebook with and without the solution.
+func Of(name string, solved, blank *notebook.Notebook) Solutions {
+	lines := longLines(textOf(solved.CodeCells()))
+	for line := range longLines(textOf(blank.CodeCells())) {
+		delete(lines, line)
+	}
+	return Solutions{{name, lines}}
+}
+
 var comment = regexp.MustCompile(`//.*`)
 
 // linesOf returns the long lines of a file, or of a notebook's code, without comments and spaces.

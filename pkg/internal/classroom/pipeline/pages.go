@@ -13,6 +13,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/feedback"
 	"github.com/faultline-go/faultline/pkg/grade/similar"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/jupyter"
@@ -64,7 +65,8 @@ func (r *Run) moodleArchives(reports []grade.Report) ([]feedback.File, error) {
 func (r *Run) addKnownCode(class *feedback.Class, root string) (uncompared []string, err error) {
 	class.HandedOut, class.Published = map[string][]similar.Cell{}, map[string][]similar.Work{}
 	for _, e := range r.request.Exercises {
-		if quiz.Is(e) || !slices.ContainsFunc(class.Reports, func(r grade.Report) bool { return r.Exercise == e.Name }) {
+		own, isOwn := added.Lookup(e.Package)
+		if quiz.Is(e) || own.Problem != nil || !slices.ContainsFunc(class.Reports, func(r grade.Report) bool { return r.Exercise == e.Name }) {
 			continue
 		}
 		data, err := release.Original(root, e)
@@ -79,7 +81,7 @@ func (r *Run) addKnownCode(class *feedback.Class, root string) (uncompared []str
 		if class.Published[e.Name], err = publishedCode(root, e); err != nil {
 			return nil, err
 		}
-		if class.Published[e.Name] == nil {
+		if class.Published[e.Name] == nil && !isOwn {
 			uncompared = append(uncompared, e.Name)
 		}
 	}

@@ -9,6 +9,9 @@ import (
 	"flag"
 	"fmt"
 	"io"
+	"io/fs"
+	"os"
+	"path/filepath"
 
 	"github.com/faultline-go/faultline/pkg/internal/setup"
 )
@@ -17,6 +20,7 @@ import (
 const (
 	Short   = "Install whatever is missing, then open the notebooks in JupyterLab"
 	Example = `  go run ./pkg/lab
+  go run ./pkg/lab ../autumn
   go run ./pkg/lab -- --ServerApp.base_url=/course/ --ServerApp.allow_remote_access=True`
 )
 
@@ -40,14 +44,35 @@ func New() *Command {
 	return c
 }
 
-// Accept takes the arguments that are not flags. Only those after "--" are allowed.
+// Accept takes the arguments that are not flags. Before "--", only a class's folder is allowed.
 func (c *Command) Accept(beforeDash, afterDash []string) error {
+	if len(beforeDash) > 0 && isClass(beforeDash[0]) {
+		dir, err := filepath.Abs(beforeDash[0])
+		if err != nil {
+			return err
+		}
+		c.options.Dir, beforeDash = dir, beforeDash[1:]
+		for _, name := range []string{"exercises", "lessons"} {
+			if _, err := os.Stat(filepath.Join(dir, name)); err == nil { // it opens in place of the course's home page
+				afterDash = append([]string{"--LabApp.default_url=/lab/tree/" + name}, afterDash...)
+				break
+			}
+		}
+	}
 	if len(beforeDash) > 0 {
 		return fmt.Errorf("lab does not know what to do with %q: put JupyterLab's own options after --, or see `go run . help` for the other commands", beforeDash[0])
 	}
 	c.options.Flags = afterDash
 	return nil
 }
+
+func isClass(dir string) bool {
+	courseFiles, _ := fs.Glob(os.DirFS(dir), "course.y*ml") // the pattern is valid
+	return len(courseFiles) > 0
+}
+
+// OpensClass reports whether the lab shows a class's folder in place of the course.
+func (c *Command) OpensClass() bool { return c.options.Dir != "" }
 
 // Run sets up a home and, unless the flags say otherwise, runs its lab.
 func (c *Command) Run(ctx context.Context, h setup.Home, out io.Writer) error {

@@ -1,0 +1,48 @@
+//go:build !windows
+
+package cli
+
+import (
+	"context"
+	"io"
+	"path/filepath"
+
+	"github.com/faultline-go/faultline/pkg/course"
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/material"
+	"github.com/faultline-go/faultline/pkg/jupyter"
+)
+
+// readMaterial returns the lessons and exercises beside a course file, unless that lies in the clone's own folder.
+func readMaterial(h jupyter.Home, courseFile string) material.Material {
+	dir := filepath.Dir(courseFile)
+	if courseFile == "" || folder.Absolute(dir) == folder.Absolute(h.Root) {
+		return material.Material{}
+	}
+	return material.Read(dir, gradable)
+}
+
+// prepareMaterial is readMaterial for a command that grades the exercises or hands them out.
+func prepareMaterial(ctx context.Context, h jupyter.Home, plan coursefile.Course, log io.Writer) material.Material {
+	m := readMaterial(h, plan.Path)
+	m.Prepare(ctx, h.Root, plan.Secret, log)
+	return m
+}
+
+// exercisesFor returns the exercises with these names, ours or the class's own. No names mean all.
+func exercisesFor(m material.Material, names []string) (chosen []*exercise.Exercise, err error) {
+	all := m.With(course.Exercises)
+	if len(names) == 0 {
+		return all, nil
+	}
+	for _, name := range names {
+		e, err := exercise.Find(all, name)
+		if err != nil {
+			return nil, err
+		}
+		chosen = append(chosen, e)
+	}
+	return chosen, nil
+}

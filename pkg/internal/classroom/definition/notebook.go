@@ -1,0 +1,89 @@
+package definition
+
+import (
+	"cmp"
+	"fmt"
+	"maps"
+	"net/url"
+	"path"
+	"slices"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+// notebook returns the students' notebook, with or without the solution. It is built from nothing,
+// because the author's outputs and metadata may hold the solution, as a debugger's recording does.
+func (d *Definition) notebook(solved bool) *notebook.Notebook {
+	n := &notebook.Notebook{FormatMinor: 5, Metadata: map[string]any{
+		"faultline":     map[string]any{"exercise": d.Exercise.Name},
+		"kernelspec":    map[string]any{"display_name": "Go (gonb)", "language": "go", "name": "gonb"},
+		"language_info": map[string]any{"file_extension": ".go", "mimetype": "text/x-go", "name": "go"},
+	}}
+	for _, c := range d.cells {
+		if c.isForChecks && c.check == nil {
+			continue
+		}
+		made := &notebook.Cell{Type: c.Type, ID: cmp.Or(c.ID, fmt.Sprint("cell-", c.number)), Metadata: map[string]any{}}
+		made.Source = strings.ReplaceAll(strings.Join(c.blank, "\n"), "\n"+removed, "")
+		if solved && c.code != nil {
+			made.Source, made.ExecutionCount = strings.Join(c.solved, "\n"), c.number
+		}
+		switch view, _ := c.Metadata["jupyter"].(map[string]any); {
+		case c.check != nil:
+			made.Source = d.checkSource(c.check.Name)
+			made.SetGrading(&notebook.Grading{GradeID: made.ID, Grade: true, Locked: true, Points: float64(c.check.Points)})
+		case c.isAnswer && c.code != nil:
+			made.SetGrading(&notebook.Grading{GradeID: made.ID, Solution: true})
+		case !c.isAnswer && view["source_hidden"] == true:
+			made.Metadata["jupyter"] = map[string]any{"source_hidden": true}
+		}
+		keepAttachments(c.Cell, made)
+		n.Cells = append(n.Cells, made)
+	}
+	return n
+}
+
+func (d *Definition) checkSource(name string) string {
+	arguments := ""
+	for _, a := range d.asked {
+		if a.isNode {
+			arguments += "new(" + a.name + "), "
+		} else {
+			arguments += a.name + ", "
+		}
+	}
+	return fmt.Sprintf("%%%%\nnb.Card(%s.Check(%s%q))", path.Base(d.Exercise.Package), arguments, name)
+}
+
+// keepAttachments copies the pasted pictures that the remaining text shows.
+func keepAttachments(from, to *notebook.Cell) {
+	all, _ := from.Extra["attachments"].(map[string]any)
+	shown := maps.Clone(all)
+	maps.DeleteFunc(shown, func(name string, _ any) bool {
+		return !strings.Contains(to.Source, "attachment:"+name) && !strings.Contains(to.Source, "attachment:"+url.PathEscape(name))
+	})
+	if len(shown) > 0 {
+		to.Extra = map[string]any{"attachments": shown}
+	}
+}
+
+// AsksForText reports whether a text cell has a solution.
+func (d *Definition) AsksForText() bool {
+	return slices.ContainsFunc(d.cells, func(c *cell) bool { return c.isAnswer && c.code == nil })
+}
+
+// WrittenAnswers returns the text cells that a student has changed or added, since an answer
+// is not always in the cell that was meant for it.
+func (d *Definition) WrittenAnswers(submitted *notebook.Notebook) (answers []string) {
+	for _, c := range submitted.Cells {
+		isGiven := slices.ContainsFunc(d.Blank.Cells, func(given *notebook.Cell) bool {
+			isQuestion := strings.Contains(given.Source, textStub)
+			return given.Source == c.Source || given.ID == c.ID && !isQuestion // the text may have been edited since
+		})
+		if c.Type != notebook.Code && !isGiven && strings.TrimSpace(c.Source) != "" {
+			answers = append(answers, c.Source)
+		}
+	}
+	return answers
+}

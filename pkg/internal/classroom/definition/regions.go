@@ -1,0 +1,69 @@
+package definition
+
+import (
+	"go/ast"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/program"
+)
+
+// These take the place of a solution.
+const (
+	statementStub   = `panic("` + exercise.NotImplemented + `")`
+	declarationStub = "// Add what you need here."
+	textStub        = "*Write your answer here.*"
+	// removed stands for a line that students do not get, so that the others keep their numbers.
+	removed = "\x00"
+)
+
+var (
+	// marker is lenient, because a marker that went unnoticed would publish a solution.
+	marker = regexp.MustCompile(`(?i)^[\W_]*(begin|start|end)[\s_-]*(?:of\s+)?solutions?[\W_]*$`)
+	// nearMarker matches what may be meant to hide something, such as Otter's "// SOLUTION".
+	nearMarker = regexp.MustCompile(`\bSOLUTION\b|HIDDEN TESTS|^\W*(BEGIN|END) SOL|(?i://\W*(begin|end) solution)`)
+)
+
+// removeSolution sets the cell's blank lines. Stub returns the replacement for a solution that begins on a line.
+func (d *Definition) removeSolution(c *cell, stub func(line int) string) error {
+	c.blank = slices.Clone(c.solved)
+	begin := 0 // the line of the open marker
+	for i, line := range c.solved {
+		m := marker.FindStringSubmatch(line)
+		isEnd := m != nil && strings.EqualFold(m[1], "end")
+		switch {
+		case m == nil && nearMarker.MatchString(line):
+			return d.errorAt(c.number, i+1, "this hides nothing from students: the only markers are BEGIN SOLUTION and END SOLUTION, each on a line of its own")
+		case isEnd && begin == 0:
+			return d.errorAt(c.number, i+1, "there is no BEGIN SOLUTION before this line")
+		case isEnd:
+			c.blank[i], begin = removed, 0
+		case m != nil && begin > 0:
+			return d.errorAt(c.number, i+1, "the solution that begins on line %d needs its END SOLUTION first", begin)
+		case m != nil:
+			begin, c.isAnswer = i+1, true
+			c.blank[i] = strings.TrimSuffix(line, strings.TrimLeft(line, " \t")) + stub(begin)
+		case begin > 0:
+			c.blank[i] = removed
+		}
+	}
+	if begin > 0 {
+		return d.errorAt(c.number, begin, "there is no END SOLUTION after this line")
+	}
+	return nil
+}
+
+// stubAt returns the stub that Go allows on a line of a cell.
+func stubAt(c *program.Cell, line int) string {
+	for _, u := range unitsWithMain(c) {
+		s := parse(u)
+		for n := range ast.Preorder(s.file) {
+			if _, isBlock := n.(*ast.BlockStmt); isBlock && s.line(n.Pos()) < line && line < s.line(n.End()) {
+				return statementStub
+			}
+		}
+	}
+	return declarationStub
+}

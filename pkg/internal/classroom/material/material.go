@@ -1,0 +1,125 @@
+// Package material adds the lessons and exercises in a class's folder to the course. [Read] finds
+// them, [Material.Prepare] makes the exercises ready for grading, and [Material.Stage] lays out
+// the lessons for a hand-out or a site. Faultline's sources are never changed.
+package material
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/definition"
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+// These are the names in a class's folder.
+const (
+	Lessons     = "lessons"
+	Exercises   = "exercises"
+	submissions = "in"
+)
+
+// Material is what a class's folder adds. The zero value adds nothing.
+type Material struct {
+	// Own are the exercises, including those that have a problem.
+	Own []*Own
+	// Ignored has the reason for each notebook that cannot even stand for an exercise.
+	Ignored []error
+
+	dir string
+}
+
+// Own is one of an instructor's exercises.
+type Own struct {
+	// Exercise describes it. Its checks run only in the sandbox's judging process.
+	*exercise.Exercise
+	Path string
+	// Problem says why it can be neither graded nor handed out. It may quote the solution.
+	Problem error
+
+	definition *definition.Definition
+}
+
+// Read reads the exercises in a class's folder, which add to ours. It compiles nothing.
+func Read(dir string, ours []*exercise.Exercise) Material {
+	m := Material{dir: dir}
+	entries, err := os.ReadDir(filepath.Join(dir, Exercises))
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		m.Ignored = append(m.Ignored, err)
+	}
+	for _, entry := range entries {
+		if name := entry.Name(); filepath.Ext(name) == ".ipynb" && name[0] != '.' {
+			if err := m.add(filepath.Join(dir, Exercises, name), ours); err != nil {
+				m.Ignored = append(m.Ignored, err)
+			}
+		}
+	}
+	return m
+}
+
+func (m *Material) add(path string, ours []*exercise.Exercise) error {
+	e, misnamed := definition.Named(path)
+	n, problem := notebook.Read(path)
+	if problem == nil && isCopyOf(ours, n) {
+		return nil // the folder is also the one in which its owner works through the course
+	}
+	if misnamed != nil {
+		return misnamed
+	}
+	number := e.Name[:3]
+	if other, err := exercise.Find(ours, number); err == nil {
+		return fmt.Errorf("%s is not used, because %s has its number: choose another letter, such as x", path, other.Name)
+	}
+	if i := slices.IndexFunc(m.Own, func(o *Own) bool { return o.Package == e.Package }); i >= 0 {
+		m.Own[i].Problem = fmt.Errorf("%s and %s have the same number: remove one, or give it another letter", m.Own[i].Path, path)
+		return nil
+	}
+	e.Checks = []exercise.Check{{Name: "all", Points: 100}} // so that the course file can be read in any case
+	own := &Own{Exercise: &e, Path: path, Problem: errors.Join(m.refuseSubmitted(path), problem)}
+	if own.Problem == nil {
+		own.definition, own.Problem = definition.Read(path, n)
+	}
+	if own.Problem == nil {
+		own.Exercise = own.definition.Exercise
+		relink(own.definition.Blank)
+	}
+	m.Own = append(m.Own, own)
+	return nil
+}
+
+// isCopyOf reports whether a notebook is one of these exercises, and defines no check of its own.
+func isCopyOf(exercises []*exercise.Exercise, n *notebook.Notebook) bool {
+	about, _ := n.Metadata["faultline"].(map[string]any)
+	return slices.ContainsFunc(exercises, func(e *exercise.Exercise) bool { return about["exercise"] == e.Name }) &&
+		!slices.ContainsFunc(n.Cells, func(c *notebook.Cell) bool { return strings.Contains(c.Source, "task.Check") })
+}
+
+// refuseSubmitted objects to a path that a link leads into the students' files, because checks run outside the sandbox.
+func (m Material) refuseSubmitted(path string) error {
+	inbox, err := os.Stat(filepath.Join(m.dir, submissions))
+	if err != nil {
+		return nil
+	}
+	at, _ := filepath.Abs(path)
+	at, _ = filepath.EvalSymlinks(at) // reading the file reports a dead link
+	for ; at != filepath.Dir(at); at = filepath.Dir(at) {
+		if info, err := os.Stat(at); err == nil && os.SameFile(info, inbox) {
+			return fmt.Errorf("%s is a link into %s/, where students' files are: keep your own files outside that folder", path, submissions)
+		}
+	}
+	return nil
+}
+
+// With returns a list of exercises followed by the class's own.
+func (m Material) With(ours []*exercise.Exercise) []*exercise.Exercise {
+	all := slices.Clone(ours)
+	for _, own := range m.Own {
+		all = append(all, own.Exercise)
+	}
+	return all
+}

@@ -1,0 +1,157 @@
+package material
+
+import (
+	"context"
+	"crypto/sha256"
+	_ "embed"
+	"encoding/json"
+	"fmt"
+	"io"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"time"
+
+	"github.com/gofrs/flock"
+
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/definition"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/update"
+	"github.com/faultline-go/faultline/pkg/internal/gorelease"
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+//go:embed judge.go.txt
+var judgeSource string
+
+// Prepare compiles the exercises with the sources at root, tests each with its solution and its
+// stub, and makes them known to package added. One that fails gets a Problem. The secret may be "".
+func (m Material) Prepare(ctx context.Context, root, secret string, log io.Writer) {
+	for _, own := range m.Own {
+		if own.Problem == nil {
+			own.Problem = own.build(ctx, root, log)
+		}
+		if own.Problem == nil {
+			own.Problem = own.gate(ctx, root, secret)
+		}
+		if own.Problem != nil {
+			added.Set(own.Package, added.Exercise{Problem: own.Problem})
+		}
+	}
+}
+
+// build compiles the exercise's judge. An overlay adds its package to the sources, so everything
+// else comes from Go's cache, and an unchanged judge is not even linked again.
+func (o *Own) build(ctx context.Context, root string, log io.Writer) error {
+	files := o.definition.Files
+	sum := fmt.Sprintf("%.8x", sha256.Sum256(slices.Concat(files[added.TypesFile], files[added.ChecksFile])))
+	dir := filepath.Join(root, ".faultline", "exercises", sum)
+	built := added.Exercise{Dir: dir, Judge: filepath.Join(dir, "judge"), Fingerprint: sum}
+	if _, err := os.Stat(built.Judge); err != nil {
+		fmt.Fprintf(log, "Compiling the checks of %s, and trying them on its solution\n", o.Name)
+		sweep(filepath.Dir(dir))
+	}
+	if err := os.MkdirAll(dir, 0o755); err != nil {
+		return err
+	}
+	lock := flock.New(filepath.Join(dir, "lock"))
+	if _, err := lock.TryLockContext(ctx, 50*time.Millisecond); err != nil {
+		return err
+	}
+	defer lock.Unlock()
+	overlay, _ := json.Marshal(map[string]any{"Replace": built.Overlay(root, o.Package)}) // text always has a JSON form
+	main := strings.NewReplacer("PACKAGE", o.Package, "PREFIX", definition.CellPrefix).Replace(judgeSource)
+	err := writeAll(dir, files, map[string][]byte{"main.go": []byte(main), "overlay.json": overlay})
+	if err != nil {
+		return err
+	}
+	goCommand, err := gorelease.Find()
+	if err != nil {
+		return err
+	}
+	cmd := exec.CommandContext(ctx, goCommand, "build", "-buildvcs=false", "-ldflags=-s -w", "-overlay=overlay.json", "-o", built.Judge, "main.go")
+	cmd.Dir = dir
+	cmd.Env = append(cmd.Environ(), "GOWORK=off", "GOOS=", "GOARCH=")
+	if output, err := cmd.CombinedOutput(); err != nil {
+		return o.definition.CompileError(fmt.Sprintf("%s(%v)", output, err))
+	}
+	built.Blank, err = o.definition.Blank.Bytes()
+	added.Set(o.Package, built)
+	return err
+}
+
+// sweep removes the judges that have not been used for a week.
+func sweep(dir string) {
+	entries, _ := os.ReadDir(dir)
+	for _, entry := range entries {
+		if info, err := entry.Info(); err == nil && time.Since(info.ModTime()) > 7*24*time.Hour {
+			_ = os.RemoveAll(filepath.Join(dir, entry.Name())) // it only takes up space
+		}
+	}
+}
+
+func writeAll(dir string, sets ...map[string][]byte) error {
+	for _, files := range sets {
+		for name, data := range files {
+			if err := update.Write(filepath.Join(dir, name), data); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
+
+// gate grades the solution and the stub like any submission, in the runs that students see and in those of the secret.
+func (o *Own) gate(ctx context.Context, root, secret string) error {
+	dir, err := os.MkdirTemp("", "faultline-gate-*")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(dir)
+	var both []grade.Submission
+	for i, n := range []*notebook.Notebook{o.definition.Solved, o.definition.Blank} {
+		both = append(both, grade.Submission{Path: filepath.Join(dir, fmt.Sprint(i, ".ipynb")), Name: o.Path})
+		if err := n.Write(both[i].Path); err != nil {
+			return err
+		}
+	}
+	grader, err := grade.Open(ctx, root, []*exercise.Exercise{o.Exercise})
+	if err != nil {
+		return err
+	}
+	grader.Remember = true
+	for _, grader.Secret = range slices.Compact([]string{"", secret}) {
+		reports, err := grader.Grade(ctx, both)
+		if err == nil {
+			err = o.judgeReports(reports[0], reports[1])
+		}
+		if err != nil {
+			return err
+		}
+	}
+	return nil
+}
+
+func (o *Own) judgeReports(solved, blank grade.Report) error {
+	switch {
+	case solved.Error != "":
+		return fmt.Errorf("%s: the solution cannot be graded. %s", o.Path, solved.Error)
+	case blank.Broken:
+		return fmt.Errorf("%s: the notebook without its solution cannot be graded. %s", o.Path, blank.Error)
+	}
+	for i, c := range solved.Checks {
+		if !c.Passed {
+			return o.definition.CheckError(i, "the solution fails the check %s. %s", c.Name, strings.TrimSpace(solved.Note+" "+c.Message))
+		}
+	}
+	for i, c := range blank.Checks {
+		if c.Passed {
+			return o.definition.CheckError(i, "the check %s passes without the solution: let it also require progress, and put the solution between BEGIN SOLUTION and END SOLUTION", c.Name)
+		}
+	}
+	return nil
+}
