@@ -110,7 +110,7 @@ func (d Design) explain(r record) (card Card, digest string, err error) {
 			theft, refusal = cmp.Or(theft, cmp.Or(result.Thefts...)), cmp.Or(result.Refusals...)
 			events = append(events, result.Events...)
 		}
-		cause := cmp.Or(strings.TrimSpace(theft+" "+refusal), trick.Defence)
+		cause := strings.TrimSpace(cmp.Or(theft, trick.Defence) + " " + refusal)
 		card.Rows = append(card.Rows, Row{trick, row.Tally, cause, example})
 	}
 	return card, digestOf(events), nil

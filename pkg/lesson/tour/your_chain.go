@@ -113,7 +113,10 @@ func yourChainGoals(d scorecard.Design, total scorecard.Tally) []nb.Goal {
 	return []nb.Goal{
 		{Text: "Lose no bike.", Reached: total.TurnedAway < total.Visits && total.Robbed == 0},
 		{Text: "Turn away no customer.", Reached: total.TurnedAway == 0},
-		{Text: "Let anybody join, and keep both losses below 20%.", Reached: !d.MembersOnly && losesLittle},
+		{
+			Text:    "Let anybody join, with thefts and lost customers each below 20%.",
+			Reached: !d.MembersOnly && losesLittle,
+		},
 	}
 }
 
