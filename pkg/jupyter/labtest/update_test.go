@@ -120,6 +120,11 @@ func TestSiteUpdateChecksHashes(t *testing.T) {
 	lab.arrive(raftExercise)
 	within(lab, time.Minute, "read a lesson offline", chromedp.Navigate(lab.address+"read/03-unreliable-networks.html"))
 	lab.until(time.Minute, "see its pictures", `document.querySelector(".faultline-picture")?.tips`)
+	lab.click("Start the simulation", `document.querySelector(".start")`)
+	lab.until(time.Minute, "see its cluster run", `document.querySelector(".fc-process")`)
+	lab.click("Edit", `document.querySelector(".edit:has(+ * .fc-process)")`)
+	lab.until(time.Minute, "see that cell in the lab", script(`panel.content.activeCell?.model.sharedModel.source.includes("nb.Cluster") &&
+		Math.abs(panel.content.activeCell.node.getBoundingClientRect().top - innerHeight / 2) < innerHeight / 2`))
 	within(lab, time.Minute, "follow a link to the root", chromedp.Navigate(lab.address+"?path="+clockExercise))
 	lab.inFront(clockExercise)
 }

@@ -2,160 +2,141 @@ package prebuilt
 
 import (
 	"bytes"
+	"crypto/sha256"
 	"fmt"
 	"go/ast"
 	"go/parser"
 	"go/token"
 	"go/types"
-	"maps"
 	"slices"
 	"strconv"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/jupyter"
-	"github.com/faultline-go/faultline/pkg/program"
 )
 
-// group is a set of cells whose programs fit into one package. That package has to be
-// main, because outputs and saved runs name a type by its package.
-type group struct {
-	cells        []int
-	imports      []string
-	declarations []string
-	entries      []string          // for each cell, the statements that run it
-	meanings     map[string]string // by top-level name: its import path, or its declaration and methods
-	alone        bool              // whether the declarations could affect another cell
-	large        bool              // whether the cells import one of largePackages
+// unit is a cell's program as a package, so that it can be linked with others whatever
+// they declare. The package is still called main, because outputs and saved runs name
+// a type by its package. Only its import path differs.
+type unit struct {
+	*Cell
+	source []byte
+	alone  bool   // whether it must be a program by itself
+	large  string // the large libraries that it imports
 }
 
-// largePackages link all of the course's protocols. Cells that do without
-// them get a program of their own, which is a third smaller and so loads sooner.
-var largePackages = []string{jupyter.Module + "/pkg/game", jupyter.Module + "/pkg/experiment", jupyter.Module + "/pkg/zoo"}
+// largeLibraries each add 0.5 to 3 MB to a program's download, so cells share
+// a program only if they need the same ones. They are named by the prefixes of their import paths.
+var largeLibraries = [][]string{
+	{jupyter.Module + "/pkg/game", jupyter.Module + "/pkg/experiment", jupyter.Module + "/pkg/zoo"}, // all of the course's protocols
+	{jupyter.Module + "/pkg/nb/echarts", "github.com/go-echarts/"},
+	{jupyter.Module + "/pkg/nb/gonum", "gonum.org/"},
+}
 
-// merge puts each program into the first group that it does not conflict with.
-func merge(sources map[int][]byte) ([]*group, error) {
-	var groups []*group
-	for _, index := range slices.Sorted(maps.Keys(sources)) {
-		cell, err := parse(index, sources[index])
-		if err != nil {
-			return nil, err
-		}
-		if i := slices.IndexFunc(groups, cell.fits); i >= 0 {
-			groups[i].add(cell)
+// mostCells limits a program's download, to which a lesson's cell adds about 30 KB.
+const mostCells = 50
+
+// merge returns the units of each program.
+func merge(units []*unit) (groups [][]*unit) {
+	for _, u := range units {
+		i := slices.IndexFunc(groups, func(g []*unit) bool {
+			return !u.alone && !g[0].alone && u.large == g[0].large && len(g) < mostCells
+		})
+		if i >= 0 {
+			groups[i] = append(groups[i], u)
 		} else {
-			groups = append(groups, cell)
+			groups = append(groups, []*unit{u})
 		}
 	}
-	return groups, nil
+	return groups
 }
 
-func (g *group) fits(other *group) bool {
-	for name, meaning := range g.meanings {
-		if theirs, ok := other.meanings[name]; ok && theirs != meaning {
-			return false
-		}
+// importPath ends in main, since a function is shown by what follows the last slash of its name.
+func (u *unit) importPath() string {
+	if u.alone {
+		return "main"
 	}
-	return !g.alone && !other.alone && g.large == other.large
+	return u.Entry + "/main"
 }
 
-func (g *group) add(other *group) {
-	union := func(a, b []string) []string {
-		return append(a, slices.DeleteFunc(b, func(s string) bool { return slices.Contains(a, s) })...)
+// dispatcher returns the main package of a program that runs any one of these units.
+func dispatcher(group []*unit) []byte {
+	var imports, cases bytes.Buffer
+	for i, u := range group {
+		fmt.Fprintf(&imports, "import cell%d %q\n", i, u.importPath())
+		fmt.Fprintf(&cases, "case entry == %q:\ncell%d.FaultlineRun()\n", u.Entry, i)
 	}
-	g.cells, g.entries = append(g.cells, other.cells...), append(g.entries, other.entries...)
-	g.imports, g.declarations = union(g.imports, other.imports), union(g.declarations, other.declarations)
-	maps.Copy(g.meanings, other.meanings)
+	return fmt.Appendf(nil, `package main
+import "os"
+%s
+func main() {
+switch entry := os.Getenv(%q); {
+%s
+default:
+panic("this program does not contain the cell")
+}
+}`, &imports, Variable, &cases)
 }
 
-func (g *group) source() []byte {
-	var b bytes.Buffer
-	fmt.Fprintf(&b, "package main\n\nimport faultlineOS \"os\"\n%s\n\n", strings.Join(g.imports, "\n"))
-	fmt.Fprintf(&b, "func main() {\nswitch faultlineOS.Getenv(%q) {\n", Variable)
-	for i, index := range g.cells {
-		fmt.Fprintf(&b, "case \"%d\":\n%s", index, g.entries[i])
-	}
-	fmt.Fprintf(&b, "default:\npanic(\"this program does not contain the cell\")\n}\n}\n\n%s\n", strings.Join(g.declarations, "\n\n"))
-	return b.Bytes()
-}
-
-// parse returns the group of one cell. Its functions init and main become the cell's entry.
-func parse(index int, source []byte) (*group, error) {
-	files := token.NewFileSet()
-	file, err := parser.ParseFile(files, "", source, parser.SkipObjectResolution)
+// newUnit returns a cell's package, and sets its Entry.
+func newUnit(cell *Cell) (*unit, error) {
+	file, err := parser.ParseFile(token.NewFileSet(), "", cell.Source, parser.SkipObjectResolution)
 	if err != nil {
 		return nil, err
 	}
-	text := func(n ast.Node) string {
-		offset := files.File(n.Pos()).Offset
-		return string(source[offset(n.Pos()):offset(n.End())])
-	}
-	g := &group{cells: []int{index}, meanings: map[string]string{}}
-	for _, spec := range file.Imports {
-		var imported program.Import
-		imported.Path, _ = strconv.Unquote(spec.Path.Value) // the parser has checked it
-		if spec.Name != nil {
-			imported.Name = spec.Name.Name
+	cell.Entry = fmt.Sprintf("%.6x", sha256.Sum256(cell.Source))
+	u := &unit{Cell: cell, source: cell.Source, alone: slices.ContainsFunc(file.Decls, needsOwnProgram)}
+	for _, prefixes := range largeLibraries {
+		if imports(file, prefixes) {
+			u.large += prefixes[0]
 		}
-		g.imports = append(g.imports, "import "+text(spec))
-		g.define(imported.Local(), text(spec))
-		g.alone = g.alone || imported.Name == "."
-		g.large = g.large || slices.Contains(largePackages, imported.Path)
 	}
-	special := map[string]string{}
-	for _, declaration := range file.Decls {
-		switch d := declaration.(type) {
-		case *ast.FuncDecl:
-			name := d.Name.Name
-			if d.Recv != nil {
-				name, _, _ = strings.Cut(strings.Trim(text(d.Recv.List[0].Type), "*() "), "[")
-			} else if name == "init" || name == "main" {
-				special[name] += "func() " + text(d.Body) + "()\n"
-				continue
-			}
-			g.define(name, text(d))
+	if !u.alone {
+		u.source = withEntry(file, cell.Source)
+	}
+	return u, nil
+}
+
+func imports(file *ast.File, prefixes []string) bool {
+	return slices.ContainsFunc(file.Imports, func(spec *ast.ImportSpec) bool {
+		path, _ := strconv.Unquote(spec.Path.Value) // the parser has checked it
+		return slices.ContainsFunc(prefixes, func(prefix string) bool { return strings.HasPrefix(path, prefix) })
+	})
+}
+
+// withEntry adds the function FaultlineRun, which calls the functions init and main.
+// It renames the former, or they would run for every cell of the program.
+func withEntry(file *ast.File, source []byte) []byte {
+	var edited []byte
+	calls, copied := "", 0
+	for i, declaration := range file.Decls {
+		if f, ok := declaration.(*ast.FuncDecl); ok && f.Recv == nil && f.Name.Name == "init" {
+			name := fmt.Sprint("faultlineInit", i)
+			edited = append(append(edited, source[copied:f.Name.Pos()-file.FileStart]...), name...)
+			copied = int(f.Name.End() - file.FileStart)
+			calls += name + "()\n"
+		}
+	}
+	return fmt.Appendf(edited, "%s\n//line entry:1\nfunc FaultlineRun() {\n%smain()\n}\n", source[copied:], calls)
+}
+
+// needsOwnProgram reports whether a declaration could change a result in a shared program.
+// Variables are initialised whichever cell runs, so a call could print something or take long.
+// The name of a generic type's instance contains the import paths of its arguments.
+func needsOwnProgram(declaration ast.Decl) (found bool) {
+	harmless := []string{"make", "new", "errors.New", "time.Duration", "sim.Constant", "sim.Uniform", "sim.Exponential", "simtest.OnWorld"}
+	ast.Inspect(declaration, func(node ast.Node) bool {
+		switch n := node.(type) {
+		case *ast.FuncDecl, *ast.FuncLit:
+			return false
 		case *ast.GenDecl:
-			if d.Tok == token.IMPORT {
-				continue
-			}
-			for _, name := range namesOf(d) {
-				g.define(name.Name, text(d))
-			}
-			g.alone = g.alone || d.Tok == token.VAR && mayHaveEffects(d)
-		}
-		g.declarations = append(g.declarations, text(declaration))
-	}
-	g.entries = []string{special["init"] + special["main"]}
-	return g, nil
-}
-
-func (g *group) define(name, meaning string) {
-	if name != "_" {
-		g.meanings[name] += meaning
-	}
-	g.alone = g.alone || types.Universe.Lookup(name) != nil // another cell may mean Go's own min or max
-}
-
-func namesOf(d *ast.GenDecl) (names []*ast.Ident) {
-	for _, spec := range d.Specs {
-		switch s := spec.(type) {
+			return n.Tok != token.CONST
 		case *ast.TypeSpec:
-			names = append(names, s.Name)
-		case *ast.ValueSpec:
-			names = append(names, s.Names...)
+			found = found || n.TypeParams != nil
+		case *ast.CallExpr:
+			found = found || !slices.Contains(harmless, types.ExprString(n.Fun))
 		}
-	}
-	return names
-}
-
-// mayHaveEffects reports whether initialising these variables, which happens before
-// any cell of the group runs, could print something or take long.
-func mayHaveEffects(d *ast.GenDecl) (found bool) {
-	harmless := []string{"make", "new", "errors.New", "time.Duration", "sim.Constant", "sim.Uniform"}
-	ast.Inspect(d, func(n ast.Node) bool {
-		if call, ok := n.(*ast.CallExpr); ok && !slices.Contains(harmless, types.ExprString(call.Fun)) {
-			found = true
-		}
-		return !found
+		return true
 	})
 	return found
 }

@@ -1,64 +1,69 @@
 package prebuilt
 
 import (
-	"fmt"
-	"os"
-	"os/exec"
-	"path/filepath"
+	"bytes"
+	"strings"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
-func merged(t *testing.T, programs ...string) []*group {
-	t.Helper()
-	sources := map[int][]byte{}
-	for i, p := range programs {
-		sources[i] = []byte("package main\n" + p)
+func cellsOf(programs ...string) (cells []*Cell) {
+	for _, p := range programs {
+		cells = append(cells, &Cell{Source: []byte("package main\n" + p + "\nfunc main() {}")})
 	}
-	groups, err := merge(sources)
-	if err != nil {
-		t.Fatal(err)
-	}
-	return groups
+	return cells
 }
 
-func TestCellsShareAProgramUnlessTheyConflict(t *testing.T) {
+func TestCellsShareAProgramUnlessThatCouldShow(t *testing.T) {
 	for _, c := range []struct {
 		why, first, second string
 		programs           int
 	}{
-		{"equal declarations", "type A int; const b = 1", "const b = 1; type A int", 1},
+		{"different types", "type A int", "type A string", 1},
 		{"a plain variable", "var a = make([]int, 3)", "var b = 1", 1},
-		{"different types", "type A int", "type A string", 2},
-		{"different methods", "type A int", `type A int; func (*A) String() string { return "" }`, 2},
-		{"different packages", `import "math/rand"`, `import "crypto/rand"`, 2},
-		{"a package and a function", `import "sort"`, "func sort() {}", 2},
-		{"an initialiser with effects", "var a = show()", "", 2},
-		{"a large package", `import "github.com/faultline-go/faultline/pkg/game"`, "", 2},
-		{"a predeclared name", "", "func min() {}", 2},
+		{"a function that is not called", "var a = func() { show() }", "", 1},
+		{"a function that is called", "var a = func() int { return show() }()", "", 2},
+		{"an initialiser with effects", "", "var a, b = show(), new(int)", 2},
+		{"a generic type", "type A[T any] struct{}", "", 2},
+		{"a large library", `import "github.com/faultline-go/faultline/pkg/game"`, "", 2},
+		{"the same large library", `import "gonum.org/v1/plot"`, `import "gonum.org/v1/plot/vg"`, 1},
 	} {
-		if groups := merged(t, c.first, c.second); len(groups) != c.programs {
+		var units []*unit
+		for _, cell := range cellsOf(c.first, c.second) {
+			u, err := newUnit(cell)
+			if err != nil {
+				t.Fatal(err)
+			}
+			units = append(units, u)
+		}
+		if groups := merge(units); len(groups) != c.programs {
 			t.Errorf("%s: %d programs, want %d", c.why, len(groups), c.programs)
 		}
 	}
 }
 
-func TestAMergedProgramRunsOneCell(t *testing.T) {
-	const shared = "import \"fmt\"\ntype Ping struct{}\n"
-	groups := merged(t,
-		shared+"func main() { fmt.Printf(\"%T\", Ping{}); return }\nfunc init() { fmt.Print(\"first \") }",
-		shared+"func twice(n int) int { return 2 * n }\nfunc main() { fmt.Print(Ping{}, twice(4)) }")
-	path := filepath.Join(t.TempDir(), "cells")
-	if err := os.WriteFile(path+".go", groups[0].source(), 0o644); err != nil {
+// The browser tests of package reader run the programs.
+func TestACellThatFailsLeavesTheOthersTheirProgram(t *testing.T) {
+	sample.Slow(t)
+	h, err := jupyter.FindHere()
+	if err != nil {
 		t.Fatal(err)
 	}
-	if said, err := exec.Command("go", "build", "-ldflags=-s -w", "-o", path, path+".go").CombinedOutput(); err != nil {
-		t.Fatalf("%v: %s", err, said)
-	}
-	for index, want := range []string{"first main.Ping", "{} 8"} {
-		cmd := exec.Command(path)
-		cmd.Env = []string{fmt.Sprint(Variable, "=", index)}
-		if got, err := cmd.CombinedOutput(); err != nil || string(got) != want {
-			t.Errorf("cell %d prints %q (%v), want %q", index, got, err, want)
+	var modules [2][]byte
+	for i := range modules {
+		cells := cellsOf("type A int", "import \"syscall\"\nvar _ = syscall.Mmap", "type A string", "type A int")
+		programs, err := Build(t.Context(), h, cells)
+		if err != nil || len(programs) != 1 || len(programs[0].Cells) != 3 {
+			t.Fatalf("%d programs (%v), want one with three cells", len(programs), err)
 		}
+		if err := cells[1].Err; err == nil || !strings.Contains(err.Error(), "syscall.Mmap") {
+			t.Errorf("the error does not name the cause: %v", err)
+		}
+		modules[i] = programs[0].Module
+	}
+	if !bytes.Equal(modules[0], modules[1]) {
+		t.Error("the same cells give another program, which readers would have to download again")
 	}
 }

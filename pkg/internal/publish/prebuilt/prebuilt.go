@@ -1,10 +1,12 @@
-// Package prebuilt compiles the live cells of a notebook to WebAssembly, so that their
-// controls and clusters work in a page that has no compiler. Start with [Build].
+// Package prebuilt compiles the live cells of notebooks to WebAssembly, so that their
+// controls and clusters work in a page that has no compiler. Start with [Cells] and [Build].
 package prebuilt
 
 import (
 	"bytes"
+	"cmp"
 	"context"
+	"encoding/json"
 	"fmt"
 	"os"
 	"os/exec"
@@ -12,6 +14,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/parallel"
 	"github.com/faultline-go/faultline/pkg/internal/publish/frontend"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/jupyter"
@@ -21,42 +24,68 @@ import (
 )
 
 // Variable is the environment variable that tells a program which of its cells to run.
-// Its value is the cell's index among all cells of the notebook.
+// Its value is the cell's Entry.
 const Variable = "FAULTLINE_CELL"
+
+// Cell is a live cell: one whose outputs need its program to answer the reader.
+type Cell struct {
+	Index  int    // among all cells of its notebook
+	Source []byte // the program that a kernel would compile
+	Entry  string // its name in a Program, which Build sets
+	Err    error  // why it can have no program
+
+	number int // among the code cells
+}
 
 // Program is a WebAssembly program that can run several cells.
 type Program struct {
-	Cells  []int // indexes among all cells of the notebook
+	Cells  []*Cell
 	Module []byte
 }
 
-// Build returns the programs for those cells of a notebook whose outputs include a control
-// or a cluster. Go's runtime and our packages make up nearly all of a program, so
-// cells share a program where they can.
-func Build(ctx context.Context, h jupyter.Home, n *notebook.Notebook) ([]Program, error) {
-	sources, err := Sources(ctx, h, n)
-	if err != nil {
-		return nil, err
-	}
-	groups, err := merge(sources)
-	if err != nil {
-		return nil, err
-	}
-	var programs []Program
-	for _, g := range groups {
-		module, err := compile(ctx, h, g.source())
+// Build returns the programs for cells, and sets the Err of those that do not compile. Go's
+// runtime and our packages make up most of a program, so cells share one where they can.
+func Build(ctx context.Context, h jupyter.Home, cells []*Cell) ([]Program, error) {
+	var units []*unit
+	for _, cell := range cells {
+		if cell.Err != nil {
+			continue
+		}
+		u, err := newUnit(cell)
 		if err != nil {
 			return nil, err
 		}
-		programs = append(programs, Program{g.cells, module})
+		units = append(units, u)
 	}
-	return programs, nil
+	if units == nil {
+		return nil, nil
+	}
+	dir, err := os.MkdirTemp("", "faultline-prebuilt-*")
+	if err != nil {
+		return nil, err
+	}
+	defer os.RemoveAll(dir)
+	l := &linker{home: h, dir: dir}
+	if err := l.compile(ctx, units); err != nil {
+		return nil, err
+	}
+	groups := merge(slices.DeleteFunc(units, func(u *unit) bool { return u.Err != nil }))
+	programs := make([]Program, len(groups))
+	_, err = parallel.Each(ctx, 0, len(groups), nil, func(i int) (err error) {
+		for _, u := range groups[i] {
+			programs[i].Cells = append(programs[i].Cells, u.Cell)
+		}
+		programs[i].Module, err = l.link(ctx, groups[i])
+		return err
+	})
+	return programs, cmp.Or(err, ctx.Err())
 }
 
-// Sources returns the program that a kernel would compile for each live cell, by the cell's index.
-func Sources(ctx context.Context, h jupyter.Home, n *notebook.Notebook) (map[int][]byte, error) {
-	if !slices.ContainsFunc(n.Cells, IsLive) {
-		return nil, nil
+// Cells returns the live cells of each notebook.
+func Cells(ctx context.Context, h jupyter.Home, notebooks ...*notebook.Notebook) ([][]*Cell, error) {
+	cells := make([][]*Cell, len(notebooks))
+	if !slices.ContainsFunc(notebooks, func(n *notebook.Notebook) bool { return slices.ContainsFunc(n.Cells, IsLive) }) {
+		return cells, nil
 	}
 	if err := os.MkdirAll(h.Dir(), 0o755); err != nil {
 		return nil, err
@@ -65,48 +94,45 @@ func Sources(ctx context.Context, h jupyter.Home, n *notebook.Notebook) (map[int
 	if err != nil {
 		return nil, err
 	}
-	book, sources, number := program.Book{Packages: packages}, map[int][]byte{}, 0
+	for i, n := range notebooks {
+		cells[i] = liveCells(&program.Book{Packages: packages}, n)
+	}
+	return cells, nil
+}
+
+func liveCells(book *program.Book, n *notebook.Notebook) (cells []*Cell) {
+	whole := &program.Notebook{Ungraded: true}
 	for i, cell := range n.Cells {
 		if cell.Type != notebook.Code {
 			continue
 		}
-		number++
-		outcome := book.Run(program.Run{ID: fmt.Sprint(i), Number: number, Source: cell.Source})
-		if !IsLive(cell) {
-			continue
+		number := len(whole.Cells) + 1
+		whole.Cells = append(whole.Cells, program.NotebookCell{ID: fmt.Sprint(i), Number: number, Source: cell.Source})
+		if IsLive(cell) {
+			cells = append(cells, &Cell{Index: i, number: number})
 		}
-		if len(outcome.Problems) > 0 {
-			return nil, fmt.Errorf("code cell %d does not compile: %s", number, program.Report(number, outcome.Problems))
-		}
-		if outcome.File == nil {
-			return nil, fmt.Errorf("code cell %d has outputs, but runs nothing: run the notebook again and save it", number)
-		}
-		sources[i] = outcome.File
 	}
-	return sources, nil
+	for _, c := range cells {
+		outcome := book.Run(program.Run{ID: fmt.Sprint(c.Index), Number: c.number, Source: n.Cells[c.Index].Source, Notebook: whole})
+		c.Source = outcome.File
+		if len(outcome.Problems) > 0 {
+			c.Err = fmt.Errorf("code cell %d does not compile: %s", c.number, program.Report(c.number, outcome.Problems))
+		} else if outcome.File == nil {
+			c.Err = fmt.Errorf("code cell %d has outputs, but runs nothing: run the notebook again and save it", c.number)
+		}
+	}
+	return cells
 }
 
-// IsLive reports whether a cell's outputs include a control or a cluster.
+// IsLive reports whether a cell's outputs include a control, a scene or a cluster. A bet
+// and a recorded run, such as a counterexample, need no program.
 func IsLive(cell *notebook.Cell) bool {
 	return slices.ContainsFunc(cell.Outputs, func(o *notebook.Output) bool {
-		return slices.ContainsFunc(live.MIMEs(), func(mime string) bool { return o.Data[mime] != nil })
+		var cluster struct{ Key string }
+		_ = json.Unmarshal([]byte(o.String(live.ClusterMIME)), &cluster) // any other output leaves the key empty
+		isScene := o.Data[live.SceneMIME] != nil && !live.IsBet(o.String(live.SceneMIME))
+		return o.Data[live.ControlMIME] != nil || isScene || cluster.Key != ""
 	})
-}
-
-func compile(ctx context.Context, h jupyter.Home, source []byte) ([]byte, error) {
-	dir, err := os.MkdirTemp(h.Dir(), "prebuilt-*") // inside the module, so that the source can import our packages
-	if err != nil {
-		return nil, err
-	}
-	defer os.RemoveAll(dir)
-	path := filepath.Join(dir, "cells")
-	if err := os.WriteFile(path+".go", source, 0o644); err != nil {
-		return nil, err
-	}
-	if _, err := Go(ctx, h, "build", "-ldflags=-s -w", "-o", path, path+".go"); err != nil {
-		return nil, err
-	}
-	return os.ReadFile(path)
 }
 
 // Go runs the go command with the settings for a browser, and returns what it prints.

@@ -84,21 +84,8 @@ func build(name, folder, dir string) (c course, err error) {
 	if err != nil {
 		return c, err
 	}
-	sources, err := prebuilt.Sources(ctx, h, tour.notebook)
-	if err != nil {
+	if c.cells, err = liveCellsOf(ctx, h, tour); err != nil {
 		return c, err
-	}
-	for i, cell := range tour.notebook.Cells {
-		l := liveCell{index: i, ID: cell.ID, source: sources[i]}
-		for _, o := range cell.Outputs {
-			l.controls, l.cluster = l.controls || o.Data[live.ControlMIME] != nil, l.cluster || o.Data[live.ClusterMIME] != nil
-		}
-		if isScene(cell) {
-			l.controls = false // a scene shows them itself
-		}
-		if l.source != nil {
-			c.cells = append(c.cells, l)
-		}
 	}
 	if c.dir = dir; dir != "" {
 		return c, nil
@@ -111,6 +98,28 @@ func build(name, folder, dir string) (c course, err error) {
 	}
 	c.dir = filepath.Join(scratch, name)
 	return c, WritePages(ctx, c.dir, site)
+}
+
+func liveCellsOf(ctx context.Context, h jupyter.Home, of *lesson) (cells []liveCell, err error) {
+	found, err := prebuilt.Cells(ctx, h, of.notebook)
+	if err != nil {
+		return nil, err
+	}
+	for _, c := range found[0] {
+		if c.Err != nil {
+			return nil, c.Err
+		}
+		cell := of.notebook.Cells[c.Index]
+		l := liveCell{index: c.Index, ID: cell.ID, source: c.Source}
+		for _, o := range cell.Outputs {
+			l.controls, l.cluster = l.controls || o.Data[live.ControlMIME] != nil, l.cluster || o.Data[live.ClusterMIME] != nil
+		}
+		if isScene(cell) {
+			l.controls = false // a scene shows them itself
+		}
+		cells = append(cells, l)
+	}
+	return cells, nil
 }
 
 // visitor is a browser, and a server that has the pages below a path and compresses nothing.
@@ -168,7 +177,7 @@ func (v *visitor) setBroken(broken bool) {
 
 func (v *visitor) checkAccessibility(selector string) {
 	v.t.Helper()
-	v.Do(`(window.found = undefined, ` + axe.Violations(v.t, selector) + `.then(list => window.found = list))`)
+	v.Do(`(window.found = undefined, ` + axe.Violations(v.t, selector, axe.TargetSize) + `.then(list => window.found = list))`)
 	v.Until(patience, "hear from axe-core", "window.found")
 	for _, violation := range webtest.Value[[]string](v.Browser, "found") {
 		v.t.Error(violation)
@@ -179,7 +188,7 @@ func find(selector string) string { return fmt.Sprintf("document.querySelector(%
 
 func area(cell int) string { return fmt.Sprintf(`[data-cell="%d"]`, cell) }
 
-// liveCell is a live cell of a tour.
+// liveCell is a live cell of a lesson.
 type liveCell struct {
 	index    int
 	ID       string
@@ -284,6 +293,9 @@ func (v *visitor) checkControl(c liveCell) {
 		return outputs.flatMap(({ data = {}, text }, i) => {
 			if (Object.keys(data).some(type => /control|cluster/.test(type))) return [];
 			const want = document.createElement("div"), got = area.children[i];
+			const charts = data["`+live.EChartsMIME+`"], scene = data["`+live.SceneMIME+`"];
+			if (charts) return got.dataset.echarts === charts ? [] : ["another chart"];
+			if (scene) return got.querySelector(".fb-verdict").textContent.includes(JSON.parse(scene).bet.exact) ? [] : [got.textContent];
 			if (data["image/svg+xml"]) showPicture(want, data["image/svg+xml"]);
 			else if (data["text/html"]) want.innerHTML = data["text/html"];
 			else want.textContent = text ?? data["text/plain"];

@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/web/webtest"
 )
 
@@ -31,4 +32,18 @@ func TestEChartsOnThePages(t *testing.T) {
 	v.checkAccessibility("[data-echarts]")
 	v.Resize(390, 844)
 	v.Until(patience, "see the whole chart on a phone", chart+".getWidth() <= 390")
+}
+
+func TestASliderRedrawsItsChart(t *testing.T) {
+	sample.Slow(t)
+	v := newVisitor(t, ours)
+	v.Visit(v.address + "read/03-unreliable-networks.html")
+	v.Do(unfold)
+	v.Aim(find("[data-echarts]"))
+	series := "JSON.stringify(echarts.getInstanceByDom(" + find(".faultline-echarts > div") + ").getOption().series)"
+	v.Until(patience, "see the chart", find(".faultline-echarts canvas")+" && (window.before = "+series+")")
+	cell := webtest.Value[int](v.Browser, "Number("+find("[data-echarts]")+".parentElement.dataset.cell)")
+	v.move(cell)
+	v.awaitResult(cell)
+	v.Until(patience, "see other lines, and no still picture", series+" !== before && !"+find("[data-echarts] svg"))
 }

@@ -2,7 +2,6 @@ package reader
 
 import (
 	"cmp"
-	"context"
 	"fmt"
 	"html"
 	"html/template"
@@ -31,16 +30,10 @@ type lesson struct {
 	part     int    // of the outline
 	notebook *notebook.Notebook
 	pictures map[string][]byte // of the course, by path
-	programs []program         // for its live cells; only the tour has them
-	echarts  string            // the folder of the ECharts library, relative to its page, or ""
-	sections []section         // its text, once its page is written
-}
-
-// program is a compressed WebAssembly program that runs some cells of a lesson.
-type program struct {
-	cells   []int
-	packed  []byte
-	address string
+	live     []*prebuilt.Cell
+	programs []*program // for its live cells
+	echarts  string     // the folder of the ECharts library, relative to its page, or ""
+	sections []section  // its text, once its page is written
 }
 
 func readLessons(h jupyter.Home, list *handout.List) (lessons []*lesson, err error) {
@@ -104,45 +97,9 @@ func titleOf(n *notebook.Notebook, fallback string) string {
 	return fallback
 }
 
-func (l *lesson) buildPrograms(ctx context.Context, h jupyter.Home) error {
-	built, err := prebuilt.Build(ctx, h, l.notebook)
-	if err != nil {
-		return fmt.Errorf("%s: %w", l.path, err)
-	}
-	for _, p := range built {
-		l.programs = append(l.programs, program{cells: p.Cells, packed: pack(p.Module)})
-	}
-	return nil
-}
-
-func (w *writer) writeTourPrograms(ctx context.Context) error {
-	tour := w.lesson(tourPath)
-	if tour == nil {
-		return nil
-	}
-	err := tour.buildPrograms(ctx, w.Home)
-	for i := 0; i < len(tour.programs) && err == nil; i++ {
-		tour.programs[i].address, err = w.writePacked(tour.programs[i].packed)
-	}
-	return err
-}
-
-// programAddresses returns the addresses of the programs, which cells name by index.
-func (l *lesson) programAddresses() []string {
-	addresses := []string{}
-	for _, p := range l.programs {
-		addresses = append(addresses, p.address)
-	}
-	return addresses
-}
-
 // outputs returns the element that holds the outputs of the cell with this index.
 func (l *lesson) outputs(index int) string {
-	attributes := ""
-	if i := slices.IndexFunc(l.programs, func(p program) bool { return slices.Contains(p.cells, index) }); i >= 0 {
-		attributes = fmt.Sprintf(` data-cell="%d" data-program="%d"`, index, i)
-	}
-	return fmt.Sprintf(`<div class="faultline-outputs"%s>%s</div>`, attributes, renderOutputs(l.notebook.Cells[index], l.echarts))
+	return fmt.Sprintf(`<div class="faultline-outputs"%s>%s</div>`, l.programAttributes(index), renderOutputs(l.notebook.Cells[index], l.echarts))
 }
 
 // isAnswer reports whether a cell's outputs would give away the answer to a prediction.
@@ -208,10 +165,18 @@ func (l *lesson) sourceOf(i int) string {
 	if file := l.codeFile(i); file != "" {
 		code = `<a class="code-file" href="` + file + `">Open the code</a>`
 	}
+	code += l.editLink(cell)
 	if isFolded(cell) {
 		return `<details class="source"><summary>Go code</summary>` + code + "</details>\n"
 	}
 	return code + "\n"
+}
+
+// editLink returns a link that opens the lab at a code cell.
+func (l *lesson) editLink(cell *notebook.Cell) string {
+	address := "../" + labAddress(l.path) + "&cell=" + url.QueryEscape(cell.ID)
+	return fmt.Sprintf(`<a class="edit" href="%s" aria-label="Edit cell %d in the lab">Edit</a>`,
+		html.EscapeString(address), slices.Index(l.notebook.CodeCells(), cell)+1)
 }
 
 func (w *writer) writeLessons() error {

@@ -11,6 +11,7 @@ import (
 	"errors"
 	"fmt"
 	"html/template"
+	"io"
 	"io/fs"
 	"net/url"
 	"os"
@@ -52,12 +53,18 @@ type Site struct {
 	Lab fs.FS
 	// RootOnly leaves out everything but the licences and the root page, whose links then open the lab.
 	RootOnly bool
+	// LessonOf holds the number of each exercise's lesson, or "project", by the exercise's name.
+	LessonOf map[string]string
+	// Public says that the site is not for one class, so that its root page also addresses instructors and programmers.
+	Public bool
 	// Address is where the site will be served, or "" if that is not known. Link previews need it for their picture.
 	Address string
 	// Reveal holds the files of reveal.js by name. Without them the site has no slides.
 	Reveal map[string][]byte
 	// ECharts holds the files of ECharts by name. Without them, charts of go-echarts are still pictures.
 	ECharts map[string][]byte
+	// Notes, if not nil, is told which cells cannot be played on their pages.
+	Notes io.Writer
 }
 
 // writer writes the pages of one site.
@@ -111,7 +118,7 @@ func WritePages(ctx context.Context, dir string, site Site) (err error) {
 	if site.RootOnly {
 		return w.writeRoot()
 	}
-	if err := w.writeTourPrograms(ctx); err != nil {
+	if err := w.writePrograms(ctx); err != nil {
 		return err
 	}
 	if err := w.writeECharts(); err != nil {

@@ -18,7 +18,7 @@ const othersThan = ({ run }, group) => [...run.processes.keys()].filter((id) => 
 export class Actions {
   subject = html("span", { class: "fc-subject" });
   choices = html("span", { class: "fc-buttons" });
-  element = html("div", { class: "fc-actions", role: "group", "aria-label": "Moves" }, this.subject, this.choices);
+  element = html("div", { class: "fc-actions", role: "group" }, this.subject, this.choices);
 
   /** @param {Player} player @param {Session} session */
   constructor(player, session) {
@@ -54,6 +54,7 @@ export class Actions {
       ];
     }
     setText(this.subject, subject);
+    set(this.element, { "aria-label": choices.length > 0 ? `Moves for ${subject}` : "Moves" });
     set(this.subject, { "data-hint": choices.length === 0 });
     buttons(this.choices, choices);
   }

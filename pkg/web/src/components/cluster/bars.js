@@ -2,6 +2,7 @@
 // narrates the current event.
 
 import { button, html, set, setText } from "../../dom.js";
+import { goalPrefix } from "../scene/earlier.js";
 import { plain } from "./plain.js";
 import { travels } from "./run.js";
 import { Terms } from "./terms.js";
@@ -112,7 +113,7 @@ export class Header {
     buttons(this.properties, chips);
     const words = [goal, ...notes].join(" ").trim();
     const won = reached !== undefined && reached >= 0 && frame >= reached;
-    const key = `Goal: ${goal}`,
+    const key = goalPrefix + goal,
       wonBefore = Boolean(this.progress?.get(key));
     if (won && !wonBefore) this.progress?.set(key, { goals: [goal] });
     setText(this.badge, won ? "✓ Goal reached" : wonBefore ? "✓ Reached before" : "○ Goal");

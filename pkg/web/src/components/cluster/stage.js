@@ -7,8 +7,9 @@ import { palm } from "../scene/shapes.js";
 import { createEnvelope, createFigure, createPlate, lookOf } from "./figures.js";
 import { brief } from "./plain.js";
 import { clamp, shorten } from "./units.js";
-import { list, textWidth } from "./widgets.js";
+import { list, onActivate, textWidth } from "./widgets.js";
 import { Labels } from "./labels.js";
+import { describeCuts } from "./overview.js";
 import { createPartition, sidesAt } from "./partition.js";
 import { flightKey, inFlight, travels } from "./run.js";
 import { Swarm, messageSize } from "./swarm.js";
@@ -38,23 +39,6 @@ const along = (run, from, to, part) => {
 
 /** @type {(x: number, y: number) => string} */
 const translate = (x, y) => `translate(${x.toFixed(1)} ${y.toFixed(1)})`;
-
-/** @type {(element: Element, act: () => void) => void} */
-const onActivate = (element, act) => {
-  element.addEventListener("click", act);
-  element.addEventListener("keydown", (event) => {
-    if (
-      !(event instanceof KeyboardEvent) ||
-      event.shiftKey ||
-      event.ctrlKey ||
-      (event.key !== "Enter" && event.key !== " ")
-    )
-      return;
-    event.preventDefault();
-    event.stopPropagation();
-    act();
-  });
-};
 
 /** @implements {Part} */
 export class Stage {
@@ -88,10 +72,12 @@ export class Stage {
   least = 0;
   /** What the links were last drawn from. @type {unknown[]} */ network = [];
   /** @type {WeakMap<Flight, string>} identifies a message's element */ keys = new WeakMap();
+  /** @type {string[]} what is shown of each process, in words */ states = [];
 
-  /** @param {Player} player */
-  constructor(player) {
+  /** @param {Player} player @param {() => void} offerMoves is called when a key has selected a process */
+  constructor(player, offerMoves) {
     this.player = player;
+    this.offerMoves = offerMoves;
     this.terms = new Terms(player.run);
     /** @type {Flight | undefined} */
     let caught;
@@ -213,7 +199,10 @@ export class Stage {
       svg("g"),
       svg("g", { class: "fc-caption" }),
     );
-    onActivate(g, () => player.select({ process: id }));
+    onActivate(g, (byKey) => {
+      player.select({ process: id });
+      if (byKey) this.offerMoves();
+    });
     return g;
   }
 
@@ -234,7 +223,11 @@ export class Stage {
     if (p.byzantine && !/byzantine/i.test(condition) && run.life(id, frame) === "up")
       condition = `Byzantine ${condition}`.trim();
     const failed = failure?.process === id && frame >= failure.frame;
+    const tally = votes?.[1] && `${votes[0]} of ${votes[1]} votes`,
+      facts = [condition || "running", ...caption, tally, describeCuts(run, id, frame), failed && "failed the check"];
+    this.states[id] = facts.filter(Boolean).join(", ");
     set(g, {
+      "aria-label": `${p.name}: ${this.states[id]}`,
       "data-overdue": Boolean(overdue),
       "data-life": run.life(id, frame),
       "data-tone": run.tone(run.tracks[id].status.at(frame) ?? ""),

@@ -10,6 +10,7 @@ import { Header, Narration, Transport } from "./bars.js";
 import { Code } from "./code.js";
 import { Diagram } from "./diagram.js";
 import { forkTree } from "./forks.js";
+import { Overview } from "./overview.js";
 import { Player, reducedMotion } from "./player.js";
 import { Run } from "./run.js";
 import { Session, ask } from "./session.js";
@@ -32,8 +33,9 @@ class Viewer {
     const session = (this.session = new Session(player, host));
     const header = (this.header = new Header(player, host?.progress)),
       narration = new Narration(player, session),
-      stage = (this.stage = new Stage(player)),
-      actions = new Actions(player, session);
+      stage = (this.stage = new Stage(player, () => this.focusMoves())),
+      overview = new Overview(player, stage),
+      actions = (this.actions = new Actions(player, session));
     const picture = new Picture(player, session),
       tabs = (this.tabs = new Tabs(player, session));
     this.transport = new Transport(player, session, () => this.toggleFullScreen());
@@ -42,7 +44,7 @@ class Viewer {
       code = (this.code = new Code(player)),
       debugs = Boolean(recording.failure && recording.code && !recording.pictures); // then the code matters more than the diagram
     /** @type {Part[]} */
-    this.parts = [again, code, header, this.transport, stage, narration, actions, picture, tabs, this.diagram];
+    this.parts = [again, code, header, this.transport, stage, overview, narration, actions, picture, tabs, this.diagram];
     this.element = html(
       "div",
       { class: "faultline-cluster", role: "group", "aria-label": recording.title || "Cluster", tabindex: -1 },
@@ -54,7 +56,7 @@ class Viewer {
       html(
         "div",
         { class: "fc-main" },
-        html("div", { class: "fc-scene" }, stage.scenery, narration.element),
+        html("div", { class: "fc-scene" }, overview.element, stage.scenery, narration.element),
         html("div", { class: "fc-side" }, picture.element, tabs.element),
         ...(debugs ? [code.element] : []),
         html("div", { class: "fc-history" }, this.diagram.element),
@@ -159,6 +161,19 @@ class Viewer {
     player.stale = false;
   }
 
+  /** Gives the keyboard to the selection's moves, which stand before all processes in the order of Tab. */
+  focusMoves() {
+    this.draw();
+    this.actions.choices.querySelector("button")?.focus();
+  }
+
+  /** Ends the selection. The keyboard returns from its moves to its process. */
+  deselect() {
+    const process = this.stage.processes.querySelector('[aria-pressed="true"]');
+    if (process instanceof SVGElement && this.actions.element.matches(":focus-within")) process.focus();
+    this.player.select(undefined);
+  }
+
   toggleFullScreen() {
     if (!document.fullscreenEnabled) return;
     (document.fullscreenElement ? document.exitFullscreen() : this.element.requestFullscreen()).catch(() => {}); // the browser may refuse
@@ -180,7 +195,7 @@ class Viewer {
       ArrowRight: () => transport.forward(event.shiftKey),
       Home: () => player.goTo(0),
       End: () => player.goTo(Infinity),
-      Escape: () => player.select(undefined),
+      Escape: () => this.deselect(),
       u: () => this.session.undo(),
       f: () => this.toggleFullScreen(),
     };
@@ -191,6 +206,13 @@ class Viewer {
   }
 }
 
+/** @type {(place: Element, view: HTMLElement) => void} Shows a view, which takes over the focus from the one before. */
+const replaceView = (place, view) => {
+  const hadFocus = place.matches(":focus-within");
+  place.replaceChildren(view);
+  if (hadFocus) view.focus({ preventScroll: true });
+};
+
 /** @type {(place: Element, output: Output, message: string, ...more: Node[]) => void} Shows the still picture, with a message. */
 const showStill = (place, { svg, text = "" }, message, ...more) => {
   const picture = html("div");
@@ -199,10 +221,11 @@ const showStill = (place, { svg, text = "" }, message, ...more) => {
   } catch {
     picture.append(text);
   }
-  place.replaceChildren(
+  replaceView(
+    place,
     html(
       "div",
-      { class: "faultline-cluster fc-still" },
+      { class: "faultline-cluster fc-still", tabindex: -1 },
       picture,
       html("div", { class: "fc-buttons" }, ...more, html("span", { role: "status" }, message)),
     ),
@@ -271,7 +294,7 @@ export function showCluster(place, output, host, reveal) {
   places.set(place, state);
   const open = (/** @type {Recording} */ shown, /** @type {Program | undefined} */ from) => {
     state.viewer = new Viewer(shown, from, reveal);
-    place.replaceChildren(state.viewer.element);
+    replaceView(place, state.viewer.element);
     state.viewer.attach();
   };
   const failed = (/** @type {unknown} */ error) => {

@@ -58,6 +58,20 @@ export const buttons = (parent, choices) =>
     },
   );
 
+/**
+ * Makes an element act like a button. A screen reader's click, which has no click count, is taken for a key.
+ * @type {(element: SVGElement, act: (byKey: boolean) => void) => void}
+ */
+export const onActivate = (element, act) => {
+  element.addEventListener("click", ({ detail }) => act(detail === 0));
+  element.addEventListener("keydown", (event) => {
+    if (event.shiftKey || event.ctrlKey || (event.key !== "Enter" && event.key !== " ")) return;
+    event.preventDefault();
+    event.stopPropagation();
+    act(true);
+  });
+};
+
 const icons = {
   play: "M4 2l10 6-10 6z",
   pause: "M3 2h4v12H3zM9 2h4v12H9z",

@@ -4,6 +4,9 @@ import { html } from "../../dom.js";
 
 /** @import { Progress } from "./types.js" */
 
+/** Begins the keys under which clusters keep their goals among the bets. */
+export const goalPrefix = "Goal: ";
+
 /**
  * Adds a bet to others. If its question is taken, it gets a number, so that no bet replaces another.
  * @type {(bets: Pick<Map<string, unknown>, "get"> & {set(question: string, bet: unknown): unknown}, question: string, bet: unknown) => void}

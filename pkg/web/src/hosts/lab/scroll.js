@@ -57,8 +57,28 @@ export const keepResultsInView = (app) => {
 };
 
 /**
+ * Selects a cell, and scrolls to it. JupyterLab only estimates the heights of cells that it has
+ * not drawn, so the cell is held at the top for a moment.
+ * @type {(notebook: Notebook, cell: Cell) => Promise<void>}
+ */
+export const goToCell = async (notebook, cell) => {
+  const following = new AbortController(),
+    { signal } = following;
+  for (const gesture of gestures) addEventListener(gesture, () => following.abort(), { capture: true, signal });
+  notebook.activeCellIndex = notebook.widgets.indexOf(cell);
+  await notebook.scrollToCell(cell, "start");
+  // A notebook that has just opened draws its cells one by one.
+  while (!cell.isDisposed && cell.isPlaceholder() && !signal.aborted) await new Promise(requestAnimationFrame);
+  setTimeout(() => following.abort(), afterwards);
+  while (!signal.aborted) {
+    cell.node.scrollIntoView();
+    await new Promise(requestAnimationFrame);
+  }
+};
+
+/**
  * Follows links to an anchor in the same notebook. JupyterLab finds no anchor in a cell that it has
- * not drawn. It also only estimates the heights of such cells, so the target is held at the top for a moment.
+ * not drawn.
  * @param {import("@jupyterlab/application").JupyterFrontEnd} app
  */
 export const keepLinkTargetsInView = (app) => {
@@ -72,16 +92,7 @@ export const keepLinkTargetsInView = (app) => {
     if (!cell) return;
     event.preventDefault();
     event.stopImmediatePropagation();
-    const following = new AbortController(),
-      { signal } = following;
-    for (const gesture of gestures) addEventListener(gesture, () => following.abort(), { capture: true, signal });
-    panel.content.activeCellIndex = panel.content.widgets.indexOf(cell);
-    await panel.content.scrollToCell(cell, "start");
-    setTimeout(() => following.abort(), afterwards);
-    while (!signal.aborted) {
-      cell.node.scrollIntoView();
-      await new Promise(requestAnimationFrame);
-    }
+    await goToCell(panel.content, cell);
   };
   addEventListener("click", follow, { capture: true });
 };

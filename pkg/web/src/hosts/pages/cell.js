@@ -4,14 +4,21 @@ import { ControlView } from "../../components/controls/control.js";
 import { LiveCell } from "../../components/controls/live.js";
 import { showPicture } from "../../components/picture/picture.js";
 import { showScene } from "../../components/scene/scene.js";
-import { html } from "../../dom.js";
+import { html, set } from "../../dom.js";
 import { messageOf } from "../../errors.js";
-import { clusterType, controlType, parse, sceneType, textOf } from "../../outputs.js";
-import { Programs } from "./programs.js";
+import { clusterType, controlType, echartsType, parse, pictureType, sceneType, textOf } from "../../outputs.js";
+import { failToLoad, Programs } from "./programs.js";
 
 /** @import { Bundle, Cell, Input, Output } from "../../host.js" */
 
 const programs = new Programs();
+const announcer = document.body.appendChild(html("div", { class: "announcer", role: "status" }));
+
+/** Returns the address of an image that another library has drawn, or "". @param {Bundle} data */
+const imageIn = (data) => {
+  if (data["image/svg+xml"]) return `data:image/svg+xml,${encodeURIComponent(textOf(data["image/svg+xml"]))}`;
+  return data["image/png"] ? `data:image/png;base64,${textOf(data["image/png"])}` : "";
+};
 
 /** @param {Element} place holds a picture as Go drew it */
 const svgIn = (place) => new XMLSerializer().serializeToString(place.querySelector("svg") ?? place);
@@ -24,6 +31,7 @@ class ClusterView {
   /** @type {Bundle} */
   #data = {};
   #started = false;
+  #problem = html("span", { role: "status" });
   #cell;
 
   /** @param {PageCell} cell */
@@ -35,20 +43,17 @@ class ClusterView {
   show(data) {
     this.#data = data;
     if (this.#started || (this.#cell.isLive && programs.isRequested(this.#cell.area))) this.start();
-    else this.#showStill("");
+    else this.#showStill();
   }
 
-  /** @param {string} problem */
-  #showStill(problem) {
+  #showStill() {
     const picture = html("div"),
       still = html("div", { class: "faultline-cluster fc-still" }, picture);
     showPicture(picture, textOf(this.#data["image/svg+xml"]));
     if (this.#cell.isLive || parse(this.#data[clusterType]).recording) {
-      still.append(
-        html("button", { type: "button", class: "button primary start" }, "Start the simulation"),
-        html("span", { role: "status" }, problem),
-      );
-      still.addEventListener("click", () => this.start());
+      const start = html("button", { type: "button", class: "button primary start" }, "Start the simulation");
+      still.prepend(start, this.#problem);
+      still.addEventListener("click", () => this.#started || this.start());
     }
     this.node.replaceChildren(still);
   }
@@ -56,9 +61,10 @@ class ClusterView {
   async start() {
     const { isLive, area, live } = this.#cell;
     this.#started = true;
+    this.#problem.replaceChildren();
     try {
       const [{ showCluster }] = await Promise.all([
-        import("../../components/cluster/viewer.js"),
+        import("../../components/cluster/viewer.js").catch(failToLoad),
         isLive && programs.load(area),
       ]);
       const output = { data: parse(this.#data[clusterType]), svg: textOf(this.#data["image/svg+xml"]) };
@@ -68,7 +74,8 @@ class ClusterView {
       });
     } catch (error) {
       this.#started = false;
-      this.#showStill(messageOf(error));
+      if (!this.#problem.isConnected) this.#showStill();
+      this.#problem.textContent = messageOf(error);
     }
   }
 
@@ -106,12 +113,19 @@ class Slot {
     this.data = data;
     if (this.view) this.view.show(data);
     else if (sceneType in data) showScene(this.node, parse(data[sceneType]), this.cell.live);
-    else if (data["image/svg+xml"]) showPicture(this.node, textOf(data["image/svg+xml"]));
+    else if (data["image/svg+xml"] && (pictureType in data || echartsType in data))
+      showPicture(this.node, textOf(data["image/svg+xml"]));
+    else if (imageIn(data)) this.node.replaceChildren(html("img", { src: imageIn(data), alt: text }));
     else if (data["text/html"])
       this.node.replaceChildren(
         Object.assign(html("div", { class: "table", tabindex: 0 }), { innerHTML: data["text/html"] }),
       );
     else this.node.replaceChildren(html("pre", { tabindex: 0 }, text));
+    // A page turns the still picture into a chart of ECharts, and a slide does not.
+    set(this.node, { "data-echarts": textOf(data[echartsType]) || undefined });
+    if (!(echartsType in data)) return;
+    this.node.dataset.description = text;
+    this.node.dispatchEvent(new Event("faultline-chart", { bubbles: true }));
   }
 
   dispose() {
@@ -146,7 +160,7 @@ export class PageCell {
     }
     // The download begins with the first touch, such as a bet, before any control has moved. Its failure is reported when one moves.
     const load = (/** @type {Event} */ { target }) =>
-      /** @type {Element} */ (target).closest(".faultline-control :is(input, select, textarea), .faultline-scene") &&
+      /** @type {Element} */ (target).closest(".faultline-control, .faultline-scene, .faultline-bet") &&
       programs.load(area).catch(() => {});
     if (this.isLive) for (const type of ["pointerdown", "input", "keydown"]) area.addEventListener(type, load);
   }
@@ -174,6 +188,15 @@ export class PageCell {
       this.#slots[i] ??= new Slot(this, this.area.appendChild(html("div", { class: "faultline-output" })));
       this.#slots[i].show(output);
     });
+    if (!this.area.querySelector(".faultline-scene")) this.#announce(); // a scene tells its own outcome
+  }
+
+  /** Tells a screen reader that the outputs have followed the controls. */
+  #announce() {
+    const values = this.outputs()
+      .flatMap((data) => parse(data[controlType]) ?? [])
+      .map(({ label, options, chosen }) => `${label}: ${options[chosen]}`);
+    announcer.textContent = `The result below is now for ${values.join(", ")}.`;
   }
 
   /** @param {boolean} isOpen */

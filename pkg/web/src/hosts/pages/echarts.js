@@ -8,6 +8,8 @@ import { html } from "../../dom.js";
 
 /** @type {Promise<any> | undefined} */
 let library;
+/** @type {WeakMap<Element, {dispose(): void}[]>} the instances of ECharts, by output */
+const drawn = new WeakMap();
 
 /** Returns the changes that fit a chart's title, legend and axes to a phone. @param {any} option */
 const compact = ({ title, legend, grid }) => ({
@@ -31,13 +33,18 @@ const load = async (folder) => {
 
 /**
  * Draws the charts of an output. If that fails, the output keeps its still picture.
- * @param {HTMLElement} output has the charts in data-echarts, and the library's folder in data-library
+ * @param {HTMLElement} output has the charts in data-echarts
+ * @param {string} folder the address of the library's files
  */
-export const drawCharts = async (output) => {
-  const { echarts: source = "", library: folder = "", description = "" } = output.dataset;
+export const drawCharts = async (output, folder) => {
+  const { echarts: source = "", description = "" } = output.dataset;
   const { content } = disarm(source);
   if (content.needs?.length) return; // the pages do not have the extensions of ECharts
   const echarts = await (library ??= load(folder));
+  if (output.dataset.echarts !== source) return; // a control has moved meanwhile
+  const earlier = drawn.get(output);
+  for (const instance of earlier ?? []) instance.dispose();
+  drawn.set(output, []);
   const still = [...output.children],
     all = html("div", { class: "faultline-echarts", role: "img", "aria-label": description });
   output.append(all);
@@ -49,7 +56,9 @@ export const drawCharts = async (output) => {
       });
       all.append(place);
       const instance = echarts.init(place, themeOf(chart.theme));
-      drawFitted(echarts, instance, chart.option, chart.fit);
+      drawn.get(output)?.push(instance);
+      // The opening animation would start again at every step of a slider.
+      drawFitted(echarts, instance, earlier ? { ...chart.option, animation: false } : chart.option, chart.fit);
       if (!chart.fit && place.clientWidth < narrow) instance.setOption(compact(chart.option));
     }
   } catch (error) {

@@ -36,7 +36,7 @@ const showOutputs = async () => {
       new IntersectionObserver((entries) => entries.at(-1)?.isIntersecting && cell.wake(false), {
         threshold: 0.3,
       }).observe(area);
-    else if (area.querySelector("[data-live], .faultline-scene")) offerLab(area);
+    else if (area.querySelector(".faultline-control, .faultline-scene, .fc-still") && !area.querySelector(".start")) offerLab(area);
   }
 };
 
@@ -125,12 +125,24 @@ const followContents = () => {
   );
 };
 
+/** @type {string | undefined} */
+const chartLibrary = all("[data-library]")[0]?.dataset.library;
+/** @type {Promise<typeof import("./echarts.js")> | undefined} is kept, so that a new chart appears within the same frame */
+let charts;
+
+/** Replaces a still picture by its chart. If that fails, the picture stays. @param {HTMLElement} output */
+const drawChart = (output) => {
+  if (!chartLibrary) return;
+  charts ??= import("./echarts.js");
+  charts.then(({ drawCharts }) => drawCharts(output, chartLibrary)).catch(() => {});
+};
+
 /** Downloads ECharts only when a chart of go-echarts comes into view. @param {HTMLElement} output */
 const watchChart = (output) => {
   const observer = new IntersectionObserver((entries) => {
     if (!entries.some((entry) => entry.isIntersecting)) return;
     observer.disconnect();
-    import("./echarts.js").then(({ drawCharts }) => drawCharts(output)).catch(() => {}); // the still picture stays
+    drawChart(output);
   });
   observer.observe(output);
 };
@@ -154,6 +166,7 @@ shown.then(() => {
 });
 all(".code-file").forEach(watchCode);
 all("[data-echarts]").forEach(watchChart);
+addEventListener("faultline-chart", ({ target }) => drawChart(/** @type {HTMLElement} */ (target)));
 all(".faultline-guess input").forEach(keepGuess);
 for (const text of all("main > .text")) if (!text.querySelector(".faultline-guess")) showEarlierGuess(text);
 for (const fold of all(".questions"))

@@ -26,6 +26,11 @@ const readRecords = (stdout, marker) => {
   return { outputs: outputs.filter(({ text }) => text !== "") };
 };
 
+/** @type {(cause: unknown) => never} A reload helps if a new version of the site has replaced the files. */
+export const failToLoad = (cause) => {
+  throw new Error("The simulator could not be loaded. Check the network and try again, or reload the page.", { cause });
+};
+
 export class Programs {
   /** @type {string[]} */
   #addresses = JSON.parse(document.getElementById("programs")?.textContent ?? "[]");
@@ -63,9 +68,7 @@ export class Programs {
     ])
       .catch((cause) => {
         this.#loading.delete(address);
-        throw new Error("The simulator could not be loaded. Check the network and try again, or reload the page.", {
-          cause,
-        });
+        return failToLoad(cause);
       })
       .finally(() => this.#status.replaceChildren());
     this.#loading.set(address, loading);
@@ -78,14 +81,14 @@ export class Programs {
    * @param {Input} input
    */
   async repeat(cell, input) {
-    const index = cell.dataset.cell ?? "",
+    const { cell: index, entry = "" } = cell.dataset,
       key = `${index} ${input.key ?? ""}`,
       run = new AbortController();
     this.#running.get(key)?.abort(replaced());
     this.#running.set(key, run);
     const [{ spawn }, module] = await this.load(cell);
     const marker = crypto.getRandomValues(new Uint32Array(4)).join("-") + ":";
-    const env = { GOGC: "400", FAULTLINE_CELL: index, FAULTLINE_REPEAT: JSON.stringify({ ...input, marker }) };
+    const env = { GOGC: "400", FAULTLINE_CELL: entry, FAULTLINE_REPEAT: JSON.stringify({ ...input, marker }) };
     /** @type {Bytes[][]} by file descriptor */
     const written = [[], [], []];
     const timer = setTimeout(

@@ -1,8 +1,13 @@
 // Opens the files that a link names, as in lab/index.html?path=exercises/04b-lamport-clock.ipynb.
+// With &cell=ID, the notebook opens at that cell.
 
+import { NotebookPanel } from "@jupyterlab/notebook";
+import { goToCell } from "../lab/scroll.js";
 import { isPublished, manifest } from "./course.js";
 import { notify } from "./notices.js";
 import { newerVersion, switchTo } from "./updates.js";
+
+const linkedCell = new URL(location.href).searchParams.get("cell");
 
 /**
  * Switches to a newer version of the site if only that one has a path.
@@ -29,8 +34,18 @@ export const takeLinks = async () => {
     .map((path) => path.replace(/%2F/gi, "/").replace(/^\.?\/+/, "")); // some platforms encode a link twice
   await updateFor(paths).catch(reportError);
   address.searchParams.delete("path");
+  address.searchParams.delete("cell");
   history.replaceState(history.state, "", address);
   return paths;
+};
+
+/** @param {NotebookPanel} panel */
+const showLinkedCell = async (panel) => {
+  await Promise.all([panel.context.ready, panel.revealed]);
+  const cell = panel.content.widgets.find(({ model }) => model.id === linkedCell);
+  if (!cell) return notify("link", "Your copy of this notebook does not have the cell that the link names.");
+  cell.inputHidden = false;
+  await goToCell(panel.content, cell);
 };
 
 /** @type {(store: import("./store.js").Store, path: string) => Promise<void>} */
@@ -41,8 +56,9 @@ const openLink = async (store, path) => {
       "link",
       `The link names ${path}, but this site has no such file. Check the link and the network, or ask your instructor whether it has been published.`,
     );
-  if (file.type !== "directory") await store.show(path);
+  const opened = file.type !== "directory" && (await store.show(path));
   await store.app.commands.execute("filebrowser:go-to-path", { path, dontShowBrowser: true });
+  if (linkedCell && opened instanceof NotebookPanel) await showLinkedCell(opened);
 };
 
 /**
