@@ -130,7 +130,7 @@ func (p player) catch() {
 func (p player) choose(label, option string) {
 	p.t.Helper()
 	control := fmt.Sprintf(`[...%s.querySelectorAll(".faultline-control > [aria-label]")].find(e => e.ariaLabel === %q)`, p.scene, label)
-	handle := fmt.Sprintf(`[...%s.querySelectorAll("[role=slider]")].find(e => e.ariaLabel === %q)`, p.scene, label)
+	handle := fmt.Sprintf(`[...%s.querySelectorAll("[role=slider]")].find(e => e.ariaLabel.startsWith(%q))`, p.scene, label)
 	has := func(element string) bool { return webtest.Value[bool](p.Browser, "Boolean("+element+")") }
 	if has(control + "?.matches('[role=radiogroup]')") {
 		p.Click(fmt.Sprintf(`[...%s.querySelectorAll("label")].find(l => l.textContent === %q)`, control, option))
@@ -267,4 +267,20 @@ func TestASceneAndItsDetails(t *testing.T) {
 	p.screenshot("details")
 	p.want("in the details, Berlin is", `.querySelector(".faultline-cluster").viewer.player.run.life(2, `+viewer+`.player.frame)`, "down")
 	p.want("the details are at the scene's time", ".scene.play.player.time === "+viewer+".player.time", "true")
+}
+
+func TestAMoveDuringAReplayReachesItsGoal(t *testing.T) {
+	v := newVisitor(t, ours)
+	v.Visit(v.address + tourPage)
+	for _, id := range []string{"double-spend", "raft"} {
+		p := v.sceneIn(area(v.cell(id).index))
+		p.bet(true)
+		p.finish()
+		if id == "raft" {
+			p.move("↻ Play again + Pause + Crash Paris")
+			p.want("a crash that the story makes anyway is a move", ".scene.isChanged", "false")
+		}
+		p.move("↻ Play again + Pause + " + solutions[id][0])
+		p.want(id+", the first goal is reached", `.querySelector(".fs-goals li").matches("[data-reached]")`, "true")
+	}
 }

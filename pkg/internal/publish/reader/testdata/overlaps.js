@@ -24,7 +24,7 @@
     const node = walker.currentNode,
       element = node.parentElement,
       text = node.data.trim();
-    if (!text || element.closest(".fs-caption, .fs-slip, svg")) continue;
+    if (!text || element.closest(".fs-caption, .fs-description, .fs-slip, svg")) continue;
     if (element.closest(".fs-actor[data-covered], .fs-actor [data-covered]")) found.push(`“${text}” is hidden`);
     if (!shown(element)) continue;
     const range = document.createRange();

@@ -2,9 +2,11 @@
 
 import { html, svg } from "../../dom.js";
 import { splitAtWords } from "../../browser/words.js";
+import { clamp } from "../cluster/units.js";
 import { carriers, character, drawings, path } from "./drawings.js";
+import { hasSize, shapeParts } from "./shapes.js";
 
-/** @import { Actor } from "./types.js" */
+/** @import { Actor, Placed } from "./types.js" */
 
 const dots = "M-6-2v2M6-2v2";
 
@@ -84,6 +86,37 @@ export const figure = (actor, crashed) =>
     svg("circle", { class: "fs-timer", r: 33, pathLength: 100, transform: "rotate(-90)" }),
     ...figureParts(actor, crashed),
   );
+
+/** @type {(actor: Placed, palette: Palette, colour: string, crashed: boolean) => Element[]} Draws an actor with its labels. */
+export const partsOf = (actor, palette, colour, crashed) => {
+  const { name = "", says, kind, votes = 0, needs = 0 } = actor;
+  const dots = Array.from({ length: clamp(needs, 0, 9) }, (_, i) => html("i", { "data-filled": i < votes }));
+  if (kind === "line") {
+    const [x, y, w, h] = [actor.x, actor.y, actor.w, actor.h].map((n) => Number(n ?? 0)),
+      frame = { viewBox: "0 0 100 100", preserveAspectRatio: "none", "aria-hidden": "true" };
+    return [svg("svg", frame, svg("path", { d: `M${x} ${y}l${w} ${h}` }))];
+  }
+  if (hasSize(actor)) return shapeParts(actor);
+  if (kind === "sign")
+    return [html("span", { class: "fs-sign" }, says ?? name, html("span", { class: "fs-votes" }, ...dots))];
+  return [
+    ...(says && !crashed
+      ? [
+          html(
+            "span",
+            {
+              class: "fs-says",
+              "data-colour": palette.of(says) || (kindOf(actor) === "person" ? colour : ""),
+              "data-high": ["leader", "lying"].includes(actor.mood ?? "") || ["miner", "general"].includes(kind ?? ""),
+            },
+            says,
+          ),
+        ]
+      : []),
+    figure(actor, crashed),
+    html("span", { class: "fs-name" }, name, ...(crashed ? [] : [html("span", { class: "fs-votes" }, ...dots)])),
+  ];
+};
 
 /** @type {(kind: string) => SVGElement} Draws a message. */
 export const carrier = (kind) =>

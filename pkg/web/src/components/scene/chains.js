@@ -1,8 +1,9 @@
 // The rows of blocks below a scene's actors.
 
-import { html, set } from "../../dom.js";
+import { html, set, setText } from "../../dom.js";
 import { clamp } from "../cluster/units.js";
 import { list } from "../cluster/widgets.js";
+import { describeChains } from "./describe.js";
 import { offerOrder } from "./drag.js";
 import { offer, refill } from "./touch.js";
 
@@ -60,6 +61,7 @@ const gridFor = (chains, width, element) => {
 
 export class Chains {
   element = html("div", { class: "fs-chains" });
+  description = html("p", { class: "fs-description" });
   #touch;
   /** @type {{states: Chain[][], width: number, columns: number, lines: number} | undefined} */ #grid;
 
@@ -87,7 +89,7 @@ export class Chains {
         html(
           "div",
           { class: "fs-chain" },
-          html("div", { class: "fs-chain-name" }),
+          html("div", { class: "fs-chain-name", "aria-hidden": "true" }),
           html("div", { class: "fs-blocks" }),
         ),
       (row, i) => {
@@ -95,6 +97,7 @@ export class Chains {
         this.#drawRow(row, chains[i], Math.max(0, widthOf(chains) - columns), columns, palette);
       },
     );
+    setText(this.description, describeChains(chains));
     this.#keepNamesInside();
   }
 

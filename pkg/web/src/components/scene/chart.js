@@ -2,6 +2,7 @@
 
 import { html, svg } from "../../dom.js";
 import { clamp } from "../cluster/units.js";
+import { describeChart } from "./describe.js";
 
 /** @import { Chart, Tick } from "./types.js" */
 
@@ -96,7 +97,7 @@ export class GuessChart {
   }
 
   #draw() {
-    const { xLabel, yLabel, xTicks, yTicks, marks = [], at: x, truth, outcome } = this.chart,
+    const { xLabel, yLabel, xTicks, yTicks, marks = [], at: x, truth, lines = [] } = this.chart,
       mark = this.#mark;
     this.element.toggleAttribute("data-first", this.#revealed && !this.#previous);
     const shapes = svg(
@@ -122,7 +123,11 @@ export class GuessChart {
           { class: "fs-rule" },
         ),
       );
-    const label = `${yLabel} by ${xLabel}. ${this.#revealed ? outcome.text : ""}`;
+    const label = describeChart(
+      this.chart,
+      lines.filter((_, i) => this.#showsLine(i)),
+      this.#revealed,
+    );
     [this.#yLabel.textContent, this.#xLabel.textContent] = [yLabel, xLabel];
     Object.assign(this.#plot, { role: "img", ariaLabel: label }).dataset.open = String(this.#revealed);
     this.#plot.replaceChildren(
@@ -165,11 +170,16 @@ export class GuessChart {
     });
   }
 
+  /** @param {number} index */
+  #showsLine(index) {
+    return this.#revealed || (index > 0 && !this.#hidesAll);
+  }
+
   /** Adds the lines to the shapes, and returns their labels. @param {SVGElement} shapes */
   #lines(shapes) {
     for (const { points } of this.#previous?.lines ?? []) shapes.append(line(points, { class: "fs-curve fs-faint" }));
     return (this.chart.lines ?? []).flatMap(({ name, points }, i) => {
-      if (!this.#revealed && (i === 0 || this.#hidesAll)) return [];
+      if (!this.#showsLine(i)) return [];
       const curve = line(points, { class: "fs-curve", "data-colour": colours[i] });
       shapes.insertBefore(curve, shapes.querySelector("[data-colour]")); // the first line lies on top
       // Each line is named at another part of its length, so that the names do not meet.

@@ -3,6 +3,7 @@
 
 import { set } from "../../dom.js";
 import { clamp } from "../cluster/units.js";
+import { nameFor, withKind } from "./touch.js";
 
 /** @import { Slider } from "./touch.js" */
 
@@ -34,7 +35,7 @@ const follow = (element, down, move, end) => {
 /** @type {(element: HTMLElement, step: (by: number) => void) => void} */
 const onArrows = (element, step) => {
   element.onkeydown = (event) => {
-    const by = { ArrowLeft: -1, ArrowRight: 1 }[event.key];
+    const by = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1 }[event.key];
     if (!by) return;
     event.preventDefault();
     event.stopPropagation();
@@ -56,11 +57,12 @@ export const offerTrack = (element, [from, to], slider, hold) => {
     role: "slider",
     tabindex: 0,
     title: `${label}: drag sideways`,
-    "aria-label": label,
+    "aria-hidden": false,
+    "aria-label": withKind(element, label),
     "aria-valuemin": 0,
     "aria-valuemax": last,
     "aria-valuenow": slider.chosen(),
-    "aria-valuetext": options[slider.chosen()],
+    "aria-valuetext": nameFor(element, options[slider.chosen()]),
   });
   element.onclick = null;
   onArrows(element, (by) => slider.choose(options[clamp(slider.chosen() + by * Math.sign(to - from), 0, last)]));
@@ -105,6 +107,7 @@ export const offerOrder = (element, index, slider) => {
     if (slider.options.indexOf(order) !== slider.chosen() && slider.options.includes(order)) slider.choose(order);
   };
   set(element, { role: "button", tabindex: 0, title: "Drag it, or move it with the arrow keys", "data-movable": true });
+  set(element, { "aria-hidden": false, "aria-label": `Move “${element.textContent}” with the arrow keys` });
   element.onclick = null;
   onArrows(element, (by) => moveTo(index + by));
   element.onpointerdown = (down) => {

@@ -57,6 +57,8 @@ export class Play {
   #plays = 0;
   #from = 0; // the position of the latest move; the pace suits the run from there on
   #takesTurns = false; // whether the scene has ever waited for a move, or changed its offers
+  /** Whether the recorded run is being shown from its start, with neither a move nor a step back since. */
+  #isReplay = false;
   #moving = false;
   /** @type {Intent[]} the move that is being made, and those that the reader has made meanwhile */ #pending = [];
   #drawn = "";
@@ -92,6 +94,7 @@ export class Play {
     this.player.goTo(this.story.opening);
     this.#shownFor = Infinity; // the reader knows the situation already
     this.#plays++;
+    this.#isReplay = true;
     this.#pending.length = Math.min(this.#pending.length, 1); // the waiting moves were meant for the old run
     this.#from = 0;
     this.player.play(!reducedMotion());
@@ -126,8 +129,24 @@ export class Play {
     this.#enqueue(intent);
   }
 
+  /**
+   * Skips the rest of a replay before a move, because goals start from the recorded run's end. A message,
+   * or a request that the end does not offer, cannot wait until then.
+   * @param {Intent} intent
+   * @returns {boolean} false if the run itself has made this crash or restart
+   */
+  #leaveReplay({ kind, request, process = 0 }) {
+    const { player, story } = this,
+      label = this.#scene.data.requests?.[request ?? -1]?.label;
+    this.#isReplay = false;
+    if (kind === "drop" || (label && story.requests.values.at(-1)?.includes(label) === false)) return true;
+    this.finish();
+    return kind === "request" || (kind === "restart") === (player.run.life(process, player.frame) === "down");
+  }
+
   /** Makes a move after the earlier ones. @param {Intent} intent */
   async #enqueue(intent) {
+    if (this.#isReplay && !this.#leaveReplay(intent)) return;
     const pending = this.#pending,
       isRepeated = pending.some((other) => JSON.stringify(other) === JSON.stringify(intent));
     // Only a request can be made twice; a process cannot crash twice.
@@ -211,6 +230,7 @@ export class Play {
   /** Pauses at the caption before this one. */
   #back() {
     const { player, story } = this;
+    this.#isReplay = false;
     player.play(false);
     player.seek(story.captions.findLast(({ x }) => x < player.x - 0.3)?.x ?? player.run.frames[story.opening].x);
     this.#from = Math.min(this.#from, player.x);

@@ -24,7 +24,6 @@ import { Stage } from "./stage.js";
 
 const notRunYet = "This is a recording. To change it, its program must run first. ";
 
-const footerHeight = 64; // pixels; during a run, the footer sticks to the bottom of the screen
 const hintLasts = 1800; // milliseconds
 
 let scenes = 0;
@@ -36,8 +35,8 @@ export class Scene {
   #answers = html("div", { class: "fs-answers" });
   #verdict = html("b", { class: "fs-verdict" });
   #why = html("span");
-  #badge = html("span", { class: "fs-badge", role: "status" });
-  #explanation = html("p", { class: "fs-why" }, this.#badge, this.#verdict, " ", this.#why);
+  #badge = html("span", { class: "fs-badge" });
+  #explanation = html("p", { class: "fs-why", role: "status" }, this.#badge, this.#verdict, " ", this.#why);
   #recap = html("p");
   #again = html("div", { class: "fs-tools" });
   /** @type {string[]} the goals that were reached before the bet was taken back */ #earlierGoals = [];
@@ -181,15 +180,13 @@ export class Scene {
   }
 
   /**
-   * Scrolls down until the caption and the run's buttons are in view, if the reader is at this scene.
+   * Scrolls until the stage and its caption are in view, if the reader is at this scene.
    * A change of a control must not call this, because the control would move away under the reader's hand.
    */
   #bringIntoView() {
-    const picture = this.#picture.getBoundingClientRect(),
-      isWatched = picture.top < innerHeight && this.element.matches(":hover, :focus-within");
-    if (!isWatched || picture.bottom + footerHeight <= innerHeight) return;
-    this.#caption.style.scrollMarginBottom = `${footerHeight}px`;
-    this.#caption.scrollIntoView({ block: "nearest", behavior: reducedMotion() ? "instant" : "smooth" });
+    if (!this.element.matches(":hover, :focus-within")) return;
+    const block = this.#picture.offsetHeight < innerHeight ? "nearest" : "end";
+    this.#picture.scrollIntoView({ block, behavior: reducedMotion() ? "instant" : "smooth" });
   }
 
   /** Says why the stage does not react before the verdict. @param {MouseEvent} event */
@@ -302,9 +299,10 @@ export class Scene {
     const { options, chosen, choose } = slider;
     if (this.data.controls?.some((c) => c.label === label && c.die))
       return { label: `Roll ${label}`, act: () => choose(freshSeed()) };
+    const next = () => options[(chosen() + 1) % options.length];
     return {
-      label: option ? `${label}: ${option}` : `${label}: ${options[chosen()]}. Change it`,
-      act: () => choose(option ?? options[(chosen() + 1) % options.length]),
+      label: option ? `${label}: ${option}` : `${label}: ${options[chosen()]}. Change it to “${next()}”`,
+      act: () => choose(option ?? next()),
     };
   }
 
@@ -496,7 +494,7 @@ export class Scene {
         const reached = isReached(text),
           number = String(goals.indexOf(text) + 1);
         set(item, { "data-reached": reached, "data-current": text === current });
-        set(item.children[0], { "aria-label": `Goal ${number}, ${reached ? "reached" : "not yet reached"}` });
+        set(item.children[0], { "aria-label": `Show goal ${number}, ${reached ? "reached" : "not yet reached"}` });
         setText(item.children[0], reached ? "✓" : number);
       },
     );

@@ -1,18 +1,19 @@
 // A scene's stage: actors, links, messages and chains of blocks. Everything is placed in
 // percent, by places.js, and keeps its size. Then labels.js moves the texts that are in each other's way.
 
-import { html, set, svg } from "../../dom.js";
+import { html, set, setText, svg } from "../../dom.js";
 import { flightKey, inFlight } from "../cluster/run.js";
 import { clamp } from "../cluster/units.js";
 import { list } from "../cluster/widgets.js";
 import { backdrop } from "./backdrops.js";
-import { carrier, colourOf, figure, kindOf } from "./cast.js";
+import { carrier, colourOf, kindOf, partsOf } from "./cast.js";
 import { Chains } from "./chains.js";
 import { crackBetween, zigzag } from "./crack.js";
+import { describeCast, describeCuts } from "./describe.js";
 import { offerTrack } from "./drag.js";
 import { Labels } from "./labels.js";
 import { identities, isInside, joinLines, layoutFor, placeCast } from "./places.js";
-import { hasSize, shapeParts } from "./shapes.js";
+import { hasSize } from "./shapes.js";
 import { offer, refill } from "./touch.js";
 
 /** @import { Flight } from "../cluster/types.js" */
@@ -42,9 +43,11 @@ export class Stage {
   #actors = html("div");
   #messages = html("div");
   #floor = html("div", { class: "fs-floor" }, this.#links, this.#tracks, this.#actors, this.#messages);
-  element = html("div", { class: "fs-stage" }, this.#floor);
+  #description = html("p", { class: "fs-description" });
+  element = html("div", { class: "fs-stage" }, this.#description, this.#floor);
   /** @type {Placed[]} */ #cast = [];
   #width = Math.min(innerWidth - 34, 758); // a guess, until the stage is in the page
+  #isMeasured = false;
   /** @type {Layout | undefined} */ #layout;
   #labels = new Labels(this.#floor);
   #following = 0;
@@ -59,7 +62,7 @@ export class Stage {
   constructor(touch) {
     this.#touch = touch;
     this.#chains = new Chains(touch);
-    this.element.append(this.#chains.element);
+    this.element.append(this.#chains.element, this.#chains.description);
     // A new layout changes the floor's height, so the observer watches an element that has only its width.
     new ResizeObserver(([{ contentRect }]) => {
       if (contentRect.width > 0) requestAnimationFrame(() => this.#resize(contentRect.width));
@@ -70,6 +73,7 @@ export class Stage {
   /** @param {number} width */
   #resize(width) {
     this.#width = width;
+    this.#isMeasured = true;
     this.#redraw();
     for (const slide of this.#slides()) slide.finish();
     this.#labels.placeActors();
@@ -110,6 +114,7 @@ export class Stage {
       layout,
     );
     this.#drawCast(placeCast(cast, layout, 0), 0, () => false, palette);
+    setText(this.#description, describeCast(this.#cast));
     this.#labels.placeActors();
   }
 
@@ -132,18 +137,19 @@ export class Stage {
    */
   drawFrame(story, palette, frame) {
     const { run, chains } = story;
+    if (!this.#isMeasured) this.#width = this.element.clientWidth || this.#width;
     this.#redraw = () => this.drawFrame(story, palette, frame);
     const layout = layoutFor(/** @type {Script} */ (run.recording.scene).layouts, this.#width);
     this.#fit(
       story.cast.map(({ values }) => values),
       layout,
     );
-    this.#drawCast(
-      placeCast(story.castAt(frame), layout, frame),
-      run.processes.length,
-      (id) => id < run.processes.length && run.life(id, frame) === "down",
-      palette,
+    const isCrashed = (/** @type {number} */ id) => id < run.processes.length && run.life(id, frame) === "down";
+    this.#drawCast(placeCast(story.castAt(frame), layout, frame), run.processes.length, isCrashed, palette);
+    const cast = this.#cast.map((actor, id) =>
+      isCrashed(id) ? { ...actor, mood: "crashed", says: "", needs: 0 } : actor,
     );
+    setText(this.#description, `${describeCast(cast)} ${describeCuts(run.cuts.at(frame) ?? [], cast)}`);
     this.#drawLinks(story, frame);
     this.#chains.draw(chains.at(frame) ?? chains.values[0] ?? [], chains.values, palette, this.#width);
     this.#labels.placeActors();
@@ -212,7 +218,7 @@ export class Stage {
           "data-short": actor.says?.length === 1,
           "data-crashed": crashed,
         });
-        refill(element, [look, ends, colour, crashed], () => this.#partsOf(actor, palette, colour, crashed));
+        refill(element, [look, ends, colour, crashed], () => partsOf(actor, palette, colour, crashed));
         const slider = track && this.#touch.slider(actor.control);
         if (!slider) return offer(element, this.#touch.actor(id, actor));
         offerTrack(element, track, slider, (at) => {
@@ -235,38 +241,6 @@ export class Stage {
         return element;
       },
     );
-  }
-
-  /** @type {(actor: Placed, palette: Palette, colour: string, crashed: boolean) => Element[]} */
-  #partsOf(actor, palette, colour, crashed) {
-    const { name = "", says, kind, votes = 0, needs = 0 } = actor;
-    const dots = Array.from({ length: clamp(needs, 0, 9) }, (_, i) => html("i", { "data-filled": i < votes }));
-    if (kind === "line") {
-      const [x, y, w, h] = [actor.x, actor.y, actor.w, actor.h].map((n) => Number(n ?? 0)),
-        frame = { viewBox: "0 0 100 100", preserveAspectRatio: "none", "aria-hidden": "true" };
-      return [svg("svg", frame, svg("path", { d: `M${x} ${y}l${w} ${h}` }))];
-    }
-    if (hasSize(actor)) return shapeParts(actor);
-    if (kind === "sign")
-      return [html("span", { class: "fs-sign" }, says ?? name, html("span", { class: "fs-votes" }, ...dots))];
-    return [
-      ...(says && !crashed
-        ? [
-            html(
-              "span",
-              {
-                class: "fs-says",
-                "data-colour": palette.of(says) || (kindOf(actor) === "person" ? colour : ""),
-                "data-high":
-                  ["leader", "lying"].includes(actor.mood ?? "") || ["miner", "general"].includes(kind ?? ""),
-              },
-              says,
-            ),
-          ]
-        : []),
-      figure(actor, crashed),
-      html("span", { class: "fs-name" }, name, ...(crashed ? [] : [html("span", { class: "fs-votes" }, ...dots)])),
-    ];
   }
 
   /** A link is drawn if any message uses it. A crack runs between the ends of the links that are cut. @type {(story: Story, frame: number) => void} */

@@ -17,10 +17,34 @@ import { list } from "../cluster/widgets.js";
  * @property {(flight: Flight) => Action | undefined} flight
  */
 
-/** @type {(element: HTMLElement, action: Action | undefined) => void} Makes an element a button, or a plain thing again. */
+/**
+ * Returns a label followed by the texts on a thing, which a screen reader or voice control would otherwise miss.
+ * @type {(element: Element, label: string) => string}
+ */
+export const nameFor = (element, label) => {
+  const text = [...element.querySelectorAll("span")]
+    .filter((span) => span.firstChild instanceof Text)
+    .map((span) => span.textContent)
+    .join(" ");
+  return label.toLowerCase().includes(text.toLowerCase()) ? label : `${label}. It reads: ${text}`;
+};
+
+/** @type {(element: HTMLElement, label: string) => string} Adds what the thing is, because a goal may say "Drag the sun". */
+export const withKind = ({ dataset: { kind } }, label) =>
+  !kind || kind === "person" || label.includes(kind) ? label : `${label} (the ${kind})`;
+
+/**
+ * Makes an element a button, or a plain thing again, which a screen reader finds in the stage's description instead.
+ * @type {(element: HTMLElement, action: Action | undefined) => void}
+ */
 export const offer = (element, action) => {
+  if (!action && element === document.activeElement)
+    /** @type {HTMLElement | null} */ (element.closest(".faultline-scene"))?.focus({ preventScroll: true });
   set(element, { role: action && "button", tabindex: action && 0, title: action?.label });
-  set(element, { "aria-label": !element.textContent?.trim() && action?.label });
+  set(element, {
+    "aria-label": action && nameFor(element, withKind(element, action.label)),
+    "aria-hidden": !action && "true",
+  });
   element.onclick = action?.act ?? null;
   element.onpointerdown = null;
   element.onkeydown = (event) => {
