@@ -121,9 +121,10 @@ func (l *lesson) slides(text *prose) (slides []template.HTML) {
 		case kind == "skip" || kind == "notes":
 			continue
 		case cell.Type == notebook.Markdown && strings.HasPrefix(cell.ID, "chapter-"):
-			// The anchor above the heading is left out, because only a first block becomes the slide's title.
+			// The anchor above the heading moves into it, because only a first block becomes the slide's title.
 			opening := &notebook.Cell{Source: cell.Source[strings.Index(cell.Source, told.heading):]}
-			content = fmt.Sprintf(`<div class="cell opening">%s</div>`, text.render(opening, ""))
+			anchor := fmt.Sprintf(`<a id="%s"></a></h2>`, template.HTMLEscapeString(cell.ID))
+			content = fmt.Sprintf(`<div class="cell opening">%s</div>`, strings.Replace(text.render(opening, ""), "</h2>", anchor, 1))
 		case cell.Type == notebook.Markdown:
 			content = fmt.Sprintf(`<div class="cell%s">%s</div>`, fragment, text.render(cell, ""))
 		case len(cell.Outputs) > 0:

@@ -109,6 +109,8 @@ func TestASceneOnASlide(t *testing.T) {
 		.filter(text => text.trim().split(/\s+/).length > 40)`) {
 		t.Errorf("a slide has more than 40 words: %s", long)
 	}
+	v.Click(find(`.present a[href="#chapter-2"]`))
+	v.Until(patience, "arrive at the chapter", find(".present h2")+`?.textContent === "2 · Copies"`)
 	c := v.cell("cap")
 	v.showCell(c.index)
 	p := v.sceneIn(area(c.index))
