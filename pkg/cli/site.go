@@ -62,7 +62,9 @@ It also writes the lessons and the students' manual as plain pages, and the tour
 			if !cmd.Flags().Changed("no-pages") {
 				noPages = plan.NoPages
 			}
-			size, err := site.Build(cmd.Context(), h, args[0], site.Class{Exercises: exercises, Points: here.points(), NoPages: noPages, Address: address}, out)
+			class := site.Class{Exercises: exercises, Points: here.points(), NoPages: noPages, Address: address}
+			class.Public = plan.Path == "" && len(only) == 0
+			size, err := site.Build(cmd.Context(), h, args[0], class, out)
 			if err != nil {
 				return err
 			}

@@ -27,6 +27,8 @@ type Class struct {
 	NoPages bool
 	// Address, if not empty, is where the site will be served. Link previews need it to find their picture.
 	Address string
+	// Public says that the site is for everybody, so that its front page also addresses instructors and Go programmers.
+	Public bool
 }
 
 // listedExercise is what the buttons of the page know of an exercise.

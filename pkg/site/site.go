@@ -105,6 +105,11 @@ func writeLite(ctx context.Context, h jupyter.Home, dir string, class Class, lis
 // The same goes for ECharts and the interactive charts.
 func writePages(ctx context.Context, h jupyter.Home, dir string, class Class, list *handout.List, out io.Writer) (err error) {
 	pages := reader.Site{Home: h, List: list, Lab: os.DirFS(filepath.Join(dir, "files")), RootOnly: class.NoPages, Address: class.Address}
+	pages.Public, pages.LessonOf = class.Public, map[string]string{}
+	for _, e := range class.Exercises {
+		pages.LessonOf[e.Name] = e.Lesson
+	}
+	pages.Notes = out
 	if !class.NoPages {
 		if pages.Reveal, err = reader.Reveal(ctx, h); err != nil {
 			fmt.Fprintln(out, "The site will have no slides:", err)

@@ -1,18 +1,35 @@
 package reader
 
+import (
+	"maps"
+	"path"
+	"slices"
+	"strings"
+)
+
+// entry is a lesson on the root page, or a group of exercises that has no lesson.
+type entry struct {
+	Title, Description string
+	Address, Further   string // of the lesson and its further reading, or ""
+	Exercises          []exerciseLink
+}
+
 // part is a heading on the root page with its lessons.
 type part struct {
 	Title   string
 	Lessons []entry
 }
 
-// outline lists the course's lessons by name, in the parts of the module. A description has to
+// lastPart is the title of the part that ends the course. Only reference follows it.
+const lastPart = "To finish"
+
+// outline lists the course's lessons by name, in the parts that Start here has. A description has to
 // make sense to somebody who has read nothing else, because links to the page show it too.
 var outline = []struct {
 	title   string
 	lessons [][2]string
 }{
-	{"What is a distributed system?", [][2]string{
+	{"The idea", [][2]string{
 		{"00-start-here", "Run your first node, and learn to read the diagrams, in ten minutes."},
 		{"01-what-is-a-distributed-system", "See how many computers look like one, until one of them fails."},
 	}},
@@ -23,12 +40,12 @@ var outline = []struct {
 		{"04.2-logical-clocks", "Put events in order without knowing the time."},
 		{"05-byzantine-failures", "Compare computers that crash, that drop messages and that lie."},
 	}},
-	{"The CAP theorem", [][2]string{
+	{"Limits", [][2]string{
 		{"06-cap", "Cut the link between two servers, and choose between answering and being right."},
-	}},
-	{"Consensus", [][2]string{
 		{"07-two-generals", "Try to make two generals attack together when any messenger may be captured."},
 		{"08-byzantine-generals", "See why one traitor defeats three generals, but not four."},
+	}},
+	{"Consensus", [][2]string{
 		{"09-paxos", "Let competing servers agree on one value, although some of them crash."},
 		{"10-raft", "Elect a leader, copy its log, and crash it."},
 		{"11-pbft", "Keep four servers in agreement when one of them lies, even if it is the leader."},
@@ -38,17 +55,13 @@ var outline = []struct {
 		{"13.3-stake-and-finality", "Replace mining with deposits, and punish validators that vote twice."},
 		{"14-consensus-compared", "Measure the speed and the cost of six consensus algorithms on one network."},
 	}},
-	{"Replication", [][2]string{
+	{"Replicas and time", [][2]string{
 		{"15-replication", "Keep copies of data on several servers without losing a confirmed write."},
-	}},
-	{"Timing models", [][2]string{
 		{"16-timing-models", "Delay messages so that a protocol never decides, and then try two ways out."},
-	}},
-	{"Four concepts to remember", [][2]string{
 		{"17-eventual-consistency", "Spread updates by gossip, and merge copies that have changed independently."},
 		{"17.2-total-order", "Sell ten seats at three desks, which needs one order for all requests."},
 	}},
-	{"Closing questions", [][2]string{
+	{lastPart, [][2]string{
 		{"18-questions-to-consider", "Answer four questions about blockchains with experiments."},
 	}},
 	{"Reference", [][2]string{
@@ -73,28 +86,62 @@ func placeOf(name string) (index int, description string) {
 	return len(outline), ""
 }
 
-// parts groups all lessons but the tour, which the root page offers separately.
-func (w *writer) parts() (parts []part) {
-	all := make([]part, len(outline)+1)
-	further := part{Title: "Further reading"}
+// number returns the start of a lesson's name, such as "13.2". Its further reading has the same.
+func (l *lesson) number() string {
+	number, _, _ := strings.Cut(path.Base(l.path), "-")
+	return number
+}
+
+// furtherReading returns for each lesson the first notebook of further reading that has its number.
+func (w *writer) furtherReading() map[*lesson]*lesson {
+	further := map[*lesson]*lesson{}
+	for _, f := range w.lessons {
+		i := slices.IndexFunc(w.lessons, func(l *lesson) bool {
+			return !l.isFurther() && l.path != tourPath && l.number() == f.number() && further[l] == nil
+		})
+		if f.isFurther() && i >= 0 {
+			further[w.lessons[i]] = f
+		}
+	}
+	return further
+}
+
+// parts groups all lessons but the tour, which the root page offers separately. Each has its
+// exercises and its further reading. Those that belong to no lesson get entries of their own.
+func (w *writer) parts(exercises []exerciseLink) []part {
+	var parts []part
+	for _, p := range outline {
+		parts = append(parts, part{Title: p.title})
+	}
+	parts = append(parts, part{Title: "More lessons"})
+	left := map[string][]exerciseLink{} // by lesson
+	for _, e := range exercises {
+		left[e.lesson] = append(left[e.lesson], e)
+	}
+	further := w.furtherReading()
+	attached := slices.Collect(maps.Values(further))
 	for _, l := range w.lessons {
-		switch {
-		case l.isFurther():
-			further.Lessons = append(further.Lessons, entry{Title: l.Title, Address: w.address(l.path)})
-		case l.path != tourPath:
-			all[l.part].Lessons = append(all[l.part].Lessons, entry{l.Title, l.Description, w.address(l.path)})
+		if l.path == tourPath || slices.Contains(attached, l) {
+			continue
+		}
+		e := entry{Title: l.Title, Description: l.Description, Address: w.address(l.path), Exercises: left[l.number()]}
+		delete(left, l.number())
+		if f := further[l]; f != nil {
+			e.Further = w.address(f.path)
+		}
+		parts[l.part].Lessons = append(parts[l.part].Lessons, e)
+	}
+	project := entry{Title: "The project", Description: "Build a blockchain of your own.", Exercises: left["project"]}
+	delete(left, "project")
+	others := entry{Title: "Other exercises"}
+	for _, lesson := range slices.Sorted(maps.Keys(left)) {
+		others.Exercises = append(others.Exercises, left[lesson]...)
+	}
+	last := &parts[slices.IndexFunc(parts, func(p part) bool { return p.Title == lastPart })]
+	for _, e := range []entry{project, others} {
+		if len(e.Exercises) > 0 {
+			last.Lessons = append(last.Lessons, e)
 		}
 	}
-	for i, p := range all {
-		if p.Title = "More lessons"; i < len(outline) {
-			p.Title = outline[i].title
-		}
-		if len(p.Lessons) > 0 {
-			parts = append(parts, p)
-		}
-	}
-	if len(further.Lessons) > 0 {
-		parts = append(parts, further)
-	}
-	return parts
+	return slices.DeleteFunc(parts, func(p part) bool { return len(p.Lessons) == 0 })
 }

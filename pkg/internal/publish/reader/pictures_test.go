@@ -46,11 +46,11 @@ func TestPictures(t *testing.T) {
 	if err := gif.EncodeAll(&animation, animationOf(frames, delays)); err != nil {
 		t.Fatal(err)
 	}
-	if err := png.Encode(&still, frames[len(frames)-1]); err != nil {
+	if err := png.Encode(&still, frames[0]); err != nil { // a later frame would give the root page's bet away
 		t.Fatal(err)
 	}
 	if len(frames) < 20 || animation.Len() > 400_000 || still.Len() > 100_000 {
-		t.Fatalf("%d frames take %d bytes, and the last one takes %d", len(frames), animation.Len(), still.Len())
+		t.Fatalf("%d frames take %d bytes, and the first one takes %d", len(frames), animation.Len(), still.Len())
 	}
 	for path, data := range map[string][]byte{"testdata/scene.gif": animation.Bytes(), "preview.png": still.Bytes()} {
 		if *update {

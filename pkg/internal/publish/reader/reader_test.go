@@ -110,7 +110,7 @@ func TestFurtherReadingHasPagesOfItsOwn(t *testing.T) {
 		t.Error("the further reading follows the last lesson as if it were the next one")
 	}
 	wantAll(t, readFile(t, dir, "read/further-01-a.html"), `<a href="01-a.html">back`, "path=notebooks/further/01-a.ipynb")
-	wantAll(t, readFile(t, dir, "index.html"), ">Further reading</h3>", `<a href="read/further-01-a.html">More`)
+	wantAll(t, readFile(t, dir, "index.html"), `href="read/further-01-a.html" aria-label="Further reading: Lesson"`)
 }
 
 func TestWithoutPagesTheRootLeadsToTheLab(t *testing.T) {

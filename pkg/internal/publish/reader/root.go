@@ -17,16 +17,19 @@ import (
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
-// entry is a link in one of the root page's lists.
-type entry struct{ Title, Description, Address string }
+// exerciseLink is an exercise on the root page.
+type exerciseLink struct {
+	Title, Address string
+	lesson         string // as in Site.LessonOf
+}
 
 // preview is the picture for link previews. TestPictures draws it.
 //
 //go:embed preview.png
 var preview []byte
 
-// rootScene is the ID of the tour's cell that the root page plays.
-const rootScene = "raft"
+// rootScene is the ID of the tour's cell that the root page opens with.
+const rootScene = "double-spend"
 
 // writeRoot writes the page that says what Faultline is.
 func (w *writer) writeRoot() error {
@@ -36,7 +39,12 @@ func (w *writer) writeRoot() error {
 	}
 	data := map[string]any{
 		"Description": "Faultline is a laboratory and a course on distributed systems, from lost messages to Raft, PBFT and Bitcoin.",
-		"Parts":       w.parts(), "Exercises": exercises, "Start": w.address(startPath), "Quiz": w.address(quizPath),
+		"Parts":       w.parts(exercises), "Exercises": exercises, "Start": w.address(startPath), "Quiz": w.address(quizPath),
+	}
+	data["Sequel"] = cellAnchor(rootScene + "-end")
+	if w.Public {
+		data["Syllabus"], data["Commands"] = w.address("docs/learn/course.md"), w.address("docs/reference/commands.md")
+		data["Testing"], data["Install"] = w.address("docs/library/testing.md"), w.address("docs/learn/install.md")
 	}
 	if !w.addScene(data) {
 		if err := w.addRecording(data); err != nil {
@@ -80,7 +88,7 @@ func (w *writer) addRecording(data map[string]any) error {
 }
 
 // exercises lists the exercises that the lab offers, except for the quiz.
-func (w *writer) exercises() (entries []entry, err error) {
+func (w *writer) exercises() (links []exerciseLink, err error) {
 	paths, err := fs.Glob(w.Lab, "exercises/*.ipynb")
 	if err != nil {
 		return nil, err
@@ -95,8 +103,8 @@ func (w *writer) exercises() (entries []entry, err error) {
 			return nil, fmt.Errorf("%s: %w", name, err)
 		}
 		if name != quizPath {
-			entries = append(entries, entry{Title: titleOf(n, path.Base(name)), Address: labAddress(name)})
+			links = append(links, exerciseLink{titleOf(n, path.Base(name)), labAddress(name), w.LessonOf[pageName(path.Base(name))]})
 		}
 	}
-	return entries, nil
+	return links, nil
 }

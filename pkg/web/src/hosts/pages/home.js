@@ -1,13 +1,22 @@
-// The script of the root page. It plays a scene in which the visitor can make moves, or else a recorded run.
+// The script of the root page. It offers the tour's first bet, or else plays a recorded run.
 
+import { setText } from "../../dom.js";
 import { PageCell } from "./cell.js";
 import { download } from "./download.js";
+import { progressOf } from "./progress.js";
 
 const place = /** @type {HTMLElement} */ (document.getElementById("cluster"));
 const area = /** @type {HTMLElement | null} */ (place.querySelector(".faultline-outputs"));
 if (area) {
-  const cell = new PageCell(area);
-  cell.replaceOutputs(cell.outputs().map((data) => ({ data }))); // a scene that gets a new run plays it without a bet
+  const tour = /** @type {HTMLAnchorElement} */ (document.getElementById("tour"));
+  const offerToContinue = () => {
+    if (!area.querySelector("[data-played]")) return;
+    setText(tour, "Continue the tour: can Bob stop her?");
+    tour.hash = place.dataset.sequel ?? "";
+  };
+  new PageCell(area, progressOf(tour.pathname)); // the bet counts in the tour
+  area.addEventListener("faultline-progress", offerToContinue);
+  offerToContinue();
 } else {
   Promise.all([
     import("../../components/cluster/viewer.js"),

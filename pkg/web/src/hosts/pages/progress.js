@@ -1,6 +1,6 @@
 // Keeps a page's bets and goals in the browser, and shows how far the reader has come.
 
-import { listEarlierBets } from "../../components/scene/earlier.js";
+import { goalPrefix, listEarlierBets } from "../../components/scene/earlier.js";
 import { html, set, setText } from "../../dom.js";
 
 /** @import { Cell } from "../../host.js" */
@@ -9,25 +9,27 @@ import { html, set, setText } from "../../dom.js";
 const unsaved = new Map();
 
 /** @param {string} question */
-const keyOf = (question) => `faultline-scene ${location.pathname} ${question}`;
+const keyOf = (question, page = location.pathname) => `faultline-scene ${page} ${question}`;
 
-/** @type {Cell["progress"]} */
-export const keptProgress = {
+/** @type {(page: string) => Cell["progress"]} Returns the bets and goals of the page with this path. */
+export const progressOf = (page) => ({
   get(question) {
     try {
-      return unsaved.get(question) ?? JSON.parse(localStorage.getItem(keyOf(question)) ?? "null");
+      return unsaved.get(question) ?? JSON.parse(localStorage.getItem(keyOf(question, page)) ?? "null");
     } catch {
       return undefined;
     }
   },
   set(question, value) {
     try {
-      localStorage.setItem(keyOf(question), JSON.stringify(value));
+      localStorage.setItem(keyOf(question, page), JSON.stringify(value));
     } catch {
       unsaved.set(question, value); // it then lasts as long as the page
     }
   },
-};
+});
+
+export const keptProgress = progressOf(location.pathname);
 
 /** Stores a text if the browser allows it. @type {(key: string, text: string) => void} */
 export const store = (key, text) => {
@@ -60,7 +62,7 @@ export const storedUnder = (prefix) => {
 export const showEarlierBets = (asked) => {
   const questions = storedUnder(keyOf(""))
       .map(([question]) => question)
-      .filter((question) => !asked.includes(question)),
+      .filter((question) => !asked.includes(question) && !question.startsWith(goalPrefix)),
     list = listEarlierBets(questions.map((question) => [question, keptProgress.get(question)]));
   if (list) document.querySelector(".neighbours")?.before(html("div", { class: "text" }, list));
 };

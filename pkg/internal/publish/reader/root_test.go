@@ -1,0 +1,55 @@
+package reader
+
+import (
+	"regexp"
+	"strings"
+	"testing"
+	"testing/fstest"
+
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+func TestTheOutlineHasThePartsOfStartHere(t *testing.T) {
+	start := readFile(t, clone(t).Root, startPath)
+	rows := regexp.MustCompile(`"\| ([^|]*) \| (\[\d.*)`).FindAllStringSubmatch(start, -1)
+	if len(rows) != len(outline) {
+		t.Fatalf("Start here has %d parts, and the outline has %d", len(rows), len(outline))
+	}
+	links := regexp.MustCompile(`\(([^()/]*)\.ipynb\)`)
+	for i, row := range rows {
+		for _, link := range links.FindAllStringSubmatch(row[2], -1) {
+			if part, _ := placeOf(link[1]); part != i || outline[i].title != row[1] {
+				t.Errorf("the outline does not have %s in the part %q", link[1], row[1])
+			}
+		}
+	}
+}
+
+func TestTheRootPageListsEverythingOnceWithItsLesson(t *testing.T) {
+	empty := &fstest.MapFile{Data: []byte(`{"nbformat": 4, "nbformat_minor": 5, "metadata": {}, "cells": []}`)}
+	for _, public := range []bool{false, true} {
+		site := Site{Public: public, LessonOf: map[string]string{"13a": "13", "13d": "13.2", "20a": "project", "30a": "30"}}
+		lab := fstest.MapFS{}
+		for name := range site.LessonOf {
+			lab["exercises/"+name+".ipynb"] = empty
+		}
+		site.Lab = lab
+		dir := writeCourse(t, site, map[string]*notebook.Notebook{
+			"13-nakamoto.ipynb": {}, "13.2-inside-a-block.ipynb": {}, "further/13.2-more.ipynb": {}, "further/40-alone.ipynb": {},
+		})
+		top, list, _ := strings.Cut(readFile(t, dir, "index.html"), `id="course"`)
+		var got []string
+		for _, link := range regexp.MustCompile(`/([^/"]*)\.(?:html|ipynb)"|<h4>([^<]+)`).FindAllStringSubmatch(list, -1) {
+			got = append(got, link[1]+link[2])
+		}
+		const want = "13-nakamoto, 13a, 13.2-inside-a-block, 13d, further-13.2-more, The project, 20a, Other exercises, 30a, further-40-alone"
+		if strings.Join(got, ", ") != want {
+			t.Errorf("the page lists %q, want %s", got, want)
+		}
+		for _, page := range []string{"manual-learn-course.html", "manual-library-testing.html"} {
+			if linked := strings.Contains(top, page); linked != public {
+				t.Errorf("with Public %v, whether the page links to %s is %v", public, page, linked)
+			}
+		}
+	}
+}
