@@ -3,13 +3,18 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
+	"io"
 	"net/url"
+	"os"
 	"strings"
 
 	"github.com/spf13/cobra"
 
+	"github.com/faultline-go/faultline/pkg/internal/classroom/material"
+	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/site"
 )
 
@@ -48,7 +53,8 @@ It also writes the lessons and the students' manual as plain pages, and the tour
 				return err
 			}
 			only = chosenExercises(only, plan)
-			exercises, err := named(only, len(only) == 0)
+			own := prepareMaterial(cmd.Context(), h, plan, out)
+			exercises, err := exercisesFor(own, only)
 			if err != nil {
 				return err
 			}
@@ -64,7 +70,7 @@ It also writes the lessons and the students' manual as plain pages, and the tour
 			}
 			class := site.Class{Exercises: exercises, Points: here.points(), NoPages: noPages, Address: address}
 			class.Public = plan.Path == "" && len(only) == 0
-			size, err := site.Build(cmd.Context(), h, args[0], class, out)
+			size, err := buildSite(cmd.Context(), h, own, args[0], class, out)
 			if err != nil {
 				return err
 			}
@@ -82,4 +88,22 @@ It also writes the lessons and the students' manual as plain pages, and the tour
 	cmd.Flags().StringVar(&address, "address", "", "the site's web address, which link previews need")
 	addCourseFlag(cmd, &courseFile)
 	return cmd
+}
+
+// buildSite is [site.Build] with the class's own lessons.
+func buildSite(ctx context.Context, h jupyter.Home, own material.Material, dir string, class site.Class, out io.Writer) (site.Size, error) {
+	scratch, err := os.MkdirTemp("", "faultline-lessons-*")
+	if err != nil {
+		return site.Size{}, err
+	}
+	defer os.RemoveAll(scratch)
+	lessons, notes, err := own.Stage(h.Course(), scratch)
+	if err != nil {
+		return site.Size{}, err
+	}
+	for _, note := range notes {
+		fmt.Fprintln(out, note)
+	}
+	h.Folder = lessons
+	return site.Build(ctx, h, dir, class, out)
 }

@@ -5,12 +5,15 @@ import (
 	"crypto/sha256"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"os"
 	"path/filepath"
 	"slices"
 	"strings"
 	"sync"
 
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/parallel"
@@ -36,17 +39,18 @@ type index struct {
 
 // builder compiles for the browser, into dir.
 type builder struct {
-	home jupyter.Home
-	dir  string
-	list *handout.List
+	home      jupyter.Home
+	dir       string
+	list      *handout.List
+	exercises []*exercise.Exercise
 
 	mutex sync.Mutex
 	index index
 }
 
 // writeGo writes Go's compiler and linker, the kernel, and what cells may import.
-func writeGo(ctx context.Context, h jupyter.Home, dir string, list *handout.List) error {
-	b := &builder{home: h, dir: dir, list: list, index: index{
+func writeGo(ctx context.Context, h jupyter.Home, dir string, list *handout.List, exercises []*exercise.Exercise) error {
+	b := &builder{home: h, dir: dir, list: list, exercises: exercises, index: index{
 		Index: kernel.Index{Compiled: map[string]kernel.Package{}}, Programs: map[string]string{}, Sizes: map[string]int{},
 	}}
 	for _, step := range []func(context.Context) error{b.programs, b.packages, b.firstProgram} {
@@ -103,13 +107,19 @@ func (b *builder) packages(ctx context.Context) error {
 	ours = slices.DeleteFunc(ours, func(path string) bool {
 		return layout.CellsOf(strings.TrimPrefix(path, jupyter.Module+"/")) != layout.LabAndWeb
 	})
-	ours = append(ours, chartlibs.Packages...)
+	overlay := filepath.Join(b.dir, "overlay.json")
+	defer os.Remove(overlay)
+	own, err := b.writeOverlay(overlay)
+	if err != nil {
+		return err
+	}
+	ours = slices.Concat(ours, own, chartlibs.Packages)
 	standard, err := b.goCommand(ctx, "list", "std")
 	if err != nil {
 		return err
 	}
 	b.index.Directory = toolchain.Directory{Packages: ours, Standard: toolchain.Importable(strings.Fields(standard))}
-	list := []string{"list", "-export", "-deps", "-json=ImportPath,Export,Dir,GoFiles,Imports,DepOnly"}
+	list := []string{"list", "-overlay=" + overlay, "-export", "-deps", "-json=ImportPath,Export,Dir,GoFiles,Imports,DepOnly"}
 	said, err := b.goCommand(ctx, slices.Concat(list, ours, toolchain.Usual, sandbox.Imports, []string{"builtin"})...)
 	if err != nil {
 		return err
@@ -126,6 +136,18 @@ func (b *builder) packages(ctx context.Context) error {
 		return err
 	}
 	return ctx.Err()
+}
+
+// writeOverlay writes the overlay that adds the class's own exercises to the sources, and returns their packages.
+func (b *builder) writeOverlay(path string) (packages []string, err error) {
+	replace := map[string]string{}
+	for _, e := range b.exercises {
+		if own, ok := added.Lookup(e.Package); ok {
+			packages = append(packages, e.Package)
+			maps.Copy(replace, own.Overlay(b.home.Root, e.Package))
+		}
+	}
+	return packages, writeJSON(path, map[string]any{"Replace": replace})
 }
 
 func (b *builder) add(listed listedPackage) (err error) {
@@ -166,6 +188,9 @@ func (b *builder) storeArchive(path string) (exportName, objectsName string, err
 }
 
 func (b *builder) storeSources(p listedPackage) (string, error) {
+	if own, ok := added.Lookup(p.ImportPath); ok {
+		p.Dir = own.Dir
+	}
 	texts := map[string]string{}
 	for _, name := range p.GoFiles {
 		text, err := os.ReadFile(filepath.Join(p.Dir, name))

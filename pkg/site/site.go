@@ -53,7 +53,7 @@ func Build(ctx context.Context, h jupyter.Home, dir string, class Class, out io.
 			return err
 		}
 		fmt.Fprintln(out, "Compiling Go and the packages for the browser (a few minutes the first time)")
-		if err := writeGo(ctx, h, filepath.Join(dir, "page"), list); err != nil {
+		if err := writeGo(ctx, h, filepath.Join(dir, "page"), list, class.Exercises); err != nil {
 			return err
 		}
 		fmt.Fprintln(out, "Writing the pages that can be read without the lab")
