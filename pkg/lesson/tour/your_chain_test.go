@@ -2,6 +2,7 @@ package tour
 
 import (
 	"fmt"
+	"html"
 	"slices"
 	"strings"
 	"testing"
@@ -128,7 +129,8 @@ func TestAReplayShowsWhatTheScorecardCounts(t *testing.T) {
 			if len(end.Chains[0].Blocks) == 0 {
 				t.Errorf("%s: the replay draws no block", row.Name)
 			}
-			cells := fmt.Sprintf(`>%s</td><td style="text-align:left">%s<`, row.Name, showTally(row.Tally).Stolen.Text)
+			share := html.EscapeString(showTally(row.Tally).Stolen.Text)
+			cells := fmt.Sprintf(`>%s</td><td style="text-align:left">%s<`, row.Name, share)
 			if !strings.Contains(still, cells) {
 				t.Errorf("the still picture lacks %s", cells)
 			}

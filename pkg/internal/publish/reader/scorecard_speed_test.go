@@ -9,7 +9,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
 )
 
-// TestScorecardCost measures the time from a click to the new scorecard. Its moves visit all
+// TestScorecardCost measures the time from a click to the new scorecard. Its moves visit
 // fourteen designs, and the first one includes loading the program.
 func TestScorecardCost(t *testing.T) {
 	moves := []string{
@@ -20,6 +20,7 @@ func TestScorecardCost(t *testing.T) {
 	slowest := func() (seconds float64) {
 		d := designer{newVisitor(t, ours)}
 		d.open(d.address + tourPage)
+		d.submit()
 		d.Do(`(addEventListener("pointerdown", ({ timeStamp }) => window.touched = timeStamp, true),
 			addEventListener("faultline-progress", () => window.answered = performance.now()))`)
 		for _, move := range moves {

@@ -128,6 +128,7 @@ func (v *visitor) playFinale(s screen) {
 	scene := find(area(v.cell(finale).index) + " .faultline-scene")
 	label, option, _ := strings.Cut(solutions[finale][0], "=")
 	player{v, scene}.choose(label, option)
+	designer{v}.submit()
 	v.Until(patience, "reach a goal of the finale", scene+`.querySelector("[data-reached]")`)
 	v.Screenshot(s.Name + "-finale")
 	v.scrollTo("#cell-" + finale + "-end")

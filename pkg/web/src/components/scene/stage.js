@@ -20,7 +20,7 @@ import { offer, refill } from "./touch.js";
 /** @import { Palette } from "./cast.js" */
 /** @import { Story } from "./story.js" */
 /** @import { Touch } from "./touch.js" */
-/** @import { Actor, Chain, Layout, Placed, Script } from "./types.js" */
+/** @import { Actor, Layout, Placed, Script } from "./types.js" */
 
 const lingers = 0.6; // how long a lost message stays in view, on the run's axis
 const mostKept = 3; // so few lost messages stay in view for good
@@ -116,19 +116,6 @@ export class Stage {
     this.#drawCast(placeCast(cast, layout, 0), 0, () => false, palette);
     setText(this.#description, describeCast(this.#cast));
     this.#labels.placeActors();
-  }
-
-  /**
-   * Draws chains below a still picture, with room for all their states.
-   * @type {(chains: Chain[], states: Chain[][], palette: Palette) => void}
-   */
-  drawChains(chains, states, palette) {
-    const redrawStill = this.#redraw;
-    this.#redraw = () => {
-      redrawStill();
-      this.drawChains(chains, states, palette);
-    };
-    this.#chains.draw(chains, states, palette, this.#width);
   }
 
   /**

@@ -3,6 +3,7 @@
 import { html, set, setText } from "../../dom.js";
 import { reducedMotion } from "../cluster/player.js";
 import { buttons } from "../cluster/widgets.js";
+import { Chains } from "../scene/chains.js";
 import { Stage } from "../scene/stage.js";
 
 /** @import { Palette } from "../scene/cast.js" */
@@ -10,9 +11,15 @@ import { Stage } from "../scene/stage.js";
 
 const reading = { least: 900, perWord: 170 }; // milliseconds for a caption
 const untouchable = () => undefined;
+const touch = { actor: untouchable, control: untouchable, slider: untouchable, flight: untouchable };
 
 export class Replay {
-  #stage = new Stage({ actor: untouchable, control: untouchable, slider: untouchable, flight: untouchable });
+  #stage = new Stage(touch);
+  // The chains are not part of the stage, so that they can stand beside it.
+  #chains = new Chains(touch);
+  #ledgers = html("div", { class: "fs-ledgers" }, this.#chains.element, this.#chains.description);
+  #resizes = new ResizeObserver(() => requestAnimationFrame(() => this.#drawChains()));
+  #index = 0;
   #time = html("small");
   #text = html("span");
   #tools = html("div", { class: "fs-tools" });
@@ -20,6 +27,7 @@ export class Replay {
     "div",
     { class: "fs-picture fs-replay" },
     this.#stage.element,
+    this.#ledgers,
     html("p", { class: "fs-caption", role: "status" }, html("span", {}, this.#time, " ", this.#text)),
     this.#tools,
   );
@@ -35,12 +43,17 @@ export class Replay {
     this.#chainStates = data.moments.map(({ chains = [] }) => chains);
     this.#stage.drawBackdrop("sea");
     this.#show(0, !reducedMotion());
+    this.#resizes.observe(this.#ledgers);
+  }
+
+  #drawChains() {
+    this.#chains.draw(this.#chainStates[this.#index], this.#chainStates, this.#palette, this.#ledgers.offsetWidth);
   }
 
   /** @type {(index: number, isPlaying: boolean) => void} */
   #show(index, isPlaying) {
     const { moments, layouts } = this.#data,
-      { time, caption, cast, chains } = moments[index],
+      { time, caption, cast } = moments[index],
       isLast = index === moments.length - 1;
     // A still picture is drawn at frame 0, so that frame gets all the places up to this moment.
     const places = layouts.map((layout) => ({
@@ -48,7 +61,8 @@ export class Replay {
       steps: layout.steps.filter(({ f }) => f <= index).map((step) => ({ ...step, f: 0 })),
     }));
     this.#stage.drawStill(cast, places, this.#palette);
-    if (chains) this.#stage.drawChains(chains, this.#chainStates, this.#palette);
+    this.#index = index;
+    this.#drawChains();
     setText(this.#time, time);
     this.#text.replaceChildren(...this.#palette.paint(caption));
     set(this.element, { "data-ended": isLast });
@@ -71,6 +85,7 @@ export class Replay {
 
   dispose() {
     clearTimeout(this.#timer);
+    this.#resizes.disconnect();
     this.element.remove();
   }
 }

@@ -14,7 +14,7 @@ import { Replay } from "./replay.js";
 
 /** @type {{key: keyof Tally, title: string, short: string}[]} */
 const columns = [
-  { key: "stolen", title: "Bikes stolen", short: "Bikes stolen" },
+  { key: "stolen", title: "Successful thefts", short: "Thefts" },
   { key: "turnedAway", title: "Customers turned away", short: "Turned away" },
   { key: "wait", title: "Typical wait", short: "Typical wait" },
 ];
@@ -27,11 +27,22 @@ const drawBar = (element, { share }) => {
   set(element, { "data-zero": !(share > 0) });
 };
 
-/** Dispatches "faultline-progress" from its element when it shows a design. */
+/**
+ * The figures stay hidden until the reader has submitted a design, and then follow every change.
+ * It dispatches "faultline-progress" from its element when it has drawn itself.
+ */
 export class Scorecard {
   #palette = new Palette();
   #controls = html("div", { class: "fs-controls" });
-  #totals = html("div", { class: "fs-totals", role: "status" });
+  #totals = html("div", { class: "fs-totals" });
+  #submit = html(
+    "div",
+    { class: "fs-answers fs-submit" },
+    button("Let Alice try", () => this.#submitDesign(), { "data-tone": "accent" }),
+  );
+  #plans = html("dl", { class: "fs-plans" });
+  #announcement = html("p", { class: "fs-description", role: "status" });
+  #results = html("div", { class: "fs-panel fs-results", role: "group", "aria-label": "The scorecard", tabindex: -1 });
   #resembles = html("p", { class: "fs-resembles" });
   #goals = html("ul", { class: "fs-goals", "aria-label": "Goals" });
   #note = html("p", { class: "fs-note" });
@@ -43,7 +54,9 @@ export class Scorecard {
   #rows = new Map();
   /** @type {{name: string, replay?: Replay} | undefined} */ #watched;
   /** @type {Tally | undefined} the totals of the previous design */ #before;
-  #isOpening = false; // a design that the reader has not just chosen is compared with none
+  #isSubmitted;
+  /** Whether the figures are shown. After a submission, they wait for the answer to the chosen design. */
+  #isRevealed;
   #view = `scorecard ${++cards}`;
   #cell;
 
@@ -51,34 +64,69 @@ export class Scorecard {
   constructor(data, cell) {
     this.data = data;
     this.#cell = cell;
-    const titles = ["Trick", ...columns.map(({ short }) => short)];
+    this.#isRevealed = this.#isSubmitted = Boolean(cell?.progress.get(data.question));
+    const titles = ["Press a trick to watch it", ...columns.map(({ short }) => short)];
     this.#table.append(
       html("thead", {}, html("tr", {}, ...titles.map((title) => html("th", { scope: "col" }, title)))),
+    );
+    const figures = html("div", { class: "fs-figures" }, this.#totals, this.#resembles, this.#table, this.#note),
+      question = html("p", { class: "fs-prompt" }, data.question),
+      design = html(
+        "div",
+        { class: "fs-panel fs-design" },
+        question,
+        this.#controls,
+        this.#goals,
+        this.#submit,
+        this.tools,
+      );
+    this.#results.append(
+      html("p", { class: "fs-waiting" }, "Running this design…"),
+      html("p", { class: "fs-stale" }, "These figures belong to the previous design."),
+      html("div", { class: "fs-preview" }, html("p", { class: "fs-prompt" }, "What it will face"), this.#plans),
+      figures,
     );
     this.element = html(
       "div",
       { class: "faultline-scene fs-scorecard", role: "group", "aria-label": data.question, tabindex: -1 },
-      html(
-        "div",
-        { class: "fs-panel fs-design" },
-        this.#controls,
-        this.#totals,
-        this.#resembles,
-        this.#goals,
-        this.tools,
-      ),
-      html("div", { class: "fs-panel fs-tricks" }, this.#table, this.#note),
+      html("div", { class: "fs-sides" }, design, this.#results),
+      this.#announcement,
     );
+    this.#controls.addEventListener("change", () => this.#isSubmitted && this.#markPlayed());
     Object.assign(this.element, { scorecard: this }); // for hosts and tests
-    this.#draw(Boolean(cell?.isMoved));
+    this.#draw();
   }
 
   /** Follows a change of the design. @param {ScorecardData} data */
   show(data) {
-    this.#before = this.#isOpening ? undefined : this.data.scorecard.total;
+    this.#before = this.#isRevealed ? this.data.scorecard.total : undefined;
     this.data = data;
+    this.#update();
+  }
+
+  /** Stores that the reader has played. Somebody who has only seen a friend's design still gets to choose first. */
+  #markPlayed() {
+    this.#cell?.progress.set(this.data.question, { goals: this.#keptGoals() });
+  }
+
+  #submitDesign() {
+    this.#isSubmitted = true;
+    this.#markPlayed();
+    this.#results.focus({ preventScroll: true }); // the button is about to be hidden
+    this.#update();
+    this.#totals.scrollIntoView({ block: "nearest" });
+  }
+
+  /** Draws the card and announces its result, if the reader may see that by now. */
+  #update() {
+    const { wanted, design } = this;
+    this.#isRevealed ||= this.#isSubmitted && Object.keys(design).every((label) => design[label] === wanted[label]);
     this.#closeReplay();
-    this.#draw(true);
+    this.#draw();
+    const { scorecard, goals } = this.data,
+      totals = columns.map(({ key, title }) => `${title}: ${scorecard.total[key].text}.`),
+      reached = goals.filter((goal) => goal.reached).map(({ text }) => `Goal reached: ${text}`);
+    setText(this.#announcement, this.#isRevealed ? [...totals, this.#resembles.textContent, ...reached].join(" ") : "");
   }
 
   /** The design whose scorecard is shown. @returns {Design} */
@@ -86,34 +134,47 @@ export class Scorecard {
     return Object.fromEntries((this.data.controls ?? []).map(({ label, options, chosen }) => [label, options[chosen]]));
   }
 
+  /** The design that the controls show, for which the program may not have answered yet. @returns {Design} */
+  get wanted() {
+    return { ...this.design, ...Object.fromEntries(this.#cell?.chosen ?? []) };
+  }
+
   /**
    * Moves several controls at once. The program ignores what it does not offer, so compare `design` afterwards.
    * @param {Design} design
+   * @param {boolean} submits says whether to show its figures to a reader who has submitted no design yet
    */
-  async choose(design) {
+  async choose(design, submits) {
     const cell = this.#cell;
     if (!cell) return;
     for (const [label, option] of Object.entries(design)) cell.chosen.set(label, option);
     cell.isMoved = true;
-    this.#isOpening = true;
+    this.#isSubmitted ||= submits;
+    this.#isRevealed = false; // the figures belong to another design, which this one is not compared with
+    this.#draw();
     try {
       await cell.update();
     } finally {
-      this.#isOpening = false;
       for (const [label, option] of Object.entries(design))
         if (cell.chosen.get(label) === option) cell.chosen.delete(label);
     }
   }
 
-  /** @param {boolean} isChanged says whether the reader has chosen this design */
-  #draw(isChanged) {
+  #draw() {
     const { rows, resembles, note } = this.data.scorecard;
     this.#drawControls();
     this.#drawTotals();
     this.#resembles.replaceChildren(html("b", {}, "Your chain resembles "), resembles);
     setText(this.#note, note);
+    this.#plans.replaceChildren(...rows.flatMap(({ name, story }) => [html("dt", {}, name), html("dd", {}, story)]));
+    if (String([...this.#rows.keys()]) !== String(rows.map(({ name }) => name))) {
+      for (const { element } of this.#rows.values()) element.remove();
+      this.#rows.clear();
+    }
     for (const row of rows) this.#drawRow(row);
-    this.#drawGoals(isChanged);
+    this.#drawGoals();
+    const isPlayed = this.#isSubmitted;
+    set(this.element, { "data-judged": isPlayed, "data-played": isPlayed, "data-revealed": this.#isRevealed });
     this.element.dispatchEvent(new Event("faultline-progress", { bubbles: true }));
   }
 
@@ -141,18 +202,23 @@ export class Scorecard {
     this.#totals.replaceChildren(...tiles);
   }
 
-  /** Stores the goals that this design reaches, and ticks them. Those of earlier designs get a note. @param {boolean} isChanged */
-  #drawGoals(isChanged) {
+  /** @returns {string[]} */
+  #keptGoals() {
+    const kept = /** @type {{goals?: unknown} | undefined} */ (this.#cell?.progress.get(this.data.question));
+    return Array.isArray(kept?.goals) ? kept.goals.map(String) : [];
+  }
+
+  /** Stores the goals that this design reaches, and ticks them. Earlier ones get a note, even if they are no longer set. */
+  #drawGoals() {
     const { question, goals } = this.data,
-      kept = /** @type {{goals?: unknown} | undefined} */ (this.#cell?.progress.get(question)),
-      earlier = Array.isArray(kept?.goals) ? kept.goals : [],
-      reached = [...new Set([...earlier, ...goals.filter((goal) => goal.reached).map(({ text }) => text)])],
-      isPlayed = isChanged || Boolean(kept);
-    if (isChanged) this.#cell?.progress.set(question, { goals: reached });
-    set(this.element, { "data-judged": isPlayed, "data-played": isPlayed });
-    const items = goals.map(({ text, reached: holds = false }, i) => {
-      const isEarlier = !holds && reached.includes(text),
-        label = `Goal ${i + 1}, ${holds ? "reached" : "not reached"} by this design`,
+      earlier = this.#keptGoals(),
+      held = goals.filter((goal) => goal.reached && this.#isRevealed).map(({ text }) => text),
+      reached = [...new Set([...earlier, ...held])];
+    if (held.length > 0 && this.#cell?.progress.get(question)) this.#cell.progress.set(question, { goals: reached });
+    const items = [...new Set([...goals.map(({ text }) => text), ...earlier])].map((text, i) => {
+      const holds = held.includes(text),
+        isEarlier = !holds && reached.includes(text),
+        label = `Goal ${i + 1}, ${holds ? "reached by this design" : "not reached"}`,
         tick = html("i", { class: "fs-tick", role: "img", "aria-label": label }, holds ? "✓" : String(i + 1)),
         words = html("div", {}, text, isEarlier ? html("small", {}, "★ Reached with an earlier design") : "");
       return html("li", { "data-reached": holds || isEarlier, "data-earlier": isEarlier }, tick, words);
@@ -176,12 +242,26 @@ export class Scorecard {
   #addRow(name) {
     const watch = button(name, () => this.#toggleReplay(name), { "aria-expanded": "false", title: "Watch this trick" }),
       place = html("div", { class: "fs-watching" }),
+      close = button("‹ All tricks", () => {
+        this.#closeReplay();
+        watch.focus();
+      }),
       figures = columns.map(({ key, short }) => html("td", { "data-column": key, "data-title": short })),
       element = html(
         "tbody",
         {},
         html("tr", {}, html("th", { scope: "row" }, watch), ...figures),
-        html("tr", {}, html("td", { colspan: 4 }, html("p", { class: "fs-cause" }), place)),
+        html(
+          "tr",
+          {},
+          html(
+            "td",
+            { colspan: 4 },
+            html("div", { class: "fs-tools fs-close" }, close),
+            html("p", { class: "fs-cause" }),
+            place,
+          ),
+        ),
       ),
       row = { element, place, watch };
     this.#table.append(element);
@@ -189,7 +269,7 @@ export class Scorecard {
     return row;
   }
 
-  /** Asks the program for the day on which a trick did the most harm, and plays it. @param {string} name */
+  /** Asks the program for a day that shows what a trick does, and plays it. @param {string} name */
   async #toggleReplay(name) {
     const wasOpen = this.#watched?.name === name,
       row = this.#rows.get(name),
@@ -202,11 +282,12 @@ export class Scorecard {
     const say = (...content) =>
       this.#watched === watched &&
       row.place.replaceChildren(html("div", { class: "faultline-message", role: "status" }, ...content));
-    set(row.watch, { "aria-expanded": "true" });
+    this.#markOpen(row, true);
     if (!cell?.hasProgram) return say("This is a saved result. To watch the trick, open the lesson in the lab.");
     say("Running the trick again…");
     try {
-      const data = await cell.programOf(this.data.key, this.#view).ask(/** @type {any} */ ({ trick: name }));
+      const day = this.data.scorecard.rows.find((other) => other.name === name)?.day;
+      const data = await cell.programOf(this.data.key, this.#view).ask(/** @type {any} */ ({ trick: name, day }));
       if (this.#watched !== watched) return;
       watched.replay = new Replay(/** @type {ReplayData} */ (/** @type {unknown} */ (data)), this.#palette);
       row.place.replaceChildren(watched.replay.element);
@@ -228,7 +309,13 @@ export class Scorecard {
     this.#watched = undefined;
     if (!row) return;
     row.place.replaceChildren();
-    set(row.watch, { "aria-expanded": "false" });
+    this.#markOpen(row, false);
+  }
+
+  /** @type {(row: {element: HTMLElement, watch: HTMLElement}, isOpen: boolean) => void} */
+  #markOpen({ element, watch }, isOpen) {
+    set(watch, { "aria-expanded": String(isOpen) });
+    for (const marked of [element, this.element]) set(marked, { "data-watching": isOpen });
   }
 
   dispose() {

@@ -6,7 +6,7 @@ import type { Actor, Chain, Layout } from "../scene/types.js";
 /** The share is the length of a bar, from 0 to 1. */
 export type Figure = { text: string; share: number };
 export type Tally = { stolen: Figure; turnedAway: Figure; wait: Figure };
-export type Row = Tally & { name: string; story: string; cause: string };
+export type Row = Tally & { name: string; story: string; cause: string; day?: number };
 
 export type ScorecardData = {
   key: string;

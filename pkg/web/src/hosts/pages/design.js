@@ -5,6 +5,9 @@
 const prefix = "#your-chain?";
 const longest = 1000; // characters; a program's input is limited
 
+/** What a link means if it was made before the card offered these choices. */
+export const laterChoices = { "who may vote": "anybody" };
+
 /** @param {Design} design */
 export const fragmentOf = (design) => prefix + new URLSearchParams(design);
 
@@ -27,6 +30,6 @@ export const damageOf = (linked, shown) => {
   for (const [label, option] of Object.entries(linked))
     if (!Object.hasOwn(shown, label) || shown[label] !== option)
       return `“${option}” is not a choice for “${label}” in this design`;
-  const missing = Object.keys(shown).find((label) => !Object.hasOwn(linked, label));
+  const missing = Object.keys(shown).find((label) => !Object.hasOwn({ ...laterChoices, ...linked }, label));
   return missing === undefined ? "" : `it has no clear choice for “${missing}”`;
 };

@@ -2,12 +2,23 @@
 
 import { button, html, set, setText } from "../../dom.js";
 import { isAborted, messageOf } from "../../errors.js";
-import { damageOf, designIn, fragmentOf } from "./design.js";
+import { damageOf, designIn, fragmentOf, laterChoices } from "./design.js";
 import { store, storedUnder } from "./progress.js";
 
 /** @import { Scorecard } from "../../components/scorecard/scorecard.js" */
 
 const designKey = `faultline-design ${location.pathname}`;
+
+/** Returns what somebody who arrives by a link needs to know. */
+const makeInvitation = () =>
+  html(
+    "p",
+    { class: "fs-invitation" },
+    html("b", {}, "Somebody has designed a blockchain for Bob's bike shop. "),
+    "Alice wants a bike without paying, and this card shows how often her tricks work. It is the last scene of a tour. ",
+    html("a", { href: location.pathname }, "Play it from the start"),
+    ".",
+  );
 
 /**
  * Adds the button that copies the link, and opens the design in the page's address, or else the
@@ -18,6 +29,7 @@ export const shareDesigns = () => {
   const card = /** @type {any} */ (document.querySelector(".fs-scorecard"))?.scorecard;
   if (!card) return;
   const initial = card.design,
+    invitation = makeInvitation(),
     status = html("span", { role: "status" }),
     field = html("input", { type: "text", readonly: true, hidden: true, "aria-label": "The link to your design" });
 
@@ -27,8 +39,6 @@ export const shareDesigns = () => {
     set(status, { "data-damaged": isDamaged });
     field.hidden = true;
   };
-
-  let isOwn = false; // a friend's design does not replace the reader's until they change it
 
   const copy = async () => {
     field.value = new URL(fragmentOf(card.design), location.href).href;
@@ -47,15 +57,15 @@ export const shareDesigns = () => {
     const fragment = location.hash,
       linked = designIn(fragment);
     if (!linked) return;
-    isOwn = false;
+    card.element.prepend(invitation);
     card.element.scrollIntoView({ behavior: "instant" });
     card.element.focus({ preventScroll: true });
     say("Running the design from your link…");
     try {
-      await card.choose(linked);
+      await card.choose({ ...laterChoices, ...linked }, true);
       if (location.hash !== fragment) return; // the reader has moved on
       const damage = damageOf(linked, card.design);
-      if (damage) await card.choose(initial);
+      if (damage) await card.choose(initial, true);
       if (damage) say(`This link is damaged: ${damage}. Ask for it again. The card shows the default design.`, true);
       else say("This is the design from your link.");
     } catch (error) {
@@ -68,18 +78,17 @@ export const shareDesigns = () => {
     if (!kept || fragmentOf(kept) === fragmentOf(initial)) return;
     say("Running the design that you chose last…");
     try {
-      await card.choose(kept);
+      await card.choose(kept, false);
       say("");
     } catch (error) {
       if (!isAborted(error)) say(`Your last design could not be run. ${messageOf(error)}`, true);
     }
   };
 
-  card.element.addEventListener("faultline-progress", () => isOwn && store(designKey, fragmentOf(card.design)));
   card.tools.append(html("div", { class: "fs-answers" }, button("Copy a link to this design", copy)), status, field);
   // After a change, neither the message nor the page's address describes the card.
   card.element.addEventListener("change", () => {
-    isOwn = true;
+    store(designKey, fragmentOf(card.wanted)); // a friend's design replaces the reader's only now
     say("");
     if (designIn(location.hash)) history.replaceState(null, "", location.pathname + location.search);
   });
