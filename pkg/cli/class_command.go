@@ -17,7 +17,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
-	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/pin"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
@@ -32,8 +32,12 @@ file and a sample class to try. After that, each run grades what the folder has:
   course.yaml   the exercises, dates, extensions and teams
   roster.csv    your class list
   in/           downloads, worksheets and single notebooks, under any names
+  lessons/      your own lessons, if any
+  exercises/    your own exercises, one notebook each
   by-hand.csv   points and comments that you give yourself
   times.csv     when each file was handed in
+  people.csv    who has joined, left or changed name
+  uploads.csv   which grades on your platform are Faultline's
   out/          the hand-out, quizzes, upload files and pages; start at class.html
 
 The exit code is 0 whatever the grades are. See docs/teach/teaching.md.`,
@@ -99,7 +103,10 @@ func createClass(out io.Writer, h jupyter.Home, dir folder.Folder, plan string) 
 	if err != nil {
 		return err
 	}
-	version := strings.TrimSuffix(bundle.Running(h.Root).Name, "+dirty")
+	version, err := pin.Running(h.Root).Line()
+	if err != nil {
+		return err
+	}
 	start := folder.Start{Plan: plan, Version: version, Now: time.Now(), Exercises: gradable}
 	if start.WarmUp, err = release.Original(h.Root, warmUp); err != nil {
 		return err

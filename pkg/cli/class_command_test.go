@@ -7,6 +7,7 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -16,13 +17,15 @@ import (
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
-// sampleClass returns a new folder's sample, without the one submission that needs the sandbox.
+// sampleClass returns a new folder's sample, without the submission and the exercise that need the sandbox.
 func sampleClass(t *testing.T) office {
 	sample.Slow(t)
 	o := office{t, t.TempDir()}
 	o.run(0, "class @")
 	o.dir = o.path(folder.Sample)
 	o.remove("in/Ben Sample")
+	o.remove("exercises")
+	o.write("course.yaml", regexp.MustCompile(`  07x:.*\n(    .*\n)*`).ReplaceAllString(o.read(o.path("course.yaml")), ""))
 	return o
 }
 
@@ -45,7 +48,7 @@ func TestClassFollowsTheGuide(t *testing.T) {
 	said, _ := o.run(0, "class @")
 	o.has(said, "Needs a decision:\n  - Dora Sample: 00a is unknown", "00a: 4 new grades", "00a: 4 of 5 graded, on average 65.0 of 100")
 	o.has(o.read(o.path("out/grades.csv")), "ann@example.org,100", "ben@example.org,80", "cem@example.org,80", "emil@example.org,0")
-	o.has(o.read(o.path("out/upload/moodle-00a.csv")), "cem@example.org,Submitted for grading,80,", "dora@example.org,Submitted for grading,,")
+	o.has(o.read(o.path("out/upload/moodle-00a.csv")), "cem@example.org,80,", "dora@example.org,,")
 
 	o.replace("by-hand.csv", "Dora Sample,00a-quiz,", "Dora Sample,00a-quiz,70")
 	o.replace("course.yaml", "# extensions:", "extensions: [{student: cem@example.org, days: 1}]")

@@ -20,8 +20,12 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/material"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/pin"
+	"github.com/faultline-go/faultline/pkg/internal/convert"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
@@ -43,11 +47,16 @@ func (f releaseFlags) handOut(cmd *cobra.Command, h jupyter.Home, here progress)
 			return err
 		}
 	}
-	result, err := classFolder{root: h.Root, plan: f.plan, only: f.only, points: here}.write(cmd.Context(), f.students)
+	own := prepareMaterial(cmd.Context(), h, f.plan, cmd.ErrOrStderr())
+	fmt.Fprint(cmd.ErrOrStderr(), own.Notices(nil))
+	result, err := classFolder{root: h.Root, course: h.Course(), own: own, plan: f.plan, only: f.only, points: here}.write(cmd.Context(), f.students)
 	if err != nil {
 		return err
 	}
 	fmt.Fprint(cmd.ErrOrStderr(), result.Notices)
+	if result.Updated && len(f.only) == 0 {
+		noteAddedInHandout(cmd.ErrOrStderr())
+	}
 	switch out := cmd.OutOrStdout(); {
 	case result.Created:
 		fmt.Fprintf(out, "%s is ready for a class: notebooks, exercises, packages and a README, without solutions or tests\n", f.students)
@@ -57,7 +66,11 @@ func (f releaseFlags) handOut(cmd *cobra.Command, h jupyter.Home, here progress)
 		fmt.Fprintf(out, "%s is up to date\n", f.students)
 	}
 	if f.plan.Path != "" && f.plan.Version.Text == "" {
-		fmt.Fprintf(cmd.OutOrStdout(), "To make sure that you grade with the same checks, add this line to %s: version: %s\n", f.plan.Path, bundle.Running(h.Root).Name)
+		line, err := pin.Running(h.Root).Line()
+		if err != nil {
+			return err
+		}
+		fmt.Fprintf(cmd.OutOrStdout(), "To make sure that you grade with the same checks, add this line to %s: version: %s\n", f.plan.Path, line)
 	}
 	return nil
 }
@@ -71,20 +84,22 @@ type handOutResult struct {
 	Withheld []string
 }
 
-// updateHandOut creates or updates the folder for the class of a course file, from the
-// sources at root. Only the course file decides the exercises and their points.
-func updateHandOut(ctx context.Context, root, dir string, plan coursefile.Course) (handOutResult, error) {
+// updateHandOut creates or updates the folder for the class of a course file.
+// Only the course file decides the exercises and their points.
+func updateHandOut(ctx context.Context, h jupyter.Home, dir string, plan coursefile.Course, own material.Material) (handOutResult, error) {
 	points, err := withCoursePoints(progress{}, plan)
 	if err != nil {
 		return handOutResult{}, err
 	}
-	return classFolder{root: root, plan: plan, only: chosenExercises(nil, plan), points: points}.write(ctx, dir)
+	return classFolder{root: h.Root, course: h.Course(), own: own, plan: plan, only: chosenExercises(nil, plan), points: points}.write(ctx, dir)
 }
 
 // classFolder describes what a class gets. The folder contains the packages, so that
 // students do not download Faultline's module, which has the solutions.
 type classFolder struct {
 	root   string
+	course string // has the lessons, to which own adds
+	own    material.Material
 	plan   coursefile.Course
 	only   []string // empty means all exercises
 	points progress
@@ -94,6 +109,11 @@ type classFolder struct {
 func (c classFolder) write(ctx context.Context, dir string) (result handOutResult, err error) {
 	if err := needCurrentProgram(c.root); err != nil {
 		return result, err
+	}
+	for _, e := range c.own.Own {
+		if _, err := os.Stat(filepath.Join(dir, release.ExerciseDir, e.Name+release.NotebookFile)); err == nil && e.Problem != nil {
+			return result, fmt.Errorf("students would lose %s: fix its notebook first", e.Name)
+		}
 	}
 	scratch, err := os.MkdirTemp("", "faultline-handout-*")
 	if err != nil {
@@ -124,13 +144,13 @@ func (c classFolder) write(ctx context.Context, dir string) (result handOutResul
 
 // build writes a complete hand-out into a new folder.
 func (c classFolder) build(ctx context.Context, dir string) (result handOutResult, err error) {
-	chosen, err := named(c.only, len(c.only) == 0)
+	chosen, err := exercisesFor(c.own, c.only)
 	if err != nil {
 		return result, err
 	}
 	var files []release.File
 	var unfinished []*exercise.Exercise
-	for _, e := range course.Exercises {
+	for _, e := range c.own.With(course.Exercises) {
 		data, reason, err := c.blank(e)
 		switch isChosen := slices.Contains(chosen, e); {
 		case err != nil && isChosen:
@@ -146,14 +166,11 @@ func (c classFolder) build(ctx context.Context, dir string) (result handOutResul
 	if len(files) == 0 {
 		return result, fmt.Errorf("there is no finished exercise to hand out. %s", strings.TrimSpace(result.Notices.String()))
 	}
-	if result.Withheld, err = c.withheld(files); err != nil {
+	if result.Withheld, err = c.writeCourse(ctx, dir, files); err != nil {
 		return result, err
 	}
 	for _, line := range result.Withheld {
 		result.Notices.Note("%s", line)
-	}
-	if err := release.Students(ctx, c.root, dir, files); err != nil {
-		return result, err
 	}
 	for _, e := range unfinished {
 		if err := handout.Withdraw(dir, jupyter.Module, packageDir(e)); err != nil {
@@ -161,30 +178,29 @@ func (c classFolder) build(ctx context.Context, dir string) (result handOutResul
 		}
 	}
 	chosen = slices.DeleteFunc(slices.Clone(chosen), func(e *exercise.Exercise) bool { return slices.Contains(unfinished, e) })
-	if err := c.addClassFiles(dir, chosen); err != nil {
+	if err := errors.Join(material.AddSources(dir, chosen), c.addClassFiles(dir, chosen)); err != nil {
 		return result, err
 	}
 	return result, handout.Seal(dir)
 }
 
-// withheld returns a sentence for each file that is left out of a hand-out with these exercises.
-func (c classFolder) withheld(exercises []release.File) (notes []string, err error) {
-	list, err := handout.ForFolder(c.root)
+// writeCourse writes the sources, the lessons and these exercises, and returns a sentence for each
+// file that is left out. It uses the folder around dir for scratch files.
+func (c classFolder) writeCourse(ctx context.Context, dir string, exercises []release.File) ([]string, error) {
+	lessons, notes, err := c.own.Stage(c.course, filepath.Dir(dir))
 	if err != nil {
 		return nil, err
 	}
-	for _, f := range exercises {
-		list.AddExercise(f.Path, f.Data)
-	}
-	for _, note := range list.Notes("the hand-out") {
-		notes = append(notes, sandbox.Shown(note))
-	}
-	return notes, nil
+	leftOut, err := release.StudentsFrom(ctx, c.root, lessons, dir, exercises)
+	return convert.All(append(notes, leftOut...), sandbox.Shown), err
 }
 
 // blank returns the notebook that students get, with the class's points, or the reason why
 // the exercise is unfinished.
 func (c classFolder) blank(e *exercise.Exercise) (data []byte, unfinished string, err error) {
+	if own, _ := added.Lookup(e.Package); own.Problem != nil {
+		return nil, "its notebook has an error", nil
+	}
 	if data, err = release.Original(c.root, e); err != nil {
 		return nil, "", err
 	}

@@ -19,7 +19,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/pipeline"
-	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -74,15 +73,6 @@ func TestCourseFileInTheClone(t *testing.T) {
 	o.run(0, "release --course none")
 	for _, ignore := range []string{".gitignore", ".dockerignore"} {
 		o.has(o.read(filepath.Join(clone, ignore)), coursefile.Names...)
-	}
-}
-
-func TestVersionOfTheCourse(t *testing.T) {
-	running := bundle.Version{Name: "v1.2.0", Commit: "0123456789abcdef"}
-	for text, ok := range map[string]bool{"v1.2.0": true, "1.2.0": true, "0123456": true, "faultline " + running.String(): true, "v1.2": false, "012": false, "v1.2.0+dirty": false} {
-		if err := checkVersion(running, coursefile.Course{Version: coursefile.Value{Text: text}}, io.Discard); (err == nil) != ok {
-			t.Errorf("%s: %v", text, err)
-		}
 	}
 }
 

@@ -9,15 +9,14 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/pin"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
-	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
@@ -57,9 +56,11 @@ func findCourse(h jupyter.Home, path string) (coursefile.Course, error) {
 	if path == "" || path == none {
 		return coursefile.Course{}, nil
 	}
-	c, err := coursefile.Read(path, gradable)
+	own := readMaterial(h, path)
+	c, err := coursefile.Read(path, own.With(gradable))
+	c.Added = own.With(nil)
 	if err != nil { // the file may list an exercise that is newer than this program
-		err = errors.Join(err, needCurrentProgram(h.Root))
+		err = errors.Join(err, errors.Join(own.Ignored...), needCurrentProgram(h.Root))
 	}
 	return c, err
 }
@@ -68,10 +69,13 @@ func findCourse(h jupyter.Home, path string) (coursefile.Course, error) {
 // version. Until done is called, the process runs in the course's time zone, because
 // flags, worksheets and Blackboard's file names all have times without a zone.
 func openCourse(h jupyter.Home, path string, stderr io.Writer) (c coursefile.Course, done func(), err error) {
-	if c, done, err = openCourseOfAnyVersion(h, path, stderr); err != nil || c.Path == "" {
+	if c, done, err = openCourseOfAnyVersion(h, path, stderr); err != nil || c.Version.Text == "" {
 		return c, done, err
 	}
-	return c, done, checkVersionAt(h.Root, c, stderr)
+	if err := pin.Running(h.Root).Check(c.Version.Text); err != nil {
+		return c, done, c.Errorf(c.Version.Line, "%w", err)
+	}
+	return c, done, nil
 }
 
 func openCourseOfAnyVersion(h jupyter.Home, path string, stderr io.Writer) (c coursefile.Course, done func(), err error) {
@@ -88,53 +92,10 @@ func openCourseOfAnyVersion(h jupyter.Home, path string, stderr io.Writer) (c co
 	return c, done, nil
 }
 
-// checkVersionAt is checkVersion for the clone at root. It also accepts a later commit that
-// only adds exercises.
-func checkVersionAt(root string, c coursefile.Course, stderr io.Writer) error {
-	running := bundle.Running(root)
-	err := checkVersion(running, c, stderr)
-	if err == nil {
-		return nil
-	}
-	added := addedSince(root, c.Version.Text, running)
-	if added == nil {
-		return err
-	}
-	fmt.Fprintf(stderr, "this is the course's version of Faultline with further exercises: %s. To fix their checks too, change line %d of %s to \"version: %s\"\n",
-		strings.Join(added, ", "), c.Version.Line, c.Path, strings.TrimSuffix(running.Name, "+dirty"))
-	if strings.HasSuffix(running.Name, "+dirty") {
-		fmt.Fprintln(stderr, "it also has changes that are not committed")
-	}
-	return nil
-}
-
-// checkVersion refuses to go on with another version than the course's, because its
-// checks may give other grades. The file may name a version, a commit or both.
-func checkVersion(running bundle.Version, c coursefile.Course, stderr io.Writer) error {
-	if c.Version.Text == "" {
-		return nil
-	}
-	clean, dirty := strings.CutSuffix(running.Name, "+dirty")
-	const shortestCommit = 7
-	for _, word := range strings.Fields(strings.NewReplacer("(", " ", ")", " ").Replace(c.Version.Text)) {
-		switch {
-		case word == running.Name:
-			return nil
-		case strings.TrimPrefix(word, "v") == strings.TrimPrefix(clean, "v"), len(word) >= shortestCommit && strings.HasPrefix(running.Commit, word):
-			if dirty {
-				fmt.Fprintf(stderr, "this is the course's version of Faultline, but with changes that are not committed\n")
-			}
-			return nil
-		}
-	}
-	return c.Errorf(c.Version.Line, "the course uses Faultline %s, but this is %s, whose checks may give other grades: check out the course's version, or change this line to \"version: %s\"",
-		c.Version.Text, running, running.Name)
-}
-
 // withCoursePoints returns the progress as it is with the course file's points. The result
 // is not meant to be saved, since the file remains the place where these points are kept.
 func withCoursePoints(p progress, c coursefile.Course) (progress, error) {
-	return p.withPoints(c.Points())
+	return p.withPoints(c.Points(), c.Added...)
 }
 
 // chosenExercises returns the names that --only gives, or else those of the course file.
@@ -156,5 +117,5 @@ var errEmptySecret = errors.New("--secret is empty: give a word that students ca
 // gradableIn returns the exercises with the course file's points, or else with this folder's.
 func gradableIn(h jupyter.Home, c coursefile.Course) ([]*exercise.Exercise, error) {
 	here, err := withOtherPoints(h, c.Points())
-	return convert.All(gradable, here.worth), err
+	return convert.All(slices.Concat(gradable, c.Added), here.worth), err
 }

@@ -5,11 +5,9 @@ package cli
 import (
 	"os"
 	"os/exec"
-	"slices"
 	"strings"
 	"testing"
 
-	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
@@ -24,44 +22,6 @@ func TestABuiltProgramSaysHowToGetANewExercise(t *testing.T) {
 	o.write(exerciseList, `import "`+jupyter.Module+`/pkg/exercise/dedup"`)
 	if err := needCurrentProgram(o.dir); err == nil || !strings.Contains(err.Error(), " build -o ") {
 		t.Errorf("got %v", err)
-	}
-}
-
-func TestAPinnedVersionAcceptsOnlyAddedExercises(t *testing.T) {
-	o := office{t, t.TempDir()}
-	git := func(args ...string) string {
-		out, err := exec.Command("git", append([]string{"-C", o.dir, "-c", "user.name=A", "-c", "user.email=a@example.org", "-c", "commit.gpgsign=false"}, args...)...).Output()
-		if err != nil {
-			t.Fatal(args, err)
-		}
-		return strings.TrimSpace(string(out))
-	}
-	commit := func() bundle.Version {
-		git("add", ".")
-		git("commit", "-qm", "change")
-		return bundle.Version{Commit: git("rev-parse", "HEAD")}
-	}
-	git("init", "-q")
-	list := o.read(clone + "/" + exerciseList)
-	o.write(exerciseList, strings.NewReplacer("\t\""+jupyter.Module+"/pkg/exercise/crdt\"\n", "", "\tcrdt.Exercise,\n", "").Replace(list))
-	pinned := commit().Commit
-	git("tag", "v1.0.0")
-	o.write(exerciseList, list)
-	o.write("pkg/exercise/crdt/crdt.go", "package crdt")
-	o.write("pkg/course/blank/17b-crdt.ipynb", "{}")
-	withExercise := commit()
-	o.write("pkg/sim/sim.go", "package sim")
-	withMore := commit()
-	for _, version := range []string{"1.0.0", pinned[:7], "v0.0.0-20260101000000-" + pinned[:12] + "+dirty"} {
-		if got := addedSince(o.dir, version, withExercise); !slices.Equal(got, []string{"17b-crdt"}) {
-			t.Errorf("%s: got %v", version, got)
-		}
-		if got := addedSince(o.dir, version, withMore); got != nil {
-			t.Errorf("%s: a changed simulator is accepted, with %v", version, got)
-		}
-	}
-	if got := addedSince(o.dir, "v9.9.9", withExercise); got != nil {
-		t.Errorf("an unknown version is accepted, with %v", got)
 	}
 }
 

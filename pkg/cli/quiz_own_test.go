@@ -100,7 +100,7 @@ Participant 202,Ben Cole,ben@example.org,Submitted for grading,Group A,,100.00,Y
 				o.run(0, "class @")
 				o.has(o.read(o.path("out/grades.csv")), "own04b", "anna@example.org,100,,100\n", "ben@example.org,100,7,107\n")
 				o.has(o.read(o.path("out/students/Ben-Cole.html")), "7 of 10 points")
-				o.has(o.read(o.path("out/upload/moodle-04b.csv")), "ben@example.org,Submitted for grading,Group A,100,")
+				o.has(o.read(o.path("out/upload/moodle-04b.csv")), "ben@example.org,100")
 			}
 		})
 	}

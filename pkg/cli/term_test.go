@@ -14,6 +14,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/classroom/pin"
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
@@ -97,7 +98,11 @@ teams:
 func TestTerm(t *testing.T) {
 	sample.Slow(t)
 	o := office{t, t.TempDir()}
-	o.write("course.yaml", fmt.Sprintf(termCourse, bundle.Running(clone).Name))
+	pinned, err := pin.Running(clone).Line()
+	if err != nil {
+		t.Fatal(err)
+	}
+	o.write("course.yaml", fmt.Sprintf(termCourse, pinned))
 	o.write("class.csv", "ID;Name;E-Mail\ns1;Ann Ax;ann@example.org\ns2;Ben Bo;ben@example.org\ns3;Cem Cu;cem@example.org\ns4;Di Du;di@example.org\ns5;=Eve Ek;eve@example.org\n")
 	const course = " --course @/course.yaml"
 

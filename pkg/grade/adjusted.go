@@ -30,6 +30,9 @@ func (r Report) adjustment() string {
 	if r.Unknown != "" {
 		return fmt.Sprintf("The points that count are unknown: %s.", r.Unknown)
 	}
+	if r.Excused {
+		return r.Note
+	}
 	text := fmt.Sprintf("%s of %d points count.", class.Number(r.Points()), r.MaxScore)
 	if r.ByHand {
 		text += " " + r.Note

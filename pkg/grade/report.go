@@ -35,6 +35,8 @@ type Report struct {
 	Note string `json:"note,omitempty"`
 	// ByHand says that an instructor gave the score, whatever the checks say.
 	ByHand bool `json:"by_hand,omitempty"`
+	// Excused reports that the exercise does not count for the student, who then has no points in it.
+	Excused bool `json:"excused,omitempty"`
 	// Fraction is what points given by hand have beyond the whole points in Score.
 	Fraction float64 `json:"score_fraction,omitempty"`
 	// Lateness explains the penalty to the student.
@@ -110,7 +112,7 @@ func reportOf(e *exercise.Exercise, verdicts []sandbox.Verdict) Report {
 // Judged says whether the score counts, if only as zero: code that does not
 // compile has earned nothing, and of a file that cannot be read nobody knows.
 func (r Report) Judged() bool {
-	return r.Unknown == "" && (r.ByHand || r.Error == "" || len(r.Checks) > 0 && !r.Broken)
+	return r.Unknown == "" && !r.Excused && (r.ByHand || r.Error == "" || len(r.Checks) > 0 && !r.Broken)
 }
 
 // Points are the score without the penalty.

@@ -140,7 +140,7 @@ func (c Class) WriteTable(w io.Writer, reports []Report) error {
 	}
 	entries := map[[2]string]grading.Entry{}
 	for _, r := range reports {
-		entries[[2]string{r.Student, r.Exercise}] = r.entry()
+		entries[[2]string{r.Student, r.Exercise}] = r.Entry()
 	}
 	var columns []class.Column
 	for _, e := range c.exercises(reports) {
@@ -151,11 +151,13 @@ func (c Class) WriteTable(w io.Writer, reports []Report) error {
 	})
 }
 
-// entry returns the report as a table shows it.
-func (r Report) entry() grading.Entry {
+// Entry returns the report as a table shows it.
+func (r Report) Entry() grading.Entry {
 	switch {
 	case r.Unknown != "":
 		return grading.Entry{State: grading.Unknown}
+	case r.Excused:
+		return grading.Entry{State: grading.Excused}
 	case !r.Judged():
 		return grading.Entry{State: grading.Pending}
 	case r.Submission == "" && !r.ByHand:

@@ -18,7 +18,7 @@ func WriteSummary(w io.Writer, reports []Report) error {
 	var notes, absent strings.Builder
 	for _, r := range reports {
 		if r.Submission == "" {
-			if missing++; r.Unknown != "" || grading.IsOwnCode(r.Exercise) {
+			if missing++; r.Unknown != "" || r.Excused || grading.IsOwnCode(r.Exercise) {
 				continue
 			}
 			if absent.Len() == 0 {

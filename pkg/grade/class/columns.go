@@ -36,7 +36,7 @@ func (f *filling) columnOf(c int) (at int, summed []int, err error) {
 		case f.canvas && !canvasAssignment.MatchString(strings.TrimSpace(title)) && f.possibleIn(i) == "":
 		case f.canvas && fold(f.possibleIn(i)) == "readonly":
 		case slices.Contains(named, -1):
-			f.warn("the column %q is left as it is, because it also names an exercise that was not graded", title)
+			f.notices.Note("the column %q is left as it is, because it also names an exercise that was not graded", title)
 		case at < 0 || len(named) < len(summed):
 			at, summed, err = i, named, nil
 		case len(named) == len(summed):

@@ -1,6 +1,7 @@
 package class
 
 import (
+	"cmp"
 	"encoding/csv"
 	"errors"
 	"fmt"
@@ -8,6 +9,7 @@ import (
 	"regexp"
 	"slices"
 	"strconv"
+	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
@@ -46,7 +48,20 @@ func (l *List) Fill(w io.Writer, columns []Column, points func(student, column i
 // the table states. Missing work never replaces what a cell contains. If it is unclear
 // where the points belong, FillGrades writes nothing and returns an error.
 func (l *List) FillGrades(w io.Writer, columns []Column, grades func(student, column int) grading.Entry) error {
-	f := filling{List: l, columns: columns, grades: grades, width: l.table.Width(), possible: l.table.pointsPossible(), filled: map[int][]int{}}
+	f := l.filling(columns, grades)
+	err := f.fill()
+	if err == nil {
+		f.fillTotal()
+		err = f.write(w)
+	}
+	for _, notice := range f.notices {
+		l.warn("%s", notice.Text)
+	}
+	return err
+}
+
+func (l *List) filling(columns []Column, grades func(student, column int) grading.Entry) *filling {
+	f := &filling{List: l, columns: columns, grades: grades, width: l.table.Width(), possible: l.table.pointsPossible(), filled: map[int][]int{}}
 	for i, row := range l.table.Rows {
 		f.out = append(f.out, slices.Clone(row))
 		for j, cell := range row {
@@ -56,23 +71,24 @@ func (l *List) FillGrades(w io.Writer, columns []Column, grades func(student, co
 			}
 		}
 	}
-	if err := f.fill(); err != nil {
-		return err
-	}
-	if l.table.Marked {
+	return f
+}
+
+func (f *filling) write(w io.Writer) error {
+	if f.table.Marked {
 		if _, err := io.WriteString(w, "\ufeff"); err != nil {
 			return err
 		}
 	}
 	out := csv.NewWriter(w)
-	out.Comma = l.table.Separator
+	out.Comma = f.table.Separator
 	return out.WriteAll(f.out)
 }
 
 // harmless matches the cells that start like a formula but are a number or a placeholder.
 var harmless = regexp.MustCompile(`^(-+|-\d[\d.,]*%?)$`)
 
-// filling is the state of one call of FillGrades.
+// filling is the state of one call of FillGrades or Upload.
 type filling struct {
 	*List
 	columns  []Column
@@ -81,6 +97,8 @@ type filling struct {
 	out      [][]string
 	width    int
 	possible int // Canvas's row of maximum points, or -1
+	notices  grading.Notices
+	choose   func(grading.Cell) string // nil unless this is an upload
 }
 
 func (f *filling) fill() error {
@@ -106,16 +124,15 @@ func (f *filling) fill() error {
 				return err
 			}
 			f.fillColumn(at, summed, limit)
-		case !worksheet || len(all) > 1:
+		case !worksheet || len(all) > 1 && f.choose == nil:
 			at = f.addColumn(column.Exercise)
 			if f.canvas {
 				f.set(f.possible, at, strconv.Itoa(column.Most))
-				f.warn("no assignment has %s in its name, so Canvas will offer to create one from the new column", numberOf(column))
+				f.notices.Note("no assignment has %s in its name, so Canvas will offer to create one from the new column", numberOf(column))
 			}
 			f.fillColumn(at, []int{c}, 0)
 		}
 	}
-	f.fillTotal()
 	return nil
 }
 
@@ -137,10 +154,14 @@ func (f *filling) addColumn(title string) int {
 	return f.width - 1
 }
 
-// sum returns a student's grade in some exercises together, and their maximum.
+// sum returns a student's grade in some exercises together, and their maximum. Both leave out
+// the exercises from which the student is excused.
 func (f *filling) sum(student int, exercises []int) (sum grading.Entry, most float64) {
+	sum.State = grading.Excused
 	for _, c := range exercises {
-		sum, most = sum.Plus(f.grades(student, c)), most+float64(f.columns[c].Most)
+		if entry := f.grades(student, c); entry.State != grading.Excused {
+			sum, most = sum.Plus(entry), most+float64(f.columns[c].Most)
+		}
 	}
 	return sum, most
 }
@@ -149,16 +170,18 @@ func (f *filling) sum(student int, exercises []int) (sum grading.Entry, most flo
 func (f *filling) keeps(student, at int, sum grading.Entry) bool {
 	old, title := f.table.Cell(f.rows[student], at), f.out[f.table.Header][at]
 	switch {
-	case sum.State == grading.Pending:
+	case f.choose != nil:
+		return false
+	case sum.State == grading.Pending, sum.State == grading.Excused && excused.MatchString(old):
 	case sum.State == grading.Unknown:
 		if isNumber(old) {
-			f.warn("%q keeps the earlier %s of %s, although the points are now unknown", title, old, f.Students[student])
+			f.notices.Note("%q keeps the earlier %s of %s, although the points are now unknown", title, old, f.Students[student])
 		}
 	case excused.MatchString(old):
-		f.warn("%s is excused from %q or is not assigned to it, so %s stays in place of %s points", f.Students[student], title, old, Number(sum.Points))
+		f.notices.Note("%s is excused from %q or is not assigned to it, so %s stays in place of %s points", f.Students[student], title, old, Number(sum.Points))
 	case sum.State == grading.Missing && isNumber(old):
 		if n, _ := table.Number(old); n > 0 {
-			f.warn("%q keeps the earlier %s of %s, of whom this run has no work", title, old, f.Students[student])
+			f.notices.Note("%q keeps the earlier %s of %s, of whom this run has no work", title, old, f.Students[student])
 		}
 	default:
 		return false
@@ -173,18 +196,43 @@ var excused = regexp.MustCompile(`^((?i:EX|Exempt)|N/A)$`)
 func (f *filling) fillColumn(at int, exercises []int, limit float64) {
 	f.filled[at] = exercises
 	title := f.out[f.table.Header][at]
-	for i, row := range f.rows {
+	for i := range f.rows {
 		sum, most := f.sum(i, exercises)
 		if f.keeps(i, at, sum) {
 			continue
 		}
+		scale := 1.0
 		if limit > 0 && most > 0 {
-			sum.Points *= limit / most
-		} else if at < f.table.Width() && (f.canvas || canvasAssignment.MatchString(title)) {
-			f.warn("%q has no Points Possible, so the points in it are out of %s", title, Number(most))
+			scale = limit / most
+		} else if limit == 0 && at < f.table.Width() && (f.canvas || canvasAssignment.MatchString(title)) {
+			f.notices.Note("%q has no Points Possible, so the points in it are out of %s", title, Number(most))
 		}
-		f.set(row, at, Number(sum.Points))
+		sum.Points *= scale
+		f.put(i, at, exercises, sum, scale)
 	}
+}
+
+// put writes a grade that has been scaled, and reports whether that changes the cell.
+func (f *filling) put(student, at int, exercises []int, sum grading.Entry, scale float64) bool {
+	cell := grading.Cell{Student: student, State: sum.State, Old: f.table.Cell(f.rows[student], at), Scale: scale}
+	for _, c := range exercises {
+		cell.Exercises = append(cell.Exercises, f.columns[c].Exercise)
+	}
+	switch title := f.out[f.table.Header][at]; {
+	case sum.State == grading.Earned, sum.State == grading.Missing:
+		cell.New = Number(sum.Points)
+	case sum.State == grading.Excused && !f.moodle && !strings.Contains(title, "[Total Pts"): // Moodle and Blackboard import only numbers
+		cell.New = grading.ExcusedText
+	}
+	text := cell.New
+	if f.choose != nil {
+		text = f.choose(cell)
+	}
+	if !harmless.MatchString(text) {
+		text = Plain(text)
+	}
+	f.set(f.rows[student], at, text)
+	return text != cell.Old
 }
 
 func isNumber(text string) bool {
@@ -204,26 +252,24 @@ func (f *filling) fillGrade(exercises []int) error {
 	for i, row := range f.rows {
 		sum, ours := f.sum(i, exercises)
 		if sum.State == grading.Pending && t.cell(row, grade) == "" {
-			f.warn("Grade stays empty for missing work until its exercises have closed, and Moodle leaves empty grades out of totals by default: it becomes 0 after closes in the course file, and after any extension or resit of the student")
+			f.notices.Note("Grade stays empty for missing work until its exercises have closed, and Moodle leaves empty grades out of totals by default: it becomes 0 after closes in the course file, and after any extension or resit of the student")
 		}
 		if f.keeps(i, t.columns[grade][0], sum) {
 			continue
 		}
-		got := sum.Points
 		limit, ok := table.Number(t.cell(row, most))
 		if !ok || limit == 0 {
 			return fmt.Errorf("line %d of the worksheet: the maximum grade is %q, so the points cannot be scaled to it: write a number such as 100", t.Lines[row], t.cell(row, most))
 		}
-		if ours > 0 {
-			got *= limit / ours
-		}
+		scale := limit / cmp.Or(ours, limit)
+		got := sum.Points * scale
 		if got > limit+0.005 {
-			f.warn("%s gets %s instead of %s, because Moodle ignores a grade above the maximum", f.Students[i], Number(limit), Number(got))
+			f.notices.Note("%s gets %s instead of %s, because Moodle ignores a grade above the maximum", f.Students[i], Number(limit), Number(got))
 		}
-		if slices.Contains([]string{"no", "nein"}, fold(t.cell(row, changeable))) {
-			f.warn("Moodle will not import the grade of %s, because it is locked or overridden in the gradebook", f.Students[i])
+		sum.Points = min(got, limit)
+		if f.put(i, t.columns[grade][0], exercises, sum, scale) && slices.Contains([]string{"no", "nein"}, fold(t.cell(row, changeable))) {
+			f.notices.Decide("Moodle will not import the grade of %s, because it is locked or overridden in the gradebook", f.Students[i])
 		}
-		f.set(row, t.columns[grade][0], Number(min(got, limit)))
 	}
 	return nil
 }

@@ -8,6 +8,8 @@ import (
 	"strings"
 
 	"golang.org/x/text/unicode/norm"
+
+	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
 )
 
 // List is a class's list: who is in it, and the table that it was read from,
@@ -100,6 +102,7 @@ func (l *List) add(row int, byID map[string]int) {
 	login, _, _ := strings.Cut(s.Email, "@")
 	keys := append([]string{s.ID, s.Email, login, s.First + s.Last, s.Last + s.First}, ids...)
 	for i, id := range ids {
+		keys = append(keys, numericKey(id))
 		// A platform names files after its own number, which is the first ID.
 		number, platform := digits.FindString(id), l.moodle || l.canvas
 		if platform && i == 0 || !platform && number == id {
@@ -135,6 +138,14 @@ func firstOf(texts []string) string {
 		if text != "" {
 			return text
 		}
+	}
+	return ""
+}
+
+// numericKey returns the key of an ID whose leading zeros a spreadsheet may have dropped, or "".
+func numericKey(id string) string {
+	if digits := table.Digits(id); digits != "" {
+		return "##" + digits
 	}
 	return ""
 }

@@ -22,7 +22,11 @@ func (l *List) Find(called string) (Student, bool) {
 // Named returns the one student who has exactly that name, e-mail address, login or
 // number. Unlike Find, it does not look for a name inside a longer text.
 func (l *List) Named(name string) (Student, bool) {
-	if i := l.lookUp(name); i != nobody {
+	i := l.lookUp(strings.TrimSuffix(name, ".0"))
+	if i == nobody {
+		i = l.lookUp(numericKey(name))
+	}
+	if i != nobody {
 		return l.Students[i], true
 	}
 	return Student{}, false
@@ -171,7 +175,7 @@ func (l *List) identify(origins []Origin, files []File) {
 			continue
 		}
 		origins[i].Who = l.Students[student]
-		if m := numberedName.FindStringSubmatch(o.Student); m != nil && l.canvas && !mayBeCalled(l.Students[student], m[1]) {
+		if m := numberedName.FindStringSubmatch(o.Student); m != nil && l.canvas && l.lookUp(m[1]) != student && !mayBeCalled(l.Students[student], m[1]) {
 			l.warn("%q belongs to %s by its number, but has another name: if that is a group, list its members under teams in the course file", o.Student, l.Students[student])
 		}
 	}

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
 )
 
 // Entry is a student's row in Moodle's grading worksheet, which describes one assignment.
@@ -18,6 +20,8 @@ type Entry struct {
 	Draft bool
 	// Unreadable is the text of a submission time, extension or due date that could not be parsed.
 	Unreadable string
+	// Graded is when the grade was last changed in Moodle, or zero.
+	Graded time.Time
 }
 
 // Worksheet returns the rows of a grading worksheet in the order of Students. It
@@ -85,7 +89,7 @@ func (l *List) readWorksheet() {
 	l.groups = map[string][]int{}
 	for i, row := range l.rows {
 		s := &l.Students[i]
-		e := Entry{Group: t.cell(row, group), Draft: draft.MatchString(t.cell(row, status)),
+		e := Entry{Group: t.cell(row, group), Draft: draft.MatchString(t.cell(row, status)), Graded: moodleTime(t.cell(row, gradedAt)),
 			Folder: strings.ReplaceAll(s.String(), "_", " ") + "_" + digits.FindString(s.ID)}
 		read := func(text string) time.Time {
 			at := moodleTime(text)
@@ -127,8 +131,8 @@ func withClocks(days ...string) (layouts []string) {
 	return layouts
 }
 
-// moodleTime parses a time in British English, US English or German. It returns the
-// zero time for any other text.
+// moodleTime parses a time in British English, US English or German, or as a spreadsheet has
+// saved it. It returns the zero time for any other text, and for an ambiguous one.
 func moodleTime(text string) time.Time {
 	if text == "" {
 		return time.Time{}
@@ -139,6 +143,9 @@ func moodleTime(text string) time.Time {
 		if at, err := time.ParseInLocation(layout, text, time.Local); err == nil {
 			return at
 		}
+	}
+	if times := table.Times(text); len(times) == 1 {
+		return times[0]
 	}
 	return time.Time{}
 }

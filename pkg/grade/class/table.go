@@ -31,6 +31,7 @@ const (
 	dueDate
 	changeable
 	comments
+	gradedAt
 )
 
 // headers are the columns' names as platforms and people write them, folded.
@@ -51,6 +52,7 @@ func init() {
 		group:      "group gruppe groupe grupo",
 		dueDate:    "duedate falligkeitsdatum abgabetermin",
 		changeable: "gradecanbechanged bewertungkanngeandertwerden",
+		gradedAt:   "lastmodifiedgrade zuletztgeandertbewertung dernieremodificationnote ultimamodificacioncalificacion",
 		comments:   "feedbackcomments feedbackalskommentar",
 	} {
 		for _, name := range strings.Fields(names) {

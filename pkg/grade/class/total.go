@@ -54,7 +54,7 @@ func (f *filling) entryIn(student, at int) grading.Entry {
 	case graded && cell == "":
 		return grading.Entry{}
 	}
-	f.warn("%s of %s is unknown, because %q has no number: write the points there, or 0 if nothing was handed in", total, f.Students[student], f.out[f.table.Header][at])
+	f.notices.Note("%s of %s is unknown, because %q has no number: write the points there, or 0 if nothing was handed in", total, f.Students[student], f.out[f.table.Header][at])
 	return grading.Entry{State: grading.Unknown}
 }
 
@@ -79,7 +79,7 @@ func (f *filling) partsOfTotal() (parts []int) {
 		numbers := numbersIn(titles[at])
 		if slices.ContainsFunc(numbers, func(n string) bool { return counted[n] }) {
 			if slices.ContainsFunc(numbers, func(n string) bool { return !counted[n] }) {
-				f.warn("%s leaves out %q, which shares an exercise with another column", total, titles[at])
+				f.notices.Note("%s leaves out %q, which shares an exercise with another column", total, titles[at])
 			}
 			continue
 		}

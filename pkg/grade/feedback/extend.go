@@ -3,6 +3,7 @@ package feedback
 import (
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
 )
 
 // Extend returns a table of marks with an empty line for each report that has none. The file's
@@ -15,12 +16,13 @@ func (c Class) Extend(file []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
+	marks := c.Marks.index()
 	var rows [][]string
 	for _, r := range grade.Best(c.Reports) {
-		if r.Exercise == "" || len(c.Marks.lines(r)) > 0 {
+		if r.Exercise == "" || len(marks.lines(r)) > 0 {
 			continue
 		}
-		cells := map[string]string{"student": r.Student, "name": r.From.Who.String(), "exercise": r.Exercise}
+		cells := map[string]string{"student": table.ProtectID(r.Student), "name": r.From.Who.String(), "exercise": r.Exercise}
 		if !t.has("student") { // a name may fit several students
 			cells["name"] = r.Student
 		}

@@ -62,7 +62,7 @@ type File struct {
 
 // Pages makes all pages.
 func (c Class) Pages() ([]File, error) {
-	students := c.students()
+	students := c.students(c.Marks.index())
 	data, err := c.page(students)
 	files := []File{{ClassPage, data}}
 	for _, s := range students {
@@ -122,7 +122,7 @@ func (s student) In(exercise string) *work {
 	return nil
 }
 
-func (c Class) students() []student {
+func (c Class) students(marks markIndex) []student {
 	var list []student
 	at, paths := map[string]int{}, map[string][]string{}
 	for _, r := range c.Reports {
@@ -139,7 +139,7 @@ func (c Class) students() []student {
 		short := withoutFolders(paths[r.Student])
 		r.Error, r.Note = short.Replace(strings.TrimLeft(strings.TrimPrefix(r.Error, r.Submission), ": ")), short.Replace(r.Note)
 		r.Note = strings.Replace(r.Note, grading.ExactScore(float64(r.Score)+r.Fraction), "", 1) // a page shows the fraction
-		list[i].Works = append(list[i].Works, work{r, c.title(r), c.Marks.comment(r)})
+		list[i].Works = append(list[i].Works, work{r, c.title(r), marks.comment(r)})
 	}
 	for _, s := range list {
 		slices.SortStableFunc(s.Works, func(a, b work) int { return strings.Compare(a.place(), b.place()) })

@@ -25,6 +25,8 @@ type Mark struct {
 	// Relative reports that the points, which may be negative, are added to those that
 	// would count otherwise.
 	Relative bool
+	// Excused reports that the line has EX for its points, which are then 0.
+	Excused bool
 	// Name is the student's name, if the table has a column for it.
 	Name string
 
@@ -35,22 +37,29 @@ type bonus = grading.Bonus
 
 var columns = []string{"student", "exercise", "points", "comment"}
 
-// find returns the index of the line for a name, or -1. It prefers a line that gives something.
-func (m Marks) find(name, exercise string) int {
-	found := -1
+// markIndex finds the lines of a large table.
+type markIndex struct {
+	Marks
+	at map[[2]string]int // by student and exercise
+}
+
+// index prefers the first line that gives something.
+func (m Marks) index() markIndex {
+	x := markIndex{m, make(map[[2]string]int, len(m))}
 	for i, one := range m {
-		if name != "" && one.Exercise == exercise && (one.Student == name || one.Student == class.Plain(name)) && (found < 0 || m[found].isEmpty()) {
-			found = i
+		key := [2]string{class.Plain(one.Student), one.Exercise}
+		if first, seen := x.at[key]; one.Student != "" && (!seen || m[first].isEmpty()) {
+			x.at[key] = i
 		}
 	}
-	return found
+	return x
 }
 
 // lines returns the indexes of the lines for a report, the most specific first. A line
 // may name the student as the class list does or as the path does, or name the team.
-func (m Marks) lines(r grade.Report) (found []int) {
+func (m markIndex) lines(r grade.Report) (found []int) {
 	for _, name := range []string{r.Student, r.From.Origin.Student, r.Team} {
-		if i := m.find(name, r.Exercise); i >= 0 && !slices.Contains(found, i) {
+		if i, ok := m.at[[2]string{class.Plain(name), r.Exercise}]; ok && !slices.Contains(found, i) {
 			found = append(found, i)
 		}
 	}
@@ -58,18 +67,18 @@ func (m Marks) lines(r grade.Report) (found []int) {
 }
 
 // comment joins the comments for a report, beginning with the team's.
-func (m Marks) comment(r grade.Report) (text string) {
+func (m markIndex) comment(r grade.Report) (text string) {
 	for _, i := range m.lines(r) {
-		text = strings.TrimSpace(m[i].Comment + "\n" + text)
+		text = strings.TrimSpace(m.Marks[i].Comment + "\n" + text)
 	}
 	return text
 }
 
 // points returns the lines that give a report points, beginning with the team's.
-func (m Marks) points(r grade.Report) (marks []grading.Mark) {
+func (m markIndex) points(r grade.Report) (marks []grading.Mark) {
 	for _, i := range slices.Backward(m.lines(r)) {
-		if line := m[i]; line.Points != nil {
-			marks = append(marks, grading.Mark{Points: float64(*line.Points) + line.Fraction, Relative: line.Relative})
+		if line := m.Marks[i]; line.Points != nil {
+			marks = append(marks, grading.Mark{Points: float64(*line.Points) + line.Fraction, Relative: line.Relative, Excused: line.Excused})
 		}
 	}
 	return marks
@@ -80,7 +89,9 @@ func (m Mark) isEmpty() bool { return m.Points == nil && m.Comment == "" }
 // Apply puts points given by hand in place of those of the checks, and of what was taken
 // off for being late. Relative points are added to the result after the late penalty.
 // They leave an unknown result unknown.
-func (m Marks) Apply(reports []grade.Report) []grade.Report {
+func (m Marks) Apply(reports []grade.Report) []grade.Report { return m.index().apply(reports) }
+
+func (m markIndex) apply(reports []grade.Report) []grade.Report {
 	for i := range reports {
 		r := &reports[i]
 		points := grading.Range{Least: r.Points(), Most: r.Points()}
@@ -98,6 +109,7 @@ func (m Marks) Apply(reports []grade.Report) []grade.Report {
 		if r.Fraction != 0 {
 			note += grading.ExactScore(float64(r.Score) + r.Fraction)
 		}
+		r.Excused = result.Excused
 		r.ByHand, r.Unknown, r.Note = true, "", strings.TrimSpace(note+" "+r.Note)
 	}
 	return reports
@@ -117,9 +129,9 @@ func (c Class) Table() []byte {
 // missing are the lines that the table lacks.
 func (c Class) missing(named bool) string {
 	var out strings.Builder
-	w := csv.NewWriter(&out)
+	w, marks := csv.NewWriter(&out), c.Marks.index()
 	for _, r := range grade.Best(c.Reports) {
-		if r.Exercise == "" || len(c.Marks.lines(r)) > 0 {
+		if r.Exercise == "" || len(marks.lines(r)) > 0 {
 			continue
 		}
 		row := []string{class.Plain(r.Student), r.Exercise, "", ""}
@@ -137,9 +149,9 @@ func (c Class) Unused() (unused Marks) {
 	if !slices.ContainsFunc(c.Marks, func(m Mark) bool { return !m.isEmpty() }) {
 		return nil
 	}
-	used := map[int]bool{}
+	used, marks := map[int]bool{}, c.Marks.index()
 	for _, r := range c.Reports {
-		for _, i := range c.Marks.lines(r) {
+		for _, i := range marks.lines(r) {
 			used[i] = true
 		}
 	}

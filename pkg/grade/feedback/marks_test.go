@@ -40,7 +40,7 @@ func TestPointsByHandAsPeopleSaveThem(t *testing.T) {
 		"student,exercise,points,bonus,comment\nJörg,04b,85,2.5,\"good, but slow\"\n",
 	} {
 		r := marksOf(t, text).Apply([]grade.Report{judged("Jörg", "", "")})[0]
-		if comment := marksOf(t, text).comment(r); r.Points() != 87.5 || r.Score != 87 || comment != "good, but slow" {
+		if comment := marksOf(t, text).index().comment(r); r.Points() != 87.5 || r.Score != 87 || comment != "good, but slow" {
 			t.Errorf("%q: %v points, %q", text, r.Points(), comment)
 		}
 	}

@@ -54,7 +54,7 @@ func MoodleArchives(exercises []*exercise.Exercise, reports []grade.Report, mark
 	}
 	var files []File
 	for _, name := range slices.Sorted(maps.Keys(archives)) {
-		data, err := moodleArchive(exercises, archives[name], marks)
+		data, err := moodleArchive(exercises, archives[name], marks.index())
 		if err != nil {
 			return nil, err
 		}
@@ -90,13 +90,13 @@ func exerciseSuffix(exercises []*exercise.Exercise, folders map[string][]grade.R
 	return suffix
 }
 
-func moodleArchive(exercises []*exercise.Exercise, folders map[string][]grade.Report, marks Marks) ([]byte, error) {
+func moodleArchive(exercises []*exercise.Exercise, folders map[string][]grade.Report, marks markIndex) ([]byte, error) {
 	var data bytes.Buffer
 	archive := zip.NewWriter(&data)
 	for _, folder := range slices.Sorted(maps.Keys(folders)) {
 		parts := moodleFolder.FindStringSubmatch(folder)
 		reports := asOneRecipient(folders[folder], parts[1])
-		recipient := Class{Exercises: exercises, Reports: marks.Apply(reports), Marks: marks}.students()[0]
+		recipient := Class{Exercises: exercises, Reports: marks.apply(reports)}.students(marks)[0]
 		page, err := written(studentPage, recipient.Name, recipient)
 		if err != nil {
 			return nil, err

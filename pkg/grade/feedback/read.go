@@ -167,7 +167,7 @@ func (t markTable) mark(row int, exercises []*exercise.Exercise) (Mark, error) {
 		return Mark{}, err
 	}
 	m := Mark{Student: t.cell(row, "student"), Name: t.cell(row, "name"), Comment: t.cell(row, "comment"), Line: t.Lines[row]}
-	if m.Student == "" {
+	if m.Student = table.ID(m.Student); m.Student == "" || table.IsRounded(m.Student) && m.Name != "" {
 		m.Student = m.Name
 	}
 	name, points, bonus := t.cell(row, "exercise"), t.cell(row, "points"), t.cell(row, "bonus")
@@ -182,6 +182,10 @@ func (t markTable) mark(row int, exercises []*exercise.Exercise) (Mark, error) {
 	column, err := columnNamed(strings.ToLower(name), exercises)
 	if m.Exercise = column; err != nil || points+bonus == "" {
 		return m, err
+	}
+	if m.Excused = strings.EqualFold(points, grading.ExcusedText) || strings.EqualFold(points, "excused"); m.Excused {
+		m.Points = new(int)
+		return m, nil
 	}
 	base, signed, err := parsePoints(points)
 	if err != nil {
@@ -224,7 +228,7 @@ func parsePoints(text string) (points float64, signed bool, err error) {
 	}
 	points, ok := table.Number(digits)
 	if !ok {
-		return 0, false, fmt.Errorf("points are %q: write a number such as 87.5 to replace the checks' points, +5 or -5 to adjust them, or nothing to keep them", text)
+		return 0, false, fmt.Errorf("points are %q: write a number such as 87.5 to replace the checks' points, +5 or -5 to adjust them, EX to excuse the student, or nothing to keep them", text)
 	}
 	return sign * points, signed, nil
 }

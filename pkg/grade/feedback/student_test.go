@@ -36,7 +36,7 @@ func TestCopiesAreNotOtherAttempts(t *testing.T) {
 		return r
 	}
 	reports := []grade.Report{attempt("late.ipynb", "f()", 10), attempt("a.ipynb", "f()", 0), attempt("b.ipynb", "g()", 0), attempt("c.ipynb", "f()", 0), attempt("d.ipynb", "g()", 0)}
-	if w := (Class{Reports: reports}).students()[0].Works[0]; w.Submission != "a.ipynb" || w.Note != "Also handed in: b.ipynb." {
+	if w := (Class{Reports: reports}).students(markIndex{})[0].Works[0]; w.Submission != "a.ipynb" || w.Note != "Also handed in: b.ipynb." {
 		t.Errorf("%s counts, with the note %q", w.Submission, w.Note)
 	}
 }
@@ -47,7 +47,7 @@ func TestAPageIsInTheOrderOfTheExercises(t *testing.T) {
 		reports = append(reports, grade.Report{Student: "anna", Exercise: name})
 	}
 	var got []string
-	for _, w := range (Class{Reports: reports}).students()[0].Works {
+	for _, w := range (Class{Reports: reports}).students(markIndex{})[0].Works {
 		got = append(got, w.Exercise)
 	}
 	if strings.Join(got, ",") != "00b-quiz,03a-once,own03a,04b-clock," {

@@ -13,6 +13,8 @@ type Attempt struct {
 	// Stranger reports that the student is not on the class list, so the attempt may be
 	// that of a listed student under another name.
 	Stranger bool
+	// Candidates, if there are any, are the only students who may be that stranger.
+	Candidates []string
 
 	// Exercise is empty if it is unknown.
 	Exercise string

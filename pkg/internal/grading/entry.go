@@ -12,7 +12,13 @@ const (
 	Earned
 	// Unknown is a grade that the instructor has to settle. It is never written as a number.
 	Unknown
+
+	// Excused is an exercise that does not count for a student.
+	Excused State = -1
 )
+
+// ExcusedText stands for Excused in a table.
+const ExcusedText = "EX"
 
 // Entry is a grade, or a sum of grades, in a table.
 type Entry struct {
@@ -23,4 +29,16 @@ type Entry struct {
 // Plus returns the sum of two entries.
 func (e Entry) Plus(other Entry) Entry {
 	return Entry{max(e.State, other.State), e.Points + other.Points}
+}
+
+// Cell is the place of a grade in a platform's table.
+type Cell struct {
+	// Student is an index into the table's students.
+	Student   int
+	Exercises []string
+	State     State
+	// Old is what the table has. New is the grade as the platform takes it, or "" if there is none.
+	Old, New string
+	// Scale is what one of our points is worth on the platform.
+	Scale float64
 }

@@ -59,6 +59,8 @@ type Result struct {
 	Lateness string
 	// ByHand explains points by hand. It is empty if there are none.
 	ByHand string
+	// Excused reports that a line by hand has taken the exercise out of the student's total.
+	Excused bool
 	// Unknown and Lack are set as in a Grade.
 	Unknown string
 	Lack    Lack
@@ -188,6 +190,7 @@ func (c Course) suspect(student string, e Exercise, attempts []Attempt, doubtful
 		switch a := attempts[i]; {
 		case a.Exercise == "" && slices.Contains(c.Owners(a, e.Name), student):
 			return i
+		case a.Candidates != nil && !slices.Contains(a.Candidates, student):
 		case a.Stranger && found < 0 && (a.Exercise == "" || a.Exercise == e.Name):
 			found = i
 		}
@@ -196,6 +199,9 @@ func (c Course) suspect(student string, e Exercise, attempts []Attempt, doubtful
 }
 
 func suspicion(a Attempt) string {
+	if a.Candidates != nil {
+		return fmt.Sprintf("nothing was found, but %s matches nobody on the class list and may be this work under another name; if it is, download the platform's table again or add the student to renamed in the course file; if not, give 0 or EX by hand", a.Name)
+	}
 	if a.Stranger {
 		return fmt.Sprintf("nothing was found, but %s matches nobody on the class list and may be this work; rename it after its student, or remove it", a.Name)
 	}
@@ -230,6 +236,8 @@ func (r *Result) GiveByHand(marks []Mark, judged bool) {
 	}
 	before := r.Points
 	switch {
+	case change.Excused:
+		r.ByHand, r.Excused, change.Points = "Excused: this exercise does not count towards the total.", true, 0
 	case change.Relative:
 		r.Points = Range{max(0, before.Least+change.Points), max(0, before.Most+change.Points)}
 		r.ByHand = fmt.Sprintf("Adjusted by hand from %s by %+g.", Number(before.Least), math.Round(100*change.Points)/100)

@@ -60,6 +60,8 @@ type Mark struct {
 	Points         float64
 	// Relative reports that Points are added to the result, instead of replacing it.
 	Relative bool
+	// Excused reports that the exercise does not count, whatever the Points are.
+	Excused bool
 }
 
 func covers(exercises []string, name string) bool {

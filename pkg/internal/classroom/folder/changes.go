@@ -9,31 +9,37 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/material"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
 // result is a grade, with what it rests on.
 type result struct {
 	Student, Name, Exercise string
-	Points                  string // a number, unknown or noGrade
+	Points                  string // a number, unknown, excused or noGrade
 	Most                    int
 	File, Lateness, Team    string
 	Score                   int
 	Penalty                 float64
 	ByHand                  bool
+	Checks                  string `json:",omitempty"` // the fingerprint of one of the class's own exercises
 }
 
 const (
 	unknown = "unknown"
 	noGrade = "no grade"
+	excused = "excused"
 )
 
 func resultsOf(reports []grade.Report) (results []result) {
 	for _, r := range grade.Best(reports) {
 		one := result{Student: r.Student, Name: nameOf(r), Exercise: r.Exercise, Points: noGrade, Most: r.MaxScore,
 			File: r.Submission, Lateness: r.Lateness, Team: r.Team, Score: r.Score, Penalty: r.Penalty, ByHand: r.ByHand}
+		one.Checks = material.Fingerprint(r.Exercise)
 		if r.Unknown != "" {
 			one.Points = unknown
+		} else if r.Excused {
+			one.Points = excused
 		} else if r.Judged() {
 			one.Points = grading.Number(r.Points())
 		}
@@ -88,6 +94,8 @@ func reason(old, now result) string {
 	switch {
 	case now.Points == unknown:
 		return "it now needs a decision"
+	case now.Points == excused:
+		return "a line by hand says so"
 	case now.ByHand && !old.ByHand:
 		return "points were given by hand"
 	case old.ByHand && !now.ByHand:
@@ -107,6 +115,8 @@ func reason(old, now result) string {
 	add(!settled && old.Penalty != now.Penalty, fmt.Sprintf("the late penalty is now %s instead of %s", grading.Number(now.Penalty), grading.Number(old.Penalty)))
 	switch {
 	case reasons != nil && (now.ByHand || !sameWork || old.Score == now.Score):
+	case old.Checks != now.Checks && now.File != "":
+		add(true, "the exercise's checks have changed")
 	case settled:
 		add(true, "the missing evidence is now there")
 	case now.ByHand:

@@ -18,10 +18,14 @@ type Folder string
 
 // These are the names in the folder.
 const (
-	In        = "in"
-	Out       = "out"
-	Sample    = "sample"
-	TimesFile = "times.csv"
+	In          = "in"
+	Out         = "out"
+	Sample      = "sample"
+	TimesFile   = "times.csv"
+	PeopleFile  = "people.csv"
+	UploadsFile = "uploads.csv"
+	// GradesFile is in Out.
+	GradesFile = "grades.csv"
 )
 
 // Path returns the path of something in the folder.

@@ -23,6 +23,8 @@ type Inbox struct {
 	Tables []string
 	// Unused explains each table that has no effect.
 	Unused []string
+	// Conflicted are the paths of the tables that are named like conflicted copies.
+	Conflicted []string
 	// HasWork reports whether there is any notebook or archive.
 	HasWork bool
 }
@@ -100,6 +102,9 @@ func (box *Inbox) add(path string, trusted bool) error {
 		return fmt.Errorf("%s: %w; if it is no worksheet or gradebook, take it out of %s/", path, problem, In)
 	default:
 		box.Unused = append(box.Unused, fmt.Sprintf("%s is not used, because it is neither a worksheet of Moodle (in English or German) nor a gradebook of Canvas or Blackboard: remove it; the class list belongs in roster.csv", path))
+	}
+	if trusted && conflicted.MatchString(filepath.Base(path)) {
+		box.Conflicted = append(box.Conflicted, path)
 	}
 	box.Tables = append(box.Tables, path)
 	return nil

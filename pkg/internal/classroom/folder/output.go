@@ -8,8 +8,10 @@ import (
 	"os"
 	"path/filepath"
 	"slices"
+	"strconv"
 
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
 // lastRunFile is in Out. No grade depends on it.
@@ -49,4 +51,33 @@ func (f Folder) Publish(files map[string][]byte, reports []grade.Report) error {
 		return err
 	}
 	return write(f.Path(Out, lastRunFile), data)
+}
+
+// Follow returns the last run with the students' present IDs. It leaves out those for whom
+// present returns "", and returns their names.
+func (last LastRun) Follow(present func(id string) string) (_ LastRun, left []string) {
+	var grades []result
+	for _, old := range last.Grades {
+		if old.Student = present(old.Student); old.Student != "" {
+			grades = append(grades, old)
+		} else if !slices.Contains(left, old.Name) {
+			left = append(left, old.Name)
+		}
+	}
+	last.Grades = grades
+	return last, left
+}
+
+// Entries returns the last run's grades, by student and exercise.
+func (last LastRun) Entries() map[[2]string]grading.Entry {
+	entries := map[[2]string]grading.Entry{}
+	for _, old := range last.Grades {
+		key := [2]string{old.Student, old.Exercise}
+		if points, err := strconv.ParseFloat(old.Points, 64); err == nil {
+			entries[key] = grading.Entry{State: grading.Earned, Points: points}
+		} else if old.Points == unknown {
+			entries[key] = grading.Entry{State: grading.Unknown}
+		}
+	}
+	return entries
 }

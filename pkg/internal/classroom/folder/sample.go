@@ -3,10 +3,16 @@ package folder
 import (
 	"archive/zip"
 	"bytes"
+	"embed"
 	"fmt"
+	"io/fs"
+	"os"
+	"slices"
 	"strings"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/material"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 )
 
@@ -24,15 +30,36 @@ var sampleStudents = []struct {
 	{name: "Emil"},
 }
 
-// writeSample writes a class whose first exercise has closed, and whose second one is open.
+// sampleFiles has an exercise to copy, except in a hand-out, which must not have its solution.
+//
+//go:embed sample
+var sampleFiles embed.FS
+
+// copySampleFiles returns the exercises among the files.
+func (f Folder) copySampleFiles() ([]*exercise.Exercise, error) {
+	files, _ := fs.Sub(sampleFiles, "sample") // the name is valid
+	err := os.CopyFS(f.Path(), files)
+	return material.Read(f.Path(), nil).With(nil), err
+}
+
+// writeSample writes a class whose first exercise has closed, and whose others are open.
 func (f Folder) writeSample(s Start) error {
 	const age = 13 // days since the class began
-	course, err := s.courseFile("A SAMPLE with invented students, in a folder that you can delete", []string{"00a", "00c"}, s.Now.AddDate(0, 0, -age))
+	own, err := f.copySampleFiles()
+	if err != nil {
+		return err
+	}
+	weeks := []string{"00a", "00c"}
+	for _, e := range own {
+		weeks = append(weeks, Number(e.Name))
+	}
+	s.Exercises = slices.Concat(s.Exercises, own)
+	course, err := s.courseFile("A SAMPLE with invented students, in a folder that you can delete", weeks, s.Now.AddDate(0, 0, -age))
 	if err != nil {
 		return err
 	}
 	roster := "ID,Name,Email\n"
-	sheet := "Identifier,Full name,Email address,Status,Grade,Maximum Grade,Grade can be changed,Last modified (submission)\n"
+	sheet := "Identifier,Full name,Email address,Status,Grade,Maximum Grade,Grade can be changed,Last modified (submission),Last modified (grade)\n"
 	var download bytes.Buffer
 	archive := zip.NewWriter(&download)
 	for i, student := range sampleStudents {
@@ -57,7 +84,7 @@ func (f Folder) writeSample(s Start) error {
 			}
 		}
 		roster += fmt.Sprintf("sample%d,%s,%s\n", i+1, name, email)
-		sheet += fmt.Sprintf("Participant %d,%s,%s,%s,,100,Yes,%s\n", participant, name, email, status, handedIn)
+		sheet += fmt.Sprintf("Participant %d,%s,%s,%s,,100,Yes,%s,-\n", participant, name, email, status, handedIn)
 	}
 	if err := archive.Close(); err != nil {
 		return err

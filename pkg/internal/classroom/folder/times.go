@@ -3,15 +3,10 @@ package folder
 import (
 	"errors"
 	"fmt"
-	"io/fs"
-	"os"
 	"regexp"
-	"slices"
 	"strings"
-	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/grade/class"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
 )
@@ -23,62 +18,33 @@ type Times struct {
 	// List is never nil, which tells the gradebook that times can be entered.
 	List []gradebook.Time
 
-	path  string
-	file  []byte // nil if there is none
-	table table.Table
-	rows  []int // the row of each element of List
+	file *record
+	rows []int // the row of each element of List
 }
 
 // Times reads the table. The error names the line of a mistake.
 func (f Folder) Times(exercises []*exercise.Exercise) (t Times, err error) {
-	t.path, t.List = f.Path(TimesFile), []gradebook.Time{}
-	if t.file, err = os.ReadFile(t.path); err != nil && !errors.Is(err, fs.ErrNotExist) {
+	t.List = []gradebook.Time{}
+	if t.file, err = readRecord(f.Path(TimesFile), timeColumns, 4); err != nil {
 		return t, err
 	}
-	if t.table, err = table.Read(t.content(), func(name string) bool { return slices.Contains(timeColumns, table.Fold(name)) }); err != nil {
-		return t, fmt.Errorf("%s: %w", t.path, err)
-	}
-	for _, name := range timeColumns[:4] {
-		if t.table.Header < 0 || t.column(name) < 0 {
-			return t, fmt.Errorf("%s: no column is called %s: its first line must be %s", t.path, name, strings.Join(timeColumns, ","))
-		}
-	}
-	for row := t.table.Header + 1; row < len(t.table.Rows); row++ {
-		cell := func(name string) string { return t.table.Cell(row, t.column(name)) }
+	err = t.file.each(func(row int, cell func(string) string) error {
 		if cell("exercise")+cell("time")+cell("content") == "" {
-			continue
+			return nil
 		}
 		one, err := readTime(cell, exercises)
-		if err != nil {
-			return t, fmt.Errorf("%s, line %d: %w", t.path, t.table.Lines[row], err)
-		}
+		one.Line = t.file.table.Lines[row]
 		t.List, t.rows = append(t.List, one), append(t.rows, row)
-	}
-	return t, nil
-}
-
-func (t Times) content() []byte {
-	if len(t.file) == 0 {
-		return []byte("\ufeff" + strings.Join(timeColumns, ",") + "\n")
-	}
-	return t.file
-}
-
-func (t Times) column(name string) int {
-	return slices.IndexFunc(t.table.Rows[t.table.Header], func(title string) bool { return table.Fold(title) == name })
-}
-
-// timeLayouts leave out 3/11/2026, which is a different day in different countries.
-var timeLayouts = []string{
-	"2006-01-02 15:04", "2006-01-02 15:04:05", "2006-01-02T15:04", "2006-01-02T15:04:05", time.RFC3339,
-	"2006/1/2 15:04", "2006/1/2 15:04:05", "2.1.2006 15:04", "2.1.2006 15:04:05", "2 Jan 2006 15:04", "2 January 2006 15:04",
+		return err
+	})
+	return t, err
 }
 
 // hash matches the content of a line as a run has written it.
 var hash = regexp.MustCompile(`^[a-z0-9]+$`)
 
 func readTime(cell func(string) string, exercises []*exercise.Exercise) (gradebook.Time, error) {
-	one := gradebook.Time{Student: cell("student"), Content: strings.ToLower(cell("content")), File: cell("file")}
+	one := gradebook.Time{Student: table.ID(cell("student")), Content: strings.ToLower(cell("content")), File: cell("file")}
 	if one.Student == "" || one.Content == "" || cell("exercise") == "" {
 		return one, errors.New("the student, the exercise or the content is missing: remove the line, and fill in the time of the line that the next run adds")
 	}
@@ -90,58 +56,29 @@ func readTime(cell func(string) string, exercises []*exercise.Exercise) (gradebo
 		return one, err
 	}
 	one.Exercise = e.Name
-	text := strings.Join(strings.Fields(cell("time")), " ")
-	if text == "" {
-		return one, nil
+	if readings := table.Times(cell("time")); len(readings) == 1 {
+		one.At = readings[0]
+	} else {
+		one.Unclear = cell("time")
 	}
-	for _, layout := range timeLayouts {
-		if one.At, err = time.ParseInLocation(layout, text, time.Local); err == nil {
-			return one, nil
-		}
-	}
-	return one, fmt.Errorf("the time is %q: write it as 2026-11-03 18:30, and keep a spreadsheet from changing that form", text)
+	return one, nil
 }
 
-// Save writes a record that begins with the lines of List, as [gradebook.Book.Record] returns it.
-func (t Times) Save(record []gradebook.Time) (err error) {
+// Save writes lines that begin with those of List, as [gradebook.Book.Record] returns them. It
+// gives all known times the form that spreadsheets leave alone.
+func (t Times) Save(lines []gradebook.Time) error {
 	var added [][]string
-	filled := false
-	for i, one := range record {
-		at := ""
+	for i, one := range lines {
+		at := one.Unclear
 		if !one.At.IsZero() {
-			at = strings.TrimSuffix(one.At.Local().Format(time.DateTime), ":00")
+			at = table.FormatTime(one.At)
 		}
-		switch {
-		case i >= len(t.List):
-			row := make([]string, len(t.table.Rows[t.table.Header]))
-			for j, text := range []string{one.Student, one.Exercise, at, one.Content, one.File} {
-				if column := t.column(timeColumns[j]); column >= 0 {
-					row[column] = class.Plain(text)
-				}
-			}
-			added = append(added, row)
-		case t.List[i].At.IsZero() && at != "":
-			row, column := t.table.Rows[t.rows[i]], t.column("time")
-			row = append(row, make([]string, max(0, column+1-len(row)))...)
-			row[column], filled = at, true
-			t.table.Rows[t.rows[i]] = row
+		if i < len(t.List) {
+			t.file.set(t.rows[i], "time", at)
+			t.file.set(t.rows[i], "student", table.ProtectID(one.Student))
+		} else {
+			added = append(added, []string{table.ProtectID(one.Student), one.Exercise, at, one.Content, one.File})
 		}
 	}
-	if added == nil && !filled {
-		return nil
-	}
-	data := t.content()
-	if filled {
-		data, err = t.table.Rewrite(data)
-	}
-	if err == nil {
-		data, err = t.table.Append(data, added)
-	}
-	if err == nil {
-		err = Replace(t.path, t.file, data)
-	}
-	if err != nil {
-		return fmt.Errorf("%s cannot be brought up to date: %w", t.path, err)
-	}
-	return nil
+	return t.file.save(added)
 }

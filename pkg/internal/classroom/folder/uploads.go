@@ -1,65 +1,146 @@
 package folder
 
 import (
-	"bytes"
-	"encoding/csv"
 	"fmt"
+	"math"
 	"slices"
+	"strings"
 
-	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
-// Upload fills a platform's table with the class's grades. It only looks the students up, so
-// the table cannot disagree with the class page. It also returns the names of the students
-// whose work the table has no row for.
-func Upload(c grade.Class, list *class.List, reports []grade.Report) (data []byte, absent []string, err error) {
-	var rows []grade.Report
-	for _, r := range grade.Best(reports) {
-		s, ok := rowOf(r, c.List, list)
-		if ok {
-			r.Student = s.ID
-			rows = append(rows, r)
-		} else if r.Submission != "" && !slices.Contains(absent, nameOf(r)) {
-			absent = append(absent, nameOf(r))
-		}
-	}
-	var out bytes.Buffer
-	c.List = list
-	err = c.WriteTable(&out, rows)
-	return out.Bytes(), absent, err
+var uploadColumns = []string{"student", "exercise", "table", "grade", "status", "name"}
+
+// Status says what has happened to a grade on the platform.
+type Status string
+
+const (
+	// Written means that a run has put the grade into an upload.
+	Written Status = "written"
+	// Arrived means that a download has shown the grade, so that earlier ones are no longer ours.
+	Arrived Status = "arrived"
+	// Kept means that somebody else has entered the grade.
+	Kept Status = "kept"
+	// Replaceable is what the instructor writes in place of Kept, so that our grade counts.
+	Replaceable Status = "replace"
+)
+
+// Place identifies a grade on the platform.
+type Place struct {
+	Student, Name string
+	// Table is "worksheet" or "gradebook".
+	Table string
+	// Exercises are the numbers of those that make up the grade.
+	Exercises []string
 }
 
-func rowOf(r grade.Report, roster, list *class.List) (class.Student, bool) {
-	if roster != nil && r.From.Who.ID != "" {
-		return list.Same(r.From.Who, roster)
-	}
-	if entries := list.Submitters(r.From.Origin.Student); len(entries) == 1 && roster != nil {
-		return entries[0].Student, true
-	}
-	return list.Named(r.Student)
+type upload struct {
+	Place
+	grade  string
+	status Status
 }
 
-// Grades returns a plain table with a row for each student. It takes only the names from
-// the roster, so that no number in the roster can appear as a grade.
-func Grades(c grade.Class, reports []grade.Report) ([]byte, error) {
-	var names, out bytes.Buffer
-	if c.List != nil {
-		rows := [][]string{{"id", "name", "email"}}
-		for _, s := range c.List.Students {
-			rows = append(rows, []string{class.Plain(s.ID), class.Plain(s.String()), class.Plain(s.Email)})
-		}
-		names.WriteString("\ufeff") // a spreadsheet recognises UTF-8 by this mark
-		if err := csv.NewWriter(&names).WriteAll(rows); err != nil {
-			return nil, err
-		}
-		list, err := class.ReadList(names.Bytes())
-		if err != nil || len(list.Students) != len(c.List.Students) {
-			return nil, fmt.Errorf("the roster's names cannot be written as a table (%v): give each student an ID", err)
-		}
-		list.Students = c.List.Students
-		c.List = list
+// Uploads is the table that tells our grades on the platform from other people's.
+type Uploads struct {
+	// IsNew reports that the folder has no such table yet.
+	IsNew bool
+
+	file  *record
+	lines map[string][]upload // by student
+	added [][]string
+}
+
+// unit follows each number, or some spreadsheets would take 9.5 for the ninth of May.
+const unit = " points"
+
+// Normal returns a grade in one spelling. It returns "" for a placeholder, such as "Needs Grading".
+func Normal(cell string) string {
+	if n, ok := table.Number(cell); ok {
+		return grading.Number(n)
 	}
-	err := c.WriteTable(&out, reports)
-	return out.Bytes(), err
+	switch table.Fold(cell) {
+	case "ex", "exempt", "na":
+		return grading.ExcusedText
+	case "", "needsgrading", "inprogress":
+		return ""
+	}
+	return strings.ToLower(cell)
+}
+
+// Uploads reads the table. Present returns a student's ID, given the one in a line.
+func (f Folder) Uploads(present func(id string) string) (u *Uploads, err error) {
+	u = &Uploads{lines: map[string][]upload{}}
+	if u.file, err = readRecord(f.Path(UploadsFile), uploadColumns, 5); err != nil {
+		return nil, err
+	}
+	u.IsNew = u.file.file == nil
+	return u, u.file.each(func(_ int, cell func(string) string) error {
+		text := strings.ToLower(strings.Join(strings.Fields(cell("grade")), " "))
+		line := upload{status: Status(table.Fold(cell("status"))), grade: Normal(strings.TrimSuffix(text, unit))}
+		line.Place = Place{Student: present(table.ID(cell("student"))), Table: table.Fold(cell("table")), Exercises: strings.Fields(strings.ToLower(cell("exercise")))}
+		if len(line.Exercises) > 0 && !slices.Contains([]Status{Written, Arrived, Kept, Replaceable}, line.status) {
+			return fmt.Errorf("the status is %q: write %s to let Faultline's grade count, or undo the change", cell("status"), Replaceable)
+		}
+		u.lines[line.Student] = append(u.lines[line.Student], line)
+		return nil
+	})
+}
+
+// at returns the lines for a place. An assignment may have gained exercises since they were written.
+func (u *Uploads) at(p Place) []upload {
+	return slices.DeleteFunc(slices.Clone(u.lines[p.Student]), func(line upload) bool {
+		return line.Table != p.Table || !slices.ContainsFunc(line.Exercises, func(e string) bool { return slices.Contains(p.Exercises, e) })
+	})
+}
+
+// Ours returns the grades that an upload may replace, the earliest first.
+func (u *Uploads) Ours(p Place) (grades []string) {
+	for _, line := range u.at(p) {
+		switch line.status {
+		case Written, Replaceable:
+			grades = append(grades, line.grade)
+		case Arrived:
+			grades = grades[max(0, slices.Index(grades, line.grade)):]
+		}
+	}
+	return grades
+}
+
+// Recency orders grades by when they last appeared in the table. One that is not there is the latest.
+func (u *Uploads) Recency(p Place, grade string) int {
+	if grade == "" {
+		return -1
+	}
+	for i, line := range slices.Backward(u.at(p)) {
+		if line.grade == grade && line.status != Arrived {
+			return i
+		}
+	}
+	return math.MaxInt
+}
+
+// Add adds a line, unless it would say nothing new.
+func (u *Uploads) Add(p Place, grade string, status Status) {
+	ours, lines := u.Ours(p), u.at(p)
+	switch {
+	case grade == "",
+		status == Written && len(ours) > 0 && ours[len(ours)-1] == grade,
+		status == Arrived && slices.Index(ours, grade) <= 0,
+		status == Kept && len(lines) > 0 && lines[len(lines)-1].status == Kept && lines[len(lines)-1].grade == grade:
+		return
+	}
+	u.lines[p.Student] = append(u.lines[p.Student], upload{p, grade, status})
+	if grade != grading.ExcusedText {
+		grade += unit
+	}
+	u.added = append(u.added, []string{table.ProtectID(p.Student), strings.Join(p.Exercises, " "), p.Table, grade, string(status), p.Name})
+}
+
+// Save writes the added lines.
+func (u *Uploads) Save() error { return u.file.save(u.added) }
+
+// IsReplaceable reports whether the instructor has asked to replace a grade.
+func (u *Uploads) IsReplaceable(p Place, grade string) bool {
+	return slices.ContainsFunc(u.at(p), func(line upload) bool { return line.status == Replaceable && line.grade == grade })
 }

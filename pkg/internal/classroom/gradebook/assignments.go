@@ -9,6 +9,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
 // Sheet is one download of a grading worksheet.
@@ -20,15 +21,19 @@ type Sheet struct {
 // Assignment is an assignment in Moodle, with its latest worksheet.
 type Assignment struct {
 	Sheet
+	// Rivals are its other worksheets that nothing shows to be older.
+	Rivals    []Sheet
 	Exercises []string
 }
 
 // assignment has all worksheets of one assignment, the latest first.
-type assignment struct{ sheets []Sheet }
+type assignment struct {
+	sheets []Sheet
+	list   *class.List // the latest, with the rows that only earlier ones have
+}
 
 // Assignments returns the assignments whose exercises are known, in the course's order. Call
-// it after [Book.Read]. For an upload file, make another book with the same options, but with
-// the assignment's list as Class.List and its exercises as Asked.
+// it after [Book.Read].
 func (b *Book) Assignments() (known []Assignment) {
 	at := map[*assignment]int{}
 	for _, e := range b.Class.Exercises {
@@ -37,7 +42,8 @@ func (b *Book) Assignments() (known []Assignment) {
 			continue
 		}
 		if _, seen := at[a]; !seen {
-			at[a], known = len(known), append(known, Assignment{Sheet: a.sheets[0]})
+			rivals := slices.DeleteFunc(slices.Clone(a.sheets[1:]), func(s Sheet) bool { return compareAges(s.List, a.sheets[0].List) < 0 })
+			at[a], known = len(known), append(known, Assignment{Sheet: a.sheets[0], Rivals: rivals})
 		}
 		known[at[a]].Exercises = append(known[at[a]].Exercises, e.Name)
 	}
@@ -57,34 +63,81 @@ func (b *Book) groupSheets() {
 		// A worksheet that is given as the class list overrides the course file's.
 		sheets = append(slices.DeleteFunc(sheets, func(s Sheet) bool { return sameAssignment(s.List, own) }), Sheet{List: own})
 	}
-	slices.SortStableFunc(sheets, func(x, y Sheet) int {
-		return cmp.Or(slices.Compare(age(y.List), age(x.List)), strings.Compare(x.Path, y.Path))
-	})
 	for _, s := range sheets {
 		if a := b.assignmentWith(s.List); a != nil {
 			a.sheets = append(a.sheets, s)
 		} else {
-			b.assignments = append(b.assignments, &assignment{[]Sheet{s}})
+			b.assignments = append(b.assignments, &assignment{sheets: []Sheet{s}})
 		}
+	}
+	for _, a := range b.assignments {
+		b.merge(a)
 	}
 	named := b.Worksheets
 	b.Worksheets = map[string]*class.List{}
 	for exercise, list := range named {
 		if a := b.assignmentWith(list); a != nil {
-			b.Worksheets[exercise] = a.sheets[0].List
+			b.Worksheets[exercise] = a.list
 		}
 	}
 }
 
-// age returns numbers that grow from one download of a worksheet to the next, the most
-// reliable first: its last submission, the sums of its times and due dates, and its length.
-func age(sheet *class.List) []int64 {
-	var last, times, dues int64
-	for _, e := range sheet.Worksheet() {
-		at := max(0, e.Student.HandedIn.Unix())
-		last, times, dues = max(last, at), times+at, dues+max(0, e.Student.Due.Unix())
+// merge orders the worksheets of an assignment, and combines their rows. Moodle drops the row of
+// a student who has left, although a team may still depend on it.
+func (b *Book) merge(a *assignment) {
+	slices.SortStableFunc(a.sheets, func(x, y Sheet) int { return cmp.Or(compareAges(y.List, x.List), b.CompareDownloads(y, x)) })
+	a.list = a.sheets[0].List
+	for _, earlier := range a.sheets[1:] {
+		dropped := slices.DeleteFunc(slices.Clone(earlier.List.Worksheet()), func(e class.Entry) bool {
+			_, ok := a.list.Named(e.Student.ID)
+			return ok
+		})
+		aliases := map[string][]grading.Identity{}
+		for _, e := range dropped {
+			who, _ := b.onList(e.Student, earlier.List)
+			for _, alias := range b.enrolment[who.ID].Aliases {
+				aliases[e.Student.ID] = append(aliases[e.Student.ID], grading.Identity{Name: alias.Name, Email: alias.Email})
+			}
+		}
+		if len(dropped) > 0 {
+			a.list = a.list.With(dropped, aliases)
+		}
 	}
-	return []int64{last, times, dues, int64(len(sheet.Worksheet()))}
+}
+
+// CompareDownloads guesses which of two tables is the later one, if no time shows it. That is the
+// one which agrees better with the roster, or else the one that a browser has numbered higher.
+func (b *Book) CompareDownloads(x, y Sheet) int {
+	agreement := func(list *class.List) (n int) {
+		for _, row := range list.Students {
+			if who, ok := b.onList(row, list); ok && b.HasLeft(who.ID) {
+				n--
+			} else if !ok || who.String() == row.String() {
+				n++
+			}
+		}
+		return n
+	}
+	return cmp.Or(cmp.Compare(agreement(x.List), agreement(y.List)), cmp.Compare(len(x.Path), len(y.Path)), strings.Compare(x.Path, y.Path))
+}
+
+// compareAges returns a positive number if x is the later download of a worksheet, and 0 if their
+// times do not tell.
+func compareAges(x, y *class.List) int { return slices.Compare(age(x, y), age(y, x)) }
+
+// age returns numbers that grow from one download of a worksheet to the next, the most reliable
+// first: its last change, and the sums of its times of submission, of grading and of its due dates.
+// It takes only the students whom the other download also has.
+func age(sheet, other *class.List) []int64 {
+	var last, times, gradings, dues int64
+	for _, e := range sheet.Worksheet() {
+		if _, shared := other.Named(e.Student.ID); shared {
+			at, graded := max(0, e.Student.HandedIn.Unix()), max(0, e.Graded.Unix())
+			last, times, gradings = max(last, at, graded), times+at, gradings+graded
+			dues += max(0, e.Student.Due.Unix())
+		}
+	}
+	return []int64{last, times, gradings, dues}
 }
 
 // assignmentWith returns the assignment of a worksheet, or nil.
@@ -94,7 +147,7 @@ func (b *Book) assignmentWith(sheet *class.List) *assignment {
 		func(s Sheet) bool { return sameAssignment(sheet, s.List) },
 	} {
 		for _, a := range b.assignments {
-			if slices.ContainsFunc(a.sheets, same) {
+			if a.list != nil && a.list == sheet || slices.ContainsFunc(a.sheets, same) {
 				return a
 			}
 		}
@@ -135,7 +188,7 @@ func (b *Book) findWorksheets(reports []grade.Report) {
 			continue
 		}
 		for _, a := range b.assignments {
-			if a.sheets[0].List.Submitters(r.From.Origin.Student) == nil {
+			if a.list.Submitters(r.From.Origin.Student) == nil {
 				continue
 			}
 			for _, key := range []string{r.Exercise, ""} {
@@ -152,12 +205,12 @@ func (b *Book) findWorksheets(reports []grade.Report) {
 		}
 	}
 	for _, a := range b.assignments {
-		if latest := a.sheets[0]; latest.List != b.Class.List && !slices.Contains(slices.Collect(maps.Values(b.Worksheets)), latest.List) {
+		if a.list != b.Class.List && !slices.Contains(slices.Collect(maps.Values(b.Worksheets)), a.list) {
 			advice := "add the download of its assignment, or name it as an exercise's worksheet in the course file"
-			if slices.ContainsFunc(latest.List.Worksheet(), func(e class.Entry) bool { return e.Group != "" }) {
+			if slices.ContainsFunc(a.list.Worksheet(), func(e class.Entry) bool { return e.Group != "" }) {
 				advice = "groups' folders do not show their assignment, so name it as an exercise's worksheet in the course file"
 			}
-			b.warn("%s is the worksheet of no exercise, so its extensions are not used and it gets no grades: %s", latest.Path, advice)
+			b.warn("%s is the worksheet of no exercise, so its extensions are not used and it gets no grades: %s", a.sheets[0].Path, advice)
 		}
 	}
 }
@@ -185,7 +238,7 @@ func (b *Book) chooseWorksheet(exercise string, workers map[*assignment]map[stri
 		}
 	}
 	if fits {
-		b.Worksheets[exercise] = best[0].sheets[0].List
+		b.Worksheets[exercise] = best[0].list
 		return
 	}
 	var paths []string

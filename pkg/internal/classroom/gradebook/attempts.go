@@ -145,7 +145,7 @@ func (b *Book) warnOfUnknownTimes() {
 	names := map[string][]string{}
 	for _, w := range b.work {
 		canEarn := w.Problem == "" && !w.Empty && !w.report.Untouched && (!w.OtherAssignment || w.Resit)
-		if doubt := w.When.Doubt; w.When.Evidence == grading.NoEvidence && b.dated(w.Exercise) && canEarn {
+		if doubt := w.When.Doubt; w.When.Evidence == grading.NoEvidence && b.dated(w.Exercise) && canEarn && !b.isIrrelevant(w.Student) {
 			if names[doubt] == nil {
 				doubts = append(doubts, doubt)
 			}

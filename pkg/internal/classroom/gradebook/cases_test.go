@@ -229,7 +229,7 @@ func TestAGroupWithoutASubmissionGetsANoteInsteadOfAFolder(test *testing.T) {
 	t.expect("04b", "80|40|0")
 	reports := t.book.ForFolders(t.marks)
 	all := t.book.AddFolders(reports, func(grade.Report) bool { return false })
-	if said := strings.Join(t.book.notes, "\n"); len(all) != len(reports) || !strings.Contains(said, "no page for Student B in 04b") {
+	if said := t.book.Notices.String(); len(all) != len(reports) || !strings.Contains(said, "no page for Student B in 04b") {
 		t.Errorf("%d reports became %d, and the notes are:\n%s", len(reports), len(all), said)
 	}
 }

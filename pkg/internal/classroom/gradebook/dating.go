@@ -27,6 +27,9 @@ type submission struct {
 func (b *Book) dateWork() {
 	b.indexRecord()
 	submissions := b.submissions()
+	for _, s := range submissions {
+		b.confirmTimes(s)
+	}
 	throughMoodle := map[string]bool{}
 	for _, w := range b.work {
 		throughMoodle[w.Exercise] = throughMoodle[w.Exercise] || w.isFromMoodle() && w.sheet.HasTimes() || b.lacksWorksheet(w)
@@ -52,6 +55,7 @@ func (b *Book) dateWork() {
 	for _, s := range submissions {
 		lacking = append(lacking, b.dateVersions(s)...)
 	}
+	b.doubtUnclearTimes()
 	b.doubtSharedTimes()
 	b.work = append(b.work, lacking...)
 }
@@ -219,7 +223,7 @@ func worstOfEach(versions [][]*work) (worst []*work) {
 // laterVersion handles a worksheet whose time is after that of every file. If there is a
 // download for each time, the student has handed in the same files again.
 func (b *Book) laterVersion(s *submission, unused []time.Time, downloads int) (lacking []work) {
-	if len(unused) == 0 {
+	if len(unused) == 0 || b.isIrrelevant(s.files[0].owner) {
 		return nil
 	}
 	last, first := unused[len(unused)-1], s.files[0]
@@ -230,6 +234,11 @@ func (b *Book) laterVersion(s *submission, unused []time.Time, downloads int) (l
 		}
 		if w.recorded {
 			known[w.When.At.Unix()] = true
+		}
+	}
+	for _, w := range s.files {
+		if w.recorded && w.When.At.Unix() == slices.Max(slices.Collect(maps.Keys(known))) {
+			w.changed = last
 		}
 	}
 	if downloads >= len(known)+len(unused) {

@@ -68,7 +68,7 @@ func (b *Book) fromOtherAssignments(reports []grade.Report) []bool {
 
 func (b *Book) isGroup(r grade.Report) bool {
 	return slices.ContainsFunc(b.assignments, func(a *assignment) bool {
-		entries := a.sheets[0].List.Submitters(r.From.Origin.Student)
+		entries := a.list.Submitters(r.From.Origin.Student)
 		return len(entries) > 0 && entries[0].Group != ""
 	})
 }

@@ -30,7 +30,7 @@ func (b *Book) warnOfIdleLines() {
 	}
 	for _, r := range b.renamed {
 		isFormer := func(w work) bool { return w.author != nil && isCalled(*w.author, r.former) }
-		if b.WholeClass && slices.Contains(b.kept, quiz.Graded.Name) && !slices.ContainsFunc(b.work, isFormer) {
+		if b.WholeClass && slices.Contains(b.kept, quiz.Graded.Name) && !slices.ContainsFunc(b.work, isFormer) && b.enrolment[r.who.here.ID].Formerly == "" {
 			report(r.who.Line, "the rename has no effect, because no quiz that was handed in was written for %q", r.former)
 		}
 	}

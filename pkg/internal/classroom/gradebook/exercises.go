@@ -186,6 +186,7 @@ func (b *Book) keepOnly(exercises []string, reports []grade.Report) (kept []grad
 		case !other(r):
 			kept = append(kept, r)
 			continue
+		case b.HasLeft(r.Student):
 		case !r.Untouched:
 			b.warn("%s is left out, because %s is not among the exercises of this run (%s)", r.Submission, number(r.Exercise), numbers(exercises, ", "))
 		case !slices.Contains(untouched, r.Exercise):

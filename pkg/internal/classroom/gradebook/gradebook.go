@@ -13,6 +13,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/class"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/people"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 )
@@ -29,6 +30,10 @@ type Options struct {
 	// Sheets are further worksheets, in any order and with any number for one assignment. The
 	// book finds their exercises through the participant numbers in the downloads.
 	Sheets []Sheet
+	// Exports are the gradebooks of Canvas or Blackboard.
+	Exports []Sheet
+	// History leads up to the Roster. It is nil if none is kept.
+	History people.History
 	// Times are the times that earlier runs have recorded, or that the instructor has entered.
 	// They are nil if no such record is kept.
 	Times []Time
@@ -45,6 +50,8 @@ type Options struct {
 // Book is the state of one run.
 type Book struct {
 	Options
+	// Enrolled is the list of this run. Class.List and Roster also have those who have left.
+	Enrolled *class.List
 	// Notices are what the instructor must be told.
 	Notices grading.Notices
 
@@ -53,7 +60,8 @@ type Book struct {
 	extensions []extension
 	resits     []resit
 	renamed    Renamed
-	people     people
+	people     persons
+	enrolment  map[string]people.Student    // by ID, if there is a History
 	unmasked   map[string]string            // the ID on the list of each anonymous participant who has handed in a quiz
 	revisions  map[[2]string]class.Revision // by the submission's path and revision
 	folders    map[[2]string]string         // a student's ID or a group's name, by the name in the path and the exercise
@@ -81,15 +89,18 @@ type work struct {
 	hash      string        // see content
 	recorded  bool          // its time comes from Options.Times
 	described time.Time     // the time that a worksheet gives it beyond doubt
+	changed   time.Time     // a worksheet's time that is after the recorded one, and that no file has
 	later     bool          // it stands for a later version that no download has
 }
 
 // New looks up the students that the course file names. The error names the line of
 // one who is not on the roster.
 func New(o Options) (*Book, error) {
-	b := &Book{Options: o, people: people{byID: map[string]person{}}, revisions: map[[2]string]class.Revision{}, folders: map[[2]string]string{}, unmasked: map[string]string{}}
-	if o.Class.List != nil {
-		for _, s := range o.Class.List.Students {
+	b := &Book{Options: o, people: persons{byID: map[string]person{}}, revisions: map[[2]string]class.Revision{}, folders: map[[2]string]string{}, unmasked: map[string]string{}}
+	b.Enrolled = o.Class.List
+	b.followPeople()
+	if b.Class.List != nil {
+		for _, s := range b.Class.List.Students {
 			b.people.add(person{Student: s, listed: true})
 		}
 	}
@@ -109,16 +120,22 @@ func (b *Book) Read(reports []grade.Report) (err error) {
 	}
 	elsewhere := b.fromOtherAssignments(reports)
 	for i, r := range reports {
-		b.work = append(b.work, b.read(r, elsewhere[i]))
+		told := len(b.Notices)
+		w := b.read(r, elsewhere[i])
+		if b.work = append(b.work, w); b.HasLeft(w.Student) {
+			b.Notices = b.Notices[:told]
+		}
 	}
 	b.dateWork()
 	b.checkQuizzes()
+	b.narrowStrangers()
 	b.addUndownloaded()
 	b.rules = b.stateRules()
 	b.warnOfUnusedNames()
 	b.warnOfIdleLines()
 	b.warnOfUnknownTimes()
 	b.warnOfLostFiles()
+	b.warnOfContradictedTimes()
 	for _, e := range b.Course.Exercises {
 		if e.Worksheet.Text != "" && b.sheetOf(e.Name) == nil && slices.Contains(b.kept, e.Name) {
 			b.warn("%v", b.Course.Errorf(e.Worksheet.Line, "there is no file %s, so its times, extensions and groups are not used", e.Worksheet.Text))

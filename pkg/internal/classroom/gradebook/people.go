@@ -19,13 +19,13 @@ type person struct {
 	author *quiz.Student
 }
 
-// people are the persons of a run, in the order in which they became known.
-type people struct {
+// persons are those of a run, in the order in which they became known.
+type persons struct {
 	ids  []string
 	byID map[string]person
 }
 
-func (p *people) add(who person) {
+func (p *persons) add(who person) {
 	if _, known := p.byID[who.ID]; !known {
 		p.ids, p.byID[who.ID] = append(p.ids, who.ID), who
 	}

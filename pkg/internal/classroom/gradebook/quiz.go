@@ -84,7 +84,7 @@ func isCalled(s quiz.Student, text string) bool {
 
 // Wrote reports whether a quiz was written for a student of this run's list.
 func (b *Book) Wrote(who class.Student, author quiz.Student) bool {
-	return b.renamed.Wrote(b.Class.List, who, author)
+	return b.wasCalled(who.ID, author) || b.renamed.Wrote(b.Class.List, who, author)
 }
 
 // MayResit reports whether the course file sets a resit for a student of this run's list.
@@ -118,7 +118,7 @@ func (b *Book) checkQuizzes() {
 	}
 	for i := range b.work {
 		w := &b.work[i]
-		if result := w.report.Quiz; result != nil {
+		if result := w.report.Quiz; result != nil && !b.HasLeft(w.Student) {
 			b.checkAnswers(w)
 			if result.Student != nil {
 				b.checkAuthor(w, *result.Student, handedIn[*result.Student])

@@ -45,7 +45,8 @@ func (b *Book) Reports(marks []grading.Mark) []grade.Report {
 			byAttempt[i] = append(byAttempt[i], b.ownedBy(w, cmp.Or(w.Student, b.firstMember(w), w.report.Student)))
 		}
 	}
-	return append(b.withholdKey(bestRevisions(slices.Concat(append(byAttempt, missing)...))), b.ownCodeReports(marks)...)
+	reports := append(b.withholdKey(bestRevisions(slices.Concat(append(byAttempt, missing)...))), b.ownCodeReports(marks)...)
+	return slices.DeleteFunc(reports, func(r grade.Report) bool { return b.HasLeft(r.Student) })
 }
 
 func (b *Book) firstMember(w work) string {
@@ -101,7 +102,7 @@ func (b *Book) show(w work, g grading.Grade, result grading.Result) grade.Report
 	}
 	switch {
 	case result.ByHand != "":
-		r.Penalty = min(r.Penalty, float64(r.Score))
+		r.Penalty, r.Excused = min(r.Penalty, float64(r.Score)), result.Excused
 		hundredths := math.Round(100 * (result.Points.Least + r.Penalty))
 		r.Score, r.Fraction, r.ByHand = int(hundredths)/100, math.Mod(hundredths, 100)/100, true
 		if r.Fraction != 0 {

@@ -16,6 +16,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/class"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/people"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 )
@@ -37,6 +38,7 @@ type term struct {
 	marks   []grading.Mark
 	now     time.Time
 	times   []Time
+	history people.History
 	reports []grade.Report
 	book    *Book
 }
@@ -115,6 +117,10 @@ func (t *term) options() Options {
 	o.Class.Late.Percent, o.Class.Late.FileTimes = plan.Percent, plan.FileTimes
 	for _, e := range plan.Exercises {
 		o.Class.Late.Deadlines[e.Name], o.Worksheets[e.Name] = e.Deadline, read(e.Worksheet.Text)
+	}
+	if t.history != nil {
+		t.history = t.history.Until(o.Roster.Identities())
+		o.History = t.history
 	}
 	found, _ := filepath.Glob(filepath.Join(t.dir, "sheets", "*.csv"))
 	for _, path := range found {

@@ -17,6 +17,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/feedback"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/people"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
@@ -273,9 +274,36 @@ func (t *term) compare(s story) {
 	if !json.Valid(data.Bytes()) {
 		t.Error("the JSON is invalid")
 	}
+	t.compareAfterChanges(s, same)
 	if s.platform == "moodle" {
 		t.compareUploads(s, same)
 	}
+}
+
+// compareAfterChanges lets one student leave, one change name and address, and one join. The files
+// and the course file stay as they are, and so must everybody else's grades.
+func (t *term) compareAfterChanges(s story, same func(output, who, exercise, got, want string)) {
+	leaver, renamed := students[len(s.handedIn)%len(students)], students[(len(s.handedIn)+1)%len(students)]
+	before, err := os.ReadFile(filepath.Join(t.dir, "roster.csv"))
+	t.must(err)
+	t.history = people.History{}.Until(t.options().Roster.Identities())
+	t.write("roster.csv", strings.NewReplacer(nameOf(leaver), nameOf("joiner"), ","+leaver, ",joiner", idOf(leaver), "200",
+		nameOf(renamed), nameOf("other"), ","+renamed, ",other").Replace(string(before)))
+	table, _, err := t.run()
+	t.must(err)
+	if slices.ContainsFunc(t.reports, func(r grade.Report) bool { return r.Student == idOf(leaver) }) {
+		t.Errorf("%s has left, but has a report", leaver)
+	}
+	for _, e := range assigned {
+		same("after the changes, the cell", renamed, e, cell(table, "other", e), written(s.grade(renamed, e)))
+		for _, who := range append([]string{"joiner"}, students...) {
+			if who != leaver && who != renamed {
+				same("after the changes, the cell", who, e, cell(table, who, e), written(s.grade(who, e)))
+			}
+		}
+	}
+	t.history = nil
+	t.write("roster.csv", string(before))
 }
 
 // compareUploads fills the worksheet of each assignment.

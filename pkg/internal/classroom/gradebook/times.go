@@ -7,6 +7,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
@@ -19,8 +20,12 @@ type Time struct {
 	Content string
 	// At is zero if the time is not known, so that the instructor can fill it in.
 	At time.Time
-	// File is the path under which the version was first found. It is only for the reader.
+	// File is the path under which the version was first found.
 	File string
+	// Unclear is the text of a time that has several readings or none. At is then zero.
+	Unclear string
+	// Line is the number of the line in the record, or 0 if it is new.
+	Line int
 }
 
 // Record returns Options.Times with what this run has added: the time of each file that a
@@ -40,7 +45,7 @@ func (b *Book) Record() []Time {
 	}
 	for i := range b.work {
 		w := &b.work[i]
-		if !w.isDatable() || w.described.IsZero() && !b.needsTime(*w) {
+		if !w.isDatable() || b.isIrrelevant(w.owner) || w.described.IsZero() && !b.needsTime(*w) {
 			continue
 		}
 		key := version{w.owner, w.Exercise, w.content()}
@@ -48,7 +53,7 @@ func (b *Book) Record() []Time {
 			lines[key] = len(record)
 			record = append(record, Time{Student: w.owner, Exercise: w.Exercise, Content: key.content, File: w.Name})
 		}
-		if line := &record[lines[key]]; line.At.IsZero() {
+		if line := &record[lines[key]]; line.At.IsZero() && line.Unclear == "" {
 			line.At = w.described
 		}
 	}
@@ -88,13 +93,23 @@ func (w *work) content() string {
 	return w.hash
 }
 
-// indexRecord finds the owner of each line of the record.
+// indexRecord finds the owner of each line of the record. The line's file tells it if the ID does
+// not lead to that work, as after a spreadsheet has destroyed the ID.
 func (b *Book) indexRecord() {
-	b.linesOf = map[string][]int{}
+	b.Times, b.linesOf = slices.Clone(b.Times), map[string][]int{}
+	byName, byOwner := map[string]*work{}, map[string][]*work{}
+	for i := range b.work {
+		w := &b.work[i]
+		byName[w.Name], byOwner[w.owner] = w, append(byOwner[w.owner], w)
+	}
 	for i, line := range b.Times {
 		owner, ok := b.Student(line.Student, line.Exercise)
 		if !ok {
 			owner = line.Student
+		}
+		fits := func(w *work) bool { return w.Exercise == line.Exercise && w.content() == line.Content }
+		if w := byName[line.File]; w != nil && w.owner != owner && fits(w) && !slices.ContainsFunc(byOwner[owner], fits) {
+			owner = w.owner
 		}
 		b.linesOf[owner] = append(b.linesOf[owner], i)
 	}
@@ -139,9 +154,71 @@ func (b *Book) warnOfLostFiles() {
 			students := course.Owners(w.Attempt, w.Exercise)
 			return w.content() == line.Content || w.When.Evidence == grading.Exact && len(students) > 0 && course.Term(students[0], w.Exercise).Penalty(w.When.At) == 0
 		}
-		if !line.At.IsZero() && slices.Contains(b.kept, line.Exercise) && !slices.ContainsFunc(files[owners[i]], standsFor) {
+		if !line.At.IsZero() && !b.isIrrelevant(owners[i]) && slices.Contains(b.kept, line.Exercise) && !slices.ContainsFunc(files[owners[i]], standsFor) {
 			b.warn("times.csv lists a file that %s handed in for %s on %s (%s), but it was not found and does not count: put it back, or remove the line",
 				cmp.Or(b.people.byID[owners[i]].String(), line.Student), number(line.Exercise), grading.Minute(line.At), cmp.Or(line.File, line.Content))
+		}
+	}
+}
+
+// unclearLine returns the line for some work whose time cannot be read with certainty, or nil.
+func (b *Book) unclearLine(w *work) *Time {
+	for _, i := range b.linesOf[w.owner] {
+		if line := &b.Times[i]; line.Unclear != "" && w.isDatable() && line.Exercise == w.Exercise && line.Content == w.content() {
+			return line
+		}
+	}
+	return nil
+}
+
+// confirmTimes settles each ambiguous time of a submission if a worksheet has one of its readings.
+func (b *Book) confirmTimes(s *submission) {
+	for _, w := range s.files {
+		if line := b.unclearLine(w); line != nil {
+			confirmed := slices.DeleteFunc(table.Times(line.Unclear), func(at time.Time) bool { return !slices.ContainsFunc(s.times, at.Equal) })
+			if len(confirmed) == 1 {
+				line.At, line.Unclear = confirmed[0], ""
+			}
+		}
+	}
+}
+
+// doubtUnclearTimes gives work the range of times that its line may mean.
+func (b *Book) doubtUnclearTimes() {
+	for i := range b.work {
+		w := &b.work[i]
+		line := b.unclearLine(w)
+		if line == nil || b.isIrrelevant(w.owner) {
+			continue
+		}
+		earliest, latest, problem := time.Time{}, b.Now, "is no time"
+		if readings := table.Times(line.Unclear); readings != nil {
+			earliest, latest = readings[0], readings[len(readings)-1]
+			problem = fmt.Sprintf("may mean %s or %s", grading.Minute(earliest), grading.Minute(latest))
+		}
+		if w.recorded && w.When.At.Before(earliest) { // the earliest of a file's lines counts
+			continue
+		}
+		w.setRange(earliest, latest, fmt.Sprintf("line %d of times.csv has %q, which %s; write it as in \"2026-11-03 at 18:30\"", line.Line, line.Unclear, problem))
+		b.note("%s", w.When.Doubt)
+	}
+}
+
+// warnOfContradictedTimes reports the files that would lose points at a worksheet's later time.
+// The record is wrong if it was made with an outdated worksheet.
+func (b *Book) warnOfContradictedTimes() {
+	course := b.rules.Index()
+	for _, w := range b.work {
+		if w.changed.IsZero() || w.report.Untouched || b.isIrrelevant(w.owner) {
+			continue
+		}
+		costsMore := func(student string) bool {
+			term := course.Term(student, w.Exercise)
+			return term.Penalty(w.changed) > term.Penalty(w.When.At)
+		}
+		if slices.ContainsFunc(course.Owners(w.Attempt, w.Exercise), costsMore) {
+			b.warn("times.csv says that %s handed in %s on %s, but a worksheet says %s, and there is no other file: if the worksheet is right, correct the line; if the line is right, download the submissions again, or repeat the line with the worksheet's time",
+				b.nameOf(w), number(w.Exercise), table.FormatTime(w.When.At), table.FormatTime(w.changed))
 		}
 	}
 }

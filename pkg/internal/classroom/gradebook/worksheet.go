@@ -33,7 +33,7 @@ func (b *Book) readWorksheet(w *work) []class.Entry {
 		// Participant numbers belong to one assignment, so another worksheet may have the folder.
 		w.OtherAssignment = true
 		for _, a := range b.assignments {
-			if other := a.sheets[0].List; other != w.sheet {
+			if other := a.list; other != w.sheet {
 				if found := other.Submitters(s.Origin.Student); len(found) == 1 && found[0].Group == "" {
 					w.sheet, entries = other, found
 					break
@@ -52,7 +52,7 @@ func (b *Book) readWorksheet(w *work) []class.Entry {
 		if e.Draft {
 			b.note("the work of %s is graded, although Moodle lists it as a draft that was not submitted", e.Student)
 		}
-		if !b.participant(e, w.sheet).listed && b.Class.List != nil && s.Who.ID == "" && !w.isQuiz() {
+		if !b.participant(e, w.sheet).listed && b.Class.List != nil && s.Who.ID == "" && !w.isQuiz() && b.History == nil { // a class's folder lists its strangers
 			b.warn("%s is in the worksheet but not on the roster, and gets no row in a table", e.Student)
 		}
 	}

@@ -51,6 +51,7 @@ func (r *Run) mergeByHand(files []HandFile) (merged feedback.Marks, err error) {
 			}
 			key := [2]string{m.Student, m.Exercise}
 			switch first, twice := given[key]; {
+			case book.HasLeft(m.Student):
 			case !givesSomething(m):
 				merged = append(merged, m)
 			case !twice:
@@ -135,7 +136,7 @@ func whyUnused(m feedback.Mark, plan coursefile.Course) string {
 func asRules(marks feedback.Marks) (rules []grading.Mark) {
 	for _, m := range marks {
 		if m.Points != nil {
-			rules = append(rules, grading.Mark{Name: m.Student, Exercise: m.Exercise, Points: float64(*m.Points) + m.Fraction, Relative: m.Relative})
+			rules = append(rules, grading.Mark{Name: m.Student, Exercise: m.Exercise, Points: float64(*m.Points) + m.Fraction, Relative: m.Relative, Excused: m.Excused})
 		}
 	}
 	return rules
@@ -148,7 +149,7 @@ func studentOf(m feedback.Mark, book *gradebook.Book) (string, error) {
 	id, known := book.Student(m.Student, m.Exercise)
 	byName, named := book.Student(m.Name, m.Exercise)
 	switch {
-	case book.Ambiguous(m.Student, m.Exercise) && givesSomething(m):
+	case givesSomething(m) && book.Ambiguous(m.Student, m.Exercise):
 		return "", fmt.Errorf("%q fits both a group and a student: name the student by e-mail address, or write a line for each member of the group", m.Student)
 	case known && named && id != byName && givesSomething(m):
 		return "", fmt.Errorf("%q and %q are different students: correct one of them", m.Student, m.Name)
@@ -191,6 +192,8 @@ func changesByHand(marks feedback.Marks, before, after []grade.Report) (changes 
 		change := grading.Notice{Decision: given > float64(r.MaxScore)}
 		change.Text = fmt.Sprintf("a line by hand gives %s %s of %d points in %s instead of %s", name, class.Number(r.Points()), r.MaxScore, r.Exercise, instead)
 		switch {
+		case r.Excused:
+			change.Text = fmt.Sprintf("a line by hand excuses %s from %s", name, r.Exercise)
 		case change.Decision:
 			change.Text += ": lower them unless that is a bonus, which belongs in a column called bonus"
 		case replaced && given > 0 && r.Points() < old.Points()/2:

@@ -17,6 +17,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/material"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
@@ -25,10 +26,13 @@ import (
 // to the Notices appears on the class page.
 type Class struct {
 	Run
+	// Material is what the folder adds to the course.
+	Material material.Material
 
 	dir      folder.Folder
 	inbox    folder.Inbox
 	times    folder.Times
+	people   folder.People
 	extended bool              // the table of points by hand has gained its missing lines
 	files    map[string][]byte // for the folder Out
 }
@@ -110,8 +114,14 @@ func (c *Class) openBook() (err error) {
 	if c.times, err = c.dir.Times(c.request.Exercises); err != nil {
 		return err
 	}
-	o.Sheets, o.Times = c.inbox.Worksheets, c.times.List
-	c.Book, err = gradebook.New(o)
+	if c.people, err = c.dir.People(o.Roster); err != nil {
+		return err
+	}
+	o.Sheets, o.Exports, o.Times, o.History = c.inbox.Worksheets, c.inbox.Exports, c.times.List, c.people.History
+	if c.Book, err = gradebook.New(o); o.Roster != nil {
+		c.lists[o.Course.Roster.Text] = c.Book.Roster
+	}
+	c.Notices.Add(c.dir.Copies(o.Course.Path, o.Course.Roster.Text, o.Course.ByHand.Text)...)
 	return err
 }
 
@@ -144,7 +154,7 @@ func (c *Class) Judge(ctx context.Context, judge Judge) error {
 	for i := range record {
 		record[i].File = c.dir.Short(record[i].File)
 	}
-	return c.times.Save(record)
+	return errors.Join(c.times.Save(record), c.people.Save())
 }
 
 // applyTable applies the table of points by hand, and adds the lines that it lacks.

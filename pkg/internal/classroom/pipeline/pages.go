@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/exercise/version"
@@ -68,6 +69,9 @@ func (r *Run) addKnownCode(class *feedback.Class, root string) (uncompared []str
 		own, isOwn := added.Lookup(e.Package)
 		if quiz.Is(e) || own.Problem != nil || !slices.ContainsFunc(class.Reports, func(r grade.Report) bool { return r.Exercise == e.Name }) {
 			continue
+		}
+		if ours, err := exercise.Find(course.Exercises, e.Name); err == nil {
+			e = ours // its solution has the usual points, and not the class's
 		}
 		data, err := release.Original(root, e)
 		if err != nil {

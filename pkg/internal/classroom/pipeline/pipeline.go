@@ -136,6 +136,9 @@ func (r *Run) Collect(ctx context.Context, paths []string) ([]grade.Submission, 
 
 // Read enters the verdicts of a [Judge] into the Book.
 func (r *Run) Read(verdicts []grade.Report) error {
+	if r.request.WholeClass || len(verdicts) > 1 {
+		verdicts = r.withoutBlankQuizzes(verdicts)
+	}
 	if err := r.Book.Read(verdicts); err != nil {
 		return err
 	}

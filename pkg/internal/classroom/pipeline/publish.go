@@ -3,8 +3,6 @@ package pipeline
 import (
 	"bytes"
 	"context"
-	"fmt"
-	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -12,7 +10,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/feedback"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 )
@@ -21,7 +18,6 @@ import (
 const (
 	classQuizzes = "quizzes"
 	classUploads = "upload"
-	classGrades  = "grades.csv"
 	classDetails = "details.csv"
 )
 
@@ -51,6 +47,7 @@ func (c *Class) Publish(ctx context.Context, root string) (Summary, error) {
 	if err := c.writeTables(); err != nil {
 		return Summary{}, err
 	}
+	c.collectWrittenAnswers()
 	forMoodle := c.Book.AddFolders(c.Book.ForFolders(asRules(c.marks)), c.hasComment)
 	s := c.summary()
 	content := feedback.Class{Exercises: c.Book.Class.Exercises, Reports: c.Reports, Marks: c.marks, MarksPath: c.dir.Short(c.request.Course.ByHand.Text), Run: &s.Run}
@@ -77,10 +74,17 @@ func (c *Class) hasComment(r grade.Report) bool {
 func (c *Class) summary() Summary {
 	s := Summary{Totals: c.totals()}
 	s.Title, s.Extended = "The class in "+filepath.Base(folder.Absolute(c.dir.Path())), c.extended
-	s.Changes = c.dir.LastRun().Changes(c.Reports)
+	last, left := c.dir.LastRun().Follow(c.present)
+	if left != nil {
+		s.Changes = []string{"no longer in the class: " + strings.Join(left, ", ")}
+	}
+	s.Changes = append(s.Changes, last.Changes(c.Reports)...)
 	s.Decisions = convert.All(folder.Unsettled(c.Reports), c.dir.Short)
 	if strangers := c.Book.Class.Strangers(c.Reports); strangers != nil {
-		c.Notices.Decide("these are not on the class list: %s; add them to it, or rename or remove their files", strings.Join(strangers, ", "))
+		c.Notices.Decide("these are not on the class list: %s; add them to it, or rename or remove their files; for somebody who has left, add the line \"removed,FULL NAME\" to %s", strings.Join(strangers, ", "), folder.PeopleFile)
+	}
+	for _, path := range c.inbox.Conflicted {
+		c.Notices.Note("%s seems to be a conflicted copy, and is read like any other download", path)
 	}
 	for _, unused := range c.inbox.Unused {
 		c.Notices.Decide("%s", unused)
@@ -121,7 +125,8 @@ func (c *Class) writeTables() (err error) {
 	if len(c.Reports) == 0 {
 		return nil
 	}
-	if c.files[classGrades], err = folder.Grades(c.Book.Class, c.Reports); err != nil {
+	enrolled := grade.Class{Exercises: c.Book.Class.Exercises, List: c.Book.Enrolled}
+	if c.files[folder.GradesFile], err = folder.Grades(enrolled, c.Reports); err != nil {
 		return err
 	}
 	var details bytes.Buffer
@@ -129,43 +134,7 @@ func (c *Class) writeTables() (err error) {
 		return err
 	}
 	c.files[classDetails] = details.Bytes()
-	for _, a := range c.Book.Assignments() {
-		own := slices.DeleteFunc(slices.Clone(c.Reports), func(r grade.Report) bool { return !slices.Contains(a.Exercises, r.Exercise) })
-		c.addUpload("moodle-"+strings.Join(convert.All(a.Exercises, folder.Number), "-"), a.Sheet, own)
-	}
-	exports := c.inbox.Exports
-	if data, err := os.ReadFile(c.request.Course.Roster.Text); err == nil && folder.IsExport(data) && exports == nil {
-		exports = []gradebook.Sheet{{Path: c.request.Course.Roster.Text, List: c.Book.Roster}}
-	}
-	for _, export := range exports {
-		c.addUpload("filled-"+strings.TrimSuffix(filepath.Base(export.Path), filepath.Ext(export.Path)), export, c.Reports)
-	}
-	return nil
-}
-
-// addUpload fills a platform's table. One that cannot be filled does not hold up the others.
-func (c *Class) addUpload(name string, sheet gradebook.Sheet, reports []grade.Report) {
-	if len(reports) == 0 {
-		return
-	}
-	path := classUploads + "/" + name + ".csv"
-	for n := 2; c.files[path] != nil; n++ {
-		path = fmt.Sprintf("%s/%s-%d.csv", classUploads, name, n)
-	}
-	before := len(sheet.List.Warnings)
-	data, absent, err := folder.Upload(c.Book.Class, sheet.List, reports)
-	if err != nil {
-		c.Notices.Decide("%s gives no upload file: %v", sheet.Path, err)
-		return
-	}
-	c.files[path] = data
-	if absent != nil {
-		c.Notices.Decide("%s has no row for %s, so %s lacks their grades: download it again, unless they belong to another section", sheet.Path, strings.Join(absent, ", "), path)
-	}
-	for _, warning := range sheet.List.Warnings[before:] {
-		c.Notices.Decide("%s: %s", path, warning)
-	}
-	sheet.List.Warnings = sheet.List.Warnings[:before]
+	return c.writeUploads()
 }
 
 // totals returns the exercises that have grades.
@@ -175,7 +144,7 @@ func (c *Class) totals() (totals []Total) {
 		var rows, graded, most int
 		var sum float64
 		for _, r := range best {
-			if r.Exercise != name {
+			if r.Exercise != name || r.Excused {
 				continue
 			}
 			rows, most = rows+1, r.MaxScore
@@ -188,4 +157,15 @@ func (c *Class) totals() (totals []Total) {
 		}
 	}
 	return totals
+}
+
+// present returns the ID that a student of an earlier run has now, or "" if the student has left.
+func (c *Class) present(id string) string {
+	if s, ok := c.Book.Roster.Named(id); ok {
+		id = s.ID
+	}
+	if c.Book.HasLeft(id) {
+		return ""
+	}
+	return id
 }

@@ -25,6 +25,10 @@ import (
 // quizArchive is the file that delivers the quizzes through Moodle.
 const quizArchive = "moodle-feedback.zip"
 
+// archiveSuffix ends the names of its folders. Moodle before 4.1 needs the last underscore, and
+// later versions accept it.
+const archiveSuffix = "_assignsubmission_file_"
+
 // quizFile is a graded quiz in the folder.
 type quizFile struct {
 	path    string // relative to the folder
@@ -126,7 +130,7 @@ func (q Quizzes) planNotebooks(book *gradebook.Book, earlier []quizFile) (files 
 	for _, file := range earlier {
 		taken[strings.ToLower(filepath.Dir(file.path))] = true
 	}
-	for _, s := range book.Class.List.Students {
+	for _, s := range book.Enrolled.Students {
 		find := func(resit bool) int {
 			return slices.IndexFunc(earlier, func(file quizFile) bool { return file.author.Resit == resit && book.Wrote(s, file.author) })
 		}
@@ -208,8 +212,7 @@ func (q Quizzes) writeArchive(result *WrittenQuizzes, book *gradebook.Book, file
 		if err != nil {
 			return err
 		}
-		// Moodle before 4.1 needs the last underscore, and later versions accept it.
-		entry, err := archive.Create(strings.NewReplacer("/", " ", `\`, " ").Replace(folder) + "_assignsubmission_file_/" + filepath.Base(file.path))
+		entry, err := archive.Create(strings.NewReplacer("/", " ", `\`, " ").Replace(folder) + archiveSuffix + "/" + filepath.Base(file.path))
 		if err == nil {
 			_, err = entry.Write(data)
 		}

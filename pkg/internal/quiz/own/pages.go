@@ -50,10 +50,10 @@ func WriteKey(w io.Writer, papers []Paper) error { return pages.ExecuteTemplate(
 // WriteMarks writes a table of points by hand, with an empty line for each student who has a page.
 // The marks go into a column of their own, so they leave the exercise's points as they are.
 func WriteMarks(w io.Writer, papers []Paper) error {
-	rows := [][]string{{"student", "exercise", "points", "comment", "name"}}
+	rows := [][]string{{"student", "name", "exercise", "points", "bonus", "comment"}}
 	for _, p := range papers {
 		if len(p.Questions) > 0 {
-			rows = append(rows, []string{class.Plain(p.ID), grading.OwnCodeOf(p.Exercise), "", "", class.Plain(p.Name)})
+			rows = append(rows, []string{class.Plain(p.ID), class.Plain(p.Name), grading.OwnCodeOf(p.Exercise), "", "", ""})
 		}
 	}
 	return csv.NewWriter(w).WriteAll(rows)

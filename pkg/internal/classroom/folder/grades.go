@@ -1,0 +1,64 @@
+package folder
+
+import (
+	"bytes"
+	"encoding/csv"
+	"fmt"
+	"slices"
+	"strconv"
+
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
+)
+
+// Grades returns a plain table with a row for each student. It takes only the names from
+// the roster, so that no number in the roster can appear as a grade.
+func Grades(c grade.Class, reports []grade.Report) ([]byte, error) {
+	var names, out bytes.Buffer
+	if c.List != nil {
+		rows := [][]string{{"id", "name", "email"}}
+		for _, s := range c.List.Students {
+			rows = append(rows, []string{class.Plain(s.ID), class.Plain(s.String()), class.Plain(s.Email)})
+		}
+		names.WriteString(utf8Mark)
+		if err := csv.NewWriter(&names).WriteAll(rows); err != nil {
+			return nil, err
+		}
+		list, err := class.ReadList(names.Bytes())
+		if err != nil || len(list.Students) != len(c.List.Students) {
+			return nil, fmt.Errorf("the roster's names cannot be written as a table (%v): give each student an ID", err)
+		}
+		list.Students = c.List.Students
+		c.List = list
+	}
+	err := c.WriteTable(&out, reports)
+	if err != nil || !slices.ContainsFunc(reports, func(r grade.Report) bool { return r.Excused }) {
+		return out.Bytes(), err
+	}
+	return withMaximum(out.Bytes(), reports)
+}
+
+// withMaximum adds a column with the points that each student could have earned.
+func withMaximum(grades []byte, reports []grade.Report) ([]byte, error) {
+	worth := map[string]int{}
+	for _, r := range reports {
+		worth[r.Exercise] = r.MaxScore
+	}
+	t, err := table.Read(grades, func(title string) bool { return worth[title] > 0 })
+	if err != nil {
+		return nil, err
+	}
+	for row := 1; row < len(t.Rows); row++ {
+		most := 0
+		for column, title := range t.Rows[0] {
+			if t.Cell(row, column) != grading.ExcusedText {
+				most += worth[title]
+			}
+		}
+		t.Rows[row] = append(t.Rows[row], strconv.Itoa(most))
+	}
+	t.Rows[0] = append(t.Rows[0], "Out of")
+	return t.Rewrite(grades)
+}

@@ -1,0 +1,156 @@
+package gradebook
+
+import (
+	"maps"
+	"regexp"
+	"slices"
+
+	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/people"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/quiz"
+)
+
+// followPeople teaches all lists the other names of their students. Those who have left return to
+// the roster, so that their files, teams and extensions mean what they did. They get no reports.
+func (b *Book) followPeople() {
+	if b.History == nil {
+		return
+	}
+	b.Sheets, b.Exports, b.Worksheets = slices.Clone(b.Sheets), slices.Clone(b.Exports), maps.Clone(b.Worksheets)
+	named := slices.Sorted(maps.Keys(b.Worksheets))
+	var tables [][]grading.Identity
+	for _, s := range slices.Concat(b.Sheets, b.Exports) {
+		tables = append(tables, s.List.Identities())
+	}
+	for _, exercise := range named {
+		tables = append(tables, b.Worksheets[exercise].Identities())
+	}
+	var renamed [][2]string
+	for _, r := range b.Course.Renamed {
+		if now, ok := b.Roster.Named(r.Student.Text); ok {
+			renamed = append(renamed, [2]string{now.ID, r.Former.Text})
+		}
+	}
+	all, next := people.Follow(b.History, append(tables, b.recordedParticipants()...), renamed), 0
+	learn := func(list *class.List) *class.List {
+		if next++; list == nil {
+			return nil
+		}
+		return list.With(nil, all.Aliases(next-1))
+	}
+	for _, sheets := range [][]Sheet{b.Sheets, b.Exports} {
+		for i := range sheets {
+			sheets[i].List = learn(sheets[i].List)
+		}
+	}
+	for _, exercise := range named {
+		b.Worksheets[exercise] = learn(b.Worksheets[exercise])
+	}
+	if b.Roster != nil {
+		b.enrol(all.Students(), renamed)
+	}
+}
+
+func (b *Book) enrol(students []people.Student, renamed [][2]string) {
+	b.enrolment = map[string]people.Student{}
+	aliases := map[string][]grading.Identity{}
+	var left []class.Entry
+	for _, s := range students {
+		b.enrolment[s.ID], aliases[s.ID] = s, s.Aliases
+		switch who := (class.Student{ID: s.ID, Last: s.Name, Email: s.Email}); {
+		case s.Left:
+			left = append(left, class.Entry{Student: who})
+			b.note("%s has left the class list and gets no grades; the student's files and lines can stay where they are", who)
+		case s.Formerly != "":
+			b.note("%s was earlier listed as %s, and keeps that work and those points", who, s.Formerly)
+		}
+	}
+	for _, pair := range renamed {
+		aliases[pair[0]] = append(aliases[pair[0]], grading.Identity{ID: pair[1]})
+	}
+	b.Roster = b.Roster.With(left, aliases)
+	b.Class.List = b.Roster
+}
+
+var participantFolder = regexp.MustCompile(`([^/]+)_(\d+)_assignsubmission_`)
+
+// recordedParticipants returns Moodle's numbers from the paths in the record of times, with a list
+// for each exercise. These outlast a worksheet that a later download has replaced.
+func (b *Book) recordedParticipants() (lists [][]grading.Identity) {
+	byExercise, seen := map[string][]grading.Identity{}, map[[2]string]bool{}
+	for _, line := range b.Times {
+		if m := participantFolder.FindStringSubmatch(line.File); m != nil && !seen[[2]string{line.Exercise, m[2]}] {
+			seen[[2]string{line.Exercise, m[2]}] = true
+			byExercise[line.Exercise] = append(byExercise[line.Exercise], grading.Identity{ID: m[2], Name: m[1]})
+		}
+	}
+	for _, exercise := range slices.Sorted(maps.Keys(byExercise)) {
+		lists = append(lists, byExercise[exercise])
+	}
+	return lists
+}
+
+// HasLeft reports whether a student was on an earlier roster only.
+func (b *Book) HasLeft(id string) bool { return b.enrolment[id].Left }
+
+// isIrrelevant reports whether a student's work counts for nobody, because the student has left
+// and had no team.
+func (b *Book) isIrrelevant(id string) bool {
+	return b.HasLeft(id) && !slices.ContainsFunc(b.teams, func(t team) bool {
+		return slices.ContainsFunc(t.members, func(m name) bool { return m.here.ID == id })
+	})
+}
+
+// wasCalled reports whether a quiz was written for a student as an earlier roster had them.
+func (b *Book) wasCalled(id string, author quiz.Student) bool {
+	return slices.ContainsFunc(b.enrolment[id].Aliases, func(alias grading.Identity) bool {
+		return alias.ID == author.ID && alias.Name == author.Name && (author.Email == "" || alias.Email == author.Email)
+	})
+}
+
+// narrowStrangers decides whose missing work a file may be if its owner is not in the class. It
+// is never that of a student who has another row in the platform's table.
+func (b *Book) narrowStrangers() {
+	unlisted := map[*class.List][]string{}
+	for i := range b.work {
+		w := &b.work[i]
+		if b.HasLeft(w.Student) && !w.report.Untouched {
+			w.Candidates = b.enrolment[w.Student].Successors
+		} else if table := b.tableOfStranger(*w); table != nil {
+			if _, known := unlisted[table]; !known {
+				unlisted[table] = b.absentFrom(table)
+			}
+			w.Candidates = unlisted[table]
+		} else {
+			continue
+		}
+		w.Stranger = w.Candidates != nil
+	}
+}
+
+// tableOfStranger returns the platform's table that has a stranger's number, or nil.
+func (b *Book) tableOfStranger(w work) *class.List {
+	switch origin := w.report.From.Origin; {
+	case !w.Stranger:
+	case origin.System == moodle && w.rows != nil && !anonymous.MatchString(origin.Student):
+		return w.sheet
+	case origin.System == canvas:
+		for _, export := range slices.Backward(b.Exports) {
+			s, found := export.List.Find(origin.Student)
+			if _, listed := b.Class.List.Same(s, export.List); found && !listed {
+				return export.List
+			}
+		}
+	}
+	return nil
+}
+
+func (b *Book) absentFrom(table *class.List) (ids []string) {
+	for _, s := range b.Enrolled.Students {
+		if _, ok := table.Same(s, b.Class.List); !ok {
+			ids = append(ids, s.ID)
+		}
+	}
+	return ids
+}

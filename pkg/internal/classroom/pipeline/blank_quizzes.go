@@ -1,0 +1,37 @@
+package pipeline
+
+import (
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/sandbox"
+)
+
+// withoutBlankQuizzes leaves out the unanswered quizzes that still lie as [Quizzes.Write] has
+// arranged them, or that Moodle has exported as feedback. One that a student has handed in stays.
+func (r *Run) withoutBlankQuizzes(verdicts []grade.Report) []grade.Report {
+	isBlank := func(v grade.Report) bool {
+		return v.Untouched && v.Quiz != nil && v.Quiz.Student != nil && !v.Quiz.Stray
+	}
+	around := func(v grade.Report) string { return filepath.Dir(filepath.Dir(v.From.Path)) }
+	hasWork := map[string]bool{}
+	for _, v := range verdicts {
+		hasWork[around(v)] = hasWork[around(v)] || !isBlank(v)
+	}
+	return slices.DeleteFunc(slices.Clone(verdicts), func(v grade.Report) bool {
+		if !isBlank(v) {
+			return false
+		}
+		dir, _, _ := strings.Cut(filepath.Base(filepath.Dir(v.From.Path)), " (") // QuizFolder may have numbered it
+		inFolder := v.From.Origin.System == "" && dir == QuizFolder(class.Student{ID: v.Quiz.Student.ID}, map[string]bool{})
+		inArchive := strings.HasSuffix(filepath.Dir(v.From.Path), archiveSuffix) && !hasWork[around(v)]
+		if !inFolder && !inArchive && !strings.Contains(v.From.Path, "_assignfeedback_") {
+			return false
+		}
+		r.Notices.Note("the unanswered quizzes in %s are those that were handed out, and are not graded", sandbox.Shown(around(v)))
+		return true
+	})
+}

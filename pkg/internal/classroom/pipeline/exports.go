@@ -1,0 +1,72 @@
+package pipeline
+
+import (
+	"os"
+	"path/filepath"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
+)
+
+// exportTime matches the time that Canvas and Blackboard put into the name of an export.
+var exportTime = regexp.MustCompile(`(20\d\d-\d\d-\d\d)(?:[T-](\d\d)-?(\d\d))?`)
+
+// compareExports orders two exports by the times in their names. It returns 0 if these do not tell.
+func compareExports(x, y gradebook.Sheet) int {
+	a, b := timeOf(x), timeOf(y)
+	shared := min(len(a), len(b))
+	return strings.Compare(a[:shared], b[:shared])
+}
+
+func timeOf(export gradebook.Sheet) string {
+	if m := exportTime.FindStringSubmatch(filepath.Base(export.Path)); m != nil {
+		return strings.Join(m[1:], "")
+	}
+	return ""
+}
+
+// gradebooks returns the exports of each gradebook that are not known to be outdated, beginning
+// with the one that seems the latest. Each section of a class may have a gradebook of its own.
+func (c *Class) gradebooks() (books [][]gradebook.Sheet) {
+	exports := slices.Clone(c.Book.Exports)
+	slices.SortStableFunc(exports, func(x, y gradebook.Sheet) int {
+		if order := strings.Compare(timeOf(y), timeOf(x)); order != 0 {
+			return order
+		}
+		return c.Book.CompareDownloads(y, x)
+	})
+	for _, export := range exports {
+		i := slices.IndexFunc(books, func(book []gradebook.Sheet) bool { return sameStudents(book[0].List, export.List) })
+		if i < 0 {
+			books = append(books, []gradebook.Sheet{export})
+		} else if compareExports(export, books[i][0]) == 0 {
+			books[i] = append(books[i], export)
+		}
+	}
+	roster := gradebook.Sheet{Path: c.request.Course.Roster.Text, List: c.Book.Enrolled}
+	if data, err := os.ReadFile(roster.Path); err != nil || !folder.IsExport(data) {
+		return books
+	}
+	if books == nil {
+		books = append(books, nil)
+	}
+	for i := range books {
+		books[i] = append(books[i], roster)
+	}
+	return books
+}
+
+// sameStudents reports whether two tables share at least half of the students of the shorter one.
+func sameStudents(a, b *class.List) bool {
+	shared := 0
+	for _, s := range a.Students {
+		if _, ok := b.Named(s.ID); ok {
+			shared++
+		}
+	}
+	return 2*shared >= min(len(a.Students), len(b.Students))
+}

@@ -1,0 +1,222 @@
+package pipeline
+
+import (
+	"bytes"
+	"cmp"
+	"fmt"
+	"io"
+	"math"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
+	"github.com/faultline-go/faultline/pkg/internal/convert"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
+)
+
+// writeUploads fills one table for each of Moodle's assignments and for each gradebook.
+func (c *Class) writeUploads() error {
+	record, err := c.dir.Uploads(c.present)
+	if err != nil {
+		return err
+	}
+	best := grade.Best(c.Reports)
+	for _, a := range c.Book.Assignments() {
+		own := slices.DeleteFunc(slices.Clone(best), func(r grade.Report) bool { return !slices.Contains(a.Exercises, r.Exercise) })
+		u := upload{Class: c, record: record, kind: "worksheet", grades: own}
+		u.write("moodle-"+strings.Join(convert.All(a.Exercises, folder.Number), "-"), a.Sheet, a.Rivals)
+	}
+	for _, exports := range c.gradebooks() {
+		u, latest := upload{Class: c, record: record, kind: "gradebook", grades: best}, exports[0]
+		u.write("filled-"+strings.TrimSuffix(filepath.Base(latest.Path), filepath.Ext(latest.Path)), latest, exports[1:])
+	}
+	return record.Save()
+}
+
+// upload is the making of one file for the platform.
+type upload struct {
+	*Class
+	record *folder.Uploads
+	kind   string         // see [folder.Place]
+	grades []grade.Report // one for each student and exercise
+}
+
+// shown is a grade as one download shows it.
+type shown struct{ text, path string }
+
+// write fills a platform's table. Any of its rivals may have the later grade of a student. A table
+// that cannot be filled does not hold up the others.
+func (u upload) write(name string, sheet gradebook.Sheet, rivals []gradebook.Sheet) {
+	if len(u.grades) == 0 {
+		return
+	}
+	path := classUploads + "/" + name + ".csv"
+	for n := 2; u.files[path] != nil; n++ {
+		path = fmt.Sprintf("%s/%s-%d.csv", classUploads, name, n)
+	}
+	entries := map[[2]string]grading.Entry{}
+	for _, r := range u.grades {
+		entries[[2]string{r.Student, r.Exercise}] = r.Entry()
+	}
+	if u.record.IsNew { // earlier releases kept no record, but their last grades are known
+		last, _ := u.dir.LastRun().Follow(u.present)
+		u.visit(sheet, last.Entries(), func(p folder.Place, cell grading.Cell) { u.record.Add(p, cell.New, folder.Written) })
+	}
+	downloads := map[string][]shown{}
+	for _, s := range append([]gradebook.Sheet{sheet}, rivals...) {
+		u.visit(s, entries, func(p folder.Place, cell grading.Cell) {
+			downloads[fmt.Sprint(p)] = append(downloads[fmt.Sprint(p)], shown{cell.Old, s.Path})
+		})
+	}
+	var data bytes.Buffer
+	notices, err := u.fill(&data, sheet, entries, func(p folder.Place, cell grading.Cell) string { return u.choose(p, cell, downloads[fmt.Sprint(p)]) })
+	if err != nil {
+		u.Notices.Decide("%s gives no upload file: %v", sheet.Path, err)
+		return
+	}
+	u.files[path] = data.Bytes()
+	if _, absent := u.rows(sheet.List); absent != nil {
+		u.Notices.Decide("%s has no row for %s, so %s lacks their grades: download it again, unless they belong to another section; take those who have left off the class list", sheet.Path, strings.Join(absent, ", "), path)
+	}
+	for _, notice := range notices {
+		u.Notices.Add(grading.Notice{Text: path + ": " + notice.Text, Decision: notice.Decision})
+	}
+}
+
+// visit calls see for each cell that fill would write.
+func (u upload) visit(sheet gradebook.Sheet, entries map[[2]string]grading.Entry, see func(folder.Place, grading.Cell)) {
+	_, _ = u.fill(io.Discard, sheet, entries, func(p folder.Place, cell grading.Cell) string { // write reports the problems of the latest table
+		see(p, cell)
+		return cell.Old
+	})
+}
+
+// fill writes a table with entries, which are given by student and exercise. The rows of other
+// people stay as they are.
+func (u upload) fill(w io.Writer, sheet gradebook.Sheet, entries map[[2]string]grading.Entry, choose func(folder.Place, grading.Cell) string) (grading.Notices, error) {
+	var columns []class.Column
+	for _, e := range u.Book.Class.Exercises {
+		if slices.ContainsFunc(u.grades, func(r grade.Report) bool { return r.Exercise == e.Name }) {
+			columns = append(columns, class.Column{Exercise: e.Name, Most: e.Max()})
+		}
+	}
+	places, _ := u.rows(sheet.List)
+	entry := func(student, column int) grading.Entry {
+		if p, ok := places[sheet.List.Students[student].ID]; ok {
+			return entries[[2]string{p.Student, columns[column].Exercise}]
+		}
+		return grading.Entry{State: grading.Unknown}
+	}
+	return sheet.List.Upload(w, columns, entry, func(cell grading.Cell) string {
+		p, ok := places[sheet.List.Students[cell.Student].ID]
+		if !ok {
+			return cell.Old
+		}
+		p.Exercises = convert.All(cell.Exercises, folder.Number)
+		return choose(p, cell)
+	})
+}
+
+// rows returns our students by their IDs in a table, and the names of those who have work or
+// points but no row.
+func (u upload) rows(list *class.List) (places map[string]folder.Place, absent []string) {
+	places = map[string]folder.Place{}
+	for _, r := range u.grades {
+		name := cmp.Or(r.From.Who.String(), r.Student)
+		if s, ok := rowOf(r, u.Book.Class.List, list); ok {
+			places[s.ID] = folder.Place{Student: r.Student, Name: name, Table: u.kind}
+		} else if isStranger := u.Book.Roster != nil && r.From.Who.ID == ""; (r.Submission != "" || r.ByHand) && !r.Excused && !isStranger && !slices.Contains(absent, name) {
+			absent = append(absent, name)
+		}
+	}
+	return places, absent
+}
+
+func rowOf(r grade.Report, roster, list *class.List) (class.Student, bool) {
+	if roster != nil && r.From.Who.ID != "" {
+		return list.Same(r.From.Who, roster)
+	}
+	if entries := list.Submitters(r.From.Origin.Student); len(entries) == 1 && roster != nil {
+		return entries[0].Student, true
+	}
+	return list.Named(r.Student)
+}
+
+// choose returns the text of a cell. It replaces only an empty cell, or a grade that we wrote.
+func (u upload) choose(p folder.Place, cell grading.Cell, downloads []shown) string {
+	latest := slices.MaxFunc(downloads, func(a, b shown) int {
+		return cmp.Compare(u.record.Recency(p, folder.Normal(a.text)), u.record.Recency(p, folder.Normal(b.text)))
+	})
+	theirs := folder.Normal(latest.text)
+	if agrees(theirs, cell) {
+		u.record.Add(p, theirs, folder.Written)
+		u.record.Add(p, theirs, folder.Arrived)
+		return latest.text
+	}
+	if theirs != "" && !slices.Contains(u.record.Ours(p), theirs) {
+		u.keep(p, cell, latest, downloads)
+		return latest.text
+	}
+	u.record.Add(p, theirs, folder.Arrived)
+	if n, _ := table.Number(theirs); cell.State == grading.Missing && n > 0 && !u.record.IsReplaceable(p, theirs) {
+		cell.New = "" // a download may have been removed by mistake
+	}
+	if cell.New != "" {
+		u.record.Add(p, cell.New, folder.Written)
+		return cell.New
+	}
+	if theirs != "" {
+		advice := map[grading.State]string{
+			grading.Unknown: "the points are now unknown",
+			grading.Missing: "this run has no work of the student: put the file back, or give 0 by hand",
+			grading.Pending: "there is no grade yet: remove it on the platform",
+			grading.Excused: "the student is excused: remove it on the platform, and download the table again",
+		}[cell.State]
+		text := fmt.Sprintf("%s, %s: the platform keeps the earlier %s, although %s", p.Name, strings.Join(p.Exercises, " and "), theirs, advice)
+		u.Notices.Add(grading.Notice{Text: text, Decision: cell.State != grading.Pending})
+	} else if cell.State == grading.Excused {
+		u.Notices.Note("%s is excused from %s, so the upload has no grade: if the platform already has one, remove it there", p.Name, strings.Join(p.Exercises, " and "))
+	}
+	return latest.text
+}
+
+// agrees reports whether the platform has our grade, as nearly as points with two decimals allow.
+func agrees(theirs string, cell grading.Cell) bool {
+	a, isNumber := table.Number(theirs)
+	if b, ok := table.Number(cell.New); ok && isNumber {
+		return math.Abs(a-b) <= 0.00501*cell.Scale
+	}
+	return cell.State == grading.Excused && theirs == grading.ExcusedText
+}
+
+// keep records a grade that somebody else has entered, and asks for a decision.
+func (u upload) keep(p folder.Place, cell grading.Cell, latest shown, downloads []shown) {
+	theirs := folder.Normal(latest.text)
+	var rivalry string
+	for _, other := range downloads {
+		text := folder.Normal(other.text)
+		if text != theirs && u.record.Recency(p, text) == math.MaxInt {
+			u.record.Add(p, text, folder.Kept)
+		}
+		if text != theirs && text != "" {
+			rivalry = fmt.Sprintf("; if %s, which has %s, is the later download, remove or replace the earlier one", other.path, text)
+		}
+	}
+	u.record.Add(p, theirs, folder.Kept)
+	points := "the points"
+	if n, ok := table.Number(theirs); ok {
+		points = grading.Number(n / cell.Scale)
+	} else if theirs == grading.ExcusedText {
+		points = theirs
+	}
+	if len(p.Exercises) > 1 {
+		points += " in all"
+	}
+	u.Notices.Decide("%s, %s: the platform has %s (%s), which Faultline did not write, so the upload keeps it; Faultline would give %s. To accept it, enter %s in %s; to overwrite it, change %s to %s in its line of %s%s",
+		p.Name, strings.Join(p.Exercises, " and "), theirs, latest.path, cmp.Or(cell.New, "no grade"), points, u.request.Course.ByHand.Text, folder.Kept, folder.Replaceable, folder.UploadsFile, rivalry)
+}
