@@ -79,7 +79,7 @@ export const figureParts = (actor, crashed) => {
 };
 
 /** @type {(actor: Actor, crashed: boolean) => SVGElement} Draws those shapes, and a ring for a timer. */
-export const figure = (actor, crashed) =>
+const figure = (actor, crashed) =>
   svg(
     "svg",
     { viewBox: "-25 -25 50 50", preserveAspectRatio: "none", class: "fs-figure fs-drawing", "aria-hidden": "true" },
@@ -87,7 +87,7 @@ export const figure = (actor, crashed) =>
     ...figureParts(actor, crashed),
   );
 
-/** @type {(actor: Placed, palette: Palette, colour: string, crashed: boolean) => Element[]} Draws an actor with its labels. */
+/** @type {(actor: Placed, palette: Palette, colour: string, crashed: boolean) => (Element | string)[]} Draws an actor with its labels. */
 export const partsOf = (actor, palette, colour, crashed) => {
   const { name = "", says, kind, votes = 0, needs = 0 } = actor;
   const dots = Array.from({ length: clamp(needs, 0, 9) }, (_, i) => html("i", { "data-filled": i < votes }));
@@ -114,6 +114,7 @@ export const partsOf = (actor, palette, colour, crashed) => {
         ]
       : []),
     figure(actor, crashed),
+    " ", // or the two labels would be read as one word
     html("span", { class: "fs-name" }, name, ...(crashed ? [] : [html("span", { class: "fs-votes" }, ...dots)])),
   ];
 };
