@@ -123,8 +123,8 @@ func TestSiteUpdateChecksHashes(t *testing.T) {
 	lab.click("Start the simulation", `document.querySelector(".start")`)
 	lab.until(time.Minute, "see its cluster run", `document.querySelector(".fc-process")`)
 	lab.click("Edit", `document.querySelector(".edit:has(+ * .fc-process)")`)
-	lab.until(time.Minute, "see that cell in the lab", script(`panel.content.activeCell?.model.sharedModel.source.includes("nb.Cluster") &&
-		Math.abs(panel.content.activeCell.node.getBoundingClientRect().top - innerHeight / 2) < innerHeight / 2`))
+	lab.until(time.Minute, "see that cell in the lab", `(cell => cell?.model.sharedModel.source.includes("nb.Cluster") && cell.node.offsetHeight > 0 &&
+		Math.abs(cell.node.getBoundingClientRect().top) < innerHeight)(window.jupyterapp?.shell.currentWidget?.content?.activeCell)`)
 	within(lab, time.Minute, "follow a link to the root", chromedp.Navigate(lab.address+"?path="+clockExercise))
 	lab.inFront(clockExercise)
 }

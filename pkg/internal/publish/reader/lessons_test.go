@@ -119,25 +119,33 @@ func TestRaftWithoutSight(t *testing.T) {
 	v.Press("Enter")
 	idle := find(".faultline-cluster:focus-within") + "?.viewer?.session.busy === 0"
 	v.Until(patience, "be in the cluster", idle)
+	v.Press("End")
 	for range 3 {
-		v.Press("End")
-		leaders := v.buttons(`^S\d: leader, term \d`)
-		if len(leaders) != 1 {
-			t.Fatalf("the servers are %q, want one leader", v.buttons(`^S\d:`))
+		const leader = `^S\d leader.*term \d`
+		leaders := v.buttons(leader)
+		for try := 0; try < 5 && leaders == nil; try++ { // the vote was split, so the run must go on
+			v.Press("ArrowRight")
+			v.Until(patience, "get more of the run", idle)
+			v.Press("End")
+			leaders = v.buttons(leader)
 		}
-		name, _, _ := strings.Cut(leaders[0], ":")
-		v.TabTo(find(fmt.Sprintf(`[aria-label=%q]`, leaders[0])))
+		if len(leaders) != 1 {
+			t.Fatalf("the servers are %q, want one leader", v.buttons(`^S\d`))
+		}
+		name, _, _ := strings.Cut(leaders[0], " ")
+		server := fmt.Sprintf(`[...document.querySelectorAll(".fc-process")].find(e => e.textContent.includes(%q))`, name)
+		v.Press(slices.Repeat([]string{"Shift+Tab"}, 5)...) // to a place before all servers
+		v.TabTo(server)
 		v.Press("Enter")
 		v.Until(patience, "be on its first move", find(`[aria-label="Moves for `+name+`"] :focus`)+`?.textContent === "Crash"`)
 		v.Press("Enter")
 		v.Until(patience, "hear of the crash", idle+" && /"+name+`[^:]*: crashed/.test(`+find(".fc-overview[aria-live=polite]")+"?.textContent)")
 		v.Press("Escape")
-		v.Until(patience, "be back on the server", `document.activeElement.ariaLabel?.startsWith("`+name+`: crashed")`)
-		v.Press(slices.Repeat([]string{"Shift+Tab"}, 5)...) // to a place before all servers
+		v.Until(patience, "be back on the server", "document.activeElement === "+server)
+		v.Press("End")
 	}
-	v.Press("End")
-	if left := v.buttons(`^S\d: (follower|candidate), term \d`); len(left) != 2 {
-		t.Errorf("the servers are %q, want two without a leader", v.buttons(`^S\d:`))
+	if left := v.buttons(`^S\d .*(follower|candidate).*term \d`); len(left) != 2 {
+		t.Errorf("the servers are %q, want two without a leader", v.buttons(`^S\d`))
 	}
 	v.checkAccessibility(".faultline-cluster")
 }

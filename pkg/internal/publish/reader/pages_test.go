@@ -159,15 +159,20 @@ func TestABetHidesItsResultUntilItIsPlaced(t *testing.T) {
 
 func TestFromTheRootPageToALesson(t *testing.T) {
 	v := newVisitor(t, ours)
+	v.Resize(1366, 650)
 	v.Visit(v.address)
 	p := v.sceneIn("#cluster")
-	v.Until(patience, "see the run end without a bet", p.scene+`.dataset.phase === "ended"`)
+	p.wantInView(".fs-picture, .fs-panel")
 	v.Screenshot("root")
 	if bytes := v.downloaded(); bytes > pageBudget {
 		t.Errorf("the root page has downloaded %d bytes", bytes)
 	}
+	p.bet(true)
+	p.finish()
 	p.move(solutions[rootScene][0])
 	p.want("the goals reached", `.querySelectorAll("[data-reached]").length`, "1")
+	v.Click(find("#tour"))
+	v.Until(patience, "continue after the scene, with the bet won", find("#cell-double-spend-end:target")+" && "+find(`[data-won="true"]`)+" && "+find(".score"))
 
 	v.Click(find(`nav a[href$="search.html"]`))
 	for query, want := range map[string]string{"(xyzzy*": "No section", "Vector CLOCKS": "Vector clock"} {
@@ -184,11 +189,8 @@ func TestFromTheRootPageToALesson(t *testing.T) {
 
 	v.Visit(v.address + "read/03-unreliable-networks.html")
 	v.Do(unfold)
-	v.Until(patience, "see a saved control", find(".faultline-control input:disabled")+` && !document.body.textContent.includes("control is damaged")`)
-	v.Do(find(".faultline-outputs:has(input)") + ".scrollIntoView()")
-	v.Screenshot("saved-control")
-	v.Click(find(".faultline-outputs + .note a"))
-	v.Until(patience, "arrive in the lab", `location.href.endsWith("/~teacher/lab/index.html?path=notebooks/03-unreliable-networks.ipynb")`)
+	v.Click(find(".edit"))
+	v.Until(patience, "arrive in the lab", `location.href.endsWith("/~teacher/lab/index.html?path=notebooks/03-unreliable-networks.ipynb&cell=opening")`)
 	if webtest.Value[bool](v.Browser, "Boolean(navigator.serviceWorker.controller)") {
 		t.Error("the pages have started the offline copy")
 	}

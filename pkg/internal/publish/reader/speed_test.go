@@ -45,13 +45,33 @@ type visit struct {
 	kilobytes                 int64
 }
 
-// firstVisit bets, watches for five seconds, and makes a move.
-func firstVisit(t *testing.T, cell liveCell) (m visit) {
+// TestPageCostOfALesson measures how long lesson 10's cluster takes to start, on the same link.
+func TestPageCostOfALesson(t *testing.T) {
+	measure := func() float64 {
+		v := slowVisitor(t)
+		v.Visit(v.address + "read/10-raft.html")
+		v.Do(`(addEventListener("click", ({ timeStamp }) => window.touched = timeStamp),
+			new MutationObserver(() => ` + find(".fc-process") + ` && (window.answered ??= performance.now()))
+				.observe(document.body, { subtree: true, childList: true }))`)
+		v.Click(find(".start"))
+		v.Until(patience, "see the cluster", "window.answered")
+		return milliseconds(v, "answered - touched").Seconds()
+	}
+	bench.AtMost(t, "seconds until the cluster runs", measure(), 4, measure)
+}
+
+func slowVisitor(t *testing.T) *visitor {
 	v := newVisitor(t, ours)
 	link := []*network.Conditions{{Latency: 40, DownloadThroughput: 10e6 / 8, UploadThroughput: 10e6 / 8}}
 	if _, err := chromedp.Call(v.Context(), network.EmulateNetworkConditionsByRule, network.EmulateNetworkConditionsByRuleParams{MatchedNetworkConditions: link}); err != nil {
 		t.Fatal(err)
 	}
+	return v
+}
+
+// firstVisit bets, watches for five seconds, and makes a move.
+func firstVisit(t *testing.T, cell liveCell) (m visit) {
+	v := slowVisitor(t)
 	v.Resize(390, 844)
 	v.Visit(v.address + tourPage)
 	p := v.sceneIn(area(cell.index))

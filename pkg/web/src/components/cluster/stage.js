@@ -224,10 +224,10 @@ export class Stage {
       condition = `Byzantine ${condition}`.trim();
     const failed = failure?.process === id && frame >= failure.frame;
     const tally = votes?.[1] && `${votes[0]} of ${votes[1]} votes`,
-      facts = [condition || "running", ...caption, tally, describeCuts(run, id, frame), failed && "failed the check"];
-    this.states[id] = facts.filter(Boolean).join(", ");
+      unwritten = [describeCuts(run, id, frame), failed && "failed the check"].filter(Boolean).join(", ");
+    this.states[id] = [condition || "running", ...caption, tally, unwritten].filter(Boolean).join(", ");
     set(g, {
-      "aria-label": `${p.name}: ${this.states[id]}`,
+      "aria-description": unwritten || undefined, // its name is its visible text
       "data-overdue": Boolean(overdue),
       "data-life": run.life(id, frame),
       "data-tone": run.tone(run.tracks[id].status.at(frame) ?? ""),

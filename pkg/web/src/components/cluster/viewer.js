@@ -35,7 +35,7 @@ class Viewer {
       narration = new Narration(player, session),
       stage = (this.stage = new Stage(player, () => this.focusMoves())),
       overview = new Overview(player, stage),
-      actions = (this.actions = new Actions(player, session));
+      actions = (this.movesBar = new Actions(player, session));
     const picture = new Picture(player, session),
       tabs = (this.tabs = new Tabs(player, session));
     this.transport = new Transport(player, session, () => this.toggleFullScreen());
@@ -44,7 +44,19 @@ class Viewer {
       code = (this.code = new Code(player)),
       debugs = Boolean(recording.failure && recording.code && !recording.pictures); // then the code matters more than the diagram
     /** @type {Part[]} */
-    this.parts = [again, code, header, this.transport, stage, overview, narration, actions, picture, tabs, this.diagram];
+    this.parts = [
+      again,
+      code,
+      header,
+      this.transport,
+      stage,
+      overview,
+      narration,
+      actions,
+      picture,
+      tabs,
+      this.diagram,
+    ];
     this.element = html(
       "div",
       { class: "faultline-cluster", role: "group", "aria-label": recording.title || "Cluster", tabindex: -1 },
@@ -164,13 +176,13 @@ class Viewer {
   /** Gives the keyboard to the selection's moves, which stand before all processes in the order of Tab. */
   focusMoves() {
     this.draw();
-    this.actions.choices.querySelector("button")?.focus();
+    this.movesBar.choices.querySelector("button")?.focus();
   }
 
   /** Ends the selection. The keyboard returns from its moves to its process. */
   deselect() {
     const process = this.stage.processes.querySelector('[aria-pressed="true"]');
-    if (process instanceof SVGElement && this.actions.element.matches(":focus-within")) process.focus();
+    if (process instanceof SVGElement && this.movesBar.element.matches(":focus-within")) process.focus();
     this.player.select(undefined);
   }
 

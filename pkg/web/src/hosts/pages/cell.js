@@ -159,9 +159,11 @@ export class PageCell {
       else if (picture !== undefined) showPicture(slot.node, svgIn(slot.node));
     }
     // The download begins with the first touch, such as a bet, before any control has moved. Its failure is reported when one moves.
-    const load = (/** @type {Event} */ { target }) =>
-      /** @type {Element} */ (target).closest(".faultline-control, .faultline-scene, .faultline-bet") &&
-      programs.load(area).catch(() => {});
+    const load = (/** @type {Event} */ event) => {
+      if (event instanceof KeyboardEvent && ["Tab", "Shift"].includes(event.key)) return; // the reader is only passing
+      if (/** @type {Element} */ (event.target).closest(".faultline-control, .faultline-scene, .faultline-bet"))
+        programs.load(area).catch(() => {});
+    };
     if (this.isLive) for (const type of ["pointerdown", "input", "keydown"]) area.addEventListener(type, load);
   }
 

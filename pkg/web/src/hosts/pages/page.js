@@ -36,7 +36,8 @@ const showOutputs = async () => {
       new IntersectionObserver((entries) => entries.at(-1)?.isIntersecting && cell.wake(false), {
         threshold: 0.3,
       }).observe(area);
-    else if (area.querySelector(".faultline-control, .faultline-scene, .fc-still") && !area.querySelector(".start")) offerLab(area);
+    else if (area.querySelector(".faultline-control, .faultline-scene, .fc-still") && !area.querySelector(".start"))
+      offerLab(area);
   }
 };
 
