@@ -1,8 +1,8 @@
 // Command upgrade moves the clone in the working directory to a newer commit, and keeps the
 // reader's work. The script upgrade.sh builds it from that commit and runs it.
 //
-// Git cannot merge notebooks. So package update handles the notebooks that both the reader
-// and the course have changed, and git handles all other files.
+// Git can rarely merge a notebook that has been run. So package update handles the notebooks that
+// both the reader and the course have changed, and git handles all other files.
 package main
 
 import (
@@ -19,6 +19,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/classroom/update"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 func main() {
@@ -68,6 +69,9 @@ func upgrade(dir, target string, out io.Writer) error {
 			fmt.Fprintf(out, "Your uncommitted changes to %s were merged with the new version.\n", name)
 		}
 	}
+	for _, name := range slices.Sorted(slices.Values(p.edited)) {
+		fmt.Fprintf(out, "Your committed changes to %s were merged with the new version.\n", name)
+	}
 	if p.hasAddedExercise {
 		fmt.Fprintln(out, "If you have written an exercise, generate its notebooks again with: go run . release")
 	}
@@ -91,6 +95,7 @@ type plan struct {
 	contested []string          // the notebooks that both sides have changed
 	was       map[string]string // their fingerprints in the last common commit
 	fresh     map[string][]byte // their new versions
+	edited    []string          // the lessons among them that keep committed edits
 }
 
 func prepare(g *git, base, head, target string) (*plan, error) {
@@ -159,7 +164,7 @@ func isCourseNotebook(name string) bool {
 }
 
 // merge returns the files of a merge with the reader's own commits. A committed answer
-// stays committed, and a lesson is the course's.
+// stays committed, and so does an edit of a lesson if git can merge it.
 func (p *plan) merge(before, ours, theirs tree) (tree, error) {
 	merged := tree{}
 	var conflicts []string
@@ -179,8 +184,10 @@ func (p *plan) merge(before, ours, theirs tree) (tree, error) {
 				if merged[name], fits = p.git.mergeFile(name, before[name], mine, latest); !fits {
 					conflicts = append(conflicts, name)
 				}
-			case isLesson(name) || p.hasOnlyBeenRun(name, mine):
+			case p.hasOnlyBeenRun(name, mine):
 				merged[name] = latest
+			case isLesson(name):
+				merged[name] = p.mergeLesson(name, before[name], mine, latest)
 			default:
 				merged[name] = mine
 			}
@@ -191,6 +198,22 @@ func (p *plan) merge(before, ours, theirs tree) (tree, error) {
 	}
 	slices.Sort(conflicts)
 	return nil, fmt.Errorf("your commits conflict with the course's in %s. Commit any other work, and %s", strings.Join(conflicts, ", "), p.mergeByHand())
+}
+
+// mergeLesson returns the course's version of a lesson with the reader's committed edits, or
+// without them if they do not fit.
+func (p *plan) mergeLesson(name string, base, mine, latest entry) entry {
+	merged, fits := p.git.mergeFile(name, base, mine, latest)
+	if !fits {
+		return latest
+	}
+	content := p.git.content(merged)
+	if _, err := notebook.Parse(content); err != nil {
+		return latest
+	}
+	p.was[name], p.fresh[name] = update.Fingerprint(name, p.git.content(mine)), content
+	p.edited = append(p.edited, name)
+	return merged
 }
 
 func (p *plan) hasOnlyBeenRun(name string, mine entry) bool {

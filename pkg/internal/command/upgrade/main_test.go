@@ -234,3 +234,35 @@ func TestRefusedUpgradeChangesNothing(t *testing.T) {
 		}
 	}
 }
+
+func TestACommittedEditOfALessonStays(t *testing.T) {
+	const name, kept = "notebooks/03-loss.ipynb", "my-lessons/03-loss.ipynb"
+	lesson := func(first, last string) string {
+		return strings.Replace(cell("TEXT", 1), `"TEXT"`, fmt.Sprintf("[\n%q,\n\"a\",\n\"b\",\n%q\n]", first, last), 1)
+	}
+	for title, c := range map[string]struct{ committed, saved, want, copied string }{
+		"elsewhere":     {lesson("old", "mine"), lesson("old", "mine"), lesson("new", "mine"), ""},
+		"edited again":  {lesson("old", "mine"), lesson("old", "later"), lesson("new", "mine"), lesson("old", "later")},
+		"the same line": {lesson("mine", "old"), lesson("mine", "old"), lesson("new", "old"), lesson("mine", "old")},
+	} {
+		t.Run(title, func(t *testing.T) {
+			r := repository{t, t.TempDir()}
+			r.git("init", "-q", "-b", "course")
+			for _, first := range []string{"old", "new"} {
+				r.put(map[string]string{name: lesson(first, "old")})
+				r.commit()
+			}
+			r.git("checkout", "-q", "-b", "mine", "HEAD~")
+			r.put(map[string]string{name: c.committed})
+			r.commit()
+			r.put(map[string]string{name: c.saved})
+			if err := upgrade(r.dir, "course", io.Discard); err != nil {
+				t.Fatal(err)
+			}
+			r.expect(map[string]string{name: c.want, kept: c.copied})
+			if status := r.git("status", "--porcelain", name); status != "" {
+				t.Errorf("the lesson differs from the commit: %s", status)
+			}
+		})
+	}
+}

@@ -15,7 +15,12 @@ import (
 // The documented command takes a used clone of a release to the last commit of this repository.
 func TestUpgradeFromTheRelease(t *testing.T) {
 	sample.Slow(t)
-	const release = "7caf8003"
+	for _, release := range []string{"7caf8003", "03a3186e"} {
+		t.Run(release, func(t *testing.T) { upgradeFrom(t, release) })
+	}
+}
+
+func upgradeFrom(t *testing.T, release string) {
 	here := repository{t, "../../../.."}
 	if !(&git{dir: here.dir}).succeeds("cat-file", "-e", release+"^{commit}") {
 		t.Skip("this copy does not have the history")
@@ -64,7 +69,7 @@ func TestUpgradeFromTheRelease(t *testing.T) {
 	}
 }
 
-// use runs a lesson. By its number, it also edits it, or bets and guesses. It returns what it has written.
+// use runs a lesson. It bets, and by its number also edits or guesses. It returns what it has written.
 func use(t *testing.T, path string, number int) (marks []string) {
 	n, err := notebook.Read(path)
 	if err != nil {
@@ -84,8 +89,10 @@ func use(t *testing.T, path string, number int) (marks []string) {
 			c.Source += mark(c)
 		case number%3 == 0 && strings.Contains(c.Source, notebook.Predict):
 			c.Metadata = map[string]any{"faultline_guess": mark(c)}
-		case number%3 == 0 && len(c.Outputs) > 0:
-			if m := question.FindStringSubmatch(c.Outputs[len(c.Outputs)-1].String("application/vnd.faultline.scene+json")); m != nil {
+		}
+		for _, output := range c.Outputs {
+			m := question.FindStringSubmatch(output.String("application/vnd.faultline.scene+json"))
+			if m != nil && number != 2 { // one lesson is only run
 				c.Metadata = map[string]any{"faultline_scenes": map[string]any{m[1]: map[string]any{"guess": mark(c), "goals": []any{}}}}
 			}
 		}
