@@ -59,6 +59,9 @@ func (s *scene) board() *board {
 		box := s.breakBox(k)
 		b.crossed = append(b.crossed, [2]draw.Point{{X: box.Min.X, Y: box.Min.Y}, {X: box.Min.X, Y: box.Max.Y}}, [2]draw.Point{{X: box.Max.X, Y: box.Min.Y}, box.Max})
 	}
+	for _, wall := range s.walls() {
+		b.crossed = append(b.crossed, [2]draw.Point(wall))
+	}
 	for _, v := range s.violations {
 		x := s.x(v.At)
 		b.crossed = append(b.crossed, [2]draw.Point{{X: x, Y: s.bottom()}, {X: x, Y: s.height}})

@@ -101,10 +101,11 @@ func (s *scene) paintNamedMoments(c draw.Canvas) {
 	c.Stroke(draw.Lines(lines...), stroke(ink, 1, 4, 3))
 }
 
-// paintWalls draws a wall between neighbouring process lines for as long as a
+func (s *scene) paintWalls(c draw.Canvas) { c.Stroke(draw.Lines(s.walls()...), wallLine) }
+
+// walls returns a line between neighbouring process lines for as long as a
 // partition separates them.
-func (s *scene) paintWalls(c draw.Canvas) {
-	var walls [][]draw.Point
+func (s *scene) walls() (walls [][]draw.Point) {
 	for _, k := range s.cuts {
 		from, to := max(s.x(k.from), s.left), s.right
 		if k.to <= s.to {
@@ -117,7 +118,7 @@ func (s *scene) paintWalls(c draw.Canvas) {
 			}
 		}
 	}
-	c.Stroke(draw.Lines(walls...), wallLine)
+	return walls
 }
 
 var wallLine = stroke(middle, 2, 6, 3)

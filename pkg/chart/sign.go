@@ -91,13 +91,13 @@ func (s *scene) mark() {
 func (s *scene) carry() {
 	status := map[sim.ID]string{}
 	for _, e := range s.trace.Events {
-		if e.At >= s.from {
+		if e.At > s.from {
 			break
 		}
-		switch e.Kind {
-		case sim.EventStatus:
+		switch {
+		case e.Kind == sim.EventStatus && e.At < s.from:
 			status[e.Node] = clean(e.Text)
-		case sim.EventCrash:
+		case e.Kind == sim.EventStatus, e.Kind == sim.EventCrash: // a status in the window has its own sign
 			delete(status, e.Node)
 		}
 	}
