@@ -57,7 +57,7 @@ func (p *script) lost(id uint64, promise, result sim.Out) (sim.ID, uint64) {
 		case State:
 			if arrives && slices.ContainsFunc(m.Log, func(u Update) bool { return u.ID == id }) {
 				got, replaced = min(got, e.Step), backtrack.None
-			} else if arrives && got < e.Step {
+			} else if arrives && got < e.Step && reacts(events, e.Step) {
 				replaced = min(replaced, e.Step)
 			}
 		}
@@ -71,6 +71,13 @@ func (p *script) lost(id uint64, promise, result sim.Out) (sim.ID, uint64) {
 		return server, replaced
 	}
 	return server, got
+}
+
+// reacts reports whether a server has written or sent anything in a step.
+func reacts(events []sim.Event, step uint64) bool {
+	return slices.ContainsFunc(events, func(e sim.Event) bool {
+		return e.Step == step && (e.Kind == sim.EventWrite || e.Kind == sim.EventSend)
+	})
 }
 
 // stalled explains a missed deadline. It blames a backup that has not answered its last State,

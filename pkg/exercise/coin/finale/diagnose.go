@@ -40,8 +40,25 @@ func (r *race) verify() error {
 		return errors.New("the branch with the most work has not won at the right time")
 	case paid != (len(m.public) > 0 && !r.winnable) || paid != (m.shop.confirmations > 0):
 		return errors.New("the shop's balance or confirmations do not fit the chain")
+	case !m.balancesAddUp():
+		return errors.New("the balances do not fit the chain's payments and rewards")
 	}
 	return nil
+}
+
+func (m moment) balancesAddUp() bool {
+	want := coin.Opening()
+	for _, b := range slices.Concat(m.public, m.branch) {
+		if m.inChain(b) {
+			want, _ = coin.StandIn{}.Apply(want, b.Block)
+		}
+	}
+	for address, account := range want {
+		if m.miner.state[address].Balance != account.Balance {
+			return false
+		}
+	}
+	return true
 }
 
 // part is some of the student's code, with those of its checks that the race depends on.
