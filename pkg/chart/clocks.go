@@ -8,7 +8,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/chart/draw"
-	"github.com/faultline-go/faultline/pkg/internal/wording"
+	"github.com/faultline-go/faultline/pkg/internal/show"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -100,14 +100,14 @@ func clockChange(text string) string {
 	var node, ppb int64
 	var by, over string
 	switch {
-	case is(wording.ClockStepped, &node, &by):
+	case is(show.ClockStepped, &node, &by):
 		return signed(by)
-	case is(wording.ClockAdjusted, &by, &over):
+	case is(show.ClockAdjusted, &by, &over):
 		if over == "0s" {
 			return signed(by)
 		}
 		return signed(by) + " over " + over
-	case is(wording.ClockRate, &node, &ppb):
+	case is(show.ClockRate, &node, &ppb):
 		return "at " + signed(fmt.Sprintf("%g ppm", float64(ppb)/1000))
 	}
 	return clean(text)

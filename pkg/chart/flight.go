@@ -6,7 +6,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/wording"
+	"github.com/faultline-go/faultline/pkg/internal/show"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -75,7 +75,7 @@ func flightsOf(t *sim.Trace) []flight {
 // forgedAs is the process in whose name a message was sent or received, if its
 // sender lied about that.
 func forgedAs(e sim.Event) string {
-	name, forged := strings.CutPrefix(e.Text, wording.ForgedAs)
+	name, forged := strings.CutPrefix(e.Text, show.ForgedAs)
 	if !forged || e.Kind != sim.EventSend && e.Kind != sim.EventDeliver {
 		return ""
 	}

@@ -6,8 +6,8 @@ import (
 	"strings"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/show"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
-	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -118,7 +118,7 @@ func explain(stop sim.Stop) *Failure {
 			Hint:    "The nodes keep producing events. Is a timer set to a time near zero, or does every message cause another one?",
 		}
 	}
-	text, _, _ := strings.Cut(wording.WithoutRun(stop.Err), "\n")
+	text, _, _ := strings.Cut(show.WithoutRun(stop.Err), "\n")
 	return &Failure{Message: strings.ToUpper(text[:1]) + text[1:] + "."}
 }
 

@@ -21,7 +21,7 @@ import (
 	"sync"
 
 	"github.com/faultline-go/faultline/pkg/internal/parallel"
-	"github.com/faultline-go/faultline/pkg/internal/wording"
+	"github.com/faultline-go/faultline/pkg/internal/show"
 )
 
 // Options control how many seeds are tried, and when to stop.
@@ -67,7 +67,7 @@ func (r Result) String() string {
 // describe returns the text of a failure. It leaves out a seed that does not repeat the run.
 func (r Result) describe(f Failure) string {
 	if r.aimed {
-		return wording.WithoutSeed(f.Err)
+		return show.WithoutSeed(f.Err)
 	}
 	return f.Err.Error()
 }

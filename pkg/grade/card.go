@@ -7,7 +7,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
-	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 const cardWidth = 96
@@ -63,7 +63,7 @@ func (r Report) writeCheck(b *strings.Builder, c Check, diagram bool) {
 	if c.Hint != "" {
 		wrap(b, "        hint: ", "              ", c.Hint)
 	}
-	if c.Seed != 0 && !live.OfFunctions(c.Happened, c.Message) {
+	if c.Seed != 0 && !wording.OfFunctions(c.Happened, c.Message) {
 		fmt.Fprintf(b, "        replay: %s --seed %d\n", r.again(), c.Seed)
 	}
 	if diagram {

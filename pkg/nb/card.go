@@ -137,7 +137,7 @@ func caption(f check.Result) string {
 
 // again says how to see the failing run again; quote sets off the command.
 func (v Verdict) again(f check.Result, quote func(string) string) string {
-	if v.Replay == "" || f.Seed == 0 || live.OfFunctions(f.Happened, f.Message) {
+	if v.Replay == "" || f.Seed == 0 || wording.OfFunctions(f.Happened, f.Message) {
 		return ""
 	}
 	return "To replay the failing run, run this in a terminal: " + quote(fmt.Sprintf("%s --seed %d", v.Replay, f.Seed))

@@ -4,7 +4,7 @@ import (
 	"fmt"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/wording"
+	"github.com/faultline-go/faultline/pkg/internal/show"
 )
 
 // effect is something that an event does to the world. It happens at the
@@ -96,7 +96,7 @@ func (e syncing) happen(p *process) {
 func (e adjusting) happen(p *process) {
 	p.ticking().adjust(p.w.now, int64(e.by), int64(e.over))
 	p.w.note(mark64(slotEffect, p.id), uint64(e.by))
-	p.w.record(Event{Kind: EventClock, Node: p.id, Text: fmt.Sprintf(wording.ClockAdjusted, e.by, e.over)})
+	p.w.record(Event{Kind: EventClock, Node: p.id, Text: fmt.Sprintf(show.ClockAdjusted, e.by, e.over)})
 }
 
 func (e writing) happen(p *process) {

@@ -5,7 +5,7 @@ import (
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/wording"
+	"github.com/faultline-go/faultline/pkg/internal/show"
 )
 
 // When is a point in a run. If Step is 0, it is before the first event at time At.
@@ -169,9 +169,9 @@ func (f Fault) String() string {
 	case FaultLink:
 		return fmt.Sprintf("change link %v > %v", f.A, f.B)
 	case FaultClockStep:
-		return fmt.Sprintf(wording.ClockStepped, f.Node, f.By)
+		return fmt.Sprintf(show.ClockStepped, f.Node, f.By)
 	case FaultClockRate:
-		return fmt.Sprintf(wording.ClockRate, f.Node, int64(f.Rate))
+		return fmt.Sprintf(show.ClockRate, f.Node, int64(f.Rate))
 	case FaultOmitSend:
 		return fmt.Sprintf("node %d omits to send with chance %g", f.Node, f.Chance)
 	case FaultOmitReceive:

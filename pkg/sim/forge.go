@@ -1,6 +1,6 @@
 package sim
 
-import "github.com/faultline-go/faultline/pkg/internal/wording"
+import "github.com/faultline-go/faultline/pkg/internal/show"
 
 // Forge sends a message that appears to its receiver to come from another process. The
 // message travels on this node's links and is numbered with this node's messages, and the
@@ -52,5 +52,5 @@ func (w *World) claim(s *slot) string {
 	if s.boot == 0 {
 		return ""
 	}
-	return wording.ForgedAs + w.name(s.sender())
+	return show.ForgedAs + w.name(s.sender())
 }

@@ -6,8 +6,8 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/show"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
-	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // World is one run. It is not safe for concurrent use; different worlds are
@@ -226,7 +226,7 @@ func (w *World) fail(format string, args ...any) {
 		w.goesOn()
 		return
 	}
-	w.failure = &wording.RunError{Cause: fmt.Errorf(format, args...), Seed: w.config.Seed, At: time.Duration(w.now), Event: w.steps}
+	w.failure = &show.RunError{Cause: fmt.Errorf(format, args...), Seed: w.config.Seed, At: time.Duration(w.now), Event: w.steps}
 }
 
 // goesOn notes that a node still acts in the event in which the run has failed.

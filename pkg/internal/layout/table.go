@@ -147,7 +147,7 @@ var table = []Package{
 	{"pkg/internal/viewer/lines/instrument", 0, Tooling, LabOnly, "Inserts probes into a notebook's program."},
 	{"pkg/internal/scorecard", 4, Tooling, LabOnly, "Tries the design of the tour's last scene against all tricks."},
 	{"pkg/internal/viewer/explorer", 2, Tooling, LabOnly, "Declares the data of the block explorer below a scene."},
-	{"pkg/internal/viewer/live", 1, Tooling, LabOnly, "Implements a cell's side of live outputs."},
+	{"pkg/internal/viewer/live", 0, Tooling, LabOnly, "Implements a cell's side of live outputs."},
 	{"pkg/internal/network/localcluster", 3, Tooling, Nowhere, "Starts real processes, and gives them a console."},
 	{"pkg/internal/network/measure", 4, Tooling, Nowhere, "Records the times of pkg/lesson/measured."},
 	{"pkg/internal/publish/frontend", 0, Tooling, Nowhere, "Bundles the scripts and styles in pkg/web/src."},

@@ -1,5 +1,6 @@
 // Package show writes values as fmt does, but names the type of a struct in an interface
 // field: {Op:4 Command:Get{Key:x}} instead of {Op:4 Command:{Key:x}}.
+// It also has the texts of a run that other packages take apart.
 package show
 
 import (

@@ -3,13 +3,7 @@
 // The code that writes such a phrase and the code that reads it use the same constant.
 package wording
 
-// These phrases are part of the format of a stored trace, and must not change.
-const (
-	ForgedAs      = "forged as "
-	ClockStepped  = "step clock %d by %v"
-	ClockRate     = "clock %d at %d ppb"
-	ClockAdjusted = "adjusted by %v over %v"
-)
+import "strings"
 
 const (
 	// Expected precedes a check's description in the message of a failure.
@@ -24,3 +18,10 @@ const (
 	OpenPart     = "Open "
 	ChecksOfPart = "checks of "
 )
+
+// OfFunctions reports whether a failure, given as the fields of a check.Result, comes from a
+// check that only calls functions. Its seed and its time mean nothing to a student, so
+// its message leaves them out, and so does a card.
+func OfFunctions(happened, message string) bool {
+	return happened != "" && strings.HasPrefix(message, happened+Expected)
+}

@@ -7,10 +7,10 @@ import (
 	"strings"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/show"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/move"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/prints"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
-	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -254,7 +254,7 @@ func (r *recorder) fail(err error) {
 	if r.last() < 0 {
 		r.open(sim.Event{Kind: sim.EventFault, Node: sim.Outside, Text: "The run fails"})
 	}
-	text, stack, _ := strings.Cut(wording.WithoutRun(err), "\n")
+	text, stack, _ := strings.Cut(show.WithoutRun(err), "\n")
 	if calls := lines.Calls(stack); len(calls) > 0 {
 		text = lines.Parse(lines.Source).Quote(text + lines.Chain(calls) + ".")
 	} else if where := failingLine(stack); where != "" {

@@ -2,8 +2,6 @@ package live
 
 import (
 	"strings"
-
-	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // VerdictMIME is the media type of the [Verdict] that a card carries beside its HTML and its text.
@@ -32,13 +30,6 @@ func PointerIn(hint string) string {
 		return hint
 	}
 	return ""
-}
-
-// OfFunctions reports whether a failure, given as the fields of a check.Result, comes from a
-// check that only calls functions. Its seed and its time mean nothing to a student, so
-// its message leaves them out, and so does a card.
-func OfFunctions(happened, message string) bool {
-	return happened != "" && strings.HasPrefix(message, happened+wording.Expected)
 }
 
 // Stubbed is a variable of the environment. A check's program sets it if stubs have replaced
