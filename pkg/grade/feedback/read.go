@@ -228,7 +228,7 @@ func parsePoints(text string) (points float64, signed bool, err error) {
 	}
 	points, ok := table.Number(digits)
 	if !ok {
-		return 0, false, fmt.Errorf("points are %q: write a number such as 87.5 to replace the checks' points, +5 or -5 to adjust them, EX to excuse the student, or nothing to keep them", text)
+		return 0, false, fmt.Errorf("points are %q: write a number such as 87.5 to replace the checks' points, EX to excuse the student, or nothing to keep them; a number in a column called bonus adjusts them", text)
 	}
 	return sign * points, signed, nil
 }

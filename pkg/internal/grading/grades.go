@@ -10,6 +10,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strings"
 	"time"
 )
 
@@ -122,8 +123,9 @@ func (c Course) grade(student string, e Exercise, attempts []Attempt, own, doubt
 	}
 	if missing {
 		g.Pending = !term.closed(c.Now) || e.Individual && !c.Resits[student].IsZero() && DaysLate(c.Resits[student], c.Now) == 0
-		if g.Suspect = c.suspect(student, e, attempts, doubtful); g.Suspect >= 0 {
-			g.Pending, g.Results[0].Points.Most, g.Results[0].Unknown = false, e.Points, suspicion(attempts[g.Suspect])
+		if suspects := c.suspects(student, e, attempts, doubtful); suspects != nil {
+			g.Suspect = suspects[0]
+			g.Pending, g.Results[0].Points.Most, g.Results[0].Unknown = false, e.Points, suspicion(attempts, suspects)
 		} else if !g.Pending && e.Uncollected {
 			g.Results[0].Points.Most, g.Results[0].Unknown = e.Points, "no file of this exercise was found for anybody; add its download"
 			g.Results[0].Lack = NoDownload
@@ -182,30 +184,57 @@ func (c Course) judge(a Attempt, student string, e Exercise) Result {
 	return r
 }
 
-// suspect returns the first doubtful attempt that may be a student's missing work, or -1.
-// It prefers the student's own.
-func (c Course) suspect(student string, e Exercise, attempts []Attempt, doubtful []int) int {
-	found := -1
+// maxSuspects limits the files that one message names.
+const maxSuspects = 10
+
+// suspects returns the doubtful attempts that may be a student's missing work: the student's own
+// if there is one, or else one of each stranger. It returns at most maxSuspects+1.
+func (c Course) suspects(student string, e Exercise, attempts []Attempt, doubtful []int) (found []int) {
 	for _, i := range doubtful {
 		switch a := attempts[i]; {
 		case a.Exercise == "" && slices.Contains(c.Owners(a, e.Name), student):
-			return i
+			return []int{i}
 		case a.Candidates != nil && !slices.Contains(a.Candidates, student):
-		case a.Stranger && found < 0 && (a.Exercise == "" || a.Exercise == e.Name):
-			found = i
+		case a.Stranger && len(found) <= maxSuspects && (a.Exercise == "" || a.Exercise == e.Name):
+			if !slices.ContainsFunc(found, func(j int) bool { return attempts[j].Student == a.Student }) {
+				found = append(found, i)
+			}
 		}
 	}
 	return found
 }
 
-func suspicion(a Attempt) string {
+func suspicion(attempts []Attempt, suspects []int) string {
+	var names []string
+	for _, i := range suspects {
+		names = append(names, attempts[i].Name)
+	}
+	if len(names) > maxSuspects {
+		names[maxSuspects] = "further files"
+	}
+	a, files := attempts[suspects[0]], names[0]+" matches nobody on the class list and"
+	if len(names) > 1 {
+		files = strings.Join(names, " and ") + " match nobody on the class list, and one of them"
+	}
 	if a.Candidates != nil {
-		return fmt.Sprintf("nothing was found, but %s matches nobody on the class list and may be this work under another name; if it is, download the platform's table again or add the student to renamed in the course file; if not, give 0 or EX by hand", a.Name)
+		return fmt.Sprintf("nothing was found, but %s may be this work under another name; if it is, download the platform's table again or add the student to renamed in the course file; if not, give 0 or EX by hand", files)
 	}
 	if a.Stranger {
-		return fmt.Sprintf("nothing was found, but %s matches nobody on the class list and may be this work; rename it after its student, or remove it", a.Name)
+		return fmt.Sprintf("nothing was found, but %s may be this work; rename it after its student, or remove it", files)
 	}
 	return fmt.Sprintf("%s may be this work: %s", a.Name, a.Problem)
+}
+
+// IsOverruled reports whether points by hand replace the grade of everybody for whom an attempt counts.
+func (c Course) IsOverruled(a Attempt) bool {
+	replaces := func(name string) bool {
+		m, ok := c.marks[[2]string{name, a.Exercise}]
+		return ok && !m.Relative
+	}
+	owners := c.Owners(a, a.Exercise)
+	return len(owners) > 0 && !slices.ContainsFunc(owners, func(student string) bool {
+		return !replaces(student) && !replaces(c.teamOf(student, c.exercises[a.Exercise]).Name)
+	})
 }
 
 // byHand applies the team's line and then the student's.

@@ -69,13 +69,14 @@ func (t Term) charge(a Attempt) charge {
 	case a.OtherAssignment:
 		return charge{penalty: Range{0, t.worst()}, doubt: "it seems to come from another assignment, so it may be late; check that the download and any worksheet belong to this exercise, or remove the file"}
 	case w.Evidence == MarkedLate:
-		return t.chargeMarked(w.Source)
+		return t.chargeMarked(w)
 	}
 	return charge{}
 }
 
 // chargeMarked handles a platform that says that an attempt is late, but not by how much.
-func (t Term) chargeMarked(platform string) (c charge) {
+func (t Term) chargeMarked(w When) (c charge) {
+	platform := w.Source
 	switch {
 	case t.worst() == 0:
 		return charge{reason: platform + " marks this as late."}
@@ -87,7 +88,7 @@ func (t Term) chargeMarked(platform string) (c charge) {
 		c.penalty, c.reason = exactly(t.forDays(1)), platform+" marks it as late but does not say by how much, so it counts as one day late. "+t.rate(1)
 	}
 	if t.closed(t.now) { // until then, whatever has arrived was in time for the closing
-		c.penalty.Most, c.doubt = t.points, platform+" marks it as late without saying whether the exercise had closed; look up its time there"
+		c.penalty.Most, c.doubt = t.points, platform+" marks it as late without saying whether the exercise had closed; "+w.Doubt
 	}
 	return c
 }

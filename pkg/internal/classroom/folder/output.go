@@ -3,6 +3,7 @@ package folder
 import (
 	"encoding/json"
 	"errors"
+	"fmt"
 	"io/fs"
 	"maps"
 	"os"
@@ -21,6 +22,19 @@ const lastRunFile = ".last-run.json"
 type LastRun struct {
 	Files  []string // relative to Out
 	Grades []result
+	// Lost describes the grades by hand whose table was already missing.
+	Lost []string `json:",omitempty"`
+}
+
+// ByHand describes the grades that the table of points by hand gave when it was last read.
+func (last LastRun) ByHand() []string {
+	grades := slices.Clone(last.Lost)
+	for _, old := range last.Grades {
+		if old.ByHand {
+			grades = append(grades, fmt.Sprintf("%s, %s: %s", old.Name, Number(old.Exercise), old.Points))
+		}
+	}
+	return grades
 }
 
 // LastRun returns the zero value if there was no run, or if its output has been deleted.
@@ -32,7 +46,8 @@ func (f Folder) LastRun() (last LastRun) {
 }
 
 // Publish writes files into Out, and removes those of the last run that are not among them.
-func (f Folder) Publish(files map[string][]byte, reports []grade.Report) error {
+// The reports and the lost grades become the next [LastRun].
+func (f Folder) Publish(files map[string][]byte, reports []grade.Report, lost ...string) error {
 	for _, name := range f.LastRun().Files {
 		if _, current := files[name]; !current && filepath.IsLocal(name) {
 			if err := os.Remove(f.Path(Out, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -46,7 +61,7 @@ func (f Folder) Publish(files map[string][]byte, reports []grade.Report) error {
 			return err
 		}
 	}
-	data, err := json.Marshal(LastRun{Files: names, Grades: resultsOf(reports)})
+	data, err := json.Marshal(LastRun{Files: names, Grades: resultsOf(reports), Lost: lost})
 	if err != nil {
 		return err
 	}

@@ -10,7 +10,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
-var uploadColumns = []string{"student", "exercise", "table", "grade", "status", "name"}
+var uploadColumns = []string{"student", "exercise", "table", "grade", "status", "name", "seen"}
 
 // Status says what has happened to a grade on the platform.
 type Status string
@@ -22,6 +22,8 @@ const (
 	Arrived Status = "arrived"
 	// Kept means that somebody else has entered the grade.
 	Kept Status = "kept"
+	// Accepted means that somebody else has entered the grade, and that ours has come to agree.
+	Accepted Status = "accepted"
 	// Replaceable is what the instructor writes in place of Kept, so that our grade counts.
 	Replaceable Status = "replace"
 )
@@ -33,6 +35,8 @@ type Place struct {
 	Table string
 	// Exercises are the numbers of those that make up the grade.
 	Exercises []string
+	// Seen dates the download, in a form that sorts as text. It is empty if nothing dates it.
+	Seen string
 }
 
 type upload struct {
@@ -79,7 +83,8 @@ func (f Folder) Uploads(present func(id string) string) (u *Uploads, err error) 
 		text := strings.ToLower(strings.Join(strings.Fields(cell("grade")), " "))
 		line := upload{status: Status(table.Fold(cell("status"))), grade: Normal(strings.TrimSuffix(text, unit))}
 		line.Place = Place{Student: present(table.ID(cell("student"))), Table: table.Fold(cell("table")), Exercises: strings.Fields(strings.ToLower(cell("exercise")))}
-		if len(line.Exercises) > 0 && !slices.Contains([]Status{Written, Arrived, Kept, Replaceable}, line.status) {
+		line.Seen = cell("seen")
+		if len(line.Exercises) > 0 && !slices.Contains([]Status{Written, Arrived, Kept, Accepted, Replaceable}, line.status) {
 			return fmt.Errorf("the status is %q: write %s to let Faultline's grade count, or undo the change", cell("status"), Replaceable)
 		}
 		u.lines[line.Student] = append(u.lines[line.Student], line)
@@ -100,11 +105,43 @@ func (u *Uploads) Ours(p Place) (grades []string) {
 		switch line.status {
 		case Written, Replaceable:
 			grades = append(grades, line.grade)
+		case Accepted:
+			grades = nil
 		case Arrived:
 			grades = grades[max(0, slices.Index(grades, line.grade)):]
 		}
 	}
 	return grades
+}
+
+// lastSeen returns the last line that describes the platform, or the zero value.
+func (u *Uploads) lastSeen(p Place) upload {
+	for _, line := range slices.Backward(u.at(p)) {
+		if line.status != Written {
+			return line
+		}
+	}
+	return upload{}
+}
+
+// Is reports whether the platform was last seen with a grade, and that grade has the status.
+func (u *Uploads) Is(p Place, grade string, status Status) bool {
+	last := u.lastSeen(p)
+	return last.grade == grade && last.status == status
+}
+
+// Missed returns a grade that somebody else has entered, and when it was seen, if a download that
+// shows another grade may be from before that. Otherwise the grade is empty.
+func (u *Uploads) Missed(p Place, shown string) (grade, seen string) {
+	last := u.lastSeen(p)
+	isOlder := u.Recency(p, shown) < u.Recency(p, last.grade)
+	if p.Seen != "" && last.Seen != "" && p.Seen != last.Seen {
+		isOlder = p.Seen < last.Seen
+	}
+	if isOlder && shown != last.grade && (last.status == Kept || last.status == Accepted) {
+		return last.grade, last.Seen
+	}
+	return "", ""
 }
 
 // Recency orders grades by when they last appeared in the table. One that is not there is the latest.
@@ -122,19 +159,19 @@ func (u *Uploads) Recency(p Place, grade string) int {
 
 // Add adds a line, unless it would say nothing new.
 func (u *Uploads) Add(p Place, grade string, status Status) {
-	ours, lines := u.Ours(p), u.at(p)
+	ours := u.Ours(p)
 	switch {
 	case grade == "",
 		status == Written && len(ours) > 0 && ours[len(ours)-1] == grade,
-		status == Arrived && slices.Index(ours, grade) <= 0,
-		status == Kept && len(lines) > 0 && lines[len(lines)-1].status == Kept && lines[len(lines)-1].grade == grade:
+		status == Arrived && !slices.Contains(ours, grade),
+		u.Is(p, grade, status):
 		return
 	}
 	u.lines[p.Student] = append(u.lines[p.Student], upload{p, grade, status})
 	if grade != grading.ExcusedText {
 		grade += unit
 	}
-	u.added = append(u.added, []string{table.ProtectID(p.Student), strings.Join(p.Exercises, " "), p.Table, grade, string(status), p.Name})
+	u.added = append(u.added, []string{table.ProtectID(p.Student), strings.Join(p.Exercises, " "), p.Table, grade, string(status), p.Name, p.Seen})
 }
 
 // Save writes the added lines.

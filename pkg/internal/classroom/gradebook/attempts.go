@@ -43,7 +43,7 @@ func (b *Book) read(r grade.Report, otherAssignment bool) work {
 	case !r.Judged():
 		w.Problem = reason + "; ask the student for the file again, or remove it"
 	case r.Stopped:
-		b.warn("%s: a limit of time or memory ended a check; if the machine was busy, grade again", r.Submission)
+		w.doubt("%s: a limit of time or memory ended a check; if the machine was busy, grade again", r.Submission)
 	}
 	if r.Quiz != nil {
 		w.author = r.Quiz.Student
@@ -118,7 +118,7 @@ func (b *Book) when(w *work, entries []class.Entry) grading.When {
 	case r.Clock == byFile:
 		return grading.When{Evidence: grading.Exact, At: r.HandedIn, Source: "the time of the file"}
 	case r.Clock == canvas && r.From.Origin.Late:
-		return grading.When{Evidence: grading.MarkedLate, Source: canvas}
+		return grading.When{Evidence: grading.MarkedLate, Source: canvas, Doubt: "look up its time there, and " + b.howToDate("give points by hand")}
 	case r.Clock == canvas:
 		return grading.When{Evidence: grading.MarkedPunctual, Source: canvas}
 	case r.Clock == moodle && w.Resit && w.OtherAssignment:
@@ -140,10 +140,10 @@ func (b *Book) when(w *work, entries []class.Entry) grading.When {
 }
 
 // warnOfUnknownTimes names the students whose work counts as punctual without any evidence.
-func (b *Book) warnOfUnknownTimes() {
+func (b *Book) warnOfUnknownTimes(open []work) {
 	var doubts []string
 	names := map[string][]string{}
-	for _, w := range b.work {
+	for _, w := range open {
 		canEarn := w.Problem == "" && !w.Empty && !w.report.Untouched && (!w.OtherAssignment || w.Resit)
 		if doubt := w.When.Doubt; w.When.Evidence == grading.NoEvidence && b.dated(w.Exercise) && canEarn && !b.isIrrelevant(w.Student) {
 			if names[doubt] == nil {

@@ -94,6 +94,9 @@ func (b *Book) recordedParticipants() (lists [][]grading.Identity) {
 // HasLeft reports whether a student was on an earlier roster only.
 func (b *Book) HasLeft(id string) bool { return b.enrolment[id].Left }
 
+// IsRenamed reports whether an earlier roster had a student under another name or address.
+func (b *Book) IsRenamed(id string) bool { return b.enrolment[id].Formerly != "" }
+
 // isIrrelevant reports whether a student's work counts for nobody, because the student has left
 // and had no team.
 func (b *Book) isIrrelevant(id string) bool {

@@ -3,7 +3,8 @@
 // resulting grades back into reports, which tables and pages display. It decides no grade
 // itself. Whenever the evidence is weak, it records a warning or returns an error.
 //
-// Call [New], then [Book.Revisions] before grading, and [Book.Read] and [Book.Reports] after it.
+// Call [New], then [Book.Revisions] before grading, and [Book.Read], [Book.WarnOfDoubts] and
+// [Book.Reports] after it.
 package gradebook
 
 import (
@@ -91,7 +92,11 @@ type work struct {
 	described time.Time     // the time that a worksheet gives it beyond doubt
 	changed   time.Time     // a worksheet's time that is after the recorded one, and that no file has
 	later     bool          // it stands for a later version that no download has
+
+	doubts grading.Notices // the decisions that points by hand settle
 }
+
+func (w *work) doubt(format string, args ...any) { w.doubts.Decide(format, args...) }
 
 // New looks up the students that the course file names. The error names the line of
 // one who is not on the roster.
@@ -133,9 +138,7 @@ func (b *Book) Read(reports []grade.Report) (err error) {
 	b.rules = b.stateRules()
 	b.warnOfUnusedNames()
 	b.warnOfIdleLines()
-	b.warnOfUnknownTimes()
 	b.warnOfLostFiles()
-	b.warnOfContradictedTimes()
 	for _, e := range b.Course.Exercises {
 		if e.Worksheet.Text != "" && b.sheetOf(e.Name) == nil && slices.Contains(b.kept, e.Name) {
 			b.warn("%v", b.Course.Errorf(e.Worksheet.Line, "there is no file %s, so its times, extensions and groups are not used", e.Worksheet.Text))
@@ -143,6 +146,21 @@ func (b *Book) Read(reports []grade.Report) (err error) {
 	}
 	b.addOwnCode()
 	return nil
+}
+
+// WarnOfDoubts reports the work whose points or time may be wrong, unless points by hand replace its grade.
+func (b *Book) WarnOfDoubts(marks []grading.Mark) {
+	rules := b.rules
+	rules.Marks = marks
+	course := rules.Index()
+	open := slices.DeleteFunc(slices.Clone(b.work), func(w work) bool { return course.IsOverruled(w.Attempt) })
+	for _, w := range open {
+		if !b.isIrrelevant(w.Student) {
+			b.Notices.Add(w.doubts...)
+		}
+	}
+	b.warnOfUnknownTimes(open)
+	b.warnOfContradictedTimes(course, open)
 }
 
 // Student returns the name under which the reports know a student or a team, given any

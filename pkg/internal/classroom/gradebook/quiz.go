@@ -130,14 +130,14 @@ func (b *Book) checkQuizzes() {
 func (b *Book) checkAnswers(w *work) {
 	r := w.report
 	if numbers := r.Quiz.Unjudged(); numbers != "" && b.WholeClass {
-		b.warn("%s: the answers to these questions could not be judged, and earn no points: %s", r.Submission, numbers)
+		w.doubt("%s: the answers to these questions could not be judged, and earn no points: %s; read them, and confirm or correct the quiz's points by hand", r.Submission, numbers)
 	}
 	switch unanswered := slices.ContainsFunc(r.Quiz.Answers, func(a quiz.Answer) bool { return a.Given == "" }); {
 	case !r.Quiz.Stray || !unanswered || !b.WholeClass:
 	case r.Untouched:
 		w.Problem = "it has text outside the answer cells, and none in them; move the answers into the answer cells"
 	default:
-		b.warn("%s has text outside the answer cells, which earns no points: check whether it has the missing answers", r.Submission)
+		w.doubt("%s has text outside the answer cells, which earns no points: check whether it has the missing answers, and confirm or correct the quiz's points by hand", r.Submission)
 	}
 }
 
@@ -193,7 +193,7 @@ func (b *Book) checkAuthor(w *work, author quiz.Student, folders []string) {
 	if w.Empty {
 		b.note("%s: %s; it earns nothing, and the resit counts", r.Submission, sandbox.Shown(named))
 	} else {
-		b.warn("%s: %s", r.Submission, sandbox.Shown(named))
+		w.doubt("%s: %s", r.Submission, sandbox.Shown(named))
 	}
 	r.Error = "The quiz was not graded: it was handed in under another name than the one for which it was written."
 	r.Score, r.Checks, r.Quiz, r.Note, r.Untouched = 0, nil, nil, "", false

@@ -170,6 +170,7 @@ func (t *term) run() (table [][]string, said string, err error) {
 	t.must(b.Class.WriteTable(&out, t.reports))
 	t.must(grade.WriteSummary(&summary, t.reports))
 	table, err = csv.NewReader(&out).ReadAll()
+	b.WarnOfDoubts(nil)
 	said = b.Notices.String() + b.Uncollected(nil).String()
 	if b.Class.List != nil {
 		said += strings.Join(b.Class.List.Warnings, "\n")

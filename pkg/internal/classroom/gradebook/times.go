@@ -206,9 +206,8 @@ func (b *Book) doubtUnclearTimes() {
 
 // warnOfContradictedTimes reports the files that would lose points at a worksheet's later time.
 // The record is wrong if it was made with an outdated worksheet.
-func (b *Book) warnOfContradictedTimes() {
-	course := b.rules.Index()
-	for _, w := range b.work {
+func (b *Book) warnOfContradictedTimes(course grading.Course, open []work) {
+	for _, w := range open {
 		if w.changed.IsZero() || w.report.Untouched || b.isIrrelevant(w.owner) {
 			continue
 		}

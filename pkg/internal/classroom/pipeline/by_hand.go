@@ -100,8 +100,8 @@ func (r *Run) explainUsed(file HandFile, used feedback.Marks) {
 	if file.Remembered && len(used) > 0 {
 		r.Notices.Note("using the points by hand in %s, as an earlier run on these submissions did (--by-hand none leaves them out)", file.Path)
 	}
-	if slices.ContainsFunc(used, func(m feedback.Mark) bool { return m.Relative }) {
-		r.Notices.Note("%s: points with a sign, such as +5, adjust the result; only points without a sign replace it", file.Path)
+	if slices.ContainsFunc(used, func(m feedback.Mark) bool { return m.Relative && grading.BonusOf(m) == 0 }) {
+		r.Notices.Note("%s: points with a sign, such as +5, adjust the result; only points without a sign replace it; spreadsheets drop the +, so prefer a column called bonus", file.Path)
 	}
 	if r.Book.WholeClass || len(r.checked) > 1 {
 		for _, m := range (feedback.Class{Reports: r.Book.Reports(asRules(used)), Marks: used}).Unused() {

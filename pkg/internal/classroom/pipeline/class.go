@@ -5,10 +5,7 @@ import (
 	"context"
 	"errors"
 	"fmt"
-	"io/fs"
-	"os"
 	"slices"
-	"strings"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
@@ -34,6 +31,7 @@ type Class struct {
 	times    folder.Times
 	people   folder.People
 	extended bool              // the table of points by hand has gained its missing lines
+	lost     []string          // the grades that this table gave before it went missing
 	files    map[string][]byte // for the folder Out
 }
 
@@ -155,34 +153,4 @@ func (c *Class) Judge(ctx context.Context, judge Judge) error {
 		record[i].File = c.dir.Short(record[i].File)
 	}
 	return errors.Join(c.times.Save(record), c.people.Save())
-}
-
-// applyTable applies the table of points by hand, and adds the lines that it lacks.
-func (c *Class) applyTable() error {
-	path := c.request.Course.ByHand.Text
-	old, err := os.ReadFile(path)
-	if err != nil && !errors.Is(err, fs.ErrNotExist) {
-		return err
-	}
-	file := HandFile{Path: path}
-	if len(old) > 0 {
-		if file.Marks, err = feedback.ReadMarks(path, c.request.Exercises); err != nil {
-			return err
-		}
-	}
-	if err := c.GiveByHand([]HandFile{file}); err != nil {
-		return err
-	}
-	listed := slices.DeleteFunc(slices.Clone(c.Reports), func(r grade.Report) bool { return c.Book.Roster != nil && r.From.Who.ID == "" })
-	data, err := feedback.Class{Reports: listed, Marks: slices.Concat(c.marks, file.Marks)}.Extend(old)
-	if err == nil && strings.HasSuffix(path, ".xlsx") && len(old) == 0 {
-		err = errors.New("there is no such workbook")
-	}
-	if err == nil {
-		err = folder.Replace(path, old, data)
-	}
-	if c.extended = err == nil; err != nil {
-		c.Notices.Note("%s gains no lines (%v); the end of the class page has them, for you to copy", path, err)
-	}
-	return nil
 }

@@ -6,10 +6,12 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/grade/class"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
 )
 
 // exportTime matches the time that Canvas and Blackboard put into the name of an export.
@@ -27,6 +29,25 @@ func timeOf(export gradebook.Sheet) string {
 		return strings.Join(m[1:], "")
 	}
 	return ""
+}
+
+// dateOf returns the time of a worksheet's last grading, or the time in an export's name. It
+// returns "" if there is none.
+func dateOf(sheet gradebook.Sheet) string {
+	var last time.Time
+	rows := sheet.List.Worksheet()
+	if rows == nil {
+		last, _ = time.ParseInLocation("2006-01-021504", timeOf(sheet), time.Local)
+	}
+	for _, row := range rows {
+		if row.Graded.After(last) {
+			last = row.Graded
+		}
+	}
+	if last.IsZero() {
+		return ""
+	}
+	return table.FormatTime(last)
 }
 
 // gradebooks returns the exports of each gradebook that are not known to be outdated, beginning

@@ -61,7 +61,7 @@ func (c *Class) Publish(ctx context.Context, root string) (Summary, error) {
 	for _, f := range pages.Archives {
 		c.files[classUploads+"/"+f.Path] = f.Data
 	}
-	return s, c.dir.Publish(c.files, c.Reports)
+	return s, c.dir.Publish(c.files, c.Reports, c.lost...)
 }
 
 func (c *Class) hasComment(r grade.Report) bool {

@@ -44,10 +44,41 @@ type upload struct {
 	record *folder.Uploads
 	kind   string         // see [folder.Place]
 	grades []grade.Report // one for each student and exercise
+
+	seen string // see [folder.Place]
+	// byHand has the grades with points by hand, by student and exercise number. The value is true
+	// if the student's own line replaces the grade.
+	byHand map[[2]string]bool
+}
+
+func (u upload) gradesByHand() map[[2]string]bool {
+	byHand := map[[2]string]bool{}
+	for _, r := range u.grades {
+		if r.ByHand {
+			byHand[[2]string{r.Student, folder.Number(r.Exercise)}] = false
+		}
+	}
+	for _, m := range asRules(u.marks) {
+		byHand[[2]string{m.Name, folder.Number(m.Exercise)}] = !m.Relative
+	}
+	return byHand
+}
+
+// isByHand reports whether points by hand affect a grade, and whether the student's own lines decide all of it.
+func (u upload) isByHand(p folder.Place) (partly, wholly bool) {
+	wholly = true
+	for _, number := range p.Exercises {
+		replaced, given := u.byHand[[2]string{p.Student, number}]
+		partly, wholly = partly || given, wholly && replaced
+	}
+	return partly, wholly
 }
 
 // shown is a grade as one download shows it.
-type shown struct{ text, path string }
+type shown struct {
+	text, path string
+	missed     bool // the download seems outdated, so the text is from the record
+}
 
 // write fills a platform's table. Any of its rivals may have the later grade of a student. A table
 // that cannot be filled does not hold up the others.
@@ -55,6 +86,7 @@ func (u upload) write(name string, sheet gradebook.Sheet, rivals []gradebook.She
 	if len(u.grades) == 0 {
 		return
 	}
+	u.seen, u.byHand = dateOf(sheet), u.gradesByHand()
 	path := classUploads + "/" + name + ".csv"
 	for n := 2; u.files[path] != nil; n++ {
 		path = fmt.Sprintf("%s/%s-%d.csv", classUploads, name, n)
@@ -70,7 +102,7 @@ func (u upload) write(name string, sheet gradebook.Sheet, rivals []gradebook.She
 	downloads := map[string][]shown{}
 	for _, s := range append([]gradebook.Sheet{sheet}, rivals...) {
 		u.visit(s, entries, func(p folder.Place, cell grading.Cell) {
-			downloads[fmt.Sprint(p)] = append(downloads[fmt.Sprint(p)], shown{cell.Old, s.Path})
+			downloads[fmt.Sprint(p)] = append(downloads[fmt.Sprint(p)], shown{text: cell.Old, path: s.Path})
 		})
 	}
 	var data bytes.Buffer
@@ -129,7 +161,7 @@ func (u upload) rows(list *class.List) (places map[string]folder.Place, absent [
 	for _, r := range u.grades {
 		name := cmp.Or(r.From.Who.String(), r.Student)
 		if s, ok := rowOf(r, u.Book.Class.List, list); ok {
-			places[s.ID] = folder.Place{Student: r.Student, Name: name, Table: u.kind}
+			places[s.ID] = folder.Place{Student: r.Student, Name: name, Table: u.kind, Seen: u.seen}
 		} else if isStranger := u.Book.Roster != nil && r.From.Who.ID == ""; (r.Submission != "" || r.ByHand) && !r.Excused && !isStranger && !slices.Contains(absent, name) {
 			absent = append(absent, name)
 		}
@@ -147,21 +179,38 @@ func rowOf(r grade.Report, roster, list *class.List) (class.Student, bool) {
 	return list.Named(r.Student)
 }
 
-// choose returns the text of a cell. It replaces only an empty cell, or a grade that we wrote.
+// choose returns the text of a cell. It replaces only an empty cell, a grade that we wrote, or an
+// accepted grade for which there are new points by hand.
 func (u upload) choose(p folder.Place, cell grading.Cell, downloads []shown) string {
 	latest := slices.MaxFunc(downloads, func(a, b shown) int {
 		return cmp.Compare(u.record.Recency(p, folder.Normal(a.text)), u.record.Recency(p, folder.Normal(b.text)))
 	})
+	if missed, seen := u.record.Missed(p, folder.Normal(latest.text)); missed != "" {
+		if strings.Contains(cell.Old+cell.New, ",") {
+			missed = strings.Replace(missed, ".", ",", 1)
+		}
+		latest.text, latest.missed, p.Seen, downloads = missed, true, seen, nil
+	}
 	theirs := folder.Normal(latest.text)
-	if agrees(theirs, cell) {
+	isForeign := theirs != "" && !slices.Contains(u.record.Ours(p), theirs)
+	isAccepted := u.record.Is(p, theirs, folder.Accepted)
+	partlyByHand, whollyByHand := u.isByHand(p)
+	switch same := agrees(theirs, cell); {
+	case same && isForeign && (partlyByHand || isAccepted || u.record.Is(p, theirs, folder.Kept)):
+		u.record.Add(p, theirs, folder.Accepted)
+	case same:
 		u.record.Add(p, theirs, folder.Written)
 		u.record.Add(p, theirs, folder.Arrived)
-		return latest.text
-	}
-	if theirs != "" && !slices.Contains(u.record.Ours(p), theirs) {
+	case !isForeign, isAccepted && whollyByHand:
+		return cmp.Or(u.replace(p, cell, theirs), latest.text)
+	default:
 		u.keep(p, cell, latest, downloads)
-		return latest.text
 	}
+	return latest.text
+}
+
+// replace returns our grade for a cell that may be overwritten, or "" if there is none to write.
+func (u upload) replace(p folder.Place, cell grading.Cell, theirs string) string {
 	u.record.Add(p, theirs, folder.Arrived)
 	if n, _ := table.Number(theirs); cell.State == grading.Missing && n > 0 && !u.record.IsReplaceable(p, theirs) {
 		cell.New = "" // a download may have been removed by mistake
@@ -182,7 +231,7 @@ func (u upload) choose(p folder.Place, cell grading.Cell, downloads []shown) str
 	} else if cell.State == grading.Excused {
 		u.Notices.Note("%s is excused from %s, so the upload has no grade: if the platform already has one, remove it there", p.Name, strings.Join(p.Exercises, " and "))
 	}
-	return latest.text
+	return ""
 }
 
 // agrees reports whether the platform has our grade, as nearly as points with two decimals allow.
@@ -217,6 +266,10 @@ func (u upload) keep(p folder.Place, cell grading.Cell, latest shown, downloads 
 	if len(p.Exercises) > 1 {
 		points += " in all"
 	}
-	u.Notices.Decide("%s, %s: the platform has %s (%s), which Faultline did not write, so the upload keeps it; Faultline would give %s. To accept it, enter %s in %s; to overwrite it, change %s to %s in its line of %s%s",
-		p.Name, strings.Join(p.Exercises, " and "), theirs, latest.path, cmp.Or(cell.New, "no grade"), points, u.request.Course.ByHand.Text, folder.Kept, folder.Replaceable, folder.UploadsFile, rivalry)
+	source := latest.path
+	if latest.missed {
+		source = fmt.Sprintf("according to %s; %s does not show it and seems outdated, so download it again", folder.UploadsFile, latest.path)
+	}
+	u.Notices.Decide("%s, %s: the platform has %s (%s), which Faultline did not write, so the upload keeps it; Faultline would give %s. To accept it, enter %s in %s; to overwrite it, change %s to %s in its last line of %s%s",
+		p.Name, strings.Join(p.Exercises, " and "), theirs, source, cmp.Or(cell.New, "no grade"), points, u.request.Course.ByHand.Text, folder.Kept, folder.Replaceable, folder.UploadsFile, rivalry)
 }

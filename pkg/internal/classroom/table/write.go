@@ -35,7 +35,30 @@ func (t Table) Rewrite(file []byte) ([]byte, error) {
 	if err != nil {
 		return nil, err
 	}
-	text, err = saved.Like(file, text)
+	return encodeLike(file, text)
+}
+
+// DeleteLines returns a CSV file without the lines, counted from 1, for which drop returns true.
+// It returns the file unchanged if the other lines' bytes cannot be kept.
+func DeleteLines(file []byte, drop func(number int, line string) bool) []byte {
+	text, _ := saved.Text(file)
+	if same, err := encodeLike(file, text); err != nil || !bytes.Equal(same, file) {
+		return file
+	}
+	var kept []byte
+	end := lineEnd(text)
+	for i, line := range bytes.SplitAfter(text, []byte(end[len(end)-1:])) {
+		if !drop(i+1, string(line)) {
+			kept = append(kept, line...)
+		}
+	}
+	kept, _ = encodeLike(file, kept) // the whole text could be encoded
+	return kept
+}
+
+// encodeLike returns a text with the encoding and the byte order mark of a file.
+func encodeLike(file, text []byte) ([]byte, error) {
+	text, err := saved.Like(file, text)
 	for _, mark := range []string{"\ufeff", "\xff\xfe", "\xfe\xff"} {
 		if bytes.HasPrefix(file, []byte(mark)) {
 			text = append([]byte(mark), text...)
