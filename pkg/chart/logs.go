@@ -148,11 +148,11 @@ func (t *logTable) uniform(index int) bool {
 func (t *logTable) describe() string {
 	var parts []string
 	for i, l := range t.logs {
-		last := "nothing"
-		if e, is := l.at(l.last()); is {
-			last = fmt.Sprintf("entry %d of term %d", l.last(), e.Term)
+		name := called(l.Name, "log", i)
+		if l.Role != "" {
+			name += " (" + clean(l.Role) + ")"
 		}
-		parts = append(parts, fmt.Sprintf("%s ends with %s, committed %d, applied %d", called(l.Name, "log", i), last, l.Committed, l.Applied))
+		parts = append(parts, name+" "+t.entriesText(i))
 	}
 	text := fmt.Sprintf("Logs of %s, entries %d to %d: %s.", counted2(len(t.logs), "replica"), t.low, t.high, strings.Join(parts, "; "))
 	if t.conflicts > 0 {
@@ -163,6 +163,24 @@ func (t *logTable) describe() string {
 		text += fmt.Sprintf(" Committed entries that contradict another replica: %d.", t.broken)
 	}
 	return headline(t.spec) + text
+}
+
+// entriesText lists the last entries of a log, for the description.
+func (t *logTable) entriesText(replica int) string {
+	const most = 4
+	l := t.logs[replica]
+	var entries []string
+	for index := max(l.first(), l.last()-most+1); index <= l.last(); index++ {
+		e, _ := l.at(index)
+		entries = append(entries, clean(fmt.Sprintf("entry %d %s (term %d%s)", index, e.Command, e.Term, t.remark(replica, index))))
+	}
+	switch {
+	case len(entries) == 0:
+		return "shows no entry"
+	case len(entries) < len(l.Entries):
+		return fmt.Sprintf("has committed %d, and ends with %s", l.Committed, strings.Join(entries, ", "))
+	}
+	return "has " + strings.Join(entries, ", ")
 }
 
 // remark is what is to be said about an entry after its command.

@@ -139,12 +139,15 @@ func (l *timeline) check() error {
 }
 
 func (l *timeline) describe() string {
-	held := map[string]time.Duration{}
+	held, periods := map[string]time.Duration{}, map[string]int{}
 	for _, s := range l.spans {
 		held[s.State] += s.To - s.From
+		periods[s.State]++
 	}
 	text := fmt.Sprintf("States of %d processes from %v to %v; total time in each state: %s.", len(l.names), l.from, l.to,
-		joined(l.states, ", ", func(name string) string { return fmt.Sprintf("%s %v", clean(name), held[name].Round(time.Microsecond)) }))
+		joined(l.states, ", ", func(name string) string {
+			return fmt.Sprintf("%s %v in %s", clean(name), held[name].Round(time.Microsecond), counted2(periods[name], "period"))
+		}))
 	for _, m := range l.moments {
 		text += fmt.Sprintf(" At %v: %s.", m.At, strings.TrimRight(clean(m.Text), "."))
 	}
