@@ -20,6 +20,8 @@ const (
 	// secrecy is how long the conspirators vote alone on Alice's secret ledger.
 	secrecy = time.Minute
 	aliases = 100
+	// gossipInterval is how long a validator is stuck before it asks for the votes that it has missed.
+	gossipInterval = 5 * time.Minute
 )
 
 // day is one run of one trick. Alice tries the trick once, and Carol wants a bike from each shop.

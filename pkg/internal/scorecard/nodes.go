@@ -81,7 +81,7 @@ func (d day) chain(id sim.ID) chain {
 	case d.Plan == Names && !d.MembersOnly:
 		return newVotedChain(scaledQuorum(d.Quorum), 4*time.Hour) // no message is lost, and passing on 100 votes is slow
 	}
-	return newVotedChain(d.Quorum, 5*time.Minute)
+	return newVotedChain(d.Quorum, gossipInterval)
 }
 
 // scaledQuorum returns the same share of all names as the quorum is of the seven computers.

@@ -110,10 +110,20 @@ func (d Design) explain(r record) (card Card, digest string, err error) {
 			theft, refusal = cmp.Or(theft, cmp.Or(result.Thefts...)), cmp.Or(result.Refusals...)
 			events = append(events, result.Events...)
 		}
-		cause := strings.TrimSpace(cmp.Or(theft, trick.Defence) + " " + refusal)
+		cause := strings.TrimSpace(cmp.Or(theft, trick.Defence) + " " + cmp.Or(refusal, d.whySlow(trick, row.Wait)))
 		card.Rows = append(card.Rows, Row{trick, row.Tally, cause, example})
 	}
 	return card, digestOf(events), nil
+}
+
+// whySlow explains a wait that outlasts the lying computer's hold on the messages, or returns "".
+// Each of Oslo's twins hears only its own group, and learns the other votes through gossip.
+func (d Design) whySlow(trick Trick, wait time.Duration) string {
+	if d.Mining || d.Quorum < Computers || trick.Plan != Lie || wait <= trick.Lasts {
+		return ""
+	}
+	return fmt.Sprintf("But this quorum needs Oslo, which stalls each vote until the computers "+
+		"resend theirs. Here they do so every %.0f minutes.", gossipInterval.Minutes())
 }
 
 // Replay runs one day of the trick with this name, and also follows the chains.

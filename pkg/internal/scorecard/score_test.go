@@ -94,7 +94,8 @@ func TestNoDesignWinsEverything(t *testing.T) {
 			if row.Days != c.design().days() || row.Visits != 2*row.Days {
 				t.Errorf("%+v, %s: %+v", c, row.Name, row.Tally)
 			}
-			if isHarmless := row.Robbed+row.TurnedAway == 0; isHarmless != (row.Cause == row.Defence) {
+			isStalled := !c.mining && row.Plan == Lie && row.Wait > row.Lasts
+			if isHarmless := row.Robbed+row.TurnedAway == 0 && !isStalled; isHarmless != (row.Cause == row.Defence) {
 				t.Errorf("%+v, %s: %+v has the cause %q", c, row.Name, row.Tally, row.Cause)
 			}
 		}

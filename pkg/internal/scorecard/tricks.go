@@ -53,7 +53,7 @@ var tricks = []Trick{
 	{
 		Name:    "The crash",
 		Story:   "Three of the seven computers crash, and Alice pays both shops with one coin.",
-		Defence: "The remaining computers never confirmed both of her payments.",
+		Defence: "The remaining computers never let both of her payments count.",
 		Crashed: sim.Group{Seoul, Lagos, Lima},
 	},
 	{
@@ -68,8 +68,8 @@ var tricks = []Trick{
 	{
 		Name: "The lying computer",
 		Story: "For two minutes, Alice holds back only the blocks and votes between two groups, " +
-			"so no shop notices a partition. Her computer, Oslo, agrees with both groups.",
-		Defence: "Oslo's support was not enough to confirm both of her payments.",
+			"so no shop notices a partition. Her computer, Oslo, agrees with both groups all day.",
+		Defence: "Oslo's support was not enough to make both of her payments count.",
 		Lasts:   2 * time.Minute,
 		Ending:  "The blocks and votes that Alice held back arrive.",
 		Holds:   true,

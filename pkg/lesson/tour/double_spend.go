@@ -33,7 +33,7 @@ func playDoubleSpend(newNode func(sim.ID) sim.Node) {
 	}
 	newAlice := func() sim.Node { return &doubleSpender{} }
 	nb.Scene(c, withPeople(2, newNode, newAlice), nb.SceneOptions{
-		Title: "Alice promises her one coin to both shops, faster than news crosses the sea.",
+		Title: "Alice has one coin, and promises it to both shops.",
 		Question: "Each computer believes the first payment that it hears of. " +
 			"Alice pays Bob first. Who hands over a bike?",
 		Answers:  sellerAnswers.all(),

@@ -90,12 +90,7 @@ func chainsAt(trick scorecard.Trick, day scorecard.Day, now time.Duration) []nb.
 		}
 	}
 	draw := func(name string, view scorecard.View, isDropped bool) nb.Chain {
-		var chain Chain
-		for _, payee := range payees[view] {
-			chain = append(chain, Block{Payment: Payment{To: payee}})
-		}
-		// The front end expects a list of blocks, and nil would become null.
-		return nb.Chain{Name: name, Blocks: append([]nb.Block{}, chain.drawn(isDropped)...)}
+		return nb.Chain{Name: name, Blocks: blocksOf(payees[view], isDropped)}
 	}
 	if trick.Plan != scorecard.SecretChain {
 		return []nb.Chain{
@@ -110,6 +105,24 @@ func chainsAt(trick scorecard.Trick, day scorecard.Day, now time.Duration) []nb.
 		draw("The public chain", scorecard.PublicChain, isReplaced),
 		draw("Alice's secret chain", scorecard.AlicesChain, false),
 	}
+}
+
+// blocksOf draws a block for each payee. A vote only orders the payments, so a chain may hold
+// several with Alice's coin. The ledger refuses all but the first.
+func blocksOf(payees []string, isDropped bool) []nb.Block {
+	chain := make(Chain, len(payees))
+	first := slices.IndexFunc(payees, func(payee string) bool { return payee != "" })
+	if first >= 0 {
+		chain[first].Payment.To = payees[first]
+	}
+	// The front end expects a list of blocks, and nil would become null.
+	blocks := append([]nb.Block{}, chain.drawn(isDropped)...)
+	for i, payee := range payees {
+		if i > first && payee != "" {
+			blocks[i].Text = "refused:\npay " + payee
+		}
+	}
+	return blocks
 }
 
 func after(d time.Duration) string { return "After " + roughly(d) + ":" }

@@ -138,6 +138,19 @@ func TestAReplayShowsWhatTheScorecardCounts(t *testing.T) {
 	}
 }
 
+func TestAReplayMarksTheSecondPaymentAsRefused(t *testing.T) {
+	replay, err := replayDay(cautiousVote(7), "The lying computer", 1)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, chain := range replay.Moments[len(replay.Moments)-1].Chains {
+		b := chain.Blocks
+		if b[0].Text != "pay\nBob" || b[1].Text != "refused:\npay Dave" || b[len(b)-1].By != bob {
+			t.Errorf("%s does not give the coin to Bob alone: %+v", chain.Name, b)
+		}
+	}
+}
+
 func TestAReplayDrawsBothSidesOfAFork(t *testing.T) {
 	for _, c := range []struct {
 		design       scorecard.Design

@@ -93,7 +93,8 @@ func (v viewer) crashTheLeaderAndBranch() {
 	v.says(`[data-tone="lead"]:has([data-colour="blue"] .fs-gold) .fc-caption`, "term 1")
 	first := v.leaders()[0]
 	v.selectProcess(first)
-	v.press("Crash")
+	v.DoubleClick(buttonNamed("Crash")) // this is one move, so one Undo takes it back below
+	v.idle()
 	v.says(".fc-sentence", fmt.Sprint("You crash n", first))
 	v.press("Play")
 	v.Until(time.Minute, "see another leader", `document.querySelector('.fc-process[data-tone="lead"]')`)
@@ -128,6 +129,7 @@ func (v viewer) crashTheLeaderAndBranch() {
 	}
 	end := Value[time.Duration](v.Browser, player+`.run.recording.end`)
 	v.seek(end + 1)
+	v.says(".fc-sentence", "Continue the run")
 	v.press("Continue the run")
 	if longer := Value[time.Duration](v.Browser, player+`.run.recording.end`); longer <= end {
 		v.t.Errorf("the run ended at %v, and ends at %v after it was continued", end, longer)

@@ -137,6 +137,25 @@ func TestEditedLessonStaysIfTheCourseHasNothingNew(t *testing.T) {
 	}
 }
 
+func TestAReleasedBetStaysInTheToursFirstScene(t *testing.T) {
+	const name = "notebooks/00-blockchain-tour.ipynb"
+	fresh, err := os.ReadFile("../../../../" + name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	released := scene{
+		Title:    "Alice has one coin, and promises it to both shops.",
+		Question: "Each computer believes the first payment that it hears of. Alice pays Bob first. Who hands over a bike?",
+		Answers:  []string{"Only Bob", "Only Dave", "Both do", "Neither does"},
+	}
+	data, _ := json.Marshal(released)
+	mine := asking("", released.Question)
+	mine.Outputs[0].Data[live.SceneMIME] = string(data)
+	if !placeBet(parse(name, fresh), mine, released.Question, "my bet") {
+		t.Error("the bet has no place, because the scene's title, question or answers have changed")
+	}
+}
+
 // The test data has the scenes of the tour of 7caf8003 without their code and runs, each with a bet.
 func TestEveryBetOnAnEarlierTourStaysInTheTour(t *testing.T) {
 	const name = "notebooks/00-blockchain-tour.ipynb"

@@ -77,9 +77,36 @@ func TestAVerdictIsAnnouncedAndAGoalNeedsNoMouse(t *testing.T) {
 	press("Only Bob", "Skip to the end")
 	hear("the answer is “Both do”. Both computers followed the rule")
 	p.wantDescribed("Bob's bike (beside Alice)", "Dave's bike (beside Alice)")
+	v.Do(`(caption => new MutationObserver(() => window.firstHeard ??= caption.textContent)
+		.observe(caption, { childList: true }))(` + find(".fs-caption") + `)`)
 	press("Pay Bob", "Pay Dave")
 	p.finish()
 	hear("Goal reached")
+	if first := webtest.Value[string](v.Browser, "firstHeard"); strings.Contains(first, "too late") {
+		t.Errorf("a move brings back the last caption of the run before it: %s", first)
+	}
+}
+
+func TestOnlyTheSceneInUseSpeaksAndItsSliderTakesAllKeys(t *testing.T) {
+	sample.Slow(t)
+	v := newVisitor(t, ours)
+	v.Visit(v.address + tourPage)
+	clocks, next := v.sceneIn(area(v.cell("timestamps").index)), v.sceneIn(area(v.cell("one-computer").index))
+	hearOnly := func(p player) {
+		v.Until(patience, "hear only "+p.scene, `[...document.querySelectorAll(".fs-caption, .fs-why")]
+			.every(e => (e.ariaLive !== "off") === `+p.scene+`.contains(e))`)
+	}
+	clocks.bet(false)
+	v.Click(clocks.button("Now try it yourself"))
+	next.bet(false)
+	hearOnly(next)
+	sun := clocks.scene + `.querySelector("[data-kind=sun]")`
+	v.Do(sun + ".focus()")
+	hearOnly(clocks)
+	for _, step := range [][2]string{{"End", "24"}, {"PageDown", "21"}, {"ArrowLeft", "20"}, {"Home", "0"}} {
+		v.Press(step[0])
+		v.Until(patience, "hear the value after "+step[0], fmt.Sprintf("%s.ariaValueText === %q", sun, step[1]))
+	}
 }
 
 func TestScenesFitALaptopAndPassAxe(t *testing.T) {

@@ -105,6 +105,7 @@ func TestScorecardFollowsTheDesign(t *testing.T) {
 				d.inspect("choice-" + look.Name)
 			}
 			d.submit()
+			d.holds("the text below gives no goal away", `!document.body.innerText.includes("quorum of 5")`)
 			d.wantRow("The lying computer", "100% 0%")
 			d.wantRow("A hundred names", "0% 0%")
 			d.says(".fs-resembles", "Raft")
@@ -147,6 +148,19 @@ func TestScorecardFollowsTheDesign(t *testing.T) {
 			d.Screenshot("scorecard-cable-" + look.Name)
 		})
 	}
+}
+
+func TestTheLongestCauseFitsBesideItsReplay(t *testing.T) {
+	sample.Slow(t)
+	d := designer{newVisitor(t, ours)}
+	d.Resize(1366, 650)
+	d.open(d.address + tourPage)
+	d.choose("quorum, out of 7", "7")
+	d.submit()
+	d.Click(d.button("The lying computer"))
+	d.Click(d.button("Skip to the end"))
+	d.says(".fs-ledgers", "refused")
+	d.inspect("refused")
 }
 
 func TestALinkReproducesTheScorecard(t *testing.T) {
@@ -236,9 +250,11 @@ func TestAReloadKeepsTheDesignAndThePlace(t *testing.T) {
 		d.Do(`(window.isOld = true, setTimeout(() => location.reload()))`)
 		d.Until(patience, "see the card again", "!window.isOld && "+d.button("Copy a link"))
 		d.holds("mining is chosen", d.option("agreement by", "mining")+".control.checked")
+		d.holds("no control of voting shows", "!"+card+`.querySelector(".fs-controls").innerText.includes("quorum")`)
 		d.holds("no other design's figures show",
 			"!"+find(".fs-totals")+".checkVisibility() || "+card+`.scorecard.design["agreement by"] === "mining"`)
 		d.says(":scope > [role=status]", "Bitcoin")
+		d.holds("mining's controls show", card+`.querySelector(".fs-controls").innerText.includes("in a partition")`)
 		d.holds("the card is where it was", fmt.Sprintf("Math.abs(%s - (%f)) < 3", top, before))
 	}
 }

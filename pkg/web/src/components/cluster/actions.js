@@ -61,7 +61,7 @@ export class Actions {
 
   /** @type {(label: string, intent: Intent, more?: Partial<Choice>) => Choice} */
   choice(label, intent, more) {
-    return { label, act: () => this.session.move(intent), ...more };
+    return { label, act: () => this.session.move(intent), once: intent.kind !== "request", ...more };
   }
 
   /** @param {number} process */
@@ -134,6 +134,7 @@ export class Actions {
     const choice = (label, kind, more) => ({
       label,
       act: () => session.move(messageIntent(player, kind, flight)),
+      once: true,
       ...more,
     });
     if (!inFlight(flight, player.frame) || (flight.due >= 0 && flight.due < player.time))
@@ -233,6 +234,7 @@ export class Network {
         label: "Cut off from the rest",
         tone: "bad",
         disabled: a.length === 0 || b.length === 0,
+        once: true,
         act: () => session.move({ kind: "cut", a, b }),
       },
       {
@@ -240,12 +242,14 @@ export class Network {
         label: cut ? "Heal their link" : "Cut their link",
         disabled: a.length !== 2,
         title: "For a group of two",
+        once: true,
         act: () => session.move({ kind: cut ? "heal" : "cut", a: [a[0]], b: [a[1]] }),
       },
       {
         label: "Heal all",
         tone: "good",
         disabled: !run.cuts.at(frame)?.length,
+        once: true,
         act: () => session.move({ kind: "heal" }),
       },
     ]);

@@ -330,7 +330,7 @@ export class Narration {
         : !host
           ? hidden
           : more
-            ? " Press Play to continue."
+            ? " To see more, press ▶\uFE0E (Continue the run)."
             : " Nothing more happens by itself.";
     set(this.sentence, { "aria-live": playing && !error ? "off" : "polite", "data-error": Boolean(error) });
     setText(

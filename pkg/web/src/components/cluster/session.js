@@ -62,6 +62,7 @@ export class Session {
   fetchingPictures = false;
   /** Questions are asked one after the other, because a new one would cancel the one before. */
   queue = Promise.resolve();
+  /** @type {{intent: string, done: Promise<void>} | undefined} */ #latestMove;
 
   /** @param {Player} player @param {Program | undefined} host */
   constructor(player, host) {
@@ -116,8 +117,19 @@ export class Session {
     player.stale = true;
   }
 
-  /** Makes a move at the player's position. In the past of a branch, it starts a new one. @param {Intent} intent */
+  /** Makes a move, unless the same one is still being made. Only a request can be made twice. @param {Intent} intent */
   move(intent) {
+    const text = JSON.stringify(intent);
+    if (this.#latestMove?.intent === text && intent.kind !== "request") return this.#latestMove.done;
+    const done = this.#addMove(intent).then(() => {
+      if (this.#latestMove?.done === done) this.#latestMove = undefined;
+    });
+    this.#latestMove = { intent: text, done };
+    return done;
+  }
+
+  /** Adds a move at the player's position. In the past of a branch, it starts a new one. @param {Intent} intent */
+  #addMove(intent) {
     return this.enqueue(async (host) => {
       const { player, branch } = this,
         { time, frame } = player,

@@ -37,7 +37,11 @@ export const list = (parent, items, keyOf, create, update) => {
   children.set(parent, old);
 };
 
-/** @typedef {{ key?: string, label: string, act: () => void, title?: string, tone?: string, pressed?: boolean, disabled?: boolean }} Choice */
+/**
+ * A choice with `once` takes a double click for one click.
+ * @typedef {{ key?: string, label: string, act: () => void, title?: string, tone?: string,
+ *   pressed?: boolean, disabled?: boolean, once?: boolean }} Choice
+ */
 
 /** @type {(parent: Element, choices: Choice[]) => void} Shows a button for each choice. */
 export const buttons = (parent, choices) =>
@@ -54,7 +58,9 @@ export const buttons = (parent, choices) =>
         "aria-pressed": c.pressed?.toString(),
         disabled: c.disabled,
       });
-      element.onclick = c.act;
+      element.onclick = ({ detail }) => {
+        if (!c.once || detail < 2) c.act();
+      };
     },
   );
 

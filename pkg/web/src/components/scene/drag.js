@@ -3,7 +3,7 @@
 
 import { set } from "../../dom.js";
 import { clamp } from "../cluster/units.js";
-import { nameFor, withKind } from "./touch.js";
+import { withKind } from "./touch.js";
 
 /** @import { Slider } from "./touch.js" */
 
@@ -32,10 +32,18 @@ const follow = (element, down, move, end) => {
   };
 };
 
-/** @type {(element: HTMLElement, step: (by: number) => void) => void} */
-const onArrows = (element, step) => {
+/** @type {Record<string, number | undefined>} */
+const arrowSteps = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1 };
+/** @type {Record<string, number | undefined>} */
+const jumpSteps = { PageDown: -3, PageUp: 3, Home: -Infinity, End: Infinity };
+
+/**
+ * Handles a slider's keys. The direction is -1 if the values grow to the left, which reverses only the arrows.
+ * @type {(element: HTMLElement, direction: number, step: (by: number) => void) => void}
+ */
+const onSliderKeys = (element, direction, step) => {
   element.onkeydown = (event) => {
-    const by = { ArrowLeft: -1, ArrowDown: -1, ArrowRight: 1, ArrowUp: 1 }[event.key];
+    const by = jumpSteps[event.key] ?? direction * (arrowSteps[event.key] ?? 0);
     if (!by) return;
     event.preventDefault();
     event.stopPropagation();
@@ -62,10 +70,10 @@ export const offerTrack = (element, [from, to], slider, hold) => {
     "aria-valuemin": 0,
     "aria-valuemax": last,
     "aria-valuenow": slider.chosen(),
-    "aria-valuetext": nameFor(element, options[slider.chosen()]),
+    "aria-valuetext": options[slider.chosen()],
   });
   element.onclick = null;
-  onArrows(element, (by) => slider.choose(options[clamp(slider.chosen() + by * Math.sign(to - from), 0, last)]));
+  onSliderKeys(element, Math.sign(to - from), (by) => slider.choose(options[clamp(slider.chosen() + by, 0, last)]));
   element.onpointerdown = (down) => {
     const width = element.offsetParent?.clientWidth ?? 1;
     const start = slider.chosen() / last;
@@ -109,7 +117,7 @@ export const offerOrder = (element, index, slider) => {
   set(element, { role: "button", tabindex: 0, title: "Drag it, or move it with the arrow keys", "data-movable": true });
   set(element, { "aria-hidden": false, "aria-label": `Move “${element.textContent}” with the arrow keys` });
   element.onclick = null;
-  onArrows(element, (by) => moveTo(index + by));
+  onSliderKeys(element, 1, (by) => moveTo(index + by));
   element.onpointerdown = (down) => {
     let distance = 0;
     follow(

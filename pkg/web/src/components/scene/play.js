@@ -62,6 +62,8 @@ export class Play {
   #moving = false;
   /** @type {Intent[]} the move that is being made, and those that the reader has made meanwhile */ #pending = [];
   #drawn = "";
+  /** @type {{index: number, text: string} | undefined} the last caption of an ended run, which a move must not bring back */
+  #staleCaption;
 
   /** @param {Scene} scene @param {Recording} recording */
   constructor(scene, recording) {
@@ -82,7 +84,13 @@ export class Play {
   }
 
   get caption() {
-    return this.story.captions[this.story.captionAt(this.player.x)]?.text ?? this.#scene.data.title ?? "";
+    const { index, text } = this.#storyCaption;
+    return index === this.#staleCaption?.index && text === this.#staleCaption.text ? "You make your move." : text;
+  }
+
+  get #storyCaption() {
+    const index = this.story.captionAt(this.player.x);
+    return { index, text: this.story.captions[index]?.text ?? this.#scene.data.title ?? "" };
   }
 
   /** Plays a run from its start, without the reader's moves. @param {Recording} recording */
@@ -94,6 +102,7 @@ export class Play {
     this.player.goTo(this.story.opening);
     this.#shownFor = Infinity; // the reader knows the situation already
     this.#plays++;
+    this.#staleCaption = undefined;
     this.#isReplay = true;
     this.#pending.length = Math.min(this.#pending.length, 1); // the waiting moves were meant for the old run
     this.#from = 0;
@@ -162,6 +171,7 @@ export class Play {
   /** @param {Intent} intent */
   async #move(intent) {
     const { player, session } = this;
+    if (this.finished) this.#staleCaption = this.#storyCaption;
     this.#moving = true;
     this.#takesTurns ||= this.story.waits;
     this.#scene.isChanged = true;
@@ -231,6 +241,7 @@ export class Play {
   #back() {
     const { player, story } = this;
     this.#isReplay = false;
+    this.#staleCaption = undefined;
     player.play(false);
     player.seek(story.captions.findLast(({ x }) => x < player.x - 0.3)?.x ?? player.run.frames[story.opening].x);
     this.#from = Math.min(this.#from, player.x);

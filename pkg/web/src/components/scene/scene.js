@@ -505,6 +505,15 @@ export class Scene {
   }
 }
 
+/**
+ * Lets only this scene speak to a screen reader, because others may still be playing. Their errors are still announced.
+ * @param {Element} scene
+ */
+const muteOthers = (scene) => {
+  for (const region of document.querySelectorAll('.faultline-scene [role="status"]:not(.faultline-message)'))
+    set(region, { "aria-live": !scene.contains(region) && "off" });
+};
+
 /** @type {WeakMap<Element, Scene | Bet | Scorecard>} */
 const shown = new WeakMap();
 
@@ -522,6 +531,7 @@ export const showScene = (place, data, cell) => {
   old?.dispose();
   const made =
     "bet" in data ? new Bet(data, cell) : "scorecard" in data ? new Scorecard(data, cell) : new Scene(data, cell);
+  for (const type of ["focusin", "click"]) made.element.addEventListener(type, () => muteOthers(made.element), true);
   shown.set(place, made);
   place.replaceChildren(made.element);
   return made;

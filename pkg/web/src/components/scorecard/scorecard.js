@@ -152,12 +152,21 @@ export class Scorecard {
     this.#isSubmitted ||= submits;
     this.#isRevealed = false; // the figures belong to another design, which this one is not compared with
     this.#draw();
+    this.#hideUnknownControls();
     try {
       await cell.update();
     } finally {
       for (const [label, option] of Object.entries(design))
         if (cell.chosen.get(label) === option) cell.chosen.delete(label);
+      for (const node of this.#controls.children) set(node, { "data-unknown": false });
     }
+  }
+
+  /** Hides the controls after the first one that has moved, because only the program knows which ones follow it. */
+  #hideUnknownControls() {
+    const { wanted, design } = this,
+      moved = (this.data.controls ?? []).findIndex(({ label }) => design[label] !== wanted[label]);
+    [...this.#controls.children].forEach((node, i) => set(node, { "data-unknown": moved >= 0 && i > moved }));
   }
 
   #draw() {
