@@ -82,11 +82,20 @@ func claimed(p coin.Payment) int {
 	return p.Fee
 }
 
+// credited is a balance after the ledger's Pay has added an amount.
+func credited(balance, amount int) int {
+	if os.Args[1] == "overwrites" {
+		return amount
+	}
+	return balance + amount
+}
+
 func main() {
 	code := map[string][3]sim.Node{
 		"right":       {new(Node), new(Wallet), new(Attacker)},
 		"amounts":     {new(Node), new(Wallet), new(Attacker)},
 		"no fees":     {new(Node), new(Wallet), new(Attacker)},
+		"overwrites":  {new(Node), new(Wallet), new(Attacker)},
 		"no node":     {new(coin.Idle), new(Wallet), new(Attacker)},
 		"no wallet":   {new(Node), new(stub), new(Attacker)},
 		"no attacker": {new(Node), new(Wallet), new(stub)},
@@ -204,7 +213,10 @@ func TestTheEnding(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	e := buildEnding(t, strings.Replace(string(source.Code), "b.Reward += p.Fee", "b.Reward += claimed(p)", 1))
+	e := buildEnding(t, strings.NewReplacer(
+		"b.Reward += p.Fee", "b.Reward += claimed(p)",
+		"to.Balance += p.Amount", "to.Balance = credited(to.Balance, p.Amount)",
+	).Replace(string(source.Code)))
 
 	t.Run("the first race", func(t *testing.T) {
 		r := e.run(t, "right", nil)
@@ -239,6 +251,7 @@ func TestTheEnding(t *testing.T) {
 		for version, want := range map[string]string{
 			"amounts":     `your ledger fails the check "mine" of 20a`,
 			"no fees":     `your ledger fails the check "mine" of 20a`,
+			"overwrites":  `your ledger fails the check "payments" of 20a`,
 			"no node":     `your node fails the check "pool" of 20b`,
 			"no wallet":   `your wallet fails the check "pay" of 20c`,
 			"no attacker": `your attacker fails the check "secret" of 20c`,
