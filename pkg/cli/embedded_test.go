@@ -48,12 +48,15 @@ var (
 	solutionMark = regexp.MustCompile(`(?m)^\s*"?(\s|\\t)*(//|#+) BEGIN SOLUTION`)
 )
 
+// sampleExercise shows instructors how to write an exercise, so the program needs it with its solution.
+const sampleExercise = "pkg/internal/classroom/folder/sample/exercises/07x-two-phase-commit.ipynb"
+
 // TestEmbeddedSources compares what the program embeds with what a class gets.
 func TestEmbeddedSources(t *testing.T) {
 	embedded, size := embeddedIn(t, clone), 0
 	for name, file := range embedded {
 		size += len(file.Data)
-		if teachersOnly.MatchString(name) || strings.HasSuffix(name, ".ipynb") && solutionMark.Match(file.Data) {
+		if teachersOnly.MatchString(name) || strings.HasSuffix(name, ".ipynb") && name != sampleExercise && solutionMark.Match(file.Data) {
 			t.Errorf("%s is embedded, but it may give away solutions: move it to a folder _versions", name)
 		}
 	}

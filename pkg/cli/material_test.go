@@ -31,7 +31,7 @@ func ringClass(t *testing.T) office {
 	o := office{t, t.TempDir()}
 	o.write("course.yaml", "timezone: UTC\nexercises: {00a: {}, 02b: {points: 10}}\n")
 	o.write("roster.csv", "ID,Name\nann,Ann Berg\n")
-	o.write(ringExercise, o.read(clone+"/pkg/internal/classroom/material/testdata/02b-ring-election.ipynb"))
+	o.write(ringExercise, o.read(clone+"/pkg/internal/classroom/material/_versions/02b-ring-election.ipynb"))
 	o.write("lessons/21-rings.ipynb", ringLesson)
 	o.write("lessons/03-unreliable-networks.ipynb", ringLesson)
 	o.write("lessons/ring.svg", "<svg/>")

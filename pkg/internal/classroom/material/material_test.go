@@ -25,7 +25,7 @@ func TestMain(m *testing.M) {
 }
 
 const (
-	ring   = "testdata/02b-ring-election.ipynb"
+	ring   = "_versions/02b-ring-election.ipynb"
 	commit = "../folder/sample/exercises/07x-two-phase-commit.ipynb"
 )
 
