@@ -80,7 +80,7 @@ type handOutResult struct {
 	Created, Updated bool
 	// Notices are about each exercise and file that was left out or not updated.
 	Notices grading.Notices
-	// Withheld are those of the Notices that are about files which the class does not get.
+	// Withheld are those of the Notices that are about files and links which the class does not get.
 	Withheld []string
 }
 
@@ -105,6 +105,9 @@ type classFolder struct {
 	points progress
 }
 
+// errBrokenOwn marks a consequence of an error in an instructor's exercise, which is reported separately.
+var errBrokenOwn = errors.New("fix its notebook first")
+
 // write creates the folder at dir, or updates it without overwriting anybody's work.
 func (c classFolder) write(ctx context.Context, dir string) (result handOutResult, err error) {
 	if err := needCurrentProgram(c.root); err != nil {
@@ -112,7 +115,7 @@ func (c classFolder) write(ctx context.Context, dir string) (result handOutResul
 	}
 	for _, e := range c.own.Own {
 		if _, err := os.Stat(filepath.Join(dir, release.ExerciseDir, e.Name+release.NotebookFile)); err == nil && e.Problem != nil {
-			return result, fmt.Errorf("students would lose %s: fix its notebook first", e.Name)
+			return result, fmt.Errorf("students would lose %s: %w", e.Name, errBrokenOwn)
 		}
 	}
 	scratch, err := os.MkdirTemp("", "faultline-handout-*")
@@ -156,7 +159,10 @@ func (c classFolder) build(ctx context.Context, dir string) (result handOutResul
 		case err != nil && isChosen:
 			return result, err
 		case reason != "":
-			if unfinished = append(unfinished, e); isChosen {
+			unfinished = append(unfinished, e)
+			if own, _ := added.Lookup(e.Package); isChosen && own.Problem != nil { // the problem is already a decision
+				result.Notices.Note("%s is left out of the hand-out, because %s", e.Name, reason)
+			} else if isChosen {
 				result.Notices.Decide("%s is left out of the hand-out, because it is unfinished: %s", e.Name, reason)
 			}
 		case isChosen:

@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"errors"
 	"fmt"
 	"io"
 	"os"
@@ -43,7 +44,10 @@ func updateClass(cmd *cobra.Command, h jupyter.Home, dir folder.Folder, courseFi
 		return err
 	}
 	handedOut, err := updateHandOut(ctx, h, dir.Path(folder.Out, classHandout), plan, own)
-	if err != nil { // it does not hold up the grades
+	if errors.Is(err, errBrokenOwn) {
+		c.Notices.Note("the hand-out is not up to date: %v", err)
+		fmt.Fprintln(stderr, "The hand-out is not up to date:", err)
+	} else if err != nil { // it does not hold up the grades
 		c.Notices.Decide("the hand-out is not up to date: %v", err)
 	}
 	newHandout := err == nil && (handedOut.Created || handedOut.Updated)

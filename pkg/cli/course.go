@@ -116,6 +116,9 @@ var errEmptySecret = errors.New("--secret is empty: give a word that students ca
 
 // gradableIn returns the exercises with the course file's points, or else with this folder's.
 func gradableIn(h jupyter.Home, c coursefile.Course) ([]*exercise.Exercise, error) {
-	here, err := withOtherPoints(h, c.Points())
+	here, err := readProgress(h)
+	if err == nil {
+		here, err = withCoursePoints(here, c)
+	}
 	return convert.All(slices.Concat(gradable, c.Added), here.worth), err
 }

@@ -94,11 +94,12 @@ func (f gradeFlags) warnOfOtherTables(w io.Writer, h jupyter.Home, files []pipel
 	}
 	paths := slices.Concat(slices.Collect(maps.Values(readHandMemory(h)))...)
 	slices.Sort(paths)
+	known := slices.Concat(gradable, run.Book.Course.Added)
 	for _, path := range slices.Compact(paths) {
 		if slices.ContainsFunc(files, func(file pipeline.HandFile) bool { return folder.Absolute(file.Path) == path }) {
 			continue
 		}
-		marks, _ := feedback.ReadMarks(path, gradable) // a run that uses the file reports its mistakes
+		marks, _ := feedback.ReadMarks(path, known) // a run that uses the file reports its mistakes
 		if fitting := run.Omitted(marks); fitting > 0 {
 			fmt.Fprintf(w, "%[1]s is not used, although an earlier run used it and it has points by hand for %[2]s of this run: add --by-hand %[1]s if they should count, or else rename the file\n",
 				fromHere(path), grading.Count(fitting, "grade"))

@@ -4,11 +4,13 @@ package cli
 
 import (
 	"context"
+	"fmt"
 	"io"
 	"path/filepath"
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/material"
@@ -28,6 +30,12 @@ func readMaterial(h jupyter.Home, courseFile string) material.Material {
 func prepareMaterial(ctx context.Context, h jupyter.Home, plan coursefile.Course, log io.Writer) material.Material {
 	m := readMaterial(h, plan.Path)
 	m.Prepare(ctx, h.Root, plan.Secret, log)
+	for _, e := range m.Own {
+		if own, _ := added.Lookup(e.Package); own.Problem == nil {
+			own.CourseFile = plan.Path
+			added.Set(e.Package, own)
+		}
+	}
 	return m
 }
 
@@ -45,4 +53,17 @@ func exercisesFor(m material.Material, names []string) (chosen []*exercise.Exerc
 		chosen = append(chosen, e)
 	}
 	return chosen, nil
+}
+
+// refuseOwn returns an error with the reason if one of the names is that of a class's own exercise.
+func refuseOwn(plan coursefile.Course, reason string, names ...string) error {
+	for _, name := range names {
+		if _, err := exercise.Find(gradable, name); err == nil {
+			continue
+		}
+		if e, err := exercise.Find(plan.Added, name); err == nil {
+			return fmt.Errorf("%s is your own exercise, %s", e.Name, reason)
+		}
+	}
+	return nil
 }

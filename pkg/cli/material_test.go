@@ -32,6 +32,7 @@ func ringClass(t *testing.T) office {
 	o.write("course.yaml", "timezone: UTC\nexercises: {00a: {}, 02b: {points: 10}}\n")
 	o.write("roster.csv", "ID,Name\nann,Ann Berg\n")
 	o.write(ringExercise, o.read(clone+"/pkg/internal/classroom/material/_versions/02b-ring-election.ipynb"))
+	o.replace(ringExercise, "Points: 40,", "Points: 40, Hints: []string{`Who tells the others?`},")
 	o.write("lessons/21-rings.ipynb", ringLesson)
 	o.write("lessons/03-unreliable-networks.ipynb", ringLesson)
 	o.write("lessons/ring.svg", "<svg/>")
@@ -85,6 +86,10 @@ func TestClassWithItsOwnExercise(t *testing.T) {
 	said, _ := o.run(0, "class @")
 	o.has(said, "02b: 1 of 1 graded, on average 6.0 of 10", "Ann Berg: the written answer in 02b is not marked")
 	o.has(o.read(o.path("out/answers/02b-ring-election.txt")), "About a dozen.")
+	o.has(o.read(o.path("out/class.html")), "Who tells the others?")
+	o.write("appeal.ipynb", o.read(o.path("in/Ann Berg/ring.ipynb")))
+	said, _ = o.run(1, "grade @/appeal.ipynb --course @/course.yaml")
+	o.has(said, "6 of 10", "Who tells the others?", "course.yaml --seed")
 
 	o.replace(ringExercise, "elect(t, 5)", "elect(t, 1)")
 	o.run(0, "class @")
@@ -93,6 +98,9 @@ func TestClassWithItsOwnExercise(t *testing.T) {
 	o.replace("by-hand.csv", "02b-ring-election,,", "02b-ring-election,,0")
 	said, _ = o.run(0, "class @")
 	o.has(said, "No grade needs a decision.")
+	if page := o.read(o.path("out/class.html")); strings.Contains(page, "instead of 10") || strings.Contains(page, "with a sign") {
+		t.Error("a bonus of 0 is reported as a change")
+	}
 
 	o.replace(ringExercise, "env.Send(n.me.Next, m)", "env.Send(n.me.Next, m))")
 	said, _ = o.run(2, "class @")

@@ -82,7 +82,10 @@ func (f quizFlags) writeOwn(cmd *cobra.Command, h jupyter.Home, plan coursefile.
 	if err := release.Vacant(h.Root, f.print); err != nil {
 		return err
 	}
-	e, err := f.ownExercise(ctx, grade.Class{Exercises: gradable})
+	e, err := f.ownExercise(ctx, grade.Class{Exercises: slices.Concat(gradable, plan.Added)})
+	if err == nil {
+		err = refuseOwn(plan, "about which quiz cannot ask questions: choose one of Faultline's", e.Name)
+	}
 	if err != nil {
 		return err
 	}

@@ -88,6 +88,9 @@ func (f releaseFlags) release(cmd *cobra.Command) error {
 		return err
 	}
 	f.plan, f.only, f.secret = plan, chosenExercises(f.only, plan), cmp.Or(f.secret, plan.Secret)
+	if err := f.checkOwn(); err != nil {
+		return err
+	}
 	saved, err := withOtherPoints(h, f.points)
 	if err != nil {
 		return err
@@ -111,6 +114,19 @@ func (f releaseFlags) release(cmd *cobra.Command) error {
 		}
 	}
 	return saved.write(h) // last, so that a refused release changes no grades
+}
+
+// checkOwn objects to the flags that do not work with a class's own exercises.
+func (f releaseFlags) checkOwn() error {
+	for name := range f.points {
+		if err := refuseOwn(f.plan, "so set its points in the course file", name); err != nil {
+			return err
+		}
+	}
+	if f.autograder+f.nbgrader == "" {
+		return nil
+	}
+	return refuseOwn(f.plan, "which only the commands class and grade can grade: choose others with --only", f.only...)
 }
 
 // write writes what the flags ask for, with the points of here.

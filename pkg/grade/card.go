@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
 	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
@@ -77,6 +78,9 @@ func (r Report) writeCheck(b *strings.Builder, c Check, diagram bool) {
 // secret away: with a seed, any word will do.
 func (r Report) again() string {
 	command := exercise.Program() + " grade " + terminal.Quote(r.Submission)
+	if own, _ := added.Lookup(added.Package(r.Exercise)); own.CourseFile != "" {
+		command += " --course " + terminal.Quote(own.CourseFile)
+	}
 	if r.Secret {
 		command += " --secret WORD"
 	}

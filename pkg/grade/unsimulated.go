@@ -5,6 +5,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/program"
 )
 
@@ -28,6 +29,9 @@ func (r Report) hinted(cells []cell, e *exercise.Exercise) Report {
 	}
 	for i := range r.Checks {
 		if c := &r.Checks[i]; !c.Passed {
+			if _, isAdded := added.Lookup(e.Package); isAdded && c.Hint == "" { // it has no known mistakes
+				c.Hint = e.CheckHints[c.Name]
+			}
 			c.Hint = strings.TrimSpace(strings.Join(append(slices.Clone(first), c.Hint), " "))
 		}
 	}

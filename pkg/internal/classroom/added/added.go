@@ -27,6 +27,8 @@ type Exercise struct {
 	Judge string
 	// Fingerprint changes when the package does.
 	Fingerprint string
+	// CourseFile is the value of --course with which another command finds the exercise.
+	CourseFile string
 }
 
 var exercises sync.Map

@@ -24,7 +24,21 @@ var (
 	marker = regexp.MustCompile(`(?i)^[\W_]*(begin|start|end)[\s_-]*(?:of\s+)?solutions?[\W_]*$`)
 	// nearMarker matches what may be meant to hide something, such as Otter's "// SOLUTION".
 	nearMarker = regexp.MustCompile(`\bSOLUTION\b|HIDDEN TESTS|^\W*(BEGIN|END) SOL|(?i://\W*(begin|end) solution)`)
+	// misnamedMarker matches a marker with another word, or with its words in another order.
+	misnamedMarker = regexp.MustCompile(strings.NewReplacer(
+		"<edge>", `(?:BEGINS?|STARTS?|ENDS?|STOP)`,
+		"<subject>", `(?:(?:OF|THE|MODEL|SAMPLE) )*(?:ANSWERS?|SOLN?|SOLU\w*|HIDDEN(?: TESTS?)?|HIDE|SECRET|RUBRIC)`,
+	).Replace(`\b<edge>[ _-]*<subject>\b|//\s*<subject>\W*$|(?i)</<subject>>|` +
+		`^[\W_]*(?:<edge>[ _-]+<subject>|<subject>[ _-]+<edge>)(?: HERE)?[\W_]*$`))
+	// opening matches a line in capitals that begins any region.
+	opening = regexp.MustCompile(`^[\W_]*BEGIN[ _-]+(\p{Lu}+)[\P{L}\p{Lu}]*$`)
 )
+
+// resemblesMarker reports whether a line may be meant to hide something. SQL's BEGIN TRANSACTION is not.
+func resemblesMarker(line string) bool {
+	m := opening.FindStringSubmatch(line)
+	return m != nil && m[1] != "TRANSACTION" || nearMarker.MatchString(line) || misnamedMarker.MatchString(line)
+}
 
 // removeSolution sets the cell's blank lines. Stub returns the replacement for a solution that begins on a line.
 func (d *Definition) removeSolution(c *cell, stub func(line int) string) error {
@@ -34,7 +48,7 @@ func (d *Definition) removeSolution(c *cell, stub func(line int) string) error {
 		m := marker.FindStringSubmatch(line)
 		isEnd := m != nil && strings.EqualFold(m[1], "end")
 		switch {
-		case m == nil && nearMarker.MatchString(line):
+		case m == nil && resemblesMarker(line):
 			return d.errorAt(c.number, i+1, "this hides nothing from students: the only markers are BEGIN SOLUTION and END SOLUTION, each on a line of its own")
 		case isEnd && begin == 0:
 			return d.errorAt(c.number, i+1, "there is no BEGIN SOLUTION before this line")

@@ -184,7 +184,7 @@ func TestStage(t *testing.T) {
 	save(t, lesson("ours"), base+"/notebooks/01-kept.ipynb")
 	save(t, lesson("ours"), base+"/notebooks/02-replaced.ipynb")
 	save(t, lesson("mine"), dir+"/lessons/02-replaced.ipynb")
-	save(t, lesson("[a](../lessons/01-kept.ipynb)"), dir+"/lessons/21-new.ipynb")
+	save(t, lesson("[a](../lessons/01-kept.ipynb)"), dir+"/lessons/21-rings.ipynb")
 	save(t, lesson(strings.ReplaceAll(read(t, ring).Cells[2].Source, "SOLUTION", "")), dir+"/lessons/22-solved.ipynb")
 	course, notes, err := Read(dir, nil).Stage(base, t.TempDir())
 	must(t, err)

@@ -20,7 +20,7 @@ import (
 
 // Stage returns a folder that is laid out like the course at base, with the class's lessons and
 // pictures added. It is base itself if there are none, and otherwise lies in the folder scratch.
-// There is a note for each file that is left out.
+// There is a note for each file that is left out, and for each link that leads nowhere.
 func (m Material) Stage(base, scratch string) (course string, notes []string, err error) {
 	if _, err := os.Stat(filepath.Join(m.dir, Lessons)); m.dir == "" || err != nil && m.Own == nil {
 		return base, nil, nil
@@ -50,7 +50,8 @@ func (m Material) Stage(base, scratch string) (course string, notes []string, er
 			return "", nil, err
 		}
 	}
-	return course, notes, nil
+	more, err := m.review(base, course)
+	return course, append(notes, more...), err
 }
 
 // eachFile visits the files below dir that are not hidden. The folder need not exist.

@@ -100,7 +100,7 @@ func (r *Run) explainUsed(file HandFile, used feedback.Marks) {
 	if file.Remembered && len(used) > 0 {
 		r.Notices.Note("using the points by hand in %s, as an earlier run on these submissions did (--by-hand none leaves them out)", file.Path)
 	}
-	if slices.ContainsFunc(used, func(m feedback.Mark) bool { return m.Relative && grading.BonusOf(m) == 0 }) {
+	if slices.ContainsFunc(used, adjustsBySign) {
 		r.Notices.Note("%s: points with a sign, such as +5, adjust the result; only points without a sign replace it; spreadsheets drop the +, so prefer a column called bonus", file.Path)
 	}
 	if r.Book.WholeClass || len(r.checked) > 1 {
@@ -108,6 +108,11 @@ func (r *Run) explainUsed(file HandFile, used feedback.Marks) {
 			r.Notices.Decide("%s, line %d is not used: %s", file.Path, m.Line, whyUnused(m, r.Book.Course))
 		}
 	}
+}
+
+// adjustsBySign reports whether a line changes a result through points with a sign, and has no bonus.
+func adjustsBySign(m feedback.Mark) bool {
+	return m.Relative && grading.BonusOf(m) == 0 && (*m.Points != 0 || m.Fraction != 0)
 }
 
 // combine joins two lines for the same work, of which at most one gives points.
@@ -196,6 +201,8 @@ func changesByHand(marks feedback.Marks, before, after []grade.Report) (changes 
 			change.Text = fmt.Sprintf("a line by hand excuses %s from %s", name, r.Exercise)
 		case change.Decision:
 			change.Text += ": lower them unless that is a bonus, which belongs in a column called bonus"
+		case old.Judged() && r.Points() == old.Points():
+			continue
 		case replaced && given > 0 && r.Points() < old.Points()/2:
 			change.Text += ": if that is meant as a bonus, note that spreadsheets drop the sign of +5, and use a column called bonus"
 		}

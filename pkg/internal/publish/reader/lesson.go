@@ -66,6 +66,9 @@ func readLesson(h jupyter.Home, path string) (*lesson, error) {
 	name := pageName(path)
 	l := &lesson{Title: titleOf(n, name), Page: url.PathEscape(name) + ".html", path: path, notebook: n}
 	l.part, l.Description = placeOf(name)
+	if l.isRetitled(h) {
+		l.Description = ""
+	}
 	for _, cell := range n.Cells[:min(len(n.Cells), 2)] {
 		if match := questionPattern.FindStringSubmatch(unlinked().render(cell, "")); match != nil && l.Description == "" {
 			question := []rune(textOf(match[1]))
@@ -73,6 +76,15 @@ func readLesson(h jupyter.Home, path string) (*lesson, error) {
 		}
 	}
 	return l, nil
+}
+
+// isRetitled reports whether the lesson replaces one of ours that has another title.
+func (l *lesson) isRetitled(h jupyter.Home) bool {
+	if h.Course() == h.Root {
+		return false
+	}
+	ours, err := notebook.Read(filepath.Join(h.Root, filepath.FromSlash(l.path)))
+	return err == nil && titleOf(ours, pageName(l.path)) != l.Title
 }
 
 // pageName returns the name of a lesson's page, without its ending. All pages are in one folder.

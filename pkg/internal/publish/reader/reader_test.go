@@ -236,3 +236,18 @@ func TestEveryChapterEndsWithASlideOfItsTakeaway(t *testing.T) {
 		t.Errorf("the chapters %s have a takeaway, with %d of %d rules", got, rules, want)
 	}
 }
+
+func TestOnlyALessonWithOurTitleHasOurDescription(t *testing.T) {
+	const name = "07-two-generals.ipynb"
+	ours, err := readLesson(clone(t), "notebooks/"+name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for title, want := range map[string]bool{ours.Title: true, "Locks": false} {
+		n := &notebook.Notebook{Cells: []*notebook.Cell{textCell("# " + title)}}
+		dir := writeCourse(t, Site{Lab: fstest.MapFS{}}, map[string]*notebook.Notebook{name: n})
+		if got := strings.Contains(readFile(t, dir, "index.html"), ours.Description); got != want {
+			t.Errorf("with the title %q, the front page has our description: %v", title, got)
+		}
+	}
+}
