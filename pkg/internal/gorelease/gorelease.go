@@ -4,7 +4,7 @@
 //
 //   - pkg/program/toolchain reads export data with go/importer, and calls the compiler and linker.
 //   - pkg/site splits archives, edits the compiler's sources, and ships an importer to the browser.
-//   - pkg/internal/publish/prebuilt bundles wasm_exec.js.
+//   - pkg/internal/publish/prebuilt bundles wasm_exec.js, and calls the linker.
 //   - pkg/sandbox lists the runtime's cold functions, rewrites modules, and serves the build cache.
 //   - pkg/internal/quiz/own and pkg/validate read export data with x/tools.
 //
