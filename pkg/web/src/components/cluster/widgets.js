@@ -99,10 +99,12 @@ export const marker = (kind) =>
     svg("path", { d: kind.shape }),
   );
 
-const ruler = /** @type {CanvasRenderingContext2D} */ (html("canvas").getContext("2d"));
+/** @type {CanvasRenderingContext2D | undefined} is made at its first use, since unit tests have no document */
+let ruler;
 
 /** @type {(text: string, size: number, bold?: boolean) => number} Measures a text in the font of viewer.css, without a layout. */
 export const textWidth = (text, size, bold) => {
+  ruler ??= /** @type {CanvasRenderingContext2D} */ (html("canvas").getContext("2d"));
   ruler.font = `${bold ? 650 : 400} 20px system-ui, "Liberation Sans", Arial, sans-serif`;
   return (ruler.measureText(text).width * size) / 20;
 };
