@@ -96,7 +96,7 @@ func reason(old, now result) string {
 		return "it now needs a decision"
 	case now.Points == excused:
 		return "a line by hand says so"
-	case now.ByHand && !old.ByHand:
+	case now.ByHand && !old.ByHand && (old.Points != unknown || old.Checks == now.Checks): // a broken check hides a bonus
 		return "points were given by hand"
 	case old.ByHand && !now.ByHand:
 		return "its points by hand were removed"

@@ -214,7 +214,7 @@ func (b *Book) warnOfUnusedNames() {
 		case b.Class.List != nil:
 			b.warn("%v", b.Course.Errorf(n.Line, "%q is not used, because the class list of this run has no such student, or several", n.Text))
 		case b.WholeClass:
-			b.warn("%v", b.Course.Errorf(n.Line, "the %s is not used, because no submission is from %q", what, n.Text))
+			b.warn("%v", b.Course.Errorf(n.Line, "the %s is not used, because no submission is from %q: check the name, or add a class list", what, n.Text))
 		}
 	}
 	for _, x := range b.extensions {

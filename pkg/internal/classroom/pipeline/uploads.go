@@ -270,6 +270,6 @@ func (u upload) keep(p folder.Place, cell grading.Cell, latest shown, downloads 
 	if latest.missed {
 		source = fmt.Sprintf("according to %s; %s does not show it and seems outdated, so download it again", folder.UploadsFile, latest.path)
 	}
-	u.Notices.Decide("%s, %s: the platform has %s (%s), which Faultline did not write, so the upload keeps it; Faultline would give %s. To accept it, enter %s in %s; to overwrite it, change %s to %s in its last line of %s%s",
+	u.Notices.Decide("%s, %s: the platform has %s (%s), which Faultline did not write, so the upload keeps it; Faultline would give %s. To accept it, enter %s under points in %s; to overwrite it, change %s to %s in its last line of %s%s",
 		p.Name, strings.Join(p.Exercises, " and "), theirs, source, cmp.Or(cell.New, "no grade"), points, u.request.Course.ByHand.Text, folder.Kept, folder.Replaceable, folder.UploadsFile, rivalry)
 }
