@@ -101,7 +101,8 @@ func TestOnlyTheSceneInUseSpeaksAndItsSliderTakesAllKeys(t *testing.T) {
 	next.bet(false)
 	hearOnly(next)
 	sun := clocks.scene + `.querySelector("[data-kind=sun]")`
-	v.Do(sun + ".focus()")
+	v.Click(clocks.scene + `.querySelector(".fs-caption")`)
+	v.TabTo(sun)
 	hearOnly(clocks)
 	for _, step := range [][2]string{{"End", "24"}, {"PageDown", "21"}, {"ArrowLeft", "20"}, {"Home", "0"}} {
 		v.Press(step[0])

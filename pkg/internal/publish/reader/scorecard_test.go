@@ -59,7 +59,7 @@ func (d designer) shows(label, option string) {
 // submit uses the keyboard.
 func (d designer) submit() {
 	d.t.Helper()
-	d.Do(card + ".focus()")
+	d.Click(card + `.querySelector(".fs-prompt")`)
 	d.TabTo(d.button("Let Alice try"))
 	d.Press("Enter")
 	d.says(":scope > [role=status]", "Successful thefts")
