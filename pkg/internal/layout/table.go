@@ -169,6 +169,7 @@ var table = []Package{
 	{"pkg/internal/network/realnode", 2, Tooling, Nowhere, "Implements sim.Env with real timers, files, keys and TCP."},
 	{"pkg/internal/viewer/repeat", 2, Tooling, LabOnly, "Implements the kernels' side of live outputs."},
 	{"pkg/internal/sample", 1, Tooling, LabOnly, "Decides whether slow tests run, and how many cases tests try."},
+	{"pkg/internal/pytools", 2, Tooling, Nowhere, "Installs the pinned notebook tools that tests run."},
 	{"pkg/internal/saved", 1, Tooling, LabOnly, "Reads text files in any common encoding."},
 	{"pkg/internal/command/terminal", 0, Tooling, Nowhere, "Keeps text from files harmless in a terminal."},
 	{"pkg/internal/command/terminal/editor", 1, Tooling, Nowhere, "Reads lines from a terminal, with a history."},
