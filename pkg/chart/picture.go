@@ -25,6 +25,8 @@ import (
 // ErrNoOption is returned by Picture.Option for a picture without numeric axes, such as a
 // space-time diagram. It is also returned for numbers that ECharts cannot distinguish or
 // format, such as 1e15 and 1e15 + 1.
+//
+// Deprecated: Build the chart with go-echarts instead of calling [Picture.Option].
 var ErrNoOption = errors.New("this picture has no ECharts version")
 
 // Picture is a chart or diagram that can be written as SVG or PNG.

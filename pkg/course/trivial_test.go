@@ -1,5 +1,7 @@
 package course
 
+//lint:file-ignore SA1019 Released notebooks call Run, so it is still tested.
+
 import (
 	"fmt"
 	"strings"

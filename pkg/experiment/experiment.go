@@ -16,7 +16,7 @@
 //
 // Run i of a job uses the job's seed plus i, and results are merged in the order of their
 // seeds. A job's results are therefore the same on any number of cores, and runs from
-// several machines can be combined by concatenation (see [Merge]). [Job.Record] writes runs
+// several machines can be combined by concatenation (see [MergeFiles]). [Job.Record] writes runs
 // to a file as they finish, and can resume a job or do one shard of it.
 package experiment
 

@@ -15,7 +15,7 @@ import (
 
 // WriteRunsJSON writes a line per run: {"experiment", "seed", "params",
 // "metrics":{NAME: value}}. Lines of several machines may be concatenated;
-// Merge reads them.
+// MergeFiles reads them.
 func (rs Results) WriteRunsJSON(w io.Writer) error {
 	out := bufio.NewWriter(w)
 	for _, r := range rs {

@@ -15,11 +15,9 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/shard"
 )
 
-// Merge reads lines that WriteRunsJSON or Job.Record wrote, from any number of machines and
-// in any order. It returns the Results that one machine would have given: one point per
-// setting, in order of first appearance, with its runs sorted by seed. Shards keep the order
-// of their job. A repeated run counts once. It is an error if two copies of a run differ, or
-// if a shard is missing or unfinished. MergeFiles also warns of other gaps.
+// Merge is like MergeFiles for one stream, but gives no warnings and refuses a truncated line.
+//
+// Deprecated: Use [MergeFiles].
 func Merge(in io.Reader) (Results, error) {
 	m := newMerger(nil)
 	if err := m.read(in, "one part"); err != nil {
@@ -38,8 +36,13 @@ type Merged struct {
 	Warnings []string
 }
 
-// MergeFiles is like Merge, but skips a truncated last line in each file. It returns the
-// Warnings even if it fails.
+// MergeFiles reads lines that WriteRunsJSON or Job.Record wrote, from any number of machines and
+// in any order. It returns the Results that one machine would have given: one point per
+// setting, in order of first appearance, with its runs sorted by seed. Shards keep the order
+// of their job. A repeated run counts once, and a file's truncated last line is skipped.
+//
+// It is an error if two copies of a run differ, or if a shard is missing or unfinished.
+// MergeFiles returns the Warnings even if it fails.
 func MergeFiles(paths ...string) (Merged, error) {
 	m := newMerger(nil)
 	for _, path := range paths {

@@ -113,8 +113,7 @@ func (f *Findings) add(s *System, w *sim.World, failure Failure) {
 // Search uses one core, and the same Options give the same Findings. It returns an error
 // if it is interrupted, or if the system cannot be run.
 //
-// Deprecated: Use simtest.Check or simtest.Search, which also shrink what fails, and do not
-// pass unless every requested fault has happened.
+// To test a protocol, start with package simtest, which calls Search and shrinks what fails.
 func Search(ctx context.Context, o Options, s System) (Findings, error) {
 	if err := s.validate(o); err != nil {
 		return Findings{}, err

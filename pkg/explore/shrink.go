@@ -18,8 +18,6 @@ import (
 // Any error from run counts as the failure. So run should return nil for errors that you
 // are not looking for, such as a request that goes unanswered because a restart was
 // removed.
-//
-// Deprecated: simtest.Check and simtest.Search shrink the failures that they find.
 func Shrink(c sim.Config, run func(sim.Config) error) sim.Config {
 	s := &shrinker{best: c, run: run}
 	if run(c) != nil {

@@ -28,16 +28,12 @@ import (
 // safety depends on the lengths of its timers, use TimedStory.
 //
 // The same input gives the same result, which need not be the shortest possible.
-//
-// Deprecated: simtest.Check and simtest.Search shrink the failures that they find.
 func Story(c sim.Config, newNode func(sim.ID) sim.Node, holds func(*sim.World) error) (sim.Config, error) {
 	return tell(c, newNode, holds, true)
 }
 
 // TimedStory is like Story, except that the servers' timers always take as long as they
 // were set to.
-//
-// Deprecated: Use simtest.Check or simtest.Search with Spec.Timed.
 func TimedStory(c sim.Config, newNode func(sim.ID) sim.Node, holds func(*sim.World) error) (sim.Config, error) {
 	return tell(c, newNode, holds, false)
 }

@@ -17,6 +17,8 @@ import (
 )
 
 // Released is a version of this module as Go has downloaded it.
+//
+// Deprecated: It is not needed, because the program embeds its sources.
 type Released struct {
 	Version       string
 	Dir           string // its files, which cannot be written

@@ -9,8 +9,6 @@ import (
 // Phases returns consecutive phases of equal length for a space-time diagram,
 // the first of which begins at from. Neighbours with the same name become one
 // phase, and an empty name leaves a gap.
-//
-// Deprecated: List the values of [chart.Phase] in the view.
 func Phases(from, each time.Duration, names ...string) []chart.Phase {
 	var phases []chart.Phase
 	for i, name := range names {

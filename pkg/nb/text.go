@@ -15,6 +15,8 @@ import (
 const maxLines = 200
 
 // Trace shows the first 200 events of a run, one per line.
+//
+// Deprecated: Use [Cluster] to step through a run, or [sim.Trace.WriteText] to print its events.
 func Trace(t *sim.Trace) {
 	if t == nil || len(t.Events) == 0 {
 		fail(errors.New("nb: the trace has no events: set Record: sim.Everything in the world's Config"))

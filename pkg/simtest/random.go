@@ -1,7 +1,5 @@
 package simtest
 
-//lint:file-ignore SA1019 This package is what replaces those functions for users, and is built on them.
-
 import (
 	"cmp"
 	"context"

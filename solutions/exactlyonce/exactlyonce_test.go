@@ -1,11 +1,14 @@
 package exactlyonce_test
 
+//lint:file-ignore SA1019 Released notebooks call Run, so it is still tested.
+
 import (
 	"fmt"
 	"strings"
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise/exactlyonce"
+	"github.com/faultline-go/faultline/pkg/lesson"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -25,8 +28,8 @@ type hopefulClient struct{ solvedClient }
 func (*hopefulClient) Timer(sim.Env, string) {}
 
 type (
-	Client struct{ exactlyonce.Idle }
-	Server struct{ exactlyonce.Idle }
+	Client struct{ lesson.Idle }
+	Server struct{ lesson.Idle }
 )
 
 func TestMisuseIsNamed(t *testing.T) {

@@ -4,16 +4,17 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise/exactlyonce"
+	"github.com/faultline-go/faultline/pkg/lesson"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 // solvedClient and solvedServer solve the exercise.
 type solvedServer struct {
-	exactlyonce.Idle
+	lesson.Idle
 }
 
 type solvedClient struct {
-	exactlyonce.Idle
+	lesson.Idle
 	solvedMemory
 }
 

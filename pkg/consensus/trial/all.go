@@ -17,6 +17,8 @@ import (
 )
 
 // Verdict is the result of SearchAll.
+//
+// Deprecated: Use simtest.Search with Spec.Exhaustive, which returns a simtest.Result.
 type Verdict struct {
 	// Outcome is Broken if a run violates a property or makes a server panic. It is Holds if
 	// no run within any of the Bounds does, and Vacuous if no client gets an answer in those

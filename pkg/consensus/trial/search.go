@@ -1,7 +1,5 @@
 package trial
 
-//lint:file-ignore SA1019 These functions of package explore are deprecated only for users.
-
 import (
 	"cmp"
 	"context"

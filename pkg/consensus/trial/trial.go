@@ -1,7 +1,7 @@
 // Package trial tests a replicated service with clients and faults, and says whether
-// it kept its guarantees. In a Go test, use it through package simtest. The same clients, faults and checks serve every protocol:
-// a [Service] says how to make its servers, [SearchAll] tries all of its small runs, [Search]
-// tries long random ones, and [Story] shortens a run that fails.
+// it kept its guarantees. In a Go test, use it through package simtest. The same clients,
+// faults and checks serve every protocol: a [Service] says how to make its servers,
+// [Search] tries long random runs, and [Story] shortens a run that fails.
 // [Run] performs one seeded run, and its [Report] holds a verdict for each property.
 //
 // A server needs to know two messages. A client sends it a [consensus.Request], and

@@ -53,6 +53,8 @@ func (l Letter) SignedBy(general sim.ID) bool { return slices.Contains(l.Signers
 type Obey struct{ Attack bool }
 
 // Idle does nothing. Embed it, and write the methods one by one.
+//
+// Deprecated: Use lesson.Idle.
 type Idle = exercise.Idle
 
 func init() { sim.Messages(Order{}, Claim{}, Letter{}, Obey{}) }
@@ -89,6 +91,8 @@ func Check(lieutenant, scribe sim.Node, betray func(Plan) Treason, names ...stri
 
 // Run returns the trace of the named battle among four generals: "loyal", "liar"
 // or "split" for a Lieutenant, and "signed", "two orders" or "late" for a Scribe.
+//
+// Deprecated: Use nb.Cluster to watch a node, or nb.Card to see the run of a failed check.
 func Run(general sim.Node, name string) *sim.Trace {
 	fresh := exercise.Fresh(general)
 	return shown.Trace(name, 1, exercise.Nodes{"Lieutenant": fresh, "Scribe": fresh})

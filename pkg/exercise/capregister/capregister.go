@@ -62,6 +62,8 @@ type (
 )
 
 // Idle does nothing. Embed it, and write the methods one by one.
+//
+// Deprecated: Use lesson.Idle.
 type Idle = exercise.Idle
 
 func init() {
@@ -91,6 +93,8 @@ func Check(cp, ap sim.Node, names ...string) check.Report {
 
 // Run runs the named check once with the given seed. It returns the trace, and the
 // operations as the clients saw them.
+//
+// Deprecated: Use nb.Cluster to watch a node, or nb.Card to see the run of a failed check.
 func Run(name string, seed uint64, cp, ap sim.Node) (*sim.Trace, []sim.Operation) {
 	trace := repertoire.Trace(name, seed, Exercise.Nodes(cp, ap))
 	return trace, operations(trace.Events)

@@ -108,6 +108,8 @@ type Choice struct {
 }
 
 // Idle does nothing. Embed it, and write the methods one by one.
+//
+// Deprecated: Use lesson.Idle.
 type Idle = exercise.Idle
 
 func init() {
@@ -150,6 +152,8 @@ func Check(replica sim.Node, f Functions, names ...string) check.Report {
 
 // Run returns the trace of one run of the named check with the given seed; the
 // first three checks have none.
+//
+// Deprecated: Use nb.Cluster to watch a node, or nb.Card to see the run of a failed check.
 func Run(name string, seed uint64, replica sim.Node) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(replica))
 }

@@ -55,6 +55,8 @@ type Ask struct{ T1 time.Duration }
 type Tell struct{ T1, T2, T3 time.Duration }
 
 // Idle does nothing. Embed it, and write the methods one by one.
+//
+// Deprecated: Use lesson.Idle.
 type Idle = exercise.Idle
 
 func init() { sim.Messages(Ask{}, Tell{}) }
@@ -87,6 +89,8 @@ func Check(keeper sim.Node, estimate func(Samples) Offset, names ...string) chec
 
 // Run returns the trace of the first minute of one run of the named check, "close"
 // or "storm", and how far ahead Ann's clock was, sampled every 10 ms.
+//
+// Deprecated: Use nb.Cluster to watch a node, or nb.Card to see the run of a failed check.
 func Run(name string, seed uint64, keeper sim.Node) (trace *sim.Trace, ahead []time.Duration) {
 	link := calm
 	if name == "storm" {

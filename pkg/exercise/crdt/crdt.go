@@ -77,6 +77,8 @@ type Remove struct{ Element string }
 type Shown struct{ Elements []string }
 
 // Idle does nothing. Embed it, and write the methods one by one.
+//
+// Deprecated: Use lesson.Idle.
 type Idle = exercise.Idle
 
 func init() { sim.Messages(Add{}, Remove{}, Shown{}, List{}) }
@@ -100,6 +102,8 @@ var Exercise = &exercise.Exercise{
 
 // Run returns the trace of one run of the named check with the given seed; the
 // checks counter and list have none.
+//
+// Deprecated: Use nb.Cluster to watch a node, or nb.Card to see the run of a failed check.
 func Run(name string, seed uint64, replica sim.Node, counters func(Counters) Counter, lists func(Lists) List) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(replica))
 }

@@ -52,6 +52,8 @@ type Result struct {
 }
 
 // Idle does nothing. Embed it, and write the methods one by one.
+//
+// Deprecated: Use lesson.Idle.
 type Idle = exercise.Idle
 
 func init() { sim.Messages(View{}, Update{}, Query{}, State{}, Ack{}, Done{}, Result{}) }
@@ -79,6 +81,8 @@ func Check(server sim.Node, names ...string) check.Report {
 }
 
 // Run returns the trace of one run of the named check with the given seed.
+//
+// Deprecated: Use nb.Cluster to watch a node, or nb.Card to see the run of a failed check.
 func Run(name string, seed uint64, server sim.Node) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(server))
 }

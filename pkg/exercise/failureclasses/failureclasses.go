@@ -32,6 +32,8 @@ type (
 )
 
 // Idle does nothing. Embed it, and write the methods one by one.
+//
+// Deprecated: Use lesson.Idle.
 type Idle = exercise.Idle
 
 // Faulty returns how many Byzantine processes the nodes must tolerate: the
@@ -69,6 +71,8 @@ func Check(classify func(Log) []Class, relay, bracha sim.Node, names ...string) 
 
 // Run runs the named check once with the given seed and returns the trace. The
 // check must be one that runs nodes, not one of those for Classify.
+//
+// Deprecated: Use nb.Cluster to watch a node, or nb.Card to see the run of a failed check.
 func Run(name string, seed uint64, relay, bracha sim.Node) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(relay, bracha))
 }

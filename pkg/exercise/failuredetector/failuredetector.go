@@ -27,6 +27,8 @@ type Suspect struct{ Who sim.ID }
 type Trust struct{ Who sim.ID }
 
 // Idle does nothing. Embed it, and write the methods one by one.
+//
+// Deprecated: Use lesson.Idle.
 type Idle = exercise.Idle
 
 func init() { sim.Messages(Alive{}, Suspect{}, Trust{}) }
@@ -53,6 +55,8 @@ func Check(detector sim.Node, names ...string) check.Report {
 }
 
 // Run runs the named check once with the given seed and returns the trace.
+//
+// Deprecated: Use nb.Cluster to watch a node, or nb.Card to see the run of a failed check.
 func Run(name string, seed uint64, detector sim.Node) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(detector))
 }

@@ -97,6 +97,8 @@ type View struct {
 type Status struct{ Justified, Finalised Checkpoint }
 
 // Idle does nothing. Embed it, and write the methods one by one.
+//
+// Deprecated: Use lesson.Idle.
 type Idle = exercise.Idle
 
 func init() { sim.Messages(Vote{}, Offer{}, Gossip{}, Evidence{}, Status{}) }

@@ -54,6 +54,8 @@ type Report struct {
 type Decision struct{ Attack bool }
 
 // Idle does nothing. Embed it, and write the methods one by one.
+//
+// Deprecated: Use lesson.Idle.
 type Idle = exercise.Idle
 
 func init() { sim.Messages(Orders{}, Report{}, Decision{}) }
@@ -90,6 +92,8 @@ func Check(general sim.Node, catch func(Plan) int, names ...string) check.Report
 // Run returns the trace of a night in which both want to attack and A has the given
 // key. The messengers of from ("A", "B" or "both") are caught in the given rounds,
 // which are counted from 1.
+//
+// Deprecated: Use nb.Cluster to watch a node, or nb.Card to see the run of a failed check.
 func Run(general sim.Node, key int, from string, rounds ...int) *sim.Trace {
 	c, known := map[string]capture{"A": {rounds, nil}, "B": {nil, rounds}, "both": {rounds, rounds}}[from]
 	if !known || key < 1 || key > Rounds || slices.ContainsFunc(rounds, func(r int) bool { return r < 1 || r > Rounds }) {

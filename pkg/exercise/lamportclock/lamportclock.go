@@ -36,6 +36,8 @@ type Stamped struct {
 type Pair struct{ A, B Stamped }
 
 // Idle does nothing. Embed it, and write the methods one by one.
+//
+// Deprecated: Use lesson.Idle.
 type Idle = exercise.Idle
 
 func init() { sim.Messages(Work{}, Write{}, Letter{}, Stamped{}) }
@@ -69,6 +71,8 @@ func Check(process sim.Node, before func(Pair) bool, names ...string) check.Repo
 }
 
 // Run runs the check "crossing" once with the given seed and returns the trace.
+//
+// Deprecated: Use nb.Cluster to watch a node, or nb.Card to see the run of a failed check.
 func Run(seed uint64, process sim.Node) *sim.Trace {
 	return repertoire.Trace("crossing", seed, Exercise.Nodes(process))
 }

@@ -100,6 +100,8 @@ type Answer struct{ Confirmations int }
 type Tip struct{ Block Hash }
 
 // Idle does nothing. Embed it, and write the methods one by one.
+//
+// Deprecated: Use lesson.Idle.
 type Idle = exercise.Idle
 
 func init() { sim.Messages(Chain{}, Proof{}, Ask{}, Answer{}, Tip{}, Order(""), Mined{}) }

@@ -104,6 +104,8 @@ type Case struct {
 }
 
 // Idle does nothing. Embed it, and write the methods one by one.
+//
+// Deprecated: Use lesson.Idle.
 type Idle = exercise.Idle
 
 func init() {
@@ -138,6 +140,8 @@ func Check(validator sim.Node, consents func(Case) bool, names ...string) check.
 
 // Run returns the trace of one run of the named check with the given seed; the
 // check consent has none.
+//
+// Deprecated: Use nb.Cluster to watch a node, or nb.Card to see the run of a failed check.
 func Run(name string, seed uint64, validator sim.Node) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(validator))
 }

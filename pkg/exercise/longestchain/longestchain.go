@@ -33,6 +33,8 @@ type Block struct {
 type Want struct{ ID int }
 
 // Idle does nothing. Embed it, and write the methods one by one.
+//
+// Deprecated: Use lesson.Idle.
 type Idle = exercise.Idle
 
 func init() { sim.Messages(Found{}, Pay{}, Block{}, Want{}) }
@@ -60,6 +62,8 @@ func Check(miner sim.Node, names ...string) check.Report {
 
 // Run makes one run of the named check with the given seed. It returns the trace, and
 // all blocks that were sent or output, in order of first appearance.
+//
+// Deprecated: Use nb.Cluster to watch a node, or nb.Card to see the run of a failed check.
 func Run(name string, seed uint64, miner sim.Node) (*sim.Trace, []Block) {
 	trace := repertoire.Trace(name, seed, Exercise.Nodes(miner))
 	var blocks []Block

@@ -47,6 +47,8 @@ type Entry struct {
 }
 
 // Idle does nothing. Embed it, and write the methods one by one.
+//
+// Deprecated: Use lesson.Idle.
 type Idle = exercise.Idle
 
 func init() {
@@ -77,6 +79,8 @@ func Check(server sim.Node, names ...string) check.Report {
 // Run returns the trace of one run of the named check with the given seed. In the
 // checks votes, log, stand, majority and memory, only S1 runs your code; the others
 // follow a script.
+//
+// Deprecated: Use nb.Cluster to watch a node, or nb.Card to see the run of a failed check.
 func Run(name string, seed uint64, server sim.Node) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(server))
 }

@@ -62,6 +62,8 @@ type Refuse struct{ N, Promised uint64 }
 type Chosen struct{ Value string }
 
 // Idle does nothing. Embed it, and write the methods one by one.
+//
+// Deprecated: Use lesson.Idle.
 type Idle = exercise.Idle
 
 func init() {
@@ -94,6 +96,8 @@ func Check(acceptor, proposer sim.Node, names ...string) check.Report {
 // Run runs the named check once with the given seed and returns the trace. In the
 // first three checks only the acceptor A1 runs your code; in the next
 // four only proposers do.
+//
+// Deprecated: Use nb.Cluster to watch a node, or nb.Card to see the run of a failed check.
 func Run(name string, seed uint64, acceptor, proposer sim.Node) *sim.Trace {
 	return repertoire.Trace(name, seed, Exercise.Nodes(acceptor, proposer))
 }

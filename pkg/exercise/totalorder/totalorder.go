@@ -30,6 +30,8 @@ type Letter struct {
 }
 
 // Idle does nothing. Embed it, and write the methods one by one.
+//
+// Deprecated: Use lesson.Idle.
 type Idle = exercise.Idle
 
 func init() { sim.Messages(Say{}, Deliver{}, Letter{}) }
@@ -58,6 +60,8 @@ func Check(process sim.Node, names ...string) check.Report {
 }
 
 // Run returns the trace of one run of the check "order" with the given seed.
+//
+// Deprecated: Use nb.Cluster to watch a node, or nb.Card to see the run of a failed check.
 func Run(seed uint64, process sim.Node) *sim.Trace {
 	return repertoire.Trace("order", seed, Exercise.Nodes(process))
 }

@@ -55,6 +55,8 @@ type Copy struct {
 }
 
 // Idle does nothing. Embed it, and write the methods one by one.
+//
+// Deprecated: Use lesson.Idle.
 type Idle = exercise.Idle
 
 func init() { sim.Messages(Work{}, Write{}, Letter{}, Stamped{}) }
@@ -87,6 +89,8 @@ func Check(process sim.Node, compare func(Pair) string, survivors func([]Copy) [
 }
 
 // Run runs the check "causes" once with the given seed and returns the trace.
+//
+// Deprecated: Use nb.Cluster to watch a node, or nb.Card to see the run of a failed check.
 func Run(seed uint64, process sim.Node) *sim.Trace {
 	return repertoire.Trace("causes", seed, Exercise.Nodes(process))
 }

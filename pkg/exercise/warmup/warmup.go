@@ -26,6 +26,8 @@ type Ping struct{ Number int }
 type Pong struct{ Number int }
 
 // Idle does nothing. Embed it, and write the methods one by one.
+//
+// Deprecated: Use lesson.Idle.
 type Idle = exercise.Idle
 
 func init() { sim.Messages(Ping{}, Pong{}) }

@@ -1,5 +1,7 @@
 // Package cards draws rows of labelled boxes, such as the blocks of a chain or the
 // votes of a quorum. Its pictures are narrow enough to be read on a phone.
+//
+// Deprecated: Use chart.HashChain for blocks, chart.Quorums for votes, or nb.Scene.
 package cards
 
 import (
