@@ -8,6 +8,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/chart/draw"
 	"github.com/faultline-go/faultline/pkg/internal/stats"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 const (
@@ -90,7 +91,7 @@ func (r ridges) amount(s Sample, p float64) string {
 
 func (r ridges) say(s Sample, between string) string {
 	text := fmt.Sprintf("%s: %s%smedian %s%[3]s10th percentile %[5]s%[3]s90th percentile %[6]s%[3]s99th percentile %[7]s",
-		s.Name, counted2(len(s.Values), "value"), between, r.amount(s, 0.5), r.amount(s, 0.1), r.amount(s, 0.9), r.amount(s, 0.99))
+		s.Name, wording.Count(len(s.Values), "value"), between, r.amount(s, 0.5), r.amount(s, 0.1), r.amount(s, 0.9), r.amount(s, 0.99))
 	if s.Unfinished > 0 {
 		text += fmt.Sprintf("%s%d not finished", between, s.Unfinished)
 	}

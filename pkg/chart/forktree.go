@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"math"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // Block is one block of a chain, or of a branch beside it.
@@ -170,7 +172,7 @@ func (t *tree) describe() string {
 	}
 	stale := len(t.Blocks) - won - replaced
 	text := fmt.Sprintf("Fork tree of %s: the winning branch has %d and ends at %s, height %d; %d were replaced in %s",
-		counted2(len(t.Blocks), "block"), won, clean(t.Blocks[t.tip].ID), t.height[t.tip], replaced, counted2(len(t.reorgs), "reorganisation"))
+		wording.Count(len(t.Blocks), "block"), won, clean(t.Blocks[t.tip].ID), t.height[t.tip], replaced, wording.Count(len(t.reorgs), "reorganisation"))
 	if deepest > 0 {
 		text += fmt.Sprintf(" (greatest depth %d)", deepest)
 	}

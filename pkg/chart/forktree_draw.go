@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 func (t *tree) legend() (list []entry) {
@@ -143,7 +144,7 @@ func (t *tree) drawFolds(c draw.Canvas, box draw.Rectangle, b *board) {
 		y := box.Min.Y + box.Size().Y*(draw.Length(-t.low)+0.5)/draw.Length(t.high-t.low+1)
 		c.Fill(boxAt(middle-6, y-4, middle+6, y+4).Path(), white)
 		letters(c, bold(labelSize, ink), draw.Point{X: middle, Y: y + 2}, "…")
-		lines := []string{counted2(p.folded-p.forks, "block")}
+		lines := []string{wording.Count(p.folded-p.forks, "block")}
 		if p.forks > 0 {
 			lines = append(lines, fmt.Sprintf("%d in forks", p.forks))
 		}

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // finality is how a fork tree draws a checkpoint, or a block before a finalised one.
@@ -95,7 +96,7 @@ func (t *tree) headsText() string {
 			abandoned++
 		}
 	}
-	return fmt.Sprintf("Fork tree of %s with %s; %d abandoned.", counted2(len(t.Blocks), "block"), counted2(len(t.Heads), "head"), abandoned)
+	return fmt.Sprintf("Fork tree of %s with %s; %d abandoned.", wording.Count(len(t.Blocks), "block"), wording.Count(len(t.Heads), "head"), abandoned)
 }
 
 // checkpointsText gives the heights of the latest checkpoints, for the description.

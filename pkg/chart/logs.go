@@ -3,6 +3,8 @@ package chart
 import (
 	"fmt"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // Log is the replicated log of one replica.
@@ -154,10 +156,9 @@ func (t *logTable) describe() string {
 		}
 		parts = append(parts, name+" "+t.entriesText(i))
 	}
-	text := fmt.Sprintf("Logs of %s, entries %d to %d: %s.", counted2(len(t.logs), "replica"), t.low, t.high, strings.Join(parts, "; "))
+	text := fmt.Sprintf("Logs of %s, entries %d to %d: %s.", wording.Count(len(t.logs), "replica"), t.low, t.high, strings.Join(parts, "; "))
 	if t.conflicts > 0 {
-		text += fmt.Sprintf(" %s will have to be overwritten.", counted2(t.conflicts, "conflicting entry"))
-		text = strings.Replace(text, "entrys", "entries", 1)
+		text += fmt.Sprintf(" %s will have to be overwritten.", wording.Count(t.conflicts, "conflicting entry"))
 	}
 	if t.broken > 0 {
 		text += fmt.Sprintf(" Committed entries that contradict another replica: %d.", t.broken)

@@ -9,6 +9,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/chart/draw"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // Quorum is a set of nodes, which are numbered from 0.
@@ -120,19 +121,12 @@ func (r *ring) pair(i, k int) (line string, correct int) {
 	case len(common) == 0:
 		return pair + " is empty: the two can decide differently", 0
 	case correct == 0:
-		return fmt.Sprintf("%s = {%s}: %s, none correct", pair, r.list(common), counted2(len(common), "node")), 0
+		return fmt.Sprintf("%s = {%s}: %s, none correct", pair, r.list(common), wording.Count(len(common), "node")), 0
 	}
 	if len(common) == 1 {
 		return fmt.Sprintf("%s = {%s}: 1 node, which is correct", pair, r.list(common)), correct
 	}
 	return fmt.Sprintf("%s = {%s}: %d nodes, %d of them correct", pair, r.list(common), len(common), correct), correct
-}
-
-func counted2(n int, what string) string {
-	if n == 1 {
-		return "1 " + what
-	}
-	return fmt.Sprintf("%d %ss", n, what)
 }
 
 func (r *ring) nameOf(i int) string {
@@ -149,7 +143,7 @@ func (r *ring) list(nodes []int) string {
 func (r *ring) correct(nodes []int) int { return len(nodes) - len(shared(nodes, r.faulty)) }
 
 func (r *ring) describe() string {
-	text := fmt.Sprintf("%s in a ring, %d faulty. ", counted2(len(r.names), "node"), len(r.faulty))
+	text := fmt.Sprintf("%s in a ring, %d faulty. ", wording.Count(len(r.names), "node"), len(r.faulty))
 	for i, q := range r.quorums {
 		text += fmt.Sprintf("%s: %s. ", r.nameOf(i), r.list(q.Members))
 	}

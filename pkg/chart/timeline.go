@@ -9,6 +9,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -146,7 +147,7 @@ func (l *timeline) describe() string {
 	}
 	text := fmt.Sprintf("States of %d processes from %v to %v; total time in each state: %s.", len(l.names), l.from, l.to,
 		joined(l.states, ", ", func(name string) string {
-			return fmt.Sprintf("%s %v in %s", clean(name), held[name].Round(time.Microsecond), counted2(periods[name], "period"))
+			return fmt.Sprintf("%s %v in %s", clean(name), held[name].Round(time.Microsecond), wording.Count(periods[name], "period"))
 		}))
 	for _, m := range l.moments {
 		text += fmt.Sprintf(" At %v: %s.", m.At, strings.TrimRight(clean(m.Text), "."))

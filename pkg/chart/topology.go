@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/convert"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -196,7 +197,7 @@ func (m *mesh) cut(w Wire) bool {
 }
 
 func (m *mesh) describe() string {
-	text := fmt.Sprintf("Network of %s with %s", counted2(len(m.Nodes), "node"), counted2(len(m.Links), "link"))
+	text := fmt.Sprintf("Network of %s with %s", wording.Count(len(m.Nodes), "node"), wording.Count(len(m.Links), "link"))
 	least, most := len(m.Nodes), 0
 	degree := make([]int, len(m.Nodes))
 	cut := 0
@@ -213,7 +214,7 @@ func (m *mesh) describe() string {
 	text += fmt.Sprintf(", %d to %d at each node.", least, most)
 	if len(m.Sides) > 1 {
 		sizes := convert.All(m.Sides, func(side []int) int { return len(side) })
-		text += fmt.Sprintf(" A partition into sides of %v nodes cuts %s.", sizes, counted2(cut, "link"))
+		text += fmt.Sprintf(" A partition into sides of %v nodes cuts %s.", sizes, wording.Count(cut, "link"))
 	}
 	if len(m.Down) > 0 {
 		text += fmt.Sprintf(" Crashed: %d.", len(m.Down))

@@ -15,7 +15,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade/feedback"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/pipeline"
-	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
@@ -92,7 +92,7 @@ func summarizeClass(w io.Writer, dir folder.Folder, s pipeline.Summary, newHando
 	}
 	page := dir.Path(folder.Out, feedback.ClassPage)
 	if len(s.Notes) > 0 {
-		page += " (with " + grading.Count(len(s.Notes), "note") + ")"
+		page += " (with " + wording.Count(len(s.Notes), "note") + ")"
 	}
 	fmt.Fprintf(w, "Class page: %s\n", page)
 	var names []string

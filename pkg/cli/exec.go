@@ -13,6 +13,7 @@ import (
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )
@@ -96,10 +97,7 @@ func execOne(cmd *cobra.Command, h jupyter.Home, path string, write bool, option
 			return false, err
 		}
 	}
-	cells := "1 code cell"
-	if all := len(n.CodeCells()); all != 1 {
-		cells = fmt.Sprintf("%d code cells", all)
-	}
+	cells := wording.Count(len(n.CodeCells()), "code cell")
 	fmt.Fprintf(out, "ok    %s  %s  %.1f s\n", path, cells, time.Since(start).Seconds())
 	return true, nil
 }

@@ -16,7 +16,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/pipeline"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
-	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
@@ -102,7 +102,7 @@ func (f gradeFlags) warnOfOtherTables(w io.Writer, h jupyter.Home, files []pipel
 		marks, _ := feedback.ReadMarks(path, known) // a run that uses the file reports its mistakes
 		if fitting := run.Omitted(marks); fitting > 0 {
 			fmt.Fprintf(w, "%[1]s is not used, although an earlier run used it and it has points by hand for %[2]s of this run: add --by-hand %[1]s if they should count, or else rename the file\n",
-				fromHere(path), grading.Count(fitting, "grade"))
+				fromHere(path), wording.Count(fitting, "grade"))
 		}
 	}
 }

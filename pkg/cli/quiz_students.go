@@ -10,7 +10,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/pipeline"
-	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // writeNotebooks writes the quizzes that the folder lacks. It never changes a quiz that
@@ -35,7 +35,7 @@ func (f quizFlags) writeNotebooks(cmd *cobra.Command, root string, plan coursefi
 		fmt.Fprintf(out, "added %s for %s\n", added.Path, added.Owner)
 	}
 	if written.Kept > 0 {
-		fmt.Fprintf(out, "%s from earlier runs stayed unchanged\n", grading.Count(written.Kept, "notebook"))
+		fmt.Fprintf(out, "%s from earlier runs stayed unchanged\n", wording.Count(written.Kept, "notebook"))
 	}
 	fmt.Fprint(stderr, written.Notices)
 	if written.Archive != "" {

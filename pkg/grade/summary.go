@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // WriteSummary says of a class what a table of points does not show at a glance:
@@ -50,7 +51,7 @@ func WriteSummary(w io.Writer, reports []Report) error {
 		absent.WriteString("\n")
 	}
 	writeUnsettled(&absent, best)
-	_, err := fmt.Fprintf(w, "%s: %d judged, %d of them with all points\n%s%s", grading.Count(len(reports)-missing, "submission"), judged, full, notes.String(), absent.String())
+	_, err := fmt.Fprintf(w, "%s: %d judged, %d of them with all points\n%s%s", wording.Count(len(reports)-missing, "submission"), judged, full, notes.String(), absent.String())
 	return err
 }
 
@@ -84,17 +85,17 @@ func writeLateness(w io.Writer, best []Report) {
 	due := func(r Report) bool { return !r.Due.IsZero() }
 	switch n, list := names(Report.lostPoints); {
 	case n > 0:
-		fmt.Fprintf(w, "%s lost points for lateness: %s\n", grading.Count(n, "student"), list)
+		fmt.Fprintf(w, "%s lost points for lateness: %s\n", wording.Count(n, "student"), list)
 	case slices.ContainsFunc(best, due):
 		fmt.Fprintln(w, "0 students lost points for lateness")
 	default:
 		fmt.Fprintln(w, "0 students lost points for lateness, because no deadline is set")
 	}
 	if n, list := names(func(r Report) bool { return r.markedLate() && r.lostPoints() && r.Penalty < float64(r.MaxScore) }); n > 0 {
-		fmt.Fprintf(w, "Canvas marks the work of %s as late without saying by how much, so one day is deducted; deduct further days by hand: %s\n", grading.Count(n, "student"), list)
+		fmt.Fprintf(w, "Canvas marks the work of %s as late without saying by how much, so one day is deducted; deduct further days by hand: %s\n", wording.Count(n, "student"), list)
 	}
 	if n, list := names(func(r Report) bool { return r.markedLate() && r.Judged() && r.Penalty == 0 && !r.ByHand }); n > 0 {
-		fmt.Fprintf(w, "Canvas marks the work of %s as late, but nothing is deducted: %s\n", grading.Count(n, "student"), list)
+		fmt.Fprintf(w, "Canvas marks the work of %s as late, but nothing is deducted: %s\n", wording.Count(n, "student"), list)
 	}
 }
 
@@ -112,10 +113,10 @@ func writeUnsettled(w io.Writer, best []Report) {
 	}
 	if unknown != nil {
 		fmt.Fprintf(w, "unknown, and so is any sum with it (%s); follow the advice, or give points by hand without a sign:\n  %s\n",
-			grading.Count(len(unknown), "grade"), strings.Join(unknown, "\n  "))
+			wording.Count(len(unknown), "grade"), strings.Join(unknown, "\n  "))
 	}
 	if untouched != nil {
 		fmt.Fprintf(w, "0 points, because the notebook seems untouched (%s); ask whether the work is in another file, in other cells or on another branch:\n  %s\n",
-			grading.Count(len(untouched), "grade"), strings.Join(untouched, "\n  "))
+			wording.Count(len(untouched), "grade"), strings.Join(untouched, "\n  "))
 	}
 }

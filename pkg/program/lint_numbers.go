@@ -8,6 +8,8 @@ import (
 	"time"
 
 	"golang.org/x/tools/go/ast/inspector"
+
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // durations warns about a number without a unit where a duration is expected.
@@ -27,7 +29,7 @@ func (l *linter) durations() {
 		// From a millisecond upwards, the author has counted nanoseconds on purpose.
 		n, _ := constant.Int64Val(constant.ToInt(l.info.Types[e].Value))
 		if n > 0 && n < int64(time.Millisecond) && l.needsUnit(c, n) {
-			l.warn(e.Pos(), "`%s` is a duration of %v here: give it a unit, as in `%s*time.Millisecond`.", l.source(e), nanoseconds(n), l.factor(number))
+			l.warn(e.Pos(), "`%s` is a duration of %v here: give it a unit, as in `%s*time.Millisecond`.", l.source(e), wording.Count(int(n), "nanosecond"), l.factor(number))
 		}
 		return false
 	})
@@ -47,13 +49,6 @@ func (l *linter) drifts() {
 		}
 		return false
 	})
-}
-
-func nanoseconds(n int64) string {
-	if n == 1 {
-		return "1 nanosecond"
-	}
-	return constant.MakeInt64(n).String() + " nanoseconds"
 }
 
 // isUntyped reports whether a constant consists only of numbers without a type.

@@ -5,6 +5,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // DaysLate returns the number of days that have begun after a deadline, or 0 if either
@@ -110,7 +112,7 @@ func (t Term) explain(w When) string {
 }
 
 func (t Term) rate(days int) string {
-	return fmt.Sprintf("At %s%% per day or part of a day, the penalty for %s is %s points.", Number(t.percentPerDay), Count(days, "day"), Number(t.forDays(days)))
+	return fmt.Sprintf("At %s%% per day or part of a day, the penalty for %s is %s points.", Number(t.percentPerDay), wording.Count(days, "day"), Number(t.forDays(days)))
 }
 
 // Minute formats a time in the local zone, without its seconds.
@@ -119,12 +121,4 @@ func Minute(t time.Time) string { return t.Local().Format("2006-01-02 15:04 MST"
 // Number formats points, with two decimals where they are needed.
 func Number(points float64) string {
 	return strings.TrimRight(strings.TrimRight(strconv.FormatFloat(points, 'f', 2, 64), "0"), ".")
-}
-
-// Count returns a number with its noun, such as "1 day" or "2 days".
-func Count(n int, noun string) string {
-	if n != 1 {
-		noun += "s"
-	}
-	return fmt.Sprintf("%d %s", n, noun)
 }

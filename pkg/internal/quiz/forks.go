@@ -7,6 +7,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/chart"
 	"github.com/faultline-go/faultline/pkg/consensus/nakamoto"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -62,7 +63,7 @@ func forkedChain(r *sim.Rand) (Question, bool) {
 		after := len(main) - int(paid.Height)
 		q.Value = float64(after + 1)
 		q.Explanation = fmt.Sprintf("Ann's block is in the longest chain and is followed there by %s, which makes %s. Blocks on the other branches do not count. "+
-			"To undo the payment, an attacker would have to build a longer branch that starts before her block.", count(after, "block"), count(after+1, "confirmation"))
+			"To undo the payment, an attacker would have to build a longer branch that starts before her block.", wording.Count(after, "block"), wording.Count(after+1, "confirmation"))
 	}
 	return q, true
 }

@@ -6,6 +6,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -28,7 +29,7 @@ func hashLinks(r *sim.Rand) (Question, bool) {
 			"A forger alters a payment in block %s. How many of the other blocks must the forger alter so that they all form a chain again?", sentences(lines), order[changed]),
 		Value: float64(blocks - 1 - changed), Units: counted("block"),
 		Explanation: fmt.Sprintf("Each block contains the hash of the previous one, so the order is %s. Altering block %s changes its hash, and breaks the link from the next block. "+
-			"Repairing that link changes that block's hash in turn, and so on to the tip, which makes %s.", enumerate(order), order[changed], count(blocks-1-changed, "block")),
+			"Repairing that link changes that block's hash in turn, and so on to the tip, which makes %s.", enumerate(order), order[changed], wording.Count(blocks-1-changed, "block")),
 	}, true
 }
 
@@ -73,7 +74,7 @@ func expectedWait(r *sim.Rand) (Question, bool) {
 	minutes := more * interval * 100 / left
 	return Question{
 		Text: fmt.Sprintf("A Bitcoin payment has %s, and the seller wants %d. At that moment, miners with %d%% of the hash rate shut down. Finding a block takes as much work as before.\n\n"+
-			"How many more minutes should the seller expect to wait?", count(has, "confirmation"), has+more, 100-left),
+			"How many more minutes should the seller expect to wait?", wording.Count(has, "confirmation"), has+more, 100-left),
 		Value: float64(minutes), Units: append(counted("minute"), "min"),
 		Explanation: fmt.Sprintf("Bitcoin normally finds a block every ten minutes. With %d%% of the hash rate it carries on, but needs %d minutes per block, so %d more blocks take about %d minutes.",
 			left, interval*100/left, more, minutes),

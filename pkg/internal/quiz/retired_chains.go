@@ -9,6 +9,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/chart"
 	"github.com/faultline-go/faultline/pkg/consensus/nakamoto"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -86,6 +87,6 @@ func enoughConfirmations(r *sim.Rand) (Question, bool) {
 		Description: fmt.Sprintf("For an attacker with %d%%, the risk is %s confirmations.", share, enumerate(values)),
 		Value:       float64(needed), Units: append(counted("confirmation"), counted("block")...),
 		Explanation: fmt.Sprintf("After %s the risk is still %.2g%%, and after %d it is %.2g%%, which is below the limit. The risk shrinks with every block but never reaches zero. "+
-			"This is called probabilistic finality: the larger the payment, the longer the shop should wait.", count(needed-1, "confirmation"), risk(share, needed-1), needed, risk(share, needed)),
+			"This is called probabilistic finality: the larger the payment, the longer the shop should wait.", wording.Count(needed-1, "confirmation"), risk(share, needed-1), needed, risk(share, needed)),
 	}, true
 }

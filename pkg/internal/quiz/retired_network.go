@@ -7,6 +7,7 @@ import (
 	"math"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -53,7 +54,7 @@ func falseSuspicions(r *sim.Rand) (Question, bool) {
 			"How many times does it wrongly suspect the server between the first and the last of these heartbeats?", enumerate(arrivals), timeout),
 		Value: float64(suspicions), Units: counted("time"), Simulated: true,
 		Explanation: fmt.Sprintf("Subtract each arrival time from the next one. The timeout of %d ms is exceeded in %s (%s ms), and every such gap causes a false suspicion. "+
-			"A longer timeout would make fewer mistakes, but it would also take longer to notice a real crash.", timeout, count(len(longGaps), "gap"), enumerate(longGaps)),
+			"A longer timeout would make fewer mistakes, but it would also take longer to notice a real crash.", timeout, wording.Count(len(longGaps), "gap"), enumerate(longGaps)),
 	}, suspicions > 0
 }
 

@@ -90,14 +90,6 @@ func enumerate[T any](values []T) string {
 	return strings.Join(words, "")
 }
 
-// count returns a number with its noun, as in "1 block" and "2 blocks".
-func count(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
-}
-
 // counted returns the accepted units for a number of things.
 func counted(noun string) []string { return []string{noun + "s", noun} }
 

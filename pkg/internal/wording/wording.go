@@ -1,6 +1,7 @@
 // Package wording keeps logic independent of how our messages are worded. It has errors whose
 // parts callers need, and the phrases that mark something in a released format which has only text.
 // The code that writes such a phrase and the code that reads it use the same constant.
+// The package also forms plurals, with [Count].
 package wording
 
 import "strings"

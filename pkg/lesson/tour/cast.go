@@ -82,11 +82,3 @@ func withPeople(
 		return people[int(id)-nodes]()
 	}
 }
-
-// counted returns a text such as "1 bike" or "2 bikes".
-func counted(n int, noun string) string {
-	if n == 1 {
-		return "1 " + noun
-	}
-	return fmt.Sprintf("%d %ss", n, noun)
-}

@@ -5,6 +5,7 @@ import (
 	"sync"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/nb"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -78,7 +79,7 @@ func (r secretRace) view(w *sim.World, v *nb.View) {
 	}
 	if len(public) > 0 && !isRobbed {
 		actor(v, bob).Coins = 1
-		v.Cast[raceTill].Says = counted(len(public), "confirmation")
+		v.Cast[raceTill].Says = wording.Count(len(public), "confirmation")
 	}
 	if len(public)+len(secret) > 1 {
 		v.Caption = "The race is on. Bob counts confirmations."

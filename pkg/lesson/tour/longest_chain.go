@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/nb"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -163,7 +164,7 @@ func (b brokenCable) judge(w *sim.World) nb.Outcome {
 	case loser.isDropped:
 		o.Text = fmt.Sprintf("%s's payment has vanished, and so has his bike.", loser.keeper)
 		o.Why = fmt.Sprintf("His island gave up its chain of %s for the other's chain of %d.",
-			counted(len(loser.chain), "block"), len(chainOf(w, bobsMiner)))
+			wording.Count(len(loser.chain), "block"), len(chainOf(w, bobsMiner)))
 	case !paysBob && !paysDave:
 		o.Good = true
 		o.Text = "Neither shop has seen its payment in a block."

@@ -5,6 +5,7 @@ import (
 	"maps"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/nb"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -167,7 +168,7 @@ func (l lottery) judge(w *sim.World) nb.Outcome {
 		Answer: lotteryAnswers[0],
 		Good:   2*hers <= len(chain),
 		Text: fmt.Sprintf("With %s names, Alice has mined %d of %s.",
-			withCommas(l.names), hers, counted(len(chain), "block")),
+			withCommas(l.names), hers, wording.Count(len(chain), "block")),
 		Why: fmt.Sprintf("She makes %d of every %d tries, and luck does the rest.",
 			l.machines, honestMiners+l.machines),
 	}

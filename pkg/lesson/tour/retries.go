@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/chart"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/nb"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -161,7 +162,7 @@ func endRetries(w *sim.World) nb.Outcome {
 	caught := len(w.Schedule().Decisions) > 1
 	o := nb.Outcome{
 		Good: fair,
-		Text: fmt.Sprintf("Carol pays %s for %s.", counted(paid, "coin"), counted(bikes, "bike")),
+		Text: fmt.Sprintf("Carol pays %s for %s.", wording.Count(paid, "coin"), wording.Count(bikes, "bike")),
 		Goals: []nb.Goal{
 			{
 				Text:    "Let Tokyo ignore payments that look like an earlier one. Who loses now?",

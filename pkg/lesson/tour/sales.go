@@ -4,6 +4,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/lesson"
 	"github.com/faultline-go/faultline/pkg/nb"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -51,7 +52,7 @@ func deliverBikes(v *nb.View, sales []Payment) {
 		if sold[p.To]++; sold[p.To] == 1 {
 			handOver(v, p.To, p.From)
 		} else {
-			key := counted(sold[p.To], bikeOf(p.To))
+			key := wording.Count(sold[p.To], bikeOf(p.To))
 			v.Cast = append(v.Cast, nb.Actor{Kind: "bike", Key: key, Beside: p.From})
 		}
 	}

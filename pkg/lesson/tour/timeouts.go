@@ -5,6 +5,7 @@ import (
 	"slices"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/nb"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -205,7 +206,7 @@ func (s storm) judge(w *sim.World, rounds []round) nb.Outcome {
 	} else if n > 0 {
 		o.Answer = timeoutAnswers[1]
 	}
-	o.Text = fmt.Sprintf("After %s, Carol is still waiting.", counted(len(rounds), "round"))
+	o.Text = fmt.Sprintf("After %s, Carol is still waiting.", wording.Count(len(rounds), "round"))
 	switch {
 	case isSold && len(rounds) <= 1:
 		o.Text = "Carol gets her bike in the first round."

@@ -8,6 +8,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/chart"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/lesson"
 	"github.com/faultline-go/faultline/pkg/nb"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -133,7 +134,7 @@ func stampedPayments(w *sim.World) []stampedPayment {
 }
 
 func (s timestampScene) view(w *sim.World, v *nb.View) {
-	actor(v, "sun").Name = counted(min(int(w.Now().Hours()), s.hours), "hour")
+	actor(v, "sun").Name = wording.Count(min(int(w.Now().Hours()), s.hours), "hour")
 	for _, id := range []sim.ID{tokyoID, seoulID} {
 		ahead := math.Round(10*(w.ClockOf(id)-w.Now()).Seconds()) / 10
 		clock := actor(v, cities[id]+"'s clock")

@@ -8,6 +8,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/scorecard"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/nb"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -64,7 +65,7 @@ func replayDay(d scorecard.Design, name string, number int) (replay dayReplay, e
 			isTroubled = false
 			v.Chains = chainsAt(trick, day, trick.Lasts-1)
 			add(after(trick.Lasts), fmt.Sprintf("Bob's chain has %s, and Dave's has %d.",
-				counted(len(v.Chains[0].Blocks), "block"), len(v.Chains[1].Blocks)))
+				wording.Count(len(v.Chains[0].Blocks), "block"), len(v.Chains[1].Blocks)))
 			endTrouble(v)
 			add(after(trick.Lasts), trick.Ending)
 		}
@@ -233,7 +234,7 @@ func groundsOfSale(d scorecard.Design, e scorecard.Event) string {
 	case e.Confirmations == 0:
 		return "although her payment is not in his ledger"
 	case d.Mining:
-		return "after " + counted(e.Confirmations, "confirmation")
+		return "after " + wording.Count(e.Confirmations, "confirmation")
 	}
 	return "because a quorum has voted for her payment"
 }

@@ -5,6 +5,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/chart"
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/nb"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -70,7 +71,7 @@ func Challenge(strategy func(Situation) Move) {
 		X:     chart.Axis{Label: "blocks found (thousands)"},
 		Y:     chart.Axis{Label: "Eve's income (thousands of coins)"},
 		Note: fmt.Sprintf("You stole %s, had to buy %d, and got %s into the chain. Honest mining scores %d.",
-			count(yours.stolen, "bike"), yours.bought, count(yours.published, "block"), honest.score()),
+			wording.Count(yours.stolen, "bike"), yours.bought, wording.Count(yours.published, "block"), honest.score()),
 	}, yours.series("your strategy"), par.series("the par"), honest.series("honest mining")))
 }
 

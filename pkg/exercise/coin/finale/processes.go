@@ -7,6 +7,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
 	"github.com/faultline-go/faultline/pkg/exercise/coin/wallet"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/explorer"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -127,7 +128,7 @@ func (m *miner) follow(env sim.Env) (tip coin.Block) {
 	}
 	kept := slices.Index(m.chain, hash) + 1
 	if abandoned := len(m.chain) - kept; abandoned > 0 {
-		env.Note("The miners follow the most work, and abandon %s.", count(abandoned, "block"))
+		env.Note("The miners follow the most work, and abandon %s.", wording.Count(abandoned, "block"))
 	}
 	m.chain, m.state = slices.Concat(m.chain[:kept], added), answer.State
 	return tip
@@ -177,7 +178,7 @@ func (t *thief) watch(env sim.Env) sim.Env {
 			return value
 		}
 		if !t.published {
-			env.Note("Eve publishes her branch of %s.", count(t.found, "block"))
+			env.Note("Eve publishes her branch of %s.", wording.Count(t.found, "block"))
 		}
 		t.published = true
 		return shown{"Eve's branch", b}
@@ -219,14 +220,7 @@ func (c *customer) count(env sim.Env, confirmations int) {
 		env.Note("The shop's wallet counts 0 confirmations. The payment is gone.")
 	case confirmations >= c.awaited && !c.delivered:
 		c.delivered = true
-		env.Note("The shop's wallet counts %s, so Eve gets the bike.", count(confirmations, "confirmation"))
+		env.Note("The shop's wallet counts %s, so Eve gets the bike.", wording.Count(confirmations, "confirmation"))
 		env.Send(eve, shown{"the bike", wallet.Delivered{}})
 	}
-}
-
-func count(n int, thing string) string {
-	if n == 1 {
-		return "1 " + thing
-	}
-	return fmt.Sprintf("%d %ss", n, thing)
 }

@@ -7,6 +7,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/explorer"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/nb"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -22,7 +23,7 @@ const (
 )
 
 func (r *race) staging() nb.SceneOptions {
-	title := fmt.Sprintf("Eve has %d %% of the hash rate. The shop hands over its bike after %s.", r.percent, count(r.confirmations, "confirmation"))
+	title := fmt.Sprintf("Eve has %d %% of the hash rate. The shop hands over its bike after %s.", r.percent, wording.Count(r.confirmations, "confirmation"))
 	if r.standIn {
 		title += standInTag
 	}
@@ -96,11 +97,11 @@ func (r *race) view(w *sim.World, v *nb.View) {
 		return
 	}
 	for id := range sim.ID(miners) {
-		v.Cast[id].Says = count(w.Node(id).(*miner).state[addresses()[id]].Balance, "coin")
+		v.Cast[id].Says = wording.Count(w.Node(id).(*miner).state[addresses()[id]].Balance, "coin")
 	}
 	switch lead := m.eve.found - len(m.public); {
 	case m.overtaken():
-		v.Cast[eve].Says, v.Cast[eve].Mood = count(m.miner.state[coin.Eve].Balance, "coin"), "happy"
+		v.Cast[eve].Says, v.Cast[eve].Mood = wording.Count(m.miner.state[coin.Eve].Balance, "coin"), "happy"
 	case lead > 0:
 		v.Cast[eve].Says = fmt.Sprint(lead, " ahead")
 	case lead < 0:
@@ -110,7 +111,7 @@ func (r *race) view(w *sim.World, v *nb.View) {
 	}
 	for id, c := range []*customer{m.ann, m.shop} {
 		if c.confirmations > 0 || c.undone {
-			v.Cast[int(ann)+id].Says = count(c.confirmations, "confirmation")
+			v.Cast[int(ann)+id].Says = wording.Count(c.confirmations, "confirmation")
 		}
 	}
 	if m.shop.delivered {
@@ -156,7 +157,7 @@ func (r *race) outcome(w *sim.World) nb.Outcome {
 	m, _ := momentOf(w)
 	paid := m.miner.state[coin.Shop].Balance >= price
 	robbed := m.shop.delivered && !paid
-	score := fmt.Sprintf("%s against %d", count(m.eve.found, "block"), len(m.public))
+	score := fmt.Sprintf("%s against %d", wording.Count(m.eve.found, "block"), len(m.public))
 	o := nb.Outcome{Answer: eveHasIt, Good: !robbed}
 	if paid {
 		o.Answer = shopHasIt

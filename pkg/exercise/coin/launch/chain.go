@@ -7,6 +7,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -21,7 +22,7 @@ type listing struct {
 	Blocks []Mined
 }
 
-func (l listing) String() string { return "listed " + count(len(l.Blocks), "block") }
+func (l listing) String() string { return "listed " + wording.Count(len(l.Blocks), "block") }
 
 func init() { sim.Messages(listChain{}, listing{}) }
 
@@ -83,7 +84,7 @@ func showChains(replies []any) string {
 			}
 			sections[heading] = append(sections[heading], b)
 		}
-		tips = append(tips, fmt.Sprintf("%s has %s", minerName(l.By), count(height, "block")))
+		tips = append(tips, fmt.Sprintf("%s has %s", minerName(l.By), wording.Count(height, "block")))
 	}
 	if len(tips) == 0 {
 		return ""

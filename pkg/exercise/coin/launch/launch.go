@@ -7,6 +7,7 @@ import (
 	"fmt"
 
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -49,7 +50,7 @@ type reverted struct {
 }
 
 func (r reverted) String() string {
-	return fmt.Sprintf("a reorganisation has undone %q, which had %s", describe(r.Payment), count(r.Confirmations, "confirmation"))
+	return fmt.Sprintf("a reorganisation has undone %q, which had %s", describe(r.Payment), wording.Count(r.Confirmations, "confirmation"))
 }
 
 // rejected is the output of a miner whose node has refused a block.
@@ -66,7 +67,7 @@ func (r rejected) String() string {
 type confirmed coin.Confirmed
 
 func (c confirmed) String() string {
-	return fmt.Sprintf("%q has %s", describe(c.Payment), count(c.Confirmations, "confirmation"))
+	return fmt.Sprintf("%q has %s", describe(c.Payment), wording.Count(c.Confirmations, "confirmation"))
 }
 
 // balance makes a miner reply with these accounts, or with all that have coins.

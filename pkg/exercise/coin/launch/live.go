@@ -6,6 +6,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -62,7 +63,7 @@ func Label(value any) string {
 	case coin.Watch:
 		return "watch"
 	case coin.Report:
-		return fmt.Sprintf("%s, %s", count(len(v.Headers), "header"), count(len(v.Proofs), "proof"))
+		return fmt.Sprintf("%s, %s", wording.Count(len(v.Headers), "header"), wording.Count(len(v.Proofs), "proof"))
 	case Pay:
 		return fmt.Sprintf("%s pays %s %d", v.From, v.To, v.Amount)
 	case Mined:
@@ -92,7 +93,7 @@ func Conserved(w *sim.World) error {
 			total += max(account.Balance, 0)
 		}
 		if total > allowed {
-			return fmt.Errorf("after %s, there should be at most %d coins, but %s counts %d", count(len(v.chain), "block"), allowed, exercise.NameOf(w, id), total)
+			return fmt.Errorf("after %s, there should be at most %d coins, but %s counts %d", wording.Count(len(v.chain), "block"), allowed, exercise.NameOf(w, id), total)
 		}
 	}
 	return nil

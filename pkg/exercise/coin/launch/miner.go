@@ -9,6 +9,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
 	"github.com/faultline-go/faultline/pkg/exercise/coin/internal/script"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -206,5 +207,5 @@ func (m *miner) balances(wanted []string) reply {
 	for _, name := range wanted {
 		texts = append(texts, fmt.Sprint(name, " ", v.State[addressOf(name)].Balance))
 	}
-	return replyf("after block %d (%s): %s; %s waiting", len(v.chain), v.Tip, strings.Join(texts, ", "), count(len(v.Pool), "payment"))
+	return replyf("after block %d (%s): %s; %s waiting", len(v.chain), v.Tip, strings.Join(texts, ", "), wording.Count(len(v.Pool), "payment"))
 }

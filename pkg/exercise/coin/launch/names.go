@@ -62,13 +62,6 @@ func describe(p coin.Payment) string {
 	return fmt.Sprintf("%s pays %s %d", nameOf(p.From), nameOf(p.To), p.Amount)
 }
 
-func count(n int, thing string) string {
-	if n == 1 {
-		return "1 " + thing
-	}
-	return fmt.Sprintf("%d %ss", n, thing)
-}
-
 // affordable returns an error unless both names are known and the sender has the funds.
 func (p *Pay) affordable(funds func(coin.Address) int) (err error) {
 	if p.From, err = lookUp(p.From, maxMiners); err != nil {

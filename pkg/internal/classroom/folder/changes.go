@@ -11,6 +11,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/material"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // result is a grade, with what it rests on.
@@ -84,7 +85,7 @@ func (last LastRun) Changes(reports []grade.Report) (changes []string) {
 		}
 	}
 	for _, exercise := range slices.Sorted(maps.Keys(first)) {
-		changes = append(changes, fmt.Sprintf("%s: %s", Number(exercise), grading.Count(first[exercise], "new grade")))
+		changes = append(changes, fmt.Sprintf("%s: %s", Number(exercise), wording.Count(first[exercise], "new grade")))
 	}
 	return changes
 }

@@ -12,6 +12,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade/class"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // The values of grade.Report.Clock.
@@ -155,7 +156,7 @@ func (b *Book) warnOfUnknownTimes(open []work) {
 		}
 	}
 	for _, doubt := range doubts {
-		b.warn("no late days are counted for %s, because %s: %s", grading.Count(len(names[doubt]), "student"), doubt, strings.Join(names[doubt], ", "))
+		b.warn("no late days are counted for %s, because %s: %s", wording.Count(len(names[doubt]), "student"), doubt, strings.Join(names[doubt], ", "))
 	}
 }
 

@@ -12,8 +12,8 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/internal/grading"
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // Program is a Faultline that is about to grade.
@@ -114,7 +114,7 @@ func (p Program) changedSince(words []string) string {
 	case 1:
 		return fmt.Sprintf(" (%s has changed)", names[0])
 	default:
-		return fmt.Sprintf(" (%s and %s have changed)", names[0], grading.Count(len(names)-1, "other file"))
+		return fmt.Sprintf(" (%s and %s have changed)", names[0], wording.Count(len(names)-1, "other file"))
 	}
 }
 

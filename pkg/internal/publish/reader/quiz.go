@@ -10,6 +10,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -79,10 +80,7 @@ func questionsOn(cells []*notebook.Cell, questions []question) string {
 	if len(ids) == 0 {
 		return ""
 	}
-	count := fmt.Sprint(len(ids), " questions")
-	if len(ids) == 1 {
-		count = "1 question"
-	}
+	count := wording.Count(len(ids), "question")
 	return fmt.Sprintf(`<details class="questions" data-questions="%s"><summary>Check yourself: %s</summary><p><a href="%s#question-%s">Open the quiz</a></p></details>`+"\n",
 		html.EscapeString(strings.Join(ids, " ")), count, quizPage, html.EscapeString(ids[0]))
 }

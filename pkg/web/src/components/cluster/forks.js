@@ -1,6 +1,7 @@
 // The fork tree of a failed check: the branch that the node should follow, and the one that it follows.
 
 import { html, svg } from "../../dom.js";
+import { plural } from "../../plural.js";
 
 /** @import { Fork } from "./types.js" */
 
@@ -26,8 +27,7 @@ const describe = (fork) =>
   `The ${labelOf(fork)} is ${fork.name}, ${fork.total < 0 ? "which is not connected" : `with the work ${fork.total}`}.`;
 
 /** @type {(fork: Fork) => string} */
-export const paymentsOf = ({ parent, payments = 0 }) =>
-  parent < 0 ? "" : `${payments} ${payments === 1 ? "payment" : "payments"}`;
+export const paymentsOf = ({ parent, payments = 0 }) => (parent < 0 ? "" : plural(payments, "payment"));
 
 /** @type {(forks: Fork[]) => string} Says why the expected tip wins although it does not have more work, or returns "". */
 export const reasonIn = (forks) => {

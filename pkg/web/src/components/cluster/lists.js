@@ -2,6 +2,7 @@
 // diagram show available to the keyboard and to screen readers.
 
 import { button, html, set, setText } from "../../dom.js";
+import { plural } from "../../plural.js";
 import { duration } from "./units.js";
 import { buttons, list, marker } from "./widgets.js";
 import { details, showLines } from "./inspector.js";
@@ -57,7 +58,7 @@ export class Messages {
       most = player.playing ? 15 : 200;
     setText(
       this.count,
-      `${flying.length || "No"} ${flying.length === 1 ? "message" : "messages"} in flight${flying.length > most ? `; the oldest ${most} are listed` : ""}`,
+      `${flying.length ? plural(flying.length, "message") : "No messages"} in flight${flying.length > most ? `; the oldest ${most} are listed` : ""}`,
     );
     const all = (/** @type {string} */ kind) => () =>
       session.move({ kind, messages: flying.map((f) => moveMessage(run, f)) });

@@ -1,6 +1,7 @@
 // The three parts of a block's page in the explorer: its header, its payments, and the balances.
 
 import { html, set, setText } from "../../dom.js";
+import { plural } from "../../plural.js";
 
 /** @import { Palette } from "../scene/cast.js" */
 /** @import { Block, Payment } from "./types.js" */
@@ -38,7 +39,7 @@ export const header = (block) => {
       isEnough = bits >= block.difficulty;
     hash.replaceChildren(html("mark", {}, value.slice(0, digits)), value.slice(digits));
     set(verdict, { "data-good": String(isEnough) });
-    const zeros = `${bits} zero ${bits === 1 ? "bit" : "bits"}`;
+    const zeros = plural(bits, "zero bit");
     setText(verdict, isEnough ? `✓ It begins with ${zeros}.` : `✕ It begins with ${zeros}, which is too few.`);
   };
   const nonce = html("input", {

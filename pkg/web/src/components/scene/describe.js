@@ -1,14 +1,12 @@
 // Says in words what a stage or a chart shows, for a reader who cannot see it. The words come
 // from the same data as the drawing, so they follow the run and give away no more than it does.
 
+import { plural } from "../../plural.js";
 import { kindOf } from "./cast.js";
 import { isInside } from "./places.js";
 import { hasSize } from "./shapes.js";
 
 /** @import { Block, Chain, Chart, Placed, Tick } from "./types.js" */
-
-/** @type {(count: number, noun: string) => string} */
-const counted = (count, noun) => `${count} ${noun}${count === 1 ? "" : "s"}`;
 
 /** @type {(parts: unknown[], separator?: string) => string} Joins the parts that are present. */
 const joined = (parts, separator = ", ") => parts.filter(Boolean).join(separator).replace(/\s+/g, " ");
@@ -34,9 +32,9 @@ const describeActor = (actor, cast) => {
     neighbour && `beside ${nameOf(neighbour)}`,
     mood,
     says && `“${says}”`,
-    coins && counted(coins, "coin"),
-    blocks && counted(blocks, "block"),
-    needs && `${votes} of ${counted(needs, "vote")}`,
+    coins && plural(coins, "coin"),
+    blocks && plural(blocks, "block"),
+    needs && `${votes} of ${plural(needs, "vote")}`,
     actor.highlight && "highlighted",
   ]);
 };
@@ -46,7 +44,7 @@ const describeGroup = (actors, cast) => {
   const computers = actors.filter((actor) => !kindOf(actor)).map((actor) => describeActor(actor, cast)),
     others = actors.filter(kindOf).map((actor) => describeActor(actor, cast));
   return joined(
-    [computers.length && joined([counted(computers.length, "computer"), ...computers]), joined(others)],
+    [computers.length && joined([plural(computers.length, "computer"), ...computers]), joined(others)],
     "; ",
   );
 };
@@ -90,7 +88,7 @@ export const describeChains = (chains) =>
       const title = withDetails(name || "A row", [after && `a branch after block ${after}`]),
         texts = blocks.map(describeBlock),
         contents = texts.length > 1 && new Set(texts).size === 1 ? [`each ${texts[0]}`] : texts;
-      return `${title}: ${joined([counted(blocks.length, unlinked ? "item" : "block"), ...contents])}.`;
+      return `${title}: ${joined([plural(blocks.length, unlinked ? "item" : "block"), ...contents])}.`;
     })
     .join(" ");
 

@@ -1,6 +1,7 @@
 // Bets on questions that a lesson no longer asks. Their values are only ever shown as text.
 
 import { html } from "../../dom.js";
+import { plural } from "../../plural.js";
 
 /** @import { Progress } from "./types.js" */
 
@@ -24,7 +25,7 @@ const describe = ({ guess, right, won, goals, isWithdrawn }) => {
     guess === undefined ? "You skipped the bet." : `You bet “${guess}”, and ${won ? "won" : "lost"}.`,
     isWithdrawn ? "You took the bet back." : "",
     right === undefined ? "" : `The answer was “${right}”.`,
-    reached > 0 ? `You reached ${reached} ${reached === 1 ? "goal" : "goals"}.` : "",
+    reached > 0 ? `You reached ${plural(reached, "goal")}.` : "",
   ]
     .filter(Boolean)
     .join(" ");

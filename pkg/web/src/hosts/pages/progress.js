@@ -2,6 +2,7 @@
 
 import { goalPrefix, listEarlierBets } from "../../components/scene/earlier.js";
 import { html, set, setText } from "../../dom.js";
+import { plural } from "../../plural.js";
 
 /** @import { Cell } from "../../host.js" */
 
@@ -99,7 +100,7 @@ export const showProgress = (links) => {
       bets = count(".faultline-scene[data-won]");
     setText(
       score,
-      `You have played ${played} of ${scenes.length} scenes, won ${count('.faultline-scene[data-won="true"]')} of your ${bets} ${bets === 1 ? "bet" : "bets"}, and reached ${count(".fs-goals [data-reached]")} of ${count(".fs-goals li")} goals.`,
+      `You have played ${played} of ${scenes.length} scenes, won ${count('.faultline-scene[data-won="true"]')} of your ${plural(bets, "bet")}, and reached ${count(".fs-goals [data-reached]")} of ${count(".fs-goals li")} goals.`,
     );
   };
   let pending = 0;

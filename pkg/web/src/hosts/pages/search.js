@@ -2,6 +2,7 @@
 
 import { splitAtWords } from "../../browser/words.js";
 import { html } from "../../dom.js";
+import { plural } from "../../plural.js";
 import { download } from "./download.js";
 
 /** @typedef {{lesson: string, heading: string, address: string, text: string}} Section see search.go */
@@ -63,7 +64,7 @@ const search = (sections) => {
     status.textContent =
       found.length > mostResults
         ? `The best ${mostResults} of ${found.length} sections:`
-        : `${found.length} ${found.length === 1 ? "section" : "sections"}:`;
+        : `${plural(found.length, "section")}:`;
 };
 
 field.value ||= new URLSearchParams(location.search).get("q") ?? "";

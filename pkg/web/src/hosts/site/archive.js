@@ -1,5 +1,6 @@
 // The one file that holds all of a student's work. docs/teach/site.md describes its format.
 
+import { plural } from "../../plural.js";
 import { allProgress, course, note, progress } from "./course.js";
 import { backupPath, carriesMore, isBlank, sameWriting } from "./documents.js";
 
@@ -126,6 +127,6 @@ export const unpack = async (store, archive) => {
   const summary =
     count === 0
       ? "Loaded your points and hints. No file was newer than the one in this browser."
-      : `Loaded ${count === 1 ? "1 file" : `${count} files`}, and your points and hints.`;
+      : `Loaded ${plural(count, "file")}, and your points and hints.`;
   return [summary, ...results.flatMap(({ remark }) => remark ?? [])].join("\n\n");
 };

@@ -1,6 +1,7 @@
 // The status bar item that says whether the student's work is at risk.
 
 import { html } from "../../dom.js";
+import { plural } from "../../plural.js";
 import { root } from "./root.js";
 import { countNotDownloaded } from "./downloads.js";
 import { dismiss, isWebKit, notify } from "./notices.js";
@@ -88,8 +89,7 @@ export class WorkStatus {
   #draw() {
     const count = this.#count,
       { full } = this.#store;
-    const changes =
-      count === 0 ? "My work" : `${count === 1 ? "1 changed file" : `${count} changed files`} not downloaded`;
+    const changes = count === 0 ? "My work" : `${plural(count, "changed file")} not downloaded`;
     const risk = !this.#mayDiscard ? "" : isWebKit ? " (Safari keeps it 7 days)" : " (the browser may discard it)";
     this.node.textContent = full
       ? "Not saved: the browser's storage is full"
