@@ -21,6 +21,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus"
 	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
 	"github.com/faultline-go/faultline/pkg/internal/command/terminal/editor"
+	"github.com/faultline-go/faultline/pkg/internal/gorelease"
 	"github.com/faultline-go/faultline/pkg/internal/network/localcluster"
 	"github.com/faultline-go/faultline/pkg/internal/protocols"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -95,7 +96,7 @@ func clusterOfPackage(cmd *cobra.Command, path string, isDir bool) error {
 	if !isDir {
 		dir, target = filepath.Dir(path), filepath.Base(path)
 	}
-	list := exec.CommandContext(cmd.Context(), "go", "list", "-f", `{{.Name}} {{join .Deps " "}}`, target)
+	list := gorelease.Command(cmd.Context(), "list", "-f", `{{.Name}} {{join .Deps " "}}`, target)
 	list.Dir, list.Stderr = dir, cmd.ErrOrStderr()
 	out, err := list.Output()
 	if err != nil {
@@ -119,7 +120,7 @@ func clusterOfPackage(cmd *cobra.Command, path string, isDir bool) error {
 
 // buildNode builds a program that calls realnet.Main.
 func buildNode(cmd *cobra.Command, dir, program string, targets ...string) error {
-	build := exec.CommandContext(cmd.Context(), "go", append([]string{"build", "-o", program}, targets...)...)
+	build := gorelease.Command(cmd.Context(), append([]string{"build", "-o", program}, targets...)...)
 	build.Dir, build.Stderr = dir, cmd.ErrOrStderr()
 	if err := build.Run(); err != nil {
 		return fmt.Errorf("the node could not be compiled: %w", err)

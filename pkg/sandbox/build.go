@@ -13,6 +13,7 @@ import (
 	"syscall"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/gorelease"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines/instrument"
 	"github.com/faultline-go/faultline/pkg/internal/watchdog"
 	"github.com/faultline-go/faultline/pkg/program"
@@ -51,7 +52,7 @@ func Open(ctx context.Context, root string) (*Workshop, error) {
 		}
 	}
 	w.sweep()
-	if w.goCmd, err = findGo(w.root); err != nil {
+	if w.goCmd, err = gorelease.FindInstalled(); err != nil {
 		return nil, err
 	}
 	if w.goCmd, w.release, err = testedGo(ctx, w.goCmd); err != nil {
@@ -77,27 +78,6 @@ func (w *Workshop) Compiled() string { return filepath.Join(w.dir, "compiled") }
 func (w *Workshop) Verdicts() string { return filepath.Join(w.dir, "verdicts") }
 
 func (w *Workshop) warm() string { return filepath.Join(w.dir, "cache") }
-
-// findGo looks where Go is installed, and in PATH last: never in a relative
-// folder, nor in ours, where the kernel's stand-in for go lies.
-func findGo(root string) (string, error) {
-	candidates := []string{goRoot(), "/usr/local/go", "/opt/homebrew/opt/go/libexec", "/usr/lib/go"}
-	for i, dir := range candidates {
-		candidates[i] = filepath.Join(dir, "bin", "go")
-	}
-	for _, dir := range filepath.SplitList(os.Getenv("PATH")) {
-		if inside, err := filepath.Rel(root, dir); err == nil && !strings.HasPrefix(inside, "..") {
-			continue
-		}
-		candidates = append(candidates, filepath.Join(dir, "go"))
-	}
-	for _, path := range candidates {
-		if info, err := os.Stat(path); filepath.IsAbs(path) && err == nil && info.Mode().IsRegular() && info.Mode()&0o111 != 0 {
-			return path, nil
-		}
-	}
-	return "", errors.New("the go command was not found: install Go, or put its folder into PATH")
-}
 
 // Build compiles a submission to WebAssembly. A *Refused error is the
 // submission's fault; any other is ours.

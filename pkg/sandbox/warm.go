@@ -8,7 +8,6 @@ import (
 	"io/fs"
 	"os"
 	"path/filepath"
-	"runtime"
 	"slices"
 	"strings"
 	"time"
@@ -18,12 +17,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines/instrument"
 )
-
-// goRoot is where the Go that built this program is, if it says so.
-func goRoot() string {
-	//lint:ignore SA1019 go env would have to be asked of a go command, which is what is being looked for
-	return runtime.GOROOT()
-}
 
 // Warm builds everything that a submission to an exercise may import, so that
 // later builds only compile the submission itself. The argument is the

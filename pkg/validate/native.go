@@ -12,6 +12,7 @@ import (
 	"strconv"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/gorelease"
 	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )
@@ -75,7 +76,7 @@ func (n *natives) build(ctx context.Context, entries []*entry) (said string, err
 			return "", err
 		}
 	}
-	c := exec.CommandContext(ctx, "go", "build", "-ldflags=-s -w", "-o", "judge", ".")
+	c := gorelease.Command(ctx, "build", "-ldflags=-s -w", "-o", "judge", ".")
 	c.Dir = n.dir
 	output, err := c.CombinedOutput()
 	return string(output), err

@@ -12,7 +12,7 @@ import (
 // fakeGo is a go command of the version FAKE_GO. It switches to another version that is in its
 // folder, or "downloads" it there unless FAKE_NETWORK has a complaint.
 const fakeGo = `#!/bin/sh
-if [ "$*" = "env GOTOOLCHAIN" ]; then echo "$GOTOOLCHAIN"; exit; fi
+if [ "$*" = "env GOENV" ]; then exit; fi
 version=$FAKE_GO
 case $GO111MODULE$FAKE_STUBBORN$GOTOOLCHAIN in ongo1*)
 	version=$GOTOOLCHAIN
@@ -111,6 +111,26 @@ func TestUse(t *testing.T) {
 				t.Errorf("in place of %q, with GOTOOLCHAIN=%s", g.InPlaceOf, os.Getenv("GOTOOLCHAIN"))
 			}
 		})
+	}
+}
+
+// The real go command gets a go.env like Fedora's. It has no proxy, so an attempt to download fails.
+func TestOnlyTheUserForbidsADownload(t *testing.T) {
+	goCmd, err := FindInstalled()
+	if err != nil {
+		t.Fatal(err)
+	}
+	root := t.TempDir()
+	write(t, filepath.Join(root, "go.env"), "GOTOOLCHAIN=local\n")
+	setenv(t, "GOROOT="+root, "GOENV="+filepath.Join(root, "user"), "GOTOOLCHAIN=", "GOPROXY=off", "GOMODCACHE="+t.TempDir(), TestedVariable+"=go1.99.0")
+	for users, want := range map[string]string{"": "could not be downloaded", "GOTOOLCHAIN=local\n": "because of GOTOOLCHAIN=local"} {
+		write(t, os.Getenv("GOENV"), users)
+		if setting, err := goEnv(t.Context(), goCmd, root, nil, "GOTOOLCHAIN"); setting != "local" {
+			t.Fatalf("Go's setting is %q (%v)", setting, err)
+		}
+		if _, err := Use(t.Context(), goCmd, root, io.Discard); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("with the user's settings %q, the error is %v, want %q", users, err, want)
+		}
 	}
 }
 

@@ -1,6 +1,7 @@
 package gorelease
 
 import (
+	"cmp"
 	"context"
 	"errors"
 	"fmt"
@@ -82,7 +83,7 @@ func Substitute(ctx context.Context, goCmd, untested string, out io.Writer) (Go,
 
 // whyNoDownload returns nil if a toolchain may be downloaded. An error continues a sentence about it.
 func whyNoDownload(ctx context.Context, goCmd string, out io.Writer) error {
-	setting, _ := goEnv(ctx, goCmd, "", nil, "GOTOOLCHAIN") // If this fails, the download says why.
+	setting := usersToolchain(ctx, goCmd)
 	if setting == "local" || strings.HasSuffix(setting, "path") {
 		return fmt.Errorf("it may not download because of GOTOOLCHAIN=%s", setting)
 	}
@@ -90,6 +91,19 @@ func whyNoDownload(ctx context.Context, goCmd string, out io.Writer) error {
 		return errors.New("is not on this computer yet")
 	}
 	return nil
+}
+
+// usersToolchain returns the GOTOOLCHAIN of the environment or of `go env -w`. It leaves out
+// the installation's default, which Fedora sets to "local".
+func usersToolchain(ctx context.Context, goCmd string) (setting string) {
+	file, _ := goEnv(ctx, goCmd, "", nil, "GOENV") // If this fails, the download says why.
+	written, _ := os.ReadFile(file)
+	for line := range strings.Lines(string(written)) {
+		if value, ok := strings.CutPrefix(line, "GOTOOLCHAIN="); ok {
+			setting = strings.TrimSpace(value)
+		}
+	}
+	return cmp.Or(os.Getenv("GOTOOLCHAIN"), setting)
 }
 
 // ask returns the toolchain that goCmd runs in dir, with the settings added to the environment.

@@ -2,6 +2,7 @@ package bundle
 
 import (
 	"cmp"
+	"context"
 	_ "embed"
 	"encoding/json"
 	"fmt"
@@ -13,6 +14,8 @@ import (
 	"strconv"
 	"strings"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/gorelease"
 )
 
 const module = "github.com/faultline-go/faultline"
@@ -102,7 +105,7 @@ func ofBuild(info *debug.BuildInfo) Version {
 
 // commitOfTag returns the commit that Go noted when it downloaded a tagged version, or "".
 func commitOfTag(tag string) string {
-	cache, err := exec.Command("go", "env", "GOMODCACHE").Output()
+	cache, err := gorelease.Command(context.Background(), "env", "GOMODCACHE").Output()
 	if err != nil {
 		return ""
 	}

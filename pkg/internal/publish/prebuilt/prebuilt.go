@@ -9,11 +9,11 @@ import (
 	"encoding/json"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"slices"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/gorelease"
 	"github.com/faultline-go/faultline/pkg/internal/parallel"
 	"github.com/faultline-go/faultline/pkg/internal/publish/frontend"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
@@ -137,7 +137,7 @@ func IsLive(cell *notebook.Cell) bool {
 
 // Go runs the go command with the settings for a browser, and returns what it prints.
 func Go(ctx context.Context, h jupyter.Home, args ...string) (string, error) {
-	cmd := exec.CommandContext(ctx, "go", args...)
+	cmd := gorelease.Command(ctx, args...)
 	cmd.Dir = h.Root
 	cmd.Env = append(os.Environ(), "GOOS=js", "GOARCH=wasm", "GOWORK=off", "GOFLAGS=-trimpath -buildvcs=false "+toolchain.Tags)
 	var stderr bytes.Buffer
