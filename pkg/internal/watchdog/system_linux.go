@@ -4,6 +4,7 @@ import (
 	"bytes"
 	"fmt"
 	"os"
+	"path"
 	"strconv"
 	"strings"
 	"syscall"
@@ -35,11 +36,34 @@ func Sample(pid int) (Usage, error) {
 	}, err
 }
 
-// MachineMemory returns the machine's memory in bytes, or 0 if that is unknown.
-func MachineMemory() int64 {
-	text, _ := os.ReadFile("/proc/meminfo")
-	return size(text, "MemTotal")
+// MachineMemory returns the machine's memory in bytes, or its container's limit if that is
+// lower. It returns 0 if the memory is unknown.
+func MachineMemory() int64 { return machineMemory("/") }
+
+func machineMemory(root string) int64 {
+	read := func(parts ...string) []byte {
+		text, _ := os.ReadFile(path.Join(root, path.Join(parts...))) // A missing file sets no limit.
+		return text
+	}
+	memory := size(read("proc/meminfo"), "MemTotal")
+	for line := range strings.Lines(string(read("proc/self/cgroup"))) {
+		_, line, _ = strings.Cut(strings.TrimSpace(line), ":")
+		controller, group, _ := strings.Cut(line, ":")
+		file, ok := cgroupLimits[controller]
+		// The limits of all enclosing groups apply, and a container may see its own group as the root.
+		for group = path.Join("/", group); ok; group = path.Dir(group) {
+			text := bytes.TrimSpace(read("sys/fs/cgroup", controller, group, file))
+			if limit, err := strconv.ParseInt(string(text), 10, 64); err == nil {
+				memory = min(memory, limit)
+			}
+			ok = group != "/"
+		}
+	}
+	return memory
 }
+
+// cgroupLimits names the file with the memory limit by controller. Version 2 of cgroups names no controller.
+var cgroupLimits = map[string]string{"": "memory.max", "memory": "memory.limit_in_bytes"}
 
 // size returns the bytes of a line such as "VmRSS: 12 kB", or 0 if there is no such line.
 func size(text []byte, name string) int64 {
