@@ -1,0 +1,3 @@
+package unixonly
+
+var _ = The_lab_the_grader_and_their_tests_need_WSL_2_on_Windows

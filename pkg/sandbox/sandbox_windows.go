@@ -1,0 +1,3 @@
+package sandbox
+
+import _ "github.com/faultline-go/faultline/pkg/internal/unixonly" // explains why the build fails
