@@ -57,22 +57,13 @@ func examineGo(ctx context.Context, h Home) (string, Finding) {
 
 func examinePython(ctx context.Context) Finding {
 	py, err := findPython(ctx)
-	if err != nil {
-		missing := noPython{cause: err.Error()}
-		errors.As(err, &missing)
-		if uvDownload("") != nil {
-			return Finding{Name: "Python 3", Optional: true, Says: missing.cause, Cure: setUpCure + ", which has uv download Python " + providedVersion}
-		}
-		return Finding{Name: "Python 3", Says: missing.cause, Cure: missing.cure}
+	switch {
+	case err == nil:
+		return Finding{Name: "Python 3", OK: true, Says: py.version + " (" + py.path + ")"}
+	case uvWheels[platform].tag != "" && fetchCommand(ctx, py, nil, "") != nil:
+		return Finding{Name: "Python 3", Optional: true, Says: err.Error(), Cure: setUpCure + ", which has uv download Python " + providedVersion}
 	}
-	if py.noVenv {
-		return Finding{Name: "Python 3", Says: "Python " + py.version + " has no venv module",
-			Cure: "install it (on Debian and Ubuntu the package is python3-venv)"}
-	}
-	if !py.hasWheels() {
-		return Finding{Name: "Python 3", Optional: true, Says: py.unsupported(), Cure: "if set-up fails, " + installPython}
-	}
-	return Finding{Name: "Python 3", OK: true, Says: py.version + " (" + py.path + ")"}
+	return Finding{Name: "Python 3", Optional: py.mayWork(), Says: err.Error(), Cure: installPython}
 }
 
 func examineGit(ctx context.Context) Finding {
@@ -132,7 +123,7 @@ func (h Home) examineVenv(ctx context.Context) Finding {
 		f.Says, f.Cure = "not installed", setUpCure
 		return f
 	}
-	cmd := exec.CommandContext(ctx, h.Python(), "-c", "import jupyterlab, nbclient; print('JupyterLab', jupyterlab.__version__)")
+	cmd := pythonCommand(ctx, h.Python(), "-c", "import jupyterlab, nbclient; print('JupyterLab', jupyterlab.__version__)")
 	cmd.Env = h.JupyterEnv()
 	version, err := cmd.Output()
 	if err != nil {

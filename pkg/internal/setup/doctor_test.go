@@ -2,9 +2,7 @@ package setup
 
 import (
 	"bytes"
-	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"strings"
 	"testing"
@@ -64,29 +62,6 @@ func TestDoctorAfterSetup(t *testing.T) {
 	}
 	if f := finding(t, findings, "Python packages (JupyterLab, nbclient)"); f.OK || f.Says != "out of date" {
 		t.Errorf("with new pins: %+v", f)
-	}
-}
-
-// The probe runs in a real Python, from which modules are hidden.
-func TestDoctorNeedsEnsurepipOrPip(t *testing.T) {
-	py, err := findPython(t.Context())
-	if err != nil {
-		t.Fatal(err)
-	}
-	real, err := exec.Command(py.path, "-c", "import sys; print(sys.executable, end='')").Output()
-	if err != nil {
-		t.Fatal(err)
-	}
-	dir := t.TempDir()
-	t.Setenv("PATH", dir)
-	t.Setenv("HOME", dir)
-	t.Setenv("XDG_CACHE_HOME", dir)
-	for modules, want := range map[string]bool{"venv ensurepip": true, "venv pip": true, "venv": false, "ensurepip pip": false} {
-		hide := fmt.Sprintf("import importlib.util as u; u.find_spec = lambda name: name in '%s'.split()", modules)
-		write(t, filepath.Join(dir, "python3"), fmt.Sprintf("#!/bin/sh\nexec %q -c \"%s; $2\"\n", real, hide), 0o755)
-		if f := examinePython(t.Context()); f.OK != want {
-			t.Errorf("with the modules %s, the doctor says %+v", modules, f)
-		}
 	}
 }
 

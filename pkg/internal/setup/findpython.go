@@ -1,7 +1,9 @@
 package setup
 
 import (
+	"cmp"
 	"context"
+	"errors"
 	"fmt"
 	"os"
 	"os/exec"
@@ -18,52 +20,53 @@ const (
 
 var installPython = fmt.Sprintf("install Python 3.%d to 3.%d and run this again", oldestPython, newestPython)
 
-// python is an interpreter found on the machine.
+// python is an interpreter found on the machine. The zero value stands for a missing one.
 type python struct {
 	path    string
 	version string // "3.11.2"
-	minor   int    // 11; 0 for Python 2
+	minor   int    // 11
+	prefix  string
 	// unusual is true for PyPy and for free-threaded builds, which need other wheels.
 	unusual bool
-	noVenv  bool // it lacks venv, or both ensurepip and pip, which Debian packages separately
+	noVenv  bool // Debian's package python3-minimal lacks the module.
 }
 
-func (p python) hasWheels() bool {
-	return oldestPython <= p.minor && p.minor <= newestPython && !p.unusual
-}
-
-// unsupported says why an interpreter has no wheels.
-func (p python) unsupported() string {
-	if p.unusual {
-		return fmt.Sprintf("%s is PyPy or a free-threaded Python, but the packages are pinned for standard CPython", p.path)
+// obstacle says why the interpreter is unsuitable. It returns "" for a suitable one.
+func (p python) obstacle() string {
+	switch {
+	case p.path == "":
+		return "Python 3 is not installed, and JupyterLab needs it"
+	case p.minor < oldestPython:
+		return fmt.Sprintf("%s is Python %s, but JupyterLab needs 3.%d or newer", p.path, p.version, oldestPython)
+	case p.noVenv:
+		return p.path + " has no venv module"
+	case p.unusual:
+		return p.path + " is PyPy or a free-threaded Python, but the packages are pinned for standard CPython"
+	case p.minor > newestPython:
+		return fmt.Sprintf("%s is Python %s, but the packages are pinned for 3.%d to 3.%d", p.path, p.version, oldestPython, newestPython)
 	}
-	return fmt.Sprintf("%s is Python %s, but the packages are pinned for 3.%d to 3.%d", p.path, p.version, oldestPython, newestPython)
+	return ""
 }
 
-// pythonProbe prints the version, followed by a word for each obstacle to set-up.
-const pythonProbe = `import sys, sysconfig; w = ['%d.%d.%d' % sys.version_info[:3]]; ` +
-	`w += ['unusual'] * bool(hasattr(sys, 'pypy_version_info') or sysconfig.get_config_var('Py_GIL_DISABLED')); ` +
-	`has = sys.version_info >= (3, 4) and __import__('importlib.util').util.find_spec; ` +
-	`w += ['novenv'] * (not (has and has('venv') and (has('ensurepip') or has('pip')))); ` +
-	`print(' '.join(w))`
+// mayWork reports whether the interpreter can run the packages, provided that they can be built for it.
+func (p python) mayWork() bool { return p.minor >= oldestPython && !p.noVenv }
+
+// pythonProbe prints the version and a word for each obstacle to set-up, and then the prefix.
+const pythonProbe = `import importlib.util, sys, sysconfig
+unusual = hasattr(sys, 'pypy_version_info') or sysconfig.get_config_var('Py_GIL_DISABLED')
+print('%d.%d.%d' % sys.version_info[:3], 'unusual' if unusual else '', '' if importlib.util.find_spec('venv') else 'novenv')
+print(sys.prefix)`
 
 func probePython(ctx context.Context, path string) (p python, ok bool) {
-	cmd := exec.CommandContext(ctx, path, "-c", pythonProbe)
-	cmd.Env = append(os.Environ(), "PYTHONPATH=", "PYTHONNOUSERSITE=1") // Set-up would not see a pip there.
-	answer, err := cmd.Output()
-	words := strings.Fields(string(answer))
+	answer, err := pythonCommand(ctx, path, "-c", pythonProbe).Output()
+	first, prefix, _ := strings.Cut(strings.TrimSpace(string(answer)), "\n")
+	words := strings.Fields(first)
 	if err != nil || len(words) == 0 {
 		return p, false
 	}
-	p = python{path: path, version: words[0], unusual: slices.Contains(words, "unusual"), noVenv: slices.Contains(words, "novenv")}
-	var major int
-	if _, err := fmt.Sscanf(p.version, "%d.%d", &major, &p.minor); err != nil {
-		return p, false
-	}
-	if major < 3 {
-		p.minor = 0
-	}
-	return p, true
+	p = python{path: path, version: words[0], prefix: prefix, unusual: slices.Contains(words, "unusual"), noVenv: slices.Contains(words, "novenv")}
+	_, err = fmt.Sscanf(p.version, "3.%d", &p.minor)
+	return p, err == nil
 }
 
 // pythonsInPath lists the interpreters in PATH in order of preference: each python3,
@@ -83,36 +86,17 @@ func pythonsInPath() (paths []string) {
 	return paths
 }
 
-// findPython returns the first supported Python that can create an environment. If there
-// is none, it returns another one that is new enough, since pip may be able to build the
-// packages for it. Its errors are whole sentences.
-func findPython(ctx context.Context) (python, error) {
-	var others []python
+// findPython returns the first suitable Python. If there is none, it returns the best
+// of the others, and an error that names its obstacle.
+func findPython(ctx context.Context) (best python, err error) {
 	for _, path := range append(pythonsInPath(), providedPythons()...) {
-		if p, ok := probePython(ctx, path); ok && p.hasWheels() && !p.noVenv {
+		p, ok := probePython(ctx, path)
+		if ok && p.obstacle() == "" {
 			return p, nil
-		} else if ok {
-			others = append(others, p)
+		}
+		if ok && (best.path == "" || p.mayWork() && !best.mayWork()) {
+			best = p
 		}
 	}
-	if ctx.Err() != nil {
-		return python{}, ctx.Err()
-	}
-	for _, usable := range []func(python) bool{python.hasWheels, func(p python) bool { return p.minor >= oldestPython }} {
-		if i := slices.IndexFunc(others, usable); i >= 0 {
-			return others[i], nil
-		}
-	}
-	if len(others) > 0 {
-		return python{}, noPython{fmt.Sprintf("%s is Python %s, but JupyterLab needs 3.%d or newer", others[0].path, others[0].version, oldestPython), installPython}
-	}
-	return python{}, noPython{
-		"Python 3 is not installed, and JupyterLab needs it",
-		fmt.Sprintf("install python3 (3.%d to 3.%d; on Debian and Ubuntu python3 and python3-venv) and run this again", oldestPython, newestPython),
-	}
+	return best, cmp.Or(ctx.Err(), errors.New(best.obstacle()))
 }
-
-// noPython is the error of a machine without a Python that is new enough.
-type noPython struct{ cause, cure string }
-
-func (e noPython) Error() string { return e.cause + ": " + e.cure }

@@ -1,54 +1,23 @@
 package setup
 
 import (
-	"archive/tar"
-	"bytes"
-	"compress/gzip"
-	"errors"
-	"fmt"
-	"os"
 	"path/filepath"
 	"strings"
 	"testing"
-	"testing/fstest"
 )
 
-// fakeUV installs the Python that FAKE_PROVIDED names, as `uv python install` would.
-const fakeUV = `#!/bin/sh
-while [ "$1" != --install-dir ]; do shift; done
-mkdir -p "$2/cpython-$3/bin" && cp "$FAKE_PROVIDED" "$2/cpython-$3/bin/python3"
-`
-
-// withoutPython makes a machine that has only these programs, and a curl that downloads a release of
-// [fakeUV] from the returned file.
-func withoutPython(t *testing.T, programs map[string]string) (published string) {
-	t.Helper()
-	var content bytes.Buffer
-	packed := gzip.NewWriter(&content)
-	archive := tar.NewWriter(packed)
-	files := fstest.MapFS{
-		"uv-" + uvTargets[platform]:         {Mode: os.ModeDir | 0o755},
-		"uv-" + uvTargets[platform] + "/uv": {Data: []byte(fakeUV), Mode: 0o755},
-	}
-	if err := errors.Join(archive.AddFS(files), archive.Close(), packed.Close()); err != nil {
-		t.Fatal(err)
-	}
-	dir := t.TempDir()
-	published, provided := filepath.Join(dir, "uv.tar.gz"), filepath.Join(dir, "python")
-	write(t, published, content.String(), 0o644)
+// withoutPython makes a machine with curl, on which uv can provide a Python. Its own python3 gives this answer to the probe.
+func withoutPython(t *testing.T, answer string) (log, server string) {
+	provided := filepath.Join(t.TempDir(), "python")
 	write(t, provided, fakePython, 0o755)
-	programs["curl"] = fmt.Sprintf("#!/bin/sh\nwhile [ \"$1\" != -o ]; do shift; done\nexec cp %q \"$2\"\n", published)
-	onlyThese(t, programs)
 	t.Setenv("FAKE_PROVIDED", provided)
-	t.Setenv("HOME", dir)
-	t.Setenv("XDG_CACHE_HOME", dir)
-	return published
+	return onlyThese(t, map[string]string{"curl": realProgram(t, "curl"), "python3": "#!/bin/sh\necho " + answer}), serveUV(t)
 }
 
 func TestUVProvidesAPython(t *testing.T) {
-	for name, programs := range map[string]map[string]string{"missing": {}, "too old": {"python3": "#!/bin/sh\necho 3.9.6\n"}} {
+	for name, answer := range map[string]string{"missing": "", "old": "3.9.6", "new": "3.16.0", "PyPy": "3.11.2 unusual", "minimal": "3.11.2 novenv"} {
 		t.Run(name, func(t *testing.T) {
-			withoutPython(t, programs)
+			withoutPython(t, answer)
 			h := smallClone(t)
 			if f := examinePython(t.Context()); f.OK || !f.Optional || !strings.Contains(f.Cure, "uv download Python") {
 				t.Errorf("before set-up, the doctor says %+v", f)
@@ -63,12 +32,15 @@ func TestUVProvidesAPython(t *testing.T) {
 	}
 }
 
-func TestAFailedDownloadOfPythonNamesBothRemedies(t *testing.T) {
-	published := withoutPython(t, map[string]string{})
-	write(t, published, "another file", 0o644)
-	oneSentence(t, setUpPython(t, smallClone(t)), "Python 3 is not installed", "install python3", "could not be downloaded (tar")
-	if err := os.Remove(published); err != nil {
-		t.Fatal(err)
+func TestTheDownloadOfPythonFollowsTheNetworksSettings(t *testing.T) {
+	log, server := withoutPython(t, "")
+	for name, value := range map[string]string{"PIP_PROXY": server, "PIP_CERT": "/ca.pem", "UV_NATIVE_TLS": "true", "FAKE_UV_FAILS": "yes"} {
+		t.Setenv(name, value)
 	}
-	oneSentence(t, setUpPython(t, smallClone(t)), "install python3", "check the network", "could not be downloaded")
+	oneSentence(t, setUpPython(t, smallClone(t)), "Python 3 is not installed", "install Python 3.10", "HTTPS_PROXY", "could not be downloaded")
+	for _, file := range []string{"/ca.pem", ""} {
+		if want := "uv python index=" + server + "/simple proxy=" + server + " certificates=1,true," + file + "\n"; asked(t, log, want) != 1 {
+			t.Errorf("no attempt was %q", want)
+		}
+	}
 }

@@ -27,7 +27,7 @@ type Home struct {
 	// exercises and progress; "" is Root.
 	Folder string
 
-	staging    bool      // the Python environment is the one that is being built
+	otherVenv  string    // a Python environment that is being built, if any
 	opensEarly bool      // the lab opens before the programs are built
 	yields     bool      // commands run with a low priority
 	report     *reporter // of the set-up that is running, if any
@@ -43,12 +43,7 @@ func (h Home) Own() string { return filepath.Join(h.Course(), ".faultline") }
 func (h Home) Dir() string { return filepath.Join(h.Root, ".faultline") }
 
 // Venv is the Python environment.
-func (h Home) Venv() string {
-	if h.staging {
-		return filepath.Join(h.Dir(), "venv.new")
-	}
-	return filepath.Join(h.Dir(), "venv")
-}
+func (h Home) Venv() string { return cmp.Or(h.otherVenv, filepath.Join(h.Dir(), "venv")) }
 
 // Python is the interpreter of the environment.
 func (h Home) Python() string { return filepath.Join(h.Venv(), "bin", "python") }

@@ -18,6 +18,8 @@ import (
 	"strings"
 	"syscall"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/gorelease"
 )
 
 // LabOptions tune [Lab].
@@ -66,9 +68,12 @@ func Lab(ctx context.Context, h Home, opt LabOptions, out io.Writer) error {
 		}
 		opt.Token = token
 	}
-	// A closed terminal ends the laboratory as Ctrl-C does.
-	ctx, stop := signal.NotifyContext(ctx, syscall.SIGHUP)
-	defer stop()
+	// A closed terminal ends the lab as Ctrl+C does, except under nohup.
+	if !signal.Ignored(syscall.SIGHUP) {
+		var stop func()
+		ctx, stop = signal.NotifyContext(ctx, syscall.SIGHUP)
+		defer stop()
+	}
 	report := h.newReporter(out)
 	if opt.SetUp {
 		// A wrong address is refused before the wait. The port is chosen after it, when it is needed.
@@ -151,7 +156,7 @@ func (h Home) labCommand(ctx context.Context, opt LabOptions, port int) *exec.Cm
 	if os.Geteuid() == 0 {
 		argv = append(argv, "--allow-root")
 	}
-	cmd := exec.CommandContext(ctx, h.listable(h.Python()), withUsersFlags(argv, opt.Flags)...)
+	cmd := pythonCommand(ctx, h.listable(h.Python()), withUsersFlags(argv, opt.Flags)...)
 	cmd.Dir = opt.Dir
 	cmd.Env = append(h.JupyterEnv(), "JUPYTER_TOKEN="+opt.Token, "PATH="+h.labPath(), setupVariable+"="+h.setupFile())
 	if opt.Instructor {
@@ -194,7 +199,7 @@ func terminalSettings() string {
 // faultline and, whatever the user's own PATH says, go.
 func (h Home) labPath() string {
 	folders := []string{filepath.Join(h.listable(h.Venv()), "bin"), h.listable(h.Bin()), os.Getenv("PATH")}
-	if goCmd, err := findGo(); err == nil {
+	if goCmd, err := gorelease.Find(); err == nil {
 		folders = append(folders, filepath.Dir(goCmd))
 	}
 	return strings.Join(folders, string(os.PathListSeparator))
@@ -273,6 +278,7 @@ func openBrowser(url string) bool {
 		opener = "open"
 	}
 	cmd := exec.Command(opener, url)
+	cmd.SysProcAttr = &syscall.SysProcAttr{Setsid: true} // Ctrl+C must not reach a browser that this starts.
 	if err := cmd.Start(); err != nil {
 		return false
 	}

@@ -22,7 +22,7 @@ func (h Home) BuildLite(ctx context.Context, from, out string) error {
 	if err := os.WriteFile(filepath.Join(from, "jupyter_lite_config.json"), config, 0o644); err != nil {
 		return err
 	}
-	if _, err := h.run(ctx, command{dir: from, only: h.JupyterEnv(), argv: []string{h.Python(), "-m", "jupyterlite_core", "build"}}); err != nil {
+	if _, err := h.run(ctx, command{dir: from, only: h.JupyterEnv(), argv: isolated(h.Python(), "-m", "jupyterlite_core", "build")}); err != nil {
 		return fmt.Errorf("JupyterLite could not be built (%w): the details are in %s", err, h.log())
 	}
 	return nil

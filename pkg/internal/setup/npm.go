@@ -48,17 +48,18 @@ func (h Home) npmPack(ctx context.Context, dir string, packages []string) (archi
 
 // installNode puts nodeWheel into dir. If the lab has not been set up, an environment in dir provides pip.
 func (h Home) installNode(ctx context.Context, dir string) error {
-	interpreter := h.Python()
 	if !h.hasPip() {
 		py, err := h.providePython(ctx)
 		if err != nil {
 			return err
 		}
-		venv := h.listable(filepath.Join(dir, "venv"))
-		if _, err := h.run(ctx, command{dir: h.Root, only: h.pipEnv(), argv: []string{py.path, "-m", "venv", venv}}); err != nil {
-			return h.venvProblem(py, err)
+		h.otherVenv = filepath.Join(dir, "venv")
+		if err := h.createVenv(ctx, py); err != nil {
+			return err
 		}
-		interpreter = filepath.Join(venv, "bin", "python")
+		if err := h.addPip(ctx, py, readPipConfig(py.prefix)); err != nil {
+			return err
+		}
 	}
-	return h.pip(ctx, interpreter, dir, nodeWheel, "--no-deps", "--only-binary=:all:")
+	return h.pip(ctx, h.Python(), dir, nodeWheel, "--no-deps", "--only-binary=:all:")
 }

@@ -5,7 +5,6 @@ import (
 	"errors"
 	"fmt"
 	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -25,15 +24,13 @@ func (h Home) makeVenv(ctx context.Context) error {
 		return err
 	}
 	fresh := h
-	fresh.staging = true
+	fresh.otherVenv = h.Venv() + ".new"
 	if err := os.RemoveAll(fresh.Venv()); err != nil { // of an attempt that was killed
 		return h.writable(err)
 	}
 	defer os.RemoveAll(fresh.Venv())
-	// Adding pip takes Python several seconds, and uv a fraction of one.
-	create := []string{py.path, "-m", "venv", "--without-pip", h.listable(fresh.Venv())}
-	if _, err := h.run(ctx, command{dir: h.Root, only: fresh.pipEnv(), argv: create}); err != nil {
-		return h.venvProblem(py, err)
+	if err := fresh.createVenv(ctx, py); err != nil {
+		return err
 	}
 	err = fresh.install(ctx, py, "-c", requirements, "jupyterlab", "nbclient", "notebook")
 	if err == nil && exists(h.script("nbgrader")) {
@@ -46,6 +43,24 @@ func (h Home) makeVenv(ctx context.Context) error {
 		return fmt.Errorf("the Python packages were installed, but %w: look for the cause in %s and run this again", err, h.log())
 	}
 	return h.writable(replaceFolder(h.Venv(), fresh.Venv()))
+}
+
+// createVenv creates an empty environment. Adding pip would take several seconds, and fail on Ubuntu.
+func (h Home) createVenv(ctx context.Context, py python) error {
+	err := h.runModule(ctx, py.path, "venv", "--without-pip", h.listable(h.Venv()))
+	switch {
+	case err == nil:
+		return nil
+	case noSpace.MatchString(outputOf(err)):
+		return h.diskFull()
+	}
+	return fmt.Errorf("the Python environment could not be created (%w): the details are in %s", err, h.log())
+}
+
+// runModule runs venv, ensurepip or pip.
+func (h Home) runModule(ctx context.Context, interpreter string, args ...string) error {
+	_, err := h.run(ctx, command{dir: h.Root, only: h.pipEnv(), argv: append(isolated(interpreter, "-m"), args...)})
+	return err
 }
 
 // script returns the path of a program in the environment.
@@ -66,22 +81,22 @@ func (h Home) addInstructorPackages(ctx context.Context) error {
 // checkVenv returns an error unless the environment's Python runs and finds JupyterLab.
 // After an upgrade from 3.11 to 3.13, for example, it looks for packages in another folder.
 func (h Home) checkVenv(ctx context.Context) error {
-	cmd := exec.CommandContext(ctx, h.Python(), "-c", "import importlib.util as u, sys; sys.exit(not u.find_spec('jupyterlab'))")
-	cmd.Dir, cmd.Env = h.Venv(), h.JupyterEnv()
+	cmd := pythonCommand(ctx, h.Python(), "-c", "import importlib.util as u, sys; sys.exit(not u.find_spec('jupyterlab'))")
 	if cmd.Run() != nil {
 		return fmt.Errorf("%s does not find JupyterLab", h.Python())
 	}
 	return nil
 }
 
-// install installs packages into the environment. If uv cannot do so for any
-// reason, pip does, and only pip's failure is reported.
+// install installs pip and other packages into the environment. If uv would ignore one of
+// pip's settings, or fails for any reason, pip does the work, and only pip's failure is reported.
 func (h Home) install(ctx context.Context, py python, what ...string) error {
-	if h.installWithUV(ctx, py, what) == nil {
+	config := readPipConfig(py.prefix)
+	if _, complete := config.variables(); complete && h.installWithUV(ctx, py, config, what...) == nil {
 		return nil
 	}
-	if err := h.addPip(ctx, py); err != nil {
-		return h.venvProblem(py, err)
+	if err := h.addPip(ctx, py, config); err != nil {
+		return err
 	}
 	// The pip that comes with Python may take four times as long as a newer one,
 	// but it will do where there is no other.
@@ -92,17 +107,26 @@ func (h Home) install(ctx context.Context, py python, what ...string) error {
 	return nil
 }
 
-// addPip gives the environment the pip that comes with Python, unless it has one. A Python
-// without ensurepip may have a pip of its own, which then installs one.
-func (h Home) addPip(ctx context.Context, py python) error {
-	if h.hasPip() {
+func (h Home) installWithUV(ctx context.Context, py python, config pipConfig, what ...string) error {
+	return h.uv(ctx, py, config, append([]string{"pip", "install", "--python", h.listable(h.Python()), newPip}, what...)...)
+}
+
+// addPip gives the environment a pip, unless it has one. It tries the one that comes
+// with Python, and then asks the machine's pip or uv to install one.
+func (h Home) addPip(ctx context.Context, py python, config pipConfig) error {
+	packages := filepath.Join(h.Venv(), "lib", fmt.Sprintf("python3.%d", py.minor), "site-packages")
+	if h.hasPip() || h.runModule(ctx, h.Python(), "ensurepip", "--default-pip") == nil || h.pip(ctx, py.path, packages, newPip) == nil {
 		return nil
 	}
-	_, err := h.run(ctx, command{dir: h.Root, only: h.pipEnv(), argv: []string{h.Python(), "-m", "ensurepip", "--default-pip"}})
-	if err == nil || py.noVenv || !noVenvModule.MatchString(outputOf(err)) {
-		return err
+	err := h.installWithUV(ctx, py, config)
+	switch {
+	case err == nil:
+		return nil
+	case noSpace.MatchString(outputOf(err)):
+		return h.diskFull()
 	}
-	return h.pip(ctx, py.path, filepath.Join(h.Venv(), "lib", fmt.Sprintf("python3.%d", py.minor), "site-packages"), newPip)
+	return fmt.Errorf("pip could not be downloaded (%w): check the network and pip's settings, or install Python's ensurepip "+
+		"(on Debian and Ubuntu the package is python3-venv), and run this again (details: %s)", err, h.log())
 }
 
 func (h Home) hasPip() bool { return exists(h.script("pip")) }
@@ -115,10 +139,9 @@ func (h Home) pip(ctx context.Context, interpreter, target string, what ...strin
 	if target != "" {
 		prefix = "" // pip refuses to have both
 	}
-	argv := slices.Concat([]string{interpreter, "-m", "pip", "install"}, what, []string{"--target", target, "--prefix", prefix, "--root", "/", "--no-user",
+	args := slices.Concat([]string{"pip", "install"}, what, []string{"--target", target, "--prefix", prefix, "--root", "/", "--no-user",
 		"--no-compile", "--disable-pip-version-check", "--no-input", "--retries", "2"})
-	_, err := h.run(ctx, command{dir: h.Root, only: h.pipEnv(), argv: argv})
-	return err
+	return h.runModule(ctx, interpreter, args...)
 }
 
 // pipEnv is the caller's environment without what would make pip leave packages out. For
@@ -126,20 +149,6 @@ func (h Home) pip(ctx context.Context, interpreter, target string, what ...strin
 // not see them. Index, proxy and certificates stay.
 func (h Home) pipEnv() []string {
 	return append(h.JupyterEnv(), "PIP_REQUIRE_VIRTUALENV=0", "PIP_NO_DEPS=0", "PIP_DRY_RUN=0")
-}
-
-var noVenvModule = regexp.MustCompile(`(?i)No module named '?(venv|ensurepip)|python3-venv`)
-
-func (h Home) venvProblem(py python, err error) error {
-	switch output := outputOf(err); {
-	case noSpace.MatchString(output):
-		return h.diskFull()
-	case py.noVenv || noVenvModule.MatchString(output):
-		return fmt.Errorf("Python %s at %s has no venv module: install it (on Debian and Ubuntu the package is python3-venv) and run this again", py.version, py.path)
-	case pipRefused.MatchString(output):
-		return h.pipProblem(py, err)
-	}
-	return fmt.Errorf("the Python environment could not be created (%w): the details are in %s", err, h.log())
 }
 
 var pipRefused = regexp.MustCompile(`(?i)failed to establish a new connection|connection refused|NewConnectionError|name resolution|name or service not known|` +
@@ -154,8 +163,8 @@ func (h Home) pipProblem(py python, err error) error {
 		return h.diskFull()
 	case strings.Contains(output, "CERTIFICATE_VERIFY_FAILED"):
 		return fmt.Errorf("the Python packages could not be downloaded, since pip does not trust the network's certificate (company proxies often have their own): set PIP_CERT to the file with that certificate and run this again (details: %s)", h.log())
-	case !py.hasWheels():
-		return fmt.Errorf("the Python packages could not be installed, and %s: %s (details: %s)", py.unsupported(), installPython, h.log())
+	case py.obstacle() != "":
+		return fmt.Errorf("the Python packages could not be installed, and %s: %s (details: %s)", py.obstacle(), installPython, h.log())
 	case pipRefused.MatchString(output):
 		return fmt.Errorf("the Python packages could not be downloaded: check the network, or the proxy and index that pip is configured with, and run this again (details: %s)", h.log())
 	}

@@ -8,8 +8,6 @@ import (
 	"os"
 	"os/exec"
 	"path/filepath"
-	"slices"
-	"strings"
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/sample"
@@ -25,6 +23,19 @@ func setUpPython(t *testing.T, h Home) error {
 	return err
 }
 
+// realHome returns this clone, with its Python packages installed.
+func realHome(t *testing.T) Home {
+	t.Helper()
+	h, err := FindHere()
+	if err == nil && h.checkVenv(t.Context()) != nil {
+		err = SetupKernel(t.Context(), h, os.Stderr)
+	}
+	if err != nil {
+		t.Fatal(err)
+	}
+	return h
+}
+
 // A real pip installs a package named jupyterlab, although its settings name other
 // places. The check then finds that package, until Python looks in another folder.
 func TestPipCannotBeRedirected(t *testing.T) {
@@ -33,14 +44,7 @@ func TestPipCannotBeRedirected(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	real, err := FindHere()
-	if err == nil {
-		err = SetupKernel(t.Context(), real, os.Stderr)
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	pip, err := exec.Command(real.Python(), "-c", "import pip; print(pip.__path__[0], end='')").Output()
+	pip, err := exec.Command(realHome(t).Python(), "-c", "import pip; print(pip.__path__[0], end='')").Output()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -52,11 +56,8 @@ func TestPipCannotBeRedirected(t *testing.T) {
 	if err := os.Symlink(string(pip), filepath.Join(lib, "site-packages", "pip")); err != nil {
 		t.Fatal(err)
 	}
-	writeWheel(t, filepath.Join(wheels, "jupyterlab-0-py3-none-any.whl"))
+	writeWheel(t, wheels, "jupyterlab")
 	write(t, filepath.Join(h.Venv(), "pip.conf"), fmt.Sprintf("[global]\ntarget = %[1]s\nuser = yes\nquiet = 1\n[install]\nprefix = %[1]s\nroot = %[1]s\n", elsewhere), 0o644)
-	if settings, err := h.pipSettings(t.Context(), h.Python()); !strings.Contains(settings, "install.prefix=") {
-		t.Errorf("pip hides settings that uv must get (%v):\n%s", err, settings)
-	}
 	if err := h.pip(t.Context(), h.Python(), "", "--no-index", "--find-links", wheels, "jupyterlab"); err != nil {
 		t.Fatal(err, outputOf(err))
 	}
@@ -72,16 +73,22 @@ func TestPipCannotBeRedirected(t *testing.T) {
 	oneSentence(t, h.checkVenv(t.Context()), "does not find JupyterLab")
 }
 
-func writeWheel(t *testing.T, path string) {
+// writeWheel writes version 0 of an empty package.
+func writeWheel(t *testing.T, dir, name string) {
+	t.Helper()
+	write(t, filepath.Join(dir, name+"-0-py3-none-any.whl"), zipped(t, map[string]string{
+		name + ".py":                   "",
+		name + "-0.dist-info/METADATA": "Metadata-Version: 2.1\nName: " + name + "\nVersion: 0\n",
+		name + "-0.dist-info/WHEEL":    "Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n",
+		name + "-0.dist-info/RECORD":   "",
+	}), 0o644)
+}
+
+func zipped(t *testing.T, files map[string]string) string {
 	t.Helper()
 	var wheel bytes.Buffer
 	archive := zip.NewWriter(&wheel)
-	for name, content := range map[string]string{
-		"jupyterlab.py":                   "",
-		"jupyterlab-0.dist-info/METADATA": "Metadata-Version: 2.1\nName: jupyterlab\nVersion: 0\n",
-		"jupyterlab-0.dist-info/WHEEL":    "Wheel-Version: 1.0\nRoot-Is-Purelib: true\nTag: py3-none-any\n",
-		"jupyterlab-0.dist-info/RECORD":   "",
-	} {
+	for name, content := range files {
 		file, err := archive.Create(name)
 		if err != nil {
 			t.Fatal(err)
@@ -91,7 +98,7 @@ func writeWheel(t *testing.T, path string) {
 	if err := archive.Close(); err != nil {
 		t.Fatal(err)
 	}
-	write(t, path, wheel.String(), 0o644)
+	return wheel.String()
 }
 
 // Each fault gets its cause and remedy, and the next start succeeds once it is gone.
@@ -129,41 +136,5 @@ func TestUpgradedPythonGetsANewEnvironment(t *testing.T) {
 	}
 	if n := asked(t, log, "-m venv"); n != 2 {
 		t.Errorf("the environment was made %d times for two versions of Python", n)
-	}
-}
-
-// uv gets pip's index and not its own, and pip takes over when uv fails.
-func TestInstallWithUV(t *testing.T) {
-	log := onlyThese(t, map[string]string{"python3": fakePython, "fake-uv": `#!/bin/sh
-echo "uv $UV_DEFAULT_INDEX $UV_INDEX_URL" >> "$FAKE_LOG"
-[ -z "$FAKE_UV_FAILS" ] && touch "$VIRTUAL_ENV/bin/jupyter-lab" "$VIRTUAL_ENV/bin/packages-3.11.2"
-`})
-	t.Setenv("FAKE_SETTINGS", "global.index-url='https://ann:secret@example.org/simple'\n")
-	t.Setenv("UV_INDEX_URL", "https://example.org/other")
-	for i, fails := range []string{"", "yes"} {
-		t.Setenv("FAKE_UV_FAILS", fails)
-		h := smallClone(t)
-		if err := setUpPython(t, h); err != nil {
-			t.Fatal(err)
-		}
-		if uv, pip := asked(t, log, "uv https://ann:secret@example.org/simple \n"), asked(t, log, "-m pip install -c"); uv != i+1 || pip != i {
-			t.Errorf("uv has run %d times and pip %d times, want %d and %d", uv, pip, i+1, i)
-		}
-		if logged, _ := os.ReadFile(h.log()); strings.Contains(string(logged), "secret") {
-			t.Errorf("the log has the index's password:\n%s", logged)
-		}
-	}
-}
-
-func TestUVGetsAllOfPipsSettingsOrIsNotUsed(t *testing.T) {
-	env, ok := uvSettings(":env:.index-url='c'\n:env:.no-deps='0'\ndownload.proxy='p'\nglobal.cert='/ca.pem'\nglobal.index-url='a'\nglobal.target='/x'\ninstall.index-url='b'\n")
-	if want := []string{"SSL_CERT_FILE=/ca.pem", "UV_DEFAULT_INDEX=a", "UV_DEFAULT_INDEX=b", "UV_DEFAULT_INDEX=c"}; !ok || !slices.Equal(env, want) {
-		t.Errorf("uv gets %q (%v), want %q", env, ok, want)
-	}
-	for _, line := range []string{"global.extra-index-url='x'", ":env:.no-index='1'", "install.require-hashes='true'", "global.proxy='p'",
-		"global.trusted-host='h'", `global.find-links='\na\nb'`, "global.cert='~/ca.pem'", "a line in another format"} {
-		if env, ok := uvSettings(line); ok {
-			t.Errorf("with %s, uv is used with %q", line, env)
-		}
 	}
 }

@@ -28,6 +28,7 @@ var activation = regexp.MustCompile(`(?m)^([ \t]*(?:(?:export )?VIRTUAL_ENV=|(?:
 
 // relocateScripts makes the environment's scripts work in the place where it is now.
 // Nothing else in it depends on its path, so a clone can be moved without a network.
+// uv's relocatable environments would not cover the scripts that pip or an earlier release has written.
 func (h Home) relocateScripts() error {
 	dir := filepath.Join(h.Venv(), "bin")
 	entries, err := os.ReadDir(dir)

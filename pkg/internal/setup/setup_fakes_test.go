@@ -15,9 +15,12 @@ import (
 // fakePython stands in for python3 and, copied into the environment that it
 // "makes", for the environment's own. FAKE_LOG collects what it was asked. Its pip
 // prints FAKE_PIP_ERROR and fails if that is set, and installs into FAKE_ELSEWHERE if that is.
+// It fails unless it is [isolated].
 const fakePython = `#!/bin/sh
 version=${FAKE_VERSION:-3.11.2}
 bin=$(dirname "$0")
+[ "$1" = -I ] || exit 1
+shift 3
 case "$2" in *"find_spec('jupyterlab')"*) [ -e "$bin/packages-$version" ]; exit;; esac
 echo "$@" >> "$FAKE_LOG"
 case "$*" in
@@ -25,13 +28,11 @@ case "$*" in
 "-m venv"*)
 	mkdir -p "$4/bin" "$4/lib/python3.11/site-packages" && cp "$0" "$4/bin/python" && echo started > "$4/leftover-$$"
 	;;
-"-m pip config"*) printf %s "${FAKE_SETTINGS-global.proxy='http://proxy'}";;
 "-m pip install"*)
 	if [ -n "$FAKE_HANG" ]; then touch "$FAKE_HANG"; exec sleep 60; fi
 	if [ -n "$FAKE_PIP_ERROR" ]; then echo "$FAKE_PIP_ERROR"; exit 1; fi
 	bin=${FAKE_ELSEWHERE:-$bin}
 	case $4 in
-	uv==*) mkdir -p "$7/bin" && cp "$bin/fake-uv" "$7/bin/uv";;
 	-c) touch "$bin/jupyter-lab" "$bin/packages-$version";;
 	-r) touch "$bin/nbgrader" "$bin/jupyter-lite";;
 	esac
@@ -98,7 +99,7 @@ case "$*" in
 	cp "$0" "$2";;
 guard*) echo "$@";;
 warm | index | "list -deps"*) ;;
-"build -tags"*)
+"build -tags"* | "list -e -export"*)
 	while [ -n "$FAKE_GATE" ] && [ ! -e "$FAKE_GATE" ]; do sleep 0.05; done
 	if [ -s "$FAKE_GATE" ]; then echo "dial tcp: connection refused"; exit 1; fi;;
 *) exec REAL "$@";;

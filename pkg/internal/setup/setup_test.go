@@ -20,7 +20,7 @@ import (
 
 func TestSetupWithoutPython(t *testing.T) {
 	onlyThese(t, nil)
-	oneSentence(t, Setup(t.Context(), smallClone(t), &bytes.Buffer{}), "Python 3 is not installed", "install python3")
+	oneSentence(t, Setup(t.Context(), smallClone(t), &bytes.Buffer{}), "Python 3 is not installed", "install Python 3.10")
 }
 
 func TestSetupWithOldPython(t *testing.T) {
@@ -40,15 +40,10 @@ func TestSetupTakesTheNewerPython(t *testing.T) {
 	}
 }
 
-func TestSetupWithoutVenvModule(t *testing.T) {
-	onlyThese(t, map[string]string{"python3": `#!/bin/sh
-if [ "$1" = -c ]; then echo 3.11.2; exit 0; fi
-echo "The virtual environment was not created successfully because ensurepip is not
-available.  On Debian/Ubuntu systems, you need to install the python3-venv
-package using the following command."
-exit 1
-`})
-	oneSentence(t, Setup(t.Context(), smallClone(t), &bytes.Buffer{}), "has no venv module", "python3-venv")
+func TestSetupWithoutPipOrANetwork(t *testing.T) {
+	const refusal = `"-m ensurepip"* | "-m pip"*) exit 1;;` + "\n"
+	onlyThese(t, map[string]string{"python3": strings.Replace(fakePython, `"-m venv"*)`, refusal+`"-m venv"*)`, 1)})
+	oneSentence(t, setUpPython(t, smallClone(t)), "check the network", "python3-venv")
 }
 
 // The machine's own Python and pip, and an index that refuses.
