@@ -76,7 +76,7 @@ var table = []Package{
 
 	{".", 12, Tooling, Nowhere, "Embeds the sources and calls pkg/cli."},
 	{"pkg/lab", 5, Tooling, Nowhere, "Opens the lab without waiting for the whole program to compile."},
-	{"pkg/cli", 11, Tooling, Nowhere, "Implements the commands, one file each."},
+	{"pkg/cli", 11, Tooling, Nowhere, "Implements the commands."},
 	{"pkg/course", 8, Tooling, LabOnly, "Lists the exercises."},
 	{"pkg/validate", 8, Tooling, LabOnly, "Tests an exercise's checks on right and wrong solutions."},
 	{"pkg/validate/mutant", 7, Tooling, LabOnly, "Switches on one mutation of a solution."},
