@@ -20,7 +20,7 @@ type Report struct {
 	Score      int     `json:"score"`
 	MaxScore   int     `json:"max_score"`
 	Checks     []Check `json:"checks"`
-	// Error says why no check was. Empty: they were. See Judged.
+	// Error says why the checks were not run, and is empty if they were. See Judged.
 	Error string `json:"error"`
 
 	// Student is who handed it in, by one name in all reports.

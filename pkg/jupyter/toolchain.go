@@ -26,6 +26,7 @@ func (h Home) Toolchain(ctx context.Context, modfile string) (*toolchain.Toolcha
 	return toolchain.Open(ctx, toolchain.Options{
 		Go: goCmd, Root: h.Root, Modfile: modfile,
 		Packages: h.inner().CellImports, Index: filepath.Join(h.Dir(), "packages.json"),
+		OnDemand: modfile != "" && setup.Unfinished(),
 	})
 }
 

@@ -18,6 +18,9 @@ import (
 // The file exists only while steps are pending, or after one has failed.
 const setupVariable = "FAULTLINE_SETUP"
 
+// Unfinished reports whether this process belongs to a lab whose set-up is still running, or has failed.
+func Unfinished() bool { return exists(os.Getenv(setupVariable)) }
+
 // setupState is read by server/faultline_page.py for the page, by gonb/setup.go.txt, and by [standIn].
 type setupState struct {
 	Pending map[string]string `json:"pending,omitempty"` // descriptions of steps, by name

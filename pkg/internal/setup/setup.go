@@ -215,15 +215,12 @@ const instructorStep = "instructor"
 // toolSteps build the programs, and what they import: the first cell and the
 // first grade are then as fast as the next.
 func (h Home) toolSteps(m machine) []step {
+	h.yields = h.opensEarly // These builds compete with JupyterLab's start, and then with the reader's cells.
 	kernel := step{
 		name: "gonb", says: "gonb, the Go kernel",
 		key:   always("3", m.goVersion, m.sources),
 		makes: []string{filepath.Join(h.Bin(), "gonb")},
-		do: func(ctx context.Context) error {
-			builder := h
-			builder.yields = h.opensEarly // This build competes with JupyterLab's installation and start.
-			return builder.buildKernel(ctx, m.goCmd)
-		},
+		do:    func(ctx context.Context) error { return h.buildKernel(ctx, m.goCmd) },
 	}
 	program := step{
 		name: programStep, says: "faultline itself",
@@ -251,9 +248,9 @@ func (h Home) toolSteps(m machine) []step {
 		do:       h.warmSandbox,
 		optional: true, missing: "the first grade will be slow", background: true,
 	}
-	if h.buildsProgramLate() { // The stand-in waits for both.
+	if h.opensEarly { // The stand-in waits for both.
 		kernel.background, program.background = true, true
-		return []step{kernel, cells, program, sandbox}
+		return slices.Concat([]step{kernel}, h.firstPackages(m), []step{program, sandbox, cells})
 	}
 	return []step{kernel, program, cells, sandbox}
 }

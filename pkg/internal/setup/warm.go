@@ -37,6 +37,27 @@ func (h Home) warm(ctx context.Context, goCmd string) error {
 	return ctx.Err()
 }
 
+// firstPackages are the steps that compile what a new reader needs first. Until the step "cells"
+// has ended, a kernel compiles any other package when a cell imports it.
+func (h Home) firstPackages(m machine) []step {
+	compile := func(name, says string, packages ...string) step {
+		argv := append([]string{m.goCmd, "list", "-e", "-export", chartlibs.Tags}, packages...)
+		return step{
+			name: name, says: says, background: true,
+			key: always("1", m.goVersion, m.sources, h.Root),
+			do: func(ctx context.Context) error {
+				// The step "cells" includes these packages, and reports their errors.
+				_, _ = h.run(ctx, command{dir: h.Root, env: append(withoutC(), "GOWORK=off"), argv: argv})
+				return ctx.Err()
+			},
+		}
+	}
+	return []step{
+		compile("basics", "the simulator and its pictures", "./pkg/nb", "./pkg/lesson"),
+		compile("tour", "the tour and the warm-up", "./pkg/lesson/tour", "./pkg/exercise/warmup"),
+	}
+}
+
 // downloadModules fetches the modules of the cells and of our program while the kernel is compiled.
 func (h Home) downloadModules(ctx context.Context, goCmd string) error {
 	argv := slices.Concat([]string{goCmd, "list", "-deps", "-f", "{{/* nothing */}}", ".", gonbui}, chartlibs.Packages)

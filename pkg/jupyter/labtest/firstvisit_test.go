@@ -21,18 +21,19 @@ import (
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
-// TestFirstVisitCost times the README's first command from empty caches, for the last commit and for 7caf8003.
+// TestFirstVisitCost times the README's first command from empty caches, for the last commit and for 03a3186e.
 func TestFirstVisitCost(t *testing.T) {
-	const released = "7caf8003"
+	const released = "03a3186e"
 	now, old := firstVisit(t, "HEAD"), firstVisit(t, released) // Files that the first run has read favour the second.
 	for _, goal := range []struct {
 		what     string
 		now, old elapsed
 		ratio    float64
 	}{
-		{"the first line", now.line, old.line, 0.4},
-		{"the home page", now.home, old.home, 0.6},
-		{"the first cell's result", now.result, old.result, 0.85},
+		{"the first line", now.line, old.line, 1.25},
+		{"the home page", now.home, old.home, 1.25},
+		{"the first cell's result", now.result, old.result, 0.7},
+		{"the warm-up's first card", now.card, old.card, 0.85},
 	} {
 		ratio := goal.now.wall / goal.old.wall
 		t.Logf("%s: %.0f s against %.0f s, which is %.2f of the time (goal: %g) and %.2f of the processor time",
@@ -43,15 +44,15 @@ func TestFirstVisitCost(t *testing.T) {
 	}
 }
 
-// milestones holds the times of our first line of output, of the home page, and of the first cell's result.
-type milestones struct{ line, home, result elapsed }
+// milestones holds the times of our first line of output, of the home page, and of two cells' results.
+type milestones struct{ line, home, result, card elapsed }
 
 // elapsed is in seconds since the command was typed. The browser's processor time is not included.
 type elapsed struct{ wall, processor float64 }
 
 var labAddress = regexp.MustCompile(`JupyterLab is at (\S+)`)
 
-// firstVisit opens the home page, and then runs the first lesson up to its first picture.
+// firstVisit opens the home page, runs the first lesson up to its first picture, and then the warm-up's first check.
 func firstVisit(t *testing.T, commit string) (v milestones) {
 	h, err := jupyter.FindHere()
 	if err != nil {
@@ -128,6 +129,12 @@ func firstVisit(t *testing.T, commit string) (v milestones) {
 	page.Command("notebook:run-all-above")
 	lab.until(patience, "see the picture", script(fmt.Sprintf(`panel.content.model.cells.get(%d).sharedModel.getOutputs().some(o => o.data?.["image/svg+xml"])`, first)))
 	v.result = reach("the first picture has arrived")
+
+	page = lab.Open("exercises/00c-warm-up.ipynb")
+	check := slices.IndexFunc(page.Cells(), func(c Cell) bool { return c.Type == "code" && strings.Contains(c.Source, "nb.Card(") })
+	page.StartCell(check)
+	lab.until(patience, "see the card", script(fmt.Sprintf(`panel.content.model.cells.get(%d).sharedModel.getOutputs().some(o => o.data)`, check)))
+	v.card = reach("the warm-up's first card has arrived")
 	return v
 }
 

@@ -2,16 +2,20 @@ package toolchain
 
 import (
 	"cmp"
+	"context"
 	"crypto/sha256"
 	"encoding/hex"
 	"encoding/json"
 	"fmt"
+	"go/parser"
+	"go/token"
 	"io/fs"
 	"maps"
 	"os"
 	"path/filepath"
 	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 	"time"
 
@@ -43,6 +47,24 @@ func (k index) write(file string) error {
 		return err
 	}
 	return atomicfile.Write(file, content, 0o644)
+}
+
+// indexFor returns the index with all imports of a program, including those that were added
+// after its type check. Whatever fails here is reported by the build.
+func (t *Toolchain) indexFor(ctx context.Context, file []byte) index {
+	t.mu.Lock()
+	defer t.mu.Unlock()
+	parsed, _ := parser.ParseFile(token.NewFileSet(), "", file, parser.ImportsOnly)
+	missing := []string{"runtime"}
+	for _, spec := range parsed.Imports {
+		path, _ := strconv.Unquote(spec.Path.Value)
+		missing = append(missing, path)
+	}
+	missing = slices.DeleteFunc(missing, func(path string) bool { return path == "unsafe" || t.known.Exports[path] != "" })
+	if len(missing) > 0 {
+		_ = t.add(ctx, missing...)
+	}
+	return t.known
 }
 
 // old is when Go's build cache may give up what nobody has asked for.

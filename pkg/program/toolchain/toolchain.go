@@ -61,6 +61,9 @@ type Options struct {
 	Packages func(context.Context) ([]string, error)
 	// Env is the environment of the go command; nil is this process's own.
 	Env []string
+	// OnDemand applies if there is no index that fits. Each package is then compiled
+	// when a program first imports it, and no index is written.
+	OnDemand bool
 }
 
 // Open reads the index, or makes it where there is none that fits.
@@ -118,6 +121,9 @@ func (t *Toolchain) list(ctx context.Context) error {
 		return err
 	}
 	t.use(known)
+	if t.options.OnDemand {
+		return nil
+	}
 	if err := t.add(ctx, slices.Concat(Usual, known.Packages)...); err != nil {
 		return err
 	}
@@ -255,6 +261,9 @@ func (t *Toolchain) fetch(ctx context.Context, path string) error {
 	if t.known.Exports[path] != "" {
 		return nil
 	}
+	if err != nil && slices.Contains(t.known.Packages, path) {
+		return err // The go command was stopped, and the steps below would start it again.
+	}
 	if first, _, _ := strings.Cut(path, "/"); !strings.Contains(first, ".") {
 		return cmp.Or(err, errors.New("there is no such package in the standard library"))
 	}
@@ -304,9 +313,7 @@ func (t *Toolchain) Build(ctx context.Context, dir string, file []byte, out stri
 	if bytes.Contains(file, []byte("//go:embed")) || bytes.Contains(file, []byte(`import  "C"`)) {
 		return took, t.besideFiles(ctx, dir, out)
 	}
-	t.mu.Lock()
-	known := t.known
-	t.mu.Unlock()
+	known := t.indexFor(ctx, file)
 	compile, link, direct := known.toolFlags(file)
 	if !direct {
 		return took, t.slowly(ctx, dir, out, "main.go")

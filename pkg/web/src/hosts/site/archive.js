@@ -1,4 +1,4 @@
-// The one file that holds all of a student's work. docs/teach/site.md describes its format.
+// The one file that holds all of a student's work. docs/reference/formats.md describes its format.
 
 import { plural } from "../../plural.js";
 import { allProgress, course, note, progress } from "./course.js";
