@@ -19,8 +19,9 @@ import (
 )
 
 // startOwnJupyter starts a JupyterLab that has nothing of ours, apart from what `kernel install
-// --user` gives it. It borrows the lab's Python packages, but has a prefix of its own.
-func startOwnJupyter(t *testing.T, files ...string) *Lab {
+// --user` gives it. It borrows the lab's Python packages, but has a prefix of its own. If release
+// is not empty, that release of JupyterLab takes the place of the lab's.
+func startOwnJupyter(t *testing.T, release string, files ...string) *Lab {
 	h, err := jupyter.FindHere()
 	if err == nil {
 		err = jupyter.Setup(t.Context(), h, os.Stderr)
@@ -38,10 +39,15 @@ func startOwnJupyter(t *testing.T, files ...string) *Lab {
 		copyFile(t, filepath.Join(h.Root, name), filepath.Join(lab.Dir, name))
 	}
 	packages, _ := filepath.Glob(filepath.Join(h.Venv(), "lib", "python3*", "site-packages"))
+	data := h.Data()
+	if release != "" {
+		dir := installJupyterLab(t, h, release)
+		packages, data = append([]string{dir}, packages...), filepath.Join(dir, "share", "jupyter")
+	}
 	command := func(argv ...string) *exec.Cmd {
 		cmd := exec.Command(argv[0], argv[1:]...)
 		cmd.Env = append(os.Environ(), "JUPYTER_DATA_DIR="+filepath.Join(user, "data"), "JUPYTER_CONFIG_DIR="+filepath.Join(user, "config"),
-			"JUPYTERLAB_DIR="+filepath.Join(h.Data(), "lab"), "PYTHONPATH="+strings.Join(packages, ":"), "JUPYTER_TOKEN=sesame")
+			"JUPYTERLAB_DIR="+filepath.Join(data, "lab"), "PYTHONPATH="+strings.Join(packages, ":"), "JUPYTER_TOKEN=sesame")
 		return cmd
 	}
 	for _, argv := range [][]string{
@@ -75,17 +81,38 @@ func startOwnJupyter(t *testing.T, files ...string) *Lab {
 	return lab
 }
 
+// installJupyterLab returns a folder with a release of JupyterLab, but without its dependencies.
+func installJupyterLab(t *testing.T, h jupyter.Home, release string) string {
+	dir := t.TempDir()
+	pip := exec.Command(h.Python(), "-m", "pip", "install", "--no-deps", "--no-compile", "--target", dir, "jupyterlab=="+release)
+	if said, err := pip.CombinedOutput(); err != nil {
+		t.Fatalf("%v: %s", err, said)
+	}
+	return dir
+}
+
+// oldestJupyterLab is the minimum that docs/learn/install.md states.
+const oldestJupyterLab = "4.1.0"
+
 // The user's own server cannot run faultline, so the verdict comes through a kernel.
 func TestTheUsersOwnJupyterLab(t *testing.T) {
 	sample.Slow(t)
-	lab := startOwnJupyter(t, "go.mod", exercise, tourPath)
+	t.Run("pinned", func(t *testing.T) { useOwnJupyter(t, "") })
+	t.Run("oldest", func(t *testing.T) { useOwnJupyter(t, oldestJupyterLab) })
+}
+
+func useOwnJupyter(t *testing.T, release string) {
+	lab := startOwnJupyter(t, release, "go.mod", exercise, tourPath)
 	page := lab.Open(exercise)
+	lab.until(time.Second, "see the release", fmt.Sprintf(`jupyterapp.version.startsWith(%q)`, release))
 	lab.until(time.Second, "see that the server is not ours", `!document.getElementById("jupyter-config-data").text.includes("faultlineServer")`)
 	page.Press("Verdict")
 	page.Says(2*time.Minute, "0 of 100 points")
 	page.Screenshot("own-jupyter-verdict")
 
 	page = lab.Open(tourPath)
-	cell := page.toScene("cap")
-	lab.click("the way past the bet", inScene(cell, "Just show me"))
+	// The oldest release restores the exercise's tab, although the address asks for a reset.
+	lab.until(time.Minute, "see only the tour", script(fmt.Sprintf(
+		`panel.context.path === %q ? panel.context.isReady && panel.sessionContext.isReady : (panel.dispose(), false)`, tourPath)))
+	page.playAScene()
 }
