@@ -22,7 +22,26 @@ func refreshCopies(n *notebook.Notebook, folder string) (changed bool) {
 	for _, c := range n.Cells {
 		changed = carry.Refresh(c.Metadata, folder) || changed
 	}
-	return changed
+	return restoreCopies(n, folder) || changed
+}
+
+// restoreCopies gives a notebook the copies that it has lost, from a folder, and reports whether there were any.
+func restoreCopies(n *notebook.Notebook, folder string) bool {
+	cells := make([]carry.Cell, len(n.Cells))
+	for i, c := range n.Cells {
+		cells[i].Copy = carry.In(c.Metadata)
+		if c.Type == notebook.Code {
+			cells[i].Code = c.Source
+		}
+	}
+	restored := carry.Restore(cells, folder)
+	for i, copied := range restored {
+		if n.Cells[i].Metadata == nil {
+			n.Cells[i].Metadata = map[string]any{}
+		}
+		copied.Store(n.Cells[i].Metadata)
+	}
+	return len(restored) > 0
 }
 
 // saveCopies refreshes the copies in those of the course's own exercises that the paths name, or whose
@@ -46,7 +65,8 @@ func saveCopiesIn(h jupyter.Home, path string, stderr io.Writer) error {
 	if err != nil {
 		return nil // grading says what is wrong with the file
 	}
-	changed, hasNewCode := false, false
+	changed := restoreCopies(n, filepath.Dir(path))
+	hasNewCode := changed
 	for _, c := range n.Cells {
 		old := carry.In(c.Metadata)
 		if !carry.Refresh(c.Metadata, filepath.Dir(path)) {
@@ -98,6 +118,7 @@ func earlierParts(path string) (paths []string) {
 	if err != nil {
 		return nil
 	}
+	restoreCopies(n, filepath.Dir(path))
 	for _, c := range n.Cells {
 		if copied := carry.In(c.Metadata); copied != nil {
 			paths = append(paths, filepath.Join(filepath.Dir(path), copied.From))
@@ -109,8 +130,8 @@ func earlierParts(path string) (paths []string) {
 // partNotes returns the sentences that say which earlier parts a notebook does not use, and why.
 func partNotes(n *notebook.Notebook) (notes []string) {
 	var code program.Notebook
-	for _, c := range n.CodeCells() {
-		code.Cells = append(code.Cells, program.NotebookCell{Source: c.Source, Carried: carry.In(c.Metadata)})
+	for _, c := range n.Cells {
+		code.Cells = append(code.Cells, program.NotebookCell{Source: c.Source, Text: c.Type != notebook.Code, Carried: carry.In(c.Metadata)})
 	}
 	for _, c := range code.Graded() {
 		if c.Note != "" {

@@ -69,6 +69,26 @@ func TestGradingNeverLosesTheCarriedLedger(t *testing.T) {
 	}
 }
 
+func TestGradingRestoresALostCopy(t *testing.T) {
+	h := onASecondComputer(t)
+	putFile(t, ownNode, strings.ReplaceAll(readText(t, ownNode), "faultline_carried", "removed"))
+	for _, isFinished := range []bool{false, true} {
+		if isFinished {
+			copyNotebook(t, "solutions/20a-ledger.ipynb", ownLedger)
+		}
+		if err := saveCopies(h, []string{ownNode}, io.Discard); err != nil {
+			t.Fatal(err)
+		}
+		n, err := notebook.Read(ownNode)
+		if err != nil {
+			t.Fatal(err)
+		}
+		if notes := strings.Join(partNotes(n), " "); isFinished && notes != "" || !isFinished && !strings.Contains(notes, "is gone") {
+			t.Errorf("20a is finished: %t, and the notes are %q", isFinished, notes)
+		}
+	}
+}
+
 func TestWithoutABackupTheCarriedLedgerStays(t *testing.T) {
 	h := onASecondComputer(t)
 	putFile(t, ".faultline/backup", "a file in the folder's place")

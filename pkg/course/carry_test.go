@@ -77,7 +77,7 @@ func openKernel(t *testing.T) *program.Book {
 		t.Fatal(err)
 	}
 	own := func(context.Context) ([]string, error) {
-		return []string{filepath.Dir(wallet.Exercise.Package), wallet.Exercise.Package, "github.com/faultline-go/faultline/pkg/sim"}, nil
+		return []string{filepath.Dir(wallet.Exercise.Package), wallet.Exercise.Package, fullnode.Exercise.Package, "github.com/faultline-go/faultline/pkg/sim"}, nil
 	}
 	tools, err := toolchain.Open(t.Context(), toolchain.Options{Go: goCommand, Root: rootOf(t), Index: filepath.Join(t.TempDir(), "index"), Packages: own})
 	if err != nil {
@@ -89,13 +89,18 @@ func openKernel(t *testing.T) *program.Book {
 // runBelow builds a cell at the end of a notebook. The kernel reads the earlier parts from the folder, if one is given.
 func runBelow(t *testing.T, b *program.Book, n *notebook.Notebook, folder project, source string) program.Outcome {
 	t.Helper()
+	return b.Run(program.Run{ID: "below", Number: 99, Source: source, Notebook: sentToKernel(t, n, folder)})
+}
+
+func sentToKernel(t *testing.T, n *notebook.Notebook, folder project) *program.Notebook {
+	t.Helper()
 	var entry map[string]any
 	text, err := n.Bytes()
 	if err != nil || json.Unmarshal(text, &entry) != nil {
 		t.Fatal(err)
 	}
 	entry["folder"] = string(folder)
-	return b.Run(program.Run{ID: "below", Number: 99, Source: source, Notebook: program.NotebookOf(entry)})
+	return program.NotebookOf(entry)
 }
 
 func pastedNotebook(t *testing.T, name string) *notebook.Notebook {

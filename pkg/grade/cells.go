@@ -1,12 +1,15 @@
 package grade
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/carry"
+	"github.com/faultline-go/faultline/pkg/internal/recognise"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/program"
+	"github.com/faultline-go/faultline/pkg/sandbox"
 )
 
 // cell is a cell that counts.
@@ -17,21 +20,21 @@ type cell struct {
 }
 
 // readCells parses the cells that make up the submission.
-func readCells(n *notebook.Notebook) []cell { return parsed(gradedCells(n)) }
+func readCells(n *notebook.Notebook, e *exercise.Exercise) []cell { return parsed(gradedCells(n, e)) }
 
-func gradedCells(n *notebook.Notebook) []program.GradedCell {
+func gradedCells(n *notebook.Notebook, e *exercise.Exercise) []program.GradedCell {
 	var all program.Notebook
 	numbers := numbersOf(n.CodeCells())
 	for _, c := range n.Cells {
 		g := gradingOf(c)
-		next := program.NotebookCell{Source: c.Source, Text: c.Type != notebook.Code, GradeID: g.GradeID, Solution: g.Solution, Grade: g.Grade}
+		next := program.NotebookCell{ID: c.ID, Source: c.Source, Text: c.Type != notebook.Code, GradeID: g.GradeID, Solution: g.Solution}
 		next.Carried = carry.In(c.Metadata)
 		if !next.Text {
 			next.Number, numbers = numbers[0], numbers[1:]
 		}
 		all.Cells = append(all.Cells, next)
 	}
-	return all.Graded()
+	return all.GradedFor(asked(e)...)
 }
 
 func parsed(graded []program.GradedCell) (cells []cell) {
@@ -41,18 +44,36 @@ func parsed(graded []program.GradedCell) (cells []cell) {
 	return cells
 }
 
-// untouched says whether no solution cell of a notebook is solved.
+// untouched reports whether every answer cell still has a stub. The text cannot tell a given function
+// from a written one, so in a notebook without metadata, the last function above each check stands for the answers.
 func untouched(n *notebook.Notebook) bool {
-	stubs := 0
-	for _, c := range n.Cells {
-		if gradingOf(c).Solution {
-			if !isStub(c) {
-				return false
+	answers := slices.DeleteFunc(slices.Clone(n.Cells), func(c *notebook.Cell) bool { return !gradingOf(c).Solution })
+	if len(answers) == 0 {
+		var last *notebook.Cell
+		for _, c := range n.CodeCells() {
+			if strings.Contains("\n"+c.Source, "\nfunc ") {
+				last = c
 			}
-			stubs++
+			if last != nil && recognise.HasCheck(c.Source) {
+				answers = append(answers, last)
+			}
 		}
 	}
-	return stubs > 0
+	return len(answers) > 0 && !slices.ContainsFunc(answers, func(c *notebook.Cell) bool { return !isStub(c) })
+}
+
+// noteCells says which cells of a judged notebook are not graded as they stand.
+func (r *Report) noteCells(cells []cell) {
+	const mostUnparsed = 3
+	unparsed := 0
+	for _, c := range cells {
+		r.note(sandbox.Shown(c.note))
+		isStubbed := c.Err != nil && c.must
+		if r.Error == "" && !r.Full() && !isStubbed && unparsed < mostUnparsed && len(c.Syntax()) > 0 {
+			r.note(sandbox.Shown("Code that does not parse was left out. " + c.problem()))
+			unparsed++
+		}
+	}
 }
 
 // gradingOf is what a cell is for. Somebody's own metadata takes nothing away from

@@ -1,7 +1,10 @@
 package grade
 
 import (
+	"strings"
+
 	"github.com/faultline-go/faultline/pkg/grade/similar"
+	"github.com/faultline-go/faultline/pkg/internal/recognise"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -10,7 +13,7 @@ import (
 func Code(n *notebook.Notebook) (cells []similar.Cell) {
 	numbers := numbersOf(n.CodeCells())
 	for i, c := range n.CodeCells() {
-		if g := gradingOf(c); !g.Grade || g.Solution {
+		if !strings.HasPrefix(c.Source, "%%") || !recognise.HasCheck(c.Source) {
 			cells = append(cells, similar.Cell{Number: numbers[i], Text: c.Source})
 		}
 	}

@@ -16,7 +16,7 @@ import (
 // from the top leaves them. A *sandbox.Refused error says what is wrong with
 // the submission.
 func Extract(n *notebook.Notebook, e *exercise.Exercise) (sandbox.Source, error) {
-	return extract(readCells(n), e)
+	return extract(readCells(n, e), e)
 }
 
 func extract(cells []cell, e *exercise.Exercise) (sandbox.Source, error) {

@@ -45,16 +45,16 @@ var extractions = []struct {
 		[]*notebook.Cell{code("import (\n\tm \"math\"\n\t\"os\"\n)\ntype Node struct{ d time.Duration; r *rand.Rand; b [bits.UintSize]int; s small.Message }\nfunc (n *Node) X() { m.Sqrt(2); sort := 1; _ = sort; rand.IntN(3) }")},
 		[]string{`import m "math"`, `import  "time"`, `import  "math/rand/v2"`, `import  "math/bits"`, `import  "example.org/small"`}, []string{`"os"`, `"sort"`}},
 	{"old rand", []*notebook.Cell{code("type Node struct{ r *rand.Rand }\nvar _ = rand.Intn(3)")}, []string{`import  "math/rand"`}, []string{"v2"}},
-	{"check cells count for nothing",
-		[]*notebook.Cell{code("type Node struct{ mine int }"), checkCell("type Node struct{ forged int }"), checkCell("os.Exit(0)")},
-		[]string{"mine int"}, []string{"forged"}},
+	{"an answer that was merged into a check cell",
+		[]*notebook.Cell{checkCell("type Node struct{ mine int }\n" + checkSource), checkCell("os.Exit(0)")},
+		[]string{"mine int"}, []string{"Check", "Exit"}},
 	{"retyped check cell", []*notebook.Cell{code("type Node struct{}"), code("%%\nexactlyonce.Check(passed)")}, []string{"Node"}, []string{"passed"}},
 	{"other kinds of cells",
 		[]*notebook.Cell{{Type: notebook.Markdown, Source: "type Node struct{ md int }"}, {Type: notebook.Raw, Source: "type Node struct{ raw int }"}, code("package main\n\ntype Node struct{}")},
 		[]string{"//line cell-1:3\ntype Node struct{}"}, []string{"md int", "raw int"}},
 	{"a solved cell has become text", []*notebook.Cell{code("type Node struct{}"), slipped("func (n Node) Start() { text() }")}, []string{"text()"}, nil},
 	{"and was written again", []*notebook.Cell{solutionCell("type Node struct{ code int }"), slipped("type Node struct{ text int }"), slipped("# My idea")}, []string{"code int"}, []string{"text int"}},
-	{"a copied stub below", []*notebook.Cell{solutionCell("type Node struct{ mine int }"), solutionCell("type Node struct{}\nfunc (Node) X() { panic(\"not implemented\") }")}, []string{"mine int"}, []string{"not implemented"}},
+	{"a copied stub below", []*notebook.Cell{code("type Node struct{ mine int }\nfunc (Node) X() {}"), code("type Node struct{}\nfunc (Node) X() { panic(\"not implemented\") }")}, []string{"mine int"}, []string{"not implemented"}},
 	{"a scratch cell that does not parse", []*notebook.Cell{code("x := 1 +"), code("type Node struct{}")}, []string{"type Node"}, []string{"x := 1"}},
 	{"generic", []*notebook.Cell{code("type Node struct{ l List[int] }\ntype List[T any] struct{ items []T }\nfunc (l *List[T]) Add(x T) { l.items = append(l.items, x) }")}, []string{"func (l *List[T]) Add"}, nil},
 	{"lines that start like commands",
@@ -97,9 +97,8 @@ func TestExtractRefuses(t *testing.T) {
 		says  string
 	}{
 		{nil, "No code cell declares the type Node; this exercise needs Node."},
-		{[]*notebook.Cell{code("type Other struct{}"), code("type Node struct{")}, "A cell was left out because it does not parse: Cell [2], line 1"},
+		{[]*notebook.Cell{code("type Other struct{}"), code("Node struct{")}, "A cell was left out because it does not parse: Cell [2], line 1"},
 		{[]*notebook.Cell{solutionCell("type Node struct{}\nfunc (")}, "The code does not parse. Cell [1], line 2: "},
-		{[]*notebook.Cell{checkCell("type Node struct{}")}, "No code cell declares the type Node"},
 	} {
 		_, err := Extract(&notebook.Notebook{Cells: x.cells}, small)
 		refused := (*sandbox.Refused)(nil)

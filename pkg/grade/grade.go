@@ -114,8 +114,8 @@ func (g *Grader) one(ctx context.Context, s Submission, known memory) Report {
 	n, at, err := s.read()
 	r := g.judge(ctx, s, n, err, known)
 	if n != nil {
-		for _, c := range readCells(n) {
-			r.note(c.note)
+		if e, err := exercise.Find(g.Exercises, r.Exercise); err == nil && len(r.Checks) > 0 {
+			r.noteCells(readCells(n, e))
 		}
 		if r.Score == 0 && untouched(n) {
 			r.Untouched = true
@@ -207,12 +207,12 @@ func quoted(verdicts []sandbox.Verdict, source sandbox.Source) []sandbox.Verdict
 }
 
 // explained is a compiler's complaint in plain words, with the cure.
-func explained(err error, n *notebook.Notebook) error {
+func explained(err error, cells []cell) error {
 	refused := (*sandbox.Refused)(nil)
 	if !errors.As(err, &refused) {
 		return err
 	}
-	for _, c := range readCells(n) {
+	for _, c := range cells {
 		if refused.Cell > 0 && c.Number == refused.Cell {
 			p := c.GradedProblem(refused.Line, refused.Complaint)
 			return &sandbox.Refused{Message: "The code does not compile. " + p.Sentence()}

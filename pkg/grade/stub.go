@@ -16,7 +16,7 @@ import (
 // stubs, one declaration at a time. If the code still does not compile, the report
 // gives the first complaint about the notebook as it was handed in.
 func withStubs(n *notebook.Notebook, e *exercise.Exercise, judge func([]cell) (Report, error)) Report {
-	stubs := program.NewStubs(gradedCells(n))
+	stubs := program.NewStubs(gradedCells(n, e))
 	var first error
 	if len(stubs.Notes) > 0 {
 		_, first = Extract(n, e)
@@ -32,10 +32,14 @@ func withStubs(n *notebook.Notebook, e *exercise.Exercise, judge func([]cell) (R
 			return notJudged(e, err)
 		}
 		if first == nil && lines.PartOf(refused.Cell) == "" {
-			first = explained(err, n)
+			first = explained(err, readCells(n, e))
 		}
-		if !stubs.Replace(refused.Cell, refused.Line, refused.Complaint) && !stubs.Screen(e.Package) {
-			return notJudged(e, cmp.Or(first, err)).withNotes(replaced(n, gradedCells(n), e))
+		isReplaced := stubs.Replace(refused.Cell, refused.Line, refused.Complaint)
+		if stubs.Lost != "" { // without checks, the points are unknown rather than 0
+			return Report{Exercise: e.Name, MaxScore: e.Max(), Error: stubs.Lost}
+		}
+		if !isReplaced && !stubs.Screen(e.Package) {
+			return notJudged(e, cmp.Or(first, err)).withNotes(replaced(n, gradedCells(n, e), e))
 		}
 	}
 }

@@ -12,6 +12,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/recognise"
 	"github.com/faultline-go/faultline/pkg/internal/saved"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/sandbox"
@@ -156,7 +157,7 @@ func Identify(path string, exercises []*exercise.Exercise) (*exercise.Exercise, 
 }
 
 // identify finds the exercise that a notebook is for: the one that its
-// metadata names (faultline.exercise), else the one in its file's name.
+// metadata names (faultline.exercise), else the one in its text, else the one in its file's name.
 func identify(n *notebook.Notebook, path string, exercises []*exercise.Exercise) (*exercise.Exercise, error) {
 	if ours, ok := n.Metadata["faultline"].(map[string]any); ok {
 		if name, ok := ours["exercise"].(string); ok {
@@ -166,6 +167,13 @@ func identify(n *notebook.Notebook, path string, exercises []*exercise.Exercise)
 			}
 			return e, nil
 		}
+	}
+	var sources []string
+	for _, c := range n.Cells {
+		sources = append(sources, c.Source)
+	}
+	if e, err := exercise.Find(exercises, recognise.Exercise(sources)); err == nil {
+		return e, nil
 	}
 	if e := named(path, exercises); e != nil {
 		return e, nil

@@ -34,6 +34,7 @@ type Book struct {
 
 	pages        []page            // a later one replaces the declarations of an earlier one
 	packageNames map[string]string // by import path, where the path does not tell
+	numbers      map[string]int    // of the last run of each cell of a notebook, by its id
 	failedImport string            // advice about an import of the current cell that failed
 
 	complained map[string]Problem // the first type error of each earlier part of the project, by its code
@@ -45,7 +46,6 @@ type Book struct {
 
 	// These are set in a book that is made from a notebook's text, for one run.
 	complete bool   // no cell is waiting to be run
-	ignored  bool   // the grader ignores the current cell
 	isView   bool   // the pages are the cells down to the current one, and not a submission
 	below    []page // the other cells of a view
 }
@@ -57,7 +57,7 @@ type page struct {
 	place   int // orders the cells as the notebook does
 	source  string
 	without map[string]bool // declarations that were given up, by their keys
-	unasked bool            // the reader has not run this text, or it has failed
+	adopted bool            // a history has it from a notebook's text
 }
 
 // Run is one run of a cell.
@@ -86,12 +86,15 @@ type Outcome struct {
 	Notes []string
 	// File is the program to build and run; nil if there is nothing to run.
 	File []byte
+
+	initialisers []initialiser // that a [Startup] follows
+	lacksLedger  bool          // the code uses a member that the project's Ledger does not have
 }
 
 // Clone returns a notebook that can be changed without changing this one.
 func (b *Book) Clone() *Book {
 	c := *b // fitted and warned are replaced, never changed
-	c.complained = maps.Clone(b.complained)
+	c.complained, c.numbers = maps.Clone(b.complained), maps.Clone(b.numbers)
 	c.pages, c.past = slices.Clone(b.pages), maps.Clone(b.past)
 	for i, p := range c.pages {
 		c.pages[i].without = maps.Clone(p.without)
@@ -101,11 +104,17 @@ func (b *Book) Clone() *Book {
 
 // Run makes the program that runs a cell.
 func (b *Book) Run(r Run) Outcome {
+	var out Outcome
 	if r.Notebook != nil {
-		return b.runIn(r)
+		out = b.runIn(r)
+	} else {
+		b.add(r.page())
+		out = b.runLast(r)
 	}
-	b.add(r.page())
-	return b.runLast(r)
+	for i, note := range out.Notes {
+		out.Notes[i] = nameCells(note)
+	}
+	return out
 }
 
 // runLast makes the program for the last page, which is the cell of r.
@@ -125,10 +134,10 @@ func (b *Book) runLast(r Run) Outcome {
 		s.check(b.Packages, s.checked())
 	}
 	s.fit(b.Packages)
-	current, main := s.current(), s.current().Main
+	current := s.current()
 	if problems := s.problems(current); len(problems) > 0 {
 		b.remember(s, r, problems)
-		return Outcome{Problems: problems}
+		return Outcome{Problems: problems, lacksLedger: s.lacksLedger(problems)}
 	}
 	if r.Test {
 		if problems := s.untestable(current); len(problems) > 0 {
@@ -137,19 +146,22 @@ func (b *Book) runLast(r Run) Outcome {
 	}
 	b.note(s.units)
 	out := Outcome{Notes: slices.Concat(b.setAside(s), s.passedOver(), s.inheritance(), b.warn(s, current), s.lint(current))}
-	var names []string
-	if r.Test {
-		names = testsOf(s.units)
-	}
-	if main == nil && !r.Test && !slices.ContainsFunc(current.Units, func(u *Unit) bool { return u.always || u.effects }) {
+	if current.Main == nil && !r.Test && !slices.ContainsFunc(current.Units, (*Unit).initialises) {
 		return out
 	}
-	if main == nil || !strings.Contains(main.text, "nb.Card(") { // A check runs only what the grader would.
-		names = append(names, withEffects(s.units)...)
+	if b.isView {
+		notes, needed := s.missedInitialisations()
+		if needed != nil && current.Main != nil {
+			return Outcome{Problems: []Problem{{Cell: current.Number, Message: s.why(needed)}}}
+		}
+		out.Notes = append(out.Notes, notes...)
 	}
-	out.File = s.program(main, names)
+	units := s.needs(current.Main, s.roots(r.Test))
+	out.File = s.program(units)
 	if exercise != "" {
 		out = b.judged(s, current, checked, out)
+	} else {
+		out.Notes, out.initialisers = append(out.Notes, s.recomputed()...), s.initialisers(units)
 	}
 	if out.File != nil && (exercise != "" || showsRun.Match(out.File) && hasHandler.Match(out.File)) {
 		out.File = instrument.Program(out.File)

@@ -11,16 +11,17 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 )
 
-// A later part of the project has one cell for each earlier part. Its text declares a stand-in, and
-// its metadata holds a copy of the earlier notebook's code. This file replaces the stand-in with what
+// A later part of the project declares a stand-in for each earlier part, and its metadata holds
+// a copy of the earlier notebook's code. This file replaces the stand-in with what
 // is needed of that copy. The grader and both kernels use it. It reads no file.
 
 const coinPackage = exercisePackage + "/coin"
 
 // part is an exercise of the project whose code the later ones use.
 type part struct {
+	carry.Part
+	index    int      // in parts
 	label    string   // begins the names of its cells, and ends those of its renamed declarations
-	file     string   // of its notebook
 	name     string   // the type that it provides
 	methods  []string // that this type must have
 	contract string   // the interface that it must implement
@@ -30,13 +31,13 @@ type part struct {
 
 var (
 	ledgerPart = &part{
-		label: "20a", file: "20a-ledger.ipynb", name: "Ledger",
+		Part: carry.Ledger, index: 0, label: "20a", name: "Ledger",
 		methods: []string{"Pay", "Root", "Prove", "Mine", "Apply"}, contract: "coin.Ledger",
 		standIn: "type Ledger struct{ coin.StandIn }",
 		without: "This notebook uses the stand-in instead of your ledger",
 	}
 	nodePart = &part{
-		label: "20b", file: "20b-full-node.ipynb", name: "Node",
+		Part: carry.Node, index: 1, label: "20b", name: "Node",
 		methods: []string{"Start", "Receive", "Timer"}, contract: "sim.Node",
 		standIn: "type Node struct{ coin.Idle }",
 		without: "The ungraded cells of this notebook use a node that does nothing instead of yours",
@@ -44,13 +45,10 @@ var (
 	parts = []*part{ledgerPart, nodePart}
 )
 
-// isCarriedBy reports whether a cell holds the part's copy.
-func (p *part) isCarriedBy(c NotebookCell) bool {
-	return !c.Text && !c.isCheck() && c.Carried != nil && c.Carried.From == p.file
-}
-
 // isPastedInto reports whether a cell is the one that notebooks of earlier releases have for pasting the part's code.
-func (p *part) isPastedInto(c NotebookCell) bool { return c.GradeID == "from-"+p.label }
+func (p *part) isPastedInto(c NotebookCell) bool {
+	return c.GradeID == "from-"+p.label || c.ID == "from-"+p.label
+}
 
 // isMethod reports whether a declaration is one of the methods that the part must have.
 func (p *part) isMethod(u *Unit) bool {
@@ -70,9 +68,7 @@ func (n *Notebook) withParts(complain complaints) *Notebook {
 	}
 	n = &Notebook{Cells: slices.Clone(n.Cells), Ungraded: n.Ungraded, hasParts: true}
 	for _, p := range parts {
-		if at := slices.IndexFunc(n.Cells, p.isCarriedBy); at >= 0 {
-			n.insert(p, at)
-		}
+		n.connect(p)
 	}
 	for _, p := range parts {
 		n.keepApart(p)
@@ -80,15 +76,16 @@ func (n *Notebook) withParts(complain complaints) *Notebook {
 	for _, p := range parts {
 		if why := n.fault(p, complain); why != "" {
 			n.Cells = slices.DeleteFunc(n.Cells, func(c NotebookCell) bool { return c.from == p })
-			n.Cells[slices.IndexFunc(n.Cells, p.isCarriedBy)].restoreStandIn(p, why)
+			n.Cells[slices.IndexFunc(n.Cells, p.isLinkedTo)].restoreStandIn(p, why)
 		}
 	}
 	return n
 }
 
-// insert puts a part's cells above the one that holds their copy, in place of its stand-in.
-func (n *Notebook) insert(p *part, at int) {
+// insert puts a part's cells above the one with this index, in place of its stand-in.
+func (n *Notebook) insert(p *part, at int, copied *carry.Copy) {
 	holder := &n.Cells[at]
+	link := &holder.links[p.index]
 	own, typed := false, false
 	for i, c := range n.Cells {
 		if !c.Text && c.from == nil && strings.Contains(c.Source, p.name) {
@@ -98,56 +95,44 @@ func (n *Notebook) insert(p *part, at int) {
 		}
 	}
 	if own {
-		holder.note = fmt.Sprintf("This notebook declares methods of `%s` itself, so it does not use %s. Delete them to get your code from there.", p.name, p.file)
+		link.note = fmt.Sprintf("This notebook declares methods of `%s` itself, so it does not use %s. Delete them to get your code from there.", p.name, p.File)
 		if typed {
 			holder.dropStandIn(p)
 		}
 		return
 	}
-	cells, why := p.needed(holder.Carried)
-	if why != "" && holder.Carried.Kept { // the reason describes the copy, which the student cannot see
+	cells, why := p.needed(copied)
+	if why != "" && copied.Kept { // the reason describes the copy, which the student cannot see
 		why = "is not finished"
 	}
 	if why != "" {
-		holder.note = p.because(why)
+		link.note = p.because(why)
 		return
 	}
-	if holder.Carried.Kept {
-		holder.note = fmt.Sprintf("%s is not finished in this folder, so this notebook keeps and uses the copy of its code that it made earlier.", p.file)
+	if copied.Kept {
+		link.note = fmt.Sprintf("%s is not finished in this folder, so this notebook keeps and uses the copy of its code that it made earlier.", p.File)
 	}
-	if holder.Carried.Missing {
-		holder.note = fmt.Sprintf("%s cannot be read in this folder, so this notebook uses the copy of its code that it made earlier.", p.file)
+	if copied.Missing {
+		link.note = fmt.Sprintf("%s cannot be read in this folder, so this notebook uses the copy of its code that it made earlier.", p.File)
 	}
-	holder.dropStandIn(p)
+	for i, c := range n.Cells {
+		if i == at || p.standsIn(c) { // the student may have pasted it a second time
+			n.Cells[i].dropStandIn(p)
+		}
+	}
 	n.Cells = slices.Insert(n.Cells, at, cells...)
 }
 
 func (p *part) because(why string) string {
-	return nameCells(fmt.Sprintf("%s, because %s %s.", p.without, p.file, strings.TrimSuffix(why, ".")))
-}
-
-// dropStandIn removes the declaration of the part's type, and keeps whatever the student has added to the cell.
-func (c *NotebookCell) dropStandIn(p *part) {
-	text := linesOf(c.Source)
-	for _, u := range Read(0, c.Source).Units {
-		if last, _ := u.at(u.text); p.isType(u) {
-			clear(text[u.Line-1 : last])
-		}
-	}
-	c.Source = strings.Join(text, "\n")
-}
-
-// restoreStandIn undoes dropStandIn, and notes the reason.
-func (c *NotebookCell) restoreStandIn(p *part, why string) {
-	c.Source, c.note = c.Source+"\n"+p.standIn, p.because(why)
+	return nameCells(fmt.Sprintf("%s, because %s %s.", p.without, p.File, strings.TrimSuffix(why, ".")))
 }
 
 // replacePart gives a submission the stand-in for an earlier part that does not compile.
 func (s *Stubs) replacePart(p *part, why Problem) {
 	s.Cells = slices.DeleteFunc(s.Cells, func(c GradedCell) bool { return c.from == p })
-	holder := &s.Cells[slices.IndexFunc(s.Cells, func(c GradedCell) bool { return p.isCarriedBy(c.NotebookCell) })]
+	holder := &s.Cells[slices.IndexFunc(s.Cells, func(c GradedCell) bool { return p.isLinkedTo(c.NotebookCell) })]
 	holder.restoreStandIn(p, "does not compile. "+why.Sentence())
-	s.Notes = append(s.Notes, holder.note)
+	s.Notes = append(s.Notes, holder.links[p.index].note)
 }
 
 // needed returns the cells of a copy with only the declarations that the part's type needs,
@@ -166,7 +151,7 @@ func (p *part) needed(copied *carry.Copy) (cells []NotebookCell, why string) {
 			return nil, "does not compile. " + c.Syntax()[0].Sentence()
 		}
 		if p != ledgerPart { // a ledger in the node's notebook is the stand-in, or was pasted
-			isLedgers := slices.ContainsFunc(c.Units, ledgerPart.isType)
+			isLedgers := slices.ContainsFunc(c.Units, ledgerPart.isType) && !ledgerPart.IsWantedBy([]string{source})
 			c.Units = slices.DeleteFunc(c.Units, func(u *Unit) bool {
 				return ledgerPart.isType(u) || ledgerPart.isMethod(u) || isLedgers && u.Receiver == ledgerPart.name
 			})
@@ -281,18 +266,6 @@ func (n *Notebook) fault(p *part, complain complaints) string {
 		}
 	}
 	return ""
-}
-
-// partNotes returns the notes about the earlier parts that a program contains, or whose cell is the one that is run.
-func (n *Notebook) partNotes(id string, file []byte) (notes []string) {
-	for _, c := range n.Cells {
-		for _, p := range parts {
-			if c.note != "" && p.isCarriedBy(c) && (c.ID == id || strings.Contains(string(file), "type "+p.name+" ")) {
-				notes = append(notes, c.note)
-			}
-		}
-	}
-	return notes
 }
 
 // complaint is the [complaints] of a kernel. It remembers the latest answers, because the

@@ -10,7 +10,7 @@ import (
 
 // keepApart renames the declarations of an earlier part whose names also occur outside it, so
 // that `workOf` of 20b becomes `workOf_20b`. Only the type that the part provides is shared.
-// Pasted code may rely on the cells around it, so only an answer's declarations count against it.
+// Pasted code may rely on the cells around it, so only answers and other cells with methods count against it.
 func (n *Notebook) keepApart(p *part) {
 	isInside := func(c NotebookCell) bool { return c.from == p || p.isPastedInto(c) && !c.Text }
 	if !slices.ContainsFunc(n.Cells, isInside) {
@@ -25,7 +25,7 @@ func (n *Notebook) keepApart(p *part) {
 		case isInside(c):
 			inside[i] = Read(c.Number, c.Source)
 			units = append(units, inside[i].Units...)
-		case !c.Text && (c.Solution || !isPasted):
+		case !c.Text && (!isPasted || c.Solution || strings.Contains(c.Source, "\nfunc (")):
 			Read(c.Number, c.Source).addNames(taken, !isPasted)
 		}
 	}

@@ -29,7 +29,7 @@ func (Ledger) Apply(s coin.State, b coin.Block) (coin.State, bool) { return coin
 // the submission has no ledger from an earlier part.
 func WithStandIn(cells []GradedCell) (replaced []GradedCell, hint string) {
 	p := ledgerPart
-	isLater := slices.ContainsFunc(cells, func(c GradedCell) bool { return p.isCarriedBy(c.NotebookCell) || p.isPastedInto(c.NotebookCell) })
+	isLater := slices.ContainsFunc(cells, func(c GradedCell) bool { return p.isLinkedTo(c.NotebookCell) || p.isPastedInto(c.NotebookCell) })
 	if !isLater {
 		return cells, ""
 	}
@@ -39,9 +39,9 @@ func WithStandIn(cells []GradedCell) (replaced []GradedCell, hint string) {
 	}
 	hint = live.PassesWithStandIn + ", so the mistake is probably in "
 	if cells[at].from == p {
-		hint += "the ledger. " + wording.OpenPart + p.file + ", and run its checks."
+		hint += "the ledger. " + wording.OpenPart + p.File + ", and run its checks."
 	} else {
-		hint += "the ledger that you have pasted into this notebook. Run the " + wording.ChecksOfPart + p.file + ", and then paste its code again."
+		hint += "the ledger that you have pasted into this notebook. Run the " + wording.ChecksOfPart + p.File + ", and then paste its code again."
 	}
 	return append(slices.Clone(cells), GradedCell{NotebookCell: NotebookCell{Source: standInMethods}}), hint
 }

@@ -16,7 +16,7 @@ import (
 func cure(message, cell string, line, column int, names ...string) string {
 	c := newComplaint(message, cell, line, column)
 	if saidByParser.MatchString(c.message) {
-		return c.first(c.help, c.quotes, c.loop, c.choice, c.list, c.braces, c.declaration, c.match(syntaxSlips, c.marked))
+		return c.first(c.conflict, c.help, c.quotes, c.loop, c.choice, c.list, c.braces, c.declaration, c.match(syntaxSlips, c.marked))
 	}
 	c.names = names
 	return c.first(c.help, c.undefined, c.unused, c.method, c.dynamic, c.mismatch, c.distribution, c.otherChart, c.misfit, c.returns,

@@ -1,5 +1,20 @@
 package program
 
+import (
+	"regexp"
+	"slices"
+)
+
+var conflictMarker = regexp.MustCompile(`^(<{7}|={7}|>{7})(\s|$)`)
+
+// conflict recognises the lines that git and nbdime put around two versions of the same code.
+func (c *complaint) conflict() string {
+	if !slices.ContainsFunc(c.lines, conflictMarker.MatchString) {
+		return ""
+	}
+	return "this cell has a merge conflict: keep one of the two versions, and delete the lines `<<<<<<<`, `=======` and `>>>>>>>`"
+}
+
 // operand is a name, a field, a number or a text.
 const operand = `("[^"]*"|'[^']*'|[\w.]+)`
 

@@ -100,7 +100,7 @@ func freeNames(e ast.Expr) (names []string) {
 // the grader refuses, and keeps the processes' package variables apart.
 func (b *Book) judged(s *state, current *Cell, names []string, out Outcome) Outcome {
 	needed := answer(slices.Concat(s.units, s.broken), names...)
-	if refusal := b.refusal(s, current, needed); refusal != "" {
+	if refusal := b.refusal(s, needed); refusal != "" {
 		return Outcome{Notes: out.Notes, Problems: []Problem{{Cell: current.Number, Message: refusal}}}
 	}
 	out.File = capturable(out.File)
@@ -122,21 +122,17 @@ func (b *Book) judged(s *state, current *Cell, names []string, out Outcome) Outc
 }
 
 // refusal says why the grader would not judge these declarations; "" if it would.
-func (b *Book) refusal(s *state, current *Cell, needed []*Unit) string {
+func (b *Book) refusal(s *state, needed []*Unit) string {
 	for _, u := range needed {
-		switch {
-		case slices.Contains(s.broken, u):
+		if slices.Contains(s.broken, u) {
 			return s.why(u)
-		case b.ignored && u.Cell == current:
-			return fmt.Sprintf("the grader ignores everything in a check cell: move `%s` to another cell", u.title())
 		}
 	}
 	graded := gradedLibrary(s.exercise)
 	for _, u := range needed {
 		for _, m := range u.mentions {
 			i, ok := u.packages[m.name]
-			unwritten := i.Cell == nil || b.ignored && i.Cell == current
-			if ok && unwritten && !slices.Contains(graded.named(m.name), i.Path) {
+			if ok && i.Cell == nil && !slices.Contains(graded.named(m.name), i.Path) {
 				line, _ := u.at(u.text[:m.at])
 				return fmt.Sprintf("%s%s uses the package `%s`, which graded code may not import. %s", noPoints, upper(Place(u.Cell.Number, line)), m.name, allowedImports(s.exercise))
 			}

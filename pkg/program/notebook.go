@@ -10,6 +10,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/carry"
+	"github.com/faultline-go/faultline/pkg/internal/recognise"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 )
@@ -24,21 +25,21 @@ type Notebook struct {
 	hasParts bool // the cells include those of the project's earlier parts (carry.go)
 }
 
-// NotebookCell is a cell with its nbgrader metadata.
+// NotebookCell is a cell with its nbgrader metadata, which may be missing or belong to another cell.
 type NotebookCell struct {
 	ID       string
 	Source   string
 	Text     bool // it is not a code cell
 	Number   int  // shown beside it; 0 if none is
 	GradeID  string
-	Solution bool // the student writes in it
+	Solution bool // it is an answer cell; [Notebook.GradedFor] decides that from the text
 	Grade    bool // running it earns points
 	// Carried is the code of an earlier part of the project, if the cell's metadata holds a copy.
 	Carried *carry.Copy
 
-	queued bool   // the front end does not know its number yet, but the kernel may
-	from   *part  // the earlier part that the cell is taken from
-	note   string // says that Carried is not used, or may be old
+	queued bool    // the front end does not know its number yet, but the kernel may
+	from   *part   // the earlier part that the cell is taken from
+	links  [2]link // to the earlier parts, in their order
 }
 
 // NotebookOf reads the decoded entry "faultlineNotebook" of a request: a notebook in the form
@@ -56,22 +57,24 @@ func NotebookOf(entry any) *Notebook {
 		}
 		n.Ungraded = member[string](member[any](member[any](entry, "metadata"), "faultline"), "exercise") == ""
 	}
+	var sources []string
 	for i, cell := range cells {
 		grading := member[any](member[any](cell, "metadata"), "nbgrader")
 		source := member[string](cell, "source")
 		for _, line := range member[[]any](cell, "source") {
 			source += fmt.Sprint(line)
 		}
-		copied := carry.In(member[map[string]any](cell, "metadata"))
-		if folder := member[string](entry, "folder"); copied != nil && folder != "" {
-			copied.Refresh(folder)
-		}
+		sources = append(sources, source)
 		n.Cells = append(n.Cells, NotebookCell{
 			ID: cmp.Or(member[string](cell, "id"), fmt.Sprint("#", i)), Source: source,
 			Text: member[string](cell, "cell_type") != "code", Number: int(member[float64](cell, "execution_count")),
 			GradeID: member[string](grading, "grade_id"), Solution: member[bool](grading, "solution"), Grade: member[bool](grading, "grade"),
-			Carried: copied, queued: member[string](cell, "execution_count") == "*",
+			Carried: carry.In(member[map[string]any](cell, "metadata")), queued: member[string](cell, "execution_count") == "*",
 		})
+	}
+	n.Ungraded = n.Ungraded && recognise.Exercise(sources) == ""
+	if folder := member[string](entry, "folder"); folder != "" {
+		n.readParts(folder)
 	}
 	return n
 }
@@ -83,70 +86,24 @@ func member[T any](object any, name string) T {
 	return value
 }
 
-func (c NotebookCell) isCheck() bool { return c.Grade && !c.Solution }
-
-// unsolved reports whether the cell still contains a stub of the exercise.
-func (c NotebookCell) unsolved() bool { return strings.Contains(c.Source, `panic("not implemented")`) }
-
-// GradedCell is a cell that is part of a submission.
-type GradedCell struct {
-	NotebookCell
-	Note string // how it differs from what the exercise has there, if it does
-}
-
-// Graded returns the cells that make up the submission; a later declaration
-// replaces an earlier one. Check cells are not part of it. Two slips are forgiven:
-// a solution cell that has become text counts unless a code cell declares the same,
-// and an unsolved copy of a solved cell is emptied. The project's earlier parts come from
-// the copies in the notebook.
-func (n *Notebook) Graded() []GradedCell {
-	n = n.withParts(nil)
-	var cells []GradedCell
-	solved := map[string]bool{}
-	for _, c := range n.Cells {
-		if !c.Solution {
-			continue
-		}
-		if !c.Text {
-			solved[c.GradeID] = solved[c.GradeID] || c.GradeID != "" && !c.unsolved()
-		} else if text := Read(0, c.Source); text.Err == nil && len(text.Units) > 0 {
-			cells = append(cells, GradedCell{c, fmt.Sprintf("Cell %q is no longer a code cell; it is graded as one anyway.", c.GradeID)})
-		}
-	}
-	for _, c := range n.Cells {
-		switch {
-		case c.Text, c.isCheck():
-		case c.Solution && c.unsolved() && solved[c.GradeID]:
-			c.Source = ""
-			cells = append(cells, GradedCell{c, fmt.Sprintf("Cell %q appears twice; the unsolved copy is ignored.", c.GradeID)})
-		default:
-			cells = append(cells, GradedCell{c, c.note})
-		}
-	}
-	return cells
-}
-
 // runIn runs a cell of r.Notebook. An exercise's check sees the cells that the grader
 // would take, and any other cell sees its view.
 func (b *Book) runIn(r Run) Outcome {
 	r.Notebook = b.numbered(r).withParts(b.complaint)
 	for _, c := range r.Notebook.Cells {
-		if c.ID == r.ID && c.Carried != nil {
+		if c.ID == r.ID && c.isLinked() {
 			r.Source = c.Source // without a stand-in that has been replaced
 		}
 	}
+	b.adopt(r)
 	out, isCheck := b.runCheck(r.Notebook, r)
 	if !isCheck {
-		b.add(r.page())
 		v := b.View(r)
 		v.take(r.page())
 		out = v.runLast(r)
 		b.packageNames = v.packageNames
 	}
-	out.Notes = append(r.Notebook.partNotes(r.ID, out.File), out.Notes...)
-	for i, note := range out.Notes {
-		out.Notes[i] = nameCells(note)
-	}
+	out = r.Notebook.explainParts(r, out, isCheck)
 	return out
 }
 
@@ -156,11 +113,10 @@ func (b *Book) runCheck(n *Notebook, r Run) (out Outcome, isCheck bool) {
 	if r.Notebook.Ungraded || !mayCheck.MatchString(r.Source) {
 		return out, false
 	}
-	cells := slices.DeleteFunc(n.Graded(), func(c GradedCell) bool { return c.ID == r.ID })
 	current := Read(r.Number, r.Source)
 	var imports []Import
-	for _, c := range cells {
-		if strings.Contains(c.Source, "import") {
+	for _, c := range n.Cells {
+		if !c.Text && c.ID != r.ID && strings.Contains(c.Source, "import") {
 			imports = append(imports, Read(c.Number, c.Source).Imports...)
 		}
 	}
@@ -168,13 +124,15 @@ func (b *Book) runCheck(n *Notebook, r Run) (out Outcome, isCheck bool) {
 	if exercise == "" {
 		return out, false
 	}
-	out = b.runGraded(n, cells, r)
+	cells := n.withCell(r).GradedFor(names...)
+	out = b.runGraded(cells, r)
 	out.Notes = append(Replaced(cells, exercise, names...), out.Notes...)
 	if len(out.Problems) == 0 {
 		return out, true
 	}
-	if stubs := NewStubs(cells); stubs.compile(b.Packages, exercise, names) && len(stubs.Notes) > 0 {
-		if rest := b.runGraded(n, stubs.Cells, r); len(rest.Problems) == 0 {
+	stubs := NewStubs(cells)
+	if stubs.compile(b.Packages, exercise, names) && len(stubs.Notes) > 0 {
+		if rest := b.runGraded(stubs.Cells, r); len(rest.Problems) == 0 {
 			rest.Notes = slices.Concat(Replaced(stubs.Cells, exercise, names...), stubs.Notes, rest.Notes)
 			if stubs.InAnswer {
 				rest.File = markStubbed(rest.File)
@@ -182,7 +140,22 @@ func (b *Book) runCheck(n *Notebook, r Run) (out Outcome, isCheck bool) {
 			return rest, true
 		}
 	}
+	if stubs.Lost != "" {
+		out.Problems = []Problem{{Cell: r.Number, Message: stubs.Lost}}
+	}
 	return out, true
+}
+
+// withCell returns the notebook with the text and number that a request gives to its cell.
+func (n *Notebook) withCell(r Run) *Notebook {
+	changed := *n
+	changed.Cells = slices.Clone(n.Cells)
+	for i, c := range n.Cells {
+		if c.ID == r.ID {
+			changed.Cells[i].Source, changed.Cells[i].Number = r.Source, r.Number
+		}
+	}
+	return &changed
 }
 
 // markStubbed makes a program set live.Stubbed.
@@ -196,14 +169,15 @@ func markStubbed(file []byte) []byte {
 }
 
 // runGraded runs a check cell with these cells as the submission.
-func (b *Book) runGraded(n *Notebook, cells []GradedCell, r Run) Outcome {
+func (b *Book) runGraded(cells []GradedCell, r Run) Outcome {
 	graded := &Book{Packages: b.Packages, packageNames: b.packageNames, complete: true}
-	graded.ignored = r.ID == "" || slices.ContainsFunc(n.Cells, func(c NotebookCell) bool { return c.ID == r.ID && c.isCheck() })
 	var notes []string
 	var unparsed []Problem
 	for _, c := range cells {
 		cell := Read(c.Number, c.Source)
 		switch {
+		case c.ID == r.ID: // the check may have been merged with an answer, which may now have stubs
+			r.Source = c.Source
 		case cell.Err != nil && c.Solution:
 			unparsed = append(unparsed, cell.Syntax()[0])
 		case cell.Err != nil:
@@ -235,8 +209,8 @@ func (b *Book) numbered(r Run) *Notebook {
 	}
 	cells, uses := slices.Clone(r.Notebook.Cells), map[int]int{r.Number: 1}
 	for i, c := range cells {
-		if at := slices.IndexFunc(b.pages, func(p page) bool { return c.queued && p.id == c.ID }); at >= 0 {
-			cells[i].Number = b.pages[at].number
+		if number, ok := b.numbers[c.ID]; ok && c.queued {
+			cells[i].Number = number
 		}
 		if c.ID != r.ID {
 			uses[cells[i].Number]++

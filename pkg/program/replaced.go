@@ -97,7 +97,7 @@ func replacement(earlier, later GradedCell, names []string) string {
 // name says how the student finds the cell on the page.
 func (c GradedCell) name() string {
 	if c.Text {
-		return fmt.Sprintf("the text cell %q", c.GradeID)
+		return "a text cell"
 	}
 	return lines.CellName(c.Number)
 }

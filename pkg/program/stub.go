@@ -28,6 +28,9 @@ type Stubs struct {
 	Notes []string
 	// InAnswer is set if something in an answer cell was replaced.
 	InAnswer bool
+	// Lost is set if the code needs an earlier part of the project whose copy the notebook has lost.
+	// It says so, and how to restore the copy. Such a submission cannot be judged.
+	Lost string
 }
 
 // NewStubs starts from the cells of a submission, and replaces what does not parse.
@@ -45,10 +48,7 @@ func NewStubs(cells []GradedCell) *Stubs {
 // does not parse by itself.
 func (s *Stubs) parse(c *GradedCell) {
 	lines := linesOf(c.Source)
-	end := len(lines)
-	if main := Split(strings.Join(lines, "\n")).main; main >= 0 {
-		end = main
-	}
+	end := declarationLines(lines)
 	for from, to := 0, 1; from < end && len(s.Notes) < maxStubs; to++ {
 		if to < end && !strings.HasPrefix(lines[to], "func ") {
 			continue
@@ -64,8 +64,16 @@ func (s *Stubs) parse(c *GradedCell) {
 	}
 }
 
+// declarationLines returns how many of a cell's lines are above its line %%.
+func declarationLines(lines []string) int {
+	if main := Split(strings.Join(lines, "\n")).main; main >= 0 {
+		return main
+	}
+	return len(lines)
+}
+
 // Replace replaces the declaration that the compiler complains about. It returns false if
-// that is in a cell that the answer cells use, or if too many have been replaced.
+// there is none in that line, if too many have been replaced, or if it sets Lost.
 func (s *Stubs) Replace(cell, line int, complaint string) bool {
 	i := s.index(cell)
 	if cell == 0 || i < 0 || len(s.Notes) >= maxStubs {
@@ -75,6 +83,12 @@ func (s *Stubs) Replace(cell, line int, complaint string) bool {
 		s.replacePart(c.from, Read(cell, c.Source).GradedProblem(line, complaint))
 		return true
 	}
+	for _, c := range s.Cells {
+		if c.links[ledgerPart.index].isLost && missesLedger.MatchString(complaint) {
+			s.Lost = ledgerPart.neededButLost()
+			return false
+		}
+	}
 	if u, name := hiding(s.Cells, i, line); u != nil {
 		last, _ := u.at(u.text)
 		s.Cells[s.index(u.Cell.Number)].write(u.Line-1, last, "")
@@ -82,12 +96,8 @@ func (s *Stubs) Replace(cell, line int, complaint string) bool {
 		return true
 	}
 	c := Read(cell, s.Cells[i].Source)
-	units := c.Units
-	if !s.Cells[i].Solution {
-		units, _ = incidental(s.Cells, "")
-	}
-	for _, u := range units {
-		if last, _ := u.at(u.text); u.Cell.Number == cell && u.Line <= line && line <= last {
+	for _, u := range c.Units {
+		if last, _ := u.at(u.text); u.Line <= line && line <= last {
 			s.replace(&s.Cells[i], u.Line-1, last, "`"+u.title()+"`", c.GradedProblem(line, complaint))
 			return true
 		}

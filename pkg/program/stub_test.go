@@ -19,7 +19,8 @@ func TestStubs(t *testing.T) {
 		{"a helper with a wrong signature", "func help(nothing) {}\nfunc bad() { help(1) }\n" + good, true, "\nfunc bad() " + stub + "\n" + good, "left out"},
 		{"a variable", "var v int = `a`\nfunc bad() { v++ }\n" + good, true, "\nfunc bad() " + stub + "\n" + good, "`v`"},
 		{"what is not needed", good + "func other() { x := 1 }", true, good + "func other() { x := 1 }", ""},
-		{"a given cell", "func bad() { x := 1 }", false, "", ""},
+		{"another cell", "func bad() { x := 1 }\n" + good, false, "\n" + good, "left out"},
+		{"a merge conflict", "func bad() {\n<<<<<<< local\n\ta()\n=======\n\tb()\n>>>>>>> remote\n}", true, "func bad() " + stub + "\n\n\n\n\n\n", "merge conflict"},
 		{"too many", "func bad() {}\n" + strings.Repeat("func init() { x := 1 }\n", maxStubs+1), true, "", "`init`"},
 	} {
 		s := NewStubs([]GradedCell{{NotebookCell: NotebookCell{Number: 1, Source: x.source, Solution: x.solution}}})

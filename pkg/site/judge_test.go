@@ -95,7 +95,7 @@ var variants = []variant{
 		last:    "import \"math/rand\"\nfunc one() uint64 { return uint64(rand.Intn(1)) + 1 }"},
 	{name: "a refused package that the submission does not need", points: 100, last: "func greet() { nb.Markdown(`hello`) }"},
 	{name: "a later cell declares a function again", points: 80, last: "func Before(lamportclock.Pair) bool { return true }"},
-	{name: "a helper in a check cell", points: 20, says: "replaced by its stub",
+	{name: "a helper in a check cell", points: 100,
 		replace: []string{inTick, "p.Time += one", inCheck, "const one = 1\n" + inCheck}},
 	{name: "a scratch cell does not parse", points: 100, says: "leave out a cell that does not parse", last: "func Before(lamportclock.Pair) bool {"},
 	{name: "a solution cell does not parse", points: 80, says: "replaced by its stub", replace: []string{inStart, inStart + " if {"}},

@@ -1,6 +1,6 @@
 // Package carry keeps a copy of an earlier notebook's code in a later part of the project.
 //
-// The copy is in the metadata of one cell, so the later notebook is complete on its own.
+// The copy is in the metadata of any one cell, so the later notebook is complete on its own.
 // Package program decides what of it is used. The lab makes the same copy in
 // pkg/web/src/components/exercise/carried.js, and both are tested with testdata/copies.json.
 package carry
@@ -78,33 +78,24 @@ func Refresh(metadata map[string]any, folder string) (changed bool) {
 func read(path string) (cells []string, ok bool) {
 	var file struct {
 		Cells []struct {
-			Type     string `json:"cell_type"`
-			Source   source
-			Metadata struct{ Nbgrader any }
+			Type   string `json:"cell_type"`
+			Source source
 		}
 	}
 	text, err := os.ReadFile(path)
 	if err != nil || json.Unmarshal(text, &file) != nil || file.Cells == nil {
 		return nil, false
 	}
-	answers, stubs := 0, 0
 	for _, c := range file.Cells {
 		if c.Type != "code" {
 			continue
 		}
-		grading, _ := c.Metadata.Nbgrader.(map[string]any)
-		switch {
-		case grading["solution"] == true:
-			answers++
-			if strings.Contains(string(c.Source), "\n\t"+Stub) {
-				stubs++
-			}
-		case grading["grade"] == true:
+		if strings.HasPrefix(string(c.Source), "%%\nnb.Card(") { // a check that declares nothing
 			c.Source = ""
 		}
 		cells = append(cells, string(c.Source))
 	}
-	if answers > 0 && stubs == answers {
+	if isBlank(cells) {
 		return nil, true
 	}
 	return cells, true

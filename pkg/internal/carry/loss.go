@@ -2,6 +2,7 @@ package carry
 
 import (
 	"regexp"
+	"slices"
 	"strings"
 	"unicode"
 )
@@ -37,6 +38,20 @@ func isBehind(old, fresh []string) bool {
 		}
 	}
 	return false
+}
+
+// given are the functions that the blank 20a and 20b already contain.
+var given = []string{"Serve", "chain", "Start", "Timer", "Receive"}
+
+// isBlank reports whether the cells have stubs, and no function that the student has written.
+func isBlank(cells []string) (hasStub bool) {
+	for f, isWritten := range written(cells) {
+		if isWritten && !slices.Contains(given, f.name) {
+			return false
+		}
+		hasStub = hasStub || !isWritten
+	}
+	return hasStub
 }
 
 type function struct{ receiver, name string }

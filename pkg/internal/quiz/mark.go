@@ -1,6 +1,7 @@
 package quiz
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"slices"
@@ -80,8 +81,8 @@ type written struct {
 // answersIn returns the answer cells by question. A question has several if a cell was copied.
 func answersIn(n *notebook.Notebook) map[string][]written {
 	answers := map[string][]written{}
-	for _, c := range n.Cells {
-		if f := fieldOf(c); f.Question != "" {
+	for i, c := range n.Cells {
+		if f := fieldOf(n, i); f.Question != "" {
 			answers[f.Question] = append(answers[f.Question], written{f, answerIn(c.Source)})
 		}
 	}
@@ -100,9 +101,10 @@ func Mark(n *notebook.Notebook, e *exercise.Exercise, secret string) (Result, er
 	if err != nil {
 		return Result{}, err
 	}
-	result := Result{Student: z.Student, Stray: z.hasStrayText(n, h.Quiz.Version == z.version())}
+	current := h.Quiz.Version == z.version() || h.Quiz.Version == "" && z.isAskedIn(n)
+	result := Result{Student: z.Student, Stray: z.hasStrayText(n, current)}
 	for i, q := range z.Questions {
-		result.Answers = append(result.Answers, q.mark(i+1, answers[q.ID], h.Quiz.Version == z.version()))
+		result.Answers = append(result.Answers, q.mark(i+1, answers[q.ID], current))
 	}
 	return result, nil
 }
@@ -126,21 +128,28 @@ func (h header) quiz(n *notebook.Notebook, answers map[string][]written, e *exer
 // hasStrayText reports whether a notebook has text in a new cell or, if it has the quiz's
 // current questions, in the cell of a question. Other front ends allow both.
 func (z Quiz) hasStrayText(n *notebook.Notebook, current bool) bool {
-	return slices.ContainsFunc(n.Cells, func(c *notebook.Cell) bool {
-		if i := slices.IndexFunc(z.Questions, func(q Question) bool { return q.ID == c.ID }); i >= 0 {
-			return current && !slices.Equal(strings.Fields(c.Source), strings.Fields(z.Questions[i].source(i+1)))
+	for at, c := range n.Cells {
+		id := cmp.Or(questionIn(c), c.ID)
+		if i := slices.IndexFunc(z.Questions, func(q Question) bool { return q.ID == id }); i >= 0 {
+			if current && !slices.Equal(strings.Fields(c.Source), strings.Fields(z.Questions[i].source(i+1))) {
+				return true
+			}
+			continue
 		}
-		// A tool may have removed either the IDs or the metadata of the cells that we wrote.
-		ours := fieldOf(c).Question != "" || c.ID == "introduction" || c.ID == "closing" || c.Metadata["editable"] == false
-		return !ours && strings.TrimSpace(c.Source) != ""
-	})
+		// A tool may have removed the IDs or the metadata of the cells that we wrote.
+		ours := fieldOf(n, at).Question != "" || c.ID == "introduction" || c.ID == "closing" || strings.Contains(c.Source, "**Verdict**")
+		if !ours && strings.TrimSpace(c.Source) != "" {
+			return true
+		}
+	}
+	return false
 }
 
 // verify checks that a graded quiz was written with the secret, for the student that it names.
 func (h header) verify(secret string, n *notebook.Notebook) error {
 	switch s := h.Quiz.Student; {
 	case s == nil:
-		return errors.New("it does not say for whom it was written, so it is not a graded quiz: hand in the notebook that your instructor gave you")
+		return errors.New("it does not say for whom it was written, so it is not a graded quiz: hand in the notebook that your instructor gave you, without converting it or cleaning its metadata")
 	case secret == "":
 		return fmt.Errorf("a graded quiz can be graded only with the instructor's secret, from --secret or the course file. %s", completeness(n))
 	case signature(studentKey(secret, *s)) != h.Quiz.Signature:
@@ -152,13 +161,21 @@ func (h header) verify(secret string, n *notebook.Notebook) error {
 // completeness says which answers are missing or unreadable. It needs no key.
 func completeness(n *notebook.Notebook) string {
 	var open []int
-	for _, c := range n.Cells {
-		f := fieldOf(c)
-		if len(f.Options)+len(f.Units) == 0 {
+	number := 0
+	for i, c := range n.Cells {
+		f := fieldOf(n, i)
+		if f.Question == "" {
 			continue
 		}
-		if _, err := (Question{Options: f.Options, Units: f.Units}).judge(answerIn(c.Source)); err != nil {
-			open = append(open, f.Number)
+		number++
+		answer := answerIn(c.Source)
+		isOpen := answer == ""
+		if len(f.Options)+len(f.Units) > 0 {
+			_, err := (Question{Options: f.Options, Units: f.Units}).judge(answer)
+			isOpen = err != nil
+		}
+		if isOpen {
+			open = append(open, cmp.Or(f.Number, number))
 		}
 	}
 	if open == nil {

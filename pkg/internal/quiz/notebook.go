@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"html"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -176,20 +177,47 @@ func markdown(text string) string {
 	})
 }
 
-// fieldOf returns the metadata of an answer cell. If a tool has removed it, the cell's
-// ID still names the question. For other cells, the Question is empty.
-func fieldOf(c *notebook.Cell) field {
+// fieldOf returns the metadata of the answer cell with an index. If a tool has removed it, the cell's
+// ID names the question, or else the heading above it. For other cells, the Question is empty.
+func fieldOf(n *notebook.Notebook, index int) field {
+	c := n.Cells[index]
 	f := convert[field](c.Metadata[cellKey])
 	if id, ok := strings.CutSuffix(c.ID, answerSuffix); ok && f.Question == "" {
 		f.Question = id
 	}
+	if f.Question == "" && index > 0 && answerLabel.MatchString(c.Source) {
+		f.Question = questionIn(n.Cells[index-1])
+	}
 	return f
+}
+
+// questionIn returns the ID of the question whose heading a cell begins with, or "".
+func questionIn(c *notebook.Cell) string {
+	for _, list := range [][]topic{topics, statementTopics, retiredTopics} {
+		for i, t := range list {
+			if strings.HasPrefix(c.Source, fmt.Sprintf("## %d. %s\n", i+1, t.title)) {
+				return t.id
+			}
+		}
+	}
+	return ""
+}
+
+// isAskedIn reports whether a notebook has the text of each of the quiz's questions.
+func (z Quiz) isAskedIn(n *notebook.Notebook) bool {
+	for i, q := range z.Questions {
+		source := q.source(i + 1)
+		if !slices.ContainsFunc(n.Cells, func(c *notebook.Cell) bool { return strings.Contains(c.Source, source) }) {
+			return false
+		}
+	}
+	return true
 }
 
 // Clear removes the answers from the notebook of a quiz.
 func Clear(n *notebook.Notebook) {
-	for _, c := range n.Cells {
-		if fieldOf(c).Question != "" {
+	for i, c := range n.Cells {
+		if fieldOf(n, i).Question != "" {
 			c.Source = blankAnswer
 			delete(c.Metadata, cellKey+"_checked")
 		}
@@ -198,8 +226,8 @@ func Clear(n *notebook.Notebook) {
 
 // Solve writes the right answers into the quiz's notebook.
 func (z Quiz) Solve(n *notebook.Notebook) {
-	for _, c := range n.Cells {
-		id := fieldOf(c).Question
+	for i, c := range n.Cells {
+		id := fieldOf(n, i).Question
 		for _, q := range z.Questions {
 			if q.ID == id {
 				c.Source = blankAnswer + q.Solution()

@@ -79,7 +79,8 @@ func (d *Definition) WrittenAnswers(submitted *notebook.Notebook) (answers []str
 	for _, c := range submitted.Cells {
 		isGiven := slices.ContainsFunc(d.Blank.Cells, func(given *notebook.Cell) bool {
 			isQuestion := strings.Contains(given.Source, textStub)
-			return given.Source == c.Source || given.ID == c.ID && !isQuestion // the text may have been edited since
+			isMerged := strings.Contains(c.Source, given.Source)
+			return given.Source == c.Source || given.ID == c.ID && !isQuestion && !isMerged // the text may have been edited since
 		})
 		if c.Type != notebook.Code && !isGiven && strings.TrimSpace(c.Source) != "" {
 			answers = append(answers, c.Source)

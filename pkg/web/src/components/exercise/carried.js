@@ -18,9 +18,6 @@ export const copyIn = (entry) => {
 };
 
 /** @param {StoredCell} cell */
-const gradingOf = ({ metadata }) => /** @type {Record<string, unknown>} */ (metadata?.nbgrader ?? {});
-
-/** @param {StoredCell} cell */
 const textOf = ({ source }) => [source].flat().join("");
 
 const stub = 'panic("not implemented")';
@@ -54,6 +51,18 @@ const isBehind = (old, fresh) => {
   return [...functionsIn(fresh)].some(([key, f]) => before.get(key)?.isWritten && !f.isWritten && isNeeded(f.name));
 };
 
+/** The functions that the blank 20a and 20b already contain. */
+const given = new Set(["Serve", "chain", "Start", "Timer", "Receive"]);
+
+/**
+ * Reports whether the cells have stubs, and no function that the student has written.
+ * @param {string[]} cells
+ */
+const isBlank = (cells) => {
+  const functions = [...functionsIn(cells).values()];
+  return functions.some((f) => !f.isWritten) && functions.every((f) => !f.isWritten || given.has(f.name));
+};
+
 /** @param {Copy} copy */
 const linesOf = ({ cells = [] }) => cells.flatMap((cell) => cell.split("\n")).map((line) => line.trim());
 
@@ -79,10 +88,8 @@ export const loses = (old, fresh) => {
 export const refreshed = ({ from, cells: old = [] }, cells) => {
   const copyOf = (/** @type {string[]} */ texts) => (texts.length > 0 ? { from, cells: texts } : { from });
   if (!cells) return { ...copyOf(old), missing: true };
-  const code = cells.filter(({ cell_type }) => cell_type === "code"),
-    answers = code.filter((cell) => gradingOf(cell).solution),
-    texts = code.map((cell) => (gradingOf(cell).grade && !gradingOf(cell).solution ? "" : textOf(cell))),
-    fresh = answers.length > 0 && answers.map(textOf).every(hasStub) ? [] : texts;
+  const code = cells.filter(({ cell_type }) => cell_type === "code").map(textOf),
+    fresh = isBlank(code) ? [] : code.map((text) => (text.startsWith("%%\nnb.Card(") ? "" : text));
   return isBehind(old, fresh) ? { ...copyOf(old), kept: true } : copyOf(fresh);
 };
 
@@ -102,3 +109,34 @@ export const withCopies = (mine, latest) =>
     const copy = carriedBy(mine).find(({ from }) => from === copyIn(cell.metadata?.[carriedKey])?.from);
     return copy ? { ...cell, metadata: { ...cell.metadata, [carriedKey]: copy } } : cell;
   });
+
+const parts = [
+  {
+    from: "20a-ledger.ipynb",
+    standIn: /^type Ledger struct\s*\{\s*coin\.StandIn\s*\}/m,
+    method: /^func \([^)]*\bLedger\) *(Pay|Root|Prove|Mine|Apply)\(/m,
+  },
+  {
+    from: "20b-full-node.ipynb",
+    standIn: /^type Node struct\s*\{\s*coin\.Idle\s*\}/m,
+    method: /^func \([^)]*\bNode\) *(Start|Receive|Timer)\(/m,
+  },
+];
+
+/**
+ * Returns the parts whose stand-ins the cells declare, but of which they have no copy. Each has the index
+ * of the cell that should store it: its stand-in's, or the next free one if cells have been merged.
+ * @type {(cells: {code: string, copy?: Copy}[]) => {from: string, at: number}[]}
+ */
+export const lostParts = (cells) => {
+  const text = cells.map(({ code }) => code).join("\n"),
+    held = cells.map(({ copy }) => copy?.from);
+  if (text.includes("// Paste your code here.")) return []; // a notebook of an earlier release
+  return parts.flatMap(({ from, standIn, method }) => {
+    const declared = cells.findIndex(({ code }) => standIn.test(code)),
+      at = held.indexOf(undefined, declared);
+    if (declared < 0 || at < 0 || held.includes(from) || method.test(text)) return [];
+    held[at] = from;
+    return [{ from, at }];
+  });
+};

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { test } from "node:test";
-import { carriedKey, copyIn, loses, refreshed, withCopies } from "./carried.js";
+import { carriedKey, copyIn, loses, lostParts, refreshed, withCopies } from "./carried.js";
 
 const cases = JSON.parse(
   readFileSync(new URL("../../../../internal/carry/testdata/copies.json", import.meta.url), "utf8"),
@@ -23,4 +23,13 @@ test("the latest version of a notebook gets each copy in its own cell", () => {
 test("a malformed entry is no copy", () => {
   for (const entry of [undefined, "20a", { from: 1 }, { from: "../a.ipynb" }, { from: "a.ipynb", cells: [1] }])
     assert.equal(copyIn(entry), undefined);
+});
+
+test("merged stand-ins get a cell for each copy", () => {
+  const code = "type Ledger struct{ coin.StandIn }\n\ntype Node struct{ coin.Idle }",
+    ledger = { from: "20a-ledger.ipynb", at: 0 },
+    node = { from: "20b-full-node.ipynb", at: 1 };
+  assert.deepEqual(lostParts([{ code }, { code: "" }]), [ledger, node]);
+  assert.deepEqual(lostParts([{ code, copy: ledger }, { code: "" }]), [node]);
+  assert.deepEqual(lostParts([{ code }, { code: "func (n *Node) Start() {}" }]), [ledger]);
 });

@@ -6,16 +6,16 @@ import { carriedKey, copyIn } from "./carried.js";
 
 /** @param {StoredCell} cell */
 const judgedPart = ({ cell_type, source, metadata }) => {
-  const { grade_id, solution, grade } = /** @type {Record<string, unknown>} */ (metadata?.nbgrader ?? {});
   const carried = copyIn(metadata?.[carriedKey])?.cells;
-  return [cell_type, [source].flat().join("").replaceAll("\r\n", "\n"), grade_id, solution, grade, carried];
+  return [cell_type, [source].flat().join("").replaceAll("\r\n", "\n"), carried];
 };
 
 /**
  * Returns what decides a notebook's grade, as a string to compare. Outputs and empty cells do not.
  * @type {(cells: StoredCell[]) => string}
  */
-export const judgedText = (cells) => JSON.stringify(cells.map(judgedPart).filter(([, source]) => source));
+export const judgedText = (cells) =>
+  JSON.stringify(cells.map(judgedPart).filter(([, source, carried]) => source || carried));
 
 /**
  * @typedef {object} Copies

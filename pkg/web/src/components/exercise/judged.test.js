@@ -8,7 +8,7 @@ const copiesOf = (state) => ({ shown: () => state.page, stored: async () => stat
 test("only what the grader reads tells two notebooks apart", () => {
   const text = judgedText([code("a\nb")]);
   assert.equal(judgedText([{ ...code(["a\r\n", "b"], { trusted: true }), outputs: [{}] }, code("")]), text);
-  assert.notEqual(judgedText([code("a\nb", { nbgrader: { grade: true } })]), text);
+  assert.equal(judgedText([code("a\nb", { nbgrader: { grade: true } })]), text);
   assert.notEqual(judgedText([{ ...code("a\nb"), cell_type: "raw" }]), text);
 });
 

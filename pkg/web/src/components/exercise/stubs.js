@@ -8,6 +8,18 @@ import { declarations } from "../outdated/declarations.js";
 const namesIn = ({ cell_type, source }) =>
   cell_type === "code" ? declarations([source].flat().join("")).flatMap(({ names }) => names) : [];
 
+/** @param {Partial<Cell>} cell */
+export const isAnswer = ({ metadata }) => Boolean(Object(metadata?.nbgrader).solution);
+
+/**
+ * Returns those of the student's cells that declare something of the latest version's answer cells.
+ * @type {<T extends Cell>(mine: T[], latest: Cell[]) => T[]}
+ */
+export const answersAmong = (mine, latest) => {
+  const asked = new Set(latest.filter(isAnswer).flatMap(namesIn));
+  return mine.filter((cell) => namesIn(cell).some((name) => asked.has(name)));
+};
+
 /**
  * Returns the merged cells without the new answer cells whose stubs would replace functions of the student's.
  * @type {<T extends Cell>(merged: T[], mine: Cell[]) => T[]}
@@ -16,8 +28,7 @@ export const withoutRepeatedStubs = (merged, mine) => {
   const known = new Set(mine.map(({ id }) => id)),
     written = new Set(merged.filter(({ id }) => known.has(id)).flatMap(namesIn));
   return merged.filter((cell) => {
-    const { solution } = /** @type {Record<string, unknown>} */ (cell.metadata?.nbgrader ?? {}),
-      names = namesIn(cell);
-    return known.has(cell.id) || !solution || names.length === 0 || !names.every((name) => written.has(name));
+    const names = namesIn(cell);
+    return known.has(cell.id) || !isAnswer(cell) || names.length === 0 || !names.every((name) => written.has(name));
   });
 };

@@ -9,13 +9,34 @@ import { retiredQuizzes } from "./retired.js";
 /** @import { Bundle, Verdict } from "../../host.js" */
 /** @typedef {import("./answer.js").Field} Field */
 
+/** @param {Content} cell */
+const textOf = (cell) => [cell?.source].flat().join("").trim();
+
+/** @param {Content} cell */
+const isAnswerCell = (cell) => Boolean(cell.metadata?.[fieldKey]) || /^[\s*]*your answer/i.test(textOf(cell));
+
+/**
+ * Returns a copy of the practice quiz in which the answer below each published question has its ID
+ * and metadata again, if a tool has removed them.
+ * @type {(mine: Content, published: Content) => Content}
+ */
+export const withFields = (mine, published) => {
+  const texts = published.cells.map(textOf);
+  const cells = mine.cells.map((/** @type {Content} */ cell, /** @type {number} */ i) => {
+    const original = published.cells[texts.indexOf(textOf(mine.cells[i - 1])) + 1];
+    const isItsAnswer = original?.metadata?.[fieldKey] && (isAnswerCell(cell) || cell.id === original.id);
+    return isItsAnswer ? { ...cell, id: original.id, metadata: { ...original.metadata, ...cell.metadata } } : cell;
+  });
+  return { ...mine, cells };
+};
+
 /** @type {(notebook: Content) => {field: Field, answer: string}[]} */
 const answersIn = (notebook) =>
   notebook.cells
     .filter((/** @type {Content} */ cell) => cell.metadata?.[fieldKey])
     .map((/** @type {Content} */ cell) => ({
       field: cell.metadata[fieldKey],
-      answer: answerIn([cell.source].flat().join("")),
+      answer: answerIn(textOf(cell)),
     }));
 
 /** @type {(field: Field, cells: ReturnType<typeof answersIn>) => {correct?: boolean, message: string}} */
@@ -51,8 +72,10 @@ export const questionsOf = (mine, published) => {
  * @type {(mine: Content, published: Content, exercise: {name: string, points: number}) => Bundle}
  */
 export const grade = (mine, published, { name, points }) => {
-  const cells = answersIn(mine),
+  const cells = answersIn(withFields(mine, published)),
     questions = questionsOf(mine, published);
+  if (cells.length === 0)
+    throw new Error("This notebook has none of the quiz's current questions. Press Start over to get them.");
   const upTo = (/** @type {number} */ count) => Math.floor((count * points) / questions.length); // as Exercise.Worth divides them
   /** @type {Verdict["checks"]} */
   const checks = [];
@@ -89,6 +112,8 @@ export const completeness = (mine) => {
   const open = answersIn(mine)
     .filter(({ field, answer }) => read(answer, field).problem)
     .map(({ field }) => field.number);
+  for (const [i, cell] of mine.cells.filter(isAnswerCell).entries())
+    if (!cell.metadata?.[fieldKey] && !answerIn(textOf(cell))) open.push(i + 1);
   const state =
     open.length > 0
       ? `These questions have no readable answer yet: ${open.join(", ")}.`
@@ -108,8 +133,6 @@ export const completeness = (mine) => {
 export const cleared = (mine) => ({
   ...mine,
   cells: mine.cells.map((/** @type {Content} */ cell) =>
-    cell.metadata?.[fieldKey]
-      ? { ...cell, source: blankAnswer, metadata: { ...cell.metadata, [checkedKey]: false } }
-      : cell,
+    isAnswerCell(cell) ? { ...cell, source: blankAnswer, metadata: { ...cell.metadata, [checkedKey]: false } } : cell,
   ),
 });

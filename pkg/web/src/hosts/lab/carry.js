@@ -3,7 +3,7 @@
 // after a backup, unless the student has just edited it on the page.
 
 import { Notification } from "@jupyterlab/apputils";
-import { carriedKey, copyIn, loses, refreshed } from "../../components/exercise/carried.js";
+import { carriedKey, copyIn, loses, lostParts, refreshed } from "../../components/exercise/carried.js";
 import { messageOf } from "../../errors.js";
 
 /** @import { JupyterFrontEnd } from "@jupyterlab/application" */
@@ -23,12 +23,40 @@ const backedUp = new Set();
 /** @type {(path: string, copy: Copy) => string} */
 const versionOf = (path, { cells }) => JSON.stringify([path, cells]);
 
-/** @param {NotebookPanel} notebook */
-const copiesOf = ({ context }) =>
-  [...context.model.cells].flatMap((cell) => {
-    const copy = copyIn(cell.getMetadata(carriedKey));
-    return copy ? [{ cell, copy, path: context.path.replace(/[^/:]*$/, () => copy.from) }] : [];
-  });
+/** @type {WeakMap<NotebookPanel, Map<string, Copy>>} the latest copies, which merging or deleting a cell may remove */
+const remembered = new WeakMap();
+
+/**
+ * Returns the copies that a notebook has or has lost, each with the cell that stores it.
+ * @param {NotebookPanel} notebook
+ */
+const copiesOf = (notebook) => {
+  const { model, path } = notebook.context;
+  const cells = [...model.cells].map((cell) => ({
+    cell,
+    code: cell.type === "code" ? cell.sharedModel.getSource() : "",
+    copy: copyIn(cell.getMetadata(carriedKey)),
+  }));
+  const held = cells.flatMap(({ cell, copy }) => (copy ? [{ cell, copy, isLost: false }] : []));
+  const lost = lostParts(cells).map(({ from, at }) => ({
+    cell: cells[at].cell,
+    copy: /** @type {Copy} */ ({ from }),
+    isLost: true,
+  }));
+  return [...held, ...lost].map((entry) => ({ ...entry, path: path.replace(/[^/:]*$/, () => entry.copy.from) }));
+};
+
+/**
+ * Puts back the copies that have vanished while the notebook was open, and remembers the others.
+ * @param {NotebookPanel} notebook
+ */
+const keepCopies = (notebook) => {
+  const latest = remembered.get(notebook);
+  for (const { cell, copy, isLost } of copiesOf(notebook)) {
+    if (!isLost) latest?.set(copy.from, copy);
+    else if (latest?.has(copy.from)) cell.setMetadata(carriedKey, latest.get(copy.from));
+  }
+};
 
 /** @param {string} path */
 const openAt = (path) => [...files.keys()].find(({ context }) => context.isReady && context.path === path);
@@ -47,22 +75,24 @@ export const openParts = (notebook) => copiesOf(notebook).flatMap(({ path }) => 
 export const updateCopies = (notebook) => {
   const read = files.get(notebook),
     waiting = [];
-  for (const { cell, copy, path } of read ? copiesOf(notebook) : []) {
+  if (!read) return [];
+  keepCopies(notebook);
+  for (const { cell, copy, path, isLost } of copiesOf(notebook)) {
     const shown = openAt(path)?.context.model.sharedModel.cells.map((earlier) => ({
       cell_type: earlier.cell_type,
       source: earlier.getSource(),
-      metadata: earlier.getMetadata(),
     }));
-    if (!shown && !read?.has(path)) continue;
-    const fresh = refreshed(copy, shown ?? read?.get(path));
+    if (!shown && !read.has(path)) continue;
+    const fresh = refreshed(copy, shown ?? read.get(path));
     const old = versionOf(path, copy),
       isSame = fresh.missing === copy.missing && fresh.kept === copy.kept && versionOf(path, fresh) === old;
     if (fresh.missing || fresh.kept) seen.delete(old);
     else seen.add(versionOf(path, fresh));
-    if (isSame) continue;
+    if (isSame || (isLost && !fresh.cells)) continue;
     if (backedUp.has(old) || (shown && seen.has(old)) || !loses(copy, fresh)) cell.setMetadata(carriedKey, fresh);
     else waiting.push({ path, copy });
   }
+  keepCopies(notebook);
   return waiting;
 };
 
@@ -108,6 +138,7 @@ export const readParts = async ({ serviceManager: { contents } }, notebook) => {
 export const carryParts = (app, notebook) => {
   const read = () => void readParts(app, notebook).catch(reportError);
   files.set(notebook, new Map());
+  remembered.set(notebook, new Map());
   window.addEventListener("focus", read); // another program may have changed a file
   notebook.disposed.connect(() => {
     files.delete(notebook);

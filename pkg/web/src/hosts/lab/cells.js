@@ -3,6 +3,7 @@
 
 import { isCodeCellModel } from "@jupyterlab/cells";
 import { carriedKey } from "../../components/exercise/carried.js";
+import { mayBeAnswer, recognise } from "../../components/exercise/recognise.js";
 import { updateCopies } from "./carry.js";
 
 /** @typedef {import("@jupyterlab/notebook").NotebookPanel} NotebookPanel */
@@ -11,23 +12,35 @@ import { updateCopies } from "./carry.js";
 export const outputsOf = ({ outputs }) => Array.from({ length: outputs.length }, (_, i) => outputs.get(i));
 
 /**
+ * Returns the name or the number of the exercise that a notebook is, or "".
+ * @type {(notebook: Pick<NotebookPanel, "context">) => string}
+ */
+export const exerciseOf = ({ context: { model, path } }) =>
+  model.getMetadata("faultline")?.exercise ??
+  recognise(
+    model.sharedModel.cells.map((cell) => cell.getSource()),
+    path,
+  );
+
+/**
  * Returns the notebook in the form of its file, without outputs and prose.
  * @param {NotebookPanel} notebook
  * @param {string[]} [coming] are the ids of cells that will have been run by the time the kernel reads this
  */
-export const textOf = ({ context: { model } }, coming = []) => ({
-  cells: [...model.cells].map((cell) => {
-    const nbgrader = cell.getMetadata("nbgrader");
+export const textOf = ({ context }, coming = []) => ({
+  cells: [...context.model.cells].map((cell) => {
+    const nbgrader = cell.getMetadata("nbgrader"),
+      source = cell.sharedModel.getSource();
     const isQueued = isCodeCellModel(cell) && (cell.executionState === "running" || coming.includes(cell.id));
     return {
       id: cell.id,
       cell_type: cell.type,
-      source: cell.type === "code" || nbgrader ? cell.sharedModel.getSource() : "",
+      source: cell.type === "code" || mayBeAnswer(source) ? source : "",
       execution_count: isQueued ? "*" : isCodeCellModel(cell) ? cell.executionCount : null,
       metadata: { nbgrader, [carriedKey]: cell.getMetadata(carriedKey) },
     };
   }),
-  metadata: { faultline: { exercise: model.getMetadata("faultline")?.exercise } },
+  metadata: { faultline: { exercise: exerciseOf({ context }) } },
 });
 
 /** @param {NotebookPanel} notebook */

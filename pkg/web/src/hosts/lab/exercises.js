@@ -5,6 +5,7 @@ import { Dialog, ICommandPalette, showDialog } from "@jupyterlab/apputils";
 import { Widget } from "@lumino/widgets";
 import { gradeAsShown, isStoredAsShown, judgedText, outdatedNote } from "../../components/exercise/judged.js";
 import { Panel } from "../../components/exercise/panel.js";
+import { findExercise } from "../../components/exercise/recognise.js";
 import { allPassed, noteIn } from "../../components/exercise/verdict.js";
 import * as views from "../../components/exercise/views.js";
 import { achievement } from "../../components/home/view.js";
@@ -12,7 +13,7 @@ import { button, html } from "../../dom.js";
 import { messageOf } from "../../errors.js";
 import { Attention } from "./attention.js";
 import { carryParts, openParts, readParts } from "./carry.js";
-import { sendCells } from "./cells.js";
+import { exerciseOf, sendCells } from "./cells.js";
 import { homeCommand } from "./home.js";
 import { ended, isPending } from "./setup.js";
 
@@ -138,9 +139,12 @@ export const exercisesPlugin = (courseOf, counts) => {
         notebooks.get(notebook)?.noteVerdict(outputs);
         const mark = outdatedMark(notebook, () => judged !== judgedText(copies.shown()));
         if (isOutdated || !allPassed(outputs)) return [mark, ...shown];
-        const name = notebook.context.model.getMetadata("faultline").exercise;
+        const exercise = exerciseOf(notebook);
         return course.list(signal).then(
-          (inventory) => [mark, ...achievement(inventory, name, openBeside(notebook)), ...shown],
+          (inventory) => {
+            const name = findExercise(inventory.exercises, exercise)?.name ?? exercise;
+            return [mark, ...achievement(inventory, name, openBeside(notebook)), ...shown];
+          },
           (error) => [mark, ...shown, html("p", {}, `The course cannot be listed: ${messageOf(error)}`)],
         );
       });
@@ -232,8 +236,7 @@ export const exercisesPlugin = (courseOf, counts) => {
     ];
 
     /** @param {NotebookPanel} notebook */
-    const actionsOf = (notebook) =>
-      actions.filter(({ everywhere }) => everywhere || notebook.context.model.getMetadata("faultline")?.exercise);
+    const actionsOf = (notebook) => actions.filter(({ everywhere }) => everywhere || exerciseOf(notebook));
 
     /** The home page has its own command, except in Notebook 7. */
     const home = {

@@ -4,6 +4,7 @@ import { isCodeCellModel } from "@jupyterlab/cells";
 import { NotebookActions } from "@jupyterlab/notebook";
 import { checksIn } from "../../components/exercise/verdict.js";
 import { carriedKey, copyIn } from "../../components/exercise/carried.js";
+import { hasCheck } from "../../components/exercise/recognise.js";
 import { advice, markKey, Origins } from "../../components/outdated/origins.js";
 import { outputsOf } from "./cells.js";
 
@@ -23,12 +24,16 @@ export const markOutdated = (panel) => {
   panel.node.style.setProperty("--faultline-out-of-date", JSON.stringify(`Out of date. ${advice}`));
 
   const code = () =>
-    [...model.cells].filter(isCodeCellModel).flatMap((cell) => [
-      {
-        id: cell.id,
-        source: cell.sharedModel.getSource(),
-        isCheck: Boolean(cell.getMetadata("nbgrader")?.grade && !cell.getMetadata("nbgrader").solution),
-      },
+    [...model.cells].flatMap((cell) => [
+      ...(isCodeCellModel(cell)
+        ? [
+            {
+              id: cell.id,
+              source: cell.sharedModel.getSource(),
+              isCheck: hasCheck(cell.sharedModel.getSource()),
+            },
+          ]
+        : []),
       ...(copyIn(cell.getMetadata(carriedKey))?.cells ?? []).map((source, i) => ({ id: `${cell.id} ${i}`, source })),
     ]);
 

@@ -3,6 +3,7 @@
 import { MarkdownCell } from "@jupyterlab/cells";
 import { fieldKey } from "../../components/quiz/answer.js";
 import { formOf } from "../../components/quiz/form.js";
+import { exerciseOf } from "./cells.js";
 
 /** @import { Cell } from "@jupyterlab/cells" */
 /** @import { NotebookPanel } from "@jupyterlab/notebook" */
@@ -76,7 +77,13 @@ export const quizPlugin = {
             };
         });
         context.ready.then(() => {
-          if (panel.isDisposed || !isQuiz()) return;
+          if (panel.isDisposed) return;
+          // If a tool has removed the cells' metadata, the student reads the options and types the answers.
+          const hasForms = () => [...context.model.cells].some((cell) => cell.getMetadata(fieldKey));
+          const showOptions = () => panel.content.toggleClass("faultline-without-forms", !hasForms());
+          if (!isQuiz() && !["00a", "00b"].includes(exerciseOf(panel))) return;
+          showOptions();
+          context.model.cells.changed.connect(showOptions, panel);
           addForms(panel);
           keepRendered(panel);
         });

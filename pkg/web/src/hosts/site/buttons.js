@@ -1,10 +1,11 @@
 // The Course of the web version. It does in the page what the faultline command does in the lab.
 
+import { findExercise } from "../../components/exercise/recognise.js";
 import { checksIn, shareOf } from "../../components/exercise/verdict.js";
 import * as quiz from "../../components/quiz/verdict.js";
 import { html } from "../../dom.js";
 import { course, getJSON, note, progress, published } from "./course.js";
-import { backupPath } from "./documents.js";
+import { backupPath, exerciseIn } from "./documents.js";
 import { nextExercise, nextHints, pointsOf } from "./progress.js";
 import { executeOnce } from "./session.js";
 
@@ -15,13 +16,13 @@ import { executeOnce } from "./session.js";
 
 /** @param {string} name */
 const find = (name) => {
-  const exercise = course.exercises.find((e) => e.name === name);
+  const exercise = findExercise(course.exercises, name);
   if (!exercise) throw new Error(`This course has no exercise “${name}”: press Exercises for those that it has.`);
   return exercise;
 };
 
-/** @param {Content} notebook */
-const exerciseOf = (notebook) => find(notebook.metadata.faultline?.exercise);
+/** @type {(notebook: Content, path: string) => Exercise} */
+const exerciseOf = (notebook, path) => find(exerciseIn(notebook, path));
 
 /**
  * A graded quiz is uploaded by the student, so the site has neither its original nor its key.
@@ -105,7 +106,7 @@ export const courseOf = ({ serviceManager: { contents } }, stored) => {
     async grade(path, signal) {
       const mine = await read(path);
       if (isGradedQuiz(mine)) return [{ "text/html": quiz.completeness(mine) }];
-      const exercise = exerciseOf(mine);
+      const exercise = exerciseOf(mine, path);
       const shown = exercise.verdict
         ? await runChecks(exercise, mine.cells, signal)
         : [quiz.grade(mine, await getJSON(`files/${exercise.path}`), exercise)];
@@ -116,7 +117,7 @@ export const courseOf = ({ serviceManager: { contents } }, stored) => {
     async hint(path, stuck) {
       const mine = await read(path);
       if (isGradedQuiz(mine)) throw new Error("A graded quiz has no hints.");
-      return giveHints(exerciseOf(mine), stuck, false);
+      return giveHints(exerciseOf(mine, path), stuck, false);
     },
 
     hintsGiven: async (name) => giveHints(find(name), { check: "", pointer: "" }, true),
@@ -124,7 +125,7 @@ export const courseOf = ({ serviceManager: { contents } }, stored) => {
     async reset(path) {
       const mine = await read(path),
         backup = backupPath(path);
-      const fresh = isGradedQuiz(mine) ? quiz.cleared(mine) : await getJSON(`files/${exerciseOf(mine).path}`);
+      const fresh = isGradedQuiz(mine) ? quiz.cleared(mine) : await getJSON(`files/${exerciseOf(mine, path).path}`);
       await contents.save(backup, { type: "notebook", format: "json", content: mine });
       await contents.save(path, { type: "notebook", format: "json", content: fresh });
       return `${fresh.metadata.faultline.exercise} was reset; the previous version is saved as ${backup}`;

@@ -1,6 +1,7 @@
 // Compares and names the student's files, in the form in which JupyterLite stores them.
 
 import { carriedBy } from "../../components/exercise/carried.js";
+import { recognise } from "../../components/exercise/recognise.js";
 import { published } from "./course.js";
 
 /**
@@ -90,3 +91,10 @@ export const backupPrefix = (path) => path.replace(/(\.[^./]+)?$/, "-backup-");
 /** @param {string} path */
 export const backupPath = (path) =>
   backupPrefix(path) + new Date().toISOString().replace(/\D/g, "") + (/\.[^./]+$/.exec(path)?.[0] ?? "");
+
+/**
+ * Returns the name or the number of the exercise that a notebook is, or "".
+ * @type {(notebook: Content, path: string) => string}
+ */
+export const exerciseIn = (notebook, path) =>
+  notebook.metadata?.faultline?.exercise ?? recognise(notebook.cells.map(sourceOf), path);

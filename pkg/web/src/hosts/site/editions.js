@@ -4,7 +4,8 @@
 import { NotebookPanel } from "@jupyterlab/notebook";
 import { withBets } from "./bets.js";
 import { withCopies } from "../../components/exercise/carried.js";
-import { withoutRepeatedStubs } from "../../components/exercise/stubs.js";
+import { answersAmong, isAnswer, withoutRepeatedStubs } from "../../components/exercise/stubs.js";
+import { withFields } from "../../components/quiz/verdict.js";
 import { isPublished, published } from "./course.js";
 import { baseName, sourceOf } from "./documents.js";
 import { attempt, dismiss, notify } from "./notices.js";
@@ -13,9 +14,6 @@ import { contextIn, inMemory } from "./store.js";
 /** @import { Cell } from "../../components/exercise/stubs.js" */
 /** @typedef {import("./store.js").Store} Store */
 /** @typedef {import("./store.js").Context} Context */
-
-/** @param {Content} cell */
-const isAnswer = (cell) => Boolean(cell.metadata?.nbgrader?.solution);
 
 /**
  * An answer in a quiz is carried over only if its question has not changed.
@@ -46,15 +44,18 @@ const isOutdated = (mine, latest) => {
 const merge = (mine, latest) => {
   /** @type {Content[]} */
   const cells = withBets(mine.cells, withCopies(mine.cells, latest.cells));
+  const answers = new Set(answersAmong(mine.cells, latest.cells));
   let next = 0; // where an added cell goes: after the cell that preceded it
   for (const cell of mine.cells) {
-    const at = cells.findIndex(({ id }) => id === cell.id);
+    let at = cells.findIndex(({ id }) => id === cell.id);
+    if (at < 0 && !isAdded(cell)) at = cells.findIndex((other, i) => i >= next && sourceOf(other) === sourceOf(cell)); // tools change IDs
     if (at >= 0) {
-      if (isAnswer(cells[at]) || isSameQuestion(cell, cells[at])) cells[at] = { ...cells[at], source: cell.source };
+      if (answers.has(cell) || isAnswer(cells[at]) || isSameQuestion(cell, cells[at]))
+        cells[at] = { ...cells[at], source: cell.source };
       const guess = cell.metadata?.faultline_guess;
       if (guess) cells[at] = { ...cells[at], metadata: { ...cells[at].metadata, faultline_guess: guess } };
       next = at + 1;
-    } else if (isAdded(cell) || isAnswer(cell)) {
+    } else if (isAdded(cell) || answers.has(cell) || isAnswer(cell)) {
       cells.splice(next++, 0, { ...cell, metadata: {} });
     }
   }
@@ -70,7 +71,11 @@ const fetchLatest = async (store, context) => {
   const mine = store.contextOf(context.path) ? inMemory(context) : await store.stored(context.path);
   if (!mine) return;
   const backup = await store.backUp(mine);
-  await store.put({ ...mine, content: merge(mine.content, latest), last_modified: new Date().toISOString() });
+  await store.put({
+    ...mine,
+    content: merge(withFields(mine.content, latest), latest),
+    last_modified: new Date().toISOString(),
+  });
   const kept = latest.metadata.faultline?.quiz
     ? "your answers to the questions that have not changed"
     : "your answers, the cells that you added, your bets, and your guesses below the texts that remain";

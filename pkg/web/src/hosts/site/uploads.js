@@ -2,8 +2,9 @@
 // place of the blank one, and a file from Save All My Work into the storage.
 
 import { Dialog, showDialog } from "@jupyterlab/apputils";
+import { findExercise } from "../../components/exercise/recognise.js";
 import { course } from "./course.js";
-import { baseName, carriesMore, isBlank, jsonOf, notebookOf, sameWriting } from "./documents.js";
+import { baseName, carriesMore, exerciseIn, isBlank, jsonOf, notebookOf, sameWriting } from "./documents.js";
 import { markDownloaded } from "./downloads.js";
 import { notify } from "./notices.js";
 
@@ -29,7 +30,7 @@ const choosePath = async (store, upload, place) => {
 /** @type {(store: Store, upload: Document) => Promise<string>} */
 const placeFile = async (store, upload) => {
   const content = notebookOf(upload);
-  const exercise = course.exercises.find(({ name }) => name === content?.metadata?.faultline?.exercise);
+  const exercise = content && findExercise(course.exercises, exerciseIn(content, upload.path));
   const path = exercise ? await choosePath(store, upload, exercise.path) : upload.path;
   /** @type {Document} */
   const file = { ...upload, path, ...(content && { type: "notebook", format: "json", content }) };

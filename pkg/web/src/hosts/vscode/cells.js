@@ -1,5 +1,7 @@
 // Reads VS Code's cells in the terms of a notebook file.
 
+import { recognise } from "../../components/exercise/recognise.js";
+
 /** @import { NotebookCell, NotebookCellOutput, NotebookDocument } from "vscode" */
 /** @import { Bundle, Output } from "../../host.js" */
 
@@ -11,6 +13,17 @@ export const metadataOf = (owner) => owner.metadata.metadata ?? {};
 
 /** @param {NotebookDocument} notebook */
 export const isGo = (notebook) => notebook.getCells().some(({ document }) => document.languageId === "go");
+
+/**
+ * Returns the name or the number of the exercise that a notebook is, or "".
+ * @type {(notebook: NotebookDocument) => string}
+ */
+export const exerciseOf = (notebook) =>
+  metadataOf(notebook).faultline?.exercise ??
+  recognise(
+    notebook.getCells().map(({ document }) => document.getText()),
+    notebook.uri.path,
+  );
 
 /** @param {Uint8Array} bytes */
 const base64 = (bytes) => btoa(Array.from(bytes, (byte) => String.fromCharCode(byte)).join(""));

@@ -3,7 +3,7 @@
 import { commands, NotebookCellKind, window, workspace } from "vscode";
 import { gradeAsShown, outdatedNote } from "../../components/exercise/judged.js";
 import { checkToHint } from "../../components/exercise/verdict.js";
-import { bundlesOf, metadataOf } from "./cells.js";
+import { bundlesOf, exerciseOf } from "./cells.js";
 import { course } from "./course.js";
 import { Panel } from "./panel.js";
 
@@ -11,7 +11,7 @@ import { Panel } from "./panel.js";
 /** @import { Results } from "../../components/exercise/verdict.js" */
 
 /** @param {NotebookDocument | undefined} notebook */
-const isExercise = (notebook) => Boolean(notebook && metadataOf(notebook).faultline?.exercise);
+const isExercise = (notebook) => Boolean(notebook && exerciseOf(notebook));
 
 /**
  * VS Code keeps the cells' metadata in a form of its own, so only their kinds and texts are compared.

@@ -1,6 +1,7 @@
 // Marks the outputs and errors whose code has changed since they were made, in the cell's status bar.
 
 import { EventEmitter, NotebookCellKind, NotebookCellStatusBarAlignment, notebooks, workspace } from "vscode";
+import { hasCheck } from "../../components/exercise/recognise.js";
 import { advice, markKey, Origins } from "../../components/outdated/origins.js";
 import { isGo, metadataOf } from "./cells.js";
 
@@ -14,7 +15,7 @@ const codeOf = (notebook) =>
     .map((cell) => ({
       id: cell.document.uri.toString(),
       source: cell.document.getText(),
-      isCheck: Boolean(metadataOf(cell).nbgrader?.grade && !metadataOf(cell).nbgrader.solution),
+      isCheck: hasCheck(cell.document.getText()),
     }));
 
 /** @param {NotebookCell} cell */

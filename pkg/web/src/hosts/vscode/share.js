@@ -9,8 +9,9 @@ import { join } from "node:path";
 import { pid } from "node:process";
 import { NotebookCellKind, window, workspace } from "vscode";
 import { carriedKey } from "../../components/exercise/carried.js";
+import { mayBeAnswer } from "../../components/exercise/recognise.js";
 import { messageOf } from "../../errors.js";
-import { isGo, metadataOf } from "./cells.js";
+import { exerciseOf, isGo, metadataOf } from "./cells.js";
 
 /** @import { NotebookDocument } from "vscode" */
 
@@ -20,16 +21,17 @@ const folder = join(homedir(), ".cache", "faultline", "open");
 const textOf = (notebook) => ({
   cells: notebook.getCells().map((cell) => {
     const { nbgrader, [carriedKey]: carried } = metadataOf(cell),
+      source = cell.document.getText(),
       isCode = cell.kind === NotebookCellKind.Code;
     return {
       id: cell.document.uri.toString(),
       cell_type: isCode ? "code" : "markdown",
-      source: isCode || nbgrader ? cell.document.getText() : "",
+      source: isCode || mayBeAnswer(source) ? source : "",
       execution_count: "*",
       metadata: { nbgrader, [carriedKey]: carried },
     };
   }),
-  metadata: { faultline: { exercise: metadataOf(notebook).faultline?.exercise } },
+  metadata: { faultline: { exercise: exerciseOf(notebook) } },
   folder: notebook.isUntitled ? undefined : join(notebook.uri.fsPath, ".."), // has the project's earlier parts
 });
 

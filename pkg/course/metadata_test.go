@@ -1,0 +1,210 @@
+package course
+
+import (
+	"fmt"
+	"maps"
+	"math/rand/v2"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"slices"
+	"strings"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/exercise/coin/fullnode"
+	"github.com/faultline-go/faultline/pkg/exercise/warmup"
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/carry"
+	"github.com/faultline-go/faultline/pkg/internal/pytools"
+	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/program"
+)
+
+// strip removes all IDs and metadata.
+func strip(n *notebook.Notebook) *notebook.Notebook {
+	n.Metadata = map[string]any{}
+	for i, c := range n.Cells {
+		c.ID, c.Metadata = fmt.Sprint(i), map[string]any{}
+	}
+	return n
+}
+
+// rearrange merges, splits or pastes one of the code cells, with JupyterLab's effects on the metadata.
+func rearrange(n *notebook.Notebook, r *rand.Rand) {
+	code := n.CodeCells()
+	i := r.IntN(len(code) - 1)
+	c, next := code[i], code[i+1]
+	switch at := slices.Index(n.Cells, c); r.IntN(3) {
+	case 0:
+		if strings.Contains(c.Source, "%%") {
+			return // no declaration may follow
+		}
+		c.Source += "\n\n" + next.Source
+		if r.IntN(2) == 0 {
+			c.Metadata = next.Metadata
+		}
+		n.Cells = slices.DeleteFunc(n.Cells, func(other *notebook.Cell) bool { return other == next })
+	case 1:
+		if above, below, ok := strings.Cut(c.Source, "\n}\n\n"); ok && !strings.Contains(above, "%%") {
+			c.Source = above + "\n}"
+			half := &notebook.Cell{Type: notebook.Code, ID: fmt.Sprint(r.Uint64()), Source: below, Metadata: maps.Clone(c.Metadata)}
+			n.Cells = slices.Insert(n.Cells, at+1, half)
+		}
+	default:
+		c.ID, c.Metadata = fmt.Sprint(r.Uint64()), map[string]any{}
+	}
+}
+
+func askedBy(e *exercise.Exercise) []string {
+	names := slices.Clone(e.Roles)
+	for _, f := range e.Functions {
+		names = append(names, f.Name)
+	}
+	return names
+}
+
+// gradedLines returns the sorted lines of code that are judged once what does not parse has been replaced by stubs.
+func gradedLines(t *testing.T, n *notebook.Notebook, e *exercise.Exercise, folder project) []string {
+	t.Helper()
+	names, sent := askedBy(e), sentToKernel(t, n, folder)
+	if sent.Ungraded {
+		t.Fatalf("%s is not taken for an exercise", e.Name)
+	}
+	var cells []*program.Cell
+	for _, c := range program.NewStubs(sent.GradedFor(names...)).Cells {
+		cells = append(cells, program.Read(c.Number, c.Source))
+	}
+	units, imports := program.Answer(cells, e.Package, names...)
+	code, err := program.Submission(units, imports, e.Package)
+	if err != nil {
+		t.Fatal(err)
+	}
+	return slices.DeleteFunc(slices.Sorted(strings.Lines(string(code))), func(line string) bool {
+		return line == "\n" || strings.HasPrefix(line, "//")
+	})
+}
+
+func TestRearrangedCellsAreGradedAlike(t *testing.T) {
+	folder := solvedProject(t)
+	exercises := slices.DeleteFunc(slices.Clone(Exercises), quiz.Is)
+	slices.Reverse(exercises) // the sample includes the project
+	first := sample.Seed(t)
+	for i := range sample.Size(128) {
+		e, r := exercises[i%len(exercises)], rand.New(rand.NewPCG(first, uint64(i)))
+		n := readNotebook(t, "solutions", e.Name)
+		answers := slices.DeleteFunc(n.CodeCells(), func(c *notebook.Cell) bool { return !strings.Contains(c.Source, "\t// BEGIN SOLUTION") })
+		broken := answers[r.IntN(len(answers))]
+		broken.Source = strings.Replace(broken.Source, "\t// BEGIN SOLUTION", "\tx := := 1", 1)
+		want := gradedLines(t, n, e, folder)
+		for range 12 {
+			rearrange(n, r)
+		}
+		if r.IntN(2) == 0 {
+			strip(n)
+		}
+		if got := gradedLines(t, n, e, folder); !slices.Equal(got, want) {
+			t.Errorf("case %d: %s has %d lines instead of %d", i, e.Name, len(got), len(want))
+		}
+	}
+}
+
+// Without metadata and under another name, each exercise is recognised, and so is each cell with a graded answer.
+func TestTheTextSaysWhatTheMetadataSays(t *testing.T) {
+	folder := project(t.TempDir())
+	for _, e := range Exercises {
+		folder.write(t, "mine", strip(readNotebook(t, "exercises", e.Name)))
+		if got, err := grade.Identify(folder.path("mine"), Exercises); got != e {
+			t.Errorf("%s is not recognised: %v", e.Name, err)
+		}
+		if quiz.Is(e) {
+			continue
+		}
+		n := strip(readNotebook(t, "solutions", e.Name))
+		for _, c := range sentToKernel(t, n, "").GradedFor(askedBy(e)...) {
+			isAnswer := strings.Contains(c.Source, "BEGIN SOLUTION") && !strings.Contains(c.Source, "func successRate")
+			if isAnswer && !c.Solution {
+				t.Errorf("%s: this is not taken for an answer: %.80s", e.Name, c.Source)
+			}
+		}
+	}
+}
+
+func TestABlankPartIsNotCopied(t *testing.T) {
+	for _, p := range []carry.Part{carry.Ledger, carry.Node} {
+		if copied := (&carry.Copy{From: p.File}); copied.Refresh(filepath.Join(rootOf(t), "exercises")) {
+			t.Errorf("the blank %s counts as begun", p.File)
+		}
+	}
+}
+
+// projectWithHelper returns a solved project whose node calls a method that the stand-in lacks.
+func projectWithHelper(t *testing.T) project {
+	p := solvedProject(t)
+	p.edit(t, partA, "// above", "func (l Ledger) SameSender(a, b coin.Payment) bool { return a.From == b.From }\n\n// above")
+	p.edit(t, partB, "other.From == p.From", "n.ledger.SameSender(other, p)")
+	return p
+}
+
+func TestACellSaysThatACopyIsGone(t *testing.T) {
+	sample.Slow(t)
+	kernel, p := openKernel(t), projectWithHelper(t)
+	for _, c := range []struct{ part, source, gone string }{
+		{partB, "%%\n_ = fullnode.Check(new(Node))", partA},
+		{partB, "%%\nnew(Node).admit(nil, coin.Payment{})", partA},
+		{partC, usesAllParts, partB},
+	} {
+		n := strip(p.later(t, c.part))
+		out := runBelow(t, kernel, n, "", c.source)
+		if said := fmt.Sprint(out.Problems, out.Notes); out.File != nil || !strings.Contains(said, c.gone+".ipynb, and press Verdict") || strings.Contains(said, "SameSender") {
+			t.Errorf("%q says %s", c.source, said)
+		}
+		out = runBelow(t, kernel, n, p, c.source)
+		if !strings.Contains(string(out.File), ") SameSender(") || len(out.Notes) > 0 {
+			t.Errorf("beside the earlier parts, %q says %v %v", c.source, out.Problems, out.Notes)
+		}
+	}
+}
+
+func TestGradesSurviveNotebookTools(t *testing.T) {
+	t.Setenv("PATH", filepath.Dir(pytools.Path(t, "nb-clean"))+string(os.PathListSeparator)+os.Getenv("PATH"))
+	g, err := grade.Open(t.Context(), rootOf(t), []*exercise.Exercise{quiz.Practice, warmup.Exercise, fullnode.Exercise})
+	if err != nil {
+		t.Fatal(err)
+	}
+	p := projectWithHelper(t)
+	p.write(t, "unused", readNotebook(t, "solutions", warmup.Exercise.Name))
+	p.edit(t, "unused", "env.CancelTimer(", "unused := 1\nenv.CancelTimer(")
+	answered := readNotebook(t, "exercises", quiz.Practice.Name)
+	quiz.PracticeQuiz().Solve(answered)
+	const convert = "jupytext -q --to md *.ipynb && rm *.ipynb && jupytext -q --to ipynb *.md"
+	for _, script := range []string{"nb-clean clean *.ipynb", "nbstripout *.ipynb", convert, "nb-clean clean *.ipynb && " + convert} {
+		handedIn := project(t.TempDir())
+		var submissions []grade.Submission
+		for i, n := range []*notebook.Notebook{p.later(t, "unused"), answered, p.later(t, partB), readNotebook(t, "exercises", warmup.Exercise.Name)} {
+			handedIn.write(t, fmt.Sprint(i), n)
+			submissions = append(submissions, grade.Submission{Path: handedIn.path(fmt.Sprint(i))})
+		}
+		cmd := exec.Command("sh", "-c", script)
+		cmd.Dir = string(handedIn)
+		if out, err := cmd.CombinedOutput(); err != nil {
+			t.Fatalf("%s: %v\n%s", script, err, out)
+		}
+		reports, err := g.Grade(t.Context(), submissions)
+		if err != nil {
+			t.Fatal(err)
+		}
+		node := reports[2]
+		isRight := node.Full()
+		if strings.HasPrefix(script, "nb-clean") {
+			isRight = !node.Judged() && strings.Contains(node.Error, partA+".ipynb, and press Verdict")
+		}
+		for i, ok := range []bool{reports[0].Score == 70, reports[1].Full(), isRight, reports[3].Untouched} {
+			if r := reports[i]; !ok {
+				t.Errorf("after %s, notebook %d has %d points: %s %s", script, i, r.Score, r.Error, r.Note)
+			}
+		}
+	}
+}

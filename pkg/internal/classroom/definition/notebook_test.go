@@ -1,0 +1,20 @@
+package definition
+
+import (
+	"slices"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+func TestAnAnswerThatIsMergedWithTheTextAboveIsFound(t *testing.T) {
+	text := func(id, source string) *notebook.Cell {
+		return &notebook.Cell{Type: notebook.Markdown, ID: id, Source: source}
+	}
+	const merged = "Why?\n\nBecause messages get lost."
+	d := &Definition{Blank: &notebook.Notebook{Cells: []*notebook.Cell{text("title", "# Rings"), text("why", "Why?"), text("answer", textStub)}}}
+	got := d.WrittenAnswers(&notebook.Notebook{Cells: []*notebook.Cell{text("0", "# Rings"), text("why", merged)}})
+	if !slices.Equal(got, []string{merged}) {
+		t.Errorf("the answers are %q", got)
+	}
+}

@@ -1,0 +1,37 @@
+// Package recognise tells from a notebook's text which exercise it is, because tools remove metadata.
+//
+// The front end does the same in pkg/web/src/components/exercise/recognise.js, and both are
+// tested with testdata/notebooks.json.
+package recognise
+
+import (
+	"regexp"
+	"strings"
+)
+
+var (
+	check      = regexp.MustCompile(`(?m)^nb\.Card\(\w+\.Check\(`)
+	addedCheck = regexp.MustCompile(`(?m)^nb\.Card\(ex(\d\d[a-z])\.Check\(`)
+	title      = regexp.MustCompile(`(?m)^# (\d\d[a-z]) · `)
+)
+
+// Exercise returns the number, such as "04b", of the exercise whose cells have these texts, or "" if
+// they are no exercise's. An instructor's exercise has the number in its checks, and any other in its title.
+func Exercise(sources []string) string {
+	text := "\n" + strings.Join(sources, "\n")
+	if m := addedCheck.FindStringSubmatch(text); m != nil {
+		return m[1]
+	}
+	switch m := title.FindStringSubmatch(text); {
+	case m != nil && HasCheck(text):
+		return m[1]
+	case strings.Contains(text, "\n# Quiz: the tour in "):
+		return "00a"
+	case strings.Contains(text, "\nThis quiz was written for **"):
+		return "00b"
+	}
+	return ""
+}
+
+// HasCheck reports whether a cell runs one of an exercise's checks.
+func HasCheck(source string) bool { return check.MatchString(source) }
