@@ -26,7 +26,10 @@ type setupState struct {
 	Pending map[string]string `json:"pending,omitempty"` // descriptions of steps, by name
 	Problem string            `json:"problem,omitempty"`
 	Lessons []lesson          `json:"lessons,omitempty"` // for the home page, until our program can list the course
+	WarmUp  string            `json:"warmUp,omitempty"`  // likewise; a class's hand-out may not have it
 }
+
+const warmUp = "exercises/00c-warm-up.ipynb"
 
 type lesson struct {
 	Path  string `json:"path"`
@@ -81,6 +84,9 @@ func (h Home) startSetup(ctx context.Context, report *reporter, instructor bool)
 			}
 			if state.Pending[programStep] != "" {
 				state.Lessons = lessons()
+				if exists(filepath.Join(h.Course(), warmUp)) {
+					state.WarmUp = warmUp
+				}
 			}
 			state.publish(h.setupFile())
 			opened = true

@@ -239,6 +239,7 @@ func TestLabOpensBeforeTheProgramIsBuilt(t *testing.T) {
 	t.Setenv("FAKE_KERNEL_GATE", gate+"-kernel")
 	write(t, filepath.Join(h.Notebooks(), "01-a.ipynb"), `{"nbformat": 4, "nbformat_minor": 5, "metadata": {}, "cells": [{"id": "a", "cell_type": "markdown", "metadata": {}, "source": "# First"}]}`, 0o644)
 	write(t, filepath.Join(h.Notebooks(), "02-broken.ipynb"), `{`, 0o644)
+	write(t, filepath.Join(h.Course(), warmUp), `{}`, 0o644)
 	start := func() (stop func()) {
 		stop, err := h.startSetup(t.Context(), h.newReporter(io.Discard), false)
 		if err != nil {
@@ -254,7 +255,7 @@ func TestLabOpensBeforeTheProgramIsBuilt(t *testing.T) {
 	}
 
 	stop := start()
-	if state, _ := os.ReadFile(h.setupFile()); !strings.Contains(string(state), `"lessons":[{"path":"notebooks/01-a.ipynb","title":"First"}]`) {
+	if state, _ := os.ReadFile(h.setupFile()); !strings.Contains(string(state), `"lessons":[{"path":"notebooks/01-a.ipynb","title":"First"}],"warmUp":"`+warmUp) {
 		t.Errorf("the state is %s", state)
 	}
 	kernel := make(chan string, 1)

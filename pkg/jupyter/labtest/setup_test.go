@@ -24,7 +24,7 @@ func TestASceneWaitsForSetup(t *testing.T) {
 	sample.Slow(t)
 	lab := Start(t, tourPath)
 	publish := setupState(t)
-	publish(`{"pending": {"cells": "packages for cells"}}`)
+	publish(`{"pending": {"tour": "the tour", "cells": "packages for cells"}}`)
 	page := lab.Open(tourPath)
 	cell := page.toScene("cap")
 	lab.click("the way past the bet", inScene(cell, "Just show me"))
@@ -37,16 +37,17 @@ func TestASceneWaitsForSetup(t *testing.T) {
 	if saved := string(lab.saved(tourPath)); strings.Contains(saved, "will run as soon as") || !evaluate[bool](page, "Boolean("+inCell(cell, ".fs-stage")+")") {
 		t.Error("the scene has been replaced while it waits")
 	}
-	publish(`{}`)
+	publish(`{"pending": {"cells": "packages for cells"}}`)
 	lab.until(2*time.Minute, "reach the move's goal", inCell(cell, "[data-reached]"))
 }
 
-// Until set-up has built the program that lists the course, the home page has the lessons alone.
+// Until set-up has built the program that lists the course, the home page has only the lessons and the warm-up.
 func TestHomeBeforeTheProgramIsBuilt(t *testing.T) {
 	sample.Slow(t)
 	lab := Start(t, "go.mod", startHere)
 	publish := setupState(t)
-	publish(`{"pending": {"faultline": "faultline itself"}, "lessons": [{"path": "` + startHere + `", "title": "An early title"}]}`)
+	publish(`{"pending": {"faultline": "faultline itself"}, "warmUp": "exercises/00c-warm-up.ipynb",
+		"lessons": [{"path": "` + startHere + `", "title": "An early title"}]}`)
 	// The real program answers at once, so its answer is held back as the stand-in would do.
 	if _, err := chromedp.Call(lab.browser, fetch.Enable, fetch.EnableParams{Patterns: []*fetch.RequestPattern{{URLPattern: "*/faultline/run*"}}}); err != nil {
 		t.Fatal(err)
@@ -58,6 +59,7 @@ func TestHomeBeforeTheProgramIsBuilt(t *testing.T) {
 	says("An early title")
 	says("The exercises will be listed here")
 	says("Start the course")
+	says("Start the warm-up")
 	lab.snapshot("home-early")
 	publish(`{}`)
 	if _, err := chromedp.Call(lab.browser, fetch.Disable, struct{}{}); err != nil {
@@ -81,29 +83,33 @@ func setupState(t *testing.T) (publish func(state string)) {
 	}
 }
 
-// While set-up runs beside the lab, the page lists its steps, and a cell and a verdict wait for theirs.
+// While set-up runs beside the lab, the page lists its steps, and a cell and a verdict wait only for theirs.
 func TestWaitingForSetup(t *testing.T) {
 	lab := Start(t, "go.mod", exercise)
 	publish := setupState(t)
 	stripSays := func(text string) {
 		lab.until(20*time.Second, "read "+text, fmt.Sprintf(`document.getElementById("faultline-setup")?.innerText.includes(%q)`, text))
 	}
-	publish(`{"pending": {"cells": "packages for cells, compiled once", "sandbox": "packages for grading, compiled once"}}`)
+	const later = `"cells": "packages for cells, compiled once", "sandbox": "packages for grading, compiled once"`
+	publish(`{"pending": {"basics": "the simulator", ` + later + `}}`)
 	page := lab.Open(exercise)
-	stripSays("still preparing: packages for cells, packages for grading.")
+	stripSays("still preparing: the simulator, packages for cells, packages for grading.")
 
 	cell := slices.IndexFunc(page.Cells(), func(c Cell) bool { return c.Type == "code" })
 	shows := func(what, condition string) {
 		lab.until(time.Minute, what, script(fmt.Sprintf(`(text => %s)(panel.content.model.cells.get(%d).sharedModel.getOutputs().map(o => o.text).join(""))`, condition, cell)))
 	}
-	page.Type(cell, "%%\nfmt.Print(6 * 7)")
+	page.Type(cell, "%%\nfmt.Print(6 * 6)")
+	page.StartCell(cell)
+	shows("see the result of a cell that needs none of our packages", `text === "36"`)
+	page.Type(cell, "%%\nfmt.Print(sim.ID(6 * 7))")
 	page.StartCell(cell)
 	shows("see the cell wait", `text.startsWith("This cell will run as soon as")`)
 	page.Press("Verdict")
 	page.Says(10*time.Second, "as soon as set-up has compiled the packages for grading")
 	page.Screenshot("setup-waiting")
 
-	publish(`{"pending": {"sandbox": "packages for grading, compiled once"}}`)
+	publish(`{"pending": {` + later + `}}`)
 	shows("see only the result", `text === "42"`)
 	page.Says(time.Second, "as soon as set-up has compiled the packages for grading")
 

@@ -45,11 +45,12 @@ const meter = (inventory) =>
     ),
   );
 
-/** @type {(inventory: Inventory, open: Open) => HTMLElement} */
-const paths = (inventory, open) => {
+/** @type {(inventory: Inventory, open: Open, warmUpPath?: string) => HTMLElement} */
+const paths = (inventory, open, warmUpPath = "") => {
   const has = (/** @type {string} */ wanted) => (inventory.notebooks.some(({ path }) => path === wanted) ? wanted : "");
   const toProgram = assigned(inventory).filter((e) => !isDone(e) && !isQuiz(e));
-  const next = toProgram.find(({ name }) => name === inventory.next) ?? toProgram[0];
+  const next = toProgram.find(({ name }) => name === inventory.next) ??
+    toProgram[0] ?? { name: warmUp, path: warmUpPath };
   const offers = [
     [
       "The one-hour tour",
@@ -66,8 +67,8 @@ const paths = (inventory, open) => {
     [
       "Straight to the exercises",
       "Write the missing part of a protocol, and have it tested against crashes and a faulty network.",
-      next?.name === warmUp ? "Start the warm-up" : `Open exercise ${numberOf(next?.name ?? "")}`,
-      next?.path ?? "",
+      next.name === warmUp ? "Start the warm-up" : `Open exercise ${numberOf(next.name)}`,
+      next.path,
     ],
   ];
   return html(
@@ -180,13 +181,17 @@ export class Home {
 
   /**
    * @param {Inventory} inventory @param {string[]} visited @param {Open} open
-   * @param {boolean} [isPartial] whether the exercises are still unknown
+   * @param {{warmUp?: string}} [early] is given while the exercises are unknown, apart from the path of the first
    */
-  show(inventory, visited, open, isPartial) {
-    this.#top.replaceChildren(...unreadable(inventory), resume(inventory, visited, open), paths(inventory, open));
+  show(inventory, visited, open, early) {
+    this.#top.replaceChildren(
+      ...unreadable(inventory),
+      resume(inventory, visited, open),
+      paths(inventory, open, early?.warmUp),
+    );
     this.#bottom.replaceChildren(
       html("h2", {}, "Your progress"),
-      isPartial
+      early
         ? html("p", {}, "The exercises will be listed here as soon as set-up has built faultline.")
         : meter(inventory),
       ...outline(inventory, visited, open),

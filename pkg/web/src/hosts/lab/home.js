@@ -7,7 +7,7 @@ import { NotebookPanel } from "@jupyterlab/notebook";
 import { Widget } from "@lumino/widgets";
 import { Visits } from "../../components/home/progress.js";
 import { Home } from "../../components/home/view.js";
-import { earlyLessons } from "./setup.js";
+import { earlyCourse } from "./setup.js";
 
 /** @import { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application" */
 /** @import { Course } from "../../host.js" */
@@ -57,10 +57,10 @@ export const homePlugin = (courseOf, opensAtStart) => {
 
       /** @override */
       onAfterShow() {
-        earlyLessons()
+        earlyCourse()
           .then(
-            (notebooks) =>
-              notebooks && this.home.show({ notebooks, exercises: [], next: "" }, visits.paths, open, true),
+            ({ lessons: notebooks, warmUp }) =>
+              notebooks && this.home.show({ notebooks, exercises: [], next: "" }, visits.paths, open, { warmUp }),
           )
           .then(() => course.list())
           .then((inventory) => this.home.show(inventory, visits.paths, open))

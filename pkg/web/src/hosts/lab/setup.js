@@ -6,7 +6,7 @@ import { button, html } from "../../dom.js";
 
 /** @import { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application" */
 /** @import { Lesson } from "../../host.js" */
-/** @typedef {{pending?: Record<string, string>, problem?: string, lessons?: Lesson[]}} State see pkg/internal/setup/background.go */
+/** @typedef {{pending?: Record<string, string>, problem?: string, lessons?: Lesson[], warmUp?: string}} State see pkg/internal/setup/background.go */
 
 /** @type {Promise<State>} The web version has no set-up, so this stays empty there. */
 let state = Promise.resolve({});
@@ -16,8 +16,8 @@ const pause = () => new Promise((resolve) => setTimeout(resolve, 500));
 /** @type {(step: string) => Promise<boolean>} */
 export const isPending = async (step) => step in ((await state).pending ?? {});
 
-/** @type {() => Promise<Lesson[] | undefined>} Returns the lessons for as long as the command that lists them is being built. */
-export const earlyLessons = async () => (await state).lessons;
+/** @type {() => Promise<State>} It has the lessons and the warm-up while the command that lists them is being built. */
+export const earlyCourse = () => state;
 
 /** @type {(step: string) => Promise<void>} Resolves when a step has ended, whether or not it has succeeded. */
 export const ended = async (step) => {
