@@ -17,6 +17,8 @@ var cellsWithChildren = map[string]string{
 	"a script":                 "%%bash\nsh -c 'echo $$ >PID; echo go; exec sleep 500' | cat\necho after",
 	"a child without a parent": `!(sleep 500 & echo $! >PID); echo go; sleep 500`,
 	"a child that ignores it":  `!sh -c 'trap "" INT; echo $$ >PID; echo go; exec sleep 500'; echo after`,
+	// This is how every shell looks on macOS.
+	"a hidden environment": `!exec env -i sh -c "sh -c 'echo \$\$ >PID; echo go; exec sleep 500'; echo after"`,
 	"a program's child": `%%
 cmd := exec.Command("sleep", "500")
 cmd.Stdout = os.Stdout
