@@ -97,14 +97,12 @@ func (s scope) withEmbedded(words []string) (found []string) {
 	return found
 }
 
-// learnAllPackageNames is learnPackageNames for the cells that have not been run. It reports
+// learnAllPackageNames is learnPackageNames for all cells. It reports
 // whether it has learnt a name.
 func (b *Book) learnAllPackageNames() bool {
 	known, failed := len(b.packageNames), b.failedImport
 	for _, p := range slices.Concat(b.pages, b.below) {
-		if p.unasked {
-			b.learnPackageNames(p.source)
-		}
+		b.learnPackageNames(p.source)
 	}
 	b.failedImport = failed
 	return len(b.packageNames) > known

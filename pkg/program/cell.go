@@ -38,13 +38,12 @@ type Cell struct {
 	// often it is a scanner.ErrorList.
 	Err error
 
-	id      string // see Run
-	unasked bool   // see page
-	place   int    // cells with a lower one are above it in the notebook
-	lines   []string
-	parts   Parts
-	text    string // that was parsed last
-	files   *token.FileSet
+	id    string // see Run
+	place int    // cells with a lower one are above it in the notebook
+	lines []string
+	parts Parts
+	text  string // that was parsed last
+	files *token.FileSet
 }
 
 // opening makes a file of a cell; it is a line of its own, so that a comment

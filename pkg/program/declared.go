@@ -77,7 +77,7 @@ func (u *Unit) keys() []string {
 // cell reads a page, without the declarations that were forgotten.
 func (b *Book) cell(p page) *Cell {
 	c := Read(p.number, p.source)
-	c.id, c.place, c.unasked = p.id, p.place, p.unasked
+	c.id, c.place = p.id, p.place
 	if c.Err != nil {
 		c.Units = stubs(c)
 	}

@@ -9,7 +9,8 @@ import (
 // cells as they were run last. Running a cell again replaces what it declared before, and
 // what then no longer fits in other cells is set aside until it fits again.
 //
-// With the text, the history tells only which cells have been run, and by which numbers.
+// A request with the text never reads the history. It replaces the history by that text, so that
+// a notebook's console, which sends none, continues below the notebook's last cell.
 
 // Delete forgets cells that are no longer in the notebook.
 func (b *Book) Delete(ids ...string) {
@@ -19,13 +20,31 @@ func (b *Book) Delete(ids ...string) {
 // Reset forgets all cells.
 func (b *Book) Reset() { b.pages, b.fitted = nil, nil }
 
-// Failed records that the last run of this text did not end well. Its initialisers
-// then take part only in the cells that need them.
-func (b *Book) Failed(source string) {
-	for i, p := range b.pages {
-		if p.source == source {
-			b.pages[i].unasked = true
+// Failed does nothing.
+//
+// Deprecated: a cell's program does not depend on how other runs have ended.
+func (b *Book) Failed(source string) {}
+
+// adopt makes the cells of r.Notebook the history. The runs that came without a text follow them.
+func (b *Book) adopt(r Run) {
+	if b.numbers == nil {
+		b.numbers = map[string]int{}
+	}
+	b.numbers[r.ID] = r.Number
+	others := slices.DeleteFunc(b.pages, func(p page) bool {
+		return p.adopted || slices.ContainsFunc(r.Notebook.Cells, func(c NotebookCell) bool { return c.ID == p.id })
+	})
+	b.pages = nil
+	for _, c := range r.Notebook.Cells {
+		if c.ID == r.ID {
+			c.Number, c.Source = r.Number, r.Source
 		}
+		if !c.Text {
+			b.take(page{id: c.ID, number: c.Number, source: c.Source, adopted: true})
+		}
+	}
+	for _, p := range others {
+		b.add(p)
 	}
 }
 

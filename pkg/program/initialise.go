@@ -10,7 +10,8 @@ import (
 
 // A program contains only the declarations that its cell refers to. Variables are
 // the exception, because an initialiser can have side effects even if nothing
-// mentions its variable. This file decides which of them a program keeps.
+// mentions its variable. A cell runs all of those above it (view.go). Graded code leaves out
+// the student's experiments, so there [preparing] chooses among them.
 
 // hasEffects reports whether evaluating an expression calls a function or receives
 // from a channel. Built-in constructors, conversions and errors.New do not count.

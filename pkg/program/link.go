@@ -10,6 +10,17 @@ import (
 // so only cells that speak of PNG import it.
 const drawsPNG = "github.com/faultline-go/faultline/pkg/chart/png"
 
+// roots returns the names that are in a cell's program even if nothing refers to them.
+func (s *state) roots(test bool) (names []string) {
+	if test {
+		names = testsOf(s.units)
+	}
+	if s.exercise != "" && strings.Contains(s.current().Main.text, "nb.Card(") { // A check runs only what the grader would.
+		return names
+	}
+	return append(names, withEffects(s.units)...)
+}
+
 // needs returns the declarations that a cell runs, followed by its main function if it
 // has one. A check contains only what the grader would take.
 func (s *state) needs(main *Unit, names []string) []*Unit {
@@ -32,8 +43,8 @@ func (s *state) blankImports(units []*Unit) []Import {
 }
 
 // program is the file to compile for what a cell runs.
-func (s *state) program(main *Unit, names []string) []byte {
-	units := s.needs(main, names)
+func (s *state) program(units []*Unit) []byte {
+	main := s.current().Main
 	renamed, imports := bundle(units)
 	imports = append(imports, s.blankImports(units)...)
 	if parsesFlags(main, units, imports) {

@@ -11,8 +11,8 @@ import (
 
 // noteRedeclarations records what several cells declare, before [Latest] drops the earlier ones.
 func (s *state) noteRedeclarations() {
-	s.redeclared = map[string]bool{}
-	cells, methods := map[string]*Cell{}, map[string][]*Unit{}
+	s.versions = map[string][]version{}
+	methods := map[string][]*Unit{}
 	for _, u := range s.units {
 		names := u.Names
 		if u.Receiver != "" {
@@ -20,18 +20,20 @@ func (s *state) noteRedeclarations() {
 			methods[u.Receiver] = append(methods[u.Receiver], u)
 		}
 		for _, name := range names {
-			if earlier := cells[name]; earlier != nil && earlier != u.Cell {
-				s.redeclared[name] = true
-				for _, method := range methods[name] {
-					if method.Cell != u.Cell {
-						method.heir = u
-					}
+			if earlier := s.versions[name]; len(earlier) > 0 && earlier[len(earlier)-1].cell == u.Cell {
+				continue
+			}
+			s.versions[name] = append(s.versions[name], version{u.Cell, u.text})
+			for _, method := range methods[name] {
+				if s.isRedeclared(name) && method.Cell != u.Cell {
+					method.heir = u
 				}
 			}
-			cells[name] = u.Cell
 		}
 	}
 }
+
+func (s *state) isRedeclared(name string) bool { return len(s.versions[name]) > 1 }
 
 // isLost reports whether a unit that is set aside is a method that its type has lost.
 // A check loses none, because the grader does not.

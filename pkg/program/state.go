@@ -17,10 +17,9 @@ type state struct {
 	broken  []*Unit // set aside
 	imports []Import
 
-	redeclared map[string]bool // the names that several cells declare
-	unneeded   []*Unit         // in a view, the declarations above that take no part
-	preparing  []*Unit         // in a view, the initialisations that change a variable which the cell needs
-	unparsed   []*Cell         // in a view, the other cells that do not parse, the nearest first
+	versions map[string][]version // of each name and method, in the order of the cells
+	unneeded []*Unit              // in a view, the declarations above that take no part
+	unparsed []*Cell              // in a view, the other cells that do not parse, the nearest first
 
 	// The last check has found these.
 	found         map[*Unit][]Problem
@@ -74,6 +73,11 @@ func (s *state) checked() []*Unit {
 		return append(slices.Clip(s.units), main)
 	}
 	return s.units
+}
+
+// own returns those of the checked units that are in the current cell.
+func (s *state) own() []*Unit {
+	return slices.DeleteFunc(slices.Clone(s.checked()), func(u *Unit) bool { return u.Cell != s.current() })
 }
 
 func (s *state) bind(packages Packages) {
@@ -133,7 +137,7 @@ func (s *state) problems(current *Cell) []Problem {
 	reached := graphOf(s.units).reach([]*Unit{current.Main})
 	declared := scopeOf(reached)
 	for _, u := range s.broken {
-		if declared[u.owner] != nil && !s.isLost(u) || s.complete && hidesPredeclared(u, reached) || s.isMissed(u) {
+		if declared[u.owner] != nil && !s.isLost(u) || s.complete && hidesPredeclared(u, reached) {
 			return []Problem{{Cell: current.Number, Message: s.why(u)}}
 		}
 	}
@@ -147,18 +151,6 @@ func hidesPredeclared(u *Unit, users []*Unit) bool {
 		return types.Universe.Lookup(name) != nil && slices.ContainsFunc(users, func(user *Unit) bool {
 			return slices.ContainsFunc(user.mentions, func(m mention) bool { return m.name == name })
 		})
-	})
-}
-
-// isMissed reports whether a unit that is set aside should have set up a variable for the current
-// cell. That is not so if it was written for something that has since been declared again.
-func (s *state) isMissed(u *Unit) bool {
-	if !slices.Contains(s.preparing, u) {
-		return false
-	}
-	used := graphOf(slices.Concat(s.units, s.broken)).reach([]*Unit{u})
-	return !slices.ContainsFunc(used, func(other *Unit) bool {
-		return s.redeclared[other.key] || slices.ContainsFunc(other.Names, func(name string) bool { return s.redeclared[name] })
 	})
 }
 

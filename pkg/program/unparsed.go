@@ -99,8 +99,7 @@ func (s *state) passedOver() (notes []string) {
 		return nil
 	}
 	current := s.current()
-	own := slices.DeleteFunc(slices.Clone(s.checked()), func(u *Unit) bool { return u.Cell != current })
-	used := setOf(graphOf(s.checked()).reach(own))
+	used := setOf(graphOf(s.checked()).reach(s.own()))
 	for _, c := range s.unparsed {
 		words := c.words()
 		var names []string

@@ -1,6 +1,8 @@
 package program
 
 import (
+	"fmt"
+	"go/types"
 	"slices"
 	"strings"
 )
@@ -15,10 +17,6 @@ func (b *Book) View(r Run) *Book {
 	if r.Notebook == nil {
 		return b
 	}
-	asked := map[string]bool{}
-	for _, p := range b.pages {
-		asked[p.source] = !p.unasked
-	}
 	v := &Book{Packages: b.Packages, packageNames: b.packageNames, complete: true, isView: true}
 	cells := b.numbered(r).withParts(nil).Cells
 	at := slices.IndexFunc(cells, func(c NotebookCell) bool { return c.ID == r.ID })
@@ -26,9 +24,9 @@ func (b *Book) View(r Run) *Book {
 		switch {
 		case c.Text || i == at:
 		case at < 0 || i < at:
-			v.take(page{id: c.ID, number: c.Number, source: c.Source, unasked: !asked[c.Source]})
+			v.take(page{id: c.ID, number: c.Number, source: c.Source})
 		default:
-			v.below = append(v.below, page{id: c.ID, number: c.Number, place: i, source: c.Source, unasked: true})
+			v.below = append(v.below, page{id: c.ID, number: c.Number, place: i, source: c.Source})
 		}
 	}
 	return v
@@ -70,27 +68,18 @@ func (b *Book) gather(s *state, test bool) *state {
 	}
 }
 
-// narrow leaves the declarations that the current cell needs, those with the wanted names, and the
-// initialisations that take part. Nothing else is type-checked, so its imports are not loaded either.
+// narrow leaves the declarations that the current cell needs, those with the wanted names, and all
+// initialisations above. Nothing else is type-checked, so its imports are not loaded either.
 func (s *state) narrow(wanted map[string]bool, test bool) {
 	current, all := s.current(), slices.Concat(s.checked(), s.broken)
 	allTests := test && (len(current.parts.Args) > 0 || len(testsOf(current.Units)) == 0)
 	g := graphOf(all)
-	needed := g.reach(slices.DeleteFunc(slices.Clone(all), func(u *Unit) bool {
-		isRun := test && u.isTest() && !s.isBelow(u) && (allTests || u.key == "TestMain")
+	kept := g.reach(slices.DeleteFunc(slices.Clone(all), func(u *Unit) bool {
+		isRun := !s.isBelow(u) && (u.initialises() || test && u.isTest() && (allTests || u.key == "TestMain"))
 		return u.Cell != current && !isRun && !slices.ContainsFunc(u.Names, func(name string) bool { return wanted[name] })
 	}))
-	// A variable whose initialiser only passes a table to a function is probably an experiment with that table.
-	s.preparing = slices.Concat(
-		s.changing(all, needed, func(*Unit) bool { return false }),
-		slices.DeleteFunc(s.changing(all, needed, func(v *Unit) bool { return v.mutable }), func(u *Unit) bool { return !u.always }))
-	kept := needed
 	for {
-		cells := cellsOf(kept)
-		changing := setOf(s.changing(all, kept, func(v *Unit) bool { return v.mutable || v.effects }))
-		more := g.reach(slices.Concat(kept, slices.DeleteFunc(slices.Clone(all), func(u *Unit) bool {
-			return !u.initialises() || u.Cell.unasked && !cells[u.Cell] && !changing[u]
-		})))
+		more := g.reach(slices.Concat(kept, s.initialisationsBelow(all, kept)))
 		if len(more) == len(kept) {
 			break
 		}
@@ -100,9 +89,9 @@ func (s *state) narrow(wanted map[string]bool, test bool) {
 	s.unneeded = slices.DeleteFunc(slices.Clone(s.units), func(u *Unit) bool { return isKept[u] || s.isBelow(u) })
 	s.units = slices.DeleteFunc(s.units, func(u *Unit) bool { return !isKept[u] })
 	s.broken = slices.DeleteFunc(s.broken, func(u *Unit) bool { return !isKept[u] })
-	// An import for its effects is an initialisation. Those of Go and Faultline only register formats.
+	// An import for its effects is an initialisation.
 	s.imports = slices.DeleteFunc(s.imports, func(i Import) bool {
-		return i.Name == "_" && i.Cell.unasked && !cells[i.Cell] && (i.isForeign() || i.Cell.place > current.place)
+		return i.Name == "_" && i.Cell.place > current.place && !cells[i.Cell]
 	})
 }
 
@@ -111,28 +100,71 @@ func (s *state) isBelow(u *Unit) bool { return u.Cell.place > s.current().place 
 // initialises reports whether a declaration runs code when a program starts.
 func (u *Unit) initialises() bool { return u.always || u.effects }
 
-// changing returns the initialisations that may change one of the kept variables: they assign
-// to it, or use it although it is shared, as a map is. An initialisation below the current
-// cell counts only for the variables below.
-func (s *state) changing(all, kept []*Unit, shared func(variable *Unit) bool) (found []*Unit) {
-	for _, below := range []bool{false, true} {
-		variables := scopeOf(slices.DeleteFunc(slices.Clone(kept), func(u *Unit) bool {
-			return u.kind != "var" || below && !s.isBelow(u)
-		}))
-		if len(variables) == 0 {
+// initialisationsBelow returns those that come with the declarations that are taken from
+// below: they stand in the same cell as one, or refer to one that is a variable.
+func (s *state) initialisationsBelow(all, kept []*Unit) []*Unit {
+	taken := slices.DeleteFunc(slices.Clone(kept), func(u *Unit) bool { return !s.isBelow(u) })
+	if len(taken) == 0 {
+		return nil
+	}
+	cells, variables := cellsOf(taken), variablesIn(taken)
+	users := dependents(all, func(u *Unit) bool { return slices.ContainsFunc(variables, u.refersTo) })
+	return slices.DeleteFunc(slices.Clone(all), func(u *Unit) bool { return !u.initialises() || !cells[u.Cell] && !users[u] })
+}
+
+// missedInitialisations looks for initialisations that do not compile, and share a variable with the
+// current cell. The cell needs one that assigns to the variable. Of the others it gets a note.
+// One that was written for something that has since been declared again is not needed.
+func (s *state) missedInitialisations() (notes []string, needed *Unit) {
+	if !slices.ContainsFunc(s.broken, (*Unit).initialises) {
+		return nil, nil
+	}
+	g := graphOf(slices.Concat(s.units, s.broken))
+	variables := variablesIn(g.reach(s.own()))
+	slices.Sort(variables)
+	for _, u := range s.broken {
+		if !u.initialises() {
 			continue
 		}
-		changes := dependents(all, func(u *Unit) bool {
-			return slices.ContainsFunc(u.assigns, func(name string) bool { return variables[name] != nil }) ||
-				slices.ContainsFunc(u.mentions, func(m mention) bool {
-					return u.uses[m.name] && variables[m.name] != nil && shared(variables[m.name])
-				})
+		code := g.reach([]*Unit{u})
+		isOutdated := slices.ContainsFunc(code, func(c *Unit) bool {
+			return s.isRedeclared(c.key) || slices.ContainsFunc(c.Names, s.isRedeclared)
 		})
-		for _, u := range all {
-			if u.initialises() && changes[u] && s.isBelow(u) == below {
-				found = append(found, u)
+		var shared []string
+		for _, name := range variables {
+			assigns := slices.ContainsFunc(code, func(c *Unit) bool { return slices.Contains(c.assigns, name) })
+			if assigns && !isOutdated {
+				return nil, u
+			}
+			if assigns || !s.isBasic(name) && slices.ContainsFunc(code, func(c *Unit) bool { return c.refersTo(name) }) {
+				shared = append(shared, "`"+name+"`")
 			}
 		}
+		if len(shared) > 0 {
+			notes = append(notes, fmt.Sprintf("This cell runs without an initialiser that could change %s. %s.", and(shared), s.why(u)))
+		}
 	}
-	return found
+	return notes, nil
+}
+
+// isBasic reports whether a variable has a type such as int, so that code must assign to it or take its address to change it.
+func (s *state) isBasic(variable string) bool {
+	object := s.typed.pkg.Scope().Lookup(variable)
+	if object == nil {
+		return false
+	}
+	_, ok := object.Type().(*types.Basic)
+	return ok
+}
+
+func (u *Unit) refersTo(name string) bool { return u.uses[name] }
+
+// variablesIn returns the names of the variables that the units declare.
+func variablesIn(units []*Unit) (names []string) {
+	for _, u := range units {
+		if u.kind == "var" {
+			names = append(names, u.Names...)
+		}
+	}
+	return names
 }

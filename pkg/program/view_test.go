@@ -24,6 +24,8 @@ func TestWhatACellSees(t *testing.T) {
 		newCounter = "type Counter struct{ total int }\nfunc (c *Counter) Add(k int) { c.total += k }"
 		point      = "type Point struct{ X, Y int }\nfunc (p Point) String() string { return `old point` }"
 		noisy      = "func noise() int { println(`noise`); return 1 }\nvar x = noise()\nfunc init() { println(`hello`) }"
+		before     = "var loss = 1\nfunc run() int { return loss }\nvar before = run()"
+		method     = "type T int\nfunc (T) A() int { return 1 }\nfunc (T) B() {}\nvar x = T(0).A()"
 		good       = "func k() int { return 101 }"
 		twice      = good + "\nfunc k() int { return 102 }"
 		typo       = "fun k() int { return 102 }"
@@ -51,14 +53,30 @@ func TestWhatACellSees(t *testing.T) {
 		{"a type keeps a method", "+" + point + "--->type Point struct{ X, Y, Z int }\n%%\nprintln(Point{1, 2, 3}.X)", "It keeps the method `String` from cell [1].|old point", "loses"},
 		{"a new method is broken", counter + "---" + newCounter + "---func (c Counter) String() string { return 1 }--->%%\n_ = Counter{}", "refused|`Counter.String`, from code cell 3", ""},
 
-		{"an initialiser that was not run", noisy + "--->%%\nprintln()", "main", "noise|hello"},
+		{"an initialiser that was not run", noisy + "--->%%\nprintln()", "noise|hello", ""},
 		{"an initialiser that was run", "+" + noisy + "--->%%\nprintln()", "noise|hello", ""},
 		{"an initialiser below that was run", ">%%\nprintln(f)---+" + noisy + "---const f = 1", "main", "noise|hello"},
 		{"a cell that is needed", noisy + "--->%%\nprintln(x)", "noise|hello", ""},
 		{"an init sets up a variable", "var m = map[int]int{}---func fill(m map[int]int) { m[1] = 101 }\nfunc init() { fill(m) }--->%%\nprintln(m[1])", "101", ""},
 		{"an init below sets up a variable below", ">%%\nprintln(n)---var n int---func init() { n = 101 }", "101", ""},
-		{"an initialiser only reads a number", "var n = 3---func f(int) int { return 101 }\nvar x = f(n)--->%%\nprintln(n)", "main", "101"},
-		{"an import that was not run", "import _ \"example.org/driver\"--->%%\nprintln()", "main", "driver"},
+		{"an initialiser below shares a variable below", ">%%\nprintln(c)---type C int\nfunc (c *C) Add(k C) C { *c += k; return k }\nvar c C = 0---var x = c.Add(101)", "101", ""},
+		{"an import that fails", "import _ \"example.org/driver\"--->%%\nprintln()", "main", "driver"},
+		{"a broken initialiser shares a map", "var m = map[int]int{}---func init() { clear(m); typo() }--->%%\nprintln(m)", "main|could change `m`. `init`, from code cell 2", ""},
+		{"a broken initialiser reads a number", "var n = 3---var x = typo(n)--->%%\nprintln(n)", "main", "typo"},
+		{"only another initialiser needs a broken one", "var n int\nfunc init() { println(n) }---func init() { n = typo }--->%%\nprintln()", "main", "typo"},
+
+		{"a variable's input changes", before + "--->var loss = 2\n%%\nprintln(before)", "computes `before` (code cell 1 from the top) again, now with the `loss` of cell [2].", ""},
+		{"a variable's function changes", before + "---func run() int { return 2 }--->%%\nprintln(before)", "with the `run` of code cell 2", ""},
+		{"a copy's input changes", before + "\nvar copied = []int{before}--->const loss = 2\n%%\nprintln(copied)", "`copied` (code cell 1", ""},
+		{"a constant's input changes", "const a = 1\nconst b = a\nvar x = b--->const a = 2\n%%\nprintln(x)", "with the `a`", ""},
+		{"an init's input changes", before + "\nvar x int\nfunc init() { x = run() }--->var loss = 2\n%%\nprintln(x)", "computes `x`", "`before`"},
+		{"a called method changes", method + "--->func (T) A() int { return 2 }\n%%\nprintln(x)", "with the `T.A`", ""},
+		{"another method changes", method + "--->func (T) B() { println() }\n%%\nprintln(x)", "main", "computes"},
+		{"the changed variable is not used", before + "--->var loss = 2\n%%\nprintln(run())", "main", "computes"},
+		{"the input is the same", before + "--->var other, loss = 2, 1\n// a copy\nfunc run() int {\n\nreturn loss\n}\n%%\nprintln(before)", "main", "computes"},
+		{"the input has changed above", "var loss = 0---" + before + "--->%%\nprintln(before)", "main", "computes"},
+		{"a function is only stored", before + "\nvar fs = []func() int{run, func() int { return loss }}--->var loss = 2\n%%\nprintln(fs)", "main", "computes"},
+		{"the neighbour's input changes", before + "\nvar a, b = 1, loss--->var loss = 2\n%%\nprintln(a)", "main", "computes"},
 
 		{"broken cells are not needed", "func f() {---var t = []int{}---var r = len(t) + typo(t)\nfunc init() { typo() }--->%%\nprintln(t)---type {", "main", ""},
 		{"a broken cell hides an older one", "const f = 1---const (\n\tf = 2 +\n)--->%%\nprintln(f)", "refused|`f` is declared in code cell 2 from the top, which does not compile (line 3", ""},
@@ -114,15 +132,6 @@ func TestWhatACellSees(t *testing.T) {
 				t.Errorf("%s: want no %q in\n%s", c.name, part, got)
 			}
 		}
-	}
-}
-
-func TestAnInitialiserThatFailedStopsNoOtherCell(t *testing.T) {
-	b, n := &Book{Packages: noImports{}}, notebookWith("func init() { panic(101) }", "%%\nprintln()")
-	runAt(b, n, 0)
-	b.Failed(n.Cells[0].Source)
-	if got := runAt(b, n, 1); strings.Contains(got, "101") {
-		t.Error(got)
 	}
 }
 

@@ -6,12 +6,11 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/sample"
-	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/program"
 )
 
-// Run All gives the same programs with the notebook's text as without it. A cell that is run
-// first lacks only what the unused initialisers of other cells would bring.
+// A cell that is run first gets the program of Run All, with or without the notebook's text.
+// No lesson's variable changes because of a later declaration.
 func TestAnyCellCanBeRunFirst(t *testing.T) {
 	compiled := packages(t)
 	for _, path := range sample.One(t, paths(t)) {
@@ -26,13 +25,11 @@ func TestAnyCellCanBeRunFirst(t *testing.T) {
 				t.Errorf("%s, cell [%d]: the text gives another program than the history (%v)", path, i+1, out.Problems)
 			}
 			first := (&program.Book{Packages: compiled}).Run(r)
-			if len(first.Problems) > 0 || (first.File == nil) != (want == "") {
-				t.Errorf("%s, cell [%d] cannot be run first: %v", path, i+1, first.Problems)
+			if len(first.Problems) > 0 || string(first.File) != want {
+				t.Errorf("%s, cell [%d] gets another program if it is run first (%v)", path, i+1, first.Problems)
 			}
-			for _, d := range lines.Parse(string(first.File)) {
-				if text := strings.Join(d.Lines, "\n"); !strings.HasPrefix(text, "import") && !strings.Contains(want, d.Lines[0]) {
-					t.Errorf("%s, cell [%d] has this only if it is run first:\n%s", path, i+1, text)
-				}
+			if notes := strings.Join(first.Notes, "\n"); strings.Contains(notes, "This cell computes") || strings.Contains(notes, "initialiser") {
+				t.Errorf("%s, cell [%d]: %s", path, i+1, notes)
 			}
 		}
 	}

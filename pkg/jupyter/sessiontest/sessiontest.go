@@ -4,6 +4,7 @@
 //
 //	run [id=A] [deleted=B]   runs a cell; its id is JupyterLab's
 //	all                      runs cells, parted by ---, as Run All does
+//	notebook run=(3,1)       runs some of such cells, and sends the text of all with each
 //	complete, help           what Tab and Shift-Tab say at the mark ‸
 //
 // Where the page differs, a run says how: page=refuses, with a sentence that names
@@ -16,6 +17,7 @@ package sessiontest
 import (
 	"path/filepath"
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 
@@ -28,6 +30,8 @@ type Request struct {
 	Code    string   `json:"code"`
 	Cell    string   `json:"cell,omitempty"`
 	Deleted []string `json:"deleted,omitempty"`
+	// Notebook is the text that our front ends send with a cell.
+	Notebook any `json:"notebook,omitempty"`
 }
 
 // Answer is what came of a request.
@@ -101,6 +105,8 @@ func (ask Kernel) step(t *testing.T, d *datadriven.TestData) string {
 			t.Errorf("%s: the kernel answers %q and shows %q", d.Pos, a.Status, a.Outputs)
 		}
 		return shown(a.Outputs)
+	case "notebook":
+		return ask.notebook(t, d)
 	case "all":
 		return shown(ask(Request{Do: "execute_all", Code: d.Input}).Outputs)
 	case "complete":
@@ -114,6 +120,26 @@ func (ask Kernel) step(t *testing.T, d *datadriven.TestData) string {
 	}
 	d.Fatalf(t, "there is no command %q", d.Cmd)
 	return ""
+}
+
+func (ask Kernel) notebook(t *testing.T, d *datadriven.TestData) (text string) {
+	if len(d.CmdArgs) != 1 || !d.HasArg("run") {
+		d.Fatalf(t, "notebook takes only run=")
+	}
+	sources := strings.Split(d.Input, "\n---\n")
+	var cells []any
+	for i, source := range sources {
+		cells = append(cells, map[string]any{"id": strconv.Itoa(i + 1), "cell_type": "code", "source": source})
+	}
+	for _, id := range d.CmdArgs[0].Vals {
+		at, err := strconv.Atoi(id)
+		if err != nil || at < 1 || at > len(sources) {
+			d.Fatalf(t, "there is no cell %s", id)
+		}
+		r := Request{Do: "execute", Code: sources[at-1], Cell: id, Notebook: map[string]any{"cells": cells}}
+		text += "cell " + r.Cell + "\n" + shown(ask(r).Outputs)
+	}
+	return text
 }
 
 var manyNumbers = regexp.MustCompile(`(?m)^\d+\n(\d+\n){20,}`)

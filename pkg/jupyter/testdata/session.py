@@ -39,7 +39,15 @@ def shown(message: dict[str, Any]) -> str:
     return ""
 
 
-def send(client: Client, code: str, cell: str, deleted: list[str], allow_stdin: bool = False, date: str = "") -> str:
+def send(
+    client: Client,
+    code: str,
+    cell: str,
+    deleted: list[str],
+    allow_stdin: bool = False,
+    date: str = "",
+    notebook: dict[str, Any] | None = None,
+) -> str:
     """Asks for an execution as JupyterLab does: the cell's id is in the metadata."""
     content = {
         "code": code,
@@ -49,7 +57,7 @@ def send(client: Client, code: str, cell: str, deleted: list[str], allow_stdin: 
         "allow_stdin": allow_stdin,
         "stop_on_error": True,
     }
-    metadata = {"cellId": cell, "deletedCells": deleted} if cell else {}
+    metadata = {"cellId": cell, "deletedCells": deleted, "faultlineNotebook": notebook} if cell else {}
     message = client.session.msg("execute_request", content, metadata=metadata)
     if date:
         message["header"]["date"] = datetime.now(timezone.utc).strftime(date)
@@ -86,9 +94,10 @@ def execute(
     typed: str = "",
     date: str = "",
     patience: int = 120,
+    notebook: dict[str, Any] | None = None,
 ) -> dict[str, Any]:
     """Runs a cell, and answers its request for input with typed. The date is a format for strftime."""
-    request = send(client, code, cell, list(deleted), bool(typed), date)
+    request = send(client, code, cell, list(deleted), bool(typed), date, notebook)
     prompts = []
     while typed and not prompts and not client.shell_channel.msg_ready():
         try:

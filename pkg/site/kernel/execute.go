@@ -1,6 +1,7 @@
 package kernel
 
 import (
+	"bytes"
 	"cmp"
 	"context"
 	"encoding/json"
@@ -41,6 +42,7 @@ type execution struct {
 	cell    string
 	live    bool // the cell has shown a control or a cluster
 	verdict bool // see Request
+	startup *program.Startup
 }
 
 func (k *Kernel) execute(ctx context.Context, r Request, publish Publish) Content {
@@ -56,12 +58,11 @@ func (k *Kernel) execute(ctx context.Context, r Request, publish Publish) Conten
 		func(why string) { stop(program.Ended(why)) })
 	err := e.run(ctx, r)
 	e.out.Close()
-	if err == nil {
-		return Content{"status": "ok", "execution_count": k.count, "user_expressions": Content{}, "payload": []any{}}
-	}
-	k.book.Failed(r.Code)
 	if errors.Is(err, context.Canceled) {
 		err = program.ErrInterrupted
+	}
+	if err = e.startup.Explain(err); err == nil {
+		return Content{"status": "ok", "execution_count": k.count, "user_expressions": Content{}, "payload": []any{}}
 	}
 	f := program.AsFailure(err)
 	trace := strings.Split(f.Text, "\n")
@@ -122,10 +123,16 @@ func (e *execution) start(ctx context.Context, todo program.Outcome, env map[str
 	ctx, cancel := context.WithTimeoutCause(ctx, most, program.Ended(fmt.Sprintf("it ran for more than %v", most)))
 	defer cancel()
 	crashes := program.NewCrashWriter(stderr, cancel)
-	exit, err := e.machine(ctx, Process{Source: todo.File, Args: e.args, Env: env, Stdout: stdout, Stderr: crashes, Show: show})
+	source := todo.Announcing()
+	if !bytes.Equal(source, todo.File) {
+		env[program.AnnounceVariable] = "1"
+	}
+	e.startup = todo.Watch(crashes, stderr)
+	exit, err := e.machine(ctx, Process{Source: source, Args: e.args, Env: env, Stdout: stdout, Stderr: e.startup, Show: show})
+	e.startup.Close()
 	err = cmp.Or(context.Cause(ctx), err)
 	if e.live {
-		e.keep(todo, most)
+		e.keep(todo, source, most)
 	}
 	switch crash := crashes.Close(); {
 	case crash != nil:

@@ -101,7 +101,7 @@ func (k *Kernel) expect(ctx context.Context, cells []program.Run, n *program.Not
 	book := k.book.Clone()
 	for i, cell := range cells {
 		cell.Number, cell.Notebook = k.count+1+i, n
-		if source := book.Run(cell).File; source != nil {
+		if source := book.Run(cell).Announcing(); source != nil {
 			_, _ = k.machine(ctx, Process{Source: source, Ahead: true}) // a failure is told when the cell is run
 			return
 		}

@@ -29,7 +29,7 @@ func TestSessions(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, name := range []string{"cells", "commands", "go", "help", "simulated"} {
+	for _, name := range []string{"cells", "commands", "go", "help", "initialisers", "simulated"} {
 		sessiontest.Run(t, "../../jupyter/testdata/sessions/"+name+".txt", sessiontest.Page, func(t *testing.T) sessiontest.Kernel {
 			return frontEnd(t.Context(), New(tools, native(tools, t.TempDir())))
 		})
@@ -46,7 +46,10 @@ func native(tools *toolchain.Toolchain, dir string) Machine {
 		for name, value := range p.Env {
 			cmd.Env = append(cmd.Env, name+"="+value)
 		}
-		return 0, cmd.Run()
+		if err := cmd.Run(); cmd.ProcessState == nil {
+			return 0, err
+		}
+		return cmd.ProcessState.ExitCode(), nil
 	}
 }
 
@@ -55,7 +58,7 @@ var colour = regexp.MustCompile("\x1b\\[[0-9;]*m")
 func frontEnd(ctx context.Context, k *Kernel) sessiontest.Kernel {
 	return func(r sessiontest.Request) (a sessiontest.Answer) {
 		before, after, _ := strings.Cut(r.Code, "‸")
-		request := Request{Type: r.Do + "_request", Code: before + after, Cursor: len([]rune(before)), Counted: true, Cell: r.Cell, Deleted: r.Deleted}
+		request := Request{Type: r.Do + "_request", Code: before + after, Cursor: len([]rune(before)), Counted: true, Cell: r.Cell, Deleted: r.Deleted, Notebook: r.Notebook}
 		reply := k.Handle(ctx, request, func(kind string, c Content) {
 			switch kind {
 			case "stream":

@@ -10,8 +10,11 @@ import (
 	"slices"
 	"strings"
 	"testing"
+	"testing/synctest"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/program"
 )
 
 type noPackages struct{}
@@ -21,11 +24,11 @@ func (noPackages) Named(string) []string                      { return nil }
 func (noPackages) Names() []string                            { return nil }
 func (noPackages) Source(types.Object) (string, int)          { return "", 0 }
 
-// printingKernel prints each program instead of running it.
+// printingKernel prints each program instead of running it, and fails if it has a panic.
 func printingKernel() *Kernel {
 	return New(noPackages{}, func(_ context.Context, p Process) (int, error) {
 		_, err := p.Stdout.Write(p.Source)
-		return 0, err
+		return strings.Count(string(p.Source), "panic("), err
 	})
 }
 
@@ -69,10 +72,12 @@ func randomSource(random *rand.Rand) string {
 		{"var n = #", "var n, m = #, #"},
 		{"type T struct{ x int }", "type T struct{ y int }", "type T struct{ x, y int }"},
 		{"func (t T) M() int { return # + t.x }", "func (t T) M() int { return # + t.y }"},
+		{"var v# = f()", "var _ = g()", "var v# = typo(n)", "var v# = func() int { n++; return n }()", "func init() { panic(#) }"},
+		{"var w# = func() int { return # }()", "func init() { println(#) }"},
 		{"func init() { n += # }", "func max(a, b int) int { return # }", "func broken() {", "func unused() { typo() }", "%rm g"},
 	}
 	var lines []string
-	for _, kind := range random.Perm(len(kinds))[:1+random.IntN(4)] {
+	for _, kind := range random.Perm(len(kinds))[:1+random.IntN(6)] {
 		lines = append(lines, kinds[kind][random.IntN(len(kinds[kind]))])
 	}
 	if random.IntN(2) == 0 {
@@ -93,6 +98,18 @@ func nearestF(cells []screenCell, at int) string {
 		}
 	}
 	return ""
+}
+
+var independentInitialiser = regexp.MustCompile(`var w\d+| println\(\d+\)`)
+
+// initialisersIn returns a part of each initialiser that compiles whatever the other cells declare.
+func initialisersIn(cells []screenCell) (found []string) {
+	for _, c := range cells {
+		if program.Read(0, c.Source).Err == nil {
+			found = append(found, independentInitialiser.FindAllString(c.Source, -1)...)
+		}
+	}
+	return found
 }
 
 func TestAnyHistoryGivesTheResultOfAFreshKernel(t *testing.T) {
@@ -141,12 +158,14 @@ func TestAnyHistoryGivesTheResultOfAFreshKernel(t *testing.T) {
 				if got != want {
 					t.Fatalf("seed %d, step %d: cell %d of %#v shows\n%s\nbut in a fresh kernel\n%s", seed, step, at, cells, got, want)
 				}
-				if strings.Contains(got, "error: ") {
+				if strings.Contains(got, "error: ") && !strings.Contains(got, "package main") {
 					refusals++
 				} else if strings.Contains(cell.Source, "%%\nprintln") {
 					programs++
-					if f := nearestF(cells, at); f == "" || !strings.Contains(got, f) {
-						t.Fatalf("seed %d, step %d: cell %d of %#v lacks %q:\n%s", seed, step, at, cells, f, got)
+					for _, text := range append(initialisersIn(cells[:at+1]), nearestF(cells, at)) {
+						if text == "" || !strings.Contains(got, text) {
+							t.Fatalf("seed %d, step %d: cell %d of %#v lacks %q:\n%s", seed, step, at, cells, text, got)
+						}
 					}
 				}
 			}
@@ -157,25 +176,31 @@ func TestAnyHistoryGivesTheResultOfAFreshKernel(t *testing.T) {
 	}
 }
 
-func TestACellThatPanickedStopsNoOtherCell(t *testing.T) {
-	k := New(noPackages{}, func(_ context.Context, p Process) (int, error) {
-		if strings.Contains(string(p.Source), "explode") {
-			fmt.Fprint(p.Stderr, "panic: boom\n\ngoroutine 1 [running]:\n")
-			return 2, nil
-		}
-		_, err := fmt.Fprint(p.Stdout, "fine")
-		return 0, err
-	})
+func TestASlowInitialiserIsNamed(t *testing.T) {
 	cells := []screenCell{
-		{ID: "a", Type: "code", Source: "var boom = explode()\nfunc explode() int { panic(\"boom\") }"},
-		{ID: "b", Type: "code", Source: "%%\nprintln()"},
+		{ID: "a", Type: "code", Source: "func f() int { return 1 }\nvar quick = f()\nvar slow = f()"},
+		{ID: "b", Type: "code", Source: "var own = f()\n%%\nprintln()"},
 	}
-	for _, step := range []struct {
-		at   int
-		want string
-	}{{1, "fine"}, {0, "panic: boom"}, {1, "fine"}} {
-		if got := runOnScreen(t, k, cells, step.at, nil); !strings.Contains(got, step.want) {
-			t.Errorf("cell %d shows %q, want %q", step.at, got, step.want)
-		}
+	for takes, mentions := range map[time.Duration]int{time.Second / 2: 0, 5 * time.Second: 1, 2 * time.Hour: 2} {
+		synctest.Test(t, func(t *testing.T) {
+			k := New(noPackages{}, func(ctx context.Context, p Process) (int, error) {
+				for i, d := range []time.Duration{0, takes, time.Minute, time.Minute} {
+					for _, b := range fmt.Appendf(nil, "\x00faultline initialiser %d\n<\x00>", i) { // a pipe may split anywhere
+						p.Stderr.Write([]byte{b})
+					}
+					select {
+					case <-ctx.Done():
+						return 0, ctx.Err()
+					case <-time.After(d):
+					}
+				}
+				return 0, nil
+			})
+			got := runOnScreen(t, k, cells, 1, nil)
+			named := strings.Count(got, "initialiser of `slow` in cell, line 3")
+			if named != mentions || strings.Count(got, "initialiser") != named || !strings.HasPrefix(got, "<\x00><\x00>") {
+				t.Errorf("after %v, the cell shows %q", takes, got)
+			}
+		})
 	}
 }

@@ -124,6 +124,6 @@ func (e *execution) startWatched(ctx context.Context, todo program.Outcome) erro
 			return err
 		}
 		env[lost] = fmt.Sprint(w.run.Seed, " ", happened)
-		_, _ = e.machine(ctx, Process{Source: todo.File, Ahead: true}) // the machine keeps this build for further restarts
+		_, _ = e.machine(ctx, Process{Source: todo.Announcing(), Ahead: true}) // the machine keeps this build for further restarts
 	}
 }

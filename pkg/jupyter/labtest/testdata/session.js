@@ -19,7 +19,11 @@ const answer = async (kernel, request) => {
     /** @type {HTMLElement | null} */ (document.activeElement)?.blur();
   switch (request.do) {
     case "execute":
-      return execute(request.code, { cellId: request.cell, deletedCells: request.deleted });
+      return execute(request.code, {
+        cellId: request.cell,
+        deletedCells: request.deleted,
+        faultlineNotebook: request.notebook,
+      });
     case "complete":
       return (await kernel.requestComplete(cursor)).content;
     case "inspect": {

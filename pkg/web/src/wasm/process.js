@@ -25,6 +25,7 @@ const print = (fd, data) => {
   waiting.fd = fd;
   waiting.data.set(data, waiting.length);
   waiting.length += data.length;
+  if (fd === 2 && data[0] === 0) flush(); // the kernel times the announcements of initialisers
 };
 
 /**

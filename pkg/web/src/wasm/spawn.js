@@ -72,8 +72,9 @@ export const spawn = async (program, write, signal) => {
 const copy = async (program, share, signal) => {
   let printed = "";
   const memory = program.memory / (program.copies ?? 1);
+  const env = { ...program.env, FAULTLINE_ANNOUNCE: "" }; // see pkg/program/startup.go
   const exit = await spawn(
-    { ...program, share, copies: 0, memory },
+    { ...program, env, share, copies: 0, memory },
     (_, data) => {
       printed += new TextDecoder().decode(data);
     },
