@@ -1,6 +1,7 @@
 package jupyter
 
 import (
+	"fmt"
 	"os"
 	"path/filepath"
 	"strings"
@@ -43,4 +44,28 @@ func TestAnExerciseRunsFromTheTopWithoutItsText(t *testing.T) {
 		}
 	}
 	t.Fatal("the exercise has no check alone")
+}
+
+const printsWord = "%%\nfmt.Print(word)"
+
+// exercisePrinting returns an exercise's file, whose first cell prints a word that the second declares.
+func exercisePrinting(word string) string {
+	const cell = `{"cell_type": "code", "metadata": {}, "execution_count": null, "outputs": [], "source": %q}`
+	return fmt.Sprintf(`{"nbformat": 4, "nbformat_minor": 4, "cells": [`+cell+`, `+cell+`], "metadata": {
+		"faultline": {"exercise": "04b-lamport-clock"},
+		"kernelspec": {"name": %q, "display_name": "Go", "language": "go"}}}`,
+		printsWord, "const word = "+quote(word), KernelName)
+}
+
+func TestFilesWithTheSameCodeCountAsOne(t *testing.T) {
+	sample.Slow(t)
+	for other, want := range map[string]string{"same": "stdout: same", "other": "cannot tell whether a.ipynb or b.ipynb"} {
+		dir := t.TempDir()
+		write(t, filepath.Join(dir, "a.ipynb"), exercisePrinting("same"), 0o644)
+		write(t, filepath.Join(dir, "b.ipynb"), exercisePrinting(other), 0o644)
+		answer := startSession(t, readyHome(t), KernelName, dir).ask("execute", printsWord)
+		if shown := strings.Join(answer.Outputs, "\n"); !strings.Contains(shown, want) {
+			t.Errorf("the cell shows %q, want %q", shown, want)
+		}
+	}
 }
