@@ -57,10 +57,12 @@ func examineGo(ctx context.Context, h Home) (string, Finding) {
 
 func examinePython(ctx context.Context) Finding {
 	py, err := findPython(ctx)
+	_, noUV := exec.LookPath("uv")
+	_, noArchive := uvDownload("")
 	switch {
 	case err == nil:
 		return Finding{Name: "Python 3", OK: true, Says: py.version + " (" + py.path + ")"}
-	case uvWheels[platform].tag != "" && fetchCommand(ctx, py, nil, "") != nil:
+	case noUV == nil, noArchive == nil, py.path != "" && pythonCommand(ctx, py.path, "-c", "import pip").Run() == nil:
 		return Finding{Name: "Python 3", Optional: true, Says: err.Error(), Cure: setUpCure + ", which has uv download Python " + providedVersion}
 	}
 	return Finding{Name: "Python 3", Optional: py.mayWork(), Says: err.Error(), Cure: installPython}

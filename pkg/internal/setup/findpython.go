@@ -25,7 +25,6 @@ type python struct {
 	path    string
 	version string // "3.11.2"
 	minor   int    // 11
-	prefix  string
 	// unusual is true for PyPy and for free-threaded builds, which need other wheels.
 	unusual bool
 	noVenv  bool // Debian's package python3-minimal lacks the module.
@@ -51,20 +50,18 @@ func (p python) obstacle() string {
 // mayWork reports whether the interpreter can run the packages, provided that they can be built for it.
 func (p python) mayWork() bool { return p.minor >= oldestPython && !p.noVenv }
 
-// pythonProbe prints the version and a word for each obstacle to set-up, and then the prefix.
+// pythonProbe prints the version and a word for each obstacle to set-up.
 const pythonProbe = `import importlib.util, sys, sysconfig
 unusual = hasattr(sys, 'pypy_version_info') or sysconfig.get_config_var('Py_GIL_DISABLED')
-print('%d.%d.%d' % sys.version_info[:3], 'unusual' if unusual else '', '' if importlib.util.find_spec('venv') else 'novenv')
-print(sys.prefix)`
+print('%d.%d.%d' % sys.version_info[:3], 'unusual' if unusual else '', '' if importlib.util.find_spec('venv') else 'novenv')`
 
 func probePython(ctx context.Context, path string) (p python, ok bool) {
 	answer, err := pythonCommand(ctx, path, "-c", pythonProbe).Output()
-	first, prefix, _ := strings.Cut(strings.TrimSpace(string(answer)), "\n")
-	words := strings.Fields(first)
+	words := strings.Fields(string(answer))
 	if err != nil || len(words) == 0 {
 		return p, false
 	}
-	p = python{path: path, version: words[0], prefix: prefix, unusual: slices.Contains(words, "unusual"), noVenv: slices.Contains(words, "novenv")}
+	p = python{path: path, version: words[0], unusual: slices.Contains(words, "unusual"), noVenv: slices.Contains(words, "novenv")}
 	_, err = fmt.Sscanf(p.version, "3.%d", &p.minor)
 	return p, err == nil
 }

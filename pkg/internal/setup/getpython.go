@@ -60,12 +60,12 @@ func (h Home) downloadPython(ctx context.Context, py python) error {
 	if err != nil {
 		return err
 	}
-	config := readPipConfig(py.prefix)
+	pip := h.findPip(ctx, py)
 	args := []string{"python", "install", "--no-bin", "--install-dir", pythons, providedVersion}
-	err = h.uv(ctx, py, config, args...)
-	if err != nil && config["cert"] != "" { // It replaces the system's certificates, but may be only a mirror's.
-		delete(config, "cert")
-		return h.uv(ctx, py, config, args...)
+	err = h.uv(ctx, pip, args...)
+	if err != nil && pip.config["cert"] != "" { // It replaces the system's certificates, but may be only a mirror's.
+		delete(pip.config, "cert")
+		return h.uv(ctx, pip, args...)
 	}
 	return err
 }

@@ -6,12 +6,28 @@ import (
 	"testing"
 )
 
-// withoutPython makes a machine with curl, on which uv can provide a Python. Its own python3 gives this answer to the probe.
+// withoutPython makes a machine with curl, on which uv can provide a Python. Its own python3 answers only the probe.
 func withoutPython(t *testing.T, answer string) (log, server string) {
 	provided := filepath.Join(t.TempDir(), "python")
 	write(t, provided, fakePython, 0o755)
 	t.Setenv("FAKE_PROVIDED", provided)
-	return onlyThese(t, map[string]string{"curl": realProgram(t, "curl"), "python3": "#!/bin/sh\necho " + answer}), serveUV(t)
+	log = onlyThese(t, map[string]string{"curl": realProgram(t, "curl"), "python3": "#!/bin/sh\n[ $# = 5 ] && echo " + answer})
+	withoutSettings(t)
+	return log, serveUV(t, fakeUV)
+}
+
+func TestUVComesFromPathOrFromAnOldPythonsPip(t *testing.T) {
+	withoutPython(t, "")
+	for _, programs := range []map[string]string{
+		{"uv": fakeUV},
+		{"python3": strings.Replace(fakePython, "3.11.2", "3.9.6", 1), "fake-uv": fakeUV},
+	} {
+		onlyThese(t, programs)
+		withoutSettings(t)
+		if py, err := smallClone(t).providePython(t.Context()); err != nil || py.minor != 11 {
+			t.Errorf("the Python is %+v (%v), want the one that uv provides", py, err)
+		}
+	}
 }
 
 func TestUVProvidesAPython(t *testing.T) {
@@ -34,6 +50,7 @@ func TestUVProvidesAPython(t *testing.T) {
 
 func TestTheDownloadOfPythonFollowsTheNetworksSettings(t *testing.T) {
 	log, server := withoutPython(t, "")
+	t.Setenv("PIP_INDEX_URL", server+"/simple")
 	for name, value := range map[string]string{"PIP_PROXY": server, "PIP_CERT": "/ca.pem", "UV_NATIVE_TLS": "true", "FAKE_UV_FAILS": "yes"} {
 		t.Setenv(name, value)
 	}

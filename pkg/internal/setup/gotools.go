@@ -20,11 +20,9 @@ import (
 // could not import what is internal to GoNB.
 const gonbMain = "pkg/jupyter/gonb"
 
-func findGo() (string, error) { return gorelease.Find() }
-
 // useGo makes this process use a tested release of Go. If out is nil, it downloads none.
 func (h Home) useGo(ctx context.Context, out io.Writer) (gorelease.Go, error) {
-	goCmd, err := findGo()
+	goCmd, err := gorelease.Find()
 	if err != nil {
 		return gorelease.Go{}, err
 	}
@@ -56,7 +54,7 @@ func (s sayer) Write(line []byte) (int, error) {
 }
 
 // Go returns the path of the go command.
-func Go() (string, error) { return findGo() }
+func Go() (string, error) { return gorelease.Find() }
 
 // withoutC is for a shell whose CC names no program, as one of conda's may: Go
 // would then build nothing that can use C, such as package net.

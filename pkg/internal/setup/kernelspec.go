@@ -7,6 +7,7 @@ import (
 	"runtime"
 
 	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
+	"github.com/faultline-go/faultline/pkg/internal/gorelease"
 )
 
 // KernelName is the kernelspec's name. It is GoNB's own, so that the notebooks
@@ -30,7 +31,7 @@ const besideGoNB = "faultline"
 // one [UserData] returns, and returns the path of the file. Another GoNB's entry
 // there stays as it is: ours then gets a name of its own.
 func (h Home) InstallKernel(data string) (string, error) {
-	goCmd, err := findGo()
+	goCmd, err := gorelease.Find()
 	if err != nil {
 		return "", err
 	}

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
+	"github.com/faultline-go/faultline/pkg/internal/gorelease"
 	"github.com/faultline-go/faultline/pkg/internal/publish/chartlibs"
 )
 
@@ -26,7 +27,7 @@ const cellFlags = `-buildvcs=false ` + chartlibs.Tags + ` '-ldflags=-s -w'`
 // KernelEnv is the environment of a kernel and hence of its cells: our go
 // before the real one, and a TMPDIR inside the module.
 func (h Home) KernelEnv() ([]string, error) {
-	goCmd, err := findGo()
+	goCmd, err := gorelease.Find()
 	if err != nil {
 		return nil, err
 	}

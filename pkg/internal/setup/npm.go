@@ -57,9 +57,9 @@ func (h Home) installNode(ctx context.Context, dir string) error {
 		if err := h.createVenv(ctx, py); err != nil {
 			return err
 		}
-		if err := h.addPip(ctx, py, readPipConfig(py.prefix)); err != nil {
+		if err := h.addPip(ctx, py, h.findPip(ctx, py)); err != nil {
 			return err
 		}
 	}
-	return h.pip(ctx, h.Python(), dir, nodeWheel, "--no-deps", "--only-binary=:all:")
+	return h.pipInstall(ctx, h.venvPip(), dir, nodeWheel, "--no-deps", "--only-binary=:all:")
 }

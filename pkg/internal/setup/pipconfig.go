@@ -1,95 +1,64 @@
 package setup
 
 import (
-	"cmp"
+	"context"
 	"maps"
 	"os"
 	"path/filepath"
-	"runtime"
+	"regexp"
 	"slices"
 	"strings"
 )
 
-// pipConfig holds the settings of `pip install` by name. uv does not read them, and pip
-// cannot be asked for them, since the machine may have none. Values may contain passwords.
+// pipConfig holds the settings of `pip install` by name, which uv does not read. Values may contain passwords.
 type pipConfig map[string]string
 
-// readPipConfig returns the settings that the pip of a Python with this prefix would have.
-func readPipConfig(prefix string) pipConfig {
-	sections := map[string]pipConfig{"global": {}, "install": {}}
-	for _, path := range pipFiles(prefix) {
-		text, _ := os.ReadFile(path) // Most of them do not exist.
-		readSections(string(text), sections)
-	}
-	config := sections["global"]
-	maps.Copy(config, sections["install"])
-	for _, entry := range os.Environ() {
-		if name, value, _ := strings.Cut(entry, "="); strings.HasPrefix(name, "PIP_") && value != "" {
-			config[pipName(strings.TrimPrefix(name, "PIP_"))] = value
+// foundPip is a pip and its settings. On a machine without any, argv is nil, and the settings are pip's variables.
+type foundPip struct {
+	argv   []string
+	config pipConfig
+}
+
+// bundledPip runs ensurepip's wheel in place, which is quicker than installing it.
+const bundledPip = `import ensurepip, pathlib, runpy, sys, sysconfig
+for folder in filter(None, [ensurepip.__path__[0] + '/_bundled', sysconfig.get_config_var('WHEEL_PKG_DIR')]):
+    sys.path[:0] = map(str, pathlib.Path(folder).glob('pip-*.whl'))
+runpy.run_module('pip', run_name='__main__', alter_sys=True)`
+
+// findPip returns the pip of py, which may be unsuitable or missing, or else that of the environment or of another Python.
+func (h Home) findPip(ctx context.Context, py python) foundPip {
+	for _, path := range append([]string{py.path, h.Python()}, pythonsInPath()...) {
+		for _, args := range [][]string{{"-m", "pip"}, {"-c", bundledPip}} {
+			cmd := pythonCommand(ctx, path, append(args, "config", "list")...)
+			// The settings also apply to this command, where "user" would hide all files but the user's.
+			cmd.Env = append(h.pipEnv(), "PIP_USER=0", "PIP_QUIET=0", "PIP_VERBOSE=0")
+			if list, err := cmd.Output(); err == nil {
+				return foundPip{isolated(path, args...), parsePipConfig(string(list))}
+			}
 		}
 	}
-	maps.DeleteFunc(config, func(_, value string) bool { return value == "" })
+	config := pipConfig{}
+	for _, name := range []string{"index-url", "no-index", "proxy", "cert"} {
+		if value := os.Getenv("PIP_" + strings.ToUpper(strings.ReplaceAll(name, "-", "_"))); value != "" {
+			config[name] = value
+		}
+	}
+	return foundPip{config: config}
+}
+
+// parsePipConfig reads the output of `pip config list`. Values keep Python's escapes.
+func parsePipConfig(list string) pipConfig {
+	config := pipConfig{}
+	for _, section := range []string{"global", "install", ":env:"} { // A later one wins.
+		for _, m := range regexp.MustCompile(`(?m)^`+section+`\.([\w-]+)=['"](.+)['"]$`).FindAllStringSubmatch(list, -1) {
+			config[m[1]] = m[2]
+		}
+	}
 	return config
 }
 
-// pipFiles lists pip's files of settings. A later one overrides an earlier one.
-func pipFiles(prefix string) (paths []string) {
-	home, named := os.Getenv("HOME"), os.Getenv("PIP_CONFIG_FILE")
-	if named == os.DevNull {
-		return nil
-	}
-	var dirs []string
-	for _, dir := range filepath.SplitList(cmp.Or(os.Getenv("XDG_CONFIG_DIRS"), "/etc/xdg")) {
-		dirs = append(dirs, dir+"/pip")
-	}
-	dirs = append(dirs, "/etc")
-	user := cmp.Or(os.Getenv("XDG_CONFIG_HOME"), home+"/.config") + "/pip"
-	if runtime.GOOS == "darwin" {
-		const support = "/Library/Application Support/pip"
-		dirs, user = []string{"/opt/homebrew/share/pip", support}, home+"/.config/pip"
-		if exists(home + support) {
-			user = home + support
-		}
-	}
-	if !exists(named) {
-		dirs = append(dirs, home+"/.pip", user)
-	}
-	if prefix != "" {
-		dirs = append(dirs, prefix)
-	}
-	for _, dir := range dirs {
-		paths = append(paths, filepath.Join(dir, "pip.conf"))
-	}
-	return append(paths, named)
-}
-
-// readSections adds the settings of an INI file to the given sections, and skips its other sections.
-func readSections(text string, sections map[string]pipConfig) {
-	var section pipConfig
-	name, nameIndent := "", 0
-	for whole := range strings.Lines(text) {
-		line := strings.TrimSpace(whole)
-		indent, separator := strings.Index(whole, line), strings.IndexAny(line, "=:")
-		switch {
-		case line == "" || line[0] == '#' || line[0] == ';':
-		case name != "" && indent > nameIndent: // The value continues.
-			section[name] = strings.TrimSpace(section[name] + "\n" + line)
-		case line[0] == '[':
-			title, _, _ := strings.Cut(line[1:], "]")
-			section, name = sections[title], ""
-		case section != nil && separator > 0:
-			name, nameIndent = pipName(line[:separator]), indent
-			section[name] = strings.TrimSpace(line[separator+1:])
-		}
-	}
-}
-
-func pipName(written string) string {
-	return strings.ReplaceAll(strings.ToLower(strings.Trim(written, " \t-")), "_", "-")
-}
-
 // pipVariables maps pip's settings to the variables of uv, curl and wget. Settings without
-// any have no effect on set-up, or are overridden by [Home.pip] and [Home.pipEnv].
+// any have no effect on set-up, or are overridden by [Home.pipInstall] and [Home.pipEnv].
 var pipVariables = map[string]string{
 	"index-url": "UV_DEFAULT_INDEX", "find-links": "UV_FIND_LINKS", "cache-dir": "UV_CACHE_DIR",
 	"no-cache-dir": "UV_NO_CACHE", "timeout": "UV_HTTP_TIMEOUT", "default-timeout": "UV_HTTP_TIMEOUT",
@@ -109,7 +78,7 @@ func (c pipConfig) variables() (env []string, complete bool) {
 		}
 		variables, known := pipVariables[name]
 		switch {
-		case !known, name == "find-links" && strings.ContainsAny(value, ", \t\n"): // pip and uv split lists differently
+		case !known, strings.Contains(value, `\`), name == "find-links" && strings.ContainsAny(value, ", "): // pip and uv split lists differently
 			complete = false
 			continue
 		case name == "cache-dir":

@@ -57,7 +57,7 @@ func (h Home) createVenv(ctx context.Context, py python) error {
 	return fmt.Errorf("the Python environment could not be created (%w): the details are in %s", err, h.log())
 }
 
-// runModule runs venv, ensurepip or pip.
+// runModule runs venv or ensurepip.
 func (h Home) runModule(ctx context.Context, interpreter string, args ...string) error {
 	_, err := h.run(ctx, command{dir: h.Root, only: h.pipEnv(), argv: append(isolated(interpreter, "-m"), args...)})
 	return err
@@ -91,57 +91,70 @@ func (h Home) checkVenv(ctx context.Context) error {
 // install installs pip and other packages into the environment. If uv would ignore one of
 // pip's settings, or fails for any reason, pip does the work, and only pip's failure is reported.
 func (h Home) install(ctx context.Context, py python, what ...string) error {
-	config := readPipConfig(py.prefix)
-	if _, complete := config.variables(); complete && h.installWithUV(ctx, py, config, what...) == nil {
+	pip := h.findPip(ctx, py)
+	if pip.argv == nil { // Only pip reads pip.conf, so it is installed before the other packages.
+		if err := h.addPip(ctx, py, pip); err != nil {
+			return err
+		}
+		pip = h.findPip(ctx, py)
+	}
+	if _, complete := pip.config.variables(); complete && h.fetchUVWheel(ctx, pip) == nil && h.installWithUV(ctx, pip, what...) == nil {
 		return nil
 	}
-	if err := h.addPip(ctx, py, config); err != nil {
+	if err := h.addPip(ctx, py, pip); err != nil {
 		return err
 	}
 	// The pip that comes with Python may take four times as long as a newer one,
 	// but it will do where there is no other.
-	_ = h.pip(ctx, h.Python(), "", newPip)
-	if err := h.pip(ctx, h.Python(), "", what...); err != nil {
+	_ = h.pipInstall(ctx, h.venvPip(), "", newPip)
+	if err := h.pipInstall(ctx, h.venvPip(), "", what...); err != nil {
 		return h.pipProblem(py, err)
 	}
 	return nil
 }
 
-func (h Home) installWithUV(ctx context.Context, py python, config pipConfig, what ...string) error {
-	return h.uv(ctx, py, config, append([]string{"pip", "install", "--python", h.listable(h.Python()), newPip}, what...)...)
+func (h Home) installWithUV(ctx context.Context, pip foundPip, what ...string) error {
+	return h.uv(ctx, pip, append([]string{"pip", "install", "--python", h.listable(h.Python()), newPip}, what...)...)
 }
 
 // addPip gives the environment a pip, unless it has one. It tries the one that comes
 // with Python, and then asks the machine's pip or uv to install one.
-func (h Home) addPip(ctx context.Context, py python, config pipConfig) error {
+func (h Home) addPip(ctx context.Context, py python, pip foundPip) error {
 	packages := filepath.Join(h.Venv(), "lib", fmt.Sprintf("python3.%d", py.minor), "site-packages")
-	if h.hasPip() || h.runModule(ctx, h.Python(), "ensurepip", "--default-pip") == nil || h.pip(ctx, py.path, packages, newPip) == nil {
+	if h.hasPip() || h.runModule(ctx, h.Python(), "ensurepip", "--default-pip") == nil || h.pipInstall(ctx, pip.argv, packages, newPip) == nil {
 		return nil
 	}
-	err := h.installWithUV(ctx, py, config)
+	err := h.installWithUV(ctx, pip)
 	switch {
 	case err == nil:
 		return nil
 	case noSpace.MatchString(outputOf(err)):
 		return h.diskFull()
 	}
-	return fmt.Errorf("pip could not be downloaded (%w): check the network and pip's settings, or install Python's ensurepip "+
-		"(on Debian and Ubuntu the package is python3-venv), and run this again (details: %s)", err, h.log())
+	return fmt.Errorf("pip could not be downloaded (%w): check the network and PIP_INDEX_URL, PIP_PROXY and PIP_CERT "+
+		"(without pip, no pip.conf is read), or install Python's ensurepip (on Debian and Ubuntu the package is python3-venv), "+
+		"and run this again (details: %s)", err, h.log())
 }
 
 func (h Home) hasPip() bool { return exists(h.script("pip")) }
 
-// pip installs packages into the folder target or, if that is "", into our
+func (h Home) venvPip() []string { return isolated(h.Python(), "-m", "pip") }
+
+// pipInstall installs packages into the folder target or, if that is "", into our
 // environment. Only flags can override where a pip.conf sends them, because pip ignores
 // empty variables. Python compiles a module when it first uses it, and uses a third of them.
-func (h Home) pip(ctx context.Context, interpreter, target string, what ...string) error {
+func (h Home) pipInstall(ctx context.Context, pip []string, target string, what ...string) error {
+	if pip == nil {
+		return errors.New("pip is not installed")
+	}
 	prefix := h.listable(h.Venv())
 	if target != "" {
 		prefix = "" // pip refuses to have both
 	}
-	args := slices.Concat([]string{"pip", "install"}, what, []string{"--target", target, "--prefix", prefix, "--root", "/", "--no-user",
+	argv := slices.Concat(pip, []string{"install"}, what, []string{"--target", target, "--prefix", prefix, "--root", "/", "--no-user",
 		"--no-compile", "--disable-pip-version-check", "--no-input", "--retries", "2"})
-	return h.runModule(ctx, interpreter, args...)
+	_, err := h.run(ctx, command{dir: h.Root, only: h.pipEnv(), argv: argv})
+	return err
 }
 
 // pipEnv is the caller's environment without what would make pip leave packages out. For

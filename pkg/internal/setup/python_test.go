@@ -58,7 +58,10 @@ func TestPipCannotBeRedirected(t *testing.T) {
 	}
 	writeWheel(t, wheels, "jupyterlab")
 	write(t, filepath.Join(h.Venv(), "pip.conf"), fmt.Sprintf("[global]\ntarget = %[1]s\nuser = yes\nquiet = 1\n[install]\nprefix = %[1]s\nroot = %[1]s\n", elsewhere), 0o644)
-	if err := h.pip(t.Context(), h.Python(), "", "--no-index", "--find-links", wheels, "jupyterlab"); err != nil {
+	if config := h.findPip(t.Context(), python{}).config; config["prefix"] != elsewhere {
+		t.Errorf("pip hides settings that uv must get: its prefix is %q", config["prefix"])
+	}
+	if err := h.pipInstall(t.Context(), h.venvPip(), "", "--no-index", "--find-links", wheels, "jupyterlab"); err != nil {
 		t.Fatal(err, outputOf(err))
 	}
 	if stray, _ := os.ReadDir(elsewhere); len(stray) > 0 {

@@ -24,15 +24,18 @@ shift 3
 case "$2" in *"find_spec('jupyterlab')"*) [ -e "$bin/packages-$version" ]; exit;; esac
 echo "$@" >> "$FAKE_LOG"
 case "$*" in
+"-c import ensurepip"*) exit 1;;
 "-c "*) echo "$version";;
 "-m venv"*)
 	mkdir -p "$4/bin" "$4/lib/python3.11/site-packages" && cp "$0" "$4/bin/python" && echo started > "$4/leftover-$$"
 	;;
+"-m pip config"*) echo "${FAKE_SETTINGS-global.pre='1'}";;
 "-m pip install"*)
 	if [ -n "$FAKE_HANG" ]; then touch "$FAKE_HANG"; exec sleep 60; fi
 	if [ -n "$FAKE_PIP_ERROR" ]; then echo "$FAKE_PIP_ERROR"; exit 1; fi
 	bin=${FAKE_ELSEWHERE:-$bin}
 	case $4 in
+	--require-hashes) mkdir "${10}/bin" && cp "$bin/fake-uv" "${10}/bin/uv";;
 	-c) touch "$bin/jupyter-lab" "$bin/packages-$version";;
 	-r) touch "$bin/nbgrader" "$bin/jupyter-lite";;
 	esac

@@ -1,7 +1,6 @@
 package setup
 
 import (
-	"bytes"
 	"cmp"
 	"context"
 	"crypto/sha256"
@@ -14,23 +13,28 @@ import (
 	"runtime"
 	"slices"
 	"strings"
-
-	"github.com/faultline-go/faultline/pkg/internal/atomicfile"
 )
 
 // uvVersion is the release of the installer uv, which takes a fraction of pip's time, and needs no Python.
 const uvVersion = "0.13.8"
 
-// uvWheel is a build of uv on the package index.
-type uvWheel struct{ tag, sha256 string }
+var uvReleases = "https://github.com/astral-sh/uv/releases/download"
 
-func (w uvWheel) name() string { return "uv-" + uvVersion + "-py3-none-" + w.tag + ".whl" }
-
-var uvWheels = map[string]uvWheel{
-	"linux/amd64":  {"manylinux_2_17_x86_64.manylinux2014_x86_64", "e18a57b8b352eb7c8feb317b9f6f533c8f0ad9673fd6cf34bbe3cf1a9f6a8984"},
-	"linux/arm64":  {"manylinux_2_28_aarch64", "5337c30bb893b4f9ce0ceb921ba2da0d13f649da644f40ad3bef84083bef0203"},
-	"darwin/amd64": {"macosx_10_12_x86_64", "b7124ca1956ec2e476a1003ea5715a15f0266afaec37f4dc9c6972ba8183e6d1"},
-	"darwin/arm64": {"macosx_11_0_arm64", "62b6943c7fd64fac6854f780bea6e0359e5a5bc3241f83ee357bb38276afac49"},
+// uvBuilds has the SHA-256 of uv's wheel and of its release archive, by platform. The archives' are
+// from the release's .sha256 files, as quoted by other public projects, of which at least two agree on each.
+var uvBuilds = map[string]struct{ target, wheel, archive string }{
+	"linux/amd64": {"x86_64-unknown-linux-gnu",
+		"e18a57b8b352eb7c8feb317b9f6f533c8f0ad9673fd6cf34bbe3cf1a9f6a8984",
+		"5acfd9177cfecf0bf87578f059728215ccc884388988f55f7a65041b57387d91"},
+	"linux/arm64": {"aarch64-unknown-linux-gnu",
+		"5337c30bb893b4f9ce0ceb921ba2da0d13f649da644f40ad3bef84083bef0203",
+		"74f2f5c6024d397481db228db8fc25eed420db192243f88438c118e7e013e585"},
+	"darwin/amd64": {"x86_64-apple-darwin",
+		"b7124ca1956ec2e476a1003ea5715a15f0266afaec37f4dc9c6972ba8183e6d1",
+		"a04c2ffeac28b2003a2c13caf538ab425fcd7def3e4a41571f4a8fb370a66af3"},
+	"darwin/arm64": {"aarch64-apple-darwin",
+		"62b6943c7fd64fac6854f780bea6e0359e5a5bc3241f83ee357bb38276afac49",
+		"6b71028a6b904f2ae3340ef52e595512de807d06c0a20eaef2f692581b246558"},
 }
 
 const platform = runtime.GOOS + "/" + runtime.GOARCH
@@ -39,144 +43,107 @@ const platform = runtime.GOOS + "/" + runtime.GOARCH
 // certificates are trusted. The others are meant for other projects.
 var uvKeeps = regexp.MustCompile(`^UV_(PYTHON_INSTALL_MIRROR|PYTHON_DOWNLOADS|SYSTEM_CERTS|NATIVE_TLS)`)
 
-// uv runs uv with pip's settings, and downloads it first if necessary. py may be unsuitable or missing.
-func (h Home) uv(ctx context.Context, py python, config pipConfig, args ...string) error {
-	program := filepath.Join(h.Dir(), "uv", uvVersion, "uv")
-	if !exists(program) {
-		content, err := uvWheels[platform].download(ctx, py, config)
-		h.record([]string{"download", uvWheels[platform].name()}, "", err)
-		if err != nil {
-			return err
+func (h Home) pinnedUV() string { return filepath.Join(h.Dir(), "uv", uvVersion, "uv") }
+
+// uv runs uv with pip's settings. If no pip can fetch uv, it takes the one in PATH, or else the release archive.
+func (h Home) uv(ctx context.Context, pip foundPip, args ...string) (err error) {
+	program := h.pinnedUV()
+	if h.fetchUVWheel(ctx, pip) != nil {
+		if pip.config["no-index"] != "" {
+			return errors.New("pip's setting no-index forbids downloads")
 		}
-		if err := cmp.Or(os.MkdirAll(filepath.Dir(program), 0o755), atomicfile.Write(program, content, 0o755)); err != nil {
-			return err
+		if program, err = exec.LookPath("uv"); err != nil {
+			program, err = h.pinnedUV(), h.fetchUVArchive(ctx, pip.config)
 		}
+	}
+	if err != nil {
+		h.record([]string{"download", "uv"}, "", err)
+		return err
 	}
 	users := slices.DeleteFunc(h.JupyterEnv(), func(entry string) bool {
 		return strings.HasPrefix(entry, "UV_") && !uvKeeps.MatchString(entry)
 	})
-	pips, _ := config.variables()
-	_, err := h.run(ctx, command{dir: h.Root, only: slices.Concat([]string{"UV_SYSTEM_CERTS=1", "UV_NO_CONFIG=1"}, users, pips),
+	pips, _ := pip.config.variables()
+	_, err = h.run(ctx, command{dir: h.Root, only: slices.Concat([]string{"UV_SYSTEM_CERTS=1", "UV_NO_CONFIG=1"}, users, pips),
 		argv: append([]string{program}, args...)})
 	return err
 }
 
-// download returns the program in the wheel, which it gets from pip's index, and only if it has the pinned hash.
-func (w uvWheel) download(ctx context.Context, py python, config pipConfig) ([]byte, error) {
-	if w.tag == "" {
-		return nil, errors.New("no build of uv is pinned for " + platform)
+// fetchUVWheel has pip provide [Home.pinnedUV], unless that is there.
+func (h Home) fetchUVWheel(ctx context.Context, pip foundPip) error {
+	if exists(h.pinnedUV()) {
+		return nil
 	}
-	if config["no-index"] != "" {
-		return nil, errors.New("pip's setting no-index forbids the download of uv")
+	requirement := "uv==" + uvVersion
+	for _, build := range uvBuilds { // Under Rosetta, Python's platform is not ours.
+		requirement += " --hash=sha256:" + build.wheel
 	}
-	index := strings.TrimRight(cmp.Or(config["index-url"], "https://index.example/simple"), "/") + "/uv/"
-	page, err := fetch(ctx, py, config, index)
+	return h.unpackUV([]byte(requirement), "bin/uv", func(file, dir string) error {
+		return h.pipInstall(ctx, pip.argv, dir, "--require-hashes", "-r", file, "--no-deps", "--only-binary=:all:")
+	})
+}
+
+// fetchUVArchive provides [Home.pinnedUV] from uv's release on GitHub.
+func (h Home) fetchUVArchive(ctx context.Context, config pipConfig) error {
+	build := uvBuilds[platform]
+	argv, err := uvDownload(config["cert"])
 	if err != nil {
-		return nil, err
+		return err
 	}
-	address, ok := linkTo(w.name(), string(page), index)
-	if !ok {
-		return nil, errors.New("the package index does not have " + w.name())
-	}
-	wheel, err := fetch(ctx, py, config, address)
-	if err != nil {
-		return nil, err
-	}
-	if fmt.Sprintf("%x", sha256.Sum256(wheel)) != w.sha256 {
-		return nil, errors.New(w.name() + " does not have the pinned hash, so it is not used")
-	}
-	return unzip(ctx, wheel, "uv-"+uvVersion+".data/scripts/uv")
-}
-
-// addressOrigin matches an address up to its path. Its groups leave out the user and password.
-var addressOrigin = regexp.MustCompile(`^(\w+://)(?:[^/]*@)?([^/]*)`)
-
-// linkTo returns the address of a file on the index page at base. Only the index's own host gets its password.
-func linkTo(name, page, base string) (address string, ok bool) {
-	before, _, ok := strings.Cut(page, name)
-	host := addressOrigin.FindStringSubmatch(base)
-	if !ok || host == nil {
-		return "", false
-	}
-	link := before[strings.LastIndexAny(before, "\"'\n")+1:] + name
-	if path, ok := strings.CutPrefix(link, host[1]+host[2]+"/"); ok {
-		link = "/" + path
-	}
-	switch {
-	case addressOrigin.MatchString(link):
-		return link, true
-	case strings.HasPrefix(link, "/"):
-		return host[0] + link, true
-	}
-	return host[0] + filepath.Join(base[len(host[0]):], link), true
-}
-
-// fetchCommand returns a command that prints what is at an address, or nil if the machine has none.
-// Package net/http would delay the README's first command. The address is not an argument, because
-// other users could read its password there.
-func fetchCommand(ctx context.Context, py python, config pipConfig, address string) *exec.Cmd {
-	const script = "import sys, urllib.request as r; sys.stdout.buffer.write(r.urlopen(input(), timeout=60).read())"
-	wget := []string{"wget", "-nv", "--tries=3", "--timeout=60", "-O-", "-i-"}
-	if config["cert"] != "" {
-		wget = append(wget, "--ca-certificate="+config["cert"])
-	}
-	for _, tool := range []struct {
-		argv  []string
-		input string
-	}{
-		{strings.Fields("curl -fsSL --compressed --netrc-optional --connect-timeout 30 --speed-time 60 -K -"), fmt.Sprintf("url = %q", address)},
-		{wget, address},
-		{isolated(py.path, "-c", script), address},
-	} {
-		if _, err := exec.LookPath(tool.argv[0]); err == nil {
-			cmd := exec.CommandContext(ctx, tool.argv[0], tool.argv[1:]...)
-			env, _ := config.variables()
-			cmd.Stdin, cmd.Env = strings.NewReader(tool.input+"\n"), append(os.Environ(), env...)
-			return cmd
-		}
-	}
-	return nil
-}
-
-// fetch returns what is at an address. Its errors do not reveal a password.
-func fetch(ctx context.Context, py python, config pipConfig, address string) ([]byte, error) {
-	cmd := fetchCommand(ctx, py, config, address)
-	if cmd == nil {
-		return nil, errors.New("neither curl nor wget is installed")
-	}
+	env, _ := config.variables()
+	cmd := exec.CommandContext(ctx, argv[0], argv[1:]...)
+	cmd.Env = append(os.Environ(), env...)
 	var complaint strings.Builder
-	if !strings.Contains(address+config["proxy"], "@") {
+	if !strings.Contains(config["proxy"], "@") { // The complaint could quote the password.
 		cmd.Stderr = &complaint
 	}
-	content, err := cmd.Output()
+	archive, err := cmd.Output()
 	if err != nil {
-		return nil, &failure{argv: cmd.Args, output: cmp.Or(complaint.String(), "the download has failed"), err: err}
+		return &failure{argv: argv, output: cmp.Or(complaint.String(), "the download of uv has failed"), err: err}
 	}
-	return content, nil
+	if fmt.Sprintf("%x", sha256.Sum256(archive)) != build.archive {
+		return errors.New("uv's archive does not have the pinned hash, so it is not used")
+	}
+	return h.unpackUV(archive, "uv-"+build.target+"/uv", func(file, dir string) error {
+		_, err := h.run(ctx, command{dir: dir, argv: []string{"tar", "--no-same-owner", "-xzf", file}})
+		return err
+	})
 }
 
-// unzip returns a compressed file of a trusted archive. Package archive/zip would delay the README's
-// first command, and many machines lack the program unzip, so gzip gets the data with its own header.
-func unzip(ctx context.Context, archive []byte, name string) ([]byte, error) {
-	number := func(littleEndian []byte) (n int) {
-		for i, b := range littleEndian {
-			n |= int(b) << (8 * i)
-		}
-		return n
+// uvDownload returns the command that prints uv's archive. Package net/http would delay the README's first command.
+func uvDownload(cert string) ([]string, error) {
+	build, ok := uvBuilds[platform]
+	if !ok {
+		return nil, errors.New("no build of uv is pinned for " + platform)
 	}
-	// The offsets are those of the ZIP format's end record, directory entry and local header.
-	entry := archive[number(archive[len(archive)-6:][:4]):]
-	for bytes.HasPrefix(entry, []byte("PK\x01\x02")) {
-		nameEnd := 46 + number(entry[28:30])
-		if string(entry[46:nameEnd]) != name {
-			entry = entry[nameEnd+number(entry[30:32])+number(entry[32:34]):]
-			continue
-		}
-		checksum, size, local := entry[16:20], entry[24:28], archive[number(entry[42:46]):]
-		data := local[30+number(local[26:28])+number(local[28:30]):][:number(entry[20:24])]
-		gzip := exec.CommandContext(ctx, "gzip", "-dc")
-		gzip.Stdin = bytes.NewReader(slices.Concat([]byte("\x1f\x8b\x08\x00\x00\x00\x00\x00\x00\x03"), data, checksum, size))
-		return gzip.Output()
+	wget := strings.Fields("wget -nv --tries=3 --timeout=60 -O-")
+	if cert != "" {
+		wget = append(wget, "--ca-certificate="+cert)
 	}
-	return nil, errors.New("the archive does not contain " + name)
+	for _, argv := range [][]string{strings.Fields("curl -fsSL --connect-timeout 30 --speed-time 60"), wget} {
+		if _, err := exec.LookPath(argv[0]); err == nil {
+			return append(argv, uvReleases+"/"+uvVersion+"/uv-"+build.target+".tar.gz"), nil
+		}
+	}
+	return nil, errors.New("neither curl nor wget is installed")
+}
+
+// unpackUV calls unpack with a file of this input and a temporary folder, and moves the program from there into place.
+func (h Home) unpackUV(input []byte, program string, unpack func(file, dir string) error) error {
+	if err := os.MkdirAll(filepath.Dir(h.pinnedUV()), 0o755); err != nil {
+		return err
+	}
+	dir, err := os.MkdirTemp(filepath.Dir(h.pinnedUV()), "")
+	if err != nil {
+		return err
+	}
+	defer os.RemoveAll(dir)
+	file := filepath.Join(dir, "input")
+	if err := os.WriteFile(file, input, 0o644); err != nil {
+		return err
+	}
+	if err := unpack(file, dir); err != nil {
+		return err
+	}
+	return os.Rename(filepath.Join(dir, program), h.pinnedUV())
 }

@@ -7,6 +7,7 @@ import (
 	"net/http/httptest"
 	"os"
 	"os/exec"
+	"path/filepath"
 	"strings"
 	"testing"
 )
@@ -36,17 +37,22 @@ func withoutSettings(t *testing.T) (home string) {
 	return home
 }
 
-// serveUV pins a wheel of [fakeUV], and returns the address of a server with an index that has it.
-func serveUV(t *testing.T) string {
-	wheel := zipped(t, map[string]string{"uv-" + uvVersion + ".data/scripts/uv": fakeUV, "uv-" + uvVersion + ".data/scripts/uvx": "other"})
-	real, fake := uvWheels[platform], uvWheel{"any", fmt.Sprintf("%x", sha256.Sum256([]byte(wheel)))}
-	uvWheels[platform] = fake
-	t.Cleanup(func() { uvWheels[platform] = real })
-	files := map[string]string{"/simple/uv/": `<a href="../../files/` + fake.name() + `#sha256=0">uv</a>`, "/files/" + fake.name(): wheel}
-	server := httptest.NewServer(http.HandlerFunc(func(w http.ResponseWriter, r *http.Request) { fmt.Fprint(w, files[r.URL.Path]) }))
+// serveUV pins a release archive with this program, and returns the address of the server that replaces GitHub.
+func serveUV(t *testing.T, program string) string {
+	build, releases := uvBuilds[platform], uvReleases
+	t.Cleanup(func() { uvBuilds[platform], uvReleases = build, releases })
+	dir, name := t.TempDir(), "uv-"+build.target
+	write(t, filepath.Join(dir, name, "uv"), program, 0o755)
+	archive, err := exec.Command("tar", "-czf", "-", "-C", dir, name).Output()
+	if err != nil {
+		t.Fatal(err)
+	}
+	write(t, filepath.Join(dir, uvVersion, name+".tar.gz"), string(archive), 0o644)
+	server := httptest.NewServer(http.FileServer(http.Dir(dir)))
 	t.Cleanup(server.Close)
-	withoutSettings(t)
-	t.Setenv("PIP_INDEX_URL", server.URL+"/simple")
+	served := build
+	served.archive = fmt.Sprintf("%x", sha256.Sum256(archive))
+	uvBuilds[platform], uvReleases = served, server.URL
 	return server.URL
 }
 
@@ -59,21 +65,24 @@ func realProgram(t *testing.T, name string) string {
 	return fmt.Sprintf("#!/bin/sh\nPATH=%q HOME=%q exec %q \"$@\"\n", os.Getenv("PATH"), os.Getenv("HOME"), path)
 }
 
-// Each tool reaches the index only through pip's proxy.
+// Each tool reaches the archive only through PIP_PROXY.
 func TestUVRunsOnlyWithItsPinnedHash(t *testing.T) {
-	for _, tool := range []string{"curl", "wget", "python3"} {
+	for _, tool := range []string{"curl", "wget"} {
 		t.Run(tool, func(t *testing.T) {
 			log := onlyThese(t, map[string]string{tool: realProgram(t, tool)})
-			config := pipConfig{"proxy": serveUV(t), "index-url": refusing(t) + "/simple/"}
+			withoutSettings(t)
+			pinned := uvBuilds[platform]
+			t.Setenv("PIP_PROXY", serveUV(t, fakeUV))
+			uvReleases = refusing(t)
 			run := func() error {
 				h := Home{Root: t.TempDir()}
-				write(t, h.Python(), "", 0o755)
-				return h.uv(t.Context(), python{path: "python3"}, config, "pip")
+				write(t, h.Python(), "", 0o644)
+				return h.uv(t.Context(), h.findPip(t.Context(), python{}), "pip")
 			}
 			if err := run(); err != nil {
 				t.Fatal(err)
 			}
-			uvWheels[platform] = uvWheel{"any", strings.Repeat("0", 64)}
+			uvBuilds[platform] = pinned
 			oneSentence(t, run(), "does not have the pinned hash")
 			if n := asked(t, log, "uv "); n != 1 {
 				t.Errorf("uv has run %d times, want once", n)
@@ -82,22 +91,22 @@ func TestUVRunsOnlyWithItsPinnedHash(t *testing.T) {
 	}
 }
 
-// uv gets pip's index and not its own. pip takes over if uv fails, is missing, or would ignore a setting.
+// uv gets pip's index and not its own. pip takes over if uv fails, cannot start, or would ignore a setting.
 func TestInstallWithUV(t *testing.T) {
+	const index = "https://ann:secret@example.org/simple"
 	for name, c := range map[string]struct {
-		value   string
-		uv, pip int
+		program, setting string
+		uv, pip          int
 	}{
-		"UV_INDEX_URL":  {"other", 1, 0},
-		"FAKE_UV_FAILS": {"yes", 1, 1},
-		"PIP_NO_INDEX":  {"1", 0, 1},
-		"PIP_PROXY":     {refusing(t), 0, 1},
+		"works":   {fakeUV, "", 1, 0},
+		"fails":   {strings.Replace(fakeUV, "$FAKE_UV_FAILS", "yes", 1), "", 1, 1},
+		"broken":  {"", "", 0, 1},
+		"setting": {fakeUV, "install.no-index='1'", 0, 1},
 	} {
 		t.Run(name, func(t *testing.T) {
-			log := onlyThese(t, map[string]string{"python3": fakePython, "curl": realProgram(t, "curl")})
-			index := strings.Replace(serveUV(t), "//", "//ann:secret@", 1) + "/simple"
-			t.Setenv("PIP_INDEX_URL", index)
-			t.Setenv(name, c.value)
+			log := onlyThese(t, map[string]string{"python3": fakePython, "fake-uv": c.program})
+			t.Setenv("FAKE_SETTINGS", "global.index-url='"+index+"'\n"+c.setting)
+			t.Setenv("UV_INDEX_URL", "other")
 			h := smallClone(t)
 			if err := setUpPython(t, h); err != nil {
 				t.Fatal(err)
@@ -109,17 +118,5 @@ func TestInstallWithUV(t *testing.T) {
 				t.Errorf("the log has the index's password:\n%s", logged)
 			}
 		})
-	}
-}
-
-func TestLinksOfAnIndex(t *testing.T) {
-	const index = "https://ann:secret@example.org"
-	for link, want := range map[string]string{
-		"": index + "/simple/uv/", "../../f/": index + "/f/", "/f/": index + "/f/", "https://example.org/f/": index + "/f/",
-		"https://example.org.test/f/": "https://example.org.test/f/", "http://example.org/f/": "http://example.org/f/",
-	} {
-		if got, _ := linkTo("u.whl", `<a href="`+link+`u.whl#x">u.whl</a>`, index+"/simple/uv/"); got != want+"u.whl" {
-			t.Errorf("the link %q leads to %s, want %su.whl", link, got, want)
-		}
 	}
 }

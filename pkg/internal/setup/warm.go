@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/internal/gorelease"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/publish/chartlibs"
 )
@@ -69,7 +70,7 @@ func (h Home) downloadModules(ctx context.Context, goCmd string) error {
 
 // CellPackages lists our packages that a cell may import.
 func (h Home) CellPackages(ctx context.Context) ([]string, error) {
-	goCmd, err := findGo()
+	goCmd, err := gorelease.Find()
 	if err != nil {
 		return nil, err
 	}
