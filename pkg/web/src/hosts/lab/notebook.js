@@ -202,7 +202,7 @@ class LiveNotebook extends EventTarget {
   /** @param {ICodeCellModel} cell */
   async run(cell) {
     const { sessionContext } = this.#context;
-    await ended("cells"); // the kernel would wait too, but with the cell's outputs cleared
+    await ended("tour"); // the kernel would wait too, but with the cell's outputs cleared
     await sessionContext.ready;
     const content = this.panels.find(({ isDisposed }) => !isDisposed)?.content;
     if (!content) throw new Error("The notebook has been closed.");
