@@ -55,7 +55,11 @@ func Main(newNode func(sim.ID) sim.Node, o Options) {
 		Script: !terminal.Is(os.Stdin) && os.Getenv(localcluster.TerminalVariable) == ""}
 	settings.Flags(flag.CommandLine)
 	flag.Parse()
-	ctx, stop := signal.NotifyContext(context.Background(), os.Interrupt, syscall.SIGTERM, syscall.SIGHUP)
+	signals := []os.Signal{os.Interrupt, syscall.SIGTERM}
+	if !signal.Ignored(syscall.SIGHUP) { // Subscribing to it would undo nohup.
+		signals = append(signals, syscall.SIGHUP)
+	}
+	ctx, stop := signal.NotifyContext(context.Background(), signals...)
 	defer stop()
 	if err := localcluster.Console(ctx, settings, newNode, o.Messages, os.Stdin, os.Stdout); errors.Is(err, localcluster.ErrFailed) {
 		os.Exit(1)
