@@ -27,6 +27,10 @@ const hash = (text) => {
 /** @type {(declaration: Declaration) => string[]} Returns the tokens that may be names of the notebook. */
 const uses = ({ tokens }) => tokens.filter((_, i) => tokens[i - 1] !== "." || tokens[i - 2] === ".");
 
+/** @type {(variable: Declaration) => boolean} Reports whether an initialiser may have side effects. */
+const hasCall = ({ tokens }) =>
+  tokens.some((text, i) => text === "(" && !/^(func|make|new|len|cap|[-+*/=,(])$/.test(tokens[i - 1]));
+
 /**
  * Returns the declarations above, without those that a %rm or %reset hides.
  * @param {Code[]} cells
@@ -59,7 +63,11 @@ export const fingerprint = (cells, id, hasFailed) => {
     isBelow = new Set(below);
   const scope = new Map([...[...below].reverse(), ...above].flatMap((d) => d.names.map((name) => [name, d])));
   const methods = [...scope].filter(([, { kind }]) => kind === "method");
-  const setups = above.filter(({ kind, names }) => kind === "init" || (kind === "var" && names.includes("_")));
+  /** @type {(variable: Declaration) => boolean} A check leaves out the student's experiments. */
+  const isRun = (variable) =>
+    variable.names.includes("_") ||
+    (!cells[at].isCheck && hasCall(variable) && variable.names.some((name) => scope.get(name) === variable));
+  const setups = above.filter((d) => d.kind === "init" || (d.kind === "var" && isRun(d)));
   const needed = new Set([...read(cells[at]), ...setups]),
     names = new Set(),
     words = new Set();

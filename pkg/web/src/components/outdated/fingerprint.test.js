@@ -21,12 +21,15 @@ const changes = [
   "const (\n\t«|z\n»a = iota\n\tb\n)--->%%\nprintln(b)",
   'import "«text|html»/template"--->%%\ntemplate.New("")',
   "var n int---func init() { n = «1|2» }--->%%\nprintln(n)",
+  "var c Clock---var first = c.Add(«1|2»)--->%%\nprintln(c.now)",
   "const f = 1---«|%rm f»--->%%\nprintln(f)",
   ">!curl http://«a|b»",
   '>%%\nprintln("a // «b|c»")',
   "type T int\nvar xs = []T{«1|2»}--->%%\nf(xs...)",
 ];
 const keeps = [
+  "var unused = make([]int, «1|2»)--->%%\nprintln()",
+  "var x = f(«1|2»)---var x = 3--->%%\nprintln(x)",
   ">%%\nprintln(1)«| // why\n»",
   "func f() int {«|\n» return 1«|\n»}--->%%\nprintln(f())",
   "func f() {}\nfunc g() { «a|b»() }--->%%\nf()",
