@@ -81,9 +81,9 @@ type written struct {
 // answersIn returns the answer cells by question. A question has several if a cell was copied.
 func answersIn(n *notebook.Notebook) map[string][]written {
 	answers := map[string][]written{}
-	for i, c := range n.Cells {
-		if f := fieldOf(n, i); f.Question != "" {
-			answers[f.Question] = append(answers[f.Question], written{f, answerIn(c.Source)})
+	for i, f := range fieldsOf(n) {
+		if f.Question != "" {
+			answers[f.Question] = append(answers[f.Question], written{f, answerIn(n.Cells[i].Source)})
 		}
 	}
 	return answers
@@ -93,7 +93,7 @@ func answersIn(n *notebook.Notebook) map[string][]written {
 // takes only the answers from the notebook. The error says why the notebook cannot be
 // graded, in sentences that a student or an instructor can act on.
 func Mark(n *notebook.Notebook, e *exercise.Exercise, secret string) (Result, error) {
-	h, answers := convert[header](n.Metadata["faultline"]), answersIn(n)
+	h, answers := headerOf(n), answersIn(n)
 	if len(answers) == 0 {
 		return Result{}, errors.New("it has no answer cells, so it is not a notebook of the quiz")
 	}
@@ -104,7 +104,7 @@ func Mark(n *notebook.Notebook, e *exercise.Exercise, secret string) (Result, er
 	current := h.Quiz.Version == z.version() || h.Quiz.Version == "" && z.isAskedIn(n)
 	result := Result{Student: z.Student, Stray: z.hasStrayText(n, current)}
 	for i, q := range z.Questions {
-		result.Answers = append(result.Answers, q.mark(i+1, answers[q.ID], current))
+		result.Answers = append(result.Answers, q.mark(i+1, answers[q.ID], current || h.Quiz.Version == "" && q.isAskedIn(n, i+1)))
 	}
 	return result, nil
 }
@@ -112,6 +112,13 @@ func Mark(n *notebook.Notebook, e *exercise.Exercise, secret string) (Result, er
 // quiz returns the quiz that a notebook was written from, with the current or the retired questions.
 func (h header) quiz(n *notebook.Notebook, answers map[string][]written, e *exercise.Exercise, secret string) (Quiz, error) {
 	if e.Name == Practice.Name && h.Quiz.Student == nil {
+		if h.Quiz.Version == "" && !PracticeQuiz().isAskedIn(n) {
+			for _, z := range retiredPractices() {
+				if z.isAskedIn(n) {
+					return z, nil
+				}
+			}
+		}
 		return practiceOf(h.Quiz.Version, answers), nil
 	}
 	if err := h.verify(secret, n); err != nil {
@@ -128,6 +135,7 @@ func (h header) quiz(n *notebook.Notebook, answers map[string][]written, e *exer
 // hasStrayText reports whether a notebook has text in a new cell or, if it has the quiz's
 // current questions, in the cell of a question. Other front ends allow both.
 func (z Quiz) hasStrayText(n *notebook.Notebook, current bool) bool {
+	fields := fieldsOf(n)
 	for at, c := range n.Cells {
 		id := cmp.Or(questionIn(c), c.ID)
 		if i := slices.IndexFunc(z.Questions, func(q Question) bool { return q.ID == id }); i >= 0 {
@@ -137,7 +145,7 @@ func (z Quiz) hasStrayText(n *notebook.Notebook, current bool) bool {
 			continue
 		}
 		// A tool may have removed the IDs or the metadata of the cells that we wrote.
-		ours := fieldOf(n, at).Question != "" || c.ID == "introduction" || c.ID == "closing" || strings.Contains(c.Source, "**Verdict**")
+		ours := fields[at].Question != "" || c.ID == "introduction" || c.ID == "closing" || strings.Contains(c.Source, "**Verdict**")
 		if !ours && strings.TrimSpace(c.Source) != "" {
 			return true
 		}
@@ -149,7 +157,7 @@ func (z Quiz) hasStrayText(n *notebook.Notebook, current bool) bool {
 func (h header) verify(secret string, n *notebook.Notebook) error {
 	switch s := h.Quiz.Student; {
 	case s == nil:
-		return errors.New("it does not say for whom it was written, so it is not a graded quiz: hand in the notebook that your instructor gave you, without converting it or cleaning its metadata")
+		return errors.New("it does not say for whom it was written, so it is not a graded quiz: hand in the notebook that your instructor gave you, with its first cell and its metadata")
 	case secret == "":
 		return fmt.Errorf("a graded quiz can be graded only with the instructor's secret, from --secret or the course file. %s", completeness(n))
 	case signature(studentKey(secret, *s)) != h.Quiz.Signature:
@@ -162,13 +170,12 @@ func (h header) verify(secret string, n *notebook.Notebook) error {
 func completeness(n *notebook.Notebook) string {
 	var open []int
 	number := 0
-	for i, c := range n.Cells {
-		f := fieldOf(n, i)
+	for i, f := range fieldsOf(n) {
 		if f.Question == "" {
 			continue
 		}
 		number++
-		answer := answerIn(c.Source)
+		answer := answerIn(n.Cells[i].Source)
 		isOpen := answer == ""
 		if len(f.Options)+len(f.Units) > 0 {
 			_, err := (Question{Options: f.Options, Units: f.Units}).judge(answer)
@@ -184,8 +191,8 @@ func completeness(n *notebook.Notebook) string {
 	return "These questions have no readable answer yet: " + enumerate(open)
 }
 
-// mark judges the answer cells of a question. current says that the notebook as a whole
-// has the present questions, which decides for a cell that has lost its metadata.
+// mark judges the answer cells of a question. current says that the notebook
+// has the present question, which decides for a cell that has lost its metadata.
 func (q Question) mark(number int, cells []written, current bool) Answer {
 	a := Answer{Question: q, Number: number}
 	for _, w := range cells {

@@ -114,6 +114,53 @@ func TestGradedQuiz(t *testing.T) {
 	}
 }
 
+// clean removes all IDs and metadata.
+func clean(n *notebook.Notebook) *notebook.Notebook {
+	n.Metadata = nil
+	for _, c := range n.Cells {
+		c.ID, c.Metadata = "", nil
+	}
+	return n
+}
+
+func TestACleanedGradedQuizKeepsItsGradeAndItsSignature(t *testing.T) {
+	student := Student{ID: "19", Name: "Zoë --> $x$", Email: "zoe@example.org", Resit: true}
+	z := GradedQuiz(words, student)
+	n := must(z.Notebook())
+	z.Solve(n)
+	n.Cells[2].Source = z.Questions[0].Solution() // without the label
+	n.Cells = slices.Insert(n.Cells, 4, &notebook.Cell{})
+	if r := must(Mark(clean(n), Graded, words)); correct(r) != 25 || *r.Student != student || r.Stray {
+		t.Errorf("%d answers of %+v are correct, and Stray is %v", correct(r), r.Student, r.Stray)
+	}
+	introduction := n.Cells[0].Source
+	for name, change := range map[string]func(*header){
+		"another student": func(h *header) { h.Quiz.Student = &anna },
+		"no student":      func(h *header) { h.Quiz.Student = nil },
+		"no resit":        func(h *header) { h.Quiz.Student.Resit = false },
+		"no signature":    func(h *header) { h.Quiz.Signature = "" },
+		"other questions": func(h *header) { h.Quiz.Version = PracticeQuiz().version() },
+	} {
+		n.Cells[0].Source = introduction
+		h := headerOf(n)
+		change(&h)
+		n.Cells[0].Source = h.comment()
+		if _, err := Mark(n, Graded, words); err == nil {
+			t.Errorf("a quiz with %s is graded", name)
+		}
+	}
+}
+
+func TestACleanedPracticeQuizKeepsItsGrade(t *testing.T) {
+	for _, path := range []string{solutionPath, "testdata/7caf8003/00a-quiz.ipynb.json", "testdata/d25d40fa/00a-quiz.ipynb.json"} {
+		n := must(notebook.Read(path))
+		want := correct(must(Mark(n, Practice, "")))
+		if got := correct(must(Mark(clean(n), Practice, ""))); got != want {
+			t.Errorf("%s has %d correct answers instead of %d", path, got, want)
+		}
+	}
+}
+
 func TestStrayText(t *testing.T) {
 	add := func(source string) func(*notebook.Notebook) {
 		return func(n *notebook.Notebook) { n.Cells = append(n.Cells, &notebook.Cell{ID: "new", Source: source}) }

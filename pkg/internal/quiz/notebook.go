@@ -46,6 +46,31 @@ type header struct {
 	} `json:"quiz"`
 }
 
+// comment returns the header as a comment in markdown, which survives the tools that remove metadata.
+// Base64 keeps a student's name from being read as markup.
+func (h header) comment() string {
+	return "<!-- faultline " + base64.StdEncoding.EncodeToString(must(json.Marshal(h))) + " -->"
+}
+
+var headerComment = regexp.MustCompile(`<!-- faultline (\S+) -->`)
+
+// headerOf returns a notebook's header, from its text unless the metadata names a student.
+// Students can edit both, so a graded quiz must still pass [header.verify].
+func headerOf(n *notebook.Notebook) header {
+	h := convert[header](n.Metadata["faultline"])
+	if h.Quiz.Student != nil {
+		return h
+	}
+	for _, c := range n.Cells {
+		if m := headerComment.FindStringSubmatch(c.Source); m != nil {
+			if data, err := base64.StdEncoding.DecodeString(m[1]); err == nil {
+				return convert[header](json.RawMessage(data))
+			}
+		}
+	}
+	return h
+}
+
 // convert copies a value into one of another type, through JSON. What does not fit is left out.
 func convert[T any](from any) (to T) {
 	if data, err := json.Marshal(from); err == nil {
@@ -66,13 +91,13 @@ const gradedIntroduction = `This quiz was written for **%s**. Other students hav
 
 Choose an option or type a number. You can change your answers until you hand the notebook in. **Verdict** in the toolbar shows whether any answers are missing, but only your instructor can grade them. Save the notebook when you have finished; in the web version, then choose *File → Download*.`
 
-// fallback wraps what only front ends without our extension show.
+// fallback wraps what is shown only if the answers have no forms.
 func fallback(text string) string {
 	return "\n\n<div class=\"faultline-quiz-fallback\">\n\n" + text + "\n\n</div>"
 }
 
-const howToType = "This viewer has no forms or buttons for the quiz; `faultline lab` has them. To answer here, double-click the line *Your answer* below a question, " +
-	"and type a letter or a number at its end. Instead of pressing **Verdict**, save the notebook and run `faultline grade` with its path."
+const howToType = "The quiz's forms need `faultline lab` and the notebook's original metadata. To answer without them, double-click the line *Your answer* below a question, " +
+	"and type a letter or a number at its end. If there is no **Verdict** button, save the notebook and run `faultline grade` with its path."
 
 // Notebook returns the quiz as a notebook without answers filled in. It has only markdown
 // cells, so it needs no kernel. Only the practice quiz contains its key.
@@ -87,6 +112,9 @@ func (z Quiz) Notebook() (*notebook.Notebook, error) {
 	}
 	h.Quiz.Version, h.Quiz.Student, h.Quiz.Signature = z.version(), z.Student, z.signature
 	n := &notebook.Notebook{FormatMinor: 5, Metadata: map[string]any{"faultline": convert[map[string]any](h)}}
+	if z.Student != nil {
+		introduction += "\n\n" + h.comment()
+	}
 	n.Cells = append(n.Cells, textCell("introduction", introduction+fallback(howToType)))
 	for i, q := range z.Questions {
 		cell, err := q.cell(i + 1)
@@ -177,18 +205,29 @@ func markdown(text string) string {
 	})
 }
 
-// fieldOf returns the metadata of the answer cell with an index. If a tool has removed it, the cell's
+// fieldsOf returns the metadata of each answer cell, by the cell's index. If a tool has removed it, the cell's
 // ID names the question, or else the heading above it. For other cells, the Question is empty.
-func fieldOf(n *notebook.Notebook, index int) field {
-	c := n.Cells[index]
-	f := convert[field](c.Metadata[cellKey])
-	if id, ok := strings.CutSuffix(c.ID, answerSuffix); ok && f.Question == "" {
-		f.Question = id
+func fieldsOf(n *notebook.Notebook) []field {
+	fields, hasCell := make([]field, len(n.Cells)), map[string]bool{}
+	for i, c := range n.Cells {
+		fields[i] = convert[field](c.Metadata[cellKey])
+		if id, ok := strings.CutSuffix(c.ID, answerSuffix); ok && fields[i].Question == "" {
+			fields[i].Question = id
+		}
+		hasCell[fields[i].Question] = true
 	}
-	if f.Question == "" && index > 0 && answerLabel.MatchString(c.Source) {
-		f.Question = questionIn(n.Cells[index-1])
+	isHeading := func(i int) bool { return i >= 0 && i < len(n.Cells) && strings.HasPrefix(n.Cells[i].Source, "## ") }
+	question := ""
+	for i, c := range n.Cells {
+		switch {
+		case isHeading(i):
+			question = questionIn(c)
+		case fields[i].Question != "" || hasCell[question]:
+		case answerLabel.MatchString(c.Source), isHeading(i-1) && isHeading(i+1): // a student may type over the label
+			fields[i].Question = question
+		}
 	}
-	return f
+	return fields
 }
 
 // questionIn returns the ID of the question whose heading a cell begins with, or "".
@@ -206,18 +245,22 @@ func questionIn(c *notebook.Cell) string {
 // isAskedIn reports whether a notebook has the text of each of the quiz's questions.
 func (z Quiz) isAskedIn(n *notebook.Notebook) bool {
 	for i, q := range z.Questions {
-		source := q.source(i + 1)
-		if !slices.ContainsFunc(n.Cells, func(c *notebook.Cell) bool { return strings.Contains(c.Source, source) }) {
+		if !q.isAskedIn(n, i+1) {
 			return false
 		}
 	}
 	return true
 }
 
+func (q Question) isAskedIn(n *notebook.Notebook, number int) bool {
+	source := q.source(number)
+	return slices.ContainsFunc(n.Cells, func(c *notebook.Cell) bool { return strings.Contains(c.Source, source) })
+}
+
 // Clear removes the answers from the notebook of a quiz.
 func Clear(n *notebook.Notebook) {
-	for i, c := range n.Cells {
-		if fieldOf(n, i).Question != "" {
+	for i, f := range fieldsOf(n) {
+		if c := n.Cells[i]; f.Question != "" {
 			c.Source = blankAnswer
 			delete(c.Metadata, cellKey+"_checked")
 		}
@@ -226,11 +269,10 @@ func Clear(n *notebook.Notebook) {
 
 // Solve writes the right answers into the quiz's notebook.
 func (z Quiz) Solve(n *notebook.Notebook) {
-	for i, c := range n.Cells {
-		id := fieldOf(n, i).Question
+	for i, f := range fieldsOf(n) {
 		for _, q := range z.Questions {
-			if q.ID == id {
-				c.Source = blankAnswer + q.Solution()
+			if q.ID == f.Question {
+				n.Cells[i].Source = blankAnswer + q.Solution()
 			}
 		}
 	}

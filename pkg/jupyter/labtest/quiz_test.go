@@ -104,6 +104,30 @@ func (p *Page) clearQuiz() {
 	p.lab.until(30*time.Second, "see an empty form", p.toQuestion(6)+`?.querySelector("input").value === ""`)
 }
 
+func TestACleanedQuizSaysHowToAnswer(t *testing.T) {
+	sample.Slow(t)
+	lab := Start(t, practiceQuiz)
+	z := quiz.GradedQuiz("four quite random words", quiz.Student{ID: "17"})
+	n, err := z.Notebook()
+	if err != nil {
+		t.Fatal(err)
+	}
+	n.Metadata = nil
+	for _, c := range n.Cells {
+		c.Metadata = nil
+	}
+	const path = "exercises/mine.ipynb"
+	if err := n.Write(filepath.Join(lab.Dir, path)); err != nil {
+		t.Fatal(err)
+	}
+	within(lab, time.Minute, "open the quiz", chromedp.Navigate(lab.pageURL(path)))
+	for _, text := range []string{"double-click the line", z.Questions[0].Options[0]} {
+		lab.until(time.Minute, "read "+text, fmt.Sprintf(`document.body.innerText.includes(%q)`, text))
+	}
+	lab.until(time.Minute, "see the page", `!document.querySelector("#jupyterlab-splash")`)
+	(&Page{lab: lab, path: path}).Screenshot("quiz-cleaned")
+}
+
 func TestQuizInTheLab(t *testing.T) {
 	lab := Start(t, practiceQuiz)
 	page := &Page{lab: lab, path: practiceQuiz}
