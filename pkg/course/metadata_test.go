@@ -13,6 +13,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/coin/fullnode"
+	"github.com/faultline-go/faultline/pkg/exercise/coin/wallet"
 	"github.com/faultline-go/faultline/pkg/exercise/warmup"
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/carry"
@@ -132,6 +133,19 @@ func TestTheTextSaysWhatTheMetadataSays(t *testing.T) {
 	}
 }
 
+func TestPastedPartsAreFoundWithoutMetadata(t *testing.T) {
+	n := pastedNotebook(t, "20c-helper-clash")
+	instruction := "# 20c · A wallet\n\nCopy your ledger's methods and their helpers from [20a](20a-ledger.ipynb) to the end of the next cell."
+	n.Cells = slices.Insert(n.Cells, 0, &notebook.Cell{Type: notebook.Markdown, ID: "bring", Source: instruction})
+	want := gradedLines(t, n, wallet.Exercise, "")
+	if got := gradedLines(t, strip(n), wallet.Exercise, ""); !slices.Equal(got, want) {
+		t.Errorf("other code is graded, with %d lines instead of %d", len(got), len(want))
+	}
+	if _, hint := program.WithStandIn(sentToKernel(t, n, "").GradedFor(askedBy(wallet.Exercise)...)); hint == "" {
+		t.Error("no hint leads to the pasted ledger")
+	}
+}
+
 func TestABlankPartIsNotCopied(t *testing.T) {
 	for _, p := range []carry.Part{carry.Ledger, carry.Node} {
 		if copied := (&carry.Copy{From: p.File}); copied.Refresh(filepath.Join(rootOf(t), "exercises")) {
@@ -179,6 +193,13 @@ func TestGradesSurviveNotebookTools(t *testing.T) {
 	p.edit(t, "unused", "env.CancelTimer(", "unused := 1\nenv.CancelTimer(")
 	answered := readNotebook(t, "exercises", quiz.Practice.Name)
 	quiz.PracticeQuiz().Solve(answered)
+	examiner := grade.Grader{Exercises: []*exercise.Exercise{quiz.Graded}, Secret: "four quite random words"}
+	z := quiz.GradedQuiz(examiner.Secret, quiz.Student{ID: "17", Name: "Zoë Berg", Email: "zoe@example.org"})
+	graded, err := z.Notebook()
+	if err != nil {
+		t.Fatal(err)
+	}
+	z.Solve(graded)
 	const convert = "jupytext -q --to md *.ipynb && rm *.ipynb && jupytext -q --to ipynb *.md"
 	for _, script := range []string{"nb-clean clean *.ipynb", "nbstripout *.ipynb", convert, "nb-clean clean *.ipynb && " + convert} {
 		handedIn := project(t.TempDir())
@@ -187,10 +208,15 @@ func TestGradesSurviveNotebookTools(t *testing.T) {
 			handedIn.write(t, fmt.Sprint(i), n)
 			submissions = append(submissions, grade.Submission{Path: handedIn.path(fmt.Sprint(i))})
 		}
+		handedIn.write(t, "graded", graded)
 		cmd := exec.Command("sh", "-c", script)
 		cmd.Dir = string(handedIn)
 		if out, err := cmd.CombinedOutput(); err != nil {
 			t.Fatalf("%s: %v\n%s", script, err, out)
+		}
+		marked, err := examiner.Grade(t.Context(), []grade.Submission{{Path: handedIn.path("graded")}})
+		if r := marked[0]; err != nil || !r.Full() || *r.Quiz.Student != *z.Student {
+			t.Errorf("after %s, the graded quiz has %d points: %s %v", script, r.Score, r.Error, err)
 		}
 		reports, err := g.Grade(t.Context(), submissions)
 		if err != nil {

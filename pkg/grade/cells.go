@@ -1,12 +1,10 @@
 package grade
 
 import (
-	"slices"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/carry"
-	"github.com/faultline-go/faultline/pkg/internal/recognise"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/program"
 	"github.com/faultline-go/faultline/pkg/sandbox"
@@ -42,24 +40,6 @@ func parsed(graded []program.GradedCell) (cells []cell) {
 		cells = append(cells, cell{program.Read(c.Number, c.Source), c.Solution, c.Note})
 	}
 	return cells
-}
-
-// untouched reports whether every answer cell still has a stub. The text cannot tell a given function
-// from a written one, so in a notebook without metadata, the last function above each check stands for the answers.
-func untouched(n *notebook.Notebook) bool {
-	answers := slices.DeleteFunc(slices.Clone(n.Cells), func(c *notebook.Cell) bool { return !gradingOf(c).Solution })
-	if len(answers) == 0 {
-		var last *notebook.Cell
-		for _, c := range n.CodeCells() {
-			if strings.Contains("\n"+c.Source, "\nfunc ") {
-				last = c
-			}
-			if last != nil && recognise.HasCheck(c.Source) {
-				answers = append(answers, last)
-			}
-		}
-	}
-	return len(answers) > 0 && !slices.ContainsFunc(answers, func(c *notebook.Cell) bool { return !isStub(c) })
 }
 
 // noteCells says which cells of a judged notebook are not graded as they stand.

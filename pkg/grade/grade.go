@@ -53,6 +53,7 @@ type Grader struct {
 	// several goroutines. It returns the result of judge, or one that it has stored.
 	Intercept func(n *notebook.Notebook, e *exercise.Exercise, judge func() Report) Report
 
+	root      string
 	solutions solutions
 	version   string
 }
@@ -70,7 +71,8 @@ func Open(ctx context.Context, root string, exercises []*exercise.Exercise) (*Gr
 	if err := w.Warm(ctx, packages(exercises)...); err != nil {
 		return nil, err
 	}
-	return &Grader{Workshop: w, Exercises: exercises, solutions: solutions{dir: filepath.Join(root, "solutions")}, version: bundle.Running(root).String()}, nil
+	return &Grader{Workshop: w, Exercises: exercises, root: root,
+		solutions: solutions{dir: filepath.Join(root, "solutions")}, version: bundle.Running(root).String()}, nil
 }
 
 // Ready says whether Open has nothing to build, which takes up to minutes.
@@ -117,7 +119,7 @@ func (g *Grader) one(ctx context.Context, s Submission, known memory) Report {
 		if e, err := exercise.Find(g.Exercises, r.Exercise); err == nil && len(r.Checks) > 0 {
 			r.noteCells(readCells(n, e))
 		}
-		if r.Score == 0 && untouched(n) {
+		if r.Score == 0 && g.untouched(n, r.Exercise) {
 			r.Untouched = true
 			r.note("Nothing is solved: the notebook is as it was handed out.")
 		}

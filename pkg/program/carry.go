@@ -4,6 +4,7 @@ import (
 	"fmt"
 	"go/scanner"
 	"go/token"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -27,6 +28,8 @@ type part struct {
 	contract string   // the interface that it must implement
 	standIn  string   // the declaration that is used in its place
 	without  string   // begins the sentence that says so
+	// pasteBelow matches the cell above the one for pasting the part, in notebooks of earlier releases.
+	pasteBelow *regexp.Regexp
 }
 
 var (
@@ -35,12 +38,16 @@ var (
 		methods: []string{"Pay", "Root", "Prove", "Mine", "Apply"}, contract: "coin.Ledger",
 		standIn: "type Ledger struct{ coin.StandIn }",
 		without: "This notebook uses the stand-in instead of your ledger",
+
+		pasteBelow: regexp.MustCompile(`\(20a-ledger\.ipynb\).* to the end of the next cell`),
 	}
 	nodePart = &part{
 		Part: carry.Node, index: 1, label: "20b", name: "Node",
 		methods: []string{"Start", "Receive", "Timer"}, contract: "sim.Node",
 		standIn: "type Node struct{ coin.Idle }",
 		without: "The ungraded cells of this notebook use a node that does nothing instead of yours",
+
+		pasteBelow: regexp.MustCompile(`// Node does nothing, until the next cell replaces it`),
 	}
 	parts = []*part{ledgerPart, nodePart}
 )
@@ -48,6 +55,14 @@ var (
 // isPastedInto reports whether a cell is the one that notebooks of earlier releases have for pasting the part's code.
 func (p *part) isPastedInto(c NotebookCell) bool {
 	return c.GradeID == "from-"+p.label || c.ID == "from-"+p.label
+}
+
+// findPasted marks that cell again if a tool has removed its ID and metadata.
+func (n *Notebook) findPasted(p *part) {
+	above := slices.IndexFunc(n.Cells, func(c NotebookCell) bool { return p.pasteBelow.MatchString(c.Source) })
+	if above >= 0 && above+1 < len(n.Cells) && !slices.ContainsFunc(n.Cells, p.isPastedInto) {
+		n.Cells[above+1].GradeID = "from-" + p.label
+	}
 }
 
 // isMethod reports whether a declaration is one of the methods that the part must have.
@@ -68,6 +83,7 @@ func (n *Notebook) withParts(complain complaints) *Notebook {
 	}
 	n = &Notebook{Cells: slices.Clone(n.Cells), Ungraded: n.Ungraded, hasParts: true}
 	for _, p := range parts {
+		n.findPasted(p)
 		n.connect(p)
 	}
 	for _, p := range parts {

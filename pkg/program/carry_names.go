@@ -4,9 +4,13 @@ import (
 	"go/ast"
 	"go/parser"
 	"go/token"
+	"regexp"
 	"slices"
 	"strings"
 )
+
+// oldAnswer matches the answers of a notebook with pasted parts, even if it has lost its metadata.
+var oldAnswer = regexp.MustCompile(`(?m)^func (successRate)?\(`)
 
 // keepApart renames the declarations of an earlier part whose names also occur outside it, so
 // that `workOf` of 20b becomes `workOf_20b`. Only the type that the part provides is shared.
@@ -25,7 +29,7 @@ func (n *Notebook) keepApart(p *part) {
 		case isInside(c):
 			inside[i] = Read(c.Number, c.Source)
 			units = append(units, inside[i].Units...)
-		case !c.Text && (!isPasted || c.Solution || strings.Contains(c.Source, "\nfunc (")):
+		case !c.Text && (!isPasted || c.Solution || oldAnswer.MatchString(c.Source)):
 			Read(c.Number, c.Source).addNames(taken, !isPasted)
 		}
 	}
