@@ -93,6 +93,15 @@ func TestCarriedCodeIsWork(t *testing.T) {
 	}
 }
 
+func TestWorkIsFoundWithoutMetadata(t *testing.T) {
+	for source, want := range map[string]bool{"a stub": false, "my answer": true} {
+		root := files{"exercises/b.ipynb": text(source)}.writeTo(t, t.TempDir())
+		if got := HasWork(root, "exercises/b.ipynb", []byte(text("a stub"))); got != want {
+			t.Errorf("with %q, got %v", source, got)
+		}
+	}
+}
+
 func TestStudentsGetAllOfOurLessons(t *testing.T) {
 	list, err := Select(clone, clone)
 	if err != nil {

@@ -63,14 +63,27 @@ func (l *List) noteAnswers(root string) {
 }
 
 // HasWork reports whether the exercise at this path in a clone has an answer or carried code that is
-// neither in the blank exercise of the last release nor in fresh, which is the next one.
+// neither in the blank exercise of the last release nor in fresh, which is the next one. If no cell is
+// marked as an answer, as after a tool has removed the metadata, any cell may be one.
 func HasWork(root, name string, fresh []byte) bool {
 	files := os.DirFS(root)
-	stubs := answersIn(readNotebook(files, path.Join(layout.BlankIn(root), path.Base(name))))
-	if n, err := notebook.Parse(fresh); err == nil {
-		stubs = append(stubs, answersIn(n)...)
+	own, textsOf := readNotebook(files, name), answersIn
+	if !slices.ContainsFunc(own.Cells, isAnswer) {
+		textsOf = allTextsIn
 	}
-	return slices.ContainsFunc(answersIn(readNotebook(files, name)), func(answer string) bool { return !slices.Contains(stubs, answer) })
+	stubs := textsOf(readNotebook(files, path.Join(layout.BlankIn(root), path.Base(name))))
+	if n, err := notebook.Parse(fresh); err == nil {
+		stubs = append(stubs, textsOf(n)...)
+	}
+	return slices.ContainsFunc(textsOf(own), func(answer string) bool { return !slices.Contains(stubs, answer) })
+}
+
+func allTextsIn(n *notebook.Notebook) []string {
+	texts := answersIn(n)
+	for _, c := range n.Cells {
+		texts = append(texts, c.Source)
+	}
+	return texts
 }
 
 // answersIn returns the answer cells' texts, and the code that is carried from earlier parts.
