@@ -44,7 +44,7 @@ its link "PDF" prints all slides with their figures and answers.`,
 				return err
 			}
 			fmt.Fprintln(out, "Compiling the tour's figures for the browser")
-			page, err := reader.Slides(ctx, h, reveal)
+			page, err := reader.Slides(ctx, h, reveal, reader.Pako(ctx, h, out))
 			if err == nil {
 				err = atomicfile.Write(args[0], page, 0o644)
 			}

@@ -14,8 +14,8 @@ import (
 )
 
 // bundleScripts returns the scripts of the web version, and their folder below the site's root.
-func bundleScripts(ctx context.Context, h jupyter.Home) (files frontend.Files, folder string, err error) {
-	bundler, err := prebuilt.Bundler(ctx, h)
+func bundleScripts(ctx context.Context, h jupyter.Home, pako []byte) (files frontend.Files, folder string, err error) {
+	bundler, err := prebuilt.Bundler(ctx, h, pako)
 	if err != nil {
 		return nil, "", err
 	}

@@ -48,8 +48,9 @@ func Build(ctx context.Context, h jupyter.Home, dir string, class Class, out io.
 		if err != nil {
 			return err
 		}
+		pako := reader.Pako(ctx, h, out)
 		fmt.Fprintln(out, "Building JupyterLite with the course")
-		if err := writeLite(ctx, h, dir, class, list, out); err != nil {
+		if err := writeLite(ctx, h, dir, class, list, pako, out); err != nil {
 			return err
 		}
 		fmt.Fprintln(out, "Compiling Go and the packages for the browser (a few minutes the first time)")
@@ -57,7 +58,7 @@ func Build(ctx context.Context, h jupyter.Home, dir string, class Class, out io.
 			return err
 		}
 		fmt.Fprintln(out, "Writing the pages that can be read without the lab")
-		if err := writePages(ctx, h, dir, class, list, out); err != nil {
+		if err := writePages(ctx, h, dir, class, list, pako, out); err != nil {
 			return err
 		}
 		if err := offline.Write(h.Root, dir); err != nil {
@@ -72,7 +73,7 @@ func Build(ctx context.Context, h jupyter.Home, dir string, class Class, out io.
 	return size, err
 }
 
-func writeLite(ctx context.Context, h jupyter.Home, dir string, class Class, list *handout.List, out io.Writer) error {
+func writeLite(ctx context.Context, h jupyter.Home, dir string, class Class, list *handout.List, pako []byte, out io.Writer) error {
 	from, err := os.MkdirTemp("", "faultline-site-*")
 	if err != nil {
 		return err
@@ -82,7 +83,7 @@ func writeLite(ctx context.Context, h jupyter.Home, dir string, class Class, lis
 	if err != nil {
 		return err
 	}
-	scripts, folder, err := bundleScripts(ctx, h)
+	scripts, folder, err := bundleScripts(ctx, h, pako)
 	if err != nil {
 		return err
 	}
@@ -103,13 +104,13 @@ func writeLite(ctx context.Context, h jupyter.Home, dir string, class Class, lis
 // writePages writes the lessons' pages, and replaces JupyterLite's root page, which only
 // redirects to the lab. If reveal.js cannot be downloaded, it leaves out the slides and says so.
 // The same goes for ECharts and the interactive charts.
-func writePages(ctx context.Context, h jupyter.Home, dir string, class Class, list *handout.List, out io.Writer) (err error) {
+func writePages(ctx context.Context, h jupyter.Home, dir string, class Class, list *handout.List, pako []byte, out io.Writer) (err error) {
 	pages := reader.Site{Home: h, List: list, Lab: os.DirFS(filepath.Join(dir, "files")), RootOnly: class.NoPages, Address: class.Address}
 	pages.Public, pages.LessonOf = class.Public, map[string]string{}
 	for _, e := range class.Exercises {
 		pages.LessonOf[e.Name] = e.Lesson
 	}
-	pages.Notes = out
+	pages.Pako, pages.Notes = pako, out
 	if !class.NoPages {
 		if pages.Reveal, err = reader.Reveal(ctx, h); err != nil {
 			fmt.Fprintln(out, "The site will have no slides:", err)

@@ -27,7 +27,7 @@ const newerStyles = {
 };
 
 export default [
-  { ignores: ["browser.js", "picture.js", "picture.css", "cluster/", "src/browser/pako.mjs"] }, // generated
+  { ignores: ["browser.js", "picture.js", "picture.css", "cluster/"] }, // generated
   { files: ["**/*.js"], ...js.configs.recommended },
   {
     files: ["**/*.js"],

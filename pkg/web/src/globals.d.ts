@@ -3,6 +3,11 @@
 /** Go's support for WebAssembly, from the Go installation. It defines the class Go. */
 declare module "go:wasm_exec.js" {}
 
+/** The file that pako.json pins. Its function is undefined if the file could not be downloaded for the build. */
+declare module "pako/browser/inflate" {
+  export const ungzip: ((file: Uint8Array) => Uint8Array) | undefined;
+}
+
 /** The text of a style sheet with its imports, for a page that is saved. */
 declare module "style:*" {
   const text: string;

@@ -23,6 +23,8 @@ type Bundler struct {
 	Root string // of the module
 	// Support is Go's wasm_exec.js. Only the entries that run Go programs need it.
 	Support []byte
+	// Pako is the library that browser/gzip.js loads in old browsers. Without it, they get an error.
+	Pako []byte
 	// Minify makes the bundles smaller, and unreadable in a debugger.
 	Minify bool
 	// Inputs, if it is set, collects the sources that the bundles are made from.
@@ -110,7 +112,7 @@ func (b Bundler) build(options api.BuildOptions) (Files, error) {
 	}
 	options.MinifyWhitespace, options.MinifyIdentifiers, options.MinifySyntax = b.Minify, b.Minify, b.Minify
 	options.TsconfigRaw = "{}" // the settings of the type checker must not change a bundle
-	options.Plugins = append(options.Plugins, b.scriptPlugin(), b.es5Plugin(), b.stylePlugin(), b.supportPlugin(), oldestPlugin())
+	options.Plugins = append(options.Plugins, b.scriptPlugin(), b.es5Plugin(), b.stylePlugin(), b.supportPlugin(), b.pakoPlugin(), oldestPlugin())
 	if b.Inputs != nil {
 		options.Plugins = append(options.Plugins, b.Inputs.plugin())
 	}

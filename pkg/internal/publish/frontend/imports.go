@@ -64,6 +64,16 @@ func (b Bundler) supportPlugin() api.Plugin {
 	})
 }
 
+// pakoPlugin provides "pako/browser/inflate", which must never come from node_modules.
+func (b Bundler) pakoPlugin() api.Plugin {
+	return virtual("pako", "^pako/browser/inflate$", api.LoaderJS, func(string) (string, error) {
+		if b.Pako == nil {
+			return "export const ungzip = undefined;", nil
+		}
+		return string(b.Pako), nil
+	})
+}
+
 // sharedPackages collects the imports of JupyterLab's packages. A bundle must use the
 // instances of the running JupyterLab, which hosts/lab/remoteEntry.js provides.
 type sharedPackages struct {

@@ -151,7 +151,7 @@ func Go(ctx context.Context, h jupyter.Home, args ...string) (string, error) {
 
 // Bundler returns the bundler for pages that run Go programs. It has wasm_exec.js, the
 // script that those need in a browser, with its licence.
-func Bundler(ctx context.Context, h jupyter.Home) (frontend.Bundler, error) {
+func Bundler(ctx context.Context, h jupyter.Home, pako []byte) (frontend.Bundler, error) {
 	root, err := Go(ctx, h, "env", "GOROOT")
 	if err != nil {
 		return frontend.Bundler{}, err
@@ -163,5 +163,5 @@ func Bundler(ctx context.Context, h jupyter.Home) (frontend.Bundler, error) {
 	if licence, err := os.ReadFile(filepath.Join(root, "LICENSE")); err == nil { // distributions keep it elsewhere
 		script = fmt.Appendf(script, "\n/*!\n%s*/\n", licence) // esbuild keeps such a comment
 	}
-	return frontend.Bundler{Root: h.Root, Support: script, Minify: true}, nil
+	return frontend.Bundler{Root: h.Root, Support: script, Pako: pako, Minify: true}, nil
 }

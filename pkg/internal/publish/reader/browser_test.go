@@ -96,6 +96,7 @@ func build(name, folder, dir string) (c course, err error) {
 	if site.ECharts, err = ECharts(ctx, h); err != nil {
 		return c, err
 	}
+	site.Pako = Pako(ctx, h, os.Stderr)
 	c.dir = filepath.Join(scratch, name)
 	return c, WritePages(ctx, c.dir, site)
 }

@@ -4,9 +4,12 @@ package reader
 
 import (
 	"testing"
+	"testing/fstest"
 
 	"github.com/chromedp/cdproto/page"
 	"github.com/chromedp/chromedp"
+
+	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 // lack runs a script that removes features before every page's own scripts.
@@ -29,4 +32,16 @@ func TestPagesAndSlidesInAnOldBrowser(t *testing.T) {
 		v.Visit(v.address + path)
 		v.Until(patience, "see the notice on "+path, find("#faultline-browser-notice")+`?.textContent.includes("too old")`)
 	}
+}
+
+func TestOnlyAnOldBrowserMissesPako(t *testing.T) {
+	lessons := map[string]*notebook.Notebook{"01-votes.ipynb": {Cells: []*notebook.Cell{textCell("# Votes\n\nAny two quorums overlap.")}}}
+	dir := writeCourse(t, Site{Lab: fstest.MapFS{}}, lessons)
+	v := newVisitor(t, func() (course, error) { return course{dir: dir}, nil })
+	v.Visit(v.address + "read/search.html?q=quorums")
+	v.Until(patience, "find a word in the compressed index", find("main ol mark"))
+
+	v.lack("delete window.DecompressionStream")
+	v.Visit(v.address + "read/search.html?q=overlap")
+	v.Until(patience, "read the cause", find("main [role=status]")+`?.textContent.includes("too old")`)
 }

@@ -63,6 +63,8 @@ type Site struct {
 	Reveal map[string][]byte
 	// ECharts holds the files of ECharts by name. Without them, charts of go-echarts are still pictures.
 	ECharts map[string][]byte
+	// Pako is the result of [Pako]. Without it, old browsers can neither run programs nor search.
+	Pako []byte
 	// Notes, if not nil, is told which cells cannot be played on their pages.
 	Notes io.Writer
 }

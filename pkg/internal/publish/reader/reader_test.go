@@ -131,7 +131,7 @@ func TestTheSiteAndTheSlidesCarryTheLicences(t *testing.T) {
 	if !strings.Contains(html.UnescapeString(readFile(t, dir, noticesPage)), notices.Text) {
 		t.Errorf("%s lacks the licences", noticesPage)
 	}
-	slides, err := standalone(t.Context(), clone(t), &lesson{notebook: &notebook.Notebook{}}, nil)
+	slides, err := standalone(t.Context(), clone(t), &lesson{notebook: &notebook.Notebook{}}, nil, nil)
 	if err != nil {
 		t.Fatal(err)
 	}

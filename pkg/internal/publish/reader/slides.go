@@ -27,7 +27,7 @@ func Reveal(ctx context.Context, h jupyter.Home) (map[string][]byte, error) {
 }
 
 // Slides returns the tour as one HTML file that needs no network and no other file.
-func Slides(ctx context.Context, h jupyter.Home, reveal map[string][]byte) ([]byte, error) {
+func Slides(ctx context.Context, h jupyter.Home, reveal map[string][]byte, pako []byte) ([]byte, error) {
 	tour, err := readLesson(h, tourPath)
 	if errors.Is(err, fs.ErrNotExist) {
 		return nil, fmt.Errorf("the slides are made from %s, which is missing in %s", tourPath, h.Course())
@@ -46,15 +46,15 @@ func Slides(ctx context.Context, h jupyter.Home, reveal map[string][]byte) ([]by
 	if err := tour.buildPrograms(ctx, h); err != nil {
 		return nil, err
 	}
-	return standalone(ctx, h, tour, reveal)
+	return standalone(ctx, h, tour, reveal, pako)
 }
 
-func standalone(ctx context.Context, h jupyter.Home, tour *lesson, reveal map[string][]byte) ([]byte, error) {
+func standalone(ctx context.Context, h jupyter.Home, tour *lesson, reveal map[string][]byte, pako []byte) ([]byte, error) {
 	programs := []string{}
 	for _, p := range tour.programs {
 		programs = append(programs, dataURL("application/octet-stream", p.packed))
 	}
-	return deck(ctx, h, reveal, map[string]any{
+	return deck(ctx, h, reveal, pako, map[string]any{
 		"Title": tour.Title, "Slides": tour.slides(&prose{link: unlinked().link, pictures: tour.pictures}), "Programs": programs,
 		"Licences": template.URL(dataURL("text/plain;charset=utf-8", []byte(notices.Text))),
 	})
@@ -67,14 +67,14 @@ func (w *writer) writeSlides(ctx context.Context) error {
 	}
 	const download = "slides-offline.html"
 	tour := w.lesson(tourPath)
-	online, err := deck(ctx, w.Home, w.Reveal, map[string]any{
+	online, err := deck(ctx, w.Home, w.Reveal, w.Pako, map[string]any{
 		"Title": tour.Title, "Slides": tour.slides(&prose{link: w.link, pictures: tour.pictures}), "Programs": tour.programAddresses(), "Page": tour.Page, "Download": download,
 		"Licences": "../" + noticesPage,
 	})
 	if err != nil {
 		return err
 	}
-	offline, err := standalone(ctx, w.Home, tour, w.Reveal)
+	offline, err := standalone(ctx, w.Home, tour, w.Reveal, w.Pako)
 	if err != nil {
 		return err
 	}
@@ -178,8 +178,8 @@ func (c *chapter) summary(text *prose) string {
 }
 
 // deck executes the template of the slides, with all scripts and styles embedded.
-func deck(ctx context.Context, h jupyter.Home, reveal map[string][]byte, data map[string]any) ([]byte, error) {
-	bundler, err := prebuilt.Bundler(ctx, h)
+func deck(ctx context.Context, h jupyter.Home, reveal map[string][]byte, pako []byte, data map[string]any) ([]byte, error) {
+	bundler, err := prebuilt.Bundler(ctx, h, pako)
 	if err != nil {
 		return nil, err
 	}

@@ -7,7 +7,8 @@ import { decompressor } from "./gzip.js";
 globalThis.DecompressionStream = undefined;
 
 const text = readFileSync(new URL("../components/scene/scene.js", import.meta.url));
-const decompress = (...chunks) => new Response(ReadableStream.from(chunks).pipeThrough(decompressor())).text();
+const decompress = async (...chunks) =>
+  new Response(ReadableStream.from(chunks).pipeThrough(await decompressor())).text();
 
 test("a stream is decompressed without DecompressionStream", async () => {
   for (const content of ["", String(text).repeat(20)]) {

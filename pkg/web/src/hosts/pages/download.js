@@ -9,7 +9,7 @@ import { decompressor } from "../../browser/gzip.js";
 export const download = async (address, type = "application/json") => {
   const response = await fetch(address);
   if (!response.ok || !response.body) throw new Error(`the server answered with status ${response.status}`);
-  return new Response(response.body.pipeThrough(decompressor()), {
+  return new Response(response.body.pipeThrough(await decompressor()), {
     headers: { "Content-Type": type },
   });
 };

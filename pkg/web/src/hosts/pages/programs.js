@@ -1,5 +1,6 @@
 // Runs the programs that pkg/internal/publish/prebuilt has built. A cell is named by the element that holds its outputs.
 
+import { NoDecompressorError } from "../../browser/gzip.js";
 import { html } from "../../dom.js";
 import { replaced } from "../../errors.js";
 import { download } from "./download.js";
@@ -28,6 +29,7 @@ const readRecords = (stdout, marker) => {
 
 /** @type {(cause: unknown) => never} A reload helps if a new version of the site has replaced the files. */
 export const failToLoad = (cause) => {
+  if (cause instanceof NoDecompressorError) throw cause;
   throw new Error("The simulator could not be loaded. Check the network and try again, or reload the page.", { cause });
 };
 

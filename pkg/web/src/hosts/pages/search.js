@@ -1,5 +1,6 @@
 // The script of the search page. It lists the sections that contain all words of the query.
 
+import { NoDecompressorError } from "../../browser/gzip.js";
 import { splitAtWords } from "../../browser/words.js";
 import { html } from "../../dom.js";
 import { plural } from "../../plural.js";
@@ -79,7 +80,8 @@ download(field.dataset.index ?? "")
       ); // for the Back button
       search(sections);
     },
-    () => {
-      status.textContent = "The index could not be loaded. Check the network and reload the page.";
+    (error) => {
+      if (error instanceof NoDecompressorError) status.textContent = error.message;
+      else status.textContent = "The index could not be loaded. Check the network and reload the page.";
     },
   );

@@ -2,7 +2,7 @@
 // It downloads what they ask for, and compiles, links and runs their programs.
 
 import "go:wasm_exec.js";
-import { decompressor } from "../../browser/gzip.js";
+import { decompressor, NoDecompressorError } from "../../browser/gzip.js";
 import { spawn } from "../../wasm/spawn.js";
 import { byRows } from "./columns.js";
 import { root } from "./root.js";
@@ -51,9 +51,10 @@ const download = async (name, read, cache = "force-cache") => {
         out.enqueue(chunk);
       },
     });
-    const body = (await get(name, cache)).body?.pipeThrough(counter).pipeThrough(decompressor());
+    const body = (await get(name, cache)).body?.pipeThrough(counter).pipeThrough(await decompressor());
     return await read(new Response(body, { headers: { "Content-Type": "application/wasm" } }));
   } catch (cause) {
+    if (cause instanceof NoDecompressorError) throw cause;
     // the file was cut short, or failed gzip's checksum; a cache may hold the bad copy
     if (cache === "reload") throw new Error(notDownloaded, { cause });
     return download(name, read, "reload");
