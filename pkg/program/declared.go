@@ -79,7 +79,7 @@ func (b *Book) cell(p page) *Cell {
 	c := Read(p.number, p.source)
 	c.id, c.place = p.id, p.place
 	if c.Err != nil {
-		c.Units = stubs(c)
+		c.Units = drafts(c)
 	}
 	for n, i := range c.Imports {
 		if i.Name == "" {

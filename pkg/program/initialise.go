@@ -15,7 +15,7 @@ import (
 
 // hasEffects reports whether evaluating an expression calls a function or receives
 // from a channel. Built-in constructors, conversions and errors.New do not count.
-func hasEffects(e ast.Expr) (found bool) {
+func hasEffects[N ast.Node](e N) (found bool) {
 	ast.Inspect(e, func(n ast.Node) bool {
 		switch n := n.(type) {
 		case *ast.FuncLit:

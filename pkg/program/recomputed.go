@@ -24,7 +24,8 @@ type version struct {
 // recomputed returns notes about the variables that the current cell uses, and
 // whose values come from something that has been declared differently below them.
 func (s *state) recomputed() (notes []string) {
-	if !slices.ContainsFunc(slices.Collect(maps.Keys(s.versions)), s.isRedeclared) {
+	mayHaveChanged := func(name string) bool { return s.isRedeclared(name) || s.addedBelow(s.cells[0], name) }
+	if !slices.ContainsFunc(slices.Collect(maps.Keys(s.versions)), mayHaveChanged) {
 		return nil
 	}
 	g, used := graphOf(s.units), map[string]bool{}
@@ -71,7 +72,7 @@ func (s *state) changedInputs(g *graph, variable *Unit, name string) (changed []
 		if !u.initialises() || u.Cell.place < variable.Cell.place {
 			continue
 		}
-		code := usedBy([]*Unit{u}, g, nil)
+		code := s.runBy(u, g)
 		if slices.ContainsFunc(code, func(c *Unit) bool { return slices.Contains(c.assigns, name) }) {
 			compare(u.Cell, namesIn(g, code))
 		}
@@ -89,7 +90,7 @@ func (s *state) addInputs(inputs map[string]bool, g *graph, variable string) {
 	if at < 0 {
 		return
 	}
-	evaluated := &Unit{uses: map[string]bool{}, members: map[string]bool{}}
+	evaluated := &Unit{uses: map[string]bool{}, members: map[string]bool{}, packages: s.typed.unitAt(object.Pos()).packages}
 	ast.PreorderStack(order[at].Rhs, nil, func(n ast.Node, stack []ast.Node) bool {
 		inCall := slices.ContainsFunc(stack, func(outer ast.Node) bool {
 			call, ok := outer.(*ast.CallExpr)
@@ -112,7 +113,60 @@ func (s *state) addInputs(inputs map[string]bool, g *graph, variable string) {
 		_, isFunction := n.(*ast.FuncLit)
 		return inCall || !isFunction
 	})
-	maps.Copy(inputs, namesIn(g, usedBy([]*Unit{evaluated}, g, nil)))
+	maps.Copy(inputs, namesIn(g, s.runBy(evaluated, g)))
+}
+
+// optionalMethods are those that packages look for in a value of any type.
+var optionalMethods = []string{"String", "GoString", "Format", "Error", "Unwrap", "Is", "As", "MarshalJSON", "MarshalText", "UnmarshalJSON", "UnmarshalText"}
+
+// runBy returns the code that a unit may run, including the methods that its packages may call through an interface.
+func (s *state) runBy(root *Unit, g *graph) (code []*Unit) {
+	library, paths := &Unit{members: map[string]bool{}}, map[string]bool{}
+	for {
+		more := usedBy([]*Unit{root, library}, g, nil)
+		if len(more) == len(code) {
+			return code
+		}
+		code = more
+		for _, u := range code {
+			for _, i := range u.packages {
+				paths[i.Path] = true
+			}
+		}
+		for _, pkg := range s.typed.pkg.Imports() {
+			if paths[pkg.Path()] {
+				maps.Copy(library.members, setOf(methodsCalledBy(pkg)))
+			}
+		}
+	}
+}
+
+// methodsCalledBy returns the optional methods, and those of the interfaces that a package declares or its functions take.
+func methodsCalledBy(pkg *types.Package) []string {
+	names := slices.Clone(optionalMethods)
+	add := func(t types.Type) {
+		if i, ok := t.Underlying().(*types.Interface); ok {
+			for method := range i.Methods() {
+				names = append(names, method.Name())
+			}
+		}
+	}
+	for _, name := range pkg.Scope().Names() {
+		t := pkg.Scope().Lookup(name).Type()
+		add(t)
+		if function, ok := t.(*types.Signature); ok {
+			for parameter := range function.Params().Variables() {
+				add(parameter.Type())
+			}
+		}
+	}
+	return names
+}
+
+// addedBelow reports whether a name is an optional method that its type did not have yet in c.
+func (s *state) addedBelow(c *Cell, name string) bool {
+	_, method, _ := strings.Cut(name, ".")
+	return slices.Contains(optionalMethods, method) && len(s.versions[name]) > 0 && s.versions[name][0].cell.place > c.place
 }
 
 // namesIn returns the methods among some code, and the functions, variables and constants that it uses.
@@ -133,10 +187,13 @@ func namesIn(g *graph, code []*Unit) map[string]bool {
 
 // changedBelow returns the cell whose declaration of a name counts now, if the name meant something else in c.
 func (s *state) changedBelow(c *Cell, name string) *Cell {
+	versions := s.versions[name]
+	if s.addedBelow(c, name) {
+		return versions[len(versions)-1].cell
+	}
 	if !s.isRedeclared(name) {
 		return nil
 	}
-	versions := s.versions[name]
 	then, now := versions[0], versions[len(versions)-1]
 	for _, v := range versions {
 		if v.cell.place <= c.place {

@@ -60,7 +60,7 @@ func (s scope) unalias(name string) string {
 
 // scan records a unit's mentions, and the variables that it may change.
 func (s scope) scan(u *Unit) {
-	u.uses, u.members = map[string]bool{}, map[string]bool{}
+	u.uses, u.members = wordsIn(u.draft), map[string]bool{}
 	files := token.NewFileSet()
 	file, err := parser.ParseFile(files, "", opening+u.text, 0)
 	if err != nil {

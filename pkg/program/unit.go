@@ -34,6 +34,7 @@ type Unit struct {
 	mutable    bool     // a variable that can be changed through a copy or a method
 	generated  bool     // a main that stands for %% or %exec
 	locals     []string // the variables of a main
+	draft      string   // in place of text, if the cell does not parse
 
 	// resolve sets these, once the unit's text is final.
 	owner           string          // the defined type that a method belongs to

@@ -2,6 +2,7 @@ package program
 
 import (
 	"fmt"
+	"go/parser"
 	"go/scanner"
 	"go/token"
 	"regexp"
@@ -16,16 +17,49 @@ var (
 	groupLine = regexp.MustCompile(`(?m)^(?:\t| {1,4})(\w+(?:, *\w+)*)`)
 	nameList  = regexp.MustCompile(`(?m)^(?:var|const)\s+\w+((?:, *\w+)+)`)
 	anyWord   = regexp.MustCompile(`\w+`)
+
+	declarationStart = regexp.MustCompile(`(?m)^(?:func|type|var|const)\b`)
+	// likeInitialiser also matches what stubs cannot read, such as fun init() and ok := add().
+	likeInitialiser = regexp.MustCompile(`(?m)\binit(?:_\w*)?\s*[({]|(?:^\w|\A\s*|};\s*var )[\w ,:]*=.*[()]`)
 )
 
 // stubs are the declarations of a cell that does not parse, as far as their
 // first lines tell.
-func stubs(c *Cell) []*Unit {
-	text, err := c.parts.declarations(), c.Err
+func stubs(c *Cell) []*Unit { return stubsIn(c, c.parts.declarations(), c.firstError()) }
+
+func (c *Cell) firstError() error {
 	if problems := c.Syntax(); len(problems) > 0 {
-		err = problems[0]
+		return problems[0]
 	}
-	var units []*Unit
+	return c.Err
+}
+
+// drafts returns a cell's stubs for a kernel: each uses every name in its own text, and may have side effects.
+func drafts(c *Cell) (units []*Unit) {
+	text, err, from := c.parts.declarations(), c.firstError(), 0
+	for _, next := range append(declarationStart.FindAllStringIndex(text, -1), []int{len(text)}) {
+		draft := text[from:next[0]]
+		effects := draftHasEffects(draft)
+		for _, u := range stubsIn(c, draft, err) {
+			u.draft, u.effects = draft, effects
+			units = append(units, u)
+		}
+		from = next[0]
+	}
+	return units
+}
+
+// draftHasEffects reports whether the parser can make out a variable whose initialiser has side effects.
+func draftHasEffects(draft string) bool {
+	if !strings.HasPrefix(draft, "var") {
+		return false
+	}
+	file, _ := parser.ParseFile(token.NewFileSet(), "", opening+draft, parser.SkipObjectResolution) // a partial tree will do
+	return hasEffects(file)
+}
+
+// stubsIn returns a unit for each name that a part of a cell's text declares.
+func stubsIn(c *Cell, text string, err error) (units []*Unit) {
 	for _, m := range declares.FindAllStringSubmatch(text, -1) {
 		u := &Unit{Cell: c, Names: []string{m[2]}, key: m[2], err: err}
 		switch {
@@ -33,7 +67,7 @@ func stubs(c *Cell) []*Unit {
 			u.Names, u.Receiver, u.key = nil, m[1], m[1]+"."+m[2]
 		case m[2] == "init" || m[2] == "_" || strings.HasPrefix(m[2], "init_"):
 			u.Names, u.always = nil, true
-			u.assigns = anyWord.FindAllString(text, -1) // it may set up any variable that the cell mentions
+			u.assigns = anyWord.FindAllString(text, -1) // it may set up any variable that it mentions
 			if !strings.HasPrefix(m[2], "init_") {
 				u.key = ""
 			}
@@ -66,8 +100,10 @@ func (b *Book) unparsed(s *state) []*Cell {
 }
 
 // words returns the identifiers in a cell's declarations, without selectors. It needs no valid syntax.
-func (c *Cell) words() map[string]bool {
-	text, words := []byte(c.parts.declarations()), map[string]bool{}
+func (c *Cell) words() map[string]bool { return wordsIn(c.parts.declarations()) }
+
+func wordsIn(code string) map[string]bool {
+	text, words := []byte(code), map[string]bool{}
 	var s scanner.Scanner
 	s.Init(token.NewFileSet().AddFile("", -1, len(text)), text, nil, 0)
 	for previous := token.ILLEGAL; previous != token.EOF; {
@@ -90,6 +126,16 @@ func (s *state) unparsedCure(name string) string {
 		}
 	}
 	return ""
+}
+
+// unreadInitialisers returns a note for each cell above that seems to have an initialiser, although none of its stubs is one.
+func (s *state) unreadInitialisers() (notes []string) {
+	for _, c := range s.cells {
+		if c.Err != nil && likeInitialiser.MatchString(c.parts.declarations()) && !slices.ContainsFunc(drafts(c), (*Unit).initialises) {
+			notes = append(notes, fmt.Sprintf("This cell runs without any initialiser of cell [%d], which does not parse (%s).", c.Number, short(c.Syntax()[0])))
+		}
+	}
+	return notes
 }
 
 // passedOver returns a note for each cell that does not parse and may be meant to replace a declaration

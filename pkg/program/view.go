@@ -112,23 +112,28 @@ func (s *state) initialisationsBelow(all, kept []*Unit) []*Unit {
 	return slices.DeleteFunc(slices.Clone(all), func(u *Unit) bool { return !u.initialises() || !cells[u.Cell] && !users[u] })
 }
 
-// missedInitialisations looks for initialisations that do not compile, and share a variable with the
-// current cell. The cell needs one that assigns to the variable. Of the others it gets a note.
-// One that was written for something that has since been declared again is not needed.
+// missedInitialisations looks for initialisations that do not compile. The current cell needs one that
+// assigns to a variable which it uses. Of the others it gets a note, since they may also act on a package or a file.
+// One that was written for something that has since been declared again is not needed. If that one
+// computes a variable, or if the cell is a check, the note requires a shared variable.
 func (s *state) missedInitialisations() (notes []string, needed *Unit) {
+	if s.exercise == "" {
+		notes = s.unreadInitialisers()
+	}
 	if !slices.ContainsFunc(s.broken, (*Unit).initialises) {
-		return nil, nil
+		return notes, nil
 	}
 	g := graphOf(slices.Concat(s.units, s.broken))
 	variables := variablesIn(g.reach(s.own()))
 	slices.Sort(variables)
+	named := map[*Cell]bool{}
 	for _, u := range s.broken {
 		if !u.initialises() {
 			continue
 		}
 		code := g.reach([]*Unit{u})
 		isOutdated := slices.ContainsFunc(code, func(c *Unit) bool {
-			return s.isRedeclared(c.key) || slices.ContainsFunc(c.Names, s.isRedeclared)
+			return c.Cell.place > u.Cell.place && (s.isRedeclared(c.key) || slices.ContainsFunc(c.Names, s.isRedeclared))
 		})
 		var shared []string
 		for _, name := range variables {
@@ -140,8 +145,13 @@ func (s *state) missedInitialisations() (notes []string, needed *Unit) {
 				shared = append(shared, "`"+name+"`")
 			}
 		}
+		isAssertion := u.kind == "var" && !u.effects // such as var _ sim.Node = &Server{}
 		if len(shared) > 0 {
 			notes = append(notes, fmt.Sprintf("This cell runs without an initialiser that could change %s. %s.", and(shared), s.why(u)))
+			named[u.Cell] = true
+		} else if s.exercise == "" && !named[u.Cell] && !isAssertion && (u.always || !isOutdated) {
+			notes = append(notes, fmt.Sprintf("This cell runs without an initialiser of cell [%d]. %s.", u.Cell.Number, s.why(u)))
+			named[u.Cell] = true
 		}
 	}
 	return notes, nil

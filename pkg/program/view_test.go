@@ -26,6 +26,7 @@ func TestWhatACellSees(t *testing.T) {
 		noisy      = "func noise() int { println(`noise`); return 1 }\nvar x = noise()\nfunc init() { println(`hello`) }"
 		before     = "var loss = 1\nfunc run() int { return loss }\nvar before = run()"
 		method     = "type T int\nfunc (T) A() int { return 1 }\nfunc (T) B() {}\nvar x = T(0).A()"
+		registry   = "var reg = map[int]int{}\nfunc add(k int) bool { reg[k] = 1; return true }"
 		good       = "func k() int { return 101 }"
 		twice      = good + "\nfunc k() int { return 102 }"
 		typo       = "fun k() int { return 102 }"
@@ -62,8 +63,19 @@ func TestWhatACellSees(t *testing.T) {
 		{"an initialiser below shares a variable below", ">%%\nprintln(c)---type C int\nfunc (c *C) Add(k C) C { *c += k; return k }\nvar c C = 0---var x = c.Add(101)", "101", ""},
 		{"an import that fails", "import _ \"example.org/driver\"--->%%\nprintln()", "main", "driver"},
 		{"a broken initialiser shares a map", "var m = map[int]int{}---func init() { clear(m); typo() }--->%%\nprintln(m)", "main|could change `m`. `init`, from code cell 2", ""},
-		{"a broken initialiser reads a number", "var n = 3---var x = typo(n)--->%%\nprintln(n)", "main", "typo"},
-		{"only another initialiser needs a broken one", "var n int\nfunc init() { println(n) }---func init() { n = typo }--->%%\nprintln()", "main", "typo"},
+		{"a broken initialiser reads a number", "var n = 3---var x = typo(n)--->%%\nprintln(n)", "main|without an initialiser of code cell 2", "could change"},
+		{"only another initialiser needs a broken one", "var n int\nfunc init() { println(n) }---func init() { n = typo }--->%%\nprintln()", "main|without an initialiser of code cell 2", ""},
+		{"an initialiser does not parse", registry + "---var ok = add(1--->%%\nprintln(reg)", "refused|`ok` is declared in code cell 2", ""},
+		{"a group does not parse", registry + "---var (\n\tok = add(1)--->%%\nprintln(reg)", "refused|`ok` is declared in code cell 2", ""},
+		{"an init's neighbour does not parse", registry + "---func init() { add(1) }\nfunc other() { x := }--->%%\nprintln(reg)", "refused|`init` is declared in code cell 2", ""},
+		{"an initialiser's helper does not parse", registry + "---var ok = fill()\nfunc fill() bool { return add(1 }--->%%\nprintln(reg)", "refused|code cell 2", ""},
+		{"only the neighbour changes the variable", registry + "---func init() { println() }\nfunc other() { add( }--->%%\nprintln(reg)", "main|without an initialiser of code cell 2", ""},
+		{"an init has no keyword", registry + "---fun init() { add(1) }--->%%\nprintln(reg)", "main|any initialiser of code cell 2", ""},
+		{"an initialiser has no keyword", registry + "---ok := add(1)--->%%\nprintln(reg)", "main|any initialiser of code cell 2", ""},
+		{"a syntax error without an initialiser", registry + "---var n = 1\nfunc other() {\n\tx := add(\n}--->%%\nprintln(reg)", "main", "initialiser"},
+		{"an unparsed initialiser is replaced", registry + "---var ok = add(1---var ok = add(2)--->%%\nprintln(reg)", "add(2)", "initialiser"},
+		{"a second version does not parse", registry + "---var ok = add(1)---var ok = add(2--->%%\nprintln(reg)", "refused|`ok` is declared in code cell 3", ""},
+		{"an assertion fails", registry + "---var _ error = 1--->%%\nprintln(reg)", "main", "initialiser"},
 
 		{"a variable's input changes", before + "--->var loss = 2\n%%\nprintln(before)", "computes `before` (code cell 1 from the top) again, now with the `loss` of cell [2].", ""},
 		{"a variable's function changes", before + "---func run() int { return 2 }--->%%\nprintln(before)", "with the `run` of code cell 2", ""},
