@@ -165,7 +165,8 @@ func TestSiteRecoversFromFailedDownloads(t *testing.T) {
 	lab.barSays("Go is ready")
 	page.cellSays(cell, "42")
 
-	page.Type(cell, "%%\nfor {\n\tfmt.Println(strings.Repeat(\"again \", 20))\n\ttime.Sleep(time.Millisecond)\n}")
+	// The second write passes 64 KB, and no later one pushes it out of a buffer.
+	page.Type(cell, "%%\nfor range 2 {\n\tfmt.Print(strings.Repeat(strings.Repeat(\"again \", 20)+\"\\n\", 300))\n}\ntime.Sleep(time.Hour)")
 	page.StartCell(cell)
 	lab.notice("shows nothing more until it ends")
 	lab.click("■", `document.querySelector('[data-command="notebook:interrupt-kernel"]')`)

@@ -19,9 +19,10 @@ const flush = () => {
 /** @type {(fd: number, data: Bytes) => void} */
 const print = (fd, data) => {
   if (printed > flood) return;
+  const isEarly = printed < batch; // also the write that reaches the limit, or the page would not learn of it
   if (fd !== displays) printed += data.length;
   if (fd !== waiting.fd || waiting.length + data.length > batch) flush();
-  if (printed < batch || data.length > batch || fd === displays) return postMessage({ fd, data: data.slice(0, flood) });
+  if (isEarly || data.length > batch || fd === displays) return postMessage({ fd, data: data.slice(0, flood) });
   waiting.fd = fd;
   waiting.data.set(data, waiting.length);
   waiting.length += data.length;
