@@ -76,8 +76,9 @@ func openKernel(t *testing.T) *program.Book {
 	if err != nil {
 		t.Fatal(err)
 	}
+	const library = "github.com/faultline-go/faultline/pkg/"
 	own := func(context.Context) ([]string, error) {
-		return []string{filepath.Dir(wallet.Exercise.Package), wallet.Exercise.Package, fullnode.Exercise.Package, "github.com/faultline-go/faultline/pkg/sim"}, nil
+		return []string{filepath.Dir(wallet.Exercise.Package), wallet.Exercise.Package, fullnode.Exercise.Package, library + "sim", library + "nb"}, nil
 	}
 	tools, err := toolchain.Open(t.Context(), toolchain.Options{Go: goCommand, Root: rootOf(t), Index: filepath.Join(t.TempDir(), "index"), Packages: own})
 	if err != nil {

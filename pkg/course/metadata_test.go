@@ -36,13 +36,13 @@ func strip(n *notebook.Notebook) *notebook.Notebook {
 // rearrange merges, splits or pastes one of the code cells, with JupyterLab's effects on the metadata.
 func rearrange(n *notebook.Notebook, r *rand.Rand) {
 	code := n.CodeCells()
+	if len(code) < 2 {
+		return
+	}
 	i := r.IntN(len(code) - 1)
 	c, next := code[i], code[i+1]
 	switch at := slices.Index(n.Cells, c); r.IntN(3) {
 	case 0:
-		if strings.Contains(c.Source, "%%") {
-			return // no declaration may follow
-		}
 		c.Source += "\n\n" + next.Source
 		if r.IntN(2) == 0 {
 			c.Metadata = next.Metadata
@@ -57,6 +57,32 @@ func rearrange(n *notebook.Notebook, r *rand.Rand) {
 	default:
 		c.ID, c.Metadata = fmt.Sprint(r.Uint64()), map[string]any{}
 	}
+}
+
+// mergeWithText merges a code cell with the Markdown above or below it, into a cell of either type.
+func mergeWithText(n *notebook.Notebook, r *rand.Rand) {
+	at := r.IntN(len(n.Cells) - 1)
+	c, next := n.Cells[at], n.Cells[at+1]
+	if c.Type == next.Type {
+		return
+	}
+	c.Source += "\n\n" + next.Source
+	if r.IntN(2) == 0 {
+		c.Type, c.Metadata = next.Type, next.Metadata
+	}
+	if carry.Ledger.StandIn.MatchString(c.Source) || carry.Node.StandIn.MatchString(c.Source) {
+		c.Type = notebook.Code // in Markdown, a stand-in counts as deleted
+	}
+	n.Cells = slices.Delete(n.Cells, at+1, at+2)
+}
+
+// splitInside splits a cell above one of its indented lines.
+func splitInside(n *notebook.Notebook, c *notebook.Cell, r *rand.Rand) {
+	pieces := strings.Split(c.Source, "\n\t")
+	at := 1 + r.IntN(len(pieces)-1)
+	c.Source = strings.Join(pieces[:at], "\n\t")
+	half := &notebook.Cell{Type: notebook.Code, ID: "half", Source: "\t" + strings.Join(pieces[at:], "\n\t")}
+	n.Cells = slices.Insert(n.Cells, slices.Index(n.Cells, c)+1, half)
 }
 
 func askedBy(e *exercise.Exercise) []string {
@@ -98,10 +124,20 @@ func TestRearrangedCellsAreGradedAlike(t *testing.T) {
 		n := readNotebook(t, "solutions", e.Name)
 		answers := slices.DeleteFunc(n.CodeCells(), func(c *notebook.Cell) bool { return !strings.Contains(c.Source, "\t// BEGIN SOLUTION") })
 		broken := answers[r.IntN(len(answers))]
-		broken.Source = strings.Replace(broken.Source, "\t// BEGIN SOLUTION", "\tx := := 1", 1)
+		isSplit := r.IntN(4) == 0
+		if !isSplit {
+			broken.Source = strings.Replace(broken.Source, "\t// BEGIN SOLUTION", "\tx := := 1", 1)
+		}
 		want := gradedLines(t, n, e, folder)
-		for range 12 {
-			rearrange(n, r)
+		if isSplit {
+			splitInside(n, broken, r)
+		} else {
+			for range 12 {
+				rearrange(n, r)
+			}
+			for range 6 {
+				mergeWithText(n, r)
+			}
 		}
 		if r.IntN(2) == 0 {
 			strip(n)
@@ -125,6 +161,9 @@ func TestTheTextSaysWhatTheMetadataSays(t *testing.T) {
 		}
 		n := strip(readNotebook(t, "solutions", e.Name))
 		for _, c := range sentToKernel(t, n, "").GradedFor(askedBy(e)...) {
+			if strings.Contains(c.Note, " graded ") {
+				t.Errorf("%s: an intact cell is repaired: %s", e.Name, c.Note)
+			}
 			isAnswer := strings.Contains(c.Source, "BEGIN SOLUTION") && !strings.Contains(c.Source, "func successRate")
 			if isAnswer && !c.Solution {
 				t.Errorf("%s: this is not taken for an answer: %.80s", e.Name, c.Source)

@@ -23,17 +23,25 @@ type GradedCell struct {
 func (n *Notebook) Graded() []GradedCell { return n.GradedFor() }
 
 // GradedFor returns the cells that make up the submission to an exercise that asks for these
-// types and functions; a later declaration replaces an earlier one. Two slips are forgiven:
+// types and functions; a later declaration replaces an earlier one. Merges, splits and two other slips are forgiven:
 // an answer cell that has become text counts unless a code cell declares the same,
 // and an unsolved copy of a solved cell is emptied. The project's earlier parts come from
 // the copies in the notebook.
 func (n *Notebook) GradedFor(names ...string) []GradedCell {
 	var code, texts []GradedCell
+	number := 0 // a text cell needs one of its own, by which the compiler can name it
+	for _, c := range n.Cells {
+		if c.from == nil {
+			number = max(number, c.Number%unnumbered)
+		}
+	}
 	for _, c := range n.withParts(nil).Cells {
 		if !c.Text {
-			code = append(code, GradedCell{c, c.partNotes()})
-		} else if units := Read(0, c.Source).Units; len(units) > 0 {
-			note := fmt.Sprintf("The cell with `%s` is no longer a code cell; it is graded as one anyway.", units[0].title())
+			code = append(code, GradedCell{c, strings.TrimSpace(c.repair + " " + c.partNotes())})
+		} else if units := declaredIn(c.Source); len(units) > 0 {
+			number++
+			c.Number = number
+			note := fmt.Sprintf("The cell with `%s` is no longer a code cell; it is graded as one anyway, as cell [%d].", units[0].title(), number)
 			texts = append(texts, GradedCell{c, note})
 		}
 	}
@@ -44,6 +52,15 @@ func (n *Notebook) GradedFor(names ...string) []GradedCell {
 	}
 	texts = slices.DeleteFunc(cells[len(code):], func(c GradedCell) bool { return !c.Solution })
 	return slices.Concat(texts, cells[:len(code)])
+}
+
+// declaredIn returns a cell's declarations, even if it does not parse.
+func declaredIn(source string) []*Unit {
+	c := Read(0, source)
+	if c.Err != nil && declares.MatchString(source) {
+		return stubs(c)
+	}
+	return c.Units
 }
 
 // emptyUnsolvedCopies removes the declarations of each cell that has a stub, if the cells
@@ -91,13 +108,14 @@ func markAnswers(cells []GradedCell, names []string) {
 	}
 	g := graphOf(all)
 	used, seen := setOf(usedBy(g.declaring(names), g, called)), map[string]bool{}
+	reached := setOf(g.reach(g.declaring(names))) // with all methods, which a text cell would otherwise lose
 	for i, c := range cells {
 		cells[i].Solution = false
 		for _, u := range declared[i] {
 			name := u.title()
 			isFirst := !seen[name] && types.Universe.Lookup(name) == nil
 			isNewVersion := parses[i] && !c.Text && (u.Receiver != "" || slices.Contains(names, name))
-			if used[u] && c.from == nil && (isFirst || isNewVersion) {
+			if (used[u] || c.Text && reached[u]) && c.from == nil && (isFirst || isNewVersion) {
 				cells[i].Solution = true
 			}
 			seen[name] = true

@@ -30,6 +30,8 @@ type part struct {
 	without  string   // begins the sentence that says so
 	// pasteBelow matches the cell above the one for pasting the part, in notebooks of earlier releases.
 	pasteBelow *regexp.Regexp
+	// laterCheck matches the checks of the notebooks that use the part.
+	laterCheck *regexp.Regexp
 }
 
 var (
@@ -40,6 +42,7 @@ var (
 		without: "This notebook uses the stand-in instead of your ledger",
 
 		pasteBelow: regexp.MustCompile(`\(20a-ledger\.ipynb\).* to the end of the next cell`),
+		laterCheck: regexp.MustCompile(`\b(fullnode|wallet)\.Check\(`),
 	}
 	nodePart = &part{
 		Part: carry.Node, index: 1, label: "20b", name: "Node",
@@ -48,6 +51,7 @@ var (
 		without: "The ungraded cells of this notebook use a node that does nothing instead of yours",
 
 		pasteBelow: regexp.MustCompile(`// Node does nothing, until the next cell replaces it`),
+		laterCheck: regexp.MustCompile(`\bwallet\.Check\(`),
 	}
 	parts = []*part{ledgerPart, nodePart}
 )
@@ -76,7 +80,7 @@ func (p *part) isType(u *Unit) bool { return slices.Contains(u.Names, p.name) }
 type complaints func(code []byte) (first Problem, found bool)
 
 // withParts returns the notebook with the code of the earlier parts. Each one that cannot be
-// used keeps its stand-in, and its cell gets a note.
+// used keeps its stand-in, and its cell gets a note. An exercise's merged and split cells are repaired first.
 func (n *Notebook) withParts(complain complaints) *Notebook {
 	if n.hasParts {
 		return n
@@ -84,6 +88,11 @@ func (n *Notebook) withParts(complain complaints) *Notebook {
 	n = &Notebook{Cells: slices.Clone(n.Cells), Ungraded: n.Ungraded, hasParts: true}
 	for _, p := range parts {
 		n.findPasted(p)
+	}
+	if !n.Ungraded {
+		repairCells(n.Cells)
+	}
+	for _, p := range parts {
 		n.connect(p)
 	}
 	for _, p := range parts {
@@ -161,7 +170,13 @@ func (p *part) needed(copied *carry.Copy) (cells []NotebookCell, why string) {
 		return nil, "is not finished, or its code has not been copied here yet"
 	}
 	read := []*Cell{Read(0, ledgerPart.standIn)} // so that the node keeps the methods that it adds to the ledger
-	for i, source := range copied.Cells[:min(len(copied.Cells), lines.MostCarried)] {
+	var earlier []NotebookCell
+	for _, source := range copied.Cells[:min(len(copied.Cells), lines.MostCarried)] {
+		earlier = append(earlier, NotebookCell{Source: source})
+	}
+	repairCells(earlier)
+	for i := range earlier {
+		source := earlier[i].Source
 		c := Read(lines.CarriedCell(p.label, i+1), source)
 		if c.Err != nil && (strings.Contains(source, p.name+") ") || strings.Contains(source, "type "+p.name+" ")) {
 			return nil, "does not compile. " + c.Syntax()[0].Sentence()

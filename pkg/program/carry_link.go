@@ -16,7 +16,7 @@ import (
 // link connects a cell with an earlier part. Merged cells may have one for each part.
 type link struct {
 	exists bool
-	isLost bool   // no cell has the part's copy
+	lost   string // if no cell has the part's copy: what is gone, and how to restore it
 	line   int    // from which the stand-in was removed; 0 if it was not
 	note   string // says that the copy is not used, or may be old
 }
@@ -56,7 +56,7 @@ func (n *Notebook) readParts(folder string) {
 }
 
 // connect links a part to the cell with its stand-in, and inserts its code. If the student has
-// changed or deleted the stand-in, the code cell with the copy serves instead.
+// changed the stand-in, the code cell with the copy serves instead. A deleted stand-in gets a new cell.
 func (n *Notebook) connect(p *part) {
 	var copied *carry.Copy
 	var code []string
@@ -73,24 +73,52 @@ func (n *Notebook) connect(p *part) {
 			at = i
 		}
 	}
+	lost := p.copyIsGone()
+	if n.lacksType(p) {
+		n.Cells = slices.Insert(n.Cells, 0, NotebookCell{ID: "stand-in " + p.label, Source: p.standIn})
+		at, code, lost = 0, append(code, p.standIn), p.lineIsGone()
+		if copied != nil && len(copied.Cells) == 0 {
+			copied = nil
+		}
+	}
 	switch {
 	case at < 0:
 	case copied != nil:
 		n.Cells[at].links[p.index].exists = true
 		n.insert(p, at, copied)
 	case !n.Ungraded && p.IsWantedBy(code):
-		note := fmt.Sprintf("%s, because its copy of %s is gone. %s", p.without, p.File, p.howToRestore())
-		n.Cells[at].links[p.index] = link{exists: true, isLost: true, note: note}
+		n.Cells[at].links[p.index] = link{exists: true, lost: lost, note: p.without + ", because " + lost}
 	}
 }
 
-func (p *part) howToRestore() string {
-	return fmt.Sprintf("The copy was in a cell's metadata, which tools such as nb-clean remove. "+
-		"To restore it, put this notebook into the folder `exercises` with your finished %s, and press Verdict.", p.File)
+// lacksType reports whether the notebook is a later part that declares neither the stand-in nor a type of its own instead.
+func (n *Notebook) lacksType(p *part) bool {
+	hasCheck := func(c NotebookCell) bool { return p.laterCheck.MatchString(c.Source) }
+	hasType := func(c NotebookCell) bool {
+		if !strings.Contains(c.Source, p.name) || c.Text && p.StandIn.MatchString(c.Source) {
+			return false
+		}
+		return slices.ContainsFunc(declaredIn(c.Source), p.isType)
+	}
+	return !n.Ungraded && slices.ContainsFunc(n.Cells, hasCheck) && !slices.ContainsFunc(n.Cells, hasType)
 }
 
-func (p *part) neededButLost() string {
-	return fmt.Sprintf("This needs your `%s` from %s, but the notebook's copy of it is gone. %s", p.name, p.File, p.howToRestore())
+func (p *part) copyIsGone() string {
+	return fmt.Sprintf("the notebook's copy of %s is gone. Tools such as nb-clean remove it. To restore it, %s", p.label, p.howToCopy())
+}
+
+func (p *part) lineIsGone() string {
+	return fmt.Sprintf("the line that brings in %s is gone. Put `%s` into a code cell at the top. Then %s", p.label, p.standIn, p.howToCopy())
+}
+
+// howToCopy completes a sentence. The command grade copies nothing into a renamed notebook, which may be somebody else's.
+func (p *part) howToCopy() string {
+	return fmt.Sprintf("open this notebook in the same folder as your finished %s, which must have exactly the name %s, and press Verdict. "+
+		"`faultline grade` makes the copy only if this notebook also has its original name and folder.", p.label, p.File)
+}
+
+func (p *part) neededButLost(lost string) string {
+	return fmt.Sprintf("This needs your `%s` from %s, but %s", p.name, p.label, lost)
 }
 
 // missesLedger matches what the compiler says about a member that the student's ledger may have, but the stand-in lacks.
@@ -146,8 +174,8 @@ func (n *Notebook) explainParts(r Run, out Outcome, isCheck bool) Outcome {
 			}
 			isUsed := bytes.Contains(out.File, []byte("type "+p.name+" "))
 			fails := p == ledgerPart && out.lacksLedger || p == nodePart && isUsed && !isCheck && c.ID != r.ID
-			if link.isLost && fails {
-				return Outcome{Problems: []Problem{{Cell: r.Number, Message: p.neededButLost()}}}
+			if link.lost != "" && fails {
+				return Outcome{Problems: []Problem{{Cell: r.Number, Message: p.neededButLost(link.lost)}}}
 			}
 			if c.ID == r.ID || isUsed || fails {
 				notes = append(notes, link.note)

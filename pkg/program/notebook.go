@@ -40,6 +40,7 @@ type NotebookCell struct {
 	queued bool    // the front end does not know its number yet, but the kernel may
 	from   *part   // the earlier part that the cell is taken from
 	links  [2]link // to the earlier parts, in their order
+	repair string  // says how the cell was merged or split, if Source has been repaired (merged.go)
 }
 
 // NotebookOf reads the decoded entry "faultlineNotebook" of a request: a notebook in the form
@@ -91,8 +92,8 @@ func member[T any](object any, name string) T {
 func (b *Book) runIn(r Run) Outcome {
 	r.Notebook = b.numbered(r).withParts(b.complaint)
 	for _, c := range r.Notebook.Cells {
-		if c.ID == r.ID && c.isLinked() {
-			r.Source = c.Source // without a stand-in that has been replaced
+		if c.ID == r.ID && (c.isLinked() || c.repair != "" && recognise.HasCheck(c.Source)) {
+			r.Source = c.Source // repaired, and without a stand-in that has been replaced
 		}
 	}
 	b.adopt(r)
@@ -104,6 +105,7 @@ func (b *Book) runIn(r Run) Outcome {
 		b.packageNames = v.packageNames
 	}
 	out = r.Notebook.explainParts(r, out, isCheck)
+	out.Notes = append(r.Notebook.repairNotes(r.ID, isCheck), out.Notes...)
 	return out
 }
 

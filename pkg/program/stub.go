@@ -7,6 +7,7 @@ import (
 	"go/parser"
 	"go/token"
 	"go/types"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -44,13 +45,16 @@ func NewStubs(cells []GradedCell) *Stubs {
 	return s
 }
 
-// parse splits a cell at the lines that begin a function, and replaces each part that
+// startsPart leaves out var, which is common inside a function that is not indented.
+var startsPart = regexp.MustCompile(`^(func|type|const) `)
+
+// parse splits a cell at the lines that begin a declaration, and replaces each part that
 // does not parse by itself.
 func (s *Stubs) parse(c *GradedCell) {
 	lines := linesOf(c.Source)
 	end := declarationLines(lines)
 	for from, to := 0, 1; from < end && len(s.Notes) < maxStubs; to++ {
-		if to < end && !strings.HasPrefix(lines[to], "func ") {
+		if to < end && !startsPart.MatchString(lines[to]) {
 			continue
 		}
 		if part := Read(c.Number, strings.Repeat("\n", from)+strings.Join(lines[from:to], "\n")); part.Err != nil {
@@ -84,8 +88,8 @@ func (s *Stubs) Replace(cell, line int, complaint string) bool {
 		return true
 	}
 	for _, c := range s.Cells {
-		if c.links[ledgerPart.index].isLost && missesLedger.MatchString(complaint) {
-			s.Lost = ledgerPart.neededButLost()
+		if lost := c.links[ledgerPart.index].lost; lost != "" && missesLedger.MatchString(complaint) {
+			s.Lost = ledgerPart.neededButLost(lost)
 			return false
 		}
 	}

@@ -15,6 +15,7 @@ func TestStubs(t *testing.T) {
 		{"an unused variable", good + "// bad has a { in its comment.\nfunc bad(a any) {\n\tx := 1\n}", true,
 			good + "// bad has a { in its comment.\nfunc bad(a any) " + stub + "\n\n", "`bad`, from cell [1], does not compile, so it was replaced by its stub for the checks. Cell [1], line 6"},
 		{"a missing brace", "func bad(a interface{}) {\n\tif true {\n}\n" + good, true, "func bad(a interface{}) " + stub + "\n\n\n" + good, "`bad`"},
+		{"a type below a broken function", "func bad() { := }\ntype T int\n" + good, true, "func bad() " + stub + "\ntype T int\n" + good, "`bad`"},
 		{"a brace too many", "func bad() {\r\n}\r\n}\r\n" + good, true, "func bad() " + stub + "\n\n\n" + good, "line 3"},
 		{"a helper with a wrong signature", "func help(nothing) {}\nfunc bad() { help(1) }\n" + good, true, "\nfunc bad() " + stub + "\n" + good, "left out"},
 		{"a variable", "var v int = `a`\nfunc bad() { v++ }\n" + good, true, "\nfunc bad() " + stub + "\n" + good, "`v`"},

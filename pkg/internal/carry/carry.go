@@ -9,6 +9,7 @@ import (
 	"encoding/json"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 )
@@ -75,6 +76,9 @@ func Refresh(metadata map[string]any, folder string) (changed bool) {
 	return true
 }
 
+// hasDeclaration matches a check that has been merged with an answer.
+var hasDeclaration = regexp.MustCompile(`\n(func|type|var|const|import) `)
+
 func read(path string) (cells []string, ok bool) {
 	var file struct {
 		Cells []struct {
@@ -90,7 +94,7 @@ func read(path string) (cells []string, ok bool) {
 		if c.Type != "code" {
 			continue
 		}
-		if strings.HasPrefix(string(c.Source), "%%\nnb.Card(") { // a check that declares nothing
+		if strings.HasPrefix(string(c.Source), "%%\nnb.Card(") && !hasDeclaration.MatchString(string(c.Source)) {
 			c.Source = ""
 		}
 		cells = append(cells, string(c.Source))

@@ -89,7 +89,9 @@ export const refreshed = ({ from, cells: old = [] }, cells) => {
   const copyOf = (/** @type {string[]} */ texts) => (texts.length > 0 ? { from, cells: texts } : { from });
   if (!cells) return { ...copyOf(old), missing: true };
   const code = cells.filter(({ cell_type }) => cell_type === "code").map(textOf),
-    fresh = isBlank(code) ? [] : code.map((text) => (text.startsWith("%%\nnb.Card(") ? "" : text));
+    isOnlyCheck = (/** @type {string} */ text) =>
+      text.startsWith("%%\nnb.Card(") && !/\n(func|type|var|const|import) /.test(text),
+    fresh = isBlank(code) ? [] : code.map((text) => (isOnlyCheck(text) ? "" : text));
   return isBehind(old, fresh) ? { ...copyOf(old), kept: true } : copyOf(fresh);
 };
 
