@@ -114,10 +114,10 @@ func TestQuizRefusesMisuse(t *testing.T) {
 
 func TestThePracticeQuizIsAnExercise(t *testing.T) {
 	o := office{t, t.TempDir()}
-	card, _ := o.run(0, "grade "+clone+"/solutions/00a-quiz.ipynb --secret any --gradescope @/results.json")
+	card, _ := o.run(0, "grade $CLONE/solutions/00a-quiz.ipynb --secret any --gradescope @/results.json")
 	o.has(card, "100 of 100 points")
 	o.has(o.read(o.path("results.json")), `"score": 100`, `"name": "25-eventual"`)
-	card, _ = o.run(1, "grade "+clone+"/"+layout.Blank+"/00a-quiz.ipynb")
+	card, _ = o.run(1, "grade $CLONE/"+layout.Blank+"/00a-quiz.ipynb")
 	o.has(card, "0 of 100 points", "No question has been answered")
 }
 

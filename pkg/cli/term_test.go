@@ -55,12 +55,12 @@ func (o office) has(text string, parts ...string) {
 	}
 }
 
-// run runs a command in which @ stands for the folder.
+// run runs a command in which @ stands for the folder, and $CLONE for the clone. Both may contain spaces.
 func (o office) run(code int, command string) (stdout, stderr string) {
 	o.Helper()
 	args := strings.Fields(command)
 	for i := range args {
-		args[i] = strings.ReplaceAll(args[i], "@", o.dir)
+		args[i] = strings.NewReplacer("@", o.dir, "$CLONE", clone).Replace(args[i])
 	}
 	var out, said bytes.Buffer
 	if got := Main(args, &out, &said); got != code {
