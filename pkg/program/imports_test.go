@@ -27,6 +27,7 @@ func TestWhichPackageACellGets(t *testing.T) {
 		"two dots":                  {"import . \"strings\"\nfunc f() string { return ToUpper(`a`) }---import . \"bytes\"\n%%\nfmt.Println(f(), ToUpper([]byte(`a`)))", "A [65]"},
 		"an unused dot":             {"import . \"strings\"---%%\nfmt.Println(1)", "1"},
 		"a dot and a declaration":   {"type Reader int---import . \"strings\"\n%%\nfmt.Println(ToUpper(`a`), new(Reader))", `Reader is declared in the notebook, and also imported from "strings"`},
+		"a misspelt import":         {"import \"strngs\"\n%%\nfmt.Println(strngs.ToUpper(`a`))", "Line 1: could not import strngs"},
 		"a blank import that fails": {"import _ \"nowhere\"", "Line 1: could not import nowhere"},
 		"and stays in its cell":     {"import _ \"nowhere\"---%%\nfmt.Println(1)", "1"},
 		"a method declared again":   {"type A int\ntype B = A\nfunc (B) M() int { return 1 }---func (A) M() int { return 2 }---%%\nfmt.Println(B(0).M())", "2"},

@@ -131,11 +131,16 @@ func (s *state) report(at token.Pos, message string) {
 	}
 }
 
-// blameImports reports an import that has failed in each unit that uses it.
+// blameImports reports an import that has failed in each unit that uses it, on the
+// import's own line if that is in the same cell.
 func (s *state) blameImports(units []*Unit) {
 	for _, u := range units {
 		for _, name := range slices.Sorted(maps.Keys(u.packages)) {
-			p := u.Cell.problem(u.Line, 0, s.failedImports[u.packages[name].Path])
+			i, line := u.packages[name], u.Line
+			if i.Cell == u.Cell {
+				line = i.Line
+			}
+			p := u.Cell.problem(line, 0, s.failedImports[i.Path])
 			if p.Message != "" && !slices.Contains(s.found[u], p) {
 				s.found[u] = slices.Insert(s.found[u], 0, p)
 			}
