@@ -68,6 +68,40 @@ func TestHomeBeforeTheProgramIsBuilt(t *testing.T) {
 	says("exercises finished")
 }
 
+// A cell that is run before the session has started waits for it, even if the notebook names no kernel.
+func TestACellWaitsForItsSession(t *testing.T) {
+	sample.Slow(t)
+	const cleaned = `{"nbformat": 4, "nbformat_minor": 5, "metadata": {}, "cells": [{"id": "a",
+		"cell_type": "code", "metadata": {}, "execution_count": null, "outputs": [], "source": "%%\nfmt.Print(6 * 7)"}]}`
+	for name, held := range map[string]string{"before a kernel is chosen": "*/api/sessions?*", "while it starts": "*/api/sessions/*"} {
+		t.Run(name, func(t *testing.T) {
+			lab := Start(t, "go.mod")
+			setupState(t)(`{"pending": {"gonb": "the kernel"}}`)
+			page := &Page{lab: lab, path: "cleaned.ipynb"}
+			if err := os.WriteFile(filepath.Join(lab.Dir, page.path), []byte(cleaned), 0o644); err != nil {
+				t.Fatal(err)
+			}
+			within(lab, time.Minute, "open the lab", chromedp.Navigate(lab.address+"&reset"))
+			lab.until(time.Minute, "see the home page", `document.querySelector(".faultline-home-page")`)
+			if _, err := chromedp.Call(lab.browser, fetch.Enable, fetch.EnableParams{Patterns: []*fetch.RequestPattern{{URLPattern: held}}}); err != nil {
+				t.Fatal(err)
+			}
+			lab.click("the file", `[...document.querySelectorAll(".jp-DirListing-itemText")].find(e => e.textContent === "cleaned.ipynb")`)
+			page.press("Enter")
+			lab.click("the cell", inCell(0, ".cm-content"))
+			page.press("Shift+Enter")
+			lab.until(time.Minute, "see a new cell, and no session", script(`panel.content.widgets.length === 2 && !panel.sessionContext.session`))
+			if _, err := chromedp.Call(lab.browser, fetch.Disable, struct{}{}); err != nil {
+				t.Fatal(err)
+			}
+			page.cellSays(0, "42")
+			page.Window(390, 768)
+			lab.until(10*time.Second, "see the whole strip", `(e => e.scrollHeight <= e.clientHeight)(document.getElementById("faultline-setup"))`)
+			page.Screenshot("setup-phone")
+		})
+	}
+}
+
 // setupState returns a function that replaces the state of the lab's set-up, until the test ends.
 func setupState(t *testing.T) (publish func(state string)) {
 	h, err := jupyter.FindHere()
@@ -83,7 +117,7 @@ func setupState(t *testing.T) (publish func(state string)) {
 	}
 }
 
-// While set-up runs beside the lab, the page lists its steps, and a cell and a verdict wait only for theirs.
+// While set-up runs beside the lab, the page says what works, and a cell and a verdict wait only for their steps.
 func TestWaitingForSetup(t *testing.T) {
 	lab := Start(t, "go.mod", exercise)
 	publish := setupState(t)
@@ -93,7 +127,7 @@ func TestWaitingForSetup(t *testing.T) {
 	const later = `"cells": "packages for cells, compiled once", "sandbox": "packages for grading, compiled once"`
 	publish(`{"pending": {"basics": "the simulator", ` + later + `}}`)
 	page := lab.Open(exercise)
-	stripSays("still preparing: the simulator, packages for cells, packages for grading.")
+	stripSays("Plain Go runs now.")
 
 	cell := slices.IndexFunc(page.Cells(), func(c Cell) bool { return c.Type == "code" })
 	shows := func(what, condition string) {
@@ -111,6 +145,7 @@ func TestWaitingForSetup(t *testing.T) {
 
 	publish(`{"pending": {` + later + `}}`)
 	shows("see only the result", `text === "42"`)
+	stripSays("Verdict waits")
 	page.Says(time.Second, "as soon as set-up has compiled the packages for grading")
 
 	publish(`{"problem": "the disk is full"}`)

@@ -36,10 +36,13 @@ const runInServer = async ({ serviceManager: { serverSettings } }, args, signal)
   return response.json();
 };
 
+/** @param {import("@jupyterlab/services").KernelSpec.IManager} manager */
+export const kernelName = ({ specs }) => (specs?.kernelspecs.faultline ? "faultline" : "gonb");
+
 /** @type {Runner} Starts a kernel for this one command, so that it works in the server's root folder. */
 const runInKernel = async ({ serviceManager: { kernels, kernelspecs } }, args, signal) => {
   await kernelspecs.ready;
-  const kernel = await kernels.startNew({ name: kernelspecs.specs?.kernelspecs.faultline ? "faultline" : "gonb" });
+  const kernel = await kernels.startNew({ name: kernelName(kernelspecs) });
   const stop = () => void kernel.shutdown().catch(() => {}); // it may have ended already
   signal?.addEventListener("abort", stop);
   try {

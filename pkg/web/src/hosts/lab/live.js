@@ -6,6 +6,7 @@ import { addGuesses } from "./guess.js";
 import { watchNotebook } from "./notebook.js";
 import { markOutdated } from "./outdated.js";
 import { keepLinkTargetsInView, keepResultsInView } from "./scroll.js";
+import { startSession } from "./session.js";
 
 /**
  * Notebook 7 looks for its shortcuts before an output sees a key, unless the element has this attribute.
@@ -37,6 +38,7 @@ export const livePlugin = {
     window.addEventListener("keydown", leaveArrowsToOutputs, true);
     app.docRegistry.addWidgetExtension("Notebook", {
       createNew: (/** @type {import("@jupyterlab/notebook").NotebookPanel} */ panel) => {
+        startSession(panel);
         watchNotebook(panel);
         addGuesses(panel);
         showEarlierBets(panel);

@@ -1,4 +1,4 @@
-// The lab opens before set-up has ended. A strip above all tabs shows the steps that are left.
+// The lab opens before set-up has ended. A strip above all tabs says what works and what waits.
 
 import { ServerConnection } from "@jupyterlab/services";
 import { Widget } from "@lumino/widgets";
@@ -30,6 +30,15 @@ const ask = ({ serviceManager: { serverSettings } }) =>
     .then((response) => (response.ok ? response.json() : {}))
     .catch(() => ({})); // JupyterLab itself reports a server that does not answer
 
+/** @type {(pending: Record<string, string>) => string} Each message fits in two lines on a phone. */
+const describe = (pending) => {
+  if (pending.gonb) return "You can start reading. Cells wait until set-up has built the kernel.";
+  if (pending.basics || pending.tour) return "Plain Go runs now. Simulations, Hint and Verdict wait for set-up.";
+  if (pending.faultline) return "Cells run now. Hint and Verdict wait for set-up.";
+  if (pending.sandbox) return "Cells and Hint work now. Verdict waits for set-up.";
+  return "The lab is ready. Some cells are slower until set-up has finished.";
+};
+
 /** @param {JupyterFrontEnd} app */
 const follow = async (app) => {
   let now = await (state = ask(app));
@@ -41,8 +50,7 @@ const follow = async (app) => {
   /** @param {string} message */
   const say = (message) => text.textContent === message || text.replaceChildren(message); // a screen reader repeats each change
   while (now.pending) {
-    const steps = Object.values(now.pending).map((step) => step.split(",")[0]);
-    say(`You can start reading. Set-up is still preparing: ${steps.join(", ")}.`);
+    say(describe(now.pending));
     await pause();
     now = await (state = ask(app));
   }
