@@ -41,6 +41,11 @@ var extractions = []struct {
 		[]*notebook.Cell{code("type Node struct{}\nfunc (Node) X() { _, _, _ = table, size, timeout }\nvar table, size = map[int]int{}, 0\nvar timeout = 3\n" +
 			"func grow() int { size++; return size }\nvar grown = grow()\nvar filled = fill(table)\nvar picture = chart.Draw(timeout)\nvar trial = run(Node{}, table)")},
 		[]string{"var grown", "func grow", "var filled"}, []string{"picture", "trial"}},
+	{"whatever a variable's constructor or type is called",
+		[]*notebook.Cell{code("type Node struct{}\nfunc (Node) X() { _, _, _, _ = table, clock, size, newest }\n" +
+			"var table = build()\nvar clock Clock = 0\nvar size int = build()[0]\nvar newest = 2 * time.Second"),
+			code("var filled = fill(table)\nvar first = clock.Tick()\nvar picture = draw(size, newest)")},
+		[]string{"var filled", "var first"}, []string{"picture"}},
 	{"imports",
 		[]*notebook.Cell{code("import (\n\tm \"math\"\n\t\"os\"\n)\ntype Node struct{ d time.Duration; r *rand.Rand; b [bits.UintSize]int; s small.Message }\nfunc (n *Node) X() { m.Sqrt(2); sort := 1; _ = sort; rand.IntN(3) }")},
 		[]string{`import m "math"`, `import  "time"`, `import  "math/rand/v2"`, `import  "math/bits"`, `import  "example.org/small"`}, []string{`"os"`, `"sort"`}},

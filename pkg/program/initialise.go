@@ -43,20 +43,29 @@ func isInert(function ast.Expr) bool {
 	return false
 }
 
+// isScalar reports whether the text of a declaration shows that its variables hold numbers, strings or
+// booleans, which no call can change. Graded code is chosen without a type check.
+func isScalar(s *ast.ValueSpec) bool {
+	if s.Type != nil {
+		predeclared := types.Universe.Lookup(types.ExprString(s.Type))
+		return predeclared != nil && !types.IsInterface(predeclared.Type())
+	}
+	return !slices.ContainsFunc(s.Values, func(value ast.Expr) bool {
+		switch v := ast.Unparen(value).(type) {
+		case *ast.BasicLit, *ast.BinaryExpr:
+			return false
+		case *ast.Ident:
+			return v.Name != "true" && v.Name != "false"
+		}
+		return true
+	})
+}
+
 // initialise records what the initialisers of a var declaration do. The unit's text
 // begins at the offset start of the cell's.
 func (u *Unit) initialise(c *Cell, s *ast.ValueSpec, start int) {
 	u.effects = slices.ContainsFunc(s.Values, hasEffects)
-	u.mutable = len(s.Values) == 0
-	ast.Inspect(s, func(n ast.Node) bool {
-		switch n := n.(type) {
-		case *ast.CompositeLit, *ast.MapType, *ast.ArrayType, *ast.StarExpr:
-			u.mutable = true
-		case *ast.Ident:
-			u.mutable = u.mutable || strings.HasPrefix(strings.ToLower(n.Name), "new")
-		}
-		return !u.mutable
-	})
+	u.mutable = !isScalar(s)
 	if len(s.Values) < 2 || len(s.Values) != len(s.Names) {
 		return
 	}
