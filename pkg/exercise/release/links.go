@@ -17,7 +17,7 @@ func exists(dir, name string) bool {
 }
 
 // unlinkAbsent turns the links to files that the hand-out in dir lacks into plain text, in its
-// READMEs, its notebooks, and the copies from which reset restores those.
+// READMEs and its notebooks. It also writes the copies from which reset restores those notebooks.
 func unlinkAbsent(root, dir string, lessons []string, exercises []File) error {
 	keep := func(link manual.Link) bool {
 		isFile := path.Ext(link.Path) != "" || exists(root, link.Path) // unlike the formula a[i](x)

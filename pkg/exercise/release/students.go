@@ -121,10 +121,8 @@ func handOut(ctx context.Context, root, dir string, list *handout.List, exercise
 		return err
 	}
 	for _, f := range exercises {
-		for _, path := range []string{f.Path, filepath.Join(layout.Blank, filepath.Base(f.Path))} {
-			if err := write(filepath.Join(dir, path), f.Data, 0o644); err != nil {
-				return err
-			}
+		if err := write(filepath.Join(dir, f.Path), f.Data, 0o644); err != nil {
+			return err
 		}
 	}
 	if err := addManual(root, dir); err != nil {
@@ -133,7 +131,7 @@ func handOut(ctx context.Context, root, dir string, list *handout.List, exercise
 	return unlinkAbsent(root, dir, list.Lessons, exercises)
 }
 
-// copyLessons writes the list's pictures and lessons, and the copies from which reset restores a lesson.
+// copyLessons writes the list's pictures and lessons.
 func copyLessons(root, dir string, list *handout.List) error {
 	files := maps.Clone(list.Pictures)
 	for _, name := range list.Lessons {
@@ -144,7 +142,7 @@ func copyLessons(root, dir string, list *handout.List) error {
 		if err != nil {
 			return fmt.Errorf("%s: %w", filepath.Join(root, name), err)
 		}
-		files[name], files[filepath.Join(layout.Blank, name)] = data, data
+		files[name] = data
 	}
 	for name, data := range files {
 		if err := write(filepath.Join(dir, name), data, 0o644); err != nil {
