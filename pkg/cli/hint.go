@@ -56,7 +56,7 @@ Each hint reveals more. If a check has failed, the first hint is about that chec
 	}
 	cmd.Flags().StringVar(&check, "check", "", "the check at which you are stuck (default: the first that failed in the notebook)")
 	// The Hint button passes this, because it also knows the cards that are not in the saved notebook.
-	cmd.Flags().StringVar(&pointer, "pointer", "", "the check's hint on its card, if that leads to an earlier part")
+	cmd.Flags().StringVar(&pointer, "pointer", "", "the hint on the check's card, if that names another cause")
 	cmd.Flags().Lookup("pointer").Hidden = true
 	cmd.Flags().BoolVar(&again, "again", false, "show the hints given so far, without a new one")
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print all hints given so far, the new one last, as JSON")
@@ -101,7 +101,7 @@ func failedChecks(path string) (failed []live.Check) {
 }
 
 // nextHints gives the hint for the check, unless that was the last check to get one. Then it gives a general hint.
-// A pointer to an earlier part takes the place of the check's hint, which is about code that is probably correct.
+// A pointer to another cause takes the place of the check's hint, which is about logic that may be correct.
 // The web version has the same rules in progress.js, and both are tested with testdata/progress.json.
 func (p progress) nextHints(h jupyter.Home, e *exercise.Exercise, check, pointer string, again bool) (givenHints, error) {
 	given, s := givenHints{Exercise: e.Name, Total: len(e.Hints)}, p[e.Name]

@@ -75,7 +75,11 @@ func (v Verdict) card() Output {
 	data := live.Verdict{Checks: []live.Check{}}
 	if v.Problem == "" {
 		for _, c := range v.Results {
-			data.Checks = append(data.Checks, live.Check{Name: c.Name, Points: c.Points, Passed: c.Passed, Pointer: live.PointerIn(c.Hint)})
+			pointer := live.PointerIn(c.Hint)
+			if c.Message == live.CompileFirst {
+				pointer = live.CompileFirst
+			}
+			data.Checks = append(data.Checks, live.Check{Name: c.Name, Points: c.Points, Passed: c.Passed, Pointer: pointer})
 		}
 	}
 	encoded, _ := json.Marshal(data) // its fields cannot fail

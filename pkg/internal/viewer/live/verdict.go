@@ -17,7 +17,7 @@ type Check struct {
 	Name   string `json:"name"`
 	Points int    `json:"points"` // what it is worth
 	Passed bool   `json:"passed"`
-	// Pointer is the check's hint if that leads to an earlier part of the project.
+	// Pointer replaces the check's hint if the cause lies in an earlier part of the project, or in code that does not compile.
 	Pointer string `json:"pointer,omitempty"`
 }
 
