@@ -36,8 +36,9 @@ func newRun() *cobra.Command {
   go run . run retransmit --sweep loss=0:0.6:0.1 --plot sends.svg
   go run . run cristian --sweep law=uniform,exponential --json
   go run . run retransmit --runs 100000 --each --json --out runs.jsonl --resume
+  mkdir parts
   go run . run retransmit --runs 100000 --each --json --out parts/3.jsonl --shard 3/8
-  go run . run --from parts`,
+  go run . run --from parts    # when all eight shards have finished`,
 		ValidArgs: experimentNames(),
 		RunE: func(cmd *cobra.Command, args []string) error {
 			if len(f.from) > 0 {
