@@ -47,7 +47,7 @@ func (f releaseFlags) handOut(cmd *cobra.Command, h jupyter.Home, here progress)
 			return err
 		}
 	}
-	own := prepareMaterial(cmd.Context(), h, f.plan, cmd.ErrOrStderr())
+	own := f.prepare(cmd.Context(), h, cmd.ErrOrStderr())
 	fmt.Fprint(cmd.ErrOrStderr(), own.Notices(nil))
 	result, err := classFolder{root: h.Root, course: h.Course(), own: own, plan: f.plan, only: f.only, points: here}.write(cmd.Context(), f.students)
 	if err != nil {
@@ -160,7 +160,7 @@ func (c classFolder) build(ctx context.Context, dir string) (result handOutResul
 			return result, err
 		case reason != "":
 			unfinished = append(unfinished, e)
-			if own, _ := added.Lookup(e.Package); isChosen && own.Problem != nil { // the problem is already a decision
+			if own, _ := added.Of(e); isChosen && own.Problem != nil { // the problem is already a decision
 				result.Notices.Note("%s is left out of the hand-out, because %s", e.Name, reason)
 			} else if isChosen {
 				result.Notices.Decide("%s is left out of the hand-out, because it is unfinished: %s", e.Name, reason)
@@ -204,7 +204,7 @@ func (c classFolder) writeCourse(ctx context.Context, dir string, exercises []re
 // blank returns the notebook that students get, with the class's points, or the reason why
 // the exercise is unfinished.
 func (c classFolder) blank(e *exercise.Exercise) (data []byte, unfinished string, err error) {
-	if own, _ := added.Lookup(e.Package); own.Problem != nil {
+	if own, _ := added.Of(e); own.Problem != nil {
 		return nil, "its notebook has an error", nil
 	}
 	if data, err = release.Original(c.root, e); err != nil {

@@ -3,6 +3,7 @@
 package cli
 
 import (
+	"context"
 	"errors"
 	"fmt"
 	"io"
@@ -15,6 +16,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/material"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/pin"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
@@ -36,9 +38,21 @@ func hideSuperseded(cmd *cobra.Command, names ...string) {
 	}
 }
 
+// classCourse is a course file with the lessons and exercises that lie beside it.
+type classCourse struct {
+	plan coursefile.Course
+	own  material.Material
+}
+
+// prepare makes the class's own exercises ready for a command that grades them or hands them out.
+func (c classCourse) prepare(ctx context.Context, h jupyter.Home, log io.Writer) material.Material {
+	c.own.Prepare(ctx, h.Root, c.plan, log)
+	return c.own
+}
+
 // findCourse reads the course file at a path. If the path is empty, it looks for one in the
-// working directory and in the course's folder. Without a file it returns the zero Course.
-func findCourse(h jupyter.Home, path string) (coursefile.Course, error) {
+// working directory and in the course's folder. Without a file it returns the zero value.
+func findCourse(h jupyter.Home, path string) (classCourse, error) {
 	for _, dir := range []string{".", h.Course()} {
 		if path != "" {
 			break
@@ -48,13 +62,13 @@ func findCourse(h jupyter.Home, path string) (coursefile.Course, error) {
 				continue
 			}
 			if path != "" {
-				return coursefile.Course{}, fmt.Errorf("there are two course files, %s and %s: remove one, or choose one with --course", path, name)
+				return classCourse{}, fmt.Errorf("there are two course files, %s and %s: remove one, or choose one with --course", path, name)
 			}
 			path = filepath.Join(dir, name)
 		}
 	}
 	if path == "" || path == none {
-		return coursefile.Course{}, nil
+		return classCourse{}, nil
 	}
 	own := readMaterial(h, path)
 	c, err := coursefile.Read(path, own.With(gradable))
@@ -62,32 +76,32 @@ func findCourse(h jupyter.Home, path string) (coursefile.Course, error) {
 	if err != nil { // the file may list an exercise that is newer than this program
 		err = errors.Join(err, errors.Join(own.Ignored...), needCurrentProgram(h.Root))
 	}
-	return c, err
+	return classCourse{c, own}, err
 }
 
 // openCourse reads the course file for a command that grades or releases, and checks its
 // version. Until done is called, the process runs in the course's time zone, because
 // flags, worksheets and Blackboard's file names all have times without a zone.
-func openCourse(h jupyter.Home, path string, stderr io.Writer) (c coursefile.Course, done func(), err error) {
-	if c, done, err = openCourseOfAnyVersion(h, path, stderr); err != nil || c.Version.Text == "" {
+func openCourse(h jupyter.Home, path string, stderr io.Writer) (c classCourse, done func(), err error) {
+	if c, done, err = openCourseOfAnyVersion(h, path, stderr); err != nil || c.plan.Version.Text == "" {
 		return c, done, err
 	}
-	if err := pin.Running(h.Root).Check(c.Version.Text); err != nil {
-		return c, done, c.Errorf(c.Version.Line, "%w", err)
+	if err := pin.Running(h.Root).Check(c.plan.Version.Text); err != nil {
+		return c, done, c.plan.Errorf(c.plan.Version.Line, "%w", err)
 	}
 	return c, done, nil
 }
 
-func openCourseOfAnyVersion(h jupyter.Home, path string, stderr io.Writer) (c coursefile.Course, done func(), err error) {
+func openCourseOfAnyVersion(h jupyter.Home, path string, stderr io.Writer) (c classCourse, done func(), err error) {
 	done = func() {}
-	if c, err = findCourse(h, path); err != nil || c.Path == "" {
+	if c, err = findCourse(h, path); err != nil || c.plan.Path == "" {
 		return c, done, err
 	}
 	if path == "" {
-		fmt.Fprintf(stderr, "using the course file %s\n", c.Path)
+		fmt.Fprintf(stderr, "using the course file %s\n", c.plan.Path)
 	}
-	if local := time.Local; c.Zone != nil {
-		time.Local, done = c.Zone, func() { time.Local = local }
+	if local := time.Local; c.plan.Zone != nil {
+		time.Local, done = c.plan.Zone, func() { time.Local = local }
 	}
 	return c, done, nil
 }

@@ -101,9 +101,9 @@ func takeInventory(h jupyter.Home) (inventory, error) {
 	if err != nil {
 		return found, err
 	}
-	plan, err := findCourse(h, "")
+	opened, err := findCourse(h, "")
 	if err == nil {
-		reached, err = withCoursePoints(reached, plan)
+		reached, err = withCoursePoints(reached, opened.plan)
 	}
 	if err != nil {
 		return found, err

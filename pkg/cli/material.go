@@ -3,14 +3,11 @@
 package cli
 
 import (
-	"context"
 	"fmt"
-	"io"
 	"path/filepath"
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/material"
@@ -24,19 +21,6 @@ func readMaterial(h jupyter.Home, courseFile string) material.Material {
 		return material.Material{}
 	}
 	return material.Read(dir, gradable)
-}
-
-// prepareMaterial is readMaterial for a command that grades the exercises or hands them out.
-func prepareMaterial(ctx context.Context, h jupyter.Home, plan coursefile.Course, log io.Writer) material.Material {
-	m := readMaterial(h, plan.Path)
-	m.Prepare(ctx, h.Root, plan.Secret, log)
-	for _, e := range m.Own {
-		if own, _ := added.Lookup(e.Package); own.Problem == nil {
-			own.CourseFile = plan.Path
-			added.Set(e.Package, own)
-		}
-	}
-	return m
 }
 
 // exercisesFor returns the exercises with these names, ours or the class's own. No names mean all.

@@ -95,11 +95,12 @@ func (f quizFlags) run(cmd *cobra.Command) error {
 	if f, err = f.withClassFolder(); err != nil {
 		return err
 	}
-	plan, done, err := openCourse(h, f.course, stderr)
+	opened, done, err := openCourse(h, f.course, stderr)
 	defer done()
 	if err != nil {
 		return err
 	}
+	plan := opened.plan
 	f.roster, f.secret = cmp.Or(f.roster, plan.Roster.Text), cmp.Or(f.secret, plan.Secret)
 	switch {
 	case f.practice:
@@ -110,7 +111,7 @@ func (f quizFlags) run(cmd *cobra.Command) error {
 	}
 	switch {
 	case len(f.submissions) > 0:
-		fmt.Fprint(stderr, prepareMaterial(cmd.Context(), h, plan, stderr).Notices(nil))
+		fmt.Fprint(stderr, opened.prepare(cmd.Context(), h, stderr).Notices(nil))
 		return f.writeOwn(cmd, h, plan)
 	case f.moodle != "":
 		err = writeFile(f.moodle, func(w io.Writer) error { return exam.WriteMoodle(w, f.exported()) })

@@ -75,10 +75,11 @@ Participant 202,Ben Cole,ben@example.org,Submitted for grading,Group A,,100.00,Y
 			if err != nil {
 				t.Fatal(err)
 			}
-			plan, err := findCourse(h, o.path("course.yaml"))
+			opened, err := findCourse(h, o.path("course.yaml"))
 			if err != nil {
 				t.Fatal(err)
 			}
+			plan := opened.plan
 			e, _ := exercise.Find(gradable, "04b")
 			f := quizFlags{submissions: []string{o.path("in")}, roster: plan.Roster.Text}
 			if kind == "class" {

@@ -20,7 +20,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
@@ -35,7 +34,7 @@ type releaseFlags struct {
 	only                                   []string
 	points                                 map[string]int
 	course                                 string
-	plan                                   coursefile.Course // the course file, once it has been read
+	classCourse                            // once the course file has been read
 }
 
 func newRelease() *cobra.Command {
@@ -82,12 +81,15 @@ func (f releaseFlags) release(cmd *cobra.Command) error {
 	if f.students+f.autograder+f.nbgrader == "" { // nothing reaches a class, so its version does not matter
 		open = openCourseOfAnyVersion
 	}
-	plan, done, err := open(h, f.course, cmd.ErrOrStderr())
+	opened, done, err := open(h, f.course, cmd.ErrOrStderr())
 	defer done()
 	if err != nil {
 		return err
 	}
-	f.plan, f.only, f.secret = plan, chosenExercises(f.only, plan), cmp.Or(f.secret, plan.Secret)
+	plan := opened.plan
+	f.classCourse = opened
+	f.only = chosenExercises(f.only, plan)
+	f.secret = cmp.Or(f.secret, plan.Secret)
 	if err := f.checkOwn(); err != nil {
 		return err
 	}

@@ -47,13 +47,14 @@ It also writes the lessons and the students' manual as plain pages, and the tour
 			if err != nil {
 				return err
 			}
-			plan, done, err := openCourse(h, courseFile, cmd.ErrOrStderr())
+			opened, done, err := openCourse(h, courseFile, cmd.ErrOrStderr())
 			defer done()
 			if err != nil {
 				return err
 			}
+			plan := opened.plan
 			only = chosenExercises(only, plan)
-			own := prepareMaterial(cmd.Context(), h, plan, out)
+			own := opened.prepare(cmd.Context(), h, out)
 			exercises, err := exercisesFor(own, only)
 			if err != nil {
 				return err

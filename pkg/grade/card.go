@@ -78,7 +78,7 @@ func (r Report) writeCheck(b *strings.Builder, c Check, diagram bool) {
 // secret away: with a seed, any word will do.
 func (r Report) again() string {
 	command := exercise.Program() + " grade " + terminal.Quote(r.Submission)
-	if own, _ := added.Lookup(added.Package(r.Exercise)); own.CourseFile != "" {
+	if own, _ := added.Of(&r); own.CourseFile != "" {
 		command += " --course " + terminal.Quote(own.CourseFile)
 	}
 	if r.Secret {

@@ -6,6 +6,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/attach"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/program"
 	"github.com/faultline-go/faultline/pkg/sandbox"
@@ -21,6 +22,7 @@ func Extract(n *notebook.Notebook, e *exercise.Exercise) (sandbox.Source, error)
 
 func extract(cells []cell, e *exercise.Exercise) (sandbox.Source, error) {
 	source := sandbox.Source{Roles: e.Roles, Functions: e.Functions, Package: e.Package}
+	attach.Copy(&source, e)
 	var skipped []string
 	for _, c := range cells {
 		if c.Err != nil {

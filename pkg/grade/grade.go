@@ -18,6 +18,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/attach"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/internal/parallel"
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
@@ -87,7 +88,7 @@ func Ready(ctx context.Context, root string, exercises []*exercise.Exercise) boo
 // packages returns the exercises' packages that are among the sources.
 func packages(exercises []*exercise.Exercise) (list []string) {
 	for _, e := range exercises {
-		if _, isAdded := added.Lookup(e.Package); !isAdded && !quiz.Is(e) {
+		if _, isAdded := added.Of(e); !isAdded && !quiz.Is(e) {
 			list = append(list, e.Package)
 		}
 	}
@@ -115,14 +116,16 @@ func (g *Grader) one(ctx context.Context, s Submission, known memory) Report {
 	start := time.Now()
 	n, at, err := s.read()
 	r := g.judge(ctx, s, n, err, known)
-	if n != nil {
-		if e, err := exercise.Find(g.Exercises, r.Exercise); err == nil && len(r.Checks) > 0 {
-			r.noteCells(readCells(n, e))
-		}
-		if r.Score == 0 && g.untouched(n, r.Exercise) {
-			r.Untouched = true
-			r.note("Nothing is solved: the notebook is as it was handed out.")
-		}
+	e, unknown := exercise.Find(g.Exercises, r.Exercise)
+	if unknown == nil {
+		attach.Copy(&r, e)
+	}
+	if n != nil && unknown == nil && len(r.Checks) > 0 {
+		r.noteCells(readCells(n, e))
+	}
+	if n != nil && r.Score == 0 && g.untouched(n, r.Exercise) {
+		r.Untouched = true
+		r.note("Nothing is solved: the notebook is as it was handed out.")
 	}
 	r.HandedIn, r.Clock = s.handedIn(at)
 	r.Submission, r.Student, r.From, r.Took, r.Secret = s.Name, s.Student, s, time.Since(start), g.Secret != ""
@@ -141,7 +144,7 @@ func (g *Grader) judge(ctx context.Context, s Submission, n *notebook.Notebook, 
 	case quiz.Is(e):
 		return g.judgeQuiz(n, e)
 	}
-	if own, _ := added.Lookup(e.Package); own.Problem != nil { // students read this report, and the problem may quote the solution
+	if own, _ := added.Of(e); own.Problem != nil { // students read this report, and the problem may quote the solution
 		return notJudged(e, errors.New("the instructor's notebook for this exercise has an error"))
 	}
 	judge := func() Report {

@@ -7,6 +7,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/attach"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/nb"
@@ -48,7 +49,7 @@ type Report struct {
 	// Unknown says why the points that count are not known, and what the instructor can do
 	// about it. Score and Penalty are then not a grade.
 	Unknown string `json:"unknown,omitempty"`
-	// Lack is set if the points are unknown because a download is missing.
+	// Lack is set if many grades are unknown for the same reason. It is for Faultline's own use.
 	Lack grading.Lack `json:"-"`
 	// Stopped reports that a limit of time or memory has ended a check.
 	Stopped bool `json:"-"`
@@ -67,7 +68,10 @@ type Report struct {
 	Version string `json:"faultline_version,omitempty"`
 
 	stubbed bool // a part of an answer cell does not compile, and was replaced
+	slot         // the exercise's added.Parts, if it has any
 }
+
+type slot = attach.Slot
 
 // Check is the verdict of one check.
 type Check struct {

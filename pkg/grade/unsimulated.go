@@ -29,7 +29,7 @@ func (r Report) hinted(cells []cell, e *exercise.Exercise) Report {
 	}
 	for i := range r.Checks {
 		if c := &r.Checks[i]; !c.Passed {
-			if _, isAdded := added.Lookup(e.Package); isAdded && c.Hint == "" { // it has no known mistakes
+			if _, isAdded := added.Of(e); isAdded && c.Hint == "" { // it has no known mistakes
 				c.Hint = e.CheckHints[c.Name]
 			}
 			c.Hint = strings.TrimSpace(strings.Join(append(slices.Clone(first), c.Hint), " "))

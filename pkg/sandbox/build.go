@@ -100,11 +100,7 @@ func (w *Workshop) build(ctx context.Context, s Source, p parsed, code []byte) (
 		return nil, fmt.Errorf("grading needs to write below %s: %w", w.dir, err)
 	}
 	defer os.RemoveAll(dir)
-	var trimmed []string
-	if !p.simulates {
-		trimmed = []string{s.Package}
-	}
-	overlay, err := w.overlay(dir, trimmed...)
+	overlay, err := w.overlayFor(dir, s, p)
 	err = firstError(err,
 		os.WriteFile(filepath.Join(dir, "submission.go"), withGuestLesson(code), 0o644),
 		os.WriteFile(filepath.Join(dir, "shim.go"), s.shim(p.types), 0o644),

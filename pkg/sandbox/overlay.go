@@ -37,10 +37,6 @@ func (w *Workshop) overlay(dir string, packages ...string) (flag string, err err
 			continue
 		}
 		seen[name] = true
-		if own, ok := added.Lookup(todo[0]); ok { // a build constraint leaves out its checks
-			maps.Copy(replace, own.Overlay(w.root, todo[0]))
-			continue
-		}
 		files, err := parsePackage(filepath.Join(w.root, "pkg", "exercise", name))
 		if err != nil {
 			return "", err
@@ -56,6 +52,23 @@ func (w *Workshop) overlay(dir string, packages ...string) (flag string, err err
 			}
 		}
 	}
+	return writeOverlay(dir, replace)
+}
+
+// overlayFor is overlay for the build of one submission.
+func (w *Workshop) overlayFor(dir string, s Source, p parsed) (flag string, err error) {
+	if own, isAdded := added.Of(&s); isAdded { // a build constraint leaves out its checks
+		replace := w.lessonOverlay()
+		maps.Copy(replace, own.Overlay(w.root, s.Package))
+		return writeOverlay(dir, replace)
+	}
+	if p.simulates {
+		return w.overlay(dir)
+	}
+	return w.overlay(dir, s.Package)
+}
+
+func writeOverlay(dir string, replace map[string]string) (flag string, err error) {
 	path := filepath.Join(dir, "overlay.json")
 	data, err := json.Marshal(map[string]any{"Replace": replace})
 	return "-overlay=" + path, firstError(err, os.WriteFile(path, data, 0o644))

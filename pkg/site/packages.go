@@ -142,7 +142,7 @@ func (b *builder) packages(ctx context.Context) error {
 func (b *builder) writeOverlay(path string) (packages []string, err error) {
 	replace := map[string]string{}
 	for _, e := range b.exercises {
-		if own, ok := added.Lookup(e.Package); ok {
+		if own, ok := added.Of(e); ok {
 			packages = append(packages, e.Package)
 			maps.Copy(replace, own.Overlay(b.home.Root, e.Package))
 		}
@@ -188,8 +188,10 @@ func (b *builder) storeArchive(path string) (exportName, objectsName string, err
 }
 
 func (b *builder) storeSources(p listedPackage) (string, error) {
-	if own, ok := added.Lookup(p.ImportPath); ok {
-		p.Dir = own.Dir
+	for _, e := range b.exercises {
+		if own, ok := added.Of(e); ok && e.Package == p.ImportPath {
+			p.Dir = own.Dir
+		}
 	}
 	texts := map[string]string{}
 	for _, name := range p.GoFiles {

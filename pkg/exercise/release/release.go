@@ -112,7 +112,7 @@ func handedOutAs(root string, e *exercise.Exercise) ([]byte, error) {
 // solution in the teachers' repository, or the copy that [Students] has put
 // into a class's folder.
 func Original(root string, e *exercise.Exercise) ([]byte, error) {
-	if own, ok := added.Lookup(e.Package); ok {
+	if own, ok := added.Of(e); ok {
 		return own.Blank, own.Problem
 	}
 	if _, err := os.Stat(filepath.Join(root, Solutions)); err == nil {

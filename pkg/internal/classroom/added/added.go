@@ -1,12 +1,13 @@
-// Package added knows the exercises that a class's folder has added to the running program. They
-// are neither compiled into it nor among its sources, so whoever needs an exercise's package,
-// notebook or checks asks here first. Package material fills the list.
+// Package added describes the exercises that a class's folder adds to the running program. They
+// are neither compiled into it nor among its sources, so such an exercise carries its package,
+// notebook and checks as [Parts]. So do its submissions' sources and reports. Package material makes them.
 package added
 
 import (
 	"path/filepath"
 	"strings"
-	"sync"
+
+	"github.com/faultline-go/faultline/pkg/internal/attach"
 )
 
 // These are the files of a generated package. A submission is compiled with only the first.
@@ -15,32 +16,31 @@ const (
 	ChecksFile = "checks.go"
 )
 
-// Exercise is what has been generated from an instructor's notebook. No part of it has the solution.
-type Exercise struct {
-	// Problem says why the exercise cannot be used. The other fields are then empty.
+// Parts are what has been generated from an instructor's notebook. Only Problem can have the solution.
+type Parts struct {
+	// Problem says why the exercise can be neither graded nor handed out. No other field is then valid.
 	Problem error
 	// Blank is the notebook that students get.
 	Blank []byte
 	// Dir has the files of the exercise's package.
 	Dir string
-	// Judge is a program that has the exercise's checks, and answers to sandbox.HelperVerb.
-	Judge string
+	// Program is the judge: it has the exercise's checks, and answers to sandbox.HelperVerb.
+	Program string
 	// Fingerprint changes when the package does.
 	Fingerprint string
 	// CourseFile is the value of --course with which another command finds the exercise.
 	CourseFile string
 }
 
-var exercises sync.Map
+// Attach makes an exercise carry the parts. Its copies also see later changes to them.
+func (p *Parts) Attach(e attach.Carrier) { attach.Set(e, p) }
 
-// Set records the exercise whose package has this import path.
-func Set(importPath string, e Exercise) { exercises.Store(importPath, e) }
-
-// Lookup returns the exercise whose package has this import path, unless it is one of the program's own.
-func Lookup(importPath string) (Exercise, bool) {
-	value, _ := exercises.Load(importPath)
-	e, ok := value.(Exercise)
-	return e, ok
+// Of returns the parts that an exercise, a source or a report carries. It returns false for the program's own exercises.
+func Of(c attach.Carrier) (Parts, bool) {
+	if p, ok := attach.Get(c).(*Parts); ok {
+		return *p, true
+	}
+	return Parts{}, false
 }
 
 const module = "github.com/faultline-go/faultline/"
@@ -53,10 +53,10 @@ func Package(name string) string {
 }
 
 // Overlay returns the entries of an overlay (go help build) that put the exercise's package among the sources at root.
-func (e Exercise) Overlay(root, importPath string) map[string]string {
+func (p Parts) Overlay(root, importPath string) map[string]string {
 	replace := map[string]string{}
 	for _, name := range []string{TypesFile, ChecksFile} {
-		replace[filepath.Join(root, strings.TrimPrefix(importPath, module), name)] = filepath.Join(e.Dir, name)
+		replace[filepath.Join(root, strings.TrimPrefix(importPath, module), name)] = filepath.Join(p.Dir, name)
 	}
 	return replace
 }

@@ -13,6 +13,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/definition"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -38,9 +39,9 @@ type Material struct {
 type Own struct {
 	// Exercise describes it. Its checks run only in the sandbox's judging process.
 	*exercise.Exercise
+	// Parts are what it carries. They are complete after [Material.Prepare].
+	*added.Parts
 	Path string
-	// Problem says why it can be neither graded nor handed out. It may quote the solution.
-	Problem error
 
 	definition *definition.Definition
 }
@@ -80,7 +81,8 @@ func (m *Material) add(path string, ours []*exercise.Exercise) error {
 		return nil
 	}
 	e.Checks = []exercise.Check{{Name: "all", Points: 100}} // so that the course file can be read in any case
-	own := &Own{Exercise: &e, Path: path, Problem: errors.Join(m.refuseSubmitted(path), problem)}
+	own := &Own{Exercise: &e, Parts: new(added.Parts), Path: path}
+	own.Problem = errors.Join(m.refuseSubmitted(path), problem)
 	if own.Problem == nil {
 		own.definition, own.Problem = definition.Read(path, n)
 	}
@@ -88,6 +90,7 @@ func (m *Material) add(path string, ours []*exercise.Exercise) error {
 		own.Exercise = own.definition.Exercise
 		relink(own.definition.Blank)
 	}
+	own.Attach(own.Exercise)
 	m.Own = append(m.Own, own)
 	return nil
 }

@@ -7,7 +7,6 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/grade"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
@@ -24,12 +23,6 @@ func (m Material) Notices(listed []string) (notices grading.Notices) {
 		}
 	}
 	return notices
-}
-
-// Fingerprint returns a text that changes with the checks of the exercise of this name. It is "" for one of ours.
-func Fingerprint(name string) string {
-	own, _ := added.Lookup(added.Package(name))
-	return own.Fingerprint
 }
 
 // WrittenAnswers returns a text with the written answers in the submissions that count, or nil if

@@ -129,7 +129,7 @@ func init() {
 func AddSources(dir string, exercises []*exercise.Exercise) (err error) {
 	files := map[string][]byte{}
 	for _, e := range exercises {
-		own, isOwn := added.Lookup(e.Package)
+		own, isOwn := added.Of(e)
 		if !isOwn {
 			continue
 		}

@@ -66,7 +66,7 @@ func (r *Run) moodleArchives(reports []grade.Report) ([]feedback.File, error) {
 func (r *Run) addKnownCode(class *feedback.Class, root string) (uncompared []string, err error) {
 	class.HandedOut, class.Published = map[string][]similar.Cell{}, map[string][]similar.Work{}
 	for _, e := range r.request.Exercises {
-		own, isOwn := added.Lookup(e.Package)
+		own, isOwn := added.Of(e)
 		if quiz.Is(e) || own.Problem != nil || !slices.ContainsFunc(class.Reports, func(r grade.Report) bool { return r.Exercise == e.Name }) {
 			continue
 		}
