@@ -45,7 +45,8 @@ func (l *List) Fill(w io.Writer, columns []Column, points func(student, column i
 // by index. An exercise goes into the column whose name has its number, or into a new
 // column. A column that names several of the exercises gets their sum, and the Grade of
 // Moodle's grading worksheet gets the sum of all. Points are scaled to the maximum that
-// the table states. Missing work never replaces what a cell contains. If it is unclear
+// the table states. Missing work never replaces what a cell contains. A worksheet's times
+// of grading are written in a form that Moodle imports in any language. If it is unclear
 // where the points belong, FillGrades writes nothing and returns an error.
 func (l *List) FillGrades(w io.Writer, columns []Column, grades func(student, column int) grading.Entry) error {
 	f := l.filling(columns, grades)
@@ -112,6 +113,7 @@ func (f *filling) fill() error {
 		if err := f.fillGrade(all); err != nil {
 			return err
 		}
+		f.rewriteGradingTimes()
 	}
 	for c, column := range f.columns {
 		at, summed, err := f.columnOf(c)
@@ -272,6 +274,22 @@ func (f *filling) fillGrade(exercises []int) error {
 		}
 	}
 	return nil
+}
+
+// rewriteGradingTimes writes the time of each grade in a form that PHP's strtotime reads. Moodle
+// writes these times in the user's language, but skips a grade whose time strtotime cannot read.
+func (f *filling) rewriteGradingTimes() {
+	filled, column := table.Table{Rows: f.out}, f.table.columns[grade][0]
+	for _, row := range f.rows {
+		text := f.table.cell(row, gradedAt)
+		switch at := gradingTime(text); {
+		case !at.IsZero():
+			f.set(row, f.table.columns[gradedAt][0], at.Local().Format("2006-01-02 15:04"))
+		case text != "" && filled.Cell(row, column) != f.table.Cell(row, column):
+			f.notices.Decide("Moodle may skip changed grades, because the worksheet's times of grading cannot be read: " +
+				"download it again in English or German, and do not save it with a spreadsheet")
+		}
+	}
 }
 
 // Number writes points, with two decimals where they are needed.

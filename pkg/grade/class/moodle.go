@@ -1,6 +1,7 @@
 package class
 
 import (
+	"fmt"
 	"regexp"
 	"slices"
 	"strings"
@@ -89,7 +90,7 @@ func (l *List) readWorksheet() {
 	l.groups = map[string][]int{}
 	for i, row := range l.rows {
 		s := &l.Students[i]
-		e := Entry{Group: t.cell(row, group), Draft: draft.MatchString(t.cell(row, status)), Graded: moodleTime(t.cell(row, gradedAt)),
+		e := Entry{Group: t.cell(row, group), Draft: draft.MatchString(t.cell(row, status)), Graded: gradingTime(t.cell(row, gradedAt)),
 			Folder: strings.ReplaceAll(s.String(), "_", " ") + "_" + digits.FindString(s.ID)}
 		read := func(text string) time.Time {
 			at := moodleTime(text)
@@ -148,4 +149,28 @@ func moodleTime(text string) time.Time {
 		return times[0]
 	}
 	return time.Time{}
+}
+
+var (
+	// frenchOrSpanish matches "lundi 12 octobre 2026, 14:05" and "lunes, 12 de octubre de 2026, 14:05".
+	frenchOrSpanish = regexp.MustCompile(`^\pL+,? (\d\d?) (?:de )?(\pL+) (?:de )?(\d{4}),? (.+)$`)
+	monthNames      = [][]string{
+		strings.Fields("janvier fevrier mars avril mai juin juillet aout septembre octobre novembre decembre"),
+		strings.Fields("enero febrero marzo abril mayo junio julio agosto septiembre octubre noviembre diciembre"),
+	}
+)
+
+// gradingTime is moodleTime for the time of a grade. It also reads French and Spanish, because
+// worksheets in those languages can be filled.
+func gradingTime(text string) time.Time {
+	m := frenchOrSpanish.FindStringSubmatch(strings.Join(strings.Fields(text), " "))
+	if m == nil {
+		return moodleTime(text)
+	}
+	for _, names := range monthNames {
+		if i := slices.Index(names, fold(m[2])); i >= 0 {
+			text = fmt.Sprintf("%s %s %s, %s", m[1], time.Month(i+1), m[3], m[4])
+		}
+	}
+	return moodleTime(text)
 }

@@ -6,6 +6,8 @@ import (
 	"strings"
 	"testing"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
 func at(t *testing.T, text string) time.Time {
@@ -40,6 +42,35 @@ func TestDatesOfAWorksheet(t *testing.T) {
 		l := read(t, "Identifier,Full name,Maximum grade,Last modified (submission)\nParticipant 1,A,100,\""+text+"\"\n")
 		if e := l.Worksheet()[0]; !e.Student.HandedIn.IsZero() || e.Unreadable != text {
 			t.Errorf("%q: %+v", text, e)
+		}
+	}
+}
+
+// Moodle reads the time of a grade with PHP's strtotime, which knows only English.
+func TestTimesOfGradingAreWrittenForStrtotime(t *testing.T) {
+	for text, want := range map[string]string{
+		"Freitag, 18. Dezember 2026, 09:10":        "2026-12-18 09:10",
+		"Friday, 18 December 2026, 9:10 PM":        "2026-12-18 21:10",
+		"Friday, December 18, 2026, 9:10\u202fPM":  "2026-12-18 21:10",
+		"vendredi 18 décembre 2026, 09:10":         "2026-12-18 09:10",
+		"miércoles, 2 de diciembre de 2026, 09:10": "2026-12-02 09:10",
+		"18.12.2026 09:10":                         "2026-12-18 09:10",
+		"-":                                        "-",
+		"3/11/2026 9:10":                           "3/11/2026 9:10",
+	} {
+		l := read(t, "ID,Vollständiger Name,Bewertung,Bestwertung,Zuletzt geändert (Bewertung)\nTeilnehmer/in1,A,100,100,\""+text+"\"\n")
+		whole, err := filled(l, 80, "04b-lamport-clock")
+		if err != nil || !strings.HasSuffix(whole, ",80,100,"+want+"\n") {
+			t.Errorf("%q: %v\n%s", text, err, whole)
+		}
+		var upload bytes.Buffer
+		entry := func(int, int) grading.Entry { return grading.Entry{State: grading.Earned, Points: 80} }
+		notices, err := l.Upload(&upload, []Column{{"04b-lamport-clock", 100}}, entry, func(c grading.Cell) string { return c.New })
+		if err != nil || !strings.HasSuffix(upload.String(), ",80,"+want+"\n") {
+			t.Errorf("%q: %v\n%s", text, err, &upload)
+		}
+		if isAmbiguous := text == "3/11/2026 9:10"; isAmbiguous != (len(notices) == 1) {
+			t.Errorf("%q gives the notices %q", text, notices)
 		}
 	}
 }
