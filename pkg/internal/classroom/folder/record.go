@@ -71,6 +71,23 @@ func (r *record) set(row int, column, text string) {
 	}
 }
 
+// addMissingColumns appends the optional columns that the table lacks. That alone does not make
+// save write the file.
+func (r *record) addMissingColumns() {
+	for _, name := range r.names {
+		if r.columns[name] >= 0 {
+			continue
+		}
+		at := r.table.Width()
+		for row := r.table.Header; row < len(r.table.Rows); row++ {
+			cells := r.table.Rows[row]
+			r.table.Rows[row] = append(cells, make([]string, at+1-len(cells))...)
+		}
+		r.table.Rows[r.table.Header][at] = name
+		r.columns[name] = at
+	}
+}
+
 // save writes the changed cells, and adds lines whose cells are in the order of the names.
 func (r *record) save(lines [][]string) error {
 	if lines == nil && !r.edited {

@@ -7,10 +7,11 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
+	"github.com/faultline-go/faultline/pkg/internal/convert"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
-var uploadColumns = []string{"student", "exercise", "table", "grade", "status", "name", "seen"}
+var uploadColumns = []string{"student", "exercise", "table", "grade", "status", "name", "seen", "run", "downloads"}
 
 // Status says what has happened to a grade on the platform.
 type Status string
@@ -37,6 +38,34 @@ type Place struct {
 	Exercises []string
 	// Seen dates the download, in a form that sorts as text. It is empty if nothing dates it.
 	Seen string
+	// Run is the time of the run, in the same form. Downloads has the fingerprints of the tables that
+	// the run read. Both are empty in lines from commit 7866d0fa.
+	Run       string
+	Downloads []string
+}
+
+// Download has the evidence of when a platform's table was downloaded. Its times have the form of
+// [Place.Seen].
+type Download struct {
+	// Seen dates the table, as in [Place]. Graded does so without the times of submission.
+	Seen, Graded string
+	// Saved is the file's modification time. Copying a file changes it, so it can show only that a
+	// download is old.
+	Saved string
+	// Fingerprint identifies the file's name and content.
+	Fingerprint string
+}
+
+// isAfter reports whether the download was made after the run that added a line. A worksheet may be
+// later without any new date in it, so a new file counts unless one of its times shows that it is old.
+func (d Download) isAfter(line upload) bool {
+	switch {
+	case d.Saved < line.Run, slices.Contains(line.Downloads, d.Fingerprint):
+		return false
+	case len(line.Downloads) == 0: // commit 7866d0fa recorded only this date
+		return d.Graded > line.Seen
+	}
+	return d.Seen >= line.Seen
 }
 
 type upload struct {
@@ -83,7 +112,7 @@ func (f Folder) Uploads(present func(id string) string) (u *Uploads, err error) 
 		text := strings.ToLower(strings.Join(strings.Fields(cell("grade")), " "))
 		line := upload{status: Status(table.Fold(cell("status"))), grade: Normal(strings.TrimSuffix(text, unit))}
 		line.Place = Place{Student: present(table.ID(cell("student"))), Table: table.Fold(cell("table")), Exercises: strings.Fields(strings.ToLower(cell("exercise")))}
-		line.Seen = cell("seen")
+		line.Seen, line.Run, line.Downloads = cell("seen"), cell("run"), strings.Fields(cell("downloads"))
 		if len(line.Exercises) > 0 && !slices.Contains([]Status{Written, Arrived, Kept, Accepted, Replaceable}, line.status) {
 			return fmt.Errorf("the status is %q: write %s to let Faultline's grade count, or undo the change", cell("status"), Replaceable)
 		}
@@ -100,18 +129,40 @@ func (u *Uploads) at(p Place) []upload {
 }
 
 // Ours returns the grades that an upload may replace, the earliest first.
-func (u *Uploads) Ours(p Place) (grades []string) {
+func (u *Uploads) Ours(p Place) []string {
+	return convert.All(u.ourLines(p), func(line upload) string { return line.grade })
+}
+
+func (u *Uploads) ourLines(p Place) (lines []upload) {
 	for _, line := range u.at(p) {
 		switch line.status {
 		case Written, Replaceable:
-			grades = append(grades, line.grade)
+			lines = append(lines, line)
 		case Accepted:
-			grades = nil
+			lines = nil
 		case Arrived:
-			grades = grades[max(0, slices.Index(grades, line.grade)):]
+			first := slices.IndexFunc(lines, func(ours upload) bool { return ours.grade == line.grade })
+			lines = lines[max(0, first):]
 		}
 	}
-	return grades
+	return lines
+}
+
+// IsOverdue reports whether a download that shows a grade, or an empty cell, was made after a run
+// had written a newer grade.
+func (u *Uploads) IsOverdue(p Place, shown string, d Download) bool {
+	if last := u.lastSeen(p); last.status != "" && last.grade != shown && !d.isAfter(last) {
+		return false // a more recent download has shown something else
+	}
+	for _, line := range slices.Backward(u.ourLines(p)) {
+		if line.grade == shown {
+			break
+		}
+		if line.status == Written && d.isAfter(line) {
+			return true
+		}
+	}
+	return false
 }
 
 // lastSeen returns the last line that describes the platform, or the zero value.
@@ -171,11 +222,15 @@ func (u *Uploads) Add(p Place, grade string, status Status) {
 	if grade != grading.ExcusedText {
 		grade += unit
 	}
-	u.added = append(u.added, []string{table.ProtectID(p.Student), strings.Join(p.Exercises, " "), p.Table, grade, string(status), p.Name, p.Seen})
+	u.added = append(u.added, []string{table.ProtectID(p.Student), strings.Join(p.Exercises, " "), p.Table, grade, string(status),
+		p.Name, p.Seen, p.Run, strings.Join(p.Downloads, " ")})
 }
 
-// Save writes the added lines.
-func (u *Uploads) Save() error { return u.file.save(u.added) }
+// Save writes the added lines, and any columns that the table lacks for them.
+func (u *Uploads) Save() error {
+	u.file.addMissingColumns()
+	return u.file.save(u.added)
+}
 
 // IsReplaceable reports whether the instructor has asked to replace a grade.
 func (u *Uploads) IsReplaceable(p Place, grade string) bool {

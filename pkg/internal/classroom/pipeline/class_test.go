@@ -78,6 +78,7 @@ func TestSomebodyWhoLeavesGetsOneNote(t *testing.T) {
 			if notes := s.summary.Notes; len(notes) != 1 || !strings.Contains(notes[0], "Ada Alder") || s.find("out/students/Ada*") != nil {
 				s.Fatalf("the notes are %q, or Ada has a page", notes)
 			}
+			s.enter(2, "10") // Bo's new grade arrives
 		}
 		s.pupils = all
 		s.saveRoster()
@@ -215,6 +216,7 @@ func TestAContradictedTimeIsReported(t *testing.T) {
 	s.work[2] = handIn{10, 7}
 	s.downloadWork()
 	s.expect("10|10|9|0")
+	s.upload()
 	s.downloadTable()
 	s.expect("10|10|9|0", "2025-11-07")
 	recorded := s.read("times.csv")

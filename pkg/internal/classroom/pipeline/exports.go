@@ -1,6 +1,8 @@
 package pipeline
 
 import (
+	"crypto/sha256"
+	"fmt"
 	"os"
 	"path/filepath"
 	"regexp"
@@ -31,23 +33,42 @@ func timeOf(export gradebook.Sheet) string {
 	return ""
 }
 
-// dateOf returns the time of a worksheet's last grading, or the time in an export's name. It
-// returns "" if there is none.
-func dateOf(sheet gradebook.Sheet) string {
-	var last time.Time
+// datesOf returns the time of a worksheet's last grading, and that of its last grading or submission.
+// For an export, both are the time in its name.
+func datesOf(sheet gradebook.Sheet) (graded, changed time.Time) {
 	rows := sheet.List.Worksheet()
 	if rows == nil {
-		last, _ = time.ParseInLocation("2006-01-021504", timeOf(sheet), time.Local)
+		named, _ := time.ParseInLocation("2006-01-021504", timeOf(sheet), time.Local)
+		return named, named
 	}
 	for _, row := range rows {
-		if row.Graded.After(last) {
-			last = row.Graded
-		}
+		graded = latestOf(graded, row.Graded)
+		changed = latestOf(changed, row.Graded, row.Student.HandedIn)
 	}
-	if last.IsZero() {
+	return graded, changed
+}
+
+func latestOf(times ...time.Time) time.Time { return slices.MaxFunc(times, time.Time.Compare) }
+
+// formatDate returns a time in the form of [folder.Place.Seen].
+func formatDate(at time.Time) string {
+	if at.IsZero() {
 		return ""
 	}
-	return table.FormatTime(last)
+	return table.FormatTime(at)
+}
+
+// describeDownload returns what is known of the age of a table.
+func describeDownload(sheet gradebook.Sheet) folder.Download {
+	graded, changed := datesOf(sheet)
+	d := folder.Download{Seen: formatDate(changed), Graded: formatDate(graded)}
+	if info, err := os.Stat(sheet.Path); err == nil {
+		d.Saved = formatDate(info.ModTime())
+	}
+	data, _ := os.ReadFile(sheet.Path) // this run has already read it
+	sum := sha256.Sum256(append(data, filepath.Base(sheet.Path)...))
+	d.Fingerprint = fmt.Sprintf("x%x", sum[:4]) // the letter keeps spreadsheets from taking it for a number
+	return d
 }
 
 // gradebooks returns the exports of each gradebook that are not known to be outdated, beginning

@@ -45,7 +45,9 @@ type upload struct {
 	kind   string         // see [folder.Place]
 	grades []grade.Report // one for each student and exercise
 
-	seen string // see [folder.Place]
+	origin folder.Place // has the fields that all places in this upload share
+	// overdue collects the grades that an earlier run has written, and that a later download lacks.
+	overdue *overdue
 	// byHand has the grades with points by hand, by student and exercise number. The value is true
 	// if the student's own line replaces the grade.
 	byHand map[[2]string]bool
@@ -78,6 +80,7 @@ func (u upload) isByHand(p folder.Place) (partly, wholly bool) {
 type shown struct {
 	text, path string
 	missed     bool // the download seems outdated, so the text is from the record
+	download   folder.Download
 }
 
 // write fills a platform's table. Any of its rivals may have the later grade of a student. A table
@@ -86,7 +89,12 @@ func (u upload) write(name string, sheet gradebook.Sheet, rivals []gradebook.She
 	if len(u.grades) == 0 {
 		return
 	}
-	u.seen, u.byHand = dateOf(sheet), u.gradesByHand()
+	sheets := append([]gradebook.Sheet{sheet}, rivals...)
+	ages := convert.All(sheets, describeDownload)
+	u.origin = folder.Place{Table: u.kind, Seen: ages[0].Seen, Run: formatDate(u.request.Now)}
+	fingerprints := convert.All(ages, func(d folder.Download) string { return d.Fingerprint })
+	u.origin.Downloads = slices.Compact(fingerprints) // the course file may name a worksheet that is also in the inbox
+	u.byHand, u.overdue = u.gradesByHand(), &overdue{names: map[string][]string{}}
 	path := classUploads + "/" + name + ".csv"
 	for n := 2; u.files[path] != nil; n++ {
 		path = fmt.Sprintf("%s/%s-%d.csv", classUploads, name, n)
@@ -100,9 +108,9 @@ func (u upload) write(name string, sheet gradebook.Sheet, rivals []gradebook.She
 		u.visit(sheet, last.Entries(), func(p folder.Place, cell grading.Cell) { u.record.Add(p, cell.New, folder.Written) })
 	}
 	downloads := map[string][]shown{}
-	for _, s := range append([]gradebook.Sheet{sheet}, rivals...) {
+	for i, s := range sheets {
 		u.visit(s, entries, func(p folder.Place, cell grading.Cell) {
-			downloads[fmt.Sprint(p)] = append(downloads[fmt.Sprint(p)], shown{text: cell.Old, path: s.Path})
+			downloads[fmt.Sprint(p)] = append(downloads[fmt.Sprint(p)], shown{text: cell.Old, path: s.Path, download: ages[i]})
 		})
 	}
 	var data bytes.Buffer
@@ -112,6 +120,7 @@ func (u upload) write(name string, sheet gradebook.Sheet, rivals []gradebook.She
 		return
 	}
 	u.files[path] = data.Bytes()
+	u.overdue.report(&u.Notices, folder.Out+"/"+path)
 	if _, absent := u.rows(sheet.List); absent != nil {
 		u.Notices.Decide("%s has no row for %s, so %s lacks their grades: download it again, unless they belong to another section; take those who have left off the class list", sheet.Path, strings.Join(absent, ", "), path)
 	}
@@ -161,7 +170,9 @@ func (u upload) rows(list *class.List) (places map[string]folder.Place, absent [
 	for _, r := range u.grades {
 		name := cmp.Or(r.From.Who.String(), r.Student)
 		if s, ok := rowOf(r, u.Book.Class.List, list); ok {
-			places[s.ID] = folder.Place{Student: r.Student, Name: name, Table: u.kind, Seen: u.seen}
+			p := u.origin
+			p.Student, p.Name = r.Student, name
+			places[s.ID] = p
 		} else if isStranger := u.Book.Roster != nil && r.From.Who.ID == ""; (r.Submission != "" || r.ByHand) && !r.Excused && !isStranger && !slices.Contains(absent, name) {
 			absent = append(absent, name)
 		}
@@ -202,7 +213,10 @@ func (u upload) choose(p folder.Place, cell grading.Cell, downloads []shown) str
 		u.record.Add(p, theirs, folder.Written)
 		u.record.Add(p, theirs, folder.Arrived)
 	case !isForeign, isAccepted && whollyByHand:
-		return cmp.Or(u.replace(p, cell, theirs), latest.text)
+		if ours := u.replace(p, cell, theirs); ours != "" {
+			u.checkArrival(p, theirs, downloads)
+			return ours
+		}
 	default:
 		u.keep(p, cell, latest, downloads)
 	}
