@@ -13,7 +13,7 @@ import (
 // The notebooks of these releases have other provided code, and some have their functions in other cells.
 func TestReleasedNotebooksEarnEveryPoint(t *testing.T) {
 	sample.Slow(t)
-	for _, release := range []string{"7caf8003", "03a3186e"} {
+	for _, release := range []string{"7caf8003", "03a3186e", "7866d0fa"} {
 		t.Run(release, func(t *testing.T) { gradeRelease(t, release) })
 	}
 }
