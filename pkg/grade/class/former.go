@@ -9,6 +9,8 @@ import (
 )
 
 // Identities returns how the list names each of its Students.
+//
+// It is internal to Faultline, and is exported only for Faultline's other packages.
 func (l *List) Identities() (all []grading.Identity) {
 	if l == nil {
 		return nil
@@ -22,6 +24,8 @@ func (l *List) Identities() (all []grading.Identity) {
 
 // With returns a copy of the list that also has the students of some rows, and that knows
 // students by their aliases, which are given by ID. An alias never takes a name from its bearer.
+//
+// It is internal to Faultline, and is exported only for Faultline's other packages.
 func (l *List) With(rows []Entry, aliases map[string][]grading.Identity) *List {
 	c := *l
 	c.Students, c.Warnings, c.worksheet = slices.Clip(l.Students), slices.Clip(l.Warnings), slices.Clip(l.worksheet)

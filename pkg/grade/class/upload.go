@@ -10,6 +10,8 @@ import (
 
 // Upload is [List.FillGrades] for a file that a platform imports. It writes only the columns that
 // identify students and those of the exercises, and choose returns the text of each grade's cell.
+//
+// It is internal to Faultline, and is exported only for Faultline's other packages.
 func (l *List) Upload(w io.Writer, columns []Column, grades func(student, column int) grading.Entry, choose func(grading.Cell) string) (grading.Notices, error) {
 	f := l.filling(columns, grades)
 	f.choose = choose
