@@ -93,6 +93,9 @@ func whyNoLesson(name string, n *notebook.Notebook, solutions leak.Solutions) st
 	if isExercise(n) {
 		return mayBeSolved
 	}
+	if i := slices.IndexFunc(n.Cells, func(c *notebook.Cell) bool { return leak.HasMarker(c.Source) }); i >= 0 {
+		return fmt.Sprintf("its cell %d marks a solution, which only an exercise can hide: remove the solution, or remove its markers to publish it", i+1)
+	}
 	if found := solutions.InNotebook(n); found != nil {
 		return "it " + found[0]
 	}

@@ -9,6 +9,7 @@ import (
 	"path"
 	"path/filepath"
 	"regexp"
+	"slices"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/layout"
@@ -21,6 +22,15 @@ const (
 	// fewest is how many lines a file must share with a solution before it is reported, unless it has them all.
 	fewest = 4
 )
+
+// Marker matches a line that begins or ends a solution, and its group is the first word. It is
+// lenient, because a marker that went unnoticed would publish a solution.
+var Marker = regexp.MustCompile(`(?i)^[\W_]*(begin|start|end)[\s_-]*(?:of\s+)?solutions?[\W_]*$`)
+
+// HasMarker reports whether a text marks a part of itself as a solution.
+func HasMarker(text string) bool {
+	return strings.Contains(text, "BEGIN SOLUTION") || slices.ContainsFunc(strings.Split(text, "\n"), Marker.MatchString)
+}
 
 // Find returns a sentence for each file that has at least half of the lines of one of the
 // solutions in the clone at root. It does not count lines that the blank exercise also has.
@@ -57,6 +67,9 @@ type Solutions []secret
 func (secrets Solutions) InNotebook(n *notebook.Notebook) []string {
 	return secrets.in(longLines(textOf(n.Cells)))
 }
+
+// InCode is InNotebook for a file of Go.
+func (secrets Solutions) InCode(code []byte) []string { return secrets.in(longLines(string(code))) }
 
 func (secrets Solutions) in(present map[string]bool) (found []string) {
 	for _, s := range secrets {
