@@ -34,6 +34,15 @@ type Attempt struct {
 	// attempt cannot be judged, and what the instructor can do about it.
 	Score   float64
 	Problem string
+	// Lack is set if the Problem is the exercise's, and not the attempt's.
+	Lack Lack
+	// Unfit says why the checks may have failed correct work. Score is then only a lower bound.
+	Unfit string
+
+	// AnswerTag stands for the text of the written answer, and is empty if there is none.
+	AnswerTag string
+	// IsModelAnswer reports that the text is the instructor's own, which needs no mark.
+	IsModelAnswer bool
 }
 
 // Evidence is the kind of knowledge about the time of an attempt.

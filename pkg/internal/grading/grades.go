@@ -14,7 +14,7 @@ import (
 	"time"
 )
 
-// Lack names a missing download that makes many grades unknown. It is zero for any other cause.
+// Lack names something missing that makes many grades unknown. It is zero for any other cause.
 type Lack int
 
 const (
@@ -22,6 +22,10 @@ const (
 	NoDownload Lack = iota + 1
 	// NoWorksheet means that work came through Moodle, and that its worksheet is missing.
 	NoWorksheet
+	// NoChecks means that an instructor's exercise has an error, so that nothing could be judged.
+	NoChecks
+	// NoMark means that a written answer has not been marked.
+	NoMark
 )
 
 // Range has the least and the most points that agree with the evidence.
@@ -60,6 +64,8 @@ type Result struct {
 	Lateness string
 	// ByHand explains points by hand. It is empty if there are none.
 	ByHand string
+	// Written is the written answer's part of the Points, before the penalty.
+	Written WrittenResult
 	// Excused reports that a line by hand has taken the exercise out of the student's total.
 	Excused bool
 	// Unknown and Lack are set as in a Grade.
@@ -155,7 +161,7 @@ func (c Course) grade(student string, e Exercise, attempts []Attempt, own, doubt
 
 // judge returns what an attempt earns after the late penalty.
 func (c Course) judge(a Attempt, student string, e Exercise) Result {
-	score, charge := exactly(a.Score), c.term(student, e, true).charge(a)
+	charge := c.term(student, e, true).charge(a)
 	until, mayResit := c.Resits[student]
 	switch mayResit = mayResit && e.Individual; {
 	case a.Resit && mayResit:
@@ -169,19 +175,39 @@ func (c Course) judge(a Attempt, student string, e Exercise) Result {
 			charge.penalty.Most, charge.doubt = strict.penalty.Most, "it answers the first sitting during an extension that may be meant for the resit; if it is not, list the extension in the course file"
 		}
 	}
-	if a.Problem == "" && a.Score == 0 && !charge.penalty.Known() {
+	var r Result
+	score := Range{0, e.Points}
+	if a.Problem == "" {
+		r.Written = c.written(a, student, e)
+		score = Range{a.Score + r.Written.Points.Least, a.Score + r.Written.Points.Most}
+	}
+	if a.Unfit != "" {
+		score.Most = e.Points - e.Written + r.Written.Points.Most
+	}
+	if a.Problem == "" && score.Most == 0 && !charge.penalty.Known() {
 		charge.penalty, charge.reason = Range{}, "" // there is nothing to lose, and no time to report
 	}
-	doubt := charge.doubt
-	if a.Problem != "" {
-		score, doubt = Range{0, e.Points}, a.Problem
-	}
-	r := Result{Points: Range{max(0, score.Least-charge.penalty.Most), max(0, score.Most-charge.penalty.Least)}, Penalty: charge.penalty.Most, Lateness: charge.reason}
-	if r.Unknown = a.Name + ": " + doubt; a.Problem == "" {
-		r.Lack = a.When.Lack
-		r.Unknown += fmt.Sprintf(" (it earns %s to %s points)", Number(r.Points.Least), Number(r.Points.Most))
-	}
+	r.Points = Range{max(0, score.Least-charge.penalty.Most), max(0, score.Most-charge.penalty.Least)}
+	r.Penalty = charge.penalty.Most
+	r.Lateness = charge.reason
+	r.Unknown, r.Lack = whyUnknown(a, e, r, charge)
 	return r
+}
+
+// whyUnknown returns the reason that holds if an attempt's points turn out to be unknown. A reason
+// that lies in the exercise names no file, so that all its students can share one line.
+func whyUnknown(a Attempt, e Exercise, r Result, charge charge) (string, Lack) {
+	switch {
+	case a.Lack != 0:
+		return a.Problem, a.Lack
+	case a.Problem != "":
+		return a.Name + ": " + a.Problem, 0
+	case a.Unfit != "":
+		return a.Unfit, 0
+	case !r.Written.Points.Known() && charge.penalty.Known():
+		return "the written answer is not marked; give its points by hand, in a line with the exercise " + WrittenOf(e.Name, a.AnswerTag), NoMark
+	}
+	return fmt.Sprintf("%s: %s (it earns %s to %s points)", a.Name, charge.doubt, Number(r.Points.Least), Number(r.Points.Most)), a.When.Lack
 }
 
 // maxSuspects limits the files that one message names.
@@ -271,6 +297,8 @@ func (r *Result) GiveByHand(marks []Mark, judged bool) {
 		r.Points = Range{max(0, before.Least+change.Points), max(0, before.Most+change.Points)}
 		r.ByHand = fmt.Sprintf("Adjusted by hand from %s by %+g.", Number(before.Least), math.Round(100*change.Points)/100)
 		return
+	case judged && r.Written.Marked:
+		r.ByHand = fmt.Sprintf("Given by hand; the checks and the written answer gave %s.", Number(before.Least))
 	case judged && r.Penalty > 0:
 		r.ByHand = fmt.Sprintf("Given by hand; the checks gave %s after a late penalty of %s, which no longer applies.", Number(before.Least), Number(r.Penalty))
 	case judged:
@@ -279,6 +307,7 @@ func (r *Result) GiveByHand(marks []Mark, judged bool) {
 		r.ByHand = "Given by hand."
 	}
 	r.Points, r.Penalty, r.Lateness = exactly(max(0, change.Points)), 0, ""
+	r.Written = WrittenResult{}
 }
 
 // ExactScore returns the sentence that gives a score's fraction in formats with only whole points.

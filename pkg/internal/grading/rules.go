@@ -23,8 +23,10 @@ type Rules struct {
 
 // Exercise is an exercise with its dates. A zero time means that there is no such date.
 type Exercise struct {
-	Name             string
-	Points           float64
+	Name   string
+	Points float64
+	// Written is the part of Points that a written answer earns.
+	Written          float64
 	Deadline, Closes time.Time
 	Assigned         bool
 	// Individual reports that teams have no effect on the exercise.

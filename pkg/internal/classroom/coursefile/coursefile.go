@@ -47,6 +47,7 @@ type Exercise struct {
 	Points    int       // 0 means the exercise's own points
 	Deadline  time.Time // zero means no deadline
 	Closes    time.Time // no later attempt counts; zero means never
+	Written   int       // the part of Points that a written answer earns
 	OwnCode   int       // the points for the questions on a student's own code; 0 means the default
 	Worksheet Value     // the path of Moodle's grading worksheet
 }
@@ -97,12 +98,22 @@ func (c Course) Names() (names []string) {
 	return names
 }
 
-// Points returns the points that the file gives to exercises, by name.
+// Listed returns the entry for an exercise, which is zero if there is none.
+func (c Course) Listed(name string) Exercise {
+	for _, e := range c.Exercises {
+		if e.Name == name {
+			return e
+		}
+	}
+	return Exercise{}
+}
+
+// Points returns the points that the file gives to the checks of exercises, by name.
 func (c Course) Points() map[string]int {
 	points := map[string]int{}
 	for _, e := range c.Exercises {
 		if e.Points > 0 {
-			points[e.Name] = e.Points
+			points[e.Name] = e.Points - e.Written
 		}
 	}
 	return points

@@ -12,6 +12,7 @@ import (
 	"golang.org/x/text/encoding/unicode"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 )
 
 var known = []*exercise.Exercise{
@@ -88,6 +89,17 @@ func TestCourseFileAsPeopleSaveIt(t *testing.T) {
 	}
 }
 
+func TestAWrittenAnswerTakesItsShareFromTheChecks(t *testing.T) {
+	own := &exercise.Exercise{Name: "04y-cuts", Checks: []exercise.Check{{Points: 20}, {Points: 30}}}
+	new(added.Parts).Attach(own)
+	for settings, want := range map[string]int{"points: 10, written: 3": 7, "written: 10": 40, "written: 9, points: 10": 0, "written: 60": 0} {
+		c, err := parse("c", []byte("exercises: {04y: {"+settings+"}}"), []*exercise.Exercise{own})
+		if (err != nil) != (want == 0) || err == nil && c.Points()[own.Name] != want {
+			t.Errorf("with %s, the checks have %v: %v", settings, c.Points(), err)
+		}
+	}
+}
+
 func TestMistakesAreReportedWithTheirLine(t *testing.T) {
 	for _, x := range []struct{ old, new, want string }{
 		{"roster:", "rooster:", `line 2: there is no setting "rooster"`},
@@ -98,6 +110,7 @@ func TestMistakesAreReportedWithTheirLine(t *testing.T) {
 		{"false", "maybe", `line 6: "maybe" is neither`},
 		{"  03a:", "  99z:", `line 8: no exercise is called "99z"`},
 		{"points: 20", "points: 2", "line 9: 2 points are too few"},
+		{"points: 20", "written: 2", "line 9: 03a-exactly-once has no written answer"},
 		{"points: 20", "points: 20.5", `line 9: "20.5" is not a whole number`},
 		{"2026-11-03", "03/11/2026", `line 10: "03/11/2026 23:59" is not a date`},
 		{"2026-11-03", "2026-11-31", "line 10: "},

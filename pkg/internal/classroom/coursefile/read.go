@@ -1,6 +1,7 @@
 package coursefile
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io"
@@ -13,6 +14,7 @@ import (
 	"go.yaml.in/yaml/v3"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/internal/saved"
 )
 
@@ -167,6 +169,7 @@ func (r *reader) addExercise(name, values *yaml.Node) {
 		r.fail(name, "%s is listed twice", known.Name)
 	}
 	e := Exercise{Name: known.Name}
+	var scale *yaml.Node // the last setting that changes the points of the checks
 	r.fields(values, "points: 20", settings{
 		"deadline":  func(n *yaml.Node) { e.Deadline = r.time(n) },
 		"closes":    func(n *yaml.Node) { e.Closes = r.time(n) },
@@ -174,15 +177,36 @@ func (r *reader) addExercise(name, values *yaml.Node) {
 		"worksheet": func(n *yaml.Node) { e.Worksheet = r.path(n) },
 		"points": func(n *yaml.Node) {
 			e.Points = r.whole(n)
-			if slices.ContainsFunc(known.Worth(e.Points).Checks, func(c exercise.Check) bool { return c.Points == 0 }) {
-				r.fail(n, "%d points are too few for the %d checks of %s: give it more", e.Points, len(known.Checks), e.Name)
-			}
+			scale = n
+		},
+		"written": func(n *yaml.Node) {
+			e.Written = r.whole(n)
+			scale = n
 		},
 	})
+	if scale != nil {
+		e.Points = cmp.Or(e.Points, known.Max())
+		r.checkPoints(scale, e, known)
+	}
 	if !e.Closes.IsZero() && e.Closes.Before(e.Deadline.Truncate(time.Minute)) {
 		r.fail(values, "%s closes before its deadline: correct one of the two", e.Name)
 	}
 	r.Exercises = append(r.Exercises, e)
+}
+
+// checkPoints requires that each check of an exercise keeps at least one point.
+func (r *reader) checkPoints(n *yaml.Node, e Exercise, known *exercise.Exercise) {
+	_, isOwn := added.Of(known)
+	left := max(0, e.Points-e.Written)
+	isTooFew := slices.ContainsFunc(known.Worth(left).Checks, func(c exercise.Check) bool { return c.Points == 0 })
+	switch {
+	case e.Written > 0 && !isOwn:
+		r.fail(n, "%s has no written answer: only your own exercises can have the setting written", e.Name)
+	case e.Written > 0 && isTooFew:
+		r.fail(n, "written is a part of the %d points of %s, and leaves too few for its checks: lower it, or raise points", e.Points, e.Name)
+	case isTooFew:
+		r.fail(n, "%d points are too few for the %d checks of %s: give it more", e.Points, len(known.Checks), e.Name)
+	}
 }
 
 func (r *reader) extension(n *yaml.Node) {
