@@ -22,6 +22,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/material"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/pin"
@@ -80,8 +81,9 @@ type handOutResult struct {
 	Created, Updated bool
 	// Notices are about each exercise and file that was left out or not updated.
 	Notices grading.Notices
-	// Withheld are those of the Notices that are about files and links which the class does not get.
-	Withheld []string
+	// Warnings are those of the Notices that are about files and links which the class does not get,
+	// and about changes that affect the notebooks which it has.
+	Warnings []string
 }
 
 // updateHandOut creates or updates the folder for the class of a course file.
@@ -105,18 +107,10 @@ type classFolder struct {
 	points progress
 }
 
-// errBrokenOwn marks a consequence of an error in an instructor's exercise, which is reported separately.
-var errBrokenOwn = errors.New("fix its notebook first")
-
 // write creates the folder at dir, or updates it without overwriting anybody's work.
 func (c classFolder) write(ctx context.Context, dir string) (result handOutResult, err error) {
 	if err := needCurrentProgram(c.root); err != nil {
 		return result, err
-	}
-	for _, e := range c.own.Own {
-		if _, err := os.Stat(filepath.Join(dir, release.ExerciseDir, e.Name+release.NotebookFile)); err == nil && e.Problem != nil {
-			return result, fmt.Errorf("students would lose %s: %w", e.Name, errBrokenOwn)
-		}
 	}
 	scratch, err := os.MkdirTemp("", "faultline-handout-*")
 	if err != nil {
@@ -124,7 +118,7 @@ func (c classFolder) write(ctx context.Context, dir string) (result handOutResul
 	}
 	defer os.RemoveAll(scratch)
 	fresh := filepath.Join(scratch, "class")
-	if result, err = c.build(ctx, fresh); ctx.Err() != nil {
+	if result, err = c.build(ctx, fresh, dir); ctx.Err() != nil {
 		return result, fmt.Errorf("interrupted; %s was not written", dir)
 	} else if err != nil {
 		return result, err
@@ -145,15 +139,17 @@ func (c classFolder) write(ctx context.Context, dir string) (result handOutResul
 	return result, err
 }
 
-// build writes a complete hand-out into a new folder.
-func (c classFolder) build(ctx context.Context, dir string) (result handOutResult, err error) {
+// build writes a complete hand-out into a new folder. Previous is the folder of the one before it, which need not exist.
+func (c classFolder) build(ctx context.Context, dir, previous string) (result handOutResult, err error) {
 	chosen, err := exercisesFor(c.own, c.only)
 	if err != nil {
 		return result, err
 	}
+	all := c.own.With(course.Exercises)
+	result.Notices = c.keepEarlier(previous, chosen, all)
 	var files []release.File
 	var unfinished []*exercise.Exercise
-	for _, e := range c.own.With(course.Exercises) {
+	for _, e := range all {
 		data, reason, err := c.blank(e)
 		switch isChosen := slices.Contains(chosen, e); {
 		case err != nil && isChosen:
@@ -172,10 +168,11 @@ func (c classFolder) build(ctx context.Context, dir string) (result handOutResul
 	if len(files) == 0 {
 		return result, fmt.Errorf("there is no finished exercise to hand out. %s", strings.TrimSpace(result.Notices.String()))
 	}
-	if result.Withheld, err = c.writeCourse(ctx, dir, files); err != nil {
+	if result.Warnings, err = c.writeCourse(ctx, dir, files); err != nil {
 		return result, err
 	}
-	for _, line := range result.Withheld {
+	result.Warnings = append(result.Warnings, c.own.Outdated(previous)...)
+	for _, line := range result.Warnings {
 		result.Notices.Note("%s", line)
 	}
 	for _, e := range unfinished {
@@ -188,6 +185,28 @@ func (c classFolder) build(ctx context.Context, dir string) (result handOutResul
 		return result, err
 	}
 	return result, handout.Seal(dir)
+}
+
+// keepEarlier replaces, in both lists, each chosen exercise that has a problem by the version in
+// the previous hand-out, with the points that it has there. The problem thus holds up nothing else.
+func (c classFolder) keepEarlier(previous string, chosen, all []*exercise.Exercise) (notices grading.Notices) {
+	for _, own := range c.own.Own {
+		if own.Problem == nil || !slices.Contains(chosen, own.Exercise) {
+			continue
+		}
+		earlier := own.Earlier(previous)
+		if earlier == nil {
+			continue
+		}
+		chosen[slices.Index(chosen, own.Exercise)] = earlier
+		all[slices.Index(all, own.Exercise)] = earlier
+		if c.points[own.Name].Worth > 0 {
+			delete(c.points, own.Name)
+			c.points[earlier.Name] = standing{Worth: earlier.Max()}
+		}
+		notices.Note("the hand-out keeps its earlier version of %s", earlier.Name)
+	}
+	return notices
 }
 
 // writeCourse writes the sources, the lessons and these exercises, and returns a sentence for each
@@ -204,8 +223,11 @@ func (c classFolder) writeCourse(ctx context.Context, dir string, exercises []re
 // blank returns the notebook that students get, with the class's points, or the reason why
 // the exercise is unfinished.
 func (c classFolder) blank(e *exercise.Exercise) (data []byte, unfinished string, err error) {
-	if own, _ := added.Of(e); own.Problem != nil {
+	switch own, isOwn := added.Of(e); {
+	case own.Problem != nil:
 		return nil, "its notebook has an error", nil
+	case isOwn && own.Reader == nil: // it comes from the previous hand-out, and has its points
+		return own.Blank, "", nil
 	}
 	if data, err = release.Original(c.root, e); err != nil {
 		return nil, "", err
@@ -248,7 +270,7 @@ func (c classFolder) addClassFiles(dir string, chosen []*exercise.Exercise) erro
 func writeClassReadme(w io.Writer, version bundle.Version, chosen []*exercise.Exercise, here progress, plan coursefile.Course) error {
 	type row struct {
 		Notebook, Deadline, Closes string
-		Points                     int
+		Points, Written            int
 	}
 	page := struct {
 		Version             bundle.Version
@@ -268,10 +290,15 @@ func writeClassReadme(w io.Writer, version bundle.Version, chosen []*exercise.Ex
 			r.Notebook = e.Name + release.NotebookFile + ", which your instructor gives you; answer it alone"
 		}
 		for _, planned := range plan.Exercises {
-			if planned.Name == e.Name && !planned.Deadline.IsZero() {
+			if folder.Number(planned.Name) != folder.Number(e.Name) {
+				continue
+			}
+			r.Written = planned.Written
+			r.Points += planned.Written
+			if !planned.Deadline.IsZero() {
 				r.Deadline, page.Deadlines = planned.Deadline.Format(layout), true
 			}
-			if planned.Name == e.Name && !planned.Closes.IsZero() {
+			if !planned.Closes.IsZero() {
 				r.Closes, page.Closings = planned.Closes.Format(layout), true
 			}
 		}

@@ -20,7 +20,9 @@ func readMaterial(h jupyter.Home, courseFile string) material.Material {
 	if courseFile == "" || folder.Absolute(dir) == folder.Absolute(h.Root) {
 		return material.Material{}
 	}
-	return material.Read(dir, gradable)
+	m := material.Read(dir, gradable)
+	m.Recall(folder.Folder(dir).GradedExercises(), gradable)
+	return m
 }
 
 // exercisesFor returns the exercises with these names, ours or the class's own. No names mean all.

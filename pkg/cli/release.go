@@ -111,7 +111,7 @@ func (f releaseFlags) release(cmd *cobra.Command) error {
 		return err
 	}
 	for _, e := range plan.Exercises {
-		if e.Points != 0 && e.Points != here[e.Name].Worth {
+		if e.Points != 0 && e.Points-e.Written != here[e.Name].Worth {
 			fmt.Fprintf(cmd.ErrOrStderr(), "%s was released with %d points, but grade will use the %d points of %s: change them there too\n", e.Name, here[e.Name].Worth, e.Points, plan.Path)
 		}
 	}

@@ -125,6 +125,7 @@ func (g *Grader) one(ctx context.Context, s Submission, known memory) Report {
 	}
 	if n != nil && r.Score == 0 && g.untouched(n, r.Exercise) {
 		r.Untouched = true
+		r.Unknown = "" // no version of the exercise gives it points
 		r.note("Nothing is solved: the notebook is as it was handed out.")
 	}
 	r.HandedIn, r.Clock = s.handedIn(at)
@@ -144,11 +145,18 @@ func (g *Grader) judge(ctx context.Context, s Submission, n *notebook.Notebook, 
 	case quiz.Is(e):
 		return g.judgeQuiz(n, e)
 	}
-	if own, _ := added.Of(e); own.Problem != nil { // students read this report, and the problem may quote the solution
+	own, isAdded := added.Of(e)
+	if own.Problem != nil { // students read this report, and the problem may quote the solution
 		return notJudged(e, errors.New("the instructor's notebook for this exercise has an error"))
 	}
-	judge := func() Report {
+	judgeAsItIs := func(n *notebook.Notebook) Report {
 		return withStubs(n, e, func(cells []cell) (Report, error) { return g.judgeCells(ctx, cells, e, known) })
+	}
+	judge := func() Report {
+		if isAdded {
+			return judgeFitted(n, own.Reader, judgeAsItIs)
+		}
+		return judgeAsItIs(n)
 	}
 	if g.Intercept != nil {
 		return g.Intercept(n, e, judge)

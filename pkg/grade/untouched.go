@@ -8,6 +8,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/internal/carry"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -15,6 +16,9 @@ import (
 // that is a stub in the blank exercise. Metadata decides only if that has no such function or cannot be read.
 func (g *Grader) untouched(n *notebook.Notebook, name string) bool {
 	if !slices.ContainsFunc(n.Cells, isStub) {
+		return false
+	}
+	if g.hasWrittenAnswer(n, name) {
 		return false
 	}
 	stubs, found := g.stubsOf(name), false
@@ -29,6 +33,15 @@ func (g *Grader) untouched(n *notebook.Notebook, name string) bool {
 		found = found || isAnswer
 	}
 	return found
+}
+
+func (g *Grader) hasWrittenAnswer(n *notebook.Notebook, name string) bool {
+	e, err := exercise.Find(g.Exercises, name)
+	if err != nil {
+		return false
+	}
+	own, _ := added.Of(e)
+	return own.Reader != nil && own.Reader.WrittenAnswer(n).Text != ""
 }
 
 // stubsOf returns the functions that students write in an exercise, or nil if its blank notebook cannot be read.

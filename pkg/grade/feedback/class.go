@@ -124,7 +124,9 @@ func (c Class) page(students []student) ([]byte, error) {
 
 func sectionOf(e *exercise.Exercise, all []entry, handedOut []similar.Cell, published []similar.Work) section {
 	works := worksOf(all)
-	s := section{Exercise: e, Number: number(e), Passed: map[string]int{}, Similar: likenesses(all, works, handedOut),
+	checked := *e
+	checked.Checks = slices.DeleteFunc(slices.Clone(e.Checks), func(c exercise.Check) bool { return c.Name == grading.WrittenCheck })
+	s := section{Exercise: &checked, Number: number(e), Passed: map[string]int{}, Similar: likenesses(all, works, handedOut),
 		IsQuiz: quiz.Is(e), IsOwn: e.Package == added.Package(e.Name), Compared: len(published), Copies: copiesOf(all, works, published, handedOut)}
 	s.ShortSolution = len(similar.Short(published, handedOut)) > 0
 	for _, i := range similar.Short(works, handedOut) {

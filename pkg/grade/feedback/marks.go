@@ -40,16 +40,21 @@ var columns = []string{"student", "exercise", "points", "comment"}
 // markIndex finds the lines of a large table.
 type markIndex struct {
 	Marks
-	at map[[2]string]int // by student and exercise
+	at      map[[2]string]int   // by student and exercise
+	written map[[2]string][]int // the marks of written answers, by student and the exercise's number
 }
 
 // index prefers the first line that gives something.
 func (m Marks) index() markIndex {
-	x := markIndex{m, make(map[[2]string]int, len(m))}
+	x := markIndex{m, make(map[[2]string]int, len(m)), map[[2]string][]int{}}
 	for i, one := range m {
 		key := [2]string{class.Plain(one.Student), one.Exercise}
 		if first, seen := x.at[key]; one.Student != "" && (!seen || m[first].isEmpty()) {
 			x.at[key] = i
+		}
+		if number, ok := grading.WrittenFor(one.Exercise); ok {
+			key[1] = number
+			x.written[key] = append(x.written[key], i)
 		}
 	}
 	return x
@@ -66,9 +71,19 @@ func (m markIndex) lines(r grade.Report) (found []int) {
 	return found
 }
 
+// allLines is lines, followed by those that mark the report's written answers.
+func (m markIndex) allLines(r grade.Report) []int {
+	found := m.lines(r)
+	number, _, _ := strings.Cut(r.Exercise, "-")
+	for _, name := range slices.Compact([]string{r.Student, r.Team}) {
+		found = append(found, m.written[[2]string{class.Plain(name), number}]...)
+	}
+	return found
+}
+
 // comment joins the comments for a report, beginning with the team's.
 func (m markIndex) comment(r grade.Report) (text string) {
-	for _, i := range m.lines(r) {
+	for _, i := range m.allLines(r) {
 		text = strings.TrimSpace(m.Marks[i].Comment + "\n" + text)
 	}
 	return text
@@ -151,7 +166,7 @@ func (c Class) Unused() (unused Marks) {
 	}
 	used, marks := map[int]bool{}, c.Marks.index()
 	for _, r := range c.Reports {
-		for _, i := range marks.lines(r) {
+		for _, i := range marks.allLines(r) {
 			used[i] = true
 		}
 	}

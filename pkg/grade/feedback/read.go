@@ -200,14 +200,15 @@ func (t markTable) mark(row int, exercises []*exercise.Exercise) (Mark, error) {
 	return m, err
 }
 
-// columnNamed returns the full name of an exercise, or of the column for the questions on its code.
+// columnNamed returns the full name of an exercise, or the name for the questions on its code or for its written answer.
 func columnNamed(name string, exercises []*exercise.Exercise) (string, error) {
 	number, isOwnCode := grading.OwnCodeFor(name)
-	e, err := exercise.Find(exercises, cmp.Or(number, name))
+	answered, isWritten := grading.WrittenFor(name)
+	e, err := exercise.Find(exercises, cmp.Or(number, answered, name))
 	switch {
 	case err != nil:
 		return "", err
-	case isOwnCode:
+	case isOwnCode, isWritten:
 		return name, nil
 	}
 	return e.Name, nil

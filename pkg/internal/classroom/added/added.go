@@ -8,6 +8,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/attach"
+	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 // These are the files of a generated package. A submission is compiled with only the first.
@@ -30,6 +31,34 @@ type Parts struct {
 	Fingerprint string
 	// CourseFile is the value of --course with which another command finds the exercise.
 	CourseFile string
+	// Reader reads submissions.
+	Reader Reader
+}
+
+// Reader compares a student's notebook with the exercise as it is today.
+type Reader interface {
+	Fit(*notebook.Notebook) Fit
+	WrittenAnswer(*notebook.Notebook) WrittenAnswer
+}
+
+// Fit says how the given code in a notebook differs from today's. It is zero if it does not.
+type Fit struct {
+	// Notebook is a copy with the declarations that today's checks need, or nil if no copy would help.
+	Notebook *notebook.Notebook
+	// Adapted names what differs, but does no harm if the code compiles.
+	Adapted []string
+	// Unfit names what differs, and may make a check fail correct work.
+	Unfit []string
+}
+
+// WrittenAnswer is the text that a student has written in a notebook.
+type WrittenAnswer struct {
+	// Text is empty if there is no answer.
+	Text string
+	// Tag consists of a few letters, which change when the text does.
+	Tag string
+	// IsModel reports that the text has the instructor's solutions, with their markers.
+	IsModel bool
 }
 
 // Attach makes an exercise carry the parts. Its copies also see later changes to them.

@@ -29,6 +29,7 @@ type answer struct {
 	isNode     bool
 	cell, line int    // where it is first given to Try
 	signature  string // of a function, as the author has written it
+	shape      string // of that signature; see [shapeOf]
 }
 
 // readCheck notes whether a cell uses package task. If the cell runs a check, its statements

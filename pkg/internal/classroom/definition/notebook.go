@@ -5,8 +5,6 @@ import (
 	"fmt"
 	"maps"
 	"net/url"
-	"path"
-	"slices"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -16,7 +14,6 @@ import (
 // because the author's outputs and metadata may hold the solution, as a debugger's recording does.
 func (d *Definition) notebook(solved bool) *notebook.Notebook {
 	n := &notebook.Notebook{FormatMinor: 5, Metadata: map[string]any{
-		"faultline":     map[string]any{"exercise": d.Exercise.Name},
 		"kernelspec":    map[string]any{"display_name": "Go (gonb)", "language": "go", "name": "gonb"},
 		"language_info": map[string]any{"file_extension": ".go", "mimetype": "text/x-go", "name": "go"},
 	}}
@@ -41,7 +38,15 @@ func (d *Definition) notebook(solved bool) *notebook.Notebook {
 		keepAttachments(c.Cell, made)
 		n.Cells = append(n.Cells, made)
 	}
+	n.Metadata["faultline"] = map[string]any{"exercise": d.Exercise.Name, givenKey: d.given.stamp(), textsKey: textTags(n)}
 	return n
+}
+
+// noted returns what a notebook's metadata says about the version that was handed out.
+func noted(n *notebook.Notebook, key string) string {
+	ours, _ := n.Metadata["faultline"].(map[string]any)
+	text, _ := ours[key].(string)
+	return text
 }
 
 func (d *Definition) checkSource(name string) string {
@@ -53,7 +58,7 @@ func (d *Definition) checkSource(name string) string {
 			arguments += a.name + ", "
 		}
 	}
-	return fmt.Sprintf("%%%%\nnb.Card(%s.Check(%s%q))", path.Base(d.Exercise.Package), arguments, name)
+	return fmt.Sprintf("%%%%\nnb.Card(%s.Check(%s%q))", d.packageName(), arguments, name)
 }
 
 // keepAttachments copies the pasted pictures that the remaining text shows.
@@ -66,25 +71,4 @@ func keepAttachments(from, to *notebook.Cell) {
 	if len(shown) > 0 {
 		to.Extra = map[string]any{"attachments": shown}
 	}
-}
-
-// AsksForText reports whether a text cell has a solution.
-func (d *Definition) AsksForText() bool {
-	return slices.ContainsFunc(d.cells, func(c *cell) bool { return c.isAnswer && c.code == nil })
-}
-
-// WrittenAnswers returns the text cells that a student has changed or added, since an answer
-// is not always in the cell that was meant for it.
-func (d *Definition) WrittenAnswers(submitted *notebook.Notebook) (answers []string) {
-	for _, c := range submitted.Cells {
-		isGiven := slices.ContainsFunc(d.Blank.Cells, func(given *notebook.Cell) bool {
-			isQuestion := strings.Contains(given.Source, textStub)
-			isMerged := strings.Contains(c.Source, given.Source)
-			return given.Source == c.Source || given.ID == c.ID && !isQuestion && !isMerged // the text may have been edited since
-		})
-		if c.Type != notebook.Code && !isGiven && strings.TrimSpace(c.Source) != "" {
-			answers = append(answers, c.Source)
-		}
-	}
-	return answers
 }

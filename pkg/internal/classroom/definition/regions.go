@@ -7,6 +7,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/leak"
 	"github.com/faultline-go/faultline/pkg/program"
 )
 
@@ -20,8 +21,6 @@ const (
 )
 
 var (
-	// marker is lenient, because a marker that went unnoticed would publish a solution.
-	marker = regexp.MustCompile(`(?i)^[\W_]*(begin|start|end)[\s_-]*(?:of\s+)?solutions?[\W_]*$`)
 	// nearMarker matches what may be meant to hide something, such as Otter's "// SOLUTION".
 	nearMarker = regexp.MustCompile(`\bSOLUTION\b|HIDDEN TESTS|^\W*(BEGIN|END) SOL|(?i://\W*(begin|end) solution)`)
 	// misnamedMarker matches a marker with another word, or with its words in another order.
@@ -45,7 +44,7 @@ func (d *Definition) removeSolution(c *cell, stub func(line int) string) error {
 	c.blank = slices.Clone(c.solved)
 	begin := 0 // the line of the open marker
 	for i, line := range c.solved {
-		m := marker.FindStringSubmatch(line)
+		m := leak.Marker.FindStringSubmatch(line)
 		isEnd := m != nil && strings.EqualFold(m[1], "end")
 		switch {
 		case m == nil && resemblesMarker(line):
@@ -65,6 +64,9 @@ func (d *Definition) removeSolution(c *cell, stub func(line int) string) error {
 	}
 	if begin > 0 {
 		return d.errorAt(c.number, begin, "there is no END SOLUTION after this line")
+	}
+	if g, _ := c.Grading(); g != nil && g.Solution && !c.isAnswer {
+		return d.errorAt(c.number, 1, "this cell's metadata marks it as a solution for nbgrader, but students would get all of it: put the solution between BEGIN SOLUTION and END SOLUTION, or remove that metadata")
 	}
 	return nil
 }

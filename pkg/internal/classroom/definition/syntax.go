@@ -29,6 +29,9 @@ func (s syntax) text(from, to token.Pos) string {
 	return s.source[from-s.file.FileStart : to-s.file.FileStart]
 }
 
+// declaration returns the text without its doc comment.
+func (s syntax) declaration() string { return s.text(s.file.Decls[0].Pos(), s.file.Decls[0].End()) }
+
 // function returns nil if the declaration is of another kind, and so does typeSpec.
 func (s syntax) function() *ast.FuncDecl {
 	f, _ := s.file.Decls[0].(*ast.FuncDecl)
@@ -40,6 +43,12 @@ func (s syntax) typeSpec() *ast.TypeSpec {
 		return g.Specs[0].(*ast.TypeSpec)
 	}
 	return nil
+}
+
+// declares reports whether the declaration begins with a keyword other than func.
+func (s syntax) declares(keyword token.Token) bool {
+	g, ok := s.file.Decls[0].(*ast.GenDecl)
+	return ok && g.Tok == keyword
 }
 
 // selects reports whether a node is the qualified name pkg.member, for one of the members.

@@ -9,6 +9,7 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/grade/feedback"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
 )
 
@@ -41,6 +42,22 @@ func readRecord(path string, names []string, required int) (r *record, err error
 		}
 	}
 	return r, nil
+}
+
+// GradedExercises returns the names in the column exercise of the tables that runs have extended.
+// Whoever needs a table reports it if it cannot be read.
+func (f Folder) GradedExercises() (names []string) {
+	for _, file := range []string{TimesFile, feedback.MarksFile} {
+		r, err := readRecord(f.Path(file), []string{"exercise"}, 1)
+		if err != nil {
+			continue
+		}
+		for row := r.table.Header + 1; row < len(r.table.Rows); row++ {
+			names = append(names, r.table.Cell(row, r.columns["exercise"]))
+		}
+	}
+	slices.Sort(names)
+	return slices.Compact(names)
 }
 
 // utf8Mark lets a spreadsheet recognise the encoding.

@@ -56,7 +56,7 @@ func (b *Book) groupSheets() {
 	sheets := slices.Clone(b.Sheets)
 	for _, exercise := range slices.Sorted(maps.Keys(b.Worksheets)) {
 		if list := b.Worksheets[exercise]; list != nil {
-			sheets = append(sheets, Sheet{b.listed(exercise).Worksheet.Text, list})
+			sheets = append(sheets, Sheet{b.Course.Listed(exercise).Worksheet.Text, list})
 		}
 	}
 	if own := b.Class.List; own.Worksheet() != nil && !slices.ContainsFunc(sheets, func(s Sheet) bool { return s.List == own }) {

@@ -86,15 +86,5 @@ func (b *Book) isSplitByGroups(t team, name string) bool {
 	return len(groups) > 1
 }
 
-// listed returns the course file's entry for an exercise, which is zero if there is none.
-func (b *Book) listed(name string) coursefile.Exercise {
-	for _, e := range b.Course.Exercises {
-		if e.Name == name {
-			return e
-		}
-	}
-	return coursefile.Exercise{}
-}
-
 // inCourse reports whether the class gets an exercise.
 func (b *Book) inCourse(name string) bool { return coursefile.Scope(b.Course.Names()).Covers(name) }

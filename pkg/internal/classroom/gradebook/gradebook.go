@@ -84,6 +84,7 @@ type work struct {
 	sheet  *class.List   // the worksheet that describes it, or nil
 	group  bool          // Moodle has one folder for all members of its team
 	author *quiz.Student // for whom a graded quiz was written
+	answer string        // the written one
 
 	rows      []class.Entry // its rows in the worksheet
 	owner     string        // the student or team in whose folder it was found
@@ -115,6 +116,7 @@ func New(o Options) (*Book, error) {
 
 // Read turns verdicts into attempts, and finds out which exercises are graded.
 func (b *Book) Read(reports []grade.Report) (err error) {
+	reports = b.addWrittenShares(reports)
 	b.findWorksheets(reports)
 	if b.assignment, err = b.assignmentOf(reports); err != nil {
 		return err

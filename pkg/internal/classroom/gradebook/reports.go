@@ -16,17 +16,11 @@ import (
 // Reports returns the grades, as a report for each attempt and each of its owners. For a
 // whole class, there is also one for each assigned exercise that a student has not handed in.
 func (b *Book) Reports(marks []grading.Mark) []grade.Report {
-	rules := b.rules
-	rules.Marks = marks
-	attempts := convert.All(b.work, func(w work) grading.Attempt { return w.Attempt })
-	byAttempt, missing := make([][]grade.Report, len(attempts)), []grade.Report(nil)
-	for _, g := range grading.Grades(rules, attempts) {
-		if strings.HasPrefix(g.Student, absent) {
-			continue
-		}
+	byAttempt, missing := make([][]grade.Report, len(b.work)), []grade.Report(nil)
+	for _, g := range b.grades(marks) {
 		for _, result := range g.Results {
 			i := result.Attempt
-			if s := g.Suspect; i < 0 && s >= 0 && !attempts[s].Stranger && b.work[s].report.Exercise == g.Exercise {
+			if s := g.Suspect; i < 0 && s >= 0 && !b.work[s].Stranger && b.work[s].report.Exercise == g.Exercise {
 				i = s // with only one exercise, the file that cannot be identified stands in its row
 			}
 			if i >= 0 && b.work[i].later && len(g.Results) > 1 {
@@ -47,6 +41,14 @@ func (b *Book) Reports(marks []grading.Mark) []grade.Report {
 	}
 	reports := append(b.withholdKey(bestRevisions(slices.Concat(append(byAttempt, missing)...))), b.ownCodeReports(marks)...)
 	return slices.DeleteFunc(reports, func(r grade.Report) bool { return b.HasLeft(r.Student) })
+}
+
+// grades applies the rules for the students of this run.
+func (b *Book) grades(marks []grading.Mark) []grading.Grade {
+	rules := b.rules
+	rules.Marks = marks
+	attempts := convert.All(b.work, func(w work) grading.Attempt { return w.Attempt })
+	return slices.DeleteFunc(grading.Grades(rules, attempts), func(g grading.Grade) bool { return strings.HasPrefix(g.Student, absent) })
 }
 
 func (b *Book) firstMember(w work) string {
@@ -100,9 +102,14 @@ func (b *Book) show(w work, g grading.Grade, result grading.Result) grade.Report
 	} else {
 		note(result.Lateness)
 	}
+	if result.Written.Marked {
+		result.ByHand = strings.TrimSpace(result.Written.Reason + " " + result.ByHand)
+	} else {
+		note(result.Written.Reason)
+	}
 	switch {
 	case result.ByHand != "":
-		r.Penalty, r.Excused = min(r.Penalty, float64(r.Score)), result.Excused
+		r.Penalty, r.Excused = min(r.Penalty, float64(r.Score)+result.Written.Points.Least), result.Excused
 		hundredths := math.Round(100 * (result.Points.Least + r.Penalty))
 		r.Score, r.Fraction, r.ByHand = int(hundredths)/100, math.Mod(hundredths, 100)/100, true
 		if r.Fraction != 0 {

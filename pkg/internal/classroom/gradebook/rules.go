@@ -117,7 +117,7 @@ func (b *Book) stateRules() grading.Rules {
 	for _, e := range b.Class.Exercises {
 		rules.Exercises = append(rules.Exercises, grading.Exercise{Name: e.Name, Points: float64(e.Max()), Deadline: b.Class.Late.Deadline(e.Name), Closes: b.closes(e.Name),
 			Assigned: b.WholeClass && slices.Contains(b.kept, e.Name), Individual: e.Name == quiz.Graded.Name, UnknownExtensions: b.unknownExtensions(e.Name),
-			Uncollected: b.isUncollected(e.Name)})
+			Uncollected: b.isUncollected(e.Name), Written: float64(b.Course.Listed(e.Name).Written)})
 		b.addWorksheet(&rules, e.Name)
 	}
 	for _, t := range b.teams {
@@ -154,7 +154,7 @@ func (b *Book) stateRules() grading.Rules {
 	return rules
 }
 
-func (b *Book) closes(exercise string) time.Time { return b.listed(exercise).Closes }
+func (b *Book) closes(exercise string) time.Time { return b.Course.Listed(exercise).Closes }
 
 // due returns an exercise's deadline, or else its closing time.
 func (b *Book) due(exercise string) time.Time {

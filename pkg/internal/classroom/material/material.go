@@ -7,8 +7,10 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -44,6 +46,7 @@ type Own struct {
 	Path string
 
 	definition *definition.Definition
+	isGone     bool // its notebook is, which matters only if the course file lists it
 }
 
 // Read reads the exercises in a class's folder, which add to ours. It compiles nothing.
@@ -53,14 +56,58 @@ func Read(dir string, ours []*exercise.Exercise) Material {
 	if err != nil && !errors.Is(err, fs.ErrNotExist) {
 		m.Ignored = append(m.Ignored, err)
 	}
+	// A backup usually has the longer name, and the first notebook with a number names the exercise.
+	slices.SortStableFunc(entries, func(a, b os.DirEntry) int { return len(a.Name()) - len(b.Name()) })
+	misnamed := map[string]error{}
 	for _, entry := range entries {
 		if name := entry.Name(); filepath.Ext(name) == ".ipynb" && name[0] != '.' {
 			if err := m.add(filepath.Join(dir, Exercises, name), ours); err != nil {
-				m.Ignored = append(m.Ignored, err)
+				misnamed[name] = err
 			}
 		}
 	}
+	for _, name := range slices.Sorted(maps.Keys(misnamed)) {
+		number := leadingNumber.FindStringSubmatch(strings.ToLower(name))
+		if number == nil || !m.standIn(number[1]+"-misnamed", misnamed[name], ours) {
+			m.Ignored = append(m.Ignored, misnamed[name])
+		}
+	}
+	slices.SortFunc(m.Own, func(a, b *Own) int { return strings.Compare(a.Name, b.Name) })
 	return m
+}
+
+var leadingNumber = regexp.MustCompile(`^(\d\d[a-z])[^a-z]`)
+
+// Recall adds the exercises that the class has had, and whose notebooks are gone, so that their
+// lines in its tables stay readable. The names may also be those of any other exercises.
+func (m *Material) Recall(names []string, ours []*exercise.Exercise) {
+	for _, name := range names {
+		if _, err := definition.Named(name); err != nil {
+			continue
+		}
+		problem := fmt.Errorf("%s has no notebook with the number %s: put it back, or remove %[2]s from the course file", filepath.Join(m.dir, Exercises), name[:3])
+		if m.standIn(name, problem, ours) {
+			m.Own[len(m.Own)-1].isGone = true
+		}
+	}
+}
+
+// standIn adds an exercise that has only a name and a problem, unless its number is taken.
+func (m *Material) standIn(name string, problem error, ours []*exercise.Exercise) bool {
+	e, err := definition.Named(name)
+	if _, unknown := exercise.Find(m.With(ours), name[:3]); err != nil || unknown == nil {
+		return false
+	}
+	m.Own = append(m.Own, newOwn(e, "", problem))
+	return true
+}
+
+// newOwn returns an exercise with one made-up check, so that the course file can be read in any case.
+func newOwn(e exercise.Exercise, path string, problem error) *Own {
+	e.Checks = []exercise.Check{{Name: "all", Points: 100}}
+	own := &Own{Exercise: &e, Parts: &added.Parts{Problem: problem}, Path: path}
+	own.Attach(own.Exercise)
+	return own
 }
 
 func (m *Material) add(path string, ours []*exercise.Exercise) error {
@@ -76,22 +123,21 @@ func (m *Material) add(path string, ours []*exercise.Exercise) error {
 	if other, err := exercise.Find(ours, number); err == nil {
 		return fmt.Errorf("%s is not used, because %s has its number: choose another letter, such as x", path, other.Name)
 	}
-	if i := slices.IndexFunc(m.Own, func(o *Own) bool { return o.Package == e.Package }); i >= 0 {
-		m.Own[i].Problem = fmt.Errorf("%s and %s have the same number: remove one, or give it another letter", m.Own[i].Path, path)
+	if first := m.Find(number); first != nil {
+		first.Problem = fmt.Errorf("%s and %s have the same number: move one out of that folder, or give it another letter", first.Path, path)
 		return nil
 	}
-	e.Checks = []exercise.Check{{Name: "all", Points: 100}} // so that the course file can be read in any case
-	own := &Own{Exercise: &e, Parts: new(added.Parts), Path: path}
-	own.Problem = errors.Join(m.refuseSubmitted(path), problem)
+	own := newOwn(e, path, errors.Join(m.refuseSubmitted(path), problem))
+	m.Own = append(m.Own, own)
 	if own.Problem == nil {
+		relink(n)
 		own.definition, own.Problem = definition.Read(path, n)
 	}
 	if own.Problem == nil {
 		own.Exercise = own.definition.Exercise
-		relink(own.definition.Blank)
+		own.Reader = own.definition
+		own.Attach(own.Exercise)
 	}
-	own.Attach(own.Exercise)
-	m.Own = append(m.Own, own)
 	return nil
 }
 
@@ -113,6 +159,16 @@ func (m Material) refuseSubmitted(path string) error {
 	for ; at != filepath.Dir(at); at = filepath.Dir(at) {
 		if info, err := os.Stat(at); err == nil && os.SameFile(info, inbox) {
 			return fmt.Errorf("%s is a link into %s/, where students' files are: keep your own files outside that folder", path, submissions)
+		}
+	}
+	return nil
+}
+
+// Find returns the exercise with this name or number, or nil if it is not the class's own.
+func (m Material) Find(name string) *Own {
+	for _, own := range m.Own {
+		if own.Package == added.Package(name) {
+			return own
 		}
 	}
 	return nil

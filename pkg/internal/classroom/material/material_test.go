@@ -114,6 +114,7 @@ func TestMistakesThatShowWhenRunAreLocated(t *testing.T) {
 		{"wrong solution", ring, "m.Rank != n.me.Rank", "false", "cell 6, line 2 "},
 		{"solution does not compile", ring, "n.me = m", "n.mine = m", "cell [3], line 5"},
 		{"stub passes", ring, "elect(t, 1)", "elect(t, 0)", "cell 5, line 2 "},
+		{"lower-case field", commit, "type Vote struct{ Yes bool }", "type Vote struct{ Yes bool; from int }", "cell 2, line 5 "},
 		{"check panics", ring, "[:5]", "[:5+100*need]", "cell 4, line 2 "},
 	}
 	for _, m := range sample.One(t, mistakes) {

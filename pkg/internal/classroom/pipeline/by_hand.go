@@ -39,8 +39,12 @@ func (r *Run) mergeByHand(files []HandFile) (merged feedback.Marks, err error) {
 		var used feedback.Marks
 		var ungraded []string
 		for _, m := range file.Marks {
-			expected := m.Points != nil && book.Expect(m.Exercise)
-			if !graded[m.Exercise] && !expected && !book.TakesOwnCode(m.Exercise) {
+			answered, share, isWritten := book.WrittenShare(m.Exercise)
+			if isWritten && !(graded[answered] && r.acceptsMark(file, m, share)) {
+				continue
+			}
+			expected := !isWritten && m.Points != nil && book.Expect(m.Exercise)
+			if !graded[m.Exercise] && !isWritten && !expected && !book.TakesOwnCode(m.Exercise) {
 				if r.explainUngraded(file, m) && !slices.Contains(ungraded, m.Exercise) {
 					ungraded = append(ungraded, m.Exercise)
 				}
@@ -151,6 +155,9 @@ func givesSomething(m feedback.Mark) bool { return m.Points != nil || m.Comment 
 
 // studentOf returns the name under which the reports know the student of a line.
 func studentOf(m feedback.Mark, book *gradebook.Book) (string, error) {
+	if answered, _, isWritten := book.WrittenShare(m.Exercise); isWritten {
+		m.Exercise = answered
+	}
 	id, known := book.Student(m.Student, m.Exercise)
 	byName, named := book.Student(m.Name, m.Exercise)
 	switch {
@@ -201,7 +208,7 @@ func changesByHand(marks feedback.Marks, before, after []grade.Report) (changes 
 			change.Text = fmt.Sprintf("a line by hand excuses %s from %s", name, r.Exercise)
 		case change.Decision:
 			change.Text += ": lower them unless that is a bonus, which belongs in a column called bonus"
-		case old.Judged() && r.Points() == old.Points():
+		case old.Judged() && r.Points() == old.Points(), old.Lack == grading.NoMark && !replaced:
 			continue
 		case replaced && given > 0 && r.Points() < old.Points()/2:
 			change.Text += ": if that is meant as a bonus, note that spreadsheets drop the sign of +5, and use a column called bonus"

@@ -23,8 +23,9 @@ import (
 // to the Notices appears on the class page.
 type Class struct {
 	Run
-	// Material is what the folder adds to the course.
-	Material material.Material
+	// Material is what the folder adds to the course, and MaterialNotices are about that.
+	Material        material.Material
+	MaterialNotices grading.Notices
 
 	dir      folder.Folder
 	inbox    folder.Inbox

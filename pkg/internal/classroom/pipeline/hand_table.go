@@ -31,7 +31,7 @@ func (c *Class) applyTable() error {
 		return err
 	}
 	listed := slices.DeleteFunc(slices.Clone(c.Reports), func(r grade.Report) bool { return c.Book.Roster != nil && r.From.Who.ID == "" })
-	data, err := feedback.Class{Reports: listed, Marks: slices.Concat(c.marks, file.Marks)}.Extend(old)
+	data, err := feedback.Class{Reports: append(listed, c.linesForMarks()...), Marks: slices.Concat(c.marks, file.Marks)}.Extend(old)
 	if err == nil && strings.HasSuffix(path, ".xlsx") && len(old) == 0 {
 		err = errors.New("there is no such workbook")
 	}

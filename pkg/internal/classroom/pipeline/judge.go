@@ -8,6 +8,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 )
 
@@ -78,6 +79,9 @@ func neededFor(submissions []grade.Submission, exercises []*exercise.Exercise) [
 // Broken returns an error if the grader itself has failed on a submission.
 func Broken(reports []grade.Report) error {
 	for _, r := range reports {
+		if own, _ := added.Of(&r); r.Broken && own.Problem != nil {
+			return own.Problem
+		}
 		if r.Broken {
 			return fmt.Errorf("%s: %s", r.Submission, r.Error)
 		}

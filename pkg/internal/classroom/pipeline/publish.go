@@ -10,7 +10,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/feedback"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
-	"github.com/faultline-go/faultline/pkg/internal/convert"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 )
 
@@ -70,7 +70,7 @@ func (c *Class) hasComment(r grade.Report) bool {
 	})
 }
 
-// summary gathers all notices. Unknown grades come first.
+// summary gathers all notices. Those about the class's own material come first, and then unknown grades.
 func (c *Class) summary() Summary {
 	s := Summary{Totals: c.totals()}
 	s.Title, s.Extended = "The class in "+filepath.Base(folder.Absolute(c.dir.Path())), c.extended
@@ -79,7 +79,11 @@ func (c *Class) summary() Summary {
 		s.Changes = []string{"no longer in the class: " + strings.Join(left, ", ")}
 	}
 	s.Changes = append(s.Changes, last.Changes(c.Reports)...)
-	s.Decisions = convert.All(folder.Unsettled(c.Reports), c.dir.Short)
+	var notices grading.Notices
+	notices.Add(c.MaterialNotices...)
+	for _, unsettled := range folder.Unsettled(c.Reports) {
+		notices.Decide("%s", unsettled)
+	}
 	if strangers := c.Book.Class.Strangers(c.Reports); strangers != nil {
 		c.Notices.Decide("these are not on the class list: %s; add them to it, or rename or remove their files; for somebody who has left, add the line \"removed,FULL NAME\" to %s", strings.Join(strangers, ", "), folder.PeopleFile)
 	}
@@ -92,7 +96,7 @@ func (c *Class) summary() Summary {
 	for _, sheet := range slices.Concat(c.inbox.Worksheets, c.inbox.Exports) {
 		c.lists[sheet.Path] = sheet.List
 	}
-	for _, notice := range slices.Concat(c.Notices, c.Book.Notices, c.Book.Uncollected(c.Reports), c.ListNotices()) {
+	for _, notice := range slices.Concat(notices, c.Notices, c.Book.Notices, c.Book.Uncollected(c.Reports), c.ListNotices()) {
 		if notice.Decision {
 			s.Decisions = append(s.Decisions, c.dir.Short(notice.Text))
 		} else {

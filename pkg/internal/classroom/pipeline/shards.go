@@ -34,7 +34,8 @@ type Verdict struct {
 	Score, MaxScore int
 	Checks          []storedCheck
 	Error, Note     string
-	Stopped         bool `json:",omitempty"`
+	Stopped         bool   `json:",omitempty"`
+	Unknown         string `json:",omitempty"`
 }
 
 // storedCheck has the fields of a grade.Check that its own JSON leaves out.
@@ -49,11 +50,11 @@ type storedCheck struct {
 func storeVerdict(r grade.Report) Verdict {
 	return Verdict{r.Score, r.MaxScore, convert.All(r.Checks, func(c grade.Check) storedCheck {
 		return storedCheck{c, c.Happened, c.Expected, c.Lines, c.Drawing, c.At}
-	}), r.Error, r.Note, r.Stopped}
+	}), r.Error, r.Note, r.Stopped, r.Unknown}
 }
 
 func (v Verdict) report(e *exercise.Exercise) grade.Report {
-	return grade.Report{Exercise: e.Name, Score: v.Score, MaxScore: v.MaxScore, Error: v.Error, Note: v.Note, Stopped: v.Stopped,
+	return grade.Report{Exercise: e.Name, Score: v.Score, MaxScore: v.MaxScore, Error: v.Error, Note: v.Note, Stopped: v.Stopped, Unknown: v.Unknown,
 		Checks: convert.All(v.Checks, func(s storedCheck) grade.Check {
 			c := s.Check
 			c.Happened, c.Expected, c.Lines, c.Drawing, c.At = s.Happened, s.Expected, s.Lines, s.Drawing, s.At

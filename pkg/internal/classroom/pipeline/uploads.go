@@ -101,7 +101,11 @@ func (u upload) write(name string, sheet gradebook.Sheet, rivals []gradebook.She
 	}
 	entries := map[[2]string]grading.Entry{}
 	for _, r := range u.grades {
-		entries[[2]string{r.Student, r.Exercise}] = r.Entry()
+		entry := r.Entry()
+		if own := u.Material.Find(r.Exercise); own != nil && own.Problem != nil { // not even its maximum is known
+			entry = grading.Entry{State: grading.Unknown}
+		}
+		entries[[2]string{r.Student, r.Exercise}] = entry
 	}
 	if u.record.IsNew { // earlier releases kept no record, but their last grades are known
 		last, _ := u.dir.LastRun().Follow(u.present)
@@ -241,7 +245,10 @@ func (u upload) replace(p folder.Place, cell grading.Cell, theirs string) string
 			grading.Excused: "the student is excused: remove it on the platform, and download the table again",
 		}[cell.State]
 		text := fmt.Sprintf("%s, %s: the platform keeps the earlier %s, although %s", p.Name, strings.Join(p.Exercises, " and "), theirs, advice)
-		u.Notices.Add(grading.Notice{Text: text, Decision: cell.State != grading.Pending})
+		// An own exercise has one decision for all the grades that it makes unknown.
+		isOwn := slices.ContainsFunc(p.Exercises, func(number string) bool { return u.Material.Find(number) != nil })
+		isDecided := cell.State == grading.Pending || cell.State == grading.Unknown && isOwn
+		u.Notices.Add(grading.Notice{Text: text, Decision: !isDecided})
 	} else if cell.State == grading.Excused {
 		u.Notices.Note("%s is excused from %s, so the upload has no grade: if the platform already has one, remove it there", p.Name, strings.Join(p.Exercises, " and "))
 	}

@@ -1,22 +1,117 @@
 package pipeline
 
 import (
+	"cmp"
+	"fmt"
+	"slices"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/grade/feedback"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/material"
 )
 
 // collectWrittenAnswers writes a file for each of the class's own exercises that asks for a text.
 func (c *Class) collectWrittenAnswers() {
 	for _, own := range c.Material.Own {
-		text, unmarked := own.WrittenAnswers(c.Reports)
-		name := "answers/" + own.Name + ".txt"
-		if text != nil {
-			c.files[name] = text
+		if own.Problem != nil || !own.AsksForText() {
+			continue
 		}
-		if unmarked != nil {
-			c.Notices.Decide("%s: the written answer in %s is not marked: read it in %s, and enter a bonus in %s, even if it is 0",
-				strings.Join(unmarked, ", "), folder.Number(own.Name), c.dir.Path(folder.Out, name), c.request.Course.ByHand.Text)
+		name := "answers/" + own.Name + ".txt"
+		list := c.listForBonus
+		if c.request.Course.Listed(own.Name).Written > 0 {
+			list = c.listForMarks
+		}
+		if text := list(own, c.dir.Path(folder.Out, name)); text != "" {
+			c.files[name] = []byte(text)
 		}
 	}
+}
+
+// listForMarks returns the text of the file at path, for answers that have a share of the points.
+func (c *Class) listForMarks(own *material.Own, path string) (text string) {
+	var unmarked, missing []string
+	for _, a := range c.Book.WrittenAnswers(own.Name, asRules(c.marks)) {
+		name := cmp.Or(a.Who.String(), a.Owner)
+		text += listed(fmt.Sprintf("%s (%s): %s", name, a.File, a.Line), a.Text)
+		if a.NeedsMark {
+			unmarked = append(unmarked, name)
+		}
+		if a.Text == "" {
+			missing = append(missing, a.File)
+		}
+	}
+	number := folder.Number(own.Name)
+	if unmarked != nil {
+		c.Notices.Decide("%s: %s is unknown until the written answer is marked: read it in %s, and enter 0 to %d under points in its line of %s, which has the exercise written%[2]s-…",
+			strings.Join(slices.Compact(unmarked), ", "), number, path, c.request.Course.Listed(own.Name).Written, c.request.Course.ByHand.Text)
+	}
+	if missing != nil {
+		c.Notices.Note("no written answer to %s was found in %s; to mark one that is elsewhere, add a line with the exercise written%[1]s to %[3]s",
+			number, strings.Join(missing, ", "), c.request.Course.ByHand.Text)
+	}
+	return text
+}
+
+// listForBonus returns the text of the file at path, for answers that can only earn a bonus.
+func (c *Class) listForBonus(own *material.Own, path string) (text string) {
+	var unmarked []string
+	for _, r := range grade.Best(c.Reports) {
+		if r.Exercise != own.Name {
+			continue
+		}
+		n, err := r.From.Read()
+		if err != nil {
+			continue // its report says so
+		}
+		name := cmp.Or(r.From.Who.String(), r.Student)
+		answer := own.Reader.WrittenAnswer(n)
+		text += listed(fmt.Sprintf("%s (%s)", name, r.Submission), answer.Text)
+		if answer.Text != "" && !answer.IsModel && !r.ByHand {
+			unmarked = append(unmarked, name)
+		}
+	}
+	if unmarked != nil {
+		c.Notices.Decide("%s: the written answer in %s is not marked: read it in %s, and enter a bonus in %s, even if it is 0; or give it a share of the points, with written in the course file",
+			strings.Join(unmarked, ", "), folder.Number(own.Name), path, c.request.Course.ByHand.Text)
+	}
+	return text
+}
+
+func listed(heading, answer string) string {
+	indented := strings.ReplaceAll(cmp.Or(answer, "(no answer)"), "\n", "\n    ")
+	return fmt.Sprintf("%s\n\n    %s\n\n", heading, indented)
+}
+
+// linesForMarks returns a report for each line that the table of points by hand needs for written answers.
+func (c *Class) linesForMarks() (lines []grade.Report) {
+	for _, e := range c.request.Course.Exercises {
+		if e.Written == 0 {
+			continue
+		}
+		for _, a := range c.Book.WrittenAnswers(e.Name, asRules(c.marks)) {
+			if a.NeedsMark {
+				lines = append(lines, grade.Report{Student: a.Owner, Exercise: a.Line, From: grade.Submission{Who: a.Who}})
+			}
+		}
+	}
+	return lines
+}
+
+// acceptsMark reports whether a line that marks a written answer can be used, and otherwise says why not.
+func (r *Run) acceptsMark(file HandFile, m feedback.Mark, share int) bool {
+	var reason string
+	switch {
+	case m.Points == nil:
+		return true
+	case share == 0:
+		reason = "the course file gives this written answer no share of the points; add the setting written to its exercise"
+	case m.Relative || m.Excused || float64(*m.Points)+m.Fraction > float64(share):
+		reason = fmt.Sprintf("a written answer gets a number from 0 to %d under points; a bonus or EX belongs in the line of the exercise itself", share)
+	default:
+		return true
+	}
+	r.Notices.Decide("%s, line %d is not used: %s", file.Path, m.Line, reason)
+	return false
 }

@@ -1,0 +1,154 @@
+//go:build !windows
+
+package cli
+
+import (
+	"os"
+	"strings"
+	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+const mutexExercise = "exercises/04x-mutex.ipynb"
+
+// releasedClass returns a folder as commit 7866d0fa has left it, apart from the hand-out. Berg has
+// the solution, Lund's fails a check, Aydin has added a field to Ask, and Novak has handed in nothing.
+func releasedClass(t *testing.T) office {
+	sample.Slow(t)
+	o := office{t, t.TempDir()}
+	if err := os.CopyFS(o.dir, os.DirFS(clone+"/pkg/internal/classroom/material/_versions/class-7866d0fa")); err != nil {
+		t.Fatal(err)
+	}
+	return o
+}
+
+// decides runs class, and requires one decision for each of the parts.
+func (o office) decides(code int, parts ...string) (said string) {
+	o.Helper()
+	said, _ = o.run(code, "class @")
+	decisions, _, _ := strings.Cut(said, "Changed since")
+	decisions, _, _ = strings.Cut(decisions, "No grade has changed")
+	if o.has(decisions, parts...); strings.Count(decisions, "\n  - ") != len(parts) {
+		o.Errorf("want %d decisions:\n%s", len(parts), said)
+	}
+	return said
+}
+
+// hasGrades requires the students' grades in the last column of the table.
+func (o office) hasGrades(want string) {
+	o.Helper()
+	var grades []string
+	for row := range strings.Lines(o.read(o.path("out/grades.csv"))) {
+		grades = append(grades, strings.TrimSpace(row[strings.LastIndex(row, ",")+1:]))
+	}
+	if got := strings.Join(grades[1:], "|"); got != want {
+		o.Errorf("the grades are %s, want %s", got, want)
+	}
+}
+
+func (o office) rename(from, to string) {
+	o.Helper()
+	if err := os.Rename(o.path(from), o.path(to)); err != nil {
+		o.Fatal(err)
+	}
+}
+
+func TestCorrectionsKeepTheGradesOfAReleasedClass(t *testing.T) {
+	o := releasedClass(t)
+	released := o.read(o.path("out/grades.csv"))
+	o.replace(mutexExercise, "case Leave:", "default:")
+	o.replace(mutexExercise, "case Enter:", "case OK:\\ncase Enter:")
+	o.replace(mutexExercise, "hold = 30", "hold = 40")
+	o.has(o.decides(0), "No grade has changed.")
+	if got := o.read(o.path("out/grades.csv")); got != released {
+		t.Errorf("the grades are now:\n%s", got)
+	}
+	o.write("trial.ipynb", o.read(o.path(mutexExercise)))
+	said, _ := o.run(0, "grade @/trial.ipynb --course @/course.yaml")
+	o.has(said, "20 of 20")
+
+	o.write(mutexExercise, strings.ReplaceAll(o.read(o.path(mutexExercise)), "Enter", "Inside"))
+	o.decides(0, "Student Aydin, Student Berg, Student Lund: 04x is unknown: the exercise and the notebook differ in Inside")
+	o.hasGrades("|||0")
+	o.has(o.read(o.path("out/class.html")), "04x has changed in Inside, Enter since the last hand-out")
+}
+
+func TestAMishapHoldsUpOnlyItsExercise(t *testing.T) {
+	o := releasedClass(t)
+	o.decides(0)
+	blank := o.read(o.path("out/handout/" + mutexExercise))
+	original := o.read(o.path(mutexExercise))
+	o.write("course.yaml", o.read(o.path("course.yaml"))+"  00a: {}\n")
+	o.write("in/Student Berg/00a-quiz.ipynb", o.read(clone+"/solutions/00a-quiz.ipynb"))
+	worksheet := "in/Grades-DS-Lab 04x-6000.csv"
+	o.write(worksheet, strings.Replace(o.read(o.path(worksheet)), "grading,,", "grading,20.00,", 1))
+	for cause, mishap := range map[string]func(){
+		"have the same number":          func() { o.write("exercises/04x-mutex-old.ipynb", original) },
+		"is not named like an exercise": func() { o.rename(mutexExercise, "exercises/04x_Mutex v2.ipynb") },
+		"has no notebook with":          func() { o.remove(mutexExercise) },
+		"undefined: sreved":             func() { o.replace(mutexExercise, "served++", "sreved++") },
+	} {
+		mishap()
+		o.has(o.decides(2, cause), "00a: 1 of 4 graded, on average 100.0")
+		o.has(o.read(o.path("out/handout/README.md")), "00a-quiz.ipynb", "04x-mutex.ipynb) | 20 | Monday")
+		o.has(o.read(o.path("out/handout/pkg/exercise/ex04x/checks.go")), "served++")
+		if o.read(o.path("out/handout/"+mutexExercise)) != blank {
+			t.Errorf("%s: the hand-out's notebook has changed", cause)
+		}
+		o.remove("exercises")
+		o.write(mutexExercise, original)
+	}
+	o.rename(mutexExercise, "exercises/04x-printer.ipynb")
+	o.has(o.decides(0), "04x: 4 of 4 graded, on average 11.5 of 20", "unknown → 6, because the exercise's notebook can be used again")
+}
+
+func TestAWrittenAnswerHasItsShare(t *testing.T) {
+	o := ringClass(t) // Ann's code earns 60%, and she has answered
+	o.write("course.yaml", "timezone: UTC\nexercises: {02b: {points: 13, written: 3}}\nteams: {red: [cem, dora]}\n")
+	o.write("roster.csv", "ID,Name\nann,Ann Berg\nben,Ben Lund\ncem,Cem Aydin\ndora,Dora Novak\ntrial,The Author\n")
+	o.remove("in/Ann Berg/00a-quiz.ipynb")
+	o.remove("by-hand.csv")
+	o.remove("out/.last-run.json")
+	handIn := func(name, text string) {
+		n, err := notebook.Read(o.path("in/Ann Berg/ring.ipynb"))
+		if err != nil {
+			t.Fatal(err)
+		}
+		n.Cells[len(n.Cells)-1].Source = text
+		data, _ := n.Bytes()
+		o.write(name, string(data))
+	}
+	handIn("in/Ben Lund/ring.ipynb", "How many votes are sent in the worst case?\n\n*Write your answer here.*")
+	handIn("in/Cem Aydin/ring.ipynb", "Fifteen.")
+	o.write("in/The Author/ring.ipynb", strings.Replace(o.read(o.path(ringExercise)), "Ring election", "Ring election, a trial", 1))
+	o.decides(0, "Ann Berg, red: 02b is unknown until the written answer is marked")
+	o.hasGrades("|6|||13")
+	o.has(o.read(o.path("out/handout/README.md")), "| 13, including 3 for the written answer |")
+	o.has(o.read(o.path("out/handout/"+ringExercise)), "OutOf(10, ")
+	o.has(o.read(o.path("out/answers/02b-ring-election.txt")), "About a dozen.", "(no answer)", "red (in/Cem Aydin/ring.ipynb): written02b-")
+	o.has(o.read(o.path("out/students/Ben Lund.html")), "your grade is 6 of 13", "The written answer is missing")
+
+	mark := func(owner, cells string) {
+		table := o.read(o.path("by-hand.csv"))
+		line := table[strings.LastIndex(table, "\n"+owner+",")+1:]
+		line, _, _ = strings.Cut(line, "\n")
+		o.has(line, "written02b-")
+		o.replace("by-hand.csv", line, strings.Join(strings.Split(line, ",")[:3], ",")+","+cells)
+	}
+	mark("ann", "1.5,,Count again.")
+	mark("red", "4,,")
+	o.decides(0, "a written answer gets a number from 0 to 3", "red: 02b is unknown")
+	mark("red", "3,,")
+	o.decides(0)
+	o.hasGrades("7.5|6|9|9|13")
+	o.has(o.read(o.path("out/students/Ann Berg.html")), "your grade is 7.5 of 13", "the written answer 1.5 of 3", "Count again.")
+
+	handIn("in/Ann Berg/again.ipynb", "It is fifteen.")
+	o.decides(0, "Ann Berg: 02b is unknown until")
+	mark("ann", "3,,")
+	o.replace("by-hand.csv", "Ben Lund,02b-ring-election,,", "Ben Lund,02b-ring-election,,1")
+	o.decides(0)
+	o.hasGrades("9|7|9|9|13")
+}

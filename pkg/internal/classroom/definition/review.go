@@ -1,0 +1,100 @@
+package definition
+
+import (
+	"go/ast"
+	"regexp"
+	"slices"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/leak"
+	"github.com/faultline-go/faultline/pkg/program"
+)
+
+// Disclosures returns a sentence about each piece of code that students get, and that may give the solution away.
+func (d *Definition) Disclosures() (notes []string) {
+	for _, u := range d.solutionHelpers() {
+		notes = append(notes, d.noteAt(u, "students get %s, although only the solution uses it: put it between the markers, or mention it in the text if it is meant for them"))
+	}
+	const readable = "students can read the checks in their sources, and "
+	references := slices.DeleteFunc(slices.Clone(d.checkUnits), func(u *program.Unit) bool { return !d.isReference(u) })
+	for _, u := range references {
+		notes = append(notes, d.noteAt(u, readable+"%s looks like a solution: test properties of the result, or use inputs whose answers you know"))
+	}
+	if found := leak.Of("the solution", d.Solved, d.Blank).InCode(d.Files[added.ChecksFile]); found != nil && len(references) == 0 {
+		notes = append(notes, d.path+": "+readable+"their code "+found[0])
+	}
+	return notes
+}
+
+// noteAt returns a sentence about a function, whose name goes into the format.
+func (d *Definition) noteAt(u *program.Unit, format string) string {
+	s := parse(u)
+	return d.errorAt(u.Cell.Number, s.line(s.function().Pos()), format, s.function().Name.Name).Error()
+}
+
+// solutionHelpers returns the given functions that the solution uses, and that students' notebooks
+// do not mention anywhere else.
+func (d *Definition) solutionHelpers() (helpers []*program.Unit) {
+	var solution, public strings.Builder
+	for _, c := range d.cells {
+		for i, line := range c.solved {
+			if line != c.blank[i] {
+				solution.WriteString(line + "\n")
+			} else if c.code == nil || !strings.HasPrefix(strings.TrimSpace(line), "//") {
+				public.WriteString(line + "\n")
+			}
+		}
+	}
+	for _, c := range d.cells {
+		if c.code == nil || c.isForChecks {
+			continue
+		}
+		for _, u := range program.Read(c.number, strings.ReplaceAll(strings.Join(c.blank, "\n"), removed, "")).Units {
+			s := parse(u)
+			f := s.function()
+			if f == nil || d.solutionLine(u) > 0 || u.Receiver != "" && isHandler(u) {
+				continue
+			}
+			name := regexp.MustCompile(`\b` + f.Name.Name + `\b`)
+			isMentioned := len(name.FindAllString(public.String(), -1)) > len(name.FindAllString(s.declaration(), -1))
+			if !isMentioned && name.MatchString(solution.String()) {
+				helpers = append(helpers, u)
+			}
+		}
+	}
+	return helpers
+}
+
+// isReference reports whether a function of the checks has the signature of one that students
+// write, apart from a first parameter of type *task.T.
+func (d *Definition) isReference(u *program.Unit) bool {
+	f := parse(u).function()
+	if f == nil || u.Cell.Number == 0 {
+		return false
+	}
+	shape := strings.Replace(shapeOf(f.Type), "(*task.T;", "(", 1)
+	return d.isHidden(u) && slices.ContainsFunc(d.asked, func(a answer) bool { return a.shape == shape })
+}
+
+// LostField returns an error if a function's argument or result has a field that does not
+// travel between the checks and the student's code.
+func (d *Definition) LostField() error {
+	var names []string
+	for _, a := range d.asked {
+		if !a.isNode {
+			names = append(names, a.name)
+		}
+	}
+	for _, u := range program.Needed(d.checkUnits, names...) {
+		s := parse(u)
+		var field *ast.Ident
+		if spec := s.typeSpec(); spec != nil {
+			field = privateField(spec)
+		}
+		if field != nil {
+			return d.errorAt(u.Cell.Number, s.line(field.Pos()), "the field %s is lost on its way between a check and the student's function: begin it with a capital letter", field.Name)
+		}
+	}
+	return nil
+}

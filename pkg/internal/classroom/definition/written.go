@@ -1,0 +1,97 @@
+package definition
+
+import (
+	"crypto/sha256"
+	"slices"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
+	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/program"
+)
+
+// textsKey names the metadata that lists the text cells as they were handed out. It tells an
+// answer from a question that the instructor has reworded since.
+const textsKey = "texts"
+
+// AsksForText reports whether a text cell has a solution.
+func (d *Definition) AsksForText() bool {
+	return slices.ContainsFunc(d.cells, func(c *cell) bool { return c.isAnswer && c.code == nil })
+}
+
+// WrittenAnswer returns the text cells that a student has changed or added, since an answer
+// is not always in the cell that was meant for it.
+func (d *Definition) WrittenAnswer(submitted *notebook.Notebook) added.WrittenAnswer {
+	if !d.AsksForText() {
+		return added.WrittenAnswer{}
+	}
+	handedOut := strings.Fields(textTags(d.Blank) + " " + noted(submitted, textsKey))
+	var texts []string
+	for _, c := range submitted.Cells {
+		if words(c.Source) != "" && !slices.Contains(handedOut, tagOf(c.Source)) && d.mayAnswer(c) {
+			texts = append(texts, c.Source)
+		}
+	}
+	text := strings.Join(texts, "\n\n")
+	return added.WrittenAnswer{Text: text, Tag: tagOf(text), IsModel: d.isModel(text)}
+}
+
+// mayAnswer reports whether a cell that differs from the given texts may hold a written answer.
+func (d *Definition) mayAnswer(c *notebook.Cell) bool {
+	for _, given := range d.Blank.Cells {
+		switch {
+		case given.ID != c.ID:
+		case given.Type == notebook.Code:
+			return false
+		default: // any other change may be the instructor's
+			return strings.Contains(given.Source, textStub) || strings.Contains(c.Source, given.Source)
+		}
+	}
+	return c.Type != notebook.Code || d.isNewComment(c.Source)
+}
+
+// isNewComment reports whether a code cell was not given, and has only a comment.
+func (d *Definition) isNewComment(source string) bool {
+	code := program.Read(1, source)
+	isEmpty := code.Err == nil && code.Main == nil && code.Units == nil && code.Imports == nil
+	isGiven := slices.ContainsFunc(d.Blank.Cells, func(given *notebook.Cell) bool { return words(given.Source) == words(source) })
+	return isEmpty && !isGiven && strings.HasPrefix(strings.TrimSpace(source), "/")
+}
+
+// isModel reports whether a text has all lines that are withheld from the students' text cells.
+func (d *Definition) isModel(text string) bool {
+	text = words(text)
+	for _, c := range d.cells {
+		for i, line := range c.solved {
+			if c.code == nil && line != c.blank[i] && !strings.Contains(text, words(line)) {
+				return false
+			}
+		}
+	}
+	return true
+}
+
+// words returns a text without the stub, and with single spaces.
+func words(text string) string {
+	return strings.Join(strings.Fields(strings.ReplaceAll(text, textStub, "")), " ")
+}
+
+// tagOf returns a hash of a text's words. It has only letters, so that no spreadsheet takes it for a number.
+func tagOf(text string) string {
+	sum := sha256.Sum256([]byte(words(text)))
+	letters := sum[:8]
+	for i := range letters {
+		letters[i] = 'a' + letters[i]%26
+	}
+	return string(letters)
+}
+
+func textTags(n *notebook.Notebook) string {
+	var tags []string
+	for _, c := range n.Cells {
+		if c.Type != notebook.Code {
+			tags = append(tags, tagOf(c.Source))
+		}
+	}
+	return strings.Join(tags, " ")
+}

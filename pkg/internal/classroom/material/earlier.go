@@ -1,0 +1,71 @@
+package material
+
+import (
+	"fmt"
+	"os"
+	"path"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+// earlier returns the blank notebook of an exercise in the hand-out at dir, and its name there.
+// The notebook is nil if the hand-out has none.
+func (o *Own) earlier(dir string) (name string, n *notebook.Notebook) {
+	blanks := filepath.Join(dir, layout.BlankIn(dir))
+	entries, _ := os.ReadDir(blanks) // there need not be a hand-out
+	for _, entry := range entries {
+		if strings.HasPrefix(entry.Name(), o.Name[:4]) {
+			n, _ = notebook.Read(filepath.Join(blanks, entry.Name()))
+			return strings.TrimSuffix(entry.Name(), ".ipynb"), n
+		}
+	}
+	return "", nil
+}
+
+// Earlier returns an exercise as the hand-out at dir has it, with that hand-out's points, or
+// nil if it has none. It takes the place of an exercise with a problem in the next hand-out.
+func (o *Own) Earlier(dir string) *exercise.Exercise {
+	name, n := o.earlier(dir)
+	if n == nil {
+		return nil
+	}
+	blank, err := n.Bytes()
+	if err != nil {
+		return nil
+	}
+	e := &exercise.Exercise{Name: name, Package: o.Package}
+	for _, c := range n.Cells {
+		if g, _ := c.Grading(); g != nil && g.Grade {
+			e.Checks = append(e.Checks, exercise.Check{Points: int(g.Points)})
+		}
+	}
+	parts := &added.Parts{Blank: blank, Dir: filepath.Join(dir, "pkg", "exercise", path.Base(o.Package))}
+	parts.Attach(e)
+	return e
+}
+
+// Outdated returns a sentence about each exercise whose notebook in the hand-out at dir does not
+// work with today's checks as it is.
+func (m Material) Outdated(dir string) (notes []string) {
+	for _, own := range m.Own {
+		_, n := own.earlier(dir)
+		if n == nil || own.Problem != nil {
+			continue
+		}
+		const copying = "students who have begun it must copy the given code from the new notebook when they update their folder"
+		switch fit := own.definition.Fit(n); {
+		case fit.Unfit != nil:
+			notes = append(notes, fmt.Sprintf("%s has changed in %s since the last hand-out, so work in the earlier notebook gets no grade unless it passes all checks: undo the change, or %s",
+				own.Name[:3], strings.Join(slices.Concat(fit.Unfit, fit.Adapted), ", "), copying))
+		case fit.Notebook != nil:
+			notes = append(notes, fmt.Sprintf("the given code of %s has changed since the last hand-out. Grading adapts the earlier notebooks, but %s", own.Name[:3], copying))
+		}
+	}
+	return notes
+}
