@@ -104,6 +104,9 @@ func readProgress(h jupyter.Home) (progress, error) {
 	}
 	for name, n := range points {
 		s := p[name]
+		if e, err := exercise.Find(gradable, name); err == nil {
+			s.Best = s.Best * n / p.worth(e).Max() // the class may have changed the points since
+		}
 		s.Worth = n
 		p[name] = s
 	}
