@@ -58,7 +58,7 @@ func TestMemory(t *testing.T) {
 		"another submission": m.recall(e, code("three")),
 		"a stopped one":      m.recall(e, code("two")),
 		"another exercise":   m.recall(&other, code("one")),
-		"another judge":      memory{m.dir, "that"}.recall(e, code("one")),
+		"another judge":      memory{dir: m.dir, judge: "that"}.recall(e, code("one")),
 		"no folder":          memory{}.recall(e, code("one")),
 	} {
 		if got != nil {

@@ -4,10 +4,12 @@ import (
 	"context"
 	"fmt"
 	"path/filepath"
+	"regexp"
 	"sync"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/program"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )
 
@@ -38,14 +40,30 @@ func (s *solutions) compiled(ctx context.Context, w *sandbox.Workshop, e *exerci
 
 func (s *solutions) path(e *exercise.Exercise) string { return filepath.Join(s.dir, e.Name+extension) }
 
-func (s *solutions) build(ctx context.Context, w *sandbox.Workshop, e *exercise.Exercise) ([]byte, error) {
+func (s *solutions) source(e *exercise.Exercise) (sandbox.Source, error) {
 	n, err := notebook.Read(s.path(e))
 	if err != nil {
-		return nil, err
+		return sandbox.Source{}, err
 	}
-	source, err := Extract(n, e)
+	return Extract(n, e)
+}
+
+func (s *solutions) build(ctx context.Context, w *sandbox.Workshop, e *exercise.Exercise) ([]byte, error) {
+	source, err := s.source(e)
 	if err != nil {
 		return nil, err
 	}
 	return w.Build(ctx, source)
+}
+
+var lineDirective = regexp.MustCompile(`(?m)^//line ` + program.CellPrefix + `.*\n`)
+
+// code returns what is compiled of a solution, without the numbers of its cells and lines.
+// It returns "" for a solution that cannot be used.
+func (s *solutions) code(e *exercise.Exercise) string {
+	source, err := s.source(e)
+	if err != nil {
+		return ""
+	}
+	return lineDirective.ReplaceAllString(string(source.Code), "")
 }

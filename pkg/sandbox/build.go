@@ -36,6 +36,7 @@ type Workshop struct {
 	goCmd string // absolute
 	mods  string // the module cache
 
+	version string // of goCmd, such as go1.26.3
 	release string // of goCmd, such as go1.26
 }
 
@@ -55,9 +56,10 @@ func Open(ctx context.Context, root string) (*Workshop, error) {
 	if w.goCmd, err = gorelease.FindInstalled(); err != nil {
 		return nil, err
 	}
-	if w.goCmd, w.release, err = testedGo(ctx, w.goCmd); err != nil {
+	if w.goCmd, w.version, err = testedGo(ctx, w.goCmd); err != nil {
 		return nil, err
 	}
+	w.release = goRelease.FindString(w.version)
 	w.mods = os.Getenv("GOMODCACHE")
 	if w.mods == "" {
 		c := exec.CommandContext(ctx, w.goCmd, "env", "GOMODCACHE")

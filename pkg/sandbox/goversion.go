@@ -25,15 +25,16 @@ var guestExperiments = map[string]string{
 var goRelease = regexp.MustCompile(`go1\.\d+`)
 
 // testedGo returns goCmd if it is of a tested release, and otherwise the go command of one that is.
+// It also returns that command's version, such as go1.27.3.
 // Builds run it with GOTOOLCHAIN=local, so only the command's own version counts.
-func testedGo(ctx context.Context, goCmd string) (command, release string, err error) {
+func testedGo(ctx context.Context, goCmd string) (command, version string, err error) {
 	c := exec.CommandContext(ctx, goCmd, "env", "GOVERSION")
 	c.Dir, c.Env = "/", []string{"GOENV=off", "GOTOOLCHAIN=local"}
 	out, err := c.Output()
 	if err != nil {
 		return "", "", fmt.Errorf("%s env does not work: %w", goCmd, err)
 	}
-	version, _, _ := strings.Cut(strings.TrimSpace(string(out)), " ")
+	version, _, _ = strings.Cut(strings.TrimSpace(string(out)), " ")
 	if !gorelease.IsTested(version) {
 		g, err := gorelease.Substitute(ctx, goCmd, version, os.Stderr)
 		if err != nil {
@@ -41,7 +42,7 @@ func testedGo(ctx context.Context, goCmd string) (command, release string, err e
 		}
 		goCmd, version = filepath.Join(g.Root, "bin", "go"), g.Version
 	}
-	return goCmd, goRelease.FindString(version), nil
+	return goCmd, version, nil
 }
 
 // builtBy returns the release of Go that linked a module, or "" if the module does not say.

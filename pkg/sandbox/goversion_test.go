@@ -28,7 +28,7 @@ func TestSubmissionsAreBuiltByATestedGo(t *testing.T) {
 		t.Errorf("without the tested release, the error is %v", err)
 	}
 	t.Setenv("FAKE_ROOT", "/tested")
-	if goCmd, release, err := testedGo(t.Context(), fake); goCmd != "/tested/bin/go" || release != "go1.27" {
-		t.Errorf("submissions are built by %q of %q (%v)", goCmd, release, err)
+	if goCmd, version, err := testedGo(t.Context(), fake); goCmd != "/tested/bin/go" || version != "go1.27.1" {
+		t.Errorf("submissions are built by %q of %q (%v)", goCmd, version, err)
 	}
 }

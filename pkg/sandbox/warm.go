@@ -5,7 +5,6 @@ import (
 	"crypto/sha256"
 	"encoding/hex"
 	"fmt"
-	"io/fs"
 	"os"
 	"path/filepath"
 	"slices"
@@ -14,7 +13,7 @@ import (
 
 	"github.com/gofrs/flock"
 
-	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/internal/codehash"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines/instrument"
 )
 
@@ -59,25 +58,11 @@ func (w *Workshop) stamp(packages []string) string {
 	return filepath.Join(w.warm(), "stamp-"+hex.EncodeToString(sum[:8]))
 }
 
-// Sources is a fingerprint of what submissions are compiled with: of names, sizes
-// and dates. If it fails to see a change, the next build is slow but no less
-// right, since the go command looks at the content.
+// Sources returns a fingerprint of what submissions are compiled with: the version of Go, and
+// the content of the module's code and its dependencies. The dates of files do not count, and
+// neither do notebooks, the manual or the front end.
 func (w *Workshop) Sources(packages ...string) string {
 	sum := sha256.New()
-	fmt.Fprintln(sum, w.goCmd, packages, Imports)
-	note := func(path string) {
-		if info, err := os.Lstat(path); err == nil { // what is missing shows in the sum
-			fmt.Fprintln(sum, path, info.Size(), info.ModTime().UnixNano())
-		}
-	}
-	note(filepath.Join(w.root, "go.mod"))
-	note(filepath.Join(w.root, "go.sum"))
-	_ = layout.Walk(os.DirFS(w.root), "pkg", func(name string, _ fs.DirEntry) error {
-		if layout.IsCode(name) {
-			note(filepath.Join(w.root, name))
-		}
-		return nil
-	})
-	note(w.goCmd)
+	fmt.Fprintln(sum, w.version, packages, Imports, codehash.At(w.root))
 	return hex.EncodeToString(sum.Sum(nil))
 }

@@ -63,7 +63,7 @@ var code = sync.OnceValues(func() (string, error) {
 		sum.Write(content)
 	}
 	err := each(func(name string, content []byte) error {
-		if isCode(name) && name != stampFile {
+		if isCode(name) && name != StampFile {
 			fmt.Fprintf(sum, "%s %d\n", name, len(content))
 			sum.Write(content)
 		}

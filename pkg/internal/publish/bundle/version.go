@@ -40,7 +40,8 @@ func (v Version) String() string {
 //go:embed stamp.json
 var stamp []byte
 
-const stampFile = "pkg/internal/publish/bundle/stamp.json"
+// StampFile is the path of the stamp in a clone.
+const StampFile = "pkg/internal/publish/bundle/stamp.json"
 
 // Stamp records the version in the copy of the sources at dir.
 func (v Version) Stamp(dir string) error {
@@ -48,7 +49,7 @@ func (v Version) Stamp(dir string) error {
 	if err != nil {
 		return err
 	}
-	path := filepath.Join(dir, filepath.FromSlash(stampFile))
+	path := filepath.Join(dir, filepath.FromSlash(StampFile))
 	if err := os.MkdirAll(filepath.Dir(path), 0o755); err != nil {
 		return err
 	}
@@ -118,7 +119,7 @@ func commitOfTag(tag string) string {
 // OfTree returns the version of the sources at root, from their stamp or from git, or
 // the zero Version. Changes to notebooks do not make it dirty: they are a reader's work.
 func OfTree(root string) Version {
-	data, _ := os.ReadFile(filepath.Join(root, filepath.FromSlash(stampFile)))
+	data, _ := os.ReadFile(filepath.Join(root, filepath.FromSlash(StampFile)))
 	if v := parseStamp(data); v.Name != "" {
 		return v
 	}
