@@ -65,6 +65,11 @@ func TestCorrectionsKeepTheGradesOfAReleasedClass(t *testing.T) {
 	if got := o.read(o.path("out/grades.csv")); got != released {
 		t.Errorf("the grades are now:\n%s", got)
 	}
+	o.replace(mutexExercise, `"cells": [`, `"cells": [{"cell_type": "markdown", "id": "more", "metadata": {}, "source": "Welcome."},`)
+	checks := o.read(o.path("out/.last-run.json"))
+	if o.decides(0); o.read(o.path("out/.last-run.json")) != checks {
+		t.Error("a new text cell has changed the fingerprint under which verdicts are stored")
+	}
 	o.write("trial.ipynb", o.read(o.path(mutexExercise)))
 	said, _ := o.run(0, "grade @/trial.ipynb --course @/course.yaml")
 	o.has(said, "20 of 20")
@@ -128,7 +133,7 @@ func TestAWrittenAnswerHasItsShare(t *testing.T) {
 	o.has(o.read(o.path("out/handout/README.md")), "| 13, including 3 for the written answer |")
 	o.has(o.read(o.path("out/handout/"+ringExercise)), "OutOf(10, ")
 	o.has(o.read(o.path("out/answers/02b-ring-election.txt")), "About a dozen.", "(no answer)", "red (in/Cem Aydin/ring.ipynb): written02b-")
-	o.has(o.read(o.path("out/students/Ben Lund.html")), "your grade is 6 of 13", "The written answer is missing")
+	o.has(o.read(o.path("out/students/Ben-Lund.html")), "your grade is 6 of 13", "The written answer is missing")
 
 	mark := func(owner, cells string) {
 		table := o.read(o.path("by-hand.csv"))
@@ -143,7 +148,7 @@ func TestAWrittenAnswerHasItsShare(t *testing.T) {
 	mark("red", "3,,")
 	o.decides(0)
 	o.hasGrades("7.5|6|9|9|13")
-	o.has(o.read(o.path("out/students/Ann Berg.html")), "your grade is 7.5 of 13", "the written answer 1.5 of 3", "Count again.")
+	o.has(o.read(o.path("out/students/Ann-Berg.html")), "your grade is 7.5 of 13", "the written answer 1.5 of 3", "Count again.")
 
 	handIn("in/Ann Berg/again.ipynb", "It is fifteen.")
 	o.decides(0, "Ann Berg: 02b is unknown until")

@@ -104,7 +104,7 @@ func TestClassWithItsOwnExercise(t *testing.T) {
 
 	o.replace(ringExercise, "env.Send(n.me.Next, m)", "env.Send(n.me.Next, m))")
 	said, _ = o.run(2, "class @")
-	o.has(said, ringExercise+", cell 3, line 9 ", "02b is unknown", "00a: 1 of 1 graded, on average 100.0")
+	o.has(said, ringExercise+", cell 3, line 9 ", "the grades of 02b are held up", "02b: 10 → unknown", "00a: 1 of 1 graded, on average 100.0")
 	o.has(o.read(o.path("out/handout/README.md")), "02b-ring-election")
 	o.hasNoSolution("out/handout")
 	o.hasNoSolution("out/students")

@@ -27,7 +27,7 @@ type Parts struct {
 	Dir string
 	// Program is the judge: it has the exercise's checks, and answers to sandbox.HelperVerb.
 	Program string
-	// Fingerprint changes when the package does.
+	// Fingerprint changes when the package's code does.
 	Fingerprint string
 	// CourseFile is the value of --course with which another command finds the exercise.
 	CourseFile string

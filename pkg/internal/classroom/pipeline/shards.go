@@ -15,6 +15,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/secret"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
 	"github.com/faultline-go/faultline/pkg/internal/parallel"
@@ -88,6 +89,11 @@ func (r *Run) Work(ctx context.Context, words string, submissions []grade.Submis
 		"--exercise":             fmt.Sprint(slices.Sorted(slices.Values(r.Book.Asked))),
 		"number of points":       hashOf(convert.All(r.Book.Class.Exercises, (*exercise.Exercise).Max)),
 	}}
+	for _, e := range r.Book.Class.Exercises {
+		if own, isOwn := added.Of(e); isOwn {
+			work.Inputs["version of "+e.Name] = own.Fingerprint
+		}
+	}
 	hashes := make([]string, len(submissions))
 	_, _ = parallel.Each(ctx, 0, len(submissions), nil, func(i int) error {
 		n, _ := submissions[i].Read() // the merge reports why a file cannot be read
