@@ -33,6 +33,45 @@ func If[T any](condition bool, yes, no T) T {
 	return no
 }
 
+// Without names the one rule that a node leaves out. The zero value leaves out none. Embed it in a
+// node, and name the node's rules with [Without.Require]:
+//
+//	type Voter struct{ lesson.Without; VotedFor sim.ID }
+//
+//	if v.Require(env, "vote once per term", v.VotedFor == Nobody) { … }
+//
+// A search with simtest tells where the rule is broken, and fails if no run reaches a rule of that name.
+type Without string
+
+// Require returns whether a rule holds. If it is the rule that is left out, Require returns true
+// instead, and notes any breach in the trace. Call it last in a condition, or it may note a breach
+// that has no effect.
+func (w Without) Require(env sim.Env, rule string, holds bool) bool {
+	if w == "" || string(w) != rule {
+		return holds
+	}
+	tellSearch(env, rule, holds)
+	if !holds {
+		env.Note("breaks the rule %q", rule)
+	}
+	return true
+}
+
+// tellSearch finds the Env of package simtest below any wrappers, if there is one.
+func tellSearch(env sim.Env, rule string, holds bool) {
+	for {
+		switch e := env.(type) {
+		case interface{ ReachRule(string, bool) }:
+			e.ReachRule(rule, holds)
+			return
+		case interface{ Unwrap() sim.Env }:
+			env = e.Unwrap()
+		default:
+			return
+		}
+	}
+}
+
 // SendAll sends a message to every server, including the sender. A node can then count
 // its own vote like any other.
 func SendAll(env sim.Env, message any) {

@@ -3,6 +3,7 @@ package nb
 import (
 	"fmt"
 	"html"
+	"slices"
 	"strings"
 
 	"github.com/janpfeifer/gonb/gonbui/protocol"
@@ -77,6 +78,9 @@ func outcomeCard(o claim.Outcome) Output {
 	var card strings.Builder
 	fmt.Fprintf(&card, `<div style="border-left:4px solid %s;padding:4px 10px;overflow-wrap:anywhere">`, colour)
 	fmt.Fprintf(&card, `<b>%s %s</b><ul style="margin:4px 0">`, sign, html.EscapeString(o.Headline))
+	for _, line := range slices.Backward(o.Story) {
+		o.Details = slices.Insert(o.Details, 0, line.Text)
+	}
 	for _, detail := range o.Details {
 		fmt.Fprintf(&card, "<li>%s</li>", html.EscapeString(detail))
 	}

@@ -49,7 +49,7 @@ func importable(exercise string) []string {
 const lessonPackage = "github.com/faultline-go/faultline/pkg/lesson"
 
 // nodeHelpers are the names of that package that graded code may use: those in its file node.go.
-var nodeHelpers = []string{"Idle", "If", "SendAll", "Tally"}
+var nodeHelpers = []string{"Idle", "If", "SendAll", "Tally", "Without"}
 
 // Submission returns the file that the grader compiles for these declarations, given
 // the import path of the exercise's package.

@@ -62,6 +62,9 @@ func (s *Spec) searchAll(ctx context.Context) (Result, error) {
 	}
 	v.Outcome = explore.Holds // for its bounds and assumptions
 	result := Result{Err: untested(missing), summary: inOurTerms.Replace(v.String()) + s.scope()}
+	if result.Err == nil && s.Eventually == nil && len(s.switchedOff()) > 0 {
+		return s.reachRules(ctx, result)
+	}
 	if s.Eventually == nil || result.Err != nil {
 		return result, nil
 	}
@@ -72,7 +75,18 @@ func (s *Spec) searchAll(ctx context.Context) (Result, error) {
 	}
 	result.summary += "\nfor Eventually in runs that do not come to rest: " + random.summary
 	result.limits = random.limits
+	result.Err = untested(random.unreached)
 	return result, nil
+}
+
+// reachRules requires that random runs reach the rules that are left out. The exhaustive search does not see them.
+func (s *Spec) reachRules(ctx context.Context, passed Result) (Result, error) {
+	random, err := s.searchRandom(ctx)
+	if err != nil || random.run != nil {
+		return random, err
+	}
+	passed.Err = untested(random.unreached)
+	return passed, nil
 }
 
 // inOurTerms translates the messages of explore.States.

@@ -37,8 +37,9 @@ func searchForNotebook(argument any) (claim.Outcome, error) {
 		return claim.Outcome{}, err
 	}
 	if r.run != nil {
-		details := append(r.run.faultsInWords(), convert.All(strings.Split(r.summary, "\n"), asSentence)...)
-		return claim.Outcome{Headline: asSentence(r.Err.Error()), Details: details, Prepare: r.run.prepare}, nil
+		story, details := r.run.tell()
+		details = append(details, convert.All(strings.Split(r.summary, "\n"), asSentence)...)
+		return claim.Outcome{Headline: asSentence(r.Err.Error()), Story: story, Details: details, Prepare: r.run.prepare}, nil
 	}
 	headline, details := "no counterexample within the bounds", strings.Split(r.summary, "\n")
 	if spec.Exhaustive == nil {

@@ -21,14 +21,15 @@ type Result struct {
 	Schedule sim.Config
 	New      func(sim.ID) sim.Node
 
-	summary string   // of the search
-	runs    int      // that have passed
-	tried   string   // the faults of those runs
-	limits  []string // of what a pass means
-	run     *run     // nil unless there is a violation
+	summary   string   // of the search
+	runs      int      // that have passed
+	tried     string   // the faults of those runs
+	limits    []string // of what a pass means
+	unreached []string // clauses on the rules that are left out, and that no run has reached
+	run       *run     // nil unless there is a violation
 }
 
-// String says what was tried. For a violation, it lists the faults and draws the run.
+// String says what was tried. For a violation, it tells the story of the run, and draws it.
 func (r Result) String() string {
 	summary := strings.Join(append([]string{r.summary}, r.limits...), "\n")
 	switch {

@@ -8,7 +8,10 @@ import "github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 type Outcome struct {
 	Passed   bool
 	Headline string
-	Details  []string
+	// Story tells a counterexample in order. Its last line is the violation.
+	Story []cluster.StoryLine
+	// Details are the counts and the caveats.
+	Details []string
 	// Prepare puts the counterexample into a Spec that has the reader's options. It is nil
 	// if there is no counterexample.
 	Prepare func(*cluster.Spec)
