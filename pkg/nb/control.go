@@ -39,6 +39,7 @@ func Slider[T ~int | ~int64 | ~uint64 | ~float64](label string, from, to, initia
 // Choice shows a choice among the options, and returns the chosen one. The first
 // option is the initial value. A new choice runs the cell again, as with [Slider].
 // The options may have any type; give it a String method to choose how they are shown.
+// An empty string is shown as "(none)".
 //
 //	algorithm := nb.Choice("algorithm", "raft", "pbft")
 func Choice[T any](label string, options ...T) T {

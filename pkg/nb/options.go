@@ -1,6 +1,7 @@
 package nb
 
 import (
+	"cmp"
 	"fmt"
 	"reflect"
 	"runtime"
@@ -18,7 +19,7 @@ func optionNames[T any](options []T) (names []string, err error) {
 		return nil, fmt.Errorf("it has %d options: give from 1 to %d after the label", len(options), maxOptions)
 	}
 	for i, option := range options {
-		text := optionName(option)
+		text := cmp.Or(optionName(option), "(none)")
 		name := text
 		for n := 2; slices.Contains(names, name); n++ {
 			if same(option, options[slices.Index(names[:i], name)]) {
