@@ -70,7 +70,15 @@ func Example() {
 	// a shortest run that fails has 10 events, and was found among 64 states
 	// the invariant is violated: there are two leaders
 	//
-	// At 3ms, voter crashes, and it restarts at 4ms.
+	//  1. Ann handles its timer "ask", and sends Ask{}.
+	//  2. voter receives Ask{} from Ann, and sends Grant{}.
+	//  3. voter crashes, and later restarts.
+	//  4. Ben handles its timer "ask", and sends Ask{}.
+	//  5. voter receives Ask{} from Ben, and sends Grant{}.
+	//  6. Ann receives Grant{} from voter, and outputs leader.
+	//  7. Ben receives Grant{} from voter, and outputs leader.
+	//  8. The invariant is violated: there are two leaders.
+	//
 	// Messages and timers may take any time in this run, so its times show only the order of events.
 	//
 	//                       voter                          Ann                           Ben

@@ -1,0 +1,140 @@
+package simtest_test
+
+import (
+	"errors"
+	"fmt"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/claim"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
+	"github.com/faultline-go/faultline/pkg/lesson"
+	"github.com/faultline-go/faultline/pkg/sim"
+	"github.com/faultline-go/faultline/pkg/simtest"
+)
+
+type (
+	claimPen struct{}
+	pen      struct{}
+)
+
+// lender has one pen, for which all other nodes ask.
+type lender struct {
+	lesson.Idle
+	lesson.Without
+	isLent bool
+}
+
+func (l *lender) Start(env sim.Env) {
+	if env.ID() > 0 {
+		env.Send(0, claimPen{})
+	}
+}
+
+func (l *lender) Receive(env sim.Env, from sim.ID, message any) {
+	if message == (pen{}) {
+		env.Output(message)
+		env.Note("writes")
+	} else if l.Require(env, "lend it once", !l.isLent) {
+		env.Note("lends the pen to n%d", from)
+		l.isLent = true
+		env.Send(from, pen{})
+	}
+}
+
+func lending(without lesson.Without) simtest.Spec {
+	return simtest.Spec{
+		Nodes: 3, Runs: 20, New: func(sim.ID) sim.Node { return &lender{Without: without} },
+		Invariant: func(s simtest.State) error {
+			return lesson.If(len(s.Outputs()) > 1, errors.New("two nodes write"), nil)
+		},
+	}
+}
+
+func storyOf(t *testing.T, spec simtest.Spec) []cluster.StoryLine {
+	t.Helper()
+	outcome, err := claim.Search(spec)
+	if err != nil || outcome.Story == nil {
+		t.Fatalf("%+v, %v", outcome, err)
+	}
+	return outcome.Story
+}
+
+func TestTheStorySaysWhereARuleIsBroken(t *testing.T) {
+	for _, bounds := range []*simtest.Bounds{nil, {}} {
+		spec := lending("lend it once")
+		spec.Exhaustive = bounds
+		story := storyOf(t, spec)
+		breaches := slices.DeleteFunc(slices.Clone(story), func(l cluster.StoryLine) bool { return !l.Breach })
+		if len(breaches) != 1 || !strings.Contains(breaches[0].Text, "lend it once") || len(story) != 5 {
+			t.Fatalf("the story is %+v", story)
+		}
+		result, _ := simtest.Search(t.Context(), spec)
+		says(t, result, `n0 receives claimPen\{\} from n\d, and lends the pen to n\d\. This breaks the rule "lend it once"\.`)
+		says(t, result, `n\d writes\.\n 5\. The invariant is violated: two nodes write`)
+		for i, line := range story {
+			if !strings.Contains(result.String(), fmt.Sprintf("%d. %s\n", i+1, line.Text)) {
+				t.Errorf("a test does not print %q:\n%s", line.Text, result)
+			}
+		}
+	}
+}
+
+func TestALineHasTheStepOfItsEvent(t *testing.T) {
+	spec := lending("lend it once")
+	result, _ := simtest.Search(t.Context(), spec)
+	result.Schedule.Record = sim.Everything
+	w, err := sim.New(result.Schedule, result.New)
+	if err != nil {
+		t.Fatal(err)
+	}
+	w.RunUntil(nil)
+	var steps []uint64
+	for _, e := range w.Trace().Events {
+		if e.Kind == sim.EventDeliver {
+			steps = append(steps, e.Step)
+		}
+	}
+	for i, line := range storyOf(t, spec) {
+		if want := steps[min(i, len(steps)-1)]; line.Step != want {
+			t.Errorf("%q has step %d, want %d", line.Text, line.Step, want)
+		}
+	}
+}
+
+func TestARuleThatNoRunReachesIsAnError(t *testing.T) {
+	expectOfBoth(t, lending(""), simtest.Bounds{}, "")
+	expectOfBoth(t, lending("lend it onse"), simtest.Bounds{}, `leave out the rule "lend it onse", but no run reaches`)
+	alone := lending("lend it once")
+	alone.Nodes = 2 // the rule is reached, and always holds
+	expectOfBoth(t, alone, simtest.Bounds{}, "")
+}
+
+// counter announces many numbers, and the third node also announces the end.
+type counter struct {
+	lesson.Idle
+	count int
+}
+
+func (c *counter) Start(env sim.Env) { env.SetTimer("count", time.Millisecond) }
+
+func (c *counter) Timer(env sim.Env, _ string) {
+	c.count++
+	env.Output(c.count)
+	if c.count == 3 && env.ID() == 2 {
+		env.Status("rare")
+	}
+	c.Start(env)
+}
+
+func TestALongRunHasAShortStoryWithItsRareEvents(t *testing.T) {
+	story := storyOf(t, simtest.Spec{
+		Nodes: 3, Timed: true, New: func(sim.ID) sim.Node { return new(counter) },
+		Invariant: func(s simtest.State) error { return lesson.If(len(s.Outputs()) >= 120, errors.New("enough"), nil) },
+	})
+	if text := fmt.Sprint(story); len(story) > 12 || !strings.Contains(text, `n2 handles its timer "count", and becomes "rare"`) {
+		t.Errorf("the story is %s", text)
+	}
+}
