@@ -21,6 +21,7 @@ type Vote struct{ For string }
 
 type Node struct {
 	lesson.Idle
+	lesson.Without
 	votes lesson.Tally
 }
 
@@ -29,6 +30,9 @@ func (n *Node) Start(env sim.Env) { lesson.SendAll(env, Vote{lesson.If(true, "a"
 func (n *Node) Receive(env sim.Env, from sim.ID, message any) {
 	if n.votes.Add(message, from) != n.votes.Count(Vote{"a"}) {
 		panic("miscounted")
+	}
+	if n.Require(env, "a rule", false) || !lesson.Without("a rule").Require(env, "a rule", false) {
+		panic("the wrong rule is left out")
 	}
 }
 `
