@@ -81,8 +81,8 @@ type handOutResult struct {
 	Created, Updated bool
 	// Notices are about each exercise and file that was left out or not updated.
 	Notices grading.Notices
-	// Warnings are those of the Notices that are about files and links which the class does not get,
-	// and about changes that affect the notebooks which it has.
+	// Warnings are those of the Notices that are about what the class gets or does not get, and
+	// about changes that affect the notebooks which it has.
 	Warnings []string
 }
 
@@ -133,8 +133,10 @@ func (c classFolder) write(ctx context.Context, dir string) (result handOutResul
 	result.Updated = len(taken.Changed) > 0
 	altered, err := handout.Altered(dir)
 	if altered != nil {
-		result.Notices.Note("these files were added or changed in %s, and are kept; move them away and run this again before you hand the folder out: %s",
+		warning := fmt.Sprintf("these files were added or changed in %s, and are kept even if they have a solution; move them away and run this again before you hand the folder out: %s",
 			dir, sandbox.Shown(strings.Join(altered, ", ")))
+		result.Notices.Note("%s", warning)
+		result.Warnings = append(result.Warnings, warning)
 	}
 	return result, err
 }

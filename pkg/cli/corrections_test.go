@@ -105,8 +105,14 @@ func TestAMishapHoldsUpOnlyItsExercise(t *testing.T) {
 		o.remove("exercises")
 		o.write(mutexExercise, original)
 	}
+	begun := strings.Replace(blank, "not implemented", "begun", 1)
+	o.write("out/handout/"+mutexExercise, begun) // a student's folder is updated in the same way
 	o.rename(mutexExercise, "exercises/04x-printer.ipynb")
 	o.has(o.decides(0), "04x: 4 of 4 graded, on average 11.5 of 20", "unknown → 6, because the exercise's notebook can be used again")
+	o.has(o.read(o.path("out/class.html")), "are kept even if they have a solution")
+	if o.read(o.path("out/handout/exercises/04x-printer.ipynb")) != begun {
+		t.Error("a begun notebook has not followed its exercise's new name")
+	}
 }
 
 func TestAWrittenAnswerHasItsShare(t *testing.T) {
@@ -125,13 +131,13 @@ func TestAWrittenAnswerHasItsShare(t *testing.T) {
 		data, _ := n.Bytes()
 		o.write(name, string(data))
 	}
-	handIn("in/Ben Lund/ring.ipynb", "How many votes are sent in the worst case?\n\n*Write your answer here.*")
+	handIn("in/Ben Lund/ring.ipynb", "How many votes are sent in the worst case?\n\n*Write your answer here.* *Your instructor marks your text, which is worth 3 of this exercise's 13 points.*")
 	handIn("in/Cem Aydin/ring.ipynb", "Fifteen.")
 	o.write("in/The Author/ring.ipynb", strings.Replace(o.read(o.path(ringExercise)), "Ring election", "Ring election, a trial", 1))
 	o.decides(0, "Ann Berg, red: 02b is unknown until the written answer is marked")
 	o.hasGrades("|6|||13")
 	o.has(o.read(o.path("out/handout/README.md")), "| 13, including 3 for the written answer |")
-	o.has(o.read(o.path("out/handout/"+ringExercise)), "OutOf(10, ")
+	o.has(o.read(o.path("out/handout/"+ringExercise)), "OutOf(10, ", "worth 3 of this exercise's 13 points")
 	o.has(o.read(o.path("out/answers/02b-ring-election.txt")), "About a dozen.", "(no answer)", "red (in/Cem Aydin/ring.ipynb): written02b-")
 	o.has(o.read(o.path("out/students/Ben-Lund.html")), "your grade is 6 of 13", "The written answer is missing")
 
@@ -142,6 +148,9 @@ func TestAWrittenAnswerHasItsShare(t *testing.T) {
 		o.has(line, "written02b-")
 		o.replace("by-hand.csv", line, strings.Join(strings.Split(line, ",")[:3], ",")+","+cells)
 	}
+	o.replace("by-hand.csv", "Ann Berg,02b-ring-election,,", "Ann Berg,02b-ring-election,1.5,")
+	o.decides(0, "Ann Berg, 02b: the 1.5 in line", "red: 02b is unknown")
+	o.replace("by-hand.csv", "Ann Berg,02b-ring-election,1.5,", "Ann Berg,02b-ring-election,,")
 	mark("ann", "1.5,,Count again.")
 	mark("red", "4,,")
 	o.decides(0, "a written answer gets a number from 0 to 3", "red: 02b is unknown")
@@ -156,4 +165,8 @@ func TestAWrittenAnswerHasItsShare(t *testing.T) {
 	o.replace("by-hand.csv", "Ben Lund,02b-ring-election,,", "Ben Lund,02b-ring-election,,1")
 	o.decides(0)
 	o.hasGrades("9|7|9|9|13")
+
+	o.replace("course.yaml", "points: 13, written: 3", "points: 26, written: 6")
+	o.decides(0)
+	o.hasGrades("18|13|18|18|26") // Ben's bonus is still one point
 }

@@ -52,8 +52,8 @@ func (m Marks) index() markIndex {
 		if first, seen := x.at[key]; one.Student != "" && (!seen || m[first].isEmpty()) {
 			x.at[key] = i
 		}
-		if number, ok := grading.WrittenFor(one.Exercise); ok {
-			key[1] = number
+		if line, ok := grading.WrittenFor(one.Exercise); ok {
+			key[1] = line.Number
 			x.written[key] = append(x.written[key], i)
 		}
 	}

@@ -188,6 +188,9 @@ func (t markTable) mark(row int, exercises []*exercise.Exercise) (Mark, error) {
 		return m, nil
 	}
 	base, signed, err := parsePoints(points)
+	if _, isWritten := grading.WrittenFor(m.Exercise); isWritten && err != nil {
+		return m, fmt.Errorf("points are %q: write only the number of points that this written answer earns", points)
+	}
 	if err != nil {
 		return m, err
 	}
@@ -204,7 +207,7 @@ func (t markTable) mark(row int, exercises []*exercise.Exercise) (Mark, error) {
 func columnNamed(name string, exercises []*exercise.Exercise) (string, error) {
 	number, isOwnCode := grading.OwnCodeFor(name)
 	answered, isWritten := grading.WrittenFor(name)
-	e, err := exercise.Find(exercises, cmp.Or(number, answered, name))
+	e, err := exercise.Find(exercises, cmp.Or(number, answered.Number, name))
 	switch {
 	case err != nil:
 		return "", err

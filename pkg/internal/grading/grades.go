@@ -205,7 +205,7 @@ func whyUnknown(a Attempt, e Exercise, r Result, charge charge) (string, Lack) {
 	case a.Unfit != "":
 		return a.Unfit, 0
 	case !r.Written.Points.Known() && charge.penalty.Known():
-		return "the written answer is not marked; give its points by hand, in a line with the exercise " + WrittenOf(e.Name, a.AnswerTag), NoMark
+		return "the written answer is not marked; give its points by hand, in a line with the exercise " + WrittenOf(e.Name, a.AnswerTag).String(), NoMark
 	}
 	return fmt.Sprintf("%s: %s (it earns %s to %s points)", a.Name, charge.doubt, Number(r.Points.Least), Number(r.Points.Most)), a.When.Lack
 }

@@ -126,11 +126,13 @@ type Course struct {
 	teams      map[string][]Team      // by member
 	extensions map[string][]Extension // by student; a team's extension is listed for each member
 	marks      map[[2]string]Mark
+
+	writtenMarks map[writtenKey]writtenMark
 }
 
 // Index prepares the rules for many questions.
 func (r Rules) Index() Course {
-	c := Course{r, map[string]Exercise{}, map[string][]Team{}, map[string][]Extension{}, map[[2]string]Mark{}}
+	c := Course{r, map[string]Exercise{}, map[string][]Team{}, map[string][]Extension{}, map[[2]string]Mark{}, map[writtenKey]writtenMark{}}
 	for _, e := range r.Exercises {
 		c.exercises[e.Name] = e
 	}
@@ -152,6 +154,9 @@ func (r Rules) Index() Course {
 	}
 	for _, m := range r.Marks {
 		c.marks[[2]string{m.Name, m.Exercise}] = m
+		if line, ok := WrittenFor(m.Exercise); ok {
+			c.writtenMarks[writtenKey{m.Name, line.Number, line.Tag}] = writtenMark{m.Points, float64(line.OutOf)}
+		}
 	}
 	return c
 }

@@ -20,7 +20,7 @@ func TestWrittenAnswersCountLikePointsOfTheChecks(t *testing.T) {
 		}
 		var attempts, worst, best []Attempt
 		var marks []Mark
-		for _, tag := range []string{"a", "b", "c"}[:1+random.IntN(3)] {
+		for _, tag := range []string{"aaa", "bbb", "ccc"}[:1+random.IntN(3)] {
 			a := Attempt{Student: "ann", Exercise: "04y-cuts", Score: float64(random.IntN(8))}
 			a.When = When{Evidence: Exact, At: deadline.AddDate(0, 0, random.IntN(7)-1)}
 			low, high := a, a
@@ -32,7 +32,9 @@ func TestWrittenAnswersCountLikePointsOfTheChecks(t *testing.T) {
 				a.AnswerTag = tag
 				low.Score += points
 				high.Score += points
-				marks = append(marks, Mark{Name: []string{"ann", "red"}[random.IntN(2)], Exercise: "written04y-" + tag, Points: points})
+				scale := random.IntN(3) // 0 stands for a line without a maximum
+				line := WrittenLine{"04y", tag, 3 * scale}
+				marks = append(marks, Mark{Name: []string{"ann", "red"}[random.IntN(2)], Exercise: line.String(), Points: points * float64(max(1, scale))})
 			}
 			attempts = append(attempts, a)
 			worst = append(worst, low)

@@ -8,6 +8,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/leak"
+	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/program"
 )
 
@@ -25,6 +26,17 @@ func (d *Definition) Disclosures() (notes []string) {
 		notes = append(notes, d.path+": "+readable+"their code "+found[0])
 	}
 	return notes
+}
+
+// IsPartlyIn reports whether a notebook has the solution of one of the answer cells, or a model answer.
+func (d *Definition) IsPartlyIn(n *notebook.Notebook) bool {
+	var answers []*notebook.Cell
+	for _, c := range d.cells {
+		if c.isAnswer {
+			answers = append(answers, c.Cell)
+		}
+	}
+	return leak.HasPart(n, answers, d.Blank)
 }
 
 // noteAt returns a sentence about a function, whose name goes into the format.

@@ -2,6 +2,8 @@ package definition
 
 import (
 	"crypto/sha256"
+	"fmt"
+	"regexp"
 	"slices"
 	"strings"
 
@@ -17,6 +19,22 @@ const textsKey = "texts"
 // AsksForText reports whether a text cell has a solution.
 func (d *Definition) AsksForText() bool {
 	return slices.ContainsFunc(d.cells, func(c *cell) bool { return c.isAnswer && c.code == nil })
+}
+
+// shareText follows the last stub if the written answer has a share of the points.
+const shareText = " *Your instructor marks your text, which is worth %d of this exercise's %d points.*"
+
+var stubs = regexp.MustCompile(regexp.QuoteMeta(textStub) + "|" + strings.ReplaceAll(regexp.QuoteMeta(shareText[1:]), "%d", `\d+`))
+
+// StateShare makes the blank notebook say what the written answer is worth.
+func (d *Definition) StateShare(written, points int) {
+	for _, c := range slices.Backward(d.Blank.Cells) {
+		if i := strings.LastIndex(c.Source, textStub); i >= 0 && c.Type != notebook.Code {
+			end := i + len(textStub)
+			c.Source = c.Source[:end] + fmt.Sprintf(shareText, written, points) + c.Source[end:]
+			return
+		}
+	}
 }
 
 // WrittenAnswer returns the text cells that a student has changed or added, since an answer
@@ -71,9 +89,9 @@ func (d *Definition) isModel(text string) bool {
 	return true
 }
 
-// words returns a text without the stub, and with single spaces.
+// words returns a text without its stubs, and with single spaces.
 func words(text string) string {
-	return strings.Join(strings.Fields(strings.ReplaceAll(text, textStub, "")), " ")
+	return strings.Join(strings.Fields(stubs.ReplaceAllString(text, "")), " ")
 }
 
 // tagOf returns a hash of a text's words. It has only letters, so that no spreadsheet takes it for a number.

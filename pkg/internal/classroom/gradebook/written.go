@@ -49,8 +49,8 @@ func (b *Book) readAnswer(w *work) {
 // WrittenShare reports whether a name is that of a line which marks a written answer. It returns
 // the exercise, and the points that the course file gives to such an answer, which may be 0.
 func (b *Book) WrittenShare(name string) (exerciseName string, share int, ok bool) {
-	number, ok := grading.WrittenFor(name)
-	e, err := exercise.Find(b.Class.Exercises, number)
+	line, ok := grading.WrittenFor(name)
+	e, err := exercise.Find(b.Class.Exercises, line.Number)
 	if !ok || err != nil {
 		return "", 0, false
 	}
@@ -65,7 +65,7 @@ type WrittenAnswer struct {
 	// File is the first in which it was found, and Text is empty if that has no answer.
 	File, Text string
 	// Line is the name under which a line by hand marks it.
-	Line string
+	Line grading.WrittenLine
 	// NeedsMark reports that a grade is unknown without its mark.
 	NeedsMark bool
 }
@@ -86,10 +86,11 @@ func (b *Book) WrittenAnswers(exerciseName string, marks []grading.Mark) (answer
 				continue
 			}
 			answer := WrittenAnswer{Owner: cmp.Or(g.Team, g.Student), File: w.Name, Text: w.answer, Line: grading.WrittenOf(g.Exercise, w.AnswerTag)}
+			answer.Line.OutOf = b.Course.Listed(g.Exercise).Written
 			if g.Team == "" {
 				answer.Who = b.people.byID[g.Student].Student
 			}
-			key := [2]string{answer.Owner, answer.Line}
+			key := [2]string{answer.Owner, answer.Line.Tag}
 			if _, seen := index[key]; !seen {
 				index[key] = len(answers)
 				answers = append(answers, answer)

@@ -10,7 +10,9 @@ import (
 	"maps"
 	"os"
 	"path/filepath"
+	"regexp"
 	"slices"
+	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/classroom/update"
 )
@@ -125,10 +127,15 @@ func Take(from, dir string) (result Result, err error) {
 			return result, fmt.Errorf("nothing was changed, because the new folder is incomplete: %w", err)
 		}
 	}
+	renamed, err := followRenames(dir, was, latest)
+	if err != nil {
+		return result, err
+	}
 	if result.Result, err = update.Folder(dir, was, fresh); err != nil {
 		return result, err
 	}
 	result.Kept = slices.DeleteFunc(result.Kept, func(name string) bool { return was[name] == latest[name] })
+	result.Changed = renamed
 	now := maps.Clone(latest)
 	for _, name := range result.Kept {
 		now[name] = was[name] // so that later updates go on reporting it
@@ -149,6 +156,32 @@ func Take(from, dir string) (result Result, err error) {
 		return result, err
 	}
 	return result, now.write(dir)
+}
+
+// exerciseFile matches an exercise's notebook. Its group is the path up to the number.
+var exerciseFile = regexp.MustCompile(`^(exercises/\d\d[a-z]-)[^/]*\.ipynb$`)
+
+// followRenames gives the reader's notebook of each renamed exercise its new name, in the folder
+// and in the record, so that no blank copy takes its place. It returns the former names.
+func followRenames(dir string, was, latest record) (former []string, err error) {
+	for _, old := range slices.Sorted(maps.Keys(was)) {
+		number := exerciseFile.FindStringSubmatch(old)
+		if number == nil || latest[old] != "" {
+			continue
+		}
+		for name := range latest {
+			if _, err := os.Lstat(filepath.Join(dir, name)); err == nil || !exerciseFile.MatchString(name) || !strings.HasPrefix(name, number[1]) {
+				continue
+			}
+			if err := os.Rename(filepath.Join(dir, old), filepath.Join(dir, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
+				return nil, err
+			}
+			was[name] = was[old]
+			delete(was, old)
+			former = append(former, old)
+		}
+	}
+	return former, nil
 }
 
 func copyExecutableBit(from, to string) error {

@@ -5,6 +5,7 @@ import (
 	"errors"
 	"fmt"
 	"io/fs"
+	"maps"
 	"os"
 	"path"
 	"path/filepath"
@@ -128,6 +129,21 @@ func Of(name string, solved, blank *notebook.Notebook) Solutions {
 		delete(lines, line)
 	}
 	return Solutions{{name, lines}}
+}
+
+// HasPart reports whether a notebook has all secret lines of one of the cells of a solution. One line of code is too little to tell.
+func HasPart(n *notebook.Notebook, solved []*notebook.Cell, blank *notebook.Notebook) bool {
+	present, public := longLines(textOf(n.Cells)), longLines(textOf(blank.Cells))
+	for _, c := range solved {
+		lines := longLines(c.Source)
+		maps.DeleteFunc(lines, func(line string, _ bool) bool { return public[line] })
+		isEnough := len(lines) > 1 || len(lines) == 1 && c.Type != notebook.Code
+		maps.DeleteFunc(lines, func(line string, _ bool) bool { return present[line] })
+		if isEnough && len(lines) == 0 {
+			return true
+		}
+	}
+	return false
 }
 
 var comment = regexp.MustCompile(`//.*`)

@@ -189,6 +189,21 @@ func TestASolutionForNbgraderNeedsMarkers(t *testing.T) {
 	}
 }
 
+func TestALessonWithAPartOfASolutionIsNamed(t *testing.T) {
+	for text, isNamed := range map[string]bool{
+		"The coordinator may have decided to commit, and B may have applied the transaction. A cannot tell that from a run in which B has voted no, so it must wait.": true,
+		"The coordinator is process 0.": false,
+	} {
+		dir := classWith(t, commit)
+		save(t, &notebook.Notebook{Cells: []*notebook.Cell{{Type: notebook.Markdown, Source: text}}}, dir+"/lessons/21-recap.ipynb")
+		course, notes, err := Read(dir, nil).Stage(t.TempDir(), t.TempDir())
+		must(t, err)
+		if !exists(course, "notebooks/21-recap.ipynb") || strings.Contains(fmt.Sprint(notes), "a part of the solution of 07x") != isNamed {
+			t.Errorf("%q: the notes are %q", text, notes)
+		}
+	}
+}
+
 func TestALessonWithASolutionIsLeftOut(t *testing.T) {
 	for _, cell := range []*notebook.Cell{
 		{Type: notebook.Markdown, Source: "Why?\n\nBEGIN SOLUTION\n\nBecause.\n\nEND SOLUTION"},

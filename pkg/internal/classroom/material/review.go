@@ -38,9 +38,12 @@ func (m Material) review(base, course string) (notes []string, err error) {
 			return os.Remove(filepath.Join(course, staged))
 		}
 		if slices.Contains(list.Lessons, staged) {
-			pages[staged], err = notebook.Read(filepath.Join(course, staged))
+			if pages[staged], err = notebook.Read(filepath.Join(course, staged)); err != nil {
+				return err
+			}
+			notes = append(notes, m.disclosures(name, pages[staged])...)
 		}
-		return err
+		return nil
 	})
 	if err != nil {
 		return nil, err
@@ -52,6 +55,17 @@ func (m Material) review(base, course string) (notes []string, err error) {
 		notes = append(notes, deadLinks(name, pages[name], isKnown)...)
 	}
 	return notes, nil
+}
+
+// disclosures returns a note for each exercise of whose solution a lesson has a part. The lesson
+// is still handed out, because the solution may have been taken from it.
+func (m Material) disclosures(name string, lesson *notebook.Notebook) (notes []string) {
+	for _, own := range m.Own {
+		if own.definition != nil && own.definition.IsPartlyIn(lesson) {
+			notes = append(notes, fmt.Sprintf("students get %s/%s, which has a part of the solution of %s: remove that part unless it is meant for them", Lessons, name, own.Name))
+		}
+	}
+	return notes
 }
 
 // deadLinks returns a note for each link to a notebook that is not known.

@@ -9,7 +9,9 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/grade/feedback"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/material"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
 // collectWrittenAnswers writes a file for each of the class's own exercises that asks for a text.
@@ -32,20 +34,25 @@ func (c *Class) collectWrittenAnswers() {
 // listForMarks returns the text of the file at path, for answers that have a share of the points.
 func (c *Class) listForMarks(own *material.Own, path string) (text string) {
 	var unmarked, missing []string
-	for _, a := range c.Book.WrittenAnswers(own.Name, asRules(c.marks)) {
+	answers := c.Book.WrittenAnswers(own.Name, asRules(c.marks))
+	hasAnswered := map[string]bool{}
+	for _, a := range answers {
+		hasAnswered[a.Owner] = hasAnswered[a.Owner] || a.Text != ""
+	}
+	for _, a := range answers {
 		name := cmp.Or(a.Who.String(), a.Owner)
-		text += listed(fmt.Sprintf("%s (%s): %s", name, a.File, a.Line), a.Text)
+		text += listed(fmt.Sprintf("%s (%s): %s", name, a.File, c.lineOf(a)), a.Text)
 		if a.NeedsMark {
 			unmarked = append(unmarked, name)
 		}
-		if a.Text == "" {
+		if !hasAnswered[a.Owner] {
 			missing = append(missing, a.File)
 		}
 	}
 	number := folder.Number(own.Name)
 	if unmarked != nil {
-		c.Notices.Decide("%s: %s is unknown until the written answer is marked: read it in %s, and enter 0 to %d under points in its line of %s, which has the exercise written%[2]s-…",
-			strings.Join(slices.Compact(unmarked), ", "), number, path, c.request.Course.Listed(own.Name).Written, c.request.Course.ByHand.Text)
+		c.Notices.Decide("%s: %s is unknown until the written answer is marked: read it in %s, and enter its points in the line of %s whose exercise begins with written%[2]s",
+			strings.Join(slices.Compact(unmarked), ", "), number, path, c.request.Course.ByHand.Text)
 	}
 	if missing != nil {
 		c.Notices.Note("no written answer to %s was found in %s; to mark one that is elsewhere, add a line with the exercise written%[1]s to %[3]s",
@@ -92,26 +99,52 @@ func (c *Class) linesForMarks() (lines []grade.Report) {
 		}
 		for _, a := range c.Book.WrittenAnswers(e.Name, asRules(c.marks)) {
 			if a.NeedsMark {
-				lines = append(lines, grade.Report{Student: a.Owner, Exercise: a.Line, From: grade.Submission{Who: a.Who}})
+				lines = append(lines, grade.Report{Student: a.Owner, Exercise: c.lineOf(a), From: grade.Submission{Who: a.Who}})
 			}
 		}
 	}
 	return lines
 }
 
+// lineOf returns the name of the line for an answer. If the table has one, that keeps the maximum that it was written with.
+func (c *Class) lineOf(a gradebook.WrittenAnswer) string {
+	for _, m := range c.marks {
+		if line, ok := grading.WrittenFor(m.Exercise); ok && m.Student == a.Owner && line.Number == a.Line.Number && line.Tag == a.Line.Tag {
+			return m.Exercise
+		}
+	}
+	return a.Line.String()
+}
+
+// questionMisplacedMarks asks about each number that replaces a whole grade, but may be meant for its written answer.
+func (r *Run) questionMisplacedMarks() {
+	for _, m := range r.marks {
+		if m.Points == nil || m.Relative || m.Comment != "" {
+			continue
+		}
+		points := float64(*m.Points) + m.Fraction
+		if points > 0 && points <= float64(r.Book.Course.Listed(m.Exercise).Written) {
+			r.Notices.Decide("%s, %s: the %s in line %d of the points by hand replaces the whole grade. If it is the mark of the written answer, move it to the line whose exercise begins with written%[2]s; otherwise add a comment to confirm it",
+				cmp.Or(m.Name, m.Student), folder.Number(m.Exercise), grading.Number(points), m.Line)
+		}
+	}
+}
+
 // acceptsMark reports whether a line that marks a written answer can be used, and otherwise says why not.
 func (r *Run) acceptsMark(file HandFile, m feedback.Mark, share int) bool {
+	line, _ := grading.WrittenFor(m.Exercise)
+	most := cmp.Or(line.OutOf, share)
 	var reason string
 	switch {
 	case m.Points == nil:
 		return true
 	case share == 0:
 		reason = "the course file gives this written answer no share of the points; add the setting written to its exercise"
-	case m.Relative || m.Excused || float64(*m.Points)+m.Fraction > float64(share):
-		reason = fmt.Sprintf("a written answer gets a number from 0 to %d under points; a bonus or EX belongs in the line of the exercise itself", share)
+	case m.Relative || m.Excused || float64(*m.Points)+m.Fraction > float64(most):
+		reason = fmt.Sprintf("a written answer gets a number from 0 to %d under points; a bonus or EX belongs in the line of the exercise itself", most)
 	default:
 		return true
 	}
-	r.Notices.Decide("%s, line %d is not used: %s", file.Path, m.Line, reason)
+	r.Notices.Decide("%s, line %d, for %s, is not used: %s", file.Path, m.Line, cmp.Or(m.Name, m.Student), reason)
 	return false
 }
