@@ -43,7 +43,23 @@ func newStriker(s *System, c *sim.Config, seed uint64, rules restrict.Rules) *st
 	if asynchronous(*c) && c.Link.Reorder > 0 {
 		k.holds = s.Crashes + s.Cuts
 	}
+	if rules.Omit != nil {
+		k.omit(rules.Omit(seed))
+	}
 	return k
+}
+
+// omit leaves no faults of the omitted kinds.
+func (k *striker) omit(o restrict.Omission) {
+	if o.Crashes {
+		k.crashes = 0
+	}
+	if o.Pauses {
+		k.pauses = 0
+	}
+	if o.Cuts {
+		k.cuts = 0
+	}
 }
 
 // affordable is the part of a strike for which faults are left, or else another strike.

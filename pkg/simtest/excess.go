@@ -158,8 +158,8 @@ func (s *Spec) delaysOf(c sim.Config) (low, high time.Duration) {
 		}
 	}
 	for _, f := range c.Faults {
-		if f.Link != nil {
-			high = max(high, f.Link.Latency.Least())
+		if f.Link != nil && !reflect.DeepEqual(f.Link.Latency, s.Latency) {
+			high = max(high, largestSample(f.Link.Latency))
 		}
 	}
 	return low, high

@@ -22,6 +22,8 @@ type Rules struct {
 	Passed func(w *sim.World, n int) error
 	// LongFaults lets the faults of some random runs last until the calm.
 	LongFaults bool
+	// Omit, if not nil, returns the faults that a random search does not inject into a seed's run.
+	Omit func(seed uint64) Omission
 
 	// The remaining rules apply to explore.States.
 	ReliableClients bool   // clients never crash
@@ -32,6 +34,9 @@ type Rules struct {
 	// events that they have tested for determinism, so that each kind is tested only once.
 	Repeated *any
 }
+
+// Omission says which kinds of fault a run goes without.
+type Omission struct{ Crashes, Pauses, Cuts bool }
 
 // Spares reports whether a process is exempt from crashes.
 func (r Rules) Spares(id sim.ID) bool { return slices.Contains(r.Exempt, id) }
