@@ -177,7 +177,7 @@ func TestRedlockFailsUnderLongFaults(t *testing.T) {
 		{redlock.Options{TTL: time.Second}, simtest.Faults{ClockJumps: 3}, 0, `clock of r. jumps .* ahead`},
 	} {
 		spec := redlock.Spec(c.options, c.faults)
-		spec.Duration = c.duration
+		spec.Duration, spec.Runs = c.duration, 4000 // the right clock jumps are rare
 		says(t, expect(t, spec, "the counter is"), c.want)
 	}
 	fenced := redlock.Spec(redlock.Options{TTL: time.Second, Fenced: true}, simtest.Faults{Pauses: 2, ClockJumps: 2})

@@ -35,11 +35,13 @@ var faultKinds = []faultKind{
 }
 
 // chatter is a witness that never stops sending, so that every kind of fault has an effect.
+// Its outputs attract the aimed faults.
 type chatter struct{ witness }
 
 func (n *chatter) Start(env sim.Env) { n.Timer(env, "") }
 
 func (n *chatter) Timer(env sim.Env, _ string) {
+	env.Output("tick")
 	sim.Broadcast(env, Lie{})
 	env.SetTimer("tick", 100*time.Millisecond)
 }
