@@ -21,11 +21,11 @@ func TestReportedBugsAreFound(t *testing.T) {
 		found := 0
 		for i := range uint64(seeds) {
 			bug.Spec.Seed = *firstSeed + i
-			r, err := simtest.Search(t.Context(), bug.Spec)
+			fails, err := simtest.FindsFailure(t.Context(), bug.Spec)
 			if err != nil {
 				t.Fatalf("%s, seed %d: %v", bug.Name, bug.Spec.Seed, err)
 			}
-			if r.New != nil { // an incomplete test also has an Err, but no run
+			if fails {
 				found++
 			}
 		}
