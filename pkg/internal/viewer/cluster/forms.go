@@ -4,15 +4,20 @@ import (
 	"cmp"
 	"encoding/json"
 	"fmt"
+	"maps"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 )
 
 // Forms returns a notebook output that plays the recording, by media type: the
-// recording itself, a still picture, and a line of text.
+// recording itself, a still picture, and a line of text or the story.
 func (r *Recording) Forms() map[string]string {
-	return r.forms(map[string]any{"recording": r})
+	forms := r.forms(map[string]any{"recording": r})
+	if len(r.Story) > 0 {
+		maps.Copy(forms, r.StoryForms())
+	}
+	return forms
 }
 
 // Output converts forms to an nb.Output, which this package cannot name.

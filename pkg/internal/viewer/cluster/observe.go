@@ -239,11 +239,14 @@ func (r *recorder) draw() {
 		r.Pictures, r.pictureKey = &Pictures{}, map[string]int{}
 	}
 	p := r.Pictures
-	if r.draws == 0 || r.last() < r.drawFrom || r.world.Now() < r.drawAt {
+	hasStory := len(r.Story) > 0
+	if r.draws == 0 && !hasStory || r.last() < r.drawFrom || r.world.Now() < r.drawAt {
 		return
 	}
 	index := -1
-	if err := guard(func() { index = r.drawPicture() }); err != nil {
+	if r.draws == 0 && !r.isTold() && !r.hasReachedFailure() {
+		p.Error = "The recording has no picture of this event. Choose a line of the story."
+	} else if err := guard(func() { index = r.drawPicture() }); err != nil {
 		p.Error = "Picture " + err.Error()
 	}
 	if p.Changes == nil {
@@ -267,11 +270,15 @@ func (r *recorder) drawPicture() int {
 	if i, known := r.pictureKey[key]; known && key != "" {
 		return i
 	}
-	if r.draws--; key == "" { // a picture of package chart costs much more than a keyed sketch
-		r.draws = max(r.draws-3, 0)
-	}
 	svg, err := draw()
 	i := slices.Index(p.SVGs, string(svg))
+	switch {
+	case i >= 0 && len(r.Story) > 0: // a story is recorded only once, so size matters more than time
+	case key == "": // a picture of package chart costs much more than a keyed sketch
+		r.draws = max(r.draws-4, 0)
+	default:
+		r.draws = max(r.draws-1, 0)
+	}
 	if err != nil {
 		p.Error, i = err.Error(), -1
 	} else if i < 0 {

@@ -42,11 +42,15 @@ func Record(spec Spec) (*Recording, error) {
 		return nil, err
 	}
 	r.More, r.Paused = false, true
+	r.endStory()
+	if p := r.Pictures; p != nil && len(p.SVGs) == 0 && p.Error == "" {
+		r.Pictures = nil // the panel would always be empty
+	}
 	return r.Recording, nil
 }
 
 // placeWindow decides how many events to skip, so that those before the failure, or
-// before the end, are kept.
+// before the end, are kept. It raises the limit if the story begins earlier.
 func (r *recorder) placeWindow() error {
 	if err := checkSize(r.config.Nodes + r.config.Clients); err != nil {
 		return err
@@ -63,7 +67,11 @@ func (r *recorder) placeWindow() error {
 		return err
 	}
 	steps, wanted := 0, 0 // wanted counts the steps that must not be cut off at the end
+	untold := 0           // steps before the story begins
 	w.RunUntil(func(w *sim.World) bool {
+		if !r.spec.storyHasBegun(w.Steps()) {
+			untold = steps
+		}
 		if f := r.spec.Failure; f == nil || w.Now() <= f.At {
 			wanted = steps
 		}
@@ -71,7 +79,9 @@ func (r *recorder) placeWindow() error {
 		return steps > maxSkipped
 	})
 	if wanted < maxSkipped {
-		r.skipped = max(min(wanted+r.limit/10, steps)+2-r.limit, 0)
+		end := min(wanted+r.limit/10, steps) + 2
+		r.limit = min(max(r.limit, end-untold), mostWidening*r.limit, MaxEvents)
+		r.skipped = max(end-r.limit, 0)
 	}
 	return nil
 }

@@ -71,6 +71,7 @@ func (r *recorder) run() error {
 	r.addPrints(printed)
 	r.conclude(stop)
 	r.markMessageMoves()
+	r.holdUndelivered()
 	r.finish(r.world.Trace().Faults, r.typical)
 	r.markCalls()
 	return nil
@@ -96,6 +97,7 @@ func (r *recorder) simulate() (sim.Stop, error) {
 	}
 	r.world, r.builder = w, newBuilder(r.spec, w.Trace().Names, c.Nodes)
 	r.kinds = slices.Clone(r.knownKinds)
+	r.Story, r.Details = slices.Clone(r.spec.Story), r.spec.Details
 	r.watched = make([]watched, len(r.Processes))
 	if r.skipped > 0 {
 		r.skip(r.skipped)
@@ -123,7 +125,7 @@ func (r *recorder) enough() bool {
 	switch {
 	case n >= r.limit || len(r.Flights) >= 2*MaxEvents && !r.skipping || r.events > int(sim.Everything)*3/4:
 		return true
-	case r.onlyPictures && r.draws == 0, r.director.stops:
+	case r.onlyPictures && r.draws == 0, r.director.stops, r.hasReachedFailure():
 		return true
 	}
 	if r.until > 0 || now <= r.anchor {
@@ -131,6 +133,12 @@ func (r *recorder) enough() bool {
 	}
 	ahead := n - r.frameAt(r.anchor)
 	return ahead >= aheadEvents || ahead >= fewEvents && now >= r.anchor+aheadSpan
+}
+
+// hasReachedFailure reports whether the last event of the Spec's Failure has been recorded.
+func (r *recorder) hasReachedFailure() bool {
+	f := r.spec.Failure
+	return f != nil && f.Event > 0 && r.events >= f.Event
 }
 
 // step records what the world's latest step has done.
@@ -158,6 +166,7 @@ func (r *recorder) take(events []sim.Event, indices []int) {
 		r.line = r.cause(indices[i])
 		r.add(e)
 		r.addCode(e, indices[i])
+		r.followStory(e, indices[i]+1)
 		r.followDisk(e)
 		if r.interactive {
 			r.followClient(e)
@@ -219,6 +228,10 @@ func (r *recorder) conclude(stop sim.Stop) {
 	switch {
 	case stop.Why == sim.Failed:
 		r.fail(stop.Err)
+		return
+	case r.hasReachedFailure() && r.last() >= 0:
+		r.Failure = new(*r.spec.Failure)
+		r.Failure.Frame = r.last()
 		return
 	case r.director.stops:
 		r.More = true

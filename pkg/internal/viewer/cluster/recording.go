@@ -58,6 +58,10 @@ type Spec struct {
 
 	// Failure is marked, and the viewer opens there.
 	Failure *Failure
+	// Story tells how the run leads to the Failure, which its last line states. Details are
+	// shown in a fold below it. Only Record uses them.
+	Story   []StoryLine
+	Details []string
 	// Cause, if not nil, lets a Follower open the viewer on the cause of the Failure instead.
 	Cause *Cause
 	// MaxEvents is how many events Record and FromTrace keep, the latest. Zero: 1500.
@@ -89,7 +93,10 @@ type Failure struct {
 	Process sim.ID        `json:"process"` // sim.Outside if no single process is to blame
 	Text    string        `json:"text"`
 	Frame   int           `json:"frame"` // set by the recorder
-	// Stated says that a card above the viewer has the text and the time, so they are not repeated.
+	// Event, if not 0, is the position in the run, from 1, of the last event before the failure
+	// is detected. Record then ends there, although more events may have the same time.
+	Event int `json:"-"`
+	// Stated says that the story, or a card above the viewer, has the text, so it is not repeated.
 	Stated bool `json:"stated,omitempty"`
 	// Calls is the chain of calls that led to a panic, innermost first. The recorder sets it.
 	Calls []Line `json:"calls,omitempty"`
@@ -114,6 +121,9 @@ type Recording struct {
 	Title   string   `json:"title,omitempty"`
 	Goal    string   `json:"goal,omitempty"`
 	Notes   []string `json:"notes,omitempty"` // what the reader should know about this recording
+
+	Story   []StoryLine `json:"story,omitempty"`
+	Details []string    `json:"details,omitempty"`
 
 	Processes []Process    `json:"processes"`
 	Figure    string       `json:"figure,omitempty"` // the servers' drawing

@@ -80,7 +80,8 @@ func (r *Recording) stillLinks(b *strings.Builder, cuts [][2]sim.ID) {
 func (r *Recording) stillMessages(b *strings.Builder) {
 	drawn := 0
 	for _, f := range r.Flights {
-		if f.travels() && f.First <= r.Open && (f.Last < 0 || f.Last > r.Open) && drawn < 12 {
+		isShown := f.Last > r.Open || f.Last < 0 && len(r.Story) == 0
+		if f.travels() && f.First <= r.Open && isShown && drawn < 12 {
 			from, to := r.Processes[f.From], r.Processes[f.To]
 			fmt.Fprintf(b, `<path d='M%d %dm-10-7h20v15h-20zm20 0l-10 9-10-9' fill='%s' stroke='#fff'/>`, int(5*from.X+4*to.X)/9, int(5*from.Y+4*to.Y)/9, r.Kinds[f.Kind].hex)
 			drawn++
@@ -143,11 +144,14 @@ func (r *Recording) stillPicture() string {
 	return fmt.Sprintf(`%s x="%g" width="%d" height="340">%s`, tag, stageWidth+10, sideWidth, body)
 }
 
+// escape is html.EscapeString, whose package would link its table of entities into every graded submission.
+func escape(text string) string {
+	return strings.NewReplacer("&", "&amp;", "'", "&#39;", "<", "&lt;", ">", "&gt;", `"`, "&#34;").Replace(text)
+}
+
 // xmlText shortens and escapes a text, and removes the characters that XML forbids.
 func xmlText(text string, limit int) string {
-	// Package html would link its table of entities into every graded submission.
-	escape := strings.NewReplacer("&", "&amp;", "'", "&#39;", "<", "&lt;", ">", "&gt;", `"`, "&#34;")
-	return escape.Replace(strings.Map(func(r rune) rune {
+	return escape(strings.Map(func(r rune) rune {
 		if r < ' ' || r == 0xfffe || r == 0xffff {
 			return ' '
 		}

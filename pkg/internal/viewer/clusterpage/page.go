@@ -15,7 +15,7 @@ import (
 )
 
 // Write writes a page that plays the recording. It needs no network and no other
-// file. Where scripts are off, it shows a still picture.
+// file. Where scripts are off, it shows the story, if any, and a still picture.
 func Write(w io.Writer, r *cluster.Recording) error {
 	recording, err := json.Marshal(r) // escapes <, so no text can end the script element
 	if err != nil {
@@ -27,7 +27,11 @@ func Write(w io.Writer, r *cluster.Recording) error {
 			return err
 		}
 	}
-	_, err = fmt.Fprintf(w, page, html.EscapeString(cmp.Or(r.Title, "A run")), files[0], files[1], r.Still(), base64.StdEncoding.EncodeToString(files[2]), recording, files[3])
+	still := r.Still()
+	if len(r.Story) > 0 {
+		still = r.StoryForms()["text/html"] + still
+	}
+	_, err = fmt.Fprintf(w, page, html.EscapeString(cmp.Or(r.Title, "A run")), files[0], files[1], still, base64.StdEncoding.EncodeToString(files[2]), recording, files[3])
 	return err
 }
 

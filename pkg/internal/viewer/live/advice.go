@@ -54,10 +54,11 @@ func (a Advice) BelowSVG(svg string) string {
 			left, top+down, scale, width, strip, missing, remedy) + svg[end:]
 }
 
-// WithoutAdvice returns a text or a picture without its advice, for a page that has our renderers.
+// WithoutAdvice returns a text, HTML or a picture without its advice, for a page that has our renderers.
 func WithoutAdvice(form string) string {
 	for _, a := range []Advice{ForControls, ForScene, ForCluster, ForDebugger} {
 		form = strings.TrimSuffix(form, a.BelowText(""))
+		form = strings.TrimSuffix(form, a.HTML())
 	}
 	if before, rest, found := strings.Cut(form, adviceStart+"<g transform="); found {
 		_, after, _ := strings.Cut(rest, adviceEnd)
