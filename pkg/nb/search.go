@@ -3,7 +3,6 @@ package nb
 import (
 	"fmt"
 	"html"
-	"slices"
 	"strings"
 
 	"github.com/janpfeifer/gonb/gonbui/protocol"
@@ -15,13 +14,14 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// Search looks for a run that violates a simtest.Spec. If it finds one, it lists that run's
-// faults, and opens the debugger at the violation. Otherwise it says what it has tried.
+// Search looks for a run that violates a simtest.Spec. If it finds one, it tells that run's
+// story in the debugger, which opens at the violation. Otherwise it says what it has tried.
 //
 //	nb.Search(claim, nb.ClusterOptions{Picture: drawLogs})
 //
 // The options can be those of a [Cluster] of the same nodes. The ones that choose the opening
-// moment or offer moves do not apply. What the nodes print appears only in the debugger.
+// moment, offer moves or judge properties do not apply. What the nodes print appears only in
+// the debugger.
 func Search(spec any, options ...ClusterOptions) {
 	if live.Asked() {
 		return
@@ -43,17 +43,25 @@ func search(spec any, options []ClusterOptions) error {
 	if err != nil {
 		return err
 	}
-	send(outcomeCard(outcome))
 	if outcome.Prepare == nil {
+		send(outcomeCard(outcome))
 		return nil
 	}
+	return showCounterexample(outcome, view)
+}
+
+// showCounterexample shows the story even if the run cannot be recorded.
+func showCounterexample(outcome claim.Outcome, view cluster.Spec) error {
+	view.Judge = nil // a property that still holds would seem to contradict the story
 	view.Goal, view.Reached, view.Requests = "", nil, nil
 	view.At, view.Hold, view.MaxEvents = 0, false, 600
-	view.Title = "The counterexample"
+	view.Title = "The search has found a counterexample"
+	view.Story, view.Details = outcome.Story, outcome.Details
 	outcome.Prepare(&view)
-	view.Failure.Stated = true
 	recording, err := cluster.Record(view)
 	if err != nil {
+		story := cluster.Recording{Title: view.Title, Story: view.Story, Details: view.Details}
+		send(cluster.Output[Output](story.StoryForms()))
 		return err
 	}
 	send(cluster.Output[Output](recording.Forms()))
@@ -68,19 +76,15 @@ func searchQuietly(spec any) (claim.Outcome, error) {
 	return claim.Search(spec)
 }
 
+// outcomeCard describes a search that has found no counterexample.
 func outcomeCard(o claim.Outcome) Output {
 	sign, colour := "?", "#e69f00"
 	if o.Passed {
 		sign, colour = "✓", "#009e73"
-	} else if o.Prepare != nil {
-		sign, colour = "✗", "#d55e00"
 	}
 	var card strings.Builder
 	fmt.Fprintf(&card, `<div style="border-left:4px solid %s;padding:4px 10px;overflow-wrap:anywhere">`, colour)
 	fmt.Fprintf(&card, `<b>%s %s</b><ul style="margin:4px 0">`, sign, html.EscapeString(o.Headline))
-	for _, line := range slices.Backward(o.Story) {
-		o.Details = slices.Insert(o.Details, 0, line.Text)
-	}
 	for _, detail := range o.Details {
 		fmt.Fprintf(&card, "<li>%s</li>", html.EscapeString(detail))
 	}

@@ -41,9 +41,15 @@ func TestSearchShowsWhatItTriedOrTheCounterexample(t *testing.T) {
 	}
 	Search(spec)
 	spec.Faults.Duplication = 0.5
-	Search(spec, ClusterOptions{Caption: func(*sim.World, sim.ID) string { return "my caption" }})
-	if len(shown) != 3 {
-		t.Fatalf("there are %d outputs instead of two cards and a debugger", len(shown))
+	Search(spec, ClusterOptions{
+		Caption:    func(*sim.World, sim.ID) string { return "my caption" },
+		Properties: []Property{{Name: "still fine", Check: func(*sim.World) error { return nil }}},
+	})
+	if len(shown) != 2 {
+		t.Fatalf("there are %d outputs instead of a card and a debugger", len(shown))
+	}
+	if recording, _ := shown[1][live.ClusterMIME].(string); strings.Contains(recording, "still fine") {
+		t.Error("the counterexample shows a property that holds")
 	}
 	for _, c := range []struct {
 		output int
@@ -53,8 +59,10 @@ func TestSearchShowsWhatItTriedOrTheCounterexample(t *testing.T) {
 		{0, protocol.MIMETextPlain, "No counterexample in 20 runs"},
 		{1, protocol.MIMETextHTML, "violated: &lt;twice&gt;"},
 		{1, protocol.MIMETextHTML, "duplicates Knock from &lt;"},
-		{2, live.ClusterMIME, "my caption"},
-		{2, protocol.MIMEImageSVG, "&lt;Ann&gt;"},
+		{1, protocol.MIMETextPlain, "violated: <twice>"},
+		{1, live.ClusterMIME, `"story":[`},
+		{1, live.ClusterMIME, "my caption"},
+		{1, protocol.MIMEImageSVG, "&lt;Ann&gt;"},
 	} {
 		if got, _ := shown[c.output][c.form].(string); !strings.Contains(got, c.want) {
 			t.Errorf("output %d lacks %q as %s: %.400s", c.output, c.want, c.form, got)

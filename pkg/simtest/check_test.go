@@ -112,6 +112,9 @@ func TestAFailureIsSavedRepeatedAndShown(t *testing.T) {
 	if err := json.Unmarshal([]byte(find(t, `id="recording">(.*?)</script>`, string(page))), &r); err != nil {
 		t.Fatal(err)
 	}
+	if len(r.Story) < 2 || !strings.Contains(string(page), "<li><strong>✗ ") {
+		t.Errorf("the page lacks the story for its viewer, or for a reader without scripts: %+v", r.Story)
+	}
 	if r.Failure == nil || r.Open != r.Failure.Frame || r.Open < len(r.Frames)-3 || !strings.Contains(r.Failure.Text, "violated") || !strings.Contains(string(page), `"name":"hw"`) {
 		t.Errorf("the page does not open at the violation with the nodes' fields: frame %d of %d, %+v", r.Open, len(r.Frames), r.Failure)
 	}

@@ -39,7 +39,7 @@ func searchForNotebook(argument any) (claim.Outcome, error) {
 	if r.run != nil {
 		story, details := r.run.tell()
 		details = append(details, convert.All(strings.Split(r.summary, "\n"), asSentence)...)
-		return claim.Outcome{Headline: asSentence(r.Err.Error()), Story: story, Details: details, Prepare: r.run.prepare}, nil
+		return claim.Outcome{Headline: asSentence(r.Err.Error()), Story: story, Details: details, Prepare: r.run.prepareRun}, nil
 	}
 	headline, details := "no counterexample within the bounds", strings.Split(r.summary, "\n")
 	if spec.Exhaustive == nil {
@@ -62,16 +62,23 @@ func asSentence(clause string) string {
 	return strings.TrimSuffix(clause, ".") + "."
 }
 
-// prepare makes a viewer show the run. It opens at the violation, or where progress has stopped.
+// prepare makes a viewer show the run with its story.
 func (r *run) prepare(view *cluster.Spec) {
-	failure := &cluster.Failure{At: r.end, Process: sim.Outside, Text: r.err.Error()}
-	for _, e := range r.trace().Events { // the node that has acted last
+	view.Story, view.Details = r.tell()
+	r.prepareRun(view)
+}
+
+// prepareRun makes a viewer show the run. It opens at the violation, or where progress has stopped.
+func (r *run) prepareRun(view *cluster.Spec) {
+	trace := r.trace()
+	failure := &cluster.Failure{At: r.end, Event: int(trace.Dropped) + len(trace.Events), Process: sim.Outside, Text: r.err.Error()}
+	for _, e := range trace.Events { // the node that has acted last
 		if e.Node >= 0 && int(e.Node) < r.schedule.Nodes && e.Kind != sim.EventDrop {
 			failure.Process = e.Node
 		}
 	}
 	if r.lacksProgress() {
-		failure.At, failure.Process = r.stall(), sim.Outside
+		failure.At, failure.Event, failure.Process = r.stall(), 0, sim.Outside
 		failure.Text = "Progress stops here. " + failure.Text
 	}
 	view.Config, view.NewNode, view.Failure, view.Duration = r.schedule, r.nodes, failure, max(r.end, 1)

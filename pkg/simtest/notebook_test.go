@@ -30,6 +30,13 @@ func TestOnePropertyServesASearchAndACluster(t *testing.T) {
 	if stop.Why != sim.Met || w.Now() != view.Failure.At {
 		t.Errorf("the debugger opens at %v, but the cluster ends at %v with %v", view.Failure.At, w.Now(), stop)
 	}
+	recording, err := cluster.Record(view)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if step := recording.Frames[recording.Open].Step; step != w.Steps() {
+		t.Errorf("the debugger opens at step %d, but the property is violated at step %d", step, w.Steps())
+	}
 }
 
 // BenchmarkSearch compares a search that passes with one that fails and shrinks.
