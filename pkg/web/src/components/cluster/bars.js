@@ -97,7 +97,7 @@ export class Header {
           player.inspected = failure.process;
         },
       });
-    if (failure && failure.cause !== failure.frame)
+    if (failure && failure.cause !== failure.frame && !run.recording.story)
       chips.push({
         key: "",
         label: unstated ? `✗ fails at ${run.clock(failure.at)}` : "✗ the failure",

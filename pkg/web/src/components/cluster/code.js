@@ -35,6 +35,15 @@ const lineOf = (run, path, field = "") => {
   return uses.findLast(assigns) ?? uses.at(-1) ?? path.at(-1);
 };
 
+/**
+ * Returns a line, and the following ones over which its condition continues. Probes report only the first.
+ * @type {(lines: ({text: string} | undefined)[], first: number) => number[]}
+ */
+export const withContinuation = (lines, first) =>
+  lines[first + 1] && /(&&|\|\|)\s*$/.test(lines[first]?.text ?? "")
+    ? [first, ...withContinuation(lines, first + 1)]
+    : [first];
+
 /** @implements {Part} */
 export class Code {
   summary = html("summary");
@@ -82,27 +91,32 @@ export class Code {
   /** Returns what each line did in these frames. @param {number[]} frames */
   remarks(frames) {
     const { run } = this.player,
-      { failure } = run.recording;
+      { failure, story } = run.recording;
     /** @type {Map<number, {kind: string, text: string}[]>} */
     const remarks = new Map();
     /** @type {(line: number, kind: string, text: string) => unknown} */
     const add = (line, kind, text) => remarks.set(line, [...(remarks.get(line) ?? []), { kind, text }]);
+    const isBreach = story?.some(({ breach, frame = -1 }) => breach && frames.includes(frame));
     for (const { line, kind, text } of frames.flatMap((i) => details(run, i)))
-      if (line && kind !== "message") add(line, kind, text);
+      if (line && kind !== "message")
+        add(Math.max(...withContinuation(run.lines, line)), isBreach && kind === "note" ? "breach" : kind, text);
     if (failure && frames.includes(failure.frame))
       failure.calls?.forEach((line, i) => add(line, "panic", i === 0 ? "panics here" : "makes the call that panics"));
     return remarks;
   }
 
-  /** Lists each function that ran, and scrolls to a panic, to the wrong field, or to the line that was reached last. @param {number[]} path @param {ReturnType<Code["remarks"]>} remarks */
+  /** Lists each function that ran, and scrolls to a panic, to the wrong field, to a story's note, or to the line that was reached last. @param {number[]} path @param {ReturnType<Code["remarks"]>} remarks */
   list(path, remarks) {
     const { player } = this,
       { lines, recording } = player.run,
-      ran = new Set(path),
+      ran = new Set(path.flatMap((line) => withContinuation(lines, line))),
       panics = recording.failure?.calls?.[0] ?? 0;
+    const noted =
+      recording.story &&
+      [...remarks].find(([, said]) => said.some(({ kind }) => ["note", "breach"].includes(kind)))?.[0];
     const target = remarks.get(panics)?.some(({ kind }) => kind === "panic")
       ? panics
-      : lineOf(player.run, path, recording.failure?.field);
+      : (noted ?? lineOf(player.run, path, recording.failure?.field));
     /** @type {HTMLElement | undefined} */
     let focus;
     /** @param {number} line */

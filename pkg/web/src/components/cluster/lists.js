@@ -18,6 +18,7 @@ const whereabouts = ({ run, frame, time }, f) => {
   if (f.first > frame) return "It has not been sent yet.";
   if (!inFlight(f, frame))
     return f.fate ? `It was ${fates[f.fate]}.` : `It was delivered at ${run.clock(run.frames[f.last].t)}.`;
+  if (run.neverArrives(f)) return "It does not arrive in this recording.";
   if (f.due < 0) return "It is held until you deliver it.";
   return f.due >= time
     ? `It arrives in ${duration(f.due - time)}.`

@@ -305,6 +305,11 @@ export class Run {
     return this.flights.filter((f) => inFlight(f, frame));
   }
 
+  /** Reports whether a message plays no part in a story, because it does not arrive. @param {Flight} f */
+  neverArrives(f) {
+    return Boolean(this.recording.story) && f.last < 0;
+  }
+
   /** Returns the timers that are set, the earliest first. @param {number} frame @returns {Timer[]} */
   pending(frame) {
     return this.timers.filter((t) => t.first <= frame && (t.last < 0 || t.last > frame)).sort((a, b) => a.due - b.due);

@@ -54,7 +54,7 @@ export class Tabs {
       ...(session.controls && { Network: new Network(player, session), Save: new Save(player, session) }),
     };
     const names = Object.keys(this.parts);
-    const { failure, traced } = player.run.recording;
+    const { failure, traced, story, pictures } = player.run.recording;
     this.bar.append(
       ...names.map((name) => button(name, () => this.open(name === this.current ? "" : name), { role: "tab" })),
     );
@@ -69,7 +69,8 @@ export class Tabs {
       this.open(names[next]);
       /** @type {HTMLElement} */ (this.bar.children[next]).focus();
     });
-    this.show(traced ? "Events" : failure ? "State" : "");
+    const showsState = failure && !(story && pictures); // beside a story, there is room for only one of them
+    this.show(traced ? "Events" : showsState ? "State" : "");
   }
 
   /** @param {string} name */

@@ -87,11 +87,14 @@ export type Failure = {
   field?: string;
   forks?: Fork[];
 };
+export type StoryLine = { text: string; breach?: boolean; frame?: number };
 export type Recording = {
   version: number;
   title?: string;
   goal?: string;
   notes?: string[];
+  story?: StoryLine[];
+  details?: string[];
   processes: Process[];
   figure?: string;
   radius: number;

@@ -16,6 +16,7 @@ import { Run } from "./run.js";
 import { Session, ask } from "./session.js";
 import { Picture, Tabs } from "./side.js";
 import { Stage } from "./stage.js";
+import { Story } from "./story.js";
 
 /** @import { Reveal } from "../../host.js" */
 /** @import { Move, Program, Output, Part, Recording } from "./types.js" */
@@ -43,6 +44,7 @@ class Viewer {
     const again = new Again(player, session),
       code = (this.code = new Code(player)),
       debugs = Boolean(recording.failure && recording.code && !recording.pictures); // then the code matters more than the diagram
+    const story = (this.story = recording.story && new Story(player, stage.scenery));
     /** @type {Part[]} */
     this.parts = [
       again,
@@ -56,25 +58,39 @@ class Viewer {
       picture,
       tabs,
       this.diagram,
+      ...(story ? [story] : []),
     ];
+    const scene = html("div", { class: "fc-scene" }, overview.element, stage.scenery, narration.element),
+      side = html("div", { class: "fc-side" }, picture.element, tabs.element),
+      history = html("div", { class: "fc-history" }, this.diagram.element);
+    if (story) scene.prepend(this.transport.element);
+    const body = story
+      ? [
+          html(
+            "div",
+            { class: "fc-with-story", "data-without-code": !recording.code },
+            story.element,
+            scene,
+            code.element,
+            history,
+            side,
+          ),
+          narration.legend,
+        ]
+      : [
+          again.element,
+          this.transport.element,
+          actions.element,
+          html("div", { class: "fc-main" }, scene, side, ...(debugs ? [code.element] : []), history),
+          narration.legend,
+          ...(debugs ? [] : [code.element]),
+        ];
     this.element = html(
       "div",
       { class: "faultline-cluster", role: "group", "aria-label": recording.title || "Cluster", tabindex: -1 },
       header.element,
       ...(recording.failure?.forks ? [forkTree(recording.failure.forks)] : []),
-      again.element,
-      this.transport.element,
-      actions.element,
-      html(
-        "div",
-        { class: "fc-main" },
-        html("div", { class: "fc-scene" }, overview.element, stage.scenery, narration.element),
-        html("div", { class: "fc-side" }, picture.element, tabs.element),
-        ...(debugs ? [code.element] : []),
-        html("div", { class: "fc-history" }, this.diagram.element),
-      ),
-      narration.legend,
-      ...(debugs ? [] : [code.element]),
+      ...body,
     );
     Object.assign(this.element, { viewer: this }); // for tests
     this.element.addEventListener("keydown", (event) => this.press(event));
@@ -193,7 +209,7 @@ class Viewer {
 
   /** @param {KeyboardEvent} event */
   press(event) {
-    const { player, transport } = this,
+    const { player, transport, story } = this,
       { target } = event;
     const hasOwnKeys =
       target instanceof Element &&
@@ -211,6 +227,9 @@ class Viewer {
       u: () => this.session.undo(),
       f: () => this.toggleFullScreen(),
     };
+    // The panes that scroll need these keys themselves.
+    if (story && !(target instanceof Element && target.closest(".fc-listing, .fc-panel")))
+      Object.assign(keys, { ArrowUp: () => story.move(-1), ArrowDown: () => story.move(1) });
     if (!Object.hasOwn(keys, event.key)) return;
     event.preventDefault();
     event.stopPropagation();

@@ -23,7 +23,7 @@ const imageIn = (data) => {
 /** @param {Element} place holds a picture as Go drew it */
 const svgIn = (place) => new XMLSerializer().serializeToString(place.querySelector("svg") ?? place);
 
-/** Shows a still picture until the reader starts the cluster, and then the viewer. */
+/** Shows a still picture until the reader starts the cluster, and then the viewer. A story starts by itself. */
 class ClusterView {
   node = html("div");
   /** @type {{dispose(): void} | undefined} */
@@ -42,8 +42,12 @@ class ClusterView {
   /** @param {Bundle} data */
   show(data) {
     this.#data = data;
-    if (this.#started || (this.#cell.isLive && programs.isRequested(this.#cell.area))) this.start();
+    if (this.#started || this.#hasStory || (this.#cell.isLive && programs.isRequested(this.#cell.area))) this.start();
     else this.#showStill();
+  }
+
+  get #hasStory() {
+    return Boolean(parse(this.#data[clusterType]).recording?.story);
   }
 
   #showStill() {
@@ -65,7 +69,7 @@ class ClusterView {
     try {
       const [{ showCluster }] = await Promise.all([
         import("../../components/cluster/viewer.js").catch(failToLoad),
-        isLive && programs.load(area),
+        isLive && !this.#hasStory && programs.load(area),
       ]);
       const output = { data: parse(this.#data[clusterType]), svg: textOf(this.#data["image/svg+xml"]) };
       this.#viewer = showCluster(this.node, output, {
