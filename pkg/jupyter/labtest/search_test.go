@@ -30,19 +30,19 @@ func TestAnEditRefutesAClaim(t *testing.T) {
 			page.cellSays(1, want)
 			t.Logf("%s: %v", edit, time.Since(began).Round(time.Millisecond))
 		}
-		run("no edit", "No counterexample in 300 runs")
+		run("no edit", "No counterexample in 1000 runs")
 		page.Screenshot("search-passes")
 		for _, edit := range [][3]string{
-			{"rules.mayVote = upToDate", "rules.mayVote = (anyone)", "has lost an entry"},
-			{"Rules{servers/2 + 1,", "Rules{2,", "has two leaders"},
-			{"&& v.VotedFor == Nobody &&", "&& /* twice */", "has two leaders"},
-			{"if m.LastTerm != term", "if false", "is both"},
-			{"if m.Term < s.Term || overtaken", "if (overtaken)", "has lost an entry"},
-			{"Permanent: true", "Permanent: false", "has two leaders"},
+			{"rules.mayVote = upToDate", "rules.mayVote = (anyone)", "is applied, but"},
+			{"Rules{quorum: servers/2 + 1,", "Rules{quorum: 2,", "has two leaders"},
+			{"v.VotedFor == Nobody)", "true /* twice */)", "has two leaders"},
+			{"if m.LastTerm != term", "if false", "is applied, but"},
+			{`leaders", m.Term >= s.Term)`, `leaders", true)`, "is applied, but"},
+			{"Permanent: true", "Permanent: false", "is applied, but"},
 		} {
 			page.edit(edit[0], edit[1])
 			run(edit[1], edit[2])
-			page.cellSays(1, "the failure")
+			page.cellSays(1, "Code that ran at")
 			page.edit(edit[1], edit[0])
 		}
 		evaluate[bool](page, `(`+inCell(1, ".jp-OutputArea")+`.scrollIntoView(), true)`)
