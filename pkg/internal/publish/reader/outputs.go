@@ -54,6 +54,8 @@ func renderOutput(o *notebook.Output) (attributes, content string) {
 			frame = `<div class="faultline-bet"><p>`
 		}
 		return "", frame + html.EscapeString(description) + `</p></div><script type="application/json">` + data + "</script>"
+	case has(live.ClusterMIME) && has("text/html"): // the story of a counterexample
+		return liveAttributes(o, live.ClusterMIME), live.WithoutAdvice(o.String("text/html")) + picture(svg)
 	case has(live.ClusterMIME):
 		return liveAttributes(o, live.ClusterMIME), `<div class="faultline-cluster fc-still">` + picture(svg) + "</div>"
 	case (has(jupyter.ChartMIME) || isECharts(o)) && svg != "":
