@@ -180,12 +180,18 @@ func checkFailedRepeats(t *testing.T, page *Page) {
 	choose(4)
 	page.cellSays(1, "it printed more than 8 MB")
 	choose(3)
+	page.lab.until(time.Minute, "hear that the cell is running", inCell(1, `[role="status"].faultline-running`)+`?.innerText.includes("out of date")`)
+	result := inCell(1, ".jp-OutputArea-child:not(:has(.faultline-control))")
+	page.lab.until(time.Minute, "see the old result dimmed", "getComputedStyle("+result+").opacity < 1")
+	page.Screenshot("controls-running")
+	page.accessible(".faultline-control")
 	if shown := page.Run(2); shown != "42\n" {
 		t.Errorf("during an endless repeat, another cell shows %q", shown)
 	}
 	evaluate[bool](page, `(`+lossSlider+`.scrollIntoView({block: "center"}), true)`)
 	choose(1)
 	page.lab.until(time.Minute, "see the error go", inCell(1, `[data-faultline-state=""]`)+" && !"+inCell(1, ".faultline-message pre"))
+	page.lab.until(time.Minute, "see that the cell has finished", "!"+inCell(1, ".faultline-running"))
 }
 
 func checkAfterRestart(t *testing.T, page *Page) {

@@ -1,9 +1,9 @@
 // The errors that hosts and components tell apart.
 
-/** The cell's program is not in the kernel, so the cell has to be run first. */
+/** The cell has no result until it is run, usually because its program is not in the kernel. A control offers to run it. */
 export class NotRun extends Error {
-  constructor() {
-    super("This cell has not been run since the kernel started.");
+  constructor(message = "This cell has not been run since the kernel started.") {
+    super(message);
   }
 }
 

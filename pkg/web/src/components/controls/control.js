@@ -3,6 +3,7 @@
 import { button, html } from "../../dom.js";
 import { isAborted, NotRun } from "../../errors.js";
 import { controlType, parse } from "../../outputs.js";
+import { RunStatus } from "./status.js";
 import { textControl } from "./text.js";
 
 /** @import { Bundle } from "../../host.js" */
@@ -85,6 +86,8 @@ const released = () =>
 export class ControlView {
   #cell;
   #message = html("div", { class: "faultline-message", role: "status" });
+  #status = new RunStatus();
+  #isChoice = false;
   #definition = "";
   /** @type {(option: string) => void} shows an option as the chosen one */
   #set = () => {};
@@ -101,8 +104,13 @@ export class ControlView {
     node.addEventListener("faultline-chosen", (event) => {
       const { label, option, work } = /** @type {CustomEvent} */ (event).detail,
         live = this.#cell();
+      this.#status.clear(); // the earlier work has been replaced, whichever control has moved
       if (label !== this.#label || !live) return;
       this.#set(option);
+      if (this.#isChoice) {
+        this.#say();
+        this.#status.follow(work);
+      }
       this.#report(work, live);
     });
     node.addEventListener("pointerdown", ({ target }) => {
@@ -135,9 +143,11 @@ export class ControlView {
       const { nodes, set } = this.#makeInput(control);
       this.#set = set;
       this.#label = label;
+      this.#isChoice = kind === "choice";
       this.node.replaceChildren(
         html("span", { class: "faultline-label", "aria-hidden": "true" }, label),
         ...nodes,
+        ...(this.#isChoice ? [this.#status.node] : []),
         this.#message,
       );
     }

@@ -70,7 +70,10 @@ export class LiveCell {
     for (const [label, option] of Object.entries(values)) {
       if (initial[label] !== option) this.chosen.set(label, option);
     }
-    if (this.chosen.size > 0) await this.update();
+    if (this.chosen.size === 0) return;
+    const work = this.update();
+    for (const [label, option] of this.chosen) this.#tellControls(label, option, work);
+    await work;
   }
 
   /**
@@ -90,10 +93,15 @@ export class LiveCell {
     this.chosen.set(label, option);
     this.isMoved = true;
     const work = this.update();
+    this.#tellControls(label, option, work);
+    return work;
+  }
+
+  /** @type {(label: string, option: string, work: Promise<void>) => void} */
+  #tellControls(label, option, work) {
     for (const area of this.#cell.areas())
       for (const control of area.querySelectorAll(".faultline-control"))
         control.dispatchEvent(new CustomEvent("faultline-chosen", { detail: { label, option, work } }));
-    return work;
   }
 
   /** Runs the program with the chosen values, and replaces the cell's outputs. */

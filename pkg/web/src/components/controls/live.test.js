@@ -14,7 +14,7 @@ const outputsFor = (k) => [
 
 /** A host whose program squares the value of its slider. It answers when the test calls answer. */
 class FakeCell {
-  area = { style: {}, dataset: {}, offsetHeight: 0, querySelector: () => null };
+  area = { style: {}, dataset: {}, offsetHeight: 0, querySelector: () => null, querySelectorAll: () => [] };
   shown = outputsFor(1).map(({ data }) => data);
   asked = [];
   outputs() {
@@ -102,4 +102,19 @@ test("outputs are marked as stale when the program fails", async () => {
   cell.fail(new Error("panic"));
   await assert.rejects(update, /panic/);
   assert.equal(cell.area.dataset.faultlineState, "stale");
+});
+
+test("after the cell has been run for a choice, its control hears of the run that follows", async () => {
+  const cell = new FakeCell(),
+    live = new LiveCell(cell),
+    heard = [];
+  cell.run = async () => cell.execute();
+  cell.area.querySelectorAll = () => [{ dispatchEvent: ({ detail }) => heard.push([detail.label, detail.option]) }];
+  live.chosen.set("k", "3");
+  const activated = live.activate();
+  await idle();
+  assert.deepEqual(heard, [["k", "3"]]);
+  cell.answer();
+  await activated;
+  assert.deepEqual(cell.texts, ["run 3", "square 9"]);
 });
