@@ -1,5 +1,6 @@
 // Package prebuilt compiles the live cells of notebooks to WebAssembly, so that their
 // controls and clusters work in a page that has no compiler. Start with [Cells] and [Build].
+// [ComputeAnswers] runs slow cells in advance, so that they need no program.
 package prebuilt
 
 import (
@@ -34,7 +35,11 @@ type Cell struct {
 	Entry  string // its name in a Program, which Build sets
 	Err    error  // why it can have no program
 
-	number int // among the code cells
+	Answers    []Answer // take the place of a program, if ComputeAnswers has set them
+	AnswersErr error    // why ComputeAnswers has tried that in vain
+
+	number  int      // among the code cells
+	choices []choice // its saved controls, if nothing else needs its program
 }
 
 // Program is a WebAssembly program that can run several cells.
@@ -43,12 +48,12 @@ type Program struct {
 	Module []byte
 }
 
-// Build returns the programs for cells, and sets the Err of those that do not compile. Go's
-// runtime and our packages make up most of a program, so cells share one where they can.
+// Build returns the programs for the cells without Answers, and sets the Err of those that do not compile.
+// Go's runtime and our packages make up most of a program, so cells share one where they can.
 func Build(ctx context.Context, h jupyter.Home, cells []*Cell) ([]Program, error) {
 	var units []*unit
 	for _, cell := range cells {
-		if cell.Err != nil {
+		if cell.Err != nil || cell.Answers != nil {
 			continue
 		}
 		u, err := newUnit(cell)
@@ -109,7 +114,7 @@ func liveCells(book *program.Book, n *notebook.Notebook) (cells []*Cell) {
 		number := len(whole.Cells) + 1
 		whole.Cells = append(whole.Cells, program.NotebookCell{ID: fmt.Sprint(i), Number: number, Source: cell.Source})
 		if IsLive(cell) {
-			cells = append(cells, &Cell{Index: i, number: number})
+			cells = append(cells, &Cell{Index: i, number: number, choices: onlyChoices(cell.Outputs)})
 		}
 	}
 	for _, c := range cells {
@@ -127,12 +132,14 @@ func liveCells(book *program.Book, n *notebook.Notebook) (cells []*Cell) {
 // IsLive reports whether a cell's outputs include a control, a scene or a cluster. A bet
 // and a recorded run, such as a counterexample, need no program.
 func IsLive(cell *notebook.Cell) bool {
-	return slices.ContainsFunc(cell.Outputs, func(o *notebook.Output) bool {
-		var cluster struct{ Key string }
-		_ = json.Unmarshal([]byte(o.String(live.ClusterMIME)), &cluster) // any other output leaves the key empty
-		isScene := o.Data[live.SceneMIME] != nil && !live.IsBet(o.String(live.SceneMIME))
-		return o.Data[live.ControlMIME] != nil || isScene || cluster.Key != ""
-	})
+	return slices.ContainsFunc(cell.Outputs, needsProgram)
+}
+
+func needsProgram(o *notebook.Output) bool {
+	var cluster struct{ Key string }
+	_ = json.Unmarshal([]byte(o.String(live.ClusterMIME)), &cluster) // any other output leaves the key empty
+	isScene := o.Data[live.SceneMIME] != nil && !live.IsBet(o.String(live.SceneMIME))
+	return o.Data[live.ControlMIME] != nil || isScene || cluster.Key != ""
 }
 
 // Go runs the go command with the settings for a browser, and returns what it prints.

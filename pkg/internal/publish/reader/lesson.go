@@ -31,9 +31,10 @@ type lesson struct {
 	notebook *notebook.Notebook
 	pictures map[string][]byte // of the course, by path
 	live     []*prebuilt.Cell
-	programs []*program // for its live cells
-	echarts  string     // the folder of the ECharts library, relative to its page, or ""
-	sections []section  // its text, once its page is written
+	programs []*program       // for its live cells
+	answers  map[int][]answer // by the index of a live cell that needs no program
+	echarts  string           // the folder of the ECharts library, relative to its page, or ""
+	sections []section        // its text, once its page is written
 }
 
 func readLessons(h jupyter.Home, list *handout.List) (lessons []*lesson, err error) {
@@ -111,7 +112,8 @@ func titleOf(n *notebook.Notebook, fallback string) string {
 
 // outputs returns the element that holds the outputs of the cell with this index.
 func (l *lesson) outputs(index int) string {
-	return fmt.Sprintf(`<div class="faultline-outputs"%s>%s</div>`, l.programAttributes(index), renderOutputs(l.notebook.Cells[index], l.echarts))
+	attributes := cmp.Or(l.answerAttributes(index), l.programAttributes(index))
+	return fmt.Sprintf(`<div class="faultline-outputs"%s>%s</div>`, attributes, renderOutputs(l.notebook.Cells[index], l.echarts))
 }
 
 // isAnswer reports whether a cell's outputs would give away the answer to a prediction.

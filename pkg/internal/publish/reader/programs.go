@@ -17,9 +17,8 @@ type program struct {
 	address string
 }
 
-// buildPrograms gives lessons the programs for their live cells, and returns all of them. A cell
-// that cannot be built has an error instead.
-func buildPrograms(ctx context.Context, h jupyter.Home, lessons ...*lesson) ([]*program, error) {
+// findLiveCells gives lessons their live cells, and returns all of them.
+func findLiveCells(ctx context.Context, h jupyter.Home, lessons ...*lesson) ([]*prebuilt.Cell, error) {
 	var notebooks []*notebook.Notebook
 	for _, l := range lessons {
 		notebooks = append(notebooks, l.notebook)
@@ -28,7 +27,16 @@ func buildPrograms(ctx context.Context, h jupyter.Home, lessons ...*lesson) ([]*
 	if err != nil {
 		return nil, err
 	}
-	built, err := prebuilt.Build(ctx, h, slices.Concat(cells...))
+	for i, l := range lessons {
+		l.live = cells[i]
+	}
+	return slices.Concat(cells...), nil
+}
+
+// buildPrograms gives lessons the programs for these live cells, and returns all of them. A cell
+// that cannot be built has an error instead.
+func buildPrograms(ctx context.Context, h jupyter.Home, cells []*prebuilt.Cell, lessons ...*lesson) ([]*program, error) {
+	built, err := prebuilt.Build(ctx, h, cells)
 	if err != nil {
 		return nil, err
 	}
@@ -36,8 +44,7 @@ func buildPrograms(ctx context.Context, h jupyter.Home, lessons ...*lesson) ([]*
 	for _, p := range built {
 		programs = append(programs, &program{cells: p.Cells, packed: pack(p.Module)})
 	}
-	for i, l := range lessons {
-		l.live = cells[i]
+	for _, l := range lessons {
 		for _, p := range programs {
 			if slices.ContainsFunc(l.live, p.runs) {
 				l.programs = append(l.programs, p)
@@ -51,7 +58,10 @@ func (p *program) runs(cell *prebuilt.Cell) bool { return slices.Contains(p.cell
 
 // buildPrograms gives a lesson programs of its own, and fails unless they run all of its live cells.
 func (l *lesson) buildPrograms(ctx context.Context, h jupyter.Home) error {
-	_, err := buildPrograms(ctx, h, l)
+	cells, err := findLiveCells(ctx, h, l)
+	if err == nil {
+		_, err = buildPrograms(ctx, h, cells, l)
+	}
 	for i := 0; i < len(l.live) && err == nil; i++ {
 		err = l.live[i].Err
 	}
@@ -61,11 +71,22 @@ func (l *lesson) buildPrograms(ctx context.Context, h jupyter.Home) error {
 	return nil
 }
 
-// writePrograms writes the programs of all lessons. The tour has its own, which keeps its download and the slides small.
+// writePrograms writes the programs and answers of all lessons. The tour has its own programs, which keeps
+// its download and the slides small. It has no answers, because the slides must work as one file.
 func (w *writer) writePrograms(ctx context.Context) error {
 	tour := w.lesson(tourPath)
 	others := slices.DeleteFunc(slices.Clone(w.lessons), func(l *lesson) bool { return l == tour })
-	programs, err := buildPrograms(ctx, w.Home, others...)
+	cells, err := findLiveCells(ctx, w.Home, others...)
+	if err != nil {
+		return err
+	}
+	if err := prebuilt.ComputeAnswers(ctx, w.Home, cells); err != nil {
+		return err
+	}
+	if err := w.writeAnswers(others); err != nil {
+		return err
+	}
+	programs, err := buildPrograms(ctx, w.Home, cells, others...)
 	if err == nil && tour != nil {
 		err = tour.buildPrograms(ctx, w.Home)
 		programs = append(programs, tour.programs...)
@@ -77,6 +98,9 @@ func (w *writer) writePrograms(ctx context.Context) error {
 		for _, cell := range l.live {
 			if cell.Err != nil && w.Notes != nil {
 				fmt.Fprintf(w.Notes, "The page of %s will show a saved result, because %v\n", l.path, cell.Err)
+			} else if cell.AnswersErr != nil && w.Notes != nil {
+				why := colourCodes.ReplaceAllString(cell.AnswersErr.Error(), "")
+				fmt.Fprintf(w.Notes, "The page of %s will search in the reader's browser, which is slow, because %s\n", l.path, why)
 			}
 		}
 	}

@@ -65,7 +65,7 @@ type Site struct {
 	ECharts map[string][]byte
 	// Pako is the result of [Pako]. Without it, old browsers can neither run programs nor search.
 	Pako []byte
-	// Notes, if not nil, is told which cells cannot be played on their pages.
+	// Notes, if not nil, is told which cells cannot be played on their pages, or only slowly.
 	Notes io.Writer
 }
 

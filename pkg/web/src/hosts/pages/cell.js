@@ -7,6 +7,7 @@ import { showScene } from "../../components/scene/scene.js";
 import { html, set } from "../../dom.js";
 import { messageOf } from "../../errors.js";
 import { clusterType, controlType, echartsType, parse, pictureType, sceneType, textOf } from "../../outputs.js";
+import { Answers } from "./answers.js";
 import { failToLoad, Programs } from "./programs.js";
 
 /** @import { Bundle, Cell, Input, Output } from "../../host.js" */
@@ -42,7 +43,8 @@ class ClusterView {
   /** @param {Bundle} data */
   show(data) {
     this.#data = data;
-    if (this.#started || this.#hasStory || (this.#cell.isLive && programs.isRequested(this.#cell.area))) this.start();
+    const { isLive, source, area } = this.#cell;
+    if (this.#started || this.#hasStory || (isLive && source.isRequested(area))) this.start();
     else this.#showStill();
   }
 
@@ -63,13 +65,13 @@ class ClusterView {
   }
 
   async start() {
-    const { isLive, area, live } = this.#cell;
+    const { isLive, area, live, source } = this.#cell;
     this.#started = true;
     this.#problem.replaceChildren();
     try {
       const [{ showCluster }] = await Promise.all([
         import("../../components/cluster/viewer.js").catch(failToLoad),
-        isLive && !this.#hasStory && programs.load(area),
+        isLive && !this.#hasStory && source.load(area),
       ]);
       const output = { data: parse(this.#data[clusterType]), svg: textOf(this.#data["image/svg+xml"]) };
       this.#viewer = showCluster(this.node, output, {
@@ -85,7 +87,8 @@ class ClusterView {
 
   /** Starts the cluster if that needs no download, or if told to download. @param {boolean} download */
   wake(download) {
-    if (!this.#started && this.#cell.isLive && (download || programs.isRequested(this.#cell.area))) this.start();
+    const { isLive, area, source } = this.#cell;
+    if (!this.#started && isLive && (download || source.isRequested(area))) this.start();
   }
 
   dispose() {
@@ -150,8 +153,10 @@ export class PageCell {
   constructor(area, progress = new Map()) {
     this.area = area;
     this.progress = progress;
-    /** Whether the page has a program for this cell. */
-    this.isLive = "program" in area.dataset;
+    /** Whether the page has a program or answers for this cell. */
+    this.isLive = "program" in area.dataset || "answers" in area.dataset;
+    /** Provides the cell's new outputs. */
+    this.source = "answers" in area.dataset ? new Answers() : programs;
     /** @type {LiveCell} */
     this.live = new LiveCell(this);
     this.#slots = [...area.children].map((child) => new Slot(this, /** @type {HTMLElement} */ (child)));
@@ -166,7 +171,7 @@ export class PageCell {
     const load = (/** @type {Event} */ event) => {
       if (event instanceof KeyboardEvent && ["Tab", "Shift"].includes(event.key)) return; // the reader is only passing
       if (/** @type {Element} */ (event.target).closest(".faultline-control, .faultline-scene, .faultline-bet"))
-        programs.load(area).catch(() => {});
+        this.source.load(area).catch(() => {});
     };
     if (this.isLive) for (const type of ["pointerdown", "input", "keydown"]) area.addEventListener(type, load);
   }
@@ -213,7 +218,7 @@ export class PageCell {
 
   /** @param {Input} input */
   repeat(input) {
-    return programs.repeat(this.area, input);
+    return this.source.repeat(this.area, input);
   }
 
   // The program is built in advance, so the cell never has to execute.

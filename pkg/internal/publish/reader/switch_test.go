@@ -1,0 +1,53 @@
+//go:build browser
+
+package reader
+
+import (
+	"fmt"
+	"testing"
+	"testing/fstest"
+
+	"github.com/faultline-go/faultline/pkg/web/webtest"
+)
+
+func TestASwitchShowsStoredAnswers(t *testing.T) {
+	lessons := switchLesson("")
+	cells, err := liveCellsOf(t.Context(), clone(t), &lesson{notebook: lessons["01-a.ipynb"]})
+	if err != nil {
+		t.Fatal(err)
+	}
+	v := newVisitor(t, func() (course, error) { return course{dir: writeCourse(t, Site{Lab: fstest.MapFS{}}, lessons)}, nil })
+	choose := func(n int) { v.Click(find(fmt.Sprintf(".faultline-options label:nth-child(%d)", n))) }
+	says := func(text string) string { return fmt.Sprintf("%s.innerText.includes(%q)", find(area(0)), text) }
+	v.Resize(390, 844)
+	v.Visit(v.address + "read/01-a.html")
+	v.Until(patience, "see the choice", find(".faultline-options"))
+	v.checkControl(cells[0])
+	v.Until(patience, "see the debugger", find(".faultline-cluster:not(.fc-still)"))
+	if count := webtest.Value[int](v.Browser, `performance.getEntriesByType("resource").filter(({ name }) => name.endsWith(".bin")).length`); count != 1 {
+		t.Errorf("the page has downloaded %d answers and programs, want only the chosen answer", count)
+	}
+
+	v.setBroken(true)
+	choose(1)
+	v.Until(patience, "read that the download failed", says("could not be loaded"))
+	v.setBroken(false)
+	v.Click(find(".faultline-message button"))
+	v.Until(patience, "see the result after trying again", says("searched with kept"))
+
+	// The next download arrives only after the one that replaces it.
+	v.Do(`(real => window.fetch = (address) => {
+		window.fetch = real;
+		return new Promise(resolve => window.release = () => resolve(real(address)));
+	})(fetch)`)
+	choose(2)
+	v.Until(patience, "hear that the cell is running", find(`[role="status"].faultline-running`))
+	v.checkAccessibility(".faultline-control")
+	choose(3)
+	v.Until(patience, "see the last choice's result", says("searched with <bent>"))
+	v.Do(`(json => Response.prototype.json = function () {
+		return json.call(this).finally(() => setTimeout(() => window.arrived = true));
+	})(Response.prototype.json)`)
+	v.Do("release()")
+	v.Until(patience, "still see it when the earlier one has arrived", "window.arrived && "+says("searched with <bent>")+" && !"+find(".faultline-running"))
+}
