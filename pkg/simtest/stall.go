@@ -11,8 +11,8 @@ import (
 )
 
 // stall returns the last time at which something new happened: an output, an outage, a loss, another
-// error from Eventually, a new kind of message, or a status that its node had not had before. Digits
-// in a status do not count, because a protocol that is stuck often goes on counting rounds.
+// error from Eventually, a new kind of message, or a status or a timer that its node had not had before.
+// Digits in those do not count, because a protocol that is stuck often goes on counting rounds.
 func (r *run) stall() (last time.Duration) {
 	type novelty struct {
 		node sim.ID
@@ -26,7 +26,7 @@ func (r *run) stall() (last time.Duration) {
 		case e.Kind == sim.EventCrash, e.Kind == sim.EventOutput && !asks:
 			last = e.At
 			continue
-		case e.Kind == sim.EventStatus:
+		case e.Kind == sim.EventStatus, e.Kind == sim.EventTimer:
 			n.text = strings.Join(strings.FieldsFunc(e.Text, unicode.IsDigit), "")
 		case e.Kind == sim.EventDeliver:
 			n.node, n.text = sim.Outside, kindOf(e.Value)
