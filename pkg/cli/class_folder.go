@@ -24,6 +24,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/leak"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/material"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/pin"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
@@ -133,10 +134,15 @@ func (c classFolder) write(ctx context.Context, dir string) (result handOutResul
 	result.Updated = len(taken.Changed) > 0
 	altered, err := handout.Altered(dir)
 	if altered != nil {
-		warning := fmt.Sprintf("these files were added or changed in %s, and are kept even if they have a solution; move them away and run this again before you hand the folder out: %s",
+		warning := fmt.Sprintf("these files were added or changed in %s, and are kept; move them away and run this again before you hand the folder out: %s",
 			dir, sandbox.Shown(strings.Join(altered, ", ")))
 		result.Notices.Note("%s", warning)
 		result.Warnings = append(result.Warnings, warning)
+	}
+	for _, name := range altered {
+		if data, _ := os.ReadFile(filepath.Join(dir, name)); leak.HasMarker(string(data)) { // Altered has read it
+			result.Notices.Decide("%s has a solution: remove it, and run this again before you hand the folder out", sandbox.Shown(filepath.Join(dir, name)))
+		}
 	}
 	return result, err
 }

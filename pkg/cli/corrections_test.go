@@ -109,10 +109,12 @@ func TestAMishapHoldsUpOnlyItsExercise(t *testing.T) {
 	o.write("out/handout/"+mutexExercise, begun) // a student's folder is updated in the same way
 	o.rename(mutexExercise, "exercises/04x-printer.ipynb")
 	o.has(o.decides(0), "04x: 4 of 4 graded, on average 11.5 of 20", "unknown → 6, because the exercise's notebook can be used again")
-	o.has(o.read(o.path("out/class.html")), "are kept even if they have a solution")
+	o.has(o.read(o.path("out/class.html")), "were added or changed in")
 	if o.read(o.path("out/handout/exercises/04x-printer.ipynb")) != begun {
 		t.Error("a begun notebook has not followed its exercise's new name")
 	}
+	o.write("out/handout/exercises/04x-printer.ipynb", original)
+	o.decides(0, "04x-printer.ipynb has a solution")
 }
 
 func TestAWrittenAnswerHasItsShare(t *testing.T) {
@@ -149,7 +151,7 @@ func TestAWrittenAnswerHasItsShare(t *testing.T) {
 		o.replace("by-hand.csv", line, strings.Join(strings.Split(line, ",")[:3], ",")+","+cells)
 	}
 	o.replace("by-hand.csv", "Ann Berg,02b-ring-election,,", "Ann Berg,02b-ring-election,1.5,")
-	o.decides(0, "Ann Berg, 02b: the 1.5 in line", "red: 02b is unknown")
+	o.decides(0, "for Ann Berg, is not used: its 1.5 would replace", "Ann Berg, red: 02b is unknown")
 	o.replace("by-hand.csv", "Ann Berg,02b-ring-election,1.5,", "Ann Berg,02b-ring-election,,")
 	mark("ann", "1.5,,Count again.")
 	mark("red", "4,,")

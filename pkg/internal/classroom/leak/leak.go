@@ -133,18 +133,22 @@ func Of(name string, solved, blank *notebook.Notebook) Solutions {
 
 // HasPart reports whether a notebook has all secret lines of one of the cells of a solution. One line of code is too little to tell.
 func HasPart(n *notebook.Notebook, solved []*notebook.Cell, blank *notebook.Notebook) bool {
-	present, public := longLines(textOf(n.Cells)), longLines(textOf(blank.Cells))
+	public := longLines(textOf(blank.Cells))
+	text := quotation.ReplaceAllString(comment.ReplaceAllString(textOf(n.Cells), ""), "")
+	text = strings.Join(strings.Fields(text), "") // a line may have been wrapped, or be part of a longer one
 	for _, c := range solved {
 		lines := longLines(c.Source)
 		maps.DeleteFunc(lines, func(line string, _ bool) bool { return public[line] })
 		isEnough := len(lines) > 1 || len(lines) == 1 && c.Type != notebook.Code
-		maps.DeleteFunc(lines, func(line string, _ bool) bool { return present[line] })
+		maps.DeleteFunc(lines, func(line string, _ bool) bool { return strings.Contains(text, line) })
 		if isEnough && len(lines) == 0 {
 			return true
 		}
 	}
 	return false
 }
+
+var quotation = regexp.MustCompile(`(?m)^[> ]+`)
 
 var comment = regexp.MustCompile(`//.*`)
 

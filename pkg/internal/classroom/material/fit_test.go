@@ -191,7 +191,8 @@ func TestASolutionForNbgraderNeedsMarkers(t *testing.T) {
 
 func TestALessonWithAPartOfASolutionIsNamed(t *testing.T) {
 	for text, isNamed := range map[string]bool{
-		"The coordinator may have decided to commit, and B may have applied the transaction. A cannot tell that from a run in which B has voted no, so it must wait.": true,
+		"The coordinator may have decided to commit, and B may have applied the transaction. A cannot tell that from a run in which B has voted no, so it must wait.":                            true,
+		"> As we saw: The coordinator may have decided to commit, and B may have applied the transaction. A cannot\n> tell that from a run in which B has voted no, so it must wait. More text.": true,
 		"The coordinator is process 0.": false,
 	} {
 		dir := classWith(t, commit)

@@ -40,7 +40,7 @@ func (r *Run) mergeByHand(files []HandFile) (merged feedback.Marks, err error) {
 		var ungraded []string
 		for _, m := range file.Marks {
 			answered, share, isWritten := book.WrittenShare(m.Exercise)
-			if isWritten && !(graded[answered] && r.acceptsMark(file, m, share)) {
+			if isWritten && !(graded[answered] && r.acceptsMark(file, m, share)) || r.mayBeMisplaced(file, m) {
 				continue
 			}
 			expected := !isWritten && m.Points != nil && book.Expect(m.Exercise)

@@ -151,7 +151,6 @@ func (r *Run) GiveByHand(files []HandFile) (err error) {
 	if r.marks, err = r.mergeByHand(files); err != nil {
 		return err
 	}
-	r.questionMisplacedMarks()
 	r.Book.WarnOfDoubts(asRules(r.marks))
 	r.Reports = r.Book.Reports(asRules(r.marks))
 	r.Notices.Add(changesByHand(r.marks, r.checked, r.Reports)...)

@@ -116,18 +116,19 @@ func (c *Class) lineOf(a gradebook.WrittenAnswer) string {
 	return a.Line.String()
 }
 
-// questionMisplacedMarks asks about each number that replaces a whole grade, but may be meant for its written answer.
-func (r *Run) questionMisplacedMarks() {
-	for _, m := range r.marks {
-		if m.Points == nil || m.Relative || m.Comment != "" {
-			continue
-		}
-		points := float64(*m.Points) + m.Fraction
-		if points > 0 && points <= float64(r.Book.Course.Listed(m.Exercise).Written) {
-			r.Notices.Decide("%s, %s: the %s in line %d of the points by hand replaces the whole grade. If it is the mark of the written answer, move it to the line whose exercise begins with written%[2]s; otherwise add a comment to confirm it",
-				cmp.Or(m.Name, m.Student), folder.Number(m.Exercise), grading.Number(points), m.Line)
-		}
+// mayBeMisplaced reports whether a line would replace a whole grade by a number that may be meant for its
+// written answer. It then asks about the line.
+func (r *Run) mayBeMisplaced(file HandFile, m feedback.Mark) bool {
+	if m.Points == nil || m.Relative || m.Comment != "" {
+		return false
 	}
+	points := float64(*m.Points) + m.Fraction
+	if points == 0 || points > float64(r.Book.Course.Listed(m.Exercise).Written) {
+		return false
+	}
+	r.Notices.Decide("%s, line %d, for %s, is not used: its %s would replace the whole grade. If it is the mark of the written answer, move it to the line whose exercise begins with written%s; otherwise add a comment to confirm it",
+		file.Path, m.Line, cmp.Or(m.Name, m.Student), grading.Number(points), folder.Number(m.Exercise))
+	return true
 }
 
 // acceptsMark reports whether a line that marks a written answer can be used, and otherwise says why not.
