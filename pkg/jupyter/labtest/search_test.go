@@ -37,8 +37,8 @@ func TestAnEditRefutesAClaim(t *testing.T) {
 			{"Rules{quorum: servers/2 + 1,", "Rules{quorum: 2,", "has two leaders"},
 			{"v.VotedFor == Nobody)", "true /* twice */)", "has two leaders"},
 			{"if m.LastTerm != term", "if false", "is applied, but"},
-			{`leaders", m.Term >= s.Term)`, `leaders", true)`, "is applied, but"},
-			{"Permanent: true", "Permanent: false", "is applied, but"},
+			{`leaders", m.Term >= s.Term)`, `leaders", true)`, "has lost an entry"},
+			{"Permanent: true", "Permanent: false", "has two leaders"},
 		} {
 			page.edit(edit[0], edit[1])
 			run(edit[1], edit[2])
