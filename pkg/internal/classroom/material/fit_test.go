@@ -2,6 +2,7 @@ package material
 
 import (
 	"fmt"
+	"math/rand/v2"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -46,6 +47,8 @@ func TestOnlyTypesThatCanMoveAreShared(t *testing.T) {
 	for declaration, isShared := range map[string]bool{
 		"type Spare struct{ To sim.ID; After time.Duration }":                          true,
 		"type Spare []Ask\nfunc (s Spare) String() string { return fmt.Sprint(hold) }": true,
+		"type Spare int; var unrelated int":                                            false,
+		"type ( Spare int )":                                                           false,
 		"type Spare struct{ count int }":                                               false,
 		"type Spare struct{ In inner }\ntype inner struct{ Count int }":                false,
 		"type Spare struct{ P *Process }":                                              false,
@@ -115,6 +118,36 @@ func TestAStudentsOwnChangesAreNotBlamedOnTheExercise(t *testing.T) {
 		if fit := own.Reader.Fit(n); fit.Notebook != nil || fit.Unfit != nil {
 			t.Errorf("%+v for:\n%s", fit, textOf(n))
 		}
+	}
+}
+
+// A submission may have any text, and one that stops the comparison would stop the whole class.
+func TestAnyNotebookCanBeCompared(t *testing.T) {
+	today := ownAfter(t, mutex, "case Enter:", "case OK, Ask:\ncase Enter:", "hold = 30", "hold = 40").Reader
+	pieces := []string{"\n", "\r", "\r\n", ";", "(", ")", "{", "}", "//", "/*", "*/", "=", "%%\n", "%env A B\n", "!ls\n", "type ", "var ", "const ",
+		"OK", "hold", "type (\n", "func (OK) M() {}\n", "//go:embed x\n", "var hold, OK = 1, 2\n", "type OK[T any] int\n", "/*line a:99*/"}
+	adapted := 0
+	for seed := range uint64(1000) {
+		random := rand.New(rand.NewPCG(seed, 0))
+		n := read(t, releasedMutex)
+		for range 1 + random.IntN(3) {
+			c := n.Cells[1+random.IntN(2)]
+			at := random.IntN(len(c.Source))
+			if random.IntN(2) == 0 {
+				at = strings.LastIndexByte(c.Source[:at], '\n') + 1
+			}
+			c.Source = c.Source[:at] + pieces[random.IntN(len(pieces))] + c.Source[at:]
+		}
+		before := textOf(n)
+		if today.Fit(n).Notebook != nil {
+			adapted++
+		}
+		if textOf(n) != before {
+			t.Fatalf("seed %d: the comparison has changed the notebook", seed)
+		}
+	}
+	if adapted == 0 {
+		t.Error("no notebook was adapted")
 	}
 }
 
