@@ -134,7 +134,7 @@ func TestALongRunHasAShortStoryWithItsRareEvents(t *testing.T) {
 		Nodes: 3, Timed: true, New: func(sim.ID) sim.Node { return new(counter) },
 		Invariant: func(s simtest.State) error { return lesson.If(len(s.Outputs()) >= 120, errors.New("enough"), nil) },
 	})
-	if text := fmt.Sprint(story); len(story) > 12 || !strings.Contains(text, `n2 handles its timer "count", and becomes "rare"`) {
+	if text := fmt.Sprint(story); len(story) > 12 || !strings.Contains(text, `n2 handles its timer "count", and takes the status "rare"`) {
 		t.Errorf("the story is %s", text)
 	}
 }

@@ -200,7 +200,8 @@ export class LiveCell {
     for (const { label } of controlsIn(outputs.map(({ data = {} }) => data)))
       if (this.chosen.get(label) === values[label]) this.chosen.delete(label);
     const areas = this.#cell.areas();
-    for (const area of areas) area.style.minHeight = `${area.offsetHeight}px`; // a shorter result must not scroll the notebook
+    // A shorter result must not scroll the notebook. A counterexample would leave a whole screen blank, however.
+    for (const area of areas) area.style.minHeight = area.querySelector(".fc-story") ? "" : `${area.offsetHeight}px`;
     const refocus = areas.map(keepFocus);
     this.#cell.replaceOutputs(outputs);
     for (const restore of refocus) restore();
