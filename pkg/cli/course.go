@@ -46,7 +46,11 @@ type classCourse struct {
 
 // prepare makes the class's own exercises ready for a command that grades them or hands them out.
 func (c classCourse) prepare(ctx context.Context, h jupyter.Home, log io.Writer) material.Material {
-	c.own.Prepare(ctx, h.Root, c.plan, log)
+	settings := material.Settings{CourseFile: c.plan.Path, Secret: c.plan.Secret, Shares: map[string]material.Share{}}
+	for _, e := range c.plan.Exercises {
+		settings.Shares[e.Name] = material.Share{Written: e.Written, Of: e.Points}
+	}
+	c.own.Prepare(ctx, h.Root, settings, log)
 	return c.own
 }
 

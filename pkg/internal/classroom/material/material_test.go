@@ -12,7 +12,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/sandbox"
@@ -119,7 +118,7 @@ func TestMistakesThatShowWhenRunAreLocated(t *testing.T) {
 	}
 	for _, m := range sample.One(t, mistakes) {
 		class := Read(classWith(t, m.path, m.old, m.new), nil)
-		class.Prepare(t.Context(), root, coursefile.Course{}, io.Discard)
+		class.Prepare(t.Context(), root, Settings{}, io.Discard)
 		m.expect(t, class.Own[0].Problem)
 	}
 }
@@ -216,7 +215,7 @@ func TestWrongAnswersEarnTheirShare(t *testing.T) {
 	}
 	for _, c := range sample.One(t, cases) {
 		class := Read(classWith(t, c.path), nil)
-		class.Prepare(t.Context(), root, coursefile.Course{}, io.Discard)
+		class.Prepare(t.Context(), root, Settings{}, io.Discard)
 		must(t, class.Own[0].Problem)
 		path := filepath.Join(t.TempDir(), "answer.ipynb")
 		save(t, edit(t, class.Own[0].definition.Solved, c.edits...), path)
