@@ -68,7 +68,9 @@ type Report struct {
 	Version string `json:"faultline_version,omitempty"`
 
 	stubbed bool // a part of an answer cell does not compile, and was replaced
-	slot         // the exercise's added.Parts, if it has any
+
+	//lint:ignore U1000 Package attach reaches it through an interface.
+	slot // the exercise's added.Parts, if it has any
 }
 
 type slot = attach.Slot
