@@ -58,7 +58,7 @@ func TestSearchShowsWhatItTriedOrTheCounterexample(t *testing.T) {
 	}{
 		{0, protocol.MIMETextPlain, "No counterexample in 20 runs"},
 		{1, protocol.MIMETextHTML, "violated: &lt;twice&gt;"},
-		{1, protocol.MIMETextHTML, "duplicates Knock from &lt;"},
+		{1, protocol.MIMETextHTML, "duplicates Knock{} from &lt;"},
 		{1, protocol.MIMETextPlain, "violated: <twice>"},
 		{1, live.ClusterMIME, `"story":[`},
 		{1, live.ClusterMIME, "my caption"},
