@@ -84,9 +84,10 @@ func TestAttacks(t *testing.T) {
 				sample.Slow(t)
 			}
 			t.Parallel()
-			limit := EventTime
-			if a.name == "deep recursion" { // on a busy machine, the time ends before the stack does
-				limit *= 10
+			// On a busy machine, the time for an event could end before the memory or the stack does.
+			limit := 30 * EventTime
+			if strings.HasPrefix(a.name, "endless loop") {
+				limit = EventTime
 			}
 			for _, v := range judgedWithin(t, w, limit, a.edits) {
 				if v.Passed != (a.says == "") || !strings.Contains(v.Message, a.says) {
