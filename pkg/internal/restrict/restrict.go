@@ -68,5 +68,9 @@ var (
 	TrialStretch any
 )
 
+// Story, which package explore sets, is explore.Story, or explore.TimedStory if timed is true. If
+// invariant is not nil, Story calls it after every event, and calls holds only to confirm a violation.
+var Story func(c sim.Config, newNode func(sim.ID) sim.Node, timed bool, invariant, holds func(*sim.World) error) (sim.Config, error)
+
 // Assumptions is a func(explore.Verdict) []string, which package explore sets for package trial.
 var Assumptions any
