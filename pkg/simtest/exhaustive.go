@@ -62,31 +62,21 @@ func (s *Spec) searchAll(ctx context.Context) (Result, error) {
 	}
 	v.Outcome = explore.Holds // for its bounds and assumptions
 	result := Result{Err: untested(missing), summary: inOurTerms.Replace(v.String()) + s.scope()}
-	if result.Err == nil && s.Eventually == nil && len(s.switchedOff()) > 0 {
-		return s.reachRules(ctx, result)
-	}
-	if s.Eventually == nil || result.Err != nil {
+	if result.Err != nil || s.Eventually == nil && len(s.switchedOff()) == 0 {
 		return result, nil
 	}
-	// A node that waits forever usually keeps setting a timer, so its runs never come to rest.
+	// Random runs see what the exhaustive search cannot: whether a rule that is left out is reached,
+	// and a node that waits forever, which usually keeps setting a timer and never comes to rest.
 	random, err := s.searchRandom(ctx)
 	if err != nil || random.run != nil {
 		return random, err
 	}
-	result.summary += "\nfor Eventually in runs that do not come to rest: " + random.summary
-	result.limits = random.limits
+	if s.Eventually != nil {
+		result.summary += "\nfor Eventually in runs that do not come to rest: " + random.summary
+		result.limits = random.limits
+	}
 	result.Err = untested(random.unreached)
 	return result, nil
-}
-
-// reachRules requires that random runs reach the rules that are left out. The exhaustive search does not see them.
-func (s *Spec) reachRules(ctx context.Context, passed Result) (Result, error) {
-	random, err := s.searchRandom(ctx)
-	if err != nil || random.run != nil {
-		return random, err
-	}
-	passed.Err = untested(random.unreached)
-	return passed, nil
 }
 
 // inOurTerms translates the messages of explore.States.
