@@ -312,7 +312,7 @@ func (b *builder) noteNeitherSide(partition sim.Fault, cuts [][2]sim.ID) {
 			others = append(others, p.Name)
 		}
 	}
-	note := "On neither side of the partition, and in reach of both: " + strings.Join(others, ", ") + "."
+	note := "During the partition, " + strings.Join(others, ", ") + " can still reach both sides."
 	if len(others) > 0 && len(partition.A)+len(partition.B) > 2 && !slices.Contains(b.Notes, note) {
 		b.Notes = append(b.Notes, note)
 	}

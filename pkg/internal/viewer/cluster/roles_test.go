@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"encoding/xml"
+	"slices"
 	"strings"
 	"testing"
 
@@ -98,7 +99,7 @@ func TestAServerOnNeitherSideIsNamed(t *testing.T) {
 		if err != nil {
 			t.Fatal(err)
 		}
-		if strings.Contains(strings.Join(r.Notes, " "), "S4") != bridged {
+		if slices.Contains(r.Notes, "During the partition, S4 can still reach both sides.") != bridged {
 			t.Errorf("with the side %v, the notes are %q", side, r.Notes)
 		}
 	}
