@@ -160,7 +160,7 @@ func (r *recorder) take(events []sim.Event, indices []int) {
 	r.begun = w.Steps()
 	for i, e := range events {
 		ownFault := i == 0 && isFault(e) && r.last() >= 0 && r.frame().Move > 0 && r.frame().At == e.At
-		if (r.last() < 0 || startsFrame(e, &r.previous)) && !ownFault {
+		if (r.last() < 0 || startsFrame(e, &r.previous) || r.tellsClockFault(e, indices[i]+1)) && !ownFault {
 			r.open(e)
 		}
 		r.line = r.cause(indices[i])

@@ -1,6 +1,7 @@
 package cluster
 
 import (
+	"fmt"
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -41,8 +42,35 @@ func (r *recorder) followStory(e sim.Event, position int) {
 	for i, l := range r.Story {
 		if l.Frame == nil && !r.skipping && l.tells(e, position) {
 			r.Story[i].Frame = new(r.last())
+			if l.Event > 0 {
+				r.nameFault(e)
+			}
 		}
 	}
+}
+
+// nameFault adds a message's fault to the frame's headline. The network decides the fate
+// of a message when it is sent, so the fault is in the frame of the sender's event.
+func (r *recorder) nameFault(e sim.Event) {
+	var verb string
+	switch {
+	case e.Kind == sim.EventDrop && e.Text == sim.DropLost:
+		verb = "loses"
+	case e.Kind == sim.EventDuplicate:
+		verb = "duplicates"
+	case e.Kind == sim.EventSend && e.Node != sim.Outside: // a story tells a send only if the message is late
+		verb = "holds back"
+	default:
+		return
+	}
+	f := r.frame()
+	f.Text = r.text(fmt.Sprintf("%s. The network %s %s from %s to %s", r.Texts[f.Text], verb, r.kindOf(e), r.name(e.Node), r.name(e.Peer)))
+}
+
+// tellsClockFault reports whether the event is a change of a clock that the story tells. It needs a
+// frame of its own, unlike an adjustment that a node makes.
+func (r *recorder) tellsClockFault(e sim.Event, position int) bool {
+	return e.Kind == sim.EventClock && slices.ContainsFunc(r.Story, func(l StoryLine) bool { return l.Event == position })
 }
 
 // isTold reports whether the story leads to the current frame.

@@ -76,6 +76,38 @@ func TestAStoryLeadsToExactEvents(t *testing.T) {
 	}
 }
 
+func TestTheFrameOfAFaultNamesIt(t *testing.T) {
+	c := steady
+	c.Decisions = []sim.Decision{
+		{Message: sim.MessageName{From: 0, To: 1, N: 1}},
+		{Message: sim.MessageName{From: 1, To: 2, N: 1}, Delays: []time.Duration{ms, 2 * ms}},
+	}
+	c.Faults = []sim.Fault{
+		{Kind: sim.FaultClockStep, When: sim.When{At: 27 * ms}, Node: 1, By: ms},
+		sim.Partition(27*ms, sim.Group{0}, sim.Group{1, 2}),
+		{Kind: sim.FaultClockStep, When: sim.When{At: 27 * ms}, Node: 2, By: ms},
+	}
+	first := func(kind sim.EventKind, node sim.ID) func(sim.Event) bool {
+		return func(e sim.Event) bool { return e.Kind == kind && e.Node == node }
+	}
+	late := func(e sim.Event) bool { return e.Kind == sim.EventSend && e.Node == 2 && e.Peer == 0 }
+	r := recordStory(t, tickersWithStory(t, c, first(sim.EventDrop, 0), first(sim.EventDuplicate, 1), late,
+		first(sim.EventClock, 1), first(sim.EventFault, sim.Outside), first(sim.EventClock, 2), delivery(1, 2, 4)))
+	for i, want := range []string{
+		`n0's timer "tick" fires. The network loses Tick from n0 to n1`,
+		`n1's timer "tick" fires. The network duplicates Tick from n1 to n2`,
+		`n2's timer "tick" fires. The network holds back Tick from n2 to n0`,
+		"n1's clock changes",
+		"A partition separates n0 from n1, n2",
+		"n2's clock changes",
+		"n2 receives Tick from n1",
+	} {
+		if got := r.Texts[r.Frames[*r.Story[i+1].Frame].Text]; got != want {
+			t.Errorf("line %d leads to %q, and not to %q", i+2, got, want)
+		}
+	}
+}
+
 func TestTheDebuggerOpensOnTheFailureAmongEventsOfOneTime(t *testing.T) {
 	for from := range sim.ID(2) {
 		spec := tickersWithStory(t, steady, delivery(from, 2, 3))
