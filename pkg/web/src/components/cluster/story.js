@@ -31,6 +31,8 @@ const createFold = (details) =>
 export class Story {
   /** The index of the line that the reader has chosen last. */
   chosen = -1;
+  /** The index of the line that is marked, or -1. */
+  current = -1;
 
   /** @param {Player} player @param {Element} stage */
   constructor(player, stage) {
@@ -40,10 +42,15 @@ export class Story {
     this.lines = story;
     /** The button of each line, or its text if it has no event. */
     this.rows = story.map((_, i) => this.createRow(i));
+    this.list = html(
+      "ol",
+      { "aria-label": "What happens in this run", tabindex: -1 },
+      ...this.rows.map((row) => html("li", {}, row)),
+    );
     this.element = html(
       "div",
       { class: "fc-story" },
-      html("ol", { "aria-label": "What happens in this run" }, ...this.rows.map((row) => html("li", {}, row))),
+      this.list,
       html("p", { class: "fc-hint" }, "Choose a line to see its event. Use ↑ and ↓ for lines, and ← and → for events."),
       createFold(details),
     );
@@ -93,6 +100,19 @@ export class Story {
   update() {
     if (!this.player.stale) return;
     const current = currentLine(this.lines, this.player.frame, this.chosen);
-    this.rows.forEach((row, i) => set(row, { "aria-current": i === current && "step" }));
+    const isPast = this.lines[current]?.frame !== this.player.frame;
+    this.rows.forEach((row, i) =>
+      set(row, { "aria-current": i === current && "step", "data-past": i === current && isPast }),
+    );
+    if (current !== this.current) this.moveFocus(current);
+    this.current = current;
+  }
+
+  /**
+   * Gives the focus to a line, if a line or the list has it. Before the first line, the list keeps it.
+   * @param {number} index
+   */
+  moveFocus(index) {
+    if (this.list.matches(":focus-within")) (this.rows[index] ?? this.list).focus({ preventScroll: true });
   }
 }
