@@ -4,9 +4,11 @@ package reader
 
 import (
 	"fmt"
+	"regexp"
 	"testing"
 	"testing/fstest"
 
+	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/web/webtest"
 )
 
@@ -24,6 +26,10 @@ func TestASwitchShowsStoredAnswers(t *testing.T) {
 	v.Until(patience, "see the choice", find(".faultline-options"))
 	v.checkControl(cells[0])
 	v.Until(patience, "see the debugger", find(".faultline-cluster:not(.fc-still)"))
+	if !webtest.Value[bool](v.Browser, `(([fold, hint]) => fold.font === hint.font && fold.color === hint.color)(
+		[".fc-story summary", ".fc-story .fc-hint"].map(name => getComputedStyle(document.querySelector(name))))`) {
+		t.Error(`"About this run" does not look like the small text above it`)
+	}
 	if count := webtest.Value[int](v.Browser, `performance.getEntriesByType("resource").filter(({ name }) => name.endsWith(".bin")).length`); count != 1 {
 		t.Errorf("the page has downloaded %d answers and programs, want only the chosen answer", count)
 	}
@@ -50,4 +56,26 @@ func TestASwitchShowsStoredAnswers(t *testing.T) {
 	})(Response.prototype.json)`)
 	v.Do("release()")
 	v.Until(patience, "still see it when the earlier one has arrived", "window.arrived && "+says("searched with <bent>")+" && !"+find(".faultline-running"))
+}
+
+// One selector such as "a:has(b) > *" makes Chromium restyle everything inside any element that has a :has() rule.
+func TestNoSelectorRestylesTheWholePage(t *testing.T) {
+	v := newVisitor(t, func() (course, error) {
+		return course{dir: writeCourse(t, Site{Lab: fstest.MapFS{}}, map[string]*notebook.Notebook{
+			"01-a.ipynb": {Cells: []*notebook.Cell{textCell("# A")}},
+		})}, nil
+	})
+	v.Visit(v.address + "read/01-a.html")
+	selectors := webtest.Value[[]string](v.Browser, `(function all(rules) {
+		return [...rules].flatMap(rule => [rule.selectorText ?? "", ...all(rule.cssRules ?? [])]);
+	})(document.styleSheets).filter(selector => selector.includes(":has("))`)
+	if len(selectors) == 0 {
+		t.Fatal("the page has no rule with :has()")
+	}
+	endsInAnyElement := regexp.MustCompile(`:has\(.*\)(?: [>~+])? (?:\*|:has\(|:not\()`)
+	for _, selector := range selectors {
+		if endsInAnyElement.MatchString(selector) {
+			t.Errorf("%s makes every new element restyle the page: end it in a class", selector)
+		}
+	}
 }

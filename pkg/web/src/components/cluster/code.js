@@ -56,10 +56,7 @@ export class Code {
   constructor(player) {
     this.player = player;
     this.element.open = Boolean(player.run.recording.failure);
-    this.element.addEventListener("toggle", () => {
-      this.shown = undefined;
-      player.refresh();
-    });
+    this.element.addEventListener("toggle", () => player.refresh());
   }
 
   update() {

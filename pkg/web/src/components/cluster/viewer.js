@@ -109,7 +109,10 @@ class Viewer {
   attach() {
     this.detach();
     const { signal } = (this.attached = new AbortController());
+    const diagramSize = () => `${this.diagram.element.clientWidth} ${this.diagram.element.clientHeight}`;
+    let measured = "";
     const measure = () => {
+      measured = diagramSize();
       this.diagram.measure();
       this.stage.measure();
       this.header.measured = "";
@@ -117,9 +120,11 @@ class Viewer {
       this.player.stale = true;
       this.draw();
     };
-    const size = new ResizeObserver(measure);
+    // An observer also reports the size that it finds at first, for which everything has been drawn already.
+    const size = new ResizeObserver(() => measured === diagramSize() || measure());
     // JupyterLab hides the page while it changes the theme. A new observation waits until there is a size again.
     const theme = new MutationObserver(() => {
+      measured = "";
       size.disconnect();
       size.observe(this.diagram.element);
     });

@@ -33,6 +33,7 @@ const veil = (text, area) => {
     text.focus({ preventScroll: true }); // the button is now hidden
   };
   const what = text.id.endsWith("-end") ? "The story continues" : "The takeaway appears";
+  for (const child of text.children) child.classList.add("behind-veil");
   text.prepend(
     html("p", { class: "veil" }, `${what} when you have played the scene above. `, button("Show it now", lift)),
   );
