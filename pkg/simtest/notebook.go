@@ -97,7 +97,7 @@ func (r *run) prepareRun(view *cluster.Spec) {
 func unwrapping(users, fallback func(any) string) func(any) string {
 	return func(message any) (text string) {
 		if _, directs := message.(twins.Audiences); directs {
-			return "the twins' audiences"
+			return "the attacker's plan"
 		}
 		content := twins.Content(message)
 		if users != nil {
