@@ -72,8 +72,13 @@ func TestTheStorySaysWhereARuleIsBroken(t *testing.T) {
 			t.Fatalf("the story is %+v", story)
 		}
 		result, _ := simtest.Search(t.Context(), spec)
-		says(t, result, `n0 receives claimPen\{\} from n\d, and lends the pen to n\d\. This breaks the rule "lend it once"\.`)
-		says(t, result, `n\d writes\.\n 5\. The invariant is violated: two nodes write`)
+		says(t, result, `n0 receives claimPen\{\} from n\d.*, and lends the pen to n\d\. This breaks the rule "lend it once"\.`)
+		says(t, result, `writes\.\n 5\. The invariant is violated: two nodes write`)
+		if bounds == nil {
+			says(t, result, `from n\d \(sent at 0s\), and lends`)
+		} else {
+			says(t, result, `1\. n0 lends the pen to n1\.(?s:.*)4\. n1 receives pen\{\} from n0 \(sent before line 2\), and writes`)
+		}
 		for i, line := range story {
 			if !strings.Contains(result.String(), fmt.Sprintf("%d. %s\n", i+1, line.Text)) {
 				t.Errorf("a test does not print %q:\n%s", line.Text, result)
