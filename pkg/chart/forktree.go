@@ -63,7 +63,8 @@ func ForkTree(spec Spec, f Forks) *Picture {
 	t.window()
 	t.spread()
 	s := sheet{spec: spec, legend: t.legend(), height: t.wanted(), body: t.draw}
-	return s.picture(t.describe())
+	picture := s.picture(t.describe())
+	return picture.redrawnBy(spec, func(s Spec) *Picture { return ForkTree(s, f) })
 }
 
 func (t *tree) check() error {
@@ -188,18 +189,6 @@ func (t *tree) describe() string {
 		text += "."
 	}
 	return headline(t.spec) + text + t.checkpointsText() + t.labelsText()
-}
-
-// miners are their names, in the order in which they first occur.
-func (t *tree) miners() (names []string) {
-	seen := map[string]bool{"": true}
-	for _, b := range t.Blocks {
-		if !seen[b.Miner] {
-			seen[b.Miner] = true
-			names = append(names, b.Miner)
-		}
-	}
-	return names
 }
 
 // say is a block in words.

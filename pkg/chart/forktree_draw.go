@@ -28,14 +28,7 @@ func (t *tree) legend() (list []entry) {
 			}})
 		}
 	}
-	if names := t.miners(); len(names) > 1 {
-		for i, name := range names[:min(len(names), len(palette))] {
-			list = append(list, entry{clean(name), func(c draw.Canvas, box draw.Rectangle) {
-				c.Fill(around(box.Center(), 5, 5).Path(), minerFill(i))
-			}})
-		}
-	}
-	return append(list, t.finalityLegend()...)
+	return slices.Concat(list, t.minerLegend(), t.finalityLegend())
 }
 
 func branchPen(kind string) draw.LineStyle {
@@ -69,14 +62,14 @@ func (t *tree) draw(c draw.Canvas) {
 		t.drawLinks(c, box, half, winning)
 	}
 	b := &board{frame: c.Rectangle}
-	names := t.miners()
+	fills := t.minerFills()
 	tiny := len(t.seen) > 260
 	for _, i := range t.seen {
 		at := t.at(i, box)
 		own := around(at, half, half)
 		alone := b.free(own)
 		b.taken = append(b.taken, own)
-		fill, finality := minerFill(slices.Index(names, t.Blocks[i].Miner)), t.finalityOf(i)
+		fill, finality := fills[t.Blocks[i].Miner], t.finalityOf(i)
 		if finality != nil {
 			fill = finality.fill
 		}
@@ -228,12 +221,4 @@ func (t *tree) drawAxis(c draw.Canvas, box draw.Rectangle) {
 	}
 	s.YAlign = draw.YBottom
 	c.Write(s, draw.Point{X: box.Center().X, Y: c.Min.Y + 1}, name)
-}
-
-// minerFill is the ground of a miner's blocks; -1 is nobody's.
-func minerFill(i int) color.RGBA {
-	if i < 0 {
-		return white
-	}
-	return pale(palette[i%len(palette)], 0.4)
 }
