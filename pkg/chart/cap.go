@@ -50,7 +50,8 @@ func CAPPlane(spec Spec, services ...Service) *Picture {
 	}
 	p := newPlane(spec, services)
 	s := sheet{spec: spec, legend: p.legend(), height: 250, body: p.draw}
-	return s.picture(p.describe())
+	picture := s.picture(p.describe())
+	return picture.redrawnBy(spec, func(s Spec) *Picture { return CAPPlane(s, services...) })
 }
 
 func checkServices(spec Spec, services []Service) error {

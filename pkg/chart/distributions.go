@@ -46,7 +46,8 @@ func Distributions(spec Spec, samples ...Sample) *Picture {
 		r.extent.add(1)
 	}
 	text := headline(spec) + "Distributions of " + cmp.Or(spec.X.name(), "the values") + ". " + joined(r.rows, "; ", func(s Sample) string { return r.say(s, ", ") }) + "."
-	return sheet{spec: spec, height: ridgeRow*draw.Length(len(samples)) + 50, body: r.draw}.picture(text)
+	picture := sheet{spec: spec, height: ridgeRow*draw.Length(len(samples)) + 50, body: r.draw}.picture(text)
+	return picture.redrawnBy(spec, func(s Spec) *Picture { return Distributions(s, samples...) })
 }
 
 // ridges is a chart of distributions. The values of its rows are sorted.

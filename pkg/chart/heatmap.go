@@ -37,7 +37,8 @@ func HeatMap(spec Spec, m Matrix) *Picture {
 	h := &heat{spec: spec, Matrix: m, classes: classesOf(m.Scale, low.value, high.value)}
 	h.numbers = h.format()
 	s := sheet{spec: spec, height: h.wanted(), body: h.draw}
-	return s.picture(h.describe(low, high))
+	picture := s.picture(h.describe(low, high))
+	return picture.redrawnBy(spec, func(s Spec) *Picture { return HeatMap(s, m) })
 }
 
 func (m Matrix) check(spec Spec) error {

@@ -42,7 +42,8 @@ func History(spec Spec, operations []sim.Operation, verdict check.Verdict) *Pict
 		return failed("history: %d rows are needed for operations that overlap: at most %d can be told apart; give fewer clients", len(h.rows), mostRows)
 	}
 	s := sheet{spec: spec, legend: h.legend(), height: h.wanted(), body: h.draw}
-	return s.picture(h.describe())
+	picture := s.picture(h.describe())
+	return picture.redrawnBy(spec, func(s Spec) *Picture { return History(s, operations, verdict) })
 }
 
 // history is a picture of operations before it is drawn.

@@ -61,7 +61,8 @@ func Logs(spec Spec, logs ...Log) *Picture {
 		t.spec.Note = clean(spec.Note + " " + t.folded)
 	}
 	s := sheet{spec: t.spec, legend: t.legend(), height: t.wanted(), body: t.draw}
-	return s.picture(t.describe())
+	picture := s.picture(t.describe())
+	return picture.redrawnBy(spec, func(s Spec) *Picture { return Logs(s, logs...) })
 }
 
 func (t *logTable) check() error {

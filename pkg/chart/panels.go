@@ -27,7 +27,8 @@ func Panels(spec Spec, panels ...*Picture) *Picture {
 	if err != nil {
 		return failed("panels: %w", err)
 	}
-	return f.picture(headline(spec) + fmt.Sprintf("%d panels over %s. ", len(panels), cmp.Or(f.spec.X.name(), "one axis")) + joined(panels, " ", (*Picture).Text))
+	picture := f.picture(headline(spec) + fmt.Sprintf("%d panels over %s. ", len(panels), cmp.Or(f.spec.X.name(), "one axis")) + joined(panels, " ", (*Picture).Text))
+	return picture.redrawnBy(spec, func(s Spec) *Picture { return Panels(s, panels...) })
 }
 
 func stack(spec Spec, panels []*Picture) (*frame, error) {

@@ -34,7 +34,8 @@ func Quorums(spec Spec, nodes []string, faulty []int, quorums ...Quorum) *Pictur
 	}
 	r.verdicts = r.judge()
 	s := sheet{spec: spec, legend: r.legend(), height: 250 + 1.35*tickSize*draw.Length(len(r.verdicts)), body: r.draw}
-	return s.picture(r.describe())
+	picture := s.picture(r.describe())
+	return picture.redrawnBy(spec, func(s Spec) *Picture { return Quorums(s, nodes, faulty, quorums...) })
 }
 
 // look returns how a quorum is drawn: in the colour that its name mentions, if any.

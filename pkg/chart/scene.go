@@ -163,8 +163,8 @@ func (s *scene) measure() {
 	s.setScale()
 	s.placeFailures()
 	inner := s.width - 2*margin
-	s.titles = wrap(bold(titleSize, ink), s.title, inner, 2)
-	s.notes = wrap(style(smallSize, soft), s.remarks(), inner, 3)
+	s.titles = wrap(bold(titleSize, ink), s.title, inner, mostLines(2, page))
+	s.notes = wrap(style(smallSize, soft), s.remarks(), inner, mostLines(3, page))
 	s.gap = min(max(260/draw.Length(max(len(s.order)-1, 1)), 44), 96)
 	s.level()
 	bottom := margin + 6 + axisRoom + footRoom

@@ -129,7 +129,7 @@ func TestTroubles(t *testing.T) {
 		}
 	}
 	trace.Faults = append(trace.Faults, sim.SetLink(150*ms, sim.Group{0}, sim.Group{1}, sim.Link{}))
-	if got := changesOf(trace); len(got) != 1 || got[0] != (change{150 * ms, "link changed: n0 → n1"}) {
+	if got := changesOf(trace); len(got) != 1 || got[0] != (change{150 * ms, "messages from n0 to n1 take 0s"}) {
 		t.Errorf("changes %v", got)
 	}
 }
@@ -213,4 +213,27 @@ func TestReadingsAnyTrace(t *testing.T) {
 		}
 		localAt(list, time.Duration(rapid.Int64Range(-10, 1010).Draw(t, "at")))
 	})
+}
+
+func TestAChosenWindowNeedsNoRemark(t *testing.T) {
+	if s := newScene(everything(), View{From: 20 * ms, To: 40 * ms}); s.folded != "" {
+		t.Errorf("it says %q", s.folded)
+	}
+}
+
+func TestAChangeOfLinksSaysWhatHappensToMessages(t *testing.T) {
+	trace, pair := everything(), sim.Group{1, 2}
+	trace.Faults = []sim.Fault{
+		sim.SetLink(0, pair, pair, sim.Link{Latency: sim.Constant(400 * ms)}),
+		sim.SetLink(0, sim.Group{0}, pair, sim.Link{Latency: sim.Uniform(ms, 5*ms), Loss: 0.25}),
+		sim.SetLink(0, pair, sim.Group{0}, sim.Link{Loss: 1}),
+	}
+	want := []change{
+		{0, "messages between bob and cho take 400ms"},
+		{0, "messages from ann to bob and cho take 1ms to 5ms, 25% are lost"},
+		{0, "messages from bob and cho to ann are lost"},
+	}
+	if got := changesOf(trace); !slices.Equal(got, want) {
+		t.Errorf("got %v", got)
+	}
 }

@@ -66,9 +66,18 @@ type border struct {
 	above, below  draw.Length // the room that they take, with the margin
 }
 
-// border has at most so many lines of each.
+// mostLines doubles a limit on the lines of a text if the picture is laid out for a phone.
+func mostLines(usual int, width draw.Length) int {
+	if pixels(width) == phoneWidth {
+		return 2 * usual
+	}
+	return usual
+}
+
+// border has at most so many lines of each, at the usual width.
 func (s Spec) border(titles, rows, notes int, legend []entry) border {
 	w, _ := s.size()
+	titles, rows, notes = mostLines(titles, w), mostLines(rows, w), mostLines(notes, w)
 	w -= 2 * margin
 	b := border{above: margin, below: margin}
 	b.titles = wrap(bold(titleSize, ink), s.Title, w, titles)

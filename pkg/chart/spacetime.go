@@ -20,8 +20,8 @@ type View struct {
 	// Processes lists the processes to show, in order. By default all are shown, or only the
 	// busiest if there are more than ten.
 	Processes []sim.ID
-	// Limit is the largest number of events to draw. Further events are collapsed, and a line
-	// under the title says how many. The default is 40 plus 20 per process, up to 200.
+	// Limit is the largest number of events to draw. A line under the title says if further
+	// events are left out. The default is 40 plus 20 per process, up to 200.
 	Limit int
 	// NoTimers hides timers, and NoLabels hides the labels of messages.
 	NoTimers, NoLabels bool
@@ -106,10 +106,15 @@ func SpaceTime(t *sim.Trace, v View) *Picture {
 		return failed("space-time diagram: %w", err)
 	}
 	s := newScene(t, v)
-	return &Picture{
+	picture := &Picture{
 		title: s.title, text: s.describe(), width: s.width, height: s.height,
 		paint: s.paint, pages: s.pages,
 	}
+	if s.pages == 1 && len(s.flights) <= mostNarrowFlights {
+		v.Width = phoneWidth
+		picture.forPhone = func() *Picture { return SpaceTime(t, v) }
+	}
+	return picture
 }
 
 func (v View) check(t *sim.Trace) error {

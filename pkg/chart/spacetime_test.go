@@ -95,7 +95,7 @@ func TestFold(t *testing.T) {
 	if len(s.order) != maxProcesses || len(s.flights) > defaultLimit || s.from > 50*ms {
 		t.Errorf("%d processes, %d messages from %v", len(s.order), len(s.flights), s.from)
 	}
-	for _, want := range []string{"Shown: 200 of ", " later", "10 of 24 processes are shown"} {
+	for _, want := range []string{"Later events are left out", "10 of 24 processes are shown"} {
 		if !strings.Contains(s.folded, want) {
 			t.Errorf("%q does not say %q", s.folded, want)
 		}
@@ -285,7 +285,7 @@ func TestCutTrace(t *testing.T) {
 	if downs := bandsOf(trace); !slices.Equal(downs, want) {
 		t.Errorf("downs %v, want %v", downs, want)
 	}
-	if s := newScene(trace, View{}); !strings.Contains(s.folded, "earlier events are left out") {
+	if s := newScene(trace, View{}); !strings.Contains(s.folded, "Earlier events are left out") {
 		t.Errorf("it says %q", s.folded)
 	}
 }

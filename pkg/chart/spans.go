@@ -130,15 +130,55 @@ func changesOf(t *sim.Trace) []change {
 	var all []change
 	for _, f := range t.Faults {
 		if f.Kind == sim.FaultLink {
-			all = append(all, change{f.At, clean("link changed: " + names(t, f.A) + " → " + names(t, f.B))})
+			all = append(all, change{f.At, clean("messages " + route(t, f.A, f.B) + " " + behaviour(f.Link))})
 		}
 	}
 	return all
 }
 
+// route names the links from one group to another.
+func route(t *sim.Trace, from, to sim.Group) string {
+	senders, receivers := strings.Join(nameRanges(t, from), " and "), strings.Join(nameRanges(t, to), " and ")
+	if slices.Equal(from, to) {
+		return "between " + senders
+	}
+	return "from " + senders + " to " + receivers
+}
+
+// behaviour says what a link does to messages.
+func behaviour(link *sim.Link) string {
+	switch {
+	case link == nil:
+		return "behave as usual"
+	case link.Loss == 1:
+		return "are lost"
+	}
+	var text string
+	switch delay := link.Latency; delay.Kind {
+	case sim.LawConstant:
+		text = fmt.Sprint("take ", delay.Least())
+	case sim.LawUniform:
+		text = fmt.Sprintf("take %v to %v", delay.Least(), delay.B+delay.Shift)
+	case sim.LawExponential, sim.LawNormal, sim.LawLognormal:
+		text = fmt.Sprint("take about ", delay.A+delay.Shift)
+	default:
+		text = fmt.Sprint("take at least ", delay.Least())
+	}
+	for _, mishap := range []struct {
+		chance float64
+		verb   string
+	}{{link.Loss, "lost"}, {link.Duplicate, "duplicated"}, {link.Reorder, "held back"}, {link.Corrupt, "corrupted"}} {
+		if mishap.chance > 0 {
+			text += fmt.Sprintf(", %.3g%% are %s", 100*mishap.chance, mishap.verb)
+		}
+	}
+	return text
+}
+
 // names lists a group: n0 n1, or n0–n4 where the IDs follow one another.
-func names(t *sim.Trace, g sim.Group) string {
-	var parts []string
+func names(t *sim.Trace, g sim.Group) string { return strings.Join(nameRanges(t, g), " ") }
+
+func nameRanges(t *sim.Trace, g sim.Group) (parts []string) {
 	for i := 0; i < len(g); {
 		k := i
 		for k+1 < len(g) && g[k+1] == g[k]+1 {
@@ -152,7 +192,7 @@ func names(t *sim.Trace, g sim.Group) string {
 		}
 		i = k + 1
 	}
-	return strings.Join(parts, " ")
+	return parts
 }
 
 // verb is the text as the end of a sentence about the process.

@@ -3,12 +3,10 @@ package chart
 import (
 	"cmp"
 	"fmt"
-	"image/color"
 	"slices"
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/chart/draw"
 	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -37,6 +35,11 @@ const (
 // appearance. The states leader, candidate, follower and down have fixed styles, and other
 // states get the remaining ones. The spans of one process must not overlap. spec.X is
 // time, and only its label is used.
+//
+// A state that names a colour, such as "locked red in round 2", is drawn in that colour, and
+// states without one are then grey. Its bar is solid if it says decided, chosen, committed,
+// executed, applied or final, and has a thick border if it says locked, prepared or accepted.
+// States that differ only in their numbers share an entry in the legend.
 func States(spec Spec, spans []StateSpan, moments ...Moment) *Picture {
 	l := &timeline{spec: spec, spans: spans, moments: moments}
 	if err := l.check(); err != nil {
@@ -44,14 +47,16 @@ func States(spec Spec, spans []StateSpan, moments ...Moment) *Picture {
 	}
 	l.gather()
 	s := sheet{spec: spec, legend: l.legend(), height: l.wanted(), body: l.draw}
-	return s.picture(l.describe())
+	picture := s.picture(l.describe())
+	return picture.redrawnBy(spec, func(s Spec) *Picture { return States(s, spans, moments...) })
 }
 
 // StatesOf returns the periods that each server spent in each state, according to a trace.
 // The function state returns the state that an event puts its process in, if any. If it is
 // nil, the states are those set with Env.Status. A crashed process is "down" until it
 // restarts. A paused process is "paused" until it resumes, and then returns to its
-// previous state.
+// previous state. A server that never has a state, while others do, has the state "no status".
+// If the trace ends with a change of state, the periods last a little longer, so that it is visible.
 func StatesOf(t *sim.Trace, state func(sim.Event) (string, bool)) []StateSpan {
 	if t == nil || len(t.Events) == 0 {
 		return nil
@@ -60,11 +65,29 @@ func StatesOf(t *sim.Trace, state func(sim.Event) (string, bool)) []StateSpan {
 		state = func(e sim.Event) (string, bool) { return clean(e.Text), e.Kind == sim.EventStatus }
 	}
 	end := t.Events[len(t.Events)-1].At
-	var all []StateSpan
-	for id := range sim.ID(t.Servers) {
-		all = append(all, statesOfOne(t, id, end, state)...)
+	changesAtEnd := func(e sim.Event) bool {
+		if e.At != end {
+			return false
+		}
+		_, isTold := state(e)
+		return isTold || e.Kind == sim.EventCrash
 	}
-	return all
+	if slices.ContainsFunc(t.Events, changesAtEnd) {
+		end += max(end/4, time.Nanosecond)
+	}
+	rows := make([][]StateSpan, t.Servers)
+	start := end
+	for id := range rows {
+		if rows[id] = statesOfOne(t, sim.ID(id), end, state); rows[id] != nil {
+			start = min(start, rows[id][0].From)
+		}
+	}
+	for id := range rows {
+		if rows[id] == nil && start < end {
+			rows[id] = []StateSpan{{t.Name(sim.ID(id)), noStatus, start, end}}
+		}
+	}
+	return slices.Concat(rows...)
 }
 
 func statesOfOne(t *sim.Trace, id sim.ID, end time.Duration, state func(sim.Event) (string, bool)) []StateSpan {
@@ -110,11 +133,12 @@ func (l *timeline) check() error {
 	}
 	of := map[string][]StateSpan{}
 	names, states := map[string]bool{}, map[string]bool{}
+	l.hasValues = slices.ContainsFunc(l.spans, func(s StateSpan) bool { return mentionsColour(s.State) })
 	for i, s := range l.spans {
 		if s.From < 0 || s.To <= s.From {
 			return fmt.Errorf("span %d of %s goes from %v to %v: From must be 0 or more and before To", i, named(s.Name, i), s.From, s.To)
 		}
-		names[s.Name], states[s.State] = true, true
+		names[s.Name], states[l.kindOf(s.State)] = true, true
 		of[s.Name] = append(of[s.Name], s)
 	}
 	for _, s := range l.spans {
@@ -128,8 +152,12 @@ func (l *timeline) check() error {
 		}
 		delete(of, s.Name)
 	}
-	if len(names) > mostRows || len(states) > mostStates {
-		return fmt.Errorf("there are %d processes and %d states: at most %d and %d can be told apart", len(names), len(states), mostRows, mostStates)
+	most := mostStates
+	if l.hasValues { // their bars also differ by the value
+		most *= 2
+	}
+	if len(names) > mostRows || len(states) > most {
+		return fmt.Errorf("there are %d processes and %d states: at most %d and %d can be told apart", len(names), len(states), mostRows, most)
 	}
 	for _, m := range l.moments {
 		if m.At < 0 {
@@ -164,32 +192,8 @@ type timeline struct {
 	states   []string // in the order of the legend
 	looks    map[string]stateLook
 	from, to time.Duration
-}
 
-// stateLook is how a state's bar differs: in height, fill and hatching.
-type stateLook struct {
-	colour  color.RGBA
-	height  draw.Length // share of a row
-	full    bool        // filled with the colour rather than with a paler one
-	hatched bool
-	dashed  bool
-}
-
-var stateLooks = map[string]stateLook{
-	"leader":    {blue, 0.72, true, false, false},
-	"primary":   {blue, 0.72, true, false, false},
-	"candidate": {orange, 0.52, false, true, false},
-	"follower":  {sky, 0.3, false, false, false},
-	"backup":    {sky, 0.3, false, false, false},
-	"down":      {middle, 0.52, false, false, true},
-	"paused":    {middle, 0.3, false, true, true},
-}
-
-var otherStates = []stateLook{
-	{green, 0.52, false, false, false}, {purple, 0.52, false, true, false}, {vermillion, 0.72, true, false, false},
-	{soft, 0.3, true, false, false}, {orange, 0.72, true, false, false}, {blue, 0.3, false, true, false},
-	{green, 0.72, true, false, false}, {purple, 0.3, true, false, false}, {sky, 0.52, false, true, false},
-	{vermillion, 0.3, false, false, false}, {black, 0.52, true, false, false}, {middle, 0.72, false, true, false},
+	hasValues bool // a state names a colour
 }
 
 // gather finds the rows, the states with their looks, and the range of time.
@@ -204,7 +208,7 @@ func (l *timeline) gather() {
 		}
 		l.from, l.to = min(l.from, s.From), max(l.to, s.To)
 	}
-	order := []string{"leader", "primary", "candidate", "follower", "backup", "", "paused", "down"}
+	order := []string{"leader", "primary", "candidate", "follower", "backup", "", "paused", "down", noStatus}
 	rank := func(state string) int {
 		if i := slices.Index(order, state); i >= 0 {
 			return i
@@ -212,13 +216,5 @@ func (l *timeline) gather() {
 		return slices.Index(order, "")
 	}
 	slices.SortStableFunc(l.states, func(a, b string) int { return cmp.Compare(rank(a), rank(b)) })
-	others := 0
-	for _, state := range l.states {
-		look, known := stateLooks[state]
-		if !known {
-			look = otherStates[others%len(otherStates)]
-			others++
-		}
-		l.looks[state] = look
-	}
+	l.chooseLooks()
 }

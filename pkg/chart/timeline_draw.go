@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/chart/draw"
@@ -11,8 +12,14 @@ import (
 
 func (l *timeline) legend() (list []entry) {
 	for _, state := range l.states {
-		look := l.looks[state]
-		name := cmp.Or(clean(state), "no name")
+		alike := slices.DeleteFunc(slices.Clone(l.states), func(other string) bool { return l.kindOf(other) != l.kindOf(state) })
+		if alike[0] != state {
+			continue
+		}
+		look, name := l.looks[state], cmp.Or(clean(state), "no name")
+		if len(alike) > 1 {
+			name = clean(l.kindOf(state))
+		}
 		list = append(list, entry{name, func(c draw.Canvas, box draw.Rectangle) {
 			box.Min.X += 2
 			look.paint(c, []draw.Rectangle{shareOf(box, look.height)})
@@ -146,6 +153,9 @@ func (k stateLook) paint(c draw.Canvas, boxes []draw.Rectangle) {
 	if k.dashed {
 		line = stroke(k.colour, 0.75, 2, 1.5)
 	}
+	if k.held {
+		line.Width = 2
+	}
 	c.Stroke(path, line)
 }
 
@@ -159,7 +169,7 @@ func many(c draw.Canvas, boxes []draw.Rectangle) {
 	c.Stroke(path, stroke(soft, 0.5, 1, 1))
 }
 
-// drawTexts writes a state into its bar where it fits.
+// drawTexts writes a state into its bar where it fits. If the legend leaves out its numbers, those alone will do.
 func (l *timeline) drawTexts(c draw.Canvas, bars []bar) {
 	for _, b := range bars {
 		look := l.looks[b.state]
@@ -167,8 +177,13 @@ func (l *timeline) drawTexts(c draw.Canvas, bars []bar) {
 		if look.full {
 			s.Color = inkOn(look.colour)
 		}
-		if t := clean(b.state); b.state != manyStates && look.height >= 0.5 && b.box.Size().Y > 8 && s.Width(t)+6 < b.box.Size().X {
-			letters(c, s, b.box.Center(), t)
+		text := clean(b.state)
+		fits := func() bool { return text != "" && s.Width(text)+6 < b.box.Size().X }
+		if l.hasValues && !fits() {
+			text = strings.Join(numbers.FindAllString(text, -1), " ")
+		}
+		if b.state != manyStates && look.height >= 0.5 && b.box.Size().Y > 8 && fits() {
+			letters(c, s, b.box.Center(), text)
 		}
 	}
 }

@@ -62,7 +62,8 @@ func Topology(spec Spec, n Network) *Picture {
 		m.spec.Note = clean(m.spec.Note + " On neither side: " + strings.Join(others, ", ") + ".")
 	}
 	s := sheet{spec: m.spec, legend: m.legend(), height: m.wanted(), body: m.draw}
-	return s.picture(m.describe())
+	picture := s.picture(m.describe())
+	return picture.redrawnBy(spec, func(s Spec) *Picture { return Topology(s, n) })
 }
 
 // NetworkOf returns the network of a world with this Config at the given time: its links,

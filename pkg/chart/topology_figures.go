@@ -16,7 +16,7 @@ func (m *mesh) hasFigures() bool { return len(m.Nodes) <= mostFigures }
 // drawIsland draws the ground of a small network, and returns the room for its figures.
 func drawIsland(c draw.Canvas) draw.Rectangle {
 	unit := max(min(c.Size().X, c.Size().Y, 150), 0) / 25
-	c.Fill(rounded(c.Rectangle, unit), figure.Color(0xb3dcf4))
+	c.Fill(rounded(c.Rectangle, unit), figure.Sea)
 	shore := rounded(draw.Crop(c, 1.5*unit, -1.5*unit, unit, -unit).Rectangle, 4*unit)
 	c.Fill(shore, figure.Color(0xeef3dc))
 	c.Stroke(shore, stroke(figure.Color(0xf1dda4), 4))

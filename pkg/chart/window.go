@@ -80,6 +80,7 @@ func (s *scene) narrow(moments []time.Duration) {
 	}
 	first, _ := slices.BinarySearch(moments, s.from)
 	last, _ := slices.BinarySearch(moments, s.to+1)
+	chosenFirst, chosenLast := first, last
 	if last-first > limit+limit/10 { // a few more are no reason to cut
 		if wrong := s.view.violations(); len(wrong) > 0 {
 			at := wrong[0].At
@@ -96,7 +97,7 @@ func (s *scene) narrow(moments []time.Duration) {
 			s.from, s.to = max(s.from, moments[first]), moments[last-1]
 		}
 	}
-	s.folded = s.fold(first, last, len(moments))
+	s.folded = s.fold(first > chosenFirst, last < chosenLast)
 	s.pages = 1
 	if s.view.Whole {
 		s.pages = max(draw.Length(last-first)/draw.Length(usual), 1)
@@ -115,23 +116,16 @@ func (s *scene) idle(moments []time.Duration) int {
 	return 0
 }
 
-// fold says what is not shown, or nothing if all is.
-func (s *scene) fold(first, last, all int) string {
+// fold says what is missing from the chosen window, given the ends at which it has been cut.
+func (s *scene) fold(cutAtStart, cutAtEnd bool) string {
 	var parts []string
-	if first > 0 || last < all {
-		part := fmt.Sprintf("%d of %d events", last-first, all)
-		switch {
-		case first > 0 && last < all:
-			part += fmt.Sprintf(" (%d earlier and %d later left out)", first, all-last)
-		case first > 0:
-			part += fmt.Sprintf(" (%d earlier left out)", first)
-		default:
-			part += fmt.Sprintf(" (%d later left out)", all-last)
-		}
-		parts = append(parts, "Shown: "+part)
-	}
-	if s.trace.Dropped > 0 {
-		parts = append(parts, fmt.Sprintf("%d earlier events are left out", s.trace.Dropped))
+	switch cutAtStart = cutAtStart || s.trace.Dropped > 0; {
+	case cutAtStart && cutAtEnd:
+		parts = append(parts, "Earlier and later events are left out")
+	case cutAtStart:
+		parts = append(parts, "Earlier events are left out")
+	case cutAtEnd:
+		parts = append(parts, "Later events are left out")
 	}
 	if len(s.order) < len(s.trace.Names) {
 		parts = append(parts, fmt.Sprintf("%d of %d processes are shown, without messages to the others", len(s.order), len(s.trace.Names)))

@@ -99,7 +99,8 @@ func forms(p *chart.Picture) (Output, error) {
 	if err != nil {
 		return nil, err
 	}
-	return Output{protocol.MIMEImageSVG: string(svg), protocol.MIMETextPlain: p.Text(), mimeChart: "{}"}, nil
+	mark := live.PictureMark(live.NarrowSVG(p))
+	return Output{protocol.MIMEImageSVG: string(svg), protocol.MIMETextPlain: p.Text(), mimeChart: mark}, nil
 }
 
 // playable returns a picture's forms with a recording, which our JupyterLab shows in

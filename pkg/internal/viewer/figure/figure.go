@@ -19,6 +19,10 @@ type Figure struct {
 // Color is a colour as 0xRRGGBB. Zero means none.
 type Color uint32
 
+// Sea is the colour around the island on which figures stand. A dark theme does not invert a picture
+// that has it (see picture.css), so every picture with a figure must.
+const Sea Color = 0xb3dcf4
+
 // Ink is the colour of all outlines.
 const Ink Color = 0x1b2230
 

@@ -1,0 +1,41 @@
+package chart
+
+import (
+	"strings"
+	"testing"
+)
+
+func TestASparsePictureHasALayoutForPhones(t *testing.T) {
+	title := "A title that needs three lines on a phone, although two lines are more than enough for it on a laptop"
+	wide := Bars(Spec{Title: title}, Bar{Name: "Raft", Value: 3}, Bar{Name: "PBFT", Value: 5})
+	narrow := wide.narrowed()
+	if narrow == nil || pixels(narrow.width) != phoneWidth {
+		t.Fatalf("the narrow layout is %v", narrow)
+	}
+	svg, _ := narrow.SVG()
+	_, drawn, _ := strings.Cut(string(svg), "</desc>")
+	for word := range strings.FieldsSeq(title + " Raft PBFT") {
+		if !strings.Contains(drawn, word) {
+			t.Errorf("it lacks %q", word)
+		}
+	}
+	if narrow.narrowed() != nil {
+		t.Error("a picture that fits a phone has a second layout")
+	}
+}
+
+func TestAPictureThatWouldSayLessHasNoLayoutForPhones(t *testing.T) {
+	span := StateSpan{"n0", "waiting for the votes of all the other servers in this round", 0, 60 * ms}
+	values := []float64{1, 2, 3}
+	changed := Lines(Spec{}, Series{X: []float64{1, 2, 3}, Y: values})
+	values[2] = 30
+	for name, p := range map[string]*Picture{
+		"a label is lost":       States(Spec{}, []StateSpan{span, {"n0", "done", 60 * ms, 100 * ms}}),
+		"arrows are a tangle":   SpaceTime(crowd(6, 300), View{NoLabels: true, Limit: 200}),
+		"the data have changed": changed,
+	} {
+		if p.Err() != nil || p.narrowed() != nil {
+			t.Errorf("%s: the error is %v, or there is a narrow layout", name, p.Err())
+		}
+	}
+}
