@@ -1,6 +1,6 @@
 // The media types of Faultline's outputs, and how their values are read.
 
-export const pictureType = "application/vnd.faultline.chart+json"; // only a mark: the picture is the output's SVG
+export const pictureType = "application/vnd.faultline.chart+json"; // marks the output's SVG as a picture
 export const controlType = "application/vnd.faultline.control+json";
 export const clusterType = "application/vnd.faultline.cluster+json";
 export const sceneType = "application/vnd.faultline.scene+json";
@@ -12,6 +12,13 @@ export const verdictType = "application/vnd.faultline.verdict+json";
  * @param {unknown} value
  */
 export const parse = (value) => (typeof value === "string" ? JSON.parse(value) : value);
+
+/**
+ * Returns the layout for a phone in the mark of a picture, if there is one.
+ * @param {Record<string, unknown>} data
+ * @returns {string | undefined}
+ */
+export const narrowIn = (data) => parse(data[pictureType])?.narrow;
 
 /**
  * Reads a text, which a notebook file may store as a list of lines.

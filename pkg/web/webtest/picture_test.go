@@ -113,7 +113,7 @@ func TestZoom(t *testing.T) {
 func TestLongRun(t *testing.T) {
 	b := Start(t)
 	b.Open(page(t, chart.SpaceTime(election(t, 4, 3000), chart.View{Title: "A long run", Whole: true})))
-	const place = `document.getElementById("picture")`
+	const place = frameOfPicture
 	if wide := Value[float64](b, place+`.scrollWidth / `+place+`.clientWidth`); wide < 5 {
 		t.Errorf("the picture is %v times as wide as the page", wide)
 	}

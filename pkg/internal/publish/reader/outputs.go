@@ -59,7 +59,7 @@ func renderOutput(o *notebook.Output) (attributes, content string) {
 	case has(live.ClusterMIME):
 		return liveAttributes(o, live.ClusterMIME), `<div class="faultline-cluster fc-still">` + picture(svg) + "</div>"
 	case (has(jupyter.ChartMIME) || isECharts(o)) && svg != "":
-		return " data-picture", picture(svg)
+		return " data-picture", picture(svg) + narrowLayout(o)
 	case svg != "":
 		return "", image("image/svg+xml", base64.StdEncoding.EncodeToString([]byte(svg)))
 	case has("image/png"):
@@ -77,6 +77,15 @@ func liveAttributes(o *notebook.Output, mime string) string {
 
 func picture(svg string) string {
 	return `<div class="faultline-picture">` + svg[max(strings.Index(svg, "<svg"), 0):] + "</div>"
+}
+
+// narrowLayout returns the picture's layout for a phone as a template, or "".
+func narrowLayout(o *notebook.Output) string {
+	svg := live.NarrowIn(o.String(jupyter.ChartMIME))
+	if svg == "" {
+		return ""
+	}
+	return "<template>" + svg + "</template>"
 }
 
 func preformatted(text string) string {

@@ -6,6 +6,7 @@
 // are taken from it.
 
 import { html, svg as createShape } from "../../dom.js";
+import { keepLegible } from "./legible.js";
 
 /** @typedef {{ process: number, order: number }} Moment a moment in a process; order grows with time over all of them */
 /** @typedef {{ shape: SVGElement, text: string, from?: Moment, to?: Moment }} Tip a shape, its description, and the moments that it stands for: a message's ends, or an event */
@@ -13,9 +14,19 @@ import { html, svg as createShape } from "../../dom.js";
 
 /**
  * Shows an SVG document in an element, in place of what is there, and returns its fields.
- * @type {(place: Element, source: string) => Field[]}
+ * `narrow` is the same picture laid out for a phone, if there is one.
+ * @type {(place: Element, source: string, narrow?: string) => Field[]}
  */
-export const showPicture = (place, source) => {
+export const showPicture = (place, source, narrow) => {
+  const fields = drawPicture(place, source);
+  const redraw = (/** @type {boolean} */ isNarrow) => void drawPicture(place, (isNarrow && narrow) || source);
+  // Fields lie over a picture that fills its box, and so does a picture in a cluster's panel.
+  if (fields.length === 0 && !place.matches(".fc-picture")) keepLegible(place, narrow ? redraw : undefined);
+  return fields;
+};
+
+/** @type {(place: Element, source: string) => Field[]} */
+const drawPicture = (place, source) => {
   const elements = new Set(["svg", "g", "path", "rect", "circle", "line", "text", "image", "title", "desc"]);
   const attributes = new Set([
     "viewBox",
@@ -196,8 +207,8 @@ export const showPicture = (place, source) => {
       down = (y - box.top) / scale;
     const right = across + 14,
       below = down + 16,
-      edge = Math.max(box.width, svg.getBoundingClientRect().width) / scale;
-    said.style.left = `${Math.max(Math.min(right, edge - said.offsetWidth - 4), 0)}px`;
+      edge = Math.max(box.width, root.matches(".scrolls") ? 0 : svg.getBoundingClientRect().width) / scale;
+    said.style.left = `${root.scrollLeft + Math.max(Math.min(right, edge - said.offsetWidth - 4), 0)}px`;
     said.style.top = `${below + said.offsetHeight < box.height / scale ? below : Math.max(down - said.offsetHeight - 10, 0)}px`;
   };
   // The arrow keys go through events by time. Tips without a moment keep their order, after the events.
@@ -208,6 +219,7 @@ export const showPicture = (place, source) => {
   /** @type {(by: number) => void} */
   const step = (by) => {
     const tip = inOrder.at((shown ? inOrder.indexOf(shown) + by : by > 0 ? 0 : -1) % tips.length);
+    if (root.matches(".scrolls")) tip?.shape.scrollIntoView({ block: "nearest", inline: "nearest" });
     const box = tip?.shape.getBoundingClientRect();
     if (tip && box) show(tip, box.x + box.width / 2, box.y + box.height / 2);
     pinned = Boolean(tip);
@@ -277,6 +289,9 @@ export const showPicture = (place, source) => {
     }
     grip = undefined;
   });
+  svg.addEventListener("pointercancel", () => {
+    grip = undefined; // the finger scrolls
+  });
   svg.addEventListener("pointerleave", () => {
     if (!pinned) show();
   });
@@ -305,10 +320,11 @@ export const showPicture = (place, source) => {
   };
   svg.addEventListener("keydown", (e) => {
     if (!Object.hasOwn(keys, e.key) || e.ctrlKey || e.metaKey || e.altKey) return;
+    if (tips.length === 0 && e.key.startsWith("Arrow") && root.matches(".scrolls")) return; // it scrolls instead
     keys[e.key]();
     if (e.key === "Escape") {
       // the keyboard goes back to what is around the picture, such as its cell
-      /** @type {HTMLElement | null} */ (root.closest("[tabindex]"))?.focus({ preventScroll: true });
+      /** @type {HTMLElement | null} */ (place.closest("[tabindex]"))?.focus({ preventScroll: true });
       return;
     }
     e.preventDefault();

@@ -8,7 +8,16 @@ import { placeFields } from "../../components/controls/text.js";
 import { showPicture } from "../../components/picture/picture.js";
 import { html } from "../../dom.js";
 import { messageOf } from "../../errors.js";
-import { clusterType, controlType, echartsType, parse, pictureType, sceneType, textOf } from "../../outputs.js";
+import {
+  clusterType,
+  controlType,
+  echartsType,
+  narrowIn,
+  parse,
+  pictureType,
+  sceneType,
+  textOf,
+} from "../../outputs.js";
 import { downloadEChartsExtras } from "./course.js";
 import { cellOf, isKept } from "./notebook.js";
 import { reveal } from "./reveal.js";
@@ -22,7 +31,7 @@ class Picture extends Widget {
   async renderModel({ data }) {
     this.addClass("faultline-chart");
     try {
-      const fields = showPicture(this.node, textOf(data["image/svg+xml"]));
+      const fields = showPicture(this.node, textOf(data["image/svg+xml"]), narrowIn(data));
       // By then, this output is among the cell's others.
       queueMicrotask(() => {
         if (fields.length > 0) cellOf(this);

@@ -6,7 +6,16 @@ import { showPicture } from "../../components/picture/picture.js";
 import { showScene } from "../../components/scene/scene.js";
 import { html, set } from "../../dom.js";
 import { messageOf } from "../../errors.js";
-import { clusterType, controlType, echartsType, parse, pictureType, sceneType, textOf } from "../../outputs.js";
+import {
+  clusterType,
+  controlType,
+  echartsType,
+  narrowIn,
+  parse,
+  pictureType,
+  sceneType,
+  textOf,
+} from "../../outputs.js";
 import { Answers } from "./answers.js";
 import { failToLoad, Programs } from "./programs.js";
 
@@ -21,8 +30,14 @@ const imageIn = (data) => {
   return data["image/png"] ? `data:image/png;base64,${textOf(data["image/png"])}` : "";
 };
 
-/** @param {Element} place holds a picture as Go drew it */
+/** @param {ParentNode & Node} place holds a picture as Go drew it */
 const svgIn = (place) => new XMLSerializer().serializeToString(place.querySelector("svg") ?? place);
+
+/** @param {Element} place holds a picture, and perhaps a template with its layout for a phone */
+const narrowSVGIn = (place) => {
+  const template = place.querySelector("template");
+  return template ? svgIn(template.content) : undefined;
+};
 
 /** Shows a still picture until the reader starts the cluster, and then the viewer. A story starts by itself. */
 class ClusterView {
@@ -121,7 +136,7 @@ class Slot {
     if (this.view) this.view.show(data);
     else if (sceneType in data) showScene(this.node, parse(data[sceneType]), this.cell.live);
     else if (data["image/svg+xml"] && (pictureType in data || echartsType in data))
-      showPicture(this.node, textOf(data["image/svg+xml"]));
+      showPicture(this.node, textOf(data["image/svg+xml"]), narrowIn(data));
     else if (imageIn(data)) this.node.replaceChildren(html("img", { src: imageIn(data), alt: text }));
     else if (data["text/html"])
       this.node.replaceChildren(
@@ -165,7 +180,7 @@ export class PageCell {
       const scene = slot.node.querySelector(":scope > script");
       if (scene) slot.show({ data: { [sceneType]: scene.textContent } });
       else if (live) slot.show({ data: { ...JSON.parse(live), "image/svg+xml": svgIn(slot.node) } });
-      else if (picture !== undefined) showPicture(slot.node, svgIn(slot.node));
+      else if (picture !== undefined) showPicture(slot.node, svgIn(slot.node), narrowSVGIn(slot.node));
     }
     // The download begins with the first touch, such as a bet, before any control has moved. Its failure is reported when one moves.
     const load = (/** @type {Event} */ event) => {

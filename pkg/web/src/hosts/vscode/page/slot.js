@@ -8,7 +8,7 @@ import { showPicture } from "../../../components/picture/picture.js";
 import { showScene } from "../../../components/scene/scene.js";
 import { html } from "../../../dom.js";
 import { messageOf } from "../../../errors.js";
-import { clusterType, controlType, parse, pictureType, sceneType, textOf } from "../../../outputs.js";
+import { clusterType, controlType, narrowIn, parse, pictureType, sceneType, textOf } from "../../../outputs.js";
 
 /** @import { LiveCell } from "../../../components/controls/live.js" */
 /** @import { Bundle, Output, Reveal } from "../../../host.js" */
@@ -78,7 +78,7 @@ export class Slot {
       this.#shown = showCluster(place, output, key ? cell?.programOf(key, this.#view) : undefined, reveal);
     } else if (svg) {
       place.classList.add("faultline-chart");
-      placeFields(place, showPicture(place, svg));
+      placeFields(place, showPicture(place, svg, narrowIn(data)));
     } else if (!showOther(place, data)) place.append(html("pre", {}, withoutColours(text)));
   }
 

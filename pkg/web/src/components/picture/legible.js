@@ -1,0 +1,81 @@
+// Keeps a picture's labels legible where there is little room. A picture shrinks only until its smallest
+// label has leastPixels. Then its narrow layout takes its place if it has one, and otherwise it scrolls.
+
+import { html, set } from "../../dom.js";
+
+const leastPixels = 9;
+
+/**
+ * Returns the width in pixels below which a label of a picture would be too small. A picture
+ * whose labels are too small from the start needs its own width.
+ * @param {SVGSVGElement} svg is in the document
+ */
+const leastWidthOf = (svg) => {
+  const declared = svg.width.baseVal,
+    own = declared.unitType === SVGLength.SVG_LENGTHTYPE_PERCENTAGE ? 0 : declared.value,
+    scale = svg.getScreenCTM();
+  let smallest = Infinity; // in the units of the viewBox
+  for (const text of svg.querySelectorAll("text")) {
+    const matrix = text.getScreenCTM();
+    if (!matrix || !scale || !text.textContent?.trim()) continue;
+    const factor = Math.hypot(matrix.c, matrix.d) / Math.hypot(scale.c, scale.d);
+    smallest = Math.min(smallest, factor * parseFloat(getComputedStyle(text).fontSize));
+  }
+  return Math.min(own, Math.ceil((svg.viewBox.baseVal.width * leastPixels) / smallest));
+};
+
+/** @type {(root: HTMLElement, least: number, scrolls: boolean) => void} */
+const letScroll = (root, least, scrolls) => {
+  if (scrolls === root.classList.contains("scrolls")) return;
+  root.classList.toggle("scrolls", scrolls);
+  root.style.setProperty("--least-width", `${least}px`);
+  set(root, {
+    tabindex: scrolls ? 0 : undefined,
+    role: scrolls ? "group" : undefined,
+    "aria-label": scrolls ? "A wide picture. The arrow keys scroll it." : undefined,
+  });
+  root.querySelector(".more")?.remove();
+  if (scrolls) root.querySelector(".buttons")?.prepend(html("span", { class: "more" }, "← Scroll sideways →"));
+  root.onkeydown = (event) => {
+    const direction = ["ArrowLeft", "", "ArrowRight"].indexOf(event.key) - 1;
+    if (!scrolls || Math.abs(direction) !== 1 || event.altKey || event.metaKey) return;
+    root.scrollBy((direction * root.clientWidth) / 3, 0);
+    event.preventDefault();
+    event.stopPropagation(); // or JupyterLab or a slide would act on the key
+  };
+};
+
+/** @type {WeakMap<Element, ResizeObserver>} */
+const observers = new WeakMap();
+
+/**
+ * Keeps the picture in an element legible as long as it is there.
+ * @param {Element} place holds the picture in its usual layout
+ * @param {((isNarrow: boolean) => void) | undefined} redraw shows one of its layouts, if it has two
+ */
+export const keepLegible = (place, redraw) => {
+  /** @type {{usual?: number, narrow?: number}} */
+  const least = {};
+  let isNarrow = false;
+  const root = () => /** @type {HTMLElement | null} */ (place.querySelector(":scope > .faultline-picture"));
+  const measure = () => leastWidthOf(/** @type {SVGSVGElement} */ (root()?.firstElementChild));
+  const fit = () => {
+    const room = place.clientWidth;
+    if (!room || !root()) return;
+    const usual = /** @type {SVGSVGElement} */ (root()?.firstElementChild);
+    if (least.usual === undefined && usual.clientWidth < room) return; // it has not shrunk
+    least.usual ??= measure();
+    if (redraw && isNarrow !== room < least.usual) {
+      isNarrow = !isNarrow;
+      redraw(isNarrow);
+    }
+    const needed = isNarrow ? (least.narrow ??= measure()) : least.usual;
+    letScroll(/** @type {HTMLElement} */ (root()), needed, room < needed);
+  };
+  observers.get(place)?.disconnect();
+  // Changing the height within the observer's callback would be reported as an error.
+  const observer = new ResizeObserver(() => requestAnimationFrame(fit));
+  observers.set(place, observer);
+  observer.observe(place);
+  fit();
+};

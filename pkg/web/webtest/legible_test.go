@@ -1,0 +1,57 @@
+//go:build browser
+
+package webtest
+
+import (
+	"fmt"
+	"testing"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/chart"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
+)
+
+const (
+	frameOfPicture = `document.querySelector(".faultline-picture")`
+	smallestLabel  = `Math.min(...[...document.querySelectorAll(".faultline-picture text")].map(
+		text => parseFloat(getComputedStyle(text).fontSize) * Math.hypot(text.getScreenCTM().c, text.getScreenCTM().d)))`
+	overflowsItsFrame = frameOfPicture + `.scrollWidth > ` + frameOfPicture + `.clientWidth`
+	pageScrolls       = `document.documentElement.scrollWidth > document.documentElement.clientWidth`
+)
+
+func TestADensePictureScrollsOnAPhone(t *testing.T) {
+	b := Start(t)
+	b.Open(page(t, chart.SpaceTime(election(t, 4, 120), chart.View{Title: "An election"})))
+	b.Until(5*time.Second, "see the whole picture on a laptop", `!(`+overflowsItsFrame+`) && !document.querySelector(".more")`)
+	b.Phone()
+	b.Until(5*time.Second, "see that it scrolls", overflowsItsFrame+` && document.querySelector(".more").checkVisibility()`)
+	if size := Value[float64](b, smallestLabel); size < 9 || Value[bool](b, pageScrolls) {
+		t.Errorf("the smallest label has %.1f pixels, or the page scrolls sideways", size)
+	}
+	b.TabTo(frameOfPicture)
+	b.Press("ArrowRight")
+	b.Until(5*time.Second, "scroll with a key", frameOfPicture+`.scrollLeft > 50`)
+	b.Screenshot("picture-scrolls")
+	if left := Value[float64](b, `document.querySelector(".more").getBoundingClientRect().left`); left < 0 {
+		t.Errorf("the hint has scrolled away, to %v", left)
+	}
+}
+
+func TestASparsePictureIsNarrowOnAPhone(t *testing.T) {
+	p := chart.Bars(chart.Spec{Title: "Messages"}, chart.Bar{Name: "Raft", Value: 8}, chart.Bar{Name: "PBFT", Value: 24})
+	svg, err := p.SVG()
+	if err != nil {
+		t.Fatal(err)
+	}
+	b := Start(t)
+	b.Open(page(t, p))
+	b.Do(fmt.Sprintf(`showPicture(document.querySelector(".picture"), %s, %s)`, quoted(string(svg)), quoted(string(live.NarrowSVG(p)))))
+	const width = `document.querySelector(".faultline-picture > svg").width.baseVal.value`
+	b.Phone()
+	b.Until(5*time.Second, "see the narrow layout", width+` === 400`)
+	if size := Value[float64](b, smallestLabel); size < 9 || Value[bool](b, overflowsItsFrame) {
+		t.Errorf("the smallest label has %.1f pixels, or the picture scrolls", size)
+	}
+	b.Resize(1366, 768)
+	b.Until(5*time.Second, "see the wide layout again", width+` === 640`)
+}
