@@ -4,6 +4,7 @@
 package gonum
 
 import (
+	"encoding/json"
 	"errors"
 	"fmt"
 	"html"
@@ -19,7 +20,8 @@ import (
 )
 
 // mimePicture selects the renderer of our own pictures, which adds zoom and the
-// dark theme, and also works in a notebook that is not trusted.
+// dark theme, and also works in a notebook that is not trusted. Its content is a JSON
+// object, whose optional field "narrow" holds a second SVG for phones.
 const mimePicture protocol.MIMEType = "application/vnd.faultline.chart+json"
 
 // corrections make a browser draw gonum's SVG as gonum draws its PNG: an image fills
@@ -45,7 +47,10 @@ var fallbackFonts = strings.NewReplacer(
 //
 // What the author has not set follows the course's theme. The legend stands beside the data,
 // and further lines of the title become a note. Boxes and the legend's lines and points get
-// colours, which they keep if the plot is saved afterwards.
+// colours, which they keep if the plot is saved afterwards. If the author has styled any
+// series, none gets a colour. Gonum's own tickers write 1000000 instead of 1e+06.
+//
+// The output also holds a narrower layout for phones, if all texts fit into it.
 //
 // If the plot cannot be drawn, Show shows the error and ends the program, as
 // [nb.Show] does.
@@ -68,17 +73,36 @@ func output(p *plot.Plot, size []vg.Length) (nb.Output, error) {
 	case len(size) != 2 || !(size[0] >= vg.Inch/4 && size[1] >= vg.Inch/4):
 		return nil, errors.New("give a width and a height of at least a quarter of an inch, with their unit, as in gonum.Show(p, 4*vg.Inch, 3*vg.Inch)")
 	}
-	canvas := newCanvas(size[0], size[1])
-	drawThemed(*p, draw.New(canvas))
-	var svg strings.Builder
-	if _, err := canvas.WriteTo(&svg); err != nil {
+	wide := newCanvas(size[0], size[1])
+	drawThemed(*p, draw.New(wide))
+	title, _, _ := strings.Cut(p.Title.Text, "\n")
+	text := describe(p)
+	var forms struct {
+		Narrow string `json:"narrow,omitempty"`
+	}
+	if narrow, ok := drawNarrow(*p, wide); ok {
+		picture := svgOf(narrow, title, text)
+		forms.Narrow = picture[strings.Index(picture, "<svg "):]
+	}
+	var encoded strings.Builder
+	encoder := json.NewEncoder(&encoded)
+	encoder.SetEscapeHTML(false)
+	if err := encoder.Encode(forms); err != nil {
 		return nil, err
 	}
-	text := describe(p)
-	title, _, _ := strings.Cut(p.Title.Text, "\n")
-	labels := fmt.Sprintf("<title>%s</title><desc>%s</desc>\n", html.EscapeString(title), html.EscapeString(text))
+	return nb.Output{
+		protocol.MIMEImageSVG:  svgOf(wide, title, text),
+		protocol.MIMETextPlain: text,
+		mimePicture:            strings.TrimSpace(encoded.String()),
+	}, nil
+}
+
+// svgOf returns a canvas as a document, with a title and a description for screen readers.
+func svgOf(c *canvas, title, description string) string {
+	var svg strings.Builder
+	c.WriteTo(&svg) // a Builder cannot fail
+	labels := fmt.Sprintf("<title>%s</title><desc>%s</desc>\n", html.EscapeString(title), html.EscapeString(description))
 	picture := corrections.Replace(fallbackFonts.Replace(svg.String()))
 	picture = strings.Replace(picture, "<svg ", `<svg role="img" `, 1)
-	picture = strings.Replace(picture, "<g ", labels+"<g ", 1)
-	return nb.Output{protocol.MIMEImageSVG: picture, protocol.MIMETextPlain: text, mimePicture: "{}"}, nil
+	return strings.Replace(picture, "<g ", labels+"<g ", 1)
 }

@@ -19,20 +19,35 @@ type series struct {
 	parts []any
 }
 
-// private returns an unexported field of a struct. Gonum has no method that lists a plot's
-// contents. Its version is pinned, and TestThemeColorsOnlyWhatHasNoColor reads these fields.
-func private[T any](structure reflect.Value, name string) T {
+// private returns the address of an unexported field of a struct. Gonum has no method that lists
+// a plot's contents. Its version is pinned, and TestThemeColorsAPlainPlot reads these fields.
+func private[T any](structure reflect.Value, name string) *T {
 	field := structure.FieldByName(name)
-	return reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Elem().Interface().(T)
+	return reflect.NewAt(field.Type(), field.Addr().UnsafePointer()).Interface().(*T)
+}
+
+func plottersOf(p *plot.Plot) *[]plot.Plotter {
+	return private[[]plot.Plotter](reflect.ValueOf(p).Elem(), "plotters")
+}
+
+// entry is one entry of a legend.
+type entry struct {
+	text   string
+	thumbs []plot.Thumbnailer
+}
+
+func entriesOf(l *plot.Legend) (all []entry) {
+	for _, e := range reflect.ValueOf(l).Elem().FieldByName("entries").Seq2() {
+		all = append(all, entry{*private[string](e, "text"), *private[[]plot.Thumbnailer](e, "thumbs")})
+	}
+	return all
 }
 
 func seriesOf(p *plot.Plot) (all []series) {
-	entries := reflect.ValueOf(&p.Legend).Elem().FieldByName("entries")
-	for _, entry := range entries.Seq2() {
-		parts := convert.All(private[[]plot.Thumbnailer](entry, "thumbs"), func(t plot.Thumbnailer) any { return t })
-		all = append(all, series{private[string](entry, "text"), parts})
+	for _, e := range entriesOf(&p.Legend) {
+		all = append(all, series{e.text, convert.All(e.thumbs, func(t plot.Thumbnailer) any { return t })})
 	}
-	for _, part := range private[[]plot.Plotter](reflect.ValueOf(p).Elem(), "plotters") {
+	for _, part := range *plottersOf(p) {
 		if box, ok := part.(*plotter.BoxPlot); ok {
 			all = append(all, series{nameOf(box, p), []any{box}})
 		}

@@ -2,7 +2,6 @@ package gonum
 
 import (
 	"image/color"
-	"reflect"
 	"strings"
 
 	xfont "golang.org/x/image/font"
@@ -20,13 +19,17 @@ import (
 // The course's theme gives a plot the look of package chart. Its colours are those for a
 // white page, because the front end inverts every picture in the dark theme.
 
-const margin vg.Length = 8
+const (
+	margin   vg.Length = 8
+	textSize vg.Length = 10
+)
 
-// unset is the colour of a line or marker whose author has chosen none. Its type
-// distinguishes it from any colour that they can choose.
-var unset color.Color = defaultColor{color.Gray{Y: 0x22}}
+// themeColor is a colour that the theme has chosen. Its type distinguishes it from any colour
+// that an author can choose, also when a plot is shown for the second time.
+type themeColor struct{ color.Color }
 
-type defaultColor struct{ color.Gray }
+// unset is the colour of a line or marker for which nobody has chosen one.
+var unset color.Color = themeColor{color.Gray{Y: 0x22}}
 
 // Setting gonum's defaults before the cell runs lets the cell override them, and themes saved files.
 func init() {
@@ -49,81 +52,55 @@ func replace[T comparable](field *T, standard, themed T) {
 	}
 }
 
-// colorSeries colours the legend's entries and the boxes that have no colour yet.
-func colorSeries(p *plot.Plot) {
-	all := seriesOf(p)
-	colors := palette.OfSeries(convert.All(all, func(s series) string { return s.name }))
-	for i, s := range all {
-		for _, part := range s.parts {
-			switch part := part.(type) {
-			case *plotter.Line:
-				colorLine(&part.LineStyle, colors[i])
-			case *plotter.Function:
-				colorLine(&part.LineStyle, colors[i])
-			case *plotter.Scatter:
-				replace[color.Color](&part.Color, unset, colors[i])
-			case *plotter.BoxPlot:
-				c, ok := palette.OfAlgorithm(s.name)
-				if !ok {
-					c = colors[i]
-				}
-				colorBox(part, c)
-			}
-		}
-	}
-}
-
-func colorLine(line *draw.LineStyle, c color.Color) {
-	if line.Color == unset {
-		line.Color = c
-		replace(&line.Width, 1, 2)
-	}
-}
-
-func colorBox(box *plotter.BoxPlot, c color.RGBA) {
-	if box.FillColor == nil {
-		standard := draw.LineStyle{Width: 0.5, Dashes: []vg.Length{4, 2}}
-		if reflect.DeepEqual(box.WhiskerStyle, standard) {
-			box.WhiskerStyle = draw.LineStyle{Color: c, Width: 1}
-		}
-		box.FillColor = color.NRGBA{R: c.R, G: c.G, B: c.B, A: 0x80}
-		replace[color.Color](&box.BoxStyle.Color, unset, c)
-		replace[color.Color](&box.GlyphStyle.Color, unset, c)
-	}
-}
-
 // drawThemed draws a plot with a margin, and lays out what its author has left as it was.
 // It takes a copy, because it draws the title and the legend itself.
 func drawThemed(p plot.Plot, c draw.Canvas) {
-	colorSeries(&p)
+	applyTheme(&p)
+	c = drawFrame(&p, c)
+	l := &p.Legend
+	placed := l.Top || l.Left || l.XOffs != 0 || l.YOffs != 0
+	if width := l.Rectangle(c).Size().X; !placed && width > 0 && width < c.Size().X/2 {
+		l.Top, l.Left = true, true // beside the data, so that it hides none
+		l.Draw(draw.Crop(c, c.Size().X-width, 0, 0, 0))
+		c.Max.X -= width + 2*margin
+		p.Legend = plot.NewLegend()
+	}
+	thinTicks(&p, c)
+	p.Draw(c)
+}
+
+// applyTheme sets the colours, sizes and tick labels that still have gonum's defaults.
+func applyTheme(p *plot.Plot) {
+	colorSeries(p)
+	standard := plot.New()
+	for _, axis := range []*plot.Axis{&p.X, &p.Y} {
+		replace(&axis.Label.Padding, 0, 4)
+		replace(&axis.Label.TextStyle.Font.Size, standard.X.Label.TextStyle.Font.Size, textSize)
+		replace(&axis.Tick.Length, standard.X.Tick.Length, 4)
+		switch axis.Tick.Marker.(type) {
+		case plot.DefaultTicks, plot.LogTicks, *plot.DefaultTicks, *plot.LogTicks:
+			axis.Tick.Marker = plainTicks{Ticker: axis.Tick.Marker, every: 1}
+		}
+	}
+	replace(&p.Legend.Padding, 0, 4)
+	replace(&p.Legend.TextStyle.Font.Size, standard.Legend.TextStyle.Font.Size, textSize)
+}
+
+// drawFrame draws the background and a title in the default style, and removes both from
+// the plot. It returns the space that is left inside the margin.
+func drawFrame(p *plot.Plot, c draw.Canvas) draw.Canvas {
 	if p.BackgroundColor != nil {
 		c.SetColor(p.BackgroundColor)
 		c.Fill(c.Rectangle.Path())
 		p.BackgroundColor = nil
 	}
 	c = draw.Crop(c, margin, -margin, margin, -margin)
-	standard := plot.New()
-	for _, axis := range []*plot.Axis{&p.X, &p.Y} {
-		replace(&axis.Label.Padding, 0, 4)
-		replace(&axis.Label.TextStyle.Font.Size, standard.X.Label.TextStyle.Font.Size, 10)
-		replace(&axis.Tick.Length, standard.X.Tick.Length, 4)
-	}
-	if p.Title.Text != "" && p.Title.TextStyle == standard.Title.TextStyle {
+	if p.Title.Text != "" && p.Title.TextStyle == plot.New().Title.TextStyle {
 		replace(&p.Title.Padding, 0, margin)
 		c.Max.Y = drawTitle(c, p.Title.TextStyle, p.Title.Text) - p.Title.Padding
 		p.Title.Text = ""
 	}
-	l := &p.Legend
-	replace(&l.Padding, 0, 4)
-	replace(&l.TextStyle.Font.Size, standard.Legend.TextStyle.Font.Size, 10)
-	placed := l.Top || l.Left || l.XOffs != 0 || l.YOffs != 0
-	if width := l.Rectangle(c).Size().X; !placed && width > 0 && width < c.Size().X/2 {
-		l.Top, l.Left = true, true // beside the data, so that it hides none
-		l.Draw(draw.Crop(c, c.Size().X-width, 0, 0, 0))
-		c.Max.X -= width + 2*margin
-		p.Legend = standard.Legend
-	}
-	p.Draw(c)
+	return c
 }
 
 // drawTitle writes a title's first line in bold, and the others as a note. It returns their lower edge.
