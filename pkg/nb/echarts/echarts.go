@@ -51,6 +51,8 @@ type drawing struct {
 	Script string `json:"script,omitempty"`
 	// Fit lets the front end place the title, the legend and the axes, because the author has not.
 	Fit bool `json:"fit,omitempty"`
+
+	themedSeries bool // the theme has chosen the look of all series
 }
 
 // installed maps the assets of go-echarts to the files that set-up installs.
@@ -62,10 +64,12 @@ var installed = map[string]string{
 // charts. If the chart cannot be shown, Show shows the error and ends the program,
 // as [nb.Show] does.
 //
-// Fonts, colours and places that the author has not set follow the course's theme.
+// Fonts, colours and places that the author has not set follow the course's theme. If the
+// author has set a palette or styled any series, the theme changes no series.
 //
 // A chart of bars or of lines over numbers is saved with a still picture of its data, for
-// viewers that run no scripts. So is a page of line charts that have the same X axis.
+// viewers that run no scripts. So is a page of line charts that have the same X axis. The
+// picture is left out if it would have other colours, as it would for a styled chart.
 func Show(c render.Renderer) {
 	out, err := output(c)
 	if err != nil {
@@ -97,7 +101,10 @@ func output(c render.Renderer) (nb.Output, error) {
 		id := fmt.Sprint("chart", i+1)
 		renames = append(renames, "goecharts_"+base.ChartID, "goecharts_"+id, "option_"+base.ChartID, "option_"+id)
 		size := base.Initialization
-		d.Charts = append(d.Charts, drawing{id, size.Width, size.Height, size.Theme, size.Renderer, base.JSON(), scriptOf(base), false})
+		d.Charts = append(d.Charts, drawing{
+			ID: id, Width: size.Width, Height: size.Height, Theme: size.Theme, Renderer: size.Renderer,
+			Option: base.JSON(), Script: scriptOf(base),
+		})
 		if err := d.Charts[i].applyTheme(base); err != nil {
 			return nil, fmt.Errorf(`the chart has a value that JSON cannot hold (%w): use "-" for a missing number`, err)
 		}
@@ -123,8 +130,10 @@ func output(c render.Renderer) (nb.Output, error) {
 	out := nb.Output{mimeType: string(data), protocol.MIMETextPlain: text}
 	picture := still(d)
 	if svg, err := picture.SVG(); err == nil { // other charts have only their title
-		out[protocol.MIMEImageSVG] = string(svg)
 		out[protocol.MIMETextPlain] = "An interactive go-echarts chart: " + picture.Text()
+		if hasStillColors(d) {
+			out[protocol.MIMEImageSVG] = string(svg)
+		}
 	}
 	return out, nil
 }

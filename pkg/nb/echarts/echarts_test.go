@@ -58,9 +58,9 @@ func includes(got, want any) bool {
 }
 
 func TestThemeFillsOnlyWhatTheAuthorHasNotSet(t *testing.T) {
-	c := line(1, 2).AddSeries("Paxos", nil, charts.WithLineStyleOpts(opts.LineStyle{Width: 7}))
+	c := line(1, 2).AddSeries("Paxos", nil)
 	d := documentOf(t, c).Charts[0]
-	widths := []any{object{"lineStyle": object{"width": 3.0}}, object{"lineStyle": object{"width": 7.0}}}
+	widths := []any{object{"lineStyle": object{"width": 3.0}}, object{"lineStyle": object{"width": 3.0}}}
 	if !d.Fit || !includes(d.Option["series"], widths) || !includes(d.Option["color"].([]any)[:2], []any{"#d55e00", "#0072b2"}) {
 		t.Errorf("the themed chart is %+v", d)
 	}

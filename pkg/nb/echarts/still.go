@@ -5,8 +5,10 @@ import (
 	"errors"
 	"fmt"
 	"math"
+	"slices"
 
 	"github.com/faultline-go/faultline/pkg/chart"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/palette"
 )
 
 var errNoStill = errors.New("only plain lines or bars have a still picture")
@@ -27,17 +29,17 @@ type plainAxis struct {
 }
 
 type plainSeries struct {
-	Name, Type, Stack             string
-	Step                          any
-	Data                          []struct{ Value any }
-	MarkPoint, MarkLine, MarkArea struct{ Data []json.RawMessage }
+	Name, Type, Stack   string
+	Step                any
+	Data                []struct{ Value any }
+	MarkPoint, MarkArea struct{ Data []json.RawMessage }
 }
 
-// mark is a marked point or line, or one end of a marked area.
+// mark is a marked point, or one end of a marked area.
 type mark struct {
-	Name         string
-	Coord        []any
-	XAxis, YAxis any
+	Name  string
+	Coord []any
+	XAxis any
 }
 
 // still draws the data of a document with package chart. The picture has an error if
@@ -66,6 +68,62 @@ func still(d document) *chart.Picture {
 		panels = append(panels, o.picture())
 	}
 	return chart.Panels(spec, panels...)
+}
+
+// hasStillColors reports whether the picture from still has the colours of the live charts.
+// Package chart chooses colours by the names of the series, and cannot give one to a marked line.
+func hasStillColors(d document) bool {
+	var names []string // of the still picture's series
+	live := map[int]string{}
+	for _, c := range d.Charts {
+		series := objects(c.Option["series"])
+		if !c.themedSeries || has(c.Option, "backgroundColor") || has(c.Option["series"], "markLine") {
+			return false
+		}
+		colors := colorsOf(series)
+		_, indices := namesOf(series)
+		nameless := 0
+		for i, s := range series {
+			if !hasData(s) {
+				continue
+			}
+			name, _ := s["name"].(string)
+			if name == "" {
+				if s["type"] == "bar" && (len(series) > 1 || namesAlgorithm(c.Option["xAxis"])) {
+					return false // bars without a name are one group, or are coloured by their category
+				}
+				nameless++
+				name = fmt.Sprint(nameless, "\x00")
+			}
+			at := slices.Index(names, name)
+			if at < 0 || len(d.Charts) == 1 { // only panels share colours by name
+				at = len(names)
+				names = append(names, name)
+			} else if live[at] != colors[indices[i]] {
+				return false
+			}
+			live[at] = colors[indices[i]]
+		}
+	}
+	for i, c := range palette.OfSeries(names) {
+		if live[i] != (palette.Style{Color: c}).Hex() {
+			return false
+		}
+	}
+	return true
+}
+
+func hasData(series object) bool {
+	data, _ := series["data"].([]any)
+	return len(data) > 0
+}
+
+// namesAlgorithm reports whether a category of the axes is named after a consensus algorithm.
+func namesAlgorithm(axes any) bool {
+	return slices.ContainsFunc(objects(axes), func(axis object) bool {
+		_, ok := palette.OfAlgorithm(fmt.Sprint(axis["data"]))
+		return ok
+	})
 }
 
 func (o plainOption) picture() *chart.Picture {
@@ -141,18 +199,11 @@ func stillLines(spec chart.Spec, axis plainAxis, all []plainSeries) *chart.Pictu
 }
 
 // annotate adds the marks of a series that are given as numbers. It leaves out those that
-// ECharts computes, such as an average.
+// ECharts computes, such as a maximum.
 func (s plainSeries) annotate(spec *chart.Spec) {
 	for _, m := range decoded[mark](s.MarkPoint.Data) {
 		if x, y, ok := (plainAxis{Type: "value"}).point(0, m.Coord); ok && !math.IsNaN(y) {
 			spec.Callouts = append(spec.Callouts, chart.Callout{X: x, Y: y, Text: m.Name})
-		}
-	}
-	for _, m := range decoded[mark](s.MarkLine.Data) {
-		if x, ok := m.XAxis.(float64); ok {
-			spec.X.Marks = append(spec.X.Marks, chart.Mark{At: x, Label: m.Name})
-		} else if y, ok := m.YAxis.(float64); ok {
-			spec.Y.Marks = append(spec.Y.Marks, chart.Mark{At: y, Label: m.Name})
 		}
 	}
 	for _, ends := range decoded[[2]mark](s.MarkArea.Data) {

@@ -2,6 +2,7 @@ package echarts
 
 import (
 	"encoding/json"
+	"fmt"
 	"slices"
 
 	"github.com/go-echarts/go-echarts/v2/charts"
@@ -17,6 +18,7 @@ const (
 	gridColor = "#e4e4e4"
 
 	mostMarked = 30 // points of a line; a longer one has no markers
+	mostColors = 50 // for the parts of a series; more cannot be told apart
 )
 
 var (
@@ -73,7 +75,9 @@ func (d *drawing) applyTheme(base *charts.BaseConfiguration) error {
 	}
 	d.Option = o
 	series := objects(o["series"])
-	if slices.Equal(base.Colors, charts.NewLine().Colors) {
+	// The difference between a styled series and a plain one may carry a meaning.
+	d.themedSeries = slices.Equal(base.Colors, charts.NewLine().Colors) && !has(o, "visualMap") && !slices.ContainsFunc(series, isStyled)
+	if d.themedSeries {
 		o["color"] = colorsOf(series)
 	}
 	fill(o, object{
@@ -82,61 +86,152 @@ func (d *drawing) applyTheme(base *charts.BaseConfiguration) error {
 		"legend":    object{"itemGap": 14, "itemHeight": 10, "itemWidth": 30, "textStyle": object{"color": ink, "fontSize": 12}},
 		"tooltip":   object{"confine": true},
 	})
-	sides := []string{"top", "bottom", "left", "right", "x", "y", "orient"}
-	d.Fit = !has(o["title"], sides...) && !has(o["legend"], sides...) && !has(o["toolbox"], "feature") &&
-		!has(o, "grid", "dataZoom", "visualMap")
+	d.Fit = canFit(o)
 	if o["xAxis"] != nil {
-		fill(o, object{"animation": false, "xAxis": axisTheme(28), "yAxis": axisTheme(38)})
+		fill(o, object{"animation": false})
+		themeAxes(o["xAxis"], 28, d.Fit || isFree(o, "bottom"))
+		themeAxes(o["yAxis"], 38, isFree(o, "left") && isFree(o, "right"))
 	}
 	for i, s := range series {
-		if s["type"] == "line" {
-			themeLine(s, i)
-			if !has(o["tooltip"], "formatter") { // its arguments depend on the trigger
-				fill(o, object{"tooltip": object{"trigger": "axis"}})
-			}
+		if s["type"] == "line" && !has(o["tooltip"], "formatter") { // its arguments depend on the trigger
+			fill(o, object{"tooltip": object{"trigger": "axis"}})
 		}
-		themeMarks(s)
+		if d.themedSeries {
+			themeLine(s, i)
+			themeMarks(s)
+		}
 	}
 	return nil
 }
 
-// colorsOf returns the colours in the order in which ECharts uses them: one for each distinct
-// name of a series, and further ones for the parts of a series such as a pie.
-func colorsOf(series []object) (colors []string) {
-	var names []string
-	for _, s := range series {
-		name, _ := s["name"].(string)
-		if !has(s, "color") && !has(s["itemStyle"], "color") && (name == "" || !slices.Contains(names, name)) {
-			names = append(names, name)
+// canFit reports whether the front end may arrange a chart. Of the further parts of a chart,
+// it makes room only for a slider below the axes.
+func canFit(o object) bool {
+	sides := []string{"top", "bottom", "left", "right", "x", "y", "orient"}
+	placed := has(o["title"], sides...) || has(o["legend"], sides...) || has(o, "grid")
+	crowded := has(o["toolbox"], "feature") || has(o, "visualMap") || has(o["dataZoom"], append(sides, "yAxisIndex")...)
+	moving := o["xAxis"] != nil && o["animation"] == true // labels cannot be measured while they move
+	return !placed && !crowded && !moving
+}
+
+// isStyled reports whether the author has set the look of a series, or of one of its items.
+func isStyled(s object) bool {
+	for _, key := range []string{"color", "colorBy", "itemStyle", "lineStyle", "areaStyle", "symbol", "symbolSize", "showSymbol"} {
+		if style, isObject := s[key].(object); len(style) > 0 || !isObject && s[key] != nil {
+			return true
 		}
 	}
-	names = append(names, make([]string, max(0, len(palette.Series)-len(names)))...)
+	return slices.ContainsFunc(partsOf(s), isStyled)
+}
+
+// partsOf returns the items of a series, or the children of an item.
+func partsOf(s object) []object {
+	return objects([]any{s["data"], s["children"], s["links"], s["categories"]})
+}
+
+// namesOf returns the names for which ECharts picks a colour, and the index in them of each
+// series. Series share a colour if they have the same name, unless it is empty.
+func namesOf(series []object) (names []string, indices []int) {
+	for _, s := range series {
+		name, _ := s["name"].(string)
+		i := slices.Index(names, name)
+		if i < 0 || name == "" {
+			i = len(names)
+			names = append(names, name)
+		}
+		indices = append(indices, i)
+	}
+	return names, indices
+}
+
+// colorsOf returns different colours in the order in which ECharts uses them. There are
+// enough for the series, and for the parts of a series such as a pie.
+func colorsOf(series []object) (colors []string) {
+	names, _ := namesOf(series)
+	parts := 0
+	for _, s := range series {
+		switch s["type"] {
+		case "pie", "funnel", "radar", "sunburst", "treemap", "themeRiver":
+			parts += len(objects(s["data"]))
+		case "graph":
+			parts += len(objects(s["categories"]))
+		}
+	}
+	count := max(len(names), len(palette.Series), min(parts, mostColors))
+	names = append(names, make([]string, count-len(names))...)
+	further := 0
 	for _, c := range palette.OfSeries(names) {
-		colors = append(colors, palette.Style{Color: c}.Hex())
+		hex := palette.Style{Color: c}.Hex()
+		if slices.Contains(colors, hex) {
+			hex = furtherColor(further)
+			further++
+		}
+		colors = append(colors, hex)
 	}
 	return colors
 }
 
-func axisTheme(nameGap int) object {
-	return object{
-		"nameLocation": "middle", "nameGap": nameGap,
-		"nameTextStyle": object{"color": ink, "fontSize": 13},
-		"axisLabel":     object{"color": ink, "hideOverlap": true},
-		"axisLine":      object{"onZero": false, "lineStyle": object{"color": soft}},
-		"splitLine":     object{"lineStyle": object{"color": gridColor}},
+// furtherColor returns a colour for use after those of palette.Series.
+func furtherColor(i int) string {
+	first := []string{"#882255", "#999933", "#332288", "#999999", "#8c510a"}
+	if i < len(first) {
+		return first[i]
+	}
+	const goldenAngle = 137 // degrees, so that neighbours differ
+	return fmt.Sprintf("hsl(%d,55%%,%d%%)", i*goldenAngle%360, 40+i%3*15)
+}
+
+// isFree reports whether the author has left the space at one side of the axes to them.
+func isFree(o object, side string) bool {
+	if has(o, "visualMap") || has(o["grid"], side) {
+		return false
+	}
+	for _, zoom := range objects(o["dataZoom"]) {
+		upright := zoom["orient"] == "vertical" || has(zoom, "yAxisIndex")
+		if zoom["type"] != "inside" && upright == (side != "bottom") {
+			return false
+		}
+	}
+	return !slices.ContainsFunc(objects([]any{o["legend"], o["title"]}), func(part object) bool {
+		if side == "bottom" {
+			return has(part, "bottom") || part["top"] == "bottom" || part["y"] == "bottom"
+		}
+		return part["orient"] == "vertical"
+	})
+}
+
+// themeAxes colours the axes of one direction. If there is room, it puts their names beside them.
+func themeAxes(axes any, nameGap int, hasRoom bool) {
+	for _, axis := range objects(axes) {
+		fill(axis, object{
+			"nameTextStyle": object{"color": ink, "fontSize": 13},
+			"axisLabel":     object{"color": ink},
+			"axisLine":      object{"onZero": false, "lineStyle": object{"color": soft}},
+			"splitLine":     object{"lineStyle": object{"color": gridColor}},
+		})
+		if hasRoom && !has(axis, "nameLocation") || axis["nameLocation"] == "middle" || axis["nameLocation"] == "center" {
+			fill(axis, object{"nameLocation": "middle", "nameGap": nameGap})
+		}
+		if axis["type"] != "category" && !has(axis, "data") { // a number can be inferred from its neighbours
+			fill(axis, object{"axisLabel": object{"hideOverlap": true}})
+		}
 	}
 }
 
 // themeLine gives the line with index i its own dashes and marker, so that it can be read without colour.
 func themeLine(s object, i int) {
+	if s["type"] != "line" {
+		return
+	}
 	symbol := symbols[i%len(symbols)]
-	if data, _ := s["data"].([]any); len(data) > mostMarked && !has(s, "showSymbol", "symbolSize", "label") {
+	if data, _ := s["data"].([]any); len(data) > mostMarked && !has(s, "label") {
 		symbol = "none"
 	}
 	fill(s, object{"symbol": symbol, "symbolSize": 9, "lineStyle": object{"width": 3, "type": dashes[i%len(dashes)]}})
 }
 
-// themeMarks draws marked areas in grey, marked lines in black, and named points as labelled rings.
+// themeMarks draws marked areas in grey, and named points as labelled rings.
+// Marked lines keep the colour of their series.
 func themeMarks(s object) {
 	for _, area := range objects(s["markArea"]) {
 		fill(area, object{
@@ -144,9 +239,6 @@ func themeMarks(s object) {
 			"itemStyle": object{"color": "rgba(0,0,0,0.07)"},
 			"label":     object{"color": ink, "position": "insideBottom"},
 		})
-	}
-	for _, line := range objects(s["markLine"]) {
-		fill(line, object{"symbol": "none", "lineStyle": object{"color": ink}, "label": object{"color": ink}})
 	}
 	for _, points := range objects(s["markPoint"]) {
 		if has(points, "symbol") || has(points["data"], "type", "value", "symbol") {
