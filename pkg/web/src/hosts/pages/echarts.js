@@ -2,7 +2,7 @@
 // of a notebook's JavaScript: the options are disarmed, and its policy allows no inline script.
 
 import { disarm } from "../../components/echarts/disarm.js";
-import { drawFitted, narrow } from "../../components/echarts/layout.js";
+import { drawFitted, makeRoom, narrow } from "../../components/echarts/layout.js";
 import { libraryFiles, pixels, themeOf } from "../../components/echarts/library.js";
 import { html } from "../../dom.js";
 
@@ -59,7 +59,10 @@ export const drawCharts = async (output, folder) => {
       drawn.get(output)?.push(instance);
       // The opening animation would start again at every step of a slider.
       drawFitted(echarts, instance, earlier ? { ...chart.option, animation: false } : chart.option, chart.fit);
-      if (!chart.fit && place.clientWidth < narrow) instance.setOption(compact(chart.option));
+      if (!chart.fit && place.clientWidth < narrow) {
+        instance.setOption(compact(chart.option));
+        if (chart.option.grid) makeRoom(instance);
+      }
     }
   } catch (error) {
     all.remove();
