@@ -43,6 +43,11 @@ func (p *Picture) narrowed() *Picture {
 		return nil
 	}
 	before, after := p.lettering(), narrow.lettering()
+	if p.repeatsLegend {
+		for word := range before.words {
+			before.words[word] = 1
+		}
+	}
 	if !after.keepsWordsOf(before) || after.collisions() > before.collisions() {
 		return nil
 	}
@@ -93,7 +98,7 @@ func (l *lettering) keepsWordsOf(other *lettering) bool {
 			return false
 		}
 	}
-	return 2*l.ticks >= other.ticks
+	return 3*l.ticks >= other.ticks
 }
 
 // collisions counts the texts that leave the picture, and the pairs of texts that overlap.

@@ -25,12 +25,12 @@ func TestASparsePictureHasALayoutForPhones(t *testing.T) {
 }
 
 func TestAPictureThatWouldSayLessHasNoLayoutForPhones(t *testing.T) {
-	span := StateSpan{"n0", "waiting for the votes of all the other servers in this round", 0, 60 * ms}
+	long := Bar{Name: strings.Repeat("long", 16), Value: 1}
 	values := []float64{1, 2, 3}
 	changed := Lines(Spec{}, Series{X: []float64{1, 2, 3}, Y: values})
 	values[2] = 30
 	for name, p := range map[string]*Picture{
-		"a label is lost":       States(Spec{}, []StateSpan{span, {"n0", "done", 60 * ms, 100 * ms}}),
+		"a label is lost":       Bars(Spec{}, long),
 		"arrows are a tangle":   SpaceTime(crowd(6, 300), View{NoLabels: true, Limit: 200}),
 		"the data have changed": changed,
 	} {

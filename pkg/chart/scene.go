@@ -155,7 +155,7 @@ func (s *scene) measure() {
 	for _, id := range s.order {
 		s.left = max(s.left, names.Width(s.name(id)))
 	}
-	s.left = min(s.left, page/5) + margin + 8
+	s.left = min(s.left, nameColumn(page)) + margin + 8
 	if s.view.Scale > 0 {
 		s.left = scaledLeft + margin
 	}
@@ -171,6 +171,14 @@ func (s *scene) measure() {
 	s.top = bottom + s.gap*draw.Length(len(s.order)-1)
 	s.height = s.top + headRoom + s.phaseRoom() + stripRow*draw.Length(s.stripRows()) + failureRow*draw.Length(s.failureRows) +
 		noteRow*draw.Length(len(s.notes)) + 3 + titleRow*draw.Length(len(s.titles)) + 6 + margin
+}
+
+// nameColumn returns the most room that the processes' names get.
+func nameColumn(page draw.Length) draw.Length {
+	if pixels(page) == phoneWidth {
+		return page / 3
+	}
+	return page / 5
 }
 
 // remarks are what is said below the title: what is not shown, and how to read

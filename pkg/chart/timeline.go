@@ -48,6 +48,7 @@ func States(spec Spec, spans []StateSpan, moments ...Moment) *Picture {
 	l.gather()
 	s := sheet{spec: spec, legend: l.legend(), height: l.wanted(), body: l.draw}
 	picture := s.picture(l.describe())
+	picture.repeatsLegend = true
 	return picture.redrawnBy(spec, func(s Spec) *Picture { return States(s, spans, moments...) })
 }
 

@@ -4,7 +4,6 @@
 package gonum
 
 import (
-	"encoding/json"
 	"errors"
 	"fmt"
 	"html"
@@ -16,6 +15,7 @@ import (
 	"gonum.org/v1/plot/vg/draw"
 
 	"github.com/faultline-go/faultline/pkg/chart"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/nb"
 )
 
@@ -77,23 +77,15 @@ func output(p *plot.Plot, size []vg.Length) (nb.Output, error) {
 	drawThemed(*p, draw.New(wide))
 	title, _, _ := strings.Cut(p.Title.Text, "\n")
 	text := describe(p)
-	var forms struct {
-		Narrow string `json:"narrow,omitempty"`
-	}
+	var forPhones []byte
 	if narrow, ok := drawNarrow(*p, wide); ok {
 		picture := svgOf(narrow, title, text)
-		forms.Narrow = picture[strings.Index(picture, "<svg "):]
-	}
-	var encoded strings.Builder
-	encoder := json.NewEncoder(&encoded)
-	encoder.SetEscapeHTML(false)
-	if err := encoder.Encode(forms); err != nil {
-		return nil, err
+		forPhones = []byte(picture[strings.Index(picture, "<svg "):])
 	}
 	return nb.Output{
 		protocol.MIMEImageSVG:  svgOf(wide, title, text),
 		protocol.MIMETextPlain: text,
-		mimePicture:            strings.TrimSpace(encoded.String()),
+		mimePicture:            live.PictureMark(forPhones),
 	}, nil
 }
 

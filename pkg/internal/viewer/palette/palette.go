@@ -78,7 +78,8 @@ func Mentioned(text string) (found Style, ok bool) {
 // Where colours are values, other groups must not look like values: next to one
 // mentioned colour they avoid red, blue and what resembles those, and next to
 // several they are grey and differ only by shape. So do groups that are chosen
-// to be grey, and those for which no colour is left.
+// to be grey, and those for which no colour is left. Groups of one colour also
+// differ by shape, as long as there are shapes left.
 func Assign(groups []string, chosen map[string]string) map[string]Style {
 	styles := make(map[string]Style, len(groups))
 	used, values, neutral := map[string]bool{}, map[string]bool{}, map[string]bool{}
@@ -118,5 +119,21 @@ func Assign(groups []string, chosen map[string]string) map[string]Style {
 		}
 		styles[g], shapes[s.Shape] = s, true
 	}
+	varyShapes(groups, styles, shapes)
 	return styles
+}
+
+// varyShapes gives the shapes that are not taken to groups that look like an earlier one.
+func varyShapes(groups []string, styles map[string]Style, taken map[Shape]bool) {
+	first := map[Style]string{}
+	for _, g := range groups {
+		style := styles[g]
+		if earlier, seen := first[style]; !seen || earlier == g {
+			first[style] = g
+		} else if i := slices.IndexFunc(Styles, func(s Style) bool { return !taken[s.Shape] }); i >= 0 {
+			style.Shape = Styles[i].Shape
+			styles[g] = style
+			taken[style.Shape] = true
+		}
+	}
 }

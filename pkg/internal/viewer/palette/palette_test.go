@@ -33,6 +33,7 @@ func TestAssign(t *testing.T) {
 		{"Ping,Pong,Covered", "blue orange purple", nil},
 		{"Prepare,accept Red,Commit", "purple red green", nil},
 		{"Prepare,red,Promise,blue,red or blue", "grey red grey blue grey", nil},
+		{"Prepare red,Commit red,NewView,Prepare blue,Commit blue", "red red grey blue blue", nil},
 		{"a,b,c", "grey grey blue", map[string]string{"a": "grey", "b": "gray"}},
 		{"retreat,other", "blue purple", map[string]string{"attack": "orange", "retreat": "blue"}},
 	} {
