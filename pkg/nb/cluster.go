@@ -31,7 +31,8 @@ type ClusterOptions struct {
 	Duration time.Duration
 	// At is the moment at which the cluster opens.
 	At time.Duration
-	// Paused makes the cluster wait for the reader. Otherwise it starts to play.
+	// Paused makes the cluster wait for the reader. Otherwise it starts to play. On a web page,
+	// the button "Start the simulation" also plays a paused cluster, unless it has a Goal or Hold.
 	Paused bool
 	// Hold makes every message wait until the reader delivers it.
 	Hold bool

@@ -47,6 +47,7 @@ export class Again {
         time = Math.max(earlier.time, moves.at(-1)?.at ?? 0);
       await session.load(host, moves, time);
       player.play(false);
+      player.wait();
       if (moves.length > 0) session.branches.push({ moves, name: "your earlier moves", time, seen: time });
       this.repeated = session.branch = session.branches[moves.length > 0 ? session.branches.length - 1 : 0];
       this.remembered = moves; // the memory keeps the skipped ones, which may fit again after the next edit

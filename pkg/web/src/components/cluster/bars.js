@@ -311,10 +311,25 @@ export class Narration {
   element = html("div", { class: "fc-narration" }, this.sentence, this.activate);
   /** @type {Run | undefined} the run that the legend is about */ explained;
 
-  /** @param {Player} player @param {Session} session */
-  constructor(player, session) {
+  /** @param {Player} player @param {Session} session @param {() => void} play */
+  constructor(player, session, play) {
     this.player = player;
     this.session = session;
+    this.play = play;
+  }
+
+  /** Says why the run stands still, and returns the label of the button that lets it go on. @returns {[string, string?]} */
+  nextStep() {
+    const { run, frame, playing, atEnd, waits } = this.player,
+      { host, controls } = this.session,
+      { more, notes = [], failure, goal } = run.recording;
+    if (playing) return [""];
+    if (atEnd && !host) return [failure && !failure.stated ? notes.join(" ") : ""]; // the header shows a failure in place of the notes
+    if (atEnd) return more ? ["Paused.", "Continue the run"] : ["Nothing more happens by itself."];
+    if (!waits) return [""];
+    if (run.frames[frame].move) return ["Paused.", "Play to see what happens"];
+    if (controls?.hold) return ["Paused. Messages wait until you deliver them.", "Play"];
+    return [controls && goal ? "Paused, so that you can make a move." : "Paused.", "Play"];
   }
 
   update() {
@@ -322,29 +337,24 @@ export class Narration {
       { host } = this.session,
       error = this.session.error || this.player.notice;
     if (!stale) return;
-    const { more, notes = [], failure } = run.recording,
-      hidden = failure && !failure.stated ? notes.map((note) => ` ${note}`).join("") : ""; // the header shows a failure in place of the notes
-    const ended =
-      !this.player.atEnd || playing
-        ? ""
-        : !host
-          ? hidden
-          : more
-            ? " To see more, press ▶\uFE0E (Continue the run)."
-            : " Nothing more happens by itself.";
-    set(this.sentence, { "aria-live": playing && !error ? "off" : "polite", "data-error": Boolean(error) });
+    const [reason, label] = this.nextStep();
+    set(this.sentence, {
+      "aria-live": playing && !error ? "off" : "polite",
+      "data-error": Boolean(error),
+      "data-whole": Boolean(reason),
+    });
     setText(
       this.sentence,
       error
         ? error[0].toUpperCase() + error.slice(1)
-        : `${run.texts[run.frames[frame].text]}.${answerIn(run, frame)}${ended}`,
+        : `${run.texts[run.frames[frame].text]}.${answerIn(run, frame)} ${reason}`.trimEnd(),
     );
-    buttons(
-      this.activate,
-      error && host && !host.live()
-        ? [{ label: "Run the cell again", tone: "accent", act: () => this.session.enqueue((h) => h.activate()) }]
-        : [],
-    );
+    /** @type {Choice[]} */
+    const choices = [];
+    if (error && host && !host.live())
+      choices.push({ label: "Run the cell again", tone: "accent", act: () => this.session.enqueue((h) => h.activate()) });
+    else if (!error && label) choices.push({ label, tone: "play", once: true, act: this.play });
+    buttons(this.activate, choices);
     if (run === this.explained) return;
     this.explained = run;
     const used = new Set(run.flights.filter(travels).map((f) => f.kind)),

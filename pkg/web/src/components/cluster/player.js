@@ -18,6 +18,8 @@ export class Player {
   playing = false;
   /** Is set if the run has stopped by itself, so that the reader's next move resumes it. */
   resumes = false;
+  /** Is set while the run is paused although the reader has not paused it, or has moved since. The viewer then says so. */
+  waits = false;
   /** The process whose state is shown. It follows the steps unless the reader has selected one. */
   inspected = 0;
   /** @type {Selection | undefined} */ selection;
@@ -106,6 +108,14 @@ export class Player {
     this.notice = "";
     this.playing = playing;
     this.resumes = false;
+    this.waits = false;
+    this.refresh();
+  }
+
+  /** Pauses on the viewer's own account. */
+  wait() {
+    this.playing = false;
+    this.waits = true;
     this.refresh();
   }
 
@@ -113,7 +123,10 @@ export class Player {
   select(selection) {
     this.selection = selection;
     if (selection && "process" in selection) this.inspected = selection.process;
-    if (selection && "message" in selection && this.playing) [this.playing, this.resumes] = [false, true]; // or it would arrive before the reader has chosen
+    if (selection && "message" in selection && this.playing) {
+      this.wait(); // or it would arrive before the reader has chosen
+      this.resumes = true;
+    }
     this.refresh();
   }
 

@@ -152,7 +152,8 @@ export class Session {
       }
       Object.assign(this.branch, { moves, name: run.texts[run.frames[at].text].replace(/^You /, ""), seen: move.at });
       if (player.resumes) player.play(true);
-      if (run.violations().some((violation) => violation >= at && violation <= player.frame)) player.playing = false;
+      if (run.violations().some((violation) => violation >= at && violation <= player.frame)) player.play(false);
+      else if (!player.playing) player.wait();
     });
   }
 
@@ -165,7 +166,7 @@ export class Session {
       if (!last) return;
       const time = last.step ? last.at : last.at - 1;
       await this.load(host, moves, time);
-      player.playing = false;
+      player.wait();
       const same = this.branches.find(
         (b) => b.moves.length === moves.length && b.moves.every((m, i) => m === moves[i]),
       );
@@ -185,7 +186,7 @@ export class Session {
       this.branch.time = this.player.time;
       await this.load(host, branch.moves, branch.time);
       this.branch = branch;
-      this.player.playing = false;
+      this.player.wait();
     });
   }
 

@@ -159,7 +159,13 @@ export type Program = {
   /** Returns the values of the cell's controls, by label. */
   values?(): Record<string, string>;
 };
-export type Output = { data: { key?: string; recording?: Recording }; svg?: string; text?: string };
+export type Output = {
+  data: { key?: string; recording?: Recording };
+  svg?: string;
+  text?: string;
+  /** The reader has pressed a button that promises to play the run. */
+  started?: boolean;
+};
 
 /** Selection is what the reader has clicked on. A message is named by flightKey. */
 export type Selection = { process: number } | { message: string } | { link: Link };

@@ -21,6 +21,9 @@ import { Story } from "./story.js";
 /** @import { Reveal } from "../../host.js" */
 /** @import { Move, Program, Output, Part, Recording } from "./types.js" */
 
+/** @type {(recording: Recording) => boolean} Reports whether playing would take a move or a failure out of the reader's sight. */
+const needsReader = ({ goal, controls, failure, story }) => Boolean((goal && controls) || controls?.hold || failure || story);
+
 class Viewer {
   request = 0; // of the next animation frame
   previous = 0; // its predecessor's time, while the run plays
@@ -28,12 +31,17 @@ class Viewer {
   overdue = ""; // what the waiting clients say
   /** @type {AbortController | undefined} ends the listeners outside the viewer */ attached;
 
-  /** @param {Recording} recording @param {Program | undefined} host @param {Reveal} [reveal] */
-  constructor(recording, host, reveal) {
+  /**
+   * @param {Recording} recording
+   * @param {Program | undefined} host
+   * @param {Reveal} [reveal]
+   * @param {boolean} [started] says that the reader has asked for the run to play
+   */
+  constructor(recording, host, reveal, started) {
     const player = (this.player = new Player(new Run(recording), () => this.schedule(), reveal));
     const session = (this.session = new Session(player, host));
     const header = (this.header = new Header(player, host?.progress)),
-      narration = new Narration(player, session),
+      narration = new Narration(player, session, () => this.transport.toggle()),
       stage = (this.stage = new Stage(player, () => this.focusMoves())),
       overview = new Overview(player, stage),
       actions = (this.movesBar = new Actions(player, session));
@@ -102,7 +110,9 @@ class Viewer {
         : recording.open > 0 && !host
           ? player.inspected
           : 0;
-    player.play(!recording.paused && !reducedMotion());
+    const plays = !recording.paused || (started && !needsReader(recording));
+    if (plays && !reducedMotion()) player.play(true);
+    else if (!recording.failure && !story) player.wait();
   }
 
   /** Starts to follow the size, the theme and the visibility. */
@@ -306,6 +316,7 @@ export const showRun = async (place, host, moves, time) => {
   if (moves.length > 0) session.branches.push((session.branch = { moves, name: "your moves", time, seen: time }));
   player.goTo(player.run.frameAtTime(time));
   player.seek(Math.max(player.run.xAt(time), player.x));
+  player.wait();
   place.replaceChildren(viewer.element);
   viewer.attach();
   return { dispose: () => viewer.detach() };
@@ -329,7 +340,7 @@ export function showCluster(place, output, host, reveal) {
     { recording } = output.data;
   places.set(place, state);
   const open = (/** @type {Recording} */ shown, /** @type {Program | undefined} */ from) => {
-    state.viewer = new Viewer(shown, from, reveal);
+    state.viewer = new Viewer(shown, from, reveal, output.started);
     replaceView(place, state.viewer.element);
     state.viewer.attach();
   };

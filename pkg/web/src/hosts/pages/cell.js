@@ -47,6 +47,8 @@ class ClusterView {
   /** @type {Bundle} */
   #data = {};
   #started = false;
+  /** Is set once the reader has pressed the button. A cluster that has only woken up keeps its author's pause. */
+  #pressed = false;
   #problem = html("span", { role: "status" });
   #cell;
 
@@ -74,7 +76,10 @@ class ClusterView {
     if (this.#cell.isLive || parse(this.#data[clusterType]).recording) {
       const start = html("button", { type: "button", class: "button primary start" }, "Start the simulation");
       still.prepend(start, this.#problem);
-      still.addEventListener("click", () => this.#started || this.start());
+      still.addEventListener("click", () => {
+        this.#pressed = true;
+        if (!this.#started) this.start();
+      });
     }
     this.node.replaceChildren(still);
   }
@@ -88,7 +93,7 @@ class ClusterView {
         import("../../components/cluster/viewer.js").catch(failToLoad),
         isLive && !this.#hasStory && source.load(area),
       ]);
-      const output = { data: parse(this.#data[clusterType]), svg: textOf(this.#data["image/svg+xml"]) };
+      const output = { data: parse(this.#data[clusterType]), svg: textOf(this.#data["image/svg+xml"]), started: this.#pressed };
       this.#viewer = showCluster(this.node, output, {
         ...live.programOf(output.data.key),
         activate: () => this.start(),
