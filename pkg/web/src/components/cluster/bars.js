@@ -7,7 +7,7 @@ import { plain } from "./plain.js";
 import { travels } from "./run.js";
 import { Terms } from "./terms.js";
 import { shorten } from "./units.js";
-import { buttons, icon, list, marker } from "./widgets.js";
+import { buttons, icon, list, marker, textWidth } from "./widgets.js";
 
 /** @import { Player } from "./player.js" */
 /** @import { Run } from "./run.js" */
@@ -256,7 +256,10 @@ export class Transport {
       this.play.replaceChildren(icon(player.playing ? "pause" : "play"));
     }
     if (!player.stale) return;
-    const { reached = -1 } = run.recording;
+    const { reached = -1, end } = run.recording;
+    // The clock has room for its longest text, so that the timeline stays in place.
+    const longest = run.clock(end).replace(/ \d(?=[ .])/g, " 00");
+    this.clock.style.minWidth = `${Math.max(textWidth(longest, 1, true), 4.6).toFixed(1)}em`;
     const marks = [
       ...(reached >= 0 ? [["goal", reached]] : []),
       ...run.moveFrames.map((frame) => ["move", frame]),

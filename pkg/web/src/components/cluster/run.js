@@ -1,6 +1,6 @@
 // A recording, indexed so that its state at any frame can be looked up.
 
-import { clamp, duration } from "./units.js";
+import { clamp, duration, moment } from "./units.js";
 
 /** @import { Flight, Link, Recording, Timer, Verdict } from "./types.js" */
 
@@ -295,9 +295,9 @@ export class Run {
     return this.convert(time, 0);
   }
 
-  /** Writes a moment in seconds. @param {number} time */
+  /** Writes a moment, precisely enough to tell this run's events apart. @param {number} time */
   clock(time) {
-    return `${(time / 1e9).toFixed(this.decimals)} s`;
+    return moment(time, this.decimals);
   }
 
   /** @param {number} frame */
