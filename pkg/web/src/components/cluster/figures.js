@@ -66,7 +66,7 @@ export const createFigure = (look, radius) =>
 
 /**
  * Returns the plate at a figure's foot, with its name and a dot for each vote. Many votes are a number.
- * @type {(name: string, votes: number[] | undefined, radius: number, least: number) => SVGElement}
+ * @type {(name: string, votes: number[] | undefined, radius: number, least: number) => { element: SVGElement, boxes: import("./boxes.js").Box[] }}
  */
 export const createPlate = (name, [has, needs] = [0, 0], radius, least) => {
   const size = Math.max(clamp(radius / 2, 11, 14), least),
@@ -81,13 +81,15 @@ export const createPlate = (name, [has, needs] = [0, 0], radius, least) => {
       svg("circle", { cx: width / 2 - (dots - i - 0.5) * step, r: step * 0.36, "data-given": i < has }),
     ),
   );
-  return svg(
+  const y = radius * 0.82 + size / 2;
+  const element = svg(
     "g",
-    { class: "fc-plate", transform: `translate(0 ${(radius * 0.82 + size / 2).toFixed(1)})` },
+    { class: "fc-plate", transform: `translate(0 ${y.toFixed(1)})` },
     svg("rect", { x: -width / 2 - 5, y: -size / 2 - 1, width: width + 10, height: size + 2, rx: size / 2 }),
     svg("text", { class: "fc-name", x: -width / 2, y: size * 0.36, "font-size": size }, text),
     ...(dots > 0 ? [votes] : []),
   );
+  return { element, boxes: [{ x: 0, y, dx: width / 2 + 5, dy: size / 2 + 1 }] };
 };
 
 /** @type {(shape: string, size: number) => SVGElement} Returns an envelope, whose seal has the shape of its kind. */
