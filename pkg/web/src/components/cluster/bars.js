@@ -355,7 +355,11 @@ export class Narration {
     /** @type {Choice[]} */
     const choices = [];
     if (error && host && !host.live())
-      choices.push({ label: "Run the cell again", tone: "accent", act: () => this.session.enqueue((h) => h.activate()) });
+      choices.push({
+        label: "Run the cell again",
+        tone: "accent",
+        act: () => this.session.enqueue((h) => h.activate()),
+      });
     else if (!error && label) choices.push({ label, tone: "play", once: true, act: this.play });
     buttons(this.activate, choices);
     if (run === this.explained) return;

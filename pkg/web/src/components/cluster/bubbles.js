@@ -37,6 +37,7 @@ const findPlace = (run, p, dx, dy, texts) => {
       if (texts.some((text) => overlap(box, text) > 0)) continue;
       const covered = figures.reduce((sum, figure) => sum + overlap(box, figure), 0),
         cost = distance + 6 * (1 - Math.cos(angle)) + covered / 8;
+      if (covered > (r * r) / 2) continue; // it would hide a face
       if (!best || cost < best.cost) best = { box, cost };
     }
   }

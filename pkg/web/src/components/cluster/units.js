@@ -3,15 +3,15 @@
 /** @type {(text: string, length: number) => string} */
 export const shorten = (text, length) => (text.length > length ? `${text.slice(0, length - 1)}…` : text);
 
-  /** @type {[number, string][]} */
-  const units = [
-    [86400e9, "d"],
-    [3600e9, "h"],
-    [60e9, "min"],
-    [1e9, "s"],
-    [1e6, "ms"],
-    [1e3, "µs"],
-  ];
+/** @type {[number, string][]} */
+const units = [
+  [86400e9, "d"],
+  [3600e9, "h"],
+  [60e9, "min"],
+  [1e9, "s"],
+  [1e6, "ms"],
+  [1e3, "µs"],
+];
 
 /** @type {(nanoseconds: number) => string} Writes a length of time with three significant digits. */
 export const duration = (nanoseconds) => {

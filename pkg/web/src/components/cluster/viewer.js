@@ -22,7 +22,8 @@ import { Story } from "./story.js";
 /** @import { Move, Program, Output, Part, Recording } from "./types.js" */
 
 /** @type {(recording: Recording) => boolean} Reports whether playing would take a move or a failure out of the reader's sight. */
-const needsReader = ({ goal, controls, failure, story }) => Boolean((goal && controls) || controls?.hold || failure || story);
+const needsReader = ({ goal, controls, failure, story }) =>
+  Boolean((goal && controls) || controls?.hold || failure || story);
 
 class Viewer {
   request = 0; // of the next animation frame

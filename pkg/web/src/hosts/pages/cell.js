@@ -93,7 +93,11 @@ class ClusterView {
         import("../../components/cluster/viewer.js").catch(failToLoad),
         isLive && !this.#hasStory && source.load(area),
       ]);
-      const output = { data: parse(this.#data[clusterType]), svg: textOf(this.#data["image/svg+xml"]), started: this.#pressed };
+      const output = {
+        data: parse(this.#data[clusterType]),
+        svg: textOf(this.#data["image/svg+xml"]),
+        started: this.#pressed,
+      };
       this.#viewer = showCluster(this.node, output, {
         ...live.programOf(output.data.key),
         activate: () => this.start(),
