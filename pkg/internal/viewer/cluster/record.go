@@ -143,6 +143,7 @@ func (b *builder) finish(faults []sim.Fault, typical time.Duration) {
 	}
 	b.Rows = b.outline.Rows
 	b.markCuts(faults)
+	b.rewordProcessFaults(faults)
 	b.styleKinds()
 	b.layOutStage()
 	b.layOutTime(typical)

@@ -2,6 +2,7 @@ package cluster
 
 import (
 	"fmt"
+	"slices"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/move"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -85,9 +86,86 @@ func (b *builder) describeFault(f sim.Fault) string {
 	case f.Kind == sim.FaultHeal:
 		return "The links between " + b.names(f.A) + " and " + b.names(f.B) + " are healed"
 	case f.Kind == sim.FaultLink:
-		return fmt.Sprintf("The links from %s to %s now have a delay of %v and lose %.0f%%", b.names(f.A), b.names(f.B), f.Link.Latency, 100*f.Link.Loss)
+		return "Messages " + b.route(f.A, f.B) + " now " + describeLink(*f.Link)
 	case f.Kind == sim.FaultOmitSend:
 		return fmt.Sprintf("%s now omits to send %.0f%% of its messages", b.name(f.Node), 100*f.Chance)
 	}
 	return fmt.Sprintf("%s now omits to receive %.0f%% of its messages", b.name(f.Node), 100*f.Chance)
+}
+
+// route says which messages go from one group to another.
+func (b *builder) route(from, to sim.Group) string {
+	name := func(g sim.Group, all string) string {
+		if len(g) == len(b.Processes) {
+			return all
+		}
+		return b.names(g)
+	}
+	if slices.Equal(from, to) {
+		return "between " + name(from, "all processes")
+	}
+	return "from " + name(from, "any process") + " to " + name(to, "any process")
+}
+
+// describeLink says how long messages take on a link, and how many of them it loses.
+func describeLink(l sim.Link) string {
+	if l.Loss >= 1 {
+		return "get lost"
+	}
+	text := "have a random delay"
+	switch delay := l.Latency; {
+	case delay.Kind == sim.LawConstant && delay.A+delay.Shift == 0:
+		text = "arrive immediately"
+	case delay.Kind == sim.LawConstant:
+		text = fmt.Sprintf("take %v", delay.A+delay.Shift)
+	case delay.Kind == sim.LawUniform:
+		text = fmt.Sprintf("take %v to %v", delay.A+delay.Shift, delay.B+delay.Shift)
+	case delay.Kind == sim.LawExponential || delay.Kind == sim.LawNormal || delay.Kind == sim.LawLognormal:
+		text = fmt.Sprintf("take about %v", delay.A+delay.Shift)
+	}
+	if l.Loss > 0 {
+		text += fmt.Sprintf(", and %.3g%% of them get lost", 100*l.Loss)
+	}
+	return text
+}
+
+// rewordProcessFaults replaces the simulator's texts for changes of a speed, a disk or a
+// clock, which name a process by its ID.
+func (b *builder) rewordProcessFaults(faults []sim.Fault) {
+	words := map[string]string{}
+	for _, f := range faults {
+		if text := b.describeProcessFault(f); text != "" {
+			words[f.String()] = text
+		}
+	}
+	reword := func(t *Text) {
+		if text, ok := words[b.Texts[*t]]; ok {
+			*t = b.text(text)
+		}
+	}
+	for i := range b.Frames {
+		reword(&b.Frames[i].Text)
+		for k := range b.Frames[i].Effects {
+			reword(&b.Frames[i].Effects[k].Text)
+		}
+	}
+}
+
+// describeProcessFault returns the headline of a change of speed or of a disk, the effect of a change of a clock, or "".
+func (b *builder) describeProcessFault(f sim.Fault) string {
+	switch {
+	case f.Kind == sim.FaultSlow && (f.Factor > 1 || f.By > 0):
+		return b.name(f.Node) + " slows down"
+	case f.Kind == sim.FaultSlow:
+		return b.name(f.Node) + " returns to its normal speed"
+	case f.Kind == sim.FaultDisk:
+		return b.name(f.Node) + "'s disk now behaves differently"
+	case f.Kind == sim.FaultClockStep && f.By < 0:
+		return fmt.Sprintf("jumps back by %v", -f.By)
+	case f.Kind == sim.FaultClockStep:
+		return fmt.Sprintf("jumps ahead by %v", f.By)
+	case f.Kind == sim.FaultClockRate:
+		return "changes its rate"
+	}
+	return ""
 }
