@@ -39,7 +39,7 @@ func TestAStillShowsRolesAndThePicture(t *testing.T) {
 	spec.NewNode = func(id sim.ID) sim.Node { return []sim.Node{&marked{}, &ticker{}, &ticker{}}[id] }
 	spec.Config.Faults = []sim.Fault{sim.Crash(ms, 2)}
 	spec.At = 25 * ms
-	for _, label := range []string{"a log", strings.Repeat("long", maxSideBytes)} {
+	for _, label := range []string{"a log", strings.Repeat("long", maxPictureBytes)} {
 		spec.Picture = func(*sim.World) (string, func() ([]byte, error)) {
 			return "", func() ([]byte, error) {
 				return []byte(`<svg width="9" height="9"><text>` + label + `</text></svg>`), nil
@@ -53,7 +53,7 @@ func TestAStillShowsRolesAndThePicture(t *testing.T) {
 		if err := xml.Unmarshal([]byte(still), new(struct{})); err != nil {
 			t.Fatal(err)
 		}
-		if shown := strings.Contains(still, label); shown != (len(label) < maxSideBytes) {
+		if shown := strings.Contains(still, label); shown != (len(label) < maxPictureBytes) {
 			t.Errorf("a picture of %d bytes is shown: %v", len(label), shown)
 		}
 		for _, f := range []figure.Figure{{Byzantine: true}, {Crashed: true}} {

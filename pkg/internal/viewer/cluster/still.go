@@ -5,6 +5,7 @@ import (
 	"fmt"
 	"math"
 	"slices"
+	"strconv"
 	"strings"
 	"unicode"
 
@@ -14,29 +15,34 @@ import (
 )
 
 const (
-	sideWidth    = 340      // of the author's picture in a still
-	maxSideBytes = 12 << 10 // a larger picture is left out, because notebooks store their stills
+	stillWidth      = stageWidth + 20
+	stillHeight     = 380.0    // without the author's picture
+	phoneWidth      = 400.0    // at which the author's picture has its own size, if it fits
+	stackedWidth    = 480.0    // in pixels, of a still with the author's picture, which would otherwise fill a laptop's screen
+	maxPictureBytes = 12 << 10 // a larger picture is left out, because notebooks store their stills
 )
 
 // Still returns an SVG of the processes, the messages in flight and the author's picture,
-// at the frame at which the recording opens.
+// at the frame at which the recording opens. The picture is below the stage, so that both
+// can be read on a phone.
 func (r *Recording) Still() string {
-	width, side := stageWidth+20, r.stillPicture()
-	if side != "" {
-		width += sideWidth
+	picture, pictureHeight := r.stillPicture()
+	width, height := stillWidth, stillHeight+pictureHeight
+	if picture != "" {
+		width = stackedWidth
 	}
 	var b strings.Builder
-	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" width="%g" height="380" viewBox="-10 -34 %[1]g 380" role="img" font-family="Liberation Sans, Arial, sans-serif">`, width)
-	fmt.Fprintf(&b, `<title>%s</title><path d='M-10-34h%gv380H-10' fill='#fff'/>`, xmlText(r.Summary(), 600), width)
+	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" width="%g" height="%.0f" viewBox="-10 -34 %g %g" role="img" font-family="Liberation Sans, Arial, sans-serif">`, width, height*width/stillWidth, stillWidth, height)
+	fmt.Fprintf(&b, `<title>%s</title><path d='M-10-34h%gv%gH-10' fill='#fff'/>`, xmlText(r.Summary(), 600), stillWidth, height)
 	b.WriteString(`<path d='M-10-4h580v350H-10' fill='#b3dcf4'/><path d='M40 4h480q40 0 40 40v254q0 40-40 40H40q-40 0-40-40V44Q0 4 40 4' fill='#eef3dc' stroke='#f1dda4' stroke-width='6'/>`)
-	fmt.Fprintf(&b, `<g text-anchor='middle' font-size='14' fill='%s'><text x='280' y='-13' font-size='15' font-weight='bold'>%s</text>`, figure.Ink, xmlText(r.Title, 70))
+	fmt.Fprintf(&b, `<g text-anchor='middle' font-size='16' fill='%s'><text x='280' y='-13' font-weight='bold'>%s</text>`, figure.Ink, xmlText(r.Title, 64))
 	states, cuts := r.opening()
 	r.stillLinks(&b, cuts)
 	r.stillMessages(&b)
 	for id, p := range r.Processes {
 		r.stillProcess(&b, p, states[id])
 	}
-	return b.String() + "</g>" + side + "</svg>"
+	return b.String() + "</g>" + picture + "</svg>"
 }
 
 // opening returns each process's life and status, and the cut links, at the frame Open.
@@ -108,18 +114,19 @@ func (r *Recording) stillProcess(b *strings.Builder, p Process, s State) {
 	for _, part := range f.Parts() {
 		fmt.Fprintf(b, `<path d='%s' fill='%s' stroke='%s'/>`, part.Path, part.Fill, part.Stroke)
 	}
-	fmt.Fprintf(b, `</g><text y='%g' font-weight='bold'>%s</text>`, r.Radius+11, xmlText(p.Name, 12))
+	fmt.Fprintf(b, `</g><text y='%g' font-weight='bold'>%s</text>`, r.Radius+12, xmlText(p.Name, 12))
 	if status != "" && len(r.Processes) <= 12 {
-		fmt.Fprintf(b, `<text y='%g'>%s</text>`, r.Radius+26, xmlText(status, 20))
+		fmt.Fprintf(b, `<text y='%g'>%s</text>`, r.Radius+28, xmlText(status, 20))
 	}
 	b.WriteString("</g>")
 }
 
-// stillPicture returns the author's picture of the frame Open, placed beside the stage, or "".
-func (r *Recording) stillPicture() string {
+// stillPicture returns the author's picture of the frame Open, placed below the stage,
+// and its height. The picture is "" if there is none.
+func (r *Recording) stillPicture() (svg string, height float64) {
 	p, index := r.Pictures, -1
 	if p == nil || r.Open >= p.To {
-		return ""
+		return "", 0
 	}
 	for _, change := range p.Changes {
 		if change[0] <= r.Open {
@@ -127,21 +134,25 @@ func (r *Recording) stillPicture() string {
 		}
 	}
 	if index < 0 {
-		return ""
+		return "", 0
 	}
 	tag, body, _ := strings.Cut(p.SVGs[index], ">")
 	if drawing, _, hasTips := strings.Cut(body, `<g class="tips"`); hasTips {
 		body = drawing + "</svg>"
 	}
-	if len(body) > maxSideBytes {
-		return ""
-	}
+	size := map[string]float64{}
 	for _, attribute := range []string{"width", "height", "style", "role"} {
-		before, value, _ := strings.Cut(tag, " "+attribute+`="`)
-		_, after, _ := strings.Cut(value, `"`)
+		before, rest, _ := strings.Cut(tag, " "+attribute+`="`)
+		value, after, _ := strings.Cut(rest, `"`)
+		size[attribute], _ = strconv.ParseFloat(value, 64) // zero unless it is a number
 		tag = before + after
 	}
-	return fmt.Sprintf(`%s x="%g" width="%d" height="340">%s`, tag, stageWidth+10, sideWidth, body)
+	if len(body) > maxPictureBytes || size["width"] <= 0 || size["height"] <= 0 {
+		return "", 0
+	}
+	width := math.Round(stillWidth * min(size["width"]/phoneWidth, 1))
+	height = math.Ceil(size["height"] * width / size["width"])
+	return fmt.Sprintf(`%s x="%g" y="%g" width="%g" height="%g">%s`, tag, (stageWidth-width)/2, stillHeight-34, width, height, body), height
 }
 
 // escape is html.EscapeString, whose package would link its table of entities into every graded submission.
