@@ -129,7 +129,7 @@ func (v viewer) crashTheLeaderAndBranch() {
 	}
 	end := Value[time.Duration](v.Browser, player+`.run.recording.end`)
 	v.seek(end + 1)
-	v.says(".fc-sentence", "Continue the run")
+	v.says(".fc-narration button", "Continue the run")
 	v.press("Continue the run")
 	if longer := Value[time.Duration](v.Browser, player+`.run.recording.end`); longer <= end {
 		v.t.Errorf("the run ended at %v, and ends at %v after it was continued", end, longer)
@@ -343,11 +343,15 @@ func TestRecordedCluster(t *testing.T) {
 	v.respectReducedMotion()
 }
 
-func (v viewer) respectReducedMotion() {
+func (v viewer) preferReducedMotion() {
 	features := []*emulation.MediaFeature{{Name: "prefers-reduced-motion", Value: "reduce"}}
 	if _, err := chromedp.Call(v.context, emulation.SetEmulatedMedia, emulation.SetEmulatedMediaParams{Features: features}); err != nil {
 		v.t.Fatal(err)
 	}
+}
+
+func (v viewer) respectReducedMotion() {
+	v.preferReducedMotion()
 	v.Until(30*time.Second, "read about the limit", `document.querySelector(".fc-still")?.textContent.includes("at most 24 processes")`)
 	v.Do(`(cell = "gossip", show())`)
 	v.Until(30*time.Second, "see the cluster", root+`.viewer`)

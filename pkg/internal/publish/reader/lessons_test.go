@@ -119,6 +119,7 @@ func TestRaftWithoutSight(t *testing.T) {
 	v.Press("Enter")
 	idle := find(".faultline-cluster:focus-within") + "?.viewer?.session.busy === 0"
 	v.Until(patience, "be in the cluster", idle)
+	v.Until(patience, "see it play, although the lesson sets Paused", find(".faultline-cluster:focus-within")+".viewer.player.time > 455e6")
 	v.Press("End")
 	for range 3 {
 		const leader = `^S\d leader.*term \d`
