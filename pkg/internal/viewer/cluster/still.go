@@ -34,7 +34,8 @@ func (r *Recording) Still() string {
 	var b strings.Builder
 	fmt.Fprintf(&b, `<svg xmlns="http://www.w3.org/2000/svg" width="%g" height="%.0f" viewBox="-10 -34 %g %g" role="img" font-family="Liberation Sans, Arial, sans-serif">`, width, height*width/stillWidth, stillWidth, height)
 	fmt.Fprintf(&b, `<title>%s</title><path d='M-10-34h%gv%gH-10' fill='#fff'/>`, xmlText(r.Summary(), 600), stillWidth, height)
-	b.WriteString(`<path d='M-10-4h580v350H-10' fill='#b3dcf4'/><path d='M40 4h480q40 0 40 40v254q0 40-40 40H40q-40 0-40-40V44Q0 4 40 4' fill='#eef3dc' stroke='#f1dda4' stroke-width='6'/>`)
+	fmt.Fprintf(&b, `<path d='M-10-4h580v350H-10' fill='%s'/>`, figure.Sea)
+	b.WriteString(`<path d='M40 4h480q40 0 40 40v254q0 40-40 40H40q-40 0-40-40V44Q0 4 40 4' fill='#eef3dc' stroke='#f1dda4' stroke-width='6'/>`)
 	fmt.Fprintf(&b, `<g text-anchor='middle' font-size='16' fill='%s'><text x='280' y='-13' font-weight='bold'>%s</text>`, figure.Ink, xmlText(r.Title, 64))
 	states, cuts := r.opening()
 	r.stillLinks(&b, cuts)

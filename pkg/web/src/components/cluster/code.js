@@ -64,24 +64,24 @@ export class Code {
     if (!stale) return;
     set(this.element, { hidden: !run.recording.code });
     if (!run.recording.code) return;
-    const frames = playing || !this.element.open ? [] : latestHandler(run, inspected, frame),
-      key = `${inspected} ${playing} ${frames}`;
+    // Beside a story, an earlier handler would seem to belong to the fault that the reader has chosen.
+    const isFault = run.recording.story && !this.player.selection && ["fault", "drop"].includes(run.frames[frame].kind);
+    const frames = playing || isFault || !this.element.open ? [] : latestHandler(run, inspected, frame),
+      key = `${inspected} ${playing} ${isFault} ${frames}`;
     if (this.shown?.run === run && this.shown.key === key) return;
     this.shown = { run, key };
     const event = run.frames[frames[0]],
       path = run.recording.code.paths?.[(event?.path ?? 0) - 1] ?? [];
     setText(this.summary, event ? `Code that ran at ${run.clock(event.t)}: ${run.texts[event.text]}` : "Code that ran");
     const remarks = this.remarks(frames);
-    setText(
-      this.note,
-      playing
-        ? "Pause the run to see which lines ran in an event."
-        : !event
-          ? `No handler of ${run.name(inspected)} has run in this part of the recording. Step forward, or click another process.`
-          : path.length === 0
-            ? "No line of the notebook ran in this event. Step back, or click another process."
-            : "",
-    );
+    let note = "";
+    if (playing) note = "Pause the run to see which lines ran in an event.";
+    else if (isFault) note = "This event is a fault, so no code runs in it.";
+    else if (!event)
+      note = `No handler of ${run.name(inspected)} has run in this part of the recording. Step forward, or click another process.`;
+    else if (path.length === 0)
+      note = "No line of the notebook ran in this event. Step back, or click another process.";
+    setText(this.note, note);
     this.list(path, remarks);
   }
 
