@@ -48,17 +48,18 @@ func (p *Picture) narrowed() *Picture {
 			before.words[word] = 1
 		}
 	}
-	if !after.keepsWordsOf(before) || after.collisions() > before.collisions() {
+	if !after.keepsWordsOf(before) || after.shapes < before.shapes || after.collisions() > before.collisions() {
 		return nil
 	}
 	return narrow
 }
 
-// lettering is a Surface that keeps only the texts.
+// lettering is a Surface that keeps only the texts, and counts the shapes that they describe.
 type lettering struct {
 	bounds draw.Rectangle
 	boxes  []draw.Rectangle
 	words  map[string]int // how often each is written
+	shapes int            // that have a tooltip, such as blocks and messages
 	ticks  int            // numbers of the size that axes use, which are not among the words
 }
 
@@ -71,7 +72,7 @@ func (p *Picture) lettering() *lettering {
 func (*lettering) Fill(draw.Path, color.Color)       {}
 func (*lettering) Stroke(draw.Path, draw.LineStyle)  {}
 func (*lettering) Image(draw.Rectangle, image.Image) {}
-func (*lettering) Tip(draw.Tip)                      {}
+func (l *lettering) Tip(draw.Tip)                    { l.shapes++ }
 
 func (l *lettering) Text(at draw.Point, up draw.Length, style draw.TextStyle, line string) {
 	const capitals = 0.72 // their share of the font size

@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"fmt"
 	"strings"
 	"testing"
 )
@@ -29,7 +30,13 @@ func TestAPictureThatWouldSayLessHasNoLayoutForPhones(t *testing.T) {
 	values := []float64{1, 2, 3}
 	changed := Lines(Spec{}, Series{X: []float64{1, 2, 3}, Y: values})
 	values[2] = 30
+	var chain []Block
+	for i := range 16 {
+		chain = append(chain, Block{ID: fmt.Sprint(i + 1), Parent: fmt.Sprint(i)})
+	}
+	chain[0].Parent = ""
 	for name, p := range map[string]*Picture{
+		"blocks are folded":     ForkTree(Spec{}, Forks{Blocks: chain}),
 		"a label is lost":       Bars(Spec{}, long),
 		"arrows are a tangle":   SpaceTime(crowd(6, 300), View{NoLabels: true, Limit: 200}),
 		"the data have changed": changed,

@@ -248,7 +248,7 @@ func (r *ring) draw(c draw.Canvas) {
 	for i, p := range at {
 		full := len(r.inside(i)) > 1
 		drawNode(c, p, node, ink, full, slices.Contains(r.faulty, i))
-		s := style(min(tickSize, node*0.8), ink)
+		s := nodeLabel(node)
 		if full {
 			s.Color = white
 		}
@@ -259,10 +259,15 @@ func (r *ring) draw(c draw.Canvas) {
 	r.drawNames(c, at, box.Center(), node)
 }
 
+// nodeLabel returns the style of a name inside a disc with this radius.
+func nodeLabel(radius draw.Length) draw.TextStyle {
+	return style(clampLength(0.8*radius, tinySize, tickSize), ink)
+}
+
 // drawNames writes names that are too long for their discs beside the ring.
 func (r *ring) drawNames(c draw.Canvas, at []draw.Point, middle draw.Point, node draw.Length) {
 	s := style(tickSize, ink)
-	inner := style(min(tickSize, node*0.8), ink)
+	inner := nodeLabel(node)
 	b := &board{frame: c.Rectangle}
 	for _, p := range at {
 		b.taken = append(b.taken, around(p, node, node))

@@ -43,6 +43,10 @@ func TestAnEditRefutesAClaim(t *testing.T) {
 			page.edit(edit[0], edit[1])
 			run(edit[1], edit[2])
 			page.cellSays(1, "Code that ran at")
+			if edit[2] == "has lost an entry" {
+				page.Click(`[...document.querySelectorAll("button.fc-told")].find(line => line.textContent.includes("a partition"))`)
+				page.cellSays(1, "This event is a fault, so no code runs in it.")
+			}
 			page.edit(edit[1], edit[0])
 		}
 		evaluate[bool](page, `(`+inCell(1, ".jp-OutputArea")+`.scrollIntoView(), true)`)

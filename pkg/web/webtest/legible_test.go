@@ -35,6 +35,20 @@ func TestADensePictureScrollsOnAPhone(t *testing.T) {
 	if left := Value[float64](b, `document.querySelector(".more").getBoundingClientRect().left`); left < 0 {
 		t.Errorf("the hint has scrolled away, to %v", left)
 	}
+	b.Do(frameOfPicture + `.scrollTo(1000, 0)`)
+	if !Value[bool](b, `(names => names.length === 4 && names.every(name => {
+		const original = [...document.querySelectorAll(".faultline-picture > svg > text")].find(text => text.textContent === name.textContent);
+		const [copy, row] = [name, original].map(text => text.getBoundingClientRect());
+		return copy.left >= 0 && row.left < 0 && Math.abs(copy.top - row.top) < 2;
+	}))([...document.querySelectorAll(".rows text")])`) {
+		t.Error("the processes' names do not stay beside their lines")
+	}
+	b.TabTo(picture)
+	b.Press("ArrowLeft")
+	if !Value[bool](b, `(box => box.width > 100 && box.left >= 0 && box.right <= innerWidth)(`+said+`.getBoundingClientRect())`) {
+		t.Error("the tooltip of the last event is squeezed, or out of view")
+	}
+	b.Screenshot("picture-scrolled")
 }
 
 func TestASparsePictureIsNarrowOnAPhone(t *testing.T) {

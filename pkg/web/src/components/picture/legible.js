@@ -1,7 +1,7 @@
 // Keeps a picture's labels legible where there is little room. A picture shrinks only until its smallest
 // label has leastPixels. Then its narrow layout takes its place if it has one, and otherwise it scrolls.
 
-import { html, set } from "../../dom.js";
+import { html, set, svg as shape } from "../../dom.js";
 
 const leastPixels = 9;
 
@@ -24,6 +24,34 @@ const leastWidthOf = (svg) => {
   return Math.min(own, Math.ceil((svg.viewBox.baseVal.width * leastPixels) / smallest));
 };
 
+/**
+ * Returns a copy of the labels at the left of a picture's rows, which stays in view while the picture scrolls.
+ * @type {(svg: SVGSVGElement, width: number) => HTMLElement}
+ */
+const rowLabels = (svg, width) => {
+  const whole = svg.viewBox.baseVal,
+    xOf = (/** @type {Element} */ text) => Number(text.getAttribute("x")),
+    ends = [...svg.querySelectorAll(':scope > text[text-anchor="end"]:not([transform])')],
+    edge = Math.min(...ends.map(xOf)),
+    labels = /** @type {SVGTextElement[]} */ (ends.filter((text) => xOf(text) === edge)),
+    holder = html("div", { class: "rows", "aria-hidden": "true" });
+  if (labels.length < 2 || edge > whole.width / 4) return holder;
+  const scale = width / whole.width,
+    copy = shape("svg", {
+      viewBox: `0 0 ${edge + 3} ${whole.height}`,
+      width: (edge + 3) * scale,
+      height: whole.height * scale,
+      "font-family": svg.getAttribute("font-family") ?? undefined,
+    });
+  for (const label of labels) {
+    const { x, y, width, height } = label.getBBox();
+    copy.append(shape("rect", { x: x - 3, y: y - 1, width: width + 6, height: height + 2, rx: 2, fill: "#fff" }));
+    copy.append(label.cloneNode(true));
+  }
+  holder.append(copy);
+  return holder;
+};
+
 /** @type {(root: HTMLElement, least: number, scrolls: boolean) => void} */
 const letScroll = (root, least, scrolls) => {
   if (scrolls === root.classList.contains("scrolls")) return;
@@ -34,8 +62,12 @@ const letScroll = (root, least, scrolls) => {
     role: scrolls ? "group" : undefined,
     "aria-label": scrolls ? "A wide picture. The arrow keys scroll it." : undefined,
   });
-  root.querySelector(".more")?.remove();
-  if (scrolls) root.querySelector(".buttons")?.prepend(html("span", { class: "more" }, "← Scroll sideways →"));
+  for (const part of root.querySelectorAll(".more, .rows")) part.remove();
+  if (scrolls) {
+    const svg = /** @type {SVGSVGElement} */ (root.firstElementChild);
+    svg.after(rowLabels(svg, least));
+    root.querySelector(".buttons")?.prepend(html("span", { class: "more" }, "← Scroll sideways →"));
+  }
   root.onkeydown = (event) => {
     const direction = ["ArrowLeft", "", "ArrowRight"].indexOf(event.key) - 1;
     if (!scrolls || Math.abs(direction) !== 1 || event.altKey || event.metaKey) return;
