@@ -13,6 +13,9 @@ import (
 // minerColours is how many miners get a colour of their own. The others are grey.
 const minerColours = 6
 
+// minerPalette has no orange, which the dark theme would make as brown as vermillion.
+var minerPalette = [minerColours]color.RGBA{blue, vermillion, green, purple, {0xb0, 0xa8, 0x00, 0xff}, {0x80, 0x60, 0xf0, 0xff}}
+
 var otherMiners = pale(black, 0.2)
 
 // miners returns the miners' names, sorted so that M2 comes before M10.
@@ -44,7 +47,7 @@ func (t *tree) minerFills() map[string]color.RGBA {
 	var isTaken [minerColours]bool
 	var rest []string
 	give := func(name string, i int) {
-		fills[name] = pale(palette[i], 0.4)
+		fills[name] = pale(minerPalette[i], 0.48)
 		isTaken[i] = true
 	}
 	for _, name := range t.miners() {

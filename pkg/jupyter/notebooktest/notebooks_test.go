@@ -101,8 +101,8 @@ func TestNotebooksAreFitToCommit(t *testing.T) {
 		switch nameOf(path) {
 		case "00-blockchain-tour.ipynb": // it holds the runs of all of its scenes
 			most = 570 << 10
-		case "89-three-charts.ipynb", "90-gallery.ipynb": // they hold charts of both libraries
-			most = 410 << 10
+		case "90-gallery.ipynb": // it holds every kind of picture, most of them in two layouts
+			most = 530 << 10
 		}
 		n, err := notebook.Read(path)
 		if err != nil {
