@@ -11,7 +11,7 @@ import (
 )
 
 // TestOnAPhone: the page of somebody who failed fits a phone, and its picture is
-// scrolled, as large as on a desk.
+// scrolled, so that its labels can be read.
 func TestOnAPhone(t *testing.T) {
 	page := pagesOf(t, nil, judged("anna", evil, "Save the number."))["students/anna.html"]
 	b := webtest.Start(t)
@@ -21,8 +21,11 @@ func TestOnAPhone(t *testing.T) {
 	if wide := webtest.Value[int](b, `document.documentElement.scrollWidth`); wide > 400 {
 		t.Errorf("the page is %d pixels wide", wide)
 	}
-	if wide := webtest.Value[int](b, `document.querySelector(".picture svg").getBoundingClientRect().width`); wide != 720 {
-		t.Errorf("the picture is %d pixels wide", wide)
+	b.Until(time.Minute, "see that the picture scrolls", `document.querySelector(".faultline-picture.scrolls .more")`)
+	const smallestLabel = `Math.min(...[...document.querySelectorAll(".picture text")].map(
+		text => parseFloat(getComputedStyle(text).fontSize) * text.getScreenCTM().d))`
+	if size := webtest.Value[float64](b, smallestLabel); size < 9 {
+		t.Errorf("the smallest label has %.1f pixels", size)
 	}
 	b.Screenshot("feedback-phone")
 }

@@ -92,8 +92,9 @@ export const keepLegible = (place, redraw) => {
   const root = () => /** @type {HTMLElement | null} */ (place.querySelector(":scope > .faultline-picture"));
   const measure = () => leastWidthOf(/** @type {SVGSVGElement} */ (root()?.firstElementChild));
   const fit = () => {
-    const room = place.clientWidth;
-    if (!room || !root()) return;
+    if (!place.clientWidth || !root()) return;
+    const { paddingLeft, paddingRight } = getComputedStyle(place),
+      room = place.clientWidth - Math.ceil(parseFloat(paddingLeft) + parseFloat(paddingRight));
     const usual = /** @type {SVGSVGElement} */ (root()?.firstElementChild);
     if (least.usual === undefined && usual.clientWidth < room) return; // it has not shrunk
     least.usual ??= measure();
