@@ -33,9 +33,9 @@ func TestAnEditRefutesAClaim(t *testing.T) {
 		run("no edit", "No counterexample in 1000 runs")
 		page.Screenshot("search-passes")
 		for _, edit := range [][3]string{
-			{"rules.mayVote = upToDate", "rules.mayVote = (anyone)", "is applied, but"},
+			{"rules.mayVote = restricted", "rules.mayVote = (anyone)", "The invariant is violated"},
 			{"Rules{quorum: servers/2 + 1,", "Rules{quorum: 2,", "has two leaders"},
-			{"v.VotedFor == Nobody)", "true /* twice */)", "has two leaders"},
+			{"s.VotedFor == Nobody)", "true /* twice */)", "has two leaders"},
 			{"if m.LastTerm != term", "if false", "is applied, but"},
 			{`leaders", m.Term >= s.Term)`, `leaders", true)`, "has lost an entry"},
 			{"Permanent: true", "Permanent: false", "has two leaders"},
@@ -44,7 +44,7 @@ func TestAnEditRefutesAClaim(t *testing.T) {
 			run(edit[1], edit[2])
 			page.cellSays(1, "Code that ran at")
 			if edit[2] == "has lost an entry" {
-				page.Click(`[...document.querySelectorAll("button.fc-told")].find(line => line.textContent.includes("a partition"))`)
+				lab.click("the partition's line", `[...document.querySelectorAll("button.fc-told")].find(line => line.textContent.includes("a partition"))`)
 				page.cellSays(1, "This event is a fault, so no code runs in it.")
 			}
 			page.edit(edit[1], edit[0])

@@ -101,6 +101,8 @@ func TestNotebooksAreFitToCommit(t *testing.T) {
 		switch nameOf(path) {
 		case "00-blockchain-tour.ipynb": // it holds the runs of all of its scenes
 			most = 570 << 10
+		case "10-raft.ipynb": // it stores a counterexample
+			most = 360 << 10
 		case "90-gallery.ipynb": // it holds every kind of picture, most of them in two layouts
 			most = 530 << 10
 		}
