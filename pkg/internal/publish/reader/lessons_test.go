@@ -110,12 +110,13 @@ func TestRaftWithoutSight(t *testing.T) {
 	sample.Slow(t)
 	v := newVisitor(t, ours)
 	v.Visit(v.address + "read/10-raft.html")
-	lastCluster := area(webtest.Value[int](v.Browser, `Number([...document.querySelectorAll("[data-cell]")].at(-1).dataset.cell)`))
-	v.Until(patience, "find the cluster", find(lastCluster+" .start"))
-	v.TabTo(find(lastCluster + " .start"))
+	// The page's other clusters have servers with the same names.
+	v.Do(`[...document.querySelectorAll(".faultline-outputs")].slice(0, -1).forEach(outputs => outputs.remove())`)
+	v.Until(patience, "find the cluster", find(".start"))
+	v.TabTo(find(".start"))
 	v.setBroken(true)
 	v.Press("Enter")
-	v.Until(patience, "hear that the download failed", find(lastCluster+" [role=status]")+`.textContent.includes("could not be loaded")`)
+	v.Until(patience, "hear that the download failed", find(".fc-still [role=status]")+`.textContent.includes("could not be loaded")`)
 	v.setBroken(false)
 	v.Press("Enter")
 	idle := find(".faultline-cluster:focus-within") + "?.viewer?.session.busy === 0"

@@ -45,13 +45,13 @@ type visit struct {
 	kilobytes                 int64
 }
 
-// TestPageCostOfALesson measures how long lesson 10's cluster takes to start, on the same link.
+// TestPageCostOfALesson measures how long lesson 10's first cluster takes to start, on the same link.
 func TestPageCostOfALesson(t *testing.T) {
 	measure := func() float64 {
 		v := slowVisitor(t)
 		v.Visit(v.address + "read/10-raft.html")
 		v.Do(`(addEventListener("click", ({ timeStamp }) => window.touched = timeStamp),
-			new MutationObserver(() => ` + find(".fc-process") + ` && (window.answered ??= performance.now()))
+			new MutationObserver(() => ` + find(area(1)+" .fc-process") + ` && (window.answered ??= performance.now()))
 				.observe(document.body, { subtree: true, childList: true }))`)
 		v.Click(find(".start"))
 		v.Until(patience, "see the cluster", "window.answered")
