@@ -70,6 +70,11 @@ func TestTheThemeCutsNoLabel(t *testing.T) {
 	regions := []string{"the east coast of North America", "Europe"}
 	sideways := charts.NewBar().SetXAxis(regions).AddSeries("ms", []opts.BarData{{Value: 10}, {Value: 8}},
 		charts.WithLabelOpts(opts.Label{Show: opts.Bool(true), Position: "right", Formatter: "{c} milliseconds"})).XYReversal()
+	protocols := []string{"Multi-Paxos with a stable leader", "Raft", "Practical Byzantine Fault Tolerance", "Nakamoto with six confirmations"}
+	bars := func() *charts.Bar {
+		const name = "with a crashed leader and ten percent of all messages lost on the way"
+		return charts.NewBar().SetXAxis(protocols).AddSeries(name, []opts.BarData{{Value: 1}, {Value: 2}, {Value: 3}, {Value: 4}})
+	}
 	named := charts.WithXAxisOpts(opts.XAxis{Name: "day"})
 	slider := charts.WithDataZoomOpts(opts.DataZoom{Type: "slider"})
 	turned := charts.WithXAxisOpts(opts.XAxis{Name: "day", AxisLabel: &opts.AxisLabel{Rotate: 60}})
@@ -83,6 +88,8 @@ func TestTheThemeCutsNoLabel(t *testing.T) {
 		"a point on one side": {days(ring("Tue", 130)), "the leader crashes and is replaced"},
 		"a maximum":           {days(charts.WithMarkPointNameTypeItemOpts(opts.MarkPointNameTypeItem{Type: "max"})), "300"},
 		"long labels":         {sideways, "10 milliseconds"},
+		"long names":          {bars(), "Raft"},
+		"long names sideways": {bars().XYReversal(), "Raft"},
 		"a pie":               {pie(9), "mining pool 1"},
 		"a legend below":      {with(days(), named, charts.WithLegendOpts(opts.Legend{Bottom: "20"})), "day"},
 		"a slider":            {with(days(), turned, slider), "day"},
