@@ -1,6 +1,7 @@
 package gonum
 
 import (
+	"fmt"
 	"math"
 	"strings"
 
@@ -67,7 +68,7 @@ func (c *canvas) FillString(face font.Face, at vg.Point, text string) {
 	c.Canvas.FillString(face, at, text)
 	size, width := face.Font.Size, face.Width(text)
 	descent, ascent := size/5, size*3/4
-	w := writing{text: text, size: size * vg.Length(c.pen.scale)}
+	w := writing{text: text, width: width, size: size * vg.Length(c.pen.scale)}
 	for i, corner := range []vg.Point{{Y: -descent}, {X: width, Y: -descent}, {X: width, Y: ascent}, {Y: ascent}} {
 		w.corners[i] = c.pen.origin.Add(c.pen.vector(at.X+corner.X, at.Y+corner.Y))
 	}
@@ -94,9 +95,21 @@ func (c *canvas) Stroke(path vg.Path) {
 	c.Canvas.Stroke(path)
 }
 
+// withTextLengths gives each text in the canvas's SVG its measured width, so that it also
+// fits on a machine that substitutes a wider font.
+func (c *canvas) withTextLengths(svg string) string {
+	const tag = "<text "
+	parts := strings.Split(svg, tag)
+	for i, w := range c.texts {
+		parts[i+1] = fmt.Sprintf(`textLength="%.1f" lengthAdjust="spacingAndGlyphs" %s`, w.width, parts[i+1])
+	}
+	return strings.Join(parts, tag)
+}
+
 // writing is one line of text in a picture. Its box may be rotated.
 type writing struct {
 	text    string
+	width   vg.Length // before any scaling
 	size    vg.Length
 	corners [4]vg.Point
 }

@@ -94,7 +94,7 @@ func svgOf(c *canvas, title, description string) string {
 	var svg strings.Builder
 	c.WriteTo(&svg) // a Builder cannot fail
 	labels := fmt.Sprintf("<title>%s</title><desc>%s</desc>\n", html.EscapeString(title), html.EscapeString(description))
-	picture := corrections.Replace(fallbackFonts.Replace(svg.String()))
+	picture := corrections.Replace(fallbackFonts.Replace(c.withTextLengths(svg.String())))
 	picture = strings.Replace(picture, "<svg ", `<svg role="img" `, 1)
 	return strings.Replace(picture, "<g ", labels+"<g ", 1)
 }

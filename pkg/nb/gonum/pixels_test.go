@@ -131,6 +131,22 @@ func TestShowDrawsWhatGonumDraws(t *testing.T) {
 	}
 }
 
+func TestLongTextsFitInAWiderFont(t *testing.T) {
+	p := plot.New()
+	p.Title.Text = "Messages needed for one decision by four protocols when the leader crashes twice"
+	p.Add(must(plotter.NewBarChart(plotter.Values{1, 2, 3}, 30)))
+	p.NominalX("Multi-Paxos with a stable leader", "Practical Byzantine Fault Tolerance", "Nakamoto with six confirmations")
+	b := webtest.Start(t)
+	b.Open([]byte(`<!DOCTYPE html><style>text { font-family: monospace !important }</style>` + must(output(p, nil))[protocol.MIMEImageSVG]))
+	const misfits = `[...document.querySelectorAll("text")].filter((text, i, all) => {
+		const box = text.getBoundingClientRect(), next = all[i + 1]?.getBoundingClientRect();
+		return box.right > text.ownerSVGElement.getBoundingClientRect().right || next?.top === box.top && next.left < box.right;
+	}).map(text => text.textContent)`
+	if texts := webtest.Value[[]string](b, misfits); len(texts) > 0 {
+		t.Errorf("%q are cut off or overlap", texts)
+	}
+}
+
 // largestDifference compares the mean colours of small squares, because the two programs smooth
 // edges and letters differently. The result is 1 where one picture is black and the other white.
 func largestDifference(want, got image.Image) (worst float64, at image.Point) {

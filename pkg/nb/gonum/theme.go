@@ -66,6 +66,7 @@ func drawThemed(p plot.Plot, c draw.Canvas) {
 		p.Legend = plot.NewLegend()
 	}
 	thinTicks(&p, c)
+	spreadNames(&p, c)
 	p.Draw(c)
 }
 
