@@ -6,6 +6,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/chart"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/web/webtest"
 )
@@ -28,6 +29,19 @@ func TestOnAPhone(t *testing.T) {
 		t.Errorf("the smallest label has %.1f pixels", size)
 	}
 	b.Screenshot("feedback-phone")
+}
+
+func TestFacesKeepTheirColoursInFeedback(t *testing.T) {
+	people, err := chart.Topology(chart.Spec{Title: "A picture"}, chart.Network{Nodes: []string{"Ann", "Ben"}}).SVG()
+	if err != nil {
+		t.Fatal(err)
+	}
+	report := judged("anna", "It is wrong.", "")
+	report.Checks[1].Drawing["image/svg+xml"] = string(people)
+	b := webtest.Start(t)
+	b.Open([]byte(pagesOf(t, nil, report)["students/anna.html"]))
+	b.Hover(`document.querySelector(".faultline-picture > svg[aria-label]")`)
+	b.CheckFaces("the feedback page", b.Dark)
 }
 
 func TestAQuizsPicturesFitAPhone(t *testing.T) {

@@ -109,7 +109,11 @@ func TestButtonsOfAnExercise(t *testing.T) {
 		t.Errorf("the verdict has changed the notebook from %s to %s", before, now)
 	}
 	page.accessible(".faultline-panel, .faultline-action")
-	page.Theme("JupyterLab Dark", false)
+	lab.hands().CheckFaces("the verdict", func(dark bool) {
+		if dark {
+			page.Theme("JupyterLab Dark", false)
+		}
+	})
 	page.accessible(".faultline-panel")
 	page.Screenshot("exercise-dark")
 	for i, c := range page.Cells() {

@@ -5,38 +5,13 @@ package webtest
 import (
 	"bytes"
 	"image/color"
-	"image/png"
 	"testing"
 	"time"
-
-	"github.com/chromedp/chromedp"
 
 	"github.com/faultline-go/faultline/pkg/chart"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/web"
 )
-
-// countPixels returns how many pixels on the screen have a colour that matches.
-func countPixels(t *testing.T, b *Browser, matches func(color.RGBA) bool) (count int) {
-	t.Helper()
-	b.Frame()
-	shot, err := chromedp.Run(b.Context(), chromedp.CaptureScreenshot())
-	if err != nil {
-		t.Fatal(err)
-	}
-	screen, err := png.Decode(bytes.NewReader(shot))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for y := range screen.Bounds().Dy() {
-		for x := range screen.Bounds().Dx() {
-			if matches(color.RGBAModel.Convert(screen.At(x, y)).(color.RGBA)) {
-				count++
-			}
-		}
-	}
-	return count
-}
 
 func TestFacesKeepTheirColoursInTheDark(t *testing.T) {
 	still := (&cluster.Recording{
@@ -55,11 +30,11 @@ func TestFacesKeepTheirColoursInTheDark(t *testing.T) {
 	} {
 		b.Dark(false)
 		b.Open(document)
-		light := countPixels(t, b, isSkin)
+		light := b.CountPixels(isSkin)
 		b.Dark(true)
-		system := countPixels(t, b, isSkin)
+		system := b.CountPixels(isSkin)
 		b.Do(`document.body.dataset.jpThemeLight = "false"`)
-		lab := countPixels(t, b, isSkin)
+		lab := b.CountPixels(isSkin)
 		if light < 100 || system != light || lab != light {
 			t.Errorf("%s has %d pixels of skin by day, %d in the system's dark theme and %d in JupyterLab's", name, light, system, lab)
 		}
@@ -76,7 +51,7 @@ func TestANamedColourStaysInTheDark(t *testing.T) {
 		b.Open(page(t, chart.States(chart.Spec{Title: "A picture"}, []chart.StateSpan{{Name: "n0", State: "decided " + name, To: time.Second}})))
 		for _, dark := range []bool{false, true} {
 			b.Dark(dark)
-			if count := countPixels(t, b, matches); count < 5000 {
+			if count := b.CountPixels(matches); count < 5000 {
 				t.Errorf("with dark = %v, only %d pixels are %s", dark, count, name)
 			}
 		}

@@ -120,6 +120,7 @@ func TestASceneOnASlide(t *testing.T) {
 	p.want("goals reached", `.querySelectorAll("[data-reached]").length`, "1")
 	p.want("the question is visible", `.querySelector(".fs-question").checkVisibility()`, "true")
 	v.Screenshot("slides-scene")
+	v.CheckFaces("the slide", v.Dark)
 	v.checkFit()
 	v.Press("Escape", "s")
 	v.Until(patience, "read the notes", `(text => text.includes("three nodes") && text.includes("CAP theorem"))(open("", "faultline-notes").document.body.textContent)`)
