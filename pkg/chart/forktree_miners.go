@@ -20,15 +20,17 @@ var otherMiners = pale(black, 0.2)
 
 // miners returns the miners' names, sorted so that M2 comes before M10.
 func (t *tree) miners() (names []string) {
+	isListed := map[string]bool{"": true}
 	for _, b := range t.Blocks {
-		if b.Miner != "" {
+		if !isListed[b.Miner] {
+			isListed[b.Miner] = true
 			names = append(names, b.Miner)
 		}
 	}
 	slices.SortFunc(names, func(a, b string) int {
 		return cmp.Or(cmp.Compare(numberOf(a), numberOf(b)), cmp.Compare(a, b))
 	})
-	return slices.Compact(names)
+	return names
 }
 
 // numberOf returns the number with which a name ends, or -1.

@@ -129,7 +129,7 @@ func TestTroubles(t *testing.T) {
 		}
 	}
 	trace.Faults = append(trace.Faults, sim.SetLink(150*ms, sim.Group{0}, sim.Group{1}, sim.Link{}))
-	if got := changesOf(trace); len(got) != 1 || got[0] != (change{150 * ms, "messages from n0 to n1 take 0s"}) {
+	if got := changesOf(trace); len(got) != 1 || got[0] != (change{150 * ms, "messages from n0 to n1 arrive immediately"}) {
 		t.Errorf("changes %v", got)
 	}
 }

@@ -7,6 +7,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -130,7 +131,7 @@ func changesOf(t *sim.Trace) []change {
 	var all []change
 	for _, f := range t.Faults {
 		if f.Kind == sim.FaultLink {
-			all = append(all, change{f.At, clean("messages " + route(t, f.A, f.B) + " " + behaviour(f.Link))})
+			all = append(all, change{f.At, clean("messages " + route(t, f.A, f.B) + " " + cluster.DescribeLink(f.Link))})
 		}
 	}
 	return all
@@ -143,36 +144,6 @@ func route(t *sim.Trace, from, to sim.Group) string {
 		return "between " + senders
 	}
 	return "from " + senders + " to " + receivers
-}
-
-// behaviour says what a link does to messages.
-func behaviour(link *sim.Link) string {
-	switch {
-	case link == nil:
-		return "behave as usual"
-	case link.Loss == 1:
-		return "are lost"
-	}
-	var text string
-	switch delay := link.Latency; delay.Kind {
-	case sim.LawConstant:
-		text = fmt.Sprint("take ", delay.Least())
-	case sim.LawUniform:
-		text = fmt.Sprintf("take %v to %v", delay.Least(), delay.B+delay.Shift)
-	case sim.LawExponential, sim.LawNormal, sim.LawLognormal:
-		text = fmt.Sprint("take about ", delay.A+delay.Shift)
-	default:
-		text = fmt.Sprint("take at least ", delay.Least())
-	}
-	for _, mishap := range []struct {
-		chance float64
-		verb   string
-	}{{link.Loss, "lost"}, {link.Duplicate, "duplicated"}, {link.Reorder, "held back"}, {link.Corrupt, "corrupted"}} {
-		if mishap.chance > 0 {
-			text += fmt.Sprintf(", %.3g%% are %s", 100*mishap.chance, mishap.verb)
-		}
-	}
-	return text
 }
 
 // names lists a group: n0 n1, or n0–n4 where the IDs follow one another.

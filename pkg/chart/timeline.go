@@ -37,11 +37,11 @@ const (
 // time, and only its label is used.
 //
 // A state that names a colour, such as "locked red in round 2", is drawn in that colour, and
-// states without one are then grey. Its bar is solid if it says decided, chosen, committed,
+// states with none or several are then grey. Its bar is solid if it says decided, chosen, committed,
 // executed, applied or final, and has a thick border if it says locked, prepared or accepted.
 // States that differ only in their numbers share an entry in the legend.
 func States(spec Spec, spans []StateSpan, moments ...Moment) *Picture {
-	l := &timeline{spec: spec, spans: spans, moments: moments}
+	l := newTimeline(spec, spans, moments)
 	if err := l.check(); err != nil {
 		return failed("states: %w", err)
 	}
@@ -125,6 +125,11 @@ func statesOfOne(t *sim.Trace, id sim.ID, end time.Duration, state func(sim.Even
 	return spans
 }
 
+func newTimeline(spec Spec, spans []StateSpan, moments []Moment) *timeline {
+	hasValues := slices.ContainsFunc(spans, func(s StateSpan) bool { return mentionsColour(s.State) })
+	return &timeline{spec: spec, spans: spans, moments: moments, hasValues: hasValues}
+}
+
 func (l *timeline) check() error {
 	if err := l.spec.check(); err != nil {
 		return err
@@ -134,7 +139,6 @@ func (l *timeline) check() error {
 	}
 	of := map[string][]StateSpan{}
 	names, states := map[string]bool{}, map[string]bool{}
-	l.hasValues = slices.ContainsFunc(l.spans, func(s StateSpan) bool { return mentionsColour(s.State) })
 	for i, s := range l.spans {
 		if s.From < 0 || s.To <= s.From {
 			return fmt.Errorf("span %d of %s goes from %v to %v: From must be 0 or more and before To", i, named(s.Name, i), s.From, s.To)

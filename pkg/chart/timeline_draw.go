@@ -69,6 +69,7 @@ func (l *timeline) crowded() bool { return len(l.spans) > spanBudget }
 func (l *timeline) draw(c draw.Canvas) {
 	rows := drawRows(c, l.spec.X, l.names, l.head(), l.from, l.to,
 		func(top, height, i draw.Length) draw.Length { return top - height*(i+0.5) })
+	l.drawMoments(c, rows.box, rows.x) // behind the bars, so that no line crosses their words
 	groups := map[string][]draw.Rectangle{}
 	bars := l.bars(rows.box, rows.height, rows.x)
 	for _, b := range bars {
@@ -84,7 +85,6 @@ func (l *timeline) draw(c draw.Canvas) {
 		many(c, groups[manyStates])
 	}
 	l.drawTexts(c, bars)
-	l.drawMoments(c, rows.box, rows.x)
 }
 
 // manyStates is the state of a place where there are several.

@@ -61,8 +61,9 @@ var neutralStates = []stateLook{
 
 var (
 	numbers    = regexp.MustCompile(`\d+`)
-	finalWords = []string{"decided", "decides", "chosen", "committed", "executed", "applied", "final"}
-	heldWords  = []string{"locked", "locks", "prepared", "accepted"}
+	finalWords = []string{"decide", "decides", "decided", "chosen", "committed", "executed", "applied", "final"}
+	heldWords  = []string{"lock", "locks", "locked", "prepared", "accepted"}
+	negations  = []string{"no", "not", "never"}
 )
 
 func mentionsColour(state string) bool {
@@ -110,6 +111,7 @@ func (l *timeline) fixedLook(state string) (look stateLook, ok bool) {
 		return slices.ContainsFunc(words, func(word string) bool { return slices.Contains(list, word) })
 	}
 	switch {
+	case says(negations):
 	case says(finalWords):
 		return stateLook{colour: value.Color, height: 0.8, full: true}, true
 	case says(heldWords):

@@ -43,7 +43,7 @@ func TestVotesAndLocksAreDrawnAsState(t *testing.T) {
 		[]string{"promised 1", "locked red in round 1", "locked red in round 2", "decided red"},
 		[]string{"leader", "promised 2", "prevoted blue", "locked blue in round 2"},
 	)
-	l := &timeline{spans: spans}
+	l := newTimeline(Spec{}, spans, nil)
 	if err := l.check(); err != nil {
 		t.Fatal(err)
 	}
@@ -62,6 +62,14 @@ func TestVotesAndLocksAreDrawnAsState(t *testing.T) {
 			t.Errorf("%q has the colour %v", state, look.colour)
 		}
 		if look.full != strings.HasPrefix(state, "decided") || look.held != strings.HasPrefix(state, "locked") {
+			t.Errorf("%q has the look %+v", state, look)
+		}
+	}
+}
+
+func TestANegatedStateDoesNotLookFinal(t *testing.T) {
+	for state, want := range map[string]bool{"decide red": true, "not decided red": false} {
+		if look, _ := new(timeline).fixedLook(state); look.full != want {
 			t.Errorf("%q has the look %+v", state, look)
 		}
 	}

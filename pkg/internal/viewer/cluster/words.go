@@ -86,7 +86,7 @@ func (b *builder) describeFault(f sim.Fault) string {
 	case f.Kind == sim.FaultHeal:
 		return "The links between " + b.names(f.A) + " and " + b.names(f.B) + " are healed"
 	case f.Kind == sim.FaultLink:
-		return "Messages " + b.route(f.A, f.B) + " now " + describeLink(*f.Link)
+		return "Messages " + b.route(f.A, f.B) + " now " + DescribeLink(f.Link)
 	case f.Kind == sim.FaultOmitSend:
 		return fmt.Sprintf("%s now omits to send %.0f%% of its messages", b.name(f.Node), 100*f.Chance)
 	}
@@ -107,24 +107,35 @@ func (b *builder) route(from, to sim.Group) string {
 	return "from " + name(from, "any process") + " to " + name(to, "any process")
 }
 
-// describeLink says how long messages take on a link, and how many of them it loses.
-func describeLink(l sim.Link) string {
-	if l.Loss >= 1 {
-		return "get lost"
+// DescribeLink says what a link does to messages, as in "take 10ms".
+func DescribeLink(link *sim.Link) string {
+	switch {
+	case link == nil:
+		return "behave as usual"
+	case link.Loss == 1:
+		return "are lost"
 	}
-	text := "have a random delay"
-	switch delay := l.Latency; {
-	case delay.Kind == sim.LawConstant && delay.A+delay.Shift == 0:
-		text = "arrive immediately"
-	case delay.Kind == sim.LawConstant:
-		text = fmt.Sprintf("take %v", delay.A+delay.Shift)
-	case delay.Kind == sim.LawUniform:
-		text = fmt.Sprintf("take %v to %v", delay.A+delay.Shift, delay.B+delay.Shift)
-	case delay.Kind == sim.LawExponential || delay.Kind == sim.LawNormal || delay.Kind == sim.LawLognormal:
-		text = fmt.Sprintf("take about %v", delay.A+delay.Shift)
+	var text string
+	switch delay := link.Latency; delay.Kind {
+	case sim.LawConstant:
+		text = fmt.Sprint("take ", delay.Least())
+		if delay.Least() == 0 {
+			text = "arrive immediately"
+		}
+	case sim.LawUniform:
+		text = fmt.Sprintf("take %v to %v", delay.Least(), delay.B+delay.Shift)
+	case sim.LawExponential, sim.LawNormal, sim.LawLognormal:
+		text = fmt.Sprint("take about ", delay.A+delay.Shift)
+	default:
+		text = fmt.Sprint("take at least ", delay.Least())
 	}
-	if l.Loss > 0 {
-		text += fmt.Sprintf(", and %.3g%% of them get lost", 100*l.Loss)
+	for _, mishap := range []struct {
+		chance float64
+		verb   string
+	}{{link.Loss, "lost"}, {link.Duplicate, "duplicated"}, {link.Reorder, "held back"}, {link.Corrupt, "corrupted"}} {
+		if mishap.chance > 0 {
+			text += fmt.Sprintf(", %.3g%% are %s", 100*mishap.chance, mishap.verb)
+		}
 	}
 	return text
 }

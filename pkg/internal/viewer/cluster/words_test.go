@@ -10,10 +10,10 @@ import (
 func TestFaultsAreToldInWords(t *testing.T) {
 	pair, all := sim.Group{1, 2}, sim.Group{0, 1, 2}
 	for want, fault := range map[string]sim.Fault{
-		"Messages between B, C now take 5ms":                                  sim.SetLink(ms, pair, pair, sim.Link{Latency: sim.Constant(5 * ms)}),
-		"Messages between all processes now arrive immediately":               sim.SetLink(ms, all, all, sim.Link{}),
-		"Messages from A to B, C now get lost":                                sim.SetLink(ms, sim.Group{0}, pair, sim.Link{Loss: 1}),
-		"Messages between B, C now take 1ms to 2ms, and 10% of them get lost": sim.SetLink(ms, pair, pair, sim.Link{Latency: sim.Uniform(ms, 2*ms), Loss: 0.1}),
+		"Messages between B, C now take 5ms":                      sim.SetLink(ms, pair, pair, sim.Link{Latency: sim.Constant(5 * ms)}),
+		"Messages between all processes now arrive immediately":   sim.SetLink(ms, all, all, sim.Link{}),
+		"Messages from A to B, C now are lost":                    sim.SetLink(ms, sim.Group{0}, pair, sim.Link{Loss: 1}),
+		"Messages between B, C now take 1ms to 2ms, 10% are lost": sim.SetLink(ms, pair, pair, sim.Link{Latency: sim.Uniform(ms, 2*ms), Loss: 0.1}),
 		"B slows down":                     sim.SlowDown(ms, 1, 3, 0),
 		"B's disk now behaves differently": sim.SetDisk(ms, 1, sim.DiskLaw{}),
 		"jumps back by 2ms":                {When: sim.When{At: ms}, Kind: sim.FaultClockStep, Node: 1, By: -2 * ms},

@@ -49,3 +49,12 @@ func TestAssign(t *testing.T) {
 		}
 	}
 }
+
+func TestASeriesHasTheColourThatItNames(t *testing.T) {
+	red, _ := Named("red")
+	blue, _ := Named("blue")
+	got := OfSeries([]string{"undecided", "red", "votes for blue"})
+	if got[0] != Series[2] || got[1] != red.Color || got[2] != blue.Color {
+		t.Errorf("the colours are %v, want green, red and blue", got)
+	}
+}

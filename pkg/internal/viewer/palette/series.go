@@ -33,11 +33,17 @@ func OfAlgorithm(text string) (c color.RGBA, ok bool) {
 	return c, false
 }
 
-// OfSeries returns a colour for each name. The first series that names an algorithm gets
-// that algorithm's colour, and the others get the unused colours in order.
+// OfSeries returns a colour for each name. The first series that names a colour or an algorithm
+// gets that colour, and the others get the unused colours in order.
 func OfSeries(names []string) []color.RGBA {
 	colours, free := make([]color.RGBA, len(names)), slices.Clone(Series)
 	for i, name := range names {
+		if named, ok := Mentioned(name); ok && !slices.Contains(colours, named.Color) {
+			colours[i] = named.Color
+			similar := closestSeries(named.Color)
+			free = slices.DeleteFunc(free, func(c color.RGBA) bool { return c == similar })
+			continue
+		}
 		c, _ := OfAlgorithm(name)
 		if k := slices.Index(free, c); k >= 0 {
 			colours[i], free = c, slices.Delete(free, k, k+1)
@@ -52,4 +58,13 @@ func OfSeries(names []string) []color.RGBA {
 		}
 	}
 	return colours
+}
+
+// closestSeries returns the colour in Series that is most easily mistaken for c.
+func closestSeries(c color.RGBA) color.RGBA {
+	distance := func(other color.RGBA) int {
+		r, g, b := int(c.R)-int(other.R), int(c.G)-int(other.G), int(c.B)-int(other.B)
+		return r*r + g*g + b*b
+	}
+	return slices.MinFunc(Series, func(a, b color.RGBA) int { return distance(a) - distance(b) })
 }
