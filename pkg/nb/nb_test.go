@@ -73,14 +73,14 @@ func stderrOf(t *testing.T, f func()) string {
 }
 
 func TestForms(t *testing.T) {
-	b, err := forms(line())
+	b, err := playable(line(), "")
 	if err != nil {
 		t.Fatal(err)
 	}
 	if len(b) != 3 || !json.Valid([]byte(b[mimeChart])) || !strings.HasPrefix(b[protocol.MIMEImageSVG], "<svg ") || b[protocol.MIMETextPlain] != line().Text() {
 		t.Errorf("the output is %.60q", b)
 	}
-	again, err := forms(line())
+	again, err := playable(line(), "")
 	if err != nil || !maps.Equal(b, again) {
 		t.Errorf("the same chart is sent differently the second time (%v)", err)
 	}

@@ -93,25 +93,20 @@ func Show(pictures ...*chart.Picture) {
 	}
 }
 
-// forms is a picture in the forms that are sent.
-func forms(p *chart.Picture) (Output, error) {
+// playable returns a picture in the forms that are sent. Our JupyterLab shows the
+// recording in place of the picture, unless it is empty.
+func playable(p *chart.Picture, recording string) (Output, error) {
 	svg, err := p.SVG()
 	if err != nil {
 		return nil, err
 	}
-	mark := live.PictureMark(live.NarrowSVG(p))
-	return Output{protocol.MIMEImageSVG: string(svg), protocol.MIMETextPlain: p.Text(), mimeChart: mark}, nil
-}
-
-// playable returns a picture's forms with a recording, which our JupyterLab shows in
-// place of the picture. The recording may be empty.
-func playable(p *chart.Picture, recording string) (Output, error) {
-	output, err := forms(p)
-	if err == nil && recording != "" {
-		delete(output, mimeChart)
+	output := Output{protocol.MIMEImageSVG: string(svg), protocol.MIMETextPlain: p.Text()}
+	if recording != "" {
 		output[live.ClusterMIME] = recording
+	} else {
+		output[mimeChart] = live.PictureMark(live.NarrowSVG(p))
 	}
-	return output, err
+	return output, nil
 }
 
 // fail shows an error where the output was expected, repeats it on stderr, and
