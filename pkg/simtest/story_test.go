@@ -143,3 +143,33 @@ func TestALongRunHasAShortStoryWithItsRareEvents(t *testing.T) {
 		t.Errorf("the story is %s", text)
 	}
 }
+
+// fickle votes for red under twenty numbers, and then for blue under the first.
+type fickle struct {
+	lesson.Idle
+	lesson.Without
+	votes int
+}
+
+func (f *fickle) Start(env sim.Env) { env.SetTimer("vote", time.Millisecond) }
+
+func (f *fickle) Timer(env sim.Env, _ string) {
+	f.votes++
+	if f.votes <= 20 {
+		env.Note("votes for red as number %d", f.votes)
+		f.Start(env)
+	} else if f.Require(env, "vote once", false) {
+		env.Note("votes for blue as number 1")
+		env.Output(f.votes)
+	}
+}
+
+func TestAShortenedStoryKeepsWhatTheBreachContradicts(t *testing.T) {
+	story := storyOf(t, simtest.Spec{
+		Nodes: 1, New: func(sim.ID) sim.Node { return &fickle{Without: "vote once"} },
+		Invariant: func(s simtest.State) error { return lesson.If(len(s.Outputs()) > 0, errors.New("two votes"), nil) },
+	})
+	if text := fmt.Sprint(story); len(story) > 12 || !strings.Contains(text, "votes for red as number 1.") {
+		t.Errorf("the story is %s", text)
+	}
+}
