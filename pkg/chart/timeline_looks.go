@@ -106,7 +106,7 @@ func (l *timeline) fixedLook(state string) (look stateLook, ok bool) {
 		look, ok = stateLooks[state]
 		return look, ok && (!l.hasValues || look.dashed) // a blue leader would look like the value blue
 	}
-	words := strings.Fields(strings.NewReplacer(":", " ", ",", " ").Replace(strings.ToLower(state)))
+	words := strings.Fields(strings.NewReplacer(":", " ", ",", " ", "=", " ").Replace(strings.ToLower(state)))
 	says := func(list []string) bool {
 		return slices.ContainsFunc(words, func(word string) bool { return slices.Contains(list, word) })
 	}

@@ -68,7 +68,7 @@ func TestVotesAndLocksAreDrawnAsState(t *testing.T) {
 }
 
 func TestANegatedStateDoesNotLookFinal(t *testing.T) {
-	for state, want := range map[string]bool{"decide red": true, "not decided red": false} {
+	for state, want := range map[string]bool{"decide=red": true, "not decided red": false} {
 		if look, _ := new(timeline).fixedLook(state); look.full != want {
 			t.Errorf("%q has the look %+v", state, look)
 		}

@@ -73,7 +73,7 @@ func TestTheThemeCutsNoLabel(t *testing.T) {
 	protocols := []string{"Multi-Paxos with a stable leader", "Raft", "Practical Byzantine Fault Tolerance", "Nakamoto with six confirmations"}
 	bars := func() *charts.Bar {
 		const name = "with a crashed leader and ten percent of all messages lost on the way"
-		return charts.NewBar().SetXAxis(protocols).AddSeries(name, []opts.BarData{{Value: 1}, {Value: 2}, {Value: 3}, {Value: 4}})
+		return charts.NewBar().SetXAxis(protocols).AddSeries("calm", nil).AddSeries(name, []opts.BarData{{Value: 1}, {Value: 2}, {Value: 3}, {Value: 4}})
 	}
 	named := charts.WithXAxisOpts(opts.XAxis{Name: "day"})
 	slider := charts.WithDataZoomOpts(opts.DataZoom{Type: "slider"})
