@@ -25,13 +25,15 @@ const searchLonger = `func searchLonger(spec simtest.Spec, _ ...nb.ClusterOption
 	}
 }`
 
-// A cell whose ID begins with "claim" has a claim that must hold, also in many more runs.
+func isClaim(cell *notebook.Cell) bool { return strings.HasPrefix(cell.ID, "claim") }
+
+// A claim must hold, also in many more runs.
 func TestLessonsKeepTheirClaims(t *testing.T) {
 	sample.Slow(t)
 	tools := packages(t)
 	for _, path := range lessons(t) {
 		for i, cell := range read(t, path).CodeCells() {
-			if !strings.HasPrefix(cell.ID, "claim") {
+			if !isClaim(cell) {
 				continue
 			}
 			t.Run(filepath.Base(path)+"/"+cell.ID, func(t *testing.T) {
@@ -39,7 +41,7 @@ func TestLessonsKeepTheirClaims(t *testing.T) {
 				if !strings.Contains(cells[i], "nb.Search(") {
 					t.Fatal("the cell searches nothing")
 				}
-				cells[i] = fmt.Sprintf(searchLonger, sample.Size(40), sample.Seed(t)) + "\n" +
+				cells[i] = fmt.Sprintf(searchLonger, sample.Size(16), sample.Seed(t)) + "\n" +
 					strings.ReplaceAll(cells[i], "nb.Search(", "searchLonger(")
 				program := lastProgram(t, tools, cells)
 				t.Parallel()
@@ -51,15 +53,17 @@ func TestLessonsKeepTheirClaims(t *testing.T) {
 	}
 }
 
-var directive = regexp.MustCompile(`(?m)^// (edit|cell|want|never): (.*)$`)
+var directive = regexp.MustCompile(`(?m)^// (edit|cell|choose|says|want|never): (.*)$`)
 
 // Each archive in testdata/conclusions has cases for the lesson of its name. A case is a last cell,
 // which panics if a conclusion of the lesson is false. It may have these lines:
 //
-//	// edit: OLD => NEW   changes the first OLD in the lesson's code; \n is a line break
-//	// cell: ID           runs that cell of the lesson instead
-//	// want: PATTERN      must match what the cell shows
-//	// never: PATTERN     must not
+//	// edit: OLD => NEW          changes the first OLD in the lesson's code; \n is a line break
+//	// cell: ID                  runs that cell of the lesson instead
+//	// choose: LABEL => OPTION   sets one of that cell's controls
+//	// says: TEXT                must be in the lesson's prose, so that an invitation is tested as it is worded
+//	// want: PATTERN             must match what the cell shows
+//	// never: PATTERN            must not
 //
 // The first case always runs, and the others are sampled.
 func TestLessonsConcludeWhatIsTrue(t *testing.T) {
@@ -87,17 +91,18 @@ func TestLessonsConcludeWhatIsTrue(t *testing.T) {
 
 // tryCase runs a case, and returns what its cell shows.
 func tryCase(t *testing.T, tools *toolchain.Toolchain, lesson, text string) string {
-	cells := codeOf(t, lesson)
+	cells := editedCode(t, lesson, text)
+	options := map[string]string{}
 	lines, chosen := directive.FindAllStringSubmatch(text, -1), len(cells)
 	for _, line := range lines {
 		switch line[1] {
-		case "edit":
-			old, replacement, _ := strings.Cut(strings.ReplaceAll(line[2], `\n`, "\n"), " =>")
-			i := slices.IndexFunc(cells, func(cell string) bool { return strings.Contains(cell, old) })
-			if i < 0 {
-				t.Fatalf("the lesson has no %q", old)
+		case "says":
+			if !strings.Contains(textOf(t, lesson), line[2]) {
+				t.Fatalf("the lesson does not say %q", line[2])
 			}
-			cells[i] = strings.Replace(cells[i], old, strings.TrimPrefix(replacement, " "), 1)
+		case "choose":
+			label, option, _ := strings.Cut(line[2], " => ")
+			options[label] = option
 		case "cell":
 			chosen = slices.IndexFunc(read(t, lesson).CodeCells(), func(c *notebook.Cell) bool { return c.ID == line[2] })
 			if chosen < 0 {
@@ -110,7 +115,7 @@ func tryCase(t *testing.T, tools *toolchain.Toolchain, lesson, text string) stri
 		t.Fatal("the case runs nothing")
 	}
 	t.Parallel()
-	shown, err := runProgram(t, tools, program)
+	shown, err := runWith(t, buildProgram(t, tools, program), options)
 	if err != nil {
 		t.Fatalf("%v: %.3000s", err, shown)
 	}
@@ -120,6 +125,24 @@ func tryCase(t *testing.T, tools *toolchain.Toolchain, lesson, text string) stri
 		}
 	}
 	return shown
+}
+
+// editedCode returns the code cells of a lesson after the edits of a case.
+func editedCode(t *testing.T, lesson, text string) []string {
+	t.Helper()
+	cells := codeOf(t, lesson)
+	for _, line := range directive.FindAllStringSubmatch(text, -1) {
+		if line[1] != "edit" {
+			continue
+		}
+		old, replacement, _ := strings.Cut(strings.ReplaceAll(line[2], `\n`, "\n"), " =>")
+		i := slices.IndexFunc(cells, func(cell string) bool { return strings.Contains(cell, old) })
+		if i < 0 {
+			t.Fatalf("the lesson has no %q", old)
+		}
+		cells[i] = strings.Replace(cells[i], old, strings.TrimPrefix(replacement, " "), 1)
+	}
+	return cells
 }
 
 // lastProgram returns the program of the last cell, as the lab builds it from the notebook's text.

@@ -1,58 +1,80 @@
 package notebooktest
 
 import (
+	"encoding/json"
 	"fmt"
 	"path/filepath"
-	"regexp"
-	"slices"
 	"strings"
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
+	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
-// refute takes the place of nb.Search. The story of each seed must show the breach.
+// refute takes the place of nb.Search. It prints the story of each seed, beginning with the lesson's.
 const refute = `func refute(spec simtest.Spec, _ ...nb.ClusterOptions) {
-	for seed := range uint64(5) {
-		spec.Seed = seed
+	for range 5 {
 		result, err := simtest.Search(context.Background(), spec)
-		if err != nil || result.New == nil || !strings.Contains(result.String(), %q) {
-			panic(fmt.Sprintln("seed", seed, err, result))
+		if err != nil || result.New == nil {
+			panic(fmt.Sprintln("seed", spec.Seed, err, result))
+		}
+		fmt.Print("\f", result)
+		spec.Seed++
+	}
+}
+`
+
+// claimSwitch is a choice whose first option leaves the claim as it is.
+type claimSwitch struct {
+	Kind, Label string
+	Options     []string
+}
+
+func switchOf(t *testing.T, cell *notebook.Cell) (s claimSwitch) {
+	t.Helper()
+	for _, o := range cell.Outputs {
+		if json.Unmarshal([]byte(o.String(live.ControlMIME)), &s) == nil && s.Kind == "choice" {
+			return s
 		}
 	}
-}`
+	t.Fatal("the claim has no switch: offer its rules and assumptions with nb.Choice")
+	return s
+}
 
-var (
-	ruleSwitch = regexp.MustCompile(`nb\.Choice\[lesson\.Without\]\("[^"]*", "",([^)]*)\)`)
-	ruleName   = regexp.MustCompile(`"[^"]+"`)
-)
-
-// Each rule that a claim's cell offers is needed: without it, the search refutes the claim.
+// Each rule or assumption that a claim's cell offers is needed: without it, the search refutes
+// the claim. If it is a named rule, the story shows the breach. With -v, the test prints each story.
 func TestEverySwitchRefutesItsClaim(t *testing.T) {
 	sample.Slow(t)
-	tools, rules := packages(t), 0
+	tools := packages(t)
 	for _, path := range lessons(t) {
-		cells := codeOf(t, path)
-		for i, cell := range cells {
-			choice := ruleSwitch.FindStringSubmatch(cell)
-			if choice == nil {
+		for i, cell := range read(t, path).CodeCells() {
+			if !isClaim(cell) {
 				continue
 			}
-			for _, rule := range ruleName.FindAllString(choice[1], -1) {
-				rules++
-				claim := strings.NewReplacer(choice[0], rule, "nb.Search(", "refute(").Replace(cell)
-				claim = fmt.Sprintf(refute, "breaks the rule "+rule) + "\n" + claim
-				t.Run(filepath.Base(path)+"/"+rule, func(t *testing.T) {
-					program := lastProgram(t, tools, append(slices.Clone(cells[:i]), claim))
-					t.Parallel()
-					if shown, err := runProgram(t, tools, program); err != nil {
-						t.Errorf("%v: %.3000s", err, shown)
-					}
-				})
-			}
+			t.Run(filepath.Base(path)+"/"+cell.ID, func(t *testing.T) {
+				choice, cells := switchOf(t, cell), codeOf(t, path)[:i+1]
+				cells[i] = refute + strings.ReplaceAll(cells[i], "nb.Search(", "refute(")
+				source := lastProgram(t, tools, cells)
+				t.Parallel()
+				program := buildProgram(t, tools, source)
+				for _, option := range choice.Options[1:] {
+					t.Run(option, func(t *testing.T) {
+						shown, err := runWith(t, program, map[string]string{choice.Label: option})
+						stories := strings.Split(shown, "\f")
+						if err != nil || len(stories) == 1 {
+							t.Fatalf("%v: %s", err, shown[max(0, len(shown)-1500):])
+						}
+						isRule := strings.Contains(source, fmt.Sprintf("Require(env, %q", option))
+						for seed, story := range stories[1:] {
+							if isRule && !strings.Contains(story, fmt.Sprintf("breaks the rule %q", option)) {
+								t.Errorf("the story of seed %d has no breach: %.3000s", seed, story)
+							}
+						}
+						t.Logf("%.2500s", stories[1])
+					})
+				}
+			})
 		}
-	}
-	if rules == 0 {
-		t.Error("no lesson has a switch")
 	}
 }
