@@ -11,7 +11,7 @@ import (
 )
 
 // stall returns the last time at which something new happened: an output, an outage, a loss, another
-// error from Eventually, a new kind of message, or a status or a timer that its node had not had before.
+// error from Eventually, a new kind of message, or a status, a timer or a note's verb that is new to its node.
 // Digits in those do not count, because a protocol that is stuck often goes on counting rounds.
 func (r *run) stall() (last time.Duration) {
 	type novelty struct {
@@ -27,7 +27,10 @@ func (r *run) stall() (last time.Duration) {
 			last = e.At
 			continue
 		case e.Kind == sim.EventStatus, e.Kind == sim.EventTimer:
-			n.text = strings.Join(strings.FieldsFunc(e.Text, unicode.IsDigit), "")
+			n.text = withoutDigits(e.Text)
+		case e.Kind == sim.EventNote:
+			verb, _, _ := strings.Cut(e.Text, " ")
+			n.text = withoutDigits(verb)
 		case e.Kind == sim.EventDeliver:
 			n.node, n.text = sim.Outside, kindOf(e.Value)
 		default:
@@ -53,6 +56,10 @@ func (r *run) stall() (last time.Duration) {
 		}
 	}
 	return last
+}
+
+func withoutDigits(text string) string {
+	return strings.Join(strings.FieldsFunc(text, unicode.IsDigit), "")
 }
 
 // lastChange returns when the error of Eventually changes for the last time in a run. It returns 0

@@ -148,7 +148,8 @@ func TestALongRunHasAShortStoryWithItsRareEvents(t *testing.T) {
 type fickle struct {
 	lesson.Idle
 	lesson.Without
-	votes int
+	votes      int
+	hasChanged bool
 }
 
 func (f *fickle) Start(env sim.Env) { env.SetTimer("vote", time.Millisecond) }
@@ -160,16 +161,56 @@ func (f *fickle) Timer(env sim.Env, _ string) {
 		f.Start(env)
 	} else if f.Require(env, "vote once", false) {
 		env.Note("votes for blue as number 1")
-		env.Output(f.votes)
+		f.hasChanged = true
 	}
 }
 
 func TestAShortenedStoryKeepsWhatTheBreachContradicts(t *testing.T) {
 	story := storyOf(t, simtest.Spec{
 		Nodes: 1, New: func(sim.ID) sim.Node { return &fickle{Without: "vote once"} },
-		Invariant: func(s simtest.State) error { return lesson.If(len(s.Outputs()) > 0, errors.New("two votes"), nil) },
+		Invariant: func(s simtest.State) error {
+			return lesson.If(s.Node(0).(*fickle).hasChanged, errors.New("two votes"), nil)
+		},
 	})
 	if text := fmt.Sprint(story); len(story) > 12 || !strings.Contains(text, "votes for red as number 1.") {
+		t.Errorf("the story is %s", text)
+	}
+}
+
+func TestAStoryWithoutProgressGoesOnUntilTheBreach(t *testing.T) {
+	story := storyOf(t, simtest.Spec{
+		Nodes: 1, New: func(sim.ID) sim.Node { return &fickle{Without: "vote once"} },
+		Eventually: func(simtest.State) error { return errors.New("nothing is decided") },
+	})
+	if !slices.ContainsFunc(story, func(l cluster.StoryLine) bool { return l.Breach }) {
+		t.Errorf("the story is %v", story)
+	}
+}
+
+// speller says another letter in each event, and outputs only the first and the last.
+type speller struct {
+	lesson.Idle
+	said rune
+}
+
+func (s *speller) Start(env sim.Env) { env.SetTimer("spell", time.Millisecond) }
+
+func (s *speller) Timer(env sim.Env, _ string) {
+	letter := 'a' + s.said
+	s.said++
+	env.Note("says %c", letter)
+	if letter == 'a' || letter == 'z' {
+		env.Output(letter)
+	}
+	s.Start(env)
+}
+
+func TestAShortenedStoryKeepsAnEarlyOutput(t *testing.T) {
+	story := storyOf(t, simtest.Spec{
+		Nodes: 1, New: func(sim.ID) sim.Node { return new(speller) },
+		Invariant: func(s simtest.State) error { return lesson.If(len(s.Outputs()) > 1, errors.New("two letters"), nil) },
+	})
+	if text := fmt.Sprint(story); len(story) > 12 || !strings.Contains(text, "says a.") {
 		t.Errorf("the story is %s", text)
 	}
 }
