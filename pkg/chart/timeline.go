@@ -38,7 +38,7 @@ const (
 //
 // A state that names a colour, such as "locked red in round 2", is drawn in that colour, and
 // states with none or several are then grey. Its bar is solid if it says decided, chosen, committed,
-// executed, applied or final, and has a thick border if it says locked, prepared or accepted.
+// executed, applied or final, and has a thick border if it says locked, prepared, precommitted or accepted.
 // States that differ only in their numbers share an entry in the legend.
 func States(spec Spec, spans []StateSpan, moments ...Moment) *Picture {
 	l := newTimeline(spec, spans, moments)

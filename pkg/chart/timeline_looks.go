@@ -62,7 +62,7 @@ var neutralStates = []stateLook{
 var (
 	numbers    = regexp.MustCompile(`\d+`)
 	finalWords = []string{"decide", "decides", "decided", "chosen", "committed", "executed", "applied", "final"}
-	heldWords  = []string{"lock", "locks", "locked", "prepared", "accepted"}
+	heldWords  = []string{"lock", "locks", "locked", "prepared", "precommitted", "accepted"}
 	negations  = []string{"no", "not", "never"}
 )
 

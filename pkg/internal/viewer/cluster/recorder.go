@@ -236,7 +236,7 @@ func (r *recorder) conclude(stop sim.Stop) {
 	case r.director.stops:
 		r.More = true
 	case stop.Why == sim.Met && (r.until > 0 || len(r.Frames) >= r.limit):
-		r.Notes = append(r.Notes, fmt.Sprintf("The run is shown only up to %v, because this view holds at most %d events.", r.End.Round(time.Microsecond), r.limit))
+		r.Notes = append(r.Notes, fmt.Sprintf("The run is shown only up to %v, because a recording holds at most %d events.", r.End.Round(time.Microsecond), r.limit))
 		return
 	case stop.Why == sim.Met:
 		r.More = true
