@@ -52,7 +52,7 @@ func reset(out io.Writer, h jupyter.Home, arg string) error {
 		return work{e, notebookOf(h, e.Name)}.reset(out, h)
 	}
 	w, err := meant(h, arg)
-	if err == nil {
+	if err == nil && !isLessonFile(h, arg) {
 		if w.path != arg {
 			w.path = notebookOf(h, w.Name)
 		}

@@ -13,6 +13,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/internal/recognise"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -31,6 +32,21 @@ func lessonNames(h jupyter.Home, arg string) (names []string) {
 		}
 	}
 	return names
+}
+
+// isLessonFile reports whether a file lies among the lessons, and does not contain an exercise. Its
+// name does not count, because a lesson may be called "notes for 10a".
+func isLessonFile(h jupyter.Home, file string) bool {
+	n, err := notebook.Read(file)
+	if err != nil || !slices.Contains(lessonNames(h, file), inCourse(h, file)) {
+		return false
+	}
+	var sources []string
+	for _, cell := range n.Cells {
+		sources = append(sources, cell.Source)
+	}
+	ours, _ := n.Metadata["faultline"].(map[string]any)
+	return ours["exercise"] == nil && recognise.Exercise(sources) == ""
 }
 
 // shortLessonName turns a lesson's path within the course into a name such as 06-cap or further/06-cap.
@@ -131,5 +147,5 @@ func isNotebook(data []byte) bool {
 
 // noOriginal is the error for a notebook among the lessons that cannot be restored.
 func noOriginal(name string) error {
-	return fmt.Errorf("%s cannot be restored, because this folder has no original of it: if it is one of the course's lessons, copy it from a new download", name)
+	return fmt.Errorf("%s cannot be restored, because this folder has no original of it: if you have renamed a lesson, give it its old name again; otherwise, copy the lesson from a new download", name)
 }

@@ -141,7 +141,7 @@ func TestResetRestoresALesson(t *testing.T) {
 			for _, lesson := range smallLessons {
 				putFile(t, lesson, smallLesson)
 			}
-			for _, name := range []string{"00-start", "00-tour", "further/06-cap"} {
+			for _, name := range []string{"00-start", "00-tour", "further/06-cap", "21-before-03a"} {
 				putFile(t, "notebooks/"+name+".ipynb", smallLesson)
 			}
 			h := prepare(t)
@@ -172,8 +172,18 @@ func TestResetRestoresALesson(t *testing.T) {
 					t.Fatalf("reset %s: %v", number, err)
 				}
 			}
+			// These names contain an exercise's number.
+			const instructors, renamed = "notebooks/21-before-03a.ipynb", "notebooks/notes for 03a.ipynb"
+			edited := strings.Replace(smallLesson, "{}", `{"mine": 2}`, 1)
+			for file, want := range map[string]string{instructors: smallLesson, renamed: edited} {
+				putFile(t, file, edited)
+				if err := reset(new(strings.Builder), h, file); readText(t, file) != want {
+					t.Errorf("reset %s gives %v, and leaves %.200s", file, err, readText(t, file))
+				}
+			}
 			for arg, want := range map[string]string{
-				"00": "choose from 00-start, 00-tour", "06-cpa": "did you mean 06-cap?", "notebooks/06-cpa.ipynb": "did you mean 06-cap?",
+				renamed: "no original",
+				"00":    "choose from 00-start, 00-tour", "06-cpa": "did you mean 06-cap?", "notebooks/06-cpa.ipynb": "did you mean 06-cap?",
 				"03a-exactly-ocne": "did you mean 03a-exactly-once?", "nonsense": "no lesson or exercise is called",
 			} {
 				if err := reset(new(strings.Builder), h, arg); err == nil || !strings.Contains(err.Error(), want) {

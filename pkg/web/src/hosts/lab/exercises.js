@@ -1,5 +1,5 @@
 // The buttons of an exercise in the notebook's toolbar and the command palette: Verdict,
-// Hint, Start over, Exercises, Home. Other notebooks have the last two.
+// Hint, Start over, Exercises, Home. Lessons have the last three, and other notebooks the last two.
 
 import { Dialog, ICommandPalette, showDialog } from "@jupyterlab/apputils";
 import { Widget } from "@lumino/widgets";
@@ -12,6 +12,7 @@ import { achievement } from "../../components/home/view.js";
 import { button, html } from "../../dom.js";
 import { messageOf } from "../../errors.js";
 import { Attention } from "./attention.js";
+import { withBets, withGuesses } from "./bets.js";
 import { carryParts, openParts, readParts } from "./carry.js";
 import { exerciseOf, sendCells } from "./cells.js";
 import { homeCommand } from "./home.js";
@@ -72,6 +73,27 @@ const toolbarFilled = async (notebook) => {
   const isFilled = () =>
     notebook.isDisposed || [...notebook.toolbar.names()].some((name) => name !== "toolbar-popup-opener");
   for (let tries = 0; tries < 400 && !isFilled(); tries++) await new Promise((resolve) => setTimeout(resolve, 50));
+};
+
+/**
+ * Reports whether a notebook lies among the lessons. Only the Course knows whether it has an original.
+ * @param {NotebookPanel} notebook
+ */
+const isLesson = (notebook) => /(^|\/)notebooks\//.test(notebook.context.localPath) && !exerciseOf(notebook);
+
+/**
+ * Puts the bets and guesses of the reader's cells into a lesson that has just been reset.
+ * @type {(notebook: NotebookPanel, mine: Content[]) => Promise<void>}
+ */
+const keepBets = async ({ context }, mine) => {
+  const original = /** @type {Content} */ (context.model.toJSON());
+  // A cell that the reader has broken no longer shows its bet, so it is matched by its original text.
+  const sources = new Map(original.cells.map((/** @type {Content} */ { id, source }) => [id, source]));
+  const unedited = mine.map((cell) => ({ ...cell, source: sources.get(cell.id) ?? cell.source }));
+  const cells = withGuesses(mine, withBets(unedited, original.cells));
+  if (cells.every((cell, i) => cell === original.cells[i])) return;
+  context.model.fromJSON({ ...original, cells });
+  await context.save();
 };
 
 /**
@@ -172,22 +194,25 @@ export const exercisesPlugin = (courseOf, counts) => {
       );
 
     /**
-     * Shows the blank exercise, and returns a sentence that names the backup of what the page showed.
+     * Shows the original notebook, and returns a sentence that names the backup of what the page showed.
      * @param {NotebookPanel} notebook
      */
     const reset = async (notebook) => {
       await save(notebook);
+      const mine = copiesOf(notebook).shown();
       const said = await course.reset(pathOf(notebook));
       notebooks.get(notebook)?.noteVerdict([]);
       await notebook.context.revert(); // reads the file again, without a question
+      if (isLesson(notebook)) await keepBets(notebook, mine);
       return said;
     };
 
     /** @param {NotebookPanel} notebook */
     const startOver = async (notebook) => {
+      const [kind, staying] = isLesson(notebook) ? ["lesson", "bets"] : ["exercise", "best points"];
       const answer = await showDialog({
-        title: "Start this exercise over?",
-        body: "The notebook goes back to its original state, and its kernel restarts. What you have written is kept as a backup, and your best points stay.",
+        title: `Start this ${kind} over?`,
+        body: `The notebook goes back to its original state, and its kernel restarts. What you have written is kept as a backup, and your ${staying} stay.`,
         buttons: [Dialog.cancelButton(), Dialog.warnButton({ label: "Start over" })],
       });
       if (!answer.button.accept) return;
@@ -217,7 +242,7 @@ export const exercisesPlugin = (courseOf, counts) => {
       act(notebook);
     };
 
-    /** @type {{label: string, tooltip: string, keys?: string, everywhere?: boolean, act: (notebook: NotebookPanel) => void}[]} */
+    /** @type {{label: string, tooltip: string, keys?: string, alsoIn?: (notebook: NotebookPanel) => boolean, act: (notebook: NotebookPanel) => void}[]} */
     const actions = [
       {
         label: "Verdict",
@@ -231,12 +256,17 @@ export const exercisesPlugin = (courseOf, counts) => {
         keys: "Alt Shift H",
         act: inPanel((notebook) => hints((signal) => course.hint(pathOf(notebook), stuckAt(notebook), signal))),
       },
-      { label: "Start over", tooltip: "Reset the notebook to its original state", act: startOver },
-      { label: "Exercises", tooltip: "List all exercises with your points", everywhere: true, act: inPanel(exercises) },
+      { label: "Start over", tooltip: "Reset the notebook to its original state", alsoIn: isLesson, act: startOver },
+      {
+        label: "Exercises",
+        tooltip: "List all exercises with your points",
+        alsoIn: () => true,
+        act: inPanel(exercises),
+      },
     ];
 
     /** @param {NotebookPanel} notebook */
-    const actionsOf = (notebook) => actions.filter(({ everywhere }) => everywhere || exerciseOf(notebook));
+    const actionsOf = (notebook) => actions.filter(({ alsoIn }) => alsoIn?.(notebook) || exerciseOf(notebook));
 
     /** The home page has its own command, except in Notebook 7. */
     const home = {

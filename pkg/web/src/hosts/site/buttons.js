@@ -30,6 +30,20 @@ const exerciseOf = (notebook, path) => find(exerciseIn(notebook, path));
  */
 const isGradedQuiz = (notebook) => Boolean(notebook.metadata.faultline?.quiz?.student);
 
+/**
+ * Returns a notebook as the student first got it. An exercise is known by its content, and a lesson by its path.
+ * @type {(notebook: Content, path: string) => Promise<Content>}
+ */
+const originalOf = async (notebook, path) => {
+  if (isGradedQuiz(notebook)) return quiz.cleared(notebook);
+  if (exerciseIn(notebook, path)) return getJSON(`files/${exerciseOf(notebook, path).path}`);
+  const lesson = await published(path);
+  if (lesson) return lesson;
+  throw new Error(
+    `${path} cannot be restored, because this site has no original of it. If it is a copy of a lesson, press Home and open that lesson.`,
+  );
+};
+
 /** @type {(exercise: Exercise, stuck: Stuck, again: boolean) => Hints} */
 const giveHints = (exercise, stuck, again) => {
   const [hints, asked] = nextHints(exercise, progress(exercise), stuck, again);
@@ -125,10 +139,10 @@ export const courseOf = ({ serviceManager: { contents } }, stored) => {
     async reset(path) {
       const mine = await read(path),
         backup = backupPath(path);
-      const fresh = isGradedQuiz(mine) ? quiz.cleared(mine) : await getJSON(`files/${exerciseOf(mine, path).path}`);
+      const fresh = await originalOf(mine, path);
       await contents.save(backup, { type: "notebook", format: "json", content: mine });
       await contents.save(path, { type: "notebook", format: "json", content: fresh });
-      return `${fresh.metadata.faultline.exercise} was reset; the previous version is saved as ${backup}`;
+      return `${fresh.metadata.faultline?.exercise ?? path} was reset; the previous version is saved as ${backup}`;
     },
   };
 };

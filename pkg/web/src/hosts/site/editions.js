@@ -2,7 +2,7 @@
 // corrections. This file detects that (see pkg/site/edition.go) and fetches the corrected one.
 
 import { NotebookPanel } from "@jupyterlab/notebook";
-import { withBets } from "./bets.js";
+import { withBets } from "../lab/bets.js";
 import { withCopies } from "../../components/exercise/carried.js";
 import { answersAmong, isAnswer, withoutRepeatedStubs } from "../../components/exercise/stubs.js";
 import { withFields } from "../../components/quiz/verdict.js";

@@ -42,3 +42,13 @@ export const withBets = (mine, latest) => {
     bets[i].size > 0 ? { ...cell, metadata: { ...cell.metadata, [key]: Object.fromEntries(bets[i]) } } : cell,
   );
 };
+
+/**
+ * Returns the original cells with the guesses that the reader has typed below the same texts.
+ * @type {(mine: Content[], original: Content[]) => Content[]}
+ */
+export const withGuesses = (mine, original) =>
+  original.map((cell) => {
+    const guess = mine.find(({ source }) => textOf(source) === textOf(cell.source))?.metadata?.faultline_guess;
+    return guess ? { ...cell, metadata: { ...cell.metadata, faultline_guess: guess } } : cell;
+  });
