@@ -187,6 +187,24 @@ func TestAStoryWithoutProgressGoesOnUntilTheBreach(t *testing.T) {
 	}
 }
 
+// writer has one operation, which returns nothing.
+type writer struct{ lesson.Idle }
+
+func (writer) Start(env sim.Env) {
+	env.Output(sim.Invoke{Input: "write"})
+	env.Output(sim.Return{})
+}
+
+func TestAnOperationWithoutAResultCompletes(t *testing.T) {
+	story := storyOf(t, simtest.Spec{
+		Nodes: 1, New: func(sim.ID) sim.Node { return writer{} },
+		Invariant: func(s simtest.State) error { return lesson.If(len(s.Outputs()) > 1, errors.New("written"), nil) },
+	})
+	if text := fmt.Sprint(story); !strings.Contains(text, "completes write") {
+		t.Errorf("the story is %s", text)
+	}
+}
+
 // speller says another letter in each event, and outputs only the first and the last.
 type speller struct {
 	lesson.Idle
