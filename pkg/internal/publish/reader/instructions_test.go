@@ -10,9 +10,7 @@ import (
 func TestInstructionsForTheLabGetANote(t *testing.T) {
 	for text, want := range map[string]int{
 		"**Try it:** Set `n` to 3.\n\n**Try it:** Delete `Sync`.":    2,
-		"Run the next cell.\n\nThen run that cell again.":            1,
 		"Press <kbd>Shift</kbd>+<kbd>Enter</kbd>.":                   1,
-		"Run the cell. On the plain web page, read on.":              0,
 		"**Try it:** Drag the slider.\n\nThe next cell runs `Raft`.": 0,
 	} {
 		l := &lesson{notebook: &notebook.Notebook{Cells: []*notebook.Cell{textCell(text)}}}

@@ -124,7 +124,6 @@ func (l *lesson) isAnswer(cell *notebook.Cell) bool {
 // body returns all cells as HTML. Each of the questions follows the part that teaches it.
 func (l *lesson) body(text *prose, questions []question) string {
 	var b strings.Builder
-	var notes instructions
 	start := 0 // of the current part
 	for i, cell := range l.notebook.Cells {
 		if cell.Type == notebook.Markdown && (strings.HasPrefix(cell.Source, "## ") || strings.HasPrefix(cell.ID, "chapter-")) {
@@ -137,7 +136,7 @@ func (l *lesson) body(text *prose, questions []question) string {
 				`placeholder="Type it and press Enter"></label>`, html.EscapeString(cell.ID))
 			rendered := text.render(cell, guess)
 			l.addSections(rendered)
-			fmt.Fprintf(&b, "<div class=\"text\" id=\"%s\">%s</div>\n", html.EscapeString(cellAnchor(cmp.Or(cell.ID, fmt.Sprint(i)))), notes.explain(rendered))
+			fmt.Fprintf(&b, "<div class=\"text\" id=\"%s\">%s</div>\n", html.EscapeString(cellAnchor(cmp.Or(cell.ID, fmt.Sprint(i)))), withEditNotes(rendered))
 		case cell.Type == notebook.Code && strings.TrimSpace(cell.Source) != "":
 			if isScene(cell) { // the code would stand between the text and its picture
 				b.WriteString(l.outputs(i) + l.sourceOf(i))
