@@ -223,6 +223,19 @@ func (s *speller) Timer(env sim.Env, _ string) {
 	s.Start(env)
 }
 
+func TestAStoryThatIsSlightlyTooLongStaysWhole(t *testing.T) {
+	const letters = 14
+	story := storyOf(t, simtest.Spec{
+		Nodes: 1, New: func(sim.ID) sim.Node { return new(speller) },
+		Invariant: func(s simtest.State) error {
+			return lesson.If(s.Node(0).(*speller).said >= letters, errors.New("enough"), nil)
+		},
+	})
+	if len(story) != letters+1 {
+		t.Errorf("the story is %v", story)
+	}
+}
+
 func TestAShortenedStoryKeepsAnEarlyOutput(t *testing.T) {
 	story := storyOf(t, simtest.Spec{
 		Nodes: 1, New: func(sim.ID) sim.Node { return new(speller) },
