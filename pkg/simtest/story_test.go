@@ -144,6 +144,16 @@ func TestALongRunHasAShortStoryWithItsRareEvents(t *testing.T) {
 	}
 }
 
+func TestAStoryClaimsNoStallWhileTheOutputsGoOn(t *testing.T) {
+	story := storyOf(t, simtest.Spec{
+		Nodes: 1, Duration: 10 * time.Millisecond, New: func(sim.ID) sim.Node { return new(counter) },
+		Eventually: func(simtest.State) error { return errors.New("it never ends") },
+	})
+	if text := fmt.Sprint(story); strings.Contains(text, "Progress stops") || !strings.Contains(text, "it never ends") {
+		t.Errorf("the story is %s", text)
+	}
+}
+
 // fickle votes for red under twenty numbers, and then for blue under the first.
 type fickle struct {
 	lesson.Idle
