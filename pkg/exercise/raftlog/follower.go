@@ -28,7 +28,7 @@ var repertoire = play.Repertoire{
 		{Name: "match", Points: 15, Play: match, Expect: "A follower accepts entries if its log contains the preceding entry with the same term, and refuses them otherwise."},
 		{Name: "conflict", Points: 15, Play: conflict, Expect: "A follower deletes its own entries only where they conflict with the leader's, so an old message deletes nothing."},
 		{Name: "apply", Points: 10, Play: apply, Expect: "A follower applies the entries that are committed and known to match the current leader's log, in order and exactly once."},
-		{Name: "repair", Points: 15, Play: repair, Expect: "A leader makes every follower's log match its own within 1.5 seconds, wherever the logs diverge."},
+		{Name: "repair", Points: 15, Play: repair, Expect: "A leader makes every follower's log match its own within 1.5 seconds, wherever the logs diverge, and then sends only new entries."},
 		{Name: "commit", Points: 15, Play: commit, Expect: "A leader applies an entry of its own term when three of five servers have it, and no sooner, and tells the others in its next messages."},
 		{Name: "old-terms", Points: 15, Play: oldTerms, Expect: "A leader does not commit entries of earlier terms just because three servers have them. It commits them only together with an entry of its own term."},
 		{Name: "together", Points: 15, Play: together, Expect: "Five servers apply the same commands in the same order and keep making progress, even if any one of them is cut off or crashes."},

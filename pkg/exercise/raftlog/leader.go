@@ -109,8 +109,8 @@ func (c *cluster) propose(command int) {
 }
 
 // repair gives each follower a log that differs from S1's from some entry on. With
-// every other seed messages get lost until shortly before the end; with the others a
-// refusal comes once more.
+// every other seed messages get lost until shortly before the end; with the others
+// another command follows, and a refusal comes once more.
 func repair(s *play.Stage) *play.Problem {
 	agree := []uint64{0, 2, 2, 3, 4}
 	s.Rand.Shuffle(len(agree), func(i, j int) { agree[i], agree[j] = agree[j], agree[i] })
@@ -129,10 +129,31 @@ func repair(s *play.Stage) *play.Problem {
 		wrong := play.Wrong(s.Now(), "unrepaired", "S1 has led for 1.5 seconds, but has not brought the log of S%d up to date. Expected matching entries: %d. Yours: %d.", behind+1, last, c.agree[behind])
 		s.Report(wrong.Blame(0, c.heardIn(behind)))
 	}
+	if s.Config.Seed%2 == 1 && !s.Failed() {
+		c.expectOnlyNew()
+	}
 	if s.Config.Seed%2 == 1 && c.no.Message != nil {
 		c.refuseLate()
 	}
 	return s.Problem
+}
+
+// expectOnlyNew gives S1 a command long after all followers have confirmed its log. Of the
+// confirmed entries, S1 may send only the last one again.
+func (c *cluster) expectOnlyNew() {
+	confirmed := uint64(len(c.log))
+	c.Run(500 * ms)
+	c.News()
+	c.propose(51)
+	c.Run(120 * ms)
+	for _, e := range c.News() {
+		m, _ := e.Value.(AppendEntries)
+		if e.Kind == sim.EventSend && e.Peer != 0 && len(m.Entries) > 0 && m.PrevIndex+1 < confirmed {
+			wrong := play.Wrong(e.At, "wasteful", "S1 sent S%d entries that S%[1]d had confirmed long before. Expected PrevIndex: %d. Yours: %d.", e.Peer+1, confirmed, m.PrevIndex)
+			c.Report(wrong.Blame(0, e.Step))
+			return
+		}
+	}
 }
 
 // refuseLate repeats a refusal after all logs are repaired. S1 may go back, but then it must

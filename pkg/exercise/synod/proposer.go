@@ -113,6 +113,9 @@ func majority(s *play.Stage) *play.Problem {
 		a.Tell(phase.fourth, acceptors[3])
 		a.expect(nil, "again", "she had already acted on the first three replies")
 	}
+	a.Tell(Promise{a.n, a.n - 1, "red"}, acceptors[3:]...) // a duplicate, and the slow fifth promise
+	a.Tell(Promise{N: a.n}, acceptors[0])
+	a.expect(nil, "late promise", "she had already output Chosen, and only late replies have arrived since")
 	a.Tell(Refuse{a.n, a.n + 1}, acceptors[4])
 	before := len(prepares(s, ann))
 	if s.Run(1100 * ms); len(prepares(s, ann)) > before {

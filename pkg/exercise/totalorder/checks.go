@@ -28,7 +28,7 @@ var repertoire = play.Repertoire{
 		{Name: "everybody", Points: 20, Play: everybody, Expect: "If one process broadcasts, every process delivers each of its texts exactly once."},
 		{Name: "order", Points: 30, Play: order, Expect: "When all processes broadcast at the same time, they all deliver the texts in the same order."},
 		{Name: "quiet", Points: 20, Play: quiet, Expect: "A process's texts are delivered even if no other process broadcasts anything."},
-		{Name: "overtake", Points: 30, Play: overtake, Expect: "All processes deliver every text once and in the same order, although the network reorders messages."},
+		{Name: "overtake", Points: 30, Play: overtake, Expect: "Although the network reorders messages, all deliver in one order, and no text comes before one that its sender knew."},
 	},
 }
 
@@ -72,7 +72,10 @@ func overtake(s *play.Stage) *play.Problem {
 	if p := judged(s); p != nil {
 		return p
 	}
-	return goOn(s, false)
+	if p := goOn(s, false); p != nil {
+		return p
+	}
+	return findOvertaken(s)
 }
 
 // speakAtOnce has all processes speak before any letter can arrive, and all but
@@ -121,9 +124,8 @@ func judged(s *play.Stage) *play.Problem {
 	return findProblem(s, "missing")
 }
 
-// findProblem looks for what should not have been delivered, then for what is
-// missing, which has the given symptom, and then at the order.
-func findProblem(s *play.Stage, missing string) *play.Problem {
+// saidTexts returns all texts that were planned so far.
+func saidTexts(s *play.Stage) map[string]said {
 	texts := map[string]said{}
 	for _, r := range s.Config.Requests {
 		texts[r.Message.(Say).Text] = said{Request: r}
@@ -134,6 +136,13 @@ func findProblem(s *play.Stage, missing string) *play.Problem {
 			texts[l.Text] = said{text.Request, l.Time}
 		}
 	}
+	return texts
+}
+
+// findProblem looks for what should not have been delivered, then for what is
+// missing, which has the given symptom, and then at the order.
+func findProblem(s *play.Stage, missing string) *play.Problem {
+	texts := saidTexts(s)
 	var delivered [processes][]string
 	atOnce := false
 	for _, out := range s.Outputs() {

@@ -14,6 +14,10 @@ func goOn(s *play.Stage, fifo bool) *play.Problem {
 	switch s.Config.Seed % 12 {
 	case 2, 4, 6, 8:
 		return rounds(s, fifo)
+	case 9:
+		if !fifo {
+			return slowTexts(s)
+		}
 	case 10:
 		if p := holdBack(s, fifo, 24, "stuck"); p != nil || fifo {
 			return p
