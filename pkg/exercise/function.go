@@ -5,6 +5,8 @@ import (
 	"errors"
 	"fmt"
 	"reflect"
+
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // Function is a function that a submission defines: its name, and its type as
@@ -37,7 +39,7 @@ func CodeOf[In, Out any](name string, f func(In) Out) Code {
 	return func(data []byte) (out []byte, err error) {
 		defer func() {
 			if r := recover(); r == NotImplemented {
-				err = ErrNotImplemented
+				err = wording.UnfinishedIn(ErrNotImplemented, name, panicking())
 			} else if r != nil {
 				err = *panicked(name, name, r)
 			}
@@ -75,7 +77,10 @@ func Call[Out any](s Submission, name string, in any) (out Out) {
 	failure := Failure{}
 	switch {
 	case errors.Is(err, ErrNotImplemented):
-		panic(Failure{Message: fmt.Sprintf("%s is not implemented yet.", name), Symptom: NotImplemented})
+		if inner, ok := errors.AsType[wording.Unfinished](err); ok {
+			name = "The function " + inner.Function
+		}
+		panic(Failure{Message: fmt.Sprintf("%s is not implemented yet. It still contains panic(%q).", name, NotImplemented), Symptom: NotImplemented})
 	case errors.As(err, &failure):
 		panic(failure)
 	case err != nil:

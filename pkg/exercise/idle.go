@@ -28,27 +28,35 @@ const NotImplemented = "not implemented"
 // Forgiving is the node with every method that panics with NotImplemented
 // taken as one that does nothing, so that the functions of an exercise can be
 // written, and earn their points, one after the other.
-func Forgiving(n sim.Node) sim.Node { return forgiving{n} }
+func Forgiving(n sim.Node) sim.Node { return &forgiving{Node: n} }
 
-type forgiving struct{ sim.Node }
+type forgiving struct {
+	sim.Node
+	report func(function string) // nil unless a failed run is repeated
+}
 
-func (f forgiving) Start(env sim.Env) {
-	defer forgive()
+func (f *forgiving) OnPlaceholder(report func(function string)) { f.report = report }
+
+func (f *forgiving) Start(env sim.Env) {
+	defer f.forgive()
 	f.Node.Start(env)
 }
 
-func (f forgiving) Receive(env sim.Env, from sim.ID, message any) {
-	defer forgive()
+func (f *forgiving) Receive(env sim.Env, from sim.ID, message any) {
+	defer f.forgive()
 	f.Node.Receive(env, from, message)
 }
 
-func (f forgiving) Timer(env sim.Env, name string) {
-	defer forgive()
+func (f *forgiving) Timer(env sim.Env, name string) {
+	defer f.forgive()
 	f.Node.Timer(env, name)
 }
 
-func forgive() {
+func (f *forgiving) forgive() {
 	r := recover()
+	if r == NotImplemented && f.report != nil {
+		f.report(panicking())
+	}
 	if failure, ok := r.(Failure); ok {
 		panic(failure)
 	}

@@ -13,12 +13,10 @@ import (
 
 // lostWrite returns a sentence about a crash that lost a write of the submission before a
 // failure, after a space. It describes the latest such crash, and only of the process at
-// fault if the check names one. It is empty if no write was lost.
+// fault if the check names one. It is empty if no write was lost, or if a later write
+// has made up for it.
 func (p *replay) lostWrite(o Outcome) string {
-	if o.Trace == nil || len(o.Trace.Events) == 0 {
-		return ""
-	}
-	trial := p.find(o.Trace)
+	trial := p.failedTrial(o)
 	if trial < 0 {
 		return ""
 	}
@@ -29,6 +27,9 @@ func (p *replay) lostWrite(o Outcome) string {
 		return ""
 	}
 	loss := losses[len(losses)-1]
+	if loss.Rewritten > 0 && loss.Rewritten <= o.At {
+		return ""
+	}
 	return fmt.Sprintf(" When %s crashed at %v, it lost %s.", o.Trace.Names[loss.Process], loss.At.Round(time.Microsecond), describeWrites(loss.Writes))
 }
 

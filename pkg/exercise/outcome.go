@@ -80,7 +80,7 @@ func (c Check) run(s Submission, seed uint64, record bool) (o Outcome) {
 }
 
 func (c Check) failed(s Submission, seed uint64, seen Outcome) check.Result {
-	var again replay
+	again := replay{floodAt: startOfFlood(seen.Symptom, seen.At)}
 	outcome := again.run(c, s, seed)
 	result := check.Result{Name: c.Name, Points: c.Points, Seed: seed, At: outcome.At, Hint: outcome.Hint, Symptom: outcome.Symptom, Trace: outcome.Trace}
 	if outcome.Passed {
@@ -92,7 +92,7 @@ func (c Check) failed(s Submission, seed uint64, seen Outcome) check.Result {
 	if len(again.trials) == 0 && outcome.Trace == nil && outcome.At == 0 {
 		failWithoutRun(&result, outcome.Message, c.Expect)
 	} else {
-		result.Fail(outcome.Message+again.lostWrite(outcome), c.Expect)
+		result.Fail(outcome.Message+again.lostWrite(outcome)+again.reachedPlaceholders(outcome, len(s.Nodes)), c.Expect)
 	}
 	return result
 }

@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"fmt"
 	"slices"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
@@ -25,7 +26,7 @@ func (c Check) Replay(s Submission, r *check.Result) {
 	if r.Passed || r.Seed == 0 {
 		return
 	}
-	survey := replay{explains: true}
+	survey := replay{explains: true, floodAt: startOfFlood(r.Symptom, r.At)}
 	printed := capturePrints()
 	outcome := survey.run(c, s, r.Seed)
 	r.Printed, _ = printed()
@@ -65,6 +66,9 @@ type replay struct {
 	logs    []*lines.Log          // of each trial
 	onTrial func(*Trial)
 
+	floodAt      *time.Duration // nil unless the run has failed with a flood
+	placeholders []placeholder
+
 	explains bool           // it asks the check for the cause of its failure
 	cause    *cluster.Cause // nil unless the check has given one
 }
@@ -81,6 +85,7 @@ func (p *replay) run(c Check, s Submission, seed uint64) Outcome {
 	for role, fresh := range s.Nodes {
 		nodes[role] = func() sim.Node {
 			if node := fresh(); node != nil {
+				p.watchPlaceholders(node, role)
 				return announced{node, p}
 			}
 			return nil
@@ -94,6 +99,7 @@ func (p *replay) run(c Check, s Submission, seed uint64) Outcome {
 func (p *replay) join(t *Trial) {
 	p.trials, p.nodes = append(p.trials, t), append(p.nodes, map[sim.ID]sim.Node{})
 	p.logs = append(p.logs, lines.NewLog(t.World))
+	t.floodAt = p.floodAt
 	if p.onTrial != nil {
 		p.onTrial(t)
 	}
@@ -114,19 +120,35 @@ func (n announced) Start(env sim.Env) {
 
 // unwrapped returns the student's node inside this package's wrappers.
 func unwrapped(node sim.Node) sim.Node {
-	switch n := node.(type) {
-	case *placed:
-		return unwrapped(n.node)
-	case *isolatedNode:
-		return unwrapped(n.node)
-	case *limitedNode:
-		return unwrapped(n.node)
-	case native:
-		return unwrapped(n.Node)
-	case forgiving:
-		return unwrapped(n.Node)
+	if inner := wrappedBy(node); inner != nil {
+		return unwrapped(inner)
 	}
 	return node
+}
+
+// wrappedBy returns the node inside one of this package's wrappers, or nil for any other node.
+func wrappedBy(node sim.Node) sim.Node {
+	switch n := node.(type) {
+	case *placed:
+		return n.node
+	case *isolatedNode:
+		return n.node
+	case *limitedNode:
+		return n.node
+	case native:
+		return n.Node
+	case *forgiving:
+		return n.Node
+	}
+	return nil
+}
+
+// failedTrial returns the index of the trial that an outcome shows, or -1.
+func (p *replay) failedTrial(o Outcome) int {
+	if o.Trace == nil || len(o.Trace.Events) == 0 {
+		return -1
+	}
+	return p.find(o.Trace)
 }
 
 // find returns the index of the last trial whose complete trace holds the part, or -1.
@@ -168,7 +190,7 @@ func (p *replay) blame(trial int, named *Cause, end *sim.Trace) *cluster.Cause {
 // record repeats the run once more and follows one of its trials. It returns "" if
 // that trial cannot be shown, or does not go as it did before.
 func (p *replay) record(c Check, s Submission, seed uint64, trial int, spec cluster.Spec) string {
-	var again replay
+	again := replay{floodAt: p.floodAt}
 	var follower *cluster.Follower
 	before := p.trials[trial]
 	trace := before.World.Trace()

@@ -8,6 +8,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/show"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -22,9 +23,14 @@ type Trial struct {
 	culprit  *culprit // nil unless a node has caused the failure
 	roles    map[sim.ID]string
 	follower *cluster.Follower // nil unless the trial is recorded for the debugger
+
+	budget      uint64 // of events; 0 if the Config sets none
+	maxInFlight int
+	surge       *surge         // nil while the traffic is ordinary
+	floodAt     *time.Duration // in the replay of a flood, when it begins
 }
 
-// culprit is the process that has panicked, and when it did.
+// culprit is the process that has panicked or begun a flood, and when it did.
 type culprit struct {
 	id sim.ID
 	at time.Duration
@@ -41,7 +47,7 @@ type Accepted struct {
 // NewTrial makes the world; role says which role plays at an ID. A mistake in
 // the Config is the exercise's own, and panics.
 func NewTrial(c sim.Config, nodes Nodes, role func(sim.ID) string) *Trial {
-	t := &Trial{roles: map[sim.ID]string{}}
+	t := &Trial{roles: map[sim.ID]string{}, budget: c.Budget.Events, maxInFlight: maxInFlight(c)}
 	world, err := sim.New(c, func(id sim.ID) sim.Node {
 		w := &watched{Idle{}, t, role(id), id}
 		t.roles[id] = w.role
@@ -77,7 +83,7 @@ func (t *Trial) Until(met func(*sim.World) bool) bool {
 	})
 	t.follow(t.World)
 	if stop.Err != nil && t.failure == nil {
-		t.failure = explain(stop)
+		t.failure = t.explain(stop)
 	}
 	return holds
 }
@@ -93,7 +99,7 @@ func (t *Trial) Run(d time.Duration) bool {
 		defer t.follow(t.World)
 	}
 	if stop := t.World.RunWithin(d, follow); stop.Err != nil && t.failure == nil {
-		t.failure = explain(stop)
+		t.failure = t.explain(stop)
 	}
 	return t.failure == nil
 }
@@ -111,10 +117,10 @@ func (t *Trial) Broken() *Outcome {
 	return &Outcome{Message: t.failure.Message, Hint: t.failure.Hint, Symptom: cmp.Or(t.failure.Symptom, "broken"), At: at, Trace: Before(t.World.Trace(), at)}
 }
 
-func explain(stop sim.Stop) *Failure {
+func (t *Trial) explain(stop sim.Stop) *Failure {
 	if stop.Why == sim.BudgetSpent {
 		return &Failure{
-			Message: "The run does not end: " + stop.Err.Error() + ".",
+			Message: "The run does not end: " + stop.Err.Error() + "." + repeatedEvent(t.World.Trace()),
 			Hint:    "The nodes keep producing events. Is a timer set to a time near zero, or does every message cause another one?",
 		}
 	}
@@ -167,7 +173,13 @@ func (t *Trial) guard(w *watched, method string, call func()) {
 			if t.World != nil {
 				t.culprit.at = t.World.Now()
 			}
+			if t.failure.Symptom == wording.Flood && t.surge != nil { // the sandbox's limit came first
+				t.failFlooded()
+			}
 		}
 	}()
 	call()
+	if t.World != nil {
+		t.watchTraffic(w.id)
+	}
 }

@@ -14,19 +14,24 @@ import (
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
-// debugFinality grades the solution of 13e with replacements, as a class is graded and as Verdict
-// does. Both must say the same. It returns the latter report.
 func debugFinality(t *testing.T, replacements ...string) Report {
 	t.Helper()
+	return debugSolution(t, finality.Exercise.Name, replacements...)
+}
+
+// debugSolution grades a solution with replacements, as a class is graded and as Verdict
+// does. Both must say the same. It returns the latter report.
+func debugSolution(t *testing.T, name string, replacements ...string) Report {
+	t.Helper()
 	g := grader(t)
-	n, err := notebook.Read(filepath.Join(repository, "solutions", finality.Exercise.Name+".ipynb"))
+	n, err := notebook.Read(filepath.Join(repository, "solutions", name+".ipynb"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, c := range n.Cells {
 		c.Source = strings.NewReplacer(replacements...).Replace(c.Source)
 	}
-	path := filepath.Join(t.TempDir(), finality.Exercise.Name+".ipynb")
+	path := filepath.Join(t.TempDir(), name+".ipynb")
 	if err := n.Write(path); err != nil {
 		t.Fatal(err)
 	}
@@ -105,8 +110,44 @@ func TestAPanicInAFunctionNamesItsCallsButNoSeed(t *testing.T) {
 	if text := strings.ToLower(card.String()); strings.Contains(text, "seed") || strings.Contains(text, "at 0s") {
 		t.Errorf("the card is\n%s", &card)
 	}
-	chain := regexp.MustCompile("line \\d+: `total \\+= stake .*`\\)\\. Supermajority was called by Progress \\(.*, which was called by status \\(cell \\[\\d+\\], line 3: `return Progress\\(")
+	chain := regexp.MustCompile("line \\d+: `total \\+= stake .*`\\)\\. Supermajority was called by Progress \\(.*, which was called by status \\(code cell \\d+ from the top, line 3: `return Progress\\(")
 	if last := r.Checks[len(r.Checks)-1]; !chain.MatchString(last.Happened) {
 		t.Errorf("the check %s says: %s", last.Name, last.Happened)
+	}
+}
+
+func TestALostWriteThatWasMadeUpForIsNotNamed(t *testing.T) {
+	sample.Slow(t)
+	failed := firstFailure(t, debugSolution(t, "10a-raft-election",
+		"s.Hard = Hard{Term: s.Term + 1, VotedFor: env.ID()}\n\ts.Votes = []sim.ID{env.ID()}\n\ts.save(env)",
+		"s.Term++\n\ts.save(env)\n\ts.VotedFor = env.ID()\n\ts.Votes = []sim.ID{env.ID()}"))
+	if !strings.Contains(failed.Happened, "voted twice") || strings.Contains(failed.Happened, "it lost") {
+		t.Errorf("the card says: %s", failed.Happened)
+	}
+}
+
+func TestAVerdictNamesAPlaceholderAndGuessesNothing(t *testing.T) {
+	sample.Slow(t)
+	const last = "Time: p.Time, Text: text})\n"
+	failed := firstFailure(t, debugSolution(t, "17a-total-order", last, last+"\tpanic(\"not implemented\")\n"))
+	if !strings.Contains(failed.Happened, `panic("not implemented") in tell.`) || failed.Hint != "" {
+		t.Errorf("the card says: %s\nhint: %s", failed.Happened, failed.Hint)
+	}
+}
+
+func TestAFloodGetsTheDebuggerWithItsCode(t *testing.T) {
+	sample.Slow(t)
+	for message, edit := range map[string][]string{
+		"Block":  {"13a-longest-chain", "miner.blocks[b.ID]; known {", "miner.blocks[b.ID]; known && false {"},
+		"Letter": {"17a-total-order", "\t\tp.tell(env, \"\")\n\t}", "\t}\n\tp.tell(env, \"\")"},
+	} {
+		failed := firstFailure(t, debugSolution(t, edit[0], edit[1:]...))
+		if !strings.Contains(failed.Happened, "flood the network with "+message) {
+			t.Errorf("the card says: %s", failed.Happened)
+		}
+		var output struct{ Recording cluster.Recording }
+		if err := json.Unmarshal([]byte(failed.Drawing[live.ClusterMIME]), &output); err != nil || output.Recording.Code == nil {
+			t.Errorf("the recording of %s has no code: %v", edit[0], err)
+		}
 	}
 }

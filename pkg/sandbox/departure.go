@@ -72,6 +72,15 @@ func callsIn(stack []byte) string {
 	return lines.Chain(calls)
 }
 
+// innermostIn returns the function in which a guest says that it has panicked, or "".
+func innermostIn(stack []byte) string {
+	calls := lines.Calls(string(stack))
+	if len(calls) == 0 {
+		return ""
+	}
+	return text(clip([]byte(calls[0].Function)))
+}
+
 var cellName = regexp.MustCompile(guest.CellPrefix + `(\d+):(\d+)`)
 
 // cellPlace finds the first place in a cell that a stack names.

@@ -22,7 +22,11 @@ type proxy struct {
 	dead    bool
 	disk    *written
 	packed  []byte
+	report  func(function string) // nil unless a failed run is repeated
 }
+
+// OnPlaceholder makes the proxy report the function of each placeholder that the guest reaches.
+func (p *proxy) OnPlaceholder(report func(function string)) { p.report = report }
 
 // happening is an event in words, for what is said when it ends badly.
 type happening struct {
@@ -133,8 +137,13 @@ func (p *proxy) do(env sim.Env, h happening, packed []byte, places []lines.Place
 	run.actions += len(actions)
 	run.bytes += len(packed)
 	if run.actions > runActions || run.bytes > runBytes {
-		p.fail(env, h, fmt.Sprintf("pushed the total actions of this run's nodes over %d, or over %d MB", runActions, runBytes>>20),
-			"Messages and timers multiply: does every message that arrives cause more than one new one?")
+		p.dead = true
+		what := fmt.Sprintf("pushed the total actions of this run's nodes over %d, or over %d MB", runActions, runBytes>>20)
+		panic(exercise.Failure{
+			Message: sentence(env.ID(), p.role, h, what) + ".",
+			Hint:    "Messages and timers multiply: does every message that arrives cause more than one new one?",
+			Symptom: wording.Flood,
+		})
 	}
 	for i, a := range actions {
 		if i < len(places) {
@@ -156,6 +165,9 @@ func (p *proxy) do(env sim.Env, h happening, packed []byte, places []lines.Place
 // having done nothing.
 func (p *proxy) panicked(env sim.Env, h happening, a action) {
 	if string(a.texts[0]) == exercise.NotImplemented {
+		if p.report != nil {
+			p.report(innermostIn(a.texts[1]))
+		}
 		return
 	}
 	p.dead = true

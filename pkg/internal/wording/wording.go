@@ -15,6 +15,10 @@ const (
 	Panicked = "panicked"
 	// PanickedIn is Panicked before the name of a method.
 	PanickedIn = Panicked + " in "
+	// IfNeeded follows what happened in a failed check, if only Start or Timer is still unwritten.
+	IfNeeded = " If this step needs "
+	// Flood is the symptom of a run whose messages multiply.
+	Flood = "flood"
 	// OpenPart and ChecksOfPart precede the file of an earlier part of the project in a hint.
 	OpenPart     = "Open "
 	ChecksOfPart = "checks of "
@@ -25,4 +29,22 @@ const (
 // its message leaves them out, and so does a card.
 func OfFunctions(happened, message string) bool {
 	return happened != "" && strings.HasPrefix(message, happened+Expected)
+}
+
+// Unfinished is exercise.ErrNotImplemented, with the function that has the placeholder.
+type Unfinished struct {
+	Err      error
+	Function string
+}
+
+func (u Unfinished) Error() string { return u.Err.Error() }
+
+func (u Unfinished) Unwrap() error { return u.Err }
+
+// UnfinishedIn adds the function to the error of a call, if that is not the function that was called.
+func UnfinishedIn(err error, called, function string) error {
+	if function == "" || function == called {
+		return err
+	}
+	return Unfinished{err, function}
 }

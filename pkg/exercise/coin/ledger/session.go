@@ -51,8 +51,6 @@ func (s *session) serve(c Call, input string) Reply {
 			return
 		case !ok:
 			panic(r)
-		case failure.Symptom == exercise.NotImplemented:
-			failure.Message = c.Method + ", or a method that it calls, is not implemented yet."
 		case strings.HasPrefix(what, wording.Panicked):
 			failure.Message = fmt.Sprintf("%s was given %s, and %s", c.Method, input, what)
 			failure.Symptom = "panic"

@@ -6,6 +6,7 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -214,7 +215,7 @@ func (s *search) try(change int, right *event) (d *draft) {
 		}
 		return d != nil
 	}})
-	if d == nil || outcome.Passed || outcome.Symptom == stopped || outcome.Symptom == "broken" {
+	if d == nil || outcome.Passed || outcome.Symptom == stopped || outcome.Symptom == "broken" || outcome.Symptom == wording.Flood {
 		return nil
 	}
 	d.Failure = outcome.Message

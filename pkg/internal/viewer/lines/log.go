@@ -1,6 +1,9 @@
 package lines
 
-import "time"
+import (
+	"slices"
+	"time"
+)
 
 // Attach makes a *sim.World report to a log. Package sim sets it, so that the log
 // need not be part of its API.
@@ -51,6 +54,8 @@ type Loss struct {
 	Process, Event int
 	At             time.Duration
 	Writes         []Write
+	// Rewritten is the time of the first later crash that new writes to all these names have survived, or 0.
+	Rewritten time.Duration
 }
 
 // NewLog returns an empty log to which a *sim.World reports from now on.
@@ -112,8 +117,17 @@ func (l *Log) Wrote(process int, name string, prevented bool) {
 // Crashed notes a crash that has undone a number of the process's latest writes.
 func (l *Log) Crashed(process, event int, at time.Duration, undone int) {
 	made := l.writes[process]
-	if lost := append(made[max(len(made)-undone, 0):], l.omitted[process]...); len(lost) > 0 {
-		l.Losses = append(l.Losses, Loss{process, event, at, lost})
+	kept := max(len(made)-undone, 0)
+	isMissing := func(lost Write) bool {
+		return !slices.ContainsFunc(made[:kept], func(w Write) bool { return w.Name == lost.Name })
+	}
+	for i, loss := range l.Losses {
+		if loss.Process == process && loss.Rewritten == 0 && !slices.ContainsFunc(loss.Writes, isMissing) {
+			l.Losses[i].Rewritten = at
+		}
+	}
+	if lost := append(made[kept:], l.omitted[process]...); len(lost) > 0 {
+		l.Losses = append(l.Losses, Loss{Process: process, Event: event, At: at, Writes: lost})
 	}
 	delete(l.writes, process)
 	delete(l.omitted, process)
