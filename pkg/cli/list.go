@@ -112,7 +112,7 @@ func takeInventory(h jupyter.Home) (inventory, error) {
 		found.Next = e.Name
 	}
 	for _, e := range convert.All(course.Exercises, reached.worth) {
-		listed := listedExercise{Name: e.Name, Title: e.Title, Lesson: e.Lesson, Points: e.Max(), Best: reached[e.Name].Best, Hints: reached[e.Name].Hints}
+		listed := listedExercise{Name: e.Name, Title: e.Title, Lesson: e.Lesson, Points: e.Max(), Best: reached[e.Name].Best, Hints: reached[e.Name].hintsTaken()}
 		if path, ok := works[e.Name]; ok {
 			listed.Path, _ = filepath.Rel(h.Course(), path) // it lies in the course
 		} else if found.addable == "" && !found.isUnreadable(e.Name) {

@@ -32,13 +32,17 @@ type progress map[string]standing
 // standing is what was reached in one exercise.
 type standing struct {
 	Best  int `json:"best"`  // points, of gradings of the exercise's own notebook
-	Hints int `json:"hints"` // how many were asked for
+	Hints int `json:"hints"` // how many general hints were given
 
 	Worth int `json:"worth,omitempty"` // points that the exercise has here; 0: its own
 
 	Step string `json:"step,omitempty"` // the check whose hint was given last
 
 	Pointer string `json:"pointer,omitempty"` // what was given in place of that check's own hint
+
+	Checks map[string]int `json:"checks,omitzero"` // how many hints of each check were given
+
+	Failed string `json:"failed,omitempty"` // the first check that failed in the latest grading
 }
 
 // worth is the exercise with the points that it has here.
@@ -121,7 +125,7 @@ func (p progress) write(h jupyter.Home) error {
 }
 
 // keepScores notes the points of those submissions that are one's own, where
-// they are better than before.
+// they are better than before, and the check with which hint should help.
 func keepScores(h jupyter.Home, reports []grade.Report) error {
 	p, err := readProgress(h)
 	if err != nil {
@@ -132,11 +136,21 @@ func keepScores(h jupyter.Home, reports []grade.Report) error {
 		if e, err := exercise.Find(course.Exercises, r.Exercise); err == nil && r.MaxScore > 0 {
 			r.Score = r.Score * p.worth(e).Max() / r.MaxScore // a course file may count with other points
 		}
-		if r.Exercise == "" || r.Score <= p[r.Exercise].Best || !isOwn(h, own, r) {
+		if r.Exercise == "" || !isOwn(h, own, r) {
 			continue
 		}
 		s := p[r.Exercise]
-		s.Best, changed = r.Score, true
+		s.Best = max(s.Best, r.Score)
+		if r.Error == "" {
+			s.Failed = ""
+			if i := slices.IndexFunc(r.Checks, func(c grade.Check) bool { return !c.Passed }); i >= 0 && !r.Untouched {
+				s.Failed = r.Checks[i].Name
+			}
+		}
+		if s.Best == p[r.Exercise].Best && s.Failed == p[r.Exercise].Failed {
+			continue
+		}
+		changed = true
 		p[r.Exercise] = s
 	}
 	if !changed {

@@ -36,7 +36,7 @@ func TestHintsComeOneByOne(t *testing.T) {
 	if s := said(t, 2, "hint", name, "--again"); !strings.Contains(s, "leave out --again") {
 		t.Error(s)
 	}
-	for _, want := range []string{"hint 1 of 4", "hint 2 of 4", "hint 3 of 4", "hint 4 of 4", "all 4 hints"} {
+	for _, want := range []string{"hint for the check perfect", "hint 2 of 4", "hint 3 of 4", "hint 4 of 4", "all 4 hints for the check perfect"} {
 		if s := said(t, 0, "hint", name); !strings.Contains(s, want) || strings.Count(s, "\n") != 1 {
 			t.Errorf("want %q: %s", want, s)
 		}
@@ -208,9 +208,10 @@ func TestFirstHintIsForTheFailedCheck(t *testing.T) {
 	}{
 		{"hint for the check loss: ", nil},
 		{"hint for the check loss: ", []string{"--again"}},
-		{"hint 1 of 4", nil},
+		{"hint 2 of 4", nil},
 		{`"step":{"check":"loss"`, []string{"--json"}},
-		{"hint 3 of 4", []string{"--check", ""}},
+		{"hint for the check perfect", []string{"--check", "", "--passed", ""}},
+		{"hint 4 of 4", []string{"--check", "", "--passed", "perfect"}},
 		{"hint for the check copies: Open 20a.", []string{"--check", "copies"}},
 		{"hint for the check loss: Open the ledger.", []string{"--check", "loss", "--pointer", "Open the ledger."}},
 	} {
@@ -219,6 +220,21 @@ func TestFirstHintIsForTheFailedCheck(t *testing.T) {
 		}
 	}
 	if s := said(t, 2, "hint", "03a", "--check", "los"); !strings.Contains(s, "choose from perfect, loss") {
+		t.Error(s)
+	}
+}
+
+func TestHintFollowsTheLatestGrading(t *testing.T) {
+	t.Chdir(changedClone(t, ""))
+	h, _, w, err := chosen([]string{"03a"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	checks := []grade.Check{{Name: "perfect", Passed: true}, {Name: "loss", Passed: true}, {Name: "copies"}}
+	if err := keepScores(h, []grade.Report{{Exercise: w.Name, Submission: w.path, Checks: checks}}); err != nil {
+		t.Fatal(err)
+	}
+	if s := said(t, 0, "hint", "03a"); !strings.Contains(s, "hint for the check copies") {
 		t.Error(s)
 	}
 }

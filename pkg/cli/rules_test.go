@@ -12,7 +12,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/jupyter"
+	"github.com/faultline-go/faultline/pkg/exercise/task"
 )
 
 // progressCases are also given to the web version's rules, by progress.test.js.
@@ -25,6 +25,16 @@ type progressCases struct {
 			Pointer, Hint      string
 			Again, New         bool
 			Given              int
+		}
+	}
+	Own []struct {
+		Name   string
+		Stored standing
+		Taken  int
+		Steps  []struct {
+			Check, Pointer, New, Error string
+			Passed, Hints, Earlier     []string
+			Again                      bool
 		}
 	}
 	Next []struct {
@@ -43,7 +53,7 @@ func readProgressCases(t *testing.T) (cases progressCases) {
 	if err == nil {
 		err = json.Unmarshal(data, &cases)
 	}
-	if err != nil || len(cases.Hints) == 0 || len(cases.Next) == 0 {
+	if err != nil || len(cases.Hints) == 0 || len(cases.Own) == 0 || len(cases.Next) == 0 {
 		t.Fatalf("the cases cannot be read: %v", err)
 	}
 	return cases
@@ -52,9 +62,9 @@ func readProgressCases(t *testing.T) (cases progressCases) {
 func TestRulesForHints(t *testing.T) {
 	for _, c := range readProgressCases(t).Hints {
 		e := &exercise.Exercise{Name: "99z", Hints: c.Hints, CheckHints: map[string]string{"loss": "about loss", "crash": "about crash"}}
-		h, p := jupyter.Home{Root: t.TempDir()}, progress{}
+		var s standing
 		for i, want := range c.Steps {
-			got, err := p.nextHints(h, e, want.Check, want.Pointer, want.Again)
+			got, err := s.nextHints(e, stuck{check: want.Check, pointer: want.Pointer}, want.Again)
 			if err != nil || want.Error != "" {
 				if err == nil || want.Error == "" || !strings.Contains(err.Error(), want.Error) {
 					t.Errorf("%s, step %d: the error is %v, want %q", c.Name, i, err, want.Error)
@@ -68,6 +78,36 @@ func TestRulesForHints(t *testing.T) {
 			if step != (stepHint{want.Step, cmp.Or(want.Hint, e.CheckHints[want.Step]), want.New}) || !slices.Equal(got.Hints, c.Hints[:want.Given]) {
 				t.Errorf("%s, step %d: got %+v and %q, want %+v", c.Name, i, step, got.Hints, want)
 			}
+		}
+	}
+}
+
+func TestRulesForEachChecksOwnHints(t *testing.T) {
+	e := task.Define(exercise.Exercise{Name: "99z"},
+		task.Check{Name: "loss", Hints: []string{"about loss", "idea", "recipe"}},
+		task.Check{Name: "crash", Hints: []string{"about crash"}},
+		task.Check{Name: "constructor"})
+	e.Hints = []string{"one", "two"}
+	for _, c := range readProgressCases(t).Own {
+		for i, want := range c.Steps {
+			got, err := c.Stored.nextHints(e, stuck{want.Check, want.Pointer, want.Passed}, want.Again)
+			if (err == nil) != (want.Error == "") || err != nil && !strings.Contains(err.Error(), want.Error) {
+				t.Errorf("%s, step %d: the error is %v, want %q", c.Name, i, err, want.Error)
+			}
+			var earlier []string
+			for _, list := range got.Earlier {
+				earlier = append(earlier, list.Hints...)
+			}
+			lead := ""
+			if got.Step != nil && got.Step.New {
+				lead = got.Step.Hint
+			}
+			if lead != want.New || !slices.Equal(got.Hints, want.Hints) || !slices.Equal(earlier, want.Earlier) {
+				t.Errorf("%s, step %d: got %q and %+v, want %+v", c.Name, i, lead, got, want)
+			}
+		}
+		if got := c.Stored.hintsTaken(); got != c.Taken {
+			t.Errorf("%s: %d hints are taken, want %d", c.Name, got, c.Taken)
 		}
 	}
 }

@@ -55,7 +55,7 @@ func TestCopiesOfExercises(t *testing.T) {
 	if err := os.WriteFile(copied, original, 0o644); err != nil {
 		t.Fatal(err)
 	}
-	if s := said(t, 0, "hint", copied); !strings.Contains(s, "03a-exactly-once, hint 1 of 4") {
+	if s := said(t, 0, "hint", copied); !strings.Contains(s, "03a-exactly-once, hint for the check perfect") {
 		t.Error(s)
 	}
 	var given givenHints

@@ -20,6 +20,7 @@ var (
 // section is the part of a notebook from one second-level heading to the next.
 type section struct {
 	heading, text string
+	checks        string   // the code of its check cells
 	stubs         []string // the functions that the student writes in it
 	unchecked     bool     // no check stands below its last stub
 }
@@ -38,6 +39,7 @@ func sectionsOf(n *notebook.Notebook) []*section {
 			s.text += c.Source + "\n"
 		case g != nil && g.Grade:
 			s.unchecked = false
+			s.checks += c.Source
 		default:
 			for _, f := range function.FindAllStringSubmatch(c.Source, -1) {
 				if strings.Contains(f[0], "BEGIN SOLUTION\n") {

@@ -41,7 +41,9 @@ type listedExercise struct {
 	Hints   []string `json:"hints"`
 	Verdict string   `json:"verdict"` // a cell that makes all checks; empty for the quiz
 
-	CheckHints map[string]string `json:"checkHints,omitempty"`
+	CheckHints map[string]string   `json:"checkHints,omitempty"`
+	LaterHints map[string][]string `json:"laterHints,omitzero"`
+	Checks     []string            `json:"checks"`
 }
 
 // listedNotebook is what the home page knows of a lesson.
@@ -99,7 +101,10 @@ func writeCourse(h jupyter.Home, dir string, class Class, list *handout.List, ou
 		path := release.ExerciseDir + "/" + e.Name + release.NotebookFile
 		list.AddExercise(path, data)
 		points := cmp.Or(class.Points[e.Name], e.Max())
-		listed = append(listed, listedExercise{e.Name, e.Title, path, e.Lesson, points, append([]string{}, e.Hints...), verdictCell(e, points), e.CheckHints})
+		listed = append(listed, listedExercise{
+			Name: e.Name, Title: e.Title, Path: path, Lesson: e.Lesson, Points: points, Verdict: verdictCell(e, points),
+			Checks: e.Names(), Hints: append([]string{}, e.Hints...), CheckHints: e.CheckHints, LaterHints: e.LaterHints,
+		})
 		if err := writeNotebook(filepath.Join(dir, path), data); err != nil {
 			return nil, err
 		}

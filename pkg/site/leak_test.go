@@ -34,6 +34,9 @@ func TestTheSiteHasNoSolution(t *testing.T) {
 		for _, hint := range e.CheckHints {
 			texts = append(texts, hint)
 		}
+		for _, hints := range e.LaterHints {
+			texts = append(texts, hints...)
+		}
 		put("hints/"+e.Name, []byte(strings.Join(texts, "\n")))
 	}
 	err = layout.Walk(os.DirFS(root), "pkg", func(name string, _ fs.DirEntry) error {

@@ -167,8 +167,8 @@ func (t *trial) missing(versions []version.Version) (missing []string) {
 	if wrong < WrongVersions {
 		missing = append(missing, fmt.Sprintf("It has %d wrong versions, and needs %d.", wrong, WrongVersions))
 	}
-	if len(t.exercise.Hints) == 0 {
-		missing = append(missing, "It has no Hints for students who ask for help.")
+	if len(t.exercise.Hints) == 0 && len(t.exercise.LaterHints) == 0 {
+		missing = append(missing, "It has no LaterHints for students who ask for help.")
 	}
 	if _, err := release.Original(t.root, t.exercise); err != nil {
 		missing = append(missing, fmt.Sprintf("It cannot be released: %v.", err))

@@ -72,6 +72,7 @@ var Exercise = &exercise.Exercise{
 	Mistakes:   exercise.Known(mistakes),
 	Hints:      hints,
 	CheckHints: checkHints,
+	LaterHints: laterHints,
 }
 
 // Check judges the type of server, such as new(Server). It runs the named checks, or

@@ -46,6 +46,7 @@ var Exercise = &exercise.Exercise{
 	Mistakes:   exercise.Known(mistakes),
 	Hints:      hints,
 	CheckHints: checkHints,
+	LaterHints: laterHints,
 }
 
 // Check judges the type of detector, such as new(Detector); each process gets a

@@ -78,6 +78,7 @@ var Exercise = &exercise.Exercise{
 	Mistakes:   exercise.Known(mistakes),
 	Hints:      hints,
 	CheckHints: checkHints,
+	LaterHints: laterHints,
 }
 
 // Check judges the type of general, such as new(General), and the function

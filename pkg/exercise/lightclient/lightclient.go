@@ -122,6 +122,7 @@ var Exercise = &exercise.Exercise{
 	Mistakes:   exercise.Known(mistakes),
 	Hints:      hints,
 	CheckHints: checkHints,
+	LaterHints: laterHints,
 }
 
 // Check judges the type of client, such as new(Client). It runs the named checks, or all

@@ -36,8 +36,8 @@ type Check struct {
 	Points int
 	// Expect says what must hold, in one sentence.
 	Expect string
-	// Hints are given one at a time. The first is for a student who is stuck at this check,
-	// and the others join the exercise's general hints.
+	// Hints are given one at a time to a student who is stuck at this check. A good order is
+	// a question, then the idea, and then the recipe.
 	Hints []string
 	// Run performs one run, and returns what went wrong. Its only source of randomness is t.Rand.
 	Run func(t *T) error
@@ -62,15 +62,22 @@ func (c Check) Try(answers ...any) check.Report {
 }
 
 // Define returns the exercise with these checks and their hints added. The package that is
-// generated from a notebook calls it.
+// generated from a notebook calls it. If the exercise already has general Hints, it keeps
+// that one list, which each check's later hints join.
 func Define(e exercise.Exercise, checks ...Check) *exercise.Exercise {
 	e.CheckHints = map[string]string{}
+	hasCommonList := len(e.Hints) > 0
+	later := map[string][]string{}
 	for _, c := range checks {
 		e.Checks = append(e.Checks, exercise.Check{Name: c.Name, Points: c.Points, Expect: c.Expect, Runs: runs, Run: c.perform})
 		if len(c.Hints) > 0 {
 			e.CheckHints[c.Name] = c.Hints[0]
-			e.Hints = append(e.Hints, c.Hints[1:]...)
+			later[c.Name] = c.Hints[1:]
+			e.Hints = append(e.Hints, c.Hints[1:]...) // stored progress may count into this list
 		}
+	}
+	if !hasCommonList {
+		e.LaterHints = later
 	}
 	return &e
 }

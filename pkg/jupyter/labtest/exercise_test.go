@@ -239,6 +239,6 @@ func TestButtonsInNotebook7(t *testing.T) {
 	page.Screenshot("exercise-notebook7")
 	page.Press("Hint")
 	page.Says(20*time.Second, "For the check “perfect”")
-	page.Says(time.Second, "There are 4 more hints.")
+	page.Says(time.Second, "There are 3 more hints.")
 	page.Screenshot("exercise-notebook7-hint")
 }

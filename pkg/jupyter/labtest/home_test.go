@@ -45,9 +45,9 @@ func TestHome(t *testing.T) {
 	lab.until(10*time.Second, "let a check fail", script(failLoss))
 	page.Press("Hint")
 	page.Says(30*time.Second, "For the check “loss”")
-	page.Says(time.Second, "There are 4 more hints.")
+	page.Says(time.Second, "There are 2 more hints.")
 	page.Press("Hint")
-	page.Says(30*time.Second, "There are 3 more hints.")
+	page.Says(30*time.Second, "There is 1 more hint.")
 	page.Screenshot("home-hint")
 
 	page.Press("Verdict")

@@ -102,12 +102,12 @@ export type Exercise = {
   path: string;
   points: number;
   best: number;
-  /** The number of general hints given. */
+  /** The number of hints given. */
   hints: number;
 };
 
 /** The check at which the student is stuck, and its hint if that leads to an earlier part. Either may be "". */
-export type Stuck = { check: string; pointer: string };
+export type Stuck = { check: string; pointer: string; passed: string[] };
 
 /** The output of `faultline hint --json`. */
 export type Hints = {
@@ -115,6 +115,10 @@ export type Hints = {
   total: number;
   hints: string[];
   step?: { check: string; hint: string; new: boolean };
+  /** The check whose hints these are. It is absent if they are general. */
+  check?: string;
+  /** What has been given for other checks. General hints have the check "". */
+  earlier?: { check: string; hints: string[] }[];
 };
 
 /** The data beside a card, which pkg/internal/viewer/live defines. It has no checks if none could run. */

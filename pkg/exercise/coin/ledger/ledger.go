@@ -71,6 +71,7 @@ var Exercise = &exercise.Exercise{
 	Mistakes:   exercise.Known(mistakes),
 	Hints:      hints,
 	CheckHints: checkHints,
+	LaterHints: laterHints,
 }
 
 // Check judges the ledger to which serve passes its calls. It runs the named checks, or all

@@ -34,8 +34,18 @@ export const checkToHint = (runs, selected) => {
   const latest = (/** @type {string} */ name) => results.find((check) => check.name === name);
   const candidates = latestFirst(selected ? [...runs, selected] : runs);
   const check = candidates.find(({ name }) => !latest(name)?.passed)?.name ?? "";
-  return { check, pointer: latest(check)?.pointer ?? "" };
+  const passed = [...new Set(results.map(({ name }) => name))].filter((name) => latest(name)?.passed);
+  return { check, pointer: latest(check)?.pointer ?? "", passed };
 };
+
+/** @type {(stuck: Stuck) => string[]} Returns the arguments of `faultline hint`, which overrule the saved cards. */
+export const hintCommand = ({ check, pointer, passed }) => [
+  "hint",
+  "--json",
+  `--check=${check}`,
+  `--pointer=${pointer}`,
+  ...(passed.length > 0 ? passed : [""]).map((name) => `--passed=${name}`),
+];
 
 /** @type {(data: Bundle) => string} Returns the text of an output that is only a note about the card, or "". */
 export const noteIn = (data) =>

@@ -48,6 +48,6 @@ test("only an output that is plain text and nothing else is a note", () => {
 test("only the latest result of a check can point to an earlier part", () => {
   const plain = { at: 2, outputs: [card(loss)] },
     pointing = (at) => ({ at, outputs: [card({ ...loss, pointer: "Open 20a." })] });
-  assert.deepEqual(checkToHint([plain, pointing(3)]), { check: loss.name, pointer: "Open 20a." });
-  assert.deepEqual(checkToHint([pointing(1), plain], pointing(3)), { check: loss.name, pointer: "" });
+  assert.deepEqual(checkToHint([plain, pointing(3)]), { check: loss.name, pointer: "Open 20a.", passed: [] });
+  assert.deepEqual(checkToHint([pointing(1), plain], pointing(3)), { check: loss.name, pointer: "", passed: [] });
 });

@@ -19,24 +19,41 @@ export const warning = (text) =>
     ...text.split(/`([^`\n]+)`/).map((part, i) => (i % 2 ? html("code", {}, part) : part)),
   );
 
+/** @param {string[]} hints */
+const numbered = (hints) => html("ol", {}, ...hints.map((hint) => html("li", {}, hint)));
+
+/** @type {(given: Hints) => string} */
+const remaining = ({ total, hints, check }) => {
+  const left = total - hints.length;
+  if (left > 0) return `There ${left === 1 ? "is 1 more hint" : `are ${left} more hints`}.`;
+  if (!check) return "These are all the hints.";
+  const end = total > 0 ? "These are all the hints for this check." : "This check has no hints.";
+  return `${end} For help with another, run its cell and press Hint.`;
+};
+
 /**
- * Shows the hint for the failing check and the general hints given so far, and marks the new one.
+ * Shows the hints given so far, and marks the new one. Those of other checks are folded.
  * @param {Hints} given
  */
-export const hints = ({ exercise, total, hints, step }) => {
-  const list = html("ol", {}, ...hints.map((hint) => html("li", {}, hint)));
-  const forStep = step ? [html("p", {}, html("b", {}, `For the check “${step.check}”:`), ` ${step.hint}`)] : [];
-  if (!step?.new) list.lastElementChild?.classList.add("faultline-new");
-  const left = total - hints.length;
+export const hints = (given) => {
+  const { exercise, hints, step, check = step?.check, earlier = [] } = given;
+  const lead = step && step.hint !== hints[0] ? step.hint : "";
+  const list = numbered(hints);
+  if (!lead || !step?.new) list.lastElementChild?.classList.add("faultline-new");
+  const folds = earlier.map(({ check, hints }) =>
+    html(
+      "details",
+      {},
+      html("summary", {}, check ? `Your hints for “${check}”` : "Your general hints"),
+      numbered(hints),
+    ),
+  );
   return [
     html("h2", {}, `Hints for ${exercise}`),
-    ...forStep,
+    ...(check ? [html("p", {}, html("b", {}, `For the check “${check}”:`), ` ${lead}`)] : []),
     list,
-    html(
-      "p",
-      {},
-      left > 0 ? `There ${left === 1 ? "is 1 more hint" : `are ${left} more hints`}.` : "These are all the hints.",
-    ),
+    html("p", {}, remaining(given)),
+    ...folds,
   ];
 };
 

@@ -3,6 +3,7 @@
 
 import { PageConfig } from "@jupyterlab/coreutils";
 import { ServerConnection } from "@jupyterlab/services";
+import { hintCommand } from "../../components/exercise/verdict.js";
 import { ask, isOurs } from "./request.js";
 
 /** @import { JupyterFrontEnd } from "@jupyterlab/application" */
@@ -79,8 +80,7 @@ export const serverCourse = (app) => {
         .trim()
         .split("\n")
         .map((line) => JSON.parse(line)),
-    hint: async (path, { check, pointer }, signal) =>
-      JSON.parse(await run(["hint", "--json", "--check", check, "--pointer", pointer, "--", path], signal)),
+    hint: async (path, stuck, signal) => JSON.parse(await run([...hintCommand(stuck), "--", path], signal)),
     hintsGiven: async (name, signal) => JSON.parse(await run(["hint", "--json", "--again", name], signal)),
     reset: (path) => run(["reset", "--", path]),
   };

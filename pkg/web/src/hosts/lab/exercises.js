@@ -141,7 +141,7 @@ export const exercisesPlugin = (courseOf, counts) => {
     const notebooks = new WeakMap();
 
     /** @param {NotebookPanel} notebook */
-    const stuckAt = (notebook) => notebooks.get(notebook)?.failedCheck() ?? { check: "", pointer: "" };
+    const stuckAt = (notebook) => notebooks.get(notebook)?.failedCheck() ?? { check: "", pointer: "", passed: [] };
 
     /** @param {NotebookPanel} notebook */
     const verdict = async (notebook) => {

@@ -2,6 +2,7 @@
 
 import { plural } from "../../plural.js";
 import { allProgress, course, note, progress } from "./course.js";
+import { mergeHints } from "./progress.js";
 import { backupPath, carriesMore, isBlank, sameWriting } from "./documents.js";
 
 /** @typedef {import("./documents.js").Document} Document */
@@ -117,9 +118,9 @@ const unpackFile = async (store, file) => {
  */
 export const unpack = async (store, archive) => {
   await store.saveOpen();
-  for (const [name, { share, hints }] of Object.entries(archive.progress)) {
+  for (const [name, loaded] of Object.entries(archive.progress)) {
     const here = progress({ name });
-    note({ name }, { share: Math.max(here.share, share), hints: Math.max(here.hints, hints) });
+    note({ name }, { share: Math.max(here.share, loaded.share), ...mergeHints(here, loaded) });
   }
   const results = [];
   for (const file of archive.files) results.push(await unpackFile(store, file));

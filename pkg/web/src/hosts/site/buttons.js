@@ -6,7 +6,7 @@ import * as quiz from "../../components/quiz/verdict.js";
 import { html } from "../../dom.js";
 import { course, getJSON, note, progress, published } from "./course.js";
 import { backupPath, exerciseIn } from "./documents.js";
-import { nextExercise, nextHints, pointsOf } from "./progress.js";
+import { hintsTaken, nextExercise, nextHints, pointsOf } from "./progress.js";
 import { executeOnce } from "./session.js";
 
 /** @import { JupyterFrontEnd } from "@jupyterlab/application" */
@@ -107,7 +107,7 @@ export const courseOf = ({ serviceManager: { contents } }, stored) => {
       const exercises = course.exercises.map((e) => ({
         ...e,
         best: pointsOf(progress(e).share, e.points),
-        hints: progress(e).hints,
+        hints: hintsTaken(progress(e)),
       }));
       const states = exercises.map(async ({ name, path, best, points }) => ({
         name,
@@ -134,7 +134,7 @@ export const courseOf = ({ serviceManager: { contents } }, stored) => {
       return giveHints(exerciseOf(mine, path), stuck, false);
     },
 
-    hintsGiven: async (name) => giveHints(find(name), { check: "", pointer: "" }, true),
+    hintsGiven: async (name) => giveHints(find(name), { check: "", pointer: "", passed: [] }, true),
 
     async reset(path) {
       const mine = await read(path),

@@ -2,7 +2,7 @@
 
 import { root } from "./root.js";
 
-/** @typedef {{name: string, title: string, lesson: string, path: string, points: number, hints: string[], checkHints?: Record<string, string>, verdict: string}} Exercise */
+/** @typedef {{title: string, lesson: string, path: string, points: number, verdict: string} & import("./progress.js").Hinted} Exercise */
 /** @typedef {{share: number} & import("./progress.js").Asked} Progress the best share of the points, and the hints given */
 
 /** @param {string} path below the site's address */

@@ -10,16 +10,77 @@ import { isQuiz } from "../../components/home/progress.js";
  * @property {number} hints the number of general hints given
  * @property {string} [step] the check whose hint was given last
  * @property {string} [pointer] what was given in place of that check's own hint
+ * @property {Record<string, number>} [checks] the number of hints given for each check
  */
-/** @typedef {{name: string, hints: string[], checkHints?: Record<string, string>}} Hinted */
+/**
+ * @typedef {object} Hinted
+ * @property {string} name
+ * @property {string[]} checks
+ * @property {string[]} hints the general ones
+ * @property {Record<string, string>} [checkHints] the first hint of each check
+ * @property {Record<string, string[]>} [laterHints] if it is absent, the general hints follow the first
+ */
+
+/** @type {(asked: Asked) => Map<string, number>} Progress without counts has had the first hint of its step. */
+const takenByCheck = ({ checks, step, pointer }) =>
+  new Map(Object.entries(checks ?? (step && !pointer ? { [step]: 1 } : {})));
+
+/** @type {(asked: Asked) => number} Counts the general hints and those of all checks. */
+export const hintsTaken = (asked) => [...takenByCheck(asked).values()].reduce((sum, n) => sum + n, asked.hints);
+
+/** @type {(here: Asked, loaded: Asked) => Asked} Returns the hints that were given in either place. */
+export const mergeHints = (here, loaded) => {
+  const taken = takenByCheck(here);
+  for (const [check, count] of takenByCheck(loaded)) {
+    if (Number.isInteger(count)) taken.set(check, Math.max(count, taken.get(check) ?? 0));
+  }
+  const { step, pointer } = here.step ? here : loaded;
+  const checks = taken.size > 0 ? Object.fromEntries(taken) : here.checks;
+  return { hints: Math.max(here.hints, loaded.hints), step, pointer, checks };
+};
+
+/** @type {(exercise: Hinted, check: string) => string[]} */
+const hintsOf = ({ checkHints = {}, laterHints = {} }, check) =>
+  [checkHints, laterHints].flatMap((hints) => (Object.hasOwn(hints, check) ? hints[check] : [])).filter(Boolean);
+
+/** @type {(checks: string[], passed: string[]) => string} Returns the first that has not passed, or else the last. */
+const nextCheck = (checks, passed) => checks.find((name) => !passed.includes(name)) ?? checks[checks.length - 1];
 
 /**
- * Gives the hint for the check, unless that was the last check to get one. Then it gives a general
- * hint. With again, it only repeats what has been given. It returns the hints and the new state.
- * A pointer to an earlier part takes the place of the check's hint.
+ * Gives one more hint, if one is left. With again, it only repeats what has been given.
+ * It returns the hints and the new state. A pointer to another cause comes before the check's hints.
  * @type {(exercise: Hinted, asked: Asked, stuck: Stuck, again: boolean) => [Hints, Asked]}
  */
-export const nextHints = ({ name, hints, checkHints = {} }, asked, stuck, again) => {
+export const nextHints = (exercise, asked, stuck, again) => {
+  if (!exercise.laterHints) return nextGeneralHints(exercise, asked, stuck, again);
+  const { name, checks } = exercise;
+  if (again && !asked.step && hintsTaken(asked) === 0) throw new Error(`no hint for ${name} has been given yet`);
+  const check = (again ? asked.step : stuck.check) || nextCheck(checks, stuck.passed);
+  const { pointer } = again ? asked : stuck;
+  const all = hintsOf(exercise, check);
+  const taken = takenByCheck(asked);
+  const before = taken.get(check) ?? 0;
+  const isNewPointer = Boolean(pointer) && (asked.step !== check || asked.pointer !== pointer);
+  if (!again && !isNewPointer && before < all.length) taken.set(check, before + 1);
+  const givenFor = (/** @type {string} */ check) => hintsOf(exercise, check).slice(0, taken.get(check) ?? 0);
+  const hints = givenFor(check);
+  const earlier = [
+    ...checks.map((check) => ({ check, hints: givenFor(check) })),
+    { check: "", hints: exercise.hints.slice(0, asked.hints) },
+  ].filter((list) => list.check !== check && list.hints.length > 0);
+  /** @type {Hints} */
+  const given = { exercise: name, check, total: all.length, hints, earlier };
+  if (pointer) given.step = { check, hint: pointer, new: isNewPointer || hints.length === 0 };
+  else if (hints.length > 0) given.step = { check, hint: all[0], new: hints.length === 1 && (again || before === 0) };
+  return [given, again ? asked : { ...asked, step: check, pointer, checks: Object.fromEntries(taken) }];
+};
+
+/**
+ * Gives the hint for the check in an exercise with one common list, unless that was the last
+ * check to get one. Then it gives a general hint.
+ * @type {(exercise: Hinted, asked: Asked, stuck: Stuck, again: boolean) => [Hints, Asked]}
+ */
+const nextGeneralHints = ({ name, hints, checkHints = {} }, asked, stuck, again) => {
   const last = { check: asked.step ?? "", pointer: asked.pointer ?? "" };
   const { check, pointer } = again ? last : stuck;
   const isNew = last.check !== check || last.pointer !== pointer || (again && asked.hints === 0);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import cases from "../../../../cli/testdata/progress.json" with { type: "json" };
-import { nextExercise, nextHints, pointsOf } from "./progress.js";
+import { hintsTaken, mergeHints, nextExercise, nextHints, pointsOf } from "./progress.js";
 
 const checkHints = { loss: "about loss", crash: "about crash" };
 
@@ -25,6 +25,36 @@ for (const { name, hints, steps } of cases.hints) {
     }
   });
 }
+
+for (const { name, stored = { hints: 0 }, steps, taken } of cases.own) {
+  test(name, () => {
+    const laterHints = { loss: ["idea", "recipe"] };
+    const exercise = { checks: ["loss", "crash", "constructor"], hints: ["one", "two"], checkHints, laterHints };
+    let asked = stored;
+    for (const { check = "", pointer = "", passed = [], again = false, ...want } of steps) {
+      const ask = () => nextHints(exercise, asked, { check, pointer, passed }, again);
+      if (want.error) {
+        assert.throws(ask, new RegExp(want.error));
+        continue;
+      }
+      const [got, next] = ask();
+      asked = next;
+      assert.deepEqual(got.hints, want.hints ?? []);
+      assert.deepEqual(
+        got.earlier.flatMap(({ hints }) => hints),
+        want.earlier ?? [],
+      );
+      assert.equal(got.step?.new ? got.step.hint : undefined, want.new);
+    }
+    assert.equal(hintsTaken(asked), taken);
+    assert.equal(hintsTaken(mergeHints({ hints: 0 }, asked)), taken);
+  });
+}
+
+test("loaded work adds its hints to those in the browser", () => {
+  const merged = mergeHints({ hints: 2, step: "calm" }, { hints: 1, checks: { calm: 0, loss: 3, crash: "x" } });
+  assert.deepEqual([merged.hints, merged.checks], [2, { calm: 1, loss: 3 }]);
+});
 
 test("the next exercise is the one that the faultline command chooses", () => {
   for (const { exercises, want } of cases.next) assert.equal(nextExercise(exercises), want, JSON.stringify(exercises));

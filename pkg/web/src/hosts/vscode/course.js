@@ -3,6 +3,7 @@
 import { execFile } from "node:child_process";
 import { env } from "node:process";
 import { Uri, workspace } from "vscode";
+import { hintCommand } from "../../components/exercise/verdict.js";
 
 /**
  * Returns what the command prints about a notebook. No shell sees the arguments.
@@ -30,6 +31,5 @@ export const course = {
       .trim()
       .split("\n")
       .map((line) => JSON.parse(line)),
-  hint: async (path, { check, pointer }, signal) =>
-    JSON.parse(await run(["hint", "--json", `--check=${check}`, `--pointer=${pointer}`], path, signal)),
+  hint: async (path, stuck, signal) => JSON.parse(await run(hintCommand(stuck), path, signal)),
 };
