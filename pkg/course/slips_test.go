@@ -19,17 +19,17 @@ type slip struct {
 }
 
 var slips = []slip{
-	{"an unused variable in the last step", "04b-lamport-clock", "a, b := pair.A, pair.B", "a, b, unused := pair.A, pair.B, 1", "order", "`Before`, from cell [9], does not compile, so it was replaced by its stub"},
+	{"an unused variable in the last step", "04b-lamport-clock", "a, b := pair.A, pair.B", "a, b, unused := pair.A, pair.B, 1", "order", "`Before`, from code cell 9 from the top, does not compile, so it was replaced by its stub"},
 	{"no Sync", "04b-lamport-clock", "env.Disk().Sync()", "", "restart", ""},
-	{"a Want for an unknown block is answered", "13a-longest-chain", "b, known := m.blocks[v.ID]; known", "b := m.blocks[v.ID]; true", "loss", "has never had such a block"},
+	{"a Want for an unknown block is answered", "13a-longest-chain", "b, known := miner.blocks[v.ID]; known", "b := miner.blocks[v.ID]; true", "loss", "has never had such a block"},
 	{"at most 8 payments in a block", "13a-longest-chain", "return payments", "return payments[:min(8, len(payments))]", "payments", ""},
 	// Only forks has very deep reorganisations, but the random branches of loss also reach a depth of 20.
-	{"no reorganisation deeper than 20", "13a-longest-chain", "if m.height(b.ID) > m.height(m.end) {",
-		"mine, fork := map[int]bool{0: true}, b.ID\nfor id := m.end; id != 0; id = m.blocks[id].Parent { mine[id] = true }\n" +
-			"for !mine[fork] { fork = m.blocks[fork].Parent }\nif m.height(b.ID) > m.height(m.end) && m.height(m.end)-m.height(fork) <= 20 {", "forks loss", "shorter chain"},
-	{"no reorganisation deeper than 100", "13a-longest-chain", "if m.height(b.ID) > m.height(m.end) {",
-		"mine, fork := map[int]bool{0: true}, b.ID\nfor id := m.end; id != 0; id = m.blocks[id].Parent { mine[id] = true }\n" +
-			"for !mine[fork] { fork = m.blocks[fork].Parent }\nif m.height(b.ID) > m.height(m.end) && m.height(m.end)-m.height(fork) <= 100 {", "forks", "shorter chain"},
+	{"no reorganisation deeper than 20", "13a-longest-chain", "if miner.height(b.ID) > miner.height(miner.end) {",
+		"mine, fork := map[int]bool{0: true}, b.ID\nfor id := miner.end; id != 0; id = miner.blocks[id].Parent { mine[id] = true }\n" +
+			"for !mine[fork] { fork = miner.blocks[fork].Parent }\nif miner.height(b.ID) > miner.height(miner.end) && miner.height(miner.end)-miner.height(fork) <= 20 {", "forks loss", "shorter chain"},
+	{"no reorganisation deeper than 100", "13a-longest-chain", "if miner.height(b.ID) > miner.height(miner.end) {",
+		"mine, fork := map[int]bool{0: true}, b.ID\nfor id := miner.end; id != 0; id = miner.blocks[id].Parent { mine[id] = true }\n" +
+			"for !mine[fork] { fork = miner.blocks[fork].Parent }\nif miner.height(b.ID) > miner.height(miner.end) && miner.height(miner.end)-miner.height(fork) <= 100 {", "forks", "shorter chain"},
 	{"a command that was seen before is skipped", "10b-raft-log", "s.Applied++",
 		"s.Applied++\nif slices.ContainsFunc(s.Log[:s.Applied-1], func(e Entry) bool { return e.Command == s.Log[s.Applied-1].Command }) { continue }", "apply commit old-terms", ""},
 	{"a write of the same value is skipped", "06a-cap-register", "if o.Write {", "if o.Write && o.Value != o.Found.Value {", "cp-loss", "A write must store"},

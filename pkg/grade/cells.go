@@ -5,6 +5,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/carry"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/program"
 	"github.com/faultline-go/faultline/pkg/sandbox"
@@ -69,20 +70,19 @@ func isStub(c *notebook.Cell) bool {
 	return strings.Contains(c.Source, `panic("`+exercise.NotImplemented+`")`)
 }
 
-// numbersOf are the numbers that stand beside the cells. Where they do not tell
-// the cells apart, since some were not run or the kernel was started again, they
-// are those that the cells get when all are run.
+// numbersOf returns the numbers that stand beside the cells. As in the kernel, a cell goes by its
+// position if it has not been run, or shares its number with one from before a restart.
 func numbersOf(cells []*notebook.Cell) []int {
-	numbers, seen := make([]int, len(cells)), map[int]bool{}
+	uses := map[int]int{}
+	for _, c := range cells {
+		uses[c.ExecutionCount]++
+	}
+	numbers := make([]int, len(cells))
 	for i, c := range cells {
 		numbers[i] = c.ExecutionCount
-		if c.ExecutionCount == 0 || seen[c.ExecutionCount] {
-			for j := range numbers {
-				numbers[j] = j + 1
-			}
-			return numbers
+		if c.ExecutionCount <= 0 || c.ExecutionCount >= lines.Unnumbered || uses[c.ExecutionCount] > 1 {
+			numbers[i] = lines.Unnumbered + i + 1
 		}
-		seen[c.ExecutionCount] = true
 	}
 	return numbers
 }

@@ -1,10 +1,12 @@
 package grade
 
 import (
+	"slices"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/grade/similar"
 	"github.com/faultline-go/faultline/pkg/internal/recognise"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -12,6 +14,11 @@ import (
 // it with others.
 func Code(n *notebook.Notebook) (cells []similar.Cell) {
 	numbers := numbersOf(n.CodeCells())
+	if slices.ContainsFunc(numbers, func(number int) bool { return number > lines.Unnumbered }) {
+		for i := range numbers { // a passage has only a number: the one that its cell gets when all are run
+			numbers[i] = i + 1
+		}
+	}
 	for i, c := range n.CodeCells() {
 		if !strings.HasPrefix(c.Source, "%%") || !recognise.HasCheck(c.Source) {
 			cells = append(cells, similar.Cell{Number: numbers[i], Text: c.Source})

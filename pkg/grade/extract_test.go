@@ -24,10 +24,10 @@ var extractions = []struct {
 }{
 	{"one cell",
 		[]*notebook.Cell{code("type Node struct{ n int }\n\nfunc (n *Node) Start(env sim.Env) { n.n = helper() }\n\nfunc helper() int { return 1 }")},
-		[]string{"package main", "type Node struct{ n int }", "func helper()", `"github.com/faultline-go/faultline/pkg/sim"`, "//line cell-1:5\nfunc helper"}, nil},
+		[]string{"package main", "type Node struct{ n int }", "func helper()", `"github.com/faultline-go/faultline/pkg/sim"`, "//line cell-1000001:5\nfunc helper"}, nil},
 	{"main bodies, commands and scripts",
 		[]*notebook.Cell{code("%goflags -overlay=x\n!rm -rf \\\n  nothing\n%env GOFLAGS=-x\ntype Node struct{}\n%%\nfmt.Println(\"main\")"), code("%%script bash\ntype Bash struct{}"), code("%main\nlater()"), code("!*type Old struct{}"), code("func main() { panic(1) }")},
-		[]string{"type Node struct{}", "//line cell-1:5\n"}, []string{"goflags", "nothing", "GOFLAGS", "Println", "Bash", "later", "Old", "main()"}},
+		[]string{"type Node struct{}", "//line cell-1000001:5\n"}, []string{"goflags", "nothing", "GOFLAGS", "Println", "Bash", "later", "Old", "main()"}},
 	{"later declarations win",
 		[]*notebook.Cell{code("type Node struct{ old int }\nfunc (n Node) Start() { oldBody() }\nconst a, b = 1, 2\nvar c, d = a, b"), code("type Node struct{ young int; x [c+d]int }\nconst a = 7\nvar d = 9"), code("func (n *Node) Start() { youngBody() }")},
 		[]string{"young int", "youngBody", "const _, b = 1, 2", "const a = 7", "var c, _ = a, b", "var d = 9"}, []string{"old int", "oldBody"}},
@@ -56,7 +56,7 @@ var extractions = []struct {
 	{"retyped check cell", []*notebook.Cell{code("type Node struct{}"), code("%%\nexactlyonce.Check(passed)")}, []string{"Node"}, []string{"passed"}},
 	{"other kinds of cells",
 		[]*notebook.Cell{{Type: notebook.Markdown, Source: "type Node struct{ md int }"}, {Type: notebook.Raw, Source: "type Node struct{ raw int }"}, code("package main\n\ntype Node struct{}")},
-		[]string{"//line cell-1:3\ntype Node struct{}"}, []string{"md int", "raw int"}},
+		[]string{"//line cell-1000001:3\ntype Node struct{}"}, []string{"md int", "raw int"}},
 	{"a solved cell has become text", []*notebook.Cell{code("type Node struct{}"), slipped("func (n Node) Start() { text() }")}, []string{"text()"}, nil},
 	{"and was written again", []*notebook.Cell{solutionCell("type Node struct{ code int }"), slipped("type Node struct{ text int }"), slipped("# My idea")}, []string{"code int"}, []string{"text int"}},
 	{"a copied stub below", []*notebook.Cell{code("type Node struct{ mine int }\nfunc (Node) X() {}"), code("type Node struct{}\nfunc (Node) X() { panic(\"not implemented\") }")}, []string{"mine int"}, []string{"not implemented"}},
@@ -102,8 +102,8 @@ func TestExtractRefuses(t *testing.T) {
 		says  string
 	}{
 		{nil, "No code cell declares the type Node; this exercise needs Node."},
-		{[]*notebook.Cell{code("type Other struct{}"), code("Node struct{")}, "A cell was left out because it does not parse: Cell [2], line 1"},
-		{[]*notebook.Cell{solutionCell("type Node struct{}\nfunc (")}, "The code does not parse. Cell [1], line 2: "},
+		{[]*notebook.Cell{code("type Other struct{}"), code("Node struct{")}, "A cell was left out because it does not parse: Code cell 2 from the top, line 1"},
+		{[]*notebook.Cell{solutionCell("type Node struct{}\nfunc (")}, "The code does not parse. Code cell 1 from the top, line 2: "},
 	} {
 		_, err := Extract(&notebook.Notebook{Cells: x.cells}, small)
 		refused := (*sandbox.Refused)(nil)

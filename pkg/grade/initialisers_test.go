@@ -16,7 +16,7 @@ func TestAnInitialiserPreparesWhatTheAnswerUses(t *testing.T) {
 	const filling = "var ready = fill(table)\nfunc fill(t map[int]bool) bool { t[1] = true; return true }"
 	const experiment = "var picture = draw(table)\nfunc draw(t map[int]bool) any { return chart.Spec{Title: fmt.Sprint(t)} }"
 	r := graded(t, submit(t, solutionCell(changed(t, "")+table), code(filling), code(experiment)))
-	if !r.Full() || !strings.Contains(r.Note, "`draw`, from cell [3]") {
+	if !r.Full() || !strings.Contains(r.Note, "`draw`, from code cell 3 from the top") {
 		t.Errorf("%d of %d points: %s %s", r.Score, r.MaxScore, r.Error, r.Note)
 	}
 }

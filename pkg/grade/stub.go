@@ -3,7 +3,6 @@ package grade
 import (
 	"cmp"
 	"errors"
-	"slices"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
@@ -25,7 +24,7 @@ func withStubs(n *notebook.Notebook, e *exercise.Exercise, judge func([]cell) (R
 		r, err := judge(parsed(stubs.Cells))
 		if err == nil {
 			r.stubbed = stubs.InAnswer
-			return r.retried(stubs.Cells, judge).withNotes(append(replaced(n, stubs.Cells, e), stubs.Notes...))
+			return r.retried(stubs.Cells, judge).withNotes(append(replaced(stubs.Cells, e), stubs.Notes...))
 		}
 		refused := (*sandbox.Refused)(nil)
 		if !errors.As(err, &refused) {
@@ -39,7 +38,7 @@ func withStubs(n *notebook.Notebook, e *exercise.Exercise, judge func([]cell) (R
 			return Report{Exercise: e.Name, MaxScore: e.Max(), Error: stubs.Lost}
 		}
 		if !isReplaced && !stubs.Screen(e.Package) {
-			return notJudged(e, cmp.Or(first, err)).withNotes(replaced(n, gradedCells(n, e), e))
+			return notJudged(e, cmp.Or(first, err)).withNotes(replaced(gradedCells(n, e), e))
 		}
 	}
 }
@@ -51,18 +50,7 @@ func (r Report) withNotes(notes []string) Report {
 	return r
 }
 
-// replaced returns the notes about cells that replace an answer. If the numbers beside the
-// notebook's cells do not tell them apart, the notes count the cells from the top.
-func replaced(n *notebook.Notebook, cells []program.GradedCell, e *exercise.Exercise) []string {
-	code := n.CodeCells()
-	isShown := func(c *notebook.Cell, number int) bool { return c.ExecutionCount == number }
-	if !slices.EqualFunc(code, numbersOf(code), isShown) {
-		cells = slices.Clone(cells)
-		for i, c := range cells {
-			if lines.PartOf(c.Number) == "" {
-				cells[i].Number += lines.Unnumbered
-			}
-		}
-	}
+// replaced returns the notes about cells that replace an answer.
+func replaced(cells []program.GradedCell, e *exercise.Exercise) []string {
 	return program.Replaced(cells, e.Package, asked(e)...)
 }

@@ -24,7 +24,7 @@ func edited(t *testing.T, old, replacement, mark string) (s Submission, place st
 		}
 		c.Source = strings.Replace(c.Source, old, replacement, 1)
 		before := c.Source[:strings.LastIndex(c.Source, mark)]
-		place = fmt.Sprintf("Cell [%d], line %d: ", i+1, strings.Count(before, "\n")+1)
+		place = fmt.Sprintf("Code cell %d from the top, line %d: ", i+1, strings.Count(before, "\n")+1)
 		break
 	}
 	if place == "" {

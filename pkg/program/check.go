@@ -2,7 +2,6 @@ package program
 
 import (
 	"errors"
-	"fmt"
 	"go/scanner"
 	"strings"
 
@@ -24,19 +23,14 @@ type Problem struct {
 // Error is the complaint in one line: "cell [7], line 2: undefined: x".
 func (p Problem) Error() string {
 	if p.Line == 0 {
-		return fmt.Sprintf("cell [%d]: %s", p.Cell, p.Message)
+		return lines.CellName(p.Cell) + ": " + p.Message
 	}
 	return Place(p.Cell, p.Line) + ": " + p.Message
 }
 
 // Place names a line of a cell as a reader finds it: by the number that stands
-// beside the cell once it has run.
-func Place(cell, line int) string {
-	if lines.PartOf(cell) != "" {
-		return lines.Place{Cell: cell, Line: line}.String()
-	}
-	return fmt.Sprintf("cell [%d], line %d", cell, line)
-}
+// beside the cell once it has run, or else by its position.
+func Place(cell, line int) string { return lines.Place{Cell: cell, Line: line}.String() }
 
 // problem makes one of what Go says about a place in the cell.
 func (c *Cell) problem(line, column int, message string) Problem {
@@ -52,7 +46,7 @@ func (c *Cell) problem(line, column int, message string) Problem {
 
 // Problem explains what Go says of a line of the cell, with the cure.
 func (c *Cell) Problem(line int, message string) Problem {
-	return c.explain(c.problem(line, 0, message))
+	return c.explain(c.problem(line, 0, message), nil)
 }
 
 // Syntax says why the cell does not parse.
@@ -71,13 +65,12 @@ func (c *Cell) Syntax() []Problem {
 	// The first error is the cause of most that follow.
 	first := list[0]
 	p := c.problem(first.Pos.Line-1, first.Pos.Column, first.Msg)
-	return []Problem{c.explain(p)}
+	return []Problem{c.explain(p, nil)}
 }
 
-// explain adds the cure to a problem, in plain words. Names are what other cells
-// declare.
-func (c *Cell) explain(p Problem, names ...string) Problem {
-	p.Cure = cure(p.Message, strings.Join(c.lines, "\n"), p.Line, p.Column, names...)
+// explain adds the cure to a problem, in plain words. The other arguments are those of [cure].
+func (c *Cell) explain(p Problem, compiles func(string) bool, names ...string) Problem {
+	p.Cure = cure(p.Message, strings.Join(c.lines, "\n"), p.Line, p.Column, compiles, names...)
 	p.Message = plain(p.Message)
 	return p
 }

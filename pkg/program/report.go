@@ -81,7 +81,7 @@ func (c *Crash) Where(cell int) string {
 		}
 		at := f.String()
 		if f.Cell == cell {
-			at = strings.Replace(at, fmt.Sprintf("cell [%d], ", cell), "", 1)
+			at = strings.Replace(at, lines.CellName(cell)+", ", "", 1)
 		}
 		fmt.Fprintf(&b, "\n    in %s", at)
 		if text := c.listing.Text(lines.Place{Cell: f.Cell, Line: f.Line}); text != "" {

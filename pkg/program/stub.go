@@ -10,6 +10,8 @@ import (
 	"regexp"
 	"slices"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 )
 
 // maxStubs bounds how often one submission is compiled again.
@@ -96,7 +98,7 @@ func (s *Stubs) Replace(cell, line int, complaint string) bool {
 	if u, name := hiding(s.Cells, i, line); u != nil {
 		last, _ := u.at(u.text)
 		s.Cells[s.index(u.Cell.Number)].write(u.Line-1, last, "")
-		s.Notes = append(s.Notes, fmt.Sprintf("`%s`, from cell [%d], hides the `%[1]s` that %[3]s needs, so it was left out for the checks. Give it another name.", name, u.Cell.Number, Place(cell, line)))
+		s.Notes = append(s.Notes, fmt.Sprintf("`%s`, from %s, hides the `%[1]s` that %[3]s needs, so it was left out for the checks. Give it another name.", name, lines.CellName(u.Cell.Number), Place(cell, line)))
 		return true
 	}
 	c := Read(cell, s.Cells[i].Source)
@@ -117,7 +119,7 @@ func (s *Stubs) Screen(exercise string) (found bool) {
 		if _, refusal := Inspect(submission([]*Unit{u}, imports), exercise); refusal != "" && len(s.Notes) < maxStubs {
 			last, _ := u.at(u.text)
 			s.Cells[s.index(u.Cell.Number)].write(u.Line-1, last, "")
-			s.Notes = append(s.Notes, fmt.Sprintf("`%s`, from cell [%d], was left out for the checks. %s", u.title(), u.Cell.Number, refusal))
+			s.Notes = append(s.Notes, fmt.Sprintf("`%s`, from %s, was left out for the checks. %s", u.title(), lines.CellName(u.Cell.Number), refusal))
 			found = true
 		}
 	}
@@ -137,7 +139,7 @@ func (s *Stubs) replace(c *GradedCell, from, to int, subject string, why Problem
 		stub, fate = "", "left out"
 	}
 	c.write(from, to, stub)
-	start := fmt.Sprintf("%s, from cell [%d], does not compile, so it was ", subject, c.Number)
+	start := fmt.Sprintf("%s, from %s, does not compile, so it was ", subject, lines.CellName(c.Number))
 	s.Notes = slices.DeleteFunc(s.Notes, func(note string) bool { return subject[0] == '`' && strings.HasPrefix(note, start+stubbed) }) // its stub has failed too
 	s.Notes = append(s.Notes, start+fate+" for the checks. "+why.Sentence())
 }
