@@ -233,6 +233,9 @@ func checkGuessAndScroll(t *testing.T, page *Page) {
 	page.lab.until(time.Minute, "see the guess by the result", `getComputedStyle(`+inCell(1, ".jp-OutputArea")+`, "::before").content.includes("about <40>")`)
 	page.Run(3)
 	page.cellSays(3, "in red")
+	if wraps := evaluate[string](page, `getComputedStyle(`+inCell(3, ".jp-RenderedText pre")+`).wordBreak`); wraps != "normal" {
+		t.Errorf("an error wraps inside words: its word-break is %q", wraps)
+	}
 	for _, theme := range []string{"Light", "Dark"} {
 		page.Theme("JupyterLab "+theme, theme == "Light")
 		for _, part := range []string{inCell(0, ".faultline-guess"), inCell(3, ".jp-RenderedText")} {
