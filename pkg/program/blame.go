@@ -17,6 +17,9 @@ func (s *state) why(u *Unit) string {
 	if s.isLost(u) {
 		return fmt.Sprintf("%s does not fit the new `%s` of cell [%d] (%s): write the method again for that type", subject, u.Receiver, u.heir.Cell.Number, short(u.err))
 	}
+	if hidden := u.Cell.hiddenReceiver(p); hidden != "" {
+		return fmt.Sprintf("%s does not compile, because %s", subject, hidden)
+	}
 	if name := missingName(p.Message); name != "" && s.unparsedCure(name) != "" {
 		return fmt.Sprintf("%s uses `%s` in line %d, which no cell declares, but %s", subject, name, p.Line, s.unparsedCure(name))
 	} else if name != "" && s.complete {
@@ -50,15 +53,45 @@ func (s *state) cause(u *Unit) *Unit {
 	return u
 }
 
+// syntaxFirst returns only the first problem that comes from a syntax error in another cell, if there is one.
+// All declarations of that cell are missing, so the other problems may not be real.
+func (s *state) syntaxFirst(problems []Problem) []Problem {
+	for _, p := range problems {
+		root := p
+		if u := s.lacks(p.Message); u != nil {
+			if u = s.cause(u); u.Cell.Err != nil {
+				return []Problem{p}
+			}
+			root, _ = u.err.(Problem)
+		}
+		if s.unparsedCure(missingName(root.Message)) != "" {
+			return []Problem{p}
+		}
+	}
+	return problems
+}
+
 // missingName returns the name that a message says is not declared, or "".
 func missingName(message string) string {
-	if m := undefined.FindStringSubmatch(message); m != nil {
+	if m := missesName.FindStringSubmatch(message); m != nil && !strings.HasPrefix(message, m[0]+".") {
 		return m[1]
 	}
 	if m := noMethod.FindStringSubmatch(message); m != nil {
 		return m[1] + m[3] + "." + m[2] + m[4]
 	}
 	return ""
+}
+
+// providers returns the declarations that could supply a missing name. For a member such as
+// "Server.Log", they are the type, the types that it embeds, and their methods of that name.
+func (s *state) providers(name string) []string {
+	names := []string{name}
+	if owner, member, ok := strings.Cut(name, "."); ok {
+		for _, t := range scopeOf(slices.Concat(s.units, s.broken)).withEmbedded([]string{owner}) {
+			names = append(names, t+"."+member, t)
+		}
+	}
+	return names
 }
 
 // badCall matches the messages about a call that does not fit a function's signature.

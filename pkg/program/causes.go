@@ -82,6 +82,9 @@ func (s *state) causesOf(p Problem) (causes []any, follows bool) {
 		return []any{m[0]}, false
 	}
 	if m := unknownMember.FindStringSubmatch(p.Message); m != nil {
+		if hidden := s.current().hiddenReceiver(p); hidden != "" {
+			return []any{hidden}, false
+		}
 		if receiver := s.unknownReceiver(m[2]); receiver != "" {
 			return []any{"undefined: " + receiver}, true
 		}

@@ -1,6 +1,7 @@
 package program
 
 import (
+	"go/token"
 	"regexp"
 	"slices"
 	"strings"
@@ -13,13 +14,15 @@ import (
 //
 // The complaint names a line and a column of the cell, both from 1; a column of
 // 0 is unknown. Names are the functions and types that other cells declare.
-func cure(message, cell string, line, column int, names ...string) string {
+// Compiles, which may be nil, reports whether an expression would compile in that place.
+func cure(message, cell string, line, column int, compiles func(string) bool, names ...string) string {
 	c := newComplaint(message, cell, line, column)
 	if saidByParser.MatchString(c.message) {
 		return c.first(c.conflict, c.help, c.quotes, c.loop, c.choice, c.list, c.braces, c.declaration, c.match(syntaxSlips, c.marked))
 	}
 	c.names = names
-	return c.first(c.help, c.undefined, c.unused, c.method, c.dynamic, c.mismatch, c.distribution, c.otherChart, c.misfit, c.returns,
+	c.compiles = compiles
+	return c.first(c.help, c.hiddenReceiver, c.fieldInMap, c.undefined, c.unused, c.method, c.dynamic, c.mismatch, c.distribution, c.otherChart, c.misfit, c.returns,
 		c.match(typeSlips, c.line), c.constructor, c.shown)
 }
 
@@ -31,9 +34,11 @@ type complaint struct {
 	message string   // on one line
 	lines   []string // of the cell
 	at      int      // the index of the line that it names
-	line    string   // that line; "" if it is beyond the cell
+	line    string   // that line, without a comment at its end; "" if it is beyond the cell
 	marked  string   // the line with ¦ before what the parser did not expect
 	names   []string
+
+	compiles func(expression string) bool // nil if types are unknown
 }
 
 func newComplaint(message, cell string, line, column int) *complaint {
@@ -41,18 +46,32 @@ func newComplaint(message, cell string, line, column int) *complaint {
 	if line > 0 && line <= len(c.lines) {
 		c.line = strings.TrimRight(c.lines[c.at], " \t\r")
 	}
+	isInLine := column > 0 && column <= len(c.line)+1
+	if !strings.HasPrefix(c.message, "missing ',' before newline in argument") { // there, // may be Python's division
+		c.line = withoutComment(c.line)
+	}
+	c.message = unabbreviated(c.message, c.line)
 	c.marked = c.line
-	if column > 0 && column <= len(c.line)+1 {
-		c.marked = c.line[:column-1] + "¦" + c.line[column-1:]
+	if at := min(column-1, len(c.line)); isInLine {
+		c.marked = c.line[:at] + "¦" + c.line[at:]
 	}
 	return c
 }
 
-// first is the first cure that is found.
+func withoutComment(line string) string {
+	for at, comment := range tokensOf(line, token.COMMENT) {
+		if strings.HasPrefix(comment, "//") {
+			return strings.TrimRight(line[:at], " \t")
+		}
+	}
+	return line
+}
+
+// first returns the first cure that is found. Each function returns a template for [complaint.render].
 func (c *complaint) first(cures ...func() string) string {
 	for _, look := range cures {
-		if found := look(); found != "" {
-			return strings.ReplaceAll(found, "¦", "")
+		if found := c.render(look()); found != "" {
+			return found
 		}
 	}
 	return ""
@@ -68,7 +87,7 @@ func (c *complaint) runs() bool { return c.above(`^\s*(//gonb:)?%(%|main)(\s|$)`
 
 // slip is a mistake that the message and the line tell. Both are regular
 // expressions: the message's beginning, and any part of the line. The cure may
-// refer to their groups, counted through.
+// refer to their groups, counted through. Groups with the name "same" must match the same text.
 type slip struct{ message, line, cure string }
 
 type compiledSlip struct {
@@ -91,12 +110,27 @@ func (c *complaint) match(slips func() []compiledSlip, line string) func() strin
 	return func() string {
 		text := c.message + "\n" + line
 		for _, s := range slips() {
-			if m := s.pattern.FindStringSubmatchIndex(text); m != nil {
-				return string(s.pattern.ExpandString(nil, s.cure, text, m))
+			m := s.pattern.FindStringSubmatchIndex(text)
+			if m == nil || !s.agrees(text, m) {
+				continue
+			}
+			if found := c.render(string(s.pattern.ExpandString(nil, s.cure, text, m))); found != "" {
+				return found
 			}
 		}
 		return ""
 	}
+}
+
+// agrees reports whether the groups with the name "same" are equal in a match.
+func (s compiledSlip) agrees(text string, match []int) bool {
+	var same []string
+	for i, name := range s.pattern.SubexpNames() {
+		if name == "same" {
+			same = append(same, text[match[2*i]:match[2*i+1]])
+		}
+	}
+	return len(slices.Compact(same)) <= 1
 }
 
 // submatch is the match of a pattern and its groups, or nil.
@@ -133,17 +167,9 @@ func splitList(list string) []string {
 // arguments are what the line passes to a call that begins with head, such as
 // "list.append".
 func arguments(line, head string) (string, bool) {
-	_, rest, found := strings.Cut(line, head+"(")
-	depth := 0
-	for i, r := range rest {
-		switch {
-		case strings.ContainsRune("([{", r):
-			depth++
-		case strings.ContainsRune(")]}", r) && depth > 0:
-			depth--
-		case r == ')':
-			return rest[:i], found
-		}
+	m := submatch(beforeOperand+regexp.QuoteMeta(head)+`\((`+balanced+`)\)`, line)
+	if m == nil {
+		return "", false
 	}
-	return "", false
+	return m[1], true
 }

@@ -20,15 +20,12 @@ func isFloat(t string) bool { return strings.HasPrefix(t, "float") }
 // is done so. It returns "" if no expression does it.
 func convert(x, from, to string) (why, code string) {
 	whole := numberType.MatchString(from) && !isFloat(from)
-	operand := x
-	if strings.Contains(x, " ") {
-		operand = "(" + x + ")"
-	}
+	operand := asOperand(x)
 	switch {
 	case to == durationType && whole:
 		return "give the unit", "time.Duration(" + x + ")*time.Millisecond"
 	case to == durationType && isFloat(from) && strings.Contains(x, "float64("):
-		return "convert it back", "time.Duration(" + x + ")"
+		return "if it counts nanoseconds, convert it back", "time.Duration(" + x + ")"
 	case to == durationType && isFloat(from):
 		return "give the unit", "time.Duration(" + operand + "*float64(time.Second))"
 	case from == durationType && isFloat(to):
@@ -74,8 +71,11 @@ func (c *complaint) misfit() string {
 	if why := submatch(`: \*?(\w+) does not implement (\S+) \((.*)\)?`, c.message); why != nil {
 		return lacking(x, why[1], why[2], why[3])
 	}
-	if from == "string" && numberType.MatchString(to) {
-		return "convert the string: `n, err := strconv.Atoi(" + x + ")`"
+	switch {
+	case from == "string" && to == "int":
+		return "convert the string: «‹n›, err := strconv.Atoi(" + x + ")»"
+	case from == "string" && to == "float64":
+		return "convert the string: «‹x›, err := strconv.ParseFloat(" + x + ", 64)»"
 	}
 	why, code := convert(x, from, to)
 	if code == "" {
@@ -84,7 +84,7 @@ func (c *complaint) misfit() string {
 	if made := c.madeOf(x); isFloat(to) && made != "" {
 		return fmt.Sprintf("write `%s.0` instead of `%[1]s` where you declare `%s`, or write `%s` here", made, x, code)
 	}
-	return why + ": `" + code + "`"
+	return why + ": «" + code + "»"
 }
 
 // madeOf is the whole number that the cell makes a variable of, or "".
@@ -121,27 +121,43 @@ func (c *complaint) constant() string {
 		return ""
 	}
 	x := regexp.QuoteMeta(m[1])
-	if unit := submatch(x+` ?\* ?time\.(Hour|Minute|Second|Millisecond|Microsecond)\b`, c.line); unit != nil {
+	if unit := submatch(beforeOperand+x+` ?\* ?time\.(Hour|Minute|Second|Millisecond|Microsecond)\b`, c.line); unit != nil {
 		return exact(m[1], timeUnits[unit[1]])
 	}
-	if m[2] == durationType {
+	if m[2] == durationType && submatch(`[*/]= `, c.line) == nil {
 		return exact(m[1], time.Second)
 	}
-	if v := submatch(`([\w.]+) ([*/])= `+x+`$`, c.line); v != nil && m[3] == "int" {
-		return fmt.Sprintf("convert to `float64` and back: `%s = int(float64(%[1]s) %s %s)`", v[1], v[2], m[1])
+	if m[3] != "" {
+		return c.scaled(m[1], m[3])
 	}
-	if v := submatch(`([\w.]+) ([*/]) `+x+`\b`, c.line); v != nil && m[3] == "int64" {
-		return fmt.Sprintf("for a duration, convert to `float64` and back: `time.Duration(float64(%s) %s %s)`", v[1], v[2], m[1])
-	} else if v != nil && m[3] != "" {
-		return fmt.Sprintf("convert first: `float64(%s) %s %s`", v[1], v[2], m[1])
+	return "`" + m[2] + "` is for whole numbers: use a `float64`, or drop the fraction"
+}
+
+// scaled is about a calculation with a fraction and a whole number, whose underlying type is given.
+func (c *complaint) scaled(fraction, whole string) string {
+	x := regexp.QuoteMeta(fraction)
+	if v := submatch(`^\s*(`+aPlace+`) ([*/])= `+x+`$`, c.line); v != nil {
+		back := func(to string) string {
+			return fmt.Sprintf("convert to `float64` and back: «%s = %s(float64(%[1]s) %[3]s %[4]s)»", v[1], to, v[2], asOperand(fraction))
+		}
+		if whole == "int64" {
+			return back(durationType) + " ‖ " + back(whole)
+		}
+		return back(whole)
 	}
-	if v := submatch(`\b`+x+` ([*/]) ([\w.]+)`, c.line); v != nil && m[3] != "" {
-		return fmt.Sprintf("convert first: `%s %s float64(%s)`", m[1], v[1], v[2])
+	var number, code string
+	if v := submatch(beforeWhole+`(`+anOperand+`) ?([*/]) ?`+x+afterWhole, c.line); v != nil {
+		number, code = v[1], fmt.Sprintf("float64(%s) %s %s", v[1], v[2], fraction)
+	} else if v := submatch(beforeWhole+x+` ?([*/]) ?(`+anOperand+`)`+afterWhole, c.line); v != nil && (whole != "int64" || v[1] == "*") {
+		number, code = v[2], fmt.Sprintf("%s %s float64(%s)", fraction, v[1], v[2])
 	}
-	if m[2] != "" {
-		return "`" + m[2] + "` is for whole numbers: use a `float64`, or drop the fraction"
+	switch {
+	case code == "" || strings.Contains(number, "/"):
+		return "to calculate with a fraction, convert each whole number to `float64` first"
+	case whole == "int64" && c.isValid(number+".Seconds()"):
+		return "for a duration, convert to `float64` and back: «time.Duration(" + code + ")»"
 	}
-	return ""
+	return "convert first: «" + code + "»"
 }
 
 var timeUnits = map[string]time.Duration{
@@ -198,7 +214,7 @@ func operands(text string) (x, op, y string) {
 func combine(x, a, op, y, b string) string {
 	constant := submatch(`^untyped (int|float|string)$`, b)
 	times := submatch(`^[*/]=?$`, op) != nil
-	write := func(why, x, y string) string { return fmt.Sprintf("%s: `%s %s %s`", why, x, op, y) }
+	write := func(why, x, y string) string { return fmt.Sprintf("%s: «%s %s %s»", why, x, op, y) }
 	switch {
 	case a == "any" && constant != nil:
 		return write("state its type first", x+".("+strings.Replace(constant[1], "float", "float64", 1)+")", y)
@@ -214,34 +230,44 @@ func combine(x, a, op, y, b string) string {
 		return write("compare with the empty string", x, `""`)
 	case b == "untyped nil" && numberType.MatchString(a):
 		return "a number is never `nil`: compare it with a value that stands for \"none\""
-	case strings.HasPrefix(a, "[]") && (op == "+" || op == "+="):
-		return fmt.Sprintf("add to a list with `%s = append(%[1]s, %s)`", x, y)
+	case strings.HasPrefix(a, "[]") && op == "+":
+		return "add to a list with `append`"
+	case strings.HasPrefix(a, "[]") && op == "+=":
+		return fmt.Sprintf("add to a list with «%s = append(%[1]s, %s)»", x, y)
 	case strings.HasSuffix(a, "string") && strings.HasSuffix(b, "int") && op == "*":
-		return fmt.Sprintf("write `strings.Repeat(%s, %s)`", x, y)
+		return fmt.Sprintf("write «strings.Repeat(%s, %s)»", x, y)
 	case strings.HasSuffix(a, "string") && op == "%":
-		return fmt.Sprintf("write `fmt.Sprintf(%s, %s)`", x, y)
+		return fmt.Sprintf("write «fmt.Sprintf(%s, %s)»", x, y)
+	case strings.HasSuffix(a, "string") && !isWhole(`\+=?|[=!]=`, op):
+		return ""
 	case strings.HasSuffix(a, "string") && (numberType.MatchString(b) || b == "untyped int" || b == "untyped float" || b == durationType || b == "bool"):
 		return write("turn it into a string", x, "fmt.Sprint("+y+")")
 	case strings.HasSuffix(b, "string") && (numberType.MatchString(a) || a == "untyped int") && op == "+":
 		return write("turn it into a string", "fmt.Sprint("+x+")", y)
 	case a == durationType && isFloat(b) && times:
 		if strings.HasSuffix(op, "=") {
-			return fmt.Sprintf("convert to `float64` and back: `%s = time.Duration(float64(%[1]s) %s %s)`", x, op[:1], y)
+			return fmt.Sprintf("convert to `float64` and back: «%s = time.Duration(float64(%[1]s) %s %s)»", x, op[:1], asOperand(y))
 		}
-		return fmt.Sprintf("convert to `float64` and back: `time.Duration(float64(%s) %s %s)`", x, op, y)
+		return fmt.Sprintf("convert to `float64` and back: «time.Duration(float64(%s) %s %s)»", x, op, y)
 	case isFloat(a) && b == durationType && op == "*":
-		return fmt.Sprintf("convert to `float64` and back: `time.Duration(%s * float64(%s))`", x, y)
+		return fmt.Sprintf("convert to `float64` and back: «time.Duration(%s * float64(%s))»", x, y)
 	case a == durationType && numberType.MatchString(b) && times:
 		return write("convert the number", x, "time.Duration("+y+")")
 	case numberType.MatchString(a) && b == durationType && op == "*":
 		return write("convert the number", "time.Duration("+x+")", y)
 	case !numberType.MatchString(a) && a != durationType || !numberType.MatchString(b) && b != durationType:
 		return ""
+	case isFloat(b) && !isFloat(a) && a != durationType && isWhole(`[-*/]=`, op):
+		return fmt.Sprintf("convert to `float64` and back: «%s = %s(float64(%[1]s) %[3]s %[4]s)»", x, a, op[:1], asOperand(y))
+	case op[0] == '%' && (isFloat(a) || isFloat(b)):
+		return "`%` is for whole numbers; `math.Mod` takes two `float64` numbers"
+	case op == "%" && a == durationType, op == "/" && b == durationType:
+		return "convert one side, so that both are durations or both are numbers"
 	}
 	// The left side of an assignment stays as it is. Else a whole number becomes
-	// a float64, a number a duration, and any other whole number an int.
+	// a float64, a number a duration, and any other whole number an int or an int64.
 	if !strings.HasSuffix(op, "=") || len(op) == 2 && strings.Contains("<=>=!==", op) {
-		if isFloat(b) && !isFloat(a) && a != durationType || b == durationType || b == "int" && !isFloat(a) && a != durationType {
+		if isFloat(b) && !isFloat(a) && a != durationType || b == durationType || (b == "int" || b == "int64" && a != "int") && !isFloat(a) && a != durationType {
 			why, code := convert(x, a, b)
 			return write(why, code, y)
 		}

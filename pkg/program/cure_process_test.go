@@ -18,7 +18,7 @@ var processSlipped = []slipped{
 	env.Send(env.Peers(), 1)
 }`,
 		`cannot use env.Peers() (value of type []sim.ID) as sim.ID value in argument to env.Send`,
-		"send to all of them with `sim.Broadcast(env, message)`"},
+		"send to all of them with `sim.Broadcast(env, 1)`"},
 	{`func f(env sim.Env) {
 	env.send(1, 2)
 }`,

@@ -130,7 +130,7 @@ fmt.Println(x++)`,
 	{`%%
 x **= 2`,
 		`expected operand, found '*='`,
-		"write `math.Pow(x, 2)`, with `float64` numbers"},
+		"write `x = math.Pow(x, 2)`, with `float64` numbers"},
 	{`%%
 fmt.Println(x // 2)`,
 		`missing ',' before newline in argument list`,

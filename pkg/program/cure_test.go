@@ -154,7 +154,7 @@ func TestCure(t *testing.T) {
 		if got := plain(message); got != s.message {
 			t.Errorf("%s\n\nGo says %q, not %q", s.cell, got, s.message)
 		}
-		if got := cure(message, s.cell, line, column); got != s.cure {
+		if got := cure(message, s.cell, line, column, nil); got != s.cure {
 			t.Errorf("%s\n\n%s\n\ngot  %s\nwant %s", s.cell, message, got, s.cure)
 		}
 	}
@@ -165,7 +165,7 @@ func TestCureNeedsNoColumnOfTypes(t *testing.T) {
 	compiler := newCellCompiler(t)
 	for _, s := range slices.Concat(namesSlipped, typesSlipped, numbersSlipped, processSlipped) {
 		message, line, _ := compiler.complaint(t, s.cell)
-		if got := cure(message, s.cell, line, 0); got != s.cure {
+		if got := cure(message, s.cell, line, 0, nil); got != s.cure {
 			t.Errorf("%s\n\ngot  %s\nwant %s", s.cell, got, s.cure)
 		}
 	}
@@ -199,10 +199,10 @@ func TestCuresAreGo(t *testing.T) {
 }
 
 func TestCureKnowsOtherCells(t *testing.T) {
-	if got, want := cure("undefined: letter", "%%\nx := letter{}", 2, 6, "Letter"), "did you mean `Letter`?"; got != want {
+	if got, want := cure("undefined: letter", "%%\nx := letter{}", 2, 6, nil, "Letter"), "did you mean `Letter`?"; got != want {
 		t.Errorf("got %q, want %q", got, want)
 	}
-	if got := cure("undefined: letter", "%%\nfmt.Println(letter)", 2, 13, "Letter"); got != "" {
+	if got := cure("undefined: letter", "%%\nfmt.Println(letter)", 2, 13, nil, "Letter"); got != "" {
 		t.Errorf("a variable is no type, but: %s", got)
 	}
 }
@@ -212,7 +212,7 @@ func TestCureOfUnknownPlace(t *testing.T) {
 	for _, message := range []string{"expected '}', found 'EOF'", "undefined: x", "illegal rune literal", "missing return", ""} {
 		for _, line := range []int{-1, 0, 1, 9} {
 			for _, cell := range []string{"", "}", "func f() {"} {
-				if got := cure(message, cell, line, 99); strings.Contains(got, "¦") {
+				if got := cure(message, cell, line, 99, nil); strings.Contains(got, "¦") {
 					t.Errorf("%q in line %d: %s", message, line, got)
 				}
 			}

@@ -3,14 +3,13 @@ package program
 import (
 	"fmt"
 	"regexp"
-	"strconv"
 	"strings"
 )
 
 // quotes is about texts as Python writes them.
 func (c *complaint) quotes() string {
-	if m := submatch(`(?:¦f|\bf¦)(?:"([^"]*)"|'([^']*)')`, c.marked); m != nil {
-		return "Go has no f-strings: write `" + sprintf(m[1]+m[2]) + "`"
+	if m := submatch(`(?:¦f|\bf¦)(`+aString+`)`, c.marked); m != nil {
+		return "Go has no f-strings: write «" + sprintf(doubleQuoted(m[1])) + "» ‖ Go has no f-strings: use `fmt.Sprintf`"
 	}
 	if !strings.HasPrefix(c.message, "illegal rune literal") {
 		return ""
@@ -18,46 +17,75 @@ func (c *complaint) quotes() string {
 	if strings.Contains(c.marked, "¦'''") {
 		return "a string of several lines goes between backquotes"
 	}
-	if m := submatch(`¦'([^']*)'`, c.marked); m != nil {
-		return "put a string in double quotes: `" + strconv.Quote(m[1]) + "`"
+	if m := submatch(`¦(`+aString+`)`, c.marked); m != nil {
+		return "put a string in double quotes: «" + doubleQuoted(m[1]) + "»"
 	}
 	return "put a string in double quotes"
 }
 
-var placeholder = regexp.MustCompile(`\{([^{}:]+)(?::([^{}]*))?\}`)
+// doubleQuoted returns a string literal of Python as one of Go.
+func doubleQuoted(literal string) string {
+	return `"` + strings.NewReplacer(`\\`, `\\`, `\'`, `'`, `\"`, `\"`, `"`, `\"`).Replace(literal[1:len(literal)-1]) + `"`
+}
 
-// sprintf is the call that does what an f-string did.
-func sprintf(text string) string {
+var placeholder = regexp.MustCompile(`%|\{\{|\}\}|\{([^{}:]+)(?::([^{}]*))?\}`)
+
+// sprintf returns the call that does what an f-string did, or "" if Go lacks one of its formats.
+func sprintf(literal string) string {
 	var values []string
-	format := placeholder.ReplaceAllStringFunc(strings.ReplaceAll(text, "%", "%%"), func(field string) string {
+	isKnown := true
+	format := placeholder.ReplaceAllStringFunc(literal, func(field string) string {
+		switch field {
+		case "%":
+			return "%%"
+		case "{{", "}}":
+			return field[:1]
+		}
 		m := placeholder.FindStringSubmatch(field)
 		values = append(values, m[1])
-		if submatch(`^[-+0]*\d*(\.\d+)?[dfgesx]$`, m[2]) != nil {
-			return "%" + m[2]
+		if m[2] == "" {
+			return "%v"
 		}
-		return "%v"
+		isKnown = isKnown && isWhole(`s|[+0]*\d*(\.\d+)?[dfgex]`, m[2])
+		return "%" + m[2]
 	})
-	return fmt.Sprintf("fmt.Sprintf(%s)", strings.Join(append([]string{strconv.Quote(format)}, values...), ", "))
+	if !isKnown {
+		return ""
+	}
+	return fmt.Sprintf("fmt.Sprintf(%s)", strings.Join(append([]string{format}, values...), ", "))
 }
 
 // loop turns Python's for into Go's.
 func (c *complaint) loop() string {
-	m := submatch(`^\s*for ([\w, ]+) in (.+?)\s*[:{]\s*(?:$|\w.*$|\})`, strings.ReplaceAll(c.marked, "¦", ""))
+	m := submatch(`^\s*for ([\w, ]+) in (`+anExpression+`?)(?:\s*:|\s+\{|\{$)`, strings.ReplaceAll(c.marked, "¦", ""))
 	if m == nil || strings.Contains(c.marked, "¦for") {
 		return ""
 	}
 	names, list := m[1], m[2]
-	write := func(head string) string { return "write `for " + head + " {`, and `}` after the last line" }
-	if call := submatch(`^([\w.]*\b(range|enumerate|items|keys|values))\((.*)\)$`, list); call != nil {
+	const words = "write a loop with `range` and braces, as in `for i, x := range list { … }`"
+	write := func(head string) string {
+		return "write «for " + head + " {», and `}` after the last line ‖ " + words
+	}
+	isPair := strings.Contains(names, ",")
+	_, body, _ := strings.Cut(strings.Join(c.lines[c.at:], "\n"), " in ")
+	isUnused := names == "_" || !isPair && submatch(`\b`+names+`\b`, body) == nil
+	if names == "_" {
+		names = "‹i›"
+	}
+	if call := submatch(`^((?:`+anOperand+`\.)?(range|enumerate|items|keys|values|sorted|reversed|zip))\((`+balanced+`)\)$`, list); call != nil {
 		of := strings.TrimSuffix(call[1], "."+call[2])
 		switch args := splitList(call[3]); {
+		case isPair != (call[2] == "enumerate" || call[2] == "items"):
+			return words
+		case call[2] == "range" && len(args) == 1 && isUnused:
+			return write("range " + args[0])
 		case call[2] == "range" && len(args) == 1:
 			return write(names + " := range " + args[0])
 		case call[2] == "range" && len(args) == 2:
 			return write(fmt.Sprintf("%s := %s; %[1]s < %[3]s; %[1]s++", names, args[0], args[1]))
-		case call[2] == "range" && len(args) == 3 && strings.HasPrefix(args[2], "-"):
+		case call[2] == "range" && len(args) == 3 && isWhole(`-`+anOperand, args[2]):
 			return write(fmt.Sprintf("%s := %s; %[1]s > %[3]s; %[1]s -= %[4]s", names, args[0], args[1], args[2][1:]))
-		case call[2] == "range" && len(args) == 3:
+		case call[2] == "range" && len(args) == 3 && isWhole(anOperand, args[2]):
 			return write(fmt.Sprintf("%s := %s; %[1]s < %[3]s; %[1]s += %[4]s", names, args[0], args[1], args[2]))
 		case call[2] == "enumerate" && len(args) == 1:
 			return write(names + " := range " + args[0])
@@ -66,25 +94,38 @@ func (c *complaint) loop() string {
 		case call[2] == "values":
 			return write("_, " + names + " := range " + of)
 		}
+		return words
 	}
-	if strings.Contains(names, ",") {
-		return write("… := range …")
+	if isPair {
+		return words
 	}
-	return fmt.Sprintf("write `for _, %s := range %s {`, or `for %[1]s := range %[2]s {` for the keys of a map", names, list)
+	if isUnused {
+		return write("range " + list)
+	}
+	return fmt.Sprintf("write «for _, %s := range %s {», or `for %[1]s := range %[2]s {` for the keys of a map ‖ "+words, names, list)
 }
 
 // choice turns Python's a if c else b into an if.
 func (c *complaint) choice() string {
-	if m := submatch(`^\s*([\w.]+) (:?=) (.+?) ¦if (.+) else (.+)$`, c.marked); m != nil {
-		return fmt.Sprintf("write `%s %s %s`, and below it `if %s { %s = %s }`", m[1], m[2], m[5], m[4], m[1], m[3])
+	const words = "`if` is a statement, not a value: set a variable in it first"
+	if submatch(` ¦if .+ else `, c.marked) == nil {
+		return ""
 	}
-	if m := submatch(`^\s*return (.+?) ¦if (.+) else (.+)$`, c.marked); m != nil {
-		return fmt.Sprintf("write `if %s { return %s }`, and below it `return %s`", m[2], m[1], m[3])
+	m := submatch(`^\s*(?:return|(`+aPlace+`) ([-+*/:]?=)) (`+anExpression+`) ¦if (.+) else (`+anExpression+`)$`, c.marked)
+	if m == nil {
+		return words
 	}
-	if submatch(` ¦if .+ else `, c.marked) != nil {
-		return "`if` is a statement, not a value: set a variable in it first"
+	name, op, yes, condition, no := m[1], m[2], m[3], m[4], m[5]
+	switch {
+	case name == "":
+		return fmt.Sprintf("write «if %s { return %s }», and below it «return %s» ‖ "+words, condition, yes, no)
+	case op != ":=":
+		return fmt.Sprintf("write «if %s { %s %s } else { %[2]s %[4]s }» ‖ "+words, condition, name+" "+op, yes, no)
+	case !wordsIn(yes + " " + condition)[name] && (isWhole(`-?\d+ -?\d+`, yes+" "+no) || isWhole(`"[^"]*"|-?\d+\.\d+|[A-Za-z]\w*`, no)):
+		// The second value is evaluated in any case, and gives the variable its type.
+		return fmt.Sprintf("write «%s := %s», and below it «if %s { %[1]s = %[4]s }» ‖ "+words, name, no, condition, yes)
 	}
-	return ""
+	return words
 }
 
 // list is about a list that does not say what it holds.
@@ -94,6 +135,8 @@ func (c *complaint) list() string {
 		return ""
 	}
 	switch text := strings.TrimSpace(m[1]); {
+	case strings.Contains(c.line, "[["):
+		return "say what the list holds, as in `[][]int{{1, 2}, {3}}`"
 	case text == "":
 		return "say what the list will hold, as in `[]int{}`"
 	case submatch(`^-?\d+(, ?-?\d+)*$`, text) != nil:

@@ -100,7 +100,7 @@ for name, age := range ages.items() {
 	fmt.Println(name, age)
 }`,
 		`ages.items undefined (type map[string]int has no field or method items)`,
-		"go through it with `for key, value := range ages {`"},
+		"go through it with `for name, age := range ages {`"},
 	{`%%
 ages := map[string]int{}
 if ages["Ann"] {

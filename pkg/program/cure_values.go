@@ -33,11 +33,31 @@ func (c *complaint) constructor() string {
 	case !ok:
 		return ""
 	case declared == nil:
-		return fmt.Sprintf("if `%s` is a struct, make a value with braces: `%[1]s{%s}`", m[1], args)
+		return fmt.Sprintf("if `%s` is a struct, make a value with braces: «%[1]s{%s}»", m[1], args)
 	case strings.HasPrefix(declared[1], "struct"):
-		return fmt.Sprintf("make a struct with braces: `%s{%s}`", m[1], args)
+		return fmt.Sprintf("make a struct with braces: «%s{%s}»", m[1], args)
 	}
 	return ""
+}
+
+// fieldInMap is about an assignment to a field of a struct that is stored in a map.
+func (c *complaint) fieldInMap() string {
+	const words = "change a copy and put it back"
+	if submatch(`^cannot assign to (struct field .* in map|.+\](\.\w+)+ \(neither addressable)`, c.message) == nil {
+		return ""
+	}
+	assignment := regexp.MustCompile(`^\s*(` + aPlace + `\[(?:` + aString + `|[^()\[\]]|\[[\w.]+\])+\])((?:\.\w+)+ *(?:\+\+|--|[-+*/%&|^<>]*=.+))$`)
+	m := assignment.FindStringSubmatch(c.line)
+	if m == nil || onlyStatement(c.line) == nil || !c.isValid(m[1]+" = "+m[1]) {
+		return words + ": read the map's value into a variable, change that variable, and store it under the same key"
+	}
+	earlier := 0 // lines that get the same advice, each with a variable of its own
+	for _, line := range c.lines[:c.at] {
+		if assignment.MatchString(withoutComment(line)) {
+			earlier++
+		}
+	}
+	return fmt.Sprintf(words+": `%s := %s`, `%[1]s%[3]s`, `%[2]s = %[1]s`", freshName("v", c.lines, earlier), m[1], m[2])
 }
 
 // distribution is about a single duration where the simulator wants a distribution.
@@ -50,7 +70,7 @@ func (c *complaint) distribution() string {
 	if m[2] == "float" {
 		return "give a distribution of durations, as in `sim.Constant(20*time.Millisecond)`"
 	} else if m[2] == "int" {
-		delay += "*time.Millisecond"
+		delay = asOperand(delay) + "*time.Millisecond"
 	}
 	return "give a distribution: `sim.Constant(" + delay + ")` is the same delay every time"
 }

@@ -1,10 +1,12 @@
 package program
 
 import (
+	"fmt"
 	"go/ast"
 	"go/constant"
 	"go/token"
 	"go/types"
+	"strings"
 	"time"
 
 	"golang.org/x/tools/go/ast/inspector"
@@ -114,8 +116,11 @@ func (l *linter) divisions() {
 		if y.Value == nil {
 			// With a constant divisor, as in float64(i/3), the rounding is usually intended.
 			if l.becomesFloat(c) && qualifiedName(y.Type) != durationType {
-				l.warn(e.Pos(), "`%s` divides integers and drops the fraction before the result is converted: write `float64(%s) / float64(%s)`.",
-					l.source(e), l.source(ast.Unparen(e.X)), l.source(ast.Unparen(e.Y)))
+				fix := fmt.Sprintf("write `float64(%s) / float64(%s)`", l.source(ast.Unparen(e.X)), l.source(ast.Unparen(e.Y)))
+				if !l.mayBeFloat(c) || strings.Contains(l.source(e.X)+l.source(e.Y), "/") {
+					fix = useFloats
+				}
+				l.warn(e.Pos(), "`%s` divides integers and drops the fraction before the result is converted: %s.", l.source(e), fix)
 			}
 		} else if x.Value != nil && l.isUntyped(e) && constant.Sign(constant.BinaryOp(constant.ToInt(x.Value), token.REM, constant.ToInt(y.Value))) != 0 {
 			l.constantDivision(c, constant.BinaryOp(constant.ToInt(x.Value), token.QUO_ASSIGN, constant.ToInt(y.Value)))
@@ -133,16 +138,46 @@ func (l *linter) constantDivision(c inspector.Cursor, quotient constant.Value) {
 		return
 	}
 	fix := "float64(" + l.source(ast.Unparen(e.X)) + ")/" + l.source(e.Y)
-	if product, ok := outside(c).Node().(*ast.BinaryExpr); ok && product.Op == token.MUL && literals && !float {
+	if product, ok := outside(c).Node().(*ast.BinaryExpr); ok && product.Op == token.MUL && literals && !float && !l.mayBeFloat(c) {
 		other := product.X
 		if ast.Unparen(other) == e {
 			other = product.Y
 		}
 		fix = l.factor(other) + "*" + l.source(e)
-	} else if literalX {
+	} else if !l.mayBeFloat(c) {
+		l.warn(e.Pos(), "`%s` divides integers, so it is %v: %s.", l.source(e), quotient, useFloats)
+		return
+	} else if literalX && isDecimal(l.source(e.X)) {
 		fix = l.source(e.X) + ".0/" + l.source(e.Y)
 	}
 	l.warn(e.Pos(), "`%s` divides integers, so it is %v: write `%s`.", l.source(e), quotient, fix)
+}
+
+const useFloats = "to keep the fraction, do the whole calculation with `float64` numbers"
+
+// mayBeFloat reports whether the code around an expression would accept a float64 in its place.
+func (l *linter) mayBeFloat(c inspector.Cursor) bool {
+	e := c.Node().(ast.Expr)
+	if isBasic(l.info.TypeOf(e), types.IsFloat) {
+		return true
+	}
+	switch parent := c.Parent().Node().(type) {
+	case *ast.ParenExpr, *ast.UnaryExpr:
+		return l.mayBeFloat(c.Parent())
+	case *ast.BinaryExpr:
+		other := parent.X
+		if other == e {
+			other = parent.Y
+		}
+		return isBasic(l.info.TypeOf(other), types.IsFloat) || parent.Op != token.REM && l.isUntyped(other) && l.mayBeFloat(c.Parent())
+	case *ast.AssignStmt:
+		return parent.Tok == token.DEFINE
+	case *ast.ValueSpec:
+		return parent.Type == nil
+	case *ast.CallExpr:
+		return l.info.Types[parent.Fun].IsType() && isBasic(l.info.TypeOf(parent), types.IsFloat) || strings.HasPrefix(l.source(parent.Fun), "fmt.")
+	}
+	return false
 }
 
 // becomesFloat reports whether an expression, or the arithmetic that it is part

@@ -30,7 +30,7 @@ func (l *linter) rangeCopies() {
 				continue
 			}
 			changed := l.source(change.target.Node())
-			if fix := l.changeInPlace(loop, strings.Replace(changed, value.Name, "", 1)); fix != "" {
+			if fix := l.changeInPlace(loop, strings.Replace(changed, value.Name, "", 1), len(uses) > len(changes)); fix != "" {
 				l.warn(change.target.Node().Pos(), "`%s` is a copy of an element of `%s`, so the change to `%s` is lost: %s.", value.Name, l.source(loop.X), changed, fix)
 			}
 			break
@@ -101,14 +101,28 @@ func (l *linter) fieldPath(n ast.Node) []int {
 }
 
 // changeInPlace says how a loop can change a part of each element, such as ".Balance".
-// It returns "" unless the loop ranges over a slice, an array or a map.
-func (l *linter) changeInPlace(loop *ast.RangeStmt, part string) string {
-	list, key, value := l.source(loop.X), strings.TrimPrefix(l.source(loop.Key), "_"), l.source(loop.Value)
+// It returns "" unless the loop ranges over a slice, an array or a map. KeepsValue says
+// that the loop has other uses for its value variable.
+func (l *linter) changeInPlace(loop *ast.RangeStmt, part string, keepsValue bool) string {
+	list, key, value := l.source(loop.X), l.source(loop.Key), l.source(loop.Value)
+	if key == "_" {
+		key = ""
+	}
+	code := []string{l.unitAt(loop.Pos()).text}
+	var fix string
 	switch pointee(l.underlying(loop.X)).Underlying().(type) {
 	case *types.Map:
-		return fmt.Sprintf("write `for %s, %s := range %s`, and store the copy with `%[3]s[%[1]s] = %[2]s`", cmp.Or(key, "key"), value, list)
+		fix = fmt.Sprintf("write `for %s, %s := range %s`, and store the copy with `%[3]s[%[1]s] = %[2]s`", cmp.Or(key, freshName("key", code, 0)), value, list)
 	case *types.Slice, *types.Array:
-		return fmt.Sprintf("write `for %s := range %s`, and change `%[2]s[%[1]s]%[3]s`", cmp.Or(key, "i"), list, part)
+		key = cmp.Or(key, freshName("i", code, 0))
+		variables := key
+		if keepsValue {
+			variables += ", " + value
+		}
+		fix = fmt.Sprintf("write `for %s := range %s`, and change `%[2]s[%[3]s]%[4]s`", variables, list, key, part)
 	}
-	return ""
+	if fix != "" && (!isWhole(aPlace, list) || wordsIn(list)[value]) {
+		return "keep the collection in a variable of its own, and store the changed element in it"
+	}
+	return fix
 }

@@ -63,8 +63,8 @@ var warned = []struct{ cells, want string }{
 	{"func f(n int) int { return 2 ^ n }", "Line 1: `2 ^ n` is an exclusive or, not a power: write `1<<n`."},
 	{"func f(n int) int { return 100*2^(n-1) + 1 }", "write `(1<<(n-1))`"},
 	{"func f(n int) int { return n^2 }", "write `n*n`"},
-	{"func f(n int) int { return 10^n }", "write `math.Pow(10, float64(n))`"},
-	{"const cube = 5^3", "write `math.Pow(5, 3)`"},
+	{"func f(n int) int { return 10^n }", "write `int(math.Pow(10, float64(n)))`"},
+	{"const cube = 5^3", "write `125`"},
 
 	{"%%\nrand.Seed(42)\nfmt.Println(rand.Intn(1000000))", "Line 2: `rand.Seed` does nothing"},
 	{"//go:debug randseednop=0\n%%\nprintln()", "Line 1: `//go:debug` has no effect in a cell: write `%env GODEBUG randseednop=0` instead."},

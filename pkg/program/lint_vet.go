@@ -96,6 +96,14 @@ func (l *linter) formatted(call *ast.CallExpr) string {
 	if !strings.HasPrefix(function, "fmt.") {
 		return "format the text with `fmt.Sprintf` first"
 	}
+	at := 0
+	if function == "fmt.Fprint" {
+		at = 1
+	}
+	verbs := strings.Count(strings.ReplaceAll(l.source(call.Args[at]), "%%", ""), "%")
+	if !isLiteral(call.Args[at]) || call.Ellipsis.IsValid() || verbs != len(call.Args)-at-1 {
+		return "use `" + function + "f`, with one verb for each value"
+	}
 	var list []string
 	for _, argument := range call.Args {
 		text := l.source(argument)

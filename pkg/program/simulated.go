@@ -155,7 +155,7 @@ func (s *simulation) inspect(declaration ast.Node) {
 				s.warn(n.Pos(), noChannel)
 			}
 			if m := s.mapOf(n.X); m != nil && s.showsOrder(n, declaration) {
-				s.warn(n.Pos(), "The order of a map differs from run to run, and here it decides what happens: sort the keys first, with `slices.Sorted(maps.Keys(%s))`.", types.ExprString(m))
+				s.warn(n.Pos(), "The order of a map differs from run to run, and here it decides what happens: sort the keys first, with `%s`.", s.sortedKeys(m))
 			}
 		}
 		return true

@@ -20,6 +20,14 @@ func (s *simulation) mapOf(e ast.Expr) ast.Expr {
 	return nil
 }
 
+// sortedKeys returns the code that sorts a map's keys, or only a function's name if the keys have no order.
+func (s *simulation) sortedKeys(m ast.Expr) string {
+	if t, ok := s.underlying(m).(*types.Map); ok && t.Key().Underlying() != types.Typ[types.Invalid] && !isBasic(t.Key(), types.IsOrdered) {
+		return "slices.SortedFunc"
+	}
+	return "slices.Sorted(maps.Keys(" + types.ExprString(m) + "))"
+}
+
 // mapLoop is a loop over a map, of which is asked whether its order shows.
 type mapLoop struct {
 	*simulation

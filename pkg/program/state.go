@@ -115,14 +115,18 @@ func (s *state) problems(current *Cell) []Problem {
 			names = append(names, u.Names...)
 		}
 	}
-	mistakes := s.mistakes(list)
+	mistakes := s.mistakes(s.syntaxFirst(list))
 	list = nil
 	for _, m := range mistakes {
 		p := m.shown
 		if u := s.lacks(p.Message); u != nil {
 			p.Message = s.why(u)
 		} else {
-			p = current.explain(p, names...)
+			similar := names
+			if s.unparsedCure(missingName(p.Message)) != "" { // the name is probably spelt correctly
+				similar = nil
+			}
+			p = current.explain(p, func(code string) bool { return s.typed.compilesAt(s.positions[m.shown], code) }, similar...)
 			p.Cure = cmp.Or(s.outOfScope(m.shown), p.Cure)
 		}
 		if s.complete { // running another cell would change nothing
@@ -156,21 +160,17 @@ func hidesPredeclared(u *Unit, users []*Unit) bool {
 
 var (
 	undefined = regexp.MustCompile(`^undefined: (\w+)$`)
-	noMethod  = regexp.MustCompile(`\(type \*?(\w+) has no field or method (\w+)\)$|^cannot use .* value of type \*?(\w+)\) as .*\(missing method (\w+)\)$`)
+	noMethod  = regexp.MustCompile(`\(type \*?(\w+)(?:\[.*\])? has no field or method (\w+)\)$|(?:^|\s)\*?(\w+)(?: does not (?:implement|satisfy) .*)? \(missing method (\w+)\)$`)
 )
 
 // lacks is the unit set aside that a complaint misses; nil if it is another
 // complaint.
 func (s *state) lacks(message string) *Unit {
-	name, method := "", ""
-	if match := undefined.FindStringSubmatch(message); match != nil {
-		name = match[1]
-	} else if match := noMethod.FindStringSubmatch(message); match != nil {
-		method = match[1] + match[3] + "." + match[2] + match[4]
-	}
-	for _, u := range s.broken {
-		if slices.Contains(u.Names, name) || u.Receiver != "" && u.key == method {
-			return u
+	for _, name := range s.providers(missingName(message)) {
+		for _, u := range s.broken {
+			if slices.Contains(u.Names, name) || u.Receiver != "" && u.key == name {
+				return u
+			}
 		}
 	}
 	return nil

@@ -58,6 +58,8 @@ type typed struct {
 	pkg    *types.Package
 	info   *types.Info
 	usesC  bool
+
+	packages Packages
 }
 
 // locate returns the unit at a position and the offset in its text. The unit is nil among the imports.
@@ -83,7 +85,7 @@ func (t typed) unitAt(at token.Pos) *Unit {
 // in each unit, and which declarations the unit refers to.
 func (s *state) check(packages Packages, units []*Unit) {
 	s.found, s.positions, s.failedImports = map[*Unit][]Problem{}, map[Problem]token.Pos{}, map[string]string{}
-	t := typed{files: token.NewFileSet(), cells: map[*token.File]*cellFile{}, info: fullInfo()}
+	t := typed{files: token.NewFileSet(), cells: map[*token.File]*cellFile{}, info: fullInfo(), packages: packages}
 	for _, f := range filesOf(units, s.blankImports(nil)) {
 		var err error
 		if f.syntax, err = parser.ParseFile(t.files, "notebook", f.text, parser.SkipObjectResolution); err != nil {

@@ -1,7 +1,9 @@
 package program
 
 import (
+	"errors"
 	"fmt"
+	"go/ast"
 	"go/parser"
 	"go/scanner"
 	"go/token"
@@ -99,9 +101,43 @@ func (b *Book) unparsed(s *state) []*Cell {
 	return slices.DeleteFunc(cells, func(c *Cell) bool { return c.Err == nil })
 }
 
-// words returns the identifiers in a cell's declarations, without selectors. It needs no valid syntax.
-func (c *Cell) words() map[string]bool { return wordsIn(c.parts.declarations()) }
+// words returns the names that a cell which does not parse may be meant to declare.
+func (c *Cell) words() map[string]bool {
+	list, ok := c.strayStatements()
+	if !ok {
+		return wordsIn(c.parts.declarations())
+	}
+	words := map[string]bool{}
+	for _, statement := range list {
+		if _, declares := statement.(*ast.DeclStmt); declares {
+			continue
+		}
+		assignment, ok := statement.(*ast.AssignStmt)
+		if !ok { // the cell is meant to run, so its variables are local
+			return nil
+		}
+		for _, left := range assignment.Lhs {
+			if id, ok := left.(*ast.Ident); ok {
+				words[id.Name] = true
+			}
+		}
+	}
+	return words
+}
 
+// strayStatements returns the statements with which a cell's declarations end, if the cell only lacks
+// a line %% above them. A lone call counts even if it is unfinished.
+func (c *Cell) strayStatements() (list []ast.Stmt, ok bool) {
+	found, _ := errors.AsType[scanner.ErrorList](c.Err)
+	if len(found) == 0 || !strings.HasPrefix(found[0].Msg, "expected declaration") {
+		return nil, false
+	}
+	rest := (opening + c.parts.declarations())[found[0].Pos.Offset:]
+	list = statements(rest)
+	return list, list != nil || isWhole(`[\w.]+\([^{=]*`, rest)
+}
+
+// wordsIn returns the identifiers in code, without selectors. It needs no valid syntax.
 func wordsIn(code string) map[string]bool {
 	text, words := []byte(code), map[string]bool{}
 	var s scanner.Scanner
@@ -121,7 +157,10 @@ func wordsIn(code string) map[string]bool {
 func (s *state) unparsedCure(name string) string {
 	for _, c := range s.unparsed {
 		words := c.words()
-		if !slices.ContainsFunc(strings.Split(name, "."), func(part string) bool { return !words[part] }) {
+		if slices.ContainsFunc(s.providers(name), func(provider string) bool {
+			owner, member, isMember := strings.Cut(provider, ".")
+			return words[owner] && (words[member] || !isMember && provider == name)
+		}) {
 			return fmt.Sprintf("cell [%d] mentions it and does not parse (%s): fix that cell", c.Number, short(c.Syntax()[0]))
 		}
 	}
@@ -131,11 +170,32 @@ func (s *state) unparsedCure(name string) string {
 // unreadInitialisers returns a note for each cell above that seems to have an initialiser, although none of its stubs is one.
 func (s *state) unreadInitialisers() (notes []string) {
 	for _, c := range s.cells {
-		if c.Err != nil && likeInitialiser.MatchString(c.parts.declarations()) && !slices.ContainsFunc(drafts(c), (*Unit).initialises) {
+		if c.Err != nil && likeInitialiser.MatchString(c.parts.declarations()) && !slices.ContainsFunc(drafts(c), (*Unit).initialises) && !s.isScratch(c) {
 			notes = append(notes, fmt.Sprintf("This cell runs without any initialiser of cell [%d], which does not parse (%s).", c.Number, short(c.Syntax()[0])))
 		}
 	}
 	return notes
+}
+
+// isScratch reports whether a cell has statements without %% that cannot be meant to set up a variable
+// of the current cell. Assignments alone may be declarations that lack their var.
+func (s *state) isScratch(c *Cell) bool {
+	if _, ok := c.strayStatements(); !ok {
+		return false
+	}
+	if len(c.words()) == 0 {
+		return true
+	}
+	all := slices.Concat(s.checked(), s.unneeded)
+	g, declared := graphOf(all), scopeOf(all)
+	var mentioned []*Unit
+	for word := range wordsIn(c.parts.declarations()) {
+		if u := declared[word]; u != nil {
+			mentioned = append(mentioned, u)
+		}
+	}
+	used := setOf(g.reach(s.own()))
+	return !slices.ContainsFunc(g.reach(mentioned), func(u *Unit) bool { return u.kind == "var" && used[u] })
 }
 
 // passedOver returns a note for each cell that does not parse and may be meant to replace a declaration

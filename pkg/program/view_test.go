@@ -30,6 +30,7 @@ func TestWhatACellSees(t *testing.T) {
 		good       = "func k() int { return 101 }"
 		twice      = good + "\nfunc k() int { return 102 }"
 		typo       = "fun k() int { return 102 }"
+		hidden     = "type Block int\ntype Miner struct{ end int }\nfunc (m *Miner) take(Block) {}---%sfunc (m *Miner) Receive(message any) {\nswitch m := message.(type) {\ncase Block:\nm.take(m)\ndefault:\nm.end++\n}\n}"
 	)
 	for _, c := range []struct{ name, cells, has, lacks string }{
 		{"the nearest above", "const f = 101---const f = 102--->%%\nprintln(f)---+const f = 103", "102", "101|103"},
@@ -120,6 +121,22 @@ func TestWhatACellSees(t *testing.T) {
 		{"a nearer version below has a typo", ">%%\nprintln(k())---" + typo + "---" + good, "101|Code cell 2 from the top is left out", ""},
 		{"an older version has a typo", typo + "---" + good + "--->%%\nprintln(k())---" + typo, "101", "left out"},
 		{"the typo is not needed", good + "---" + typo + "--->%%\nprintln()", "main", "left out"},
+		{"an embedded type does not parse", "type V struct{ Log int }\nfunc (v V) ok() bool { return true && && true }---type S struct{ *V }\nfunc (s S) log() int { return s.Log }--->%%\nprintln(S{}.log(), V{}.Log)", "refused|expected operand", "no cell declares"},
+		{"an array's length does not parse", "const n = 1 +---type A [n]int--->%%\n_ = A{}", "refused|`n` is declared in code cell 1", ""},
+		{"a method for an interface does not parse", "type T int\ntype I interface{ M() }---func (T) M() { ( }--->%%\nvar i I = T(1)\n_ = i.(T)", "refused|`T.M` is declared in code cell 2", "implement"},
+		{"an embedded method has a typo", "type V int\ntype S struct{ V }---fun (V) M() {}--->%%\nS{}.M()", "refused|code cell 2 from the top mentions it", ""},
+
+		{"a scratch cell", good + "--->k()", "refused|put a line `%%` above", ""},
+		{"below a scratch cell", good + "---k()--->%%\nprintln(k())", "101", "parse"},
+		{"below an unfinished call", good + "---k(1,--->%%\nprintln(k())", "101", "parse"},
+		{"below a scratch variable", good + "---x := k()--->%%\nprintln(k())", "101", "parse"},
+		{"below scratch statements", registry + "---func f() {}\nok := add(1)\nif ok { println(reg) }--->%%\nadd(2)", "main", "parse"},
+		{"a scratch cell declares nothing", "k()--->%%\nk()", "refused|no cell declares `k`:", "parse"},
+		{"a new value lacks its var", "var loss = 1---loss := 2--->%%\nprintln(loss)", "main|meant to replace", ""},
+
+		{"a hidden receiver", fmt.Sprintf(hidden, ">"), "refused|the variable `m` of line 2 hides the receiver `m`|Line 6 has a related error", ""},
+		{"a hidden receiver above", fmt.Sprintf(hidden, "") + "--->%%\nnew(Miner).Receive(1)", "refused|`Miner.Receive`|hides the receiver", "no cell declares"},
+		{"the receiver is not hidden there", ">type T int\nfunc (m T) f() {\nfor m := range 3 { println(m) }\nm.g()\n}", "refused", "hides"},
 	} {
 		sources := strings.Split(c.cells, "---")
 		n, b, last := notebookWith(sources...), &Book{Packages: noImports{}}, 0
