@@ -14,36 +14,43 @@ var checkHints = map[string]string{
 var laterHints = map[string][]string{
 	"soldiers": {
 		"Each of these lieutenants does whatever the commander tells him. Make the commander the traitor, since he can tell them different things.",
-		"In Betray, return a byzantine.Treason whose Traitor is 0. Give it a Says that tells L1 to attack and L2 to retreat, which you can write as [3]bool{1: true, 2: false}.",
+		"In `Betray`, return `byzantine.Treason{Traitor: 0, Says: [3]bool{1: true, 2: false}}`. The commander then tells L1 to attack and L2 to retreat.",
 	},
 	"plans": {
 		"A lieutenant hears two things. If what the other lieutenant says can make him disobey a loyal commander, make that other lieutenant the traitor. If not, he always does what the commander tells him, so make the commander the traitor.",
-		"In Betray, use two nested loops over []bool{true, false}, for order and lie. If p.Obeys(1, order, lie) differs from order, return a Treason with Traitor 2, that Order, and [3]bool{1: lie} as Says. Test lieutenant 2 likewise, with Traitor 1 and [3]bool{2: lie}. After the loops, return the treason in which the commander gives two different orders.",
+		"In `Betray`, use two nested loops over `[]bool{true, false}`, for `order` and `lie`. If `p.Obeys(1, order, lie)` differs from `order`, return `byzantine.Treason{Traitor: 2, Order: order, Says: [3]bool{1: lie}}`. Test lieutenant 2 likewise, with `Traitor: 1` and `Says: [3]bool{2: lie}`. After the loops, return the treason in which the commander gives two different orders.",
 	},
 	"orders": {
 		"A Lieutenant needs a vote for each lieutenant: his own is the commander's order, and the others are their claims. He attacks if more than half of all lieutenants say so. Silence counts as a vote for retreat.",
-		"In the Lieutenant's Receive, switch on m := message.(type). For an Order, store m.Attack in l.votes[env.ID()], and send Claim{Attack: m.Attack} to everybody in env.Peers() except byzantine.Commander. For a Claim, store m.Attack in l.votes[from]. In Timer, count the votes that are true. Output an Obey whose Attack says whether twice that count exceeds len(env.Peers()), which is the number of lieutenants.",
+		"In the Lieutenant's `Receive`, use `switch m := message.(type)`. For an `Order`, store `m.Attack` in `l.votes[env.ID()]`, and call `env.Send(peer, Claim{Attack: m.Attack})` for each `peer` in `env.Peers()` except `byzantine.Commander`. For a `Claim`, store `m.Attack` in `l.votes[from]`.\n" +
+			"In `Timer`, let `n` be the number of votes that are true. There are `len(env.Peers())` lieutenants, so call `env.Output(byzantine.Obey{Attack: 2*n > len(env.Peers())})`.",
 	},
 	"liar": {
-		"The loyal lieutenants outvote the traitor as long as he gets only one vote. So count one Claim from each lieutenant, and take an Order only from the commander.",
-		"In the Lieutenant's Receive, ignore an Order unless from is byzantine.Commander. For a Claim, look up the sender with _, known := l.votes[from], and store his vote only if he is not known. Count the votes only in Timer, from l.votes.",
+		"The loyal lieutenants outvote the traitor as long as he gets only one vote. So count one `Claim` from each lieutenant, and take an `Order` only from the commander.",
+		"In the Lieutenant's `Receive`, ignore an `Order` unless `from` is `byzantine.Commander`. For a `Claim`, look up the sender with `_, known := l.votes[from]`, and store his vote only if `known` is false.\n" +
+			"In `Timer`, count the votes in `l.votes`. Count them nowhere else.",
 	},
 	"split": {
 		"If the commander is the traitor, all lieutenants are loyal. They hold the same votes if each counts exactly the order that he has told the others, and the commander has no vote of his own.",
-		"For an Order, look up your own vote with _, known := l.votes[env.ID()]. If it is known, return before you store or send anything. Ignore a Claim if from is byzantine.Commander. In Timer, attack only if twice the number of true votes exceeds len(env.Peers()), so that a tie means retreat for everybody.",
+		"In the Lieutenant's `Receive`, for an `Order`, look up your own vote with `_, known := l.votes[env.ID()]`. If `known` is true, return before you store or send anything. Ignore a `Claim` if `from` is `byzantine.Commander`.\n" +
+			"In `Timer`, attack only if twice the number of true votes exceeds `len(env.Peers())`, so that a tie means retreat for everybody.",
 	},
 	"letters": {
 		"Traitors cannot forge a loyal commander's signature, so a letter counts only if he signed it first. A Scribe records each new order, signs it, and sends it to the others. He decides from the orders that he has recorded.",
-		"For this check, accepts only has to return whether letter.Signers[0] is byzantine.Commander. In the Scribe's Timer, output an Obey whose Attack is true only if s.orders[true] is set and s.orders[false] is not.",
-		"In the Scribe's Receive, let letter be message.(Letter). Return if s.accepts(env, letter) is false, or if s.orders[letter.Attack] is already true. Otherwise, set that entry to true. Then set letter.Signers to append(slices.Clone(letter.Signers), env.ID()), and call sim.Broadcast(env, letter).",
+		"In `accepts`, return whether `letter.Signers[0]` is `byzantine.Commander`. That is enough for this check.\n" +
+			"In the Scribe's `Timer`, let `attack` be `s.orders[true] && !s.orders[false]`, and call `env.Output(byzantine.Obey{Attack: attack})`.",
+		"In the Scribe's `Receive`, begin with `letter := message.(Letter)`. Return if `s.accepts(env, letter)` is false, or if `s.orders[letter.Attack]` is already true. Otherwise, do all three: set that entry to true, sign with `letter.Signers = append(slices.Clone(letter.Signers), env.ID())`, and call `sim.Broadcast(env, letter)`.",
 	},
 	"evidence": {
 		"If every scribe passes on each order that is new to him, they all end with the same set of orders. They then agree if the decision depends only on that set, with a fixed choice for both orders and for none.",
-		"In the Scribe's Receive, skip a valid letter only if s.orders[letter.Attack] is already true. Record, sign and forward every other one, even if it comes from a lieutenant or you already have the opposite order. In Timer, attack only if s.orders[true] is set and s.orders[false] is not. In the debugger, compare the scribes' orders when they decide.",
+		"In the Scribe's `Receive`, skip a valid letter only if `s.orders[letter.Attack]` is already true. Record, sign and forward every other one, even if it comes from a lieutenant or you already have the opposite order.\n" +
+			"In `Timer`, attack only if `s.orders[true]` is true and `s.orders[false]` is not.\n" +
+			"In the debugger, compare the scribes' `orders` when they decide.",
 	},
 	"late": {
 		"A letter that you accept in round r reaches the others by round r + 1, and your signature keeps it valid. In round 3, there is no time to forward it, but one of three different signers is loyal and has already done so. A traitor who signs twice must not count twice.",
-		"In accepts, return false if the first signer is not byzantine.Commander, or if len(letter.Signers) is below byzantine.RoundOf(env). Then loop over letter.Signers, and note each one in a map[sim.ID]bool. Return false if a signer is already in that map, or is env.ID(). After the loop, return true. Receive must call accepts before it adds your signature.",
+		"In `accepts`, return false if the first signer is not `byzantine.Commander`, or if `len(letter.Signers)` is below `byzantine.RoundOf(env)`. Then create `seen := map[sim.ID]bool{}`, and go through each `signer` in `letter.Signers`. Return false if `seen[signer]` is true, or if `signer` is `env.ID()`. Otherwise, set `seen[signer]` to true. After the loop, return true.\n" +
+			"In `Receive`, call `s.accepts(env, letter)` before you add your signature.",
 	},
 }
 

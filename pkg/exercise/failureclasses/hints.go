@@ -17,50 +17,61 @@ var checkHints = map[string]string{
 var laterHints = map[string][]string{
 	"crashed": {
 		"A correct process sends one message to each other process in every round. This check has only correct and crashed processes, so a single missing message shows a crash, even in the last round.",
-		"In verdict, begin with a variable class that is failureclasses.Correct. Loop over the rounds from 1 up to and including log.Rounds, and let n be count(log, id, round). If n is below log.Processes - 1, set class to failureclasses.Crashed. Return class after the loop.",
+		"In `verdict`, begin with a variable `class` that is `failureclasses.Correct`. Loop over each `round` from 1 up to and including `log.Rounds`, and let `n` be `count(log, id, round)`. If `n` is below `log.Processes - 1`, set `class` to `failureclasses.Crashed`. Return `class` after the loop.",
 	},
 	"omitting": {
 		"Look for the first round in which something is missing. If the process sent nothing in any later round, it has crashed, even if it sent some of that round's messages. If it did send something later, it omits.",
-		"In verdict, keep a variable class, which becomes failureclasses.Crashed at the first incomplete round, and continue the loop. At the top of each round, return failureclasses.Omitting if class is already Crashed and count(log, id, round) is above 0. This test must come before the one that changes class.",
+		"In `verdict`, keep a variable `class`, which becomes `failureclasses.Crashed` at the first incomplete round, and continue the loop. At the top of each round, return `failureclasses.Omitting` if `class` is already `Crashed` and `count(log, id, round)` is above 0. This test must come before the one that changes `class`.",
 	},
 	"byzantine": {
 		"Two messages of one process are enough to prove a lie: either they have different values in one round, or the later one has the smaller value. If you try all pairs, neither the log's order nor silent rounds matter.",
-		"In lied, use two nested loops over log.Sent, with the messages a and b. Skip a pair unless both have id as From. Return true if their Round is equal and their Value differs, or if a.Round < b.Round and a.Value > b.Value. After the loops, return false. At the very top of verdict, return failureclasses.Byzantine if lied(log, id) is true.",
+		"In `verdict`, return `failureclasses.Byzantine` at the very top if `lied(log, id)` is true.\n" +
+			"In `lied`, use two nested loops over `log.Sent`, with the messages `a` and `b`. Skip a pair unless both have `id` as `From`. Return true if their `Round` is equal and their `Value` differs, or if `a.Round < b.Round` and `a.Value > b.Value`. After the loops, return false.",
 	},
 	"calm": {
-		"Remember which broadcasts, by origin and number, you have delivered. When a new Data arrives, send it to all peers and deliver it. Treat your own broadcasts the same way.",
-		"In the Relay's Receive, switch on m := message.(type). For failureclasses.Say, add 1 to r.said. Then call r.accept with a failureclasses.Data whose Origin is env.ID(), whose Number is r.said, and whose Value is m.Value. For failureclasses.Data, call r.accept(env, m).",
-		"In accept, set r.delivered to map[Key]bool{} if it is nil. Let key be Key{m.Origin, m.Number}, and return if r.delivered[key] is true. Otherwise, set it to true, call sim.Broadcast(env, m), and output failureclasses.Delivered(m).",
+		"Remember which broadcasts, by origin and number, you have delivered. When a new `Data` arrives, send it to all peers and deliver it. Treat your own broadcasts the same way.",
+		"In the Relay's `Receive`, use `switch m := message.(type)`. For `failureclasses.Say`, add 1 to `r.said`, and then call `r.accept(env, failureclasses.Data{Origin: env.ID(), Number: r.said, Value: m.Value})`. For `failureclasses.Data`, call `r.accept(env, m)`.",
+		"In `accept`, set `r.delivered` to `map[Key]bool{}` if it is `nil`. Let `key` be `Key{m.Origin, m.Number}`, and return if `r.delivered[key]` is true. Otherwise, do all three: set it to true, call `sim.Broadcast(env, m)`, and call `env.Output(failureclasses.Delivered(m))`.",
 	},
 	"crash": {
 		"A process that hears a broadcast may be the only survivor that knows of it. Every process must therefore pass on what it hears for the first time, even if later broadcasts have overtaken it.",
-		"In accept, call sim.Broadcast(env, m) for every new broadcast, before you deliver it. Leave m.Origin and m.Number unchanged. Decide what is new with r.delivered and the whole Key, and not with the highest number so far. In the debugger, look for a process that delivers without sending.",
+		"In `accept`, call `sim.Broadcast(env, m)` for every new broadcast, before you deliver it. Leave `m.Origin` and `m.Number` unchanged. Decide what is new with `r.delivered` and the whole `Key`, and not with the highest number so far.\n" +
+			"In the debugger, look for a process that delivers without sending.",
 	},
 	"omission": {
 		"A process that relays may also be faulty, so a broadcast can need several hops. Once any correct process has sent it to all peers, every correct process has it.",
-		"In the Relay's Receive, pass every Data to accept, even if from is not its Origin. In accept, send each new one to all peers with sim.Broadcast. In the debugger, find the first correct process that delivered the broadcast, and see whether it sent to the process that lacks it.",
+		"In the Relay's `Receive`, call `r.accept(env, m)` for every `Data`, even if `from` is not its `Origin`.\n" +
+			"In `accept`, send each new one to all peers with `sim.Broadcast(env, m)`.\n" +
+			"In the debugger, find the first correct process that delivered the broadcast, and see whether it sent to the process that lacks it.",
 	},
 	"silent": {
 		"For each broadcast, remember whether you have echoed and whether you have delivered. Also remember which processes have sent an echo, and for which value. Exactly 2f + 1 echoes must be enough, including your own, so send your echo to yourself as well.",
-		"In vote, look up the sender with _, known := words[from], and store value there only if it is not known. Then return how many values in words equal value. In onData, let i be b.instance(m). Return if from is not m.Origin, or if i.echoed is set. Otherwise, set i.echoed, and pass failureclasses.Echo(m) to lesson.SendAll.",
-		"In onEcho, let i be b.instance(failureclasses.Data(m)), and call vote(i.echoes, from, m.Value). If the result is at least 2*failureclasses.Faulty(env) + 1 and i.delivered is false, set i.delivered, and output failureclasses.Delivered(m).",
+		"In `vote`, look up the sender with `_, known := words[from]`. If `known` is false, set `words[from]` to `value`. In either case, return how many values in `words` equal `value`.\n" +
+			"In `onData`, let `i` be `b.instance(m)`. Return if `from` is not `m.Origin`, or if `i.echoed` is true. Otherwise, do both: set `i.echoed` to true, and call `lesson.SendAll(env, failureclasses.Echo(m))`.",
+		"In `onEcho`, let `i` be `b.instance(failureclasses.Data(m))`, and call `vote(i.echoes, from, m.Value)`. If the result is at least `2*failureclasses.Faulty(env) + 1` and `i.delivered` is false, do both: set `i.delivered` to true, and call `env.Output(failureclasses.Delivered(m))`.",
 	},
 	"two-faced": {
 		"Any two quorums share a correct process. If that process echoes only one value per broadcast, two different values cannot both get a quorum.",
-		"In onData, echo only if the instance's field echoed is false, and then set it. In vote, count only the entries of words that equal value, instead of returning len(words). In onEcho, require at least 2*failureclasses.Faulty(env) + 1 votes. In the debugger, compare the echoes of the two processes that disagree.",
+		"In `vote`, count only the entries of `words` that equal `value`, instead of returning `len(words)`.\n" +
+			"In `onData`, return if the instance's field `echoed` is true. Set it to true when you echo.\n" +
+			"In `onEcho`, require at least `2*failureclasses.Faulty(env) + 1` votes.\n" +
+			"In the debugger, compare the echoes of the two processes that disagree.",
 	},
 	"repeats": {
 		"A quorum consists of different processes, so a repeated echo must not raise the count. It also must not make you deliver again once you have a quorum.",
-		"In vote, store value in words[from] only if that sender has no entry yet. Compute the result from words each time, instead of keeping a counter of messages. Output Delivered only if the instance's field delivered is false, and then set it.",
+		"In `vote`, store `value` in `words[from]` only if that sender has no entry yet. Compute the result from `words` each time, instead of keeping a counter of messages.\n" +
+			"In `onEcho`, output `Delivered` only if the instance's field `delivered` is false. Set it to true when you deliver.",
 	},
 	"forged": {
-		"Echo only a Data that the origin itself has sent. A forged value then gets at most the f echoes of the Byzantine processes, which are not a quorum.",
-		"At the top of onData, return if from differs from m.Origin. Do that before you set echoed, or a forged Data would stop you from echoing the real one. In onEcho, pass from to vote as the sender, and not m.Origin.",
+		"Echo only a `Data` that the origin itself has sent. A forged value then gets at most the f echoes of the Byzantine processes, which are not a quorum.",
+		"In `onData`, return at the top if `from` differs from `m.Origin`. Do that before you set `echoed`, or a forged `Data` would stop you from echoing the real one.\n" +
+			"In `onEcho`, call `vote(i.echoes, from, m.Value)`: the sender is `from`, and not `m.Origin`.",
 	},
 	"totality": {
-		"Among f + 1 senders of Ready, at least one is correct, so it is safe to join them. Among 2f + 1 senders, at least f + 1 are correct, and everybody will hear those and join. Only then is it safe to deliver.",
-		"In getReady, return if i.ready is set. Otherwise, set it, and call lesson.SendAll(env, m). In onEcho, remove the output and every use of i.delivered. At a quorum of echoes, call b.getReady with env, the instance i and failureclasses.Ready(m) instead.",
-		"In onReady, let f be failureclasses.Faulty(env), let i be b.instance(failureclasses.Data(m)), and let n be vote(i.readies, from, m.Value). If n is at least f + 1, call b.getReady(env, i, m). Then use a separate if: when n is at least 2*f + 1 and i.delivered is false, set i.delivered, and output failureclasses.Delivered(m).",
+		"Among f + 1 senders of `Ready`, at least one is correct, so it is safe to join them. Among 2f + 1 senders, at least f + 1 are correct, and everybody will hear those and join. Only then is it safe to deliver.",
+		"In `onEcho`, remove the output and every use of `i.delivered`. At a quorum of echoes, call `b.getReady(env, i, failureclasses.Ready(m))` instead.\n" +
+			"In `getReady`, return if `i.ready` is true. Otherwise, do both: set it to true, and call `lesson.SendAll(env, m)`.",
+		"In `onReady`, let `f` be `failureclasses.Faulty(env)`, let `i` be `b.instance(failureclasses.Data(m))`, and let `n` be `vote(i.readies, from, m.Value)`. If `n` is at least `f + 1`, call `b.getReady(env, i, m)`. Then use a separate `if`. When `n` is at least `2*f + 1` and `i.delivered` is false, do both: set `i.delivered` to true, and call `env.Output(failureclasses.Delivered(m))`.",
 	},
 }
 

@@ -11,29 +11,36 @@ var checkHints = map[string]string{
 
 var laterHints = map[string][]string{
 	"crash": {
-		"You can only judge a peer by its silence, which you measure from Start until you first hear from it. One timer is enough. Each time it expires, set it again, send a heartbeat to every peer, and look for peers that have been silent for too long. Output Suspect once, when you begin to suspect a peer.",
-		`In Start, create the map d.Peers. For each peer in env.Peers(), set d.Peers[peer] to a new &Peer whose Heard is env.Now() and whose Patience is time.Second. After the loop, call d.Timer(env, "tick"). In Timer, call env.SetTimer("tick", 100*ms), pass failuredetector.Alive{} to sim.Broadcast, and call d.look(env).`,
-		"In look, loop over env.Peers(), and let p be d.Peers[peer]. The peer has been silent for env.Now() - p.Heard. If that exceeds p.Patience and p.Suspected is false, set p.Suspected to true, and pass failuredetector.Suspect{Who: peer} to env.Output.",
+		"You can only judge a peer by its silence, which you measure from `Start` until you first hear from it. One timer is enough. Each time it expires, set it again, send a heartbeat to every peer, and look for peers that have been silent for too long. Output `Suspect` once, when you begin to suspect a peer.",
+		"In `Start`, create the map with `d.Peers = map[sim.ID]*Peer{}`. For each `peer` in `env.Peers()`, set `d.Peers[peer]` to `&Peer{Heard: env.Now(), Patience: time.Second}`. After the loop, call `d.Timer(env, \"tick\")`.\n" +
+			"In `Timer`, call `env.SetTimer(\"tick\", 100*ms)`, then `sim.Broadcast(env, failuredetector.Alive{})`, and then `d.look(env)`.",
+		"In `look`, go through each `peer` in `env.Peers()`, and let `p` be `d.Peers[peer]`. The peer has been silent for `env.Now() - p.Heard`. If that exceeds `p.Patience` and `p.Suspected` is false, do both: set `p.Suspected` to true, and call `env.Output(failuredetector.Suspect{Who: peer})`.",
 	},
 	"loss": {
 		"Each further heartbeat that fits into the timeout makes a wrong suspicion ten times less likely. Choose a timeout that covers many heartbeats, but is still well below the deadline of 2 s.",
-		"In Start, give every peer a Patience of time.Second. In Timer, set the timer to 100*ms, and send a heartbeat every time. About ten heartbeats in a row must then be lost before you suspect a live peer.",
+		"In `Start`, give every peer a `Patience` of `time.Second`.\n" +
+			"In `Timer`, call `env.SetTimer(\"tick\", 100*ms)`, and send a heartbeat every time. About ten heartbeats in a row must then be lost before you suspect a live peer.",
 	},
 	"slow": {
-		"A message from a peer that you suspect proves that you were wrong. Announce that you trust it again, and also record that, because look skips the peers that are already suspected.",
-		"In forgive, set d.Peers[peer].Suspected to false, and pass failuredetector.Trust{Who: peer} to env.Output. The provided Receive updates Heard for you.",
+		"A message from a peer that you suspect proves that you were wrong. Announce that you trust it again, and also record that, because `look` skips the peers that are already suspected.",
+		"In `forgive`, set `d.Peers[peer].Suspected` to false, and call `env.Output(failuredetector.Trust{Who: peer})`. The provided `Receive` updates `Heard` for you.",
 	},
 	"restart": {
-		"After a restart, the clock may show an hour. A peer whose Heard is 0 then seems to have been silent for that long. Do not compare heartbeat numbers either: a server that has restarted starts counting again.",
-		`In Start, set Heard to env.Now() for every peer, and only then call d.Timer(env, "tick"). In the debugger, go to the restart and look at that server's Peers. It needs four entries, each with the current reading of its clock, and none of them suspected.`,
+		"After a restart, the clock may show an hour. A peer whose `Heard` is 0 then seems to have been silent for that long. Do not compare heartbeat numbers either: a server that has restarted starts counting again.",
+		"In `Start`, set `Heard` to `env.Now()` for every peer, and only then call `d.Timer(env, \"tick\")`.\n" +
+			"In the debugger, go to the restart and look at that server's `Peers`. It needs four entries, each with the current reading of its clock, and none of them suspected.",
 	},
 	"adapt": {
 		"Whenever you were wrong about a peer, wait a little longer for that peer in future. Leave the other timeouts alone, since a crash of any other peer must still be detected within two seconds.",
-		"In forgive, add 500*ms to d.Peers[peer].Patience. Keep the initial Patience of time.Second in Start, and make sure that look compares each peer's silence with that peer's own Patience. After three mistakes, the timeout is 2.5 s.",
+		"In `Start`, keep the initial `Patience` of `time.Second`.\n" +
+			"In `look`, compare each peer's silence with that peer's own `Patience`.\n" +
+			"In `forgive`, add `500*ms` to `d.Peers[peer].Patience`. After three mistakes, the timeout is 2.5 s.",
 	},
 	"budget": {
-		"One heartbeat every 100 ms makes ten messages per second. In the worst case, detecting a crash takes the last heartbeat's delay, plus the Patience, plus one interval of the timer. That sum must stay below 2 s.",
-		`Send heartbeats only in Timer, with one call of sim.Broadcast outside any loop. Set only the timer "tick", to 100*ms, and begin with a Patience of time.Second. If the check still fails, step through one tick in the debugger: the server should send exactly four messages.`,
+		"One heartbeat every 100 ms makes ten messages per second. In the worst case, detecting a crash takes the last heartbeat's delay, plus the `Patience`, plus one interval of the timer. That sum must stay below 2 s.",
+		"In `Start`, begin with a `Patience` of `time.Second`.\n" +
+			"In `Timer`, call `sim.Broadcast(env, failuredetector.Alive{})` once, outside any loop, and send heartbeats nowhere else. Set only one timer, with `env.SetTimer(\"tick\", 100*ms)`.\n" +
+			"If the check still fails, step through one tick in the debugger: the server should send exactly four messages.",
 	},
 }
 

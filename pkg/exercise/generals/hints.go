@@ -12,28 +12,38 @@ var checkHints = map[string]string{
 var laterHints = map[string][]string{
 	"chain": {
 		"Draw the chain, and cut it at different places. In these plans, a general attacks only if he has received all of his messages. You need a cut that takes a message from one general, and none from the other.",
-		"Nobody answers the last message, so its sender attacks whether it arrives or not. Its receiver stays if it is caught. For this check, Catch only has to return that messenger's number, which is p.Messages.",
+		"Nobody answers the last message, so its sender attacks whether it arrives or not. Its receiver stays if it is caught. For this check, `Catch` only has to return that messenger's number, which is `p.Messages`.",
 	},
 	"plans": {
 		"Begin with all messages and take away one at a time. Each step changes what only one general has heard. With all messages both attack, and with none B stays. So there is a point at which their decisions differ, and you can search for it.",
-		"In Catch, try each k from 0 to p.Messages - 1 as the number of messages that arrive. Messages 1, 3, 5 … go to B, so B has (k+1)/2 of them, and A has k/2. If p.A[k/2] differs from p.B[(k+1)/2], return k + 1, the messenger who is caught. Go also requires a return after the loop, so return 0 there.",
+		"In `Catch`, try each `k` from 0 to `p.Messages - 1` as the number of messages that arrive. Messages 1, 3, 5 … go to B, so B has `(k+1)/2` of them, and A has `k/2`. If `p.A[k/2]` differs from `p.B[(k+1)/2]`, return `k + 1`, the messenger who is caught. Go also requires a `return` after the loop, so return 0 there.",
 	},
 	"calm": {
 		"Send a report in every round, whatever has arrived. It says everything: what I want, my level, and the key if I know it. Your new level is one more than the level in the other's report, unless yours is already higher. Decide once, when the fifth round ends.",
-		"In report, pass sim.Broadcast a Report with g.wants as Wants, g.level as Level, and g.key as Key. In learn, set g.theirs to r.Wants, and g.level to max(g.level, r.Level+1). Set g.key to max(g.key, r.Key), because B's first report has the key 0.",
-		`In attack, return true if g.wants and g.theirs are both true, and g.level is at least g.key. In Timer, add 1 to g.rounds. If it is still below generals.Rounds, call env.SetTimer("round", generals.Round) and g.report(env). Otherwise, output Decision{Attack: g.attack()}.`,
+		"In `report`, call `sim.Broadcast(env, generals.Report{Wants: g.wants, Level: g.level, Key: g.key})`.\n" +
+			"In `learn`, set `g.theirs` to `r.Wants`, and `g.level` to `max(g.level, r.Level+1)`. Set `g.key` to `max(g.key, r.Key)`, because B's first report has the key 0.",
+		"In `attack`, return whether `g.wants` and `g.theirs` are both true, and `g.level` is at least `g.key`.\n" +
+			"In `Timer`, add 1 to `g.rounds`. If it is still below `generals.Rounds`, do both: call `env.SetTimer(\"round\", generals.Round)`, and call `g.report(env)`. Otherwise, call `env.Output(generals.Decision{Attack: g.attack()})`.",
 	},
 	"late-start": {
 		"A level does not count reports. Level 3 means: I know that the other knows that I have heard from him. If the early reports are caught, a later one must still bring everything that its receiver needs.",
-		"In learn, set g.level to max(g.level, r.Level+1), and change it nowhere else. Timer must call report for every new round, even if nothing has arrived, and every Report must carry g.wants and g.key. In the debugger, look for a round without a report, or for levels that differ by more than 1.",
+		"In `report`, always include `g.wants` and `g.key`.\n" +
+			"In `learn`, set `g.level` to `max(g.level, r.Level+1)`, and change it nowhere else.\n" +
+			"In `Timer`, call `g.report(env)` for every new round, even if nothing has arrived.\n" +
+			"In the debugger, look for a round without a report, or for levels that differ by more than 1.",
 	},
 	"losses": {
 		"Only one key can split the generals if their levels differ by at most 1, and both compare them with the same key. If B has heard nothing, his level and his key are both 0, so that comparison alone would make him attack.",
-		"In attack, require g.theirs as well as g.wants and g.level >= g.key. It stays false until a report arrives. In learn, use max(g.key, r.Key), so that a 0 from B cannot erase A's key. In the debugger, compare both generals' level, key and theirs when they decide.",
+		"In `learn`, set `g.key = max(g.key, r.Key)`, so that a 0 from B cannot erase A's key.\n" +
+			"In `attack`, require `g.theirs`, which stays false until a report arrives, as well as `g.wants` and `g.level >= g.key`.\n" +
+			"In the debugger, compare both generals' `level`, `key` and `theirs` when they decide.",
 	},
 	"wishes": {
-		"There are three conditions for an attack: this general wants it, the other has reported that he wants it, and the level has reached the key. A general who stays must still output his Decision.",
-		"In report, send g.wants as Wants. In learn, copy r.Wants to g.theirs, instead of setting it to true. In attack, join all three conditions with &&. In the debugger, compare the attacker's field theirs with the other general's field wants.",
+		"There are three conditions for an attack: this general wants it, the other has reported that he wants it, and the level has reached the key. A general who stays must still output his `Decision`.",
+		"In `report`, send `g.wants` as `Wants`.\n" +
+			"In `learn`, copy `r.Wants` to `g.theirs`, instead of setting it to true.\n" +
+			"In `attack`, join all three conditions with `&&`.\n" +
+			"In the debugger, compare the attacker's field `theirs` with the other general's field `wants`.",
 	},
 }
 

@@ -10,24 +10,27 @@ var checkHints = map[string]string{
 
 var laterHints = map[string][]string{
 	"alone": {
-		"One counter is enough. Every call of Receive is one event, which first increases the counter, and then reports the new value as its stamp.",
-		"In tick, add 1 to p.Time. Then pass env.Output a lamportclock.Stamped whose Time is p.Time and whose Process is env.ID(). This check sends only Work, so for now Receive only has to call p.tick(env).",
+		"One counter is enough. Every call of `Receive` is one event, which first increases the counter, and then reports the new value as its stamp.",
+		"In `tick`, add 1 to `p.Time`. Then call `env.Output(lamportclock.Stamped{Time: p.Time, Process: env.ID()})`.\n" +
+			"In `Receive`, only call `p.tick(env)` for now, because this check sends only `Work`.",
 	},
 	"chain": {
-		"Count a send event before you put its stamp into the Letter. The receiver first raises its counter to the letter's stamp, if that is greater, and then counts the receive event.",
-		"Replace the body of Receive with a switch on m := message.(type). For lamportclock.Work, call p.tick(env). For lamportclock.Write, call tick, and then send m.To a lamportclock.Letter whose Time is p.Time. For lamportclock.Letter, set p.Time to max(p.Time, m.Time), and then call tick.",
+		"Count a send event before you put its stamp into the `Letter`. The receiver first raises its counter to the letter's stamp, if that is greater, and then counts the receive event.",
+		"In `Receive`, replace the body with `switch m := message.(type)`. For `lamportclock.Work`, call `p.tick(env)`. For `lamportclock.Write`, call `p.tick(env)`, and then `env.Send(m.To, lamportclock.Letter{Time: p.Time})`. For `lamportclock.Letter`, set `p.Time = max(p.Time, m.Time)`, and then call `p.tick(env)`.",
 	},
 	"crossing": {
 		"A letter may carry a stamp that is far below the receiver's counter. The counter must never go back, and the arrival of such a letter still counts as an event.",
-		"In the case for lamportclock.Letter, set p.Time to max(p.Time, m.Time) instead of copying m.Time. Then call tick once, whichever was greater. In the debugger, compare the receiver's Time before and after the arrival: it must end above both its old value and the letter's.",
+		"In `Receive`, for a `lamportclock.Letter`, set `p.Time = max(p.Time, m.Time)` instead of copying `m.Time`. Then call `p.tick(env)` once, whichever was greater.\n" +
+			"In the debugger, compare the receiver's `Time` before and after the arrival: it must end above both its old value and the letter's.",
 	},
 	"restart": {
-		"A process must remember its latest stamp. Put it on the disk, and sync, in the same event in which you count. Every event goes through tick, so that is the only place where you need to save.",
-		`In tick, call env.Disk().Put("time", p.Time) and env.Disk().Sync() right after adding 1. In Start, call env.Disk().Get("time", &p.Time). Do not call tick there, because a restart is not an event.`,
+		"A process must remember its latest stamp. Put it on the disk, and sync, in the same event in which you count. Every event goes through `tick`, so that is the only place where you need to save.",
+		"In `tick`, call `env.Disk().Put(\"time\", p.Time)` and `env.Disk().Sync()` right after adding 1.\n" +
+			"In `Start`, call `env.Disk().Get(\"time\", &p.Time)`. Do not call `tick` there, because a restart is not an event.",
 	},
 	"order": {
 		"The stamps decide whenever they differ. Two events with the same stamp belong to different processes, so the processes' IDs can break the tie.",
-		"In Before, test whether pair.A.Time and pair.B.Time differ. If they do, return whether A's is the smaller one. Otherwise, return whether pair.A.Process is smaller than pair.B.Process.",
+		"In `Before`, test whether `pair.A.Time` and `pair.B.Time` differ. If they do, return whether `pair.A.Time` is the smaller one. Otherwise, return whether `pair.A.Process` is smaller than `pair.B.Process`.",
 	},
 }
 

@@ -14,38 +14,45 @@ var checkHints = map[string]string{
 var laterHints = map[string][]string{
 	"promise": {
 		"An acceptor has to ask one question: is this number at least as high as the one that I have promised? If so, it is my promise from now on. If not, I refuse, and say what I have promised.",
-		"In prepare, test whether m.N is below a.Promised. If so, answer the sender with a synod.Refuse that holds m.N as N and a.Promised as Promised, and return. Otherwise, set a.Promised to m.N, and answer the sender with a synod.Promise whose N is m.N.",
+		"In `prepare`, if `m.N` is below `a.Promised`, do both: call `env.Send(from, synod.Refuse{N: m.N, Promised: a.Promised})`, and return. After that `if`, set `a.Promised` to `m.N`, and call `env.Send(from, synod.Promise{N: m.N})`.",
 	},
 	"accept": {
-		"An Accept must pass the same test as a Prepare, and accepting a number also promises it. The acceptor remembers the value together with its number, and reports both in every later Promise.",
-		"In the Acceptor's accept, refuse as in prepare and return if m.N is below a.Promised. Otherwise, set both a.Promised and a.Before to m.N, and a.Value to m.Value. Then answer the sender with a synod.Accepted whose N is m.N. In prepare, fill the Promise's fields Before and Value from a.Before and a.Value.",
+		"An `Accept` must pass the same test as a `Prepare`, and accepting a number also promises it. The acceptor remembers the value together with its number, and reports both in every later `Promise`.",
+		"In `prepare`, extend the promise to `synod.Promise{N: m.N, Before: a.Before, Value: a.Value}`.\n" +
+			"In the Acceptor's `accept`, if `m.N` is below `a.Promised`, do both: refuse as in `prepare`, and return. After that `if`, set both `a.Promised` and `a.Before` to `m.N`, and `a.Value` to `m.Value`. Then call `env.Send(from, synod.Accepted{N: m.N})`.",
 	},
 	"memory": {
-		"An acceptor writes its promise and what it has accepted to the disk, and syncs, before it sends the answer. If it writes all of a.Memory as one value, a crash cannot leave only a part of it.",
-		`In save, call env.Disk().Put("memory", a.Memory), and then env.Disk().Sync(). In the Acceptor's Start, call env.Disk().Get("memory", &a.Memory). Call a.save(env) in both prepare and accept, after changing the fields, and before sending the Promise or the Accepted.`,
+		"An acceptor writes its promise and what it has accepted to the disk, and syncs, before it sends the answer. If it writes all of `a.Memory` as one value, a crash cannot leave only a part of it.",
+		"In `prepare`, call `a.save(env)` after changing the fields, and before sending the `Promise`.\n" +
+			"In the Acceptor's `accept`, do the same before sending the `Accepted`.\n" +
+			"In `save`, call `env.Disk().Put(\"memory\", a.Memory)`, and then `env.Disk().Sync()`.\n" +
+			"In the Acceptor's `Start`, call `env.Disk().Get(\"memory\", &a.Memory)`.",
 	},
 	"majority": {
-		"A proposer counts acceptors, not answers. Remember the senders, and ignore every answer whose N is not the number of the current attempt. Only the third promise makes it send Accept. After the third Accepted it is done: even a late promise must not make it send Accept again.",
-		`In try, add 1 to p.round, and for now set p.n to p.round. Set p.promises, p.promised and p.accepted to nil. Then call env.SetTimer("again", 300*ms), and pass synod.Prepare{N: p.n} to synod.ToAcceptors.`,
-		"In promise, return if m.N differs from p.n, or if slices.Contains(p.promised, from). Append from to p.promised, and m to p.promises. If len(p.promised) is now exactly synod.Majority, set p.value to p.wish, and pass synod.ToAcceptors a synod.Accept with p.n and p.value. Compare with ==, so that a fourth or fifth promise sends nothing.",
-		`In the Proposer's accept, return if m.N differs from p.n, or if slices.Contains(p.accepted, from). Append from to p.accepted. If its length is now exactly synod.Majority, call env.CancelTimer("again"), output a synod.Chosen with p.value, and set p.n to 0. No reply has the number 0, so promise and accept ignore everything that arrives later.`,
+		"A proposer counts acceptors, not answers. Remember the senders, and ignore every answer whose `N` is not the number of the current attempt. Only the third promise makes it send `Accept`. After the third `Accepted` it is done: even a late promise must not make it send `Accept` again.",
+		"In `try`, add 1 to `p.round`, and for now set `p.n` to `p.round`. Set `p.promises`, `p.promised` and `p.accepted` to `nil`. Then call `env.SetTimer(\"again\", 300*ms)` and `synod.ToAcceptors(env, synod.Prepare{N: p.n})`.",
+		"In `promise`, return if `m.N` differs from `p.n`, or if `slices.Contains(p.promised, from)`. Record the sender with `p.promised = append(p.promised, from)`, and its promise with `p.promises = append(p.promises, m)`. If `len(p.promised)` is now exactly `synod.Majority`, do both: set `p.value` to `p.wish`, and call `synod.ToAcceptors(env, synod.Accept{N: p.n, Value: p.value})`. Compare with `==`, so that a fourth or fifth promise sends nothing.",
+		"In the Proposer's `accept`, return if `m.N` differs from `p.n`, or if `slices.Contains(p.accepted, from)`. Record the sender with `p.accepted = append(p.accepted, from)`. If `len(p.accepted)` is now exactly `synod.Majority`, do all three: call `env.CancelTimer(\"again\")`, call `env.Output(synod.Chosen{Value: p.value})`, and set `p.n` to 0. No reply has the number 0, so `promise` and `accept` ignore everything that arrives later.",
 	},
 	"highest": {
-		"Go through the promises for the current attempt, and take the value of the one with the highest Before. Use your own value only if Before is 0 in all of them. This check also sends Refuse, which must raise the counter for the next attempt, and never lower it.",
-		"In choose, begin with a variable best that is synod.Promise{Value: p.wish}. Loop over p.promises, and replace best with any promise whose Before is higher than best.Before. Return best.Value. In promise, append each counted m to p.promises, and set p.value to p.choose() instead of p.wish. Do that only at the third promise, so that a late one cannot change the value.",
-		"In refuse, set p.round to max(p.round, m.Promised). Leave p.n alone, and do not call try. The timer begins the next attempt, in which try adds 1 to p.round and empties the three lists.",
+		"Go through the promises for the current attempt, and take the value of the one with the highest `Before`. Use your own value only if `Before` is 0 in all of them. This check also sends `Refuse`, which must raise the counter for the next attempt, and never lower it.",
+		"In `promise`, keep each counted promise with `p.promises = append(p.promises, m)`. Set `p.value` to `p.choose()` instead of `p.wish`, and only at the third promise, so that a late one cannot change the value.\n" +
+			"In `choose`, begin with `best := synod.Promise{Value: p.wish}`. Loop over `p.promises`, and replace `best` with any promise whose `Before` is higher than `best.Before`. After the loop, return `best.Value`.",
+		"In `refuse`, set `p.round` to `max(p.round, m.Promised)`. Leave `p.n` alone, and do not call `try`. The timer begins the next attempt, in which `try` adds 1 to `p.round` and empties the three lists.",
 	},
 	"numbers": {
-		"To make the number, multiply a counter by a constant, and add something unique to this proposer, such as its ID. Write the counter to the disk before you send the Prepare. The number must still be higher than any that a Refuse has reported.",
-		`In try, call env.Disk().Put("round", p.round) and env.Disk().Sync() right after adding 1 to p.round. Then set p.n to 16*p.round + uint64(env.ID()). In the Proposer's Start, call env.Disk().Get("round", &p.round). One round now covers 16 numbers, so change refuse to raise p.round to m.Promised/16 if it is lower.`,
+		"To make the number, multiply a counter by a constant, and add something unique to this proposer, such as its ID. Write the counter to the disk before you send the `Prepare`. The number must still be higher than any that a `Refuse` has reported.",
+		"In `try`, call `env.Disk().Put(\"round\", p.round)` and `env.Disk().Sync()` right after adding 1 to `p.round`. Then set `p.n` to `16*p.round + uint64(env.ID())`.\n" +
+			"In `refuse`, use `p.round = max(p.round, m.Promised/16)`, because one round now covers 16 numbers.\n" +
+			"In the Proposer's `Start`, call `env.Disk().Get(\"round\", &p.round)`.",
 	},
 	"patience": {
 		"If each attempt waits for a new random time, the proposers drift apart. One of them then has time to finish both phases before the other tries again.",
-		"In try, replace the fixed duration in env.SetTimer with env.Rand().Duration(sim.Uniform(150*ms, 450*ms)). Only Propose and the timer should begin an attempt, so do not call try from refuse.",
+		"In `try`, change the timer to `env.SetTimer(\"again\", env.Rand().Duration(sim.Uniform(150*ms, 450*ms)))`. Only `Propose` and the timer should begin an attempt, so do not call `try` from `refuse`.",
 	},
 	"together": {
-		"This check needs no new code, so fix any other failing check first. Ann's majority and Ben's may share only one acceptor. It must save her value and report it, and Ben must propose that value. Each proposer must stop after Chosen.",
-		"In the debugger, read the promises that Ben receives. If none reports Ann's value, check that the Acceptor's accept calls save, and that prepare sends a.Before and a.Value. If one does, check that promise calls choose, and that both Accept and Chosen carry p.value. If a proposer sends anything after Chosen, its accept must cancel the timer and set p.n to 0.",
+		"This check needs no new code, so fix any other failing check first. Ann's majority and Ben's may share only one acceptor. It must save her value and report it, and Ben must propose that value. Each proposer must stop after `Chosen`.",
+		"In the debugger, read the promises that Ben receives. If none reports Ann's value, check that the Acceptor's `accept` calls `save`, and that `prepare` sends `a.Before` and `a.Value`. If one does, check that `promise` calls `choose`, and that both `Accept` and `Chosen` carry `p.value`. If a proposer sends anything after `Chosen`, its `accept` must cancel the timer and set `p.n` to 0.",
 	},
 }
 

@@ -8,16 +8,16 @@ var checkHints = map[string]string{
 
 var laterHints = map[string][]string{
 	"answer": {
-		"The parameter from is the sender, and message holds the Ping. Go lets you read the Ping's Number only after you have stated the message's type.",
-		"In the Server's Receive, delete the line with panic. First read the message with ping := message.(warmup.Ping). On the next line, call env.Send with two arguments: from, and warmup.Pong{Number: ping.Number}.",
+		"The parameter `from` is the sender, and `message` holds the `Ping`. Go lets you read the `Ping`'s `Number` only after you have stated the `message`'s type.",
+		"In the Server's `Receive`, delete the line with `panic`. First read the message with `ping := message.(warmup.Ping)`. On the next line, call `env.Send(from, warmup.Pong{Number: ping.Number})`.",
 	},
 	"retry": {
-		"Each retry must also set the timer for the next one. The Client's Timer therefore does exactly what its Start does.",
-		`In the Client's Timer, delete the line with panic. Copy the two lines inside Start to its place: the first sends the Ping, and the second sets the timer "retry" again.`,
+		"Each retry must also set the timer for the next one. The Client's `Timer` therefore does exactly what its `Start` does.",
+		"In the Client's `Timer`, delete the line with `panic`. Copy the two lines inside `Start` to its place: the first sends the `Ping`, and the second sets the timer `\"retry\"` again.",
 	},
 	"stop": {
-		"Ann retries only when her timer expires. If she cancels that timer when the Pong arrives, she sends nothing more.",
-		`In the Client's Receive, replace the line with panic by a call of env.CancelTimer. Its argument is "retry", the name that Start and Timer give to the timer.`,
+		"Ann retries only when her timer expires. If she cancels that timer when the `Pong` arrives, she sends nothing more.",
+		"In the Client's `Receive`, replace the line with `panic` by `env.CancelTimer(\"retry\")`. That is the name that `Start` and `Timer` give to the timer.",
 	},
 }
 
