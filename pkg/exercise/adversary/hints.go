@@ -11,23 +11,26 @@ var checkHints = map[string]string{
 var laterHints = map[string][]string{
 	"one-crash": {
 		"If the server with the smallest input tells all the others, or none of them, the survivors agree. So it must crash after it has told only some.",
-		"In Crashes, find the smallest input with slices.Min(f.Inputs), and its server's id with slices.Index. Return a list with one adversary.Crash. Its Process is id, its Round is 1, and its Told holds only the next server, which is (id+1) % len(f.Inputs).",
+		"In `Crashes`, find the server with the smallest input: `id := slices.Index(f.Inputs, slices.Min(f.Inputs))`. Return a list with one `adversary.Crash`. Its `Process` is `id`, its `Round` is 1, and its `Told` holds only the next server, which is `(id+1) % len(f.Inputs)`.",
 	},
 	"chain": {
 		"After each round, exactly one running server should know the smallest input. The next round then begins like the first, so you can repeat the same move.",
-		"In Crashes, start with the id of the server that has the smallest input, and loop over the rounds 1 to f.Rounds. In each, append an adversary.Crash of that server in that round, whose Told holds only (id+1) % len(f.Inputs). Then set id to the server that was told. Return the list after the loop.",
+		"In `Crashes`, start with the `id` of the server that has the smallest input, and loop over the rounds 1 to `f.Rounds`. In each, append an `adversary.Crash` of that server in that round, whose `Told` holds only `(id+1) % len(f.Inputs)`. Then set `id` to the server that was told. Return the list after the loop.",
 	},
 	"three-rounds": {
 		"Let exactly one server hear its own value from another, so that only one proposal has a value. If nobody else counts that proposal, the other two take the coin. A message is harmless if it is late, or comes from the server that its receiver should hear first.",
-		"In hears, get b and third from r.Pair(), and write _ for a. Return third if to is b, and otherwise b. In Next, loop over v.Messages, and return the index of the first harmless message m. It is harmless if m.Late is true. Otherwise, v.Round(m.Round).Reports must not be nil, and m.From must equal what hears returns for that round, v.Round(m.Round+1), m.To and m.Proposal. Return 0 after the loop.",
+		"In `hears`, get `_, b, third := r.Pair()`. Return `third` if `to == b`, and otherwise `b`.\n" +
+			"In `Next`, loop over `v.Messages`, and return the index of the first harmless message `m`. Let `r` be `v.Round(m.Round)`. The message is harmless if `m.Late` is true, or if both hold: `r.Reports != nil`, and `m.From == hears(r, v.Round(m.Round+1), m.To, m.Proposal)`. Return 0 after the loop.",
 	},
 	"thousand": {
 		"The same plan works for any number of rounds, as long as no message is left behind. Always deliver the oldest harmless message, even if it is late and has no effect.",
-		"In Next, use a single loop over v.Messages from index 0. Return the first index whose message is Late, or whose round has Reports and whose From is the result of hears. Do not leave the late messages to a second loop. In hears, call r.Pair() each time, because the servers change roles between rounds.",
+		"In `hears`, call `r.Pair()` each time, because the servers change roles between rounds.\n" +
+			"In `Next`, use a single loop over `v.Messages` from index 0. Return the first index whose message is `Late`, or whose round has `Reports` and whose `From` is the result of `hears`. Do not leave the late messages to a second loop.",
 	},
 	"any-coins": {
 		"A server that counts the proposal with a value takes that value, and the others take the coin. So far, two servers take this round's coin, which loses if the next coin is the same. In that case, two must keep the proposed value instead.",
-		"In hears, get a, b and third from r.Pair(). Add one case before the others: if to is b, proposal is true, and next.Coin equals r.Coin, return a. Otherwise, b hears third and the others hear b, as before. Make sure that Next passes v.Round(m.Round+1) as next.",
+		"In `hears`, get `a, b, third := r.Pair()`. Add one case before the others: if `to == b && proposal && next.Coin == r.Coin`, return `a`.\n" +
+			"In `Next`, make sure that you pass `v.Round(m.Round+1)` as `next`.",
 	},
 }
 

@@ -14,36 +14,40 @@ var checkHints = map[string]string{
 var laterHints = map[string][]string{
 	"quorum": {
 		"Among n replicas, two groups of q share at least 2q − n. If f replicas may be Byzantine, this overlap must be greater than f. The smallest such q also lets the honest replicas form a quorum alone.",
-		"In Quorum, solve 2q − n > f for q, where n is g.Replicas and f is g.Liars. Add the two and divide by 2, which rounds down in Go. Return one more than that.",
+		"In `Quorum`, solve 2q − n > f for q, where n is `g.Replicas` and f is `g.Liars`. Add the two and divide by 2, which rounds down in Go. Return one more than that.",
 	},
 	"proof": {
 		"Count replicas instead of votes. A vote matters only if it has the certificate's view and value, and each sender counts once.",
-		"In Proves, make an empty map[sim.ID]bool, and loop over c.Votes. If a vote's View equals c.View and its Value equals c.Value, put its From into the map. After the loop, return whether the map's length is at least 3.",
+		"In `Proves`, make `voters := map[sim.ID]bool{}`. For each `v` in `c.Votes`, set `voters[v.From] = true` if `v.View == c.View && v.Value == c.Value`. After the loop, return whether `len(voters)` is at least 3.",
 	},
 	"choice": {
-		"Only the changes that ask for this view matter, and their different senders decide Enough. Among their certificates, consider only those that prove what they claim, and take the one from the latest view.",
-		"In Choose, keep a map of senders, and a uint64 called latest. Loop over a.Changes. Skip a change c if c.View is not a.View, or if c.From is already in the map. Otherwise, add c.From. If Proves(c.Prepared) holds and c.Prepared.View >= latest, copy that certificate's View to latest, and its Value to choice.Value. Finally, set choice.Enough if there are at least three senders, and return choice.",
+		"Only the changes that ask for this view matter, and their different senders decide `Enough`. Among their certificates, consider only those that prove what they claim, and take the one from the latest view.",
+		"In `Choose`, keep a map of senders, and a `uint64` called `latest`. Loop over `a.Changes`. Skip a change `c` if `c.View != a.View`, or if `c.From` is already in the map. Otherwise, add `c.From`. If `Proves(c.Prepared) && c.Prepared.View >= latest`, do both: copy that certificate's `View` to `latest`, and its `Value` to `choice.Value`.\n" +
+			"After the loop, set `choice.Enough` to whether there are at least three senders. Return `choice`.",
 	},
 	"agree": {
-		"A replica agrees to one value in a view. It sends its Commit after three matching Prepares, and decides after three matching Commits. Store every vote, even an early one, and let Proves do the counting.",
-		"In accept, call r.agree(env, value) if from and r.View are 0, and r.Agreed is empty. In prepare, first append v to r.Prepares. Return if r.Agreed is empty, or if r.Prepared already has a Value and the current View. Build a Certificate from r.View, r.Agreed and slices.Clone(r.Prepares). If Proves accepts it, store it in r.Prepared, and pass a Commit with its view and value to lesson.SendAll.",
-		"In commit, append v to r.Commits, and build a Certificate from v.View, v.Value and r.Commits. If Proves accepts it and r.Decided is false, set r.Decided, and pass Decided{Value: v.Value} to env.Output.",
+		"A replica agrees to one value in a view. It sends its `Commit` after three matching `Prepare` messages, and decides after three matching `Commit` messages. Store every vote, even an early one, and let `Proves` do the counting.",
+		"In `accept`, call `r.agree(env, value)` if `from` and `r.View` are 0 and `r.Agreed` is empty.\n" +
+			"In `prepare`, first set `r.Prepares = append(r.Prepares, v)`. Return if `r.Agreed` is empty, or if `r.Prepared` already has a `Value` and the current `View`. Build a `Certificate` called `proof` from `r.View`, `r.Agreed` and `slices.Clone(r.Prepares)`. If `Proves(proof)`, do both: store it in `r.Prepared`, and call `lesson.SendAll(env, certificate.Commit{View: r.View, Value: r.Agreed})`.",
+		"In `commit`, set `r.Commits = append(r.Commits, v)`. Build a `Certificate` called `proof` from `v.View`, `v.Value` and `r.Commits`. If `Proves(proof) && !r.Decided`, do both: set `r.Decided = true`, and call `env.Output(certificate.Decided{Value: v.Value})`.",
 	},
 	"leave": {
 		"Your agreement holds for only one view. Your certificate must outlast the view, because another replica may have decided its value.",
-		"In leave, add 1 to r.View, set r.Agreed to \"\", and keep r.Prepared. Then pass a ViewChange with r.View and r.Prepared to lesson.SendAll. Make sure that accept acts only in view 0, and that prepare builds its certificate for r.View instead of v.View.",
+		"In `accept`, make sure that you act only in view 0.\n" +
+			"In `prepare`, build the certificate for `r.View` instead of `v.View`.\n" +
+			"In `leave`, add 1 to `r.View`, set `r.Agreed = \"\"`, and keep `r.Prepared`. Then call `lesson.SendAll(env, ViewChange{View: r.View, Prepared: r.Prepared})`.",
 	},
 	"lead": {
-		"Store every change, even an early one. Choose tells the primary whether it may begin, and what it must propose. While r.Agreed is empty, the view has not begun.",
-		"In gather, append c to r.Changes, and call Choose with a certificate.Asked of r.View and r.Changes. Go on only if the result says Enough, r.Agreed is empty, and certificate.Leader(r.View) is env.ID(). Take the result's Value, or r.Wish if that is empty. Pass a NewView with r.View, r.Changes and this value to lesson.SendAll, and then call r.agree with the value.",
+		"Store every change, even an early one. `Choose` tells the primary whether it may begin, and what it must propose. While `r.Agreed` is empty, the view has not begun.",
+		"In `gather`, set `r.Changes = append(r.Changes, c)`, and get `choice := Choose(certificate.Asked{View: r.View, Changes: r.Changes})`. Return unless all three hold: `choice.Enough`, `r.Agreed == \"\"` and `certificate.Leader(r.View) == env.ID()`. Let `value` be `choice.Value`, or `r.Wish` if that is empty. Call `lesson.SendAll(env, NewView{View: r.View, Changes: r.Changes, Value: value})`, and then `r.agree(env, value)`.",
 	},
 	"follow": {
-		"The primary used Choose to find its proposal. Call it on the changes in the NewView, instead of your own, to see whether the primary has told the truth.",
-		"In begin, return unless from is certificate.Leader(m.View). Call Choose with a certificate.Asked of m.View and m.Changes. Return unless the result says Enough, and its Value is empty or equals m.Value. Also return if m.View is below r.View, or if they are equal and r.Agreed is not empty. Otherwise, set r.View to m.View, and then call r.agree(env, m.Value).",
+		"The primary used `Choose` to find its proposal. Call it on the changes in the `NewView`, instead of your own, to see whether the primary has told the truth.",
+		"In `begin`, return unless `from` is `certificate.Leader(m.View)`. Get `choice := Choose(certificate.Asked{View: m.View, Changes: m.Changes})`. Return unless `choice.Enough`. Return if `choice.Value` is neither empty nor `m.Value`. Also return if `m.View < r.View`, or if they are equal and `r.Agreed` is not empty. Finally, set `r.View = m.View`, and call `r.agree(env, m.Value)`.",
 	},
 	"together": {
 		"This check needs no new code. Replicas usually disagree because a certificate was lost in a view change, or was believed without proof. They usually stall because one dropped an early message, or stopped voting after it had decided.",
-		"In the debugger, find a replica's Commit. Its later ViewChanges must carry that certificate or a newer one, and it may agree only to a NewView that Choose allows. If somebody never decides, look at Prepares, Commits and Changes: prepare, commit and gather must append before any return. Only commit should test r.Decided.",
+		"In the debugger, find a replica's `Commit`. Its later `ViewChange` messages must carry that certificate or a newer one, and it may agree only to a `NewView` that `Choose` allows. If somebody never decides, look at `Prepares`, `Commits` and `Changes`: `prepare`, `commit` and `gather` must append before any return. Only `commit` should test `r.Decided`.",
 	},
 }
 

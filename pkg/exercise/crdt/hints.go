@@ -11,29 +11,36 @@ var checkHints = map[string]string{
 
 var laterHints = map[string][]string{
 	"counter": {
-		"Only one replica changes each entry, and never decreases it, so the larger of two values is the newer one. This holds for Down as well as for Up. Adding the values would count changes twice.",
-		"In MergeCounters, declare an empty crdt.Counter, and loop over the indices i of p.A.Up. Append the max of p.A.Up[i] and p.B.Up[i] to the new counter's Up, and do the same for Down. Return the counter after the loop.",
+		"Only one replica changes each entry, and never decreases it, so the larger of two values is the newer one. This holds for `Down` as well as for `Up`. Adding the values would count changes twice.",
+		"In `MergeCounters`, declare `var merged crdt.Counter`, and loop over the indices `i` of `p.A.Up`. Set `merged.Up = append(merged.Up, max(p.A.Up[i], p.B.Up[i]))`, and do the same for `Down`. Return the counter after the loop.",
 	},
 	"list": {
-		"The state of a list only grows. Added and Removed are two sets, and a merge takes the union of each, separately.",
-		"In union, start from slices.Clone(a). Append each entry of b that slices.Contains does not find in this copy, and return the copy. In MergeLists, return a crdt.List whose Added is the union of p.A.Added and p.B.Added, and whose Removed is the union of the two Removed lists.",
+		"The state of a list only grows. `Added` and `Removed` are two sets, and a merge takes the union of each, separately.",
+		"In `union`, start from `all := slices.Clone(a)`. For each `entry` of `b`, set `all = append(all, entry)` unless `slices.Contains(all, entry)`. Return `all` after the loop.\n" +
+			"In `MergeLists`, return a `crdt.List` whose `Added` is `union(p.A.Added, p.B.Added)`, and whose `Removed` is the union of the two `Removed` lists.",
 	},
 	"alone": {
-		"A replica tags each addition with its own ID and a number that it has never used. To remove an element, it copies all of that element's additions into Removed. Nothing is ever deleted.",
-		"In add, add 1 to r.last, and build a crdt.Tag from env.ID() and r.last. Append a crdt.Tagged with the element and this tag to r.list.Added. In remove, loop over r.list.Added. Append each entry with that Element to r.list.Removed, unless slices.Contains already finds it there.",
-		"In Receive, switch on the type of the message m. Call r.add for a crdt.Add and r.remove for a crdt.Remove, with m.Element. For a crdt.List, pass crdt.Lists{A: r.list, B: m} to MergeLists, and store the result in r.list. After the switch, pass a crdt.Shown with r.list.Elements() to env.Output.",
+		"A replica tags each addition with its own ID and a number that it has never used. To remove an element, it copies all of that element's additions into `Removed`. Nothing is ever deleted.",
+		"In `add`, add 1 to `r.last`, and build a `crdt.Tag` called `tag` from `env.ID()` and `r.last`. Set `r.list.Added = append(r.list.Added, crdt.Tagged{Element: element, Tag: tag})`.\n" +
+			"In `remove`, look at each `entry` of `r.list.Added` with that `Element`. Unless `slices.Contains(r.list.Removed, entry)`, set `r.list.Removed = append(r.list.Removed, entry)`.",
+		"In `Receive`, write `switch m := message.(type)`. For a `crdt.Add`, call `r.add(env, m.Element)`. For a `crdt.Remove`, call `r.remove(m.Element)`. For a `crdt.List`, set `r.list = MergeLists(crdt.Lists{A: r.list, B: m})`. After the switch, call `env.Output(crdt.Shown{Elements: r.list.Elements()})`.",
 	},
 	"spread": {
 		"Merging the same list twice does no harm, so you need not track what the others know. Send them your whole list at regular intervals.",
-		"In Start, set a timer \"tell\" for 200*ms with env.SetTimer. In Timer, pass r.list to sim.Broadcast, and set the same timer again. Do not set it in Receive, because each change would postpone it. Make sure that Receive also outputs Shown after it has merged a crdt.List.",
+		"In `Receive`, also output `Shown` after you merge a `crdt.List`. Set no timer here, because each change would postpone it.\n" +
+			"In `Start`, call `env.SetTimer(\"tell\", 200*ms)`.\n" +
+			"In `Timer`, call `sim.Broadcast(env, r.list)`, and set the same timer again.",
 	},
 	"partition": {
 		"This check needs no new code. An addition survives a concurrent removal only if its tag is new. The lists meet again only if the replicas are still sending when the partition heals.",
-		"In the debugger, look at the tags of the wrong element in Added and Removed. Each call of add must create a tag from env.ID() and a higher r.last, even if the element is already shown. In remove, copy every matching entry of Added into Removed. If no lists are sent after the partition, make Timer broadcast and set its timer every time.",
+		"In the debugger, look at the tags of the wrong element in `Added` and `Removed`.\n" +
+			"In `add`, always create a tag from `env.ID()` and a higher `r.last`, even if the element is already shown.\n" +
+			"In `remove`, copy every matching entry of `Added` into `Removed`.\n" +
+			"In `Timer`, broadcast and set the timer every time, so that lists are still sent after the partition.",
 	},
 	"storm": {
 		"This check needs no new code. Merging makes old and duplicated lists harmless, and the next broadcast replaces a lost one. Both rely on a replica never forgetting a removal.",
-		"In the debugger, look for an event in which Added or Removed shrinks. Receive must store the result of MergeLists instead of the list that arrived, and nothing may clear Removed. If a replica is only behind, make Timer broadcast all of r.list every 200 ms, even when nothing has changed.",
+		"In the debugger, look for an event in which `Added` or `Removed` shrinks. `Receive` must store the result of `MergeLists` instead of the list that arrived, and nothing may clear `Removed`. If a replica is only behind, make `Timer` broadcast all of `r.list` every 200 ms, even when nothing has changed.",
 	},
 }
 

@@ -10,19 +10,22 @@ var checkHints = map[string]string{
 var laterHints = map[string][]string{
 	"chase": {
 		"Let x be the probability that Ann catches up from one block behind. She either finds the next block, or falls two behind and must make up one block twice. So x = q + p·x², and you need the smaller solution.",
-		"The smaller solution is q/p, and Ann must make up one block Behind times. In CatchUp, return 1 if c.Behind is 0 or less. Otherwise, divide c.Share by (1 - c.Share), and raise that to the power float64(c.Behind) with math.Pow.",
+		"The smaller solution is q/p, and Ann must make up one block `Behind` times.\n" +
+			"In `CatchUp`, return 1 if `c.Behind` is 0 or less. Otherwise, return `math.Pow(c.Share/(1-c.Share), float64(c.Behind))`.",
 	},
 	"attack": {
-		"While the honest miners find z blocks, Ann finds m with probability C(z+m−1, m)·pᶻ·qᵐ, since the last block is an honest one. If m is below z, she is z−m behind, and CatchUp gives the rest. In all other cases she has won. You need not add those up, because all probabilities together are 1.",
-		"In Chance, q is a.Share and z is a.Depth. Start with sum = 0.0, rest = 1.0 and weight = pᶻ. For each m from 0 to z−1, call CatchUp with a doublespend.Chase of q and z−m. Add weight times the result to sum, and subtract weight from rest. Then multiply weight by q·(z+m)/(m+1), converting both integers to float64 first. After the loop, return sum + rest.",
+		"While the honest miners find z blocks, Ann finds m with probability C(z+m−1, m)·pᶻ·qᵐ, since the last block is an honest one. If m is below z, she is z−m behind, and `CatchUp` gives the rest. In all other cases she has won. You need not add those up, because all probabilities together are 1.",
+		"In `Chance`, let `q` be `a.Share` and `z` be `a.Depth`. Start with `sum := 0.0`, `rest := 1.0` and `weight := math.Pow(1-q, float64(z))`. For each `m` from 0 to `z-1`, do all three: add `weight * CatchUp(doublespend.Chase{Share: q, Behind: z - m})` to `sum`, subtract `weight` from `rest`, and multiply `weight` by `q * float64(z+m) / float64(m+1)`. After the loop, return `sum + rest`.",
 	},
 	"depth": {
-		"You need no new formula. Try 0, 1, 2 and so on confirmations, until Chance is small enough.",
-		"In Depth, start with z = 0. While Chance of a doublespend.Attack with s.Share and z is greater than s.Risk, add 1 to z. Then return z. If only large answers are wrong, remove the factorials from Chance: get the probability for m+1 blocks by multiplying the one for m by q·(z+m)/(m+1).",
+		"You need no new formula. Try 0, 1, 2 and so on confirmations, until `Chance` is small enough.",
+		"In `Depth`, start with `z := 0`. While `Chance(doublespend.Attack{Share: s.Share, Depth: z})` is greater than `s.Risk`, add 1 to `z`. Then return `z`. If only large answers are wrong, remove the factorials from `Chance`: get the probability for m+1 blocks by multiplying the one for m by q·(z+m)/(m+1).",
 	},
 	"half": {
-		"The formulas hold only while q is below p. From one half on, Ann always catches up, so the loop in Depth would never end. Handle this case before you calculate anything.",
-		"Begin each of the three functions with a test of whether its argument's Share is at least 0.5. If it is, return 1 from CatchUp and Chance, and doublespend.Never from Depth.",
+		"The formulas hold only while q is below p. From one half on, Ann always catches up, so the loop in `Depth` would never end. Handle this case before you calculate anything.",
+		"In `CatchUp`, first return 1 if `c.Share >= 0.5`.\n" +
+			"In `Chance`, first return 1 if `a.Share >= 0.5`.\n" +
+			"In `Depth`, first return `doublespend.Never` if `s.Share >= 0.5`.",
 	},
 }
 

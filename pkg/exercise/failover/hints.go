@@ -12,33 +12,52 @@ var checkHints = map[string]string{
 
 var laterHints = map[string][]string{
 	"calm": {
-		"There is one rule for all answers: begin a round with each request, and answer it when every other member of the view has acknowledged that round or a later one. So update and query both call begin, which sends the state. The backups reply in take, and confirm collects their replies.",
-		"In adopt, set s.View. In update and query, return unless s.primary(env). Then update appends u to s.Log, and both call s.begin with a Request of their ID; query also sets its Query. In begin, add 1 to s.Round, set r.Round to it and r.Length to len(s.Log), append r to s.Waiting, and call s.send and s.answer. In send, give each of s.View.Members except env.ID() a failover.State with s.View.Number, s.Round and s.Log, using env.Send.",
-		"In take, copy m.Log and m.Round into s, and reply with a failover.Ack of m.View and s.Round. In confirm, set s.Acked[from] to m.Round, and call s.answer. In answer, find the minimum of s.Round and the other members' s.Acked entries. For each r in s.Waiting whose Round is at most that, output a failover.Done with r.ID, or for a query a failover.Result with r.ID and s.Log[:r.Length]. Keep only the other requests in s.Waiting.",
+		"There is one rule for all answers: begin a round with each request, and answer it when every other member of the view has acknowledged that round or a later one. So `update` and `query` both call `begin`, which sends the state. The backups reply in `take`, and `confirm` collects their replies.",
+		"In `take`, copy `m.Log` and `m.Round` into `s`, and call `env.Send(from, failover.Ack{View: m.View, Round: s.Round})`.\n" +
+			"In `send`, call `env.Send(id, failover.State{View: s.View.Number, Round: s.Round, Log: s.Log})` for each `id` in `s.View.Members` except `env.ID()`.\n" +
+			"In `answer`, find the minimum of `s.Round` and the other members' `s.Acked[id]`. Answer each `r` in `s.Waiting` whose `Round` is at most that: with `env.Output(failover.Result{ID: r.ID, Log: s.Log[:r.Length]})` if `r.Query`, and otherwise with `env.Output(failover.Done{ID: r.ID})`. Keep only the unanswered requests in `s.Waiting`.",
+		"In `begin`, add 1 to `s.Round`, and set `r.Round` to it and `r.Length` to `len(s.Log)`. Then set `s.Waiting = append(s.Waiting, r)`, and call `s.send(env)` and `s.answer(env)`.\n" +
+			"In `update`, return unless `s.primary(env)`. Set `s.Log = append(s.Log, u)`, and call `s.begin(env, Request{ID: u.ID})`.\n" +
+			"In `query`, call `s.begin(env, Request{ID: q.ID, Query: true})` if `s.primary(env)`.\n" +
+			"In `confirm`, set `s.Acked[from] = m.Round`, and call `s.answer(env)`.\n" +
+			"In `adopt`, set `s.View = view`.",
 	},
 	"every-backup": {
 		"The slowest backup decides which requests you may answer. Rounds start again in each view, so an acknowledgement counts only in the view for which it was sent.",
-		"In adopt, store the view, and reset s.Round to 0, s.Acked to [3]uint64{} and s.Waiting to nil. In confirm, return immediately unless m.View equals s.View.Number. Make sure that answer takes the lowest s.Acked[id] of all s.View.Members except env.ID(), or s.Round if there are no others.",
+		"In `answer`, take the lowest `s.Acked[id]` of all `s.View.Members` except `env.ID()`, or `s.Round` if there are no others.\n" +
+			"In `confirm`, return immediately unless `m.View == s.View.Number`.\n" +
+			"In `adopt`, store the view, and reset `s.Round` to 0, `s.Acked` to `[3]uint64{}` and `s.Waiting` to `nil`.",
 	},
 	"loss": {
-		"A State holds the whole log, so resending the latest one repairs any loss. A backup must not adopt a State whose round is out of date. It still replies, because its last Ack may have been lost.",
-		"At the end of send, set a timer \"again\" for 100*ms with env.SetTimer. In Timer, call s.send(env) if s.primary(env) holds and s.Waiting is not empty. In take, copy m.Log and m.Round only if m.Round is greater than s.Round, but send the Ack with s.Round in either case. In confirm, change s.Acked[from] only if m.Round is greater.",
+		"A `State` holds the whole log, so resending the latest one repairs any loss. A backup must not adopt a `State` whose round is out of date. It still replies, because its last `Ack` may have been lost.",
+		"In `take`, if `m.Round > s.Round`, copy both `m.Log` and `m.Round`. Send the `Ack` with `s.Round` in either case.\n" +
+			"In `send`, end with `env.SetTimer(\"again\", 100*ms)`.\n" +
+			"In `confirm`, change `s.Acked[from]` only if `m.Round` is greater.\n" +
+			"In `Timer`, call `s.send(env)` if `s.primary(env)` holds and `s.Waiting` is not empty.",
 	},
 	"failover": {
-		"In a new view, only the primary's log counts, whatever the others have. The round tells a backup whether a State is new. The length of the log does not.",
-		"In take, replace s.Log whenever m.Round is greater than s.Round, and do not compare or merge the logs. For that to work, adopt must reset s.Round to 0 on every server, and keep s.Log. Make sure that update returns before it appends unless s.primary(env), and that begin calls s.answer, since a primary without backups gets no Ack.",
+		"In a new view, only the primary's log counts, whatever the others have. The round tells a backup whether a `State` is new. The length of the log does not.",
+		"In `take`, replace `s.Log` whenever `m.Round > s.Round`. Do not compare or merge the logs.\n" +
+			"In `begin`, call `s.answer(env)`, since a primary without backups gets no `Ack`.\n" +
+			"In `update`, return before you append unless `s.primary(env)`.\n" +
+			"In `adopt`, reset `s.Round` to 0 on every server, and keep `s.Log`.",
 	},
 	"fencing": {
-		"A backup compares a State's view with its own. If they differ, it does nothing. So a primary that has been replaced gets no Ack, and answers no client. This works only if servers never return to an old view.",
-		"At the top of take, return without an Ack if m.View differs from s.View.Number. At the top of adopt, return unless view.Number is greater than s.View.Number. Make sure that update, query and Timer act only if s.primary(env) holds.",
+		"A backup compares a `State`'s view with its own. If they differ, it does nothing. So a primary that has been replaced gets no `Ack`, and answers no client. This works only if servers never return to an old view.",
+		"In `take`, first return without an `Ack` if `m.View != s.View.Number`.\n" +
+			"In `adopt`, first return unless `view.Number > s.View.Number`.\n" +
+			"Make sure that `update`, `query` and `Timer` act only if `s.primary(env)` holds.",
 	},
 	"power": {
 		"A crash can erase whatever was not synced. So save the log wherever it changes, before you tell anybody about it. The other fields need no saving, because the master announces a new view.",
-		"In save, store s.Log under the key \"log\" with env.Disk().Put, and then call env.Disk().Sync(). In Start, pass the same key and &s.Log to env.Disk().Get. In update, call s.save(env) after the append and before s.begin. In take, call it after you replace s.Log and before you send the Ack.",
+		"In `take`, call `s.save(env)` after you replace `s.Log` and before you send the `Ack`.\n" +
+			"In `update`, call it after the `append` and before `s.begin`.\n" +
+			"In `save`, call `env.Disk().Put(\"log\", s.Log)`, and then `env.Disk().Sync()`.\n" +
+			"In `Start`, call `env.Disk().Get(\"log\", &s.Log)`.",
 	},
 	"repeat": {
 		"The log itself shows which IDs you have, even after a failover or a restart. A retry skips the append, but still needs a round of its own, because a backup may lack the update.",
-		"In update, after the test of s.primary(env), search s.Log for an entry whose ID equals u.ID. Append u and call s.save only if there is none. Call s.begin in both cases, and leave the output of Done to answer.",
+		"In `update`, after the test of `s.primary(env)`, search `s.Log` for an entry whose `ID` equals `u.ID`. If there is none, do both: set `s.Log = append(s.Log, u)`, and call `s.save(env)`. In either case, call `s.begin(env, Request{ID: u.ID})`, and leave the output of `Done` to `answer`.",
 	},
 }
 

@@ -12,27 +12,32 @@ var checkHints = map[string]string{
 var laterHints = map[string][]string{
 	"follow": {
 		"Each message holds a whole chain, so you need not find the fork. Either replace your chain with it, or do nothing.",
-		"In the case for Chain in Receive, replace the panic with a test of whether len(m.Headers) is greater than len(c.chain). If it is, store m.Headers in c.chain, and pass a lightclient.Tip to env.Output. Its Block is the Hash() of the last header, whose index is len(c.chain)-1.",
+		"In `Receive`, replace the `panic` in the case for `Chain`. If `len(m.Headers) > len(c.chain)`, do both: store `m.Headers` in `c.chain`, and call `env.Output(lightclient.Tip{Block: c.chain[len(c.chain)-1].Hash()})`.",
 	},
 	"work": {
 		"The work of a chain is the sum of the work of its headers. Use the difficulty that each header states, and not the zeros that its hash happens to have.",
-		"In work, add up 1 << h.Difficulty for every h in headers, and return the sum. In Receive, replace the comparison of lengths: adopt the chain only if work(m.Headers) is strictly greater than work(c.chain).",
+		"In `Receive`, replace the comparison of lengths with `work(m.Headers) > work(c.chain)`.\n" +
+			"In `work`, add up `1 << h.Difficulty` for every `h` in `headers`, and return the sum.",
 	},
 	"headers": {
 		"Walk along the chain, and keep the hash that the next header must name. Check all three rules for every header before you compute any work, because a shift by a negative difficulty panics.",
-		"In valid, start a variable previous at lightclient.Genesis. For each header h, return false if h.Previous differs from previous, if h.Difficulty is below lightclient.MinDifficulty, or if h.Hash().Zeros() is below h.Difficulty. Otherwise, set previous to h.Hash(). Return true after the loop. In Receive, put valid(m.Headers) && in front of the comparison of work.",
+		"In `Receive`, put `valid(m.Headers) &&` in front of the comparison of work.\n" +
+			"In `valid`, start with `previous := lightclient.Genesis`. For each header `h`, return `false` if `h.Previous != previous`, if `h.Difficulty < lightclient.MinDifficulty`, or if `h.Hash().Zeros() < h.Difficulty`. Otherwise, set `previous = h.Hash()`. Return `true` after the loop.",
 	},
 	"confirm": {
-		"To check a proof p, find the header in your chain whose hash is p.Block. The proof counts if that header's Root equals root(p). The header's position then gives the confirmations.",
-		"In confirmations, loop over c.proofs, and skip each proof p whose Payment is not payment. For the others, loop over c.chain with the index i and the header h. If h.Hash() equals p.Block and h.Root equals root(p), return len(c.chain) - i. Return 0 after both loops.",
+		"To check a proof `p`, find the header in your chain whose hash is `p.Block`. The proof counts if that header's `Root` equals `root(p)`. The header's position then gives the confirmations.",
+		"In `confirmations`, loop over `c.proofs`, and skip each proof `p` whose `Payment` is not `payment`. For the others, loop over `c.chain` with the index `i` and the header `h`. If `h.Hash()` equals `p.Block` and `h.Root` equals `root(p)`, return `len(c.chain) - i`. Return 0 after both loops.",
 	},
 	"forged": {
 		"A proof that fails says nothing about the payment, so go on to the next one. A forger may name a real block with a false path, or give a real path for a different block.",
-		"In confirmations, make sure that the only return 0 comes after both loops. Test p.Payment, and then test both p.Block and root(p) against the same header. In the debugger, look at proofs when the Ask arrives: it must still hold every proof that the client has received.",
+		"In `confirmations`, make sure that the only `return 0` comes after both loops. Test `p.Payment`, and then test both `p.Block` and `root(p)` against the same header.\n" +
+			"In the debugger, look at `proofs` when the `Ask` arrives: it must still hold every proof that the client has received.",
 	},
 	"branches": {
 		"Store every proof without judging it. Work out each answer afresh when the shop asks, from the chain that you have at that moment.",
-		"In confirmations, search all of c.proofs against c.chain on every call, and store no count or index. If a proof's block is not in the chain, go on to the next proof. Receive must append every Proof, and keep c.proofs when it adopts a chain. In the debugger, check that proofs never shrinks.",
+		"In `Receive`, append every `Proof`, and keep `c.proofs` when you adopt a chain.\n" +
+			"In `confirmations`, search all of `c.proofs` against `c.chain` on every call, and store no count or index. If a proof's block is not in the chain, go on to the next proof.\n" +
+			"In the debugger, check that `proofs` never shrinks.",
 	},
 }
 

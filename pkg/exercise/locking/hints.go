@@ -13,31 +13,33 @@ var checkHints = map[string]string{
 var laterHints = map[string][]string{
 	"consent": {
 		"A lock matters only if it is on another value. The proposal must then name a later round than the lock, and its votes must prove a quorum in that round.",
-		"In Consents, let p be c.Proposal. Return true if c.Locked is empty or equals p.Value. Otherwise, return false unless p.ValidRound is greater than c.LockedRound. In the remaining case, return what locking.Quorum says about p.Votes, p.ValidRound and p.Value.",
+		"In `Consents`, let `p` be `c.Proposal`. Return `true` if `c.Locked` is empty or equals `p.Value`. Otherwise, return `false` unless `p.ValidRound` is greater than `c.LockedRound`. In the remaining case, return `locking.Quorum(p.Votes, p.ValidRound, p.Value)`.",
 	},
 	"prevote": {
-		"A validator prevotes once per round, so v.Prevoted remembers the last round in which it did. A proposal that you refuse must not use up that prevote.",
-		"In consider, return unless from is locking.Proposer(m.Round), m.Round is locking.Current(env), and v.Prevoted is below m.Round. Build a locking.Case from v.Locked, v.LockedRound and m, and return if Consents refuses it. Otherwise, set v.Prevoted to m.Round, and pass a Prevote with m.Round and m.Value to lesson.SendAll.",
+		"A validator prevotes once per round, so `v.Prevoted` remembers the last round in which it did. A proposal that you refuse must not use up that prevote.",
+		"In `consider`, return unless all three hold: `from == locking.Proposer(m.Round)`, `m.Round == locking.Current(env)` and `v.Prevoted < m.Round`. Build a `locking.Case` called `c` from `v.Locked`, `v.LockedRound` and `m`. Return unless `Consents(c)`. Then set `v.Prevoted = m.Round`, and call `lesson.SendAll(env, locking.Prevote{Round: m.Round, Value: m.Value})`.",
 	},
 	"lock": {
 		"A lock consists of a value, a round and the prevotes that prove it. A quorum in the current round replaces all three, whatever you were locked on before.",
-		"In lock, append vote to v.Prevotes. Return unless vote.Round is locking.Current(env) and greater than v.LockedRound. Also return unless locking.Quorum holds for v.Prevotes, vote.Round and vote.Value. Set v.Locked to the vote's value, v.LockedRound to its round, and v.Votes to slices.Clone(v.Prevotes). Then pass a Precommit with that round and value to lesson.SendAll.",
+		"In `lock`, set `v.Prevotes = append(v.Prevotes, vote)`. Return unless `vote.Round` is `locking.Current(env)` and greater than `v.LockedRound`. Also return unless `locking.Quorum(v.Prevotes, vote.Round, vote.Value)`. Set `v.Locked` to the vote's value, `v.LockedRound` to its round, and `v.Votes = slices.Clone(v.Prevotes)`. Then call `lesson.SendAll(env, locking.Precommit{Round: vote.Round, Value: vote.Value})`.",
 	},
 	"decide": {
 		"Keep the precommits of all rounds. A new one can complete a quorum only for its own round and value. The current round and your lock do not matter.",
-		"In decide, append vote to v.Precommits, and return if v.Decided is true. Call locking.Quorum with v.Precommits, vote.Round and vote.Value. If there is a quorum, set v.Decided, and pass Decided{Value: vote.Value} to env.Output.",
+		"In `decide`, set `v.Precommits = append(v.Precommits, vote)`. Return if `v.Decided` is true. If `locking.Quorum(v.Precommits, vote.Round, vote.Value)`, do both: set `v.Decided = true`, and call `env.Output(locking.Decided{Value: vote.Value})`.",
 	},
 	"propose": {
-		"The others test your proposal with Consents, and may have missed the round in which you locked. So the proposal itself must name that round and carry its prevotes.",
-		"In propose, build a Propose whose Round is round and whose Value is v.Wish. If v.LockedRound is above 0, set its Value to v.Locked, its ValidRound to v.LockedRound, and its Votes to v.Votes. In both cases, pass it to lesson.SendAll.",
+		"The others test your proposal with `Consents`, and may have missed the round in which you locked. So the proposal itself must name that round and carry its prevotes.",
+		"In `propose`, build `p := locking.Propose{Round: round, Value: v.Wish}`. If `v.LockedRound > 0`, set all three: `p.Value` to `v.Locked`, `p.ValidRound` to `v.LockedRound`, and `p.Votes` to `v.Votes`. In either case, call `lesson.SendAll(env, p)`.",
 	},
 	"memory": {
-		"A crash between sending and saving makes you forget a vote that others have counted. So change v.Memory first, then save it, and send last. Start already reads it back.",
-		"In save, store v.Memory under the key \"memory\" with env.Disk().Put, and then call env.Disk().Sync(). In consider, call v.save(env) after you set v.Prevoted, and before you send the Prevote. In lock, call it after you set v.Locked, v.LockedRound and v.Votes, and before you send the Precommit.",
+		"A crash between sending and saving makes you forget a vote that others have counted. So change `v.Memory` first, then save it, and send last. `Start` already reads it back.",
+		"In `consider`, call `v.save(env)` after you set `v.Prevoted`, and before you send the `Prevote`.\n" +
+			"In `lock`, call it after you set `v.Locked`, `v.LockedRound` and `v.Votes`, and before you send the `Precommit`.\n" +
+			"In `save`, call `env.Disk().Put(\"memory\", v.Memory)`, and then `env.Disk().Sync()`.",
 	},
 	"together": {
 		"This check needs no new code. Validators usually disagree because one gave up its lock for an old or unproven quorum. They usually stall because a proposal lacks its proof, or because one stopped voting after it had decided.",
-		"In the debugger, find a Prevote for a value other than its sender's Locked. The proposal's ValidRound must be above LockedRound, and its Votes must prove that round. With each Precommit, LockedRound and Votes must change, even if the value stays the same. If somebody never decides, look at the Votes of the proposals, and make sure that only decide tests v.Decided.",
+		"In the debugger, find a `Prevote` for a value other than its sender's `Locked`. The proposal's `ValidRound` must be above `LockedRound`, and its `Votes` must prove that round. With each `Precommit`, `LockedRound` and `Votes` must change, even if the value stays the same. If somebody never decides, look at the `Votes` of the proposals, and make sure that only `decide` tests `v.Decided`.",
 	},
 }
 

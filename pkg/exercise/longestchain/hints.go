@@ -11,25 +11,30 @@ var checkHints = map[string]string{
 var laterHints = map[string][]string{
 	"grow": {
 		"Treat a block that you find like one that you receive. If it is new, store it, pass it on, and see whether its chain is longer than yours. To find a block's height, follow its parents back to block 0.",
-		"In height, loop while id is not 0: count one, and replace id with the Parent of its entry in the miner's blocks. Return the count. In take, return if blocks already has b.ID. Otherwise, store b there, and call sim.Broadcast(env, b). If the height of b.ID is greater than that of the field end, set end to b.ID, and call env.Output(b).",
-		"In Receive, write a type switch on message, and name its variable v. For a longestchain.Block, call the miner's take with env, v and from. For a longestchain.Found, build a longestchain.Block whose ID is v.ID and whose Parent is the miner's end, and give that to take in the same way.",
+		"In `height`, loop while `id` is not 0: count one, and replace `id` with the miner's `blocks[id].Parent`. Return the count after the loop.\n" +
+			"In `take`, return if the miner's `blocks` already has `b.ID`. Then store `b` there, and call `sim.Broadcast(env, b)`. If the `height` of `b.ID` is greater than that of the miner's `end`, do both: set `end` to `b.ID`, and call `env.Output(b)`.",
+		"In `Receive`, write `switch v := message.(type)`. For a `longestchain.Block`, call the miner's `take(env, v, from)`. For a `longestchain.Found`, build a `longestchain.Block` called `b`, whose `ID` is `v.ID` and whose `Parent` is the miner's `end`, and call the miner's `take(env, b, from)`.",
 	},
 	"forks": {
 		"This check needs no new code. Keep every block that you know, even if it is not in your chain, because a branch that is shorter now may become the longest. IDs say nothing about height.",
-		"In take, store and broadcast every new block before you compare heights. Compare them with >, and change end and output the block only inside that if. In the debugger, look for a block that arrives but does not appear in blocks, or one that changes end although its chain is no longer.",
+		"In `take`, store and broadcast every new block before you compare heights. Compare them with `>`, and change `end` and output the block only inside that `if`.\n" +
+			"In the debugger, look for a block that arrives but does not appear in `blocks`, or one that changes `end` although its chain is no longer.",
 	},
 	"loss": {
-		"A block whose parent is missing has no height yet, so it must wait outside the map blocks. Its sender has all its ancestors, and can send you the parent. Every block that you store may release waiting children.",
-		"In take, before you store b, test whether b.Parent is neither 0 nor in blocks. If so, append b to waiting, send longestchain.Want{ID: b.Parent} to from, and return. Ask even if b was already waiting. At the end of take, loop over waiting, and call take for each block whose Parent is b.ID. In Receive, add a case for longestchain.Want: if blocks has that ID, use env.Send to return the block to from.",
+		"A block whose parent is missing has no height yet, so it must wait outside the map `blocks`. Its sender has all its ancestors, and can send you the parent. Every block that you store may release waiting children.",
+		"In `take`, before you store `b`, test whether `b.Parent` is neither 0 nor in the miner's `blocks`. If so, do all three: append `b` to the miner's `waiting`, call `env.Send(from, longestchain.Want{ID: b.Parent})`, and return. Ask even if `b` was already waiting. At the very end, outside every `if`, call the miner's `take(env, w, from)` for each `w` in `waiting` whose `Parent` is `b.ID`.\n" +
+			"In `Receive`, add a case for `longestchain.Want`: if `blocks` has a block `b` with that `ID`, call `env.Send(from, b)`.",
 	},
 	"partition": {
-		"This check needs no new code. A miner fetches a branch backwards, with one Want per block, until it reaches a block that it has. It then stores the whole branch forwards.",
-		"In the debugger, follow the Wants after the partition heals. Each block without a stored parent must go into waiting and cause another Want. When the gap closes, all those blocks must appear in blocks in one event. For that, take must call itself for every waiting child, even if the tip has not changed. Do not delete from waiting while you loop over it.",
+		"This check needs no new code. A miner fetches a branch backwards, with one `Want` per block, until it reaches a block that it has. It then stores the whole branch forwards.",
+		"In the debugger, follow the `Want` messages after the partition heals. Each block without a stored parent must go into `waiting` and cause another `Want`. When the gap closes, all those blocks must appear in `blocks` in one event. For that, `take` must call itself for every waiting child, even if the tip has not changed. Do not delete from `waiting` while you loop over it.",
 	},
 	"payments": {
 		"Never forget a payment, because the block that holds it may be abandoned. For each new block, start from all payments that you have seen, and leave out those in your current chain.",
-		"In learn, append payment to the miner's payments, unless slices.Contains finds it there. In fresh, walk from end back to block 0, as in height, and put the Payments of each block into a map[int]bool. Then return a new list of those of the miner's payments that are not in this map.",
-		"In take, call learn for each of b.Payments right after you store b. In Receive, add a case for longestchain.Pay that calls learn with its Payment. In the case for longestchain.Found, set the new block's Payments to the result of fresh.",
+		"In `learn`, let `seen` be the miner's `payments`. Unless `slices.Contains(seen, payment)`, set that field to `append(seen, payment)`.\n" +
+			"In `fresh`, walk from the miner's `end` back to block 0, as in `height`, and put the `Payments` of each block into a `map[int]bool`. Then return a new list of those of the miner's `payments` that are not in this map.",
+		"In `take`, right after you store `b`, call the miner's `learn(payment)` for each `payment` in `b.Payments`.\n" +
+			"In `Receive`, add a case for `longestchain.Pay` that calls the miner's `learn(v.Payment)`. In the case for `longestchain.Found`, set the new block's `Payments` to the result of the miner's `fresh()`.",
 	},
 }
 

@@ -10,19 +10,19 @@ var checkHints = map[string]string{
 var laterHints = map[string][]string{
 	"drift": {
 		"The clock was set wrongly, so one reading says nothing about its drift. Measure the same interval on both clocks. Make it long, so that the reference's rounding to milliseconds does not matter.",
-		"In Drift, get a machine from measuring.NewMachine(serial). Store machine.Clock() and machine.Reference(), call machine.Sleep(86400), and read both again. Subtract to find how many seconds passed on each. Take the clock's seconds minus the reference's, divide that by the reference's seconds, and return the result times a million.",
+		"In `Drift`, get `machine := measuring.NewMachine(serial)`. Store `machine.Clock()` and `machine.Reference()`, call `machine.Sleep(86400)`, and read both again. Subtract to find how many seconds passed on each. Take the clock's seconds minus the reference's, divide that by the reference's seconds, and return the result times a million.",
 	},
 	"delivery": {
 		"Treat all runs as one large experiment. Add up what was sent and what was delivered, and divide only once, at the end.",
-		"In Delivery, declare two totals, and loop over the seeds from 1 up to and including network.Runs. Call measuring.Transfer(network, seed), and add the result's Sent and Delivered to the totals. After the loop, convert both to float64, and return 100 times the delivered total divided by the sent total.",
+		"In `Delivery`, declare two totals, and loop over the seeds from 1 up to and including `network.Runs`. For each `seed`, get `tally := measuring.Transfer(network, seed)`, and add `tally.Sent` and `tally.Delivered` to the totals. After the loop, convert both to `float64`, and return 100 times the delivered total divided by the sent total.",
 	},
 	"percentile": {
 		"Put the latencies of all runs into a single list, and sort it once. Ranks count from 1, but indices count from 0.",
-		"In Latency, declare a []float64 called latencies, and loop over the seeds 1 to setup.Runs. In an inner loop over measuring.Benchmark(setup, seed), append each request's Millis. After both loops, call slices.Sort(latencies). For the rank, multiply setup.Percentile by len(latencies), convert that to float64, divide by 100, round up with math.Ceil, and convert to int. Return the value at the index rank-1.",
+		"In `Latency`, declare a `[]float64` called `latencies`, and loop over the seeds 1 to `setup.Runs`. In an inner loop over `measuring.Benchmark(setup, seed)`, set `latencies = append(latencies, request.Millis)` for each `request`. After both loops, call `slices.Sort(latencies)`. Get `rank := int(math.Ceil(float64(setup.Percentile*len(latencies)) / 100))`. Return the value at the index `rank-1`.",
 	},
 	"unfinished": {
-		"An unfinished request has a Millis of 0, so it is sorted as the fastest. It really took at least until the deadline, and belongs at the end of the list.",
-		"In the inner loop of Latency, test request.Finished. If it is true, append request.Millis as before. Otherwise, append measuring.Deadline.",
+		"An unfinished request has a `Millis` of 0, so it is sorted as the fastest. It really took at least until the deadline, and belongs at the end of the list.",
+		"In `Latency`, test `request.Finished` in the inner loop. If it is true, append `request.Millis` as before. Otherwise, append `measuring.Deadline`.",
 	},
 }
 

@@ -9,20 +9,20 @@ var checkHints = map[string]string{
 
 var laterHints = map[string][]string{
 	"database": {
-		"In any group of equal answers, at most h.Liars come from liars. A larger group must include an honest server, even if it is not a majority.",
-		"In Believe, count the answers in a map[int]int while you loop over h.Answers. As soon as an answer's count exceeds the number of liars, return a questions.Belief with Sure set and that answer as Value. After the loop, return an empty questions.Belief.",
+		"In any group of equal answers, at most `h.Liars` come from liars. A larger group must include an honest server, even if it is not a majority.",
+		"In `Believe`, count the answers in a `map[int]int` while you loop over `h.Answers`. As soon as an answer's count exceeds the number of liars, return `questions.Belief{Sure: true, Value: answer}`. After the loop, return an empty `questions.Belief`.",
 	},
 	"third": {
 		"Let each liar vote twice, once for each decision, and let the honest servers split in the way that suits the attacker. A fork needs enough votes for two quorums. If the liars stay silent, the honest servers must fill one quorum alone.",
-		"In Dangers, subtract c.Liars from c.Servers to get the number of honest servers. Count one vote for each of them, and two for each liar. Set d.Fork if these votes reach twice c.Quorum. Separately, set d.Halt if there are fewer honest servers than c.Quorum. Return d.",
+		"In `Dangers`, subtract `c.Liars` from `c.Servers` to get the number of honest servers. Count one vote for each of them, and two for each liar. Set `d.Fork` if these votes reach twice `c.Quorum`. Separately, set `d.Halt` if there are fewer honest servers than `c.Quorum`. Return `d`.",
 	},
 	"partition": {
 		"First decide which branch wins, by total work. A payment is undone only if your branch loses, and no block of the other branch contains it.",
-		"In Undone, add up the Work of b.Mine and of b.Theirs. Return nil if yours is at least as large. Otherwise, collect the Payments of all blocks of b.Theirs in one list. Go through the blocks of b.Mine and their Payments in order, and append to lost each payment that slices.Contains does not find in that list. Return lost.",
+		"In `Undone`, add up the `Work` of `b.Mine` and of `b.Theirs`. Return `nil` if yours is at least as large. Otherwise, collect the `Payments` of all blocks of `b.Theirs` in one list, `held`. Go through the blocks of `b.Mine` and their `Payments` in order, and set `lost = append(lost, payment)` unless `slices.Contains(held, payment)`. Return `lost` after the loops.",
 	},
 	"money": {
 		"The total cost is the price of waiting for z blocks, plus the value of the goods times the risk that remains. It can rise and then fall again, so try every z, including 0.",
-		"In Wait, loop over the indices z of s.Risk. For the cost, multiply float64(z) by s.PerBlock, and add s.Risk[z] times s.Value. If z is 0, or the cost is below the lowest so far, remember it and set depth to z. Return depth after the loop.",
+		"In `Wait`, loop over the indices `z` of `s.Risk`. For the cost, multiply `float64(z)` by `s.PerBlock`, and add `s.Risk[z]` times `s.Value`. If `z` is 0, or the cost is below the lowest so far, do both: remember the cost, and set `depth = z`. Return `depth` after the loop.",
 	},
 }
 

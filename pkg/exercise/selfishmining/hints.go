@@ -10,24 +10,26 @@ var checkHints = map[string]string{
 
 var laterHints = map[string][]string{
 	"keep": {
-		"The result after starts with all fields at zero, so set only those that differ. A secret block changes the race, but is not permanent. An honest block is permanent if the pool has no secret block.",
-		"In Next, write a switch with two cases. If m.Find.Pool is true, set after.Race.Kept to one more than m.Race.Kept. Otherwise, if m.Race.Kept is 0, set after.Others to 1. Below the switch, return after.",
+		"The result `after` starts with all fields at zero, so set only those that differ. A secret block changes the race, but is not permanent. An honest block is permanent if the pool has no secret block.",
+		"In `Next`, write a switch with two cases. If `m.Find.Pool` is true, set `after.Race.Kept` to one more than `m.Race.Kept`. Otherwise, if `m.Race.Kept` is 0, set `after.Others` to 1. Below the switch, return `after`.",
 	},
 	"answer": {
 		"With one secret block, the pool can only draw level, so nothing is permanent yet. With two, it publishes both and wins. With more, it publishes one and keeps the rest. The honest block becomes permanent in none of these cases.",
-		"Add three cases at the end of the switch in Next. If m.Race.Kept is 1, set only after.Race.Tie. If it is 2, set only after.Pool, to 2. If it is larger, set after.Pool to 1, and after.Race.Kept to one less than m.Race.Kept.",
+		"In `Next`, add three cases at the end of the switch. If `m.Race.Kept` is 1, set only `after.Race.Tie`. If it is 2, set only `after.Pool`, to 2. If it is larger, do both: set `after.Pool` to 1, and `after.Race.Kept` to one less than `m.Race.Kept`.",
 	},
 	"tie": {
 		"The block that ends a tie makes two blocks permanent: itself and its parent. Afterwards, there is no tie and no secret block.",
-		"In Next, handle m.Race.Tie before all other cases. If m.Find.Pool is true, set after.Pool to 2. Otherwise, if m.Find.Follows is true, set both after.Pool and after.Others to 1. If neither is, set after.Others to 2. Then return after immediately.",
+		"In `Next`, begin with a block `if m.Race.Tie`, and put all of the following inside it. If `m.Find.Pool` is true, set `after.Pool` to 2. Otherwise, if `m.Find.Follows` is true, set both `after.Pool` and `after.Others` to 1. If neither is, set `after.Others` to 2. End the block with `return after`.",
 	},
 	"share": {
-		"Play the finds through Next, and add up the permanent blocks of each side. When the game is over, the pool publishes the blocks that it is still withholding, and these also count.",
-		"In Share, start with an empty selfishmining.Race and two totals. For each of g.Finds, call Next with a selfishmining.Moment of the race and the find. Keep the result's Race for the next find, and add its Pool and Others to the totals. After the loop, add the race's Kept to the pool's total. Return that total divided by the sum of both, converting to float64 before you divide.",
+		"Play the finds through `Next`, and add up the permanent blocks of each side. When the game is over, the pool publishes the blocks that it is still withholding, and these also count.",
+		"In `Share`, start with `race := selfishmining.Race{}` and two totals, `pool` and `others`. For each `find` in `g.Finds`, get `after := Next(selfishmining.Moment{Race: race, Find: find})`, set `race = after.Race`, and add `after.Pool` and `after.Others` to the totals. After the loop, add `race.Kept` to `pool`. Return `float64(pool) / float64(pool+others)`.",
 	},
 	"threshold": {
-		"Use a binary search between 0 and 0.5. Play a random game with alpha in the middle of the interval. If Share gives more than alpha, the threshold is in the lower half. Otherwise, it is in the upper half.",
-		"In Threshold, create dice with sim.NewRand(1), and start with low = 0.0 and high = 0.5. Repeat the following eight times. Let alpha be their mean. Build a new selfishmining.Game with 200,000 Finds, each with dice.Bool(alpha) as Pool and dice.Bool(c.Gamma) as Follows. If its Share is above alpha, move high to alpha, and otherwise move low there. After the loop, return their mean.",
+		"Use a binary search between 0 and 0.5. Play a random game with `alpha` in the middle of the interval. If `Share` gives more than `alpha`, the threshold is in the lower half. Otherwise, it is in the upper half.",
+		"In `Threshold`, start with `dice := sim.NewRand(1)` and `low, high := 0.0, 0.5`.\n" +
+			"Repeat this eight times: let `alpha` be the mean of `low` and `high`. Build a new `selfishmining.Game` called `game` with 200,000 `Finds`, each with `dice.Bool(alpha)` as `Pool` and `dice.Bool(c.Gamma)` as `Follows`. If `Share(game) > alpha`, set `high = alpha`. Otherwise, set `low = alpha`.\n" +
+			"After the loop, return their mean.",
 	},
 }
 

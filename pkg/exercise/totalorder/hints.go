@@ -9,21 +9,36 @@ var checkHints = map[string]string{
 
 var laterHints = map[string][]string{
 	"everybody": {
-		"Every text waits in p.Queue, even at its own sender. Once a process has sent you a later time, nothing earlier can come from it. So each process acknowledges every text to all the others, and tries to deliver after every message. This check needs all seven functions.",
-		"In tell, add 1 to p.Time and p.Sent, and broadcast a totalorder.Letter with p.Sent, p.Time and text. In hear, put letter.Time into p.Heard[from], and raise p.Time to at least that. If letter.Text is not empty, append a Waiting of letter.Time, from and letter.Text to p.Queue, and call p.tell(env, \"\"). In arrive, just call p.hear. In before, return by < than.From if the times are equal, and otherwise time < than.Time.",
-		"In settled, return false if before(p.Heard[id], id, text) holds for any id in env.Peers(), and otherwise true. In deliver, loop while p.Queue has texts: find the earliest with before, return unless it is settled, remove it with slices.Delete, and output a totalorder.Deliver. In Receive, pass a totalorder.Letter to p.arrive. For a totalorder.Say, call p.tell, and then queue the text with p.Time and env.ID(). End Receive with p.deliver(env).",
+		"Every text waits in `p.Queue`, even at its own sender. Once a process has sent you a later time, nothing earlier can come from it. So each process acknowledges every text to all the others, and tries to deliver after every message. This check needs all seven functions.",
+		"In `tell`, add 1 to `p.Time` and to `p.Sent`. Call `sim.Broadcast(env, totalorder.Letter{N: p.Sent, Time: p.Time, Text: text})`.\n" +
+			"In `hear`, put `letter.Time` into `p.Heard[from]`, and set `p.Time = max(p.Time, letter.Time)`. If `letter.Text` is not empty, do both inside that `if`: set `p.Queue = append(p.Queue, Waiting{letter.Time, from, letter.Text})`, and call `p.tell(env, \"\")`.\n" +
+			"In `before`, return `by < than.From` if the times are equal, and otherwise `time < than.Time`.",
+		"In `settled`, return `false` if `before(p.Heard[id], id, text)` holds for any `id` in `env.Peers()`, and otherwise `true`.\n" +
+			"In `deliver`, repeat all of this while `p.Queue` has texts. Use `before` to find the earliest `text` and its index `k`. Return unless `p.settled(env, text)`. Set `p.Queue = slices.Delete(p.Queue, k, k+1)`, and call `env.Output(totalorder.Deliver{Text: text.Text})`.\n" +
+			"In `arrive`, just call `p.hear(env, from, letter)`.\n" +
+			"In `Receive`, write `switch m := message.(type)`. For a `totalorder.Letter`, call `p.arrive(env, from, m)`. For a `totalorder.Say`, call `p.tell(env, m.Text)`, and then queue `Waiting{p.Time, env.ID(), m.Text}`. After the switch, call `p.deliver(env)`.",
 	},
 	"order": {
 		"This check needs no new code. All processes sort the texts in the same way only if each text has the same time and sender in every queue. A process must also wait for all three others, including the slowest.",
-		"In the debugger, compare a text's Time in the different queues. Receive must queue it after tell has advanced the clock, and hear must use letter.Time. Then look at Queue and Heard at the first wrong delivery. Make sure that deliver searches the whole queue for the earliest text, that before breaks ties by ID, and that settled tests every peer.",
+		"In the debugger, compare a text's `Time` in the different queues. Then look at `Queue` and `Heard` at the first wrong delivery.\n" +
+			"In `hear`, queue the text with `letter.Time`.\n" +
+			"In `before`, break ties by ID.\n" +
+			"In `settled`, test every peer.\n" +
+			"In `deliver`, search the whole queue for the earliest text.\n" +
+			"In `Receive`, queue the text after `tell` has advanced the clock.",
 	},
 	"quiet": {
 		"This check needs no new code. Only acknowledgements tell you the time of a silent process. They must reach everybody, and have a later time than the text. They are neither queued nor acknowledged themselves.",
-		"In the debugger, find a text that stays in Queue, and see which entry of Heard is too low. In hear, set p.Heard[from] and raise p.Time for every letter. Only then, and only for a text, call p.tell(env, \"\"). Make sure that settled skips your own ID, that Receive always ends with p.deliver(env), and that deliver loops.",
+		"In the debugger, find a text that stays in `Queue`, and see which entry of `Heard` is too low.\n" +
+			"In `hear`, set `p.Heard[from]` and raise `p.Time` for every letter. Only then, and only for a text, call `p.tell(env, \"\")`.\n" +
+			"In `settled`, skip your own ID.\n" +
+			"In `deliver`, use a loop.\n" +
+			"In `Receive`, always end with `p.deliver(env)`.",
 	},
 	"overtake": {
 		"Hold each letter back until you have heard all earlier letters from its sender. This also applies to acknowledgements. One letter that fills a gap can release many others.",
-		"In arrive, replace the call of p.hear: append the letter to p.Early[from], and start a loop. Search that list for the letter whose N is p.Seen[from]+1, and return if there is none. Otherwise, copy it into a variable, remove it with slices.Delete, add 1 to p.Seen[from], pass it to p.hear, and search again. Make sure that tell numbers every letter, from 1.",
+		"In `tell`, make sure that you number every letter, from 1.\n" +
+			"In `arrive`, replace the call of `p.hear` with `p.Early[from] = append(p.Early[from], letter)` and a loop. In each pass, search that list for the index `k` of the letter whose `N` is `p.Seen[from]+1`. Return if there is none. Otherwise, do all four: copy that letter into `next`, set `p.Early[from] = slices.Delete(p.Early[from], k, k+1)`, add 1 to `p.Seen[from]`, and call `p.hear(env, from, next)`.",
 	},
 }
 

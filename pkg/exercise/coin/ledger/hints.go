@@ -12,28 +12,29 @@ var checkHints = map[string]string{
 var laterHints = map[string][]string{
 	"payments": {
 		"Test all rules first, and then change a copy of the state. To avoid an overflow, subtract the fee from the balance instead of adding it to the amount. Store the sender's account before you read the receiver's, because they may be the same. A struct in a map cannot be changed in place.",
-		"In Pay, read s[p.From] into a variable. Return nil, false if its Sequence differs from p.Sequence, p.Amount < 1, p.Fee < 0, or p.Amount exceeds its Balance minus p.Fee. Let next be s.Clone(). Subtract the amount and the fee from the variable's Balance, add 1 to its Sequence, and store it in next[p.From]. Then read next[p.To], add the amount to its Balance, and store it back. Return next, true.",
+		"In `Pay`, get `sender := s[p.From]`. Return `nil, false` if its `Sequence` differs from `p.Sequence`, `p.Amount < 1`, `p.Fee < 0`, or `p.Amount` exceeds its `Balance` minus `p.Fee`. Get `next := s.Clone()`. Subtract the amount and the fee from `sender.Balance`, add 1 to `sender.Sequence`, and store `sender` in `next[p.From]`. Then read `next[p.To]`, add the amount to its `Balance`, and store it back. Return `next, true`.",
 	},
 	"signatures": {
-		"The key is the sender's decoded address, and the signed message is p.Text(). Anybody can write a malformed address, so test the key's length before you verify.",
-		"In Pay, after the other rules and before you clone the state, get the key from p.From.Bytes(). Return nil, false if its length is not ed25519.PublicKeySize. Then call ed25519.Verify with the key, p.Text() and p.Signature.Bytes(), and also return nil, false if that fails.",
+		"The key is the sender's decoded address, and the signed message is `p.Text()`. Anybody can write a malformed address, so test the key's length before you verify.",
+		"In `Pay`, after the other rules and before you clone the state, get `key := p.From.Bytes()`. Return `nil, false` if its length is not `ed25519.PublicKeySize`. Also return `nil, false` unless `ed25519.Verify(key, p.Text(), p.Signature.Bytes())`.",
 	},
 	"root": {
-		"Let above turn one level of the tree into the next, and call it until one hash is left. Build each level in a new slice, so that the leaves stay unchanged.",
-		"In above, start with an empty list, and loop with i = 0, 2, 4 and so on while i < len(level). If i+1 is also an index, append coin.Join(level[i], level[i+1]). Otherwise, append level[i]. Return the list. In Root, replace leaves with above(leaves) while it has more than one hash, and then return leaves[0].",
+		"Let `above` turn one level of the tree into the next, and call it until one hash is left. Build each level in a new slice, so that the leaves stay unchanged.",
+		"In `above`, start with an empty list `next`, and loop with `i` = 0, 2, 4 and so on while `i < len(level)`. If `i+1` is also an index, set `next = append(next, coin.Join(level[i], level[i+1]))`. Otherwise, append `level[i]`. Return `next` after the loop.\n" +
+			"In `Root`, replace `leaves` with `above(leaves)` while it has more than one hash, and then return `leaves[0]`.",
 	},
 	"proofs": {
-		"Climb through the levels as Root does, and keep track of your index. An odd index has its sibling on the left. An even one has it on the right, if there is one. The parent has half the index, rounded down.",
-		"In Prove, start with an empty []coin.Step, and loop while len(leaves) > 1. If index is odd, append a step with the Sibling leaves[index-1] and Left set. Otherwise, if index+1 < len(leaves), append one with the Sibling leaves[index+1]. In every pass, then divide index by 2, and replace leaves with above(leaves). Return the steps after the loop.",
+		"Climb through the levels as `Root` does, and keep track of your index. An odd index has its sibling on the left. An even one has it on the right, if there is one. The parent has half the index, rounded down.",
+		"In `Prove`, declare `var path []coin.Step`, and loop while `len(leaves) > 1`. If `index` is odd, set `path = append(path, coin.Step{Sibling: leaves[index-1], Left: true})`. Otherwise, if `index+1 < len(leaves)`, append `coin.Step{Sibling: leaves[index+1]}`. In every pass, outside the `if`, then divide `index` by 2, and set `leaves = above(leaves)`. Return `path` after the loop.",
 	},
 	"mine": {
 		"The leaves depend on the miner, the reward and the payments, so set those before you compute the root. During the search, only the nonce changes.",
-		"In Mine, declare a coin.Block b, and assign its Previous, Miner, Payments and Difficulty from job, one by one. Set b.Reward to coin.Subsidy plus every payment's Fee, and then b.Root to l.Root(b.Leaves()). For each i from 0 to job.Attempts-1, set b.Nonce to job.First + i, and return b, true if b.Hash().Zeros() is at least b.Difficulty. After the loop, return b, false.",
+		"In `Mine`, declare `var b coin.Block`, and assign its `Previous`, `Miner`, `Payments` and `Difficulty` from `job`, one by one. Set `b.Reward` to `coin.Subsidy` plus every payment's `Fee`, and then `b.Root` to `l.Root(b.Leaves())`. For each `i` from 0 to `job.Attempts-1`, set `b.Nonce` to `job.First + i`, and return `b, true` if `b.Hash().Zeros()` is at least `b.Difficulty`. After the loop, return `b, false`.",
 	},
 	"blocks": {
-		"Test the header and the size first. Then call Pay for each payment in turn, and credit the miner last. Work on a copy of the state, even if the block has no payments.",
-		"In Apply, return nil, false in four cases: b.Difficulty is below coin.MinDifficulty, b.Hash().Zeros() is below b.Difficulty, len(b.Payments) exceeds coin.MaxPayments, or b.Root differs from l.Root(b.Leaves()). Then replace s with s.Clone().",
-		"Next, call l.Pay(s, p) for each p in b.Payments, and return nil, false if it refuses. Otherwise, assign the new state to s with = instead of :=, and add p.Fee to a total. After the loop, refuse the block unless b.Reward equals coin.Subsidy plus that total. Read s[b.Miner] into a variable, add b.Reward to its Balance, store it back, and return s, true.",
+		"Test the header and the size first. Then call `Pay` for each payment in turn, and credit the miner last. Work on a copy of the state, even if the block has no payments.",
+		"In `Apply`, return `nil, false` in four cases: `b.Difficulty` is below `coin.MinDifficulty`, `b.Hash().Zeros()` is below `b.Difficulty`, `len(b.Payments)` exceeds `coin.MaxPayments`, or `b.Root` differs from `l.Root(b.Leaves())`. Then set `s = s.Clone()`.",
+		"In `Apply`, continue with a loop over `b.Payments`. For each `p`, get `next, ok := l.Pay(s, p)`. Return `nil, false` unless `ok`. Otherwise, do both: set `s = next` (with `=` instead of `:=`), and add `p.Fee` to a total. After the loop, refuse the block unless `b.Reward` equals `coin.Subsidy` plus that total. Read `s[b.Miner]` into a variable, add `b.Reward` to its `Balance`, store it back, and return `s, true`.",
 	},
 }
 

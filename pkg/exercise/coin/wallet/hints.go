@@ -13,33 +13,43 @@ var checkHints = map[string]string{
 var laterHints = map[string][]string{
 	"pay": {
 		"The next sequence number is the number of payments that you have made. The signature covers every other field, so fill those in before you sign.",
-		"In pay, build a coin.Payment p with w.address as From and len(w.sent) as Sequence, and copy To, Amount and Fee from m. Call ed25519.Sign(w.key, p.Text()), encode the result with hex.EncodeToString, convert it to a coin.Signature, and store it in p.Signature. Append p to w.sent, and call sim.Broadcast(env, p).",
+		"In `pay`, build a `coin.Payment` called `p` with `w.address` as `From` and `len(w.sent)` as `Sequence`, and copy `To`, `Amount` and `Fee` from `m`. Sign it with `p.Signature = coin.Signature(hex.EncodeToString(ed25519.Sign(w.key, p.Text())))`. Set `w.sent = append(w.sent, p)`, and call `sim.Broadcast(env, p)`.",
 	},
 	"confirm": {
-		"For each proved payment, keep one entry in w.watched, with the hash of its block and the count that you output last. After every report, compute each count again from that block's position in your chain.",
-		"In workOf, return the sum of 1 << h.Difficulty over the headers. In update, store r.Headers in w.chain if their workOf is greater than that of w.chain. In either case, then build two maps from w.chain, with each header's Hash() as the key. The map roots holds its Root, and counts holds len(w.chain) - i, where i is its index.",
-		"Next, loop over r.Proofs. Skip a proof p unless its payment's From or To is w.address, and roots[p.Block] equals rootOf(p). If w.watched has that Payment at an index i, set w.watched[i].Block to p.Block. Otherwise, append a Watched with the payment and the block. Finally, look up each watched entry's Block in counts. If the count differs from Reported, store it in w.watched[i].Reported, and output a coin.Confirmed with the payment and the count.",
+		"For each proved payment, keep one entry in `w.watched`, with the hash of its block and the count that you output last. After every report, compute each count again from that block's position in your chain.",
+		"In `workOf`, return the sum of `1 << h.Difficulty` over the headers.\n" +
+			"In `update`, store `r.Headers` in `w.chain` if `workOf(r.Headers) > workOf(w.chain)`. In either case, then build two maps from `w.chain`, with each header's `Hash()` as the key. The map `roots` holds its `Root`, and `counts` holds `len(w.chain) - i`, where `i` is its index.",
+		"In `update`, continue with a loop over `r.Proofs`. Skip a proof `p` unless both hold: its payment's `From` or `To` is `w.address`, and `roots[p.Block]` equals `rootOf(p)`. If `w.watched` has that `Payment` at an index `i`, set `w.watched[i].Block` to `p.Block`. Otherwise, set `w.watched = append(w.watched, Watched{Payment: p.Payment, Block: p.Block})`.\n" +
+			"After that loop, get `count := counts[e.Block]` for each index `i` and entry `e` of `w.watched`. If `count != e.Reported`, do both: store `count` in `w.watched[i].Reported`, and call `env.Output(coin.Confirmed{Payment: e.Payment, Confirmations: count})`.",
 	},
 	"lies": {
 		"If an invalid chain has work 0, it can never replace yours. Test each header before you add its work, because a shift by a negative difficulty panics. Judge each proof separately, against your own chain.",
-		"In workOf, start a variable previous at coin.Genesis. For each header h, return 0 if h.Previous differs from previous, if h.Difficulty is below coin.MinDifficulty, or if h.Hash().Zeros() is below h.Difficulty. Only then add its work, and set previous to h.Hash(). In update, test the proofs against w.chain even if you refuse the headers, and use continue instead of return after a bad proof.",
+		"In `workOf`, start a variable `previous` at `coin.Genesis`. For each header `h`, return 0 if `h.Previous` differs from `previous`, if `h.Difficulty` is below `coin.MinDifficulty`, or if `h.Hash().Zeros()` is below `h.Difficulty`. Only then add its work, and set `previous` to `h.Hash()`.\n" +
+			"In `update`, test the proofs against `w.chain` even if you refuse the headers, and use `continue` instead of `return` after a bad proof.",
 	},
 	"reorganise": {
 		"A count is never final. If a payment's block is not in the current chain, the count is 0, and the nodes may have forgotten the payment. Send the same signed payment again, so that it cannot be paid twice.",
-		"In retry, loop over w.sent. Pass each payment to sim.Broadcast, unless w.watched has an entry with that Payment whose Reported is above 0. Make sure that update recounts every entry of w.watched, and also outputs a change to 0. When a proof counts for a payment that you already watch, replace that entry's Block, and keep its Reported.",
+		"In `update`, recount every entry of `w.watched`, and also output a change to 0. When a proof counts for a payment that you already watch, replace that entry's `Block`, and keep its `Reported`.\n" +
+			"In `retry`, call `sim.Broadcast(env, p)` for each `p` in `w.sent`, unless `w.watched` has an entry with that `Payment` whose `Reported` is above 0.",
 	},
 	"restart": {
-		"The list w.sent gives both the next sequence number and the payments to retry, so it is all that you need to save. It must be synced before any peer can see the new payment.",
-		"In pay, after you append the signed payment to w.sent, store that list under the key \"sent\" with env.Disk().Put, and call env.Disk().Sync(). Only then call sim.Broadcast. In load, pass the same key and &w.sent to env.Disk().Get.",
+		"The list `w.sent` gives both the next sequence number and the payments to retry, so it is all that you need to save. It must be synced before any peer can see the new payment.",
+		"In `pay`, after you append the signed payment to `w.sent`, call `env.Disk().Put(\"sent\", w.sent)` and `env.Disk().Sync()`. Only then call `sim.Broadcast(env, p)`.\n" +
+			"In `load`, call `env.Disk().Get(\"sent\", &w.sent)`.",
 	},
 	"secret": {
-		"Keep the difference in work in a.lead: a secret block adds to it, and a new honest block subtracts from it. Let each message update the fields, and then test in one place whether you have won.",
-		"In the attacker's Receive, switch on the type of the message m. For a wallet.Attack, replace *a with a new Attacker whose attack is m, active is true, and public is m.Fork. For a wallet.Delivered, set a.delivered. For a coin.Block whose Previous is a.public, set a.public to m.Hash(), and subtract 1 << m.Difficulty from a.lead. For a coin.Mine, copy its four fields into a coin.Job.",
-		"If a.secret is empty, the job's Previous is a.attack.Fork, and its Payments hold only a.attack.Refund. Otherwise, Previous is the last secret block's Hash(). If a.ledger.Mine finds a block for the job, append it to a.secret, and add 1 << m.Difficulty to a.lead. After the switch, test whether a.active, a.delivered and a.lead > 0 all hold. If so, pass each secret block to sim.Broadcast, and set a.active to false.",
+		"Keep the difference in work in `a.lead`: a secret block adds to it, and a new honest block subtracts from it. Let each message update the fields, and then test in one place whether you have won.",
+		"In `Receive` of the attacker, write `switch m := message.(type)`.\n" +
+			"For a `wallet.Attack`, set `*a = Attacker{attack: m, active: true, public: m.Fork}`.\n" +
+			"For a `wallet.Delivered`, set `a.delivered = true`.\n" +
+			"For a `coin.Block`, if `m.Previous == a.public`, do both: set `a.public = m.Hash()`, and subtract `1 << m.Difficulty` from `a.lead`.\n" +
+			"For a `coin.Mine`, copy its four fields into a `coin.Job` called `job`.",
+		"In `Receive`, continue the case for `coin.Mine`. If `a.secret` is empty, do both: set `job.Previous` to `a.attack.Fork`, and `job.Payments` to `[]coin.Payment{a.attack.Refund}`. Otherwise, `job.Previous` is the last secret block's `Hash()`. In either case, get `b, found := a.ledger.Mine(job)`. If `found`, do both: set `a.secret = append(a.secret, b)`, and add `1 << m.Difficulty` to `a.lead`.\n" +
+			"After the switch, if `a.active && a.delivered && a.lead > 0`, do both: call `sim.Broadcast(env, b)` for each `b` in `a.secret`, and set `a.active = false`.",
 	},
 	"race": {
-		"This check needs no new code. It usually fails because the attacker counts blocks instead of work, counts a block twice, or keeps something from an earlier attack. An honest block is new exactly if its Previous is the last one that you counted, or the fork if there is none yet.",
-		"In the debugger, watch the attacker's fields. After an Attack, secret must be empty, lead 0, delivered false, and public equal to the Fork. Each new block must change lead by 1 << Difficulty. A failed search, or a block whose Previous is not public, must change nothing. Publish only if lead is strictly above 0, and then set active to false.",
+		"This check needs no new code. It usually fails because the attacker counts blocks instead of work, counts a block twice, or keeps something from an earlier attack. An honest block is new exactly if its `Previous` is the last one that you counted, or the fork if there is none yet.",
+		"In the debugger, watch the attacker's fields. After an `Attack`, `secret` must be empty, `lead` 0, `delivered` false, and `public` equal to the `Fork`. Each new block must change `lead` by `1 << Difficulty`. A failed search, or a block whose `Previous` is not `public`, must change nothing. Publish only if `lead` is strictly above 0, and then set `active` to `false`.",
 	},
 }
 
