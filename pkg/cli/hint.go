@@ -131,8 +131,10 @@ func failedLast(names []string, failed []live.Check, passed []string, graded str
 	if !slices.Contains(names, graded) || slices.Contains(passed, graded) {
 		graded = ""
 	}
-	if len(failed) > 0 && slices.Index(names, failed[0].Name) > slices.Index(names, graded) {
-		return failed[0].Name
+	// A card that blames other code may be out of date, so one that blames its own check comes first.
+	i := max(slices.IndexFunc(failed, func(c live.Check) bool { return c.Pointer == "" }), 0)
+	if len(failed) > 0 && slices.Index(names, failed[i].Name) > slices.Index(names, graded) {
+		return failed[i].Name
 	}
 	return graded
 }

@@ -37,11 +37,11 @@ func TestHintsComeOneByOne(t *testing.T) {
 		t.Error(s)
 	}
 	for _, want := range []string{"hint for the check perfect", "hint 2 of 4", "hint 3 of 4", "hint 4 of 4", "all 4 hints for the check perfect"} {
-		if s := said(t, 0, "hint", name); !strings.Contains(s, want) || strings.Count(s, "\n") != 1 {
+		if s := said(t, 0, "hint", name); !strings.Contains(s, want) || strings.Count(s, name+", hint") > 1 {
 			t.Errorf("want %q: %s", want, s)
 		}
 	}
-	if s := said(t, 0, "hint", name, "--again"); strings.Count(s, "\n") != 4 {
+	if s := said(t, 0, "hint", name, "--again"); strings.Count(s, name+", hint") != 4 {
 		t.Error(s)
 	}
 	if s := said(t, 2, "hint", "99x"); !strings.Contains(s, "no exercise is called") {

@@ -13,6 +13,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/task"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 )
 
 // progressCases are also given to the web version's rules, by progress.test.js.
@@ -129,5 +130,12 @@ func TestRuleForTheNextExercise(t *testing.T) {
 		if got != c.Want {
 			t.Errorf("%+v: got %q", c, got)
 		}
+	}
+}
+
+func TestAnOldCardAboutACompilerErrorDoesNotHideAFailure(t *testing.T) {
+	failed := []live.Check{{Name: "loss", Pointer: live.CompileFirst}, {Name: "repeat"}}
+	if got := failedLast([]string{"loss", "repeat"}, failed, nil, ""); got != "repeat" {
+		t.Errorf("the hint is for %s", got)
 	}
 }

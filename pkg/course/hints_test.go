@@ -3,7 +3,6 @@ package course
 import (
 	"maps"
 	"path/filepath"
-	"regexp"
 	"slices"
 	"strconv"
 	"strings"
@@ -56,7 +55,7 @@ func TestHintsKeepToTheirStep(t *testing.T) {
 			for _, later := range sections[step+1:] {
 				for _, name := range later.stubs {
 					isDue := slices.ContainsFunc(sections[:step+1], func(s *section) bool { return slices.Contains(s.stubs, name) })
-					if !isDue && regexp.MustCompile(`\bIn `+name+`,`).MatchString(hints) {
+					if !isDue && strings.Contains(hints, "In `"+name+"`") {
 						t.Errorf("%s: a hint for %s has the recipe of %s, from %q", e.Name, check, name, later.heading)
 					}
 				}

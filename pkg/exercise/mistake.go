@@ -65,7 +65,7 @@ func (e *Exercise) Explains(hint string) bool {
 
 // resembled returns the hint of a mistake that fails in exactly the same way, or "".
 func (e *Exercise) resembled(failed check.Result) string {
-	happened, _, _ := strings.Cut(failed.Happened, wording.IfNeeded) // later steps may be unwritten
+	happened, _, _ := strings.Cut(failed.Happened, wording.Unwritten) // later steps may be unwritten
 	for _, m := range e.Mistakes {
 		happens, specific := m.Specific[failed.Name]
 		if specific && happens == happened && m.Shows[failed.Name] == failed.Symptom {
@@ -77,7 +77,7 @@ func (e *Exercise) resembled(failed check.Result) string {
 
 // panicHints are for what Go says when a node panics.
 var panicHints = []struct{ says, hint string }{
-	{"index out of range", "A list is shorter than the code expects. Did a late or duplicated message arrive while the list was empty?"},
+	{"index out of range", "A list is shorter than the code expects. Its last index is len(list)-1. Is the index too high by one, or can the list still be empty when this event happens?"},
 	{"nil map", "A map must be created before you store anything in it. Create it in Start, because all fields are empty at first and again after a crash."},
 	{"nil pointer", "Something is still nil: all fields are empty at first, and again after a crash."},
 	{"interface conversion", "A message has a type that the code does not expect. Distinguish the types with switch m := message.(type)."},

@@ -60,9 +60,10 @@ func (p *replay) reachedPlaceholders(o Outcome, roles int) string {
 	if len(names) == 0 {
 		return ""
 	}
+	list := strings.Join(names, ", ")
 	if !isLikelyCause {
-		return fmt.Sprintf("%s%s, replace its panic(%q).", wording.IfNeeded, strings.Join(names, " or "), NotImplemented)
+		return wording.Unwritten + list + ". That is fine if it belongs to a later step."
 	}
 	const remark = " The run reached panic(%q) in %s. That line cuts the event short, so replace it unless it belongs to a later step."
-	return fmt.Sprintf(remark, NotImplemented, strings.Join(names, " and in "))
+	return fmt.Sprintf(remark, NotImplemented, list)
 }

@@ -23,8 +23,8 @@ func unwritten() int { panic(exercise.NotImplemented) }
 
 func TestACardNamesThePlaceholdersThatTheRunReached(t *testing.T) {
 	for want, node := range map[string]sim.Node{
-		`If this step needs Start, replace its panic("not implemented").`:     unstarted{},
-		`The run reached panic("not implemented") in unwritten and in Start.`: unanswering{},
+		`Not written yet: Start. That is fine`:                          unstarted{},
+		`The run reached panic("not implemented") in unwritten, Start.`: unanswering{},
 	} {
 		s := exercise.Submission{Nodes: exercise.Nodes{"Server": exercise.Fresh(node)}}
 		r := warmup.Exercise.Try(s, exercise.Options{Only: warmup.Exercise.Names()[:1]}).Results[0]

@@ -261,7 +261,7 @@ func (v Verdict) HTML() string {
 
 // guessTitle is all that a card shows of a guess until it is unfolded. A guess names the
 // mistake, whereas the hints only lead towards it.
-const guessTitle = "A guess at your mistake (it gives away more than Hint does)"
+const guessTitle = "A guess at your mistake (it may give away the answer)"
 
 // resultHTML takes its colours from the theme of our JupyterLab. No single colour can
 // be read on both light and dark pages, so elsewhere it uses the colour of the text.

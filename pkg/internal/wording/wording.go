@@ -15,8 +15,8 @@ const (
 	Panicked = "panicked"
 	// PanickedIn is Panicked before the name of a method.
 	PanickedIn = Panicked + " in "
-	// IfNeeded follows what happened in a failed check, if only Start or Timer is still unwritten.
-	IfNeeded = " If this step needs "
+	// Unwritten follows what happened in a failed check, if only Start or Timer still has its placeholder.
+	Unwritten = " Not written yet: "
 	// Flood is the symptom of a run whose messages multiply.
 	Flood = "flood"
 	// OpenPart and ChecksOfPart precede the file of an earlier part of the project in a hint.

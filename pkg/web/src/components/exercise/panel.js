@@ -74,6 +74,10 @@ export class Panel {
     this.#renderers = content.filter((part) => "node" in part);
     this.#content.replaceChildren(...content.map((part) => ("node" in part ? part.node : part)));
     this.#content.scrollTop = 0;
+    const newHint = this.#content.querySelector(".faultline-new");
+    this.#node.classList.toggle("faultline-half", Boolean(newHint));
+    const belowButtons = this.#shrink.getBoundingClientRect().bottom;
+    if (newHint) this.#content.scrollTop = newHint.getBoundingClientRect().top - belowButtons;
   }
 
   /** @param {boolean} small */

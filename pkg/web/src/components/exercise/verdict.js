@@ -19,7 +19,7 @@ export const checksIn = (outputs) =>
 
 /**
  * Cards that the student got together, from one run of some cells or from one verdict.
- * @typedef {{at: number, outputs: Bundle[]}} Results `at` is larger for later ones
+ * @typedef {{at: number, outputs: Bundle[]}} Results `at` is larger for later ones, and 0 for saved ones
  */
 
 /**
@@ -28,8 +28,11 @@ export const checksIn = (outputs) =>
  * @type {(runs: Results[], selected?: Results) => Stuck}
  */
 export const checkToHint = (runs, selected) => {
+  // Saved cards have no order. One that blames other code may be out of date, so it comes last among them.
+  const isDoubtful = (/** @type {Results} */ { at, outputs }) =>
+    Number(at === 0 && checksIn(outputs).some(({ pointer }) => pointer));
   const latestFirst = (/** @type {Results[]} */ list) =>
-    [...list].sort((a, b) => b.at - a.at).flatMap(({ outputs }) => checksIn(outputs));
+    [...list].sort((a, b) => b.at - a.at || isDoubtful(a) - isDoubtful(b)).flatMap(({ outputs }) => checksIn(outputs));
   const results = latestFirst(runs);
   const latest = (/** @type {string} */ name) => results.find((check) => check.name === name);
   const candidates = latestFirst(selected ? [...runs, selected] : runs);

@@ -48,6 +48,7 @@ test("only an output that is plain text and nothing else is a note", () => {
 test("only the latest result of a check can point to an earlier part", () => {
   const plain = { at: 2, outputs: [card(loss)] },
     pointing = (at) => ({ at, outputs: [card({ ...loss, pointer: "Open 20a." })] });
+  assert.equal(checkToHint([pointing(0), { at: 0, outputs: [card({ name: "repeat" })] }]).check, "repeat");
   assert.deepEqual(checkToHint([plain, pointing(3)]), { check: loss.name, pointer: "Open 20a.", passed: [] });
   assert.deepEqual(checkToHint([pointing(1), plain], pointing(3)), { check: loss.name, pointer: "", passed: [] });
 });

@@ -8,19 +8,18 @@ import { isDone, labelOf, summary } from "../home/progress.js";
 /** @type {(text: string, act: () => unknown) => HTMLButtonElement} Returns a button that looks like a link. */
 export const link = (text, act) => button(text, act, { class: "faultline-link" });
 
-/**
- * Shows a note that must not be missed. What stands between backticks is set as code.
- * @param {string} text
- */
-export const warning = (text) =>
-  html(
-    "p",
-    { class: "faultline-warning" },
-    ...text.split(/`([^`\n]+)`/).map((part, i) => (i % 2 ? html("code", {}, part) : part)),
-  );
+/** @type {(text: string) => (HTMLElement | string)[]} Sets what stands between backticks as code. */
+const withCode = (text) => text.split(/`([^`\n]+)`/).map((part, i) => (i % 2 ? html("code", {}, part) : part));
+
+/** @type {(text: string) => HTMLElement} Shows a note that must not be missed. */
+export const warning = (text) => html("p", { class: "faultline-warning" }, ...withCode(text));
+
+/** @param {string} hint */
+const paragraphs = (hint) => hint.split("\n").map((line) => html("p", {}, ...withCode(line)));
 
 /** @param {string[]} hints */
-const numbered = (hints) => html("ol", {}, ...hints.map((hint) => html("li", {}, hint)));
+const numbered = (hints) =>
+  html("ol", { class: "faultline-hints" }, ...hints.map((hint) => html("li", {}, ...paragraphs(hint))));
 
 /** @type {(given: Hints) => string} */
 const remaining = ({ total, hints, check }) => {
@@ -28,7 +27,7 @@ const remaining = ({ total, hints, check }) => {
   if (left > 0) return `There ${left === 1 ? "is 1 more hint" : `are ${left} more hints`}.`;
   if (!check) return "These are all the hints.";
   const end = total > 0 ? "These are all the hints for this check." : "This check has no hints.";
-  return `${end} For help with another, run its cell and press Hint.`;
+  return `${end} Hint moves on when this check passes, or when another fails.`;
 };
 
 /**
