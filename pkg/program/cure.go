@@ -22,7 +22,8 @@ func cure(message, cell string, line, column int, compiles func(string) bool, na
 	}
 	c.names = names
 	c.compiles = compiles
-	return c.first(c.help, c.hiddenReceiver, c.fieldInMap, c.undefined, c.unused, c.method, c.dynamic, c.mismatch, c.distribution, c.otherChart, c.misfit, c.returns,
+	return c.first(c.help, c.hiddenReceiver, c.fieldInMap, c.undefined, c.unused, c.method, c.dynamic,
+		c.indexForElement, c.mismatch, c.distribution, c.otherChart, c.misfit, c.returns,
 		c.match(typeSlips, c.line), c.constructor, c.shown)
 }
 

@@ -61,6 +61,38 @@ func convertOperands(x, to string) string {
 	return to + "(" + x + ")"
 }
 
+// indexForElement is about the only variable of a range loop, which is an element in Python but
+// an index in Go. A conversion would compile there, and hide the mistake.
+func (c *complaint) indexForElement() string {
+	var name, want string
+	for _, pattern := range []string{
+		`^cannot use (\w+) \(variable of type int\) as (\S+) value`,
+		`^invalid operation: (\w+) .*\(mismatched types int and (?:untyped )?(\S+)\)`,
+		`^invalid operation: .* (\w+) \(mismatched types (?:untyped )?(\S+) and int\)`,
+	} {
+		if m := submatch(pattern, c.message); m != nil {
+			name = m[1]
+			want = m[2]
+		}
+	}
+	if name == "" || c.line == "" {
+		return ""
+	}
+	loop := submatch(`(?s)^.*\bfor `+name+` := range (`+anOperand+`) \{(.*)`, strings.Join(c.lines[:c.at+1], "\n"))
+	if loop == nil || isWhole(`\d+|len\(.*`, loop[1]) || strings.Contains(loop[2], loop[1]+"["+name+"]") {
+		return ""
+	}
+	list := loop[1]
+	elements := "«for _, " + name + " := range " + list + " {»"
+	switch {
+	case list == "env.Peers()" || c.compiles != nil && c.compiles("append([]"+want+"{}, "+list+"[:]...)"):
+		return "`" + name + "` is only the index; for the elements, write " + elements
+	case c.compiles == nil:
+		return "if `" + list + "` is a list and you mean its elements, write " + elements + "; otherwise convert `" + name + "` to " + want
+	}
+	return ""
+}
+
 // misfit is about a value of the wrong type.
 func (c *complaint) misfit() string {
 	m := submatch(`^cannot use (.+?) \((?:variable|value|constant .+|field) of (?:\w+ )?type (.+?)\) as (\S+) value in`, c.message)
