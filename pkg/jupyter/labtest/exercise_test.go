@@ -139,12 +139,12 @@ func TestButtonsOfAnExercise(t *testing.T) {
 	lab.expectSaved() // Verdict saves the notebook
 
 	page.Press("Hint")
-	page.Says(20*time.Second, "There are 3 more hints.")
+	page.Says(20*time.Second, "There are 2 more hints.")
 	page.Command("apputils:activate-command-palette")
 	lab.click("the palette's field", `document.querySelector(".lm-CommandPalette-input")`)
 	lab.hands().Type("hint")
 	lab.click("Hint in the palette", `document.querySelector('.lm-CommandPalette-item[data-command="faultline-hint"]')`)
-	page.Says(20*time.Second, "There are 2 more hints.")
+	page.Says(20*time.Second, "There is 1 more hint.")
 	page.Screenshot("exercise-hints")
 	page.accessible(".faultline-panel")
 
@@ -153,7 +153,7 @@ func TestButtonsOfAnExercise(t *testing.T) {
 	page.Screenshot("exercise-list")
 	page.accessible(".faultline-panel")
 	lab.click("the hints that were given", `[...document.querySelectorAll(".faultline-link")].find(b => b.textContent === "2 given")`)
-	page.Says(20*time.Second, "There are 2 more hints.")
+	page.Says(20*time.Second, "There is 1 more hint.")
 
 	page.Press("Start over")
 	page.Screenshot("exercise-start-over")
