@@ -2,6 +2,7 @@ package site
 
 import (
 	"bytes"
+	"cmp"
 	"context"
 	"fmt"
 	"os"
@@ -11,13 +12,22 @@ import (
 )
 
 // wasmOnly lists edits to the sources below GOROOT/src/cmd. They make the target architecture
-// a constant, so that Go's linker leaves out the back ends for all others. An edit whose text a
-// later Go no longer has does nothing, and the tool is then only larger.
+// a constant, so that Go's linker leaves out the back ends and file formats for all others.
+// An edit whose text a later Go no longer has does nothing, and the tool is then only larger.
 var wasmOnly = []struct{ file, old, new string }{
 	{"compile/main.go", "archInit, ok := archInits[buildcfg.GOARCH]", "archInit, ok := wasm.Init, true"},
 	{"compile/internal/ssa/config.go", "\n\tswitch arch {", "\n\tswitch \"wasm\" {"},
 	{"compile/internal/ssagen/intrinsics.go", "if buildcfg.Experiment.SIMD {", "if false {"},
 	{"link/main.go", "switch buildcfg.GOARCH {", `switch "wasm" {`},
+	{"link/internal/ld/main.go", "if ctxt.IsELF {", "if false {"},
+	{"link/internal/ld/main.go", "if ctxt.IsDarwin() {", "if false {"},
+	{"link/internal/ld/main.go", "if ctxt.IsWindows() {", "if false {"},
+	{"link/internal/ld/main.go", "if ctxt.IsAIX() {", "if false {"},
+	{"link/internal/ld/main.go", "\tctxt.hostlink()\n", ""},
+	{"link/internal/ld/main.go", "\tctxt.archive()\n", ""},
+	{"link/internal/ld/dwarf.go", "if !dwarfEnabled(ctxt) {", "if true {"},
+	{"link/internal/ld/asmb.go", "if thearch.Asmb2 != nil {", "if true {"},
+	{"link/internal/ld/lib.go", "magic := uint32(c1)<<24 | uint32(c2)<<16 | uint32(c3)<<8 | uint32(c4)", "const magic uint32 = 0"},
 }
 
 // buildTools writes Go's compiler and linker to dir, as WebAssembly that can only produce WebAssembly.
@@ -25,7 +35,7 @@ func buildTools(ctx context.Context, goroot, dir string) error {
 	edited, replace := filepath.Join(dir, "edited"), map[string]string{}
 	for i, edit := range wasmOnly {
 		path := filepath.Join(goroot, "src", "cmd", edit.file)
-		source, err := os.ReadFile(path)
+		source, err := os.ReadFile(cmp.Or(replace[path], path)) // a file may have several edits
 		if err != nil {
 			continue // a later Go may have moved it
 		}
