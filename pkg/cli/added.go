@@ -5,12 +5,16 @@ package cli
 import (
 	"fmt"
 	"io"
+	"os"
+	"path/filepath"
 	"slices"
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/update"
+	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
 // addedExercises returns the numbers of the exercises that an earlier release did not have. A
@@ -24,6 +28,20 @@ func addedExercises() (numbers []string) {
 		}
 	}
 	return numbers
+}
+
+// hasOlderSite reports whether a version with other exercises has built a site here. Before the
+// first site, it records today's exercises, so that a new user is told nothing about an upgrade.
+func hasOlderSite(h jupyter.Home) bool {
+	tools := filepath.Join(h.Dir(), "site") // every release keeps the browser's compiler there
+	record := filepath.Join(tools, "exercises")
+	today := strings.Join(addedExercises(), " ")
+	if _, err := os.Stat(tools); err != nil {
+		_ = update.Write(record, []byte(today)) // a missing record only causes a needless note
+		return false
+	}
+	first, _ := os.ReadFile(record)
+	return string(first) != today
 }
 
 // noteAddedInHandout is for a command that has handed out all exercises.

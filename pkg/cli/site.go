@@ -71,11 +71,12 @@ It also writes the lessons and the students' manual as plain pages, and the tour
 			}
 			class := site.Class{Exercises: exercises, Points: here.points(), NoPages: noPages, Address: address}
 			class.Public = plan.Path == "" && len(only) == 0
+			isUpgrade := hasOlderSite(h)
 			size, err := buildSite(cmd.Context(), h, own, args[0], class, out)
 			if err != nil {
 				return err
 			}
-			if len(only) == 0 {
+			if isUpgrade && len(only) == 0 {
 				noteAddedInHandout(cmd.ErrOrStderr())
 			}
 			fmt.Fprintf(out, "%s is ready: %d files, %.0f MB on disk, %.0f MB over the wire from a server that compresses\n",
