@@ -34,7 +34,8 @@ var exportTemplate string
 
 // settings are files of the environment, by path below it. JupyterLab is told
 // not to fetch news or look for newer versions: nothing of ours reaches for
-// the network once set up. Code cells show line numbers, because errors cite them;
+// the network once set up. Go is the default kernel, so the launcher offers it first.
+// Code cells show line numbers, because errors cite them;
 // these are defaults, which a user's own settings replace. Its menu offers no export that needs LaTeX, pandoc,
 // Playwright or Qt. nbgrader is told what an empty solution is in Go, where a
 // comment alone does not compile; its tools in JupyterLab's window are hidden,
@@ -46,6 +47,7 @@ var settings = map[string]string{
 `,
 	"etc/jupyter/jupyter_lab_config.json": `{
   "LabApp": {"news_url": null, "check_for_updates_class": "jupyterlab.handlers.announcements.NeverCheckForUpdate", "extension_manager": "readonly"},
+  "MultiKernelManager": {"default_kernel_name": "` + KernelName + `"},
   "LatexExporter": {"enabled": false},
   "RSTExporter": {"enabled": false},
   "ASCIIDocExporter": {"enabled": false},

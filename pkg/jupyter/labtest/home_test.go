@@ -26,6 +26,13 @@ func (l *Lab) choose(label string) {
 	l.click(label, fmt.Sprintf(`[...document.querySelectorAll(".faultline-home-page button, .faultline-panel button")].find(b => b.textContent.startsWith(%q))`, label))
 }
 
+func TestTheLauncherOffersGoFirst(t *testing.T) {
+	lab := Start(t, startHere)
+	lab.Open(startHere)
+	awaited[bool](lab, "open the launcher", `jupyterapp.commands.execute("launcher:create").then(() => true)`)
+	lab.until(30*time.Second, "see Go offered first", `document.querySelector(".jp-LauncherCard")?.title === "Go (gonb)"`)
+}
+
 // A student arrives, gets stuck, finishes an exercise, and goes on.
 func TestHome(t *testing.T) {
 	lab := Start(t, "go.mod", startHere, "notebooks/04-no-global-clock.ipynb", exercise, "exercises/04a-clock-sync.ipynb")
@@ -45,9 +52,12 @@ func TestHome(t *testing.T) {
 	lab.until(10*time.Second, "let a check fail", script(failLoss))
 	page.Press("Hint")
 	page.Says(30*time.Second, "For the check “loss”")
-	page.Says(time.Second, "There are 2 more hints.")
+	page.Says(time.Second, "There are 3 more hints.")
 	page.Press("Hint")
-	page.Says(30*time.Second, "There is 1 more hint.")
+	page.Says(30*time.Second, "There are 2 more hints.")
+	page.Press("Hint")
+	lab.until(30*time.Second, "see the recipe's code, with room for the notebook",
+		`document.querySelector(".faultline-hints li:nth-child(3) code") && document.querySelector(".faultline-panel").offsetHeight <= innerHeight / 2`)
 	page.Screenshot("home-hint")
 
 	page.Press("Verdict")
