@@ -84,7 +84,11 @@ func TestSiteAndHandOutPublishTheSameFiles(t *testing.T) {
 	}
 	t.Log(&told)
 	for _, name := range solvedPlaces {
-		if !strings.Contains(told.String(), name+" is left out") {
+		want := name + " is left out"
+		if name == clockExercise { // its blank is published
+			want = "your answers in " + name + " are left out"
+		}
+		if !strings.Contains(told.String(), want) {
 			t.Errorf("the terminal does not name %s", name)
 		}
 	}
