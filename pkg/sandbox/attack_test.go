@@ -136,7 +136,7 @@ var bans = []struct {
 func TestBans(t *testing.T) {
 	sample.Slow(t)
 	w := workshop(t)
-	for _, b := range sample.Of(t, bans) {
+	for _, b := range bans {
 		t.Run(b.name, func(t *testing.T) {
 			t.Parallel()
 			_, err := w.Build(t.Context(), Source{Code: []byte(edited(t, b.edits)), Roles: tally.Roles})
