@@ -5,7 +5,10 @@
 // it again. That function is called only if the first figure would fail.
 package bench
 
-import "fmt"
+import (
+	"fmt"
+	"os"
+)
 
 // Noise is the factor by which a figure may be worse than its bound. With unchanged code, the
 // ratios that have budgets differ by up to a fifth between runs on a shared host.
@@ -14,13 +17,25 @@ const Noise = 1.25
 // Reporter is the part of testing.TB that receives the results.
 type Reporter interface {
 	Helper()
+	Name() string
 	Logf(format string, args ...any)
 	Errorf(format string, args ...any)
 }
 
-// AtMost judges a cost against its budget.
+// AtMost judges a cost against its budget. If the latest release has missed that budget in the
+// same run, its figure is the bound instead.
 func AtMost(t Reporter, what string, figure, budget float64, again func() float64) {
 	t.Helper()
+	if path := os.Getenv(recordVariable); path != "" {
+		if err := recordCost(path, costName(t, what), figure); err != nil {
+			t.Errorf("%s cannot be recorded: %v", what, err)
+		}
+		return
+	}
+	if released := releasedCost(t, what); released > 0 {
+		t.Logf("%s is %.2f, against %.2f in the latest release and a goal of %.4g", what, figure, released, budget)
+		budget = max(budget, released)
+	}
 	judge(t, what, fmt.Sprintf("the budget of %g", budget), figure, again, func(x float64) float64 { return x / budget })
 }
 

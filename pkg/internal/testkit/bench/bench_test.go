@@ -12,6 +12,8 @@ type recorder struct{ events, message string }
 
 func (*recorder) Helper() {}
 
+func (*recorder) Name() string { return "TestCost" }
+
 func (r *recorder) Logf(format string, args ...any) {
 	r.events, r.message = r.events+"report", fmt.Sprintf(format, args...)
 }
@@ -46,6 +48,27 @@ func TestOnlyARepeatedMissBeyondTheNoiseFails(t *testing.T) {
 		c.judge(&r, c.name, c.first, c.bound, func() float64 { r.events += "again, "; return c.second })
 		if r.events != c.want || c.want != "" && !strings.Contains(r.message, fmt.Sprintf("%s is %.2f", c.name, c.first)) {
 			t.Errorf("%s: got %q with the message %q, want %q with the figure", c.name, r.events, r.message, c.want)
+		}
+	}
+}
+
+func TestTheLatestReleaseRaisesOnlyABudgetThatItMisses(t *testing.T) {
+	file := t.TempDir() + "/costs.json"
+	t.Setenv(recordVariable, file)
+	AtMost(t, "a drag", 900, 100, nil) // in another test
+	AtMost(new(recorder), "a click", 200, 100, nil)
+	AtMost(new(recorder), "a move", 10, 100, nil)
+	t.Setenv(recordVariable, "")
+	t.Setenv(baselineVariable, file)
+	for _, c := range []struct {
+		what   string
+		figure float64
+		fails  bool
+	}{{"a click", 240, false}, {"a click", 260, true}, {"a move", 100, false}, {"a move", 130, true}, {"a drag", 130, true}} {
+		var r recorder
+		AtMost(&r, c.what, c.figure, 100, func() float64 { return c.figure })
+		if strings.Contains(r.events, "fail") != c.fails {
+			t.Errorf("%+v: %s", c, r.message)
 		}
 	}
 }
