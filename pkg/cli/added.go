@@ -13,7 +13,6 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
-	"github.com/faultline-go/faultline/pkg/internal/classroom/update"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
@@ -37,7 +36,9 @@ func hasOlderSite(h jupyter.Home) bool {
 	record := filepath.Join(tools, "exercises")
 	today := strings.Join(addedExercises(), " ")
 	if _, err := os.Stat(tools); err != nil {
-		_ = update.Write(record, []byte(today)) // a missing record only causes a needless note
+		if os.MkdirAll(tools, 0o755) == nil {
+			_ = os.WriteFile(record, []byte(today), 0o644) // a missing record only causes a needless note
+		}
 		return false
 	}
 	first, _ := os.ReadFile(record)

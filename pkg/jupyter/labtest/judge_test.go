@@ -114,7 +114,7 @@ func TestSiteVerdictIsTheGraders(t *testing.T) {
 		"p.Time++\n\tenv.Disk().Put(\"time\", p.Time)\n\tenv.Disk().Sync()", "counter++\n\tp.Time = counter", "\t\tp.Time = max(p.Time, m.Time)\n", ""},
 		"35 of 100 points", "its own copy of the variable counter")
 	page.Screenshot("site-global-counter")
-	verdict([]string{before, before + "\nfor a == a {}"}, "80 of 100 points", "is there an endless loop? Seed 1")
+	verdict([]string{before, before + "\nfor a == a {}"}, "80 of 100 points", "is there an endless loop?") // a check of a function names no seed
 	page.Screenshot("site-endless")
 	page.expect("an endless check cell", page.find(`Before, "order"`), "is there an endless loop?")
 	verdict([]string{"p.Time++", "p.Time++\nif p.Time == 1 && env.ID() == 0 { fmt.Print(strings.Repeat(`x`, 300_000)) }"},
