@@ -41,7 +41,6 @@ func (l *Lab) putNotebook(path string, content []byte) {
 
 // A student brings 20b to a second computer, whose 20a is first blank and then different.
 func TestTheCarriedLedgerIsNeverLost(t *testing.T) {
-	sample.Slow(t)
 	const mine = "// my first ledger"
 	test := func(t *testing.T, lab *Lab, page *Page) {
 		const comeBack = `window.dispatchEvent(new Event("focus"))` // scripted: a headless window never loses the focus
@@ -67,6 +66,7 @@ func TestTheCarriedLedgerIsNeverLost(t *testing.T) {
 		test(t, lab, lab.Open(nodeFile))
 	})
 	t.Run("site", func(t *testing.T) {
+		sample.Slow(t)
 		lab := publishWithoutGo(t).browser()
 		test(t, lab, lab.arrive(nodeFile))
 	})
