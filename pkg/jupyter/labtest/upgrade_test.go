@@ -32,19 +32,33 @@ func TestUpgradeFromReleasedSite(t *testing.T) {
 	// The first release has no manifest, and also no guesses, quizzes or plain pages.
 	_, err := os.Stat(filepath.Join(old, "version.json"))
 	isFirstRelease := err != nil
+	// The releases with the project have bets in place of guesses.
+	_, err = os.Stat(filepath.Join(old, "files", nodeFile))
+	hasProject := err == nil
 	latest, site := wholeSite(t), publish(t, old)
 	site.setIntercept(func(_ http.ResponseWriter, r *http.Request) bool {
 		r.Header.Del("If-Modified-Since") // the old site may have been built after today's
 		return false
 	})
 	lab, files := site.browser(), 4
-	if isFirstRelease {
+	var later laterWork
+	switch {
+	case isFirstRelease:
 		lab.solveAndTakeNotes(lab.follow(startHere))
-	} else {
-		lab.solveAndTakeNotes(lab.guessAndAnswer())
+	case hasProject:
+		later = lab.doLaterWork()
+		lab.solveAndTakeNotes(lab.answerQuiz())
+		files += 6
+	default:
+		lab.guess()
+		lab.solveAndTakeNotes(lab.answerQuiz())
 		files += 2
 	}
-	lab.barSays("works offline") // the released sites store the copy unasked
+	if !hasProject {
+		lab.barSays("works offline") // these sites store the copy unasked
+	} else if problem := lab.storeOffline(); problem != "" {
+		t.Fatal(problem)
+	}
 	before := lab.storedFiles()
 
 	site.mutex.Lock()
@@ -93,7 +107,9 @@ func TestUpgradeFromReleasedSite(t *testing.T) {
 	}
 	lab.offlineSays("Works offline")
 	lab.until(time.Minute, "see the old offline copy removed", `caches.keys().then(all => all.length === 1)`)
-	if !isFirstRelease {
+	if hasProject {
+		lab.findLaterWork(later)
+	} else if !isFirstRelease {
 		lab.findGuessesAndAnswers()
 	}
 }
@@ -113,10 +129,9 @@ func (l *Lab) solveAndTakeNotes(page *Page) {
 	]).then(() => true)`)
 }
 
-// guessAndAnswer stores a guess on a plain page, and two files: a lesson with a guess, and a quiz
-// with two answers. It returns the first lesson, which is then the only open notebook.
-func (l *Lab) guessAndAnswer() *Page {
-	within(l, time.Minute, "open the tour", chromedp.Navigate(l.address+tourPage))
+// guess stores a guess on a plain page, and one file: a lesson with a guess.
+func (l *Lab) guess() {
+	l.readPage(tourPage)
 	l.click("the guess", guessField)
 	l.hands().Type("Bob")
 
@@ -124,26 +139,40 @@ func (l *Lab) guessAndAnswer() *Page {
 	l.click("the guess", page.toGuess())
 	l.hands().Type("about half")
 	page.Save()
-	// The old site is built with two exercises only, so the student brings the quiz.
-	awaited[bool](l, "upload the quiz", fmt.Sprintf(`jupyterapp.serviceManager.contents.save(%q, {type: "notebook", format: "json", content: %s}).then(() => true)`,
-		practiceQuiz, readFile(l.t, filepath.Join(root, practiceQuiz))))
-	page = l.openQuiz(practiceQuiz)
+}
+
+// answerQuiz stores a quiz with two answers. It returns the first lesson, which is then the only open notebook.
+func (l *Lab) answerQuiz() *Page {
+	// The old site is built with a few exercises only, so the student brings the quiz.
+	l.putNotebook(practiceQuiz, readFile(l.t, filepath.Join(root, practiceQuiz)))
+	page := l.openQuiz(practiceQuiz)
 	page.answerTwo()
 	page.Save()
 	return l.turnTo(startHere)
 }
 
-// findGuessesAndAnswers expects what guessAndAnswer has stored.
+// findGuessesAndAnswers expects what guess and answerQuiz have stored.
 func (l *Lab) findGuessesAndAnswers() {
 	l.until(time.Minute, "see the guess in the lesson", l.turnTo(predictions).toGuess()+`.value === "about half"`)
+	l.findAnswers()
+
+	l.readPage(tourPage)
+	l.until(time.Minute, "see the guess on the page", guessField+`.value === "Bob"`)
+}
+
+// findAnswers expects what answerQuiz has stored.
+func (l *Lab) findAnswers() {
 	page := l.openQuiz(practiceQuiz)
 	page.toQuestion(6)
 	page.formSays(6, "Correct")
 	page.Press("Verdict")
 	page.Says(time.Minute, "00a-quiz: 8 of 100 points")
+}
 
-	within(l, time.Minute, "open the tour", chromedp.Navigate(l.address+tourPage))
-	l.until(time.Minute, "see the guess on the page", guessField+`.value === "Bob"`)
+// readPage opens a plain page, by its path below the site.
+func (l *Lab) readPage(path string) {
+	l.t.Helper()
+	within(l, time.Minute, "open "+filepath.Base(path), chromedp.Navigate(l.address+path))
 }
 
 // toGuess scrolls to the notebook's first prediction, and returns an expression for its field.
