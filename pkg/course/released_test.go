@@ -40,7 +40,11 @@ func gradeRelease(t *testing.T, release string) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			if v := reports[0].Verdict(); v.Score() != e.Max() {
+			want := e.Max()
+			if release == "e4734a0" && e.Name == "08a-byzantine-generals" {
+				want = 85 // this solution is wrong: a commander's second order splits its lieutenants
+			}
+			if v := reports[0].Verdict(); v.Score() != want {
 				t.Errorf("it earns %d points: %s %+v", v.Score(), v.Problem, v.Results)
 			}
 		})
