@@ -12,7 +12,9 @@ import (
 )
 
 // adviceSetup is the cell above each cell of testdata/advice.txt.
-const adviceSetup = `type Item struct{ N int }
+const adviceSetup = `import "github.com/faultline-go/faultline/pkg/nb/echarts"
+import "github.com/faultline-go/faultline/pkg/nb/gonum"
+type Item struct{ N int }
 type Account struct{ Balance int; Last Item }
 type printer struct{ sim.Env }
 func (printer) Peers() []sim.ID { return []sim.ID{1} }
@@ -35,7 +37,7 @@ func reset() {
 var (
 	replacedPart = regexp.MustCompile(`⟦([^↦⟧]*)↦?([^⟧]*)⟧`)
 	codeInAdvice = regexp.MustCompile("`([^`]+)`")
-	nameOrSign   = regexp.MustCompile(`^([\w.%\[\]]+|\W+)$`)
+	nameOrSign   = regexp.MustCompile(`^([\w.%\[\]]+|\W+|else if)$`)
 )
 
 // adviceFor returns the cures of a cell's errors, or its warnings.
@@ -54,7 +56,7 @@ func adviceFor(t *testing.T, cell string) string {
 // follow puts the code of the advice into the marked parts of a cell.
 func follow(advice, cell string) string {
 	pieces := map[string]string{}
-	for i, m := range codeInAdvice.FindAllStringSubmatch(advice, -1) {
+	for i, m := range codeInAdvice.FindAllStringSubmatch(strings.ReplaceAll(advice, "…", ""), -1) {
 		pieces[strconv.Itoa(i+1)] = m[1]
 		pieces["0"] = m[1]
 	}
@@ -101,6 +103,9 @@ func TestFollowingAdviceDoesWhatWasMeant(t *testing.T) {
 			}
 			continue
 		}
+		if !codeInAdvice.MatchString(advice) {
+			t.Errorf("%sgot no code: %s", line, program.Report(2, runCells(packages(t), adviceSetup+cell).Problems))
+		}
 		fixed := follow(advice, marked)
 		if out := runCells(packages(t), adviceSetup+fixed); len(out.Problems)+len(out.Notes) > 0 {
 			t.Errorf("%sthe advice %q leads to\n%s %q", line, advice, program.Report(2, out.Problems), out.Notes)
@@ -120,6 +125,19 @@ func TestFollowingAdviceDoesWhatWasMeant(t *testing.T) {
 	for i, want := range wanted {
 		if got := strings.Join(strings.Fields(printed[i]), " "); got != want {
 			t.Errorf("%s\nprints %q, want %q", cells[i], got, want)
+		}
+	}
+}
+
+// The grader has no types, so it cannot tell which code would compile.
+func TestAdviceWithoutTypesSuggestsNoCode(t *testing.T) {
+	for want, p := range map[string]program.Problem{
+		"Go writes `while` as `for`": program.Read(1, "%%\nwhile n:").Syntax()[0],
+		"To calculate with a fraction, convert each whole number to `float64` first": program.Read(1, "%%\nk = n * 0.5").
+			GradedProblem(2, "0.5 (untyped float constant) truncated to int"),
+	} {
+		if got := p.Sentence(); !strings.HasSuffix(got, ". "+want+"; run the cell for more advice.") {
+			t.Errorf("got %q, want the advice %q", got, want)
 		}
 	}
 }

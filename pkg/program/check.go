@@ -50,7 +50,10 @@ func (c *Cell) Problem(line int, message string) Problem {
 }
 
 // Syntax says why the cell does not parse.
-func (c *Cell) Syntax() []Problem {
+func (c *Cell) Syntax() []Problem { return c.syntaxIn(nil) }
+
+// syntaxIn is Syntax for a cell of a book, in which it can try the code that it suggests.
+func (c *Cell) syntaxIn(b *Book) []Problem {
 	err := c.Err
 	if err == nil && c.Main != nil {
 		err = c.Main.err
@@ -65,12 +68,15 @@ func (c *Cell) Syntax() []Problem {
 	// The first error is the cause of most that follow.
 	first := list[0]
 	p := c.problem(first.Pos.Line-1, first.Pos.Column, first.Msg)
-	return []Problem{c.explain(p, nil)}
+	if b == nil {
+		return []Problem{c.explain(p, nil)}
+	}
+	return []Problem{c.explain(p, b.placeIn(c, p.Line))}
 }
 
 // explain adds the cure to a problem, in plain words. The other arguments are those of [cure].
-func (c *Cell) explain(p Problem, compiles func(string) bool, names ...string) Problem {
-	p.Cure = cure(p.Message, strings.Join(c.lines, "\n"), p.Line, p.Column, compiles, names...)
+func (c *Cell) explain(p Problem, t trial, names ...string) Problem {
+	p.Cure = cure(p.Message, strings.Join(c.lines, "\n"), p.Line, p.Column, t, names...)
 	p.Message = plain(p.Message)
 	return p
 }

@@ -14,14 +14,23 @@ import (
 //
 // The complaint names a line and a column of the cell, both from 1; a column of
 // 0 is unknown. Names are the functions and types that other cells declare.
-// Compiles, which may be nil, reports whether an expression would compile in that place.
-func cure(message, cell string, line, column int, compiles func(string) bool, names ...string) string {
+// Without a trial, as in the grader, the cure leaves out code that depends on the cell's types.
+func cure(message, cell string, line, column int, t trial, names ...string) string {
 	c := newComplaint(message, cell, line, column)
-	if saidByParser.MatchString(c.message) {
-		return c.first(c.conflict, c.help, c.quotes, c.loop, c.choice, c.list, c.braces, c.declaration, c.match(syntaxSlips, c.marked))
-	}
 	c.names = names
-	c.compiles = compiles
+	c.trial = t
+	advice := c.advise()
+	if c.needsTypes {
+		return strings.TrimPrefix(advice+"; run the cell for more advice", "; ")
+	}
+	return advice
+}
+
+func (c *complaint) advise() string {
+	if saidByParser.MatchString(c.message) {
+		return c.first(c.conflict, c.help, c.quotes, c.loop, c.choice, c.list, c.braces, c.declaration,
+			c.match(syntaxSlips, c.marked))
+	}
 	return c.first(c.help, c.hiddenReceiver, c.fieldInMap, c.undefined, c.unused, c.method, c.dynamic,
 		c.indexForElement, c.mismatch, c.distribution, c.otherChart, c.misfit, c.returns,
 		c.match(typeSlips, c.line), c.constructor, c.shown)
@@ -39,7 +48,8 @@ type complaint struct {
 	marked  string   // the line with ¦ before what the parser did not expect
 	names   []string
 
-	compiles func(expression string) bool // nil if types are unknown
+	trial      trial // nil if types are unknown
+	needsTypes bool  // code was left out for that reason
 }
 
 func newComplaint(message, cell string, line, column int) *complaint {

@@ -22,7 +22,7 @@ for i in range(10):
 for peer in peers:
     fmt.Println(peer)`,
 		`expected '{', found in`,
-		"write `for _, peer := range peers {`, or `for peer := range peers {` for the keys of a map"},
+		"write `for _, peer := range peers {`, and `}` after the last line"},
 	{`%%
 for i, peer in enumerate(peers):
     fmt.Println(peer)`,

@@ -4,8 +4,6 @@ import (
 	"fmt"
 	"go/ast"
 	"go/parser"
-	"go/token"
-	"go/types"
 	"regexp"
 	"slices"
 	"strings"
@@ -72,22 +70,42 @@ func freshName(name string, lines []string, skip int) string {
 	}
 }
 
-// isValid reports whether code is a statement or the start of a block. If types are known,
-// an expression or an assignment must also compile in the place of the complaint.
+// isValid reports whether code compiles in the place of the complaint. It is an expression,
+// a statement or the start of a block.
 func (c *complaint) isValid(code string) bool {
-	var value string
+	if strings.HasPrefix(code, "}") {
+		code = "if true {" + code
+	}
+	if strings.HasSuffix(code, "{") {
+		code += "}"
+	}
 	switch s := onlyStatement(code).(type) {
 	case nil:
-		return onlyStatement(code+"}") != nil || strings.HasPrefix(code, "}") && onlyStatement("if x {"+code+"}") != nil
+		return false
 	case *ast.ExprStmt:
-		value = code
-	case *ast.AssignStmt:
-		value = "func() {" + code + "}"
-		if s.Tok == token.DEFINE {
-			value = partOf(code, s.Rhs[0])
+		return c.compiles(code) && c.trial.fits(code)
+	default:
+		return c.compiles("func() (" + strings.Repeat("_ any, ", resultsOf(s)) + ") {" + code + "; return }")
+	}
+}
+
+// compiles reports whether an expression is known to compile in the place of the complaint.
+func (c *complaint) compiles(expression string) bool {
+	if c.trial == nil {
+		c.needsTypes = true
+		return false
+	}
+	return c.trial.compiles(expression)
+}
+
+// resultsOf returns the number of values in the first return statement within s.
+func resultsOf(s ast.Stmt) int {
+	for n := range ast.Preorder(s) {
+		if r, ok := n.(*ast.ReturnStmt); ok {
+			return len(r.Results)
 		}
 	}
-	return value == "" || c.compiles == nil || c.compiles(value)
+	return 0
 }
 
 const bodyOpening = "func() {"
@@ -105,42 +123,6 @@ func statements(code string) []ast.Stmt {
 func onlyStatement(code string) ast.Stmt {
 	if list := statements(code); len(list) == 1 {
 		return list[0]
-	}
-	return nil
-}
-
-// partOf returns the text of a node that [statements] has found in code.
-func partOf(code string, n ast.Node) string { return (bodyOpening + code)[n.Pos()-1 : n.End()-1] }
-
-// compilesAt reports whether an expression would compile at a position. Like a cell, it needs no imports.
-func (t typed) compilesAt(at token.Pos, expression string) bool {
-	f := t.cells[t.files.File(at)]
-	if f == nil {
-		return false
-	}
-	for _, m := range qualified.FindAllStringSubmatch(expression, -1) {
-		if _, known := t.pkg.Scope().Innermost(at).LookupParent(m[1], at); known != nil {
-			continue
-		}
-		if imported := t.packageNamed(m[1]); imported != nil {
-			t.info.Scopes[f.syntax].Insert(types.NewPkgName(token.NoPos, t.pkg, m[1], imported))
-		}
-	}
-	_, err := types.Eval(t.files, t.pkg, at, expression)
-	return err == nil
-}
-
-// packageNamed returns the package that a cell would most likely mean by a name, or nil.
-func (t typed) packageNamed(name string) *types.Package {
-	for _, p := range t.pkg.Imports() {
-		if p.Name() == name {
-			return p
-		}
-	}
-	for _, path := range t.packages.Named(name) {
-		if p, err := t.packages.Import(path); err == nil {
-			return p
-		}
 	}
 	return nil
 }

@@ -13,8 +13,10 @@ import (
 var pythonCalls = map[string]string{
 	"str": "write «fmt.Sprint($args)»", "float": "write «$float»",
 	"Print": "write «fmt.Println($args)»", "Println": "write «fmt.Println($args)»", "printf": "write «fmt.Printf($args)»",
-	"abs": "write «math.Abs($args)», with a `float64` ‖ use `math.Abs`, which takes and returns a `float64`", "round": "write «math.Round($args)», with a `float64` ‖ `math.Round` rounds a `float64` to a whole number",
-	"pow": "write «math.Pow($args)» ‖ use `math.Pow`, with two `float64` numbers", "sqrt": "write «math.Sqrt($args)» ‖ use `math.Sqrt`, with a `float64`",
+	"abs":       "write «math.Abs($args)», with a `float64` ‖ use `math.Abs`, which takes and returns a `float64`",
+	"round":     "write «math.Round($args)», with a `float64` ‖ `math.Round` rounds a `float64` to a whole number",
+	"pow":       "write «math.Pow($args)» ‖ use `math.Pow`, with two `float64` numbers",
+	"sqrt":      "write «math.Sqrt($args)» ‖ use `math.Sqrt`, with a `float64`",
 	"sum":       "add them up in a loop that starts with «for _, ‹x› := range $args {»",
 	"sorted":    "«slices.Sort($args)» sorts the list in place, on its own line",
 	"reversed":  "«slices.Reverse($args)» reverses the list in place, on its own line",
@@ -28,7 +30,7 @@ var pythonCalls = map[string]string{
 var pythonWords = map[string]string{
 	"True": "write `true`", "False": "write `false`", "None": "write `nil`", "null": "write `nil`",
 	"pass": "delete it: a block may be empty", "random": "a process gets random numbers from `env.Rand()`",
-	"disk": "write `env.Disk()`", "env": "`env` exists only in the methods of a process",
+	"disk": "write «env.Disk()»", "env": "`env` exists only in the methods of a process",
 	"str": "the type is called `string`", "float": "the type is called `float64`", "double": "the type is called `float64`",
 	"boolean": "the type is called `bool`", "dict": "give the types of the keys and values, as in `map[string]int`",
 }
@@ -172,18 +174,21 @@ func (c *complaint) unused() string {
 // pythonMethods are those of Python's lists, maps and texts.
 var pythonMethods = map[string]map[string]string{
 	"[]": {
-		"append": "write «$x = append($x, $args)» ‖ use the function `append`, and keep its result", "extend": "write «$x = append($x, $args...)»",
+		"append": "write «$x = append($x, $args)» ‖ use the function `append`, and keep its result",
+		"extend": "write «$x = append($x, $args...)»",
 		"pop":    "«$x[len($x)-1]» is the last element, and «$x = $x[:len($x)-1]» removes it",
 		"pop(0)": "«$x[0]» is the first element, and «$x = $x[1:]» removes it",
 		"insert": "write «$x = slices.Insert($x, $args)»", "index": "write «slices.Index($x, $args)»",
-		"remove": "write `$x = slices.Delete($x, ‹i›, ‹i›+1)`, where `‹i›` is its index",
-		"sort":   "write «slices.Sort($x)» ‖ use `slices.SortFunc`, with a function that compares two elements", "reverse": "write «slices.Reverse($x)»", "copy": "write «slices.Clone($x)»",
+		"remove":  "write `$x = slices.Delete($x, ‹i›, ‹i›+1)`, where `‹i›` is its index",
+		"sort":    "write «slices.Sort($x)» ‖ use `slices.SortFunc`, with a function that compares two elements",
+		"reverse": "write «slices.Reverse($x)»", "copy": "write «slices.Clone($x)»",
 		"clear": "write «$x = nil»", "contains": "write «slices.Contains($x, $args)»",
 	},
 	"map": {
 		"get": "write «$x[$first]»", "keys": "go through the keys with «for ‹key› := range $x {»",
 		"items": "go through it with «for ‹key›, ‹value› := range $x {»", "values": "go through the values with «for _, ‹value› := range $x {»",
-		"pop": "«$x[$first]» is the value, and «delete($x, $first)» removes it", "delete": "write «delete($x, $first)»", "remove": "write «delete($x, $first)»",
+		"pop":    "«$x[$first]» is the value, and «delete($x, $first)» removes it",
+		"delete": "write «delete($x, $first)»", "remove": "write «delete($x, $first)»",
 		"update": "write «maps.Copy($x, $args)»", "copy": "write «maps.Clone($x)»", "clear": "write «clear($x)»",
 	},
 	"string": {
@@ -203,7 +208,7 @@ func (c *complaint) method() string {
 	}
 	args, isCall := arguments(c.line, m[1]+"."+m[2])
 	if strings.Contains(" len length size count __len__ ", " "+m[2]+" ") && args == "" {
-		return "write `len(" + m[1] + ")`"
+		return "write «len(" + m[1] + ")» ‖ use the function `len`"
 	}
 	if special := pythonMethods[m[3]][m[2]+"("+args+")"]; special != "" && isCall {
 		return fill(special, m[1], args)
@@ -245,7 +250,7 @@ func (c *complaint) dynamic() string {
 			return fmt.Sprintf("give the value a name in the switch: `switch ‹m› := %s.(type) {`, then `‹m›.%s`", m[1], m[2])
 		}
 		if submatch(regexp.QuoteMeta(m[0][:len(m[1])+1+len(m[2])])+`\b`, c.line) != nil && c.isType(m[2]) {
-			return fmt.Sprintf("put the type in parentheses: `%s.(%s)`", m[1], m[2])
+			return fmt.Sprintf("put the type in parentheses: «%s.(%s)»", m[1], m[2])
 		}
 		if t := regexp.MustCompile(`type (\w+) struct ?\{[^}]*\b`+m[2]+`\b`).FindAllStringSubmatch(strings.Join(c.lines, "\n"), -1); len(t) == 1 {
 			return fmt.Sprintf("state its type first: «%s.(%s).%s»", m[1], t[0][1], m[2])
@@ -264,7 +269,7 @@ func (c *complaint) dynamic() string {
 		return "use it in a switch, as in `switch ‹m› := message.(type) {`, with a `case` for each type"
 	}
 	if m := submatch(`^cannot (?:use|range over|index) (\S+) \(variable of interface type any\)(?: as (\S+) value)?`, c.message); m != nil && m[2] != "" {
-		return fmt.Sprintf("state its type first: `%s.(%s)`", m[1], m[2])
+		return fmt.Sprintf("state its type first: «%s.(%s)»", m[1], m[2])
 	} else if m != nil {
 		return fmt.Sprintf("state its type first, as in `%s.([]int)`", m[1])
 	}

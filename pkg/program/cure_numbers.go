@@ -85,10 +85,10 @@ func (c *complaint) indexForElement() string {
 	list := loop[1]
 	elements := "«for _, " + name + " := range " + list + " {»"
 	switch {
-	case list == "env.Peers()" || c.compiles != nil && c.compiles("append([]"+want+"{}, "+list+"[:]...)"):
-		return "`" + name + "` is only the index; for the elements, write " + elements
-	case c.compiles == nil:
-		return "if `" + list + "` is a list and you mean its elements, write " + elements + "; otherwise convert `" + name + "` to " + want
+	case list == "env.Peers()" || c.compiles("append([]"+want+"{}, "+list+"[:]...)"):
+		return "`" + name + "` is only the index; for the elements, give the loop a second variable: " + elements
+	case c.trial == nil:
+		return "if `" + list + "` is a list and you mean its elements, give the loop a second variable; otherwise convert `" + name + "` to " + want
 	}
 	return ""
 }
@@ -114,9 +114,9 @@ func (c *complaint) misfit() string {
 		return ""
 	}
 	if made := c.madeOf(x); isFloat(to) && made != "" {
-		return fmt.Sprintf("write `%s.0` instead of `%[1]s` where you declare `%s`, or write `%s` here", made, x, code)
+		return fmt.Sprintf("write `%s.0` instead of `%[1]s` where you declare `%s`, or write «%s» here ‖ convert it to `%s`", made, x, code, to)
 	}
-	return why + ": «" + code + "»"
+	return why + ": «" + code + "» ‖ convert it to `" + to + "`"
 }
 
 // madeOf is the whole number that the cell makes a variable of, or "".
@@ -183,13 +183,14 @@ func (c *complaint) scaled(fraction, whole string) string {
 	} else if v := submatch(beforeWhole+x+` ?([*/]) ?(`+anOperand+`)`+afterWhole, c.line); v != nil && (whole != "int64" || v[1] == "*") {
 		number, code = v[2], fmt.Sprintf("%s %s float64(%s)", fraction, v[1], v[2])
 	}
+	const words = "to calculate with a fraction, convert each whole number to `float64` first"
 	switch {
 	case code == "" || strings.Contains(number, "/"):
-		return "to calculate with a fraction, convert each whole number to `float64` first"
-	case whole == "int64" && c.isValid(number+".Seconds()"):
+		return words
+	case whole == "int64" && c.compiles(number+".Seconds()"):
 		return "for a duration, convert to `float64` and back: «time.Duration(" + code + ")»"
 	}
-	return "convert first: «" + code + "»"
+	return fmt.Sprintf("convert first: «%s» ‖ convert to `float64` and back, which drops the fraction: «%s(%[1]s)» ‖ "+words, code, whole)
 }
 
 var timeUnits = map[string]time.Duration{
@@ -214,7 +215,7 @@ func exact(part string, unit time.Duration) string {
 // mismatch is about an operator between two types.
 func (c *complaint) mismatch() string {
 	if m := submatch(`^invalid operation: (\S+) ([<>]=?) (\S+) \(operator .* not defined on interface`, c.message); m != nil {
-		return fmt.Sprintf("state its type first, as in `%s.(int) %s %s`", m[1], m[2], m[3])
+		return fmt.Sprintf("state its type first, as in «%s.(int) %s %s» ‖ state its type first", m[1], m[2], m[3])
 	}
 	m := submatch(`^invalid operation: (.+) \(mismatched types (.+) and (.+)\)$`, c.message)
 	if m == nil {
@@ -245,7 +246,6 @@ func operands(text string) (x, op, y string) {
 // combine says how to write x op y, whose types differ.
 func combine(x, a, op, y, b string) string {
 	constant := submatch(`^untyped (int|float|string)$`, b)
-	times := submatch(`^[*/]=?$`, op) != nil
 	write := func(why, x, y string) string { return fmt.Sprintf("%s: «%s %s %s»", why, x, op, y) }
 	switch {
 	case a == "any" && constant != nil:
@@ -272,10 +272,24 @@ func combine(x, a, op, y, b string) string {
 		return fmt.Sprintf("write «fmt.Sprintf(%s, %s)»", x, y)
 	case strings.HasSuffix(a, "string") && !isWhole(`\+=?|[=!]=`, op):
 		return ""
-	case strings.HasSuffix(a, "string") && (numberType.MatchString(b) || b == "untyped int" || b == "untyped float" || b == durationType || b == "bool"):
+	case strings.HasSuffix(a, "string") && (isQuantity(b) || isWhole(`untyped (int|float)|bool`, b)):
 		return write("turn it into a string", x, "fmt.Sprint("+y+")")
 	case strings.HasSuffix(b, "string") && (numberType.MatchString(a) || a == "untyped int") && op == "+":
 		return write("turn it into a string", "fmt.Sprint("+x+")", y)
+	case isQuantity(a) && isQuantity(b):
+		return combineNumbers(x, a, op, y, b) + " ‖ convert the values, so that all in this calculation have the same type"
+	}
+	return ""
+}
+
+func isQuantity(t string) bool { return numberType.MatchString(t) || t == durationType }
+
+// combineNumbers is combine for numbers and durations.
+func combineNumbers(x, a, op, y, b string) string {
+	times := isWhole(`[*/]=?`, op)
+	isInteger := !isFloat(a) && a != durationType
+	write := func(why, x, y string) string { return fmt.Sprintf("%s: «%s %s %s»", why, x, op, y) }
+	switch {
 	case a == durationType && isFloat(b) && times:
 		if strings.HasSuffix(op, "=") {
 			return fmt.Sprintf("convert to `float64` and back: «%s = time.Duration(float64(%[1]s) %s %s)»", x, op[:1], asOperand(y))
@@ -287,9 +301,7 @@ func combine(x, a, op, y, b string) string {
 		return write("convert the number", x, "time.Duration("+y+")")
 	case numberType.MatchString(a) && b == durationType && op == "*":
 		return write("convert the number", "time.Duration("+x+")", y)
-	case !numberType.MatchString(a) && a != durationType || !numberType.MatchString(b) && b != durationType:
-		return ""
-	case isFloat(b) && !isFloat(a) && a != durationType && isWhole(`[-*/]=`, op):
+	case isFloat(b) && isInteger && isWhole(`[-*/]=`, op):
 		return fmt.Sprintf("convert to `float64` and back: «%s = %s(float64(%[1]s) %[3]s %[4]s)»", x, a, op[:1], asOperand(y))
 	case op[0] == '%' && (isFloat(a) || isFloat(b)):
 		return "`%` is for whole numbers; `math.Mod` takes two `float64` numbers"
@@ -299,7 +311,7 @@ func combine(x, a, op, y, b string) string {
 	// The left side of an assignment stays as it is. Else a whole number becomes
 	// a float64, a number a duration, and any other whole number an int or an int64.
 	if !strings.HasSuffix(op, "=") || len(op) == 2 && strings.Contains("<=>=!==", op) {
-		if isFloat(b) && !isFloat(a) && a != durationType || b == durationType || (b == "int" || b == "int64" && a != "int") && !isFloat(a) && a != durationType {
+		if b == durationType || isInteger && (isFloat(b) || b == "int" || b == "int64" && a != "int") {
 			why, code := convert(x, a, b)
 			return write(why, code, y)
 		}

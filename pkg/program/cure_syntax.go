@@ -18,6 +18,11 @@ func (c *complaint) conflict() string {
 // pythonType is a type that Go calls something else.
 const pythonType = `(?:str|float|list|dict|set|tuple|None)\b`
 
+const (
+	noWhile = "Go writes `while` as `for`: "
+	hasKey  = " ‖ «_, ‹found› := ${2}[${1}]» says whether the map has the key"
+)
+
 // syntaxSlips are what the parser complains about. In the line, ¦ stands before
 // what it did not expect.
 var syntaxSlips = compileSlips([]slip{
@@ -38,26 +43,26 @@ var syntaxSlips = compileSlips([]slip{
 	{``, `^\s*¦?(?:try|except|catch|finally)\b`, "Go has no exceptions: a function returns an `error`, and the caller checks `if err != nil { … }`"},
 	{``, `^\s*(?:raise|throw) ¦`, "return an `error` instead; to stop at once, call `panic(\"…\")`"},
 	{``, `^\s*assert ¦(` + anExpression + `)(?:,.*)?$`, "write «if !(${1}) { panic(\"…\") }» ‖ Go has no `assert`: call `panic` in an `if`"},
-	{``, `^\s*del ¦(` + aPlace + `)\[("[^"]*")\]$`, "write `delete(${1}, ${2})`"},
-	{``, `^\s*del ¦(` + aPlace + `)\[(` + aPlace + `|\d+)\]$`, "write `delete(${1}, ${2})` for a map, or `${1} = slices.Delete(${1}, ${2}, ${2}+1)` for a list"},
+	{``, `^\s*del ¦(` + aPlace + `)\[("[^"]*"|` + aPlace + `|\d+)\]$`, "write «delete(${1}, ${2})» ‖ write «${1} = slices.Delete(${1}, ${2}, ${2}+1)»"},
 	{``, `^\s*del ¦`, "use `delete` for a map, or `slices.Delete` for a list"},
 	{``, `^\s*(?:global|nonlocal) ¦`, "delete this line: a function can change a variable that is declared outside it"},
-	{``, `^\s*print ¦(.+)$`, "write «fmt.Println(${1})»"},
+	{``, `^\s*print ¦(.+)$`, "write «fmt.Println(${1})» ‖ print with `fmt.Println`"},
 
 	{``, `^\s*while ¦?(?:True|true|1)\s*[:{]`, "write an endless loop as `for {`"},
-	{``, `^\s*while\s*¦?(.+?)[\s¦]*[:{][\s}]*$`, "Go writes `while` as `for`: «for ${1} {»"},
+	{``, `^\s*while ¦(` + anOperand + `) *(?::| \{)$`, noWhile + "«for ${1} {» ‖ " + noWhile + "«for ${1} != 0 {» ‖ " + noWhile + "«for len(${1}) > 0 {»"},
+	{``, `^\s*while\s*¦?(.+?)[\s¦]*[:{][\s}]*$`, noWhile + "«for ${1} {»"},
 	{`expected '\)', found ':='`, `for \((.+)\)\s*\{`, "leave out the parentheses: «for ${1} {»"},
-	{``, `for (?:int|let) ¦(\w+) = (.+)$`, "write «for ${1} := ${2}»"},
+	{``, `for (?:int|let) ¦(\w+) = (.+)$`, "write «for ${1} := ${2}» ‖ use `:=` to make a new variable"},
 	{``, `¦elif (.+?)\s*[:{]\s*$`, "Go writes `elif` as `else if`: «} else if ${1} {»"},
 	{``, `else\s*¦:`, "use braces instead of the colon: `} else {`"},
-	{`expected statement, found 'else'`, `¦(else.*)$`, "put `else` on the line of the closing brace: `} ${1}`"},
+	{`expected statement, found 'else'`, `¦(else.*)$`, "put `else` on the line of the closing brace: «} ${1}»"},
 	{`expected if statement or block`, `else ¦(\w.*?)\s*\{`, "`else` with a condition needs an `if`: «} else if ${1} {»"},
 	{``, `^\s*((?:} else )?(?:if|for|switch) .+?)¦:\s*$`, "use braces instead of the colon: «${1} {», and `}` after the last line"},
 	{``, `^\s*((?:} else )?(?:if|for) .+?)¦:\s*([^\s=][^{]*)$`, "use braces instead of the colon: «${1} { ${2} }»"},
-	{`expected switch expression`, `(switch .+?)\s*:$`, "use braces instead of the colon: `${1} {`, and `}` after the last line"},
-	{``, `^\s*match ¦(.+?)\s*:$`, "Go writes `match` as «switch ${1} {»"},
+	{`expected switch expression`, `(switch .+?)\s*:$`, "use braces instead of the colon: «${1} {», and `}` after the last line"},
+	{``, `^\s*match ¦(.+?)\s*:$`, "Go writes `match` as «switch ${1} {» ‖ Go writes `match` as `switch`"},
 	{`expected boolean expression, found assignment`, `(if|for) ¦([\w.\[\]]+) = (.+?)\s*\{`, "use `==` to compare: «${1} ${2} == ${3} {»"},
-	{`expected ';', found '\{'`, `[=!]= ([\w.]+\{[^{}]*\}) ¦\{`, "put parentheses around the value: `(${1})`"},
+	{`expected ';', found '\{'`, `[=!]= ([\w.]+\{[^{}]*\}) ¦\{`, "put parentheses around the value: «(${1})»"},
 	{`unexpected newline, expecting \{`, ``, "put the `{` at the end of this line"},
 	{`unexpected semicolon or newline before \{`, ``, "put the `{` at the end of the line above"},
 
@@ -67,15 +72,15 @@ var syntaxSlips = compileSlips([]slip{
 	{``, `¦is (?:None|nil)\b`, "write `== nil` for `is None`"},
 	{``, `¦is not\b`, "write `!=` for `is not`"},
 	{``, `¦is\b`, "write `==` for `is`"},
-	{``, beforeWhole + `(-?` + anOperand + `) ¦not in (` + aPlace + `)` + afterWhole, "write `!slices.Contains(${2}, ${1})` for a list; for a map, «_, ‹found› := ${2}[${1}]» says whether it has the key"},
-	{``, beforeWhole + `(-?` + anOperand + `) ¦in (` + aPlace + `)` + afterWhole, "write `slices.Contains(${2}, ${1})` for a list; for a map, «_, ‹found› := ${2}[${1}]» says whether it has the key"},
+	{``, beforeWhole + `(-?` + anOperand + `) ¦not in (` + aPlace + `)` + afterWhole, "write «!slices.Contains(${2}, ${1})» ‖ write «!strings.Contains(${2}, ${1})»" + hasKey},
+	{``, beforeWhole + `(-?` + anOperand + `) ¦in (` + aPlace + `)` + afterWhole, "write «slices.Contains(${2}, ${1})» ‖ write «strings.Contains(${2}, ${1})»" + hasKey},
 	{``, `¦(?:not )?in\b`, "`slices.Contains` says whether a list has a value; a map says whether it has a key, as in `_, found := m[x]`"},
 	{``, `\bnot ¦` + anOperand + ` *[-+*/%<>=!]`, "write `!` for `not`, and put parentheses around the comparison"},
 	{``, `\bnot ¦`, "write `!` for `not`"},
 	{``, beforeOperand + `(` + aPlace + `)¦(\+\+|--)`, "`${1}${2}` is a statement, not a value: put it on its own line"},
-	{``, `(?:^|[;{])\s*¦(\+\+|--)(` + aPlace + `)\s*(?:$|[;{}])`, "write `${2}${1}`"},
+	{``, `(?:^|[;{])\s*¦(\+\+|--)(` + aPlace + `)\s*(?:$|[;{}])`, "write «${2}${1}»"},
 	{``, `¦(\+\+|--)\w`, "`${1}` follows its variable, in a statement of its own"},
-	{``, `^\s*(` + aPlace + `) \*¦\*= ?(.+)$`, "write «${1} = math.Pow(${1}, ${2})», with `float64` numbers"},
+	{``, `^\s*(` + aPlace + `) \*¦\*= ?(.+)$`, "write «${1} = math.Pow(${1}, ${2})», with `float64` numbers ‖ " + noPower},
 	{``, `\blambda ¦?(\w+)¦?: (` + anExpression + `)`, "write out an anonymous function, as in «func(${1} int) int { return ${2} }»"},
 	{``, `\blambda\b`, "write out an anonymous function, as in `func(x int) int { return x + 1 }`"},
 	{`expected '\]', found 'for'`, ``, "start with an empty list, and `append` to it in a loop"},
@@ -97,7 +102,7 @@ var syntaxSlips = compileSlips([]slip{
 	{`expected '\)', found ','`, `[=,] ?\([^()]*¦,`, "Go has no tuples: use a list, as in `[]int{1, 2}`, or a struct"},
 	{`expected operand, found '\{'`, `(?:[=(:] ?¦\{|, ¦\{.)`, "write the type before the brace, as in `map[string]int{…}`"},
 	{`expected '\['`, `map¦\{`, "give the types of the keys and values, as in `map[string]int{…}`"},
-	{``, `¦type\(([\w.]+)\)`, "check the type with `switch ‹m› := ${1}.(type) {` and a `case` for each"},
+	{``, `¦type\(([\w.]+)\)`, "check the type with «switch ‹m› := ${1}.(type) {» and a `case` for each"},
 	{`expected \w+, found 'range'`, ``, "`range` works only in a loop, as in `for i := range 3 {`"},
 	{``, `(?:\.|[/%] ?)\d+¦m?s\b`, "a duration is a whole number times a unit, as in `(1500*time.Millisecond)`"},
 	{``, `(\d+)¦ms\b`, "write `${1}*time.Millisecond`"},
@@ -115,7 +120,7 @@ var syntaxSlips = compileSlips([]slip{
 	{`expected type, found ':'`, `(\w+)¦: *([\w.\[\]*]+)`, "leave out the colon before the type: `${1} ${2}`"},
 	{`expected ';', found ','`, `^\s*\w+ [\w.\[\]*]+¦,|struct ?\{.*¦,`, "put each field on its own line, without a comma"},
 
-	{`missing ',' before newline`, beforeOperand + `(` + anOperand + `) // ?(` + anOperand + `)\)`, "`//` starts a comment; to divide, write `${1} / ${2}`"},
+	{`missing ',' before newline`, beforeOperand + `(` + anOperand + `) // ?(` + anOperand + `)\)`, "`//` starts a comment; to divide, write «${1} / ${2}» ‖ `//` starts a comment; to divide, use `/`"},
 	{`missing ',' before newline in argument list`, ``, "end this line with `)`, or with a comma if the next line continues it"},
 	{`missing ',' before newline in composite literal`, `^\s*(?:[\w.]+|"[^"]*"|[\w.]*\{.*\}|[\w."]+: .*)¦?$`, "end this line with a comma, or put the closing `}` on it"},
 	{`expected ';', found \w`, `^\s*(if [^{]+?) ¦(\w+[.(][^{]*)$`, "put braces around the body: «${1} { ${2} }»"},

@@ -109,12 +109,12 @@ if leader is not None {
 if 3 in votes {
 }`,
 		`expected ';', found in`,
-		"write `slices.Contains(votes, 3)` for a list; for a map, `_, found := votes[3]` says whether it has the key"},
+		"write `slices.Contains(votes, 3)`"},
 	{`%%
 if 3 not in votes {
 }`,
 		`expected ';', found not`,
-		"write `!slices.Contains(votes, 3)` for a list; for a map, `_, found := votes[3]` says whether it has the key"},
+		"write `!slices.Contains(votes, 3)`"},
 	{`%%
 y := x++`,
 		`expected ';', found '++'`,

@@ -147,6 +147,12 @@ func (c *cellCompiler) complaint(t *testing.T, source string) (message string, l
 // means that nothing is to be added.
 type slipped struct{ cell, message, cure string }
 
+// anyTypes accepts all code. TestFollowingAdviceDoesWhatWasMeant has the real types.
+type anyTypes struct{}
+
+func (anyTypes) compiles(string) bool { return true }
+func (anyTypes) fits(string) bool     { return true }
+
 func TestCure(t *testing.T) {
 	compiler := newCellCompiler(t)
 	for _, s := range slices.Concat(syntaxSlipped, blocksSlipped, namesSlipped, typesSlipped, numbersSlipped, processSlipped, clearAlready) {
@@ -154,7 +160,7 @@ func TestCure(t *testing.T) {
 		if got := plain(message); got != s.message {
 			t.Errorf("%s\n\nGo says %q, not %q", s.cell, got, s.message)
 		}
-		if got := cure(message, s.cell, line, column, nil); got != s.cure {
+		if got := cure(message, s.cell, line, column, anyTypes{}); got != s.cure {
 			t.Errorf("%s\n\n%s\n\ngot  %s\nwant %s", s.cell, message, got, s.cure)
 		}
 	}
@@ -165,7 +171,7 @@ func TestCureNeedsNoColumnOfTypes(t *testing.T) {
 	compiler := newCellCompiler(t)
 	for _, s := range slices.Concat(namesSlipped, typesSlipped, numbersSlipped, processSlipped) {
 		message, line, _ := compiler.complaint(t, s.cell)
-		if got := cure(message, s.cell, line, 0, nil); got != s.cure {
+		if got := cure(message, s.cell, line, 0, anyTypes{}); got != s.cure {
 			t.Errorf("%s\n\ngot  %s\nwant %s", s.cell, got, s.cure)
 		}
 	}

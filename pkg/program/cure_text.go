@@ -68,7 +68,7 @@ func (c *complaint) loop() string {
 	}
 	isPair := strings.Contains(names, ",")
 	_, body, _ := strings.Cut(strings.Join(c.lines[c.at:], "\n"), " in ")
-	isUnused := names == "_" || !isPair && submatch(`\b`+names+`\b`, body) == nil
+	needsNoName := names == "_" || !isPair && submatch(`\b`+names+`\b`, body) == nil
 	if names == "_" {
 		names = "‹i›"
 	}
@@ -77,7 +77,7 @@ func (c *complaint) loop() string {
 		switch args := splitList(call[3]); {
 		case isPair != (call[2] == "enumerate" || call[2] == "items"):
 			return words
-		case call[2] == "range" && len(args) == 1 && isUnused:
+		case call[2] == "range" && len(args) == 1 && needsNoName:
 			return write("range " + args[0])
 		case call[2] == "range" && len(args) == 1:
 			return write(names + " := range " + args[0])
@@ -99,10 +99,13 @@ func (c *complaint) loop() string {
 	if isPair {
 		return words
 	}
-	if isUnused {
+	if needsNoName {
 		return write("range " + list)
 	}
-	return fmt.Sprintf("write «for _, %s := range %s {», or `for %[1]s := range %[2]s {` for the keys of a map ‖ "+words, names, list)
+	if c.compiles("func() { list := " + list + "; _ = list[:] }") { // of a map, Python gives the keys
+		names = "_, " + names
+	}
+	return write(names + " := range " + list)
 }
 
 // choice turns Python's a if c else b into an if.
@@ -123,7 +126,11 @@ func (c *complaint) choice() string {
 		return fmt.Sprintf("write «if %s { %s %s } else { %[2]s %[4]s }» ‖ "+words, condition, name+" "+op, yes, no)
 	case !wordsIn(yes + " " + condition)[name] && (isWhole(`-?\d+ -?\d+`, yes+" "+no) || isWhole(`"[^"]*"|-?\d+\.\d+|[A-Za-z]\w*`, no)):
 		// The second value is evaluated in any case, and gives the variable its type.
-		return fmt.Sprintf("write «%s := %s», and below it «if %s { %[1]s = %[4]s }» ‖ "+words, name, no, condition, yes)
+		first := name + " := " + no
+		second := fmt.Sprintf("if %s { %s = %s }", condition, name, yes)
+		if c.isValid("{" + first + ";" + second + "}") {
+			return "write `" + first + "`, and below it `" + second + "`"
+		}
 	}
 	return words
 }
@@ -142,7 +149,7 @@ func (c *complaint) list() string {
 	case submatch(`^-?\d+(, ?-?\d+)*$`, text) != nil:
 		return "say what the list holds: `[]int{" + text + "}`"
 	case submatch(`^-?[\d.]+(, ?-?[\d.]+)*$`, text) != nil:
-		return "say what the list holds: `[]float64{" + text + "}`"
+		return "say what the list holds: «[]float64{" + text + "}»"
 	case submatch(`^"[^"]*"(, ?"[^"]*")*$`, text) != nil:
 		return "say what the list holds: `[]string{" + text + "}`"
 	}

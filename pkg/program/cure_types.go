@@ -5,6 +5,7 @@ const invalid = `(?:invalid operation: )?`
 
 const (
 	takeBoth = "take both values, with `_` for the one that you do not need: "
+	compare  = "write a comparison: "
 	noPower  = "Go has no `**`: multiply, or use `math.Pow`, which takes and returns `float64` numbers"
 )
 
@@ -33,6 +34,7 @@ var typeSlips = compileSlips([]slip{
 	{invalid + `not enough arguments for delete\((` + anOperand + `)\[(` + anExpression + `)\]\)`, ``, "separate the map and the key with a comma: «delete(${1}, ${2})»"},
 	{invalid + `cannot call (?:non-function )?(len|cap|max|min|append|copy|print|make|new|delete)\b`, ``, "your variable `${1}` hides Go's own `${1}`: give it another name"},
 
+	{`env\.Broadcast undefined`, `(?:env\.Broadcast\((` + anExpression + `)\)|$)`, "write «sim.Broadcast(env, ${1})» ‖ use the function `sim.Broadcast`"},
 	{`cannot use env\.Peers\(\) .* as sim\.ID value in argument to env\.Send`, `(?:env\.Send\(env\.Peers\(\), *(` + anExpression + `)\)|$)`, "send to all of them with «sim.Broadcast(env, ${1})» ‖ send to all of them with `sim.Broadcast`"},
 	{`cannot use (\S+) \((?:variable|value) of type \[\](?P<same>\S+)\) as (?P<same>\S+) value in argument to append`, `append\(` + anExpression + `,` + anExpression + `\)`, "three dots append each element: `${1}...`"},
 	{`invalid argument: index (\S+) \((?:variable|value) of type float`, ``, "an index is a whole number: «int(${1})»"},
@@ -40,11 +42,11 @@ var typeSlips = compileSlips([]slip{
 	{`invalid argument: index -\d`, ``, "count from the end with `len`: the last index is the length minus 1"},
 	{`cannot slice (\S+) \(variable of type map`, ``, "a map has no order: look up one key, or go through all of them with `for ‹key›, ‹value› := range ${1} {`"},
 	{`range over .+ permits only one iteration variable`, `for (?:_, (\w+)|(\w+), _) := range (.+?) \{`, "this `range` has only one variable: «for ${1}${2} := range ${3} {»"},
-	{`cannot range over (.+) \((?:value|variable) of type func\(\)`, ``, "call it with parentheses: `range ${1}()`"},
+	{`cannot range over (.+) \((?:value|variable) of type func\(\) (?:\[|map|u?int|string|iter)`, ``, "call it with parentheses: `range ${1}()`"},
 	{`cannot range over (.+) \(variable of type float`, ``, "count with a whole number: `range int(${1})`"},
 
-	{`non-boolean condition in`, `if ([\w.]+\[[^\]]+\]) \{`, "compare the value with something; to ask whether a map has the key, write «if _, ‹found› := ${1}; ‹found› {»"},
-	{`non-boolean condition in`, `(?:if|for) ([\w.]+) \{`, "write a comparison: `${1} != 0` for a number, `${1} != \"\"` for a string, `len(${1}) > 0` for a list"},
+	{`non-boolean condition in`, `if ([\w.]+\[[^\]]+\]) \{`, "compare the value with something; to ask whether a map has the key, write «if _, ‹found› := ${1}; ‹found› {» ‖ compare the value with something"},
+	{`non-boolean condition in`, `(?:if|for) ([\w.]+) \{`, compare + "«${1} != 0» ‖ " + compare + "«len(${1}) > 0» ‖ " + compare + "«${1} != nil»"},
 	{invalid + `operator ! not defined on`, `!` + anOperand + ` *[-+*/%<>=!]`, "`!` applies only to the value next to it: put parentheses around the whole comparison"},
 	{invalid + `operator ! not defined on (\S+) \(variable of type (?:u?int|float)`, ``, "compare it: `${1} == 0`"},
 	{invalid + `operator ! not defined on (\S+) \(variable of type string`, ``, "compare it: `${1} == \"\"`"},

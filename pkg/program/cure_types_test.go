@@ -73,11 +73,11 @@ fmt.Println(a == b)`,
 		`invalid operation: a == b (slice can only be compared to nil)`,
 		"compare lists with `slices.Equal(a, b)`"},
 	{`%%
-list := []int{1}
-if list {
+n := 1
+if n {
 }`,
 		`non-boolean condition in if statement`,
-		"write a comparison: `list != 0` for a number, `list != \"\"` for a string, `len(list) > 0` for a list"},
+		"write a comparison: `n != 0`"},
 	{`%%
 list := []int{1}
 if !list {

@@ -48,7 +48,7 @@ func (c *complaint) fieldInMap() string {
 	}
 	assignment := regexp.MustCompile(`^\s*(` + aPlace + `\[(?:` + aString + `|[^()\[\]]|\[[\w.]+\])+\])((?:\.\w+)+ *(?:\+\+|--|[-+*/%&|^<>]*=.+))$`)
 	m := assignment.FindStringSubmatch(c.line)
-	if m == nil || onlyStatement(c.line) == nil || !c.isValid(m[1]+" = "+m[1]) {
+	if m == nil || onlyStatement(c.line) == nil || !c.isValid(fmt.Sprintf("{ _v := %s; _v%s; %[1]s = _v }", m[1], m[2])) {
 		return words + ": read the map's value into a variable, change that variable, and store it under the same key"
 	}
 	earlier := 0 // lines that get the same advice, each with a variable of its own

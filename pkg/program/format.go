@@ -27,11 +27,7 @@ func Format(source string) (string, error) {
 			return strings.TrimLeft(strings.TrimPrefix(text, "%%"), "\n"), err
 		}
 		p := problems[0]
-		text := upper(p.Said(0)) + "."
-		if p.Cure != "" {
-			text += " To fix it: " + p.Cure + "."
-		}
-		return "", errors.New(text)
+		return "", errors.New(upper(p.Said(0)) + "." + p.advice())
 	}
 	return c.format()
 }

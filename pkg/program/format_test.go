@@ -38,7 +38,7 @@ func TestFormat(t *testing.T) {
 func TestFormatNamesASyntaxError(t *testing.T) {
 	for source, want := range map[string]string{
 		"!ls\nvar x = )":                     "Line 2: expected operand, found ')'.",
-		"var x  = 1\n%%\n\nprintln('ab')":    "Line 4: illegal rune literal. To fix it: ",
+		"var x  = 1\n%%\n\nprintln('ab')":    "Line 4: illegal rune literal. Put a string in double quotes",
 		"%%\nprintln( 1 )\n}\nfunc f() {":    "} too many",
 		"var x = 1\npackage main\nvar y = 2": "starts in line 1",
 	} {

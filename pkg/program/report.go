@@ -63,11 +63,18 @@ func upper(text string) string {
 
 // Sentence is the complaint in one line, with the cure.
 func (p Problem) Sentence() string {
-	text := upper(p.Error()) + "."
-	if p.Cure != "" {
-		text += " To fix it: " + p.Cure + "."
+	return upper(p.Error()) + "." + p.advice()
+}
+
+// advice returns the cure as a sentence after a space, or "".
+func (p Problem) advice() string {
+	if p.Cure == "" {
+		return ""
 	}
-	return text
+	if strings.HasSuffix(p.Cure, "?") {
+		return " " + upper(p.Cure)
+	}
+	return " " + upper(p.Cure) + "."
 }
 
 // Where lists the places of a crash for the reader of a cell, a line each.

@@ -126,7 +126,11 @@ func (s *state) problems(current *Cell) []Problem {
 			if s.unparsedCure(missingName(p.Message)) != "" { // the name is probably spelt correctly
 				similar = nil
 			}
-			p = current.explain(p, func(code string) bool { return s.typed.compilesAt(s.positions[m.shown], code) }, similar...)
+			var t trial
+			if len(list) < mostReported { // each trial type-checks the notebook again
+				t = typedPlace{s.typed, s.positions[m.shown]}
+			}
+			p = current.explain(p, t, similar...)
 			p.Cure = cmp.Or(s.outOfScope(m.shown), p.Cure)
 		}
 		if s.complete { // running another cell would change nothing
