@@ -6,12 +6,15 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"regexp"
 	"slices"
+	"strconv"
 	"strings"
 
 	"github.com/spf13/cobra"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -41,7 +44,7 @@ question, then the idea, and then the recipe.`,
 				at.passed = passed
 			}
 			if !cmd.Flags().Changed("check") {
-				at.check = failedLast(w.Names(), failed, passed, s.Failed)
+				at.check = failedLast(inStepOrder(w.Names(), w.path), failed, passed, s.Failed)
 			}
 			i := slices.IndexFunc(failed, func(c live.Check) bool { return c.Name == at.check })
 			if i >= 0 && !cmd.Flags().Changed("pointer") {
@@ -52,8 +55,10 @@ question, then the idea, and then the recipe.`,
 				return err
 			}
 			p[w.Name] = s
-			if err := p.write(h); err != nil {
-				return err
+			if !again {
+				if err := p.write(h); err != nil {
+					return err
+				}
 			}
 			if asJSON {
 				return json.NewEncoder(cmd.OutOrStdout()).Encode(given)
@@ -125,14 +130,48 @@ func savedChecks(path string) (failed []live.Check, passed []string) {
 	return failed, passed
 }
 
+var checkCall = regexp.MustCompile(`\.Check\(.*`)
+
+// inStepOrder sorts the names of checks as a notebook's cells run them, which may differ from
+// the grader's order. It leaves them as they are unless the notebook names them all.
+func inStepOrder(names []string, path string) []string {
+	n, err := notebook.Read(path)
+	if err != nil {
+		return names
+	}
+	var calls string
+	for _, cell := range n.CodeCells() {
+		calls += checkCall.FindString(cell.Source)
+	}
+	position := func(name string) int { return strings.Index(calls, strconv.Quote(name)) }
+	if slices.ContainsFunc(names, func(name string) bool { return position(name) < 0 }) {
+		return names
+	}
+	return slices.SortedFunc(slices.Values(names), func(a, b string) int { return position(a) - position(b) })
+}
+
+// firstFailed returns the check of the earliest step that a grading has failed, or "".
+func firstFailed(r grade.Report) string {
+	var failed []string
+	for _, c := range r.Checks {
+		if !c.Passed {
+			failed = append(failed, c.Name)
+		}
+	}
+	if len(failed) == 0 || r.Untouched {
+		return ""
+	}
+	return inStepOrder(failed, r.Submission)[0]
+}
+
 // failedLast returns the check that a student in a terminal is stuck at, or "". That is the first
 // failed card, unless the latest grading has got further, or has failed where no card has passed.
 func failedLast(names []string, failed []live.Check, passed []string, graded string) string {
 	if !slices.Contains(names, graded) || slices.Contains(passed, graded) {
 		graded = ""
 	}
-	// A card that blames other code may be out of date, so one that blames its own check comes first.
-	i := max(slices.IndexFunc(failed, func(c live.Check) bool { return c.Pointer == "" }), 0)
+	// A card about a compiler error may be out of date, so any other comes first.
+	i := max(slices.IndexFunc(failed, func(c live.Check) bool { return c.Pointer != live.CompileFirst }), 0)
 	if len(failed) > 0 && slices.Index(names, failed[i].Name) > slices.Index(names, graded) {
 		return failed[i].Name
 	}

@@ -142,10 +142,7 @@ func keepScores(h jupyter.Home, reports []grade.Report) error {
 		s := p[r.Exercise]
 		s.Best = max(s.Best, r.Score)
 		if r.Error == "" {
-			s.Failed = ""
-			if i := slices.IndexFunc(r.Checks, func(c grade.Check) bool { return !c.Passed }); i >= 0 && !r.Untouched {
-				s.Failed = r.Checks[i].Name
-			}
+			s.Failed = firstFailed(r)
 		}
 		if s.Best == p[r.Exercise].Best && s.Failed == p[r.Exercise].Failed {
 			continue

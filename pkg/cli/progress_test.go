@@ -238,3 +238,18 @@ func TestHintFollowsTheLatestGrading(t *testing.T) {
 		t.Error(s)
 	}
 }
+
+func TestHintAfterAGradingKeepsTheOrderOfTheSteps(t *testing.T) {
+	t.Chdir(changedClone(t, ""))
+	h, _, w, err := chosen([]string{"06a"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	checks := []grade.Check{{Name: "ap-always", Passed: true}, {Name: "ap-heal"}, {Name: "ap-last"}}
+	if err := keepScores(h, []grade.Report{{Exercise: w.Name, Submission: w.path, Checks: checks}}); err != nil {
+		t.Fatal(err)
+	}
+	if s := said(t, 0, "hint", "06a"); !strings.Contains(s, "hint for the check ap-last") {
+		t.Error(s)
+	}
+}

@@ -138,4 +138,8 @@ func TestAnOldCardAboutACompilerErrorDoesNotHideAFailure(t *testing.T) {
 	if got := failedLast([]string{"loss", "repeat"}, failed, nil, ""); got != "repeat" {
 		t.Errorf("the hint is for %s", got)
 	}
+	failed[0].Pointer = live.PassesWithStandIn
+	if got := failedLast([]string{"loss", "repeat"}, failed, nil, ""); got != "loss" {
+		t.Errorf("after a pointer to the ledger, the hint is for %s", got)
+	}
 }

@@ -36,7 +36,8 @@ func PointerIn(hint string) string {
 // functions that do not compile, so that its card does not describe the failure of a stub.
 const Stubbed = "FAULTLINE_STUBBED"
 
-// CompileFirst is what such a card says about a failed check.
+// CompileFirst is what such a card says about a failed check. Saved cards have it as
+// their Pointer, and verdict.js has a copy, so it must not change.
 const CompileFirst = "First correct the code that does not compile."
 
 // Guess begins the part of a hint that was inferred from how a check failed.

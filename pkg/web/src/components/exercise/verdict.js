@@ -19,8 +19,25 @@ export const checksIn = (outputs) =>
 
 /**
  * Cards that the student got together, from one run of some cells or from one verdict.
- * @typedef {{at: number, outputs: Bundle[]}} Results `at` is larger for later ones, and 0 for saved ones
+ * @typedef {object} Results
+ * @property {number} at is larger for later ones, and 0 for saved ones
+ * @property {Bundle[]} outputs
+ * @property {string} [source] the text of their cell
  */
+
+/** The pointer that live.CompileFirst defines. */
+const compileFirst = "First correct the code that does not compile.";
+
+/**
+ * Sorts checks as the cells run them, which may differ from the grader's order.
+ * It leaves them as they are unless the cells name them all.
+ * @type {(checks: Verdict["checks"], cells: Results[]) => Verdict["checks"]}
+ */
+const inStepOrder = (checks, cells) => {
+  const calls = cells.map(({ source }) => source?.match(/\.Check\(.*/)?.[0] ?? "").join("");
+  const position = (/** @type {{name: string}} */ { name }) => calls.indexOf(JSON.stringify(name));
+  return checks.some((check) => position(check) < 0) ? checks : [...checks].sort((a, b) => position(a) - position(b));
+};
 
 /**
  * Returns the check that a hint should be about. It is the first failed check
@@ -28,11 +45,13 @@ export const checksIn = (outputs) =>
  * @type {(runs: Results[], selected?: Results) => Stuck}
  */
 export const checkToHint = (runs, selected) => {
-  // Saved cards have no order. One that blames other code may be out of date, so it comes last among them.
+  // Saved cards have no order. One about a compiler error may be out of date, so it comes last among them.
   const isDoubtful = (/** @type {Results} */ { at, outputs }) =>
-    Number(at === 0 && checksIn(outputs).some(({ pointer }) => pointer));
+    Number(at === 0 && checksIn(outputs).some(({ pointer }) => pointer === compileFirst));
   const latestFirst = (/** @type {Results[]} */ list) =>
-    [...list].sort((a, b) => b.at - a.at || isDoubtful(a) - isDoubtful(b)).flatMap(({ outputs }) => checksIn(outputs));
+    [...list]
+      .sort((a, b) => b.at - a.at || isDoubtful(a) - isDoubtful(b))
+      .flatMap(({ outputs }) => inStepOrder(checksIn(outputs), runs));
   const results = latestFirst(runs);
   const latest = (/** @type {string} */ name) => results.find((check) => check.name === name);
   const candidates = latestFirst(selected ? [...runs, selected] : runs);

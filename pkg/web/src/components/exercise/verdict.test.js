@@ -48,7 +48,21 @@ test("only an output that is plain text and nothing else is a note", () => {
 test("only the latest result of a check can point to an earlier part", () => {
   const plain = { at: 2, outputs: [card(loss)] },
     pointing = (at) => ({ at, outputs: [card({ ...loss, pointer: "Open 20a." })] });
-  assert.equal(checkToHint([pointing(0), { at: 0, outputs: [card({ name: "repeat" })] }]).check, "repeat");
+  assert.equal(checkToHint([pointing(0), { at: 0, outputs: [card({ name: "repeat" })] }]).check, loss.name);
   assert.deepEqual(checkToHint([plain, pointing(3)]), { check: loss.name, pointer: "Open 20a.", passed: [] });
   assert.deepEqual(checkToHint([pointing(1), plain], pointing(3)), { check: loss.name, pointer: "", passed: [] });
+});
+
+test("a saved card about a compiler error does not hide a failure", () => {
+  const outdated = card({ ...loss, pointer: "First correct the code that does not compile." });
+  const saved = [outdated, card({ name: "repeat" })].map((output) => ({ at: 0, outputs: [output] }));
+  assert.equal(checkToHint(saved).check, "repeat");
+});
+
+test("after a verdict, the hint is for the earliest step that fails", () => {
+  const verdict = { at: 1, outputs: [card({ name: "heal" }, { name: "last" })] };
+  const cell = (source) => ({ at: 0, outputs: [], source });
+  const [timer, third, fourth] = ['env.SetTimer("heal", d)', 'x.Check(n, "last")', 'x.Check(n, "heal")'].map(cell);
+  assert.equal(checkToHint([timer, third, fourth, verdict]).check, "last");
+  assert.equal(checkToHint([fourth, verdict]).check, "heal");
 });

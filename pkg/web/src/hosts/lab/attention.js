@@ -54,7 +54,11 @@ export class Attention {
   failedCheck() {
     const { context, content } = this.#notebook;
     // Cards that were saved with the notebook count as the oldest.
-    const cards = [...context.model.cells].map((cell) => ({ at: runs.get(cell)?.at ?? 0, outputs: shownBy(cell) }));
+    const cards = [...context.model.cells].map((cell) => ({
+      at: runs.get(cell)?.at ?? 0,
+      outputs: shownBy(cell),
+      source: cell.sharedModel.getSource(),
+    }));
     const selected = { at: this.#selectedAt, outputs: shownBy(content.activeCell?.model) };
     return checkToHint(this.#verdict ? [...cards, this.#verdict] : cards, selected);
   }

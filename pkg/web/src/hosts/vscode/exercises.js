@@ -56,7 +56,9 @@ export const addExerciseCommands = (extension) => {
   /** Returns the failed check that the student has run or selected last. @param {NotebookEditor} editor */
   const stuckAt = (editor) => {
     const { notebook, selection } = editor;
-    const runs = notebook.getCells().map((cell) => ({ at: times.get(cell) ?? 0, outputs: bundlesOf(cell) }));
+    const runs = notebook
+      .getCells()
+      .map((cell) => ({ at: times.get(cell) ?? 0, outputs: bundlesOf(cell), source: cell.document.getText() }));
     const selected = { at: times.get(editor) ?? 0, outputs: notebook.getCells(selection).flatMap(bundlesOf) };
     return checkToHint([...runs, verdicts.get(notebook) ?? []].flat(), selected);
   };
