@@ -2,9 +2,9 @@ package exercise
 
 import (
 	"fmt"
-	"strings"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster/fields"
 	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -91,12 +91,7 @@ func repeatedEvent(trace *sim.Trace) string {
 
 // messageType returns the name of a message's type, without its package.
 func messageType(message any) string {
-	name := fmt.Sprintf("%T", message)
-	if packed, ok := message.(sim.Opaque); ok {
-		name = packed.Type
-	}
-	name, _, _ = strings.Cut(name, "[")
-	return fmt.Sprintf("%.40s", name[strings.LastIndexByte(name, '.')+1:])
+	return fields.Shorten(fields.TypeName(message), 40)
 }
 
 func mostFrequent(names []string) (most string) {

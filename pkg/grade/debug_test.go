@@ -151,3 +151,12 @@ func TestAFloodGetsTheDebuggerWithItsCode(t *testing.T) {
 		}
 	}
 }
+
+func TestTheTextDiagramShowsNoInternalsOfTheCheck(t *testing.T) {
+	sample.Slow(t)
+	r := debugSolution(t, "00c-warm-up", `env.CancelTimer("retry")`, "")
+	diagram := strings.Join(firstFailure(t, r).Lines, "\n")
+	if !strings.Contains(diagram, "~ Messages between all processes now ") || !strings.Contains(diagram, "○ retry") || strings.Contains(diagram, "#") {
+		t.Error(diagram)
+	}
+}

@@ -104,11 +104,7 @@ func failure(f check.Result) *chart.Picture {
 		Title:   fmt.Sprintf("Check %s fails in the run with seed %d", f.Name, f.Seed),
 		Failure: chart.Failure{At: f.At, Text: caption(f)},
 	}
-	trace := *f.Trace
-	if events := cluster.WithoutCues(trace.Events); len(events) > 0 {
-		trace.Events = events
-	}
-	return chart.SpaceTime(&trace, view)
+	return chart.SpaceTime(cluster.WithoutScript(*f.Trace), view)
 }
 
 func failed(r check.Report) (names []string) {

@@ -15,6 +15,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/export"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/secret"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/nb"
 )
 
@@ -174,7 +175,8 @@ func verdictOf(r check.Result) Verdict {
 		return v
 	}
 	var diagram strings.Builder
-	if err := export.Ladder(&diagram, r.Trace, shownRows, shownWidth); err != nil {
+	trace := cluster.WithNamedFaults(*cluster.WithoutScript(*r.Trace))
+	if err := export.Ladder(&diagram, trace, shownRows, shownWidth); err != nil {
 		return v
 	}
 	for line := range strings.Lines(diagram.String()) {

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -76,7 +77,7 @@ func (a *actor) Start(env sim.Env) { a.say(env, a.cast.Lines) }
 func (a *actor) say(env sim.Env, lines []Line) {
 	for _, l := range lines {
 		if l.From == env.ID() {
-			name := sim.Numbered("line", uint64(len(a.due)))
+			name := sim.Numbered(cluster.ScriptTimer, uint64(len(a.due)))
 			env.SetTimer(name, l.After)
 			a.due[name] = l
 		}
