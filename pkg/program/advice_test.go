@@ -141,3 +141,14 @@ func TestAdviceWithoutTypesSuggestsNoCode(t *testing.T) {
 		}
 	}
 }
+
+func TestTheCaretOfALongLineStaysBelowItsError(t *testing.T) {
+	for _, before := range []int{0, 70, 200} {
+		source := strings.Repeat("ä", before) + "X" + strings.Repeat("b", 200-before)
+		problem := program.Problem{Line: 1, Column: strings.Index(source, "X") + 1, Source: source}
+		lines := strings.Split(program.Report(0, []program.Problem{problem}), "\n")
+		if code := []rune(lines[1]); len(code) > 94 || code[strings.Index(lines[2], "^")] != 'X' {
+			t.Errorf("\n%s\n%s", lines[1], lines[2])
+		}
+	}
+}

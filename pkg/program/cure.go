@@ -90,8 +90,10 @@ func (c *complaint) first(cures ...func() string) string {
 
 // above says whether a line of the cell before the one that is named matches.
 func (c *complaint) above(pattern string) bool {
-	return slices.ContainsFunc(c.lines[:min(max(c.at, 0), len(c.lines))], regexp.MustCompile(pattern).MatchString)
+	return slices.ContainsFunc(c.linesAbove(), regexp.MustCompile(pattern).MatchString)
 }
+
+func (c *complaint) linesAbove() []string { return c.lines[:min(max(c.at, 0), len(c.lines))] }
 
 // runs says whether the complaint is about what the cell runs.
 func (c *complaint) runs() bool { return c.above(`^\s*(//gonb:)?%(%|main)(\s|$)`) }

@@ -64,14 +64,16 @@ func (c *complaint) undefined() string {
 		return "the type comes after the name: `" + name + " " + m[1] + "`"
 	}
 	if m := submatch(`^\s*((?:for |if |switch )?(?:\w+, *)*`+name+`(?:, *\w+)*) = (.+)$`, c.line); m != nil {
-		advice := "use `:=` to make a new variable: «" + m[1] + " := " + m[2] + "»"
-		if wordsIn(strings.Split(m[2], ";")[0])[name] || c.outlivesBlock(name) || slices.ContainsFunc(splitList(m[1]), c.isMentionedAbove) {
-			advice = "declare `" + name + "` with `var` first, outside the blocks that use it"
+		receiver := submatch(`^func \((\w+) `, c.function())
+		switch {
+		case receiver != nil && c.compiles("&"+receiver[1]+"."+name):
+			return "a field needs its receiver: `" + receiver[1] + "." + name + "`"
+		case receiver != nil && c.trial == nil:
+			return "a new variable needs `:=`, and a field needs its receiver"
+		case wordsIn(strings.Split(m[2], ";")[0])[name] || c.outlivesBlock(name) || slices.ContainsFunc(splitList(m[1]), c.isMentionedAbove):
+			return "declare `" + name + "` with `var` first, outside the blocks that use it"
 		}
-		if r := submatch(`^func \((\w+) `, c.function()); r != nil {
-			advice += "; a field is `" + r[1] + "." + name + "`"
-		}
-		return advice
+		return "use `:=` to make a new variable: «" + m[1] + " := " + m[2] + "»"
 	}
 	if args, ok := arguments(c.line, name); ok && pythonCalls[name] != "" && (name != "enumerate" || len(splitList(args)) == 1) {
 		return fill(pythonCalls[name], "", args)
@@ -122,7 +124,8 @@ var (
 // type Letter is no slip, so that a name must stand where the known one could.
 func (c *complaint) otherCase(name string) string {
 	text, pattern := strings.Join(c.lines, "\n"), declaredVariables
-	known := []string{"fmt", "time", "math", "strings", "slices", "sim", "env"}
+	common := []string{"fmt", "time", "math", "strings", "slices", "sim", "env"}
+	known := common
 	if submatch(`\b`+name+`[({]`, c.line) != nil {
 		pattern, known = declaredTypes, c.names
 	} else if submatch(`\b`+name+`\.`, c.line) == nil {
@@ -132,7 +135,10 @@ func (c *complaint) otherCase(name string) string {
 		known = append(known, m[1:]...)
 	}
 	for _, k := range known {
-		if k != name && strings.EqualFold(k, name) {
+		if k == name || !strings.EqualFold(k, name) {
+			continue
+		}
+		if isVariable := pattern == declaredVariables && !slices.Contains(common, k); !isVariable || c.isValid(k) {
 			return k
 		}
 	}
@@ -245,6 +251,10 @@ func (c *complaint) dynamic() string {
 	if m := submatch(`^(\S+)\.(\w+) undefined \(type (?:any|interface ?\{\}) has no`, c.message); m != nil {
 		if c.above(`\b` + regexp.QuoteMeta(m[1]) + ` := .*\.\(type\)`) {
 			return fmt.Sprintf("`%s` has a known type only in a `case` for a single type", m[1])
+		}
+		named := submatch(`(?s)^.*\bswitch (\w+) := `+regexp.QuoteMeta(m[1])+`\.\(type\)`, strings.Join(c.linesAbove(), "\n"))
+		if named != nil && c.compiles(named[1]+"."+m[2]) {
+			return "use the switch's variable, whose type is known: `" + named[1] + "." + m[2] + "`"
 		}
 		if c.above(`switch ` + regexp.QuoteMeta(m[1]) + `\.\(type\)`) {
 			return fmt.Sprintf("give the value a name in the switch: `switch ‹m› := %s.(type) {`, then `‹m›.%s`", m[1], m[2])

@@ -27,7 +27,7 @@ func (s *Server) f() {
 	votes = 2
 }`,
 		`undefined: votes`,
-		"use `:=` to make a new variable: `votes := 2`; a field is `s.votes`"},
+		"a field needs its receiver: `s.votes`"},
 	{`%%
 x := 5`,
 		`declared and not used: x`,

@@ -57,7 +57,7 @@ fmt.Println(seed == n)`,
 	env.SetTimer("retry", n)
 }`,
 		`cannot use n (variable of type int) as time.Duration value in argument to env.SetTimer`,
-		"give the unit: `time.Duration(n)*time.Millisecond`"},
+		"give the unit, for example: `time.Duration(n)*time.Millisecond`"},
 	{`func f(env sim.Env) {
 	env.SetTimer("retry", 0.2)
 }`,
@@ -91,7 +91,7 @@ d *= x`,
 n := 3
 fmt.Println(time.Second > n)`,
 		`invalid operation: time.Second > n (mismatched types time.Duration and int)`,
-		"give the unit: `time.Second > time.Duration(n)*time.Millisecond`"},
+		"give the unit, for example: `time.Second > time.Duration(n)*time.Millisecond`"},
 	{`func f(d time.Duration) float64 {
 	return d
 }`,

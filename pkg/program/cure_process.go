@@ -27,7 +27,7 @@ func (c *complaint) returns() string {
 	case want == "" && c.isInLiteral():
 		return "name the result's type in the anonymous function's first line, as in `func(x int) int {`"
 	case want == "" && method != nil:
-		return fmt.Sprintf("`%s` returns nothing: write `return` alone", method[1])
+		return fmt.Sprintf("`%s` returns nothing: pass the value to `env.Send` or `env.Output`, and write `return` alone", method[1])
 	case want != "":
 		return fmt.Sprintf("return what the function's first line declares: `(%s)`", want)
 	case head == "":

@@ -149,7 +149,7 @@ func (s *Server) Timer(env sim.Env, name string) {
 	return 3
 }`,
 		`too many return values; have (number); want ()`,
-		"`Timer` returns nothing: write `return` alone"},
+		"`Timer` returns nothing: pass the value to `env.Send` or `env.Output`, and write `return` alone"},
 	{`func f() {}
 %%
 x := f()`,

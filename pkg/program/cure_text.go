@@ -64,6 +64,9 @@ func (c *complaint) loop() string {
 	names, list := m[1], m[2]
 	const words = "write a loop with `range` and braces, as in `for i, x := range list { … }`"
 	write := func(head string) string {
+		if strings.HasSuffix(m[0], "{") {
+			return "write «for " + head + " {» ‖ " + words
+		}
 		return "write «for " + head + " {», and `}` after the last line ‖ " + words
 	}
 	isPair := strings.Contains(names, ",")
@@ -102,10 +105,13 @@ func (c *complaint) loop() string {
 	if needsNoName {
 		return write("range " + list)
 	}
-	if c.compiles("func() { list := " + list + "; _ = list[:] }") { // of a map, Python gives the keys
-		names = "_, " + names
+	switch {
+	case c.compiles("func() { list := " + list + "; _ = append(list[:]) }"):
+		return write("_, " + names + " := range " + list)
+	case c.compiles(list + ` + ""`):
+		return write("_, " + names + " := range strings.Split(" + list + `, "")`)
 	}
-	return write(names + " := range " + list)
+	return write(names + " := range " + list) // of a map, Python gives the keys
 }
 
 // choice turns Python's a if c else b into an if.

@@ -5,7 +5,6 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
-	"unicode/utf8"
 )
 
 // mostReported is how many complaints a reader gets at once: those that follow
@@ -30,9 +29,10 @@ func (p Problem) report(b *strings.Builder, cell int) {
 	b.WriteString(upper(p.Said(cell)) + "\n")
 	if p.Source != "" {
 		source := strings.TrimLeft(p.Source, " \t")
-		fmt.Fprintf(b, "    %s\n", strings.TrimRight(source, " \t"))
 		if at := p.Column - 1 - (len(p.Source) - len(source)); p.Column > 0 && at >= 0 && at <= len(source) {
-			fmt.Fprintf(b, "    %s^\n", strings.Repeat(" ", utf8.RuneCountInString(source[:at])))
+			b.WriteString(withCaret([]rune(source[:at]), []rune(source[at:])))
+		} else {
+			fmt.Fprintf(b, "    %s\n", strings.TrimRight(source, " \t"))
 		}
 	}
 	if p.Cure != "" {
@@ -41,6 +41,19 @@ func (p Problem) report(b *strings.Builder, cell int) {
 	if p.related != "" {
 		fmt.Fprintf(b, "  %s\n", p.related)
 	}
+}
+
+// withCaret returns a line of code, and a caret below the start of its second part.
+// It shortens a long line, since the caret would be misplaced if that wrapped.
+func withCaret(before, after []rune) string {
+	const width, leastAfter = 90, 30
+	if room := width - min(len(after), leastAfter); len(before) > room {
+		before = append([]rune("…"), before[len(before)-room+1:]...)
+	}
+	if room := width - len(before); len(after) > room {
+		after = append(after[:room-1], '…')
+	}
+	return fmt.Sprintf("    %s\n    %*s^\n", strings.TrimRight(string(before)+string(after), " \t"), len(before), "")
 }
 
 // Said is the complaint for the reader of a cell: "line 2: undefined: x".

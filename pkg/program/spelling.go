@@ -20,9 +20,10 @@ func (b *Book) spellingCure(r Run, p Problem) string {
 	if undefined && token.IsIdentifier(name) && slices.Contains(b.Packages.Names(), name) && standsAlone(name, p) {
 		parts = append(parts, fmt.Sprintf("`%s` is a package: type `%[1]s.` and press Tab to see its names", name))
 	}
-	// Another package's name would not fit there either.
+	// A package's name cannot stand alone, unless a cell uses it for a variable.
 	meant := b.misspelt(r, p)
-	if meant != "" && (parts == nil || !slices.Contains(b.Packages.Names(), meant)) {
+	isPackage := slices.Contains(b.Packages.Names(), meant) && submatch(`\b`+meant+`\b[^.]`, b.withAllCells(r.Source)) == nil
+	if meant != "" && !(isPackage && standsAlone(name, p)) {
 		parts = append(parts, "did you mean `"+meant+"`?")
 	}
 	return strings.Join(parts, "; or ")
@@ -82,14 +83,19 @@ func (b *Book) misspelt(r Run, p Problem) string {
 	return best
 }
 
+// withAllCells returns a source, followed by that of each page.
+func (b *Book) withAllCells(source string) string {
+	for _, p := range b.pages {
+		source += "\n" + p.source
+	}
+	return source
+}
+
 var qualified = regexp.MustCompile(`\b([a-z]\w*)\.[A-Z]`)
 
 // qualifiers returns the first few names that the cells use as packages, beginning with those of a source.
 func (b *Book) qualifiers(source string) (names []string) {
-	for _, p := range b.pages {
-		source += "\n" + p.source
-	}
-	for _, m := range qualified.FindAllStringSubmatch(source, -1) {
+	for _, m := range qualified.FindAllStringSubmatch(b.withAllCells(source), -1) {
 		if len(names) < 6 && !slices.Contains(names, m[1]) {
 			names = append(names, m[1])
 		}
