@@ -242,3 +242,16 @@ func TestButtonsInNotebook7(t *testing.T) {
 	page.Says(time.Second, "There are 3 more hints.")
 	page.Screenshot("exercise-notebook7-hint")
 }
+
+func TestACardCanBeReadOnAPhone(t *testing.T) {
+	sample.Slow(t)
+	lab := Start(t, "go.mod", exercise)
+	page := lab.Open(exercise)
+	page.Window(390, 844)
+	page.Run(page.find("nb.Card("))
+	lab.until(10*time.Second, "see the whole width of the message", `[...document.querySelectorAll(".faultline-failed > td:last-child")].some(message => {
+		const own = message.getBoundingClientRect(), room = message.closest(".jp-OutputArea-output").getBoundingClientRect();
+		return own.width > 0.7 * room.width && own.right <= room.right;
+	})`)
+	page.Screenshot("card-on-a-phone")
+}
