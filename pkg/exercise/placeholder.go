@@ -62,7 +62,7 @@ func (p *replay) reachedPlaceholders(o Outcome, roles int) string {
 	}
 	list := strings.Join(names, ", ")
 	if !isLikelyCause {
-		return wording.Unwritten + list + ". That is fine if it belongs to a later step."
+		return wording.Unwritten + list + ". Write it now, unless it belongs to a later step."
 	}
 	const remark = " The run reached panic(%q) in %s. This placeholder cuts the event short, so replace it in every function up to this step."
 	return fmt.Sprintf(remark, NotImplemented, list)

@@ -23,7 +23,7 @@ func unwritten() int { panic(exercise.NotImplemented) }
 
 func TestACardNamesThePlaceholdersThatTheRunReached(t *testing.T) {
 	for want, node := range map[string]sim.Node{
-		`Not written yet: Start. That is fine`:                          unstarted{},
+		`Not written yet: Start. Write it now`:                          unstarted{},
 		`The run reached panic("not implemented") in unwritten, Start.`: unanswering{},
 	} {
 		s := exercise.Submission{Nodes: exercise.Nodes{"Server": exercise.Fresh(node)}}

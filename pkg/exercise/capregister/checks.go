@@ -168,5 +168,5 @@ func last(s *play.Stage) *play.Problem {
 		p := play.Wrong(s.Now(), "deaf", "No server ever returned a value that was written at another one, although there was no partition.")
 		s.Report(p.Blame(lastWrite(s)))
 	}
-	return s.Problem
+	return converse(s, "AP", (*conversation).lateStore)
 }

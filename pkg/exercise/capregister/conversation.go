@@ -163,6 +163,26 @@ func (c *conversation) awaitOffers(start time.Duration, said []sim.Event, has ma
 	}
 }
 
+// lateStore is the example of the exercise's third step. It needs none of the fourth step's timers.
+func (c *conversation) lateStore() {
+	const written = 9
+	old := c.numbered(4)
+	c.hear(old.Writer, Store{Version: old})
+	said := c.hear(sim.Outside, Put{c.next(), written})
+	announced := final[Store](said).Version
+	deliver := c.hear
+	if announced.Value == written && announced.N <= old.N { // the write is to blame
+		deliver = c.probe
+	}
+	deliver(old.Writer, Store{Version: old})
+	read := final[Reply](c.probe(sim.Outside, Get{c.next()}))
+	hasAnswered := final[Reply](said).Op != 0 && read.Op == c.op // other checks judge how soon it answers
+	if hasAnswered && read.Value != written {
+		c.fail("back", "had version %d when its client wrote %d. After a late Store of version %[1]d, a read returned %[3]d.",
+			old.N, written, read.Value)
+	}
+}
+
 func (c *conversation) ap() {
 	read := func() int { return final[Reply](c.probe(sim.Outside, Get{c.next()})).Value }
 	c.learnTie(read)
