@@ -152,3 +152,13 @@ func TestTheCaretOfALongLineStaysBelowItsError(t *testing.T) {
 		}
 	}
 }
+
+// In an exercise, only the check cell below the answer may name the exercise's package.
+func TestAdviceFindsThePackageOfACellBelow(t *testing.T) {
+	cells := []program.NotebookCell{{ID: "a", Source: "var d Duration"}, {ID: "b", Source: "%%\ntime.Sleep(d)"}}
+	book := program.Book{Packages: packages(t)}
+	out := book.Run(program.Run{ID: "a", Number: 1, Source: cells[0].Source, Notebook: &program.Notebook{Cells: cells}})
+	if got := program.Report(1, out.Problems); !strings.Contains(got, "did you mean `time.Duration`?") {
+		t.Error(got)
+	}
+}

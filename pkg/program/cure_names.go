@@ -46,8 +46,8 @@ func (c *complaint) undefined() string {
 		return "did you mean `" + known + "`?"
 	}
 	if name == "self" || name == "this" {
-		if head := c.function(); submatch(`^func \((\w+) `, head) != nil {
-			return "in this method it is called `" + submatch(`^func \((\w+) `, head)[1] + "`"
+		if receiver := c.receiver(); receiver != "" {
+			return "in this method it is called `" + receiver + "`"
 		}
 		return "only a method has one, and must declare it: `func (" + name + " *T) name() { … }`"
 	}
@@ -64,11 +64,10 @@ func (c *complaint) undefined() string {
 		return "the type comes after the name: `" + name + " " + m[1] + "`"
 	}
 	if m := submatch(`^\s*((?:for |if |switch )?(?:\w+, *)*`+name+`(?:, *\w+)*) = (.+)$`, c.line); m != nil {
-		receiver := submatch(`^func \((\w+) `, c.function())
-		switch {
-		case receiver != nil && c.compiles("&"+receiver[1]+"."+name):
-			return "a field needs its receiver: `" + receiver[1] + "." + name + "`"
-		case receiver != nil && c.trial == nil:
+		switch field := c.member(name); {
+		case field != "":
+			return field
+		case c.receiver() != "" && c.trial == nil:
 			return "a new variable needs `:=`, and a field needs its receiver"
 		case wordsIn(strings.Split(m[2], ";")[0])[name] || c.outlivesBlock(name) || slices.ContainsFunc(splitList(m[1]), c.isMentionedAbove):
 			return "declare `" + name + "` with `var` first, outside the blocks that use it"
@@ -78,7 +77,24 @@ func (c *complaint) undefined() string {
 	if args, ok := arguments(c.line, name); ok && pythonCalls[name] != "" && (name != "enumerate" || len(splitList(args)) == 1) {
 		return fill(pythonCalls[name], "", args)
 	}
-	return pythonWords[name]
+	return cmp.Or(pythonWords[name], c.member(name))
+}
+
+// receiver returns the name of the receiver if the complaint is in a method, and otherwise "".
+func (c *complaint) receiver() string {
+	if m := submatch(`^func \((\w+) `, c.function()); m != nil {
+		return m[1]
+	}
+	return ""
+}
+
+// member is about a field or method that is used without its receiver.
+func (c *complaint) member(name string) string {
+	code := c.receiver() + "." + name
+	if c.receiver() == "" || c.trial == nil || !c.isValid(code) {
+		return ""
+	}
+	return "a field or method needs its receiver: `" + code + "`"
 }
 
 // isMentionedAbove reports whether a name may belong to a variable of an outer block, which := would hide.

@@ -27,7 +27,7 @@ func (s *Server) f() {
 	votes = 2
 }`,
 		`undefined: votes`,
-		"a field needs its receiver: `s.votes`"},
+		"a field or method needs its receiver: `s.votes`"},
 	{`%%
 x := 5`,
 		`declared and not used: x`,

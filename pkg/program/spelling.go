@@ -85,7 +85,7 @@ func (b *Book) misspelt(r Run, p Problem) string {
 
 // withAllCells returns a source, followed by that of each page.
 func (b *Book) withAllCells(source string) string {
-	for _, p := range b.pages {
+	for _, p := range slices.Concat(b.pages, b.below) {
 		source += "\n" + p.source
 	}
 	return source
@@ -95,8 +95,10 @@ var qualified = regexp.MustCompile(`\b([a-z]\w*)\.[A-Z]`)
 
 // qualifiers returns the first few names that the cells use as packages, beginning with those of a source.
 func (b *Book) qualifiers(source string) (names []string) {
-	for _, m := range qualified.FindAllStringSubmatch(b.withAllCells(source), -1) {
-		if len(names) < 6 && !slices.Contains(names, m[1]) {
+	source = b.withAllCells(source)
+	for _, m := range qualified.FindAllStringSubmatch(source, -1) {
+		isPackage := len(b.Packages.Named(m[1])) > 0 || strings.Contains(source, "/"+m[1]+`"`)
+		if len(names) < 6 && isPackage && !slices.Contains(names, m[1]) {
 			names = append(names, m[1])
 		}
 	}
