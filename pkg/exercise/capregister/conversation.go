@@ -178,8 +178,8 @@ func (c *conversation) lateStore() {
 	read := final[Reply](c.probe(sim.Outside, Get{c.next()}))
 	hasAnswered := final[Reply](said).Op != 0 && read.Op == c.op // other checks judge how soon it answers
 	if hasAnswered && read.Value != written {
-		c.fail("back", "had version %d when its client wrote %d. After a late Store of version %[1]d, a read returned %[3]d.",
-			old.N, written, read.Value)
+		c.fail("back", "returned %d instead of the %d that its client had written. In between, it received a late Store of the older %s.",
+			read.Value, written, describe(old))
 	}
 }
 
