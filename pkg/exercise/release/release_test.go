@@ -179,7 +179,7 @@ func TestStudents(t *testing.T) {
 			return err
 		}
 		data, _ := os.ReadFile(path)
-		if n, err := notebook.Parse(data); strings.HasSuffix(path, NotebookFile) && (err != nil || slices.ContainsFunc(n.Cells, givesAway)) {
+		if n, err := notebook.Parse(data); strings.HasSuffix(path, NotebookFile) && (err != nil || slices.ContainsFunc(afterOpeningCluster(n), givesAway)) {
 			t.Errorf("%s has outputs, which answer what students are to predict (%v)", path, err)
 		}
 		if strings.Contains(string(data), `env.SetTimer("retry", 200*time.Millisecond)`+"\n") || strings.HasSuffix(path, "_test.go") {
@@ -228,6 +228,28 @@ func TestStudentsInterrupted(t *testing.T) {
 	}
 	if left, _ := os.ReadDir(parent); len(left) > 0 {
 		t.Errorf("left behind: %v", left)
+	}
+}
+
+// afterOpeningCluster returns a notebook's code cells, without the first if that shows only a cluster.
+func afterOpeningCluster(n *notebook.Notebook) []*notebook.Cell {
+	cells := n.CodeCells()
+	if len(cells) > 0 && len(cells[0].Outputs) == 1 && cells[0].Outputs[0].Data[live.ClusterMIME] != nil {
+		return cells[1:]
+	}
+	return cells
+}
+
+func TestStudentsGetTheClusterThatOpensALesson(t *testing.T) {
+	lessons, err := Notebooks("../../..", "notebooks")
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, name := range []string{"09-paxos", "12-tendermint", "13-nakamoto"} {
+		n, err := notebook.Parse(lessons["notebooks/"+name+NotebookFile])
+		if err != nil || len(afterOpeningCluster(n)) == len(n.CodeCells()) {
+			t.Errorf("%s does not begin with its cluster (%v)", name, err)
+		}
 	}
 }
 

@@ -209,14 +209,17 @@ const openingCell = "opening"
 // Unanswered is a notebook as its readers get it: without outputs, since these
 // answer what the text asks them to predict. A scene and its controls stay, because
 // a scene hides its outcome until the reader has bet. So does a bet, with the outputs that it
-// hides, and a lesson's opening picture. The author's own bets are removed.
+// hides, and a lesson's opening picture, with any cluster above it. The author's own bets are removed.
 func Unanswered(data []byte) ([]byte, error) {
 	n, err := notebook.Parse(data)
 	if err != nil {
 		return nil, err
 	}
-	for _, cell := range n.CodeCells() {
-		if cell.ID != openingCell {
+	cells := n.CodeCells()
+	opening := slices.IndexFunc(cells, func(c *notebook.Cell) bool { return c.ID == openingCell })
+	for i, cell := range cells {
+		isCluster := slices.ContainsFunc(cell.Outputs, func(o *notebook.Output) bool { return o.Data[live.ClusterMIME] != nil })
+		if isOpening := i == opening || i < opening && isCluster; !isOpening {
 			cell.Outputs = unanswered(cell.Outputs)
 		}
 		cell.ExecutionCount = 0
