@@ -108,7 +108,7 @@ func TestSiteVerdictIsTheGraders(t *testing.T) {
 		}
 	}
 	verdict([]string{"p.Time++", "c := clock.Lamport{Time: p.Time}\n\tp.Time = c.Tick()"},
-		"20 of 100 points", "Code cell 2 from the top, line 3", "if clock is a package, do without it")
+		"20 of 100 points", "Code cell 2 from the top, line 3", "If clock is a package, do without it")
 	page.Screenshot("site-refused-import")
 	verdict([]string{"func (p *Process) tick", "var counter uint64\n\nfunc (p *Process) tick",
 		"p.Time++\n\tenv.Disk().Put(\"time\", p.Time)\n\tenv.Disk().Sync()", "counter++\n\tp.Time = counter", "\t\tp.Time = max(p.Time, m.Time)\n", ""},
