@@ -90,7 +90,7 @@ func TestVerdictAndHint(t *testing.T) {
 	e.Screenshot("verdict")
 	e.click(".faultline-panel b", "0 of 100 points")
 	e.Press("End")
-	e.click(".faultline-panel .fc-process", "ben")
+	e.click(".faultline-panel .fc-process", "Ben")
 	e.click(".faultline-panel button[aria-label=\"Next event\"]", "")
 	e.click(".faultline-panel .fc-source[data-ran] button", "")
 	e.see(".monaco-editor.focused .view-line", "message")
