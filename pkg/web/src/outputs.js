@@ -18,7 +18,14 @@ export const parse = (value) => (typeof value === "string" ? JSON.parse(value) :
  * @param {Record<string, unknown>} data
  * @returns {string | undefined}
  */
-export const narrowIn = (data) => parse(data[pictureType])?.narrow;
+export const narrowIn = (data) => {
+  try {
+    const { narrow } = parse(data[pictureType]);
+    return typeof narrow === "string" ? narrow : undefined;
+  } catch {
+    return undefined; // the SVG is shown whatever the mark of an old notebook holds
+  }
+};
 
 /**
  * Reads a text, which a notebook file may store as a list of lines.
