@@ -90,7 +90,7 @@ func (v *visitor) playScene(c liveCell, s screen) {
 		p.screenshot(name + "-2-stage")
 	}
 	v.Until(patience, "read the text after "+c.ID, ending+".checkVisibility()")
-	v.scrollTo("#cell-" + c.ID + "-end")
+	v.scrollTo("#cell-" + c.ID + "-end > :last-child") // the text may be taller than a phone
 	rules += webtest.Value[int](v.Browser, find("#cell-"+c.ID+"-end")+`.querySelectorAll("blockquote").length`)
 	v.Until(patience, fmt.Sprint("see ", rules, " rules"), fmt.Sprint(rulesShown, " === ", rules))
 	if size := webtest.Value[float64](v.Browser, smallest+"("+p.scene+")"); size < 12 {
