@@ -12,6 +12,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -125,6 +126,31 @@ func TestAnonymousMarking(t *testing.T) {
 	table, said := o.run(1, gradeQuizzes+" --roster @/sheet.csv")
 	o.has(table, "900,Submitted for grading,,", "901,Submitted for grading,,")
 	o.has(said, "the same quiz is in the folders")
+}
+
+func TestAClassWithAnonymousMarkingGetsItsQuizzes(t *testing.T) {
+	sample.Slow(t)
+	o := office{t, t.TempDir()}
+	o.write("class/roster.csv", "id,name\n17,Anna Berg\n")
+	o.write("class/in/sheet.csv", "Identifier,Status,Grade,Maximum grade\nParticipant 900,Submitted for grading,,100\n")
+	o.write("class/course.yaml", "timezone: UTC\nsecret: "+quizSecret+"\nexercises:\n  00b: {worksheet: in/sheet.csv}\n")
+	said, _ := o.run(0, "class @/class")
+	_, advice, _ := strings.Cut(said, "`")
+	advice, _, _ = strings.Cut(advice, "`")
+	paths := strings.NewReplacer("FOLDER", "@/out", "FILE", "@/class/course.yaml", "WORKSHEET", "@/class/in/sheet.csv")
+	o.run(0, paths.Replace(advice))
+	const delivered = "Participant 900_900_assignsubmission_file_/00b-graded-quiz.ipynb"
+	o.has(o.read(o.path("out/moodle-feedback.zip")), delivered)
+
+	n, err := notebook.Read(o.path("out/Participant_900/00b-graded-quiz.ipynb"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	quiz.GradedQuiz(quizSecret, quiz.Student{ID: "Participant 900"}).Solve(n)
+	data, _ := n.Bytes()
+	o.write("class/in/Participant_900_assignsubmission_file/quiz.ipynb", string(data))
+	o.run(0, "class @/class")
+	o.has(o.read(o.path("class/out/upload/moodle-00b.csv")), "Participant 900,100")
 }
 
 func TestAnswersInOtherCellsAreNotAZero(t *testing.T) {

@@ -175,7 +175,7 @@ func (b *Book) unknownExtensions(exercise string) string {
 	if b.Times != nil {
 		return NoWorksheet
 	}
-	return "only the grading worksheet shows the extensions that were granted in Moodle; name it as the worksheet of " + number(exercise) + " in the course file, or give it as --roster"
+	return "only the grading worksheet shows the extensions that were granted in Moodle; name it as the worksheet of " + number(exercise) + " in the course file, or use grade --roster"
 }
 
 // addWorksheet states the groups and the due dates in an exercise's worksheet.

@@ -224,7 +224,8 @@ func (q Quizzes) writeArchive(result *WrittenQuizzes, book *gradebook.Book, file
 		return err
 	}
 	if unlisted != nil {
-		result.Notices.Decide("%s has no quiz for these students, whom the worksheet does not name; download it again or, if marking is anonymous, give it as --roster: %s",
+		result.Notices.Decide("%s has no quiz for these students, whom the worksheet does not name; download it again or, "+
+			"if marking is anonymous, deliver those of `quiz --students FOLDER --course FILE --roster WORKSHEET`: %s",
 			quizArchive, strings.Join(slices.Compact(unlisted), ", "))
 	}
 	result.Archive = filepath.Join(q.Dir, quizArchive)
