@@ -14,12 +14,11 @@ import (
 // This file has the kinds of work that the two oldest releases lack.
 
 const (
-	lessonPage     = "read/03-unreliable-networks.html"
-	hintedExercise = "exercises/00c-warm-up.ipynb"
-	betOnPage      = `document.querySelector(".faultline-bet")`
-	designCard     = `document.querySelector(".fs-scorecard")`
-	designFigures  = designCard + `.querySelector("table")`
-	designGoal     = designCard + `.querySelector(".fs-goals [data-reached]")`
+	lessonPage    = "read/03-unreliable-networks.html"
+	betOnPage     = `document.querySelector(".faultline-bet")`
+	designCard    = `document.querySelector(".fs-scorecard")`
+	designFigures = designCard + `.querySelector("table")`
+	designGoal    = designCard + `.querySelector(".fs-goals [data-reached]")`
 )
 
 // laterWork is what the old site has shown to the student.
@@ -144,7 +143,7 @@ func (l *Lab) findDesign(link, figures string) {
 
 // takeHints takes the hint for a failed check and then a general hint, whose text it returns.
 func (l *Lab) takeHints() string {
-	page := l.turnTo(hintedExercise)
+	page := l.turnTo(warmUp)
 	answer := page.firstAnswer()
 	page.Type(answer, page.Cells()[answer].Source+"\n// I am stuck.")
 	page.Press("Verdict")
@@ -158,7 +157,7 @@ func (l *Lab) takeHints() string {
 
 func (l *Lab) findHints(general string) {
 	const panel = `document.querySelector(".faultline-panel")`
-	page := l.turnTo(hintedExercise)
+	page := l.turnTo(warmUp)
 	page.Press("Exercises")
 	l.clickIn(panel, "2 given")
 	page.Says(time.Minute, "Which parameter of Receive")
