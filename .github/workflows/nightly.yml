@@ -11,4 +11,4 @@ jobs:
     uses: ./.github/workflows/steps.yml
     with:
       script: .ci/full
-      minutes: 120
+      minutes: 240
