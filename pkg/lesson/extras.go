@@ -1,6 +1,7 @@
 package lesson
 
 import (
+	"fmt"
 	"strconv"
 	"time"
 
@@ -39,5 +40,11 @@ func (s Sender) Timer(env sim.Env, name string) {
 // Nodes returns a function for sim.New that gives each process the node at its index.
 // A process that restarts gets the same node again, with its old state.
 func Nodes(nodes ...sim.Node) func(sim.ID) sim.Node {
-	return func(id sim.ID) sim.Node { return nodes[id] }
+	return func(id sim.ID) sim.Node {
+		if int(id) >= len(nodes) {
+			panic(fmt.Sprintf("Config.Nodes asks for more nodes than the %d in lesson.Nodes: "+
+				"lower that number, or give lesson.Nodes one node for each process", len(nodes)))
+		}
+		return nodes[id]
+	}
 }

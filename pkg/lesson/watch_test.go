@@ -29,7 +29,7 @@ type brittle struct{ Idle }
 func (brittle) Start(env sim.Env)     { env.SetTimer("break", time.Second) }
 func (brittle) Timer(sim.Env, string) { panic("a bug in the node") }
 
-func TestRangeAndWatchExplainMistakes(t *testing.T) {
+func TestHelpersExplainMistakes(t *testing.T) {
 	watch := func(node sim.Node, unit time.Duration, times ...float64) func() {
 		return func() { Watch(Run(sim.Config{Nodes: 1}, 0, Nodes(node)), times, unit, func() float64 { return 0 }) }
 	}
@@ -45,6 +45,7 @@ func TestRangeAndWatchExplainMistakes(t *testing.T) {
 		{watch(Idle{}, time.Second, math.NaN()), "not a time"},
 		{watch(Idle{}, 0, 1), "such as time.Second"},
 		{watch(brittle{}, time.Second, 0, 2), "a bug in the node"},
+		{func() { Run(sim.Config{Nodes: 3}, 0, Nodes(Idle{}, Idle{})) }, "more nodes than the 2 in lesson.Nodes"},
 	} {
 		func() {
 			defer func() {
