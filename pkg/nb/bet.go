@@ -73,7 +73,8 @@ func newBet[T comparable](question string, answer T, options []T) (b betData, er
 		return b, nil
 	}
 	if math.IsNaN(value) || math.IsInf(value, 0) {
-		return b, fmt.Errorf("the answer to %q is %v, probably because the run has measured nothing", question, value)
+		return b, fmt.Errorf("the question %q has no answer, probably because a run is undecided or has measured nothing. "+
+			"Look for a warning above, or for a division by zero", question)
 	}
 	least, isTie := math.Inf(1), false
 	for i, option := range options {

@@ -118,6 +118,8 @@ func TestEditsGiveAResultOrACause(t *testing.T) {
 					t.Errorf("%s hangs", where)
 				case problem != "":
 					t.Errorf("%s shows: %s", where, problem)
+				case strings.Contains(shown, "has measured nothing") && !strings.Contains(shown, "is still undecided after"):
+					t.Errorf("%s has a bet without an answer, and names no cause", where)
 				case err != nil:
 					t.Logf("%s is refused: %.300s", where, shown[max(strings.LastIndex(shown, "panic: "), 0):])
 				}
