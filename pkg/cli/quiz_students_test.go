@@ -142,15 +142,9 @@ func TestAClassWithAnonymousMarkingGetsItsQuizzes(t *testing.T) {
 	const delivered = "Participant 900_900_assignsubmission_file_/00b-graded-quiz.ipynb"
 	o.has(o.read(o.path("out/moodle-feedback.zip")), delivered)
 
-	n, err := notebook.Read(o.path("out/Participant_900/00b-graded-quiz.ipynb"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	quiz.GradedQuiz(quizSecret, quiz.Student{ID: "Participant 900"}).Solve(n)
-	data, _ := n.Bytes()
-	o.write("class/in/Participant_900_assignsubmission_file/quiz.ipynb", string(data))
+	o.write("class/in/Participant_900_assignsubmission_file/quiz.ipynb", o.solvedQuiz(quiz.Student{ID: "Participant 900"}))
 	o.run(0, "class @/class")
-	o.has(o.read(o.path("class/out/upload/moodle-00b.csv")), "Participant 900,100")
+	o.has(o.read(o.path("class/out/upload/moodle-00b.csv")), "Participant 900,96") // one answer is missing
 }
 
 func TestAnswersInOtherCellsAreNotAZero(t *testing.T) {

@@ -30,7 +30,7 @@ func (o office) lacks(text, part string) {
 
 // solvedQuiz returns a student's notebook with all answers right, except the first, which is missing.
 func (o office) solvedQuiz(s quiz.Student) string {
-	n, err := notebook.Read(o.path("out/" + s.ID + "/00b-graded-quiz.ipynb"))
+	n, err := notebook.Read(o.path("out/" + strings.ReplaceAll(s.ID, " ", "_") + "/00b-graded-quiz.ipynb"))
 	if err != nil {
 		o.Fatal(err)
 	}
