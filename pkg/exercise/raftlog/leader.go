@@ -187,7 +187,8 @@ func (c *cluster) refuseLate() {
 // others say in between must not count. Then an old answer comes after a newer one.
 func commit(s *play.Stage) *play.Problem {
 	c, p := startLeader(s, nil, 0), s.Others()
-	s.Run(10 * ms)
+	// S1 must survive a heartbeat after its followers have confirmed an empty log.
+	s.Run(60 * ms)
 	first := c.empty + 1 // the index of the command
 	c.silent = true
 	c.propose(7)
