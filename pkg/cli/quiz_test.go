@@ -11,8 +11,10 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/grade/class"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/coursefile"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/pipeline"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
@@ -30,7 +32,8 @@ func (o office) lacks(text, part string) {
 
 // solvedQuiz returns a student's notebook with all answers right, except the first, which is missing.
 func (o office) solvedQuiz(s quiz.Student) string {
-	n, err := notebook.Read(o.path("out/" + strings.ReplaceAll(s.ID, " ", "_") + "/00b-graded-quiz.ipynb"))
+	folder := pipeline.QuizFolder(class.Student{ID: s.ID}, map[string]bool{})
+	n, err := notebook.Read(o.path("out/" + folder + "/00b-graded-quiz.ipynb"))
 	if err != nil {
 		o.Fatal(err)
 	}

@@ -39,7 +39,7 @@ func TestABetThatCannotBeJudgedIsRefused(t *testing.T) {
 	expect("needs a question")(newBet("", true, nil))
 	expect("at least two options")(newBet("?", 1, []int{1}))
 	expect("all differ")(newBet("?", "a", []string{"a", "b", "a"}))
-	expect("measured nothing")(newBet("?", math.NaN(), []float64{1, 2}))
+	expect("has measured nothing")(newBet("?", math.NaN(), []float64{1, 2}))
 }
 
 func TestAnAnswerBetweenTwoOptionsBecomesAnOption(t *testing.T) {
