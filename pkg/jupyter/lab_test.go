@@ -5,7 +5,6 @@ import (
 	"context"
 	"encoding/json"
 	"io"
-	"net"
 	"net/http"
 	"os"
 	"os/exec"
@@ -17,16 +16,8 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/freeport"
 )
-
-func listen(t *testing.T) net.Listener {
-	t.Helper()
-	l, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		t.Fatal(err)
-	}
-	return l
-}
 
 // JupyterLab starts, serves the clone to who has the token, knows the kernel,
 // and ends when told to.
@@ -119,12 +110,14 @@ type runningLab struct {
 func startLab(t *testing.T, opt LabOptions) *runningLab {
 	t.Helper()
 	h := readyHome(t)
+	port, err := freeport.Find() // the usual port may be somebody's laboratory
+	if err != nil {
+		t.Fatal(err)
+	}
+	opt.Port = port
 	ctx, cancel := context.WithCancel(context.Background())
 	ready, ended := make(chan string, 1), make(chan error, 1)
 	var out bytes.Buffer
-	free := listen(t) // the usual port may be somebody's laboratory
-	opt.Port = free.Addr().(*net.TCPAddr).Port
-	free.Close()
 	opt.NoBrowser, opt.Ready = true, func(url string) { ready <- url }
 	go func() { ended <- Lab(ctx, h, opt, &out) }()
 	lab := &runningLab{end: sync.OnceValue(func() string {

@@ -18,6 +18,7 @@ import (
 
 	"github.com/chromedp/chromedp"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/freeport"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
@@ -62,7 +63,7 @@ func firstVisit(t *testing.T, commit string) (v milestones) {
 	if said, err := exec.Command("sh", "-c", `git -C "$0" archive "$1" | tar -x -C "$2"`, h.Root, commit, clone).CombinedOutput(); err != nil {
 		t.Fatalf("%v: %s", err, said)
 	}
-	port, err := freePort()
+	port, err := freeport.Find()
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -15,6 +15,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/freeport"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
@@ -29,7 +30,7 @@ func startOwnJupyter(t *testing.T, release string, files ...string) *Lab {
 	if err != nil {
 		t.Fatal(err)
 	}
-	port, err := freePort()
+	port, err := freeport.Find()
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -60,7 +61,7 @@ func startOwnJupyter(t *testing.T, release string, files ...string) *Lab {
 	}
 	server := command(filepath.Join(user, "venv", "bin", "python"), "-m", "jupyterlab", "--no-browser", "--allow-root", "--expose-app-in-browser",
 		"--ip=127.0.0.1", "--port="+strconv.Itoa(port), "--log-level=ERROR", "--LabApp.news_url=None", "--LabApp.extension_manager=readonly",
-		"--LabApp.check_for_updates_class=jupyterlab.NeverCheckForUpdate")
+		"--LabApp.check_for_updates_class=jupyterlab.NeverCheckForUpdate", "--ServerApp.port_retries=0")
 	server.Dir, server.Stderr = lab.Dir, os.Stderr
 	if err := server.Start(); err != nil {
 		t.Fatal(err)
@@ -70,8 +71,11 @@ func startOwnJupyter(t *testing.T, release string, files ...string) *Lab {
 		_ = server.Wait()
 	})
 	for deadline := time.Now().Add(2 * time.Minute); ; time.Sleep(100 * time.Millisecond) {
-		if answer, err := http.Get(address + "api"); err == nil {
+		if answer, err := http.Get(address + "api/status?token=sesame"); err == nil {
 			answer.Body.Close()
+			if answer.StatusCode != http.StatusOK {
+				t.Fatalf("the server on port %d is not this test's JupyterLab: it answers %s", port, answer.Status)
+			}
 			break
 		} else if time.Now().After(deadline) {
 			t.Fatal(err)

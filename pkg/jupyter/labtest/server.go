@@ -8,7 +8,6 @@ import (
 	"errors"
 	"fmt"
 	"io"
-	"net"
 	"net/http"
 	"os"
 	"path/filepath"
@@ -19,6 +18,7 @@ import (
 	"github.com/chromedp/cdproto/storage"
 	"github.com/chromedp/chromedp"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/freeport"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
@@ -69,7 +69,7 @@ func startServer(ctx context.Context) (*server, error) {
 	if err := jupyter.Setup(ctx, h, os.Stderr); err != nil {
 		return nil, err
 	}
-	port, err := freePort()
+	port, err := freeport.Find()
 	if err != nil {
 		return nil, err
 	}
@@ -107,17 +107,6 @@ func startServer(ctx context.Context) (*server, error) {
 	case <-ended:
 		return nil, fmt.Errorf("JupyterLab did not start: %w", s.stop())
 	}
-}
-
-// freePort returns a port that is not in use. Laboratories that start at the same time
-// would all find the usual one free.
-func freePort() (int, error) {
-	listener, err := net.Listen("tcp", "127.0.0.1:0")
-	if err != nil {
-		return 0, err
-	}
-	defer listener.Close()
-	return listener.Addr().(*net.TCPAddr).Port, nil
 }
 
 func (s *server) served() string { return filepath.Join(s.dir, "served") }

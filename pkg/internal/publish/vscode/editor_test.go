@@ -5,7 +5,6 @@ package vscode
 import (
 	"context"
 	"fmt"
-	"net"
 	"net/http"
 	"net/url"
 	"os"
@@ -20,6 +19,7 @@ import (
 	"github.com/chromedp/cdproto/emulation"
 	"github.com/chromedp/chromedp"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/freeport"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/hands"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
@@ -99,13 +99,13 @@ func (e *editor) codeServer(args ...string) *exec.Cmd {
 }
 
 func (e *editor) serve(trusted bool) {
-	free, err := net.Listen("tcp", "127.0.0.1:0")
+	port, err := freeport.Find()
 	if err != nil {
 		e.t.Fatal(err)
 	}
-	free.Close()
-	e.address = "http://" + free.Addr().String()
-	args := []string{"--bind-addr", free.Addr().String(), "--disable-telemetry", "--disable-update-check", "--disable-proxy"}
+	host := fmt.Sprintf("127.0.0.1:%d", port)
+	e.address = "http://" + host
+	args := []string{"--bind-addr", host, "--disable-telemetry", "--disable-update-check", "--disable-proxy"}
 	if trusted {
 		args = append(args, "--disable-workspace-trust")
 	}
