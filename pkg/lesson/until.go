@@ -35,7 +35,9 @@ type undecided struct {
 
 func (u undecided) Error() string {
 	return fmt.Sprintf("this run is still undecided after %d events and %v, so it has no result. "+
-		"Make its faults milder, or give its sim.Config a larger Budget", u.events, u.at.Round(time.Millisecond))
+		"It may have too many nodes, or faults or settings under which it hardly ever ends: try other values first. "+
+		"A larger Budget in its sim.Config lets it run longer, but needs more memory",
+		u.events, u.at.Round(time.Millisecond))
 }
 
 // valuesAt is Values for one point of a chart. If a run is undecided, it says so and returns a
