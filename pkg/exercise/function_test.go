@@ -85,6 +85,7 @@ func TestExplain(t *testing.T) {
 	}
 	for message, want := range map[string]string{
 		"Client panicked in Receive, in settle: runtime error: index out of range [0] with length 0.": "too high by one",
+		"Server panicked in Timer: runtime error: index out of range [-1].":                           "while the list is empty",
 		"Node 1 (Client) panicked: assignment to entry in nil map.":                                   "Create it in Start",
 		"Client panicked in Start: not implemented.":                                                  "",
 		"The index out of range was chosen.":                                                          "",
