@@ -20,7 +20,7 @@ func RunUntil(c sim.Config, decided func(*sim.World) bool, newNode func(sim.ID) 
 	w.Run(0) // so that decided sees nodes that have started
 	switch stop := w.RunUntil(decided); {
 	case stop.Why == sim.BudgetSpent || stop.Why == sim.TimeUp:
-		panic(undecided{w.Steps(), w.Now()})
+		panic(undecided{c.Nodes, w.Steps(), w.Now()})
 	case stop.Err != nil:
 		panic(stop.Err)
 	}
@@ -29,15 +29,17 @@ func RunUntil(c sim.Config, decided func(*sim.World) bool, newNode func(sim.ID) 
 
 // undecided is the panic of a run that was cut short.
 type undecided struct {
+	nodes  int
 	events uint64
 	at     time.Duration
 }
 
 func (u undecided) Error() string {
-	return fmt.Sprintf("this run is still undecided after %d events and %v, so it has no result. "+
-		"It may have too many nodes, or faults or settings under which it hardly ever ends: try other values first. "+
+	return fmt.Sprintf("this run is still undecided after %d events and %v of simulated time, "+
+		"so it has no result. Its number of nodes is %d. "+
+		"If that is large, lower it; otherwise try milder faults or other settings. "+
 		"A larger Budget in its sim.Config lets it run longer, but needs more memory",
-		u.events, u.at.Round(time.Millisecond))
+		u.events, u.at.Round(time.Millisecond), u.nodes)
 }
 
 // valuesAt is Values for one point of a chart. If a run is undecided, it says so and returns a

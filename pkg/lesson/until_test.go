@@ -46,6 +46,9 @@ func TestAnUndecidedRunIsNoResult(t *testing.T) {
 	if share.Y[0] != 1 || !math.IsNaN(share.Y[1]) || !math.IsNaN(spread.Y[0]) || len(*said) != 2 {
 		t.Errorf("the shares are %v and the mean is %v, with the warnings %q", share.Y, spread.Y, *said)
 	}
+	if !strings.Contains(strings.Join(*said, " "), "Its number of nodes is 2.") {
+		t.Errorf("the warnings %q do not give the number of nodes", *said)
+	}
 	defer func() {
 		if _, is := recover().(undecided); !is {
 			t.Error("a single undecided run has given a result")
