@@ -199,9 +199,13 @@ func (c *conversation) needsLiar(votes []Vote, about Vote) bool {
 
 // deliver expects the due reactions to a message. They may depend on early votes, so those come again.
 func (c *conversation) deliver(message any, from sim.ID, due []any) {
+	locking := Prevote{c.round, c.held.Value}
+	deciding := Precommit{c.round, c.settled}
+	if m, ok := message.(Precommit); ok {
+		deciding = m // its round may be over
+	}
 	for _, line := range c.early {
-		held := Prevote{c.round, c.held.Value}
-		if len(due) > 0 && (line.Message == held || line.Message == Precommit{c.round, c.settled}) {
+		if len(due) > 0 && (line.Message == locking || line.Message == deciding) {
 			c.Tell(line.Message, line.From)
 		}
 	}
