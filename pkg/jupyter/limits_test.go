@@ -42,3 +42,27 @@ func TestLarge(t *testing.T) {
 		t.Errorf("then the kernel says %q", a.Text)
 	}
 }
+
+// Both memory limits can act at once: the watchdog kills a program that has begun to report a
+// refused allocation. This cell stops in such a report, and takes shared memory, which has no ulimit.
+func TestACellKilledInItsCrashShowsOneError(t *testing.T) {
+	sample.Slow(t)
+	s := newSession(t, readyHome(t))
+	a := s.ask("execute", `%%
+println("growing")
+println("fatal error: out of memory allocating heap arena metadata")
+large, err := syscall.Mmap(-1, 0, 1100<<20, syscall.PROT_READ|syscall.PROT_WRITE, syscall.MAP_ANON|syscall.MAP_SHARED)
+if err != nil {
+	log.Fatal(err)
+}
+for i := 0; i < len(large); i += 4096 {
+	large[i] = 1
+}
+time.Sleep(time.Minute)`)
+	if a.Status != "error" || !strings.Contains(a.Text, "The cell has exceeded its memory limit") {
+		t.Errorf("%s, %q", a.Status, a.Text)
+	}
+	if !strings.HasPrefix(a.Text, "growing\n") || strings.Contains(a.Text, "fatal error") {
+		t.Errorf("want the cell's own output and nothing of the report, got %q", a.Text)
+	}
+}
