@@ -44,9 +44,6 @@ func NewCrashWriter(w io.Writer, enough func()) *CrashWriter {
 	return &CrashWriter{to: w, enough: enough}
 }
 
-// crashes begin with one of these lines.
-var crashes = []string{"panic: ", "fatal error: ", "runtime: goroutine stack exceeds", "runtime: out of memory", "SIGSEGV: ", "runtime/cgo: "}
-
 // exhausted matches each way in which a program dies at its memory limit. Two do not
 // say so: a thread gets no stack, or Go 1.26's collector writes to a span queue
 // that it failed to allocate.
@@ -63,7 +60,7 @@ func (w *CrashWriter) Write(p []byte) (int, error) {
 		return len(p), nil
 	}
 	text := append(w.held, p...)
-	from := crashIn(text)
+	from, _ := crashIn(string(text))
 	w.held = text[from:]
 	if len(w.held) > mostHeld {
 		w.enough()
@@ -76,34 +73,20 @@ func (w *CrashWriter) Write(p []byte) (int, error) {
 	return len(p), err
 }
 
-// crashIn finds where a crash begins, or may begin with what comes next.
-func crashIn(text []byte) int {
-	for at := 0; at < len(text); {
-		for _, begin := range crashes {
-			n := min(len(begin), len(text)-at)
-			if string(text[at:at+n]) == begin[:n] {
-				return at
-			}
-		}
-		end := bytes.IndexByte(text[at:], '\n')
-		if end < 0 {
-			break
-		}
-		at += end + 1
-	}
-	return len(text)
-}
-
 // Close says how the program crashed; nil if it did not. What was held back for
 // nothing is passed on.
 func (w *CrashWriter) Close() *Crash {
 	text := string(w.held)
 	w.held = nil
-	if crash := readCrash(text); crash != nil {
-		return crash
+	_, report := crashIn(text)
+	crash := readCrash(text[report:])
+	if crash != nil {
+		text = text[:report]
 	}
-	_, _ = io.WriteString(w.to, text)
-	return nil
+	if text != "" {
+		_, _ = io.WriteString(w.to, text)
+	}
+	return crash
 }
 
 var (

@@ -15,6 +15,8 @@ import (
 
 var crashing = []struct{ body, message, printed, frames string }{
 	{`panic("the bank is gone")`, "panic: the bank is gone", "", "[cell [3], line 2]"},
+	{`panic("two\nlines")`, "panic: two", "", "[cell [3], line 2]"},
+	{`var p *int; *p = 1`, "panic: runtime error: invalid memory address or nil pointer dereference", "", ""},
 	{`println("hello"); var p *int; *p = 1`, "panic: runtime error: invalid memory address or nil pointer dereference", "hello\n", "[cell [3], line 2]"},
 	{`clerk{}.add(3)`, "panic: runtime error: index out of range [3] with length 0", "", "[clerk.add, cell [7], line 5 cell [3], line 2]"},
 	{`deep(1)`, "A function calls itself endlessly (stack overflow).", "", ""},
@@ -73,6 +75,44 @@ func TestCrash(t *testing.T) {
 	}
 }
 
+// A pipe may deliver a program's last words and any part of Go's report in one piece.
+func TestCrashAfterAnUnfinishedLine(t *testing.T) {
+	const own = "recovered from a panic: no harm\nworking"
+	exe := crasher(t)
+	for i, c := range crashing {
+		if c.printed != "" {
+			continue
+		}
+		report, _ := exec.Command(exe, strconv.Itoa(i)).CombinedOutput() // It fails on purpose.
+		firstLine := slices.Index(report, '\n')
+		for cut := firstLine; cut <= min(len(report), 300); cut++ {
+			var printed strings.Builder
+			w := NewCrashWriter(&printed, func() {})
+			fmt.Fprintf(w, "%s%s", own, report[:cut])
+			fmt.Fprintf(w, "%s", report[cut:])
+			if crash := w.Close(); crash == nil || crash.Message != c.message || printed.String() != own {
+				t.Fatalf("%s, cut at %d: the crash is %v, and %q was printed", c.body, cut, crash, &printed)
+			}
+		}
+	}
+}
+
+func TestALogThatMentionsAPanicIsPassedOn(t *testing.T) {
+	for _, log := range []string{
+		"12:00 panic: no harm\n12:01 going on\n",
+		"12:00 panic: no harm\n\tdetails\n\n12:01 going on\n",
+		"12:00 panic: no harm\ngoroutine 1 [running]:\n", // from debug.Stack
+		"12:00 panic: " + strings.Repeat("long ", mostHeld),
+	} {
+		var printed strings.Builder
+		w := NewCrashWriter(&printed, func() { t.Errorf("%.60q has stopped the program", log) })
+		fmt.Fprint(w, log)
+		if printed.String() != log || w.Close() != nil {
+			t.Errorf("%.60q was taken for a crash", log)
+		}
+	}
+}
+
 // TestCrashAtMemoryLimit reads the beginnings of reports from Go 1.26. Which of them
 // a program gets is a matter of chance, so they are recorded.
 func TestCrashAtMemoryLimit(t *testing.T) {
@@ -83,6 +123,8 @@ func TestCrashAtMemoryLimit(t *testing.T) {
 	)
 	for _, c := range []struct{ report, want string }{
 		{"fatal error: runtime: out of memory" + stack, memory},
+		{"fatal error: runtime: out of memory\n\nruntime stack:\nruntime.throw()" + stack, memory},
+		{"runtime: out of memory: cannot allocate\nfatal error: out of memory" + stack, memory},
 		{"fatal error: runtime: cannot allocate memory" + stack, memory},
 		{"fatal error: out of memory allocating heap arena metadata" + stack, memory},
 		{"runtime/cgo: pthread_create failed: Resource temporarily unavailable\nSIGABRT: abort" + stack, memory},
@@ -98,6 +140,10 @@ func TestCrashAtMemoryLimit(t *testing.T) {
 		}
 		if crash := w.Close(); crash == nil || crash.Message != c.want || printed.Len() > 0 {
 			t.Errorf("%q: the crash is %v, and %q was printed", c.report, crash, printed.String())
+		}
+		fmt.Fprint(w, "working"+c.report)
+		if crash := w.Close(); crash == nil || crash.Message != c.want || printed.String() != "working" {
+			t.Errorf("%q within a line: the crash is %v, and %q was printed", c.report, crash, &printed)
 		}
 	}
 }
