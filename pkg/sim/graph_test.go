@@ -6,7 +6,6 @@ import (
 	"slices"
 	"strings"
 	"testing"
-	"time"
 )
 
 func drawn(t testing.TB, g Graph, n int, seed uint64) *graph {
@@ -157,16 +156,19 @@ func TestDenseSmallWorldsRewireAtTheirRate(t *testing.T) {
 	wantRate(t, "rewired", rewired, edges, chance-back)
 }
 
-// However dense a graph is, drawing it takes moments.
+// However dense a random graph is, drawing it costs a small multiple of the densest ring lattice.
 func TestDenseGraphsAreDrawnAtOnce(t *testing.T) {
+	start := processorTime()
+	newGraph(lattice(1001, 499))
+	plain := processorTime() - start
 	for _, g := range []Graph{
 		{Kind: SmallWorld, Size: 998, Chance: 1}, {Kind: SmallWorld, Size: 500, Chance: 0.5}, {Kind: SmallWorld, Size: 64, Chance: 1},
 		{Kind: RandomRegular, Size: 998}, {Kind: RandomRegular, Size: 500}, {Kind: RandomRegular, Size: 498},
 	} {
-		start := time.Now()
+		start := processorTime()
 		got := drawn(t, g, 1001, 1)
-		if took := time.Since(start); took > 10*time.Second || len(got.to) != 1001*g.Size {
-			t.Errorf("%v: %d directions, in %v", g, len(got.to), took)
+		if took := processorTime() - start; took > 40*plain || len(got.to) != 1001*g.Size {
+			t.Errorf("%v: %d directions, in %v; the lattice took %v", g, len(got.to), took, plain)
 		}
 	}
 }
