@@ -38,7 +38,7 @@ func (u undecided) Error() string {
 	return fmt.Sprintf("this run is still undecided after %d events and %v of simulated time, "+
 		"so it has no result. Its number of nodes is %d. "+
 		"If that is large, lower it; otherwise try milder faults or other settings. "+
-		"An even race can outlast any budget, so make one side stronger. "+
+		"A close race can take very long, so make one side much stronger. "+
 		"A larger Budget in sim.Config allows a longer run, but needs more memory",
 		u.events, u.at.Round(time.Millisecond), u.nodes)
 }
