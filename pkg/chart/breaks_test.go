@@ -4,6 +4,7 @@ import (
 	"testing"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -14,12 +15,13 @@ func TestFoldedClock(t *testing.T) {
 	for _, at := range []time.Duration{0, 1, 2, time.Hour, time.Hour + 1} {
 		trace.Events = append(trace.Events, sim.Event{At: at, Kind: sim.EventOutput, Text: "x", Local: at + 1})
 	}
-	begin := time.Now()
+	baseline := baselineTime(t)
+	begin := bench.ProcessorTime()
 	if err := SpaceTime(trace, View{Clocks: true}).Err(); err != nil {
 		t.Fatal(err)
 	}
-	if took := time.Since(begin); took > 5*time.Second {
-		t.Errorf("the diagram takes %v", took)
+	if took := bench.ProcessorTime() - begin; took > 5*baseline {
+		t.Errorf("the diagram takes %v, against a baseline of %v", took, baseline)
 	}
 }
 

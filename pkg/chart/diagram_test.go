@@ -1,6 +1,7 @@
 package chart
 
 import (
+	"encoding/json"
 	"encoding/xml"
 	"fmt"
 	"io"
@@ -13,6 +14,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/chart/draw"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -242,17 +244,32 @@ func titlesOf(t *testing.T, svg string) (titles []string) {
 	}
 }
 
+// baselineTime is the processor time that this machine needs to write 100,000 events as JSON.
+func baselineTime(t *testing.T) time.Duration {
+	t.Helper()
+	events := crowd(20, 100_000).Events
+	start := bench.ProcessorTime()
+	if _, err := json.Marshal(events); err != nil {
+		t.Fatal(err)
+	}
+	return bench.ProcessorTime() - start
+}
+
 // TestLongTraces: a hundred thousand events, and a network that comes and
 // goes a thousand times, are drawn quickly and small.
 func TestLongTraces(t *testing.T) {
+	baseline := baselineTime(t)
 	flapping := everything()
 	flapping.Faults = sim.Flap(0, 90*ms, 50*time.Microsecond, 40*time.Microsecond, sim.Group{0}, sim.Group{1})
 	for name, trace := range map[string]*sim.Trace{"crowd": crowd(20, 100_000), "flapping": flapping} {
-		began := time.Now()
+		began := bench.ProcessorTime()
 		p := SpaceTime(trace, View{})
 		svg := mustSVG(t, p)
-		if took := time.Since(began); took > 2*time.Second || len(svg) > 60_000 || len(p.Text()) > 3000 {
-			t.Errorf("%s: %v for %d bytes, described in %d", name, took, len(svg), len(p.Text()))
+		if took := bench.ProcessorTime() - began; took > 5*baseline {
+			t.Errorf("%s takes %v, against a baseline of %v", name, took, baseline)
+		}
+		if len(svg) > 60_000 || len(p.Text()) > 3000 {
+			t.Errorf("%s: %d bytes, described in %d", name, len(svg), len(p.Text()))
 		}
 	}
 }

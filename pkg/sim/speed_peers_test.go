@@ -10,6 +10,8 @@ import (
 	"testing"
 	"testing/synctest"
 	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
 )
 
 // What others take for the same work: as many events, the same latency law,
@@ -47,9 +49,9 @@ func synctestPeer(t *testing.T, k work, n, events int) float64 {
 			}
 		}
 		<-b.reached[0]
-		start := processorTime()
+		start := bench.ProcessorTime()
 		<-b.reached[1]
-		took = processorTime() - start
+		took = bench.ProcessorTime() - start
 		close(b.end)
 	})
 	return float64(took) / float64(events)

@@ -58,9 +58,9 @@ func again(t *testing.T, c, d *contender) func() float64 {
 
 // timed calls f and divides the time that it takes by n.
 func timed(n int, f func()) float64 {
-	start := processorTime()
+	start := bench.ProcessorTime()
 	f()
-	return float64(processorTime()-start) / float64(n)
+	return float64(bench.ProcessorTime()-start) / float64(n)
 }
 
 func bareContender(n, events int) *contender {

@@ -36,7 +36,7 @@ func AtMost(t Reporter, what string, figure, budget float64, again func() float6
 		t.Logf("%s is %.2f, against %.2f in the latest release and a goal of %.4g", what, figure, released, budget)
 		budget = max(budget, released)
 	}
-	judge(t, what, fmt.Sprintf("the budget of %g", budget), figure, again, func(x float64) float64 { return x / budget })
+	judge(t, what, fmt.Sprintf("the budget of %.5g", budget), figure, again, func(x float64) float64 { return x / budget })
 }
 
 // AtLeast judges a gain, such as a speed-up, against its goal.

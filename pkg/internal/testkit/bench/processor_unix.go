@@ -1,15 +1,15 @@
 //go:build unix
 
-package sim
+package bench
 
 import (
 	"syscall"
 	"time"
 )
 
-// processorTime is what this process has used: unlike the time of day it does
+// ProcessorTime is what this process has used: unlike the time of day it does
 // not count what other programs do meanwhile.
-func processorTime() time.Duration {
+func ProcessorTime() time.Duration {
 	var used syscall.Rusage
 	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &used); err != nil {
 		panic(err)
