@@ -11,7 +11,6 @@ It needs npm, for the Hub's proxy. All that it installs and starts is gone after
 import json
 import os
 import re
-import socket
 import subprocess
 import sys
 import tempfile
@@ -21,19 +20,14 @@ from pathlib import Path
 
 import requests
 import websocket
+from freeport import free_ports
 
 HUB, PROXY = "jupyterhub==5.5.4", "configurable-http-proxy@5.3.0"
 ROOT = Path(__file__).resolve().parent.parent
 EXERCISE = "04b-lamport-clock.ipynb"
 
 
-def free_address() -> str:
-    with socket.socket() as s:
-        s.bind(("127.0.0.1", 0))
-        return f"http://127.0.0.1:{s.getsockname()[1]}"
-
-
-def start_hub(work: Path, address: str) -> subprocess.Popen[bytes]:
+def start_hub(work: Path, address: str, hub_api: str, proxy_api: str) -> subprocess.Popen[bytes]:
     pip = [sys.executable, "-m", "pip", "install", "--quiet", "--no-compile", "--prefix", work, HUB]
     subprocess.run(pip, check=True)
     subprocess.run(["npm", "install", "--silent", "--prefix", work, PROXY], check=True)
@@ -45,11 +39,11 @@ def start_hub(work: Path, address: str) -> subprocess.Popen[bytes]:
     env = os.environ | {"PYTHONPATH": str(packages), "PATH": ":".join(map(str, path))}
     config = {
         "JupyterHub.bind_url": address,
-        "JupyterHub.hub_bind_url": free_address(),
+        "JupyterHub.hub_bind_url": hub_api,
         "JupyterHub.authenticator_class": "dummy",
         "JupyterHub.spawner_class": "simple",
         "Authenticator.allow_all": True,
-        "ConfigurableHTTPProxy.api_url": free_address(),
+        "ConfigurableHTTPProxy.api_url": proxy_api,
         "ConfigurableHTTPProxy.command": [str(work / "node_modules/.bin/configurable-http-proxy")],
         "SimpleLocalProcessSpawner.home_dir_template": str(work / "home-{username}"),
         "Spawner.environment": go,
@@ -135,8 +129,8 @@ def run(browser: requests.Session, channels: str, source: str) -> list[dict]:
 
 def main() -> None:
     with tempfile.TemporaryDirectory() as work:
-        address = free_address()
-        hub = start_hub(Path(work), address)
+        address, hub_api, proxy_api = (f"http://127.0.0.1:{port}" for port in free_ports(3))
+        hub = start_hub(Path(work), address, hub_api, proxy_api)
         try:
             browser = requests.Session()
             study(browser, log_in(browser, address))
