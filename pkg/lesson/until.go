@@ -43,18 +43,31 @@ func (u undecided) Error() string {
 		u.events, u.at.Round(time.Millisecond), u.nodes)
 }
 
-// valuesAt is Values for one point of a chart. If a run is undecided, it says so and returns a
+// sweep measures the points of one series. It explains only its first undecided run in full.
+type sweep struct{ explained bool }
+
+// valuesAt is Values for one point of the series. If a run is undecided, it says so and returns a
 // single NaN, because the runs that finish are not a fair sample.
-func valuesAt(x float64, runs int, measure func(seed uint64) float64) (values []float64) {
+func (s *sweep) valuesAt(x float64, runs int, measure func(seed uint64) float64) (values []float64) {
 	defer func() {
 		switch failure := recover().(type) {
 		case nil:
 		case undecided:
-			say(fmt.Sprintf("The chart has a gap at %v: %v.", x, failure))
+			s.reportGap(x, failure)
 			values = []float64{math.NaN()}
 		default:
 			panic(failure)
 		}
 	}()
 	return Values(runs, measure)
+}
+
+// reportGap does not speak of a chart, because a series may only answer a bet.
+func (s *sweep) reportGap(x float64, run undecided) {
+	if s.explained {
+		say(fmt.Sprintf("The same measurement has no value at %v either, because a run is undecided.", x))
+		return
+	}
+	s.explained = true
+	say(fmt.Sprintf("A measurement has no value at %v: %v.", x, run))
 }

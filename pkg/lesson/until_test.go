@@ -57,6 +57,25 @@ func TestAnUndecidedRunIsNoResult(t *testing.T) {
 	arrives(1, 1)
 }
 
+func TestEachSeriesExplainsItsGapsOnce(t *testing.T) {
+	said := listen(t)
+	endless := func(float64, uint64) bool {
+		RunUntil(sim.Config{Nodes: 2, Budget: sim.Budget{Events: 100}}, nil, newRetrier)
+		return true
+	}
+	Share([]float64{0.1, 0.2}, 3, endless)
+	Spread([]float64{0.3, 0.4}, 3, func(x float64, seed uint64) float64 { return One(endless(x, seed)) })
+	if len(*said) != 4 {
+		t.Fatalf("four gaps get the warnings %q", *said)
+	}
+	for i, x := range []string{"0.1", "0.2", "0.3", "0.4"} {
+		warning, isFirst := (*said)[i], i%2 == 0
+		if !strings.Contains(warning, "no value at "+x) || strings.Contains(warning, "Budget") != isFirst {
+			t.Errorf("the gap at %s gets the warning %q", x, warning)
+		}
+	}
+}
+
 func TestAnOverriddenSettingGetsOneWarning(t *testing.T) {
 	said := listen(t)
 	c := sim.Config{Nodes: 2, Link: sim.Link{Loss: 0.5}, Clock: sim.Drift(sim.PPM)}
