@@ -1,6 +1,7 @@
 package jupyter
 
 import (
+	"regexp"
 	"strings"
 	"testing"
 	"time"
@@ -19,6 +20,20 @@ func TestACellHasATimeLimit(t *testing.T) {
 	}
 	if a := s.ask("execute", "%%\nfmt.Println(6 * 7)"); a.Text != "42\n" {
 		t.Errorf("then the kernel says %q", a.Text)
+	}
+}
+
+func TestTheAdviceAtTheMemoryLimitWorks(t *testing.T) {
+	sample.Slow(t)
+	const cell = "%%\nlarge := bytes.Repeat([]byte{1}, 1100<<20)\ntime.Sleep(time.Second)\nfmt.Println(large[7] + 41)"
+	s := newSession(t, readyHome(t))
+	a := s.ask("execute", cell)
+	advice := regexp.MustCompile("%env [^`]+").FindString(a.Text)
+	if a.Status != "error" || advice == "" {
+		t.Fatalf("%s, %q", a.Status, a.Text)
+	}
+	if a := s.ask("execute", advice+"\n"+cell); !strings.HasSuffix(a.Text, "42\n") {
+		t.Errorf("after %s, the kernel says %q", advice, a.Text)
 	}
 }
 
@@ -61,6 +76,9 @@ for i := 0; i < len(large); i += 4096 {
 time.Sleep(time.Minute)`)
 	if a.Status != "error" || !strings.Contains(a.Text, "The cell has exceeded its memory limit") {
 		t.Errorf("%s, %q", a.Status, a.Text)
+	}
+	if !strings.Contains(a.Text, "%env FAULTLINE_CELL_MEMORY") {
+		t.Errorf("%q does not say how to allow more memory", a.Text)
 	}
 	if !strings.HasPrefix(a.Text, "growing\n") || strings.Contains(a.Text, "fatal error") {
 		t.Errorf("want the cell's own output and nothing of the report, got %q", a.Text)

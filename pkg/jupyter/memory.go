@@ -5,12 +5,17 @@ import (
 	"os"
 
 	"github.com/faultline-go/faultline/pkg/internal/watchdog"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/jupyter/limit"
 	"github.com/faultline-go/faultline/pkg/program"
 )
 
-// errMemory has the words of a crash for lack of memory. A program that is killed leaves no stack.
-var errMemory = (&program.Crash{Message: "The cell has exceeded its memory limit: does something keep growing?"}).Failure(0)
+// memoryFailure has the words of a crash for lack of memory. A program that is killed leaves no stack.
+func memoryFailure() program.Failure {
+	failure := (&program.Crash{Message: wording.OutOfMemory}).Failure(0)
+	failure.Text += wording.MemoryAdvice
+	return failure
+}
 
 // WithinMemory runs a cell's program within its memory limit. It calls run with the command that
 // starts the program, and returns run's error, or the cell's failure if a process was killed at
@@ -31,7 +36,7 @@ func WithinMemory(binary string, args []string, ulimit bool, run func(name strin
 	stop := limits.WatchFile(file)
 	err := run("/bin/sh", append([]string{"-c", script, file, binary}, args...)...)
 	if stop() != nil {
-		return errMemory
+		return memoryFailure()
 	}
 	return err
 }

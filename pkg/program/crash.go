@@ -8,6 +8,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/lines/instrument"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // Crash is how Go's runtime ended a program: by a panic, or since it could not
@@ -16,12 +17,13 @@ type Crash struct {
 	Message string  // "panic: the bank is gone"
 	Frames  []Frame // the calls in cells that led there, the innermost first
 
-	listing lines.Listing
+	listing     lines.Listing
+	outOfMemory bool
 }
 
 // In returns the crash with the text of the program, from which its Failure quotes each call.
 func (c *Crash) In(file []byte) *Crash {
-	return &Crash{c.Message, c.Frames, lines.Parse(string(instrument.Original(file)))}
+	return &Crash{c.Message, c.Frames, lines.Parse(string(instrument.Original(file))), c.outOfMemory}
 }
 
 // Frame is a place in a cell that was being executed.
@@ -104,7 +106,8 @@ func readCrash(text string) *Crash {
 	c := &Crash{Message: reason(head)}
 	stack, _, _ := strings.Cut(stacks, "\n\n")
 	if OutOfMemory(head) || OutOfMemory(stack) {
-		c.Message = "The cell has exceeded its memory limit: does something keep growing?"
+		c.Message = wording.OutOfMemory
+		c.outOfMemory = true
 	}
 	// A simulator has caught a node's panic, and its error has been thrown again. The
 	// node's calls are then in the message, of which a further panic may have a copy.

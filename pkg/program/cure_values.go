@@ -4,6 +4,8 @@ import (
 	"fmt"
 	"regexp"
 	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 )
 
 // help is about Python's help and dir, and IPython's question mark.
@@ -87,8 +89,11 @@ func (c *complaint) otherChart() string {
 	return "show a go-echarts chart with `echarts.Show(" + m[1] + ")`"
 }
 
-// fix returns a line that says what to do about a crash, or "" if its message is enough.
+// fix returns the lines that say what to do about a crash, or "" if its message is enough.
 func (c *Crash) fix() string {
+	if c.outOfMemory {
+		return wording.MemoryAdvice
+	}
 	if strings.Contains(c.Message, "assignment to entry in nil map") {
 		return "\n  → a map must be created before you write to it, as in `votes = map[int]bool{}`; declaring it is not enough"
 	}

@@ -79,10 +79,18 @@ func differsAsSaid(t *testing.T, d *datadriven.TestData, kind Kind, got string) 
 	if kind == Page && d.HasArg("page") {
 		d.ScanArgs(t, "page", &how)
 	}
-	message, _, _ := strings.Cut(d.Expected, "    in ")
-	said, _, _ := strings.Cut(got, "    in ")
+	message, said := withoutCalls(d.Expected), withoutCalls(got)
 	return how == "placeless" && got == message || d.HasArg("anywhere") && said == message ||
 		how == "refuses" && strings.HasPrefix(got, "error: ") && strings.Contains(got, "faultline lab")
+}
+
+// withoutCalls returns a crash's message and the advice that follows its calls.
+func withoutCalls(answer string) string {
+	message, calls, _ := strings.Cut(answer, "    in ")
+	if advice := strings.Index(calls, "  → "); advice >= 0 {
+		return message + calls[advice:]
+	}
+	return message
 }
 
 func (ask Kernel) step(t *testing.T, d *datadriven.TestData) string {
