@@ -61,9 +61,8 @@ func Interval(share float64, runs int) (low, high float64) { return stats.Wilson
 func Share(xs []float64, runs int, holds func(x float64, seed uint64) bool) chart.Series {
 	s := chart.Series{Name: "measured", X: xs, Interval: "95 % confidence interval"}
 	s.Points = len(xs) < 2 || !slices.IsSorted(xs)
-	var points sweep
 	for _, x := range xs {
-		values := points.valuesAt(x, runs, func(seed uint64) float64 { return One(holds(x, seed)) })
+		values := valuesAt(x, runs, func(seed uint64) float64 { return One(holds(x, seed)) })
 		share := Portion(values, 1)
 		if math.IsNaN(values[0]) {
 			share = values[0]
@@ -87,9 +86,8 @@ func One(is bool) float64 {
 // its x has no value, and a chart shows a gap there.
 func Spread(xs []float64, runs int, measure func(x float64, seed uint64) float64) chart.Series {
 	s := chart.Series{Name: "measured", Points: true, X: xs, Interval: "range of all runs"}
-	var points sweep
 	for _, x := range xs {
-		values := points.valuesAt(x, runs, func(seed uint64) float64 { return measure(x, seed) })
+		values := valuesAt(x, runs, func(seed uint64) float64 { return measure(x, seed) })
 		low, high := slices.Min(values), slices.Max(values)
 		mean := max(low, min(high, Mean(values)))
 		s.Y, s.Low, s.High = append(s.Y, mean), append(s.Low, low), append(s.High, high)

@@ -43,17 +43,14 @@ func (u undecided) Error() string {
 		u.events, u.at.Round(time.Millisecond), u.nodes)
 }
 
-// sweep measures the points of one series. It explains only its first undecided run in full.
-type sweep struct{ explained bool }
-
-// valuesAt is Values for one point of the series. If a run is undecided, it says so and returns a
+// valuesAt is Values for one point of a chart. If a run is undecided, it says so and returns a
 // single NaN, because the runs that finish are not a fair sample.
-func (s *sweep) valuesAt(x float64, runs int, measure func(seed uint64) float64) (values []float64) {
+func valuesAt(x float64, runs int, measure func(seed uint64) float64) (values []float64) {
 	defer func() {
 		switch failure := recover().(type) {
 		case nil:
 		case undecided:
-			s.reportGap(x, failure)
+			reportGap(x, failure)
 			values = []float64{math.NaN()}
 		default:
 			panic(failure)
@@ -62,12 +59,12 @@ func (s *sweep) valuesAt(x float64, runs int, measure func(seed uint64) float64)
 	return Values(runs, measure)
 }
 
-// reportGap does not speak of a chart, because a series may only answer a bet.
-func (s *sweep) reportGap(x float64, run undecided) {
-	if s.explained {
-		say(fmt.Sprintf("The same measurement has no value at %v either, because a run is undecided.", x))
-		return
+// reportGap explains a cell's first gap, and names each further x once. It does not speak of a
+// chart, because a series may only answer a bet.
+func reportGap(x float64, run undecided) {
+	warnOnce(fmt.Sprintf("A measurement has no value at x = %v, because one of its runs is undecided.", x))
+	if _, explained := warned.LoadOrStore(undecided{}, true); !explained {
+		say(fmt.Sprintf("The other runs alone are not a fair sample. The value is NaN, so a bet that compares it "+
+			"with a number means nothing. In detail, %v.", run))
 	}
-	s.explained = true
-	say(fmt.Sprintf("A measurement has no value at %v: %v.", x, run))
 }

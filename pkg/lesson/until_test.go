@@ -57,21 +57,18 @@ func TestAnUndecidedRunIsNoResult(t *testing.T) {
 	arrives(1, 1)
 }
 
-func TestEachSeriesExplainsItsGapsOnce(t *testing.T) {
+func TestACellExplainsItsGapsOnce(t *testing.T) {
 	said := listen(t)
 	endless := func(float64, uint64) bool {
 		RunUntil(sim.Config{Nodes: 2, Budget: sim.Budget{Events: 100}}, nil, newRetrier)
 		return true
 	}
 	Share([]float64{0.1, 0.2}, 3, endless)
-	Spread([]float64{0.3, 0.4}, 3, func(x float64, seed uint64) float64 { return One(endless(x, seed)) })
-	if len(*said) != 4 {
-		t.Fatalf("four gaps get the warnings %q", *said)
-	}
-	for i, x := range []string{"0.1", "0.2", "0.3", "0.4"} {
-		warning, isFirst := (*said)[i], i%2 == 0
-		if !strings.Contains(warning, "no value at "+x) || strings.Contains(warning, "Budget") != isFirst {
-			t.Errorf("the gap at %s gets the warning %q", x, warning)
+	Spread([]float64{0.2, 0.3}, 3, func(x float64, seed uint64) float64 { return One(endless(x, seed)) })
+	warnings := strings.Join(*said, "\n")
+	for _, want := range []string{"x = 0.1,", "x = 0.2,", "x = 0.3,", "A larger Budget"} {
+		if strings.Count(warnings, want) != 1 {
+			t.Errorf("want %q once in:\n%s", want, warnings)
 		}
 	}
 }
