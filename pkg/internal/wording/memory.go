@@ -5,6 +5,6 @@ package wording
 const (
 	OutOfMemory  = "The cell has exceeded its memory limit: does something keep growing?"
 	MemoryAdvice = "\n  → look for an endless loop, or lower the sizes in the cell" +
-		"\n  → to allow 8 GB, begin the cell with `%env FAULTLINE_CELL_MEMORY 8`" +
+		"\n  → to set this notebook's limit in GB, run a line such as `%env FAULTLINE_CELL_MEMORY 8`" +
 		" (if the computer has that much, and not in the web version)"
 )

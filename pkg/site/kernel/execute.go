@@ -117,8 +117,12 @@ func (e *execution) start(ctx context.Context, todo program.Outcome, env map[str
 			e.show(display)
 		}
 	}
-	if asked, err := time.ParseDuration(e.env["FAULTLINE_CELL_TIME"]); err == nil && asked > 0 {
+	duration := e.env["FAULTLINE_CELL_TIME"]
+	if asked, err := time.ParseDuration(duration); err == nil && asked > 0 {
 		most = asked
+	} else if duration != "" {
+		fmt.Fprintf(stderr, "FAULTLINE_CELL_TIME=%q is ignored, so the limit is %v. "+
+			"Give a positive time in s, m or h, as in `%%env FAULTLINE_CELL_TIME 8h`.\n", duration, most)
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, most, program.Ended(fmt.Sprintf("it ran for more than %v", most)))
 	defer cancel()
