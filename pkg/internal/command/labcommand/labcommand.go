@@ -62,9 +62,10 @@ func (c *Command) Accept(beforeDash, afterDash []string) error {
 	if len(beforeDash) > 0 {
 		if info, err := os.Stat(beforeDash[0]); err == nil && info.IsDir() && !c.OpensClass() {
 			return fmt.Errorf("%q is not a class's folder, because it has no course.yaml: "+
-				"leave it out to open the course, and upload your notebooks there", beforeDash[0])
+				"give no folder to open the course, and upload your notebooks there", beforeDash[0])
 		}
-		return fmt.Errorf("lab does not know what to do with %q: put JupyterLab's own options after --, or see `go run . help` for the other commands", beforeDash[0])
+		return fmt.Errorf("lab does not know what to do with %q: check the path if you mean a class's folder, "+
+			"put JupyterLab's own options after --, or see `go run . help` for the other commands", beforeDash[0])
 	}
 	c.options.Flags = afterDash
 	return nil
