@@ -37,12 +37,12 @@ func TestTheAdviceAtTheMemoryLimitWorks(t *testing.T) {
 	}
 }
 
-func TestAnIgnoredMemoryLimitGetsAWarning(t *testing.T) {
+func TestAnInvalidMemoryLimitGetsAWarning(t *testing.T) {
 	sample.Slow(t)
 	s := newSession(t, readyHome(t))
-	for value, ignored := range map[string]bool{"8GB": true, "1.5": true, "0": true, "99999": true, "2": false} {
+	for value, invalid := range map[string]bool{"8GB": true, "1.5": true, "0": true, "99999": true, "2": false} {
 		a := s.ask("execute", "%env FAULTLINE_CELL_MEMORY "+value+"\n%%\n_ = 1")
-		if a.Status != "ok" || strings.Contains(a.Text, "is ignored, so the limit is") != ignored {
+		if a.Status != "ok" || strings.Contains(a.Text, "is not valid, so the limit returns to its default of") != invalid {
 			t.Errorf("%s: %s, %q", value, a.Status, a.Text)
 		}
 	}

@@ -121,7 +121,7 @@ func (e *execution) start(ctx context.Context, todo program.Outcome, env map[str
 	if asked, err := time.ParseDuration(duration); err == nil && asked > 0 {
 		most = asked
 	} else if duration != "" {
-		fmt.Fprintf(stderr, "FAULTLINE_CELL_TIME=%q is ignored, so the limit is %v. "+
+		fmt.Fprintf(stderr, "FAULTLINE_CELL_TIME=%q is not valid, so the limit returns to its default of %v. "+
 			"Give a positive time in s, m or h, as in `%%env FAULTLINE_CELL_TIME 8h`.\n", duration, most)
 	}
 	ctx, cancel := context.WithTimeoutCause(ctx, most, program.Ended(fmt.Sprintf("it ran for more than %v", most)))
