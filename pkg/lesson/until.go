@@ -64,7 +64,7 @@ func valuesAt(x float64, runs int, measure func(seed uint64) float64) (values []
 func reportGap(x float64, run undecided) {
 	warnOnce(fmt.Sprintf("A measurement has no value at x = %v, because one of its runs is undecided.", x))
 	if _, explained := warned.LoadOrStore(undecided{}, true); !explained {
-		say(fmt.Sprintf("The other runs alone are not a fair sample. The value is NaN, so a bet that compares it "+
+		say(fmt.Sprintf("The other runs alone are not a fair sample. A bet that compares the missing value "+
 			"with a number means nothing. In detail, %v.", run))
 	}
 }
