@@ -11,7 +11,6 @@ import (
 	"runtime"
 	"slices"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
@@ -120,20 +119,13 @@ func forPorcupine(m check.Model, histories [][]sim.Operation) (model porcupine.M
 
 // medianTime returns the median processor time of some runs of a function. On a history
 // with a violation, porcupine's time depends on which key's goroutine runs first.
-func medianTime(t *testing.T, rounds int, run func()) time.Duration {
-	now := func() time.Duration {
-		var u syscall.Rusage
-		if err := syscall.Getrusage(syscall.RUSAGE_SELF, &u); err != nil {
-			t.Fatal(err)
-		}
-		return time.Duration(u.Utime.Nano() + u.Stime.Nano())
-	}
+func medianTime(rounds int, run func()) time.Duration {
 	times := make([]time.Duration, rounds)
 	for i := range times {
 		runtime.GC()
-		start := now()
+		start := bench.ProcessorTime()
 		run()
-		times[i] = now() - start
+		times[i] = bench.ProcessorTime() - start
 	}
 	slices.Sort(times)
 	return times[rounds/2]
@@ -191,12 +183,12 @@ func compareWithPorcupine(t *testing.T, name string, m check.Model, histories []
 		rounds = 21 // nothing else evens out the order of porcupine's goroutines
 	}
 	verdicts, passed := make([]check.Verdict, len(histories)), 0
-	ours = medianTime(t, rounds, func() {
+	ours = medianTime(rounds, func() {
 		for i, history := range histories {
 			verdicts[i] = check.Linearizable(m, history)
 		}
 	})
-	peer = medianTime(t, rounds, func() {
+	peer = medianTime(rounds, func() {
 		passed = 0
 		for i, history := range theirs {
 			ok := porcupine.CheckOperations(model, history)
@@ -219,7 +211,7 @@ func TestTimeIsLinearInStates(t *testing.T) {
 		for i, states := range []int{100_000, 1_000_000} {
 			m := stringStore()
 			m.States = states
-			took[i] = medianTime(t, 3, func() {
+			took[i] = medianTime(3, func() {
 				if v := check.Linearizable(m, appends(12)); v.Outcome != check.Unknown {
 					t.Error(v)
 				}

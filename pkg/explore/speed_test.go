@@ -8,7 +8,6 @@ import (
 	"os/exec"
 	"runtime"
 	"strings"
-	"syscall"
 	"testing"
 	"time"
 
@@ -35,12 +34,12 @@ const speedRounds = 5
 func statesTime(t *testing.T) float64 {
 	best := time.Hour
 	for range speedRounds {
-		start := processor(t)
+		start := bench.ProcessorTime()
 		v, err := explore.States(t.Context(), sim.Config{Nodes: 5}, duel(false), explore.Space{Holds: agreement})
 		if err != nil || v.States != 157_931 {
 			t.Fatal(v, err)
 		}
-		best = min(best, processor(t)-start)
+		best = min(best, bench.ProcessorTime()-start)
 	}
 	t.Logf("explore.States: %v, %.2g states/s", best, 157_931/best.Seconds())
 	return best.Seconds()
@@ -61,14 +60,6 @@ func staterightTime(t *testing.T) float64 {
 	return theirs.Seconds()
 }
 
-func processor(t testing.TB) time.Duration {
-	var u syscall.Rusage
-	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &u); err != nil {
-		t.Fatal(err)
-	}
-	return time.Duration(u.Utime.Nano() + u.Stime.Nano())
-}
-
 // BenchmarkReductions searches Paxos in each way, up to the default bound on states.
 func BenchmarkReductions(b *testing.B) {
 	for _, m := range []model{synod(3), synod(4), synod(5)} {
@@ -77,13 +68,13 @@ func BenchmarkReductions(b *testing.B) {
 			b.Run(m.name+"/"+name, func(b *testing.B) {
 				var v explore.Verdict
 				var err error
-				start := processor(b)
+				start := bench.ProcessorTime()
 				for b.Loop() {
 					if v, err = m.search(b.Context(), way); err != nil {
 						b.Fatal(err)
 					}
 				}
-				b.ReportMetric((processor(b)-start).Seconds()/float64(b.N), "processor-s/op")
+				b.ReportMetric((bench.ProcessorTime()-start).Seconds()/float64(b.N), "processor-s/op")
 				b.Log(v)
 			})
 		}

@@ -8,27 +8,17 @@ import (
 	"fmt"
 	"slices"
 	"strings"
-	"syscall"
 	"testing"
-	"time"
 
 	"github.com/faultline-go/faultline/pkg/consensus/tendermint"
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/explore"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/bench"
 	"github.com/faultline-go/faultline/pkg/sim"
 	"github.com/faultline-go/faultline/pkg/zoo"
 )
 
 // The tables of docs/internals/performance.md, which says how to run them.
-
-// processor is how many seconds of a processor this process has used.
-func processor() float64 {
-	var u syscall.Rusage
-	if err := syscall.Getrusage(syscall.RUSAGE_SELF, &u); err != nil {
-		panic(err)
-	}
-	return time.Duration(u.Utime.Nano() + u.Stime.Nano()).Seconds()
-}
 
 func median(list []float64) float64 {
 	if list = slices.Sorted(slices.Values(list)); len(list) == 0 {
@@ -69,7 +59,7 @@ func (e *effort) search(b *testing.B, m zoo.Mutant, aim bool) {
 	var schedule sim.Config
 	first := *firstSeed + 101*uint64(e.searches)
 	e.searches++
-	began := processor()
+	began := bench.ProcessorTime()
 	if aim {
 		found, err := m.Search(b.Context(), explore.Options{First: first, Runs: runs, Aim: true})
 		if err != nil {
@@ -83,7 +73,7 @@ func (e *effort) search(b *testing.B, m zoo.Mutant, aim bool) {
 		r, err := trial.Run(m.Service, first+uint64(i))
 		e.runs, failure = e.runs+1, cmp.Or(err, r.Err())
 	}
-	e.seconds += processor() - began
+	e.seconds += (bench.ProcessorTime() - began).Seconds()
 	if aim && failure != nil && e.found < 3 {
 		replays(b, m, schedule, failure)
 	}
@@ -158,9 +148,10 @@ func BenchmarkStories(b *testing.B) {
 		if err != nil {
 			b.Fatal(err)
 		}
-		began := processor()
+		began := bench.ProcessorTime()
 		w := story(b, m).World
-		took, was, is, long := processor()-began, whole.World.Stats().Events, w.Stats().Events, len(w.Trace().Events)
+		took := (bench.ProcessorTime() - began).Seconds()
+		was, is, long := whole.World.Stats().Events, w.Stats().Events, len(w.Trace().Events)
 		fmt.Printf("| %s | %d | %d | %d | %d | %d | %.1f |\n", m.FullName(), was, is, long, len(w.Trace().Faults), w.Stats().Lost, took)
 		before, after, lines, seconds = append(before, float64(was)), append(after, float64(is)), append(lines, float64(long)), append(seconds, took)
 	}
