@@ -75,9 +75,39 @@ func TestCorrectionsKeepTheGradesOfAReleasedClass(t *testing.T) {
 	o.has(said, "20 of 20")
 
 	o.write(mutexExercise, strings.ReplaceAll(o.read(o.path(mutexExercise)), "Enter", "Inside"))
-	o.decides(0, "Student Aydin, Student Berg, Student Lund: 04x is unknown: the exercise and the notebook differ in Inside")
+	o.decides(0, "Student Aydin, Student Berg, Student Lund: 04x is unknown: the exercise and the notebook differ in Enter, Inside")
 	o.hasGrades("|||0")
-	o.has(o.read(o.path("out/class.html")), "04x has changed in Inside, Enter since the last hand-out")
+	o.has(o.read(o.path("out/class.html")), "04x has changed in Enter, Inside since the last hand-out")
+}
+
+func TestACorrectedHelperKeepsTheGradeOfCorrectWork(t *testing.T) {
+	sample.Slow(t)
+	const exercise = "exercises/01x-sum.ipynb"
+	o := office{t, t.TempDir()}
+	corrected := o.read(clone + "/pkg/internal/classroom/material/_versions/01x-sum.ipynb")
+	flawed := strings.NewReplacer("return 2 * n", "return n", "base = 6", "base = 5", "5*n+n/2+58", "4*n+n/2+57").Replace(corrected)
+	o.write("course.yaml", "timezone: UTC\nexercises: {01x: {points: 10}}\n")
+	o.write("roster.csv", "ID,Name\nann,Ann Berg\nben,Ben Lund\n")
+	o.write(exercise, flawed)
+	o.decides(0)
+	handIn := func(student, terms string) {
+		const stub = `panic(\"not implemented\")`
+		answer := strings.Replace(o.read(o.path("out/handout/"+exercise)), stub, "a.base += "+terms+"; env.Send(1, Query{m.N})", 1)
+		o.write("in/"+student+"/sum.ipynb", strings.Replace(answer, stub, "env.Output(Total{a.base + m.N})", 1))
+	}
+	handIn("Ann Berg", "double(m.N) + 2*m.N + m.N/2 + 35")
+	handIn("Ben Lund", "double(m.N)")
+	o.decides(0)
+	o.hasGrades("10|0")
+
+	o.write(exercise, corrected)
+	o.has(o.decides(0), "No grade has changed.")
+	o.has(o.read(o.path("out/class.html")), "the given code of 01x has changed since the last hand-out")
+	o.has(o.read(o.path("out/students/Ann-Berg.html")), "present version of Adder.Start, double")
+
+	o.write(exercise, strings.NewReplacer("base += 8", "base += 9", "n/2+58", "n/2+59").Replace(corrected))
+	o.decides(0, "Ann Berg, Ben Lund: 01x is unknown: the exercise and the notebook differ in Adder.Receive,")
+	o.hasGrades("|")
 }
 
 func TestAMishapHoldsUpOnlyItsExercise(t *testing.T) {

@@ -10,7 +10,7 @@ import (
 )
 
 // judgeFitted judges a notebook of an instructor's exercise, which may have changed since the notebook
-// was handed out. The better of the notebook and its adapted copy counts. If the change may
+// was handed out. The best of the notebook and its adapted copies counts. If the change may
 // still be why a check fails, the report's Unknown says so, and its Score is a lower bound.
 func judgeFitted(n *notebook.Notebook, own added.Reader, judge func(*notebook.Notebook) Report) Report {
 	best := judge(n)
@@ -18,20 +18,29 @@ func judgeFitted(n *notebook.Notebook, own added.Reader, judge func(*notebook.No
 		return best
 	}
 	fit := own.Fit(n)
-	adapted := best
-	if fit.Notebook != nil {
-		adapted = judge(fit.Notebook)
-	}
-	if adapted.Broken || adapted.Score >= best.Score {
-		best = adapted
-	}
 	differing := fit.Unfit
-	if adapted.Error != "" || adapted.stubbed {
-		differing = slices.Concat(differing, fit.Adapted)
+	for i, v := range fit.Versions {
+		r := judge(v.Notebook)
+		if v.Corrected != nil {
+			r.note(fmt.Sprintf("The checks used the exercise's present version of %s in place of the notebook's.", strings.Join(v.Corrected, ", ")))
+		}
+		if r.Broken || r.Full() {
+			return r
+		}
+		if i == 0 && !r.compiled() {
+			differing = slices.Concat(differing, fit.Adapted)
+		}
+		if r.Score > best.Score || r.Score == best.Score && r.compiled() && !best.compiled() {
+			best = r
+		}
 	}
-	if len(differing) > 0 && !best.Broken && !best.Full() {
+	if len(differing) > 0 {
+		slices.Sort(differing)
 		best.Unknown = fmt.Sprintf("the exercise and the notebook differ in %s, so the checks may fail correct work; "+
-			"if you have changed that since the hand-out, undo the change; otherwise give points by hand", strings.Join(differing, ", "))
+			"if you have changed that since the hand-out, undo the change; otherwise give points by hand", strings.Join(slices.Compact(differing), ", "))
 	}
 	return best
 }
+
+// compiled reports whether all of the answer was judged.
+func (r Report) compiled() bool { return r.Error == "" && !r.stubbed }

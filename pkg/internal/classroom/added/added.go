@@ -29,6 +29,8 @@ type Parts struct {
 	Program string
 	// Fingerprint changes when the package's code does.
 	Fingerprint string
+	// Given changes when the given code does, whoever uses it.
+	Given string
 	// CourseFile is the value of --course with which another command finds the exercise.
 	CourseFile string
 	// Reader reads submissions.
@@ -43,12 +45,19 @@ type Reader interface {
 
 // Fit says how the given code in a notebook differs from today's. It is zero if it does not.
 type Fit struct {
-	// Notebook is a copy with the declarations that today's checks need, or nil if no copy would help.
-	Notebook *notebook.Notebook
+	// Versions are copies that may suit today's checks better. The first has all of today's code.
+	Versions []Version
 	// Adapted names what differs, but does no harm if the code compiles.
 	Adapted []string
 	// Unfit names what differs, and may make a check fail correct work.
 	Unfit []string
+}
+
+// Version is a copy of a notebook, with today's version of some given code.
+type Version struct {
+	Notebook *notebook.Notebook
+	// Corrected names that code.
+	Corrected []string
 }
 
 // WrittenAnswer is the text that a student has written in a notebook.

@@ -2,7 +2,7 @@ package definition
 
 import (
 	"go/ast"
-	"go/parser"
+	"go/token"
 	"maps"
 	"regexp"
 	"slices"
@@ -14,180 +14,243 @@ import (
 	"github.com/faultline-go/faultline/pkg/program"
 )
 
-// Fit compares the given code in a notebook with today's. The notebook may come from an earlier
-// hand-out, or be the author's own. If its metadata shows that it was handed out with today's code,
-// any difference is the student's doing, and Fit reports none.
+// Fit compares the given code in a submission with today's. The notebook may come from an earlier
+// hand-out, or be the author's own. If its metadata shows that a declaration was handed out as it is
+// today, any difference in it is the student's doing, and Fit reports none. Without that metadata,
+// any difference may be a correction.
 func (d *Definition) Fit(n *notebook.Notebook) added.Fit {
-	if noted(n, givenKey) == d.given.stamp() {
+	if noted(n, givenKey) == d.given.stamp() && noted(n, declarationsKey) == d.stampedTags() {
 		return added.Fit{}
 	}
 	f := newFitting(d, n)
-	for _, name := range slices.Sorted(maps.Keys(f.declared)) {
-		f.fitType(name)
+	f.then = notedTags(n)
+	return f.fit(slices.Collect(maps.Keys(f.own.unread)))
+}
+
+// Since is like Fit for the blank notebook of an earlier hand-out. It assumes that the work in it
+// will use what the solution uses, and all given code that no check uses.
+func (d *Definition) Since(blank *notebook.Notebook) added.Fit {
+	f := newFitting(d, blank)
+	f.then = f.own.tags()
+	used := slices.DeleteFunc(f.names(), func(name string) bool { return f.isChecked[name] })
+	for _, c := range d.cells {
+		for i, line := range c.solved {
+			if c.code != nil && c.blank[i] == removed {
+				used = append(used, word.FindAllString(line, -1)...)
+			}
+		}
 	}
-	f.fitValues()
-	f.findMissing()
-	if f.isEdited {
-		f.Notebook = f.edited()
-	}
-	slices.Sort(f.Unfit)
-	return f.Fit
+	return f.fit(used)
 }
 
 // fitting is the comparison of one notebook.
 type fitting struct {
 	added.Fit
 	*Definition
-	original *notebook.Notebook
-	text     string                   // of all cells
-	lines    map[int][]string         // of each code cell, by its position from 1; edits go here
-	units    []*program.Unit          // that no later cell replaces
-	declared map[string]*program.Unit // the same, by name
-	appended string                   // a further cell, whose declarations replace the earlier ones
-	isEdited bool
+	original   *notebook.Notebook
+	own, today listing           // both with their shared types declared in full
+	then       map[string]string // the tags as they were handed out, or nil if they are unknown
+	// isStamped reports that the shared types, and the values that checks use, were handed out as they are today.
+	isStamped bool
+	// isChecked has the given code that the checks use, and isUsed the code that the student's work uses.
+	isChecked, isUsed map[string]bool
+
+	aliased   []string        // the types that the notebook declares, but must take from the package
+	missing   []*program.Unit // of today's code
+	corrected []*program.Unit // of today's code; each can replace the notebook's version
 }
 
 func newFitting(d *Definition, n *notebook.Notebook) *fitting {
-	f := &fitting{Definition: d, original: n, lines: map[int][]string{}, declared: map[string]*program.Unit{}}
-	var text strings.Builder
-	for i, c := range n.Cells {
-		text.WriteString(c.Source + "\n")
-		if c.Type == notebook.Code && !lineDirective.MatchString(c.Source) {
-			f.lines[i+1] = linesOf(c.Source)
-			f.units = append(f.units, program.Read(i+1, c.Source).Units...)
-		}
+	return &fitting{
+		Definition: d, original: n,
+		own:       listingOf(d.restored(n.Cells, func(string) bool { return true })),
+		today:     listingOf(d.handedOut),
+		isStamped: noted(n, givenKey) == d.given.stamp(),
+		isChecked: nameSet(slices.DeleteFunc(slices.Clone(d.checkUnits), d.isHidden)),
 	}
-	f.text = text.String()
-	program.Latest(f.units)
-	f.units = slices.DeleteFunc(f.units, func(u *program.Unit) bool { return u.Dropped })
-	for _, u := range f.units {
-		for _, name := range u.Names {
-			f.declared[name] = u
-		}
-	}
-	return f
 }
 
-// lineDirective matches a comment after which the parser's positions are not those of the cell's lines.
-var lineDirective = regexp.MustCompile(`/[/*]line `)
+func nameSet(units []*program.Unit) map[string]bool {
+	set := map[string]bool{}
+	for _, u := range units {
+		for _, name := range namesOf(u) {
+			set[name] = true
+		}
+	}
+	return set
+}
 
-// fitType handles a name that is a shared type today, or was one when the notebook was handed out.
-func (f *fitting) fitType(name string) {
-	u := f.declared[name]
+// names returns the names that either side declares, in order.
+func (f *fitting) names() []string {
+	return slices.Sorted(maps.Keys(nameSet(slices.Concat(f.own.units, f.today.units))))
+}
+
+// fit compares the code. The work uses what its answers need in either version, and these names.
+func (f *fitting) fit(used []string) added.Fit {
+	used = slices.AppendSeq(used, maps.Keys(f.given.asked))
+	both := slices.DeleteFunc(slices.Concat(f.own.units, f.today.units), isAssertion)
+	f.isUsed = nameSet(program.Needed(both, used...))
+	mayBeRenamed := f.lacksGivenCode()
+	for _, name := range f.names() {
+		own, today := f.own.declared[name], f.today.declared[name]
+		switch {
+		case f.given.checked[name]:
+			f.fitCheckedType(name)
+		case f.isUnchanged(name):
+		case today == nil && f.then == nil && !mayBeRenamed && !f.isInGivenCell(own): // the student has written it
+		case today == nil:
+			f.cannotAdapt(name)
+		case own == nil:
+			f.fitMissing(name, today)
+		default:
+			f.fitChanged(name, own, today)
+		}
+	}
+	if !f.isStamped {
+		f.fitAnswers()
+	}
+	f.addVersions()
+	f.Adapted = shown(f.Adapted)
+	f.Unfit = shown(f.Unfit)
+	return f.Fit
+}
+
+// isAssertion reports whether a declaration only tests a type, as var _ sim.Node = new(Replica) does.
+func isAssertion(u *program.Unit) bool {
 	s := parse(u)
-	spec := s.typeSpec()
-	switch {
-	case spec != nil && spec.Assign.IsValid() && selects(spec.Type, f.packageName(), name):
-		f.fitAlias(name, f.lines[u.Cell.Number][s.line(spec.Pos())-1:])
-	case !f.given.checked[name]: // the student's own version will do
-	case spec == nil || spec.Assign.IsValid() || shapeOf(spec.Type) != f.given.types[name]:
-		f.Unfit = append(f.Unfit, name)
-	default:
-		f.makeAlias(u)
-	}
+	return len(u.Names) == 0 && s.declares(token.VAR) && s.file.Decls[0].(*ast.GenDecl).Specs[0].(*ast.ValueSpec).Type != nil
 }
 
-// makeAlias shares a type that the notebook declares as the package does.
-func (f *fitting) makeAlias(u *program.Unit) {
-	name := u.Names[0]
-	methods := methodsOf(name, f.units)
-	isOwn := func(m *program.Unit) bool {
-		return !slices.Contains(f.given.methods[name], parse(m).function().Name.Name)
+// shown returns the names as a message lists them.
+func shown(names []string) []string {
+	for i, name := range names {
+		names[i], _, _ = strings.Cut(name, "#")
 	}
-	if slices.ContainsFunc(methods, isOwn) { // an alias cannot have methods
-		f.Unfit = append(f.Unfit, name)
+	slices.Sort(names)
+	return slices.Compact(names)
+}
+
+// isUnchanged reports whether the metadata shows that a name was handed out as it is today, or not at all.
+func (f *fitting) isUnchanged(name string) bool {
+	today := f.today.declared[name]
+	switch {
+	case f.then != nil && today != nil:
+		return f.then[name] == parse(today).tag()
+	case f.then != nil:
+		return f.then[name] == ""
+	}
+	_, isShared := f.given.types[name]
+	isValue := slices.ContainsFunc(f.given.values, func(v value) bool { return slices.Contains(v.names, name) })
+	return f.isStamped && (isShared || isValue)
+}
+
+// lacksGivenCode reports whether today's notebook has a complete declaration that this one has not.
+func (f *fitting) lacksGivenCode() bool {
+	for name, u := range f.today.declared {
+		_, isComment := f.given.types[u.Receiver] // students may delete those
+		if !f.own.mayDeclare(name) && !f.asks(name) && !isComment && !parse(u).isUnfinished() {
+			return true
+		}
+	}
+	return false
+}
+
+// isInGivenCell reports whether a declaration of the notebook is in a cell that asks for no answer.
+func (f *fitting) isInGivenCell(u *program.Unit) bool {
+	id := f.original.Cells[u.Cell.Number-1].ID
+	return id != "" && slices.ContainsFunc(f.cells, func(c *cell) bool { return c.ID == id && !c.isAnswer })
+}
+
+// cannotAdapt notes a difference that no copy of the notebook undoes, if it can affect a check.
+func (f *fitting) cannotAdapt(name string) {
+	receiver, method, isMethod := strings.Cut(name, ".")
+	if isMethod && f.given.checked[receiver] && !f.isCalled(method) {
 		return
 	}
-	for _, part := range append(methods, u) {
-		f.giveUp(part, f.lines[part.Cell.Number])
-	}
-	f.isEdited = true
-}
-
-// fitAlias compares the declaration in an alias's comment with today's. The lines begin with the alias.
-func (f *fitting) fitAlias(name string, lines []string) {
-	today, isShared := f.given.types[name]
-	source, then, length := commentedType(lines)
-	switch {
-	case isShared && (then == nil || shapeOf(then) == today):
-		if f.hasLostMethod(name) {
-			f.Adapted = append(f.Adapted, name)
-		}
-	case then == nil || f.given.checked[name]:
+	if f.isUsed[name] || f.isChecked[name] {
 		f.Unfit = append(f.Unfit, name)
-	default: // no check uses it, so the notebook gets its own declaration back
-		beginning, _, _ := strings.Cut(lines[0], "=")
-		copy(lines[:length], linesOf(beginning+source))
-		f.Adapted = append(f.Adapted, name)
-		f.isEdited = true
 	}
 }
 
-// commentedType returns the type in the comments at the start of some lines, and how many lines it
-// takes. The type is nil if the student has removed it.
-func commentedType(lines []string) (source string, t ast.Expr, length int) {
-	const longest = 200
-	for i, line := range lines[:min(len(lines), longest)] {
-		code, comment, found := strings.Cut(line, "//")
-		if !found || i > 0 && strings.TrimSpace(code) != "" {
-			break
-		}
-		source += comment
-		if t, err := parser.ParseExpr(source); err == nil {
-			return source, t, i + 1
-		}
-		source += "\n"
-	}
-	return "", nil, 0
-}
-
-var commentedMethod = regexp.MustCompile(`(?m)^\s*// ?func \([^)]*?(\w+)\) (\w+)\(`)
-
-// hasLostMethod reports whether a shared type had a method in the notebook that it lacks today.
-func (f *fitting) hasLostMethod(name string) bool {
-	return slices.ContainsFunc(commentedMethod.FindAllStringSubmatch(f.text, -1), func(m []string) bool {
-		return m[1] == name && !slices.Contains(f.given.methods[name], m[2])
+// isCalled reports whether the checks or either notebook may call a method of this name.
+func (f *fitting) isCalled(method string) bool {
+	return f.own.unread[method] || slices.ContainsFunc(slices.Concat(f.checkUnits, f.own.units, f.today.units), func(u *program.Unit) bool {
+		return strings.Contains(tokensOf(parse(u).declaration()), tokensOf("."+method))
 	})
 }
 
-// fitValues gives the notebook today's constants, variables and functions, if any of them differs.
-func (f *fitting) fitValues() {
-	var replacements string
-	var changed []string
-	for _, v := range f.given.values {
-		i := slices.IndexFunc(v.names, func(name string) bool { return f.declared[name] != nil })
-		if i >= 0 && tokensOf(parse(f.declared[v.names[i]]).declaration()) == v.tokens {
-			continue
-		}
-		replacements += v.source + "\n"
-		if i >= 0 {
-			changed = append(changed, v.names...)
-		}
-	}
-	if changed != nil {
-		f.Adapted = append(f.Adapted, changed...)
-		f.appended = replacements
-		f.isEdited = true
+// isInPackage reports whether a type has its declaration and methods in the package, in every copy of the notebook.
+func (f *fitting) isInPackage(name string) bool {
+	own := f.own.declared[name]
+	return f.given.checked[name] || own != nil && f.isAlias(parse(own))
+}
+
+// fitMissing handles a declaration that only today's notebook has.
+func (f *fitting) fitMissing(name string, today *program.Unit) {
+	s := parse(today)
+	mayBeUnchanged := f.own.mayDeclare(name) || s.isUnfinished() && strings.Join(s.givenParts(), "") == ""
+	switch {
+	case f.asks(name), f.isInPackage(today.Receiver), f.then == nil && mayBeUnchanged:
+	case f.own.mayDeclare(name), s.isUnfinished():
+		f.cannotAdapt(name)
+	case f.isUsed[name]:
+		f.missing = append(f.missing, today)
+		f.Adapted = append(f.Adapted, name)
+	case f.own.declared[today.Receiver] != nil: // a type that only the checks use now behaves differently
+		f.cannotAdapt(name)
 	}
 }
 
-// findMissing finds what the checks use or ask for, but did not when the notebook was handed out.
-func (f *fitting) findMissing() {
-	for name, isChecked := range f.given.checked {
-		if isChecked && !f.has(name) {
-			f.Unfit = append(f.Unfit, name)
+// fitChanged handles a declaration that both notebooks have.
+func (f *fitting) fitChanged(name string, own, today *program.Unit) {
+	theirs, ours := parse(own), parse(today)
+	_, isShared := f.given.types[name]
+	switch {
+	case f.then == nil && isShared && f.isAlias(theirs): // its comment is lost
+	case f.then == nil && theirs.includes(ours):
+	case theirs.tag() == ours.tag(): // the student has copied the correction
+	case ours.isUnfinished(), !f.isUsed[name], f.isInPackage(name), f.isInPackage(today.Receiver):
+		f.cannotAdapt(name)
+	default:
+		// A copy cannot have both the student's edit and the correction. A field that today's struct
+		// lacks may also be one that has been renamed.
+		if f.then != nil && f.then[name] != theirs.tag() || theirs.fieldsBeyond(ours) != nil {
+			f.cannotAdapt(name)
 		}
+		if !slices.Contains(f.corrected, today) {
+			f.corrected = append(f.corrected, today)
+		}
+		f.Adapted = append(f.Adapted, name)
 	}
+}
+
+// fitCheckedType handles a type whose values pass between the checks and the student's code.
+func (f *fitting) fitCheckedType(name string) {
+	own := f.own.declared[name]
+	if f.isStamped || own == nil && f.own.mayDeclare(name) {
+		return
+	}
+	if own == nil {
+		f.Unfit = append(f.Unfit, name)
+		return
+	}
+	s := parse(own)
+	switch spec := s.typeSpec(); {
+	case f.isAlias(s) && (f.then == nil || f.isUnchanged(name)): // its comment is lost
+	case spec == nil || spec.Assign.IsValid() || shapeOf(spec.Type) != f.given.types[name]:
+		f.Unfit = append(f.Unfit, name)
+	default:
+		f.aliased = append(f.aliased, name)
+	}
+}
+
+// fitAnswers finds what the checks ask for, but did not when the notebook was handed out.
+func (f *fitting) fitAnswers() {
 	for name, shape := range f.given.asked {
-		if !f.has(name) && !f.isAsked(name) || f.hasOtherSignature(name, shape) {
+		if !f.own.mayDeclare(name) && !f.isAsked(name) || f.hasOtherSignature(name, shape) {
 			f.Unfit = append(f.Unfit, name)
 		}
 	}
-}
-
-// has reports whether the notebook declares a name, if only in a cell that does not parse.
-func (f *fitting) has(name string) bool {
-	return f.declared[name] != nil || regexp.MustCompile(`(?m)^(type|func) `+name+`\b`).MatchString(f.text)
 }
 
 // isAsked reports whether one of the notebook's own check cells asks for a name.
@@ -199,28 +262,9 @@ func (f *fitting) isAsked(name string) bool {
 }
 
 func (f *fitting) hasOtherSignature(name, shape string) bool {
-	if shape == "" || f.declared[name] == nil {
+	if shape == "" || f.own.declared[name] == nil {
 		return false
 	}
-	function := parse(f.declared[name]).function()
+	function := parse(f.own.declared[name]).function()
 	return function != nil && shapeOf(function.Type) != shape
-}
-
-// edited returns a copy of the notebook with the edits. Its cells and lines keep their numbers.
-func (f *fitting) edited() *notebook.Notebook {
-	n := *f.original
-	n.Cells = nil
-	lastRun := 0
-	for i, original := range f.original.Cells {
-		c := *original
-		if lines, ok := f.lines[i+1]; ok {
-			c.Source = strings.Join(lines, "\n")
-		}
-		lastRun = max(lastRun, c.ExecutionCount)
-		n.Cells = append(n.Cells, &c)
-	}
-	if f.appended != "" {
-		n.Cells = append(n.Cells, &notebook.Cell{Type: notebook.Code, Source: f.appended, ExecutionCount: lastRun + 1})
-	}
-	return &n
 }

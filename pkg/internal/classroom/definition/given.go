@@ -15,7 +15,8 @@ import (
 // givenKey names the metadata that has the stamp of the given code as it was handed out.
 const givenKey = "given"
 
-// given is what today's checks assume about the code in a student's notebook.
+// given is what today's checks assume about the code in a student's notebook. Notebooks store a
+// hash of these fields, so neither their order nor their content may change.
 type given struct {
 	// types has the shape of each shared type, and methods the names of its methods.
 	types   map[string]string

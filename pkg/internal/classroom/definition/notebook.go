@@ -38,7 +38,10 @@ func (d *Definition) notebook(solved bool) *notebook.Notebook {
 		keepAttachments(c.Cell, made)
 		n.Cells = append(n.Cells, made)
 	}
-	n.Metadata["faultline"] = map[string]any{"exercise": d.Exercise.Name, givenKey: d.given.stamp(), textsKey: textTags(n)}
+	n.Metadata["faultline"] = map[string]any{
+		"exercise": d.Exercise.Name, textsKey: textTags(n),
+		givenKey: d.given.stamp(), declarationsKey: d.stampedTags(),
+	}
 	return n
 }
 

@@ -45,6 +45,14 @@ func (s syntax) typeSpec() *ast.TypeSpec {
 	return nil
 }
 
+// structType returns nil unless the declaration defines a struct.
+func (s syntax) structType() (t *ast.StructType) {
+	if spec := s.typeSpec(); spec != nil && !spec.Assign.IsValid() {
+		t, _ = spec.Type.(*ast.StructType)
+	}
+	return t
+}
+
 // declares reports whether the declaration begins with a keyword other than func.
 func (s syntax) declares(keyword token.Token) bool {
 	g, ok := s.file.Decls[0].(*ast.GenDecl)

@@ -9,12 +9,14 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 const (
 	mutex         = "_versions/class-7866d0fa/exercises/04x-mutex.ipynb"
 	releasedMutex = "_versions/04x-handed-out-by-7866d0fa.ipynb"
+	releasedSum   = "_versions/01x-handed-out-by-0c77fe24.ipynb"
 )
 
 // withoutLeave are the edits after which no check mentions the given type Leave.
@@ -43,6 +45,18 @@ func TestAChangedCheckLeavesTheNotebookAsItIs(t *testing.T) {
 	}
 }
 
+func TestTheSandboxCompilesOnlyTheInitialisationsThatTypesNeed(t *testing.T) {
+	types := func(edits ...string) string {
+		return string(ownAfter(t, sum, edits...).definition.Files[added.TypesFile])
+	}
+	if got := types("type Replica", "var _ sim.Node = new(Replica)\ntype Replica"); strings.Contains(got, "pkg/lesson") {
+		t.Errorf("an assertion has brought in a node:\n%s", got)
+	}
+	if got := types("a.N + 1", "a.N + bonus"); !strings.Contains(got, "bonus = 7") {
+		t.Errorf("a method's variable is not set up:\n%s", got)
+	}
+}
+
 func TestOnlyTypesThatCanMoveAreShared(t *testing.T) {
 	for declaration, isShared := range map[string]bool{
 		"type Spare struct{ To sim.ID; After time.Duration }":                          true,
@@ -65,40 +79,107 @@ func TestOnlyTypesThatCanMoveAreShared(t *testing.T) {
 	}
 }
 
+// solvedWithoutMarkers returns an edited exercise as a student hands it in who has written the author's solution.
+func solvedWithoutMarkers(t *testing.T, path string, edits ...string) *notebook.Notebook {
+	n := ownAfter(t, path, edits...).definition.Solved
+	for _, c := range n.CodeCells() {
+		c.Source = strings.NewReplacer("// BEGIN SOLUTION", "", "// END SOLUTION", "").Replace(c.Source)
+	}
+	return n
+}
+
 func TestEarlierNotebooksAreComparedWithTodaysCode(t *testing.T) {
-	const longLeave = "type Leave struct {\n\tAt, For int // two fields\n}"
+	const (
+		longLeave = "type Leave struct {\n\tAt, For int // two fields\n}"
+		start     = "func (a *Adder) Start(env sim.Env) { a.base = 6 }"
+	)
 	for _, c := range []struct {
-		name           string
-		then, now      []string // edits of the exercise
-		adapted, unfit string
-		has            string // a line of the adapted notebook
+		name, path         string
+		then, now, student []string // edits of the exercise, and of the notebook
+		adapted, unfit     string
+		has                string // a line of the first copy
+		needsTags          bool
 	}{
-		{name: "a check uses fewer types", now: withoutLeave},
-		{name: "another layout", then: []string{"type Leave struct{}", longLeave}, now: []string{"type Leave struct{}", "type Leave struct{ At int; For int }"}},
-		{name: "a constant", now: []string{"hold = 30", "hold = 40"}, adapted: "hold", has: "const hold = 40 * time.Millisecond"},
-		{name: "a type that no check uses", now: []string{"Stamp int", "Stamp, From int"}, adapted: "Ask", has: "type Ask  struct{ Stamp int }"},
-		{name: "a type is removed", then: []string{"type OK", "type Old struct {\nN int\n}\ntype OK"}, adapted: "Old", has: "type Old  struct {\n N int\n }"},
-		{name: "a method is removed", then: []string{"type OK", "func (a Ask) Next() int { return 1 }\ntype OK"}, adapted: "Ask"},
-		{name: "a field of a checked type", now: []string{"type Leave struct{}", longLeave}, unfit: "Leave"},
-		{name: "a checked type is renamed", now: []string{"type Leave", "type Left", "(Leave{})", "(Left{})", "case Leave", "case Left"}, adapted: "Leave", unfit: "Left"},
-		{name: "more is asked for", now: []string{"type OK", "func Less(a Ask) bool { return true }\ntype OK", "Try(new(Process))", "Try(new(Process), Less)"}, unfit: "Less"},
+		{name: "a check uses fewer types", path: mutex, now: withoutLeave},
+		{name: "another layout", path: mutex, then: []string{"type Leave struct{}", longLeave}, now: []string{"type Leave struct{}", "type Leave struct{ At int; For int }"}},
+		{name: "a constant", path: mutex, now: []string{"hold = 30", "hold = 40"}, adapted: "hold", has: "const hold = 40 * time.Millisecond"},
+		{name: "a constant that the student has spelt out", path: mutex, now: []string{"hold = 30", "hold = 40"}, student: []string{`"leave", hold`, `"leave", 30e6`}, unfit: "hold"},
+		{name: "a type that no check uses", path: mutex, now: []string{"Stamp int", "Stamp, From int"}, adapted: "Ask", has: "type Ask struct{ Stamp, From int }"},
+		{name: "an unused type is removed", path: mutex, then: []string{"type OK", "type Old struct {\nN int\n}\ntype OK"}},
+		{name: "a used type is removed", path: mutex, then: []string{"type OK", "type Old struct {\nN int\n}\ntype OK"}, student: []string{"case OK:", "case OK, Old:"}, unfit: "Old", has: "type Old  struct {\n N int\n }"},
+		{name: "a method is removed", path: mutex, then: []string{"type OK", "func (a Ask) Next() int { return 1 }\ntype OK"}, unfit: "Ask.Next"},
+		{name: "a field of a checked type", path: mutex, now: []string{"type Leave struct{}", longLeave}, unfit: "Leave"},
+		{name: "a checked type is renamed", path: mutex, now: []string{"type Leave", "type Left", "(Leave{})", "(Left{})", "case Leave", "case Left"}, unfit: "Leave Left"},
+		{name: "more is asked for", path: mutex, now: []string{"type OK", "func Less(a Ask) bool { return true }\ntype OK", "Try(new(Process))", "Try(new(Process), Less)"}, unfit: "Less"},
+		{name: "a helper", path: sum, now: []string{"2 * n", "n + n"}, adapted: "double", has: "n + n"},
+		{name: "a helper that the work does not use", path: sum, now: []string{"2 * n", "n + n"}, student: []string{"double(m.N)", "2*m.N"}},
+		{name: "a helper that the student has copied", path: sum, now: []string{"2 * n", "n + n"}, student: []string{"2 * n", "n + n"}},
+		{name: "a helper that the student has edited", path: sum, now: []string{"2 * n", "n + n"}, student: []string{"2 * n", "n << 1"}, adapted: "double", unfit: "double", needsTags: true},
+		{name: "a helper in a cell that does not parse", path: sum, now: []string{"2 * n", "n + n"}, student: []string{"case Copy:", "case Copy"}, adapted: "double"},
+		{name: "a variable in a group", path: sum, now: []string{"{2, 5}", "{2, 6}"}, adapted: "weights", has: "var (\n\t\n\tbonus"},
+		{name: "a group with the student's constant", path: sum, now: []string{"iota + 1", "1 + iota"}, student: []string{"\thigh", "\thigh\n\tmine"}, adapted: "high low", unfit: "high low", has: "_\n\tmine", needsTags: true},
+		{name: "a method of the node", path: sum, now: []string{"base = 6", "base = 7"}, adapted: "Adder.Start", has: "base = 7"},
+		{name: "a new method of the node", path: sum, then: []string{start, ""}, adapted: "Adder.Start", has: start},
+		{name: "a new field of the node", path: sum, now: []string{"base int", "base, more int"}, adapted: "Adder", unfit: "Adder", has: "terms int\n}"},
+		{name: "a statement beside the solution", path: sum, now: []string{"base += 8", "base += 9"}, unfit: "Adder.Receive"},
+		{name: "the node that the checks use", path: sum, now: []string{".N + 9", ".N + 8"}, unfit: "Replica.Receive"},
+		{name: "a checked method", path: sum, now: []string{"a.N + 1", "1 + a.N"}, unfit: "Ask.Next"},
+		{name: "a checked method that nobody calls", path: sum, now: []string{"a.N + 1", "1 + a.N", "m.Next()", "m.N + 1"}, student: []string{"m.Next()", "m.N + 1"}},
+		{name: "many corrections", path: sum, now: []string{"2 * n", "n + n", "{2, 5}", "{2, 6}", "offset = 3", "offset = 4", "base = 6", "base = 7"},
+			adapted: "Adder.Start double offset weights", unfit: "Adder.Start double offset weights"},
 	} {
-		fit := ownAfter(t, mutex, c.now...).Reader.Fit(ownAfter(t, mutex, c.then...).definition.Blank)
-		if strings.Join(fit.Adapted, " ") != c.adapted || strings.Join(fit.Unfit, " ") != c.unfit {
-			t.Errorf("%s: %q are adapted, and %q unfit", c.name, fit.Adapted, fit.Unfit)
+		today := ownAfter(t, c.path, c.now...).Reader
+		for _, lacking := range [][]string{nil, {"declarations"}, {"declarations", "given"}} {
+			if c.needsTags && lacking != nil {
+				continue
+			}
+			fit := today.Fit(withoutMetadata(edit(t, solvedWithoutMarkers(t, c.path, c.then...), c.student...), lacking...))
+			if strings.Join(fit.Adapted, " ") != c.adapted || strings.Join(fit.Unfit, " ") != c.unfit {
+				t.Errorf("%s, without %s: %q are adapted, and %q unfit", c.name, lacking, fit.Adapted, fit.Unfit)
+			}
+			if c.has != "" && (fit.Versions == nil || !strings.Contains(textOf(fit.Versions[0].Notebook), c.has)) {
+				t.Errorf("%s, without %s: the adapted notebook lacks %q", c.name, lacking, c.has)
+			}
 		}
-		if c.has != "" && (fit.Notebook == nil || !strings.Contains(textOf(fit.Notebook), c.has)) {
-			t.Errorf("%s: the adapted notebook lacks %q", c.name, c.has)
+	}
+}
+
+func TestTheStampOfAReleasedNotebookStillHolds(t *testing.T) {
+	today := ownAfter(t, sum).Reader
+	ownWork := []string{
+		"// Add what you need here.", "mine []int", "type Ask = ex01x.Ask", "type Ask int",
+		`panic("not implemented")`, "a.help()", "func (a *Adder) Start", "func (a *Adder) help() { double(1) }\nfunc (a *Adder) Start",
+	}
+	if fit := today.Fit(read(t, releasedSum, ownWork...)); fit.Versions != nil || fit.Unfit != nil {
+		t.Errorf("without any change: %+v", fit)
+	}
+	if fit := ownAfter(t, sum, "2 * n", "n + n").Reader.Fit(read(t, releasedSum, ownWork...)); len(fit.Versions) != 2 || fit.Unfit != nil {
+		t.Errorf("after a correction: %+v", fit)
+	}
+}
+
+func TestTheInstructorHearsWhatACorrectionDoesToTheHandOut(t *testing.T) {
+	handOut := t.TempDir()
+	save(t, read(t, releasedSum), filepath.Join(handOut, layout.BlankIn(handOut), filepath.Base(sum)))
+	for want, edits := range map[string][]string{
+		"":                            {"The total has", "The sum has"},
+		"Grading adapts":              {"2 * n", "n + n"},
+		"changed in Adder.Receive ":   {"\t\ta.base += 8\n", ""},
+		"changed in Replica.Receive ": {".N + 9", ".N + 8"},
+	} {
+		notes := Read(classWith(t, sum, edits...), nil).Outdated(handOut)
+		if len(notes) != min(1, len(want)) || !strings.Contains(fmt.Sprint(notes), want) {
+			t.Errorf("after %q: %q", edits, notes)
 		}
 	}
 }
 
 func TestAReleasedNotebookGetsTheTypesThatChecksNowUse(t *testing.T) {
-	if fit := ownAfter(t, mutex).Reader.Fit(read(t, releasedMutex)); fit.Notebook != nil || fit.Unfit != nil {
+	if fit := ownAfter(t, mutex).Reader.Fit(read(t, releasedMutex)); fit.Versions != nil || fit.Unfit != nil {
 		t.Errorf("without any change: %+v", fit)
 	}
 	today := ownAfter(t, mutex, "case Enter:", "case OK:\ncase Enter:").Reader
-	if fit := today.Fit(read(t, releasedMutex)); fit.Unfit != nil || !strings.Contains(textOf(fit.Notebook), "type OK = ex04x.OK") {
+	if fit := today.Fit(read(t, releasedMutex)); fit.Unfit != nil || !strings.Contains(textOf(fit.Versions[0].Notebook), "type OK = ex04x.OK") {
 		t.Errorf("OK is not shared: %+v", fit)
 	}
 	for _, extended := range []string{"type OK struct{ From int }", "type OK struct{}\nfunc (OK) Mine() {}"} {
@@ -115,7 +196,7 @@ func TestAStudentsOwnChangesAreNotBlamedOnTheExercise(t *testing.T) {
 	unparsed := read(t, releasedMutex, "type Want", "func (\ntype Want")
 	misplaced := read(t, releasedMutex, "type Want", "//line elsewhere:900\ntype Want")
 	for _, n := range []*notebook.Notebook{current, renamed, unparsed, misplaced} {
-		if fit := own.Reader.Fit(n); fit.Notebook != nil || fit.Unfit != nil {
+		if fit := own.Reader.Fit(n); fit.Versions != nil || fit.Unfit != nil {
 			t.Errorf("%+v for:\n%s", fit, textOf(n))
 		}
 	}
@@ -139,7 +220,7 @@ func TestAnyNotebookCanBeCompared(t *testing.T) {
 			c.Source = c.Source[:at] + pieces[random.IntN(len(pieces))] + c.Source[at:]
 		}
 		before := textOf(n)
-		if today.Fit(n).Notebook != nil {
+		if today.Fit(n).Versions != nil {
 			adapted++
 		}
 		if textOf(n) != before {

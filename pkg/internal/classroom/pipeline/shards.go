@@ -91,7 +91,7 @@ func (r *Run) Work(ctx context.Context, words string, submissions []grade.Submis
 	}}
 	for _, e := range r.Book.Class.Exercises {
 		if own, isOwn := added.Of(e); isOwn {
-			work.Inputs["version of "+e.Name] = own.Fingerprint
+			work.Inputs["version of "+e.Name] = own.Fingerprint + own.Given
 		}
 	}
 	hashes := make([]string, len(submissions))
