@@ -23,9 +23,9 @@ var laterHints = map[string][]string{
 			"In `upToDate`, begin with `index, term := s.last()`. If `m.LastTerm` differs from `term`, return `m.LastTerm > term`. Otherwise, return `m.LastIndex >= index`.",
 	},
 	"stand": {
-		"The provided `wait` restarts the election timeout. A candidate calls it so that it tries again if nobody wins. A server also calls it when it grants a vote or hears the leader of its term, but not for a refused request or an old heartbeat.",
+		"The provided `wait` restarts the election timeout. A candidate calls it so that it tries again if nobody wins. A server also calls it when it grants a vote or hears the leader of its term, but not for a refused request or an old heartbeat. A higher term alone does not restart a follower's timeout.",
 		"In `stand`, call `s.become(env, candidate)`, and add 1 to `s.Term`. Set `s.VotedFor` to `env.ID()`, and `s.Votes` to `[]sim.ID{env.ID()}`. Then call `s.wait(env)`. Get the end of your log with `index, term := s.last()`, and ask for votes with `sim.Broadcast(env, RequestVote{Term: s.Term, LastIndex: index, LastTerm: term})`.",
-		"In `vote`, call `s.wait(env)`, but only when you grant the vote.\n" +
+		"In `vote`, call `s.wait(env)`, but only when you grant the vote. Do not call it for a follower in `notice`, which also runs for requests that you refuse.\n" +
 			"In `hear`, call `s.notice(env, m.Term)`. If `m.Term` then equals `s.Term`, do both: call `s.become(env, follower)`, and call `s.wait(env)`.",
 	},
 	"majority": {

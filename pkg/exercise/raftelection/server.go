@@ -31,8 +31,8 @@ var repertoire = play.Repertoire{
 	Scenarios: []play.Scenario{
 		{Name: "votes", Points: 15, Play: votes, Expect: "A server votes for the first candidate of its current term, and for no other."},
 		{Name: "log", Points: 10, Play: logs, Expect: "A server votes only for candidates whose log is at least as up to date as its own, and never in an old term."},
-		{Name: "stand", Points: 10, Play: stand, Expect: "A server that has not heard from a leader for 150 to 300 ms asks for votes, and asks again after another 150 to 300 ms, each time in a new term."},
-		{Name: "majority", Points: 15, Play: majority, Expect: "A candidate becomes leader once three of the five servers have voted for it in this term, and no sooner; a leader that hears of a higher term steps down. In every role, it votes by the same rules."},
+		{Name: "stand", Points: 10, Play: stand, Expect: "A server that has not heard from a leader for 150 to 300 ms asks for votes, and asks again after another 150 to 300 ms, each time in a new term. Old heartbeats and refused requests do not delay that."},
+		{Name: "majority", Points: 15, Play: majority, Expect: "A candidate becomes leader once three of the five servers have voted for it in this term, and no sooner; a leader steps down when a request or a heartbeat brings a higher term. In every role, it votes by the same rules."},
 		{Name: "memory", Points: 15, Play: memory, Expect: "A server that crashes and restarts remembers its term and its vote in that term, and can still vote, lead and step down."},
 		{Name: "elect", Points: 10, Play: elect, Expect: "Five servers that start together elect one leader within 3 seconds, never elect two in one term, and keep their leader while there are no faults."},
 		{Name: "failover", Points: 10, Play: failover, Expect: "When the leader crashes, another server is elected within 2 seconds. When the old leader restarts, there is still only one leader."},
@@ -138,7 +138,29 @@ func stand(s *play.Stage) *play.Problem {
 		wrong := play.Wrong(s.Now(), "idle", "S1 was cut off for a while, and has not asked for votes since.")
 		s.Report(wrong.Blame(0, play.LastStep))
 	}
+	c.expectNoDelay(p[0], p[1])
 	return s.Problem
+}
+
+// expectNoDelay makes S1 a follower, and checks that it keeps its timeout when it refuses
+// a candidate of a higher term. The request arrives just before the shortest timeout
+// could expire, so it cannot interrupt a pre-vote.
+func (c *conversation) expectNoDelay(leader, candidate sim.ID) {
+	if c.Problem != nil {
+		return
+	}
+	elections, deadline := len(c.stands), c.Now()+most+3*roundTrip
+	c.tell(Heartbeat{c.current + 1}, leader)
+	c.Run(least - 10*ms)
+	request := RequestVote{Term: c.current + 1}
+	if c.Ask(candidate, request) == (Vote{request.Term, true}) {
+		return // the check "log" reports this
+	}
+	c.Run(deadline - c.Now())
+	if len(c.stands) == elections {
+		wrong := play.Wrong(c.Now(), "delayed by a higher term", "S1 let a refused request of a higher term delay its election. It refused S%d in term %d, and has not asked for votes within 300 ms of the last heartbeat.", candidate+1, request.Term)
+		c.Report(wrong.Blame(0, backtrack.Received[RequestVote](c.Events(), 0)))
+	}
 }
 
 // expectRandomTimeouts checks that the intervals between S1's first four elections vary.
