@@ -61,6 +61,31 @@ func (c *conversation) cp() {
 		c.highNumbers(read)
 		c.backlog()
 	}
+	if !c.Failed() {
+		c.simultaneous()
+	}
+}
+
+// simultaneous ends the first phases of two writes at the same instant, before a Store that
+// the server sends to itself can arrive.
+func (c *conversation) simultaneous() {
+	first, second := c.next(), c.next()
+	c.hear(sim.Outside, Put{first, 1})
+	c.hear(sim.Outside, Put{second, 2})
+	c.tested = c.Now()
+	for _, op := range []uint64{first, second} {
+		c.Tell(Copy{op, c.held}, c.Others[:Majority-1]...)
+	}
+	c.Run(10 * ms)
+	numbers := map[uint64]uint64{}
+	for _, e := range c.Said() {
+		if m, ok := e.Value.(Store); ok {
+			numbers[m.Op] = m.Version.N
+		}
+	}
+	if n := numbers[first]; n != 0 && n == numbers[second] {
+		c.fail("simultaneous", "gave the number %d to two of its writes, whose first phases ended at the same instant.", n)
+	}
 }
 
 // backlog begins many reads at the same time, and completes the first and the last.
