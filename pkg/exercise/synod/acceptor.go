@@ -31,7 +31,7 @@ var repertoire = play.Repertoire{
 		{Name: "accept", Points: 15, Play: alsoHigh(accept), Expect: "An acceptor accepts the number that it has promised, and none below a number that it has promised or accepted. Each later Promise reports the proposal that it accepted most recently."},
 		{Name: "memory", Points: 15, Play: alsoHigh(memory), Expect: "An acceptor that crashes and restarts remembers everything that it has told a proposer."},
 		{Name: "majority", Points: 15, Play: majority, Expect: "A proposer sends Accept when three acceptors have promised its current number, and outputs Chosen when three have accepted it; it does neither any sooner, and nothing afterwards."},
-		{Name: "highest", Points: 15, Play: highest, Expect: "A proposer proposes the value with the highest Before among its promises, and its own value only if no promise reports one."},
+		{Name: "highest", Points: 15, Play: highest, Expect: "A proposer proposes the value with the highest Before among its promises, and its own value only if no promise reports one. After a Refuse, its next number exceeds the reported promise."},
 		{Name: "numbers", Points: 10, Play: numbers, Expect: "A proposer's numbers increase, even after a crash, and exceed any number reported in a Refuse; no two proposers share a number."},
 		{Name: "patience", Points: 10, Play: patience, Expect: "A proposer that gets no answers keeps retrying, each time after 100 to 1000 ms, and two proposers that start together do not keep retrying at the same moments."},
 		{Name: "together", Points: 10, Play: together, Expect: "Two proposers that run one after the other learn the same value from five acceptors, even if the only acceptor that hears from both crashes in between. After that, they stop sending."},

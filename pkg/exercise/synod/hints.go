@@ -48,7 +48,7 @@ var laterHints = map[string][]string{
 	},
 	"patience": {
 		"If each attempt waits for a new random time, the proposers drift apart. One of them then has time to finish both phases before the other tries again.",
-		"In `try`, change the timer to `env.SetTimer(\"again\", env.Rand().Duration(sim.Uniform(150*ms, 450*ms)))`. Only `Propose` and the timer should begin an attempt, so do not call `try` from `refuse`.",
+		"In `try`, change the timer to `env.SetTimer(\"again\", env.Rand().Duration(sim.Uniform(150*ms, 450*ms)))`. The timer begins every retry, so `refuse` does not need to call `try`.",
 	},
 	"together": {
 		"This check needs no new code, so fix any other failing check first. Ann's majority and Ben's may share only one acceptor. It must save her value and report it, and Ben must propose that value. Each proposer must stop after `Chosen`.",
