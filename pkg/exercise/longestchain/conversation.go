@@ -30,7 +30,7 @@ type conversation struct {
 	at       time.Duration        // just after the last step began, where a picture shows most
 	wants    bool                 // the miner asks by Want, so it must answer one, too
 	end      int                  // by the miner's last output
-	due      []int                // payments that it was given, or that have been in its chain
+	due      []int                // payments that it was given, or that are in a block without a gap
 }
 
 // converse tells the miner one branch after another, with other messages between.
@@ -124,6 +124,15 @@ func (c *conversation) paid(id int) (payments []int) {
 func (c *conversation) unpaid(id int) []int {
 	paid := c.paid(id)
 	return slices.DeleteFunc(slices.Clone(c.due), func(p int) bool { return slices.Contains(paid, p) })
+}
+
+// see makes the payments of a block due, even if its branch never wins.
+func (c *conversation) see(id int) {
+	for _, p := range c.chains[id][0].Payments {
+		if !slices.Contains(c.due, p) {
+			c.due = append(c.due, p)
+		}
+	}
 }
 
 // repeat answers a Want for a block that is already waiting, so that the miner can
@@ -220,7 +229,7 @@ func (c *conversation) judgeStep(latest int, from sim.ID) (sent [miners][]any) {
 				explain(c.Stage, 1, c.end, b.ID)
 				c.fail(e.At, e.Step, "not longer", notLonger, names[1], b.ID, c.height(), len(c.chains[b.ID]))
 			}
-			c.end, c.due = b.ID, append(c.unpaid(b.ID), c.paid(b.ID)...)
+			c.end = b.ID
 		}
 	}
 	unplaced := c.unplaced
@@ -230,6 +239,7 @@ func (c *conversation) judgeStep(latest int, from sim.ID) (sent [miners][]any) {
 			c.unplaced = append(c.unplaced, id)
 			continue
 		}
+		c.see(id)
 		if len(c.chains[id]) > len(c.chains[c.end]) && !c.Failed() {
 			explain(c.Stage, 1, id, c.end)
 			c.fail(c.at, c.arrival(latest), "behind", stayed, names[1], id, len(c.chains[id]), c.height())
