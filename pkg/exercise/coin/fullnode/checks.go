@@ -238,7 +238,11 @@ func restart(s *session) {
 	s.reboots("empty", "a restart before the first block")
 	ann := script.Series("Ann", 0, 3)
 	s.extend(ann[0])
+	before := len(s.Events())
 	s.reboots("one block", "a restart")
+	for _, e := range script.Only(sim.EventWrite, s.EventsFrom(before)) {
+		s.Fail(e.At, "saves on restart", "the node wrote to its disk while it restored its blocks. Its log would grow with every restart.")
+	}
 	s.ignores(ann[0], "replay", "a restart, and a payment that is in its chain")
 	s.ignores(s.chain.Last(), "duplicate", "a restart, and a block that it already had")
 	for _, e := range script.Only(sim.EventWrite, s.Reaction(s.Peer(), s.chain.Last())) {
@@ -338,6 +342,7 @@ func dishonest(s *session) {
 	s.holds(tampered(next.Last()), next.Last().Previous, "orphan", "a block whose parent is missing")
 	s.adopts(next[:len(next)-1], s.pool, "held twin", "the missing parent of an altered block")
 	s.adopts(next, s.pool, "twin", "a valid block of which it had held an altered copy")
+	s.keepsDescendants()
 
 	if s.Large() {
 		next = s.chain.Grow(s.Rand, 3)
@@ -355,6 +360,16 @@ func dishonest(s *session) {
 		s.switches(next[n], next, s.pool, "flood", "a flood of useless blocks, and the missing ancestor of two valid ones", next[n:]...)
 	}
 	s.reboots("restart", "invalid blocks and a restart")
+}
+
+// keepsDescendants has an altered copy turn out invalid while the node holds the child of the original.
+func (s *session) keepsDescendants() {
+	n := len(s.chain)
+	next := s.chain.Grow(s.Rand, 3)
+	s.holds(tampered(next[n+1]), next[n].Hash(), "orphan", "a block whose parent is missing")
+	s.holds(next[n+2], next[n].Hash(), "orphan", "the child of a block that it holds")
+	s.adopts(next[:n+1], s.pool, "held twin", "the missing parent of an altered block")
+	s.switches(next[n+1], next, s.pool, "descendant", "a valid block whose child had arrived together with an altered copy of it")
 }
 
 // diverted returns an invalid block with the same hash, in which only the first payment differs.

@@ -60,6 +60,7 @@ func randomWalk(s *session) {
 			w.restart()
 		}
 	}
+	s.keepsDescendants() // the walk reaches this case only with some seeds
 }
 
 // connected reports whether all blocks of a branch have arrived.
