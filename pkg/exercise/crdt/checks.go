@@ -44,7 +44,7 @@ var repertoire = play.Repertoire{
 var checks = append([]exercise.Check{
 	exercise.Question[counterPair, Counter]{Function: "MergeCounters", Input: newCounters}.Check(answers, "counter", 15,
 		"The merge of two counters includes every update that either has seen, and counts no update twice."),
-	{Name: "list", Points: 15, Expect: "The merge of two lists contains every addition and every removal that is in either list, and contains nothing twice.", Runs: 20, Run: judgeLists},
+	{Name: "list", Points: 15, Expect: "The merge of two lists contains every removal that is in either list, and every addition that neither has removed. It contains nothing twice.", Runs: 20, Run: judgeLists},
 }, repertoire.Checks()...)
 
 // difference is the symptom of a list that is not the right one.
