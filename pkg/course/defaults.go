@@ -2,6 +2,7 @@ package course
 
 import (
 	"cmp"
+	"slices"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/catalog"
@@ -9,6 +10,8 @@ import (
 
 // The commands read these fields directly, so their defaults are filled in here.
 func init() {
+	// A new exercise is appended to the list, wherever its name belongs.
+	slices.SortFunc(Exercises, func(a, b *exercise.Exercise) int { return cmp.Compare(a.Name, b.Name) })
 	for _, e := range Exercises {
 		complete(e)
 	}

@@ -105,23 +105,14 @@ func relink(n *notebook.Notebook) {
 	}
 }
 
-// listing adds an exercise to package course. Its file's name sorts before defaults.go, whose init completes the list.
+// listing adds an exercise to package course. Its file's name sorts before defaults.go, whose init sorts and completes the list.
 const listing = `// Code generated from the instructor's notebook. DO NOT EDIT.
 
 package course
 
-import (
-	"slices"
-	"strings"
+import own %q
 
-	"github.com/faultline-go/faultline/pkg/exercise"
-	own %q
-)
-
-func init() {
-	Exercises = append(Exercises, own.Exercise)
-	slices.SortStableFunc(Exercises, func(a, b *exercise.Exercise) int { return strings.Compare(a.Name, b.Name) })
-}
+func init() { Exercises = append(Exercises, own.Exercise) }
 `
 
 // AddSources writes the packages of the class's own among these exercises into the hand-out in
