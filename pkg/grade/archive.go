@@ -123,7 +123,7 @@ func entries(r *zip.Reader, folder, want string, depth int, visit visitor) error
 		return fmt.Errorf("there are %d files in it, more than %d: pack only the notebooks", len(r.File), maxEntries)
 	}
 	for _, f := range r.File {
-		if name := entryName(f); !filepath.IsLocal(name) {
+		if name := entryName(f); !filepath.IsLocal(name) && name != "/" { // some programs list the root as a folder
 			return fmt.Errorf("its file %q would be unpacked outside it, so it is not opened", name)
 		}
 	}
@@ -158,7 +158,7 @@ func nested(f *zip.File, name, want string, depth int, visit visitor) error {
 }
 
 // entryName is a file's path in a zip. Some programs for Windows write it with
-// backslashes, and umlauts as DOS did.
+// backslashes, and umlauts as DOS did. Others begin it with "./", which would look hidden.
 func entryName(f *zip.File) string {
 	name := f.Name
 	if !utf8.ValidString(name) {
@@ -166,7 +166,7 @@ func entryName(f *zip.File) string {
 			name = text
 		}
 	}
-	return strings.TrimSuffix(strings.ReplaceAll(name, `\`, "/"), "/")
+	return filepath.Clean(strings.ReplaceAll(name, `\`, "/"))
 }
 
 func isZip(name string) bool { return strings.EqualFold(filepath.Ext(name), ".zip") }

@@ -34,7 +34,7 @@ func lay(t *testing.T, files map[string]string) string {
 }
 
 // zipped is a zip of the files: names and texts in turn.
-func zipped(t *testing.T, files ...string) string {
+func zipped(t testing.TB, files ...string) string {
 	t.Helper()
 	var b bytes.Buffer
 	w := zip.NewWriter(&b)
