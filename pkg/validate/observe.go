@@ -76,7 +76,7 @@ func (t *trial) answers(ctx context.Context, entries []*entry) (problem string, 
 	table = bytes.ReplaceAll(table, []byte(`},"`), []byte("},\n\""))
 	fresh, err := t.keep(Answers, append(table, '\n'))
 	if fresh && t.options.Write {
-		return "Its answers were rewritten: validate it once more.", err
+		return "Its answers were rewritten, and this program still has the old ones: validate it once more with `go run .`.", err
 	}
 	return stale(t.exercise, Answers, fresh), err
 }
