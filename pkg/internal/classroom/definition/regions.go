@@ -39,7 +39,7 @@ func resemblesMarker(line string) bool {
 	return m != nil && m[1] != "TRANSACTION" || nearMarker.MatchString(line) || misnamedMarker.MatchString(line)
 }
 
-// removeSolution sets the cell's blank lines. Stub returns the replacement for a solution that begins on a line.
+// removeSolution sets the cell's blank lines, and separates its solutions from the rest. Stub returns the replacement for a solution that begins on a line.
 func (d *Definition) removeSolution(c *cell, stub func(line int) string) error {
 	c.blank = slices.Clone(c.solved)
 	begin := 0 // the line of the open marker
@@ -52,6 +52,7 @@ func (d *Definition) removeSolution(c *cell, stub func(line int) string) error {
 		case isEnd && begin == 0:
 			return d.errorAt(c.number, i+1, "there is no BEGIN SOLUTION before this line")
 		case isEnd:
+			c.solutions = append(c.solutions, strings.Join(c.solved[begin:i], "\n"))
 			c.blank[i], begin = removed, 0
 		case m != nil && begin > 0:
 			return d.errorAt(c.number, i+1, "the solution that begins on line %d needs its END SOLUTION first", begin)
@@ -68,6 +69,7 @@ func (d *Definition) removeSolution(c *cell, stub func(line int) string) error {
 	if g, _ := c.Grading(); g != nil && g.Solution && !c.isAnswer {
 		return d.errorAt(c.number, 1, "this cell's metadata marks it as a solution for nbgrader, but students would get all of it: put the solution between BEGIN SOLUTION and END SOLUTION, or remove that metadata")
 	}
+	c.outside = strings.ReplaceAll(strings.Join(c.blank, "\n"), removed, "")
 	return nil
 }
 

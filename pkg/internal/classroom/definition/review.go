@@ -1,6 +1,7 @@
 package definition
 
 import (
+	"fmt"
 	"go/ast"
 	"regexp"
 	"slices"
@@ -17,26 +18,54 @@ func (d *Definition) Disclosures() (notes []string) {
 	for _, u := range d.solutionHelpers() {
 		notes = append(notes, d.noteAt(u, "students get %s, although only the solution uses it: put it between the markers, or mention it in the text if it is meant for them"))
 	}
+	for _, c := range d.cells {
+		if line, original := d.copyIn(c.outside); original != nil && !c.isForChecks {
+			const format = "students get this, and it repeats most of the solution in cell %d: remove it or put it between the markers, unless it is meant for them"
+			notes = append(notes, d.errorAt(c.number, line, format, original.number).Error())
+		}
+	}
 	const readable = "students can read the checks in their sources, and "
 	references := slices.DeleteFunc(slices.Clone(d.checkUnits), func(u *program.Unit) bool { return !d.isReference(u) })
 	for _, u := range references {
 		notes = append(notes, d.noteAt(u, readable+"%s looks like a solution: test properties of the result, or use inputs whose answers you know"))
 	}
-	if found := leak.Of("the solution", d.Solved, d.Blank).InCode(d.Files[added.ChecksFile]); found != nil && len(references) == 0 {
-		notes = append(notes, d.path+": "+readable+"their code "+found[0])
+	if _, original := d.copyIn(string(d.Files[added.ChecksFile])); original != nil && len(references) == 0 {
+		notes = append(notes, fmt.Sprintf("%s: "+readable+"their code has most of the solution in cell %d: remove that copy", d.path, original.number))
 	}
 	return notes
 }
 
-// IsPartlyIn reports whether a notebook has the solution of one of the answer cells, or a model answer.
-func (d *Definition) IsPartlyIn(n *notebook.Notebook) bool {
-	var answers []*notebook.Cell
+// copyIn returns the first cell with a solution that a text repeats, or nil, and the line on which the copy begins.
+func (d *Definition) copyIn(text string) (line int, original *cell) {
 	for _, c := range d.cells {
-		if c.isAnswer {
-			answers = append(answers, c.Cell)
+		for _, solution := range c.solutions {
+			if line := leak.NearCopy(text, solution); line > 0 {
+				return line, c
+			}
 		}
 	}
-	return leak.HasPart(n, answers, d.Blank)
+	return 0, nil
+}
+
+// Secret returns the solution of each answer cell, and the text that students get anyway. That text
+// leaves out the copies of a solution, or one forgotten copy would excuse all others.
+func (d *Definition) Secret() (solutions, public *notebook.Notebook) {
+	solutions, public = &notebook.Notebook{}, &notebook.Notebook{}
+	for _, c := range d.cells {
+		if c.isAnswer {
+			solutions.Cells = append(solutions.Cells, &notebook.Cell{Type: c.Type, Source: strings.Join(c.solutions, "\n")})
+		}
+		if _, original := d.copyIn(c.outside); original == nil && !c.isForChecks {
+			public.Cells = append(public.Cells, &notebook.Cell{Type: c.Type, Source: c.outside})
+		}
+	}
+	return solutions, public
+}
+
+// IsPartlyIn reports whether a notebook has the solution of one of the answer cells, or a model answer.
+func (d *Definition) IsPartlyIn(n *notebook.Notebook) bool {
+	solutions, public := d.Secret()
+	return leak.HasPart(n, solutions.Cells, public)
 }
 
 // noteAt returns a sentence about a function, whose name goes into the format.

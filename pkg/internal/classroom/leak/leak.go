@@ -69,9 +69,6 @@ func (secrets Solutions) InNotebook(n *notebook.Notebook) []string {
 	return secrets.in(longLines(textOf(n.Cells)))
 }
 
-// InCode is InNotebook for a file of Go.
-func (secrets Solutions) InCode(code []byte) []string { return secrets.in(longLines(string(code))) }
-
 func (secrets Solutions) in(present map[string]bool) (found []string) {
 	for _, s := range secrets {
 		shared := 0
@@ -122,10 +119,10 @@ func Read(root string) (secrets Solutions, err error) {
 	return secrets, nil
 }
 
-// Of returns what is secret about one exercise, given its notebook with and without the solution.
-func Of(name string, solved, blank *notebook.Notebook) Solutions {
+// Of returns what is secret about one exercise, given the cells of its solution and those that are public.
+func Of(name string, solved, public *notebook.Notebook) Solutions {
 	lines := longLines(textOf(solved.CodeCells()))
-	for line := range longLines(textOf(blank.CodeCells())) {
+	for line := range longLines(textOf(public.CodeCells())) {
 		delete(lines, line)
 	}
 	return Solutions{{name, lines}}

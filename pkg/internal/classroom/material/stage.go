@@ -70,7 +70,8 @@ func eachFile(dir string, visit func(name string) error) error {
 func (m Material) solutions() (all leak.Solutions) {
 	for _, own := range m.Own {
 		if d := own.definition; d != nil {
-			all = append(all, leak.Of("the solution of "+own.Name, d.Solved, d.Blank)...)
+			solutions, public := d.Secret()
+			all = append(all, leak.Of("the solution of "+own.Name, solutions, public)...)
 		}
 	}
 	return all
