@@ -1,6 +1,7 @@
 package definition
 
 import (
+	"cmp"
 	"crypto/sha256"
 	"fmt"
 	"regexp"
@@ -37,21 +38,27 @@ func (d *Definition) StateShare(written, points int) {
 	}
 }
 
-// WrittenAnswer returns the text cells that a student has changed or added, since an answer
-// is not always in the cell that was meant for it.
+// WrittenAnswer returns the text cells that a student has changed or added, and any prose in code
+// cells, since an answer is not always in the cell that was meant for it. Such prose decides the
+// tag only if there is no other text, so that an edited comment leaves an answer's mark valid.
 func (d *Definition) WrittenAnswer(submitted *notebook.Notebook) added.WrittenAnswer {
 	if !d.AsksForText() {
 		return added.WrittenAnswer{}
 	}
 	handedOut := strings.Fields(textTags(d.Blank) + " " + noted(submitted, textsKey))
-	var texts []string
+	var texts, prose []string
 	for _, c := range submitted.Cells {
-		if words(c.Source) != "" && !slices.Contains(handedOut, tagOf(c.Source)) && d.mayAnswer(c) {
+		switch {
+		case words(c.Source) == "" || slices.Contains(handedOut, tagOf(c.Source)):
+		case d.mayAnswer(c):
 			texts = append(texts, c.Source)
+		default:
+			prose = append(prose, d.proseIn(c)...)
 		}
 	}
-	text := strings.Join(texts, "\n\n")
-	return added.WrittenAnswer{Text: text, Tag: tagOf(text), IsModel: d.isModel(text)}
+	text := strings.Join(slices.Concat(texts, prose), "\n\n")
+	tagged := cmp.Or(strings.Join(texts, "\n\n"), text)
+	return added.WrittenAnswer{Text: text, Tag: tagOf(tagged), IsModel: d.isModel(text)}
 }
 
 // mayAnswer reports whether a cell that differs from the given texts may hold a written answer.
