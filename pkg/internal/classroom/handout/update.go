@@ -76,32 +76,6 @@ func readRecord(dir string) (r record, err error) {
 	return r, nil
 }
 
-// Altered returns the files in a hand-out that somebody has added or changed there. It does
-// not look into hidden folders, which hold the lab's set-up and git's history.
-func Altered(dir string) (names []string, err error) {
-	r, err := readRecord(dir)
-	if err != nil {
-		return nil, err
-	}
-	files := os.DirFS(dir)
-	err = fs.WalkDir(files, ".", func(name string, entry fs.DirEntry, err error) error {
-		switch {
-		case err != nil:
-			return err
-		case entry.IsDir() && name != "." && entry.Name()[0] == '.':
-			return fs.SkipDir
-		case !entry.Type().IsRegular() || entry.Name()[0] == '.':
-			return nil
-		}
-		data, err := fs.ReadFile(files, name)
-		if update.Fingerprint(name, data) != r[name] {
-			names = append(names, name)
-		}
-		return err
-	})
-	return names, err
-}
-
 // Result says what an update has done. Kept has only the files of which there is a new version.
 type Result struct {
 	update.Result
