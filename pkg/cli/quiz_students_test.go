@@ -135,16 +135,30 @@ func TestAClassWithAnonymousMarkingGetsItsQuizzes(t *testing.T) {
 	o.write("class/in/sheet.csv", "Identifier,Status,Grade,Maximum grade\nParticipant 900,Submitted for grading,,100\n")
 	o.write("class/course.yaml", "timezone: UTC\nsecret: "+quizSecret+"\nexercises:\n  00b: {worksheet: in/sheet.csv}\n")
 	said, _ := o.run(0, "class @/class")
-	_, advice, _ := strings.Cut(said, "`")
-	advice, _, _ = strings.Cut(advice, "`")
-	paths := strings.NewReplacer("FOLDER", "@/out", "FILE", "@/class/course.yaml", "WORKSHEET", "@/class/in/sheet.csv")
-	o.run(0, paths.Replace(advice))
+	o.lacks(said, "moodle-feedback.zip")
 	const delivered = "Participant 900_900_assignsubmission_file_/00b-graded-quiz.ipynb"
-	o.has(o.read(o.path("out/moodle-feedback.zip")), delivered)
+	archive := o.read(o.path("class/out/quizzes/moodle-feedback.zip"))
+	o.has(archive, delivered)
+	o.run(0, "quiz --students @/out --course @/class/course.yaml --roster @/class/in/sheet.csv")
+	if o.read(o.path("out/moodle-feedback.zip")) != archive {
+		t.Error("class and quiz give a participant different quizzes")
+	}
+
+	o.write("class/roster.csv", "id,name\n17,Anna Berg\n18,Ben Cole\n")
+	said, _ = o.run(0, "class @/class")
+	o.has(said, "lists only 1 of the 2 on the roster: download it again")
+	o.write("class/in/sheet.csv", o.read(o.path("class/in/sheet.csv"))+"Participant 901,No submission,,100\n")
+	said, _ = o.run(0, "class @/class")
+	o.lacks(said, "moodle-feedback.zip")
+	o.has(o.read(o.path("class/out/quizzes/moodle-feedback.zip")), delivered, "Participant 901_901_")
 
 	o.write("class/in/Participant_900_assignsubmission_file/quiz.ipynb", o.solvedQuiz(quiz.Student{ID: "Participant 900"}))
 	o.run(0, "class @/class")
 	o.has(o.read(o.path("class/out/upload/moodle-00b.csv")), "Participant 900,96") // one answer is missing
+
+	o.write("class/course.yaml", o.read(o.path("class/course.yaml"))+"resits: [{student: Ben Cole, until: 2099-01-01}]\n")
+	o.run(0, "class @/class")
+	o.has(o.read(o.path("class/out/class.html")), "has no resits, because the worksheet is anonymous")
 }
 
 func TestAnswersInOtherCellsAreNotAZero(t *testing.T) {

@@ -199,6 +199,16 @@ func (b *Book) checkAuthor(w *work, author quiz.Student, folders []string) {
 	r.Score, r.Checks, r.Quiz, r.Note, r.Untouched = 0, nil, nil, "", false
 }
 
+// AnonymousIn returns the participants of an anonymous worksheet, unless it is this run's list.
+func (b *Book) AnonymousIn(sheet *class.List) (participants []class.Entry) {
+	for _, e := range sheet.Worksheet() {
+		if sheet != b.Class.List && anonymous.MatchString(e.Student.String()) {
+			participants = append(participants, e)
+		}
+	}
+	return participants
+}
+
 // isParticipant reports whether a quiz was written for the anonymous participant whose number
 // a folder has. Moodle keeps that number when it reveals the identities.
 func isParticipant(author quiz.Student, folder string) bool {

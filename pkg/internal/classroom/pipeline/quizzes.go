@@ -123,14 +123,23 @@ func quizFileName(resit bool) string {
 	return quiz.Graded.Name + release.NotebookFile
 }
 
-// planNotebooks returns the quizzes of the students on the list: one each, and a second
-// one for a resit.
+// quizSheet returns the table that has Moodle's numbers for the quiz, if it is a grading worksheet.
+func quizSheet(book *gradebook.Book) *class.List {
+	return cmp.Or(book.Worksheets[quiz.Graded.Name], book.Class.List)
+}
+
+// planNotebooks returns the quizzes of the students on the list: one each, and a second one for
+// a resit. An anonymous worksheet does not show who is who, so its participants get their own.
 func (q Quizzes) planNotebooks(book *gradebook.Book, earlier []quizFile) (files []quizFile, err error) {
 	taken := map[string]bool{}
 	for _, file := range earlier {
 		taken[strings.ToLower(filepath.Dir(file.path))] = true
 	}
-	for _, s := range book.Enrolled.Students {
+	owners := slices.Clone(book.Enrolled.Students)
+	for _, e := range book.AnonymousIn(quizSheet(book)) {
+		owners = append(owners, e.Student)
+	}
+	for _, s := range owners {
 		find := func(resit bool) int {
 			return slices.IndexFunc(earlier, func(file quizFile) bool { return file.author.Resit == resit && book.Wrote(s, file.author) })
 		}
@@ -191,7 +200,7 @@ func (q Quizzes) writeQuizzes(ctx context.Context, dir string, files []quizFile)
 // writeArchive writes the quizzes as Moodle's feedback files, if a grading worksheet gives
 // the participants' numbers.
 func (q Quizzes) writeArchive(result *WrittenQuizzes, book *gradebook.Book, files []quizFile) error {
-	sheet := cmp.Or(book.Worksheets[quiz.Graded.Name], book.Class.List)
+	sheet := quizSheet(book)
 	switch {
 	case sheet.Worksheet() == nil:
 		return nil
@@ -203,7 +212,7 @@ func (q Quizzes) writeArchive(result *WrittenQuizzes, book *gradebook.Book, file
 	var zipped bytes.Buffer
 	archive := zip.NewWriter(&zipped)
 	for _, file := range files {
-		folder := book.FolderOf(file.owner, sheet)
+		folder := archiveFolder(book, file.owner, sheet)
 		if folder == "" {
 			unlisted = append(unlisted, file.owner.String())
 			continue
@@ -223,11 +232,28 @@ func (q Quizzes) writeArchive(result *WrittenQuizzes, book *gradebook.Book, file
 	if err := archive.Close(); err != nil {
 		return err
 	}
-	if unlisted != nil {
-		result.Notices.Decide("%s has no quiz for these students, whom the worksheet does not name; download it again or, "+
-			"if marking is anonymous, deliver those of `quiz --students FOLDER --course FILE --roster WORKSHEET`: %s",
+	switch participants := len(book.AnonymousIn(sheet)); {
+	case participants == 0 && unlisted != nil:
+		result.Notices.Decide("%s has no quiz for these students, whom the worksheet does not name; download it again: %s",
 			quizArchive, strings.Join(slices.Compact(unlisted), ", "))
+	case participants > 0 && participants < len(book.Enrolled.Students):
+		result.Notices.Decide("%s lacks a quiz for some students, because the anonymous worksheet lists only %d of the %d on the roster: download it again",
+			quizArchive, participants, len(book.Enrolled.Students))
+	case participants > 0 && slices.ContainsFunc(book.Enrolled.Students, book.MayResit):
+		result.Notices.Note("%s has no resits, because the worksheet is anonymous: send each student's resit from %s yourself", quizArchive, q.Dir)
 	}
 	result.Archive = filepath.Join(q.Dir, quizArchive)
 	return atomicfile.Write(atomicfile.Target(result.Archive), zipped.Bytes(), 0o644)
+}
+
+// archiveFolder returns Moodle's name for the files of a quiz's owner, or "" if the worksheet does not list that owner.
+func archiveFolder(book *gradebook.Book, owner class.Student, sheet *class.List) string {
+	participants := book.AnonymousIn(sheet)
+	if participants == nil {
+		return book.FolderOf(owner, sheet)
+	}
+	if i := slices.IndexFunc(participants, func(e class.Entry) bool { return e.Student.ID == owner.ID }); i >= 0 {
+		return participants[i].Folder
+	}
+	return ""
 }
