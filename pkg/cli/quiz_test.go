@@ -147,9 +147,12 @@ func TestAnAddedExerciseDoesNotCountSilently(t *testing.T) {
 	o.has(said, "00a is not among the exercises of this run")
 	_, said = o.run(0, "grade @/in --table --exercise 00a,04b")
 	o.lacks(said, note)
-	_, said = o.run(0, "release --nbgrader @/all")
+	steps, said := o.run(0, "release --nbgrader @/all")
+	o.has(steps, "lab --instructor\n", "/all && nbgrader generate_assignment 00c-warm-up")
 	o.has(said, "did not have: 00a, 00c, 13d, 13e, 14a, 20a, 20b, 20c.")
-	_, said = o.run(0, "release --nbgrader @/listed --course @/listed.yaml")
+	o.write("listed/course.yaml", o.read(o.path("listed.yaml")))
+	steps, said = o.run(0, "release --nbgrader @/listed --course @/listed/course.yaml")
+	o.has(steps, "/listed\n  2. In a terminal of the lab, run: nbgrader generate_assignment ")
 	o.lacks(said, "did not have")
 }
 

@@ -20,7 +20,10 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/folder"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
+	"github.com/faultline-go/faultline/pkg/internal/command/labcommand"
+	"github.com/faultline-go/faultline/pkg/internal/command/terminal"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/jupyter"
@@ -190,9 +193,23 @@ func (f releaseFlags) writeAssignments(cmd *cobra.Command, h jupyter.Home, point
 		err = release.Nbgrader(h.Root, f.nbgrader, chosen, points)
 	}
 	if err == nil {
-		fmt.Fprintf(cmd.OutOrStdout(), "%s has an assignment for each exercise: continue in that folder with nbgrader generate_assignment %s\n", f.nbgrader, chosen[0].Name)
+		fmt.Fprintf(cmd.OutOrStdout(), "%s has an assignment for each exercise.\n%s", f.nbgrader, nbgraderSteps(f.nbgrader, chosen[0].Name))
 	}
 	return err
+}
+
+// nbgraderSteps leads through the lab, because only its terminals have nbgrader and the Go kernel.
+// The lab opens no other folder than a class's.
+func nbgraderSteps(dir, assignment string) string {
+	dir = folder.Absolute(dir)
+	lab := exercise.Program() + " lab --instructor"
+	generate := "nbgrader generate_assignment " + assignment
+	if labcommand.IsClass(dir) {
+		lab += " " + terminal.Quote(dir)
+	} else {
+		generate = "cd " + terminal.Quote(dir) + " && " + generate
+	}
+	return fmt.Sprintf("  1. Open the lab: %s\n  2. In a terminal of the lab, run: %s\n", lab, generate)
 }
 
 // writeAutograder writes what an instructor uploads to Gradescope.

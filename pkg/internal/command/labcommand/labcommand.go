@@ -46,7 +46,7 @@ func New() *Command {
 
 // Accept takes the arguments that are not flags. Before "--", only a class's folder is allowed.
 func (c *Command) Accept(beforeDash, afterDash []string) error {
-	if len(beforeDash) > 0 && isClass(beforeDash[0]) {
+	if len(beforeDash) > 0 && IsClass(beforeDash[0]) {
 		dir, err := filepath.Abs(beforeDash[0])
 		if err != nil {
 			return err
@@ -71,7 +71,8 @@ func (c *Command) Accept(beforeDash, afterDash []string) error {
 	return nil
 }
 
-func isClass(dir string) bool {
+// IsClass reports whether the lab accepts a folder as that of a class.
+func IsClass(dir string) bool {
 	courseFiles, _ := fs.Glob(os.DirFS(dir), "course.y*ml") // the pattern is valid
 	return len(courseFiles) > 0
 }
