@@ -39,7 +39,7 @@ func CodeOf[In, Out any](name string, f func(In) Out) Code {
 	return func(data []byte) (out []byte, err error) {
 		defer func() {
 			if r := recover(); r == NotImplemented {
-				err = wording.UnfinishedIn(ErrNotImplemented, name, panicking())
+				err = wording.UnfinishedIn(ErrNotImplemented, name, panickingFunctions())
 			} else if r != nil {
 				err = *panicked(name, name, r)
 			}

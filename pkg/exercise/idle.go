@@ -32,10 +32,10 @@ func Forgiving(n sim.Node) sim.Node { return &forgiving{Node: n} }
 
 type forgiving struct {
 	sim.Node
-	report func(function string) // nil unless a failed run is repeated
+	report func(calls []string) // nil unless a failed run is repeated
 }
 
-func (f *forgiving) OnPlaceholder(report func(function string)) { f.report = report }
+func (f *forgiving) OnPlaceholder(report func(calls []string)) { f.report = report }
 
 func (f *forgiving) Start(env sim.Env) {
 	defer f.forgive()
@@ -55,7 +55,7 @@ func (f *forgiving) Timer(env sim.Env, name string) {
 func (f *forgiving) forgive() {
 	r := recover()
 	if r == NotImplemented && f.report != nil {
-		f.report(panicking())
+		f.report(panickingFunctions())
 	}
 	if failure, ok := r.(Failure); ok {
 		panic(failure)

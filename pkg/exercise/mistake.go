@@ -65,10 +65,9 @@ func (e *Exercise) Explains(hint string) bool {
 
 // resembled returns the hint of a mistake that fails in exactly the same way, or "".
 func (e *Exercise) resembled(failed check.Result) string {
-	happened, _, _ := strings.Cut(failed.Happened, wording.Unwritten) // later steps may be unwritten
 	for _, m := range e.Mistakes {
 		happens, specific := m.Specific[failed.Name]
-		if specific && happens == happened && m.Shows[failed.Name] == failed.Symptom {
+		if specific && happens == failed.Happened && m.Shows[failed.Name] == failed.Symptom {
 			return card.Guess + m.Hint
 		}
 	}

@@ -5,6 +5,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/internal/steps"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -59,7 +60,7 @@ func (c Check) Judge(s Submission, o Options) check.Result {
 			o.Done()
 		}
 		if !outcome.Passed {
-			return c.failed(s, first+i, outcome)
+			return c.failed(s, o, first+i, outcome)
 		}
 	}
 	return check.Result{Name: c.Name, Points: c.Points, Passed: true,
@@ -79,7 +80,7 @@ func (c Check) run(s Submission, seed uint64, record bool) (o Outcome) {
 	return c.Run(s, seed, record)
 }
 
-func (c Check) failed(s Submission, seed uint64, seen Outcome) check.Result {
+func (c Check) failed(s Submission, o Options, seed uint64, seen Outcome) check.Result {
 	again := replay{floodAt: startOfFlood(seen.Symptom, seen.At)}
 	outcome := again.run(c, s, seed)
 	result := check.Result{Name: c.Name, Points: c.Points, Seed: seed, At: outcome.At, Hint: outcome.Hint, Symptom: outcome.Symptom, Trace: outcome.Trace}
@@ -92,7 +93,8 @@ func (c Check) failed(s Submission, seed uint64, seen Outcome) check.Result {
 	if len(again.trials) == 0 && outcome.Trace == nil && outcome.At == 0 {
 		failWithoutRun(&result, outcome.Message, c.Expect)
 	} else {
-		result.Fail(outcome.Message+again.lostWrite(outcome)+again.reachedPlaceholders(outcome, len(s.Nodes)), c.Expect)
+		placeholders := again.reachedPlaceholders(outcome, len(s.Nodes), steps.From(&o), c.Name)
+		result.Fail(outcome.Message+again.lostWrite(outcome)+placeholders, c.Expect)
 	}
 	return result
 }

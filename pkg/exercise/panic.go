@@ -43,6 +43,15 @@ func panickingCalls() string {
 // panicking is the name of the function that panicked, without its package and
 // receiver; empty if that was not the submission's.
 func panicking() string {
+	if names := panickingFunctions(); len(names) > 0 {
+		return names[0]
+	}
+	return ""
+}
+
+// panickingFunctions returns the name of the function that panicked and those of its callers,
+// as far as they are the submission's.
+func panickingFunctions() (names []string) {
 	var callers [32]uintptr
 	frames := runtime.CallersFrames(callers[:runtime.Callers(2, callers[:])])
 	for unwinding := false; ; {
@@ -51,14 +60,14 @@ func panicking() string {
 		case inRuntime:
 			unwinding = true
 		case unwinding && ours(frame.Function):
-			return ""
+			return names
 		case unwinding:
 			if name := frame.Function[strings.LastIndexByte(frame.Function, '.')+1:]; !isClosure(name) {
-				return name
+				names = append(names, name)
 			}
 		}
 		if !more {
-			return ""
+			return names
 		}
 	}
 }

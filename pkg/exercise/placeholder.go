@@ -6,28 +6,29 @@ import (
 	"strings"
 	"time"
 
-	"github.com/faultline-go/faultline/pkg/internal/wording"
+	"github.com/faultline-go/faultline/pkg/internal/steps"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 // placeholder is a panic with NotImplemented that has ended an event.
 type placeholder struct {
-	trial          int
-	at             time.Duration
-	role, function string
+	trial int
+	at    time.Duration
+	role  string
+	calls []string // the function that has the placeholder, and then its callers
 }
 
 // forgiver is a node that survives placeholders: one from [Forgiving], or the sandbox's proxy.
 type forgiver interface {
-	// OnPlaceholder makes the node report the function of each placeholder that it reaches.
-	OnPlaceholder(report func(function string))
+	// OnPlaceholder makes the node report the calls that lead to each placeholder, innermost first.
+	OnPlaceholder(report func(calls []string))
 }
 
 // watchPlaceholders makes a node of the submission report to the replay.
 func (p *replay) watchPlaceholders(node sim.Node, role string) {
-	report := func(function string) {
-		if trial := len(p.trials) - 1; trial >= 0 && function != "" {
-			p.placeholders = append(p.placeholders, placeholder{trial, p.trials[trial].World.Now(), role, function})
+	report := func(calls []string) {
+		if trial := len(p.trials) - 1; trial >= 0 && len(calls) > 0 {
+			p.placeholders = append(p.placeholders, placeholder{trial, p.trials[trial].World.Now(), role, calls})
 		}
 	}
 	for ; node != nil; node = wrappedBy(node) {
@@ -37,33 +38,56 @@ func (p *replay) watchPlaceholders(node sim.Node, role string) {
 	}
 }
 
-// reachedPlaceholders returns a remark on the placeholders that the run reached before
-// it failed, after a space, or "". The latest comes first, since it is the likeliest cause.
-func (p *replay) reachedPlaceholders(o Outcome, roles int) string {
-	trial := p.failedTrial(o)
-	var names []string
-	isLikelyCause := false // every run reaches Start and Timer, even if a later step asks for them
-	for _, reached := range slices.Backward(p.placeholders) {
-		if trial >= 0 && (reached.trial != trial || reached.at > o.At) {
-			continue
-		}
-		name := reached.function
-		isLikelyCause = isLikelyCause || name != "Start" && name != "Timer"
+// reachedPlaceholders returns a remark on the placeholders that may have caused the failure of a
+// check, after a space, or "". A placeholder of a later step counts only if the student's own
+// code has called it, and only if nothing is missing up to the check's step.
+func (p *replay) reachedPlaceholders(o Outcome, roles int, all steps.List, check string) string {
+	current := all.OfCheck(check)
+	var due []string
+	calledEarly := ""
+	for _, reached := range p.placeholdersBefore(o) {
+		name := reached.calls[0]
 		if roles > 1 {
 			name = reached.role + "'s " + name
 		}
-		const most = 4
-		if len(names) < most && !slices.Contains(names, name) {
-			names = append(names, name)
+		if all.OfFunction(reached.role, reached.calls[0]) <= current || current < 0 {
+			const most = 4
+			if len(due) < most && !slices.Contains(due, name) {
+				due = append(due, name)
+			}
+		} else if caller := reached.ownCaller(all); caller != "" && calledEarly == "" {
+			const remark = " Your %s calls %s, which belongs to a later step and is not written yet. Whatever follows that call does not run."
+			calledEarly = fmt.Sprintf(remark, caller, reached.calls[0])
 		}
 	}
-	if len(names) == 0 {
-		return ""
+	list := strings.Join(due, ", ")
+	switch {
+	case len(due) == 0:
+		return calledEarly
+	case current < 0: // the steps are unknown
+		return " Not written yet: " + list + ". Write it now, unless it belongs to a later step."
 	}
-	list := strings.Join(names, ", ")
-	if !isLikelyCause {
-		return wording.Unwritten + list + ". Write it now, unless it belongs to a later step."
+	return fmt.Sprintf(" The run reached panic(%q) in %s. This placeholder cuts the event short, so replace it.", NotImplemented, list)
+}
+
+// placeholdersBefore returns those that the run reached before it failed. The latest
+// comes first, since it is the likeliest cause.
+func (p *replay) placeholdersBefore(o Outcome) (list []placeholder) {
+	trial := p.failedTrial(o)
+	for _, reached := range slices.Backward(p.placeholders) {
+		if trial < 0 || reached.trial == trial && reached.at <= o.At {
+			list = append(list, reached)
+		}
 	}
-	const remark = " The run reached panic(%q) in %s. This placeholder cuts the event short, so replace it in every function up to this step."
-	return fmt.Sprintf(remark, NotImplemented, list)
+	return list
+}
+
+// ownCaller returns the nearest caller that the student has been asked to write, or "".
+func (p placeholder) ownCaller(all steps.List) string {
+	for _, caller := range p.calls[1:] {
+		if all.OfFunction(p.role, caller) >= 0 {
+			return caller
+		}
+	}
+	return ""
 }

@@ -22,14 +22,18 @@ func (unanswering) Receive(sim.Env, sim.ID, any) { unwritten() }
 func unwritten() int { panic(exercise.NotImplemented) }
 
 func TestACardNamesThePlaceholdersThatTheRunReached(t *testing.T) {
-	for want, node := range map[string]sim.Node{
-		`Not written yet: Start. Write it now`:                          unstarted{},
-		`The run reached panic("not implemented") in unwritten, Start.`: unanswering{},
+	own := *warmup.Exercise
+	own.Name = "00x-an-instructors-own" // its steps are unknown
+	for want, e := range map[string]*exercise.Exercise{
+		` The run reached panic("not implemented") in unwritten, Start. This`:                  warmup.Exercise,
+		` Not written yet: unwritten, Start. Write it now, unless it belongs to a later step.`: &own,
 	} {
-		s := exercise.Submission{Nodes: exercise.Nodes{"Server": exercise.Fresh(node)}}
-		r := warmup.Exercise.Try(s, exercise.Options{Only: warmup.Exercise.Names()[:1]}).Results[0]
-		if !strings.Contains(r.Happened, want) {
-			t.Errorf("want %s: %s", want, r.Message)
+		s := exercise.Submission{Nodes: exercise.Nodes{"Server": exercise.Fresh(unanswering{})}}
+		o := exercise.Options{Only: e.Names()[:1]}
+		for _, r := range append(e.Try(s, o).Results, e.Judge(exercise.Submission{Nodes: exercise.Native(s.Nodes)}, o).Results...) {
+			if !strings.Contains(r.Happened, want) {
+				t.Errorf("want %s: %s", want, r.Message)
+			}
 		}
 	}
 }

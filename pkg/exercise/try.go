@@ -10,6 +10,7 @@ import (
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/check"
+	"github.com/faultline-go/faultline/pkg/internal/steps"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -26,6 +27,7 @@ const patience = 10 * time.Second
 func (e *Exercise) Try(s Submission, o Options) check.Report { return e.try(s, o, patience) }
 
 func (e *Exercise) try(s Submission, o Options, patience time.Duration) check.Report {
+	steps.Of(e.Name).Attach(&o)
 	report := check.Report{Exercise: e.Name, Skipped: max(len(e.Checks)-len(e.selected(o)), 0)}
 	var attempts []*attempt
 	hung := false

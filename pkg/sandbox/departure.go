@@ -72,13 +72,12 @@ func callsIn(stack []byte) string {
 	return lines.Chain(calls)
 }
 
-// innermostIn returns the function in which a guest says that it has panicked, or "".
-func innermostIn(stack []byte) string {
-	calls := lines.Calls(string(stack))
-	if len(calls) == 0 {
-		return ""
+// functionsIn returns the function in which a guest says that it has panicked, and then its callers.
+func functionsIn(stack []byte) (names []string) {
+	for _, c := range lines.Calls(string(stack)) {
+		names = append(names, text(clip([]byte(c.Function))))
 	}
-	return text(clip([]byte(calls[0].Function)))
+	return names
 }
 
 var cellName = regexp.MustCompile(guest.CellPrefix + `(\d+):(\d+)`)

@@ -54,7 +54,7 @@ func answer(name string, packed []byte) ([]byte, error) {
 	case op == guest.OpResult:
 		return said, nil
 	case op == guest.OpPanic && string(said) == exercise.NotImplemented:
-		return nil, wording.UnfinishedIn(exercise.ErrNotImplemented, name, innermostIn(in.Bytes()))
+		return nil, wording.UnfinishedIn(exercise.ErrNotImplemented, name, functionsIn(in.Bytes()))
 	case op == guest.OpPanic:
 		return nil, exercise.Failure{Message: name + " " + wording.Panicked + ": " + text(clip(said)) + callsIn(in.Bytes()) + "."}
 	case op == guest.OpMisuse:

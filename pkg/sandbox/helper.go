@@ -15,6 +15,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/export"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/secret"
+	"github.com/faultline-go/faultline/pkg/internal/steps"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/nb"
 )
@@ -142,7 +143,9 @@ func (p *Program) judge(ctx context.Context, e *exercise.Exercise, s exercise.Su
 			defer p.EndRun(ctx)
 			return run(s, seed, record)
 		}
-		result := c.Judge(s, exercise.Options{First: o.first(c.Name), Runs: o.Runs})
+		options := exercise.Options{First: o.first(c.Name), Runs: o.Runs}
+		steps.Of(e.Name).Attach(&options)
+		result := c.Judge(s, options)
 		if o.Lean && p.departed {
 			return errCold
 		}

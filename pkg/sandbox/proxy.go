@@ -22,11 +22,11 @@ type proxy struct {
 	dead    bool
 	disk    *written
 	packed  []byte
-	report  func(function string) // nil unless a failed run is repeated
+	report  func(calls []string) // nil unless a failed run is repeated
 }
 
-// OnPlaceholder makes the proxy report the function of each placeholder that the guest reaches.
-func (p *proxy) OnPlaceholder(report func(function string)) { p.report = report }
+// OnPlaceholder makes the proxy report the calls that lead to each placeholder that the guest reaches.
+func (p *proxy) OnPlaceholder(report func(calls []string)) { p.report = report }
 
 // happening is an event in words, for what is said when it ends badly.
 type happening struct {
@@ -166,7 +166,7 @@ func (p *proxy) do(env sim.Env, h happening, packed []byte, places []lines.Place
 func (p *proxy) panicked(env sim.Env, h happening, a action) {
 	if string(a.texts[0]) == exercise.NotImplemented {
 		if p.report != nil {
-			p.report(innermostIn(a.texts[1]))
+			p.report(functionsIn(a.texts[1]))
 		}
 		return
 	}

@@ -15,8 +15,6 @@ const (
 	Panicked = "panicked"
 	// PanickedIn is Panicked before the name of a method.
 	PanickedIn = Panicked + " in "
-	// Unwritten follows what happened in a failed check, if only Start or Timer still has its placeholder.
-	Unwritten = " Not written yet: "
 	// Flood is the symptom of a run whose messages multiply.
 	Flood = "flood"
 	// OpenPart and ChecksOfPart precede the file of an earlier part of the project in a hint.
@@ -41,10 +39,10 @@ func (u Unfinished) Error() string { return u.Err.Error() }
 
 func (u Unfinished) Unwrap() error { return u.Err }
 
-// UnfinishedIn adds the function to the error of a call, if that is not the function that was called.
-func UnfinishedIn(err error, called, function string) error {
-	if function == "" || function == called {
+// UnfinishedIn adds the first function of a stack to the error of a call, if that is not the function that was called.
+func UnfinishedIn(err error, called string, stack []string) error {
+	if len(stack) == 0 || stack[0] == called {
 		return err
 	}
-	return Unfinished{err, function}
+	return Unfinished{err, stack[0]}
 }

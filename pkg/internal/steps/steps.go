@@ -1,0 +1,63 @@
+// Package steps says in which order an exercise's notebook asks for its functions and runs its
+// checks. A check cell and the sandbox have no blank notebook to read, so they use a generated table.
+package steps
+
+import (
+	_ "embed"
+	"slices"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/attach"
+)
+
+// table has a line for each check cell: its exercise, its checks, and the functions of its Step.
+//
+//go:embed steps.txt
+var table string
+
+// Step is one check cell, with the functions that the student writes between it and the one before.
+type Step struct {
+	Checks []string
+	// Functions have the form "Server.vote" if they are methods of a role, and else "vote".
+	Functions []string
+}
+
+// List holds the steps of an exercise, in order.
+type List []Step
+
+// Of returns the steps of an exercise. It returns none for an instructor's own.
+func Of(exercise string) (list List) {
+	for line := range strings.Lines(table) {
+		if rest, ok := strings.CutPrefix(line, exercise+":"); ok {
+			checks, functions, _ := strings.Cut(rest, ":")
+			list = append(list, Step{strings.Fields(checks), strings.Fields(functions)})
+		}
+	}
+	return list
+}
+
+// Attach makes an exercise.Options carry the steps, since a check does not know its exercise.
+func (l List) Attach(options attach.Carrier) { attach.Set(options, l) }
+
+// From returns the steps that an exercise.Options carries, if any.
+func From(options attach.Carrier) List {
+	list, _ := attach.Get(options).(List)
+	return list
+}
+
+// OfCheck returns the index of the step that runs a check, or -1.
+func (l List) OfCheck(name string) int {
+	return slices.IndexFunc(l, func(s Step) bool { return slices.Contains(s.Checks, name) })
+}
+
+// OfFunction returns the index of the step that asks for a function which a role has called, or -1.
+func (l List) OfFunction(role, name string) int {
+	return slices.IndexFunc(l, func(s Step) bool {
+		return slices.Contains(s.Functions, role+"."+name) || slices.Contains(s.Functions, name)
+	})
+}
+
+// Sorted returns the checks in the order of the steps, which may differ from the grader's order.
+func (l List) Sorted(checks []string) []string {
+	return slices.SortedStableFunc(slices.Values(checks), func(a, b string) int { return l.OfCheck(a) - l.OfCheck(b) })
+}
