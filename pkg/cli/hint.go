@@ -27,7 +27,8 @@ func newHint() *cobra.Command {
 		Short: "Give the next hint for an exercise",
 		Long: `Hint gives the next hint for an exercise, by default the one that you saved last.
 It is about the check that has failed, or else the next one. Each check has a
-question, then the idea, and then the recipe.`,
+question, then the idea, and then the recipe. The hints of the earlier steps follow,
+because the bug may be there.`,
 		Example: "  go run . hint 03a-exactly-once\n  go run . hint 03a-exactly-once --again",
 		Args:    cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -88,6 +89,9 @@ type givenHints struct {
 
 	Check   string     `json:"check,omitempty"` // whose hints Total and Hints are; empty for general ones
 	Earlier []hintList `json:"earlier,omitempty"`
+
+	Revisited string `json:"revisited,omitempty"` // the check in Earlier whose hints are new
+	Unseen    int    `json:"unseen,omitempty"`    // how many checks before Check have hints left
 
 	before int // how many of Hints need not be printed again
 }
@@ -200,7 +204,13 @@ func (g givenHints) write(w io.Writer, again bool) {
 	switch {
 	case g.Step != nil && g.Step.New:
 		fmt.Fprintf(w, forCheck, g.Exercise, g.Step.Check, g.Step.Hint)
-		return
+		g.before = len(g.Hints)
+	case g.Revisited != "":
+		fmt.Fprintf(w, "If the check %s still fails, the bug may be in an earlier step, even if that step's check passes.\n", g.Check)
+		list := g.Earlier[slices.IndexFunc(g.Earlier, func(l hintList) bool { return l.Check == g.Revisited })]
+		for _, hint := range list.Hints {
+			fmt.Fprintf(w, forCheck, g.Exercise, list.Check, hint)
+		}
 	case g.Total == 0:
 		fmt.Fprintf(w, "There are no hints for %s.\n", subject)
 	case g.before == g.Total:
@@ -212,5 +222,8 @@ func (g givenHints) write(w io.Writer, again bool) {
 		} else {
 			fmt.Fprintf(w, "%s, hint %d of %d: %s\n", g.Exercise, i+1, g.Total, g.Hints[i])
 		}
+	}
+	if g.Unseen > 0 && len(g.Hints) == g.Total {
+		fmt.Fprintln(w, "If that does not help, ask again for the hints of an earlier step.")
 	}
 }

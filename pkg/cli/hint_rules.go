@@ -9,6 +9,7 @@ import (
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/exercise"
+	"github.com/faultline-go/faultline/pkg/internal/steps"
 )
 
 // The web version has the rules of this file in progress.js. Both are tested with testdata/progress.json.
@@ -21,7 +22,7 @@ type stuck struct {
 }
 
 // nextHints gives one more hint, if one is left, and notes that in the standing.
-// With again, it only repeats what has been given.
+// After the check's last hint, it gives all those of one earlier check. With again, it only repeats what has been given.
 func (s *standing) nextHints(e *exercise.Exercise, at stuck, again bool) (givenHints, error) {
 	if again {
 		at = stuck{check: s.Step, pointer: s.Pointer}
@@ -32,34 +33,57 @@ func (s *standing) nextHints(e *exercise.Exercise, at stuck, again bool) (givenH
 	if again && s.Step == "" && s.hintsTaken() == 0 {
 		return givenHints{}, errNoHintYet(e)
 	}
-	check := cmp.Or(at.check, nextCheck(e, at.passed))
+	checks := steps.Of(e.Name).Sorted(e.Names())
+	check := cmp.Or(at.check, nextCheck(checks, at.passed))
 	all := hintsOf(e, check)
 	taken := s.takenByCheck()
 	count := min(taken[check], len(all))
 	given := givenHints{Exercise: e.Name, Check: check, Total: len(all), before: count}
 	isNewPointer := at.pointer != "" && (s.Step != check || s.Pointer != at.pointer)
-	if !again && !isNewPointer && count < len(all) {
+	var unseen []string
+	if !slices.Contains(at.passed, check) {
+		unseen = unseenBefore(e, checks, check, taken)
+	}
+	switch {
+	case again || isNewPointer:
+	case count < len(all):
 		count++
 		taken[check] = count
+	case len(unseen) > 0:
+		given.Revisited = unseen[0]
+		taken[given.Revisited] = len(hintsOf(e, given.Revisited))
+		unseen = unseen[1:]
 	}
+	given.Unseen = len(unseen)
 	given.Hints = all[:count]
 	if at.pointer != "" {
-		given.Step = &stepHint{check, at.pointer, isNewPointer || count == 0}
+		given.Step = &stepHint{check, at.pointer, isNewPointer || count == 0 && given.Revisited == ""}
 	} else if count > 0 {
 		given.Step = &stepHint{check, all[0], count == 1 && (again || given.before == 0)}
 	}
-	given.Earlier = s.earlierHints(e, check)
 	if !again {
 		s.Step = check
 		s.Pointer = at.pointer
 		s.Checks = taken
 	}
+	given.Earlier = s.earlierHints(e, checks, check)
 	return given, nil
 }
 
+// unseenBefore returns the checks before the current one that have hints left, nearest first.
+// A check may expose a bug in the code of an earlier step, whose own check has passed.
+func unseenBefore(e *exercise.Exercise, checks []string, current string, taken map[string]int) (unseen []string) {
+	for _, check := range slices.Backward(checks[:max(slices.Index(checks, current), 0)]) {
+		if taken[check] < len(hintsOf(e, check)) {
+			unseen = append(unseen, check)
+		}
+	}
+	return unseen
+}
+
 // nextCheck returns the first check that has not passed, or else the last.
-func nextCheck(e *exercise.Exercise, passed []string) (name string) {
-	for _, name = range e.Names() {
+func nextCheck(checks, passed []string) (name string) {
+	for _, name = range checks {
 		if !slices.Contains(passed, name) {
 			break
 		}
@@ -92,14 +116,14 @@ func (s standing) hintsTaken() int {
 }
 
 // earlierHints returns what has been given for other checks, and then any general hints.
-func (s standing) earlierHints(e *exercise.Exercise, current string) (earlier []hintList) {
+func (s standing) earlierHints(e *exercise.Exercise, checks []string, current string) (earlier []hintList) {
 	add := func(check string, all []string, count int) {
 		if count = min(count, len(all)); count > 0 && check != current {
 			earlier = append(earlier, hintList{check, all[:count]})
 		}
 	}
 	taken := s.takenByCheck()
-	for _, check := range e.Names() {
+	for _, check := range checks {
 		add(check, hintsOf(e, check), taken[check])
 	}
 	add("", e.Hints, s.Hints)

@@ -53,6 +53,29 @@ func TestHintsComeOneByOne(t *testing.T) {
 	}
 }
 
+// Each check has been seen to fail first because of a bug in the function of an earlier step.
+func TestHintsReachTheEarlierStepThatHasTheBug(t *testing.T) {
+	t.Chdir(changedClone(t, ""))
+	for _, c := range []struct{ exercise, fails, fix, later string }{
+		{"10c", "compact", "promise", "install"},
+		{"11a", "follow", "agree", "together"},
+		{"12a", "propose", "lock", "memory"},
+		{"06a", "cp-loss", "cp-cut", "ap-always"},
+		{"06a", "ap-last", "ap-always", "ap-heal"}, // the grader runs ap-heal before ap-last
+	} {
+		var all string
+		for range 15 {
+			all += said(t, 0, "hint", c.exercise, "--check", c.fails)
+		}
+		own, earlier, _ := strings.Cut(all, "the bug may be in an earlier step")
+		if !strings.HasSuffix(own, "ask again for the hints of an earlier step.\nIf the check "+c.fails+" still fails, ") ||
+			!strings.Contains(earlier, "hint for the check "+c.fix+":") || !strings.Contains(earlier, "You have had all") ||
+			strings.Contains(all, "check "+c.later) {
+			t.Errorf("%s, %s:\n%s", c.exercise, c.fails, all)
+		}
+	}
+}
+
 // TestWhereOneIs expects the exercise that was saved last, unless it is done.
 func TestWhereOneIs(t *testing.T) {
 	t.Chdir(changedClone(t, ""))

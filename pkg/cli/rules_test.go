@@ -36,6 +36,8 @@ type progressCases struct {
 			Check, Pointer, New, Error string
 			Passed, Hints, Earlier     []string
 			Again                      bool
+			Revisited                  string
+			Unseen                     int
 		}
 	}
 	Next []struct {
@@ -102,6 +104,9 @@ func TestRulesForEachChecksOwnHints(t *testing.T) {
 			lead := ""
 			if got.Step != nil && got.Step.New {
 				lead = got.Step.Hint
+			}
+			if got.Revisited != want.Revisited || got.Unseen != want.Unseen {
+				t.Errorf("%s, step %d: got %+v, want %+v", c.Name, i, got, want)
 			}
 			if lead != want.New || !slices.Equal(got.Hints, want.Hints) || !slices.Equal(earlier, want.Earlier) {
 				t.Errorf("%s, step %d: got %q and %+v, want %+v", c.Name, i, lead, got, want)

@@ -12,6 +12,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/handout"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/internal/steps"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -43,7 +44,7 @@ type listedExercise struct {
 
 	CheckHints map[string]string   `json:"checkHints,omitempty"`
 	LaterHints map[string][]string `json:"laterHints,omitzero"`
-	Checks     []string            `json:"checks"`
+	Checks     []string            `json:"checks"` // in the order of the steps
 }
 
 // listedNotebook is what the home page knows of a lesson.
@@ -103,7 +104,7 @@ func writeCourse(h jupyter.Home, dir string, class Class, list *handout.List, ou
 		points := cmp.Or(class.Points[e.Name], e.Max())
 		listed = append(listed, listedExercise{
 			Name: e.Name, Title: e.Title, Path: path, Lesson: e.Lesson, Points: points, Verdict: verdictCell(e, points),
-			Checks: e.Names(), Hints: append([]string{}, e.Hints...), CheckHints: e.CheckHints, LaterHints: e.LaterHints,
+			Checks: steps.Of(e.Name).Sorted(e.Names()), Hints: append([]string{}, e.Hints...), CheckHints: e.CheckHints, LaterHints: e.LaterHints,
 		})
 		if err := writeNotebook(filepath.Join(dir, path), data); err != nil {
 			return nil, err

@@ -119,6 +119,10 @@ export type Hints = {
   check?: string;
   /** What has been given for other checks. General hints have the check "". */
   earlier?: { check: string; hints: string[] }[];
+  /** The check in `earlier` whose hints are new, because the current check has none left. */
+  revisited?: string;
+  /** The number of checks before the current one that have hints left. */
+  unseen?: number;
 };
 
 /** The data beside a card, which pkg/internal/viewer/live defines. It has no checks if none could run. */

@@ -22,35 +22,56 @@ const numbered = (hints) =>
   html("ol", { class: "faultline-hints" }, ...hints.map((hint) => html("li", {}, ...paragraphs(hint))));
 
 /** @type {(given: Hints) => string} */
-const remaining = ({ total, hints, check }) => {
+const remaining = ({ total, hints, check, revisited, unseen }) => {
   const left = total - hints.length;
   if (left > 0) return `There ${left === 1 ? "is 1 more hint" : `are ${left} more hints`}.`;
   if (!check) return "These are all the hints.";
+  const onward = "press Hint for the hints of an earlier step";
+  if (revisited) return unseen ? `If that does not help, ${onward}.` : "You have had the hints of all earlier steps.";
   const end = total > 0 ? "These are all the hints for this check." : "This check has no hints.";
+  if (unseen) return `${end} If it still fails, ${onward}, because the bug may be there.`;
   return `${end} Hint moves on when this check passes, or when another fails.`;
 };
 
+/** @type {(failed: string, earlier: {check: string, hints: string[]}) => HTMLElement} */
+const earlierStep = (failed, { check, hints }) =>
+  html(
+    "div",
+    { class: "faultline-revisited faultline-new" },
+    html(
+      "p",
+      {},
+      html("b", {}, `If “${failed}” still fails, the bug may be in an earlier step,`),
+      ` even if that step's check passes. Compare your code with the hints for “${check}”:`,
+    ),
+    numbered(hints),
+  );
+
 /**
- * Shows the hints given so far, and marks the new one. Those of other checks are folded.
+ * Shows the hints given so far, and marks what is new. Older hints of other checks are folded.
  * @param {Hints} given
  */
 export const hints = (given) => {
-  const { exercise, hints, step, check = step?.check, earlier = [] } = given;
+  const { exercise, hints, step, check = step?.check ?? "", earlier = [] } = given;
+  const revisited = earlier.find(({ check }) => check === given.revisited);
   const lead = step && step.hint !== hints[0] ? step.hint : "";
   const list = numbered(hints);
-  if (!lead || !step?.new) list.lastElementChild?.classList.add("faultline-new");
-  const folds = earlier.map(({ check, hints }) =>
-    html(
-      "details",
-      {},
-      html("summary", {}, check ? `Your hints for “${check}”` : "Your general hints"),
-      numbered(hints),
-    ),
-  );
+  if (!revisited && (!lead || !step?.new)) list.lastElementChild?.classList.add("faultline-new");
+  const folds = earlier
+    .filter((other) => other !== revisited)
+    .map(({ check, hints }) =>
+      html(
+        "details",
+        {},
+        html("summary", {}, check ? `Your hints for “${check}”` : "Your general hints"),
+        numbered(hints),
+      ),
+    );
   return [
     html("h2", {}, `Hints for ${exercise}`),
     ...(check ? [html("p", {}, html("b", {}, `For the check “${check}”:`), ` ${lead}`)] : []),
     list,
+    ...(revisited ? [earlierStep(check, revisited)] : []),
     html("p", {}, remaining(given)),
     ...folds,
   ];

@@ -15,7 +15,7 @@ import { isQuiz } from "../../components/home/progress.js";
 /**
  * @typedef {object} Hinted
  * @property {string} name
- * @property {string[]} checks
+ * @property {string[]} checks in the order of the steps
  * @property {string[]} hints the general ones
  * @property {Record<string, string>} [checkHints] the first hint of each check
  * @property {Record<string, string[]>} [laterHints] if it is absent, the general hints follow the first
@@ -47,7 +47,19 @@ const hintsOf = ({ checkHints = {}, laterHints = {} }, check) =>
 const nextCheck = (checks, passed) => checks.find((name) => !passed.includes(name)) ?? checks[checks.length - 1];
 
 /**
- * Gives one more hint, if one is left. With again, it only repeats what has been given.
+ * Returns the checks before the current one that have hints left, nearest first.
+ * A check may expose a bug in the code of an earlier step, whose own check has passed.
+ * @type {(exercise: Hinted, current: string, taken: Map<string, number>) => string[]}
+ */
+const unseenBefore = (exercise, current, taken) =>
+  exercise.checks
+    .slice(0, Math.max(exercise.checks.indexOf(current), 0))
+    .filter((check) => (taken.get(check) ?? 0) < hintsOf(exercise, check).length)
+    .reverse();
+
+/**
+ * Gives one more hint, if one is left. After the check's last hint, it gives all those of one
+ * earlier check. With again, it only repeats what has been given.
  * It returns the hints and the new state. A pointer to another cause comes before the check's hints.
  * @type {(exercise: Hinted, asked: Asked, stuck: Stuck, again: boolean) => [Hints, Asked]}
  */
@@ -61,7 +73,11 @@ export const nextHints = (exercise, asked, stuck, again) => {
   const taken = takenByCheck(asked);
   const before = taken.get(check) ?? 0;
   const isNewPointer = Boolean(pointer) && (asked.step !== check || asked.pointer !== pointer);
-  if (!again && !isNewPointer && before < all.length) taken.set(check, before + 1);
+  const unseen = !again && stuck.passed.includes(check) ? [] : unseenBefore(exercise, check, taken);
+  const givesMore = !again && !isNewPointer;
+  if (givesMore && before < all.length) taken.set(check, before + 1);
+  const revisited = givesMore && before >= all.length ? unseen.shift() : undefined;
+  if (revisited) taken.set(revisited, hintsOf(exercise, revisited).length);
   const givenFor = (/** @type {string} */ check) => hintsOf(exercise, check).slice(0, taken.get(check) ?? 0);
   const hints = givenFor(check);
   const earlier = [
@@ -69,8 +85,8 @@ export const nextHints = (exercise, asked, stuck, again) => {
     { check: "", hints: exercise.hints.slice(0, asked.hints) },
   ].filter((list) => list.check !== check && list.hints.length > 0);
   /** @type {Hints} */
-  const given = { exercise: name, check, total: all.length, hints, earlier };
-  if (pointer) given.step = { check, hint: pointer, new: isNewPointer || hints.length === 0 };
+  const given = { exercise: name, check, total: all.length, hints, earlier, revisited, unseen: unseen.length };
+  if (pointer) given.step = { check, hint: pointer, new: isNewPointer || (hints.length === 0 && !revisited) };
   else if (hints.length > 0) given.step = { check, hint: all[0], new: hints.length === 1 && (again || before === 0) };
   return [given, again ? asked : { ...asked, step: check, pointer, checks: Object.fromEntries(taken) }];
 };
