@@ -255,3 +255,45 @@ func TestACardCanBeReadOnAPhone(t *testing.T) {
 	})`)
 	page.Screenshot("card-on-a-phone")
 }
+
+func TestEarlierHintsAndOurSolutionAreOffered(t *testing.T) {
+	sample.Slow(t)
+	lab := Start(t, "go.mod", exercise, solution)
+	page := lab.Open(exercise)
+	solved := committed(t, solution)
+	page.Solve(solved, func(source string) string { return strings.Replace(source, "env.Disk().Sync()", "", 1) })
+	page.Window(1366, 768)
+	page.Press("Verdict")
+	page.Says(3*time.Minute, "of 100 points")
+	const offer = `[...document.querySelectorAll(".faultline-link")].find(b => b.textContent === "Compare with our solution")`
+	if evaluate[bool](page, "Boolean("+offer+")") {
+		t.Error("the solution is offered before full marks")
+	}
+	hint := func(says string) {
+		evaluate[bool](page, `(jupyterapp.commands.execute("faultline-hint"), true)`) // a phone's toolbar folds the button away
+		page.Says(time.Minute, says)
+	}
+	hint("There are 2 more hints.")
+	hint("There is 1 more hint.")
+	hint("press Hint for the hints of an earlier step, because the bug may be there")
+	page.Screenshot("last-hint")
+	for _, c := range []struct {
+		width int
+		check string
+	}{{1366, "answers"}, {390, "copies"}} {
+		page.Window(c.width, 768)
+		hint("Compare your code with the hints for “" + c.check + "”")
+		page.accessible(".faultline-panel")
+		page.Screenshot("earlier-hints-" + c.check)
+	}
+
+	page.Window(1366, 768)
+	page.Solve(solved, strings.Clone)
+	page.Press("Verdict")
+	page.Says(3*time.Minute, "You finished 03a")
+	page.Screenshot("offer")
+	page.Window(390, 768)
+	page.Screenshot("offer-narrow")
+	lab.click("the offer", offer)
+	lab.until(30*time.Second, "see the solution", `jupyterapp.shell.currentWidget.context?.path === "`+solution+`"`)
+}

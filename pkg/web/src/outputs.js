@@ -6,6 +6,7 @@ export const clusterType = "application/vnd.faultline.cluster+json";
 export const sceneType = "application/vnd.faultline.scene+json";
 export const echartsType = "application/vnd.faultline.echarts+json";
 export const verdictType = "application/vnd.faultline.verdict+json";
+export const solutionType = "application/vnd.faultline.solution"; // the path of our solution, after full marks
 
 /**
  * Reads the JSON of an output, which GoNB can send only as a string.

@@ -7,6 +7,9 @@ import (
 // VerdictMIME is the media type of the [Verdict] that a card carries beside its HTML and its text.
 const VerdictMIME = "application/vnd.faultline.verdict+json"
 
+// SolutionMIME marks the offer of our solution after a verdict. Its text is the solution's path in the course.
+const SolutionMIME = "application/vnd.faultline.solution"
+
 // Verdict is what a card says, for programs. pkg/web/src/host.d.ts mirrors it.
 type Verdict struct {
 	Checks []Check `json:"checks"` // empty if the checks could not run

@@ -207,10 +207,10 @@ export class Home {
 }
 
 /**
- * Congratulates the student on full points, and offers the next step.
- * @type {(inventory: Inventory, name: string, open: Open) => HTMLElement[]}
+ * Congratulates the student on full points, and offers the next step. It also offers our solution, if that has a path.
+ * @type {(inventory: Inventory, name: string, solution: string, open: Open) => HTMLElement[]}
  */
-export const achievement = (inventory, name, open) => {
+export const achievement = (inventory, name, solution, open) => {
   const finished = inventory.exercises.find((e) => e.name === name),
     next = following(inventory, name);
   if (!finished) return [];
@@ -225,6 +225,7 @@ export const achievement = (inventory, name, open) => {
           link(`Skip to exercise ${labelOf(next)}`, () => open(next.path)),
         ]
       : [mainButton(`Next exercise: ${labelOf(next)}`, () => open(next.path))];
+  if (solution) steps.push(link("Compare with our solution", () => open(solution)));
   const medal = html("div", { class: "faultline-medal" }, "✓");
   medal.setAttribute("aria-hidden", "true");
   return [

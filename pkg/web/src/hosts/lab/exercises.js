@@ -11,6 +11,7 @@ import * as views from "../../components/exercise/views.js";
 import { achievement } from "../../components/home/view.js";
 import { button, html } from "../../dom.js";
 import { messageOf } from "../../errors.js";
+import { solutionType, textOf } from "../../outputs.js";
 import { Attention } from "./attention.js";
 import { withBets, withGuesses } from "./bets.js";
 import { carryParts, openParts, readParts } from "./carry.js";
@@ -157,7 +158,9 @@ export const exercisesPlugin = (courseOf, counts) => {
         const copies = copiesOf(notebook),
           judged = judgedText(copies.shown());
         const { outputs, isOutdated } = await gradeAsShown(copies, () => course.grade(pathOf(notebook), signal));
-        const shown = await Promise.all(outputs.map((data) => render(notebook.content.rendermime, data)));
+        const offer = outputs.find((data) => solutionType in data); // it becomes a link
+        const cards = outputs.filter((data) => data !== offer);
+        const shown = await Promise.all(cards.map((data) => render(notebook.content.rendermime, data)));
         notebooks.get(notebook)?.noteVerdict(outputs);
         const mark = outdatedMark(notebook, () => judged !== judgedText(copies.shown()));
         if (isOutdated || !allPassed(outputs)) return [mark, ...shown];
@@ -165,7 +168,8 @@ export const exercisesPlugin = (courseOf, counts) => {
         return course.list(signal).then(
           (inventory) => {
             const name = findExercise(inventory.exercises, exercise)?.name ?? exercise;
-            return [mark, ...achievement(inventory, name, openBeside(notebook)), ...shown];
+            const solution = textOf(offer?.[solutionType]);
+            return [mark, ...achievement(inventory, name, solution, openBeside(notebook)), ...shown];
           },
           (error) => [mark, ...shown, html("p", {}, `The course cannot be listed: ${messageOf(error)}`)],
         );
