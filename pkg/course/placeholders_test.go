@@ -45,6 +45,9 @@ func nameInSteps(e *exercise.Exercise, declaration string) string {
 func TestStepsAreCurrent(t *testing.T) {
 	var table strings.Builder
 	for _, e := range withCode() {
+		if !*update && e.Added == "" && steps.Of(e.Name) == nil {
+			continue // an instructor's exercise need not be in the table
+		}
 		functions, unnamed := "", e.Names()
 		for _, c := range solutionOf(t, e).CodeCells() {
 			for _, f := range function.FindAllString(c.Source, -1) {
