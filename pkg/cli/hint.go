@@ -91,7 +91,8 @@ type givenHints struct {
 	Earlier []hintList `json:"earlier,omitempty"`
 
 	Revisited string `json:"revisited,omitempty"` // the check in Earlier whose hints are new
-	Unseen    int    `json:"unseen,omitempty"`    // how many checks before Check have hints left
+	Preceding int    `json:"preceding,omitempty"` // how many checks come before Check; 0 if it has passed
+	Unseen    int    `json:"unseen,omitempty"`    // how many of those have hints left
 
 	before int // how many of Hints need not be printed again
 }
@@ -223,7 +224,11 @@ func (g givenHints) write(w io.Writer, again bool) {
 			fmt.Fprintf(w, "%s, hint %d of %d: %s\n", g.Exercise, i+1, g.Total, g.Hints[i])
 		}
 	}
-	if g.Unseen > 0 && len(g.Hints) == g.Total {
+	switch {
+	case len(g.Hints) < g.Total:
+	case g.Unseen > 0:
 		fmt.Fprintln(w, "If that does not help, ask again for the hints of an earlier step.")
+	case g.Preceding > 0:
+		fmt.Fprintln(w, "You have had the hints of all earlier steps. The bug may be in any of them.")
 	}
 }

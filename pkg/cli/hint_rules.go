@@ -22,7 +22,8 @@ type stuck struct {
 }
 
 // nextHints gives one more hint, if one is left, and notes that in the standing.
-// After the check's last hint, it gives all those of one earlier check. With again, it only repeats what has been given.
+// After the check's last hint, it gives all those of one earlier check, whose step may have the bug.
+// With again, it only repeats what has been given.
 func (s *standing) nextHints(e *exercise.Exercise, at stuck, again bool) (givenHints, error) {
 	if again {
 		at = stuck{check: s.Step, pointer: s.Pointer}
@@ -40,10 +41,10 @@ func (s *standing) nextHints(e *exercise.Exercise, at stuck, again bool) (givenH
 	count := min(taken[check], len(all))
 	given := givenHints{Exercise: e.Name, Check: check, Total: len(all), before: count}
 	isNewPointer := at.pointer != "" && (s.Step != check || s.Pointer != at.pointer)
-	var unseen []string
 	if !slices.Contains(at.passed, check) {
-		unseen = unseenBefore(e, checks, check, taken)
+		given.Preceding = max(slices.Index(checks, check), 0)
 	}
+	unseen := withHintsLeft(e, checks[:given.Preceding], taken)
 	switch {
 	case again || isNewPointer:
 	case count < len(all):
@@ -70,10 +71,9 @@ func (s *standing) nextHints(e *exercise.Exercise, at stuck, again bool) (givenH
 	return given, nil
 }
 
-// unseenBefore returns the checks before the current one that have hints left, nearest first.
-// A check may expose a bug in the code of an earlier step, whose own check has passed.
-func unseenBefore(e *exercise.Exercise, checks []string, current string, taken map[string]int) (unseen []string) {
-	for _, check := range slices.Backward(checks[:max(slices.Index(checks, current), 0)]) {
+// withHintsLeft returns the checks whose hints have not all been taken, the last one first.
+func withHintsLeft(e *exercise.Exercise, checks []string, taken map[string]int) (unseen []string) {
+	for _, check := range slices.Backward(checks) {
 		if taken[check] < len(hintsOf(e, check)) {
 			unseen = append(unseen, check)
 		}

@@ -69,7 +69,7 @@ func TestHintsReachTheEarlierStepThatHasTheBug(t *testing.T) {
 		}
 		own, earlier, _ := strings.Cut(all, "the bug may be in an earlier step")
 		if !strings.HasSuffix(own, "ask again for the hints of an earlier step.\nIf the check "+c.fails+" still fails, ") ||
-			!strings.Contains(earlier, "hint for the check "+c.fix+":") || !strings.Contains(earlier, "You have had all") ||
+			!strings.Contains(earlier, "hint for the check "+c.fix+":") || !strings.Contains(earlier, "The bug may be in any of them") ||
 			strings.Contains(all, "check "+c.later) {
 			t.Errorf("%s, %s:\n%s", c.exercise, c.fails, all)
 		}

@@ -36,6 +36,7 @@ type progressCases struct {
 			Check, Pointer, New, Error string
 			Passed, Hints, Earlier     []string
 			Again                      bool
+			Preceding                  *int
 			Revisited                  string
 			Unseen                     int
 		}
@@ -105,7 +106,7 @@ func TestRulesForEachChecksOwnHints(t *testing.T) {
 			if got.Step != nil && got.Step.New {
 				lead = got.Step.Hint
 			}
-			if got.Revisited != want.Revisited || got.Unseen != want.Unseen {
+			if want.Preceding != nil && got.Preceding != *want.Preceding || got.Revisited != want.Revisited || got.Unseen != want.Unseen {
 				t.Errorf("%s, step %d: got %+v, want %+v", c.Name, i, got, want)
 			}
 			if lead != want.New || !slices.Equal(got.Hints, want.Hints) || !slices.Equal(earlier, want.Earlier) {

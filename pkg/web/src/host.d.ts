@@ -121,7 +121,9 @@ export type Hints = {
   earlier?: { check: string; hints: string[] }[];
   /** The check in `earlier` whose hints are new, because the current check has none left. */
   revisited?: string;
-  /** The number of checks before the current one that have hints left. */
+  /** The number of checks before the current one, or 0 if it has passed. */
+  preceding?: number;
+  /** How many of those have hints left. */
   unseen?: number;
 };
 

@@ -22,7 +22,7 @@ const numbered = (hints) =>
   html("ol", { class: "faultline-hints" }, ...hints.map((hint) => html("li", {}, ...paragraphs(hint))));
 
 /** @type {(given: Hints) => string} */
-const remaining = ({ total, hints, check, revisited, unseen }) => {
+const remaining = ({ total, hints, check, revisited, preceding, unseen }) => {
   const left = total - hints.length;
   if (left > 0) return `There ${left === 1 ? "is 1 more hint" : `are ${left} more hints`}.`;
   if (!check) return "These are all the hints.";
@@ -30,6 +30,7 @@ const remaining = ({ total, hints, check, revisited, unseen }) => {
   if (revisited) return unseen ? `If that does not help, ${onward}.` : "You have had the hints of all earlier steps.";
   const end = total > 0 ? "These are all the hints for this check." : "This check has no hints.";
   if (unseen) return `${end} If it still fails, ${onward}, because the bug may be there.`;
+  if (preceding) return `${end} If it still fails, the bug may be in an earlier step, whose hints are below.`;
   return `${end} Hint moves on when this check passes, or when another fails.`;
 };
 

@@ -47,19 +47,15 @@ const hintsOf = ({ checkHints = {}, laterHints = {} }, check) =>
 const nextCheck = (checks, passed) => checks.find((name) => !passed.includes(name)) ?? checks[checks.length - 1];
 
 /**
- * Returns the checks before the current one that have hints left, nearest first.
- * A check may expose a bug in the code of an earlier step, whose own check has passed.
- * @type {(exercise: Hinted, current: string, taken: Map<string, number>) => string[]}
+ * Returns the checks whose hints have not all been taken, the last one first.
+ * @type {(exercise: Hinted, checks: string[], taken: Map<string, number>) => string[]}
  */
-const unseenBefore = (exercise, current, taken) =>
-  exercise.checks
-    .slice(0, Math.max(exercise.checks.indexOf(current), 0))
-    .filter((check) => (taken.get(check) ?? 0) < hintsOf(exercise, check).length)
-    .reverse();
+const withHintsLeft = (exercise, checks, taken) =>
+  checks.filter((check) => (taken.get(check) ?? 0) < hintsOf(exercise, check).length).reverse();
 
 /**
  * Gives one more hint, if one is left. After the check's last hint, it gives all those of one
- * earlier check. With again, it only repeats what has been given.
+ * earlier check, whose step may have the bug. With again, it only repeats what has been given.
  * It returns the hints and the new state. A pointer to another cause comes before the check's hints.
  * @type {(exercise: Hinted, asked: Asked, stuck: Stuck, again: boolean) => [Hints, Asked]}
  */
@@ -73,7 +69,8 @@ export const nextHints = (exercise, asked, stuck, again) => {
   const taken = takenByCheck(asked);
   const before = taken.get(check) ?? 0;
   const isNewPointer = Boolean(pointer) && (asked.step !== check || asked.pointer !== pointer);
-  const unseen = !again && stuck.passed.includes(check) ? [] : unseenBefore(exercise, check, taken);
+  const preceding = !again && stuck.passed.includes(check) ? 0 : Math.max(checks.indexOf(check), 0);
+  const unseen = withHintsLeft(exercise, checks.slice(0, preceding), taken);
   const givesMore = !again && !isNewPointer;
   if (givesMore && before < all.length) taken.set(check, before + 1);
   const revisited = givesMore && before >= all.length ? unseen.shift() : undefined;
@@ -85,7 +82,16 @@ export const nextHints = (exercise, asked, stuck, again) => {
     { check: "", hints: exercise.hints.slice(0, asked.hints) },
   ].filter((list) => list.check !== check && list.hints.length > 0);
   /** @type {Hints} */
-  const given = { exercise: name, check, total: all.length, hints, earlier, revisited, unseen: unseen.length };
+  const given = {
+    exercise: name,
+    check,
+    total: all.length,
+    hints,
+    earlier,
+    revisited,
+    preceding,
+    unseen: unseen.length,
+  };
   if (pointer) given.step = { check, hint: pointer, new: isNewPointer || (hints.length === 0 && !revisited) };
   else if (hints.length > 0) given.step = { check, hint: all[0], new: hints.length === 1 && (again || before === 0) };
   return [given, again ? asked : { ...asked, step: check, pointer, checks: Object.fromEntries(taken) }];

@@ -46,6 +46,7 @@ for (const { name, stored = { hints: 0 }, steps, taken } of cases.own) {
       );
       assert.equal(got.step?.new ? got.step.hint : undefined, want.new);
       assert.deepEqual([got.revisited, got.unseen], [want.revisited, want.unseen ?? 0]);
+      if ("preceding" in want) assert.equal(got.preceding, want.preceding);
     }
     assert.equal(hintsTaken(asked), taken);
     assert.equal(hintsTaken(mergeHints({ hints: 0 }, asked)), taken);
