@@ -217,6 +217,7 @@ export const achievement = (inventory, name, solution, open) => {
   const afterQuiz = isQuiz(finished) && inventory.notebooks.find(({ path }) => path === start); // its reader has learned no Go yet
   const afterWarmUp = name === warmUp && inventory.notebooks.find(({ path }) => numberOf(path) === "01"); // that lesson has no exercise
   const lesson = next && (afterQuiz || afterWarmUp || lessonOf(inventory, next));
+  /** @type {(HTMLElement | string)[]} */
   const steps = !next
     ? ["You have finished every exercise."]
     : lesson && lesson !== lessonOf(inventory, finished)
