@@ -278,7 +278,7 @@ func TestEarlierHintsAndOurSolutionAreOffered(t *testing.T) {
 	hint("press Hint for the hints of an earlier step, because the bug may be there")
 	page.Screenshot("last-hint")
 	for _, c := range []struct {
-		width int
+		width int64
 		check string
 	}{{1366, "answers"}, {390, "copies"}} {
 		page.Window(c.width, 768)

@@ -370,3 +370,33 @@ func TestSiteChecksAllExercises(t *testing.T) {
 		})
 	}
 }
+
+func TestSiteGoesOnToEarlierHintsAndOffersNoSolution(t *testing.T) {
+	sample.Slow(t)
+	const name = "04b-lamport-clock.ipynb"
+	lab, _ := visit(t)
+	within(lab, time.Minute, "follow the link", chromedp.Navigate(lab.address))
+	lab.click("Open the lab", `document.querySelector("#lab")`)
+	lab.homeSays("0 of ")
+	lab.choose("Start the course")
+	lab.showing(startHere)
+	page := lab.turnTo("exercises/" + name)
+	solved, wrong := committed(t, "solutions/"+name), committed(t, "solutions/"+name)
+	for _, c := range wrong.Cells {
+		c.Source = strings.Replace(c.Source, "env.Disk().Sync()", "", 1)
+	}
+	page.Solve(wrong, strings.Clone)
+	page.Press("Verdict")
+	page.Says(5*time.Minute, "of 100 points")
+	for _, says := range []string{"2 more hints", "1 more hint", "hints of an earlier step", "the hints for “crossing”"} {
+		page.Press("Hint")
+		page.Says(time.Minute, says)
+	}
+	page.Screenshot("site-earlier-hints")
+	page.Solve(solved, strings.Clone)
+	page.Press("Verdict")
+	page.Says(5*time.Minute, "all 100 points")
+	if evaluate[bool](page, `document.querySelector(".faultline-panel").textContent.includes("our solution")`) {
+		t.Error("the site offers a solution")
+	}
+}

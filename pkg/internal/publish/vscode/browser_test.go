@@ -82,6 +82,34 @@ func TestSavedOutputs(t *testing.T) {
 }
 
 // No Jupyter extension is installed.
+func TestEarlierHintsAndOurSolution(t *testing.T) {
+	const path = "solutions/03a-exactly-once.ipynb"
+	e := startEditor(t, true, false)
+	n := e.course(path, func(*notebook.Cell) bool { return true })
+	solution, err := n.Bytes()
+	if err != nil {
+		t.Fatal(err)
+	}
+	e.open("right.ipynb", n)
+	e.write(filepath.Join(e.folder, path), string(solution))
+	e.click(".notebook-toolbar-container .action-item", "Verdict")
+	e.see(".faultline-panel", "our solution in "+path)
+	e.Screenshot("offer-vscode")
+	e.command("View: Close All Editors")
+
+	for _, c := range n.Cells {
+		c.Source = strings.Replace(c.Source, "env.Disk().Sync()", "", 1)
+	}
+	e.open("wrong.ipynb", n)
+	e.click(".notebook-toolbar-container .action-item", "Verdict")
+	e.see(".faultline-failed", "bank-crash")
+	for _, says := range []string{"2 more hints", "1 more hint", "hints of an earlier step", "the hints for “answers”"} {
+		e.command("Faultline: Hint")
+		e.see(".faultline-panel", says)
+	}
+	e.Screenshot("earlier-hints-vscode")
+}
+
 func TestVerdictAndHint(t *testing.T) {
 	e := startEditor(t, true, false)
 	e.open("-a $(touch expanded); b.ipynb", e.course("exercises/03a-exactly-once.ipynb", func(*notebook.Cell) bool { return true }))
