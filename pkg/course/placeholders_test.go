@@ -46,7 +46,7 @@ func TestStepsAreCurrent(t *testing.T) {
 	var table strings.Builder
 	for _, e := range withCode() {
 		if !*update && e.Added == "" && steps.Of(e.Name) == nil {
-			continue // an instructor's exercise need not be in the table
+			continue // an exercise that was added to a clone need not be in the table
 		}
 		functions, unnamed := "", e.Names()
 		for _, c := range solutionOf(t, e).CodeCells() {

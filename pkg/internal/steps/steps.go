@@ -25,7 +25,11 @@ type Step struct {
 // List holds the steps of an exercise, in order.
 type List []Step
 
-// Of returns the steps of an exercise. It returns none for an instructor's own.
+// Add extends the table by some lines. The package that is generated from an instructor's notebook
+// calls it during its initialisation.
+func Add(lines string) { table += lines }
+
+// Of returns the steps of an exercise, or none if it is not in the table.
 func Of(exercise string) (list List) {
 	for line := range strings.Lines(table) {
 		if rest, ok := strings.CutPrefix(line, exercise+":"); ok {

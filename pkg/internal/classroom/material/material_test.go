@@ -199,6 +199,32 @@ func TestStage(t *testing.T) {
 	}
 }
 
+func TestACardBlamesNoPlaceholderOfALaterStep(t *testing.T) {
+	sample.Slow(t)
+	const load = "func (a *Adder) load() {\n// BEGIN SOLUTION\n// END SOLUTION\n}"
+	n := read(t, sum, "a.base = 6", "a.base = 6; a.load()")
+	check := *n.Cells[4]
+	check.ID, check.Source = "again", strings.Replace(check.Source, `"total"`, `"again"`, 1)
+	n.Cells = append(n.Cells, &notebook.Cell{Type: notebook.Code, Source: load}, &check)
+	dir := t.TempDir()
+	save(t, n, filepath.Join(dir, Exercises, filepath.Base(sum)))
+	class := Read(dir, nil)
+	class.Prepare(t.Context(), root, Settings{}, io.Discard)
+	must(t, class.Own[0].Problem)
+	path := filepath.Join(t.TempDir(), "answer.ipynb")
+	const stub = `panic("not implemented")`
+	save(t, edit(t, class.Own[0].definition.Blank, stub, "env.Output(Total{m.N})", stub, ""), path)
+	grader, err := grade.Open(t.Context(), root, class.With(nil))
+	must(t, err)
+	reports, err := grader.Grade(t.Context(), []grade.Submission{{Path: path}})
+	must(t, err)
+	for i, c := range reports[0].Checks {
+		if c.Passed || strings.Contains(c.Message, "load") != (i == 1) {
+			t.Errorf("the card of %s says: %s", c.Name, c.Message)
+		}
+	}
+}
+
 func TestWrongAnswersEarnTheirShare(t *testing.T) {
 	sample.Slow(t)
 	cases := []struct {

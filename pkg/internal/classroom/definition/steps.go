@@ -1,0 +1,41 @@
+package definition
+
+import (
+	"bytes"
+	"fmt"
+	"slices"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/notebook"
+)
+
+// withSteps returns a file that also adds the exercise to the table of package steps, so that a
+// card blames no placeholder of a later step.
+func (d *Definition) withSteps(file []byte) []byte {
+	const clause = "package main"
+	file = bytes.Replace(file, []byte(clause), fmt.Appendf(nil, "%s\n\nimport faultlineSteps %q", clause, packages+"internal/steps"), 1)
+	return fmt.Appendf(file, "\nfunc init() { faultlineSteps.Add(%q) }\n", d.steps())
+}
+
+// steps returns a line for each check, with the functions that students complete between it and the check before.
+func (d *Definition) steps() string {
+	var table strings.Builder
+	var functions []string
+	for _, c := range d.cells {
+		if c.check != nil {
+			fmt.Fprintf(&table, "%s: %s: %s\n", d.Exercise.Name, c.check.Name, strings.Join(functions, " "))
+			functions = nil
+		}
+		blank := &notebook.Cell{Type: c.Type, Source: strings.ReplaceAll(strings.Join(c.blank, "\n"), removed, "")}
+		for _, u := range listingOf([]*notebook.Cell{blank}).units {
+			switch s := parse(u); {
+			case s.function() == nil || !s.isUnfinished():
+			case slices.Contains(d.Exercise.Roles, u.Receiver):
+				functions = append(functions, namesOf(u)[0])
+			default:
+				functions = append(functions, s.function().Name.Name)
+			}
+		}
+	}
+	return table.String()
+}
