@@ -54,6 +54,7 @@ type fitting struct {
 	isStamped bool
 	// isChecked has the given code that the checks use, and isUsed the code that the student's work uses.
 	isChecked, isUsed map[string]bool
+	isCalled          map[string]bool // see [fitting.selectedNames]
 
 	aliased   []string        // the types that the notebook declares, but must take from the package
 	missing   []*program.Unit // of today's code
@@ -90,6 +91,7 @@ func (f *fitting) fit(used []string) added.Fit {
 	used = slices.AppendSeq(used, maps.Keys(f.given.asked))
 	both := slices.DeleteFunc(slices.Concat(f.own.units, f.today.units), isAssertion)
 	f.isUsed = nameSet(program.Needed(both, used...))
+	f.isCalled = f.selectedNames()
 	mayBeRenamed := f.lacksGivenCode()
 	for _, name := range f.names() {
 		own, today := f.own.declared[name], f.today.declared[name]
@@ -164,7 +166,7 @@ func (f *fitting) isInGivenCell(u *program.Unit) bool {
 // cannotAdapt notes a difference that no copy of the notebook undoes, if it can affect a check.
 func (f *fitting) cannotAdapt(name string) {
 	receiver, method, isMethod := strings.Cut(name, ".")
-	if isMethod && f.given.checked[receiver] && !f.isCalled(method) {
+	if isMethod && f.given.checked[receiver] && !f.isCalled[method] {
 		return
 	}
 	if f.isUsed[name] || f.isChecked[name] {
@@ -172,11 +174,17 @@ func (f *fitting) cannotAdapt(name string) {
 	}
 }
 
-// isCalled reports whether the checks or either notebook may call a method of this name.
-func (f *fitting) isCalled(method string) bool {
-	return f.own.unread[method] || slices.ContainsFunc(slices.Concat(f.checkUnits, f.own.units, f.today.units), func(u *program.Unit) bool {
-		return strings.Contains(tokensOf(parse(u).declaration()), tokensOf("."+method))
-	})
+// selectedNames returns the names of all methods that the checks or either notebook may call.
+func (f *fitting) selectedNames() map[string]bool {
+	names := maps.Clone(f.own.unread)
+	for _, u := range slices.Concat(f.checkUnits, f.own.units, f.today.units) {
+		for n := range ast.Preorder(parse(u).file) {
+			if selector, ok := n.(*ast.SelectorExpr); ok {
+				names[selector.Sel.Name] = true
+			}
+		}
+	}
+	return names
 }
 
 // isInPackage reports whether a type has its declaration and methods in the package, in every copy of the notebook.

@@ -10,6 +10,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -204,13 +205,19 @@ func TestAStudentsOwnChangesAreNotBlamedOnTheExercise(t *testing.T) {
 
 // A submission may have any text, and one that stops the comparison would stop the whole class.
 func TestAnyNotebookCanBeCompared(t *testing.T) {
-	today := ownAfter(t, mutex, "case Enter:", "case OK, Ask:\ncase Enter:", "hold = 30", "hold = 40").Reader
+	compareDamaged(t, releasedMutex, ownAfter(t, mutex, "case Enter:", "case OK, Ask:\ncase Enter:", "hold = 30", "hold = 40").Reader)
+	uses := "a.base = high + weights[0] + Spare{}.Half()"
+	compareDamaged(t, releasedSum, ownAfter(t, sum, "iota + 1", "iota", "{2, 5}", "{2}", "N / 2", "N", "a.base = 6", uses).Reader)
+}
+
+func compareDamaged(t *testing.T, path string, today added.Reader) {
 	pieces := []string{"\n", "\r", "\r\n", ";", "(", ")", "{", "}", "//", "/*", "*/", "=", "%%\n", "%env A B\n", "!ls\n", "type ", "var ", "const ",
-		"OK", "hold", "type (\n", "func (OK) M() {}\n", "//go:embed x\n", "var hold, OK = 1, 2\n", "type OK[T any] int\n", "/*line a:99*/"}
+		"OK", "hold", "type (\n", "func (OK) M() {}\n", "//go:embed x\n", "var hold, OK = 1, 2\n", "type OK[T any] int\n", "/*line a:99*/",
+		"// func (Spare) M() {\n", "const ()\n", "func () M()\n", "var low, weights int\n", "`"}
 	adapted := 0
-	for seed := range uint64(1000) {
+	for seed := range uint64(sample.Size(4000)) {
 		random := rand.New(rand.NewPCG(seed, 0))
-		n := read(t, releasedMutex)
+		n := read(t, path)
 		for range 1 + random.IntN(3) {
 			c := n.Cells[1+random.IntN(2)]
 			at := random.IntN(len(c.Source))
