@@ -296,4 +296,10 @@ func TestEarlierHintsAndOurSolutionAreOffered(t *testing.T) {
 	page.Screenshot("offer-narrow")
 	lab.click("the offer", offer)
 	lab.until(30*time.Second, "see the solution", `jupyterapp.shell.currentWidget.context?.path === "`+solution+`"`)
+	const label = `jupyterapp.shell.currentWidget.node.querySelector(".faultline-solution")?.offsetHeight > 0`
+	lab.until(30*time.Second, "see whose notebook it is", label)
+	page.Screenshot("solution")
+	if evaluate[bool](page, `jupyterapp.commands.isEnabled("faultline-start-over")`) {
+		t.Error("Start over would erase the solution")
+	}
 }

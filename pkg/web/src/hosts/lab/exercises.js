@@ -83,6 +83,20 @@ const toolbarFilled = async (notebook) => {
 const isLesson = (notebook) => /(^|\/)notebooks\//.test(notebook.context.localPath) && !exerciseOf(notebook);
 
 /**
+ * Reports whether a notebook is our solution, which looks like the student's own and has the same name.
+ * @param {NotebookPanel} notebook
+ */
+const isSolution = ({ context }) =>
+  /(^|\/)solutions\/[^/]*$/.test(context.localPath) &&
+  context.model.sharedModel.cells.some((cell) => cell.getSource().includes("BEGIN SOLUTION"));
+
+/** @param {NotebookPanel} notebook */
+const labelSolution = (notebook) => {
+  const text = "This is our solution, not your notebook. Our code is between BEGIN SOLUTION and END SOLUTION.";
+  notebook.contentHeader.addWidget(new Widget({ node: html("div", { class: "faultline-solution" }, text) }));
+};
+
+/**
  * Puts the bets and guesses of the reader's cells into a lesson that has just been reset.
  * @type {(notebook: NotebookPanel, mine: Content[]) => Promise<void>}
  */
@@ -246,7 +260,7 @@ export const exercisesPlugin = (courseOf, counts) => {
       act(notebook);
     };
 
-    /** @type {{label: string, tooltip: string, keys?: string, alsoIn?: (notebook: NotebookPanel) => boolean, act: (notebook: NotebookPanel) => void}[]} */
+    /** @type {{label: string, tooltip: string, keys?: string, ownOnly?: boolean, alsoIn?: (notebook: NotebookPanel) => boolean, act: (notebook: NotebookPanel) => void}[]} */
     const actions = [
       {
         label: "Verdict",
@@ -258,9 +272,16 @@ export const exercisesPlugin = (courseOf, counts) => {
         label: "Hint",
         tooltip: "Get one more hint",
         keys: "Alt Shift H",
+        ownOnly: true,
         act: inPanel((notebook) => hints((signal) => course.hint(pathOf(notebook), stuckAt(notebook), signal))),
       },
-      { label: "Start over", tooltip: "Reset the notebook to its original state", alsoIn: isLesson, act: startOver },
+      {
+        label: "Start over",
+        tooltip: "Reset the notebook to its original state",
+        ownOnly: true,
+        alsoIn: isLesson,
+        act: startOver,
+      },
       {
         label: "Exercises",
         tooltip: "List all exercises with your points",
@@ -270,7 +291,10 @@ export const exercisesPlugin = (courseOf, counts) => {
     ];
 
     /** @param {NotebookPanel} notebook */
-    const actionsOf = (notebook) => actions.filter(({ alsoIn }) => alsoIn?.(notebook) || exerciseOf(notebook));
+    const actionsOf = (notebook) =>
+      actions
+        .filter(({ alsoIn }) => alsoIn?.(notebook) || exerciseOf(notebook))
+        .filter(({ ownOnly }) => !ownOnly || !isSolution(notebook));
 
     /** The home page has its own command, except in Notebook 7. */
     const home = {
@@ -284,6 +308,7 @@ export const exercisesPlugin = (courseOf, counts) => {
 
     /** @param {NotebookPanel} notebook */
     const addButtons = (notebook) => {
+      if (isSolution(notebook)) labelSolution(notebook);
       for (const action of [...actionsOf(notebook), ...(app.commands.hasCommand(homeCommand) ? [home] : [])]) {
         // JupyterLab's own ToolbarButton presents itself as a toggle, and stays pressed.
         const name = nameOf(action);
