@@ -259,9 +259,9 @@ func TestTheGraderBlamesOnlyPlaceholdersThatCanBeTheCause(t *testing.T) {
 		{"two prevotes in a round", "12a", "prevote", []string{"v.Prevoted = m.Round\n\tv.save(env)", ""}, ""},
 		{"a payment is tried on the tip's state", "20b", "pool", []string{"n.ledger.Pay(n.pending, p)", "n.ledger.Pay(n.blocks[n.tip].State, p)"}, ""},
 		{"a later step is called", "10a", "votes", []string{" && s.upToDate(m)", ""},
-			"Your vote calls save, which belongs to a later step and is not written yet. Whatever follows that call does not run."},
+			"Your vote calls save, which belongs to a later step and is not written yet. The event ends at that call, which matters only if it had more to do."},
 		{"an earlier step is unwritten", "10a", "log", []string{"s.save(env)", "", "if term <= s.Term {", "panic(\"not implemented\")\nif term <= s.Term {"},
-			`The run reached panic("not implemented") in notice. This placeholder cuts the event short, so replace it.`},
+			`The run reached panic("not implemented") in notice. This placeholder may be the cause, so replace it first.`},
 	} {
 		t.Run(c.name, func(t *testing.T) {
 			e, err := exercise.Find(Exercises, c.exercise)

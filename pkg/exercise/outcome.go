@@ -6,6 +6,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/internal/steps"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -64,7 +65,7 @@ func (c Check) Judge(s Submission, o Options) check.Result {
 		}
 	}
 	return check.Result{Name: c.Name, Points: c.Points, Passed: true,
-		Message: fmt.Sprintf("%s It held in %d runs.", c.Expect, runs)}
+		Message: fmt.Sprintf("%s It held in %s.", c.Expect, wording.Count(runs, "run"))}
 }
 
 // run is Run, with a Failure that was panicked with as its outcome.

@@ -56,7 +56,7 @@ func (p *replay) reachedPlaceholders(o Outcome, roles int, all steps.List, check
 				due = append(due, name)
 			}
 		} else if caller := reached.ownCaller(all); caller != "" && calledEarly == "" {
-			const remark = " Your %s calls %s, which belongs to a later step and is not written yet. Whatever follows that call does not run."
+			const remark = " Your %s calls %s, which belongs to a later step and is not written yet. The event ends at that call, which matters only if it had more to do."
 			calledEarly = fmt.Sprintf(remark, caller, reached.calls[0])
 		}
 	}
@@ -67,7 +67,7 @@ func (p *replay) reachedPlaceholders(o Outcome, roles int, all steps.List, check
 	case current < 0: // the steps are unknown
 		return " Not written yet: " + list + ". Write it now, unless it belongs to a later step."
 	}
-	return fmt.Sprintf(" The run reached panic(%q) in %s. This placeholder cuts the event short, so replace it.", NotImplemented, list)
+	return fmt.Sprintf(" The run reached panic(%q) in %s. This placeholder may be the cause, so replace it first.", NotImplemented, list)
 }
 
 // placeholdersBefore returns those that the run reached before it failed. The latest
