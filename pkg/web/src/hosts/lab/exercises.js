@@ -92,7 +92,7 @@ const isSolution = ({ context }) =>
 
 /** @param {NotebookPanel} notebook */
 const labelSolution = (notebook) => {
-  const text = "This is our solution, not your notebook. Our code is between BEGIN SOLUTION and END SOLUTION.";
+  const text = "This is our solution, not your notebook.";
   notebook.contentHeader.addWidget(new Widget({ node: html("div", { class: "faultline-solution" }, text) }));
 };
 
