@@ -179,6 +179,9 @@ func (c classFolder) build(ctx context.Context, dir, previous string) (result ha
 	if result.Warnings, err = c.writeCourse(ctx, dir, files); err != nil {
 		return result, err
 	}
+	if err := c.own.RecordCorrections(previous); err != nil {
+		return result, err
+	}
 	result.Warnings = append(result.Warnings, c.own.Outdated(previous)...)
 	for _, line := range result.Warnings {
 		result.Notices.Note("%s", line)

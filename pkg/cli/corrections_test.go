@@ -97,6 +97,7 @@ func TestACorrectedHelperKeepsTheGradeOfCorrectWork(t *testing.T) {
 	}
 	handIn("Ann Berg", "double(m.N) + 2*m.N + m.N/2 + 35")
 	handIn("Ben Lund", "double(m.N)")
+	o.replace("in/Ben Lund/sum.ipynb", "func (a *Adder) Start", "func (a *Adder) mine() { broken }\\nfunc (a *Adder) Start")
 	o.decides(0)
 	o.hasGrades("10|0")
 
@@ -105,9 +106,14 @@ func TestACorrectedHelperKeepsTheGradeOfCorrectWork(t *testing.T) {
 	o.has(o.read(o.path("out/class.html")), "the given code of 01x has changed since the last hand-out")
 	o.has(o.read(o.path("out/students/Ann-Berg.html")), "present version of Adder.Start, double")
 
+	o.replace("in/Ann Berg/sum.ipynb", "return n }", "return 2 * n }") // as the class page advises
+	o.write(exercise, flawed)
+	o.has(o.decides(0), "No grade has changed.")
+
 	o.write(exercise, strings.NewReplacer("base += 8", "base += 9", "n/2+58", "n/2+59").Replace(corrected))
 	o.decides(0, "Ann Berg, Ben Lund: 01x is unknown: the exercise and the notebook differ in Adder.Receive,")
 	o.hasGrades("|")
+	o.has(o.read(o.path("out/students/Ann-Berg.html")), "may not be your fault")
 }
 
 func TestAMishapHoldsUpOnlyItsExercise(t *testing.T) {

@@ -18,26 +18,33 @@ func judgeFitted(n *notebook.Notebook, own added.Reader, judge func(*notebook.No
 		return best
 	}
 	fit := own.Fit(n)
-	differing := fit.Unfit
+	present, fewestRepairs := best, best.repairs
 	for i, v := range fit.Versions {
 		r := judge(v.Notebook)
 		if v.Corrected != nil {
-			r.note(fmt.Sprintf("The checks used the exercise's present version of %s in place of the notebook's.", strings.Join(v.Corrected, ", ")))
+			r.note(fmt.Sprintf("The checks used the exercise's present version of %s.", strings.Join(v.Corrected, ", ")))
 		}
 		if r.Broken || r.Full() {
 			return r
 		}
-		if i == 0 && !r.compiled() {
-			differing = slices.Concat(differing, fit.Adapted)
+		if i == 0 {
+			present = r
 		}
+		fewestRepairs = min(fewestRepairs, r.repairs)
 		if r.Score > best.Score || r.Score == best.Score && r.compiled() && !best.compiled() {
 			best = r
 		}
 	}
+	differing := fit.Unfit
+	if present.Error != "" || present.repairs > fewestRepairs { // the student's own errors are in every version
+		differing = slices.Concat(differing, fit.Adapted)
+	}
 	if len(differing) > 0 {
 		slices.Sort(differing)
+		names := strings.Join(slices.Compact(differing), ", ")
+		best.note(fmt.Sprintf("The exercise now differs from this notebook in %s, so a failed check may not be your fault.", names))
 		best.Unknown = fmt.Sprintf("the exercise and the notebook differ in %s, so the checks may fail correct work; "+
-			"if you have changed that since the hand-out, undo the change; otherwise give points by hand", strings.Join(slices.Compact(differing), ", "))
+			"give points by hand, including any for a written answer, or undo your change if it was not needed", names)
 	}
 	return best
 }

@@ -68,6 +68,7 @@ type Report struct {
 	Version string `json:"faultline_version,omitempty"`
 
 	stubbed bool // a part of an answer cell does not compile, and was replaced
+	repairs int  // how many declarations were replaced or left out
 
 	//lint:ignore U1000 Package attach reaches it through an interface.
 	slot // the exercise's added.Parts, if it has any

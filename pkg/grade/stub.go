@@ -24,6 +24,7 @@ func withStubs(n *notebook.Notebook, e *exercise.Exercise, judge func([]cell) (R
 		r, err := judge(parsed(stubs.Cells))
 		if err == nil {
 			r.stubbed = stubs.InAnswer
+			r.repairs = len(stubs.Notes)
 			return r.retried(stubs.Cells, judge).withNotes(append(replaced(stubs.Cells, e), stubs.Notes...))
 		}
 		refused := (*sandbox.Refused)(nil)

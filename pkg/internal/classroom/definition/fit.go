@@ -19,7 +19,7 @@ import (
 // today, any difference in it is the student's doing, and Fit reports none. Without that metadata,
 // any difference may be a correction.
 func (d *Definition) Fit(n *notebook.Notebook) added.Fit {
-	if noted(n, givenKey) == d.given.stamp() && noted(n, declarationsKey) == d.stampedTags() {
+	if noted(n, givenKey) == d.given.stamp() && noted(n, declarationsKey) == d.stampedTags() && d.History == nil {
 		return added.Fit{}
 	}
 	f := newFitting(d, n)
@@ -66,7 +66,7 @@ func newFitting(d *Definition, n *notebook.Notebook) *fitting {
 		Definition: d, original: n,
 		own:       listingOf(d.restored(n.Cells, func(string) bool { return true })),
 		today:     listingOf(d.handedOut),
-		isStamped: noted(n, givenKey) == d.given.stamp(),
+		isStamped: noted(n, givenKey) == d.given.stamp() && d.History == nil,
 		isChecked: nameSet(slices.DeleteFunc(slices.Clone(d.checkUnits), d.isHidden)),
 	}
 }
@@ -136,6 +136,8 @@ func shown(names []string) []string {
 func (f *fitting) isUnchanged(name string) bool {
 	today := f.today.declared[name]
 	switch {
+	case f.mayHaveCopied(name):
+		return false
 	case f.then != nil && today != nil:
 		return f.then[name] == parse(today).tag()
 	case f.then != nil:
@@ -222,7 +224,8 @@ func (f *fitting) fitChanged(name string, own, today *program.Unit) {
 	default:
 		// A copy cannot have both the student's edit and the correction. A field that today's struct
 		// lacks may also be one that has been renamed.
-		if f.then != nil && f.then[name] != theirs.tag() || theirs.fieldsBeyond(ours) != nil {
+		isEdited := f.then != nil && f.then[name] != theirs.tag() && !f.isRevision(name)
+		if isEdited || theirs.fieldsBeyond(ours) != nil {
 			f.cannotAdapt(name)
 		}
 		if !slices.Contains(f.corrected, today) {

@@ -24,6 +24,7 @@ func (d *Definition) Disclosures() (notes []string) {
 			notes = append(notes, d.errorAt(c.number, line, format, original.number).Error())
 		}
 	}
+	notes = append(notes, d.unusedVariables()...)
 	const readable = "students can read the checks in their sources, and "
 	references := slices.DeleteFunc(slices.Clone(d.checkUnits), func(u *program.Unit) bool { return !d.isReference(u) })
 	for _, u := range references {

@@ -6,7 +6,7 @@ import (
 	"slices"
 	"strings"
 
-	"github.com/faultline-go/faultline/pkg/notebook"
+	"github.com/faultline-go/faultline/pkg/program"
 )
 
 // withSteps returns a file that also adds the exercise to the table of package steps, so that a
@@ -26,16 +26,22 @@ func (d *Definition) steps() string {
 			fmt.Fprintf(&table, "%s: %s: %s\n", d.Exercise.Name, c.check.Name, strings.Join(functions, " "))
 			functions = nil
 		}
-		blank := &notebook.Cell{Type: c.Type, Source: strings.ReplaceAll(strings.Join(c.blank, "\n"), removed, "")}
-		for _, u := range listingOf([]*notebook.Cell{blank}).units {
-			switch s := parse(u); {
-			case s.function() == nil || !s.isUnfinished():
-			case slices.Contains(d.Exercise.Roles, u.Receiver):
+		for _, u := range c.unfinished() {
+			if slices.Contains(d.Exercise.Roles, u.Receiver) {
 				functions = append(functions, namesOf(u)[0])
-			default:
-				functions = append(functions, s.function().Name.Name)
+			} else {
+				functions = append(functions, parse(u).function().Name.Name)
 			}
 		}
 	}
 	return table.String()
+}
+
+// unfinished returns the functions of a cell that students complete.
+func (c *cell) unfinished() []*program.Unit {
+	if c.code == nil {
+		return nil
+	}
+	units := program.Read(c.number, strings.ReplaceAll(strings.Join(c.blank, "\n"), removed, "")).Units
+	return slices.DeleteFunc(units, func(u *program.Unit) bool { return parse(u).function() == nil || !parse(u).isUnfinished() })
 }

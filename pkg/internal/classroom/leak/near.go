@@ -8,6 +8,9 @@ import (
 // fewestPhrases is how many phrases a near copy shares with a solution. Fewer occur in any program.
 const fewestPhrases = 5
 
+// fewestWhole is the same for a copy that has every phrase of the solution.
+const fewestWhole = 3
+
 // NearCopy returns the number of the line on which a text begins to repeat most of one piece of
 // a solution, or 0 if it does not. It compares only words, so the copy may be commented out,
 // quoted or slightly changed.
@@ -23,7 +26,8 @@ func NearCopy(text, solution string) (line int) {
 			line = number
 		}
 	}
-	if shared < fewestPhrases || 3*shared < 2*len(secret) {
+	isWhole := shared == len(secret) && shared >= fewestWhole
+	if !isWhole && (shared < fewestPhrases || 3*shared < 2*len(secret)) {
 		return 0
 	}
 	return line

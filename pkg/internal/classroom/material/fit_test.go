@@ -145,6 +145,28 @@ func TestEarlierNotebooksAreComparedWithTodaysCode(t *testing.T) {
 	}
 }
 
+func TestACopiedCorrectionIsRecognisedAfterItIsUndone(t *testing.T) {
+	for _, c := range []struct{ old, corrected, adapted, unfit string }{
+		{"2 * n", "n + n", "double", ""},
+		{"base += 8", "base += 9", "", "Adder.Receive"},
+		{"Total struct{ N int }", "Total struct{ N int64 }", "", "Total"},
+	} {
+		handOut, dir := t.TempDir(), classWith(t, sum, c.old, c.corrected)
+		save(t, read(t, releasedSum), filepath.Join(handOut, layout.BlankIn(handOut), filepath.Base(sum)))
+		must(t, Read(dir, nil).RecordCorrections(handOut))
+		save(t, read(t, sum), filepath.Join(dir, Exercises, filepath.Base(sum)))
+		undone := Read(dir, nil).Own[0].Reader
+		copied := solvedWithoutMarkers(t, sum, c.old, c.corrected)
+		copied.Metadata = solvedWithoutMarkers(t, sum).Metadata
+		if fit := undone.Fit(copied); strings.Join(fit.Adapted, " ") != c.adapted || strings.Join(fit.Unfit, " ") != c.unfit {
+			t.Errorf("with %s: %+v", c.corrected, fit)
+		}
+		if fit := undone.Fit(solvedWithoutMarkers(t, sum)); fit.Versions != nil || fit.Unfit != nil {
+			t.Errorf("without %s: %+v", c.corrected, fit)
+		}
+	}
+}
+
 func TestTheStampOfAReleasedNotebookStillHolds(t *testing.T) {
 	today := ownAfter(t, sum).Reader
 	ownWork := []string{
@@ -287,6 +309,8 @@ func TestHabitsThatPublishASolutionAreReported(t *testing.T) {
 		{commit, nil, ""},
 		{ring, nil, ""},
 		{commit, helper, "students get unanimous"},
+		{commit, []string{"func Decide(votes []Vote) bool {", "func Decide(votes []Vote) bool {\nall, _ := len(votes), 0"}, "add the line _ = all"},
+		{commit, []string{rule, "return tally(votes) == len(votes)", "func Decide", "// return tally(votes) == len(votes)\n\nfunc Decide"}, "repeats most of the solution"},
 		{commit, append(slices.Clone(helper), "given all votes.", "given all votes. Use `unanimous`."), ""},
 		{commit, []string{"func transact", "func right(t *task.T, v []Vote) bool { return true }\nfunc transact", "got != want", "got != right(t, votes)"}, "right looks like a solution"},
 		{ring, []string{"\tknow :=", "_ = `" + strings.ReplaceAll(read(t, ring).Cells[2].Source, "SOLUTION", "") + "`\nknow :="}, "their code has"},

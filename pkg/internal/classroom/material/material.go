@@ -134,6 +134,9 @@ func (m *Material) add(path string, ours []*exercise.Exercise) error {
 		own.definition, own.Problem = definition.Read(path, n)
 	}
 	if own.Problem == nil {
+		own.definition.History, own.Problem = m.history(number)
+	}
+	if own.Problem == nil {
 		own.Exercise = own.definition.Exercise
 		own.Reader = own.definition
 		own.Attach(own.Exercise)

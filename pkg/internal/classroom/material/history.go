@@ -1,0 +1,56 @@
+package material
+
+import (
+	"errors"
+	"fmt"
+	"io/fs"
+	"os"
+	"path/filepath"
+	"slices"
+	"strings"
+
+	"github.com/faultline-go/faultline/pkg/internal/classroom/definition"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/update"
+)
+
+// historyFile has a line for each revision of given code: the exercise's number, a name and a tag.
+const historyFile = ".corrections.txt"
+
+// history returns the revisions of one exercise that the class's folder records.
+func (m Material) history(number string) (revisions []definition.Revision, err error) {
+	data, err := os.ReadFile(filepath.Join(m.dir, historyFile))
+	if errors.Is(err, fs.ErrNotExist) {
+		return nil, nil
+	}
+	for line := range strings.Lines(string(data)) {
+		if fields := strings.Fields(line); len(fields) == 3 && fields[0] == number {
+			revisions = append(revisions, definition.Revision{Name: fields[1], Tag: fields[2]})
+		}
+	}
+	return revisions, err
+}
+
+// RecordCorrections adds to the history what has changed since the hand-out at dir.
+func (m Material) RecordCorrections(dir string) error {
+	var lines []byte
+	for _, own := range m.Own {
+		_, n := own.earlier(dir)
+		if n == nil || own.Problem != nil {
+			continue
+		}
+		for _, r := range own.definition.Revisions(n) {
+			if !slices.Contains(own.definition.History, r) {
+				lines = fmt.Appendf(lines, "%s %s %s\n", own.Name[:3], r.Name, r.Tag)
+			}
+		}
+	}
+	if lines == nil {
+		return nil
+	}
+	path := filepath.Join(m.dir, historyFile)
+	earlier, err := os.ReadFile(path)
+	if err != nil && !errors.Is(err, fs.ErrNotExist) {
+		return err
+	}
+	return update.Write(path, append(earlier, lines...))
+}
