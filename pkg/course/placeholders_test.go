@@ -125,7 +125,7 @@ return cards`
 
 var (
 	blamed      = regexp.MustCompile(`(?:The run reached panic\(.*?\) in|Not written yet:) (.*?)\. |(\w+) is not implemented yet`)
-	calledEarly = regexp.MustCompile(`Your (\w+) calls (\w+),`)
+	calledEarly = regexp.MustCompile(`Your function (\w+) calls (\w+),`)
 )
 
 // withoutRole returns "vote" for "Server.vote" and "Server's vote".
@@ -259,7 +259,7 @@ func TestTheGraderBlamesOnlyPlaceholdersThatCanBeTheCause(t *testing.T) {
 		{"two prevotes in a round", "12a", "prevote", []string{"v.Prevoted = m.Round\n\tv.save(env)", ""}, ""},
 		{"a payment is tried on the tip's state", "20b", "pool", []string{"n.ledger.Pay(n.pending, p)", "n.ledger.Pay(n.blocks[n.tip].State, p)"}, ""},
 		{"a later step is called", "10a", "votes", []string{" && s.upToDate(m)", ""},
-			"Your vote calls save, which belongs to a later step and is not written yet. The event ends at that call, which matters only if it had more to do."},
+			"Your function vote calls save, which belongs to a later step and is not written yet. If any code comes after that call, it is skipped."},
 		{"an earlier step is unwritten", "10a", "log", []string{"s.save(env)", "", "if term <= s.Term {", "panic(\"not implemented\")\nif term <= s.Term {"},
 			`The run reached panic("not implemented") in notice. This placeholder may be the cause, so replace it first.`},
 	} {

@@ -56,7 +56,7 @@ func (p *replay) reachedPlaceholders(o Outcome, roles int, all steps.List, check
 				due = append(due, name)
 			}
 		} else if caller := reached.ownCaller(all); caller != "" && calledEarly == "" {
-			const remark = " Your %s calls %s, which belongs to a later step and is not written yet. The event ends at that call, which matters only if it had more to do."
+			const remark = " Your function %s calls %s, which belongs to a later step and is not written yet. If any code comes after that call, it is skipped."
 			calledEarly = fmt.Sprintf(remark, caller, reached.calls[0])
 		}
 	}

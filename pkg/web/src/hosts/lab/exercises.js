@@ -177,7 +177,7 @@ export const exercisesPlugin = (courseOf, counts) => {
         const shown = await Promise.all(cards.map((data) => render(notebook.content.rendermime, data)));
         notebooks.get(notebook)?.noteVerdict(outputs);
         const mark = outdatedMark(notebook, () => judged !== judgedText(copies.shown()));
-        if (isOutdated || !allPassed(outputs)) return [mark, ...shown];
+        if (isOutdated || !allPassed(outputs) || isSolution(notebook)) return [mark, ...shown];
         const exercise = exerciseOf(notebook);
         return course.list(signal).then(
           (inventory) => {
