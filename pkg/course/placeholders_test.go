@@ -249,7 +249,7 @@ func TestTheGraderBlamesOnlyPlaceholdersThatCanBeTheCause(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	remark := regexp.MustCompile(`(The run reached|Not written yet|Your \w+ calls).*`)
+	remark := regexp.MustCompile(`(The run reached|Not written yet|Your function \w+ calls).*`)
 	for _, c := range []struct {
 		name, exercise, check string
 		replacements          []string

@@ -116,7 +116,11 @@ func (s syntax) tag() string {
 	return tagOf(tokensOf(s.declaration()))
 }
 
-var codeStub = regexp.MustCompile(regexp.QuoteMeta(statementStub) + "|" + regexp.QuoteMeta(declarationStub))
+var (
+	codeStub = regexp.MustCompile(regexp.QuoteMeta(statementStub) + "|" + regexp.QuoteMeta(declarationStub))
+	// discard matches a statement that only keeps a variable from being unused.
+	discard = regexp.MustCompile(`(?m)^\s*_ = \w+\s*(//.*)?$`)
+)
 
 // isUnfinished reports whether students complete a declaration, other than by adding fields to a struct.
 func (s syntax) isUnfinished() bool {
@@ -130,7 +134,7 @@ func (s syntax) givenParts() (parts []string) {
 		text = s.text(f.Body.Lbrace+1, f.Body.Rbrace)
 	}
 	for _, part := range codeStub.Split(text, -1) {
-		parts = append(parts, tokensOf(part))
+		parts = append(parts, tokensOf(discard.ReplaceAllString(part, "")))
 	}
 	return parts
 }
@@ -144,7 +148,7 @@ func (s syntax) includes(given syntax) bool {
 	case !given.isUnfinished():
 		return s.tag() == given.tag()
 	}
-	rest := tokensOf(s.declaration())
+	rest := tokensOf(discard.ReplaceAllString(s.declaration(), ""))
 	for _, part := range given.givenParts() {
 		var found bool
 		if _, rest, found = strings.Cut(rest, part); !found {

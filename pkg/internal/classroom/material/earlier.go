@@ -57,10 +57,10 @@ func (m Material) Outdated(dir string) (notes []string) {
 		if n == nil || own.Problem != nil {
 			continue
 		}
-		const copying = "students who have begun it must copy the given code from the new notebook when they update their folder"
+		const copying = "students who have begun the exercise must copy the given code from the new notebook when they update their folder"
 		switch fit := own.definition.Since(n); {
 		case fit.Unfit != nil:
-			notes = append(notes, fmt.Sprintf("%s has changed in %s since the last hand-out. If you have given that one out, work that depends on the old code gets no grade unless it passes all checks. Unless you undo the change, %s",
+			notes = append(notes, fmt.Sprintf("%s has changed in %s since the last hand-out. If students have that hand-out, work that depends on the old code gets no grade unless it passes all checks. Unless you undo the change, %s",
 				own.Name[:3], strings.Join(fit.Unfit, ", "), copying))
 		case fit.Versions != nil:
 			notes = append(notes, fmt.Sprintf("the given code of %s has changed since the last hand-out. Grading adapts the earlier notebooks, but %s", own.Name[:3], copying))

@@ -123,6 +123,7 @@ func TestEarlierNotebooksAreComparedWithTodaysCode(t *testing.T) {
 		{name: "a new method of the node", path: sum, then: []string{start, ""}, adapted: "Adder.Start", has: start},
 		{name: "a new field of the node", path: sum, now: []string{"base int", "base, more int"}, adapted: "Adder", unfit: "Adder", has: "terms int\n}"},
 		{name: "a statement beside the solution", path: sum, now: []string{"base += 8", "base += 9"}, unfit: "Adder.Receive"},
+		{name: "a statement without effect", path: sum, now: []string{"base += 8", "base += 8\n_ = m"}},
 		{name: "the node that the checks use", path: sum, now: []string{".N + 9", ".N + 8"}, unfit: "Replica.Receive"},
 		{name: "a checked method", path: sum, now: []string{"a.N + 1", "1 + a.N"}, unfit: "Ask.Next"},
 		{name: "a checked method that nobody calls", path: sum, now: []string{"a.N + 1", "1 + a.N", "m.Next()", "m.N + 1"}, student: []string{"m.Next()", "m.N + 1"}},
