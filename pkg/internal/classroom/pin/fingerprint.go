@@ -26,7 +26,7 @@ var packages = strings.Fields(`
 	consensus/nakamoto consensus/pbft consensus/raft exercise exercise/play exercise/task internal/network/signing
 	internal/quiz internal/classroom/secret program sandbox sandbox/guest grade grade/class internal/grading
 	internal/classroom/coursefile internal/classroom/definition internal/classroom/gradebook internal/classroom/people
-	internal/classroom/pipeline internal/classroom/table internal/attach`)
+	internal/classroom/pipeline internal/classroom/table internal/attach internal/steps`)
 
 // Covers reports whether a file, given by its path in a clone, can change a grade.
 func Covers(name string) bool {
