@@ -42,6 +42,6 @@ func (c *cell) unfinished() []*program.Unit {
 	if c.code == nil {
 		return nil
 	}
-	units := program.Read(c.number, strings.ReplaceAll(strings.Join(c.blank, "\n"), removed, "")).Units
+	units := program.Read(c.number, c.outside).Units
 	return slices.DeleteFunc(units, func(u *program.Unit) bool { return parse(u).function() == nil || !parse(u).isUnfinished() })
 }
