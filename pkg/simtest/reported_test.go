@@ -4,10 +4,12 @@ import (
 	"flag"
 	"slices"
 	"testing"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/sim"
 	"github.com/faultline-go/faultline/pkg/simtest"
+	"github.com/faultline-go/faultline/pkg/simtest/testdata/field"
 	"github.com/faultline-go/faultline/pkg/simtest/testdata/reported"
 )
 
@@ -16,8 +18,14 @@ var firstSeed = flag.Uint64("first-seed", 0, "the first Spec.Seed of TestReporte
 // With -tags full and -v, this test prints the rates that docs/library/search.md gives.
 func TestReportedBugsAreFound(t *testing.T) {
 	sample.Slow(t)
-	seeds, total := sample.Size(10), 0
-	for _, bug := range reported.Bugs {
+	t.Run("reported", func(t *testing.T) { expectRate(t, reported.Bugs, sample.Size(10), 75, 80) })
+	t.Run("field", func(t *testing.T) { expectRate(t, field.Bugs, max(sample.Size(5), 1), 20, 35) })
+}
+
+// expectRate searches for each bug with several seeds. At least want in every outOf calls must find it.
+func expectRate(t *testing.T, bugs []reported.Case, seeds, want, outOf int) {
+	total := 0
+	for _, bug := range bugs {
 		found := 0
 		for i := range uint64(seeds) {
 			bug.Spec.Seed = *firstSeed + i
@@ -32,15 +40,44 @@ func TestReportedBugsAreFound(t *testing.T) {
 		t.Logf("%s is found in %d of %d calls", bug.Name, found, seeds)
 		total += found
 	}
-	calls := seeds * len(reported.Bugs)
-	if want := calls * 75 / 80; total < want {
-		t.Errorf("%d of %d calls find their bug, want at least %d", total, calls, want)
+	calls := seeds * len(bugs)
+	if least := calls * want / outOf; total < least {
+		t.Errorf("%d of %d calls find their bug, want at least %d", total, calls, least)
+	}
+}
+
+// The search rarely finds this bug, so a staged run shows that it is real. The run has two
+// partitions and two crashes, which the benchmark's Spec allows.
+func TestAnUnsavedLockForksTheChain(t *testing.T) {
+	for bug, wantFork := range map[string]bool{"": false, "lock-not-saved": true} {
+		const outsider = 3
+		w, err := sim.New(sim.Config{
+			Nodes: 4, Seed: 1, Link: sim.Link{Latency: sim.Exponential(5 * time.Millisecond)},
+			Faults: []sim.Fault{sim.Partition(0, sim.Group{outsider}, sim.Group{0, 1, 2})},
+		}, func(sim.ID) sim.Node { return &field.Validator{Bug: bug} })
+		if err != nil {
+			t.Fatal(err)
+		}
+		w.RunUntil(func(w *sim.World) bool { return len(w.Outputs()) > 0 })
+		first, now := w.Outputs()[0].Node, w.Now()
+		rest := slices.DeleteFunc(sim.Group{0, 1, 2, outsider}, func(id sim.ID) bool { return id == first })
+		w.Apply(sim.Heal(now))
+		w.Apply(sim.Partition(now, sim.Group{first}, rest))
+		for _, id := range rest[:2] {
+			w.Apply(sim.Crash(now, id))
+			w.Apply(sim.Restart(now+time.Millisecond, id))
+		}
+		w.Run(2 * time.Second)
+		a, b := w.Node(first).(*field.Validator).Chain, w.Node(outsider).(*field.Validator).Chain
+		if forked := len(b) > 0 && a[0] != b[0]; forked != wantFork {
+			t.Errorf("with the bug %q, node %d has the chain %v and node %d has %v", bug, first, a, outsider, b)
+		}
 	}
 }
 
 func TestTheReportedProtocolsPassWithoutTheirBugs(t *testing.T) {
 	sample.Slow(t)
-	for _, c := range reported.Correct {
+	for _, c := range slices.Concat(reported.Correct, field.Correct) {
 		t.Run(c.Name, func(t *testing.T) {
 			for i := range uint64(sample.Size(10)) {
 				c.Spec.Seed = sample.Seed(t) + i
