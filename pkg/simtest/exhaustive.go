@@ -126,11 +126,14 @@ func (s *Spec) addProperties(space *explore.Space, list conditions) {
 	}
 }
 
-// scope returns a line on the clients of an exhaustive search, and one on what it has left out.
+// scope returns a line on the clients of an exhaustive search, and one on each thing that it has left out.
 func (s *Spec) scope() (text string) {
 	if s.Clients != nil {
 		service := s.service()
 		text += fmt.Sprintf("\nclients: %d, with %d operations each; their termination is not covered", service.Clients, service.Operations)
+	}
+	if s.hasScriptedLiar() {
+		text += "\n" + scriptedLiar
 	}
 	if s.Faults.Drift > 0 {
 		text += "\nFaults.Drift is not covered, because clocks stand still"

@@ -1,0 +1,119 @@
+package simtest
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
+	"github.com/faultline-go/faultline/pkg/internal/wording"
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// extent holds the delays and the workload of the runs that have passed.
+type extent struct {
+	shortest, longest time.Duration // of all delays, and of those on an ordinary link
+	isUnbounded       bool          // a few of those delays exceed longest
+	slowest           time.Duration // of the delays, including those of messages that are held back
+	events            uint64        // of the largest run
+	operations        int           // of the run with the most
+}
+
+// extentOf returns the extent of a finished run. It goes by the distributions of the delays,
+// because measuring each message would slow the search down.
+func extentOf(w *sim.World) extent {
+	c := w.Schedule()
+	e := extent{shortest: c.Link.Latency.Least(), events: w.Stats().Events}
+	e.longest, e.isUnbounded = longestDelay(c.Link.Latency)
+	e.slowest = e.longest
+	if w.Stats().Reordered > 0 {
+		extra, _ := longestDelay(c.Link.HoldBack)
+		e.slowest += cmp.Or(extra, e.longest) // without a HoldBack, the link draws its latency twice
+	}
+	for _, f := range c.Faults {
+		if f.Link != nil {
+			delay, _ := longestDelay(f.Link.Latency)
+			e.shortest = min(e.shortest, f.Link.Latency.Least())
+			e.slowest = max(e.slowest, delay)
+		}
+	}
+	for _, out := range w.Outputs() {
+		if _, asks := out.Value.(sim.Invoke); asks {
+			e.operations++
+		}
+	}
+	return e
+}
+
+// longestDelay returns the upper end of a distribution. If it has none, few delays exceed the result.
+func longestDelay(law sim.Law) (delay time.Duration, isUnbounded bool) {
+	switch law.Kind {
+	case sim.LawConstant, sim.LawUniform:
+		return max(law.A, law.B) + law.Shift, false
+	case sim.LawEmpirical:
+		return slices.Max(law.Table) + law.Shift, false
+	case sim.LawExponential:
+		return 7*law.A + law.Shift, true // one delay in a thousand is longer
+	}
+	return largestSample(law), true
+}
+
+// add widens the extent. The zero extent has no runs.
+func (e *extent) add(other extent) {
+	if e.events == 0 || other.shortest < e.shortest {
+		e.shortest = other.shortest
+	}
+	e.longest = max(e.longest, other.longest)
+	e.isUnbounded = e.isUnbounded || other.isUnbounded
+	e.slowest = max(e.slowest, other.slowest)
+	e.events = max(e.events, other.events)
+	e.operations = max(e.operations, other.operations)
+}
+
+// describe returns a clause on the delays and the workload.
+func (e extent) describe(s *Spec) string {
+	delays := fmt.Sprintf("%v to %v", round(e.shortest), round(e.longest))
+	if e.isUnbounded {
+		delays = fmt.Sprintf("%v to about %v", round(e.shortest), round(e.longest))
+	} else if e.shortest == e.longest {
+		delays = round(e.longest).String()
+	}
+	if e.slowest > e.longest {
+		delays += fmt.Sprintf(", or up to %v if it was held back", round(e.slowest))
+	}
+	var work []string
+	if len(s.Requests) > 0 {
+		work = append(work, wording.Count(len(s.Requests), "request"))
+	}
+	if e.operations > 0 {
+		work = append(work, wording.Count(e.operations, "operation"))
+	}
+	work = append(work, wording.Count(int(e.events), "event"))
+	return fmt.Sprintf("a message took %s, and a run had at most %s", delays, enumerate(work))
+}
+
+// attacks returns a clause on what each kind of Byzantine node was able to do.
+func (s *Spec) attacks() (clauses []string) {
+	if len(s.Faults.Byzantine) > 0 {
+		clauses = append(clauses, "a Byzantine node ran as two correct twins, which could contradict each other, "+
+			"withhold messages and fall silent, but never invented a message or timed one on purpose")
+	}
+	if s.hasScriptedLiar() {
+		clauses = append(clauses, scriptedLiar+", and the search tried no other lie and did not time its messages on purpose")
+	}
+	return clauses
+}
+
+const scriptedLiar = "a Byzantine node did only what its own code says"
+
+// hasScriptedLiar reports whether Spec.New itself makes a Byzantine node.
+func (s *Spec) hasScriptedLiar() bool {
+	for id := range sim.ID(s.Nodes) {
+		isListed := s.Clients != nil && slices.Contains(s.Clients.Byzantine, id)
+		if !s.isByzantine(id) && (isListed || cluster.IsByzantine(s.New(id))) {
+			return true
+		}
+	}
+	return false
+}
