@@ -90,7 +90,7 @@ func (e extent) describe(s *Spec) string {
 		work = append(work, wording.Count(e.operations, "operation"))
 	}
 	work = append(work, wording.Count(int(e.events), "event"))
-	return fmt.Sprintf("a message took %s, and a run had at most %s", delays, enumerate(work))
+	return fmt.Sprintf("a message could take %s, and a run had at most %s", delays, enumerate(work))
 }
 
 // attacks returns a clause on what each kind of Byzantine node was able to do.

@@ -52,7 +52,7 @@ func TestAPassStatesTheDelaysThatTheNodesSaw(t *testing.T) {
 		spec  simtest.Spec
 		upper string // the words before the longest delay
 	}{
-		"uniform":   {simtest.Spec{Latency: sim.Uniform(5*time.Millisecond, 40*time.Millisecond)}, `took \S+ to `},
+		"uniform":   {simtest.Spec{Latency: sim.Uniform(5*time.Millisecond, 40*time.Millisecond)}, `take \S+ to `},
 		"default":   {simtest.Spec{}, `to about `},
 		"held back": {simtest.Spec{Faults: simtest.Faults{Reordering: 0.3}}, `or up to `},
 	} {
@@ -63,7 +63,7 @@ func TestAPassStatesTheDelaysThatTheNodesSaw(t *testing.T) {
 			spec.New = func(sim.ID) sim.Node { return &stopwatch{delays: &delays} }
 			spec.Invariant = func(simtest.State) error { return nil }
 			text := expect(t, spec, "").String()
-			lower, upper := durationAfter(t, text, "took "), durationAfter(t, text, c.upper)
+			lower, upper := durationAfter(t, text, "could take "), durationAfter(t, text, c.upper)
 			outside, nearTop := 0, 0
 			for _, d := range delays {
 				outside += lesson.If(d < lower || d > upper, 1, 0)
@@ -85,7 +85,7 @@ func TestAPassStatesItsWorkload(t *testing.T) {
 		Requests:  []sim.Request{{To: 0, Message: pen{}}},
 		Invariant: func(simtest.State) error { return nil },
 	}
-	says(t, expect(t, spec, ""), `(?m)^a message took 1s, and a run had at most 1 request, 2 operations and 3 events$`)
+	says(t, expect(t, spec, ""), `(?m)^a message could take 1s, and a run had at most 1 request, 2 operations and 3 events$`)
 }
 
 type traitor struct{ lesson.Idle }

@@ -16,6 +16,7 @@ import (
 // run is a finished run of a schedule. A schedule with a Budget.Time ends there, and is judged
 // only by the safety properties. Any other schedule is a whole run.
 type run struct {
+	spec     *Spec
 	schedule sim.Config
 	nodes    func(sim.ID) sim.Node
 	world    *sim.World
@@ -28,6 +29,7 @@ type run struct {
 	mostDown   int           // nodes at the same time
 	lastLoss   time.Duration // when the network lost its last message
 	settled    time.Duration // when the error of Eventually changed for the last time
+	onset      uint64        // the step after which Eventually first returned its final error, or 0
 	usualDelay time.Duration // a message that takes longer has been held back
 }
 
@@ -67,7 +69,7 @@ func (s *Spec) replay(c sim.Config) (*run, error) {
 	r, err := s.perform(c, sim.Everything)
 	if err == nil {
 		if r.lacksProgress() && s.Eventually != nil {
-			r.settled = s.lastChange(r)
+			r.settled, r.onset = s.lastChange(r)
 		}
 		_, most := s.latencies()
 		if r.usualDelay = most; s.Faults.Reordering > 0 {
@@ -86,7 +88,7 @@ func withoutSeed(err error) error { return errors.New(seedInMessage.ReplaceAllSt
 // perform runs a schedule up to its first violation. The error is about the Spec, not the nodes.
 func (s *Spec) perform(c sim.Config, record sim.Recording) (*run, error) {
 	c.Record = 0
-	r := &run{schedule: c, nodes: s.nodes(c)}
+	r := &run{spec: s, schedule: c, nodes: s.nodes(c)}
 	var verdicts []check.Verdict
 	length := c.Budget.Time
 	if s.Clients != nil && length == 0 {

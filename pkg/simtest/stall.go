@@ -1,6 +1,7 @@
 package simtest
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -62,22 +63,25 @@ func withoutDigits(text string) string {
 	return strings.Join(strings.FieldsFunc(text, unicode.IsDigit), "")
 }
 
-// lastChange returns when the error of Eventually changes for the last time in a run. It returns 0
-// if that happens in the run's second half, as it does if the error counts rounds.
-func (s *Spec) lastChange(r *run) (at time.Duration) {
+// lastChange returns when the error of Eventually changes for the last time in a run, and the step at
+// which it first had its final text. It returns zeros if the error changes in the run's second half,
+// as it does if it counts rounds.
+func (s *Spec) lastChange(r *run) (at time.Duration, onset uint64) {
 	w, err := sim.New(r.schedule, r.nodes)
 	if err != nil {
-		return 0
+		return 0, 0
 	}
 	var before string
+	onsets := map[string]uint64{}
 	w.RunWithin(r.end, func(w *sim.World) bool {
 		if now := fmt.Sprint(s.judge(eventually, s.Eventually, w)); now != before {
 			before, at = now, w.Now()
+			onsets[now] = cmp.Or(onsets[now], w.Steps())
 		}
 		return at > r.end/2
 	})
 	if at > r.end/2 {
-		return 0
+		return 0, 0
 	}
-	return at
+	return at, onsets[before]
 }

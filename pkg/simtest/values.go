@@ -41,6 +41,40 @@ func clone(v reflect.Value) reflect.Value {
 	return fresh
 }
 
+// stringsIn adds the strings within a value to a set. It does not look into the world behind an Env.
+func stringsIn(v reflect.Value, set map[string]bool, followed map[uintptr]bool) {
+	switch v.Kind() {
+	case reflect.String:
+		set[v.String()] = true
+	case reflect.Interface:
+		if !isOfWorld(v.Type()) {
+			stringsIn(v.Elem(), set, followed)
+		}
+	case reflect.Pointer:
+		if !followed[v.Pointer()] {
+			followed[v.Pointer()] = true
+			stringsIn(v.Elem(), set, followed)
+		}
+	case reflect.Struct:
+		for i := range v.NumField() {
+			stringsIn(v.Field(i), set, followed)
+		}
+	case reflect.Slice, reflect.Array:
+		for i := range v.Len() {
+			stringsIn(v.Index(i), set, followed)
+		}
+	case reflect.Map:
+		for key, value := range v.Seq2() {
+			stringsIn(key, set, followed)
+			stringsIn(value, set, followed)
+		}
+	}
+}
+
+func isOfWorld(t reflect.Type) bool {
+	return t == reflect.TypeFor[sim.Env]() || t == reflect.TypeFor[sim.Disk]()
+}
+
 // sameData is like reflect.DeepEqual, but ignores functions and Envs, which differ between any
 // two worlds, and does not tell nil from empty.
 func sameData(a, b any) bool { return comparison{}.same(reflect.ValueOf(a), reflect.ValueOf(b)) }
@@ -56,8 +90,7 @@ func (c comparison) same(a, b reflect.Value) bool {
 	case reflect.Func, reflect.Chan, reflect.UnsafePointer:
 		return true
 	case reflect.Interface:
-		ofWorld := a.Type() == reflect.TypeFor[sim.Env]() || a.Type() == reflect.TypeFor[sim.Disk]()
-		return ofWorld || c.same(a.Elem(), b.Elem())
+		return isOfWorld(a.Type()) || c.same(a.Elem(), b.Elem())
 	case reflect.Pointer:
 		pair := [2]uintptr{a.Pointer(), b.Pointer()}
 		followed := c[pair]

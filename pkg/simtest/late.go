@@ -1,0 +1,149 @@
+package simtest
+
+import (
+	"cmp"
+	"fmt"
+	"slices"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/sim"
+)
+
+// This file finds the messages that come too late although no fault has delayed them.
+
+// tellLateMessages adds a line for the slowest message on whose lateness the failure depends.
+func (n *narrator) tellLateMessages() {
+	late := n.decisiveMessages()
+	if len(late) == 0 {
+		return
+	}
+	events, m := n.recorded.Events, late[0]
+	isTold := func(l line) bool {
+		return l.index == m.Send && l.node == sim.Outside || l.index == m.End && l.broken != ""
+	}
+	if slices.ContainsFunc(n.lines, isTold) { // it is held back, or the breach says when it was sent
+		return
+	}
+	text := fmt.Sprintf("%s sends %s to %s, but it ", n.recorded.Name(m.From), brief(events[m.Send].Value), n.recorded.Name(m.To))
+	if m.End >= 0 {
+		text += fmt.Sprint("arrives only at ", round(events[m.End].At))
+	} else {
+		text += "is still on its way at the end"
+	}
+	if len(late) > 1 {
+		text += ". It is not the only late message"
+	}
+	n.lines = append(n.lines, line{index: m.Send, node: sim.Outside, weight: essential, deed: text})
+}
+
+// decisiveMessages returns the two slowest late messages whose prompt delivery would prevent the failure.
+func (n *narrator) decisiveMessages() (decisive []sim.Message) {
+	const mostTried, mostEvents = 50, 200_000 // each try repeats the run
+	events := n.recorded.Events
+	least, _ := n.spec.latencies()
+	wait := func(m sim.Message) time.Duration {
+		if m.End < 0 {
+			return n.end - events[m.Send].At
+		}
+		return events[m.End].At - events[m.Send].At
+	}
+	late := slices.DeleteFunc(n.lateMessages(), func(m sim.Message) bool { return wait(m) <= least })
+	slices.SortStableFunc(late, func(a, b sim.Message) int { return cmp.Compare(wait(b), wait(a)) })
+	for _, m := range late[:min(len(late), mostTried, 1+mostEvents/int(n.events()+1))] {
+		deliverAtOnce := func(c *sim.Config) {
+			c.Decisions = slices.DeleteFunc(slices.Clone(c.Decisions), func(d sim.Decision) bool { return d.Message == m.MessageName })
+			c.Decisions = append(c.Decisions, sim.Decision{Message: m.MessageName, Delays: []time.Duration{least}})
+		}
+		if len(decisive) < 2 && n.isPreventedBy(deliverAtOnce) {
+			decisive = append(decisive, m)
+		}
+	}
+	return decisive
+}
+
+// lateMessages returns the messages to honest nodes that something has overtaken, or that are in flight
+// when safety is violated. A breach explains a failure better, so then only the culprit's overtaken messages count.
+func (n *narrator) lateMessages() (late []sim.Message) {
+	last := min(n.lastIndex(), mostInspected)
+	isOvertaken := n.overtaking(last)
+	breach := slices.IndexFunc(n.lines, func(l line) bool { return l.broken != "" })
+	copies := map[sim.MessageName]int{}
+	for _, m := range n.messages {
+		copies[m.MessageName]++
+	}
+	for _, m := range n.messages {
+		switch {
+		case m.Send < 0 || m.Send > last || copies[m.MessageName] > 1: // one of two copies may be in time
+		case m.From == sim.Outside || m.From == m.To || !Honest(n.world, m.To):
+		case breach >= 0 && m.From != n.lines[breach].node && m.To != n.lines[breach].node:
+		case m.End < 0 && breach < 0 && !n.lacksProgress(), isOvertaken(m):
+			late = append(late, m)
+		}
+	}
+	return late
+}
+
+// overtaking returns a test of whether the receiver of a message has acted without it, either on a timer
+// or on news of what its sender did later. A story without times says that in the line of the arrival.
+func (n *narrator) overtaking(last int) func(sim.Message) bool {
+	events, stamps := n.recorded.Events, n.stamps(last)
+	weights := map[int]weight{}
+	for _, l := range n.lines {
+		weights[l.index] = l.weight
+	}
+	return func(m sim.Message) bool {
+		end := m.End
+		if end < 0 {
+			end = last + 1
+		} else if end > last || events[end].Kind != sim.EventDeliver || n.isUntimed() {
+			return false
+		}
+		for i := m.Send + 1; i < end; i++ {
+			timesOut := events[i].Kind == sim.EventTimer && weights[i] >= notable
+			hearsNews := events[i].Kind == sim.EventDeliver && weights[i] >= routine && stamps[m.Send].Before(stamps[i])
+			if events[i].Node == m.To && (timesOut || hearsNews) {
+				return true
+			}
+		}
+		return false
+	}
+}
+
+// stamps returns the logical times of the events up to an index.
+func (n *narrator) stamps(last int) []sim.Stamp {
+	stamps := make([]sim.Stamp, last+1)
+	all, err := n.recorded.Stamps()
+	if err != nil {
+		return stamps // only a trace from a file can be refused
+	}
+	for i, stamp := range all {
+		if i > last {
+			break
+		}
+		stamps[i] = stamp
+	}
+	return stamps
+}
+
+// isPreventedBy reports whether a change to the schedule makes the run pass, even if it goes on for
+// twice as long. The change renumbers the steps, so the faults are tried both at their steps and at their times.
+func (r *run) isPreventedBy(change func(*sim.Config)) bool {
+	bySteps, byTimes := r.schedule, r.schedule
+	bySteps.Faults = slices.Clone(r.schedule.Faults)
+	byTimes.Faults = slices.Clone(r.schedule.Faults)
+	byTimes.Requests = slices.Clone(r.schedule.Requests)
+	for i := range byTimes.Faults {
+		byTimes.Faults[i].Step = 0
+	}
+	for i := range byTimes.Requests {
+		byTimes.Requests[i].Step = 0
+	}
+	for _, c := range []sim.Config{byTimes, bySteps} {
+		c.Budget.Time *= 2
+		change(&c)
+		if other, err := r.spec.perform(c, 0); err != nil || other.property == r.property {
+			return false
+		}
+	}
+	return true
+}

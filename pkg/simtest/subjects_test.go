@@ -1,0 +1,176 @@
+package simtest_test
+
+import (
+	"errors"
+	"fmt"
+	"regexp"
+	"slices"
+	"strings"
+	"testing"
+	"time"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/lesson"
+	"github.com/faultline-go/faultline/pkg/sim"
+	"github.com/faultline-go/faultline/pkg/simtest"
+	"github.com/faultline-go/faultline/pkg/simtest/testdata/field"
+	"github.com/faultline-go/faultline/pkg/simtest/testdata/reported"
+)
+
+// told returns the lines of a story, without the violation.
+func told(t *testing.T, spec simtest.Spec) string {
+	t.Helper()
+	var text strings.Builder
+	story := storyOf(t, spec)
+	for _, l := range story[:len(story)-1] {
+		fmt.Fprintln(&text, l.Text)
+	}
+	return text.String()
+}
+
+func tells(t *testing.T, story string, patterns ...string) {
+	t.Helper()
+	for _, pattern := range patterns {
+		if !regexp.MustCompile(pattern).MatchString(story) {
+			t.Errorf("nothing matches %s in:\n%s", pattern, story)
+		}
+	}
+}
+
+// hasty lends its pen before it has saved that. The others ask until they get it.
+type hasty struct{ hasPen bool }
+
+func (h *hasty) Start(env sim.Env) { h.Timer(env, "") }
+
+func (h *hasty) Timer(env sim.Env, _ string) {
+	if env.ID() > 0 && !h.hasPen {
+		env.Send(0, claimPen{})
+		env.SetTimer("ask", 200*time.Millisecond)
+	}
+}
+
+func (h *hasty) Receive(env sim.Env, from sim.ID, message any) {
+	borrower := from
+	if env.Disk().Get("borrower", &borrower); message == (pen{}) {
+		h.hasPen = true
+		env.Output(env.ID())
+		env.Note("writes")
+	} else if borrower == from {
+		env.Send(from, pen{})
+		env.Disk().Put("borrower", from)
+		env.Disk().Sync()
+		env.Note("has saved that n%d has the pen", from)
+	}
+}
+
+func TestAStoryTellsAnInterruptedEventOnlyUpToTheCrash(t *testing.T) {
+	story := told(t, simtest.Spec{
+		Nodes: 3, New: func(sim.ID) sim.Node { return new(hasty) }, Exhaustive: &simtest.Bounds{Timers: 2},
+		Faults: simtest.Faults{Crashes: 1, Exempt: sim.Group{1, 2}},
+		Invariant: func(s simtest.State) error {
+			differs := func(o sim.Out) bool { return o.Node != s.Outputs()[0].Node }
+			return lesson.If(slices.ContainsFunc(s.Outputs(), differs), errors.New("two nodes write"), nil)
+		},
+	})
+	tells(t, story, `n0 receives claimPen\{\} from n\d, and sends pen\{\}\.\n.*n0 crashes in the middle of an event`)
+	if strings.Count(story, "has saved") != 1 || strings.Count(story, "writes") != 2 {
+		t.Errorf("want one saved loan and two writers:\n%s", story)
+	}
+}
+
+func TestARepeatedBreachIsToldOnce(t *testing.T) {
+	spec := simtest.Spec{
+		Nodes: 3, New: func(sim.ID) sim.Node { return &fickle{Without: "vote once", votes: 20} }, Timed: true,
+		Eventually: func(simtest.State) error { return errors.New("nothing is decided") },
+	}
+	story := told(t, spec)
+	tells(t, story, `n0 handles .*, and votes for blue as number 1\. This breaks the rule "vote once"\. Later, n1 and n2 do the same\.`)
+	if strings.Count(story, "vote once") != 1 {
+		t.Errorf("the story is:\n%s", story)
+	}
+}
+
+type (
+	news     struct{}
+	question struct{}
+	gossip   struct{}
+)
+
+// crier 0 tells the news to both others. Node 1 then asks node 2, which should have heard it by then.
+type crier struct {
+	hasHeard bool
+}
+
+func (c *crier) Start(env sim.Env) { env.SetTimer("cry", time.Second) }
+
+func (c *crier) Timer(env sim.Env, _ string) {
+	if env.ID() == 0 {
+		env.Send(2, gossip{}) // which never matters
+		sim.Broadcast(env, news{})
+		env.Note("cries the news")
+	}
+}
+
+func (c *crier) Receive(env sim.Env, _ sim.ID, message any) {
+	switch {
+	case message == (news{}) && env.ID() == 1:
+		env.Send(2, question{})
+		env.Note("asks n2")
+	case message == (news{}):
+		c.hasHeard = true
+	case message == (question{}) && !c.hasHeard:
+		env.Output("no idea")
+		env.Note("has no idea")
+	}
+}
+
+func criers(faults simtest.Faults, latency sim.Law) simtest.Spec {
+	return simtest.Spec{
+		Nodes: 3, New: func(sim.ID) sim.Node { return new(crier) }, Faults: faults, Latency: latency,
+		Invariant: func(s simtest.State) error {
+			return lesson.If(len(s.Outputs()) > 0, errors.New("somebody is ignorant"), nil)
+		},
+	}
+}
+
+func TestAStorySaysWhichMessageComesTooLate(t *testing.T) {
+	for seed := range uint64(5) {
+		spec := criers(simtest.Faults{}, sim.Law{})
+		spec.Seed = seed
+		story := told(t, spec)
+		tells(t, story, `n0 sends news\{\} to n2, but it is still on its way at the end\.\n`)
+		if strings.Contains(story, "gossip") {
+			t.Errorf("the story blames a message that does not matter:\n%s", story)
+		}
+	}
+}
+
+func TestAStorySaysWhichMessageAnOutageHasDropped(t *testing.T) {
+	prompt := sim.Constant(time.Millisecond)
+	tells(t, told(t, criers(simtest.Faults{Partitions: 1}, prompt)), `As a result, .* from n0 to n2 .*lost`)
+	spec := criers(simtest.Faults{Crashes: 1, Permanent: true, Exempt: sim.Group{0, 1}}, prompt)
+	spec.Eventually = func(s simtest.State) error {
+		return lesson.If(s.Up(2) && s.Node(2).(*crier).hasHeard, nil, errors.New("the news is unheard"))
+	}
+	tells(t, told(t, spec), `n2 crashes.*, and it stays down\. As a result, .* to n2 .*lost`)
+}
+
+func TestStoriesOfReportedBugsKeepTheirSubject(t *testing.T) {
+	sample.Slow(t)
+	for name, want := range map[string]struct{ subject, line string }{
+		"set/merge-shortcut":         {`(\w+) was removed`, `(?s)removes SUBJECT.*has SUBJECT in its memory again`},
+		"chain/reorg-drops-payments": {`payment (\S+) is not`, `(?s)Payment\{Name:SUBJECT\}.*abandons.*no longer has SUBJECT`},
+		"gossip/stale-alive-ignored": {`takes (node \d) for dead`, `declares SUBJECT dead`},
+	} {
+		spec := field.Bugs[slices.IndexFunc(field.Bugs, func(c reported.Case) bool { return c.Name == name })].Spec
+		for seed := range uint64(5) {
+			spec.Seed = seed
+			story := fmt.Sprint(storyOf(t, spec))
+			subject := regexp.MustCompile(want.subject).FindStringSubmatch(story)
+			if subject == nil || strings.Count(story, "receives Ping") > 2 {
+				t.Fatalf("%s, seed %d: the story is %s", name, seed, story)
+			}
+			tells(t, story, strings.ReplaceAll(want.line, "SUBJECT", regexp.QuoteMeta(subject[1])))
+		}
+	}
+}
