@@ -11,10 +11,14 @@ import (
 
 // This file finds the messages that come too late although no fault has delayed them.
 
-// tellLateMessages adds a line for the slowest message on whose lateness the failure depends.
+const manyMessages = 6
+
+// tellLateMessages adds a line for the slowest message on whose lateness the failure depends. If a long
+// run depends on many, then any change of its timing would prevent the failure, and none of them is the cause.
 func (n *narrator) tellLateMessages() {
+	const longRun = 100 // events
 	late := n.decisiveMessages()
-	if len(late) == 0 {
+	if len(late) == 0 || len(late) == manyMessages && n.events() > longRun {
 		return
 	}
 	events, m := n.recorded.Events, late[0]
@@ -36,7 +40,7 @@ func (n *narrator) tellLateMessages() {
 	n.lines = append(n.lines, line{index: m.Send, node: sim.Outside, weight: essential, deed: text})
 }
 
-// decisiveMessages returns the two slowest late messages whose prompt delivery would prevent the failure.
+// decisiveMessages returns the slowest late messages whose prompt delivery would prevent the failure, up to manyMessages.
 func (n *narrator) decisiveMessages() (decisive []sim.Message) {
 	const mostTried, mostEvents = 50, 200_000 // each try repeats the run
 	events := n.recorded.Events
@@ -54,7 +58,7 @@ func (n *narrator) decisiveMessages() (decisive []sim.Message) {
 			c.Decisions = slices.DeleteFunc(slices.Clone(c.Decisions), func(d sim.Decision) bool { return d.Message == m.MessageName })
 			c.Decisions = append(c.Decisions, sim.Decision{Message: m.MessageName, Delays: []time.Duration{least}})
 		}
-		if len(decisive) < 2 && n.isPreventedBy(deliverAtOnce) {
+		if len(decisive) < manyMessages && n.isPreventedBy(deliverAtOnce) {
 			decisive = append(decisive, m)
 		}
 	}

@@ -172,10 +172,10 @@ func (n *narrator) addMissingSubjects(kept []bool) {
 }
 
 // followMemory finds where a value that the violation names leaves a node's memory for good, or returns
-// to it, without the node saying so. Only a liveness failure needs this, because a safety failure ends
+// to it, without the node saying so. Only Eventually needs this, because a safety failure ends
 // with the event that causes it. The last lines so far are those of the handlings.
 func (n *narrator) followMemory(handlings []handling) {
-	if !n.lacksProgress() {
+	if !n.lacksProgress() || n.spec.Eventually == nil {
 		return
 	}
 	lines := n.lines[len(n.lines)-len(handlings):]

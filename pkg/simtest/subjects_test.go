@@ -174,3 +174,14 @@ func TestStoriesOfReportedBugsKeepTheirSubject(t *testing.T) {
 		}
 	}
 }
+
+func TestTheWorkloadGivesWayToWhatTheServersDo(t *testing.T) {
+	sample.Slow(t)
+	spec := field.Bugs[0].Spec
+	spec.Clients = &simtest.Clients{Operations: 40}
+	story := told(t, spec)
+	tells(t, story, `becomes the leader`, `installs a snapshot`)
+	if strings.Count(story, "asks for") > 3 {
+		t.Errorf("the story is:\n%s", story)
+	}
+}
