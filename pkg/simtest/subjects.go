@@ -174,7 +174,7 @@ func (n *narrator) addMissingSubjects(kept []bool) {
 // followMemory finds where a value that the violation names leaves a node's memory for good, or returns
 // to it, without the node saying so. Only Eventually needs this, because a safety failure ends
 // with the event that causes it. The last lines so far are those of the handlings.
-func (n *narrator) followMemory(handlings []handling) {
+func (n *narrator) followMemory(handlings []*handling) {
 	if !n.lacksProgress() || n.spec.Eventually == nil {
 		return
 	}
@@ -207,7 +207,7 @@ type reversal struct {
 
 // lastReversals repeats the run, and returns the last reversal of each name at each node, in order. It
 // returns none if the story is too long to inspect.
-func (n *narrator) lastReversals(handlings []handling) (list []reversal) {
+func (n *narrator) lastReversals(handlings []*handling) (list []reversal) {
 	w, err := sim.New(n.schedule, n.nodes)
 	if err != nil || len(handlings) > mostInspected {
 		return nil
