@@ -73,11 +73,14 @@ func (e *extent) add(other extent) {
 
 // describe returns a clause on the delays and the workload.
 func (e extent) describe(s *Spec) string {
-	delays := fmt.Sprintf("%v to %v", round(e.shortest), round(e.longest))
+	if e.shortest < e.longest/100 {
+		e.shortest = 0 // its digits would say nothing
+	}
+	delays := fmt.Sprintf("could take %v to %v", round(e.shortest), round(e.longest))
 	if e.isUnbounded {
-		delays = fmt.Sprintf("%v to about %v", round(e.shortest), round(e.longest))
+		delays = fmt.Sprintf("could take %v to about %v", round(e.shortest), round(e.longest))
 	} else if e.shortest == e.longest {
-		delays = round(e.longest).String()
+		delays = fmt.Sprint("took ", round(e.longest))
 	}
 	if e.slowest > e.longest {
 		delays += fmt.Sprintf(", or up to %v if it was held back", round(e.slowest))
@@ -90,7 +93,7 @@ func (e extent) describe(s *Spec) string {
 		work = append(work, wording.Count(e.operations, "operation"))
 	}
 	work = append(work, wording.Count(int(e.events), "event"))
-	return fmt.Sprintf("a message could take %s, and a run had at most %s", delays, enumerate(work))
+	return fmt.Sprintf("a message %s, and a run had at most %s", delays, enumerate(work))
 }
 
 // attacks returns a clause on what each kind of Byzantine node was able to do.

@@ -85,7 +85,7 @@ func TestAPassStatesItsWorkload(t *testing.T) {
 		Requests:  []sim.Request{{To: 0, Message: pen{}}},
 		Invariant: func(simtest.State) error { return nil },
 	}
-	says(t, expect(t, spec, ""), `(?m)^a message could take 1s, and a run had at most 1 request, 2 operations and 3 events$`)
+	says(t, expect(t, spec, ""), `(?m)^a message took 1s, and a run had at most 1 request, 2 operations and 3 events$`)
 }
 
 type traitor struct{ lesson.Idle }
