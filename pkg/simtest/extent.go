@@ -73,12 +73,9 @@ func (e *extent) add(other extent) {
 
 // describe returns a clause on the delays and the workload.
 func (e extent) describe(s *Spec) string {
-	if e.shortest < e.longest/100 {
-		e.shortest = 0 // its digits would say nothing
-	}
 	delays := fmt.Sprintf("could take %v to %v", round(e.shortest), round(e.longest))
 	if e.isUnbounded {
-		delays = fmt.Sprintf("could take %v to about %v", round(e.shortest), round(e.longest))
+		delays = fmt.Sprintf("could take %v to %v (rarely more)", round(e.shortest), round(e.longest))
 	} else if e.shortest == e.longest {
 		delays = fmt.Sprint("took ", round(e.longest))
 	}

@@ -53,7 +53,8 @@ func TestAPassStatesTheDelaysThatTheNodesSaw(t *testing.T) {
 		upper string // the words before the longest delay
 	}{
 		"uniform":   {simtest.Spec{Latency: sim.Uniform(5*time.Millisecond, 40*time.Millisecond)}, `take \S+ to `},
-		"default":   {simtest.Spec{}, `to about `},
+		"wide":      {simtest.Spec{Latency: sim.Uniform(time.Millisecond, 3*time.Second)}, `take 1ms to `},
+		"default":   {simtest.Spec{}, `take \S+ to `},
 		"held back": {simtest.Spec{Faults: simtest.Faults{Reordering: 0.3}}, `or up to `},
 	} {
 		t.Run(name, func(t *testing.T) {

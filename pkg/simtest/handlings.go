@@ -16,11 +16,12 @@ const instant = time.Microsecond
 type handling struct {
 	index                    int // of its first event in the trace
 	notes, outputs, statuses []string
-	broken                   string // the rule that it breaks, if any
-	sent                     any    // the first message, or nil
-	origin                   origin // of the message that it handles, if another process has sent that
-	isStale                  bool   // the message was sent before the node's latest crash
-	isCut                    bool   // a crash interrupts it
+	broken                   string        // the rule that it breaks, if any
+	sent                     any           // the first message, or nil
+	origin                   origin        // of the message that it handles, if another process has sent that
+	isStale                  bool          // the message was sent before the node's latest crash
+	calledAt                 time.Duration // when the handler was called
+	isCut                    bool          // a crash interrupts it
 }
 
 // origin has the indexes of the event that sends a message, and of that event's handling. They are 0 if there is none.
@@ -35,8 +36,9 @@ type handlingReader struct {
 
 // progress is what a handlingReader knows of one node.
 type progress struct {
-	latest    *handling // nil until the node has started, and after a crash
-	first     sim.Event // of that handling
+	latest    *handling     // nil until the node has started, and after a crash
+	first     sim.Event     // of that handling
+	calledAt  time.Duration // when its handler was last called
 	status    string
 	operation string // that the node has asked for most recently
 	crashedAt int    // the index of its latest crash, or 0
@@ -52,7 +54,7 @@ func (n *narrator) handlings() []*handling {
 		}
 	}
 	last := n.lastIndex()
-	for i, e := range n.heard() {
+	for i, e := range n.heard.events {
 		if e.Kind == sim.EventSend {
 			r.origins[e.Message] = origin{send: i}
 		}
@@ -63,7 +65,7 @@ func (n *narrator) handlings() []*handling {
 		case i > last && e.Kind != sim.EventNote:
 		case e.Kind == sim.EventCrash:
 			if p.latest != nil {
-				p.latest.isCut = n.interrupts(e)
+				p.latest.isCut = n.interrupts(i)
 			}
 			*p = progress{operation: p.operation, crashedAt: i}
 		default:
@@ -87,7 +89,10 @@ func isEffect(e sim.Event) bool {
 // read adds an event of a node to its handling.
 func (r *handlingReader) read(p *progress, index int, e sim.Event) {
 	if p.beginsHandling(e) {
-		p.latest, p.first = &handling{index: index}, e
+		if !isEffect(e) {
+			p.calledAt = e.At
+		}
+		p.latest, p.first = &handling{index: index, calledAt: p.calledAt}, e
 		r.all = append(r.all, p.latest)
 	}
 	switch h := p.latest; {

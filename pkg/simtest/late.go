@@ -51,9 +51,15 @@ func (n *narrator) decisiveMessages() (decisive []sim.Message) {
 		}
 		return events[m.End].At - events[m.Send].At
 	}
-	late := slices.DeleteFunc(n.lateMessages(), func(m sim.Message) bool { return wait(m) <= least })
-	slices.SortStableFunc(late, func(a, b sim.Message) int { return cmp.Compare(wait(b), wait(a)) })
-	for _, m := range late[:min(len(late), mostTried, 1+mostEvents/int(n.events()+1))] {
+	late, others := n.lateMessages()
+	for _, list := range [][]sim.Message{late, others} {
+		slices.SortStableFunc(list, func(a, b sim.Message) int { return cmp.Compare(wait(b), wait(a)) })
+	}
+	candidates := slices.DeleteFunc(slices.Concat(late, others), func(m sim.Message) bool { return wait(m) <= least })
+	for _, m := range candidates[:min(len(candidates), mostTried, 1+mostEvents/int(n.events()+1))] {
+		if len(decisive) > 0 && slices.Contains(late, decisive[0]) && !slices.Contains(late, m) {
+			break
+		}
 		deliverAtOnce := func(c *sim.Config) {
 			c.Decisions = slices.DeleteFunc(slices.Clone(c.Decisions), func(d sim.Decision) bool { return d.Message == m.MessageName })
 			c.Decisions = append(c.Decisions, sim.Decision{Message: m.MessageName, Delays: []time.Duration{least}})
@@ -66,50 +72,65 @@ func (n *narrator) decisiveMessages() (decisive []sim.Message) {
 }
 
 // lateMessages returns the messages to honest nodes that something has overtaken, or that are in flight
-// when safety is violated. A breach explains a failure better, so then only the culprit's overtaken messages count.
-func (n *narrator) lateMessages() (late []sim.Message) {
-	last := min(n.lastIndex(), mostInspected)
-	isOvertaken := n.overtaking(last)
+// when safety is violated. A breach explains a failure better, so then only the culprit's overtaken messages
+// count. If safety is violated with neither a fault nor a breach, any delay may be the cause, so the
+// second result has the other messages.
+func (n *narrator) lateMessages() (late, others []sim.Message) {
+	events, last := n.recorded.Events, min(n.lastIndex(), mostInspected)
+	overtaker := n.overtakers(last)
 	breach := slices.IndexFunc(n.lines, func(l line) bool { return l.broken != "" })
-	copies := map[sim.MessageName]int{}
+	hasFault := slices.ContainsFunc(n.lines, func(l line) bool { return l.node == sim.Outside })
+	isUnexplained := breach < 0 && !n.lacksProgress()
+	copies, deliveries := map[sim.MessageName]int{}, n.deliveries()
 	for _, m := range n.messages {
 		copies[m.MessageName]++
 	}
 	for _, m := range n.messages {
-		switch {
-		case m.Send < 0 || m.Send > last || copies[m.MessageName] > 1: // one of two copies may be in time
-		case m.From == sim.Outside || m.From == m.To || !Honest(n.world, m.To):
+		if m.Send < 0 || m.Send > last || m.From == sim.Outside || m.From == m.To || !Honest(n.world, m.To) {
+			continue
+		}
+		isDelivered := m.End >= 0 && events[m.End].Kind == sim.EventDeliver
+		switch by := overtaker(m); {
+		case copies[m.MessageName] > 1: // one of two copies may be in time
 		case breach >= 0 && m.From != n.lines[breach].node && m.To != n.lines[breach].node:
-		case m.End < 0 && breach < 0 && !n.lacksProgress(), isOvertaken(m):
+		case by == sim.EventTimer:
 			late = append(late, m)
+		case deliveries[n.describeSend(events[m.Send])] > count(isDelivered): // and so may a retry
+		case by == sim.EventDeliver, m.End < 0 && isUnexplained:
+			late = append(late, m)
+		case isDelivered && isUnexplained && !hasFault && !n.isUntimed():
+			others = append(others, m)
 		}
 	}
-	return late
+	return late, others
 }
 
-// overtaking returns a test of whether the receiver of a message has acted without it, either on a timer
-// or on news of what its sender did later. A story without times says that in the line of the arrival.
-func (n *narrator) overtaking(last int) func(sim.Message) bool {
+// overtakers returns a function that says on what the receiver of a message has acted without it: on a timer,
+// on the delivery of news of what its sender did later, or on nothing, which is 0. A story without times
+// says that in the line of the arrival.
+func (n *narrator) overtakers(last int) func(sim.Message) sim.EventKind {
 	events, stamps := n.recorded.Events, n.stamps(last)
 	weights := map[int]weight{}
 	for _, l := range n.lines {
 		weights[l.index] = l.weight
 	}
-	return func(m sim.Message) bool {
+	return func(m sim.Message) (by sim.EventKind) {
 		end := m.End
 		if end < 0 {
 			end = last + 1
 		} else if end > last || events[end].Kind != sim.EventDeliver || n.isUntimed() {
-			return false
+			return 0
 		}
 		for i := m.Send + 1; i < end; i++ {
-			timesOut := events[i].Kind == sim.EventTimer && weights[i] >= notable
-			hearsNews := events[i].Kind == sim.EventDeliver && weights[i] >= routine && stamps[m.Send].Before(stamps[i])
-			if events[i].Node == m.To && (timesOut || hearsNews) {
-				return true
+			switch e := events[i]; {
+			case e.Node != m.To:
+			case e.Kind == sim.EventTimer && weights[i] >= notable:
+				return sim.EventTimer
+			case e.Kind == sim.EventDeliver && weights[i] >= routine && stamps[m.Send].Before(stamps[i]):
+				by = sim.EventDeliver
 			}
 		}
-		return false
+		return by
 	}
 }
 

@@ -45,21 +45,27 @@ func (n *narrator) dropped(meets func(index int, drop sim.Event) bool) (list []m
 	return list
 }
 
+// deliveries counts how often each content arrives, by its description.
+func (n *narrator) deliveries() map[string]int {
+	counts := map[string]int{}
+	for _, m := range n.messages {
+		if m.Send >= 0 && m.End >= 0 && n.recorded.Events[m.End].Kind == sim.EventDeliver {
+			counts[n.describeSend(n.recorded.Events[m.Send])]++
+		}
+	}
+	return counts
+}
+
 // mostTelling returns the first of the mishaps that say most. That is one whose content never
 // reaches its receiver, then one with many names from the violation, and then one that is not repeated.
 func (n *narrator) mostTelling(mishaps []mishap) mishap {
-	deliveries, repetitions := map[string]int{}, map[string]int{}
-	for _, m := range n.messages {
-		if m.Send >= 0 && m.End >= 0 && n.recorded.Events[m.End].Kind == sim.EventDeliver {
-			deliveries[n.describeSend(n.recorded.Events[m.Send])] = 1
-		}
-	}
+	deliveries, repetitions := n.deliveries(), map[string]int{}
 	for _, m := range mishaps {
 		repetitions[m.message]++
 	}
 	return slices.MaxFunc(mishaps, func(a, b mishap) int {
 		return cmp.Or(
-			deliveries[b.message]-deliveries[a.message],
+			min(deliveries[b.message], 1)-min(deliveries[a.message], 1),
 			n.countSubjects(terms(a.message))-n.countSubjects(terms(b.message)),
 			repetitions[b.message]-repetitions[a.message],
 		)

@@ -59,6 +59,9 @@ func asSentence(clause string) string {
 	if word != "" && strings.Trim(word, "abcdefghijklmnopqrstuvwxyz:") == "" {
 		clause = strings.ToUpper(clause[:1]) + clause[1:]
 	}
+	if strings.HasSuffix(clause, "!") || strings.HasSuffix(clause, "?") {
+		return clause
+	}
 	return strings.TrimSuffix(clause, ".") + "."
 }
 

@@ -11,9 +11,9 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// stall returns the last time at which something new happened: an output, an outage, a loss, another
-// error from Eventually, a new kind of message, or a status, a timer or a note's verb that is new to its node.
-// Digits in those do not count, because a protocol that is stuck often goes on counting rounds.
+// stall returns the last time at which something new happened: an output, an outage, a restart, a loss, another
+// error from Eventually, a new kind of message, or a status, a timer or a note that is new to its node. A protocol
+// that is stuck often goes on counting rounds, so digits do not count, and in notes that never end only the verb does.
 func (r *run) stall() (last time.Duration) {
 	type novelty struct {
 		node sim.ID
@@ -24,7 +24,7 @@ func (r *run) stall() (last time.Duration) {
 	for _, e := range r.trace().Events {
 		n := novelty{node: e.Node, kind: e.Kind}
 		switch _, asks := e.Value.(sim.Invoke); {
-		case e.Kind == sim.EventCrash, e.Kind == sim.EventOutput && !asks:
+		case e.Kind == sim.EventCrash, e.Kind == sim.EventStart, e.Kind == sim.EventOutput && !asks:
 			last = e.At
 			continue
 		case e.Kind == sim.EventStatus, e.Kind == sim.EventTimer:
@@ -44,7 +44,7 @@ func (r *run) stall() (last time.Duration) {
 	for _, o := range outages(r.faults) {
 		last = max(last, o.At)
 	}
-	last = max(last, r.lastLoss, r.settled)
+	last = max(last, r.lastLoss, r.settled, r.lastNews())
 	// The messages that this has set off arrive before the next timer.
 	events := r.trace().Events
 	if i := slices.IndexFunc(events, func(e sim.Event) bool { return e.At > last }); i >= 0 {
@@ -57,6 +57,25 @@ func (r *run) stall() (last time.Duration) {
 		}
 	}
 	return last
+}
+
+// lastNews returns when a node last writes a note that it has not written before. It returns 0 if
+// that happens in the run's last three quarters, as it does if the notes count rounds that get longer.
+func (r *run) lastNews() (at time.Duration) {
+	type note struct {
+		node sim.ID
+		text string
+	}
+	seen := map[note]bool{}
+	for _, e := range r.trace().Events {
+		if n := (note{e.Node, e.Text}); e.Kind == sim.EventNote && !seen[n] {
+			seen[n], at = true, e.At
+		}
+	}
+	if at > r.end/4 {
+		return 0
+	}
+	return at
 }
 
 func withoutDigits(text string) string {

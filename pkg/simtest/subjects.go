@@ -39,15 +39,20 @@ func terms(text string) (list []string) {
 	return list
 }
 
+// valuesOf returns the strings in the messages, the outputs and the writes of a trace.
+func valuesOf(t *sim.Trace) map[string]bool {
+	values, followed := map[string]bool{}, map[uintptr]bool{}
+	for _, e := range t.Events[:min(len(t.Events), mostInspected)] {
+		stringsIn(reflect.ValueOf(e.Value), values, followed)
+	}
+	return values
+}
+
 // namesInViolation returns the terms of the violation that have a digit, or that are the name of
 // a process or a string in a message or an output. Its other words are taken for plain English.
 func (n *narrator) namesInViolation() (names []string) {
-	values, followed := map[string]bool{}, map[uintptr]bool{}
-	for _, e := range n.recorded.Events[:min(len(n.recorded.Events), mostInspected)] {
-		stringsIn(reflect.ValueOf(e.Value), values, followed)
-	}
 	for _, term := range terms(n.err.Error()) {
-		isName := strings.ContainsFunc(term, unicode.IsDigit) || values[term] || slices.Contains(n.recorded.Names, term)
+		isName := strings.ContainsFunc(term, unicode.IsDigit) || n.values[term] || slices.Contains(n.recorded.Names, term)
 		if isName && !slices.Contains(names, term) {
 			names = append(names, term)
 		}
@@ -137,17 +142,46 @@ func (n *narrator) action(e sim.Event) (action, whole string) {
 	return action, show.Named(twins.Content(e.Value))
 }
 
-// keepRareSubjects protects all deeds with a name from the violation, if only a few have that name.
-func (n *narrator) keepRareSubjects() {
-	const few = 3
+// fewMentions is the number of deeds that a story can spare for one name.
+const fewMentions = 3
+
+func isDeed(l line) bool { return l.weight >= notable }
+
+// rareSubjects returns the names from the violation that at most so many of some lines have.
+func (n *narrator) rareSubjects(counts func(line) bool, most int) (names []string) {
 	mentions := n.mentions()
 	for _, name := range n.subjects {
-		deeds := slices.DeleteFunc(mentions[name], func(i int) bool { return n.lines[i].weight < notable })
-		if len(deeds) > few {
-			continue
+		if len(slices.DeleteFunc(mentions[name], func(i int) bool { return !counts(n.lines[i]) })) <= most {
+			names = append(names, name)
 		}
-		for _, i := range deeds {
+	}
+	return names
+}
+
+// keepRareSubjects protects all deeds with a name from the violation, if only a few have that name.
+func (n *narrator) keepRareSubjects() {
+	rare := n.rareSubjects(isDeed, fewMentions)
+	for i, l := range n.lines {
+		if isDeed(l) && n.mentionsAny(l, rare) {
 			n.lines[i].weight = essential
+		}
+	}
+}
+
+// dropDigressions drops the deeds that do to other values what the story tells of a rare value in the
+// violation. If the story follows a value through the nodes' memory, it drops all deeds without that value.
+func (n *narrator) dropDigressions(kept []bool) {
+	rare := n.rareSubjects(isDeed, fewMentions)
+	rare = slices.DeleteFunc(rare, func(name string) bool { return !n.values[name] })
+	isTold := map[string]bool{} // by the kind of deed
+	for _, l := range n.lines {
+		if isDeed(l) && n.mentionsAny(l, rare) {
+			isTold[l.kind()] = true
+		}
+	}
+	for i, l := range n.lines {
+		if l.weight == notable && (isTold[l.kind()] || n.followed != nil && !n.mentionsAny(l, n.followed)) {
+			kept[i] = false
 		}
 	}
 }
@@ -157,8 +191,8 @@ func (n *narrator) keepRareSubjects() {
 func (n *narrator) addMissingSubjects(kept []bool) {
 	rank := func(i int) []int {
 		l := n.lines[i]
-		isDeed, isOnset := l.weight >= notable, n.recorded.Events[l.index].Step == n.onset
-		return []int{count(isDeed), count(isOnset), n.countSubjects(n.termsOf(l)), int(l.weight), i}
+		isOnset := n.recorded.Events[l.index].Step == n.onset
+		return []int{count(isDeed(l)), count(isOnset), n.countSubjects(n.termsOf(l)), int(l.weight), i}
 	}
 	mentions := n.mentions()
 	for _, name := range n.subjects {
@@ -190,6 +224,9 @@ func (n *narrator) followMemory(handlings []*handling) {
 		}
 		l.deed = strings.TrimPrefix(l.deed+", and "+change, ", and ")
 		l.weight = max(l.weight, notable)
+		if n.recorded.Events[l.index].Kind == sim.EventStart {
+			l.occasion = "restarts"
+		}
 		if !slices.Contains(n.followed, c.name) {
 			n.followed = append(n.followed, c.name)
 			l.weight = essential

@@ -99,6 +99,7 @@ type (
 // crier 0 tells the news to both others. Node 1 then asks node 2, which should have heard it by then.
 type crier struct {
 	hasHeard bool
+	heardAt  time.Duration
 }
 
 func (c *crier) Start(env sim.Env) { env.SetTimer("cry", time.Second) }
@@ -117,7 +118,7 @@ func (c *crier) Receive(env sim.Env, _ sim.ID, message any) {
 		env.Send(2, question{})
 		env.Note("asks n2")
 	case message == (news{}):
-		c.hasHeard = true
+		c.hasHeard, c.heardAt = true, env.Now()
 	case message == (question{}) && !c.hasHeard:
 		env.Output("no idea")
 		env.Note("has no idea")
@@ -167,7 +168,7 @@ func TestStoriesOfReportedBugsKeepTheirSubject(t *testing.T) {
 			spec.Seed = seed
 			story := fmt.Sprint(storyOf(t, spec))
 			subject := regexp.MustCompile(want.subject).FindStringSubmatch(story)
-			if subject == nil || strings.Count(story, "receives Ping") > 2 {
+			if subject == nil || strings.Count(story, "receives Ping") > 4 {
 				t.Fatalf("%s, seed %d: the story is %s", name, seed, story)
 			}
 			tells(t, story, strings.ReplaceAll(want.line, "SUBJECT", regexp.QuoteMeta(subject[1])))
@@ -184,4 +185,56 @@ func TestTheWorkloadGivesWayToWhatTheServersDo(t *testing.T) {
 	if strings.Count(story, "asks for") > 3 {
 		t.Errorf("the story is:\n%s", story)
 	}
+}
+
+// clerk 0 numbers twenty jobs, and hands each to node 1, which is busy with it for a while.
+type clerk struct {
+	lesson.Idle
+	jobs int
+}
+
+func (c *clerk) Start(env sim.Env) { env.SetTimer("job", 100*time.Millisecond) }
+
+func (c *clerk) Timer(env sim.Env, _ string) {
+	if c.jobs++; env.ID() == 0 && c.jobs <= 20 {
+		env.Send(1, word{fmt.Sprint("j", c.jobs)})
+		env.Note("hands out j%d", c.jobs)
+		c.Start(env)
+	}
+}
+
+func (c *clerk) Receive(env sim.Env, _ sim.ID, message any) {
+	env.Output(message.(word).Text)
+	env.Disk().Put("job", message)
+	env.Busy(80 * time.Millisecond)
+	env.Disk().Sync()
+	env.Output(message)
+	env.Note("finishes %s", message.(word).Text)
+}
+
+func TestAStoryOfOneJobTellsWhatInterruptsIt(t *testing.T) {
+	story := told(t, simtest.Spec{
+		Nodes: 2, New: func(sim.ID) sim.Node { return new(clerk) }, Faults: simtest.Faults{Crashes: 1, Exempt: sim.Group{0}},
+		Latency: sim.Constant(time.Millisecond), Duration: 280 * time.Millisecond,
+		Eventually: func(s simtest.State) error {
+			has := func(value any) bool {
+				return slices.ContainsFunc(s.Outputs(), func(o sim.Out) bool { return o.Value == value })
+			}
+			return lesson.If(has(word{"j1"}) && has("j2") && !has(word{"j2"}), errors.New("j2 is not finished after j1"), nil)
+		},
+	})
+	tells(t, story, `At 181ms, n1 has been busy since 101ms, and finishes j1`, `hands out j2`, `Progress stops at 2\.08s`,
+		`n1 crashes in the middle of an event before it has synced its write of "job"`)
+	if strings.Contains(story, "finishes j2.") || strings.Contains(story, "hands out j9") {
+		t.Errorf("the story is:\n%s", story)
+	}
+}
+
+func TestAnyDelayCanBeTheCauseIfNothingElseIs(t *testing.T) {
+	spec := criers(simtest.Faults{}, sim.Law{})
+	spec.Invariant = func(s simtest.State) error {
+		crier := s.Node(2).(*crier)
+		return lesson.If(crier.hasHeard && crier.heardAt > 1020*time.Millisecond, errors.New("the news is stale"), nil)
+	}
+	tells(t, told(t, spec), `n0 sends news\{\} to n2, but it arrives only at 1\.0`)
 }

@@ -51,7 +51,7 @@ func (b *babbler) react(env sim.Env, cause string) {
 	r := sim.NewRand(sim.NewRand(b.style.seed).Uint64() ^ place)
 	for i := range 2 + r.IntN(5) {
 		text := fmt.Sprintf("w%d_%d_%d_%d", env.ID(), boots, b.events, i)
-		switch r.IntN(8) {
+		switch r.IntN(9) {
 		case 0, 1:
 			env.Send(env.Peers()[r.IntN(len(env.Peers()))], word{text})
 		case 2:
@@ -69,6 +69,8 @@ func (b *babbler) react(env sim.Env, cause string) {
 		case 6:
 			b.Require(env, "hush", r.Bool(0.7))
 		case 7:
+			env.Disk().Put(text, i)
+		case 8:
 			env.SetTimer("again", time.Duration(1+r.IntN(50))*time.Millisecond)
 		}
 	}
@@ -114,7 +116,9 @@ func babblers(seed uint64) simtest.Spec {
 type witness struct {
 	*testing.T
 	events []sim.Event
-	told   int // events up to the violation; the rest finishes the last handler of an exhaustive search
+	faults []sim.Fault
+	isBusy bool // the nodes may call Busy
+	told   int  // events up to the violation; the rest finishes the last handler of an exhaustive search
 	seen   map[string]int
 }
 
@@ -185,7 +189,18 @@ func (w witness) checkLine(l cluster.StoryLine) {
 		},
 		`^n\d crashes`: func([]string) bool { return own.Kind == sim.EventCrash && isNear(at, own.At) },
 		`crashes in the middle`: func([]string) bool {
-			return slices.ContainsFunc(w.events[:l.Event], func(e sim.Event) bool { return e.Node == own.Node && e.Kind != sim.EventCrash })
+			return slices.ContainsFunc(w.faults, func(f sim.Fault) bool { return f.Node == own.Node && f.Effects > 0 }) || w.isBusy
+		},
+		`synced its write of "(\w+)"`: func(m []string) bool {
+			isOwnDisk := func(e sim.Event) bool {
+				return e.Node == own.Node && (e.Kind == sim.EventWrite || e.Kind == sim.EventSync)
+			}
+			disk := slices.DeleteFunc(slices.Clone(w.events[:l.Event]), func(e sim.Event) bool { return !isOwnDisk(e) })
+			return len(disk) > 0 && disk[len(disk)-1].Text == m[1]
+		},
+		`busy since ` + durationPattern: func(m []string) bool {
+			kinds := []sim.EventKind{sim.EventStart, sim.EventDeliver, sim.EventTimer}
+			return slices.ContainsFunc(kinds, func(kind sim.EventKind) bool { return w.find(kind, node, m[1], "") >= 0 })
 		},
 		`stays down`:     func([]string) bool { return next(sim.EventStart) == nil },
 		`later restarts`: func([]string) bool { return next(sim.EventStart) != nil },
@@ -256,5 +271,6 @@ func witnessOf(t *testing.T, outcome claim.Outcome, seen map[string]int) witness
 	}
 	world.Run(view.Duration + lesson.If(c.Timing.Stepwise, time.Microsecond, 0))
 	events := world.Trace().Events
-	return witness{t, events, lesson.If(view.Failure.Event > 0, view.Failure.Event, len(events)), seen}
+	isBusy := view.NewNode(0).(*babbler).style.busy
+	return witness{t, events, c.Faults, isBusy, lesson.If(view.Failure.Event > 0, view.Failure.Event, len(events)), seen}
 }
