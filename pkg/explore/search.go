@@ -120,17 +120,14 @@ func Search(ctx context.Context, o Options, s System) (Findings, error) {
 	}
 	f := Findings{Result: Result{aimed: o.Aim}, unused: s.unused(o)}
 	search := &searcher{System: s, aims: o.Aim, rules: restrict.Of(ctx), all: newCoverage()}
+	first := max(o.First, 1)
+	if search.rules.Ahead != nil {
+		search.runAhead(first)
+		return f, nil
+	}
 	for f.Runs < o.Runs && ctx.Err() == nil && (o.All || len(f.Failures) == 0) {
-		seed := max(o.First, 1) + uint64(f.Runs)
-		w, failure, err := search.run(f.Runs, seed)
-		if err == nil && failure == nil && search.rules.Passed != nil {
-			err = search.rules.Passed(w, f.Runs)
-		}
-		if err != nil {
+		if err := search.addRun(&f, first+uint64(f.Runs)); err != nil {
 			return f, err
-		}
-		if failure != nil {
-			f.add(&s, w, Failure{seed, failure})
 		}
 		if f.Runs++; o.Done != nil {
 			o.Done(f.Runs, o.Runs)
@@ -147,6 +144,36 @@ type searcher struct {
 	rules restrict.Rules
 	all   coverage
 }
+
+// addRun makes the next run unless the rules skip it, and adds its failure to the findings.
+func (s *searcher) addRun(f *Findings, seed uint64) error {
+	if s.rules.Skip != nil && s.rules.Skip(f.Runs, s.all.states) {
+		return nil
+	}
+	w, failure, err := s.run(f.Runs, seed)
+	switch {
+	case err != nil:
+		return err
+	case failure != nil:
+		f.add(&s.System, w, Failure{seed, failure})
+	case s.rules.Passed != nil:
+		return s.rules.Passed(w, f.Runs)
+	}
+	return nil
+}
+
+// runAhead makes the runs of restrict.Rules.Ahead.
+func (s *searcher) runAhead(first uint64) {
+	for n := range s.rules.Ahead {
+		s.all = newCoverage()
+		if w, failure, err := s.run(n, first+uint64(n)); failure == nil && err == nil {
+			states, r := slices.Collect(maps.Keys(s.all.states)), s.all.reached
+			s.rules.PassedAhead(w, n, restrict.Reach{States: states, Answered: r.Answered, Faults: r.Faults})
+		}
+	}
+}
+
+var errNotAhead = errors.New("explore: a run with Tactic.Then depends on the messages of earlier runs")
 
 // tactic returns the tactic of the n-th run, counted from 0, and whether that run has faults at
 // random times instead.
@@ -178,6 +205,10 @@ func (s *searcher) run(n int, seed uint64) (w *sim.World, failure, err error) {
 	if err := t.validate(); err != nil {
 		return nil, nil, fmt.Errorf("explore: the Tactic of seed %d %w", seed, err)
 	}
+	isAhead := s.rules.Ahead != nil
+	if isAhead && len(t.Then) > 0 {
+		return nil, nil, errNotAhead
+	}
 	injects := s.Crashes+s.Pauses+s.Cuts > 0 && c.Nodes > 0
 	k := newStriker(&s.System, &c, seed, s.rules)
 	k.long = s.rules.LongFaults && n%longEvery >= longEvery-2
@@ -191,7 +222,7 @@ func (s *searcher) run(n int, seed uint64) (w *sim.World, failure, err error) {
 	see, kinds := func(e sim.Event) []sim.Fault { run.note(&e); return nil }, append(counted[:], sim.EventPause)
 	if injects && s.aims && len(t.Strikes) > 0 {
 		a := &aimer{observer: run, striker: k, Tactic: t, sent: map[kindSent]bool{}}
-		a.novelty = n >= cmp.Or(len(s.Tactics), usualRuns) // in the first runs, nearly every state is new
+		a.novelty = !isAhead && n >= cmp.Or(len(s.Tactics), usualRuns) // in the first runs, nearly every state is new
 		if s.Tactic == nil && len(s.Tactics) == 0 && a.rand.Bool(0.5) {
 			a.first = a.moment()
 		}

@@ -22,8 +22,14 @@ import (
 // The options can be those of a [Cluster] of the same nodes. The ones that choose the opening
 // moment, offer moves or judge properties do not apply. What the nodes print appears only in
 // the debugger.
+//
+// In the web version, copies of the cell's program may make some of the runs, so do not count
+// anything in a variable that outlives a run.
 func Search(spec any, options ...ClusterOptions) {
 	if live.Asked() {
+		if claim.Help != nil {
+			claim.Help(spec)
+		}
 		return
 	}
 	if err := search(spec, options); err != nil {

@@ -13,34 +13,34 @@ import (
 
 // extent holds the delays and the workload of the runs that have passed.
 type extent struct {
-	shortest, longest time.Duration // of all delays, and of those on an ordinary link
-	isUnbounded       bool          // a few of those delays exceed longest
-	slowest           time.Duration // of the delays, including those of messages that are held back
-	events            uint64        // of the largest run
-	operations        int           // of the run with the most
+	Shortest, Longest time.Duration // of all delays, and of those on an ordinary link
+	IsUnbounded       bool          // a few of those delays exceed Longest
+	Slowest           time.Duration // of the delays, including those of messages that are held back
+	Events            uint64        // of the largest run
+	Operations        int           // of the run with the most
 }
 
 // extentOf returns the extent of a finished run. It goes by the distributions of the delays,
 // because measuring each message would slow the search down.
 func extentOf(w *sim.World) extent {
 	c := w.Schedule()
-	e := extent{shortest: c.Link.Latency.Least(), events: w.Stats().Events}
-	e.longest, e.isUnbounded = longestDelay(c.Link.Latency)
-	e.slowest = e.longest
+	e := extent{Shortest: c.Link.Latency.Least(), Events: w.Stats().Events}
+	e.Longest, e.IsUnbounded = longestDelay(c.Link.Latency)
+	e.Slowest = e.Longest
 	if w.Stats().Reordered > 0 {
 		extra, _ := longestDelay(c.Link.HoldBack)
-		e.slowest += cmp.Or(extra, e.longest) // without a HoldBack, the link draws its latency twice
+		e.Slowest += cmp.Or(extra, e.Longest) // without a HoldBack, the link draws its latency twice
 	}
 	for _, f := range c.Faults {
 		if f.Link != nil {
 			delay, _ := longestDelay(f.Link.Latency)
-			e.shortest = min(e.shortest, f.Link.Latency.Least())
-			e.slowest = max(e.slowest, delay)
+			e.Shortest = min(e.Shortest, f.Link.Latency.Least())
+			e.Slowest = max(e.Slowest, delay)
 		}
 	}
 	for _, out := range w.Outputs() {
 		if _, asks := out.Value.(sim.Invoke); asks {
-			e.operations++
+			e.Operations++
 		}
 	}
 	return e
@@ -61,35 +61,35 @@ func longestDelay(law sim.Law) (delay time.Duration, isUnbounded bool) {
 
 // add widens the extent. The zero extent has no runs.
 func (e *extent) add(other extent) {
-	if e.events == 0 || other.shortest < e.shortest {
-		e.shortest = other.shortest
+	if e.Events == 0 || other.Shortest < e.Shortest {
+		e.Shortest = other.Shortest
 	}
-	e.longest = max(e.longest, other.longest)
-	e.isUnbounded = e.isUnbounded || other.isUnbounded
-	e.slowest = max(e.slowest, other.slowest)
-	e.events = max(e.events, other.events)
-	e.operations = max(e.operations, other.operations)
+	e.Longest = max(e.Longest, other.Longest)
+	e.IsUnbounded = e.IsUnbounded || other.IsUnbounded
+	e.Slowest = max(e.Slowest, other.Slowest)
+	e.Events = max(e.Events, other.Events)
+	e.Operations = max(e.Operations, other.Operations)
 }
 
 // describe returns a clause on the delays and the workload.
 func (e extent) describe(s *Spec) string {
-	delays := fmt.Sprintf("could take %v to %v", round(e.shortest), round(e.longest))
-	if e.isUnbounded {
-		delays = fmt.Sprintf("could take %v to %v (rarely more)", round(e.shortest), round(e.longest))
-	} else if e.shortest == e.longest {
-		delays = fmt.Sprint("took ", round(e.longest))
+	delays := fmt.Sprintf("could take %v to %v", round(e.Shortest), round(e.Longest))
+	if e.IsUnbounded {
+		delays = fmt.Sprintf("could take %v to %v (rarely more)", round(e.Shortest), round(e.Longest))
+	} else if e.Shortest == e.Longest {
+		delays = fmt.Sprint("took ", round(e.Longest))
 	}
-	if e.slowest > e.longest {
-		delays += fmt.Sprintf(", or up to %v if it was held back", round(e.slowest))
+	if e.Slowest > e.Longest {
+		delays += fmt.Sprintf(", or up to %v if it was held back", round(e.Slowest))
 	}
 	var work []string
 	if len(s.Requests) > 0 {
 		work = append(work, wording.Count(len(s.Requests), "request"))
 	}
-	if e.operations > 0 {
-		work = append(work, wording.Count(e.operations, "operation"))
+	if e.Operations > 0 {
+		work = append(work, wording.Count(e.Operations, "operation"))
 	}
-	work = append(work, wording.Count(int(e.events), "event"))
+	work = append(work, wording.Count(int(e.Events), "event"))
 	return fmt.Sprintf("a message %s, and a run had at most %s", delays, enumerate(work))
 }
 

@@ -5,11 +5,14 @@ import (
 	"fmt"
 	"reflect"
 	"strings"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/claim"
 	"github.com/faultline-go/faultline/pkg/internal/convert"
+	"github.com/faultline-go/faultline/pkg/internal/copies"
 	"github.com/faultline-go/faultline/pkg/internal/twins"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -25,12 +28,15 @@ func OnWorld(property func(State) error) func(*sim.World) error {
 	}
 }
 
-func init() { claim.Search = searchForNotebook }
+func init() { claim.Search, claim.Help = searchForNotebook, helpSearch }
 
 func searchForNotebook(argument any) (claim.Outcome, error) {
 	spec, is := argument.(Spec)
 	if !is {
 		return claim.Outcome{}, fmt.Errorf("its argument is a %T: give it a simtest.Spec", argument)
+	}
+	if key := live.Key(searchKind); copies.Beside() > 0 && spec.Exhaustive == nil {
+		spec.pool = webPool{key, time.Now()}
 	}
 	r, err := spec.search(context.Background())
 	if err != nil {

@@ -19,3 +19,7 @@ type Outcome struct {
 
 // Search runs a simtest.Spec. It is nil in a program that does not import simtest.
 var Search func(spec any) (Outcome, error)
+
+// Help takes the place of Search in a run that only answers a question. If the question is about
+// this search, Help makes some of its runs, and ends the program. It is nil if Search is.
+var Help func(spec any)

@@ -4,6 +4,7 @@ package restrict
 
 import (
 	"context"
+	"iter"
 	"slices"
 
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -25,6 +26,15 @@ type Rules struct {
 	// Omit, if not nil, returns the faults that a random search does not inject into a seed's run.
 	Omit func(seed uint64) Omission
 
+	// Ahead, if not nil, makes a random search work for another one with the same settings. It makes
+	// only the runs with these numbers, takes every abstract state for known, and has no findings.
+	// PassedAhead sees those that have passed, unless they depend on earlier runs in another way.
+	Ahead       iter.Seq[int]
+	PassedAhead func(w *sim.World, n int, r Reach)
+	// Skip, if not nil, reports whether the n-th run can be left out, because it has passed ahead and
+	// reached only known states. Such a run counts in the findings' Runs, but not in their Reached.
+	Skip func(n int, known map[uint64]bool) bool
+
 	// The remaining rules apply to explore.States.
 	ReliableClients bool   // clients never crash
 	MostDown        int    // how many processes may be down at the same time; 0: any number
@@ -33,6 +43,13 @@ type Rules struct {
 	// Repeated, if not nil, is where consecutive searches of the same nodes keep track of the
 	// events that they have tested for determinism, so that each kind is tested only once.
 	Repeated *any
+}
+
+// Reach holds the abstract states of one run, and its part of the counts in explore.Reached.
+type Reach struct {
+	States   []uint64
+	Answered int
+	Faults   map[string]int
 }
 
 // Omission says which kinds of fault a run goes without.

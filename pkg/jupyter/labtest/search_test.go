@@ -4,6 +4,7 @@ package labtest
 
 import (
 	"regexp"
+	"strconv"
 	"strings"
 	"testing"
 	"time"
@@ -53,4 +54,72 @@ func TestAnEditRefutesAClaim(t *testing.T) {
 		page.Screenshot("search-fails")
 		page.accessible(".faultline-cluster")
 	})
+}
+
+// The cell has a print, a control and three searches. It runs with copies and without them, and a
+// copy hangs in the last search. Only the program itself counts its nodes, so it sees what it was spared.
+const searchesWithCopies = `import "syscall/js"
+
+type Ping struct{}
+type pinger struct{ lesson.Idle }
+
+func (pinger) Start(env sim.Env) { env.SetTimer("ping", 20*time.Millisecond) }
+func (p pinger) Timer(env sim.Env, _ string) {
+	env.Status(fmt.Sprint(env.Rand().IntN(3)))
+	sim.Broadcast(env, Ping{})
+	p.Start(env)
+}
+%%
+copies := js.Global().Get("faultlineCopies")
+isCopy := !copies.Truthy()
+if !isCopy {
+	copies.Set("beside", COPIES)
+}
+fmt.Println("before")
+nodes, failsIn, hangs := 0, uint64(0), false
+spec := simtest.Spec{
+	Nodes: 3, Duration: time.Second, Runs: 1500,
+	New: func(sim.ID) sim.Node { nodes++; return pinger{} },
+	Faults: simtest.Faults{Crashes: 1, Partitions: 2, Loss: nb.Slider("loss", 0.1, 0.3, 0.2)},
+	Eventually: func(s simtest.State) error {
+		seed := s.(interface{ Schedule() sim.Config }).Schedule().Seed
+		for hangs && seed == 1400 {
+		}
+		return lesson.If(seed == failsIn, errors.New("unlucky"), nil)
+	},
+}
+nb.Search(spec)
+fmt.Println("nodes:", nodes)
+failsIn = 1450
+nb.Search(spec)
+failsIn, hangs = 0, isCopy
+nb.Search(spec)`
+
+func TestSiteSearchesAreTheSameWithCopies(t *testing.T) {
+	sample.Slow(t)
+	lab, _ := visit(t)
+	lab.follow(startHere)
+	page := lab.openNew("")
+	count := regexp.MustCompile(`nodes: (\d+)`)
+	run := func(copies string) (outputs string, nodes int) {
+		page.Type(0, strings.Replace(searchesWithCopies, "COPIES", copies, 1))
+		page.RunAll(10 * time.Minute)
+		outputs = evaluate[string](page, `JSON.stringify(panel.content.model.cells.get(0).sharedModel.getOutputs()
+			.map(output => output.text ?? output.data?.["text/plain"] ?? output.traceback))`)
+		if strings.Count(outputs, "No counterexample in 1500 runs") != 2 || !strings.Contains(outputs, "Run 1450 failed") {
+			t.Fatalf("with %s copies, the cell shows %s", copies, outputs)
+		}
+		nodes, _ = strconv.Atoi(count.FindStringSubmatch(outputs)[1])
+		return count.ReplaceAllString(outputs, ""), nodes
+	}
+	want, alone := run("0")
+	for _, copies := range []string{"1", "3"} {
+		got, nodes := run(copies)
+		if got != want {
+			t.Errorf("with %s copies:\n%s\nwithout:\n%s", copies, got, want)
+		}
+		if t.Logf("%s copies: %d nodes instead of %d", copies, nodes, alone); nodes >= alone {
+			t.Error("the copies have saved no run")
+		}
+	}
 }

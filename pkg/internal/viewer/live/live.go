@@ -124,6 +124,15 @@ func Question(key string) (json.RawMessage, bool) {
 	return nil, false
 }
 
+// Asking returns the text of an Input that repeats this run, to put a question to the viewer with this key.
+func Asking(key string, question any) string {
+	in := input()
+	in.Key, in.Marker = key, "@"
+	in.Question, _ = json.Marshal(question) // a question that cannot be encoded gets no answer
+	text, _ := json.Marshal(in)
+	return string(text)
+}
+
 // Answer sends v to the viewer as JSON and ends the program.
 func Answer(v any) {
 	write(AnswerRecord, v)

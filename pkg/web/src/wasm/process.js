@@ -42,23 +42,46 @@ const fatal = (why) => {
   postMessage({ exit: 2 });
 };
 
-/** @type {Map<number, (printed: string) => void>} who waits for a copy, by ticket */
-const shares = new Map();
+/** @type {Map<number, (report: string) => void>} who listens to a copy or has yielded, by ticket */
+const listeners = new Map();
 let tickets = 0;
 
+/** @param {{ticket: number, report: string}} message An empty report is the last one. */
+const hear = ({ ticket, report }) => {
+  const then = listeners.get(ticket);
+  if (!report) listeners.delete(ticket);
+  then?.(report);
+};
+
+/** @type {(order: import("./spawn.js").Order, then: (report: string) => void) => () => void} */
+const start = (order, then) => {
+  const ticket = ++tickets;
+  listeners.set(ticket, then);
+  postMessage({ order, ticket });
+  return () => {
+    listeners.delete(ticket);
+    postMessage({ stop: ticket });
+  };
+};
+
+const loop = new MessageChannel(); // a timer would wait for at least 4 ms
+loop.port1.onmessage = ({ data }) => hear(data);
+
+/** @param {() => void} then is called after the worker has had a turn to receive messages */
+const yieldTo = (then) => {
+  listeners.set(++tickets, then);
+  loop.port2.postMessage({ ticket: tickets, report: "" });
+};
+
 /** @param {import("./spawn.js").Program} program */
-const run = async ({ module, argv, env, memory, copies = 0, share }) => {
+const run = async ({ module, argv, env, memory, copies = 0, beside = 0, share }) => {
   const { FAULTLINE_REPEAT: faultlineRepeat, ...variables } = env;
   mount(new Map(), print);
-  /** @type {(share: string, then: (printed: string) => void) => void} */
-  const start = (share, then) => {
-    shares.set(++tickets, then);
-    postMessage({ share, ticket: tickets });
-  };
   Object.assign(globalThis, {
-    // for pkg/nb and pkg/experiment
+    // for pkg/nb, pkg/experiment and pkg/internal/copies
     faultlineShow: (/** @type {string} */ json) => print(displays, encoder.encode(json)),
-    faultlineCopies: copies > 1 && { count: copies, start },
+    faultlineCopies: copies > 1 && { count: copies, beside, start, yield: yieldTo },
+    faultlineReport: (/** @type {string} */ report) => postMessage({ report }),
     faultlineShare: share,
     faultlineRepeat,
   });
@@ -77,7 +100,7 @@ const run = async ({ module, argv, env, memory, copies = 0, share }) => {
   /** @type {WebAssembly.Memory} */ (instance.exports.mem).grow((memory / 3) >> 16); // Go's own small steps are slow
   setInterval(() => {
     // runs only while all goroutines wait
-    if (go.exited || go._scheduledTimeouts.size > 0 || shares.size > 0) return;
+    if (go.exited || go._scheduledTimeouts.size > 0 || listeners.size > 0) return;
     go._pendingEvent = { id: 0 }; // tells the runtime that no event will come: it reports the deadlock
     go._resume();
   }, 100);
@@ -89,11 +112,6 @@ addEventListener("error", (event) => {
   fatal(event.message);
 });
 addEventListener("message", ({ data }) => {
-  if (data.module) {
-    run(data).catch((error) => fatal(error.message));
-    return;
-  }
-  const then = shares.get(data.ticket);
-  shares.delete(data.ticket);
-  then?.(data.printed);
+  if (data.module) run(data).catch((error) => fatal(error.message));
+  else hear(data);
 });

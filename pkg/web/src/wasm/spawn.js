@@ -10,7 +10,9 @@ import script from "script:./process.js";
  * @property {Record<string, string>} env
  * @property {number} memory the most bytes that it may use
  * @property {number} [copies] how many copies may share the runs of an experiment
- * @property {string} [share] makes it such a copy; see pkg/experiment/workers_js.go
+ * @property {number} [beside] how many of them may help with a search, while the program works too
+ * @property {string} [share] makes it the copy of an experiment; see pkg/experiment/workers_js.go
+ * @typedef {{share: string, repeat: string}} Order see pkg/internal/copies
  */
 
 // The worker's script is a part of this one, because a page that is opened as a file may not start a worker from another file.
@@ -36,23 +38,28 @@ let spare = hire(); // starts while another one works
  * @param {Program} program
  * @param {(fd: number, data: Bytes) => void} write
  * @param {AbortSignal} signal ends the program
+ * @param {(report: string) => void} [hear] gets the reports of a copy
  * @returns {Promise<number>} its exit code
  */
-export const spawn = async (program, write, signal) => {
+export const spawn = async (program, write, signal, hear) => {
   signal.throwIfAborted();
   const { worker, failed } = spare,
     ended = new AbortController();
   spare = hire();
+  /** @type {Map<number, () => void>} ends a copy, by ticket */
+  const stops = new Map();
   try {
     return await new Promise((resolve, reject) => {
       failed.catch(reject);
       signal.addEventListener("abort", () => reject(signal.reason), { signal: ended.signal });
       worker.addEventListener(
         "message",
-        async ({ data }) => {
+        ({ data }) => {
+          const pass = (/** @type {string} */ report) => worker.postMessage({ ticket: data.ticket, report });
           if (data.fd) write(data.fd, data.data);
-          else if (data.share)
-            worker.postMessage({ ticket: data.ticket, printed: await copy(program, data.share, ended.signal) });
+          else if (data.order) stops.set(data.ticket, copy(program, data.order, pass));
+          else if (data.stop) stops.get(data.stop)?.();
+          else if ("report" in data) hear?.(data.report);
           else resolve(data.exit);
         },
         { signal: ended.signal },
@@ -61,24 +68,21 @@ export const spawn = async (program, write, signal) => {
     });
   } finally {
     ended.abort();
+    stops.forEach((stop) => stop());
     worker.terminate();
   }
 };
 
 /**
- * What a copy prints; nothing if it fails, and the program then does the work itself.
- * @type {(program: Program, share: string, signal: AbortSignal) => Promise<string>}
+ * Starts a copy, and returns the function that ends it. What the copy prints is discarded. Its last
+ * report is empty, also if it fails, and the program then does the missing work itself.
+ * @type {(program: Program, order: Order, hear: (report: string) => void) => () => void}
  */
-const copy = async (program, share, signal) => {
-  let printed = "";
+const copy = (program, { share, repeat }, hear) => {
+  const stopped = new AbortController();
   const memory = program.memory / (program.copies ?? 1);
-  const env = { ...program.env, FAULTLINE_ANNOUNCE: "" }; // see pkg/program/startup.go
-  const exit = await spawn(
-    { ...program, env, share, copies: 0, memory },
-    (_, data) => {
-      printed += new TextDecoder().decode(data);
-    },
-    signal,
-  ).catch(() => 1);
-  return exit === 0 ? printed : "";
+  const env = { ...program.env, FAULTLINE_REPEAT: repeat };
+  const end = () => hear("");
+  spawn({ ...program, env, share, copies: 0, memory }, () => {}, stopped.signal, hear).then(end, end);
+  return () => stopped.abort();
 };

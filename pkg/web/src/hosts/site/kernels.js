@@ -10,6 +10,7 @@ import { runTool } from "./tools.js";
 
 const memory = 768 << 20;
 const copies = Math.min(navigator.hardwareConcurrency, 4);
+const beside = self.name === "phone" ? 0 : copies - 1; // session.js chooses the name
 const encoder = new TextEncoder();
 
 const notDownloaded =
@@ -165,7 +166,7 @@ const run = async (order, write, signal) => {
     built = performance.now();
   keep(order.source, module);
   const exit = await spawn(
-    { module, argv: ["faultline", ...(args ?? [])], env: { GOGC: "400", ...env }, memory, copies },
+    { module, argv: ["faultline", ...(args ?? [])], env: { GOGC: "400", ...env }, memory, copies, beside },
     write,
     signal,
   );

@@ -16,7 +16,9 @@ let worker;
 
 const host = () => {
   if (worker) return worker;
-  worker = new Worker(new URL("kernels.js", import.meta.url), { type: "module" });
+  // A phone or a tablet has many cores but little memory, and a worker cannot ask for the pointer.
+  const name = matchMedia("(pointer: coarse)").matches ? "phone" : "";
+  worker = new Worker(new URL("kernels.js", import.meta.url), { type: "module", name });
   worker.addEventListener("message", ({ data }) => {
     if (data.loading) news.dispatchEvent(new CustomEvent("loading", { detail: data.loading }));
     else if (data.took) performance.mark("faultline-cell", { detail: data.took });
