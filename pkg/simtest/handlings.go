@@ -117,7 +117,7 @@ func (r *handlingReader) read(p *progress, index int, e sim.Event) {
 		}
 		h.outputs = append(h.outputs, outputting(e.Value, p.operation))
 	case e.Kind == sim.EventStatus:
-		isInitial := p.status == "" && p.first.Kind == sim.EventStart
+		isInitial := p.status == "" && p.crashedAt == 0 && p.first.Kind == sim.EventStart
 		if e.Text != p.status && !isInitial {
 			h.statuses = append(h.statuses, takingStatus(e.Text))
 		}

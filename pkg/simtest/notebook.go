@@ -65,6 +65,10 @@ func asSentence(clause string) string {
 	if word != "" && strings.Trim(word, "abcdefghijklmnopqrstuvwxyz:") == "" {
 		clause = strings.ToUpper(clause[:1]) + clause[1:]
 	}
+	return withFullStop(clause)
+}
+
+func withFullStop(clause string) string {
 	if strings.HasSuffix(clause, "!") || strings.HasSuffix(clause, "?") {
 		return clause
 	}

@@ -206,6 +206,7 @@ func (c *clerk) Timer(env sim.Env, _ string) {
 func (c *clerk) Receive(env sim.Env, _ sim.ID, message any) {
 	env.Output(message.(word).Text)
 	env.Disk().Put("job", message)
+	env.Disk().Put("log", message)
 	env.Busy(80 * time.Millisecond)
 	env.Disk().Sync()
 	env.Output(message)
@@ -224,7 +225,7 @@ func TestAStoryOfOneJobTellsWhatInterruptsIt(t *testing.T) {
 		},
 	})
 	tells(t, story, `At 181ms, n1 has been busy since 101ms, and finishes j1`, `hands out j2`, `Progress stops at 2\.08s`,
-		`n1 crashes in the middle of an event before it has synced its write of "job"`)
+		`n1 crashes in the middle of an event.* n1 had not synced what it wrote to "job" and "log"`)
 	if strings.Contains(story, "finishes j2.") || strings.Contains(story, "hands out j9") {
 		t.Errorf("the story is:\n%s", story)
 	}

@@ -191,13 +191,12 @@ func (w witness) checkLine(l cluster.StoryLine) {
 		`crashes in the middle`: func([]string) bool {
 			return slices.ContainsFunc(w.faults, func(f sim.Fault) bool { return f.Node == own.Node && f.Effects > 0 }) || w.isBusy
 		},
-		`synced its write of "(\w+)"`: func(m []string) bool {
-			isOwnDisk := func(e sim.Event) bool {
-				return e.Node == own.Node && (e.Kind == sim.EventWrite || e.Kind == sim.EventSync)
-			}
-			disk := slices.DeleteFunc(slices.Clone(w.events[:l.Event]), func(e sim.Event) bool { return !isOwnDisk(e) })
-			return len(disk) > 0 && disk[len(disk)-1].Text == m[1]
+		`not synced what it wrote to "(w\w+)"`: func(m []string) bool {
+			write := w.find(sim.EventWrite, node, "", m[1])
+			isSync := func(e sim.Event) bool { return e.Node == own.Node && e.Kind == sim.EventSync }
+			return write >= 0 && write < l.Event && !slices.ContainsFunc(w.events[write:l.Event], isSync)
 		},
+		`a duplicate of ` + said: func(m []string) bool { return w.arrival(m[1]) < l.Event-1 },
 		`busy since ` + durationPattern: func(m []string) bool {
 			kinds := []sim.EventKind{sim.EventStart, sim.EventDeliver, sim.EventTimer}
 			return slices.ContainsFunc(kinds, func(kind sim.EventKind) bool { return w.find(kind, node, m[1], "") >= 0 })
