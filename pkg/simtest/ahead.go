@@ -92,14 +92,14 @@ func (h *helpers) stop() {
 	h.stops = nil
 }
 
-// runAhead makes the runs of a share, as a copy. It leaves the audited ones to the search.
+// runAhead makes the runs of a share, as a copy.
 func (s *Spec) runAhead(share share, send func(report string)) {
 	s.adapt()
 	rules, isSameSpec := s.rules(), false
 	rules.Ahead = func(yield func(int) bool) {
 		goesOn := yield(0)
 		for n := share.Last; n > 0 && goesOn && isSameSpec; n -= share.Step {
-			goesOn = isAudited(n) || yield(n)
+			goesOn = yield(n)
 		}
 	}
 	rules.PassedAhead = func(w *sim.World, n int, reach restrict.Reach) {
@@ -109,12 +109,20 @@ func (s *Spec) runAhead(share share, send func(report string)) {
 		}
 		t := s.tallyOf(w)
 		t.addCounts(reach.Answered, reach.Faults)
-		if text, err := json.Marshal(report{n, reach.States, t}); err == nil && t.Events < maxEvents {
-			send(string(text))
+		if t.Events >= maxEvents || isAudited(n) && !s.passesAudit(w, t.Timers) {
+			return
 		}
+		text, _ := json.Marshal(report{n, reach.States, t}) // it has only integers and strings
+		send(string(text))
 	}
 	// The search meets any error itself.
 	_, _ = s.searchUnder(context.Background(), rules, s.newCoverage(), cmp.Or(s.Runs, defaultRuns))
+}
+
+// passesAudit reports whether an audit of a run has nothing to say. It notes the run's timers.
+func (s *Spec) passesAudit(w *sim.World, seen timers) bool {
+	a := auditor{timers: seen}
+	return a.audit(s, w.Schedule(), w.Now()) == nil && a.harmless == nil
 }
 
 // searchKind is the live.Key by which a copy finds the search that it helps.

@@ -43,6 +43,16 @@ func (g *gossiper) Timer(env sim.Env, _ string) {
 
 func (g *gossiper) Receive(sim.Env, sim.ID, any) { g.heard++ }
 
+// rareOwner changes a message in some runs, but not in the first two, which are audited.
+type rareOwner struct{ owner }
+
+func (o *rareOwner) Start(env sim.Env) {
+	env.SetTimer("idle", time.Millisecond)
+	if env.ID() == 0 && env.Rand().Bool(0.3) {
+		o.owner.Start(env)
+	}
+}
+
 func gossipers(change func(*simtest.Spec)) simtest.Spec {
 	spec := simtest.Spec{
 		Nodes: 4, New: func(sim.ID) sim.Node { return &gossiper{} }, Duration: time.Second, Runs: 400,
@@ -78,6 +88,10 @@ func TestASearchIsTheSameWithAnyNumberOfCopies(t *testing.T) {
 		"a rare rule": {gossipers(func(s *simtest.Spec) {
 			s.New = func(sim.ID) sim.Node { return &gossiper{Without: "be fair"} }
 		}), "400 runs passed"},
+		"a late complaint of an audit": {gossipers(func(s *simtest.Spec) {
+			s.New = func(sim.ID) sim.Node { return &rareOwner{} }
+			s.Faults = simtest.Faults{}
+		}), "was changed"},
 		"a service": {service, "30 runs passed"},
 		"twins": {simtest.Spec{
 			Nodes: 4, Runs: 30, Clients: &simtest.Clients{Replies: 2},
