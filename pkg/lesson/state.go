@@ -11,8 +11,9 @@ import (
 //	for out, entry := range lesson.Outputs[Entry](s) {
 func Outputs[T any](s interface{ Outputs() []sim.Out }) iter.Seq2[sim.Out, T] {
 	return func(yield func(sim.Out, T) bool) {
-		for _, out := range s.Outputs() {
-			if value, is := out.Value.(T); is && !yield(out, value) {
+		outputs := s.Outputs()
+		for i := range outputs { // a property runs after every event, and copying each output would slow it down
+			if value, is := outputs[i].Value.(T); is && !yield(outputs[i], value) {
 				return
 			}
 		}
