@@ -192,7 +192,11 @@ func (s *searcher) tactic(n int, seed uint64) (t Tactic, plain bool) {
 	if n >= commonRuns {
 		tactics = append(tactics, rareTactics(s.Calm)...)
 	}
-	return tactics[n%len(tactics)], false
+	t = tactics[n%len(tactics)]
+	if s.varies(n) && n%outputsEvery == 1 && t.After&OnOutput != 0 {
+		t.After = OnOutput
+	}
+	return t, false
 }
 
 // run makes the n-th run. The error is not nil if the system cannot be run.
@@ -212,6 +216,7 @@ func (s *searcher) run(n int, seed uint64) (w *sim.World, failure, err error) {
 	injects := s.Crashes+s.Pauses+s.Cuts > 0 && c.Nodes > 0
 	k := newStriker(&s.System, &c, seed, s.rules)
 	k.long = s.rules.LongFaults && n%longEvery >= longEvery-2
+	k.majority = s.varies(n) && n%halvesEvery != 0
 	if injects && plain {
 		c.Faults = slices.Concat(c.Faults, k.scatter())
 	}

@@ -27,6 +27,7 @@ type striker struct {
 	heldUntil             time.Duration // the end of the last relay
 	holds                 int
 	long                  bool     // faults may last until the calm, and progress does not end them
+	majority              bool     // an isolation leaves a majority on the other side
 	link                  sim.Link // to which a held link returns
 	targets               []target
 }
@@ -152,6 +153,9 @@ func (k *striker) partition(s Strike, victim sim.ID, at time.Duration) sim.Fault
 	n, size := len(k.targets), 1
 	if s&Isolate != 0 && k.rand.Bool(0.7) {
 		size = n / 2
+	}
+	if k.majority {
+		size = min(size, (n-1)/2)
 	}
 	few, rest := sim.Group{victim}, sim.Group{}
 	for _, i := range k.rand.Perm(n) {

@@ -63,6 +63,18 @@ const usualRuns = 5
 // commonRuns is how many runs a search makes before it adds the tactics for rare failures.
 const commonRuns = 200
 
+// These periods apply to the runs that vary.
+const (
+	// One run in outputsEvery strikes only after outputs. Statuses change much more often, so they
+	// would otherwise use up the faults before a server has decided anything.
+	outputsEvery = 4
+	// Only one run in halvesEvery may isolate half of the servers, which leaves no quorum on either side.
+	halvesEvery = 4
+)
+
+// varies reports whether the n-th run may be of the kinds that only package simtest asks for.
+func (s *searcher) varies(n int) bool { return s.rules.MoreKinds && n >= commonRuns }
+
 // rareTactics aim at a second fault during a recovery, and at old messages that outlive restarts.
 func rareTactics(calm time.Duration) []Tactic {
 	return []Tactic{

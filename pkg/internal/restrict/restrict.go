@@ -23,6 +23,9 @@ type Rules struct {
 	Passed func(w *sim.World, n int) error
 	// LongFaults lets the faults of some random runs last until the calm.
 	LongFaults bool
+	// MoreKinds adds kinds of runs to a random search, after its first 200. Other searches go without
+	// them, because grades and published seeds depend on their runs.
+	MoreKinds bool
 	// Omit, if not nil, returns the faults that a random search does not inject into a seed's run.
 	Omit func(seed uint64) Omission
 
