@@ -18,13 +18,13 @@ var firstSeed = flag.Uint64("first-seed", 0, "the first Spec.Seed of TestReporte
 // With -tags full and -v, this test prints the rates that docs/library/search.md gives.
 func TestReportedBugsAreFound(t *testing.T) {
 	sample.Slow(t)
-	t.Run("reported", func(t *testing.T) { expectRate(t, reported.Bugs, sample.Size(10), 75, 80) })
-	t.Run("field", func(t *testing.T) { expectRate(t, field.Bugs, max(sample.Size(5), 1), 20, 35) })
+	t.Run("reported", func(t *testing.T) { expectRate(t, reported.Bugs, 75, 80) })
+	t.Run("field", func(t *testing.T) { expectRate(t, field.Bugs, 65, 70) })
 }
 
 // expectRate searches for each bug with several seeds. At least want in every outOf calls must find it.
-func expectRate(t *testing.T, bugs []reported.Case, seeds, want, outOf int) {
-	total := 0
+func expectRate(t *testing.T, bugs []reported.Case, want, outOf int) {
+	seeds, total := sample.Size(10), 0
 	for _, bug := range bugs {
 		found := 0
 		for i := range uint64(seeds) {
@@ -46,8 +46,8 @@ func expectRate(t *testing.T, bugs []reported.Case, seeds, want, outOf int) {
 	}
 }
 
-// The search rarely finds this bug, so a staged run shows that it is real. The run has two
-// partitions and two crashes, which the benchmark's Spec allows.
+// A staged run shows that this bug is real, whatever the search finds. The run has two partitions
+// and two crashes, which the benchmark's Spec allows.
 func TestAnUnsavedLockForksTheChain(t *testing.T) {
 	for bug, wantFork := range map[string]bool{"": false, "lock-not-saved": true} {
 		const outsider = 3

@@ -16,9 +16,13 @@ import (
 func (s *Spec) service() trial.Service {
 	c := s.Clients
 	service := trial.Service{
-		Servers: cmp.Or(c.Servers, s.Nodes), New: s.newNode, Clients: s.clients(), Operations: cmp.Or(c.Operations, 4),
+		Servers: cmp.Or(c.Servers, s.Nodes), New: s.newNode, Clients: s.clients(), Operations: c.Operations,
 		Command: c.Command, Model: c.Model, Replies: c.Replies, Properties: c.Properties,
 		Weather: s.weather(), Adjust: s.adjust, Timed: s.Timed,
+	}
+	// A random search may lengthen the default workload, but a user's Command may expect four operations.
+	if c.Command != nil || s.Exhaustive != nil {
+		service.Operations = cmp.Or(c.Operations, 4)
 	}
 	service.Others = s.Nodes - service.Servers
 	service.Faulty = slices.Clone(c.Byzantine)

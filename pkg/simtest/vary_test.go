@@ -197,6 +197,12 @@ func linkBeyond(spec Spec, link *sim.Link) error {
 func TestNoRunExceedsItsSpec(t *testing.T) {
 	for seed := range uint64(sample.Size(160)) {
 		spec := randomSpec(sim.NewRand(seed))
+		if seed%8 == 0 { // some kinds of run begin only after the first 200
+			spec.Runs = 240
+		}
+		if seed%16 == 0 && !spec.Faults.Permanent {
+			spec.Clients = &Clients{Properties: []string{check.Termination}}
+		}
 		var excess error
 		spec.Invariant = func(s State) error {
 			if excess == nil {

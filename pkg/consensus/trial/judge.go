@@ -20,7 +20,8 @@ type judge struct {
 
 	seen     int // outputs looked at by answered
 	returned int
-	followed int // outputs looked at by follow
+	latest   time.Duration // when the last answer arrived
+	followed int           // outputs looked at by follow
 
 	proposed  map[operation]any // commands that clients have sent
 	decided   map[uint64]any    // by index: the first that was delivered
@@ -61,6 +62,7 @@ func (j *judge) answered() bool {
 	for ; j.seen < len(outputs); j.seen++ {
 		if _, ok := outputs[j.seen].Value.(sim.Return); ok {
 			j.returned++
+			j.latest = outputs[j.seen].At
 		}
 	}
 	return j.returned >= j.service.Clients*j.service.Operations
@@ -68,8 +70,15 @@ func (j *judge) answered() bool {
 
 // waited says whether the wait for answers is over.
 func (j *judge) waited(calm time.Duration) bool {
-	now := j.world.Now()
-	return now > calm+j.service.scale.deadline(grace) || now > calm && j.answered()
+	now, since := j.world.Now(), calm
+	if now <= calm {
+		return false
+	}
+	answered := j.answered()
+	if j.service.pace.operations > 0 { // a slow service may need more time for a long workload
+		since = max(calm, j.latest)
+	}
+	return answered || now > since+j.service.scale.deadline(grace)
 }
 
 // also is what Service.Also says, if there is one.

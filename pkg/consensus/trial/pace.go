@@ -13,26 +13,35 @@ type pace struct {
 	clients int           // that work during the faults; the others begin when it is calm
 	think   time.Duration // the mean pause between two operations; a longer one than in Run could miss the deadline
 	retry   time.Duration // the first timeout of an operation; later ones grow to patience
+
+	steady     int // how many retries of an operation come before its timeout begins to grow
+	operations int // of each client, unless the Service sets their number; zero: the default
 }
 
 // paceFormat ends a schedule's Workload, so that a replay has the same clients.
-const paceFormat = "%d clients, think %d ms, retry %d ms"
+// paceExtras follows it unless its numbers are zero.
+const paceFormat, paceExtras = "%d clients, think %d ms, retry %d ms", ", %d steady retries, %d operations"
 
 func (p pace) mark(workload string) string {
 	if p == (pace{}) {
 		return workload
 	}
-	return fmt.Sprintf("%s: "+paceFormat, workload, p.clients, p.think.Milliseconds(), p.retry.Milliseconds())
+	workload += fmt.Sprintf(": "+paceFormat, p.clients, p.think.Milliseconds(), p.retry.Milliseconds())
+	if p.steady > 0 || p.operations > 0 {
+		workload += fmt.Sprintf(paceExtras, p.steady, p.operations)
+	}
+	return workload
 }
 
 // paceOf reads what mark wrote; anything else is the zero pace.
 func paceOf(workload string) pace {
-	var clients, think, retry uint16
+	var clients, think, retry, steady, operations uint16
 	_, text, _ := strings.Cut(workload, ": ")
 	if _, err := fmt.Sscanf(text, paceFormat, &clients, &think, &retry); err != nil || min(clients, think, retry) == 0 {
 		return pace{}
 	}
-	return pace{int(clients), time.Duration(think) * time.Millisecond, time.Duration(retry) * time.Millisecond}
+	fmt.Sscanf(text, paceFormat+paceExtras, &clients, &think, &retry, &steady, &operations) // they may be absent
+	return pace{int(clients), time.Duration(think) * ms, time.Duration(retry) * ms, int(steady), int(operations)}
 }
 
 // working is how many of the clients work during the faults.
@@ -48,6 +57,7 @@ type paced struct {
 	sim.Node
 	client  *sim.Client // within the Node
 	retry   time.Duration
+	steady  int
 	scale   timescale
 	late    bool
 	retries int // of the present operation
@@ -67,7 +77,7 @@ func (p *paced) Timer(env sim.Env, name string) {
 		p.Node.Start(env)
 		return
 	case "retry":
-		p.client.Timeout = min(p.retry<<min(p.retries, 8), p.scale.timeout(patience))
+		p.client.Timeout = min(p.retry<<min(max(p.retries-p.steady, 0), 8), p.scale.timeout(patience))
 		p.retries++
 	default:
 		p.client.Timeout, p.retries = p.retry, 0

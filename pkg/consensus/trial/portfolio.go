@@ -27,6 +27,23 @@ const commonRuns = 200
 
 var rare = []variant{relapse, lingering, relapse, lingering}
 
+// orFurther returns v, or the further variant that replaces it in the n-th run of package simtest.
+// In the usual portfolio they take turns from stale, whose runs are long, so that a search costs
+// about the same. Measure a change with TestReportedBugsAreFound in that package.
+func (v variant) orFurther(n uint64, mayLengthen, hasCuts bool) variant {
+	switch {
+	case n < commonRuns:
+	case n%14 == 4 && hasCuts:
+		v = insistent
+	case n%28 == 8 && mayLengthen:
+		v = busy
+		if !hasCuts { // no insistent runs make up for the cost of its retries
+			v.retry = patience
+		}
+	}
+	return v
+}
+
 // scripted says whether Adjust adds faults or requests.
 func (s *Service) scripted(seed uint64) bool {
 	if s.Adjust == nil {
@@ -91,6 +108,20 @@ var (
 	lingering = variant{
 		explore.Tactic{After: explore.OnAnswer | explore.OnSend, Chance: 0.5, Length: 450 * ms, Rest: 400 * ms, Strikes: strikes{explore.Hold | explore.Reboot}},
 		network{latency: fastest, loss: 0.5}, pace{clients: 3, think: 500 * ms, retry: 125 * ms}, length{events: 500, least: Calm},
+	}
+
+	// insistent isolates a leader while the clients retry without backing off. They reach its
+	// successor as soon as there is one, which may be before the old leader has stepped down.
+	insistent = variant{
+		explore.Tactic{After: explore.OnAnswer, Chance: 1, Length: 700 * ms, Rest: 700 * ms, Strikes: strikes{explore.Isolate}},
+		network{latency: fastest, punctual: true}, pace{clients: 5, think: 2 * ms, retry: 30 * ms, steady: 32}, short,
+	}
+	// busy has a long workload, so that logs are compacted while many requests are in flight.
+	// It seldom strikes, so that its faults may come late.
+	busy = variant{
+		explore.Tactic{After: explore.OnAnswer, Chance: 0.003, Length: 700 * ms, Rest: 350 * ms,
+			Strikes: strikes{explore.Isolate | rebootAll, explore.Crash}},
+		network{latency: slowest, punctual: true}, pace{clients: 5, think: 2 * ms, retry: 5 * ms, operations: 16}, short,
 	}
 
 	// solo has one client and few faults, since many lies need no help. It has a limit,

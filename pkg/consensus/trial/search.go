@@ -54,6 +54,7 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 	if err := s.validateTactics(o); err != nil {
 		return explore.Findings{}, err
 	}
+	operations := s.Operations
 	s, workload := s.searched()
 	offered := slices.Clone(builtIn)
 	s.offered = &offered
@@ -77,7 +78,11 @@ func Search(ctx context.Context, o explore.Options, s Service) (explore.Findings
 		if v = variants[(seed-first)%uint64(len(variants))]; seed-first >= commonRuns {
 			v = later[(seed-first)%uint64(len(later))]
 		}
+		if restrict.Of(ctx).MoreKinds {
+			v = v.orFurther(seed-first, operations == 0, s.Weather.Cuts > 0)
+		}
 		v = s.scale.stretchVariant(v)
+		s.Operations = cmp.Or(operations, v.operations, usualOperations)
 		current, s.Command = seed, s.seeded(seed).Command
 		c := v.config(&s, seed)
 		s.pace, c.Workload = v.pace, v.mark(s.label(workload, seed))
@@ -143,8 +148,12 @@ func (s Service) of(c sim.Config) Service {
 	if s.Command == nil && strings.HasPrefix(c.Workload, mixed) {
 		s.Command = Mixed
 	}
-	if s = s.filled(); marked(c) {
-		s.Clients, s.pace = c.Clients, paceOf(c.Workload)
+	if !marked(c) {
+		return s.filled()
 	}
+	s.pace = paceOf(c.Workload)
+	s.Operations = cmp.Or(s.Operations, s.pace.operations)
+	s = s.filled()
+	s.Clients = c.Clients
 	return s
 }

@@ -140,6 +140,8 @@ const (
 	patience = 250 * time.Millisecond
 )
 
+const usualOperations = 4 // of each client
+
 // Run runs the service with the given seed. It returns an error if the service cannot be
 // run, because a field is invalid or a node panics or misuses the simulator.
 func Run(s Service, seed uint64) (Report, error) { return run(s, seed, 0) }
@@ -220,7 +222,7 @@ func (s Service) filled() Service {
 		s.Clients = 3
 	}
 	if s.Operations == 0 {
-		s.Operations = 4
+		s.Operations = usualOperations
 	}
 	if s.Command == nil {
 		s = s.seeded(1)
@@ -256,5 +258,5 @@ func (s *Service) node(id sim.ID) sim.Node {
 		return node
 	}
 	c.Timeout, c.Think = s.scale.timeout(s.pace.retry), sim.Exponential(s.scale.stretch(s.pace.think))
-	return &paced{Node: node, client: c, scale: s.scale, retry: c.Timeout, late: client >= s.pace.clients}
+	return &paced{Node: node, client: c, scale: s.scale, retry: c.Timeout, steady: s.pace.steady, late: client >= s.pace.clients}
 }

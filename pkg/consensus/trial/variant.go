@@ -27,6 +27,7 @@ type network struct {
 	latency         time.Duration // the mean
 	loss, duplicate float64       // shares of the Weather's chances
 	holdBack        time.Duration // the most that a reordered message is late; zero: as in a storm
+	punctual        bool          // no message is held back
 }
 
 // config is the world of a seed.
@@ -42,6 +43,9 @@ func (n network) config(s *Service, seed uint64) sim.Config {
 	}
 	if aimed && w.SlowDisks == 0 { // a slow spell ends with the law that was drawn
 		c.Disk.Sync = sim.Law{}
+	}
+	if n.punctual {
+		c.Link.Reorder = 0
 	}
 	if n.holdBack > 0 && w.Reorder > 0 {
 		c.Link.HoldBack = sim.Uniform(0, n.holdBack)
