@@ -152,6 +152,10 @@ func (c *condition) meets(state State) bool {
 	return holds
 }
 
+func (list conditions) areMet() bool {
+	return !slices.ContainsFunc(list, func(c *condition) bool { return !c.met.Load() })
+}
+
 // unmet returns a clause for each condition that has never been true.
 func (list conditions) unmet() (clauses []string) {
 	for _, c := range list {
