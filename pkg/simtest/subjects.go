@@ -145,7 +145,7 @@ func (n *narrator) action(e sim.Event) (action, whole string) {
 // fewMentions is the number of deeds that a story can spare for one name.
 const fewMentions = 3
 
-func isDeed(l line) bool { return l.weight >= notable }
+func isDeed(l line) bool { return l.weight >= notable && l.node != sim.Outside }
 
 // rareSubjects returns the names from the violation that at most so many of some lines have.
 func (n *narrator) rareSubjects(counts func(line) bool, most int) (names []string) {
@@ -158,9 +158,18 @@ func (n *narrator) rareSubjects(counts func(line) bool, most int) (names []strin
 	return names
 }
 
+// valuesAmong returns the names that are data, rather than a process, a time or a count.
+func (n *narrator) valuesAmong(names []string) []string {
+	isOther := func(name string) bool { return !n.values[name] || slices.Contains(n.recorded.Names, name) }
+	return slices.DeleteFunc(slices.Clone(names), isOther)
+}
+
+// rareValues returns the values in the violation whose deeds all fit into a story.
+func (n *narrator) rareValues() []string { return n.valuesAmong(n.rareSubjects(isDeed, 2*fewMentions)) }
+
 // keepRareSubjects protects all deeds with a name from the violation, if only a few have that name.
 func (n *narrator) keepRareSubjects() {
-	rare := n.rareSubjects(isDeed, fewMentions)
+	rare := slices.Concat(n.rareSubjects(isDeed, fewMentions), n.rareValues())
 	for i, l := range n.lines {
 		if isDeed(l) && n.mentionsAny(l, rare) {
 			n.lines[i].weight = essential
@@ -171,8 +180,7 @@ func (n *narrator) keepRareSubjects() {
 // dropDigressions drops the deeds that do to other values what the story tells of a rare value in the
 // violation. If the story follows a value through the nodes' memory, it drops all deeds without that value.
 func (n *narrator) dropDigressions(kept []bool) {
-	rare := n.rareSubjects(isDeed, fewMentions)
-	rare = slices.DeleteFunc(rare, func(name string) bool { return !n.values[name] })
+	rare := n.rareValues()
 	isTold := map[string]bool{} // by the kind of deed
 	for _, l := range n.lines {
 		if isDeed(l) && n.mentionsAny(l, rare) {
@@ -186,17 +194,20 @@ func (n *narrator) dropDigressions(kept []bool) {
 	}
 }
 
-// addMissingSubjects keeps a line for each name from the violation that no kept line has. It
-// prefers a deed, then the event that first gave Eventually its error, then many names, then a late line.
+// addMissingSubjects keeps a line for each name from the violation that the story lacks. It must be
+// a deed if there is one. It prefers the event that first gave Eventually its error, then many names, then a late line.
 func (n *narrator) addMissingSubjects(kept []bool) {
 	rank := func(i int) []int {
 		l := n.lines[i]
 		isOnset := n.recorded.Events[l.index].Step == n.onset
-		return []int{count(isDeed(l)), count(isOnset), n.countSubjects(n.termsOf(l)), int(l.weight), i}
+		return []int{count(isOnset), n.countSubjects(n.termsOf(l)), int(l.weight), i}
 	}
 	mentions := n.mentions()
 	for _, name := range n.subjects {
 		candidates := mentions[name]
+		if deeds := slices.DeleteFunc(slices.Clone(candidates), func(i int) bool { return !isDeed(n.lines[i]) }); len(deeds) > 0 {
+			candidates = deeds
+		}
 		if len(candidates) == 0 || slices.ContainsFunc(candidates, func(i int) bool { return kept[i] }) {
 			continue
 		}

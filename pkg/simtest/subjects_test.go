@@ -161,10 +161,11 @@ func TestStoriesOfReportedBugsKeepTheirSubject(t *testing.T) {
 	for name, want := range map[string]struct{ subject, line string }{
 		"set/merge-shortcut":         {`(\w+) was removed`, `(?s)removes SUBJECT.*has SUBJECT in its memory again`},
 		"chain/reorg-drops-payments": {`payment (\S+) is not`, `(?s)Payment\{Name:SUBJECT\}.*abandons.*no longer has SUBJECT`},
+		"tendermint/lock-not-saved":  {`has both (B[0-9.]*\d) and`, `commits SUBJECT at`},
 		"gossip/stale-alive-ignored": {`takes (node \d) for dead`, `declares SUBJECT dead`},
 	} {
 		spec := field.Bugs[slices.IndexFunc(field.Bugs, func(c reported.Case) bool { return c.Name == name })].Spec
-		for seed := range uint64(5) {
+		for seed := range uint64(6) {
 			spec.Seed = seed
 			story := fmt.Sprint(storyOf(t, spec))
 			subject := regexp.MustCompile(want.subject).FindStringSubmatch(story)
