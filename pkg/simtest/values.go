@@ -41,7 +41,8 @@ func clone(v reflect.Value) reflect.Value {
 	return fresh
 }
 
-// stringsIn adds the strings within a value to a set. It does not look into the world behind an Env.
+// stringsIn adds the strings within a value to a set. It looks neither into the world behind an Env, nor
+// into a test that a node keeps, which other goroutines may change.
 func stringsIn(v reflect.Value, set map[string]bool, followed map[uintptr]bool) {
 	switch v.Kind() {
 	case reflect.String:
@@ -51,7 +52,7 @@ func stringsIn(v reflect.Value, set map[string]bool, followed map[uintptr]bool) 
 			stringsIn(v.Elem(), set, followed)
 		}
 	case reflect.Pointer:
-		if !followed[v.Pointer()] {
+		if !followed[v.Pointer()] && v.Type().Elem().PkgPath() != "testing" {
 			followed[v.Pointer()] = true
 			stringsIn(v.Elem(), set, followed)
 		}
@@ -60,6 +61,9 @@ func stringsIn(v reflect.Value, set map[string]bool, followed map[uintptr]bool) 
 			stringsIn(v.Field(i), set, followed)
 		}
 	case reflect.Slice, reflect.Array:
+		if v.Type().Elem().Kind() <= reflect.Complex128 { // a buffer of numbers may be large
+			return
+		}
 		for i := range v.Len() {
 			stringsIn(v.Index(i), set, followed)
 		}
