@@ -76,6 +76,8 @@ func TestALineAboutALostMessageShowsTheLoss(t *testing.T) {
 
 func TestTheCurrentLineFollowsTheSteps(t *testing.T) {
 	r := counterexample(t, threeGreetings, cluster.Spec{})
+	// Without the lines on the boots, the run has moments before the story's first line.
+	r.Story = slices.DeleteFunc(r.Story, func(l cluster.StoryLine) bool { return strings.HasPrefix(l.Text, "At 0s,") })
 	v := startViewer(t)
 	v.play(r)
 	v.clickOn(`document.querySelector("button.fc-told")`)
