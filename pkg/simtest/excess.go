@@ -141,7 +141,8 @@ func (s *Spec) latencies() (least, most time.Duration) {
 		return 0, 250 * time.Millisecond // about twenty times the largest mean
 	}
 	if k := s.Latency.Kind; k == sim.LawConstant || k == sim.LawUniform {
-		return s.Latency.Least(), max(s.Latency.A, s.Latency.B) + s.Latency.Shift
+		most, _ = longestDelay(s.Latency)
+		return s.Latency.Least(), most
 	}
 	return s.Latency.Least(), 4 * largestSample(s.Latency)
 }

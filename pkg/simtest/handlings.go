@@ -53,16 +53,15 @@ func (n *narrator) handlings() []*handling {
 			r.nodes[id] = new(progress)
 		}
 	}
-	last := n.lastIndex()
 	for i, e := range n.heard.events {
 		if e.Kind == sim.EventSend {
 			r.origins[e.Message] = origin{send: i}
 		}
 		switch p := r.nodes[e.Node]; {
 		case p == nil:
-		case i > last && (e.Kind == sim.EventCrash || p.beginsHandling(e)):
+		case i > n.last && (e.Kind == sim.EventCrash || p.beginsHandling(e)):
 			p.latest = nil
-		case i > last && e.Kind != sim.EventNote:
+		case i > n.last && e.Kind != sim.EventNote:
 		case e.Kind == sim.EventCrash:
 			if p.latest != nil {
 				p.latest.isCut = n.interrupts(i)

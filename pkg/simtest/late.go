@@ -76,12 +76,12 @@ func (n *narrator) decisiveMessages() (decisive []sim.Message) {
 // count. If safety is violated with neither a fault nor a breach, any delay may be the cause, so the
 // second result has the other messages.
 func (n *narrator) lateMessages() (late, others []sim.Message) {
-	events, last := n.recorded.Events, min(n.lastIndex(), mostInspected)
+	events, last := n.recorded.Events, min(n.last, mostInspected)
 	overtaker := n.overtakers(last)
 	breach := slices.IndexFunc(n.lines, func(l line) bool { return l.broken != "" })
 	hasFault := slices.ContainsFunc(n.lines, func(l line) bool { return l.node == sim.Outside })
 	isUnexplained := breach < 0 && !n.lacksProgress()
-	copies, deliveries := map[sim.MessageName]int{}, n.deliveries()
+	copies := map[sim.MessageName]int{}
 	for _, m := range n.messages {
 		copies[m.MessageName]++
 	}
@@ -95,7 +95,7 @@ func (n *narrator) lateMessages() (late, others []sim.Message) {
 		case breach >= 0 && m.From != n.lines[breach].node && m.To != n.lines[breach].node:
 		case by == sim.EventTimer:
 			late = append(late, m)
-		case deliveries[n.describeSend(events[m.Send])] > count(isDelivered): // and so may a retry
+		case n.deliveries[n.describeSend(events[m.Send])] > count(isDelivered): // and so may a retry
 		case by == sim.EventDeliver, m.End < 0 && isUnexplained:
 			late = append(late, m)
 		case isDelivered && isUnexplained && !hasFault && !n.isUntimed():

@@ -45,8 +45,8 @@ func (n *narrator) dropped(meets func(index int, drop sim.Event) bool) (list []m
 	return list
 }
 
-// deliveries counts how often each content arrives, by its description.
-func (n *narrator) deliveries() map[string]int {
+// countDeliveries counts how often each content arrives, by its description.
+func (n *narrator) countDeliveries() map[string]int {
 	counts := map[string]int{}
 	for _, m := range n.messages {
 		if m.Send >= 0 && m.End >= 0 && n.recorded.Events[m.End].Kind == sim.EventDeliver {
@@ -59,13 +59,13 @@ func (n *narrator) deliveries() map[string]int {
 // mostTelling returns the first of the mishaps that say most. That is one whose content never
 // reaches its receiver, then one with many names from the violation, and then one that is not repeated.
 func (n *narrator) mostTelling(mishaps []mishap) mishap {
-	deliveries, repetitions := n.deliveries(), map[string]int{}
+	repetitions := map[string]int{}
 	for _, m := range mishaps {
 		repetitions[m.message]++
 	}
 	return slices.MaxFunc(mishaps, func(a, b mishap) int {
 		return cmp.Or(
-			min(deliveries[b.message], 1)-min(deliveries[a.message], 1),
+			min(n.deliveries[b.message], 1)-min(n.deliveries[a.message], 1),
 			n.countSubjects(terms(a.message))-n.countSubjects(terms(b.message)),
 			repetitions[b.message]-repetitions[a.message],
 		)

@@ -103,7 +103,7 @@ func (n *narrator) mentions() map[string][]int {
 // tellUnmentioned adds a line for each name in the violation that the run has, but that no line has. A
 // line shows only a part of its event: a note hides an output, and a long value is cut.
 func (n *narrator) tellUnmentioned() {
-	events := n.recorded.Events[:min(n.lastIndex()+1, mostInspected)]
+	events := n.recorded.Events[:min(n.last+1, mostInspected)]
 	for _, name := range n.subjects {
 		if slices.ContainsFunc(n.lines, func(l line) bool { return n.mentionsAny(l, []string{name}) }) {
 			continue
