@@ -1,7 +1,8 @@
 #!/usr/bin/env python3
 """Says which Go tests each step of .ci/run and .ci/full runs.
 
-`.ci/tests.py` lists every test with its tags and its steps, and fails if a test has none.
+`.ci/tests.py` lists every test with its tags and its steps. It fails unless `.ci/full` runs each
+test in exactly one step, not counting the step that repeats the random tests with other seeds.
 `.ci/tests.py run/browser FLAG…` runs the tests of that step, and passes the flags to `go test`.
 """
 
@@ -24,6 +25,8 @@ class Suite:
     packages: str = "./..."
     without: str = ""  # packages that are left out
     only: str = ""  # a tag without which a test is left out
+    skip: str = ""  # the name of a test that is left out
+    is_seeded: bool = False  # whether tests that ignore FAULTLINE_SEED are left out
 
 
 @dataclass(frozen=True, order=True)
@@ -40,6 +43,8 @@ SANDBOX = "./pkg/sandbox"
 VSCODE = "./pkg/internal/publish/vscode"
 # The slow tests of these packages compile for other systems, or measure distributions.
 COSTLY = "./pkg/sim/golden ./pkg/program/toolchain ./pkg/consensus/etcdraft ./pkg/gossip"
+# The step full/exercises validates the same versions as this test, with its seeds and more, and in the sandbox.
+VALIDATION = "TestExercisesAreFinished"
 
 SUITES = {
     "run/tests": [
@@ -50,7 +55,8 @@ SUITES = {
     "run/notebooks": [Suite("slow", NOTEBOOKS)],
     "run/attacks": [Suite("slow", SANDBOX)],
     "run/browser": [Suite("browser", without=VSCODE, only="browser")],
-    "full/tests": [Suite("full")],
+    "full/tests": [Suite("full,schema", skip=VALIDATION)],
+    "full/seeds": [Suite("slow", is_seeded=True)],
     "full/site": [Suite("browser,full", without=VSCODE, only="browser")],
     "full/vscode": [Suite("browser,full", VSCODE, only="browser")],
     "full/firefox": [Suite("browser,firefox", only="firefox")],
@@ -87,6 +93,14 @@ def tests_in(file: Path) -> list[Test]:
     return [Test(f"./{file.parent}", name, "\n\tsample.Slow(" in body, tags) for name, body in functions]
 
 
+def seeded_names(file: Path) -> set[str]:
+    """Returns the names of the tests that call sample.Seed. A call counts for the last test above it."""
+    pieces = re.split(r"^func (Test\w*)", file.read_text(encoding="utf-8"), flags=re.MULTILINE)
+    if "sample.Seed(" in pieces[0]:
+        sys.exit(f"{file}: call sample.Seed in the test, and pass its result to the helper")
+    return {name for name, text in zip(pieces[1::2], pieces[2::2], strict=True) if "sample.Seed(" in text}
+
+
 def tests_of(suite: Suite) -> set[Test]:
     tags = suite.tags.split(",")
     files = test_files(suite.tags, suite.packages)
@@ -94,8 +108,12 @@ def tests_of(suite: Suite) -> set[Test]:
         files -= test_files(suite.tags, suite.without)
     if suite.only:
         files -= test_files(",".join(tag for tag in tags if tag != suite.only), suite.packages)
+    if suite.is_seeded:
+        tests = {test for file in files for test in tests_in(file) if test.name in seeded_names(file)}
+    else:
+        tests = {test for file in files for test in tests_in(file) if test.name != suite.skip}
     runs_slow = "slow" in tags or "full" in tags
-    return {test for file in files for test in tests_in(file) if runs_slow or not test.is_slow}
+    return {test for test in tests if runs_slow or not test.is_slow}
 
 
 def run(suite: Suite, flags: list[str]) -> bool:
@@ -105,10 +123,9 @@ def run(suite: Suite, flags: list[str]) -> bool:
         sys.exit(f"{suite} has no tests")
     packages = sorted({test.package for test in tests})
     command = ["go", "test", "-vet=off", "-tags", suite.tags, *packages]  # .ci/lint runs vet
-    if suite.only:
-        # Go builds the packages' other tests too. Unlike -run, -skip does not ask for slow subtests.
-        built = {test.name for file in test_files(suite.tags, " ".join(packages)) for test in tests_in(file)}
-        others = sorted(built - {test.name for test in tests})
+    # Go builds the packages' other tests too. Unlike -run, -skip does not ask for slow subtests.
+    built = {test.name for file in test_files(suite.tags, " ".join(packages)) for test in tests_in(file)}
+    if others := sorted(built - {test.name for test in tests}):
         command += ["-skip", f"^({'|'.join(others)})$"]
     return subprocess.run(command + flags, check=False).returncode == 0
 
@@ -127,15 +144,19 @@ def list_tests() -> None:
         ["git", "ls-files", "-z", "--cached", "--others", "--exclude-standard", "*_test.go", ":!*/testdata/*"],
         text=True,
     )
-    left_over = []
+    misplaced = []
     for test in sorted(test for file in map(Path, files.split("\0")) if file.is_file() for test in tests_in(file)):
         steps = [step for step, tests in selected if test in tests]
+        if test.name == VALIDATION:
+            steps.append("full/exercises")
         kind = " ".join(filter(None, ["slow" if test.is_slow else "", test.tags])) or "quick"
         print(test.package, test.name, kind, " ".join(steps), sep="\t")
-        if not steps:
-            left_over.append(f"{test.package} {test.name}")
-    if left_over:
-        sys.exit("No step runs these tests. Add their tags to SUITES in .ci/tests.py:\n" + "\n".join(left_over))
+        in_release = [step for step in steps if step.startswith("full/") and step != "full/seeds"]
+        if len(in_release) != 1:
+            misplaced.append(f"{test.package} {test.name}: {' and '.join(in_release) or 'no step'}")
+    if misplaced:
+        advice = "Each test must be in one step of .ci/full. Correct its tags, or SUITES in .ci/tests.py:"
+        sys.exit("\n".join([advice, *misplaced]))
 
 
 def main(arguments: list[str]) -> None:

@@ -134,12 +134,14 @@ func searchAccountability(t *testing.T, c Config, epochs int) explore.Verdict {
 
 // Four epochs are the fewest in which a surround vote can finalise a second branch.
 func TestAccountableSafety(t *testing.T) {
-	stake := []int{2, 1}
+	stakes := [][]int{{2, 1}}
 	if sample.All() {
-		stake = []int{1, 1, 1}
+		stakes = append(stakes, []int{1, 1, 1})
 	}
-	if v := searchAccountability(t, Config{Stake: stake}, 4); v.Outcome != explore.Holds {
-		t.Error(v)
+	for _, stake := range stakes {
+		if v := searchAccountability(t, Config{Stake: stake}, 4); v.Outcome != explore.Holds {
+			t.Errorf("stake %v: %v", stake, v)
+		}
 	}
 }
 
