@@ -20,29 +20,32 @@ import (
 func TestNamedNumbersCanBeChanged(t *testing.T) {
 	sample.Slow(t)
 	compiled := packages(t)
-	found := 0
+	tried, found := 0, 0
 	for _, path := range append(paths(t), notebooksIn(t, "solutions")...) {
-		for cell, out := range runAll(t, compiled, path) {
-			for _, problem := range out.Problems {
-				t.Errorf("%s, cell %s: %v", filepath.Base(path), cell.ID, problem)
-			}
-			if len(out.File) == 0 {
-				continue
-			}
-			c, err := check(string(out.File), compiled)
-			if err != nil {
-				t.Errorf("%s, cell %s: %v", filepath.Base(path), cell.ID, err)
-				continue
-			}
-			for _, n := range c.numbers() {
-				found++
-				if err := c.change(n, compiled); err != nil {
+		t.Run(filepath.Base(path), func(t *testing.T) {
+			tried++
+			for cell, out := range runAll(t, compiled, path) {
+				for _, problem := range out.Problems {
+					t.Errorf("%s, cell %s: %v", filepath.Base(path), cell.ID, problem)
+				}
+				if len(out.File) == 0 {
+					continue
+				}
+				c, err := check(string(out.File), compiled)
+				if err != nil {
 					t.Errorf("%s, cell %s: %v", filepath.Base(path), cell.ID, err)
+					continue
+				}
+				for _, n := range c.numbers() {
+					found++
+					if err := c.change(n, compiled); err != nil {
+						t.Errorf("%s, cell %s: %v", filepath.Base(path), cell.ID, err)
+					}
 				}
 			}
-		}
+		})
 	}
-	if found == 0 {
+	if tried > 1 && found == 0 { // -run may select a single notebook without a number
 		t.Error("no cell gives a number a name")
 	}
 }
