@@ -1,7 +1,16 @@
-// Package nb shows things in a notebook's cell: pictures with [Show], rows
-// with [Table], a run's events with [Trace], a verdict with [Card]. [Slider],
-// [Choice] and [Text] let the reader change a value without editing the cell, and
-// [Bet] asks for a prediction before the result is shown.
+// Package nb shows things in a notebook's cell. Three functions take your nodes
+// and let the reader work with them:
+//
+//   - [Cluster] runs them, while the reader steps through the events, drops messages
+//     and crashes processes.
+//   - [Scene] presents one run to a beginner, who bets on its outcome and then tries
+//     to reach a goal.
+//   - [Search] looks for a run that violates a specification, and tells its story
+//     in the debugger.
+//
+// [Show] displays pictures, [Table] rows, [Trace] a run's events, and [Card] a verdict.
+// [Slider], [Choice] and [Text] let the reader change a value without editing the cell,
+// and [Bet] asks for a prediction before the result is shown.
 //
 // Outputs appear in the order of the calls, also relative to what the cell
 // prints, and none is lost when the program ends. Outside a notebook each
