@@ -1,5 +1,10 @@
 // Package bench decides when a measured time fails a benchmark: only if it is worse than a
 // budget or a peer by more than the noise of a shared machine, in two measurements in a row.
+// A smaller miss is only reported. Memory and file sizes get no such allowance, and functions
+// that run with -bench report their figures without judging them.
+//
+// Each benchmark states its own goal. In the step cell-cost of .ci/full, the latest release is
+// measured too, and its figure becomes the bound wherever it misses that goal.
 //
 // Each function takes the figure that the benchmark has measured, and a function that measures
 // it again. That function is called only if the first figure would fail.
