@@ -19,7 +19,8 @@ func TestEverySolutionIsRecognisedByItsCode(t *testing.T) {
 			t.Fatal(err)
 		}
 		if isQuiz := filepath.Base(s.name)[:3] == "00a"; !isQuiz && (Solutions{s}).InNotebook(n) == nil {
-			t.Errorf("a copy of %s, which has %d lines of its own, would go unnoticed", s.name, len(s.lines))
+			t.Errorf("a copy of %s would go unnoticed: it needs two lines of at least %d characters, not counting spaces, "+
+				"that the unsolved notebook lacks, but has %d", s.name, shortest, len(s.lines))
 		}
 	}
 }
