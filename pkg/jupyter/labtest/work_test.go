@@ -221,6 +221,9 @@ func TestSiteWorkInTwoTabs(t *testing.T) {
 	two := second.arrive(clockExercise)
 	second.notice("is also open in another tab")
 	conflict := func(there, here, answer string) {
+		// JupyterLab sees no conflict between saves that are at most half a second apart.
+		second.until(time.Minute, "let the last save age",
+			script(`Date.now() - Date.parse(panel.context.contentsModel.last_modified) > 500`))
 		evaluate[bool](two, `(panel.context.model.dirty = true)`) // the student is typing
 		one.Type(one.firstAnswer(), there)
 		awaited[bool](first, "save in the background", `panel.context.save().then(() => true)`)
