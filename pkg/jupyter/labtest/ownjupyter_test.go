@@ -118,5 +118,5 @@ func useOwnJupyter(t *testing.T, release string) {
 	// The oldest release restores the exercise's tab, although the address asks for a reset.
 	lab.until(time.Minute, "see only the tour", script(fmt.Sprintf(
 		`panel.context.path === %q ? panel.context.isReady && panel.sessionContext.isReady : (panel.dispose(), false)`, tourPath)))
-	page.playAScene()
+	page.playAScene(false)
 }

@@ -209,7 +209,7 @@ func TestSiteFeatures(t *testing.T) {
 		page.Run(1)
 		checkDrag(t, page)
 	})
-	t.Run("tour", func(t *testing.T) { lab.In(t).turnTo(tourPath).playAScene() })
+	t.Run("tour", func(t *testing.T) { lab.In(t).turnTo(tourPath).playAScene(false) })
 	t.Run("exercise", func(t *testing.T) {
 		page := lab.In(t).turnTo(clockExercise)
 		page.Press("Hint")

@@ -33,7 +33,7 @@ func (l *Lab) doLaterWork() (work laterWork) {
 	l.loseBet(betOnPage, "3")
 	work.link, work.figures = l.makeDesign()
 	l.loseBet(l.follow(predictions).toBet(), "1")
-	l.turnTo(tourPath).playAScene()
+	l.turnTo(tourPath).playAScene(true)
 	work.generalHint = l.takeHints()
 	l.carryLedger()
 	return work
