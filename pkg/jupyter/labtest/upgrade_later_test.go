@@ -24,7 +24,7 @@ const (
 // laterWork is what the old site has shown to the student.
 type laterWork struct {
 	link, figures string // of the design
-	generalHint   string
+	secondHint    string
 }
 
 // doLaterWork stores bets, goals, a design and hints, and five files: a lesson, the tour, 00c, 20a and 20b.
@@ -34,7 +34,7 @@ func (l *Lab) doLaterWork() (work laterWork) {
 	work.link, work.figures = l.makeDesign()
 	l.loseBet(l.follow(predictions).toBet(), "1")
 	l.turnTo(tourPath).playAScene(true)
-	work.generalHint = l.takeHints()
+	work.secondHint = l.takeHints()
 	l.carryLedger()
 	return work
 }
@@ -42,7 +42,7 @@ func (l *Lab) doLaterWork() (work laterWork) {
 // findLaterWork expects what doLaterWork and answerQuiz have stored.
 func (l *Lab) findLaterWork(work laterWork) {
 	l.findBetsInNotebooks()
-	l.findHints(work.generalHint)
+	l.findHints(work.secondHint)
 	l.findLedger()
 	l.findAnswers()
 	l.findDesign(work.link, work.figures)
@@ -141,7 +141,7 @@ func (l *Lab) findDesign(link, figures string) {
 	l.snapshot("upgrade-design")
 }
 
-// takeHints takes the hint for a failed check and then a general hint, whose text it returns.
+// takeHints takes two hints for a failed check, and returns the text of the second.
 func (l *Lab) takeHints() string {
 	page := l.turnTo(warmUp)
 	answer := page.firstAnswer()
@@ -151,21 +151,20 @@ func (l *Lab) takeHints() string {
 	page.Press("Hint")
 	page.Says(time.Minute, "Which parameter of Receive")
 	page.Press("Hint")
-	page.Says(time.Minute, "There are 2 more hints.")
-	return evaluate[string](page, `document.querySelector(".faultline-panel li").innerText`)
+	page.Says(time.Minute, "There is 1 more hint.")
+	return evaluate[string](page, `document.querySelector(".faultline-panel li:nth-child(2)").innerText`)
 }
 
-func (l *Lab) findHints(general string) {
+func (l *Lab) findHints(second string) {
 	const panel = `document.querySelector(".faultline-panel")`
 	page := l.turnTo(warmUp)
 	page.Press("Exercises")
 	l.clickIn(panel, "2 given")
 	page.Says(time.Minute, "Which parameter of Receive")
-	l.clickIn(panel, "Your general hints")
-	l.elementSays(panel, general)
+	l.elementSays(panel, second)
 	page.Screenshot("upgrade-hints")
 	page.Press("Hint")
-	l.until(time.Minute, "see the check's second hint", panel+`.querySelector(".faultline-new:nth-child(2)")`)
+	l.until(time.Minute, "see the check's third hint", panel+`.querySelector(".faultline-new:nth-child(3)")`)
 }
 
 // carryLedger solves 20a and 20b. The ledger gets a method that the stand-in lacks.
