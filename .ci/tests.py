@@ -93,6 +93,7 @@ def tests_in(file: Path) -> list[Test]:
     return [Test(f"./{file.parent}", name, "\n\tsample.Slow(" in body, tags) for name, body in functions]
 
 
+@functools.cache
 def seeded_names(file: Path) -> set[str]:
     """Returns the names of the tests that call sample.Seed. A call counts for the last test above it."""
     pieces = re.split(r"^func (Test\w*)", file.read_text(encoding="utf-8"), flags=re.MULTILINE)
