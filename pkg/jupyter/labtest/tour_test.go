@@ -47,7 +47,7 @@ func TestSiteTourNeedsNoCode(t *testing.T) {
 	lab.follow(tourPath).playTheTour()
 }
 
-// playAScene loses a bet and reaches a goal. The release 0c77fe24 asks before a move runs its cell.
+// playAScene loses a bet and reaches a goal. Releases up to 0c77fe24 ask before a move runs its cell.
 func (p *Page) playAScene(asksFirst bool) {
 	lab := p.lab
 	cell := p.toScene("cap")

@@ -3,7 +3,9 @@
 package labtest
 
 import (
+	"bytes"
 	"fmt"
+	"path/filepath"
 	"strings"
 	"time"
 
@@ -25,16 +27,20 @@ const (
 type laterWork struct {
 	link, figures string // of the design
 	secondHint    string
+	isGeneral     bool // whether the second hint is a general one
 }
 
 // doLaterWork stores bets, goals, a design and hints, and five files: a lesson, the tour, 00c, 20a and 20b.
-func (l *Lab) doLaterWork() (work laterWork) {
+func (l *Lab) doLaterWork(oldSite string) (work laterWork) {
+	// Before 0c77fe24, a check had one hint, which the general hints followed.
+	course := readFile(l.t, filepath.Join(oldSite, "page", "course.json"))
+	work.isGeneral = !bytes.Contains(course, []byte(`"laterHints"`))
 	l.readPage(lessonPage)
 	l.loseBet(betOnPage, "3")
 	work.link, work.figures = l.makeDesign()
 	l.loseBet(l.follow(predictions).toBet(), "1")
 	l.turnTo(tourPath).playAScene(true)
-	work.secondHint = l.takeHints()
+	work.secondHint = l.takeHints(work.isGeneral)
 	l.carryLedger()
 	return work
 }
@@ -42,7 +48,7 @@ func (l *Lab) doLaterWork() (work laterWork) {
 // findLaterWork expects what doLaterWork and answerQuiz have stored.
 func (l *Lab) findLaterWork(work laterWork) {
 	l.findBetsInNotebooks()
-	l.findHints(work.secondHint)
+	l.findHints(work.secondHint, work.isGeneral)
 	l.findLedger()
 	l.findAnswers()
 	l.findDesign(work.link, work.figures)
@@ -142,7 +148,7 @@ func (l *Lab) findDesign(link, figures string) {
 }
 
 // takeHints takes two hints for a failed check, and returns the text of the second.
-func (l *Lab) takeHints() string {
+func (l *Lab) takeHints(secondIsGeneral bool) string {
 	page := l.turnTo(warmUp)
 	answer := page.firstAnswer()
 	page.Type(answer, page.Cells()[answer].Source+"\n// I am stuck.")
@@ -151,20 +157,29 @@ func (l *Lab) takeHints() string {
 	page.Press("Hint")
 	page.Says(time.Minute, "Which parameter of Receive")
 	page.Press("Hint")
+	if secondIsGeneral {
+		page.Says(time.Minute, "There are 2 more hints.")
+		return evaluate[string](page, `document.querySelector(".faultline-panel li").innerText`)
+	}
 	page.Says(time.Minute, "There is 1 more hint.")
 	return evaluate[string](page, `document.querySelector(".faultline-panel li:nth-child(2)").innerText`)
 }
 
-func (l *Lab) findHints(second string) {
+func (l *Lab) findHints(second string, isGeneral bool) {
 	const panel = `document.querySelector(".faultline-panel")`
 	page := l.turnTo(warmUp)
 	page.Press("Exercises")
 	l.clickIn(panel, "2 given")
 	page.Says(time.Minute, "Which parameter of Receive")
+	next := 3
+	if isGeneral {
+		l.clickIn(panel, "Your general hints")
+		next = 2
+	}
 	l.elementSays(panel, second)
 	page.Screenshot("upgrade-hints")
 	page.Press("Hint")
-	l.until(time.Minute, "see the check's third hint", panel+`.querySelector(".faultline-new:nth-child(3)")`)
+	l.until(time.Minute, "see the check's next hint", fmt.Sprintf(`%s.querySelector(".faultline-new:nth-child(%d)")`, panel, next))
 }
 
 // carryLedger solves 20a and 20b. The ledger gets a method that the stand-in lacks.

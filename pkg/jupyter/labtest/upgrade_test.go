@@ -46,7 +46,7 @@ func TestUpgradeFromReleasedSite(t *testing.T) {
 	case isFirstRelease:
 		lab.solveAndTakeNotes(lab.follow(startHere))
 	case hasProject:
-		later = lab.doLaterWork()
+		later = lab.doLaterWork(old)
 		lab.solveAndTakeNotes(lab.answerQuiz())
 		files += 6
 	default:
