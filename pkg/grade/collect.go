@@ -63,9 +63,6 @@ func (c Class) Collect(ctx context.Context, paths []string) ([]Submission, error
 		}
 		found = append(found, here...)
 	}
-	if !slices.ContainsFunc(found, func(f finding) bool { return !f.Beside }) {
-		return nil, fmt.Errorf("%s: there is no notebook (%s) in this folder or below it", strings.Join(paths, ", "), extension)
-	}
 	files := make([]class.File, len(found))
 	for i, f := range found {
 		found[i].Exercise = c.exerciseOf(f)
@@ -75,6 +72,10 @@ func (c Class) Collect(ctx context.Context, paths []string) ([]Submission, error
 		s := Submission{Path: found[i].path, Name: sandbox.Shown(found[i].path), Student: sandbox.Shown(cmp.Or(origin.Who.ID, origin.Student)),
 			Who: origin.Who, Origin: origin, Repository: found[i].clone}
 		found[i].submission = s
+	}
+	explainWrongFiles(found)
+	if !slices.ContainsFunc(found, func(f finding) bool { return !f.Beside || f.problem != "" }) {
+		return nil, fmt.Errorf("%s: there is no notebook (%s) in this folder or below it", strings.Join(paths, ", "), extension)
 	}
 	if c.List != nil {
 		found = slices.DeleteFunc(found, isInstructorsTable)
@@ -273,7 +274,8 @@ func withoutTeachers(found []finding, root string) []finding {
 	loose := func(f finding) bool { return filepath.Dir(f.path) == root }
 	flat := slices.ContainsFunc(found, func(f finding) bool { return loose(f) && !f.Beside })
 	return slices.DeleteFunc(found, func(f finding) bool {
-		return f.Beside && !f.empty && loose(f) && (!flat || strings.EqualFold(filepath.Ext(f.path), ".csv"))
+		isTable := strings.EqualFold(filepath.Ext(f.path), ".csv")
+		return f.Beside && !f.empty && loose(f) && (!flat || isTable) && wrongFile(f.path) == nil
 	})
 }
 

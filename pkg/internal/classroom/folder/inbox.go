@@ -12,6 +12,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/grade/class"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
+	"github.com/faultline-go/faultline/pkg/internal/recognise"
 )
 
 // Inbox describes the files in the folder In.
@@ -25,7 +26,7 @@ type Inbox struct {
 	Unused []string
 	// Conflicted are the paths of the tables that are named like conflicted copies.
 	Conflicted []string
-	// HasWork reports whether there is any notebook or archive.
+	// HasWork reports whether there is any notebook or archive, or a file that was handed in by mistake.
 	HasWork bool
 }
 
@@ -52,7 +53,7 @@ func (f Folder) Inbox() (box Inbox, err error) {
 		case entry.IsDir():
 		case hidden:
 			box.Tables = append(box.Tables, path) // such as Excel's lock on an open table
-		case workName.MatchString(entry.Name()):
+		case workName.MatchString(entry.Name()), !box.HasWork && isWrongFile(path):
 			box.HasWork = true
 		default:
 			return box.add(path, f.isInstructors(filepath.Dir(path)))
@@ -78,9 +79,23 @@ func (f Folder) isInstructors(dir string) bool {
 	})
 }
 
-func (box *Inbox) add(path string, trusted bool) error {
+// isSmallFile reports whether a path has a plain file that is small enough to read.
+func isSmallFile(path string) bool {
 	const largest = 20 << 20
-	if info, err := os.Stat(path); err != nil || !info.Mode().IsRegular() || info.Size() > largest || !trusted && !tableName.MatchString(path) {
+	info, err := os.Stat(path)
+	return err == nil && info.Mode().IsRegular() && info.Size() <= largest
+}
+
+func isWrongFile(path string) bool {
+	if !isSmallFile(path) {
+		return false
+	}
+	data, _ := os.ReadFile(path) // a file that cannot be read is not recognised
+	return recognise.WrongFile(data) != nil
+}
+
+func (box *Inbox) add(path string, trusted bool) error {
+	if !isSmallFile(path) || !trusted && !tableName.MatchString(path) {
 		return nil
 	}
 	data, err := os.ReadFile(path)

@@ -1,0 +1,25 @@
+package recognise
+
+import (
+	"encoding/json"
+	"errors"
+
+	"github.com/faultline-go/faultline/pkg/internal/saved"
+)
+
+// WrongFile explains what to hand in instead, if a file is one that the lab saves besides notebooks.
+// Otherwise it returns nil.
+func WrongFile(data []byte) error {
+	const instead = "the file to hand in is the exercise's notebook (.ipynb), from File → Download"
+	data, _ = saved.Text(data)
+	var backup struct {
+		Format int `json:"faultline_work"`
+	}
+	switch {
+	case json.Unmarshal(data, &backup) == nil && backup.Format > 0:
+		return errors.New("it is the backup from Save all my work, which cannot be graded: " + instead)
+	case HasCheck(string(data)):
+		return errors.New("it is a script or text exported from a notebook, which cannot be graded: " + instead)
+	}
+	return nil
+}
