@@ -51,6 +51,17 @@ func TestOnlyWhatDecidesGradesIsPinned(t *testing.T) {
 	expect("an uncommitted change to a check", false)
 }
 
+func TestAnUpgradeLeadsToTheCorrectedGrades(t *testing.T) {
+	const root, page, section = "../../../..", "docs/reference/compatibility.md", "Instructors"
+	err := Program{Root: root}.Check("v1.0.0 checks-000000000000")
+	if err == nil || !strings.Contains(err.Error(), section+" of "+page) {
+		t.Errorf("the message is: %v", err)
+	}
+	if text, _ := os.ReadFile(filepath.Join(root, page)); !strings.Contains(string(text), "\n## "+section+"\n") {
+		t.Errorf("%s has no section %s", page, section)
+	}
+}
+
 func TestAVersionWithoutGitIsComparedByName(t *testing.T) {
 	p := Program{Root: t.TempDir(), Version: bundle.Version{Name: "v1.2.0", Commit: "0123456789abcdef"}}
 	if err := os.Mkdir(filepath.Join(p.Root, "pkg"), 0o755); err != nil {
