@@ -39,7 +39,7 @@ func (l *Lab) doLaterWork(oldSite string) (work laterWork) {
 	l.loseBet(betOnPage, "3")
 	work.link, work.figures = l.makeDesign()
 	l.loseBet(l.follow(predictions).toBet(), "1")
-	l.turnTo(tourPath).playAScene(true)
+	l.turnTo(tourPath).playAScene(work.isGeneral) // of the sites that are tested, only that one asks before a move
 	work.secondHint = l.takeHints(work.isGeneral)
 	l.carryLedger()
 	return work
@@ -87,7 +87,7 @@ func (l *Lab) findBetAndWin(bet, guess string) {
 func (l *Lab) findBetsInNotebooks() {
 	page := l.turnTo(predictions)
 	l.elementSays(page.toBet(), "You bet “1”")
-	l.fileMenu("faultline-latest")
+	l.fileMenu("faultline:latest")
 	l.notice("03-unreliable-networks.ipynb is up to date")
 	l.findBetAndWin(page.toBet(), "1")
 
