@@ -75,7 +75,7 @@ func TestCorrectionsKeepTheGradesOfAReleasedClass(t *testing.T) {
 	o.has(said, "20 of 20")
 
 	o.write(mutexExercise, strings.ReplaceAll(o.read(o.path(mutexExercise)), "Enter", "Inside"))
-	o.decides(0, "Student Aydin, Student Berg, Student Lund: 04x is unknown: the exercise and the notebook differ in Enter, Inside")
+	o.decides(0, "Student Aydin (the checks gave 0), Student Berg (the checks gave 0), Student Lund (the checks gave 0): 04x is unknown: the exercise and the notebook differ in Enter,")
 	o.hasGrades("|||0")
 	o.has(o.read(o.path("out/class.html")), "04x has changed in Enter, Inside since the last hand-out")
 }
@@ -111,9 +111,47 @@ func TestACorrectedHelperKeepsTheGradeOfCorrectWork(t *testing.T) {
 	o.has(o.decides(0), "No grade has changed.")
 
 	o.write(exercise, strings.NewReplacer("base += 8", "base += 9", "n/2+58", "n/2+59").Replace(corrected))
-	o.decides(0, "Ann Berg, Ben Lund: 01x is unknown: the exercise and the notebook differ in Adder.Receive,")
+	o.decides(0, "Ann Berg (the checks gave 0), Ben Lund (the checks gave 0): 01x is unknown: the exercise and the notebook differ in Adder.Receive,")
 	o.hasGrades("|")
 	o.has(o.read(o.path("out/students/Ann-Berg.html")), "may not be your fault")
+}
+
+func TestACorrectedNodeOfTheChecksNeedsNoDecision(t *testing.T) {
+	sample.Slow(t)
+	const (
+		exercise = "exercises/01x-sum.ipynb"
+		stub     = `panic(\"not implemented\")`
+		right    = "5*m.N + m.N/2 + 35"
+	)
+	o := office{t, t.TempDir()}
+	original := o.read(clone + "/pkg/internal/classroom/material/_versions/01x-sum.ipynb")
+	handIn := func(path, terms string, edits ...string) {
+		answer := strings.Replace(o.read(o.path("out/handout/"+exercise)), stub, "a.base += "+terms+" - m.N; env.Send(1, Query{m.N})", 1)
+		answer = strings.Replace(answer, stub, "env.Output(Total{a.base + m.N})", 1)
+		o.write("in/"+path, strings.NewReplacer(edits...).Replace(answer))
+	}
+	o.write("course.yaml", "timezone: UTC\nexercises: {01x: {points: 10}}\n")
+	o.write("roster.csv", "ID,Name\nann,Ann Berg\nben,Ben Lund\ncem,Cem Aydin\n")
+	o.write(exercise, strings.NewReplacer("base += 8", "base += 9", "n/2+58", "n/2+59").Replace(original)) // a draft
+	o.decides(0)
+	o.write(exercise, original)
+	o.decides(0)
+	handIn("Ann Berg/sum.ipynb", right)
+	handIn("Ben Lund/sum.ipynb", "1")
+	handIn("Cem Aydin/sum.ipynb", right, "base += 8", "base += 7")
+	o.decides(0)
+	o.hasGrades("10|0|0")
+
+	o.remove("in/Cem Aydin")
+	o.write(exercise, strings.Replace(original, "message.(Query).N + 9", "9 + message.(Query).N", 1))
+	o.decides(0)
+	handIn("Cem Aydin/sum.ipynb", "1")
+	o.decides(0)
+	o.hasGrades("10|0|0")
+	page := o.read(o.path("out/class.html"))
+	if o.has(page, "their work fails a check: Ben Lund<"); strings.Count(page, "Replica.Receive") != 1 {
+		t.Errorf("the page does not name the correction once:\n%s", page)
+	}
 }
 
 func TestAMishapHoldsUpOnlyItsExercise(t *testing.T) {

@@ -51,6 +51,8 @@ type Fit struct {
 	Adapted []string
 	// Unfit names what differs, and may make a check fail correct work.
 	Unfit []string
+	// Regraded names what differs, but counts like a changed check: the work keeps what the checks give.
+	Regraded []string
 }
 
 // Version is a copy of a notebook, with today's version of some given code.

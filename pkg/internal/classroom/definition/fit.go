@@ -19,12 +19,13 @@ import (
 // today, any difference in it is the student's doing, and Fit reports none. Without that metadata,
 // any difference may be a correction.
 func (d *Definition) Fit(n *notebook.Notebook) added.Fit {
-	if noted(n, givenKey) == d.given.stamp() && noted(n, declarationsKey) == d.stampedTags() && d.History == nil {
-		return added.Fit{}
-	}
 	f := newFitting(d, n)
 	f.then = notedTags(n)
-	return f.fit(slices.Collect(maps.Keys(f.own.unread)))
+	fit := f.fit(slices.Collect(maps.Keys(f.own.unread)))
+	if f.isStamped && noted(n, declarationsKey) == d.stampedTags() { // work on the present hand-out always has a grade
+		return added.Fit{Versions: fit.Versions, Regraded: shown(slices.Concat(fit.Adapted, fit.Unfit, fit.Regraded))}
+	}
+	return fit
 }
 
 // Since is like Fit for the blank notebook of an earlier hand-out. It assumes that the work in it
@@ -66,7 +67,7 @@ func newFitting(d *Definition, n *notebook.Notebook) *fitting {
 		Definition: d, original: n,
 		own:       listingOf(d.restored(n.Cells, func(string) bool { return true })),
 		today:     listingOf(d.handedOut),
-		isStamped: noted(n, givenKey) == d.given.stamp() && d.History == nil,
+		isStamped: noted(n, givenKey) == d.given.stamp(),
 		isChecked: nameSet(slices.DeleteFunc(slices.Clone(d.checkUnits), d.isHidden)),
 	}
 }
@@ -114,6 +115,7 @@ func (f *fitting) fit(used []string) added.Fit {
 	f.addVersions()
 	f.Adapted = shown(f.Adapted)
 	f.Unfit = shown(f.Unfit)
+	f.Regraded = shown(f.Regraded)
 	return f.Fit
 }
 
@@ -168,11 +170,12 @@ func (f *fitting) isInGivenCell(u *program.Unit) bool {
 // cannotAdapt notes a difference that no copy of the notebook undoes, if it can affect a check.
 func (f *fitting) cannotAdapt(name string) {
 	receiver, method, isMethod := strings.Cut(name, ".")
-	if isMethod && f.given.checked[receiver] && !f.isCalled[method] {
-		return
-	}
-	if f.isUsed[name] || f.isChecked[name] {
+	switch {
+	case isMethod && f.given.checked[receiver] && !f.isCalled[method]:
+	case f.isUsed[name]:
 		f.Unfit = append(f.Unfit, name)
+	case f.isChecked[name]:
+		f.Regraded = append(f.Regraded, name)
 	}
 }
 
@@ -238,18 +241,18 @@ func (f *fitting) fitChanged(name string, own, today *program.Unit) {
 // fitCheckedType handles a type whose values pass between the checks and the student's code.
 func (f *fitting) fitCheckedType(name string) {
 	own := f.own.declared[name]
-	if f.isStamped || own == nil && f.own.mayDeclare(name) {
+	if f.isStamped && !f.mayHaveCopied(name) || own == nil && f.own.mayDeclare(name) {
 		return
 	}
 	if own == nil {
-		f.Unfit = append(f.Unfit, name)
+		f.cannotAdapt(name)
 		return
 	}
 	s := parse(own)
 	switch spec := s.typeSpec(); {
 	case f.isAlias(s) && (f.then == nil || f.isUnchanged(name)): // its comment is lost
 	case spec == nil || spec.Assign.IsValid() || shapeOf(spec.Type) != f.given.types[name]:
-		f.Unfit = append(f.Unfit, name)
+		f.cannotAdapt(name)
 	default:
 		f.aliased = append(f.aliased, name)
 	}

@@ -23,7 +23,18 @@ type LastRun struct {
 	Files  []string // relative to Out
 	Grades []result
 	// Lost describes the grades by hand whose table was already missing.
-	Lost []string `json:",omitempty"`
+	Lost     []string  `json:",omitempty"`
+	Earnings []Earning `json:",omitempty"`
+}
+
+// Earning is what a student's work earns in an exercise, if no line by hand changes it.
+type Earning struct {
+	Student, Number string
+	Points          float64
+	// Line has the points and the comment of the line that replaces this result, if there is one.
+	Line string `json:",omitempty"`
+	// Replaced is what the work earned when that line was written.
+	Replaced float64 `json:",omitempty"`
 }
 
 // ByHand describes the grades that the table of points by hand gave when it was last read.
@@ -46,8 +57,8 @@ func (f Folder) LastRun() (last LastRun) {
 }
 
 // Publish writes files into Out, and removes those of the last run that are not among them.
-// The reports and the lost grades become the next [LastRun].
-func (f Folder) Publish(files map[string][]byte, reports []grade.Report, lost ...string) error {
+// The other arguments become the next [LastRun].
+func (f Folder) Publish(files map[string][]byte, reports []grade.Report, earnings []Earning, lost []string) error {
 	for _, name := range f.LastRun().Files {
 		if _, current := files[name]; !current && filepath.IsLocal(name) {
 			if err := os.Remove(f.Path(Out, name)); err != nil && !errors.Is(err, fs.ErrNotExist) {
@@ -61,7 +72,7 @@ func (f Folder) Publish(files map[string][]byte, reports []grade.Report, lost ..
 			return err
 		}
 	}
-	data, err := json.Marshal(LastRun{Files: names, Grades: resultsOf(reports), Lost: lost})
+	data, err := json.Marshal(LastRun{Files: names, Grades: resultsOf(reports), Lost: lost, Earnings: earnings})
 	if err != nil {
 		return err
 	}

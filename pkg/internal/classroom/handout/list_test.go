@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -103,11 +104,11 @@ func TestWorkIsFoundWithoutMetadata(t *testing.T) {
 }
 
 func TestStudentsGetAllOfOurLessons(t *testing.T) {
-	list, err := Select(clone, clone)
+	list, err := Select(clone, committed.Course())
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, name := range layout.LessonsIn(os.DirFS(clone)) {
+	for _, name := range layout.LessonsIn(os.DirFS(committed.Course())) {
 		if lessonName.MatchString(path.Base(name)) && !copyName.MatchString(name) && !slices.Contains(list.Lessons, name) {
 			t.Errorf("%s is left out, because %s", name, list.LeftOut[name])
 		}

@@ -1,6 +1,7 @@
 package material
 
 import (
+	"cmp"
 	"fmt"
 	"io"
 	"math/rand/v2"
@@ -23,6 +24,8 @@ type flaw struct {
 	edits []string
 	// mayBeUnknown says that no copy of the notebook need undo it.
 	mayBeUnknown bool
+	// regraded names the code that only the checks use. A note must name it instead.
+	regraded string
 	// needsTags says that only the metadata tells it from the student's own code.
 	needsTags bool
 }
@@ -40,7 +43,7 @@ var structuralFlaws = []flaw{
 	{edits: []string{"double(n int) int { return 2 * n }", "double(n, k int) int { return k + n }", "double(m.N)", "double(m.N, 2)"}, mayBeUnknown: true},
 	{edits: []string{"\tbase int", "\tstart int", "a.base = 6", "a.start = 5", "a.base +=", "a.start +=", "a.base + a", "a.start + a"}, mayBeUnknown: true},
 	{edits: []string{"return a.N + 1", "return a.N", "m.Next()", "m.Next() + 1"}, mayBeUnknown: true},
-	{edits: []string{".N + 9}", ".N}", "a.terms + m.N", "a.terms + m.N + 9"}, mayBeUnknown: true},
+	{edits: []string{".N + 9}", ".N}", "a.terms + m.N", "a.terms + m.N + 9"}, regraded: "Replica.Receive"},
 	{edits: []string{"type Total struct{ N int }", "type Total struct{ N, From int }", "Total{a.base + a.terms + m.N}", "Total{a.base + a.terms + m.N, 0}"}, mayBeUnknown: true},
 	{edits: []string{"\t\ta.base += 8\n", ""}, mayBeUnknown: true},
 	{edits: []string{"\tcase Copy:\n", "\tcase Copy:\n\t\ta.base++\n"}, mayBeUnknown: true, needsTags: true},
@@ -58,6 +61,9 @@ func numberFlaws(t *testing.T) (flaws []flaw) {
 		for _, at := range digit.FindAllStringIndex(line, -1) {
 			wrong := line[:at[0]] + fmt.Sprint(int(line[at[0]]-'0')+1) + line[at[1]:]
 			flaws = append(flaws, flaw{edits: []string{line, wrong}, mayBeUnknown: strings.Contains(line, "a.base +=")})
+			if strings.Contains(line, "Copy{") {
+				flaws[len(flaws)-1].regraded = "Replica.Receive"
+			}
 		}
 	}
 	return flaws
@@ -74,7 +80,7 @@ func drawFlaws(t *testing.T, random *rand.Rand, flaws []flaw, first flaw) flaw {
 			applies = applies && strings.Contains(text, pair[0]) && !slices.Contains(all.edits, pair[0])
 		}
 		if applies {
-			all = flaw{slices.Concat(all.edits, next.edits), all.mayBeUnknown || next.mayBeUnknown, all.needsTags || next.needsTags}
+			all = flaw{slices.Concat(all.edits, next.edits), all.mayBeUnknown || next.mayBeUnknown, cmp.Or(all.regraded, next.regraded), all.needsTags || next.needsTags}
 		}
 	}
 	return all
@@ -107,15 +113,18 @@ func TestNoCorrectionLowersTheSolutionSilently(t *testing.T) {
 		path := filepath.Join(t.TempDir(), "answer.ipynb")
 		save(t, n, path)
 		drawn = append(drawn, f)
-		submissions = append(submissions, grade.Submission{Path: path, Name: fmt.Sprintf("%q without %s", f.edits, lacking)})
+		submissions = append(submissions, grade.Submission{Path: path, Student: "Ann", Name: fmt.Sprintf("%q without %s", f.edits, lacking)})
 	}
 	grader, err := grade.Open(t.Context(), root, class.With(nil))
 	must(t, err)
 	reports, err := grader.Grade(t.Context(), submissions)
 	must(t, err)
 	for i, r := range reports {
-		if !r.Full() && (r.Unknown == "" || !drawn[i].mayBeUnknown) {
-			t.Errorf("%s: %d points. %s %s %s", r.Submission, r.Score, r.Unknown, r.Error, r.Note)
+		note := class.Regraded(reports[i : i+1]).String()
+		isNoted := drawn[i].regraded != "" && strings.Contains(note, drawn[i].regraded) && strings.Contains(note, r.Student)
+		isUnknown := drawn[i].mayBeUnknown && r.Unknown != ""
+		if !r.Full() && !isUnknown && !isNoted {
+			t.Errorf("%s: %d points. %s %s %s %s", r.Submission, r.Score, r.Unknown, r.Error, r.Note, note)
 		}
 	}
 }

@@ -98,19 +98,20 @@ func TestEarlierNotebooksAreComparedWithTodaysCode(t *testing.T) {
 		name, path         string
 		then, now, student []string // edits of the exercise, and of the notebook
 		adapted, unfit     string
+		regraded           string
 		has                string // a line of the first copy
 		needsTags          bool
 	}{
 		{name: "a check uses fewer types", path: mutex, now: withoutLeave},
 		{name: "another layout", path: mutex, then: []string{"type Leave struct{}", longLeave}, now: []string{"type Leave struct{}", "type Leave struct{ At int; For int }"}},
 		{name: "a constant", path: mutex, now: []string{"hold = 30", "hold = 40"}, adapted: "hold", has: "const hold = 40 * time.Millisecond"},
-		{name: "a constant that the student has spelt out", path: mutex, now: []string{"hold = 30", "hold = 40"}, student: []string{`"leave", hold`, `"leave", 30e6`}, unfit: "hold"},
+		{name: "a constant that the student has spelt out", path: mutex, now: []string{"hold = 30", "hold = 40"}, student: []string{`"leave", hold`, `"leave", 30e6`}, regraded: "hold"},
 		{name: "a type that no check uses", path: mutex, now: []string{"Stamp int", "Stamp, From int"}, adapted: "Ask", has: "type Ask struct{ Stamp, From int }"},
 		{name: "an unused type is removed", path: mutex, then: []string{"type OK", "type Old struct {\nN int\n}\ntype OK"}},
 		{name: "a used type is removed", path: mutex, then: []string{"type OK", "type Old struct {\nN int\n}\ntype OK"}, student: []string{"case OK:", "case OK, Old:"}, unfit: "Old", has: "type Old  struct {\n N int\n }"},
 		{name: "a method is removed", path: mutex, then: []string{"type OK", "func (a Ask) Next() int { return 1 }\ntype OK"}, unfit: "Ask.Next"},
 		{name: "a field of a checked type", path: mutex, now: []string{"type Leave struct{}", longLeave}, unfit: "Leave"},
-		{name: "a checked type is renamed", path: mutex, now: []string{"type Leave", "type Left", "(Leave{})", "(Left{})", "case Leave", "case Left"}, unfit: "Leave Left"},
+		{name: "a checked type is renamed", path: mutex, now: []string{"type Leave", "type Left", "(Leave{})", "(Left{})", "case Leave", "case Left"}, unfit: "Leave", regraded: "Left"},
 		{name: "more is asked for", path: mutex, now: []string{"type OK", "func Less(a Ask) bool { return true }\ntype OK", "Try(new(Process))", "Try(new(Process), Less)"}, unfit: "Less"},
 		{name: "a helper", path: sum, now: []string{"2 * n", "n + n"}, adapted: "double", has: "n + n"},
 		{name: "a helper that the work does not use", path: sum, now: []string{"2 * n", "n + n"}, student: []string{"double(m.N)", "2*m.N"}},
@@ -124,7 +125,7 @@ func TestEarlierNotebooksAreComparedWithTodaysCode(t *testing.T) {
 		{name: "a new field of the node", path: sum, now: []string{"base int", "base, more int"}, adapted: "Adder", unfit: "Adder", has: "terms int\n}"},
 		{name: "a statement beside the solution", path: sum, now: []string{"base += 8", "base += 9"}, unfit: "Adder.Receive"},
 		{name: "a statement without effect", path: sum, now: []string{"base += 8", "base += 8\n_ = m"}},
-		{name: "the node that the checks use", path: sum, now: []string{".N + 9", ".N + 8"}, unfit: "Replica.Receive"},
+		{name: "the node that the checks use", path: sum, now: []string{".N + 9", ".N + 8"}, regraded: "Replica.Receive"},
 		{name: "a checked method", path: sum, now: []string{"a.N + 1", "1 + a.N"}, unfit: "Ask.Next"},
 		{name: "a checked method that nobody calls", path: sum, now: []string{"a.N + 1", "1 + a.N", "m.Next()", "m.N + 1"}, student: []string{"m.Next()", "m.N + 1"}},
 		{name: "many corrections", path: sum, now: []string{"2 * n", "n + n", "{2, 5}", "{2, 6}", "offset = 3", "offset = 4", "base = 6", "base = 7"},
@@ -136,8 +137,8 @@ func TestEarlierNotebooksAreComparedWithTodaysCode(t *testing.T) {
 				continue
 			}
 			fit := today.Fit(withoutMetadata(edit(t, solvedWithoutMarkers(t, c.path, c.then...), c.student...), lacking...))
-			if strings.Join(fit.Adapted, " ") != c.adapted || strings.Join(fit.Unfit, " ") != c.unfit {
-				t.Errorf("%s, without %s: %q are adapted, and %q unfit", c.name, lacking, fit.Adapted, fit.Unfit)
+			if strings.Join(fit.Adapted, " ") != c.adapted || strings.Join(fit.Unfit, " ") != c.unfit || strings.Join(fit.Regraded, " ") != c.regraded {
+				t.Errorf("%s, without %s: %q are adapted, %q unfit and %q regraded", c.name, lacking, fit.Adapted, fit.Unfit, fit.Regraded)
 			}
 			if c.has != "" && (fit.Versions == nil || !strings.Contains(textOf(fit.Versions[0].Notebook), c.has)) {
 				t.Errorf("%s, without %s: the adapted notebook lacks %q", c.name, lacking, c.has)
@@ -147,10 +148,13 @@ func TestEarlierNotebooksAreComparedWithTodaysCode(t *testing.T) {
 }
 
 func TestACopiedCorrectionIsRecognisedAfterItIsUndone(t *testing.T) {
-	for _, c := range []struct{ old, corrected, adapted, unfit string }{
-		{"2 * n", "n + n", "double", ""},
-		{"base += 8", "base += 9", "", "Adder.Receive"},
-		{"Total struct{ N int }", "Total struct{ N int64 }", "", "Total"},
+	for _, c := range []struct {
+		old, corrected, name string
+		versions             int
+	}{
+		{"2 * n", "n + n", "double", 2},
+		{"base += 8", "base += 9", "Adder.Receive", 0},
+		{"Total struct{ N int }", "Total struct{ N int64 }", "Total", 0},
 	} {
 		handOut, dir := t.TempDir(), classWith(t, sum, c.old, c.corrected)
 		save(t, read(t, releasedSum), filepath.Join(handOut, layout.BlankIn(handOut), filepath.Base(sum)))
@@ -159,10 +163,11 @@ func TestACopiedCorrectionIsRecognisedAfterItIsUndone(t *testing.T) {
 		undone := Read(dir, nil).Own[0].Reader
 		copied := solvedWithoutMarkers(t, sum, c.old, c.corrected)
 		copied.Metadata = solvedWithoutMarkers(t, sum).Metadata
-		if fit := undone.Fit(copied); strings.Join(fit.Adapted, " ") != c.adapted || strings.Join(fit.Unfit, " ") != c.unfit {
+		fit := undone.Fit(copied) // it is on the present hand-out, so nothing may make its grade unknown
+		if fit.Adapted != nil || fit.Unfit != nil || strings.Join(fit.Regraded, " ") != c.name || len(fit.Versions) != c.versions {
 			t.Errorf("with %s: %+v", c.corrected, fit)
 		}
-		if fit := undone.Fit(solvedWithoutMarkers(t, sum)); fit.Versions != nil || fit.Unfit != nil {
+		if fit := undone.Fit(solvedWithoutMarkers(t, sum)); fit.Versions != nil || fit.Unfit != nil || fit.Regraded != nil {
 			t.Errorf("without %s: %+v", c.corrected, fit)
 		}
 	}
@@ -186,10 +191,9 @@ func TestTheInstructorHearsWhatACorrectionDoesToTheHandOut(t *testing.T) {
 	handOut := t.TempDir()
 	save(t, read(t, releasedSum), filepath.Join(handOut, layout.BlankIn(handOut), filepath.Base(sum)))
 	for want, edits := range map[string][]string{
-		"":                            {"The total has", "The sum has"},
-		"Grading adapts":              {"2 * n", "n + n"},
-		"changed in Adder.Receive ":   {"\t\ta.base += 8\n", ""},
-		"changed in Replica.Receive ": {".N + 9", ".N + 8"},
+		"":                          {"The total has", "The sum has", ".N + 9", ".N + 8"},
+		"Grading adapts":            {"2 * n", "n + n"},
+		"changed in Adder.Receive ": {"\t\ta.base += 8\n", ""},
 	} {
 		notes := Read(classWith(t, sum, edits...), nil).Outdated(handOut)
 		if len(notes) != min(1, len(want)) || !strings.Contains(fmt.Sprint(notes), want) {
@@ -207,7 +211,7 @@ func TestAReleasedNotebookGetsTheTypesThatChecksNowUse(t *testing.T) {
 		t.Errorf("OK is not shared: %+v", fit)
 	}
 	for _, extended := range []string{"type OK struct{ From int }", "type OK struct{}\nfunc (OK) Mine() {}"} {
-		if fit := today.Fit(read(t, releasedMutex, "type OK struct{}", extended)); !slices.Equal(fit.Unfit, []string{"OK"}) {
+		if fit := today.Fit(read(t, releasedMutex, "type OK struct{}", extended, `panic("not implemented")`, "env.Send(0, OK{})")); !slices.Equal(fit.Unfit, []string{"OK"}) {
 			t.Errorf("%s: %+v", extended, fit)
 		}
 	}
@@ -220,7 +224,7 @@ func TestAStudentsOwnChangesAreNotBlamedOnTheExercise(t *testing.T) {
 	unparsed := read(t, releasedMutex, "type Want", "func (\ntype Want")
 	misplaced := read(t, releasedMutex, "type Want", "//line elsewhere:900\ntype Want")
 	for _, n := range []*notebook.Notebook{current, renamed, unparsed, misplaced} {
-		if fit := own.Reader.Fit(n); fit.Versions != nil || fit.Unfit != nil {
+		if fit := own.Reader.Fit(n); fit.Versions != nil || fit.Unfit != nil || fit.Regraded != nil {
 			t.Errorf("%+v for:\n%s", fit, textOf(n))
 		}
 	}

@@ -1,6 +1,7 @@
 package material
 
 import (
+	"cmp"
 	"errors"
 	"fmt"
 	"io/fs"
@@ -9,8 +10,10 @@ import (
 	"slices"
 	"strings"
 
+	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/definition"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/update"
+	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
 // historyFile has a line for each revision of given code: the exercise's number, a name and a tag.
@@ -54,3 +57,33 @@ func (m Material) RecordCorrections(dir string) error {
 	}
 	return update.Write(path, append(earlier, lines...))
 }
+
+// Regraded returns a note for each exercise in which a correction counts like a changed check. It
+// names the students whose work fails a check, and has the code from before the correction.
+func (m Material) Regraded(reports []grade.Report) (notes grading.Notices) {
+	best := grade.Best(reports)
+	for _, own := range m.Own {
+		var names, students []string
+		for _, r := range best {
+			if r.Exercise != own.Name || r.Broken || !r.Judged() || r.Untouched || !slices.ContainsFunc(r.Checks, isFailed) {
+				continue
+			}
+			n, err := r.From.Read()
+			if err != nil { // nothing was handed in
+				continue
+			}
+			if fit := own.Reader.Fit(n); fit.Regraded != nil {
+				names = append(names, fit.Regraded...)
+				students = append(students, cmp.Or(r.From.Who.String(), r.Student))
+			}
+		}
+		if students != nil {
+			slices.Sort(names)
+			notes.Note("%s was graded with your present version of %s. These students had another version, and their work fails a check: %s",
+				own.Name[:3], strings.Join(slices.Compact(names), ", "), strings.Join(students, ", "))
+		}
+	}
+	return notes
+}
+
+func isFailed(c grade.Check) bool { return !c.Passed }

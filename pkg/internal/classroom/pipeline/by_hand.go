@@ -2,7 +2,6 @@ package pipeline
 
 import (
 	"fmt"
-	"math"
 	"slices"
 	"strings"
 
@@ -179,12 +178,7 @@ func changesByHand(marks feedback.Marks, before, after []grade.Report) (changes 
 	for _, r := range grade.Best(before) {
 		was[[2]string{r.Student, r.Exercise}] = r
 	}
-	replacing := map[[2]string]float64{} // the numbers under points that have no sign
-	for _, m := range marks {
-		if m.Points != nil && !m.Relative {
-			replacing[[2]string{m.Student, m.Exercise}] = math.Round(100*(float64(*m.Points)+m.Fraction-grading.BonusOf(m))) / 100
-		}
-	}
+	replacing := replacingLines(marks)
 	for _, r := range grade.Best(after) {
 		if !r.ByHand {
 			continue
@@ -197,11 +191,8 @@ func changesByHand(marks feedback.Marks, before, after []grade.Report) (changes 
 		if old.Judged() {
 			instead = class.Number(old.Points())
 		}
-		given, replaced := replacing[[2]string{r.Student, r.Exercise}]
-		if !replaced {
-			given, replaced = replacing[[2]string{r.Team, r.Exercise}]
-		}
-		change := grading.Notice{Decision: given > float64(r.MaxScore)}
+		line, replaced := replacing.of(r)
+		change := grading.Notice{Decision: line.points > float64(r.MaxScore)}
 		change.Text = fmt.Sprintf("a line by hand gives %s %s of %d points in %s instead of %s", name, class.Number(r.Points()), r.MaxScore, r.Exercise, instead)
 		switch {
 		case r.Excused:
@@ -210,7 +201,7 @@ func changesByHand(marks feedback.Marks, before, after []grade.Report) (changes 
 			change.Text += ": lower them unless that is a bonus, which belongs in a column called bonus"
 		case old.Judged() && r.Points() == old.Points(), old.Lack == grading.NoMark && !replaced:
 			continue
-		case replaced && given > 0 && r.Points() < old.Points()/2:
+		case replaced && line.points > 0 && r.Points() < old.Points()/2:
 			change.Text += ": if that is meant as a bonus, note that spreadsheets drop the sign of +5, and use a column called bonus"
 		}
 		changes = append(changes, change)

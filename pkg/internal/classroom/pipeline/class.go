@@ -33,6 +33,7 @@ type Class struct {
 	people   folder.People
 	extended bool              // the table of points by hand has gained its missing lines
 	lost     []string          // the grades that this table gave before it went missing
+	earnings []folder.Earning  // for the next run
 	files    map[string][]byte // for the folder Out
 }
 

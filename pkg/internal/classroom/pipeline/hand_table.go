@@ -23,6 +23,7 @@ func (c *Class) applyTable() error {
 		return err
 	}
 	if c.lost != nil { // a new table would hide the loss from the next run
+		c.earnings = c.dir.LastRun().Earnings
 		c.Notices.Decide("%s is missing, so these grades by hand no longer count: %s. Put it back before you upload, or create an empty file of that name to start again", path, strings.Join(c.lost, "; "))
 		return c.GiveByHand(nil)
 	}
@@ -30,6 +31,7 @@ func (c *Class) applyTable() error {
 	if err := c.GiveByHand([]HandFile{file}); err != nil {
 		return err
 	}
+	c.questionOvertakenLines()
 	listed := slices.DeleteFunc(slices.Clone(c.Reports), func(r grade.Report) bool { return c.Book.Roster != nil && r.From.Who.ID == "" })
 	data, err := feedback.Class{Reports: append(listed, c.linesForMarks()...), Marks: slices.Concat(c.marks, file.Marks)}.Extend(old)
 	if err == nil && strings.HasSuffix(path, ".xlsx") && len(old) == 0 {

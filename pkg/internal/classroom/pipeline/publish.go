@@ -61,7 +61,7 @@ func (c *Class) Publish(ctx context.Context, root string) (Summary, error) {
 	for _, f := range pages.Archives {
 		c.files[classUploads+"/"+f.Path] = f.Data
 	}
-	return s, c.dir.Publish(c.files, c.Reports, c.lost...)
+	return s, c.dir.Publish(c.files, c.Reports, c.earnings, c.lost)
 }
 
 func (c *Class) hasComment(r grade.Report) bool {
@@ -81,6 +81,7 @@ func (c *Class) summary() Summary {
 	s.Changes = append(s.Changes, last.Changes(c.Reports)...)
 	var notices grading.Notices
 	notices.Add(c.MaterialNotices...)
+	notices.Add(c.Material.Regraded(c.Reports)...)
 	for _, unsettled := range folder.Unsettled(c.Reports) {
 		notices.Decide("%s", unsettled)
 	}

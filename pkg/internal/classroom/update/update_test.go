@@ -11,6 +11,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -139,7 +140,7 @@ func TestEditedLessonStaysIfTheCourseHasNothingNew(t *testing.T) {
 
 func TestAReleasedBetStaysInTheToursFirstScene(t *testing.T) {
 	const name = "notebooks/00-blockchain-tour.ipynb"
-	fresh, err := os.ReadFile("../../../../" + name)
+	fresh, err := os.ReadFile(filepath.Join(committed.Course(), name))
 	if err != nil {
 		t.Fatal(err)
 	}
@@ -174,7 +175,7 @@ func TestEveryBetOnAnEarlierTourStaysInTheTour(t *testing.T) {
 		}
 		return all
 	}
-	dir, mine, fresh := t.TempDir(), read("testdata/tour-7caf8003.json"), read("../../../../"+name)
+	dir, mine, fresh := t.TempDir(), read("testdata/tour-7caf8003.json"), read(filepath.Join(committed.Course(), name))
 	if err := Write(filepath.Join(dir, name), mine); err != nil {
 		t.Fatal(err)
 	}
