@@ -41,18 +41,32 @@ var exportCharts string
 // not to fetch news or look for newer versions: nothing of ours reaches for
 // the network once set up. Go is the default kernel, so the launcher offers it first.
 // Code cells show line numbers, because errors cite them;
-// these are defaults, which a user's own settings replace. Its menu offers no export that needs LaTeX, pandoc,
-// Playwright or Qt. nbgrader is told what an empty solution is in Go, where a
+// these are defaults, which a user's own settings replace. The menus offer only what works with Go and without
+// a network (TestMenusOfTheLab); `jupyter nbconvert` does not read these settings, and keeps all its formats.
+// JupyterLab asks whether to sanitize an export only if notebookVersion is at least 2.18, and our exporter
+// ignores the answer. nbgrader is told what an empty solution is in Go, where a
 // comment alone does not compile; its tools in JupyterLab's window are hidden,
 // unless instructorConfig is among Jupyter's folders of settings.
 var settings = map[string]string{
-	"etc/jupyter/labconfig/page_config.json": `{"disabledExtensions": {"@jupyterlab/apputils-extension:announcements": true, "@jupyter/nbgrader": true}}
+	"etc/jupyter/labconfig/page_config.json": `{"notebookVersion": "[2, 17, 0]", "disabledExtensions": {
+  "@jupyter-notebook/lab-extension": true,
+  "@jupyter/nbgrader": true,
+  "@jupyterlab/apputils-extension:announcements": true,
+  "@jupyterlab/debugger-extension": true,
+  "@jupyterlab/extensionmanager-extension": true,
+  "@jupyterlab/help-extension:jupyter-forum": true,
+  "@jupyterlab/help-extension:resources": true,
+  "@jupyterlab/pluginmanager-extension": true,
+  "@jupyterlab/workspaces-extension": true
+}}
 `,
 	instructorConfig + "/labconfig/page_config.json": `{"disabledExtensions": {"@jupyter/nbgrader": false}}
 `,
 	"etc/jupyter/jupyter_lab_config.json": `{
   "LabApp": {"news_url": null, "check_for_updates_class": "jupyterlab.handlers.announcements.NeverCheckForUpdate", "extension_manager": "readonly"},
   "MultiKernelManager": {"default_kernel_name": "` + KernelName + `"},
+  "ScriptExporter": {"enabled": false},
+  "SlidesExporter": {"enabled": false},
   "LatexExporter": {"enabled": false},
   "RSTExporter": {"enabled": false},
   "ASCIIDocExporter": {"enabled": false},
@@ -65,6 +79,9 @@ var settings = map[string]string{
 `,
 	"share/jupyter/lab/settings/overrides.json": `{
   "@jupyterlab/apputils-extension:notification": {"fetchNews": "false", "checkForUpdates": false},
+  "@jupyterlab/mainmenu-extension:plugin": {"menus": [
+    {"id": "jp-mainmenu-settings", "items": [{"type": "submenu", "submenu": {"id": "jp-mainmenu-settings-language"}, "disabled": true}]}
+  ]},
   "@jupyterlab/notebook-extension:tracker": {"codeCellConfig": {"lineNumbers": true}}
 }
 `,

@@ -30,7 +30,7 @@ func checkEditor(t *testing.T, page *Page) {
 	holds("undo the formatting alone", typed)
 
 	lab.hands().RightClick(inCell(0, ".cm-content"))
-	const item = `document.querySelector('.lm-Menu-item[data-command="faultline-format"]')`
+	const item = `document.querySelector('.lm-Menu-item[data-command="faultline:format"]')`
 	lab.hands().Hover(item)
 	page.Screenshot("format-menu")
 	lab.click("Format in the context menu", item)
@@ -41,7 +41,7 @@ func checkEditor(t *testing.T, page *Page) {
 	page.Command("apputils:activate-command-palette")
 	lab.click("the palette's field", `document.querySelector(".lm-CommandPalette-input")`)
 	lab.hands().Type("gofmt")
-	lab.click("Format in the palette", `document.querySelector('.lm-CommandPalette-item[data-command="faultline-format"]')`)
+	lab.click("Format in the palette", `document.querySelector('.lm-CommandPalette-item[data-command="faultline:format"]')`)
 	lab.until(20*time.Second, "read why the cell stays", `document.querySelector(".jp-toast-message")?.innerText.includes("The cell was not formatted. Line 3: ")`)
 	lab.hands().Hover(`document.querySelector(".jp-toast-message")`)
 	page.Screenshot("format-refused")

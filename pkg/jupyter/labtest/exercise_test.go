@@ -143,7 +143,7 @@ func TestButtonsOfAnExercise(t *testing.T) {
 	page.Command("apputils:activate-command-palette")
 	lab.click("the palette's field", `document.querySelector(".lm-CommandPalette-input")`)
 	lab.hands().Type("hint")
-	lab.click("Hint in the palette", `document.querySelector('.lm-CommandPalette-item[data-command="faultline-hint"]')`)
+	lab.click("Hint in the palette", `document.querySelector('.lm-CommandPalette-item[data-command="faultline:hint"]')`)
 	page.Says(20*time.Second, "There is 1 more hint.")
 	page.Screenshot("exercise-hints")
 	page.accessible(".faultline-panel")
@@ -270,7 +270,7 @@ func TestEarlierHintsAndOurSolutionAreOffered(t *testing.T) {
 		t.Error("the solution is offered before full marks")
 	}
 	hint := func(says string) {
-		evaluate[bool](page, `(jupyterapp.commands.execute("faultline-hint"), true)`) // a phone's toolbar folds the button away
+		evaluate[bool](page, `(jupyterapp.commands.execute("faultline:hint"), true)`) // a phone's toolbar folds the button away
 		page.Says(time.Minute, says)
 	}
 	hint("There are 2 more hints.")
@@ -299,7 +299,7 @@ func TestEarlierHintsAndOurSolutionAreOffered(t *testing.T) {
 	const label = `jupyterapp.shell.currentWidget.node.querySelector(".faultline-solution")?.offsetHeight > 0`
 	lab.until(30*time.Second, "see whose notebook it is", label)
 	page.Screenshot("solution")
-	if evaluate[bool](page, `jupyterapp.commands.isEnabled("faultline-start-over")`) {
+	if evaluate[bool](page, `jupyterapp.commands.isEnabled("faultline:start-over")`) {
 		t.Error("Start over would erase the solution")
 	}
 }

@@ -31,7 +31,7 @@ func TestFirefoxSavesAndLoads(t *testing.T) {
 		f.await(script(fmt.Sprintf(`(panel.content.model.cells.get(0).sharedModel.setSource(%q), localStorage.setItem(%q, %q), panel.context.save().then(() => true))`,
 			written, clockProgress, progress)))
 		f.await(`document.querySelector(".faultline-work").textContent.includes("1 changed file not downloaded")`)
-		f.fileMenu("faultline-save-work")
+		f.fileMenu("faultline:save-work")
 		if !hands.Poll(2*time.Minute, func() bool { return hands.Downloaded(f.downloads) != "" }) {
 			t.Fatal("nothing was downloaded")
 		}
@@ -48,10 +48,10 @@ func TestFirefoxSavesAndLoads(t *testing.T) {
 			t.Fatal(err)
 		}
 		f := open(t)
-		f.fileMenu("faultline-load-work")
+		f.fileMenu("faultline:load-work")
 		f.send(`document.querySelector(".faultline-chooser")`, path)
 		f.await(`document.querySelector(".faultline-notices").textContent.includes("Loaded 1 file")`)
-		f.fileMenu("faultline-offline")
+		f.fileMenu("faultline:offline")
 		f.click(downloadButton)
 		f.await(offlineItem + `.textContent === "Works offline"`)
 		got := f.await(script(fmt.Sprintf(`panel.content.model.cells.get(0).sharedModel.getSource() + localStorage.getItem(%q)`, clockProgress)))

@@ -141,7 +141,7 @@ func (l *Lab) offlineSays(text string) {
 // storeOffline asks for the offline copy, as a student does. It returns the page's reason if that fails.
 func (l *Lab) storeOffline() string {
 	l.t.Helper()
-	l.fileMenu("faultline-offline")
+	l.fileMenu("faultline:offline")
 	l.click("Download", downloadButton)
 	const problem = `document.querySelector(".faultline-notices").innerText.match(/The offline copy is not complete.*/)?.[0]`
 	l.until(5*time.Minute, "see the site stored", fmt.Sprintf(`%s.innerText === "Works offline" || %s`, offlineItem, problem))
@@ -163,7 +163,8 @@ func (l *Lab) answer(label string) {
 func (l *Lab) fileMenu(command string) {
 	l.t.Helper()
 	l.click("the File menu", `[...document.querySelectorAll(".lm-MenuBar-itemLabel")].find(e => e.textContent === "File")`)
-	l.click(command, fmt.Sprintf(`document.querySelector('.lm-Menu-item[data-command=%q]')`, command))
+	earlier := strings.Replace(command, "faultline:", "faultline-", 1) // in the site of an earlier release
+	l.click(command, fmt.Sprintf(`document.querySelector('.lm-Menu-item:is([data-command=%q], [data-command=%q])')`, command, earlier))
 }
 
 // expectStored checks that a file contains one text, and that each of the others is in exactly one backup.

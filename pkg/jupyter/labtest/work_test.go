@@ -24,12 +24,12 @@ const clockProgress = "faultline " + coursePath + " 04b-lamport-clock"
 
 func (l *Lab) saveAllWork() string {
 	l.t.Helper()
-	return l.hands().Download(func() { l.fileMenu("faultline-save-work") })
+	return l.hands().Download(func() { l.fileMenu("faultline:save-work") })
 }
 
 func (l *Lab) loadWork(path string) {
 	l.t.Helper()
-	l.hands().Upload(path, func() { l.fileMenu("faultline-load-work") })
+	l.hands().Upload(path, func() { l.fileMenu("faultline:load-work") })
 }
 
 // drop drags a file into the list of files.

@@ -304,14 +304,14 @@ export const exercisesPlugin = (courseOf, counts) => {
     };
 
     /** @param {{label: string}} action */
-    const nameOf = ({ label }) => "faultline-" + label.toLowerCase().replace(" ", "-");
+    const nameOf = ({ label }) => label.toLowerCase().replace(" ", "-");
 
     /** @param {NotebookPanel} notebook */
     const addButtons = (notebook) => {
       if (isSolution(notebook)) labelSolution(notebook);
       for (const action of [...actionsOf(notebook), ...(app.commands.hasCommand(homeCommand) ? [home] : [])]) {
         // JupyterLab's own ToolbarButton presents itself as a toggle, and stays pressed.
-        const name = nameOf(action);
+        const name = `faultline-${nameOf(action)}`;
         const item = new Widget({
           node: button(action.label, () => action.act(notebook), {
             title: action.tooltip,
@@ -323,7 +323,7 @@ export const exercisesPlugin = (courseOf, counts) => {
     };
 
     for (const action of actions) {
-      const command = nameOf(action),
+      const command = `faultline:${nameOf(action)}`,
         current = () => /** @type {NotebookPanel} */ (app.shell.currentWidget);
       const isEnabled = () => notebooks.has(current()) && actionsOf(current()).includes(action);
       app.commands.addCommand(command, {

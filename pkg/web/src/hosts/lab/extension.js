@@ -6,6 +6,7 @@ import { exercisesPlugin } from "./exercises.js";
 import { formatPlugin } from "./format.js";
 import { homePlugin } from "./home.js";
 import { livePlugin } from "./live.js";
+import { menusPlugin } from "./menus.js";
 import { quizPlugin } from "./quiz.js";
 import { setupPlugin } from "./setup.js";
 
@@ -21,6 +22,7 @@ export const plugins = async () => {
     exercisesPlugin(courseOf, !site),
     formatPlugin,
     livePlugin,
+    menusPlugin(Boolean(site) || isOurServer()),
     quizPlugin,
     ...(site ? [await site.sitePlugin()] : [setupPlugin]),
     homePlugin(courseOf, isOurServer()),

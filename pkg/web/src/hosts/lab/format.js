@@ -10,7 +10,7 @@ import { samePlace } from "./sameplace.js";
 /** @import { Cell } from "@jupyterlab/cells" */
 /** @import { NotebookPanel } from "@jupyterlab/notebook" */
 
-const command = "faultline-format";
+const command = "faultline:format";
 
 /**
  * Replaces a cell's text in a single step of its undo history, and keeps the cursor beside the same code.

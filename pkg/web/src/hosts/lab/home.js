@@ -12,7 +12,8 @@ import { earlyCourse } from "./setup.js";
 /** @import { JupyterFrontEnd, JupyterFrontEndPlugin } from "@jupyterlab/application" */
 /** @import { Course } from "../../host.js" */
 
-export const homeCommand = "faultline-home";
+export const homeCommand = "faultline:home";
+const tabId = "faultline-home";
 
 /** @type {(place: HTMLElement) => Promise<{dispose(): void}>} */
 const playRecording = async (place) => {
@@ -48,7 +49,7 @@ export const homePlugin = (courseOf, opensAtStart) => {
 
       constructor() {
         super();
-        this.id = homeCommand;
+        this.id = tabId;
         this.addClass("faultline-home-page");
         Object.assign(this.title, { label: "Home", caption: "The course and your progress", closable: true });
         this.node.tabIndex = 0;
@@ -86,9 +87,9 @@ export const homePlugin = (courseOf, opensAtStart) => {
 
     const execute = () => {
       const tabs = [...shell.widgets("main")];
-      if (!tabs.some(({ id }) => id === homeCommand)) shell.add(new Tab(), "main");
+      if (!tabs.some(({ id }) => id === tabId)) shell.add(new Tab(), "main");
       if (tabs.length === 1 && tabs[0].id.startsWith("launcher")) tabs[0].dispose(); // JupyterLab opens it in an empty window
-      shell.activateById(homeCommand);
+      shell.activateById(tabId);
     };
     app.commands.addCommand(homeCommand, { label: "Home", caption: "Show the course and your progress", execute });
     palette?.addItem({ command: homeCommand, category: "Faultline" });

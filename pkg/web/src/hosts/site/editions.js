@@ -89,7 +89,7 @@ const fetchLatest = async (store, context) => {
  */
 export const offerCorrections = (store, menu, palette) => {
   const { commands, docRegistry, shell } = store.app,
-    command = "faultline-latest";
+    command = "faultline:latest";
   const current = () => contextIn(shell.currentWidget);
   commands.addCommand(command, {
     label: "Get the Latest Version of This Notebook",

@@ -68,5 +68,5 @@ const openLink = async (store, path) => {
 export const openLinked = async (store, paths) => {
   for (const path of paths) await openLink(store, path);
   if (paths.length === 0 && ![...store.app.shell.widgets("main")].some((widget) => "context" in widget))
-    await store.app.commands.execute("faultline-home", {});
+    await store.app.commands.execute("faultline:home", {});
 };

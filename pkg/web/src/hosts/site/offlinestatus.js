@@ -7,7 +7,7 @@ import { notify } from "./notices.js";
 import { isChosen, keepOffline, offlineNews, removeOfflineCopy, shareStored } from "./offline.js";
 
 const size = `${Math.ceil(manifest.bytes / 1e6)} MB`;
-const command = "faultline-offline";
+const command = "faultline:offline";
 
 export const offlineStatus = html("button", { class: "faultline-offline jp-StatusBar-TextItem" });
 

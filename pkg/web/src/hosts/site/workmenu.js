@@ -104,8 +104,8 @@ export const addWorkCommands = (store, { menu, palette, browsers }) => {
   const status = new WorkStatus(store, { "Save all my work": save }, { "Load my work": choose });
 
   const items = [
-    { command: "faultline-save-work", label: "Save All My Work", act: save },
-    { command: "faultline-load-work", label: "Load My Work…", act: choose },
+    { command: "faultline:save-work", label: "Save All My Work", act: save },
+    { command: "faultline:load-work", label: "Load My Work…", act: choose },
   ];
   for (const { command, label, act } of items) {
     store.app.commands.addCommand(command, { label, execute: () => attempt(act) });
