@@ -168,6 +168,7 @@ func TestSiteQuiz(t *testing.T) {
 	})()`))
 	page.Press("Verdict")
 	page.Says(time.Minute, "00a-quiz: 8 of 100 points")
+	page.saysHowToHandIn()
 	lab.expectSaved()
 	page.Screenshot("site-quiz-verdict")
 	page.clearQuiz()
@@ -189,6 +190,7 @@ func TestSiteQuiz(t *testing.T) {
 	page.lab.hands().Type(graded.Questions[5].Solution())
 	page.Press("Verdict")
 	page.Says(time.Minute, "no readable answer yet: 1, 2, 3, 4, 5, 7,")
+	page.saysHowToHandIn()
 	downloaded := page.download()
 	if n, err = notebook.Read(downloaded); err != nil {
 		t.Fatal(err)

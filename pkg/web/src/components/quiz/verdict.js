@@ -118,12 +118,7 @@ export const completeness = (mine) => {
     open.length > 0
       ? `These questions have no readable answer yet: ${open.join(", ")}.`
       : "Every question has an answer.";
-  return html(
-    "div",
-    {},
-    html("h2", {}, state),
-    html("p", {}, "Only your instructor can grade this quiz. To hand it in, choose File → Download."),
-  ).outerHTML;
+  return html("div", {}, html("h2", {}, state), html("p", {}, "Only your instructor can grade this quiz.")).outerHTML;
 };
 
 /**

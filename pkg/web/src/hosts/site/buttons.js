@@ -61,6 +61,9 @@ const timeOfEdit = async (file) => {
   return JSON.stringify(file.content) === JSON.stringify(original) ? undefined : Date.parse(file.last_modified);
 };
 
+/** It comes first in a verdict, because a long card fills the panel. */
+const handIn = { "text/html": "<p>To hand in this notebook, choose <b>File → Download</b>.</p>" };
+
 const limits =
   "These checks ran in the page, by the grader's rules. Your instructor may use other seeds, and the grader allows each process only 64 MB of memory.";
 
@@ -119,13 +122,13 @@ export const courseOf = ({ serviceManager: { contents } }, stored) => {
 
     async grade(path, signal) {
       const mine = await read(path);
-      if (isGradedQuiz(mine)) return [{ "text/html": quiz.completeness(mine) }];
+      if (isGradedQuiz(mine)) return [handIn, { "text/html": quiz.completeness(mine) }];
       const exercise = exerciseOf(mine, path);
       const shown = exercise.verdict
         ? await runChecks(exercise, mine.cells, signal)
         : [quiz.grade(mine, await getJSON(`files/${exercise.path}`), exercise)];
       note(exercise, { share: Math.max(progress(exercise).share, shareOf(checksIn(shown))) });
-      return shown;
+      return [handIn, ...shown];
     },
 
     async hint(path, stuck) {

@@ -1,4 +1,4 @@
-// Messages that stay in a corner of the page until they are dismissed.
+// Messages in a corner of the page. Only the newest is visible, and dismissing it uncovers the one before.
 // (JupyterLab's own notifications are cut off after 140 characters.)
 
 import { button, html } from "../../dom.js";
@@ -23,8 +23,9 @@ export const dismiss = (topic) => shown.get(topic)?.remove();
  * @param {string} topic
  * @param {string} text
  * @param {Record<string, () => unknown>} [actions] by the label of their button
+ * @param {{waits?: boolean}} [options] a message that waits covers no other
  */
-export const notify = (topic, text, actions = {}) => {
+export const notify = (topic, text, actions = {}, { waits } = {}) => {
   const notice = html("div", {}, html("p", {}, text));
   for (const [label, act] of Object.entries({ ...actions, Dismiss: () => {} })) {
     notice.append(
@@ -36,7 +37,8 @@ export const notify = (topic, text, actions = {}) => {
   }
   dismiss(topic);
   shown.set(topic, notice);
-  list.append(notice);
+  if (waits) list.prepend(notice);
+  else list.append(notice);
 };
 
 /**

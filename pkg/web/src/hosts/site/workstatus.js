@@ -67,7 +67,7 @@ export class WorkStatus {
     await Promise.race([answer, new Promise((resolve) => setTimeout(resolve, 1000))]);
     const today = new Date().toDateString();
     if (!this.#mayDiscard || this.#store.full || localStorage.getItem(remindedKey) === today) return;
-    notify("work", this.#explanation(), this.#actions);
+    notify("work", this.#explanation(), this.#actions, { waits: true });
     localStorage.setItem(remindedKey, today);
   }
 
