@@ -5,14 +5,16 @@ package cli
 import (
 	"os"
 	"path/filepath"
+	"strings"
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
 )
 
 // changedClone is a folder that passes for a clone, with the real solutions
-// and with exercises that were changed or removed.
+// and blank exercises, one of which may be changed or removed.
 func changedClone(t *testing.T, change string) string {
 	t.Helper()
 	dir := t.TempDir()
@@ -21,7 +23,7 @@ func changedClone(t *testing.T, change string) string {
 		names = append(names, "solutions/"+e.Name+".ipynb", "exercises/"+e.Name+".ipynb", layout.Blank+"/"+e.Name+".ipynb")
 	}
 	for _, name := range names {
-		data, err := os.ReadFile(filepath.Join(clone, name))
+		data, err := os.ReadFile(filepath.Join(clone, strings.Replace(name, "exercises/", layout.Blank+"/", 1)))
 		if err != nil {
 			t.Fatal(err)
 		}
@@ -38,6 +40,16 @@ func changedClone(t *testing.T, change string) string {
 		if err := os.WriteFile(to, data, 0o644); err != nil {
 			t.Fatal(err)
 		}
+	}
+	return dir
+}
+
+// unusedClone is a folder that passes for a clone in which nobody has worked, with the lessons.
+func unusedClone(t *testing.T) string {
+	t.Helper()
+	dir := changedClone(t, "")
+	if err := os.CopyFS(filepath.Join(dir, layout.Lessons), os.DirFS(committed.Lesson("."))); err != nil {
+		t.Fatal(err)
 	}
 	return dir
 }

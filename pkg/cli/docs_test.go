@@ -14,7 +14,9 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/publish/manual"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -87,8 +89,8 @@ func linkProblems(t *testing.T, files fs.FS) (problems []string) {
 
 func TestDocsListTheWholeCourse(t *testing.T) {
 	page := readText(t, "../../docs/learn/course.md")
-	for _, folder := range []string{"notebooks", "exercises"} {
-		for _, path := range matchingFiles(t, "../../"+folder+"/[0-9][0-9]*[a-z].ipynb") {
+	for folder, dir := range map[string]string{"notebooks": committed.Lesson("."), "exercises": "../../" + layout.Blank} {
+		for _, path := range matchingFiles(t, dir+"/[0-9][0-9]*[a-z].ipynb") {
 			if link := "(../../" + folder + "/" + filepath.Base(path) + ")"; !strings.Contains(page, link) {
 				t.Errorf("docs/learn/course.md has no link %s", link)
 			}

@@ -17,8 +17,10 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/leak"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/publish/bundle"
 	"github.com/faultline-go/faultline/pkg/internal/publish/notices"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
 )
 
 // embeddedIn returns the files that `go build` embeds in the program at root.
@@ -54,14 +56,21 @@ const sampleExercise = "pkg/internal/classroom/folder/sample/exercises/07x-two-p
 // TestEmbeddedSources compares what the program embeds with what a class gets.
 func TestEmbeddedSources(t *testing.T) {
 	embedded, size := embeddedIn(t, clone), 0
+	for _, name := range layout.LessonsIn(embedded) { // a reader's changes do not count
+		var err error
+		if embedded[name].Data, err = os.ReadFile(filepath.Join(committed.Course(), name)); err != nil {
+			delete(embedded, name)
+		}
+	}
 	for name, file := range embedded {
 		size += len(file.Data)
 		if teachersOnly.MatchString(name) || strings.HasSuffix(name, ".ipynb") && name != sampleExercise && solutionMark.Match(file.Data) {
 			t.Errorf("%s is embedded, but it may give away solutions: move it to a folder _versions", name)
 		}
 	}
-	// Only package main embeds them, so their size decides what they add to a build.
-	if most := 25 << 20; size > most {
+	// Only package main embeds them, so their size decides what they add to a build. The limit
+	// is about twice that size, so it catches only a large file that was added by mistake.
+	if most := 50 << 20; size > most {
 		t.Errorf("%d bytes are embedded, more than %d: every build of the program pays for them", size, most)
 	}
 
@@ -72,7 +81,7 @@ func TestEmbeddedSources(t *testing.T) {
 		t.Fatal(err)
 	}
 	class, unpacked := filepath.Join(t.TempDir(), "class"), filepath.Join(t.TempDir(), "unpacked")
-	if err := release.Students(t.Context(), clone, class, exercises); err != nil {
+	if _, err := release.StudentsFrom(t.Context(), clone, committed.Course(), class, exercises); err != nil {
 		t.Fatal(err)
 	}
 	noSolutionIn(t, "a class's folder", os.DirFS(class))

@@ -12,9 +12,11 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/experiment"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 func TestListNamesEverything(t *testing.T) {
+	t.Chdir(unusedClone(t))
 	var out, errs bytes.Buffer
 	if code := Main([]string{"list"}, &out, &errs); code != 0 {
 		t.Fatalf("exit %d: %s", code, &errs)
@@ -44,6 +46,7 @@ func TestListKeepsExperimentsShort(t *testing.T) {
 }
 
 func TestListJSON(t *testing.T) {
+	t.Chdir(unusedClone(t))
 	var out, errs bytes.Buffer
 	if code := Main([]string{"list", "--json"}, &out, &errs); code != 0 {
 		t.Fatalf("exit %d: %s", code, &errs)
@@ -62,6 +65,9 @@ func TestListJSON(t *testing.T) {
 }
 
 func TestReleaseCheck(t *testing.T) {
+	if sample.Quick() { // the clone's exercises may hold a reader's answers
+		t.Chdir(changedClone(t, ""))
+	}
 	var out, errs bytes.Buffer
 	if code := Main([]string{"release", "--check"}, &out, &errs); code != 0 || !strings.Contains(out.String(), fmt.Sprintf("%[1]d of %[1]d exercises", len(course.Exercises))) {
 		t.Errorf("exit %d: %s%s", code, &out, &errs)

@@ -3,6 +3,7 @@ package cli
 import (
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -14,7 +15,7 @@ func TestReadmeCharts(t *testing.T) {
 		"consensus-latency": "14-consensus-compared",
 	} {
 		t.Run(id, func(t *testing.T) {
-			n, err := notebook.Parse([]byte(readText(t, "../../notebooks/"+name+".ipynb")))
+			n, err := notebook.Parse([]byte(readText(t, committed.Lesson(name+".ipynb"))))
 			if err != nil {
 				t.Fatal(err)
 			}

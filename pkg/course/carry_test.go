@@ -16,6 +16,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/coin/wallet"
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/carry"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/program"
@@ -174,7 +175,7 @@ func TestWhatALaterPartUses(t *testing.T) {
 				p.edit(t, e.part, e.old, e.new)
 			}
 			if c.blank != "" {
-				p.write(t, c.blank, readNotebook(t, "exercises", c.blank))
+				p.write(t, c.blank, readNotebook(t, layout.Blank, c.blank))
 			}
 			if err := os.Remove(p.path(c.gone)); c.gone != "" && err != nil {
 				t.Fatal(err)
@@ -255,7 +256,7 @@ func TestTheGraderLeadsToTheLedger(t *testing.T) {
 	}) {
 		t.Run(c.name, func(t *testing.T) {
 			handedIn := project(t.TempDir())
-			handedIn.write(t, partA, readNotebook(t, "exercises", partA))
+			handedIn.write(t, partA, readNotebook(t, layout.Blank, partA))
 			handedIn.write(t, "ann", c.n)
 			reports, err := g.Grade(t.Context(), []grade.Submission{{Path: handedIn.path("ann")}})
 			if err != nil {

@@ -6,6 +6,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/exercise/coin/wallet"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/program"
 )
@@ -16,7 +17,7 @@ func TestNodeExercisesEndWithACluster(t *testing.T) {
 		if len(e.Roles) == 0 || e == wallet.Exercise { // the project has its own ending
 			continue
 		}
-		n, err := notebook.Read(filepath.Join("..", "..", "exercises", e.Name+".ipynb"))
+		n, err := notebook.Read(filepath.Join("..", "..", layout.Blank, e.Name+".ipynb"))
 		if err != nil {
 			t.Fatal(err)
 		}

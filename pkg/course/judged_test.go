@@ -13,6 +13,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/release"
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -23,7 +24,7 @@ func TestSolutionsPassAndStubsFail(t *testing.T) {
 	root := rootOf(t)
 	natively := judgeNatively(t, root)
 	for _, e := range Exercises {
-		for folder, want := range map[string]bool{release.Solutions: true, release.ExerciseDir: false} {
+		for folder, want := range map[string]bool{release.Solutions: true, layout.Blank: false} {
 			t.Run(folder+"/"+e.Name, func(t *testing.T) {
 				results := natively[t.Name()]
 				if quiz.Is(e) {
@@ -64,7 +65,7 @@ func judgeNatively(t *testing.T, root string) map[string][]check.Result {
 		if quiz.Is(e) {
 			continue
 		}
-		for _, folder := range []string{release.Solutions, release.ExerciseDir} {
+		for _, folder := range []string{release.Solutions, layout.Blank} {
 			list = append(list, submitted{t.Name() + "/" + folder + "/" + e.Name, e, codeIn(t, root, folder, e)})
 		}
 	}

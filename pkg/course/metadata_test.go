@@ -17,6 +17,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/warmup"
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/carry"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/pytools"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
@@ -152,7 +153,7 @@ func TestRearrangedCellsAreGradedAlike(t *testing.T) {
 func TestTheTextSaysWhatTheMetadataSays(t *testing.T) {
 	folder := project(t.TempDir())
 	for _, e := range Exercises {
-		folder.write(t, "mine", strip(readNotebook(t, "exercises", e.Name)))
+		folder.write(t, "mine", strip(readNotebook(t, layout.Blank, e.Name)))
 		if got, err := grade.Identify(folder.path("mine"), Exercises); got != e {
 			t.Errorf("%s is not recognised: %v", e.Name, err)
 		}
@@ -187,7 +188,7 @@ func TestPastedPartsAreFoundWithoutMetadata(t *testing.T) {
 
 func TestABlankPartIsNotCopied(t *testing.T) {
 	for _, p := range []carry.Part{carry.Ledger, carry.Node} {
-		if copied := (&carry.Copy{From: p.File}); copied.Refresh(filepath.Join(rootOf(t), "exercises")) {
+		if copied := (&carry.Copy{From: p.File}); copied.Refresh(filepath.Join(rootOf(t), layout.Blank)) {
 			t.Errorf("the blank %s counts as begun", p.File)
 		}
 	}
@@ -230,7 +231,7 @@ func TestGradesSurviveNotebookTools(t *testing.T) {
 	p := projectWithHelper(t)
 	p.write(t, "unused", readNotebook(t, "solutions", warmup.Exercise.Name))
 	p.edit(t, "unused", "env.CancelTimer(", "unused := 1\nenv.CancelTimer(")
-	answered := readNotebook(t, "exercises", quiz.Practice.Name)
+	answered := readNotebook(t, layout.Blank, quiz.Practice.Name)
 	quiz.PracticeQuiz().Solve(answered)
 	examiner := grade.Grader{Exercises: []*exercise.Exercise{quiz.Graded}, Secret: "four quite random words"}
 	z := quiz.GradedQuiz(examiner.Secret, quiz.Student{ID: "17", Name: "Zoë Berg", Email: "zoe@example.org"})
@@ -243,7 +244,7 @@ func TestGradesSurviveNotebookTools(t *testing.T) {
 	for _, script := range []string{"nb-clean clean *.ipynb", "nbstripout *.ipynb", convert, "nb-clean clean *.ipynb && " + convert} {
 		handedIn := project(t.TempDir())
 		var submissions []grade.Submission
-		for i, n := range []*notebook.Notebook{p.later(t, "unused"), answered, p.later(t, partB), readNotebook(t, "exercises", warmup.Exercise.Name)} {
+		for i, n := range []*notebook.Notebook{p.later(t, "unused"), answered, p.later(t, partB), readNotebook(t, layout.Blank, warmup.Exercise.Name)} {
 			handedIn.write(t, fmt.Sprint(i), n)
 			submissions = append(submissions, grade.Submission{Path: handedIn.path(fmt.Sprint(i))})
 		}

@@ -21,6 +21,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise/totalorder"
 	"github.com/faultline-go/faultline/pkg/exercise/version"
 	"github.com/faultline-go/faultline/pkg/exercise/warmup"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/sandbox"
@@ -145,7 +146,7 @@ func TestTwiceTheSame(t *testing.T) {
 // the exercise as it is given nothing, and an answer with a mistake a part of the points.
 func TestCourse(t *testing.T) {
 	solution := Submission{Path: filepath.Join(repository, "solutions", "03a-exactly-once.ipynb"), Name: "solution"}
-	given := Submission{Path: filepath.Join(repository, "exercises", "03a-exactly-once.ipynb"), Name: "exercise"}
+	given := Submission{Path: filepath.Join(repository, layout.Blank, "03a-exactly-once.ipynb"), Name: "exercise"}
 	wrong := submit(t, solutionCell(changed(t, "nosync")))
 	reports, err := grader(t).Grade(t.Context(), []Submission{solution, given, wrong})
 	if err != nil {

@@ -8,6 +8,7 @@ import (
 	"strconv"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -36,7 +37,7 @@ func TestNbformatWritesTheSameBytes(t *testing.T) {
 	if err := n.Write(path); err != nil {
 		t.Fatal(err)
 	}
-	paths, err := filepath.Glob(filepath.Join(h.Notebooks(), "*.ipynb"))
+	paths, err := filepath.Glob(committed.Lesson("*.ipynb"))
 	if err != nil || len(paths) == 0 {
 		t.Fatalf("there are no notebooks (%v)", err)
 	}

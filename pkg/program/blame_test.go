@@ -10,12 +10,13 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
 	"github.com/faultline-go/faultline/pkg/program"
 )
 
 // lessonCells returns the code cells of a lesson, numbered from 1.
 func lessonCells(t *testing.T, name string) (cells []program.NotebookCell) {
-	text, err := os.ReadFile("../../notebooks/" + name + ".ipynb")
+	text, err := os.ReadFile(committed.Lesson(name + ".ipynb"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -9,7 +9,9 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise/version"
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/program"
 )
@@ -153,8 +155,8 @@ func TestCells(t *testing.T) {
 
 // TestOurOwn finds nothing in what the course hands out.
 func TestOurOwn(t *testing.T) {
-	for _, folder := range []string{"solutions", "notebooks", "notebooks/further", "exercises"} {
-		paths, err := filepath.Glob(filepath.Join("../..", folder, "*.ipynb"))
+	for _, folder := range []string{"../../solutions", committed.Lesson("."), committed.Lesson("further"), "../../" + layout.Blank} {
+		paths, err := filepath.Glob(filepath.Join(folder, "*.ipynb"))
 		if err != nil || len(paths) < 20 {
 			t.Fatalf("%d notebooks in %s, %v", len(paths), folder, err)
 		}

@@ -16,6 +16,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/exercise/lamportclock"
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
@@ -210,7 +211,7 @@ func TestNoExerciseIsRefused(t *testing.T) {
 		if quiz.Is(e) {
 			continue // it has no code
 		}
-		for _, folder := range []string{"solutions", "exercises"} {
+		for _, folder := range []string{"solutions", layout.Blank} {
 			n, err := notebook.Read(filepath.Join(root, folder, e.Name+".ipynb"))
 			if err != nil {
 				t.Fatal(err)

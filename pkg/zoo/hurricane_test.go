@@ -13,6 +13,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus/trial"
 	"github.com/faultline-go/faultline/pkg/explore"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
 	"github.com/faultline-go/faultline/pkg/zoo"
 )
 
@@ -110,7 +111,7 @@ func TestOrdinaryStorms(t *testing.T) {
 
 // listedInNotebook expects notebook 19 to say what the table says.
 func listedInNotebook(t *testing.T, caught int, own []string) {
-	text, err := os.ReadFile("../../notebooks/19-can-you-trust-this.ipynb")
+	text, err := os.ReadFile(committed.Lesson("19-can-you-trust-this.ipynb"))
 	if err != nil {
 		t.Fatal(err)
 	}

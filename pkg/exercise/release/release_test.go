@@ -17,6 +17,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/publish/manual"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -34,9 +35,14 @@ func generated(t *testing.T) []File {
 
 func TestExercisesAreWhatTheSolutionsGive(t *testing.T) {
 	for _, f := range generated(t) {
-		data, err := os.ReadFile(filepath.Join(root, f.Path))
-		if err != nil || !bytes.Equal(data, f.Data) {
-			t.Errorf("%s differs from what its solution gives (%v): run faultline release", f.Path, err)
+		copies := []string{filepath.Join(layout.Blank, filepath.Base(f.Path))}
+		if !sample.Quick() { // readers run the quick tests, and write their answers into this copy
+			copies = append(copies, f.Path)
+		}
+		for _, name := range copies {
+			if data, err := os.ReadFile(filepath.Join(root, name)); err != nil || !bytes.Equal(data, f.Data) {
+				t.Errorf("%s differs from what its solution gives (%v): run faultline release", name, err)
+			}
 		}
 		if strings.Contains(string(f.Data), "SOLUTION") || !strings.Contains(string(f.Data), `panic(\"not implemented\")`) && !strings.Contains(f.Path, "quiz") {
 			t.Errorf("%s still shows a solution, or has no stub", f.Path)
@@ -163,7 +169,7 @@ func markdownOf(t *testing.T, files fs.FS, name string) (text []byte) {
 func TestStudents(t *testing.T) {
 	dir := filepath.Join(t.TempDir(), "class")
 	absolute, _ := filepath.Abs(root)
-	if err := Students(context.Background(), absolute, dir, generated(t)[1:]); err != nil { // all but the first
+	if _, err := StudentsFrom(context.Background(), absolute, committed.Course(), dir, generated(t)[1:]); err != nil { // all but the first
 		t.Fatal(err)
 	}
 	for _, name := range []string{"go.mod", "main.go", "pkg/sim/node.go", "exercises/03a-exactly-once.ipynb", "pkg/jupyter/execute.py"} {
@@ -241,7 +247,7 @@ func afterOpeningCluster(n *notebook.Notebook) []*notebook.Cell {
 }
 
 func TestStudentsGetTheClusterOrSceneThatOpensALesson(t *testing.T) {
-	lessons, err := Notebooks("../../..", "notebooks")
+	lessons, err := Notebooks(committed.Course(), "notebooks")
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -16,10 +16,13 @@ const period = 8 // a sample has one in so many cases
 // and -update ask for them, so that a test that is named never passes without running.
 func Slow(t testing.TB) {
 	t.Helper()
-	if !slow && !changed("test.run") && !changed("update") {
+	if Quick() {
 		t.Skip("it is a slow test: run it with -tags slow")
 	}
 }
+
+// Quick reports whether this run skips the slow tests.
+func Quick() bool { return !slow && !changed("test.run") && !changed("update") }
 
 // changed reports whether the test program has this flag, and was given a value other than its default.
 func changed(name string) bool {

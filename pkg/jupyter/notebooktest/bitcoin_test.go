@@ -9,6 +9,7 @@ import (
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -84,7 +85,7 @@ func bitcoinData(t *testing.T) (files, want []string) {
 func TestNotebookRulesOnBitcoinData(t *testing.T) {
 	sample.Slow(t)
 	files, wanted := bitcoinData(t)
-	n, err := notebook.Read(filepath.Join("..", "..", "..", "notebooks", "13.2-inside-a-block.ipynb"))
+	n, err := notebook.Read(committed.Lesson("13.2-inside-a-block.ipynb"))
 	if err != nil {
 		t.Fatal(err)
 	}

@@ -152,7 +152,7 @@ func TestLessonsConcludeWhatIsTrue(t *testing.T) {
 func notebookCalled(t *testing.T, name string) string {
 	t.Helper()
 	for _, folder := range notebookFolders {
-		path := filepath.Join(home(t).Root, folder, name+".ipynb")
+		path := filepath.Join(pathOf(t, folder), name+".ipynb")
 		if _, err := os.Stat(path); err == nil {
 			return path
 		}

@@ -7,6 +7,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -20,8 +21,11 @@ var (
 // leads somewhere.
 func TestLinksLeadSomewhere(t *testing.T) {
 	texts := map[string]string{}
-	for _, path := range append(paths(t), exercises(t)...) {
-		texts[path] = textOf(t, path)
+	for _, path := range paths(t) {
+		texts[filepath.Join(layout.Lessons, nameOf(path))] = textOf(t, path)
+	}
+	for _, path := range exercises(t) {
+		texts[filepath.Join("exercises", filepath.Base(path))] = textOf(t, path)
 	}
 	for path, text := range texts {
 		for _, match := range link.FindAllStringSubmatch(text, -1) {
@@ -39,7 +43,7 @@ func TestLinksLeadSomewhere(t *testing.T) {
 // exercises returns the paths of the exercises as students get them.
 func exercises(t *testing.T) []string {
 	t.Helper()
-	return notebooksIn(t, "exercises")
+	return notebooksIn(t, layout.Blank)
 }
 
 // textOf is the text of a notebook's markdown cells.

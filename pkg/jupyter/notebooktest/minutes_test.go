@@ -14,6 +14,7 @@ import (
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
@@ -74,8 +75,11 @@ func TestEffortCountsWordsRunsAndSolutions(t *testing.T) {
 }
 
 // The minutes in docs/learn/course.md are rounded to five. They may be off by a little more
-// than that, so that a small edit to a notebook does not fail this test.
+// than that, and only a release checks them, so that an ordinary edit of a notebook fails no test.
 func TestCourseMinutes(t *testing.T) {
+	if !sample.All() && !*update {
+		t.Skip("it is checked for a release: run it with -tags full")
+	}
 	const tolerance = 7.5
 	const debugging = 3 // an exercise may take this many times as long as its estimate
 	root := home(t).Root

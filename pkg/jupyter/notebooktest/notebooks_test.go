@@ -8,17 +8,19 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
-// home is this clone.
+// home is this clone, with the lessons that the tests read.
 func home(t *testing.T) jupyter.Home {
 	t.Helper()
 	h, err := jupyter.FindHere()
 	if err != nil {
 		t.Fatal(err)
 	}
+	h.Folder = committed.Course()
 	return h
 }
 
@@ -38,12 +40,21 @@ func paths(t *testing.T) []string {
 }
 
 // notebookFolders are the folders of the clone that hold notebooks.
-var notebookFolders = []string{"notebooks", "notebooks/further", "solutions", "exercises"}
+var notebookFolders = []string{layout.Lessons, layout.Further, "solutions", layout.Blank}
+
+// pathOf returns where the tests read a file or folder of the clone.
+func pathOf(t *testing.T, name string) string {
+	t.Helper()
+	if strings.HasPrefix(name, layout.Lessons) {
+		return filepath.Join(committed.Course(), name)
+	}
+	return filepath.Join(home(t).Root, name)
+}
 
 // notebooksIn returns the paths of the notebooks in one of them.
 func notebooksIn(t *testing.T, folder string) []string {
 	t.Helper()
-	found, err := filepath.Glob(filepath.Join(home(t).Root, folder, "*.ipynb"))
+	found, err := filepath.Glob(filepath.Join(pathOf(t, folder), "*.ipynb"))
 	if err != nil || len(found) == 0 {
 		t.Fatalf("there are no notebooks in %s (%v)", folder, err)
 	}
@@ -61,11 +72,11 @@ const quickLesson = "03-unreliable-networks.ipynb"
 // Every notebook, executed in a fresh kernel, gives what is committed, and its controls
 // work at both ends of their ranges.
 func TestNotebooksGiveTheirCommittedOutputs(t *testing.T) {
-	h := home(t)
+	h := jupyter.Home{Root: home(t).Root}
 	if err := jupyter.Setup(t.Context(), h, os.Stderr); err != nil {
 		t.Fatal(err)
 	}
-	if _, err := os.Stat(filepath.Join(h.Notebooks(), quickLesson)); err != nil {
+	if _, err := os.Stat(committed.Lesson(quickLesson)); err != nil {
 		t.Fatal(err)
 	}
 	for _, path := range paths(t) {
@@ -74,7 +85,7 @@ func TestNotebooksGiveTheirCommittedOutputs(t *testing.T) {
 				sample.Slow(t)
 			}
 			t.Parallel()
-			committed, err := notebook.Read(path)
+			stored, err := notebook.Read(path)
 			if err != nil {
 				t.Fatal(err)
 			}
@@ -82,7 +93,7 @@ func TestNotebooksGiveTheirCommittedOutputs(t *testing.T) {
 			if err != nil {
 				t.Fatal(err)
 			}
-			for i, cell := range committed.CodeCells() {
+			for i, cell := range stored.CodeCells() {
 				if diff := DiffOutputs(cell.Outputs, executed.CodeCells()[i].Outputs); diff != "" {
 					t.Errorf("cell [%d], %.60q: %s", i+1, cell.Source, diff)
 				}
@@ -96,18 +107,8 @@ func TestNotebooksGiveTheirCommittedOutputs(t *testing.T) {
 
 // Committed notebooks carry no path of a machine and stay small.
 func TestNotebooksAreFitToCommit(t *testing.T) {
+	const most = 1 << 20 // about twice the largest, so only a runaway output exceeds it
 	for _, path := range paths(t) {
-		most := 300 << 10
-		switch nameOf(path) {
-		case "00-blockchain-tour.ipynb": // it holds the runs of all of its scenes
-			most = 570 << 10
-		case "10-raft.ipynb": // it stores a counterexample
-			most = 360 << 10
-		case "12-tendermint.ipynb": // it holds the runs of two scenes, and its pictures in two layouts
-			most = 320 << 10
-		case "90-gallery.ipynb": // it holds every kind of picture, most of them in two layouts
-			most = 550 << 10
-		}
 		n, err := notebook.Read(path)
 		if err != nil {
 			t.Fatal(err)

@@ -5,6 +5,8 @@ import (
 	"slices"
 	"strings"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 )
 
 // A warning under one of our own cells would teach students to ignore warnings.
@@ -13,7 +15,7 @@ func TestNoCellGetsAWarning(t *testing.T) {
 	for _, folder := range notebookFolders {
 		for _, path := range notebooksIn(t, folder) {
 			for cell, out := range runAll(t, compiled, path) {
-				if folder == "exercises" { // the project's later parts say that the earlier ones are not finished
+				if folder == layout.Blank { // the project's later parts say that the earlier ones are not finished
 					out.Notes = slices.DeleteFunc(out.Notes, func(note string) bool { return strings.Contains(note, ".ipynb is not finished") })
 				}
 				if len(out.Problems)+len(out.Notes) > 0 {

@@ -9,6 +9,7 @@ import (
 	"strings"
 	"sync"
 
+	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/program"
 	"github.com/faultline-go/faultline/pkg/program/toolchain"
@@ -46,7 +47,7 @@ var buildDir string
 // notebookProgram returns the path of a program that runs the cell that cellVariable names.
 // The cells share one program, because linking takes much longer than playing a scene.
 var notebookProgram = sync.OnceValues(func() (string, error) {
-	n, err := notebook.Read(root + "/notebooks/00-blockchain-tour.ipynb")
+	n, err := notebook.Read(committed.Lesson("00-blockchain-tour.ipynb"))
 	if err != nil {
 		return "", err
 	}

@@ -15,6 +15,7 @@ import (
 	"testing/fstest"
 
 	"github.com/faultline-go/faultline/pkg/internal/publish/notices"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/committed"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -25,6 +26,7 @@ func clone(t testing.TB) jupyter.Home {
 	if err != nil {
 		t.Fatal(err)
 	}
+	h.Folder = committed.Course()
 	return h
 }
 

@@ -10,7 +10,7 @@ import (
 )
 
 func TestTheOutlineHasThePartsOfStartHere(t *testing.T) {
-	start := readFile(t, clone(t).Root, startPath)
+	start := readFile(t, clone(t).Course(), startPath)
 	rows := regexp.MustCompile(`"\| ([^|]*) \| (\[\d.*)`).FindAllStringSubmatch(start, -1)
 	if len(rows) != len(outline) {
 		t.Fatalf("Start here has %d parts, and the outline has %d", len(rows), len(outline))

@@ -15,6 +15,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/internal/watchdog"
 	"github.com/faultline-go/faultline/pkg/sandbox"
@@ -75,7 +76,7 @@ func codeIn(t *testing.T, folder string, e *exercise.Exercise) []byte {
 
 func ask(t *testing.T, e *exercise.Exercise, student string, code []byte) Sheet {
 	t.Helper()
-	x, err := Open(t.Context(), root, e, codeIn(t, "exercises", e), "four words for tests")
+	x, err := Open(t.Context(), root, e, codeIn(t, layout.Blank, e), "four words for tests")
 	if err != nil {
 		t.Fatal(err)
 	}

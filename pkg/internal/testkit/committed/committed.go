@@ -1,0 +1,86 @@
+// Package committed gives tests the lessons without a reader's changes. People run, edit and add
+// notebooks in their clone, and the quick tests must still pass there. For the same reason,
+// tests read the exercises from layout.Blank.
+package committed
+
+import (
+	"archive/zip"
+	"bytes"
+	"fmt"
+	"os"
+	"os/exec"
+	"path/filepath"
+	"strings"
+	"sync"
+
+	"github.com/faultline-go/faultline/pkg/internal/layout"
+	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/setup"
+)
+
+// Course returns a folder that contains the folder notebooks. In a quick run, that has the lessons of
+// the last commit. If slow tests were asked for, it is the clone, so that an author's edits are
+// checked. It is also the clone if there is no git repository. Course panics if it cannot copy the lessons.
+func Course() string { return course() }
+
+// Lesson returns the path of a file below the folder notebooks of [Course].
+func Lesson(name string) string { return filepath.Join(Course(), layout.Lessons, name) }
+
+// start is the package's folder. A test may have left it by the time it calls Course.
+var start, _ = os.Getwd() // Find reports a wrong folder
+
+var course = sync.OnceValue(func() string {
+	h, err := setup.Find(start)
+	dir := h.Root
+	if err == nil && sample.Quick() {
+		dir, err = lessonsOf(h)
+	}
+	if err != nil {
+		panic(fmt.Errorf("the committed lessons cannot be read: %w", err))
+	}
+	return dir
+})
+
+// lessonsOf returns the clone if its lessons are unchanged, and otherwise a copy that later tests share.
+func lessonsOf(h setup.Home) (string, error) {
+	git := func(args ...string) ([]byte, error) {
+		return exec.Command("git", append([]string{"--no-optional-locks", "-C", h.Root}, args...)...).Output()
+	}
+	tree, err := git("rev-parse", "--verify", "HEAD:./"+layout.Lessons)
+	if err != nil {
+		return h.Root, nil
+	}
+	changes, err := git("status", "--porcelain", "--untracked-files=normal", "--", layout.Lessons)
+	if err != nil || len(changes) == 0 {
+		return h.Root, err
+	}
+	// Go's cache of test results notices only the files that this process looks at. A commit changes this one.
+	_, _ = os.Stat(filepath.Join(h.Root, ".git", "logs", "HEAD"))
+
+	dir := filepath.Join(h.Dir(), "committed", strings.TrimSpace(string(tree)))
+	if _, err := os.Stat(dir); err == nil {
+		return dir, nil
+	}
+	archive, err := git("archive", "--format=zip", "-0", "HEAD", layout.Lessons)
+	if err != nil {
+		return "", err
+	}
+	return dir, unpack(archive, dir)
+}
+
+// unpack makes dir in one step, because the tests of several packages may ask for it at the same time.
+func unpack(archive []byte, dir string) error {
+	files, err := zip.NewReader(bytes.NewReader(archive), int64(len(archive)))
+	if err != nil {
+		return err
+	}
+	partial := fmt.Sprint(dir, "-", os.Getpid())
+	defer os.RemoveAll(partial)
+	if err := os.CopyFS(partial, files); err != nil {
+		return err
+	}
+	if err := os.Rename(partial, dir); err != nil && !os.IsExist(err) {
+		return err
+	}
+	return nil
+}
