@@ -1,13 +1,18 @@
 package jupyter
 
 import (
+	"encoding/base64"
+	"errors"
 	"io"
 	"net/http"
+	"os"
+	"os/exec"
 	"path/filepath"
 	"runtime"
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -69,10 +74,52 @@ func TestExports(t *testing.T) {
 	}
 }
 
+// The quiz has no language_info. Its copy also names files that are not images, or do not exist.
+func TestNbconvertEmbedsOnlyImages(t *testing.T) {
+	sample.Slow(t)
+	h, dir := readyHome(t), t.TempDir()
+	const picture, secret = `<svg xmlns="http://www.w3.org/2000/svg"/>`, "not for the reader"
+	err := errors.Join(
+		os.WriteFile(filepath.Join(dir, "my sketch.svg"), []byte(picture), 0o644),
+		os.WriteFile(filepath.Join(dir, "key.txt"), []byte(secret), 0o644),
+		os.Symlink("key.txt", filepath.Join(dir, "link.png")),
+	)
+	if err != nil {
+		t.Fatal(err)
+	}
+	n, err := notebook.Read(filepath.Join(h.Root, layout.Blank, "00a-quiz.ipynb"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	n.Cells = append(n.Cells, &notebook.Cell{ID: "files", Type: notebook.Markdown, Source: "![](my%20sketch.svg) ![](key.txt) ![](link.png) " +
+		`![](gone.png) ![](attachment:cut.png) <img src="http://[broken"> <video src="film.mp4"></video> ` + "`$a$ in code`"})
+	if err := n.Write(filepath.Join(dir, "quiz.ipynb")); err != nil {
+		t.Fatal(err)
+	}
+	convert := exec.CommandContext(t.Context(), filepath.Join(h.Venv(), "bin", "jupyter"), "nbconvert", "--to", "html", "--embed-images", "quiz.ipynb")
+	convert.Dir = dir
+	if said, err := convert.CombinedOutput(); err != nil {
+		t.Fatalf("%v\n%s", err, said)
+	}
+	page, err := os.ReadFile(filepath.Join(dir, "quiz.html"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	encoded := func(text string) string { return base64.StdEncoding.EncodeToString([]byte(text)) }
+	for text, want := range map[string]bool{
+		"<h1": true, encoded(picture): true, encoded(secret): false, "<script": false,
+		"missing: key.txt": true, "missing: link.png": true, "missing: gone.png": true, "missing: cut.png": true, "missing: film.mp4": true,
+	} {
+		if strings.Contains(string(page), text) != want {
+			t.Errorf("the page contains %q: %v", text, !want)
+		}
+	}
+}
+
 // export is what File > Save and Export gives of copy.ipynb.
 func (lab *runningLab) export(t *testing.T, format string) (content string, code int) {
 	t.Helper()
-	answer, err := http.Get(lab.address + "/nbconvert/" + format + "/copy.ipynb?download=true&token=sesame")
+	answer, err := http.Get(lab.address + "/nbconvert/" + format + "/copy.ipynb?download=true&sanitize_html=true&token=sesame")
 	if err != nil {
 		t.Fatal(err)
 	}

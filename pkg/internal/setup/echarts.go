@@ -10,6 +10,7 @@ import (
 )
 
 // These files, below the root, pin the ECharts library, and its world map and extensions.
+// The first also pins MathJax for exports, so that set-up runs npm only once.
 const (
 	echartsPins       = "pkg/jupyter/echarts.json"
 	echartsExtrasPins = "pkg/jupyter/echarts.extras.json"
@@ -19,7 +20,7 @@ const (
 // that installs the extension, because that one replaces the folder.
 func (h Home) echartsStep() step {
 	s := h.echartsFilesStep(echartsPins)
-	s.name, s.says, s.missing = "echarts", "the ECharts library", "go-echarts charts cannot be shown"
+	s.name, s.says, s.missing = "echarts", "ECharts and MathJax", "go-echarts charts cannot be shown, and exports show formulas as text"
 	return s
 }
 

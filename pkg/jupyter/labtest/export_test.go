@@ -4,9 +4,13 @@ package labtest
 
 import (
 	"bytes"
+	"encoding/base64"
+	"fmt"
+	"image"
 	"io"
 	"net/http"
 	"net/url"
+	"os"
 	"path/filepath"
 	"slices"
 	"strings"
@@ -55,6 +59,80 @@ func TestExportToPDF(t *testing.T) {
 	if pages := bytes.Count(pdf, []byte("/Type /Page\n")); !bytes.HasPrefix(pdf, []byte("%PDF-")) || pages < 3 {
 		t.Errorf("the answer has %d pages and begins %.300q", pages, pdf)
 	}
+}
+
+// report is a notebook with what students put into their reports. PNG stands for an encoded picture.
+const report = `{"nbformat": 4, "nbformat_minor": 5, "metadata": {"kernelspec": {"display_name": "Go (gonb)", "language": "go", "name": "gonb"}}, "cells": [
+{"cell_type": "markdown", "id": "formulas", "metadata": {}, "source":
+ "# A report\n\n## Quorums of $2f + 1$\n\n$$P = \\left(\\frac{q}{p}\\right)^z \\href{javascript:document.title=1}{x}$$"},
+{"cell_type": "markdown", "id": "pictures", "metadata": {}, "attachments": {"image.png": {"image/png": "PNG"}}, "source":
+ "![pasted](attachment:image.png) <img alt=resized src='attachment:image.png' width=9> ![sketch](sketch.png) ![gone](gone.png)"},
+{"cell_type": "markdown", "id": "fold", "metadata": {}, "source":
+ "<details><summary>Why?</summary>\n\nBecause.\n\n</details>\n\n<script>document.title = 1</script><img alt='' src='data:,' onerror='document.title = 1'>"},
+{"cell_type": "markdown", "id": "diagram", "metadata": {}, "source": "~~~mermaid\nsequenceDiagram\n  Ann->>Ben: Ping\n~~~"},
+{"cell_type": "code", "id": "long", "metadata": {}, "execution_count": 1, "source": "// LONG",
+ "outputs": [{"output_type": "stream", "name": "stdout", "text": "LONG"}]}
+]}`
+
+func TestAnExportFromTheMenuLooksLikeTheNotebook(t *testing.T) {
+	lab := Start(t)
+	picture := encode(image.NewGray(image.Rect(0, 0, 40, 20)))
+	text := strings.NewReplacer("PNG", base64.StdEncoding.EncodeToString(picture), "LONG", strings.Repeat("block ", 90)).Replace(report)
+	for name, content := range map[string][]byte{"report.ipynb": []byte(text), "sketch.png": picture} {
+		if err := os.WriteFile(filepath.Join(lab.Dir, name), content, 0o644); err != nil {
+			t.Fatal(err)
+		}
+	}
+	lab.Open("report.ipynb")
+	exported, printed := lab.exportFromMenu("HTML"), lab.exportFromMenu("PDF")
+
+	lab = lab.newTab()
+	within(lab, time.Minute, "open the downloaded page", chromedp.Navigate("file://"+exported))
+	lab.until(time.Minute, "see two formulas", `document.querySelectorAll("mjx-container > svg").length === 2`)
+	lab.snapshot("export-report")
+	const all = `const all = selector => [...document.querySelectorAll(selector)];`
+	for expression, want := range map[string][]string{
+		`all("h1").map(e => e.innerText)`:                                                                                                 {"A report"},
+		`all("details:not([open]) > summary").map(e => e.innerText)`:                                                                      {"Why?"},
+		`all("img").filter(e => e.naturalWidth).map(e => e.alt)`:                                                                          {"pasted", "resized", "sketch"},
+		`all(".faultline-missing").map(e => e.innerText.split(/[,:]/)[0])`:                                                                {"A picture is missing", "A script is left out", "A Mermaid diagram is missing"},
+		`all("pre").filter(e => e.scrollWidth > e.clientWidth + 1 || e.getBoundingClientRect().right > innerWidth).map(e => e.innerText)`: {},
+		`performance.getEntriesByType("resource").map(e => e.name)`:                                                                       {},
+		`[document.title]`: {"report"},
+	} {
+		if got := within(lab, time.Minute, "read the page", chromedp.Evaluate[[]string]("{"+all+expression+"}")); !slices.Equal(got, want) {
+			t.Errorf("%s is %q, want %q", expression, got, want)
+		}
+	}
+
+	pdf, err := os.ReadFile(printed)
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, want := range []string{"/Title (report)", "/Title (A report)", "/Title (Quorums of", "/Alt (pasted)", "/Alt (sketch)"} {
+		if !bytes.Contains(pdf, []byte(want)) {
+			t.Errorf("the PDF lacks %q", want)
+		}
+	}
+	if bytes.Contains(pdf, []byte("/Title (Quorums of $")) { // the outline repeats the printed headings
+		t.Error("the PDF has the source of a formula")
+	}
+}
+
+// exportFromMenu chooses an entry of File > Save and Export Notebook As, accepts any
+// dialog as it is, and returns the path of the downloaded file.
+func (l *Lab) exportFromMenu(label string) string {
+	l.t.Helper()
+	within(l, time.Minute, "watch for a dialog", chromedp.Evaluate[bool](`window.accepter ??= new MutationObserver(
+		() => document.querySelector(".jp-Dialog .jp-mod-accept")?.click());
+		accepter.observe(document.body, {childList: true}); true`))
+	const entry = `[...document.querySelectorAll(".lm-MenuBar-itemLabel, .lm-Menu-itemLabel")].findLast(e => e.textContent === %q)`
+	return l.hands().Download(func() {
+		l.hands().Front()
+		for _, text := range []string{"File", "Save and Export Notebook As", label} {
+			l.click(text, fmt.Sprintf(entry, text))
+		}
+	})
 }
 
 const markup = `</script><img src=x onerror=document.title=1> & <!-- '`
@@ -148,5 +226,6 @@ func (l *Lab) exportURL(format, path string) string {
 		l.t.Fatal(err)
 	}
 	address.Path = "/nbconvert/" + format + "/" + path
+	address.RawQuery += "&sanitize_html=true" // as the menu may ask
 	return address.String()
 }

@@ -13,11 +13,12 @@ import sys
 import tempfile
 from base64 import b64encode
 from collections.abc import Iterator
+from contextlib import suppress
 from pathlib import Path
 from typing import Any
 from urllib.parse import unquote, urlsplit
 
-from bs4 import BeautifulSoup
+from bs4 import BeautifulSoup, Tag
 from nbconvert.exporters import HTMLExporter
 from nbformat import NotebookNode
 from traitlets import default
@@ -34,8 +35,19 @@ ECHARTS = Path(sys.prefix, "share/jupyter/labextensions/faultline-charts/static/
 # The extension for 3D charts is absent, because it needs eval and draws no SVG.
 EXTRAS = {"liquidfill": "echarts-liquidfill.min.js", "wordcloud": "echarts-wordcloud.min.js", "world": "world.json"}
 
+MATHJAX = ECHARTS / "tex-svg-full.js"
+MATHJAX_SETTINGS = r"""MathJax = {
+  tex: {inlineMath: [["$", "$"], ["\\(", "\\)"]], tags: "ams"},
+  options: {enableMenu: false},
+  startup: {elements: [".faultline-formulas"]},
+};"""
+FORMULA = re.compile(r"\$.+\$|\\\(|\\\[|\\begin\{", re.DOTALL)
+ATTACHMENT = re.compile(r"""(?<=[("'])attachment:([^)"'\s]+)""")
+
 SCRIPT = re.compile(r"<script\b(.*?</script\s*>)?", re.IGNORECASE | re.DOTALL)
 NO_SCRIPT = "<p class=faultline-missing>A script is left out, because an export runs none.</p>"
+NO_MATHJAX = "Formulas are not typeset: start Faultline again with a network connection, and repeat the export."
+NO_DIAGRAM = "A Mermaid diagram is missing, because an export cannot draw it. This is its source:"
 
 NO_BROWSER = """\
 the computer that runs JupyterLab has no Chromium, Chrome, Edge or Brave to print a PDF with:
@@ -45,6 +57,8 @@ NOT_PRINTED = "{} did not print the page:\nexport the notebook as HTML, open tha
 
 class PageExporter(HTMLExporter):
     """Writes HTML that is complete without the network, in colours of its language, and runs no script of the notebook."""
+
+    printed = False
 
     @default("template_name")
     def _template_name_default(self) -> str:
@@ -61,19 +75,30 @@ class PageExporter(HTMLExporter):
     def from_notebook_node(
         self, nb: NotebookNode, resources: dict[str, Any] | None = None, **kw: Any
     ) -> tuple[Any, dict[str, Any]]:
+        # The menu asks for sanitising, which shows headings and folds as tags. The page's policy stops scripts instead.
+        self.sanitize_html = False
+        self.embed_images = False  # nbconvert would embed any kind of file
         nb = copy.deepcopy(nb)
         language = nb.metadata.setdefault("language_info", {})
-        if not language.get("pygments_lexer"):  # nbconvert would take it for Python
-            kernel = nb.metadata.get("kernelspec", {})
-            language["pygments_lexer"] = language.get("name") or kernel.get("language") or "go"
-        ours = {"faultline_nonce": secrets.token_hex(16), "faultline_scripts": chart_scripts(nb)}
-        return super().from_notebook_node(nb, {**(resources or {}), **ours}, **kw)
+        language.setdefault("name", nb.metadata.get("kernelspec", {}).get("language") or "go")
+        language["pygments_lexer"] = language.get("pygments_lexer") or language["name"]  # the default is Python
+        for cell in nb.cells:
+            if cell.cell_type == "markdown":
+                cell.source = with_attachments(cell)
+        nonce = secrets.token_hex(16)
+        ours = {"faultline_nonce": nonce, "faultline_scripts": chart_scripts(nb), "faultline_printed": self.printed}
+        page, resources = super().from_notebook_node(nb, {**(resources or {}), **ours}, **kw)
+        soup = BeautifulSoup(page, "html.parser")
+        stand_alone(soup, resources["metadata"].get("path", ""), self.printed)
+        typeset(soup, nonce)
+        return str(soup), resources
 
 
 class PrintExporter(PageExporter):
     """Has a browser print the page, as the browser's own Print does."""
 
     output_mimetype = "application/pdf"
+    printed = True
 
     @default("file_extension")
     def _file_extension_default(self) -> str:
@@ -85,9 +110,8 @@ class PrintExporter(PageExporter):
         browser = find_browser()
         if browser is None:
             raise RuntimeError(NO_BROWSER)
-        page, resources = super().from_notebook_node(nb, {**(resources or {}), "faultline_printed": True}, **kw)
-        folder = resources["metadata"].get("path", "")
-        return print_page(browser, stand_alone(page, folder)), resources
+        page, resources = super().from_notebook_node(nb, resources, **kw)
+        return print_page(browser, page), resources
 
 
 def chart_scripts(nb: NotebookNode) -> list[str]:
@@ -111,20 +135,69 @@ def find_browser() -> str | None:
     return next(filter(None, map(shutil.which, [*PROGRAMS, *apps])), None)
 
 
-def stand_alone(page: str, folder: str) -> str:
-    """Put images from the notebook's folder into the page, and keep no link to its other files."""
-    soup = BeautifulSoup(page, "html.parser")
-    for image in soup.select("img[src]"):
-        source = urlsplit(str(image["src"]))
-        file = Path(folder, unquote(source.path))
-        if not source.scheme and file.is_file():
-            kind = mimetypes.guess_type(file.name)[0]
-            image["src"] = f"data:{kind};base64,{b64encode(file.read_bytes()).decode()}"
-    for link in soup.select("a[href]"):
-        target = urlsplit(str(link["href"]))
-        if not target.scheme and target.path:
+def with_attachments(cell: NotebookNode) -> str:
+    """Return a text cell's source with its pasted pictures. nbconvert omits those in tags, and fails if one is gone."""
+
+    def address(match: re.Match[str]) -> str:
+        for kind, content in cell.get("attachments", {}).get(unquote(match[1]), {}).items():
+            return f"data:{kind};base64,{''.join(content.split())}"
+        return match[1]
+
+    return ATTACHMENT.sub(address, cell.source)
+
+
+def stand_alone(soup: BeautifulSoup, folder: str, printed: bool) -> None:
+    """Put image files into the page, keep no link to other files, and name what the page cannot show."""
+    for element in soup.select("img, audio, video, iframe, embed, object"):
+        source = str((element.select_one("source") or element).get("src") or element.get("data", ""))
+        is_image = element.name == "img"
+        if is_image and source.startswith("data:") or is_absolute(source) and not printed:
+            continue
+        if is_image and (image := read_image(folder, source)):
+            element["src"] = image
+            del element["srcset"]
+        else:
+            what = "A picture" if is_image else f"An element <{element.name}>"
+            element.replace_with(note(soup, f"{what} is missing: {unquote(source)[:120]}"))
+    for diagram in soup.select("div.jp-Mermaid"):
+        diagram.insert_before(note(soup, NO_DIAGRAM))
+    for link in soup.select("a[href]:not([href^='#'])"):
+        if not is_absolute(str(link["href"])):
             del link["href"]
-    return str(soup)
+
+
+def is_absolute(address: str) -> bool:
+    return re.match(r"https?:|mailto:|data:", address, re.IGNORECASE) is not None
+
+
+def read_image(folder: str, address: str) -> str | None:
+    """Return a data URL of the file at this address, or None unless that is an image."""
+    with suppress(OSError, ValueError):
+        file = Path(folder, unquote(urlsplit(address).path)).resolve()
+        kind = mimetypes.guess_type(file.name)[0] or ""
+        if not is_absolute(address) and kind.startswith("image/") and file.is_file():
+            return f"data:{kind};base64,{b64encode(file.read_bytes()).decode()}"
+    return None
+
+
+def typeset(soup: BeautifulSoup, nonce: str) -> None:
+    """Add MathJax to a page with formulas, or a note if it is not installed."""
+    texts = [text for text in soup.select(".jp-RenderedHTMLCommon, .jp-RenderedLatex") if has_formula(text)]
+    for text in texts:
+        text["class"] = " ".join([*text.get_attribute_list("class"), "faultline-formulas"])
+    if texts and MATHJAX.is_file():
+        script = soup.new_tag("script", nonce=nonce, string=MATHJAX_SETTINGS + MATHJAX.read_text(encoding="utf-8"))
+        soup.select("head")[0].append(script)
+    elif texts:
+        texts[0].insert(0, note(soup, NO_MATHJAX))
+
+
+def has_formula(text: Tag) -> bool:
+    return any(not found.find_parent(["pre", "code"]) for found in text.find_all(string=FORMULA))
+
+
+def note(soup: BeautifulSoup, text: str) -> Tag:
+    return soup.new_tag("span", attrs={"class": "faultline-missing"}, string=text)
 
 
 def print_page(browser: str, page: str) -> bytes:

@@ -65,14 +65,14 @@ func (h Hands) Download(action func()) (path string) {
 }
 
 // Downloaded returns the path of the only file in a folder if that is a complete
-// download of a notebook, a page, JSON or text, and otherwise "".
+// download of a notebook, a page, a PDF, JSON or text, and otherwise "".
 func Downloaded(dir string) string {
 	entries, _ := os.ReadDir(dir) // an unreadable folder has no download
 	if len(entries) != 1 {
 		return ""
 	}
 	path := filepath.Join(dir, entries[0].Name())
-	if info, err := os.Stat(path); err != nil || info.Size() == 0 || !slices.Contains([]string{".ipynb", ".html", ".json", ".txt"}, filepath.Ext(path)) {
+	if info, err := os.Stat(path); err != nil || info.Size() == 0 || !slices.Contains([]string{".ipynb", ".html", ".pdf", ".json", ".txt"}, filepath.Ext(path)) {
 		return ""
 	}
 	return path
