@@ -241,7 +241,7 @@ func TestEveryChapterEndsWithASlideOfItsTakeaway(t *testing.T) {
 
 func TestOnlyALessonWithOurTitleHasOurDescription(t *testing.T) {
 	const name = "07-two-generals.ipynb"
-	ours, err := readLesson(clone(t), "notebooks/"+name)
+	ours, err := readLesson(jupyter.Home{Root: clone(t).Root}, "notebooks/"+name) // the pages compare with this copy
 	if err != nil {
 		t.Fatal(err)
 	}
