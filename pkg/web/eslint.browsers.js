@@ -33,7 +33,7 @@ for (const [owner, features] of Object.entries(owners)) {
 }
 
 // These are also members of our own objects, or of a library's.
-for (const name of "badge bytes delay dispose disposed grow isVisible move resize share".split(" "))
+for (const name of "badge bytes command delay dispose disposed grow isVisible move resize share".split(" "))
   members.delete(name);
 // The viewer offers full screen only if fullscreenEnabled is true.
 for (const name of ["fullscreenEnabled", "fullscreenElement", "requestFullscreen", "exitFullscreen"])
