@@ -75,7 +75,7 @@ func TestCorrectionsKeepTheGradesOfAReleasedClass(t *testing.T) {
 	o.has(said, "20 of 20")
 
 	o.write(mutexExercise, strings.ReplaceAll(o.read(o.path(mutexExercise)), "Enter", "Inside"))
-	o.decides(0, "Student Aydin (the checks gave 0), Student Berg (the checks gave 0), Student Lund (the checks gave 0): 04x is unknown: the exercise and the notebook differ in Enter,")
+	o.decides(0, "Student Aydin (the checks now give 0), Student Berg (the checks now give 0), Student Lund (the checks now give 0): 04x is unknown: the exercise and the notebook differ in Enter,")
 	o.hasGrades("|||0")
 	o.has(o.read(o.path("out/class.html")), "04x has changed in Enter, Inside since the last hand-out")
 }
@@ -111,7 +111,7 @@ func TestACorrectedHelperKeepsTheGradeOfCorrectWork(t *testing.T) {
 	o.has(o.decides(0), "No grade has changed.")
 
 	o.write(exercise, strings.NewReplacer("base += 8", "base += 9", "n/2+58", "n/2+59").Replace(corrected))
-	o.decides(0, "Ann Berg (the checks gave 0), Ben Lund (the checks gave 0): 01x is unknown: the exercise and the notebook differ in Adder.Receive,")
+	o.decides(0, "Ann Berg (the checks now give 0), Ben Lund (the checks now give 0): 01x is unknown: the exercise and the notebook differ in Adder.Receive,")
 	o.hasGrades("|")
 	o.has(o.read(o.path("out/students/Ann-Berg.html")), "may not be your fault")
 }

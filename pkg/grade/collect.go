@@ -308,7 +308,7 @@ func isInstructorsTable(f finding) bool {
 	return isTable && f.Beside && f.submission.Who.ID == "" && f.submission.Origin.System == ""
 }
 
-// handedIn are the notebooks of each student, and archives that cannot be opened and
+// handedIn are the notebooks of each student, each [wrongFile], and archives that cannot be opened and
 // may hold another exercise; of a student who has no notebook, what there is instead.
 func handedIn(found []finding) []Submission {
 	notebooks, others := map[string]bool{}, map[string][]finding{}
@@ -325,7 +325,7 @@ func handedIn(found []finding) []Submission {
 		s := f.submission
 		switch key := [2]string{s.Student, f.Exercise}; {
 		case f.isNotebook():
-		case notebooks[s.Student] && f.problem != "" && !listed[key]:
+		case notebooks[s.Student] && f.problem != "" && (f.Beside || !listed[key]):
 			s.Problem, listed[key] = instead([]finding{f}), true
 		case notebooks[s.Student] || others[s.Student] == nil:
 			continue

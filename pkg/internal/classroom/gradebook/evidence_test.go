@@ -68,7 +68,7 @@ func TestAnUnknownPartMakesMoodlesGradeUnknown(test *testing.T) {
 	t.asked = []string{exercises[0].Name, exercises[1].Name}
 	t.put(inMoodle("Student A_1", "04b"), 100)
 	t.write("in/"+inMoodle("Student A_1", "04c-vector-clock.ipynb"), "<<<<<<< HEAD")
-	t.expect("Grade", "|", "Student A (04c-vector-clock): ", "ask the student for the file again", "Moodle leaves empty grades out of totals")
+	t.expect("Grade", "|", "Student A (04c-vector-clock): ", "ask the student for the notebook", "Moodle leaves empty grades out of totals")
 	t.course, t.now = strings.ReplaceAll(deadlines, "deadline:", "closes:"), time.Date(2026, 11, 4, 0, 0, 0, 0, time.Local)
 	t.expect("Grade", "|0")
 }

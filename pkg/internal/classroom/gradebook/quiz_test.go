@@ -39,7 +39,7 @@ func TestAResitHidesTheTimeOfTheFirstQuiz(test *testing.T) {
 	t.answer(inMoodle("Student B_2", resitQuiz), "B", 72)
 	t.expect("00b", "0|72|0")
 	t.write("in/"+inMoodle("Student B_2", resitQuiz+".ipynb"), "{")
-	t.expect("00b", "0||0", "ask the student for the file again")
+	t.expect("00b", "0||0", "ask the student for the notebook")
 }
 
 func TestMoodlesExtensionsAreUnknownWithoutTheWorksheet(test *testing.T) {

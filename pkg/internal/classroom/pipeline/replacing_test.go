@@ -72,5 +72,20 @@ func TestATeamsLineDoesNotHideBetterWork(t *testing.T) {
 func TestTheOnlySubmissionIsABackup(t *testing.T) {
 	s := newSchool(t, false)
 	s.write("in/Ada Alder/faultline-work.json", `{"faultline_work": 1, "files": []}`)
-	s.expect("|||", "File → Download", "no file of this exercise")
+	s.expect("|0|0|0", "File → Download")
+}
+
+func TestALaterWrongFileNeedsADecision(t *testing.T) {
+	for name, text := range map[string]string{
+		"faultline-work.json": `{"faultline_work": 1, "files": []}`,
+		warmUp + ".go":        "%%\nnb.Card(warmup.Check(new(Pinger), \"answer\"))\n",
+	} {
+		s := newSchool(t, false)
+		s.write("course.yaml", "timezone: UTC\nexercises: [00c]\n")
+		s.write("in/week1/Bo Birch/"+warmUp+".ipynb", earning(4))
+		s.write("in/week2/Bo Birch/"+name, text)
+		s.expect("|||", "Bo Birch (the checks now give 4): 00c is unknown: in/week2/Bo Birch/"+name)
+		s.write("in/week3/Bo Birch/"+warmUp+".ipynb", earning(10))
+		s.expect("|10||")
+	}
 }
