@@ -80,6 +80,7 @@ var settings = map[string]string{
 	"share/jupyter/lab/settings/overrides.json": `{
   "@jupyterlab/apputils-extension:notification": {"fetchNews": "false", "checkForUpdates": false},
   "@jupyterlab/mainmenu-extension:plugin": {"menus": [
+    {"id": "jp-mainmenu-view", "items": [{"type": "submenu", "submenu": {"id": "jp-mainmenu-codefold"}, "disabled": true}]},
     {"id": "jp-mainmenu-settings", "items": [{"type": "submenu", "submenu": {"id": "jp-mainmenu-settings-language"}, "disabled": true}]}
   ]},
   "@jupyterlab/notebook-extension:tracker": {"codeCellConfig": {"lineNumbers": true}}
