@@ -3,11 +3,13 @@ package sim
 import (
 	"bytes"
 	"encoding/binary"
+	"errors"
 	"fmt"
 	"math"
 	"reflect"
 	"slices"
 	"sync"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/internal/network/signing"
 )
@@ -79,6 +81,9 @@ func (pl planner) make(t reflect.Type) (*plan, error) {
 func (pl planner) record(t reflect.Type) (*plan, error) {
 	if t.NumField() == 0 {
 		return &plan{writeEmpty, readEmpty}, nil
+	}
+	if t == reflect.TypeFor[time.Time]() {
+		return nil, errors.New("a time.Time cannot be in a message: send the time.Duration that env.Now or env.Elapsed returns")
 	}
 	fields := make([]*plan, t.NumField())
 	for i := range fields {

@@ -39,7 +39,10 @@ func (a *auditor) audit(s *Spec, c sim.Config, end time.Duration) error {
 		return nil
 	}
 	complaint := withoutSeed(checked.Err)
-	if dependsOnSharing(c, nodes, end) {
+	if changesWith(c, nodes, end, tap{copies: true}) {
+		if changesWith(c, nodes, end, tap{}) {
+			return fmt.Errorf("the nodes are not deterministic: %w", complaint)
+		}
 		return fmt.Errorf("the nodes share memory, which a real network does not allow: %w", complaint)
 	}
 	if a.harmless == nil && plain.Why != sim.Failed {
@@ -48,16 +51,16 @@ func (a *auditor) audit(s *Spec, c sim.Config, end time.Duration) error {
 	return nil
 }
 
-// dependsOnSharing reports whether a run changes if each message is copied. A node that changes
-// a message which nobody else still uses is correct, although Config.Check objects.
-func dependsOnSharing(c sim.Config, nodes func(sim.ID) sim.Node, end time.Duration) bool {
+// changesWith reports whether a run changes if it is repeated with a tap, which may copy each message.
+// A node that changes a message which nobody else still uses is correct, although Config.Check objects.
+func changesWith(c sim.Config, nodes func(sim.ID) sim.Node, end time.Duration, t tap) bool {
 	const looks = 32
 	c.Check = false
 	shared, err := sim.New(c, nodes)
 	if err != nil {
 		return false
 	}
-	copied, err := sim.New(c, func(id sim.ID) sim.Node { return &tapped{nodes(id), tap{copies: true}} })
+	copied, err := sim.New(c, func(id sim.ID) sim.Node { return &tapped{nodes(id), t} })
 	if err != nil {
 		return false
 	}

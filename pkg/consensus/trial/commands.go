@@ -79,7 +79,7 @@ func (s Service) linearizable(operations []sim.Operation) check.Verdict {
 			model = numbers()
 		default:
 			return check.Verdict{Property: "linearizability", Outcome: check.Unknown, Offending: -1,
-				Reason: fmt.Sprintf("A client's command is a %T, which a store does not know: set Service.Model to say what it answers.", c)}
+				Reason: fmt.Sprintf("A client's command is a %T, which a store does not know: set Clients.Model to say what it answers, or in package trial, set Service.Model.", c)}
 		}
 		history[i] = o
 	}

@@ -181,7 +181,7 @@ func TestCommandsWithoutModel(t *testing.T) {
 	s := service(sole{})
 	s.Command = func(int, uint64) any { return batch{[]int64{1}} }
 	r, err := trial.Run(s, 1)
-	if err != nil || r.Violated() != nil || r.Err() == nil || !strings.Contains(r.Err().Error(), "a trial_test.batch, which a store does not know: set Service.Model") {
+	if err != nil || r.Violated() != nil || r.Err() == nil || !strings.Contains(r.Err().Error(), "a trial_test.batch, which a store does not know: set Clients.Model") {
 		t.Errorf("%v, %v", err, r.Err())
 	}
 }
