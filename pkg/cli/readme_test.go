@@ -84,11 +84,11 @@ func TestDocsShowEveryExample(t *testing.T) {
 }
 
 // TestDocsQuoteTheExamples checks that the Go code in the README and in docs/library is copied
-// from the examples, apart from its indentation.
+// from the examples or the protocols that simtest is tested on, apart from its indentation.
 func TestDocsQuoteTheExamples(t *testing.T) {
 	unindent := func(code string) string { return regexp.MustCompile(`(?m)^\t+`).ReplaceAllString(code, "") }
 	var examples []string
-	for _, source := range matchingFiles(t, "../../examples/*/*.go") {
+	for _, source := range append(matchingFiles(t, "../../examples/*/*.go"), matchingFiles(t, "../simtest/testdata/*/*.go")...) {
 		examples = append(examples, unindent(readText(t, source)))
 	}
 	for _, page := range append(matchingFiles(t, "../../docs/library/*.md"), readmePath) {

@@ -7,6 +7,7 @@ import (
 	"slices"
 	"strconv"
 	"sync/atomic"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/consensus"
@@ -26,6 +27,15 @@ func (s started) Node(id sim.ID) sim.Node {
 		return nil
 	}
 	return s.World.Node(id)
+}
+
+// Now returns the virtual time of a state, by which a property can tell whether a lease has expired.
+// A node's clock shows the same time, unless it drifts or jumps. In an exhaustive search, it is 0.
+func Now(s State) time.Duration {
+	if timed, hasTime := s.(interface{ Now() time.Duration }); hasTime {
+		return timed.Now()
+	}
+	return 0
 }
 
 // booting reports whether some node or client has yet to start for the first time. An
