@@ -16,6 +16,7 @@ const instant = time.Microsecond
 type handling struct {
 	index                    int // of its first event in the trace
 	notes, outputs, statuses []string
+	values                   []any         // of the outputs
 	broken                   string        // the rule that it breaks, if any
 	sent                     any           // the first message, or nil
 	origin                   origin        // of the message that it handles, if another process has sent that
@@ -108,12 +109,13 @@ func (r *handlingReader) read(p *progress, index int, e sim.Event) {
 		if rule, isBreach := strings.CutPrefix(e.Text, breachMark); isBreach {
 			h.broken = rule
 		} else {
-			h.notes = append(h.notes, e.Text)
+			h.notes = append(h.notes, printable(e.Text))
 		}
 	case e.Kind == sim.EventOutput:
 		if invoke, ok := e.Value.(sim.Invoke); ok {
 			p.operation = operationOf(invoke)
 		}
+		h.values = append(h.values, e.Value)
 		h.outputs = append(h.outputs, outputting(e.Value, p.operation))
 	case e.Kind == sim.EventStatus:
 		isInitial := p.status == "" && p.crashedAt == 0 && p.first.Kind == sim.EventStart

@@ -13,6 +13,9 @@ import (
 
 const manyMessages = 6
 
+// mostInspected is the number of events in which a story looks into values or causes, which is slow.
+const mostInspected = 20_000
+
 // tellLateMessages adds a line for the slowest message on whose lateness the failure depends. If a long
 // run depends on many, then any change of its timing would prevent the failure, and none of them is the cause.
 // In a run without times, most messages are late, so a breach explains it better than one of several.
@@ -32,9 +35,9 @@ func (n *narrator) tellLateMessages() {
 	if slices.ContainsFunc(n.lines, isTold) { // it is held back, or the breach says when it was sent
 		return
 	}
-	text := fmt.Sprintf("%s sends %s to %s, but it ", n.recorded.Name(m.From), brief(events[m.Send].Value), n.recorded.Name(m.To))
+	text := fmt.Sprintf("%s sends %s to %s, but it ", n.recorded.Name(m.From), quote(events[m.Send].Value), n.recorded.Name(m.To))
 	if m.End >= 0 {
-		text += fmt.Sprint("arrives only at ", round(events[m.End].At))
+		text += fmt.Sprintf("takes %v, and arrives too late", round(events[m.End].At-events[m.Send].At))
 	} else {
 		text += "is still on its way at the end"
 	}
@@ -81,7 +84,7 @@ func (n *narrator) decisiveMessages() (decisive []sim.Message) {
 // second result has the other messages.
 func (n *narrator) lateMessages() (late, others []sim.Message) {
 	events, last := n.recorded.Events, min(n.last, mostInspected)
-	overtaker := n.overtakers(last)
+	isOvertaken := n.overtakers(last)
 	breach := slices.IndexFunc(n.lines, func(l line) bool { return l.broken != "" })
 	hasFault := slices.ContainsFunc(n.lines, func(l line) bool { return l.node == sim.Outside })
 	isUnexplained := breach < 0 && !n.lacksProgress()
@@ -94,13 +97,10 @@ func (n *narrator) lateMessages() (late, others []sim.Message) {
 			continue
 		}
 		isDelivered := m.End >= 0 && events[m.End].Kind == sim.EventDeliver
-		switch by := overtaker(m); {
+		switch {
 		case copies[m.MessageName] > 1: // one of two copies may be in time
 		case breach >= 0 && m.From != n.lines[breach].node && m.To != n.lines[breach].node:
-		case by == sim.EventTimer:
-			late = append(late, m)
-		case n.deliveries[n.describeSend(events[m.Send])] > count(isDelivered): // and so may a retry
-		case by == sim.EventDeliver, m.End < 0 && isUnexplained:
+		case isOvertaken(m), m.End < 0 && isUnexplained:
 			late = append(late, m)
 		case isDelivered && isUnexplained && !hasFault && !n.isUntimed():
 			others = append(others, m)
@@ -109,32 +109,31 @@ func (n *narrator) lateMessages() (late, others []sim.Message) {
 	return late, others
 }
 
-// overtakers returns a function that says on what the receiver of a message has acted without it: on a timer,
-// on the delivery of news of what its sender did later, or on nothing, which is 0. A story without times
-// says that in the line of the arrival.
-func (n *narrator) overtakers(last int) func(sim.Message) sim.EventKind {
+// overtakers returns a function that reports whether the receiver of a message has acted without it, on
+// a timer or on news of what its sender did later. A story without times says that in the line of the arrival.
+func (n *narrator) overtakers(last int) func(sim.Message) bool {
 	events, stamps := n.recorded.Events, n.stamps(last)
 	weights := map[int]weight{}
 	for _, l := range n.lines {
 		weights[l.index] = l.weight
 	}
-	return func(m sim.Message) (by sim.EventKind) {
+	return func(m sim.Message) bool {
 		end := m.End
 		if end < 0 {
 			end = last + 1
 		} else if end > last || events[end].Kind != sim.EventDeliver || n.isUntimed() {
-			return 0
+			return false
 		}
 		for i := m.Send + 1; i < end; i++ {
 			switch e := events[i]; {
 			case e.Node != m.To:
 			case e.Kind == sim.EventTimer && weights[i] >= notable:
-				return sim.EventTimer
+				return true
 			case e.Kind == sim.EventDeliver && weights[i] >= routine && stamps[m.Send].Before(stamps[i]):
-				by = sim.EventDeliver
+				return true
 			}
 		}
-		return by
+		return false
 	}
 }
 

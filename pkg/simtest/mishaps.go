@@ -24,9 +24,9 @@ type mishap struct {
 // describeSend returns the message of a send event, with its sender and its receiver.
 func (n *narrator) describeSend(e sim.Event) string {
 	if e.Message.From == sim.Outside {
-		return fmt.Sprintf("the request %s to %s", brief(e.Value), n.recorded.Name(e.Message.To))
+		return fmt.Sprintf("the request %s to %s", quote(e.Value), n.recorded.Name(e.Message.To))
 	}
-	return fmt.Sprintf("%s from %s to %s", brief(e.Value), n.recorded.Name(e.Message.From), n.recorded.Name(e.Message.To))
+	return fmt.Sprintf("%s from %s to %s", quote(e.Value), n.recorded.Name(e.Message.From), n.recorded.Name(e.Message.To))
 }
 
 // dropped returns the messages of the drop events that meet a condition. It leaves out a
@@ -69,7 +69,7 @@ func (n *narrator) mostTelling(mishaps []mishap) mishap {
 	return slices.MaxFunc(mishaps, func(a, b mishap) int {
 		return cmp.Or(
 			min(n.deliveries[b.message], 1)-min(n.deliveries[a.message], 1),
-			n.countSubjects(terms(a.message))-n.countSubjects(terms(b.message)),
+			n.countSubjects(a.message)-n.countSubjects(b.message),
 			repetitions[b.message]-repetitions[a.message],
 		)
 	})

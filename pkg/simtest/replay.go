@@ -29,7 +29,6 @@ type run struct {
 	mostDown   int           // nodes at the same time
 	lastLoss   time.Duration // when the network lost its last message
 	settled    time.Duration // when the error of Eventually changed for the last time
-	onset      uint64        // the step after which Eventually first returned its final error, or 0
 	usualDelay time.Duration // a message that takes longer has been held back
 }
 
@@ -69,7 +68,7 @@ func (s *Spec) replay(c sim.Config) (*run, error) {
 	r, err := s.perform(c, sim.Everything)
 	if err == nil {
 		if r.lacksProgress() && s.Eventually != nil {
-			r.settled, r.onset = s.lastChange(r)
+			r.settled = s.lastChange(r)
 		}
 		_, most := s.latencies()
 		if r.usualDelay = most; s.Faults.Reordering > 0 {

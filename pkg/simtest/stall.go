@@ -1,7 +1,6 @@
 package simtest
 
 import (
-	"cmp"
 	"fmt"
 	"slices"
 	"strings"
@@ -44,19 +43,7 @@ func (r *run) stall() (last time.Duration) {
 	for _, o := range outages(r.faults) {
 		last = max(last, o.At)
 	}
-	last = max(last, r.lastLoss, r.settled, r.lastNews())
-	// The messages that this has set off arrive before the next timer.
-	events := r.trace().Events
-	if i := slices.IndexFunc(events, func(e sim.Event) bool { return e.At > last }); i >= 0 {
-		for _, e := range events[i:min(i+diagramRows, len(events))] {
-			if e.Kind == sim.EventTimer {
-				break
-			} else if e.Kind == sim.EventDeliver {
-				last = e.At
-			}
-		}
-	}
-	return last
+	return max(last, r.lastLoss, r.settled, r.lastNews())
 }
 
 // lastNews returns when a node last writes a note that it has not written before. It returns 0 if
@@ -88,25 +75,23 @@ func withoutDigits(text string) string {
 	return strings.Join(strings.FieldsFunc(text, unicode.IsDigit), "")
 }
 
-// lastChange returns when the error of Eventually changes for the last time in a run, and the step at
-// which it first had its final text. It returns zeros if the error changes in the run's second half,
+// lastChange returns when the error of Eventually changes for the last time in a run. It
+// returns 0 if the error changes in the run's second half,
 // as it does if it counts rounds.
-func (s *Spec) lastChange(r *run) (at time.Duration, onset uint64) {
+func (s *Spec) lastChange(r *run) (at time.Duration) {
 	w, err := sim.New(r.schedule, r.nodes)
 	if err != nil {
-		return 0, 0
+		return 0
 	}
 	var before string
-	onsets := map[string]uint64{}
 	w.RunWithin(r.end, func(w *sim.World) bool {
 		if now := fmt.Sprint(s.judge(eventually, s.Eventually, w)); now != before {
 			before, at = now, w.Now()
-			onsets[now] = cmp.Or(onsets[now], w.Steps())
 		}
 		return at > r.end/2
 	})
 	if at > r.end/2 {
-		return 0, 0
+		return 0
 	}
-	return at, onsets[before]
+	return at
 }

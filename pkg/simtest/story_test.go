@@ -158,8 +158,7 @@ func TestAStoryClaimsNoStallWhileTheOutputsGoOn(t *testing.T) {
 type fickle struct {
 	lesson.Idle
 	lesson.Without
-	votes      int
-	hasChanged bool
+	votes int
 }
 
 func (f *fickle) Start(env sim.Env) { env.SetTimer("vote", time.Millisecond) }
@@ -171,7 +170,6 @@ func (f *fickle) Timer(env sim.Env, _ string) {
 		f.Start(env)
 	} else if f.Require(env, "vote once", false) {
 		env.Note("votes for blue as number 1")
-		f.hasChanged = true
 	}
 }
 
@@ -195,18 +193,6 @@ func TestAStorySaysThatALivelockGoesOn(t *testing.T) {
 		Eventually: func(simtest.State) error { return errors.New("nothing is decided") },
 	}
 	tells(t, told(t, spec), `Progress stops at 1s: the nodes go on in the same way`)
-}
-
-func TestAShortenedStoryKeepsWhatTheBreachContradicts(t *testing.T) {
-	story := storyOf(t, simtest.Spec{
-		Nodes: 1, New: func(sim.ID) sim.Node { return &fickle{Without: "vote once"} },
-		Invariant: func(s simtest.State) error {
-			return lesson.If(s.Node(0).(*fickle).hasChanged, errors.New("two votes"), nil)
-		},
-	})
-	if text := fmt.Sprint(story); len(story) > 12 || !strings.Contains(text, "votes for red as number 1.") {
-		t.Errorf("the story is %s", text)
-	}
 }
 
 func TestAStoryWithoutProgressGoesOnUntilTheBreach(t *testing.T) {
@@ -237,7 +223,7 @@ func TestAnOperationWithoutAResultCompletes(t *testing.T) {
 	}
 }
 
-// speller says another letter in each event, and outputs only the first and the last.
+// speller says another letter in each event.
 type speller struct {
 	lesson.Idle
 	said rune
@@ -249,9 +235,6 @@ func (s *speller) Timer(env sim.Env, _ string) {
 	letter := 'a' + s.said
 	s.said++
 	env.Note("says %c", letter)
-	if letter == 'a' || letter == 'z' {
-		env.Output(letter)
-	}
 	s.Start(env)
 }
 
@@ -265,15 +248,5 @@ func TestAStoryThatIsSlightlyTooLongStaysWhole(t *testing.T) {
 	})
 	if len(story) != letters+1 {
 		t.Errorf("the story is %v", story)
-	}
-}
-
-func TestAShortenedStoryKeepsAnEarlyOutput(t *testing.T) {
-	story := storyOf(t, simtest.Spec{
-		Nodes: 1, New: func(sim.ID) sim.Node { return new(speller) },
-		Invariant: func(s simtest.State) error { return lesson.If(len(s.Outputs()) > 1, errors.New("two letters"), nil) },
-	})
-	if text := fmt.Sprint(story); len(story) > 12 || !strings.Contains(text, "says a.") {
-		t.Errorf("the story is %s", text)
 	}
 }

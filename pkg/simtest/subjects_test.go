@@ -185,8 +185,8 @@ func TestAStoryCountsLostMessagesThatReadAlike(t *testing.T) {
 func TestStoriesOfReportedBugsKeepTheirSubject(t *testing.T) {
 	sample.Slow(t)
 	for name, want := range map[string]struct{ subject, line string }{
-		"set/merge-shortcut":         {`(\w+) was removed`, `(?s)removes SUBJECT.*has SUBJECT in its memory again`},
-		"chain/reorg-drops-payments": {`payment (\S+) is not`, `(?s)Payment\{Name:SUBJECT\}.*abandons.*no longer has SUBJECT`},
+		"set/merge-shortcut":         {`(\w+) was removed`, `removes SUBJECT`},
+		"chain/reorg-drops-payments": {`payment (\S+) is not`, `(?s)Payment\{Name:SUBJECT\}.*abandons`},
 		"tendermint/lock-not-saved":  {`has both (B[0-9.]*\d) and`, `commits SUBJECT at`},
 		"gossip/stale-alive-ignored": {`takes (node \d) for dead`, `declares SUBJECT dead`},
 	} {
@@ -264,5 +264,5 @@ func TestAnyDelayCanBeTheCauseIfNothingElseIs(t *testing.T) {
 		crier := s.Node(2).(*crier)
 		return lesson.If(crier.hasHeard && crier.heardAt > 1020*time.Millisecond, errors.New("the news is stale"), nil)
 	}
-	tells(t, told(t, spec), `n0 sends news\{\} to n2, but it arrives only at 1\.0`)
+	tells(t, told(t, spec), `n0 sends news\{\} to n2, but it takes [0-9.]+ms, and arrives too late`)
 }

@@ -184,8 +184,8 @@ func (w witness) checkLine(l cluster.StoryLine) {
 			return w.arrival(m[1]) < 0 && w.find(sim.EventSend, "", "", m[1]) >= 0
 		},
 		`(w\w+)\} to n\d, but it is still on its way`: func(m []string) bool { return w.arrival(m[1]) < 0 },
-		`(w\w+)\} to n\d, but it arrives only at ` + durationPattern: func(m []string) bool {
-			return w.arrival(m[1]) >= 0 && isNear(m[2], w.events[w.arrival(m[1])].At)
+		`(w\w+)\} to n\d, but it takes ` + durationPattern: func(m []string) bool {
+			return w.arrival(m[1]) >= 0 && isNear(m[2], w.events[w.arrival(m[1])].At-own.At)
 		},
 		`^n\d crashes`: func([]string) bool { return own.Kind == sim.EventCrash && isNear(at, own.At) },
 		`crashes in the middle`: func([]string) bool {
@@ -241,8 +241,11 @@ func TestEveryLineOfAStoryIsTrue(t *testing.T) {
 				fmt.Fprintln(&story, l.Text)
 			}
 			subject := wordPattern.FindString(outcome.Headline)
-			if !strings.Contains(story.String(), subject) || breaches > 1 {
-				t.Errorf("want the subject %s, and at most one breach", subject)
+			event := subject[:strings.LastIndexByte(subject, '_')+1] // whose notes may stand for its outputs
+			output := w.events[w.find(sim.EventOutput, "", "", subject)]
+			tellsOutput := func(l cluster.StoryLine) bool { return l.Event > 0 && l.Step == output.Step }
+			if !strings.Contains(story.String(), event) && !slices.ContainsFunc(outcome.Story, tellsOutput) || breaches > 1 {
+				t.Errorf("want the subject %s or the event that outputs it, and at most one breach", subject)
 			}
 			if t.Failed() {
 				t.Log(story.String(), outcome.Headline)

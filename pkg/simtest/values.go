@@ -41,40 +41,6 @@ func clone(v reflect.Value) reflect.Value {
 	return fresh
 }
 
-// stringsIn adds the strings within a value to a set. It looks neither into the world behind an Env, nor
-// into a test that a node keeps, which other goroutines may change.
-func stringsIn(v reflect.Value, set map[string]bool, followed map[uintptr]bool) {
-	switch v.Kind() {
-	case reflect.String:
-		set[v.String()] = true
-	case reflect.Interface:
-		if !isOfWorld(v.Type()) {
-			stringsIn(v.Elem(), set, followed)
-		}
-	case reflect.Pointer:
-		if !followed[v.Pointer()] && v.Type().Elem().PkgPath() != "testing" {
-			followed[v.Pointer()] = true
-			stringsIn(v.Elem(), set, followed)
-		}
-	case reflect.Struct:
-		for i := range v.NumField() {
-			stringsIn(v.Field(i), set, followed)
-		}
-	case reflect.Slice, reflect.Array:
-		if v.Type().Elem().Kind() <= reflect.Complex128 { // a buffer of numbers may be large
-			return
-		}
-		for i := range v.Len() {
-			stringsIn(v.Index(i), set, followed)
-		}
-	case reflect.Map:
-		for key, value := range v.Seq2() {
-			stringsIn(key, set, followed)
-			stringsIn(value, set, followed)
-		}
-	}
-}
-
 func isOfWorld(t reflect.Type) bool {
 	return t == reflect.TypeFor[sim.Env]() || t == reflect.TypeFor[sim.Disk]()
 }
