@@ -4,11 +4,13 @@ import (
 	"path/filepath"
 
 	"github.com/faultline-go/faultline/pkg/internal/recognise"
+	"github.com/faultline-go/faultline/pkg/internal/saved"
 )
 
 // wrongFile applies [recognise.WrongFile] to the file at a path.
 func wrongFile(path string) error {
 	data, _, _ := content(path) // a file that cannot be read is not recognised
+	data, _ = saved.Text(data)
 	return recognise.WrongFile(data)
 }
 

@@ -3,15 +3,12 @@ package recognise
 import (
 	"encoding/json"
 	"errors"
-
-	"github.com/faultline-go/faultline/pkg/internal/saved"
 )
 
 // WrongFile explains what to hand in instead, if a file is one that the lab saves besides notebooks.
-// Otherwise it returns nil.
+// Otherwise it returns nil. The data must be UTF-8.
 func WrongFile(data []byte) error {
 	const instead = "the file to hand in is the exercise's notebook (.ipynb), from File → Download"
-	data, _ = saved.Text(data)
 	var backup struct {
 		Format int `json:"faultline_work"`
 	}

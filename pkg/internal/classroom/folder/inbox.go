@@ -13,6 +13,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/classroom/gradebook"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
 	"github.com/faultline-go/faultline/pkg/internal/recognise"
+	"github.com/faultline-go/faultline/pkg/internal/saved"
 )
 
 // Inbox describes the files in the folder In.
@@ -91,6 +92,7 @@ func isWrongFile(path string) bool {
 		return false
 	}
 	data, _ := os.ReadFile(path) // a file that cannot be read is not recognised
+	data, _ = saved.Text(data)
 	return recognise.WrongFile(data) != nil
 }
 
