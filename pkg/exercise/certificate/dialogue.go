@@ -14,6 +14,8 @@ type dialogue struct {
 	cast      []any  // its Prepares and Commits
 	committed string // the value for which it has three Commits, if any
 	decided   bool
+	latest    Commit // the last one that was due
+	entering  uint64 // the later view into which a NewView is taking it, or 0
 }
 
 // newDialogue starts a new run.
@@ -28,9 +30,12 @@ func newDialogue(s *play.Stage, me sim.ID) *dialogue {
 // reactions notes what is due, and adds what is allowed.
 func (d *dialogue) reactions(due []any) []any {
 	for _, value := range due {
-		switch value.(type) {
-		case Prepare, Commit:
-			d.cast = append(d.cast, value)
+		switch vote := value.(type) {
+		case Prepare:
+			d.cast = append(d.cast, vote)
+		case Commit:
+			d.cast = append(d.cast, vote)
+			d.latest = vote
 		case Decided:
 			d.decided = true
 		}
@@ -40,8 +45,17 @@ func (d *dialogue) reactions(due []any) []any {
 			d.decided = true
 			return true
 		}
+		if change, ok := value.(ViewChange); ok {
+			return d.mayReport(change)
+		}
 		return slices.Contains(d.cast, value)
 	})
+}
+
+// mayReport reports whether a replica may send this on its way to a later view, as the lesson's does.
+func (d *dialogue) mayReport(change ViewChange) bool {
+	shown := Commit{change.Prepared.View, change.Prepared.Value}
+	return 0 < change.View && change.View <= d.entering && shown == d.latest
 }
 
 func (d *dialogue) Reacts(to string, due ...any) { d.Dialogue.Reacts(to, d.reactions(due)...) }
@@ -73,5 +87,7 @@ func (d *dialogue) overtake(current uint64, m NewView) {
 		d.Said()
 		d.Tell(m, Leader(m.View))
 	}
+	d.entering = m.View
 	d.Reacts("a valid NewView for a later view", Prepare{m.View, m.Value})
+	d.entering = 0
 }

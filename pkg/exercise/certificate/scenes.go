@@ -1,8 +1,10 @@
 package certificate
 
 import (
+	"cmp"
 	"fmt"
 	"slices"
+	"strings"
 	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise/internal/bft"
@@ -154,10 +156,32 @@ func lead(s *play.Stage) *play.Problem {
 	}
 	first, second := shown[s.Config.Seed/2%2], shown[1-s.Config.Seed/2%2]
 	d.Ignores("two ViewChanges for a view that it leads, one of which arrived twice", ViewChange{6, first}, a, a)
-	d.Ignores("two ViewChanges for a view that it leads, and one for another view", ViewChange{7, first}, a)
+	d.Ignores("two ViewChanges for a view that it leads, and one for another view", ViewChange{7, first}, c)
+	if s.Problem != nil {
+		return s.Problem
+	}
 	d.Tell(ViewChange{6, second}, b)
 	d.Reacts("three ViewChanges with certificates for a view that it leads", NewView{6, []Change{{2, 6, own}, {a, 6, first}, {b, 6, second}}, "gold"}, Prepare{6, "gold"})
+	if p := s.Problem; p != nil && strings.HasSuffix(p.Kind, "silence") {
+		s.Problem = nil // or no time would pass
+		s.Problem = cmp.Or(findOldAgreement(d), p)
+	}
 	return s.Problem
+}
+
+// findOldAgreement explains why R2 has not begun view 6, if it still votes for its value of view 2.
+func findOldAgreement(d *dialogue) *play.Problem {
+	d.Tell(Prepare{6, wishes[2]}, d.Others...)
+	d.Run(10 * ms)
+	if !slices.ContainsFunc(d.Said(), func(e sim.Event) bool { return e.Value == Commit{6, wishes[2]} }) {
+		return nil
+	}
+	left := slices.IndexFunc(d.Events(), func(e sim.Event) bool {
+		change, _ := e.Value.(ViewChange)
+		return e.Node == d.Me && e.Kind == sim.EventSend && change.View == 3
+	})
+	return play.Wrong(d.Now(), "old agreement", "R2 did not begin view 6, and still votes for %q, to which it agreed only in view 2.", wishes[2]).
+		Blame(d.Me, d.Events()[left].Step)
 }
 
 // follow plays new views to a backup, of which only two are right. Then come
