@@ -240,9 +240,29 @@ func judgeProgress(s exercise.Submission, seed uint64, _ bool) exercise.Outcome 
 		for _, l := range c.few {
 			votes = append(votes, votesOf(e.voters[:1], l.source, l.target)...)
 		}
-		if got := exercise.Call[Status](s, "Progress", View{e.stake, shuffled(r, votes)}); got != c.want {
-			return exercise.Outcome{Symptom: c.about, Message: c.mistaken(got)}
+		votes = shuffled(r, votes)
+		progress := func() Status {
+			return exercise.Call[Status](s, "Progress", View{slices.Clone(e.stake), slices.Clone(votes)})
 		}
+		got := progress()
+		if got == c.want {
+			continue
+		}
+		if c.voters == 0 && varies(progress, got) { // a large case would take too long
+			return exercise.Outcome{Symptom: "varies", Message: fmt.Sprintf("Progress returns different results for the same votes, with these supermajorities: %s. "+
+				"Go ranges over a map in random order, but a source must be justified before its link is counted.", listed(c.full))}
+		}
+		return exercise.Outcome{Symptom: c.about, Message: c.mistaken(got)}
 	}
 	return exercise.Outcome{Passed: true}
+}
+
+// varies reports whether more calls give another result. A small map often repeats its order.
+func varies(progress func() Status, first Status) bool {
+	for range 100 {
+		if progress() != first {
+			return true
+		}
+	}
+	return false
 }

@@ -1,8 +1,10 @@
 package finality
 
 import (
+	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -37,5 +39,40 @@ func TestQuorumIsExactlyTwoThirds(t *testing.T) {
 	}
 	if len(Stake()) != Validators || 3*quorum != 2*total {
 		t.Errorf("the stakes are %v, and the quorum is %d", Stake(), quorum)
+	}
+}
+
+func TestACardSaysThatProgressVaries(t *testing.T) {
+	for _, step := range []int{0, 1} {
+		epoch := 1
+		progress := func(View) Status {
+			epoch += step
+			return Status{Justified: red(epoch)}
+		}
+		message := Check(new(silent), func(Tally) bool { return false }, progress, func(Evidence) bool { return false }, "finalise").Results[0].Message
+		if strings.Contains(message, "random order") != (step == 1) {
+			t.Errorf("with the step %d, the card says: %s", step, message)
+		}
+	}
+}
+
+// forgetful votes from the genesis block, whatever has been justified since.
+type forgetful struct{ Idle }
+
+func (forgetful) Receive(env sim.Env, _ sim.ID, message any) {
+	if m, ok := message.(Offer); ok {
+		ToAll(env, Vote{Validator: env.ID(), Target: m.Target})
+	}
+}
+
+func TestACardExpectsNoForbiddenVote(t *testing.T) {
+	s := &play.Stage{Config: repertoire.Config, Rand: sim.NewRand(1), Nodes: Exercise.Nodes(new(forgetful))}
+	s.Config.Record = sim.Everything
+	playScene(s, "old target", 1, func(c *scene) {
+		c.justify(red(3))
+		c.offer(blue(3))
+	})
+	if s.Problem == nil || !strings.Contains(s.Problem.Message, "should have abstained") {
+		t.Errorf("the problem is %+v", s.Problem)
 	}
 }

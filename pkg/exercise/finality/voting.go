@@ -101,6 +101,8 @@ func (c *scene) observe(d time.Duration, due Vote) (told []sim.ID) {
 			c.fail(e.Step, "unasked", "voted %v without having been given a target.", vote.link())
 		case vote.Validator != c.Me:
 			c.fail(e.Step, "wrong vote", "sent a vote in the name of V%d.", vote.Validator)
+		case due.Target.Epoch <= due.Source.Epoch || conflicts(c.sent, due) != nil:
+			c.fail(e.Step, "wrong vote", "voted %v, but should have abstained: its latest justified checkpoint is %v, and it may not vote from there to %v.", vote.link(), due.Source, due.Target)
 		default:
 			c.fail(e.Step, "wrong vote", "did not vote from the latest justified checkpoint to the given target. Expected: %v. Yours: %v.", due.link(), vote.link())
 		}
