@@ -19,19 +19,29 @@ import (
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
+const solutionOffer = "Compare your code with our solution in %s"
+
 // offerSolution names our solution once a student's own notebook has full marks, if the folder has it.
 func offerSolution(w io.Writer, h jupyter.Home, r grade.Report) {
-	path := filepath.Join(release.Solutions, r.Exercise+release.NotebookFile)
-	if !r.Full() || !isOwn(h, workPaths(h), r) || !isSolution(filepath.Join(h.Course(), path)) {
+	path := solutionOf(h, r.Exercise)
+	if !r.Full() || !isOwn(h, workPaths(h), r) || path == "" {
 		return
 	}
-	const offer = "Compare your code with our solution in %s"
 	if !nb.InNotebook() {
-		fmt.Fprintf(w, "  "+offer+"\n", fromHere(filepath.Join(h.Course(), path)))
+		fmt.Fprintf(w, "  "+solutionOffer+"\n", fromHere(filepath.Join(h.Course(), path)))
 		return
 	}
-	text := fmt.Sprintf(offer+".", path)
+	text := fmt.Sprintf(solutionOffer+".", path)
 	nb.Output{"text/plain": text, "text/html": "<p>" + html.EscapeString(text) + "</p>", live.SolutionMIME: path}.Show()
+}
+
+// solutionOf returns the path of our solution in the course's folder, or "" if the folder has none.
+func solutionOf(h jupyter.Home, name string) string {
+	path := filepath.Join(release.Solutions, name+release.NotebookFile)
+	if !isSolution(filepath.Join(h.Course(), path)) {
+		return ""
+	}
+	return path
 }
 
 // isSolution reports whether a notebook marks code as the solution. A student may keep

@@ -6,6 +6,7 @@ import (
 	"encoding/json"
 	"fmt"
 	"io"
+	"path/filepath"
 	"regexp"
 	"slices"
 	"strconv"
@@ -28,7 +29,7 @@ func newHint() *cobra.Command {
 		Long: `Hint gives the next hint for an exercise, by default the one that you saved last.
 It is about the check that has failed, or else the next one. Each check has a
 question, then the idea, and then the recipe. The hints of the earlier steps follow,
-because the bug may be there.`,
+because the bug may be there. After full marks, it names our solution instead.`,
 		Example: "  go run . hint 03a-exactly-once\n  go run . hint 03a-exactly-once --again",
 		Args:    cobra.MaximumNArgs(1),
 		RunE: func(cmd *cobra.Command, args []string) error {
@@ -47,6 +48,10 @@ because the bug may be there.`,
 			if !cmd.Flags().Changed("check") {
 				at.check = failedLast(inStepOrder(w.Names(), w.path), failed, passed, s.Failed)
 			}
+			isChosen := cmd.Flags().Changed("check") && at.check != ""
+			if !isChosen && s.Solved != "" && s.Solved == hashOfCells(w.path) { // the cards may be older than that grading
+				at = stuck{passed: w.Names()}
+			}
 			i := slices.IndexFunc(failed, func(c live.Check) bool { return c.Name == at.check })
 			if i >= 0 && !cmd.Flags().Changed("pointer") {
 				at.pointer = failed[i].Pointer
@@ -54,6 +59,9 @@ because the bug may be there.`,
 			given, err := s.nextHints(w.Exercise, at, again)
 			if err != nil {
 				return err
+			}
+			if given.Passed && s.Best >= p.worth(w.Exercise).Max() {
+				given.Solution = solutionOf(h, w.Name)
 			}
 			p[w.Name] = s
 			if !again {
@@ -65,6 +73,9 @@ because the bug may be there.`,
 				return json.NewEncoder(cmd.OutOrStdout()).Encode(given)
 			}
 			given.write(cmd.OutOrStdout(), again)
+			if given.Solution != "" {
+				fmt.Fprintf(cmd.OutOrStdout(), solutionOffer+"\n", fromHere(filepath.Join(h.Course(), given.Solution)))
+			}
 			return nil
 		},
 	}
@@ -93,6 +104,9 @@ type givenHints struct {
 	Revisited string `json:"revisited,omitempty"` // the check in Earlier whose hints are new
 	Preceding int    `json:"preceding,omitempty"` // how many checks come before Check; 0 if it has passed
 	Unseen    int    `json:"unseen,omitempty"`    // how many of those have hints left
+
+	Passed   bool   `json:"passed,omitempty"`   // all checks have passed, so no hint is given
+	Solution string `json:"solution,omitempty"` // the path of ours in the course's folder, after full marks
 
 	before int // how many of Hints need not be printed again
 }
@@ -203,6 +217,8 @@ func (g givenHints) write(w io.Writer, again bool) {
 		subject = fmt.Sprintf("the check %s of %s", g.Check, g.Exercise)
 	}
 	switch {
+	case g.Passed:
+		fmt.Fprintf(w, "You have passed all checks of %s, so you need no hint.\n", g.Exercise)
 	case g.Step != nil && g.Step.New:
 		fmt.Fprintf(w, forCheck, g.Exercise, g.Step.Check, g.Step.Hint)
 		g.before = len(g.Hints)

@@ -21,12 +21,20 @@ type stuck struct {
 	passed  []string // the checks that have passed
 }
 
-// nextHints gives one more hint, if one is left, and notes that in the standing.
+// hasPassedAll reports whether no check is left to give a hint for.
+func (at stuck) hasPassedAll(checks []string) bool {
+	return at.check == "" && len(at.passed) > 0 && nextCheck(checks, at.passed) == ""
+}
+
+// nextHints gives one more hint, if one is left and needed, and notes that in the standing.
 // After the check's last hint, it gives all those of one earlier check, whose step may have the bug.
 // With again, it only repeats what has been given.
 func (s *standing) nextHints(e *exercise.Exercise, at stuck, again bool) (givenHints, error) {
 	if again {
 		at = stuck{check: s.Step, pointer: s.Pointer}
+	}
+	if at.hasPassedAll(e.Names()) {
+		return givenHints{Exercise: e.Name, Hints: []string{}, Passed: true}, nil
 	}
 	if e.LaterHints == nil {
 		return s.nextGeneralHints(e, at, again)
@@ -81,14 +89,14 @@ func withHintsLeft(e *exercise.Exercise, checks []string, taken map[string]int) 
 	return unseen
 }
 
-// nextCheck returns the first check that has not passed, or else the last.
-func nextCheck(checks, passed []string) (name string) {
-	for _, name = range checks {
+// nextCheck returns the first check that has not passed, or "".
+func nextCheck(checks, passed []string) string {
+	for _, name := range checks {
 		if !slices.Contains(passed, name) {
-			break
+			return name
 		}
 	}
-	return name
+	return ""
 }
 
 func hintsOf(e *exercise.Exercise, check string) []string {

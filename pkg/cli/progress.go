@@ -5,6 +5,7 @@ package cli
 import (
 	"bytes"
 	"cmp"
+	"crypto/sha256"
 	"encoding/json"
 	"errors"
 	"fmt"
@@ -23,6 +24,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/quiz"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/nb"
+	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 // progress records how far the student in this folder has got with each exercise.
@@ -43,6 +45,21 @@ type standing struct {
 	Checks map[string]int `json:"checks,omitzero"` // how many hints of each check were given
 
 	Failed string `json:"failed,omitempty"` // the first check that failed in the latest grading
+
+	Solved string `json:"solved,omitempty"` // the notebook's hashOfCells, if the latest grading gave full marks
+}
+
+// hashOfCells identifies a notebook's text, whatever its outputs. It returns "" if the notebook cannot be read.
+func hashOfCells(path string) string {
+	n, err := notebook.Read(path)
+	if err != nil {
+		return ""
+	}
+	var sources []string
+	for _, cell := range n.Cells {
+		sources = append(sources, cell.Source)
+	}
+	return fmt.Sprintf("%x", sha256.Sum256(fmt.Appendf(nil, "%q", sources)))
 }
 
 // worth is the exercise with the points that it has here.
@@ -133,6 +150,7 @@ func keepScores(h jupyter.Home, reports []grade.Report) error {
 	}
 	changed, own := false, workPaths(h)
 	for _, r := range reports {
+		isFull := r.Full()
 		if e, err := exercise.Find(course.Exercises, r.Exercise); err == nil && r.MaxScore > 0 {
 			r.Score = r.Score * p.worth(e).Max() / r.MaxScore // a course file may count with other points
 		}
@@ -144,7 +162,11 @@ func keepScores(h jupyter.Home, reports []grade.Report) error {
 		if r.Error == "" {
 			s.Failed = firstFailed(r)
 		}
-		if s.Best == p[r.Exercise].Best && s.Failed == p[r.Exercise].Failed {
+		s.Solved = ""
+		if isFull {
+			s.Solved = hashOfCells(r.Submission)
+		}
+		if old := p[r.Exercise]; s.Best == old.Best && s.Failed == old.Failed && s.Solved == old.Solved {
 			continue
 		}
 		changed = true

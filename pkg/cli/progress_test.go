@@ -276,3 +276,40 @@ func TestHintAfterAGradingKeepsTheOrderOfTheSteps(t *testing.T) {
 		t.Error(s)
 	}
 }
+
+func TestHintAfterFullMarks(t *testing.T) {
+	t.Chdir(changedClone(t, ""))
+	h, _, w, err := chosen([]string{"03a"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	n, err := notebook.Read(w.path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	expect := func(isDone, isOffered bool, args ...string) {
+		t.Helper()
+		if err := n.Write(w.path); err != nil {
+			t.Fatal(err)
+		}
+		s := said(t, 0, append([]string{"hint", "03a"}, args...)...)
+		if strings.Contains(s, "passed all checks") != isDone || strings.Contains(s, "our solution in solutions/03a") != isOffered {
+			t.Errorf("%q: %s", args, s)
+		}
+	}
+	var cards []string
+	for _, name := range w.Names() {
+		cards = append(cards, "--passed="+name)
+	}
+	expect(true, false, cards...) // cards earn no points
+	if err := keepScores(h, []grade.Report{{Exercise: w.Name, Submission: w.path, Score: 100, MaxScore: 100}}); err != nil {
+		t.Fatal(err)
+	}
+	cell := n.CodeCells()[3]
+	cell.Outputs = []*notebook.Output{{Type: notebook.DisplayData, Data: map[string]any{live.VerdictMIME: `{"checks":[{"name":"loss"}]}`}}}
+	expect(true, true)                              // the card is out of date
+	expect(true, true, "--check=", "--passed=loss") // as the button asks
+	expect(false, false, "--check=loss")
+	cell.Source += "\n// edited"
+	expect(false, false)
+}

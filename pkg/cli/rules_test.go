@@ -35,7 +35,7 @@ type progressCases struct {
 		Steps  []struct {
 			Check, Pointer, New, Error string
 			Passed, Hints, Earlier     []string
-			Again                      bool
+			Again, Done                bool
 			Preceding                  *int
 			Revisited                  string
 			Unseen                     int
@@ -106,7 +106,7 @@ func TestRulesForEachChecksOwnHints(t *testing.T) {
 			if got.Step != nil && got.Step.New {
 				lead = got.Step.Hint
 			}
-			if want.Preceding != nil && got.Preceding != *want.Preceding || got.Revisited != want.Revisited || got.Unseen != want.Unseen {
+			if want.Preceding != nil && got.Preceding != *want.Preceding || got.Revisited != want.Revisited || got.Unseen != want.Unseen || got.Passed != want.Done {
 				t.Errorf("%s, step %d: got %+v, want %+v", c.Name, i, got, want)
 			}
 			if lead != want.New || !slices.Equal(got.Hints, want.Hints) || !slices.Equal(earlier, want.Earlier) {

@@ -125,6 +125,16 @@ func TestButtonsOfAnExercise(t *testing.T) {
 		t.Errorf("%d cells became %d", cells, now)
 	}
 
+	page.Press("Hint")
+	page.Says(20*time.Second, "There are 2 more hints.")
+	page.Command("apputils:activate-command-palette")
+	lab.click("the palette's field", `document.querySelector(".lm-CommandPalette-input")`)
+	lab.hands().Type("hint")
+	lab.click("Hint in the palette", `document.querySelector('.lm-CommandPalette-item[data-command="faultline:hint"]')`)
+	page.Says(20*time.Second, "There is 1 more hint.")
+	page.Screenshot("exercise-hints")
+	page.accessible(".faultline-panel")
+
 	page.Solve(solved, func(source string) string { return source + "\n<b>x</b>" })
 	page.Press("Verdict")
 	page.Says(time.Minute, "does not compile")
@@ -139,14 +149,8 @@ func TestButtonsOfAnExercise(t *testing.T) {
 	lab.expectSaved() // Verdict saves the notebook
 
 	page.Press("Hint")
-	page.Says(20*time.Second, "There are 2 more hints.")
-	page.Command("apputils:activate-command-palette")
-	lab.click("the palette's field", `document.querySelector(".lm-CommandPalette-input")`)
-	lab.hands().Type("hint")
-	lab.click("Hint in the palette", `document.querySelector('.lm-CommandPalette-item[data-command="faultline:hint"]')`)
-	page.Says(20*time.Second, "There is 1 more hint.")
-	page.Screenshot("exercise-hints")
-	page.accessible(".faultline-panel")
+	page.Says(20*time.Second, "You have passed all checks")
+	page.Says(time.Second, "our solution in "+solution)
 
 	page.Press("Exercises")
 	page.Says(20*time.Second, "100 of 100")

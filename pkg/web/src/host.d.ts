@@ -125,6 +125,10 @@ export type Hints = {
   preceding?: number;
   /** How many of those have hints left. */
   unseen?: number;
+  /** All checks have passed, so no hint is given. */
+  passed?: boolean;
+  /** The path of our solution, after full marks. */
+  solution?: string;
 };
 
 /** The data beside a card, which pkg/internal/viewer/live defines. It has no checks if none could run. */

@@ -54,6 +54,11 @@ const earlierStep = (failed, { check, hints }) =>
  */
 export const hints = (given) => {
   const { exercise, hints, step, check = step?.check ?? "", earlier = [] } = given;
+  const title = html("h2", {}, `Hints for ${exercise}`);
+  if (given.passed) {
+    const offer = given.solution ? paragraphs(`Compare your code with our solution in \`${given.solution}\`.`) : [];
+    return [title, html("p", {}, "You have passed all checks, so you need no hint."), ...offer];
+  }
   const revisited = earlier.find(({ check }) => check === given.revisited);
   const lead = step && step.hint !== hints[0] ? step.hint : "";
   const list = numbered(hints);
@@ -69,7 +74,7 @@ export const hints = (given) => {
       ),
     );
   return [
-    html("h2", {}, `Hints for ${exercise}`),
+    title,
     ...(check ? [html("p", {}, html("b", {}, `For the check “${check}”:`), ` ${lead}`)] : []),
     list,
     ...(revisited ? [earlierStep(check, revisited)] : []),

@@ -43,8 +43,11 @@ export const mergeHints = (here, loaded) => {
 const hintsOf = ({ checkHints = {}, laterHints = {} }, check) =>
   [checkHints, laterHints].flatMap((hints) => (Object.hasOwn(hints, check) ? hints[check] : [])).filter(Boolean);
 
-/** @type {(checks: string[], passed: string[]) => string} Returns the first that has not passed, or else the last. */
-const nextCheck = (checks, passed) => checks.find((name) => !passed.includes(name)) ?? checks[checks.length - 1];
+/** @type {(checks: string[], passed: string[]) => string} Returns the first that has not passed, or "". */
+const nextCheck = (checks, passed) => checks.find((name) => !passed.includes(name)) ?? "";
+
+/** @type {(stuck: Stuck, checks: string[]) => boolean} Reports whether no check is left to give a hint for. */
+const hasPassedAll = ({ check, passed }, checks) => !check && passed.length > 0 && !nextCheck(checks, passed);
 
 /**
  * Returns the checks whose hints have not all been taken, the last one first.
@@ -54,14 +57,15 @@ const withHintsLeft = (exercise, checks, taken) =>
   checks.filter((check) => (taken.get(check) ?? 0) < hintsOf(exercise, check).length).reverse();
 
 /**
- * Gives one more hint, if one is left. After the check's last hint, it gives all those of one
+ * Gives one more hint, if one is left and needed. After the check's last hint, it gives all those of one
  * earlier check, whose step may have the bug. With again, it only repeats what has been given.
  * It returns the hints and the new state. A pointer to another cause comes before the check's hints.
  * @type {(exercise: Hinted, asked: Asked, stuck: Stuck, again: boolean) => [Hints, Asked]}
  */
 export const nextHints = (exercise, asked, stuck, again) => {
-  if (!exercise.laterHints) return nextGeneralHints(exercise, asked, stuck, again);
   const { name, checks } = exercise;
+  if (!again && hasPassedAll(stuck, checks)) return [{ exercise: name, total: 0, hints: [], passed: true }, asked];
+  if (!exercise.laterHints) return nextGeneralHints(exercise, asked, stuck, again);
   if (again && !asked.step && hintsTaken(asked) === 0) throw new Error(`no hint for ${name} has been given yet`);
   const check = (again ? asked.step : stuck.check) || nextCheck(checks, stuck.passed);
   const { pointer } = again ? asked : stuck;

@@ -9,7 +9,7 @@ for (const { name, hints, steps } of cases.hints) {
   test(name, () => {
     let asked = { hints: 0 };
     for (const want of steps) {
-      const stuck = { check: want.check ?? "", pointer: want.pointer ?? "" };
+      const stuck = { check: want.check ?? "", pointer: want.pointer ?? "", passed: [] };
       const ask = () => nextHints({ name: "99z", hints, checkHints }, asked, stuck, want.again ?? false);
       if (want.error) {
         assert.throws(ask, new RegExp(want.error));
@@ -41,11 +41,12 @@ for (const { name, stored = { hints: 0 }, steps, taken } of cases.own) {
       asked = next;
       assert.deepEqual(got.hints, want.hints ?? []);
       assert.deepEqual(
-        got.earlier.flatMap(({ hints }) => hints),
+        (got.earlier ?? []).flatMap(({ hints }) => hints),
         want.earlier ?? [],
       );
       assert.equal(got.step?.new ? got.step.hint : undefined, want.new);
-      assert.deepEqual([got.revisited, got.unseen], [want.revisited, want.unseen ?? 0]);
+      assert.deepEqual([got.revisited, got.unseen ?? 0], [want.revisited, want.unseen ?? 0]);
+      assert.equal(got.passed, want.done);
       if ("preceding" in want) assert.equal(got.preceding, want.preceding);
     }
     assert.equal(hintsTaken(asked), taken);
