@@ -15,7 +15,6 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/layout"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
-	"github.com/faultline-go/faultline/pkg/internal/setup"
 )
 
 // Course returns a folder that contains the folder notebooks. In a quick run, that has the lessons of
@@ -27,13 +26,12 @@ func Course() string { return course() }
 func Lesson(name string) string { return filepath.Join(Course(), layout.Lessons, name) }
 
 // start is the package's folder. A test may have left it by the time it calls Course.
-var start, _ = os.Getwd() // Find reports a wrong folder
+var start, _ = os.Getwd() // without it, findRoot fails
 
 var course = sync.OnceValue(func() string {
-	h, err := setup.Find(start)
-	dir := h.Root
+	dir, err := findRoot()
 	if err == nil && sample.Quick() {
-		dir, err = lessonsOf(h)
+		dir, err = lessonsOf(dir)
 	}
 	if err != nil {
 		panic(fmt.Errorf("the committed lessons cannot be read: %w", err))
@@ -41,23 +39,33 @@ var course = sync.OnceValue(func() string {
 	return dir
 })
 
+// findRoot returns the folder of go.mod. Package setup does that too, but does not compile for Windows.
+func findRoot() (string, error) {
+	for dir := start; dir != filepath.Dir(dir); dir = filepath.Dir(dir) {
+		if _, err := os.Stat(filepath.Join(dir, "go.mod")); err == nil {
+			return dir, nil
+		}
+	}
+	return "", fmt.Errorf("%q is in no module", start)
+}
+
 // lessonsOf returns the clone if its lessons are unchanged, and otherwise a copy that later tests share.
-func lessonsOf(h setup.Home) (string, error) {
+func lessonsOf(root string) (string, error) {
 	git := func(args ...string) ([]byte, error) {
-		return exec.Command("git", append([]string{"--no-optional-locks", "-C", h.Root}, args...)...).Output()
+		return exec.Command("git", append([]string{"--no-optional-locks", "-C", root}, args...)...).Output()
 	}
 	tree, err := git("rev-parse", "--verify", "HEAD:./"+layout.Lessons)
 	if err != nil {
-		return h.Root, nil
+		return root, nil
 	}
 	changes, err := git("status", "--porcelain", "--untracked-files=normal", "--", layout.Lessons)
 	if err != nil || len(changes) == 0 {
-		return h.Root, err
+		return root, err
 	}
 	// Go's cache of test results notices only the files that this process looks at. A commit changes this one.
-	_, _ = os.Stat(filepath.Join(h.Root, ".git", "logs", "HEAD"))
+	_, _ = os.Stat(filepath.Join(root, ".git", "logs", "HEAD"))
 
-	dir := filepath.Join(h.Dir(), "committed", strings.TrimSpace(string(tree)))
+	dir := filepath.Join(root, ".faultline", "committed", strings.TrimSpace(string(tree)))
 	if _, err := os.Stat(dir); err == nil {
 		return dir, nil
 	}

@@ -5,17 +5,15 @@ import (
 	"os/exec"
 	"path/filepath"
 	"testing"
-
-	"github.com/faultline-go/faultline/pkg/internal/setup"
 )
 
 func TestLessonsAreThoseOfTheLastCommit(t *testing.T) {
-	h := setup.Home{Root: t.TempDir()}
+	root := t.TempDir()
 	run := func(script string) {
 		t.Helper()
 		const git = `git() { command git -c user.name=Ann -c user.email=ann@example.com -c commit.gpgsign=false "$@"; }; `
 		shell := exec.Command("sh", "-ec", git+script)
-		shell.Dir = h.Root
+		shell.Dir = root
 		if said, err := shell.CombinedOutput(); err != nil {
 			t.Fatalf("%s: %v\n%s", script, err, said)
 		}
@@ -28,7 +26,7 @@ func TestLessonsAreThoseOfTheLastCommit(t *testing.T) {
 		{"git commit -qam second", "edited"},
 	} {
 		run(step.script)
-		dir, err := lessonsOf(h)
+		dir, err := lessonsOf(root)
 		if err != nil {
 			t.Fatal(err)
 		}
