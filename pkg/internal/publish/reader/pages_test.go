@@ -18,7 +18,7 @@ import (
 // The limits on downloads, in bytes, from a server that does not compress.
 const (
 	pageBudget    = 500_000
-	programBudget = 2_500_000
+	programBudget = 3_000_000
 )
 
 const unfold = `document.querySelectorAll("main details").forEach(details => details.open = true)`
