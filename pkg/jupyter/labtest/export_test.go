@@ -119,13 +119,10 @@ func TestAnExportFromTheMenuLooksLikeTheNotebook(t *testing.T) {
 	}
 }
 
-// exportFromMenu chooses an entry of File > Save and Export Notebook As, accepts any
-// dialog as it is, and returns the path of the downloaded file.
+// exportFromMenu chooses an entry of File > Save and Export Notebook As, and returns
+// the path of the downloaded file. No dialog may come between the two.
 func (l *Lab) exportFromMenu(label string) string {
 	l.t.Helper()
-	within(l, time.Minute, "watch for a dialog", chromedp.Evaluate[bool](`window.accepter ??= new MutationObserver(
-		() => document.querySelector(".jp-Dialog .jp-mod-accept")?.click());
-		accepter.observe(document.body, {childList: true}); true`))
 	const entry = `[...document.querySelectorAll(".lm-MenuBar-itemLabel, .lm-Menu-itemLabel")].findLast(e => e.textContent === %q)`
 	return l.hands().Download(func() {
 		l.hands().Front()
