@@ -6,7 +6,7 @@ var checkHints = map[string]string{
 	"choice":   "These are two separate questions: have enough distinct replicas asked for this view, and which of their certificates is the latest? A certificate from a Byzantine replica may prove nothing.",
 	"agree":    "Who may propose in view 0, and how many proposals may you agree to? For the votes, consider whether a function that you have already written can do the counting.",
 	"leave":    "The next primary relies on your ViewChange. What must you carry into the new view, and what must you clear so that you no longer vote in the old one?",
-	"lead":     "When may the primary use its own value, and when is the value dictated by the changes? Also think about what stops a fourth ViewChange from starting the view again.",
+	"lead":     "When may the primary use its own value, and when is the value dictated by the changes? What stops a fourth ViewChange from starting the view again? If the view never starts, reread step 5: what has a replica agreed to after leave?",
 	"follow":   "The primary may be Byzantine, so repeat its reasoning. Given the changes in the NewView, could an honest primary of that view have proposed this value?",
 	"together": "One replica may have decided before it was cut off. Follow the certificate for its value through leave, gather and begin: where could it be lost or ignored?",
 }
@@ -38,7 +38,7 @@ var laterHints = map[string][]string{
 			"In `leave`, add 1 to `r.View`, set `r.Agreed = \"\"`, and keep `r.Prepared`. Then call `lesson.SendAll(env, ViewChange{View: r.View, Prepared: r.Prepared})`.",
 	},
 	"lead": {
-		"Store every change, even an early one. `Choose` tells the primary whether it may begin, and what it must propose. While `r.Agreed` is empty, the view has not begun.",
+		"Store every change, even an early one. `Choose` tells the primary whether it may begin, and what it must propose. While `r.Agreed` is empty, the view has not begun. So `leave` must clear it, which the check of step 5 does not test.",
 		"In `gather`, set `r.Changes = append(r.Changes, c)`, and get `choice := Choose(certificate.Asked{View: r.View, Changes: r.Changes})`. Return unless all three hold: `choice.Enough`, `r.Agreed == \"\"` and `certificate.Leader(r.View) == env.ID()`. Let `value` be `choice.Value`, or `r.Wish` if that is empty. Call `lesson.SendAll(env, NewView{View: r.View, Changes: r.Changes, Value: value})`, and then `r.agree(env, value)`.",
 	},
 	"follow": {
