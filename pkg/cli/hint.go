@@ -41,22 +41,7 @@ because the bug may be there. After full marks, it names our solution instead.`,
 				return fmt.Errorf("%s has no check %q: choose from %s", w.Name, at.check, strings.Join(w.Names(), ", "))
 			}
 			s := p[w.Name]
-			failed, passed := savedChecks(w.path)
-			if !cmd.Flags().Changed("passed") {
-				at.passed = passed
-			}
-			if !cmd.Flags().Changed("check") {
-				at.check = failedLast(inStepOrder(w.Names(), w.path), failed, passed, s.Failed)
-			}
-			isChosen := cmd.Flags().Changed("check") && at.check != ""
-			if !isChosen && s.Solved != "" && s.Solved == hashOfCells(w.path) { // the cards may be older than that grading
-				at = stuck{passed: w.Names()}
-			}
-			i := slices.IndexFunc(failed, func(c live.Check) bool { return c.Name == at.check })
-			if i >= 0 && !cmd.Flags().Changed("pointer") {
-				at.pointer = failed[i].Pointer
-			}
-			given, err := s.nextHints(w.Exercise, at, again)
+			given, err := s.nextHints(w.Exercise, at.completed(cmd.Flags().Changed, w, s), again)
 			if err != nil {
 				return err
 			}
@@ -88,6 +73,26 @@ because the bug may be there. After full marks, it names our solution instead.`,
 	cmd.Flags().BoolVar(&again, "again", false, "show the hints given so far, without a new one")
 	cmd.Flags().BoolVar(&asJSON, "json", false, "print all hints given so far, the new one last, as JSON")
 	return cmd
+}
+
+// completed fills in what the flags leave out, from the saved cards and the latest grading.
+func (at stuck) completed(hasFlag func(string) bool, w work, s standing) stuck {
+	// The Hint button always passes --passed, but leaves out --pointer if the card is a saved one.
+	isSaved := at.check == "" || hasFlag("passed") && !hasFlag("pointer")
+	if isSaved && s.Solved != "" && s.Solved == hashOfCells(w.path) { // the cards may be older than that grading
+		return stuck{passed: w.Names()}
+	}
+	failed, passed := savedChecks(w.path)
+	if !hasFlag("passed") {
+		at.passed = passed
+	}
+	if !hasFlag("check") {
+		at.check = failedLast(inStepOrder(w.Names(), w.path), failed, passed, s.Failed)
+	}
+	if i := slices.IndexFunc(failed, func(c live.Check) bool { return c.Name == at.check }); i >= 0 && !hasFlag("pointer") {
+		at.pointer = failed[i].Pointer
+	}
+	return at
 }
 
 // givenHints is what hint prints as JSON.

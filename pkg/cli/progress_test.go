@@ -307,9 +307,12 @@ func TestHintAfterFullMarks(t *testing.T) {
 	}
 	cell := n.CodeCells()[3]
 	cell.Outputs = []*notebook.Output{{Type: notebook.DisplayData, Data: map[string]any{live.VerdictMIME: `{"checks":[{"name":"loss"}]}`}}}
-	expect(true, true)                              // the card is out of date
-	expect(true, true, "--check=", "--passed=loss") // as the button asks
+	expect(true, true)                                              // the card is out of date
+	expect(true, true, "--check=", "--passed=loss")                 // as the button asks
+	expect(true, true, "--check=loss", "--passed=")                 // after a reload
+	expect(false, false, "--check=loss", "--passed=", "--pointer=") // the check has just failed, perhaps after an unsaved edit
 	expect(false, false, "--check=loss")
 	cell.Source += "\n// edited"
 	expect(false, false)
+	expect(false, false, "--check=loss", "--passed=")
 }

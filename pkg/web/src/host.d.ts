@@ -107,7 +107,13 @@ export type Exercise = {
 };
 
 /** The check at which the student is stuck, and its hint if that leads to an earlier part. Either may be "". */
-export type Stuck = { check: string; pointer: string; passed: string[] };
+export type Stuck = {
+  check: string;
+  pointer: string;
+  passed: string[];
+  /** A check has failed since the notebook was opened. */
+  isFresh?: boolean;
+};
 
 /** The output of `faultline hint --json`. */
 export type Hints = {

@@ -57,15 +57,16 @@ export const checkToHint = (runs, selected) => {
   const candidates = latestFirst(selected ? [...runs, selected] : runs);
   const check = candidates.find(({ name }) => !latest(name)?.passed)?.name ?? "";
   const passed = [...new Set(results.map(({ name }) => name))].filter((name) => latest(name)?.passed);
-  return { check, pointer: latest(check)?.pointer ?? "", passed };
+  const isFresh = runs.some(({ at, outputs }) => at > 0 && checksIn(outputs).some(({ passed }) => !passed));
+  return { check, pointer: latest(check)?.pointer ?? "", passed, isFresh };
 };
 
 /** @type {(stuck: Stuck) => string[]} Returns the arguments of `faultline hint`, which overrule the saved cards. */
-export const hintCommand = ({ check, pointer, passed }) => [
+export const hintCommand = ({ check, pointer, passed, isFresh }) => [
   "hint",
   "--json",
   `--check=${check}`,
-  `--pointer=${pointer}`,
+  ...(isFresh ? [`--pointer=${pointer}`] : []), // without it, full marks overrule the card
   ...(passed.length > 0 ? passed : [""]).map((name) => `--passed=${name}`),
 ];
 

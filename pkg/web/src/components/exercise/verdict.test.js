@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import { verdictType } from "../../outputs.js";
-import { allPassed, checksIn, checkToHint, noteIn, shareOf } from "./verdict.js";
+import { allPassed, checksIn, checkToHint, hintCommand, noteIn, shareOf } from "./verdict.js";
 
 const card = (...checks) => ({ [verdictType]: JSON.stringify({ checks }) });
 const calm = { name: "calm", points: 30, passed: true },
@@ -49,8 +49,15 @@ test("only the latest result of a check can point to an earlier part", () => {
   const plain = { at: 2, outputs: [card(loss)] },
     pointing = (at) => ({ at, outputs: [card({ ...loss, pointer: "Open 20a." })] });
   assert.equal(checkToHint([pointing(0), { at: 0, outputs: [card({ name: "repeat" })] }]).check, loss.name);
-  assert.deepEqual(checkToHint([plain, pointing(3)]), { check: loss.name, pointer: "Open 20a.", passed: [] });
-  assert.deepEqual(checkToHint([pointing(1), plain], pointing(3)), { check: loss.name, pointer: "", passed: [] });
+  assert.equal(checkToHint([plain, pointing(3)]).pointer, "Open 20a.");
+  assert.equal(checkToHint([pointing(1), plain], pointing(3)).pointer, "");
+});
+
+test("the command tells a saved failure from a new one, even if its card is selected", () => {
+  const failed = (at) => ({ at, outputs: [card(loss)] });
+  const flags = (at) => hintCommand(checkToHint([failed(at), { at: 2, outputs: [card(calm)] }], failed(3))).slice(2);
+  assert.deepEqual(flags(0), [`--check=${loss.name}`, "--passed=calm"]);
+  assert.deepEqual(flags(1), [`--check=${loss.name}`, "--pointer=", "--passed=calm"]);
 });
 
 test("a saved card about a compiler error does not hide a failure", () => {
