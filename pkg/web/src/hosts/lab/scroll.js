@@ -57,11 +57,11 @@ export const keepResultsInView = (app) => {
 };
 
 /**
- * Selects a cell, and scrolls to it. JupyterLab only estimates the heights of cells that it has
- * not drawn, so the cell is held at the top for a moment.
- * @type {(notebook: Notebook, cell: Cell) => Promise<void>}
+ * Selects a cell, and scrolls to it, or to the place in it that a link's fragment names. JupyterLab only estimates
+ * the heights of cells that it has not drawn, so the place is held at the top for a moment.
+ * @type {(notebook: Notebook, cell: Cell, fragment?: string) => Promise<void>}
  */
-export const goToCell = async (notebook, cell) => {
+export const goToCell = async (notebook, cell, fragment = "") => {
   const following = new AbortController(),
     { signal } = following;
   for (const gesture of gestures) addEventListener(gesture, () => following.abort(), { capture: true, signal });
@@ -70,15 +70,28 @@ export const goToCell = async (notebook, cell) => {
   // A notebook that has just opened draws its cells one by one.
   while (!cell.isDisposed && cell.isPlaceholder() && !signal.aborted) await new Promise(requestAnimationFrame);
   setTimeout(() => following.abort(), afterwards);
+  const place = `[data-jupyter-id="${CSS.escape(decodeURIComponent(fragment.slice(1)))}"]`;
   while (!signal.aborted) {
-    cell.node.scrollIntoView();
+    (cell.node.querySelector(place) ?? cell.node).scrollIntoView();
     await new Promise(requestAnimationFrame);
   }
 };
 
 /**
- * Follows links to an anchor in the same notebook. JupyterLab finds no anchor in a cell that it has
- * not drawn.
+ * Returns the cell that has the anchor or the heading which a link's fragment names.
+ * @type {(notebook: Notebook, fragment: string) => Cell | undefined}
+ */
+const targetOf = (notebook, fragment) => {
+  const name = decodeURIComponent(fragment.slice(1));
+  /** @param {string} line */
+  const isTarget = (line) =>
+    line.startsWith(`<a id="${name}">`) || line.match(/^#+ (.+)/)?.[1].replaceAll(" ", "-") === name;
+  return notebook.widgets.find(({ model }) => model.sharedModel.getSource().split("\n").some(isTarget));
+};
+
+/**
+ * Follows links to a place in this notebook or in another. JupyterLab finds no place in a cell that it
+ * has not drawn.
  * @param {import("@jupyterlab/application").JupyterFrontEnd} app
  */
 export const keepLinkTargetsInView = (app) => {
@@ -87,12 +100,24 @@ export const keepLinkTargetsInView = (app) => {
     const link = event.target instanceof Element ? event.target.closest('.jp-Notebook a[href^="#"]') : null,
       panel = app.shell.currentWidget;
     if (!link || !(panel instanceof NotebookPanel) || !panel.node.contains(link)) return;
-    const anchor = `<a id="${link.getAttribute("href")?.slice(1)}">`,
-      cell = panel.content.widgets.find(({ model }) => model.sharedModel.getSource().startsWith(anchor));
+    const fragment = link.getAttribute("href") ?? "",
+      cell = targetOf(panel.content, fragment);
     if (!cell) return;
     event.preventDefault();
     event.stopImmediatePropagation();
-    await goToCell(panel.content, cell);
+    await goToCell(panel.content, cell, fragment);
   };
   addEventListener("click", follow, { capture: true });
+
+  app.commands.commandExecuted.connect(async (_, { id, args, result }) => {
+    if (id !== "rendermime:handle-local-link" || !args.id) return;
+    await result;
+    const panel = [...app.shell.widgets("main")].find(
+      (w) => w instanceof NotebookPanel && w.context.path === args.path,
+    );
+    if (!(panel instanceof NotebookPanel)) return;
+    await panel.revealed;
+    const cell = targetOf(panel.content, String(args.id));
+    if (cell) await goToCell(panel.content, cell, String(args.id));
+  });
 };
