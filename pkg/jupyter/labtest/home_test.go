@@ -101,6 +101,18 @@ func TestHomeEndsWithTheProject(t *testing.T) {
 		`/18a Four questions\s+The project.*\s+20a The ledger\s+20c.*\s+Reference\s+19 .*\s+.*Glossary/.test(document.querySelector(".faultline-home-page").innerText)`)
 }
 
+func TestHomeOffersThreePaths(t *testing.T) {
+	sample.Slow(t)
+	lab := Start(t, "go.mod", tourPath, startHere, "notebooks/09-paxos.ipynb", "notebooks/10-raft.ipynb", warmUp)
+	within(lab, time.Minute, "open the lab", chromedp.Navigate(lab.address))
+	lab.homeSays("0 of 1 exercises finished")
+	(&Page{lab: lab}).Screenshot("home-paths")
+	const page = `/An evening.* hours.*The short path.* hours.*The full course.* hours.*Paxos\s+10 · Raft\s*short path/s`
+	lab.until(10*time.Second, "see the paths", page+`.test(document.querySelector(".faultline-home-page").innerText)`)
+	lab.choose("Start the short path")
+	lab.showing(tourPath)
+}
+
 // A link to a heading that has been reworded leads to the anchor that keeps its old name.
 func TestOldAnchor(t *testing.T) {
 	sample.Slow(t)

@@ -18,7 +18,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
-var update = flag.Bool("update", false, "regenerate the minutes in docs/learn/course.md, and the exercises' pictures")
+var update = flag.Bool("update", false, "regenerate the minutes in docs/learn/course.md, the lists of paths, and the exercises' pictures")
 
 var (
 	timedRow = regexp.MustCompile(`(?m)^(\| \[[^\]]+\]\(\.\./\.\./([^)]+)\) \|.*\| )(\d+)(–\d+)? \|$`)
@@ -83,7 +83,7 @@ func TestCourseMinutes(t *testing.T) {
 	const tolerance = 7.5
 	const debugging = 3 // an exercise may take this many times as long as its estimate
 	root := home(t).Root
-	page := filepath.Join(root, "docs", "learn", "course.md")
+	page := filepath.Join(root, coursePage)
 	text, err := os.ReadFile(page)
 	if err != nil {
 		t.Fatal(err)

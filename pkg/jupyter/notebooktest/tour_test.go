@@ -23,7 +23,7 @@ func tour(t *testing.T) *notebook.Notebook {
 	return n
 }
 
-func TestTourTakesAboutAnHour(t *testing.T) {
+func TestTourStaysShort(t *testing.T) {
 	n := tour(t)
 	for _, cell := range n.Cells {
 		cell.Source = folded.ReplaceAllString(cell.Source, "") // the story can be followed without the folds

@@ -209,6 +209,9 @@ func (w *writer) writeLessons() error {
 		}
 		if i+1 < len(w.lessons) && w.lessons[i+1].isFurther() == l.isFurther() {
 			data["Next"] = w.lessons[i+1]
+			if next := w.lesson(w.paths.Short.after(l.path)); next != w.lessons[i+1] {
+				data["NextOnShortPath"] = next
+			}
 		}
 		for k, cell := range l.notebook.Cells {
 			if file := l.codeFile(k); file != "" {

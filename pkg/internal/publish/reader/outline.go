@@ -12,6 +12,7 @@ type entry struct {
 	Title, Description string
 	Address, Further   string // of the lesson and its further reading, or ""
 	Exercises          []exerciseLink
+	IsOnShortPath      bool
 }
 
 // part is a heading on the root page with its lessons.
@@ -30,7 +31,7 @@ var outline = []struct {
 	lessons [][2]string
 }{
 	{"The idea", [][2]string{
-		{"00-start-here", "Run your first node, and learn to read the diagrams, in ten minutes."},
+		{"00-start-here", "Run your first node, and learn to read the diagrams."},
 		{"01-what-is-a-distributed-system", "See how many computers look like one, until one of them fails."},
 	}},
 	{"Four challenges", [][2]string{
@@ -53,7 +54,7 @@ var outline = []struct {
 		{"13-nakamoto", "Mine blocks as Bitcoin does, and find out how many confirmations are enough."},
 		{"13.2-inside-a-block", "Try to forge a block, and check real Bitcoin data with hashes and Merkle proofs."},
 		{"13.3-stake-and-finality", "Replace mining with deposits, and punish validators that vote twice."},
-		{"14-consensus-compared", "Measure the speed and the cost of six consensus algorithms on one network."},
+		{"14-consensus-compared", "Measure the speed and the cost of seven consensus algorithms on one network."},
 	}},
 	{"Replicas and time", [][2]string{
 		{"15-replication", "Keep copies of data on several servers without losing a confirmed write."},
@@ -125,6 +126,7 @@ func (w *writer) parts(exercises []exerciseLink) []part {
 			continue
 		}
 		e := entry{Title: l.Title, Description: l.Description, Address: w.address(l.path), Exercises: left[l.number()]}
+		e.IsOnShortPath = slices.Contains(w.paths.Short.Steps, l.path)
 		delete(left, l.number())
 		if f := further[l]; f != nil {
 			e.Further = w.address(f.path)

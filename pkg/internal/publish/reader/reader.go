@@ -74,6 +74,7 @@ type writer struct {
 	Site
 	dir     string
 	lessons []*lesson
+	paths   struct{ Evening, Short, Full coursePath }
 	common  common
 
 	questions []question // of the practice quiz, if it has a page
@@ -98,6 +99,9 @@ type common struct {
 func WritePages(ctx context.Context, dir string, site Site) (err error) {
 	w := &writer{Site: site, dir: dir}
 	if w.lessons, err = readLessons(site.Home, site.List); err != nil {
+		return err
+	}
+	if err := w.readPaths(); err != nil {
 		return err
 	}
 	if err := w.readQuiz(); err != nil {

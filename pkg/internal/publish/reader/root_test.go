@@ -53,3 +53,22 @@ func TestTheRootPageListsEverythingOnceWithItsLesson(t *testing.T) {
 		}
 	}
 }
+
+func TestThePagesOfferTheShortPath(t *testing.T) {
+	dir := writeCourse(t, Site{Lab: fstest.MapFS{}}, map[string]*notebook.Notebook{
+		"00-blockchain-tour.ipynb": {}, "05-byzantine-failures.ipynb": {}, "06-cap.ipynb": {},
+		"07-two-generals.ipynb": {}, "10-raft.ipynb": {}, "11-pbft.ipynb": {},
+	})
+	root := readFile(t, dir, "index.html")
+	wantAll(t, root, ">An evening<", ">The short path<", ">The full course<", " hours.</b>")
+	if marked := strings.Count(root, "<small>short path"); marked != 3 {
+		t.Errorf("%d lessons are marked, want 05, 06 and 10", marked)
+	}
+	wantAll(t, readFile(t, dir, folder, "06-cap.html"),
+		`rel="next" href="07-two-generals.html"`, `href="10-raft.html"><small>Next on the short path`)
+	for _, name := range []string{"05-byzantine-failures", "07-two-generals", "10-raft"} { // this site lacks 13
+		if strings.Contains(readFile(t, dir, folder, name+".html"), "Next on the short path") {
+			t.Errorf("%s offers a second way", name)
+		}
+	}
+}

@@ -3,6 +3,7 @@
 import { button, html } from "../../dom.js";
 import { messageOf } from "../../errors.js";
 import { link, unreadable } from "../exercise/views.js";
+import paths from "./paths.json";
 import {
   assigned,
   counted,
@@ -45,46 +46,40 @@ const meter = (inventory) =>
     ),
   );
 
-/** @type {(inventory: Inventory, open: Open, warmUpPath?: string) => HTMLElement} */
-const paths = (inventory, open, warmUpPath = "") => {
-  const has = (/** @type {string} */ wanted) => (inventory.notebooks.some(({ path }) => path === wanted) ? wanted : "");
-  const toProgram = assigned(inventory).filter((e) => !isDone(e) && !isQuiz(e));
-  const next = toProgram.find(({ name }) => name === inventory.next) ??
-    toProgram[0] ?? { name: warmUp, path: warmUpPath };
-  const offers = [
-    [
-      "The one-hour tour",
-      "Defend Bob's shop against Alice's tricks, and then design a blockchain of your own. You need no programming.",
-      "Start the tour",
-      has(tour),
-    ],
-    [
-      "The full course",
-      "Go from lost messages to Raft, Bitcoin and a blockchain of your own. It begins with a short introduction.",
-      "Start the course",
-      has(start),
-    ],
-    [
-      "Straight to the exercises",
-      "Write the missing part of a protocol, and have it tested against crashes and a faulty network.",
-      next.name === warmUp ? "Start the warm-up" : `Open exercise ${numberOf(next.name)}`,
-      next.path,
-    ],
-  ];
-  return html(
+/** @type {(inventory: Inventory, open: Open) => HTMLElement} */
+const offers = ({ notebooks }, open) =>
+  html(
     "div",
     { class: "faultline-paths" },
-    ...offers
-      .filter((offer) => offer[3])
-      .map(([title, text, label, path]) =>
+    ...[
+      { ...paths.evening, label: "Start the tour", first: tour },
+      { ...paths.short, label: "Start the short path", first: tour },
+      { ...paths.full, label: "Start the course", first: start },
+    ]
+      .filter(({ first }) => notebooks.some(({ path }) => path === first))
+      .map(({ title, time, text, label, first }) =>
         html(
           "section",
           { class: "faultline-path" },
           html("h2", {}, title),
-          html("p", {}, text),
-          mainButton(label, () => open(path)),
+          html("p", {}, html("strong", {}, `${time}. `), text),
+          mainButton(label, () => open(first)),
         ),
       ),
+  );
+
+/** @type {(inventory: Inventory, open: Open, warmUpPath?: string) => HTMLElement | string} */
+const nextExercise = (inventory, open, warmUpPath = "") => {
+  const toProgram = assigned(inventory).filter((e) => !isDone(e) && !isQuiz(e));
+  const next = toProgram.find(({ name }) => name === inventory.next) ??
+    toProgram[0] ?? { name: warmUp, path: warmUpPath };
+  if (!next.path) return "";
+  const label = next.name === warmUp ? "Start the warm-up" : `Open exercise ${numberOf(next.name)}`;
+  return html(
+    "p",
+    { class: "faultline-resume" },
+    "Straight to the exercises: ",
+    link(label, () => open(next.path)),
   );
 };
 
@@ -117,6 +112,7 @@ const outline = (inventory, visited, open) => {
     row(
       [
         link(lesson.title, () => open(lesson.path)),
+        paths.short.steps.includes(lesson.path) ? html("span", { class: "faultline-short" }, "short path") : "",
         visited.includes(lesson.path) ? html("span", { class: "faultline-visited" }, "opened") : "",
       ],
       chips((e) => lessonOf(inventory, e) === lesson),
@@ -187,7 +183,8 @@ export class Home {
     this.#top.replaceChildren(
       ...unreadable(inventory),
       resume(inventory, visited, open),
-      paths(inventory, open, early?.warmUp),
+      offers(inventory, open),
+      nextExercise(inventory, open, early?.warmUp),
     );
     this.#bottom.replaceChildren(
       html("h2", {}, "Your progress"),
