@@ -36,14 +36,16 @@ func TestClusterRunsASolvedExercise(t *testing.T) {
 	}
 }
 
+func TestClusterAppliesAPayment(t *testing.T) {
+	sample.Slow(t)
+	c := openConsole(t, "../../solutions/10c-raft-recovery.ipynb")
+	c.retry("send all Propose{Command: 10}", `Applied.*Balance:10\}`) // only a leader accepts it
+}
+
 func TestClusterRunsOrRefusesEveryExercise(t *testing.T) {
 	sample.Slow(t)
-	// Only the leader accepts a payment, and it may change, so the payment is made several times.
-	pay := "wait leader\n" + strings.Repeat("send all Propose{Command: 10}\nwait 200ms\n", 5) + "wait Applied\n"
-	if out := clusterSession(t, pay, "../../solutions/10c-raft-recovery.ipynb"); !strings.Contains(out, "Balance:10}") {
-		t.Errorf("no payment was applied:\n%s", out)
-	}
 	for _, e := range sample.One(t, course.Exercises) {
+		// Nothing has to happen in this time, so a busy machine cannot fail the test.
 		out := clusterSession(t, "wait 500ms\n", "../../solutions/"+e.Name+".ipynb")
 		if !strings.Contains(out, "has no node") && (!strings.Contains(out, "Starting") || strings.Contains(out, " problem: ")) {
 			t.Errorf("%s:\n%s", e.Name, out)
@@ -53,21 +55,59 @@ func TestClusterRunsOrRefusesEveryExercise(t *testing.T) {
 
 func TestClusterSuppliesPartners(t *testing.T) {
 	sample.Slow(t)
-	for _, c := range sample.Of(t, []struct{ exercise, role, input, want string }{
-		{"04a-clock-sync", "", "wait n1 is within\nwait n2 is within\n", `(?s)n1 is \d+ms behind.*n1 is within`},
-		{"08a-byzantine-generals", "Lieutenant", "wait n3 output\n", `n3 output: Obey\{Attack:true\}`},
-		{"08a-byzantine-generals", "Scribe", "wait n3 output\n", `n3 output: Obey\{Attack:true\}`},
-		{"13d-light-client", "", `send 1 Order("Mine the payment")` + "\nwait Tip\nwait 500ms\n" +
-			`send 0 Ask{Payment{From: "Eve", To: "shop", Amount: 100}}` + "\nwait Answer\n", `n0 output: Answer\{Confirmations:1\}`},
-		{"13d-light-client", "", `send 1 Order("mine")` + "\nwait no order\n", `choose from \["Mine an easy block"`},
-		{"15a-primary-backup", "", "send 3 View{1, []ID{0, 1, 2}}\nwait 500ms\nsend 0 Update{ID: 1, Value: 7}\nwait Done\n" +
-			"kill 0\nsend 3 View{2, []ID{1, 2}}\nwait 500ms\nsend 1 Query{ID: 2}\nwait Result\n", `n1 output: Result\{ID:2 .*Value:7`},
-	}) {
-		out := clusterSession(t, c.input, "../../solutions/"+c.exercise+".ipynb", "--role", c.role)
-		if !regexp.MustCompile(c.want).MatchString(out) {
-			t.Errorf("%s %s: nothing matches %s:\n%s", c.exercise, c.role, c.want, out)
-		}
+	t.Run("time server", func(t *testing.T) {
+		c := openConsole(t, "../../solutions/04a-clock-sync.ipynb")
+		c.await(`(?s)n1 is \d+ms behind.*n1 is within`)
+		c.await(`n2 is within`)
+	})
+	for _, role := range []string{"Lieutenant", "Scribe"} {
+		t.Run("commander of a "+role, func(t *testing.T) {
+			openConsole(t, patientGenerals(t), "--role", role).await(`n3 output: Obey\{Attack:true\}`)
+		})
 	}
+	t.Run("full node", func(t *testing.T) {
+		c := openConsole(t, "../../solutions/13d-light-client.ipynb")
+		c.enter(`send 1 Order("Mine the payment")`)
+		c.retry(`send 0 Ask{Payment{From: "Eve", To: "shop", Amount: 100}}`, `n0 output: Answer\{Confirmations:1\}`)
+		c.enter(`send 1 Order("mine")`)
+		c.await(`choose from \["Mine an easy block"`)
+	})
+	t.Run("master", func(t *testing.T) {
+		c := openConsole(t, "../../solutions/15a-primary-backup.ipynb")
+		c.enter("send 3 View{1, []ID{0, 1, 2}}")
+		c.retry("send 0 Update{ID: 1, Value: 7}", `n0 output: Done`)
+		c.enter("kill 0")
+		c.enter("send 3 View{2, []ID{1, 2}}")
+		c.retry("send 1 Query{ID: 2}", `n1 output: Result\{ID:2 .*Value:7`)
+	})
+}
+
+// patientGenerals returns a copy of 08a's solution that waits for its messages instead of a deadline,
+// which a busy machine may miss. Package byzantine tests in virtual time that the commander is punctual.
+func patientGenerals(t *testing.T) string {
+	const name = "08a-byzantine-generals.ipynb"
+	data, err := os.ReadFile("../../solutions/" + name)
+	if err != nil {
+		t.Fatal(err)
+	}
+	text := string(data)
+	for timed, patient := range map[string]string{
+		`len(signers) < byzantine.RoundOf(env)`: `false`,
+		`(l *Lieutenant) Timer(env sim.Env, name string) {`: `(l *Lieutenant) Timer(env sim.Env, name string) {\n` +
+			`if len(l.votes) < 3 { env.SetTimer(name, byzantine.Round); return }`,
+		`(s *Scribe) Timer(env sim.Env, name string) {`: `(s *Scribe) Timer(env sim.Env, name string) {\n` +
+			`if len(s.orders) == 0 { env.SetTimer(name, byzantine.Round); return }`,
+	} {
+		if !strings.Contains(text, timed) {
+			t.Fatalf("the solution no longer has %s", timed)
+		}
+		text = strings.ReplaceAll(text, timed, patient)
+	}
+	path := filepath.Join(t.TempDir(), name)
+	if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	return path
 }
 
 func TestClusterSaysWhatItCannotRun(t *testing.T) {
