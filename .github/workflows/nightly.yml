@@ -8,6 +8,8 @@ permissions:
   contents: read
 jobs:
   full:
+    # A private repository has few free minutes, so there it runs only by hand.
+    if: github.event_name == 'workflow_dispatch' || github.event.repository.visibility == 'public'
     uses: ./.github/workflows/steps.yml
     with:
       script: .ci/full
