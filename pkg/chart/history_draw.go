@@ -183,6 +183,7 @@ func (h *history) drawBars(c draw.Canvas, bars []draw.Rectangle) {
 func (h *history) drawLabels(c draw.Canvas, box draw.Rectangle, bars []draw.Rectangle) {
 	s := style(smallSize, ink)
 	above := map[int]draw.Length{} // where the last label above each row's bars ended
+	after := map[int]draw.Length{} // likewise beside them, because several bars can end at the same place
 	order := upTo(len(bars))
 	slices.SortStableFunc(order, func(a, b int) int { return cmp.Compare(bars[a].Min.X, bars[b].Min.X) })
 	for _, i := range order {
@@ -200,8 +201,9 @@ func (h *history) drawLabels(c draw.Canvas, box draw.Rectangle, bars []draw.Rect
 		if free, taken := above[row]; from < box.Min.X || taken && from < free+3 {
 			end := b.Max.X + w + 6
 			inTheWay := func(k int) bool { return k != i && h.row[k] == row && bars[k].Max.X > b.Max.X && bars[k].Min.X < end }
-			if end <= box.Max.X && !slices.ContainsFunc(order, inTheWay) {
+			if after[row] <= b.Max.X && end <= box.Max.X && !slices.ContainsFunc(order, inTheWay) {
 				c.Write(s, draw.Point{X: b.Max.X + 3, Y: b.Center().Y - 0.36*smallSize}, text)
+				after[row] = end
 			}
 			continue
 		}

@@ -91,6 +91,14 @@ func TestHistoryRows(t *testing.T) {
 	})
 }
 
+func TestHistoryLabelsOfSimultaneousOperationsDoNotOverlap(t *testing.T) {
+	instant := sim.Operation{Input: check.Read{Key: "x"}, Output: 1}
+	long := sim.Operation{Client: 1, Input: check.Read{Key: "x"}, Output: 1, Returned: ms}
+	if err := checkPicture(History(Spec{}, []sim.Operation{instant, instant, instant, long}, check.Verdict{})); err != nil {
+		t.Error(err)
+	}
+}
+
 func TestHistoryIsRefused(t *testing.T) {
 	op := sim.Operation{Input: check.Read{Key: "x"}, Invoked: 2, Returned: 1}
 	for want, p := range map[string]*Picture{
