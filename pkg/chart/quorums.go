@@ -24,7 +24,7 @@ const (
 )
 
 // Quorums draws nodes in a ring, with an outline around each quorum. Intersections are
-// filled, and faulty nodes are crossed out. A caption gives the size of each intersection
+// filled, and faulty nodes have horns. A caption gives the size of each intersection
 // and the number of correct nodes in it; if there are none, the two quorums can decide
 // differently. Only Title, Note, Width and Height of spec are used.
 func Quorums(spec Spec, nodes []string, faulty []int, quorums ...Quorum) *Picture {
@@ -194,9 +194,15 @@ func (r *ring) legend() (list []entry) {
 	return list
 }
 
-// drawNode draws a node as a disc: filled if it stands out, crossed if it is
-// faulty.
-func drawNode(c draw.Canvas, at draw.Point, r draw.Length, colour color.RGBA, full, crossed bool) {
+// drawNode draws a node as a disc, which is filled if it stands out. A faulty node has horns,
+// as in a scene.
+func drawNode(c draw.Canvas, at draw.Point, r draw.Length, colour color.RGBA, full, faulty bool) {
+	if faulty {
+		for _, side := range []draw.Length{-r, r} {
+			corner := func(x, y draw.Length) draw.Point { return at.Add(draw.Point{X: x * side, Y: y * r}) }
+			c.Fill(draw.Lines([]draw.Point{corner(0.95, 0.3), corner(1, 1.6), corner(0.3, 0.9)}), colour)
+		}
+	}
 	path := disc(nil, at, r)
 	if full {
 		c.Fill(path, colour)
@@ -204,19 +210,6 @@ func drawNode(c draw.Canvas, at draw.Point, r draw.Length, colour color.RGBA, fu
 		c.Fill(path, white)
 	}
 	c.Stroke(path, stroke(colour, 1.2))
-	if crossed {
-		crossOut(c, at, r)
-	}
-}
-
-// crossOut crosses a node out, and leaves its name to be read.
-func crossOut(c draw.Canvas, at draw.Point, r draw.Length) {
-	var lines [][]draw.Point
-	for _, d := range []draw.Point{{X: 1, Y: 1}, {X: 1, Y: -1}, {X: -1, Y: 1}, {X: -1, Y: -1}} {
-		lines = append(lines, []draw.Point{{X: at.X + 0.5*r*d.X, Y: at.Y + 0.5*r*d.Y}, {X: at.X + 1.1*r*d.X, Y: at.Y + 1.1*r*d.Y}})
-	}
-	c.Stroke(draw.Lines(lines...), stroke(white, 4))
-	c.Stroke(draw.Lines(lines...), stroke(vermillion, 2.2))
 }
 
 func (r *ring) draw(c draw.Canvas) {
@@ -283,6 +276,8 @@ func (r *ring) drawNames(c draw.Canvas, at []draw.Point, middle draw.Point, node
 		spots := []draw.Point{{X: p.X + far, Y: p.Y - tickSize/2}}
 		if p.X < middle.X-1 {
 			spots = []draw.Point{{X: p.X - far - w, Y: p.Y - tickSize/2}}
+		} else if p.X < middle.X+1 {
+			spots[0].X += far / 2 // outlines leave the top and the bottom at a slant
 		}
 		b.write(c, s, name, spots, 0, 0)
 	}

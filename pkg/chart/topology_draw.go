@@ -121,6 +121,15 @@ func (m *mesh) draw(c draw.Canvas) {
 	}
 }
 
+// crossOut crosses a node out, and leaves its name to be read.
+func crossOut(c draw.Canvas, at draw.Point, r draw.Length) {
+	var lines [][]draw.Point
+	for _, d := range []draw.Point{{X: 1, Y: 1}, {X: 1, Y: -1}, {X: -1, Y: 1}, {X: -1, Y: -1}} {
+		lines = append(lines, []draw.Point{{X: at.X + 0.5*r*d.X, Y: at.Y + 0.5*r*d.Y}, {X: at.X + 1.1*r*d.X, Y: at.Y + 1.1*r*d.Y}})
+	}
+	c.Stroke(draw.Lines(lines...), stroke(vermillion, clampLength(r/4, 1, 2.2)))
+}
+
 func clampLength(v, low, high draw.Length) draw.Length { return min(max(v, low), high) }
 
 func (m *mesh) drawWires(c draw.Canvas, at []draw.Point) {
