@@ -15,6 +15,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/consensus/raft"
 	"github.com/faultline-go/faultline/pkg/game"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
+	"github.com/faultline-go/faultline/pkg/lesson"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -44,10 +45,12 @@ func TestHomeRecording(t *testing.T) {
 		t.Fatal(err)
 	}
 	config := sim.Config{Nodes: 5, Seed: 1, Link: sim.Link{Latency: sim.Uniform(10*ms, 18*ms)}}
+	config.Names = []string{"S1", "S2", "S3", "S4", "S5"}
 	record := func(until time.Duration) *cluster.Recording {
 		r, err := cluster.Record(cluster.Spec{
 			Config: config, NewNode: setup.Service.New, Duration: until,
 			Title: "Raft: the leader crashes, and the others elect a new one",
+			Label: inWords, Kind: inWords,
 			Caption: func(w *sim.World, id sim.ID) string {
 				return fmt.Sprint("term ", w.Node(id).(*consensus.Server).Log.(*raft.Replica).Term())
 			},
@@ -72,6 +75,23 @@ func TestHomeRecording(t *testing.T) {
 		t.Fatal(err)
 	}
 	wantGenerated(t, "../web/src/components/home/recording.json", string(recording)+"\n")
+}
+
+// inWords names Raft's messages as the opening of lesson 10 does.
+func inWords(value any) string {
+	switch v := value.(type) {
+	case raft.RequestVote:
+		return "“Vote for me!”"
+	case raft.RequestVoteReply:
+		return lesson.If(v.VoteGranted, "“Yes”", "“No”")
+	case raft.AppendEntries:
+		return lesson.If(len(v.Entries) > 0, "“Store this!”", "“I am alive”")
+	case raft.AppendEntriesReply:
+		return "“OK”"
+	case raft.Elected:
+		return "elected"
+	}
+	return ""
 }
 
 // leaders returns the processes whose status is "leader" at the end of a recording.
