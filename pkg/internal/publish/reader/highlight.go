@@ -33,7 +33,7 @@ func highlight(source string) string {
 var linePattern = regexp.MustCompile(`([ \t]*)(\S.*)`)
 
 // wrappable puts a line's text into a box that wraps beside its indentation. The indentation and
-// the line break stay outside the box, so that copying gives the source. page.js does the same.
+// the line break stay outside the box, so that copying gives the source. cell.js does the same.
 func wrappable(line []string) string {
 	indentation, text := line[1], line[2]
 	if indentation == "" {

@@ -89,5 +89,6 @@ func narrowLayout(o *notebook.Output) string {
 }
 
 func preformatted(text string) string {
-	return `<pre tabindex="0">` + html.EscapeString(colourCodes.ReplaceAllString(text, "")) + "</pre>"
+	text = html.EscapeString(colourCodes.ReplaceAllString(text, ""))
+	return `<pre tabindex="0">` + replace(linePattern, text, wrappable) + "</pre>"
 }

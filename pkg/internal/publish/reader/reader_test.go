@@ -97,7 +97,7 @@ func TestALessonsPage(t *testing.T) {
 		`Edit</a></details>`+"\n"+`<div class="faultline-outputs">`,
 		"</ul>\n"+`<label class="faultline-guess">`,
 		`<span class="string">&#34;&lt;b&gt;&#34;</span>, <span class="number">1</span>) <span class="comment">// why</span>`,
-		`<summary>Show the result</summary><div class="faultline-outputs"><div class="faultline-output"><pre tabindex="0">&lt;b&gt;1</pre>`,
+		`<summary>Show the result</summary><div class="faultline-outputs"><div class="faultline-output"><pre tabindex="0"><span class="line">&lt;b&gt;1</span></pre>`,
 		`href="../lab/index.html?path=notebooks/01-a.ipynb">Open in the lab`, `rel="next" href="02%20b.html"`)
 	wantAll(t, readFile(t, dir, "read/02 b.html"), `rel="prev" href="01-a.html"`)
 }

@@ -11,18 +11,18 @@ import (
 	"github.com/faultline-go/faultline/pkg/web/webtest"
 )
 
-func TestCodeWrapsOnAPhoneAndIsCopiedAsItIs(t *testing.T) {
+func TestCodeAndOutputWrapOnAPhoneAndAreCopiedAsTheyAre(t *testing.T) {
 	long := strings.Repeat("a <b> & $1 ", 9) + "end"
 	source := "// " + long + "\nfunc f() {\n\tif true {\n\n\t\tprintln(`" + long + "\n\n    " + long + "`)\n\t\t" +
 		strings.Repeat("x", 80) + "()\n\t}\n}"
-	lesson := &notebook.Notebook{Cells: []*notebook.Cell{textCell("# A\n\n```go\n" + source + "\n```"), codeCell(source, "")}}
+	lesson := &notebook.Notebook{Cells: []*notebook.Cell{textCell("# A\n\n```go\n" + source + "\n```"), codeCell(source, source)}}
 	dir := writeCourse(t, Site{Lab: fstest.MapFS{}}, map[string]*notebook.Notebook{"01-a.ipynb": lesson})
 	v := newVisitor(t, func() (course, error) { return course{dir: dir}, nil })
 	v.Resize(390, 844)
 	v.Visit(v.address + "read/01-a.html")
 	v.Screenshot("phone-code")
 	v.checkWidth()
-	for _, block := range []string{find(".text pre"), find("pre.code")} {
+	for _, block := range []string{find(".text pre"), find("pre.code"), find(".faultline-output > pre")} {
 		if webtest.Value[bool](v.Browser, block+".scrollWidth > "+block+".clientWidth") {
 			t.Errorf("%s scrolls", block)
 		}

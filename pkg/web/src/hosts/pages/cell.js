@@ -21,6 +21,18 @@ import { failToLoad, Programs } from "./programs.js";
 
 /** @import { Bundle, Cell, Input, Output } from "../../host.js" */
 
+/** Returns code or output as lines that can wrap, in the form that highlight.go writes. @param {string} source */
+export const linesOf = (source) =>
+  source.split(/^/m).flatMap((line) => {
+    const [, indentation = "", text = "", end = ""] = /^([ \t]*)(.*)([^]*)/.exec(line) ?? [],
+      tabs = indentation.split("\t").length - 1;
+    return [
+      indentation,
+      html("span", { class: "line", style: `--tabs:${tabs};--spaces:${indentation.length - tabs}` }, text),
+      end,
+    ];
+  });
+
 const programs = new Programs();
 const announcer = document.body.appendChild(html("div", { class: "announcer", role: "status" }));
 
@@ -151,7 +163,7 @@ class Slot {
       this.node.replaceChildren(
         Object.assign(html("div", { class: "table", tabindex: 0 }), { innerHTML: data["text/html"] }),
       );
-    else this.node.replaceChildren(html("pre", { tabindex: 0 }, text));
+    else this.node.replaceChildren(html("pre", { tabindex: 0 }, ...(text ? linesOf(text) : [])));
     // A page turns the still picture into a chart of ECharts, and a slide does not.
     set(this.node, { "data-echarts": textOf(data[echartsType]) || undefined });
     if (!(echartsType in data)) return;

@@ -2,7 +2,7 @@
 // can be read without it.
 
 import { html, set } from "../../dom.js";
-import { PageCell } from "./cell.js";
+import { linesOf, PageCell } from "./cell.js";
 import { keptProgress, showEarlierBets, showProgress, storedUnder } from "./progress.js";
 import { shareDesigns } from "./share.js";
 import { followStory } from "./story.js";
@@ -147,18 +147,6 @@ const watchChart = (output) => {
   });
   observer.observe(output);
 };
-
-/** Returns code as lines that can wrap, in the form that highlight.go writes. @param {string} source */
-const linesOf = (source) =>
-  source.split(/^/m).flatMap((line) => {
-    const [, indentation = "", text = "", end = ""] = /^([ \t]*)(.*)([^]*)/.exec(line) ?? [],
-      tabs = indentation.split("\t").length - 1;
-    return [
-      indentation,
-      html("span", { class: "line", style: `--tabs:${tabs};--spaces:${indentation.length - tabs}` }, text),
-      end,
-    ];
-  });
 
 /** Replaces the link to a scene's code by the code, when its fold is opened. @param {HTMLAnchorElement} link */
 const watchCode = (link) =>
