@@ -102,6 +102,27 @@ func TestACellWaitsForItsSession(t *testing.T) {
 	}
 }
 
+func TestTheStripGoesIfSetupEndsWhileThePageLoads(t *testing.T) {
+	sample.Slow(t)
+	lab := Start(t, "go.mod")
+	publish := setupState(t)
+	publish(`{"pending": {"cells": "packages for cells"}}`)
+	// JupyterLab lays out its page only when it has its settings.
+	if _, err := chromedp.Call(lab.browser, fetch.Enable, fetch.EnableParams{Patterns: []*fetch.RequestPattern{{URLPattern: "*/api/settings*"}}}); err != nil {
+		t.Fatal(err)
+	}
+	within(lab, time.Minute, "open the lab", chromedp.Navigate(lab.address+"&reset"))
+	const answers = `(performance.setResourceTimingBufferSize(1e4), performance.getEntriesByType("resource").filter(e => e.name.includes("/faultline/setup")))`
+	lab.until(time.Minute, "hear that set-up runs", answers+`.length > 0`)
+	publish(`{}`)
+	lab.until(time.Minute, "hear that it has ended", answers+`.some(e => e.decodedBodySize === "{}".length)`)
+	if _, err := chromedp.Call(lab.browser, fetch.Disable, struct{}{}); err != nil {
+		t.Fatal(err)
+	}
+	lab.until(time.Minute, "see the home page", `document.querySelector(".faultline-home-page")`)
+	lab.until(5*time.Second, "see no strip", `!document.getElementById("faultline-setup")`)
+}
+
 // setupState returns a function that replaces the state of the lab's set-up, until the test ends.
 func setupState(t *testing.T) (publish func(state string)) {
 	h, err := jupyter.FindHere()

@@ -46,7 +46,8 @@ const follow = async (app) => {
   const bar = html("progress", { "aria-label": "Set-up" }),
     text = html("span", { role: "status" });
   const strip = new Widget({ node: html("div", { id: "faultline-setup" }, bar, text) });
-  app.shell.add(strip, "header");
+  // A shell that is still loading queues the strip, and would show it even if it has been disposed of by then.
+  void app.restored.then(() => strip.isDisposed || app.shell.add(strip, "header"));
   /** @param {string} message */
   const say = (message) => text.textContent === message || text.replaceChildren(message); // a screen reader repeats each change
   while (now.pending) {
