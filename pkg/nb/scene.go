@@ -48,6 +48,7 @@ type SceneOptions struct {
 	Backdrop string
 	// Colors gives words a colour: ochre, blue, magenta or purple. An actor, message or block takes the
 	// colour of the first such word in its text. Alice, Bob, Carol and Dave have these four already.
+	// There is also red, for a value of that name. Avoid it otherwise, because bad outcomes are red.
 	Colors map[string]string
 	// Timer is the name of a timer that is drawn as a ring around each process that has set it.
 	Timer string
@@ -244,8 +245,8 @@ func (o SceneOptions) check(processes int) error {
 		return fmt.Errorf("the option Crash is %v, but the IDs go from 0 to %d", o.Crash, processes-1)
 	}
 	for _, word := range slices.Sorted(maps.Keys(o.Colors)) {
-		if word == "" || !slices.Contains([]string{"ochre", "blue", "magenta", "purple"}, o.Colors[word]) {
-			return fmt.Errorf("the colour of %q is %q: give a word ochre, blue, magenta or purple; red and green are kept for outcomes", word, o.Colors[word])
+		if word == "" || !slices.Contains([]string{"ochre", "blue", "magenta", "purple", "red"}, o.Colors[word]) {
+			return fmt.Errorf("the colour of %q is %q: give a word ochre, blue, magenta, purple or red; green is kept for outcomes", word, o.Colors[word])
 		}
 	}
 	return nil

@@ -36,7 +36,7 @@ func TestMistakesInAScene(t *testing.T) {
 		"needs the function End":        func(o *SceneOptions, _ *rally) { o.End = nil },
 		"1 actors for 2 processes":      func(o *SceneOptions, _ *rally) { o.Cast = []Actor{{}} },
 		"the IDs go from 0 to 1":        func(o *SceneOptions, _ *rally) { o.Crash = sim.Group{2} },
-		"red and green are kept":        func(o *SceneOptions, _ *rally) { o.Colors = map[string]string{"ball": "red"} },
+		"green is kept for outcomes":    func(o *SceneOptions, _ *rally) { o.Colors = map[string]string{"ball": "green"} },
 		"which is not among":            func(o *SceneOptions, _ *rally) { o.Answers = []string{"Ben", "Cleo"} },
 		"the function View panicked: x": func(o *SceneOptions, _ *rally) { o.View = func(*sim.World, *View) { panic("x") } },
 		"the function End panicked: x":  func(o *SceneOptions, _ *rally) { o.End = func(*sim.World) Outcome { panic("x") } },

@@ -14,10 +14,10 @@ const (
 	stillBad  = "#b12"
 )
 
-var stillColours = map[string]string{"ochre": "#950", "blue": "#06b", "magenta": "#a28", "purple": "#64c"}
+var stillColours = map[string]string{"ochre": "#950", "blue": "#06b", "magenta": "#a28", "purple": "#64c", "red": "#c12"}
 
 // stillPaints has a brighter shade of each colour, for drawings.
-var stillPaints = map[string]string{"#950": "#ea4", "#06b": "#6ae", "#a28": "#e7b", "#64c": "#a9e"}
+var stillPaints = map[string]string{"#950": "#ea4", "#06b": "#6ae", "#a28": "#e7b", "#64c": "#a9e", "#c12": "#e33"}
 
 // canvas is a still picture while it is drawn. Its texts lie above everything else.
 type canvas struct {
