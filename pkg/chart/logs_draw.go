@@ -261,7 +261,9 @@ func drawEntry(c draw.Canvas, box draw.Rectangle, l look, v verdict, overwritten
 	c.Stroke(box.Path(), line)
 	switch {
 	case v == disagree:
-		c.Stroke(draw.Lines([]draw.Point{box.Min, box.Max}, []draw.Point{{X: box.Min.X, Y: box.Max.Y}, {X: box.Max.X, Y: box.Min.Y}}), stroke(vermillion, 1))
+		side := min(7, box.Size().X/3) // the cross stays in a corner, clear of the text
+		box = boxAt(box.Max.X-2-side, box.Max.Y-2-side, box.Max.X-2, box.Max.Y-2)
+		c.Stroke(draw.Lines([]draw.Point{box.Min, box.Max}, []draw.Point{{X: box.Min.X, Y: box.Max.Y}, {X: box.Max.X, Y: box.Min.Y}}), stroke(vermillion, 1.6))
 	case overwritten:
 		y := box.Center().Y
 		c.StrokeLine(stroke(soft, 1), box.Min.X, y, box.Max.X, y)

@@ -74,7 +74,7 @@ func mentionsColour(state string) bool {
 // kindOf returns what the states with the same look have in common.
 func (l *timeline) kindOf(state string) string {
 	if l.hasValues {
-		return numbers.ReplaceAllString(state, "n")
+		return numbers.ReplaceAllString(state, "…")
 	}
 	return state
 }

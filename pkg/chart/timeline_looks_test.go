@@ -52,7 +52,7 @@ func TestVotesAndLocksAreDrawnAsState(t *testing.T) {
 		t.Errorf("the rows are %v", l.names)
 	}
 	labels := convert.All(l.legend(l.states), func(e entry) string { return e.label })
-	want := []string{"leader", "promised n", "locked red in round n", "decided red", "prevoted blue", "locked blue in round 2", "no status"}
+	want := []string{"leader", "promised …", "locked red in round …", "decided red", "prevoted blue", "locked blue in round 2", "no status"}
 	if !slices.Equal(labels, want) {
 		t.Errorf("the legend is %q", labels)
 	}
