@@ -20,11 +20,12 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
-// SceneOptions says what a [Scene] shows. End is required, and so are Question and Answers, or Chart.
+// SceneOptions says what a [Scene] shows. End is required, and so is Question or Chart.
 type SceneOptions struct {
 	// Title describes the situation before the run begins.
 	Title string
-	// Question is what the reader bets on, by choosing one of two to four Answers.
+	// Question is what the reader bets on, by choosing one of two to four Answers. Without Answers and
+	// Chart, there is no bet: the scene opens at the end of its run, and the reader can move immediately.
 	Question string
 	Answers  []string
 	// Chart, if not nil, returns the arguments of a [Guess]. Without Question and Answers, the reader
@@ -230,8 +231,11 @@ func (o SceneOptions) cast(c sim.Config) []Actor {
 var backdrops = []string{"town", "country", "sea", "sky", "mine", "theatre"}
 
 func (o SceneOptions) check(processes int) error {
+	isBet := o.Question != "" && len(o.Answers) >= 2 && len(o.Answers) <= 4
+	isGuess := o.Question == "" && o.Answers == nil && o.Chart != nil
+	isPuzzle := o.Question != "" && o.Answers == nil && o.Chart == nil
 	switch {
-	case (o.Chart == nil || o.Question != "" || o.Answers != nil) && (o.Question == "" || len(o.Answers) < 2 || len(o.Answers) > 4):
+	case !isBet && !isGuess && !isPuzzle:
 		return errors.New("it needs a Question and two to four Answers")
 	case o.End == nil:
 		return errors.New("it needs the function End, which finds the right answer in the finished run")

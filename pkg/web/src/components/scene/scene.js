@@ -74,6 +74,7 @@ export class Scene {
     const kept = this.#keptProgress();
     if (Array.isArray(kept?.goals) && kept.isWithdrawn) this.#earlierGoals = kept.goals;
     else if (Array.isArray(kept?.goals)) [this.#progress, this.#judged] = [kept, true];
+    if (!this.#hasBet) [this.#progress, this.#judged] = [this.#progress ?? { right: "", won: false, goals: [] }, true];
     if (data.recording) this.play = new Play(this, data.recording);
     else if (data.chart?.cast)
       this.#still = new Stage({
@@ -164,6 +165,11 @@ export class Scene {
     return /** @type {Outcome} */ (this.play?.outcome ?? this.data.chart?.outcome);
   }
 
+  /** A scene without a bet can be played immediately. */
+  get #hasBet() {
+    return Boolean(this.data.answers ?? this.data.chart);
+  }
+
   /** Whether the bet is a guess on the chart. A scene with answers of its own shows its chart only after the run. */
   get #betsOnChart() {
     return Boolean(this.data.chart && !this.data.answers);
@@ -222,6 +228,7 @@ export class Scene {
     this.palette = new Palette(data.colors);
     this.isChanged = true;
     this.#judged = true; // the run that a bet was about is gone
+    if (!this.#hasBet) this.#save();
     this.#clearBadge();
     this.#message.replaceChildren();
     this.#showControls();
@@ -418,6 +425,7 @@ export class Scene {
       "data-charting": this.#isCharting && Boolean(this.#stage),
       "data-phase": ended ? "ended" : progress ? "playing" : "bet",
       "data-judged": this.#judged,
+      "data-untouched": !this.#hasBet && !this.#cell?.progress.get(this.data.question),
       "data-played": this.#isPlayed,
       "data-won": this.#judged && progress?.guess !== undefined && String(progress.won),
     };
@@ -467,6 +475,10 @@ export class Scene {
   }
 
   #showVerdict() {
+    if (!this.#hasBet) {
+      setText(this.#recap, `${this.data.title ?? ""} ${this.data.question}`);
+      return;
+    }
     const { guess, right, won, exact = this.#ending } = this.#progress ?? {},
       bet = this.#betsOnChart
         ? `You guessed ${guess}, and it is ${right}.`

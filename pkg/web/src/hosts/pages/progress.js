@@ -80,7 +80,7 @@ const markContents = (links, scenes) => {
     );
   links.forEach((link, i) => {
     const own = scenes.filter((scene) => partOf(scene) === i),
-      played = own.filter((scene) => scene.matches("[data-judged]")).length;
+      played = own.filter((scene) => scene.matches("[data-judged]:not([data-untouched])")).length;
     set(link, { "data-progress": played > 0 && (played === own.length ? "✓" : `${played}/${own.length}`) });
   });
 };
@@ -96,7 +96,7 @@ export const showProgress = (links) => {
   const update = () => {
     const scenes = [...document.querySelectorAll(".faultline-scene")]; // Bet again replaces a scene
     markContents(links, scenes);
-    const played = count(".faultline-scene[data-judged]"),
+    const played = count(".faultline-scene[data-judged]:not([data-untouched])"),
       bets = count(".faultline-scene[data-won]");
     setText(
       score,
