@@ -252,7 +252,7 @@ func TestStudentsGetTheClusterOrSceneThatOpensALesson(t *testing.T) {
 		t.Fatal(err)
 	}
 	for name, mime := range map[string]string{
-		"10-raft": live.ClusterMIME, "13-nakamoto": live.ClusterMIME,
+		"10-raft": live.ClusterMIME, "13-nakamoto": live.SceneMIME,
 		"09-paxos": live.SceneMIME, "11-pbft": live.SceneMIME, "12-tendermint": live.SceneMIME,
 		"13.3-stake-and-finality": live.SceneMIME, "15-replication": live.SceneMIME,
 	} {
