@@ -26,11 +26,11 @@ func TestOpeningsFitOnTheFirstScreen(t *testing.T) {
 	for _, file := range files {
 		name := filepath.Base(file)
 		path := "notebooks/" + name
-		if strings.HasPrefix(name, "00-") || strings.HasPrefix(name, "19-") {
+		if path == startHere || strings.HasPrefix(name, "19-") {
 			continue // these have no opening
 		}
 		opening := 1 + slices.IndexFunc(committed(t, path).Cells, func(c *notebook.Cell) bool {
-			return strings.Contains(c.Source, "**Try it:**")
+			return strings.Contains(c.Source, "**Try it:**") || c.ID == "double-spend-ask"
 		})
 		t.Run(name, func(t *testing.T) {
 			lab := Start(t, path)
