@@ -170,7 +170,7 @@ export class Home {
     html(
       "p",
       { class: "faultline-caption" },
-      "This is a recording of five servers running the Raft protocol. Each dot is a message. In the lessons, you choose which servers crash.",
+      "This is a recording of five servers running the Raft protocol. Each envelope is a message. In the lessons, you choose which servers crash.",
     ),
     this.#bottom,
   );

@@ -22,9 +22,9 @@ export const keepBet = (bets, question, bet) => {
 const describe = ({ guess, right, won, goals, isWithdrawn }) => {
   const reached = Array.isArray(goals) ? goals.length : 0;
   return [
-    guess === undefined ? "You skipped the bet." : `You bet “${guess}”, and ${won ? "won" : "lost"}.`,
+    guess === undefined ? "You placed no bet." : `You bet “${guess}”, and ${won ? "won" : "lost"}.`,
     isWithdrawn ? "You took the bet back." : "",
-    right === undefined ? "" : `The answer was “${right}”.`,
+    right === undefined || right === "" ? "" : `The answer was “${right}”.`,
     reached > 0 ? `You reached ${plural(reached, "goal")}.` : "",
   ]
     .filter(Boolean)
