@@ -95,6 +95,6 @@ func (w *writer) writeQuiz() error {
 	}
 	return w.writePage(folder+"/"+quizPage, "quiz.html", map[string]any{
 		"Title": "Quiz", "Description": "Questions on distributed systems and blockchains that need no programming. Every answer is explained.",
-		"Questions": w.questions, "Notebook": file, "Lab": "../" + labAddress(quizPath),
+		"Questions": w.questions, "Notebook": file, "Lab": "../" + labAddress(quizPath), "Start": w.link(startPath),
 	})
 }

@@ -114,6 +114,9 @@ func (v *visitor) playScene(c liveCell, s screen) {
 		p.want(c.ID+", a goal is reached after "+moves, reached, "true")
 		p.screenshot(fmt.Sprint(name, "-goal-", i+1))
 	}
+	if webtest.Value[bool](v.Browser, p.scene+".scene.isChanged") {
+		p.want(c.ID+", the question shows beside another run", `.querySelector(".fs-question").checkVisibility({ visibilityProperty: true })`, "false")
+	}
 }
 
 // checkCard scrolls to a scene, and expects Bob's rules in view, beside it or above it.

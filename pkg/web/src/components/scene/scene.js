@@ -426,6 +426,7 @@ export class Scene {
       "data-phase": ended ? "ended" : progress ? "playing" : "bet",
       "data-judged": this.#judged,
       "data-untouched": !this.#hasBet && !this.#cell?.progress.get(this.data.question),
+      "data-changed": this.isChanged,
       "data-played": this.#isPlayed,
       "data-won": this.#judged && progress?.guess !== undefined && String(progress.won),
     };
