@@ -15,7 +15,8 @@ import (
 )
 
 // firstActions selects what an opening asks for first: a bet, an actor, the start of a cluster or a control.
-const firstActions = `.fs-answers button, .fs-actor[role=button], .fc-still > .fc-buttons button, .faultline-control, .faultline-chart :is(input, textarea)`
+// The last button of a bet only skips it.
+const firstActions = `.fs-answers button:not(:last-child), .fs-actor[role=button], .fc-still > .fc-buttons button, .faultline-control, .faultline-chart :is(input, textarea)`
 
 func TestOpeningsFitOnTheFirstScreen(t *testing.T) {
 	sample.Slow(t)
