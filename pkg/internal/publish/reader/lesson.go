@@ -213,6 +213,9 @@ func (w *writer) writeLessons() error {
 				data["NextOnShortPath"] = next
 			}
 		}
+		if warmUp := w.link(warmUpPath); l.path == startPath && warmUp != "" { // it has no page, but comes before 01
+			data["Next"] = &lesson{Title: "The warm-up, in the lab", Page: warmUp}
+		}
 		for k, cell := range l.notebook.Cells {
 			if file := l.codeFile(k); file != "" {
 				// The mark at the start tells a browser the encoding, which servers often do not.

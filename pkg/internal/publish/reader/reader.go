@@ -31,6 +31,7 @@ const (
 	startPath    = "notebooks/00-start-here.ipynb"
 	glossaryPath = "notebooks/91-glossary.ipynb"
 	quizPath     = "exercises/00a-quiz.ipynb"
+	warmUpPath   = "exercises/00c-warm-up.ipynb"
 )
 
 // folder holds all pages except the site's root page.

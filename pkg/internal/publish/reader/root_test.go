@@ -72,3 +72,13 @@ func TestThePagesOfferTheShortPath(t *testing.T) {
 		}
 	}
 }
+
+func TestStartHereLeadsToTheWarmUpIfTheSiteHasIt(t *testing.T) {
+	for want, lab := range map[string]fstest.MapFS{
+		"../lab/index.html?path=" + warmUpPath: {warmUpPath: {Data: []byte(`{"cells": [], "nbformat": 4}`)}},
+		"01-first.html":                        {},
+	} {
+		dir := writeCourse(t, Site{Lab: lab}, map[string]*notebook.Notebook{"00-start-here.ipynb": {}, "01-first.ipynb": {}})
+		wantAll(t, readFile(t, dir, folder, "00-start-here.html"), `rel="next" href="`+want+`"`)
+	}
+}
