@@ -75,7 +75,7 @@ func TestThePagesOfferTheShortPath(t *testing.T) {
 
 func TestStartHereLeadsToTheWarmUpIfTheSiteHasIt(t *testing.T) {
 	for want, lab := range map[string]fstest.MapFS{
-		"../lab/index.html?path=" + warmUpPath: {warmUpPath: {Data: []byte(`{"cells": [], "nbformat": 4}`)}},
+		"../lab/index.html?path=" + warmUpPath: {warmUpPath: {Data: []byte(`{"cells": [], "nbformat": 4, "nbformat_minor": 5}`)}},
 		"01-first.html":                        {},
 	} {
 		dir := writeCourse(t, Site{Lab: lab}, map[string]*notebook.Notebook{"00-start-here.ipynb": {}, "01-first.ipynb": {}})
