@@ -99,6 +99,11 @@ export const homePlugin = (courseOf, opensAtStart) => {
       makeRoom = () => narrow.matches && shell.collapseLeft();
     app.restored.then(makeRoom);
     narrow.addEventListener("change", makeRoom);
+    // If files are first listed in a closed panel, their names get no width until JupyterLab measures the panel again.
+    shell.layoutModified.connect(() => {
+      const open = [...shell.widgets("left")].find(({ isVisible }) => isVisible);
+      open?.processMessage(Widget.ResizeMessage.UnknownSize);
+    });
 
     shell.currentChanged.connect(() => {
       const { currentWidget } = shell;
