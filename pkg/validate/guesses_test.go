@@ -137,8 +137,8 @@ func TestMisleadingFailuresGetNoGuess(t *testing.T) {
 	}
 }
 
-// The rule for guesses was chosen with the set tuning, but one filter was removed after seeing the
-// set fresh. A sample cannot show a rate, only that its versions still fail.
+// The rule for guesses was chosen with the set tuning, but one filter and one hint were changed after
+// seeing the set fresh. A sample cannot show a rate, only that its versions still fail.
 func TestNineGuessesInTenAreRight(t *testing.T) {
 	sample.Slow(t)
 	for _, name := range []string{"tuning", "fresh"} {
