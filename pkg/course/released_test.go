@@ -13,7 +13,7 @@ import (
 // The notebooks of these releases have other provided code, and some have their functions in other cells.
 func TestReleasedNotebooksEarnEveryPoint(t *testing.T) {
 	sample.Slow(t)
-	for _, release := range []string{"e4734a0", "b3b278f", "d25d40fa", "7caf8003", "03a3186e", "7866d0fa", "0c77fe24", "85d0e9af"} {
+	for _, release := range []string{"e4734a0", "b3b278f", "d25d40fa", "7caf8003", "03a3186e", "7866d0fa", "0c77fe24", "85d0e9af", "4a4bc7aa"} {
 		t.Run(release, func(t *testing.T) { gradeRelease(t, release) })
 	}
 }
