@@ -63,3 +63,23 @@ func TestNoVersionIsLostSilently(t *testing.T) {
 		}
 	}
 }
+
+func TestAVersionChangesTheProgramThatItIsLike(t *testing.T) {
+	const changes = "Forgets.\n\nhint: You forgot.\n\n--- like b\n--- replace\ny\n--- with\nz\n"
+	list, err := folder{"a.txt": changes, "b.txt": "Starts afresh.\n\n--- program\nx\ny\n"}.read(t)
+	if err != nil {
+		t.Fatal(err)
+	}
+	if code, err := list[0].Apply("the solution has y too"); code != "x\nz\n" || err != nil || !list[0].Wrong() {
+		t.Errorf("the program is %q (%v)", code, err)
+	}
+	for want, f := range map[string]folder{
+		"a: it is like b, but no version":            {"a.txt": changes},
+		"has a section --- program":                  {"a.txt": changes, "b.txt": sample},
+		"a: the text to replace occurs 0 times in b": {"a.txt": changes, "b.txt": "Starts afresh.\n\n--- program\nx\n"},
+	} {
+		if _, err := f.read(t); err == nil || !strings.Contains(err.Error(), want) {
+			t.Errorf("the error is %v, and should say %q", err, want)
+		}
+	}
+}

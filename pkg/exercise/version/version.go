@@ -5,6 +5,7 @@
 package version
 
 import (
+	"cmp"
 	"fmt"
 	"path/filepath"
 	"strings"
@@ -30,12 +31,14 @@ import (
 // The first paragraph is its story. The hint names the mistake for whoever has
 // made it; a right version has none. Then come the changes that make the version
 // of the solution, each of which fits in one place, or, after a line
-// "--- program", a whole program in its stead.
+// "--- program", a whole program in its stead. After a line "--- like NAME", the
+// changes apply to the program of the version NAME, and Read makes them.
 type Version struct {
 	Name, Story string
 	Hint        string
 	Edits       []Edit
 	Program     string
+	like        string // the version whose program the edits change
 
 	Fails []string // Deprecated: validate observes what fails.
 	Also  []Also   // Deprecated: a version has one hint.
@@ -89,6 +92,29 @@ func Read(dir string) ([]Version, error) {
 			list = append(list, v)
 		}
 	}
+	return resolved(list)
+}
+
+// resolved gives a whole program to each version that is like another one.
+func resolved(list []Version) ([]Version, error) {
+	programs := map[string]string{}
+	for _, v := range list {
+		programs[v.Name] = v.Program
+	}
+	for i, v := range list {
+		if v.like == "" {
+			continue
+		}
+		if programs[v.like] == "" {
+			return nil, fmt.Errorf("%s: it is like %s, but no version of that name has a section --- program", v.Name, v.like)
+		}
+		program, err := v.Apply(programs[v.like])
+		if err != nil {
+			return nil, fmt.Errorf("%s: %w", v.Name, err)
+		}
+		list[i].Program = program
+		list[i].Edits = nil
+	}
 	return list, nil
 }
 
@@ -109,6 +135,8 @@ func parse(text string) (v Version, err error) {
 		switch p := parts[i]; {
 		case p.name == "program":
 			v.Program = p.text
+		case strings.HasPrefix(p.name, "like "):
+			v.like = strings.TrimSpace(strings.TrimPrefix(p.name, "like "))
 		case p.name == "replace" && i+1 < len(parts) && parts[i+1].name == "with":
 			v.Edits = append(v.Edits, Edit{p.text, parts[i+1].text})
 			i++
@@ -150,7 +178,7 @@ func (v Version) Apply(solution string) (string, error) {
 	for _, e := range v.Edits {
 		old := strings.TrimSpace(e.Old)
 		if n := strings.Count(code, old); n != 1 {
-			return "", fmt.Errorf("the text to replace occurs %d times in the solution, but must occur exactly once: %s", n, old)
+			return "", fmt.Errorf("the text to replace occurs %d times in %s, but must occur exactly once: %s", n, cmp.Or(v.like, "the solution"), old)
 		}
 		code = strings.Replace(code, old, strings.TrimSpace(e.New), 1)
 	}
