@@ -54,5 +54,8 @@ func addWarnings(ctx context.Context, h jupyter.Home, r *grade.Report) {
 	packages.AutoGet(false)
 	book, cell := program.Book{Packages: packages}, n.Cells[i]
 	warnings := book.Run(program.Run{ID: cell.ID, Number: cell.Number, Source: cell.Source, Notebook: n}).Warnings
-	r.Note = strings.TrimSpace(r.Note + " " + strings.Join(warnings, " "))
+	isInHint := func(warning string) bool {
+		return slices.ContainsFunc(r.Checks, func(c grade.Check) bool { return strings.Contains(c.Hint, warning) })
+	}
+	r.Note = strings.TrimSpace(r.Note + " " + strings.Join(slices.DeleteFunc(warnings, isInHint), " "))
 }

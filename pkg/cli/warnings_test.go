@@ -3,13 +3,16 @@
 package cli
 
 import (
+	"errors"
 	"os"
 	"path/filepath"
 	"strings"
 	"testing"
 
+	"github.com/faultline-go/faultline/pkg/course"
 	"github.com/faultline-go/faultline/pkg/grade"
 	"github.com/faultline-go/faultline/pkg/internal/sample"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
@@ -44,6 +47,48 @@ func TestAFailingGradeHasTheWarningsOfACheckCell(t *testing.T) {
 		addWarnings(t.Context(), h, &r)
 		if strings.Contains(r.Note, "`consider` gets a copy") != c.want {
 			t.Errorf("%+v: the note is %q", c, r.Note)
+		}
+	}
+}
+
+// The symptoms of this value receiver are those of a known mistake, whose hint would mislead.
+func TestAValueReceiverIsNamedInPlaceOfAGuess(t *testing.T) {
+	sample.Slow(t)
+	const name = "12a-tendermint-lock"
+	n, err := notebook.Read(filepath.Join(clone, "solutions", name+".ipynb"))
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, c := range n.Cells {
+		c.Source = strings.Replace(c.Source, "func (v *Validator) decide", "func (v Validator) decide", 1)
+	}
+	folder, err := filepath.EvalSymlinks(t.TempDir())
+	if err != nil {
+		t.Fatal(err)
+	}
+	h := jupyter.Home{Root: clone, Folder: folder}
+	own, other := notebookOf(h, name), filepath.Join(folder, "somebody-else.ipynb")
+	if err := errors.Join(os.Mkdir(filepath.Dir(own), 0o755), n.Write(own), n.Write(other)); err != nil {
+		t.Fatal(err)
+	}
+	g, err := grade.Open(t.Context(), clone, course.Exercises)
+	if err != nil {
+		t.Fatal(err)
+	}
+	reports, err := g.Grade(t.Context(), []grade.Submission{{Name: own, Path: own}, {Name: other, Path: other}})
+	if err != nil {
+		t.Fatal(err)
+	}
+	for _, r := range reports {
+		addWarnings(t.Context(), h, &r)
+		if r.Full() || r.Error != "" || r.Note != "" {
+			t.Errorf("%s has %d points, the error %q and the note %q", r.Submission, r.Score, r.Error, r.Note)
+		}
+		for _, c := range r.Checks {
+			named := strings.Contains(c.Hint, "`decide` gets a copy of the `Validator`, so its change to `v.Precommits`")
+			if named == c.Passed || strings.Contains(c.Hint, live.Guess) {
+				t.Errorf("%s: %s has the hint %q", r.Submission, c.Name, c.Hint)
+			}
 		}
 	}
 }

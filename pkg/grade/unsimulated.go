@@ -6,6 +6,7 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/program"
 )
 
@@ -15,6 +16,7 @@ const mostNamed = 3
 // hinted begins the hints of failed checks with what the submission's processes
 // use and a simulated process does not have, such as time.Sleep: the check's own
 // hint cannot know that the student did set a timer, but not with the Env.
+// Such a finding replaces a guess from the symptoms.
 func (r Report) hinted(cells []cell, e *exercise.Exercise) Report {
 	if !slices.ContainsFunc(r.Checks, func(c Check) bool { return !c.Passed }) {
 		return r
@@ -31,6 +33,9 @@ func (r Report) hinted(cells []cell, e *exercise.Exercise) Report {
 		if c := &r.Checks[i]; !c.Passed {
 			if _, isAdded := added.Of(e); isAdded && c.Hint == "" { // it has no known mistakes
 				c.Hint = e.CheckHints[c.Name]
+			}
+			if len(first) > 0 {
+				c.Hint, _, _ = strings.Cut(c.Hint, live.Guess)
 			}
 			c.Hint = strings.TrimSpace(strings.Join(append(slices.Clone(first), c.Hint), " "))
 		}

@@ -28,7 +28,7 @@ func (l *linter) methods() map[types.Object]*method {
 	methods := map[types.Object]*method{}
 	for c := range l.syntax.Root().Preorder((*ast.FuncDecl)(nil)) {
 		d := c.Node().(*ast.FuncDecl)
-		if d.Recv == nil || len(d.Recv.List[0].Names) == 0 {
+		if d.Recv.NumFields() == 0 || len(d.Recv.List[0].Names) == 0 || l.info.Defs[d.Name] == nil {
 			continue
 		}
 		if receiver := l.info.Defs[d.Recv.List[0].Names[0]]; receiver != nil {
@@ -40,6 +40,11 @@ func (l *linter) methods() map[types.Object]*method {
 
 // receivers warns about methods whose changes are lost because the receiver is a copy.
 func (l *linter) receivers() {
+	l.lostChanges(func(at token.Pos) int { return l.files.Position(at).Line }, l.warn)
+}
+
+// lostChanges reports each such method. It needs only the syntax and the types of the notebook's own declarations.
+func (l *linter) lostChanges(lineOf func(token.Pos) int, warn func(token.Pos, string, ...any)) {
 	methods := l.methods()
 	for _, m := range methods {
 		if isPointer(m.receiver.Type()) || l.returnsReceiver(m) {
@@ -47,14 +52,16 @@ func (l *linter) receivers() {
 		}
 		for _, c := range l.changes(m.uses, methods, map[*method]bool{}) {
 			if l.isLost(m, c) {
-				l.warn(m.Pos(), "`%s` gets a copy of the `%s`, so its change to `%s` in line %d is lost: write `func (%s *%s) %[1]s`.",
-					m.Name.Name, receiverOf(m.FuncDecl), l.source(c.target.Node()), l.files.Position(c.target.Node().Pos()).Line,
-					m.receiver.Name(), l.source(m.Recv.List[0].Type))
+				warn(m.Pos(), "`%s` gets a copy of the `%s`, so its change to `%s` in line %d is lost: write `func (%s *%s) %[1]s`.",
+					m.Name.Name, receiverOf(m.FuncDecl), textOf(c.target.Node()), lineOf(c.target.Node().Pos()),
+					m.receiver.Name(), textOf(m.Recv.List[0].Type))
 				break
 			}
 		}
 	}
 }
+
+func textOf(expression ast.Node) string { return types.ExprString(expression.(ast.Expr)) }
 
 func isPointer(t types.Type) bool { return pointee(t) != t }
 
@@ -152,7 +159,7 @@ func isAssigned(c inspector.Cursor) bool {
 // appendsTo reports whether an assignment has the form x = append(x, …).
 func (l *linter) appendsTo(assignment *ast.AssignStmt, x ast.Node) bool {
 	call, ok := assignment.Rhs[0].(*ast.CallExpr)
-	return ok && l.source(call.Fun) == "append" && len(call.Args) > 0 && l.source(call.Args[0]) == l.source(x)
+	return ok && textOf(call.Fun) == "append" && len(call.Args) > 0 && textOf(call.Args[0]) == textOf(x)
 }
 
 // fillsArgument reports whether a call stores its result through a pointer, as
@@ -195,10 +202,10 @@ func (l *linter) isLost(m *method, c change) bool {
 	for loop := range c.target.Enclosing((*ast.ForStmt)(nil), (*ast.RangeStmt)(nil)) {
 		after = loop.Node().Pos()
 	}
-	changed := l.source(c.target.Node()) + "."
+	changed := textOf(c.target.Node()) + "."
 	return !slices.ContainsFunc(m.uses, func(use inspector.Cursor) bool {
 		read := l.widen(use)
-		text := l.source(read.Node()) + "."
+		text := textOf(read.Node()) + "."
 		n := min(len(text), len(changed))
 		return use.Node().Pos() >= after && read != c.target && !isAssigned(read) && text[:n] == changed[:n]
 	})

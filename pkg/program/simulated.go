@@ -8,6 +8,8 @@ import (
 	"go/types"
 	"slices"
 	"strings"
+
+	"golang.org/x/tools/go/ast/inspector"
 )
 
 // Warning is a place where a simulated process uses Go that compiles and has no
@@ -26,8 +28,16 @@ type Warning struct {
 // methods Start, Receive and Timer of processes use. Code that runs only outside
 // of processes gets no warning. A package that no import names is the standard
 // one of that name. Dropped units are left out. Code that does not compile is
-// searched as well.
+// searched as well. It also finds the methods whose changes are lost because their receiver is a copy.
 func Unsimulated(units []*Unit, imports []Import) []Warning {
+	s := simulate(units, imports)
+	l := linter{typed: typed{info: &s.info}, syntax: inspector.New(s.parsed)}
+	l.lostChanges(s.lineOf, s.warn)
+	return s.sorted()
+}
+
+// simulate finds what means nothing in a process. It leaves receivers to a cell's linter.
+func simulate(units []*Unit, imports []Import) *simulation {
 	s := &simulation{order: map[*Unit]int{}, units: map[*token.File]*Unit{}, files: token.NewFileSet(),
 		declared: map[types.Object]ast.Node{}, reached: map[types.Object]bool{}, seeding: map[ast.Node]bool{},
 		written: map[types.Object][]token.Pos{}, targets: map[*ast.Ident]bool{}, read: map[types.Object]bool{}}
@@ -50,6 +60,10 @@ func Unsimulated(units []*Unit, imports []Import) []Warning {
 	if s.locks {
 		s.warnOfLocks(handlers)
 	}
+	return s
+}
+
+func (s *simulation) sorted() []Warning {
 	slices.SortFunc(s.warnings, func(a, b Warning) int {
 		return cmp.Or(cmp.Compare(s.order[a.Unit], s.order[b.Unit]), cmp.Compare(a.Line, b.Line), cmp.Compare(a.Text, b.Text))
 	})
@@ -117,8 +131,12 @@ func (s *simulation) reach(o types.Object) {
 
 func (s *simulation) warn(at token.Pos, format string, arguments ...any) {
 	u := s.units[s.files.File(at)]
-	line := u.Line + s.files.PositionFor(at, false).Line - 2 // below the line with the imports
-	s.warnings = append(s.warnings, Warning{Unit: u, Line: line, Text: fmt.Sprintf(format, arguments...)})
+	s.warnings = append(s.warnings, Warning{Unit: u, Line: s.lineOf(at), Text: fmt.Sprintf(format, arguments...)})
+}
+
+// lineOf returns the line of a position in its cell.
+func (s *simulation) lineOf(at token.Pos) int {
+	return s.units[s.files.File(at)].Line + s.files.PositionFor(at, false).Line - 2 // below the line with the imports
 }
 
 const (

@@ -3,6 +3,7 @@ package program_test
 import (
 	"fmt"
 	"path/filepath"
+	"slices"
 	"strings"
 	"testing"
 
@@ -207,6 +208,30 @@ func TestVersions(t *testing.T) {
 			for _, w := range warnings(code) {
 				t.Errorf("%s, %s: %s", e.Name, v.Name, w)
 			}
+		}
+	}
+}
+
+// The types of other packages are unknown here, which must neither hide a lost change nor invent one.
+func TestUnsimulatedFindsLostChanges(t *testing.T) {
+	const node = "type Node struct {\n\tlesson.Idle\n\tcount int\n\tvotes []locking.Vote\n\tseen map[sim.ID]bool\n\tlog *raft.Log\n}\n" +
+		"func (n *Node) add() { n.count++ }"
+	for body, lost := range map[string]string{
+		"n.count = 1":                   "n.count",
+		"n.votes = append(n.votes, v)":  "n.votes",
+		"n.add()":                       "n",
+		`env.Disk().Get("n", &n.count)`: "n.count",
+		"n.seen[0] = true":              "",
+		"n.votes[0] = v":                "",
+		"n.log.Commit = 1":              "",
+		"env.Output(n.count + v.Round)": "",
+	} {
+		var want []string
+		if lost != "" {
+			want = []string{"2:1 `take` gets a copy of the `Node`, so its change to `" + lost + "` in line 2 is lost: write `func (n *Node) take`."}
+		}
+		if got := warnings(node, "func (n Node) take(env sim.Env, v locking.Vote) {\n"+body+"\n}"); !slices.Equal(got, want) {
+			t.Errorf("%s: the warnings are %q, want %q", body, got, want)
 		}
 	}
 }
