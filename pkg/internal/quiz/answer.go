@@ -17,12 +17,14 @@ import (
 
 var (
 	answerLabel  = regexp.MustCompile(`(?i)^[\s*]*your answer\s*:?`)
-	optionLetter = regexp.MustCompile(`^\(?([a-z])(?:[.):]\s*(.*))?$`)
-	numberStart  = regexp.MustCompile(`^([+-]?) ?([\d.,' ]*\d)[.,]? ?(.*)$`)
+	optionLetter = regexp.MustCompile(`^\(?([a-z])(?:[.): –—-]+(.*))?$`)
+	numberStart  = regexp.MustCompile(`^(?:about |[~≈] ?)?([+-]?) ?([\d.,' ]*\d)[.,]? ?(?:more\b ?)?(.*)$`)
 	// Digits may be grouped in threes, by a separator that is not the decimal one.
 	withPoint = regexp.MustCompile(`^(\d*|[1-9]\d{0,2}([,' ]\d{3})+)(\.\d+)?$`)
 	withComma = regexp.MustCompile(`^(\d*|[1-9]\d{0,2}([.' ]\d{3})+),\d+$`)
-	oneComma  = regexp.MustCompile(`^[1-9]\d{0,2},\d{3}$`)
+	oneWord   = regexp.MustCompile(`^[a-z]+$`)
+	// These words change what a number means, unlike the name of what is counted.
+	measure = regexp.MustCompile(`^(%|percent|m?s|h|(milli)?sec(ond)?s?|(min|minute|hour|day|megabyte|third|hundred|thousand)s?)$`)
 )
 
 // longestAnswer is the number of characters of an answer that are read.
@@ -62,18 +64,28 @@ func parseNumber(answer string, units []string) (float64, error) {
 	}
 	sign, digits, unit := m[1], m[2], m[3]
 	switch {
-	case unit != "" && !slices.Contains(units, unit):
+	case !fitsUnit(unit, units):
 		return 0, fmt.Errorf("it has an unexpected unit: give the answer in %s, or type only the number", units[0])
-	case oneComma.MatchString(digits):
-		return 0, fmt.Errorf("it is ambiguous: type either %s or %s", strings.Replace(digits, ",", ".", 1), strings.Replace(digits, ",", "", 1))
+	case withComma.MatchString(digits): // no key reaches 1,000, so a single comma is the decimal one
+		digits = strings.NewReplacer(",", ".", ".", "", "'", "", " ", "").Replace(digits)
 	case withPoint.MatchString(digits):
 		digits = strings.NewReplacer(",", "", "'", "", " ", "").Replace(digits)
-	case withComma.MatchString(digits):
-		digits = strings.NewReplacer(",", ".", ".", "", "'", "", " ", "").Replace(digits)
 	default:
 		return 0, errors.New("it is ambiguous: type a single number, without spaces or separators for thousands")
 	}
 	return strconv.ParseFloat(sign+digits, 64)
+}
+
+// fitsUnit reports whether a word may follow a number. A count may have any noun, such as
+// "nodes" for "computers", but a measure needs the question's unit.
+func fitsUnit(word string, units []string) bool {
+	if word == "" || slices.Contains(units, word) {
+		return true
+	}
+	if measure.MatchString(units[0]) {
+		return word == "mins" && units[0] == "minutes"
+	}
+	return oneWord.MatchString(word) && !measure.MatchString(word)
 }
 
 // judge reports whether an answer is right. The error says why it cannot be read.

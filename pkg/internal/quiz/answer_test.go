@@ -2,9 +2,13 @@ package quiz
 
 import (
 	"encoding/json"
+	"math"
 	"os"
+	"slices"
 	"strings"
 	"testing"
+
+	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
 // answer.test.js gives the same cases to answer.js.
@@ -29,6 +33,18 @@ func TestTolerance(t *testing.T) {
 	for answer, want := range map[string]bool{"1.4": true, "1,5": true, "1.54": true, "1.34": true, "1.6": false, "1": false, "-1.44": false} {
 		if got, err := q.judge(answer); got != want || err != nil {
 			t.Errorf("%s: %v, %v", answer, got, err)
+		}
+	}
+}
+
+// parseNumber reads "1,500" as 1.5, which would be unfair if an answer could be 1500.
+func TestNoKeyReachesAThousand(t *testing.T) {
+	sample.Slow(t)
+	for _, topic := range slices.Concat(topics, retiredTopics, statementTopics) {
+		for seed := range uint64(sample.Size(800)) {
+			if q := topic.question(seed, false, ""); math.Abs(q.Value)+q.Tolerance >= 1000 {
+				t.Errorf("%s has the key %v with the seed %d", q.Title, q.Value, seed)
+			}
 		}
 	}
 }

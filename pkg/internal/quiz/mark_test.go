@@ -42,7 +42,7 @@ func TestMarkingThePracticeQuiz(t *testing.T) {
 			cellOf(n, "drift-answer").Source = "99"
 			metadataOf(n, "drift")["key"] = key{Value: 99, Tolerance: 1000}
 		}, 24, ""},
-		"unreadable":      {func(n *notebook.Notebook) { cellOf(n, "drift-answer").Source = "1,440" }, 24, "ambiguous"},
+		"unreadable":      {func(n *notebook.Notebook) { cellOf(n, "drift-answer").Source = "1,4,4" }, 24, "ambiguous"},
 		"an old question": {func(n *notebook.Notebook) { metadataOf(n, "drift")["version"] = "old" }, 24, "another version"},
 		"a deleted cell":  {func(n *notebook.Notebook) { n.Cells = slices.Delete(n.Cells, 2, 3) }, 24, ""},
 		"reordered":       {func(n *notebook.Notebook) { slices.Reverse(n.Cells) }, 25, ""},

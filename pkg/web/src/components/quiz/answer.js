@@ -53,25 +53,34 @@ const parseOption = (answer, options) => {
   const text = fold(answer),
     named = options.map(fold).indexOf(text);
   if (named >= 0) return { value: named };
-  const [, first, rest] = /^\(?([a-z])(?:[.):]\s*(.*))?$/.exec(text) ?? [];
+  const [, first, rest] = /^\(?([a-z])(?:[.): –—-]+(.*))?$/.exec(text) ?? [];
   const value = first ? first.charCodeAt(0) - 97 : options.length;
   if (value < options.length && (!rest || rest === fold(options[value]))) return { value };
   return { problem: `it is not one of the options: give one letter from A to ${letter(options.length - 1)}` };
 };
 
+/** These words change what a number means, unlike the name of what is counted. */
+const measure = /^(%|percent|m?s|h|(milli)?sec(ond)?s?|(min|minute|hour|day|megabyte|third|hundred|thousand)s?)$/;
+
+/** @type {(word: string, units: string[]) => boolean} Reports whether a word may follow a number. */
+const fitsUnit = (word, units) => {
+  if (!word || units.includes(word)) return true;
+  if (measure.test(units[0])) return word === "mins" && units[0] === "minutes";
+  return /^[a-z]+$/.test(word) && !measure.test(word);
+};
+
 /** @type {(answer: string, units: string[]) => Reading} */
 const parseNumber = (answer, units) => {
-  const [, sign, digits, unit] = /^([+-]?) ?([\d.,' ]*\d)[.,]? ?(.*)$/.exec(fold(answer)) ?? [];
+  const [, sign, digits, unit] =
+    /^(?:about |[~≈] ?)?([+-]?) ?([\d.,' ]*\d)[.,]? ?(?:more\b ?)?(.*)$/.exec(fold(answer)) ?? [];
   if (!digits || /\d/.test(unit))
     return { problem: "it is not a number: type one number in digits, such as 12 or 1.5" };
-  if (unit && !units.includes(unit))
+  if (!fitsUnit(unit, units))
     return { problem: `it has an unexpected unit: give the answer in ${units[0]}, or type only the number` };
-  if (/^[1-9]\d{0,2},\d{3}$/.test(digits))
-    return { problem: `it is ambiguous: type either ${digits.replace(",", ".")} or ${digits.replace(",", "")}` };
-  if (/^(\d*|[1-9]\d{0,2}([,' ]\d{3})+)(\.\d+)?$/.test(digits))
-    return { value: Number(sign + digits.replace(/[,' ]/g, "")) };
   if (/^(\d*|[1-9]\d{0,2}([.' ]\d{3})+),\d+$/.test(digits))
     return { value: Number(sign + digits.replace(/[.' ]/g, "").replace(",", ".")) };
+  if (/^(\d*|[1-9]\d{0,2}([,' ]\d{3})+)(\.\d+)?$/.test(digits))
+    return { value: Number(sign + digits.replace(/[,' ]/g, "")) };
   return { problem: "it is ambiguous: type a single number, without spaces or separators for thousands" };
 };
 
