@@ -38,7 +38,7 @@ func share(r *sim.Rand) float64 {
 func newSale(r *sim.Rand) Sale {
 	q, risk := share(r), float64(101+2*r.IntN(450))
 	switch {
-	case r.Bool(.1):
+	case r.Bool(.1), q == .05 && risk == 145: // two confirmations give exactly 0.0145
 		return Sale{q, 1}
 	case r.Bool(.02):
 		return Sale{.42, risk / 1e8} // some 400 blocks
@@ -50,9 +50,10 @@ func newSale(r *sim.Rand) Sale {
 	return Sale{q, risk / math.Pow10(3+r.IntN(8))}
 }
 
-// near allows for a different order of summation, and for rounding errors.
+// near allows for the rounding errors of both answers. Rounding to six significant digits
+// changes a number by up to five millionths of it.
 func near(a, b float64) bool {
-	return math.Abs(a-b) <= 1e-14+1e-6*math.Abs(b)
+	return math.Abs(a-b) <= 1e-12+5e-6*math.Abs(b)
 }
 
 func half(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
