@@ -165,16 +165,21 @@ func spread(s *play.Stage) *play.Problem {
 // keepAdding has one replica add new elements for a while, which it must send in
 // time. Nothing is removed, so each replica must show all that has reached it.
 func keepAdding(s *play.Stage) (changes []change) {
-	id, sent := sim.ID(s.Rand.IntN(replicas)), s.Now()
+	const limit = 550 * ms // half a second, and the longest delay of a message
+	id := sim.ID(s.Config.Seed % 20 % replicas)
+	additions, gap := 6, 100*ms
+	switch s.Config.Seed % 20 {
+	case 1: // long enough for two periods of a slow timer
+		additions, gap = 28, 40*ms
+	case 2: // often enough to postpone a short timer
+		additions, gap = 111, 5*ms
+	}
 	changes = append(changes, request(s, (id+1)%replicas, "rice", true)) // a shorter list with news
 	var got, shown [replicas][]string
-	for i := range 6 {
+	for i := range additions {
 		changes = append(changes, request(s, id, fmt.Sprint("spice ", i), true))
-		s.Run(100 * ms)
+		s.Run(gap)
 		for _, e := range s.News() {
-			if e.Kind == sim.EventSend && e.Node == id {
-				sent = max(sent, e.At)
-			}
 			switch v := e.Value.(type) {
 			case Shown:
 				shown[e.Node] = v.Elements
@@ -196,8 +201,10 @@ func keepAdding(s *play.Stage) (changes []change) {
 				s.Report(p.Blame(mishandled(s, sim.ID(other), lost, true)))
 			}
 		}
-		if s.Now()-sent > 500*ms {
-			p := play.Wrong(s.Now(), "slow", "%s has new additions, but has sent nothing for more than half a second.", s.Config.Names[id])
+		due := i - int(limit/gap)
+		elsewhere := slices.Concat(shown[(id+1)%replicas], shown[(id+2)%replicas])
+		if spice := fmt.Sprint("spice ", due); due >= 0 && !slices.Contains(elsewhere, spice) {
+			p := play.Wrong(s.Now(), "slow", "%s added %q more than half a second ago, but no other replica shows it yet.", s.Config.Names[id], spice)
 			s.Report(p.Blame(id, backtrack.Timer(s.Events(), id)))
 		}
 	}
@@ -283,8 +290,11 @@ func storm(s *play.Stage) *play.Problem {
 // replicas have the time rest to agree.
 func judgeBothSides(s *play.Stage, rest time.Duration) *play.Problem {
 	open(s)
+	request(s, 1, "rice", true)
 	first := firstChanges(s)
 	var changes []change
+	s.Run(parted - time.Second - s.Now())
+	request(s, 1, "rice", false) // while old lists with the rice are in flight
 	s.Run(parted - s.Now())
 	s.Cut(0)
 	for s.Now() < healed-500*ms && s.Trial.Broken() == nil {
@@ -294,7 +304,12 @@ func judgeBothSides(s *play.Stage, rest time.Duration) *play.Problem {
 	s.Run(healed - s.Now())
 	s.Heal()
 	s.Run(rest)
-	return judge(s, replicas, first, changes)
+	judge(s, replicas, first, changes)
+	if e := follow(s, 0, "rice", false).undone; e.Value != nil {
+		p := play.Wrong(e.At, "returned", "%s showed \"rice\" again after it had shown its removal, although nobody added it again.", s.Config.Names[e.Node])
+		s.Report(p.Blame(e.Node, e.Step))
+	}
+	return s.Problem
 }
 
 // judge checks that the first n replicas show the right list.
