@@ -89,23 +89,22 @@ func clockJumps(s *play.Stage) *play.Problem {
 	return findProblem(s, "behind")
 }
 
-// stream has a process speak again before the answers to its last two texts can come.
+// stream has a process speak until it has delivered its first text, and so often that a
+// timer never fires if each text sets it again.
 func stream(s *play.Stage, fifo bool) *play.Problem {
 	s.SetLinks(sim.Link{Latency: sim.Constant(100 * ms), FIFO: fifo})
-	id, first := anyProcess(s), len(s.Config.Requests)
-	for range 20 {
-		say(s, s.Now(), id)
-		s.Run(90 * ms)
-	}
-	r := s.Config.Requests[first]
-	for out, d := range play.Outputs[Deliver](s) {
-		if out.Node == id && r.Message == Say(d) {
+	id := anyProcess(s)
+	first := sayNow(s, id)
+	for range 450 {
+		s.Run(4 * ms)
+		if deliveryOf(s, id, first).text != "" {
 			awaitDelivery(s)
 			return findProblem(s, "stuck")
 		}
+		say(s, s.Now(), id)
 	}
-	return play.Wrong(r.At+speaking, "starved", "%s did not deliver its text %q for %v while more texts followed, although a message takes only 100 ms.",
-		s.Config.Names[id], r.Message.(Say).Text, s.Now()-r.At).Blame(id, play.LastStep)
+	return play.Wrong(first.At+speaking, "starved", "%s did not deliver its text %q for %v while more texts followed, although a message takes only 100 ms.",
+		s.Config.Names[id], first.Message.(Say).Text, s.Now()-first.At).Blame(id, play.LastStep)
 }
 
 func setDelay(s *play.Stage, from, to sim.ID, most time.Duration, fifo bool) {
