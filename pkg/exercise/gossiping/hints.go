@@ -16,7 +16,7 @@ var laterHints = map[string][]string{
 		"Pass on what is new to you, to every partner except the one that it came from. Each partner's `Owed` lists the values that it is not known to have. Change that list through `s.partners[i]`, because the variable of a range loop is only a copy.",
 		"In `Start`, set `s.partners = append(s.partners, Partner{ID: peer})` for each `peer` in `env.Peers()`.\n" +
 			"In `arm`, if `s.armed` is false, do both: set it to `true`, and call `env.SetTimer(\"tell\", 200*ms)`.\n" +
-			"In `Timer`, set `s.armed = false`. For each partner `p` whose `Owed` is not empty, call `env.Send(p.ID, gossiping.News{Values: p.Owed})`.",
+			"In `Timer`, set `s.armed = false`. For each partner `p` whose `Owed` is not empty, call `env.Send(p.ID, gossiping.News{Values: slices.Clone(p.Owed)})`. The message gets a copy, because the list will change.",
 		"In `hear`, return if `slices.Contains(s.values, value)`. Then append `value` to `s.values`, and to `s.partners[i].Owed` for each partner except `from`. After that loop, call `env.Output(gossiping.Heard{Value: value})` and `s.arm(env)`.\n" +
 			"In `settle`, find the index `i` of that partner, and keep in `s.partners[i].Owed` only what is not in `values`.\n" +
 			"In `Receive`, write `switch m := message.(type)`. For a `gossiping.Broadcast`, call `s.hear(env, m.Value, from)`. For a `gossiping.Got`, call `s.settle(from, m.Values)`. For a `gossiping.News`, call `s.hear(env, value, from)` for each value, and after that loop `s.settle(from, m.Values)` and `env.Send(from, gossiping.Got{Values: m.Values})`.",
