@@ -6,6 +6,7 @@ import (
 	"fmt"
 	"math"
 
+	"github.com/faultline-go/faultline/pkg/consensus/nakamoto"
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -22,24 +23,27 @@ var checks = []exercise.Check{
 		"A tie is resolved by the next block that is found."),
 	exercise.Question[Game, float64]{Function: "Share", Input: newGame, Same: within(1e-9)}.Check(answers, "share", 20,
 		"Share returns the pool's share of the blocks in the chain at the end of a game."),
-	withAllFollowing(exercise.Question[Crowd, float64]{Function: "Threshold", Inputs: 5, Input: newCrowd, Same: within(.015)}.Check(answers, "threshold", 25,
-		"Threshold returns the share of the hash rate above which selfish mining gets a larger share of the chain than honest mining, to within 0.015, or 0.07 for a Gamma of 1.")),
+	{Name: "threshold", Points: 25, Runs: len(gammas), Run: threshold,
+		Expect: "Threshold returns the share of the hash rate above which selfish mining gets a larger share of the chain than honest mining, to within 0.015, or 0.07 for a Gamma of 1."},
 }
 
-// withAllFollowing adds γ = 1 to one run of the check. A small pool gains so little
-// there that a simulation needs a wider tolerance.
-func withAllFollowing(c exercise.Check) exercise.Check {
-	run := c.Run
-	c.Run = func(s exercise.Submission, seed uint64, record bool) exercise.Outcome {
-		o := run(s, seed, record)
-		if o.Passed && seed%5 == 0 {
-			if got := exercise.Call[float64](s, "Threshold", Crowd{1}); !within(.07)(got, 0) {
-				return exercise.Outcome{Symptom: "all follow", Message: fmt.Sprintf("Threshold is wrong for a Gamma of 1, where the pool wins every tie. Expected: 0, to within 0.07. Yours: %.4g.", got)}
-			}
-		}
-		return o
+// gammas are the same for all seeds. A rough estimate misses the tolerance only for some
+// values, most often near 0.5, so random ones would leave its grade to luck.
+var gammas = []float64{1, 0, .25, .35, .45, .5}
+
+func threshold(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
+	gamma, tolerance := gammas[seed%uint64(len(gammas))], .015
+	if gamma == 1 {
+		tolerance = .07 // a small pool gains very little there
 	}
-	return c
+	got, want := exercise.Call[float64](s, "Threshold", Crowd{gamma}), nakamoto.Threshold(gamma)
+	if within(tolerance)(got, want) {
+		return exercise.Outcome{Passed: true}
+	}
+	return exercise.Outcome{
+		Symptom: fmt.Sprintf("%.1f for %g", got, gamma),
+		Message: fmt.Sprintf("Threshold is wrong for a Gamma of %g. Expected: %.3f, to within %g. Yours: %.4g.", gamma, want, tolerance, got),
+	}
 }
 
 // kept is mostly a few blocks, but often too many for a lookup table.
@@ -59,7 +63,7 @@ func momentToAnswer(r *sim.Rand) Moment {
 }
 
 func momentInTie(r *sim.Rand) Moment {
-	return Moment{Race{Tie: true}, []Find{{Pool: true}, {Follows: true}, {}}[r.IntN(3)]}
+	return Moment{Race{Tie: true}, Find{Pool: r.Bool(.5), Follows: r.Bool(.5)}}
 }
 
 // newGame may end in any state. It never has two finds, which could leave the chain empty.
@@ -71,8 +75,6 @@ func newGame(r *sim.Rand) Game {
 	}
 	return g
 }
-
-func newCrowd(r *sim.Rand) Crowd { return Crowd{float64(r.IntN(501)) / 1000} }
 
 func within(tolerance float64) func(a, b float64) bool {
 	return func(a, b float64) bool { return math.Abs(a-b) <= tolerance }
