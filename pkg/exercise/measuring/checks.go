@@ -52,17 +52,25 @@ func latencyCheck(q exercise.Question[Setup, float64], name, expect string) exer
 // tolerance is how many ppm a measured drift may be off.
 const tolerance = 0.5
 
+// drift asks about several machines whose reference has just ticked. Its rounding is then
+// one-sided, so that a measurement that is a little too short fails often.
 func drift(s exercise.Submission, seed uint64, _ bool) exercise.Outcome {
 	serial := 1000 + sim.NewRand(seed).IntN(1_000_000)
-	want := NewMachine(serial).rate * 1e6
-	got := exercise.Call[float64](s, "Drift", serial)
-	if math.Abs(got-want) <= tolerance {
-		return exercise.Outcome{Passed: true}
+	for asked := 0; asked < 5; serial++ {
+		machine := NewMachine(serial)
+		if machine.elapsed-machine.Reference() > 20e-6 {
+			continue
+		}
+		asked++
+		got, want := exercise.Call[float64](s, "Drift", serial), machine.rate*1e6
+		if math.Abs(got-want) > tolerance {
+			return exercise.Outcome{
+				Symptom: driftSymptom(got, want),
+				Message: fmt.Sprintf("Drift gives the wrong answer for machine %d. Expected drift: %.2f ppm. Yours: %.6g.", serial, want, got),
+			}
+		}
 	}
-	return exercise.Outcome{
-		Symptom: driftSymptom(got, want),
-		Message: fmt.Sprintf("Drift gives the wrong answer for machine %d. Expected drift: %.2f ppm. Yours: %.6g.", serial, want, got),
-	}
+	return exercise.Outcome{Passed: true}
 }
 
 // driftSymptom classifies a wrong measurement. Every clock drifts by at least 5 ppm, and
