@@ -32,7 +32,8 @@ var checks = []exercise.Check{
 func large(r *sim.Rand) bool { return r.Bool(.04) }
 
 // newHeard has honest servers that say the same, and liars that say something
-// else, often all the same; some of them say nothing.
+// else, often all the same; some of them say nothing. The liars agree unless they are
+// outnumbered, because otherwise their contradictions could also reveal the truth.
 func newHeard(r *sim.Rand) heard {
 	values, scale := r.Perm(8), 1+r.IntN(2)*r.IntN(900)
 	value := func(i int) int { return (values[i] - 2) * scale }
@@ -40,6 +41,7 @@ func newHeard(r *sim.Rand) heard {
 	for range []int{h.Liars, h.Liars + 1, r.IntN(12), r.IntN(2)}[r.IntN(4)] {
 		h.Answers = append(h.Answers, value(0))
 	}
+	united = united || len(h.Answers) <= h.Liars
 	for range h.Liars - r.IntN(2)*r.IntN(h.Liars+1) {
 		lie := 1
 		if !united {
