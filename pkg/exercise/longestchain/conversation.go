@@ -26,6 +26,7 @@ type conversation struct {
 	whole    map[int]bool         // those of them that are known to have no gap before them
 	unplaced []int                // those that had a gap before them at the last step
 	has      [miners]map[int]bool // the blocks that each neighbour has sent, and those before them
+	early    map[[2]int]bool      // by neighbour and ID: the miner has sent this block while it had a gap
 	repeated map[int]bool         // the blocks that were sent on request since the last step
 	at       time.Duration        // just after the last step began, where a picture shows most
 	wants    bool                 // the miner asks by Want, so it must answer one, too
@@ -36,7 +37,8 @@ type conversation struct {
 // converse tells the miner one branch after another, with other messages between.
 func (t task) converse(s *play.Stage) *play.Problem {
 	c := &conversation{Stage: s, task: t, numbers: s.Rand.Perm(2000), chains: map[int][]Block{}, told: []int{0},
-		has: [miners]map[int]bool{0: {}, 2: {}, 4: {}}, got: map[int]bool{0: true}, whole: map[int]bool{}, repeated: map[int]bool{}}
+		has: [miners]map[int]bool{0: {}, 2: {}, 4: {}}, got: map[int]bool{0: true}, whole: map[int]bool{},
+		early: map[[2]int]bool{}, repeated: map[int]bool{}}
 	s.Config.Link.Latency = sim.Constant(ms)
 	s.Open(&play.Cast{Answers: c.repeat}, play.As("Miner", 1))
 	if unknown := c.number(); t.trouble > 0 {
@@ -237,6 +239,11 @@ func (c *conversation) judgeStep(latest int, from sim.ID) (sent [miners][]any) {
 	for _, id := range unplaced {
 		if c.gap(id) != 0 {
 			c.unplaced = append(c.unplaced, id)
+			for _, to := range neighbours {
+				if includes(sent[to], c.chains[id][0]) {
+					c.early[[2]int{int(to), id}] = true
+				}
+			}
 			continue
 		}
 		c.see(id)
@@ -245,7 +252,7 @@ func (c *conversation) judgeStep(latest int, from sim.ID) (sent [miners][]any) {
 			c.fail(c.at, c.arrival(latest), "behind", stayed, names[1], id, len(c.chains[id]), c.height())
 		}
 		for _, to := range neighbours {
-			if id == c.end && to != from && !c.has[to][id] && !includes(sent[to], c.chains[id][0]) {
+			if id == c.end && to != from && !c.has[to][id] && !c.early[[2]int{int(to), id}] && !includes(sent[to], c.chains[id][0]) {
 				c.fail(c.at, c.arrival(latest), "kept", "M2 made block %d its tip, but did not send it to its neighbour %s.", id, names[to])
 			}
 		}
@@ -284,7 +291,7 @@ func (c *conversation) reorganisations() {
 		if c.Failed() {
 			return
 		}
-		if perform(); c.Problem != nil {
+		if perform(); c.Problem != nil && c.Problem.Kind != "postponed" {
 			c.Problem.Kind = symptom
 		}
 	}
@@ -353,13 +360,21 @@ func (c *conversation) grow(parent, height int) (ids []int) {
 }
 
 // deliver has one neighbour send the blocks in quick succession, judges them as one step,
-// and returns the last.
+// and returns the last. Many blocks above the miner's tip take a whole pause, during which
+// it must pass on one of them or ask for one.
 func (c *conversation) deliver(ids []int) (last int) {
-	from := neighbours[c.Rand.IntN(3)]
+	from, before, interval := neighbours[c.Rand.IntN(3)], len(c.Events()), ms
+	isBusy := len(ids) >= manyWaiting && slices.ContainsFunc(ids, func(id int) bool { return len(c.chains[id]) > c.height() })
+	if isBusy {
+		interval = pause / time.Duration(len(ids))
+	}
 	for _, last = range ids {
 		c.has[from][last] = true
 		c.Say(from, 1, c.chains[last][0])
-		c.Run(ms)
+		c.Run(interval)
+	}
+	if isBusy && !slices.ContainsFunc(c.EventsFrom(before), func(e sim.Event) bool { return e.Node == 1 && e.Kind == sim.EventSend }) {
+		c.fail(c.Now(), play.LastStep, "postponed", "M2 sent nothing for %v, while %d new blocks arrived one after another.", pause, len(ids))
 	}
 	c.Run(5 * ms) // so that the miner's requests for these blocks are lost
 	for _, id := range ids {

@@ -21,19 +21,19 @@ var laterHints = map[string][]string{
 			"In the debugger, look for a block that arrives but does not appear in `blocks`, or one that changes `end` although its chain is no longer.",
 	},
 	"loss": {
-		"A block whose parent is missing has no height yet, so it must wait outside the map `blocks`. Its sender has all its ancestors, and can send you the parent. Every block that you store may release waiting children.",
+		"A block whose parent is missing has no height yet, so it must wait outside the map `blocks`. Its sender has all its ancestors, and can send you the parent. Every block that you store may release waiting children. Your neighbours need those too, so pass each one on, either when it arrives or when you store it.",
 		"In `take`, before you store `b`, test whether `b.Parent` is neither 0 nor in the miner's `blocks`. If so, do all three: append `b` to the miner's `waiting`, call `env.Send(from, longestchain.Want{ID: b.Parent})`, and return. Ask even if `b` was already waiting. At the very end, outside every `if`, call the miner's `take(env, w, from)` for each `w` in `waiting` whose `Parent` is `b.ID`.\n" +
 			"In `Receive`, add a case for `longestchain.Want`: if `blocks` has a block `b` with that `ID`, call `env.Send(from, b)`.",
 	},
 	"partition": {
-		"This check needs no new code. A miner fetches a branch backwards, with one `Want` per block, until it reaches a block that it has. It then stores the whole branch forwards.",
+		"This check needs no new code. A miner fetches a branch backwards, with one `Want` per block, until it reaches a block that it has. It then stores the whole branch forwards, and passes on at least its new tip.",
 		"In the debugger, follow the `Want` messages after the partition heals. Each block without a stored parent must go into `waiting` and cause another `Want`. When the gap closes, all those blocks must appear in `blocks` in one event. For that, `take` must call itself for every waiting child, even if the tip has not changed. Do not delete from `waiting` while you loop over it.",
 	},
 	"payments": {
 		"Never forget a payment, because the block that holds it may be abandoned. For each new block, start from all payments that you have seen, and leave out those in your current chain.",
 		"In `learn`, let `seen` be the miner's `payments`. Unless `slices.Contains(seen, payment)`, set that field to `append(seen, payment)`.\n" +
 			"In `fresh`, walk from the miner's `end` back to block 0, as in `height`, and put the `Payments` of each block into a `map[int]bool`. Then return a new list of those of the miner's `payments` that are not in this map.",
-		"In `take`, right after you store `b`, call the miner's `learn(payment)` for each `payment` in `b.Payments`.\n" +
+		"In `take`, before you test whether the parent is missing, call the miner's `learn(payment)` for each `payment` in `b.Payments`.\n" +
 			"In `Receive`, add a case for `longestchain.Pay` that calls the miner's `learn(v.Payment)`. In the case for `longestchain.Found`, set the new block's `Payments` to the result of the miner's `fresh()`.",
 	},
 }
