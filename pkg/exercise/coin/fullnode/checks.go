@@ -264,12 +264,33 @@ func restart(s *session) {
 	for range 2 {
 		s.reboots("held", "a restart that follows a block that had arrived before its parent")
 	}
+	for effects := 1; effects <= 3; effects++ {
+		s.interrupts(effects)
+	}
 
 	if s.Large() {
 		s.lengthen(deepest)
 		s.reboots("long", fmt.Sprintf("a restart with a chain of %d blocks", deepest))
 	}
 	s.savesOnlyValid()
+}
+
+// interrupts crashes the node after so many effects of a new block, and lets all its writes
+// survive. The node may lose that block, but must keep it when it arrives again.
+func (s *session) interrupts(effects int) {
+	const event = "a crash in the middle of handling a block"
+	next := s.add(s.chain)
+	s.Apply(sim.Fault{Kind: sim.FaultCrash, Node: s.Me, Effects: effects, Kept: &effects})
+	s.Reaction(s.Peer(), next.Last())
+	s.Reboot(s.Me)
+	answer := s.ask()
+	if answer.Tip == next.Tip() {
+		s.chain = next
+	}
+	s.onChain(answer, "interrupted", event)
+	s.sends(s.Peer(), next.Last())
+	s.chain = next
+	s.reboots("interrupted", event+", that block again, and another restart")
 }
 
 // savesOnlyValid sends blocks that the node must not save, because any peer could fill its disk with them.

@@ -37,7 +37,7 @@ var laterHints = map[string][]string{
 		"In `hold`, set `n.held = append(n.held, b)` unless `slices.ContainsFunc(n.held, b.Equal)`. In either case, build a map from each held block's `Hash()` to its `Previous`. Start with `missing := b.Previous`, and replace it with its entry in the map for as long as it has one. Then call `env.Send(from, coin.Want{Block: missing})`.",
 	},
 	"restart": {
-		"Append each block to a log on the disk when you connect it. Connecting the logged blocks again in the same order restores every branch, and the same tip.",
+		"Append each block to a log on the disk when you connect it. Connecting the logged blocks again in the same order restores every branch, and the same tip. Save nothing else, because a crash can keep one write and lose the next.",
 		"In `take`, right after `n.connect` has succeeded, call `env.Disk().Append(\"blocks\", b)` and `env.Disk().Sync()`. Do this before you relay `b` or handle its children.\n" +
 			"In `load`, loop with `i` from 0. Declare `var b coin.Block` in each pass, and return if `env.Disk().At(\"blocks\", i, &b)` is false. Otherwise, call `n.connect(b)`. Do not call `take`, which would save and send.",
 	},
