@@ -2,6 +2,7 @@ package wallet
 
 import (
 	"slices"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/exercise/coin"
 	"github.com/faultline-go/faultline/pkg/exercise/coin/internal/script"
@@ -196,6 +197,9 @@ func restart(s *session) {
 	s.reboots()
 	s.retries("forgotten", "after a restart")
 	second, _ := s.pays(coin.Pay{To: coin.Eve, Amount: 1}, "reused", "a restart and another Pay message")
+	for effects := 1; effects <= 4; effects++ {
+		s.interrupts(effects)
+	}
 	chain := s.add(s.add(nil, first, s.income(0)))
 	s.follows(chain, "honest", "a report with one of its payments")
 	s.buys()
@@ -213,4 +217,21 @@ func restart(s *session) {
 	s.follows(chain, "reverted", "a restart and a report of a shorter branch with more work, which lacks a payment")
 	s.retries("retry reverted", "after a reorganisation has undone a payment from before a restart")
 	s.wander(chain, true)
+}
+
+// interrupts crashes the wallet after so many effects of a Pay message. Its unsynced writes survive
+// in every other run. The wallet may forget the payment, but only if it has never sent it.
+func (s *session) interrupts(effects int) {
+	const event = "a crash in the middle of a payment"
+	order := coin.Pay{To: coin.Shop, Amount: 1, Fee: 2}
+	p, before := script.Pay(s.owner, order.To, order.Amount, order.Fee, len(s.paid)), len(s.Events())
+	s.Apply(sim.Fault{Kind: sim.FaultCrash, Node: s.Me, Effects: effects, Kept: new(effects * int(s.Config.Seed%2))})
+	s.Reaction(sim.Outside, order)
+	s.reboots()
+	s.Run(time.Second)
+	if slices.ContainsFunc(script.Only(sim.EventSend, s.EventsFrom(before)), func(e sim.Event) bool { return e.Value == p }) {
+		s.paid = append(s.paid, p)
+	}
+	s.retries("interrupted", "after "+event)
+	s.pays(coin.Pay{To: coin.Eve, Amount: 1}, "interrupted", event+", and another Pay message")
 }
