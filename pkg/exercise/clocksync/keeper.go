@@ -4,8 +4,10 @@ import (
 	"fmt"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
+	"github.com/faultline-go/faultline/pkg/internal/show"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -18,10 +20,10 @@ const (
 )
 
 var (
+	fast, slow = sim.Uniform(Least, 3*ms), sim.Uniform(20*ms, 150*ms)
+
 	calm  = sim.Link{Latency: sim.Uniform(Least, 4*ms)}
-	storm = sim.Link{Loss: .2, Latency: sim.Mixture(
-		sim.Part{Weight: 7, Law: sim.Uniform(Least, 3*ms)},
-		sim.Part{Weight: 3, Law: sim.Uniform(20*ms, 150*ms)})}
+	storm = sim.Link{Loss: .2, Latency: sim.Mixture(sim.Part{Weight: 7, Law: fast}, sim.Part{Weight: 3, Law: slow})}
 )
 
 var repertoire = play.Repertoire{
@@ -89,7 +91,19 @@ func staysClose(s *play.Stage) *play.Problem {
 	return judgeClocks(s, calm, time.Minute)
 }
 
-func weathersStorm(s *play.Stage) *play.Problem { return judgeClocks(s, storm, time.Minute) }
+// weathersStorm gives Ben his later slow replies in streaks of ten, still three in ten. Chance
+// alone would rarely expose a keeper that believes the best of a few exchanges.
+func weathersStorm(s *play.Stage) *play.Problem {
+	for n := range uint64(200) {
+		delay := fast
+		if n%33 < 10 {
+			delay = slow
+		}
+		reply := sim.MessageName{From: Server, To: keepers, N: 40 + n}
+		s.Config.Decisions = append(s.Config.Decisions, sim.Decision{Message: reply, Delays: []time.Duration{s.Rand.Duration(delay)}})
+	}
+	return judgeClocks(s, storm, time.Minute)
+}
 
 // slews also judges each call of Adjust, since looking at the clock misses small jumps.
 func slews(s *play.Stage) *play.Problem {
@@ -126,15 +140,11 @@ func (e slewEnv) Adjust(by, over time.Duration) {
 
 // wrongClock lets the run go on to see whether the keeper of the clock asks again.
 func wrongClock(s *play.Stage, id sim.ID) *play.Problem {
-	now, clock, symptom := s.Now(), s.ClockOf(id), "far"
-	if (clock - now).Abs() > 25*ms {
-		symptom = "farther" // than at the start
-	}
-	before, cause, reason := countAsks(s, id), play.LastStep, "and has never been adjusted"
-	for _, e := range s.Events() {
-		if e.Kind == sim.EventClock && e.Node == id {
-			cause, reason = e.Step, fmt.Sprintf("%v after its latest adjustment began", (now-e.At).Round(ms))
-		}
+	now, clock, before := s.Now(), s.ClockOf(id), countAsks(s, id)
+	symptom, cause, reason := "never", play.LastStep, "and has never been adjusted"
+	if last := backtrack.Last(s.Events(), func(e sim.Event) bool { return e.Kind == sim.EventClock && e.Node == id }); last.Kind != 0 {
+		cause = last.Step
+		symptom, reason = judgeCorrection(s, last)
 	}
 	if s.Run(patience); countAsks(s, id) == before {
 		symptom, cause, reason = "stopped", play.LastStep, "and its Keeper has stopped asking the server"
@@ -145,6 +155,24 @@ func wrongClock(s *play.Stage, id sim.ID) *play.Problem {
 	const unit = 10 * time.Microsecond // rounding up keeps the error visibly above the limit
 	off := ((clock - now).Abs() + unit - 1).Truncate(unit)
 	return play.Wrong(now, symptom, "%s's clock is too far off, %s. Allowed error: %v. Yours: %v.", s.Config.Names[id], reason, Close, off).Blame(id, cause)
+}
+
+// judgeCorrection says whether a clock's last correction was wrong, is too slow, or was too long ago.
+func judgeCorrection(s *play.Stage, e sim.Event) (symptom, reason string) {
+	var byText, overText string
+	_, _ = fmt.Sscanf(e.Text, show.ClockAdjusted, &byText, &overText)
+	by, _ := time.ParseDuration(byText)
+	over, _ := time.ParseDuration(overText)
+	if over == 0 {
+		by = 0 // a step is already in e.Local
+	}
+	switch miss := (e.Local + by - e.At).Abs(); {
+	case miss > Close/2:
+		return "wrong", fmt.Sprintf("and its last correction was wrong by %v", short(miss))
+	case s.Now() < e.At+over:
+		return "slow", fmt.Sprintf("and its last correction, which takes %v, is not finished yet", short(over))
+	}
+	return "overdue", fmt.Sprintf("and a correction is overdue, because the last one began %v ago", short(s.Now()-e.At))
 }
 
 // countAsks is how often a keeper has sent the server something.
