@@ -90,6 +90,9 @@ func traffic(s *play.Stage, end time.Duration) *play.Problem {
 
 // restart has every process down for 20 ms; with even seeds, twice in a row.
 func restart(s *play.Stage) *play.Problem {
+	if s.Config.Seed%4 == 3 {
+		return leap(s)
+	}
 	for id := range sim.ID(s.Config.Nodes) {
 		down := s.Between(length/4, 3*length/4)
 		s.AddFaults(sim.Crash(down, id), sim.Restart(down+20*ms, id))
@@ -99,6 +102,22 @@ func restart(s *play.Stage) *play.Problem {
 		}
 	}
 	return traffic(s, length)
+}
+
+// leap crashes a process right after a letter from far ahead. Its writer has also restarted,
+// so it is ahead by more than any number of stamps that a process reserves on its disk.
+func leap(s *play.Stage) *play.Problem {
+	s.Config.Link.Latency = sim.Constant(5 * ms)
+	writer := anyProcess(s)
+	reader := anyProcess(s, writer)
+	for i := range time.Duration(3) {
+		s.RequestAt((10+30*i)*ms, writer, Work{})
+		s.AddFaults(sim.Crash((20+30*i)*ms, writer), sim.Restart((30+30*i)*ms, writer))
+	}
+	s.RequestAt(100*ms, writer, Write{reader})
+	s.AddFaults(sim.Crash(105*ms+time.Microsecond, reader), sim.Restart(120*ms, reader))
+	s.RequestAt(130*ms, reader, Work{})
+	return judged(s)
 }
 
 // judged opens the stage. It expects one Stamped for every event, and a larger
