@@ -139,7 +139,7 @@ func (b *books) stalled(client sim.ID) *play.Problem {
 		reply, isReply := e.Value.(Reply)
 		switch arrives := e.Kind == sim.EventDeliver; {
 		case arrives && isRequest && e.Node == Bank && e.Peer == client && !reported[request.Number]:
-			if b.during(e, sim.EventSend).Kind == 0 && b.during(e, sim.EventCrash).Kind == 0 {
+			if b.during(e, sim.EventSend).Kind == 0 && b.during(e, sim.EventCrash).Kind == 0 && !b.answered(Entry{Client: client, Number: request.Number}, e.Step) {
 				return wrongAt(e, "", "the bank did not answer %s's request %d, although %[1]s was still waiting for a reply.", name, request.Number)
 			}
 		case e.Node != client:
