@@ -93,6 +93,8 @@ func stop(s *play.Stage) *play.Problem {
 	s.Run(s.Between(time.Millisecond, 2*time.Second))
 	s.SetLinks(working)
 	s.Run(5 * longestWait)
+	end := s.Now()
+	s.Trial.Until(func(w *sim.World) bool { return w.Now() > end }) // a timer may only have been postponed
 	pong, later := firstPong(s.Events())
 	if pong == nil {
 		return judgePings(s, s.Now())
