@@ -23,6 +23,15 @@ func (g *group) falseSuspicion(by, of int, at time.Duration, kind string) *play.
 			g.name(of), g.name(by), gap.Round(100*ms)).Blame(sim.ID(of), g.latest(of, at, isTick).Step)
 	}
 	heard := g.latest(by, at, func(e sim.Event) bool { return hears(e) || e.Kind == sim.EventStart })
+	lost := 0
+	for _, e := range g.Events() {
+		if e.Text == sim.DropLost && int(e.Node) == of && int(e.Peer) == by && (span{heard.At, suspected.At}).has(e.At) {
+			lost++
+		}
+	}
+	if lost > streak {
+		kind = unlucky
+	}
 	return play.Wrong(at, kind, "%s suspects %s, which is running, after only %v of silence.",
 		g.name(by), g.name(of), (suspected.At-heard.At).Round(ms)).Blame(sim.ID(by), suspected.Step)
 }

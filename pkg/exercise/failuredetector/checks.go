@@ -68,11 +68,19 @@ func crashes(s *play.Stage) *play.Problem {
 	return g.judged(10 * second)
 }
 
+// losses also loses the longest streak that a detector must tolerate, which chance rarely does.
 func losses(s *play.Stage) *play.Problem {
-	g := newGroup(s)
+	g, order := newGroup(s), s.Rand.Perm(processes)
 	s.Config.Link.Loss = 0.1
-	g.crash(s.Between(8*second, 9*second), s.Rand.IntN(processes))
-	return g.judged(13 * second)
+	for n, delays := range [streak + 2][]time.Duration{0: {30 * ms}, streak + 1: {30 * ms}} { // only these two arrive
+		name := sim.MessageName{From: sim.ID(order[1]), To: sim.ID(order[2]), N: uint64(20 + n)}
+		s.Config.Decisions = append(s.Config.Decisions, sim.Decision{Message: name, Delays: delays})
+	}
+	g.crash(s.Between(8*second, 9*second), order[0])
+	if p := g.judged(13 * second); p != nil && p.Kind != unlucky {
+		return p
+	}
+	return nil
 }
 
 // slow pauses a process, or cuts it off from all others.
@@ -138,8 +146,11 @@ func adapt(s *play.Stage) *play.Problem {
 	const gone, finally = 31 * second, 35 * second
 	g, order := newGroup(s), s.Rand.Perm(processes)
 	g.shaky = order[0]
-	cut, whole := s.Between(2*second, 2400*ms), s.Between(600*ms, 900*ms)
-	s.AddFaults(sim.Flap(flapping, mended, cut, whole, sim.Group{sim.ID(g.shaky)}, without(g.shaky))...)
+	from, cut, whole := flapping, s.Between(2*second, 2400*ms), s.Between(600*ms, 900*ms)
+	if s.Config.Seed%4 == 0 { // the longest failures, which begin while heartbeats are in flight
+		from, cut, whole = flapping+5*ms, 2400*ms, 900*ms
+	}
+	s.AddFaults(sim.Flap(from, mended, cut, whole, sim.Group{sim.ID(g.shaky)}, without(g.shaky))...)
 	g.crash(gone+s.Between(0, 500*ms), order[1])
 	g.crash(finally, g.shaky)
 	return g.judged(finally + patience + second)
@@ -175,7 +186,7 @@ func budget(s *play.Stage) *play.Problem {
 			up -= min(down.to, end) - down.from
 		}
 		for to, n := range sent[from] {
-			if rate := float64(n-starts[from]) / up.Seconds(); rate > most {
+			if rate := float64(n-starts[from]) / up.Seconds(); rate > most+0.05 { // as the message rounds it
 				last := g.latest(from, end, sendTo(to))
 				return play.Wrong(last.At, "chatty", "%s sent %s too many messages. Allowed per second: %d. Yours: %.1f.",
 					g.name(from), g.name(to), most, rate).Blame(last.Node, last.Step)

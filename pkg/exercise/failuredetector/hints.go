@@ -34,7 +34,7 @@ var laterHints = map[string][]string{
 		"Whenever you were wrong about a peer, wait a little longer for that peer in future. Leave the other timeouts alone, since a crash of any other peer must still be detected within two seconds.",
 		"In `Start`, keep the initial `Patience` of `time.Second`.\n" +
 			"In `look`, compare each peer's silence with that peer's own `Patience`.\n" +
-			"In `forgive`, add `500*ms` to `d.Peers[peer].Patience`. After three mistakes, the timeout is 2.5 s.",
+			"In `forgive`, add `500*ms` to `d.Peers[peer].Patience`, but use `min` to keep it at `8*time.Second` or less. After three mistakes, the timeout is 2.5 s.",
 	},
 	"budget": {
 		"One heartbeat every 100 ms makes ten messages per second. In the worst case, detecting a crash takes the last heartbeat's delay, plus the `Patience`, plus one interval of the timer. That sum must stay below 2 s.",
@@ -49,5 +49,5 @@ var hints = []string{
 	"You can only judge a peer by its silence. Remember when you last heard from each one. Set that time in Start for all of them, and update it whenever a message arrives.",
 	"One timer is enough. Each time it expires, set it again, send a heartbeat to every peer, and look for peers that have been silent for too long. Output Suspect{Who: peer} once, when you begin to suspect a peer.",
 	"A message from a peer that you suspect proves that you were wrong: output Trust{Who: peer}. Do not compare heartbeat numbers: a server that has restarted starts counting again.",
-	"To learn from mistakes, keep a separate timeout (Patience) for each peer. Whenever you were wrong about a peer, add half a second to its timeout. Leave the other timeouts alone, since a crash of any other peer must still be detected within two seconds.",
+	"To learn from mistakes, keep a separate timeout (Patience) for each peer. Whenever you were wrong about a peer, add half a second to its timeout, up to a limit of eight seconds. Leave the other timeouts alone, since a crash of any other peer must still be detected within two seconds.",
 }

@@ -14,6 +14,9 @@ const (
 	forgive  = 1 * second // time allowed to trust a process that is back
 	forever  = time.Hour
 
+	streak  = 5         // how many lost messages in a row must not cause a suspicion
+	unlucky = "unlucky" // the symptom of a suspicion after a longer streak, which is no fault
+
 	flapping = 3 * second  // when links begin to break again and again,
 	learned  = 20 * second // when only one more mistake is allowed,
 	mended   = 30 * second // and when the links stop breaking
