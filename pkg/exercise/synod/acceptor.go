@@ -17,7 +17,7 @@ const (
 	ann, ben sim.ID = Acceptors, Acceptors + 1 // the proposers
 )
 
-// In these runs, a crash tears the writes that have not been synced.
+// In these runs, a crash loses at least the last write that has not been synced, unless it sets Kept.
 var repertoire = play.Repertoire{
 	Config: sim.Config{
 		Nodes: Acceptors + 2, Names: []string{"A1", "A2", "A3", "A4", "A5", "Ann", "Ben"},
@@ -71,6 +71,8 @@ func expect(s *play.Stage, from sim.ID, message, want any, kind, reason string, 
 	switch kind {
 	case "lapsed", "stale", "amnesia":
 		s.Problem.Blame(0, backtrack.Sent[Accepted](earlier, 0))
+	case "torn":
+		s.Problem.Blame(0, backtrack.Received[Accept](earlier, 0))
 	case "relapse":
 		s.Problem.Blame(0, backtrack.Last(earlier, binding).Step)
 	}
@@ -180,7 +182,8 @@ func memory(s *play.Stage, base uint64) *play.Problem {
 }
 
 // crashAgain has A1 accept red under n, which it has promised, and then promise a
-// higher number. It crashes after each.
+// higher number. It crashes after each. Finally it crashes while it accepts blue, and its
+// disk keeps all writes up to that point.
 func crashAgain(s *play.Stage, n uint64) {
 	if s.Problem != nil {
 		return
@@ -192,4 +195,10 @@ func crashAgain(s *play.Stage, n uint64) {
 	s.Reboot(0)
 	expect(s, ben, Prepare{n + 1}, Refuse{n + 1, n + 2}, "relapse", fmt.Sprintf("before its crash it had promised %d", n+2))
 	expect(s, ben, Prepare{n + 3}, Promise{n + 3, n, "red"}, "amnesia", reason)
+	effects := 1 + int(s.Config.Seed%6)
+	s.Apply(sim.Fault{Kind: sim.FaultCrash, Effects: effects, Kept: &effects})
+	s.Ask(ben, Accept{n + 3, "blue"})
+	s.Reboot(0)
+	reason = fmt.Sprintf("it had accepted red with number %d, and then crashed while it saved blue with number %d", n, n+3)
+	expect(s, ann, Prepare{n + 4}, Promise{n + 4, n, "red"}, "torn", reason, Promise{n + 4, n + 3, "blue"})
 }

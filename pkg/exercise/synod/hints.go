@@ -41,7 +41,7 @@ var laterHints = map[string][]string{
 		"In `refuse`, set `p.round` to `max(p.round, m.Promised)`. Leave `p.n` alone, and do not call `try`. The timer begins the next attempt, in which `try` adds 1 to `p.round` and empties the three lists.",
 	},
 	"numbers": {
-		"To make the number, multiply a counter by a constant, and add something unique to this proposer, such as its ID. Write the counter to the disk before you send the `Prepare`. The number must still be higher than any that a `Refuse` has reported.",
+		"To make the number, multiply a counter by a constant, and add something unique to this proposer, such as its ID. Write the counter to the disk before you send the `Prepare`. The number must still be higher than any that a `Refuse` has reported. After a restart, no attempt is current, so load only the counter.",
 		"In `try`, call `env.Disk().Put(\"round\", p.round)` and `env.Disk().Sync()` right after adding 1 to `p.round`. Then set `p.n` to `16*p.round + uint64(env.ID())`.\n" +
 			"In `refuse`, use `p.round = max(p.round, m.Promised/16)`, because one round now covers 16 numbers.\n" +
 			"In the Proposer's `Start`, call `env.Disk().Get(\"round\", &p.round)`.",

@@ -90,15 +90,16 @@ func majority(s *play.Stage) *play.Problem {
 	for _, phase := range []struct {
 		verb                             string
 		answer, third, fourth, old, want any
+		late                             []sim.ID // the senders of old; three of Accepted would prove a choice
 	}{
-		{"promised", Promise{N: a.n}, third, Promise{a.n, a.n - 1, "red"}, Promise{N: first}, Accept{a.n, "blue"}},
-		{"accepted", Accepted{a.n}, Accepted{a.n}, Accepted{a.n}, Accepted{first}, Chosen{"blue"}},
+		{"promised", Promise{N: a.n}, third, Promise{a.n, a.n - 1, "red"}, Promise{N: first}, Accept{a.n, "blue"}, acceptors[2:]},
+		{"accepted", Accepted{a.n}, Accepted{a.n}, Accepted{a.n}, Accepted{first}, Chosen{"blue"}, acceptors[3:]},
 	} {
 		reason := fmt.Sprintf("only two of five acceptors have %s number %d", phase.verb, a.n)
 		a.Tell(phase.answer, acceptors[:2]...)
 		a.expect(nil, "half", reason)
 		if outdated {
-			a.Tell(phase.old, acceptors[3:]...)
+			a.Tell(phase.old, phase.late...)
 		} else {
 			a.Tell(phase.answer, acceptors[0], acceptors[0])
 		}
@@ -107,6 +108,7 @@ func majority(s *play.Stage) *play.Problem {
 		a.Tell(phase.third, acceptors[2])
 		a.expect(phase.want, "untrue", fmt.Sprintf("three of five acceptors have %s number %d", phase.verb, a.n))
 		if _, chosen := phase.want.(Chosen); chosen {
+			a.proposal = Accept{} // she may no longer repeat it
 			a.Tell(phase.answer, acceptors[:3]...)
 			a.expect(nil, "copies", "she had already done so, and only duplicates have arrived since")
 		}
@@ -122,6 +124,7 @@ func majority(s *play.Stage) *play.Problem {
 		wrong := play.Wrong(s.Now(), "restless", "Ann began another attempt after she had output Chosen.")
 		s.Report(wrong.Blame(ann, learnedIn(s, ann)))
 	}
+	a.expect(nil, "resends", "she had already output Chosen")
 	return s.Problem
 }
 

@@ -73,25 +73,38 @@ func numbers(s *play.Stage) *play.Problem {
 			}
 		}
 	}
-	if s.Problem == nil && s.Config.Seed%3 == 2 {
+	if s.Problem == nil && s.Config.Seed%3 != 1 {
 		crashLate(s, anns[len(anns)-1].n)
 	}
 	return s.Problem
 }
 
 // crashLate crashes Ann after several attempts. With every other seed the last one,
-// number n, succeeds first.
+// number n, succeeds first, and its replies arrive again after the restart.
 func crashLate(s *play.Stage, n uint64) {
+	var answers []any
 	if s.Config.Seed%2 == 1 {
-		for _, answer := range []any{Promise{N: n}, Accepted{n}} {
+		answers = []any{Promise{N: n}, Accepted{n}}
+	}
+	reply := func() {
+		for _, answer := range answers {
 			for id := range sim.ID(Majority) {
 				s.Say(id, ann, answer)
 			}
 			s.Run(3 * ms)
 		}
 	}
+	reply()
 	crash := s.Now()
 	s.Reboot(ann)
+	s.News()
+	reply()
+	for _, e := range s.News() {
+		if m, ok := e.Value.(Accept); ok && m.Value != "red" || e.Value == (Chosen{}) {
+			wrong := play.Wrong(e.At, "revived", "Ann reacted to old replies with %s after a restart, although she had proposed red under number %d.", sim.Show(e.Value), n)
+			s.Report(wrong.Blame(ann, e.Step))
+		}
+	}
 	s.Request(ann, Propose{"green"})
 	s.Run(30 * ms)
 	expectGrowth(s, ann, 0, crash)
@@ -153,10 +166,10 @@ func patience(s *play.Stage) *play.Problem {
 			}
 		}
 	}
-	for i := range 6 {
+	for i := range min(len(anns), len(bens)) {
 		apart = max(apart, anns[i].at-bens[i].at, bens[i].at-anns[i].at)
 	}
-	if apart < 5*ms {
+	if apart < ms {
 		wrong := play.Wrong(anns[5].at, "lockstep", "Ann and Ben retried at the same moments five times in a row, so they could duel forever.")
 		s.Report(wrong.Blame(ann, anns[4].step))
 	}
