@@ -18,7 +18,7 @@ const (
 	roundTrip = 2 * ms // between S1 and an actor; a pre-vote takes one
 )
 
-// A crash tears any write that has not been synced.
+// A crash loses at least the last write that has not been synced, unless it sets Kept.
 var repertoire = play.Repertoire{
 	Config: sim.Config{
 		Nodes:  servers,
@@ -207,7 +207,11 @@ func (c *conversation) electThrice(p []sim.ID) {
 		act("elected", Vote{t, true}, p[3], p[0], p[3])
 		c.begin("leading")
 		c.Run(most)
-		act("old leader", Heartbeat{old}, p[2])
+		for range 7 { // a stream of old messages must not postpone its heartbeats
+			act("old leader", Heartbeat{old}, p[2])
+			c.tell(RequestVote{old, 3, 2}, p[1])
+			c.tell(Vote{t, true}, p[0], p[3])
+		}
 		c.Run(most)
 		later := []any{Heartbeat{t + 1}, RequestVote{t + 1, 2, 2}, Vote{t + 1, false}}[i]
 		act(fmt.Sprintf("later %T", later), later, p[1])
@@ -239,6 +243,15 @@ func memory(s *play.Stage) *play.Problem {
 		c.tell(RequestVote{Term: 1}, 1)
 		c.tell(RequestVote{c.current, 3, 2}, 1)
 	})
+	c.begin("between writes") // the disk keeps all writes up to the crash, and then an old request arrives
+	for effects := 1; effects <= 6; effects++ {
+		old := RequestVote{c.current + 1, 3, 2}
+		c.tell(old, 1)
+		s.Apply(sim.Fault{Kind: sim.FaultCrash, Effects: effects, Kept: new(effects)})
+		c.tell(RequestVote{old.Term + 1, 3, 2}, 2)
+		c.reboot(1)
+		c.tell(old, 2)
+	}
 	c.begin("leading")
 	t = c.awaitCandidacy()
 	c.tell(Vote{t, true}, p...)
