@@ -32,7 +32,7 @@ var laterHints = map[string][]string{
 	},
 	"repair": {
 		"A leader keeps two numbers for each follower: `Match`, up to which it knows that the logs agree, and `Next`, where it begins the next message. A success raises both, and a refusal lowers `Next`. `Next` always stays above `Match`, so that the leader does not keep resending entries that the follower has confirmed.",
-		"In `replicate`, let `previous` be `s.Next[to] - 1`, and let `entries` be `s.Log[previous:]`. Call `env.Send(to, AppendEntries{Term: s.Term, PrevIndex: previous, PrevTerm: s.term(previous), Entries: entries, Commit: s.Committed})`. Send it even if `entries` is empty, because it is also the heartbeat.",
+		"In `replicate`, let `previous` be `s.Next[to] - 1`, and let `entries` be `slices.Clone(s.Log[previous:])`. Without the copy, a later change to the log could alter a message in flight. Call `env.Send(to, AppendEntries{Term: s.Term, PrevIndex: previous, PrevTerm: s.term(previous), Entries: entries, Commit: s.Committed})`. Send it even if `entries` is empty, because it is also the heartbeat.",
 		"In `appended`, return unless both hold: `s.Role` is `leader`, and `m.Term` equals `s.Term`.\n" +
 			"If `m.Success` is true, do both: set `s.Match[from] = max(s.Match[from], m.Index)`, and then set `s.Next[from]` to `s.Match[from] + 1`.\n" +
 			"If it is false, do both: lower `s.Next[from]` to `max(s.Match[from]+1, min(s.Next[from], m.Index))`, and call `s.replicate(env, from)`.",

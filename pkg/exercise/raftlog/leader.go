@@ -109,8 +109,8 @@ func (c *cluster) propose(command int) {
 }
 
 // repair gives each follower a log that differs from S1's from some entry on. With
-// every other seed messages get lost until shortly before the end; with the others
-// another command follows, and a refusal comes once more.
+// every other seed messages get lost until shortly before the end. With the others, either
+// commands keep coming, or another one follows the repair and a refusal comes once more.
 func repair(s *play.Stage) *play.Problem {
 	agree := []uint64{0, 2, 2, 3, 4}
 	s.Rand.Shuffle(len(agree), func(i, j int) { agree[i], agree[j] = agree[j], agree[i] })
@@ -120,19 +120,25 @@ func repair(s *play.Stage) *play.Problem {
 	}
 	c.propose(50)
 	last := uint64(len(c.log))
-	repaired := func() bool { return slices.Min(c.agree[1:]) == last }
-	if !s.Within(1400*ms, repaired) {
+	repaired := func() bool { return slices.Min(c.agree[1:]) >= last }
+	end, kind, load := s.Now()+1400*ms, "unrepaired", ""
+	for s.Config.Seed%4 == 3 && !repaired() && s.Now() < end && !s.Failed() {
+		kind, load = "unrepaired under load", " with a new command every 2 ms"
+		c.propose(52)
+		s.Run(2 * ms)
+	}
+	if !s.Within(end-s.Now(), repaired) {
 		s.SetLinks(sim.Link{Latency: sim.Constant(ms)})
 	}
 	if !s.Within(100*ms, repaired) {
 		behind := sim.ID(1 + slices.Index(c.agree[1:], slices.Min(c.agree[1:])))
-		wrong := play.Wrong(s.Now(), "unrepaired", "S1 has led for 1.5 seconds, but has not brought the log of S%d up to date. Expected matching entries: %d. Yours: %d.", behind+1, last, c.agree[behind])
+		wrong := play.Wrong(s.Now(), kind, "S1 has led for 1.5 seconds%s, but has not brought the log of S%d up to date. Expected matching entries: %d. Yours: %d.", load, behind+1, last, c.agree[behind])
 		s.Report(wrong.Blame(0, c.heardIn(behind)))
 	}
-	if s.Config.Seed%2 == 1 && !s.Failed() {
+	if s.Config.Seed%4 == 1 && !s.Failed() {
 		c.expectOnlyNew()
 	}
-	if s.Config.Seed%2 == 1 && c.no.Message != nil {
+	if s.Config.Seed%4 == 1 && c.no.Message != nil {
 		c.refuseLate()
 	}
 	return s.Problem
