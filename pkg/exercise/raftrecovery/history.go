@@ -24,6 +24,7 @@ type history struct {
 	has      []Entry // the log that S1 must have, including what its snapshot replaces
 	promised uint64  // the latest term in which it has said yes
 	voted    sim.ID  // in the current term; 0: not yet
+	bootedIn uint64  // the term of its last restart, in which it may refuse every candidate
 	boots    int
 	outputs  int // how many have been checked
 	applied  int // its last entry since it started
@@ -63,25 +64,23 @@ func (h *history) pay(n int) {
 
 func (h *history) reboot() {
 	h.Reboot(0)
-	h.applied, h.boots = 0, h.boots+1
+	h.applied, h.boots, h.bootedIn = 0, h.boots+1, h.term
 }
 
 // expect sends S1 a message, once more if it crashes before it answers, and judges the
-// answer and the outputs. Silence is as good as a refusal.
-func (h *history) expect(from sim.ID, message, want any, reason string, others ...any) {
+// answer, which it returns, and the outputs. Silence is as good as a refusal.
+func (h *history) expect(from sim.ID, message, want any, reason string) any {
 	answer := h.Ask(from, message)
 	h.readOutputs()
 	if !h.Failed() && !h.Up(0) {
 		if h.reboot(); answer == nil {
-			if _, ok := message.(RequestVote); ok { // it may have saved its vote, and need not repeat it
-				others = []any{nil, Vote{Term: h.term}}
-			}
-			h.expect(from, message, want, reason, others...)
-			return
+			return h.expect(from, message, want, reason)
 		}
 	}
-	if h.Problem != nil || answer == want || !agrees(answer) && !agrees(want) || slices.Contains(others, answer) {
-		return
+	_, vote := want.(Vote) // it need not repeat a vote, and may have saved one that it never sent
+	mayRefuse := !agrees(want) || vote && (h.voted == from || h.bootedIn == h.term)
+	if h.Problem != nil || answer == want || mayRefuse && !agrees(answer) {
+		return answer
 	}
 	kind, what := h.scene, describe(message)
 	if got, _ := answer.(Appended); got.Success && kind != "history" {
@@ -100,6 +99,7 @@ func (h *history) expect(from sim.ID, message, want any, reason string, others .
 		text, step = fmt.Sprintf("S1 refused %s, although %s.", what, reason), h.boundIn(from, message, step)
 	}
 	h.Report(play.Wrong(h.Now(), kind, "%s", text).Blame(0, step))
+	return answer
 }
 
 // readOutputs checks that S1 applies only committed entries, each once between two
@@ -178,12 +178,8 @@ func (h *history) solicit(from sim.ID, missing int) {
 	if h.voted != 0 && h.voted != from {
 		yes, reason = false, fmt.Sprintf("it has voted for S%d in this term", h.voted+1)
 	}
-	var refusals []any
-	if h.voted == from { // it need not repeat its vote
-		refusals = []any{nil, Vote{Term: h.term}}
-	}
-	h.expect(from, RequestVote{Term: h.term, LastIndex: last.Index, LastTerm: last.Term}, Vote{Term: h.term, Granted: yes}, reason, refusals...)
-	if yes {
+	request := RequestVote{Term: h.term, LastIndex: last.Index, LastTerm: last.Term}
+	if agrees(h.expect(from, request, Vote{Term: h.term, Granted: yes}, reason)) {
 		h.voted, h.promised = from, h.term
 	}
 }

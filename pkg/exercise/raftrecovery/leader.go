@@ -91,14 +91,23 @@ func own(s *play.Stage) *play.Problem {
 }
 
 // offerAgain checks that a leader keeps offering its snapshot to a follower that needs
-// it.
+// it. With every eighth seed, commands keep coming meanwhile.
 func offerAgain(s *play.Stage) *play.Problem {
 	f := startCandidate(s)
 	log := f.commit(Most + 3)
 	s.Ask(3, Appended{Term: f.led, Index: 1}) // an old refusal comes again
 	f.offered = nil
-	if !s.Within(time.Second, func() bool { return f.offered != nil }) {
-		wrong := play.Wrong(s.Now(), "stuck", "S1 leads, but has sent S4 no snapshot for a second, although S4 has confirmed none of its %d applied entries.", len(log))
+	kind, load := "stuck", ""
+	for i := 0; i < 200 && f.offered == nil; i++ {
+		if s.Config.Seed%8 == 0 {
+			kind, load = "stuck under load", " with a new command every 5 ms"
+			log = append(log, Entry{Term: f.led, Command: 1})
+			s.Request(0, Propose{Command: 1})
+		}
+		s.Run(5 * ms)
+	}
+	if f.offered == nil {
+		wrong := play.Wrong(s.Now(), kind, "S1 has led for a second%s, but has sent S4 no snapshot, although S4 has confirmed none of its entries.", load)
 		s.Report(wrong.Blame(0, backtrack.Sent[InstallSnapshot](s.Events(), 0)))
 	} else if want := (InstallSnapshot{f.led, summary(log[:min(f.offered.Snapshot.Index, uint64(len(log)))])}); *f.offered != want {
 		wrong := play.Wrong(s.Now(), "parted", "S1 offered the wrong snapshot. Expected in term %d: %s. Yours, in term %d: %s.",

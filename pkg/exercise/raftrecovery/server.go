@@ -3,6 +3,7 @@ package raftrecovery
 import (
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/exercise/internal/backtrack"
 	"github.com/faultline-go/faultline/pkg/exercise/internal/largecase"
 	"github.com/faultline-go/faultline/pkg/exercise/play"
 	"github.com/faultline-go/faultline/pkg/sim"
@@ -13,7 +14,7 @@ const (
 	ms      = time.Millisecond
 )
 
-// A crash tears any write that has not been synced.
+// A crash loses at least the last write that has not been synced, unless it sets Kept.
 var repertoire = play.Repertoire{
 	Config: sim.Config{
 		Nodes:  servers,
@@ -53,6 +54,19 @@ func promise(s *play.Stage) *play.Problem {
 		h.pay(2 + 3*Most*(effects/6))
 		crash("entries", func() { h.replicate(len(h.log)) })
 		h.replicate(len(h.log))
+	}
+	for effects := 1; effects <= 6; effects++ { // the disk keeps all writes up to the crash
+		h.elect(h.log)
+		h.solicit(1, 0)
+		old := RequestVote{Term: h.term, LastIndex: 99, LastTerm: h.term - 1}
+		h.elect(h.log)
+		s.Apply(sim.Fault{Kind: sim.FaultCrash, Effects: effects, Kept: new(effects)})
+		s.Ask(2, RequestVote{Term: h.term, LastIndex: 99, LastTerm: old.LastTerm})
+		step := backtrack.Received[RequestVote](s.Events(), 0)
+		if h.reboot(); agrees(s.Ask(2, old)) {
+			wrong := play.Wrong(s.Now(), "torn", "S1 voted twice in term %d: for S2, and then for S3 after it had crashed while saving the next term.", old.Term)
+			s.Report(wrong.Blame(0, step))
+		}
 	}
 	h.elect(h.log[:3])
 	if h.improvise(false); largecase.In(s.Config.Seed, 12) && !s.Failed() {
@@ -107,6 +121,7 @@ func install(s *play.Stage) *play.Problem {
 		h.scene = scene
 		h.offer(end)
 		h.scene = "after " + scene
+		h.elect(h.log)
 		h.solicit(leaderOf(h.term), 0)
 		h.replicate(play.CommonPrefix(h.log, h.has))
 	}
@@ -132,11 +147,22 @@ func install(s *play.Stage) *play.Problem {
 	offer("differing", 27)
 	h.scene = "obsolete"
 	h.stale(true)
-	for effects := range 5 {
+	for effects := 1; effects <= 6; effects++ {
 		h.pay(3)
+		log := h.log
+		if s.Config.Seed%2 == 0 { // S1 gets entries that conflict with the snapshot
+			h.elect(log[:len(log)-3])
+			h.pay(4)
+		}
 		h.replicate(len(h.log))
-		s.Apply(sim.CrashAfter(0, 0, 1+effects))
-		offer("interrupted", len(h.log)-1)
+		h.elect(log)
+		h.scene, h.committed, h.reached = "interrupted", len(log)-1, len(log)-1
+		s.Apply(sim.Fault{Kind: sim.FaultCrash, Effects: effects, Kept: new(effects)})
+		s.Ask(leaderOf(h.term), InstallSnapshot{h.term, summary(log[:h.committed])})
+		h.readOutputs()
+		h.reboot()
+		h.replicate(len(log) - 3) // it has these entries, or the snapshot
+		offer("interrupted", h.committed)
 	}
 	return h.improvise(true)
 }
