@@ -24,7 +24,7 @@ var repertoire = play.Repertoire{
 		{Name: "cp-calm", Points: 10, Play: calm, Expect: "On a network without faults, every request is answered within 0.5 s, and a read returns the latest write."},
 		{Name: "cp-order", Points: 20, Play: order, Expect: "Every request is answered, and the history is linearizable, although operations overlap and some messages take half a second."},
 		{Name: "cp-cut", Points: 15, Play: cut, Expect: "During a partition, the side with a majority answers every request within 1 s; the history of all requests is linearizable."},
-		{Name: "cp-loss", Points: 15, Play: loss, Expect: "Every request is answered, and the history is linearizable, although messages are lost and duplicated. When tested on its own, a CP server completes both phases correctly, and retransmits at least once per second."},
+		{Name: "cp-loss", Points: 15, Play: loss, Expect: "Every request is answered, and the history is linearizable, although messages are lost and duplicated. When tested on its own, a CP server completes both phases correctly, and retransmits at least twice per second, however busy it is."},
 		{Name: "ap-always", Points: 15, Play: always, Expect: "Every request is answered within 0.1 s, even during a partition."},
 		{Name: "ap-heal", Points: 15, Play: heal, Expect: "Two seconds after the partition heals, all servers return the same value, which some client has written. When tested on its own, an AP server keeps the newest version, and keeps passing it on."},
 		{Name: "ap-last", Points: 10, Play: last, Expect: "If a client has seen a value and then writes another, the new value replaces the old one. No server reverts to a value that it knows was overwritten, even if its clock is wrong."},
@@ -109,7 +109,7 @@ func loss(s *play.Stage) *play.Problem {
 	link.Loss, link.Duplicate = 0.3, 0.5
 	s.AddFaults(sim.SetLink(end, everybody, everybody, link))
 	alternate(s, 8, end+100*ms, 1500*ms)
-	linearizable(s, 2500*ms, never, scenes...)
+	linearizable(s, 5*time.Second, never, scenes...)
 	return converse(s, "CP", (*conversation).cp)
 }
 

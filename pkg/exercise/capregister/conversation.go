@@ -142,7 +142,7 @@ func (c *conversation) uninformed(said []sim.Event, has map[sim.ID]Version) (sim
 		if id != c.held.Writer && has[id] != c.held && !slices.ContainsFunc(said, func(e sim.Event) bool {
 			_, asks := e.Value.(Ask)
 			m, _ := e.Value.(Store)
-			return e.Peer == id && (asks || m.Version == c.held)
+			return e.Peer == id && (asks || c.latest(m.Version, c.held) == m.Version)
 		}) {
 			return id, true
 		}
@@ -152,13 +152,13 @@ func (c *conversation) uninformed(said []sim.Event, has map[sim.ID]Version) (sim
 
 // awaitOffers calls wait until the server has offered its version to all peers, which may take
 // until two seconds after the start. The events said have happened since then.
-func (c *conversation) awaitOffers(start time.Duration, said []sim.Event, has map[sim.ID]Version, wait func() []sim.Event) {
+func (c *conversation) awaitOffers(start time.Duration, said []sim.Event, has map[sim.ID]Version, wait func() []sim.Event, while string) {
 	for !c.Failed() {
 		id, lacks := c.uninformed(said, has)
 		if !lacks {
 			return
 		}
-		c.require(c.Now() < start+2*time.Second, "did not send its newest version, %s, to %s for two seconds.", describe(c.held), names[id])
+		c.require(c.Now() < start+2*time.Second, "did not send %s or a newer version to %s for two seconds%s.", describe(c.held), names[id], while)
 		said = append(said, wait()...)
 	}
 }
@@ -195,8 +195,11 @@ func (c *conversation) ap() {
 		if c.Rand.Bool(0.3) {
 			put := Put{c.next(), c.Rand.IntN(3) - 1}
 			said := c.hear(sim.Outside, put)
+			if final[Store](said).Version.N <= c.held.N { // its timer will tell which number it has chosen
+				said = append(said, quiet()...)
+			}
 			c.held = Version{max(c.held.N+1, final[Store](said).Version.N), c.Me, put.Value}
-			c.awaitOffers(c.Now(), said, has, quiet)
+			c.awaitOffers(c.tested, said, has, quiet, "")
 		} else {
 			from, v := c.peer(), c.version()
 			c.hear(from, Store{Version: v})
@@ -208,23 +211,26 @@ func (c *conversation) ap() {
 			c.Run(c.Between(0, 6*time.Second))
 			c.Said()
 			c.idle = true
-			c.awaitOffers(c.Now(), quiet(), has, quiet)
+			c.awaitOffers(c.Now(), quiet(), has, quiet, "")
 		}
 	}
-	from := c.peer()
-	has[from] = c.held
-	busy := func() (said []sim.Event) {
-		for range 5 {
-			c.Request(c.Me, Get{c.next()})
-			c.Run(90 * ms)
-			said = append(said, c.hear(from, Store{Version: c.held})...)
-		}
-		return said
-	}
-	c.awaitOffers(c.Now(), busy(), has, busy)
 	if c.large() {
 		c.highNumbers(read)
 	}
+	from, v := c.peer(), c.held
+	has[from] = v
+	busy := func() []sim.Event { // one kind of load in a run, because the reaction to another could hide a silent timer
+		switch c.Config.Seed % 3 {
+		case 0:
+			c.Request(c.Me, Get{c.next()})
+		case 1:
+			c.Request(c.Me, Put{c.next(), 1})
+		default:
+			v = Version{N: v.N + 1, Writer: from}
+		}
+		return c.hear(from, Store{Version: v})
+	}
+	c.awaitOffers(c.Now(), nil, has, busy, ", while messages kept arriving")
 }
 
 // large reports whether the conversation goes on with the large cases, as one in twelve does.

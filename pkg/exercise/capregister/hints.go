@@ -4,7 +4,7 @@ var checkHints = map[string]string{
 	"cp-calm":   "Trace one request through both phases. Does this server count itself in each phase, and does it start counting afresh for the second?",
 	"cp-order":  "A read may see a write that has reached only one server. What must the read do before it answers, and what stops two concurrent writes from getting the same version?",
 	"cp-cut":    "Messages sent across the partition are lost. What makes a waiting operation continue after the partition heals?",
-	"cp-loss":   "Responses can be lost or duplicated. Do you count servers rather than messages, and does the timer keep running for as long as any operation is open?",
+	"cp-loss":   "Responses can be lost or duplicated. Do you count servers rather than messages, and does the timer keep firing for as long as any operation is open, even while new requests arrive?",
 	"ap-always": "An AP server may be unable to reach any other server. Does anything in your handling of Get or Put wait for a message?",
 	"ap-last":   "A write must replace the value that its client has just seen, although the clocks disagree. What can you derive the new version number from?",
 	"ap-heal":   "The Store for a write may have been lost during the partition. How does the other side learn of that version, and do both sides pick the same winner when the numbers are equal?",
@@ -25,18 +25,19 @@ var laterHints = map[string][]string{
 		"A read must store what it found at a majority before it answers, or the next read could return an older value. Other operations can also change `c.Copy` while this one waits. That copy must never get older, and a new write needs a number above it.",
 		"In `newer`, let `Writer` break ties.\n" +
 			"In `serve`, replace `c.Copy` only with a newer version.\n" +
-			"In `found`, do the same. `Start` the second phase for reads as well as writes, and number a write `max(o.Found.N, c.Copy.N) + 1`.\n" +
+			"In `found`, do the same. Start the second phase for reads as well as writes, and number a write `max(o.Found.N, c.Copy.N) + 1`.\n" +
 			"In `done`, reply with `o.Found.Value`, and not with `c.Copy.Value`.\n" +
 			"In the debugger, look for a `Copy` that gets older, or two writes with the same `N` and `Writer`.",
 	},
 	"cp-cut": {
 		"While an operation is waiting, retransmit every 100 ms or so to the servers that have not answered. Your `send` already picks those servers and the right message, and one timer can serve all open operations.",
-		"In `begin`, end with `env.SetTimer(\"retry\", 100*ms)`.\n" +
+		"At the end of `begin`, call `env.SetTimer(\"retry\", 100*ms)` if `len(c.Open)` is 1. If other operations are open, the timer is already running, and setting it again would postpone it.\n" +
 			"In CP's `Timer`, call `c.send(env, o)` for each operation `o` in `c.Open`. After that loop, set the same timer again if `c.Open` is not empty.",
 	},
 	"cp-loss": {
 		"Count servers, not answers, because a message may arrive twice. An answer can also be lost, so a server must answer a repeated `Ask` or `Store` again, even if it changes nothing.",
 		"In `serve`, answer every `Store`.\n" +
+			"In `begin`, set the timer only if `len(c.Open)` is 1, so that new requests do not postpone it.\n" +
 			"In `found`, set `o.Heard[from]` to true, and compare `len(o.Heard)` with `capregister.Majority`. Reset `o.Heard` to this server alone between the phases.\n" +
 			"In `done`, count in the same way, and do not cancel the timer.\n" +
 			"In `Timer`, call `c.send(env, o)` for each `o` in `c.Open`, and set the timer again.\n" +
@@ -70,6 +71,6 @@ var hints = []string{
 	"An AP server answers immediately, from its own copy. A Put makes a version with a number one higher than the one it holds. The server uses a timer to keep sending its version to all servers. A server that has an older version adopts it. If two numbers are equal, Writer decides, so that all servers decide in the same way.",
 	"In begin, append o to c.Open, set o.Found to c.Copy and o.Heard to map[sim.ID]bool{env.ID(): true}, and call send. In send, loop over env.Peers(), skip those in o.Heard, and send a Store of o.Found if o.Storing is set, or else an Ask.",
 	"In found, add the sender to o.Heard, and keep the newer version in o.Found. At a majority, a write replaces o.Found with a version numbered max(o.Found.N, c.Copy.N) + 1. Then keep o.Found in c.Copy if it is newer, set o.Storing, reset o.Heard to this server alone, and call send.",
-	"In done, add the sender to o.Heard. At a majority, remove o from c.Open with slices.DeleteFunc, and output a Reply with o.Found.Value. To retransmit, call env.SetTimer(\"retry\", 100*ms) in begin and in Timer, which calls send for each open operation.",
+	"In done, add the sender to o.Heard. At a majority, remove o from c.Open with slices.DeleteFunc, and output a Reply with o.Found.Value. To retransmit, call env.SetTimer(\"retry\", 100*ms) in Timer, which calls send for each open operation. Also call it in begin, but only if len(c.Open) is 1, because setting a timer again postpones it.",
 	"An AP server calls sim.Broadcast(env, capregister.Store{Version: a.Copy}) after a Put and in Timer. Call env.SetTimer(\"offer\", 200*ms) only in Start and in Timer, because setting a timer again postpones it.",
 }

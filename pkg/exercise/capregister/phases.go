@@ -8,6 +8,9 @@ import (
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
+// patience is how soon a CP server must retransmit.
+const patience = 500 * ms
+
 // request is what a CP server has been told of an operation, and has said of it.
 type request struct {
 	Put
@@ -50,19 +53,38 @@ func (c *conversation) cp() {
 		if open = slices.DeleteFunc(open, func(r *request) bool { return r.replied }); i == 50 {
 			c.Run(c.Between(0, 5*time.Second))
 			c.Said()
-			c.Run(time.Second)
+			c.Run(patience)
 			said, c.idle = c.Said(), true
 			for _, r := range open {
-				c.reminded(r, said, "again, although it has waited for a second")
+				c.reminded(r, said, "again, although it has waited for half a second")
 			}
 		}
 	}
+	c.busy()
 	if c.large() {
 		c.highNumbers(read)
 		c.backlog()
 	}
 	if !c.Failed() {
 		c.simultaneous()
+	}
+}
+
+// busy leaves a write unanswered, while reads keep beginning and ending.
+func (c *conversation) busy() {
+	write, start := c.next(), c.Now()
+	c.hear(sim.Outside, Put{write, 1})
+	for !c.Failed() && !sent(c.Said(), c.Others[0], Ask{write}) {
+		if c.Now() > start+patience {
+			c.fail("postponed", "did not retransmit the Ask of operation %d for half a second, while it answered other requests.", write)
+		}
+		read := c.next()
+		c.tested = c.Now()
+		c.Request(c.Me, Get{read})
+		for _, message := range []any{Copy{read, c.held}, Stored{read}, Ask{c.next()}} {
+			c.Tell(message, c.Others[:Majority-1]...)
+			c.Run(3 * ms)
+		}
 	}
 }
 
@@ -107,7 +129,8 @@ func (c *conversation) backlog() {
 	}
 }
 
-// answer lets a peer answer in the phase that the operation is in.
+// answer lets a peer answer in the phase that the operation is in. One peer's Copy keeps
+// arriving during the second phase.
 func (c *conversation) answer(r *request, from sim.ID) []sim.Event {
 	if !r.storing {
 		if _, again := r.copies[from]; !again && r.Op%3 == 0 {
@@ -116,6 +139,9 @@ func (c *conversation) answer(r *request, from sim.ID) []sim.Event {
 			r.copies[from] = c.version()
 		}
 		r.version = c.latest(r.version, r.copies[from])
+		return c.hear(from, Copy{r.Op, r.copies[from]})
+	}
+	if from == c.Others[0] {
 		return c.hear(from, Copy{r.Op, r.copies[from]})
 	}
 	r.has[from] = true
