@@ -12,7 +12,7 @@ import (
 const (
 	ms         = time.Millisecond
 	truth, lie = "attack", "retreat" // what traitors say
-	due        = 300 * ms            // for a delivery, from the Say: three rounds of at most 60 ms, and some more
+	due        = 305 * ms            // for a delivery: the 300 ms that the text allows, and the delay of a message in a conversation
 )
 
 var repertoire = play.Repertoire{

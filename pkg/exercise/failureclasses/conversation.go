@@ -88,6 +88,7 @@ func (c conversation) relay() {
 		c.require(times == 1, "rule", word, "delivered %s %d times instead of once.", times)
 		c.require(c.reached(word, has[word]...), "rule", word, "did not relay %s to all processes that may lack it.")
 	}
+	c.busy(Data{Origin: c.Others[2], Number: 1, Value: truth})
 	if c.large() {
 		const overtaken = 13 // the next number of this origin
 		late := Data{Origin: c.Others[0], Number: overtaken, Value: truth}
@@ -99,6 +100,16 @@ func (c conversation) relay() {
 			times := len(c.told[Delivered(word)])
 			c.require(times == 1, "many broadcasts", word, "delivered %s %d times instead of once, when it arrived after about %d later broadcasts.", times, largecase.Size)
 		}
+	}
+}
+
+// busy sends a broadcast, and keeps sending later ones until the node has delivered and relayed it.
+func (c conversation) busy(word Data) {
+	end := c.Now() + due
+	for next := word; !c.Failed() && (len(c.told[Delivered(word)]) == 0 || !c.reached(word, word.Origin)); next.Number++ {
+		c.require(c.Now() < end, "postponed", word, "did not deliver and relay %s within 300 ms, while further broadcasts kept arriving.")
+		c.Tell(next, next.Origin)
+		c.listen(5 * ms)
 	}
 }
 

@@ -52,6 +52,9 @@ func classify(classes ...Class) func(exercise.Submission, uint64, bool) exercise
 			l.add(r, id, truth[id])
 		}
 		r.Shuffle(len(l.Sent), func(i, j int) { l.Sent[i], l.Sent[j] = l.Sent[j], l.Sent[i] })
+		if seed%3 == 0 { // the zeros come first
+			slices.SortStableFunc(l.Sent, func(a, b Sent) int { return min(a.Value, 1) - min(b.Value, 1) })
+		}
 
 		verdicts := exercise.Call[[]Class](s, "Classify", l)
 		if len(verdicts) != l.Processes {
@@ -83,7 +86,9 @@ func (l *Log) add(r *sim.Rand, id int, class Class) {
 	var sent []Sent
 	value := r.IntN(2) * r.IntN(500)
 	for round := 1; round <= l.Rounds; round++ {
-		value += r.IntN(3)
+		if value > 0 || r.IntN(4) == 0 { // a total often stays 0, which must not be taken for none
+			value += r.IntN(3)
+		}
 		for _, to := range r.Perm(l.Processes) {
 			if to != id {
 				sent = append(sent, Sent{round, id, to, value})
