@@ -22,8 +22,8 @@ type knowledge struct {
 func (k *knowledge) hear(e sim.Event) (valid, relay bool) {
 	if l, ok := e.Value.(Letter); ok {
 		signers := len(slices.Compact(slices.Sorted(slices.Values(l.Signers))))
-		valid = signers == len(l.Signers) && signers > int(e.At/Round) && l.Signers[0] == Commander
-		if relay = valid && !slices.Contains(k.orders, l.Attack); relay {
+		valid = signers > int(e.At/Round) && l.Signers[0] == Commander
+		if relay = valid && signers == len(l.Signers) && !slices.Contains(k.orders, l.Attack); relay {
 			k.orders = append(k.orders, l.Attack)
 		}
 		return valid, relay
@@ -79,7 +79,7 @@ func (b *battle) explain(p *play.Problem, events []sim.Event, loyal []sim.ID) *p
 		}
 		for _, to := range loyal {
 			if relay && to != e.Node && !passedOn(e, to, events[i:]) {
-				return blame(e, "received %s, but sent L%d no %s", describe(e.Value), to,
+				return blame(e, "received %s, but sent L%d no %s by the end of that round", describe(e.Value), to,
 					map[string]string{"Lieutenant": "Claim of it", "Scribe": "copy with his own signature"}[b.role])
 			}
 		}
@@ -87,11 +87,12 @@ func (b *battle) explain(p *play.Problem, events []sim.Event, loyal []sim.ID) *p
 	return p
 }
 
-// passedOn reports whether the receiver of a message has told another general of it, or need not.
+// passedOn reports whether the receiver of a message has told another general of it by the end
+// of that round, or need not.
 func passedOn(heard sim.Event, to sim.ID, later []sim.Event) bool {
 	letter, _ := heard.Value.(Letter)
 	return letter.SignedBy(to) || len(letter.Signers) > Traitors || slices.ContainsFunc(later, func(e sim.Event) bool {
-		if e.Kind != sim.EventSend || e.Node != heard.Node || e.Peer != to {
+		if e.Kind != sim.EventSend || e.Node != heard.Node || e.Peer != to || e.At > heard.At.Truncate(Round)+Round {
 			return false
 		}
 		if order, ok := heard.Value.(Order); ok {

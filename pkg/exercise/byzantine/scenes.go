@@ -12,6 +12,7 @@ import (
 const (
 	begin = 100 * time.Millisecond // when the commander speaks
 	grace = 300 * time.Millisecond // after the last round, for the decisions
+	spare = 10 * time.Millisecond  // what is left of a round when a slow message arrives
 )
 
 var config = sim.Config{Link: sim.Link{Latency: sim.Constant(600 * time.Millisecond)}, Budget: sim.Budget{Events: 20_000}}
@@ -48,6 +49,7 @@ type battle struct {
 	order    bool      // what a loyal commander orders
 	usual    bool      // he is a traitor, and order is what the usual rule decides: retreat when in doubt
 	uneven   bool      // whether delays vary
+	slow     bool      // whether every message takes as long as its round allows
 	cast     play.Cast // the commander and the traitors
 }
 
@@ -105,8 +107,12 @@ func (b *battle) fight(s *play.Stage) *play.Problem {
 			judged = append(judged, id)
 		}
 	}
-	if s.Config.Link = config.Link; b.uneven {
+	s.Config.Link, s.Config.Faults = config.Link, nil
+	if b.uneven {
 		s.Config.Link = uneven
+	} else if b.slow {
+		s.Config.Link.Latency = sim.Constant(Round - begin - spare)
+		s.AddFaults(sim.SetLink(0, judged, judged, sim.Link{Latency: sim.Constant(Round - spare)}))
 	}
 	s.Open(&b.cast, play.As(b.role, judged...))
 	over := 2 * Round
@@ -189,12 +195,14 @@ func orders(s *play.Stage) *play.Problem {
 	return fight(s, loyalCommander("Lieutenant", 4+int(s.Config.Seed/2%3), s.Config.Seed%2 == 1))
 }
 
-// liar has the last lieutenant lie, and then say nothing, lie several times, and
-// give orders himself.
+// liar has the last lieutenant lie, and then say nothing, lie several times,
+// give orders himself, and lie before the commander has spoken.
 func liar(s *play.Stage) *play.Problem {
 	n, order := 4+int(s.Config.Seed%2), s.Config.Seed/3%2 == 1
-	return fight(s, lyingLieutenant("lies", 4, true), lyingLieutenant("is silent", n, order),
-		lyingLieutenant("repeats", 4, order), lyingLieutenant("gives orders", 4, order), anyLiar(s.Rand, order))
+	lies := lyingLieutenant("lies", 4, true)
+	lies.slow = true
+	return fight(s, lies, lyingLieutenant("is silent", n, order), lyingLieutenant("repeats", 4, order),
+		lyingLieutenant("gives orders", 4, order), lyingLieutenant("lies first", 4, order), anyLiar(s.Rand, order))
 }
 
 func lyingLieutenant(how string, n int, order bool) *battle {
@@ -220,10 +228,10 @@ func lyingLieutenant(how string, n int, order bool) *battle {
 }
 
 // split has the commander tell lieutenants in turn one order and the other;
-// give one of them a second order, or a claim; and order
+// give one of them a second order, or a late claim instead of an order; and order
 // only the first one to attack, and the others nothing.
 func split(s *play.Stage) *play.Problem {
-	again, claims, alone := lyingCommander(4, 9), lyingCommander(4, 3+9), lyingCommander(4, 6+18)
+	again, claims, alone := lyingCommander(4, 9), lyingCommander(4, 6+9), lyingCommander(4, 6+18)
 	again.name, claims.name, alone.name = "second order", "commander claims", "silence"
 	again.tell(1, Commander, 1, Order{false})
 	claims.tell(2, Commander, 2, Claim{true})
@@ -249,9 +257,9 @@ func lyingCommander(n, code int) *battle {
 
 // letters has two traitors sign an order of their own.
 func letters(s *play.Stage) *play.Problem {
-	n, order := 4+int(s.Config.Seed/2%2), s.Config.Seed%2 == 1
-	x, y := sim.ID(n-1), sim.ID(n)
-	b := loyalCommander("Scribe", n+1, order, x, y)
+	n, order := 4+int(s.Config.Seed/2%3), s.Config.Seed%2 == 1
+	x, y := sim.ID(n-2), sim.ID(n-1)
+	b := loyalCommander("Scribe", n, order, x, y)
 	b.name = "orders from below"
 	for to := sim.ID(1); to < x; to++ {
 		b.show(1, to, !order, x).show(2, to, !order, x, y)
@@ -289,7 +297,7 @@ func late(s *play.Stage) *play.Problem {
 	const friend = 3
 	one := 1 + sim.ID(s.Config.Seed%2)
 	second := twoTraitors("second round", 4).show(2, one, true, Commander, friend)
-	second.order, second.usual = true, true
+	second.order, second.usual, second.slow = true, true, true
 	twice := twoTraitors("signed twice", 4).show(3, one, true, Commander, friend, Commander)
 	fixed := []*battle{second, twoTraitors("too late", 4).show(3, one, true, Commander, friend), twice}
 	return fight(s, append(fixed, plots(s.Rand, s.Config.Seed)...)...)
