@@ -22,13 +22,13 @@ var repertoire = play.Repertoire{
 	},
 	Runs: 12,
 	Scenarios: []play.Scenario{
-		{Name: "calm", Points: 10, Play: scripted(calm), Expect: "Without faults, every update and query gets the right answer within a second."},
+		{Name: "calm", Points: 10, Play: inTurn(scripted(calm), large("steady", steady(ms, 190*ms))), Expect: "Without faults, every update and query gets the right answer in time, even while more requests keep coming."},
 		{Name: "every-backup", Points: 20, Play: some(scripted(everyBackup), scripted(silence)), Expect: "Every update that was confirmed or shown to a client is in the log of every member of the view, whichever of them becomes the primary."},
-		{Name: "loss", Points: 15, Play: inTurn(scripted(outage), scripted(loss), large("backlog", backlog)), Expect: "Every request is answered, and no confirmed update vanishes, although messages are lost, duplicated and reordered."},
+		{Name: "loss", Points: 15, Play: inTurn(scripted(outage), scripted(loss), large("backlog", backlog), large("steady", busyOutage)), Expect: "Every request is answered, and no confirmed update vanishes, although messages are lost, duplicated and reordered."},
 		{Name: "failover", Points: 15, Play: inTurn(scripted(shorter), misdirected, scripted(takeover)), Expect: "A new primary returns no update that could still be lost, and all members adopt its log."},
-		{Name: "fencing", Points: 20, Play: inTurn(scripted(overtaken), some(scripted(fencing), replaced)), Expect: "A primary that has been replaced without knowing it causes no lost updates or stale answers."},
-		{Name: "power", Points: 10, Play: inTurn(scripted(alone), scripted(rewritten), scripted(power)), Expect: "Every update that was confirmed or shown to a client survives a power failure, whatever the servers were doing."},
-		{Name: "repeat", Points: 10, Play: inTurn(withRepeats(repeat), carriedOver, scripted(rewritten), stormy, large("long log", longLog)), Expect: "A retried update is answered again, but appears in the log only once. All guarantees hold under random view changes, crashes and network faults."},
+		{Name: "fencing", Points: 20, Play: inTurn(scripted(overtaken), some(scripted(fencing), replaced), large("unannounced", unannounced)), Expect: "A primary that has been replaced without knowing it causes no lost updates or stale answers."},
+		{Name: "power", Points: 10, Play: inTurn(scripted(alone), scripted(rewritten), scripted(power), large("old view", restartedPrimary), large("old state", restartedBackup)), Expect: "Every update that was confirmed or shown to a client survives a power failure, whatever the servers were doing, and whichever old messages arrive afterwards."},
+		{Name: "repeat", Points: 10, Play: inTurn(withRepeats(repeat), carriedOver, scripted(rewritten), withRepeats(restartedBackup), stormy, large("long log", longLog)), Expect: "A retried update is answered again, but appears in the log only once. All guarantees hold under random view changes, crashes and network faults."},
 	},
 }
 
@@ -66,8 +66,9 @@ func everyBackup(p *script) {
 	p.query(300*ms, 0, 390*ms)
 	deaf := p.Config.Link
 	deaf.Loss = 1
-	p.AddFaults(sim.SetLink(311*ms, sim.Group{0}, sim.Group{lacks}, deaf))
-	p.update(312*ms, 0, never) // while the acknowledgements of the query's round are in flight
+	p.slow(300*ms, 700*ms, sim.Group{1, 2}, sim.Group{0}, 200*ms)
+	p.AddFaults(sim.SetLink(460*ms, sim.Group{0}, sim.Group{lacks}, deaf))
+	p.update(461*ms, 0, never) // while the acknowledgements of the query's round are in flight
 	p.query(500*ms, 0, never)
 	p.crash(700*ms, 0)
 	p.view(800*ms, 2, lacks, has)
@@ -88,12 +89,9 @@ func loss(p *script) {
 		p.AddFaults(sim.SetLink(late, all, all, well))
 		p.busy(6000 * ms)
 	} else {
-		slow := p.Config.Link
-		slow.Latency = sim.Constant(late)
 		p.update(100*ms, 0, soon)
-		p.AddFaults(sim.SetLink(300*ms, sim.Group{0}, sim.Group{first}, slow))
+		p.slow(300*ms, 470*ms, sim.Group{0}, sim.Group{first}, late)
 		p.update(310*ms, 0, calm-310*ms)
-		p.AddFaults(sim.SetLink(315*ms, sim.Group{0}, sim.Group{first}, p.Config.Link))
 		p.update(600*ms, 0, late-600*ms)
 		p.AddFaults(sim.OneWay(690*ms, sim.Group{0}, sim.Group{first}), sim.Heal(720*ms))
 		p.update(700*ms, 0, late-700*ms)
@@ -175,11 +173,10 @@ func power(p *script) {
 	p.view(700*ms, 2, next, victim, other)
 	p.query(800*ms, next, soon)
 	p.update(900*ms, next, soon)
-	effects := 2 // right after the second effect: Put and Sync, or Put and an Ack too early
-	if p.Config.Seed%4 == 0 {
-		effects = 3 + p.Rand.IntN(2)
-	}
-	p.AddFaults(sim.CrashAfter(1999*ms, victim, effects))
+	effects := 2 + int(p.Config.Seed%4)
+	crash := sim.CrashAfter(1999*ms, victim, effects)
+	crash.Kept = new((effects - 1) * int(p.Config.Seed/4%2)) // no unsynced write, or all but the last
+	p.AddFaults(crash)
 	p.update(2000*ms, next, never)
 	p.crash(2500*ms, 0, 1, 2)
 	p.AddFaults(sim.Restart(2600*ms, victim))

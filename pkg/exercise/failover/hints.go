@@ -6,14 +6,14 @@ var checkHints = map[string]string{
 	"loss":         "A State or an Ack can be lost, or arrive late. What makes the primary send again, and can an old message move a backup's log or an entry of Acked backwards?",
 	"failover":     "Rounds start again in each view. What must adopt reset, and whose log counts if a backup has a longer one than the new primary?",
 	"fencing":      "The old primary does not know that it has been replaced, but the other servers do. What should they do with a message from a different view?",
-	"power":        "Both the primary and the backups change their logs. Is each change synced before an Ack or an answer depends on it?",
+	"power":        "Both the primary and the backups change their logs. Is each change synced before an Ack or an answer depends on it? After a restart, can a server still tell that a View or a State is old?",
 	"repeat":       "What identifies a retry: its ID or its value? Finding the update in your own log does not yet tell you that the other members have it.",
 }
 
 var laterHints = map[string][]string{
 	"calm": {
 		"There is one rule for all answers: begin a round with each request, and answer it when every other member of the view has acknowledged that round or a later one. So `update` and `query` both call `begin`, which sends the state. The backups reply in `take`, and `confirm` collects their replies.",
-		"In `take`, copy `m.Log` and `m.Round` into `s`, and call `env.Send(from, failover.Ack{View: m.View, Round: s.Round})`.\n" +
+		"In `take`, set `s.Log = slices.Clone(m.Log)` and `s.Round = m.Round`, and call `env.Send(from, failover.Ack{View: m.View, Round: s.Round})`.\n" +
 			"In `send`, call `env.Send(id, failover.State{View: s.View.Number, Round: s.Round, Log: s.Log})` for each `id` in `s.View.Members` except `env.ID()`.\n" +
 			"In `answer`, find the minimum of `s.Round` and the other members' `s.Acked[id]`. Answer each `r` in `s.Waiting` whose `Round` is at most that: with `env.Output(failover.Result{ID: r.ID, Log: s.Log[:r.Length]})` if `r.Query`, and otherwise with `env.Output(failover.Done{ID: r.ID})`. Keep only the unanswered requests in `s.Waiting`.",
 		"In `begin`, add 1 to `s.Round`, and set `r.Round` to it and `r.Length` to `len(s.Log)`. Then set `s.Waiting = append(s.Waiting, r)`, and call `s.send(env)` and `s.answer(env)`.\n" +
@@ -49,11 +49,13 @@ var laterHints = map[string][]string{
 			"Make sure that `update`, `query` and `Timer` act only if `s.primary(env)` holds.",
 	},
 	"power": {
-		"A crash can erase whatever was not synced. So save the log wherever it changes, before you tell anybody about it. The other fields need no saving, because the master announces a new view.",
+		"A crash can erase whatever was not synced. So save the log wherever it changes, before you tell anybody about it. Also save the view's number, so that you can still recognise an old `View`. A restarted server has forgotten the rounds of that view, so it does nothing until the master announces a new one.",
 		"In `take`, call `s.save(env)` after you replace `s.Log` and before you send the `Ack`.\n" +
 			"In `update`, call it after the `append` and before `s.begin`.\n" +
-			"In `save`, call `env.Disk().Put(\"log\", s.Log)`, and then `env.Disk().Sync()`.\n" +
-			"In `Start`, call `env.Disk().Get(\"log\", &s.Log)`.",
+			"In `adopt`, call it after you store the view.\n" +
+			"In `save`, call `env.Disk().Put(\"view\", s.View.Number)` and `env.Disk().Put(\"log\", s.Log)`, and then `env.Disk().Sync()`.\n" +
+			"In `Start`, call `env.Disk().Get(\"view\", &s.View.Number)` and `env.Disk().Get(\"log\", &s.Log)`.\n" +
+			"In `take`, first return if `len(s.View.Members) == 0`, as it is after a restart.",
 	},
 	"repeat": {
 		"The log itself shows which IDs you have, even after a failover or a restart. A retry skips the append, but still needs a round of its own, because a backup may lack the update.",
@@ -66,7 +68,7 @@ var hints = []string{
 	"There is one rule for all answers: begin a round with each request, and answer it when every other member of the view has acknowledged that round or a later one.",
 	"A backup compares the State's View with its own. If they differ, it does nothing and sends no Ack. So a primary that has been replaced gets no Ack, and answers no client.",
 	"If a State has a smaller round than an earlier one in the same view, it is out of date: do not adopt its log. An Ack says which round the backup has, so that the primary can count it.",
-	"In a new view only the primary's log counts, whatever the others have. And a crash can erase whatever was not synced: Put, Sync, and only then send the Ack.",
+	"In a new view only the primary's log counts, whatever the others have. And a crash can erase whatever was not synced: Put, Sync, and only then send the Ack. Also save the view's number in adopt. After a restart, ignore every State until a newer view arrives.",
 	"In begin, add 1 to s.Round, set r.Round and r.Length, append r to s.Waiting, and call send and answer. In answer, take the lowest s.Acked of the other members, or s.Round if there are none. Answer and remove the requests up to that round; a Result gets s.Log[:r.Length].",
 	`In confirm, raise s.Acked[from] if the Ack is of your view, and call answer. In adopt, ignore a view that is not newer; otherwise store it, and reset Round, Acked and Waiting. In send, also call env.SetTimer("again", 100*ms).`,
 }

@@ -1,6 +1,7 @@
 package failover
 
 import (
+	"fmt"
 	"slices"
 	"time"
 
@@ -41,8 +42,12 @@ func inTurn(plays ...func(*play.Stage) *play.Problem) func(*play.Stage) *play.Pr
 // delay gives that latency to the messages that others send S1 in the 20 ms
 // after a moment.
 func (p *script) delay(at, latency time.Duration) {
-	others, slow := sim.Group{1, 2}, sim.Link{Latency: sim.Constant(latency)}
-	p.AddFaults(sim.SetLink(at, others, sim.Group{0}, slow), sim.SetLink(at+20*ms, others, sim.Group{0}, p.Config.Link))
+	p.slow(at, at+20*ms, sim.Group{1, 2}, sim.Group{0}, latency)
+}
+
+// slow gives that latency to the messages that a sends b between two moments.
+func (p *script) slow(from, to time.Duration, a, b sim.Group, latency time.Duration) {
+	p.AddFaults(sim.SetLink(from, a, b, sim.Link{Latency: sim.Constant(latency)}), sim.SetLink(to, a, b, p.Config.Link))
 }
 
 func (p *script) pause(from, to time.Duration, ids ...sim.ID) {
@@ -68,12 +73,12 @@ func silence(p *script) {
 	p.update(1114*ms, 0, soon)
 	p.forbid(1110*ms, 1150*ms, "one ack", "no backup has acknowledged the request's round")
 
-	p.delay(2200*ms, 100*ms)
+	p.slow(2200*ms, 2380*ms, sim.Group{a, b}, sim.Group{0}, 400*ms)
 	p.query(2201*ms, 0, never)
-	p.view(2230*ms, 2, 0, 1, 2)
-	p.pause(2240*ms, 2350*ms, a, b)
-	p.update(2250*ms, 0, soon)
-	p.forbid(2250*ms, 2350*ms, "old ack", "in view 2 no backup has acknowledged the request's round")
+	p.view(2380*ms, 2, 0, 1, 2)
+	p.pause(2390*ms, 2800*ms, a, b)
+	p.update(2400*ms, 0, soon)
+	p.forbid(2400*ms, 2800*ms, "old ack", "in view 2 no backup has acknowledged the request's round")
 
 	p.AddFaults(sim.OneWay(3300*ms, sim.Group{0}, sim.Group{a, b}), sim.Heal(3350*ms))
 	for i := range time.Duration(3) {
@@ -86,10 +91,11 @@ func silence(p *script) {
 	p.query(4420*ms, 0, soon)
 }
 
-// outage cuts off the only backup for five seconds, while requests pile up.
+// outage loses the states or the acknowledgements of the only backup for five seconds, while requests pile up.
 func outage(p *script) {
 	p.view(10*ms, 2, 0, 1)
-	p.AddFaults(sim.OneWay(10*ms, sim.Group{0}, sim.Group{1}), sim.Heal(5000*ms))
+	from := sim.ID(p.Config.Seed / 2 % 2)
+	p.AddFaults(sim.OneWay(10*ms, sim.Group{from}, sim.Group{1 - from}), sim.Heal(5000*ms))
 	for i := range time.Duration(50) {
 		if at := 20*ms + i*ms; p.Config.Seed%2 == 0 {
 			p.query(at, 0, 6500*ms)
@@ -107,6 +113,23 @@ func large(symptom string, write func(*script)) func(*play.Stage) *play.Problem 
 		}
 		return s.Problem
 	}
+}
+
+// steady sends S1 one query after another, for as long as the first one may wait.
+func steady(gap, within time.Duration) func(*script) {
+	return func(p *script) {
+		p.remark = fmt.Sprintf(" A query arrived every %v.", gap)
+		for at := gap; at <= gap+within; at += gap {
+			p.query(at, 0, within)
+		}
+	}
+}
+
+// busyOutage loses the first states, and the queries do not pause afterwards.
+func busyOutage(p *script) {
+	p.view(ms, 2, 0, 1)
+	p.AddFaults(sim.OneWay(0, sim.Group{0}, sim.Group{1}), sim.Heal(200*ms))
+	steady(15*ms, 1500*ms)(p)
 }
 
 // backlog cuts off the only backup while many queries arrive.
@@ -146,6 +169,22 @@ func overtaken(p *script) {
 	p.query(200*ms, 0, never)
 	p.update(210*ms, 0, never)
 	p.query(400*ms, 1, soon)
+}
+
+// unannounced never tells S2 of view 2, so the states of both primaries reach it in view 1.
+// Later, S3 is told of view 4 after its first state.
+func unannounced(p *script) {
+	p.remark = " A new primary had learned of its view before its backup."
+	p.query(10*ms, 0, soon)
+	p.RequestAt(210*ms, 2, View{2, []sim.ID{2, 1}})
+	p.update(220*ms, 2, never)
+	p.update(450*ms, 0, never)
+	p.view(700*ms, 3, 1)
+	p.query(710*ms, 1, soon)
+	p.RequestAt(800*ms, 1, View{4, []sim.ID{1, 2}})
+	p.query(810*ms, 1, never)
+	p.view(1000*ms, 4, 1, 2)
+	p.query(1010*ms, 1, 2*soon)
 }
 
 // shorter has the primary and a backup, both with two updates, take over an empty
@@ -248,6 +287,35 @@ func alone(p *script) {
 	p.AddFaults(sim.Restart(100*ms, 0))
 	p.view(110*ms, 3, 0)
 	p.query(120*ms, 0, soon)
+}
+
+// restartedPrimary restarts S1 while acknowledgements are in flight. They say nothing about
+// the next update, which reaches no backup.
+func restartedPrimary(p *script) {
+	p.slow(0, 200*ms, sim.Group{1, 2}, sim.Group{0}, 700*ms)
+	p.query(10*ms, 0, never)
+	p.AddFaults(sim.OneWay(490*ms, sim.Group{0}, sim.Group{1, 2}))
+	p.update(530*ms, 0, never)
+	p.restartInOldView(0)
+}
+
+// restartedBackup restarts S2 before an overtaken state reaches it.
+func restartedBackup(p *script) {
+	p.slow(0, 200*ms, sim.Group{0}, sim.Group{1}, 700*ms)
+	p.update(10*ms, 0, never)
+	p.update(210*ms, 0, never)
+	p.restartInOldView(1)
+}
+
+// restartInOldView restarts a server, and sends it view 1 again. Later, S2 takes over alone.
+func (p *script) restartInOldView(id sim.ID) {
+	p.remark = fmt.Sprintf(" S%d had restarted, and then received an old message of view 1.", id+1)
+	p.AddFaults(sim.Crash(500*ms, id), sim.Restart(510*ms, id))
+	if !p.repeats { // a server that forgets its view fails only the check power
+		p.RequestAt(520*ms, id, View{1, []sim.ID{0, 1, 2}})
+	}
+	p.view(1000*ms, 2, 1)
+	p.query(1010*ms, 1, soon)
 }
 
 // replaced also looks at what S1 sends as the only backup of view 3.

@@ -20,6 +20,7 @@ type script struct {
 	requests  uint64 // so far
 	deadlines []deadline
 	bans      []ban
+	remark    string                   // is added to the message of a problem
 	repeats   bool                     // updates are sent again and share values
 	latest    map[uint64]time.Duration // when each update is sent for the last time
 	first     map[any]time.Duration    // when each update and query is sent for the first time
@@ -48,7 +49,10 @@ func scripted(write func(*script)) func(*play.Stage) *play.Problem {
 		p := &script{Stage: s, latest: map[uint64]time.Duration{}, first: map[any]time.Duration{}}
 		p.view(0, 1, 0, 1, 2)
 		write(p)
-		return p.judged()
+		if p.judged() != nil {
+			p.Problem.Message += p.remark
+		}
+		return p.Problem
 	}
 }
 
@@ -234,9 +238,8 @@ func (p *script) compare(out sim.Out, r Result, earlier []sim.Out) {
 				wrong := play.Wrong(out.At, "vanished", "S%d returned a log without update %d at position %d, where S%d had already shown it to a client.", out.Node+1, was.Log[i].ID, i+1, e.Node+1)
 				p.Report(wrong.Blame(p.lost(was.Log[i].ID, e, out)))
 			}
-			since, _ := p.asked(Query{was.ID}, e.At)
 			for _, u := range r.Log[n:] {
-				if p.latest[u.ID] < since {
+				if since, _ := p.asked(Query{was.ID}, e.At); p.latest[u.ID] < since {
 					wrong := play.Wrong(out.At, "revived", "S%d returned update %d, although an earlier Result of S%d lacked it, and no client has sent it since.", out.Node+1, u.ID, e.Node+1)
 					p.Report(wrong.Blame(out.Node, backtrack.Received[State](backtrack.Before(p.Events(), out.Step), out.Node)))
 				}
