@@ -32,7 +32,7 @@ var laterHints = map[string][]string{
 		"In `propose`, build `p := locking.Propose{Round: round, Value: v.Wish}`. If `v.LockedRound > 0`, set all three: `p.Value` to `v.Locked`, `p.ValidRound` to `v.LockedRound`, and `p.Votes` to `v.Votes`. In either case, call `lesson.SendAll(env, p)`.",
 	},
 	"memory": {
-		"A crash between sending and saving makes you forget a vote that others have counted. So change `v.Memory` first, then save it, and send last. `Start` already reads it back.",
+		"A crash between sending and saving makes you forget a vote that others have counted. So change `v.Memory` first, then save it, and send last. One `Put` stores all its fields or none, and `Start` already reads it back.",
 		"In `consider`, call `v.save(env)` after you set `v.Prevoted`, and before you send the `Prevote`.\n" +
 			"In `lock`, call it after you set `v.Locked`, `v.LockedRound` and `v.Votes`, and before you send the `Precommit`.\n" +
 			"In `save`, call `env.Disk().Put(\"memory\", v.Memory)`, and then `env.Disk().Sync()`.",

@@ -16,7 +16,7 @@ const (
 	wish = "blue" // of the client of a validator that is alone among actors
 )
 
-// A crash tears any write that has not been synced.
+// A crash keeps the first few writes that have not been synced, but never all of them.
 var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: Validators, Names: []string{"V0", "V1", "V2", "V3"}, Link: sim.Link{Latency: sim.Constant(ms)}, Disk: sim.DiskLaw{Torn: 1}, Budget: sim.Budget{Events: 50_000}},
 	Runs:   12,
@@ -246,7 +246,28 @@ func remembers(s *play.Stage) *play.Problem {
 	if !s.Failed() {
 		restart(s, s.Config.Seed%2 == 1, 1+int(s.Config.Seed/2%6))
 	}
+	if s.Config.Seed%4 == 0 && !s.Failed() {
+		newScene(s).relock(1 + int(s.Config.Seed/4%3))
+	}
 	return converse(s, true)
+}
+
+// relock crashes a validator after the first few writes of its second lock. It may then have either lock.
+func (c *scene) relock(writes int) {
+	c.lock(c.first)
+	c.begin(c.first + 1)
+	crash := sim.CrashAfter(0, c.Me, writes)
+	crash.Kept = &writes
+	c.Apply(crash)
+	c.Tell(Prevote{c.first + 1, "grey"}, c.Others...)
+	c.Run(10 * ms)
+	c.Reboot(c.Me)
+	c.begin(c.first + 3)
+	for _, e := range c.Said() {
+		if p, _ := e.Value.(Propose); p.ValidRound > 0 && !Quorum(p.Votes, p.ValidRound, p.Value) {
+			c.Fail(e.At, "mixed locks", "V%d crashed while it saved a new lock, and then proposed %s with a ValidRound of %d that its Votes do not prove.", c.Me, p.Value, p.ValidRound)
+		}
+	}
 }
 
 // restart crashes a validator that votes or locks, after the given number of effects,
