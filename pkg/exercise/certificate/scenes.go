@@ -232,7 +232,7 @@ func follow(s *play.Stage) *play.Problem {
 }
 
 // together lets three replicas decide, with a liar among them. Depending on the seed,
-// the liar says nothing; or it says red to some and blue to others; or it helps a lone
+// the liar says nothing of use; or it says red to some and blue to others; or it helps a lone
 // replica to decide red, or nearly so, and the others to blue; or it does so as the
 // primary of view 1.
 func together(s *play.Stage) *play.Problem {
@@ -262,6 +262,9 @@ func together(s *play.Stage) *play.Problem {
 			cast.Tell(liar, Patience+50*ms, Commit{1, "blue"}, to)
 		}
 	}
+	if seed%12 == 0 {
+		chatter(cast)
+	}
 	right := Decided{"red"}
 	switch {
 	case seed%4 == 0:
@@ -282,6 +285,18 @@ func together(s *play.Stage) *play.Problem {
 		p.Message += " In this run, only the expected value can get three Commits if the honest replicas follow the rules."
 	}
 	return p
+}
+
+// chatter has R0 send useless messages of view 0 for five seconds, faster than that view times out.
+func chatter(cast *play.Cast) {
+	for at := 20 * ms; at < 5*time.Second; at += Patience * 3 / 4 {
+		for to := sim.ID(1); to < Replicas; to++ {
+			value := fmt.Sprint("grey ", to)
+			for _, message := range []any{PrePrepare{value}, Prepare{0, value}, Commit{0, value}, ViewChange{}, NewView{Value: value}} {
+				cast.Tell(0, at, message, to)
+			}
+		}
+	}
 }
 
 // isolate has only one replica hear anything from then on, and cuts it off
