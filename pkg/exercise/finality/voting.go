@@ -11,7 +11,7 @@ import (
 )
 
 // Every scene ends before the first epoch begins, so a validator votes only when it gets an
-// Offer. A crash tears any write that has not been synced.
+// Offer. A crash keeps the first few writes that have not been synced, but never all of them.
 var repertoire = play.Repertoire{
 	Config: sim.Config{Nodes: Validators, Names: []string{"V0", "V1", "V2", "V3"}, Disk: sim.DiskLaw{Torn: 1}, Budget: sim.Budget{Events: 50_000}},
 	Runs:   12,
@@ -268,6 +268,7 @@ func survivesCrashes(s *play.Stage) *play.Problem {
 				c.reboot()
 				c.behind = false
 			}
+			c.offer(Checkpoint{max(1, effects-1), "grey"}) // the interrupted write must not have erased an earlier vote
 			c.offer(blue(effects), red(effects))
 		}
 	})
