@@ -184,6 +184,7 @@ func progressCases(r *sim.Rand) []progressCase {
 		{about: "the genesis block is justified from the start", want: status(1, 0), full: path(0, 1)},
 		{about: "a link to the next epoch finalises its source", want: status(2, 1), full: path(0, 1, 2)},
 		{about: "the result must name the latest checkpoints", want: status(4, 3), full: path(0, 1, 2, 3, 4)},
+		{about: "the result must name the latest checkpoints", want: status(5, 4), full: append(path(0, 4, 5), path(0, 1, 2, 3)...)},
 		{about: "a link needs a supermajority", want: status(1, 0), full: path(0, 1), most: path(1, 2)},
 		{about: "a link that skips an epoch justifies its target but finalises nothing", want: status(3, 0), full: path(0, 1, 3)},
 		{about: "a link that skips an epoch justifies its target but finalises nothing", want: status(4, 1), full: path(0, 1, 2, 4)},
