@@ -105,7 +105,11 @@ func expectApplied(s *play.Stage, kind, reason string, commands ...int) {
 			kind = "idle"
 		}
 		wrong := play.Wrong(s.Now(), kind, "S1 has applied too few commands, although %s. Expected number: %d. Yours: %d.", reason, len(commands), len(got))
-		s.Report(wrong.Blame(0, backtrack.Received[any](s.Events(), 0)))
+		step := backtrack.Received[any](s.Events(), 0)
+		if s.Run(20 * ms); s.Problem == nil && len(applied(s)) >= len(commands) {
+			wrong.Kind, wrong.Message = "late", fmt.Sprintf("S1 did not apply its commands immediately, although %s.", reason)
+		}
+		s.Report(wrong.Blame(0, step))
 	}
 	for i, out := range got {
 		if a := out.Value.(Applied); i >= len(commands) {
