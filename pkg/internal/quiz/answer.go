@@ -22,9 +22,9 @@ var (
 	// Digits may be grouped in threes, by a separator that is not the decimal one.
 	withPoint = regexp.MustCompile(`^(\d*|[1-9]\d{0,2}([,' ]\d{3})+)(\.\d+)?$`)
 	withComma = regexp.MustCompile(`^(\d*|[1-9]\d{0,2}([.' ]\d{3})+),\d+$`)
-	oneWord   = regexp.MustCompile(`^[a-z]+$`)
 	// These words change what a number means, unlike the name of what is counted.
-	measure = regexp.MustCompile(`^(%|percent|m?s|h|(milli)?sec(ond)?s?|(min|minute|hour|day|megabyte|third|hundred|thousand)s?)$`)
+	measure = regexp.MustCompile(`%|\b(percent|m?s|h|k|(milli)?sec(ond)?s?|(min|minute|hour|day|megabyte|third|hundred|thousand)s?)\b`)
+	hedge   = regexp.MustCompile(`[^a-z ]|\b(or|and|to|than|not|maybe)\b`)
 )
 
 // longestAnswer is the number of characters of an answer that are read.
@@ -65,7 +65,7 @@ func parseNumber(answer string, units []string) (float64, error) {
 	sign, digits, unit := m[1], m[2], m[3]
 	switch {
 	case !fitsUnit(unit, units):
-		return 0, fmt.Errorf("it has an unexpected unit: give the answer in %s, or type only the number", units[0])
+		return 0, fmt.Errorf("it has an unexpected unit or word: give the answer in %s, or type only the number", units[0])
 	case withComma.MatchString(digits): // no key reaches 1,000, so a single comma is the decimal one
 		digits = strings.NewReplacer(",", ".", ".", "", "'", "", " ", "").Replace(digits)
 	case withPoint.MatchString(digits):
@@ -76,16 +76,16 @@ func parseNumber(answer string, units []string) (float64, error) {
 	return strconv.ParseFloat(sign+digits, 64)
 }
 
-// fitsUnit reports whether a word may follow a number. A count may have any noun, such as
-// "nodes" for "computers", but a measure needs the question's unit.
-func fitsUnit(word string, units []string) bool {
-	if word == "" || slices.Contains(units, word) {
+// fitsUnit reports whether the words may follow a number. A count may have any name, such as
+// "other nodes" for "computers", but a measure needs the question's unit.
+func fitsUnit(words string, units []string) bool {
+	if words == "" || slices.Contains(units, words) {
 		return true
 	}
 	if measure.MatchString(units[0]) {
-		return word == "mins" && units[0] == "minutes"
+		return words == "mins" && units[0] == "minutes"
 	}
-	return oneWord.MatchString(word) && !measure.MatchString(word)
+	return !measure.MatchString(words) && !hedge.MatchString(words)
 }
 
 // judge reports whether an answer is right. The error says why it cannot be read.

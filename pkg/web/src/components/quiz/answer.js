@@ -60,13 +60,14 @@ const parseOption = (answer, options) => {
 };
 
 /** These words change what a number means, unlike the name of what is counted. */
-const measure = /^(%|percent|m?s|h|(milli)?sec(ond)?s?|(min|minute|hour|day|megabyte|third|hundred|thousand)s?)$/;
+const measure = /%|\b(percent|m?s|h|k|(milli)?sec(ond)?s?|(min|minute|hour|day|megabyte|third|hundred|thousand)s?)\b/,
+  hedge = /[^a-z ]|\b(or|and|to|than|not|maybe)\b/;
 
-/** @type {(word: string, units: string[]) => boolean} Reports whether a word may follow a number. */
-const fitsUnit = (word, units) => {
-  if (!word || units.includes(word)) return true;
-  if (measure.test(units[0])) return word === "mins" && units[0] === "minutes";
-  return /^[a-z]+$/.test(word) && !measure.test(word);
+/** @type {(words: string, units: string[]) => boolean} Reports whether the words may follow a number. */
+const fitsUnit = (words, units) => {
+  if (!words || units.includes(words)) return true;
+  if (measure.test(units[0])) return words === "mins" && units[0] === "minutes";
+  return !measure.test(words) && !hedge.test(words);
 };
 
 /** @type {(answer: string, units: string[]) => Reading} */
@@ -76,7 +77,7 @@ const parseNumber = (answer, units) => {
   if (!digits || /\d/.test(unit))
     return { problem: "it is not a number: type one number in digits, such as 12 or 1.5" };
   if (!fitsUnit(unit, units))
-    return { problem: `it has an unexpected unit: give the answer in ${units[0]}, or type only the number` };
+    return { problem: `it has an unexpected unit or word: give the answer in ${units[0]}, or type only the number` };
   if (/^(\d*|[1-9]\d{0,2}([.' ]\d{3})+),\d+$/.test(digits))
     return { value: Number(sign + digits.replace(/[.' ]/g, "").replace(",", ".")) };
   if (/^(\d*|[1-9]\d{0,2}([,' ]\d{3})+)(\.\d+)?$/.test(digits))
