@@ -10,6 +10,12 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 )
 
+// wrongSolutions has the one check that an exercise's solution fails in all releases up to 4a4bc7aa.
+var wrongSolutions = map[string]string{
+	"06a-cap-register":   "cp-loss", // every request postpones the retransmissions
+	"15a-primary-backup": "power",   // a restarted server accepts an old view
+}
+
 // The notebooks of these releases have other provided code, and some have their functions in other cells.
 func TestReleasedNotebooksEarnEveryPoint(t *testing.T) {
 	sample.Slow(t)
@@ -41,8 +47,17 @@ func gradeRelease(t *testing.T, release string) {
 				t.Fatal(err)
 			}
 			want := e.Max()
+			fails := wrongSolutions[e.Name]
 			if release == "e4734a0" && e.Name == "08a-byzantine-generals" {
 				want = 85 // this solution is wrong: a commander's second order splits its lieutenants
+			}
+			for _, c := range reports[0].Checks {
+				if c.Name == fails {
+					want -= c.Points
+					if c.Passed {
+						t.Errorf("it passes %s", fails)
+					}
+				}
 			}
 			if v := reports[0].Verdict(); v.Score() != want {
 				t.Errorf("it earns %d points: %s %+v", v.Score(), v.Problem, v.Results)

@@ -56,7 +56,7 @@ func TestSecret(t *testing.T) {
 			path := learnt(t, root, e)
 			public, hidden := judged(t, path, ""), judged(t, path, words[0])
 			for i, c := range e.Checks {
-				if c.Record == nil || c.Name == "tie" { // which has three inputs in all
+				if c.Record == nil || c.Name == "tie" { // which has four inputs in all
 					continue
 				}
 				if !public[i].Passed || hidden[i].Passed {
