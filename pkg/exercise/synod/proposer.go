@@ -132,10 +132,11 @@ func majority(s *play.Stage) *play.Problem {
 // first make Ann's number high enough, and with some seeds that attempt fails.
 func highest(s *play.Stage) *play.Problem {
 	a, acceptors := startAttempt(s)
+	refusal := Refuse{a.n, a.n + 1}
 	if a.n <= 1000 {
 		a.Tell(Refuse{a.n, 1000}, acceptors[0])
 		a.Run(ms)
-		a.Tell(Refuse{a.n, a.n + 1}, acceptors[1])
+		a.Tell(refusal, acceptors[1])
 		if a.awaitNext(); a.n <= 1000 {
 			wrong := play.Wrong(s.Now(), "below", "Ann was refused because 1000 had been promised, but her next number, %d, is not higher.", a.n)
 			s.Report(wrong.Blame(ann, backtrack.Received[Refuse](a.Events(), ann)))
@@ -147,6 +148,7 @@ func highest(s *play.Stage) *play.Problem {
 	switch turn {
 	case 0, 1, 2, 4:
 		a.Tell(Promise{a.n, 900, "green"}, acceptors[4])
+		a.Tell(refusal, acceptors[1]) // a late duplicate
 		a.awaitNext()
 	case 9:
 		high = a.overtake(acceptors)
@@ -170,9 +172,28 @@ func highest(s *play.Stage) *play.Problem {
 		a.promise(told, acceptors, value)
 	}
 	asked := a.asked(acceptors) // the last of these need not have promised
-	a.Tell(Accepted{a.n}, asked[max(0, len(asked)-Majority):]...)
+	asked = asked[max(0, len(asked)-Majority):]
+	if turn == 8 {
+		a.acceptLate(asked, value)
+		return s.Problem
+	}
+	a.Tell(Accepted{a.n}, asked...)
 	a.expect(Chosen{value}, "untrue", "three of five acceptors have accepted "+value)
 	return s.Problem
+}
+
+// acceptLate delays three Accepted until Ann's next attempt. She may ignore them, or output their value.
+func (a *attempt) acceptLate(acceptors []sim.ID, value string) {
+	n := a.n
+	a.awaitNext()
+	a.Tell(Accepted{n}, acceptors...)
+	a.Run(2 * ms)
+	for _, m := range play.Outputs[Chosen](a.Stage) {
+		if m.Value != value {
+			wrong := play.Wrong(a.Now(), "late", "Ann output %s after late replies to number %d, although she had proposed %s under that number.", sim.Show(m), n, value)
+			a.Report(wrong.Blame(ann, learnedIn(a.Stage, ann)))
+		}
+	}
 }
 
 // promise gives Ann three promises for this attempt. She must ask to accept the value.

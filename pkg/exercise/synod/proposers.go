@@ -37,7 +37,8 @@ func open(s *play.Stage, acceptors string, answers func(me, from sim.ID, message
 	})
 }
 
-// numbers has all acceptors refuse, or crashes Ann, or leaves both without answers.
+// numbers crashes Ann in her first attempt, or just after the one that jumps above a
+// refusal, or leaves both without answers.
 func numbers(s *play.Stage) *play.Problem {
 	var promised uint64
 	var crash time.Duration
@@ -56,7 +57,8 @@ func numbers(s *play.Stage) *play.Problem {
 	s.Request(ann, Propose{"red"})
 	s.Request(ben, Propose{"blue"})
 	s.Run(30 * ms)
-	if s.Config.Seed%3 == 1 {
+	jumped := promised > 0 && s.Within(time.Second, func() bool { return len(prepares(s, ann)) > 1 })
+	if s.Config.Seed%3 == 1 || jumped {
 		crash = s.Now()
 		s.Reboot(ann)
 		s.Request(ann, Propose{"red"})
