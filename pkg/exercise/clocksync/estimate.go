@@ -125,7 +125,7 @@ func judgeEstimates(exchanges int) func(exercise.Submission, uint64, bool) exerc
 				return exercise.Outcome{Symptom: cmp.Or(kind, "too small"), Message: fmt.Sprintf("Estimate's error exceeds its Bound for %s. Error of your By: %v. Your Bound: %v.",
 					describe(samples, offset), short(off), short(got.Bound))}
 			case got.Bound > certain+rounding:
-				return exercise.Outcome{Symptom: cmp.Or(kind, "too large"), Message: fmt.Sprintf("Estimate's Bound is larger than necessary for %s. Expected: at most %v. Yours: %v.",
+				return exercise.Outcome{Symptom: cmp.Or(kind, "too large"), Message: fmt.Sprintf("Estimate's Bound is larger than necessary for %s. Expected Bound: at most %v. Yours: %v.",
 					describe(samples, offset), short(certain), short(got.Bound))}
 			}
 		}

@@ -133,8 +133,11 @@ type slewEnv struct {
 func (e slewEnv) Adjust(by, over time.Duration) {
 	e.Env.Adjust(by, over)
 	if s := e.stage; by.Abs() > over/100+rounding {
-		s.Report(play.Wrong(s.Now(), "jump", "%s adjusted the clock by %v over %v, which changes its speed by more than 1 %%.",
-			s.Config.Names[e.ID()], short(by), short(over)).Blame(e.ID(), play.LastStep))
+		how := fmt.Sprintf("over %v, which changes its speed by more than 1 %%", short(over))
+		if over == 0 {
+			how = "in one jump"
+		}
+		s.Report(play.Wrong(s.Now(), "jump", "%s adjusted the clock by %v %s.", s.Config.Names[e.ID()], short(by), how).Blame(e.ID(), play.LastStep))
 	}
 }
 
@@ -145,6 +148,12 @@ func wrongClock(s *play.Stage, id sim.ID) *play.Problem {
 	if last := backtrack.Last(s.Events(), func(e sim.Event) bool { return e.Kind == sim.EventClock && e.Node == id }); last.Kind != 0 {
 		cause = last.Step
 		symptom, reason = judgeCorrection(s, last)
+	}
+	bad := backtrack.Last(s.Events(), func(e sim.Event) bool {
+		return e.Kind == sim.EventClock && e.Node == id && readCorrection(e).miss > Close
+	})
+	if symptom == "slow" && bad.Kind != 0 { // the last correction only makes up for this one
+		symptom, cause, reason = "wrong", bad.Step, fmt.Sprintf("and an earlier correction was wrong by %v", short(readCorrection(bad).miss))
 	}
 	if s.Run(patience); countAsks(s, id) == before {
 		symptom, cause, reason = "stopped", play.LastStep, "and its Keeper has stopped asking the server"
@@ -157,8 +166,10 @@ func wrongClock(s *play.Stage, id sim.ID) *play.Problem {
 	return play.Wrong(now, symptom, "%s's clock is too far off, %s. Allowed error: %v. Yours: %v.", s.Config.Names[id], reason, Close, off).Blame(id, cause)
 }
 
-// judgeCorrection says whether a clock's last correction was wrong, is too slow, or was too long ago.
-func judgeCorrection(s *play.Stage, e sim.Event) (symptom, reason string) {
+// correction says how far a call of Adjust misses the true time, and how long it takes.
+type correction struct{ miss, over time.Duration }
+
+func readCorrection(e sim.Event) correction {
 	var byText, overText string
 	_, _ = fmt.Sscanf(e.Text, show.ClockAdjusted, &byText, &overText)
 	by, _ := time.ParseDuration(byText)
@@ -166,11 +177,16 @@ func judgeCorrection(s *play.Stage, e sim.Event) (symptom, reason string) {
 	if over == 0 {
 		by = 0 // a step is already in e.Local
 	}
-	switch miss := (e.Local + by - e.At).Abs(); {
-	case miss > Close/2:
-		return "wrong", fmt.Sprintf("and its last correction was wrong by %v", short(miss))
-	case s.Now() < e.At+over:
-		return "slow", fmt.Sprintf("and its last correction, which takes %v, is not finished yet", short(over))
+	return correction{(e.Local + by - e.At).Abs(), over}
+}
+
+// judgeCorrection says whether a clock's last correction was wrong, is too slow, or was too long ago.
+func judgeCorrection(s *play.Stage, e sim.Event) (symptom, reason string) {
+	switch c := readCorrection(e); {
+	case c.miss > Close/2:
+		return "wrong", fmt.Sprintf("and its last correction was wrong by %v", short(c.miss))
+	case s.Now() < e.At+c.over:
+		return "slow", fmt.Sprintf("and its last correction, which takes %v, is not finished yet", short(c.over))
 	}
 	return "overdue", fmt.Sprintf("and a correction is overdue, because the last one began %v ago", short(s.Now()-e.At))
 }
