@@ -133,7 +133,7 @@ func final[T any](events []sim.Event) (message T) {
 	return message
 }
 
-const notNewest = "did not keep the newest version that it has seen. Expected: %s. Yours: value %d."
+const notNewest = "did not keep the newest version that it has seen. Expected version: %s. Yours: value %d."
 
 // uninformed returns a peer that still needs the server's version, or false. A server may skip
 // peers that have its version, or ask for theirs.

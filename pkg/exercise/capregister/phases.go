@@ -49,7 +49,7 @@ func (c *conversation) cp() {
 				least = c.latest(least, r.version)
 			}
 		}
-		c.require(c.known[c.held] && c.latest(c.held, least) == c.held, "holds the wrong version. Expected: %s. Yours: %s.", describe(least), describe(c.held))
+		c.require(c.known[c.held] && c.latest(c.held, least) == c.held, "holds the wrong version. Expected version: %s. Yours: %s.", describe(least), describe(c.held))
 		if open = slices.DeleteFunc(open, func(r *request) bool { return r.replied }); i == 50 {
 			c.Run(c.Between(0, 5*time.Second))
 			c.Said()
@@ -176,7 +176,7 @@ func (c *conversation) follow(r *request, said []sim.Event) {
 				c.issued[v.N] = true
 			} else {
 				c.require(c.known[v] && c.latest(v, r.version) == v,
-					"did not store the newest version that a read had found. Expected: %s. Yours: %s.", describe(r.version), describe(v))
+					"did not store the newest version that a read had found. Expected version: %s. Yours: %s.", describe(r.version), describe(v))
 			}
 			r.version, r.storing, c.known[v] = v, true, true
 			c.reminded(r, said, "at the start of the second phase")
@@ -187,7 +187,7 @@ func (c *conversation) follow(r *request, said []sim.Event) {
 				lacking = append(lacking, c.Me)
 			}
 			c.require(Servers-len(lacking) >= Majority && (r.storing || !r.write), "answered operation %d before a majority had confirmed its version.", r.Op)
-			c.require(r.write || m.Value == r.version.Value, "did not answer a read with the value that it had found. Expected: %d. Yours: %d.", r.version.Value, m.Value)
+			c.require(r.write || m.Value == r.version.Value, "did not answer a read with the value that it had found. Expected value: %d. Yours: %d.", r.version.Value, m.Value)
 			r.replied = true
 		}
 	}
