@@ -75,6 +75,10 @@ func whyIncomplete(s *play.Stage, miner sim.ID, blocks map[int]placed, tip place
 	missing := child.Parent
 	for _, e := range slices.Backward(s.Events()) {
 		if e.Value != (Want{missing}) {
+			if e.Kind == sim.EventSend && e.Node == miner && includes([]any{e.Value}, Want{missing}) { // its own type may also carry blocks
+				return play.Wrong(s.Now(), "behind", "%s received block %d and sent messages of its own, but stayed on a shorter chain.",
+					names[miner], tip.ID).Blame(miner, got[tip.ID].Step)
+			}
 			continue
 		}
 		if e.Kind == sim.EventDeliver && e.Peer == miner && e.At >= got[tip.ID].At {

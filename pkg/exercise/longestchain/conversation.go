@@ -298,6 +298,7 @@ func (c *conversation) reorganisations() {
 	scene("back again", func() { c.thereAndBack(2) })
 	switch {
 	case c.payments > 0:
+		scene("early payment", c.earlySideBlock)
 		scene("old payment", func() {
 			c.deliver(c.grow(c.end, c.height()+largecase.Size))
 			c.find()
@@ -332,6 +333,14 @@ func (c *conversation) thereAndBack(depth int) {
 	}
 }
 
+// earlySideBlock delivers a block with a new payment before its parent, on a branch that only draws level.
+func (c *conversation) earlySideBlock() {
+	parent := c.grow(c.chains[c.end][1].Parent, c.height()-1)
+	child := c.grow(parent[0], c.height())
+	c.deliver(append(child, parent...))
+	c.find()
+}
+
 // manyPayments has the miner put many payments into one block, and again after a
 // reorganisation has removed that block.
 func (c *conversation) manyPayments() {
@@ -361,10 +370,10 @@ func (c *conversation) grow(parent, height int) (ids []int) {
 
 // deliver has one neighbour send the blocks in quick succession, judges them as one step,
 // and returns the last. Many blocks above the miner's tip take a whole pause, during which
-// it must pass on one of them or ask for one.
+// it must pass on one of them or ask for one. The check payments leaves that to the others.
 func (c *conversation) deliver(ids []int) (last int) {
 	from, before, interval := neighbours[c.Rand.IntN(3)], len(c.Events()), ms
-	isBusy := len(ids) >= manyWaiting && slices.ContainsFunc(ids, func(id int) bool { return len(c.chains[id]) > c.height() })
+	isBusy := c.payments == 0 && len(ids) >= manyWaiting && slices.ContainsFunc(ids, func(id int) bool { return len(c.chains[id]) > c.height() })
 	if isBusy {
 		interval = pause / time.Duration(len(ids))
 	}
