@@ -159,7 +159,8 @@ func fencing(p *script) {
 }
 
 // power crashes all servers; then one in the middle of adopting a state,
-// and later the others, so that it is all that is left.
+// and later the others, so that it is all that is left. In every third run, it restarts
+// in time for the primary to resend that state.
 func power(p *script) {
 	order := p.Rand.Perm(servers)
 	next, victim, other := sim.ID(order[0]), sim.ID(order[1]), sim.ID(order[2])
@@ -173,15 +174,19 @@ func power(p *script) {
 	p.view(700*ms, 2, next, victim, other)
 	p.query(800*ms, next, soon)
 	p.update(900*ms, next, soon)
-	effects := 2 + int(p.Config.Seed%4)
+	effects, turn, end := 2+int(p.Config.Seed%4), int(p.Config.Seed/4%3), 2500*ms
 	crash := sim.CrashAfter(1999*ms, victim, effects)
-	crash.Kept = new((effects - 1) * int(p.Config.Seed/4%2)) // no unsynced write, or all but the last
+	crash.Kept = new((effects - 1) * min(turn, 1)) // no unsynced write, or all but the last
 	p.AddFaults(crash)
 	p.update(2000*ms, next, never)
-	p.crash(2500*ms, 0, 1, 2)
-	p.AddFaults(sim.Restart(2600*ms, victim))
-	p.view(2700*ms, 3, victim)
-	p.query(2800*ms, victim, soon)
+	if turn == 2 {
+		p.AddFaults(sim.Restart(2200*ms, victim))
+		end = 3300 * ms
+	}
+	p.crash(end, 0, 1, 2)
+	p.AddFaults(sim.Restart(end+100*ms, victim))
+	p.view(end+200*ms, 3, victim)
+	p.query(end+300*ms, victim, soon)
 }
 
 func repeat(p *script) {
