@@ -247,8 +247,8 @@ func shortPartitions(s *play.Stage) *play.Problem {
 	isolated(add(a, "milk"), remove(b, "milk"))
 	isolated(add(a, "milk"))
 	isolated(remove(b, "milk"))
-	isolated(add(a, "tea"), add(b, "tea"))
-	isolated(remove(a, "tea"), add(a, "milk"))
+	isolated(add(a, "milk"), add(a, "tea"), add(b, "tea")) // as at first, no addition is left, but the tag must be new
+	isolated(remove(a, "tea"), add(a, "eggs"))
 	for range 2 {
 		changes := make([]change, 4)
 		for i := range changes {
