@@ -23,7 +23,7 @@ var (
 	withPoint = regexp.MustCompile(`^(\d*|[1-9]\d{0,2}([,' ]\d{3})+)(\.\d+)?$`)
 	withComma = regexp.MustCompile(`^(\d*|[1-9]\d{0,2}([.' ]\d{3})+),\d+$`)
 	// These words change what a number means, unlike the name of what is counted.
-	measure = regexp.MustCompile(`%|\b(percent|m?s|h|k|(milli)?sec(ond)?s?|(min|minute|hour|day|megabyte|third|hundred|thousand)s?)\b`)
+	measure = regexp.MustCompile(`%|\b(percent|m?s|h|k|(milli)?sec(ond)?s?|(min|minute|hour|day|megabyte|third|dozen|hundred|thousand|[mb]illion)s?)\b`)
 	hedge   = regexp.MustCompile(`[^a-z ]|\b(or|and|to|than|not|maybe)\b`)
 )
 
@@ -49,7 +49,8 @@ func parseOption(answer string, options []string) (int, error) {
 		return i, nil
 	}
 	if m := optionLetter.FindStringSubmatch(text); m != nil {
-		if i := int(m[1][0] - 'a'); i < len(options) && (m[2] == "" || m[2] == fold(options[i])) {
+		i := int(m[1][0] - 'a')
+		if i < len(options) && slices.Contains([]string{"", fold(options[i]), "(" + fold(options[i]) + ")"}, m[2]) {
 			return i, nil
 		}
 	}

@@ -55,12 +55,14 @@ const parseOption = (answer, options) => {
   if (named >= 0) return { value: named };
   const [, first, rest] = /^\(?([a-z])(?:[.): –—-]+(.*))?$/.exec(text) ?? [];
   const value = first ? first.charCodeAt(0) - 97 : options.length;
-  if (value < options.length && (!rest || rest === fold(options[value]))) return { value };
+  if (value < options.length && ["", fold(options[value]), `(${fold(options[value])})`].includes(rest ?? ""))
+    return { value };
   return { problem: `it is not one of the options: give one letter from A to ${letter(options.length - 1)}` };
 };
 
 /** These words change what a number means, unlike the name of what is counted. */
-const measure = /%|\b(percent|m?s|h|k|(milli)?sec(ond)?s?|(min|minute|hour|day|megabyte|third|hundred|thousand)s?)\b/,
+const measure =
+    /%|\b(percent|m?s|h|k|(milli)?sec(ond)?s?|(min|minute|hour|day|megabyte|third|dozen|hundred|thousand|[mb]illion)s?)\b/,
   hedge = /[^a-z ]|\b(or|and|to|than|not|maybe)\b/;
 
 /** @type {(words: string, units: string[]) => boolean} Reports whether the words may follow a number. */
