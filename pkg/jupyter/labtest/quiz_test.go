@@ -72,6 +72,8 @@ func (p *Page) answerTwo() {
 	p.formSays(6, "not a number")
 	p.press("Backspace", "Backspace", "Backspace")
 	p.lab.hands().Type("1,440")
+	p.formSays(6, "Read as 1.44 seconds")
+	p.lab.hands().Type(",0")
 	p.formSays(6, "ambiguous")
 	p.press("Control+a")
 	p.lab.hands().Type(strings.Replace(questions[5].Solution(), ".", ",", 1))
