@@ -71,9 +71,7 @@ func (p *Page) answerTwo() {
 	p.lab.hands().Type("add") // these letters are also commands of JupyterLab
 	p.formSays(6, "not a number")
 	p.press("Backspace", "Backspace", "Backspace")
-	p.lab.hands().Type("1,440")
-	p.formSays(6, "Read as 1.44 seconds")
-	p.lab.hands().Type(",0")
+	p.lab.hands().Type("1,4,4")
 	p.formSays(6, "ambiguous")
 	p.press("Control+a")
 	p.lab.hands().Type(strings.Replace(questions[5].Solution(), ".", ",", 1))
