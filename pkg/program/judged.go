@@ -112,7 +112,7 @@ func (b *Book) judged(s *state, current *Cell, names []string, out Outcome) Outc
 	if !b.complete { // nbgrader would take a note for a failed check
 		return out
 	}
-	warnings := Unsimulated(needed, s.imports)
+	warnings := simulate(needed, s.imports).warnings
 	for _, name := range variables {
 		if slices.ContainsFunc(warnings, func(w Warning) bool { return w.Shared && strings.Contains(w.Text, "`"+name+"`") }) {
 			out.Notes = append(out.Notes, fmt.Sprintf("The checks and the grader differ from other cells: there, each process has its own copy of the variable `%s`, and a restart resets it.", name))

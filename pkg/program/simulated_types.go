@@ -38,7 +38,10 @@ func (s *simulation) parse(units []*Unit, imports []Import) []*ast.File {
 // check finds out what names refer to. It ignores errors: the types of other
 // packages are unknown here, and an unknown type leads to no warning.
 func (s *simulation) check(files []*ast.File) {
-	s.info = *fullInfo()
+	s.info = types.Info{
+		Types: map[ast.Expr]types.TypeAndValue{}, Defs: map[*ast.Ident]types.Object{}, Uses: map[*ast.Ident]types.Object{},
+		Selections: map[*ast.SelectorExpr]*types.Selection{},
+	}
 	config := types.Config{Importer: outlines{}, Error: func(error) {}, DisableUnusedImportCheck: true}
 	_, _ = config.Check("main", s.files, files, &s.info)
 	for _, file := range files {
