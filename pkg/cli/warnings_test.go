@@ -17,33 +17,39 @@ import (
 	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
-func TestAFailingGradeHasTheWarningsOfACheckCell(t *testing.T) {
-	sample.Slow(t)
-	const name = "12a-tendermint-lock"
-	n, err := notebook.Read(filepath.Join(clone, "solutions", name+".ipynb"))
+const lockExercise = "12a-tendermint-lock"
+
+// withValueReceiver writes the solution of 12a without the * of one method's receiver, as a
+// student's own notebook and as somebody else's.
+func withValueReceiver(t *testing.T, method string) (h jupyter.Home, own, other string) {
+	t.Helper()
+	n, err := notebook.Read(filepath.Join(clone, "solutions", lockExercise+".ipynb"))
 	if err != nil {
 		t.Fatal(err)
 	}
 	for _, c := range n.Cells {
-		c.Source = strings.Replace(c.Source, "func (v *Validator) consider", "func (v Validator) consider", 1)
+		c.Source = strings.Replace(c.Source, "func (v *Validator) "+method, "func (v Validator) "+method, 1)
 	}
 	folder, err := filepath.EvalSymlinks(t.TempDir())
 	if err != nil {
 		t.Fatal(err)
 	}
-	h := jupyter.Home{Root: clone, Folder: folder}
-	own, other := notebookOf(h, name), filepath.Join(folder, "exercises", "somebody-else.ipynb")
-	if err := os.Mkdir(filepath.Dir(own), 0o755); err != nil {
+	h = jupyter.Home{Root: clone, Folder: folder}
+	own, other = notebookOf(h, lockExercise), filepath.Join(folder, "exercises", "somebody-else.ipynb")
+	if err := errors.Join(os.Mkdir(filepath.Dir(own), 0o755), n.Write(own), n.Write(other)); err != nil {
 		t.Fatal(err)
 	}
+	return h, own, other
+}
+
+func TestAFailingGradeHasTheWarningsOfACheckCell(t *testing.T) {
+	sample.Slow(t)
+	h, own, other := withValueReceiver(t, "consider")
 	for _, c := range []struct {
 		path         string
 		passed, want bool
 	}{{own, false, true}, {own, true, false}, {other, false, false}} {
-		if err := n.Write(c.path); err != nil {
-			t.Fatal(err)
-		}
-		r := grade.Report{Exercise: name, Submission: c.path, Checks: []grade.Check{{Name: "prevote", Passed: c.passed}}}
+		r := grade.Report{Exercise: lockExercise, Submission: c.path, Checks: []grade.Check{{Name: "prevote", Passed: c.passed}}}
 		addWarnings(t.Context(), h, &r)
 		if strings.Contains(r.Note, "`consider` gets a copy") != c.want {
 			t.Errorf("%+v: the note is %q", c, r.Note)
@@ -54,23 +60,7 @@ func TestAFailingGradeHasTheWarningsOfACheckCell(t *testing.T) {
 // The symptoms of this value receiver are those of a known mistake, whose hint would mislead.
 func TestAValueReceiverIsNamedInPlaceOfAGuess(t *testing.T) {
 	sample.Slow(t)
-	const name = "12a-tendermint-lock"
-	n, err := notebook.Read(filepath.Join(clone, "solutions", name+".ipynb"))
-	if err != nil {
-		t.Fatal(err)
-	}
-	for _, c := range n.Cells {
-		c.Source = strings.Replace(c.Source, "func (v *Validator) decide", "func (v Validator) decide", 1)
-	}
-	folder, err := filepath.EvalSymlinks(t.TempDir())
-	if err != nil {
-		t.Fatal(err)
-	}
-	h := jupyter.Home{Root: clone, Folder: folder}
-	own, other := notebookOf(h, name), filepath.Join(folder, "somebody-else.ipynb")
-	if err := errors.Join(os.Mkdir(filepath.Dir(own), 0o755), n.Write(own), n.Write(other)); err != nil {
-		t.Fatal(err)
-	}
+	h, own, other := withValueReceiver(t, "decide")
 	g, err := grade.Open(t.Context(), clone, course.Exercises)
 	if err != nil {
 		t.Fatal(err)
