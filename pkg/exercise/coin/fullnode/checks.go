@@ -275,24 +275,6 @@ func restart(s *session) {
 	s.savesOnlyValid()
 }
 
-// interrupts crashes the node after so many effects of a new block, and lets all its writes
-// survive. The node may lose that block, but must keep it when it arrives again.
-func (s *session) interrupts(effects int) {
-	const event = "a crash in the middle of handling a block"
-	next := s.add(s.chain)
-	s.Apply(sim.Fault{Kind: sim.FaultCrash, Node: s.Me, Effects: effects, Kept: &effects})
-	s.Reaction(s.Peer(), next.Last())
-	s.Reboot(s.Me)
-	answer := s.ask()
-	if answer.Tip == next.Tip() {
-		s.chain = next
-	}
-	s.onChain(answer, "interrupted", event)
-	s.sends(s.Peer(), next.Last())
-	s.chain = next
-	s.reboots("interrupted", event+", that block again, and another restart")
-}
-
 // savesOnlyValid sends blocks that the node must not save, because any peer could fill its disk with them.
 func (s *session) savesOnlyValid() {
 	writes := func(b coin.Block) int { return len(script.Only(sim.EventWrite, s.Reaction(s.Peer(), b))) }
