@@ -3,6 +3,7 @@
 package labtest
 
 import (
+	"cmp"
 	"context"
 	"encoding/json"
 	"errors"
@@ -45,7 +46,7 @@ func sharedServer(t testing.TB) *server {
 	}
 	err := stopServer()
 	if err == nil {
-		shared, err = startServer(t.Context())
+		shared, err = startServer(t.Context(), "")
 	}
 	if err != nil {
 		t.Fatal(err)
@@ -61,7 +62,8 @@ func stopServer() error {
 	return s.stop()
 }
 
-func startServer(ctx context.Context) (*server, error) {
+// startServer starts a server for the folder served, or for a new folder if that is "".
+func startServer(ctx context.Context, served string) (*server, error) {
 	h, err := jupyter.FindHere()
 	if err != nil {
 		return nil, err
@@ -90,7 +92,7 @@ func startServer(ctx context.Context) (*server, error) {
 	go func() {
 		defer close(ended)
 		failure = jupyter.Lab(running, h, jupyter.LabOptions{
-			Port: port, NoBrowser: true, Dir: s.served(), Ready: func(url string) { ready <- url },
+			Port: port, NoBrowser: true, Dir: cmp.Or(served, s.served()), Ready: func(url string) { ready <- url },
 			// What a test changes, such as the theme, is not the developer's choice.
 			Flags: []string{"--expose-app-in-browser", "--LabApp.user_settings_dir=" + filepath.Join(s.dir, "settings"), "--LabApp.workspaces_dir=" + filepath.Join(s.dir, "workspaces")},
 		}, os.Stderr)

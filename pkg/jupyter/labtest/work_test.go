@@ -233,7 +233,7 @@ func TestSiteWorkInTwoTabs(t *testing.T) {
 		second.answer(answer)
 	}
 	conflict("// first edit", "// second edit", "Overwrite")
-	second.notice("was also changed in another tab")
+	second.notice("that was saved elsewhere is kept as")
 	second.until(time.Minute, "see it saved", script(`!panel.context.model.dirty`))
 	second.expectStored(clockExercise, "second edit", "first edit")
 	two.Screenshot("work-two-tabs")

@@ -55,17 +55,6 @@ const outdatedMark = ({ context: { model } }, hasChanged) => {
 };
 
 /**
- * Makes each save wait for the one before. If a button saves during an autosave,
- * JupyterLab reports that the file has changed on disk, and offers to revert it.
- * @param {NotebookPanel["context"]} context
- */
-const queueSaves = (context) => {
-  const save = context.save.bind(context);
-  let last = Promise.resolve();
-  context.save = () => (last = last.then(save, save));
-};
-
-/**
  * Waits until the toolbar has its standard items, which arrive with the user's settings.
  * Buttons that are added earlier jump to the far end, in reverse order.
  * @param {NotebookPanel} notebook
@@ -339,7 +328,6 @@ export const exercisesPlugin = (courseOf, counts) => {
     app.docRegistry.addWidgetExtension("Notebook", {
       createNew: (/** @type {NotebookPanel} */ notebook) => {
         notebooks.set(notebook, new Attention(notebook));
-        queueSaves(notebook.context);
         carryParts(app, notebook);
         sendCells(notebook);
         notebook.context.ready

@@ -2,6 +2,7 @@
 
 import { PageConfig } from "@jupyterlab/coreutils";
 import { isOurServer, serverCourse } from "./course.js";
+import { diskPlugin } from "./disk.js";
 import { exercisesPlugin } from "./exercises.js";
 import { formatPlugin } from "./format.js";
 import { homePlugin } from "./home.js";
@@ -24,7 +25,7 @@ export const plugins = async () => {
     livePlugin,
     menusPlugin(Boolean(site) || isOurServer()),
     quizPlugin,
-    ...(site ? [await site.sitePlugin()] : [setupPlugin]),
+    ...(site ? [await site.sitePlugin()] : [setupPlugin, diskPlugin]),
     homePlugin(courseOf, isOurServer()),
   ];
 };

@@ -1,11 +1,11 @@
 // The one file that holds all of a student's work. docs/reference/formats.md describes its format.
 
 import { plural } from "../../plural.js";
-import { allProgress, course, note, progress } from "./course.js";
+import { backupPath, carriesMore, sameWriting } from "../lab/documents.js";
+import { allProgress, course, isBlank, note, progress } from "./course.js";
 import { mergeHints } from "./progress.js";
-import { backupPath, carriesMore, isBlank, sameWriting } from "./documents.js";
 
-/** @typedef {import("./documents.js").Document} Document */
+/** @typedef {import("../lab/documents.js").Document} Document */
 /** @typedef {import("./store.js").Store} Store */
 /** @typedef {{faultline_work: number, faultline_version: string, files: Document[], progress: Record<string, import("./course.js").Progress>}} Archive */
 

@@ -4,15 +4,15 @@ import { findExercise } from "../../components/exercise/recognise.js";
 import { checksIn, shareOf } from "../../components/exercise/verdict.js";
 import * as quiz from "../../components/quiz/verdict.js";
 import { html } from "../../dom.js";
+import { backupPath, exerciseIn } from "../lab/documents.js";
 import { course, getJSON, note, progress, published } from "./course.js";
-import { backupPath, exerciseIn } from "./documents.js";
 import { hintsTaken, nextExercise, nextHints, pointsOf } from "./progress.js";
 import { executeOnce } from "./session.js";
 
 /** @import { JupyterFrontEnd } from "@jupyterlab/application" */
 /** @import { Bundle, Course, Hints, Stuck } from "../../host.js" */
 /** @import { Exercise } from "./course.js" */
-/** @import { Document } from "./documents.js" */
+/** @import { Document } from "../lab/documents.js" */
 
 /** @param {string} name */
 const find = (name) => {

@@ -1,5 +1,6 @@
 // What the site publishes, and the student's points and hints.
 
+import { writingOf } from "../lab/documents.js";
 import { root } from "./root.js";
 
 /** @typedef {{title: string, lesson: string, path: string, points: number, verdict: string} & import("./progress.js").Hinted} Exercise */
@@ -21,6 +22,15 @@ export const isPublished = (path, version = manifest) => Object.hasOwn(version.f
  */
 export const published = async (path) =>
   path.endsWith(".ipynb") && isPublished(path) ? getJSON(`files/${path}`) : undefined;
+
+/**
+ * Reports whether a file is a course notebook in which nothing has been written. It may still carry code.
+ * @param {import("../lab/documents.js").Body} file
+ */
+export const isBlank = async (file) => {
+  const content = await published(file.path).catch(() => undefined);
+  return content !== undefined && writingOf(file) === writingOf({ path: file.path, format: "json", content });
+};
 
 const prefix = `faultline ${root.pathname} `; // of the keys in localStorage
 

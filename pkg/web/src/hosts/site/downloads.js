@@ -1,10 +1,11 @@
 // Downloads files, and remembers what was downloaded so that the page can say what was not.
 
 import { html } from "../../dom.js";
+import { decode, writingOf } from "../lab/documents.js";
+import { isBlank } from "./course.js";
 import { root } from "./root.js";
-import { decode, isBlank, writingOf } from "./documents.js";
 
-/** @typedef {import("./documents.js").Document} Document */
+/** @typedef {import("../lab/documents.js").Document} Document */
 
 const key = `faultline-downloaded ${root.pathname}`;
 

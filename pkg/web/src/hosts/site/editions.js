@@ -6,10 +6,10 @@ import { withBets } from "../lab/bets.js";
 import { withCopies } from "../../components/exercise/carried.js";
 import { answersAmong, isAnswer, withoutRepeatedStubs } from "../../components/exercise/stubs.js";
 import { withFields } from "../../components/quiz/verdict.js";
+import { contextIn, inMemory } from "../lab/conflicts.js";
+import { baseName, sourceOf } from "../lab/documents.js";
 import { isPublished, published } from "./course.js";
-import { baseName, sourceOf } from "./documents.js";
 import { attempt, dismiss, notify } from "./notices.js";
-import { contextIn, inMemory } from "./store.js";
 
 /** @import { Cell } from "../../components/exercise/stubs.js" */
 /** @typedef {import("./store.js").Store} Store */

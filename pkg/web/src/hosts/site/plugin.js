@@ -9,6 +9,7 @@ import { IStatusBar } from "@jupyterlab/statusbar";
 import { IKernelClient, IKernelSpecs } from "@jupyterlite/services";
 import { Widget } from "@lumino/widgets";
 import { html } from "../../dom.js";
+import { protectDocuments } from "../lab/conflicts.js";
 import { buildAhead } from "./ahead.js";
 import { bar, prepare } from "./bar.js";
 import { courseOf } from "./buttons.js";
@@ -71,6 +72,7 @@ export const sitePlugin = async () => {
       const store = (files = new Store(app, drive));
       const work = addWorkCommands(store, { menu, palette, browsers });
       placeUploads(store, work.load);
+      protectDocuments(store);
       watchOtherTabs(store);
       offerCorrections(store, menu, palette);
       announceUpdates(() => store.saveOpen());

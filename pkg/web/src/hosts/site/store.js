@@ -1,36 +1,19 @@
 // The student's files: those in the browser's storage, and those open in this tab.
 // Every write goes through here, so that a full storage or a second tab loses nothing.
 
-import { DocumentWidget } from "@jupyterlab/docregistry";
-import { NotebookModel } from "@jupyterlab/notebook";
-import { backupPath, backupPrefix, baseName, sameWriting } from "./documents.js";
+import { backUpBeforeSave, inMemory, openContexts } from "../lab/conflicts.js";
+import { backupPath, backupPrefix, baseName, sameWriting } from "../lab/documents.js";
 import { notify } from "./notices.js";
 import { removeOfflineCopies } from "./offline.js";
 import { noteOrigin, trustOwnNotebooks } from "./trust.js";
 
-/** @typedef {import("./documents.js").Document} Document */
+/** @typedef {import("../lab/documents.js").Document} Document */
 
 /** @typedef {import("@jupyterlab/docregistry").DocumentRegistry.Context} Context JupyterLab's handle on an open document */
 /** @typedef {Partial<import("@jupyterlab/services").Contents.IModel>} Model */
 
-/** @type {(widget: import("@lumino/widgets").Widget | null) => Context | undefined} */
-export const contextIn = (widget) => (widget instanceof DocumentWidget ? widget.context : undefined);
-
 /** @param {any} error */
 const isQuotaError = (error) => /quota/i.test(`${error?.name} ${error?.message}`);
-
-/**
- * Returns an open document as it is in memory.
- * @param {Context} context
- * @returns {Document}
- */
-export const inMemory = ({ path, model, contentsModel }) => ({
-  path,
-  last_modified: (!model.dirty && contentsModel?.last_modified) || new Date().toISOString(),
-  ...(model instanceof NotebookModel
-    ? { type: "notebook", format: "json", content: model.toJSON() }
-    : { type: "file", format: contentsModel?.format === "base64" ? "base64" : "text", content: model.toString() }),
-});
 
 /** Dispatches "change" after each write, and "full" when writes begin to fail for lack of space. */
 export class Store extends EventTarget {
@@ -54,7 +37,7 @@ export class Store extends EventTarget {
       this.#withRoom(() => save(path, model));
     this.contents.save = (path, model) =>
       this.#exclusively(path, async () => {
-        await this.#keepOtherTabsVersion(path, /** @type {Document} */ (model));
+        await backUpBeforeSave(this, path, model);
         return this.#save(path, model);
       });
     trustOwnNotebooks(this.contents);
@@ -115,13 +98,6 @@ export class Store extends EventTarget {
     this.dispatchEvent(new Event(full ? "full" : "change"));
   }
 
-  /** @type {(path: string, next: Document) => Promise<void>} */
-  #keepOtherTabsVersion = async (path, next) => {
-    const stored = await this.changedElsewhere(this.contextOf(path));
-    if (!stored || sameWriting(stored, { ...next, path })) return;
-    this.tellOfBackup(`${baseName(path)} was also changed in another tab. That version`, await this.backUp(stored));
-  };
-
   /** Returns JupyterLite's table of files, in IndexedDB. The brackets reach a protected member and keep its type. */
   #table() {
     return this.#drive["storage"];
@@ -129,8 +105,7 @@ export class Store extends EventTarget {
 
   /** Returns the open documents. */
   contexts() {
-    const all = [...this.app.shell.widgets("main")].map(contextIn);
-    return [...new Set(all)].filter((context) => context !== undefined).filter((context) => context.isReady);
+    return openContexts(this.app);
   }
 
   /** @param {string} path */

@@ -3,12 +3,12 @@
 
 import { Dialog, showDialog } from "@jupyterlab/apputils";
 import { findExercise } from "../../components/exercise/recognise.js";
-import { course } from "./course.js";
-import { baseName, carriesMore, exerciseIn, isBlank, jsonOf, notebookOf, sameWriting } from "./documents.js";
+import { baseName, carriesMore, exerciseIn, jsonOf, notebookOf, sameWriting } from "../lab/documents.js";
+import { course, isBlank } from "./course.js";
 import { markDownloaded } from "./downloads.js";
 import { notify } from "./notices.js";
 
-/** @typedef {import("./documents.js").Document} Document */
+/** @typedef {import("../lab/documents.js").Document} Document */
 /** @typedef {import("./store.js").Store} Store */
 /** @typedef {import("@jupyterlab/services").Contents.IModel} Saved of which the list of files reads only the name and the path */
 

@@ -1,11 +1,11 @@
 // The File menu's commands Save All My Work, Load My Work and Download.
 
 import { html } from "../../dom.js";
+import { contextIn, inMemory } from "../lab/conflicts.js";
+import { baseName, jsonOf } from "../lab/documents.js";
 import { checked, pack, unpack } from "./archive.js";
-import { baseName, jsonOf } from "./documents.js";
 import { download, markDownloaded } from "./downloads.js";
 import { attempt, dismiss, notify } from "./notices.js";
-import { contextIn, inMemory } from "./store.js";
 import { WorkStatus } from "./workstatus.js";
 
 /** @typedef {import("./store.js").Store} Store */
@@ -41,7 +41,7 @@ const chooseFiles = (use) => {
 const downloadFromMemory = (store, browsers, done) => {
   const { commands, shell } = store.app,
     execute = commands.execute.bind(commands);
-  /** @type {(name: string, file: import("./documents.js").Document) => void} */
+  /** @type {(name: string, file: import("../lab/documents.js").Document) => void} */
   const give = (name, file) => {
     download(name, file);
     markDownloaded([file]);

@@ -1,8 +1,7 @@
-// Compares and names the student's files, in the form in which JupyterLite stores them.
+// Compares and names the student's files, in the form of Jupyter's contents API.
 
 import { carriedBy } from "../../components/exercise/carried.js";
 import { recognise } from "../../components/exercise/recognise.js";
-import { published } from "./course.js";
 
 /**
  * @typedef {object} Document
@@ -69,15 +68,6 @@ export const carriesMore = (file, other) => copiesIn(file).some((copy) => !copie
 
 /** @type {(a: Body, b: Body) => boolean} */
 export const sameWriting = (a, b) => writingOf(a) === writingOf(b) && !carriesMore(a, b) && !carriesMore(b, a);
-
-/**
- * Reports whether a file is a course notebook in which nothing has been written. It may still carry code.
- * @param {Body} file
- */
-export const isBlank = async (file) => {
-  const content = await published(file.path).catch(() => undefined);
-  return content !== undefined && writingOf(file) === writingOf({ path: file.path, format: "json", content });
-};
 
 /** @param {string} path */
 export const baseName = (path) => path.slice(path.lastIndexOf("/") + 1);
