@@ -117,7 +117,7 @@ func TestFiles(t *testing.T) {
 	if err := syscall.Mkfifo(at("i-fifo.ipynb"), 0o644); err != nil {
 		t.Fatal(err)
 	}
-	says := []string{"it cannot be opened: zip", "a-malformed", "b-list", "c-none", "does not say which exercise it is: give --exercise",
+	says := []string{"it cannot be opened: zip", "a-malformed", "b-list", "c-none", "does not say which exercise it is: begin the file's name",
 		"names an exercise that is not known", "f-deep", "larger than 100 MB: clear its outputs", "symbolic link", "not a plain file"}
 	list, err := Collect(t.Context(), []string{dir, "/dev/null"})
 	if err != nil || len(list) != len(says)+1 {

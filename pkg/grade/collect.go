@@ -2,10 +2,13 @@ package grade
 
 import (
 	"archive/zip"
+	"bufio"
+	"bytes"
 	"cmp"
 	"context"
 	"errors"
 	"fmt"
+	"io"
 	"io/fs"
 	"os"
 	"path/filepath"
@@ -16,6 +19,8 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/exercise"
 	"github.com/faultline-go/faultline/pkg/grade/class"
+	"github.com/faultline-go/faultline/pkg/internal/recognise"
+	"github.com/faultline-go/faultline/pkg/internal/saved"
 	"github.com/faultline-go/faultline/pkg/sandbox"
 )
 
@@ -47,7 +52,7 @@ func Collect(ctx context.Context, paths []string) ([]Submission, error) {
 }
 
 // Collect finds the notebooks in files, folders and zip archives, and skips hidden ones. A student
-// who handed in something else has a submission with a Problem.
+// who handed in something else in place of a notebook has a submission with a Problem.
 func (c Class) Collect(ctx context.Context, paths []string) ([]Submission, error) {
 	var found []finding
 	around := foldersAround(paths)
@@ -73,14 +78,13 @@ func (c Class) Collect(ctx context.Context, paths []string) ([]Submission, error
 			Who: origin.Who, Origin: origin, Repository: found[i].clone}
 		found[i].submission = s
 	}
-	explainWrongFiles(found)
-	if !slices.ContainsFunc(found, func(f finding) bool { return !f.Beside || f.problem != "" }) {
+	if !slices.ContainsFunc(found, finding.mayHoldWork) {
 		return nil, fmt.Errorf("%s: there is no notebook (%s) in this folder or below it", strings.Join(paths, ", "), extension)
 	}
 	if c.List != nil {
 		found = slices.DeleteFunc(found, isInstructorsTable)
 	}
-	list := handedIn(found)
+	list := c.handedIn(found)
 	if c.Only != nil {
 		list = Of(c.Only, list, c.Exercises)
 		if !slices.ContainsFunc(list, func(s Submission) bool { return s.Problem == "" }) {
@@ -133,12 +137,16 @@ type finding struct {
 	path    string
 	problem string // why it cannot be graded, if it is not just Beside
 	empty   bool   // a folder without files
+	given   bool   // its own path was given, and not a folder's
 	clone   string // the git clone that it lies in
 
 	submission Submission
 }
 
 func (f finding) isNotebook() bool { return !f.Beside && f.problem == "" }
+
+// mayHoldWork reports whether a file is a notebook, an archive, a backup or an exported script.
+func (f finding) mayHoldWork() bool { return !f.Beside || recognise.Kind(textOf(f.path)) != "" }
 
 // look finds what is at a path. If several were given, its own name may be a
 // student's.
@@ -155,7 +163,7 @@ func look(ctx context.Context, path string, several bool) ([]finding, error) {
 		return nil, err
 	}
 	if info == nil || !info.IsDir() && !isZip(path) {
-		return []finding{{path: path, File: class.File{Parts: []string{stem(path)}, Above: filepath.Base(filepath.Dir(whole))}}}, nil
+		return []finding{{path: path, given: true, File: class.File{Parts: []string{stem(path)}, Above: filepath.Base(filepath.Dir(whole))}}}, nil
 	}
 	above := filepath.Base(whole)
 	if isZip(path) {
@@ -225,8 +233,10 @@ func inFolder(ctx context.Context, root string, keep func(finding)) error {
 			if err := inZip(path, add); err != nil {
 				add(finding{path: path, problem: err.Error()})
 			}
+		case !entry.Type().IsRegular(): // reading a pipe would wait
+			add(seen(path, func() (io.ReadCloser, error) { return nil, fs.ErrInvalid }))
 		default:
-			add(seen(path))
+			add(seen(path, func() (io.ReadCloser, error) { return os.Open(path) }))
 		}
 		return nil
 	})
@@ -235,13 +245,13 @@ func inFolder(ctx context.Context, root string, keep func(finding)) error {
 // inZip finds what is in a zip, as if it were a folder.
 func inZip(path string, add func(finding)) error {
 	some := false
-	err := unzip(path, "", func(name string, _ *zip.File, problem error) {
-		f := seen(path + "/" + name)
-		if problem != nil {
-			f = finding{path: f.path, problem: problem.Error()}
-		}
+	err := unzip(path, "", func(name string, f *zip.File, problem error) {
 		some = true
-		add(f)
+		if problem != nil {
+			add(finding{path: path + "/" + name, problem: problem.Error()})
+		} else {
+			add(seen(path+"/"+name, f.Open))
+		}
 	})
 	if err == nil && !some {
 		err = errors.New("there is nothing in it")
@@ -249,16 +259,33 @@ func inZip(path string, add func(finding)) error {
 	return err
 }
 
-func seen(path string) finding {
+func seen(path string, open func() (io.ReadCloser, error)) finding {
 	f := finding{path: path}
 	switch {
 	case notebookName.MatchString(path):
 	case slices.Contains(archives, strings.ToLower(filepath.Ext(path))):
 		f.problem = "this kind of archive cannot be opened: unpack it, or make it a zip"
 	default:
-		f.Beside = true
+		f.Beside = !isNotebook(open)
 	}
 	return f
+}
+
+// isNotebook reports whether a file can be read as a notebook. It reads all of it only if it begins like one.
+func isNotebook(open func() (io.ReadCloser, error)) bool {
+	file, err := open()
+	if err != nil {
+		return false
+	}
+	defer file.Close()
+	r := bufio.NewReader(file)
+	head, _ := r.Peek(64)
+	if text, _ := saved.Text(head); !bytes.HasPrefix(bytes.TrimSpace(text), []byte("{")) {
+		return false
+	}
+	data, _ := limited(r) // a file that cannot be read is no notebook
+	_, err = parse(data)
+	return err == nil
 }
 
 // hidden says whether a file is none of the student's.
@@ -275,7 +302,7 @@ func withoutTeachers(found []finding, root string) []finding {
 	flat := slices.ContainsFunc(found, func(f finding) bool { return loose(f) && !f.Beside })
 	return slices.DeleteFunc(found, func(f finding) bool {
 		isTable := strings.EqualFold(filepath.Ext(f.path), ".csv")
-		return f.Beside && !f.empty && loose(f) && (!flat || isTable) && wrongFile(f.path) == nil
+		return f.Beside && !f.empty && loose(f) && (!flat || isTable) && !f.mayHoldWork()
 	})
 }
 
@@ -306,62 +333,6 @@ func withoutPages(found []finding, root string) []finding {
 func isInstructorsTable(f finding) bool {
 	isTable := slices.Contains([]string{".csv", ".xlsx"}, strings.ToLower(filepath.Ext(f.path)))
 	return isTable && f.Beside && f.submission.Who.ID == "" && f.submission.Origin.System == ""
-}
-
-// handedIn are the notebooks of each student, each [wrongFile], and archives that cannot be opened and
-// may hold another exercise; of a student who has no notebook, what there is instead.
-func handedIn(found []finding) []Submission {
-	notebooks, others := map[string]bool{}, map[string][]finding{}
-	listed := map[[2]string]bool{} // by student and exercise
-	for _, f := range found {
-		if who := f.submission.Student; f.isNotebook() {
-			notebooks[who], listed[[2]string{who, f.Exercise}] = true, f.Exercise != ""
-		} else {
-			others[who] = append(others[who], f)
-		}
-	}
-	var list []Submission
-	for _, f := range found {
-		s := f.submission
-		switch key := [2]string{s.Student, f.Exercise}; {
-		case f.isNotebook():
-		case notebooks[s.Student] && f.problem != "" && (f.Beside || !listed[key]):
-			s.Problem, listed[key] = instead([]finding{f}), true
-		case notebooks[s.Student] || others[s.Student] == nil:
-			continue
-		default:
-			s.Problem = instead(others[s.Student])
-			s.Empty = !slices.ContainsFunc(others[s.Student], func(f finding) bool { return !f.empty })
-			delete(others, s.Student)
-		}
-		list = append(list, s)
-	}
-	return list
-}
-
-// mostFiles is how many a sentence names.
-const mostFiles = 3
-
-// instead says what a student has who has no notebook.
-func instead(found []finding) string {
-	var names []string
-	for _, f := range found {
-		switch {
-		case f.problem != "":
-			return f.submission.Name + ": " + f.problem
-		case f.empty:
-			continue
-		}
-		names = append(names, sandbox.Shown(filepath.Base(f.path)))
-	}
-	if len(names) == 0 {
-		return "nothing was handed in: the folder is empty"
-	}
-	text := strings.Join(names[:min(len(names), mostFiles)], ", ")
-	if more := len(names) - mostFiles; more > 0 {
-		text += fmt.Sprintf(" and %d more", more)
-	}
-	return "no notebook was handed in, only " + text
 }
 
 // stem is a file's name without its ending.

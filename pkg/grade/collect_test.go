@@ -93,6 +93,7 @@ hans | hans/all.zip/in.zip/03a (1).ipynb
 ida | ida/way out.zip | ida/way out.zip: its file "../../03a.ipynb" would be unpacked outside it, so it is not opened
 jan | jan/endless.zip/a.zip/b.zip | jan/endless.zip/a.zip/b.zip: it is a zip in a zip in a zip: it is not opened
 kaya | kaya/broken.zip | kaya/broken.zip: it cannot be opened: zip: not a valid zip file
+kaya | kaya/ginas.zip | kaya/ginas.zip: it is not a plain file: a submission must be one
 lea | lea/only docx.zip/a.docx | no notebook was handed in, only a.docx
 `
 	if err := os.Symlink(filepath.Join(dir, "gina/hand in.zip"), filepath.Join(dir, "kaya/ginas.zip")); err != nil {

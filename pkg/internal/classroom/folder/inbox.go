@@ -14,6 +14,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/classroom/table"
 	"github.com/faultline-go/faultline/pkg/internal/recognise"
 	"github.com/faultline-go/faultline/pkg/internal/saved"
+	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 // Inbox describes the files in the folder In.
@@ -54,7 +55,7 @@ func (f Folder) Inbox() (box Inbox, err error) {
 		case entry.IsDir():
 		case hidden:
 			box.Tables = append(box.Tables, path) // such as Excel's lock on an open table
-		case workName.MatchString(entry.Name()), !box.HasWork && isWrongFile(path):
+		case workName.MatchString(entry.Name()), !box.HasWork && holdsWork(path):
 			box.HasWork = true
 		default:
 			return box.add(path, f.isInstructors(filepath.Dir(path)))
@@ -87,13 +88,15 @@ func isSmallFile(path string) bool {
 	return err == nil && info.Mode().IsRegular() && info.Size() <= largest
 }
 
-func isWrongFile(path string) bool {
+// holdsWork reports whether a file is a backup, a script, or a notebook under another name.
+func holdsWork(path string) bool {
 	if !isSmallFile(path) {
 		return false
 	}
 	data, _ := os.ReadFile(path) // a file that cannot be read is not recognised
 	data, _ = saved.Text(data)
-	return recognise.WrongFile(data) != nil
+	_, err := notebook.Parse(data)
+	return err == nil || recognise.WrongFile(data) != nil
 }
 
 func (box *Inbox) add(path string, trusted bool) error {

@@ -25,7 +25,7 @@ func (b *Book) handedIn(reports []grade.Report, counts func(grade.Report) bool) 
 // none, it returns those that were handed in.
 func (b *Book) worked(reports []grade.Report) []string {
 	for _, counts := range []func(grade.Report) bool{
-		func(r grade.Report) bool { return b.inCourse(r.Exercise) && !r.Untouched },
+		func(r grade.Report) bool { return b.inCourse(r.Exercise) && !r.Untouched && !isMention(r) },
 		func(r grade.Report) bool { return !r.Untouched },
 	} {
 		if names := b.handedIn(reports, counts); names != nil {
@@ -33,6 +33,15 @@ func (b *Book) worked(reports []grade.Report) []string {
 		}
 	}
 	return b.handedIn(reports, func(grade.Report) bool { return true })
+}
+
+// standsIn reports whether a report is on another file in place of the exercise's notebook.
+func standsIn(r grade.Report) bool { return r.From.As != "" && r.From.Problem != "" }
+
+// isMention reports whether only the content of such a file names the exercise. That is no sign of
+// an assignment, because a backup has every exercise that its student has opened.
+func isMention(r grade.Report) bool {
+	return standsIn(r) && !strings.Contains(r.Submission, number(r.Exercise))
 }
 
 // assignmentOf returns the exercises that the class list describes, if it is a grading
@@ -186,7 +195,7 @@ func (b *Book) keepOnly(exercises []string, reports []grade.Report) (kept []grad
 		case !other(r):
 			kept = append(kept, r)
 			continue
-		case b.HasLeft(r.Student):
+		case b.HasLeft(r.Student), standsIn(r):
 		case !r.Untouched:
 			b.warn("%s is left out, because %s is not among the exercises of this run (%s)", r.Submission, number(r.Exercise), numbers(exercises, ", "))
 		case !slices.Contains(untouched, r.Exercise):
