@@ -116,7 +116,7 @@ func (l *List) match(called string, others []string) (student int, certain bool)
 		case byName != nobody:
 			return byName, false
 		case byNumber != nobody && len(m[2]) >= longNumber:
-			return byNumber, false
+			return byNumber, mayBeCalled(l.Students[byNumber], m[1])
 		}
 	}
 	for at, r := range called {

@@ -66,11 +66,16 @@ func (b *Book) fromOtherAssignments(reports []grade.Report) []bool {
 	return other
 }
 
-func (b *Book) isGroup(r grade.Report) bool {
-	return slices.ContainsFunc(b.assignments, func(a *assignment) bool {
-		entries := a.list.Submitters(r.From.Origin.Student)
-		return len(entries) > 0 && entries[0].Group != ""
-	})
+func (b *Book) isGroup(r grade.Report) bool { return b.groupOf(r) != "" }
+
+// groupOf returns the group to which some worksheet gives a report's folder, or "".
+func (b *Book) groupOf(r grade.Report) string {
+	for _, a := range b.assignments {
+		if entries := a.list.Submitters(r.From.Origin.Student); len(entries) > 0 && entries[0].Group != "" {
+			return entries[0].Group
+		}
+	}
+	return ""
 }
 
 // isFor reports whether a download is that of an exercise's assignment. Of the downloads,

@@ -32,15 +32,9 @@ func (b *Book) readWorksheet(w *work) []class.Entry {
 	case entries == nil:
 		// Participant numbers belong to one assignment, so another worksheet may have the folder.
 		w.OtherAssignment = true
-		for _, a := range b.assignments {
-			if other := a.list; other != w.sheet {
-				if found := other.Submitters(s.Origin.Student); len(found) == 1 && found[0].Group == "" {
-					w.sheet, entries = other, found
-					break
-				}
-			}
-		}
-		if entries == nil && s.Who.ID != "" {
+		if other, rows := b.sheetWith(s.Origin.Student); other != nil {
+			w.sheet, entries = other, rows
+		} else if s.Who.ID != "" {
 			b.warn("%q matches %s by name only, so the worksheet's time is not used for it: check that the worksheet and the download are from the same assignment", s.Origin.Student, s.Who)
 		}
 	case entries[0].Group == "":
@@ -57,6 +51,16 @@ func (b *Book) readWorksheet(w *work) []class.Entry {
 		}
 	}
 	return entries
+}
+
+// sheetWith returns the worksheet that has a student's own folder, and that student's row, or nil.
+func (b *Book) sheetWith(folder string) (*class.List, []class.Entry) {
+	for _, a := range b.assignments {
+		if rows := a.list.Submitters(folder); len(rows) == 1 && rows[0].Group == "" {
+			return a.list, rows
+		}
+	}
+	return nil, nil
 }
 
 // doubtSharedTimes handles a submission with files that are due at different times. Moodle
