@@ -94,7 +94,11 @@ func updateHandOut(ctx context.Context, h jupyter.Home, dir string, plan coursef
 	if err != nil {
 		return handOutResult{}, err
 	}
-	return classFolder{root: h.Root, course: h.Course(), own: own, plan: plan, only: chosenExercises(nil, plan), points: points}.write(ctx, dir)
+	result, err := classFolder{root: h.Root, course: h.Course(), own: own, plan: plan, only: chosenExercises(nil, plan), points: points}.write(ctx, dir)
+	if err != nil {
+		return result, err
+	}
+	return result, own.KeepBlanks(dir)
 }
 
 // classFolder describes what a class gets. The folder contains the packages, so that

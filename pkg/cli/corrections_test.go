@@ -66,8 +66,8 @@ func TestCorrectionsKeepTheGradesOfAReleasedClass(t *testing.T) {
 		t.Errorf("the grades are now:\n%s", got)
 	}
 	o.replace(mutexExercise, `"cells": [`, `"cells": [{"cell_type": "markdown", "id": "more", "metadata": {}, "source": "Welcome."},`)
-	checks := o.read(o.path("out/.last-run.json"))
-	if o.decides(0); o.read(o.path("out/.last-run.json")) != checks {
+	checks := o.read(o.path(".last-run.json"))
+	if o.decides(0); o.read(o.path(".last-run.json")) != checks {
 		t.Error("a new text cell has changed the fingerprint under which verdicts are stored")
 	}
 	o.write("trial.ipynb", o.read(o.path(mutexExercise)))
@@ -78,6 +78,20 @@ func TestCorrectionsKeepTheGradesOfAReleasedClass(t *testing.T) {
 	o.decides(0, "Student Aydin (the checks now give 0), Student Berg (the checks now give 0), Student Lund (the checks now give 0): 04x is unknown: the exercise and the notebook differ in Enter,")
 	o.hasGrades("|||0")
 	o.has(o.read(o.path("out/class.html")), "04x has changed in Enter, Inside since the last hand-out")
+}
+
+func TestACorrectionIsRecordedAfterOutIsDeleted(t *testing.T) {
+	sample.Slow(t)
+	o := releasedClass(t)
+	o.decides(0)
+	if err := os.RemoveAll(o.path("out")); err != nil {
+		t.Fatal(err)
+	}
+	o.replace(mutexExercise, "hold = 30", "hold = 40")
+	o.decides(0)
+	if record := o.read(o.path(".corrections.txt")); strings.Count(record, "04x hold ") != 2 {
+		t.Errorf("the record lacks a form of hold:\n%s", record)
+	}
 }
 
 func TestACorrectedHelperKeepsTheGradeOfCorrectWork(t *testing.T) {
@@ -197,7 +211,7 @@ func TestAWrittenAnswerHasItsShare(t *testing.T) {
 	o.write("roster.csv", "ID,Name\nann,Ann Berg\nben,Ben Lund\ncem,Cem Aydin\ndora,Dora Novak\ntrial,The Author\n")
 	o.remove("in/Ann Berg/00a-quiz.ipynb")
 	o.remove("by-hand.csv")
-	o.remove("out/.last-run.json")
+	o.remove(".last-run.json")
 	handIn := func(name, text string) {
 		n, err := notebook.Read(o.path("in/Ann Berg/ring.ipynb"))
 		if err != nil {

@@ -15,7 +15,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/grading"
 )
 
-// lastRunFile is in Out. No grade depends on it.
+// lastRunFile lies beside Out, because decisions depend on it and Out may be deleted. No grade
+// depends on it. Commit 4a4bc7aa and earlier ones kept it in Out.
 const lastRunFile = ".last-run.json"
 
 // LastRun is what the previous run wrote.
@@ -48,9 +49,13 @@ func (last LastRun) ByHand() []string {
 	return grades
 }
 
-// LastRun returns the zero value if there was no run, or if its output has been deleted.
+// LastRun returns the zero value if there was no run.
 func (f Folder) LastRun() (last LastRun) {
-	if data, err := os.ReadFile(f.Path(Out, lastRunFile)); err != nil || json.Unmarshal(data, &last) != nil {
+	data, err := os.ReadFile(f.Path(lastRunFile))
+	if errors.Is(err, fs.ErrNotExist) {
+		data, err = os.ReadFile(f.Path(Out, lastRunFile))
+	}
+	if err != nil || json.Unmarshal(data, &last) != nil {
 		return LastRun{}
 	}
 	return last
@@ -76,7 +81,10 @@ func (f Folder) Publish(files map[string][]byte, reports []grade.Report, earning
 	if err != nil {
 		return err
 	}
-	return write(f.Path(Out, lastRunFile), data)
+	if err := write(f.Path(lastRunFile), data); err != nil {
+		return err
+	}
+	return os.RemoveAll(f.Path(Out, lastRunFile))
 }
 
 // Follow returns the last run with the students' present IDs. It leaves out those for whom

@@ -11,13 +11,35 @@ import (
 	"strings"
 
 	"github.com/faultline-go/faultline/pkg/grade"
+	"github.com/faultline-go/faultline/pkg/internal/classroom/added"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/definition"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/update"
 	"github.com/faultline-go/faultline/pkg/internal/grading"
+	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 // historyFile has a line for each revision of given code: the exercise's number, a name and a tag.
 const historyFile = ".corrections.txt"
+
+// blanksFolder has each exercise's blank notebook from the last hand-out, which may be deleted.
+const blanksFolder = ".handed-out"
+
+func (m Material) blankPath(own *Own) string {
+	return filepath.Join(m.dir, blanksFolder, own.Name[:3]+".ipynb")
+}
+
+// KeepBlanks copies the blank notebooks of the hand-out at dir, for the next [Material.RecordCorrections].
+func (m Material) KeepBlanks(dir string) error {
+	for _, own := range m.Own {
+		if e := own.Earlier(dir); e != nil {
+			parts, _ := added.Of(e)
+			if err := update.Write(m.blankPath(own), parts.Blank); err != nil {
+				return err
+			}
+		}
+	}
+	return nil
+}
 
 // history returns the revisions of one exercise that the class's folder records.
 func (m Material) history(number string) (revisions []definition.Revision, err error) {
@@ -33,11 +55,15 @@ func (m Material) history(number string) (revisions []definition.Revision, err e
 	return revisions, err
 }
 
-// RecordCorrections adds to the history what has changed since the hand-out at dir.
+// RecordCorrections adds to the history what has changed since the hand-out at dir, or since the
+// last one if that is gone.
 func (m Material) RecordCorrections(dir string) error {
 	var lines []byte
 	for _, own := range m.Own {
 		_, n := own.earlier(dir)
+		if n == nil {
+			n, _ = notebook.Read(m.blankPath(own)) // the exercise may be new
+		}
 		if n == nil || own.Problem != nil {
 			continue
 		}

@@ -16,10 +16,11 @@ func TestPointsByHandDoNotHideBetterWork(t *testing.T) {
 	const decision = "Bo Birch: the work in 00c now earns 10 points, but a line by hand gives 8"
 	for _, comment := range []string{"", "I graded your printout."} {
 		for name, arrive := range map[string]func(*school){
-			"in a later run":  func(s *school) { s.expect("10|8|9|0"); s.resubmit(10) },
-			"in the same run": func(s *school) { s.resubmit(10) },
-			"in place":        func(s *school) { s.expect("10|8|9|0"); s.write(s.find("in/*/birch*")[0], earning(10)) },
-			"without out":     func(s *school) { s.expect("10|8|9|0"); s.resubmit(10); s.remove("out") },
+			"in a later run":   func(s *school) { s.expect("10|8|9|0"); s.resubmit(10) },
+			"in the same run":  func(s *school) { s.resubmit(10) },
+			"in place":         func(s *school) { s.expect("10|8|9|0"); s.write(s.find("in/*/birch*")[0], earning(10)) },
+			"without out":      func(s *school) { s.expect("10|8|9|0"); s.resubmit(10); s.remove("out") },
+			"without a record": func(s *school) { s.expect("10|8|9|0"); s.resubmit(10); s.remove(".last-run.json") },
 		} {
 			t.Run(name, func(t *testing.T) {
 				s := newSchool(t, true).firstWeek()
