@@ -31,7 +31,7 @@ file and a sample class to try. After that, each run grades what the folder has:
 
   course.yaml   the exercises, dates, extensions and teams
   roster.csv    your class list
-  in/           downloads, worksheets and single notebooks, under any names
+  in/           downloads, worksheets, and other work in folders named after students
   lessons/      your own lessons, if any
   exercises/    your own exercises, one notebook each
   by-hand.csv   points and comments that you give yourself

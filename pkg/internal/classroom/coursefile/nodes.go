@@ -173,8 +173,24 @@ func (r *reader) time(n *yaml.Node) time.Time {
 			}
 		}
 	}
-	r.fail(n, "%q is not a date, or is ambiguous: write the year first, as in 2026-11-03 or 2026-11-03 23:59", n.Value)
+	if beginsWithDay(text) {
+		r.fail(n, "the time of day in %q cannot be read: write it with a colon, from 00:00 to 23:59, or leave it out to allow the whole day", n.Value)
+	} else {
+		r.fail(n, "%q is not a date, or is ambiguous: write the year first, as in 2026-11-03 or 2026-11-03 23:59", n.Value)
+	}
 	return time.Time{}
+}
+
+// beginsWithDay reports whether a text has a valid day before a space or a T.
+func beginsWithDay(text string) bool {
+	for end, next := range text {
+		for _, layout := range dayLayouts {
+			if _, err := time.Parse(layout, text[:end]); err == nil && (next == ' ' || next == 'T') {
+				return true
+			}
+		}
+	}
+	return false
 }
 
 // exercise returns the exercise that a node names. After a mistake it returns an empty one.

@@ -161,7 +161,9 @@ func (b *Book) WarnOfDoubts(marks []grading.Mark) {
 			b.Notices.Add(w.doubts...)
 		}
 	}
-	b.warnOfUnknownTimes(open)
+	if isTrial := len(b.work) == 1 && !b.WholeClass && b.Course.Path != ""; !isTrial {
+		b.warnOfUnknownTimes(open)
+	}
 	b.warnOfContradictedTimes(course, open)
 }
 

@@ -244,6 +244,24 @@ func TestOurBlankQuizzesAreNoSubmissions(t *testing.T) {
 	s.expect("10|7|9|0", "Ada Alder: 00b")
 }
 
+func TestNobodyIsAskedForTheTimeOfASingleNotebook(t *testing.T) {
+	s := newSchool(t, false)
+	for i, name := range []string{"Ada Alder", "Bo Birch"} {
+		s.write("in/"+name+"/"+warmUp+".ipynb", earning(7))
+		plan, err := coursefile.Read(s.dir.Path("course.yaml"), exercises)
+		s.must(err)
+		run, err := Open(Request{Course: plan, Exercises: exercises, Now: november(30, 0)})
+		s.must(err)
+		submissions, err := run.Collect(t.Context(), []string{s.dir.Path("in")})
+		s.must(err)
+		verdicts, err := judge(t.Context(), exercises, submissions)
+		s.must(cmp.Or(err, run.Read(verdicts), run.GiveByHand(nil)))
+		if said := run.Book.Notices.String(); strings.Contains(said, "no late days are counted") != (i > 0) {
+			t.Errorf("with %d notebooks, the notices are %q", i+1, said)
+		}
+	}
+}
+
 func TestOnlyAnEmptyFolderEarnsZero(t *testing.T) {
 	s := newSchool(t, false)
 	s.write("nothing late/ann/"+warmUp+".ipynb", earning(10))
