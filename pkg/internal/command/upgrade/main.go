@@ -37,8 +37,8 @@ func main() {
 // last, so an upgrade that was interrupted can be repeated.
 func upgrade(dir, target string, out io.Writer) error {
 	g := &git{dir: dir}
-	if g.run("ls-files", "--unmerged") != "" || g.succeeds("rev-parse", "--verify", "MERGE_HEAD") {
-		return errors.New("nothing was changed, because a merge is unfinished: run `git merge --abort`, or resolve it and commit, and then upgrade again")
+	if err := g.unfinished(); err != nil {
+		return fmt.Errorf("nothing was changed, because %w", err)
 	}
 	head, base := g.line("rev-parse", "HEAD"), g.line("merge-base", "HEAD", target)
 	if target = g.line("rev-parse", target+"^{commit}"); g.err != nil {

@@ -4,11 +4,14 @@ import (
 	"fmt"
 	"io"
 	"os"
+	"os/exec"
 	"path/filepath"
+	"regexp"
 	"strings"
 	"testing"
 
 	"github.com/faultline-go/faultline/pkg/internal/classroom/update"
+	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 func TestMain(m *testing.M) {
@@ -202,6 +205,49 @@ func TestAdviceAfterAConflictWorks(t *testing.T) {
 		t.Fatal(err)
 	}
 	r.expect(map[string]string{"pkg/a.go": "new", "pkg/new.go": "new"})
+}
+
+func TestAdviceAfterGitHasStoppedWorks(t *testing.T) {
+	const commit, stash = "git commit -qam work; ", "git stash; git merge course; git stash pop"
+	for _, script := range []string{
+		commit + "git merge course",
+		commit + "git rebase course",
+		commit + "git rebase --apply course",
+		commit + "git cherry-pick course",
+		commit + "git format-patch -1 --stdout course | git am -3",
+		commit + "git revert --no-commit HEAD",
+		stash,
+		"rm notebooks/deleted.ipynb; " + stash,
+		"git merge --autostash course",
+	} {
+		t.Run(script, func(t *testing.T) {
+			t.Parallel()
+			r := behind(t)
+			shell := func(script string) ([]byte, error) {
+				cmd := exec.Command("sh", "-c", script)
+				cmd.Dir = r.dir
+				return cmd.CombinedOutput()
+			}
+			r.put(map[string]string{"exercises/solved.ipynb": edited, "exercises/gone.ipynb": edited, "notebooks/edited é.ipynb": run})
+			said, _ := shell(script) // most of them fail
+			refusal := upgrade(r.dir, "course", io.Discard)
+			if refusal == nil {
+				t.Fatalf("the upgrade went ahead after:\n%s", said)
+			}
+			for _, advice := range regexp.MustCompile("`(.*?)`").FindAllStringSubmatch(refusal.Error(), -1) {
+				if said, err := shell("cd notebooks && " + advice[1]); err != nil {
+					t.Fatalf("%s: %v\n%s", advice[1], err, said)
+				}
+			}
+			if err := upgrade(r.dir, "course", io.Discard); err != nil {
+				t.Fatal(err)
+			}
+			r.expect(map[string]string{"pkg/a.go": "new", "exercises/solved.ipynb": edited, "exercises/gone.ipynb": edited})
+			if _, err := notebook.Read(filepath.Join(r.dir, "notebooks/edited é.ipynb")); err != nil {
+				t.Error(err)
+			}
+		})
+	}
 }
 
 func TestRefusedUpgradeChangesNothing(t *testing.T) {
