@@ -28,8 +28,8 @@ func cure(message, cell string, line, column int, t trial, names ...string) stri
 
 func (c *complaint) advise() string {
 	if saidByParser.MatchString(c.message) {
-		return c.first(c.conflict, c.help, c.quotes, c.loop, c.choice, c.list, c.braces, c.declaration,
-			c.match(syntaxSlips, c.marked))
+		return c.first(c.conflict, c.match(invisibleSlips, c.line), c.help, c.quotes, c.loop, c.choice, c.list, c.braces,
+			c.declaration, c.match(syntaxSlips, c.marked))
 	}
 	return c.first(c.help, c.hiddenReceiver, c.fieldInMap, c.undefined, c.unused, c.method, c.dynamic,
 		c.indexForElement, c.mismatch, c.distribution, c.otherChart, c.misfit, c.returns,

@@ -15,6 +15,14 @@ func (c *complaint) conflict() string {
 	return "this cell has a merge conflict: keep one of the two versions, and delete the lines `<<<<<<<`, `=======` and `>>>>>>>`"
 }
 
+// invisibleSlips are in lines that look right. Go quotes an illegal character only if it is printable.
+var invisibleSlips = compileSlips([]slip{
+	{`illegal character U\+(?:00A0|200[0-9A]|202F|205F|3000)$`, ``,
+		"this line has a special space, from pasted text or Option+Space: replace it with an ordinary space"},
+	{`illegal (?:byte order mark|character (?:NUL|U\+\w+$|U\+FE0))`, ``,
+		"this line has an invisible character, probably from pasted text: delete it, or type the line again"},
+})
+
 // pythonType is a type that Go calls something else.
 const pythonType = `(?:str|float|list|dict|set|tuple|None)\b`
 

@@ -1,7 +1,23 @@
 package program
 
-// syntaxSlipped are words and signs of Python.
+const (
+	specialSpace = "this line has a special space, from pasted text or Option+Space: replace it with an ordinary space"
+	invisible    = "this line has an invisible character, probably from pasted text: delete it, or type the line again"
+)
+
+// syntaxSlipped are words and signs of Python, and characters that cannot be seen.
 var syntaxSlipped = []slipped{
+	{"func f()\u00a0{\n}", `illegal character U+00A0`, specialSpace},
+	{"%%\nfor i := range\u202f3 {\n}", `illegal character U+202F`, specialSpace},
+	{"%%\n\u3000x := 1", `illegal character U+3000`, specialSpace},
+	{"%%\nx := 1\n\u00a0\n", `illegal character U+00A0`, specialSpace},
+	{"%%\nfmt.Print\u200bln(1)", `illegal character U+200B`, invisible},
+	{"\u2060type T struct{}", `illegal character U+2060`, invisible},
+	{"%%\nx := 1\u00ad0", `illegal character U+00AD`, invisible},
+	{"%%\nx := 1\ufe0f", "illegal character U+FE0F '\ufe0f'", invisible},
+	{"type T int\n\ufefffunc f() {}", `illegal byte order mark`, invisible},
+	{"%%\nx := 1 // o\ufeffne", `illegal byte order mark`, invisible},
+	{"%%\nx := 1 € 2", `illegal character U+20AC '€'`, ""},
 	{`%%
 fmt.Println('hello')`,
 		`illegal rune literal`,
