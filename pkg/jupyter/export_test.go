@@ -116,6 +116,23 @@ func TestNbconvertEmbedsOnlyImages(t *testing.T) {
 	}
 }
 
+func TestNbconvertObeysSanitizeHTML(t *testing.T) {
+	sample.Slow(t)
+	h, path := readyHome(t), filepath.Join(t.TempDir(), "a.ipynb")
+	const text = `{"nbformat": 4, "nbformat_minor": 5, "metadata": {}, "cells": [
+{"cell_type": "markdown", "id": "a", "metadata": {}, "source": "<b onclick='mine()'>Kept</b><script>mine()</script>"}]}`
+	if err := os.WriteFile(path, []byte(text), 0o644); err != nil {
+		t.Fatal(err)
+	}
+	for _, template := range []string{"faultline", "classic"} {
+		args := []string{"nbconvert", "--to", "html", "--template", template, "--sanitize-html", "--stdout", path}
+		out, err := exec.CommandContext(t.Context(), filepath.Join(h.Venv(), "bin", "jupyter"), args...).Output()
+		if page := string(out); err != nil || !strings.Contains(page, "<b>Kept</b>") || strings.Contains(page, "<script>mine") {
+			t.Errorf("the template %s is not sanitised (%v)", template, err)
+		}
+	}
+}
+
 // export is what File > Save and Export gives of copy.ipynb.
 func (lab *runningLab) export(t *testing.T, format string) (content string, code int) {
 	t.Helper()

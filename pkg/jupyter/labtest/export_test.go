@@ -68,7 +68,9 @@ const report = `{"nbformat": 4, "nbformat_minor": 5, "metadata": {"kernelspec": 
 {"cell_type": "markdown", "id": "pictures", "metadata": {}, "attachments": {"image.png": {"image/png": "PNG"}}, "source":
  "![pasted](attachment:image.png) <img alt=resized src='attachment:image.png' width=9> ![sketch](sketch.png) ![gone](gone.png)"},
 {"cell_type": "markdown", "id": "fold", "metadata": {}, "source":
- "<details><summary>Why?</summary>\n\nBecause.\n\n</details>\n\n<script>document.title = 1</script><img alt='' src='data:,' onerror='document.title = 1'>"},
+ "<details><summary>Why?</summary>\n\n### Because\n\n</details>\n\n<script>document.title = 1</script><img alt='' src='data:,' onerror='document.title = 1'>"},
+{"cell_type": "markdown", "id": "quiz", "metadata": {}, "source":
+ "<div class=\"faultline-quiz-fallback\">\n\n<details><summary>Answer</summary><h3>Secret</h3></details>\n\n</div>"},
 {"cell_type": "markdown", "id": "diagram", "metadata": {}, "source": "~~~mermaid\nsequenceDiagram\n  Ann->>Ben: Ping\n~~~"},
 {"cell_type": "code", "id": "long", "metadata": {}, "execution_count": 1, "source": "// LONG",
  "outputs": [{"output_type": "stream", "name": "stdout", "text": "LONG"}]}
@@ -93,7 +95,7 @@ func TestAnExportFromTheMenuLooksLikeTheNotebook(t *testing.T) {
 	const all = `const all = selector => [...document.querySelectorAll(selector)];`
 	for expression, want := range map[string][]string{
 		`all("h1").map(e => e.innerText)`:                                                                                                 {"A report"},
-		`all("details:not([open]) > summary").map(e => e.innerText)`:                                                                      {"Why?"},
+		`all("details:not([open]) > summary").map(e => e.innerText)`:                                                                      {"Why?", "Answer"},
 		`all("img").filter(e => e.naturalWidth).map(e => e.alt)`:                                                                          {"pasted", "resized", "sketch"},
 		`all(".faultline-missing").map(e => e.innerText.split(/[,:]/)[0])`:                                                                {"A picture is missing", "A script is left out", "A Mermaid diagram is missing"},
 		`all("pre").filter(e => e.scrollWidth > e.clientWidth + 1 || e.getBoundingClientRect().right > innerWidth).map(e => e.innerText)`: {},
@@ -109,10 +111,13 @@ func TestAnExportFromTheMenuLooksLikeTheNotebook(t *testing.T) {
 	if err != nil {
 		t.Fatal(err)
 	}
-	for _, want := range []string{"/Title (report)", "/Title (A report)", "/Title (Quorums of", "/Alt (pasted)", "/Alt (sketch)"} {
+	for _, want := range []string{"/Title (report)", "/Title (A report)", "/Title (Quorums of", "/Title (Because", "/Alt (pasted)", "/Alt (sketch)"} {
 		if !bytes.Contains(pdf, []byte(want)) {
 			t.Errorf("the PDF lacks %q", want)
 		}
+	}
+	if bytes.Contains(pdf, []byte("/Title (Secret")) {
+		t.Error("the PDF has the answer of a quiz")
 	}
 	if bytes.Contains(pdf, []byte("/Title (Quorums of $")) { // the outline repeats the printed headings
 		t.Error("the PDF has the source of a formula")

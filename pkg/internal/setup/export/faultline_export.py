@@ -76,7 +76,8 @@ class PageExporter(HTMLExporter):
         self, nb: NotebookNode, resources: dict[str, Any] | None = None, **kw: Any
     ) -> tuple[Any, dict[str, Any]]:
         # The menu asks for sanitising, which shows headings and folds as tags. The page's policy stops scripts instead.
-        self.sanitize_html = False
+        if self.template_name == "faultline":  # other templates have no policy
+            self.sanitize_html = self.config.HTMLExporter.get("sanitize_html", False)  # set by --sanitize-html
         self.embed_images = False  # nbconvert would embed any kind of file
         nb = copy.deepcopy(nb)
         language = nb.metadata.setdefault("language_info", {})
@@ -159,6 +160,9 @@ def stand_alone(soup: BeautifulSoup, folder: str, printed: bool) -> None:
         else:
             what = "A picture" if is_image else f"An element <{element.name}>"
             element.replace_with(note(soup, f"{what} is missing: {unquote(source)[:120]}"))
+    if printed:  # Paper cannot be unfolded, but a quiz must not give away its answers.
+        for fold in soup.select("details:not(.faultline-quiz-fallback *)"):
+            fold["open"] = ""
     for diagram in soup.select("div.jp-Mermaid"):
         diagram.insert_before(note(soup, NO_DIAGRAM))
     for link in soup.select("a[href]:not([href^='#'])"):
