@@ -79,15 +79,20 @@ because the bug may be there. After full marks, it names our solution instead.`,
 func (at stuck) completed(hasFlag func(string) bool, w work, s standing) stuck {
 	// The Hint button always passes --passed, but leaves out --pointer if the card is a saved one.
 	isSaved := at.check == "" || hasFlag("passed") && !hasFlag("pointer")
-	if isSaved && s.Solved != "" && s.Solved == hashOfCells(w.path) { // the cards may be older than that grading
-		return stuck{passed: w.Names()}
+	text := hashOfCells(w.path) // cards may be older than the text, so a grading of that text overrules them
+	if isSaved && s.Solved != "" && s.Solved == text {
+		return stuck{passed: w.Names(), isSolved: true}
 	}
 	failed, passed := savedChecks(w.path)
 	if !hasFlag("passed") {
 		at.passed = passed
 	}
-	if !hasFlag("check") {
-		at.check = failedLast(inStepOrder(w.Names(), w.path), failed, passed, s.Failed)
+	stillFails := s.Failed != "" && s.Graded != "" && s.Graded == text
+	if stillFails {
+		at.passed = slices.DeleteFunc(at.passed, func(name string) bool { return name == s.Failed })
+	}
+	if !hasFlag("check") || stillFails && at.check == "" {
+		at.check = failedLast(inStepOrder(w.Names(), w.path), failed, at.passed, s.Failed)
 	}
 	if i := slices.IndexFunc(failed, func(c live.Check) bool { return c.Name == at.check }); i >= 0 && !hasFlag("pointer") {
 		at.pointer = failed[i].Pointer
@@ -110,7 +115,8 @@ type givenHints struct {
 	Preceding int    `json:"preceding,omitempty"` // how many checks come before Check; 0 if it has passed
 	Unseen    int    `json:"unseen,omitempty"`    // how many of those have hints left
 
-	Passed   bool   `json:"passed,omitempty"`   // all checks have passed, so no hint is given
+	Passed   bool   `json:"passed,omitempty"`   // the present text has passed a grading, so no hint is given
+	Ungraded bool   `json:"ungraded,omitempty"` // only its cards have passed, so no hint is given either
 	Solution string `json:"solution,omitempty"` // the path of ours in the course's folder, after full marks
 
 	before int // how many of Hints need not be printed again
@@ -224,6 +230,8 @@ func (g givenHints) write(w io.Writer, again bool) {
 	switch {
 	case g.Passed:
 		fmt.Fprintf(w, "You have passed all checks of %s, so you need no hint.\n", g.Exercise)
+	case g.Ungraded:
+		fmt.Fprintf(w, "No check is known to fail. To check your present code, run: %s grade %s\n", exercise.Program(), g.Exercise)
 	case g.Step != nil && g.Step.New:
 		fmt.Fprintf(w, forCheck, g.Exercise, g.Step.Check, g.Step.Hint)
 		g.before = len(g.Hints)

@@ -19,6 +19,8 @@ type stuck struct {
 	check   string   // the check that has failed, if any
 	pointer string   // another cause that its card names, which comes before hints about logic that may be correct
 	passed  []string // the checks that have passed
+
+	isSolved bool // the latest grading gave full marks to the present text
 }
 
 // hasPassedAll reports whether no check is left to give a hint for.
@@ -34,7 +36,7 @@ func (s *standing) nextHints(e *exercise.Exercise, at stuck, again bool) (givenH
 		at = stuck{check: s.Step, pointer: s.Pointer}
 	}
 	if at.hasPassedAll(e.Names()) {
-		return givenHints{Exercise: e.Name, Hints: []string{}, Passed: true}, nil
+		return givenHints{Exercise: e.Name, Hints: []string{}, Passed: at.isSolved, Ungraded: !at.isSolved}, nil
 	}
 	if e.LaterHints == nil {
 		return s.nextGeneralHints(e, at, again)

@@ -45,6 +45,7 @@ type standing struct {
 	Checks map[string]int `json:"checks,omitzero"` // how many hints of each check were given
 
 	Failed string `json:"failed,omitempty"` // the first check that failed in the latest grading
+	Graded string `json:"graded,omitempty"` // the notebook's hashOfCells in that grading
 
 	Solved string `json:"solved,omitempty"` // the notebook's hashOfCells, if the latest grading gave full marks
 }
@@ -161,12 +162,13 @@ func keepScores(h jupyter.Home, reports []grade.Report) error {
 		s.Best = max(s.Best, r.Score)
 		if r.Error == "" {
 			s.Failed = firstFailed(r)
+			s.Graded = hashOfCells(r.Submission)
 		}
 		s.Solved = ""
 		if isFull {
 			s.Solved = hashOfCells(r.Submission)
 		}
-		if old := p[r.Exercise]; s.Best == old.Best && s.Failed == old.Failed && s.Solved == old.Solved {
+		if old := p[r.Exercise]; s.Best == old.Best && s.Failed == old.Failed && s.Graded == old.Graded && s.Solved == old.Solved {
 			continue
 		}
 		changed = true

@@ -262,6 +262,49 @@ func TestHintFollowsTheLatestGrading(t *testing.T) {
 	}
 }
 
+func TestAGradingOfThePresentTextOverrulesPassedCards(t *testing.T) {
+	t.Chdir(changedClone(t, ""))
+	h, _, w, err := chosen([]string{"03a"})
+	if err != nil {
+		t.Fatal(err)
+	}
+	n, err := notebook.Read(w.path)
+	if err != nil {
+		t.Fatal(err)
+	}
+	cell, button := n.CodeCells()[3], []string{"--check="}
+	for _, name := range w.Names() {
+		card := map[string]any{live.VerdictMIME: `{"checks":[{"name":"` + name + `","passed":true}]}`}
+		cell.Outputs = append(cell.Outputs, &notebook.Output{Type: notebook.DisplayData, Data: card})
+		button = append(button, "--passed="+name)
+	}
+	expect := func(want string) {
+		t.Helper()
+		if err := n.Write(w.path); err != nil {
+			t.Fatal(err)
+		}
+		for _, args := range [][]string{nil, button} {
+			if s := said(t, 0, append([]string{"hint", "03a"}, args...)...); !strings.Contains(s, want) {
+				t.Errorf("%q: want %q: %s", args, want, s)
+			}
+		}
+	}
+	const askToGrade = " grade 03a-exactly-once\n"
+	expect(askToGrade)
+	for _, edit := range []string{"\n// a fix", "\n// another fix"} { // the same check fails for two texts
+		checks := []grade.Check{{Name: "perfect", Passed: true}, {Name: "loss"}}
+		if err := keepScores(h, []grade.Report{{Exercise: w.Name, Submission: w.path, MaxScore: 100, Checks: checks}}); err != nil {
+			t.Fatal(err)
+		}
+		expect("03a-exactly-once, hint ")
+		if s := said(t, 0, "hint", "03a", "--again", "--json"); !strings.Contains(s, `"step":{"check":"loss"`) {
+			t.Error(s)
+		}
+		cell.Source += edit
+		expect(askToGrade)
+	}
+}
+
 func TestHintAfterAGradingKeepsTheOrderOfTheSteps(t *testing.T) {
 	t.Chdir(changedClone(t, ""))
 	h, _, w, err := chosen([]string{"06a"})
@@ -301,7 +344,7 @@ func TestHintAfterFullMarks(t *testing.T) {
 	for _, name := range w.Names() {
 		cards = append(cards, "--passed="+name)
 	}
-	expect(true, false, cards...) // cards earn no points
+	expect(false, false, cards...) // cards may be out of date
 	if err := keepScores(h, []grade.Report{{Exercise: w.Name, Submission: w.path, Score: 100, MaxScore: 100}}); err != nil {
 		t.Fatal(err)
 	}

@@ -33,12 +33,12 @@ type progressCases struct {
 		Stored standing
 		Taken  int
 		Steps  []struct {
-			Check, Pointer, New, Error string
-			Passed, Hints, Earlier     []string
-			Again, Done                bool
-			Preceding                  *int
-			Revisited                  string
-			Unseen                     int
+			Check, Pointer, New, Error    string
+			Passed, Hints, Earlier        []string
+			Again, Solved, Done, Ungraded bool
+			Preceding                     *int
+			Revisited                     string
+			Unseen                        int
 		}
 	}
 	Next []struct {
@@ -94,7 +94,7 @@ func TestRulesForEachChecksOwnHints(t *testing.T) {
 	e.Hints = []string{"one", "two"}
 	for _, c := range readProgressCases(t).Own {
 		for i, want := range c.Steps {
-			got, err := c.Stored.nextHints(e, stuck{want.Check, want.Pointer, want.Passed}, want.Again)
+			got, err := c.Stored.nextHints(e, stuck{want.Check, want.Pointer, want.Passed, want.Solved}, want.Again)
 			if (err == nil) != (want.Error == "") || err != nil && !strings.Contains(err.Error(), want.Error) {
 				t.Errorf("%s, step %d: the error is %v, want %q", c.Name, i, err, want.Error)
 			}
@@ -106,7 +106,7 @@ func TestRulesForEachChecksOwnHints(t *testing.T) {
 			if got.Step != nil && got.Step.New {
 				lead = got.Step.Hint
 			}
-			if want.Preceding != nil && got.Preceding != *want.Preceding || got.Revisited != want.Revisited || got.Unseen != want.Unseen || got.Passed != want.Done {
+			if want.Preceding != nil && got.Preceding != *want.Preceding || got.Revisited != want.Revisited || got.Unseen != want.Unseen || got.Passed != want.Done || got.Ungraded != want.Ungraded {
 				t.Errorf("%s, step %d: got %+v, want %+v", c.Name, i, got, want)
 			}
 			if lead != want.New || !slices.Equal(got.Hints, want.Hints) || !slices.Equal(earlier, want.Earlier) {

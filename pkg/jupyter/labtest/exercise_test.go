@@ -151,6 +151,9 @@ func TestButtonsOfAnExercise(t *testing.T) {
 	page.Press("Hint")
 	page.Says(20*time.Second, "You have passed all checks")
 	page.Says(time.Second, "our solution in "+solution)
+	page.Solve(solved, func(source string) string { return source + "\n// not saved yet" })
+	page.Press("Hint")
+	page.Says(20*time.Second, "Press Verdict to check your present code")
 
 	page.Press("Exercises")
 	page.Says(20*time.Second, "100 of 100")
@@ -245,6 +248,15 @@ func TestButtonsInNotebook7(t *testing.T) {
 	page.Says(20*time.Second, "For the check “perfect”")
 	page.Says(time.Second, "There are 3 more hints.")
 	page.Screenshot("exercise-notebook7-hint")
+}
+
+func TestVerdictSaysThatTheLabDoesNotAnswer(t *testing.T) {
+	sample.Slow(t)
+	page := Start(t, "go.mod", exercise).Open(exercise)
+	evaluate[bool](page, `(jupyterapp.serviceManager.serverSettings.fetch = () => Promise.reject(new TypeError("Failed to fetch")), true)`)
+	page.Press("Verdict")
+	page.Says(20*time.Second, "The lab does not answer")
+	page.Screenshot("exercise-lab-stopped")
 }
 
 func TestACardCanBeReadOnAPhone(t *testing.T) {

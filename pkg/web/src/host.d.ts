@@ -113,6 +113,8 @@ export type Stuck = {
   passed: string[];
   /** A check has failed since the notebook was opened. */
   isFresh?: boolean;
+  /** The latest verdict gave full marks to the present text. */
+  isSolved?: boolean;
 };
 
 /** The output of `faultline hint --json`. */
@@ -131,8 +133,10 @@ export type Hints = {
   preceding?: number;
   /** How many of those have hints left. */
   unseen?: number;
-  /** All checks have passed, so no hint is given. */
+  /** The present text has passed a grading, so no hint is given. */
   passed?: boolean;
+  /** Only its cards have passed, so no hint is given either. */
+  ungraded?: boolean;
   /** The path of our solution, after full marks. */
   solution?: string;
 };

@@ -2,7 +2,6 @@
 // a notebook, so the notebook keeps its width and its toolbar.
 
 import { button, html } from "../../dom.js";
-import { messageOf } from "../../errors.js";
 
 /** @typedef {{node: HTMLElement, dispose(): void}} Rendered an output that the host has drawn */
 
@@ -34,6 +33,12 @@ export class Panel {
   /** @type {AbortController | undefined} */
   #running;
   #closed = () => {};
+  #explain;
+
+  /** @param {(error: unknown) => string} explain returns the message for work that has failed */
+  constructor(explain) {
+    this.#explain = explain;
+  }
 
   /**
    * @param {HTMLElement} parent
@@ -61,7 +66,7 @@ export class Panel {
     try {
       content = await work(running.signal);
     } catch (error) {
-      content = [html("p", { class: "faultline-problem" }, messageOf(error))];
+      content = [html("p", { class: "faultline-problem" }, this.#explain(error))];
     }
     if (running.signal.aborted) return;
     this.#node.removeAttribute("aria-busy");

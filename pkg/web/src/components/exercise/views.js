@@ -55,6 +55,8 @@ const earlierStep = (failed, { check, hints }) =>
 export const hints = (given) => {
   const { exercise, hints, step, check = step?.check ?? "", earlier = [] } = given;
   const title = html("h2", {}, `Hints for ${exercise}`);
+  if (given.ungraded)
+    return [title, html("p", {}, "No check is known to fail. Press Verdict to check your present code.")];
   if (given.passed) {
     const offer = given.solution ? paragraphs(`Compare your code with our solution in \`${given.solution}\`.`) : [];
     return [title, html("p", {}, "You have passed all checks, so you need no hint."), ...offer];

@@ -18,7 +18,7 @@ const read = ({ source }) => {
 };
 
 /** @param {string} text */
-const hash = (text) => {
+export const hash = (text) => {
   let sum = 0x811c9dc5; // FNV-1a
   for (let i = 0; i < text.length; i++) sum = Math.imul(sum ^ text.charCodeAt(i), 0x01000193);
   return (sum >>> 0).toString(16);

@@ -2,6 +2,7 @@
 // Hint, Start over, Exercises, Home. Lessons have the last three, and other notebooks the last two.
 
 import { Dialog, ICommandPalette, showDialog } from "@jupyterlab/apputils";
+import { ServerConnection } from "@jupyterlab/services";
 import { Widget } from "@lumino/widgets";
 import { gradeAsShown, isStoredAsShown, judgedText, outdatedNote } from "../../components/exercise/judged.js";
 import { Panel } from "../../components/exercise/panel.js";
@@ -24,6 +25,12 @@ import { ended, isPending } from "./setup.js";
 /** @import { IRenderMimeRegistry } from "@jupyterlab/rendermime" */
 /** @import { IRenderMime } from "@jupyterlab/rendermime-interfaces" */
 /** @import { Bundle, Course, Hints } from "../../host.js" */
+
+/** @param {unknown} error */
+const explain = (error) =>
+  error instanceof ServerConnection.NetworkError
+    ? "The lab does not answer. Keep this page open, start the lab again if it has stopped, and try once more."
+    : messageOf(error);
 
 /** @type {(rendermime: IRenderMimeRegistry, data: Bundle) => Promise<Widget | HTMLElement>} */
 const render = async (rendermime, data) => {
@@ -109,7 +116,7 @@ export const exercisesPlugin = (courseOf, counts) => {
   /** @type {(app: JupyterFrontEnd, palette: ICommandPalette | null) => void} */
   const activate = (app, palette) => {
     const course = courseOf(app);
-    const panel = new Panel();
+    const panel = new Panel(explain);
 
     /** @param {NotebookPanel} notebook */
     const pathOf = (notebook) => app.serviceManager.contents.localPath(notebook.context.path);
@@ -190,6 +197,13 @@ export const exercisesPlugin = (courseOf, counts) => {
     const hints = (ask) => fill("One moment.", async (signal) => views.hints(await ask(signal)));
 
     /** @param {NotebookPanel} notebook */
+    const hint = (notebook) =>
+      hints(async (signal) => {
+        if (notebook.context.model.dirty) await save(notebook); // the file is compared with what was graded
+        return course.hint(pathOf(notebook), stuckAt(notebook), signal);
+      });
+
+    /** @param {NotebookPanel} notebook */
     const openPanel = (notebook) => panel.open(notebook.node, () => notebook.activate());
 
     /** @param {NotebookPanel} notebook beside which another one opens */
@@ -262,7 +276,7 @@ export const exercisesPlugin = (courseOf, counts) => {
         tooltip: "Get one more hint",
         keys: "Alt Shift H",
         ownOnly: true,
-        act: inPanel((notebook) => hints((signal) => course.hint(pathOf(notebook), stuckAt(notebook), signal))),
+        act: inPanel(hint),
       },
       {
         label: "Start over",

@@ -1,12 +1,14 @@
 // The Course of the web version. It does in the page what the faultline command does in the lab.
 
+import { judgedText } from "../../components/exercise/judged.js";
 import { findExercise } from "../../components/exercise/recognise.js";
 import { checksIn, shareOf } from "../../components/exercise/verdict.js";
+import { hash } from "../../components/outdated/fingerprint.js";
 import * as quiz from "../../components/quiz/verdict.js";
 import { html } from "../../dom.js";
 import { backupPath, exerciseIn } from "../lab/documents.js";
 import { course, getJSON, note, progress, published } from "./course.js";
-import { hintsTaken, nextExercise, nextHints, pointsOf } from "./progress.js";
+import { hintsTaken, nextExercise, nextHints, pointsOf, withVerdict } from "./progress.js";
 import { executeOnce } from "./session.js";
 
 /** @import { JupyterFrontEnd } from "@jupyterlab/application" */
@@ -127,14 +129,21 @@ export const courseOf = ({ serviceManager: { contents } }, stored) => {
       const shown = exercise.verdict
         ? await runChecks(exercise, mine.cells, signal)
         : [quiz.grade(mine, await getJSON(`files/${exercise.path}`), exercise)];
-      note(exercise, { share: Math.max(progress(exercise).share, shareOf(checksIn(shown))) });
+      const checks = checksIn(shown);
+      const passed = checks.filter((check) => check.passed).map(({ name }) => name);
+      const hasRun = checks.some(({ name }) => exercise.checks.includes(name)); // a quiz's card has other names
+      const graded = hasRun ? { text: hash(judgedText(mine.cells)), passed } : undefined;
+      note(exercise, { share: Math.max(progress(exercise).share, shareOf(checks)), graded });
       return [handIn, ...shown];
     },
 
     async hint(path, stuck) {
       const mine = await read(path);
       if (isGradedQuiz(mine)) throw new Error("A graded quiz has no hints.");
-      return giveHints(exerciseOf(mine, path), stuck, false);
+      const exercise = exerciseOf(mine, path);
+      const { graded } = progress(exercise);
+      const isGraded = graded?.text === hash(judgedText(mine.cells));
+      return giveHints(exercise, isGraded ? withVerdict(stuck, exercise.checks, graded.passed) : stuck, false);
     },
 
     hintsGiven: async (name) => giveHints(find(name), { check: "", pointer: "", passed: [] }, true),

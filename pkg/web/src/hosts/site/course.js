@@ -4,7 +4,8 @@ import { writingOf } from "../lab/documents.js";
 import { root } from "./root.js";
 
 /** @typedef {{title: string, lesson: string, path: string, points: number, verdict: string} & import("./progress.js").Hinted} Exercise */
-/** @typedef {{share: number} & import("./progress.js").Asked} Progress the best share of the points, and the hints given */
+/** @typedef {{text: string, passed: string[]}} Graded a hash of the latest verdict's text, and the checks that it passed */
+/** @typedef {{share: number, graded?: Graded} & import("./progress.js").Asked} Progress the best share of the points, and the hints given */
 
 /** @param {string} path below the site's address */
 export const getJSON = async (path) => (await fetch(new URL(path, root))).json();

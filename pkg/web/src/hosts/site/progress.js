@@ -50,6 +50,16 @@ const nextCheck = (checks, passed) => checks.find((name) => !passed.includes(nam
 const hasPassedAll = ({ check, passed }, checks) => !check && passed.length > 0 && !nextCheck(checks, passed);
 
 /**
+ * Lets the checks that passed in a verdict of the present text overrule the cards, which may be older.
+ * @type {(stuck: Stuck, checks: string[], passed: string[]) => Stuck}
+ */
+export const withVerdict = (stuck, checks, passed) => {
+  const failed = nextCheck(checks, passed);
+  if (failed || (stuck.check && stuck.isFresh)) return { ...stuck, check: stuck.check || failed, passed };
+  return { check: "", pointer: "", passed, isSolved: true };
+};
+
+/**
  * Returns the checks whose hints have not all been taken, the last one first.
  * @type {(exercise: Hinted, checks: string[], taken: Map<string, number>) => string[]}
  */
@@ -64,7 +74,8 @@ const withHintsLeft = (exercise, checks, taken) =>
  */
 export const nextHints = (exercise, asked, stuck, again) => {
   const { name, checks } = exercise;
-  if (!again && hasPassedAll(stuck, checks)) return [{ exercise: name, total: 0, hints: [], passed: true }, asked];
+  const outcome = stuck.isSolved ? { passed: true } : { ungraded: true };
+  if (!again && hasPassedAll(stuck, checks)) return [{ exercise: name, total: 0, hints: [], ...outcome }, asked];
   if (!exercise.laterHints) return nextGeneralHints(exercise, asked, stuck, again);
   if (again && !asked.step && hintsTaken(asked) === 0) throw new Error(`no hint for ${name} has been given yet`);
   const check = (again ? asked.step : stuck.check) || nextCheck(checks, stuck.passed);

@@ -1,7 +1,7 @@
 import assert from "node:assert/strict";
 import test from "node:test";
 import cases from "../../../../cli/testdata/progress.json" with { type: "json" };
-import { hintsTaken, mergeHints, nextExercise, nextHints, pointsOf } from "./progress.js";
+import { hintsTaken, mergeHints, nextExercise, nextHints, pointsOf, withVerdict } from "./progress.js";
 
 const checkHints = { loss: "about loss", crash: "about crash" };
 
@@ -32,7 +32,7 @@ for (const { name, stored = { hints: 0 }, steps, taken } of cases.own) {
     const exercise = { checks: ["loss", "crash", "constructor"], hints: ["one", "two"], checkHints, laterHints };
     let asked = stored;
     for (const { check = "", pointer = "", passed = [], again = false, ...want } of steps) {
-      const ask = () => nextHints(exercise, asked, { check, pointer, passed }, again);
+      const ask = () => nextHints(exercise, asked, { check, pointer, passed, isSolved: want.solved }, again);
       if (want.error) {
         assert.throws(ask, new RegExp(want.error));
         continue;
@@ -46,13 +46,26 @@ for (const { name, stored = { hints: 0 }, steps, taken } of cases.own) {
       );
       assert.equal(got.step?.new ? got.step.hint : undefined, want.new);
       assert.deepEqual([got.revisited, got.unseen ?? 0], [want.revisited, want.unseen ?? 0]);
-      assert.equal(got.passed, want.done);
+      assert.deepEqual([got.passed, got.ungraded], [want.done, want.ungraded]);
       if ("preceding" in want) assert.equal(got.preceding, want.preceding);
     }
     assert.equal(hintsTaken(asked), taken);
     assert.equal(hintsTaken(mergeHints({ hints: 0 }, asked)), taken);
   });
 }
+
+test("a verdict of the present text overrules older cards", () => {
+  const checks = ["loss", "crash"];
+  const ask = (cards, passed) => {
+    const stuck = withVerdict({ check: "", pointer: "", passed: [], ...cards }, checks, passed);
+    const [given] = nextHints({ checks, hints: [], checkHints, laterHints: {} }, { hints: 0 }, stuck, false);
+    return given.passed ?? given.check;
+  };
+  assert.equal(ask({ passed: checks }, ["loss"]), "crash");
+  assert.equal(ask({ check: "crash" }, []), "crash");
+  assert.equal(ask({ check: "loss" }, checks), true);
+  assert.equal(ask({ check: "loss", isFresh: true }, checks), "loss");
+});
 
 test("loaded work adds its hints to those in the browser", () => {
   const merged = mergeHints({ hints: 2, step: "calm" }, { hints: 1, checks: { calm: 0, loss: 3, crash: "x" } });

@@ -77,9 +77,10 @@ export const addExerciseCommands = (extension) => {
 
   /** @param {NotebookEditor} editor */
   const hint = (editor) =>
-    panel.fill(editor.notebook, "Hint", "One moment.", async (signal) => ({
-      hints: await course.hint(editor.notebook.uri.fsPath, stuckAt(editor), signal),
-    }));
+    panel.fill(editor.notebook, "Hint", "One moment.", async (signal) => {
+      if (editor.notebook.isDirty) await editor.notebook.save(); // the file is compared with what was graded
+      return { hints: await course.hint(editor.notebook.uri.fsPath, stuckAt(editor), signal) };
+    });
 
   /** @param {(editor: NotebookEditor) => Promise<void>} act */
   const onExercise = (act) => () => {
