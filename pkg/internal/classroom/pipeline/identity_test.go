@@ -23,8 +23,8 @@ func TestAWorksheetIdentifiesEveryFileOfAFolder(t *testing.T) {
 		s.downloadTable()
 		s.mailBosWork()
 		s.write("course.yaml", "timezone: UTC\nsecret: four or more words\nexercises: [00b, 00c]\n")
-		s.write("in/Cy Cedar/00b-quiz.ipynb", earning(0)) // a second exercise, so that the scratch notebook has none
-		s.write(path.Dir(s.find("in/download*/Bo*/*")[0])+"/scratch.ipynb", earning(0))
+		s.write("in/Cy Cedar/00b-quiz.ipynb", earning(0)) // a second exercise, so that the damaged notebook has none
+		s.write(path.Dir(s.find("in/download*/Bo*/*")[0])+"/final.ipynb", "{")
 		grades := s.run()
 		if decisions := strings.Join(s.summary.Decisions, "\n"); grades != "10|7|10|" || strings.Contains(decisions, "not on the class list") {
 			t.Errorf("as %s, the grades are %s:\n%s", name, grades, decisions)
@@ -32,17 +32,23 @@ func TestAWorksheetIdentifiesEveryFileOfAFolder(t *testing.T) {
 	}
 }
 
-func TestAGroupsScratchNotebookMakesNoStudent(t *testing.T) {
+func TestAGroupsDamagedNotebookMakesNoStudent(t *testing.T) {
 	s := newSchool(t, false)
 	s.write("course.yaml", "timezone: UTC\nsecret: four or more words\nexercises: {00b: {}, 00c: {worksheet: in/groups.csv}}\n")
 	s.write("in/groups.csv", "Identifier,Full name,Email address,Group,Grade,Maximum Grade,Last modified (submission)\n"+
 		"Participant 1,Ada Alder,s1@example.org,Red,,10,2025-11-02 10:00\nParticipant 2,Bo Birch,s2@example.org,Red,,10,2025-11-02 10:00\n")
 	s.write("in/week1/Red_5_assignsubmission_file/"+warmUp+".ipynb", earning(7))
-	s.write("in/week1/Red_5_assignsubmission_file/scratch.ipynb", earning(0))
-	s.write("in/Cy Cedar/00b-quiz.ipynb", earning(0)) // a second exercise, so that the scratch notebook has none
+	s.write("in/week1/Red_5_assignsubmission_file/final.ipynb", "{")
+	s.write("in/Cy Cedar/00b-quiz.ipynb", earning(0)) // a second exercise, so that the damaged notebook has none
 	grades := s.run()
 	if decisions := strings.Join(s.summary.Decisions, "\n"); grades != "7|7||" || strings.Contains(decisions, "not on the class list") {
 		t.Errorf("the grades are %s:\n%s", grades, decisions)
+	}
+
+	s.remove("in/week1/*/" + warmUp + ".ipynb")
+	s.edit("course.yaml", "worksheet:", "closes: 2025-11-08, worksheet:")
+	if grades := s.run(); grades != "||0|0" {
+		t.Errorf("with only the damaged notebook, the grades are %s", grades)
 	}
 }
 
