@@ -25,6 +25,10 @@ func newKernel() *cobra.Command {
 	return kernel
 }
 
+const besideGoNB = `Your own GoNB kernel is unchanged: choose the kernel “Go (Faultline)” for the course's notebooks.
+JupyterLab does that for you when it opens them. For nbconvert, add --ExecutePreprocessor.kernel_name=%s.
+`
+
 func newKernelInstall() *cobra.Command {
 	var user bool
 	cmd := &cobra.Command{
@@ -59,7 +63,7 @@ func newKernelInstall() *cobra.Command {
 				fmt.Fprintf(cmd.OutOrStdout(), "Extension for JupyterLab installed in %s\n", link)
 			}
 			if name != jupyter.KernelName {
-				fmt.Fprintln(cmd.OutOrStdout(), "Your own GoNB kernel is unchanged: choose the kernel “Go (Faultline)” for the course's notebooks.")
+				fmt.Fprintf(cmd.OutOrStdout(), besideGoNB, name)
 			}
 			return provideExtension(cmd.OutOrStdout(), h, user)
 		},

@@ -7,8 +7,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/setup"
 )
 
-// KernelName is the kernelspec's name. It is GoNB's own, so that the notebooks
-// are plain GoNB notebooks and open elsewhere too.
+// KernelName is the kernelspec's name. It is also GoNB's, but an unmodified GoNB
+// runs a lesson only after a cell with imports, and without its controls.
 const KernelName = setup.KernelName
 
 // WarmVerb is the verb of our program that compiles what grading needs.

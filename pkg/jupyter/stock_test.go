@@ -3,11 +3,8 @@
 package jupyter
 
 import (
-	"encoding/json"
 	"fmt"
 	"maps"
-	"os"
-	"os/exec"
 	"path/filepath"
 	"regexp"
 	"slices"
@@ -15,6 +12,9 @@ import (
 	"testing"
 
 	"github.com/cockroachdb/datadriven"
+
+	"github.com/faultline-go/faultline/pkg/internal/testkit/stockgonb"
+	"github.com/faultline-go/faultline/pkg/notebook"
 )
 
 // TestBesideStockGoNB runs the same cells in our kernel and in an unmodified GoNB.
@@ -23,7 +23,7 @@ func TestBesideStockGoNB(t *testing.T) {
 	dirs := []string{t.TempDir(), t.TempDir()}
 	kernels := []*session{
 		startSession(t, h, KernelName, dirs[0]),
-		startSession(t, h, "stock", dirs[1], "JUPYTER_PATH="+installStock(t, h)),
+		startSession(t, h, "stock", dirs[1], "JUPYTER_PATH="+installStock(t)),
 	}
 	var surprises []string // reported afterwards, because the first error would end the run
 	datadriven.RunTest(t, stockCells, func(t *testing.T, d *datadriven.TestData) string {
@@ -106,28 +106,48 @@ func transcript(a sessionAnswer, exact bool) string {
 	return text
 }
 
-// installStock builds GoNB and goimports as their modules have them, and returns a
-// Jupyter data folder with the kernel "stock".
-func installStock(t *testing.T, h Home) string {
+// installStock returns a Jupyter data folder with the kernel "stock".
+func installStock(t *testing.T) string {
 	t.Helper()
 	data := t.TempDir()
-	dir := filepath.Join(data, "kernels", "stock")
-	for _, args := range [][]string{{"install", "github.com/janpfeifer/gonb"}, {"install", "golang.org/x/tools/cmd/goimports@v0.51.0"}} {
-		build := exec.Command("go", args...)
-		build.Dir, build.Env = h.Root, append(os.Environ(), "GOBIN="+dir)
-		if said, err := build.CombinedOutput(); err != nil {
-			t.Fatalf("%v: %s", err, said)
-		}
-	}
-	spec, err := json.Marshal(map[string]any{
-		"argv": []string{filepath.Join(dir, "gonb"), "--kernel", "{connection_file}", "--raw_error"}, "display_name": "GoNB", "language": "go",
-		"interrupt_mode": "message", "env": map[string]string{"PATH": dir + ":" + os.Getenv("PATH"), "GOFLAGS": "-buildvcs=false", "TMPDIR": t.TempDir()},
-	})
-	if err == nil {
-		err = os.WriteFile(filepath.Join(dir, "kernel.json"), spec, 0o644)
-	}
-	if err != nil {
-		t.Fatal(err)
-	}
+	stockgonb.Install(t, data, "stock")
 	return data
+}
+
+// TestLessonsRunInStockGoNB runs the manual's first cell in an unmodified GoNB, and then
+// the lessons with the three charts and the warm-up's solution.
+func TestLessonsRunInStockGoNB(t *testing.T) {
+	h, data := readyHome(t), installStock(t)
+	first := submatches(t, "../../docs/learn/cells.md", "(?s)in GoNB itself.*?```text\n(.*?)```")
+	for _, name := range []string{
+		"notebooks/03-unreliable-networks.ipynb", "notebooks/04-no-global-clock.ipynb",
+		"notebooks/14-consensus-compared.ipynb", "solutions/00c-warm-up.ipynb",
+	} {
+		t.Run(filepath.Base(name), func(t *testing.T) {
+			path := filepath.Join(h.Root, name)
+			n, err := notebook.Read(path)
+			if err != nil {
+				t.Fatal(err)
+			}
+			stock := startSession(t, h, "stock", filepath.Dir(path), "JUPYTER_PATH="+data)
+			if a := stock.ask("execute", first[0]); a.Status != "ok" {
+				t.Fatalf("the manual's cell fails: %s", a.Text)
+			}
+			for i, cell := range n.CodeCells() {
+				a := stock.ask("execute", cell.Source)
+				// GoNB calls a cell "ok" even if its program has failed.
+				if a.Status != "ok" || strings.Contains(a.Text, "exit status") {
+					t.Fatalf("code cell %d fails: %.700s", i+1, a.Text)
+				}
+				for _, o := range cell.Outputs {
+					if o.Name == "stdout" && !strings.Contains(a.Text, o.Text) {
+						t.Errorf("code cell %d prints %.500q, want %q", i+1, a.Text, o.Text)
+					}
+					if svg, ok := o.Data["image/svg+xml"].(string); ok && !strings.Contains(strings.Join(a.Displays, ""), svg) {
+						t.Errorf("code cell %d does not show its committed picture: %.500q", i+1, a.Outputs)
+					}
+				}
+			}
+		})
+	}
 }

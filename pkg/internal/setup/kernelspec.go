@@ -10,8 +10,8 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/gorelease"
 )
 
-// KernelName is the kernelspec's name. It is GoNB's own, so that the notebooks
-// are plain GoNB notebooks and open elsewhere too.
+// KernelName is the kernelspec's name. It is also GoNB's, so
+// [Home.InstallKernel] uses another name beside an unmodified GoNB.
 const KernelName = "gonb"
 
 // kernelspec is Jupyter's kernel.json.

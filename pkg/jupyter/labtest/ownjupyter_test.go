@@ -16,13 +16,15 @@ import (
 
 	"github.com/faultline-go/faultline/pkg/internal/sample"
 	"github.com/faultline-go/faultline/pkg/internal/testkit/freeport"
+	"github.com/faultline-go/faultline/pkg/internal/testkit/stockgonb"
 	"github.com/faultline-go/faultline/pkg/jupyter"
 )
 
 // startOwnJupyter starts a JupyterLab that has nothing of ours, apart from what `kernel install
 // --user` gives it. It borrows the lab's Python packages, but has a prefix of its own. If release
-// is not empty, that release of JupyterLab takes the place of the lab's.
-func startOwnJupyter(t *testing.T, release string, files ...string) *Lab {
+// is not empty, that release of JupyterLab takes the place of the lab's. With hasGoNB, the user
+// has installed an unmodified GoNB before.
+func startOwnJupyter(t *testing.T, release string, hasGoNB bool, files ...string) *Lab {
 	h, err := jupyter.FindHere()
 	if err == nil {
 		err = jupyter.Setup(t.Context(), h, os.Stderr)
@@ -50,6 +52,9 @@ func startOwnJupyter(t *testing.T, release string, files ...string) *Lab {
 		cmd.Env = append(os.Environ(), "JUPYTER_DATA_DIR="+filepath.Join(user, "data"), "JUPYTER_CONFIG_DIR="+filepath.Join(user, "config"),
 			"JUPYTERLAB_DIR="+filepath.Join(data, "lab"), "PYTHONPATH="+strings.Join(packages, ":"), "JUPYTER_TOKEN=sesame")
 		return cmd
+	}
+	if hasGoNB {
+		stockgonb.Install(t, filepath.Join(user, "data"), "gonb")
 	}
 	for _, argv := range [][]string{
 		{h.Python(), "-m", "venv", "--without-pip", filepath.Join(user, "venv")},
@@ -106,7 +111,7 @@ func TestTheUsersOwnJupyterLab(t *testing.T) {
 }
 
 func useOwnJupyter(t *testing.T, release string) {
-	lab := startOwnJupyter(t, release, "go.mod", exercise, tourPath)
+	lab := startOwnJupyter(t, release, false, "go.mod", exercise, tourPath)
 	page := lab.Open(exercise)
 	lab.until(time.Second, "see the release", fmt.Sprintf(`jupyterapp.version.startsWith(%q)`, release))
 	lab.until(time.Second, "see that the server is not ours", `!document.getElementById("jupyter-config-data").text.includes("faultlineServer")`)
@@ -119,4 +124,63 @@ func useOwnJupyter(t *testing.T, release string) {
 	lab.until(time.Minute, "see only the tour", script(fmt.Sprintf(
 		`panel.context.path === %q ? panel.context.isReady && panel.sessionContext.isReady : (panel.dispose(), false)`, tourPath)))
 	page.playAScene(false)
+}
+
+// openWith opens a notebook, and checks the name of the kernel that it gets.
+func (l *Lab) openWith(path, kernel string) *Page {
+	l.t.Helper()
+	page := l.Open(path)
+	if got := evaluate[string](page, `panel.sessionContext.session.kernel.name`); got != kernel {
+		l.t.Fatalf("%s has the kernel %q, want %q", path, got, kernel)
+	}
+	return page
+}
+
+func TestTheCourseOpensBesideAnUnmodifiedGoNB(t *testing.T) {
+	sample.Slow(t)
+	const lesson, solution, mine = "notebooks/04-no-global-clock.ipynb", "solutions/00c-warm-up.ipynb", "exercises/00c-warm-up.ipynb"
+	lab := startOwnJupyter(t, "", true, "go.mod", lesson)
+	copyFile(t, filepath.Join(root, solution), filepath.Join(lab.Dir, mine))
+
+	// This notebook has a variable with the name of one of our packages.
+	page := lab.openWith(lab.Write("other.ipynb", "%%\nsim := time.Minute\nfmt.Println(sim.Seconds())"), "gonb")
+	if shown := page.Run(0); shown != "60\n" {
+		t.Errorf("GoNB shows %q, want 60", shown)
+	}
+
+	page = lab.openWith(lesson, "faultline")
+	cell := page.find("nb.Slider")
+	slider := inCell(cell, `input[type="range"]`)
+	moveSlider := func(from, to float64) {
+		lab.until(time.Minute, "see the slider", slider)
+		evaluate[bool](page, `(`+slider+`.scrollIntoView({block: "center"}), true)`)
+		lab.hands().Drag(slider, from, to, 2)
+	}
+	page.Choose(cell)
+	page.Command("notebook:clear-cell-output") // Run waits for a higher execution count
+	page.Run(cell)
+	moveSlider(0.75, 0)
+	page.cellSays(cell, "Ben's clock shows 30ms")
+	page.Screenshot("beside-gonb-slider")
+
+	awaited[bool](lab, "choose GoNB", script(`panel.sessionContext.changeKernel({name: "gonb"}).then(() => true)`))
+	page.Choose(cell)
+	page.Command("faultline:format")
+	lab.until(time.Minute, "read the advice", `document.body.innerText.includes("Choose “Go (Faultline)”")`)
+	moveSlider(0, 1)
+	page.cellSays(cell, "Choose “Go (Faultline)”")
+	page.Screenshot("beside-gonb-advice")
+
+	lab.openWith(mine, "faultline").Save()
+	saved := lab.Read(mine)
+	if !strings.Contains(string(saved), `"name": "faultline"`) {
+		t.Fatal("the saved notebook does not name the kernel faultline")
+	}
+	ours := Start(t, "go.mod", mine)
+	if err := os.WriteFile(filepath.Join(ours.Dir, mine), saved, 0o644); err != nil {
+		t.Fatal(err)
+	}
+	page = ours.openWith(mine, jupyter.KernelName)
+	page.Press("Verdict")
+	page.Says(5*time.Minute, "all 100 points")
 }

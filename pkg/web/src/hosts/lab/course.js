@@ -40,6 +40,17 @@ const runInServer = async ({ serviceManager: { serverSettings } }, args, signal)
 /** @param {import("@jupyterlab/services").KernelSpec.IManager} manager */
 export const kernelName = ({ specs }) => (specs?.kernelspecs.faultline ? "faultline" : "gonb");
 
+/**
+ * Says how to get our kernel for a notebook that has another one, or none.
+ * @param {import("@jupyterlab/apputils").ISessionContext} sessionContext
+ */
+export const kernelAdvice = ({ specsManager, session }) => {
+  const name = kernelName(specsManager);
+  const spec = specsManager.specs?.kernelspecs[name];
+  if (spec && session?.kernel?.name !== name) return `Choose “${spec.display_name}” at the top right of the notebook.`;
+  return "Run “go run . kernel install --user” in Faultline's folder, and reload this page.";
+};
+
 /** @type {Runner} Starts a kernel for this one command, so that it works in the server's root folder. */
 const runInKernel = async ({ serviceManager: { kernels, kernelspecs } }, args, signal) => {
   await kernelspecs.ready;

@@ -3,6 +3,7 @@
 import { ICommandPalette, Notification } from "@jupyterlab/apputils";
 import { INotebookTracker } from "@jupyterlab/notebook";
 import { messageOf } from "../../errors.js";
+import { kernelAdvice } from "./course.js";
 import { ask, isOurs } from "./request.js";
 import { samePlace } from "./sameplace.js";
 
@@ -35,7 +36,8 @@ const format = async ({ sessionContext }, cell) => {
   if (cell.model.getMetadata("editable") === false) throw new Error("It is read-only.");
   await sessionContext.ready;
   const kernel = sessionContext.session?.kernel;
-  if (!kernel || !(await isOurs(kernel))) throw new Error("Formatting needs Faultline's kernel, “Go (gonb)”.");
+  if (!kernel || !(await isOurs(kernel)))
+    throw new Error(`Formatting needs Faultline's kernel. ${kernelAdvice(sessionContext)}`);
   const code = cell.model.sharedModel.getSource();
   const reply = await ask(kernel, "faultline_format_request", { code });
   if (cell.isDisposed) return;

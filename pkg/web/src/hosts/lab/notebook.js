@@ -6,6 +6,7 @@ import { NotebookActions } from "@jupyterlab/notebook";
 import { LiveCell } from "../../components/controls/live.js";
 import { NotRun, replaced } from "../../errors.js";
 import { outputsOf } from "./cells.js";
+import { kernelAdvice } from "./course.js";
 import { ask, isOurs } from "./request.js";
 import { ended } from "./setup.js";
 import { showExplanation } from "./explanation.js";
@@ -227,9 +228,10 @@ class LiveNotebook extends EventTarget {
   async repeat(cell, input) {
     const execution = this.#latest.get(cell.id);
     await this.settled(cell);
-    const kernel = this.#context.sessionContext.session?.kernel;
+    const { sessionContext } = this.#context;
+    const kernel = sessionContext.session?.kernel;
     if (!kernel) throw new NotRun();
-    if (!(await isOurs(kernel))) throw new Error("Controls need Faultline's kernel, “Go (gonb)”.");
+    if (!(await isOurs(kernel))) throw new Error(`Controls need Faultline's kernel. ${kernelAdvice(sessionContext)}`);
     const { id, executionCount } = cell;
     const reply = await ask(kernel, "faultline_repeat_request", { ...input, cell: id, count: executionCount ?? 0 });
     if (reply.status === "aborted") throw replaced();

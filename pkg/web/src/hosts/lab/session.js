@@ -1,5 +1,5 @@
 // Makes a cell wait for its notebook's session. Until that has started, JupyterLab would
-// clear the cell's outputs and run nothing, or ask the reader to select a kernel.
+// clear the cell's outputs and run nothing, or ask the reader to select a kernel. Also chooses the kernel.
 
 import { CodeCell } from "@jupyterlab/cells";
 import { exerciseOf } from "./cells.js";
@@ -16,23 +16,41 @@ CodeCell.execute = async (cell, sessionContext, metadata) => {
   return execute(cell, sessionContext, metadata);
 };
 
-/** @type {(context: NotebookPanel["context"]) => boolean} It reads the text, because tools remove metadata. */
-const isGoNotebook = (context) =>
-  Boolean(exerciseOf({ context })) ||
-  context.model.sharedModel.cells.some((cell) => cell.cell_type === "code" && /^%%$/m.test(cell.getSource()));
+/**
+ * Reports whether code uses a package of the lessons that it neither imports nor declares, which GoNB cannot compile.
+ * @param {string} code
+ */
+const usesOurPackages = (code) =>
+  ["sim", "nb", "lesson"].some(
+    (name) => new RegExp(`(^|[^.\\w])${name}\\.[A-Z]`).test(code) && !new RegExp(`\\b${name}\\b(?!\\.)`).test(code),
+  );
+
+/**
+ * Returns the name of the kernel that a notebook needs. It reads the text, because tools remove
+ * metadata, and because the course's notebooks name the same kernel as those for an unmodified GoNB.
+ * @param {NotebookPanel["context"]} context
+ */
+const kernelFor = (context) => {
+  const { model, sessionContext } = context;
+  const name = model.defaultKernelName || sessionContext.kernelPreference.name;
+  if (name && name !== "gonb" && name !== "faultline") return name;
+  const cells = model.sharedModel.cells.filter((cell) => cell.cell_type === "code");
+  const code = cells.map((cell) => cell.getSource()).join("\n");
+  if (name === "faultline" || exerciseOf({ context }) || usesOurPackages(code))
+    return kernelName(sessionContext.specsManager);
+  return /^%%$/m.test(code) ? "gonb" : name;
+};
 
 /** @param {NotebookPanel["context"]} context */
 const initialize = async (context) => {
   await context.ready;
   if (context.isDisposed) return;
-  const { model, sessionContext } = context,
-    { kernelPreference, specsManager } = sessionContext;
-  const name = model.defaultKernelName || kernelPreference.name;
-  sessionContext.kernelPreference = {
-    ...kernelPreference,
-    name: !name && isGoNotebook(context) ? kernelName(specsManager) : name,
-    language: model.defaultKernelLanguage,
-  };
+  const { model, sessionContext } = context;
+  const name = kernelFor(context);
+  // JupyterLab soon resets the preference to the name in the metadata.
+  if (model.defaultKernelName && model.defaultKernelName !== name)
+    model.setMetadata("kernelspec", { ...model.getMetadata("kernelspec"), name });
+  sessionContext.kernelPreference = { ...sessionContext.kernelPreference, name, language: model.defaultKernelLanguage };
   await sessionContext.initialize(); // JupyterLab's own call shares the result, and asks for a kernel if none fits.
 };
 

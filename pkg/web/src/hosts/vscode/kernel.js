@@ -10,7 +10,8 @@ import { decode } from "./cells.js";
 /** @import { Jupyter, KernelReply } from "./types.js" */
 
 const replyType = "application/vnd.faultline.reply+json";
-const wrongKernel = "Controls need Faultline's kernel, “Go (gonb)”. Choose it at the top right of the notebook.";
+export const kernelAdvice = "At the top right, choose “Go (Faultline)” if it is offered, and otherwise “Go (gonb)”.";
+const wrongKernel = `Controls need Faultline's kernel. ${kernelAdvice}`;
 
 /** Returns the API of the Jupyter extension, or rejects with what the reader has to do to get it. */
 export const jupyter = async () => {

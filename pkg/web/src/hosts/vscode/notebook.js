@@ -3,7 +3,7 @@
 import { commands, NotebookEdit, notebooks, workspace, WorkspaceEdit } from "vscode";
 import { messageOf } from "../../errors.js";
 import { idOf, metadataOf, outputsOf } from "./cells.js";
-import { jupyter, repeat } from "./kernel.js";
+import { jupyter, kernelAdvice, repeat } from "./kernel.js";
 import { reveal } from "./reveal.js";
 
 /** @import { NotebookCell, NotebookDocument } from "vscode" */
@@ -35,8 +35,7 @@ const run = async (cell) => {
   });
   // The result of an execution arrives shortly after the command has returned.
   for (let tries = 0; tries < 40 && !hasEnded(); tries++) await new Promise((resolve) => setTimeout(resolve, 50));
-  if (!hasEnded())
-    throw new Error("The cell has not run. Choose the kernel “Go (gonb)” at the top right, and try again.");
+  if (!hasEnded()) throw new Error(`The cell has not run. ${kernelAdvice}`);
   if (!cell.executionSummary?.success) throw new Error("The cell has failed: read its message, fix it, and try again.");
 };
 
