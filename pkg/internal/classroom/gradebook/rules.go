@@ -169,7 +169,11 @@ func (b *Book) dated(exercise string) bool {
 // unknownExtensions returns the advice for an exercise that was handed in through Moodle
 // and has no worksheet, or "".
 func (b *Book) unknownExtensions(exercise string) string {
-	if b.sheetOf(exercise) != nil || !slices.ContainsFunc(b.work, func(w work) bool { return w.Exercise == exercise && w.report.From.Origin.System == moodle }) {
+	isFromMoodle := func(w work) bool {
+		isStray := w.report.Untouched || isMention(w.report) // it came along with other work
+		return w.Exercise == exercise && w.report.From.Origin.System == moodle && !isStray
+	}
+	if b.sheetOf(exercise) != nil || !slices.ContainsFunc(b.work, isFromMoodle) {
 		return ""
 	}
 	if b.Times != nil {

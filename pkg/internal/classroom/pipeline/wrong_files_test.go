@@ -170,3 +170,13 @@ func TestTheRuleOnWrongFiles(t *testing.T) {
 }
 
 func pick(random *rand.Rand, options ...string) string { return options[random.IntN(len(options))] }
+
+func TestABackupInMoodleLeavesOtherStudentsAlone(t *testing.T) {
+	s := twoExercises(t)
+	s.remove("in/Ada Alder/" + detector + ".ipynb")
+	s.write("in/week1/Ada Alder_1_assignsubmission_file/work.json", backupOf(warmUp, detector))
+	s.write("in/Bo Birch/00c.ipynb", earning(7))
+	if grades, decisions := s.bo(); grades != "7|0" {
+		t.Errorf("Bo's grades are %q, with the decisions %q", grades, decisions)
+	}
+}
