@@ -237,8 +237,10 @@ func TestSiteOnAPhone(t *testing.T) {
 	lab.until(time.Minute, "see the toolbar in one row", script(`panel.toolbar.node.scrollHeight < 40`))
 	page.Screenshot("phone-notebook")
 
-	lab.click("the View menu", `[...document.querySelectorAll(".lm-MenuBar-itemLabel")].find(e => e.textContent === "View")`)
-	lab.click("File Browser", `document.querySelector('.lm-Menu-item[data-command="filebrowser:toggle-main"]')`)
+	page.Type(page.firstAnswer(), "// my answer")
+	lab.expectDownload("my answer", func() { lab.tapMenu("File", "Download") })
+
+	lab.tapMenu("View", "File Browser")
 	file := fmt.Sprintf(`[...document.querySelectorAll(".jp-DirListing-itemText")].find(e => e.checkVisibility() && e.textContent === %q)`, path.Base(clockExercise))
 	lab.until(time.Minute, "see the files", file)
 	page.Screenshot("phone-files")

@@ -31,14 +31,6 @@ func TestMenusOfTheLab(t *testing.T) {
 	lab.hands().Hover(menuEntry("HTML"))
 	page.Screenshot("menus-export")
 	lab.hands().Download(func() { lab.click("HTML", menuEntry("HTML")) }) // a dialog would hold it up
-
-	const edit = "This edit has not been saved."
-	evaluate[bool](page, fmt.Sprintf(`panel.content.widgets[0].model.sharedModel.setSource(%q), true`, edit))
-	lab.openMenu("File")
-	downloaded := lab.hands().Download(func() { lab.click("Download", menuEntry("Download")) })
-	if !strings.Contains(string(readFile(t, downloaded)), edit) {
-		t.Error("the download lacks the latest edit")
-	}
 }
 
 func TestSiteMenus(t *testing.T) {

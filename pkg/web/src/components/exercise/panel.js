@@ -80,7 +80,7 @@ export class Panel {
     this.#content.replaceChildren(...content.map((part) => ("node" in part ? part.node : part)));
     this.#content.scrollTop = 0;
     const newHint = this.#content.querySelector(".faultline-new");
-    this.#node.classList.toggle("faultline-half", Boolean(newHint));
+    this.#node.classList.toggle("faultline-half", Boolean(this.#content.querySelector(".faultline-hints")));
     const belowButtons = this.#shrink.getBoundingClientRect().bottom;
     if (newHint) this.#content.scrollTop = newHint.getBoundingClientRect().top - belowButtons;
   }

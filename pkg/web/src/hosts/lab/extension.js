@@ -19,13 +19,14 @@ export const plugins = async () => {
   /** @type {typeof import("../site/plugin.js") | undefined} */
   const site = address ? await import(address) : undefined;
   const courseOf = site?.siteCourse ?? serverCourse;
+  const isOurLab = Boolean(site) || isOurServer();
   return [
     exercisesPlugin(courseOf, !site),
     formatPlugin,
     livePlugin,
-    menusPlugin(Boolean(site) || isOurServer()),
+    menusPlugin(isOurLab),
     quizPlugin,
     ...(site ? [await site.sitePlugin()] : [setupPlugin, diskPlugin]),
-    homePlugin(courseOf, isOurServer()),
+    homePlugin(courseOf, isOurServer(), isOurLab),
   ];
 };

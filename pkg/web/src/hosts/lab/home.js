@@ -15,6 +15,9 @@ import { earlyCourse } from "./setup.js";
 export const homeCommand = "faultline:home";
 const tabId = "faultline-home";
 
+/** @type {(tab: Widget) => boolean} JupyterLab opens a Launcher in an empty window. */
+const isLauncher = ({ id }) => id.startsWith("launcher");
+
 /** @type {(place: HTMLElement) => Promise<{dispose(): void}>} */
 const playRecording = async (place) => {
   const [{ showCluster }, { default: recording }] = await Promise.all([
@@ -27,10 +30,11 @@ const playRecording = async (place) => {
 /**
  * @param {(app: JupyterFrontEnd) => Course} courseOf
  * @param {boolean} opensAtStart is false in the web version, which decides that from its links, and in the user's own JupyterLab
+ * @param {boolean} followsLastTab is false in the user's own JupyterLab, which keeps its Launcher
  * @returns {JupyterFrontEndPlugin<void>}
  */
-export const homePlugin = (courseOf, opensAtStart) => {
-  const linked = Boolean(PageConfig.getOption("treePath")); // JupyterLab changes this option as soon as it shows a document
+export const homePlugin = (courseOf, opensAtStart, followsLastTab) => {
+  const linked = PageConfig.getOption("treePath"); // JupyterLab changes this option as soon as it shows a document
 
   /**
    * @param {JupyterFrontEnd} app
@@ -88,7 +92,7 @@ export const homePlugin = (courseOf, opensAtStart) => {
     const execute = () => {
       const tabs = [...shell.widgets("main")];
       if (!tabs.some(({ id }) => id === tabId)) shell.add(new Tab(), "main");
-      if (tabs.length === 1 && tabs[0].id.startsWith("launcher")) tabs[0].dispose(); // JupyterLab opens it in an empty window
+      if (tabs.length === 1 && isLauncher(tabs[0])) tabs[0].dispose();
       shell.activateById(tabId);
     };
     app.commands.addCommand(homeCommand, { label: "Home", caption: "Show the course and your progress", execute });
@@ -110,7 +114,19 @@ export const homePlugin = (courseOf, opensAtStart) => {
       if (currentWidget instanceof NotebookPanel)
         visits.add(app.serviceManager.contents.localPath(currentWidget.context.path));
     });
-    if (opensAtStart && !linked) app.restored.then(execute);
+
+    let wasEmpty = true; // at the start, a link may still open a document
+    shell.layoutModified.connect(() => {
+      const isEmpty = [...shell.widgets("main")].every(isLauncher);
+      if (followsLastTab && isEmpty && !wasEmpty) execute();
+      else wasEmpty = isEmpty;
+    });
+    // While no document is in front, the address names the file browser's folder.
+    const openUnlessLinked = async () => {
+      const file = linked ? await app.serviceManager.contents.get(linked, { content: false }).catch(() => null) : null;
+      if (!file || file.type === "directory") execute();
+    };
+    if (opensAtStart) app.restored.then(openUnlessLinked);
   };
 
   return {
