@@ -193,8 +193,10 @@ func TestTheDebuggersButtonsStayUnderTheFinger(t *testing.T) {
 	const back = viewer + `.querySelector('[aria-label^="Previous event"]')`
 	for _, size := range [][2]int64{{820, 1180}, {1180, 820}} {
 		lab.takeDevice(size[0], size[1], true)
+		lab.hands().Tap(`[...` + viewer + `.querySelectorAll("button")].find(b => b.textContent.includes("the failure"))`)
+		lab.until(time.Minute, "see the failure", viewer+`.viewer.player.frame > 0 && !`+viewer+`.viewer.player.stale`)
 		_, first := lab.hands().Aim(back)
-		for range 4 {
+		for range 8 { // as far as the start, where no code has run
 			lab.hands().Tap(back)
 			lab.until(time.Minute, "see the event", `!`+viewer+`.viewer.player.stale`)
 			if _, y := lab.hands().Aim(back); y != first {
