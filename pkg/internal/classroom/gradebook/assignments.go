@@ -184,7 +184,7 @@ func (b *Book) findWorksheets(reports []grade.Report) {
 		workers[a] = map[string]map[string]bool{}
 	}
 	for i, r := range reports {
-		if r.From.Origin.System != moodle || r.Exercise == "" || r.Untouched || elsewhere[i] || b.isGroup(r) {
+		if r.From.Origin.System != moodle || r.Exercise == "" || !showsWork(r) || elsewhere[i] || b.isGroup(r) {
 			continue
 		}
 		for _, a := range b.assignments {

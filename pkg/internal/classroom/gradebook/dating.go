@@ -32,7 +32,9 @@ func (b *Book) dateWork() {
 	}
 	throughMoodle := map[string]bool{}
 	for _, w := range b.work {
-		throughMoodle[w.Exercise] = throughMoodle[w.Exercise] || w.isFromMoodle() && w.sheet.HasTimes() || b.lacksWorksheet(w)
+		if showsWork(w.report) && (w.isFromMoodle() && w.sheet.HasTimes() || b.lacksWorksheet(w)) {
+			throughMoodle[w.Exercise] = true
+		}
 	}
 	for i := range b.work {
 		w := &b.work[i]

@@ -49,7 +49,7 @@ func (b *Book) fromOtherAssignments(reports []grade.Report) []bool {
 		if of[i], d.students[who] = d, true; d.worked[r.Exercise] == nil {
 			d.worked[r.Exercise] = map[string]bool{}
 		}
-		if !r.Untouched {
+		if showsWork(r) {
 			d.worked[r.Exercise][who] = true
 		}
 		if n, err := strconv.Atoi(m[2]); err == nil && !b.isGroup(r) {

@@ -25,7 +25,7 @@ func (b *Book) handedIn(reports []grade.Report, counts func(grade.Report) bool) 
 // none, it returns those that were handed in.
 func (b *Book) worked(reports []grade.Report) []string {
 	for _, counts := range []func(grade.Report) bool{
-		func(r grade.Report) bool { return b.inCourse(r.Exercise) && !r.Untouched && !isMention(r) },
+		func(r grade.Report) bool { return b.inCourse(r.Exercise) && showsWork(r) },
 		func(r grade.Report) bool { return !r.Untouched },
 	} {
 		if names := b.handedIn(reports, counts); names != nil {
@@ -38,10 +38,10 @@ func (b *Book) worked(reports []grade.Report) []string {
 // standsIn reports whether a report is on another file in place of the exercise's notebook.
 func standsIn(r grade.Report) bool { return r.From.As != "" && r.From.Problem != "" }
 
-// isMention reports whether only the content of such a file names the exercise. That is no sign of
-// an assignment, because a backup has every exercise that its student has opened.
-func isMention(r grade.Report) bool {
-	return standsIn(r) && !strings.Contains(r.Submission, number(r.Exercise))
+// showsWork reports whether a file is a sign that its exercise was assigned. A blank notebook is
+// not, and neither is a backup, which has every exercise that its student has opened.
+func showsWork(r grade.Report) bool {
+	return !r.Untouched && (!standsIn(r) || strings.Contains(r.Submission, number(r.Exercise)))
 }
 
 // assignmentOf returns the exercises that the class list describes, if it is a grading
@@ -82,7 +82,7 @@ func (b *Book) infer(reports []grade.Report) (names []string, err error) {
 	students := func(exercise string) int {
 		seen := map[string]bool{}
 		for _, r := range reports {
-			if !r.Untouched && r.Exercise != "" && (exercise == "" || r.Exercise == exercise) {
+			if showsWork(r) && r.Exercise != "" && (exercise == "" || r.Exercise == exercise) {
 				seen[r.Student] = true
 			}
 		}

@@ -169,10 +169,7 @@ func (b *Book) dated(exercise string) bool {
 // unknownExtensions returns the advice for an exercise that was handed in through Moodle
 // and has no worksheet, or "".
 func (b *Book) unknownExtensions(exercise string) string {
-	isFromMoodle := func(w work) bool {
-		isStray := w.report.Untouched || isMention(w.report) // it came along with other work
-		return w.Exercise == exercise && w.report.From.Origin.System == moodle && !isStray
-	}
+	isFromMoodle := func(w work) bool { return w.Exercise == exercise && w.isFromMoodle() && showsWork(w.report) }
 	if b.sheetOf(exercise) != nil || !slices.ContainsFunc(b.work, isFromMoodle) {
 		return ""
 	}
