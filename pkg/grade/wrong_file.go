@@ -34,7 +34,7 @@ func (c Class) examine(f finding) wrongFile {
 		}
 	}
 	if filepath.Base(filepath.Dir(f.path)) != "pictures" { // the course has one for each exercise
-		name(named(f.path, c.Exercises))
+		name(cmp.Or(named(f.path, c.Exercises), withTopic(stem(f.path), c.Exercises)))
 	}
 	text := textOf(f.path)
 	if kind := recognise.Kind(text); kind != "" {
@@ -77,6 +77,18 @@ func (w wrongFile) inPlaceOf(e *exercise.Exercise, f finding) Submission {
 	s.As = e.Name
 	s.Problem = s.Name + ": " + cmp.Or(f.problem, recognise.Instead(w.kind, e.Name+extension).Error())
 	return s
+}
+
+// withTopic returns the exercise whose name without its number is in a file's name, as in "my warmup".
+func withTopic(name string, exercises []*exercise.Exercise) *exercise.Exercise {
+	for _, e := range exercises {
+		_, topic, _ := strings.Cut(e.Name, "-")
+		words := strings.ReplaceAll(regexp.QuoteMeta(topic), "-", ".?")
+		if topic != "" && regexp.MustCompile(`(?i)(^|\PL)`+words+`($|\PL)`).MatchString(name) {
+			return e
+		}
+	}
+	return nil
 }
 
 func withPackage(name string, exercises []*exercise.Exercise) *exercise.Exercise {

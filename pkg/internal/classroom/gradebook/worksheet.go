@@ -148,7 +148,7 @@ func (b *Book) FolderOf(who class.Student, sheet *class.List) string {
 }
 
 // addUndownloaded adds an attempt for each submission that a worksheet lists and the folder
-// lacks, as when the download is older than the worksheet.
+// lacks, as when the download is older than the worksheet, or the student has sent other files.
 func (b *Book) addUndownloaded() {
 	if !b.WholeClass {
 		return
@@ -157,9 +157,17 @@ func (b *Book) addUndownloaded() {
 		sheet *class.List
 		owner string
 	}
-	found := map[folder]bool{}
-	for _, w := range b.work {
-		found[folder{w.sheet, w.Student + w.Team}], found[folder{w.sheet, b.folders[[2]string{w.report.From.Origin.Student, w.report.Exercise}]}] = true, true
+	found, others := map[folder]bool{}, map[folder][]int{} // others are indexes of work that is not the assignment's
+	for i, w := range b.work {
+		origin, owner := w.report.From.Origin, w.Student+w.Team
+		sheet := b.sheetOf(w.report.Exercise)
+		isForeign := w.isFromMoodle() && (sheet == nil || sheet.Submitters(origin.Student) == nil)
+		if own, _ := b.sheetWith(origin.Student); own != nil && isForeign {
+			others[folder{own, owner}] = append(others[folder{own, owner}], i)
+			continue
+		}
+		found[folder{w.sheet, owner}] = true
+		found[folder{w.sheet, b.folders[[2]string{origin.Student, w.report.Exercise}]}] = true
 	}
 	for _, exercise := range b.kept {
 		sheet := b.sheetOf(exercise)
@@ -169,7 +177,13 @@ func (b *Book) addUndownloaded() {
 				continue
 			}
 			b.people.add(who)
-			w := b.undownloaded(exercise, e.Student.HandedIn, fmt.Sprintf("it lists a submission on %s, but no file was found; download the submissions again", grading.Minute(e.Student.HandedIn)))
+			problem := "no file was found; download the submissions again"
+			for _, i := range others[folder{sheet, who.ID}] {
+				other := &b.work[i]
+				other.Empty = other.Empty || other.Exercise == "" // it is not the missing work of another assignment
+				problem = fmt.Sprintf("%s is not its notebook; ask the student for %s.ipynb, or give points by hand", other.Name, exercise)
+			}
+			w := b.undownloaded(exercise, e.Student.HandedIn, fmt.Sprintf("it lists a submission on %s, but %s", grading.Minute(e.Student.HandedIn), problem))
 			w.Student = who.ID
 			b.work = append(b.work, w)
 		}

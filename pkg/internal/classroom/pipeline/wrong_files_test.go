@@ -80,11 +80,12 @@ func TestWrongFiles(t *testing.T) {
 		{"backup beside the next exercise", []string{week1 + "00c.ipynb", earning(7), week2 + "02a.ipynb", earning(5), week2 + "work.json", backupOf(warmUp, detector)}, "7|5", ""},
 		{"other endings", []string{"Bo Birch/00c-warm-up.json", earning(7), "Bo Birch/homework", answer(detector, 5)}, "7|5", ""},
 		{"PDF instead", []string{good, earning(7), "Bo Birch/02a.pdf", "%PDF"}, "7|", "the file to hand in is 02a-failure-detector.ipynb"},
+		{"PDF with the topic", []string{"Bo Birch/02a.ipynb", earning(7), "Bo Birch/my Warmup.pdf", "%PDF"}, "|7", "the file to hand in is 00c-warm-up.ipynb"},
 		{"backup instead", []string{good, earning(7), "Bo Birch/work.json", backupOf(warmUp, detector)}, "7|", "the file to hand in is 02a-failure-detector.ipynb"},
 		{"script instead", []string{"Bo Birch/02a.ipynb", earning(7), "Bo Birch/main.go", warmUpScript}, "|7", "the file to hand in is 00c-warm-up.ipynb"},
 		{"pasted answer instead", []string{good, earning(7), "Bo Birch/mine.ipynb", notebookWith("type Monitor struct{}")}, "7|", "without the exercise's title"},
 		{"a download with only a PDF", []string{"week1/" + good, earning(7), "week2/Bo Birch/homework.pdf", "%PDF"}, "7|", "only homework.pdf"},
-		{"a download with only a lesson", []string{"week1/" + good, earning(7), "week2/Bo Birch/lesson.ipynb", lesson}, "7|", "lesson.ipynb may be this work"},
+		{"a download with only a lesson", []string{"week1/" + good, earning(7), "week2/Bo Birch/lesson.ipynb", lesson}, "7|", "seems to be a lesson"},
 		{"resubmitted as a backup", []string{week1 + "00c.ipynb", earning(3), week2 + "work.json", backupOf(warmUp)}, "|0", "Save all my work"},
 		{"resubmitted as a script", []string{week1 + "00c.ipynb", earning(3), week2 + "00c.go", warmUpScript}, "|0", "a script"},
 		{"resubmitted as an archive", []string{week1 + "00c.ipynb", earning(3), week2 + "00c.7z", "7z"}, "|0", "cannot be opened"},
@@ -144,7 +145,7 @@ func TestTheRuleOnWrongFiles(t *testing.T) {
 						put(e+".go", strings.Replace(warmUpScript, "warmup", "other", 1))
 						doubted[e] = doubted[e] || !here[e]
 					case 6:
-						put("work of "+e[4:9]+".json", backupOf(e, "04b-lamport-clock"))
+						put("work "+e[:1]+e[2:3]+".json", backupOf(e, "04b-lamport-clock"))
 						doubted[e] = doubted[e] || !here[e]
 					case 7:
 						put(e+" (1).ipynb", earning(10)[:60])
@@ -178,5 +179,26 @@ func TestABackupInMoodleLeavesOtherStudentsAlone(t *testing.T) {
 	s.write("in/Bo Birch/00c.ipynb", earning(7))
 	if grades, decisions := s.bo(); grades != "7|0" {
 		t.Errorf("Bo's grades are %q, with the decisions %q", grades, decisions)
+	}
+}
+
+func TestOtherFilesInAnAssignmentOfMoodle(t *testing.T) {
+	for _, file := range [][2]string{{"homework.pdf", "%PDF"}, {warmUp + ".ipynb", earning(10)}} {
+		s := twoExercises(t)
+		s.remove("in/Ada Alder")
+		for week, exercise := range []string{warmUp, detector} {
+			ada, bo := 100*week+101, 100*week+102
+			s.write(fmt.Sprintf("in/%d/Ada Alder_%d_assignsubmission_file/%s.ipynb", week, ada, exercise), earning(10))
+			s.write(fmt.Sprintf("in/%d.csv", week), fmt.Sprintf("Identifier,Full name,Email address,Grade,Maximum Grade,Last modified (submission),Last modified (grade)\n"+
+				"Participant %d,Ada Alder,s1@example.org,,10,2025-11-02 10:00,-\nParticipant %d,Bo Birch,s2@example.org,,10,%s,-\n", ada, bo, []string{"-", "2025-11-02 10:00"}[week]))
+		}
+		s.write("in/1/Bo Birch_202_assignsubmission_file/"+file[0], file[1])
+		grades, decisions := s.bo()
+		if !strings.HasSuffix(grades, "|") || !strings.Contains(strings.Join(decisions, " "), file[0]+" is not its notebook; ask the student for "+detector) {
+			t.Errorf("with %s, the grades are %q, and the decisions %q", file[0], grades, decisions)
+		}
+		if file[0] == "homework.pdf" && grades != "0|" {
+			t.Errorf("the PDF for 02a has changed the grade of the warm-up: %q", decisions)
+		}
 	}
 }
