@@ -26,7 +26,7 @@ func newHint() *cobra.Command {
 	cmd := &cobra.Command{
 		Use:   "hint [NAME]",
 		Short: "Give the next hint for an exercise",
-		Long: `Hint gives the next hint for an exercise, by default the one that you saved last.
+		Long: `Hint gives the next hint for an exercise, by default the unfinished one that you saved last.
 It is about the check that has failed, or else the next one. Each check has a
 question, then the idea, and then the recipe. The hints of the earlier steps follow,
 because the bug may be there. After full marks, it names our solution instead.`,
