@@ -35,7 +35,7 @@ export class Actions {
     let [subject, choices] = [
       controls
         ? "Click a process, a message or a link to act on it."
-        : "Step with ← and →. Click a process to follow its state, or a value to see when it was set.",
+        : "Step with the buttons, or ← and →. Click a process to follow its state, or a value to see when it was set.",
       [],
     ];
     if (controls && selection && "process" in selection)
