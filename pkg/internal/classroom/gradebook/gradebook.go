@@ -125,6 +125,7 @@ func (b *Book) Read(reports []grade.Report) (err error) {
 	if b.WholeClass || len(b.Asked) > 1 {
 		reports = b.keepOnly(b.kept, reports)
 	}
+	reports = b.withAssignments(reports)
 	elsewhere := b.fromOtherAssignments(reports)
 	for i, r := range reports {
 		told := len(b.Notices)

@@ -147,6 +147,30 @@ func (b *Book) FolderOf(who class.Student, sheet *class.List) string {
 	return ""
 }
 
+// isInAssignment reports whether a file lies in a student's folder of an exercise's Moodle assignment.
+func (b *Book) isInAssignment(r grade.Report, exercise string) bool {
+	sheet := b.sheetOf(exercise)
+	return sheet != nil && r.From.Origin.System == moodle && sheet.Submitters(r.From.Origin.Student) != nil
+}
+
+// withAssignments takes each file that names no exercise for those of its Moodle assignment.
+func (b *Book) withAssignments(reports []grade.Report) (all []grade.Report) {
+	for _, r := range reports {
+		before := len(all)
+		for _, exercise := range b.kept {
+			if r.Exercise == "" && !r.From.Empty && !b.isGroup(r) && b.isInAssignment(r, exercise) {
+				placed := r
+				placed.Exercise, placed.MaxScore = exercise, b.most(exercise)
+				all = append(all, placed)
+			}
+		}
+		if len(all) == before {
+			all = append(all, r)
+		}
+	}
+	return all
+}
+
 // addUndownloaded adds an attempt for each submission that a worksheet lists and the folder
 // lacks, as when the download is older than the worksheet, or the student has sent other files.
 func (b *Book) addUndownloaded() {
@@ -157,13 +181,11 @@ func (b *Book) addUndownloaded() {
 		sheet *class.List
 		owner string
 	}
-	found, others := map[folder]bool{}, map[folder][]int{} // others are indexes of work that is not the assignment's
-	for i, w := range b.work {
+	found, other := map[folder]bool{}, map[folder]string{} // other is a file for another assignment
+	for _, w := range b.work {
 		origin, owner := w.report.From.Origin, w.Student+w.Team
-		sheet := b.sheetOf(w.report.Exercise)
-		isForeign := w.isFromMoodle() && (sheet == nil || sheet.Submitters(origin.Student) == nil)
-		if own, _ := b.sheetWith(origin.Student); own != nil && isForeign {
-			others[folder{own, owner}] = append(others[folder{own, owner}], i)
+		if own, _ := b.sheetWith(origin.Student); own != nil && w.isFromMoodle() && !b.isInAssignment(w.report, w.report.Exercise) {
+			other[folder{own, owner}] = w.Name
 			continue
 		}
 		found[folder{w.sheet, owner}] = true
@@ -178,10 +200,8 @@ func (b *Book) addUndownloaded() {
 			}
 			b.people.add(who)
 			problem := "no file was found; download the submissions again"
-			for _, i := range others[folder{sheet, who.ID}] {
-				other := &b.work[i]
-				other.Empty = other.Empty || other.Exercise == "" // it is not the missing work of another assignment
-				problem = fmt.Sprintf("%s is not its notebook; ask the student for %s.ipynb, or give points by hand", other.Name, exercise)
+			if name := other[folder{sheet, who.ID}]; name != "" {
+				problem = fmt.Sprintf("%s is for another exercise; ask the student for %s.ipynb, or give points by hand", name, exercise)
 			}
 			w := b.undownloaded(exercise, e.Student.HandedIn, fmt.Sprintf("it lists a submission on %s, but %s", grading.Minute(e.Student.HandedIn), problem))
 			w.Student = who.ID

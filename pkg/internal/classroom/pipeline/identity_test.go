@@ -23,8 +23,8 @@ func TestAWorksheetIdentifiesEveryFileOfAFolder(t *testing.T) {
 		s.downloadTable()
 		s.mailBosWork()
 		s.write("course.yaml", "timezone: UTC\nsecret: four or more words\nexercises: [00b, 00c]\n")
-		s.write("in/Cy Cedar/00b-quiz.ipynb", earning(0)) // a second exercise, so that the damaged notebook has none
-		s.write(path.Dir(s.find("in/download*/Bo*/*")[0])+"/final.ipynb", "{")
+		s.write("in/Cy Cedar/00b-quiz.ipynb", earning(0)) // a second exercise, which has no worksheet
+		s.write(path.Dir(s.find("in/download*/Bo*/*")[0])+"/00b.ipynb", "{")
 		grades := s.run()
 		if decisions := strings.Join(s.summary.Decisions, "\n"); grades != "10|7|10|" || strings.Contains(decisions, "not on the class list") {
 			t.Errorf("as %s, the grades are %s:\n%s", name, grades, decisions)

@@ -194,11 +194,15 @@ func TestOtherFilesInAnAssignmentOfMoodle(t *testing.T) {
 		}
 		s.write("in/1/Bo Birch_202_assignsubmission_file/"+file[0], file[1])
 		grades, decisions := s.bo()
-		if !strings.HasSuffix(grades, "|") || !strings.Contains(strings.Join(decisions, " "), file[0]+" is not its notebook; ask the student for "+detector) {
+		if !strings.HasSuffix(grades, "|") || !strings.Contains(strings.Join(decisions, " "), file[0]) {
 			t.Errorf("with %s, the grades are %q, and the decisions %q", file[0], grades, decisions)
 		}
-		if file[0] == "homework.pdf" && grades != "0|" {
-			t.Errorf("the PDF for 02a has changed the grade of the warm-up: %q", decisions)
+		if file[0] != "homework.pdf" {
+			continue
+		}
+		s.write("in/Bo Birch/02a.ipynb", earning(10))
+		if grades, decisions := s.bo(); grades != "0|" || len(decisions) != 1 {
+			t.Errorf("a notebook without a time has followed the PDF, and the grades are %q: %q", grades, decisions)
 		}
 	}
 }
