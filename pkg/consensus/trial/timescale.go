@@ -4,6 +4,7 @@ import (
 	"cmp"
 	"time"
 
+	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/sim"
 )
 
@@ -47,14 +48,20 @@ func (t timescale) stretchVariant(v variant) variant {
 	return v
 }
 
-// settle gives the replicas time to catch up. Those of a slow service get more while they need it.
+// settle gives the replicas time to catch up. Those of a slow service get more while they need it,
+// and so does a liveness property of Service.Also.
 func (j *judge) settle(advance func(time.Duration) sim.Stop) sim.Stop {
 	stop := advance(settling)
-	for passed := settling; passed < j.service.scale.deadline(settling) && stop.Err == nil; passed *= 2 {
-		if j.follow(); j.settled() && unmet(j.also()) == nil {
-			break
-		}
-		stop = advance(passed)
+	for passed := settling; stop.Err == nil && j.needsMoreThan(passed); passed *= 2 {
+		stop = advance(min(passed, j.service.scale.deadline(longestWait)-passed))
 	}
 	return stop
+}
+
+func (j *judge) needsMoreThan(passed time.Duration) bool {
+	j.follow()
+	if passed < j.service.scale.deadline(settling) {
+		return !j.settled() || unmet(j.also()) != nil
+	}
+	return passed < j.service.scale.deadline(longestWait) && violation(j.also(), check.Termination) != nil
 }

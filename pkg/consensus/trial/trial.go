@@ -135,9 +135,10 @@ func (r Report) Err() error {
 }
 
 const (
-	grace    = 30 * time.Second // of calm, for the last operation to be answered
-	settling = 2 * time.Second  // after that, for every replica to catch up
-	patience = 250 * time.Millisecond
+	grace       = 30 * time.Second // of calm, for the last operation to be answered
+	settling    = 2 * time.Second  // after that, for every replica to catch up
+	longestWait = 10 * Calm        // in its place, while a liveness property of Service.Also does not hold
+	patience    = 250 * time.Millisecond
 )
 
 const usualOperations = 4 // of each client
