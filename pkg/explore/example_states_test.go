@@ -77,8 +77,10 @@ func ExampleStates() {
 	//           0s         ▲ starts               │
 	//           0s         │                      ▲ starts
 	//          1ms         │                      ○ again
-	//          2ms         │◀─Pay{1 10}───────────●
+	//          2ms         │◀─Pay{1 10}───────────● (sent at 0s)
+	//          2ms         ●─Receipt{1}──────…    │ (in flight)
 	//          3ms         │◀─Pay{1 10}───────────●
+	//          3ms         ●─Receipt{1}──────…    │ (in flight)
 	// holds in all 209 states (549 transitions) of 2 processes with timers ≤ 5, losses ≤ 3, nothing else
 	//   assumes that nodes depend only on the contents of their fields, not on package variables, addresses or map order
 	//   assumes that no two states have the same 64-bit fingerprint

@@ -15,10 +15,12 @@ import (
 // may come from Trace.Select. Each process that takes part is a column, each event is a
 // line, and time runs downwards.
 //
-// A message is drawn when it arrives, as an arrow from its sender's column. A dropped
-// message is an arrow that ends in ✗ and the reason. Sends, duplicates and syncs get no
-// lines. The diagram has at most rows events and is at most width characters wide, and it
-// says what was left out.
+// A message is drawn when it arrives, as an arrow from its sender's column. If the sender has
+// done something else in the meantime, the line says when it was sent. A dropped message is an
+// arrow that ends in ✗ and the reason. A message that is in flight at the end of the trace is
+// drawn when it is sent, unless the trace is a selection. Duplicates and syncs get no lines.
+// The diagram has at most rows events and is at most width characters wide, and it says what
+// was left out.
 func Ladder(w io.Writer, t *sim.Trace, rows, width int) error {
 	if err := recorded(t); err != nil {
 		return err
@@ -26,7 +28,7 @@ func Ladder(w io.Writer, t *sim.Trace, rows, width int) error {
 	if rows < 1 || width < 2*timeWidth {
 		return fmt.Errorf("export: %d rows of %d columns are too small for a diagram: give at least 1 row of %d columns", rows, width, 2*timeWidth)
 	}
-	events := slices.DeleteFunc(slices.Clone(t.Events), func(e sim.Event) bool { return !drawn(e) })
+	events := entries(t)
 	left := len(events) - min(rows, len(events))
 	l := newLadder(t, events[left:], width)
 	var b strings.Builder
@@ -43,13 +45,7 @@ func Ladder(w io.Writer, t *sim.Trace, rows, width int) error {
 
 const timeWidth = 12
 
-func drawn(e sim.Event) bool {
-	switch e.Kind {
-	case sim.EventSend, sim.EventDuplicate, sim.EventSync, sim.EventStatus:
-		return false
-	}
-	return true
-}
+func rounded(at time.Duration) time.Duration { return at.Round(100 * time.Microsecond) }
 
 // ladder is the diagram's lanes: the middle of each process's column.
 type ladder struct {
@@ -60,7 +56,7 @@ type ladder struct {
 	down  map[sim.ID]bool
 }
 
-func newLadder(t *sim.Trace, events []sim.Event, width int) *ladder {
+func newLadder(t *sim.Trace, events []entry, width int) *ladder {
 	l := &ladder{trace: t, lanes: map[sim.ID]int{}, width: width, down: map[sim.ID]bool{}}
 	for _, e := range events {
 		for _, id := range []sim.ID{e.Node, e.Peer} {
@@ -92,7 +88,7 @@ func (l *ladder) head() string {
 }
 
 // row is one event's line.
-func (l *ladder) row(e sim.Event) string {
+func (l *ladder) row(e entry) string {
 	line := blank(l.width)
 	for _, id := range l.order {
 		if l.down[id] {
@@ -101,9 +97,11 @@ func (l *ladder) row(e sim.Event) string {
 			put(line, l.lanes[id], "│")
 		}
 	}
-	at := e.At.Round(100 * time.Microsecond).String()
+	at := rounded(e.At).String()
 	put(line, timeWidth-len([]rune(at)), at)
 	switch e.Kind {
+	case sim.EventSend:
+		l.arrow(line, e.Node, e.Peer, "", e)
 	case sim.EventDeliver:
 		l.arrow(line, e.Peer, e.Node, "", e)
 	case sim.EventDrop:
@@ -113,14 +111,14 @@ func (l *ladder) row(e sim.Event) string {
 	case sim.EventFault:
 		put(line, timeWidth+2, "~ "+e.Text+" ~")
 	default:
-		l.mark(line, e)
+		l.mark(line, e.Event)
 	}
 	return string(line)
 }
 
 // arrow draws a message from one lane to another; why says what became of one
 // that does not arrive whole.
-func (l *ladder) arrow(line []rune, from, to sim.ID, why string, e sim.Event) {
+func (l *ladder) arrow(line []rune, from, to sim.ID, why string, e entry) {
 	text := l.value(e.Value)
 	if why != "" {
 		text = why + ": " + text
@@ -129,6 +127,9 @@ func (l *ladder) arrow(line []rune, from, to sim.ID, why string, e sim.Event) {
 	a, inside := l.lanes[from]
 	switch {
 	case !known:
+		return
+	case from == to && e.Kind == sim.EventSend:
+		put(line, b, "● "+text+" (to itself, in flight)")
 		return
 	case !inside || from == to:
 		put(line, b, "◀ "+text)
@@ -139,7 +140,7 @@ func (l *ladder) arrow(line []rune, from, to sim.ID, why string, e sim.Event) {
 		step = -1
 	}
 	end := b - step
-	if why != "" {
+	if why != "" || e.Kind == sim.EventSend {
 		end = b - step*max((b-a)*step/4, 1)
 	}
 	for x := a + step; x != end+step; x += step {
@@ -151,6 +152,11 @@ func (l *ladder) arrow(line []rune, from, to sim.ID, why string, e sim.Event) {
 	}
 	if why != "" {
 		head = "✗"
+	} else if e.Kind == sim.EventSend {
+		head = "…"
+	}
+	if remark := "(" + e.remark + ")"; e.remark != "" && !putBeside(line, min(a, b), max(a, b), remark) {
+		text = remark + " " + text
 	}
 	put(line, a, "●")
 	put(line, end, head)
@@ -158,6 +164,19 @@ func (l *ladder) arrow(line []rune, from, to sim.ID, why string, e sim.Event) {
 	if room >= 4 {
 		put(line, low, clip(text, room))
 	}
+}
+
+// putBeside writes a text to the right or the left of two lanes, and reports whether it has found room.
+func putBeside(line []rune, left, right int, text string) bool {
+	switch length := len([]rune(text)); {
+	case right+2+length <= len(line):
+		put(line, right+2, text)
+	case left-1-length > timeWidth:
+		put(line, left-1-length, text)
+	default:
+		return false
+	}
+	return true
 }
 
 // mark draws what a process does by itself.

@@ -41,6 +41,31 @@ func TestLadder(t *testing.T) {
 	}
 }
 
+func TestLadderDatesMessagesAndShowsThoseInFlight(t *testing.T) {
+	ms := time.Millisecond
+	first, second := sim.MessageName{From: 0, To: 1, N: 1}, sim.MessageName{From: 0, To: 1, N: 2}
+	trace := &sim.Trace{Names: []string{"ann", "bob"}, Events: []sim.Event{
+		{Step: 1, At: 1 * ms, Kind: sim.EventSend, Node: 0, Peer: 1, Message: first, Value: "yes"},
+		{Step: 1, At: 1 * ms, Kind: sim.EventCrash, Node: 0, Peer: -1},
+		{Step: 2, At: 2 * ms, Kind: sim.EventDeliver, Node: 1, Peer: 0, Message: first, Value: "yes"},
+		{Step: 3, At: 3 * ms, Kind: sim.EventStart, Node: 0, Peer: -1},
+		{Step: 3, At: 3 * ms, Kind: sim.EventSend, Node: 0, Peer: 1, Message: second, Value: "no"},
+	}}
+	want := `                       ann                           bob
+         1ms            ✗ crashes                     │
+         2ms            ●─yes────────────────────────▶│ (sent at 1ms)
+         3ms            ▲ starts                      │
+         3ms            ●─no───────────────────…      │ (in flight)
+`
+	if got := ladderOf(t, trace, 10); got != want {
+		t.Errorf("got\n%s\nwant\n%s", got, want)
+	}
+	trace.Events, trace.Dropped = trace.Events[1:], 1
+	if got := ladderOf(t, trace, 10); !strings.Contains(got, "(sent earlier)") {
+		t.Errorf("without its send, the first message is not dated:\n%s", got)
+	}
+}
+
 // TestNothingToWrite expects an error that names the cure.
 func TestNothingToWrite(t *testing.T) {
 	for _, trace := range []*sim.Trace{nil, {}} {

@@ -10,6 +10,7 @@ import (
 	"os"
 	"slices"
 	"strings"
+	"time"
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
@@ -18,6 +19,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/internal/steps"
 	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/nb"
+	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 // HelperVerb is the first argument with which this program is started again
@@ -169,6 +171,20 @@ const (
 	shownWidth = 100
 )
 
+// withLastInFlight returns a trace without the messages in flight that were sent before the failure.
+// A check fails at the time of an offending message, and the others would crowd out the story.
+func withLastInFlight(t *sim.Trace, failure time.Duration) *sim.Trace {
+	hasEnded := map[sim.MessageName]bool{}
+	for _, m := range t.Messages() {
+		hasEnded[m.MessageName] = hasEnded[m.MessageName] || m.End >= 0
+	}
+	shorter := *t
+	shorter.Events = slices.DeleteFunc(slices.Clone(t.Events), func(e sim.Event) bool {
+		return e.Kind == sim.EventSend && !hasEnded[e.Message] && e.At != failure
+	})
+	return &shorter
+}
+
 // verdictOf replaces the trace by a diagram of its end.
 func verdictOf(r check.Result) Verdict {
 	v := Verdict{Result: r, At: r.At, Symptom: r.Symptom}
@@ -179,7 +195,7 @@ func verdictOf(r check.Result) Verdict {
 	}
 	var diagram strings.Builder
 	trace := cluster.WithNamedFaults(*cluster.WithoutScript(*r.Trace))
-	if err := export.Ladder(&diagram, trace, shownRows, shownWidth); err != nil {
+	if err := export.Ladder(&diagram, withLastInFlight(trace, r.At), shownRows, shownWidth); err != nil {
 		return v
 	}
 	for line := range strings.Lines(diagram.String()) {

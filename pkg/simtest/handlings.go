@@ -16,9 +16,10 @@ const instant = time.Microsecond
 type handling struct {
 	index                    int // of its first event in the trace
 	notes, outputs, statuses []string
-	values                   []any         // of the outputs
-	broken                   string        // the rule that it breaks, if any
-	sent                     any           // the first message, or nil
+	values                   []any  // of the outputs
+	broken                   string // the rule that it breaks, if any
+	sent                     any    // the first message, or nil
+	sentName                 sim.MessageName
 	origin                   origin        // of the message that it handles, if another process has sent that
 	isStale                  bool          // the message was sent before the node's latest crash
 	calledAt                 time.Duration // when the handler was called
@@ -103,7 +104,7 @@ func (r *handlingReader) read(p *progress, index int, e sim.Event) {
 	case e.Kind == sim.EventSend:
 		r.origins[e.Message] = origin{index, h.index}
 		if h.sent == nil {
-			h.sent = e.Value
+			h.sent, h.sentName = e.Value, e.Message
 		}
 	case e.Kind == sim.EventNote:
 		if rule, isBreach := strings.CutPrefix(e.Text, breachMark); isBreach {
