@@ -13,6 +13,7 @@ import (
 	"github.com/faultline-go/faultline/pkg/lesson"
 	"github.com/faultline-go/faultline/pkg/sim"
 	"github.com/faultline-go/faultline/pkg/simtest"
+	"github.com/faultline-go/faultline/pkg/simtest/testdata/blind"
 	"github.com/faultline-go/faultline/pkg/simtest/testdata/field"
 	"github.com/faultline-go/faultline/pkg/simtest/testdata/reported"
 )
@@ -265,4 +266,43 @@ func TestAnyDelayCanBeTheCauseIfNothingElseIs(t *testing.T) {
 		return lesson.If(crier.hasHeard && crier.heardAt > 1020*time.Millisecond, errors.New("the news is stale"), nil)
 	}
 	tells(t, told(t, spec), `n0 sends news\{\} to n2, but it takes [0-9.]+ms, and arrives too late`)
+}
+
+// turncoat votes in 30 polls, and then in the first one again.
+type turncoat struct {
+	lesson.Idle
+	lesson.Without
+	polls      int
+	hasChanged bool
+}
+
+func (v *turncoat) Start(env sim.Env) { env.SetTimer("vote", time.Millisecond) }
+
+func (v *turncoat) Timer(env sim.Env, _ string) {
+	if v.polls++; v.polls <= 30 {
+		env.Note("votes for red in poll %d", v.polls)
+		v.Start(env)
+	} else if v.Require(env, "vote once", false) {
+		env.Note("votes for blue in poll 1")
+		v.hasChanged = true
+	}
+}
+
+func TestAStoryHasTheVoteThatABreachContradicts(t *testing.T) {
+	story := told(t, simtest.Spec{
+		Nodes: 1, New: func(sim.ID) sim.Node { return &turncoat{Without: "vote once"} },
+		Invariant: func(s simtest.State) error {
+			return lesson.If(s.Node(0).(*turncoat).hasChanged, errors.New("it has voted twice"), nil)
+		},
+	})
+	if !strings.Contains(story, "red in poll 1.") {
+		t.Errorf("the first vote is missing:\n%s", story)
+	}
+}
+
+func TestAStoryHasTheWriteThatWasLost(t *testing.T) {
+	sample.Slow(t)
+	spec := blind.Spec("paxos", "no-sync", false)
+	spec.Seed = 4
+	tells(t, told(t, spec), `asks for Put\{Key:x Value:1001\}`)
 }
