@@ -3,6 +3,7 @@ package nb
 import (
 	"fmt"
 	"html"
+	"slices"
 	"strings"
 
 	"github.com/janpfeifer/gonb/gonbui/protocol"
@@ -90,12 +91,16 @@ func outcomeCard(o claim.Outcome) Output {
 	}
 	var card strings.Builder
 	fmt.Fprintf(&card, `<div style="border-left:4px solid %s;padding:4px 10px;overflow-wrap:anywhere">`, colour)
-	fmt.Fprintf(&card, `<b>%s %s</b><ul style="margin:4px 0">`, sign, html.EscapeString(o.Headline))
+	fmt.Fprintf(&card, `<b>%s %s</b>`, sign, html.EscapeString(o.Headline))
+	for _, warning := range o.Warnings {
+		fmt.Fprintf(&card, "<div>%s</div>", html.EscapeString(warning))
+	}
+	card.WriteString(`<details><summary style="cursor:pointer">What was tried</summary><ul style="margin:4px 0">`)
 	for _, detail := range o.Details {
 		fmt.Fprintf(&card, "<li>%s</li>", html.EscapeString(detail))
 	}
 	return Output{
-		protocol.MIMETextHTML:  card.String() + "</ul></div>",
-		protocol.MIMETextPlain: strings.Join(append([]string{o.Headline}, o.Details...), "\n- "),
+		protocol.MIMETextHTML:  card.String() + "</ul></details></div>",
+		protocol.MIMETextPlain: strings.Join(slices.Concat([]string{o.Headline}, o.Details, o.Warnings), "\n- "),
 	}
 }

@@ -57,6 +57,7 @@ func TestSearchShowsWhatItTriedOrTheCounterexample(t *testing.T) {
 		want   string
 	}{
 		{0, protocol.MIMETextPlain, "No counterexample in 20 runs"},
+		{0, protocol.MIMETextHTML, "not a proof.</b><details><summary"},
 		{1, protocol.MIMETextHTML, "violated: &lt;twice&gt;"},
 		{1, protocol.MIMETextHTML, "duplicates Knock{} from &lt;"},
 		{1, protocol.MIMETextPlain, "violated: <twice>"},

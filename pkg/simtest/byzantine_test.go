@@ -72,7 +72,7 @@ func TestPropertiesTellHonestNodesFromOthers(t *testing.T) {
 func TestTwinsThatAlwaysAgreeAreReported(t *testing.T) {
 	spec := once(func(env sim.Env) { sim.Broadcast(env, Beat(0)) })
 	spec.Faults.Byzantine = sim.Group{1}
-	says(t, expect(t, spec, ""), "with 0 equivocations", "never equivocated")
+	says(t, expect(t, spec, ""), "with 0 equivocations", "never sent different messages of one type")
 	spec.Faults.Byzantine = sim.Group{2}
 	expectError(t, spec, "use IDs from 0 to 1")
 }

@@ -96,8 +96,8 @@ func (e extent) describe(s *Spec) string {
 // attacks returns a clause on what each kind of Byzantine node was able to do.
 func (s *Spec) attacks() (clauses []string) {
 	if len(s.Faults.Byzantine) > 0 {
-		clauses = append(clauses, "a Byzantine node ran as two correct twins, which could contradict each other, "+
-			"withhold messages and fall silent, but never invented a message or timed one on purpose")
+		clauses = append(clauses, "a Byzantine node ran as two copies of its code, called twins, which could "+
+			"contradict each other, withhold messages and fall silent, but never invented a message or timed one on purpose")
 	}
 	if s.hasScriptedLiar() {
 		clauses = append(clauses, scriptedLiar+", and the search tried no other lie and did not time its messages on purpose")

@@ -4,6 +4,7 @@ import (
 	"context"
 	"fmt"
 	"reflect"
+	"slices"
 	"strings"
 	"time"
 
@@ -55,8 +56,11 @@ func searchForNotebook(argument any) (claim.Outcome, error) {
 	if r.Err != nil {
 		headline = r.Err.Error()
 	}
-	details = convert.All(append(details, r.limits...), asSentence)
-	return claim.Outcome{Passed: r.Err == nil, Headline: asSentence(headline), Details: details}, nil
+	details = slices.DeleteFunc(append(details, r.limits...), func(clause string) bool { return slices.Contains(spec.warnings, clause) })
+	return claim.Outcome{
+		Passed: r.Err == nil, Headline: asSentence(headline),
+		Details: convert.All(details, asSentence), Warnings: convert.All(spec.warnings, asSentence),
+	}, nil
 }
 
 // asSentence capitalises a clause, unless it begins with a name such as n0, and ends it with a full stop.

@@ -12,6 +12,8 @@ type Outcome struct {
 	Story []cluster.StoryLine
 	// Details are the counts and the caveats.
 	Details []string
+	// Warnings are the caveats of a pass that stay in view, because the nodes may be wrong.
+	Warnings []string
 	// Prepare puts the counterexample into a Spec that has the reader's options. It is nil
 	// if there is no counterexample.
 	Prepare func(*cluster.Spec)
