@@ -88,7 +88,7 @@ func ExampleSearch() {
 	//           1s        │                 │                 ○ ask
 	//      1.0106s        │◀─Ask{}────────────────────────────●
 	//      1.0106s        ✗ crashes         │                 │
-	//      1.0108s        ●─(sent at 1.0106s) Grant{}────────▶│
+	//      1.0108s        ●─(sent before crash) Grant{}──────▶│
 	//      1.0134s        ▲ starts          │                 │
 	//      1.0247s        │◀─Ask{}──────────●                 │
 	//      1.0345s        ●─Grant{}────────▶│                 │

@@ -24,6 +24,7 @@ func entries(t *sim.Trace) (list []entry) {
 		}
 	}
 	reached := map[sim.ID]uint64{} // the latest step of each process that the rows above have shown
+	crashes := map[sim.ID]uint64{} // the step of its latest crash, which may have interrupted that step
 	for _, e := range t.Events {
 		row := entry{Event: e}
 		switch e.Kind {
@@ -40,14 +41,16 @@ func entries(t *sim.Trace) (list []entry) {
 			if e.Kind == sim.EventDeliver {
 				from = e.Peer
 			}
-			if isKnown && reached[from] > send.Step {
+			if crash, hasCrashed := crashes[from]; isKnown && hasCrashed && crash >= send.Step {
+				row.remark = "sent before crash"
+			} else if isKnown && reached[from] > send.Step {
 				row.remark = fmt.Sprint("sent at ", rounded(send.At))
 			} else if !isKnown && t.Dropped > 0 && reached[from] > 0 {
 				row.remark = "sent earlier"
 			}
 			reached[from] = max(reached[from], send.Step)
 		case sim.EventCrash:
-			reached[e.Node] = e.Step + 1 // it may have interrupted that step
+			crashes[e.Node] = e.Step
 		}
 		if e.Kind != sim.EventDrop {
 			reached[e.Node] = max(reached[e.Node], e.Step)

@@ -53,7 +53,7 @@ func TestLadderDatesMessagesAndShowsThoseInFlight(t *testing.T) {
 	}}
 	want := `                       ann                           bob
          1ms            ✗ crashes                     │
-         2ms            ●─yes────────────────────────▶│ (sent at 1ms)
+         2ms            ●─yes────────────────────────▶│ (sent before crash)
          3ms            ▲ starts                      │
          3ms            ●─no───────────────────…      │ (in flight)
 `

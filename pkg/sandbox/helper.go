@@ -10,16 +10,12 @@ import (
 	"os"
 	"slices"
 	"strings"
-	"time"
 
 	"github.com/faultline-go/faultline/pkg/check"
 	"github.com/faultline-go/faultline/pkg/exercise"
-	"github.com/faultline-go/faultline/pkg/export"
 	"github.com/faultline-go/faultline/pkg/internal/classroom/secret"
 	"github.com/faultline-go/faultline/pkg/internal/steps"
-	"github.com/faultline-go/faultline/pkg/internal/viewer/cluster"
 	"github.com/faultline-go/faultline/pkg/nb"
-	"github.com/faultline-go/faultline/pkg/sim"
 )
 
 // HelperVerb is the first argument with which this program is started again
@@ -165,41 +161,13 @@ func (p *Program) judge(ctx context.Context, e *exercise.Exercise, s exercise.Su
 	return nil
 }
 
-// The size of a failing run's diagram.
-const (
-	shownRows  = 24
-	shownWidth = 100
-)
-
-// withLastInFlight returns a trace without the messages in flight that were sent before the failure.
-// A check fails at the time of an offending message, and the others would crowd out the story.
-func withLastInFlight(t *sim.Trace, failure time.Duration) *sim.Trace {
-	hasEnded := map[sim.MessageName]bool{}
-	for _, m := range t.Messages() {
-		hasEnded[m.MessageName] = hasEnded[m.MessageName] || m.End >= 0
-	}
-	shorter := *t
-	shorter.Events = slices.DeleteFunc(slices.Clone(t.Events), func(e sim.Event) bool {
-		return e.Kind == sim.EventSend && !hasEnded[e.Message] && e.At != failure
-	})
-	return &shorter
-}
-
 // verdictOf replaces the trace by a diagram of its end.
 func verdictOf(r check.Result) Verdict {
 	v := Verdict{Result: r, At: r.At, Symptom: r.Symptom}
 	v.Message, v.Hint = text([]byte(r.Message)), text([]byte(r.Hint))
 	v.Happened, v.Expected = text([]byte(r.Happened)), text([]byte(r.Expected))
-	if r.Trace == nil {
-		return v
-	}
-	var diagram strings.Builder
-	trace := cluster.WithNamedFaults(*cluster.WithoutScript(*r.Trace))
-	if err := export.Ladder(&diagram, withLastInFlight(trace, r.At), shownRows, shownWidth); err != nil {
-		return v
-	}
-	for line := range strings.Lines(diagram.String()) {
-		v.Lines = append(v.Lines, text([]byte(strings.TrimSuffix(line, "\n"))))
+	if r.Trace != nil {
+		v.Lines = diagramOf(r.Trace, r.At)
 	}
 	return v
 }

@@ -55,7 +55,7 @@ func TestADiagramHasTheStorysMessagesInTheirOrder(t *testing.T) {
 			switch when := []int{boot, event}; {
 			case slices.Compare(when, latest[m[1]]) >= 0:
 				latest[m[1]] = when
-			case strings.Contains(row, "(sent at "):
+			case strings.Contains(row, "(sent "):
 				dated++
 			default:
 				t.Fatalf("seed %d: %s seems to be sent after a later event:\n%v", seed, m[0], r)

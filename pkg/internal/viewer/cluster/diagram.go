@@ -22,6 +22,17 @@ func WithoutScript(t sim.Trace) *sim.Trace {
 	return &t
 }
 
+// Scripted returns the processes that a check has told what to send.
+func Scripted(t *sim.Trace) map[sim.ID]bool {
+	scripted := map[sim.ID]bool{}
+	for _, e := range t.Events {
+		if e.Kind == sim.EventDeliver && isCue(e) {
+			scripted[e.Node] = true
+		}
+	}
+	return scripted
+}
+
 // WithNamedFaults returns a trace that describes the network's faults as the debugger does, with names in place of IDs.
 func WithNamedFaults(t sim.Trace) *sim.Trace {
 	b := newBuilder(&Spec{}, t.Names, t.Servers)
