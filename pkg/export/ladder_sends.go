@@ -1,7 +1,9 @@
 package export
 
 import (
+	"cmp"
 	"fmt"
+	"slices"
 
 	"github.com/faultline-go/faultline/pkg/sim"
 )
@@ -14,48 +16,91 @@ type entry struct {
 
 // entries returns the events of a trace that have rows.
 func entries(t *sim.Trace) (list []entry) {
-	sends, hasEnded := map[sim.MessageName]sim.Event{}, map[sim.MessageName]bool{}
-	for _, e := range t.Events {
-		switch e.Kind {
-		case sim.EventSend:
-			sends[e.Message] = e
-		case sim.EventDeliver, sim.EventDrop:
-			hasEnded[e.Message] = true
-		}
+	hasEnded := map[sim.MessageName]bool{}
+	for _, m := range t.Messages() {
+		hasEnded[m.MessageName] = hasEnded[m.MessageName] || m.End >= 0
 	}
-	reached := map[sim.ID]uint64{} // the latest step of each process that the rows above have shown
-	crashes := map[sim.ID]uint64{} // the step of its latest crash, which may have interrupted that step
+	order := sendOrder{sends: map[sim.MessageName]*send{}, senders: map[sim.ID]*sender{}, isPartial: t.Dropped > 0}
 	for _, e := range t.Events {
-		row := entry{Event: e}
 		switch e.Kind {
 		case sim.EventDuplicate, sim.EventSync, sim.EventStatus:
-			continue
 		case sim.EventSend:
-			if hasEnded[e.Message] || t.Selected || e.Message.From == sim.Outside {
-				continue
+			order.addSend(e)
+			if !hasEnded[e.Message] && !t.Selected && e.Message.From != sim.Outside {
+				order.addDeed(e)
+				list = append(list, entry{e, "in flight"})
 			}
-			row.remark = "in flight"
-		case sim.EventDeliver, sim.EventDrop:
-			send, isKnown := sends[e.Message]
-			from := e.Node
-			if e.Kind == sim.EventDeliver {
-				from = e.Peer
-			}
-			if crash, hasCrashed := crashes[from]; isKnown && hasCrashed && crash >= send.Step {
-				row.remark = "sent before crash"
-			} else if isKnown && reached[from] > send.Step {
-				row.remark = fmt.Sprint("sent at ", rounded(send.At))
-			} else if !isKnown && t.Dropped > 0 && reached[from] > 0 {
-				row.remark = "sent earlier"
-			}
-			reached[from] = max(reached[from], send.Step)
-		case sim.EventCrash:
-			crashes[e.Node] = e.Step
+		case sim.EventDeliver:
+			list = append(list, entry{e, order.date(e.Message, e.Peer)})
+			order.addDeed(e)
+		case sim.EventDrop:
+			list = append(list, entry{e, order.date(e.Message, e.Node)})
+		default:
+			list = append(list, entry{Event: e})
+			order.addDeed(e)
 		}
-		if e.Kind != sim.EventDrop {
-			reached[e.Node] = max(reached[e.Node], e.Step)
-		}
-		list = append(list, row)
 	}
 	return list
+}
+
+// sendOrder tells when an arrow lies below something that its sender did after the send.
+type sendOrder struct {
+	sends     map[sim.MessageName]*send
+	senders   map[sim.ID]*sender
+	isPartial bool // the trace lacks its beginning
+}
+
+type send struct {
+	sim.Event
+	before string // a later deed whose time may be the same
+}
+
+type sender struct {
+	reached uint64  // the latest step that a row has shown
+	sends   []*send // since its latest crash
+}
+
+func (o sendOrder) sender(id sim.ID) *sender {
+	o.senders[id] = cmp.Or(o.senders[id], new(sender))
+	return o.senders[id]
+}
+
+func (o sendOrder) addSend(e sim.Event) {
+	s, from := &send{Event: e}, o.sender(e.Node)
+	o.sends[e.Message] = s
+	from.sends = append(from.sends, s)
+}
+
+// addDeed records an event that has a row.
+func (o sendOrder) addDeed(e sim.Event) {
+	from := o.sender(e.Node)
+	from.reached = max(from.reached, e.Step)
+	deed := map[sim.EventKind]string{sim.EventWrite: "write", sim.EventOutput: "output", sim.EventCrash: "crash"}[e.Kind]
+	for _, s := range slices.Backward(from.sends) {
+		if s.Step != e.Step && e.Kind != sim.EventCrash {
+			break
+		}
+		s.before = cmp.Or(s.before, deed)
+	}
+	if e.Kind == sim.EventCrash {
+		from.sends = nil
+	}
+}
+
+// date records the arrow of a message, and returns its remark.
+func (o sendOrder) date(message sim.MessageName, id sim.ID) string {
+	s, from := o.sends[message], o.sender(id)
+	if s == nil && o.isPartial && from.reached > 0 {
+		return "sent earlier"
+	} else if s == nil {
+		return ""
+	}
+	from.reached = max(from.reached, s.Step)
+	switch {
+	case s.before != "":
+		return "sent before " + s.before
+	case from.reached > s.Step:
+		return fmt.Sprint("sent at ", rounded(s.At))
+	}
+	return ""
 }

@@ -13,7 +13,7 @@ import (
 
 var (
 	toldMessage = regexp.MustCompile(`(?:sends|receives|receives a duplicate of|loses|duplicates|holds back) word\{Text:(w[\d_]+)\}`)
-	datedWord   = regexp.MustCompile(`w(\d)_(\d+)_(\d+)_\d+`)
+	datedWord   = regexp.MustCompile(`w(\d)_(\d+)_(\d+)_(\d+)`)
 )
 
 // isDrawn reports whether a diagram has an arrow with a word, of which the end may be cut off.
@@ -44,7 +44,7 @@ func TestADiagramHasTheStorysMessagesInTheirOrder(t *testing.T) {
 				}
 			}
 		}
-		latest := map[string][]int{} // the boot and the event of each node
+		latest := map[string][]int{} // the boot, the event and the position in it that each node has reached
 		for row := range strings.Lines(diagram) {
 			m := datedWord.FindStringSubmatch(row)
 			if m == nil {
@@ -52,9 +52,14 @@ func TestADiagramHasTheStorysMessagesInTheirOrder(t *testing.T) {
 			}
 			boot, _ := strconv.Atoi(m[2])
 			event, _ := strconv.Atoi(m[3])
-			switch when := []int{boot, event}; {
-			case slices.Compare(when, latest[m[1]]) >= 0:
-				latest[m[1]] = when
+			position, _ := strconv.Atoi(m[4])
+			isInOrder := slices.Compare([]int{boot, event, position}, latest[m[1]]) >= 0
+			switch {
+			case strings.ContainsAny(row, "▪◆"):
+				latest[m[1]] = []int{boot, event, position}
+			case strings.Contains(row, "»"): // a note is no deed
+			case isInOrder: // the messages of one event may arrive in any order
+				latest[m[1]] = slices.MaxFunc([][]int{{boot, event}, latest[m[1]]}, slices.Compare)
 			case strings.Contains(row, "(sent "):
 				dated++
 			default:
