@@ -1,6 +1,7 @@
 // What the site publishes, and the student's points and hints.
 
 import { writingOf } from "../lab/documents.js";
+import { plainPageAmong } from "./plainpage.js";
 import { root } from "./root.js";
 
 /** @typedef {{title: string, lesson: string, path: string, points: number, verdict: string} & import("./progress.js").Hinted} Exercise */
@@ -15,6 +16,12 @@ export const [course, manifest] = await Promise.all([getJSON("page/course.json")
 
 /** @type {(path: string, version?: Manifest) => boolean} */
 export const isPublished = (path, version = manifest) => Object.hasOwn(version.files, `files/${path}`);
+
+/**
+ * Returns the address of a lesson's plain page, or undefined if the site has none.
+ * @param {string} path of the lesson's notebook
+ */
+export const plainPageOf = (path) => plainPageAmong(path, manifest.files, root);
 
 /**
  * Returns a notebook as the site publishes it, or undefined if it has none at that path.

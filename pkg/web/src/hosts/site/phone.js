@@ -2,6 +2,7 @@
 // needs 1.3 to 1.5 GB, which is about where an iPhone ends a tab.
 
 import { button, html } from "../../dom.js";
+import { plainPageAmong } from "./plainpage.js";
 
 const root = new URL("..", location.href); // this is a part of lab/index.html
 const key = `faultline-phone ${root.pathname}`;
@@ -19,19 +20,15 @@ const hasContinued = () => {
 
 /** Returns the label and address of the linked lesson's plain page, or else those of the front page. */
 const plainPage = async () => {
-  const path = new URL(location.href).searchParams.get("path")?.replace(/%2F/gi, "/"), // some platforms encode a link twice
-    lesson = path?.match(/^\.?\/*notebooks\/(.+)\.ipynb$/)?.[1];
-  const page = `read/${lesson?.replaceAll("/", "-")}.html`; // see pageName in publish/reader
-  /** @type {string[]} */
+  const path = new URL(location.href).searchParams.get("path")?.replace(/%2F/gi, "/"); // some platforms encode a link twice
+  /** @type {Manifest["files"]} */
   const files = await fetch(new URL("version.json", root))
-    .then(async (response) => Object.keys((await response.json()).files))
-    .catch(() => []);
-  if (lesson && files.includes(page))
-    return ["Read this lesson as a plain page", `../${page.replace(/[%#?]/g, encodeURIComponent)}`];
-  return [
-    files.some((file) => file.startsWith("read/")) ? "Read the lessons as plain pages" : "Go to the front page",
-    "../",
-  ];
+    .then(async (response) => (await response.json()).files)
+    .catch(() => ({}));
+  const page = plainPageAmong(path ?? "", files, root);
+  if (page) return ["Read this lesson as a plain page", page];
+  const hasPages = Object.keys(files).some((file) => file.startsWith("read/"));
+  return [hasPages ? "Read the lessons as plain pages" : "Go to the front page", "../"];
 };
 
 const choice =
