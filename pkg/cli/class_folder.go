@@ -293,7 +293,8 @@ func writeClassReadme(w io.Writer, version bundle.Version, chosen []*exercise.Ex
 		Deadlines, Closings bool
 		Percent             float64
 		Example             string
-	}{Version: version, Percent: plan.Percent}
+		Has                 map[string]bool // by the exercise's number
+	}{Version: version, Percent: plan.Percent, Has: map[string]bool{}}
 	page.Example, _, _ = strings.Cut(chosen[0].Name, "-")
 	if slices.Contains(plan.Names(), quiz.Graded.Name) {
 		chosen = append([]*exercise.Exercise{quiz.Graded}, chosen...)
@@ -318,6 +319,7 @@ func writeClassReadme(w io.Writer, version bundle.Version, chosen []*exercise.Ex
 			}
 		}
 		page.Exercises = append(page.Exercises, r)
+		page.Has[folder.Number(e.Name)] = true
 	}
 	return template.Must(template.New("README").Parse(classReadme)).Execute(w, page)
 }

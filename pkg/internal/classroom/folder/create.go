@@ -18,7 +18,7 @@ import (
 // plans has the exercises of each week of the plans in docs/teach/lectures.md.
 var plans = map[string][]string{
 	"lecture":    {"00b"},
-	"four-weeks": {"00c", "03a", "10a", "13d"},
+	"four-weeks": {"00c", "02a", "03a", "18a"},
 	"term":       {"00c", "03a", "04b 04c", "07a", "09a", "10a", "11a", "17b", "13b 13d", "20a", "20b", "20c"},
 }
 

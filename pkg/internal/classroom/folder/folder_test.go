@@ -1,6 +1,8 @@
 package folder
 
 import (
+	"encoding/json"
+	"errors"
 	"os"
 	"regexp"
 	"slices"
@@ -93,5 +95,21 @@ func TestTimesKeepWhatTheInstructorWrote(t *testing.T) {
 		if valid && (err != nil || !times.List[0].At.Equal(at)) || !valid && (err == nil || !strings.Contains(err.Error(), "line 2")) {
 			t.Errorf("%s gives %+v, %v", line, times.List, err)
 		}
+	}
+}
+
+func TestFourWeeksFollowTheShortPath(t *testing.T) {
+	page, err := os.ReadFile("../../../../docs/teach/lectures.md")
+	paths, other := os.ReadFile("../../../web/src/components/home/paths.json")
+	var short struct{ Short struct{ Steps []string } }
+	if err := errors.Join(err, other, json.Unmarshal(paths, &short)); err != nil {
+		t.Fatal(err)
+	}
+	_, plan, _ := strings.Cut(string(page), "## Four weeks")
+	plan, _, _ = strings.Cut(plan, "## A term")
+	planned := regexp.MustCompile(`(notebooks|exercises)/[^)]+`).FindAllString(plan, -1)
+	want := append(short.Short.Steps, "exercises/03a-exactly-once.ipynb")
+	if !slices.Equal(slices.Sorted(slices.Values(planned)), slices.Sorted(slices.Values(want))) {
+		t.Errorf("the plan has %q, and the path %q", planned, want)
 	}
 }
