@@ -163,8 +163,8 @@ func (b brokenCable) judge(w *sim.World) nb.Outcome {
 		o.Why = "Neither has given up its chain, so the coin is spent twice."
 	case loser.isDropped:
 		o.Text = fmt.Sprintf("%s's payment has vanished, and so has his bike.", loser.keeper)
-		o.Why = fmt.Sprintf("His island gave up its chain of %s for the other's chain of %d.",
-			wording.Count(len(loser.chain), "block"), len(chainOf(w, bobsMiner)))
+		o.Why = fmt.Sprintf("%s's island gave up its chain of %s for the other's chain of %d.",
+			loser.keeper, wording.Count(len(loser.chain), "block"), len(chainOf(w, bobsMiner)))
 	case !paysBob && !paysDave:
 		o.Good = true
 		o.Text = "Neither shop has seen its payment in a block."
