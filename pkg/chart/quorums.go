@@ -23,8 +23,8 @@ const (
 	mostQuorums = 5
 )
 
-// Quorums draws nodes in a ring, with an outline around each quorum. Intersections are
-// filled, and faulty nodes have horns. A caption gives the size of each intersection
+// Quorums draws nodes in a ring, with an outline around each quorum. Shared nodes are grey,
+// and faulty ones are black, with horns. A caption gives the size of each intersection
 // and the number of correct nodes in it; if there are none, the two quorums can decide
 // differently. Only Title, Note, Width and Height of spec are used.
 func Quorums(spec Spec, nodes []string, faulty []int, quorums ...Quorum) *Picture {
@@ -186,30 +186,31 @@ func (r *ring) legend() (list []entry) {
 		return slices.ContainsFunc(q.Members, func(m int) bool { return len(r.inside(m)) > 1 })
 	})
 	if common {
-		list = append(list, entry{"in more than one", dot(func(c draw.Canvas, at draw.Point) { drawNode(c, at, 5, ink, true, false) })})
+		list = append(list, entry{"in more than one", dot(func(c draw.Canvas, at draw.Point) { drawNode(c, at, 5, true, false) })})
 	}
 	if len(r.faulty) > 0 {
-		list = append(list, entry{"faulty", dot(func(c draw.Canvas, at draw.Point) { drawNode(c, at, 5, ink, false, true) })})
+		list = append(list, entry{"faulty", dot(func(c draw.Canvas, at draw.Point) { drawNode(c, at, 5, false, true) })})
 	}
 	return list
 }
 
-// drawNode draws a node as a disc, which is filled if it stands out. A faulty node has horns,
-// as in a scene.
-func drawNode(c draw.Canvas, at draw.Point, r draw.Length, colour color.RGBA, full, faulty bool) {
+// drawNode draws a node as a disc, which is grey if quorums share it. Only a faulty node
+// is black, and it has horns, as in a scene.
+func drawNode(c draw.Canvas, at draw.Point, r draw.Length, isShared, faulty bool) {
+	fill := white
+	if isShared {
+		fill = pale(ink, 0.25)
+	}
 	if faulty {
+		fill = ink
 		for _, side := range []draw.Length{-r, r} {
 			corner := func(x, y draw.Length) draw.Point { return at.Add(draw.Point{X: x * side, Y: y * r}) }
-			c.Fill(draw.Lines([]draw.Point{corner(0.95, 0.3), corner(1, 1.6), corner(0.3, 0.9)}), colour)
+			c.Fill(draw.Lines([]draw.Point{corner(0.95, 0.3), corner(1, 1.6), corner(0.3, 0.9)}), ink)
 		}
 	}
 	path := disc(nil, at, r)
-	if full {
-		c.Fill(path, colour)
-	} else {
-		c.Fill(path, white)
-	}
-	c.Stroke(path, stroke(colour, 1.2))
+	c.Fill(path, fill)
+	c.Stroke(path, stroke(ink, 1.2))
 }
 
 func (r *ring) draw(c draw.Canvas) {
@@ -239,10 +240,10 @@ func (r *ring) draw(c draw.Canvas) {
 		c.Stroke(outlines[i], r.look(i).line())
 	}
 	for i, p := range at {
-		full := len(r.inside(i)) > 1
-		drawNode(c, p, node, ink, full, slices.Contains(r.faulty, i))
+		faulty := slices.Contains(r.faulty, i)
+		drawNode(c, p, node, len(r.inside(i)) > 1, faulty)
 		s := nodeLabel(node)
-		if full {
+		if faulty {
 			s.Color = white
 		}
 		if name := clean(r.names[i]); s.Width(name) < 1.8*node && node > 6 {
