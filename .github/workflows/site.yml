@@ -39,7 +39,7 @@ jobs:
           elif [ -e course.yaml ] || [ -e course.yml ]; then
             course=
           else
-            echo "::warning::There is no secret COURSE_FILE, so the site has the default points and shows the results of all lessons."
+            echo "::warning::There is no secret COURSE_FILE, so the site has the default points and shows the answers to predictions."
           fi
           go run . site "$RUNNER_TEMP/site" --only "$ONLY" --course "$course"
         env:

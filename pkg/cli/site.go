@@ -86,7 +86,7 @@ It also writes the lessons and the students' manual as plain pages, and the tour
 		},
 	}
 	cmd.Flags().StringSliceVar(&only, "only", nil, "the exercises that the class gets, such as 03a,04b,10a (default: those of the course file, or all)")
-	cmd.Flags().BoolVar(&noPages, "no-pages", false, "leave out all plain pages and the slides, so that students see no result in advance")
+	cmd.Flags().BoolVar(&noPages, "no-pages", false, "leave out all plain pages and the slides, which show the answers to predictions")
 	cmd.Flags().StringVar(&address, "address", "", "the site's web address, which link previews need")
 	addCourseFlag(cmd, &courseFile)
 	return cmd

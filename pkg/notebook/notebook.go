@@ -108,7 +108,8 @@ func (n *Notebook) ClearOutputs() {
 const Predict = "**Predict"
 
 // Answers returns the cells whose outputs answer a prediction: the next cell with
-// outputs below each question marked with [Predict].
+// outputs below each question marked with [Predict]. A folded cell that has not been
+// run also counts, because a hand-out has such cells in place of the answers.
 func (n *Notebook) Answers() []*Cell {
 	var answers []*Cell
 	asked := false
@@ -116,7 +117,7 @@ func (n *Notebook) Answers() []*Cell {
 		switch {
 		case cell.Type == Markdown && strings.Contains(cell.Source, Predict):
 			asked = true
-		case asked && len(cell.Outputs) > 0:
+		case asked && (len(cell.Outputs) > 0 || cell.OutputsFolded() && cell.ExecutionCount == 0):
 			answers = append(answers, cell)
 			asked = false
 		}

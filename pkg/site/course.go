@@ -24,7 +24,7 @@ var about []byte
 type Class struct {
 	Exercises []*exercise.Exercise
 	Points    release.Points
-	// NoPages leaves out the lessons' pages and the slides, which contain the results of all experiments.
+	// NoPages leaves out the lessons' pages and the slides, which show the answers to predictions.
 	NoPages bool
 	// Address, if not empty, is where the site will be served. Link previews need it to find their picture.
 	Address string
@@ -66,7 +66,7 @@ func listNotebooks(dir string) ([]listedNotebook, error) {
 	return listed, nil
 }
 
-// writeLessons writes the lessons of a list without their outputs, and its pictures.
+// writeLessons writes the lessons of a list without the answers to their predictions, and its pictures.
 func writeLessons(h jupyter.Home, dir string, list *handout.List) error {
 	for _, path := range list.Lessons {
 		data, err := os.ReadFile(filepath.Join(h.Course(), path))

@@ -185,7 +185,7 @@ func TestStudents(t *testing.T) {
 			return err
 		}
 		data, _ := os.ReadFile(path)
-		if n, err := notebook.Parse(data); strings.HasSuffix(path, NotebookFile) && (err != nil || slices.ContainsFunc(afterOpeningCluster(n), givesAway)) {
+		if n, err := notebook.Parse(data); strings.HasSuffix(path, NotebookFile) && (err != nil || slices.ContainsFunc(n.Answers(), givesAway)) {
 			t.Errorf("%s has outputs, which answer what students are to predict (%v)", path, err)
 		}
 		if strings.Contains(string(data), `env.SetTimer("retry", 200*time.Millisecond)`+"\n") || strings.HasSuffix(path, "_test.go") {
@@ -237,38 +237,35 @@ func TestStudentsInterrupted(t *testing.T) {
 	}
 }
 
-// afterOpeningCluster returns a notebook's code cells, without the first if that shows only a cluster.
-func afterOpeningCluster(n *notebook.Notebook) []*notebook.Cell {
-	cells := n.CodeCells()
-	if len(cells) > 0 && len(cells[0].Outputs) == 1 && cells[0].Outputs[0].Data[live.ClusterMIME] != nil {
-		return cells[1:]
+func TestStudentsGetEveryOutputButTheAnswers(t *testing.T) {
+	lessons, err := Notebooks(committed.Course(), layout.Lessons, layout.Further)
+	if err != nil || len(lessons) == 0 {
+		t.Fatalf("there are no lessons (%v)", err)
 	}
-	return cells
-}
-
-func TestStudentsGetTheClusterOrSceneThatOpensALesson(t *testing.T) {
-	lessons, err := Notebooks(committed.Course(), "notebooks")
-	if err != nil {
-		t.Fatal(err)
-	}
-	for name, mime := range map[string]string{
-		"10-raft": live.ClusterMIME, "13-nakamoto": live.SceneMIME,
-		"09-paxos": live.SceneMIME, "11-pbft": live.SceneMIME, "12-tendermint": live.SceneMIME,
-		"13.3-stake-and-finality": live.SceneMIME, "15-replication": live.SceneMIME,
-	} {
-		n, err := notebook.Parse(lessons["notebooks/"+name+NotebookFile])
-		shows := func(o *notebook.Output) bool { return o.Data[mime] != nil }
-		if err != nil || !slices.ContainsFunc(n.CodeCells()[0].Outputs, shows) {
-			t.Errorf("%s does not begin with an output of type %s (%v)", name, mime, err)
+	for name, data := range lessons {
+		ours, err := notebook.Read(filepath.Join(committed.Course(), name))
+		if err != nil {
+			t.Fatal(err)
+		}
+		given, err := notebook.Parse(data)
+		if err != nil {
+			t.Fatal(err)
+		}
+		answers := ours.Answers()
+		for i, cell := range ours.Cells {
+			if slices.Contains(answers, cell) {
+				if givesAway(given.Cells[i]) {
+					t.Errorf("%s: the cell %s answers a prediction", name, cell.ID)
+				}
+			} else if len(given.Cells[i].Outputs) != len(cell.Outputs) {
+				t.Errorf("%s: the cell %s has lost outputs", name, cell.ID)
+			}
 		}
 	}
 }
 
 // givesAway reports whether a cell has outputs other than a scene and its controls, that no bet hides.
 func givesAway(c *notebook.Cell) bool {
-	if c.ID == openingCell {
-		return false
-	}
 	for _, o := range c.Outputs {
 		if live.IsBet(o.String(live.SceneMIME)) {
 			break
@@ -289,29 +286,42 @@ func TestStudentsGetABetWithTheResultThatItHides(t *testing.T) {
 	}
 }
 
-func TestStudentsGetTheScenesWithoutTheAuthorsBets(t *testing.T) {
-	shown := func(mime string) *notebook.Output {
-		return &notebook.Output{Type: notebook.DisplayData, Data: map[string]any{mime: "{}"}}
+func TestUnansweredRemovesAnswersAndBets(t *testing.T) {
+	shows := func(mimes ...string) *notebook.Cell {
+		cell := &notebook.Cell{Type: notebook.Code, ExecutionCount: 1, Metadata: map[string]any{"faultline_scenes": "my bet"}}
+		for _, mime := range mimes {
+			cell.Outputs = append(cell.Outputs, &notebook.Output{Type: notebook.DisplayData, Data: map[string]any{mime: "{}"}})
+		}
+		return cell
 	}
-	n := &notebook.Notebook{Cells: []*notebook.Cell{
-		{ID: "scene", Type: notebook.Code, Metadata: map[string]any{"faultline_scenes": "a bet"}, Outputs: []*notebook.Output{shown(live.ControlMIME), shown(live.SceneMIME), shown("text/plain")}},
-		{ID: "chart", Type: notebook.Code, Outputs: []*notebook.Output{shown(live.ControlMIME), shown("image/svg+xml")}},
-		{ID: openingCell, Type: notebook.Code, Outputs: []*notebook.Output{shown("image/svg+xml")}},
-	}}
-	data, err := n.Bytes()
-	if err == nil {
-		data, err = Unanswered(data)
+	predict := func() *notebook.Cell {
+		return &notebook.Cell{Type: notebook.Markdown, Source: "**Predict:** Who wins?", Metadata: map[string]any{"faultline_guess": "my bet"}}
 	}
-	if err == nil {
-		n, err = notebook.Parse(data)
+	cells := []*notebook.Cell{
+		predict(), shows(live.ControlMIME, live.SceneMIME, "text/plain"),
+		predict(), shows(), shows("text/plain"),
+		shows(live.ControlMIME, "image/svg+xml"),
 	}
-	if err != nil {
-		t.Fatal(err)
-	}
-	if scene := n.Cells[0]; len(scene.Outputs) != 2 || givesAway(scene) || len(scene.Metadata) > 0 || len(n.Cells[1].Outputs) > 0 {
-		t.Errorf("students get %s", data)
-	}
-	if len(n.Cells[2].Outputs) != 1 {
-		t.Error("students do not get the opening picture")
+	for kind, want := range map[string][]int{"lesson": {2, 0, 0, 2}, "exercise": {0, 0, 0, 0}} {
+		n := &notebook.Notebook{Cells: cells, Metadata: map[string]any{"faultline": map[string]any{kind: "01a-own"}}}
+		data, err := n.Bytes()
+		if err != nil {
+			t.Fatal(err)
+		}
+		for _, source := range []string{"a clone", "a hand-out"} { // a site can be built from either
+			if data, err = Unanswered(data); err != nil {
+				t.Fatal(err)
+			}
+			if n, err = notebook.Parse(data); err != nil {
+				t.Fatal(err)
+			}
+			var outputs []int
+			for _, cell := range n.CodeCells() {
+				outputs = append(outputs, len(cell.Outputs))
+			}
+			if !slices.Equal(outputs, want) || bytes.Contains(data, []byte("my bet")) {
+				t.Errorf("the %s from %s has %v outputs, want %v and no bets:\n%s", kind, source, outputs, want, data)
+			}
+		}
 	}
 }

@@ -203,31 +203,33 @@ func copyTree(ctx context.Context, root, dir, name string, strays map[string]str
 	})
 }
 
-// openingCell is the ID of the cell whose picture a lesson's first text describes.
-const openingCell = "opening"
-
-// Unanswered is a notebook as its readers get it: without outputs, since these
-// answer what the text asks them to predict. A scene and its controls stay, because
-// a scene hides its outcome until the reader has bet. So does a bet, with the outputs that it
-// hides, and a lesson's opening picture, with any cluster above it. The author's own bets are removed.
+// Unanswered is a notebook as its readers get it. A lesson keeps its outputs, apart from
+// the answers to its predictions ([notebook.Notebook.Answers]), and an exercise loses them.
+// The author's own bets and guesses are removed.
 func Unanswered(data []byte) ([]byte, error) {
 	n, err := notebook.Parse(data)
 	if err != nil {
 		return nil, err
 	}
-	cells := n.CodeCells()
-	opening := slices.IndexFunc(cells, func(c *notebook.Cell) bool { return c.ID == openingCell })
-	for i, cell := range cells {
-		isCluster := slices.ContainsFunc(cell.Outputs, func(o *notebook.Output) bool { return o.Data[live.ClusterMIME] != nil })
-		if isOpening := i == opening || i < opening && isCluster; !isOpening {
-			cell.Outputs = unanswered(cell.Outputs)
+	if ours, _ := n.Metadata["faultline"].(map[string]any); ours["exercise"] != nil {
+		n.ClearOutputs()
+	}
+	for _, cell := range n.Answers() {
+		cell.Outputs = unanswered(cell.Outputs)
+		if len(cell.Outputs) == 0 {
+			cell.FoldOutputs() // so that it still counts as the answer
 		}
+	}
+	for _, cell := range n.Cells {
 		cell.ExecutionCount = 0
 		delete(cell.Metadata, "faultline_scenes")
+		delete(cell.Metadata, "faultline_guess")
 	}
 	return n.Bytes()
 }
 
+// unanswered returns the outputs that give nothing away until the reader has bet: a scene
+// with its controls, and a bet with the outputs that it hides.
 func unanswered(outputs []*notebook.Output) (kept []*notebook.Output) {
 	hasScene := slices.ContainsFunc(outputs, func(o *notebook.Output) bool { return o.Data[live.SceneMIME] != nil })
 	isHidden := false

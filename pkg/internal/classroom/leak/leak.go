@@ -64,9 +64,9 @@ func Find(root string, files fs.FS) (found []string, err error) {
 type Solutions []secret
 
 // InNotebook returns a phrase, such as "has 8 of the 9 lines of solutions/a.ipynb", for each
-// solution that has been copied into a notebook's cells of any kind.
+// solution that has been copied into a notebook's cells of any kind, or printed by them.
 func (secrets Solutions) InNotebook(n *notebook.Notebook) []string {
-	return secrets.in(longLines(textOf(n.Cells)))
+	return secrets.in(longLines(textOf(n.Cells) + printedBy(n)))
 }
 
 func (secrets Solutions) in(present map[string]bool) (found []string) {
@@ -131,7 +131,7 @@ func Of(name string, solved, public *notebook.Notebook) Solutions {
 // HasPart reports whether a notebook has all secret lines of one of the cells of a solution. One line of code is too little to tell.
 func HasPart(n *notebook.Notebook, solved []*notebook.Cell, blank *notebook.Notebook) bool {
 	public := longLines(textOf(blank.Cells))
-	text := quotation.ReplaceAllString(comment.ReplaceAllString(textOf(n.Cells), ""), "")
+	text := quotation.ReplaceAllString(comment.ReplaceAllString(textOf(n.Cells)+printedBy(n), ""), "")
 	text = strings.Join(strings.Fields(text), "") // a line may have been wrapped, or be part of a longer one
 	for _, c := range solved {
 		lines := longLines(c.Source)
@@ -163,6 +163,17 @@ func textOf(cells []*notebook.Cell) string {
 	var text strings.Builder
 	for _, cell := range cells {
 		text.WriteString(cell.Source + "\n")
+	}
+	return text.String()
+}
+
+// printedBy returns the text in a notebook's saved outputs, which students get with a lesson.
+func printedBy(n *notebook.Notebook) string {
+	var text strings.Builder
+	for _, cell := range n.Cells {
+		for _, output := range cell.Outputs {
+			text.WriteString(output.Text + output.String("text/plain") + "\n")
+		}
 	}
 	return text.String()
 }

@@ -35,3 +35,15 @@ func TestACopyOfASolutionIsFound(t *testing.T) {
 		t.Errorf("Find returns %q and %v, want the two copies", found, err)
 	}
 }
+
+func TestAPrintedSolutionIsFound(t *testing.T) {
+	const code = "first := theFirstSecretLineOfTheSolution()\nsecond := theSecondSecretLineOfTheSolution()\n"
+	blank := &notebook.Notebook{}
+	solved := &notebook.Notebook{Cells: []*notebook.Cell{{Type: notebook.Code, Source: code}}}
+	lesson := &notebook.Notebook{Cells: []*notebook.Cell{
+		{Type: notebook.Code, Source: "!cat solution.go", Outputs: []*notebook.Output{{Type: notebook.Stream, Text: code}}},
+	}}
+	if Of("own", solved, blank).InNotebook(lesson) == nil || !HasPart(lesson, solved.Cells, blank) {
+		t.Error("a lesson that prints a solution would be handed out")
+	}
+}
