@@ -8,6 +8,7 @@ import (
 	"testing"
 	"testing/fstest"
 
+	"github.com/faultline-go/faultline/pkg/internal/viewer/live"
 	"github.com/faultline-go/faultline/pkg/notebook"
 	"github.com/faultline-go/faultline/pkg/web/webtest"
 )
@@ -56,6 +57,38 @@ func TestASwitchShowsStoredAnswers(t *testing.T) {
 	})(Response.prototype.json)`)
 	v.Do("release()")
 	v.Until(patience, "still see it when the earlier one has arrived", "window.arrived && "+says("searched with <bent>")+" && !"+find(".faultline-running"))
+}
+
+func TestADroppedRuleLooksSwitchedOff(t *testing.T) {
+	const source = `%%
+nb.Choice("rule or assumption to drop", "", "retry", "no message is lost")
+nb.Choice("rule to switch off", "", "a", "b", "c", "d", "e", "f")
+nb.Choice("mutant", "", "lazy")`
+	cell := codeCell(source, "the saved result")
+	for _, saved := range []string{
+		`{"kind":"choice","label":"rule or assumption to drop","options":["(none)","retry","no message is lost"],"chosen":2}`,
+		`{"kind":"choice","label":"rule to switch off","options":["(none)","a","b","c","d","e","f"],"chosen":1}`,
+		`{"kind":"choice","label":"mutant","options":["(none)","lazy"],"chosen":1}`,
+	} {
+		cell.Outputs = append(cell.Outputs, &notebook.Output{Type: notebook.DisplayData, Data: map[string]any{live.ControlMIME: saved}})
+	}
+	lessons := map[string]*notebook.Notebook{"01-a.ipynb": {Cells: []*notebook.Cell{textCell("# A"), cell}}}
+	v := newVisitor(t, func() (course, error) { return course{dir: writeCourse(t, Site{Lab: fstest.MapFS{}}, lessons)}, nil })
+	const (
+		struck = `[...document.querySelectorAll(".faultline-control :is(label, select)")]
+			.filter(e => getComputedStyle(e).textDecorationLine === "line-through").map(e => e.value ?? e.textContent).join()`
+		spoken = `[...document.querySelectorAll(".faultline-control :is(input, option)[aria-label]")].map(e => e.ariaLabel).join()`
+	)
+	expect := func(seen, heard string) {
+		t.Helper()
+		v.Until(patience, "see and hear that "+seen+" are off", fmt.Sprintf("%s === %q && %s === %q", struck, seen, spoken, heard))
+	}
+	v.Visit(v.address + "read/01-a.html")
+	expect("no message is lost,a", "no message is lost, switched off,a, switched off")
+	v.Screenshot("rule-off")
+	v.checkAccessibility(".faultline-control")
+	v.Click(find(".faultline-options label"))
+	v.Until(patience, "see that (none) restores the rule", "!"+struck+`.includes("no") && !`+spoken+`.includes("no")`)
 }
 
 // One selector such as "a:has(b) > *" makes Chromium restyle everything inside any element that has a :has() rule.

@@ -1,6 +1,6 @@
 // The view of nb.Slider, nb.Choice, nb.Text and nb.Die. Labels and options are always text.
 
-import { button, html } from "../../dom.js";
+import { button, html, set as setAttributes } from "../../dom.js";
 import { isAborted, NotRun } from "../../errors.js";
 import { controlType, parse } from "../../outputs.js";
 import { RunStatus } from "./status.js";
@@ -29,8 +29,21 @@ const slider = ({ label, options }, choose) => {
   return { nodes: [range, value], set };
 };
 
+/**
+ * Marks the chosen option as switched off, if the choice offers rules to drop.
+ * @type {(control: Control, elements: Element[], chosen: number) => void}
+ */
+const markDropped = ({ label, options }, elements, chosen) => {
+  if (!/ to (drop|switch off)$/.test(label)) return;
+  for (const [index, element] of elements.entries()) {
+    const isOff = index > 0 && index === chosen;
+    setAttributes(element, { "data-off": isOff, "aria-label": isOff && `${options[index]}, switched off` });
+  }
+};
+
 /** @type {typeof slider} */
-const buttons = ({ label, options }, choose) => {
+const buttons = (control, choose) => {
+  const { label, options } = control;
   const name = `faultline-choice-${++ids}`;
   const radios = options.map((_, index) => html("input", { type: "radio", name, onchange: () => choose(index) }));
   const group = html(
@@ -42,12 +55,14 @@ const buttons = ({ label, options }, choose) => {
     nodes: [group],
     set: (index) => {
       radios[index].checked = true;
+      markDropped(control, radios, index);
     },
   };
 };
 
 /** @type {typeof slider} */
-const menu = ({ label, options }, choose) => {
+const menu = (control, choose) => {
+  const { label, options } = control;
   /** @type {HTMLSelectElement} */
   const select = html(
     "select",
@@ -58,6 +73,7 @@ const menu = ({ label, options }, choose) => {
     nodes: [select],
     set: (index) => {
       select.selectedIndex = index;
+      markDropped(control, [...select.options], index);
     },
   };
 };
