@@ -19,6 +19,7 @@ import { openLinked, takeLinks } from "./links.js";
 import { fitNarrowScreens } from "./narrow.js";
 import { warnAfterStop } from "./notices.js";
 import { offerOffline, offlineStatus } from "./offlinestatus.js";
+import { leadToPlainPages } from "./onward.js";
 import { preloadFirst } from "./session.js";
 import { Store } from "./store.js";
 import { watchOtherTabs } from "./tabs.js";
@@ -74,6 +75,7 @@ export const sitePlugin = async () => {
       placeUploads(store, work.load);
       protectDocuments(store);
       watchOtherTabs(store);
+      leadToPlainPages(store);
       offerCorrections(store, menu, palette);
       announceUpdates(() => store.saveOpen());
       offerOffline(app, menu, palette);
