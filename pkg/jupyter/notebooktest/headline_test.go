@@ -58,7 +58,7 @@ func TestHeadlinesFollowAReadersEdits(t *testing.T) {
 			[]string{"_, algorithm := range algorithms {", "_, servers = range []int{3, 7} {", "ledger(algorithm,", "ledger(experiment.PBFT,"},
 			[]string{"Consensus latency: 20 ms per message", "PBFT, 3 servers", "PBFT, 7 servers", "any fault: PBFT with 3 servers."}, nil},
 		{"a run that stalls", latency,
-			[]string{"float64(loss) / 100", "float64(loss+50) / 100", "range algorithms {", "range []experiment.Algorithm{experiment.Raft, experiment.Casper} {"},
+			[]string{"== realistic", "!= realistic", "float64(loss) / 100", "float64(loss+50) / 100", "range algorithms {", "range []experiment.Algorithm{experiment.Raft, experiment.Casper} {"},
 			[]string{"50 % loss", "120 of 120 not finished"}, nil},
 	} {
 		t.Run(c.name, func(t *testing.T) {
